@@ -32,6 +32,6 @@ export interface SceneFacts extends RequestFacts {
   readonly kind: string | undefined;
   /** The client and its subcommand, such as `kubectl get` or `helm`. */
   readonly program: string;
-  /** The body of a request that stored nothing, because it was refused or a dry run. */
+  /** The body of a request that stored nothing, because it was refused, a dry run or a rules review. */
   readonly sent?: unknown;
 }

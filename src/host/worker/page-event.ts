@@ -46,7 +46,10 @@ function sceneFactsOf(trace: Simulator['trace'], event: PhaseEvent): SceneFacts 
   if (event.chart !== 'request-pipeline' || event.background || SYSTEM_USER.test(data.user)) return undefined;
   const request = trace.payloadOf(Number(event.subject.slice('req '.length))) as HttpRequest | undefined;
   if (request === undefined) return undefined;
-  const isUnstored = event.to === 'refused' || request.query.some(([name]) => name === 'dryRun');
+  const isUnstored =
+    event.to === 'refused' ||
+    request.query.some(([name]) => name === 'dryRun') ||
+    data.info.resource?.kind === 'SelfSubjectRulesReview';
   return {
     ...requestFactsOf(request, data),
     kind: data.info.resource?.kind,

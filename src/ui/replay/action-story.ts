@@ -100,7 +100,7 @@ function endingOf(
       },
     };
   if (writes.length === 0 && action.code !== 'root.fault')
-    return { closing: [], last: { ending: motions.at(-1)?.isQuery ? 'done' : 'refused', concerns: [] } };
+    return { closing: [], last: { ending: 'refused', concerns: [] } };
   const isAboutStory = action.code !== 'root.fault' && end !== undefined && isLastWord(end, writes);
   if (end?.ending === undefined || end.ending === 'done' || !isAboutStory)
     return { closing: [], last: { ending: 'done', concerns: [] } };

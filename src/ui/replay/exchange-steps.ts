@@ -5,7 +5,10 @@ import type { DrawnStep } from '../story/stage-step.ts';
 import { MOTION_IN_US } from '../story/steps.ts';
 import type { Command, ExchangeKind } from './command/exchanges.ts';
 import type { Picture, Shot } from './parts/shot.ts';
+import { catalogPicture } from './catalog/catalog.ts';
 import { readPicture } from './read/read.ts';
+import { reviewPicture } from './review/review.ts';
+import { watchPicture } from './watch/watch.ts';
 
 const DRAWING_IN_SECONDS = 3;
 /** A loop repeats itself. */
@@ -17,9 +20,9 @@ export const PICTURES: Readonly<Record<ExchangeKind, Picture | undefined>> = {
 
   read: readPicture,
 
-  watch: undefined,
-  catalog: undefined,
-  review: undefined,
+  watch: watchPicture,
+  catalog: catalogPicture,
+  review: reviewPicture,
 
   log: undefined,
   exec: undefined,
@@ -64,9 +67,14 @@ export function exchangeSteps(command: Command, t: Translate): readonly DrawnSte
     .map((shot) => drawnStepOf(shot, action));
 }
 
-/** A command that writes nothing ends on its answer. Ctrl-C is no failure. */
-export function endingOfCommand({ exit, prompt }: Command): Pick<StoryStep, 'ending' | 'concerns'> {
-  const hasFailed = exit !== null && exit.text !== '0' && exit.text !== '130';
+/** A command that writes nothing ends on its answer. Ctrl-C is no failure, and neither is a review's no. */
+export function endingOfCommand({
+  exit,
+  prompt,
+  exchanges,
+}: Command): Pick<StoryStep, 'ending' | 'concerns'> {
+  const hasFailed =
+    exit !== null && exit.text !== '0' && exit.text !== '130' && exchanges.at(-1)?.kind !== 'review';
   return hasFailed
     ? { ending: 'refused', concerns: [`commands/${prompt.id}`] }
     : { ending: 'done', concerns: [] };

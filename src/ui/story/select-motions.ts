@@ -6,7 +6,7 @@ import type { NoteEvent } from '../../protocol/trace.ts';
 import { schedulingCyclesOf } from '../narration/decision/cycles.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { copyMotions } from './motions/copies.ts';
-import { gateMotions, reviewMotions } from './motions/gates.ts';
+import { gateMotions } from './motions/gates.ts';
 import { isolationMotions } from './motions/isolation.ts';
 import type { Motion } from './poses/motion.ts';
 import { commandOf } from './motions/pod-messages.ts';
@@ -152,15 +152,12 @@ function explainer({
   };
 }
 
-/** The command's access review or first refused request. Discovery and other reads that it can do without do not count. */
+/** The command's first refused request. Discovery and other reads that it can do without do not count. */
 function refusalOf({ trace, action, untilUs }: Episode): readonly Motion[] {
   const requests = trace
     .eventsBetween(action.atUs - 1, untilUs)
     .filter(isApiRequest)
     .filter(({ id, from }) => from === 'kubectl' && trace.causesOf(id).at(-1)?.id === action.id);
-  const review = requests.findLast(({ label }) => label.includes('selfsubjectaccessreviews'));
-  const answered = review ? reviewMotions(trace, review) : [];
-  if (answered.length > 0) return answered;
   const refused = requests.filter(
     (hop) => (hop.verb !== 'GET' || hop === requests.at(-1)) && Number(trace.answerOf(hop.id)?.verb) >= 400,
   );

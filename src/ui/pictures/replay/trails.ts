@@ -84,7 +84,7 @@ function lineOf(
 }
 
 /** A request up to the gate that refuses it, and the refusal's way back. */
-function passageLines(ports: Ports, { gates, request, response, isAllowed }: Passage): readonly Line[] {
+function passageLines(ports: Ports, { gates, request, response }: Passage): readonly Line[] {
   const { apiserver, busY, style } = ports;
   const [client] = ports.entry('client');
   const failed = gates.find(({ tone }) => tone === 'bad');
@@ -99,7 +99,7 @@ function passageLines(ports: Ports, { gates, request, response, isAllowed }: Pas
     const [id, span] = [`passage:${index}`, spanOf(index, 2)];
     return { id, span, verb, colour, label, wires: [{ id, span, points, colour, width: 3, hasArrow: true }] };
   };
-  const [end, colour] = [point(gate.x, busY), isAllowed ? TONES.good : TONES.bad];
+  const [end, colour] = [point(gate.x, busY), TONES.bad];
   const there = [client, end, ...(response === '' ? [ports.etcdAbove(end)] : [])];
   const back = [point(x, bottomOf(gate)), point(x, laneY), ...home];
   const { width } = trailLabel(1, response, colour, style.scale);

@@ -1,6 +1,7 @@
 /** Shortens a command's output to the lines and columns that a picture has room for. */
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { elide } from '../../diagram/measure-text.ts';
+import type { Note } from '../../shapes/poses/pose.ts';
 
 export interface OutputLine {
   readonly text: string;
@@ -11,10 +12,23 @@ export interface OutputLine {
   readonly colour?: string;
   /** It stays too, without a highlight. */
   readonly isKept?: boolean;
+  /** Lines of a lower rank stay longer. A highlighted one has -1, and a plain one its indentation. */
+  readonly rank?: number;
+  /** It continues on further lines, as an error does. */
+  readonly isWrapped?: boolean;
+  /** Only its first cell takes the highlight's colour. */
+  readonly isRow?: boolean;
+  /** A cell to point out: `plain` for a new value, or the tone of a doubtful one. */
+  readonly stamp?: Pick<Note, 'text' | 'tone'>;
 }
 
 const LINES_MAX = 2000;
-const CELL_LETTERS_MAX = 28;
+const LINE_LETTERS_MAX = 100;
+const PROSE_LETTERS_MAX = 46;
+/** The lowest ranks of these classes of columns. */
+const [ORDINARY, DECISIVE] = [-30, 40];
+const DECISIVE_COLUMN =
+  /^(?:NODE|IP|MESSAGE|REASON|LABELS|STATUS|PORT\(S\)|ENDPOINTS|TARGETS|KIND|APIVERSION)$/;
 const HEADER = /^[A-Z][A-Z\d()%/_. -]*(?:\([a-z%]+\))?(?: {2,}[A-Z][\w()%/ .-]*)+$/;
 /** A table loses these first, in this order. */
 const ROUTINE_COLUMNS = [
@@ -27,6 +41,7 @@ const ROUTINE_COLUMNS = [
   'RESTARTS',
   'LAST SEEN',
   'UP-TO-DATE',
+  'UPDATED',
 ];
 
 export const linesOf = (output: readonly LogEvent[]): readonly OutputLine[] =>
@@ -44,68 +59,140 @@ export const isHeader = ({ text }: OutputLine): boolean => HEADER.test(text);
 
 const cellsOf = ({ text }: OutputLine): readonly string[] => text.split(/ {2,}/);
 
-/** One table, with narrow gaps. Empty and routine columns go first, and then those on the right. */
-function fitTable(lines: readonly OutputLine[], lettersMax: number): readonly OutputLine[] {
-  const [header] = lines.filter(isHeader);
-  const starts = header && [...header.text.matchAll(/(?<=^| {2})\S/g)].map(({ index }) => index);
+interface Column {
+  readonly index: number;
+  /** The lowest is left out first. */
+  readonly rank: number;
+  width: number;
+}
+
+interface Table {
+  readonly rows: ReadonlyMap<OutputLine, readonly string[]>;
+  readonly columns: readonly Column[];
+}
+
+function rankOfColumn(names: readonly string[], index: number, cells: readonly string[]): number {
+  const name = names[index] ?? '';
+  const isEmpty = cells.every((cell) => /^(?:<none>|<unset>|)$/.test(cell));
+  const hasRestarts = name === 'RESTARTS' && cells.some((cell) => cell !== '0');
+  if (hasRestarts || DECISIVE_COLUMN.test(name)) return DECISIVE + index;
+  if (ROUTINE_COLUMNS.includes(name)) return ROUTINE_COLUMNS.indexOf(name) - 50;
+  if (index === 0 || name === 'NAME') return 100 + index;
+  if (isEmpty) return -60;
+  // Flags such as -o wide add their columns after AGE.
+  const isAdded = names.slice(0, index).includes('AGE');
+  const isMessage = names.length === 0 && cells.some((cell) => cell.split(' ').length > 3);
+  return isAdded || isMessage ? DECISIVE + index : -index;
+}
+
+/** Undefined for a block that is no table. Its header names the columns even if it is not shown. */
+function tableOf(block: readonly OutputLine[], shown: readonly OutputLine[]): Table | undefined {
+  const header = block.slice(0, 1).find(isHeader);
+  if (!header && !block.every(({ text }) => /^\S*[^\s:] {2,}\S.* {2,}/.test(text))) return undefined;
+  const names = header ? cellsOf(header) : [];
+  const starts = [...(header?.text ?? '').matchAll(/(?<=^| {2})\S/g)].map(({ index }) => index);
+  // Only its position shows where an empty cell is.
   const split = (line: OutputLine) =>
-    starts?.map((start, i) => line.text.slice(start, starts[i + 1]).trim()) ?? cellsOf(line);
-  const count = starts?.length ?? Math.max(...lines.map((line) => cellsOf(line).length));
-  const rows = lines.map((line) =>
-    split(line).map((cell, i) =>
-      elide(
-        cell,
-        i === count - 1
-          ? Math.max(CELL_LETTERS_MAX, lettersMax * 0.55)
-          : Math.min(CELL_LETTERS_MAX, lettersMax * 0.6),
-      ),
-    ),
-  );
-  const columns = Array.from({ length: count }, (_, i) => {
-    const cells = rows.map((row) => row[i] ?? '');
-    const isEmpty = cells.slice(header ? 1 : 0).every((cell) => /^(?:<none>|<unset>|0|)$/.test(cell));
-    const name = header ? (cells[0] ?? '') : '';
-    // Restarts that have happened are no routine.
-    const routine = name === 'RESTARTS' && !isEmpty ? -1 : ROUTINE_COLUMNS.indexOf(name);
-    const rank =
-      i === 0 || name === 'NAME'
-        ? 100 + i
-        : routine >= 0
-          ? routine - 50
-          : isEmpty
-            ? -60
-            : /^(?:NODE|IP|MESSAGE|LABELS|STATUS|PORT\(S\))$/.test(name)
-              ? 50 - i
-              : -i;
-    return { i, rank, width: Math.max(...cells.map((cell) => cell.length)) };
+    !header || cellsOf(line).length === names.length
+      ? cellsOf(line)
+      : starts.map((start, i) => line.text.slice(start, starts[i + 1]).trim());
+  const rows = new Map(shown.map((line) => [line, split(line)]));
+  const count = Math.max(0, ...[...rows.values()].map((cells) => cells.length));
+  const columns = Array.from({ length: count }, (_, index) => {
+    const cellOf = (line: OutputLine) => rows.get(line)?.[index] ?? '';
+    return {
+      index,
+      rank: rankOfColumn(names, index, shown.filter((line) => line !== header).map(cellOf)),
+      width: Math.min(LINE_LETTERS_MAX, Math.max(...shown.map((line) => cellOf(line).length))),
+    };
   });
-  let kept = columns;
-  const widthOf = () => kept.reduce((sum, { width }) => sum + width + 2, kept === columns ? -2 : 1);
-  for (const column of columns.toSorted((a, b) => a.rank - b.rank).slice(0, -1))
-    if (widthOf() > lettersMax) kept = kept.filter((one) => one !== column);
-  return lines.map((line, n) => ({
+  return { rows, columns };
+}
+
+const lettersOfColumns = (columns: readonly Column[], isWhole: boolean): number =>
+  columns.reduce((sum, { width }) => sum + width + 2, isWhole ? -2 : 1);
+
+/** Routine columns go first. Long cells are shortened before a column that matters is left out. */
+function narrowed(columns: readonly Column[], lettersMax: number): readonly Column[] {
+  let kept = columns.map((column) => ({ ...column }));
+  const isTooWide = () => lettersOfColumns(kept, kept.length === columns.length) > lettersMax;
+  const drop = (below: number) => {
+    for (const column of kept.toSorted((a, b) => a.rank - b.rank).slice(0, -1))
+      if (column.rank < below && isTooWide()) kept = kept.filter((one) => one !== column);
+  };
+  const shrink = (min: number) => {
+    while (isTooWide()) {
+      const [widest] = kept.toSorted((a, b) => b.width - a.width);
+      if (widest === undefined || widest.width <= min) return;
+      widest.width -= 1;
+    }
+  };
+  drop(ORDINARY);
+  shrink(24);
+  drop(DECISIVE);
+  shrink(16);
+  drop(Number.POSITIVE_INFINITY);
+  return kept;
+}
+
+/** A name loses its middle, and a sentence or a list its end. */
+const shortened = (cell: string, width: number): string =>
+  cell.length > width && /[ ,=]/.test(cell) ? `${cell.slice(0, width - 1)}…` : elide(cell, width);
+
+function fitTable({ rows, columns }: Table, lettersMax: number): readonly OutputLine[] {
+  const kept = narrowed(columns, lettersMax);
+  return [...rows].map(([line, cells], n) => ({
     ...line,
     text: [
-      ...kept.map(({ i, width }) => (rows[n]?.[i] ?? '').padEnd(width)),
-      kept !== columns && n === 0 ? '…' : '',
+      ...kept.map(({ index, width }) => shortened(cells[index] ?? '', width).padEnd(width)),
+      kept.length < columns.length && n === 0 ? '…' : '',
     ]
       .join('  ')
       .trimEnd(),
   }));
 }
 
-/** Narrows each table, and the gap between a field and its value. */
-export function fitColumns(lines: readonly OutputLine[], lettersMax: number): readonly OutputLine[] {
+function blocksOf(lines: readonly OutputLine[]): readonly (readonly OutputLine[])[] {
   const blocks: OutputLine[][] = [];
   for (const line of lines) {
-    if (blocks.length === 0 || isHeader(line) || line.isError || blocks.at(-1)?.[0]?.isError) blocks.push([]);
+    const first = blocks.at(-1)?.[0];
+    const endsTable = first && isHeader(first) && cellsOf(line).length < 2;
+    if (!first || endsTable || isHeader(line) || line.isError || first.isError) blocks.push([]);
     blocks.at(-1)?.push(line);
   }
-  return blocks.flatMap((block) =>
-    isHeader(block[0] as OutputLine) || block.every((line) => /^\S+[^\s:] {2,}\S+ {2,}/.test(line.text))
-      ? fitTable(block, lettersMax)
-      : block.map((line) => ({ ...line, text: line.text.replaceAll(/(?<=\S) {3,}/g, '  ') })),
-  );
+  return blocks;
+}
+
+const squeezed = (line: OutputLine): OutputLine => ({
+  ...line,
+  text: line.text.replaceAll(/(?<=\S) {3,}/g, '  '),
+});
+
+/** Narrows each table, and the gap between a field and its value. It returns only the `shown` lines. */
+export function fitColumns(
+  lines: readonly OutputLine[],
+  lettersMax: number,
+  shown: readonly OutputLine[] = lines,
+): readonly OutputLine[] {
+  const isShown = new Set(shown);
+  return blocksOf(lines).flatMap((block) => {
+    const own = block.filter((line) => isShown.has(line));
+    const table = tableOf(block, own);
+    return table ? fitTable(table, lettersMax) : own.map(squeezed);
+  });
+}
+
+/** The width that the output should get: a small table as a whole, and a larger one without its routine columns. */
+export function lettersOf(lines: readonly OutputLine[]): number {
+  const widths = blocksOf(lines).map((block) => {
+    const columns = tableOf(block, block)?.columns;
+    if (!columns)
+      return Math.min(PROSE_LETTERS_MAX, Math.max(...block.map((line) => squeezed(line).text.length)));
+    const whole = lettersOfColumns(columns, true);
+    const wanted = columns.filter(({ rank }) => rank >= ORDINARY);
+    return whole <= PROSE_LETTERS_MAX ? whole : lettersOfColumns(wanted, wanted.length === columns.length);
+  });
+  return Math.max(0, ...widths);
 }
 
 const depthOf = ({ text }: OutputLine): number => text.length - text.trimStart().length;
@@ -116,8 +203,11 @@ const depthOf = ({ text }: OutputLine): number => text.length - text.trimStart()
  */
 export function foldLines(lines: readonly OutputLine[], max: number): readonly OutputLine[] {
   if (lines.length <= max) return lines;
-  const rankOf = (line: OutputLine, i: number) => {
-    if (line.isError || (i === 0 && isHeader(line))) return -2;
+  const headers = lines.filter(isHeader);
+  const rankOf = (line: OutputLine) => {
+    // One header among the rows of several tables would mislead.
+    if (line.isError || (headers.length === 1 && headers[0] === line)) return -2;
+    if (line.rank !== undefined) return line.rank;
     if (line.colour) return -1;
     return line.isKept
       ? -0.5
@@ -125,7 +215,7 @@ export function foldLines(lines: readonly OutputLine[], max: number): readonly O
   };
   const kept = new Set(
     lines
-      .map((line, i) => ({ line, rank: rankOf(line, i) }))
+      .map((line) => ({ line, rank: rankOf(line) }))
       .toSorted((a, b) => a.rank - b.rank)
       .slice(0, max - 1)
       .map(({ line }) => line),

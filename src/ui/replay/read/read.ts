@@ -1,155 +1,130 @@
 /** A read, in two clicks: the request, and the records that become the output. */
-import type { Pod } from '../../../kube/types/pod.ts';
-import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
-import type { Call } from '../command/calls.ts';
-import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
-import { clusterAt } from '../parts/places.ts';
-import { answeredAtUs, clientOf, type Picture, type Shot } from '../parts/shot.ts';
+import { elide } from '../../diagram/measure-text.ts';
+import { answeredAtUs, type Picture, type Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
-import { answerDrawing, type ReadAnswer } from './answer-step.ts';
-import { type Origin, requestDrawing } from './request-step.ts';
-import { rowFinder, type Source, sourcesOf } from './sources.ts';
+import { firstOf, isModelLimit } from '../parts/typed.ts';
+import { answerDrawing } from './answer-step.ts';
+import { omittedKindsOf } from './groups.ts';
+import { isHistory } from './lines.ts';
+import { nodeOf, type Reading, readingOf } from './reading.ts';
+import { requestShot } from './request-step.ts';
+import { nameIn, pluralOf } from './sources.ts';
 
-/** The lines of a document that say most about its object. */
-const TELLING =
-  /^(?:(?:  )?(?:"?kind"?|name|replicas|readyReplicas|phase|nodeName|clusterIP|metadata|spec|status|data)|Name|Status|Node|Replicas|Selector|Endpoints|IP|Type|Taints| *(?:Image|State|Last State|Reason)):/;
-const EVENT_LINES_MAX = 3;
+type Names = readonly [Named<'what'>, Named<'why'>];
 
-function originOf({ attributes, phases }: Call): Origin {
-  if (attributes.verb === 'list') return 'cached';
-  return phases.some(({ to }) => to === 'etcd') ? 'direct' : 'computed';
+const hasError = ({ terminal }: Reading): boolean => terminal.lines.some(({ isError }) => isError);
+
+const namesakeOf = ({ focus: { elsewhere, missing } }: Reading) =>
+  elsewhere.find((one) => nameIn(one) === missing[0]);
+
+const lacksNamespace = ({ focus: { namespace }, cluster }: Reading): boolean =>
+  namespace !== '' && cluster.get(`namespaces/${namespace}`) === undefined;
+
+/** A related list that came back empty, such as the Pods of a Deployment. */
+const emptySourceOf = ({ sources: [, ...related] }: Reading) =>
+  related.find(({ returned, selector }) => returned.length === 0 && selector !== '');
+
+function nothingFound(read: Reading): Names {
+  const { focus, client, form } = read;
+  const isMissing = focus.missing.length > 0;
+  const why = firstOf<Named<'why'>>(
+    [
+      [client === 'helm', 'read.helm'],
+      [namesakeOf(read) !== undefined, 'read.misplaced'],
+      [lacksNamespace(read), 'read.noNamespace'],
+      [isMissing, hasError(read) ? 'read.missing' : 'read.tolerated'],
+      [focus.others.length > 0, 'read.unmatched'],
+      [focus.elsewhere.length > 0, 'read.elsewhere'],
+    ],
+    'read.empty',
+  );
+  return [isMissing ? 'read.missing' : form === 'kinds' ? 'read.noKinds' : 'read.empty', why];
 }
 
-/** Gives each row its record's key. In a report, the latest Events get the key of their resource. */
-function keyed(lines: readonly OutputLine[], sources: readonly Source[]): readonly OutputLine[] {
-  const find = rowFinder(sources);
-  const start = lines.findLastIndex(({ text }) => text.startsWith('Events:'));
-  if (
-    start < 0 &&
-    !lines.some(({ text }) => /^\s*"?\w+"?:(?:\s|$)/.test(text) && !/^(?:error|Error|Warning)/.test(text))
-  )
-    return lines.map((line) => {
-      const key = find(line)?.key;
-      return key ? { ...line, key } : line;
-    });
-  const events = start < 0 ? [] : lines.slice(start + 3).slice(-EVENT_LINES_MAX);
-  const brief = (line: OutputLine) => {
-    const [, reason, ...rest] = line.text.trim().split(/ {2,}/);
-    return `  ${reason}: ${rest.at(-1)}`;
-  };
-  return lines.map((line, i) => {
-    if (events.includes(line)) return { ...line, text: brief(line), isKept: true };
-    return i === start ? { ...line, key: 'events' } : { ...line, isKept: TELLING.test(line.text) };
-  });
+function failure(read: Reading): Names {
+  return firstOf<Names>(
+    [
+      [read.sources.some(({ missing }) => missing.length > 0), ['read.partly', 'read.partly']],
+      [isModelLimit(read.terminal.lines), ['read.failed', 'read.limit']],
+      [emptySourceOf(read) !== undefined, ['read.unselected', 'read.unselected']],
+    ],
+    ['read.failed', 'read.failed'],
+  );
 }
 
-function whyOf({
-  sources: [
-    {
-      calls: [{ query }],
-    },
-  ],
-  stale,
-  client,
-  terminal,
-}: ReadAnswer): Named<'why'> {
-  if (stale.length > 0) return 'read.stale';
-  if (client === 'helm') return 'read.helm';
-  if (/\s\|\s/.test(terminal.command)) return 'read.piped';
-  return query.has('labelSelector') || query.has('fieldSelector') ? 'read.selector' : 'read.rows';
+function whatOf({ form, focus, typed, terminal: { lines }, stale, client }: Reading): Named<'what'> {
+  const rows = lines.filter(({ isRow }) => isRow).length;
+  const isWhole = /^(?:yaml|json)$/.test(typed.format);
+  return firstOf<Named<'what'>>(
+    [
+      [stale.length > 0, 'read.stale'],
+      [lines.length === 0 && typed.file !== '', 'read.saved'],
+      [lines.length === 0 && typed.isSubstituted, 'read.substituted'],
+      [form === 'kinds', 'read.kinds'],
+      [form === 'report', 'read.combined'],
+      [isHistory(lines) && rows > 0, 'read.history'],
+      [client === 'helm', 'read.helm'],
+      [rows > 0, rows < focus.returned.length ? 'read.someRows' : 'read.rows'],
+      [typed.isPiped, 'read.piped'],
+      [isWhole, 'read.document'],
+    ],
+    'read.fields',
+  );
 }
 
-function captionNamesOf(read: ReadAnswer): readonly [Named<'what'>, Named<'why'>] {
-  const {
-    sources,
-    terminal: { lines },
-    client,
-  } = read;
-  const [first, second] = sources;
-  const rows = lines.filter(({ key }) => key?.includes('/')).length;
-  const isTable = rows > 0 || lines.some(isHeader);
-  if (first.returned.length === 0 && first.missing.length > 0)
-    return [
-      'read.missing',
-      first.elsewhere.some(({ object }) => object.metadata.name === first.missing[0])
-        ? 'read.misplaced'
-        : 'read.missing',
-    ];
-  if (client === 'helm') return ['read.fields', 'read.helm'];
-  if (second && rows === 0 && first.returned.length > 0)
-    return [
-      'read.combined',
-      sources.some(({ resource }) => resource === 'events') ? 'read.events' : 'read.combined',
-    ];
-  if (second) return ['read.kinds', 'read.kinds'];
-  if (first.returned.length === 0)
-    return ['read.empty', first.elsewhere.length > 0 ? 'read.elsewhere' : 'read.empty'];
-  if (isTable) return [rows > 0 && rows < first.returned.length ? 'read.someRows' : 'read.rows', whyOf(read)];
-  return lines.slice(0, 2).some(({ text }) => /^\s*"?apiVersion/.test(text))
-    ? ['read.document', 'read.document']
-    : ['read.fields', 'read.fields'];
+function whyOf(read: Reading): Named<'why'> {
+  const { form, focus, typed, terminal, sources, client, origin } = read;
+  const isTable = /^(?:wide)?$/.test(typed.format) && terminal.lines.some(({ isRow }) => isRow);
+  const hasEvents = sources.some(({ kind }) => kind === 'Event');
+  return firstOf<Named<'why'>>(
+    [
+      [read.stale.length > 0, 'read.stale'],
+      [client === 'helm', 'read.helm'],
+      [terminal.lines.some(({ text }) => text.includes('•••••')), 'read.secret'],
+      [typed.isSubstituted, 'read.substituted'],
+      [typed.isPiped, 'read.piped'],
+      [isHistory(terminal.lines), 'read.history'],
+      [form === 'kinds', omittedKindsOf(read).length === 3 ? 'read.all' : 'read.kinds'],
+      [form === 'report', hasEvents ? 'read.events' : 'read.combined'],
+      [/^(?:yaml|json)$/.test(typed.format), 'read.document'],
+      [origin === 'computed', 'read.computed'],
+      [hasEvents, 'read.eventList'],
+      [!isTable && typed.file === '', 'read.fields'],
+      [form === 'list' && focus.others.length > 0, 'read.selector'],
+    ],
+    'read.rows',
+  );
+}
+
+function namesOf(read: Reading): Names {
+  if (read.sources.every(({ returned }) => returned.length === 0)) return nothingFound(read);
+  return hasError(read) ? failure(read) : [whatOf(read), whyOf(read)];
 }
 
 export const readPicture: Picture = (exchange, command, t) => {
-  const { trace, prompt } = command;
-  const atUs = answeredAtUs(exchange, command);
-  const cluster = clusterAt(trace, exchange.calls.at(-1)?.response?.atUs ?? atUs);
-  const sources = sourcesOf(exchange.calls, cluster) as [Source, ...Source[]];
-  const [first] = sources;
-  const [calls, client] = [sources.flatMap((source) => source.calls), clientOf(exchange, command)];
-  const nodeOf = (key: string) =>
-    (key.startsWith('pods/') && cluster.index.get<Pod>(key)?.spec.nodeName) || '';
-  const subjects = sources.flatMap(({ returned }) => returned.map(({ key }) => key));
-  const stale = subjects.filter(
-    (key) => nodeOf(key) !== '' && isKubeletUnreachable(trace, cluster.us, `kubelet/${nodeOf(key)}`),
-  );
-  const lines = keyed(linesOf(exchange.output), sources);
-  const terminal = {
-    name: client,
-    command: prompt.text,
-    lines,
-    t,
-    ...(exchange.isFollowed && { note: t('replay.piped') }),
-  };
-  const read: ReadAnswer = {
-    client,
-    calls,
-    sources,
-    cluster,
-    t,
-    stale,
-    terminal,
-    origin: originOf(first.calls[0]),
-  };
-  const params = {
-    client,
-    kind: first.kind,
-    kinds: sources.length,
-    resource: first.calls[0].attributes.resource ?? '',
-    namespace: first.namespace,
-    name: first.missing[0] ?? '',
-    other:
-      first.elsewhere.find(({ object }) => object.metadata.name === first.missing[0])?.object.metadata
-        .namespace ?? '',
-    node: nodeOf(stale[0] ?? ''),
-    shown: lines.filter(({ key }) => key).length,
-  };
-  const request: Shot = {
-    atUs: first.calls[0].request.dueAtUs,
-    chapter: 'request',
-    ...caption(sources.length > 1 ? 'read.requests' : 'read.request', `read.${read.origin}`, {
-      ...params,
-      n: calls.length,
-    }),
-    draw: requestDrawing(read),
-  };
+  const read = readingOf(exchange, command, t);
+  const { client, focus, sources, cluster, stale, terminal, typed, form } = read;
+  const staleObject = cluster.get(stale[0] ?? '');
   const answer: Shot = {
-    atUs,
+    atUs: answeredAtUs(exchange, command),
     chapter: 'answer',
-    ...caption(...captionNamesOf(read), { ...params, n: first.returned.length }),
-    subjects: subjects.slice(0, 1),
+    ...caption(...namesOf(read), {
+      client,
+      kind: focus.kind,
+      kinds: sources.length,
+      resource: pluralOf(focus),
+      namespace: focus.namespace,
+      name: sources.flatMap(({ missing }) => missing)[0] ?? '',
+      other: namesakeOf(read)?.object.metadata.namespace ?? '',
+      related: emptySourceOf(read)?.kind ?? '',
+      node: staleObject ? nodeOf(staleObject) : '',
+      file: elide(typed.file, 30),
+      n: form === 'kinds' ? sources.flatMap(({ returned }) => returned).length : focus.returned.length,
+      shown: terminal.lines.filter(({ isRow }) => isRow).length,
+    }),
+    subjects: focus.returned.slice(0, 1).map(({ key }) => key),
     draw: answerDrawing(read),
   };
   // In a line with several commands, the gates are beside the point.
-  return command.exchanges.length > 1 ? [answer] : [request, answer];
+  return command.exchanges.length > 1 ? [answer] : [requestShot(read, form !== 'kinds'), answer];
 };

@@ -1,118 +1,153 @@
 /** The records that a read finds, as rows or as one large card. */
-import type { KubeObject } from '../../../kube/json/value.ts';
+import { isObject, type KubeObject } from '../../../kube/json/value.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
-import { fieldRow } from '../../forms/parts/records.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { bold, inkOf, QUIET, type Scale, TONES, word } from '../../shapes/basics.ts';
-import { recordName, recordShape, recordTitle } from '../../shapes/things/record.ts';
+import { clipped, QUIET, type Scale, TONES, word } from '../../shapes/basics.ts';
+import type { Field } from '../../shapes/poses/pose.ts';
+import { valueBox } from '../../shapes/records/record.ts';
+import { type RecordLook, recordName, recordShape } from '../../shapes/things/record.ts';
 import { plain, statusField, usualFields } from '../../story/poses/fields.ts';
 import { fullNameOf } from '../../story/poses/names.ts';
-import type { Source } from './sources.ts';
+import type { Room } from '../parts/answer.ts';
 
-const KIND_LETTERS_MAX = 11;
-const NAME_LETTERS_MIN = 12;
+const NAME_LETTERS_MIN = 10;
+const ROW_PADDING = 9;
 
-export const rowHeightOf = ({ subject }: Scale): number => subject * 1.6;
+export type RowRoom = Pick<Room, 'width' | 'size' | 'scale'>;
 
 /** A copy in kube-apiserver has an ID of its own, so that the stored record can be drawn too. */
 export const copyKeyOf = (key: string): string => `copy:${key}`;
 
-export const summaryOf = (object: KubeObject, cluster: Snapshot, t: Translate): string => {
-  const status =
-    statusField(object)?.value ?? (object.kind === 'Event' ? String(object['reason']) : undefined);
-  const [field] = usualFields(object, cluster, t);
-  return status ?? (field ? `${field.name} ${field.value}`.trim() : '');
-};
+export const lettersIn = (width: number, size: number): number =>
+  Math.max(3, Math.floor(width / size / MONO_ADVANCE_IN_EM));
 
-/** One line: a record that was returned, or one that was filtered out. Its name gets the width that `end` leaves. */
+export const MISSING: RecordLook = { colour: TONES.bad, state: 'missing' };
+export const FILTERED: RecordLook = { colour: QUIET, role: 'context', isCopy: true };
+
+/** Stands for an object that a request has named, and that does not exist. */
+export const absentRecord = (resource: string, kind: string, name: string): KeyedObject => ({
+  key: `${resource}/${name}`,
+  object: { apiVersion: '', kind, metadata: { name } },
+});
+
+/** Its status and its main fields. An object that is not stored has none. */
+export function fieldsOf(object: KubeObject, cluster: Snapshot, t: Translate): readonly Field[] {
+  if (object.apiVersion === '') return [];
+  const { reason, type } = object;
+  const status: Field | undefined =
+    object.kind === 'Event'
+      ? { ...plain('reason', String(reason)), tone: type === 'Warning' ? 'warning' : 'plain' }
+      : statusField(object);
+  const fields = [...(status ? [status] : []), ...usualFields(object, cluster, t)];
+  return fields
+    .filter((field, i) => fields.findIndex(({ name }) => name === field.name) === i)
+    .map(({ slots: _slots, ...field }) => field);
+}
+
+/** One value that stands for a record. */
+export function summaryOf(object: KubeObject, cluster: Snapshot, t: Translate): Field | undefined {
+  const [field] = fieldsOf(object, cluster, t);
+  if (field === undefined || field.look !== 'text' || /^(?:status|reason|clusterIP)$/.test(field.name))
+    return field;
+  return { ...field, value: `${field.name}: ${field.value}` };
+}
+
+function valuesAt(value: unknown, [name, ...rest]: readonly string[]): readonly unknown[] {
+  if (Array.isArray(value))
+    return value.flatMap((item: unknown) => valuesAt(item, name ? [name, ...rest] : []));
+  if (name === undefined) return [value];
+  return isObject(value) && Object.hasOwn(value, name) ? valuesAt(value[name], rest) : [];
+}
+
+/** The plain fields that the paths in a JSONPath, a template or a jq filter select. */
+export function pickedFields(object: KubeObject, typed: string): readonly Field[] {
+  const paths = typed.replaceAll(/\[[^\]]*\]/g, '').match(/\.(?:metadata|spec|status|data)(?:\.\w+)+/g) ?? [];
+  return [...new Set(paths)].flatMap((path) => {
+    const values = valuesAt(object, path.split('.').slice(1)).filter((value) => !isObject(value));
+    const isSecret = object.kind === 'Secret' && path.startsWith('.data');
+    return values.length > 0 ? plain(path, isSecret ? '•••••' : values.join(' ')) : [];
+  });
+}
+
+/** A value in at most this width. */
+export function fittedValue(field: Field, colour: string, width: number, size: number, scale: Scale): Box {
+  const boxOf = (lettersMax: number) => valueBox(field, colour, { ...scale, subject: size, lettersMax });
+  let letters = lettersIn(width, size);
+  while (letters > 3 && boxOf(letters).width > width) letters -= 1;
+  return boxOf(letters);
+}
+
+const shapeOf = ({ key, object }: KeyedObject, look: RecordLook) => ({
+  ...recordShape(look.isCopy ? copyKeyOf(key) : key, look),
+  ...(object.apiVersion !== '' && {
+    target: { kind: 'record', id: key, label: `${object.metadata.name} (${object.kind})` } as const,
+  }),
+});
+
+/** The kind and the name, or the name alone if both do not fit. */
+function titleOf({ object }: KeyedObject, { colour }: RecordLook, { width, size, scale }: RowRoom): Box {
+  const name = object.metadata.name ?? '';
+  const kind = word(object.kind, Math.max(13, Math.min(size, scale.label) - 1), 'var(--t2)');
+  const beside = Math.floor((width - kind.width - 6) / size / MONO_ADVANCE_IN_EM);
+  const short = fullNameOf(object);
+  const hasKind = beside >= Math.min(short.length, NAME_LETTERS_MIN * 2);
+  const letters = hasKind ? beside : lettersIn(width, size);
+  // A generated name keeps the start and the suffix that tell it from others.
+  const shown = name.length <= letters ? name : short.length <= letters ? short : elide(name, letters);
+  return row({ gap: 6 }, hasKind && kind, recordName({ name: shown, colour }, size));
+}
+
+/** The width that a row leaves for what follows its name. */
+export const endWidthOf = ({ object }: KeyedObject, { width, size }: RowRoom): number =>
+  width -
+  2 * ROW_PADDING -
+  16 -
+  Math.min(NAME_LETTERS_MIN, object.metadata.name?.length ?? 0) * size * MONO_ADVANCE_IN_EM;
+
+/** One line. Its name gets the width that `end` leaves. */
 export function recordRow(
-  { key, object }: KeyedObject,
-  colour: string | undefined,
-  scale: Scale,
-  width: number,
-  ...end: readonly Child[]
+  one: KeyedObject,
+  look: RecordLook,
+  room: RowRoom,
+  height: number,
+  end?: Child,
 ): Box {
-  const look = { colour: colour ?? QUIET, isCopy: true, role: colour ? 'subject' : 'context' } as const;
-  const [name, size] = [object.metadata.name ?? '', (scale.subject + scale.label) / 2];
-  const kind =
-    object.kind.length <= KIND_LETTERS_MAX && word(object.kind, Math.max(13, scale.label - 2), 'var(--t2)');
-  const rowOf = (...start: readonly Child[]) =>
-    row(
-      {
-        ...recordShape(copyKeyOf(key), look),
-        target: { kind: 'record', id: key, label: `${name} (${object.kind})` },
-        gap: scale.gap,
-        padding: [2, scale.padding],
-        height: rowHeightOf(scale),
-      },
-      ...start,
-      SPACER,
-      ...end,
-    );
-  const lettersBeside = (box: Child) =>
-    Math.floor((width - rowOf(box).width - scale.gap) / size / MONO_ADVANCE_IN_EM);
-  const shown = lettersBeside(kind) >= Math.min(name.length, NAME_LETTERS_MIN) && kind;
-  const letters = Math.max(5, lettersBeside(shown));
-  return rowOf(
-    shown,
-    recordName(
-      { name: elide(name.length <= letters ? name : fullNameOf(object), letters), colour: look.colour },
-      size,
-    ),
+  const width = room.width - 2 * ROW_PADDING - 15 - (end ? end.width : 0);
+  return row(
+    { ...shapeOf(one, look), padding: [1, ROW_PADDING], height },
+    titleOf(one, look, { ...room, width }),
+    SPACER,
+    end,
+    row({ width: 6 }),
   );
 }
 
-/** The first record of a source, or the place of the one that is missing. */
 export function recordCard(
-  { returned: [found], missing: [absent = ''], kind, resource }: Source,
-  cluster: Snapshot,
-  t: Translate,
-  scale: Scale,
-  isCopy: boolean,
-  fieldsMax: number,
+  one: KeyedObject,
+  look: RecordLook,
+  { width, size, scale }: RowRoom,
+  fields: readonly Field[],
 ): Box {
-  const key = found?.key ?? `${resource}/${absent}`;
-  const look = found
-    ? { colour: cluster.colourOf(found.object), isCopy }
-    : { colour: TONES.bad, state: 'missing' as const };
-  const { name = absent, namespace } = found?.object.metadata ?? {};
-  const status = found && statusField(found.object);
-  const fields = found
-    ? [
-        ...(status ? [status] : []),
-        ...usualFields(found.object, cluster, t),
-        ...(namespace ? [plain('namespace', namespace)] : []),
-      ]
-    : [];
+  const inner = width - 2 * scale.padding;
+  const fieldRow = (field: Field) => {
+    const name = clipped(elide(field.name, 26), Math.min(size, scale.label), inner * 0.55, 'var(--t2)');
+    const value = fittedValue(field, look.colour, inner - name.width - 8, size, scale);
+    return row({ height: size * 1.4 }, name, SPACER, value);
+  };
+  const { kind, metadata } = one.object;
+  const kindBox = clipped(kind, Math.min(size, scale.label), inner - 12, 'var(--t2)');
+  const nameBox = recordName(
+    { name: elide(metadata.name ?? '', lettersIn(inner, size)), colour: look.colour },
+    size,
+  );
   return column(
-    {
-      ...recordShape(isCopy ? copyKeyOf(key) : key, look),
-      ...(found && { target: { kind: 'record', id: key, label: `${name} (${kind})` } }),
-      gap: scale.gap - 2,
-      padding: [scale.padding * 0.7, scale.padding],
-      width: scale.subject * 13,
-    },
-    recordTitle(
-      { ...look, kind: elide(kind, scale.lettersMax + 6), name: elide(name, scale.lettersMax) },
-      scale,
-    ),
-    ...fields
-      .filter((field, i) => fields.findIndex(({ value }) => value === field.value) === i)
-      .slice(0, fieldsMax)
-      .map((field) =>
-        fieldRow(
-          {
-            ...field,
-            look: field.look === 'stamp' ? 'text' : field.look,
-            value: elide(field.value, scale.lettersMax - 4),
-          },
-          look.colour,
-          scale,
-        ),
-      ),
-    !found && bold(t('replay.read.missing'), scale.label, inkOf(TONES.bad)),
+    { ...shapeOf(one, look), gap: scale.gap - 2, padding: [scale.padding * 0.6, scale.padding], width },
+    kindBox.width + nameBox.width + 20 <= inner
+      ? row({ gap: 8 }, kindBox, nameBox)
+      : column({}, kindBox, nameBox),
+    ...fields.map(fieldRow),
   );
 }

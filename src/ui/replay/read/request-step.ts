@@ -1,10 +1,10 @@
 /** A read's first click: what is asked, the gates, and where kube-apiserver gets the answer. */
+import { plain } from '../../story/poses/fields.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
-import { bottomOf, centreOf, point, type Rect, rightOf } from '../../diagram/geometry.ts';
+import { bottomOf, centreOf, point, type Point, type Rect, rightOf } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { apiserverPanel, etcdPanel } from '../../forms/parts/panels.ts';
-import type { Translate } from '../../kit/i18n.ts';
 import {
   bold,
   code,
@@ -20,76 +20,96 @@ import {
 } from '../../shapes/basics.ts';
 import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
-import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import type { Call } from '../command/calls.ts';
 import { drawPlaces, INSET, sheetsBox } from '../parts/places.ts';
+import type { Shot } from '../parts/shot.ts';
+import { caption, type Named } from '../parts/texts.ts';
 import { clientPanel } from '../parts/terminal.ts';
 import { REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
-import { recordCard } from './records.ts';
-import type { Source } from './sources.ts';
+import { firstOf } from '../parts/typed.ts';
+import type { ReadRequest } from './reading.ts';
+import { absentRecord, fieldsOf, MISSING, recordCard } from './records.ts';
+import { pluralOf, type Source } from './sources.ts';
 
-const SHEETS_MAX = 9;
+const SHEETS_MAX = 6;
 const RESOURCES_MAX = 5;
-
-export type Origin = 'cached' | 'direct' | 'computed';
-
-export interface ReadRequest {
-  readonly client: string;
-  readonly calls: readonly Call[];
-  readonly sources: readonly [Source, ...Source[]];
-  readonly origin: Origin;
-  readonly cluster: Snapshot;
-  readonly t: Translate;
-}
 
 export const verbOf = (calls: readonly Call[]): string => {
   const verbs = [...new Set(calls.map(({ attributes }) => attributes.verb))];
-  return `${verbs.length > 1 ? 'GET' : verbs[0]}${calls.length > 1 ? ` ×${calls.length}` : ''}`;
+  return `${verbs.length > 1 ? 'read' : verbs[0]}${calls.length > 1 ? ` ×${calls.length}` : ''}`;
 };
 
-function fieldsOf({ sources, t }: ReadRequest): readonly (readonly [string, string])[] {
-  const [
-    {
-      calls: [{ attributes, query }],
-      namespace,
-      returned,
-      others,
-    },
-  ] = sources;
-  const isNamespaced = [...returned, ...others].some(({ object }) => object.metadata.namespace);
-  const scope = ['namespace', namespace || (isNamespaced ? t('replay.read.all') : '')] as const;
-  if (sources.length > 1)
+/** The names that the requests ask for. A watch names its object in a field selector. */
+const namesOf = ({ calls }: Source): readonly string[] =>
+  calls[0].attributes.verb === 'list'
+    ? []
+    : [...new Set(calls.map(({ attributes }) => attributes.name).filter(Boolean))];
+
+function attributesOf({ sources, t }: ReadRequest, max: number): readonly (readonly [string, string])[] {
+  const [first, second] = sources;
+  const [{ attributes, query }] = first.calls;
+  const scope = ['namespace', first.namespace || (first.isNamespaced ? t('replay.read.all') : '')] as const;
+  if (second) {
+    const shown = sources.slice(0, sources.length > max ? max - 1 : max);
+    const n = sources.length - shown.length;
     return [
-      ...sources.slice(0, RESOURCES_MAX).map(
-        ({
-          calls: [
-            {
-              attributes: { verb, resource, name },
-            },
-          ],
-        }) => [verb, [resource, verb === 'get' && name].filter(Boolean).join('/')] as const,
+      ...shown.map(
+        (source) =>
+          [
+            source.calls[0].attributes.verb,
+            [pluralOf(source), ...namesOf(source).slice(0, 1)].join('/'),
+          ] as const,
       ),
-      ...(sources.length > RESOURCES_MAX
-        ? [['…', t('replay.read.otherKinds', { n: sources.length - RESOURCES_MAX })] as const]
-        : []),
+      ['…', n > 0 ? t('replay.read.otherKinds', { n }) : ''],
       scope,
     ];
+  }
+  const names = namesOf(first);
   return [
     ['verb', attributes.verb],
     ['resource', [attributes.resource, attributes.subresource].filter(Boolean).join('/')],
     scope,
-    [
-      'name',
-      attributes.verb === 'get'
-        ? sources[0].calls
-            .map((call) => call.attributes.name)
-            .filter((name, i, all) => all.indexOf(name) === i)
-            .join(', ')
-        : '',
-    ],
-    ...['labelSelector', 'fieldSelector'].map((name) => [name, query.get(name) ?? ''] as const),
+    ['name', names.length > 1 ? `${names[0]} +${names.length - 1}` : names.join()],
+    ['labelSelector', first.selector],
+    ['fieldSelector', names.length > 0 ? '' : (query.get('fieldSelector') ?? '')],
   ];
+}
+
+/** The newest revision of any member. */
+const revisionAt = ({ trace, us }: Snapshot): number =>
+  Math.max(
+    0,
+    ...trace.parts().map((part) => {
+      const detail = part.startsWith('etcd') ? trace.viewStateAt(part, us)?.detail : undefined;
+      return detail?.kind === 'etcd' ? detail.revision : 0;
+    }),
+  );
+
+function revisionBox(id: string, { cluster, t }: ReadRequest, { scale, isNarrow }: Sketch): Box {
+  const paint = surface(tint(TONES.good, 0.05), { stroke: TONES.good, strokeWidth: 1.6 });
+  return row(
+    { gap: scale.gap },
+    !isNarrow && word(t('replay.read.revision'), scale.label, 'var(--t2)'),
+    row({ id, padding: [1, 8], paint }, code(String(revisionAt(cluster)), scale.subject, inkOf(TONES.good))),
+  );
+}
+
+/** The record that a read by name gets from etcd. */
+function storedBox({ sources: [first], cluster, t }: ReadRequest, { scale, isNarrow }: Sketch): Box {
+  const [found] = first.returned;
+  const room = { width: scale.subject * 16, size: scale.subject, scale };
+  const card = found
+    ? recordCard(
+        found,
+        { colour: cluster.colourOf(found.object) },
+        room,
+        fieldsOf(found.object, cluster, t).slice(0, isNarrow ? 0 : 2),
+      )
+    : recordCard(absentRecord(first.resource, first.kind, first.missing[0] ?? ''), MISSING, room, [
+        { ...plain('', t('replay.read.missing')), tone: 'bad' },
+      ]);
+  return row({ justify: 'centre' }, card);
 }
 
 const fieldBox = ([name, value]: readonly [string, string], scale: Scale, isTight: boolean): Box =>
@@ -101,7 +121,7 @@ const fieldBox = ([name, value]: readonly [string, string], scale: Scale, isTigh
     },
     word(name, scale.label, 'var(--t2)'),
     SPACER,
-    code(elide(value, scale.lettersMax - 2), scale.subject),
+    code(elide(value, isTight ? 18 : scale.lettersMax - 2), scale.subject),
   );
 
 function gatesBox(
@@ -140,23 +160,26 @@ function gatesBox(
 }
 
 /** The request passes two gates, and turns off before the third. */
-function drawTrails(sketch: Sketch, { calls, origin, t }: ReadRequest): void {
+function drawTrails(sketch: Sketch, read: ReadRequest): void {
+  const { calls, origin } = read;
   const { scale, isNarrow } = sketch;
-  const [client, server, etcd, cache] = ['client', 'apiserver', 'etcd', 'cache'].map((id) =>
-    sketch.rectOf(id),
-  ) as [Rect, Rect, Rect, Rect];
+  const [client, server, cache] = ['client', 'apiserver', 'cache'].map((id) => sketch.rectOf(id)) as [
+    Rect,
+    Rect,
+    Rect,
+  ];
   const { y } = centreOf(sketch.rectOf('place:authentication'));
   const turn = point(
     (rightOf(sketch.rectOf('station:authorization')) + sketch.rectOf('station:admission').x) / 2,
     y,
   );
-  const count = origin === 'computed' ? 1 : 2;
+  const count = origin === 'cached' || origin === 'direct' ? 2 : 1;
   const edge = server.x + scale.padding / 2 - 1;
   const entry = isNarrow ? [point(edge, bottomOf(client)), point(edge, y)] : [point(rightOf(client), y)];
   const at = isNarrow
     ? point(edge + scale.subject * 4, (bottomOf(client) + server.y) / 2)
     : point((rightOf(client) + server.x) / 2 - 3, y);
-  const end = origin === 'cached' ? [point(turn.x, cache.y)] : [];
+  const end = origin === 'cached' || origin === 'watched' ? [point(turn.x, cache.y)] : [];
   sketch.trail('request', [...entry, turn, ...end], {
     verb: verbOf(calls),
     colour: REQUEST_COLOUR,
@@ -168,70 +191,122 @@ function drawTrails(sketch: Sketch, { calls, origin, t }: ReadRequest): void {
     const gate = gateBox(id, i < 2 ? 'good' : 'plain', scale.subject * 1.3);
     sketch.label(`mark:${id}`, gate, centreOf(sketch.rectOf(`place:${id}`)));
   }
-  if (origin === 'computed') return;
-  const x = origin === 'cached' ? rightOf(cache) - scale.padding : turn.x;
-  const from = origin === 'cached' ? point(x, isNarrow ? bottomOf(cache) : cache.y) : turn;
-  const [near, far] = isNarrow ? [bottomOf(server), etcd.y] : [server.y, bottomOf(etcd)];
-  const verb = t(origin === 'cached' ? 'replay.read.check' : 'replay.read.read');
-  const shift = origin === 'cached' ? trailLabel(1, verb, INK, scale).width / 2 - scale.padding : 0;
-  sketch.trail('storage', [from, point(x, far)], {
-    verb,
-    colour: REQUEST_COLOUR,
-    at: point(x - shift, (near + far) / 2 + (isNarrow ? -4 : 4)),
-    index: 1,
-    count,
-  });
+  if (count === 2) drawStorageTrail(sketch, read, turn);
 }
 
-export function requestDrawing(read: ReadRequest): Drawing {
+/** A list compares the cache's revision with etcd's. A get reads the record itself. */
+function drawStorageTrail(sketch: Sketch, { origin, t }: ReadRequest, turn: Point): void {
+  const { scale, isNarrow } = sketch;
+  const [server, etcd] = [sketch.rectOf('apiserver'), sketch.rectOf('etcd')];
+  const [near, far] = isNarrow ? [bottomOf(server), etcd.y] : [server.y, bottomOf(etcd)];
+  const [y, trail] = [(near + far) / 2, { colour: REQUEST_COLOUR, index: 1, count: 2 }];
+  if (origin === 'direct') {
+    const at = point(turn.x, y + (isNarrow ? -4 : 4));
+    sketch.trail('storage', [turn, point(turn.x, far)], { ...trail, verb: t('replay.read.read'), at });
+    return;
+  }
+  const [own, stored] = [sketch.rectOf('revision:cache'), sketch.rectOf('revision:etcd')];
+  const [x, verb] = [rightOf(stored) - scale.subject * 0.8, t('replay.read.check')];
+  const ends = isNarrow ? [bottomOf(own), stored.y] : [own.y, bottomOf(stored)];
+  const at = point(x + scale.subject - trailLabel(1, verb, INK, scale).width / 2, y);
+  sketch.trail(
+    'storage',
+    ends.map((end) => point(x, end)),
+    { ...trail, verb, at },
+  );
+}
+
+function requestDrawing(read: ReadRequest): Drawing {
   const { sources, cluster, origin, t } = read;
-  const [first] = sources;
   const colours = sources
     .flatMap(({ returned, others, elsewhere }) => [...returned, ...others, ...elsewhere])
     .slice(0, SHEETS_MAX)
     .map(({ object }) => cluster.colourOf(object));
-  const sheets = (scale: Scale, isCopy: boolean) =>
-    colours.length > 0
-      ? sheetsBox(colours, scale.subject * 1.7, isCopy)
-      : word(t('replay.read.none'), scale.subject);
-  return (sketch) => {
-    const { scale, isNarrow } = sketch;
-    const fields = fieldsOf(read).filter(([, value]) => value !== '');
-    const cache = column(
+  const sheets = ({ subject }: Scale, isCopy: boolean) =>
+    colours.length > 0 ? sheetsBox(colours, subject * 1.7, isCopy) : word(t('replay.read.none'), subject);
+  const cacheBox = (sketch: Sketch) => {
+    const { scale } = sketch;
+    return column(
       { id: 'cache', gap: scale.gap, padding: [scale.gap * 1.5, scale.padding], paint: INSET },
       row(
         { gap: scale.gap },
         bold(t('replay.read.cache'), scale.subject),
         word(t('replay.read.copies'), scale.label, 'var(--t2)'),
       ),
-      sheets(scale, true),
+      row(
+        { gap: 8 },
+        sheets(scale, true),
+        SPACER,
+        origin === 'cached' && revisionBox('revision:cache', read, sketch),
+      ),
     );
-    const stored =
-      origin === 'direct'
-        ? row(
-            { justify: 'centre' },
-            { ...recordCard(first, cluster, t, scale, false, 1), cue: spanOf(1, 2)[1] },
-          )
-        : sheets(scale, false);
+  };
+  const etcdBox = (sketch: Sketch) => {
+    const { scale, isNarrow } = sketch;
+    if (origin === 'direct') return etcdPanel(scale, {}, storedBox(read, sketch));
+    const stored = row(
+      { grow: 6, gap: 8 },
+      !isNarrow && sheets(scale, false),
+      SPACER,
+      revisionBox('revision:etcd', read, sketch),
+      row({ width: scale.padding - 8 }),
+    );
+    return etcdPanel(scale, { note: stored });
+  };
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const fields = attributesOf(read, isNarrow ? 3 : RESOURCES_MAX).filter(([, value]) => value !== '');
+    const asksEtcd = origin === 'cached' || origin === 'direct';
+    const hasCache = origin === 'cached' || origin === 'watched';
     drawPlaces(sketch, {
       cluster,
       t,
       client: clientPanel(
         read.client,
         scale,
-        { width: scale.subject * 16 },
+        { width: scale.subject * (sketch.area.width < 1000 ? 13 : 19) },
         column(
           { grow: 1, gap: scale.gap, justify: 'centre' },
-          ...fields.map((field) => fieldBox(field, scale, isNarrow)),
+          ...fields.map((field) => fieldBox(field, scale, sketch.area.width < 1000)),
         ),
       ),
-      apiserver: apiserverPanel(scale, { grow: 1 }, gatesBox(read, sketch), origin === 'cached' && cache),
-      ...(origin !== 'computed' && {
-        etcd: etcdPanel(scale, origin === 'cached' ? { note: stored } : {}, origin === 'direct' && stored),
-      }),
+      apiserver: apiserverPanel(scale, { grow: 1 }, gatesBox(read, sketch), hasCache && cacheBox(sketch)),
+      ...(asksEtcd && { etcd: etcdBox(sketch), rise: scale.label + 34 }),
       inlet: roomFor(sketch, verbOf(read.calls)),
-      rise: origin === 'computed' ? 10 : scale.label + 34,
     });
     drawTrails(sketch, read);
+  };
+}
+
+/** Its caption says what is asked for. `isRelated`: the first source leads to the others. */
+export function requestShot(read: ReadRequest, isRelated = false): Shot {
+  const { sources, origin, client } = read;
+  const [first, second] = sources;
+  const names = namesOf(first);
+  const isWatch = origin === 'watched';
+  const what = firstOf<Named<'what'>>(
+    [
+      [isWatch, names.length === 1 ? 'watch.askOne' : 'watch.ask'],
+      [second !== undefined, isRelated ? 'read.askRelated' : 'read.askKinds'],
+      [names.length > 0, names.length === 1 ? 'read.askOne' : 'read.askNames'],
+      [first.selector !== '' || first.calls[0].query.has('fieldSelector'), 'read.askSelected'],
+      [first.namespace !== '', 'read.askNamespace'],
+      [first.isNamespaced, 'read.askEverywhere'],
+    ],
+    'read.askAll',
+  );
+  return {
+    atUs: first.calls[0].request.dueAtUs,
+    chapter: 'request',
+    ...caption(what, `read.${origin}`, {
+      client,
+      kind: first.kind,
+      resource: pluralOf(first),
+      namespace: first.namespace,
+      name: names[0] ?? '',
+      selector: first.selector || (first.calls[0].query.get('fieldSelector') ?? ''),
+      n: second ? sources.length : names.length,
+    }),
+    draw: requestDrawing(read),
   };
 }

@@ -1,9 +1,9 @@
 /** What the reads of an exchange asked for, and what they returned and left out. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { findResource } from '../../../kube/kinds/kinds.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Call, resourceKeyOf } from '../command/calls.ts';
-import { isHeader, type OutputLine } from '../parts/output.ts';
 
 /** The reads of one resource. */
 export interface Source {
@@ -18,6 +18,9 @@ export interface Source {
   readonly elsewhere: readonly KeyedObject[];
   /** The names that were not found. */
   readonly missing: readonly string[];
+  /** The label selector, or empty. */
+  readonly selector: string;
+  readonly isNamespaced: boolean;
 }
 
 function keysOf(call: Call): readonly string[] {
@@ -27,10 +30,23 @@ function keysOf(call: Call): readonly string[] {
   return items.map((item) => `${resourceKeyOf(call)}/${item}`);
 }
 
-export function sourcesOf(calls: readonly Call[], cluster: Snapshot): readonly Source[] {
+/** Beside reads by name, a list only served to find the names. Its other objects are not part of the answer. */
+function returnedKeysOf(calls: readonly Call[], words: ReadonlySet<string>): ReadonlySet<string> {
+  const hasNames = calls.some(({ attributes }) => attributes.verb === 'get');
+  return new Set(
+    calls.flatMap((call) =>
+      keysOf(call).filter(
+        (key) => !hasNames || call.attributes.verb === 'get' || words.has(key.split('/').at(-1) ?? ''),
+      ),
+    ),
+  );
+}
+
+/** `words` are those of the output. */
+export function sourcesOf(calls: readonly Call[], cluster: Snapshot, words: ReadonlySet<string>): Sources {
   const sources = [...groupBy(calls, resourceKeyOf)].map(([resource, own]): Source => {
     const [first] = own as [Call];
-    const keys = new Set(own.flatMap(keysOf));
+    const keys = returnedKeysOf(own, words);
     const namespace = resource === 'namespaces' ? '' : first.attributes.namespace;
     const rest = cluster.index.list(resource).filter(({ key }) => !keys.has(key));
     const isHere = ({ object }: KeyedObject) => namespace === '' || object.metadata.namespace === namespace;
@@ -47,30 +63,28 @@ export function sourcesOf(calls: readonly Call[], cluster: Snapshot): readonly S
       })),
       others: rest.filter(isHere),
       elsewhere: rest.filter((one) => !isHere(one)),
-      missing: own.filter(({ code }) => code === 404).map(({ attributes }) => attributes.name),
+      missing: [
+        ...new Set(own.filter(({ code }) => code === 404).map(({ attributes }) => attributes.name)),
+      ].filter(
+        // The name was a prefix, or the object appeared later.
+        (name) =>
+          ![...keys].some((key) => key.split('/').at(-1)?.startsWith(name) && own.length > keys.size + 1),
+      ),
+      selector: first.query.get('labelSelector') ?? '',
+      isNamespaced:
+        findResource(resource)?.namespaced ??
+        (namespace !== '' || cluster.index.list(resource).some(({ object }) => object.metadata.namespace)),
     };
   });
   // After a 404, kubectl checks whether the namespace exists.
   return sources.filter(
     ({ resource }, i) => i === 0 || resource !== 'namespaces' || sources[0]?.missing.length === 0,
-  );
+  ) as [Source];
 }
 
-/** The returned object that a row of a table names. */
-export function rowFinder(sources: readonly Source[]): (line: OutputLine) => KeyedObject | undefined {
-  const byName = groupBy(
-    sources.flatMap(({ returned }) => returned),
-    ({ object }) => object.metadata.name,
-  );
-  return (line) => {
-    const cells = line.text.split(/\s+/).slice(0, 2);
-    if (line.isError || isHeader(line) || cells[0] === '' || cells[0]?.endsWith(':')) return undefined;
-    const found = cells.flatMap((cell) => {
-      const [name, prefix] = cell.split('/').toReversed();
-      return (byName.get(name) ?? []).filter(
-        ({ object }) => !prefix || prefix.split('.')[0] === object.kind.toLowerCase(),
-      );
-    });
-    return found.find(({ object }) => object.metadata.namespace === cells[0]) ?? found[0];
-  };
-}
+export type Sources = readonly [Source, ...Source[]];
+
+export const nameIn = ({ object }: KeyedObject): string => object.metadata.name ?? '';
+
+/** The resource as the request names it, such as `deployments`. */
+export const pluralOf = ({ calls: [{ attributes }] }: Source): string => attributes.resource ?? '';

@@ -170,7 +170,6 @@ export interface Passage {
   readonly request: string;
   /** A refusal, or the answer to an access review. Empty if the request goes on to etcd. */
   readonly response: string;
-  readonly isAllowed?: boolean;
   readonly message: string;
   readonly chain: readonly ChainLink[];
   /** The disruption budget that an eviction would break. */

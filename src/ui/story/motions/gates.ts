@@ -9,7 +9,7 @@ import { authorizationOf } from '../../trace/api-requests/authorization.ts';
 import { reasonOf, requestModelOf } from '../../trace/api-requests/request-model.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import type { ChainLink, Gate, Passage } from '../../shapes/poses/pose.ts';
+import type { ChainLink, Gate } from '../../shapes/poses/pose.ts';
 import { GATES } from '../../shapes/control-plane/apiserver.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { caption } from '../texts.ts';
@@ -27,7 +27,7 @@ const STATUS_TEXTS: Readonly<Record<string, string>> = {
 const shortUser = (user: string): string => user.replace(/^system:serviceaccount:[^:]*:/, '');
 
 /** The most complete path from the user to the permission. */
-function chainOf(
+export function chainOf(
   access: AccessFacts,
   wanted: string,
   { trace, us, index }: Snapshot,
@@ -120,42 +120,4 @@ export function gateMotions(trace: TraceWindow, request: HopEvent): readonly Mot
     };
   };
   return [{ atUs: isRefused ? phase.atUs : request.dueAtUs, writes: [], show }];
-}
-
-/** `kubectl auth can-i`: the question itself passes the gates, and the authorizer answers it. Empty for other requests. */
-export function reviewMotions(trace: TraceWindow, request: HopEvent): readonly Motion[] {
-  const phase = trace.eventById(requestModelOf(trace, request, trace.frontierUs).phase) as
-    | PhaseEvent
-    | undefined;
-  const { review } = (phase?.data ?? {}) as { readonly review?: AccessFacts };
-  if (review === undefined) return [];
-  const { verb, resource, subresource, path } = review.attributes;
-  const wanted = `${verb} ${resource ?? path}${subresource && `/${subresource}`}`;
-  return gateMotions(trace, request).map((motion) => ({
-    ...motion,
-    isQuery: true,
-    show(cluster, t) {
-      const shot = motion.show(cluster, t);
-      const passage = shot.passage as Passage;
-      const { by } = authorizationOf(trace, review, cluster.us);
-      const answer = by === 'nobody' ? 'no' : 'yes';
-      return {
-        ...shot,
-        ...caption(`review.${answer}`, by === 'nobody' || by === 'rbac' ? 'review' : 'review.builtIn', {
-          name: shortUser(review.user),
-          wanted,
-        }),
-        passage: {
-          ...passage,
-          request: 'can-i',
-          response: answer,
-          isAllowed: answer === 'yes',
-          chain: chainOf(review, wanted, cluster, t),
-          gates: passage.gates.map((gate) =>
-            gate.id === 'authorization' ? { ...gate, result: t('stage.mayAsk') } : gate,
-          ),
-        },
-      };
-    },
-  }));
 }

@@ -89,8 +89,6 @@ export interface Motion {
   readonly scheduled?: string | undefined;
   /** It has no further details. */
   readonly isFinal?: boolean;
-  /** Its request succeeds without a write. */
-  readonly isQuery?: boolean;
   /** Gets the cluster after the motion. */
   readonly show: (cluster: Snapshot, t: Translate) => Shot;
 }

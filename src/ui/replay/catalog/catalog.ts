@@ -1,0 +1,106 @@
+/** What kube-apiserver knows about itself: discovery, OpenAPI schemas, its version and other paths. One click. */
+import type { Translate } from '../../kit/i18n.ts';
+import { TONES } from '../../shapes/basics.ts';
+import type { Call } from '../command/calls.ts';
+import { drawAnswer } from '../parts/answer.ts';
+import { linesOf, type OutputLine } from '../parts/output.ts';
+import { clusterAt } from '../parts/places.ts';
+import { answeredAtUs, clientOf, type Picture } from '../parts/shot.ts';
+import { caption } from '../parts/texts.ts';
+import { absencePill } from '../parts/trails.ts';
+import { firstOf, isModelLimit, terminalOf, typedOf } from '../parts/typed.ts';
+import { discoveryListing, preliminaryListing, unknownKindListing } from './discovery.ts';
+import { API_COLOUR, type Entry, entryContents, type Listing } from './entries.ts';
+import { schemaListing } from './schema.ts';
+
+const PATHS = [
+  ['/apis', /^\/apis?(?:\/|$)/, 'discovery'],
+  ['/openapi/v3', /^\/openapi/, 'openapi'],
+  ['/version', /^\/version/, 'version'],
+  ['/readyz', /^\/(?:health|live|ready)z/, 'health'],
+  ['/metrics', /^\/metrics/, 'metrics'],
+] as const;
+
+const pathOf = ({ request }: Call): string => request.label.split('?')[0] ?? '';
+const topicOf = (call: Call) => PATHS.find(([, pattern]) => pattern.test(pathOf(call)))?.[2];
+
+/** The path that was asked for, among the others that are no resource. */
+function pathListing(call: Call, lines: readonly OutputLine[], client: string, t: Translate): Listing {
+  const [path, topic, isMissing] = [pathOf(call), topicOf(call), call.code === 404];
+  const server = lines.find(({ text }) => text.startsWith('Server Version:'));
+  const detail = topic ? t(`replay.catalog.path.${topic}`) : '';
+  const asked: Entry = isMissing
+    ? { name: path, detail: t('replay.catalog.notServed'), role: 'missing', key: '' }
+    : {
+        name: path,
+        detail: server?.text.split(' ').at(-1) ?? detail,
+        role: 'asked',
+        key: server ? 'server' : '',
+      };
+  const others = PATHS.filter(([, , one]) => isMissing || one !== topic).map(
+    ([name, , one]): Entry => ({ name, detail: t(`replay.catalog.path.${one}`), role: 'other' }),
+  );
+  const name = firstOf<'noPath' | 'version' | 'health' | 'path'>(
+    [
+      [isMissing, 'noPath'],
+      [server !== undefined, 'version'],
+      [topic === 'health', 'health'],
+    ],
+    'path',
+  );
+  return {
+    title: t('replay.catalog.paths'),
+    entries: others.toSpliced(2, 0, asked),
+    lines: lines.map((line) =>
+      line === server ? { ...line, key: 'server' } : { ...line, isWrapped: lines.length < 3 },
+    ),
+    ...caption(`catalog.${name}`, `catalog.${name}`, { client, path }),
+  };
+}
+
+export const catalogPicture: Picture = (exchange, command, t) => {
+  const { calls, program } = exchange;
+  const [last, atUs] = [calls.at(-1), answeredAtUs(exchange, command)];
+  if (last === undefined) return [];
+  const [cluster, lines, client] = [
+    clusterAt(command.trace, atUs),
+    linesOf(exchange.output),
+    clientOf(exchange, command),
+  ];
+  const { text } = typedOf(exchange, command);
+  const topic = topicOf(last);
+  // Other programs ask for these paths only to prepare their own work.
+  const isAsked =
+    /^kubectl (?:get|version)$/.test(program) && (text.includes('--raw') || topic === 'version');
+  const why = isModelLimit(lines) ? 'read.limit' : 'catalog.preliminary';
+  const listing = unknownKindListing(lines, cluster, t) ??
+    (isAsked ? pathListing(last, lines, client, t) : undefined) ??
+    (topic === 'openapi' ? schemaListing(lines, text, t) : discoveryListing(lines, cluster, t)) ?? {
+      ...(topic === 'discovery'
+        ? preliminaryListing(lines, cluster, t)
+        : pathListing(last, lines, client, t)),
+      ...caption('catalog.preliminary', why, { client }),
+    };
+  const own = calls.filter((call) => topicOf(call) === topic);
+  return [
+    {
+      atUs,
+      chapter: 'answer',
+      what: listing.what,
+      why: listing.why,
+      draw: (sketch) =>
+        drawAnswer(sketch, {
+          cluster,
+          terminal: terminalOf(exchange, command, listing.lines, t),
+          request: own.length > 1 ? `get ×${own.length}` : 'get',
+          response: { verb: String(last.code), colour: last.code >= 400 ? TONES.bad : API_COLOUR },
+          gates: 2,
+          title: listing.title,
+          // A health check does test the connection to etcd.
+          etcdNote:
+            topic !== 'health' && absencePill(t('replay.catalog.notAsked'), { ...sketch.scale, label: 13 }),
+          contents: (room) => entryContents(listing, room),
+        }),
+    },
+  ];
+};

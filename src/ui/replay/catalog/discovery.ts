@@ -1,0 +1,152 @@
+/** Discovery: the API groups that kube-apiserver serves, with their resources. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { apiVersionOf } from '../../../kube/json/value.ts';
+import { type Resource, resources } from '../../../kube/kinds/kinds.ts';
+import type { Definition } from '../../../kube/schema/custom-resources/definition.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { OutputLine } from '../parts/output.ts';
+import { caption } from '../parts/texts.ts';
+import { firstOf } from '../parts/typed.ts';
+import type { Entry, Listing } from './entries.ts';
+
+/** These stand for their groups, in this order. */
+const FAMILIAR = ['pods', 'services', 'nodes', 'deployments', 'jobs', 'ingresses', 'roles', 'storageclasses'];
+const JOINED_MAX = 6;
+const METRICS = 'metrics.k8s.io';
+
+type Served = Pick<Resource, 'group' | 'version' | 'plural' | 'kind'>;
+
+const versionOf = ({ group, version }: Served): string => apiVersionOf(group, version);
+
+/** By API version. Custom resources come first, and then the familiar ones. */
+function groupsAt(cluster: Snapshot): ReadonlyMap<string, readonly Served[]> {
+  const custom = cluster.index
+    .list<Definition>('customresourcedefinitions.apiextensions.k8s.io')
+    .flatMap(({ object: { spec } }) =>
+      spec.versions
+        .filter(({ served }) => served)
+        .map(({ name }) => ({
+          group: spec.group,
+          version: name,
+          plural: spec.names.plural,
+          kind: spec.names.kind ?? '',
+        })),
+    );
+  const rankOf = ({ plural }: Served) =>
+    (FAMILIAR.indexOf(plural) + FAMILIAR.length + 1) % (FAMILIAR.length + 1);
+  return groupBy<Served, string>(
+    [...custom, ...resources.toSorted((a, b) => rankOf(a) - rankOf(b))],
+    versionOf,
+  );
+}
+
+const entriesOf = (groups: ReadonlyMap<string, readonly Served[]>): readonly Entry[] =>
+  [...groups].map(([name, served]) => ({
+    name,
+    detail: served.map(({ plural }) => plural).join(', '),
+    role: 'other',
+  }));
+
+const frameOf = (t: Translate): Pick<Listing, 'title' | 'rest'> => ({
+  title: t('replay.catalog.groups'),
+  rest: (n) => t('replay.catalog.moreGroups', { n }),
+});
+
+/** The row of a resource in api-resources, or the line of a group in api-versions. */
+function lineOf(lines: readonly OutputLine[], served: readonly Served[]): OutputLine | undefined {
+  const isAbout = (one: Served) => (line: OutputLine) => {
+    const cells = line.text.split(/\s+/);
+    return cells.length === 1
+      ? [versionOf(one), [one.plural, one.group].filter(Boolean).join('.')].includes(line.text)
+      : cells[0] === one.plural && cells.includes(versionOf(one));
+  };
+  return served.map((one) => lines.find(isAbout(one))).find(Boolean);
+}
+
+/** Each group is joined to one of its lines. Undefined if the output does not come from discovery. */
+export function discoveryListing(
+  lines: readonly OutputLine[],
+  cluster: Snapshot,
+  t: Translate,
+): Listing | undefined {
+  const groups = groupsAt(cluster);
+  const joined = new Map(
+    [...groups]
+      .flatMap(([name, served]) => {
+        const line = lineOf(lines, served);
+        return line ? [[line, name] as const] : [];
+      })
+      .slice(0, JOINED_MAX),
+  );
+  if (joined.size === 0) return undefined;
+  const names = lines.flatMap((line) => joined.get(line) ?? []);
+  const all = entriesOf(groups);
+  return {
+    ...frameOf(t),
+    entries: [
+      ...names.flatMap((key) =>
+        all.filter(({ name }) => name === key).map((entry): Entry => ({ ...entry, role: 'asked', key })),
+      ),
+      ...all.filter(({ name }) => !names.includes(name)),
+    ],
+    lines: lines.map((line) => {
+      const key = joined.get(line);
+      return key === undefined ? line : { ...line, key, isRow: true };
+    }),
+    ...caption('catalog.discovery', 'catalog.discovery'),
+  };
+}
+
+/** Undefined unless the client has looked for a kind that the server does not have. */
+export function unknownKindListing(
+  lines: readonly OutputLine[],
+  cluster: Snapshot,
+  t: Translate,
+): Listing | undefined {
+  const error = lines.flatMap(({ text, isError }) => (isError ? text : [])).join(' ');
+  const [, kind, version = ''] =
+    /no matches for kind "([^"]*)" in (?:version|group) "([^"]*)"/.exec(error) ?? [];
+  const type = /have a resource type "([^"]*)"/.exec(error)?.[1];
+  const name = kind ?? type ?? (error.includes('Metrics API not available') ? METRICS : undefined);
+  if (name === undefined) return undefined;
+  const groups = groupsAt(cluster);
+  const namesake = [...groups.values()].flat().find((one) => one.kind.toLowerCase() === kind?.toLowerCase());
+  const served = namesake ? versionOf(namesake) : '';
+  const why = firstOf<'metrics' | 'moved' | 'noDefinition' | 'unknown'>(
+    [
+      [name === METRICS, 'metrics'],
+      [namesake !== undefined, 'moved'],
+      [kind !== undefined, 'noDefinition'],
+    ],
+    'unknown',
+  );
+  return {
+    ...frameOf(t),
+    entries: [
+      { name: `${version} ${name}`.trim(), detail: t('replay.catalog.notServed'), role: 'missing', key: '' },
+      ...entriesOf(groups).map(
+        (entry): Entry =>
+          entry.name === served ? { ...entry, detail: namesake?.kind ?? '', role: 'asked' } : entry,
+      ),
+    ],
+    lines,
+    ...caption(version ? 'catalog.unknownVersion' : 'catalog.unknown', `catalog.${why}`, {
+      name,
+      version,
+      served,
+      kind: namesake?.kind ?? '',
+    }),
+  };
+}
+
+/** The client has only checked which kinds exist, and has done the rest itself. */
+export const preliminaryListing = (
+  lines: readonly OutputLine[],
+  cluster: Snapshot,
+  t: Translate,
+): Omit<Listing, 'what' | 'why'> => ({
+  ...frameOf(t),
+  entries: entriesOf(groupsAt(cluster)),
+  lines,
+});

@@ -1,0 +1,84 @@
+/** The things that kube-apiserver serves, as a column of rows. */
+import { type Box, column, row } from '../../diagram/box.ts';
+import { elide } from '../../diagram/measure-text.ts';
+import { clipped, code, GROUND, inkOf, LINE, surface, tint, TONES } from '../../shapes/basics.ts';
+import type { Text } from '../../../protocol/text.ts';
+import { type Contents, fullest, type Room } from '../parts/answer.ts';
+import type { OutputLine } from '../parts/output.ts';
+import { lettersIn } from '../read/records.ts';
+
+const ENTRIES_MAX = 7;
+const INDENT = 16;
+
+export const API_COLOUR = 'var(--w-http)';
+
+export interface Entry {
+  readonly name: string;
+  readonly detail: string;
+  /** `asked` is the answer, and `missing` was asked for in vain. */
+  readonly role: 'asked' | 'missing' | 'other';
+  /** The key of its lines in the output. Empty for the output as a whole. */
+  readonly key?: string;
+  readonly depth?: number;
+}
+
+/** One kind of answer that needs no stored object. */
+export interface Listing {
+  readonly title: string;
+  readonly entries: readonly Entry[];
+  /** Counts the entries that are left out. */
+  readonly rest?: (n: number) => string;
+  readonly lines: readonly OutputLine[];
+  readonly what: Text;
+  readonly why: Text;
+}
+
+const idOf = ({ name, depth = 0 }: Entry): string => `entry:${depth}:${name}`;
+const colourOf = ({ role }: Entry): string => (role === 'missing' ? TONES.bad : API_COLOUR);
+
+function entryRow(entry: Entry, { width, size, scale }: Room, height: number): Box {
+  const { name, detail, role, depth = 0 } = entry;
+  const [colour, isOther] = [colourOf(entry), role === 'other'];
+  const inset = Math.min(depth, 5) * INDENT;
+  const inner = width - inset - 20;
+  const title = code(elide(name, lettersIn(inner, size)), size, isOther ? 'var(--t2)' : inkOf(colour));
+  const rest = inner - title.width - 12;
+  const paint = isOther
+    ? surface(GROUND, { stroke: LINE, radius: 8 })
+    : surface(tint(colour), { stroke: colour, strokeWidth: 2, radius: 8, isDashed: role === 'missing' });
+  return row(
+    {},
+    row({ width: inset }),
+    row(
+      { id: idOf(entry), grow: 1, padding: [1, 10], height, paint },
+      title,
+      row({ grow: 1 }),
+      rest > 50 &&
+        detail !== '' &&
+        clipped(detail, Math.min(size, scale.label), rest, role === 'missing' ? inkOf(colour) : 'var(--t2)'),
+    ),
+  );
+}
+
+/** Those that the command is about keep their place when room is short. */
+export function entryContents({ entries, rest }: Listing, room: Room): Contents {
+  const ranks = { missing: 0, asked: 1, other: 2 };
+  const ranked = entries.toSorted((a, b) => ranks[a.role] - ranks[b.role]);
+  const height = room.size * (room.isNarrow ? 1.5 : entries.length > 4 ? 1.7 : 2.2);
+  return fullest(ENTRIES_MAX, room, (count) => {
+    const shown = entries.filter((entry) => ranked.indexOf(entry) < count);
+    const n = entries.length - shown.length;
+    return {
+      box: column(
+        { gap: 5, justify: 'centre' },
+        ...shown.map((entry) => entryRow(entry, room, height)),
+        n > 0 && rest && clipped(rest(n), room.scale.label, room.width, 'var(--t2)'),
+      ),
+      links: shown.flatMap((entry) =>
+        entry.key === undefined
+          ? []
+          : { from: idOf(entry), keys: entry.key ? [entry.key] : [], colour: colourOf(entry) },
+      ),
+    };
+  });
+}

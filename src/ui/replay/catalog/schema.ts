@@ -1,0 +1,63 @@
+/** The OpenAPI schema of a kind, as the path from the kind down to the field that is explained. */
+import type { Translate } from '../../kit/i18n.ts';
+import type { OutputLine } from '../parts/output.ts';
+import { caption } from '../parts/texts.ts';
+import type { Entry, Listing } from './entries.ts';
+
+const FIELD = /^ {2,3}(\w+) +(<.+>)/;
+const FIELDS_MAX = 4;
+const DESCRIPTION_LINES = 2;
+
+const valueAfter = (lines: readonly OutputLine[], label: string): string =>
+  lines
+    .find(({ text }) => text.startsWith(label))
+    ?.text.slice(label.length)
+    .trim() ?? '';
+
+/** Undefined if the output explains no kind. */
+export function schemaListing(
+  lines: readonly OutputLine[],
+  typed: string,
+  t: Translate,
+): Listing | undefined {
+  const words = /\bexplain\b(.*)/.exec(typed)?.[1]?.split(/\s+/) ?? [];
+  const [resource = '', ...path] = words.find((word) => /^\w[\w.]*$/.test(word))?.split('.') ?? [];
+  if (resource === '') return undefined;
+  const kind = valueAfter(lines, 'KIND:') || resource;
+  const absent = /field "([^"]*)" does not exist/.exec(lines.find(({ isError }) => isError)?.text ?? '')?.[1];
+  const names = [kind, ...path.slice(0, absent === undefined ? undefined : path.indexOf(absent) + 1)];
+  const types = [valueAfter(lines, 'VERSION:'), /<.+>/.exec(valueAfter(lines, 'FIELD:'))?.[0] ?? ''];
+  const fields = lines.filter(({ text }) => FIELD.test(text));
+  // Required fields say most about a kind.
+  const shown = new Set(
+    fields
+      .toSorted((a, b) => Number(b.text.includes('-required-')) - Number(a.text.includes('-required-')))
+      .slice(0, FIELDS_MAX),
+  );
+  const description = lines.findIndex(({ text }) => text.startsWith('DESCRIPTION:'));
+  const trail = names.map((name, depth): Entry => {
+    const isLast = depth === names.length - 1;
+    const detail = (depth === 0 ? types[0] : isLast ? types[1] : '') ?? '';
+    if (isLast && absent !== undefined)
+      return { name, depth, detail: t('replay.catalog.noField'), role: 'missing', key: '' };
+    return { name, depth, detail, role: 'asked', ...(isLast && { key: '' }) };
+  });
+  const children = fields.map((line): Entry => {
+    const [, name = '', detail = ''] = FIELD.exec(line.text) ?? [];
+    return { name, detail, depth: names.length, role: 'other', ...(shown.has(line) && { key: name }) };
+  });
+  const isShown = ({ key }: Entry) => key !== undefined;
+  return {
+    title: t('replay.catalog.schema'),
+    entries: [...trail, ...children.filter(isShown), ...children.filter((entry) => !isShown(entry))],
+    rest: (n) => t('replay.catalog.moreFields', { n }),
+    lines: lines.map((line, i) => {
+      if (shown.has(line)) return { ...line, key: FIELD.exec(line.text)?.[1] ?? '' };
+      const isDescription = description >= 0 && i > description && i <= description + DESCRIPTION_LINES;
+      return { ...line, isKept: isDescription || /^(?:KIND|FIELDS?|DESCRIPTION):/.test(line.text) };
+    }),
+    ...(absent === undefined
+      ? caption('catalog.schema', 'catalog.schema', { name: names.at(-1) ?? '' })
+      : caption('catalog.noField', 'catalog.noField', { name: absent, parent: names.at(-2) ?? '' })),
+  };
+}

@@ -1,0 +1,173 @@
+/** Finds the records in a read's output: its rows, or the parts of a document. */
+import { textOfBase64 } from '../../../base/encoding/base64.ts';
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { isObject, type KubeObject } from '../../../kube/json/value.ts';
+import { revisionOf } from '../../../kube/pods/rolling-update.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { isHeader, type OutputLine } from '../parts/output.ts';
+import { nameIn, type Sources } from './sources.ts';
+
+const HIDDEN = '•••••';
+const EVENT_LINES_MAX = 3;
+const RELATED_LINES_MAX = 2;
+const WRAPPED_LINES_MAX = 3;
+
+/** The lines of a document that say most about its object, by their rank. */
+const RANKS: readonly (readonly [RegExp, number])[] = [
+  [/^(?:Name|NAME|kind):|^ {2}name:/, -1.5],
+  [/^(?:Status|STATUS|Replicas|Selector|Taints|metadata|spec|status|data):|^ +Reason:|^ {2}phase:/, -0.8],
+  [/^(?:apiVersion|items|Node|IP|Type|Port|TargetPort|NodePort|Unschedulable|REVISION|StrategyType):/, -0.6],
+  [/^ {2}(?:replicas|readyReplicas|nodeName|clusterIP|containers|type|- image):|^ +(?:Image|State):/, -0.6],
+  [/^\s*(?:creationTimestamp|generation|resourceVersion|uid|annotations|kubectl\.kubernetes\.io\S+):/i, 15],
+];
+
+/** The lines of a report that come from another resource without naming its objects. */
+const SECTIONS: Readonly<Record<string, RegExp>> = {
+  'endpointslices.discovery.k8s.io': /^Endpoints:/,
+  'leases.coordination.k8s.io': /^Lease:/,
+};
+
+export const wordsOf = ({ text, isError }: OutputLine): readonly string[] =>
+  isError ? [] : text.split(/[\s,/()"']+/).filter(Boolean);
+
+/** Of a ReplicaSet, a ControllerRevision or the Secret of a Helm release. Otherwise 0. */
+export const revisionIn = (object: KubeObject): number =>
+  object.kind === 'Secret'
+    ? Number(object.metadata.labels?.['version']) || 0
+    : Number(object.kind === 'ReplicaSet' ? revisionOf(object) : object['revision']) || 0;
+
+const isAnswer = ({ text, isError }: OutputLine): boolean =>
+  !isError && !/^(?:Warning|No resources)/.test(text);
+
+export const isDocument = (lines: readonly OutputLine[]): boolean =>
+  /^\s*(?:[{[]|(?:- )?"?[\w-]+"?:(?:\s|$))/.test(lines.find(isAnswer)?.text ?? '');
+
+export const isHistory = (lines: readonly OutputLine[]): boolean =>
+  lines.some((line) => isHeader(line) && line.text.startsWith('REVISION'));
+
+/** An Event's row does not have its name. */
+function isRowOfEvent({ text }: OutputLine, object: KubeObject): boolean {
+  const { message, involvedObject } = object;
+  return (
+    typeof message === 'string' &&
+    text.endsWith(message.trim()) &&
+    isObject(involvedObject) &&
+    text.includes(`/${String(involvedObject['name'])} `)
+  );
+}
+
+/** Returns a function that lists the records that a row may stand for, the likeliest first. */
+function candidatesIn(
+  records: readonly KeyedObject[],
+  isByRevision: boolean,
+): (line: OutputLine) => readonly KeyedObject[] {
+  const releaseOf = ({ object: { metadata } }: KeyedObject) =>
+    metadata.labels?.['owner'] === 'helm' ? metadata.labels['name'] : undefined;
+  const [byName, byRelease] = [groupBy(records, nameIn), groupBy(records, releaseOf)];
+  const events = records.filter(({ object }) => object.kind === 'Event');
+  return (line) => {
+    const cells = line.text.split(/\s+/);
+    if (isByRevision) return records.filter(({ object }) => revisionIn(object) === (Number(cells[0]) || -1));
+    const named = cells.flatMap((cell) => {
+      const [name = '', prefix] = cell.split('/').toReversed();
+      return (byName.get(name) ?? []).filter(
+        ({ object }) => !prefix || prefix.split('.')[0] === object.kind.split('.')[0]?.toLowerCase(),
+      );
+    });
+    return [
+      ...named.filter(({ object }) => object.metadata.namespace === cells[0]),
+      ...named,
+      ...(byRelease.get(cells[0]) ?? [])
+        .toSorted((a, b) => revisionIn(b.object) - revisionIn(a.object))
+        .slice(0, 1),
+      ...events.filter(({ object }) => isRowOfEvent(line, object)),
+    ];
+  };
+}
+
+/** Gives each row the key of its record. A line that lists several records belongs to none. */
+export function keyedRows(lines: readonly OutputLine[], sources: Sources): readonly OutputLine[] {
+  const candidatesOf = candidatesIn(
+    sources.flatMap(({ returned }) => returned),
+    isHistory(lines),
+  );
+  const taken = new Set<string>();
+  return lines.map((line) => {
+    const isTabular = / {2}/.test(line.text);
+    const found = isAnswer(line) && !isHeader(line) ? candidatesOf(line) : [];
+    const key = found.find((one) => !taken.has(one.key))?.key;
+    if (key === undefined || (!isTabular && new Set(found.map(nameIn)).size > 1))
+      return { ...line, isWrapped: !isTabular && lines.length <= WRAPPED_LINES_MAX };
+    taken.add(key);
+    return { ...line, key, isRow: true };
+  });
+}
+
+/** The latest Events of a report's last object, and warnings first, as their reason and message. */
+function eventLinesOf(lines: readonly OutputLine[]): ReadonlyMap<OutputLine, OutputLine> {
+  const start = lines.findLastIndex(({ text }) => text.startsWith('Events:'));
+  const heading = lines[start];
+  if (heading === undefined) return new Map();
+  const rows = lines.slice(start + 3);
+  const isWarning = ({ text }: OutputLine) => Number(/^\s*Warning/.test(text));
+  const latest = rows.toSorted((a, b) => isWarning(a) - isWarning(b)).slice(-EVENT_LINES_MAX);
+  return new Map<OutputLine, OutputLine>([
+    [heading, { ...heading, key: 'events' }],
+    ...latest.map((line, i) => {
+      const [, reason, ...rest] = line.text.trim().split(/ {2,}/);
+      const message = rest.at(-1)?.replace(/^spec\.\w+\{[^}]*\}: /, '');
+      const isLast = i === latest.length - 1;
+      const brief = { text: `  ${reason}: ${message}`, key: 'events', rank: isLast ? -1 : -0.7 };
+      return [line, { ...brief, isWrapped: isLast && isWarning(line) > 0 }] as const;
+    }),
+  ]);
+}
+
+/** JSON has the same outline as YAML, one level deeper. */
+function documentRankOf({ text }: OutputLine): Pick<OutputLine, 'rank'> {
+  const yaml = /^ +"/.test(text) ? text.slice(4).replaceAll('    ', '  ').replaceAll('"', '') : text;
+  const rank = RANKS.find(([pattern]) => pattern.test(yaml))?.[1];
+  return rank === undefined ? {} : { rank };
+}
+
+/** Ranks the lines of a document. Those that come from a related record, or name one of several, get its key. */
+export function keyedDocument(lines: readonly OutputLine[], sources: Sources): readonly OutputLine[] {
+  const keyed = new Map(eventLinesOf(lines));
+  const claim = (key: string, test: (line: OutputLine) => boolean) => {
+    const line = lines.find((one) => !keyed.has(one) && test(one));
+    if (line) keyed.set(line, { ...line, key });
+  };
+  const [{ returned }, ...related] = sources;
+  const isName = (name: string) => (line: OutputLine) =>
+    /^\s*"?name"?:/i.test(line.text) && wordsOf(line).at(-1) === name;
+  for (const one of returned.length > 1 ? returned.slice(0, 10) : []) claim(one.key, isName(nameIn(one)));
+  const own = new Set(returned.map(nameIn));
+  for (const { resource, returned: records } of related) {
+    const section = Object.hasOwn(SECTIONS, resource) ? SECTIONS[resource] : undefined;
+    if (section) claim(resource, ({ text }) => section.test(text));
+    for (const name of records
+      .map(nameIn)
+      .filter((one) => !own.has(one))
+      .slice(0, RELATED_LINES_MAX))
+      claim(resource, (line) => wordsOf(line).includes(name));
+  }
+  return lines.map((line) => keyed.get(line) ?? { ...line, ...documentRankOf(line) });
+}
+
+/** Pictures end up on slides, so the values of a Secret are never drawn. */
+export function withoutSecrets(lines: readonly OutputLine[], sources: Sources): readonly OutputLine[] {
+  const encoded = sources
+    .flatMap(({ resource, returned }) => (resource === 'secrets' ? returned : []))
+    .flatMap(({ object: { data } }) => (isObject(data) ? Object.values(data).map(String) : []));
+  const values = new Set(
+    [...encoded, ...encoded.flatMap((value) => textOfBase64(value).split('\n'))].map((value) => value.trim()),
+  );
+  values.delete('');
+  // A short value could be any part of a word.
+  const long = [...values].filter((value) => value.length > 3).toSorted((a, b) => b.length - a.length);
+  const hidden = (text: string) =>
+    long
+      .reduce((rest, value) => rest.replaceAll(value, HIDDEN), text)
+      .replaceAll(/[^\s"',:{}[\]]+/g, (word) => (values.has(word) ? HIDDEN : word));
+  return values.size === 0 ? lines : lines.map((line) => ({ ...line, text: hidden(line.text) }));
+}

@@ -1,0 +1,121 @@
+import { expect, test } from 'vitest';
+import type { NoteEvent } from '../../../protocol/trace.ts';
+import { textsOf } from '../../diagram/testing/frame-problems.ts';
+import { loadCatalog } from '../../kit/catalog.ts';
+import { translatorFor } from '../../kit/i18n.ts';
+import { actionFromLine, openStoryHarness } from '../../narration/story/testing/story-harness.ts';
+import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
+import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
+import { isDrawnStep } from '../../story/stage-step.ts';
+import { actionStory } from '../action-story.ts';
+
+await loadCatalog('zh-CN');
+
+const [english, chinese] = [translatorFor('en'), translatorFor('zh-CN')];
+const { trace, act, runTo, roster } = openStoryHarness(42, 'standard+dns');
+
+function run(line: string, seconds: number): NoteEvent {
+  const known = trace.notes.length;
+  act(actionFromLine(line, roster));
+  runTo(trace.frontierUs + seconds * 1_000_000);
+  return trace.notes.slice(known).find(({ code }) => code === 'root.action') as NoteEvent;
+}
+
+run(
+  [
+    'kubectl create deployment web --image=nginx:1.27 --replicas=3',
+    'kubectl expose deployment web --port=80',
+    'kubectl run db --image=redis:7',
+    'kubectl create secret generic login --from-literal=password=hunter22',
+    'kubectl create role reader --verb=list --resource=pods',
+    'kubectl create rolebinding bob-reads --role=reader --user=bob',
+  ].join('; '),
+  10,
+);
+
+interface Case {
+  readonly line: string;
+  /** The last step's caption, without `replay.` and `.what`. */
+  readonly what: string;
+  /** In the last step's frame. */
+  readonly shows: RegExp;
+  readonly before?: string;
+  readonly seconds?: number;
+}
+
+const CASES: readonly Case[] = [
+  { line: 'kubectl get pods', what: 'read.rows', shows: /1\/1 +Running[^]*4 records/ },
+  { line: 'kubectl get pods -l app=web', what: 'read.rows', shows: /app=web[^]*db[^]*no app/ },
+  { line: 'kubectl get pods -A -o wide', what: 'read.rows', shows: /NAMESPACE.*IP +NODE/ },
+  { line: 'kubectl get pods | grep db', what: 'read.someRows', shows: /4 records/ },
+  { line: 'kubectl get all', what: 'read.kinds', shows: /not requested[^]*service\/web/ },
+  { line: 'kubectl describe svc web', what: 'read.combined', shows: /EndpointSlice[^]*Endpoints: +10\./ },
+  { line: 'kubectl get secret login -o yaml', what: 'read.document', shows: /password: •••••/ },
+  { line: 'kubectl rollout history deploy/web', what: 'read.history', shows: /rev 1/ },
+  { line: 'kubectl describe pod nope', what: 'read.missing', shows: /not found[^]*404/ },
+  { line: 'kubectl get jobs', what: 'read.empty', shows: /no jobs/ },
+  { line: 'kubectl api-resources', what: 'catalog.discovery', shows: /not asked[^]*apps\/v1[^]*deployments/ },
+  { line: 'kubectl explain pod.spec', what: 'catalog.schema', shows: /PodSpec[^]*containers/ },
+  { line: 'kubectl get foo', what: 'catalog.unknown', shows: /foo\nnot served/ },
+  {
+    line: 'kubectl auth can-i list pods --as=bob',
+    what: 'review.yes',
+    shows: /bob-reads[^]*reader[^]*list pods/,
+  },
+  { line: 'kubectl auth can-i delete pods --as=bob', what: 'review.no', shows: /No rule for\ndelete pods/ },
+  {
+    line: 'kubectl auth can-i --list --as=bob',
+    what: 'review.rules',
+    shows: /Role\nreader[^]*pods +\[list\]/,
+  },
+  { line: 'kubectl create token default --duration=10m', what: 'review.token', shows: /valid for 10 min/ },
+  {
+    line: 'kubectl wait --for=condition=Ready pod/db',
+    what: 'watch.metAtOnce',
+    shows: /condition Ready\nTrue/,
+  },
+  {
+    line: 'kubectl wait --for=condition=Done pod/db --timeout=1s',
+    seconds: 1.5,
+    what: 'watch.timedOut',
+    shows: /condition Done\nnot set/,
+  },
+  {
+    before: 'kubectl scale deploy web --replicas=4',
+    line: 'kubectl rollout status deploy/web',
+    seconds: 5,
+    what: 'watch.met',
+    shows: /availableReplicas\n3\n4/,
+  },
+  {
+    before: 'power-off node-2',
+    line: 'kubectl get pods',
+    what: 'read.stale',
+    shows: /out of date[^]*powered off/,
+  },
+  {
+    before: 'kubectl run late --image=nginx:1.27 --overrides=\'{"spec":{"nodeName":"node-1"}}\'',
+    line: 'kubectl get pods -w',
+    seconds: 3,
+    what: 'watch.streamed',
+    shows: /late[^]*Running[^]*watch: open/,
+  },
+];
+
+test.each(CASES)('$line is drawn as $what', ({ line, what, shows, before, seconds = 0.2 }) => {
+  if (before !== undefined) run(before, 0.1);
+  const action = run(line, seconds);
+  const steps = actionStory(trace, action, english);
+  expect([
+    ...storyProblems(trace, steps, english),
+    ...storyProblems(trace, actionStory(trace, action, chinese), chinese),
+  ]).toEqual([]);
+  const last = steps.filter(isDrawnStep).at(-1);
+  expect(last?.what.code).toBe(`replay.${what}.what`);
+  const frame = drawingFrameOf(last?.draw ?? (() => {}), AREAS.wide, true);
+  expect(textsOf(frame).join('\n').replaceAll('\u00a0', ' ')).toMatch(shows);
+  // The drawing fits at the largest scale.
+  expect(frame.items.find(({ id }) => id === 'apiserver "kube-apiserver"')?.paint).toMatchObject({
+    size: 20,
+  });
+});

@@ -1,0 +1,107 @@
+/** Everything that the pictures and captions of a read are made from. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { objectStatus } from '../../widgets/objects/object-status.ts';
+import type { Call } from '../command/calls.ts';
+import type { Command, Exchange } from '../command/exchanges.ts';
+import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
+import { clusterAt } from '../parts/places.ts';
+import { answeredAtUs } from '../parts/shot.ts';
+import type { Terminal } from '../parts/terminal.ts';
+import { terminalOf, type Typed, typedOf } from '../parts/typed.ts';
+import { isDocument, isHistory, keyedDocument, keyedRows, withoutSecrets, wordsOf } from './lines.ts';
+import { type Source, type Sources, sourcesOf } from './sources.ts';
+
+/** Where kube-apiserver gets the answer. A watch uses the cache too, without checking its revision first. */
+export type Origin = 'cached' | 'direct' | 'computed' | 'watched';
+
+export interface ReadRequest {
+  readonly client: string;
+  readonly calls: readonly Call[];
+  readonly sources: Sources;
+  readonly origin: Origin;
+  readonly cluster: Snapshot;
+  readonly t: Translate;
+}
+
+export interface Reading extends ReadRequest {
+  /** `kinds` are independent lists. In a `report`, the first source leads to the others. */
+  readonly form: 'record' | 'list' | 'kinds' | 'report';
+  /** The source that the answer is mainly about. */
+  readonly focus: Source;
+  readonly typed: Typed;
+  /** A line that comes from one record has its key, and one that comes from several their resource. */
+  readonly terminal: Terminal;
+  /** The keys of the records that still look healthy, because their node cannot report. */
+  readonly stale: readonly string[];
+}
+
+export const nodeOf = (object: KubeObject): string =>
+  (object.kind === 'Node' ? object.metadata.name : object.kind === 'Pod' && (object as Pod).spec.nodeName) ||
+  '';
+
+export const isCutOff = ({ trace, us }: Snapshot, node: string): boolean =>
+  node !== '' && isKubeletUnreachable(trace, us, `kubelet/${node}`);
+
+const healthyWordOf = ({ object }: KeyedObject): string | undefined =>
+  /Running$|^Ready$/.exec(objectStatus(object)?.word ?? '')?.[0];
+
+function originOf({ calls: [{ attributes, phases }], resource }: Source): Origin {
+  if (resource === 'componentstatuses') return 'computed';
+  if (attributes.verb === 'list') return 'cached';
+  return phases.some(({ to }) => to === 'etcd') ? 'direct' : 'computed';
+}
+
+function formOf({ program }: Exchange, [first, second]: Sources): Reading['form'] {
+  if (second) return program === 'kubectl get' ? 'kinds' : 'report';
+  return originOf(first) === 'direct' && first.returned.length + first.missing.length === 1
+    ? 'record'
+    : 'list';
+}
+
+function keyedLines(printed: readonly OutputLine[], sources: Sources, typed: Typed): readonly OutputLine[] {
+  const isTable = typed.format === '' && printed.some(isHeader);
+  const lines = isTable ? printed : withoutSecrets(printed, sources);
+  return isDocument(lines) ? keyedDocument(lines, sources) : keyedRows(lines, sources);
+}
+
+export function readingOf(exchange: Exchange, command: Command, t: Translate): Reading {
+  const cluster = clusterAt(
+    command.trace,
+    exchange.calls.at(-1)?.response?.atUs ?? answeredAtUs(exchange, command),
+  );
+  const [printed, typed] = [linesOf(exchange.output), typedOf(exchange, command)];
+  const sources = sourcesOf(exchange.calls, cluster, new Set(printed.flatMap(wordsOf)));
+  const lines = keyedLines(printed, sources, typed);
+  const revision = isHistory(lines) && lines.find(({ isRow }) => isRow)?.key;
+  const history = sources.find(({ returned }) => returned.some(({ key }) => key === revision));
+  const focus = history ?? sources[0];
+  const stale = new Map(
+    focus.returned.flatMap((one) => {
+      const text = isCutOff(cluster, nodeOf(one.object)) && healthyWordOf(one);
+      return text && lines.some(({ key }) => key === one.key) ? [[one.key, text] as const] : [];
+    }),
+  );
+  const stamped = lines.map((line): OutputLine => {
+    const text = stale.get(line.key ?? '');
+    return text ? { ...line, stamp: { text, tone: 'warning' } } : line;
+  });
+  const terminal = terminalOf(exchange, command, stamped, t);
+  return {
+    client: terminal.name,
+    calls: sources.flatMap(({ calls }) => calls),
+    sources,
+    origin: originOf(sources[0]),
+    cluster,
+    t,
+    form: history ? 'list' : formOf(exchange, sources),
+    focus,
+    typed,
+    terminal,
+    stale: [...stale.keys()],
+  };
+}

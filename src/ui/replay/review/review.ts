@@ -1,0 +1,227 @@
+/** A request that only asks: what a user may do, who the user is, or for a token. One click. */
+import { claimsOf } from '../../../kube/api/service-account-token.ts';
+import type { AccessFacts, SceneFacts } from '../../../protocol/request-facts.ts';
+import type { Text } from '../../../protocol/text.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { TONES } from '../../shapes/basics.ts';
+import { chainOf } from '../../story/motions/gates.ts';
+import { authorizationOf } from '../../trace/api-requests/authorization.ts';
+import type { Call } from '../command/calls.ts';
+import { drawAnswer } from '../parts/answer.ts';
+import { linesOf, type OutputLine } from '../parts/output.ts';
+import { clusterAt } from '../parts/places.ts';
+import { answeredAtUs, type Picture } from '../parts/shot.ts';
+import { caption } from '../parts/texts.ts';
+import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
+import { firstOf, terminalOf, typedOf } from '../parts/typed.ts';
+import { chainContents, type Step } from './chain.ts';
+
+const SIBLINGS_MAX = 3;
+
+interface Question {
+  readonly call: Call;
+  readonly facts: SceneFacts;
+  readonly lines: readonly OutputLine[];
+  readonly typed: string;
+  readonly cluster: Snapshot;
+  readonly t: Translate;
+}
+
+interface Review {
+  readonly title: string;
+  readonly steps: readonly Step[];
+  readonly lines: readonly OutputLine[];
+  readonly response: string;
+  /** The colour of a yes or a no. */
+  readonly verdict?: string;
+  readonly what: Text;
+  readonly why: Text;
+}
+
+const step = (kind: string, name: string, more: Partial<Step> = {}): Step => ({
+  kind,
+  name,
+  isMissing: false,
+  ...more,
+});
+
+function userStep(user: string, more: Partial<Step> = {}): Step {
+  const name = user.replace(/^system:serviceaccount:[^:]*:/, '');
+  return step(name === user ? 'User' : 'ServiceAccount', name, more);
+}
+
+function accessReview({ lines, cluster, t }: Question, access: AccessFacts): Review {
+  const { verb, resource, subresource, path, namespace } = access.attributes;
+  const wanted = `${verb} ${resource ?? path}${subresource && `/${subresource}`}`;
+  const { by } = authorizationOf(cluster.trace, access, cluster.us);
+  const [answer, verdict] = by === 'nobody' ? (['no', TONES.bad] as const) : (['yes', TONES.good] as const);
+  const isBuiltIn = by === 'superuser' || by === 'node';
+  const chain = [
+    ...chainOf(access, wanted, cluster, t),
+    ...(isBuiltIn ? [step(t('replay.review.allowed'), wanted)] : []),
+  ];
+  const why = firstOf<'builtIn' | 'unbound' | 'yes' | 'no'>(
+    [
+      [isBuiltIn, 'builtIn'],
+      [chain[1]?.isMissing === true, 'unbound'],
+    ],
+    answer,
+  );
+  const isAnswer = ({ text }: OutputLine) => /^(?:yes|no)\b/.test(text);
+  return {
+    title: namespace === '' ? t('replay.review.clusterWide') : t('replay.review.inNamespace', { namespace }),
+    steps: chain.map((link, i) => (i === chain.length - 1 ? { ...link, key: 'answer' } : link)),
+    lines: lines.map((line) => ({ ...line, isWrapped: true, ...(isAnswer(line) && { key: 'answer' }) })),
+    response: answer,
+    verdict,
+    ...caption(`review.${answer}`, `review.${why}`, { name: userStep(access.user).name, wanted }),
+  };
+}
+
+/** A table of resources or URLs, and their verbs. The rows that every user has come last. */
+function ruleLines(lines: readonly OutputLine[]): readonly OutputLine[] {
+  return lines.map((line) => {
+    const [resource, urls, names, verbs] = line.text.split(/ {2,}/);
+    if (verbs === undefined || names === undefined) return line;
+    const isUsual = resource === '' || /^selfsubject/.test(resource ?? '');
+    const text = `${resource || urls}   ${verbs}`;
+    return resource === 'Resources' ? { text: text.toUpperCase() } : { text, rank: isUsual ? 1 : -1 };
+  });
+}
+
+function rulesReview({ facts, lines, cluster, t }: Question): Review {
+  const { namespace = '' } = (facts.sent as { spec?: { namespace?: string } } | undefined)?.spec ?? {};
+  // No ordinary rule allows an empty verb, so this lists every binding of the user.
+  const decision = authorizationOf(
+    cluster.trace,
+    {
+      ...facts,
+      groups: facts.groups.filter((group) => group !== 'system:masters'),
+      isNodeAuthorized: false,
+      attributes: { ...facts.attributes, verb: '', namespace },
+    },
+    cluster.us,
+  );
+  const grants = decision.by === 'rbac' ? [decision.grant] : decision.by === 'nobody' ? decision.checked : [];
+  const roles = [...new Map(grants.map(({ role }) => [role.key, role])).values()]
+    .toSorted((a, b) => Number(a.name.startsWith('system:')) - Number(b.name.startsWith('system:')))
+    .slice(0, SIBLINGS_MAX + 1);
+  const user = userStep(facts.user);
+  return {
+    title: t('replay.review.inNamespace', { namespace }),
+    steps: [user, ...roles.map(({ kind, name }, i) => step(kind, name, { isSibling: i > 0, key: '' }))],
+    lines: ruleLines(lines),
+    response: t('replay.review.rules'),
+    ...caption('review.rules', 'review.rules', { name: user.name }),
+  };
+}
+
+function identityReview({ facts: { user, groups, credential }, lines, typed, t }: Question): Review {
+  const source = /\s--as[= ]/.test(typed) ? 'impersonated' : credential;
+  const keyOf = ({ text }: OutputLine) => /^(Username|Groups) /.exec(text)?.[1];
+  const own = userStep(user, { key: 'Username' });
+  return {
+    title: t('scene.gate.authentication'),
+    steps: [
+      step(t('replay.review.credential'), t(`replay.review.source.${source}`)),
+      own,
+      ...groups
+        .slice(0, SIBLINGS_MAX)
+        .map((name, i) => step('Group', name, { isSibling: i > 0, key: 'Groups' })),
+    ],
+    lines: lines.map((line) => {
+      const key = keyOf(line);
+      return key ? { ...line, key } : line;
+    }),
+    response: t('replay.review.identity'),
+    ...caption('review.identity', source === 'impersonated' ? 'review.impersonated' : 'review.identity', {
+      name: own.name,
+    }),
+  };
+}
+
+function tokenReview({ call: { attributes }, lines, t }: Question): Review {
+  const claims = claimsOf(lines.at(-1)?.text ?? '');
+  const minutes = claims && 'exp' in claims ? Math.round((claims.exp - claims.iat) / 60) : undefined;
+  // A whole token is a credential, and its start is the same for all.
+  const shortened = (text: string) =>
+    text.replaceAll(/\beyJ[\w-]+\.[\w.-]+/g, (token) => `${token.slice(0, 24)}…`);
+  return {
+    title: 'TokenRequest',
+    steps: [
+      step('ServiceAccount', attributes.name),
+      step(t('replay.review.signedWith'), t('replay.review.key')),
+      step(
+        t('replay.review.token'),
+        minutes === undefined ? 'JWT' : t('replay.review.validFor', { n: minutes }),
+        { key: '' },
+      ),
+    ],
+    lines: lines.map((line) => ({ ...line, text: shortened(line.text) })),
+    response: t('replay.review.token'),
+    ...caption('review.token', 'review.token', { name: attributes.name }),
+  };
+}
+
+function otherReview({ call, facts: { kind = '', user }, lines, t }: Question): Review {
+  return {
+    title: kind,
+    steps: [
+      userStep(user),
+      step(t('replay.review.asks'), kind),
+      step(t('replay.review.answer'), 'status', { key: '' }),
+    ],
+    lines,
+    response: String(call.code),
+    ...caption('review.other', 'review.other', { kind }),
+  };
+}
+
+function reviewOf(question: Question): Review {
+  const { phases, attributes } = question.call;
+  const { review } = (phases.at(-1)?.data ?? {}) as { readonly review?: AccessFacts };
+  if (review) return accessReview(question, review);
+  if (attributes.subresource === 'token') return tokenReview(question);
+  if (attributes.resource === 'selfsubjectrulesreviews') return rulesReview(question);
+  return attributes.resource === 'selfsubjectreviews' ? identityReview(question) : otherReview(question);
+}
+
+export const reviewPicture: Picture = (exchange, command, t) => {
+  const call = exchange.calls.at(-1);
+  if (call?.facts === undefined) return [];
+  const atUs = answeredAtUs(exchange, command);
+  const cluster = clusterAt(command.trace, call.response?.atUs ?? atUs);
+  // Of several questions in one line, the last is drawn.
+  const lines = linesOf(
+    exchange.output.filter(({ id }) => id > (exchange.calls.length > 1 ? call.request.id : 0)),
+  );
+  const review = reviewOf({
+    call,
+    facts: call.facts,
+    lines,
+    typed: typedOf(exchange, command).text,
+    cluster,
+    t,
+  });
+  const { what, why, title, steps, verdict } = review;
+  return [
+    {
+      atUs,
+      chapter: 'answer',
+      what,
+      why,
+      draw: (sketch) =>
+        drawAnswer(sketch, {
+          cluster,
+          terminal: terminalOf(exchange, command, review.lines, t),
+          request: t('replay.review.ask'),
+          response: { verb: review.response, colour: verdict ?? REQUEST_COLOUR },
+          gates: 3,
+          title,
+          etcdNote: absencePill(t('replay.notStored'), { ...sketch.scale, label: 13 }),
+          contents: (room) => chainContents(steps, verdict, room),
+        }),
+    },
+  ];
+};

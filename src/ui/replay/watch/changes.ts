@@ -1,0 +1,139 @@
+/** What a watch delivered, and how the records changed while it was open. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { isObject, type KubeObject } from '../../../kube/json/value.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { isApiRequest, nearestCause } from '../../cluster-model/objects/writes.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { Field } from '../../shapes/poses/pose.ts';
+import { plain } from '../../story/poses/fields.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import type { Call } from '../command/calls.ts';
+import { fieldsOf, pickedFields, summaryOf } from '../read/records.ts';
+
+/** The counts that a rollout is judged by, by kind. */
+const REPLICAS = ['.spec.replicas', '.status.updatedReplicas'];
+const COUNTS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['Deployment', [...REPLICAS, '.status.availableReplicas', '.status.replicas']],
+  ['StatefulSet', [...REPLICAS, '.status.readyReplicas']],
+  [
+    'DaemonSet',
+    ['.status.desiredNumberScheduled', '.status.updatedNumberScheduled', '.status.numberAvailable'],
+  ],
+]);
+
+export interface Change extends KeyedObject {
+  /** Its versions from the start of the watch on. The first is undefined for a new object. */
+  readonly versions: readonly (KubeObject | undefined)[];
+  /** Undefined for a record that has not changed. */
+  readonly last: HopEvent | undefined;
+}
+
+/** The events that report a change. Those before the first bookmark only give the current state. */
+export function changeEventsOf(
+  trace: TraceWindow,
+  calls: readonly Call[],
+  untilUs: number,
+): readonly HopEvent[] {
+  return calls.flatMap(({ request, response, query }) => {
+    const hops = trace.byExchange(request.id);
+    const isInitial = (hop: HopEvent, i: number) =>
+      query.has('sendInitialEvents')
+        ? hops.slice(0, i).every(({ verb }) => verb !== 'BOOKMARK')
+        : !query.get('resourceVersion') && hop.verb === 'ADDED' && hop.cause === response?.cause;
+    return hops.filter(
+      (hop, i) => /^(?:ADDED|MODIFIED|DELETED)$/.test(hop.verb) && hop.atUs <= untilUs && !isInitial(hop, i),
+    );
+  });
+}
+
+/** The records that were there from the start, and then those that changed, the latest last. */
+export function changesOf(
+  initial: readonly KeyedObject[],
+  events: readonly HopEvent[],
+  { trace }: Snapshot,
+): readonly Change[] {
+  const known = new Map(initial.map(({ key, object }) => [key, object]));
+  const byKey = groupBy(events, ({ subject }) => subject);
+  const changed = [...byKey].flatMap(([key, own]) => {
+    const later = own.map(({ atUs }) => trace.objectAt(key, atUs)?.object as KubeObject | undefined);
+    const versions = [known.get(key), ...later.filter(Boolean)];
+    const object = versions.findLast(Boolean);
+    return object ? [{ key, object, versions, last: own.at(-1) }] : [];
+  });
+  return [
+    ...initial
+      .filter(({ key }) => !byKey.has(key))
+      .map((one) => ({ ...one, versions: [one.object], last: undefined })),
+    ...changed.toSorted((a, b) => (a.last?.id ?? 0) - (b.last?.id ?? 0)),
+  ];
+}
+
+/** The request whose write an event reports. */
+export const writerOf = (trace: TraceWindow, event: HopEvent): HopEvent | undefined =>
+  nearestCause(trace, event, isApiRequest) as HopEvent | undefined;
+
+const stamped = (field: Field, was: string | undefined): Field => ({
+  ...field,
+  look: 'stamp',
+  ...(was !== undefined && { was }),
+});
+
+/** The record's latest value, after the one that it replaced. */
+export function changedSummaryOf(
+  { object, versions, last }: Change,
+  cluster: Snapshot,
+  t: Translate,
+): Field | undefined {
+  const now = summaryOf(object, cluster, t);
+  if (last === undefined) return now;
+  if (last.verb === 'DELETED') return stamped(plain('status', t('stage.gone')), now?.value);
+  const earlier = versions.map((one) => one && summaryOf(one, cluster, t)?.value);
+  const was = earlier.findLast((value) => value !== undefined && value !== now?.value);
+  return stamped(now ?? plain('status', last.verb), was);
+}
+
+function conditionField(object: KubeObject, type: string, t: Translate): Field {
+  const { status } = object;
+  const conditions: readonly unknown[] =
+    isObject(status) && Array.isArray(status['conditions']) ? status['conditions'] : [];
+  const found = conditions
+    .filter(isObject)
+    .find((one) => String(one['type']).toLowerCase() === type.toLowerCase());
+  const name = t('replay.watch.condition', { type });
+  return found
+    ? plain(name, String(found['status']))
+    : { name, value: t('replay.watch.unset'), look: 'blank' };
+}
+
+/** The fields that the client is waiting for, or else the record's usual ones. */
+function watchedFieldsOf(
+  object: KubeObject,
+  typed: string,
+  cluster: Snapshot,
+  t: Translate,
+): readonly Field[] {
+  const type = /--for[= ]['"]?condition=([\w./-]+)/.exec(typed)?.[1];
+  const asked = type === undefined ? pickedFields(object, typed) : [conditionField(object, type, t)];
+  const counts = COUNTS.get(object.kind)?.map((path) =>
+    plain(path.slice(1), pickedFields(object, path)[0]?.value ?? 0),
+  );
+  return [...asked, ...(counts ?? fieldsOf(object, cluster, t))];
+}
+
+/** Those fields, with a stamp on each that has changed. */
+export function changedFieldsOf(
+  change: Change,
+  typed: string,
+  cluster: Snapshot,
+  t: Translate,
+): readonly Field[] {
+  const { object, versions, last } = change;
+  if (last?.verb === 'DELETED') return [changedSummaryOf(change, cluster, t) ?? []].flat();
+  const earlier = versions.flatMap((one) => (one ? watchedFieldsOf(one, typed, cluster, t) : []));
+  return watchedFieldsOf(object, typed, cluster, t).map((field) => {
+    const was = earlier.find(({ name, value }) => name === field.name && value !== field.value);
+    return was ? stamped(field, was.value) : field;
+  });
+}

@@ -1,0 +1,224 @@
+/** An open watch: a write reaches etcd, and its change flows through the connection to the client. */
+import type { HopEvent } from '../../../protocol/trace.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { type Box, type Child, column, firstFitting, row } from '../../diagram/box.ts';
+import { bottomOf, centreOf, type Point, point, rect, rightOf } from '../../diagram/geometry.ts';
+import { apiserverPanel, etcdPanel } from '../../forms/parts/panels.ts';
+import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
+import { centred, clipped, INK, LINE, noteBox, QUIET, surface, tint, word } from '../../shapes/basics.ts';
+import type { Note } from '../../shapes/poses/pose.ts';
+import { cueOf, type Drawing, type Sketch, type Turn } from '../../shapes/sketch.ts';
+import { nodeId } from '../../shapes/things/node.ts';
+import { spanOf } from '../../shapes/timing.ts';
+import { trailLabel } from '../../shapes/trail-label.ts';
+import { placeOf, verbOf } from '../../story/motions/sender.ts';
+import { clientSizeOf } from '../parts/answer.ts';
+import { drawPlaces, foldedHeightOf, foldedNodesWidthOf } from '../parts/places.ts';
+import { type Terminal, terminalPanel } from '../parts/terminal.ts';
+import { passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
+import { endWidthOf, fittedValue, recordCard, recordRow, type RowRoom } from '../read/records.ts';
+import { type Change, changedFieldsOf, changedSummaryOf } from './changes.ts';
+
+const TUBE_WIDTH = 20;
+const SERVER_WIDTH_MIN = 430;
+const COUNTS = [7, 6, 5, 4, 3, 2, 1];
+
+export interface Watch {
+  readonly cluster: Snapshot;
+  readonly terminal: Terminal;
+  readonly typed: string;
+  readonly resource: string;
+  readonly changes: readonly Change[];
+  /** How many changes have arrived. */
+  readonly count: number;
+  /** The request behind the last of them. */
+  readonly writer: HopEvent | undefined;
+  /** The client checks a condition, and does not print the records. */
+  readonly isWaiting: boolean;
+  readonly isOpen: boolean;
+  /** Below the output. */
+  readonly verdict: Note;
+}
+
+function changeRow(
+  change: Change,
+  { cluster, terminal: { t }, typed, isWaiting }: Watch,
+  room: RowRoom,
+): Box {
+  const colour = cluster.colourOf(change.object);
+  const field = isWaiting
+    ? changedFieldsOf(change, typed, cluster, t)[0]
+    : changedSummaryOf(change, cluster, t);
+  const [width, size] = [endWidthOf(change, room), Math.min(room.size, room.scale.label)];
+  const { was = '', ...now } = field ?? { name: '', value: '', look: 'text' };
+  const hasRoom = (was.length + now.value.length + 5) * size * 0.6 < width;
+  const end = fittedValue(hasRoom && field ? field : now, colour, width, size, room.scale);
+  return recordRow(change, { colour, role: change.last ? 'subject' : 'context' }, room, room.size * 1.6, end);
+}
+
+function recordsBox(watch: Watch, room: RowRoom, height: number): Box {
+  const {
+    changes,
+    cluster,
+    typed,
+    resource,
+    terminal: { t },
+  } = watch;
+  const [first, second] = changes;
+  if (first === undefined)
+    return centred(
+      { grow: 1 },
+      clipped(t('replay.read.nothing', { resource }), room.size, room.width, QUIET, true),
+    );
+  const look = { colour: cluster.colourOf(first.object) };
+  return firstFitting(COUNTS, { height }, (count) => {
+    const n = changes.length - count;
+    return column(
+      { gap: 4, grow: 1, justify: 'centre' },
+      second && n > 0 && word(t('replay.read.more', { n }), room.scale.label, 'var(--t2)'),
+      ...(second
+        ? changes.slice(-count).map((change) => changeRow(change, watch, room))
+        : [recordCard(first, look, room, changedFieldsOf(first, typed, cluster, t).slice(0, count))]),
+    );
+  });
+}
+
+/** From the component that wrote the last change, through kube-apiserver, to etcd. Empty if it is not drawn. */
+function writePathOf(sketch: Sketch, { writer }: Watch): readonly Point[] {
+  if (writer === undefined || sketch.area.width < 1000) return [];
+  const place = placeOf(writer.from);
+  const id = place === 'nodes' ? nodeId(nodeNameOfPart(writer.from)) : place;
+  if (place === 'client' || sketch.items.every((item) => item.id !== id)) return [];
+  const [from, server] = [sketch.rectOf(id), sketch.rectOf('apiserver')];
+  const [x, y] = [rightOf(server) - 62, bottomOf(server) - 11];
+  const { x: middle, y: level } = centreOf(from);
+  const bend = from.x - 9;
+  const start =
+    place === 'nodes'
+      ? [point(from.x, level), point(bend, level), point(bend, y)]
+      : [point(middle, from.y), point(middle, y)];
+  return [...start, point(x, y), point(x, bottomOf(sketch.rectOf('etcd')))];
+}
+
+/** The connection, with the request's label. Returns the way from kube-apiserver back through it. */
+function drawTube(sketch: Sketch, { isOpen }: Watch, verb: string, turn: Turn): readonly [Point, Point] {
+  const { scale, isNarrow } = sketch;
+  const [client, server, lane] = [sketch.rectOf('client'), sketch.rectOf('apiserver'), sketch.rectOf('lane')];
+  const paint = surface(tint(QUIET, 0.14), {
+    stroke: isOpen ? 'var(--t2)' : LINE,
+    strokeWidth: 1.4,
+    radius: 3,
+    isGrowing: true,
+  });
+  const [cue] = spanOf(turn.index, turn.count);
+  const label = { ...trailLabel(0, verb, REQUEST_COLOUR, scale), cue };
+  if (isNarrow) {
+    const x = rightOf(server) - 34;
+    sketch.paint(
+      'tube',
+      paint,
+      rect(x - TUBE_WIDTH / 2, bottomOf(client), TUBE_WIDTH, bottomOf(server) - 12 - bottomOf(client)),
+      cue,
+    );
+    sketch.label('request', label, point(x - TUBE_WIDTH, (bottomOf(client) + server.y) / 2), [1, 0.5]);
+    return [point(x, centreOf(server).y), point(x, bottomOf(client))];
+  }
+  const [x, { y }] = [server.x + Math.max(scale.subject * 10.6, server.width * 0.48), centreOf(lane)];
+  sketch.paint(
+    'tube',
+    paint,
+    rect(rightOf(client), y - TUBE_WIDTH / 2, x + TUBE_WIDTH / 2 - rightOf(client), TUBE_WIDTH),
+    cue,
+  );
+  sketch.label(
+    'request',
+    label,
+    point((rightOf(client) + server.x) / 2 - 2, y - TUBE_WIDTH / 2 - 4),
+    [0.5, 1],
+  );
+  sketch.label('gates', passedGates(2, scale), point(lane.x + 8, y), [0, 0.5]);
+  return [point(x, y), point(rightOf(client), y)];
+}
+
+function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
+  const {
+    changes,
+    count: n,
+    cluster,
+    writer,
+    isWaiting,
+    terminal: { t },
+  } = watch;
+  const [server, etcd, { isNarrow, scale }] = [sketch.rectOf('apiserver'), sketch.rectOf('etcd'), sketch];
+  const path = writePathOf(sketch, watch);
+  const count = path.length > 0 ? 3 : 2;
+  const [corner, end] = drawTube(sketch, watch, verb, { index: 0, count });
+  const y = isNarrow ? (bottomOf(server) + etcd.y) / 2 : (bottomOf(etcd) + server.y) / 2;
+  if (writer && path.length > 0) {
+    const at = point((path.at(-1) as Point).x, y + 4);
+    sketch.trail('write', path, { verb: verbOf(writer), colour: INK, at, index: 1, count });
+  }
+  const last = changes.at(-1);
+  if (last === undefined) return;
+  const [colour, index] = [cluster.colourOf(last.object), count - 1];
+  const text =
+    n > 0 ? t('replay.watch.changes', { n }) : t(isWaiting ? 'replay.watch.state' : 'replay.watch.listed');
+  const label = { ...trailLabel(index, text, colour, scale), cue: spanOf(index, count)[0] };
+  const points = isNarrow ? [point(corner.x, etcd.y), end] : [point(corner.x, bottomOf(etcd)), corner, end];
+  sketch.wire('change', points, {
+    colour,
+    width: 3,
+    hasArrow: true,
+    isDotted: true,
+    span: spanOf(index, count),
+  });
+  sketch.label('change', label, point(corner.x + 22, y), [1, 0.5]);
+}
+
+function verdictBox({ verdict }: Watch, { scale }: Sketch, width: number, cue: number): Child {
+  return row(
+    { cue },
+    firstFitting([40, 28, 20], { width }, (letters) => noteBox(verdict, scale.label, letters)),
+  );
+}
+
+export const streamDrawing =
+  (watch: Watch): Drawing =>
+  (sketch) => {
+    const { scale, area, isNarrow } = sketch;
+    const { cluster, terminal, isOpen } = watch;
+    const verb = isOpen && area.width >= 1000 ? terminal.t('replay.watch.open') : 'watch';
+    const inlet = roomFor(sketch, verb) - (isNarrow ? 10 : 22);
+    const free = area.width - 12 - (isNarrow ? 0 : inlet + foldedNodesWidthOf(sketch));
+    const { size, width } = clientSizeOf(terminal.lines, sketch, free, SERVER_WIDTH_MIN);
+    const cue = cueOf({ index: 2, count: 3 }) - 0.05;
+    const panel = terminalPanel(
+      terminal,
+      sketch,
+      { width, height: area.height * (isNarrow ? 0.44 : 0.8), size, cue },
+      verdictBox(watch, sketch, width - 2 * scale.padding, cue),
+    );
+    const apiserver = apiserverPanel(
+      scale,
+      { gap: 4 },
+      !isNarrow && row({ id: 'lane', height: TUBE_WIDTH + 8 }),
+      !isNarrow && row({ height: 4 }),
+    );
+    const rise = scale.label + 32;
+    const taken =
+      apiserver.height + rise + (isNarrow ? panel.height + inlet + 12 : foldedHeightOf(sketch) - 48);
+    const room = { width: (isNarrow ? free : free - width) - 2 * scale.padding, size, scale };
+    const height = area.height - taken - etcdPanel(scale, {}, row({})).height;
+    drawPlaces(sketch, {
+      cluster,
+      t: terminal.t,
+      client: isNarrow
+        ? panel
+        : { ...panel, justify: 'centre', height: Math.max(panel.height, area.height * 0.6) },
+      apiserver,
+      etcd: etcdPanel(scale, { grow: 1 }, recordsBox(watch, room, height)),
+      inlet,
+      rise,
+    });
+    drawTrails(sketch, watch, verb);
+  };

@@ -1,0 +1,136 @@
+/** A watch, in two clicks: the request, and the changes that arrive while the connection is open. */
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { Tone } from '../../shapes/poses/pose.ts';
+import { resourceKeyOf } from '../command/calls.ts';
+import type { Command, Exchange } from '../command/exchanges.ts';
+import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
+import { clusterAt } from '../parts/places.ts';
+import { answeredAtUs, type Picture, type Shot } from '../parts/shot.ts';
+import { caption } from '../parts/texts.ts';
+import { firstOf, terminalOf, typedOf } from '../parts/typed.ts';
+import { withoutSecrets, wordsOf } from '../read/lines.ts';
+import { summaryOf } from '../read/records.ts';
+import { requestShot } from '../read/request-step.ts';
+import { nameIn, pluralOf, sourcesOf } from '../read/sources.ts';
+import { type Change, changeEventsOf, changesOf, writerOf } from './changes.ts';
+import { streamDrawing } from './stream-step.ts';
+
+const NEW_LINES_MAX = 4;
+
+/** `open` and `closed` are watches that print. The others wait for a condition. */
+type State = 'open' | 'closed' | 'waiting' | 'met' | 'unmet' | 'timedOut' | 'failed';
+
+const TONE_OF: Readonly<Record<State, Tone>> = {
+  open: 'plain',
+  closed: 'plain',
+  waiting: 'warning',
+  met: 'good',
+  unmet: 'warning',
+  timedOut: 'bad',
+  failed: 'bad',
+};
+
+function stateOf(
+  { program, isFollowed }: Exchange,
+  { exit, prompt }: Command,
+  lines: readonly OutputLine[],
+): State {
+  const error = lines.find(({ isError }) => isError)?.text;
+  if (error !== undefined) return /timed out|deadline exceeded/.test(error) ? 'timedOut' : 'failed';
+  const isRunning = !isFollowed && (exit === null || /&\s*$/.test(prompt.text));
+  if (/^kubectl (?:get|events)$/.test(program)) return isRunning ? 'open' : 'closed';
+  if (isRunning) return 'waiting';
+  const isCutShort = (!isFollowed && exit?.text !== '0') || lines.at(-1)?.text.startsWith('Waiting');
+  return isCutShort ? 'unmet' : 'met';
+}
+
+/** The latest lines that arrived over the watch are highlighted, and stay when older ones are left out. */
+function streamedLines(
+  lines: readonly OutputLine[],
+  start: number,
+  changes: readonly Change[],
+  cluster: Snapshot,
+  t: Translate,
+): readonly OutputLine[] {
+  const from = Math.max(start, lines.length - NEW_LINES_MAX);
+  return lines.map((line, i) => {
+    const isRow = / {2}/.test(line.text);
+    if (isHeader(line) || line.isError) return line;
+    // Of the older lines, those at the start show what has changed since.
+    if (i < from) return { ...line, isWrapped: !isRow };
+    const words = wordsOf(line);
+    const { object } = changes.find((one) => words.includes(nameIn(one))) ?? changes.at(-1) ?? {};
+    const text = object && i === lines.length - 1 && summaryOf(object, cluster, t)?.value;
+    return {
+      ...line,
+      isRow,
+      isWrapped: !isRow,
+      rank: -1 - (i - from) / 10,
+      ...(object && (isRow || i === lines.length - 1) && { colour: cluster.colourOf(object) }),
+      ...(isRow && text && { stamp: { text, tone: 'plain' } }),
+    };
+  });
+}
+
+/** The records that the watch covers: those that it names, or that the list before it returned. */
+function watchedOf({ calls, allCalls }: Exchange, cluster: Snapshot): readonly KeyedObject[] {
+  const resources = new Set(calls.map(resourceKeyOf));
+  const reads = allCalls.filter((call) => call.kind === 'read' && resources.has(resourceKeyOf(call)));
+  const listed =
+    reads.length > 0 ? sourcesOf(reads, cluster, new Set()).flatMap(({ returned }) => returned) : [];
+  const named = calls.flatMap(({ request: { subject: key } }) => {
+    const object = cluster.get(key);
+    return object ? { key, object } : [];
+  });
+  return [...new Map([...listed, ...named].map((one) => [one.key, one])).values()];
+}
+
+export const watchPicture: Picture = (exchange, command, t) => {
+  const { calls, output } = exchange;
+  const { trace, exit } = command;
+  const openedUs = calls[0]?.request.dueAtUs ?? command.prompt.atUs;
+  const printed = linesOf(output);
+  const state = stateOf(exchange, command, printed);
+  const isOpen = state === 'open' || state === 'waiting';
+  const isWaiting = state !== 'open' && state !== 'closed';
+  const events = changeEventsOf(trace, calls, (isOpen ? undefined : exit?.atUs) ?? trace.frontierUs);
+  const atUs = Math.max(answeredAtUs(exchange, command), openedUs, events.at(-1)?.dueAtUs ?? 0);
+  const [before, cluster] = [clusterAt(trace, openedUs), clusterAt(trace, atUs)];
+  const changes = changesOf(watchedOf(exchange, before), events, cluster);
+  const sources = sourcesOf(calls, before, new Set());
+  const shown = printed.some(isHeader)
+    ? printed
+    : withoutSecrets(printed, [{ ...sources[0], returned: changes }]);
+  const start = linesOf(output.filter((log) => log.atUs <= openedUs)).length;
+  const terminal = terminalOf(exchange, command, streamedLines(shown, start, changes, cluster, t), t);
+  const last = events.at(-1);
+  const name = firstOf<State | 'streamed' | 'metAtOnce'>(
+    [
+      [!isWaiting && last !== undefined, 'streamed'],
+      [state === 'met' && last === undefined, 'metAtOnce'],
+    ],
+    state,
+  );
+  const answer: Shot = {
+    atUs,
+    chapter: 'stream',
+    ...caption(`watch.${name}`, `watch.${name}`, { client: terminal.name }),
+    subjects: changes.slice(-1).map(({ key }) => key),
+    draw: streamDrawing({
+      cluster,
+      terminal,
+      typed: typedOf(exchange, command).text,
+      resource: pluralOf(sources[0]),
+      changes,
+      count: events.length,
+      writer: last && writerOf(trace, last),
+      isWaiting,
+      isOpen,
+      verdict: { text: t(`replay.watch.verdict.${state}`), tone: TONE_OF[state] },
+    }),
+  };
+  const request = { client: terminal.name, calls, sources, origin: 'watched', cluster: before, t } as const;
+  return command.exchanges.length > 1 ? [answer] : [requestShot(request), answer];
+};
