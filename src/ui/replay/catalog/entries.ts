@@ -9,6 +9,7 @@ import { lettersIn } from '../read/records.ts';
 
 const ENTRIES_MAX = 7;
 const INDENT = 16;
+const GAP = 5;
 
 export const API_COLOUR = 'var(--w-http)';
 
@@ -61,16 +62,18 @@ function entryRow(entry: Entry, { width, size, scale }: Room, height: number): B
 }
 
 /** Those that the command is about keep their place when room is short. */
-export function entryContents({ entries, rest }: Listing, room: Room): Contents {
+export function entryContents({ entries, rest, lines }: Listing, room: Room): Contents {
   const ranks = { missing: 0, asked: 1, other: 2 };
   const ranked = entries.toSorted((a, b) => ranks[a.role] - ranks[b.role]);
-  const height = room.size * (room.isNarrow ? 1.5 : entries.length > 4 ? 1.7 : 2.2);
+  const height = room.isNarrow ? room.size * 1.5 : room.scale.subject * (entries.length > 4 ? 1.7 : 2.2);
   return fullest(ENTRIES_MAX, room, (count) => {
     const shown = entries.filter((entry) => ranked.indexOf(entry) < count);
     const n = entries.length - shown.length;
+    const linesMax = Math.max(ENTRIES_MAX, shown.filter(({ key }) => key).length + 2);
     return {
+      ...(lines.some(({ isRow }) => isRow) && { rows: { rowHeight: height, rowGap: GAP, linesMax } }),
       box: column(
-        { gap: 5, justify: 'centre' },
+        { gap: GAP, justify: 'centre' },
         ...shown.map((entry) => entryRow(entry, room, height)),
         n > 0 && rest && clipped(rest(n), room.scale.label, room.width, 'var(--t2)'),
       ),

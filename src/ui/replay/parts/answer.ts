@@ -1,4 +1,5 @@
 /** The picture of an answer: what kube-apiserver has on the right, joined to the lines of output that it becomes. */
+import { groupBy } from '../../../base/collections/group-by.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, row } from '../../diagram/box.ts';
 import {
@@ -36,7 +37,7 @@ const INSET_PADDING = 7;
 /** The control plane's padding, on both sides. */
 const FLOOR_PADDING = 12;
 /** The folded components below kube-apiserver need this much. */
-const SERVER_WIDTH_MIN = 350;
+const SERVER_WIDTH_MIN = 360;
 const LETTERS_MIN = 26;
 const LARGE_LINES_MAX = 10;
 
@@ -115,11 +116,13 @@ function drawLinks(sketch: Sketch, links: readonly Link[]): readonly (readonly [
   const taken = Math.min(
     ...links.map(({ keys }) => (lineRectOf(sketch, keys)?.y ?? bottomOf(output) + 3) - 3),
   );
-  return links.flatMap((link) => {
+  // Boxes that lead to the same lines share one ribbon.
+  return [...groupBy(links, ({ keys }) => keys.join()).values()].flatMap((same) => {
+    const link = same[0] as Link;
     const left =
       link.keys.length > 0 ? lineRectOf(sketch, link.keys) : { ...output, height: taken - output.y };
     if (left === undefined || left.height <= 0) return [];
-    const right = sketch.rectOf(link.from);
+    const right = boundsOf(same.map(({ from }) => sketch.rectOf(from)));
     const edge = rightOf(sketch.rectOf('client')) - (link.keys.length > 0 ? sketch.scale.padding : 0);
     drawBand(sketch, link.from, { ...left, width: edge - left.x }, right, link.colour, RETURN[0]);
     return [[link, left, right] as const];
@@ -160,7 +163,7 @@ function drawTrails(sketch: Sketch, answer: Answer, contents: Contents): void {
     sketch.rectOf('apiserver'),
     sketch.rectOf('cache'),
   ];
-  const y = sketch.rectOf('lane').y + 8;
+  const y = sketch.rectOf('lane').y + 14;
   const x = inset.x + inset.width * 0.7;
   sketch.trail('request', [point(rightOf(client), y), point(x, y), point(x, inset.y + 6)], {
     ...request,
@@ -178,15 +181,17 @@ function highlighted(lines: readonly OutputLine[], links: readonly Link[]): read
   });
 }
 
-/** The output is centred in its panel, or runs level with its records. */
-function placeOutput(sketch: Sketch, output: Box, { links: [first], rows }: Contents): void {
+/** The output runs level with what it comes from. */
+function placeOutput(sketch: Sketch, output: Box, { links, rows }: Contents): void {
+  const [first] = links;
   const place = sketch.rectOf('output-place');
   const index = output.children.findIndex(({ id }) => id === lineId(first?.keys[0] ?? ''));
   const above = output.children.slice(0, index).reduce((sum, box) => sum + box.height + (output.gap ?? 0), 0);
+  const source = first && !sketch.isNarrow ? boundsOf(links.map(({ from }) => sketch.rectOf(from))) : place;
   const wanted =
     rows && first && index >= 0
       ? sketch.rectOf(first.from).y - above
-      : place.y + (place.height - output.height) / 2;
+      : centreOf(source).y - output.height / 2;
   const y = clamp(wanted, place.y, bottomOf(place) - output.height);
   sketch.fill(output, rect(place.x, y, place.width, output.height));
 }
@@ -195,7 +200,7 @@ function serverBox({ gates, title }: Answer, { width, scale, isNarrow }: Room, b
   return apiserverPanel(
     scale,
     { grow: 1, gap: 4, note: isNarrow && passedGates(gates, scale) },
-    !isNarrow && row({ id: 'lane', height: scale.label + 10 }),
+    !isNarrow && row({ id: 'lane', height: scale.label + 14 }),
     column(
       { id: 'cache', grow: 1, gap: 4, padding: INSET_PADDING, paint: INSET },
       clipped(title, scale.label, width, INK, true),

@@ -28,7 +28,7 @@ const PROSE_LETTERS_MAX = 46;
 /** The lowest ranks of these classes of columns. */
 const [ORDINARY, DECISIVE] = [-30, 40];
 const DECISIVE_COLUMN =
-  /^(?:NODE|IP|MESSAGE|REASON|LABELS|STATUS|PORT\(S\)|ENDPOINTS|TARGETS|KIND|APIVERSION)$/;
+  /^(?:NODE|IP|MESSAGE|REASON|LABELS|STATUS|PORT\(S\)|ENDPOINTS|TARGETS|KIND|APIVERSION|SHORTNAMES)$/;
 const HEADER = /^[A-Z][A-Z\d()%/_. -]*(?:\([a-z%]+\))?(?: {2,}[A-Z][\w()%/ .-]*)+$/;
 /** A table loses these first, in this order. */
 const ROUTINE_COLUMNS = [
@@ -55,7 +55,7 @@ export const linesOf = (output: readonly LogEvent[]): readonly OutputLine[] =>
     .filter(({ text }) => text !== '')
     .slice(0, LINES_MAX);
 
-export const isHeader = ({ text }: OutputLine): boolean => HEADER.test(text);
+export const isHeader = ({ text }: OutputLine): boolean => HEADER.test(text.replace(/ +…$/, ''));
 
 const cellsOf = ({ text }: OutputLine): readonly string[] => text.split(/ {2,}/);
 
@@ -132,6 +132,11 @@ function narrowed(columns: readonly Column[], lettersMax: number): readonly Colu
   drop(DECISIVE);
   shrink(16);
   drop(Number.POSITIVE_INFINITY);
+  // A column that was left out may have freed more than was needed.
+  for (const column of kept.toReversed()) {
+    const slack = lettersMax - lettersOfColumns(kept, kept.length === columns.length);
+    column.width = Math.min(columns[column.index]?.width ?? 0, column.width + Math.max(0, slack));
+  }
   return kept;
 }
 

@@ -97,7 +97,8 @@ export function answerDrawing(read: Reading): Drawing {
   };
   return (sketch) => {
     if (stale.length === 0 || sketch.area.width < 1000) {
-      drawAnswer(sketch, answer);
+      const etcdNote = read.isPreparing && absencePill(t('replay.noWrite'), { ...sketch.scale, label: 13 });
+      drawAnswer(sketch, { ...answer, etcdNote });
       return;
     }
     const pill = absencePill(t('replay.noRequest'), { ...sketch.scale, label: 14 });

@@ -45,7 +45,7 @@ function groupRow(source: Source, { cluster, t }: Reading, { width, size, scale,
     {
       id: groupId(source),
       padding: [2, scale.padding],
-      height: size * (isNarrow ? 1.5 : 1.75),
+      height: isNarrow ? size * 1.5 : scale.subject * 1.9,
       paint: surface(GROUND, { stroke: LINE, radius: 8, isDashed: returned.length === 0 }),
     },
     row(
@@ -88,13 +88,13 @@ function groupsOf(sources: readonly Source[], read: Reading, room: Room, max: nu
 
 export function kindsContents(read: Reading, room: Room): Contents {
   const omitted = room.isNarrow ? [] : omittedKindsOf(read);
-  const small = { ...room.scale, label: Math.max(13, room.scale.label - 2) };
+  const small = { ...room.scale, label: 13 };
   const paint = recordPaint({ colour: QUIET, state: 'gone' });
   const footer =
     omitted.length > 0 &&
     wrapped(room.width, GAP, [
       absencePill(read.t('replay.read.notRequested'), small),
-      ...omitted.map((kind) => row({ padding: [2, 9], paint }, word(kind, small.label, 'var(--t2)'))),
+      ...omitted.map((kind) => row({ padding: [2, 6], paint }, word(kind, small.label, 'var(--t2)'))),
     ]);
   return fullest(ENTRIES_MAX, room, (count) => {
     const { box, links } = groupsOf(read.sources, read, room, count);

@@ -17,7 +17,10 @@ const RANKS: readonly (readonly [RegExp, number])[] = [
   [/^(?:Name|NAME|kind):|^ {2}name:/, -1.5],
   [/^(?:Status|STATUS|Replicas|Selector|Taints|metadata|spec|status|data):|^ +Reason:|^ {2}phase:/, -0.8],
   [/^(?:apiVersion|items|Node|IP|Type|Port|TargetPort|NodePort|Unschedulable|REVISION|StrategyType):/, -0.6],
-  [/^ {2}(?:replicas|readyReplicas|nodeName|clusterIP|containers|type|- image):|^ +(?:Image|State):/, -0.6],
+  [
+    /^ {2}(?:replicas|readyReplicas|nodeName|clusterIP|containers|type|- image):|^ +(?:Image|State|Last State):/,
+    -0.6,
+  ],
   [/^\s*(?:creationTimestamp|generation|resourceVersion|uid|annotations|kubectl\.kubernetes\.io\S+):/i, 15],
 ];
 
@@ -36,7 +39,7 @@ export const revisionIn = (object: KubeObject): number =>
     ? Number(object.metadata.labels?.['version']) || 0
     : Number(object.kind === 'ReplicaSet' ? revisionOf(object) : object['revision']) || 0;
 
-const isAnswer = ({ text, isError }: OutputLine): boolean =>
+export const isAnswer = ({ text, isError }: OutputLine): boolean =>
   !isError && !/^(?:Warning|No resources)/.test(text);
 
 export const isDocument = (lines: readonly OutputLine[]): boolean =>

@@ -44,15 +44,21 @@ interface Case {
 }
 
 const CASES: readonly Case[] = [
-  { line: 'kubectl get pods', what: 'read.rows', shows: /1\/1 +Running[^]*4 records/ },
+  { line: 'kubectl get pods', what: 'read.rows', shows: /1\/1 +Running[^]*records ×4/ },
   { line: 'kubectl get pods -l app=web', what: 'read.rows', shows: /app=web[^]*db[^]*no app/ },
   { line: 'kubectl get pods -A -o wide', what: 'read.rows', shows: /NAMESPACE.*IP +NODE/ },
-  { line: 'kubectl get pods | grep db', what: 'read.someRows', shows: /4 records/ },
+  { line: 'kubectl get pods | grep ^db', what: 'read.someRows', shows: /records ×4/ },
   { line: 'kubectl get all', what: 'read.kinds', shows: /not requested[^]*service\/web/ },
   { line: 'kubectl describe svc web', what: 'read.combined', shows: /EndpointSlice[^]*Endpoints: +10\./ },
   { line: 'kubectl get secret login -o yaml', what: 'read.document', shows: /password: •••••/ },
   { line: 'kubectl rollout history deploy/web', what: 'read.history', shows: /rev 1/ },
   { line: 'kubectl describe pod nope', what: 'read.missing', shows: /not found[^]*404/ },
+  {
+    line: 'kubectl expose pod db --port=6379 --dry-run=client -o yaml',
+    what: 'read.prepared',
+    shows: /no write[^]*kind: Service/,
+  },
+  { line: 'kubectl auth whoami', what: 'review.identity', shows: /client certificate[^]*system:masters/ },
   { line: 'kubectl get jobs', what: 'read.empty', shows: /no jobs/ },
   { line: 'kubectl api-resources', what: 'catalog.discovery', shows: /not asked[^]*apps\/v1[^]*deployments/ },
   { line: 'kubectl explain pod.spec', what: 'catalog.schema', shows: /PodSpec[^]*containers/ },

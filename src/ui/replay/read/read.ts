@@ -1,11 +1,12 @@
 /** A read, in two clicks: the request, and the records that become the output. */
 import { elide } from '../../diagram/measure-text.ts';
+import { isHeader } from '../parts/output.ts';
 import { answeredAtUs, type Picture, type Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { firstOf, isModelLimit } from '../parts/typed.ts';
 import { answerDrawing } from './answer-step.ts';
 import { omittedKindsOf } from './groups.ts';
-import { isHistory } from './lines.ts';
+import { isAnswer, isHistory } from './lines.ts';
 import { nodeOf, type Reading, readingOf } from './reading.ts';
 import { requestShot } from './request-step.ts';
 import { nameIn, pluralOf } from './sources.ts';
@@ -13,6 +14,9 @@ import { nameIn, pluralOf } from './sources.ts';
 type Names = readonly [Named<'what'>, Named<'why'>];
 
 const hasError = ({ terminal }: Reading): boolean => terminal.lines.some(({ isError }) => isError);
+
+const rowCountOf = ({ terminal }: Reading): number =>
+  terminal.lines.filter((line) => isAnswer(line) && !isHeader(line)).length;
 
 const namesakeOf = ({ focus: { elsewhere, missing } }: Reading) =>
   elsewhere.find((one) => nameIn(one) === missing[0]);
@@ -52,7 +56,9 @@ function failure(read: Reading): Names {
   );
 }
 
-function whatOf({ form, focus, typed, terminal: { lines }, stale, client }: Reading): Named<'what'> {
+function whatOf(read: Reading): Named<'what'> {
+  const { form, focus, typed, stale, client } = read;
+  const { lines } = read.terminal;
   const rows = lines.filter(({ isRow }) => isRow).length;
   const isWhole = /^(?:yaml|json)$/.test(typed.format);
   return firstOf<Named<'what'>>(
@@ -64,7 +70,7 @@ function whatOf({ form, focus, typed, terminal: { lines }, stale, client }: Read
       [form === 'report', 'read.combined'],
       [isHistory(lines) && rows > 0, 'read.history'],
       [client === 'helm', 'read.helm'],
-      [rows > 0, rows < focus.returned.length ? 'read.someRows' : 'read.rows'],
+      [rows > 0, rowCountOf(read) < focus.returned.length ? 'read.someRows' : 'read.rows'],
       [typed.isPiped, 'read.piped'],
       [isWhole, 'read.document'],
     ],
@@ -97,13 +103,15 @@ function whyOf(read: Reading): Named<'why'> {
 }
 
 function namesOf(read: Reading): Names {
+  if (read.isPreparing && !hasError(read))
+    return ['read.prepared', read.typed.text.includes('--dry-run') ? 'read.dryRun' : 'read.prepared'];
   if (read.sources.every(({ returned }) => returned.length === 0)) return nothingFound(read);
   return hasError(read) ? failure(read) : [whatOf(read), whyOf(read)];
 }
 
 export const readPicture: Picture = (exchange, command, t) => {
   const read = readingOf(exchange, command, t);
-  const { client, focus, sources, cluster, stale, terminal, typed, form } = read;
+  const { client, focus, sources, cluster, stale, typed, form } = read;
   const staleObject = cluster.get(stale[0] ?? '');
   const answer: Shot = {
     atUs: answeredAtUs(exchange, command),
@@ -120,7 +128,7 @@ export const readPicture: Picture = (exchange, command, t) => {
       node: staleObject ? nodeOf(staleObject) : '',
       file: elide(typed.file, 30),
       n: form === 'kinds' ? sources.flatMap(({ returned }) => returned).length : focus.returned.length,
-      shown: terminal.lines.filter(({ isRow }) => isRow).length,
+      shown: rowCountOf(read),
     }),
     subjects: focus.returned.slice(0, 1).map(({ key }) => key),
     draw: answerDrawing(read),

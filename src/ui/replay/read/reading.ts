@@ -34,6 +34,8 @@ export interface Reading extends ReadRequest {
   /** The source that the answer is mainly about. */
   readonly focus: Source;
   readonly typed: Typed;
+  /** The program is meant for something other than reading, and has sent no write. */
+  readonly isPreparing: boolean;
   /** A line that comes from one record has its key, and one that comes from several their resource. */
   readonly terminal: Terminal;
   /** The keys of the records that still look healthy, because their node cannot report. */
@@ -101,6 +103,7 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     form: history ? 'list' : formOf(exchange, sources),
     focus,
     typed,
+    isPreparing: /^kubectl (?!get|describe|events|rollout history|cluster-info)/.test(exchange.program),
     terminal,
     stale: [...stale.keys()],
   };

@@ -87,12 +87,16 @@ const shapeOf = ({ key, object }: KeyedObject, look: RecordLook) => ({
   }),
 });
 
+/** An Event's own name is that of its subject, with a timestamp. */
+const shownNameOf = ({ kind, metadata: { name = '' } }: KubeObject): string =>
+  kind === 'Event' ? name.replace(/\.[\da-f]+$/, '') : name;
+
 /** The kind and the name, or the name alone if both do not fit. */
 function titleOf({ object }: KeyedObject, { colour }: RecordLook, { width, size, scale }: RowRoom): Box {
-  const name = object.metadata.name ?? '';
+  const name = shownNameOf(object);
   const kind = word(object.kind, Math.max(13, Math.min(size, scale.label) - 1), 'var(--t2)');
   const beside = Math.floor((width - kind.width - 6) / size / MONO_ADVANCE_IN_EM);
-  const short = fullNameOf(object);
+  const short = object.kind === 'Event' ? name : fullNameOf(object);
   const hasKind = beside >= Math.min(short.length, NAME_LETTERS_MIN * 2);
   const letters = hasKind ? beside : lettersIn(width, size);
   // A generated name keeps the start and the suffix that tell it from others.

@@ -7,6 +7,7 @@ import { type Contents, fullest, type Room } from '../parts/answer.ts';
 import { lettersIn } from '../read/records.ts';
 
 const API_COLOUR = 'var(--w-http)';
+const WIDTH_MAX = 440;
 const RECORD = /^(?:(?:Cluster)?Role(?:Binding)?|ServiceAccount)$/;
 
 export interface Step extends ChainLink {
@@ -66,12 +67,13 @@ export function chainContents(steps: readonly Step[], verdict: string | undefine
       ? []
       : { from: `link:${i}`, keys: step.key ? [step.key] : [], colour: verdict ?? colourOf(step) },
   );
+  const own = { ...room, width: Math.min(room.width, WIDTH_MAX) };
   return fullest(7, room, (level) => ({
     box: column(
-      { justify: 'centre' },
+      { justify: 'centre', padding: [0, (room.width - own.width) / 2] },
       ...steps.flatMap((step, i) => [
         i > 0 && jointBox(steps[i - 1] as Step, step, verdict !== undefined, 2 + level * 4),
-        stepBox(step, i, room, room.size * 1.25 + level * 3.5),
+        stepBox(step, i, own, room.size * 1.25 + level * 3.5),
       ]),
     ),
     links,

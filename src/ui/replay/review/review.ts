@@ -79,14 +79,16 @@ function accessReview({ lines, cluster, t }: Question, access: AccessFacts): Rev
   };
 }
 
-/** A table of resources or URLs, and their verbs. The rows that every user has come last. */
+/** A table of resources or URLs, and their verbs. The rows that not every user has get a key. */
 function ruleLines(lines: readonly OutputLine[]): readonly OutputLine[] {
   return lines.map((line) => {
     const [resource, urls, names, verbs] = line.text.split(/ {2,}/);
     if (verbs === undefined || names === undefined) return line;
     const isUsual = resource === '' || /^selfsubject/.test(resource ?? '');
-    const text = `${resource || urls}   ${verbs}`;
-    return resource === 'Resources' ? { text: text.toUpperCase() } : { text, rank: isUsual ? 1 : -1 };
+    const text = `${resource || urls}${names.startsWith('[') && names !== '[]' ? ` ${names}` : ''}   ${verbs}`;
+    return resource === 'Resources'
+      ? { text: text.toUpperCase() }
+      : { text, ...(!isUsual && { key: 'own' }) };
   });
 }
 
@@ -110,7 +112,12 @@ function rulesReview({ facts, lines, cluster, t }: Question): Review {
   const user = userStep(facts.user);
   return {
     title: t('replay.review.inNamespace', { namespace }),
-    steps: [user, ...roles.map(({ kind, name }, i) => step(kind, name, { isSibling: i > 0, key: '' }))],
+    steps: [
+      user,
+      ...roles.map(({ kind, name }, i) =>
+        step(kind, name, { isSibling: i > 0, ...(!name.startsWith('system:') && { key: 'own' }) }),
+      ),
+    ],
     lines: ruleLines(lines),
     response: t('replay.review.rules'),
     ...caption('review.rules', 'review.rules', { name: user.name }),
@@ -130,9 +137,12 @@ function identityReview({ facts: { user, groups, credential }, lines, typed, t }
         .slice(0, SIBLINGS_MAX)
         .map((name, i) => step('Group', name, { isSibling: i > 0, key: 'Groups' })),
     ],
-    lines: lines.map((line) => {
+    lines: lines.flatMap((line) => {
       const key = keyOf(line);
-      return key ? { ...line, key } : line;
+      // One group on each line.
+      return key
+        ? line.text.split(/(?<=\S) (?=\S)/).map((text, i) => ({ text: i > 0 ? `    ${text}` : text, key }))
+        : line;
     }),
     response: t('replay.review.identity'),
     ...caption('review.identity', source === 'impersonated' ? 'review.impersonated' : 'review.identity', {

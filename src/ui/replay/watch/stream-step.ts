@@ -1,7 +1,7 @@
 /** An open watch: a write reaches etcd, and its change flows through the connection to the client. */
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { type Box, type Child, column, firstFitting, row } from '../../diagram/box.ts';
+import { type Box, type Child, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
 import { bottomOf, centreOf, type Point, point, rect, rightOf } from '../../diagram/geometry.ts';
 import { apiserverPanel, etcdPanel } from '../../forms/parts/panels.ts';
 import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
@@ -15,7 +15,7 @@ import { placeOf, verbOf } from '../../story/motions/sender.ts';
 import { clientSizeOf } from '../parts/answer.ts';
 import { drawPlaces, foldedHeightOf, foldedNodesWidthOf } from '../parts/places.ts';
 import { type Terminal, terminalPanel } from '../parts/terminal.ts';
-import { passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
+import { absencePill, passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
 import { endWidthOf, fittedValue, recordCard, recordRow, type RowRoom } from '../read/records.ts';
 import { type Change, changedFieldsOf, changedSummaryOf } from './changes.ts';
 
@@ -159,10 +159,12 @@ function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
     sketch.trail('write', path, { verb: verbOf(writer), colour: INK, at, index: 1, count });
   }
   const last = changes.at(-1);
-  if (last === undefined) return;
+  if (last === undefined || (n === 0 && !isWaiting)) {
+    sketch.label('change', absencePill(t('replay.watch.listed'), scale), point(corner.x + 22, y), [1, 0.5]);
+    return;
+  }
   const [colour, index] = [cluster.colourOf(last.object), count - 1];
-  const text =
-    n > 0 ? t('replay.watch.changes', { n }) : t(isWaiting ? 'replay.watch.state' : 'replay.watch.listed');
+  const text = n > 0 ? t('replay.watch.changes', { n }) : t('replay.watch.state');
   const label = { ...trailLabel(index, text, colour, scale), cue: spanOf(index, count)[0] };
   const points = isNarrow ? [point(corner.x, etcd.y), end] : [point(corner.x, bottomOf(etcd)), corner, end];
   sketch.wire('change', points, {
@@ -181,6 +183,10 @@ function verdictBox({ verdict }: Watch, { scale }: Sketch, width: number, cue: n
     firstFitting([40, 28, 20], { width }, (letters) => noteBox(verdict, scale.label, letters)),
   );
 }
+
+/** The heading and the command stay at the top, and the output moves down, toward the connection. */
+const heightened = (panel: Box, height: number): Box =>
+  column({ ...panel, height }, ...panel.children.toSpliced(2, 0, row({ grow: 2 })), SPACER);
 
 export const streamDrawing =
   (watch: Watch): Drawing =>
@@ -212,9 +218,7 @@ export const streamDrawing =
     drawPlaces(sketch, {
       cluster,
       t: terminal.t,
-      client: isNarrow
-        ? panel
-        : { ...panel, justify: 'centre', height: Math.max(panel.height, area.height * 0.6) },
+      client: isNarrow ? panel : heightened(panel, area.height * 0.8),
       apiserver,
       etcd: etcdPanel(scale, { grow: 1 }, recordsBox(watch, room, height)),
       inlet,
