@@ -14,14 +14,18 @@ const valueAfter = (lines: readonly OutputLine[], label: string): string =>
     ?.text.slice(label.length)
     .trim() ?? '';
 
+function explainedPathOf(typed: string): readonly string[] {
+  const words = /\bexplain\b(.*)/.exec(typed)?.[1]?.split(/\s+/) ?? [];
+  return words.find((word) => /^\w[\w.]*$/.test(word))?.split('.') ?? [];
+}
+
 /** Undefined if the output explains no kind. */
 export function schemaListing(
   lines: readonly OutputLine[],
   typed: string,
   t: Translate,
 ): Listing | undefined {
-  const words = /\bexplain\b(.*)/.exec(typed)?.[1]?.split(/\s+/) ?? [];
-  const [resource = '', ...path] = words.find((word) => /^\w[\w.]*$/.test(word))?.split('.') ?? [];
+  const [resource = '', ...path] = explainedPathOf(typed);
   if (resource === '') return undefined;
   const kind = valueAfter(lines, 'KIND:') || resource;
   const absent = /field "([^"]*)" does not exist/.exec(lines.find(({ isError }) => isError)?.text ?? '')?.[1];

@@ -62,6 +62,9 @@ const STREAMS: Readonly<Record<string, CallKind>> = {
   proxy: 'proxy',
 };
 
+const isReview = ({ resource, subresource }: Attributes): boolean =>
+  resource?.endsWith('reviews') === true || subresource === 'token';
+
 function kindOf(trace: TraceWindow, call: Omit<Call, 'kind'>): CallKind {
   const { request, response, code, attributes, query, onward, facts } = call;
   const { verb, resource, subresource } = attributes;
@@ -71,7 +74,7 @@ function kindOf(trace: TraceWindow, call: Omit<Call, 'kind'>): CallKind {
   if (onward) return STREAMS[subresource] ?? 'aggregated';
   if (code >= 400 && !(isRead && code === 404)) return 'rejected';
   if (resource === null) return 'catalog';
-  if (resource.endsWith('reviews') || subresource === 'token') return 'review';
+  if (isReview(attributes)) return 'review';
   if (isRead) return verb === 'watch' ? 'watch' : 'read';
   if (query.has('dryRun')) return 'dry-run';
   return ((response && writeOf(trace, response)) ?? !/^P(?:UT|ATCH)$/.test(request.verb))

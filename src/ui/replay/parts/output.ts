@@ -200,7 +200,13 @@ export function lettersOf(lines: readonly OutputLine[]): number {
   return Math.max(0, ...widths);
 }
 
-const depthOf = ({ text }: OutputLine): number => text.length - text.trimStart().length;
+/** The dash of a list item counts as half a level. */
+export const depthOf = ({ text }: OutputLine): number =>
+  text.length - text.trimStart().length + Number(/^ *- /.test(text));
+
+/** The outline of a document stays longest, and lines that say nothing go first. */
+export const rankByOutline = (line: OutputLine): number =>
+  depthOf(line) + (/^\s*[\]}],?$|<none>$/.test(line.text) || isHeader(line) ? 20 : 0);
 
 /**
  * The lines that fit, in their order. Errors and highlighted lines stay, then a table's header, and then the outline of
@@ -214,9 +220,7 @@ export function foldLines(lines: readonly OutputLine[], max: number): readonly O
     if (line.isError || (headers.length === 1 && headers[0] === line)) return -2;
     if (line.rank !== undefined) return line.rank;
     if (line.colour) return -1;
-    return line.isKept
-      ? -0.5
-      : depthOf(line) + (/^\s*[\]}],?$|<none>$/.test(line.text) || isHeader(line) ? 20 : 0);
+    return line.isKept ? -0.5 : rankByOutline(line);
   };
   const kept = new Set(
     lines

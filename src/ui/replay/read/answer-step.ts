@@ -18,8 +18,9 @@ import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
 import { firstOf } from '../parts/typed.ts';
 import { kindsContents, reportContents } from './groups.ts';
 import { listContents } from './list.ts';
-import { isCutOff, nodeOf, type Reading } from './reading.ts';
+import { hasError, isCutOff, nodeOf, type Reading } from './reading.ts';
 import { verbOf } from './request-step.ts';
+import { pluralOf } from './sources.ts';
 
 const CONTENTS = { list: listContents, kinds: kindsContents, record: reportContents, report: reportContents };
 const OPEN_NODES_MAX = 3;
@@ -76,11 +77,15 @@ function responseOf({ form, focus, sources, cluster, t }: Reading): Answer['resp
   return { verb: t('replay.read.records', { n: records.length }), colour };
 }
 
+/** Lists come from the cache, and reads by name from etcd. */
+const isMixed = (calls: Reading['calls']): boolean =>
+  new Set(calls.map(({ attributes }) => attributes.verb)).size > 1;
+
 export function answerDrawing(read: Reading): Drawing {
   const { cluster, t, calls, origin, form, terminal, stale } = read;
   const title = firstOf<'sources' | 'computed' | 'fetched' | 'cache'>(
     [
-      [form === 'report' || (form === 'kinds' && origin !== 'cached'), 'sources'],
+      [form === 'report' || (form === 'list' ? isMixed(read.focus.calls) : isMixed(calls)), 'sources'],
       [origin === 'computed', 'computed'],
       [read.focus.calls[0].attributes.verb === 'get', 'fetched'],
     ],
@@ -92,12 +97,15 @@ export function answerDrawing(read: Reading): Drawing {
     request: verbOf(calls),
     response: responseOf(read),
     gates: 2,
-    title: t(`replay.read.${title}`),
+    title: [t(`replay.read.${title}`), form === 'list' && pluralOf(read.focus)].filter(Boolean).join(' · '),
     contents: (room) => CONTENTS[form](read, room),
   };
   return (sketch) => {
     if (stale.length === 0 || sketch.area.width < 1000) {
-      const etcdNote = read.isPreparing && absencePill(t('replay.noWrite'), { ...sketch.scale, label: 13 });
+      const etcdNote =
+        read.isPreparing &&
+        !hasError(read) &&
+        absencePill(t('replay.noWrite'), { ...sketch.scale, label: 13 });
       drawAnswer(sketch, { ...answer, etcdNote });
       return;
     }

@@ -9,7 +9,7 @@ import { type Contents, fullest, type Link, type Room } from '../parts/answer.ts
 import { sheetsBox } from '../parts/places.ts';
 import { absencePill } from '../parts/trails.ts';
 import { elsewhereLine, returnedRow } from './list.ts';
-import type { Reading } from './reading.ts';
+import { emptySourceOf, hasError, type Reading } from './reading.ts';
 import { absentRecord, copyKeyOf, fieldsOf, MISSING, pickedFields, recordCard } from './records.ts';
 import { nameIn, type Source } from './sources.ts';
 
@@ -141,6 +141,7 @@ export function reportContents(read: Reading, room: Room): Contents {
   if (first === undefined)
     return focus.missing.length > 0 ? missingContents(read, room) : kindsContents(read, room);
   const related = sources.filter((source) => source !== focus);
+  const cause = hasError(read) && emptySourceOf(read);
   const ownLink = ({ key, object }: KeyedObject): Link => ({
     from: recordId(copyKeyOf(key)),
     keys: second || terminal.lines.some((line) => line.key === key && related.length === 0) ? [key] : [],
@@ -162,7 +163,10 @@ export function reportContents(read: Reading, room: Room): Contents {
         n > 0 && word(read.t('replay.read.more', { n }), room.scale.label, 'var(--t2)'),
         related.length > 0 && groups.box,
       ),
-      links: [...shown.map(ownLink), ...groups.links],
+      links:
+        cause && groups.links.some(({ from }) => from === groupId(cause))
+          ? [{ from: groupId(cause), keys: [], colour: TONES.bad }]
+          : [...shown.map(ownLink), ...groups.links],
     };
   });
 }

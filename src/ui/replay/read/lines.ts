@@ -4,7 +4,7 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { isObject, type KubeObject } from '../../../kube/json/value.ts';
 import { revisionOf } from '../../../kube/pods/rolling-update.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
-import { isHeader, type OutputLine } from '../parts/output.ts';
+import { depthOf, isHeader, rankByOutline, type OutputLine } from '../parts/output.ts';
 import { nameIn, type Sources } from './sources.ts';
 
 const HIDDEN = '•••••';
@@ -127,10 +127,25 @@ function eventLinesOf(lines: readonly OutputLine[]): ReadonlyMap<OutputLine, Out
 }
 
 /** JSON has the same outline as YAML, one level deeper. */
-function documentRankOf({ text }: OutputLine): Pick<OutputLine, 'rank'> {
+function documentRankOf({ text }: OutputLine): number | undefined {
   const yaml = /^ +"/.test(text) ? text.slice(4).replaceAll('    ', '  ').replaceAll('"', '') : text;
-  const rank = RANKS.find(([pattern]) => pattern.test(yaml))?.[1];
-  return rank === undefined ? {} : { rank };
+  return RANKS.find(([pattern]) => pattern.test(yaml))?.[1];
+}
+
+/** A heading stays as long as any line below it, so that no line appears under the wrong one. */
+function withHeadings(lines: readonly OutputLine[]): readonly OutputLine[] {
+  const ranks = lines.map((line) => line.rank ?? (line.key ? -0.9 : rankByOutline(line)));
+  const best = new Map<number, number>();
+  const open: number[] = [];
+  for (const [i, line] of lines.entries()) {
+    while (open.length > 0 && depthOf(lines[open.at(-1) ?? 0] as OutputLine) >= depthOf(line)) open.pop();
+    // A heading without a value says nothing by itself.
+    const isBare = /[:{[]$/.test(line.text) && depthOf(lines[i + 1] ?? line) > depthOf(line);
+    const rank = isBare && line.rank === undefined && !line.key ? Number.POSITIVE_INFINITY : (ranks[i] ?? 0);
+    open.push(i);
+    for (const j of open) best.set(j, Math.min(best.get(j) ?? rank, rank));
+  }
+  return lines.map((line, i) => ({ ...line, rank: best.get(i) ?? 0 }));
 }
 
 /** Ranks the lines of a document. Those that come from a related record, or name one of several, get its key. */
@@ -154,7 +169,12 @@ export function keyedDocument(lines: readonly OutputLine[], sources: Sources): r
       .slice(0, RELATED_LINES_MAX))
       claim(resource, (line) => wordsOf(line).includes(name));
   }
-  return lines.map((line) => keyed.get(line) ?? { ...line, ...documentRankOf(line) });
+  return withHeadings(
+    lines.map((line) => {
+      const rank = documentRankOf(line);
+      return keyed.get(line) ?? (rank === undefined ? line : { ...line, rank });
+    }),
+  );
 }
 
 /** Pictures end up on slides, so the values of a Secret are never drawn. */

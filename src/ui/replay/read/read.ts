@@ -7,13 +7,11 @@ import { firstOf, isModelLimit } from '../parts/typed.ts';
 import { answerDrawing } from './answer-step.ts';
 import { omittedKindsOf } from './groups.ts';
 import { isAnswer, isHistory } from './lines.ts';
-import { nodeOf, type Reading, readingOf } from './reading.ts';
+import { emptySourceOf, hasError, nodeOf, type Reading, readingOf } from './reading.ts';
 import { requestShot } from './request-step.ts';
 import { nameIn, pluralOf } from './sources.ts';
 
 type Names = readonly [Named<'what'>, Named<'why'>];
-
-const hasError = ({ terminal }: Reading): boolean => terminal.lines.some(({ isError }) => isError);
 
 const rowCountOf = ({ terminal }: Reading): number =>
   terminal.lines.filter((line) => isAnswer(line) && !isHeader(line)).length;
@@ -23,10 +21,6 @@ const namesakeOf = ({ focus: { elsewhere, missing } }: Reading) =>
 
 const lacksNamespace = ({ focus: { namespace }, cluster }: Reading): boolean =>
   namespace !== '' && cluster.get(`namespaces/${namespace}`) === undefined;
-
-/** A related list that came back empty, such as the Pods of a Deployment. */
-const emptySourceOf = ({ sources: [, ...related] }: Reading) =>
-  related.find(({ returned, selector }) => returned.length === 0 && selector !== '');
 
 function nothingFound(read: Reading): Names {
   const { focus, client, form } = read;

@@ -49,6 +49,12 @@ export const nodeOf = (object: KubeObject): string =>
 export const isCutOff = ({ trace, us }: Snapshot, node: string): boolean =>
   node !== '' && isKubeletUnreachable(trace, us, `kubelet/${node}`);
 
+export const hasError = ({ terminal }: Reading): boolean => terminal.lines.some(({ isError }) => isError);
+
+/** A related list that came back empty, such as the Pods of a Deployment. */
+export const emptySourceOf = ({ sources: [, ...related] }: Reading): Source | undefined =>
+  related.find(({ returned, selector }) => returned.length === 0 && selector !== '');
+
 const healthyWordOf = ({ object }: KeyedObject): string | undefined =>
   /Running$|^Ready$/.exec(objectStatus(object)?.word ?? '')?.[0];
 

@@ -82,9 +82,9 @@ function accessReview({ lines, cluster, t }: Question, access: AccessFacts): Rev
 /** A table of resources or URLs, and their verbs. The rows that not every user has get a key. */
 function ruleLines(lines: readonly OutputLine[]): readonly OutputLine[] {
   return lines.map((line) => {
-    const [resource, urls, names, verbs] = line.text.split(/ {2,}/);
+    const [resource = '', urls, names, verbs] = line.text.split(/ {2,}/);
     if (verbs === undefined || names === undefined) return line;
-    const isUsual = resource === '' || /^selfsubject/.test(resource ?? '');
+    const isUsual = resource === '' || resource.startsWith('selfsubject');
     const text = `${resource || urls}${names.startsWith('[') && names !== '[]' ? ` ${names}` : ''}   ${verbs}`;
     return resource === 'Resources'
       ? { text: text.toUpperCase() }
