@@ -21,7 +21,10 @@ const RANKS: readonly (readonly [RegExp, number])[] = [
     /^ {2}(?:replicas|readyReplicas|nodeName|clusterIP|containers|type|- image):|^ +(?:Image|State|Last State):/,
     -0.6,
   ],
-  [/^\s*(?:creationTimestamp|generation|resourceVersion|uid|annotations|kubectl\.kubernetes\.io\S+):/i, 15],
+  [
+    /^==>|^\s*(?:creation ?Timestamp|generation|resource ?Version|uid|annotations|kubectl\.kubernetes\.io\S+):/i,
+    15,
+  ],
 ];
 
 /** The lines of a report that come from another resource without naming its objects. */

@@ -83,9 +83,12 @@ export function returnedRow(one: KeyedObject, read: Reading, room: RowRoom, heig
     focus.others.length > 0 &&
     !isHistory(terminal.lines) &&
     icon(isReturned ? 'good' : 'barrier', size, isReturned ? TONES.good : QUIET);
-  const width = endWidthOf(one, room) - (mark ? size + 5 : 0);
   const value = valueOf(one, read);
-  const end = value && width > size * 4 && fittedValue(value, look.colour, width, size, room.scale);
+  // An arbitrary field says less than the name, so it gets only the room that is left.
+  const isMinor = value?.value.includes(': ') === true;
+  const width = endWidthOf(one, room, isMinor ? Number.POSITIVE_INFINITY : undefined) - (mark ? size + 5 : 0);
+  const end =
+    value && width > size * (isMinor ? 9 : 4) && fittedValue(value, look.colour, width, size, room.scale);
   return recordRow(one, look, room, height, row({ gap: 5 }, end, mark));
 }
 
@@ -193,7 +196,7 @@ function rowsOf(read: Reading, room: RowRoom, count: number, height: number): Co
           paint: surface('none', { stroke: QUIET, isDashed: true, strokeWidth: 1.5 }),
         },
         clipped(
-          t('replay.read.nothing', { resource: pluralOf(focus) }),
+          t(`replay.read.${others.length > 0 ? 'noMatch' : 'nothing'}`, { resource: pluralOf(focus) }),
           room.size,
           room.width - 12,
           'var(--t2)',

@@ -105,11 +105,15 @@ function titleOf({ object }: KeyedObject, { colour }: RecordLook, { width, size,
 }
 
 /** The width that a row leaves for what follows its name. */
-export const endWidthOf = ({ object }: KeyedObject, { width, size }: RowRoom): number =>
+export const endWidthOf = (
+  { object }: KeyedObject,
+  { width, size }: RowRoom,
+  nameLetters = NAME_LETTERS_MIN,
+): number =>
   width -
   2 * ROW_PADDING -
   16 -
-  Math.min(NAME_LETTERS_MIN, object.metadata.name?.length ?? 0) * size * MONO_ADVANCE_IN_EM;
+  Math.min(nameLetters, object.metadata.name?.length ?? 0) * size * MONO_ADVANCE_IN_EM;
 
 /** One line. Its name gets the width that `end` leaves. */
 export function recordRow(

@@ -18,6 +18,9 @@ import { firstOf, terminalOf, typedOf } from '../parts/typed.ts';
 import { chainContents, type Step } from './chain.ts';
 
 const SIBLINGS_MAX = 3;
+/** The authorizer looks at no binding for this group, although it is bound to this role. */
+const SUPERUSERS = 'system:masters';
+const SUPERUSER_ROLE = { kind: 'ClusterRole', name: 'cluster-admin' } as const;
 
 interface Question {
   readonly call: Call;
@@ -99,14 +102,18 @@ function rulesReview({ facts, lines, cluster, t }: Question): Review {
     cluster.trace,
     {
       ...facts,
-      groups: facts.groups.filter((group) => group !== 'system:masters'),
+      groups: facts.groups.filter((group) => group !== SUPERUSERS),
       isNodeAuthorized: false,
       attributes: { ...facts.attributes, verb: '', namespace },
     },
     cluster.us,
   );
   const grants = decision.by === 'rbac' ? [decision.grant] : decision.by === 'nobody' ? decision.checked : [];
-  const roles = [...new Map(grants.map(({ role }) => [role.key, role])).values()]
+  const all = [
+    ...(facts.groups.includes(SUPERUSERS) ? [SUPERUSER_ROLE] : []),
+    ...grants.map(({ role }) => role),
+  ];
+  const roles = [...new Map(all.map((role) => [`${role.kind}/${role.name}`, role])).values()]
     .toSorted((a, b) => Number(a.name.startsWith('system:')) - Number(b.name.startsWith('system:')))
     .slice(0, SIBLINGS_MAX + 1);
   const user = userStep(facts.user);
