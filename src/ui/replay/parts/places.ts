@@ -110,6 +110,7 @@ function foldedNode(cluster: Snapshot, name: string, sketch: Sketch, isCompact: 
   const options = { id: nodeId(name), target: nodeTarget(name), isBroken };
   if (isCompact || sketch.isNarrow) return foldedBox('node', name, options);
   if (!isRoomy(sketch)) return foldedBox('node', '', { ...options, grow: 1, gap: 0, padding: 6 });
+  const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${name}`) === 'power-off';
   const blocks = userPodsOf(cluster)
     .filter(({ spec }) => spec.nodeName === name)
     .slice(0, PODS_MAX)
@@ -117,7 +118,10 @@ function foldedNode(cluster: Snapshot, name: string, sketch: Sketch, isCompact: 
       row({
         width: 18,
         height: 18,
-        paint: { ...blockLook({ state: podStateOf(pod) }, cluster.colourOf(pod)).paint, radius: 4 },
+        paint: {
+          ...blockLook({ state: isOff ? 'off' : podStateOf(pod) }, cluster.colourOf(pod)).paint,
+          radius: 4,
+        },
       }),
     );
   return column(

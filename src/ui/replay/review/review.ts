@@ -144,7 +144,7 @@ function identityReview({ facts: { user, groups, credential }, lines, typed, t }
         .slice(0, SIBLINGS_MAX)
         .map((name, i) => step('Group', name, { isSibling: i > 0, key: 'Groups' })),
     ],
-    lines: lines.flatMap((line) => {
+    lines: lines.flatMap<OutputLine>((line) => {
       const key = keyOf(line);
       // One group on each line.
       return key
