@@ -17,7 +17,7 @@ import { isDocument, isHistory, keyedDocument, keyedRows, withoutSecrets, wordsO
 import { type Source, type Sources, sourcesOf } from './sources.ts';
 
 /** Where kube-apiserver gets the answer. A watch uses the cache too, without checking its revision first. */
-export type Origin = 'cached' | 'direct' | 'computed' | 'watched';
+type Origin = 'cached' | 'direct' | 'computed' | 'watched';
 
 export interface ReadRequest {
   readonly client: string;

@@ -23,7 +23,7 @@ const TUBE_WIDTH = 20;
 const SERVER_WIDTH_MIN = 430;
 const COUNTS = [7, 6, 5, 4, 3, 2, 1];
 
-export interface Watch {
+interface Watch {
   readonly cluster: Snapshot;
   readonly terminal: Terminal;
   readonly typed: string;
