@@ -29,7 +29,9 @@ const REPLICA_FORMS = {
   'kube-controller-manager': 'leader',
 } as const;
 
-function podPicture({ step: { subject }, cluster, t }: Ending): Direction | undefined {
+function podPicture({ step: { subject, what }, cluster, t }: Ending): Direction | undefined {
+  // The restart count is on the record.
+  if (what.code === 'stage.restart.what') return undefined;
   const pod = subject.startsWith('pods/') ? cluster.index.get<Pod>(subject) : undefined;
   if (!pod?.spec.nodeName) return undefined;
   const { spec, status, metadata } = pod;

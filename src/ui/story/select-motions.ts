@@ -3,13 +3,15 @@ import { relationsFromObject } from '../../kube/relations/relations.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import { isReleaseSecretKey } from '../../protocol/helm.ts';
 import type { NoteEvent } from '../../protocol/trace.ts';
-import { schedulingCyclesOf } from '../narration/decision/cycles.ts';
+import { type SchedulingCycle, schedulingCyclesOf } from '../narration/decision/cycles.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { copyMotions } from './motions/copies.ts';
+import { freedPodOf, withWaitingPod } from './motions/freed-pod.ts';
 import { gateMotions } from './motions/gates.ts';
 import { isolationMotions } from './motions/isolation.ts';
 import type { Motion } from './poses/motion.ts';
 import { commandOf } from './motions/pod-messages.ts';
+import { probeFailureMotions } from './motions/probe-failure.ts';
 import { proxyMotions } from './motions/proxy.ts';
 import { comparison, countedOwnerOf, excessOf, notification } from './motions/reconcile.ts';
 import { rolloutMotions } from './motions/rollout.ts';
@@ -103,24 +105,34 @@ const closely =
     },
   });
 
+/** The scheduler has chosen a node before a volume that waits for its consumer is provisioned or bound. */
+const isStorage = ([{ object, isOwn }]: Writes): boolean =>
+  !isOwn && object.kind.startsWith('PersistentVolume');
+
+/** The scheduling decision for a Pod that has led to a group of writes, if it was made within the story. */
+function cycleBefore({ trace, action }: Episode, pod: string, group: Writes): SchedulingCycle | undefined {
+  const isVictim = group[0].effect === 'mark';
+  const result = isStorage(group) ? group.at(-1) : group.find(({ key }) => key === pod || isVictim);
+  const cycle = schedulingCyclesOf(trace, pod).findLast(
+    ({ decision: { startedAtUs } }) =>
+      startedAtUs >= action.atUs && startedAtUs <= (result?.request.atUs ?? 0),
+  );
+  return isStorage(group) && cycle?.decision.chosen === '' ? undefined : cycle;
+}
+
 /** Returns a function that gives the motions that explain a group of writes. Each explanation is given once. */
-function explainer({
-  trace,
-  action,
-  writes,
-}: Episode): (group: Writes, reached: ReadonlySet<Write>) => readonly Motion[] {
+function explainer(
+  episode: Episode,
+  hasFailingProbe: boolean,
+): (group: Writes, reached: ReadonlySet<Write>) => readonly Motion[] {
+  const { trace, action, writes } = episode;
   const ownPod = ownPodOf(writes);
-  const followed = ownPod ?? writes.find(({ effect }) => effect === 'unschedulable');
+  const followed = ownPod ?? writes.find(({ effect }) => effect === 'unschedulable') ?? freedPodOf(writes);
   const given = new Set<string>();
   const once = (name: string, motions: readonly Motion[]) =>
     given.has(name) || motions.length === 0 ? [] : given.add(name) && motions;
   const decision = (group: Writes) => {
-    const untilUs =
-      (group.find(({ key }) => key === followed?.key) ?? (group[0].effect === 'mark' ? group[0] : undefined))
-        ?.request.atUs ?? 0;
-    const cycle =
-      followed &&
-      schedulingCyclesOf(trace, followed.key).findLast((one) => one.decision.startedAtUs <= untilUs);
+    const cycle = followed && cycleBefore(episode, followed.key, group);
     return cycle
       ? once(
           `decision ${cycle.decision.chosen}`,
@@ -135,14 +147,17 @@ function explainer({
       ? once('notification', [notification(first, trigger)])
       : [];
   };
+  // A failing probe is the point of its story, so the sandbox and the pull make room for it.
+  const startup = (report: Write) =>
+    once('startup', firstStartup(trace, report).slice(hasFailingProbe ? -1 : 0));
   return (group, reached) => {
     const [first] = group;
     const place = placeOf(first.request.from);
     const wait = waitBefore(group, writes, action);
     if (wait) return once(`wait ${first.effect}`, [wait]);
     if (place === 'client') return atClient(group, reached);
-    if (place === 'scheduler') return decision(group);
-    if (place === 'nodes' && first.key === ownPod?.key) return once('startup', firstStartup(trace, first));
+    if (place === 'scheduler' || isStorage(group)) return decision(group);
+    if (place === 'nodes' && first.key === ownPod?.key) return startup(first);
     if (place !== 'controllers' || given.has('comparison') || action.code === 'root.fault') return [];
     const cluster = new Snapshot(trace, first.request.atUs, writes, reached);
     const owner = countedOwnerOf(group, cluster);
@@ -199,7 +214,8 @@ export function selectMotions(episode: Episode): readonly Motion[] {
   const rolledOut = new Set(rollout.flatMap((motion) => motion.writes));
   const groups = causalGroups(writes.filter((write) => !rolledOut.has(write)));
   const count = shownCountOf(groups);
-  const explain = explainer(episode);
+  const probing = probeFailureMotions(trace, writes, untilUs);
+  const explain = explainer(episode, probing.length > 0);
   const reached = new Set<Write>();
   const parts = groups.slice(0, count).map((group) => {
     const motions = [...explain(group, reached), writeMotion(group)];
@@ -217,17 +233,23 @@ export function selectMotions(episode: Episode): readonly Motion[] {
     ...refusalOf(episode),
     ...(next ? [remainder([next, ...rest], isRepetition)] : []),
   ];
-  const ordered = [...parts, ...others.map((motion) => [motion])].toSorted(
-    (a, b) => startOf(a.at(-1) as Motion) - startOf(b.at(-1) as Motion),
-  );
   const own = writes.filter(({ isOwn }) => isOwn);
   const slice = own.some(({ object }) => object.kind === 'Service')
     ? writes.findLast(({ effect }) => effect === 'endpoints')
     : undefined;
-  const [main, ownPod] = [withPromptStops(ordered).flat(), ownPodOf(writes)];
+  const rules = slice ? proxyMotions(trace, slice, untilUs) : [];
+  // The rules usually close a story, but not one that goes on to a failure.
+  const [earlyRules, lastRules] = probing.length > 0 ? [rules, []] : [[], rules];
+  const ordered = [...parts, ...others.map((motion) => [motion]), earlyRules, probing]
+    .filter(({ length }) => length > 0)
+    .toSorted((a, b) => startOf(a.at(-1) as Motion) - startOf(b.at(-1) as Motion));
+  const [ownPod, freed] = [ownPodOf(writes), freedPodOf(writes)];
+  const main = withPromptStops(ordered)
+    .flat()
+    .map((motion) => (freed ? withWaitingPod(motion, freed) : motion));
   return [
     ...(ownPod ? main.map(closely(ownPod)) : main),
-    ...(slice ? proxyMotions(trace, slice, untilUs) : []),
+    ...lastRules,
     ...(writes.length === 1
       ? own.flatMap((write) => [...copyMotions(trace, write, untilUs), ...isolationMotions(trace, write)])
       : []),

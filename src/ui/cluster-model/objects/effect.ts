@@ -43,12 +43,39 @@ export const readyAddressesOf = (slice: KubeObject | undefined): readonly string
     .flatMap(({ addresses, conditions }) => (conditions?.ready === false ? [] : addresses))
     .toSorted();
 
+const containerStatusesOf = ({ status }: Pod) => [
+  ...(status?.initContainerStatuses ?? []),
+  ...(status?.containerStatuses ?? []),
+];
+
+/**
+ * The kubelet has replaced a running container with an equal one, as it does when a probe fails. It reports a crash
+ * before the restart, so that is not one of these.
+ */
+export function isRestart({
+  before,
+  after,
+}: Readonly<Record<'before' | 'after', KubeObject | undefined>>): boolean {
+  if (before?.kind !== 'Pod' || after === undefined) return false;
+  const earlier = containerStatusesOf(before as Pod);
+  return containerStatusesOf(after as Pod).some(({ name, restartCount = 0, state, image, resources }) => {
+    const old = earlier.find((one) => one.name === name);
+    return (
+      old?.state?.running !== undefined &&
+      state?.running !== undefined &&
+      restartCount > (old.restartCount ?? 0) &&
+      jsonEqual([image, resources], [old.image, old.resources])
+    );
+  });
+}
+
 function podEffect(before: Pod, after: Pod): Effect | undefined {
   const turns = (test: (pod: Pod) => unknown) => !test(before) && Boolean(test(after));
   if (after.metadata.deletionTimestamp) return undefined;
   if (turns(({ spec }) => spec.nodeName)) return 'bind';
   if (turns(isUnschedulable)) return 'unschedulable';
   if (turns(isPodTerminal)) return 'finish';
+  if (isRestart({ before, after })) return 'fail';
   if (isFailing(after)) return objectStatus(before)?.word === objectStatus(after)?.word ? undefined : 'fail';
   if (turns(isPodReady)) return 'ready';
   return turns((pod) => objectStatus(pod)?.word.endsWith(' Running')) ? 'unready' : undefined;

@@ -5,7 +5,7 @@ import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent, ObjectEvent, TraceEvent } from '../../../protocol/trace.ts';
 import { notesOfCommand } from '../../trace/command-notes.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { type Effect, effectOf, readyAddressesOf } from './effect.ts';
+import { type Effect, effectOf, isRestart, readyAddressesOf } from './effect.ts';
 import { qualifyKind } from './qualify-kind.ts';
 
 export interface Write {
@@ -47,10 +47,11 @@ export function nearestCause(
   return event;
 }
 
-/** What one pass over the events tells about each of them. */
-function indexOf(events: readonly TraceEvent[]) {
-  const roots = new Map<EventId, TraceEvent | undefined>();
-  const users = new Map<string, string>();
+/** Adds the root of each event, and the user of each request, to an index. */
+function indexOf(
+  events: readonly TraceEvent[],
+  { roots, users } = { roots: new Map<EventId, TraceEvent | undefined>(), users: new Map<string, string>() },
+) {
   for (const event of events) {
     roots.set(event.id, event.cause === 0 ? event : roots.get(event.cause));
     if (event.kind === 'phase' && event.chart === 'request-pipeline')
@@ -67,6 +68,19 @@ function versionsOf(trace: TraceWindow, { key, atUs }: ObjectEvent) {
     .map((us) => trace.objectAt(key, us)?.object as KubeObject | undefined)
     .map((one) => one && qualifyKind(one));
   return { before, after, object: after ?? before };
+}
+
+const isHidden = ({ key }: ObjectEvent, { from, to, subject }: HopEvent, isOwn: boolean): boolean =>
+  from === to || (BACKGROUND.test(key) && !(isOwn && subject === key));
+
+/** A container that its probe has restarted may be Ready again, but only until the probe fails once more. */
+function withoutRecoveries(writes: readonly Write[]): readonly Write[] {
+  const restarted = new Set<string | undefined>();
+  return writes.filter((write) => {
+    const { uid } = write.object.metadata;
+    if (isRestart(write)) restarted.add(uid);
+    return !(POD_STATUSES.has(write.effect) && restarted.has(uid));
+  });
 }
 
 /** A crash loop repeats the same statuses, and the cluster's own Pods are beside the point. */
@@ -101,36 +115,49 @@ function withoutNoise(writes: readonly Write[]): readonly Write[] {
 }
 
 /**
- * Probes and other periodic checks start chains of their own, so a write also counts if the action has already touched
- * its object or its owner. `affected` are the uids that a fault touches. The story ends where another action takes over.
+ * Reads an action's writes as the trace grows. Probes and other periodic checks start chains of their own, so a write
+ * also counts if the action has already touched its object or its owner. `affected` are the uids that a fault touches.
  */
-export function writesOf(
-  trace: TraceWindow,
-  action: TraceEvent,
-  untilUs: number,
-  affected: readonly (string | undefined)[],
-): readonly Write[] {
-  const events = trace.eventsBetween(action.atUs - 1, untilUs);
-  const { roots, users } = indexOf(events);
-  const ownRoots = new Set<EventId | undefined>(
-    [action, ...notesOfCommand(trace, action.id, 'editor')].map(({ id }) => id),
-  );
-  const touched = new Set(affected);
-  const byRequest = new Map<EventId, Write>();
-  const writes: Write[] = [];
-  const read = (event: ObjectEvent, request: HopEvent): Write | undefined => {
+export class WriteReader {
+  readonly writes: Write[] = [];
+  /** When another action wrote one of the story's objects. The story ends there. */
+  takenOverAtUs: number | undefined;
+  readonly #trace: TraceWindow;
+  readonly #action: TraceEvent;
+  readonly #ownRoots: ReadonlySet<EventId | undefined>;
+  readonly #touched: Set<string | undefined>;
+  readonly #byRequest = new Map<EventId, Write>();
+  readonly #index = indexOf([]);
+  #readUs: number;
+
+  constructor(trace: TraceWindow, action: TraceEvent, affected: readonly (string | undefined)[]) {
+    this.#trace = trace;
+    this.#action = action;
+    this.#ownRoots = new Set([action, ...notesOfCommand(trace, action.id, 'editor')].map(({ id }) => id));
+    this.#touched = new Set(affected);
+    this.#readUs = action.atUs - 1;
+  }
+
+  readTo(untilUs: number): void {
+    const events = this.#trace.eventsBetween(this.#readUs, untilUs);
+    this.#readUs = untilUs;
+    indexOf(events, this.#index);
+    for (const event of events) {
+      const write = event.kind === 'object' && this.takenOverAtUs === undefined && this.#writeOf(event);
+      if (write) this.#add(write);
+    }
+  }
+
+  #writeOf(event: ObjectEvent): Write | undefined {
+    const [trace, { id: actionId }] = [this.#trace, this.#action];
+    const request = nearestCause(trace, event, isApiRequest) as HopEvent | undefined;
+    if (request === undefined) return undefined;
     const { before, after, object } = versionsOf(trace, event);
     const isOwn = request.from === 'kubectl' && event.manager !== 'kube-apiserver';
-    const isHidden =
-      request.from === request.to ||
-      (BACKGROUND.test(event.key) && !(isOwn && request.subject === event.key));
-    const effect = isHidden ? undefined : effectOf(before, after, isOwn);
+    const effect = isHidden(event, request, isOwn) ? undefined : effectOf(before, after, isOwn);
     if (object === undefined || effect === undefined) return undefined;
     const watched = nearestCause(trace, request, isWatchEvent) as HopEvent | undefined;
-    const cause = byRequest.get(
-      nearestCause(trace, request, ({ id }) => byRequest.has(id) || id < action.id)?.id ?? 0,
-    );
-    const trigger = watched?.to === request.from && watched.id > action.id ? watched : undefined;
+    const earlier = nearestCause(trace, request, ({ id }) => this.#byRequest.has(id) || id < actionId);
     return {
       event,
       key: event.key,
@@ -139,30 +166,41 @@ export function writesOf(
       object,
       effect,
       request,
-      user: users.get(`req ${request.id}`) ?? '',
+      user: this.#index.users.get(`req ${request.id}`) ?? '',
       isOwn,
-      trigger,
-      cause,
+      trigger: watched?.to === request.from && watched.id > actionId ? watched : undefined,
+      cause: earlier && this.#byRequest.get(earlier.id),
     };
-  };
-  const isTouched = ({ object: { metadata }, effect }: Write) =>
-    touched.has(metadata.uid) ||
-    (effect === 'create' && metadata.ownerReferences?.some(({ uid }) => touched.has(uid)));
-  for (const event of events.filter((one) => one.kind === 'object')) {
-    const request = nearestCause(trace, event, isApiRequest) as HopEvent | undefined;
-    const write = request && read(event, request);
-    if (write === undefined) continue;
-    const root = roots.get(write.request.id);
-    if (!ownRoots.has(root?.id)) {
-      const isOthers = write.isOwn && (isAction(root) || write.cause === undefined);
-      if (isOthers && isTouched(write) && writes.length > 0) break;
-      if (isOthers || !(isTouched(write) || write.cause)) continue;
-    }
-    touched.add(write.object.metadata.uid);
-    byRequest.set(write.request.id, write);
-    writes.push(write);
   }
-  return withoutNoise(writes);
+
+  #isTouched({ object: { metadata }, effect }: Write): boolean {
+    const owners = effect === 'create' ? (metadata.ownerReferences ?? []) : [];
+    return [metadata, ...owners].some(({ uid }) => this.#touched.has(uid));
+  }
+
+  #add(write: Write): void {
+    const root = this.#index.roots.get(write.request.id);
+    if (!this.#ownRoots.has(root?.id)) {
+      const isOthers = write.isOwn && (isAction(root) || write.cause === undefined);
+      if (isOthers && this.#isTouched(write) && this.writes.length > 0) this.takenOverAtUs = write.event.atUs;
+      if (isOthers || !(this.#isTouched(write) || write.cause)) return;
+    }
+    this.#touched.add(write.object.metadata.uid);
+    this.#byRequest.set(write.request.id, write);
+    this.writes.push(write);
+  }
+}
+
+/** The writes that a story shows. */
+export function writesOf(
+  trace: TraceWindow,
+  action: TraceEvent,
+  untilUs: number,
+  affected: readonly (string | undefined)[],
+): readonly Write[] {
+  const reader = new WriteReader(trace, action, affected);
+  reader.readTo(untilUs);
+  return withoutNoise(withoutRecoveries(reader.writes));
 }
 
 /** Every write to one object, whoever caused it. Routine ones count as status writes. */

@@ -59,7 +59,7 @@ function copiesIn(
 }
 
 /** The first running Pod that has a copy of a changed entry. */
-export function consumerOf(trace: TraceWindow, { object, before, effect, event }: Write) {
+function consumerOf(trace: TraceWindow, { object, before, effect, event }: Write) {
   if (object.kind !== 'ConfigMap' || effect !== 'update') return undefined;
   const entries = Object.keys(dataOf(object)).filter(
     (entry) => dataOf(before)[entry] !== dataOf(object)[entry],
@@ -82,6 +82,17 @@ function fileIn(state: ViewState | undefined, pod: Pod, source: Copy['source']):
       ? state.detail.pods.find(({ uid }) => uid === pod.metadata.uid)?.files
       : [];
   return files?.find(([volume, path]) => volume === source?.[0] && path === source[1])?.[2];
+}
+
+/** Whether the file that `copyMotions` shows still has the contents that it had before the write. */
+export function isFileStale(trace: TraceWindow, write: Write, us: number): boolean {
+  const consumer = consumerOf(trace, write);
+  const source = consumer?.copies.find((copy) => copy.source)?.source;
+  if (consumer === undefined || source === undefined) return false;
+  const { pod } = consumer;
+  const fileAt = (atUs: number) =>
+    fileIn(trace.viewStateAt(`kubelet/${pod.spec.nodeName}`, atUs), pod, source);
+  return fileAt(us) === fileAt(write.event.atUs);
 }
 
 export function copyMotions(trace: TraceWindow, write: Write, untilUs: number): readonly Motion[] {

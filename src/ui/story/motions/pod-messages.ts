@@ -49,9 +49,10 @@ function writeStaging(
   t: Translate,
   more: readonly Field[] = [],
 ): PodStaging {
+  const usual = stampedFields(write, cluster, t).filter(({ name }) => !more.some((one) => one.name === name));
   return {
     ...senderOf(write, t).opens,
-    fields: new Map([[write.key, [...more, ...stampedFields(write, cluster, t)]]]),
+    fields: new Map([[write.key, [...more, ...usual]]]),
     trails: [writeTrail([write], cluster)],
     followed: { command: commandOf(cluster.trace, write), isUndelivered: write.effect === 'bind' },
   };

@@ -1,7 +1,7 @@
 /** The probes that decide when a Pod is Ready, and the first restart that a probe causes. */
 
 import { isPodReady } from '../../../kube/pods/pod-status.ts';
-import type { Pod } from '../../../kube/types/pod.ts';
+import type { Container, Pod } from '../../../kube/types/pod.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { ContainerRow, ProbeRow } from '../../../protocol/view-state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -11,8 +11,8 @@ import { statusMotions } from './pod-messages.ts';
 import { instantOf, type PodMotion, podMotion, worded, type Wording } from './pod-motion.ts';
 import { callMotions, sandboxAt } from './runtime.ts';
 
-interface ProbeResult {
-  readonly report: HopEvent;
+export interface ProbeResult {
+  readonly report: Pick<HopEvent, 'atUs' | 'id'>;
   readonly container: string;
   readonly probe: ProbeRow['kind'];
   /** In a row. 0 if the probe has passed. */
@@ -24,17 +24,26 @@ export const waitsForProbes = ({ spec }: Pod): boolean =>
   spec.containers.some(({ startupProbe, readinessProbe }) => startupProbe ?? readinessProbe);
 
 /** A startup or liveness probe that reaches its threshold ends the container. */
-const isFatal = ({ probe, failures, failureThreshold }: ProbeResult): boolean =>
+export const isFatal = ({ probe, failures, failureThreshold }: ProbeResult): boolean =>
   probe !== 'readiness' && failures >= failureThreshold;
 
-function containersAt(
+export const probedContainersOf = ({
+  spec: { initContainers = [], containers },
+}: Pod): readonly Container[] =>
+  [...initContainers, ...containers].filter(
+    ({ startupProbe, readinessProbe, livenessProbe }) => startupProbe ?? readinessProbe ?? livenessProbe,
+  );
+
+/** A Pod's containers as its kubelet sees them. */
+export function containersAt(
   trace: TraceWindow,
-  kubelet: string,
-  podUid: string | undefined,
+  { spec, metadata }: Pod,
   us: number,
 ): readonly ContainerRow[] {
-  const detail = trace.viewStateAt(kubelet, us)?.detail;
-  return detail?.kind === 'kubelet' ? (detail.pods.find(({ uid }) => uid === podUid)?.containers ?? []) : [];
+  const detail = trace.viewStateAt(`kubelet/${spec.nodeName}`, us)?.detail;
+  return detail?.kind === 'kubelet'
+    ? (detail.pods.find(({ uid }) => uid === metadata.uid)?.containers ?? [])
+    : [];
 }
 
 /** The first failure, the first success and the fatal failure of each probe, up to the first fatal one. */
@@ -51,12 +60,7 @@ function resultsOf({ trace, pod, writes: [{ event }], untilUs }: PodLife): reado
       (subject === event.key || label.includes('/events')),
   );
   for (const report of reports)
-    for (const { name: container, probes = [] } of containersAt(
-      trace,
-      kubelet,
-      pod.metadata.uid,
-      report.atUs,
-    ))
+    for (const { name: container, probes = [] } of containersAt(trace, pod, report.atUs))
       for (const { kind: probe, last, streak, failureThreshold } of probes) {
         const result = { report, container, probe, failures: last ? 0 : streak, failureThreshold };
         if (isFatal(result)) return [...results.values(), result];
@@ -66,7 +70,7 @@ function resultsOf({ trace, pod, writes: [{ event }], untilUs }: PodLife): reado
   return [...results.values()];
 }
 
-function probeMotion(life: PodLife, result: ProbeResult): PodMotion {
+export function probeMotion(life: PodLife, result: ProbeResult): PodMotion {
   const { report, probe, ...params } = result;
   const hasFailed = params.failures > 0;
   const outcome = hasFailed ? 'failed' : 'passed';
@@ -90,7 +94,7 @@ function probeMotion(life: PodLife, result: ProbeResult): PodMotion {
   });
 }
 
-function restartMotions(life: PodLife, cause: ProbeResult): readonly PodMotion[] {
+export function restartMotions(life: PodLife, cause: ProbeResult): readonly PodMotion[] {
   const hops = life.hops.filter(
     ({ atUs, label }) => atUs >= cause.report.atUs && label.endsWith(`/${cause.container}`),
   );

@@ -14,7 +14,7 @@ import type { Deployment } from '../../../kube/types/workload.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Limits, StackedPod } from '../../shapes/poses/pose.ts';
 import type { Writes } from '../writes/causal-groups.ts';
-import { isUnschedulable } from '../../cluster-model/objects/effect.ts';
+import { isRestart, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { caption, type What } from '../texts.ts';
@@ -222,6 +222,7 @@ export function rolloutMotions(writes: readonly Write[]): readonly Motion[] {
   const isMember = (write: Write | undefined): boolean =>
     write !== undefined &&
     !write.isOwn &&
+    !isRestart(write) &&
     (write.effect === 'endpoints'
       ? isMember(write.cause)
       : isWorkload(write.object) && appOf(write.object).id === id);

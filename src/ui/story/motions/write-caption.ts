@@ -6,7 +6,7 @@ import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import type { Writes } from '../writes/causal-groups.ts';
-import { readyAddressesOf, isRejected } from '../../cluster-model/objects/effect.ts';
+import { readyAddressesOf, isRejected, isRestart } from '../../cluster-model/objects/effect.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
@@ -161,6 +161,9 @@ function finishWording(pod: Pod): Wording {
   return ['run', exitCodeOf(pod) === undefined ? 'fail' : 'finish', 'finish'];
 }
 
+const failWording = (write: Write): Wording =>
+  isRestart(write) ? ['run', 'restart', 'restart'] : ['run', 'fail', 'fail'];
+
 /** `fields` are those that the first record shows. */
 export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {
   const [{ effect, key, request, object, event }] = writes;
@@ -193,7 +196,8 @@ export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Sna
     case 'unready':
       return place === 'nodes' ? ['run', effect, effect] : ['reconcile', 'unready.node', effect];
     case 'ready':
-    case 'fail':
       return ['run', effect, effect];
+    case 'fail':
+      return failWording(writes[0]);
   }
 }

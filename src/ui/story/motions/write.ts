@@ -1,11 +1,13 @@
 /** One sender writes some objects of any kind. */
 import { jsonEqual } from '../../../kube/json/value.ts';
+import { printedPodStatus } from '../../../kube/pods/pod-status.ts';
 import { selectorAt } from '../../../kube/relations/selectors.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Field, Trail } from '../../shapes/poses/pose.ts';
 import type { Writes } from '../writes/causal-groups.ts';
+import { isRestart } from '../../cluster-model/objects/effect.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
@@ -54,6 +56,11 @@ function removedFields({ request, object }: Write, t: Translate): readonly Field
   ];
 }
 
+function restartField({ before, object }: Write): Field {
+  const [was, now] = [before, object].map((pod) => String(printedPodStatus(pod as Pod).restarts));
+  return { ...plain('restartCount', now as string), was: was as string, look: 'stamp', tone: 'bad' };
+}
+
 /** The fields of a record after a write, with what has changed as a stamp. */
 export function stampedFields(write: Write, cluster: Snapshot, t: Translate): readonly Field[] {
   const { effect, object, key } = write;
@@ -64,6 +71,7 @@ export function stampedFields(write: Write, cluster: Snapshot, t: Translate): re
   if (effect === 'update') return changedFields(write, cluster, t);
   const usual = usualFields(object, cluster, t);
   if (effect === 'create' || effect === 'endpoints') return usual;
+  if (isRestart(write)) return [restartField(write), ...usual];
   if (effect === 'unschedulable')
     return [{ ...plain('PodScheduled', 'False'), look: 'stamp', tone: 'warning' }, ...usual];
   const changed =

@@ -1,5 +1,6 @@
 /** Groups sibling writes, without ever putting an effect before its cause. */
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
+import { isRestart } from '../../cluster-model/objects/effect.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 
 export type Writes = readonly [Write, ...Write[]];
@@ -11,7 +12,8 @@ const isReport = ({ request, effect }: Write): boolean =>
   request.from.startsWith('kubelet/') || effect === 'endpoints';
 
 /** Equal for writes that one sentence describes. */
-export function likenessOf({ request, user, effect, key, isOwn, object }: Write): string {
+export function likenessOf(write: Write): string {
+  const { request, user, effect, key, isOwn, object } = write;
   const sender = request.from.startsWith('kubelet/') ? 'kubelet' : user;
   // A deletion spreads through the owners one level at a time.
   const level =
@@ -24,6 +26,7 @@ export function likenessOf({ request, user, effect, key, isOwn, object }: Write)
     effect,
     level,
     release,
+    isRestart(write),
     effect === 'finish' && JSON.stringify(object['status']).includes('"Failed"'),
   ].join();
 }

@@ -1,0 +1,103 @@
+/** Whether something is still due for an object that a story has touched. A kind without a rule is judged by its status. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { lookupTable } from '../../../base/lookup.ts';
+import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
+import { nextTime, parseSchedule } from '../../../kube/notation/cron.ts';
+import { conditionOf } from '../../../kube/pods/pod-status.ts';
+import type { CronJob, Job } from '../../../kube/types/batch.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import { EPOCH_SECONDS } from '../../../protocol/epoch.ts';
+import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
+import { qualifyKind } from '../../cluster-model/objects/qualify-kind.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+import { isFileStale } from '../../story/motions/copies.ts';
+import { SECOND_IN_US } from '../../trace/hop-search.ts';
+import { objectStatus } from '../../widgets/objects/object-status.ts';
+import { isAhead, isMoving, lastWriteUs, type Moment, type Touched } from './moment.ts';
+import { hasPodFailed, isPodDue } from './pod-due.ts';
+
+/** `isBlocked`: one of the story's Pods has failed, which is why its owners make no progress. */
+type Rule = (touched: Touched, moment: Moment, isBlocked: boolean) => boolean;
+
+/** The kubelet syncs each Pod every 60 to 90 seconds. */
+const POD_SYNC_IN_US = 92 * SECOND_IN_US;
+/** With more retries than this, a Job's back-off outlasts the horizon. */
+const JOB_RETRIES_MAX = 3;
+/** metrics-server is there, but has not measured the Pods yet. */
+const NO_READING_YET = /no metrics returned|did not receive metrics/;
+
+const isWorkloadDue: Rule = ({ object }, moment, isBlocked) => {
+  const { minReadySeconds } = object['spec'] as { readonly minReadySeconds?: number };
+  const { glyph, word } = objectStatus(object) ?? {};
+  return !isBlocked && glyph !== 'ready' && word !== 'Paused' && isMoving(moment, minReadySeconds);
+};
+
+const isJobDue: Rule = (touched, moment, isBlocked) => {
+  const { spec, status: { active = 0, failed = 0 } = {} } = touched.object as Job;
+  const { backoffLimit = 0, ttlSecondsAfterFinished = Number.POSITIVE_INFINITY } = spec;
+  if (/^(?:Complete|Failed|Suspended)$/.test(objectStatus(touched.object)?.word ?? ''))
+    return isAhead(moment, lastWriteUs(touched) + ttlSecondsAfterFinished * SECOND_IN_US);
+  const givesUpSoon = backoffLimit <= JOB_RETRIES_MAX;
+  return (active > 0 && !isBlocked) || (failed > 0 && givesUpSoon) || isMoving(moment);
+};
+
+const isFirstRunDue: Rule = ({ object, writes: [{ event }] }, moment) => {
+  const { schedule, timeZone, suspend } = (object as CronJob).spec;
+  const times = parseSchedule(timeZone && !schedule.includes('TZ') ? `TZ=${timeZone} ${schedule}` : schedule);
+  const next =
+    suspend || 'error' in times ? undefined : nextTime(times, EPOCH_SECONDS + event.atUs / SECOND_IN_US);
+  return next !== undefined && isAhead(moment, (next - EPOCH_SECONDS) * SECOND_IN_US);
+};
+
+const isReadingDue: Rule = ({ object, writes: [first] }, moment) => {
+  if (jsonEqual(object['status'], first.object['status'])) return isMoving(moment);
+  const active = conditionOf(object['status'] as Parameters<typeof conditionOf>[0], 'ScalingActive');
+  return active?.status === 'False' && NO_READING_YET.test(active.message ?? '');
+};
+
+/** The story shows a mounted file only if the change is its one write. */
+const isSyncDue: Rule = ({ writes: [write] }, moment) =>
+  moment.writes.length === 1 &&
+  isAhead(moment, write.event.atUs + POD_SYNC_IN_US) &&
+  isFileStale(moment.trace, write, moment.us);
+
+const isPending: Rule = ({ object }, moment) => objectStatus(object)?.glyph === 'pending' && isMoving(moment);
+
+const RULES: Readonly<Record<string, Rule>> = lookupTable({
+  Deployment: isWorkloadDue,
+  ReplicaSet: isWorkloadDue,
+  ReplicationController: isWorkloadDue,
+  StatefulSet: isWorkloadDue,
+  DaemonSet: isWorkloadDue,
+  Job: isJobDue,
+  CronJob: isFirstRunDue,
+  HorizontalPodAutoscaler: isReadingDue,
+  ConfigMap: isSyncDue,
+});
+
+/** A label or an annotation does not make the story responsible for what its object was doing anyway. */
+const isMetadataOnly = ({ effect, before, after }: Write): boolean =>
+  effect === 'update' && fieldChanges(before, after).every(({ path }) => path.startsWith('metadata.'));
+
+function touchedAt({ trace, us, writes }: Moment): readonly Touched[] {
+  return [...groupBy(writes, ({ key }) => key)].flatMap(([key, [first, ...rest]]) => {
+    const object = trace.objectAt(key, us)?.object as KubeObject | undefined;
+    if (object === undefined || first === undefined) return [];
+    const own = [first, ...rest] as const;
+    return own.every(isMetadataOnly) ? [] : { object: qualifyKind(object), writes: own };
+  });
+}
+
+const isPod = (touched: Touched): touched is Touched<Pod> => touched.object.kind === 'Pod';
+
+export function isAnythingDue(moment: Moment): boolean {
+  const all = touchedAt(moment);
+  const isBlocked = all.some((touched) => isPod(touched) && hasPodFailed(touched));
+  return all.some((touched) => {
+    if (isPod(touched)) return isPodDue(touched, moment);
+    const { kind, metadata } = touched.object;
+    return metadata.deletionTimestamp
+      ? isMoving(moment)
+      : (RULES[kind] ?? isPending)(touched, moment, isBlocked);
+  });
+}

@@ -1,0 +1,76 @@
+/** A Pod has settled when it is ready and each probe has given its first verdict, or when it has finished or failed. */
+import { virtualTimeOf } from '../../../kube/notation/time.ts';
+import {
+  containerStatusOf,
+  isPodReady,
+  isPodTerminal,
+  printedPodStatus,
+} from '../../../kube/pods/pod-status.ts';
+import type { Container, Pod } from '../../../kube/types/pod.ts';
+import { EPOCH_SECONDS } from '../../../protocol/epoch.ts';
+import type { ContainerRow, ProbeRow } from '../../../protocol/view-state.ts';
+import { isFailing, isRestart, isUnschedulable } from '../../cluster-model/objects/effect.ts';
+import { containersAt, probedContainersOf } from '../../story/motions/probe.ts';
+import { SECOND_IN_US } from '../../trace/hop-search.ts';
+import { isAhead, isMoving, lastWriteUs, type Moment, type Touched } from './moment.ts';
+
+/** A Pod without an owner that has a liveness probe is usually a demonstration, and turns unhealthy within this time. */
+const LIVENESS_TRIAL_IN_US = 40 * SECOND_IN_US;
+
+/** A first exit is not a failure yet: the kubelet restarts the container at once, and backs off only after the second. */
+export function hasPodFailed({ object: pod, writes }: Touched<Pod>): boolean {
+  if (!pod.spec.nodeName) return isUnschedulable(pod) && !pod.status?.nominatedNodeName;
+  if (writes.some(isRestart)) return true;
+  const { containerStatuses = [], initContainerStatuses = [] } = pod.status ?? {};
+  const hasCrashed = [...initContainerStatuses, ...containerStatuses].some(
+    ({ state }) => (state?.terminated?.exitCode ?? 0) !== 0,
+  );
+  return isFailing(pod) && (!hasCrashed || isPodTerminal(pod) || printedPodStatus(pod).restarts > 0);
+}
+
+function isVerdictDue(probe: ProbeRow, container: Container, touched: Touched<Pod>, moment: Moment): boolean {
+  const { kind, last, streak, failureThreshold, periodInUs } = probe;
+  // At its threshold, a startup or liveness probe is followed on to the restart.
+  if (last === false) return kind !== 'readiness' || streak < failureThreshold;
+  const { object: pod } = touched;
+  const startedAt = containerStatusOf(pod, container.name)?.state?.running?.startedAt;
+  const startUs = virtualTimeOf(startedAt, EPOCH_SECONDS) ?? moment.us;
+  if (last)
+    return (
+      kind === 'liveness' && !pod.metadata.ownerReferences && isAhead(moment, startUs + LIVENESS_TRIAL_IN_US)
+    );
+  const delayInUs = (container[`${kind}Probe`]?.initialDelaySeconds ?? 0) * SECOND_IN_US;
+  return isAhead(moment, Math.max(startUs + delayInUs, lastWriteUs(touched)) + periodInUs);
+}
+
+const isWorking = ({ isPulling, kind, state }: ContainerRow): boolean =>
+  isPulling === true || (kind === 'init' && state === 'Running');
+
+/** The API has no field for a pull or a probe's results, so these come from the kubelet. */
+function isKubeletBusy(touched: Touched<Pod>, moment: Moment): boolean {
+  const { object: pod } = touched;
+  const probed = probedContainersOf(pod);
+  if (isPodReady(pod) && probed.length === 0) return false;
+  return containersAt(moment.trace, pod, moment.us).some((row) => {
+    const container = probed.find(({ name }) => name === row.name);
+    return (
+      isWorking(row) ||
+      (container !== undefined &&
+        row.probes?.some((probe) => isVerdictDue(probe, container, touched, moment)))
+    );
+  });
+}
+
+export function isPodDue(touched: Touched<Pod>, moment: Moment): boolean {
+  const { object: pod, writes } = touched;
+  const { deletionTimestamp } = pod.metadata;
+  if (deletionTimestamp)
+    return (
+      isMoving(moment) ||
+      (!isPodTerminal(pod) && isAhead(moment, virtualTimeOf(deletionTimestamp, EPOCH_SECONDS)))
+    );
+  if (isPodTerminal(pod) || hasPodFailed(touched)) return false;
+  // A container that has crashed once may do so again.
+  const isUnsteady = !isPodReady(pod) || writes.some(({ effect }) => effect === 'fail');
+  return (isUnsteady && isMoving(moment)) || isKubeletBusy(touched, moment);
+}

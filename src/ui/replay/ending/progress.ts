@@ -1,0 +1,57 @@
+/** Whether a command has finished its own work: it has exited, or it would go on until the user stops it. */
+import { lazy } from '../../../base/lazy.ts';
+import type { LogEvent, NoteEvent } from '../../../protocol/trace.ts';
+import { KUBECTL } from '../../cluster-model/components/topology.ts';
+import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
+import { SECOND_IN_US } from '../../trace/hop-search.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import type { Call } from '../command/calls.ts';
+import { readCommand } from '../command/exchanges.ts';
+
+export interface Progress {
+  /** Infinite while it runs. */
+  readonly exitUs: number;
+  readonly streamsOnAt: (us: number) => boolean;
+}
+
+/** A stream that has printed nothing for this long has shown what there is. */
+const SILENT_IN_US = 4 * SECOND_IN_US;
+/** A loop or a busy stream has made its point after this long, if it has printed in this many different seconds. */
+const REPEATS = { afterInUs: 20 * SECOND_IN_US, seconds: 6 } as const;
+/** A job in the background begins its work after the exit code. */
+const BACKGROUND = { pattern: /(?<![&>|])&(?:\s|$)/, startInUs: 2 * SECOND_IN_US } as const;
+
+/** Other programs watch in order to wait for something, and then exit. */
+const isEndless = ({ kind, query, facts }: Call): boolean =>
+  kind === 'port-forward' ||
+  query.get('follow') === 'true' ||
+  (kind === 'watch' && /^kubectl (?:get|events)\b/.test(facts?.program ?? ''));
+
+export function progressOf(trace: TraceWindow, action: NoteEvent, prompt: LogEvent): Progress {
+  const logs = trace.logsOf(prompt.source, trace.frontierUs).filter(({ id }) => id > prompt.id);
+  const exit = logs.find(({ stream }) => stream === 'exit' || stream === 'prompt');
+  const hasJob = BACKGROUND.pattern.test(prompt.text);
+  const streams = lazy(() =>
+    (readCommand(trace, action)?.exchanges ?? []).flatMap(({ allCalls }) => allCalls.filter(isEndless)),
+  );
+  const hasOpenStream = (us: number) =>
+    streams().some(
+      ({ kind, request }) =>
+        request.atUs <= us &&
+        (kind === 'port-forward' || (trace.answerOf(request.id)?.atUs ?? Number.POSITIVE_INFINITY) > us),
+    );
+  const waitsForUser = (us: number) =>
+    viewStateDetailOf(trace.viewStateAt(KUBECTL, us), 'kubectl')?.sessions.some(
+      ({ id, editor, download }) => id === prompt.source && (editor ?? download) !== undefined,
+    ) === true;
+  return {
+    exitUs: (exit?.atUs ?? Number.POSITIVE_INFINITY) + (hasJob ? BACKGROUND.startInUs : 0),
+    streamsOnAt(us) {
+      const printed = logs.filter(({ atUs }) => atUs <= us).map(({ atUs }) => atUs);
+      const seconds = new Set(printed.map((atUs) => Math.floor(atUs / SECOND_IN_US)));
+      if (us - prompt.atUs >= REPEATS.afterInUs && seconds.size >= REPEATS.seconds) return true;
+      const isSilent = us - (printed.at(-1) ?? prompt.atUs) >= SILENT_IN_US;
+      return isSilent && (waitsForUser(us) || (!hasJob && hasOpenStream(us)));
+    },
+  };
+}
