@@ -155,8 +155,9 @@ function explainer(
     const place = placeOf(first.request.from);
     const wait = waitBefore(group, writes, action);
     if (wait) return once(`wait ${first.effect}`, [wait]);
+    const decided = place === 'scheduler' || isStorage(group) ? decision(group) : [];
+    if (decided.length > 0) return decided;
     if (place === 'client') return atClient(group, reached);
-    if (place === 'scheduler' || isStorage(group)) return decision(group);
     if (place === 'nodes' && first.key === ownPod?.key) return startup(first);
     if (place !== 'controllers' || given.has('comparison') || action.code === 'root.fault') return [];
     const cluster = new Snapshot(trace, first.request.atUs, writes, reached);

@@ -160,6 +160,8 @@ test('a replay that interrupts another one still returns to now, and so does a r
 test('stepping through a replay ends it, and going back before it leaves it', async () => {
   const page = await TimedSession.open('live');
   const { session } = page;
+  // Otherwise each step would play its motion first.
+  session.set({ reducedMotion: true });
   const prompt = await page.type('kubectl get nodes');
   await page.wait(1, 100);
   const before = snapshotOf(page);

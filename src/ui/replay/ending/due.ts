@@ -1,7 +1,7 @@
 /** Whether something is still due for an object that a story has touched. A kind without a rule is judged by its status. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { lookupTable } from '../../../base/lookup.ts';
-import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
+import { type Condition, jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
 import { nextTime, parseSchedule } from '../../../kube/notation/cron.ts';
 import { conditionOf } from '../../../kube/pods/pod-status.ts';
 import type { CronJob, Job } from '../../../kube/types/batch.ts';
@@ -51,7 +51,10 @@ const isFirstRunDue: Rule = ({ object, writes: [{ event }] }, moment) => {
 
 const isReadingDue: Rule = ({ object, writes: [first] }, moment) => {
   if (jsonEqual(object['status'], first.object['status'])) return isMoving(moment);
-  const active = conditionOf(object['status'] as Parameters<typeof conditionOf>[0], 'ScalingActive');
+  const active = conditionOf(
+    object['status'] as { readonly conditions?: readonly Condition[] },
+    'ScalingActive',
+  );
   return active?.status === 'False' && NO_READING_YET.test(active.message ?? '');
 };
 
