@@ -107,10 +107,11 @@ const ROWS: readonly Row[] = [
   },
   {
     name: 'a rollout to a failing liveness probe',
-    line: apply(deployment('web', nginx(probe('liveness')))),
+    before: [apply(deployment('shop', nginx()))],
+    line: apply(deployment('shop', nginx(probe('liveness')))),
     seconds: [5, 20],
     captions: /^(?!.*stuck).*new ReplicaSet.*liveness probe.*restart/,
-    after: 'kubectl delete deploy web',
+    after: 'kubectl delete deploy shop',
   },
   {
     name: 'a label frees a Pending Pod',
