@@ -63,7 +63,7 @@ test('the text of a replay and of Live has its measured width and enough contras
 
   await test.step('a replay takes the whole width, and is accessible', async () => {
     await page.getByRole('button', { name: /^Replay:/ }).click();
-    await expect(steps).toHaveCount(6);
+    await expect(steps).toHaveCount(7);
     await expect(page.locator(STAGE)).toContainText('nginx:1.27');
     expect((await page.locator(STAGE).boundingBox())?.width).toBe(page.viewportSize()?.width);
     await expect(page.locator('[data-session="t1"] textarea')).toBeHidden();

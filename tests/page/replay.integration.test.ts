@@ -24,7 +24,7 @@ test('a replay shows the scheduling decision and the running Pod, and returns to
   await replayButton(page).click();
   await expect(page.locator('[data-replayed-command]')).toContainText(CREATE);
   await expect(bar).toBeFocused();
-  await expect(bar.getByRole('listitem')).toHaveText(['Store', 'Reconcile', 'Schedule', 'Run']);
+  await expect(bar.getByRole('listitem')).toHaveText(['Store', 'Reconcile', 'Schedule', 'Run', 'Outcome']);
   await caption.getByRole('button', { name: 'Pause' }).click();
 
   await bar.getByRole('button', { name: /^kube-scheduler binds/ }).click();
@@ -41,7 +41,7 @@ test('a replay shows the scheduling decision and the running Pod, and returns to
 
   const lastStep = bar.getByRole('listitem').last().getByRole('button').last();
   await lastStep.click();
-  await expect(caption).toContainText('Running');
+  await expect(caption).toContainText('1 running Pod');
   await page
     .locator('#map')
     .getByRole('button', { name: /^Pod web-[^,]*, Running/ })

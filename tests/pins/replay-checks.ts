@@ -67,7 +67,7 @@ const CLAIMS: Readonly<Partial<Record<CaseName, Claim>>> = {
   // A namespace is removed after everything in it.
   'delete-namespace'(steps) {
     expect(steps.length).toBeGreaterThan(3);
-    expect(steps.at(-1)?.lights).toEqual(['namespaces/shop']);
+    expect(steps.at(-2)?.lights).toEqual(['namespaces/shop']);
   },
 };
 

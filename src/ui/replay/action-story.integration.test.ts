@@ -63,7 +63,7 @@ test.each([1, 40])(
       runTo(trace.frontierUs + 70_000_000);
       return actionStory(trace, action, t)
         .map(({ what }) => t.say(what))
-        .at(-1);
+        .at(-2);
     };
     const url = 'https://raw.githubusercontent.com/example/app/main/db.yaml';
     const download = (): Action => ({

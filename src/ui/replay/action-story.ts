@@ -12,9 +12,11 @@ import { keysOf } from '../story/motions/sender.ts';
 import { nodeFault } from '../story/motions/wait.ts';
 import { statusField } from '../story/poses/fields.ts';
 import { type Episode, selectMotions } from '../story/select-motions.ts';
-import { readCommand } from './command/exchanges.ts';
+import { type Command, readCommand } from './command/exchanges.ts';
 import { endingOfCommand, exchangeSteps, PICTURES } from './exchange-steps.ts';
+import { outcomeStep } from './outcome/outcome-step.ts';
 import { withForms } from './step-forms.ts';
+import { isStageStep } from '../story/stage-step.ts';
 import { MOTION_IN_US, stepsOf } from '../story/steps.ts';
 import { writesOf } from '../cluster-model/objects/writes.ts';
 import { lostNodeOf, SETTLE_IN_US, storyEndOf } from './story-end.ts';
@@ -119,6 +121,22 @@ function endingOf(
   };
 }
 
+/** The Outcome takes over the ending. It also replaces the closing step, unless that has a picture of its own. */
+function withOutcome(
+  episode: Episode,
+  command: Command | undefined,
+  steps: readonly StoryStep[],
+  closing: StoryStep | undefined,
+  t: Translate,
+): readonly StoryStep[] {
+  return [
+    ...steps
+      .filter((step) => step.what !== closing?.what || !isStageStep(step))
+      .map(({ ending: _ending, concerns: _concerns, ...step }) => step),
+    outcomeStep(episode, command, steps.at(-1) as StoryStep, t),
+  ];
+}
+
 /** Writes become motions, and every other exchange gets the picture of its kind. */
 export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate): readonly StoryStep[] {
   const node = lostNodeOf(trace, action);
@@ -144,7 +162,9 @@ export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate)
     : [];
   if (motions.length === 0) return withForms(trace, action, narratedSteps(trace, action.id), t);
   const { closing, last } = endingOf(episode, motions);
-  const steps = withFormSteps(trace, stepsOf(episode, [...motions, ...closing], t), forms);
+  const staged = stepsOf(episode, [...motions, ...closing], t);
+  const steps = withFormSteps(trace, staged, forms);
   const ended = steps.map((step) => (step === steps.at(-1) ? { ...step, ...last } : step));
-  return withForms(trace, action, ended, t);
+  const drawn = withForms(trace, action, ended, t);
+  return hasWrites ? withOutcome(episode, command, drawn, staged[motions.length], t) : drawn;
 }

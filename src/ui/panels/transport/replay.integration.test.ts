@@ -109,7 +109,7 @@ test('overlapping commands are replayed one at a time', async () => {
     [second, 'second', 'first'],
   ] as const) {
     const { captions, ending } = await watch(page, prompt);
-    expect([captions.at(-1), ending]).toEqual([`Pod ${name} is Running and Ready.`, 'done']);
+    expect([captions.at(-2), ending]).toEqual([`Pod ${name} is Running and Ready.`, 'done']);
     expect(captions.join('\n')).not.toContain(`Pod ${other}`);
   }
 });

@@ -1,3 +1,4 @@
+import { loadDiagnosis } from '../../narration/diagnosis-at.ts';
 import { actionStory } from '../../replay/action-story.ts';
 import { storyEndOf } from '../../replay/story-end.ts';
 import { decisionSteps } from '../../story/steps.ts';
@@ -9,17 +10,20 @@ import type { Replay } from '../../session/state.ts';
 import type { SharedMoment } from '../../storage/shared-moment.ts';
 
 /** Replays a command or a fault with the scene's motions. */
-export const startReplay = (
+export function startReplay(
   session: Session,
   prompt: Replay['prompt'],
   options?: ReplayOptions,
-): Promise<void> =>
-  replayAction(
+): Promise<void> {
+  // The Outcome names a failure's cause. If the rules cannot be fetched, it quotes the status instead.
+  loadDiagnosis().catch(() => undefined);
+  return replayAction(
     session,
     prompt,
     { stepsOf: actionStory, endOf: storyEndOf, decisionOf: decisionSteps },
     options,
   );
+}
 
 /** Opens the replay of a moment that has been loaded. If its action is not in this run, the instant stays on screen. */
 export async function resumeReplay(

@@ -1,0 +1,143 @@
+/** The nodes to the right of the control plane. They open if the path ends on them. */
+import type { Pod } from '../../../kube/types/pod.ts';
+import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
+import { bottomOf, centreOf, point, type Rect } from '../../diagram/geometry.ts';
+import { elide } from '../../diagram/measure-text.ts';
+import { compareNames } from '../../narration/decision/checks.ts';
+import { centred, code, LINE, QUIET, type Scale, surface, tint, word } from '../../shapes/basics.ts';
+import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
+import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
+import { panelTitle } from '../../shapes/things/panel.ts';
+import { closedPod, podInk, podTarget } from '../../shapes/things/pod.ts';
+import { nameOf } from '../../story/poses/names.ts';
+import { INSET } from '../parts/places.ts';
+import type { Stage } from './path.ts';
+import {
+  blocksBox,
+  drawLine,
+  hopId,
+  hopLabel,
+  linesBox,
+  type NodePod,
+  type Outcome,
+  podsOf,
+  spanOfHop,
+  stagePaint,
+  stopMark,
+} from './pieces.ts';
+
+const NODES_MAX = 3;
+const PADDING = 8;
+
+export const nodeWidthOf = ({ subject }: Scale): number => subject * 8;
+
+const agentId = (node: string): string => `agent:${node}`;
+const workId = (node: string): string => `work:${node}`;
+
+/** The node where the path stops gets a place first. */
+function openNodesOf({ nodes }: Stage, { verdict: { trouble } }: Outcome): readonly string[] {
+  const stop = trouble?.object.kind === 'Pod' ? (trouble.object as Pod).spec.nodeName : undefined;
+  return nodes
+    .toSorted((a, b) => Number(b === stop) - Number(a === stop))
+    .slice(0, NODES_MAX)
+    .toSorted(compareNames);
+}
+
+/** `lines` is how many lines of text the node has room for. */
+function podsBox(pods: readonly NodePod[], lines: number, scale: Scale): Child {
+  if (pods.length > Math.min(2, lines)) return blocksBox(pods, scale.subject * 1.2);
+  const width = nodeWidthOf(scale) - 2 * PADDING - 8;
+  const block = (pod: NodePod) => {
+    const [{ key, object }, colour] = [pod.write, podInk(pod)];
+    const style = { size: Math.max(13, scale.label - 1), colour, isBold: true };
+    return closedPod(
+      key,
+      pod,
+      { padding: [3, 4], ...(pod.state !== 'off' && { target: podTarget(key, pod.status) }) },
+      code(elide(nameOf(object), 11), scale.subject, colour),
+      lines > 2 && pods.length === 1 && linesBox(pod.status, width, style),
+    );
+  };
+  return column({ gap: 4 }, ...pods.map(block));
+}
+
+function openNode(name: string, stage: Stage, outcome: Outcome, scale: Scale): Box {
+  const pods = podsOf(stage, outcome).filter(({ write }) => (write.object as Pod).spec.nodeName === name);
+  const isStop =
+    stage.isStop === true && pods.some(({ write }) => write.key === outcome.verdict.trouble?.key);
+  const work = stage.hops.find(({ kind }) => kind === 'local');
+  const isProxy = stage.name === 'kube-proxy';
+  const content = isProxy
+    ? centred({ padding: 5, paint: INSET }, word(stage.note, scale.label, 'var(--t2)'))
+    : podsBox(pods, NODES_MAX + 1 - Math.min(NODES_MAX, stage.nodes.length), scale);
+  return column(
+    {
+      ...nodeShape(name),
+      paint: { ...stagePaint({ ...stage, isStop }, outcome), radius: 13 },
+      target: nodeTarget(name),
+      padding: [5, PADDING],
+    },
+    row(
+      {},
+      nodeTitle(name, scale.label + 2, { lettersMax: 10 }),
+      SPACER,
+      stopMark({ ...stage, isStop }, outcome, 20),
+    ),
+    row({ height: 4 }),
+    row(
+      { id: agentId(name), padding: [5, 8], paint: surface(tint(QUIET, 0.1), { stroke: LINE, radius: 16 }) },
+      panelTitle(isProxy ? 'proxy' : 'kubelet', stage.name, scale.label),
+    ),
+    row({ id: workId(name), height: scale.label + 22 }),
+    content && { ...content, ...(work && { cue: spanOfHop(work, outcome)[1] }) },
+  );
+}
+
+export function drawNodes(
+  sketch: Sketch,
+  at: Rect,
+  stage: Stage | undefined,
+  outcome: Outcome,
+): readonly Rect[] {
+  const { scale } = sketch;
+  const open = stage ? openNodesOf(stage, outcome) : [];
+  const known = outcome.cluster.index.list('nodes').map(({ key }) => key.slice('nodes/'.length));
+  const workers = known.toSorted(
+    (a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b),
+  );
+  const names = [...new Set([...open, ...workers])].slice(0, NODES_MAX).toSorted(compareNames);
+  const more = (stage?.nodes.length ?? 0) - open.length;
+  const folded = (name: string) =>
+    row(
+      {
+        ...nodeShape(name, { emphasis: 'muted' }),
+        target: nodeTarget(name),
+        padding: [stage ? 7 : 20, PADDING],
+      },
+      nodeTitle(name, 14, { colour: QUIET, lettersMax: 10 }),
+    );
+  sketch.fill(
+    column(
+      { id: 'nodes', gap: 6, justify: 'centre' },
+      ...names.map((name) =>
+        stage && open.includes(name) ? openNode(name, stage, outcome, scale) : folded(name),
+      ),
+      more > 0 && centred({}, word(outcome.t('replay.moreNodes', { n: more }), 14, 'var(--t2)')),
+    ),
+    at,
+  );
+  const work = stage?.hops.find(({ kind }) => kind === 'local');
+  for (const name of open) {
+    if (work === undefined) break;
+    const place = sketch.rectOf(workId(name));
+    const x = place.x + 16;
+    drawLine(sketch, work, outcome, { points: [point(x, place.y), point(x, bottomOf(place))], branch: name });
+    sketch.label(
+      hopId(work) + name,
+      hopLabel(work, outcome, scale),
+      point(x + 14, centreOf(place).y),
+      ANCHORS.left,
+    );
+  }
+  return open.map((name) => sketch.rectOf(agentId(name)));
+}
