@@ -197,6 +197,12 @@ const cardRoomOf = ({ etcd }: Rows, { scale }: Sketch, { t }: Outcome): CardRoom
   height: etcd.height - 14,
 });
 
+/** The nodes are drawn in one place only: on the right, or else among the other components. */
+function endsOnNodes(stages: readonly Stage[]): boolean {
+  const index = stages.findIndex(({ place }) => place === 'nodes');
+  return index === stages.length - 1 && stages[index]?.hops[0]?.kind === 'watch';
+}
+
 /** A path folds only if it does not fit at a smaller scale either. A small canvas turns it downward instead. */
 function choosePlan(sketch: Sketch, outcome: Outcome): Plan | undefined {
   const { area, scale } = sketch;
@@ -206,8 +212,7 @@ function choosePlan(sketch: Sketch, outcome: Outcome): Plan | undefined {
     isRoomy && scale.subject < 20 ? undefined : 1,
   );
   for (const stages of foldings) {
-    const last = stages.at(-1);
-    const canOpen = isRoomy && last?.place === 'nodes' && last.hops[0]?.kind === 'watch';
+    const canOpen = isRoomy && endsOnNodes(stages);
     for (const hasTail of canOpen ? [true, false] : [false]) {
       const side = hasTail ? nodeWidthOf(scale) + BUS_WIDTH : 0;
       const rows = rowsOf(sketch, verdictBox(outcome, area.width - side, sketch).height, side);

@@ -9,9 +9,21 @@ import {
   row,
   SPACER,
 } from '../../diagram/box.ts';
+import { clamp } from '../../diagram/geometry.ts';
 import { elide, LINE_HEIGHT_IN_EM, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { bold, clipped, inkOf, type Scale, TONES, word } from '../../shapes/basics.ts';
+import {
+  bold,
+  clipped,
+  inkOf,
+  LINE,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { valueBox } from '../../shapes/records/record.ts';
 import { recordName, recordPaint } from '../../shapes/things/record.ts';
@@ -70,8 +82,11 @@ function limited(all: readonly Siblings[], max: number): readonly [shown: readon
   return [all.filter((one) => kept.includes(one)), all.filter((one) => !kept.includes(one)).flat().length];
 }
 
+const colourOf = ([{ colour }, ...rest]: Siblings): string =>
+  rest.every((entry) => entry.colour === colour) ? colour : TONES.plain;
+
 function shapeOf(siblings: Siblings): BoxOptions {
-  const [{ id, key, object, colour, state, fields }] = siblings;
+  const [[{ id, key, object, state, fields }], colour] = [siblings, colourOf(siblings)];
   const label = `${object.metadata.name} (${object.kind})`;
   return {
     id,
@@ -89,7 +104,7 @@ function kindOf(siblings: Siblings, letters: number): string {
 
 /** Siblings are named by what their names have in common. */
 function nameBox(siblings: Siblings, letters: number, size: number): Box {
-  const [{ object, colour, state }] = siblings;
+  const [[{ object, state }], colour] = [siblings, colourOf(siblings)];
   const names = siblings.map((one) => one.object.metadata.name ?? '');
   const [name = ''] = names;
   let length = Math.min(name.length, letters - 1);
@@ -113,14 +128,15 @@ function cardBox(siblings: Siblings, detail: Detail, { scale, height }: CardRoom
     siblings.every(({ fields }) => fields.some((one) => one.name === name && one.value === value)),
   );
   const small = { ...scale, subject: isFull ? subject : (subject + label) / 2 };
+  const fields = shared.slice(0, isFull ? clamp(count, 1, 3) : 1);
+  const titleOf = ({ name }: Field) => word(elide(name, letters), label, 'var(--t2)');
+  const width = Math.max(0, ...fields.map((field) => titleOf(field).width));
   const fieldBox = (field: Field) => {
-    const name =
-      (isFull || !SELF_EVIDENT.test(field.name)) && field.name !== '' && elide(field.name, letters);
     const value = valueOf(field, entry, small, detail);
-    const title = name !== false && word(name, label, 'var(--t2)');
+    if (field.name === '' || (!isFull && SELF_EVIDENT.test(field.name))) return row({}, value);
     return isFull || field.value.length < 5
-      ? row({ gap: 8, height: subject * 1.4 }, title, isFull && title && SPACER, value)
-      : column({ align: 'start' }, count > 1 && title, value);
+      ? row({ gap: 10, height: subject * 1.4 }, row({ width }, titleOf(field)), value)
+      : column({ align: 'start' }, count > 1 && titleOf(field), value);
   };
   return column(
     { ...shapeOf(siblings), gap: 2, padding: [padding / 2, padding], justify: 'centre' },
@@ -129,7 +145,7 @@ function cardBox(siblings: Siblings, detail: Detail, { scale, height }: CardRoom
       row({}, word(kindOf(siblings, letters + 6), label, 'var(--t2)'), row({ width: 8 })),
       nameBox(siblings, letters, subject),
     ),
-    row({}, column({ gap: 2 }, ...shared.slice(0, isFull ? Math.min(3, count) : 1).map(fieldBox))),
+    ...fields.map(fieldBox),
   );
 }
 
@@ -182,7 +198,7 @@ export const fittedSlotBox = (slot: Slot, width: number, room: CardRoom): Box =>
     slotBox(slot, detail, room),
   );
 
-function narrowValue(field: Field, entry: Entry, width: number, size: number): Box {
+function narrowValue(field: Field, entry: Entry, width: number, size: number, isAlone: boolean): Box {
   const { name, value, look, tone = 'plain' } = field;
   if (look === 'text' && hasState(entry))
     return linesBox(
@@ -195,14 +211,16 @@ function narrowValue(field: Field, entry: Entry, width: number, size: number): B
   const letters = Math.floor((width - (look === 'text' ? 0 : 16)) / fitted / MONO_ADVANCE_IN_EM);
   const scale = { subject: fitted, label: fitted, gap: 2, padding: 4, lettersMax: letters };
   const box = valueOf(field, entry, scale, { ...DETAILS.terse, letters });
-  return row({ gap: 4 }, value.length < 5 && clipped(name, size, width - box.width - 4), box);
+  const title = clipped(name, 13, width, 'var(--t2)');
+  if (title.width + box.width + 4 <= width) return row({ gap: 4 }, title, box);
+  return column({ align: 'start' }, isAlone && value.length < 5 && title, box);
 }
 
 /** In a narrow column. */
 export function narrowSlotBox({ entries }: Slot, width: number, size: number, t: Translate): Box {
-  const inner = width - 12;
   const [shown, more] = limited(merged(entries), NARROW_LINES_MAX);
   const isAlone = shown.length === 1;
+  const inner = width - (isAlone ? 12 : 14);
   const card = (siblings: Siblings) => {
     const [entry] = siblings;
     const [field] = entry.fields;
@@ -210,11 +228,19 @@ export function narrowSlotBox({ entries }: Slot, width: number, size: number, t:
       field && (hasState(entry) || field.was !== undefined || (isAlone && siblings.length === 1));
     const kind = kindOf(siblings, 14);
     return column(
-      { ...shapeOf(siblings), padding: [isAlone ? 3 : 1, 6], grow: 1, justify: 'centre', align: 'start' },
+      {
+        ...shapeOf(siblings),
+        padding: isAlone ? [3, 6] : [1, 4],
+        grow: Number(isAlone),
+        justify: 'centre',
+        align: 'start',
+      },
       clipped(kind, kind.length > 11 ? 13 : size, inner, 'var(--t2)'),
       isAlone && nameBox(siblings, Math.floor(inner / size / MONO_ADVANCE_IN_EM), size),
-      isShown && narrowValue(field, entry, inner, size),
+      isShown && narrowValue(field, entry, inner, size, isAlone),
     );
   };
-  return column({ gap: 2, width }, ...shown.map(card), moreBox(more, size, t));
+  // Arrows end at a stack's frame, so that they point at none of its cards in particular.
+  const frame = isAlone ? {} : { padding: 3, paint: surface(tint(QUIET, 0.1), { stroke: LINE }) };
+  return column({ gap: 2, width, justify: 'centre', ...frame }, ...shown.map(card), moreBox(more, size, t));
 }

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../kube/json/value.ts';
+import type { NoteEvent } from '../../../protocol/trace.ts';
+import { writesOf } from '../../cluster-model/objects/writes.ts';
 import type { Frame } from '../../diagram/frame.ts';
 import { textsOf } from '../../diagram/testing/frame-problems.ts';
 import { countHits, segmentsOf } from '../../diagram/wiring.ts';
@@ -13,6 +15,7 @@ import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
 import type { DrawnStep } from '../../story/stage-step.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import { actionStory } from '../action-story.ts';
+import { outcomeStep } from './outcome-step.ts';
 
 await loadCatalog('zh-CN');
 
@@ -27,6 +30,7 @@ const FILES = {
   'api.yaml': pod('api', 'env: [{name: P, valueFrom: {secretKeyRef: {name: db-password, key: p}}}]'),
   'huge.yaml': pod('huge', 'resources: {requests: {cpu: "64"}}'),
   'unready.yaml': pod('unready', 'readinessProbe: {tcpSocket: {port: 81}}'),
+  'live.yaml': pod('live', 'livenessProbe: {tcpSocket: {port: 81}, initialDelaySeconds: 10, periodSeconds: 1}'),
   'half.yaml': `{apiVersion: v1, kind: ConfigMap, metadata: {name: half}}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: half}, spec: {ports: [{port: 99999}]}}`,
@@ -151,19 +155,29 @@ test.each(CASES)('%s ends in an Outcome that agrees with the API', (line, ending
   expect(storyProblems(trace, actionStory(trace, action, zhCN).slice(-1), zhCN)).toEqual([]);
 });
 
-test('a Deployment takes ten numbered steps, and a later command does not change its verdict', () => {
-  const run = (line: string) => {
-    harness.act({ kind: 'kubectl', session: 't1', line });
-    harness.runTo(trace.frontierUs + 1_000_000);
-  };
+/** The Outcome of a story that lasts until now. */
+function outcomeUntilNow(action: NoteEvent): DrawnStep {
+  const untilUs = trace.frontierUs;
+  const episode = { trace, action, untilUs, writes: writesOf(trace, action, untilUs, []) };
+  return outcomeStep(episode, undefined, actionStory(trace, action, en)[0] as DrawnStep, en);
+}
+
+test('a Deployment takes ten steps, and a later command does not change its verdict', () => {
   const action = perform(harness, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3');
-  run('kubectl delete deployment shop');
-  const outcome = actionStory(trace, action, en).at(-1) as DrawnStep;
+  perform(harness, 'kubectl delete deployment shop');
+  const outcome = outcomeUntilNow(action);
   expect(en.say(outcome.what)).toBe('One command, 10 steps, 3 running Pods.');
   const verbs = drawingFrameOf(outcome.draw, AREAS.phone, true).labels.flatMap(({ paint }) =>
     paint?.kind === 'text' ? paint.text : [],
   );
-  expect(verbs.join(' ')).toBe(
-    '1 create 2 watch 3 create 4 watch 5 create ×3 6 watch 7 bind ×3 8 watch 10 status ×3',
-  );
+  expect(verbs.join(' ')).toBe('1 create 2 watch 3 create 4 watch 5 create ×3 6 watch 7 bind ×3 8 watch 10 status ×3');
+});
+
+test('a Pod that is Ready again after a restart is no success', () => {
+  const action = perform(harness, 'kubectl apply -f live.yaml', FILES);
+  harness.runTo(action.atUs + 17_000_000);
+  const outcome = outcomeUntilNow(action);
+  expect(statusAt('pods/default/live', outcome.standUs)).toMatch(/^Running/);
+  expect([outcome.ending, outcome.what.code]).toEqual(['waits', 'replay.outcome.restarted.what']);
+  expect(storyProblems(trace, [outcome], en)).toEqual([]);
 });

@@ -104,8 +104,8 @@ function watchedBy(group: Writes, earlier: readonly Writes[]): readonly Write[] 
   return own ?? find(({ key }) => triggers.has(key)) ?? [];
 }
 
-function writeHop(group: Writes, { cluster }: Result): Hop {
-  const [{ before, object }, { effect }] = [group[0], group.at(-1) as Write];
+function writeHop(group: Writes, result: Result): Hop {
+  const [{ before }, { effect }] = [group[0], group.at(-1) as Write];
   const verbs = new Set(
     group.map(({ request, before: old }) => (request.verb === 'PATCH' && !old ? 'apply' : verbOf(request))),
   );
@@ -113,14 +113,13 @@ function writeHop(group: Writes, { cluster }: Result): Hop {
   const count = isRepeated
     ? new Set(group.map(({ request }) => request.id)).size
     : new Set(group.map((write) => write.object.metadata.uid)).size;
-  const isNew = before === undefined && !cluster.spansApps(keysOf(group));
-  const colour = isNew ? cluster.colourOf(object) : (EFFECT_COLOURS[effect] ?? 'var(--now)');
+  const colour = before === undefined ? colourOf(group, result) : (EFFECT_COLOURS[effect] ?? 'var(--now)');
   return unnumbered('write', times(verbs.size > 1 ? 'write' : ([...verbs][0] ?? ''), count), colour, group);
 }
 
 function colourOf(writes: readonly Write[], { cluster }: Result): string {
-  const [first] = writes;
-  return first && !cluster.spansApps(keysOf(writes)) ? cluster.colourOf(first.object) : TONES.plain;
+  const [colour, other] = new Set(writes.map(({ object }) => cluster.colourOf(object)));
+  return colour !== undefined && other === undefined ? colour : TONES.plain;
 }
 
 const watchHops = (watched: readonly Write[], result: Result): readonly Hop[] =>
@@ -153,6 +152,7 @@ function stageOf(group: Writes, earlier: readonly Writes[], result: Result): Sta
   const [[first], { t }] = [group, result];
   const watched = watchedBy(group, earlier);
   const verb = t(isDeletion(first) ? 'replay.outcome.stop' : 'replay.outcome.start');
+  const hasStarted = group.some(({ effect }) => effect !== 'fail');
   const isAtWork = isKubelet(first) && first.object.kind === 'Pod' && watched.length > 0;
   return {
     ...actorOf(first, t),
@@ -160,7 +160,9 @@ function stageOf(group: Writes, earlier: readonly Writes[], result: Result): Sta
     nodes: isKubelet(first) ? sortedNodes(group.map(({ request }) => request.from)) : [],
     hops: [
       ...watchHops(watched, result),
-      ...(isAtWork ? [unnumbered('local', verb, colourOf(group, result), group)] : []),
+      ...(isAtWork
+        ? [unnumbered('local', verb, hasStarted ? colourOf(group, result) : TONES.bad, group)]
+        : []),
       writeHop(group, result),
     ],
   };

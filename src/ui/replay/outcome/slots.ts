@@ -29,8 +29,8 @@ export interface Slot {
   readonly entries: readonly Entry[];
 }
 
-/** These kinds have a status that only repeats their Pods'. */
-const COUNTED = /^(?:Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet)$/;
+/** The status of these kinds says less than their Pods do. */
+const COUNTED = /^(?:Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|CronJob)$/;
 
 const uidOf = ({ object }: Write): string => object.metadata.uid ?? '';
 const writesOf = (hops: readonly Hop[]): readonly Write[] => hops.flatMap(({ writes }) => writes);
@@ -61,7 +61,8 @@ function stateFields(write: Write, object: KubeObject, result: Result): readonly
       { ...plain('endpoints', t('replay.outcome.endpoints', { n })), tone: n > 0 ? 'good' : 'warning' },
     ];
   }
-  const status = COUNTED.test(object.kind) ? undefined : statusField(object);
+  const isTelling = !COUNTED.test(object.kind) || object.metadata.deletionTimestamp;
+  const status = isTelling ? statusField(object) : undefined;
   const locks = notesOf(object, t).flatMap(({ icon, text }) =>
     icon === 'lock' ? plain('finalizers', text) : [],
   );
@@ -107,12 +108,8 @@ export function missingSlotOf({ trouble }: Verdict, { cluster, t }: Result): Slo
 export function slotsOf(hops: readonly Hop[], result: Result): readonly Slot[] {
   const runs: Hop[][] = [];
   for (const hop of hops.filter(({ kind }) => kind === 'write' || kind === 'watch')) {
-    const held = writesOf(runs.at(-1) ?? []);
-    const uids = new Set(held.map(uidOf));
-    const arePods = [...held, ...hop.writes].every(({ object }) => object.kind === 'Pod');
-    // Pods that a controller creates get a slot of their own, unless they replace the ones before them.
-    const isShared = hop.writes.some((write) => uids.has(uidOf(write))) || (arePods && held.length > 0);
-    if (!isShared) runs.push([]);
+    const held = new Set(writesOf(runs.at(-1) ?? []).map(uidOf));
+    if (!hop.writes.some((write) => held.has(uidOf(write)))) runs.push([]);
     runs.at(-1)?.push(hop);
   }
   const records = runs.map((run) =>

@@ -42,6 +42,12 @@ export interface Trouble extends KeyedObject {
   readonly reason: string;
 }
 
+interface EventFields {
+  readonly type?: string;
+  readonly message?: string;
+  readonly involvedObject?: { readonly uid?: string };
+}
+
 /** The end of a command's story. */
 export interface Result {
   readonly cluster: Snapshot;
@@ -61,6 +67,7 @@ const TROUBLES = {
   pending: 'waiting',
   ongoing: 'ongoing',
   endpoints: 'waiting',
+  unserved: 'waiting',
 } as const satisfies Record<string, VerdictKind>;
 
 const WORKLOAD = /^(?:Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Job)$/;
@@ -139,11 +146,18 @@ const hasSelector = (object: KubeObject): boolean =>
   specOf(object).selector !== undefined &&
   specOf(object).clusterIP !== undefined;
 
+/** Ingress controllers come with an IngressClass, and publish their address. */
+const isUnserved = ({ key, object }: KeyedObject, { index }: Snapshot): boolean =>
+  key.startsWith('ingresses.networking.k8s.io/') &&
+  !JSON.stringify(object['status'] ?? {}).includes('"ingress"') &&
+  index.list('ingressclasses.networking.k8s.io').length === 0;
+
 function troubleNameOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
   const { object } = entry;
   if (object.kind === 'Pod') return podTroubleOf(entry, result);
   if (object.metadata.deletionTimestamp) return 'finalizer';
   if (hasSelector(object) && endpointCountOf(object, result.cluster) === 0) return 'endpoints';
+  if (isUnserved(entry, result.cluster)) return 'unserved';
   const { glyph = 'ready', word = '' } = objectStatus(object) ?? {};
   // A custom resource may have a phase whose meaning we do not know.
   if (glyph === 'ready' || glyph === 'unknown' || INTENDED.test(word)) return undefined;
@@ -162,7 +176,16 @@ function troublesOf(subjects: readonly KeyedObject[], result: Result): readonly 
     .toSorted((a, b) => order.indexOf(a.name) - order.indexOf(b.name));
 }
 
-function messageOf({ object, name }: Trouble): string {
+/** The latest warning about an object, or else its latest Event. */
+function eventOf({ metadata }: KubeObject, cluster: Snapshot): string | undefined {
+  const events = cluster.index
+    .list<KubeObject & EventFields>('events')
+    .flatMap(({ object }) => (object.involvedObject?.uid === metadata.uid ? [object] : []));
+  return (events.findLast(({ type }) => type === 'Warning') ?? events.at(-1))?.message;
+}
+
+function messageOf({ object, name }: Trouble, cluster: Snapshot): string {
+  if (name === 'restarted' || name === 'unready') return eventOf(object, cluster) ?? '';
   if (name === 'finalizer')
     return `finalizers: ${[object.metadata.finalizers ?? [], specOf(object).finalizers ?? []].flat().join(', ')}`;
   const waiting =
@@ -173,7 +196,7 @@ function messageOf({ object, name }: Trouble): string {
   const bad = (Array.isArray(conditions) ? (conditions as readonly (Condition | null)[]) : []).findLast(
     (one) => one?.message && (one.status === 'True') === /Fail/.test(one.type),
   );
-  return waiting[0] ?? bad?.message ?? '';
+  return waiting[0] ?? bad?.message ?? eventOf(object, cluster) ?? '';
 }
 
 function troubled(trouble: Trouble, all: readonly Trouble[], result: Result): Verdict {
@@ -200,7 +223,7 @@ function troubled(trouble: Trouble, all: readonly Trouble[], result: Result): Ve
       ],
       t,
     ),
-    message: name === 'ongoing' ? '' : messageOf(trouble),
+    message: name === 'ongoing' ? '' : messageOf(trouble, cluster),
     caption: [`outcome.${name}`, `outcome.${name}`, params],
     concerns: all.map(({ key }) => key),
     trouble,
