@@ -30,7 +30,10 @@ const FILES = {
   'api.yaml': pod('api', 'env: [{name: P, valueFrom: {secretKeyRef: {name: db-password, key: p}}}]'),
   'huge.yaml': pod('huge', 'resources: {requests: {cpu: "64"}}'),
   'unready.yaml': pod('unready', 'readinessProbe: {tcpSocket: {port: 81}}'),
-  'live.yaml': pod('live', 'livenessProbe: {tcpSocket: {port: 81}, initialDelaySeconds: 10, periodSeconds: 1}'),
+  'live.yaml': pod(
+    'live',
+    'livenessProbe: {tcpSocket: {port: 81}, initialDelaySeconds: 10, periodSeconds: 1}',
+  ),
   'half.yaml': `{apiVersion: v1, kind: ConfigMap, metadata: {name: half}}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: half}, spec: {ports: [{port: 99999}]}}`,
@@ -170,7 +173,9 @@ test('a Deployment takes ten steps, and a later command does not change its verd
   const verbs = drawingFrameOf(outcome.draw, AREAS.phone, true).labels.flatMap(({ paint }) =>
     paint?.kind === 'text' ? paint.text : [],
   );
-  expect(verbs.join(' ')).toBe('1 create 2 watch 3 create 4 watch 5 create ×3 6 watch 7 bind ×3 8 watch 10 status ×3');
+  expect(verbs.join(' ')).toBe(
+    '1 create 2 watch 3 create 4 watch 5 create ×3 6 watch 7 bind ×3 8 watch 10 status ×3',
+  );
 });
 
 test('a Pod that is Ready again after a restart is no success', () => {

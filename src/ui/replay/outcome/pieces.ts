@@ -82,7 +82,7 @@ export function drawLine(
   });
 }
 
-export function verdictMark(kind: VerdictKind, size: number): Box {
+function verdictMark(kind: VerdictKind, size: number): Box {
   if (kind === 'succeeded' || kind === 'failed') return outcomeMark(kind === 'succeeded', size);
   return icon(kind === 'waiting' ? 'warning' : 'more', size, COLOURS[kind]);
 }
@@ -117,7 +117,11 @@ export function linesBox(
   const font = { size, isBold };
   // `wrapText` keeps room for an ellipsis.
   const wrap = (text: string) => wrapText(text, font, width + size * 0.6, max);
-  const lines = measureText(content, font) <= width ? [content] : wrap(breakable(content, font, width));
+  const fits = (text: string) => measureText(text, font) <= width;
+  // A name and its role break at their space, also in Chinese.
+  const halves = content.split(' ');
+  const isPair = halves.length === 2 && halves.every(fits);
+  const lines = fits(content) ? [content] : isPair ? halves : wrap(breakable(content, font, width));
   return column({ align }, ...lines.map((line) => clipped(line.trimEnd(), size, width, colour, isBold)));
 }
 
