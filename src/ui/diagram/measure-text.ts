@@ -12,7 +12,8 @@ export const LINE_HEIGHT_IN_EM = 1.25;
 const EMOJI = /\p{Extended_Pictographic}/u;
 
 function advanceInEm(character: string, { isBold, isMono }: Font): number {
-  const advance = (isBold ? metrics.bold : metrics.regular)[metrics.characters.indexOf(character)];
+  const index = metrics.characters.indexOf(character === '\u00a0' ? ' ' : character);
+  const advance = (isBold ? metrics.bold : metrics.regular)[index];
   // Other characters come from the user's fonts. A Chinese one is exactly one em wide.
   if (advance === undefined) return EMOJI.test(character) ? 1.4 : 1;
   return isMono ? MONO_ADVANCE_IN_EM : advance / 1000;
