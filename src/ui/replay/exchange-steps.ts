@@ -9,6 +9,10 @@ import { catalogPicture } from './catalog/catalog.ts';
 import { readPicture } from './read/read.ts';
 import { reviewPicture } from './review/review.ts';
 import { watchPicture } from './watch/watch.ts';
+import { aggregatedPicture } from './stream/aggregated.ts';
+import { proxyPicture, tunnelPicture } from './stream/forward.ts';
+import { networkPicture } from './stream/network.ts';
+import { execPicture, logPicture, portForwardPicture } from './stream/stream.ts';
 
 const DRAWING_IN_SECONDS = 3;
 /** A loop repeats itself. */
@@ -24,13 +28,13 @@ export const PICTURES: Readonly<Record<ExchangeKind, Picture | undefined>> = {
   catalog: catalogPicture,
   review: reviewPicture,
 
-  log: undefined,
-  exec: undefined,
-  'port-forward': undefined,
-  proxy: undefined,
-  aggregated: undefined,
-  tunnel: undefined,
-  network: undefined,
+  log: logPicture,
+  exec: execPicture,
+  'port-forward': portForwardPicture,
+  proxy: proxyPicture,
+  aggregated: aggregatedPicture,
+  tunnel: tunnelPicture,
+  network: networkPicture,
 
   rejected: undefined,
   unanswered: undefined,

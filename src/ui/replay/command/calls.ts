@@ -69,9 +69,9 @@ function kindOf(trace: TraceWindow, call: Omit<Call, 'kind'>): CallKind {
   const { request, response, code, attributes, query, onward, facts } = call;
   const { verb, resource, subresource } = attributes;
   const isRead = request.verb === 'GET';
-  if (facts === undefined || code === 0) return 'unanswered';
-  // A stream that fails on the node has passed kube-apiserver.
+  // A stream that fails on the node, or is still running there, has passed kube-apiserver.
   if (onward) return STREAMS[subresource] ?? 'aggregated';
+  if (facts === undefined || code === 0) return 'unanswered';
   if (code >= 400 && !(isRead && code === 404)) return 'rejected';
   if (resource === null) return 'catalog';
   if (isReview(attributes)) return 'review';

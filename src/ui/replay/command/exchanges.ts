@@ -7,6 +7,7 @@ import { isApiRequest } from '../../cluster-model/objects/writes.ts';
 import { notesOfCommand } from '../../trace/command-notes.ts';
 import { commandsIn, type TerminalCommand } from '../../trace/terminal-commands.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 import { type Call, CALL_KINDS, type CallKind, callOf } from './calls.ts';
 
 /**
@@ -40,6 +41,12 @@ export interface Command extends TerminalCommand {
 /** Bounds the reading of a command that runs for long, such as a loop. */
 const EVENTS_MAX = 20_000;
 
+/** The part `clients` makes the terminal's connections into the cluster. */
+const isSentBy = (trace: TraceWindow, { id }: NoteEvent, { from, role, cause }: HopEvent): boolean =>
+  from === CLIENTS
+    ? role === 'request' && (cause === id || trace.hopById(cause)?.to === KUBECTL)
+    : from === KUBECTL && role !== 'answer';
+
 /** What the terminal sent, and the phases of its requests. What other components do in turn is left out. */
 function ownEventsOf(trace: TraceWindow, action: NoteEvent, untilUs: number): readonly TraceEvent[] {
   const own = new Set<EventId>([action, ...notesOfCommand(trace, action.id, 'editor')].map(({ id }) => id));
@@ -49,7 +56,7 @@ function ownEventsOf(trace: TraceWindow, action: NoteEvent, untilUs: number): re
     if (event.kind === 'phase' && requests.has(event.subject)) events.push(event);
     if (!own.has(event.cause) && !(event.kind === 'hop' && requests.has(`req ${event.exchange}`))) continue;
     own.add(event.id);
-    if (event.kind !== 'hop' || event.from !== KUBECTL || event.role === 'answer') continue;
+    if (event.kind !== 'hop' || !isSentBy(trace, action, event)) continue;
     events.push(event);
     requests.add(`req ${event.id}`);
   }
@@ -84,6 +91,16 @@ function kindsOf(calls: readonly Call[], output: readonly LogEvent[]): readonly 
   return [first === 'read' && isEqual ? 'unchanged' : first];
 }
 
+/** What a line sent apart from API requests. A connection to an address that nothing routes leaves no hop. */
+function connectionsOf(all: readonly HopEvent[], output: readonly LogEvent[]): readonly Exchange[] {
+  const hops = all.filter(({ from, verb }) => from === CLIENTS || verb === 'DATA');
+  const hasTimedOut = all.length === 0 && output.some(({ text }) => text.startsWith('curl: (28)'));
+  if (hops.length === 0 && !hasTimedOut) return [];
+  const kind = hops[0]?.verb === 'DATA' ? 'tunnel' : 'network';
+  const own = output.filter(({ atUs }) => atUs >= (hops[0]?.atUs ?? 0));
+  return [{ kind, program: '', calls: [], allCalls: [], hops, output: own, isFollowed: false }];
+}
+
 function exchangesOf(
   events: readonly TraceEvent[],
   trace: TraceWindow,
@@ -97,17 +114,17 @@ function exchangesOf(
   const groups = byProgram(
     hops.filter(isApiRequest).map((request) => callOf(trace, request, phases.get(`req ${request.id}`) ?? [])),
   );
-  if (groups.length === 0) {
-    const kind =
-      hops.length === 0 ? 'local' : hops.some(({ to }) => to.includes('apiserver')) ? 'tunnel' : 'network';
-    return [{ kind, program: '', calls: [], allCalls: [], hops, output, isFollowed: false }];
-  }
-  return groups.flatMap((allCalls, i) => {
+  const connections = connectionsOf(hops, output);
+  if (groups.length === 0 && connections.length === 0)
+    return [{ kind: 'local', program: '', calls: [], allCalls: [], hops: [], output, isFollowed: false }];
+  const requests = groups.flatMap((allCalls, i) => {
     const [fromId, toId] = [
       i === 0 ? 0 : (allCalls[0]?.request.id ?? 0),
       groups[i + 1]?.[0]?.request.id ?? Number.POSITIVE_INFINITY,
     ];
-    const own = output.filter(({ id }) => id > fromId && id < toId);
+    const own = output.filter(
+      (line) => line.id > fromId && line.id < toId && !connections[0]?.output.includes(line),
+    );
     return kindsOf(allCalls, own).map((kind) => {
       const calls = allCalls.filter((call) => call.kind === kind);
       return {
@@ -117,10 +134,11 @@ function exchangesOf(
         allCalls,
         hops: [],
         output: own,
-        isFollowed: i < groups.length - 1,
+        isFollowed: i < groups.length + connections.length - 1,
       };
     });
   });
+  return [...requests, ...connections];
 }
 
 /** Undefined for an action that was not typed in a terminal. */

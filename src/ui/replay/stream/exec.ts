@@ -1,0 +1,246 @@
+/** exec, attach and cp, and the lines typed in their shells: a tunnel to a process in a container. */
+import type { Container } from '../../../kube/types/pod.ts';
+import { type Box, column, row, SPACER } from '../../diagram/box.ts';
+import { elide } from '../../diagram/measure-text.ts';
+import { programOf } from '../../forms/parts/pod-on-node.ts';
+import { formSteps } from '../../narration/outline/outline.ts';
+import { centred, clipped, code, GROUND, inkOf, surface, tint, TONES } from '../../shapes/basics.ts';
+import type { Sketch } from '../../shapes/sketch.ts';
+import { podId, podTarget } from '../../shapes/things/pod.ts';
+import { spanOf } from '../../shapes/timing.ts';
+import { answeredAtUs, type Shot } from '../parts/shot.ts';
+import type { Terminal } from '../parts/terminal.ts';
+import { caption, type Named } from '../parts/texts.ts';
+import { isBeyondModel, terminalBox, terminalOf } from './output.ts';
+import { legsOf } from './path.ts';
+import { fittedName, lettersIn } from './pieces.ts';
+import { kubeletOf, podRecordOf, runtimeOf } from './relay.ts';
+import { failureShot, routeShots, type Stream } from './route-shots.ts';
+import { drawStage, roomsOf } from './stage.ts';
+
+const NAME_LETTERS_MAX = 14;
+
+type Use = 'exec' | 'shell' | 'typed' | 'attach' | 'copyIn' | 'copyOut';
+
+interface Process {
+  readonly name: string;
+  readonly note: string;
+  /** The stream leads to it. */
+  readonly isSubject?: boolean;
+  readonly isFailed?: boolean;
+}
+
+interface Session extends Stream {
+  readonly use: Use;
+  readonly argv: readonly string[];
+  readonly container: Container | undefined;
+  readonly program: string;
+  /** Empty unless it failed. */
+  readonly exitCode: string;
+  readonly isMissing: boolean;
+  /** The prompt of the shell that it opened. */
+  readonly prompt: string;
+}
+
+const baseName = (path = ''): string =>
+  elide(path.trim().split(/\s/)[0]?.split('/').at(-1) ?? '', NAME_LETTERS_MAX);
+
+function promptOf({ command: { trace, prompt } }: Stream): string {
+  const next = trace
+    .logsOf(prompt.source, trace.frontierUs)
+    .find(({ id, stream }) => id > prompt.id && (stream === 'shell' || stream === 'prompt'));
+  return next?.stream === 'shell' ? next.text.trim() : '';
+}
+
+function useOf({ exchange, call }: Stream, argv: readonly string[], prompt: string): Use {
+  // The simulator sends a shell's line as a request of its own, without a subcommand.
+  if (exchange.program.trim() === 'kubectl' && call.query.has('stdin')) return 'typed';
+  if (call.attributes.subresource !== 'exec') return 'attach';
+  if (exchange.program === 'kubectl cp') return argv.includes('cf') ? 'copyOut' : 'copyIn';
+  return prompt === '' ? 'exec' : 'shell';
+}
+
+function sessionOf(stream: Stream): Session {
+  const { call, pod, exchange, command, outcome } = stream;
+  const [argv, prompt] = [call.query.getAll('command'), promptOf(stream)];
+  const [use, output] = [useOf(stream, argv, prompt), exchange.output.map(({ text }) => text).join('\n')];
+  const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec;
+  return {
+    ...stream,
+    use,
+    argv,
+    prompt,
+    container: [...containers, ...initContainers, ...ephemeralContainers].find(
+      ({ name }) => name === call.query.get('container'),
+    ),
+    program: baseName(use === 'typed' ? command.prompt.text : argv[0]),
+    exitCode: /^command terminated with exit code (\d+)/m.exec(output)?.[1] ?? '',
+    isMissing: outcome === 'failed' && /executable file not found|no such file/.test(output),
+  };
+}
+
+function noteOf({ use, outcome, isMissing, exitCode, t }: Session): string {
+  if (outcome === 'failed') return t(isMissing ? 'replay.stream.notFound' : 'replay.stream.notStarted');
+  if (exitCode !== '') return t('replay.stream.exit', { code: exitCode });
+  return t(use === 'typed' ? 'replay.stream.input' : 'replay.stream.newProcess');
+}
+
+function processesOf(session: Session): readonly Process[] {
+  const { container, use, argv, program, outcome, exitCode, pod, t } = session;
+  const [first = programOf(container?.image)] = [
+    ...(container?.command ?? []),
+    ...(container?.args ?? []),
+  ].filter((arg, i) => i === 0 && !arg.startsWith('-'));
+  const isOwnNamespace =
+    !pod.spec.shareProcessNamespace &&
+    !pod.spec.hostPID &&
+    pod.spec.containers.some((one) => one === container);
+  const main = { name: baseName(first), note: isOwnNamespace ? 'PID 1' : t('replay.stream.main') };
+  const isFailed = outcome === 'failed' || exitCode !== '';
+  if (use === 'attach') return [{ ...main, isSubject: true, isFailed }];
+  const shell =
+    use === 'typed' && argv[0] !== undefined
+      ? [{ name: baseName(argv[0]), note: t('replay.stream.session') }]
+      : [];
+  return [main, ...shell, { name: program, note: noteOf(session), isSubject: true, isFailed }];
+}
+
+function processBox(
+  { name, note, isSubject, isFailed }: Process,
+  colour: string,
+  { scale }: Sketch,
+  width: number,
+): Box {
+  const ink = isSubject ? inkOf(isFailed ? TONES.bad : colour) : GROUND;
+  const paint = isSubject
+    ? surface(isFailed ? tint(TONES.bad) : GROUND, {
+        radius: 8,
+        ...(isFailed && { stroke: TONES.bad, strokeWidth: 2.5, isDashed: true }),
+      })
+    : surface('none', { stroke: GROUND, strokeWidth: 1.2, radius: 8 });
+  const size = name.length > lettersIn(width - 8, scale.subject) ? scale.label : scale.subject;
+  return centred(
+    {
+      id: `process:${isSubject ? 'new' : note}`,
+      grow: 1,
+      width,
+      padding: [scale.gap, 4],
+      paint,
+      ...(isSubject && { cue: spanOf(1, 3)[1] }),
+    },
+    code(elide(name, lettersIn(width - 8, size)), size, ink),
+    clipped(note, Math.max(13, scale.label - 1), width - 8, ink, true),
+  );
+}
+
+function containerBox(session: Session, sketch: Sketch, width: number): Box {
+  const { key, pod, colour, container, argv, use, t } = session;
+  const { scale, isNarrow } = sketch;
+  const processes = processesOf(session).filter((_, i, all) => !isNarrow || i === 0 || i === all.length - 1);
+  const room = width - 2 * scale.padding;
+  const label = clipped(
+    t('replay.stream.processes', { name: container?.name ?? '' }),
+    scale.label,
+    room,
+    GROUND,
+  );
+  const isShown = argv.length > 1 && use !== 'typed' && !isNarrow;
+  return column(
+    {
+      id: podId(key),
+      target: podTarget(key),
+      width,
+      gap: scale.gap,
+      padding: [scale.padding * 0.8, scale.padding],
+      paint: surface(inkOf(colour), { radius: 10 }),
+    },
+    code(fittedName(pod, room, scale.subject), scale.subject, GROUND),
+    label,
+    row(
+      { gap: scale.gap, grow: 1, align: 'stretch', height: scale.subject * (isNarrow ? 3 : 4) },
+      ...processes.map((one) =>
+        processBox(one, colour, sketch, (room + scale.gap) / processes.length - scale.gap),
+      ),
+    ),
+    isShown &&
+      row({}, SPACER, code(elide(argv.join(' '), lettersIn(room, scale.label)), scale.label, GROUND)),
+  );
+}
+
+function captionOf(session: Session): readonly [Named<'what'>, Named<'why'>] {
+  const { use, outcome, isMissing, exitCode, exchange } = session;
+  const or = (why: Named<'why'>) => (isBeyondModel(exchange) ? 'stream.limit' : why);
+  if (isMissing) return ['stream.missing', or(use.startsWith('copy') ? 'stream.copy' : 'stream.missing')];
+  if (outcome === 'failed') return ['stream.failed', or('stream.refused')];
+  if (exitCode !== '') return ['stream.exit', or('stream.exit')];
+  return [`stream.${use}`, or(use === 'copyIn' || use === 'copyOut' ? 'stream.copy' : `stream.${use}`)];
+}
+
+function verbsOf({ use, outcome, t }: Session, isStart: boolean): readonly (string | false)[] {
+  const reply = outcome === 'failed' ? t('replay.stream.error') : 'stdout';
+  if (use === 'attach') return ['attach', false, reply];
+  if (use === 'copyIn')
+    return [t('replay.stream.files'), t('replay.stream.unpack'), outcome === 'failed' && reply];
+  if (use === 'copyOut')
+    return ['exec', t('replay.stream.pack'), outcome === 'failed' ? reply : t('replay.stream.files')];
+  return [use === 'typed' ? 'stdin' : 'exec', t('replay.stream.run'), !isStart && reply];
+}
+
+function drawing(session: Session, terminal: Terminal, isStart: boolean): Shot['draw'] {
+  const { cluster, node, key, colour, outcome, t } = session;
+  return (sketch) => {
+    const rooms = roomsOf(sketch, 11.6, 0.51);
+    drawStage(sketch, {
+      cluster,
+      t,
+      rooms,
+      node,
+      client: terminalBox(terminal, sketch, rooms),
+      through: 3,
+      records: [podRecordOf(session)],
+      content: containerBox(session, sketch, rooms.content),
+      stations: [kubeletOf(session), runtimeOf(session)],
+      path: {
+        colour: outcome === 'failed' ? TONES.bad : colour,
+        isTube: true,
+        target: podId(key),
+        ...legsOf(...verbsOf(session, isStart)),
+      },
+    });
+  };
+}
+
+export function execShots(stream: Stream): readonly Shot[] {
+  const { exchange, command, call, outcome, colour, key, t } = stream;
+  if (outcome === 'unreachable' || outcome === 'refused') return [...routeShots(stream), failureShot(stream)];
+  const session = sessionOf(stream);
+  const { use, program, exitCode, prompt, runtime } = session;
+  const own = terminalOf(exchange, command, t, colour);
+  const terminal = prompt === '' ? own : { ...own, lines: [...own.lines, { text: `${prompt} _`, colour }] };
+  const params = { program, runtime, code: exitCode };
+  const [what, why] = captionOf(session);
+  const last = {
+    atUs: answeredAtUs(exchange, command),
+    chapter: 'stream',
+    subjects: [key],
+    draw: drawing(session, terminal, false),
+  } as const;
+  if (command.exchanges.length > 1 || formSteps(command.trace, command.action.id).length === 0)
+    return [...(use === 'typed' ? [] : routeShots(stream)), { ...last, ...caption(what, why, params) }];
+  // The steps of the packets that the process sends come between these two.
+  const running = { ...session, exitCode: '' };
+  return [
+    {
+      ...last,
+      atUs: call.request.dueAtUs,
+      ...caption(captionOf(running)[0], 'stream.sends', params),
+      draw: drawing(running, { ...own, lines: [], note: t('replay.stream.waiting') }, true),
+    },
+    {
+      ...last,
+      ...(exitCode === '' && own.lines.length > 0
+        ? caption('stream.output', 'stream.output', params)
+        : caption(what, why, params)),
+    },
+  ];
+}

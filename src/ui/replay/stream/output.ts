@@ -1,0 +1,76 @@
+/** The terminal of a stream. What the Pod sent has the Pod's colour. */
+import type { Box } from '../../diagram/box.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { Sketch } from '../../shapes/sketch.ts';
+import type { Command, Exchange } from '../command/exchanges.ts';
+import { linesOf, type OutputLine } from '../parts/output.ts';
+import { clientOf } from '../parts/shot.ts';
+import { type Terminal, terminalPanel } from '../parts/terminal.ts';
+import { lettersIn } from './pieces.ts';
+import type { Rooms } from './stage.ts';
+
+const ERROR_LETTERS_MAX = 140;
+const ERROR_START_LETTERS = 36;
+/** Up to so many lines are wrapped instead of clipped. */
+const WRAPPED_MAX = 3;
+const WRAPS_MAX = 3;
+const JOB_NUMBER = /^\[\d+\] \d+$/;
+const CLIENT_NOTICE =
+  /^(?:Found \d|Defaulted|All commands and output|If you don't see|Handling connection|pod ".*" deleted|warning:)/;
+
+/** Go wraps its errors, so the cause is at the end. */
+const shortError = (text: string): string =>
+  text.length <= ERROR_LETTERS_MAX || text.includes('kube-orrery:')
+    ? text
+    : `${text.slice(0, ERROR_START_LETTERS).replace(/ \S*$/, '')} … ${text.slice(ERROR_START_LETTERS - ERROR_LETTERS_MAX).replace(/^\S* /, '')}`;
+
+export function terminalOf(exchange: Exchange, command: Command, t: Translate, colour: string): Terminal {
+  const hasSucceeded = command.exit?.text === '0';
+  const lines = linesOf(exchange.output)
+    .filter(({ text }) => !JOB_NUMBER.test(text))
+    .map(({ text, isError }): OutputLine => {
+      if (CLIENT_NOTICE.test(text)) return { text };
+      // Many programs report their progress on stderr.
+      return isError && (!hasSucceeded || /error/i.test(text))
+        ? { text: shortError(text), isError }
+        : { text, colour };
+    });
+  return {
+    name: clientOf(exchange, command),
+    command: command.prompt.text,
+    lines,
+    t,
+    ...(exchange.isFollowed && { note: t('replay.piped') }),
+  };
+}
+
+/** The simulator said that it cannot do this. */
+export const isBeyondModel = ({ output }: Exchange): boolean =>
+  output.some(({ text }) => text.includes('kube-orrery:'));
+
+function wrapped(line: OutputLine, letters: number): readonly OutputLine[] {
+  if (line.isError || line.colour === undefined || / {2}/.test(line.text)) return [line];
+  const parts: string[] = [];
+  let rest = line.text;
+  while (rest.length > letters && parts.length < WRAPS_MAX - 1) {
+    const space = rest.lastIndexOf(' ', letters);
+    const end = space > letters / 2 ? space : letters;
+    parts.push(rest.slice(0, end));
+    rest = rest.slice(end).trimStart();
+  }
+  return [...parts, rest].map((text) => ({ ...line, text }));
+}
+
+export function terminalBox(
+  terminal: Terminal,
+  sketch: Sketch,
+  { client: width, clientHeight: height }: Rooms,
+): Box {
+  const { subject, label, padding } = sketch.scale;
+  const letters = lettersIn(width - 2 * padding - 12, Math.round((subject + label) / 2));
+  const lines =
+    terminal.lines.length > WRAPPED_MAX || sketch.isNarrow
+      ? terminal.lines
+      : terminal.lines.flatMap((line) => wrapped(line, letters));
+  return terminalPanel({ ...terminal, lines }, sketch, { width, height, cue: 0.86 });
+}

@@ -1,0 +1,216 @@
+/** The clicks that logs, exec and port-forward have in common: finding the kubelet, and failing there. */
+import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
+import { bottomOf, centreOf, point, rightOf } from '../../diagram/geometry.ts';
+import { elide } from '../../diagram/measure-text.ts';
+import { etcdPanel } from '../../forms/parts/panels.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { code, GROUND, inkOf, surface, TONES, word } from '../../shapes/basics.ts';
+import type { Sketch } from '../../shapes/sketch.ts';
+import { recordShape, recordTitle } from '../../shapes/things/record.ts';
+import { spanOf } from '../../shapes/timing.ts';
+import { trailLabel } from '../../shapes/trail-label.ts';
+import { statusField } from '../../story/poses/fields.ts';
+import type { Call } from '../command/calls.ts';
+import type { Command, Exchange } from '../command/exchanges.ts';
+import { INSET } from '../parts/places.ts';
+import { answeredAtUs, clientOf, type Shot } from '../parts/shot.ts';
+import { clientPanel, commandBox } from '../parts/terminal.ts';
+import { caption, type Named } from '../parts/texts.ts';
+import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
+import { terminalBox, terminalOf } from './output.ts';
+import { legsOf } from './path.ts';
+import { fittedName, lettersIn, podBox, SECONDARY, smallRecord } from './pieces.ts';
+import { kubeletOf, originOf, podRecordOf, type Relay } from './relay.ts';
+import { drawStage, roomsOf } from './stage.ts';
+
+/** A stream to a Pod, with everything that its shots are made from. */
+export interface Stream extends Relay {
+  readonly call: Call;
+  readonly exchange: Exchange;
+  readonly command: Command;
+  readonly t: Translate;
+}
+
+const isLog = ({ attributes }: Call): boolean => attributes.subresource === 'log';
+
+/** Reads skip admission, but a connection to a Pod does not. */
+const gatesOf = (call: Call): 2 | 3 => (isLog(call) ? 2 : 3);
+
+const verbOf = (call: Call): string => call.attributes.subresource.replace('portforward', 'tunnel');
+
+function podRecord({ key, pod, colour, node }: Stream, { scale, isNarrow }: Sketch, width: number): Box {
+  const field = (name: string, value: Box) =>
+    row({ gap: scale.gap }, word(name, scale.label, SECONDARY), SPACER, value);
+  const name = fittedName(pod, width - 2 * scale.padding - scale.subject * 3, scale.subject);
+  return column(
+    {
+      ...recordShape(key, { colour }),
+      target: { kind: 'record', id: key, label: `${pod.metadata.name} (Pod)` },
+      width,
+      gap: isNarrow ? scale.gap : scale.gap * 2,
+      padding: scale.padding,
+    },
+    recordTitle({ kind: 'Pod', name, colour }, scale, true),
+    !isNarrow && field('status', code(elide(statusField(pod)?.value ?? '', 18), scale.label, SECONDARY)),
+    field(
+      'nodeName',
+      row(
+        { id: 'node-name', padding: [2, 8], paint: surface(GROUND, { stroke: colour, strokeWidth: 2 }) },
+        code(elide(node, 14), scale.subject * 1.1, inkOf(colour)),
+      ),
+    ),
+  );
+}
+
+function openEtcd(stream: Stream, sketch: Sketch, width: number): Box {
+  const { call, exchange, cluster, t } = stream;
+  const { scale, isNarrow } = sketch;
+  const absent = isLog(call) && absencePill(t('replay.stream.noLogs'), scale);
+  if (isNarrow)
+    return etcdPanel(scale, { note: absent }, podRecord(stream, sketch, width - 2 * scale.padding - 12));
+  const [origin, side] = [originOf(exchange, cluster, t), scale.subject * 9.4];
+  const left: readonly Child[] = [
+    origin && smallRecord(origin, cluster, scale, side),
+    absent && row({}, absent),
+  ];
+  const hasLeft = left.some(Boolean);
+  return etcdPanel(
+    scale,
+    {},
+    row(
+      { gap: scale.padding },
+      hasLeft && column({ width: side, gap: scale.padding }, ...left),
+      podRecord(stream, sketch, width - 12 - 2 * scale.padding - (hasLeft ? side + scale.padding : 0)),
+    ),
+  );
+}
+
+function drawLookup(sketch: Sketch, { colour, t }: Stream, lane: number): void {
+  const { scale, isNarrow } = sketch;
+  const [value, rise, etcd] = [sketch.rectOf('node-name'), sketch.rectOf('rise'), sketch.rectOf('etcd')];
+  const [verb, x] = [
+    t('replay.stream.readNode'),
+    isNarrow ? rightOf(etcd) - scale.subject : centreOf(value).x,
+  ];
+  const width = trailLabel(1, verb, colour, scale).width;
+  sketch.trail(
+    'lookup',
+    isNarrow ? [point(x, etcd.y), point(x, rise.y)] : [point(x, bottomOf(value)), point(x, lane - 3)],
+    { verb, colour, index: 1, count: 3, at: point(x - width / 2 - 8, centreOf(rise).y) },
+  );
+  const call = { ...trailLabel(2, t('replay.stream.call'), REQUEST_COLOUR, scale), cue: spanOf(2, 3)[0] };
+  const outlet = centreOf(sketch.rectOf('outlet'));
+  if (isNarrow) sketch.label('call', call, point(lane + 10, centreOf(etcd).y), [0, 0.5]);
+  else sketch.label('call', call, point(outlet.x, lane - scale.subject - 4), [0.5, 1]);
+}
+
+function requestBox({ call, exchange, command }: Stream, { scale }: Sketch, width: number): Box {
+  const [name, room] = [clientOf(exchange, command), width - 2 * scale.padding];
+  const field = (label: string, value: string) =>
+    column(
+      { padding: [2, scale.gap], paint: INSET },
+      word(label, Math.max(13, scale.label - 2), SECONDARY),
+      code(elide(value, lettersIn(room - 2 * scale.gap, scale.subject)), scale.subject),
+    );
+  const container = call.query.get('container');
+  return clientPanel(
+    name,
+    scale,
+    { width },
+    commandBox({ name, command: command.prompt.text }, scale, room),
+    field('resource', `pods/${call.attributes.subresource}`),
+    container !== null && field('container', container),
+  );
+}
+
+/** The first click. In a line with several commands, it is beside the point. */
+export function routeShots(stream: Stream): readonly Shot[] {
+  const { call, exchange, command, cluster, pod, node, t } = stream;
+  if (command.exchanges.length > 1) return [];
+  const origin = originOf(exchange, cluster, t);
+  const usual = isLog(call) ? 'stream.routeLog' : 'stream.route';
+  const draw = (sketch: Sketch) => {
+    const { scale, isNarrow, area } = sketch;
+    const rooms = roomsOf(sketch, 26, 0.46, 4.6);
+    const lane = drawStage(sketch, {
+      cluster,
+      t,
+      rooms,
+      node,
+      client: requestBox(stream, sketch, rooms.client),
+      through: gatesOf(call),
+      etcd: openEtcd(stream, sketch, isNarrow ? area.width - scale.subject * 7.6 : rooms.plane),
+      content: column(
+        { justify: 'centre' },
+        podBox(pod, cluster, scale, { width: rooms.content, height: scale.subject * (isNarrow ? 3 : 6) }),
+      ),
+      stations: [{ ...kubeletOf(stream), isBroken: false, note: ':10250' }],
+      path: {
+        colour: stream.colour,
+        isTube: false,
+        request: { verb: verbOf(call), index: 0, count: 3 },
+        last: { index: 2, count: 3 },
+      },
+    });
+    drawLookup(sketch, stream, lane);
+  };
+  return [
+    {
+      atUs: call.request.dueAtUs,
+      chapter: 'request',
+      ...caption('stream.route', origin ? 'stream.picked' : usual, { node, kind: origin?.object.kind ?? '' }),
+      subjects: [stream.key],
+      draw,
+    },
+  ];
+}
+
+function refusalOf({ call }: Stream): readonly [Named<'what'>, Named<'why'>] {
+  if (/previous terminated/.test(call.message)) return ['stream.noPrevious', 'stream.noPrevious'];
+  if (/waiting to start/.test(call.message)) return ['stream.notStarted', 'stream.notStarted'];
+  if (/container not found|sandbox/.test(call.message)) return ['stream.notRunning', 'stream.notRunning'];
+  return ['stream.refused', 'stream.refused'];
+}
+
+/** The request got no further than the kubelet. */
+export function failureShot(stream: Stream): Shot {
+  const { call, exchange, command, cluster, pod, node, outcome, t } = stream;
+  const isUnreachable = outcome === 'unreachable';
+  const [what, why] = isUnreachable
+    ? (['stream.unreachable', 'stream.unreachable'] as const)
+    : refusalOf(stream);
+  const terminal = terminalOf(exchange, command, t, stream.colour);
+  const hasNoFile = what === 'stream.noPrevious' || what === 'stream.notStarted';
+  return {
+    atUs: answeredAtUs(exchange, command),
+    chapter: 'answer',
+    ...caption(what, why, { node }),
+    subjects: [stream.key],
+    draw(sketch) {
+      const [rooms, { scale, isNarrow }] = [roomsOf(sketch), sketch];
+      const absent = t(what === 'stream.noPrevious' ? 'replay.stream.noPrevious' : 'replay.stream.noFile');
+      drawStage(sketch, {
+        cluster,
+        t,
+        rooms,
+        node,
+        client: terminalBox(terminal, sketch, rooms),
+        through: gatesOf(call),
+        records: [podRecordOf(stream)],
+        content: column(
+          { gap: scale.padding, justify: 'centre' },
+          podBox(pod, cluster, scale, { width: rooms.content, height: scale.subject * (isNarrow ? 3 : 4.5) }),
+          hasNoFile && row({ justify: 'centre' }, absencePill(absent, scale)),
+        ),
+        stations: [{ ...kubeletOf(stream), isBroken: true }],
+        reached: isUnreachable ? 0 : 1,
+        path: {
+          colour: TONES.bad,
+          isTube: false,
+          fails: isUnreachable,
+          ...legsOf(verbOf(call), false, call.code > 0 && t('replay.stream.error')),
+        },
+      });
+    },
+  };
+}
