@@ -44,6 +44,27 @@ interface Server {
   readonly t: Translate;
 }
 
+/** The usage is the point of the table, so its namespaces and the units in its header make room. */
+function narrowTable(lines: readonly OutputLine[]): readonly OutputLine[] {
+  const header = lines[0]?.text ?? '';
+  if (!header.includes('CPU(cores)')) return lines;
+  const rows = lines.map(({ text }) =>
+    text
+      .replaceAll(/\((?:cores|bytes)\)/g, '')
+      .split(/\s+/)
+      .slice(Number(header.startsWith('NAMESPACE'))),
+  );
+  const widthOf = (i: number) => Math.max(...rows.map((cells) => cells[i]?.length ?? 0));
+  const widths = (rows[0] ?? []).map((_, i) => widthOf(i));
+  return lines.map((line, n) => ({
+    ...line,
+    text: (rows[n] ?? [])
+      .map((cell, i) => cell.padEnd(widths[i] ?? 0))
+      .join('  ')
+      .trimEnd(),
+  }));
+}
+
 function samplesOf(lines: readonly OutputLine[], cluster: Snapshot): readonly Sample[] {
   const pods = new Map(cluster.index.list('pods').map(({ object }) => [object.metadata.name, object]));
   return lines.flatMap((line) => {
@@ -61,10 +82,7 @@ function samplesOf(lines: readonly OutputLine[], cluster: Snapshot): readonly Sa
 const amountOf = ({ values }: Sample, i: number): number => Number.parseInt(values[i] ?? '0');
 
 function samplesBox({ samples, t }: Server, { scale: { label, gap }, isNarrow }: Sketch, width: number): Box {
-  const shown = samples
-    .toSorted((a, b) => amountOf(b, 0) - amountOf(a, 0) || amountOf(b, 1) - amountOf(a, 1))
-    .slice(0, isNarrow ? 2 : SAMPLES_MAX)
-    .toSorted((a, b) => samples.indexOf(a) - samples.indexOf(b));
+  const shown = samples.slice(0, isNarrow ? 2 : SAMPLES_MAX);
   const [size, columns] = [Math.max(13, label - 1), isNarrow ? [0] : [0, 1]];
   const room = width - 2 * gap;
   const [nameWidth, cellWidth] = isNarrow ? [room * 0.46, room * 0.54] : [room * 0.32, room * 0.34];
@@ -195,7 +213,8 @@ export const aggregatedPicture: Picture = (exchange, command, t) => {
   const [, , group = '', version = ''] = call.request.label.split(/[/?]/);
   const [part, hasFailed] = [call.onward.to, call.code >= 400];
   const own = terminalOf(exchange, command, t, COLOUR);
-  const samples = samplesOf(own.lines, cluster);
+  const narrowed = narrowTable(own.lines);
+  const samples = samplesOf(narrowed, cluster);
   const server = {
     key: cardOfPart(part),
     name: lastSegmentOf(part),
@@ -205,7 +224,7 @@ export const aggregatedPicture: Picture = (exchange, command, t) => {
     t,
   };
   const colours = new Map(samples.map(({ line, colour }) => [line, colour]));
-  const lines = own.lines.map((line) => ({
+  const lines = narrowed.map((line) => ({
     text: line.text,
     isError: line.isError === true,
     ...(colours.has(line) && { colour: colours.get(line) ?? INK }),

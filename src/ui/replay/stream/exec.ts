@@ -8,14 +8,14 @@ import { centred, clipped, code, GROUND, inkOf, surface, tint, TONES } from '../
 import type { Sketch } from '../../shapes/sketch.ts';
 import { podId, podTarget } from '../../shapes/things/pod.ts';
 import { spanOf } from '../../shapes/timing.ts';
-import { answeredAtUs, type Shot } from '../parts/shot.ts';
+import type { Shot } from '../parts/shot.ts';
 import type { Terminal } from '../parts/terminal.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { isBeyondModel, terminalBox, terminalOf } from './output.ts';
 import { legsOf } from './path.ts';
 import { fittedName, lettersIn } from './pieces.ts';
 import { kubeletOf, podRecordOf, runtimeOf } from './relay.ts';
-import { failureShot, routeShots, type Stream } from './route-shots.ts';
+import { endedAtUs, failureShot, routeShots, type Stream } from './route-shots.ts';
 import { drawStage, roomsOf } from './stage.ts';
 
 const NAME_LETTERS_MAX = 14;
@@ -52,7 +52,7 @@ function promptOf({ command: { trace, prompt } }: Stream): string {
   return next?.stream === 'shell' ? next.text.trim() : '';
 }
 
-function useOf({ exchange, call }: Stream, argv: readonly string[], prompt: string): Use {
+function purposeOf({ exchange, call }: Stream, argv: readonly string[], prompt: string): Use {
   // The simulator sends a shell's line as a request of its own, without a subcommand.
   if (exchange.program.trim() === 'kubectl' && call.query.has('stdin')) return 'typed';
   if (call.attributes.subresource !== 'exec') return 'attach';
@@ -63,7 +63,7 @@ function useOf({ exchange, call }: Stream, argv: readonly string[], prompt: stri
 function sessionOf(stream: Stream): Session {
   const { call, pod, exchange, command, outcome } = stream;
   const [argv, prompt] = [call.query.getAll('command'), promptOf(stream)];
-  const [use, output] = [useOf(stream, argv, prompt), exchange.output.map(({ text }) => text).join('\n')];
+  const [use, output] = [purposeOf(stream, argv, prompt), exchange.output.map(({ text }) => text).join('\n')];
   const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec;
   return {
     ...stream,
@@ -85,17 +85,23 @@ function noteOf({ use, outcome, isMissing, exitCode, t }: Session): string {
   return t(use === 'typed' ? 'replay.stream.input' : 'replay.stream.newProcess');
 }
 
+/** The trace has no process list, so without a command this goes by the image's name. */
+function mainProgramOf(container: Container | undefined): string {
+  const { command = [], args = [], image } = container ?? {};
+  const [[first = '-'], name] = [[...command, ...args], programOf(image)];
+  if (!first.startsWith('-')) return baseName(first);
+  if (/^(?:busybox|alpine)$/.test(name)) return 'sh';
+  return /^(?:ubuntu|debian|centos|fedora)$/.test(name) ? 'bash' : baseName(name);
+}
+
 function processesOf(session: Session): readonly Process[] {
   const { container, use, argv, program, outcome, exitCode, pod, t } = session;
-  const [first = programOf(container?.image)] = [
-    ...(container?.command ?? []),
-    ...(container?.args ?? []),
-  ].filter((arg, i) => i === 0 && !arg.startsWith('-'));
+
   const isOwnNamespace =
     !pod.spec.shareProcessNamespace &&
     !pod.spec.hostPID &&
     pod.spec.containers.some((one) => one === container);
-  const main = { name: baseName(first), note: isOwnNamespace ? 'PID 1' : t('replay.stream.main') };
+  const main = { name: mainProgramOf(container), note: isOwnNamespace ? 'PID 1' : t('replay.stream.main') };
   const isFailed = outcome === 'failed' || exitCode !== '';
   if (use === 'attach') return [{ ...main, isSubject: true, isFailed }];
   const shell =
@@ -220,7 +226,7 @@ export function execShots(stream: Stream): readonly Shot[] {
   const params = { program, runtime, code: exitCode };
   const [what, why] = captionOf(session);
   const last = {
-    atUs: answeredAtUs(exchange, command),
+    atUs: endedAtUs(stream),
     chapter: 'stream',
     subjects: [key],
     draw: drawing(session, terminal, false),

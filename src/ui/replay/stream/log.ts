@@ -19,7 +19,7 @@ import { terminalBox, terminalOf } from './output.ts';
 import { legsOf } from './path.ts';
 import { podBox, SECONDARY, stationBox } from './pieces.ts';
 import { kubeletOf, podRecordOf, runtimeOf } from './relay.ts';
-import { failureShot, routeShots, type Stream } from './route-shots.ts';
+import { endedAtUs, failureShot, routeShots, type Stream } from './route-shots.ts';
 import { drawStage, laneWidthOf, type Rooms, roomsOf } from './stage.ts';
 
 const FILE_ID = 'log-file';
@@ -83,21 +83,20 @@ function captionOf(
   { lines }: Terminal,
 ): readonly [Named<'what'>, Named<'why'>] {
   if (query.has('previous')) return ['stream.previous', 'stream.previous'];
-  if (query.has('follow'))
-    return ['stream.follow', exchange.program === 'kubectl logs' ? 'stream.follow' : 'stream.log'];
+  if (query.has('follow') && exchange.program === 'kubectl logs') return ['stream.follow', 'stream.follow'];
   return lines.some(({ colour }) => colour)
     ? ['stream.log', 'stream.log']
     : ['stream.emptyLog', 'stream.emptyLog'];
 }
 
 function fileShot(stream: Stream): Shot {
-  const { exchange, command, cluster, pod, node, colour, key, t } = stream;
+  const { exchange, cluster, pod, node, colour, key, t } = stream;
   const [terminal, runtime] = [logTerminalOf(stream), runtimeOf(stream)];
   const containers = [...new Set(exchange.calls.flatMap(({ query }) => query.get('container') ?? []))];
   const hasSeveral = pod.spec.containers.length + (pod.spec.initContainers?.length ?? 0) > 1;
   const note = hasSeveral ? t('replay.stream.container', { name: containers.join(', ') }) : undefined;
   return {
-    atUs: answeredAtUs(exchange, command),
+    atUs: endedAtUs(stream),
     chapter: 'stream',
     ...caption(...captionOf(stream, terminal), { runtime: runtime.name }),
     subjects: [key],
@@ -209,13 +208,14 @@ function fanShot(streams: readonly Stream[]): Shot {
           response: { verb: t('replay.stream.lines'), index: 1, count: 2 },
         },
       });
-      const [server, { x }] = [sketch.rectOf('apiserver'), centreOf(sketch.rectOf('outlet'))];
+      const gates = sketch.labels.find(({ id }) => id === 'gates')?.rect ?? sketch.rectOf('apiserver');
+      const { x } = centreOf(sketch.rectOf('outlet'));
       for (const [node] of shown) {
         const kubelet = sketch.rectOf(`kubelet:${node}`);
         const { y } = centreOf(kubelet);
         const start = isNarrow
-          ? [point(lane, bottomOf(server)), point(lane, y)]
-          : [point(rightOf(server), lane), point(x, lane), point(x, y)];
+          ? [point(lane, bottomOf(gates)), point(lane, y)]
+          : [point(rightOf(gates), lane), point(x, lane), point(x, y)];
         sketch.wire(`branch:${nodeId(node)}`, [...start, point(kubelet.x, y)], {
           colour: INK,
           width: 3,

@@ -1,14 +1,15 @@
 /** A connection from the terminal to a node or a load balancer. It never passes the control plane. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { Ingress } from '../../../kube/types/network.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { type Box, column } from '../../diagram/box.ts';
+import { type Box, column, row } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { emptyBlock } from '../../forms/parts/pods.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { TONES } from '../../shapes/basics.ts';
+import { code, TONES } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { podId } from '../../shapes/things/pod.ts';
 import { cardOfPart } from '../../trace/hop-search.ts';
@@ -20,7 +21,7 @@ import { caption, type Named } from '../parts/texts.ts';
 import { absencePill } from '../parts/trails.ts';
 import { terminalBox, terminalOf } from './output.ts';
 import { legsOf } from './path.ts';
-import { podBox, smallRecord, type Station } from './pieces.ts';
+import { podBox, type ShownRecord, smallRecord, type Station, unusedBox } from './pieces.ts';
 import { hopsAfter, podAt } from './relay.ts';
 import { drawStage, roomsOf } from './stage.ts';
 
@@ -39,6 +40,8 @@ interface Connection {
   readonly pod: Pod | undefined;
   readonly key: string;
   readonly proxy: string | undefined;
+  /** The Ingress rule that the proxy followed. */
+  readonly rule: ShownRecord | undefined;
   readonly method: string;
   readonly status: string;
   readonly isRefused: boolean;
@@ -73,6 +76,42 @@ function entranceOf(
   return { address: sent, service, isBalanced: false };
 }
 
+const isIngressController = (key: string): boolean => /ingress|traefik/.test(key.split('/').at(-1) ?? '');
+
+/** Of the rules whose Service selects the Pod, the one whose host and path the line names. */
+function ruleOf(pod: Pod, line: string, { index }: Snapshot): ShownRecord | undefined {
+  const { namespace, labels = {} } = pod.metadata;
+  const selects = (name: string) => {
+    const selector = Object.entries(index.get<Service>(`services/${namespace}/${name}`)?.spec.selector ?? {});
+    return selector.length > 0 && selector.every(([label, value]) => labels[label] === value);
+  };
+  const rules = index
+    .list<Ingress>('ingresses.networking.k8s.io')
+    .filter(({ object }) => object.metadata.namespace === namespace)
+    .flatMap((one) =>
+      (one.object.spec?.rules ?? []).flatMap(({ host = '', http }) =>
+        (http?.paths ?? []).map(({ path = '', backend }) => ({
+          ...one,
+          host,
+          path,
+          name: backend?.service?.name ?? '',
+        })),
+      ),
+    );
+  const [rule] = rules
+    .filter(
+      ({ host, path, name }) => selects(name) && line.includes(host) && (path === '/' || line.includes(path)),
+    )
+    .toSorted((a, b) => b.host.length - a.host.length || b.path.length - a.path.length);
+  return rule && { key: rule.key, object: rule.object, field: `${rule.host}${rule.path} → ${rule.name}` };
+}
+
+function replyOf(hops: readonly HopEvent[]): Pick<Connection, 'status' | 'isRefused'> {
+  const reply = hops.findLast(({ to }) => to === CLIENTS)?.verb ?? '';
+  const status = /^\d{3}$/.test(reply) ? reply : '';
+  return { status, isRefused: ![status, 'SYN-ACK'].includes(reply) };
+}
+
 function connectionOf(exchange: Exchange, command: Command): Connection {
   const [{ trace, prompt }, hops] = [command, journeyOf(exchange, command)];
   const cluster = clusterAt(trace, hops[0]?.atUs ?? prompt.atUs);
@@ -81,18 +120,21 @@ function connectionOf(exchange: Exchange, command: Command): Connection {
   );
   const [first, last] = [received[0], received.at(-1)];
   const key = cardOfPart(last?.to ?? '');
-  const reply = hops.findLast(({ to }) => to === CLIENTS)?.verb ?? '';
+  const [pod, proxy] = [
+    podAt(trace, key, cluster.us),
+    first && first !== last ? cardOfPart(first.to) : undefined,
+  ];
   return {
     cluster,
     ...entranceOf(hops[0], prompt.text, cluster),
     entry: nodeOf(hops[0]),
     node: nodeOf(last ?? hops[0]),
     key,
-    pod: podAt(trace, key, cluster.us),
-    proxy: first && first !== last ? cardOfPart(first.to) : undefined,
+    pod,
+    proxy,
+    rule: pod && isIngressController(proxy ?? '') ? ruleOf(pod, prompt.text, cluster) : undefined,
     method: first?.verb ?? 'TCP',
-    status: /^\d{3}$/.test(reply) ? reply : '',
-    isRefused: reply !== '' && !/^\d{3}$|^SYN-ACK$/.test(reply),
+    ...replyOf(hops),
   };
 }
 
@@ -100,6 +142,7 @@ function outsideOf(
   { address, entry, service, isBalanced, proxy, cluster }: Connection,
   t: Translate,
 ): readonly Station[] {
+  if (entry === '') return [];
   const place = service ? t('replay.stream.nodePort', { node: entry }) : entry;
   const note = isBalanced ? t('replay.stream.balancer') : place;
   const labels = cluster.get(proxy ?? '')?.metadata.labels;
@@ -108,7 +151,7 @@ function outsideOf(
     {
       id: 'entry',
       symbol: isBalanced ? 'balancer' : 'node',
-      name: address || '?',
+      name: address,
       ...(note !== '' && { note: elide(note, 24) }),
     },
     ...(proxy
@@ -131,17 +174,21 @@ function captionOf({
   isBalanced,
   isRefused,
   entry,
+  rule,
+  key,
+  status,
 }: Connection): readonly [Named<'what'>, Named<'why'>] {
   if (entry === '') return ['stream.noRoute', 'stream.noRoute'];
   if (pod === undefined)
     return [isRefused ? 'stream.closed' : 'stream.dropped', service ? 'stream.noBackend' : 'stream.closed'];
-  if (proxy) return ['stream.viaProxy', 'stream.viaProxy'];
+  if (proxy) return rule ? ['stream.ingress', 'stream.ingress'] : ['stream.viaProxy', 'stream.viaProxy'];
+  if (isIngressController(key) && Number(status) >= 400) return ['stream.noRule', 'stream.noRule'];
   if (!service) return ['stream.direct', 'stream.direct'];
   return [isBalanced ? 'stream.balanced' : 'stream.nodePort', 'stream.nodePort'];
 }
 
 function contentOf(
-  { cluster, pod, service, proxy, entry }: Connection,
+  { cluster, pod, service, proxy, entry, rule, address }: Connection,
   t: Translate,
   { scale, isNarrow }: Sketch,
   width: number,
@@ -149,10 +196,16 @@ function contentOf(
   const height = scale.subject * (isNarrow ? 3 : 4.5);
   if (entry === '')
     return column(
-      { justify: 'centre', align: 'centre', width },
-      absencePill(t('replay.stream.noNode'), scale),
+      { justify: 'end', width, grow: 1 },
+      unusedBox(
+        'address',
+        { ...scale, gap: scale.padding },
+        address !== '' && code(address, scale.subject),
+        absencePill(t('replay.stream.noNode'), scale),
+      ),
+      !isNarrow && row({ height: scale.subject * 2 }),
     );
-  const record = service && !proxy && { ...service, field: t('replay.stream.rules') };
+  const record = proxy ? rule : service && { ...service, field: t('replay.stream.rules') };
   return column(
     { gap: scale.padding },
     record && smallRecord(record, cluster, scale, width),

@@ -14,9 +14,11 @@ const ERROR_START_LETTERS = 36;
 /** Up to so many lines are wrapped instead of clipped. */
 const WRAPPED_MAX = 3;
 const WRAPS_MAX = 3;
+/** A shorter remainder is clipped instead of getting a line of its own. */
+const ORPHAN_LETTERS = 4;
 const JOB_NUMBER = /^\[\d+\] \d+$/;
 const CLIENT_NOTICE =
-  /^(?:Found \d|Defaulted|All commands and output|If you don't see|Handling connection|pod ".*" deleted|warning:)/;
+  /^(?:Found \d|Default(?:ed|ing)|All commands and output|If you don't see|Handling connection|pod ".*" deleted|warning:)/;
 
 /** Go wraps its errors, so the cause is at the end. */
 const shortError = (text: string): string =>
@@ -52,7 +54,7 @@ function wrapped(line: OutputLine, letters: number): readonly OutputLine[] {
   if (line.isError || line.colour === undefined || / {2}/.test(line.text)) return [line];
   const parts: string[] = [];
   let rest = line.text;
-  while (rest.length > letters && parts.length < WRAPS_MAX - 1) {
+  while (rest.length > letters + ORPHAN_LETTERS && parts.length < WRAPS_MAX - 1) {
     const space = rest.lastIndexOf(' ', letters);
     const end = space > letters / 2 ? space : letters;
     parts.push(rest.slice(0, end));

@@ -1,5 +1,6 @@
 /** The shapes that the pictures of streams share. */
 import { keyOf, type KubeObject } from '../../../kube/json/value.ts';
+import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
@@ -23,8 +24,9 @@ import type { IconName } from '../../shapes/icons.ts';
 import { closedPod, podInk, podTarget } from '../../shapes/things/pod.ts';
 import { recordName, recordShape } from '../../shapes/things/record.ts';
 import { statusField } from '../../story/poses/fields.ts';
-import { fullNameOf } from '../../story/poses/names.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
+
+const GENERATED_LETTERS = 5;
 
 export const SECONDARY = 'var(--t2)';
 
@@ -33,10 +35,13 @@ export const lettersIn = (width: number, size: number): number =>
   Math.max(5, Math.floor(width / size / MONO_ADVANCE_IN_EM));
 
 export function fittedName(object: KubeObject, width: number, size: number): string {
-  const [{ name = '' }, letters] = [object.metadata, lettersIn(width, size)];
-  return name.length <= letters
-    ? name
-    : elide(fullNameOf(object).includes('…') ? fullNameOf(object) : name, letters);
+  const [{ name = '', generateName }, letters] = [object.metadata, lettersIn(width, size)];
+  if (name.length <= letters) return name;
+  // A generated name is known by its start and its suffix.
+  const suffix = name.slice(-GENERATED_LETTERS);
+  return generateName === undefined || letters < 2 * GENERATED_LETTERS
+    ? elide(name, letters)
+    : `${name.slice(0, Math.min(letters - GENERATED_LETTERS - 1, appOf(object).name.length + 1))}…${suffix}`;
 }
 
 /** Something that a connection passes through. */

@@ -13,7 +13,7 @@ import { statusField } from '../../story/poses/fields.ts';
 import type { Call } from '../command/calls.ts';
 import type { Command, Exchange } from '../command/exchanges.ts';
 import { INSET } from '../parts/places.ts';
-import { answeredAtUs, clientOf, type Shot } from '../parts/shot.ts';
+import { clientOf, type Shot } from '../parts/shot.ts';
 import { clientPanel, commandBox } from '../parts/terminal.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
@@ -30,6 +30,10 @@ export interface Stream extends Relay {
   readonly command: Command;
   readonly t: Translate;
 }
+
+/** The program may go on afterwards, as `kubectl run --rm` does. */
+export const endedAtUs = ({ call: { request }, command }: Stream): number =>
+  (command.trace.byExchange(request.id).at(-1) ?? request).dueAtUs;
 
 const isLog = ({ attributes }: Call): boolean => attributes.subresource === 'log';
 
@@ -182,7 +186,7 @@ export function failureShot(stream: Stream): Shot {
   const terminal = terminalOf(exchange, command, t, stream.colour);
   const hasNoFile = what === 'stream.noPrevious' || what === 'stream.notStarted';
   return {
-    atUs: answeredAtUs(exchange, command),
+    atUs: endedAtUs(stream),
     chapter: 'answer',
     ...caption(what, why, { node }),
     subjects: [stream.key],

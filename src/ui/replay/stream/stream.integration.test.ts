@@ -19,6 +19,7 @@ const SETUP = [
   'kubectl run box --image=busybox:1.36 -- sleep 3600',
   'kubectl run typo --image=nginx:nope',
   'kubectl run crash --image=busybox:1.36 -- sh -c "echo boom; exit 1"',
+  "kubectl create ingress web --rule='shop.test/*=web:80' --class=nginx",
   'sleep 22',
 ].join('; ');
 
@@ -45,13 +46,15 @@ const COMMANDS: readonly (readonly [line: string, pictures: string, texts: reado
   ['kubectl top pods -A', 'aggregated', ['metrics-server', 'no metrics in etcd', 'scrape']],
   ['kubectl top nodes', 'aggregated', ['CPU', 'memory']],
   ['curl 192.0.2.12:30090', 'nodePort', ['NodePort on node-3', 'no request', '200']],
+  ["curl -H 'Host: shop.test' 192.0.2.12:30080", 'ingress', ['shop.test/ → web', 'ingress-nginx']],
+  ['curl 192.0.2.12:30080', 'noRule', ['404']],
   ['curl 192.0.2.12:1234', 'closed', ['no Pod', 'refused']],
-  ['curl -m 1 10.96.0.10', 'noRoute', ['no node is reached']],
+  ['curl -m 1 10.96.0.10', 'noRoute', ['no route from your computer']],
 ];
 
 let harness: StoryHarness;
 beforeAll(() => {
-  harness = openStoryHarness(42, 'standard+dns+fast-metrics');
+  harness = openStoryHarness(42, 'standard+dns+ingress+fast-metrics');
   perform(harness, SETUP);
 }, 60_000);
 
@@ -75,7 +78,7 @@ function check(line: string, pictures: string, texts: readonly string[]): void {
 test.each(COMMANDS)('%s is drawn as: %s', check);
 
 test('a request ends before a kubelet that is stopped', () => {
-  const { spec } = harness.trace.objectAt('pods/default/box', harness.trace.frontierUs)?.object as Pod;
-  harness.act({ kind: 'fault', fault: { kind: 'stop', part: `kubelet/${spec.nodeName}` } });
+  const pod = harness.trace.objectAt('pods/default/box', harness.trace.frontierUs)?.object as Pod;
+  harness.act({ kind: 'fault', fault: { kind: 'stop', part: `kubelet/${pod.spec.nodeName}` } });
   check('kubectl logs box', 'route unreachable', ['kubelet', 'error']);
 });
