@@ -70,7 +70,7 @@ function fileBox(stream: Stream, { lines }: Terminal, { scale, isNarrow }: Sketc
     },
     row(
       { gap: 5 },
-      icon('file', scale.label, SECONDARY),
+      !isNarrow && icon('file', scale.label, SECONDARY),
       code(`/var/log/pods/…/${fileNameOf(stream)}`, scale.label, SECONDARY),
     ),
     ...last.map((line) => text(clipText(line.text.trim(), style, width - 2 * scale.padding), style)),
@@ -175,9 +175,11 @@ function nodeRow(own: readonly Stream[], { scale, isNarrow }: Sketch, width: num
 /** Several Pods: one request each, to the kubelet of its own node. */
 function fanShot(streams: readonly Stream[]): Shot {
   const [first] = streams as [Stream];
-  const { exchange, command, cluster, colour, t } = first;
+  const { exchange, command, cluster, t } = first;
+  // The output does not say which app a line is from.
+  const colour = streams.every((one) => one.colour === first.colour) ? first.colour : SECONDARY;
   const byNode = [...groupBy(streams, ({ node }) => node)].toSorted(([a], [b]) => a.localeCompare(b));
-  const [shown, terminal] = [byNode.slice(0, NODES_MAX), logTerminalOf(first)];
+  const [shown, terminal] = [byNode.slice(0, NODES_MAX), logTerminalOf({ ...first, colour })];
   return {
     atUs: answeredAtUs(exchange, command),
     chapter: 'stream',

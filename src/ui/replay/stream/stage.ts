@@ -199,7 +199,7 @@ function bypassBox(stage: Stage, stations: readonly Station[], sketch: Sketch): 
     !isNarrow && etcdBox(stage, sketch),
     server,
     !isNarrow && foldedControllers(stage),
-    row({ justify: 'centre' }, absencePill(stage.t('replay.noRequest'), scale)),
+    row({ justify: 'centre' }, absencePill(stage.t('replay.stream.noApi'), scale)),
   );
   if (isNarrow)
     return row({}, row({ width: scale.padding }), laneBox(stations, sketch, { id: 'lane' }), SPACER, plane);

@@ -45,7 +45,7 @@ const COMMANDS: readonly (readonly [line: string, pictures: string, texts: reado
   ['kubectl get --raw /api/v1/namespaces/default/services/web:80/proxy/', 'proxy', ['kubelet not involved']],
   ['kubectl top pods -A', 'aggregated', ['metrics-server', 'no metrics in etcd', 'scrape']],
   ['kubectl top nodes', 'aggregated', ['CPU', 'memory']],
-  ['curl 192.0.2.12:30090', 'nodePort', ['NodePort on node-3', 'no request', '200']],
+  ['curl 192.0.2.12:30090', 'nodePort', ['NodePort on node-3', 'no API request', '200']],
   ["curl -H 'Host: shop.test' 192.0.2.12:30080", 'ingress', ['shop.test/ → web', 'ingress-nginx']],
   ['curl 192.0.2.12:30080', 'noRule', ['404']],
   ['curl 192.0.2.12:1234', 'closed', ['no Pod', 'refused']],
@@ -76,6 +76,13 @@ function check(line: string, pictures: string, texts: readonly string[]): void {
 }
 
 test.each(COMMANDS)('%s is drawn as: %s', check);
+
+test('kubectl run --rm shows its output before the Pod is deleted', () => {
+  const t = translatorFor('en');
+  const action = perform(harness, 'kubectl run tmp --rm -it --image=busybox:1.36 --restart=Never -- echo hi');
+  const captions = actionStory(harness.trace, action, t).map(({ what }) => t.say(what));
+  expect(captions.join('\n')).toMatch(/reads a log file.*kubectl deletes/s);
+});
 
 test('a request ends before a kubelet that is stopped', () => {
   const pod = harness.trace.objectAt('pods/default/box', harness.trace.frontierUs)?.object as Pod;
