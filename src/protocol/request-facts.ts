@@ -32,6 +32,6 @@ export interface SceneFacts extends RequestFacts {
   readonly kind: string | undefined;
   /** The client and its subcommand, such as `kubectl get` or `helm`. */
   readonly program: string;
-  /** The body of a request that stored nothing, because it was refused, a dry run or a rules review. */
+  /** The body of a request that may have stored nothing: a refused one, a dry run, a rules review, or an update by kubectl. */
   readonly sent?: unknown;
 }

@@ -46,7 +46,9 @@ const CLAIMS: Readonly<Partial<Record<CaseName, Claim>>> = {
   policy: drawsSubjects(/^policy:/),
   leader: drawsSubjects(/^leader:kube-scheduler$/),
   balancer: drawsSubjects(/^balancer:/),
-  refused: drawsSubjects(/^connection:/),
+  refused(steps) {
+    expect(steps.map(({ what }) => what.code)).toEqual(['replay.unanswered.refused.what']);
+  },
   create: drawsSubjects(/^$/),
   autoscale(steps, played) {
     drawsSubjects(/^autoscaler:/)(steps, played);

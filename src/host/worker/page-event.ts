@@ -1,5 +1,5 @@
 /** Prepares a trace event for the page. */
-import { keyOf, type KubeObject } from '../../kube/json/value.ts';
+import { isObject, keyOf, type KubeObject } from '../../kube/json/value.ts';
 import type { PhaseEvent, TraceEvent } from '../../protocol/trace.ts';
 import type { SceneFacts } from '../../protocol/request-facts.ts';
 import type { HttpRequest, HttpResponse } from '../../engine/wires/http.ts';
@@ -46,15 +46,17 @@ function sceneFactsOf(trace: Simulator['trace'], event: PhaseEvent): SceneFacts 
   if (event.chart !== 'request-pipeline' || event.background || SYSTEM_USER.test(data.user)) return undefined;
   const request = trace.payloadOf(Number(event.subject.slice('req '.length))) as HttpRequest | undefined;
   if (request === undefined) return undefined;
-  const isUnstored =
-    event.to === 'refused' ||
+  const isDryRun =
     request.query.some(([name]) => name === 'dryRun') ||
+    (request.method === 'DELETE' && isObject(request.body) && 'dryRun' in request.body);
+  const mayStoreNothing =
+    (request.kubectlCommand !== '' && /^P(?:UT|ATCH)$/.test(request.method)) ||
     data.info.resource?.kind === 'SelfSubjectRulesReview';
   return {
     ...requestFactsOf(request, data),
     kind: data.info.resource?.kind,
     program: request.kubectlCommand || (request.userAgent.split('/')[0] ?? '').toLowerCase(),
-    ...(isUnstored && { sent: request.body }),
+    ...((event.to === 'refused' || isDryRun || mayStoreNothing) && { sent: request.body }),
   };
 }
 

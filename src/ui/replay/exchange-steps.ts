@@ -4,6 +4,11 @@ import type { StoryStep } from '../narration/story-step.ts';
 import type { DrawnStep } from '../story/stage-step.ts';
 import { MOTION_IN_US } from '../story/steps.ts';
 import type { Command, ExchangeKind } from './command/exchanges.ts';
+import { localPicture } from './no-change/local.ts';
+import { rejectedPicture } from './no-change/rejected.ts';
+import { unansweredPicture } from './no-change/unanswered.ts';
+import { unchangedPicture } from './no-change/unchanged.ts';
+import { unstoredPicture } from './no-change/unstored.ts';
 import type { Picture, Shot } from './parts/shot.ts';
 import { catalogPicture } from './catalog/catalog.ts';
 import { readPicture } from './read/read.ts';
@@ -36,11 +41,11 @@ export const PICTURES: Readonly<Record<ExchangeKind, Picture | undefined>> = {
   tunnel: tunnelPicture,
   network: networkPicture,
 
-  rejected: undefined,
-  unanswered: undefined,
-  unchanged: undefined,
-  'dry-run': undefined,
-  local: undefined,
+  rejected: rejectedPicture,
+  unanswered: unansweredPicture,
+  unchanged: unchangedPicture,
+  'dry-run': unstoredPicture,
+  local: localPicture,
 };
 
 function drawnStepOf(

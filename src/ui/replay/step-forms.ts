@@ -66,10 +66,6 @@ function replicaPicture({ action: { code, atUs }, cluster: { trace } }: Ending):
   return code === 'root.fault' && hit ? showForm(hit[1], hit[0]) : undefined;
 }
 
-function connectionPicture({ step: { what } }: Ending): Direction | undefined {
-  return /\.refused-no-(?:server|answer)\./.test(what.code) ? showForm('connection', 'kubectl') : undefined;
-}
-
 /** Without its poses, the step is drawn from its subjects. A time strip plays all the time since `previous`. */
 function redrawn(step: StoryStep, direction: Partial<Direction>, previous: StoryStep | undefined): StoryStep {
   const { pose: _pose, poseBefore: _poseBefore, opening: _opening, ...rest } = step as StageStep;
@@ -90,8 +86,7 @@ export function withForms(
     if (step.ending === undefined || step.subjects || step.what.code.startsWith('stage.rollout.'))
       return step;
     const ending = { action, step, t, cluster: new Snapshot(trace, step.standUs, [], new Set()) };
-    const direction =
-      podPicture(ending) ?? autoscalerPicture(ending) ?? replicaPicture(ending) ?? connectionPicture(ending);
+    const direction = podPicture(ending) ?? autoscalerPicture(ending) ?? replicaPicture(ending);
     return direction ? redrawn(step, direction, steps[i - 1]) : step;
   });
 }

@@ -23,7 +23,7 @@ import { remainder, writeMotion } from './motions/write.ts';
 import { causalGroups, likenessOf, type Writes } from './writes/causal-groups.ts';
 import { podLivesOf } from './writes/pod-lives.ts';
 import { Snapshot } from '../cluster-model/objects/snapshot.ts';
-import { isApiRequest, type Write } from '../cluster-model/objects/writes.ts';
+import type { Write } from '../cluster-model/objects/writes.ts';
 
 /** A longer story ends in a summary as soon as it repeats itself, and a much longer one in any case. */
 const GROUPS = { repeatsFrom: 6, usualMax: 10, max: 13 } as const;
@@ -168,21 +168,6 @@ function explainer(
   };
 }
 
-/** The command's first refused request. Discovery and other reads that it can do without do not count. */
-function refusalOf({ trace, action, untilUs }: Episode): readonly Motion[] {
-  const requests = trace
-    .eventsBetween(action.atUs - 1, untilUs)
-    .filter(isApiRequest)
-    .filter(({ id, from }) => from === 'kubectl' && trace.causesOf(id).at(-1)?.id === action.id);
-  const refused = requests.filter(
-    (hop) => (hop.verb !== 'GET' || hop === requests.at(-1)) && Number(trace.answerOf(hop.id)?.verb) >= 400,
-  );
-  return refused
-    .slice(0, 3)
-    .flatMap((request) => gateMotions(trace, request))
-    .slice(0, 1);
-}
-
 /** Unless Helm waits, it records its success ahead of the first reactions to its objects. */
 function startOf({ writes: [first], atUs }: Motion): number {
   let write = first;
@@ -229,11 +214,7 @@ export function selectMotions(episode: Episode): readonly Motion[] {
     .toSorted((a, b) => a.event.id - b.event.id);
   const seen = new Set([...reached].map(likenessOf));
   const isRepetition = groups.slice(count).every(([write]) => seen.has(likenessOf(write)));
-  const others = [
-    ...rollout,
-    ...refusalOf(episode),
-    ...(next ? [remainder([next, ...rest], isRepetition)] : []),
-  ];
+  const others = [...rollout, ...(next ? [remainder([next, ...rest], isRepetition)] : [])];
   const own = writes.filter(({ isOwn }) => isOwn);
   const slice = own.some(({ object }) => object.kind === 'Service')
     ? writes.findLast(({ effect }) => effect === 'endpoints')

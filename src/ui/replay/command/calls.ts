@@ -65,8 +65,12 @@ const STREAMS: Readonly<Record<string, CallKind>> = {
 const isReview = ({ resource, subresource }: Attributes): boolean =>
   resource?.endsWith('reviews') === true || subresource === 'token';
 
+/** A deletion has its options in its body, which the page gets only for a dry run. */
+const isDryRun = ({ query, request, facts }: Omit<Call, 'kind'>): boolean =>
+  query.has('dryRun') || (request.verb === 'DELETE' && facts?.sent !== undefined);
+
 function kindOf(trace: TraceWindow, call: Omit<Call, 'kind'>): CallKind {
-  const { request, response, code, attributes, query, onward, facts } = call;
+  const { request, response, code, attributes, onward, facts } = call;
   const { verb, resource, subresource } = attributes;
   const isRead = request.verb === 'GET';
   // A stream that fails on the node, or is still running there, has passed kube-apiserver.
@@ -76,7 +80,7 @@ function kindOf(trace: TraceWindow, call: Omit<Call, 'kind'>): CallKind {
   if (resource === null) return 'catalog';
   if (isReview(attributes)) return 'review';
   if (isRead) return verb === 'watch' ? 'watch' : 'read';
-  if (query.has('dryRun')) return 'dry-run';
+  if (isDryRun(call)) return 'dry-run';
   return ((response && writeOf(trace, response)) ?? !/^P(?:UT|ATCH)$/.test(request.verb))
     ? 'write'
     : 'unchanged';

@@ -9,6 +9,7 @@ import { commandsIn, type TerminalCommand } from '../../trace/terminal-commands.
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 import { type Call, CALL_KINDS, type CallKind, callOf } from './calls.ts';
+import { withUnsentKind } from './unsent.ts';
 
 /**
  * Three kinds send no API request. `tunnel` uses a stream that an earlier command opened, `network` connects to
@@ -153,5 +154,6 @@ export function readCommand(trace: TraceWindow, action: NoteEvent): Command | un
   // A command in the background goes on after its exit code.
   const untilUs = prompt.text.includes('&') ? undefined : command.exit?.atUs;
   const events = ownEventsOf(trace, action, untilUs ?? commands[index + 1]?.prompt.atUs ?? trace.frontierUs);
-  return { ...command, trace, action, exchanges: exchangesOf(events, trace, command.output) };
+  const exchanges = exchangesOf(events, trace, command.output).map((one) => withUnsentKind(one, prompt.text));
+  return { ...command, trace, action, exchanges };
 }

@@ -14,7 +14,6 @@ import {
   icon,
   INK,
   inkOf,
-  LARGE,
   LINE,
   paragraph,
   QUIET,
@@ -27,7 +26,6 @@ import {
 } from '../basics.ts';
 import { CARGO, copyTarget, paperBox } from '../cargo.ts';
 import { card, cardOf, type CloseUpStyle, isCloseUp, panelOptions, type StepStyle } from '../component.ts';
-import { limitsBox } from './limits.ts';
 import { enlarged } from '../records/record.ts';
 
 export const GATES = ['authentication', 'authorization', 'admission'] as const;
@@ -99,7 +97,7 @@ function chainBox(chain: readonly ChainLink[], scale: Scale): Box {
   return isRow ? row({ gap: scale.gap }, ...boxes) : centred({}, ...boxes);
 }
 
-function passageBoxes({ gates, chain, message, budget }: Passage, scale: Scale): readonly (Box | false)[] {
+function passageBoxes({ gates, chain, message }: Passage, scale: Scale): readonly (Box | false)[] {
   const { subject, label } = scale;
   const stations = gates.map(({ id, name, result, tone }, i) =>
     centred(
@@ -112,9 +110,8 @@ function passageBoxes({ gates, chain, message, budget }: Passage, scale: Scale):
       ),
     ),
   );
-  const reason = budget
-    ? { ...limitsBox(budget, scale), ...(scale === LARGE && { width: 560 }) }
-    : chain.length > 0
+  const reason =
+    chain.length > 0
       ? chainBox(chain, scale)
       : message !== '' && paragraph(message, subject, subject * (scale === SMALL ? 22 : 32), INK);
   return [

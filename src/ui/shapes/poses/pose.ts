@@ -172,8 +172,6 @@ export interface Passage {
   readonly response: string;
   readonly message: string;
   readonly chain: readonly ChainLink[];
-  /** The disruption budget that an eviction would break. */
-  readonly budget?: Limits | undefined;
 }
 
 export interface Component {

@@ -1,4 +1,4 @@
-/** A request passes kube-apiserver's checks, or is refused by one. */
+/** A request passes kube-apiserver's checks. */
 import { allows } from '../../../kube/api/rbac-rules.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Role } from '../../../kube/types/rbac.ts';
@@ -6,23 +6,15 @@ import type { AccessFacts } from '../../../protocol/request-facts.ts';
 import type { HopEvent, PhaseEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { authorizationOf } from '../../trace/api-requests/authorization.ts';
-import { reasonOf, requestModelOf } from '../../trace/api-requests/request-model.ts';
+import { requestModelOf } from '../../trace/api-requests/request-model.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { ChainLink, Gate } from '../../shapes/poses/pose.ts';
 import { GATES } from '../../shapes/control-plane/apiserver.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { caption } from '../texts.ts';
-import { budgetOf } from './budget.ts';
 import type { Motion } from '../poses/motion.ts';
 import { verbOf } from './sender.ts';
-
-const STATUS_TEXTS: Readonly<Record<string, string>> = {
-  401: 'Unauthorized',
-  403: 'Forbidden',
-  422: 'Invalid',
-  429: 'Too Many Requests',
-};
 
 const shortUser = (user: string): string => user.replace(/^system:serviceaccount:[^:]*:/, '');
 
@@ -76,48 +68,25 @@ export function chainOf(
   ];
 }
 
-/** Empty for a request that fails for a reason that the gates do not show, such as a missing object. */
+/** Empty for a rejected request, which Replay draws with all its stages. */
 export function gateMotions(trace: TraceWindow, request: HopEvent): readonly Motion[] {
   const model = requestModelOf(trace, request, trace.frontierUs);
-  const { steps, code } = model;
   const phase = trace.eventById(model.phase) as PhaseEvent | undefined;
-  const isRefused = Number(code) >= 400;
-  if (phase === undefined || (isRefused && STATUS_TEXTS[code] === undefined)) return [];
-  const { user, access } = phase.data as { readonly user: string; readonly access?: AccessFacts };
-  const failed = [
-    steps.authentication,
-    steps.authorization,
-    steps['mutating-admission'] === 'failed' ? 'failed' : steps['validating-admission'],
-  ].indexOf('failed');
-  const verb = access?.attributes.verb ?? verbOf(request);
+  if (phase === undefined || Number(model.code) >= 400) return [];
+  const { user } = phase.data as { readonly user: string };
+  const verb = verbOf(request);
   const wanted = `${verb} ${resourceOf(request.label).replace('/eviction', '')}`;
-  const show: Motion['show'] = (cluster, t) => {
+  const show: Motion['show'] = (_, t) => {
     const results = [shortUser(user), wanted, t('scene.gate.admission.passed')];
-    const gates = GATES.map((id, i): Gate => {
-      const tone = failed < 0 || i < failed ? 'good' : i === failed ? 'bad' : 'plain';
-      return {
-        id,
-        tone,
-        name: t(`scene.gate.${id}`),
-        result: tone === 'good' ? (results[i] ?? '') : tone === 'bad' ? t('stage.denied') : '',
-      };
-    });
-    const chain = access && failed === 1 ? chainOf(access, wanted, cluster, t) : [];
-    const reason = GATES[failed] ?? (verb === 'evict' ? 'budget' : 'invalid');
-    const name = isRefused ? (`refused.${reason}` as const) : 'gates';
+    const gates = GATES.map(
+      (id, i): Gate => ({ id, tone: 'good', name: t(`scene.gate.${id}`), result: results[i] ?? '' }),
+    );
     return {
       chapter: 'request',
-      ...caption(name, chain[1]?.isMissing ? 'refused.unbound' : name, { name: shortUser(user), wanted }),
+      ...caption('gates', 'gates', { name: shortUser(user), wanted }),
       subjects: [],
-      passage: {
-        gates,
-        chain,
-        budget: code === '429' ? budgetOf(request.subject, cluster, t) : undefined,
-        request: verb,
-        response: isRefused ? `${code} ${code === '429' ? '' : STATUS_TEXTS[code]}`.trim() : '',
-        message: reasonOf(model),
-      },
+      passage: { gates, chain: [], request: verb, response: '', message: '' },
     };
   };
-  return [{ atUs: isRefused ? phase.atUs : request.dueAtUs, writes: [], show }];
+  return [{ atUs: request.dueAtUs, writes: [], show }];
 }

@@ -1,0 +1,27 @@
+/** Corrects the kind of an exchange whose point is a request that the client never sent. */
+import type { Exchange } from './exchanges.ts';
+
+/** These read only to prepare a write. */
+const WRITERS =
+  /^kubectl (?:apply|create|run|expose|label|annotate|taint|set|scale|autoscale|patch|replace|delete|edit|cordon|uncordon|drain|diff|rollout (?:undo|pause|resume|restart))\b/;
+const UNKNOWN_KIND = /doesn't have a resource type|no matches for kind/;
+/** With a wrong kubeconfig, the connection fails before the simulated network. */
+const NO_CONNECTION = /Unable to connect to the server|The connection to the server|cluster unreachable/;
+
+export function withUnsentKind(exchange: Exchange, line: string): Exchange {
+  const { kind, program, allCalls, output } = exchange;
+  const errors = output.filter(
+    ({ stream, text }) => stream === 'stderr' && !/^(?:Warning|No resources|Edit cancelled)/.test(text),
+  );
+  const says = (pattern: RegExp) => errors.some(({ text }) => pattern.test(text));
+  if (kind === 'local') return says(NO_CONNECTION) ? { ...exchange, kind: 'unanswered' } : exchange;
+  if ((kind !== 'read' && kind !== 'catalog') || !WRITERS.test(program) || says(UNKNOWN_KIND))
+    return exchange;
+  if (says(/NotFound|not found/) && allCalls.some(({ code }) => code === 404)) return exchange;
+  if (errors.length > 0 || kind === 'catalog' || /\s--dry-run(?!=(?:none|server))/.test(line))
+    return { ...exchange, kind: 'local' };
+  const hasFound = allCalls.some(
+    (call) => call.kind === 'read' && call.code === 200 && call.response?.items?.length !== 0,
+  );
+  return hasFound ? { ...exchange, kind: 'unchanged' } : exchange;
+}

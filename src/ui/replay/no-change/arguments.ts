@@ -1,0 +1,172 @@
+/** Joins a command's arguments to the lines of YAML that they became. */
+import { type Box, column, row } from '../../diagram/box.ts';
+import { lerp } from '../../diagram/geometry.ts';
+import { elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
+import { connect } from '../../forms/parts/connect.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { bold, INK, inkOf, type Scale, surface, tint } from '../../shapes/basics.ts';
+import type { Sketch } from '../../shapes/sketch.ts';
+import { spanOf } from '../../shapes/timing.ts';
+import type { OutputLine } from '../parts/output.ts';
+import { INSET } from '../parts/places.ts';
+import { codeLine, lettersIn, textSizeOf } from './boxes.ts';
+
+const COLOUR = 'var(--w-http)';
+const ARGUMENTS_MAX = 6;
+/** These choose how the result is printed. */
+const ABOUT_OUTPUT = /^(?:-o|--output|--dry-run|-f|--filename)/;
+const SHORT_KINDS: Readonly<Record<string, string>> = {
+  run: 'pod',
+  expose: 'service',
+  svc: 'service',
+  cm: 'configmap',
+  ns: 'namespace',
+  sa: 'serviceaccount',
+};
+
+export interface PrintedLine {
+  readonly text: string;
+  readonly argument: string | undefined;
+}
+
+export const wordsOf = (line: string): readonly string[] => line.match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? [];
+
+const unquoted = (content: string): string => content.replaceAll(/["']/g, '');
+
+/** A flag and its separate value are one argument. */
+function argumentsOf(line: string): readonly string[] {
+  const words = wordsOf(line.replace(/\s[|>][^]*/, '')).slice(1);
+  const takesNext = (i: number) => /^--?\w[\w-]*$/.test(words[i] ?? '') && /^[^-]/.test(words[i + 1] ?? '');
+  return words
+    .flatMap((one, i) => (takesNext(i - 1) ? [] : takesNext(i) ? `${one} ${words[i + 1]}` : one))
+    .filter((one) => !ABOUT_OUTPUT.test(one));
+}
+
+/** 0 if the line has nothing of the argument. */
+function likenessOf(argument: string, line: string): number {
+  const [, flag = 'name', given = ''] = /^(?:--?([\w-]+)[= ])?(.*)/.exec(unquoted(argument)) ?? [];
+  const [, key = '', value = ''] = /^[\s-]*(?:([\w./-]+):(?: |$))?(.*)/.exec(unquoted(line)) ?? [];
+  if (key === 'kind' && !line.startsWith(' ') && !argument.startsWith('-'))
+    return value
+      .toLowerCase()
+      .startsWith(Object.hasOwn(SHORT_KINDS, given) ? (SHORT_KINDS[given] ?? '') : given)
+      ? 3
+      : 0;
+  const [first = '', ...rest] = given.split(/[=,]/);
+  const isNamed = key.toLowerCase().includes(flag.replaceAll('-', ''));
+  if (value !== '' && (value === given || value === rest[0])) return isNamed ? 3 : 2;
+  return rest.length > 0 && (key === first || value === first) ? 1 : 0;
+}
+
+/** Empty if no argument can be found in the output. */
+export function printedLinesOf(command: string, output: readonly OutputLine[]): readonly PrintedLine[] {
+  const found = new Map<number, string>();
+  for (const argument of argumentsOf(command)) {
+    const scores = output.map(({ text }, i) => (found.has(i) ? 0 : likenessOf(argument, text)));
+    const best = Math.max(0, ...scores);
+    if (best > 0 && found.size < ARGUMENTS_MAX) found.set(scores.indexOf(best), argument);
+  }
+  return found.size === 0 ? [] : output.map(({ text }, i) => ({ text, argument: found.get(i) }));
+}
+
+const depthOf = ({ text }: PrintedLine): number => text.length - text.trimStart().length;
+
+/** The joined lines stay, and then the keys above them. */
+function foldedOf(lines: readonly PrintedLine[], max: number): readonly PrintedLine[] {
+  const isParent = (line: PrintedLine, i: number) => {
+    const end = lines.findIndex(
+      (one, j) => j > i && depthOf(one) <= depthOf(line) && !/^\s*- /.test(one.text),
+    );
+    return (
+      line.text.endsWith(':') && lines.slice(i, end < 0 ? undefined : end).some(({ argument }) => argument)
+    );
+  };
+  const kept = new Set(
+    lines
+      .slice(0, 300)
+      .map((line, i) => ({
+        line,
+        rank: line.argument
+          ? -2
+          : isParent(line, i)
+            ? depthOf(line) / 100 - 1
+            : depthOf(line) + (/(?:\{\}|:)$/.test(line.text) ? 20 : 0),
+      }))
+      .toSorted((a, b) => a.rank - b.rank)
+      .slice(0, Math.max(max, lines.filter(({ argument }) => argument).length))
+      .map(({ line }) => line),
+  );
+  return lines.flatMap((line, i) => {
+    const next = lines[i + 1];
+    return kept.has(line) ? { ...line, text: next && !kept.has(next) ? `${line.text} …` : line.text } : [];
+  });
+}
+
+export function argumentsBox(
+  lines: readonly PrintedLine[],
+  t: Translate,
+  scale: Scale,
+  width: number,
+  height: number,
+): Box {
+  const size = textSizeOf(scale);
+  const [pitch, lane, padding] = [size * 1.5, scale.subject * 2, scale.gap];
+  const shown = foldedOf(lines, Math.floor((height - scale.subject * 1.25 - 2 * padding) / (pitch + 2)));
+  const longest = Math.max(9, ...shown.map(({ argument = '' }) => argument.length));
+  const left = Math.min((width - lane) * 0.45, longest * size * MONO_ADVANCE_IN_EM + 4 * padding + 1);
+  const [right, paint] = [width - lane - left, surface(tint(COLOUR, 0.16), { radius: 5 })];
+  const cell = { height: pitch, padding: [0, padding] } as const;
+  const options = { gap: 2, padding, paint: INSET };
+  const [from, to] = spanOf(0, 1);
+  const printed = (line: PrintedLine, i: number) => {
+    const margin = Math.min(right / 4, depthOf(line) * size * MONO_ADVANCE_IN_EM);
+    const isJoined = line.argument !== undefined;
+    return row(
+      {
+        ...cell,
+        cue: lerp(from, to, (i + 1) / shown.length),
+        ...(isJoined && { id: `printed:${i}`, paint }),
+      },
+      row({ width: margin }),
+      codeLine(
+        line.text.trim(),
+        size,
+        right - margin - 4 * padding,
+        isJoined ? inkOf(COLOUR) : INK,
+        isJoined,
+      ),
+    );
+  };
+  const given = ({ argument }: PrintedLine, i: number) =>
+    argument === undefined
+      ? row(cell)
+      : row(
+          { ...cell, id: `argument:${i}`, paint },
+          codeLine(
+            elide(argument, lettersIn(left - 4 * padding, size)),
+            size,
+            left - 4 * padding,
+            inkOf(COLOUR),
+            true,
+          ),
+        );
+  return row(
+    { gap: lane, align: 'stretch' },
+    column(
+      { ...options, id: 'arguments', width: left },
+      bold(t('replay.local.arguments'), scale.subject),
+      ...shown.map(given),
+    ),
+    column(
+      { ...options, id: 'printed', width: right },
+      bold(t('replay.local.printed'), scale.subject),
+      ...shown.map(printed),
+    ),
+  );
+}
+
+export function drawArgumentArrows(sketch: Sketch): void {
+  const ids = sketch.items.map(({ id }) => id).filter((id) => /^argument:\d+$/.test(id));
+  for (const [i, id] of ids.entries())
+    connect(sketch, id, id.replace('argument', 'printed'), { colour: COLOUR, span: spanOf(i, ids.length) });
+}

@@ -1,0 +1,169 @@
+/** What the pictures show inside their panels: a document, an error message and a record. */
+import { type Box, type Child, column, row, SPACER, text } from '../../diagram/box.ts';
+import {
+  clipText,
+  elide,
+  LINE_HEIGHT_IN_EM,
+  MONO_ADVANCE_IN_EM,
+  wrapText,
+} from '../../diagram/measure-text.ts';
+import { MOVED_AT } from '../../diagram/tween.ts';
+import {
+  clipped,
+  failureMark,
+  icon,
+  INK,
+  inkOf,
+  LINE,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
+import type { IconName } from '../../shapes/icons.ts';
+import { cueOf } from '../../shapes/sketch.ts';
+import { type RecordLook, recordName, recordShape } from '../../shapes/things/record.ts';
+import { type DocumentLine, excerptOf } from './document.ts';
+
+export const MARKED_ID = 'marked';
+/** When the second of two trails arrives. */
+export const ANSWERED_AT = cueOf({ index: 1, count: 2 });
+
+export const textSizeOf = ({ subject, label }: Scale): number => Math.round((subject + label) / 2);
+
+export const lettersIn = (width: number, size: number): number =>
+  Math.max(4, Math.floor(width / size / MONO_ADVANCE_IN_EM));
+
+/** One line of code, which loses its end if it is too wide. */
+export function codeLine(content: string, size: number, width: number, colour = INK, isBold = false): Box {
+  const style = { size, colour, isBold, isMono: true };
+  return text(clipText(content, style, width), style);
+}
+
+/** A file, or another part of the client, under its name. */
+export const sheetBox = (
+  symbol: IconName,
+  title: string,
+  scale: Scale,
+  width: number,
+  ...content: readonly Child[]
+): Box =>
+  column(
+    { gap: 2, padding: scale.gap, width, paint: surface(tint(QUIET, 0.07), { stroke: LINE, radius: 8 }) },
+    row(
+      { gap: 5 },
+      icon(symbol, scale.label, 'var(--t2)'),
+      clipped(title, scale.label, width - 2 * scale.gap - scale.label - 5, 'var(--t2)', true),
+    ),
+    ...content,
+  );
+
+function documentLine(line: DocumentLine, isFirstMark: boolean, size: number, width: number): Box {
+  const { indent, isItem, isMarked } = line;
+  const margin = Math.min(width / 3, (indent - (isItem ? 2 : 0)) * size * MONO_ADVANCE_IN_EM);
+  const room = width - margin - 8 - (isFirstMark ? size : 0);
+  const content = `${isItem ? '- ' : ''}${line.text}`;
+  if (!isMarked) return row({ padding: [0, 4] }, row({ width: margin }), codeLine(content, size, room));
+  return row(
+    {
+      ...(isFirstMark && { id: MARKED_ID }),
+      padding: [0, 4],
+      cue: ANSWERED_AT,
+      paint: surface(tint(TONES.bad, 0.16), { radius: 4, ...(isFirstMark && { stroke: TONES.bad }) }),
+    },
+    row({ width: margin }),
+    { ...codeLine(content, size, room, INK, true), cue: MOVED_AT },
+    SPACER,
+    isFirstMark && failureMark(size - 2),
+  );
+}
+
+/** As many lines as fit into `height`, but at least three. */
+export function documentBox(
+  title: string,
+  lines: readonly DocumentLine[],
+  scale: Scale,
+  width: number,
+  height: number,
+): Box {
+  const size = textSizeOf(scale);
+  const room = height - sheetBox('file', title, scale, width).height;
+  const shown = excerptOf(lines, Math.max(3, Math.floor(room / (size * LINE_HEIGHT_IN_EM + 2))));
+  const first = shown.find(({ isMarked }) => isMarked);
+  return sheetBox(
+    'file',
+    title,
+    scale,
+    width,
+    ...shown.map((line) => documentLine(line, line === first, size, width - 2 * scale.gap)),
+  );
+}
+
+/** An error as the terminal printed it. */
+export interface Message {
+  /** The words before the reason. */
+  readonly lead: string;
+  readonly reason: string;
+}
+
+/** A long text loses its middle, because the reason is often at its end. */
+function wrappedCode(content: string, size: number, width: number, linesMax: number): readonly string[] {
+  const wrap = (letters: number) => wrapText(elide(content, letters), { size, isMono: true }, width, 99);
+  let letters = lettersIn(width, size) * linesMax;
+  while (letters > 12 && wrap(letters).length > linesMax) letters -= 6;
+  return content === '' ? [] : wrap(letters).map((line) => line.trimEnd());
+}
+
+export function messageBox({ lead, reason }: Message, scale: Scale, width: number, height: number): Box {
+  const [small, size, inner] = [Math.max(13, scale.label - 2), textSizeOf(scale), width - 4 * scale.gap];
+  const leads = wrappedCode(lead, small, inner, height > scale.subject * 8 ? 3 : 1);
+  const room = height - 2 * scale.gap - leads.length * small * LINE_HEIGHT_IN_EM;
+  const reasons = wrappedCode(reason, size, inner, Math.max(3, Math.floor(room / size / LINE_HEIGHT_IN_EM)));
+  return column(
+    {
+      id: 'message',
+      cue: ANSWERED_AT,
+      padding: [scale.gap, scale.gap * 2],
+      justify: 'centre',
+      paint: surface(tint(TONES.bad, 0.09), { radius: 8 }),
+    },
+    ...leads.map((line) => codeLine(line, small, inner, 'var(--t2)')),
+    ...reasons.map((line) => codeLine(line, size, inner, inkOf(TONES.bad), true)),
+  );
+}
+
+export interface NamedRecord extends RecordLook {
+  readonly key: string;
+  readonly kind: string;
+  readonly name: string;
+}
+
+/** A record's kind and name on one line, or on two if they are long. */
+export function recordHeading(record: NamedRecord, scale: Scale, width: number): Box {
+  const size = textSizeOf(scale);
+  const kind = clipped(record.kind, scale.label, width - 10, 'var(--t2)');
+  const name = recordName({ ...record, name: elide(record.name, lettersIn(width, size)) }, size);
+  return kind.width + name.width + 16 <= width ? row({ gap: 6 }, kind, name) : column({}, kind, name);
+}
+
+export const recordBox = (
+  record: NamedRecord,
+  scale: Scale,
+  width: number,
+  ...content: readonly Child[]
+): Box =>
+  column(
+    { ...recordShape(record.key, record), width, gap: 2, padding: [scale.gap, scale.gap * 1.5] },
+    recordHeading(record, scale, width - scale.gap * 3),
+    ...content,
+  );
+
+/** A field's name and value on one line, or on two if they are long. */
+export function fieldBox(name: string, value: string, scale: Scale, width: number): Box {
+  const size = textSizeOf(scale);
+  const label = word(elide(name, lettersIn(width, scale.label)), scale.label, 'var(--t2)');
+  const shown = codeLine(elide(value, lettersIn(width, size)), size, width, INK, true);
+  return label.width + shown.width + 8 <= width ? row({}, label, SPACER, shown) : column({}, label, shown);
+}

@@ -1,0 +1,99 @@
+/** What a command that sends nothing has changed on its own machine. */
+import { abbreviateHome, HOME } from '../../../protocol/terminal.ts';
+import type { KubectlDetail } from '../../../protocol/view-state.ts';
+import { KUBECTL } from '../../cluster-model/components/topology.ts';
+import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
+import type { Field } from '../../shapes/poses/pose.ts';
+import type { Command } from '../command/exchanges.ts';
+
+export interface FileChange {
+  readonly path: string;
+  readonly change: 'created' | 'changed' | 'removed';
+}
+
+export interface LocalEffects {
+  /** The machine that ran the command. Empty for the terminal's own. */
+  readonly machine: string;
+  readonly files: readonly FileChange[];
+  readonly shell: readonly Field[];
+  readonly kubeconfig: readonly Field[];
+}
+
+const stamp = (name: string, value: string, was?: string): Field => ({
+  name,
+  value: value.replaceAll(/^["']|["']$/g, ''),
+  look: 'stamp',
+  ...(was !== undefined && was !== value && { was }),
+});
+
+type Listing = Readonly<Record<string, number>>;
+
+/** Files may also be uploaded with a command, so only those count that it names. */
+function fileChangesOf(line: string, before: Listing, after: Listing): readonly FileChange[] {
+  const names = new Set(line.split('\n')[0]?.match(/[\w.-]+/g));
+  return [...new Set([...Object.keys(after), ...Object.keys(before)])]
+    .filter(
+      (path) =>
+        before[path] !== after[path] &&
+        path
+          .split('/')
+          .slice(2)
+          .some((name) => names.has(name)),
+    )
+    .filter(
+      (path, _, all) => !path.endsWith('/') || !all.some((other) => other !== path && other.startsWith(path)),
+    )
+    .map((path) => ({
+      path: abbreviateHome(path),
+      change: before[path] === undefined ? 'created' : after[path] === undefined ? 'removed' : 'changed',
+    }));
+}
+
+function kubeconfigChangesOf(line: string, before: KubectlDetail | undefined): readonly Field[] {
+  const [, verb, rest = ''] = /\sconfig\s+(use(?:-context)?|set-\w+)\s(.*)/.exec(line) ?? [];
+  if (verb === undefined) return [];
+  const name = /^\s*([^\s-]\S*)/.exec(rest)?.[1];
+  if (verb.startsWith('use')) return [stamp('current-context', name ?? '', before?.context)];
+  const flags = [
+    ...rest.matchAll(/--(namespace|cluster|user|server|client-certificate|client-key)[= ](\S+)/g),
+  ];
+  // The trace knows the previous namespace only while no context sets one.
+  const was = name === undefined && before?.contextNamespace === undefined ? 'default' : undefined;
+  return [
+    ...(name === undefined || name.includes('$')
+      ? []
+      : [{ ...stamp(verb.slice(4).replace('credentials', 'user'), name), look: 'text' } as const]),
+    ...flags.map(([, flag = '', value = '']) => stamp(flag, value, flag === 'namespace' ? was : undefined)),
+  ];
+}
+
+function shellChangesOf(line: string, cwd: string, cwdAfter: string): readonly Field[] {
+  const [, alias, name, value] =
+    /^\s*(?:export |(alias ))?([\w-]+)=("[^"]*"|'[^']*'|\$\(.*\)|\S*)\s*$/.exec(line) ?? [];
+  return [
+    ...(name === undefined ? [] : [stamp(`${alias ?? '$'}${name}`, value ?? '')]),
+    ...(cwd === cwdAfter ? [] : [stamp('$PWD', abbreviateHome(cwdAfter), abbreviateHome(cwd))]),
+  ];
+}
+
+export function localEffectsOf({ trace, prompt, exit }: Command): LocalEffects {
+  const [before, after] = [prompt.atUs - 1, exit?.atUs ?? prompt.atUs].map((us) =>
+    viewStateDetailOf(trace.viewStateAt(KUBECTL, us), 'kubectl'),
+  );
+  const stateOf = (detail: KubectlDetail | undefined) => {
+    const { machine = '', cwd = HOME } = detail?.sessions.find(({ id }) => id === prompt.source) ?? {};
+    return { machine, cwd, files: detail?.files ?? {} };
+  };
+  const [start, end] = [stateOf(before), stateOf(after)];
+  const host = /^\s*ssh (?:\w+@)?([\w-]+)/.exec(prompt.text)?.[1] ?? '';
+  const machine = end.machine || (trace.objectAt(`nodes/${host}`, prompt.atUs) ? host : start.machine);
+  const isDone = exit?.text === '0';
+  // A machine's disk is listed from its first use on.
+  const listed = start.files[machine] ?? (machine === '' ? {} : end.files[machine]) ?? {};
+  return {
+    machine,
+    files: isDone ? fileChangesOf(prompt.text, listed, end.files[machine] ?? {}) : [],
+    shell: isDone && start.machine === end.machine ? shellChangesOf(prompt.text, start.cwd, end.cwd) : [],
+    kubeconfig: isDone ? kubeconfigChangesOf(prompt.text, before) : [],
+  };
+}

@@ -1,0 +1,191 @@
+/** A rejected request: what was sent, the stage that rejected it, and the error. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { bold, inkOf, TONES } from '../../shapes/basics.ts';
+import { limitsBox } from '../../shapes/control-plane/limits.ts';
+import type { ChainLink } from '../../shapes/poses/pose.ts';
+import { budgetOf } from '../../story/motions/budget.ts';
+import { chainOf } from '../../story/motions/gates.ts';
+import { type RequestModel, requestModelOf, type Step } from '../../trace/api-requests/request-model.ts';
+import type { Call } from '../command/calls.ts';
+import type { Command, Exchange } from '../command/exchanges.ts';
+import { linesOf } from '../parts/output.ts';
+import { clusterAt } from '../parts/places.ts';
+import { clientOf, type Picture, type Shot } from '../parts/shot.ts';
+import { caption, type Named } from '../parts/texts.ts';
+import { chainBox } from './access-chain.ts';
+import { documentBox, fieldBox, type Message, messageBox, recordBox } from './boxes.ts';
+import { type Cause, causeOf, fieldsOf, messageOf } from './causes.ts';
+import { withMark } from './document.ts';
+import {
+  attributesOf,
+  isWholeObject,
+  resourceOf,
+  type Sent,
+  sentOf,
+  shortUser,
+  storedRecordOf,
+  verbOf,
+} from './request.ts';
+import { STAGES, stagesDrawing, type StagesStep } from './stages-step.ts';
+
+/** A command may be rejected many times, or retry for minutes. */
+const CALLS_MAX = 40;
+const SHOTS_MAX = 3;
+
+interface Rejection {
+  readonly call: Call;
+  readonly states: RequestModel['steps'];
+  readonly stage: Step;
+  readonly cause: Cause;
+}
+
+function rejectionOf(call: Call, { trace }: Command): Rejection {
+  const { steps: states } = requestModelOf(trace, call.request, trace.frontierUs);
+  const stage = STAGES.find((one) => states[one] === 'failed') ?? 'storage';
+  return { call, states, stage, cause: causeOf(stage, call) };
+}
+
+function markedOf({ call, stage, cause }: Rejection, t: Translate): Sent {
+  if (stage === 'authentication' || stage === 'authorization') return attributesOf(call, t);
+  const { title, lines } = sentOf(call, t);
+  const fields = cause === 'missing' ? [{ path: 'name' }] : fieldsOf(cause, call.message);
+  let marked = lines;
+  for (const field of fields) marked = withMark(marked, field, isWholeObject(call), t('replay.sent.missing'));
+  return { title, lines: marked };
+}
+
+const missingNameOf = ({ message }: Call): string => /"([^"]+)" not found/.exec(message)?.[1] ?? '';
+
+function storedOf({ call, cause }: Rejection, cluster: Snapshot, t: Translate): StagesStep['stored'] {
+  const key = call.response?.subject || call.request.subject;
+  if (cause === 'missing' || cause === 'noNamespace') {
+    const kind = call.message.startsWith('namespaces ') ? 'Namespace' : (call.facts?.kind ?? '');
+    const absent = {
+      key: 'absent',
+      kind,
+      name: missingNameOf(call),
+      colour: TONES.bad,
+      state: 'missing',
+    } as const;
+    return (scale, width) =>
+      recordBox(absent, scale, width, bold(t('replay.rejected.missing.note'), scale.label, inkOf(TONES.bad)));
+  }
+  const record = ['exists', 'conflict', 'owned'].includes(cause) ? storedRecordOf(key, cluster) : undefined;
+  const version = cluster.get(key)?.metadata.resourceVersion ?? '';
+  return (
+    record &&
+    ((scale, width) =>
+      recordBox(
+        record,
+        scale,
+        width,
+        cause === 'conflict' && fieldBox('resourceVersion', version, scale, width - 3 * scale.gap),
+      ))
+  );
+}
+
+function evidenceOf(
+  { call, cause }: Rejection,
+  chain: readonly ChainLink[],
+  cluster: Snapshot,
+  t: Translate,
+): StagesStep['evidence'] {
+  if (chain.length > 0) return (scale, isWide) => chainBox(chain, scale, isWide);
+  const budget = cause === 'budget' ? budgetOf(call.request.subject, cluster, t) : undefined;
+  return budget && ((scale) => limitsBox(budget, scale));
+}
+
+/** On a phone, the message may leave no room for what was sent. */
+const contentOf =
+  ({ title, lines }: Sent, message: Message): StagesStep['content'] =>
+  (scale, width, height) => {
+    const least = documentBox(title, lines, scale, width, 0).height + scale.gap;
+    const hasMark = lines.some(({ isMarked }) => isMarked);
+    if (!hasMark && height < least + scale.subject * 6) return [messageBox(message, scale, width, height)];
+    const whole = documentBox(title, lines, scale, width, height * 0.55).height + scale.gap;
+    const error = { ...messageBox(message, scale, width, height - whole), grow: 1 };
+    return [documentBox(title, lines, scale, width, height - error.height - scale.gap), error];
+  };
+
+function absenceOf({ call, cause }: Rejection, t: Translate): string | undefined {
+  if (call.request.verb === 'GET') return undefined;
+  if (cause === 'timeout') return t('replay.rejected.unknown');
+  return t(isWholeObject(call) && call.attributes.subresource === '' ? 'replay.notStored' : 'replay.noWrite');
+}
+
+/** These captions name the field, if the picture marks it. */
+const ABOUT_FIELD = ['unknownField', 'wrongType', 'required', 'invalid', 'immutable'] as const;
+
+function fieldNameOf({ call, cause }: Rejection, { lines }: Sent): string {
+  const name =
+    fieldsOf(cause, call.message)[0]
+      ?.path.split('.')
+      .findLast((key) => /\D/.test(key)) ?? '';
+  return lines.some(({ isMarked, path }) => isMarked && path.split('.').includes(name)) ? name : '';
+}
+
+function whatOf({ cause, stage }: Rejection, field: string): Named<'what'> {
+  if (field !== '' || !ABOUT_FIELD.some((one) => one === cause)) return `rejected.${cause}`;
+  return stage === 'defaulting' ? 'rejected.decoding' : 'rejected.object';
+}
+
+function shotOf(group: readonly Rejection[], exchange: Exchange, command: Command, t: Translate): Shot {
+  const [rejection] = group as [Rejection];
+  const { call, states, stage, cause } = rejection;
+  const { facts, attributes, request, response, code } = call;
+  const cluster = clusterAt(command.trace, response?.atUs ?? request.dueAtUs);
+  const wanted = `${attributes.verb} ${resourceOf(call)}`;
+  const chain = facts && cause === 'authorization' ? chainOf(facts, wanted, cluster, t) : [];
+  const sent = markedOf(rejection, t);
+  const field = fieldNameOf(rejection, sent);
+  const client = clientOf(exchange, command);
+  const params = {
+    client,
+    field,
+    wanted,
+    code,
+    user: shortUser(facts?.user ?? ''),
+    name: missingNameOf(call),
+  };
+  return {
+    atUs: response?.dueAtUs ?? request.dueAtUs,
+    chapter: 'answer',
+    ...caption(
+      whatOf(rejection, field),
+      chain[1]?.isMissing ? 'rejected.unbound' : `rejected.${cause}`,
+      params,
+    ),
+    draw: stagesDrawing({
+      cluster,
+      t,
+      client,
+      states,
+      last: stage,
+      note: t(`replay.rejected.${cause}.note`),
+      isFailure: true,
+      handler: /^(?:|status|scale)$/.test(attributes.subresource)
+        ? undefined
+        : t('replay.stages.handler', { name: attributes.subresource }),
+      request: verbOf(group.map((one) => one.call)),
+      response: t('replay.rejected.error', { code: String(code) }),
+      absence: absenceOf(rejection, t),
+      content: contentOf(sent, messageOf(call, linesOf(exchange.output))),
+      evidence: evidenceOf(rejection, chain, cluster, t),
+      stored: storedOf(rejection, cluster, t),
+    }),
+  };
+}
+
+/** One click for each cause. */
+export const rejectedPicture: Picture = (exchange, command, t) => {
+  const rejections = exchange.calls.slice(0, CALLS_MAX).map((call) => rejectionOf(call, command));
+  // Discovery and other preliminary reads often fail for the same reason as the request that matters.
+  const main = rejections.filter(({ call }) => call.attributes.resource !== null);
+  const writes = main.filter(({ call }) => call.request.verb !== 'GET');
+  const shown = [writes, main].find(({ length }) => length > 0) ?? rejections.slice(-1);
+  return [...groupBy(shown, ({ cause }) => cause).values()]
+    .slice(0, SHOTS_MAX)
+    .map((group) => shotOf(group, exchange, command, t));
+};

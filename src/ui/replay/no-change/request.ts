@@ -1,0 +1,61 @@
+/** What a request says, for the client's panel and its trail. */
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { Call } from '../command/calls.ts';
+import type { NamedRecord } from './boxes.ts';
+import { type DocumentLine, documentOf } from './document.ts';
+
+export interface Sent {
+  readonly title: string;
+  readonly lines: readonly DocumentLine[];
+}
+
+export const shortUser = (user: string): string => user.replace(/^system:serviceaccount:[^:]*:/, '');
+
+export const isWholeObject = ({ request }: Call): boolean => /^P(?:OST|UT)$/.test(request.verb);
+
+export function verbOf(calls: readonly Call[]): string {
+  const verbs = new Set(
+    calls.map(({ attributes: { verb, subresource }, request }) =>
+      subresource === 'eviction' ? 'evict' : verb || request.verb,
+    ),
+  );
+  return `${[...verbs].slice(0, 2).join(', ')}${calls.length > 1 ? ` ×${calls.length}` : ''}`;
+}
+
+export const resourceOf = ({ attributes: { resource, subresource, path } }: Call): string =>
+  [resource ?? path, subresource].filter(Boolean).join('/');
+
+/** What the authorizer decides on. */
+export function attributesOf(call: Call, t: Translate): Sent {
+  const { verb, namespace, name } = call.attributes;
+  const fields = {
+    user: shortUser(call.facts?.user ?? ''),
+    verb,
+    resource: resourceOf(call),
+    namespace,
+    name,
+  };
+  return {
+    title: t('replay.sent.request'),
+    lines: Object.entries(fields).flatMap(([path, value]) =>
+      value === '' ? [] : { path, indent: 0, text: `${path}: ${value}` },
+    ),
+  };
+}
+
+/** The body, unless it only holds options. */
+export function sentOf(call: Call, t: Translate): Sent {
+  const { facts, request, attributes } = call;
+  const hasObject = request.verb.startsWith('P') && attributes.subresource !== 'eviction';
+  const lines = hasObject ? documentOf(facts?.sent, facts?.kind) : [];
+  if (lines.length === 0) return attributesOf(call, t);
+  return { title: t(isWholeObject(call) ? 'replay.sent.object' : 'replay.sent.patch'), lines };
+}
+
+export function storedRecordOf(key: string, cluster: Snapshot): NamedRecord | undefined {
+  const object = cluster.get(key);
+  return (
+    object && { key, kind: object.kind, name: object.metadata.name ?? '', colour: cluster.colourOf(object) }
+  );
+}

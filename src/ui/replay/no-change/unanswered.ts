@@ -1,0 +1,177 @@
+/** A request that gets no response: how far the connection got, and the state of the server. */
+import { KUBECONFIG } from '../../../protocol/kubeconfig.ts';
+import { APISERVER } from '../../cluster-model/components/topology.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { type Box, column, row, SPACER } from '../../diagram/box.ts';
+import { lerpPoint } from '../../diagram/geometry.ts';
+import { wayBetween } from '../../forms/parts/connect.ts';
+import { outcomeMark } from '../../forms/parts/marks.ts';
+import { apiserverPanel } from '../../forms/parts/panels.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import {
+  bold,
+  failureMark,
+  icon,
+  INK,
+  inkOf,
+  noteBox,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
+import { cueOf, type Drawing } from '../../shapes/sketch.ts';
+import { linesOf } from '../parts/output.ts';
+import { clusterAt, drawPlaces, foldedNodesWidthOf, isDown } from '../parts/places.ts';
+import { answeredAtUs, clientOf, type Picture } from '../parts/shot.ts';
+import { clientPanel, commandBox } from '../parts/terminal.ts';
+import { caption } from '../parts/texts.ts';
+import { REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
+import { codeLine, documentBox, messageBox, textSizeOf } from './boxes.ts';
+
+const PHASES = ['tcp', 'tls', 'http'] as const;
+const TURN = { index: 0, count: 1 };
+
+/** The phase of the connection in which each fails. */
+const FAILURES = {
+  noConfig: 'tcp',
+  address: 'tcp',
+  refused: 'tcp',
+  unreachable: 'tcp',
+  certificate: 'tls',
+  handshake: 'tls',
+  silent: 'http',
+} as const;
+
+type Failure = keyof typeof FAILURES;
+
+interface Attempt {
+  readonly cluster: Snapshot;
+  readonly t: Translate;
+  readonly client: string;
+  readonly command: string;
+  readonly failure: Failure;
+  readonly error: string;
+  /** The address that the error names, or empty. */
+  readonly address: string;
+}
+
+/** A wrong address never reaches the simulated network, so the trace has no request for it. */
+function failureOf(error: string, hasRequest: boolean): Failure {
+  if (/x509|tls: /.test(error)) return 'certificate';
+  if (!hasRequest) return error.includes('localhost:8080') ? 'noConfig' : 'address';
+  if (error.includes('refused')) return 'refused';
+  if (error.includes('handshake')) return 'handshake';
+  return error.includes('dial tcp') ? 'unreachable' : 'silent';
+}
+
+const isMisaddressed = ({ failure }: Attempt): boolean => failure === 'address' || failure === 'noConfig';
+
+function phasesBox({ failure, t }: Attempt, scale: Scale): Box {
+  const failed = PHASES.indexOf(FAILURES[failure]);
+  return column(
+    { gap: 3 },
+    ...PHASES.map((phase, i) => {
+      const colour = i < failed ? TONES.good : i === failed ? TONES.bad : QUIET;
+      const result = [
+        i === failed && bold(t(`replay.unanswered.${failure}.note`), scale.label, inkOf(colour)),
+        i === failed && failureMark(scale.label + 2),
+        i < failed && icon('good', scale.label + 2, colour),
+        i > failed && word(t('replay.stages.unreached'), scale.label),
+      ];
+      return row(
+        { gap: scale.gap, padding: [scale.gap, scale.padding], paint: surface(tint(colour, 0.1)) },
+        bold(t(`replay.unanswered.${phase}`), textSizeOf(scale), i > failed ? QUIET : INK),
+        SPACER,
+        row({ gap: 5, cue: cueOf(TURN) }, ...result),
+      );
+    }),
+  );
+}
+
+function serverBox(attempt: Attempt, scale: Scale): Box {
+  const { cluster, t, failure } = attempt;
+  const isBroken = isDown(cluster, APISERVER);
+  const isFine = isMisaddressed(attempt) || failure === 'certificate';
+  const note = isBroken
+    ? ({
+        text: t(failure === 'refused' ? 'replay.down' : 'replay.unanswered.mute'),
+        tone: 'bad',
+        icon: 'fault',
+      } as const)
+    : isFine
+      ? ({ text: t('replay.unanswered.running'), tone: 'good' } as const)
+      : ({ text: t('replay.unanswered.mute'), tone: 'warning' } as const);
+  return apiserverPanel(
+    scale,
+    { isBroken, width: scale.subject * 12 },
+    row({}, noteBox(note, scale.subject)),
+    isMisaddressed(attempt) && codeLine(KUBECONFIG.server, textSizeOf(scale), scale.subject * 12, INK, true),
+  );
+}
+
+const drawingOf =
+  (attempt: Attempt): Drawing =>
+  (sketch) => {
+    const { scale, area, isNarrow } = sketch;
+    const { cluster, t, client, command, failure, error, address } = attempt;
+    const verb = t(FAILURES[failure] === 'http' ? 'replay.sent.request' : 'replay.unanswered.connect');
+    const apiserver = serverBox(attempt, scale);
+    const inlet = roomFor(sketch, verb) + scale.subject * (isNarrow ? 1.6 : 3);
+    const width = isNarrow
+      ? area.width
+      : Math.max(scale.subject * 20, area.width - inlet - foldedNodesWidthOf(sketch) - apiserver.width - 12);
+    const inner = width - 2 * scale.padding;
+    const server = {
+      path: 'server',
+      indent: 0,
+      text: `server: ${failure === 'noConfig' ? t('replay.sent.missing') : address}`,
+      isMarked: isMisaddressed(attempt),
+    };
+    drawPlaces(sketch, {
+      cluster,
+      t,
+      client: clientPanel(
+        client,
+        scale,
+        { width },
+        commandBox({ name: client, command }, scale, inner),
+        address !== '' && documentBox('kubeconfig', [server], scale, inner, 0),
+        phasesBox(attempt, scale),
+        error !== '' && messageBox({ lead: '', reason: error }, scale, inner, scale.subject * 6),
+      ),
+      apiserver,
+      inlet,
+    });
+    const [from, to] = wayBetween(sketch.rectOf('client'), sketch.rectOf('apiserver'));
+    const size = scale.subject * 1.4;
+    const before = (distance: number) => lerpPoint(to, from, distance / (inlet + 6));
+    sketch.trail('request', [from, before(size + 10)], {
+      ...TURN,
+      verb,
+      colour: REQUEST_COLOUR,
+      at: lerpPoint(from, before(size + 20), 0.5),
+    });
+    sketch.label('failure', { ...outcomeMark(false, size), cue: cueOf(TURN) }, before(size / 2 + 9));
+  };
+
+export const unansweredPicture: Picture = (exchange, command, t) => {
+  const atUs = answeredAtUs(exchange, command);
+  const error = linesOf(exchange.output).findLast(({ isError }) => isError)?.text ?? '';
+  const [client, failure] = [clientOf(exchange, command), failureOf(error, exchange.calls.length > 0)];
+  const address =
+    /(?:server|tcp:?(?: lookup)?) ([\w-]+[.:][\w.:-]*\w|(?<=lookup )[\w-]+)/.exec(error)?.[1] ?? '';
+  const attempt = {
+    cluster: clusterAt(command.trace, atUs),
+    t,
+    client,
+    command: command.prompt.text,
+    failure,
+    error,
+    address,
+  };
+  const name = `unanswered.${failure}` as const;
+  return [{ atUs, chapter: 'request', ...caption(name, name, { client }), draw: drawingOf(attempt) }];
+};

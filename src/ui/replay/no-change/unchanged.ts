@@ -1,0 +1,66 @@
+/** A command that finds the cluster already as it wants it. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { linesOf } from '../parts/output.ts';
+import { clusterAt } from '../parts/places.ts';
+import { answeredAtUs, clientOf, type Picture } from '../parts/shot.ts';
+import { caption } from '../parts/texts.ts';
+import { TONES } from '../../shapes/basics.ts';
+import { resourceKeyOf } from '../command/calls.ts';
+import { compareDrawing } from './compare-step.ts';
+import { type DocumentLine, documentOf, LAST_APPLIED } from './document.ts';
+import { equalFieldsOf } from './equal-fields.ts';
+import { storedRecordOf, verbOf } from './request.ts';
+import { unstoredPicture } from './unstored.ts';
+
+/** With an empty patch, the annotation is what the file says. Users can write anything into it. */
+function lastAppliedOf({ kind, metadata }: KubeObject): readonly DocumentLine[] {
+  try {
+    return documentOf(JSON.parse(metadata.annotations?.[LAST_APPLIED] ?? ''), kind);
+  } catch {
+    return [];
+  }
+}
+
+/** The stored fields that the command's arguments name. */
+function namedIn(line: string, object: KubeObject): readonly DocumentLine[] {
+  const values = new Set([...line.matchAll(/=["']?([^\s"',=]+)(?=[\s"',]|$)/g)].map(([, value]) => value));
+  return documentOf(object, object.kind).filter(
+    ({ path, value }) =>
+      values.has(String(value)) || (path === 'spec.unschedulable' && line.includes('cordon')),
+  );
+}
+
+export const unchangedPicture: Picture = (exchange, command, t) => {
+  const { allCalls, program } = exchange;
+  const isApply = program === 'kubectl apply';
+  const patches = allCalls.filter(({ kind }) => kind === 'unchanged');
+  const reads = allCalls.filter(({ kind, code }) => kind === 'read' && code === 200);
+  // kube-apiserver makes the comparison, unless most objects needed no patch.
+  if (patches.length > 0 && !(isApply && reads.length > patches.length))
+    return unstoredPicture(exchange, command, t);
+  const atUs = answeredAtUs(exchange, command);
+  const cluster = clusterAt(command.trace, atUs);
+  const own = reads.filter((call) => isApply || call.attributes.resource === reads[0]?.attributes.resource);
+  const keys = own.flatMap(
+    (call) => call.response?.items?.map((item) => `${resourceKeyOf(call)}/${item}`) ?? call.request.subject,
+  );
+  const records = [...new Set(keys)].flatMap((key) => storedRecordOf(key, cluster) ?? []);
+  const only = records.length === 1 ? cluster.get(records[0]?.key ?? '') : undefined;
+  const desired = only && (isApply ? lastAppliedOf(only) : namedIn(command.prompt.text, only));
+  const client = clientOf(exchange, command);
+  const draw = compareDrawing({
+    cluster,
+    t,
+    client,
+    isApply,
+    records,
+    fields: equalFieldsOf(desired ?? [], only),
+    verb: verbOf(own),
+    lines: linesOf(exchange.output).map((line) =>
+      line.isError ? { text: line.text } : { ...line, colour: TONES.good },
+    ),
+  });
+  const name = isApply ? 'unchanged.apply' : 'unchanged.command';
+  const texts = caption(name, patches.length > 0 ? 'unchanged.patched' : name, { client, n: records.length });
+  return [{ atUs, chapter: 'answer', ...texts, subjects: records.slice(0, 1).map(({ key }) => key), draw }];
+};
