@@ -41,14 +41,17 @@ function itemsOf({ body }: HttpResponse): readonly string[] | undefined {
 /** Their requests are too many to compare the bodies of each. */
 const SYSTEM_USER = /^system:(?:kube-|node:|apiserver|serviceaccount:kube-system:)/;
 
+/** A deletion and an eviction have their options in the body. */
+function isDryRun({ query, method, body }: HttpRequest): boolean {
+  const options = method === 'DELETE' || !isObject(body) ? body : body['deleteOptions'];
+  return query.some(([name]) => name === 'dryRun') || (isObject(options) && 'dryRun' in options);
+}
+
 function sceneFactsOf(trace: Simulator['trace'], event: PhaseEvent): SceneFacts | undefined {
   const data = event.data as PipelineData;
   if (event.chart !== 'request-pipeline' || event.background || SYSTEM_USER.test(data.user)) return undefined;
   const request = trace.payloadOf(Number(event.subject.slice('req '.length))) as HttpRequest | undefined;
   if (request === undefined) return undefined;
-  const isDryRun =
-    request.query.some(([name]) => name === 'dryRun') ||
-    (request.method === 'DELETE' && isObject(request.body) && 'dryRun' in request.body);
   const mayStoreNothing =
     (request.kubectlCommand !== '' && /^P(?:UT|ATCH)$/.test(request.method)) ||
     data.info.resource?.kind === 'SelfSubjectRulesReview';
@@ -56,7 +59,7 @@ function sceneFactsOf(trace: Simulator['trace'], event: PhaseEvent): SceneFacts 
     ...requestFactsOf(request, data),
     kind: data.info.resource?.kind,
     program: request.kubectlCommand || (request.userAgent.split('/')[0] ?? '').toLowerCase(),
-    ...((event.to === 'refused' || isDryRun || mayStoreNothing) && { sent: request.body }),
+    ...((event.to === 'refused' || isDryRun(request) || mayStoreNothing) && { sent: request.body }),
   };
 }
 

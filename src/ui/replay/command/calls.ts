@@ -65,9 +65,9 @@ const STREAMS: Readonly<Record<string, CallKind>> = {
 const isReview = ({ resource, subresource }: Attributes): boolean =>
   resource?.endsWith('reviews') === true || subresource === 'token';
 
-/** A deletion has its options in its body, which the page gets only for a dry run. */
+/** A deletion and an eviction have their options in the body, which the page gets only for a dry run. */
 const isDryRun = ({ query, request, facts }: Omit<Call, 'kind'>): boolean =>
-  query.has('dryRun') || (request.verb === 'DELETE' && facts?.sent !== undefined);
+  query.has('dryRun') || (/^(?:DELETE|POST)$/.test(request.verb) && facts?.sent !== undefined);
 
 function kindOf(trace: TraceWindow, call: Omit<Call, 'kind'>): CallKind {
   const { request, response, code, attributes, onward, facts } = call;

@@ -10,6 +10,7 @@ import { spanOf } from '../../shapes/timing.ts';
 import type { OutputLine } from '../parts/output.ts';
 import { INSET } from '../parts/places.ts';
 import { codeLine, lettersIn, textSizeOf } from './boxes.ts';
+import { foldOutline, type OutlineLine } from './outline.ts';
 
 const COLOUR = 'var(--w-http)';
 const ARGUMENTS_MAX = 6;
@@ -24,8 +25,7 @@ const SHORT_KINDS: Readonly<Record<string, string>> = {
   sa: 'serviceaccount',
 };
 
-export interface PrintedLine {
-  readonly text: string;
+export interface PrintedLine extends OutlineLine {
   readonly argument: string | undefined;
 }
 
@@ -66,41 +66,16 @@ export function printedLinesOf(command: string, output: readonly OutputLine[]): 
     const best = Math.max(0, ...scores);
     if (best > 0 && found.size < ARGUMENTS_MAX) found.set(scores.indexOf(best), argument);
   }
-  return found.size === 0 ? [] : output.map(({ text }, i) => ({ text, argument: found.get(i) }));
-}
-
-const depthOf = ({ text }: PrintedLine): number => text.length - text.trimStart().length;
-
-/** The joined lines stay, and then the keys above them. */
-function foldedOf(lines: readonly PrintedLine[], max: number): readonly PrintedLine[] {
-  const isParent = (line: PrintedLine, i: number) => {
-    const end = lines.findIndex(
-      (one, j) => j > i && depthOf(one) <= depthOf(line) && !/^\s*- /.test(one.text),
-    );
-    return (
-      line.text.endsWith(':') && lines.slice(i, end < 0 ? undefined : end).some(({ argument }) => argument)
-    );
-  };
-  const kept = new Set(
-    lines
-      .slice(0, 300)
-      .map((line, i) => ({
-        line,
-        rank: line.argument
-          ? -2
-          : isParent(line, i)
-            ? depthOf(line) / 100 - 1
-            : depthOf(line) + (/(?:\{\}|:)$/.test(line.text) ? 20 : 0),
-      }))
-      .toSorted((a, b) => a.rank - b.rank)
-      .slice(0, Math.max(max, lines.filter(({ argument }) => argument).length))
-      .map(({ line }) => line),
-  );
-  return lines.flatMap((line, i) => {
-    const next = lines[i + 1];
-    return kept.has(line) ? { ...line, text: next && !kept.has(next) ? `${line.text} …` : line.text } : [];
+  if (found.size === 0) return [];
+  return output.map(({ text }, i) => {
+    const isItem = text.trimStart().startsWith('- ');
+    const indent = text.length - text.trimStart().length + (isItem ? 2 : 0);
+    return { text: text.trim(), indent, isItem, argument: found.get(i) };
   });
 }
+
+const rankOf = ({ argument, indent, text }: PrintedLine): number =>
+  argument === undefined ? indent + (/(?:\{\}|:|null)$/.test(text) ? 40 : 0) : -1;
 
 export function argumentsBox(
   lines: readonly PrintedLine[],
@@ -111,7 +86,8 @@ export function argumentsBox(
 ): Box {
   const size = textSizeOf(scale);
   const [pitch, lane, padding] = [size * 1.5, scale.subject * 2, scale.gap];
-  const shown = foldedOf(lines, Math.floor((height - scale.subject * 1.25 - 2 * padding) / (pitch + 2)));
+  const count = Math.floor((height - scale.subject * 1.25 - 2 * padding) / (pitch + 2));
+  const shown = foldOutline(lines, count, rankOf);
   const longest = Math.max(9, ...shown.map(({ argument = '' }) => argument.length));
   const left = Math.min((width - lane) * 0.45, longest * size * MONO_ADVANCE_IN_EM + 4 * padding + 1);
   const [right, paint] = [width - lane - left, surface(tint(COLOUR, 0.16), { radius: 5 })];
@@ -119,7 +95,7 @@ export function argumentsBox(
   const options = { gap: 2, padding, paint: INSET };
   const [from, to] = spanOf(0, 1);
   const printed = (line: PrintedLine, i: number) => {
-    const margin = Math.min(right / 4, depthOf(line) * size * MONO_ADVANCE_IN_EM);
+    const margin = Math.min(right / 4, (line.indent - (line.isItem ? 2 : 0)) * size * MONO_ADVANCE_IN_EM);
     const isJoined = line.argument !== undefined;
     return row(
       {
@@ -128,13 +104,7 @@ export function argumentsBox(
         ...(isJoined && { id: `printed:${i}`, paint }),
       },
       row({ width: margin }),
-      codeLine(
-        line.text.trim(),
-        size,
-        right - margin - 4 * padding,
-        isJoined ? inkOf(COLOUR) : INK,
-        isJoined,
-      ),
+      codeLine(line.text, size, right - margin - 4 * padding, isJoined ? inkOf(COLOUR) : INK, isJoined),
     );
   };
   const given = ({ argument }: PrintedLine, i: number) =>

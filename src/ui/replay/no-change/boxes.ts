@@ -5,7 +5,7 @@ import {
   elide,
   LINE_HEIGHT_IN_EM,
   MONO_ADVANCE_IN_EM,
-  wrapText,
+  measureText,
 } from '../../diagram/measure-text.ts';
 import { MOVED_AT } from '../../diagram/tween.ts';
 import {
@@ -108,12 +108,34 @@ export interface Message {
   readonly reason: string;
 }
 
+/** Breaks at spaces, and inside a word that is longer than a line after a dot, slash or comma. */
+function wrapCode(content: string, size: number, width: number): readonly string[] {
+  const letters = lettersIn(width, size);
+  const pieces = (content.match(/\S+\s*/g) ?? [])
+    .flatMap((one) => (one.trimEnd().length > letters ? one.split(/(?<=[./,])/) : one))
+    .flatMap((one) =>
+      Array.from({ length: Math.ceil(one.trimEnd().length / letters) }, (_, i) =>
+        one.slice(i * letters, (i + 1) * letters < one.trimEnd().length ? (i + 1) * letters : undefined),
+      ),
+    );
+  const lines: string[] = [];
+  for (const piece of pieces) {
+    const last = lines.at(-1);
+    const fits = last !== undefined && measureText((last + piece).trimEnd(), { size, isMono: true }) <= width;
+    lines.push(fits ? lines.pop() + piece : piece);
+  }
+  return lines.map((line) => line.trimEnd());
+}
+
 /** A long text loses its middle, because the reason is often at its end. */
 function wrappedCode(content: string, size: number, width: number, linesMax: number): readonly string[] {
-  const wrap = (letters: number) => wrapText(elide(content, letters), { size, isMono: true }, width, 99);
   let letters = lettersIn(width, size) * linesMax;
-  while (letters > 12 && wrap(letters).length > linesMax) letters -= 6;
-  return content === '' ? [] : wrap(letters).map((line) => line.trimEnd());
+  const whole =
+    content.length > letters ? undefined : content.split('\n').flatMap((line) => wrapCode(line, size, width));
+  if (whole && whole.length <= linesMax) return whole;
+  const wrap = () => wrapCode(elide(content, letters), size, width);
+  while (letters > 12 && wrap().length > linesMax) letters -= 4;
+  return wrap();
 }
 
 export function messageBox({ lead, reason }: Message, scale: Scale, width: number, height: number): Box {

@@ -108,7 +108,7 @@ function clientBox(comparison: Comparison, { scale }: Sketch, width: number, hei
       output,
     );
   };
-  let count = ROWS_MAX + 1;
+  let count = ROWS_MAX;
   while (count > 2 && boxOf(count).height > height) count -= 1;
   return boxOf(count);
 }
@@ -134,7 +134,7 @@ export const compareDrawing =
     const { cluster, t, records, verb } = comparison;
     const request = { verb, colour: REQUEST_COLOUR, index: 0, count: 2 };
     const response = {
-      verb: t('replay.read.records', { n: records.length }),
+      verb: t('replay.unchanged.records', { n: records.length }),
       colour: records[0]?.colour ?? REQUEST_COLOUR,
       index: 1,
       count: 2,

@@ -1,17 +1,14 @@
 /** A request's body as lines of YAML, with the field that an error names marked. */
 import { isObject } from '../../../kube/json/value.ts';
 import { printYaml } from '../../../kube/printers/yaml-json.ts';
+import { foldOutline, type OutlineLine } from './outline.ts';
 
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
-export interface DocumentLine {
+export interface DocumentLine extends OutlineLine {
   /** Dotted, with list items by number. */
   readonly path: string;
-  readonly indent: number;
-  readonly text: string;
   readonly value?: unknown;
-  /** It begins a list item. */
-  readonly isItem?: boolean;
   readonly isMarked?: boolean;
 }
 
@@ -25,7 +22,7 @@ export interface NamedField {
 
 const NOISE = /^(?:\$|managedFields$|creationTimestamp$)/;
 
-export const isBranch = (value: unknown): value is object =>
+const isBranch = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && Object.keys(value).length > 0;
 
 const scalarOf = (value: unknown): string => printYaml(value).trim().replaceAll(/\s+/g, ' ');
@@ -96,26 +93,13 @@ export function withMark(
   return lines.map((line) => (found !== undefined && isAt(line, found) ? { ...line, isMarked: true } : line));
 }
 
-/** The marked lines stay, then the keys that lead to them and the object's name, and then their neighbours. */
+/** The marked fields stay, then the object's kind and name, and then the lines near the mark. */
 export function excerptOf(lines: readonly DocumentLine[], max: number): readonly DocumentLine[] {
   const marked = lines.filter(({ isMarked }) => isMarked);
+  const values = marked.filter(({ value }) => !isBranch(value));
   const start = lines.findIndex(({ isMarked }) => isMarked);
-  const rankOf = (line: DocumentLine, i: number) => {
-    if (line.isMarked) return marked.indexOf(line) < max / 2 ? 0 : 2.5;
-    const own = line.isItem ? parentOf(line.path) : line.path;
-    if (marked.some(({ path }) => isBelow(path, own))) return 2 - line.indent / 100;
-    if (/^(?:kind|metadata|metadata\.name)$/.test(line.path)) return line.path === 'kind' ? 0.5 : 2.2;
-    return 3 + Math.abs(i - start);
-  };
-  const kept = new Set(
-    lines
-      .map((line, i) => ({ line, rank: rankOf(line, i) }))
-      .toSorted((a, b) => a.rank - b.rank)
-      .slice(0, max)
-      .map(({ line }) => line),
-  );
-  return lines.flatMap((line, i) => {
-    const next = lines[i + 1];
-    return kept.has(line) ? { ...line, text: next && !kept.has(next) ? `${line.text} …` : line.text } : [];
+  return foldOutline(lines, max, (line, i) => {
+    if (values.includes(line)) return values.indexOf(line) < 2 ? -1 : 2;
+    return /^(?:kind|metadata\.name)$/.test(line.path) ? 1 : 3 + Math.abs(i - start);
   });
 }

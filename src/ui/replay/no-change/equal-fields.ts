@@ -16,7 +16,7 @@ export function equalFieldsOf(
 ): readonly EqualField[] {
   const actual = new Map(documentOf(stored, stored?.kind).map(({ path, value }) => [path, value]));
   const rankOf = ({ path }: DocumentLine) =>
-    INFORMATIVE.test(path) ? 0 : path.includes('metadata.') ? 2 : 1;
+    INFORMATIVE.test(path) ? 0 : /metadata\.|\.name$/.test(path) ? 2 : 1;
   return lines
     .filter(
       ({ path, value }) => typeof value !== 'object' && !IDENTITY.test(path) && actual.get(path) === value,

@@ -49,20 +49,24 @@ function fileChangesOf(line: string, before: Listing, after: Listing): readonly 
     }));
 }
 
-function kubeconfigChangesOf(line: string, before: KubectlDetail | undefined): readonly Field[] {
+function kubeconfigChangesOf(
+  line: string,
+  printed: string,
+  before: KubectlDetail | undefined,
+): readonly Field[] {
   const [, verb, rest = ''] = /\sconfig\s+(use(?:-context)?|set-\w+)\s(.*)/.exec(line) ?? [];
   if (verb === undefined) return [];
   const name = /^\s*([^\s-]\S*)/.exec(rest)?.[1];
-  if (verb.startsWith('use')) return [stamp('current-context', name ?? '', before?.context)];
+  if (verb.startsWith('use'))
+    return [stamp('current-context', /"(.*)"/.exec(printed)?.[1] ?? name ?? '', before?.context)];
   const flags = [
     ...rest.matchAll(/--(namespace|cluster|user|server|client-certificate|client-key)[= ](\S+)/g),
   ];
   // The trace knows the previous namespace only while no context sets one.
   const was = name === undefined && before?.contextNamespace === undefined ? 'default' : undefined;
+  const entry = /^\w+ "(.*)" /.exec(printed)?.[1] ?? name ?? '';
   return [
-    ...(name === undefined || name.includes('$')
-      ? []
-      : [{ ...stamp(verb.slice(4).replace('credentials', 'user'), name), look: 'text' } as const]),
+    { name: verb.slice('set-'.length).replace('credentials', 'user'), value: entry, look: 'text' },
     ...flags.map(([, flag = '', value = '']) => stamp(flag, value, flag === 'namespace' ? was : undefined)),
   ];
 }
@@ -76,7 +80,7 @@ function shellChangesOf(line: string, cwd: string, cwdAfter: string): readonly F
   ];
 }
 
-export function localEffectsOf({ trace, prompt, exit }: Command): LocalEffects {
+export function localEffectsOf({ trace, prompt, output, exit }: Command): LocalEffects {
   const [before, after] = [prompt.atUs - 1, exit?.atUs ?? prompt.atUs].map((us) =>
     viewStateDetailOf(trace.viewStateAt(KUBECTL, us), 'kubectl'),
   );
@@ -94,6 +98,6 @@ export function localEffectsOf({ trace, prompt, exit }: Command): LocalEffects {
     machine,
     files: isDone ? fileChangesOf(prompt.text, listed, end.files[machine] ?? {}) : [],
     shell: isDone && start.machine === end.machine ? shellChangesOf(prompt.text, start.cwd, end.cwd) : [],
-    kubeconfig: isDone ? kubeconfigChangesOf(prompt.text, before) : [],
+    kubeconfig: isDone ? kubeconfigChangesOf(prompt.text, output.at(-1)?.text ?? '', before) : [],
   };
 }

@@ -39,7 +39,7 @@ const FIELDS_MAX = 4;
 const COMMAND_LINES_MAX = 3;
 const DONE_AT = 0.55;
 /** Of the folded control plane. */
-const PLANE = { width: 176, height: 82 } as const;
+const PLANE = { width: 166, height: 82 } as const;
 
 export interface Local {
   readonly cluster: Snapshot;
@@ -151,14 +151,29 @@ function resultBox(local: Local, scale: Scale, width: number, height: number): C
   return sheetBox('file', 'kubeconfig', scale, width, outputBox(terminal, scale, room));
 }
 
-function contentOf(local: Local, scale: Scale, width: number, height: number): readonly Child[] {
+/** A command with little to show is drawn larger. */
+function scaleFor({ command, lines, error, effects }: Local, scale: Scale, width: number): Scale {
+  const large = { ...scale, subject: scale.subject * 1.3, label: scale.label * 1.25, gap: scale.gap * 2 };
+  const letters = lettersIn(width - 6 * large.gap, textSizeOf(large));
+  const count =
+    lines.length +
+    1.5 * (effects.files.length + effects.kubeconfig.length) +
+    (command.length + error.length) / letters;
+  const isBrief =
+    count + command.split('\n').length < 8.5 && lines.every(({ text }) => text.length <= letters);
+  return isBrief && width > scale.subject * 30 ? large : scale;
+}
+
+function contentOf(local: Local, usual: Scale, width: number, height: number): readonly Child[] {
+  const scale = scaleFor(local, usual, width);
   const { printed, error, t } = local;
-  if (printed.length > 0) return [argumentsBox(printed, t, scale, width, height)];
+  if (printed.length > 0) return [argumentsBox(printed, t, usual, width, height)];
   const typed = typedBox(local, scale, width);
   const effects = effectBoxes(local, scale, width);
   const message = error !== '' && messageBox({ lead: '', reason: error }, scale, width, height * 0.55);
   const used = [typed, ...effects, message].reduce((sum, box) => sum + (box ? box.height + scale.gap : 0), 0);
-  return [typed, ...effects, resultBox(local, scale, width, height - used), message];
+  const result = resultBox(local, scale, width, height - used);
+  return [column({ grow: 1, gap: scale.gap, justify: 'centre' }, typed, ...effects, result, message)];
 }
 
 function drawAbsence(sketch: Sketch, from: string, to: string, pill: Box): void {
@@ -227,7 +242,7 @@ export const localDrawing =
     const client = clientPanel(
       name,
       scale,
-      { width },
+      { width, height: height * 0.6 },
       ...contentOf(local, scale, width - 2 * scale.padding, height),
     );
     drawPlaces(sketch, { cluster, t, client, inlet, ...(apiserver && { apiserver }) });

@@ -105,8 +105,9 @@ const contentOf =
     const hasMark = lines.some(({ isMarked }) => isMarked);
     if (!hasMark && height < least + scale.subject * 6) return [messageBox(message, scale, width, height)];
     const whole = documentBox(title, lines, scale, width, height * 0.55).height + scale.gap;
-    const error = { ...messageBox(message, scale, width, height - whole), grow: 1 };
-    return [documentBox(title, lines, scale, width, height - error.height - scale.gap), error];
+    const error = messageBox(message, scale, width, height - whole);
+    const sent = documentBox(title, lines, scale, width, height - error.height - scale.gap);
+    return [sent, error].map((box) => ({ ...box, grow: 1 }));
   };
 
 function absenceOf({ call, cause }: Rejection, t: Translate): string | undefined {

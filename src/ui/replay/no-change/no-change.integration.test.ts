@@ -1,0 +1,93 @@
+import { expect, test } from 'vitest';
+import { textsOf } from '../../diagram/testing/frame-problems.ts';
+import { loadCatalog } from '../../kit/catalog.ts';
+import { translatorFor } from '../../kit/i18n.ts';
+import { openStoryHarness } from '../../narration/story/testing/story-harness.ts';
+import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
+import { perform } from '../../scene/testing/cases.ts';
+import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
+import { isDrawnStep } from '../../story/stage-step.ts';
+import { actionStory } from '../action-story.ts';
+
+await loadCatalog('zh-CN');
+
+const web = (name: string, container: string, label = 'web') =>
+  `{apiVersion: apps/v1, kind: Deployment, metadata: {name: ${name}}, spec: {replicas: 2, selector: {matchLabels: {app: web}},
+    template: {metadata: {labels: {app: ${label}}}, spec: {containers: [{name: nginx, ${container}}]}}}}`;
+
+const FILES = {
+  'web.yaml': web('web', 'image: "nginx:1.27"'),
+  'next.yaml': web('web', 'image: "nginx:1.28"'),
+  'typo.yaml': web('typo', 'image: nginx, ports: [{port: 80}]'),
+  'type.yaml': web('type', 'image: nginx, env: [{name: A, value: a}, {name: B, value: 7}]'),
+  'bare.yaml': web('bare', 'tty: true'),
+  'labels.yaml': web('labels', 'image: nginx', 'www'),
+  'half.yaml': `{apiVersion: v1, kind: ConfigMap, metadata: {name: half}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: half}, spec: {ports: [{port: 80800}]}}`,
+  'broken.yaml': 'a: b\n  c: d\n',
+};
+
+const SETUP = [
+  'kubectl apply -f web.yaml',
+  'kubectl create pdb web --selector=app=web --min-available=2',
+  'kubectl create secret generic login --from-literal=password=first',
+  'kubectl create namespace strict',
+  'kubectl label namespace strict pod-security.kubernetes.io/enforce=restricted',
+].join('; ');
+
+/** The command, its picture, and texts of its frame. */
+const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
+  ['kubectl apply -f typo.yaml', 'rejected.unknownField', '- port: 80', 'error 400', 'nothing stored'],
+  ['kubectl apply -f type.yaml', 'rejected.wrongType', 'value: 7'],
+  ['kubectl apply -f bare.yaml', 'rejected.required', 'image: (not set)', 'error 422'],
+  ['kubectl apply -f labels.yaml', 'rejected.selector', 'app: web', 'app: www'],
+  ['kubectl apply -f half.yaml', 'rejected.invalid', '- port: 80800'],
+  ['kubectl create secret generic login --from-literal=password=second', 'rejected.exists', 'password: ***'],
+  ['kubectl delete pod nobody', 'rejected.missing', 'nobody', 'error 404'],
+  ['kubectl run db --image=redis:7 -n nowhere', 'rejected.noNamespace', 'Namespace', 'nowhere'],
+  ['kubectl run db --image=redis:7 -n strict', 'rejected.podSecurity', 'Pod Security'],
+  [`kubectl patch deploy web -p '{"metadata":{"resourceVersion":"1"}}'`, 'rejected.conflict', 'error 409'],
+  ['kubectl get pods --as=bob', 'rejected.authorization', 'bob', 'RoleBinding', 'list pods'],
+  ['kubectl get pods --token=wrong', 'rejected.authentication', 'error 401'],
+  ['kubectl apply -f web.yaml', 'unchanged.apply', 'nginx:1.27', 'equal', 'no write'],
+  ['kubectl set image deploy/web nginx=nginx:1.27', 'unchanged.command', 'nginx:1.27'],
+  ['kubectl scale deploy web --replicas=2', 'unchanged.server', 'replicas: 2', 'no change'],
+  ['kubectl diff -f next.yaml', 'dryRun.diff', '+ - image: nginx:1.28'],
+  ['kubectl delete deploy web --dry-run=server', 'dryRun.server', 'skipped: dry run'],
+  ['kubectl run db --image=redis:7 --dry-run=client -o yaml', 'local.dryRun', '--image=redis:7', 'kind: Pod'],
+  ['kubectl expose deploy web --port=80 --dry-run=client -o yaml', 'local.dryRun', 'get', 'no write'],
+  ['kubectl label deploy web a=b --bogus', 'local.flag', '--bogus', 'no request'],
+  ['kubectl apply -f absent.yaml', 'local.noFile'],
+  ['kubectl apply -f broken.yaml', 'local.syntax'],
+  ['kubectl expose deploy web', 'local.checked'],
+  ['kubectl config get-contexts', 'local.config', 'kubeconfig'],
+  ['terraform apply', 'local.unsupported'],
+  ['cat > note.txt <<EOF\nhello\nEOF', 'local.files', '~/note.txt', 'created', 'hello'],
+  ['export APP=web', 'local.setting', '$APP:'],
+  ['ssh node-1 crictl ps', 'local.peer', 'node-1', 'no request'],
+  ['kubectl get pods --kubeconfig=/dev/null', 'unanswered.noConfig', 'running'],
+  ['kubectl drain node-1 node-2 node-3 --pod-selector=app=web --timeout=1s', 'rejected.budget', 'error 429'],
+];
+
+const harness = openStoryHarness();
+perform(harness, SETUP, FILES);
+
+function checkPicture(line: string, picture: string, ...facts: readonly string[]): void {
+  const action = perform(harness, line, FILES);
+  const [english = []] = (['en', 'zh-CN'] as const).map(translatorFor).map((t) => {
+    const steps = actionStory(harness.trace, action, t).filter(isDrawnStep);
+    expect(storyProblems(harness.trace, steps, t)).toEqual([]);
+    return steps;
+  });
+  expect(english.map(({ what }) => what.code)).toEqual([`replay.${picture}.what`]);
+  const texts = english.flatMap(({ draw }) => textsOf(drawingFrameOf(draw, AREAS.wide, true)));
+  expect(texts.map((text) => text.replace(/ …$/, ''))).toEqual(expect.arrayContaining([...facts]));
+}
+
+test.each(COMMANDS)('%s is drawn as %s', (...row) => checkPicture(...row));
+
+test('a stopped kube-apiserver refuses the connection', () => {
+  perform(harness, 'stop kube-apiserver');
+  checkPicture('kubectl get pods', 'unanswered.refused', 'down', 'server: 127.0.0.1:6443');
+});
