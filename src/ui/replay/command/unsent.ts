@@ -8,6 +8,12 @@ const UNKNOWN_KIND = /doesn't have a resource type|no matches for kind/;
 /** With a wrong kubeconfig, the connection fails before the simulated network. */
 const NO_CONNECTION = /Unable to connect to the server|The connection to the server|cluster unreachable/;
 
+/** Every request has succeeded, and yet an error is all that the client prints. */
+const isOwnError = ({ program, allCalls, output }: Exchange): boolean =>
+  /^kubectl (?:logs|exec|attach|cp|port-forward|debug|rollout history)/.test(program) &&
+  allCalls.every(({ code }) => code < 400) &&
+  output[0]?.text.startsWith('error: ') === true;
+
 export function withUnsentKind(exchange: Exchange, line: string): Exchange {
   const { kind, program, allCalls, output } = exchange;
   const errors = output.filter(
@@ -15,6 +21,7 @@ export function withUnsentKind(exchange: Exchange, line: string): Exchange {
   );
   const says = (pattern: RegExp) => errors.some(({ text }) => pattern.test(text));
   if (kind === 'local') return says(NO_CONNECTION) ? { ...exchange, kind: 'unanswered' } : exchange;
+  if (kind === 'read' && isOwnError(exchange)) return { ...exchange, kind: 'local' };
   if ((kind !== 'read' && kind !== 'catalog') || !WRITERS.test(program) || says(UNKNOWN_KIND))
     return exchange;
   if (says(/NotFound|not found/) && allCalls.some(({ code }) => code === 404)) return exchange;

@@ -1,4 +1,5 @@
 /** Joins a command's arguments to the lines of YAML that they became. */
+import { ownValue } from '../../../base/lookup.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { lerp } from '../../diagram/geometry.ts';
 import { elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
@@ -27,6 +28,8 @@ const SHORT_KINDS: Readonly<Record<string, string>> = {
 
 export interface PrintedLine extends OutlineLine {
   readonly argument: string | undefined;
+  /** It names the kind of an object that has a joined line. */
+  readonly isHeading: boolean;
 }
 
 export const wordsOf = (line: string): readonly string[] => line.match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? [];
@@ -42,20 +45,19 @@ function argumentsOf(line: string): readonly string[] {
     .filter((one) => !ABOUT_OUTPUT.test(one));
 }
 
-/** 0 if the line has nothing of the argument. */
-function likenessOf(argument: string, line: string): number {
-  const [, flag = 'name', given = ''] = /^(?:--?([\w-]+)[= ])?(.*)/.exec(unquoted(argument)) ?? [];
-  const [, key = '', value = ''] = /^[\s-]*(?:([\w./-]+):(?: |$))?(.*)/.exec(unquoted(line)) ?? [];
-  if (key === 'kind' && !line.startsWith(' ') && !argument.startsWith('-'))
-    return value
-      .toLowerCase()
-      .startsWith(Object.hasOwn(SHORT_KINDS, given) ? (SHORT_KINDS[given] ?? '') : given)
-      ? 3
-      : 0;
+function valueLikenessOf(flag: string, given: string, key: string, value: string): number {
   const [first = '', ...rest] = given.split(/[=,]/);
   const isNamed = key.toLowerCase().includes(flag.replaceAll('-', ''));
   if (value !== '' && (value === given || value === rest[0])) return isNamed ? 3 : 2;
   return rest.length > 0 && (key === first || value === first) ? 1 : 0;
+}
+
+/** 0 if the line has nothing of the argument. */
+function likenessOf(argument: string, line: string): number {
+  const [, flag = 'name', given = ''] = /^(?:--?([\w-]+)[= ])?(.*)/.exec(unquoted(argument)) ?? [];
+  const [, key = '', value = ''] = /^[\s-]*(?:([\w./-]+):(?: |$))?(.*)/.exec(unquoted(line)) ?? [];
+  if (!line.startsWith('kind:') || argument.startsWith('-')) return valueLikenessOf(flag, given, key, value);
+  return value.toLowerCase().startsWith(ownValue(SHORT_KINDS, given) ?? given) ? 3 : 0;
 }
 
 /** Empty if no argument can be found in the output. */
@@ -67,15 +69,24 @@ export function printedLinesOf(command: string, output: readonly OutputLine[]): 
     if (best > 0 && found.size < ARGUMENTS_MAX) found.set(scores.indexOf(best), argument);
   }
   if (found.size === 0) return [];
-  return output.map(({ text }, i) => {
+  const starts = output.flatMap(({ text }, i) => (i === 0 || text === '---' ? i : []));
+  const documentAt = (i: number) => starts.findLast((start) => start <= i);
+  const joined = new Set([...found.keys()].map(documentAt));
+  // Of several objects, those without a joined line keep only their kind.
+  return output.flatMap(({ text }, i) => {
+    const [isKind, isJoined] = [text.startsWith('kind:'), joined.has(documentAt(i))];
+    if (starts.length > 1 && !isKind && (!isJoined || /^(?:---|#|apiVersion)/.test(text))) return [];
     const isItem = text.trimStart().startsWith('- ');
     const indent = text.length - text.trimStart().length + (isItem ? 2 : 0);
-    return { text: text.trim(), indent, isItem, argument: found.get(i) };
+    return { text: text.trim(), indent, isItem, argument: found.get(i), isHeading: isKind && isJoined };
   });
 }
 
-const rankOf = ({ argument, indent, text }: PrintedLine): number =>
-  argument === undefined ? indent + (/(?:\{\}|:|null)$/.test(text) ? 40 : 0) : -1;
+function rankOf({ argument, isHeading, indent, text }: PrintedLine): number {
+  if (argument !== undefined || isHeading) return -1;
+  if (indent === 0 && text.startsWith('kind:')) return 0;
+  return 1 + indent + (/(?:\{\}|:|null)$/.test(text) ? 40 : 0);
+}
 
 export function argumentsBox(
   lines: readonly PrintedLine[],

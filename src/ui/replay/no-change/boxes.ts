@@ -106,6 +106,7 @@ export interface Message {
   /** The words before the reason. */
   readonly lead: string;
   readonly reason: string;
+  readonly colour?: string;
 }
 
 /** Breaks at spaces, and inside a word that is longer than a line after a dot, slash or comma. */
@@ -138,7 +139,12 @@ function wrappedCode(content: string, size: number, width: number, linesMax: num
   return wrap();
 }
 
-export function messageBox({ lead, reason }: Message, scale: Scale, width: number, height: number): Box {
+export function messageBox(
+  { lead, reason, colour = TONES.bad }: Message,
+  scale: Scale,
+  width: number,
+  height: number,
+): Box {
   const [small, size, inner] = [Math.max(13, scale.label - 2), textSizeOf(scale), width - 4 * scale.gap];
   const leads = wrappedCode(lead, small, inner, height > scale.subject * 8 ? 3 : 1);
   const room = height - 2 * scale.gap - leads.length * small * LINE_HEIGHT_IN_EM;
@@ -149,10 +155,10 @@ export function messageBox({ lead, reason }: Message, scale: Scale, width: numbe
       cue: ANSWERED_AT,
       padding: [scale.gap, scale.gap * 2],
       justify: 'centre',
-      paint: surface(tint(TONES.bad, 0.09), { radius: 8 }),
+      paint: surface(tint(colour, 0.09), { radius: 8 }),
     },
     ...leads.map((line) => codeLine(line, small, inner, 'var(--t2)')),
-    ...reasons.map((line) => codeLine(line, size, inner, inkOf(TONES.bad), true)),
+    ...reasons.map((line) => codeLine(line, size, inner, inkOf(colour), true)),
   );
 }
 

@@ -43,13 +43,15 @@ const FIELDS: Readonly<Partial<Record<Cause, readonly string[]>>> = {
   exists: ['metadata.name'],
   noNamespace: ['metadata.namespace'],
   conflict: ['metadata.resourceVersion'],
+  quota: ['spec.containers.0.resources'],
   selector: ['spec.selector.matchLabels', 'spec.template.metadata.labels'],
 };
 
 const dotted = (path: string): string => path.replaceAll(/\[([^\]]*)\]/g, '.$1');
 
 export function fieldsOf(cause: Cause, message: string): readonly NamedField[] {
-  const known = FIELDS[cause];
+  const known =
+    cause === 'quota' && !/(?:specify|requested:) \S*(?:cpu|memory)/.test(message) ? [] : FIELDS[cause];
   if (known) return known.map((path) => ({ path }));
   const [, type, decoded] = /cannot unmarshal (\w+).* into Go struct field \w*\.(\S+)/.exec(message) ?? [];
   if (type && decoded) return [{ path: decoded, type }];
@@ -63,12 +65,13 @@ export function fieldsOf(cause: Cause, message: string): readonly NamedField[] {
   return named.map(([, path = '', problem]) => ({ path: dotted(path), isMissing: problem === 'Required' }));
 }
 
+const EXAMPLE = / \(e\.g\. .*?regex used for validation is '.*?'\)/g;
 const PREAMBLE =
   /^(?:.*strict decoding error: |.*cannot be handled as a \w+: |.{0,160}? is (?:forbidden|invalid): \[?)/;
 
 /** The error that the terminal printed about this request. If it printed none, the server's own message. */
 export function messageOf({ message }: Call, output: readonly OutputLine[]): Message {
-  const lines = output.filter(({ isError }) => isError).map(({ text }) => text);
+  const lines = output.filter(({ isError }) => isError).map(({ text }) => text.replaceAll(EXAMPLE, ' …'));
   const start = message.replace(PREAMBLE, '').split('\n')[0]?.slice(0, 24) ?? '';
   const index = lines.findIndex((line) => start !== '' && line.includes(start));
   const line = lines[index];

@@ -80,6 +80,8 @@ function shellChangesOf(line: string, cwd: string, cwdAfter: string): readonly F
   ];
 }
 
+const hostOf = (line: string): string => /^\s*ssh (?:\w+@)?([\w-]+)/.exec(line)?.[1] ?? '';
+
 export function localEffectsOf({ trace, prompt, output, exit }: Command): LocalEffects {
   const [before, after] = [prompt.atUs - 1, exit?.atUs ?? prompt.atUs].map((us) =>
     viewStateDetailOf(trace.viewStateAt(KUBECTL, us), 'kubectl'),
@@ -89,15 +91,15 @@ export function localEffectsOf({ trace, prompt, output, exit }: Command): LocalE
     return { machine, cwd, files: detail?.files ?? {} };
   };
   const [start, end] = [stateOf(before), stateOf(after)];
-  const host = /^\s*ssh (?:\w+@)?([\w-]+)/.exec(prompt.text)?.[1] ?? '';
+  const host = hostOf(prompt.text);
   const machine = end.machine || (trace.objectAt(`nodes/${host}`, prompt.atUs) ? host : start.machine);
-  const isDone = exit?.text === '0';
+  if (exit?.text !== '0') return { machine, files: [], shell: [], kubeconfig: [] };
   // A machine's disk is listed from its first use on.
   const listed = start.files[machine] ?? (machine === '' ? {} : end.files[machine]) ?? {};
   return {
     machine,
-    files: isDone ? fileChangesOf(prompt.text, listed, end.files[machine] ?? {}) : [],
-    shell: isDone && start.machine === end.machine ? shellChangesOf(prompt.text, start.cwd, end.cwd) : [],
-    kubeconfig: isDone ? kubeconfigChangesOf(prompt.text, output.at(-1)?.text ?? '', before) : [],
+    files: fileChangesOf(prompt.text, listed, end.files[machine] ?? {}),
+    shell: start.machine === end.machine ? shellChangesOf(prompt.text, start.cwd, end.cwd) : [],
+    kubeconfig: kubeconfigChangesOf(prompt.text, output.at(-1)?.text ?? '', before),
   };
 }

@@ -4,6 +4,7 @@ import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagra
 import { bottomOf, centreOf, lerpPoint, point } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
+import { pill as pillOf } from '../../forms/parts/marks.ts';
 import { apiserverPanel, nodePanel } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import {
@@ -40,6 +41,8 @@ const COMMAND_LINES_MAX = 3;
 const DONE_AT = 0.55;
 /** Of the folded control plane. */
 const PLANE = { width: 166, height: 82 } as const;
+
+export const UNSUPPORTED = /not simulated|^kube-orrery: /im;
 
 export interface Local {
   readonly cluster: Snapshot;
@@ -80,14 +83,24 @@ function typedBox({ command, culprit }: Local, scale: Scale, width: number): Box
   );
 }
 
-const settingBox = (field: Field, scale: Scale, width: number): Box => {
+function settingBox(field: Field, scale: Scale, width: number): Box {
   const name = codeLine(`${field.name}:`, scale.subject, width * 0.5);
-  const lettersMax = Math.floor((lettersIn(width - name.width, scale.subject) - 4) / (field.was ? 1.7 : 1));
-  return row({ gap: scale.gap * 2, padding: scale.gap }, name, {
-    ...valueBox(field, INK, { ...scale, lettersMax: Math.max(5, lettersMax) }),
-    cue: DONE_AT,
-  });
-};
+  const lettersAt = (size: number) =>
+    Math.floor((lettersIn(width - name.width, size) - 3) / (field.was ? 1.8 : 1));
+  const subject = field.value.length > lettersAt(scale.subject) ? scale.label : scale.subject;
+  const value = valueBox(field, INK, { ...scale, subject, lettersMax: Math.max(5, lettersAt(subject)) });
+  return row({ gap: scale.gap * 2, padding: scale.gap }, name, { ...value, cue: DONE_AT });
+}
+
+/** The component that a program on a machine calls. */
+const peerBox = ({ program, peer }: Local, scale: Scale): Child =>
+  peer !== '' &&
+  row(
+    { gap: scale.gap, cue: DONE_AT - 0.1 },
+    pillOf(INK, scale, program),
+    icon('swap', scale.subject, INK),
+    pillOf(INK, scale, elide(peer, 20)),
+  );
 
 function fileBox({ path, change }: FileChange, t: Translate, scale: Scale, width: number): Box {
   const note = bold(
@@ -141,14 +154,16 @@ function resultBox(local: Local, scale: Scale, width: number, height: number): C
   if (lines.length === 0 && (hasEffects || error !== '')) return false;
   const terminal = { lines, t, ...(isPiped && { note: t('replay.piped') }) };
   const cue = local.reads.length > 0 ? ANSWERED_AT : DONE_AT;
-  if (!/\sconfig (?:view|get-|current-)/.test(command))
-    return outputBox(terminal, scale, { width, height, cue });
+  const file = /\sconfig (?:view|get-|current-)/.test(command)
+    ? 'kubeconfig'
+    : /^cat ([\w./~-]+)$/.exec(command)?.[1];
+  if (file === undefined) return outputBox(terminal, scale, { width, height, cue });
   const room = {
     width: width - 2 * scale.gap,
     height: height - sheetBox('file', '', scale, width).height - 2,
     cue,
   };
-  return sheetBox('file', 'kubeconfig', scale, width, outputBox(terminal, scale, room));
+  return sheetBox('file', file, scale, width, outputBox(terminal, scale, room));
 }
 
 /** A command with little to show is drawn larger. */
@@ -170,7 +185,9 @@ function contentOf(local: Local, usual: Scale, width: number, height: number): r
   if (printed.length > 0) return [argumentsBox(printed, t, usual, width, height)];
   const typed = typedBox(local, scale, width);
   const effects = effectBoxes(local, scale, width);
-  const message = error !== '' && messageBox({ lead: '', reason: error }, scale, width, height * 0.55);
+  const colour = UNSUPPORTED.test(error) ? TONES.warning : TONES.bad;
+  const message =
+    error !== '' && messageBox({ lead: '', reason: error, colour }, scale, width, height * 0.55);
   const used = [typed, ...effects, message].reduce((sum, box) => sum + (box ? box.height + scale.gap : 0), 0);
   const result = resultBox(local, scale, width, height - used);
   return [column({ grow: 1, gap: scale.gap, justify: 'centre' }, typed, ...effects, result, message)];
@@ -197,9 +214,10 @@ function drawOnMachine(sketch: Sketch, local: Local): void {
     ? area.width
     : Math.max(scale.subject * 20, area.width - client.width - 16 - PLANE.width - outlet);
   const height = area.height - (isNarrow ? client.height + 10 + PLANE.height + outlet : 104);
-  const heading = nodePanel(machine, scale, {}).height + scale.gap;
+  const note = peerBox(local, scale);
+  const heading = nodePanel(machine, scale, { note }).height + scale.gap;
   const content = contentOf(local, scale, width - 2 * scale.padding, height - heading);
-  const node = nodePanel(machine, scale, { width, height: isNarrow ? 0 : height * 0.85 }, ...content);
+  const node = nodePanel(machine, scale, { note, width, height: isNarrow ? 0 : height * 0.85 }, ...content);
   drawPlaces(sketch, {
     cluster,
     t,

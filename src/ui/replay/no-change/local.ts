@@ -3,14 +3,14 @@ import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { isApiRequest } from '../../cluster-model/objects/writes.ts';
 import { explainKubectlError } from '../../narration/story/kubectl-error.ts';
-import type { Command } from '../command/exchanges.ts';
-import { linesOf } from '../parts/output.ts';
+import type { Command, Exchange } from '../command/exchanges.ts';
+import { linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { answeredAtUs, type Picture } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { printedLinesOf, wordsOf } from './arguments.ts';
 import { localEffectsOf } from './local-effects.ts';
-import { type Local, localDrawing } from './local-step.ts';
+import { type Local, localDrawing, UNSUPPORTED } from './local-step.ts';
 
 type Name = Named<'what'> & Named<'why'>;
 
@@ -18,7 +18,7 @@ const EVENTS_MAX = 5000;
 
 /** By the error. The first match counts. */
 const ERRORS: readonly (readonly [Name, RegExp])[] = [
-  ['local.unsupported', /not simulated|^kube-orrery: /im],
+  ['local.unsupported', UNSUPPORTED],
   ['local.notFound', /command not found/],
   ['local.flag', /unknown (?:shorthand )?flag/],
   ['local.subcommand', /unknown command "/],
@@ -64,29 +64,47 @@ const programOf = (line: string): string =>
     .find((one) => one !== 'sudo' && !one.includes('='))
     ?.slice(0, 20) ?? 'shell';
 
+const isGenerated = (line: string, lines: readonly OutputLine[]): boolean =>
+  /\s--dry-run\b|^helm template\b/.test(line) && lines.some(({ text }) => text.startsWith('kind:'));
+
+/** Of several objects, each keeps its kind and name. Warnings on stderr are no errors. */
+function withHeadings(lines: readonly OutputLine[]): readonly OutputLine[] {
+  const hasSeveral = lines.filter(({ text }) => text.startsWith('kind:')).length > 1;
+  return lines.map(({ text }) => ({
+    text,
+    isKept: hasSeveral && /^(?:kind:|metadata:| {2}name:)/.test(text),
+  }));
+}
+
+/** A program that succeeds may write notes to stderr. The exit code is only that of the line's last program. */
+function errorOf({ output, allCalls }: Exchange, { exit }: Command): string {
+  const errors = linesOf(output)
+    .filter(({ isError }) => isError)
+    .map(({ text }) => text);
+  return exit?.text === '0' && allCalls.length === 0 ? '' : errors.join('\n');
+}
+
 export const localPicture: Picture = (exchange, command, t) => {
-  const { trace, prompt, exit } = command;
+  const { trace, prompt } = command;
   const atUs = answeredAtUs(exchange, command);
   const [line, lines] = [prompt.text.trim(), linesOf(exchange.output)];
-  const errors = lines.filter(({ isError }) => isError).map(({ text }) => text);
-  const error = exit?.text === '0' && !exchange.isFollowed ? '' : errors.join('\n');
+  const error = errorOf(exchange, command);
   const onward = exchange.allCalls.length > 0 ? [] : onwardOf(command);
-  const isGenerated = error === '' && /\s--dry-run\b|^helm template\b/.test(line);
   const program = exchange.program.split(' ')[0] || programOf(line).replace(/^k$/, 'kubectl');
+  const effects = localEffectsOf(command);
   const local: Local = {
     cluster: clusterAt(trace, atUs),
     t,
     program,
-    command: line,
-    lines: error === '' ? lines.map(({ text }) => ({ text })) : lines.filter(({ isError }) => !isError),
+    command: effects.machine === '' ? line : line.replace(/^ssh \S+ +/, ''),
+    lines: error === '' ? withHeadings(lines) : lines.filter(({ isError }) => !isError),
     error,
     culprit: explainKubectlError(error, false).params['word'] ?? '',
-    printed:
-      isGenerated && lines.some(({ text }) => text.startsWith('kind:')) ? printedLinesOf(line, lines) : [],
+    printed: error === '' && isGenerated(line, lines) ? printedLinesOf(line, lines) : [],
     reads: exchange.allCalls.filter(({ kind }) => kind === 'read'),
     hasRequests: exchange.allCalls.length > 0 || onward.some(isApiRequest),
     peer: onward[0]?.to.split('/')[0] ?? '',
-    effects: localEffectsOf(command),
+    effects,
     isPiped: exchange.isFollowed,
   };
   const name = nameOf(local);

@@ -33,6 +33,7 @@ const SETUP = [
   'kubectl create pdb web --selector=app=web --min-available=2',
   'kubectl create secret generic login --from-literal=password=first',
   'kubectl create namespace strict',
+  'kubectl create quota few --hard=configmaps=1 -n strict',
   'kubectl label namespace strict pod-security.kubernetes.io/enforce=restricted',
 ].join('; ');
 
@@ -46,8 +47,9 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
   ['kubectl create secret generic login --from-literal=password=second', 'rejected.exists', 'password: ***'],
   ['kubectl delete pod nobody', 'rejected.missing', 'nobody', 'error 404'],
   ['kubectl run db --image=redis:7 -n nowhere', 'rejected.noNamespace', 'Namespace', 'nowhere'],
-  ['kubectl run db --image=redis:7 -n strict', 'rejected.podSecurity', 'Pod Security'],
+  ['kubectl run db --image=redis:7 -n strict', 'rejected.podSecurity', 'enforce', 'restricted'],
   [`kubectl patch deploy web -p '{"metadata":{"resourceVersion":"1"}}'`, 'rejected.conflict', 'error 409'],
+  ['kubectl create configmap extra -n strict', 'rejected.quota', 'ResourceQuota', '1 of 1 used'],
   ['kubectl get pods --as=bob', 'rejected.authorization', 'bob', 'RoleBinding', 'list pods'],
   ['kubectl get pods --token=wrong', 'rejected.authentication', 'error 401'],
   ['kubectl apply -f web.yaml', 'unchanged.apply', 'nginx:1.27', 'equal', 'no write'],
@@ -61,11 +63,12 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
   ['kubectl apply -f absent.yaml', 'local.noFile'],
   ['kubectl apply -f broken.yaml', 'local.syntax'],
   ['kubectl expose deploy web', 'local.checked'],
+  ['kubectl logs deploy/web -c other', 'local.checked'],
   ['kubectl config get-contexts', 'local.config', 'kubeconfig'],
   ['terraform apply', 'local.unsupported'],
   ['cat > note.txt <<EOF\nhello\nEOF', 'local.files', '~/note.txt', 'created', 'hello'],
   ['export APP=web', 'local.setting', '$APP:'],
-  ['ssh node-1 crictl ps', 'local.peer', 'node-1', 'no request'],
+  ['ssh node-1 crictl ps', 'local.peer', 'containerd', 'no request'],
   ['kubectl get pods --kubeconfig=/dev/null', 'unanswered.noConfig', 'running'],
   ['kubectl drain node-1 node-2 node-3 --pod-selector=app=web --timeout=1s', 'rejected.budget', 'error 429'],
 ];
@@ -85,7 +88,7 @@ function checkPicture(line: string, picture: string, ...facts: readonly string[]
   expect(texts.map((text) => text.replace(/ …$/, ''))).toEqual(expect.arrayContaining([...facts]));
 }
 
-test.each(COMMANDS)('%s is drawn as %s', (...row) => checkPicture(...row));
+test.each(COMMANDS)('%s is drawn as %s', (line, picture, ...facts) => checkPicture(line, picture, ...facts));
 
 test('a stopped kube-apiserver refuses the connection', () => {
   perform(harness, 'stop kube-apiserver');

@@ -2,7 +2,6 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { bold, inkOf, TONES } from '../../shapes/basics.ts';
 import { limitsBox } from '../../shapes/control-plane/limits.ts';
 import type { ChainLink } from '../../shapes/poses/pose.ts';
 import { budgetOf } from '../../story/motions/budget.ts';
@@ -15,20 +14,12 @@ import { clusterAt } from '../parts/places.ts';
 import { clientOf, type Picture, type Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { chainBox } from './access-chain.ts';
-import { documentBox, fieldBox, type Message, messageBox, recordBox } from './boxes.ts';
+import { documentBox, type Message, messageBox } from './boxes.ts';
 import { type Cause, causeOf, fieldsOf, messageOf } from './causes.ts';
 import { withMark } from './document.ts';
-import {
-  attributesOf,
-  isWholeObject,
-  resourceOf,
-  type Sent,
-  sentOf,
-  shortUser,
-  storedRecordOf,
-  verbOf,
-} from './request.ts';
+import { attributesOf, isWholeObject, resourceOf, type Sent, sentOf, shortUser, verbOf } from './request.ts';
 import { STAGES, stagesDrawing, type StagesStep } from './stages-step.ts';
+import { missingNameOf, storedOf } from './stored.ts';
 
 /** A command may be rejected many times, or retry for minutes. */
 const CALLS_MAX = 40;
@@ -54,36 +45,6 @@ function markedOf({ call, stage, cause }: Rejection, t: Translate): Sent {
   let marked = lines;
   for (const field of fields) marked = withMark(marked, field, isWholeObject(call), t('replay.sent.missing'));
   return { title, lines: marked };
-}
-
-const missingNameOf = ({ message }: Call): string => /"([^"]+)" not found/.exec(message)?.[1] ?? '';
-
-function storedOf({ call, cause }: Rejection, cluster: Snapshot, t: Translate): StagesStep['stored'] {
-  const key = call.response?.subject || call.request.subject;
-  if (cause === 'missing' || cause === 'noNamespace') {
-    const kind = call.message.startsWith('namespaces ') ? 'Namespace' : (call.facts?.kind ?? '');
-    const absent = {
-      key: 'absent',
-      kind,
-      name: missingNameOf(call),
-      colour: TONES.bad,
-      state: 'missing',
-    } as const;
-    return (scale, width) =>
-      recordBox(absent, scale, width, bold(t('replay.rejected.missing.note'), scale.label, inkOf(TONES.bad)));
-  }
-  const record = ['exists', 'conflict', 'owned'].includes(cause) ? storedRecordOf(key, cluster) : undefined;
-  const version = cluster.get(key)?.metadata.resourceVersion ?? '';
-  return (
-    record &&
-    ((scale, width) =>
-      recordBox(
-        record,
-        scale,
-        width,
-        cause === 'conflict' && fieldBox('resourceVersion', version, scale, width - 3 * scale.gap),
-      ))
-  );
 }
 
 function evidenceOf(
@@ -174,7 +135,7 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
       absence: absenceOf(rejection, t),
       content: contentOf(sent, messageOf(call, linesOf(exchange.output))),
       evidence: evidenceOf(rejection, chain, cluster, t),
-      stored: storedOf(rejection, cluster, t),
+      stored: storedOf(call, cause, cluster, t),
     }),
   };
 }

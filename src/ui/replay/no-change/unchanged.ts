@@ -8,7 +8,7 @@ import { TONES } from '../../shapes/basics.ts';
 import { resourceKeyOf } from '../command/calls.ts';
 import { compareDrawing } from './compare-step.ts';
 import { type DocumentLine, documentOf, LAST_APPLIED } from './document.ts';
-import { equalFieldsOf } from './equal-fields.ts';
+import { type EqualField, equalFieldsOf } from './equal-fields.ts';
 import { storedRecordOf, verbOf } from './request.ts';
 import { unstoredPicture } from './unstored.ts';
 
@@ -24,10 +24,14 @@ function lastAppliedOf({ kind, metadata }: KubeObject): readonly DocumentLine[] 
 /** The stored fields that the command's arguments name. */
 function namedIn(line: string, object: KubeObject): readonly DocumentLine[] {
   const values = new Set([...line.matchAll(/=["']?([^\s"',=]+)(?=[\s"',]|$)/g)].map(([, value]) => value));
-  return documentOf(object, object.kind).filter(
-    ({ path, value }) =>
-      values.has(String(value)) || (path === 'spec.unschedulable' && line.includes('cordon')),
-  );
+  return documentOf(object, object.kind).filter(({ value }) => values.has(String(value)));
+}
+
+function fieldsOf(program: string, line: string, object: KubeObject): readonly EqualField[] {
+  // A schedulable node does not have the field at all.
+  if (program.endsWith('cordon'))
+    return [{ name: 'unschedulable', value: String(program === 'kubectl cordon') }];
+  return equalFieldsOf(program === 'kubectl apply' ? lastAppliedOf(object) : namedIn(line, object), object);
 }
 
 export const unchangedPicture: Picture = (exchange, command, t) => {
@@ -46,7 +50,6 @@ export const unchangedPicture: Picture = (exchange, command, t) => {
   );
   const records = [...new Set(keys)].flatMap((key) => storedRecordOf(key, cluster) ?? []);
   const only = records.length === 1 ? cluster.get(records[0]?.key ?? '') : undefined;
-  const desired = only && (isApply ? lastAppliedOf(only) : namedIn(command.prompt.text, only));
   const client = clientOf(exchange, command);
   const draw = compareDrawing({
     cluster,
@@ -54,7 +57,7 @@ export const unchangedPicture: Picture = (exchange, command, t) => {
     client,
     isApply,
     records,
-    fields: equalFieldsOf(desired ?? [], only),
+    fields: only ? fieldsOf(program, command.prompt.text, only) : [],
     verb: verbOf(own),
     lines: linesOf(exchange.output).map((line) =>
       line.isError ? { text: line.text } : { ...line, colour: TONES.good },

@@ -31,7 +31,8 @@ const contentOf =
     const isTight = height < least + scale.subject * 4;
     const room = { width, height: isTight ? height : height - least, cue: ANSWERED_AT };
     const output = outputBox({ lines, t }, scale, room);
-    return [!isTight && documentBox(title, sent, scale, width, height - output.height - scale.gap), output];
+    const document = documentBox(title, sent, scale, width, height - output.height - scale.gap);
+    return [!isTight && { ...document, grow: 1 }, output];
   };
 
 function namesOf(

@@ -1,0 +1,62 @@
+/** The record in etcd that explains a rejection, or the place of the one that is missing. */
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { bold, inkOf, TONES } from '../../shapes/basics.ts';
+import type { Call } from '../command/calls.ts';
+import { fieldBox, recordBox } from './boxes.ts';
+import type { Cause } from './causes.ts';
+import { storedRecordOf } from './request.ts';
+import type { StagesStep } from './stages-step.ts';
+
+const ENFORCE = 'pod-security.kubernetes.io/enforce';
+
+type Amounts = Readonly<Record<string, string>>;
+type Finding = readonly [key: string, field?: string, value?: string];
+
+export const missingNameOf = ({ message }: Call): string => /"([^"]+)" not found/.exec(message)?.[1] ?? '';
+
+function quotaOf({ message, attributes }: Call, cluster: Snapshot, t: Translate): Finding {
+  const [, name, resource = ''] =
+    /quota: ([\w.-]+)[,:] (?:requested: |must specify )([\w./-]+)/.exec(message) ?? [];
+  const key = `resourcequotas/${attributes.namespace}/${name}`;
+  const { used = {}, hard = {} } = (cluster.get(key)?.['status'] ?? {}) as { used?: Amounts; hard?: Amounts };
+  return [
+    key,
+    resource,
+    t('replay.rejected.used', { used: used[resource] ?? '0', hard: hard[resource] ?? '' }),
+  ];
+}
+
+function findingOf(call: Call, cause: Cause, cluster: Snapshot, t: Translate): Finding {
+  const [key, namespace] = [
+    call.response?.subject || call.request.subject,
+    `namespaces/${call.attributes.namespace}`,
+  ];
+  if (cause === 'quota') return quotaOf(call, cluster, t);
+  if (cause === 'podSecurity')
+    return [namespace, 'enforce', cluster.get(namespace)?.metadata.labels?.[ENFORCE] ?? ''];
+  if (cause === 'conflict') return [key, 'resourceVersion', cluster.get(key)?.metadata.resourceVersion ?? ''];
+  return [cause === 'exists' || cause === 'owned' ? key : ''];
+}
+
+export function storedOf(call: Call, cause: Cause, cluster: Snapshot, t: Translate): StagesStep['stored'] {
+  if (cause === 'missing' || cause === 'noNamespace') {
+    const kind = call.message.startsWith('namespaces ') ? 'Namespace' : (call.facts?.kind ?? '');
+    const absent = {
+      key: 'absent',
+      kind,
+      name: missingNameOf(call),
+      colour: TONES.bad,
+      state: 'missing',
+    } as const;
+    return (scale, width) =>
+      recordBox(absent, scale, width, bold(t('replay.rejected.missing.note'), scale.label, inkOf(TONES.bad)));
+  }
+  const [key, field = '', value = ''] = findingOf(call, cause, cluster, t);
+  const record = storedRecordOf(key, cluster);
+  return (
+    record &&
+    ((scale, width) =>
+      recordBox(record, scale, width, value !== '' && fieldBox(field, value, scale, width - 3 * scale.gap)))
+  );
+}
