@@ -69,8 +69,11 @@ const isReview = ({ resource, subresource }: Attributes): boolean =>
 const isDryRun = ({ query, request, facts }: Omit<Call, 'kind'>): boolean =>
   query.has('dryRun') || (/^(?:DELETE|POST)$/.test(request.verb) && facts?.sent !== undefined);
 
+const isUnchanged = (trace: TraceWindow, { request, response }: Omit<Call, 'kind'>): boolean =>
+  /^P(?:UT|ATCH)$/.test(request.verb) && !(response && writeOf(trace, response));
+
 function kindOf(trace: TraceWindow, call: Omit<Call, 'kind'>): CallKind {
-  const { request, response, code, attributes, onward, facts } = call;
+  const { request, code, attributes, onward, facts } = call;
   const { verb, resource, subresource } = attributes;
   const isRead = request.verb === 'GET';
   // A stream that fails on the node, or is still running there, has passed kube-apiserver.
@@ -81,9 +84,7 @@ function kindOf(trace: TraceWindow, call: Omit<Call, 'kind'>): CallKind {
   if (isReview(attributes)) return 'review';
   if (isRead) return verb === 'watch' ? 'watch' : 'read';
   if (isDryRun(call)) return 'dry-run';
-  return ((response && writeOf(trace, response)) ?? !/^P(?:UT|ATCH)$/.test(request.verb))
-    ? 'write'
-    : 'unchanged';
+  return isUnchanged(trace, call) ? 'unchanged' : 'write';
 }
 
 export function callOf(trace: TraceWindow, request: HopEvent, phases: readonly PhaseEvent[]): Call {

@@ -12,7 +12,8 @@ const NO_CONNECTION = /Unable to connect to the server|The connection to the ser
 const isOwnError = ({ program, allCalls, output }: Exchange): boolean =>
   /^kubectl (?:logs|exec|attach|cp|port-forward|debug|rollout history)/.test(program) &&
   allCalls.every(({ code }) => code < 400) &&
-  output[0]?.text.startsWith('error: ') === true;
+  output.every(({ stream }) => stream === 'stderr') &&
+  output.at(-1)?.text.startsWith('error: ') === true;
 
 export function withUnsentKind(exchange: Exchange, line: string): Exchange {
   const { kind, program, allCalls, output } = exchange;

@@ -92,9 +92,11 @@ export function argumentsBox(
   lines: readonly PrintedLine[],
   t: Translate,
   scale: Scale,
-  width: number,
+  room: number,
   height: number,
 ): Box {
+  // Overflowing selects a smaller scale, at which the lines keep their values.
+  const width = Math.max(room, scale.subject * 25);
   const size = textSizeOf(scale);
   const [pitch, lane, padding] = [size * 1.5, scale.subject * 2, scale.gap];
   const count = Math.floor((height - scale.subject * 1.25 - 2 * padding) / (pitch + 2));

@@ -90,6 +90,11 @@ function checkPicture(line: string, picture: string, ...facts: readonly string[]
 
 test.each(COMMANDS)('%s is drawn as %s', (line, picture, ...facts) => checkPicture(line, picture, ...facts));
 
+test('a write times out while etcd has no majority', () => {
+  for (const member of ['etcd-1', 'etcd-2']) perform(harness, `stop ${member}`);
+  checkPicture('kubectl create configmap late', 'rejected.timeout', 'etcd-1', 'result unknown');
+});
+
 test('a stopped kube-apiserver refuses the connection', () => {
   perform(harness, 'stop kube-apiserver');
   checkPicture('kubectl get pods', 'unanswered.refused', 'down', 'server: 127.0.0.1:6443');

@@ -245,7 +245,7 @@ export const stagesDrawing =
     drawPlaces(sketch, {
       cluster,
       t,
-      client: clientPanel(step.client, scale, { width }, ...content),
+      client: clientPanel(step.client, scale, { width, height: scale.subject * 8.5 }, ...content),
       apiserver,
       ...(etcd ? { etcd } : { etcdNote: note }),
       inlet,

@@ -1,7 +1,11 @@
 /** The record in etcd that explains a rejection, or the place of the one that is missing. */
+import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
+import { ETCD } from '../../cluster-model/components/topology.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { wrapped } from '../../diagram/box.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { bold, inkOf, TONES } from '../../shapes/basics.ts';
+import { bold, inkOf, noteBox, TONES } from '../../shapes/basics.ts';
+import type { Note } from '../../shapes/poses/pose.ts';
 import type { Call } from '../command/calls.ts';
 import { fieldBox, recordBox } from './boxes.ts';
 import type { Cause } from './causes.ts';
@@ -39,7 +43,23 @@ function findingOf(call: Call, cause: Cause, cluster: Snapshot, t: Translate): F
   return [cause === 'exists' || cause === 'owned' ? key : ''];
 }
 
+/** The members of etcd, if any has a fault. */
+function membersOf({ trace, us }: Snapshot): StagesStep['stored'] {
+  const members = trace
+    .parts()
+    .filter((part) => part.startsWith(`${ETCD}-`))
+    .map((text): Note => ({ text, tone: partFaultOn(trace, us, text) ? 'bad' : 'good' }));
+  if (members.every(({ tone }) => tone === 'good')) return undefined;
+  return (scale, width) =>
+    wrapped(
+      width,
+      scale.gap,
+      members.map((member) => noteBox(member, scale.label)),
+    );
+}
+
 export function storedOf(call: Call, cause: Cause, cluster: Snapshot, t: Translate): StagesStep['stored'] {
+  if (cause === 'timeout') return membersOf(cluster);
   if (cause === 'missing' || cause === 'noNamespace') {
     const kind = call.message.startsWith('namespaces ') ? 'Namespace' : (call.facts?.kind ?? '');
     const absent = {

@@ -21,7 +21,10 @@ const differencesOf = (lines: readonly OutputLine[]): readonly OutputLine[] =>
     if (isError) return [{ text, isError }];
     if (text.startsWith('diff ')) return [{ text: text.split('/').at(-1) ?? '', isKept: true }];
     if (!/^[+-](?![+-]{2} )/.test(text)) return [];
-    return [{ text: text.replace(/^(.) */, '$1 '), colour: text.startsWith('+') ? TONES.good : TONES.bad }];
+    const line = { text: text.replace(/^(.) */, '$1 ') };
+    // The server counts the generation, so it is the first line to be left out.
+    if (/^. generation:/.test(line.text)) return [line];
+    return [{ ...line, colour: text.startsWith('+') ? TONES.good : TONES.bad }];
   });
 
 const contentOf =
