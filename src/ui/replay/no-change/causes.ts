@@ -78,7 +78,7 @@ export function messageOf({ message }: Call, output: readonly OutputLine[]): Mes
   if (line === undefined) return { lead: '', reason: lines.join('\n') || message };
   const first = lines.findLastIndex((one, i) => i <= index && /^(?:error|The )/i.test(one));
   const end = lines.findIndex((one, i) => i > index && !one.startsWith('* '));
-  const at = line.startsWith('* ') ? 0 : line.indexOf(start);
+  const at = line.startsWith('* ') || line.includes(`(${start}`) ? 0 : line.indexOf(start);
   return {
     lead: [...lines.slice(first < 0 ? index : first, index), line.slice(0, at)].join(' ').trim(),
     reason: [line.slice(at), ...lines.slice(index + 1, end < 0 ? undefined : end)].join('\n'),

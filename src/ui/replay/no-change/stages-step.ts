@@ -97,7 +97,9 @@ function resultOf(stage: Step, step: StagesStep, { scale, area }: Sketch): reado
       isFailure && failureMark(scale.label + 2),
     ];
   if (states[stage] === 'done') return [icon('good', scale.label + 2, TONES.good)];
-  const absent = t(states[stage] === 'skipped' ? 'replay.stages.skipped' : 'replay.stages.unreached');
+  const absent = t(
+    STAGES.indexOf(stage) < STAGES.indexOf(last) ? 'replay.stages.skipped' : 'replay.stages.unreached',
+  );
   return [!isBrief && word(absent, Math.max(13, scale.label - 2))];
 }
 
@@ -212,8 +214,9 @@ function drawTrails(sketch: Sketch, step: StagesStep): void {
   });
   const colour = step.isFailure ? TONES.bad : TONES.good;
   sketch.trail('response', back.points, { verb: step.response, colour, at: back.at, index: 1, count: 2 });
-  for (const stage of STAGES.filter((one) => one === step.last || step.states[one] === 'done')) {
-    const gate = gateOf(stage, stage === step.last ? colourOf(step) : TONES.good, gateSizeOf(sketch));
+  for (const stage of STAGES.slice(0, STAGES.indexOf(step.last) + 1)) {
+    const passed = step.states[stage] === 'done' ? TONES.good : QUIET;
+    const gate = gateOf(stage, stage === step.last ? colourOf(step) : passed, gateSizeOf(sketch));
     sketch.label(`mark:${stage}`, { ...gate, cue: cueAt(stage, step) }, centreAt(stage));
   }
 }
