@@ -12,8 +12,9 @@ import { keysOf } from '../story/motions/sender.ts';
 import { nodeFault } from '../story/motions/wait.ts';
 import { statusField } from '../story/poses/fields.ts';
 import { type Episode, selectMotions } from '../story/select-motions.ts';
-import { type Command, readCommand } from './command/exchanges.ts';
-import { endingOfCommand, exchangeSteps, PICTURES } from './exchange-steps.ts';
+import type { Command } from './command/command.ts';
+import { readCommand } from './command/exchanges.ts';
+import { endingOfCommand, exchangeSteps } from './exchange-steps.ts';
 import { outcomeStep } from './outcome/outcome-step.ts';
 import { withForms } from './step-forms.ts';
 import { isStageStep } from '../story/stage-step.ts';
@@ -101,8 +102,6 @@ function endingOf(
         concerns: keysOf(stuck.filter((write) => motions.at(-1)?.writes.includes(write))),
       },
     };
-  if (writes.length === 0 && action.code !== 'root.fault')
-    return { closing: [], last: { ending: 'refused', concerns: [] } };
   const isAboutStory = action.code !== 'root.fault' && end !== undefined && isLastWord(end, writes);
   if (end?.ending === undefined || end.ending === 'done' || !isAboutStory)
     return { closing: [], last: { ending: 'done', concerns: [] } };
@@ -144,7 +143,7 @@ export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate)
   const command = readCommand(trace, action);
   const forms = [...formSteps(trace, action.id), ...(command ? exchangeSteps(command, t) : [])];
   const hasWrites = action.code !== 'root.fault' && episode.writes.some(({ isOwn }) => isOwn);
-  if (command && !hasWrites && command.exchanges.every(({ kind }) => PICTURES[kind])) {
+  if (command && !hasWrites && forms.length > 0) {
     const steps = withFormSteps(trace, [], forms);
     return withForms(
       trace,
@@ -153,13 +152,10 @@ export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate)
       t,
     );
   }
-  const isStaged =
-    node !== undefined ||
-    hasWrites ||
-    (action.code !== 'root.fault' && episode.writes.length === 0 && forms.length === 0);
-  const motions = isStaged
-    ? [...(node === undefined ? [] : [nodeFault(action, node)]), ...selectMotions(episode)]
-    : [];
+  const motions =
+    node !== undefined || hasWrites
+      ? [...(node === undefined ? [] : [nodeFault(action, node)]), ...selectMotions(episode)]
+      : [];
   if (motions.length === 0) return withForms(trace, action, narratedSteps(trace, action.id), t);
   const { closing, last } = endingOf(episode, motions);
   const staged = stepsOf(episode, [...motions, ...closing], t);

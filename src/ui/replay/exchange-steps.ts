@@ -3,7 +3,7 @@ import type { Translate } from '../kit/i18n.ts';
 import type { StoryStep } from '../narration/story-step.ts';
 import type { DrawnStep } from '../story/stage-step.ts';
 import { MOTION_IN_US } from '../story/steps.ts';
-import type { Command, ExchangeKind } from './command/exchanges.ts';
+import type { Command, ExchangeKind } from './command/command.ts';
 import { localPicture } from './no-change/local.ts';
 import { rejectedPicture } from './no-change/rejected.ts';
 import { unansweredPicture } from './no-change/unanswered.ts';
@@ -23,16 +23,13 @@ const DRAWING_IN_SECONDS = 3;
 /** A loop repeats itself. */
 const EXCHANGES_MAX = 6;
 
-export const PICTURES: Readonly<Record<ExchangeKind, Picture | undefined>> = {
+const PICTURES: Readonly<Record<ExchangeKind, Picture>> = {
   // Motions draw these.
   write: () => [],
-
   read: readPicture,
-
   watch: watchPicture,
   catalog: catalogPicture,
   review: reviewPicture,
-
   log: logPicture,
   exec: execPicture,
   'port-forward': portForwardPicture,
@@ -40,7 +37,6 @@ export const PICTURES: Readonly<Record<ExchangeKind, Picture | undefined>> = {
   aggregated: aggregatedPicture,
   tunnel: tunnelPicture,
   network: networkPicture,
-
   rejected: rejectedPicture,
   unanswered: unansweredPicture,
   unchanged: unchangedPicture,
@@ -72,7 +68,7 @@ export function exchangeSteps(command: Command, t: Translate): readonly DrawnSte
   const { exchanges, action } = command;
   return exchanges
     .filter((_, i) => i < EXCHANGES_MAX - 1 || i === exchanges.length - 1)
-    .flatMap((exchange) => PICTURES[exchange.kind]?.(exchange, command, t) ?? [])
+    .flatMap((exchange) => PICTURES[exchange.kind](exchange, command, t))
     .map((shot) => drawnStepOf(shot, action));
 }
 

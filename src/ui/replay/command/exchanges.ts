@@ -5,39 +5,12 @@ import type { HopEvent, LogEvent, NoteEvent, PhaseEvent, TraceEvent } from '../.
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { isApiRequest } from '../../cluster-model/objects/writes.ts';
 import { notesOfCommand } from '../../trace/command-notes.ts';
-import { commandsIn, type TerminalCommand } from '../../trace/terminal-commands.ts';
+import { commandsIn } from '../../trace/terminal-commands.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 import { type Call, CALL_KINDS, type CallKind, callOf } from './calls.ts';
+import type { Command, Exchange } from './command.ts';
 import { withUnsentKind } from './unsent.ts';
-
-/**
- * Three kinds send no API request. `tunnel` uses a stream that an earlier command opened, `network` connects to
- * something other than kube-apiserver, and `local` sends nothing.
- */
-export type ExchangeKind = CallKind | 'tunnel' | 'network' | 'local';
-
-export interface Exchange {
-  readonly kind: ExchangeKind;
-  /** Such as `kubectl get` or `helm`. Empty if no request says so. */
-  readonly program: string;
-  /** The requests of its kind. */
-  readonly calls: readonly Call[];
-  /** All of its requests, including discovery and preliminary reads. */
-  readonly allCalls: readonly Call[];
-  /** What a `tunnel` or a `network` exchange sent. */
-  readonly hops: readonly HopEvent[];
-  readonly output: readonly LogEvent[];
-  /** Another exchange follows in the same line. */
-  readonly isFollowed: boolean;
-}
-
-export interface Command extends TerminalCommand {
-  readonly trace: TraceWindow;
-  readonly action: NoteEvent;
-  /** At least one. */
-  readonly exchanges: readonly Exchange[];
-}
 
 /** Bounds the reading of a command that runs for long, such as a loop. */
 const EVENTS_MAX = 20_000;

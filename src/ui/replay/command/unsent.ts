@@ -1,5 +1,5 @@
 /** Corrects the kind of an exchange whose point is a request that the client never sent. */
-import type { Exchange } from './exchanges.ts';
+import type { Exchange } from './command.ts';
 
 /** These read only to prepare a write. */
 const WRITERS =

@@ -4,7 +4,7 @@ import type { KubectlDetail } from '../../../protocol/view-state.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
-import type { Command } from '../command/exchanges.ts';
+import type { Command } from '../command/command.ts';
 
 export interface FileChange {
   readonly path: string;

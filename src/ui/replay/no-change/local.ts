@@ -3,7 +3,7 @@ import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { isApiRequest } from '../../cluster-model/objects/writes.ts';
 import { explainKubectlError } from '../../narration/story/kubectl-error.ts';
-import type { Command, Exchange } from '../command/exchanges.ts';
+import type { Command, Exchange } from '../command/command.ts';
 import { linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { answeredAtUs, type Picture } from '../parts/shot.ts';

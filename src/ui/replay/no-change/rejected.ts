@@ -8,7 +8,7 @@ import { budgetOf } from '../../story/motions/budget.ts';
 import { chainOf } from '../../story/motions/gates.ts';
 import { type RequestModel, requestModelOf, type Step } from '../../trace/api-requests/request-model.ts';
 import type { Call } from '../command/calls.ts';
-import type { Command, Exchange } from '../command/exchanges.ts';
+import type { Command, Exchange } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { clientOf, type Picture, type Shot } from '../parts/shot.ts';

@@ -8,7 +8,7 @@ import type { Episode } from '../../story/select-motions.ts';
 import type { DrawnStep } from '../../story/stage-step.ts';
 import { MOTION_IN_US } from '../../story/steps.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
-import type { Command } from '../command/exchanges.ts';
+import type { Command } from '../command/command.ts';
 import { clusterAt } from '../parts/places.ts';
 import { caption } from '../parts/texts.ts';
 import { drawAcross } from './across.ts';

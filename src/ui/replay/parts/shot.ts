@@ -2,7 +2,7 @@
 import type { Text } from '../../../protocol/text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Drawing } from '../../shapes/sketch.ts';
-import type { Command, Exchange } from '../command/exchanges.ts';
+import type { Command, Exchange } from '../command/command.ts';
 import type { Named } from './texts.ts';
 
 /** One click. */

@@ -1,6 +1,6 @@
 /** What the typed line says about a program's output, which no request shows. */
 import type { Translate } from '../../kit/i18n.ts';
-import type { Command, Exchange } from '../command/exchanges.ts';
+import type { Command, Exchange } from '../command/command.ts';
 import type { OutputLine } from './output.ts';
 import { clientOf } from './shot.ts';
 import type { Terminal } from './terminal.ts';

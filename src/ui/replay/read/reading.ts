@@ -7,7 +7,7 @@ import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Call } from '../command/calls.ts';
-import type { Command, Exchange } from '../command/exchanges.ts';
+import type { Command, Exchange } from '../command/command.ts';
 import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { answeredAtUs } from '../parts/shot.ts';

@@ -14,7 +14,7 @@ import type { Sketch } from '../../shapes/sketch.ts';
 import { podId } from '../../shapes/things/pod.ts';
 import { cardOfPart } from '../../trace/hop-search.ts';
 import { CLIENTS, isHandshake } from '../../trace/traffic/traffic-log.ts';
-import type { Command, Exchange } from '../command/exchanges.ts';
+import type { Command, Exchange } from '../command/command.ts';
 import { clusterAt } from '../parts/places.ts';
 import { answeredAtUs, type Picture } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';

@@ -2,7 +2,7 @@
 import type { Box } from '../../diagram/box.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
-import type { Command, Exchange } from '../command/exchanges.ts';
+import type { Command, Exchange } from '../command/command.ts';
 import { linesOf, type OutputLine } from '../parts/output.ts';
 import { clientOf } from '../parts/shot.ts';
 import { type Terminal, terminalPanel } from '../parts/terminal.ts';

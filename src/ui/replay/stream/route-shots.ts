@@ -11,7 +11,7 @@ import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { statusField } from '../../story/poses/fields.ts';
 import type { Call } from '../command/calls.ts';
-import type { Command, Exchange } from '../command/exchanges.ts';
+import type { Command, Exchange } from '../command/command.ts';
 import { INSET } from '../parts/places.ts';
 import { clientOf, type Shot } from '../parts/shot.ts';
 import { clientPanel, commandBox } from '../parts/terminal.ts';

@@ -1,6 +1,6 @@
 /** The pictures of requests that kube-apiserver passes on to a kubelet. */
 import type { Translate } from '../../kit/i18n.ts';
-import type { Command, Exchange } from '../command/exchanges.ts';
+import type { Command, Exchange } from '../command/command.ts';
 import type { Picture } from '../parts/shot.ts';
 import { execShots } from './exec.ts';
 import { forwardShots } from './forward.ts';

@@ -4,7 +4,7 @@ import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Tone } from '../../shapes/poses/pose.ts';
 import { resourceKeyOf } from '../command/calls.ts';
-import type { Command, Exchange } from '../command/exchanges.ts';
+import type { Command, Exchange } from '../command/command.ts';
 import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { answeredAtUs, type Picture, type Shot } from '../parts/shot.ts';
