@@ -59,7 +59,7 @@ const CLAIMS: Readonly<Partial<Record<CaseName, Claim>>> = {
   },
   // At rest beside the terminal, each of 12 apps and 8 nodes has its name.
   crowded(steps) {
-    const pose = (steps[0] as StageStep).poseBefore();
+    const pose = (steps.find(isStageStep) as StageStep).poseBefore();
     const frame = layout(pose, AREAS.beside);
     const names = [...pose.apps, ...pose.nodes].map(({ name }) => name);
     expect(names).toHaveLength(20);
