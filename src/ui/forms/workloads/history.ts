@@ -13,7 +13,7 @@ export const createdAtUs = ({ trace, us }: FormReading, key: string): number =>
 export const earlierOf = <One = KubeObject>({ trace, sinceUs }: FormReading, key: string): One | undefined =>
   (trace.objectAt(key, sinceUs)?.object ?? undefined) as One | undefined;
 
-export const recordOf = (key: string, { kind = '', metadata }: KubeObject, colour: string): FormRecord => ({
+export const recordOf = (key: string, { kind, metadata }: KubeObject, colour: string): FormRecord => ({
   key,
   kind,
   name: metadata.name ?? '',

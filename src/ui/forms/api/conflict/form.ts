@@ -65,10 +65,16 @@ function sheetBox(reading: Reading, { object, base, tone }: Sheet, { scale, isNa
   );
 }
 
+function editorNameOf(reading: Reading, index: number): string {
+  return (
+    reading.setting('with:editors')?.split(',')[index] ??
+    reading.t('form.conflict.terminal', { n: index + 1 })
+  );
+}
+
 function editorBox(reading: Reading, { attempts, copy }: Editor, index: number, sketch: Sketch): Box {
   const [{ trace, key, cluster, t }, { scale }] = [reading, sketch];
-  const name =
-    reading.setting('with:editors')?.split(',')[index] ?? t('form.conflict.terminal', { n: index + 1 });
+  const name = editorNameOf(reading, index);
   const writes = attempts.filter(({ request }) => request.verb !== 'GET');
   const isSaved = writes.at(-1) === attempts.at(-1) && writes.at(-1)?.code === '200';
   const isCurrent = versionOf(copy) === versionOf(cluster.get(key));

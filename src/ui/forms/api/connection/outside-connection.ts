@@ -1,7 +1,6 @@
 /** The requests from outside, with what each end makes of them. */
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import { appOf } from '../../../../kube/relations/app.ts';
-import type { Pod } from '../../../../kube/types/pod.ts';
 import { endsOfFault } from '../../../../protocol/fault.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, point, rightOf } from '../../../diagram/geometry.ts';

@@ -191,6 +191,23 @@ function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, nodeCou
   );
 }
 
+function kubeletStatusBox(picture: Picture, node: PlaneNode): Box {
+  const [{ reading }, { scale, isNarrow }] = [picture, picture.sketch];
+  return (isNarrow ? column : row)(
+    { gap: 4, height: scale.label * 1.3 + 5 },
+    (!node.isOff || isNarrow) &&
+      row(
+        { gap: 4 },
+        icon('kubelet', scale.label, node.fault ? TONES.bad : INK),
+        bold('kubelet', scale.label),
+      ),
+    node.isOff &&
+      !isNarrow &&
+      bold(reading.t('form.components.offFor', { seconds: node.offInSeconds }), scale.label, TONES.bad),
+    !node.isOff && !picture.traffic && noteOf(picture, node, 'kubelet'),
+  );
+}
+
 function nodeBox(picture: Picture, node: PlaneNode): Box {
   const [{ reading }, { scale, isNarrow }] = [picture, picture.sketch];
   const [first, ...others] = node.pods.map((pod) => formPodOf(pod, reading));
@@ -207,19 +224,7 @@ function nodeBox(picture: Picture, node: PlaneNode): Box {
     },
     scale,
     nodeTitle(node.id, scale.subject, { hasIcon: !isNarrow }),
-    (isNarrow ? column : row)(
-      { gap: 4, height: scale.label * 1.3 + 5 },
-      (!node.isOff || isNarrow) &&
-        row(
-          { gap: 4 },
-          icon('kubelet', scale.label, node.fault ? TONES.bad : INK),
-          bold('kubelet', scale.label),
-        ),
-      node.isOff &&
-        !isNarrow &&
-        bold(reading.t('form.components.offFor', { seconds: node.offInSeconds }), scale.label, TONES.bad),
-      !node.isOff && !picture.traffic && noteOf(picture, node, 'kubelet'),
-    ),
+    kubeletStatusBox(picture, node),
     first &&
       podBlock(
         {

@@ -6,7 +6,7 @@ import { wrapText } from '../../../diagram/measure-text.ts';
 import { ETCD } from '../../../cluster-model/components/topology.ts';
 import { code, TONES } from '../../../shapes/basics.ts';
 import { defineForm } from '../../declare.ts';
-import { apiserverPanel, etcdPanel, panel } from '../../parts/panels.ts';
+import { apiserverPanel, etcdPanel } from '../../parts/panels.ts';
 import { formPodOf, podBlock } from '../../parts/pods.ts';
 import { subjectPodsOf } from '../../parts/subjects.ts';
 import { declaration } from './declaration.ts';

@@ -30,7 +30,6 @@ import {
   neighboursOf,
   requestsOf,
   selectedBy,
-  selects,
   slicesOf,
 } from '../service.ts';
 import {
@@ -176,6 +175,22 @@ function drawPipe(
   if (isInRules && count > 0) sendStream(sketch, `packet:${key}`, [...inlet, ...points], colour, 2);
 }
 
+function drawPodLinks(
+  sketch: Sketch,
+  pods: readonly Candidate[],
+  inlet: ReturnType<typeof drawInlet>,
+  {
+    key,
+    hasMatches,
+    reachesAll,
+  }: { readonly key: string; readonly hasMatches: boolean; readonly reachesAll: boolean },
+): void {
+  for (const pod of pods) {
+    if (hasMatches) drawSelection(sketch, pod, key);
+    if (pod.isInRules || reachesAll) drawPipe(sketch, pod, inlet);
+  }
+}
+
 /** Each arrow names the component that keeps the next box up to date. */
 function drawUpdates(sketch: Sketch, service: string, slice: string, t: Translate): void {
   const { scale, isNarrow } = sketch;
@@ -291,10 +306,11 @@ export const endpointsForm = defineForm(declaration, (reading) => {
           ),
     );
     const inlet = drawInlet(sketch, sketch.rectOf('kernel'), rules && requests.at(-1));
-    for (const pod of pods) {
-      if (hasMatches) drawSelection(sketch, pod, key);
-      if (pod.isInRules || (rules === undefined && hasClusterIp(service))) drawPipe(sketch, pod, inlet);
-    }
+    drawPodLinks(sketch, pods, inlet, {
+      key,
+      hasMatches,
+      reachesAll: rules === undefined && hasClusterIp(service),
+    });
     if (slice) drawUpdates(sketch, key, slice.key, t);
   };
 });

@@ -99,8 +99,15 @@ function placeColumns(sketch: Sketch, picture: Picture, nodes: Box): void {
   );
 }
 
+function outermostLevelOf(
+  service: NonNullable<Picture['service']>,
+  { hasTypes, externalIp }: Picture,
+): number {
+  return Math.min(TYPES.indexOf(service.type), hasTypes || externalIp !== '' ? 2 : 1);
+}
+
 function drawOutlines(sketch: Sketch, picture: Picture): void {
-  const [{ scale }, { service, hasTypes, externalIp, colour }] = [sketch, picture];
+  const [{ scale }, { service, hasTypes, colour }] = [sketch, picture];
   const record = recordBox(picture, scale);
   if (!service || !record) return;
   const at = (id: string): Rect => sketch.rectOf(`column:${id}`);
@@ -134,7 +141,7 @@ function drawOutlines(sketch: Sketch, picture: Picture): void {
       rect(edges[0] - inset, top, right - edges[0] + inset, bottomOf(rules) + 4 + inset - top),
     );
   };
-  const outer = Math.min(TYPES.indexOf(service.type), hasTypes || externalIp !== '' ? 2 : 1);
+  const outer = outermostLevelOf(service, picture);
   for (let level = outer; level >= 0; level--)
     outline(TYPES[level] ?? '', level, edges[stacked && level === 2 ? 0 : level] ?? 0, level === outer);
   if (!hasTypes) {

@@ -305,6 +305,21 @@ function drawReferences(sketch: Sketch, { key: route, rules }: Route, services: 
 
 const pitchOf = ({ scale, isNarrow }: Sketch): number => scale.subject * (isNarrow ? 0.5 : 0.8);
 
+function drawRouteLinks(
+  sketch: Sketch,
+  reading: Reading,
+  routeKey: string | undefined,
+  route: Route | undefined,
+  services: readonly Backend[],
+): void {
+  const { key } = reading;
+  if (routeKey !== undefined && reading.has('with:attachment'))
+    drawAsked(sketch, 'asked', linkOf(sketch, routeKey, key), COLOUR);
+  if (route === undefined) return;
+  drawAttachment(sketch, route, key);
+  drawReferences(sketch, route, services);
+}
+
 /** From the proxy around the API objects to the Pods. A pipe is as wide as its weight. */
 function drawPipes(sketch: Sketch, proxy: Rect, services: readonly Backend[], inlet: readonly Point[]): void {
   const [{ isNarrow, area }, pitch] = [sketch, pitchOf(sketch)];
@@ -448,10 +463,6 @@ export const gatewayForm = defineForm(declaration, (reading) => {
     const entry = sketch.rectOf(proxy.id ?? '');
     drawPipes(sketch, entry, services, drawInlet(sketch, entry, latest));
     if (!isNarrow && cluster.get(classKey)) drawClass(sketch, key, kind && classKey, proxy.id ?? '');
-    if (routeKey !== undefined && reading.has('with:attachment'))
-      drawAsked(sketch, 'asked', linkOf(sketch, routeKey, key), COLOUR);
-    if (route === undefined) return;
-    drawAttachment(sketch, route, key);
-    drawReferences(sketch, route, services);
+    drawRouteLinks(sketch, reading, routeKey, route, services);
   };
 });

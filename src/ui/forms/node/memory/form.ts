@@ -76,9 +76,14 @@ function noteOf({ pod, main }: PodOnNode): string {
   return pod.status?.reason === 'Evicted' ? 'Failed' : (statusField(pod)?.value ?? '');
 }
 
+function isOomKilled(container: ReturnType<typeof containerRowOf>): boolean {
+  return container?.state !== 'Running' && container?.exit?.reason === 'OOMKilled';
+}
+
 function gaugeOf(reading: Reading, own: PodOnNode): Gauge {
   const [{ trace, us }, { pod, main, runtime }] = [reading, own];
-  const { state, exit, restarts = 0 } = containerRowOf(own) ?? {};
+  const container = containerRowOf(own);
+  const { exit, restarts = 0 } = container ?? {};
   const [request = 0, limit = 0] = [main.resources?.requests, main.resources?.limits].map((amounts) =>
     valueOf(amounts?.['memory']),
   );
@@ -95,7 +100,7 @@ function gaugeOf(reading: Reading, own: PodOnNode): Gauge {
         atUs <= us ? usageOf(viewState) : 0,
       ),
     );
-  const isKilled = (state !== 'Running' && exit?.reason === 'OOMKilled') || (limit > 0 && wanted > limit);
+  const isKilled = isOomKilled(container) || (limit > 0 && wanted > limit);
   return {
     id: `${keyOf(pod)}/${main.name}`,
     pod: { ...formPodOf(pod, reading), ...(isKilled && { state: 'failing' }) },

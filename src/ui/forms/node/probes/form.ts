@@ -148,6 +148,10 @@ function drawPlanned(sketch: Sketch, name: string, path: string, t: Translate): 
 const responsesOf = ({ trace, us }: Reading, key: string) =>
   responsesOfPod(trace, key, us - TRAFFIC_SPAN_IN_SECONDS * SECOND_IN_US, us);
 
+function isContainerRunning(pod: Pod, name: string): boolean {
+  return pod.status?.containerStatuses?.find((one) => one.name === name)?.state?.running !== undefined;
+}
+
 function rowOf(reading: Reading, pod: Pod, fromUs: number, endpoints: readonly string[]): Row {
   const { trace, us, t } = reading;
   const [key, { nodeName: node = '', containers }] = [podKeyOf(pod), pod.spec];
@@ -166,7 +170,7 @@ function rowOf(reading: Reading, pod: Pod, fromUs: number, endpoints: readonly s
       containers.length > 1
         ? t('form.probes.container', { name: elide(name, 12), n: containers.length })
         : '',
-    isRunning: pod.status?.containerStatuses?.find((one) => one.name === name)?.state?.running !== undefined,
+    isRunning: isContainerRunning(pod, name),
     ip: pod.status?.podIP ?? '',
     check: checkOf(pod, t),
     failure: failureOf(reading, pod),

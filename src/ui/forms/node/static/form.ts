@@ -116,12 +116,14 @@ function openCellBox(block: Box, own: Row, former: string, { scale, isNarrow }: 
   );
 }
 
+function containerStateOf({ isRunning, isCreated }: Row, t: Reading['t']): string {
+  return t(isRunning ? 'form.pod.running' : isCreated ? 'form.pod.finished' : 'form.node.notCreated');
+}
+
 function containerBox({ t }: Reading, own: Row, sketch: Sketch): Box {
   const { scale } = sketch;
   const { key, container, containerCount, isOpen, isRunning, restarts, isEdited, before } = own;
-  const note = t(
-    isRunning ? 'form.pod.running' : own.isCreated ? 'form.pod.finished' : 'form.node.notCreated',
-  );
+  const note = containerStateOf(own, t);
   const isReplaced = isEdited && before?.isEdited === false && !isRunning;
   const block = containerBlock(
     {
@@ -267,6 +269,23 @@ function drawRow(reading: Reading, own: Row, kubelet: string, isDown: boolean, s
   });
 }
 
+function drawCommand(
+  { t }: Reading,
+  command: NonNullable<ReturnType<typeof commandOf>>,
+  machine: Machine,
+  isDown: boolean,
+  sketch: Sketch,
+): void {
+  const fails = isDown && !command.isLocal;
+  connect(sketch, 'message', command.isLocal ? nodeId(machine.name) : 'apiserver', {
+    colour: fails ? TONES.bad : REQUEST_COLOUR,
+    verb: fails ? t('form.connection.refused') : (command.title.split(' ')[command.isLocal ? 1 : 2] ?? ''),
+    at: command.isLocal ? 0.8 : 0.3,
+    turn: ONLY_TURN,
+    fails,
+  });
+}
+
 export const staticForm = defineForm(declaration, (reading) => {
   const { trace, us, t, topology, key } = reading;
   const machine = topology.machines.find(({ name }) => name === key.replace('nodes/', ''));
@@ -307,14 +326,6 @@ export const staticForm = defineForm(declaration, (reading) => {
       ),
     );
     for (const own of rows) drawRow(reading, own, machine.kubelet, isDown, sketch);
-    if (command === undefined || isNarrow) return;
-    const fails = isDown && !command.isLocal;
-    connect(sketch, 'message', command.isLocal ? nodeId(machine.name) : 'apiserver', {
-      colour: fails ? TONES.bad : REQUEST_COLOUR,
-      verb: fails ? t('form.connection.refused') : (command.title.split(' ')[command.isLocal ? 1 : 2] ?? ''),
-      at: command.isLocal ? 0.8 : 0.3,
-      turn: ONLY_TURN,
-      fails,
-    });
+    if (command !== undefined && !isNarrow) drawCommand(reading, command, machine, isDown, sketch);
   };
 });

@@ -194,6 +194,10 @@ function volumeFields(
   ];
 }
 
+function policyFields(reading: Reading, storageClass: StorageClass | undefined, hasVolume: boolean) {
+  return storageClass && !reading.has('hide:policy') ? [classField(storageClass, hasVolume)] : [];
+}
+
 function cardsOf(reading: Reading, { claim, volume, pod }: Storage, colour: string): readonly Card[] {
   const { key, cluster, t } = reading;
   const { storageClassName = '', resources } = claim.spec;
@@ -206,8 +210,7 @@ function cardsOf(reading: Reading, { claim, volume, pod }: Storage, colour: stri
       : { isAbsent: true, fields: [{ ...plain('', absence), tone: 'bad' } as const] };
 
   const none = { name: t('form.storage.none'), isAbsent: true, fields: [] };
-  const policy =
-    storageClass && !reading.has('hide:policy') ? [classField(storageClass, volume !== undefined)] : [];
+  const policy = policyFields(reading, storageClass, volume !== undefined);
   return [
     {
       kind: 'Pod',
@@ -258,13 +261,19 @@ function cardsOf(reading: Reading, { claim, volume, pod }: Storage, colour: stri
   ];
 }
 
+function isWaitingForConsumer(pod: Card, claim: Card): boolean {
+  return pod.isAbsent === true && pod.fields.length > 0 && !claim.isAbsent;
+}
+
+const bothExist = (left: Card, right: Card): boolean => !left.isAbsent && !right.isAbsent;
+
 function drawLinks(sketch: Sketch, cards: readonly Card[], isDynamic: boolean, t: Translate): void {
   for (const [i, name] of (['uses', 'bound', 'creates'] as const).entries()) {
     const [left, right] = [cards[i], cards[i + 1]];
     // On a phone, the claim and the volume are in different rows.
     if (left === undefined || right === undefined || (name === 'bound' && sketch.isNarrow)) continue;
-    const isAwaited = name === 'uses' && left.isAbsent === true && left.fields.length > 0 && !right.isAbsent;
-    const isLinked = !left.isAbsent && !right.isAbsent && (name !== 'creates' || isDynamic);
+    const isAwaited = name === 'uses' && isWaitingForConsumer(left, right);
+    const isLinked = bothExist(left, right) && (name !== 'creates' || isDynamic);
     const [from, to] = name === 'creates' || isAwaited ? [right, left] : [left, right];
     const verb = sketch.isNarrow ? '' : t(`form.storage.${isAwaited ? 'waits' : name}`);
     connect(sketch, recordId(from.key), recordId(to.key), {

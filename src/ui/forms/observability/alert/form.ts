@@ -139,6 +139,17 @@ function drawAlert(sketch: Sketch, history: AlertHistory | undefined, from: Rect
   sketch.label(`alert:${state}`, name, point(x, y - 8), ANCHORS.bottom);
 }
 
+function drawAlertLink(
+  sketch: Sketch,
+  reading: Reading,
+  history: AlertHistory | undefined,
+  from: Rect,
+  to: Rect,
+): void {
+  if (reading.has('with:send')) drawAsked(sketch, 'send', wayBetween(from, to), TONES.warning);
+  else drawAlert(sketch, history, from, to);
+}
+
 /** Only for a Pod whose scrapes have all succeeded. A scrape takes well under a second. */
 function counterChartOf(
   { trace, key, us, cluster }: Reading,
@@ -219,6 +230,27 @@ function serverBox(
   );
 }
 
+function alertmanagerBox(
+  { us, t }: Reading,
+  alertmanager: string | undefined,
+  history: AlertHistory | undefined,
+  scale: Scale,
+): Box {
+  return addonPanel(
+    {
+      id: 'alertmanager',
+      symbol: 'alert',
+      name: 'Alertmanager',
+      part: alertmanager,
+      justify: 'centre',
+      width: scale.subject * 9.5,
+    },
+    scale,
+    t,
+    alertmanager !== undefined && { ...statusBox(noticeOf(history, us, t), scale), cue: 0.85 },
+  );
+}
+
 function drawScrape(sketch: Sketch, reading: Reading, lanes: Lanes, node: Rect, from: Rect): void {
   if (reading.has('with:push')) drawAsked(sketch, 'push', wayBetween(node, from), REQUEST_COLOUR);
   else if (reading.has('hide:scrape')) sketch.wire('to target', wayBetween(node, from));
@@ -248,19 +280,7 @@ export const alertForm = defineForm(declaration, (reading) => {
     const hasReceiver = !isNarrow && counter === undefined;
     const target = targetBox(reading, scrapes.length > 0 || reading.has('hide:scrape'), scale);
     const server = serverBox(sketch, reading, prometheus, detail, history);
-    const manager = addonPanel(
-      {
-        id: 'alertmanager',
-        symbol: 'alert',
-        name: 'Alertmanager',
-        part: alertmanager,
-        justify: 'centre',
-        width: scale.subject * 9.5,
-      },
-      scale,
-      t,
-      alertmanager !== undefined && { ...statusBox(noticeOf(history, us, t), scale), cue: 0.85 },
-    );
+    const manager = alertmanagerBox(reading, alertmanager, history, scale);
     const lane = (width: number) => row({ grow: 1, width: scale.subject * width });
     sketch.fill(
       column(
@@ -288,8 +308,6 @@ export const alertForm = defineForm(declaration, (reading) => {
     if (counter) drawCounterChart(sketch, { ...counter, rule }, plot, t);
     else drawAlertChart(sketch, chart, plot, t);
     if (hasReceiver) drawReceiver(sketch, reading, history, manager.id ?? '');
-    if (isNarrow) return;
-    if (reading.has('with:send')) drawAsked(sketch, 'send', wayBetween(from, to), TONES.warning);
-    else drawAlert(sketch, history, from, to);
+    if (!isNarrow) drawAlertLink(sketch, reading, history, from, to);
   };
 });

@@ -303,6 +303,14 @@ function excerptOf(
   return lines.slice(first, first + FILE_LINES);
 }
 
+function agentHasLogFile({ trace, us, key }: Reading, agent: string | undefined): boolean {
+  return (
+    viewStateDetailOf(trace.viewStateAt(agent ?? '', us), 'log-agent')?.files.some(({ name }) =>
+      `pods/${name}`.startsWith(`${key}/`),
+    ) === true
+  );
+}
+
 export const logForm = defineForm(declaration, (reading) => {
   const { trace, us, t, key, subjects, cluster } = reading;
   const pod = (cluster.index.get(key) ?? lastVersionOf(trace, key, us)) as Pod | undefined;
@@ -320,11 +328,7 @@ export const logForm = defineForm(declaration, (reading) => {
   const others = addonsAt(reading, 'log-agent')
     .filter((part) => part !== agent)
     .sort();
-  const hasFile =
-    !isDeleted ||
-    viewStateDetailOf(trace.viewStateAt(agent ?? '', us), 'log-agent')?.files.some(({ name }) =>
-      `pods/${name}`.startsWith(`${key}/`),
-    ) === true;
+  const hasFile = !isDeleted || agentHasLogFile(reading, agent);
   const message = line?.text ?? '';
   const fields = fieldsOf(reading, pod, message, journey, count);
   const own = formPodOf(pod, reading);

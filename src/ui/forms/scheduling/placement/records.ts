@@ -32,6 +32,13 @@ type Entry = readonly [name: string, value: Field | Box] | false | undefined;
 const stamp = (value: string | number): Field => ({ ...plain('', value), look: 'stamp' });
 const blank = (value: string): Field => ({ ...plain('', value), look: 'blank' });
 
+/** Whether the first spread constraint, or else the first Pod affinity rule, is preferred or required. */
+function ruleStrengthOf(spec: PodSpec): string {
+  const [[podRule], [spread]] = [podRulesOf(spec), spec.topologySpreadConstraints ?? []];
+  const isSoft = spread ? spread.whenUnsatisfiable === 'ScheduleAnyway' : podRule?.isRequired === false;
+  return isSoft ? 'preferred' : 'required';
+}
+
 /** The first rule of each kind, and a count of the others. */
 function topologyEntries(spec: PodSpec, { reading: { t } }: Placement, label: number): readonly Entry[] {
   const [rule, [podRule], [spread]] = [
@@ -42,7 +49,6 @@ function topologyEntries(spec: PodSpec, { reading: { t } }: Placement, label: nu
   const preferred = preferredRuleOf(spec);
   const term = spread ?? podRule?.term;
   const hasStrength = term !== undefined || (rule?.field === 'nodeAffinity' && rule.labelKey !== '');
-  const isSoft = spread ? spread.whenUnsatisfiable === 'ScheduleAnyway' : podRule?.isRequired === false;
   const count = ruleCountOf(spec) - [rule, podRule, spread, preferred].filter(Boolean).length;
   return [
     podRule && [
@@ -51,7 +57,7 @@ function topologyEntries(spec: PodSpec, { reading: { t } }: Placement, label: nu
     ],
     spread && ['maxSkew', plain('', spread.maxSkew)],
     term && ['topologyKey', plain('', shortLabelKey(term.topologyKey))],
-    hasStrength && [t('form.placement.rule'), plain('', isSoft ? 'preferred' : 'required')],
+    hasStrength && [t('form.placement.rule'), plain('', ruleStrengthOf(spec))],
     preferred && [t('form.placement.prefers'), tagBox(elide(preferred.text, 18), label)],
     count > 0 && [t('form.placement.moreRules'), plain('', count)],
   ];

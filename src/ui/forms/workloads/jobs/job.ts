@@ -64,26 +64,36 @@ function limitField(reading: Reading, { key, job, colour, attempts }: Run, scale
   );
 }
 
+function resultFields({ job, colour }: Run, scale: Scale, isAlone: boolean): readonly (Box | false)[] {
+  const { type, reason = '' } = resultOf(job) ?? {};
+  const status =
+    type !== undefined &&
+    stampedIf(true, { ...plain('status', type), tone: type === 'Failed' ? 'bad' : 'good' });
+  return [
+    status && { ...stackedField(status, colour, scale), cue: 0.7 },
+    isAlone && type === 'Failed' && { ...stackedField(plain('reason', reason), colour, scale), cue: 0.7 },
+  ];
+}
+
+function completionsLabelOf({ job }: Run): string {
+  return `${job.status?.succeeded ?? 0}/${job.spec.completions ?? '–'}`;
+}
+
 function jobPaper(reading: Reading, run: Run, scale: Scale, width: number, isAlone: boolean): Box {
   const { key, job, colour, attempts } = run;
   const { template, parallelism = 1, completions = 1 } = job.spec;
   const isPlain = parallelism === 1 && completions === 1;
-  const { type, reason = '' } = resultOf(job) ?? {};
   const field = (name: string, value: string) => stackedField(plain(name, value), colour, scale);
-  const status =
-    type !== undefined &&
-    stampedIf(true, { ...plain('status', type), tone: type === 'Failed' ? 'bad' : 'good' });
   return widePaper(
     recordOf(key, job, colour),
     scale,
     width,
     !isPlain && field('parallelism', `${parallelism}`),
-    !isPlain && field('completions', `${job.status?.succeeded ?? 0}/${job.spec.completions ?? '–'}`),
+    !isPlain && field('completions', completionsLabelOf(run)),
     (isAlone || attempts.length > 1) && limitField(reading, run, scale),
     isAlone && field('restartPolicy', template.spec?.restartPolicy ?? ''),
-    isAlone && isPlain && type !== 'Failed' && field('command', commandOf(template)),
-    status && { ...stackedField(status, colour, scale), cue: 0.7 },
-    isAlone && type === 'Failed' && { ...field('reason', reason), cue: 0.7 },
+    isAlone && isPlain && resultOf(job)?.type !== 'Failed' && field('command', commandOf(template)),
+    ...resultFields(run, scale, isAlone),
   );
 }
 

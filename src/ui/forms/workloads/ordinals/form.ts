@@ -257,6 +257,10 @@ function drawLinks(
   );
 }
 
+function claimsLabelOf(templates: NonNullable<StatefulSet['spec']['volumeClaimTemplates']>): string {
+  return `${templates[0]?.metadata.name}${templates.length > 1 ? ` +${templates.length - 1}` : ''}`;
+}
+
 export const ordinalsForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, sinceUs } = reading;
   const set = cluster.index.get<StatefulSet>(key);
@@ -275,7 +279,7 @@ export const ordinalsForm = defineForm(declaration, (reading) => {
   const lost = slots.find(({ fault }) => fault);
   const strip = lost && outageOf(reading, lost);
   const readyBefore = earlierOf<StatefulSet>(reading, key)?.status?.readyReplicas;
-  const claims = `${templates[0]?.metadata.name}${templates.length > 1 ? ` +${templates.length - 1}` : ''}`;
+  const claims = claimsLabelOf(templates);
   const created = slots.filter((slot) => slot.pod && createdAtUs(reading, slot.key) > sinceUs);
 
   return (sketch) => {

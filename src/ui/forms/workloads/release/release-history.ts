@@ -4,6 +4,7 @@ import { isWorkload } from '../../../../kube/relations/app.ts';
 import { isReleaseSecret, releaseIdOf } from '../../../../kube/relations/helm-releases.ts';
 import { HELM_NOTE, type ReleaseContent } from '../../../../protocol/helm.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
+import { lastHop } from '../../../trace/hop-search.ts';
 import type { Reading } from './declaration.ts';
 
 /** A replay shows the work in the client just before the note about it. */
@@ -34,6 +35,19 @@ export interface Release {
   readonly workload: { readonly key: string; readonly object: KubeObject } | undefined;
 }
 
+const SECRETS_PATH = /\/namespaces\/([^/]+)\/secrets/;
+
+/** Helm looks up a release's Secrets before it prepares a revision. */
+function namespaceOf(trace: Reading['trace'], preparedAtUs: number): string {
+  const lookup = lastHop(
+    trace,
+    preparedAtUs,
+    60,
+    ({ from, label }) => from === 'kubectl' && SECRETS_PATH.test(label),
+  );
+  return SECRETS_PATH.exec(lookup?.label ?? '')?.[1] ?? 'default';
+}
+
 /** The key is the release's name, or empty for that of the latest command. */
 export function releaseOf({ trace, cluster, key, us }: Reading): Release | undefined {
   const all = trace.notes.filter(({ code, atUs }) => code.startsWith('helm.') && atUs <= us + LEAD_IN_US);
@@ -43,10 +57,11 @@ export function releaseOf({ trace, cluster, key, us }: Reading): Release | undef
   if (note === undefined) return undefined;
   const name = String(note.params['release']);
   const exit = all.find(
-    ({ id, code, params }) =>
-      id > note.id && code === HELM_NOTE.exited && params['terminal'] === note.params['terminal'],
+    (one) =>
+      one.id > note.id && one.code === HELM_NOTE.exited && one.params['terminal'] === note.params['terminal'],
   );
-  const isOwn = (object: unknown) => releaseIdOf(object as KubeObject)?.endsWith(`/${name}`) === true;
+  const id = `${namespaceOf(trace, note.atUs)}/${name}`;
+  const isOwn = (object: unknown) => releaseIdOf(object as KubeObject) === id;
   const revisions = cluster.index
     .list('secrets')
     .filter(({ object }) => isReleaseSecret(object) && isOwn(object))

@@ -18,6 +18,10 @@ function spanOf(step: StoryStep | undefined, nowUs: number): Pick<FormReading, '
   return { sinceUs: Math.floor(atUs), us: step.recalled ? standUs : Math.max(nowUs, standUs) };
 }
 
+function shownStepOf({ viewing, focus }: Moment) {
+  return viewing.form === null ? focus?.step : undefined;
+}
+
 /** A step's form is read at its hold, and the tween plays the way there. */
 export function formReader(): (moment: Moment) => OpenForm {
   let known: { readonly id: string; readonly view: OpenForm } | undefined;
@@ -30,7 +34,7 @@ export function formReader(): (moment: Moment) => OpenForm {
     }
     const { form, subjects = [] } = viewing.form ?? focus?.step ?? {};
     if (form === undefined) return { form: undefined, notice: undefined };
-    const step = viewing.form === null ? focus?.step : undefined;
+    const step = shownStepOf(moment);
     const { sinceUs, us } = spanOf(step, moment.us);
     const id = JSON.stringify([trace.cuts, sinceUs, us, form, subjects]);
     if (known?.id !== id) {
