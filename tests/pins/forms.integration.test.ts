@@ -19,6 +19,7 @@ const SAMPLES: readonly (readonly [form: FormName, lesson: string, step: string]
   ['components', 'power-on', 'refused'],
   ['config', 'when-changes-arrive', 'seven-is-stored'],
   ['conflict', 'who-may-write', 'refused'],
+  ['connection', 'how-kubectl-works', 'discovery'],
   ['controller', 'write-a-controller', 'queued'],
   ['dashboard', 'just-a-client', 'signed-in'],
   ['dns', 'name-of-another-namespace', 'the-baker-finds-it'],

@@ -87,9 +87,9 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
             </div>
           );
         if (!canReplay) return null;
-        // `cd` or `ls` takes no time, so there is nothing to replay.
-        if (command.exit.atUs === command.prompt.atUs && !hasFailed({ command })) return null;
-        const isLatestChange = command.prompt.atUs <= changedAtUs && changedAtUs <= command.exit.atUs;
+        const durationInUs = command.exit.atUs - command.prompt.atUs;
+        const isLatestChange =
+          durationInUs > 0 && command.prompt.atUs <= changedAtUs && changedAtUs <= command.exit.atUs;
         const isQuiet = !(isLatestChange || hasFailed({ command }));
         return (
           <div key={command.prompt.id} className={css.row} style={placeOf(row)} data-quiet={isQuiet}>
@@ -98,7 +98,7 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
               title={t('terminal.duration')}
               data-covers={free < DURATION_COLUMNS}
             >
-              {formatDuration(command.exit.atUs - command.prompt.atUs)}
+              {durationInUs > 0 && formatDuration(durationInUs)}
             </span>
             {canAskWhy && hasFailed({ command }) && <WhyButton prompt={command.prompt} />}
             <ReplayButton command={command} isIconOnly={isCompact(columns)} />

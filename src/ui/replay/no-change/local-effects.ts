@@ -35,6 +35,8 @@ function fileChangesOf(line: string, before: Listing, after: Listing): readonly 
     .filter(
       (path) =>
         before[path] !== after[path] &&
+        // The kubeconfig is there from the start, but is listed only from its first use on.
+        !(before[path] === undefined && path.startsWith(`${HOME}/.kube/`)) &&
         path
           .split('/')
           .slice(2)

@@ -81,7 +81,7 @@ function checkPicture(line: string, picture: string, ...facts: readonly string[]
   const [english = []] = (['en', 'zh-CN'] as const).map(translatorFor).map((t) => {
     const steps = actionStory(harness.trace, action, t).filter(isDrawnStep);
     expect(storyProblems(harness.trace, steps, t)).toEqual([]);
-    return steps;
+    return steps.filter(({ title }) => title?.code !== 'replay.outcome.chapter');
   });
   expect(english.map(({ what }) => what.code)).toEqual([`replay.${picture}.what`]);
   const texts = english.flatMap(({ draw }) => textsOf(drawingFrameOf(draw, AREAS.wide, true)));
@@ -93,6 +93,16 @@ test.each(COMMANDS)('%s is drawn as %s', (line, picture, ...facts) => checkPictu
 test('a write times out while etcd has no majority', () => {
   for (const member of ['etcd-1', 'etcd-2']) perform(harness, `stop ${member}`);
   checkPicture('kubectl create configmap late', 'rejected.timeout', 'etcd-1', 'result unknown');
+});
+
+test('reading the kubeconfig does not create it', () => {
+  const fresh = openStoryHarness();
+  const [step] = actionStory(fresh.trace, perform(fresh, 'kubectl config view'), translatorFor('en')).filter(
+    isDrawnStep,
+  );
+  expect(textsOf(drawingFrameOf(step?.draw ?? expect.unreachable(), AREAS.wide, true))).not.toContain(
+    'created',
+  );
 });
 
 test('a stopped kube-apiserver refuses the connection', () => {

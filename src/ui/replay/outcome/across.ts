@@ -360,8 +360,11 @@ function drawIdle(sketch: Sketch, { actors }: Rows, { t }: Outcome): void {
   );
 }
 
+/** A line is true only if the card before stands for one kind, and owns everything on this one. */
 const owns = (owner: Slot | undefined, { entries }: Slot): boolean =>
-  entries.some(({ object }) =>
+  new Set(owner?.entries.map(({ object }) => object.kind)).size === 1 &&
+  entries.length > 0 &&
+  entries.every(({ object }) =>
     object.metadata.ownerReferences?.some(({ uid }) =>
       owner?.entries.some((one) => one.object.metadata.uid === uid),
     ),

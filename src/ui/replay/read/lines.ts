@@ -189,6 +189,8 @@ export function withoutSecrets(lines: readonly OutputLine[], sources: Sources): 
     [...encoded, ...encoded.flatMap((value) => textOfBase64(value).split('\n'))].map((value) => value.trim()),
   );
   values.delete('');
+  // A ServiceAccount's Secret holds its own namespace, which is also metadata.
+  for (const { namespace } of sources) values.delete(namespace);
   // A short value could be any part of a word.
   const long = [...values].filter((value) => value.length > 3).toSorted((a, b) => b.length - a.length);
   const hidden = (text: string) =>

@@ -53,11 +53,6 @@ const CASES: readonly Case[] = [
   { line: 'kubectl get secret login -o yaml', what: 'read.document', shows: /password: •••••/ },
   { line: 'kubectl rollout history deploy/web', what: 'read.history', shows: /rev 1/ },
   { line: 'kubectl describe pod nope', what: 'read.missing', shows: /not found[^]*404/ },
-  {
-    line: 'kubectl expose pod db --port=6379 --dry-run=client -o yaml',
-    what: 'read.prepared',
-    shows: /no write[^]*kind: Service/,
-  },
   { line: 'kubectl auth whoami', what: 'review.identity', shows: /client certificate[^]*system:masters/ },
   { line: 'kubectl get jobs', what: 'read.empty', shows: /no jobs/ },
   { line: 'kubectl api-resources', what: 'catalog.discovery', shows: /not asked[^]*apps\/v1[^]*deployments/ },

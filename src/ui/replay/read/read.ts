@@ -30,6 +30,7 @@ function nothingFound(read: Reading): Names {
       [client === 'helm', 'read.helm'],
       [namesakeOf(read) !== undefined, 'read.misplaced'],
       [lacksNamespace(read), 'read.noNamespace'],
+      [isMissing && read.isPreparing && hasError(read), 'read.stopsShort'],
       [isMissing, hasError(read) ? 'read.missing' : 'read.tolerated'],
       [focus.others.length > 0, 'read.unmatched'],
       [focus.elsewhere.length > 0, 'read.elsewhere'],
@@ -97,9 +98,9 @@ function whyOf(read: Reading): Named<'why'> {
 }
 
 function namesOf(read: Reading): Names {
-  if (read.isPreparing && !hasError(read))
-    return ['read.prepared', read.typed.text.includes('--dry-run') ? 'read.dryRun' : 'read.prepared'];
-  if (read.sources.every(({ returned }) => returned.length === 0)) return nothingFound(read);
+  const isEmpty = read.sources.every(({ returned }) => returned.length === 0);
+  if (read.isPreparing && !hasError(read) && !isEmpty) return ['read.prepared', 'read.prepared'];
+  if (isEmpty) return nothingFound(read);
   return hasError(read) ? failure(read) : [whatOf(read), whyOf(read)];
 }
 
