@@ -122,7 +122,7 @@ function serviceCard(
       justify: 'centre',
       paint: recordPaint({ colour, role: isSubject ? 'subject' : 'source' }),
     },
-    row({}, word('Service', SMALL.label, 'var(--t2)'), SPACER, dots, row({ width: 6 })),
+    row({}, word('Service', SMALL.label, 'var(--t2)'), SPACER, dots, row({ width: 12 })),
     title,
     clipped(
       note.text,
