@@ -100,7 +100,8 @@ function policiesBox(scene: Scene, { node, policies }: OpenNode): Box {
     const rule = t(peers.length === 0 ? `packet.deny${direction}` : `packet.allow${direction}`, {
       peers: peers.join(', '),
     });
-    const text = part === 'policy' ? `${elide(selector, scale.lettersMax) || t('packet.allPods')}: ${rule}` : rule;
+    const text =
+      part === 'policy' ? `${elide(selector, scale.lettersMax) || t('packet.allPods')}: ${rule}` : rule;
     const box = paper(
       { key, name, kind: 'NetworkPolicy', colour: POLICY_COLOUR },
       scale,
