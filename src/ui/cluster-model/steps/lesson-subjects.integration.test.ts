@@ -61,8 +61,12 @@ test('a static Pod with a broken manifest is not running, although its mirror Po
 test('an operator is the Pod that watches a resource', () => {
   const { trace, run } = cluster('standard+dns');
   const watching = (key: string) => podsWatching(trace, trace.frontierUs, key);
-  const slice = 'endpointslices.discovery.k8s.io/default/kubernetes';
-  run('kubectl version', 20);
-  expect(watching(slice)).toContainEqual(expect.stringMatching(/^pods\/kube-system\/coredns-/));
+  const code = `export const reconciles = 'ConfigMap'; export function reconcile() {}`;
+  run(`echo "${code}" > watcher.js; orrery load watcher.js`, 20);
+  expect(watching('configmaps/default/settings')).toEqual([
+    expect.stringMatching(/^pods\/orrery-extensions\//),
+  ]);
+  // CoreDNS only reads them.
+  expect(watching('endpointslices.discovery.k8s.io/default/kubernetes')).toEqual([]);
   expect(watching('cronjobs.batch/default/backup')).toEqual([]);
 });
