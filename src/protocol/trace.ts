@@ -1,4 +1,5 @@
 import type { EventId, PartId, Wire } from './ids.ts';
+import type { Reason, RecordedReason } from './reason.ts';
 
 /** What every event of the trace carries. `cause` is an earlier event's id, or 0 for a root (see NoteEvent). Times are virtual microseconds. */
 interface TraceBase {
@@ -8,6 +9,8 @@ interface TraceBase {
   readonly cause: EventId;
   /** True for what goes on all the time (heartbeats, lease renewals and all they cause); human pace does not stop for it. */
   readonly background: boolean;
+  /** Only on the page: the decisions without a request that were made since the previous event. */
+  readonly reasons?: readonly RecordedReason[];
 }
 
 /** A message that left `from` at `atUs` and arrives at `to` at `dueAtUs`. Its place on the wire is a pure function of the playhead. */
@@ -31,6 +34,8 @@ export interface HopEvent extends TraceBase {
   readonly sizeInBytes: number;
   /** Only on the page, for a list that kubectl gets: its objects, as `NAMESPACE/NAME` or `NAME`. */
   readonly items?: readonly string[];
+  /** Only on the page: why a component sent this request. */
+  readonly reason?: Reason;
 }
 
 /** A part, or one thing inside a part (`subject`), went from one named state into another, or a stage of work began. */

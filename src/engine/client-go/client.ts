@@ -5,6 +5,7 @@
  */
 import { SmallMap } from '../../base/collections/small-map.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
+import type { Reason } from '../../protocol/reason.ts';
 import type { Context, Delivery } from '../sim/part.ts';
 import type { HttpMessage, HttpRequest, HttpResponse, HttpStreamEvent } from '../wires/http.ts';
 import { uriOf } from '../wires/http.ts';
@@ -61,6 +62,7 @@ export interface RequestSpec {
   readonly afterInUs?: number;
   readonly background?: boolean;
   readonly cause?: EventId;
+  readonly reason?: Reason | undefined;
 }
 
 interface Pending {
@@ -195,7 +197,7 @@ function transmit(
     wire: 'http',
     verb: spec.method,
     label: uriOf(body),
-    body,
+    body: spec.reason === undefined ? body : { ...body, reason: spec.reason },
     role: 'request',
     exchange: undefined,
     subject: spec.subject,

@@ -1,6 +1,7 @@
 import type { SortedMap } from '../../base/collections/sorted-map.ts';
 import type { KubeObject } from '../../kube/json/value.ts';
 import type { PartId } from '../../protocol/ids.ts';
+import type { Reason } from '../../protocol/reason.ts';
 import type { EventSpec } from './event-recorder.ts';
 import type { Change, InformerConfig, InformerSet } from './informer.ts';
 import { storeOf } from './informer.ts';
@@ -37,6 +38,8 @@ export interface Action {
   readonly timeoutInUs?: number;
   /** The controller's own mark, handed back in `settled`. */
   readonly mark?: string;
+  /** Replaces the plan's. */
+  readonly reason?: Reason | undefined;
 }
 
 /** Requests that are made together. The next batch waits for all of them. */
@@ -63,6 +66,10 @@ export interface Plan {
   readonly then?: unknown;
   /** It only looks, as it always does: nothing of it comes out of the background, and what `requeueAfterInUs` brings back is routine, too. */
   readonly isRoutine?: boolean;
+  /** Why it writes. The plans that follow through `then` inherit it. */
+  readonly reason?: Reason | undefined;
+  /** Why it does not act yet. */
+  readonly wait?: Reason | undefined;
   /** What it saw, one line each, for people. */
   readonly saw: readonly string[];
 }

@@ -235,6 +235,7 @@ export function processWorkQueue<M>(
     }
     if (next.written.has(key)) next = withWritten(next, next.written.without(key));
     const plan = controller.reconcile(key, viewOf(next, caches, context));
+    if (plan.wait) context.explain(plan.wait);
     next = withQueue(next, taken.queue);
     const run: Run = {
       plan,
@@ -326,10 +327,11 @@ function planOn<M>(
   const { caches, context, cause } = behind;
   const proceed = controller.proceed as NonNullable<Controller<M>['proceed']>;
   const plan = proceed(key, viewOf(loop, caches, context), run.plan.then, run.answers);
+  if (plan.wait) context.explain(plan.wait);
   if (context.background && !plan.isRoutine && plan.batches.length > 0) context.comeForward();
   const next = begin(controller, loop, key, plan, context, cause);
   const now = draftOfRun(run);
-  now.plan = plan;
+  now.plan = plan.reason || !run.plan.reason ? plan : { ...plan, reason: run.plan.reason };
   now.batch = -1;
   now.answers = [];
   return nextBatch(controller, next, key, now, behind);
@@ -384,6 +386,7 @@ function nextBatch<M>(
       subject: action.subject,
       afterInUs,
       cause,
+      reason: action.method === 'GET' ? undefined : (action.reason ?? run.plan.reason),
     });
   });
   now.batch = at;

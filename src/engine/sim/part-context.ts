@@ -1,6 +1,7 @@
 import type { RandomStream } from '../../base/hashing/random-stream.ts';
 import type { Fault, FaultKind } from '../../protocol/fault.ts';
 import type { EventId, PartId, PartKind } from '../../protocol/ids.ts';
+import type { Reason } from '../../protocol/reason.ts';
 import type { LogStream } from '../../protocol/trace.ts';
 import {
   balancedConnectionsOf,
@@ -360,6 +361,10 @@ export class PartContext implements Context {
 
   diskOf(process: PartId): unknown {
     return this.simulator.diskOf(this.simulator.indexOf(process));
+  }
+
+  explain(reason: Reason): void {
+    this.simulator.trace.explain({ atUs: this.nowUs, reason });
   }
 
   phase(request: PhaseRequest): EventId {

@@ -1,5 +1,6 @@
 import type { RandomStream } from '../../base/hashing/random-stream.ts';
 import type { Action } from '../../protocol/action.ts';
+import type { Reason } from '../../protocol/reason.ts';
 import type { ChartPicture, ViewState } from '../../protocol/view-state.ts';
 import type { EventId, PartId, PartKind, Wire } from '../../protocol/ids.ts';
 import type { LogStream } from '../../protocol/trace.ts';
@@ -216,6 +217,8 @@ export interface Context {
   /** What a process that this part keeps has on its disk, or would leave there if it ended now. */
   diskOf(process: PartId): unknown;
   phase(request: PhaseRequest): EventId;
+  /** Records the Reason of a decision that sends no API request. A request carries its own. */
+  explain(reason: Reason): void;
   object(
     verb: 'ADDED' | 'MODIFIED' | 'DELETED',
     key: string,

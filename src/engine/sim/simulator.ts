@@ -4,6 +4,7 @@
  * with its cause; a Checkpoint holds everything that determines the future, and is cheap because states are
  * immutable.
  */
+import type { RecordedReason } from '../../protocol/reason.ts';
 import { Timers } from './timers.ts';
 import { LinkArrivals } from './link-arrivals.ts';
 import { fail, must } from '../../base/assert.ts';
@@ -48,6 +49,7 @@ export interface Checkpoint {
   readonly faults: FaultState;
   readonly traceLength: number;
   readonly traceHash: Hash64;
+  readonly pendingReasons?: readonly RecordedReason[] | undefined;
 }
 
 const IN_ROSTER = 'every number of a part is in the roster';
@@ -453,6 +455,7 @@ export class Simulator implements SimulatorCore {
       faults: this.faults,
       traceLength: this.trace.length,
       traceHash: this.trace.hash(),
+      pendingReasons: this.trace.pendingReasons,
     };
   }
 
@@ -482,6 +485,7 @@ export class Simulator implements SimulatorCore {
     this.lanes.load(from.lastDue);
     this.faults = from.faults;
     this.trace.goTo(from.traceLength, from.traceHash);
+    this.trace.pendingReasons = from.pendingReasons;
   }
 
   /** Whoever had come by then, and nobody else, has a seat. */
@@ -499,7 +503,14 @@ export class Simulator implements SimulatorCore {
 
   /** Hash of everything that decides the future, as 16 hex digits. */
   stateHash(): string {
-    const { traceLength: _length, traceHash: _hash, dead: _dead, members, ...rest } = this.checkpoint();
+    const {
+      traceLength: _length,
+      traceHash: _hash,
+      pendingReasons: _reasons,
+      dead: _dead,
+      members,
+      ...rest
+    } = this.checkpoint();
     const hasher = new Hasher();
     const queue = rest.queue
       .filter((item) => !this.dead.has(item.sequence))

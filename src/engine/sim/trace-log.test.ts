@@ -34,3 +34,22 @@ test.each([0, 5, PAGE_SIZE, PAGE_SIZE + 5])(
     ]);
   },
 );
+
+test('a Reason goes with the next event, and changes neither ids nor the hash', () => {
+  const [plain, explained] = [new TraceLog(), new TraceLog()];
+  const recorded = { atUs: 1, reason: { rule: 'pods', subject: '', wanted: 3, saw: 0 } } as const;
+  write(plain, 'a', 4);
+  write(explained, 'a', 2);
+  explained.explain(recorded);
+  write(explained, 'a', 2);
+  const reasonsIn = (trace: TraceLog) => [1, 2, 3, 4].map((id) => trace.reasonsOf(id));
+  expect(reasonsIn(explained.fork())).toEqual([undefined, undefined, [recorded], undefined]);
+  explained.goTo(2, HASH_START);
+  explained.drop();
+  write(explained, 'b', 2);
+  expect(reasonsIn(explained)).toEqual(reasonsIn(plain));
+  const [first, second] = [new TraceLog(), new TraceLog()];
+  second.explain(recorded);
+  for (const trace of [first, second]) write(trace, 'a', 2);
+  expect([second.length, second.hashText()]).toEqual([first.length, first.hashText()]);
+});

@@ -1,6 +1,7 @@
 import { Hasher, type Hash64, hashToHex } from '../../base/hashing/hash.ts';
 import { must } from '../../base/assert.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
+import type { RecordedReason } from '../../protocol/reason.ts';
 import type { HopEvent, ObjectEvent, TraceEvent } from '../../protocol/trace.ts';
 import { EMPTY_SUMMARY, type TraceContent } from '../../protocol/trace-summary.ts';
 import type { ObjectAt } from '../../protocol/update.ts';
@@ -18,6 +19,8 @@ export class TraceLog {
   first = 0;
   /** The summary of the events before `first`. Empty if the branch has no summarizer. */
   earlier: TraceContent = EMPTY_SUMMARY;
+  /** Reasons are not numbered, because saved actions refer to event ids. These go with the next event. */
+  pendingReasons: readonly RecordedReason[] | undefined;
   /** Begins with the page of `first`. Full pages never change, and branches share them. */
   private pages: TracePage[] = [];
   private stored = 0;
@@ -54,6 +57,15 @@ export class TraceLog {
     return this.added();
   }
 
+  explain(reason: RecordedReason): void {
+    this.pendingReasons = [...(this.pendingReasons ?? []), reason];
+  }
+
+  /** The Reasons that were recorded between an event and the one before it. */
+  reasonsOf(id: EventId): readonly RecordedReason[] | undefined {
+    return this.has(id - 1) ? this.pageAt(id - 1).reasons.get((id - 1) % PAGE_SIZE) : undefined;
+  }
+
   private pageOfNext(): TracePage {
     if (this.count < this.stored) return (this.passing ??= new TracePage());
     if (this.pageIndexOf(this.count) === this.pages.length) this.pages.push(new TracePage());
@@ -62,6 +74,10 @@ export class TraceLog {
 
   private added(): EventId {
     const id = this.count + 1;
+    if (this.pendingReasons !== undefined) {
+      if (id > this.stored) this.pageAt(this.count).reasons.set(this.count % PAGE_SIZE, this.pendingReasons);
+      this.pendingReasons = undefined;
+    }
     if (id > this.stored) this.stored = id;
     else this.mixAgain();
     this.count = id;

@@ -1,5 +1,6 @@
 import { fnv1a32, type Hasher } from '../../base/hashing/hash.ts';
 import type { EventId, PartId, Wire } from '../../protocol/ids.ts';
+import type { RecordedReason } from '../../protocol/reason.ts';
 import type { HopEvent, PhaseEvent, TraceEvent } from '../../protocol/trace.ts';
 import { type Label, labelText, type PhaseRequest } from './part.ts';
 import type { DeliverItem } from './queue-item.ts';
@@ -51,6 +52,8 @@ export class TracePage {
   private readonly numbers: Int32Array;
   /** What it carries. Then of a hop sender, receiver, verb, label, subject; of a phase part, chart, subject, from, to; of others the event. */
   private readonly things: unknown[];
+  /** By row, for the few events that have any. */
+  readonly reasons: Map<number, readonly RecordedReason[]>;
 
   /** An empty page, or one with the first `count` events of another. */
   constructor(other?: TracePage, count = 0) {
@@ -60,6 +63,7 @@ export class TracePage {
       null,
       THINGS * count,
     );
+    this.reasons = new Map([...(other?.reasons ?? [])].filter(([row]) => row < count));
   }
 
   setHop(row: number, item: DeliverItem, from: PartId, to: PartId, sent: HopMetadata): void {

@@ -1,4 +1,5 @@
 import { percentEncode } from '../../base/go/url.ts';
+import type { Reason } from '../../protocol/reason.ts';
 import type { ForwardedRequest } from './port-forward.ts';
 
 /** HTTP between clients, kube-apiserver and kubelets. Bodies are immutable plain data, not bytes; a request's `id` is unique within its client. */
@@ -31,6 +32,8 @@ export interface HttpRequest {
   readonly headers?: readonly (readonly [string, string])[];
   /** The text of a body that nobody has read yet: `body` is made of it when the request arrives. */
   readonly text?: string;
+  /** For the trace only. It takes no room on the wire, and no server reads it. */
+  readonly reason?: Reason;
 }
 
 export interface HttpResponse {

@@ -14,10 +14,19 @@ import { sizeOnWire } from './wire-size.ts';
 
 /** Sizes are computed here and not in the engine, so that only a page pays for them. */
 export function eventForPage(trace: Simulator['trace'], event: TraceEvent): TraceEvent {
+  const [prepared, reasons] = [withFacts(trace, event), trace.reasonsOf(event.id)];
+  return reasons === undefined ? prepared : { ...prepared, reasons };
+}
+
+function withFacts(trace: Simulator['trace'], event: TraceEvent): TraceEvent {
   if (event.kind === 'phase') return withoutBodies(trace, event);
   if (event.kind !== 'hop') return event;
   const body = trace.payloadOf(event.id);
   if (typeof body !== 'object' || body === null) return event;
+  if (event.wire === 'http' && event.role === 'request' && 'reason' in body) {
+    const { reason, ...request } = body as HttpRequest;
+    return Object.assign(event, { sizeInBytes: sizeOnWire(request), reason });
+  }
   // The trace creates a new object each time that it hands out a hop.
   const items = event.to === 'kubectl' && event.role === 'answer' ? itemsOf(body as HttpResponse) : undefined;
   return Object.assign(event, { sizeInBytes: sizeOnWire(body) }, items && { items });

@@ -10,6 +10,7 @@ import { simplified } from '../diagram/wiring.ts';
 import { subjectAttribute } from '../kit/subject.ts';
 import { BARRIER_VIEWS } from './barrier-view.tsx';
 import { type IconName, ICONS } from '../shapes/icons.ts';
+import { ClockView } from './clock-view.tsx';
 
 const HATCH_STEP = 11;
 const ARROW_LENGTH = 11;
@@ -140,6 +141,7 @@ function PaintView({ paint, rect }: { readonly paint: Paint; readonly rect: Rect
     return <View rect={rect} colour={paint.colour} />;
   }
   if (paint.kind === 'dots') return <DotsView paint={paint} rect={rect} />;
+  if (paint.kind === 'clock') return <ClockView paint={paint} rect={rect} />;
   if (paint.kind !== 'ring') return <SurfaceView paint={paint} rect={rect} />;
   const circle = { cx: x, cy: y, r: (rect.width - RING_WIDTH) / 2, fill: 'none', strokeWidth: RING_WIDTH };
   return (

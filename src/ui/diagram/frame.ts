@@ -40,6 +40,8 @@ export type Paint =
   | ({ readonly kind: 'text'; readonly text: string } & TextStyle)
   | { readonly kind: 'barrier'; readonly shape: 'fence' | 'rope' | 'waves'; readonly colour: string }
   | { readonly kind: 'icon'; readonly name: string; readonly colour: string }
+  /** A clock face. `minutes` have passed since twelve. */
+  | { readonly kind: 'clock'; readonly minutes: number; readonly colour: string }
   /** During a motion, its arc goes from `start` to `share` of the circle. */
   | { readonly kind: 'ring'; readonly start: number; readonly share: number; readonly colour: string };
 

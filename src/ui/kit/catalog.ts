@@ -47,6 +47,7 @@ import type enReplayStream from './i18n/en/replay-stream.json';
 import type enReplayNoChange from './i18n/en/replay-no-change.json';
 import type enReplayOutcome from './i18n/en/replay-outcome.json';
 import type enScene from './i18n/en/scene.json';
+import type enReason from './i18n/en/reason.json';
 import type enRaft from './i18n/en/raft.json';
 import type enWebhookScene from './i18n/en/webhook-scene.json';
 import type enSearch from './i18n/en/search.json';
@@ -136,6 +137,7 @@ export type TextCode =
   | keyof typeof enReplayNoChange
   | keyof typeof enReplayOutcome
   | keyof typeof enScene
+  | keyof typeof enReason
   | keyof typeof enRaft
   | keyof typeof enWebhookScene
   | keyof typeof enSearch

@@ -6,6 +6,7 @@ import type { Translate } from '../kit/i18n.ts';
 import { narratedSteps, formSteps } from '../narration/outline/outline.ts';
 import { commandSteps } from '../narration/replay-steps.ts';
 import type { StoryStep } from '../narration/story-step.ts';
+import { withReasons } from '../story/motions/reasons.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import type { Motion } from '../story/poses/motion.ts';
 import { keysOf } from '../story/motions/sender.ts';
@@ -16,6 +17,7 @@ import type { Command } from './command/command.ts';
 import { readCommand } from './command/exchanges.ts';
 import { endingOfCommand, exchangeSteps } from './exchange-steps.ts';
 import { outcomeStep } from './outcome/outcome-step.ts';
+import { withKubeletReason } from './reason/kubelet-step.ts';
 import { withForms } from './step-forms.ts';
 import { isStageStep } from '../story/stage-step.ts';
 import { MOTION_IN_US, stepsOf } from '../story/steps.ts';
@@ -154,11 +156,16 @@ export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate)
   }
   const motions =
     node !== undefined || hasWrites
-      ? [...(node === undefined ? [] : [nodeFault(action, node)]), ...selectMotions(episode)]
+      ? [
+          ...(node === undefined ? [] : [nodeFault(action, node)]),
+          ...withReasons(episode, selectMotions(episode)),
+        ]
       : [];
   if (motions.length === 0) return withForms(trace, action, narratedSteps(trace, action.id), t);
   const { closing, last } = endingOf(episode, motions);
-  const staged = stepsOf(episode, [...motions, ...closing], t);
+  const staged = stepsOf(episode, [...motions, ...closing], t).map((step) =>
+    withKubeletReason(step, trace, t),
+  );
   const steps = withFormSteps(trace, staged, forms);
   const ended = steps.map((step) => (step === steps.at(-1) ? { ...step, ...last } : step));
   const drawn = withForms(trace, action, ended, t);

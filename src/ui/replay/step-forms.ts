@@ -1,6 +1,5 @@
 /** Gives a replay's step a form or the time strip, where that shows its point better than a motion. */
 import { controllerOf } from '../../kube/api/owner-references.ts';
-import type { HorizontalPodAutoscaler } from '../../kube/types/autoscaling.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import type { NoteEvent } from '../../protocol/trace.ts';
 import type { Translate } from '../kit/i18n.ts';
@@ -9,7 +8,6 @@ import type { StoryStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { partFaultOn } from '../cluster-model/components/part-fault.ts';
 import { timeStripOf } from '../cluster-model/history/read-strip.ts';
-import { cpuTargetOf } from '../cluster-model/objects/cpu-target.ts';
 import { Snapshot } from '../cluster-model/objects/snapshot.ts';
 import type { StageStep } from '../story/stage-step.ts';
 
@@ -49,13 +47,6 @@ function podPicture({ step: { subject, what }, cluster, t }: Ending): Direction 
     : undefined;
 }
 
-function autoscalerPicture({ step: { subject }, cluster }: Ending): Direction | undefined {
-  const autoscaler = subject.startsWith('horizontalpodautoscalers.')
-    ? cluster.index.get<HorizontalPodAutoscaler>(subject)
-    : undefined;
-  return autoscaler?.status && cpuTargetOf(autoscaler) ? showForm('autoscaler', subject) : undefined;
-}
-
 /** The fault has hit one of several replicas. */
 function replicaPicture({ action: { code, atUs }, cluster: { trace } }: Ending): Direction | undefined {
   const hit = Object.entries(REPLICA_FORMS).find(([kind]) => {
@@ -86,7 +77,7 @@ export function withForms(
     if (step.ending === undefined || step.subjects || step.what.code.startsWith('stage.rollout.'))
       return step;
     const ending = { action, step, t, cluster: new Snapshot(trace, step.standUs, [], new Set()) };
-    const direction = podPicture(ending) ?? autoscalerPicture(ending) ?? replicaPicture(ending);
+    const direction = podPicture(ending) ?? replicaPicture(ending);
     return direction ? redrawn(step, direction, steps[i - 1]) : step;
   });
 }

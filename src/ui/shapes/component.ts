@@ -1,6 +1,7 @@
 /** The card of the API client or of a control-plane component in a step. Callers supply its contents. */
 import { type Box, type BoxOptions, type Child, column, row } from '../diagram/box.ts';
 import type { Target } from '../diagram/frame.ts';
+import { reasonBox } from './control-plane/reason.ts';
 import type { CloseUp } from './poses/close-up-pose.ts';
 import type { CardView, Emphasis } from './poses/cluster-pose.ts';
 import type { Component, Cues, Note } from './poses/pose.ts';
@@ -11,6 +12,7 @@ import { cardOptions, cardTitle, wrappedNote } from './card.ts';
 import type { IconName } from './icons.ts';
 import { limitsBox } from './control-plane/limits.ts';
 import { slotsBox } from './control-plane/slots.ts';
+import { spanOf } from './timing.ts';
 
 type CardId = 'client' | 'etcd' | 'apiserver' | 'controllers' | 'scheduler';
 
@@ -20,6 +22,8 @@ export interface StepStyle extends Fit {
   readonly cues: Cues;
   /** If it is 0, the contents decide. */
   readonly width: number;
+  /** The width that a Reason inside a card may fill. */
+  readonly reasonWidth?: number;
 }
 
 export interface CloseUpStyle extends StepStyle {
@@ -39,8 +43,19 @@ export function titleBox(symbol: IconName, title: string, isActive: boolean, sca
   return panelTitle(symbol, title, size, { colour });
 }
 
-function insideBox(inside: NonNullable<Component['inside']>, scale: Scale): Box {
+function insideBox(
+  inside: NonNullable<Component['inside']>,
+  { scale, pose, reasonWidth = 0 }: StepStyle,
+): Box {
   switch (inside.kind) {
+    case 'reason':
+      // The write starts at the verdict.
+      return reasonBox(
+        inside,
+        scale,
+        reasonWidth,
+        spanOf(Math.max(0, pose.trails.length - 1), pose.trails.length || 1)[0],
+      );
     case 'slots':
       return slotsBox(inside, scale);
     case 'limits':
@@ -125,9 +140,9 @@ export function card(id: CardId, style: StepStyle, options: BoxOptions, ...conte
           id: `${id} ${inside.kind}`,
           grow: 1,
           justify: 'centre',
-          ...(inside.kind !== 'countdown' && { cue: cues.inside }),
+          ...(inside.kind !== 'countdown' && inside.kind !== 'reason' && { cue: cues.inside }),
         },
-        insideBox(inside, scale),
+        insideBox(inside, style),
       ),
     ...content,
   );

@@ -13,7 +13,7 @@ import type { Motion } from './poses/motion.ts';
 import { commandOf } from './motions/pod-messages.ts';
 import { probeFailureMotions } from './motions/probe-failure.ts';
 import { proxyMotions } from './motions/proxy.ts';
-import { comparison, countedOwnerOf, excessOf, notification } from './motions/reconcile.ts';
+import { comparison, countedOwnerOf, notification } from './motions/reconcile.ts';
 import { rolloutMotions } from './motions/rollout.ts';
 import { startupMotions } from './motions/runtime.ts';
 import { schedulingMotions } from './motions/schedule.ts';
@@ -160,9 +160,8 @@ function explainer(
     if (place === 'client') return atClient(group, reached);
     if (place === 'nodes' && first.key === ownPod?.key) return startup(first);
     if (place !== 'controllers' || given.has('comparison') || action.code === 'root.fault') return [];
-    const cluster = new Snapshot(trace, first.request.atUs, writes, reached);
-    const owner = countedOwnerOf(group, cluster);
-    return owner && excessOf(owner.object, cluster) !== 0
+    const owner = countedOwnerOf(group, new Snapshot(trace, first.request.atUs, writes, reached));
+    return owner && first.request.reason?.rule === 'pods'
       ? once('comparison', [comparison(group, owner)])
       : [];
   };
@@ -200,7 +199,7 @@ export function selectMotions(episode: Episode): readonly Motion[] {
   const rolledOut = new Set(rollout.flatMap((motion) => motion.writes));
   const groups = causalGroups(writes.filter((write) => !rolledOut.has(write)));
   const count = shownCountOf(groups);
-  const probing = probeFailureMotions(trace, writes, untilUs);
+  const probing = probeFailureMotions(episode);
   const explain = explainer(episode, probing.length > 0);
   const reached = new Set<Write>();
   const parts = groups.slice(0, count).map((group) => {

@@ -1,3 +1,4 @@
+import type { Reason } from '../../protocol/reason.ts';
 import type { StoryStep } from '../narration/story-step.ts';
 import type { Pose } from '../shapes/poses/step-pose.ts';
 import type { Drawing } from '../shapes/sketch.ts';
@@ -8,6 +9,8 @@ export interface StageStep extends StoryStep {
   /** The subjects as they were, if the previous step does not show them. */
   readonly opening: () => Pose | undefined;
   readonly pose: () => Pose;
+  /** See `Motion.reason`. */
+  readonly reason?: Reason | undefined;
 }
 
 export const isStageStep = (step: StoryStep | undefined): step is StageStep =>

@@ -116,6 +116,7 @@ export function stepsOf(
         2 + 0.5 * trails.length + Number((shot.passage ?? shot.picture ?? shot.followed) !== undefined),
       ),
       details: detailsOf(episode, motion, t),
+      ...(motion.reason && { reason: motion.reason }),
       poseBefore,
       opening: () =>
         motion.writes.length === 0

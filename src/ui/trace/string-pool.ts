@@ -10,7 +10,7 @@ export class StringPool {
 
   /** The same event with texts that others have, too. */
   in(event: TraceEvent): TraceEvent {
-    const { kind, id, atUs, cause, background } = event;
+    const { kind, id, atUs, cause, background, reasons } = event;
     if (kind === 'hop')
       return {
         kind: 'hop',
@@ -29,6 +29,8 @@ export class StringPool {
         subject: this.#one(event.subject),
         sizeInBytes: event.sizeInBytes,
         ...(event.items && { items: event.items }),
+        ...(event.reason && { reason: event.reason }),
+        ...(reasons && { reasons }),
       };
     if (kind === 'phase') {
       const { untilUs, data } = event;
@@ -45,6 +47,7 @@ export class StringPool {
         to: this.#one(event.to),
         untilUs,
         data: this.within(data),
+        ...(reasons && { reasons }),
       };
     }
     // Of the lines of logs hardly two are the same.

@@ -6,8 +6,10 @@ import { prefixEnd, SortedMap } from '../../../base/collections/sorted-map.ts';
 import { controllerOf, controllerReference } from '../../../kube/api/owner-references.ts';
 import { type KubeObject, keyOf, type LabelSelector, objectKey } from '../../../kube/json/value.ts';
 import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
+import type { ListReason } from '../../../protocol/reason.ts';
 import type { Action } from '../../client-go/controller.ts';
 import type { Change } from '../../client-go/informer.ts';
+import { labelEntries, listReason, selectorEntries } from '../../client-go/reasons.ts';
 import { STRATEGIC_MERGE } from './pod-control.ts';
 
 /** Objects without a controller are indexed under this UID. */
@@ -62,7 +64,25 @@ export function observeOwned<T extends KubeObject>(
 type Owner = KubeObject & { readonly spec: { readonly selector?: LabelSelector } };
 type Plural = 'replicasets' | 'controllerrevisions';
 
-function patchOwners(plural: Plural, object: KubeObject, reference: object): Action {
+/** An owner adopts an object that its selector matches, and releases one that it does not. */
+export function claimReason(
+  rule: 'adopt' | 'release',
+  owner: KubeObject,
+  selector: LabelSelector | undefined,
+  { metadata: { labels } }: KubeObject,
+): ListReason {
+  const wanted = selectorEntries(selector);
+  const isWanted = (label: string) => wanted.some(({ name }) => name === label);
+  const selected = labelEntries(labels).filter(({ name }) =>
+    wanted.some((one) => one.name.split('=')[0] === name.split('=')[0]),
+  );
+  const saw = (selected.length > 0 ? selected : labelEntries(labels)).map(
+    ({ name }) => ({ name, mark: rule === 'adopt' || isWanted(name) ? 'match' : 'miss' }) as const,
+  );
+  return listReason(rule, owner, wanted, saw);
+}
+
+function patchOwners(plural: Plural, object: KubeObject, reference: object, reason: ListReason): Action {
   const { namespace, name, uid } = object.metadata;
   return {
     method: 'PATCH',
@@ -71,6 +91,7 @@ function patchOwners(plural: Plural, object: KubeObject, reference: object): Act
     body: { metadata: { ownerReferences: [reference], uid } },
     subject: `${plural}.apps/${keyOf(object)}`,
     ignore: ['NotFound'],
+    reason,
   };
 }
 
@@ -82,7 +103,14 @@ export function adoptions(owner: Owner, plural: Plural, owned: OwnedObjects<Kube
       ([, { metadata }]) =>
         !metadata.deletionTimestamp && matchesLabelSelector(owner.spec.selector, metadata.labels),
     )
-    .map(([, orphan]) => patchOwners(plural, orphan, controllerReference(owner)));
+    .map(([, orphan]) =>
+      patchOwners(
+        plural,
+        orphan,
+        controllerReference(owner),
+        claimReason('adopt', owner, owner.spec.selector, orphan),
+      ),
+    );
 }
 
 /** Releases the owner's objects that no longer match its selector. */
@@ -90,5 +118,12 @@ export function releases(owner: Owner, plural: Plural, owned: OwnedObjects<KubeO
   const { uid = '' } = owner.metadata;
   return [...(owned.get(uid)?.values() ?? [])]
     .filter(({ metadata }) => !matchesLabelSelector(owner.spec.selector, metadata.labels))
-    .map((stray) => patchOwners(plural, stray, { $patch: 'delete', uid }));
+    .map((stray) =>
+      patchOwners(
+        plural,
+        stray,
+        { $patch: 'delete', uid },
+        claimReason('release', owner, owner.spec.selector, stray),
+      ),
+    );
 }

@@ -7,6 +7,7 @@ import { type KubeObject, keyOf, type LabelSelector } from '../../../kube/json/v
 import type { Action, Batch } from '../../client-go/controller.ts';
 import { referenceTo } from '../../client-go/event-recorder.ts';
 import { CREATE, deleteMark } from './expectation-marks.ts';
+import { claimReason } from './owned-objects.ts';
 import type { OwnedPods, OwnerMemory } from './owned-pods.ts';
 
 const SLOW_START_INITIAL_BATCH = 1;
@@ -92,13 +93,19 @@ export function claimActions(
     for (const [, pod] of orphans.range(prefix, prefixEnd(prefix))) {
       if (pod.metadata.deletionTimestamp || canAdopt?.(pod) === false) continue;
       if (matchesLabelSelector(selector, pod.metadata.labels))
-        actions.push(patchOwners(owner, pod, { ...controllerReference(owner) }, finalizers));
+        actions.push({
+          ...patchOwners(owner, pod, { ...controllerReference(owner) }, finalizers),
+          reason: claimReason('adopt', owner, selector, pod),
+        });
     }
   }
   for (const key of owned.strays.keys()) {
     const pod = owned.pods.get(key);
     if (pod !== undefined)
-      actions.push(patchOwners(owner, pod, { $patch: 'delete', uid: owner.metadata.uid }, []));
+      actions.push({
+        ...patchOwners(owner, pod, { $patch: 'delete', uid: owner.metadata.uid }, []),
+        reason: claimReason('release', owner, selector, pod),
+      });
   }
   return actions;
 }

@@ -1,6 +1,7 @@
 /** A finalizer that keeps an object for as long as it is used. Models pkg/util/slice and volume/protectionutil. */
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { Plan } from '../../client-go/controller.ts';
+import { listReason } from '../../client-go/reasons.ts';
 
 /** Wants to go, and only this finalizer's owner can say whether it may. */
 export function isDeletionCandidate({ metadata }: KubeObject, finalizer: string): boolean {
@@ -25,5 +26,6 @@ export function withFinalizer(
   return {
     batches: [{ actions: [{ method: 'PUT', ...place, body, ignore: ['NotFound'] }] }],
     saw: [isKept ? 'nobody protects it' : 'nobody uses it'],
+    reason: isKept ? undefined : listReason('unused', object, [], []),
   };
 }

@@ -13,6 +13,7 @@ import { stateWith } from './draft.ts';
 import { podEvent } from './events.ts';
 import { targetOf } from './handlers.ts';
 import { containerSpec, isStarted, podStatus } from './pod-status.ts';
+import { probeReason } from './reasons.ts';
 import { setStatus } from './status-manager.ts';
 import type {
   ContainerView,
@@ -263,9 +264,11 @@ function count(state: KubeletState, found: Found, result: ProbeResult, env: Env,
   const { worker, view, probe } = found;
   const { ok, isError, isWarning } = result;
   if (probe.last === true && !ok) env.context.comeForward();
-  const { failureThreshold = 3, successThreshold = 1 } = specOf(worker, view.name, probe.kind);
+  const spec = specOf(worker, view.name, probe.kind);
+  const { failureThreshold = 3, successThreshold = 1 } = spec;
   const threshold = ok ? successThreshold : failureThreshold;
   const after = isError ? probe : counted(probe, ok, threshold);
+  if (after.last === false) env.context.explain(probeReason(worker, view.name, spec, after, result.output));
   const now = withProbe(worker, view, after);
   const next = withPod(recordResult(state, found, result, env), now);
   const isSettled = ok && !isWarning && after.run >= threshold && after.rerun === undefined;

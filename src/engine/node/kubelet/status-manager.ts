@@ -7,6 +7,7 @@ import { type ClientEvent, request } from '../../client-go/client.ts';
 import { withPod } from './cri-calls.ts';
 import { draftOf, draftOfWorker, stateWith } from './draft.ts';
 import { sameStatus } from './pod-status.ts';
+import { containersReason } from './reasons.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
 
 const RETRY_IN_US = 10_000_000;
@@ -169,6 +170,7 @@ function onGet(state: KubeletState, worker: PodWorker, live: Pod, env: Env): Kub
     contentType: 'application/strategic-merge-patch+json',
     body: { metadata: { uid }, status: patch },
     purpose: { for: 'status-patch', uid: worker.uid },
+    reason: containersReason(worker, status),
     subject: `pods/${worker.key}`,
   });
   return stateWith(known, { client });
@@ -187,6 +189,7 @@ function maybeDelete(state: KubeletState, worker: PodWorker, live: Pod, env: Env
       preconditions: { uid: worker.uid },
     },
     purpose: { for: 'status-delete', uid: worker.uid },
+    reason: containersReason(worker, worker.status),
     subject: `pods/${worker.key}`,
   });
   return stateWith(state, { client });

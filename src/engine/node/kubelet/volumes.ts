@@ -1,6 +1,7 @@
 /** Waits for a Pod's volumes, and keeps them up to date. Models volumemanager: its 300 ms poll, its back-off, its remounts. */
 import type { Change } from '../../client-go/informer.ts';
 import type { ClientEvent } from '../../client-go/client.ts';
+import { entriesOf, listReason } from '../../client-go/reasons.ts';
 import { call, withPod } from './cri-calls.ts';
 import { draftOfWorker } from './draft.ts';
 import { podEvent } from './events.ts';
@@ -97,6 +98,18 @@ export function pollMounts(state: KubeletState, worker: PodWorker, env: Env): Ku
     const told = errors.reduce(
       (next, error) => podEvent(next, worker, 'Warning', 'FailedMount', error, env),
       state,
+    );
+    const wanted = entriesOf(
+      unmounted.length > 0
+        ? unmounted.map(({ volume }) => volume)
+        : usedVolumes(worker.pod).map(({ name }) => name),
+      (name) => ({ name }),
+    );
+    env.context.explain(
+      listReason('mount', `pods/${worker.key}`, wanted, [], {
+        untilUs: env.context.nowUs + worker.mountRetryInUs,
+        params: { message: errors[0] ?? '' },
+      }),
     );
     armMountPoll(worker, env, worker.mountRetryInUs);
     return withPod(told, { ...slower(worker), lookups: {} });

@@ -6,6 +6,7 @@ import { must } from '../../../base/assert.ts';
 import type { RandomStream } from '../../../base/hashing/random-stream.ts';
 import { clusterOf, nameFor, nameIn } from '../../../protocol/cluster-id.ts';
 import type { EventId, PartId, PartKind } from '../../../protocol/ids.ts';
+import type { Reason } from '../../../protocol/reason.ts';
 import type { LogStream } from '../../../protocol/trace.ts';
 import type { JournalLine, ServiceState } from '../../sim/service-state.ts';
 import type { SimulatorConfig } from '../../sim/simulator-core.ts';
@@ -100,6 +101,9 @@ class ClusterContext implements Context {
   }
   work(baseInUs: number): number {
     return this.world.work(baseInUs);
+  }
+  explain(reason: Reason): void {
+    this.world.explain({ ...reason, subject: this.known(reason.subject) });
   }
   comeForward(): void {
     this.world.comeForward();

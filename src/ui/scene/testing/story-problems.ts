@@ -132,7 +132,9 @@ export function storyProblems(
     const problems: string[] = [];
     if (step.atUs <= (steps[i - 1]?.standUs ?? 0)) problems.push('it overlaps the previous step');
     if (
-      /(?:stage|scene|outline|captions|replay)\.\w|\{\w+\}|undefined/.test(t.say(step.what) + t.say(step.why))
+      /(?:stage|scene|outline|captions|replay|reason)\.\w|\{\w+\}|undefined/.test(
+        t.say(step.what) + t.say(step.why),
+      )
     )
       problems.push('a text is missing');
     if (isDrawnStep(step)) problems.push(...drawingProblems(step, t));

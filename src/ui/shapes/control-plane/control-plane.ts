@@ -97,7 +97,7 @@ function compactRows(style: StepStyle): readonly [middle: Box, lower: Box] {
   const isActive = (id: 'controllers' | 'scheduler') => cardOf(id, pose).emphasis === 'subject';
   const isIcon = (own: 'controllers' | 'scheduler', other: typeof own): boolean =>
     isRoomy
-      ? !isActive(own) && pose[other].inside?.kind === 'limits'
+      ? !isActive(own) && ['limits', 'reason'].includes(pose[other].inside?.kind ?? '')
       : pose[other].inside !== undefined || (!isActive(own) && isActive(other));
   const [hidesControllers, hidesScheduler] = [
     isIcon('controllers', 'scheduler'),
@@ -174,7 +174,8 @@ export function* controlPlanes(outer: StepStyle): Generator<Box> {
   const { closeUp, scale, fold, isRoomy } = outer;
   const padding = closeUp ? (isRoomy ? scale.padding : 4) : 0;
   // The cards of a close-up fill its width. Otherwise the records decide how wide they are.
-  const style = { ...outer, width: closeUp ? outer.width - 2 * padding : 0 };
+  const reasonWidth = outer.width - 4 * scale.padding - scale.label - scale.gap - 12;
+  const style = { ...outer, reasonWidth, width: closeUp ? outer.width - 2 * padding : 0 };
   const paint = { ...TRAY_SURFACE, ...(closeUp ? { radius: 18, stroke: 'var(--line)' } : { radius: 13 }) };
   const [above, below] = gapsOf(style);
   const [middle, lower] = isCloseUp(style) ? [apiserverBox(style), queueRow(style)] : compactRows(style);

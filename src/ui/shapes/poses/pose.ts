@@ -1,5 +1,6 @@
 /** A pose says what a picture contains and what is open in it. It has translated text, and no sizes. */
 import type { EventId, PartId } from '../../../protocol/ids.ts';
+import type { ReasonView } from './reason-pose.ts';
 
 export type Tone = 'plain' | 'good' | 'warning' | 'bad';
 
@@ -180,7 +181,7 @@ export interface Component {
   readonly fault?: string | undefined;
   /** The controller in it that acts. */
   readonly title?: string | undefined;
-  readonly inside?: Slots | Limits | Countdown | undefined;
+  readonly inside?: Slots | Limits | Countdown | ReasonView | undefined;
 }
 
 export type Place = 'client' | 'controllers' | 'scheduler' | 'nodes';

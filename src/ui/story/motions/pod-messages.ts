@@ -1,9 +1,10 @@
 /** A Pod's writes and watch events, one in each motion. */
 
 import { keyOf } from '../../../kube/json/value.ts';
-import { isPodActive, isPodReady } from '../../../kube/pods/pod-status.ts';
+import { isPodReady } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { PartId } from '../../../protocol/ids.ts';
+import { countOf } from '../../../protocol/reason.ts';
 import type { TraceEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { partRoleOf, podNameOfProcess } from '../../narration/captions/caption-names.ts';
@@ -31,7 +32,7 @@ import {
   worded,
   type Wording,
 } from './pod-motion.ts';
-import { comparison, countedOwnerOf, excessOf } from './reconcile.ts';
+import { comparison, countedOwnerOf } from './reconcile.ts';
 import { placeOf, senderOf, writeTrail } from './sender.ts';
 import { stampedFields } from './write.ts';
 
@@ -89,10 +90,10 @@ function reconcileMotions({ trace, pod, writes: [write] }: PodLife): readonly Po
   if (placeOf(write.request.from) !== 'controllers') return [];
   const cluster = new Snapshot(trace, write.request.atUs, [], new Set());
   const owner = countedOwnerOf([write], cluster);
-  const excess = owner ? excessOf(owner.object, cluster) : 0;
-  if (owner === undefined || excess >= 0) return [];
-  const found = cluster.podsOf(owner.object).filter(isPodActive).length;
-  const wording = worded('submit.reconcile', { kind: owner.object.kind, found, desired: found - excess });
+  const { reason } = write.request;
+  if (owner === undefined || reason === undefined) return [];
+  const [desired, found] = [countOf(reason.wanted), countOf(reason.saw)];
+  const wording = worded('submit.reconcile', { kind: owner.object.kind, found, desired });
   return [
     {
       ...podMotion('reconcile', pod, instantOf(write.request), wording, () => ({})),

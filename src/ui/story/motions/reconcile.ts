@@ -2,6 +2,7 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { countOf, type Reason } from '../../../protocol/reason.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Slots } from '../../shapes/poses/pose.ts';
@@ -12,10 +13,9 @@ import { caption } from '../texts.ts';
 import { specOf } from '../poses/fields.ts';
 import { nameOf } from '../poses/names.ts';
 import type { Motion } from '../poses/motion.ts';
-import { accountOf, senderOf, watchTrail } from './sender.ts';
+import { senderOf, watchTrail } from './sender.ts';
 
-const COUNTING = /^(?:replicaset|replication|statefulset|job)-controller$/;
-
+/** For a picture of an instant at which the controller decides nothing, as in a lesson. */
 function desiredOf(owner: KubeObject, cluster: Snapshot): number {
   const { replicas = 1, parallelism = 1, completions = parallelism } = specOf(owner);
   if (owner.kind !== 'Job') return replicas;
@@ -28,21 +28,18 @@ function desiredOf(owner: KubeObject, cluster: Snapshot): number {
 /** The owner whose count some writes correct, if they have exactly one. */
 export function countedOwnerOf(writes: Writes, cluster: Snapshot): KeyedObject | undefined {
   const [first] = writes;
+  const rule = first.request.reason?.rule;
   const isCounting =
-    COUNTING.test(accountOf(first)) &&
-    (first.effect === 'create' || (first.effect === 'mark' && accountOf(first) !== 'job-controller'));
+    (rule === 'pods' || rule === 'ordinals') && (first.effect === 'create' || first.effect === 'mark');
   const owners = new Set(
     writes.filter(({ object }) => object.kind === 'Pod').map(({ object }) => cluster.ownerOf(object)),
   );
   return isCounting && owners.size === 1 ? [...owners][0] : undefined;
 }
 
-export const excessOf = (owner: KubeObject, cluster: Snapshot): number =>
-  cluster.podsOf(owner).filter(isPodActive).length - desiredOf(owner, cluster);
-
-export const slotsOf = (owner: KubeObject, cluster: Snapshot, t: Translate): Slots => ({
+export const slotsOf = (owner: KubeObject, cluster: Snapshot, t: Translate, reason?: Reason): Slots => ({
   kind: 'slots',
-  desired: desiredOf(owner, cluster),
+  desired: reason ? countOf(reason.wanted) : desiredOf(owner, cluster),
   names: cluster.podsOf(owner).filter(isPodActive).map(nameOf),
   colour: cluster.colourOf(owner),
   words: {
@@ -76,7 +73,7 @@ export const comparison = ([write]: Writes, { key, object }: KeyedObject): Motio
   writes: [],
   show(cluster, t) {
     const { actor, opens } = senderOf(write, t);
-    const inside = slotsOf(object, cluster, t);
+    const inside = slotsOf(object, cluster, t, write.request.reason);
     const hasTerminating = cluster.podsOf(object).some(({ metadata }) => metadata.deletionTimestamp);
     return {
       chapter: 'reconcile',

@@ -163,7 +163,9 @@ function show(writes: Writes, cluster: Snapshot, t: Translate): Shot {
     aspect: aspectOf(writes),
     openPod: isStopping ? gracePeriodOf(first, first.event.atUs, t) : undefined,
     ...opens,
-    ...(owner && { controllers: { ...opens.controllers, inside: slotsOf(owner.object, cluster, t) } }),
+    ...(owner && {
+      controllers: { ...opens.controllers, inside: slotsOf(owner.object, cluster, t, first.request.reason) },
+    }),
   };
 }
 

@@ -1,6 +1,7 @@
 /** A motion is a fact from the trace. Its caption, its trails and what it opens all come from one function of it. */
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { PartId } from '../../../protocol/ids.ts';
+import type { Reason } from '../../../protocol/reason.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Decision } from '../../../protocol/view-state.ts';
 import type { SchedulingChanges } from '../../../protocol/what-if.ts';
@@ -87,6 +88,8 @@ export interface Motion {
   readonly writes: readonly Write[];
   /** The key of the Pod whose scheduling it shows. */
   readonly scheduled?: string | undefined;
+  /** A kubelet's Reason that it is about. */
+  readonly reason?: Reason;
   /** It has no further details. */
   readonly isFinal?: boolean;
   /** Gets the cluster after the motion. */

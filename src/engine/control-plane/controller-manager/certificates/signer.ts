@@ -15,6 +15,7 @@ import {
   type Plan,
   type View,
 } from '../../../client-go/controller.ts';
+import { missingReason } from '../../../client-go/reasons.ts';
 
 export const SIGNING_REQUESTS = 'certificatesigningrequests';
 /** --cluster-signing-duration. */
@@ -96,6 +97,7 @@ function reconcile(key: string, view: View<null>): Plan {
   return {
     batches: [{ actions: [{ method: 'PUT', path, body: { ...csr, status }, subject }] }],
     saw: [message ?? 'approved, but has no certificate'],
+    reason: missingReason(csr, 'status.certificate'),
   };
 }
 

@@ -9,6 +9,7 @@ import {
   type Plan,
   type View,
 } from '../../../client-go/controller.ts';
+import { missingReason } from '../../../client-go/reasons.ts';
 
 interface ClusterRole extends KubeObject {
   readonly aggregationRule?: { readonly clusterRoleSelectors?: readonly LabelSelector[] };
@@ -46,6 +47,7 @@ function reconcile(key: string, view: View<Sums>): Plan {
       },
     ],
     saw: [`comes to ${rules.length} rules`],
+    reason: missingReason(role, 'rules', String(rules.length)),
   };
 }
 

@@ -6,6 +6,7 @@ import { offsetAt, timeZoneOf, UTC } from '../../../../kube/notation/time-zone.t
 import type { CronJob, CronJobStatus, Job } from '../../../../kube/types/batch.ts';
 import type { ObjectReference } from '../../../../kube/types/event.ts';
 import { jsonEqual, keyOf } from '../../../../kube/json/value.ts';
+import type { Reason } from '../../../../protocol/reason.ts';
 import {
   type Action,
   type Batch,
@@ -15,6 +16,7 @@ import {
   type View,
 } from '../../../client-go/controller.ts';
 import { type EventSpec, referenceTo } from '../../../client-go/event-recorder.ts';
+import { amountReason, entriesOf, listReason } from '../../../client-go/reasons.ts';
 import type { OwnedObjects } from '../owned-objects.ts';
 import { dueTime, scheduleOf, untilNextInUs } from './timing.ts';
 
@@ -34,6 +36,8 @@ interface Draft {
   readonly deletes: Action[];
   readonly creates: Action[];
   requeueAfterInUs: number | undefined;
+  wait?: Reason;
+  readonly nowUs: number;
 }
 
 const endOf = (job: Job) =>
@@ -59,7 +63,7 @@ function forget(draft: Draft, uid: string | undefined): void {
   );
 }
 
-function deleteJob(draft: Draft, { namespace, name = '', uid }: ObjectReference): void {
+function deleteJob(draft: Draft, { namespace, name = '', uid }: ObjectReference, reason: Reason): void {
   const object = referenceTo(draft.cron);
   draft.deletes.push({
     method: 'DELETE',
@@ -69,6 +73,7 @@ function deleteJob(draft: Draft, { namespace, name = '', uid }: ObjectReference)
     onSuccess: { object, type: 'Normal', reason: 'SuccessfulDelete', message: `Deleted job ${name}` },
     onFailure: { object, type: 'Warning', reason: 'FailedDelete', message: 'Deleted job: {error}' },
     ignore: ['NotFound'],
+    reason,
   });
   forget(draft, uid);
 }
@@ -80,7 +85,8 @@ function cleanUp(draft: Draft, jobs: readonly Job[], end: string, limit: number 
   if (extra <= 0) return;
   const startOf = ({ status, metadata }: Job) => `${status?.startTime ?? '~'} ${metadata.name}`;
   const oldest = [...ended].sort((a, b) => (startOf(a) < startOf(b) ? -1 : 1)).slice(0, extra);
-  for (const { metadata } of oldest) deleteJob(draft, metadata);
+  for (const { metadata } of oldest)
+    deleteJob(draft, metadata, amountReason('history', draft.cron, limit ?? 0, ended.length));
 }
 
 /** Brings the status up to what became of the Jobs. */
@@ -142,6 +148,16 @@ function jobAt(cron: CronJob, name: string, at: number): Job {
   };
 }
 
+function scheduleReason({ cron, unixUs, nowUs }: Draft, dueSeconds: number): Reason {
+  const untilUs = nowUs + dueSeconds * 1_000_000 - unixUs;
+  const details = {
+    params: { schedule: cron.spec.schedule },
+    untilUs: untilUs > nowUs ? untilUs : undefined,
+  };
+  const rule = untilUs > nowUs ? 'schedule.wait' : 'schedule';
+  return amountReason(rule, cron, dueSeconds, Math.floor(unixUs / 1_000_000), details);
+}
+
 function start(draft: Draft, at: number, name: string): void {
   const { cron } = draft;
   const { namespace } = cron.metadata;
@@ -150,6 +166,7 @@ function start(draft: Draft, at: number, name: string): void {
     method: 'POST',
     path: `/apis/batch/v1/namespaces/${namespace}/jobs`,
     body: jobAt(cron, name, at),
+    reason: scheduleReason(draft, at),
     subject: `jobs.batch/${namespace}/${name}`,
     onSuccess: { object, type: 'Normal', reason: 'SuccessfulCreate', message: 'Created job {name}' },
     onFailure: { object, type: 'Warning', reason: 'FailedCreate', message: 'Error creating job: {error}' },
@@ -192,7 +209,15 @@ function schedule(draft: Draft, jobs: readonly Job[]): void {
     const why = `invalid timeZone: ${JSON.stringify(timeZone)}: unknown time zone ${timeZone}`;
     return say(draft, 'Warning', 'UnknownTimeZone', why);
   }
-  if (suspend) return;
+  if (suspend) {
+    draft.wait = listReason(
+      'suspended',
+      cron,
+      [{ name: 'suspend: true' }],
+      entriesOf(draft.status.active ?? [], ({ name = '' }) => ({ name })),
+    );
+    return;
+  }
   const times = scheduleOf(cron);
   if ('error' in times) {
     const why = `unparseable schedule: ${JSON.stringify(cron.spec.schedule)} : ${times.error}`;
@@ -207,7 +232,12 @@ function schedule(draft: Draft, jobs: readonly Job[]): void {
   const name = `${cron.metadata.name}-${Math.floor((at ?? 0) / 60)}`;
   if (at !== undefined && !isHeldBack(draft, at, name)) {
     if (cron.spec.concurrencyPolicy === 'Replace')
-      for (const reference of draft.status.active ?? []) deleteJob(draft, reference);
+      for (const reference of draft.status.active ?? [])
+        deleteJob(
+          draft,
+          reference,
+          listReason('replace', cron, [{ name }], [{ name: reference.name ?? '', mark: 'miss' }]),
+        );
     const made = jobs.find(({ metadata }) => metadata.name === name);
     if (made === undefined) start(draft, at, name);
     else {
@@ -217,6 +247,8 @@ function schedule(draft: Draft, jobs: readonly Job[]): void {
     }
   }
   draft.requeueAfterInUs = untilNextInUs({ ...cron, status: draft.status }, unixUs, times);
+  if (draft.requeueAfterInUs !== undefined && at === undefined)
+    draft.wait = scheduleReason(draft, Math.floor((unixUs + draft.requeueAfterInUs) / 1_000_000));
 }
 
 function statusAction({ cron, status, creates }: Draft): readonly Action[] {
@@ -240,6 +272,7 @@ export function reconcile(key: string, view: View<CronJobMemory>): Plan {
   const draft: Draft = {
     cron,
     unixUs: view.epochSeconds * 1_000_000 + view.nowUs,
+    nowUs: view.nowUs,
     status: cron.status ?? {},
     events: [],
     deletes: [],
@@ -255,6 +288,7 @@ export function reconcile(key: string, view: View<CronJobMemory>): Plan {
   return {
     batches,
     saw: [`${jobs.length} Jobs, ${draft.status.active?.length ?? 0} active`],
+    wait: draft.wait,
     ...(events.length > 0 ? { events } : {}),
     ...(requeueAfterInUs === undefined ? {} : { requeueAfterInUs }),
   };

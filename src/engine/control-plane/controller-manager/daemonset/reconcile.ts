@@ -6,6 +6,7 @@ import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { ControllerRevision, DaemonSet, DaemonSetStatus } from '../../../../kube/types/workload.ts';
 import { jsonEqual, keyOf } from '../../../../kube/json/value.ts';
+import type { ListReason } from '../../../../protocol/reason.ts';
 import {
   type Action,
   type Batch,
@@ -15,9 +16,11 @@ import {
   type View,
 } from '../../../client-go/controller.ts';
 import { type EventSpec, referenceTo } from '../../../client-go/event-recorder.ts';
+import { entriesOf, listReason } from '../../../client-go/reasons.ts';
 import { adoptions, type OwnedObjects, releases } from '../owned-objects.ts';
 import { expectationsMet, type OwnedPods, ownedPods, type OwnerMemory } from '../owned-pods.ts';
 import { claimActions, createPod, deletePod, podFromTemplate, slowStart } from '../pod-control.ts';
+import { revisionReason } from '../revision-reason.ts';
 import { historyOf, truncateHistory } from '../revisions.ts';
 import { HASH_LABEL, isUpdated, nodeShouldRunDaemonPod, targetNodeOf, templateFor } from './placement.ts';
 import { allowsSurge, type PodChanges, rollingUpdate, type Rollout, surplusPods } from './rolling-update.ts';
@@ -199,15 +202,37 @@ function statusActions(sync: Sync, isSeen: boolean): readonly Action[] {
 
 const NOTHING: Managed = { creates: [], deletes: [], events: [], failures: [] };
 
+/** The nodes that should run a Pod, and those that do. The ones that differ come first. */
+function nodesReason({ ds, nodes, pods }: Sync, { creates, deletes }: PodChanges): ListReason {
+  const eligible = nodes
+    .filter((node) => nodeShouldRunDaemonPod(ds, node).starts)
+    .map(({ metadata }) => metadata.name ?? '');
+  const surplus = new Set(deletes.map(targetNodeOf));
+  return listReason(
+    'nodes',
+    ds,
+    entriesOf([...new Set([...creates, ...eligible])], (name) => ({ name })),
+    entriesOf([...new Set([...surplus, ...pods.keys()])], (name) => ({
+      name,
+      mark: surplus.has(name) ? 'miss' : 'match',
+    })),
+  );
+}
+
 /** Missing and surplus Pods come first. The rolling update takes its next step only when there are none. */
 function podBatches(sync: Sync, managed: Managed): readonly Batch[] {
   const { ds, hash } = sync;
-  const { creates, deletes } =
-    managed.creates.length + managed.deletes.length > 0 ? managed : rollingUpdate(sync);
+  const isManaging = managed.creates.length + managed.deletes.length > 0;
+  const { creates, deletes } = isManaging ? managed : rollingUpdate(sync);
+  if (creates.length + deletes.length === 0) return [{ actions: [] }];
+  const reason =
+    isManaging || deletes.length === 0
+      ? nodesReason(sync, { creates, deletes })
+      : revisionReason(ds, deletes);
   const pods = creates.slice(0, BURST).map((node) => podFromTemplate(ds, templateFor(ds, hash, node)));
   return [
-    ...slowStart(pods.map((pod) => createPod(ds, pod))),
-    { actions: deletes.slice(0, BURST).map((pod) => deletePod(ds, pod)) },
+    ...slowStart(pods.map((pod) => ({ ...createPod(ds, pod), reason }))),
+    { actions: deletes.slice(0, BURST).map((pod) => ({ ...deletePod(ds, pod), reason })) },
   ];
 }
 

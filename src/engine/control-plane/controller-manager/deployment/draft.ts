@@ -3,6 +3,7 @@ import { controllerReference } from '../../../../kube/api/owner-references.ts';
 import { podTemplateHash } from '../../../../kube/pods/pod-template-hash.ts';
 import type { Deployment, ReplicaSet } from '../../../../kube/types/workload.ts';
 import { jsonEqual, keyOf } from '../../../../kube/json/value.ts';
+import type { ListReason, Reason } from '../../../../protocol/reason.ts';
 import type { Action, Batch } from '../../../client-go/controller.ts';
 import { referenceTo } from '../../../client-go/event-recorder.ts';
 import {
@@ -17,6 +18,7 @@ import {
   sizeOf,
   TEMPLATE_HASH,
 } from '../../../../kube/pods/rolling-update.ts';
+import { amountReason, entriesOf, imageOf, listReason } from '../../../client-go/reasons.ts';
 import { type Clock, conditionOf, hasProgressDeadline, newCondition, setCondition } from './status.ts';
 
 /** Grows while a reconcile is being worked out; never leaves it. */
@@ -98,6 +100,23 @@ function withProgress(draft: Draft, d: Deployment, reason: string, message: stri
   return { ...d, status: { ...d.status, conditions: setCondition(d.status?.conditions ?? [], condition) } };
 }
 
+/** None of the Deployment's ReplicaSets has its Pod template. */
+export function templateReason(rule: 'template' | 'paused', { d, old }: Draft): ListReason {
+  const entryOf = (template: ReplicaSet['spec']['template'], value: string | undefined) => ({
+    name: imageOf(template),
+    value,
+  });
+  return listReason(
+    rule,
+    d,
+    [entryOf(d.spec.template, podTemplateHash(d.spec.template, d.status?.collisionCount))],
+    entriesOf(old, (rs) => ({
+      ...entryOf(rs.spec.template, rs.metadata.labels?.[TEMPLATE_HASH]),
+      mark: 'miss',
+    })),
+  );
+}
+
 /** Finds, updates or makes the new ReplicaSet. Models getAllReplicaSetsAndSyncRevision and getNewReplicaSet. */
 export function syncRevision(draft: Draft, create: boolean): void {
   const revision = maxRevision(draft.old) + 1;
@@ -111,6 +130,7 @@ export function syncRevision(draft: Draft, create: boolean): void {
     path: replicaSetPath(rs),
     body: rs,
     subject: `replicasets.apps/${keyOf(rs)}`,
+    reason: templateReason('template', draft),
     ...(size > 0 ? { onSuccess: scalingEvent(d, rs, 0, size) } : {}),
     onFailure: {
       object: referenceTo(d),
@@ -150,7 +170,7 @@ function syncExisting(draft: Draft, rs: ReplicaSet, revision: number): void {
   draft.d = next;
 }
 
-function putReplicaSet(draft: Draft, rs: ReplicaSet, event?: Action['onSuccess']): void {
+function putReplicaSet(draft: Draft, rs: ReplicaSet, event?: Action['onSuccess'], reason?: Reason): void {
   const subject = `replicasets.apps/${keyOf(rs)}`;
   act(draft, {
     method: 'PUT',
@@ -158,6 +178,7 @@ function putReplicaSet(draft: Draft, rs: ReplicaSet, event?: Action['onSuccess']
     body: rs,
     subject,
     freshVersion: true,
+    reason,
     ...(event ? { onSuccess: event } : {}),
   });
 }
@@ -216,7 +237,14 @@ export function scaleReplicaSet(draft: Draft, rs: ReplicaSet, size: number): boo
     metadata: { ...rs.metadata, annotations },
     spec: { ...rs.spec, replicas: size },
   };
-  putReplicaSet(draft, next, resized ? scalingEvent(d, rs, sizeOf(rs), size) : undefined);
+  const isAlone = allReplicaSets(draft).every((other) => other === rs || sizeOf(other) === 0);
+  const reason = amountReason(
+    isAlone && size === replicasOf(d) ? 'replicas' : 'rollout',
+    d,
+    size,
+    sizeOf(rs),
+  );
+  putReplicaSet(draft, next, resized ? scalingEvent(d, rs, sizeOf(rs), size) : undefined, reason);
   if (draft.newRs === rs) draft.newRs = next;
   draft.old = draft.old.map((other) => (other === rs ? next : other));
   return resized;
@@ -229,5 +257,6 @@ export function deleteReplicaSet(draft: Draft, rs: ReplicaSet): void {
     path: replicaSetPath(rs, rs.metadata.name),
     subject: `replicasets.apps/${keyOf(rs)}`,
     ignore: ['NotFound'],
+    reason: amountReason('history', draft.d, draft.d.spec.revisionHistoryLimit ?? 0, draft.old.length),
   });
 }

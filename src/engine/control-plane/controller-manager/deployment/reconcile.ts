@@ -14,6 +14,7 @@ import {
   type Draft,
   scaleReplicaSet,
   syncRevision,
+  templateReason,
   updateStatus,
 } from './draft.ts';
 import {
@@ -86,6 +87,7 @@ function planOf(draft: Draft, requeueAfterInUs?: number): Plan {
   return {
     batches: draft.batches,
     saw: draft.saw,
+    wait: draft.d.spec.paused && draft.newRs === undefined ? templateReason('paused', draft) : undefined,
     ...(requeueAfterInUs === undefined ? {} : { requeueAfterInUs }),
   };
 }

@@ -14,6 +14,7 @@ import {
 } from '../../../client-go/controller.ts';
 import { type EventSpec, referenceTo } from '../../../client-go/event-recorder.ts';
 import type { Change, InformerSet } from '../../../client-go/informer.ts';
+import { entriesOf, labelEntries, listReason, readinessEntry } from '../../../client-go/reasons.ts';
 import type { ObjectChange } from '../owned-objects.ts';
 import {
   type ChangedPods,
@@ -25,6 +26,7 @@ import {
 import { servicesTouched } from '../service-endpoints/pods.ts';
 import {
   NO_SELECTIONS,
+  podsFor,
   type Selections,
   selectorOf,
   withPod,
@@ -196,6 +198,15 @@ function reconcile(key: string, view: View<EndpointSliceMemory>, endpointsMax: n
       saw: writes.length > 0 ? [`${sight.pods.length} Pods looked at, ${slices.length} slices`] : [],
       failure,
     }),
+    reason:
+      writes.length > 0
+        ? listReason(
+            'endpoints',
+            service,
+            labelEntries(selectorOf(service)),
+            entriesOf(podsFor(memory.selections, pods, service), readinessEntry),
+          )
+        : undefined,
     events: failure === undefined ? events : [...events, failureOf(service, failure)],
     remember: {
       times: trigger.times,

@@ -15,6 +15,7 @@ import {
 } from '../../../client-go/controller.ts';
 import { type EventSpec, referenceTo } from '../../../client-go/event-recorder.ts';
 import { type Change, type InformerSet, storeOf } from '../../../client-go/informer.ts';
+import { missingReason } from '../../../client-go/reasons.ts';
 
 interface Source {
   readonly volumeClaimTemplate: {
@@ -60,6 +61,7 @@ function createClaim(pod: Pod, volume: Volume, name: string): Action {
     path: `/api/v1/namespaces/${namespace}/persistentvolumeclaims`,
     body: { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec },
     subject: `persistentvolumeclaims/${namespace}/${name}`,
+    reason: missingReason(pod, name, 'PersistentVolumeClaim'),
     onFailure: failedBinding(pod, volume, `create PVC ${name}: {error}`),
   };
 }

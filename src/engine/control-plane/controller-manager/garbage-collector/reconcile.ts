@@ -1,5 +1,6 @@
 /** One object whose owners, or whose dependents, may be gone. Models garbagecollector.go attemptToDeleteItem and attemptToOrphanWorker. */
 import { jsonEqual, type KubeObject, type OwnerReference } from '../../../../kube/json/value.ts';
+import type { Reason } from '../../../../protocol/reason.ts';
 import {
   type Action,
   type Answer,
@@ -7,6 +8,7 @@ import {
   type Plan,
   type View,
 } from '../../../client-go/controller.ts';
+import { entriesOf, listReason } from '../../../client-go/reasons.ts';
 import { DISCOVERY_REQUEST, hasDefinitions, withDiscoveredKinds } from '../custom-kinds.ts';
 import {
   isCustom,
@@ -140,6 +142,19 @@ function askForOwners(place: ObjectLocation, item: KubeObject, view: View<Graph>
     : ask(places.map(get), { at: 'owners', item, owners: unsure });
 }
 
+function ownersReason(
+  place: ObjectLocation,
+  owners: readonly OwnerReference[],
+  waiting: readonly OwnerReference[],
+): Reason {
+  return listReason(
+    waiting.length > 0 ? 'foreground' : 'owner',
+    subjectOfLocation(place),
+    entriesOf(owners, ({ kind, name }) => ({ name, value: kind })),
+    entriesOf(waiting, ({ name }) => ({ name, value: 'Terminating', mark: 'waiting' })),
+  );
+}
+
 /** Deletes what has no owner left, and takes references to the lost ones off what has. */
 function judge(
   place: ObjectLocation,
@@ -161,11 +176,12 @@ function judge(
   const lost = owners.filter(({ uid }) => !found.has(uid));
   const gone = asked.filter(({ uid }) => !found.has(uid)).map(({ uid }) => uid);
   const remember = withAbsent(view.memory, gone);
+  const reason = ownersReason(place, [...lost, ...waiting], waiting);
   if (waiting.length + lost.length < owners.length)
-    return { ...keep(place, item, [...lost, ...waiting], view), remember };
+    return { ...keep(place, item, [...lost, ...waiting], view), remember, reason };
   const dependents = dependentsOf(view.memory, item.metadata.uid ?? '');
   if (waiting.length === 0 || dependents.length === 0)
-    return { ...remove(place, item, policyOf(item)), remember };
+    return { ...remove(place, item, policyOf(item)), remember, reason };
   const isCircle = dependents.some((subject) => {
     const dependent = cachedAt(view.caches, locationOfSubject(subject, view.memory.custom));
     return dependent !== undefined && isDeletingWith(dependent, FOREGROUND);
@@ -175,6 +191,7 @@ function judge(
     ...plan,
     batches: [...(isCircle ? [{ actions: [unblock(place, item)] }] : []), ...plan.batches],
     remember,
+    reason,
   };
 }
 
@@ -312,6 +329,15 @@ function orphanDependents(place: ObjectLocation, owner: KubeObject, view: View<G
   return {
     batches: [{ actions }, { actions: [get(place)] }],
     saw: [`lets go ${actions.length}`],
+    reason: listReason(
+      'orphan',
+      subjectOfLocation(place),
+      [],
+      entriesOf(actions, ({ subject }) => ({
+        name: subject.slice(subject.lastIndexOf('/') + 1),
+        mark: 'miss',
+      })),
+    ),
     then: { at: 'finalizer', finalizer: ORPHAN } satisfies Step,
   };
 }
@@ -324,5 +350,6 @@ function removeFinalizer(place: ObjectLocation, live: KubeObject, finalizer: str
   return {
     batches: [{ actions: [patch(place, metadata, 'application/merge-patch+json')] }],
     saw: ['may go'],
+    reason: listReason('dependents', subjectOfLocation(place), [], []),
   };
 }

@@ -90,7 +90,7 @@ function surplus(sync: SyncJobContext, count: number): readonly Pod[] {
   return [...wrong, ...podsToDelete(left, count - wrong.length, Math.floor(sync.unixUs / 1_000_000))];
 }
 
-function wantedCount({ job, succeeded, active }: SyncJobContext): number {
+export function wantedCount({ job, succeeded, active }: SyncJobContext): number {
   const { completions, parallelism = 1 } = job.spec;
   if (completions === undefined) return succeeded > 0 ? active.length : parallelism;
   return Math.max(0, Math.min(parallelism, completions - succeeded));

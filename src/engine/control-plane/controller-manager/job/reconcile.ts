@@ -7,6 +7,7 @@ import { type Batch, cacheOf, NOTHING_TO_DO, type Plan, type View } from '../../
 import { type EventSpec, referenceTo } from '../../../client-go/event-recorder.ts';
 import { expectationsMet, ownedPods } from '../owned-pods.ts';
 import { claimActions, deletePod } from '../pod-control.ts';
+import { reasonOf, waitOf } from './reasons.ts';
 import { conditionOf, buildSyncContext, isSuspended, type SyncJobContext } from './sync-context.ts';
 import { type ManageJobResult, manageJob, releaseAction } from './manage.ts';
 import type { JobMemory } from './memory.ts';
@@ -125,7 +126,7 @@ function manageOrEnd(sync: SyncJobContext, ending: Condition | undefined, isSeen
   return { ...managed, ending: completed(sync, managed.active) };
 }
 
-function syncJob(sync: SyncJobContext, isSeen: boolean): Plan {
+function syncJob(sync: SyncJobContext, isSeen: boolean, nowUs: number): Plan {
   const { job, time } = sync;
   const ending = finishConditionOf(sync);
   const managed = manageOrEnd(sync, ending, isSeen);
@@ -138,7 +139,14 @@ function syncJob(sync: SyncJobContext, isSeen: boolean): Plan {
   const batches: Batch[] = [...managed.batches, ...trackJobStatus(sync, status, managed.ending, event)];
   if (managed.batches.some(({ actions }) => actions.length > 0)) batches.push(...asBefore(sync, startTime));
   const deadline = goesOn ? untilDeadlineInUs(sync) : undefined;
-  return { batches, saw: [saw(sync)], ...soonest(managed.waitInUs, deadline) };
+  const reason = reasonOf(sync, ending ?? managed.ending);
+  return {
+    batches,
+    saw: [saw(sync)],
+    reason,
+    wait: waitOf(sync, managed, nowUs),
+    ...soonest(managed.waitInUs, deadline),
+  };
 }
 
 export function reconcile(key: string, view: View<JobMemory>): Plan {
@@ -152,7 +160,7 @@ export function reconcile(key: string, view: View<JobMemory>): Plan {
     : claimActions(job, job.spec.selector, owned, pods.orphans, { finalizers: [TRACKING_FINALIZER] });
   // Claims change who counts: what follows is seen when they have come back through the informer.
   if (claims.length > 0) return { batches: [{ actions: claims }], saw: ['Pods to adopt or to let go'] };
-  return syncJob(buildSyncContext(key, job, view), expectationsMet(pods, key, view.nowUs));
+  return syncJob(buildSyncContext(key, job, view), expectationsMet(pods, key, view.nowUs), view.nowUs);
 }
 
 /** Should Pods be refused, the status still says what there is. */

@@ -19,6 +19,7 @@ import {
 } from '../../../client-go/controller.ts';
 import type { Change } from '../../../client-go/informer.ts';
 import { type EventSpec, referenceTo } from '../../../client-go/event-recorder.ts';
+import { reclaimReason, storageReason } from '../volume-reasons.ts';
 
 const PROVISIONER = 'volume.kubernetes.io/storage-provisioner';
 const ROOT = '/opt/local-path-provisioner';
@@ -120,6 +121,7 @@ function provision(key: string, claim: PersistentVolumeClaim, view: View<null>):
     ],
     events: [begins],
     saw: [`${claim.metadata.annotations?.[SELECTED_NODE] ?? ''} was chosen`],
+    reason: storageReason('provision', claim),
   };
 }
 
@@ -136,6 +138,7 @@ function reconcile(key: string, view: View<null>): Plan {
       { actions: [{ method: 'DELETE', path, subject: `persistentvolumes/${key}`, ignore: ['NotFound'] }] },
     ],
     saw: ['nobody needs it any more'],
+    reason: reclaimReason(volume),
   };
 }
 

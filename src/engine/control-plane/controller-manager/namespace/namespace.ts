@@ -23,6 +23,7 @@ import {
   type Plan,
   type View,
 } from '../../../client-go/controller.ts';
+import { listReason } from '../../../client-go/reasons.ts';
 import { DISCOVERY_REQUEST, hasDefinitions, preferredResources } from '../custom-kinds.ts';
 import { namespacedResources } from '../deletable-resources.ts';
 import { conditionsOf, NOTHING_LEFT, type Remaining } from './conditions.ts';
@@ -88,6 +89,13 @@ function emptyOfPods(namespace: Namespace, discovered: Discovered): Plan {
   return {
     batches: [before, remove as Batch, check as Batch],
     saw: [],
+    // It deletes whole collections without reading them first.
+    reason: listReason(
+      'contents',
+      namespace,
+      [],
+      [{ name: namespace.metadata.name ?? '', value: 'Terminating', mark: 'waiting' }],
+    ),
     then: { at: 'pods', namespace, discovered } satisfies Step,
   };
 }
@@ -236,6 +244,7 @@ function letGo(namespace: Namespace, view: View<null>): Plan {
   return {
     batches: [...statusBatches(namespace, NOTHING_LEFT, view), { actions: [action] }],
     saw: ['is empty'],
+    reason: listReason('emptied', namespace, [], []),
   };
 }
 

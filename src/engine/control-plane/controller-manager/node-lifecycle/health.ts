@@ -1,6 +1,7 @@
 /** What is written when a node has fallen silent: its conditions, and that its Pods are not ready. Models tryUpdateNodeHealth and MarkPodsNotReady. */
 import { isReady, readyCondition } from '../../../../kube/api/ready-condition.ts';
 import { timeText } from '../../../../kube/notation/time.ts';
+import { NODE_MONITOR_GRACE_IN_US } from '../../../../kube/pods/controller-delays.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Condition } from '../../../../kube/json/value.ts';
@@ -13,6 +14,7 @@ import {
   type View,
 } from '../../../client-go/controller.ts';
 import { referenceTo } from '../../../client-go/event-recorder.ts';
+import { amountReason } from '../../../client-go/reasons.ts';
 import { podsOnNode } from '../pods-on-nodes.ts';
 import type { NodeLifecycleMemory } from './memory.ts';
 import { isOverdue } from './monitor.ts';
@@ -95,6 +97,14 @@ export function notReadyBatch(key: string, pod: Pod | undefined, now: string): r
   return [{ actions: [action] }];
 }
 
+const silenceReason = (name: string, heardUs: number, nowUs: number) =>
+  amountReason(
+    'heartbeat',
+    `nodes/${name}`,
+    NODE_MONITOR_GRACE_IN_US / 1_000_000,
+    Math.round((nowUs - heardUs) / 1_000_000),
+  );
+
 /** The node has been silent for too long, or Pods of it are still called ready. */
 export function reconcileHealth(name: string, view: View<NodeLifecycleMemory>): Plan {
   const { memory, nowUs, epochSeconds } = view;
@@ -113,6 +123,7 @@ export function reconcileHealth(name: string, view: View<NodeLifecycleMemory>): 
       ...(isNews ? [{ actions: [statusAction(node, now)] }] : []),
       ...unmarked.flatMap((key) => notReadyBatch(key, pods.get(key), now)),
     ],
+    reason: isNews ? silenceReason(name, memory.health.get(name)?.probeUs ?? 0, nowUs) : undefined,
     saw: isNews ? ['nothing heard for 50 s'] : [],
     remember: {
       ...memory,

@@ -4,6 +4,7 @@ import { readyCondition } from '../../../../kube/api/ready-condition.ts';
 import { timeText } from '../../../../kube/notation/time.ts';
 import type { Node, Taint } from '../../../../kube/types/node.ts';
 import { type Answer, NOTHING_TO_DO, type Plan, type View } from '../../../client-go/controller.ts';
+import { entriesOf, listReason } from '../../../client-go/reasons.ts';
 
 export const NOT_READY = 'node.kubernetes.io/not-ready';
 export const UNREACHABLE = 'node.kubernetes.io/unreachable';
@@ -133,6 +134,12 @@ export function proceedSwap<M>(name: string, view: View<M>, then: unknown, answe
       },
     ],
     saw: [],
+    reason: listReason(
+      'conditions',
+      node,
+      entriesOf(add, (taint) => ({ name: taintText(taint) })),
+      entriesOf(add.length > 0 ? [] : remove, (taint) => ({ name: taintText(taint), mark: 'miss' })),
+    ),
     ...(rest ? { then: rest } : {}),
   };
 }

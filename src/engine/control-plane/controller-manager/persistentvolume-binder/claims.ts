@@ -22,6 +22,8 @@ import {
 import { defaultStorageClass } from '../../../../kube/api/storage-class.ts';
 import { cacheOf, NOTHING_TO_DO, type Plan, type View } from '../../../client-go/controller.ts';
 import { type EventSpec, referenceTo } from '../../../client-go/event-recorder.ts';
+import { missingReason } from '../../../client-go/reasons.ts';
+import { storageReason } from '../volume-reasons.ts';
 import { bind, claimStatus, putClaim } from './binding.ts';
 import { type BinderMemory, candidatesFor, podsWaitingFor } from './memory.ts';
 
@@ -53,6 +55,7 @@ function pending(claim: PersistentVolumeClaim, view: BinderView, event?: EventSp
     ...(event === undefined ? {} : { events: [event] }),
     requeueAfterInUs: untilResyncInUs(view),
     saw: [event?.message ?? 'no volume yet'],
+    wait: storageReason(event?.reason.startsWith('WaitFor') ? 'consumer' : 'unbound', claim),
   };
 }
 
@@ -101,7 +104,13 @@ function provision(claim: PersistentVolumeClaim, found: StorageClass | undefined
         ? `storageclass.storage.k8s.io "${classNameOf(claim)}" not found`
         : `no volume plugin matched name: ${provisioner}`;
     const event = eventOn(claim, 'Warning', 'ProvisioningFailed', message);
-    return { batches: [], events: [event], requeueAfterInUs, saw: [message] };
+    return {
+      batches: [],
+      events: [event],
+      requeueAfterInUs,
+      saw: [message],
+      wait: storageReason('unbound', claim),
+    };
   }
   const asked =
     claim.metadata.annotations?.[PROVISIONER] === provisioner
@@ -122,13 +131,18 @@ function syncAny(claim: PersistentVolumeClaim, view: BinderView): Plan {
   const isDelayed = found?.volumeBindingMode === 'WaitForFirstConsumer';
   const volume = findVolume(claim, view, isDelayed);
   if (volume !== undefined)
-    return { batches: bind(volume, claim), saw: [`${volume.metadata.name ?? ''} will do`] };
+    return {
+      batches: bind(volume, claim),
+      saw: [`${volume.metadata.name ?? ''} will do`],
+      reason: storageReason('volume', claim, volume),
+    };
   const standard = hasClass(claim) ? undefined : defaultStorageClass([...classes.values()]);
   if (standard !== undefined) {
     const storageClassName = standard.metadata.name ?? '';
     return {
       batches: [putClaim({ ...claim, spec: { ...claim.spec, storageClassName } })],
       saw: [`${storageClassName} is the default class now`],
+      reason: missingReason(claim, 'storageClassName'),
     };
   }
   if (isDelayed && claim.metadata.annotations?.[SELECTED_NODE] === undefined)
@@ -155,12 +169,21 @@ function syncNamed(claim: PersistentVolumeClaim, name: string, view: BinderView)
   if (volume === undefined) return pending(claim, view);
   if (volume.spec.claimRef === undefined) {
     const why = mismatch(volume, claim);
-    if (why === null) return { batches: bind(volume, claim), saw: [`asks for ${name}`] };
+    if (why === null)
+      return {
+        batches: bind(volume, claim),
+        saw: [`asks for ${name}`],
+        reason: storageReason('volume', claim, volume),
+      };
     const message = `Cannot bind to requested volume "${name}": ${why}`;
     return pending(claim, view, eventOn(claim, 'Warning', 'VolumeMismatch', message));
   }
   if (isVolumeBoundToClaim(volume, claim))
-    return { batches: bind(volume, claim), saw: [`${name} is kept for it`] };
+    return {
+      batches: bind(volume, claim),
+      saw: [`${name} is kept for it`],
+      reason: storageReason('volume', claim, volume),
+    };
   const message = `volume "${name}" already bound to a different claim.`;
   const event = eventOn(claim, 'Warning', 'FailedBinding', message);
   return claim.metadata.annotations?.[BOUND_BY_CONTROLLER] === undefined
@@ -171,7 +194,11 @@ function syncNamed(claim: PersistentVolumeClaim, name: string, view: BinderView)
 function lost(claim: PersistentVolumeClaim, reason: string, message: string): Plan {
   if (claim.status?.phase === 'Lost') return NOTHING_TO_DO;
   const event = eventOn(claim, 'Warning', reason, message);
-  return { batches: claimStatus(claim, 'Lost', undefined, event), saw: [message] };
+  return {
+    batches: claimStatus(claim, 'Lost', undefined, event),
+    saw: [message],
+    reason: storageReason('unbound', claim),
+  };
 }
 
 function syncBound(claim: PersistentVolumeClaim, view: BinderView): Plan {
@@ -192,7 +219,13 @@ function syncBound(claim: PersistentVolumeClaim, view: BinderView): Plan {
       'Two claims are bound to the same volume, this one is bound incorrectly',
     );
   const batches = bind(volume, claim);
-  return batches.length === 0 ? NOTHING_TO_DO : { batches, saw: ['something of the binding is missing'] };
+  return batches.length === 0
+    ? NOTHING_TO_DO
+    : {
+        batches,
+        saw: ['something of the binding is missing'],
+        reason: storageReason('volume', claim, volume),
+      };
 }
 
 export function syncClaim(claim: PersistentVolumeClaim, view: BinderView): Plan {

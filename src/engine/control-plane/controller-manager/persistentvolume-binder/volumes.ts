@@ -2,6 +2,7 @@
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../../kube/types/storage.ts';
 import { objectKey, splitKey } from '../../../../kube/json/value.ts';
 import { matchesVolumeMode, PROVISIONED_BY } from '../../../../kube/pods/volumes.ts';
+import type { Reason } from '../../../../protocol/reason.ts';
 import {
   type Answer,
   type Batch,
@@ -11,13 +12,15 @@ import {
   type View,
 } from '../../../client-go/controller.ts';
 import { type EventSpec, referenceTo } from '../../../client-go/event-recorder.ts';
+import { listReason } from '../../../client-go/reasons.ts';
+import { reclaimReason, storageReason } from '../volume-reasons.ts';
 import { unbind, volumePhase } from './binding.ts';
 import type { BinderMemory } from './memory.ts';
 
 const OVER: ReadonlySet<string | undefined> = new Set(['Released', 'Failed']);
 
-const did = (batches: readonly Batch[], saw: string): Plan =>
-  batches.length === 0 ? NOTHING_TO_DO : { batches, saw: [saw] };
+const did = (batches: readonly Batch[], saw: string, reason: Reason): Plan =>
+  batches.length === 0 ? NOTHING_TO_DO : { batches, saw: [saw], reason };
 
 function failed(volume: PersistentVolume, reason: string, message: string): readonly Batch[] {
   const onSuccess: EventSpec = { object: referenceTo(volume), type: 'Warning', reason, message };
@@ -62,7 +65,7 @@ function reclaim(volume: PersistentVolume): Plan {
     phase.length === 0 ? volume : { ...volume, status: { ...volume.status, phase: 'Released' } };
   const { persistentVolumeReclaimPolicy: policy = 'Retain' } = volume.spec;
   const end = policy === 'Delete' ? deletion(released) : policy === 'Recycle' ? recycling(released) : [];
-  return did([...phase, ...end], `its claim is gone: ${policy}`);
+  return did([...phase, ...end], `its claim is gone: ${policy}`, reclaimReason(volume));
 }
 
 function incompatible(volume: PersistentVolume, claim: PersistentVolumeClaim): Plan {
@@ -95,16 +98,18 @@ function syncWith(volume: PersistentVolume, claim: PersistentVolumeClaim): Plan 
           saw: ['the claim has to know'],
         }
       : incompatible(volume, claim);
-  if (volumeName === volume.metadata.name) return did(volumePhase(volume, 'Bound'), 'all is bound');
+  if (volumeName === volume.metadata.name)
+    return did(volumePhase(volume, 'Bound'), 'all is bound', storageReason('volume', claim, volume));
   return volume.metadata.annotations?.[PROVISIONED_BY] &&
     volume.spec.persistentVolumeReclaimPolicy === 'Delete'
     ? reclaim(volume)
-    : did(unbind(volume), 'the claim has another volume');
+    : did(unbind(volume), 'the claim has another volume', listReason('available', volume, [], []));
 }
 
 export function syncVolume(volume: PersistentVolume, view: View<BinderMemory>): Plan {
   const { claimRef } = volume.spec;
-  if (!claimRef?.uid) return did(volumePhase(volume, 'Available'), 'nobody has it');
+  if (!claimRef?.uid)
+    return did(volumePhase(volume, 'Available'), 'nobody has it', listReason('available', volume, [], []));
   const key = objectKey(claimRef.namespace, claimRef.name ?? '');
   const claim = cacheOf<PersistentVolumeClaim>(view, 'persistentvolumeclaims').get(key);
   if (claim?.metadata.uid === claimRef.uid) return syncWith(volume, claim);

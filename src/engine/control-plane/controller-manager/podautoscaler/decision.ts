@@ -22,6 +22,8 @@ export interface Decision {
   readonly conditions: readonly ConditionSpec[];
   readonly complaints: readonly ReasonAndMessage[];
   readonly history: History;
+  /** The metric that asks for the most replicas, before limits and stabilization. */
+  readonly leading?: { readonly index: number; readonly replicas: number };
 }
 
 const ACTIVE = 'ScalingActive';
@@ -135,6 +137,7 @@ export function decideByMetrics(
     conditions: [active, ...normal.conditions],
     complaints,
     history: normal.history,
+    ...(best && { leading: { index: outcomes.indexOf(best), replicas: wanted } }),
   };
 }
 

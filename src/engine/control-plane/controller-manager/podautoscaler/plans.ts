@@ -7,6 +7,7 @@ import { type EventSpec, referenceTo } from '../../../client-go/event-recorder.t
 import { apiError } from './api-error.ts';
 import { afterRescale, type Decision } from './decision.ts';
 import type { MemoryUpdate } from './memory.ts';
+import { reasonOf } from './reason.ts';
 import { statusAfter, failedGetScaleStatus } from './status.ts';
 import { readScale, type Target, writeScale } from './target.ts';
 import type { Autoscaler, AutoscalerStatus, History } from './types.ts';
@@ -86,15 +87,21 @@ function updateScale(telling: Omit<ScaleUpdate, 'at'>): Pick<Plan, 'batches' | '
 export function applyDecision({ hpa, target, scale }: AutoscalerSync, decision: Decision, now: Now): Plan {
   const { replicas, rescale, history, complaints } = decision;
   const current = replicasOf(scale);
-  const events = complaints.map(({ reason, message }) => warning(hpa, reason, message));
+  const events = complaints.map((one) => warning(hpa, one.reason, one.message));
+  const reason = reasonOf(hpa, decision, current);
   if (rescale === undefined) {
     const saw = complaints.at(-1)?.message ?? `${current} replicas are right`;
-    return conclude(hpa, statusAfter(hpa, decision, current, '', timeOf(now)), events, saw, history);
+    return {
+      ...conclude(hpa, statusAfter(hpa, decision, current, '', timeOf(now)), events, saw, history),
+      reason,
+      wait: reason,
+    };
   }
   return {
     ...updateScale({ hpa, target, scale, decision, current, tries: 1 }),
     saw: [`${current} replicas, ${replicas} wanted: ${rescale}`],
     events,
+    reason,
     remember: { history } satisfies MemoryUpdate,
   };
 }

@@ -18,6 +18,7 @@ import {
   type View,
 } from '../../../client-go/controller.ts';
 import type { Change } from '../../../client-go/informer.ts';
+import { listReason } from '../../../client-go/reasons.ts';
 import { NO_PODS_ON_NODES, podsOnNode, type PodsOnNodes, withPodChange } from '../pods-on-nodes.ts';
 
 const PERIOD_IN_US = 20_000_000;
@@ -110,7 +111,13 @@ function removal(
   if (pod === undefined) return [];
   const { namespace, name } = splitKey(key);
   const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
-  const common = { subject: `pods/${key}`, ignore: ['NotFound'] };
+  const reason = listReason(
+    'abandoned',
+    `pods/${key}`,
+    pod.spec.nodeName ? [{ name: pod.spec.nodeName }] : [],
+    [],
+  );
+  const common = { subject: `pods/${key}`, ignore: ['NotFound'], reason };
   const target = {
     type: 'DisruptionTarget',
     status: 'True',

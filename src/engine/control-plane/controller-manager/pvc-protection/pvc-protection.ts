@@ -13,6 +13,7 @@ import {
   type View,
 } from '../../../client-go/controller.ts';
 import type { Change } from '../../../client-go/informer.ts';
+import { listReason, objectEntry } from '../../../client-go/reasons.ts';
 import { isDeletionCandidate, needsFinalizer, withFinalizer } from '../protection.ts';
 
 const FINALIZER = 'kubernetes.io/pvc-protection';
@@ -60,7 +61,11 @@ function proceed(key: string, view: View<null>, _then: unknown, [answer]: readon
   const user = items.find((pod) => pod.spec.nodeName && claimKeysOf(pod).includes(key));
   return user === undefined
     ? withFinalizer(claim, FINALIZER, false, claimLocationOf(key))
-    : { ...NOTHING_TO_DO, saw: [`${user.metadata.name ?? ''} uses it`] };
+    : {
+        ...NOTHING_TO_DO,
+        saw: [`${user.metadata.name ?? ''} uses it`],
+        wait: listReason('used', claim, [], [{ ...objectEntry(user, 'miss'), value: 'Pod' }]),
+      };
 }
 
 export const pvcProtectionController: Controller<null> = {

@@ -13,6 +13,7 @@ import {
   type Plan,
   type View,
 } from '../../../client-go/controller.ts';
+import { amountReason } from '../../../client-go/reasons.ts';
 import { podsToDelete, type RankedPod } from './delete-ranking.ts';
 import { claimActions, createPod, deletePod, podFromTemplate, slowStart } from '../pod-control.ts';
 import { expectationsMet, type OwnedPods, ownedPods, type OwnerMemory } from '../owned-pods.ts';
@@ -65,7 +66,8 @@ function syncReplicaSet(
   const tell = (why: Failure) => statusAction(flavour, object, rs, statusOf(rs, owned, why, view));
   const batches: Batch[] = [...manage, ...statusBatches(manage.length > 0 ? failure : '', tell)];
   if (claims.length > 0) batches.unshift({ actions: claims });
-  return { batches, saw: seen, ...requeue(rs, owned) };
+  const reason = manage.length > 0 ? amountReason('pods', object, wanted, owned.active) : undefined;
+  return { batches, saw: seen, reason, ...requeue(rs, owned) };
 }
 
 /** Pods that are ready but not yet for `minReadySeconds` become available without any event. */

@@ -10,6 +10,7 @@ import {
   type Plan,
   type View,
 } from '../../../client-go/controller.ts';
+import { missingReason } from '../../../client-go/reasons.ts';
 
 const DATA = { 'ca.crt': CLUSTER_CA };
 
@@ -54,6 +55,7 @@ function reconcile(key: string, view: View<null>): Plan {
   return {
     batches: [{ actions: [action] }],
     saw: [there === undefined ? 'has no certificate' : 'has another one'],
+    reason: missingReason(`namespaces/${key}`, ROOT_CA_CONFIG_MAP, 'ConfigMap'),
   };
 }
 

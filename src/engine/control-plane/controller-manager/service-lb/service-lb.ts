@@ -18,6 +18,7 @@ import {
 } from '../../../client-go/controller.ts';
 import { type EventSpec, referenceTo } from '../../../client-go/event-recorder.ts';
 import type { Change } from '../../../client-go/informer.ts';
+import { listReason, missingReason } from '../../../client-go/reasons.ts';
 import type { ObjectChange } from '../owned-objects.ts';
 import { addressFor, type Balancers, type CloudConfig, ingressOf, NO_BALANCERS } from './cloud.ts';
 
@@ -212,6 +213,7 @@ function ensure(key: string, service: Service, { memory }: View<ServiceLbMemory>
   return {
     batches,
     saw: [`load balancer ${ip} over ${memory.hostCount} nodes`],
+    reason: missingReason(service, 'LoadBalancer'),
     events: [
       ensuring,
       ...(memory.hostCount === 0 ? [unavailable] : []),
@@ -239,6 +241,7 @@ function cleanUp(key: string, service: Service): Plan {
       { actions: hasIngress ? [{ ...cleared, ignore: ['NotFound'] }] : [] },
     ],
     saw: ['no load balancer any more'],
+    reason: listReason('unused', service, [], []),
     events: [
       ...(hasIngress ? [normal(service, 'DeletingLoadBalancer', 'Deleting load balancer')] : []),
       ...(hasFinalizer(service) ? [] : [deleted]),

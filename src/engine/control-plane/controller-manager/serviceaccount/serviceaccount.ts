@@ -7,6 +7,7 @@ import {
   type Plan,
   type View,
 } from '../../../client-go/controller.ts';
+import { missingReason } from '../../../client-go/reasons.ts';
 
 const NAME = 'default';
 
@@ -29,6 +30,7 @@ function reconcile(key: string, view: View<null>): Plan {
       },
     ],
     saw: [`has no ServiceAccount ${NAME}`],
+    reason: missingReason(namespace, NAME, 'ServiceAccount'),
   };
 }
 

@@ -16,6 +16,7 @@ import {
   type Plan,
   type View,
 } from '../../../client-go/controller.ts';
+import { listReason, missingReason } from '../../../client-go/reasons.ts';
 
 const ACCOUNT_NAME = 'kubernetes.io/service-account.name';
 const ACCOUNT_UID = 'kubernetes.io/service-account.uid';
@@ -64,7 +65,11 @@ function fill(key: string, secret: Secret, account: KubeObject, view: View<null>
     annotations: { ...secret.metadata.annotations, [ACCOUNT_UID]: uid },
   };
   const actions = [request('PUT', 'secrets', key, { ...secret, metadata, data })];
-  return { batches: [{ actions }], saw: ['token, ca.crt or namespace is missing'] };
+  return {
+    batches: [{ actions }],
+    saw: ['token, ca.crt or namespace is missing'],
+    reason: missingReason(secret, 'data.token'),
+  };
 }
 
 function reconcile(key: string, view: View<null>): Plan {
@@ -85,6 +90,7 @@ function proceed(key: string, view: View<null>, then: unknown, [answer]: readonl
   return {
     batches: [{ actions: [request('DELETE', 'secrets', key, options)] }],
     saw: ['its ServiceAccount does not exist'],
+    reason: listReason('owner', secret, [{ name: accountKeyOf(secret), value: 'ServiceAccount' }], []),
   };
 }
 

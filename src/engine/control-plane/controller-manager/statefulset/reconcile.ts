@@ -5,6 +5,7 @@ import { podTemplateHash } from '../../../../kube/pods/pod-template-hash.ts';
 import type { Pod, PodTemplateSpec } from '../../../../kube/types/pod.ts';
 import type { ControllerRevision, StatefulSet, StatefulSetStatus } from '../../../../kube/types/workload.ts';
 import { jsonEqual, type KubeObject, keyOf } from '../../../../kube/json/value.ts';
+import type { ListReason } from '../../../../protocol/reason.ts';
 import {
   type Action,
   type Batch,
@@ -14,10 +15,12 @@ import {
   type View,
 } from '../../../client-go/controller.ts';
 import { referenceTo } from '../../../client-go/event-recorder.ts';
+import { entriesOf, listReason, readinessEntry } from '../../../client-go/reasons.ts';
 import { adoptions, type OwnedObjects } from '../owned-objects.ts';
 import { expectationsMet, type OwnedPods, ownedPods, type OwnerMemory } from '../owned-pods.ts';
 import { CREATE, deleteMark } from '../expectation-marks.ts';
 import { claimActions, podPath } from '../pod-control.ts';
+import { revisionReason } from '../revision-reason.ts';
 import { historyOf, truncateHistory } from '../revisions.ts';
 import { claimsOf, isInRange, ordinalOf, ownersOf, podOf, REVISION_LABEL, startOf } from './identity.ts';
 
@@ -193,7 +196,10 @@ function stepOver(sync: Sync, replicas: readonly Pod[]): Step {
   for (const pod of replicas.slice(rollingUpdate?.partition ?? 0).reverse()) {
     const isOld = pod.metadata.labels?.[REVISION_LABEL] !== update.metadata.name;
     if (isOld && !pod.metadata.deletionTimestamp)
-      return { batches: [{ actions: [deleteAction(set, pod)] }], blocks: true };
+      return {
+        batches: [{ actions: [{ ...deleteAction(set, pod), reason: revisionReason(set, [pod]) }] }],
+        blocks: true,
+      };
     if (!isAlive(pod, sync)) return { batches: [], blocks: true };
   }
   return DONE;
@@ -287,6 +293,23 @@ function cleanUp({ set, pods, current }: Sync, old: readonly ControllerRevision[
   return truncateHistory(set, unused, set.spec.revisionHistoryLimit ?? 10);
 }
 
+/** The last three ordinals up to the one that is due, and the Pods that have them. */
+function ordinalsReason({ set, pods }: Sync, rule: 'ordinals' | 'order'): ListReason {
+  const { replicas = 1 } = set.spec;
+  const existing = pods.toSorted((a, b) => ordinalOf(set, a) - ordinalOf(set, b));
+  const gap = existing.findIndex((pod, i) => ordinalOf(set, pod) !== startOf(set) + i);
+  const from = Math.max(0, Math.min(replicas, (gap < 0 ? existing.length : gap) + 1) - 3);
+  const first = Array.from({ length: Math.min(3, replicas - from) }, (_, i) => ({
+    name: `${set.metadata.name}-${startOf(set) + from + i}`,
+  }));
+  const saw = entriesOf(existing.length > replicas ? existing.slice(-3) : existing.slice(from), (pod) =>
+    isInRange(set, ordinalOf(set, pod))
+      ? readinessEntry(pod)
+      : { name: pod.metadata.name ?? '', mark: 'miss' },
+  );
+  return listReason(rule, set, { first, count: replicas }, { ...saw, count: existing.length });
+}
+
 function syncStatefulSet(set: StatefulSet, owned: OwnedPods, view: View<StatefulSetMemory>): Plan {
   const { template, minReadySeconds = 0, replicas = 1 } = set.spec;
   const { currentRevision, collisionCount = 0, availableReplicas = 0 } = set.status ?? {};
@@ -302,14 +325,19 @@ function syncStatefulSet(set: StatefulSet, owned: OwnedPods, view: View<Stateful
     unixUs: view.epochSeconds * 1_000_000 + view.nowUs,
   };
   const isRipening = minReadySeconds > 0 && owned.ready > availableReplicas;
+  const steps = set.metadata.deletionTimestamp ? [] : plan(sync);
+  const isActing = steps.some(({ actions }) => actions.length > 0);
   return {
     batches: [
       { actions: history.actions },
-      ...(set.metadata.deletionTimestamp ? [] : plan(sync)),
+      ...steps,
       { actions: statusActions(sync), when: 'always' },
       { actions: cleanUp(sync, history.old) },
     ],
     saw: [`${owned.active}/${replicas} Pods, ${owned.ready} ready`],
+    reason: isActing ? ordinalsReason(sync, 'ordinals') : undefined,
+    wait:
+      !isActing && owned.active < replicas && owned.active > 0 ? ordinalsReason(sync, 'order') : undefined,
     ...(isRipening ? { requeueAfterInUs: minReadySeconds * 1_000_000 } : {}),
   };
 }

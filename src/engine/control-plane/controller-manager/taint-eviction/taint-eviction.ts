@@ -6,6 +6,7 @@ import { tolerates } from '../../../../kube/pods/tolerations.ts';
 import type { Node, Taint } from '../../../../kube/types/node.ts';
 import type { Pod, Toleration } from '../../../../kube/types/pod.ts';
 import { type Condition, jsonEqual, splitKey } from '../../../../kube/json/value.ts';
+import type { Reason } from '../../../../protocol/reason.ts';
 import {
   type Action,
   type Answer,
@@ -18,6 +19,7 @@ import {
 } from '../../../client-go/controller.ts';
 import type { EventSpec } from '../../../client-go/event-recorder.ts';
 import { type Change, type InformerSet, storeOf } from '../../../client-go/informer.ts';
+import { amountReason, entriesOf, listReason } from '../../../client-go/reasons.ts';
 import { NO_PODS_ON_NODES, podsOnNode, type PodsOnNodes, withPodChange } from '../pods-on-nodes.ts';
 
 /** A Pod whose time on its node runs out. */
@@ -117,7 +119,14 @@ function reconcile(key: string, view: View<TaintEvictionMemory>): Plan {
   const old = memory.evictions.get(key);
   const sinceUs = old?.sinceUs ?? nowUs;
   const dueUs = sinceUs + seconds * 1_000_000;
-  if (dueUs <= nowUs) return evict(key);
+  const elapsed = Math.round((nowUs - sinceUs) / 1_000_000);
+  if (dueUs <= nowUs)
+    return evict(
+      key,
+      seconds > 0
+        ? amountReason('toleration', `pods/${key}`, seconds, elapsed)
+        : taintReason(key, pod, taints),
+    );
   const saw = [`may stay for ${seconds} s`];
   const requeueAfterInUs = dueUs - nowUs;
   if (old?.dueUs === dueUs) return { batches: [], saw, requeueAfterInUs };
@@ -126,8 +135,22 @@ function reconcile(key: string, view: View<TaintEvictionMemory>): Plan {
     batches: [],
     saw,
     requeueAfterInUs,
+    wait: amountReason('toleration.wait', `pods/${key}`, seconds, elapsed, { untilUs: dueUs }),
     remember: { pods: memory.pods, evictions } satisfies TaintEvictionMemory,
   };
+}
+
+function taintReason(key: string, { spec: { tolerations = [] } }: Pod, taints: readonly Taint[]): Reason {
+  const untolerated = taints.filter((taint) => secondsToStay([taint], tolerations) === 0);
+  return listReason(
+    'taint',
+    `pods/${key}`,
+    entriesOf(tolerations, ({ key: name = '*' }) => ({ name: name.replace('node.kubernetes.io/', '') })),
+    entriesOf(untolerated, ({ key: name, value }) => ({
+      name: value ? `${name}=${value}` : name,
+      mark: 'miss',
+    })),
+  );
 }
 
 function podAction(key: string, method: Action['method'], subresource = ''): Action {
@@ -137,8 +160,9 @@ function podAction(key: string, method: Action['method'], subresource = ''): Act
 }
 
 /** The Pod's time is over: it is read, marked as a target, and deleted. Models addConditionAndDeletePod. */
-function evict(key: string): Plan {
+function evict(key: string, reason: Reason): Plan {
   return {
+    reason,
     batches: [{ actions: [podAction(key, 'GET')] }],
     saw: ['does not tolerate a taint any longer'],
     events: [evictionEvent(key, 'Marking for deletion Pod')],

@@ -10,6 +10,7 @@ import {
   type Plan,
   type View,
 } from '../../../client-go/controller.ts';
+import { amountReason } from '../../../client-go/reasons.ts';
 
 interface Job extends KubeObject {
   readonly spec?: { readonly ttlSecondsAfterFinished?: number };
@@ -53,7 +54,12 @@ function proceed(key: string, view: View<null>, _then: unknown, [answer]: readon
     preconditions: { uid: job.metadata.uid },
     propagationPolicy: 'Foreground',
   };
-  return { batches: [{ actions: [jobAction(key, 'DELETE', options)] }], saw: [] };
+  const seconds = job.spec?.ttlSecondsAfterFinished ?? 0;
+  return {
+    batches: [{ actions: [jobAction(key, 'DELETE', options)] }],
+    saw: [],
+    reason: amountReason('ttl', job, seconds, seconds),
+  };
 }
 
 export const ttlAfterFinishedController: Controller<null> = {

@@ -1,0 +1,142 @@
+/** A kubelet's Reason, inside its node and above the container that it is about. */
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { Reason } from '../../../protocol/reason.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { type Box, column, row, SPACER, text } from '../../diagram/box.ts';
+import { bottomOf, centreOf, point } from '../../diagram/geometry.ts';
+import { elide, wrapText } from '../../diagram/measure-text.ts';
+import { nodePanel, panel, titleRow } from '../../forms/parts/panels.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { StoryStep } from '../../narration/story-step.ts';
+import {
+  centred,
+  code,
+  INK,
+  inkOf,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
+import { reasonBox } from '../../shapes/control-plane/reason.ts';
+import { cueOf, type Drawing } from '../../shapes/sketch.ts';
+import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
+import { blockLook, openPodShape } from '../../shapes/things/pod.ts';
+import { viewOf } from '../../story/motions/reasons.ts';
+import { type DrawnStep, isStageStep } from '../../story/stage-step.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { clusterAt, drawPlaces } from '../parts/places.ts';
+
+/** The folded client and control plane, with their gaps. */
+const FOLDED_WIDTH = { roomy: 350, low: 250 } as const;
+const DRAWING_IN_SECONDS = 3;
+
+/** The kubelet's own words. */
+function messageBox(message: string, { label, gap }: Scale, width: number): Box {
+  const font = { size: label, colour: inkOf(TONES.bad), isMono: true };
+  return column(
+    {
+      id: 'message',
+      padding: gap,
+      paint: surface(tint(TONES.bad, 0.08)),
+      cue: cueOf({ index: 1, count: 2 }),
+    },
+    ...wrapText(message, font, width - 2 * gap, 3).map((line) => text(line, font)),
+  );
+}
+
+function podBox(
+  { subject, rule, params = {} }: Reason,
+  pod: Pod,
+  colour: string,
+  scale: Scale,
+  isNarrow: boolean,
+): Box {
+  const { paint, ink } = blockLook({ state: rule === 'probe' ? 'ready' : 'failing' }, colour);
+  const container = String(params['container'] ?? pod.spec.containers[0]?.name);
+  return row(
+    { ...openPodShape(subject, colour), gap: scale.gap, padding: scale.gap * 1.5 },
+    word('Pod', scale.label, 'var(--t2)'),
+    code(elide(pod.metadata.name ?? '', isNarrow ? 14 : 24), scale.subject, inkOf(colour)),
+    SPACER,
+    centred(
+      { id: 'container', grow: 3, padding: scale.gap, paint },
+      code(elide(container, 14), scale.subject, ink),
+    ),
+  );
+}
+
+const drawingOf =
+  (reason: Reason, pod: Pod, cluster: Snapshot, t: Translate): Drawing =>
+  (sketch) => {
+    const { scale, area, isNarrow } = sketch;
+    const { rule, params: { message = '', request = '' } = {} } = reason;
+    const isRoomy = area.width >= 1000;
+    const width =
+      (isNarrow ? area.width : area.width - FOLDED_WIDTH[isRoomy ? 'roomy' : 'low']) - 4 * scale.padding - 4;
+    const view = viewOf(reason, cluster, t);
+    const node = pod.spec.nodeName ?? '';
+    const kubelet = panel(
+      { id: 'kubelet', grow: 1 },
+      scale,
+      titleRow('kubelet', 'kubelet', scale),
+      reasonBox(view, scale, width, cueOf({ index: 1, count: 2 })),
+      message !== '' && messageBox(String(message), scale, width),
+    );
+    const open = nodePanel(
+      node,
+      scale,
+      { grow: 1 },
+      kubelet,
+      row({ height: scale.label + 34 }),
+      podBox(reason, pod, view.colour, scale, isNarrow),
+    );
+    const client = row(
+      {
+        id: 'client',
+        padding: [6, isRoomy ? 12 : 6],
+        justify: 'centre',
+        paint: panelPaint({ emphasis: 'muted' }),
+      },
+      panelTitle('client', isRoomy || isNarrow ? 'kubectl' : '', 14, { colour: QUIET }),
+    );
+    drawPlaces(sketch, { cluster, t, client, inlet: 12, outlet: 16, nodes: new Map([[node, open]]) });
+    const [top, target] = [bottomOf(sketch.rectOf('kubelet')), sketch.rectOf('container')];
+    const [{ x }, y, half] = [
+      centreOf(target),
+      top + (scale.label + 34) / 2 + scale.gap,
+      Math.min(target.width / 2 - 8, scale.subject * 5.5),
+    ];
+    const verb =
+      rule === 'probe'
+        ? elide(String(request), isNarrow ? 12 : 18)
+        : t(`reason.${rule === 'mount' ? 'mount' : 'containers'}.verb`);
+    const [there, back] = [x - half, x + half * (isNarrow ? 0.4 : 0.8)];
+    sketch.trail('try', [point(there, top), point(there, target.y)], {
+      verb,
+      colour: INK,
+      index: 0,
+      count: 2,
+      at: point(there, y),
+    });
+    sketch.trail('result', [point(back, target.y), point(back, top)], {
+      verb: t('reason.fails'),
+      colour: TONES.bad,
+      index: 1,
+      count: 2,
+      at: point(back, y),
+    });
+  };
+
+/** Any other step stays as it is. */
+export function withKubeletReason(step: StoryStep, trace: TraceWindow, t: Translate): StoryStep | DrawnStep {
+  if (!isStageStep(step) || step.reason === undefined) return step;
+  const { pose: _pose, poseBefore: _poseBefore, opening: _opening, reason, ...rest } = step;
+  const cluster = clusterAt(trace, step.standUs);
+  const pod = cluster.index.get<Pod>(reason.subject);
+  return pod
+    ? { ...rest, subjects: [], motionInSeconds: DRAWING_IN_SECONDS, draw: drawingOf(reason, pod, cluster, t) }
+    : step;
+}

@@ -1,0 +1,109 @@
+import { expect, test } from 'vitest';
+import { textsOf } from '../../diagram/testing/frame-problems.ts';
+import { loadCatalog } from '../../kit/catalog.ts';
+import { translatorFor } from '../../kit/i18n.ts';
+import { openStoryHarness } from '../../narration/story/testing/story-harness.ts';
+import type { StoryStep } from '../../narration/story-step.ts';
+import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
+import { replayFrameOf } from '../../pictures/replay/layout.ts';
+import { perform } from '../../scene/testing/cases.ts';
+import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
+import { isDrawnStep, isStageStep } from '../../story/stage-step.ts';
+import { actionStory } from '../action-story.ts';
+
+await loadCatalog('zh-CN');
+
+const [english, chinese] = [translatorFor('en'), translatorFor('zh-CN')];
+const harness = openStoryHarness(42, 'standard+dns+fast-metrics');
+
+const pod = (name: string, container: string, rest = '') =>
+  `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {${rest} containers: [{name: app, image: "nginx:1.27", ${container}}]}}`;
+const template = (name: string, container = '') =>
+  `selector: {matchLabels: {app: ${name}}}, template: {metadata: {labels: {app: ${name}}}, spec: {containers: [{name: app, image: "nginx:1.27", ${container}}]}}`;
+
+const FILES = {
+  'live.yaml': pod('live', 'livenessProbe: {httpGet: {path: /healthz, port: 80}, periodSeconds: 2}'),
+  'mount.yaml': pod(
+    'mount',
+    'volumeMounts: [{name: config, mountPath: /c}]',
+    'volumes: [{name: config, configMap: {name: settings}}],',
+  ),
+  'db.yaml': `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {replicas: 2, ${template('db', 'readinessProbe: {tcpSocket: {port: 1}}')}}}`,
+  'agent.yaml': `{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent}, spec: {${template('agent')}}}`,
+  'claim.yaml':
+    '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: files}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}',
+  'crd.yaml': `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: databases.example.com},
+    spec: {group: example.com, scope: Namespaced, names: {plural: databases, kind: Database},
+    versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}`,
+  'orders.yaml': '{apiVersion: example.com/v1, kind: Database, metadata: {name: orders}}',
+};
+
+const CASES: readonly { readonly before?: string; readonly line: string; readonly shows: RegExp }[] = [
+  {
+    line: 'kubectl create deployment web --image=nginx:1.27 --replicas=2',
+    shows: /nginx:1\.27[^]*no ReplicaSet/,
+  },
+  { line: 'kubectl expose deployment web --port=80', shows: /app=web[^]*2 Pods match/ },
+  {
+    line: 'kubectl scale deployment web --replicas=1',
+    shows: /Deployment\n1\n[^]*set it to 1[^]*ReplicaSet\n2/,
+  },
+  {
+    before: 'kubectl rollout pause deployment web',
+    line: 'kubectl set image deployment/web nginx=nginx:1.26',
+    shows: /nginx:1\.26[^]*paused[^]*nginx:1\.27/,
+  },
+  { line: 'kubectl delete deployment web', shows: /owner reference\nweb\nDeployment[^]*not found/ },
+  {
+    before: `kubectl create deployment busy --image=busybox:1.36 -- sh -c 'while true; do :; done'; kubectl set resources deployment busy --requests=cpu=100m --limits=cpu=200m; sleep 45`,
+    line: 'kubectl autoscale deployment busy --cpu=50% --max=2',
+    shows: /target cpu\n50%[^]*scale to 2[^]*measured average\n\d{3}%/,
+  },
+  {
+    before: 'kubectl delete deployment,hpa busy',
+    line: 'kubectl apply -f live.yaml',
+    shows: /fewer than 3 failures[^]*404\n404\n404[^]*GET \/healthz/,
+  },
+  {
+    before: 'kubectl delete pod live',
+    line: 'kubectl apply -f mount.yaml',
+    shows: /cannot mount[^]*configmap "settings" not found/,
+  },
+  {
+    line: 'kubectl create deployment typo --image=nginx:nope',
+    shows: /nginx:nope[^]*ErrImagePull[^]*not found/,
+  },
+  { line: 'kubectl apply -f db.yaml', shows: /db-0\ndb-1[^]*wait for it[^]*db-0\nNotReady/ },
+  { line: 'kubectl apply -f agent.yaml', shows: /eligible nodes\nnode-1\nnode-2\nnode-3/ },
+  { line: 'kubectl apply -f claim.yaml', shows: /1Gi[^]*wait for a Pod/ },
+  {
+    before: 'kubectl apply -f crd.yaml',
+    line: 'kubectl apply -f orders.yaml',
+    shows: /Database[^]*no controller/,
+  },
+  {
+    line: 'kubectl create cronjob night --image=busybox:1.36 --schedule="0 3 * * *" -- date',
+    shows: /03:00[^]*not due yet/,
+  },
+  {
+    line: 'kubectl create cronjob tick --image=busybox:1.36 --schedule="* * * * *" -- date',
+    shows: /(\d\d:\d\d)[^]*a run is due[^]*\1/,
+  },
+];
+
+function textOf(step: StoryStep): string {
+  if (isDrawnStep(step)) return textsOf(drawingFrameOf(step.draw, AREAS.wide, true)).join('\n');
+  return isStageStep(step) ? textsOf(replayFrameOf(step.pose(), AREAS.wide)).join('\n') : '';
+}
+
+test.each(CASES)('$line shows what was compared', ({ before, line, shows }) => {
+  if (before !== undefined) perform(harness, before, FILES);
+  const action = perform(harness, line, FILES);
+  const { trace } = harness;
+  const steps = actionStory(trace, action, english);
+  expect(steps.map(textOf)).toContainEqual(expect.stringMatching(shows));
+  expect([
+    ...storyProblems(trace, steps, english),
+    ...storyProblems(trace, actionStory(trace, action, chinese), chinese),
+  ]).toEqual([]);
+});

@@ -1,0 +1,194 @@
+/** Puts a Reason from the engine into words and shapes. It compares nothing itself. */
+import { formatSeconds } from '../../../kube/notation/time.ts';
+import {
+  type AmountReason,
+  countOf,
+  type Entries,
+  isListReason,
+  type Reason,
+} from '../../../protocol/reason.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import en from '../../kit/i18n/en/reason.json';
+import zhCN from '../../kit/i18n/zh-CN/reason.json';
+import type { Operand, ReasonView } from '../../shapes/poses/reason-pose.ts';
+import { registerCaptions } from '../texts.ts';
+import { shortImage, shortLabels } from './names.ts';
+
+registerCaptions(en, zhCN);
+
+type Shape = 'count' | 'usage' | 'timer' | 'clock' | 'tries';
+type Verdict = ReasonView['verdict'];
+type Operands = readonly [desired: Operand, actual: Operand];
+
+const SHAPES: Readonly<Record<AmountReason['rule'], Shape>> = {
+  pods: 'count',
+  replicas: 'count',
+  rollout: 'count',
+  history: 'count',
+  completions: 'count',
+  bounds: 'count',
+  failures: 'count',
+  backoff: 'timer',
+  deadline: 'timer',
+  ttl: 'timer',
+  heartbeat: 'timer',
+  toleration: 'timer',
+  'toleration.wait': 'timer',
+  schedule: 'clock',
+  'schedule.wait': 'clock',
+  usage: 'usage',
+  'usage.hold': 'usage',
+  probe: 'tries',
+};
+
+/** Any other rule has found a difference, and acts on it. */
+const VERDICTS: Readonly<Partial<Record<Reason['rule'], readonly [Verdict['symbol'], Verdict['tone']]>>> = {
+  completions: ['=', 'good'],
+  schedule: ['=', 'good'],
+  ttl: ['=', 'warning'],
+  adopt: ['=', 'good'],
+  volume: ['=', 'good'],
+  available: ['=', 'good'],
+  dependents: ['=', 'good'],
+  emptied: ['=', 'good'],
+  unused: ['=', 'good'],
+  failures: ['<', 'bad'],
+  deadline: ['=', 'bad'],
+  heartbeat: ['=', 'bad'],
+  toleration: ['=', 'bad'],
+  taint: ['≠', 'bad'],
+  probe: ['≠', 'bad'],
+  containers: ['≠', 'bad'],
+  mount: ['≠', 'bad'],
+  metrics: ['≠', 'bad'],
+  backoff: ['wait', 'warning'],
+  'schedule.wait': ['wait', 'warning'],
+  'toleration.wait': ['wait', 'warning'],
+  paused: ['wait', 'warning'],
+  suspended: ['wait', 'warning'],
+  order: ['wait', 'warning'],
+  consumer: ['wait', 'warning'],
+  used: ['wait', 'warning'],
+};
+
+/** For the rule's texts. */
+export const paramsOf = ({
+  wanted,
+  saw,
+  params,
+  subject,
+}: Reason): Readonly<Record<string, string | number>> => ({
+  ...params,
+  wanted: countOf(wanted),
+  saw: countOf(saw),
+  name: subject.slice(subject.lastIndexOf('/') + 1),
+});
+
+/** Of the rule's texts. Some rules have variants. */
+export function prefixOf({ rule, params, wanted, saw }: Reason): string {
+  if (rule === 'probe') return `reason.probe.${params?.['probe']}`;
+  return rule === 'ordinals' && countOf(saw) >= countOf(wanted)
+    ? 'reason.ordinals.surplus'
+    : `reason.${rule}`;
+}
+
+/** As on the Pod's own card, without the names of its owners. */
+const shortName = (name: string): string =>
+  name.includes('=')
+    ? shortLabels(name)
+    : shortImage(name).replace(/^.+-[a-z\d]{8,10}-(?=[a-z\d]{5}$)/, 'Pod ');
+
+function clockOf(seconds: number, nowSeconds: number, note: string): Operand {
+  const [time, today] = [formatSeconds(seconds), formatSeconds(nowSeconds).slice(0, 10)];
+  const text = time.slice(11, 16);
+  return {
+    kind: 'clock',
+    text,
+    note: time.startsWith(today) ? note : time.slice(0, 10),
+    minutes: (seconds / 60) % 720,
+  };
+}
+
+function amountsOf({ rule, wanted, saw, params = {} }: AmountReason, t: Translate): Operands {
+  const slots = Math.max(wanted, saw);
+  const bar = (amount: number, text: string): Operand => ({
+    kind: 'bar',
+    text,
+    share: amount / (slots || 1),
+    limit: wanted / (slots || 1),
+  });
+  switch (SHAPES[rule]) {
+    case 'count':
+      return [
+        { kind: 'count', count: wanted, slots, limit: wanted },
+        { kind: 'count', count: saw, slots, limit: wanted },
+      ];
+    case 'usage':
+      return [bar(wanted, String(params['target'])), bar(saw, String(params['reading']))];
+    case 'timer':
+      return [
+        bar(wanted, t('stage.seconds', { seconds: wanted })),
+        bar(saw, t('stage.seconds', { seconds: saw })),
+      ];
+    case 'clock':
+      return [clockOf(wanted, saw, String(params['schedule'])), clockOf(saw, saw, t('reason.now'))];
+    case 'tries': {
+      const [, code = ''] = /statuscode: (\d+)/.exec(String(params['message'])) ?? [];
+      return [
+        {
+          kind: 'tries',
+          text: t('reason.probe.limit', { n: wanted }),
+          cells: Array.from({ length: Math.min(wanted, 99) }, (_, i) => String(i + 1)),
+        },
+        {
+          kind: 'tries',
+          text: t('reason.probe.streak', { n: saw }),
+          cells: Array.from({ length: Math.min(saw, 99) }, () => code),
+        },
+      ];
+    }
+  }
+}
+
+function listOf({ first, count }: Entries, empty: string, t: Translate): Operand {
+  const entries = first.map((entry) => ({
+    ...entry,
+    name: shortName(entry.name),
+  }));
+  const more = count > first.length ? t('reason.more', { n: count - first.length }) : '';
+  return { kind: 'list', entries, rest: count === 0 ? empty : more };
+}
+
+function verdictOf(reason: Reason): readonly [Verdict['symbol'], Verdict['tone']] {
+  const { rule, wanted, saw } = reason;
+  const sign = wanted < saw ? '<' : wanted > saw ? '>' : '=';
+  if (rule === 'usage') return [sign, 'warning'];
+  if (rule === 'usage.hold') return [sign, 'good'];
+  if (rule === 'endpoints') return countOf(saw) > 0 ? ['=', 'good'] : ['≠', 'warning'];
+  return VERDICTS[rule] ?? ['≠', 'warning'];
+}
+
+export function reasonView(reason: Reason, colour: string, t: Translate): ReasonView {
+  const params = paramsOf(reason);
+  const say = (part: string) => {
+    const code = [prefixOf(reason), `reason.${reason.rule}`]
+      .map((prefix) => `${prefix}.${part}`)
+      .find((one) => t.has(one));
+    return t.say({ code: code ?? `reason.${part}`, params });
+  };
+  const [desired, actual] = isListReason(reason)
+    ? [listOf(reason.wanted, say('nothing'), t), listOf(reason.saw, say('none'), t)]
+    : amountsOf(reason, t);
+  const [symbol, tone] = verdictOf(reason);
+  return {
+    kind: 'reason',
+    colour,
+    desired: {
+      title: t('reason.desired'),
+      source: t(`reason.${reason.rule}.wanted`, params),
+      operand: desired,
+    },
+    actual: { title: t('reason.actual'), source: t(`reason.${reason.rule}.saw`, params), operand: actual },
+    verdict: { symbol, tone, finding: say('finding'), action: say('action') },
+  };
+}
