@@ -2,11 +2,9 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { lookupTable } from '../../../base/lookup.ts';
 import { type Condition, jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
-import { nextTime, parseSchedule } from '../../../kube/notation/cron.ts';
 import { conditionOf } from '../../../kube/pods/pod-status.ts';
 import type { CronJob, Job } from '../../../kube/types/batch.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { EPOCH_SECONDS } from '../../../protocol/epoch.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import { qualifyKind } from '../../cluster-model/objects/qualify-kind.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
@@ -41,12 +39,12 @@ const isJobDue: Rule = (touched, moment, isBlocked) => {
   return (active > 0 && !isBlocked) || (failed > 0 && givesUpSoon) || isMoving(moment);
 };
 
-const isFirstRunDue: Rule = ({ object, writes: [{ event }] }, moment) => {
-  const { schedule, timeZone, suspend } = (object as CronJob).spec;
-  const times = parseSchedule(timeZone && !schedule.includes('TZ') ? `TZ=${timeZone} ${schedule}` : schedule);
-  const next =
-    suspend || 'error' in times ? undefined : nextTime(times, EPOCH_SECONDS + event.atUs / SECOND_IN_US);
-  return next !== undefined && isAhead(moment, (next - EPOCH_SECONDS) * SECOND_IN_US);
+const isFirstRunDue: Rule = ({ writes: [{ event, key }] }, moment) => {
+  const wait = moment.trace
+    .eventsBetween(event.atUs, event.atUs + SECOND_IN_US)
+    .flatMap(({ reasons = [] }) => reasons)
+    .findLast(({ reason }) => reason.subject === key);
+  return isAhead(moment, wait?.reason.untilUs);
 };
 
 const isReadingDue: Rule = ({ object, writes: [first] }, moment) => {

@@ -128,6 +128,7 @@ test('a claim that names its volume gets that or none', () => {
       batches: [],
       requeueAfterInUs: 15 * SECOND,
       saw: ['no volume yet'],
+      wait: expect.objectContaining({ rule: 'unbound', subject: 'persistentvolumeclaims/default/data' }),
     },
   );
   const small = plan('default/data', {
