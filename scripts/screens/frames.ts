@@ -1,8 +1,6 @@
 /** `npm run frames` renders the frames of replays and lessons onto contact sheets, without building or opening the page. */
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { createElement as h } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
 import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
 import { formNamed } from '../../src/ui/forms/catalog.ts';
 import { loadCatalog } from '../../src/ui/kit/catalog.ts';
@@ -11,22 +9,27 @@ import { actionStory } from '../../src/ui/replay/action-story.ts';
 import { type Case, CASES, playCase } from '../../src/ui/scene/testing/cases.ts';
 import { SCENE_EXAMPLES, type SceneExample } from '../../src/ui/scene/testing/examples.ts';
 import { playScene } from '../../src/ui/scene/testing/scene-harness.ts';
-import { openBlankPage } from '../browser/blank-page.ts';
 import { findLesson, lessonFolders, readLessonAt } from '../build/lesson-files.ts';
-import type { CaptionedClip } from './clip-pictures.ts';
+import { type Figure, type FigurePage, openFigurePage } from './figure-page.ts';
 import { loadStepPictures } from './load-step-pictures.ts';
-import type { StepPicture } from './step-pictures.ts';
+import { openCheckout } from './sample/checkout.ts';
+import { readCourse } from './sample/course.ts';
+import { drawCommands } from './sample/draw.ts';
+import { saveSample } from './sample/save-sample.ts';
 
 const FOLDER = '.cache/frames';
+const ROOT = join(import.meta.dirname, '../..');
+const SAMPLE_PRESET = 'standard+dns+fast-metrics';
 const FILM = [0.1, 0.2, 0.4, 0.6, 0.8, 1];
 const SHEET_WIDTH_MAX = 2800;
 
 const COMMAND = {
   name: 'npm run frames --',
   operands:
-    "[case]... | 'command'... | lessons [id | file]... | forms [name]... | pods [example]... | architecture [layer | tour]...",
+    "[case]... | 'command'... | lessons [id | file]... | forms [name]... | pods [example]... | architecture [layer | tour]... | sample seed folder...",
   description:
     `Render the steps of a replay onto a contact sheet in ${FOLDER}. Of several commands, the last one is replayed. ` +
+    '"sample" replays 40 random commands from the Markdown of the courses in the folders. ' +
     `Fails if anything is cut, covered or too small. The cases are: ${Object.keys(CASES).join(', ')}.`,
   flags: [
     {
@@ -38,6 +41,7 @@ const COMMAND = {
     { name: 'files', value: 'FOLDER', description: 'The files that commands can read.' },
     { name: 'last', value: 'N', description: 'Replay the last N commands.' },
     { name: 'seeds', value: 'N,N', description: 'The random apps that forms draw. The default is 3.' },
+    { name: 'only', value: 'N,N', description: 'Replay only these commands of a sample.' },
     { name: 'expand', value: 'STEP', description: 'Render the details of one step, counted from 1.' },
     { name: 'dark', description: 'Use the dark theme.' },
     { name: 'chinese', description: 'Use Chinese.' },
@@ -73,15 +77,7 @@ const { architectureClips, clipPictures, formPictures, lessonPictures, stepPictu
   await loadStepPictures();
 const settings = { t, area, shares: values.film ? FILM : [1] };
 
-type Picture = StepPicture<CaptionedClip['step']>;
-
-function figureOf({ step: { what, why }, svg, problems }: Picture): string {
-  for (const problem of problems) console.log(`    ${t.say(what)} ${problem}`);
-  if (problems.length > 0) process.exitCode = 1;
-  return `<figure>${svg}${renderToStaticMarkup(h('figcaption', null, h('b', null, t.say(what)), t.say(why)))}</figure>`;
-}
-
-type Sheet = readonly [name: string, draw: () => Promise<readonly Picture[]> | readonly Picture[]];
+type Sheet = readonly [name: string, draw: () => Promise<readonly Figure[]> | readonly Figure[]];
 
 function replaySheet([name, example]: readonly [string, Case]): Sheet {
   return [
@@ -145,36 +141,45 @@ const makers = new Map<
   ['pods', podSheets],
   ['architecture', architectureSheets],
 ]);
-const sheets = (await makers.get(first)?.(names)) ?? chooseCases().map(replaySheet);
-const { page, close } = await openBlankPage();
-try {
-  await page.addStyleTag({
-    content: `main { display: inline-grid; grid-template-columns: repeat(${Math.max(1, Math.min(4, Math.floor(SHEET_WIDTH_MAX / area.width)))}, ${area.width}px); gap: 8px; background: #777 }
-      figure { margin: 0; background: var(--bg) }
-      figcaption { padding: 8px 16px; background: var(--s1); font-size: 16px; line-height: 1.3 }
-      b { display: block; font-size: 22px; font-weight: 600 }`,
-  });
-  for (const [name, draw] of sheets) {
-    console.log(`${FOLDER}/${name}.png`);
-    await page.evaluate(
-      ([figures, theme, lang]) => {
-        Object.assign(document.documentElement, { lang }).dataset['theme'] = theme;
-        document.body.innerHTML = `<main>${figures}</main>`;
-      },
-      [
-        (await draw()).map(figureOf).join('') || 'No step is in the Cluster view.',
-        values.dark ? 'dark' : 'light',
-        t.locale,
-      ],
-    );
-    const path = join(import.meta.dirname, '../..', FOLDER, name);
-    await page.locator('main').screenshot({ path: `${path}.png` });
-    rmSync(path, { recursive: true, force: true });
-    for (const [i, figure] of (values.each ? await page.locator('figure').all() : []).entries())
-      await figure.screenshot({ path: join(path, `${i + 1}.png`) });
-  }
-} finally {
-  await close();
+
+async function withPage(columns: number, use: (page: FigurePage) => Promise<void>): Promise<void> {
+  const page = await openFigurePage(settings, columns, values.dark ? 'dark' : 'light');
+  await use(page).finally(page.close);
 }
+
+const saveSheets = (sheets: readonly Sheet[]): Promise<void> =>
+  withPage(Math.max(1, Math.min(4, Math.floor(SHEET_WIDTH_MAX / area.width))), async (page) => {
+    for (const [name, draw] of sheets) {
+      console.log(`${FOLDER}/${name}.png`);
+      const path = join(ROOT, FOLDER, name);
+      await page.save(`${path}.png`, await draw());
+      rmSync(path, { recursive: true, force: true });
+      if (values.each) await page.saveEach(path);
+    }
+  });
+
+function sampleCourses([seed = '', ...folders]: readonly string[]): Promise<void> {
+  if (!/^\d+$/.test(seed) || folders.length === 0)
+    exitWithUsage(COMMAND, 'sample takes a number as its seed, and the folders of the courses.');
+  const missing = folders.find((folder) => !statSync(folder, { throwIfNoEntry: false })?.isDirectory());
+  if (missing !== undefined) exitWithUsage(COMMAND, `There is no folder "${missing}".`);
+  const courses = folders.map((folder) => readCourse(openCheckout(folder)));
+  const empty = courses.find(({ commands }) => commands.length === 0);
+  if (empty) exitWithUsage(COMMAND, `There are no commands in "${empty.checkout.name}".`);
+  const only = values.only?.split(',').map(Number);
+  const chosen = drawCommands(courses, Number(seed))
+    .map((command, i) => [i + 1, command] as const)
+    .filter(([number]) => only?.includes(number) ?? true);
+  if (chosen.length === 0) exitWithUsage(COMMAND, `The sample has no command "${values.only}".`);
+  // A part of a sample must not replace the whole.
+  const folder = join(ROOT, FOLDER, `sample-${seed}${only ? '-part' : ''}`);
+  const preset = values.preset ?? SAMPLE_PRESET;
+  return withPage(1, (page) =>
+    saveSample(new Map(chosen), { ...settings, picturesOf: stepPictures, page, folder, preset }),
+  );
+}
+
+if (first === 'sample') await sampleCourses(names);
+else await saveSheets((await makers.get(first)?.(names)) ?? chooseCases().map(replaySheet));
 // A session that was opened keeps its timers.
 process.exit();
