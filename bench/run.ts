@@ -14,6 +14,7 @@ const BENCHES: readonly (readonly [name: string, run: Bench])[] = [
   ['seek', () => runBundled('seek')],
   ['network', () => runBundled('network')],
   ['fault-tests', () => runBundled('fault-tests')],
+  ['replay', () => runBundled('replay')],
   ['bundle', async () => (await import('./bundle.ts')).run()],
   ['first-load', async () => (await import('./page.ts')).runFirstLoad()],
   ['memory', async () => (await import('./page.ts')).runMemory()],
