@@ -146,6 +146,20 @@ const frameProblems = ({ action, steps }: Replayed): readonly string[] => [
   ...storyProblems(trace, actionStory(trace, action, zhCN), zhCN),
 ];
 
+/** The writes that need no Reason, as `SENDER KEY`. */
+const WITHOUT_REASON: Readonly<Record<string, RegExp>> = {
+  'the scheduler records its whole Decision instead': /^kube-scheduler/,
+  'a kubelet only reports the state of its node': /^kubelet\/\S+ nodes\//,
+  'the user decides, or kube-apiserver does as part of the request': /^kube(?:ctl|-apiserver)/,
+};
+
+const reasonProblems = ({ writes }: Replayed): readonly string[] =>
+  writes
+    .filter(({ request }) => request.reason === undefined)
+    .map(({ request, key, user }) => `${request.from} ${key} (${user})`)
+    .filter((write) => !Object.values(WITHOUT_REASON).some((exemption) => exemption.test(write)))
+    .map((write) => `${write} has no Reason`);
+
 /** Each returns what is wrong with a replay. */
 const CHECKS: readonly ((replayed: Replayed) => readonly string[])[] = [
   ({ steps }) =>
@@ -153,6 +167,7 @@ const CHECKS: readonly ((replayed: Replayed) => readonly string[])[] = [
   exitCodeProblems,
   stateProblems,
   outcomeProblems,
+  reasonProblems,
   frameProblems,
 ];
 
