@@ -5,6 +5,7 @@ import type { Frame, Target as FrameTarget, Wire } from '../diagram/frame.ts';
 import { overlaps, type Rect } from '../diagram/geometry.ts';
 import { subjectAttribute } from '../kit/subject.ts';
 import { useSession } from '../session/hooks.ts';
+import { openDiagnosis } from '../widgets/diagnosis/open-diagnosis.ts';
 import { showTrafficDiagnosis } from '../widgets/diagnosis/use-traffic-diagnosis.ts';
 import type { Pair } from '../cluster-model/components/severed.ts';
 import { selectOnScene } from './input/open-menu.ts';
@@ -45,6 +46,11 @@ function Button({ target, actions, ...shape }: ButtonProps) {
     keys,
     onClick: target.isDiagnosed ? (event: MouseEvent) => showTrafficDiagnosis(session, event) : undefined,
   };
+  const diagnose = (event: MouseEvent) => {
+    // A click that reaches the map clears the selection.
+    event.stopPropagation();
+    openDiagnosis(session, id);
+  };
   switch (kind) {
     case 'part':
       return <PartTarget {...own} part={id} />;
@@ -71,14 +77,15 @@ function Button({ target, actions, ...shape }: ButtonProps) {
         />
       );
     case 'toggle':
+    case 'diagnosis':
       return (
         <g
           role="button"
           tabIndex={-1}
           className={css.target}
           aria-label={label}
-          data-focus={id}
-          onClick={() => actions?.toggle(id)}
+          data-focus={kind === 'toggle' ? id : kind}
+          onClick={kind === 'toggle' ? () => actions?.toggle(id) : diagnose}
         >
           <title>{label}</title>
           {shape.children}

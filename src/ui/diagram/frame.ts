@@ -45,7 +45,7 @@ export type Paint =
 
 /** What a box or a wire stands for. Screen readers get its label. An `image` and a `group` cannot be selected. */
 export interface Target {
-  readonly kind: 'part' | 'object' | 'record' | 'pod' | 'link' | 'toggle' | 'image' | 'group';
+  readonly kind: 'part' | 'object' | 'record' | 'pod' | 'link' | 'toggle' | 'diagnosis' | 'image' | 'group';
   readonly id: string;
   readonly label: string;
   /** All the subjects that it draws, if they differ from its id. */
