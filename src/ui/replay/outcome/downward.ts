@@ -2,13 +2,12 @@
 import { type Box, column, row } from '../../diagram/box.ts';
 import { bottomOf, point, rect, rightOf } from '../../diagram/geometry.ts';
 import { measureText } from '../../diagram/measure-text.ts';
-import { outcomeMark } from '../../forms/parts/marks.ts';
 import { bold, centred, type Scale } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
 import { panelPaint } from '../../shapes/things/panel.ts';
 import { narrowSlotBox } from './cards.ts';
-import { foldingsOf, type Hop, type Stage, titleOf } from './path.ts';
+import { type Stage, times } from './path.ts';
 import {
   blocksBox,
   drawLine,
@@ -19,12 +18,14 @@ import {
   type Outcome,
   overflow,
   podsOf,
-  spanOfHop,
+  cueOfSlot,
   stagePaint,
+  stationsOf,
   stopMark,
   verdictBox,
+  workLabel,
 } from './pieces.ts';
-import { slotsOf } from './slots.ts';
+import { type Slot, slotsOf } from './slots.ts';
 import { type Axis, packed, type Span, stretched } from './spread.ts';
 
 const HEADER = 26;
@@ -32,6 +33,8 @@ const SERVER_WIDTH = 18;
 const SMALLEST = 13;
 /** A path of at most this many stages has room for notes. */
 const SHORT_PATH = 3;
+/** How many cards a stack shows. Only the smallest text size tries the later ones. */
+const STACK_SIZES = [6, 5, 3, 2];
 
 interface Columns {
   readonly actor: number;
@@ -45,23 +48,25 @@ function actorBox(stage: Stage, id: string, { actor: width, scale }: Columns, ou
   const pods = blocksBox(podsOf(stage, outcome), size);
   const hasNote =
     stage.hops.length === 0 || stage.isStop === true || outcome.path.stages.length <= SHORT_PATH;
-  const title = titleOf(stage);
+  const [name = '', ...others] = stage.names;
+  const title = others.length > 0 ? `${name} +${others.length}` : times(name, stage.nodes?.length ?? 1);
   const fits = title.split(' ').every((part) => measureText(part, { size, isBold: true }) <= width - 6);
   return centred(
     { id, paint: stagePaint(stage, outcome), padding: 3, gap: 2 },
     linesBox(title, width - 6, { size: fits ? size : SMALLEST, isBold: true }, { max: 3 }),
-    work && hopLabel(work, outcome, scale),
+    work && workLabel(work, width - 6, outcome, scale),
     row(
       { gap: 4 },
       stopMark(stage, outcome, size + 2),
       pods ||
         (hasNote &&
           stage.place !== 'client' &&
+          stage.note !== '' &&
           linesBox(
             stage.note,
             width - (stage.isStop ? size + 12 : 6),
             { size: SMALLEST, colour: noteColourOf(stage, outcome) },
-            { max: 3 },
+            { max: 5 },
           )),
     ),
   );
@@ -72,25 +77,18 @@ function idOf({ place }: Stage, i: number, stages: readonly Stage[]): string {
   return isFirst && ['client', 'controllers', 'scheduler'].includes(place) ? place : `actor:${i}`;
 }
 
-function planOf(stages: readonly Stage[], columns: Columns, outcome: Outcome) {
-  const { scale, record } = columns;
-  const slots = slotsOf(
-    stages.flatMap(({ hops }) => hops),
-    outcome,
-  );
-  const cards = slots.map((slot) => narrowSlotBox(slot, record - 10, scale.label, outcome.t));
+function planOf(slots: readonly Slot[], max: number, columns: Columns, outcome: Outcome) {
+  const [{ scale, record }, { stages }] = [columns, outcome.path];
+  const cards = slots.map((slot) => narrowSlotBox(slot, record - 10, scale.label, max, outcome.t));
   const actors = stages.map((stage, i) => actorBox(stage, idOf(stage, i, stages), columns, outcome));
-  const stations = stages.flatMap(({ hops }, actor): readonly { actor: number; hop: Hop | undefined }[] => {
-    const lines = hops.filter(({ kind }) => kind !== 'local');
-    return lines.length > 0 ? lines.map((hop) => ({ actor, hop })) : [{ actor, hop: undefined }];
-  });
+  const stations = stationsOf(stages, slots);
   const pitch = scale.label + 13;
   const axis: Axis = {
     inset: 11,
     margin: pitch / 2,
-    stations: stations.map(({ actor, hop }, i) => ({
+    stations: stations.map(({ stage, slot }, i) => ({
       clearance: i === 0 ? pitch / 2 : pitch,
-      boxes: [slots.findIndex(({ hops }) => hop !== undefined && hops.includes(hop)), actor],
+      boxes: [slot, stage ? stages.indexOf(stage) : -1],
     })),
     lanes: [cards, actors].map((boxes) => ({
       start: 0,
@@ -99,19 +97,20 @@ function planOf(stages: readonly Stage[], columns: Columns, outcome: Outcome) {
       sizes: boxes.map(({ height }) => height),
     })),
   };
-  return { slots, cards, actors, stations, axis };
+  return { cards, actors, stations, axis };
 }
 
 export function drawDownward(sketch: Sketch, outcome: Outcome): void {
   const { area } = sketch;
-  const size = Math.min(15, sketch.scale.label);
+  const size = Math.min(area.width < 500 ? 15 : 16, sketch.scale.label);
   const scale = { ...sketch.scale, subject: size, label: size };
-  const columns = { actor: area.width * 0.285, record: area.width * 0.32, scale };
+  const [actor, record] = outcome.path.stages.length > 1 ? [0.285, 0.32] : [0.2, 0.42];
+  const columns = { actor: area.width * actor, record: area.width * record, scale };
   const verdict = verdictBox(outcome, area.width, sketch);
   const [top, length] = [area.y + HEADER, area.height - HEADER - verdict.height - 11];
-  const plan = foldingsOf(outcome.path.stages, outcome.t)
-    .slice(0, size > SMALLEST ? 1 : undefined)
-    .map((stages) => planOf(stages, columns, outcome))
+  const slots = slotsOf(outcome.path, outcome.verdict, outcome);
+  const plan = STACK_SIZES.slice(0, size > SMALLEST ? 2 : undefined)
+    .map((max) => planOf(slots, max, columns, outcome))
     .find(({ axis }) => packed(axis).length <= length);
   if (plan === undefined) return overflow(sketch);
   const {
@@ -125,22 +124,21 @@ export function drawDownward(sketch: Sketch, outcome: Outcome): void {
   sketch.place('apiserver-name', bold('kube-apiserver', size), point(rightOf(server), area.y + 2), [1, 0]);
   for (const [i, card] of plan.cards.entries()) {
     const { from, to } = records[i] as Span;
-    const cue = spanOfHop(plan.slots[i]?.hops[0] as Hop, outcome)[1];
+    const cue = cueOfSlot(slots[i] as Slot, outcome);
     sketch.fill({ ...card, id: `slot:${i}`, cue }, rect(etcd.x + 5, top + from, card.width, to - from));
   }
-  for (const [i, actor] of plan.actors.entries()) {
+  for (const [i, panel] of plan.actors.entries()) {
     const { from, to } = panels[i] as Span;
-    sketch.fill(actor, rect(area.x, top + from, columns.actor, to - from));
+    sketch.fill(panel, rect(area.x, top + from, columns.actor, to - from));
   }
   for (const [i, { hop }] of plan.stations.entries()) {
     if (hop === undefined) continue;
     const y = top + (at[i] ?? 0);
     const [start, junction] = [point(area.x + columns.actor, y), point(server.x + SERVER_WIDTH / 2 - 2, y)];
-    const points = [start, hop.kind === 'rejected' ? junction : point(etcd.x + 5, y)];
+    const points = [start, point(etcd.x + 5, y)];
     drawLine(sketch, hop, outcome, { points: hop.kind === 'watch' ? points.toReversed() : points, junction });
     const shift = hop.kind === 'watch' ? 5 : 0;
     sketch.label(hopId(hop), hopLabel(hop, outcome, scale), point((start.x + server.x) / 2 + shift, y));
-    if (hop.kind === 'rejected') sketch.label(`cross:${hop.index}`, outcomeMark(false, 18), junction);
   }
   sketch.fill(verdict, rect(area.x, bottomOf(area) - verdict.height, area.width, verdict.height));
 }

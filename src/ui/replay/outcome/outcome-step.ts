@@ -1,9 +1,11 @@
 /** The last step of a command that writes: its whole path on one picture, with a verdict. */
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { isApiRequest, nearestCause, type Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { diagnosisAt } from '../../narration/diagnosis-at.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
+import { keysOf } from '../../story/motions/sender.ts';
 import type { Episode } from '../../story/select-motions.ts';
 import type { DrawnStep } from '../../story/stage-step.ts';
 import { MOTION_IN_US } from '../../story/steps.ts';
@@ -15,9 +17,24 @@ import { drawAcross } from './across.ts';
 import { drawDownward } from './downward.ts';
 import { pathOf } from './path.ts';
 import type { Outcome } from './pieces.ts';
+import { isDeletion, latestOf, uidOf } from './result.ts';
 import { verdictOf } from './verdict.ts';
 
-const MOTION_MAX_IN_SECONDS = 6;
+const MOTION_MAX_IN_SECONDS = 3;
+
+export interface StoryVerdict {
+  readonly state: 'ok' | 'waiting' | 'failed';
+  /** The objects that it is about, the decisive one first. A command's own error is about `commands/ID`. */
+  readonly keys: readonly string[];
+}
+
+interface OutcomeStep extends DrawnStep {
+  readonly verdict: () => StoryVerdict;
+}
+
+/** The verdict that a story's Outcome shows. Undefined if it has none, because its command writes nothing. */
+export const verdictOfStory = (steps: readonly StoryStep[]): StoryVerdict | undefined =>
+  (steps.at(-1) as Partial<OutcomeStep> | undefined)?.verdict?.();
 
 /** The story ends early if another command changes one of its objects. */
 function endOf({ trace, writes, untilUs }: Episode): number {
@@ -37,21 +54,32 @@ function withoutReleases(writes: readonly Write[]): Writes {
   return (others.some(({ isOwn }) => isOwn) ? others : writes) as Writes;
 }
 
+/** While objects are being deleted, a controller may briefly replace one whose owner is about to go too. */
+function withoutStopgaps(writes: Writes, cluster: Snapshot): Writes {
+  if (!writes.every((write) => !write.isOwn || isDeletion(write))) return writes;
+  const stopgaps = new Set(writes.filter((one) => !one.before && !latestOf(one, cluster)).map(uidOf));
+  return writes.filter((write) => write.isOwn || !stopgaps.has(uidOf(write))) as unknown as Writes;
+}
+
 /** Undefined until the rules of the diagnosis have been loaded. */
 function diagnosed(outcome: Outcome): Outcome | undefined {
   const { cluster, verdict, t } = outcome;
   if (verdict.concerns.length === 0) return outcome;
   const chains = diagnosisAt(cluster.trace, cluster.us)?.chains;
   if (chains === undefined) return undefined;
-  const [chain] = verdict.concerns.flatMap(
-    (key) => chains.find(({ affected }) => affected.includes(key)) ?? [],
-  );
-  if (chain === undefined || (chain.rootCause.isUnknown && verdict.message !== '')) return outcome;
-  const message = t.say(chain.rootCause.text).replaceAll('`', '');
-  return {
-    ...outcome,
-    verdict: { ...verdict, message, kind: verdict.kind === 'failed' ? 'failed' : 'waiting' },
-  };
+  const chainOf = (key: string) => chains.find(({ affected }) => affected.includes(key));
+  const key = verdict.concerns.find(chainOf);
+  const cause = key === undefined ? undefined : chainOf(key)?.rootCause;
+  if (key === undefined || cause === undefined) return outcome;
+  const isQuoted = cause.isUnknown && verdict.kind !== 'succeeded' && verdict.message !== '';
+  const message = isQuoted ? verdict.message : t.say(cause.text).replaceAll('`', '');
+  const kind = verdict.kind === 'failed' ? 'failed' : 'waiting';
+  return { ...outcome, verdict: { ...verdict, message, kind, diagnosed: key } };
+}
+
+function summaryOf({ verdict: { kind, concerns, diagnosed: key, trouble }, writes }: Outcome): StoryVerdict {
+  if (kind === 'succeeded') return { state: 'ok', keys: keysOf(writes.filter(({ isOwn }) => isOwn)) };
+  return { state: kind === 'failed' ? kind : 'waiting', keys: key && !trouble ? [key] : concerns };
 }
 
 /** `previous` is the step before it. The episode has at least one write. */
@@ -60,20 +88,20 @@ export function outcomeStep(
   command: Command | undefined,
   previous: StoryStep,
   t: Translate,
-): DrawnStep {
+): OutcomeStep {
   const endUs = endOf(episode);
-  const result = {
-    cluster: clusterAt(episode.trace, endUs),
-    writes: withoutReleases(episode.writes),
-    command,
-    t,
-  };
+  const cluster = clusterAt(episode.trace, endUs);
+  const result = { cluster, writes: withoutStopgaps(withoutReleases(episode.writes), cluster), command, t };
   const verdict = verdictOf(result);
   const outcome = { ...result, verdict, path: pathOf(result, verdict) };
   const [what, why, params] = verdict.caption;
   const standUs = Math.max(endUs, previous.standUs + MOTION_IN_US + 2);
   const subject = (verdict.trouble ?? result.writes[0]).key;
   let known: Outcome | undefined;
+  const shown = () => {
+    known ??= diagnosed(outcome);
+    return known ?? outcome;
+  };
   return {
     ...caption(what, why, { ...params, steps: outcome.path.count }),
     atUs: standUs - MOTION_IN_US,
@@ -86,11 +114,9 @@ export function outcomeStep(
     title: { code: 'replay.outcome.chapter' },
     root: episode.action.id,
     motionInSeconds: Math.min(MOTION_MAX_IN_SECONDS, 2 + outcome.path.count * 0.3),
-    ending: verdict.isRefused ? 'refused' : verdict.kind === 'succeeded' ? 'done' : 'waits',
+    ending: verdict.refusal ? 'refused' : verdict.kind === 'succeeded' ? 'done' : 'waits',
     concerns: [...new Set([...verdict.concerns, ...(previous.concerns ?? [])])],
-    draw(sketch) {
-      known ??= diagnosed(outcome);
-      (sketch.isNarrow ? drawDownward : drawAcross)(sketch, known ?? outcome);
-    },
+    verdict: () => summaryOf(shown()),
+    draw: (sketch) => (sketch.isNarrow ? drawDownward : drawAcross)(sketch, shown()),
   };
 }

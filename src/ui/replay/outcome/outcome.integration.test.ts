@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
-import type { KubeObject } from '../../../kube/json/value.ts';
+import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
 import { writesOf } from '../../cluster-model/objects/writes.ts';
-import type { Frame } from '../../diagram/frame.ts';
+import type { Frame, Wire } from '../../diagram/frame.ts';
 import { textsOf } from '../../diagram/testing/frame-problems.ts';
 import { countHits, segmentsOf } from '../../diagram/wiring.ts';
 import { loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
-import type { Ending } from '../../narration/story-step.ts';
 import { openStoryHarness } from '../../narration/story/testing/story-harness.ts';
 import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
 import { perform } from '../../scene/testing/cases.ts';
@@ -15,7 +14,8 @@ import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
 import type { DrawnStep } from '../../story/stage-step.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import { actionStory } from '../action-story.ts';
-import { outcomeStep } from './outcome-step.ts';
+import { outcomeStep, type StoryVerdict, verdictOfStory } from './outcome-step.ts';
+import { FILES } from './testing/manifests.ts';
 
 await loadCatalog('zh-CN');
 
@@ -23,104 +23,153 @@ const [en, zhCN] = [translatorFor('en'), translatorFor('zh-CN')];
 const harness = openStoryHarness(42, 'standard+dns');
 const { trace } = harness;
 
-const pod = (name: string, more: string) =>
-  `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {containers: [{name: app, image: "nginx:1.27", ${more}}]}}`;
+/** `key` is the first that the verdict is about, and `status` what the API says about it then. */
+type Case = readonly [
+  line: string,
+  state: StoryVerdict['state'],
+  shown: RegExp,
+  key: RegExp,
+  status?: RegExp,
+];
 
-const FILES = {
-  'api.yaml': pod('api', 'env: [{name: P, valueFrom: {secretKeyRef: {name: db-password, key: p}}}]'),
-  'huge.yaml': pod('huge', 'resources: {requests: {cpu: "64"}}'),
-  'unready.yaml': pod('unready', 'readinessProbe: {tcpSocket: {port: 81}}'),
-  'live.yaml': pod(
-    'live',
-    'livenessProbe: {tcpSocket: {port: 81}, initialDelaySeconds: 10, periodSeconds: 1}',
-  ),
-  'half.yaml': `{apiVersion: v1, kind: ConfigMap, metadata: {name: half}}
----
-{apiVersion: v1, kind: Service, metadata: {name: half}, spec: {ports: [{port: 99999}]}}`,
-  'db.yaml': `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {replicas: 2, selector: {matchLabels: {app: db}},
-    template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: "redis:7.4", volumeMounts: [{name: data, mountPath: /data}]}]}},
-    volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]}}`,
-};
-
-const WEB = 'deployments.apps/default/web';
-
-/** `status` is what the API says about `key` when the Outcome is shown. */
-type Case = readonly [line: string, ending: Ending, shown: RegExp, key: string, status: RegExp];
+const WEB = /^deployments.apps.default.web$/;
 
 const CASES: readonly Case[] = [
   [
     'kubectl create deployment web --image=nginx:1.26 --replicas=3',
-    'done',
+    'ok',
     /3 of 3 Pods are ready/,
     WEB,
     /^Ready 3$/,
   ],
-  [
-    'kubectl expose deployment web --port=80',
-    'done',
-    /kube-proxy.*3 ready endpoints/,
-    'services/default/web',
-    /^stored/,
-  ],
+  ['kubectl expose deployment web --port=80', 'ok', /kube-proxy.*3 ready endpoints/, /^services/],
   [
     'kubectl set image deployment/web nginx=nginx:1.27',
-    'done',
-    /3 of 3 Pods are ready.*Steps 4–\d+ repeat/,
+    'ok',
+    /creates 3 Pods, deletes 3 Pods.*Steps 2–10 repeat/,
     WEB,
     /^Ready 3$/,
   ],
-  ['kubectl scale deployment web --replicas=1', 'done', /1 of 1 Pod is ready/, WEB, /^Ready 1$/],
+  [
+    'kubectl drain node-2 --ignore-daemonsets',
+    'ok',
+    /are evicted.*node-2 is cordoned/,
+    /^nodes/,
+    /SchedulingDisabled/,
+  ],
+  [
+    'kubectl scale deployment web --replicas=1',
+    'ok',
+    /deletes 2 Pods.*1 of 1 Pod is ready/,
+    WEB,
+    /^Ready 1$/,
+  ],
+  ['kubectl delete pod -l app=web', 'ok', /a new Pod has replaced it/, /^pods/, /^gone$/],
   [
     'kubectl set image deployment/web nginx=nginx:nope',
-    'waits',
-    /is failing: \w*ImagePull.*nope/,
+    'failed',
+    /is failing: \w*ImagePull.*nope.*Diagnose/,
+    /^pods/,
+    /ImagePull/,
+  ],
+  [
+    'kubectl annotate deployment web team=a',
+    'ok',
+    /^(?!.*no write).*web is updated. 1 patch$/,
     WEB,
     /^Progressing/,
   ],
-  ['kubectl label deployment web tier=front', 'done', /no write.*web is updated/, WEB, /^Progressing/],
-  ['kubectl delete deployment web', 'done', /Garbage collector.*web is deleted, along with/, WEB, /^gone$/],
+  ['kubectl delete deployment web', 'ok', /Garbage collector.*web is deleted, along with/, WEB, /^gone$/],
   [
-    'kubectl create configmap notes',
-    'done',
-    /notes is stored. No other object/,
-    'configmaps/default/notes',
-    /^stored/,
+    'kubectl apply -f app.yaml',
+    'ok',
+    /2 of 2 Pods are ready.*2 ready endpoints.*app-settings is stored/,
+    /^configmaps/,
   ],
   [
-    'kubectl create job report --image=busybox:1.36 -- sleep 2',
-    'done',
-    /report is complete/,
-    'jobs.batch/default/report',
-    /^Complete 1$/,
+    'kubectl apply -f coins.yaml',
+    'ok',
+    /Service ×5.*Deployment ×5.*ReplicaSet ×5.*Pod ×5.*10 status ×5/,
+    /^deployments/,
+    /^Ready 1$/,
   ],
+  ['kubectl delete -f coins.yaml', 'ok', /10 objects are deleted, along with 15/, /^deployments/, /^gone$/],
   [
-    'kubectl apply -f db.yaml',
-    'done',
-    /provisioner.*2 of 2 Pods are ready.*repeat/,
-    'statefulsets.apps/default/db',
-    /^Ready 2$/,
+    'kubectl apply -f logging.yaml',
+    'ok',
+    /Deployment controller.*DaemonSet controller.*kube-scheduler.*3 other objects are stored/,
+    /^serviceaccounts/,
   ],
+  ['kubectl apply -f db.yaml', 'ok', /Bound.*provisioner.*2 claims are bound.*repeat/, /^services/],
   [
-    'kubectl apply -f half.yaml',
-    'refused',
-    /rejected a request with status 422/,
-    'services/default/half',
+    'kubectl delete -f db.yaml',
+    'ok',
+    /data-db-1.*not deleted.*2 PersistentVolumeClaims remain/,
+    /^services/,
     /^gone$/,
   ],
+  ['kubectl apply -f volume.yaml', 'ok', /disk is bound to a volume/, /^persistentvolumes/, /^Bound/],
+  [
+    'kubectl apply -f claim.yaml',
+    'waiting',
+    /waiting for first consumer/,
+    /^persistentvolumeclaims/,
+    /^Pending/,
+  ],
+  [
+    'kubectl apply -f access.yaml',
+    'ok',
+    /ClusterRoleBinding viewer.*3 objects are stored/,
+    /^serviceaccounts/,
+  ],
+  ['kubectl apply -f crd.yaml', 'ok', /pizzas.example.com is stored/, /^customresource/, /^Established/],
+  ['kubectl apply -f pizza.yaml', 'ok', /Pizza margherita is stored/, /^pizzas/],
+  ['kubectl create ingress app --rule=/=app:80', 'waiting', /no IngressClass/, /^ingresses/],
+  [
+    'kubectl create cronjob tick --image=busybox:1.36 --schedule="* * * * *" -- date',
+    'ok',
+    /CronJob controller.*Job controller.*is complete/,
+    /^cronjobs/,
+    /^Active/,
+  ],
+  [
+    'helm install site orrery/nginx -n shop --create-namespace',
+    'ok',
+    /Helm.*1 of 1 Pod is ready/,
+    /^namespaces/,
+    /^Active/,
+  ],
+  ['helm upgrade site orrery/nginx -n shop', 'ok', /revision 2, but has changed none/, /^secrets/],
+  [
+    'kubectl delete namespace shop',
+    'ok',
+    /Namespace controller.*shop is deleted, along with/,
+    /^namespaces/,
+    /^gone$/,
+  ],
+  ['kubectl apply -f half.yaml', 'failed', /Service half rejected.*status 422/, /^commands/, /^gone$/],
+  [
+    'kubectl apply -f mesh.yaml | cat',
+    'failed',
+    /routes not applied.*unknown kind or API version/,
+    /^commands/,
+    /^gone$/,
+  ],
+  ['kubectl delete all --all', 'ok', /objects are deleted/, /^pods/, /^gone$/],
   [
     'kubectl apply -f api.yaml',
-    'waits',
-    /db-password not found.*refers to Secret db-password/,
-    'pods/default/api',
+    'failed',
+    /db-password not found.*refers to Secret db-password.*Diagnose/,
+    /api$/,
     /^CreateContainerConfigError/,
   ],
-  ['kubectl apply -f huge.yaml', 'waits', /finds no node.*huge is Pending/, 'pods/default/huge', /^Pending/],
-  ['kubectl apply -f unready.yaml', 'waits', /unready is not ready/, 'pods/default/unready', /^0\/1 Running/],
+  ['kubectl apply -f huge.yaml', 'waiting', /finds no node.*huge is Pending.*Diagnose/, /huge$/, /^Pending/],
+  ['kubectl apply -f unready.yaml', 'waiting', /unready is not ready/, /unready$/, /^0\/1 Running/],
   [
     'kubectl run crash --image=busybox:1.36 -- false',
-    'waits',
+    'failed',
     /crash (?:is failing|has restarted)/,
-    'pods/default/crash',
+    /crash$/,
     /^(?:Error|CrashLoop)/,
   ],
 ];
@@ -134,29 +183,40 @@ function statusAt(key: string, us: number): string {
 /** Pairs of numbered lines that touch. The branches of one line, and the client's lines, share a trunk. */
 function crossingsOf({ wires }: Frame): readonly string[] {
   const lines = wires.filter(({ id }) => id.startsWith('hop:'));
+  const isBranch = (a: Wire, b: Wire) => [0, -1].some((end) => jsonEqual(a.points.at(end), b.points.at(end)));
   return lines.flatMap((line, i) =>
     lines
       .slice(i + 1)
-      .filter(({ points }) => JSON.stringify(points[0]) !== JSON.stringify(line.points[0]))
+      .filter((other) => !isBranch(line, other))
       .filter(({ points }) => countHits(segmentsOf(points), segmentsOf(line.points)) > 0)
       .map(({ id }) => `${line.id} ${id}`),
   );
 }
 
-test.each(CASES)('%s ends in an Outcome that agrees with the API', (line, ending, shown, key, status) => {
-  const action = perform(harness, line, FILES);
-  const steps = actionStory(trace, action, en);
-  const outcome = steps.at(-1) as DrawnStep;
-  const frame = drawingFrameOf(outcome.draw, AREAS.wide, true);
-  expect(steps.flatMap((step) => step.ending ?? [])).toEqual([ending]);
-  expect(outcome).toMatchObject({ ending, title: { code: 'replay.outcome.chapter' } });
-  expect(textsOf(frame).join(' ')).toMatch(shown);
-  expect(statusAt(key, outcome.standUs)).toMatch(status);
-  expect(ending === 'done' || outcome.concerns?.length).toBeTruthy();
-  expect([frame, drawingFrameOf(outcome.draw, AREAS.phone, true)].flatMap(crossingsOf)).toEqual([]);
-  expect(storyProblems(trace, steps.slice(-2), en)).toEqual([]);
-  expect(storyProblems(trace, actionStory(trace, action, zhCN).slice(-1), zhCN)).toEqual([]);
-});
+test.each(CASES.map((one) => [one[0], one] as const))(
+  '%s ends in an Outcome that agrees with the API',
+  (line, [, state, shown, key, status = /^stored/]) => {
+    const action = perform(harness, line, FILES);
+    const steps = actionStory(trace, action, en);
+    const outcome = steps.at(-1) as DrawnStep;
+    const frame = drawingFrameOf(outcome.draw, AREAS.wide, true);
+    const [verdict, texts] = [verdictOfStory(steps), textsOf(frame).join(' ')];
+    const [subject = ''] = verdict?.keys ?? [];
+    expect([verdict?.state, subject]).toEqual([state, expect.stringMatching(key)]);
+    expect(statusAt(subject, outcome.standUs)).toMatch(status);
+    expect(steps.flatMap(({ ending }) => (ending ? ending === 'done' : []))).toEqual([state === 'ok']);
+    expect(texts).toMatch(shown);
+    expect(texts.match(/kubectl|Helm(?! has)/g)).toHaveLength(1);
+    expect(texts).not.toMatch(/ 11 (?:watch|create|status)/);
+    expect(outcome.motionInSeconds).toBeLessThanOrEqual(3);
+    expect(frame.items.some(({ paint }) => paint?.kind === 'text' && paint.size === 20)).toBe(true);
+    const button = frame.items.find(({ target }) => target?.kind === 'diagnosis');
+    expect(button?.target?.id).toBe(texts.includes('Diagnose') ? subject : undefined);
+    expect(crossingsOf(frame)).toEqual([]);
+    expect(storyProblems(trace, [outcome], en)).toEqual([]);
+    expect(storyProblems(trace, actionStory(trace, action, zhCN).slice(-1), zhCN)).toEqual([]);
+  },
+);
 
 /** The Outcome of a story that lasts until now. */
 function outcomeUntilNow(action: NoteEvent): DrawnStep {
@@ -169,6 +229,10 @@ test('a Deployment takes ten steps, and a later command does not change its verd
   const action = perform(harness, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3');
   perform(harness, 'kubectl delete deployment shop');
   const outcome = outcomeUntilNow(action);
+  const reports = drawingFrameOf(outcome.draw, AREAS.wide, true).wires.filter(({ id }) =>
+    id.startsWith('hop:9:'),
+  );
+  expect(reports.length).toBeGreaterThan(1);
   expect(en.say(outcome.what)).toBe('One command, 10 steps, 3 running Pods.');
   const verbs = drawingFrameOf(outcome.draw, AREAS.phone, true).labels.flatMap(({ paint }) =>
     paint?.kind === 'text' ? paint.text : [],

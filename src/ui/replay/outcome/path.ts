@@ -1,5 +1,6 @@
-/** Turns a story's writes into one numbered path: each component watches a record, and writes the next. */
+/** Numbers a chain, and names who acts at each stage and what they do. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -8,328 +9,313 @@ import { compareNames } from '../../narration/decision/checks.ts';
 import { TONES } from '../../shapes/basics.ts';
 import type { Place } from '../../shapes/poses/pose.ts';
 import { proxyMotions } from '../../story/motions/proxy.ts';
-import { deliveriesOf, keysOf, placeOf, senderOf, verbOf } from '../../story/motions/sender.ts';
-import { objectParams } from '../../story/motions/write.ts';
+import { deliveriesOf, placeOf, senderOf, verbOf } from '../../story/motions/sender.ts';
 import { specOf } from '../../story/poses/fields.ts';
-import { likenessOf, type Writes } from '../../story/writes/causal-groups.ts';
-import type { Call } from '../command/calls.ts';
+import type { Writes } from '../../story/writes/causal-groups.ts';
 import { isDown } from '../parts/places.ts';
-import { isDeletion, type Result, type Trouble, type Verdict } from './verdict.ts';
+import { type Chain, chainOf, type Turn } from './chain.ts';
+import { distinct, isDeletion, isPod, pluralOf, type Result, shortKindOf, uidOf } from './result.ts';
+import type { Trouble, Verdict } from './verdict.ts';
 
 export interface Hop {
   /** `local` is work on a node, which sends no request. */
-  readonly kind: 'write' | 'watch' | 'local' | 'rejected';
-  /** Its place in the path, from 0. */
+  readonly kind: 'write' | 'watch' | 'local';
+  /** Its number, from 0. The command's requests may share one. */
   readonly index: number;
   readonly verb: string;
   readonly colour: string;
-  /** What it writes, or the writes whose records it watches. */
+  /** The slot of the chain that its line touches, or -1. */
+  readonly slot: number;
   readonly writes: readonly Write[];
 }
 
-/** One component's turn. */
 export interface Stage {
-  /** `other` is a program in a Pod, or one outside the cluster. `folded` replaces several stages. */
-  readonly place: Place | 'other' | 'folded';
-  readonly name: string;
+  /** `other` is a program in a Pod, or one outside the cluster. */
+  readonly place: Place | 'other';
+  readonly names: readonly string[];
   readonly note: string;
   readonly hops: readonly Hop[];
-  readonly nodes: readonly string[];
+  readonly nodes?: readonly string[];
+  readonly pods?: readonly KeyedObject[];
   /** The path stops here. */
   readonly isStop?: boolean;
 }
 
-export interface Path {
+export interface Path extends Pick<Chain, 'slots' | 'hasSide'> {
+  /** The client is the first, and only the last can be on the nodes. */
   readonly stages: readonly Stage[];
   readonly count: number;
-  /** The first and the last step of a loop that is drawn once, from 1. */
-  readonly loop: readonly [from: number, to: number] | undefined;
+  /** The number from which the steps repeat. */
+  readonly loop: number | undefined;
+  /** The components that also acted. */
+  readonly others: readonly string[];
 }
 
-/** A command sends its requests in quick succession, whatever has begun to react. */
-const SUCCESSION_IN_US = 500_000;
 const NOTICEABLE_IN_US = 3_000_000;
+/** The first that applies to any record decides. */
+const EFFECT_COLOURS = [
+  ['fail', TONES.bad],
+  ['unschedulable', TONES.warning],
+  ['ready', TONES.good],
+] as const;
 
-const EFFECT_COLOURS: Readonly<Partial<Record<Write['effect'], string>>> = {
-  ready: TONES.good,
-  fail: TONES.bad,
-  unschedulable: TONES.warning,
-};
-
-const unnumbered = (kind: Hop['kind'], verb: string, colour: string, writes: readonly Write[]): Hop => ({
-  kind,
-  index: 0,
-  verb,
-  colour,
-  writes,
-});
-
-const isKubelet = ({ request }: Write): boolean => request.from.startsWith('kubelet/');
-const times = (name: string, n: number): string => (n > 1 ? `${name} ×${n}` : name);
-const sortedNodes = (parts: readonly string[]) =>
-  [...new Set(parts.map(nodeNameOfPart))].toSorted(compareNames);
-
-function siblingKeyOf(write: Write): string {
-  if (write.isOwn) return `own ${isDeletion(write)}`;
-  return isKubelet(write) ? `kubelet ${isDeletion(write)}` : likenessOf(write);
-}
-
-/** Siblings and repetitions are one group. A summary, such as a list of endpoints, counts when it is final. */
-function groupsOf(writes: Writes): readonly Writes[] {
-  const startUs = writes[0].event.atUs;
-  const isBound = (key: string) => writes.some((write) => write.key === key && write.effect === 'bind');
-  const orderOf = (group: Writes) => {
-    const [{ isOwn, effect, event, key }] = group;
-    const isAwaited = writes.some((one) => one.key === key && !one.isOwn && one.event.id < event.id);
-    if (isOwn && !isAwaited && event.atUs - startUs < SUCCESSION_IN_US) return 0;
-    return effect === 'endpoints' ? (group.at(-1) as Write).event.id : event.id;
-  };
-  // A Pod that waits only until its claim or its predecessor is there was never the point.
-  const kept = writes.filter(({ effect, key }) => effect !== 'unschedulable' || !isBound(key));
-  return ([...groupBy(kept, siblingKeyOf).values()] as unknown as Writes[]).toSorted(
-    (a, b) => orderOf(a) - orderOf(b),
-  );
-}
-
-/** The earlier writes whose records the group's sender reacted to. */
-function watchedBy(group: Writes, earlier: readonly Writes[]): readonly Write[] {
-  const [first] = group;
-  if (first.isOwn) return [];
-  const isAboutPods = first.object.kind === 'Pod' && (isKubelet(first) || first.effect === 'bind');
-  const uids = new Set(group.map(({ object }) => object.metadata.uid));
-  const triggers = new Set(group.map(({ trigger }) => trigger?.subject));
-  const find = (test: (write: Write) => boolean) =>
-    earlier.map((writes) => writes.filter(test)).findLast(({ length }) => length > 0);
-  const own = isAboutPods ? find(({ object }) => uids.has(object.metadata.uid)) : undefined;
-  return own ?? find(({ key }) => triggers.has(key)) ?? [];
-}
-
-function writeHop(group: Writes, result: Result): Hop {
-  const [{ before }, { effect }] = [group[0], group.at(-1) as Write];
-  const verbs = new Set(
-    group.map(({ request, before: old }) => (request.verb === 'PATCH' && !old ? 'apply' : verbOf(request))),
-  );
-  const isRepeated = group[0].isOwn || effect === 'update';
-  const count = isRepeated
-    ? new Set(group.map(({ request }) => request.id)).size
-    : new Set(group.map((write) => write.object.metadata.uid)).size;
-  const colour = before === undefined ? colourOf(group, result) : (EFFECT_COLOURS[effect] ?? 'var(--now)');
-  return unnumbered('write', times(verbs.size > 1 ? 'write' : ([...verbs][0] ?? ''), count), colour, group);
-}
+const unique = (all: readonly string[]): readonly string[] => [...new Set(all)];
+const isKubelet = ({ request }: Write): boolean => placeOf(request.from) === 'nodes';
+export const nodeOf = ({ object }: KeyedObject): string => (object as Pod).spec.nodeName ?? '';
+export const times = (name: string, n: number): string => (n > 1 ? `${name} ×${n}` : name);
 
 function colourOf(writes: readonly Write[], { cluster }: Result): string {
   const [colour, other] = new Set(writes.map(({ object }) => cluster.colourOf(object)));
   return colour !== undefined && other === undefined ? colour : TONES.plain;
 }
 
-const watchHops = (watched: readonly Write[], result: Result): readonly Hop[] =>
-  watched.length > 0 ? [unnumbered('watch', 'watch', colourOf(watched, result), watched)] : [];
+const verbsOf = (writes: readonly Write[]): readonly string[] =>
+  unique(
+    writes.map(({ request, before }) => (request.verb === 'PATCH' && !before ? 'apply' : verbOf(request))),
+  );
 
-function noteOf(group: Writes, t: Translate): string {
-  const [{ effect, before, after, trigger, request }] = group;
-  const params = objectParams(group, t);
-  if (isDeletion(group[0])) return t('replay.outcome.does.delete', params);
-  const waitInUs = request.atUs - (trigger ?? request).atUs;
-  if (effect === 'create' && waitInUs > NOTICEABLE_IN_US)
-    return t('replay.outcome.does.later', { seconds: Math.round(waitInUs / 1_000_000) });
-  if (effect === 'update' && specOf(before).replicas !== specOf(after).replicas)
-    return t('replay.outcome.does.scale');
-  if (effect === 'update' && placeOf(request.from) === 'scheduler') return t('replay.outcome.does.volume');
-  const code = `replay.outcome.does.${effect}`;
-  return t.has(code) ? t.say({ code, params }) : t('replay.outcome.does.status');
-}
-
-function actorOf(write: Write, t: Translate): Pick<Stage, 'place' | 'name'> {
-  const { client, controllers } = senderOf(write, t).opens;
-  const place = placeOf(write.request.from);
-  // In a real cluster, a provisioner is a Pod.
-  if (controllers) return { place: controllers.name ? 'other' : place, name: controllers.title ?? '' };
-  if (client) return { place: write.isOwn ? place : 'other', name: client.name ?? '' };
-  return { place, name: place === 'nodes' ? 'kubelet' : (write.request.from.split('/')[0] ?? '') };
-}
-
-function stageOf(group: Writes, earlier: readonly Writes[], result: Result): Stage {
-  const [[first], { t }] = [group, result];
-  const watched = watchedBy(group, earlier);
-  const verb = t(isDeletion(first) ? 'replay.outcome.stop' : 'replay.outcome.start');
-  const hasStarted = group.some(({ effect }) => effect !== 'fail');
-  const isAtWork = isKubelet(first) && first.object.kind === 'Pod' && watched.length > 0;
+/** It counts records, not requests, so that the label agrees with the cards. */
+function writeHop(writes: readonly Write[], slot: number, result: Result): Hop {
+  const records = distinct(writes);
+  const [verb = '', other] = verbsOf(records);
+  const effects = new Set(distinct(writes.toReversed()).map(({ effect }) => effect));
+  const colour = records.every(({ before }) => before === undefined)
+    ? colourOf(records, result)
+    : (EFFECT_COLOURS.find(([effect]) => effects.has(effect))?.[1] ?? 'var(--now)');
   return {
-    ...actorOf(first, t),
-    note: noteOf(group, t),
-    nodes: isKubelet(first) ? sortedNodes(group.map(({ request }) => request.from)) : [],
-    hops: [
-      ...watchHops(watched, result),
-      ...(isAtWork
-        ? [unnumbered('local', verb, hasStarted ? colourOf(group, result) : TONES.bad, group)]
-        : []),
-      writeHop(group, result),
-    ],
+    kind: 'write',
+    index: 0,
+    verb: times(other ? 'write' : verb, records.length),
+    colour,
+    slot,
+    writes,
   };
 }
 
+const watchHops = (writes: readonly Write[], slot: number, result: Result): readonly Hop[] =>
+  writes.length > 0
+    ? [{ kind: 'watch', index: 0, verb: 'watch', colour: colourOf(writes, result), slot, writes }]
+    : [];
+
+/** Such as "2 PVCs and 2 Pods". */
+function countedOf(records: readonly Write[], t: Translate): string {
+  const kinds = [...groupBy(records, ({ object }) => shortKindOf(object.kind))];
+  const counted = (kind: string | undefined, n: number) =>
+    t('replay.outcome.counted', { n, kind: kind ?? '', kinds: pluralOf(kind, t) });
+  const [first = '', second] = kinds.map(([kind, { length }]) => counted(kind, length));
+  if (kinds.length > 2) return counted(undefined, records.length);
+  return second === undefined ? first : t('replay.outcome.and', { first, second });
+}
+
+function noteOf(writes: Writes, t: Translate): string {
+  const [{ effect, trigger, request }] = writes;
+  const records = distinct(writes);
+  const unplaced = records.filter((one) => one.effect === 'unschedulable').length;
+  if (unplaced > 0) return t('replay.outcome.does.unschedulable', { n: unplaced });
+  const bound = records.filter((one) => one.effect === 'bind').length;
+  if (bound > 0)
+    return t(`replay.outcome.does.${records.some(isDeletion) ? 'preempt' : 'bind'}`, { n: bound });
+  if (records.every((one) => one.effect === 'endpoints')) return t('replay.outcome.does.endpoints');
+  if (records.every((one) => one.effect === 'status')) return t('replay.outcome.does.status');
+  const counted = countedOf(records, t);
+  const isScaling = ({ before, after }: Write) => specOf(before).replicas !== specOf(after).replicas;
+  if (writes.some((one) => one.effect === 'update') && records.every(isScaling))
+    return t('replay.outcome.does.scale', { records: counted });
+  const waitInUs = request.atUs - (trigger ?? request).atUs;
+  if (records.length === 1 && effect === 'create' && waitInUs > NOTICEABLE_IN_US)
+    return t('replay.outcome.does.later', { records: counted, seconds: Math.round(waitInUs / 1_000_000) });
+  const deeds = groupBy(records, (one) => (isDeletion(one) ? 'delete' : one.before ? 'update' : 'create'));
+  return [...deeds]
+    .map(([deed, some]) => t(`replay.outcome.does.${deed}`, { records: countedOf(some, t) }))
+    .join(t('replay.outcome.comma'));
+}
+
+function actorOf(write: Write, t: Translate): readonly [place: Stage['place'], name: string] {
+  const { client, controllers } = senderOf(write, t).opens;
+  const place = placeOf(write.request.from);
+  // In a real cluster, a provisioner is a Pod.
+  if (controllers) return [controllers.name ? 'other' : place, controllers.title ?? ''];
+  if (client) return [write.isOwn ? place : 'other', client.name ?? ''];
+  return [place, write.request.from.split('/')[0] ?? ''];
+}
+
+/** Of a stage that succeeds for some Pods, or that starts some and stops others, the line shows that part. */
+function mainOf(writes: Writes): readonly Write[] {
+  const main = writes.filter((one) => one.effect === 'bind' || (isKubelet(one) && !isDeletion(one)));
+  return main.length > 0 ? main : writes;
+}
+
+/** What a kubelet does before it sends these writes. */
+export function workOf(writes: readonly Write[], t: Translate): string {
+  const [stops, starts] = [writes.some(isDeletion), !writes.every(isDeletion)];
+  return t(`replay.outcome.${starts && stops ? 'startStop' : stops ? 'stop' : 'start'}`);
+}
+
+function stageOf({ writes, slot, watched, source }: Turn, result: Result): Stage {
+  const { t } = result;
+  const actors = writes.map((write) => actorOf(write, t));
+  const [place = 'other', other] = new Set(actors.map(([one]) => one));
+  const names = unique(actors.map(([, name]) => name));
+  const [watch, write] = [watchHops(watched, source, result), writeHop(mainOf(writes), slot, result)];
+  if (place !== 'nodes')
+    return { place: other ? 'other' : place, names, note: noteOf(writes, t), hops: [...watch, write] };
+  const colour = writes.some(({ effect }) => effect !== 'fail') ? colourOf(writes, result) : TONES.bad;
+  const work: Hop = { kind: 'local', index: 0, verb: workOf(writes, t), colour, slot: -1, writes };
+  const pods = distinct(writes);
+  return { place, names, note: '', hops: [...watch, work, write], pods, nodes: unique(pods.map(nodeOf)) };
+}
+
 /** kube-proxy writes to the kernel, not to the API. */
-function proxyStages(result: Result): readonly Stage[] {
+function proxyStageOf({ slots }: Chain, result: Result): Stage | undefined {
   const { writes, cluster, t } = result;
   const slice = writes.findLast(({ effect }) => effect === 'endpoints');
   const hasService = writes.some(({ isOwn, object }) => isOwn && object.kind === 'Service');
-  if (!slice || !hasService || proxyMotions(cluster.trace, slice, cluster.us).length === 0) return [];
-  const rules = unnumbered('local', t('replay.outcome.sync'), colourOf([slice], result), []);
+  if (!slice || !hasService || proxyMotions(cluster.trace, slice, cluster.us).length === 0) return undefined;
+  const slices = (slots.at(-1) ?? []).filter(({ object }) => object.kind === 'EndpointSlice');
+  return {
+    place: 'nodes',
+    names: ['kube-proxy'],
+    note: t('replay.outcome.rules'),
+    nodes: unique(deliveriesOf(cluster, [slice], 'kube-proxy').map(({ to }) => nodeNameOfPart(to))),
+    hops: watchHops(slices, slots.length - 1, result).flatMap((hop) => [
+      hop,
+      { ...hop, kind: 'local', verb: t('replay.outcome.sync'), slot: -1, writes: [] },
+    ]),
+  };
+}
+
+/** The built-in controller that acts on an object next. */
+function controllerFor({ object: { kind }, name }: Trouble): string | undefined {
+  if (name === 'endpoints') return 'EndpointSlice';
+  if (kind === 'HorizontalPodAutoscaler') return 'HPA';
+  if (kind === 'PersistentVolumeClaim') return 'PersistentVolume';
+  if (kind === 'Deployment' && name === 'broken') return 'ReplicaSet';
+  return /^(?:Deployment|(?:Replica|Stateful|Daemon)Set|Job)$/.test(kind) ? kind : undefined;
+}
+
+/** kube-scheduler may serve several names, but one that gets no answer is another scheduler's. */
+function schedulerFor({ object, name }: Trouble): string {
+  const { schedulerName = 'default-scheduler' } = (object as Pod).spec;
+  return name === 'unschedulable' || schedulerName === 'default-scheduler' ? 'kube-scheduler' : schedulerName;
+}
+
+/** A kubelet that has reported nothing about the Pod may still have been told of it. */
+function withStopOnNode(stages: readonly Stage[], pod: Trouble, { slots }: Chain, result: Result) {
+  const writes = result.writes.filter((write) => uidOf(write) === uidOf(pod));
+  const held = (slots.at(-1) ?? []).filter((write) => uidOf(write) === uidOf(pod));
+  const isTold =
+    held.length > 0 && deliveriesOf(result.cluster, writes as unknown as Writes, 'kubelet').length > 0;
+  const stage: Stage = stages.find(({ names }) => names.includes('kubelet')) ?? {
+    place: 'nodes',
+    names: ['kubelet'],
+    note: '',
+    hops: watchHops(isTold ? held : [], slots.length - 1, result),
+  };
+  const pods = distinct([pod, ...(stage.pods ?? [])]);
   return [
-    {
-      place: 'nodes',
-      name: 'kube-proxy',
-      note: t('replay.outcome.rules'),
-      nodes: sortedNodes(deliveriesOf(cluster, [slice], 'kube-proxy').map(({ to }) => to)),
-      hops: [...watchHops([slice], result), rules],
-    },
+    ...stages.filter(({ place }) => place !== 'nodes'),
+    { ...stage, pods, nodes: unique(pods.map(nodeOf)), isStop: true },
   ];
 }
 
-function withRejection(stages: readonly Stage[], { request, code }: Call, t: Translate): readonly Stage[] {
-  const isLater = ({ hops }: Stage) => (hops.at(-1)?.writes[0]?.request.atUs ?? 0) > request.atUs;
-  const own = stages.findIndex(({ place }) => place !== 'client');
-  const isPrompt = request.atUs - (stages[0]?.hops[0]?.writes[0]?.request.atUs ?? 0) < SUCCESSION_IN_US;
-  const index = isPrompt ? own : stages.findIndex((stage, i) => i >= own && isLater(stage));
-  return stages.toSpliced(index < 0 || own < 0 ? stages.length : index, 0, {
-    place: 'other',
-    name: stages[0]?.name ?? '',
-    note: t('replay.outcome.does.rejected', { code: String(code) }),
-    nodes: [],
-    hops: [unnumbered('rejected', verbOf(request), TONES.bad, [])],
+/** Marks the responsible component's stage, or adds one if it has written nothing. */
+function withStop(
+  stages: readonly Stage[],
+  trouble: Trouble,
+  chain: Chain,
+  result: Result,
+): readonly Stage[] {
+  const { cluster, t } = result;
+  if (trouble.name === 'finalizer') return stages;
+  if (isPod(trouble) && nodeOf(trouble) !== '') return withStopOnNode(stages, trouble, chain, result);
+  const kind = controllerFor(trouble);
+  if (kind === undefined && !isPod(trouble)) return stages;
+
+  const [place, name] = kind
+    ? (['controllers', t('stage.controller', { kind })] as const)
+    : (['scheduler', schedulerFor(trouble)] as const);
+  const found = stages.findLast(({ names }) => names.includes(name));
+  if (found) return stages.map((stage) => (stage === found ? { ...stage, isStop: true } : stage));
+  const end = stages.findIndex((stage) => stage.place === 'nodes');
+  // The chain has reached the nodes, so the controller has either done its part, or belongs to another chain.
+  if (kind && end >= 0) return stages;
+  const isOff = isDown(cluster, kind ? 'kube-controller-manager' : name);
+  const note = t(isOff ? 'replay.down' : 'replay.outcome.does.nothing');
+  return stages.toSpliced(end < 0 ? stages.length : end, 0, {
+    place,
+    names: [name],
+    note,
+    hops: [],
     isStop: true,
   });
 }
 
-/** The component whose turn it is. Undefined if no built-in one is responsible. */
-function responsibleFor({ object, name }: Trouble, t: Translate): Omit<Stage, 'hops' | 'note'> | undefined {
-  const controller = (kind: string) =>
-    ({ place: 'controllers', name: t('stage.controller', { kind }), nodes: [] }) as const;
-  if (name === 'finalizer') return undefined;
-  if (object.kind === 'Pod') {
-    const { nodeName, schedulerName = 'default-scheduler' } = (object as Pod).spec;
-    if (nodeName) return { place: 'nodes', name: 'kubelet', nodes: [nodeName] };
-    return { place: 'scheduler', name: schedulerName.replace('default-', 'kube-'), nodes: [] };
-  }
-  if (name === 'endpoints') return controller('EndpointSlice');
-  if (object.kind === 'HorizontalPodAutoscaler') return controller('HPA');
-  if (object.kind === 'PersistentVolumeClaim') return controller('PersistentVolume');
-  if (object.kind === 'Deployment' && name === 'broken') return controller('ReplicaSet');
-  return /^(?:Deployment|\w+Set|Job)$/.test(object.kind) ? controller(object.kind) : undefined;
-}
-
-/** Marks the responsible component's turn, or adds one if it has written nothing. */
-function withStop(stages: readonly Stage[], trouble: Trouble, result: Result): readonly Stage[] {
-  const { cluster, t } = result;
-  const actor = responsibleFor(trouble, t);
-  if (actor === undefined) return stages;
-  const isPod = trouble.object.kind === 'Pod';
-  const index = stages.findLastIndex(({ name, place, hops }) =>
-    isPod
-      ? place === actor.place && hops.at(-1)?.writes.some(({ key, after }) => after && key === trouble.key)
-      : name === actor.name,
-  );
-  const found = stages[index];
-  if (found) return stages.with(index, { ...found, isStop: true });
-  // A Job that is still running waits for its Pod, not for a component.
-  if (trouble.name === 'ongoing' && !isPod && stages.some(({ place }) => place === 'nodes')) return stages;
-  const part =
-    actor.place === 'controllers' ? 'kube-controller-manager' : [actor.name, ...actor.nodes].join('/');
-  const note = t(isDown(cluster, part) ? 'replay.down' : 'replay.outcome.does.nothing');
-  return [...stages, { ...actor, note, hops: [], isStop: true }];
-}
-
-const writtenBy = ({ hops }: Stage): readonly Write[] =>
-  hops.flatMap(({ kind, writes }) => (kind === 'write' ? writes : []));
-
-/** A component that writes twice in a row has one turn. */
+/** A component that acts twice in a row has one stage. */
 function joined(stages: readonly Stage[], t: Translate): readonly Stage[] {
-  const turns: Stage[] = [];
+  const all: Stage[] = [];
   for (const stage of stages) {
-    const last = turns.at(-1);
-    if (last?.name !== stage.name || last.place !== stage.place || stage.place === 'nodes') turns.push(stage);
+    const last = all.at(-1);
+    if (last?.names.join() !== stage.names.join() || last.place !== stage.place) all.push(stage);
     else {
-      const watched = new Set(
-        last.hops.flatMap(({ kind, writes }) => (kind === 'watch' ? keysOf(writes) : [])),
-      );
-      const isNew = ({ kind, writes }: Hop) =>
-        kind !== 'watch' || writes.some(({ key }) => !watched.has(key));
-      const [first, ...rest] = [last, stage].flatMap(writtenBy);
-      const isAlike = first !== undefined && [first, ...rest].every(isDeletion);
-      const turn = last.isStop ? last : { ...stage, ...(isAlike && { note: noteOf([first, ...rest], t) }) };
-      turns[turns.length - 1] = { ...turn, hops: [...last.hops, ...stage.hops.filter(isNew)] };
+      const hops = [...last.hops, ...stage.hops];
+      const writes = hops.flatMap((hop) => (hop.kind === 'write' ? hop.writes : [])) as unknown as Writes;
+      all[all.length - 1] = { ...stage, hops, note: noteOf(writes, t) };
     }
   }
-  return turns;
+  return all;
 }
 
-/** A write that follows from a later stage belongs to another round. */
-function loopOf(stages: readonly Stage[]): Path['loop'] {
-  const indexOf = new Map(stages.flatMap((stage, i) => writtenBy(stage).map((write) => [write, i] as const)));
-  const ends = [...indexOf].flatMap(([{ cause, isOwn, effect }, i]) => {
-    const from = (cause && indexOf.get(cause)) ?? 0;
-    return from > i && !isOwn && effect === 'create' ? [i, from] : [];
-  });
-  const first = stages[Math.min(...ends)];
-  if (first === undefined) return undefined;
-  // Later stages take part too if they have written both before and after the last round began.
-  const lastId = Math.max(...writtenBy(first).map(({ event }) => event.id));
-  const isWithin = (stage: Stage, i: number) =>
-    ends.includes(i) || new Set(writtenBy(stage).map(({ event }) => event.id < lastId)).size > 1;
-  const hops = [first, stages.findLast(isWithin) ?? first].flatMap((stage) =>
-    stage.hops.map(({ index }) => index + 1),
-  );
-  return [Math.min(...hops), Math.max(...hops)];
-}
-
-export function pathOf(result: Result, { trouble, rejected }: Verdict): Path {
-  const groups = groupsOf(result.writes);
-  const all = [
-    ...groups.map((group, i) => stageOf(group, groups.slice(0, i), result)),
-    ...proxyStages(result),
-  ];
-  const stopped = trouble ? withStop(all, trouble, result) : all;
-  let count = 0;
-  const stages = joined(rejected ? withRejection(all, rejected, result.t) : stopped, result.t).map(
-    (stage) => ({
-      ...stage,
-      hops: stage.hops.map((hop) => {
-        count += 1;
-        return { ...hop, index: count - 1 };
-      }),
+/** The command's two lines share a number, unless it does one thing first and another afterwards. */
+function numbered(stages: readonly Stage[]): readonly Stage[] {
+  const [side = [], main = []] = stages[0]?.hops.map(({ writes }) => writes) ?? [];
+  const isSequence =
+    side.every(({ event }) => event.id < (main[0]?.event.id ?? 0)) &&
+    verbsOf(side).every((verb) => !verbsOf(main).includes(verb));
+  let index = -1;
+  return stages.map((stage) => ({
+    ...stage,
+    ...(stage.nodes && { nodes: stage.nodes.toSorted(compareNames) }),
+    hops: stage.hops.map((hop, i) => {
+      if (stage.place !== 'client' || i === 0 || isSequence) index += 1;
+      return { ...hop, index };
     }),
+  }));
+}
+
+/** A Pod that is created after a kubelet's report belongs to another round. */
+function loopOf(stages: readonly Stage[]): number | undefined {
+  const isLater = ({ cause, isOwn }: Write): boolean =>
+    !isOwn && cause !== undefined && (isKubelet(cause) || isLater(cause));
+  const hops = stages.flatMap((stage) => stage.hops.filter(({ kind }) => kind === 'write'));
+  const creations = hops.flatMap(({ writes }) =>
+    writes.filter((one) => isPod(one) && one.effect === 'create'),
   );
-  return { stages, count, loop: loopOf(stages) };
+  if (!creations.some(isLater) || creations.every(isLater)) return undefined;
+  const first = stages.find((stage) =>
+    stage.hops.some((hop) => hops.includes(hop) && hop.writes.some(isLater)),
+  );
+  return (first?.hops[0]?.index ?? 0) + 1;
 }
 
-/** The path, and then ever shorter versions of it. Its ends and the stage where it stops never fold. */
-export function foldingsOf(stages: readonly Stage[], t: Translate): readonly (readonly Stage[])[] {
-  const middle = (stages.length - 1) / 2;
-  const foldable = stages
-    .flatMap((stage, i) => (i === 0 || i === stages.length - 1 || stage.isStop ? [] : { stage, i }))
-    .toSorted((a, b) => Math.abs(a.i - middle) - Math.abs(b.i - middle))
-    .map(({ stage }) => stage);
-  const summaryOf = (run: readonly Stage[]): Stage => {
-    const numbers = run.flatMap(({ hops }) => hops.map(({ index }) => index + 1));
-    return {
-      place: 'folded',
-      name: t('replay.outcome.steps', { from: Math.min(...numbers), to: Math.max(...numbers) }),
-      note: t('replay.outcome.folded', {
-        name: run[0]?.name ?? '',
-        n: new Set(run.map(({ name }) => name)).size - 1,
-      }),
-      hops: [],
-      nodes: [],
-    };
+export function pathOf(result: Result, { trouble, refusal }: Verdict): Path {
+  const { t } = result;
+  const chain = chainOf(result.writes);
+  const proxy = proxyStageOf(chain, result);
+  const written = joined(
+    chain.turns.map((turn) => stageOf(turn, result)),
+    t,
+  );
+  const all = proxy?.hops.length && written.at(-1)?.place !== 'nodes' ? [...written, proxy] : written;
+  const marked = all.map((stage, i) => (refusal && i === 0 ? { ...stage, isStop: true } : stage));
+  const stages = numbered(trouble ? withStop(all, trouble, chain, result) : marked);
+  const drawn = new Set(stages.flatMap(({ names }) => names));
+  const others = unique([...chain.rest.map((write) => actorOf(write, t)[1]), ...(proxy?.names ?? [])]);
+  return {
+    slots: chain.slots,
+    hasSide: chain.hasSide,
+    stages,
+    count: Math.max(...stages.flatMap(({ hops }) => hops.map(({ index }) => index + 1))),
+    loop: loopOf(stages),
+    others: others.filter((name) => !drawn.has(name)),
   };
-  const without = (hidden: readonly Stage[]) =>
-    stages.flatMap((stage, i) => {
-      if (!hidden.includes(stage)) return stage;
-      if (hidden.includes(stages[i - 1] as Stage)) return [];
-      const end = stages.findIndex((one, j) => j > i && !hidden.includes(one));
-      return summaryOf(stages.slice(i, end));
-    });
-  return [stages, ...foldable.slice(1).map((_, i) => without(foldable.slice(0, i + 2)))];
 }
-
-export const titleOf = ({ name, nodes }: Stage): string => times(name, nodes.length);

@@ -1,7 +1,7 @@
 /** What both arrangements of the Outcome are made of: trails, the components' panels and the verdict. */
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import type { Write } from '../../cluster-model/objects/writes.ts';
-import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
+import { type Box, type Child, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
 import type { Surface } from '../../diagram/frame.ts';
 import type { Point } from '../../diagram/geometry.ts';
 import { type Font, measureText, wrapText } from '../../diagram/measure-text.ts';
@@ -9,10 +9,10 @@ import { outcomeMark } from '../../forms/parts/marks.ts';
 import {
   bold,
   clipped,
+  GROUND,
   icon,
   INK,
   inkOf,
-  QUIET,
   type Scale,
   surface,
   tint,
@@ -25,16 +25,16 @@ import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import type { Hop, Path, Stage } from './path.ts';
-import { podStatusOf } from './slots.ts';
-import { latestOf, type Result, type Verdict, type VerdictKind } from './verdict.ts';
+import { latestOf, type Result } from './result.ts';
+import { podStatusOf, type Slot } from './slots.ts';
+import type { Verdict, VerdictKind } from './verdict.ts';
 
 export interface Outcome extends Result {
   readonly path: Path;
   readonly verdict: Verdict;
 }
 
-export interface NodePod extends PodLook {
-  readonly write: Write;
+export interface NodePod extends PodLook, KeyedObject {
   readonly status: string;
 }
 
@@ -51,12 +51,39 @@ const BLOCKS_MAX = 4;
 export const spanOfHop = ({ index }: Hop, { path }: Outcome): readonly [number, number] =>
   spanOf(index, path.count);
 
-export const hopId = ({ index }: Hop): string => `hop:${index}:`;
+export const hopId = ({ index, slot }: Hop): string => `hop:${index}:${slot}:`;
 
 export const hopLabel = (hop: Hop, outcome: Outcome, scale: Scale): Box => ({
   ...trailLabel(hop.index, hop.verb, hop.colour, scale),
   cue: spanOfHop(hop, outcome)[0],
 });
+
+export const cueOfSlot = ({ hops: [hop] }: Slot, outcome: Outcome): number =>
+  hop ? spanOfHop(hop, outcome)[1] : VERDICT_CUE;
+
+/** A place along the path: a line, or a stage or a slot that has none. */
+export interface Station {
+  readonly stage?: Stage;
+  readonly hop?: Hop;
+  /** An index, or -1. */
+  readonly slot: number;
+}
+
+export function stationsOf(stages: readonly Stage[], slots: readonly Slot[]): readonly Station[] {
+  const bare = (slot: number) => (slots[slot]?.hops.length === 0 ? [{ slot }] : []);
+  const path = stages.flatMap((stage): readonly Station[] => {
+    const lines = stage.hops.filter(({ kind }) => kind !== 'local');
+    const stationOf = (hop: Hop) => ({ stage, hop, slot: slots.findIndex(({ hops }) => hops.includes(hop)) });
+    return lines.length > 0 ? lines.map(stationOf) : [{ stage, slot: -1 }];
+  });
+  return [...bare(0), ...path, ...bare(slots.length - 1)];
+}
+
+/** Work on a node has little room. */
+export const workLabel = (hop: Hop, width: number, outcome: Outcome, scale: Scale): Box =>
+  firstFitting([scale, { ...scale, subject: 13, label: 13 }], { width }, (one) =>
+    hopLabel(hop, outcome, one),
+  );
 
 export interface Line {
   readonly points: readonly Point[];
@@ -75,7 +102,7 @@ export function drawLine(
   sketch.wire(hopId(hop) + branch, points, {
     colour: hop.colour,
     width: 3,
-    hasArrow: hop.kind !== 'rejected',
+    hasArrow: true,
     isDotted: hop.kind === 'watch',
     span: spanOfHop(hop, outcome),
     ...(junction && { junction }),
@@ -87,8 +114,7 @@ function verdictMark(kind: VerdictKind, size: number): Box {
   return icon(kind === 'waiting' ? 'warning' : 'more', size, COLOURS[kind]);
 }
 
-export function stagePaint({ isStop, place }: Stage, { verdict: { kind } }: Outcome): Surface {
-  if (place === 'folded') return surface('var(--bg)', { stroke: QUIET, isDashed: true, radius: 10 });
+export function stagePaint({ isStop }: Stage, { verdict: { kind } }: Outcome): Surface {
   return {
     ...panelPaint({}),
     radius: 10,
@@ -118,27 +144,25 @@ export function linesBox(
   // `wrapText` keeps room for an ellipsis.
   const wrap = (text: string) => wrapText(text, font, width + size * 0.6, max);
   const fits = (text: string) => measureText(text, font) <= width;
-  // A name and its role break at their space, also in Chinese.
-  const halves = content.split(' ');
+  // Two clauses break at their comma, and a name and its role at their space, also in Chinese.
+  const halves = content.split(content.includes(', ') ? /(?<=,) / : ' ');
   const isPair = halves.length === 2 && halves.every(fits);
   const lines = fits(content) ? [content] : isPair ? halves : wrap(breakable(content, font, width));
   return column({ align }, ...lines.map((line) => clipped(line.trimEnd(), size, width, colour, isBold)));
 }
 
 /** The Pods that a kubelet's turn is about, as they end up. */
-export function podsOf({ hops, place }: Stage, outcome: Outcome): readonly NodePod[] {
-  if (place !== 'nodes') return [];
+export function podsOf({ pods = [] }: Stage, outcome: Outcome): readonly NodePod[] {
   const { cluster, t } = outcome;
-  const writes = hops.flatMap((hop) => (hop.kind === 'write' ? hop.writes : []));
-  return [...new Map(writes.map((write) => [write.object.metadata.uid, write])).values()]
-    .filter(({ object }) => object.kind === 'Pod')
-    .map((write): NodePod => {
-      const [pod, colour] = [latestOf(write, cluster) as Pod | undefined, cluster.colourOf(write.object)];
-      if (pod === undefined) return { write, colour, state: 'off', status: t('stage.gone') };
-      const { value, tone } = podStatusOf(write.key, pod, outcome);
-      return { write, colour, state: tone === 'bad' ? 'failing' : podStateOf(pod), status: value };
+  const rankOf = ({ state }: NodePod) => Number(state === 'off') - Number(state === 'failing');
+  return pods
+    .map(({ key, object }): NodePod => {
+      const [pod, colour] = [latestOf({ key, object }, cluster) as Pod | undefined, cluster.colourOf(object)];
+      if (pod === undefined) return { key, object, colour, state: 'off', status: t('stage.gone') };
+      const { value, tone } = podStatusOf(key, pod, outcome);
+      return { key, object: pod, colour, state: tone === 'bad' ? 'failing' : podStateOf(pod), status: value };
     })
-    .toSorted((a, b) => Number(b.state === 'failing') - Number(a.state === 'failing'));
+    .toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 export function blocksBox(pods: readonly NodePod[], size: number): Child {
@@ -161,41 +185,73 @@ export const noteColourOf = ({ isStop, hops }: Stage, { verdict }: Outcome): str
 export const stopMark = ({ isStop }: Stage, { verdict }: Outcome, size: number): Child =>
   isStop === true && { ...verdictMark(verdict.kind, size), cue: VERDICT_CUE };
 
-export function verdictBox({ verdict, path: { loop }, t }: Outcome, width: number, sketch: Sketch): Box {
-  const { scale, isNarrow } = sketch;
-  const colour = COLOURS[verdict.kind];
-  const [size, small] = isNarrow ? [Math.min(16, scale.subject), 13] : [scale.subject, scale.label];
-  const repeats =
-    loop &&
+export const othersOf = ({ path: { others }, t }: Outcome): string =>
+  others.length > 0 ? t('replay.outcome.othersNamed', { names: others.join(t('replay.outcome.list')) }) : '';
+
+function diagnoseButton({ verdict: { diagnosed }, t }: Outcome, size: number): Child {
+  const label = t('shell.diagnose');
+  return (
+    diagnosed !== undefined &&
+    row(
+      {
+        id: 'diagnose',
+        gap: 6,
+        padding: [4, 12],
+        paint: surface(INK, { radius: 9 }),
+        target: { kind: 'diagnosis', id: diagnosed, label },
+      },
+      icon('search', size, GROUND),
+      bold(label, size, GROUND),
+    )
+  );
+}
+
+function loopBox({ path: { loop, count }, t }: Outcome, size: number): Child {
+  return (
+    loop !== undefined &&
     row(
       { gap: 5 },
-      icon('controllers', small, 'var(--t2)'),
-      bold(t('replay.outcome.repeat', { from: loop[0], to: loop[1] }), small, 'var(--t2)'),
-    );
-  const room = width - size * 1.2 - 32 - (repeats && !isNarrow ? repeats.width + 16 : 0);
+      icon('controllers', size, 'var(--t2)'),
+      bold(t('replay.outcome.repeat', { from: loop, to: count }), size, 'var(--t2)'),
+    )
+  );
+}
+
+/** On a narrow canvas, everything is below the headline, and it also names the components that have no panel. */
+export function verdictBox(outcome: Outcome, width: number, { scale, isNarrow }: Sketch): Box {
+  const { verdict } = outcome;
+  const colour = COLOURS[verdict.kind];
+  const [size, small] = isNarrow ? [Math.min(16, scale.subject), 13] : [scale.subject, scale.label];
+  const end = diagnoseButton(outcome, small) || loopBox(outcome, small);
+  const room = width - size * 1.2 - 32 - (end && !isNarrow ? end.width + 16 : 0);
+  const lines = (content: string, style: Parameters<typeof linesBox>[2], max: number) =>
+    content !== '' && linesBox(content, room, style, { align: 'start', max });
+  const isLong = measureText(verdict.headline, { size, isBold: true }) > room;
+  const texts = [
+    lines(
+      verdict.headline,
+      { size: isLong ? Math.max(small, Math.round(size * 0.87)) : size, colour: inkOf(colour), isBold: true },
+      3,
+    ),
+    lines(verdict.message, { size: small }, isNarrow ? 4 : 2),
+  ];
+  const inline = row({ gap: 10 }, ...texts);
   return row(
     {
       id: 'verdict',
       gap: 8,
-      padding: [isNarrow ? 4 : 7, 12],
+      padding: [isNarrow ? 4 : 6, 12],
       cue: VERDICT_CUE,
       paint: surface(tint(colour, 0.12), { stroke: colour, strokeWidth: 1.6, radius: 12 }),
     },
     verdictMark(verdict.kind, size * 1.2),
     column(
-      {},
-      linesBox(
-        verdict.headline,
-        room,
-        { size, colour: inkOf(colour), isBold: true },
-        { align: 'start', max: 3 },
-      ),
-      verdict.message !== '' &&
-        linesBox(verdict.message, room, { size: small }, { align: 'start', max: isNarrow ? 4 : 2 }),
-      isNarrow && repeats,
+      { align: 'start' },
+      ...(inline.width <= room ? [inline] : texts),
+      isNarrow && lines(othersOf(outcome), { size: small, colour: 'var(--t2)' }, 2),
+      isNarrow && end,
     ),
-    !isNarrow && repeats && SPACER,
-    !isNarrow && repeats,
+    ...(end && !isNarrow ? [SPACER, end] : []),
   );
 }
 

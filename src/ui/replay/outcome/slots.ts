@@ -1,4 +1,4 @@
-/** The records along a path. Consecutive hops about the same records share a slot. */
+/** The records along a path, as they are at the end of the story. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { isPodReady } from '../../../kube/pods/pod-status.ts';
@@ -6,13 +6,25 @@ import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import type { Translate } from '../../kit/i18n.ts';
 import { TONES } from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { recordId } from '../../shapes/things/record.ts';
 import { stampedFields } from '../../story/motions/write.ts';
 import { notesOf, plain, statusField, usualFields } from '../../story/poses/fields.ts';
-import type { Hop } from './path.ts';
-import { latestOf, newRestartsOf, type Result, type Verdict } from './verdict.ts';
+import type { Writes } from '../../story/writes/causal-groups.ts';
+import type { Hop, Path } from './path.ts';
+import {
+  endpointCountOf,
+  hasSelector,
+  isPod,
+  latestOf,
+  newRestartsOf,
+  remainingClaimsOf,
+  type Result,
+  uidOf,
+} from './result.ts';
+import type { Verdict } from './verdict.ts';
 
 export interface Entry {
   readonly id: string;
@@ -22,18 +34,26 @@ export interface Entry {
   readonly state: 'stored' | 'gone' | 'missing';
   /** The most important comes first. */
   readonly fields: readonly Field[];
+  /** Its ready endpoints, which add up when cards merge. */
+  readonly endpoints?: number;
+  /** Its owner, or what refers to a missing object, if that is in an earlier slot. */
+  readonly owner?: Entry;
 }
 
 export interface Slot {
   readonly hops: readonly Hop[];
   readonly entries: readonly Entry[];
+  /** It is beside the chain, and drawn smaller. */
+  readonly isSide: boolean;
 }
 
 /** The status of these kinds says less than their Pods do. */
 const COUNTED = /^(?:Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|CronJob)$/;
 
-const uidOf = ({ object }: Write): string => object.metadata.uid ?? '';
-const writesOf = (hops: readonly Hop[]): readonly Write[] => hops.flatMap(({ writes }) => writes);
+/** The names inside a template usually repeat the object's own. */
+const TEMPLATE_NAME = /^(?:metadata|containers)\.name$/;
+/** A longer path has no room for another slot at its end. */
+const SHORT_PATH = 8;
 
 /** A Pod's status as a verdict reads it: Running alone is no success. */
 export function podStatusOf(key: string, pod: Pod, result: Result): Field {
@@ -47,43 +67,39 @@ export function podStatusOf(key: string, pod: Pod, result: Result): Field {
   return isPodReady(pod) && !pod.metadata.deletionTimestamp ? { ...status, tone: 'good' } : status;
 }
 
-function stateFields(write: Write, object: KubeObject, result: Result): readonly Field[] {
-  const { cluster, writes, t } = result;
+export const endpointsField = (n: number, t: Translate): Field => ({
+  ...plain('', t('replay.outcome.endpoints', { n })),
+  tone: n > 0 ? 'good' : 'warning',
+});
+
+function stateFields(writes: Writes, object: KubeObject, result: Result): readonly Field[] {
+  const { cluster, t } = result;
   if (object.kind === 'Pod') {
     const { nodeName } = (object as Pod).spec;
-    const isBound = writes.some((one) => one.effect === 'bind' && uidOf(one) === uidOf(write));
-    const node: Field = { ...plain('nodeName', nodeName ?? ''), look: isBound ? 'stamp' : 'text' };
-    return [podStatusOf(write.key, object as Pod, result), ...(nodeName ? [node] : [])];
+    const look = writes.some(({ effect }) => effect === 'bind') ? 'stamp' : 'text';
+    const node: Field = { ...plain('nodeName', nodeName ?? ''), look };
+    return [podStatusOf(writes[0].key, object as Pod, result), ...(nodeName ? [node] : [])];
   }
-  if (object.kind === 'EndpointSlice') {
-    const n = readyAddressesOf(object).length;
-    return [
-      { ...plain('endpoints', t('replay.outcome.endpoints', { n })), tone: n > 0 ? 'good' : 'warning' },
-    ];
-  }
-  const isTelling = !COUNTED.test(object.kind) || object.metadata.deletionTimestamp;
-  const status = isTelling ? statusField(object) : undefined;
+  const own = statusField(object);
+  const isTelling = !COUNTED.test(object.kind) || object.metadata.deletionTimestamp || own?.tone === 'bad';
+  const status = isTelling ? own : undefined;
   const locks = notesOf(object, t).flatMap(({ icon, text }) =>
     icon === 'lock' ? plain('finalizers', text) : [],
   );
-  const usual = usualFields(object, cluster, t).filter(({ name }) => name !== status?.name);
+  const usual = usualFields(object, cluster, t).filter(
+    ({ name }) => name !== status?.name && !TEMPLATE_NAME.test(name),
+  );
   return [...(status ? [status] : []), ...locks, ...usual];
 }
 
-/** Only a record's last slot shows its status, which is the one at the end of the story. */
-function fieldsOf(writes: readonly Write[], isLast: boolean, result: Result): readonly Field[] {
+/** A problem comes first, then what the story has changed, and then the rest. */
+function fieldsOf(writes: Writes, latest: KubeObject, result: Result): readonly Field[] {
   const { cluster, t } = result;
-  const write = writes.at(-1) as Write;
-  const latest = latestOf(write, cluster);
-  if (write.effect === 'remove' || (isLast && !latest)) return [plain('', t('stage.gone'))];
-  if (write.effect === 'mark' && !isLast) return [plain('status', 'Terminating')];
-  const updates = writes.filter(({ effect }) => effect === 'update');
-  const [first, last] = [updates[0], updates.at(-1)];
-  const changes = first && last ? stampedFields({ ...last, before: first.before }, cluster, t) : [];
-  const state = stateFields(write, (isLast ? latest : undefined) ?? write.object, result).filter(
-    ({ name }) =>
-      (isLast || !/^(?:status|completions|nodeName)$/.test(name)) &&
-      changes.every((one) => one.name !== name),
+  const [{ before }] = writes;
+  const last = writes.findLast(({ effect }) => effect === 'update');
+  const changes = before && last ? stampedFields({ ...last, before }, cluster, t) : [];
+  const state = stateFields(writes, latest, result).filter(({ name }) =>
+    changes.every((one) => one.name !== name),
   );
   const isUrgent = ({ tone }: Field) => tone === 'bad' || tone === 'warning';
   return [...state.filter(isUrgent), ...changes, ...state.filter((field) => !isUrgent(field))].map(
@@ -91,49 +107,97 @@ function fieldsOf(writes: readonly Write[], isLast: boolean, result: Result): re
   );
 }
 
-/** What the troubled object refers to, but does not exist. */
-export function missingSlotOf({ trouble }: Verdict, { cluster, t }: Result): Slot | undefined {
-  const fields = [{ ...plain('', t('stage.missing')), tone: 'bad' } as const];
-  for (const { to: key, broken } of trouble ? relationsFromObject(cluster.index, trouble) : []) {
-    if (broken?.reason !== 'not-found') continue;
-    const object = { apiVersion: '', kind: broken.kind, metadata: { name: broken.name } };
-    return {
-      hops: [],
-      entries: [{ id: `missing:${key}`, key, object, colour: TONES.bad, state: 'missing', fields }],
-    };
-  }
-  return undefined;
+/** A Service beside the chain stands for its EndpointSlices, which are not drawn. */
+function entryOf(writes: Writes, isSide: boolean, result: Result): Entry {
+  const [[{ key, object }], { cluster, t }] = [writes, result];
+  const latest = latestOf(writes[0], cluster);
+  const isLastOfKey = uidOf(result.writes.findLast((one) => one.key === key) as Write) === uidOf(writes[0]);
+  const id = isLastOfKey ? recordId(key) : `earlier:${uidOf(writes[0])}`;
+  const entry = { id, key, object, colour: cluster.colourOf(object) };
+  if (latest === undefined) return { ...entry, state: 'gone', fields: [plain('', t('stage.gone'))] };
+  const fields = fieldsOf(writes, latest, result);
+  const isSlice = latest.kind === 'EndpointSlice';
+  if (!isSlice && !(isSide && hasSelector(latest))) return { ...entry, state: 'stored', fields };
+  const endpoints = isSlice ? readyAddressesOf(latest).length : endpointCountOf(latest, cluster);
+  return { ...entry, state: 'stored', endpoints, fields: [endpointsField(endpoints, t), ...fields] };
 }
 
-export function slotsOf(hops: readonly Hop[], result: Result): readonly Slot[] {
-  const runs: Hop[][] = [];
-  for (const hop of hops.filter(({ kind }) => kind === 'write' || kind === 'watch')) {
-    const held = new Set(writesOf(runs.at(-1) ?? []).map(uidOf));
-    if (!hop.writes.some((write) => held.has(uidOf(write)))) runs.push([]);
-    runs.at(-1)?.push(hop);
-  }
-  const records = runs.map((run) =>
-    [...groupBy([...new Set(writesOf(run))], uidOf).values()].map((writes) =>
-      writes.toSorted((a, b) => a.event.id - b.event.id),
-    ),
+/** What was not written, but explains the verdict: refused objects, a missing one, and claims that remain. */
+function contextOf({ trouble, refusal }: Verdict, result: Result): readonly Entry[] {
+  const { cluster, t } = result;
+  const absent = (
+    key: string,
+    { kind, name }: Readonly<{ kind: string; name: string }>,
+    text: string,
+  ): Entry => ({
+    id: `missing:${key}`,
+    key,
+    object: { apiVersion: '', kind, metadata: { name } },
+    colour: TONES.bad,
+    state: 'missing',
+    fields: [{ ...plain('', text), tone: 'bad' }],
+  });
+  const missing = (trouble ? relationsFromObject(cluster.index, trouble) : []).flatMap(({ to, broken }) =>
+    broken?.reason === 'not-found' ? absent(to, broken, t('stage.missing')) : [],
   );
-  const lastBy = (identify: (write: Write) => string) =>
-    new Map(records.flat().map((writes) => [identify(writes[0] as Write), writes]));
-  const [lastOfUid, lastOfKey] = [lastBy(uidOf), lastBy(({ key }) => key)];
-  return runs.map((run, i) => ({
-    hops: run,
-    entries: (records[i] ?? []).map((writes, j) => {
-      const write = writes.at(-1) as Write;
-      const { key, object } = write;
-      const isLast = lastOfUid.get(uidOf(write)) === writes;
-      return {
-        id: lastOfKey.get(key) === writes ? recordId(key) : `earlier:${i}:${j}:${key}`,
+  const reason = t(refusal?.code ? 'replay.outcome.refused' : 'replay.outcome.unknownKind');
+  return [
+    ...(refusal?.objects ?? []).map((one) => absent(`${one.kind}/${one.name}`, one, reason)),
+    ...missing.slice(0, 1),
+    ...remainingClaimsOf(result).map(
+      ({ key, object }): Entry => ({
+        id: `remaining:${key}`,
         key,
         object,
-        colour: result.cluster.colourOf(object),
-        state: write.effect === 'remove' || (isLast && !latestOf(write, result.cluster)) ? 'gone' : 'stored',
-        fields: fieldsOf(writes, isLast, result),
-      };
+        colour: cluster.colourOf(object),
+        state: 'stored',
+        fields: [plain('', t('replay.outcome.remains'))],
+      }),
+    ),
+  ];
+}
+
+const isRetired = ({ state, fields: [first] }: Entry): boolean =>
+  state === 'gone' || (first?.name === 'replicas' && Number(first.value) < Number(first.was));
+
+const rootOf = (entry: Entry): Entry => (entry.owner ? rootOf(entry.owner) : entry);
+
+/** Each kind of chain keeps its row. The longest is at the bottom, nearest to the lines, and Pods win a tie. What it replaces is above. */
+function inRows(slots: readonly Slot[]): readonly Slot[] {
+  const rows = groupBy(
+    slots.flatMap(({ entries }) => entries),
+    (entry) => rootOf(entry).object.kind,
+  );
+  const rankOf = (entries: readonly Entry[]) =>
+    new Set(entries.map(({ object }) => object.kind)).size + Number(entries.some(isPod)) / 2;
+  const order = [...rows.values()]
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .flatMap((entries) => entries.toSorted((a, b) => Number(isRetired(b)) - Number(isRetired(a))));
+  return slots.map((slot) => ({ ...slot, entries: order.filter((entry) => slot.entries.includes(entry)) }));
+}
+
+export function slotsOf(path: Path, verdict: Verdict, result: Result): readonly Slot[] {
+  const byUid = groupBy(result.writes, uidOf);
+  const hops = path.stages.flatMap((stage) => stage.hops);
+  const earlier = new Map<string, Entry>();
+  const slots = inRows(
+    path.slots.map((records, i): Slot => {
+      const isSide = path.hasSide && i === 0;
+      const entries = records.map((record) => {
+        const entry = entryOf(byUid.get(uidOf(record)) as unknown as Writes, isSide, result);
+        const owner = earlier.get(record.object.metadata.ownerReferences?.[0]?.uid ?? '');
+        return owner ? { ...entry, owner } : entry;
+      });
+      for (const entry of entries) earlier.set(uidOf(entry), entry);
+      return { hops: hops.filter(({ slot }) => slot === i), entries, isSide };
     }),
-  }));
+  );
+  const [context, [first, ...rest]] = [contextOf(verdict, result), slots];
+  if (context.length === 0) return slots;
+  const owner = slots.at(-1)?.entries.find(({ key }) => key === verdict.trouble?.key);
+  const entries = context.map((entry) => (owner && entry.state === 'missing' ? { ...entry, owner } : entry));
+  if (path.count <= SHORT_PATH) return [...slots, { hops: [], entries, isSide: false }];
+  return first?.isSide
+    ? [{ ...first, entries: [...context, ...first.entries] }, ...rest]
+    : [{ hops: [], entries: context, isSide: true }, ...slots];
 }

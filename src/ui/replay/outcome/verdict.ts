@@ -4,20 +4,27 @@ import { isPodReady } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Text } from '../../../protocol/text.ts';
-import { isFailing, isUnschedulable, readyAddressesOf } from '../../cluster-model/objects/effect.ts';
+import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { objectParams } from '../../story/motions/write.ts';
 import { specOf } from '../../story/poses/fields.ts';
 import { nameOf } from '../../story/poses/names.ts';
-import type { Writes } from '../../story/writes/causal-groups.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
-import type { Call } from '../command/calls.ts';
 import type { Command } from '../command/command.ts';
-import { linesOf } from '../parts/output.ts';
 import type { Named } from '../parts/texts.ts';
+import { factsOf } from './facts.ts';
+import { type Refusal, refusalOf } from './refusal.ts';
+import {
+  containersOf,
+  distinct,
+  endpointCountOf,
+  hasSelector,
+  latestOf,
+  newRestartsOf,
+  type Result,
+  WORKLOAD,
+} from './result.ts';
 
 export type VerdictKind = 'succeeded' | 'failed' | 'waiting' | 'ongoing';
 
@@ -25,15 +32,16 @@ export interface Verdict {
   readonly kind: VerdictKind;
   /** The deciding fact. */
   readonly headline: string;
-  /** What the API says about the cause. The diagnosis takes its place. */
+  /** Further facts, or what the API says about the cause. The diagnosis takes its place. */
   readonly message: string;
   readonly caption: readonly [what: Named<'what'>, why: Named<'why'>, params: Text['params']];
   /** The subjects whose diagnosis explains it. */
   readonly concerns: readonly string[];
+  /** The one of them that has a diagnosis. */
+  readonly diagnosed?: string;
   readonly trouble?: Trouble;
-  readonly rejected?: Call;
   /** The command itself reported an error. */
-  readonly isRefused?: boolean;
+  readonly refusal?: Refusal;
 }
 
 export interface Trouble extends KeyedObject {
@@ -48,14 +56,6 @@ interface EventFields {
   readonly involvedObject?: { readonly uid?: string };
 }
 
-/** The end of a command's story. */
-export interface Result {
-  readonly cluster: Snapshot;
-  readonly writes: Writes;
-  readonly command: Command | undefined;
-  readonly t: Translate;
-}
-
 /** The first in this list decides. */
 const TROUBLES = {
   broken: 'failed',
@@ -67,40 +67,14 @@ const TROUBLES = {
   pending: 'waiting',
   ongoing: 'ongoing',
   endpoints: 'waiting',
+  external: 'waiting',
   unserved: 'waiting',
 } as const satisfies Record<string, VerdictKind>;
 
-const WORKLOAD = /^(?:Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Job)$/;
+/** An error that comes later than this after the last write is one that the client waited for. */
+const PROMPT_IN_US = 500_000;
 /** The user asked for these states, or they are no fault. */
 const INTENDED = /^(?:Paused|Suspended|Released|InsufficientPods)$|SchedulingDisabled/;
-
-export const isDeletion = ({ effect }: Write): boolean => effect === 'mark' || effect === 'remove';
-
-/** Undefined once the object is gone, even if another has taken its name. */
-export function latestOf({ key, object }: KeyedObject, cluster: Snapshot): KubeObject | undefined {
-  const latest = cluster.index.get<KubeObject>(key);
-  return latest?.metadata.uid === object.metadata.uid ? latest : undefined;
-}
-
-const distinct = <One extends KeyedObject>(all: readonly One[]): readonly One[] => [
-  ...new Map(all.map((one) => [one.object.metadata.uid, one])).values(),
-];
-
-const containersOf = ({ status }: Pod) => [
-  ...(status?.initContainerStatuses ?? []),
-  ...(status?.containerStatuses ?? []),
-];
-
-const restartsOf = (pod: Pod): number =>
-  containersOf(pod).reduce((sum, { restartCount = 0 }) => sum + restartCount, 0);
-
-/** Since the command. A container that gets a new image restarts on purpose. */
-export function newRestartsOf({ key, object }: KeyedObject, { cluster, writes }: Result): number {
-  const before = cluster.trace.objectAt(key, writes[0].request.atUs)?.object as Pod | undefined;
-  if (before === undefined || before.metadata.uid !== object.metadata.uid) return restartsOf(object as Pod);
-  const images = fieldChanges(before, object).filter(({ path }) => path.endsWith('.image'));
-  return restartsOf(object as Pod) - restartsOf(before) - images.length;
-}
 
 /** What the command has touched, with its workloads and their Pods. A new label says nothing about health. */
 function subjectsOf({ cluster, writes }: Result): readonly KeyedObject[] {
@@ -138,14 +112,6 @@ function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | und
   return pod.status?.phase === 'Running' ? 'unready' : 'ongoing';
 }
 
-const endpointCountOf = (service: KubeObject, cluster: Snapshot): number =>
-  cluster.dependentsOf(service).flatMap(({ object }) => readyAddressesOf(object)).length;
-
-const hasSelector = (object: KubeObject): boolean =>
-  object.kind === 'Service' &&
-  specOf(object).selector !== undefined &&
-  specOf(object).clusterIP !== undefined;
-
 /** Ingress controllers come with an IngressClass, and publish their address. */
 const isUnserved = ({ key, object }: KeyedObject, { index }: Snapshot): boolean =>
   key.startsWith('ingresses.networking.k8s.io/') &&
@@ -162,6 +128,7 @@ function troubleNameOf(entry: KeyedObject, result: Result): Trouble['name'] | un
   // A custom resource may have a phase whose meaning we do not know.
   if (glyph === 'ready' || glyph === 'unknown' || INTENDED.test(word)) return undefined;
   if (glyph === 'failed') return 'broken';
+  if (object.kind === 'Service') return 'external';
   return WORKLOAD.test(object.kind) ? 'ongoing' : 'pending';
 }
 
@@ -199,8 +166,34 @@ function messageOf({ object, name }: Trouble, cluster: Snapshot): string {
   return waiting[0] ?? bad?.message ?? eventOf(object, cluster) ?? '';
 }
 
-function troubled(trouble: Trouble, all: readonly Trouble[], result: Result): Verdict {
-  const { cluster, writes, t } = result;
+const sentences = (all: readonly string[], { locale }: Translate): string =>
+  all.join(locale === 'en' ? ' ' : '');
+
+/** How far the workloads have come, and how many other objects have a problem of their own. */
+function extentOf(troubles: readonly Trouble[], subjects: readonly KeyedObject[], { cluster, t }: Result) {
+  const topOf = (one: KeyedObject) =>
+    cluster.ownersOf(one.object).findLast(({ object }) => WORKLOAD.test(object.kind)) ?? one;
+  // A Service has no endpoints because its Pods are not ready.
+  const tops = distinct(troubles.filter(({ name }, i) => i === 0 || name !== 'endpoints').map(topOf));
+  const isJob = tops[0]?.object.kind === 'Job';
+  const counts = subjects
+    .filter(({ object: { kind } }) => WORKLOAD.test(kind) && (kind === 'Job') === isJob)
+    .map(({ object }) => objectStatus(object));
+  const sum = (field: 'ready' | 'desired') => counts.reduce((n, one) => n + (one?.[field] ?? 0), 0);
+  const [ready, desired] = [sum('ready'), sum('desired')];
+  const isCounted = ready < desired || (desired > 0 && !WORKLOAD.test(tops[0]?.object.kind ?? ''));
+  return [
+    ...(isCounted ? [t(`replay.outcome.is.${isJob ? 'completions' : 'count'}`, { ready, desired })] : []),
+    ...(tops.length > 1 ? [t('replay.outcome.is.more', { n: tops.length - 1 })] : []),
+  ];
+}
+
+function troubled(
+  all: readonly [Trouble, ...Trouble[]],
+  subjects: readonly KeyedObject[],
+  result: Result,
+): Verdict {
+  const [[trouble], { cluster, writes, t }] = [all, result];
   const { name, object, reason } = trouble;
   const params = {
     kind: object.kind,
@@ -209,20 +202,9 @@ function troubled(trouble: Trouble, all: readonly Trouble[], result: Result): Ve
     n: name === 'restarted' ? newRestartsOf(trouble, result) : 0,
     seconds: Math.max(1, Math.round((cluster.us - writes[0].request.atUs) / 1_000_000)),
   };
-  const owner = cluster.ownersOf(object).findLast((one) => WORKLOAD.test(one.object.kind)) ?? trouble;
-  const { ready = 0, desired } = objectStatus(owner.object) ?? {};
-  const count = owner.object.kind === 'Job' ? 'completions' : 'count';
   return {
     kind: TROUBLES[name],
-    headline: sentences(
-      [
-        t(`replay.outcome.is.${name}`, params),
-        ...(desired && WORKLOAD.test(owner.object.kind) && ready < desired
-          ? [t(`replay.outcome.is.${count}`, { ready, desired })]
-          : []),
-      ],
-      t,
-    ),
+    headline: sentences([t(`replay.outcome.is.${name}`, params), ...extentOf(all, subjects, result)], t),
     message: name === 'ongoing' ? '' : messageOf(trouble, cluster),
     caption: [`outcome.${name}`, `outcome.${name}`, params],
     concerns: all.map(({ key }) => key),
@@ -230,145 +212,52 @@ function troubled(trouble: Trouble, all: readonly Trouble[], result: Result): Ve
   };
 }
 
-const sentences = (all: readonly string[], { locale }: Translate): string =>
-  all.join(locale === 'en' ? ' ' : '');
-
-interface Fact {
-  readonly name: 'ready' | 'empty' | 'complete' | 'running' | 'exited' | 'serving' | 'deleted' | 'evicted';
-  readonly params: NonNullable<Text['params']>;
-}
-
-function factAbout(
-  objects: readonly KubeObject[],
-  name: Fact['name'],
-  counts: (object: KubeObject) => { readonly ready?: number; readonly desired?: number } | undefined,
-): readonly Fact[] {
-  const [first] = objects;
-  if (first === undefined) return [];
-  const sum = (field: 'ready' | 'desired') => objects.reduce((n, one) => n + (counts(one)?.[field] ?? 0), 0);
-  const params = { n: objects.length, kind: first.kind, name: nameOf(first) };
-  const [ready, desired] = [sum('ready'), sum('desired')];
-  return [
-    { name: name === 'ready' && desired === 0 ? 'empty' : name, params: { ...params, ready, desired } },
-  ];
-}
-
-function deletionFacts({ writes, cluster, t }: Result): readonly Fact[] {
-  const gone = distinct(writes.filter((write) => isDeletion(write) && !latestOf(write, cluster)));
-  const asked = distinct(writes.filter((write) => write.isOwn && isDeletion(write)));
-  const [first, ...rest] = asked.filter((write) => !latestOf(write, cluster));
-  if (first === undefined) return [];
-  const name = first.request.label.includes('/eviction') ? 'evicted' : 'deleted';
-  const params = { ...objectParams([first, ...rest], t), others: gone.length - rest.length - 1 };
-  return [{ name, params: { ...params, total: gone.length } }];
-}
-
-function factsOf(subjects: readonly KeyedObject[], result: Result): readonly Fact[] {
-  const { cluster } = result;
-  const objects = subjects.map(({ object }) => object);
-  const having = (word: string, test: (object: KubeObject) => boolean) =>
-    objects.filter((object) => test(object) && objectStatus(object)?.word === word);
-  const isBare = (object: KubeObject) =>
-    object.kind === 'Pod' && !cluster.ownersOf(object).some((owner) => WORKLOAD.test(owner.object.kind));
-  const isWorkload = ({ kind }: KubeObject) => WORKLOAD.test(kind);
-  const ready = factAbout(having('Ready', isWorkload), 'ready', objectStatus);
-  const deletions = deletionFacts(result);
-  const isCleanUp = result.writes.some(
-    (write) => write.isOwn && !isDeletion(write) && write.object.kind !== 'Node',
-  );
-  return [
-    ...(isCleanUp ? [] : deletions),
-    ...ready,
-    ...factAbout(having('Complete', isWorkload), 'complete', objectStatus),
-    ...factAbout(having('Running', isBare), 'running', () => ({ ready: 1 })),
-    ...factAbout(having('Completed', isBare), 'exited', () => undefined),
-    ...factAbout(objects.filter(hasSelector), 'serving', (one) => ({ ready: endpointCountOf(one, cluster) })),
-    ...(isCleanUp ? deletions : []),
-  ];
-}
-
 function succeeded(subjects: readonly KeyedObject[], result: Result): Verdict {
   const { writes, t } = result;
-  const facts = factsOf(subjects, result).slice(0, 2);
-  const [first] = facts;
-  const good = { kind: 'succeeded', message: '', concerns: [] } as const;
-  const own = writes.filter(({ isOwn }) => isOwn);
-  const created = own.flatMap(({ effect, key }) => (effect === 'create' ? key : []));
-  if (first)
-    return {
-      ...good,
-      headline: sentences(
-        facts.map(({ name, params }) => t(`replay.outcome.is.${name}`, params)),
-        t,
-      ),
-      caption: [
-        `outcome.${first.name}`,
-        own.length === writes.length ? 'outcome.alone' : 'outcome.path',
-        first.params,
-      ],
-      concerns: created,
-    };
-  const name = created.length > 0 ? 'stored' : 'updated';
-  const params = objectParams([own[0] ?? writes[0], ...own.slice(1)], t);
-  const others = distinct(writes).length - distinct(own).length;
+  const facts = factsOf(subjects, result);
+  const [headline = '', ...rest] = facts.map(({ name, params }) => t(`replay.outcome.is.${name}`, params));
+  const own = distinct(writes.filter(({ isOwn }) => isOwn));
+  const { name = 'stored', params = {} } = facts[0] ?? {};
+  const isPlain = name === 'stored' || name === 'updated' || name === 'remaining' || name === 'derived';
+  const n = facts.reduce((sum, one) => sum + (one.name === 'remaining' ? 0 : one.about.length), 0);
+  const isAlone = writes.every(({ isOwn }) => isOwn);
   return {
-    ...good,
-    headline: sentences(
-      [t(`replay.outcome.is.${name}`, params), t('replay.outcome.is.others', { others })],
-      t,
-    ),
-    caption: [`outcome.${name}`, own.length === writes.length ? 'outcome.alone' : 'outcome.path', params],
+    kind: 'succeeded',
+    headline,
+    message: sentences(rest, t),
+    caption: [
+      isPlain ? `outcome.${name === 'updated' ? name : 'stored'}` : `outcome.${name}`,
+      `outcome.${name === 'release' ? name : isAlone ? 'alone' : 'path'}`,
+      { ...params, ...(isPlain && { n }) },
+    ],
     // An object can be stored and still be useless, like an Ingress without a controller.
-    concerns: created,
+    concerns: own.flatMap(({ effect, key }) => (effect === 'create' ? key : [])),
   };
 }
 
-/** A rejection that the client reported, and that no retry made up for. */
-function rejectionOf({ exchanges }: Command): Call | undefined {
-  const all = exchanges.flatMap(({ allCalls }) => allCalls);
-  const isRetried = ({ request }: Call) =>
-    all.some(
-      ({ request: { id, verb, label, subject }, code }) =>
-        id > request.id &&
-        code > 0 &&
-        code < 400 &&
-        [verb, label, subject].join() === [request.verb, request.label, request.subject].join() &&
-        (verb !== 'POST' || label.includes('/eviction')),
-    );
-  return exchanges
-    .filter(({ kind, output }) => kind === 'rejected' && linesOf(output).some(({ isError }) => isError))
-    .flatMap(({ calls }) => calls)
-    .find((call) => call.code >= 400 && !isRetried(call));
-}
-
-function refusalOf({ command, t }: Result): Verdict | undefined {
-  if (command === undefined) return undefined;
-  const rejected = rejectionOf(command);
-  const code = command.exit?.text ?? '0';
-  const failed = { kind: 'failed', concerns: [`commands/${command.prompt.id}`], isRefused: true } as const;
-  if (rejected)
-    return {
-      ...failed,
-      headline: t('replay.outcome.is.rejected', { code: String(rejected.code) }),
-      message: rejected.message,
-      caption: ['outcome.rejected', 'outcome.rejected', {}],
-      rejected,
-    };
-  // Ctrl-C is no failure.
-  if (code === '0' || code === '130') return undefined;
+function refused(refusal: Refusal, { prompt }: Command, t: Translate): Verdict {
+  const { code, message, objects } = refusal;
+  const name = code > 0 ? 'rejected' : objects.length > 0 ? 'unknown' : 'error';
   return {
-    ...failed,
-    headline: t('replay.outcome.is.error', { code }),
-    message: linesOf(command.output).findLast(({ isError }) => isError)?.text ?? '',
-    caption: ['outcome.error', 'outcome.rejected', {}],
+    kind: 'failed',
+    headline: t(`replay.outcome.is.${name}`, { code: String(code), n: objects.length }),
+    message,
+    caption: [`outcome.${name}`, 'outcome.rejected', {}],
+    concerns: [`commands/${prompt.id}`],
+    refusal,
   };
 }
 
 export function verdictOf(result: Result): Verdict {
+  const { command, writes, t } = result;
   const subjects = subjectsOf(result);
-  const [troubles, refusal] = [troublesOf(subjects, result), refusalOf(result)];
-  const [first] = troubles;
-  // A command that waits for its objects fails because they do.
-  if (refusal && (refusal.rejected ?? first === undefined)) return refusal;
-  return first ? troubled(first, troubles, result) : succeeded(subjects, result);
+  const [first, ...rest] = troublesOf(subjects, result);
+  const refusal = command && refusalOf(command);
+  if (command && refusal) {
+    const lastUs = writes.findLast(({ isOwn }) => isOwn)?.event.atUs ?? 0;
+    // A command that waits for its objects fails because they do.
+    const hasWaited = refusal.code === 0 && refusal.atUs > lastUs + PROMPT_IN_US;
+    if (!hasWaited || first === undefined) return refused(refusal, command, t);
+  }
+  return first ? troubled([first, ...rest], subjects, result) : succeeded(subjects, result);
 }

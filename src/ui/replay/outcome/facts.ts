@@ -1,0 +1,157 @@
+/** What a command has achieved. Every object that it wrote is covered by one of the facts. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { isReleaseSecretKey } from '../../../protocol/helm.ts';
+import type { Text } from '../../../protocol/text.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+import { nameOf } from '../../story/poses/names.ts';
+import { objectStatus } from '../../widgets/objects/object-status.ts';
+import {
+  distinct,
+  endpointCountOf,
+  hasSelector,
+  isDeletion,
+  isPod,
+  latestOf,
+  pluralOf,
+  remainingClaimsOf,
+  type Result,
+  uidOf,
+  WORKLOAD,
+} from './result.ts';
+
+type Name =
+  | 'ready'
+  | 'empty'
+  | 'complete'
+  | 'running'
+  | 'exited'
+  | 'serving'
+  | 'bound'
+  | 'deleted'
+  | 'evicted'
+  | 'replaced'
+  | 'derived'
+  | 'temporary'
+  | 'remaining'
+  | 'cordoned'
+  | 'uncordoned'
+  | 'release'
+  | 'stored'
+  | 'updated';
+
+export interface Fact {
+  readonly name: Name;
+  readonly about: readonly KeyedObject[];
+  readonly params: NonNullable<Text['params']>;
+}
+
+function fact(name: Name, about: readonly KeyedObject[], { t }: Result, more: Fact['params'] = {}): Fact[] {
+  const [first] = about;
+  if (first === undefined) return [];
+  const { kind } = first.object;
+  const kinds = pluralOf(about.every(({ object }) => object.kind === kind) ? kind : undefined, t);
+  return [{ name, about, params: { n: about.length, kind, kinds, name: nameOf(first.object), ...more } }];
+}
+
+const sum = (all: readonly KeyedObject[], count: (object: KubeObject) => number | undefined): number =>
+  all.reduce((n, { object }) => n + (count(object) ?? 0), 0);
+
+function healthFacts(subjects: readonly KeyedObject[], result: Result): readonly Fact[] {
+  const { cluster } = result;
+  const isWorkload = ({ object }: KeyedObject) => WORKLOAD.test(object.kind);
+  const isBare = ({ object }: KeyedObject) =>
+    object.kind === 'Pod' && !cluster.ownersOf(object).some(isWorkload);
+  const having = (word: string, test: (one: KeyedObject) => boolean) =>
+    subjects.filter((one) => test(one) && objectStatus(one.object)?.word === word);
+  const countsOf = (all: readonly KeyedObject[]) => ({
+    ready: sum(all, (object) => objectStatus(object)?.ready),
+    desired: sum(all, (object) => objectStatus(object)?.desired),
+  });
+  const [ready, complete] = [having('Ready', isWorkload), having('Complete', isWorkload)];
+  const [running, services] = [
+    having('Running', isBare),
+    subjects.filter(({ object }) => hasSelector(object)),
+  ];
+  return [
+    ...fact(countsOf(ready).desired > 0 ? 'ready' : 'empty', ready, result, countsOf(ready)),
+    ...fact('complete', complete, result, countsOf(complete)),
+    ...fact('running', running, result, { ready: running.length }),
+    ...fact('exited', having('Completed', isBare), result),
+    ...fact('serving', services, result, { ready: sum(services, (one) => endpointCountOf(one, cluster)) }),
+    ...fact(
+      'bound',
+      having('Bound', ({ object }) => object.kind === 'PersistentVolumeClaim'),
+      result,
+    ),
+  ];
+}
+
+function deletionFacts(result: Result): readonly Fact[] {
+  const { writes, cluster } = result;
+  const gone = distinct(writes).filter((write) => !latestOf(write, cluster));
+  const requests = distinct(writes.filter((write) => write.isOwn && isDeletion(write)));
+  const asked = requests.filter((write) => !latestOf(write, cluster));
+  const created = new Set(gone.filter(({ isOwn, before }) => isOwn && !before).map(uidOf));
+  const [temporary, old] = [true, false].map((is) => asked.filter((one) => created.has(uidOf(one)) === is));
+  const successors = writes.filter(
+    (one) => isPod(one) && !one.isOwn && !one.before && latestOf(one, cluster),
+  );
+  const isReplaced = asked.every(isPod) && successors.length === asked.length;
+  const isEvicted = asked.some(({ request }) => request.label.includes('/eviction'));
+  const name = isEvicted ? 'evicted' : isReplaced ? 'replaced' : 'deleted';
+  return [
+    ...fact(name, old ?? [], result, { others: gone.length - asked.length, total: gone.length }),
+    ...fact('temporary', temporary ?? [], result),
+  ];
+}
+
+export const isCordoned = (node: KubeObject | undefined): boolean =>
+  (node?.['spec'] as { readonly unschedulable?: boolean } | undefined)?.unschedulable === true;
+
+function cordonFacts(own: readonly Write[], result: Result): readonly Fact[] {
+  const nodes = own.filter(
+    ({ object, before, after }) =>
+      object.kind === 'Node' && after && isCordoned(before) !== isCordoned(after),
+  );
+  return fact(isCordoned(nodes[0]?.after) ? 'cordoned' : 'uncordoned', nodes, result);
+}
+
+/** The most important comes first, and there is at least one. */
+export function factsOf(subjects: readonly KeyedObject[], result: Result): readonly Fact[] {
+  const { writes, t } = result;
+  const own = distinct(writes.filter(({ isOwn }) => isOwn));
+  const release = own.find(({ key, before }) => isReleaseSecretKey(key) && !before);
+  if (release)
+    return fact('release', [release], result, {
+      revision: release.object.metadata.labels?.['version'] ?? '',
+    });
+  const [health, deletions] = [healthFacts(subjects, result), deletionFacts(result)];
+  const isCleanUp = own.some((write) => !isDeletion(write) && write.object.kind !== 'Node');
+  const facts = [
+    ...(isCleanUp ? [...health, ...deletions] : [...deletions, ...health]),
+    ...cordonFacts(own, result),
+  ];
+  const covered = new Set(facts.flatMap(({ about }) => about.map(uidOf)));
+  const rest = (name: Name, test: (write: Write) => boolean) =>
+    fact(
+      name,
+      own.filter((write) => !covered.has(uidOf(write)) && test(write)),
+      result,
+    ).map((one) =>
+      facts.length > 0 && one.params['kinds'] === pluralOf(undefined, t)
+        ? { ...one, params: { ...one.params, kinds: t('replay.outcome.otherObjects') } }
+        : one,
+    );
+  return [
+    ...facts,
+    ...rest('stored', ({ before }) => !before),
+    ...rest('updated', ({ before }) => before !== undefined),
+    ...fact(
+      'derived',
+      facts.length > 0 ? [] : writes.filter(({ isOwn, before }) => !isOwn && !before),
+      result,
+    ),
+    ...fact('remaining', remainingClaimsOf(result), result),
+  ];
+}

@@ -1,0 +1,86 @@
+/** The end of a command's story, and what it says about single objects. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { relationsFromObject } from '../../../kube/relations/relations.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
+import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { specOf } from '../../story/poses/fields.ts';
+import type { Writes } from '../../story/writes/causal-groups.ts';
+import type { Command } from '../command/command.ts';
+
+export interface Result {
+  readonly cluster: Snapshot;
+  readonly writes: Writes;
+  readonly command: Command | undefined;
+  readonly t: Translate;
+}
+
+export const WORKLOAD = /^(?:Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Job)$/;
+/** These are commonly known by their initials. */
+const ABBREVIATED =
+  /^(?:PersistentVolume(?:Claim)?|HorizontalPodAutoscaler|PodDisruptionBudget|CustomResourceDefinition)$/;
+
+export const shortKindOf = (kind: string): string =>
+  ABBREVIATED.test(kind) ? kind.replaceAll(/[a-z]/g, '') : kind;
+
+/** The plural of a kind, or "objects" if adding an s would misspell it. */
+export const pluralOf = (kind: string | undefined, t: Translate): string =>
+  kind === undefined || /[sy]$/.test(kind) ? t('stage.kinds.mixed') : t('stage.kinds', { kind });
+
+export const uidOf = ({ object }: KeyedObject): string => object.metadata.uid ?? '';
+export const isPod = ({ object }: KeyedObject): boolean => object.kind === 'Pod';
+export const isDeletion = ({ effect }: Write): boolean => effect === 'mark' || effect === 'remove';
+
+/** The first entry about each object. */
+export function distinct<One extends KeyedObject>(all: readonly One[]): readonly One[] {
+  const seen = new Set<string>();
+  return all.filter((one) => !seen.has(uidOf(one)) && seen.add(uidOf(one)));
+}
+
+/** Undefined once the object is gone, even if another has taken its name. */
+export function latestOf({ key, object }: KeyedObject, cluster: Snapshot): KubeObject | undefined {
+  const latest = cluster.index.get<KubeObject>(key);
+  return latest?.metadata.uid === object.metadata.uid ? latest : undefined;
+}
+
+export const containersOf = ({ status }: Pod) => [
+  ...(status?.initContainerStatuses ?? []),
+  ...(status?.containerStatuses ?? []),
+];
+
+const restartsOf = (pod: Pod): number =>
+  containersOf(pod).reduce((sum, { restartCount = 0 }) => sum + restartCount, 0);
+
+/** Since the command. A container that gets a new image restarts on purpose. */
+export function newRestartsOf({ key, object }: KeyedObject, { cluster, writes }: Result): number {
+  const before = cluster.trace.objectAt(key, writes[0].request.atUs)?.object as Pod | undefined;
+  if (before === undefined || before.metadata.uid !== object.metadata.uid) return restartsOf(object as Pod);
+  const images = fieldChanges(before, object).filter(({ path }) => path.endsWith('.image'));
+  return restartsOf(object as Pod) - restartsOf(before) - images.length;
+}
+
+export const hasSelector = (object: KubeObject): boolean =>
+  object.kind === 'Service' &&
+  specOf(object).selector !== undefined &&
+  specOf(object).clusterIP !== undefined;
+
+export const endpointCountOf = (service: KubeObject, cluster: Snapshot): number =>
+  cluster.dependentsOf(service).flatMap(({ object }) => readyAddressesOf(object)).length;
+
+/** The claims of deleted Pods that still exist, and that no other Pod uses. */
+export function remainingClaimsOf({ cluster: { index }, cluster, writes }: Result): readonly KeyedObject[] {
+  const claimsOf = (pod: KeyedObject) =>
+    relationsFromObject(index, pod).flatMap(({ to }) => (to.startsWith('persistentvolumeclaims/') ? to : []));
+  const left = new Set(
+    distinct(writes.filter((write) => isPod(write) && !latestOf(write, cluster))).flatMap(claimsOf),
+  );
+  const used = new Set(left.size > 0 ? index.list<KubeObject>('pods').flatMap(claimsOf) : []);
+  return [...left].toSorted().flatMap((key) => {
+    const object = index.get<KubeObject>(key);
+    return object && !object.metadata.deletionTimestamp && !used.has(key) ? { key, object } : [];
+  });
+}
