@@ -45,7 +45,7 @@ const COLOURS: Readonly<Record<VerdictKind, string>> = {
   ongoing: 'var(--st-pending)',
 };
 
-export const VERDICT_CUE = 0.89;
+const VERDICT_CUE = 0.89;
 const BLOCKS_MAX = 4;
 
 export const spanOfHop = ({ index }: Hop, { path }: Outcome): readonly [number, number] =>

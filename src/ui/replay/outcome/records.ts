@@ -35,6 +35,7 @@ export function cardRoomsOf(
 /** A line that would cross another card is left out. */
 function drawOwnership(sketch: Sketch, slots: readonly Slot[], outcome: Outcome): void {
   const rects = new Map(sketch.items.map((item) => [item.id, item.rect]));
+  const paints = new Map(sketch.items.map((item) => [item.id, item.paint]));
   const entries = slots.flatMap((slot) => slot.entries);
   const cards = entries.flatMap(({ id }) => rects.get(id) ?? []);
   const cardOf = (entry: Entry) => {
@@ -49,8 +50,7 @@ function drawOwnership(sketch: Sketch, slots: readonly Slot[], outcome: Outcome)
       const [{ y }, x, cue] = [centreOf(to), to.x - 9, cueOfSlot(slot, outcome)];
       const start = point(rightOf(from), clamp(y, from.y + 16, Math.max(from.y + 16, bottomOf(from) - 10)));
       const points = [start, point(x, start.y), point(x, y), point(to.x, y)];
-      const { stroke = QUIET, isDashed = false } = sketch.items.find((item) => item.id === id)
-        ?.paint as Surface;
+      const { stroke = QUIET, isDashed = false } = paints.get(id) as Surface;
       const others = cards.filter((card) => card !== from && card !== to);
       if (countHits(segmentsOf(points), others) === 0)
         sketch.wire(`owns:${id}`, points, { colour: stroke, isDashed, span: [cue, cue + 0.02] });

@@ -2,6 +2,7 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { isPodReady } from '../../../kube/pods/pod-status.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
@@ -24,7 +25,7 @@ import {
   type Result,
   uidOf,
 } from './result.ts';
-import type { Verdict } from './verdict.ts';
+import type { Trouble, Verdict } from './verdict.ts';
 
 export interface Entry {
   readonly id: string;
@@ -122,8 +123,8 @@ function entryOf(writes: Writes, isSide: boolean, result: Result): Entry {
   return { ...entry, state: 'stored', endpoints, fields: [endpointsField(endpoints, t), ...fields] };
 }
 
-/** What was not written, but explains the verdict: refused objects, a missing one, and claims that remain. */
-function contextOf({ trouble, refusal }: Verdict, result: Result): readonly Entry[] {
+/** What is not on the path, but explains the verdict: refused, missing and troubled objects, and claims that remain. */
+function contextOf({ slots }: Path, { trouble, refusal }: Verdict, result: Result): readonly Entry[] {
   const { cluster, t } = result;
   const absent = (
     key: string,
@@ -137,6 +138,19 @@ function contextOf({ trouble, refusal }: Verdict, result: Result): readonly Entr
     state: 'missing',
     fields: [{ ...plain('', text), tone: 'bad' }],
   });
+  const present = ({ key, object }: KeyedObject, field: Field): Entry => ({
+    id: `context:${key}`,
+    key,
+    object,
+    colour: cluster.colourOf(object),
+    state: 'stored',
+    fields: [field],
+  });
+  const statusOf = (one: Trouble): Field =>
+    isPod(one)
+      ? podStatusOf(one.key, one.object as Pod, result)
+      : { ...plain('status', one.reason), tone: 'warning' };
+  const drawn = new Set(slots.flat().map(uidOf));
   const missing = (trouble ? relationsFromObject(cluster.index, trouble) : []).flatMap(({ to, broken }) =>
     broken?.reason === 'not-found' ? absent(to, broken, t('stage.missing')) : [],
   );
@@ -144,16 +158,8 @@ function contextOf({ trouble, refusal }: Verdict, result: Result): readonly Entr
   return [
     ...(refusal?.objects ?? []).map((one) => absent(`${one.kind}/${one.name}`, one, reason)),
     ...missing.slice(0, 1),
-    ...remainingClaimsOf(result).map(
-      ({ key, object }): Entry => ({
-        id: `remaining:${key}`,
-        key,
-        object,
-        colour: cluster.colourOf(object),
-        state: 'stored',
-        fields: [plain('', t('replay.outcome.remains'))],
-      }),
-    ),
+    ...(trouble && !drawn.has(uidOf(trouble)) ? [present(trouble, statusOf(trouble))] : []),
+    ...remainingClaimsOf(result).map((claim) => present(claim, plain('', t('replay.outcome.remains')))),
   ];
 }
 
@@ -192,7 +198,7 @@ export function slotsOf(path: Path, verdict: Verdict, result: Result): readonly 
       return { hops: hops.filter(({ slot }) => slot === i), entries, isSide };
     }),
   );
-  const [context, [first, ...rest]] = [contextOf(verdict, result), slots];
+  const [context, [first, ...rest]] = [contextOf(path, verdict, result), slots];
   if (context.length === 0) return slots;
   const owner = slots.at(-1)?.entries.find(({ key }) => key === verdict.trouble?.key);
   const entries = context.map((entry) => (owner && entry.state === 'missing' ? { ...entry, owner } : entry));
