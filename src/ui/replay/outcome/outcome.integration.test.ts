@@ -44,6 +44,12 @@ const CASES: readonly Case[] = [
   ],
   ['kubectl expose deployment web --port=80', 'ok', /kube-proxy.*3 ready endpoints/, /^services/],
   [
+    'kubectl expose deployment web --name=typo --port=80 --selector=app=webb',
+    'waiting',
+    /no ready endpoints.*app=webb/,
+    /typo$/,
+  ],
+  [
     'kubectl set image deployment/web nginx=nginx:1.27',
     'ok',
     /creates 3 Pods, deletes 3 Pods.*Steps 2–10 repeat/,
@@ -51,9 +57,23 @@ const CASES: readonly Case[] = [
     /^Ready 3$/,
   ],
   [
+    'kubectl create pdb web --selector=app=web --min-available=3; kubectl drain node-1 --pod-selector=app=web --timeout=3s',
+    'failed',
+    /request rejected.*status 429/,
+    /^commands/,
+    /^gone$/,
+  ],
+  [
+    'kubectl delete pdb web; kubectl uncordon node-1',
+    'ok',
+    /node-1 is uncordoned/,
+    /^poddisruption/,
+    /^gone$/,
+  ],
+  [
     'kubectl drain node-2 --ignore-daemonsets',
     'ok',
-    /are evicted.*node-2 is cordoned/,
+    /evicted.*node-2 is cordoned/,
     /^nodes/,
     /SchedulingDisabled/,
   ],

@@ -9,7 +9,7 @@ export interface Refusal {
   readonly message: string;
   readonly atUs: number;
   /** What the command could not write. */
-  readonly objects: readonly { readonly kind: string; readonly name: string }[];
+  readonly objects: readonly Readonly<{ key: string; kind: string; name: string }>[];
 }
 
 const ERROR = /^error\b/i;
@@ -34,10 +34,15 @@ function rejectionsOf({ exchanges }: Command): readonly Call[] {
     .filter((call) => call.code >= 400 && !isRetried(call));
 }
 
-function objectOf({ facts, attributes: { name, resource, subresource } }: Call): Refusal['objects'][number] {
+function objectOf({
+  request,
+  facts,
+  attributes: { name, resource, subresource },
+}: Call): Refusal['objects'][number] {
   const sent = facts?.sent as { readonly metadata?: { readonly name?: unknown } } | null | undefined;
   const own = sent?.metadata?.name;
   return {
+    key: request.subject,
     kind: subresource === 'eviction' ? 'Pod' : (facts?.kind ?? resource ?? ''),
     name: name || (typeof own === 'string' ? own : ''),
   };
@@ -50,7 +55,7 @@ export function refusalOf(command: Command): Refusal | undefined {
   const rejections = rejectionsOf(command);
   const unknown = errors.flatMap(({ text }) => {
     const [, name = '', kind] = UNKNOWN_KIND.exec(text) ?? [];
-    return kind === undefined ? [] : { kind, name };
+    return kind === undefined ? [] : { key: '', kind, name };
   });
   const named = [...rejections.map(objectOf), ...unknown];
   const objects = [...new Map(named.map((one) => [`${one.kind}/${one.name}`, one])).values()];

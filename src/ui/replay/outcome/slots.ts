@@ -156,7 +156,12 @@ function contextOf({ slots }: Path, { trouble, refusal }: Verdict, result: Resul
   );
   const reason = t(refusal?.code ? 'replay.outcome.refused' : 'replay.outcome.unknownKind');
   return [
-    ...(refusal?.objects ?? []).map((one) => absent(`${one.kind}/${one.name}`, one, reason)),
+    ...(refusal?.objects ?? []).map((one) => {
+      const object = cluster.index.get<KubeObject>(one.key);
+      return object
+        ? present({ key: one.key, object }, { ...plain('', t('replay.outcome.kept')), tone: 'bad' })
+        : absent(`${one.kind}/${one.name}`, one, reason);
+    }),
     ...missing.slice(0, 1),
     ...(trouble && !drawn.has(uidOf(trouble)) ? [present(trouble, statusOf(trouble))] : []),
     ...remainingClaimsOf(result).map((claim) => present(claim, plain('', t('replay.outcome.remains')))),

@@ -2,6 +2,7 @@
 import type { Condition, KubeObject } from '../../../kube/json/value.ts';
 import { isPodReady } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
@@ -151,7 +152,16 @@ function eventOf({ metadata }: KubeObject, cluster: Snapshot): string | undefine
   return (events.findLast(({ type }) => type === 'Warning') ?? events.at(-1))?.message;
 }
 
-function messageOf({ object, name }: Trouble, cluster: Snapshot): string {
+/** The diagnosis leaves a new Service some time, which is longer than its story. */
+function mismatchOf(service: KeyedObject, { cluster, t }: Result): string {
+  for (const { broken } of relationsFromObject(cluster.index, service))
+    if (broken?.reason === 'no-match') return t('replay.outcome.noMatch', { selector: broken.selector });
+  return '';
+}
+
+function messageOf(trouble: Trouble, result: Result): string {
+  const [{ object, name }, { cluster }] = [trouble, result];
+  if (name === 'endpoints') return mismatchOf(trouble, result);
   if (name === 'restarted' || name === 'unready') return eventOf(object, cluster) ?? '';
   if (name === 'finalizer')
     return `finalizers: ${[object.metadata.finalizers ?? [], specOf(object).finalizers ?? []].flat().join(', ')}`;
@@ -205,7 +215,7 @@ function troubled(
   return {
     kind: TROUBLES[name],
     headline: sentences([t(`replay.outcome.is.${name}`, params), ...extentOf(all, subjects, result)], t),
-    message: name === 'ongoing' ? '' : messageOf(trouble, cluster),
+    message: name === 'ongoing' ? '' : messageOf(trouble, result),
     caption: [`outcome.${name}`, `outcome.${name}`, params],
     concerns: all.map(({ key }) => key),
     trouble,
