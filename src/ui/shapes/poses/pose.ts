@@ -7,7 +7,16 @@ export type Tone = 'plain' | 'good' | 'warning' | 'bad';
 export interface Note {
   readonly text: string;
   readonly tone: Tone;
-  readonly icon?: 'lock' | 'barrier' | 'fault' | 'volume' | 'standby' | 'alert';
+  readonly icon?:
+    | 'lock'
+    | 'barrier'
+    | 'fault'
+    | 'volume'
+    | 'standby'
+    | 'leader'
+    | 'cut'
+    | 'warning'
+    | 'alert';
 }
 
 /** A taint is a fence, and a cordon a rope. */
