@@ -39,7 +39,11 @@ function clientsOf({ trace, topology, us, sinceUs }: FormReading, balancer: stri
     viewStateDetailOf(trace.viewStateAt(balancer, at), 'load-balancer')?.servers.find(({ clients }) =>
       clients.includes(part),
     )?.id;
-  const first = (id: string) => topology.components.find((one) => one.id === id)?.parts[0] ?? id;
+  // A standby may have no connection at the moment.
+  const first = (id: string) => {
+    const parts = topology.components.find((one) => one.id === id)?.parts ?? [];
+    return parts.find((part) => serverAt(part, us) !== undefined) ?? parts[0] ?? id;
+  };
   const all: readonly (readonly [string, string, IconName])[] = [
     ['kubectl', 'kubectl', 'client'],
     [first('kube-scheduler'), 'scheduler', 'scheduler'],
