@@ -164,7 +164,7 @@ export function perform(
   files: Readonly<Record<string, string>> = FILES,
 ): NoteEvent {
   const known = trace.notes.length;
-  act(actionFromLine(line, roster, files));
+  act(actionFromLine(line, [...roster, ...trace.dynamicComponents.presentAt(trace.frontierUs)], files));
   runTo(trace.frontierUs + SECOND_IN_US);
   const action = trace.notes.slice(known).find(({ code }) => code === 'root.action' || code === 'root.fault');
   if (action === undefined) throw new Error(`"${line}" did nothing.`);

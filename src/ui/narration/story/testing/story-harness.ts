@@ -2,6 +2,7 @@
 import { cachedHost } from '../../../../host/testing/cached-host.ts';
 import type { Action } from '../../../../protocol/action.ts';
 import type { Command } from '../../../../protocol/command.ts';
+import { ANYONE, type Fault, type FaultKind } from '../../../../protocol/fault.ts';
 import type { RosterEntry } from '../../../../protocol/update.ts';
 import { type Locale, translatorFor } from '../../../kit/i18n.ts';
 import { diagnosedCaption, needsDiagnosis } from '../../diagnosed-caption.ts';
@@ -82,24 +83,60 @@ export function openStoryHarness(seed = 42, preset = 'standard'): StoryHarness {
   return { trace, roster, runTo, act, tell, read };
 }
 
-const FAULTS = new Set(['stop', 'crash', 'restart', 'pause', 'isolate']);
+interface FaultWords {
+  readonly names: readonly string[];
+  readonly amount: number | undefined;
+  readonly partOf: (name: string | undefined) => string;
+}
+
+const onPart = ({ names, partOf }: FaultWords) => ({ part: partOf(names[0]) });
+const onMachine = ({ names: [machine = ''] }: FaultWords) => ({ machine });
+const onLink = ({ names: [a, b, to], partOf }: FaultWords) =>
+  b === 'to' ? { from: partOf(a), to: partOf(to) } : { a: partOf(a), b: partOf(b) };
+
+/** The faults of single messages need a message in flight, which a line cannot name. */
+const FAULTS: Readonly<Record<Exclude<FaultKind, `${string}-message`>, (words: FaultWords) => object>> = {
+  stop: onPart,
+  crash: onPart,
+  restart: onPart,
+  pause: onPart,
+  isolate: onPart,
+  slow: (words) => ({ ...onPart(words), factor: words.amount ?? 8 }),
+  'power-off': onMachine,
+  'disk-full': onMachine,
+  'clock-skew': (words) => ({ ...onMachine(words), offsetInSeconds: words.amount ?? 300 }),
+  cut: onLink,
+  delay: (words) => ({ ...onLink(words), delayInUs: (words.amount ?? 200) * 1000 }),
+  loss: (words) => ({ ...onLink(words), share: (words.amount ?? 30) / 100 }),
+};
 
 /**
- * What a line means: `crash etcd-1` and `heal` break and mend (a part's name may leave out its place: `stop kube-scheduler`), all else is typed for
- * kubectl. Throws if there is no such part.
+ * A line that starts with a kind of fault adds that fault, and `heal` ends all faults. Any other is typed in the terminal.
+ *
+ * - `stop`, `crash`, `restart`, `pause`, `isolate` or `slow` take a part: `crash etcd-1`, `stop kube-scheduler`, `pause coredns`.
+ *   A name is a part's ID, its start, or the start of a Pod's name.
+ * - `power-off node-2`, `disk-full cp-1`, `clock-skew node-1 -300` (seconds)
+ * - `cut A B`, `delay A B 2000` (milliseconds), `loss A B 30` (percent). `A to B` is one direction, and `*` is everyone.
  */
 export function actionFromLine(
   line: string,
-  roster: readonly RosterEntry[],
+  roster: readonly Pick<RosterEntry, 'id'>[],
   files?: Readonly<Record<string, string>>,
 ): Action {
-  const [verb = '', name = ''] = line.trim().split(/\s+/);
+  const [kind = '', ...words] = line.trim().split(/\s+/);
   if (line.trim() === 'heal') return { kind: 'heal-all' };
-  if (verb === 'power-off') return { kind: 'fault', fault: { kind: verb, machine: name } };
-  if (!FAULTS.has(verb))
+  // The shell has a `cut` too.
+  if (!Object.hasOwn(FAULTS, kind) || words[0]?.startsWith('-'))
     return { kind: 'kubectl', session: 't1', line, ...(files === undefined ? {} : { files }) };
-  const part = roster.find(({ id }) => id === name || id.startsWith(`${name}/`));
-  if (part === undefined)
-    throw new Error(`There is no part "${name}". There are: ${roster.map((one) => one.id).join(', ')}.`);
-  return { kind: 'fault', fault: { kind: verb as 'stop', part: part.id } };
+  const ids = [ANYONE, ...roster.map(({ id }) => id)];
+  const partOf = (name = '') => {
+    const part =
+      ids.find((id) => id === name || id.startsWith(`${name}/`)) ??
+      ids.find((id) => id.split('/')[3]?.startsWith(name));
+    if (part === undefined) throw new Error(`There is no part "${name}". There are: ${ids.join(', ')}.`);
+    return part;
+  };
+  const amount = /^-?\d+$/.test(words.at(-1) ?? '') ? Number(words.pop()) : undefined;
+  const target = FAULTS[kind as keyof typeof FAULTS]({ names: words, amount, partOf });
+  return { kind: 'fault', fault: { kind, ...target } as Fault };
 }
