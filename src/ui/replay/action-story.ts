@@ -3,7 +3,7 @@ import type { KubeObject } from '../../kube/json/value.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import type { NoteEvent } from '../../protocol/trace.ts';
 import type { Translate } from '../kit/i18n.ts';
-import { narratedSteps, formSteps } from '../narration/outline/outline.ts';
+import { formSteps } from '../narration/outline/outline.ts';
 import { commandSteps } from '../narration/replay-steps.ts';
 import type { StoryStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
@@ -20,9 +20,12 @@ import { withForms } from './step-forms.ts';
 import { isStageStep } from '../story/stage-step.ts';
 import { MOTION_IN_US, stepsOf } from '../story/steps.ts';
 import { writesOf } from '../cluster-model/objects/writes.ts';
-import { lostNodeOf, SETTLE_IN_US, storyEndOf } from './story-end.ts';
+import { faultStory } from './fault/fault-story.ts';
+import { incidentOf } from './fault/incident.ts';
+import { continuedBy, plainSteps, untypedCommand } from './other-actions.ts';
+import { SETTLE_IN_US, storyEndOf } from './story-end.ts';
 
-function episodeOf(trace: TraceWindow, action: NoteEvent, node: string | undefined): Episode {
+function episodeOf(trace: TraceWindow, action: NoteEvent, node?: string): Episode {
   const untilUs = Math.min(storyEndOf(trace, action), trace.frontierUs);
   const isOnNode = (key: string, object: unknown) =>
     key === `nodes/${node}` || (key.startsWith('pods/') && (object as Pod).spec.nodeName === node);
@@ -102,7 +105,7 @@ function endingOf(
         concerns: keysOf(stuck.filter((write) => motions.at(-1)?.writes.includes(write))),
       },
     };
-  const isAboutStory = action.code !== 'root.fault' && end !== undefined && isLastWord(end, writes);
+  const isAboutStory = end !== undefined && isLastWord(end, writes);
   if (end?.ending === undefined || end.ending === 'done' || !isAboutStory)
     return { closing: [], last: { ending: 'done', concerns: [] } };
   const last = { ending: end.ending, concerns: end.concerns ?? [] };
@@ -136,31 +139,39 @@ function withOutcome(
   ];
 }
 
-/** Writes become motions, and every other exchange gets the picture of its kind. */
-export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate): readonly StoryStep[] {
-  const node = lostNodeOf(trace, action);
+/** From a node's last heartbeat to the replacement of its Pods. They play after the fault's first step. */
+function lostNodeSteps(
+  trace: TraceWindow,
+  action: NoteEvent,
+  node: string,
+  t: Translate,
+): readonly StoryStep[] {
   const episode = episodeOf(trace, action, node);
-  const command = readCommand(trace, action);
+  return withForms(trace, stepsOf(episode, [nodeFault(action, node), ...selectMotions(episode)], t), t);
+}
+
+/** Writes become motions, and every other exchange gets the picture of its kind. */
+export function actionStory(trace: TraceWindow, given: NoteEvent, t: Translate): readonly StoryStep[] {
+  const action = continuedBy(trace, given);
+  if (action.code === 'root.fault')
+    return faultStory(incidentOf(trace, action), (node) => lostNodeSteps(trace, action, node, t), t);
+  const episode = episodeOf(trace, action);
+  const typed = readCommand(trace, action);
+  const command = typed ?? untypedCommand(trace, action, episode.untilUs);
   const forms = [...formSteps(trace, action.id), ...(command ? exchangeSteps(command, t) : [])];
-  const hasWrites = action.code !== 'root.fault' && episode.writes.some(({ isOwn }) => isOwn);
-  if (command && !hasWrites && forms.length > 0) {
-    const steps = withFormSteps(trace, [], forms);
-    return withForms(
-      trace,
-      action,
-      steps.map((step, i) => (i === steps.length - 1 ? { ...step, ...endingOfCommand(command) } : step)),
-      t,
-    );
+  const hasWrites = episode.writes.some(({ isOwn }) => isOwn);
+  // The dashboard and a real controller write under their own names.
+  const motions = hasWrites || (!typed && command) ? selectMotions(episode) : [];
+  if (motions.length === 0) {
+    const steps =
+      forms.length > 0 ? withFormSteps(trace, [], forms) : plainSteps(trace, action, episode.untilUs, t);
+    const ending = command ? endingOfCommand(command) : { ending: 'done' as const };
+    return withForms(trace, steps.with(-1, { ...(steps.at(-1) as StoryStep), ...ending }), t);
   }
-  const motions =
-    node !== undefined || hasWrites
-      ? [...(node === undefined ? [] : [nodeFault(action, node)]), ...selectMotions(episode)]
-      : [];
-  if (motions.length === 0) return withForms(trace, action, narratedSteps(trace, action.id), t);
   const { closing, last } = endingOf(episode, motions);
   const staged = stepsOf(episode, [...motions, ...closing], t);
   const steps = withFormSteps(trace, staged, forms);
   const ended = steps.map((step) => (step === steps.at(-1) ? { ...step, ...last } : step));
-  const drawn = withForms(trace, action, ended, t);
-  return hasWrites ? withOutcome(episode, command, drawn, staged[motions.length], t) : drawn;
+  const drawn = withForms(trace, ended, t);
+  return hasWrites ? withOutcome(episode, typed, drawn, staged[motions.length], t) : drawn;
 }

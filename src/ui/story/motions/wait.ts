@@ -20,6 +20,7 @@ import '../../cluster-model/texts.ts';
 const SECOND_IN_US = 1_000_000;
 /** A shorter wait is not worth a step. */
 const NOTICEABLE_IN_US = 3 * SECOND_IN_US;
+const AFTER_FAULT_IN_US = 1000;
 
 const secondsBetween = (fromUs: number, toUs: number): number => Math.round((toUs - fromUs) / SECOND_IN_US);
 
@@ -135,9 +136,9 @@ export function waitBefore(
   return taint && tolerationWait(taint, writes, write);
 }
 
-/** The kubelet of a node can no longer report. */
+/** The kubelet of a node can no longer report. The step before it shows why. */
 export const nodeFault = ({ atUs }: NoteEvent, name: string): Motion => ({
-  atUs,
+  atUs: atUs + AFTER_FAULT_IN_US,
   writes: [],
   show: (cluster, t) => ({
     chapter: 'fault',

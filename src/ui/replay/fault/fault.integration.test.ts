@@ -1,0 +1,137 @@
+import { describe, expect, test } from 'vitest';
+import { lazy } from '../../../base/lazy.ts';
+import type { Action } from '../../../protocol/action.ts';
+import type { NoteEvent } from '../../../protocol/trace.ts';
+import { topologyOf } from '../../cluster-model/components/topology.ts';
+import { frameProblems, textsOf } from '../../diagram/testing/frame-problems.ts';
+import { drawingOf } from '../../forms/read-form.ts';
+import { loadCatalog } from '../../kit/catalog.ts';
+import { type Translate, translatorFor } from '../../kit/i18n.ts';
+import type { StoryStep } from '../../narration/story-step.ts';
+import { openStoryHarness, type StoryHarness } from '../../narration/story/testing/story-harness.ts';
+import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
+import { perform } from '../../scene/testing/cases.ts';
+import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
+import { isDrawnStep } from '../../story/stage-step.ts';
+import { actionStory } from '../action-story.ts';
+import { storyEndOf } from '../story-end.ts';
+
+await loadCatalog('zh-CN');
+
+const [en, zh] = [translatorFor('en'), translatorFor('zh-CN')];
+const SECOND_IN_US = 1_000_000;
+
+/** A line, the names of its steps, and texts that its pictures must have. */
+type Row = readonly [line: string, steps: RegExp, ...texts: readonly string[]];
+
+const STANDARD: readonly Row[] = [
+  ['stop kube-scheduler', /^stop schedule.fails schedule.end$/, 'stopped', 'Pending'],
+  ['kubectl run late --image=nginx:1.27', /./],
+  ['heal', /^start lease-won resumed recovered.end$/, 'held by cp-1'],
+  ['crash etcd-2', /^crash timeout elected quorum absorbed.end$/, '2 of 3 running'],
+  ['stop etcd-1', /^stop no-quorum lease-lost store.fails store.end$/, 'writes fail'],
+  ['heal', /^repairs (timeout )?elected rejoined lease-won lease-won recovered.end$/],
+  ['slow kube-proxy/node-1', /^slow routes.works slower.end$/, '8× slower'],
+  ['pause kube-proxy/node-2', /^pause routes.fails routes.end$/, 'Service rules are frozen'],
+  ['heal', /^repairs routes.works recovered.end$/],
+  ['isolate kernel/node-2', /^off-network network.fails network.end$/, 'isolated', 'Ready'],
+  ['heal', /^reconnect network.works recovered.end$/, 'restored'],
+  ['loss kernel/node-1 kernel/node-3', /^loss network.works slower.end$/, '30% lost'],
+  ['delay kubectl to kube-apiserver', /^delay store.works slower.end$/, '+200 ms'],
+  ['cut kubectl kube-apiserver', /^cut client.fails client.end$/, 'cut'],
+  ['heal', /recovered.end$/],
+  ['restart web', /^restart restarted recovered.end$/, 'restarted'],
+  ['crash containerd/node-1', /^crash not-ready start.fails start.end$/, 'NotReady'],
+  ['heal', /^start ready recovered.end$/],
+  ['disk-full node-2', /^disk-full .*evicted.* moved.end$/, 'Evicted', 'DiskPressure'],
+];
+
+const HIGHLY_AVAILABLE: readonly Row[] = [
+  ['crash kube-scheduler/cp-1', /^crash (standby|expiry lease-won) absorbed.end$/, 'Lease'],
+  ['crash kube-scheduler/cp-2', /^crash (standby|expiry lease-won) absorbed.end$/, 'Lease'],
+  ['stop kube-apiserver/cp-1', /^stop balanced absorbed.end$/, 'new connection'],
+  ['power-off cp-1', /^power-off .*quorum.* absorbed.end$/, 'no power'],
+  ['clock-skew node-1', /^clock-skew clock.node clock.end$/, 'lastHeartbeatTime'],
+];
+
+function storyOf({ trace, roster }: StoryHarness, action: NoteEvent, t: Translate) {
+  const steps = actionStory(trace, action, t);
+  const drawOf = (step: StoryStep) =>
+    isDrawnStep(step)
+      ? step.draw
+      : drawingOf({ trace, t, topology: topologyOf(roster, []), sinceUs: step.atUs, us: step.standUs }, step);
+  const framesOn = (area: (typeof AREAS)[keyof typeof AREAS]) =>
+    steps.flatMap((step) => drawOf(step) ?? []).map((draw) => drawingFrameOf(draw, area, true));
+  return {
+    names: steps.map(({ what }) => what.code.replace(/^replay\.fault\.|\.what$/g, '')).join(' '),
+    texts: framesOn(AREAS.wide).flatMap(textsOf),
+    problems: [
+      ...storyProblems(trace, steps, t),
+      ...framesOn(AREAS.phone).flatMap((frame) => frameProblems(frame, AREAS.phone)),
+      ...(steps.at(-1)?.ending ? [] : ['it has no ending']),
+    ],
+  };
+}
+
+function check(harness: StoryHarness, action: NoteEvent, steps: RegExp, texts: readonly string[] = []): void {
+  const story = storyOf(harness, action, en);
+  expect.soft(story.names).toMatch(steps);
+  expect.soft(texts.filter((text) => !story.texts.includes(text))).toEqual([]);
+  expect([...story.problems, ...storyOf(harness, action, zh).problems]).toEqual([]);
+}
+
+const open = (preset: string) =>
+  lazy(() => {
+    const harness = openStoryHarness(42, preset);
+    perform(harness, 'kubectl create deployment web --image=nginx:1.27 --replicas=3');
+    return harness;
+  });
+
+describe.each([
+  ['standard+dns', STANDARD],
+  ['ha+standbys', HIGHLY_AVAILABLE],
+])('in %s', (preset, rows) => {
+  const cluster = open(preset);
+  test.each(rows)('%s', (line, steps, ...texts) => {
+    check(cluster(), perform(cluster(), line), steps, texts);
+  });
+});
+
+describe('an action that no line can name', () => {
+  const cluster = open('standard+dns');
+
+  function run(action: Action, atUs?: number): NoteEvent {
+    const { trace, act, runTo } = cluster();
+    act(action, atUs);
+    runTo(trace.frontierUs + SECOND_IN_US);
+    const note = trace.notes.findLast(({ code }) => /^root\.(?!timer)/.test(code)) as NoteEvent;
+    while (trace.frontierUs < storyEndOf(trace, note)) runTo(trace.frontierUs + 2 * SECOND_IN_US);
+    return note;
+  }
+
+  test.each(['drop-message', 'delay-message', 'duplicate-message'] as const)('%s', (kind) => {
+    const hop = cluster().trace.hops.findLast(({ verb }) => verb === 'MsgApp');
+    const fault = { kind, hop: hop?.id ?? 0, delayInUs: SECOND_IN_US };
+    const action = run({ kind: 'fault', fault }, (hop?.atUs ?? 0) + 1);
+    expect(storyOf(cluster(), action, en).names.split(' ')[0]).toBe(kind);
+    check(cluster(), action, / quorum recovered.end$/);
+  });
+
+  const http = (id: number, method: string, uri: string, body = ''): Action => ({
+    kind: 'http',
+    request: { id, method, uri, headers: [['content-type', 'application/json']], body },
+  });
+  const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
+  const traffic = { url: 'http://192.0.2.10:30080/', perSecond: 1, keptConnections: 0, headers: [] };
+
+  test.each<readonly [string, Action, RegExp]>([
+    ['a real client’s read', http(1, 'GET', '/api/v1/namespaces/default/pods'), /^replay\.read\./],
+    ['a real client’s write', http(2, 'POST', CONFIG_MAPS, '{"metadata":{"name":"a"}}'), /^stage\./],
+    ['a real client’s mistake', http(3, 'POST', CONFIG_MAPS, '{"metadata":{"name":"A_"}}'), /^replay\./],
+    ['a new machine', { kind: 'add-machine', machine: 'node-4' }, /^added/],
+    ['a removed machine', { kind: 'remove-machine', machine: 'node-4' }, /^taken/],
+    ['traffic', { kind: 'traffic', traffic }, /traffic|packet/],
+  ])('%s', (_name, action, steps) => {
+    check(cluster(), run(action), steps);
+  });
+});

@@ -1,0 +1,168 @@
+/** What the cluster can and cannot do at an instant, judged by its faults and its components' states. */
+import { lazy } from '../../../base/lazy.ts';
+import { isConditionTrue, isPodReady } from '../../../kube/pods/pod-status.ts';
+import type { Node } from '../../../kube/types/node.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import { type Fault, isOnLink } from '../../../protocol/fault.ts';
+import type { PartId } from '../../../protocol/ids.ts';
+import { machineFaultOn, partFaultOn } from '../../cluster-model/components/part-fault.ts';
+import { KUBECTL } from '../../cluster-model/components/topology.ts';
+import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { nodeOf, partsWith, type Role, roleOf } from './roles.ts';
+
+/** In the order in which a request needs them. */
+const CLUSTER_NEEDS = ['api', 'store', 'client', 'control', 'schedule'] as const;
+const NODE_NEEDS = ['power', 'pods', 'network', 'start', 'routes', 'policy'] as const;
+
+export type Need = (typeof CLUSTER_NEEDS | typeof NODE_NEEDS)[number];
+
+/** A need that is not met. `node` is empty if that holds for the whole cluster. */
+export interface Outage {
+  readonly need: Need;
+  readonly node: string;
+}
+
+/** A cut between a kernel and everyone stops packets, but not the programs that configure the kernel. */
+const isBetween = (fault: Fault, a: PartId, b: PartId): boolean =>
+  roleOf(b) !== 'network' || Object.values(fault).includes(a);
+
+export class Health {
+  readonly #trace: TraceWindow;
+  readonly #us: number;
+  readonly #present = lazy(
+    () => new Set(this.#trace.dynamicComponents.presentAt(this.#us).map(({ id }) => id)),
+  );
+
+  constructor(trace: TraceWindow, us: number) {
+    this.#trace = trace;
+    this.#us = us;
+  }
+
+  works(part: PartId): boolean {
+    const fault = partFaultOn(this.#trace, this.#us, part);
+    const status = this.#trace.viewStateAt(part, this.#us)?.status ?? 'stopped';
+    return (fault === null || fault === 'slow') && status !== 'stopped';
+  }
+
+  leads(part: PartId): boolean {
+    const detail = this.#trace.viewStateAt(part, this.#us)?.detail;
+    if (detail === undefined || !this.works(part)) return false;
+    return detail.kind === 'etcd'
+      ? detail.role === 'Leader'
+      : !('leader' in detail) || Boolean(detail.leader);
+  }
+
+  /** The members of etcd that are connected to a majority. */
+  quorum(): readonly PartId[] {
+    const members = partsWith(this.#trace, 'etcd');
+    const up = members.filter((member) => this.works(member));
+    return up.filter((one) => up.filter((other) => this.#isLinked(one, other)).length * 2 > members.length);
+  }
+
+  /** Whether a part has a working connection to a kube-apiserver. */
+  reaches(part: PartId): boolean {
+    const [balancer] = partsWith(this.#trace, 'balancer');
+    // kubectl opens a new connection for each command.
+    const own =
+      balancer === undefined || part === KUBECTL
+        ? undefined
+        : viewStateDetailOf(this.#trace.viewStateAt(balancer, this.#us), 'load-balancer')?.servers.find(
+            ({ clients }) => clients.includes(part),
+          )?.id;
+    const servers = this.#servers().filter((server) => server === (own ?? server));
+    return (
+      this.works(part) &&
+      this.#isLinked(part, balancer ?? part) &&
+      servers.some((server) => this.#isLinked(part, server))
+    );
+  }
+
+  /** Its containers are not running, whatever its record says. Only those that use the network have a process. */
+  isDead(key: string, { spec: { nodeName = '', containers } }: Pod): boolean {
+    const hasEnded = (part: PartId) =>
+      this.#trace.viewStateAt(part, this.#us) !== undefined &&
+      (!this.#present().has(part) || !this.works(part));
+    const prefix = `process/${nodeName}/${key.slice('pods/'.length)}`;
+    return this.#isOff(nodeName) || containers.some(({ name }) => hasEnded(`${prefix}/${name}`));
+  }
+
+  outages(nodes: readonly string[]): readonly Outage[] {
+    const ofCluster = CLUSTER_NEEDS.filter((need) => !this.#isMet(need, ''));
+    // Without an API, every node waits for the same reason.
+    const hasApi = !ofCluster.includes('api') && !ofCluster.includes('store');
+    const ofNodes = NODE_NEEDS.slice(0, hasApi ? undefined : NODE_NEEDS.indexOf('start')).flatMap((need) =>
+      nodes.filter((node) => !this.#isMet(need, node)).map((node) => ({ need, node })),
+    );
+    return [...ofCluster.map((need) => ({ need, node: '' })), ...ofNodes];
+  }
+
+  #isMet(need: Need, node: string): boolean {
+    const [trace, us] = [this.#trace, this.#us];
+    const here = (role: Role) => partsWith(trace, role).filter((part) => nodeOf(part) === node);
+    const isLed = (role: Role) =>
+      this.#stores() && here(role).some((part) => this.leads(part) && this.reaches(part));
+    const programs = (role: Role) =>
+      here(role).every((part) => this.reaches(part) && this.#isLinked(part, `kernel/${node}`));
+    const tests: Readonly<Record<Need, () => boolean>> = {
+      api: () => this.#servers().length > 0,
+      store: () => this.#stores(),
+      client: () => this.reaches(KUBECTL),
+      control: () => isLed('controllers'),
+      schedule: () => here('scheduler').length === 0 || isLed('scheduler'),
+      power: () => !this.#isOff(node),
+      pods: () =>
+        trace.objectsAt(us, 'pods/').every(({ key, object }) => {
+          const pod = object as Pod;
+          return pod.spec.nodeName !== node || !isPodReady(pod) || !this.isDead(key, pod);
+        }),
+      network: () => this.#isOnNetwork(`kernel/${node}`),
+      start: () => this.#startsPods(node, [`kubelet/${node}`, ...here('runtime')]),
+      routes: () => programs('proxy'),
+      policy: () => programs('policy'),
+    };
+    return tests[need]();
+  }
+
+  #isOff(machine: string): boolean {
+    return partFaultOn(this.#trace, this.#us, `kubelet/${machine}`) === 'power-off';
+  }
+
+  #isLinked(a: PartId, b: PartId): boolean {
+    const faults = this.#trace.faultsAt(this.#us);
+    return (
+      a === b ||
+      !faults.some(({ fault }) => fault.kind === 'cut' && isOnLink(fault, a, b) && isBetween(fault, a, b))
+    );
+  }
+
+  #isOnNetwork(kernel: PartId): boolean {
+    const peers = [...partsWith(this.#trace, 'network'), ...partsWith(this.#trace, 'users')];
+    return !this.#trace.faultsAt(this.#us).some(({ fault }) => {
+      if (fault.kind === 'isolate') return fault.part === kernel || roleOf(fault.part) === 'users';
+      const isOwn = Object.values(fault).some((end) => end === kernel || end === 'clients');
+      return fault.kind === 'cut' && isOwn && peers.some((peer) => isOnLink(fault, kernel, peer));
+    });
+  }
+
+  #servers(): readonly PartId[] {
+    const isOpen = partsWith(this.#trace, 'balancer').every((balancer) => this.works(balancer));
+    return isOpen ? partsWith(this.#trace, 'apiserver').filter((server) => this.works(server)) : [];
+  }
+
+  #stores(): boolean {
+    const quorum = this.quorum();
+    return this.#servers().some((server) => quorum.some((member) => this.#isLinked(server, member)));
+  }
+
+  #startsPods(node: string, chain: readonly PartId[]): boolean {
+    const { status } = (this.#trace.objectAt(`nodes/${node}`, this.#us)?.object ?? {}) as Partial<Node>;
+    return (
+      this.reaches(`kubelet/${node}`) &&
+      chain.every((part) => this.works(part) && chain.every((other) => this.#isLinked(part, other))) &&
+      machineFaultOn(this.#trace, this.#us, node) !== 'disk-full' &&
+      isConditionTrue(status, 'Ready') &&
+      !isConditionTrue(status, 'DiskPressure')
+    );
+  }
+}

@@ -1,0 +1,172 @@
+/** The last two steps: how far a request would get now, and the verdict. */
+import type { Translate } from '../../kit/i18n.ts';
+import type { Note } from '../../shapes/poses/pose.ts';
+import { nodeId } from '../../shapes/things/node.ts';
+import { Health, type Need, type Outage } from './health.ts';
+import type { Incident } from './incident.ts';
+import { noteOf, paramsOf } from './opening.ts';
+import { shownNodesOf } from './picture.ts';
+import { type Role, roleOf } from './roles.ts';
+import { caption, type Named } from './texts.ts';
+import { type Milestone, NETWORK, type Shot, type Stored, type Trail, type View } from './view.ts';
+
+/** The need that a role serves. */
+const NEEDS = {
+  etcd: 'store',
+  controllers: 'control',
+  scheduler: 'schedule',
+  runtime: 'start',
+  kubelet: 'start',
+  proxy: 'routes',
+  policy: 'policy',
+  program: 'network',
+  client: 'store',
+  balancer: 'store',
+  apiserver: 'store',
+  network: 'network',
+  users: 'network',
+} as const satisfies Record<Role, Need>;
+
+/** The object that would be created, and who would act on it. */
+const WATCHERS = {
+  control: { kind: 'Deployment', card: 'controllers' },
+  schedule: { kind: 'Pod', card: 'scheduler' },
+  start: { kind: 'Pod', agent: 'kubelet' },
+  routes: { kind: 'Service', agent: 'kube-proxy' },
+  policy: { kind: 'NetworkPolicy', agent: 'network-agent' },
+} as const;
+
+/** Why a fault has stopped nothing. */
+type Harmless = 'recovered' | 'slower' | 'clock' | 'absorbed';
+
+export interface Impact {
+  readonly us: number;
+  readonly outages: readonly Outage[];
+  /** The one that the story is about. */
+  readonly outage: Outage | undefined;
+  readonly harmless: Harmless;
+  readonly node: string;
+}
+
+function harmlessOf({ trace, fault, isRepair }: Incident, us: number): Harmless {
+  if (
+    isRepair ||
+    trace.faultsAt(us).every((active) => JSON.stringify(active.fault) !== JSON.stringify(fault))
+  )
+    return 'recovered';
+  if (fault.kind === 'clock-skew') return 'clock';
+  return /^(?:slow|delay|loss)$/.test(fault.kind) ? 'slower' : 'absorbed';
+}
+
+export function impactOf(incident: Incident, us: number): Impact {
+  const { trace, action } = incident;
+  const nodes = shownNodesOf({ ...incident, us });
+  const [before, outages] = [action.atUs - 1, us].map((at) => new Health(trace, at).outages(nodes));
+  const isNew = ({ need, node }: Outage) => before?.every((one) => one.need !== need || one.node !== node);
+  const outage = outages?.find(isNew) ?? outages?.[0];
+  return {
+    us,
+    outages: outages ?? [],
+    outage,
+    harmless: harmlessOf(incident, us),
+    node: outage?.node || (nodes[0] ?? ''),
+  };
+}
+
+interface Path {
+  readonly trails: readonly Trail[];
+  readonly stored?: Stored;
+}
+
+function pathOf({ trace }: Incident, { us, node }: Impact, need: Need, fails: boolean, t: Translate): Path {
+  const create = { card: 'client', verb: 'create', isInbound: true };
+  const store = { card: 'etcd', verb: t('replay.fault.store') };
+  if (need === 'api' || need === 'client') return { trails: [{ ...create, fails }] };
+  if (need === 'network' || need === 'pods' || need === 'power') {
+    const trails = [{ card: NETWORK, verb: t('replay.fault.connect'), fails }];
+    const ready = { kind: 'Pod', name: '', note: { text: 'Ready', tone: 'good' } } as const;
+    return need === 'power' ? { trails } : { trails, stored: ready };
+  }
+  const note: Note = {
+    text: t(`replay.fault.${need}.${fails ? 'stuck' : 'done'}`),
+    tone: fails ? 'warning' : 'good',
+  };
+  const storedAs = (kind: string) => ({ kind: t('replay.fault.new', { kind }), name: '', note });
+  if (need === 'store')
+    return { trails: [create, { ...store, fails }], ...(!fails && { stored: storedAs('Pod') }) };
+  const watcher = WATCHERS[need];
+  // A kubelet gets its Pod even if it cannot start it.
+  const watch =
+    'card' in watcher
+      ? { card: watcher.card, fails }
+      : { card: nodeId(node), fails: !new Health(trace, us).reaches(`${watcher.agent}/${node}`) };
+  return { trails: [create, store, { ...watch, verb: 'watch' }], stored: storedAs(watcher.kind) };
+}
+
+/** A wrong clock shows in the timestamps that a kubelet or a kube-apiserver writes. */
+function clockShot(incident: Incident, { us, node }: Impact, t: Translate): Shot | undefined {
+  const isNode = incident.nodes.length > 0;
+  if (!isNode && incident.parts.every((part) => roleOf(part) !== 'apiserver')) return undefined;
+  const sender = isNode ? { card: nodeId(node), verb: 'status' } : { card: 'client', verb: 'create' };
+  return {
+    ...caption(isNode ? 'clock.node' : 'clock.plane', 'clock', paramsOf(incident, t)),
+    atUs: us,
+    chapter: 'impact',
+    picture: {
+      trails: [
+        { ...sender, isInbound: true },
+        { card: 'etcd', verb: t('replay.fault.store') },
+      ],
+      stored: {
+        kind: isNode ? 'lastHeartbeatTime' : 'creationTimestamp',
+        name: '',
+        note: noteOf(incident, t),
+      },
+    },
+  };
+}
+
+/** Nothing in the trace shows it: the path is that of a request that nobody has sent. */
+export function trialShot(incident: Incident, impact: Impact, t: Translate): Shot {
+  const { us, outage, outages, harmless, node } = impact;
+  const clock = !outage && harmless === 'clock' && clockShot(incident, impact, t);
+  if (clock) return clock;
+  const usual = NEEDS[incident.role];
+  const { trails, stored } = pathOf(incident, impact, outage?.need ?? usual, outage !== undefined, t);
+  const isSlow = harmless === 'slower';
+  return {
+    ...(outage
+      ? caption(`${outage.need}.fails`, `${outage.need}.fails`, { node })
+      : caption(`${usual}.works`, harmless, { node })),
+    atUs: us,
+    chapter: 'impact',
+    picture: {
+      trails: trails.with(-1, { ...(trails.at(-1) as Trail), isSlow }),
+      stored,
+      outages,
+      sender: node,
+    },
+  };
+}
+
+export function closingShot(
+  impact: Impact,
+  milestones: readonly Milestone[],
+  replaced: View | undefined,
+  t: Translate,
+): Shot {
+  const { us, outage, outages, harmless, node } = impact;
+  const name: Named<'verdict'> = replaced && outage?.node ? 'moved' : (outage?.need ?? harmless);
+  const isGood = name === 'recovered' || name === 'absorbed';
+  const isBad = name === 'api' || name === 'store' || name === 'power';
+  const verdict: Note = {
+    text: t(`replay.fault.${name}.verdict`, { node }),
+    tone: isGood ? 'good' : isBad ? 'bad' : 'warning',
+  };
+  return {
+    ...caption(`${name}.end`, `${name}.end`, { node }),
+    atUs: us,
+    chapter: 'outcome',
+    picture: { outages, verdict, milestones, sender: node, marks: replaced?.marks ?? new Map() },
+  };
+}

@@ -1,0 +1,142 @@
+/** What a fault or a repair has changed, and how long its story is followed. */
+import {
+  type ActiveFault,
+  ANYONE,
+  endsOfFault,
+  type Fault,
+  type FaultEnds,
+  type FaultKind,
+  faultTargetOf,
+} from '../../../protocol/fault.ts';
+import type { PartId } from '../../../protocol/ids.ts';
+import type { NoteEvent } from '../../../protocol/trace.ts';
+import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
+import { SECOND_IN_US } from '../../trace/hop-search.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { machineOf, nodeOf, type Role, roleOf, ROLES } from './roles.ts';
+
+/** What a picture of the cluster is about. */
+export interface Focus {
+  readonly trace: TraceWindow;
+  readonly action: NoteEvent;
+  readonly parts: readonly PartId[];
+  readonly nodes: readonly string[];
+  readonly link?: FaultEnds | undefined;
+  readonly role?: Role;
+}
+
+export interface Incident extends Focus {
+  readonly fault: Fault;
+  readonly isRepair: boolean;
+  /** How many faults began or ended at this instant. */
+  readonly count: number;
+  readonly role: Role;
+  /** The node whose kubelet it cuts off. */
+  readonly lostNode: string | undefined;
+  readonly endUs: number;
+}
+
+const HORIZONS_IN_SECONDS = {
+  /** Nothing watches these roles. */
+  unnoticed: 2,
+  /** A Lease lasts 15 s, and a standby tries every few seconds. */
+  lease: 25,
+  /** A kubelet reports a dead runtime after 30 s. */
+  node: 45,
+  /** A silent connection is given up after 45 s, and a Lease may have to expire after that. */
+  silence: 70,
+  /** The node monitor's grace period, the default toleration, and the start of the replacements. */
+  lostNode: 380,
+} as const;
+
+const HORIZONS: Readonly<Record<Role, keyof typeof HORIZONS_IN_SECONDS>> = {
+  etcd: 'lease',
+  controllers: 'lease',
+  scheduler: 'lease',
+  balancer: 'lease',
+  apiserver: 'lease',
+  runtime: 'node',
+  kubelet: 'node',
+  program: 'node',
+  proxy: 'unnoticed',
+  policy: 'unnoticed',
+  client: 'unnoticed',
+  network: 'unnoticed',
+  users: 'unnoticed',
+};
+
+const SILENT: ReadonlySet<FaultKind> = new Set(['pause', 'isolate', 'cut', 'power-off']);
+
+function changedFaults({ trace, action }: Pick<Focus, 'trace' | 'action'>): readonly Fault[] {
+  const [before, now] = [trace.faultsAt(action.atUs - 1), trace.faultsAt(action.atUs)];
+  const [some, others]: readonly (readonly ActiveFault[])[] =
+    action.params['healed'] === undefined ? [now, before] : [before, now];
+  return (some ?? []).filter(({ id }) => others?.every((other) => other.id !== id)).map(({ fault }) => fault);
+}
+
+/** A restart and the fault of a message are never active, so only their note has them. It has no amounts. */
+function notedFault({ params }: NoteEvent): Fault {
+  const { fault: kind, part, hop, a, b, offset = 0 } = params;
+  const isOfMachine = kind === 'power-off' || kind === 'disk-full' || kind === 'clock-skew';
+  const target = isOfMachine ? { machine: part } : part ? { part } : hop ? { hop } : { a, b };
+  return { kind, ...target, factor: 1, delayInUs: 0, share: 0, offsetInSeconds: offset } as Fault;
+}
+
+function linkOf(trace: TraceWindow, fault: Fault): FaultEnds | undefined {
+  const hop = 'hop' in fault ? trace.hopById(fault.hop) : undefined;
+  if (hop) return { a: hop.from, b: hop.to, isOneWay: true };
+  const isOffNetwork = fault.kind === 'isolate' && /^(?:network|users)$/.test(roleOf(fault.part));
+  return isOffNetwork ? { a: fault.part, b: ANYONE, isOneWay: false } : (endsOfFault(fault) ?? undefined);
+}
+
+function partsOf(trace: TraceWindow, us: number, fault: Fault): readonly PartId[] {
+  if ('part' in fault) return [fault.part];
+  if ('machine' in fault)
+    return trace
+      .parts()
+      .filter((part) => roleOf(part) !== 'program' && machineOf(trace, us, part) === fault.machine);
+  const link = linkOf(trace, fault);
+  return link ? [link.a, link.b].filter((end) => end !== ANYONE) : [];
+}
+
+function endOf(incident: Omit<Incident, 'endUs'>): number {
+  const { trace, action, fault, isRepair, role, lostNode } = incident;
+  const after = (name: keyof typeof HORIZONS_IN_SECONDS) =>
+    action.atUs + HORIZONS_IN_SECONDS[name] * SECOND_IN_US;
+  const endsIt = ({ code, atUs }: NoteEvent) =>
+    code === 'root.fault' &&
+    atUs > action.atUs &&
+    (lostNode === undefined || !isKubeletUnreachable(trace, atUs, `kubelet/${lostNode}`));
+  const isSilent = SILENT.has(fault.kind) && /^(?:etcd|apiserver|balancer)$/.test(role);
+  const isLong = !isRepair && (isSilent || fault.kind === 'clock-skew');
+  return Math.min(
+    after(lostNode === undefined ? (isLong ? 'silence' : HORIZONS[role]) : 'lostNode'),
+    (trace.notes.find(endsIt)?.atUs ?? Number.POSITIVE_INFINITY) - 1,
+  );
+}
+
+/** `action` is a `root.fault` note. The story ends at its horizon, or where the next fault or repair begins. */
+export function incidentOf(trace: TraceWindow, action: NoteEvent): Incident {
+  const { atUs, params } = action;
+  const [changed, noted] = [changedFaults({ trace, action }), notedFault(action)];
+  const fault =
+    changed.findLast((one) => one.kind === noted.kind && faultTargetOf(one) === faultTargetOf(noted)) ??
+    noted;
+  const own = partsOf(trace, atUs, fault);
+  const parts = [...new Set([...own, ...changed.flatMap((one) => partsOf(trace, atUs, one))])];
+  const nodes = [...new Set(parts.map(nodeOf))].filter(Boolean);
+  const isLost = (node: string, us: number) => isKubeletUnreachable(trace, us, `kubelet/${node}`);
+  const incident = {
+    trace,
+    action,
+    fault,
+    parts,
+    nodes,
+    link: linkOf(trace, fault),
+    isRepair: params['healed'] !== undefined,
+    count: Math.max(1, changed.length),
+    role: ROLES.find((role) => own.some((part) => roleOf(part) === role)) ?? 'apiserver',
+    lostNode: nodes.find((node) => isLost(node, atUs) && !isLost(node, atUs - 1)),
+  };
+  return { ...incident, endUs: endOf(incident) };
+}

@@ -1,0 +1,116 @@
+/** The first step: what has broken, or has been repaired. */
+import { appOf } from '../../../kube/relations/app.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import { ANYONE, type Fault, type FaultKind } from '../../../protocol/fault.ts';
+import type { PartId } from '../../../protocol/ids.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { clockSkewParams } from '../../narration/fault-labels.ts';
+import type { Note, Tone } from '../../shapes/poses/pose.ts';
+import { Health } from './health.ts';
+import type { Incident } from './incident.ts';
+import { cardOf, nodeOf, partsWith, podKeyOf, roleOf, shortNameOf } from './roles.ts';
+import { caption, type Params } from './texts.ts';
+import type { Shot } from './view.ts';
+
+type Repair = 'start' | 'resume' | 'speed' | 'reconnect' | 'link' | 'power-on' | 'disk-free' | 'clock-right';
+
+/** `bad` stops something, and `warning` only hinders it. A fault without a repair ends by itself. */
+const KINDS: Readonly<Record<FaultKind, { readonly tone: Tone; readonly repair?: Repair }>> = {
+  stop: { tone: 'bad', repair: 'start' },
+  crash: { tone: 'bad', repair: 'start' },
+  restart: { tone: 'warning' },
+  pause: { tone: 'bad', repair: 'resume' },
+  slow: { tone: 'warning', repair: 'speed' },
+  isolate: { tone: 'bad', repair: 'reconnect' },
+  'power-off': { tone: 'bad', repair: 'power-on' },
+  'disk-full': { tone: 'bad', repair: 'disk-free' },
+  'clock-skew': { tone: 'warning', repair: 'clock-right' },
+  cut: { tone: 'bad', repair: 'link' },
+  delay: { tone: 'warning', repair: 'link' },
+  loss: { tone: 'warning', repair: 'link' },
+  'drop-message': { tone: 'warning' },
+  'delay-message': { tone: 'warning' },
+  'duplicate-message': { tone: 'warning' },
+};
+
+export function nameOf({ trace }: Pick<Incident, 'trace'>, part: PartId, t: Translate): string {
+  const [role, name, machine] = [roleOf(part), shortNameOf(part), part.split('/')[1]];
+  if (role === 'users') return t(part === ANYONE ? 'fault.anyone' : 'replay.fault.outside');
+  if (role === 'network') return nodeOf(part);
+  if (role === 'client') return part.split('/').at(-1) ?? part;
+  const pod = trace.objectHistory(podKeyOf(part) ?? '')[0]?.object as Pod | undefined;
+  if (pod) return t('replay.fault.container', { name: appOf(pod).name, machine: nodeOf(part) });
+  const isOneOfMany = machine !== undefined && (nodeOf(part) !== '' || partsWith(trace, role).length > 1);
+  return isOneOfMany ? t('replay.fault.on', { name, machine }) : name;
+}
+
+function amountsOf(fault: Fault): Params {
+  if (fault.kind === 'clock-skew') return clockSkewParams(fault.offsetInSeconds);
+  if (fault.kind === 'slow') return { factor: fault.factor };
+  if (fault.kind === 'loss') return { share: Math.round(fault.share * 100) };
+  return fault.kind === 'delay' ? { delay: fault.delayInUs } : {};
+}
+
+const wasLeader = ({ trace, action, role, fault, isRepair }: Incident): boolean =>
+  'part' in fault &&
+  !isRepair &&
+  /^(?:etcd|scheduler|controllers)$/.test(role) &&
+  partsWith(trace, role).length > 1 &&
+  new Health(trace, action.atUs - 1).leads(fault.part);
+
+export function paramsOf(incident: Incident, t: Translate): Params {
+  const { trace, fault, link, role, count } = incident;
+  const named = (part: PartId) => nameOf(incident, part, t);
+  return {
+    ...amountsOf(fault),
+    ...(link && { a: named(link.a), b: named(link.b), isOneWay: Number(link.isOneWay) }),
+    name: 'machine' in fault ? fault.machine : 'part' in fault ? named(fault.part) : '',
+    verb: 'hop' in fault ? (trace.hopById(fault.hop)?.verb ?? '') : '',
+    job: t(wasLeader(incident) ? 'replay.fault.wasLeader' : `replay.fault.${role}.job`),
+    n: count,
+  };
+}
+
+/** The label of the fault, or of its repair. */
+export function noteOf(incident: Incident, t: Translate): Note {
+  const { fault, isRepair } = incident;
+  const { tone, repair } = KINDS[fault.kind];
+  if (isRepair && repair) return { text: t(`replay.fault.${repair}.label`), tone: 'good' };
+  const text = t(`replay.fault.${fault.kind}.label`, paramsOf(incident, t));
+  return { text, tone, icon: tone !== 'bad' ? 'warning' : incident.link ? 'cut' : 'fault' };
+}
+
+function captionOf(incident: Incident, t: Translate): Pick<Shot, 'what' | 'why'> {
+  const { fault, isRepair, count, link, role, nodes } = incident;
+  const [{ repair }, params] = [KINDS[fault.kind], paramsOf(incident, t)];
+  if (count > 1)
+    return isRepair ? caption('repairs', 'repairs', params) : caption('faults', 'faults', params);
+  if (isRepair && repair) return caption(repair, repair, params);
+  if (fault.kind === 'isolate' && link) return caption('off-network', 'off-network', params);
+  if ('machine' in fault && fault.kind !== 'clock-skew' && nodes.length === 0)
+    return caption(fault.kind, `${fault.kind}.plane`, params);
+  const isRaft = role === 'etcd' && link !== undefined && cardOf(link.a) === cardOf(link.b);
+  const isLost = fault.kind === 'loss' || fault.kind === 'drop-message';
+  return caption(fault.kind, isRaft && isLost ? 'loss.raft' : fault.kind, params);
+}
+
+export function openingOf(incident: Incident, t: Translate): Shot {
+  const { action, fault, isRepair, link, parts, nodes, count } = incident;
+  const [note, said] = [noteOf(incident, t), captionOf(incident, t)];
+  const ofMachine = nodes.length > 0 ? nodes.map((node) => `nodes/${node}`) : parts;
+  const hit =
+    'machine' in fault ? ofMachine.filter((one) => fault.kind !== 'disk-full' || !one.startsWith('kube')) : parts;
+  // Several faults that begin together show their own states.
+  const marked = count > 1 ? (isRepair ? parts : []) : link ? [] : hit;
+  const mark: Note = count > 1 ? { text: t('replay.fault.link.label'), tone: 'good' } : note;
+  return {
+    ...said,
+    atUs: action.atUs,
+    chapter: isRepair ? 'repair' : 'fault',
+    picture: { marks: new Map(marked.map((key) => [key, mark])), ...(link && { linkNote: note }) },
+    milestone:
+      count > 1
+        ? t.say(said.what)
+        : `${paramsOf(incident, t)['name'] || t('replay.fault.link')}: ${note.text}`,
+  };
+}
