@@ -51,7 +51,8 @@ export class ReplayStory implements StorySource {
     const { trace, state } = this.#session;
     const { id } = this.#action;
     if (this.#playsEveryMessage) return commandSteps(trace, 3, id).steps.map(withTitle);
-    return state.clusters.length > 0
+    // The overview of a federation is a picture of its own, which plays what passes between the clusters.
+    return state.allClusters
       ? narratedSteps(trace, id)
       : this.#reader.stepsOf(trace, this.#action, translatorFor(state.locale));
   }
@@ -70,6 +71,7 @@ export class ReplayStory implements StorySource {
       this.isLoaded,
       this.#playsEveryMessage,
       this.#session.state.locale,
+      this.#session.state.allClusters,
       this.#expansions,
     ]);
     if (key === this.#cacheKey) return this.#steps;

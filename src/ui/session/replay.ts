@@ -133,7 +133,9 @@ function focusClusterOf(session: Session, prompt: Replay['prompt']): boolean {
   const { cluster, clusters, allClusters } = session.state;
   if (clusters.length === 0 || prompt.kind !== 'log') return false;
   const target = session.clusters.concernedBy({ kind: 'kubectl', session: prompt.source, line: prompt.text });
-  if (target !== cluster) session.lookInto(target, { fromAfar: allClusters });
+  // Only the hub's commands reach other clusters, and so have something to show in the overview.
+  const fromAfar = allClusters && target === clusters[0];
+  if (target !== cluster || fromAfar !== allClusters) session.lookInto(target, { fromAfar });
   return target !== cluster;
 }
 

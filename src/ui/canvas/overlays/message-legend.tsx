@@ -1,11 +1,10 @@
-/** Which colour and line is which kind of message. Live has no such messages, and so no legend. */
+/** Which colour and line is which kind of message. Live and Replay have no legend. */
 import { type ReactFlowState, useStore } from '@xyflow/react';
 import type { PlacedCards } from '../../diagram/card-offsets.ts';
 import { overlaps, point, rect } from '../../diagram/geometry.ts';
 import { useIsBesideTerminal } from '../../kit/beside-terminal.ts';
 import { useText } from '../../kit/i18n.ts';
-import { isDirectedReplay } from '../../narration/story-step.ts';
-import { useSessionState, useStoryStep } from '../../session/hooks.ts';
+import { useSessionState } from '../../session/hooks.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { WireView } from '../frame-view.tsx';
 import css from './message-legend.module.css';
@@ -42,8 +41,9 @@ function freeBottomOf(
 
 export function MessageLegend({ layout }: { readonly layout: PlacedCards }) {
   const t = useText();
-  const hasMessages = !isDirectedReplay(useStoryStep());
-  const isWanted = useSessionState(({ depth, pace }) => depth === 2 && pace !== 'live') && hasMessages;
+  const isWanted = useSessionState(
+    ({ depth, pace, replay }) => depth === 2 && pace !== 'live' && replay === null,
+  );
   const hasToolbar = useIsBesideTerminal();
   const bottom = useStore((flow) =>
     isWanted ? freeBottomOf(layout, flow, hasToolbar ? 0 : TOP_MIN) : undefined,
