@@ -173,15 +173,18 @@ export function nodeHistory(reading: Reading, key: string): History | undefined 
     toUs,
     node: versionsOf<Node>(reading, key).filter(({ atUs }) => atUs > zeroUs),
   };
-  const own = trace.objectsAt(gap < 0 ? us : zeroUs + HEARTBEAT_IN_US, 'pods/').find(({ object }) => {
-    const pod = object as Pod;
-    return (
-      pod.spec.nodeName === name &&
-      isPodActive(pod) &&
-      !isSystemObject(pod) &&
-      controllerOf(pod)?.kind !== 'DaemonSet'
-    );
-  });
+  const candidates = trace
+    .objectsAt(gap < 0 ? us : zeroUs + HEARTBEAT_IN_US, 'pods/')
+    .filter(({ object }) => {
+      const pod = object as Pod;
+      return (
+        pod.spec.nodeName === name &&
+        isPodActive(pod) &&
+        !isSystemObject(pod) &&
+        controllerOf(pod)?.kind !== 'DaemonSet'
+      );
+    });
+  const own = candidates.find(({ object }) => isReady(object as Pod)) ?? candidates[0];
   const pod = own?.object as Pod | undefined;
   const isUp = isReady(trace.objectAt(key, us)?.object as Node | undefined);
   const ready: Lane = {
