@@ -61,7 +61,17 @@ const smallOf = ({ sketch }: Context): number => Math.max(13, sketch.scale.label
 /** The fault lies on one part or one link, so there is room to enlarge it. */
 export const isSingle = ({ parts }: Context): boolean => parts.length <= 2;
 
-function faultNoteOf({ trace, us, t, marks }: Context, part: PartId): Note | undefined {
+/** The replicas at the ends of the faulty link. The wire between two cards stands for the links of all replicas. */
+export function linkedReplicasOf({ trace, link, linkNote }: Scene): readonly PartId[] {
+  if (!link || !linkNote || cardOf(link.a) === cardOf(link.b)) return [];
+  return [link.a, link.b].filter(
+    (end) => Object.hasOwn(COMPONENT_NEEDS, roleOf(end)) && partsWith(trace, roleOf(end)).length > 1,
+  );
+}
+
+function faultNoteOf(context: Context, part: PartId): Note | undefined {
+  const { trace, us, t, marks, linkNote } = context;
+  if (linkedReplicasOf(context).includes(part)) return marks?.get(part) ?? linkNote;
   const isSkewed =
     nodeOf(part) === '' && machineFaultOn(trace, us, machineOf(trace, us, part)) === 'clock-skew';
   const fault = partFaultOn(trace, us, part) ?? (isSkewed ? 'clock-skew' : undefined);

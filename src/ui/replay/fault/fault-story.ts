@@ -5,7 +5,7 @@ import type { StoryStep } from '../../narration/story-step.ts';
 import type { DrawnStep } from '../../story/stage-step.ts';
 import { MOTION_IN_US } from '../../story/steps.ts';
 import { QUIET_IN_US } from '../ending/command-end.ts';
-import { closingShot, impactOf, trialShot } from './impact.ts';
+import { closingShot, impactOf, shotAbout, trialShot } from './impact.ts';
 import type { Focus, Incident } from './incident.ts';
 import { nodeReactions } from './node-reactions.ts';
 import { noteOf, openingOf } from './opening.ts';
@@ -45,9 +45,6 @@ export function stepsOfShots(
   });
 }
 
-const shotAbout = (shots: readonly Shot[], name: 'unknown' | 'replaced'): Shot | undefined =>
-  shots.find(({ what }) => what.code === `replay.fault.${name}.what`);
-
 /** The fault's own link while it is faulty, or else an earlier cut outside the Pod network. */
 function shownLinkOf(incident: Incident, t: Translate): Pick<Scene, 'link' | 'linkNote'> {
   const { trace, action, link, fault, isRepair } = incident;
@@ -78,13 +75,13 @@ export function faultStory(
   const milestones = [opening, ...reactions].flatMap(({ atUs, milestone }) =>
     milestone === undefined ? [] : { afterInUs: atUs - action.atUs, text: milestone },
   );
-  const replaced = shotAbout(reactions, 'replaced')?.picture as View | undefined;
+  const replaced = shotAbout(reactions, 'replaced');
   const hasTrial =
     motions.length === 0 && !replaced && (impact.outage !== undefined || reactions.length === 0);
   const shots = [
     ...(motions.length === 0 ? reactions : []),
     ...(hasTrial ? [trialShot(incident, impact, t)] : []),
-    closingShot(impact, milestones, replaced, t),
+    closingShot(impact, milestones, reactions, t),
   ];
   const first = [...stepsOfShots(focus, [opening], action.atUs - 1, t), ...motions];
   const steps = [...first, ...stepsOfShots(focus, shots, first.at(-1)?.standUs ?? 0, t)];

@@ -28,7 +28,7 @@ const STANDARD: readonly Row[] = [
   ['stop kube-scheduler', /^stop schedule.fails schedule.end$/, 'stopped', 'Pending'],
   ['kubectl run late --image=nginx:1.27', /./],
   ['heal', /^start lease-won resumed recovered.end$/, 'held by cp-1'],
-  ['crash etcd-2', /^crash timeout elected quorum absorbed.end$/, '2 of 3 running'],
+  ['crash etcd-2', /^crash timeout elected quorum failover.end$/, '2 of 3 running'],
   ['stop etcd-1', /^stop no-quorum lease-lost store.fails store.end$/, 'writes fail'],
   ['heal', /^repairs (timeout )?elected rejoined lease-won lease-won recovered.end$/],
   ['slow kube-proxy/node-1', /^slow routes.works slower.end$/, '8× slower'],
@@ -40,17 +40,19 @@ const STANDARD: readonly Row[] = [
   ['delay kubectl to kube-apiserver', /^delay store.works slower.end$/, '+200 ms'],
   ['cut kubectl kube-apiserver', /^cut client.fails client.end$/, 'cut'],
   ['heal', /recovered.end$/],
+  ['cut kube-apiserver etcd-3', /^cut .*endpoint .*failover.end$/, 'connected'],
+  ['pause web', /^pause pods.fails pods.end$/, 'paused'],
   ['restart web', /^restart restarted recovered.end$/, 'restarted'],
   ['crash containerd/node-1', /^crash not-ready start.fails start.end$/, 'NotReady'],
-  ['heal', /^start ready recovered.end$/],
+  ['heal', /^repairs ready recovered.end$/],
   ['disk-full node-2', /^disk-full .*evicted.* moved.end$/, 'Evicted', 'DiskPressure'],
 ];
 
 const HIGHLY_AVAILABLE: readonly Row[] = [
-  ['crash kube-scheduler/cp-1', /^crash (standby|expiry lease-won) absorbed.end$/, 'Lease'],
-  ['crash kube-scheduler/cp-2', /^crash (standby|expiry lease-won) absorbed.end$/, 'Lease'],
-  ['stop kube-apiserver/cp-1', /^stop balanced absorbed.end$/, 'new connection'],
-  ['power-off cp-1', /^power-off .*quorum.* absorbed.end$/, 'no power'],
+  ['crash kube-scheduler/cp-1', /^crash standby absorbed.end$/, 'Lease'],
+  ['crash kube-scheduler/cp-2', /^crash expiry lease-won failover.end$/, 'expired'],
+  ['stop kube-apiserver/cp-1', /^stop balanced failover.end$/, 'new connection'],
+  ['power-off cp-1', /^power-off .*quorum.* (absorbed|failover).end$/, 'no power'],
   ['clock-skew node-1', /^clock-skew clock.node clock.end$/, 'lastHeartbeatTime'],
 ];
 
@@ -92,9 +94,12 @@ describe.each([
   ['ha+standbys', HIGHLY_AVAILABLE],
 ])('in %s', (preset, rows) => {
   const cluster = open(preset);
-  test.each(rows)('%s', (line, steps, ...texts) => {
-    check(cluster(), perform(cluster(), line), steps, texts);
-  });
+  test.each(rows.map(([line, steps, ...texts]) => ({ line, steps, texts })))(
+    '$line',
+    ({ line, steps, texts }) => {
+      check(cluster(), perform(cluster(), line), steps, texts);
+    },
+  );
 });
 
 describe('an action that no line can name', () => {

@@ -4,7 +4,7 @@ import type { Note } from '../../shapes/poses/pose.ts';
 import { nodeId } from '../../shapes/things/node.ts';
 import { Health, type Need, type Outage } from './health.ts';
 import type { Incident } from './incident.ts';
-import { noteOf, paramsOf } from './opening.ts';
+import { paramsOf } from './opening.ts';
 import { shownNodesOf } from './picture.ts';
 import { type Role, roleOf } from './roles.ts';
 import { caption, type Named } from './texts.ts';
@@ -120,7 +120,7 @@ function clockShot(incident: Incident, { us, node }: Impact, t: Translate): Shot
       stored: {
         kind: isNode ? 'lastHeartbeatTime' : 'creationTimestamp',
         name: '',
-        note: noteOf(incident, t),
+        note: { text: t('replay.fault.offset', paramsOf(incident, t)), tone: 'warning' },
       },
     },
   };
@@ -149,18 +149,30 @@ export function trialShot(incident: Incident, impact: Impact, t: Translate): Sho
   };
 }
 
+export const shotAbout = (shots: readonly Shot[], name: Named<'what'>): Shot | undefined =>
+  shots.find(({ what }) => what.code === `replay.fault.${name}.what`);
+
+function verdictOf({ outage, harmless }: Impact, reactions: readonly Shot[]): Named<'verdict'> {
+  if (outage) return outage.node !== '' && shotAbout(reactions, 'replaced') ? 'moved' : outage.need;
+  if (shotAbout(reactions, 'hung')) return 'hung';
+  if (shotAbout(reactions, 'unready') && !shotAbout(reactions, 'resumed')) return 'unready';
+  return harmless === 'absorbed' && reactions.some(({ milestone }) => milestone) ? 'failover' : harmless;
+}
+
 export function closingShot(
   impact: Impact,
   milestones: readonly Milestone[],
-  replaced: View | undefined,
+  reactions: readonly Shot[],
   t: Translate,
 ): Shot {
-  const { us, outage, outages, harmless, node } = impact;
-  const name: Named<'verdict'> = replaced && outage?.node ? 'moved' : (outage?.need ?? harmless);
-  const isGood = name === 'recovered' || name === 'absorbed';
+  const { us, outages, node } = impact;
+  const replaced = shotAbout(reactions, 'replaced')?.picture as View | undefined;
+  const name = verdictOf(impact, reactions);
+  const params = { node, after: milestones.at(-1)?.afterInUs ?? 0 };
+  const isGood = name === 'recovered' || name === 'absorbed' || name === 'failover';
   const isBad = name === 'api' || name === 'store' || name === 'power';
   const verdict: Note = {
-    text: t(`replay.fault.${name}.verdict`, { node }),
+    text: t(`replay.fault.${name}.verdict`, params),
     tone: isGood ? 'good' : isBad ? 'bad' : 'warning',
   };
   return {

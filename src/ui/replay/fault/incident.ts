@@ -136,7 +136,7 @@ export function incidentOf(trace: TraceWindow, action: NoteEvent): Incident {
     isRepair: params['healed'] !== undefined,
     count: Math.max(1, changed.length),
     role: ROLES.find((role) => own.some((part) => roleOf(part) === role)) ?? 'apiserver',
-    lostNode: nodes.find((node) => isLost(node, atUs) && !isLost(node, atUs - 1)),
+    lostNode: nodes.find((node) => fault.kind !== 'restart' && isLost(node, atUs) && !isLost(node, atUs - 1)),
   };
   return { ...incident, endUs: endOf(incident) };
 }

@@ -105,13 +105,18 @@ function podShots(incident: Incident, t: Translate): readonly Shot[] {
   const evicted = matching(here, (pod) => pod?.status?.reason === 'Evicted');
   const deleted =
     lostNode === undefined ? [] : matching(here, (pod) => pod?.metadata.deletionTimestamp !== undefined);
-  const restarted = here.filter(({ before, after }) => restartsOf(after) > restartsOf(before));
+  const stays = ({ after }: Change<Pod>) => after !== undefined && !after.metadata.deletionTimestamp;
+  const restarted = here.filter(
+    (change) => stays(change) && restartsOf(change.after) > restartsOf(change.before),
+  );
   const removed = isRepair ? matching(here, (pod) => pod === undefined) : [];
   const unready = matching(
     here.filter(({ key }) => hit.has(key) && restarted.length === 0),
     (pod) => !isReady(pod),
   );
-  const ready = matching(all, isReady).filter(({ key }) => restarted.every((one) => one.key !== key));
+  const ready = matching(all.filter(stays), isReady).filter(({ key }) =>
+    restarted.every((one) => one.key !== key),
+  );
   const isNew = ({ key }: Change<Pod>) => incident.trace.objectAt(key, incident.action.atUs) === undefined;
   const replaced = evicted.length + deleted.length > 0 ? ready.filter(isNew) : [];
   return [

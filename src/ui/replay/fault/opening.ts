@@ -4,7 +4,6 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import { ANYONE, type Fault, type FaultKind } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { clockSkewParams } from '../../narration/fault-labels.ts';
 import type { Note, Tone } from '../../shapes/poses/pose.ts';
 import { Health } from './health.ts';
 import type { Incident } from './incident.ts';
@@ -40,12 +39,14 @@ export function nameOf({ trace }: Pick<Incident, 'trace'>, part: PartId, t: Tran
   if (role === 'client') return part.split('/').at(-1) ?? part;
   const pod = trace.objectHistory(podKeyOf(part) ?? '')[0]?.object as Pod | undefined;
   if (pod) return t('replay.fault.container', { name: appOf(pod).name, machine: nodeOf(part) });
+  if (role === 'kubelet') return t('replay.fault.kubelet', { machine: nodeOf(part) });
   const isOneOfMany = machine !== undefined && (nodeOf(part) !== '' || partsWith(trace, role).length > 1);
   return isOneOfMany ? t('replay.fault.on', { name, machine }) : name;
 }
 
 function amountsOf(fault: Fault): Params {
-  if (fault.kind === 'clock-skew') return clockSkewParams(fault.offsetInSeconds);
+  if (fault.kind === 'clock-skew')
+    return { seconds: Math.abs(fault.offsetInSeconds), isAhead: Number(fault.offsetInSeconds > 0) };
   if (fault.kind === 'slow') return { factor: fault.factor };
   if (fault.kind === 'loss') return { share: Math.round(fault.share * 100) };
   return fault.kind === 'delay' ? { delay: fault.delayInUs } : {};
@@ -94,23 +95,31 @@ function captionOf(incident: Incident, t: Translate): Pick<Shot, 'what' | 'why'>
   return caption(fault.kind, isRaft && isLost ? 'loss.raft' : fault.kind, params);
 }
 
+/** Short enough for the timeline. */
+function subjectOf({ fault, link }: Incident, t: Translate): string {
+  if ('machine' in fault) return fault.machine;
+  return 'part' in fault && !link ? shortNameOf(fault.part) : t('replay.fault.link');
+}
+
+/** A kernel is drawn as its node. */
+const keyOf = (part: PartId): string => (roleOf(part) === 'network' ? `nodes/${nodeOf(part)}` : part);
+
 export function openingOf(incident: Incident, t: Translate): Shot {
   const { action, fault, isRepair, link, parts, nodes, count } = incident;
   const [note, said] = [noteOf(incident, t), captionOf(incident, t)];
   const ofMachine = nodes.length > 0 ? nodes.map((node) => `nodes/${node}`) : parts;
   const hit =
-    'machine' in fault ? ofMachine.filter((one) => fault.kind !== 'disk-full' || !one.startsWith('kube')) : parts;
+    'machine' in fault
+      ? ofMachine.filter((one) => fault.kind !== 'disk-full' || !one.startsWith('kube'))
+      : parts;
   // Several faults that begin together show their own states.
-  const marked = count > 1 ? (isRepair ? parts : []) : link ? [] : hit;
+  const marked = count > 1 ? (isRepair ? parts.map(keyOf) : []) : link ? [] : hit;
   const mark: Note = count > 1 ? { text: t('replay.fault.link.label'), tone: 'good' } : note;
   return {
     ...said,
     atUs: action.atUs,
     chapter: isRepair ? 'repair' : 'fault',
     picture: { marks: new Map(marked.map((key) => [key, mark])), ...(link && { linkNote: note }) },
-    milestone:
-      count > 1
-        ? t.say(said.what)
-        : `${paramsOf(incident, t)['name'] || t('replay.fault.link')}: ${note.text}`,
+    milestone: count > 1 ? t.say(said.what) : `${subjectOf(incident, t)}: ${note.text}`,
   };
 }

@@ -22,7 +22,16 @@ import { nodeId } from '../../shapes/things/node.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { clusterAt } from '../parts/places.ts';
-import { clientCard, componentCard, type Context, isSingle, linkPill, nodeCard, usersCard } from './cards.ts';
+import {
+  clientCard,
+  componentCard,
+  type Context,
+  isSingle,
+  linkedReplicasOf,
+  linkPill,
+  nodeCard,
+  usersCard,
+} from './cards.ts';
 import { Health } from './health.ts';
 import { cardOf, roleOf } from './roles.ts';
 import { NETWORK, type Scene } from './view.ts';
@@ -51,12 +60,21 @@ export function shownNodesOf({
 const isOnNetwork = (part: string): boolean => /^(?:network|users)$/.test(roleOf(part));
 
 /** The wire that the fault lies on: that of a card to kube-apiserver, or the Pod network. */
-function faultyWireOf({ link, linkNote }: Scene): string | undefined {
+function faultyWireOf(scene: Scene): string | undefined {
+  const { link, linkNote } = scene;
   if (!link || !linkNote) return undefined;
   if (isOnNetwork(link.a) && isOnNetwork(link.b)) return NETWORK;
   const cards = [cardOf(link.a), cardOf(link.b)];
-  return cards.includes('apiserver') ? cards.find((id) => id !== 'apiserver') : undefined;
+  const wire = cards.includes('apiserver') ? cards.find((id) => id !== 'apiserver') : undefined;
+  return isBypassed(scene, wire) ? undefined : wire;
 }
+
+/** Another replica's link carries the step's messages. */
+const isBypassed = (scene: Scene, wire: string | undefined): boolean =>
+  scene.linkNote?.tone === 'bad' &&
+  linkedReplicasOf(scene).length > 0 &&
+  (scene.verdict?.tone === 'good' ||
+    scene.trails?.some(({ card, fails }) => card === wire && !fails) === true);
 
 /** The cards that the Pod network joins, if it is drawn. It runs to the first. */
 function networkOf(context: Context): readonly [string, string] | undefined {
@@ -221,7 +239,7 @@ function placeLabel(
 ): void {
   const [halfWidth, halfHeight] = mark ? [mark.width / 2 + 4, mark.height / 2 + 3] : [8, 6];
   if (isLevel) return sketch.label(id, label, point(at.x, at.y - halfHeight), ANCHORS.bottom);
-  const isLeft = at.x + halfWidth + label.width > rightOf(sketch.area);
+  const isLeft = at.x + halfWidth + label.width > rightOf(sketch.rectOf('plane'));
   sketch.label(
     id,
     label,

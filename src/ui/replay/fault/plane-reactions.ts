@@ -144,7 +144,9 @@ function balancerShots(incident: Incident, t: Translate): readonly Shot[] {
 function lostShot(incident: Incident, { part, atUs }: NoteEvent, t: Translate): Shot {
   const params = { name: nameOf(incident, part, t), after: atUs - incident.action.atUs };
   const health = new Health(incident.trace, atUs);
-  const isStoreDown = health.reaches(part) && health.outages([]).some(({ need }) => need === 'store');
+  const isStoreDown =
+    health.reaches(part) &&
+    (incident.role === 'etcd' || health.outages([]).some(({ need }) => need === 'store'));
   const renewal: Trail = {
     card: cardOf(part),
     verb: t('replay.fault.renew'),
