@@ -22,7 +22,7 @@ import { MOTION_IN_US, stepsOf } from '../story/steps.ts';
 import { writesOf } from '../cluster-model/objects/writes.ts';
 import { faultStory } from './fault/fault-story.ts';
 import { incidentOf } from './fault/incident.ts';
-import { continuedBy, plainSteps, untypedCommand } from './other-actions.ts';
+import { plainSteps, untypedCommand } from './other-actions.ts';
 import { SETTLE_IN_US, storyEndOf } from './story-end.ts';
 
 function episodeOf(trace: TraceWindow, action: NoteEvent, node?: string): Episode {
@@ -151,8 +151,7 @@ function lostNodeSteps(
 }
 
 /** Writes become motions, and every other exchange gets the picture of its kind. */
-export function actionStory(trace: TraceWindow, given: NoteEvent, t: Translate): readonly StoryStep[] {
-  const action = continuedBy(trace, given);
+export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate): readonly StoryStep[] {
   if (action.code === 'root.fault')
     return faultStory(incidentOf(trace, action), (node) => lostNodeSteps(trace, action, node, t), t);
   const episode = episodeOf(trace, action);

@@ -13,17 +13,6 @@ import { stepsOfShots } from './fault/fault-story.ts';
 import { caption } from './fault/texts.ts';
 import { NETWORK, type Shot } from './fault/view.ts';
 
-/** A save in the editor and Ctrl-C belong to the command that was running. */
-export function continuedBy(trace: TraceWindow, action: NoteEvent): NoteEvent {
-  const isTyped = ({ id }: NoteEvent) =>
-    trace.effectsOf(id).some((event) => event.kind === 'log' && event.stream === 'prompt');
-  if (action.params['editor'] === undefined && action.params['line'] !== '^C') return action;
-  return (
-    trace.notes.findLast((note) => note.id < action.id && note.code === 'root.action' && isTyped(note)) ??
-    action
-  );
-}
-
 /** The first request that the action itself led to. */
 function requestOf(trace: TraceWindow, action: NoteEvent, untilUs: number): HopEvent | undefined {
   const isOwn = (request: HopEvent) =>
