@@ -100,7 +100,7 @@ function replicaChip(context: Context, part: PartId, size: number, width: number
   const note = fault ?? dutyOf(context, part);
   const ink = inkOf(TONES[note?.tone ?? 'plain']);
   return centred(
-    { id: partId(part), paint: chipPaint(fault), padding: [3, 6], width },
+    { id: partId(part), paint: chipPaint(fault), padding: [3, 6], width, grow: 1 },
     row(
       { gap: 3 },
       note?.icon && icon(note.icon, size, ink),
@@ -116,7 +116,8 @@ function daemonChip(context: Context, part: PartId, hasState: boolean): Box {
   const fault = hasState ? faultNoteOf(context, part) : undefined;
   const name = elide(shortNameOf(part), 16);
   const options = { id: partId(part), paint: chipPaint(fault), padding: [3, 6], gap: 6 } as const;
-  if (fault === undefined) return row(options, bold(name, smallOf(context), 'var(--t2)'));
+  const paint = { ...options.paint, isDashed: !context.health.works(part) };
+  if (fault === undefined) return row({ ...options, paint }, bold(name, smallOf(context), 'var(--t2)'));
   const ink = inkOf(TONES[fault.tone]);
   return row(
     options,

@@ -135,6 +135,7 @@ describe('an action that no line can name', () => {
     ['a real client’s mistake', http(3, 'POST', CONFIG_MAPS, '{"metadata":{"name":"A_"}}'), /^replay\./],
     ['a new machine', { kind: 'add-machine', machine: 'node-4' }, /^added/],
     ['a removed machine', { kind: 'remove-machine', machine: 'node-4' }, /^taken/],
+    ['Ctrl-C', { kind: 'interrupt', session: 't1' }, /^unsent$/],
     ['traffic', { kind: 'traffic', traffic }, /traffic|packet/],
   ])('%s', (_name, action, steps) => {
     check(cluster(), run(action), steps);

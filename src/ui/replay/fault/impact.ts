@@ -48,14 +48,18 @@ export interface Impact {
   readonly node: string;
 }
 
-function harmlessOf({ trace, fault, isRepair }: Incident, us: number): Harmless {
+function harmlessOf({ trace, fault, isRepair, role, parts }: Incident, us: number): Harmless {
   if (
     isRepair ||
     trace.faultsAt(us).every((active) => JSON.stringify(active.fault) !== JSON.stringify(fault))
   )
     return 'recovered';
   if (fault.kind === 'clock-skew') return 'clock';
-  return /^(?:slow|delay|loss)$/.test(fault.kind) ? 'slower' : 'absorbed';
+  const health = new Health(trace, us);
+  const isStandby =
+    (role === 'scheduler' || role === 'controllers') &&
+    !parts.some((part) => roleOf(part) === role && health.leads(part));
+  return /^(?:slow|delay|loss)$/.test(fault.kind) && !isStandby ? 'slower' : 'absorbed';
 }
 
 export function impactOf(incident: Incident, us: number): Impact {
@@ -137,7 +141,7 @@ export function trialShot(incident: Incident, impact: Impact, t: Translate): Sho
   return {
     ...(outage
       ? caption(`${outage.need}.fails`, `${outage.need}.fails`, { node })
-      : caption(`${usual}.works`, harmless, { node })),
+      : caption(`${usual}.works`, incident.fault.kind === 'restart' ? 'rebuilt' : harmless, { node })),
     atUs: us,
     chapter: 'impact',
     picture: {
@@ -153,8 +157,8 @@ export const shotAbout = (shots: readonly Shot[], name: Named<'what'>): Shot | u
   shots.find(({ what }) => what.code === `replay.fault.${name}.what`);
 
 function verdictOf({ outage, harmless }: Impact, reactions: readonly Shot[]): Named<'verdict'> {
+  if (shotAbout(reactions, 'hung') && outage?.node !== '') return 'hung';
   if (outage) return outage.node !== '' && shotAbout(reactions, 'replaced') ? 'moved' : outage.need;
-  if (shotAbout(reactions, 'hung')) return 'hung';
   if (shotAbout(reactions, 'unready') && !shotAbout(reactions, 'resumed')) return 'unready';
   return harmless === 'absorbed' && reactions.some(({ milestone }) => milestone) ? 'failover' : harmless;
 }

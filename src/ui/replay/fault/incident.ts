@@ -91,10 +91,15 @@ function linkOf(trace: TraceWindow, fault: Fault): FaultEnds | undefined {
 
 function partsOf(trace: TraceWindow, us: number, fault: Fault): readonly PartId[] {
   if ('part' in fault) return [fault.part];
+  // A full disk affects no component of the control plane but etcd.
+  const minds = (part: PartId) =>
+    fault.kind !== 'disk-full' || roleOf(part) === 'etcd' || nodeOf(part) !== '';
   if ('machine' in fault)
     return trace
       .parts()
-      .filter((part) => roleOf(part) !== 'program' && machineOf(trace, us, part) === fault.machine);
+      .filter(
+        (part) => roleOf(part) !== 'program' && minds(part) && machineOf(trace, us, part) === fault.machine,
+      );
   const link = linkOf(trace, fault);
   return link ? [link.a, link.b].filter((end) => end !== ANYONE) : [];
 }

@@ -80,7 +80,11 @@ function shotOf<T extends Node | Pod>(
   ];
   return [
     {
-      ...caption(name, name, params),
+      ...caption(
+        name,
+        name === 'unknown' && incident.fault.kind === 'clock-skew' ? 'clock-back' : name,
+        params,
+      ),
       atUs: last.atUs,
       chapter: tone === 'good' ? 'recovery' : 'detection',
       picture: {
@@ -118,6 +122,8 @@ function podShots(incident: Incident, t: Translate): readonly Shot[] {
     restarted.every((one) => one.key !== key),
   );
   const isNew = ({ key }: Change<Pod>) => incident.trace.objectAt(key, incident.action.atUs) === undefined;
+  // A clock that is set back makes the node's Pods unready for a moment.
+  const resumes = isRepair || incident.fault.kind === 'clock-skew';
   const replaced = evicted.length + deleted.length > 0 ? ready.filter(isNew) : [];
   return [
     ...shotOf(incident, { name: 'evicted', tone: 'bad' }, evicted, t),
@@ -127,8 +133,8 @@ function podShots(incident: Incident, t: Translate): readonly Shot[] {
     ...shotOf(incident, { name: 'unready', tone: 'warning' }, unready.slice(0, 1), t),
     ...shotOf(
       incident,
-      { name: isRepair ? 'resumed' : 'replaced', tone: 'good' },
-      isRepair ? ready : replaced,
+      { name: resumes ? 'resumed' : 'replaced', tone: 'good' },
+      resumes ? ready : replaced,
       t,
     ),
   ];

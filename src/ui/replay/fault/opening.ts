@@ -108,10 +108,7 @@ export function openingOf(incident: Incident, t: Translate): Shot {
   const { action, fault, isRepair, link, parts, nodes, count } = incident;
   const [note, said] = [noteOf(incident, t), captionOf(incident, t)];
   const ofMachine = nodes.length > 0 ? nodes.map((node) => `nodes/${node}`) : parts;
-  const hit =
-    'machine' in fault
-      ? ofMachine.filter((one) => fault.kind !== 'disk-full' || !one.startsWith('kube'))
-      : parts;
+  const hit = 'machine' in fault ? ofMachine : parts;
   // Several faults that begin together show their own states.
   const marked = count > 1 ? (isRepair ? parts.map(keyOf) : []) : link ? [] : hit;
   const mark: Note = count > 1 ? { text: t('replay.fault.link.label'), tone: 'good' } : note;

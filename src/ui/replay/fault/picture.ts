@@ -146,7 +146,7 @@ function narrowBody(context: Context, client: Box): Box {
   const [width, rise] = [area.width - scale.padding * 1.6, row({ height: riseOf(context) })];
   const lane = networkOf(context) ? WIDTHS.lane * scale.subject + 10 : 0;
   return column(
-    { grow: 1, justify: 'centre' },
+    {},
     row({ gap: 8, align: 'end' }, client, growing(componentCard(context, 'etcd', width - client.width - 8))),
     rise,
     componentCard(context, 'apiserver', width),
@@ -314,7 +314,7 @@ export function clusterDrawing(scene: Scene): Drawing {
     const context = { ...scene, sketch, cluster: clusterAt(trace, us), health: new Health(trace, us) };
     const client = clientCard(context);
     const body = (sketch.isNarrow ? narrowBody : wideBody)(context, client);
-    sketch.fill(column({ gap: 8 }, verdictBox(context), body, timelineBox(context)));
+    sketch.fill(column({ gap: 8, justify: 'centre' }, verdictBox(context), body, timelineBox(context)));
     if (!sketch.isNarrow) {
       const y = centreOf(sketch.rectOf('apiserver')).y - client.height / 2;
       sketch.fill(client, rect(sketch.area.x, y, client.width, client.height));

@@ -67,13 +67,19 @@ function electionShots(incident: Incident, t: Translate): readonly Shot[] {
   ];
 }
 
-function raftShots(incident: Incident, t: Translate): readonly Shot[] {
-  const { trace, action, fault, link, parts, endUs, isRepair } = incident;
+function hitsRaft({ trace, fault, link, parts, endUs }: Incident): boolean {
   const members = partsWith(trace, 'etcd');
-  const isHit = link
-    ? members.includes(link.a) && members.includes(link.b)
-    : parts.some((part) => members.includes(part));
-  if (!isHit || members.length === 1 || fault.kind === 'clock-skew') return [];
+  const isMember = (part: PartId) => members.includes(part);
+  const isHit = link ? isMember(link.a) && isMember(link.b) : parts.some(isMember);
+  // If no kube-apiserver is left, nothing writes, and the quorum is beside the point.
+  const hasApi = new Health(trace, endUs).outages([]).every(({ need }) => need !== 'api');
+  return isHit && hasApi && members.length > 1 && fault.kind !== 'clock-skew';
+}
+
+function raftShots(incident: Incident, t: Translate): readonly Shot[] {
+  if (!hitsRaft(incident)) return [];
+  const { trace, action, fault, endUs, isRepair } = incident;
+  const members = partsWith(trace, 'etcd');
   const election = electionShots(incident, t);
   const atUs = Math.min(endUs, (election.at(-1)?.atUs ?? action.atUs) + LOG_IN_US);
   const health = new Health(trace, atUs);
