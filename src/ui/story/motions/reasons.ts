@@ -42,7 +42,7 @@ function sharedReasonOf(writes: readonly Write[]): Reason | undefined {
   return reasons.every(isSame) ? last : undefined;
 }
 
-function explained(motion: Motion): Motion {
+export function withControllerReason(motion: Motion): Motion {
   const [first] = motion.writes;
   const reason = first && placeOf(first.request.from) === 'controllers' && sharedReasonOf(motion.writes);
   if (!reason) return motion;
@@ -165,7 +165,7 @@ function unwatchedMotions({ trace, writes }: Episode): readonly Motion[] {
 }
 
 export const withReasons = (episode: Episode, motions: readonly Motion[]): readonly Motion[] => [
-  ...withFailure(motions.filter((motion) => !isAfterword(motion)).map(explained)),
+  ...withFailure(motions.filter((motion) => !isAfterword(motion)).map(withControllerReason)),
   ...waitMotions(episode),
   ...unwatchedMotions(episode),
 ];
