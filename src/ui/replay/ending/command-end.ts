@@ -15,8 +15,8 @@ import { type Progress, progressOf } from './progress.ts';
 /** No story is followed for longer. It covers a kubelet's sync of a Pod, and a liveness probe with a slow kill. */
 const HORIZON_IN_US = 120 * SECOND_IN_US;
 
-/** Controllers react to a write within this time, and kube-proxy changes its rules at most once a second. */
-export const QUIET_IN_US = 1_900_000;
+/** Controllers react to a write within this time, and the diagnosis judges a new object after two seconds. */
+export const QUIET_IN_US = 2_100_000;
 
 interface Search {
   readonly cuts: number;
