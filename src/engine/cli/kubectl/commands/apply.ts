@@ -94,7 +94,9 @@ function* updateOne(
   const problem = problemOf(answer, patchErrorText(item, namespace, patch));
   if (problem !== undefined) return { problem };
   const object = bodyOf<KubeObject>(answer);
-  const same = object.metadata.resourceVersion === live.metadata.resourceVersion;
+  // A dry run keeps the resourceVersion, whatever it would change.
+  const same =
+    dryRunOf(line) !== 'server' && object.metadata.resourceVersion === live.metadata.resourceVersion;
   return { object, done: same ? 'unchanged' : 'configured' };
 }
 
