@@ -3,7 +3,7 @@ import type { Translate } from '../kit/i18n.ts';
 import type { StoryStep } from '../narration/story-step.ts';
 import type { DrawnStep } from '../story/stage-step.ts';
 import { MOTION_IN_US } from '../story/steps.ts';
-import type { Command, ExchangeKind } from './command/command.ts';
+import type { Command, Exchange, ExchangeKind } from './command/command.ts';
 import { localPicture } from './no-change/local.ts';
 import { rejectedPicture } from './no-change/rejected.ts';
 import { unansweredPicture } from './no-change/unanswered.ts';
@@ -64,10 +64,15 @@ function drawnStepOf(
   };
 }
 
+/** A program reads to prepare its next request, and neither prints the result nor passes it on. */
+const isPreliminary = ({ kind, output, isFollowed }: Exchange, { prompt }: Command): boolean =>
+  kind === 'read' && output.length === 0 && isFollowed && !/[|>`]|\$\(/.test(prompt.text);
+
 export function exchangeSteps(command: Command, t: Translate): readonly DrawnStep[] {
   const { exchanges, action } = command;
   return exchanges
     .filter((_, i) => i < EXCHANGES_MAX - 1 || i === exchanges.length - 1)
+    .filter((exchange) => !isPreliminary(exchange, command))
     .flatMap((exchange) => PICTURES[exchange.kind](exchange, command, t))
     .map((shot) => drawnStepOf(shot, action));
 }

@@ -81,7 +81,6 @@ export const catalogPicture: Picture = (exchange, command, t) => {
         : pathListing(last, lines, client, t)),
       ...caption('catalog.preliminary', why, { client }),
     };
-  const own = calls.filter((call) => topicOf(call) === topic);
   return [
     {
       atUs,
@@ -92,8 +91,11 @@ export const catalogPicture: Picture = (exchange, command, t) => {
         drawAnswer(sketch, {
           cluster,
           terminal: terminalOf(exchange, command, listing.lines, t),
-          request: own.length > 1 ? `get ×${own.length}` : 'get',
-          response: { verb: String(last.code), colour: last.code >= 400 ? TONES.bad : API_COLOUR },
+          request: topic === 'discovery' && !isAsked ? t('replay.catalog.request') : 'get',
+          response: {
+            verb: last.code === 200 ? '200 OK' : String(last.code),
+            colour: last.code >= 400 ? TONES.bad : API_COLOUR,
+          },
           gates: 2,
           title: listing.title,
           // A health check does test the connection to etcd.

@@ -124,13 +124,18 @@ export function unknownKindListing(
   return {
     ...frameOf(t),
     entries: [
-      { name: `${version} ${name}`.trim(), detail: t('replay.catalog.notServed'), role: 'missing', key: '' },
+      {
+        name,
+        detail: t(version ? 'replay.catalog.notIn' : 'replay.catalog.notServed', { version }),
+        role: 'missing',
+        key: 'error',
+      },
       ...entriesOf(groups).map(
         (entry): Entry =>
           entry.name === served ? { ...entry, detail: namesake?.kind ?? '', role: 'asked' } : entry,
       ),
     ],
-    lines,
+    lines: lines.map((line) => (line.isError ? { ...line, key: 'error' } : line)),
     ...caption(version ? 'catalog.unknownVersion' : 'catalog.unknown', `catalog.${why}`, {
       name,
       version,

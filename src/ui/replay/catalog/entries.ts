@@ -1,10 +1,20 @@
 /** The things that kube-apiserver serves, as a column of rows. */
-import { type Box, column, row } from '../../diagram/box.ts';
-import { elide } from '../../diagram/measure-text.ts';
-import { clipped, code, GROUND, inkOf, LINE, surface, tint, TONES } from '../../shapes/basics.ts';
+import { type Box, type Child, column, row, text } from '../../diagram/box.ts';
+import { clipText, elide } from '../../diagram/measure-text.ts';
+import {
+  clipped,
+  code,
+  failureMark,
+  GROUND,
+  inkOf,
+  LINE,
+  surface,
+  tint,
+  TONES,
+} from '../../shapes/basics.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { type Contents, fullest, type Room } from '../parts/answer.ts';
-import type { OutputLine } from '../parts/output.ts';
+import { isHeader, type OutputLine } from '../parts/output.ts';
 import { lettersIn } from '../read/records.ts';
 
 const ENTRIES_MAX = 7;
@@ -37,6 +47,14 @@ export interface Listing {
 const idOf = ({ name, depth = 0 }: Entry): string => `entry:${depth}:${name}`;
 const colourOf = ({ role }: Entry): string => (role === 'missing' ? TONES.bad : API_COLOUR);
 
+/** A list loses whole items. */
+function detailBox(detail: string, size: number, width: number): Child {
+  const style = { size, colour: 'var(--t2)' };
+  const part = clipText(detail, style, width);
+  const shown = detail.includes(', ') ? part.replace(/(?:^|,)[^,]*…$/, '…') : part;
+  return shown !== '…' && text(shown, style);
+}
+
 function entryRow(entry: Entry, { width, size, scale }: Room, height: number): Box {
   const { name, detail, role, depth = 0 } = entry;
   const [colour, isOther] = [colourOf(entry), role === 'other'];
@@ -44,28 +62,38 @@ function entryRow(entry: Entry, { width, size, scale }: Room, height: number): B
   const inner = width - inset - 20;
   const title = code(elide(name, lettersIn(inner, size)), size, isOther ? 'var(--t2)' : inkOf(colour));
   const rest = inner - title.width - 12;
+  const isMissing = role === 'missing';
   const paint = isOther
     ? surface(GROUND, { stroke: LINE, radius: 8 })
-    : surface(tint(colour), { stroke: colour, strokeWidth: 2, radius: 8, isDashed: role === 'missing' });
-  return row(
-    {},
-    row({ width: inset }),
-    row(
-      { id: idOf(entry), grow: 1, padding: [1, 10], height, paint },
-      title,
-      row({ grow: 1 }),
-      rest > 50 &&
-        detail !== '' &&
-        clipped(detail, Math.min(size, scale.label), rest, role === 'missing' ? inkOf(colour) : 'var(--t2)'),
-    ),
-  );
+    : surface(tint(colour), { stroke: colour, strokeWidth: 2, radius: 8, isDashed: isMissing });
+  const options = { id: idOf(entry), grow: 1, padding: [1, 10], height, paint } as const;
+  // What is missing says so on a line of its own, however long its name is.
+  const box = isMissing
+    ? column(
+        { ...options, justify: 'centre', height: height * 1.9 },
+        title,
+        row(
+          { gap: 6 },
+          failureMark(scale.label),
+          clipped(detail, scale.label, inner - scale.label - 6, inkOf(colour), true),
+        ),
+      )
+    : row(
+        options,
+        title,
+        row({ grow: 1 }),
+        rest > 50 && detail !== '' && detailBox(detail, Math.min(size, scale.label), rest),
+      );
+  return row({}, row({ width: inset }), box);
 }
 
 /** Those that the command is about keep their place when room is short. */
 export function entryContents({ entries, rest, lines }: Listing, room: Room): Contents {
   const ranks = { missing: 0, asked: 1, other: 2 };
   const ranked = entries.toSorted((a, b) => ranks[a.role] - ranks[b.role]);
-  const height = room.isNarrow ? room.size * 1.5 : room.scale.subject * (entries.length > 4 ? 1.7 : 2.2);
+  // Beside a table, an entry is tall enough for a cell to wrap.
+  const isTall = entries.length <= 4 || lines.some(isHeader);
+  const height = room.isNarrow ? room.size * 1.5 : room.scale.subject * (isTall ? 2.25 : 1.7);
   return fullest(ENTRIES_MAX, room, (count) => {
     const shown = entries.filter((entry) => ranked.indexOf(entry) < count);
     const n = entries.length - shown.length;

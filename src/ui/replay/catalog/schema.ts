@@ -1,12 +1,13 @@
 /** The OpenAPI schema of a kind, as the path from the kind down to the field that is explained. */
 import type { Translate } from '../../kit/i18n.ts';
+import { NOISE } from '../parts/fold.ts';
 import type { OutputLine } from '../parts/output.ts';
 import { caption } from '../parts/texts.ts';
 import type { Entry, Listing } from './entries.ts';
 
 const FIELD = /^ {2,3}(\w+) +(<.+>)/;
 const FIELDS_MAX = 4;
-const DESCRIPTION_LINES = 2;
+const DESCRIPTION_LINES = 1;
 
 const valueAfter = (lines: readonly OutputLine[], label: string): string =>
   lines
@@ -58,7 +59,10 @@ export function schemaListing(
     lines: lines.map((line, i) => {
       if (shown.has(line)) return { ...line, key: FIELD.exec(line.text)?.[1] ?? '' };
       const isDescription = description >= 0 && i > description && i <= description + DESCRIPTION_LINES;
-      return { ...line, isKept: isDescription || /^(?:KIND|FIELDS?|DESCRIPTION):/.test(line.text) };
+      if (isDescription && line.text.startsWith(' ')) return { ...line, isKept: true, isWrapped: true };
+      // The description of a field would lose its end.
+      if (/^ {4}/.test(line.text) && !line.text.includes('<')) return { ...line, rank: NOISE };
+      return { ...line, isKept: /^(?:KIND|FIELDS?|DESCRIPTION):/.test(line.text) };
     }),
     ...(absent === undefined
       ? caption('catalog.schema', 'catalog.schema', { name: names.at(-1) ?? '' })

@@ -10,7 +10,7 @@ import type { TraceWindow } from '../../trace/trace-window.ts';
 import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 import { type Call, CALL_KINDS, type CallKind, callOf } from './calls.ts';
 import type { Command, Exchange } from './command.ts';
-import { withUnsentKind } from './unsent.ts';
+import { unsentPartOf, withUnsentKind } from './unsent.ts';
 
 /** Bounds the reading of a command that runs for long, such as a loop. */
 const EVENTS_MAX = 20_000;
@@ -59,7 +59,8 @@ function kindsOf(calls: readonly Call[], output: readonly LogEvent[]): readonly 
     (kind !== 'rejected' && kind !== 'unanswered') || request === calls.at(-1)?.request || hasFailed;
   const kinds = CALL_KINDS.filter((kind) => calls.some((call) => call.kind === kind && counts(call)));
   const [first = 'catalog'] = kinds;
-  if (first === 'write') return kinds.filter((kind) => ['write', 'rejected', 'exec', 'log'].includes(kind));
+  if (first === 'write')
+    return kinds.filter((kind) => ['write', 'unanswered', 'rejected', 'exec', 'log'].includes(kind));
   // Client-side apply finds out by itself that there is nothing to send.
   const isEqual = output.some(({ text }) => / (?:unchanged|\(no change\)|not labeled)$/m.test(text));
   return [first === 'read' && isEqual ? 'unchanged' : first];
@@ -99,7 +100,7 @@ function exchangesOf(
     const own = output.filter(
       (line) => line.id > fromId && line.id < toId && !connections[0]?.output.includes(line),
     );
-    return kindsOf(allCalls, own).map((kind) => {
+    const exchanges = kindsOf(allCalls, own).map((kind): Exchange => {
       const calls = allCalls.filter((call) => call.kind === kind);
       return {
         kind,
@@ -111,6 +112,7 @@ function exchangesOf(
         isFollowed: i < groups.length + connections.length - 1,
       };
     });
+    return [...exchanges, ...unsentPartOf(exchanges)];
   });
   return [...requests, ...connections];
 }

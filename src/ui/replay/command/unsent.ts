@@ -4,6 +4,7 @@ import type { Exchange } from './command.ts';
 /** These read only to prepare a write. */
 const WRITERS =
   /^kubectl (?:apply|create|run|expose|label|annotate|taint|set|scale|autoscale|patch|replace|delete|edit|cordon|uncordon|drain|diff|rollout (?:undo|pause|resume|restart))\b/;
+const CLIENT_DRY_RUN = /\s--dry-run(?!=(?:none|server))/;
 const UNKNOWN_KIND = /doesn't have a resource type|no matches for kind/;
 /** With a wrong kubeconfig, the connection fails before the simulated network. */
 const NO_CONNECTION = /Unable to connect to the server|The connection to the server|cluster unreachable/;
@@ -15,6 +16,13 @@ const isOwnError = ({ program, allCalls, output }: Exchange): boolean =>
   output.every(({ stream }) => stream === 'stderr') &&
   output.at(-1)?.text.startsWith('error: ') === true;
 
+/** Helm looks for earlier revisions, and then only prints what it has rendered. */
+const isHelmDryRun = ({ kind, program, output }: Exchange, line: string): boolean =>
+  (kind === 'read' || kind === 'catalog') &&
+  program === 'helm' &&
+  CLIENT_DRY_RUN.test(line) &&
+  output.some(({ text }) => text.includes('# Source: '));
+
 export function withUnsentKind(exchange: Exchange, line: string): Exchange {
   const { kind, program, allCalls, output } = exchange;
   const errors = output.filter(
@@ -22,14 +30,29 @@ export function withUnsentKind(exchange: Exchange, line: string): Exchange {
   );
   const says = (pattern: RegExp) => errors.some(({ text }) => pattern.test(text));
   if (kind === 'local') return says(NO_CONNECTION) ? { ...exchange, kind: 'unanswered' } : exchange;
-  if (kind === 'read' && isOwnError(exchange)) return { ...exchange, kind: 'local' };
+  if (isHelmDryRun(exchange, line) || (kind === 'read' && isOwnError(exchange)))
+    return { ...exchange, kind: 'local' };
   if ((kind !== 'read' && kind !== 'catalog') || !WRITERS.test(program) || says(UNKNOWN_KIND))
     return exchange;
   if (says(/NotFound|not found/) && allCalls.some(({ code }) => code === 404)) return exchange;
-  if (errors.length > 0 || kind === 'catalog' || /\s--dry-run(?!=(?:none|server))/.test(line))
+  if (errors.length > 0 || kind === 'catalog' || CLIENT_DRY_RUN.test(line))
     return { ...exchange, kind: 'local' };
   const hasFound = allCalls.some(
     (call) => call.kind === 'read' && call.code === 200 && call.response?.items?.length !== 0,
   );
   return hasFound ? { ...exchange, kind: 'unchanged' } : exchange;
+}
+
+/** A program may send some of its objects and fail on others. `exchanges` are those of one program. */
+export function unsentPartOf(exchanges: readonly Exchange[]): readonly Exchange[] {
+  const [first] = exchanges;
+  if (!first || !['write', 'unchanged', 'dry-run', 'rejected'].includes(first.kind)) return [];
+  const errors = first.output.filter(({ stream, text }) => stream === 'stderr' && /^error\b/im.test(text));
+  const discovery = first.allCalls.filter(
+    ({ kind, request }) => kind === 'catalog' && request.label.startsWith('/api'),
+  );
+  if (discovery.length > 0 && errors.some(({ text }) => UNKNOWN_KIND.test(text)))
+    return [{ ...first, kind: 'catalog', calls: discovery }];
+  const isExplained = exchanges.length > 1 || first.kind === 'rejected';
+  return errors.length > 0 && !isExplained ? [{ ...first, kind: 'local', calls: [] }] : [];
 }

@@ -60,6 +60,17 @@ function likenessOf(argument: string, line: string): number {
   return value.toLowerCase().startsWith(ownValue(SHORT_KINDS, given) ?? given) ? 3 : 0;
 }
 
+/** Helm names the template that each object comes from. Empty for other output. */
+export function renderedLinesOf(output: readonly OutputLine[]): readonly PrintedLine[] {
+  let template: string | undefined;
+  return output.flatMap(({ text }): PrintedLine[] => {
+    template = /^# Source: .*?([^/]+)$/.exec(text)?.[1] ?? template;
+    if (template === undefined || !/^(?:kind:|metadata:| {2}name:)/.test(text)) return [];
+    const argument = text.startsWith('kind:') ? template : undefined;
+    return [{ text: text.trim(), indent: text.length - text.trimStart().length, argument, isHeading: false }];
+  });
+}
+
 /** Empty if no argument can be found in the output. */
 export function printedLinesOf(command: string, output: readonly OutputLine[]): readonly PrintedLine[] {
   const found = new Map<number, string>();
@@ -90,6 +101,7 @@ function rankOf({ argument, isHeading, indent, text }: PrintedLine): number {
 
 export function argumentsBox(
   lines: readonly PrintedLine[],
+  title: string,
   t: Translate,
   scale: Scale,
   room: number,
@@ -100,7 +112,8 @@ export function argumentsBox(
   const size = textSizeOf(scale);
   const [pitch, lane, padding] = [size * 1.5, scale.subject * 2, scale.gap];
   const count = Math.floor((height - scale.subject * 1.25 - 2 * padding) / (pitch + 2));
-  const shown = foldOutline(lines, count, rankOf);
+  // A chart may have more objects than there are lines.
+  const shown = foldOutline(lines, count, rankOf).slice(0, count);
   const longest = Math.max(9, ...shown.map(({ argument = '' }) => argument.length));
   const left = Math.min((width - lane) * 0.45, longest * size * MONO_ADVANCE_IN_EM + 4 * padding + 1);
   const [right, paint] = [width - lane - left, surface(tint(COLOUR, 0.16), { radius: 5 })];
@@ -135,11 +148,7 @@ export function argumentsBox(
         );
   return row(
     { gap: lane, align: 'stretch' },
-    column(
-      { ...options, id: 'arguments', width: left },
-      bold(t('replay.local.arguments'), scale.subject),
-      ...shown.map(given),
-    ),
+    column({ ...options, id: 'arguments', width: left }, bold(title, scale.subject), ...shown.map(given)),
     column(
       { ...options, id: 'printed', width: right },
       bold(t('replay.local.printed'), scale.subject),

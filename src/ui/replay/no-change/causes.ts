@@ -16,6 +16,7 @@ const CAUSES = [
   ['timeout', /^\S+ (?:504|5\d\d .*(?:timed out|deadline exceeded))/],
   ['noNamespace', /^\S+admission 404 namespaces "/],
   ['missing', /^\S+ 404 \S+ "[^"]+" not found/],
+  ['noNode', /does not have a host assigned/],
   ['exists', /^\S+ 409 .*already exists/],
   ['owned', /^\S+ 409 Apply failed/],
   ['conflict', /^\S+ 409 .*has been modified/],

@@ -1,6 +1,7 @@
 /** What a command that sends nothing has changed on its own machine. */
 import { abbreviateHome, HOME } from '../../../protocol/terminal.ts';
 import type { KubectlDetail } from '../../../protocol/view-state.ts';
+import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
@@ -17,6 +18,8 @@ export interface LocalEffects {
   readonly files: readonly FileChange[];
   readonly shell: readonly Field[];
   readonly kubeconfig: readonly Field[];
+  /** The components on the machine that it has stopped or started. */
+  readonly services: readonly Field[];
 }
 
 const stamp = (name: string, value: string, was?: string): Field => ({
@@ -82,9 +85,26 @@ function shellChangesOf(line: string, cwd: string, cwdAfter: string): readonly F
   ];
 }
 
+function serviceChangesOf({ trace, prompt, exit }: Command, machine: string): readonly Field[] {
+  const stateAt = (part: string, us: number) =>
+    partFaultOn(trace, us, part) === 'stop' ? 'inactive' : 'active';
+  return trace
+    .parts()
+    .filter((part) => part.endsWith(`/${machine}`))
+    .map((part) =>
+      stamp(
+        part.split('/')[0] ?? '',
+        stateAt(part, exit?.atUs ?? prompt.atUs),
+        stateAt(part, prompt.atUs - 1),
+      ),
+    )
+    .filter(({ was }) => was !== undefined);
+}
+
 const hostOf = (line: string): string => /^\s*ssh (?:\w+@)?([\w-]+)/.exec(line)?.[1] ?? '';
 
-export function localEffectsOf({ trace, prompt, output, exit }: Command): LocalEffects {
+export function localEffectsOf(command: Command): LocalEffects {
+  const { trace, prompt, output, exit } = command;
   const [before, after] = [prompt.atUs - 1, exit?.atUs ?? prompt.atUs].map((us) =>
     viewStateDetailOf(trace.viewStateAt(KUBECTL, us), 'kubectl'),
   );
@@ -95,7 +115,7 @@ export function localEffectsOf({ trace, prompt, output, exit }: Command): LocalE
   const [start, end] = [stateOf(before), stateOf(after)];
   const host = hostOf(prompt.text);
   const machine = end.machine || (trace.objectAt(`nodes/${host}`, prompt.atUs) ? host : start.machine);
-  if (exit?.text !== '0') return { machine, files: [], shell: [], kubeconfig: [] };
+  if (exit?.text !== '0') return { machine, files: [], shell: [], kubeconfig: [], services: [] };
   // A machine's disk is listed from its first use on.
   const listed = start.files[machine] ?? (machine === '' ? {} : end.files[machine]) ?? {};
   return {
@@ -103,5 +123,6 @@ export function localEffectsOf({ trace, prompt, output, exit }: Command): LocalE
     files: fileChangesOf(prompt.text, listed, end.files[machine] ?? {}),
     shell: start.machine === end.machine ? shellChangesOf(prompt.text, start.cwd, end.cwd) : [],
     kubeconfig: kubeconfigChangesOf(prompt.text, output.at(-1)?.text ?? '', before),
+    services: serviceChangesOf(command, machine),
   };
 }

@@ -26,7 +26,7 @@ import type { Drawing, Sketch } from '../../shapes/sketch.ts';
 import { nodeId } from '../../shapes/things/node.ts';
 import { sheetSurface } from '../../shapes/things/record.ts';
 import type { Call } from '../command/calls.ts';
-import type { OutputLine } from '../parts/output.ts';
+import { isHeader, type OutputLine } from '../parts/output.ts';
 import { drawPlaces, foldedNodesWidthOf } from '../parts/places.ts';
 import { clientPanel, outputBox } from '../parts/terminal.ts';
 import { absencePill, drawExchange, passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
@@ -52,6 +52,10 @@ export interface Local {
   /** The output, without the error. */
   readonly lines: readonly OutputLine[];
   readonly error: string;
+  /** What the simulator says about its own limits, although the command succeeds. */
+  readonly notice: string;
+  /** The name of what the output is read from, or empty. */
+  readonly source: string;
   /** The word of the command that the error names, or empty. */
   readonly culprit: string;
   readonly printed: readonly PrintedLine[];
@@ -59,6 +63,8 @@ export interface Local {
   readonly reads: readonly Call[];
   /** Including discovery. */
   readonly hasRequests: boolean;
+  /** It fails only after a write. */
+  readonly hasWritten: boolean;
   /** The component that a program on a machine has called, or empty. */
   readonly peer: string;
   readonly effects: LocalEffects;
@@ -124,7 +130,7 @@ function fileBox({ path, change }: FileChange, t: Translate, scale: Scale, width
 }
 
 function effectBoxes(
-  { effects: { files, shell, kubeconfig }, t }: Local,
+  { effects: { files, shell, kubeconfig, services }, t }: Local,
   scale: Scale,
   width: number,
 ): readonly Child[] {
@@ -132,6 +138,7 @@ function effectBoxes(
     fields.slice(0, FIELDS_MAX).map((field) => settingBox(field, scale, width - 6 * scale.gap));
   if (kubeconfig.length > 0) return [sheetBox('file', 'kubeconfig', scale, width, ...settings(kubeconfig))];
   return [
+    services.length > 0 && sheetBox('node', 'systemd', scale, width, ...settings(services)),
     shell.length > 0 && sheetBox('client', t('replay.local.session'), scale, width, ...settings(shell)),
     ...files.slice(0, FILES_MAX).map((file) => fileBox(file, t, scale, width)),
     files.length > FILES_MAX &&
@@ -141,8 +148,8 @@ function effectBoxes(
 
 /** Without output, a here-document is what there is to see. */
 function resultBox(local: Local, scale: Scale, width: number, height: number): Child {
-  const { command, error, effects, isPiped, t } = local;
-  const hasEffects = effects.files.length + effects.shell.length > 0;
+  const { command, error, effects, isPiped, source, t } = local;
+  const hasEffects = effects.files.length + effects.shell.length + effects.services.length > 0;
   const typed =
     command.includes('<<') && error === ''
       ? command
@@ -154,40 +161,42 @@ function resultBox(local: Local, scale: Scale, width: number, height: number): C
   if (lines.length === 0 && (hasEffects || error !== '')) return false;
   const terminal = { lines, t, ...(isPiped && { note: t('replay.piped') }) };
   const cue = local.reads.length > 0 ? ANSWERED_AT : DONE_AT;
-  const file = /\sconfig (?:view|get-|current-)/.test(command)
-    ? 'kubeconfig'
-    : /^cat ([\w./~-]+)$/.exec(command)?.[1];
-  if (file === undefined) return outputBox(terminal, scale, { width, height, cue });
+  if (source === '') return outputBox(terminal, scale, { width, height, cue });
   const room = {
     width: width - 2 * scale.gap,
     height: height - sheetBox('file', '', scale, width).height - 2,
     cue,
   };
-  return sheetBox('file', file, scale, width, outputBox(terminal, scale, room));
+  return sheetBox('file', source, scale, width, outputBox(terminal, scale, room));
 }
 
 /** A command with little to show is drawn larger. */
-function scaleFor({ command, lines, error, effects }: Local, scale: Scale, width: number): Scale {
+function scaleFor({ command, lines, error, notice, effects }: Local, scale: Scale, width: number): Scale {
   const large = { ...scale, subject: scale.subject * 1.3, label: scale.label * 1.25, gap: scale.gap * 2 };
   const letters = lettersIn(width - 6 * large.gap, textSizeOf(large));
   const count =
     lines.length +
     1.5 * (effects.files.length + effects.kubeconfig.length) +
-    (command.length + error.length) / letters;
+    (command.length + error.length + notice.length / 2) / letters;
   const isBrief =
-    count + command.split('\n').length < 8.5 && lines.every(({ text }) => text.length <= letters);
+    count + command.split('\n').length < 8.5 &&
+    (lines.some(isHeader) || lines.every(({ text }) => text.length <= letters));
   return isBrief && width > scale.subject * 30 ? large : scale;
 }
 
 function contentOf(local: Local, usual: Scale, width: number, height: number): readonly Child[] {
   const scale = scaleFor(local, usual, width);
-  const { printed, error, t } = local;
-  if (printed.length > 0) return [argumentsBox(printed, t, usual, width, height)];
+  const { printed, error, notice, program, t } = local;
+  const title = t(program === 'helm' ? 'replay.local.templates' : 'replay.local.arguments');
+  if (printed.length > 0) return [argumentsBox(printed, title, t, usual, width, height)];
   const typed = typedBox(local, scale, width);
   const effects = effectBoxes(local, scale, width);
   const colour = UNSUPPORTED.test(error) ? TONES.warning : TONES.bad;
   const message =
-    error !== '' && messageBox({ lead: '', reason: error, colour }, scale, width, height * 0.55);
+    error === ''
+      ? notice !== '' &&
+        messageBox({ lead: notice, reason: '', colour: TONES.warning }, usual, width, height * 0.55)
+      : messageBox({ lead: '', reason: error, colour }, scale, width, height * 0.55);
   const used = [typed, ...effects, message].reduce((sum, box) => sum + (box ? box.height + scale.gap : 0), 0);
   const result = resultBox(local, scale, width, height - used);
   return [column({ grow: 1, gap: scale.gap, justify: 'centre' }, typed, ...effects, result, message)];
@@ -244,7 +253,8 @@ export const localDrawing =
       drawArgumentArrows(sketch);
       return;
     }
-    const pill = absencePill(t(hasRequests ? 'replay.noWrite' : 'replay.noRequest'), scale);
+    const absent = hasRequests ? 'replay.noWrite' : 'replay.noRequest';
+    const pill = absencePill(t(local.hasWritten ? 'replay.local.noRollback' : absent), scale);
     const [verb, code] = [verbOf(reads), String(reads.at(-1)?.code)];
     const apiserver =
       reads.length > 0 &&

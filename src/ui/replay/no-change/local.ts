@@ -2,24 +2,28 @@
 import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { isApiRequest } from '../../cluster-model/objects/writes.ts';
+import type { Translate } from '../../kit/i18n.ts';
 import { explainKubectlError } from '../../narration/story/kubectl-error.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
-import { answeredAtUs, type Picture } from '../parts/shot.ts';
+import { answeredAtUs, hasSucceeded, type Picture } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
-import { printedLinesOf, wordsOf } from './arguments.ts';
+import { firstOf } from '../parts/typed.ts';
+import { type PrintedLine, printedLinesOf, renderedLinesOf, wordsOf } from './arguments.ts';
 import { localEffectsOf } from './local-effects.ts';
 import { type Local, localDrawing, UNSUPPORTED } from './local-step.ts';
 
 type Name = Named<'what'> & Named<'why'>;
 
 const EVENTS_MAX = 5000;
+const COLOUR = 'var(--w-http)';
 
 /** By the error. The first match counts. */
 const ERRORS: readonly (readonly [Name, RegExp])[] = [
   ['local.unsupported', UNSUPPORTED],
   ['local.notFound', /command not found/],
+  ['local.shellSyntax', /^bash: (?:syntax error|unexpected EOF)/],
   ['local.flag', /unknown (?:shorthand )?flag/],
   ['local.subcommand', /unknown command "/],
   ['local.noFile', /the path ".*" does not exist|no such file or directory/i],
@@ -32,7 +36,11 @@ const PURPOSES: readonly (readonly [Name, RegExp])[] = [
   ['local.dryRun', /\s--dry-run\b/],
   ['local.kustomize', /^(?:kubectl|k) kustomize\b/],
   ['local.template', /^helm template\b/],
+  ['local.search', /^helm search\b/],
+  ['local.repo', /^helm repo\b/],
+  ['local.chart', /^helm (?:show|inspect)\b/],
   ['local.helm', /^helm /],
+  ['local.proxy', /^(?:kubectl|k) proxy\b/],
   ['local.configEdit', /^(?:kubectl|k) .*\bconfig (?:use|set|delete|rename)/],
   ['local.config', /^(?:kubectl|k) .*\bconfig /],
 ];
@@ -47,9 +55,12 @@ function onwardOf({ trace, action, exit }: Command): readonly HopEvent[] {
     .filter((event): event is HopEvent => event.kind === 'hop' && event.role === 'request');
 }
 
-function nameOf({ command, error, reads, effects, peer }: Local): Name {
+function nameOf({ command, error, reads, effects, peer, hasWritten }: Local): Name {
   const known = error === '' ? undefined : ERRORS.find(([, pattern]) => pattern.test(error))?.[0];
   if (known) return known;
+  if (hasWritten) return 'local.late';
+  const [service] = effects.services;
+  if (service) return service.value === 'active' ? 'local.started' : 'local.stopped';
   if (effects.machine !== '') return peer === '' ? 'local.machine' : 'local.peer';
   if (error !== '') return reads.length > 0 ? 'local.checked' : 'local.error';
   const purpose = PURPOSES.find(([, pattern]) => pattern.test(command))?.[0];
@@ -64,51 +75,101 @@ const programOf = (line: string): string =>
     .find((one) => one !== 'sudo' && !one.includes('='))
     ?.slice(0, 20) ?? 'shell';
 
-const isGenerated = (line: string, lines: readonly OutputLine[]): boolean =>
-  /\s--dry-run\b|^helm template\b/.test(line) && lines.some(({ text }) => text.startsWith('kind:'));
-
-/** Of several objects, each keeps its kind and name. Warnings on stderr are no errors. */
-function withHeadings(lines: readonly OutputLine[]): readonly OutputLine[] {
-  const hasSeveral = lines.filter(({ text }) => text.startsWith('kind:')).length > 1;
-  return lines.map(({ text }) => ({
-    text,
-    isKept: hasSeveral && /^(?:kind:|metadata:| {2}name:)/.test(text),
-  }));
+/** The objects that the command prints instead of sending them, joined to what they come from. */
+function printedOf(line: string, program: string, lines: readonly OutputLine[]): readonly PrintedLine[] {
+  if (program === 'helm') return renderedLinesOf(lines);
+  const isGenerated = /\s--dry-run\b/.test(line) && lines.some(({ text }) => text.startsWith('kind:'));
+  return isGenerated ? printedLinesOf(line, lines) : [];
 }
 
-/** A program that succeeds may write notes to stderr. The exit code is only that of the line's last program. */
-function errorOf({ output, allCalls }: Exchange, { exit }: Command): string {
+const KUBECONFIG_NOTES = [
+  ['server', /^ {4}server: /],
+  ['cluster', /^ {4}cluster: /],
+  ['user', /^ {4}user: /],
+  ['namespace', /^ {4}namespace: /],
+  ['current', /^current-context: /],
+  ['credential', /^ {4}(?:client-certificate(?:-data)?|token): /],
+] as const;
+
+/** Points out the lines of a kubeconfig that matter, and where each object begins. Warnings are no errors. */
+function pointedOut(
+  lines: readonly OutputLine[],
+  isKubeconfig: boolean,
+  t: Translate,
+): readonly OutputLine[] {
+  return lines.map(({ text }) => {
+    if (!isKubeconfig)
+      return { text, isWrapped: lines.length < 6, ...(text.startsWith('kind: ') && { colour: COLOUR }) };
+    const name = KUBECONFIG_NOTES.find(([, pattern]) => pattern.test(text))?.[0];
+    if (text.startsWith('* ')) return { text, colour: COLOUR };
+    return name
+      ? { text, colour: COLOUR, note: t(`replay.local.kubeconfig.${name}`) }
+      : { text, rank: Number(!text.includes('name:')) };
+  });
+}
+
+/** What the output is read from, or empty. */
+function sourceOf(line: string, t: Translate): string {
+  if (/\sconfig (?:view|get-|current-)/.test(line)) return 'kubeconfig';
+  if (line.startsWith('helm search ')) return t('replay.local.index');
+  const chart = /^helm (?:show|inspect) \w+ ([\w./-]+)/.exec(line)?.[1];
+  return chart ? t('replay.local.chartName', { chart }) : (/^cat ([\w./~-]+)$/.exec(line)?.[1] ?? '');
+}
+
+function errorOf({ output, allCalls }: Exchange, command: Command): string {
   const errors = linesOf(output)
     .filter(({ isError }) => isError)
     .map(({ text }) => text);
-  return exit?.text === '0' && allCalls.length === 0 ? '' : errors.join('\n');
+  return hasSucceeded(command) || (command.exit?.text === '0' && allCalls.length === 0)
+    ? ''
+    : errors.join('\n');
 }
 
 export const localPicture: Picture = (exchange, command, t) => {
   const { trace, prompt } = command;
   const atUs = answeredAtUs(exchange, command);
-  const [line, lines] = [prompt.text.trim(), linesOf(exchange.output)];
-  const error = errorOf(exchange, command);
+  const [line, error] = [prompt.text.trim(), errorOf(exchange, command)];
+  const notices = exchange.output.filter(({ text }) => error === '' && text.startsWith('kube-orrery: '));
+  const lines = linesOf(exchange.output.filter((one) => !notices.includes(one)));
+  const [source, hasWritten] = [sourceOf(line, t), exchange.allCalls.some(({ kind }) => kind === 'write')];
   const onward = exchange.allCalls.length > 0 ? [] : onwardOf(command);
-  const program = exchange.program.split(' ')[0] || programOf(line).replace(/^k$/, 'kubectl');
+  const typed = error.startsWith('bash: ') ? 'bash' : programOf(line).replace(/^k$/, 'kubectl');
+  const program = exchange.program.split(' ')[0] || typed;
   const effects = localEffectsOf(command);
   const local: Local = {
     cluster: clusterAt(trace, atUs),
     t,
     program,
     command: effects.machine === '' ? line : line.replace(/^ssh \S+ +/, ''),
-    lines: error === '' ? withHeadings(lines) : lines.filter(({ isError }) => !isError),
+    lines:
+      error === '' ? pointedOut(lines, source === 'kubeconfig', t) : lines.filter(({ isError }) => !isError),
     error,
+    notice: notices[0]?.text.split('\n')[0] ?? '',
+    source,
+    hasWritten,
     culprit: explainKubectlError(error, false).params['word'] ?? '',
-    printed: error === '' && isGenerated(line, lines) ? printedLinesOf(line, lines) : [],
-    reads: exchange.allCalls.filter(({ kind }) => kind === 'read'),
+    printed: error === '' ? printedOf(line, program, lines) : [],
+    reads: exchange.allCalls.filter(({ kind }) => kind === 'read' && !hasWritten),
     hasRequests: exchange.allCalls.length > 0 || onward.some(isApiRequest),
     peer: onward[0]?.to.split('/')[0] ?? '',
     effects,
     isPiped: exchange.isFollowed,
   };
   const name = nameOf(local);
-  const params = { program, word: local.culprit, machine: local.effects.machine, peer: local.peer };
-  const why = name === 'local.dryRun' && local.reads.length > 0 ? 'local.dryRead' : name;
+  const params = {
+    program,
+    word: local.culprit,
+    machine: local.effects.machine,
+    peer: local.peer,
+    service: effects.services[0]?.name ?? '',
+  };
+  const dryWhy = firstOf<Named<'why'>>(
+    [
+      [effects.files.length > 0, 'local.files'],
+      [local.reads.length > 0, 'local.dryRead'],
+    ],
+    name,
+  );
+  const why = name === 'local.dryRun' ? dryWhy : name;
   return [{ atUs, chapter: 'local', ...caption(name, why, params), draw: localDrawing(local) }];
 };

@@ -25,6 +25,9 @@ const FILES = {
   'half.yaml': `{apiVersion: v1, kind: ConfigMap, metadata: {name: half}}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: half}, spec: {ports: [{port: 80800}]}}`,
+  'mesh.yaml':
+    '{apiVersion: v1, kind: ConfigMap, metadata: {name: mesh}}\n---\n{apiVersion: a.io/v1, kind: Route, metadata: {name: mesh}}',
+  'first.yaml': '{apiVersion: v1, kind: ConfigMap, metadata: {name: first}}',
   'broken.yaml': 'a: b\n  c: d\n',
 };
 
@@ -56,6 +59,14 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
   ['kubectl set image deploy/web nginx=nginx:1.27', 'unchanged.command', 'nginx:1.27'],
   ['kubectl scale deploy web --replicas=2', 'unchanged.server', 'replicas: 2', 'no change'],
   ['kubectl diff -f next.yaml', 'dryRun.diff', '+ - image: nginx:1.28'],
+  [
+    'kubectl apply -f next.yaml --dry-run=server',
+    'dryRun.server',
+    'deployment.apps/web configured (server dry run)',
+  ],
+  ['kubectl apply -f mesh.yaml', 'catalog.unknownVersion', 'Route', 'not served in a.io/v1'],
+  ['kubectl apply -f first.yaml -f broken.yaml', 'local.syntax', 'configmap/first created', 'writes stay'],
+  ['kubectl label configmap first absent a=b', 'local.late', 'configmap/first labeled'],
   ['kubectl delete deploy web --dry-run=server', 'dryRun.server', 'skipped: dry run'],
   ['kubectl run db --image=redis:7 --dry-run=client -o yaml', 'local.dryRun', '--image=redis:7', 'kind: Pod'],
   ['kubectl expose deploy web --port=80 --dry-run=client -o yaml', 'local.dryRun', 'get', 'no write'],
@@ -65,12 +76,18 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
   ['kubectl expose deploy web', 'local.checked'],
   ['kubectl logs deploy/web -c other', 'local.checked'],
   ['kubectl config get-contexts', 'local.config', 'kubeconfig'],
+  ['kubectl config view', 'local.config', 'where requests go', 'in use'],
+  ['helm search repo redis', 'local.search', 'index of the chart repositories'],
+  ['helm template db orrery/redis', 'local.template', 'Templates', 'kind: Service'],
+  ['kubectl get pods |', 'local.shellSyntax', 'Your computer'],
+  ['helm upgrade --install db orrery/redis --dry-run', 'local.dryRun', 'Templates', 'no write'],
   ['terraform apply', 'local.unsupported'],
   ['cat > note.txt <<EOF\nhello\nEOF', 'local.files', '~/note.txt', 'created', 'hello'],
   ['export APP=web', 'local.setting', '$APP:'],
   ['ssh node-1 crictl ps', 'local.peer', 'containerd', 'no request'],
   ['kubectl get pods --kubeconfig=/dev/null', 'unanswered.noConfig', 'running'],
   ['kubectl drain node-1 node-2 node-3 --pod-selector=app=web --timeout=1s', 'rejected.budget', 'error 429'],
+  ['ssh node-3 systemctl stop kubelet', 'local.stopped', 'kubelet:', 'inactive'],
 ];
 
 const harness = openStoryHarness();
@@ -103,6 +120,14 @@ test('reading the kubeconfig does not create it', () => {
   expect(textsOf(drawingFrameOf(step?.draw ?? expect.unreachable(), AREAS.wide, true))).not.toContain(
     'created',
   );
+});
+
+test('a read that only prepares a write is not drawn', () => {
+  const { trace, act, runTo } = openStoryHarness();
+  act({ kind: 'kubectl', session: 't1', line: 'minikube addons enable metrics-server' });
+  runTo(trace.frontierUs + 500_000);
+  const action = trace.notes.findLast(({ code }) => code === 'root.action') ?? expect.unreachable();
+  expect(actionStory(trace, action, translatorFor('en'))[0]?.what.code).toBe('stage.create.what');
 });
 
 test('a stopped kube-apiserver refuses the connection', () => {

@@ -17,7 +17,11 @@ export const isWholeObject = ({ request }: Call): boolean => /^P(?:OST|UT)$/.tes
 export function verbOf(calls: readonly Call[]): string {
   const verbs = new Set(
     calls.map(({ attributes: { verb, subresource }, request }) =>
-      subresource === 'eviction' ? 'evict' : verb || request.verb,
+      subresource === 'eviction'
+        ? 'evict'
+        : /^(?:exec|attach|log)$/.test(subresource)
+          ? subresource
+          : verb || request.verb,
     ),
   );
   return `${[...verbs].slice(0, 2).join(', ')}${calls.length > 1 ? ` ×${calls.length}` : ''}`;

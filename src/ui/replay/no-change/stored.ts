@@ -39,6 +39,7 @@ function findingOf(call: Call, cause: Cause, cluster: Snapshot, t: Translate): F
   if (cause === 'quota') return quotaOf(call, cluster, t);
   if (cause === 'podSecurity')
     return [namespace, 'enforce', cluster.get(namespace)?.metadata.labels?.[ENFORCE] ?? ''];
+  if (cause === 'noNode') return [key, 'nodeName', t('stage.noNode')];
   if (cause === 'conflict') return [key, 'resourceVersion', cluster.get(key)?.metadata.resourceVersion ?? ''];
   return [cause === 'exists' || cause === 'owned' ? key : ''];
 }

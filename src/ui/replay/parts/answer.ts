@@ -14,7 +14,7 @@ import {
 } from '../../diagram/geometry.ts';
 import { LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
 import { apiserverPanel } from '../../forms/parts/panels.ts';
-import { clipped, INK, type Scale } from '../../shapes/basics.ts';
+import { clipped, INK, QUIET, type Scale } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
@@ -38,7 +38,7 @@ const INSET_PADDING = 7;
 const FLOOR_PADDING = 12;
 /** The folded components below kube-apiserver need this much. */
 const SERVER_WIDTH_MIN = 360;
-const LETTERS_MIN = 26;
+const LETTERS_MIN = 36;
 const LARGE_LINES_MAX = 10;
 
 /** The room for the contents of kube-apiserver. */
@@ -110,8 +110,16 @@ function lineRectOf({ items }: Sketch, keys: readonly string[]): Rect | undefine
   return rects.length > 0 ? boundsOf(rects) : undefined;
 }
 
-/** Draws the ribbons, and returns their ends. */
-function drawLinks(sketch: Sketch, links: readonly Link[]): readonly (readonly [Link, Rect, Rect])[] {
+/** The colour of things that all have the same one. */
+export const commonColourOf = (colours: readonly string[]): string =>
+  new Set(colours).size === 1 ? (colours[0] ?? QUIET) : QUIET;
+
+/** Draws the ribbons, which begin below the trails' labels at `top`. Returns their ends. */
+function drawLinks(
+  sketch: Sketch,
+  links: readonly Link[],
+  top: number,
+): readonly (readonly [Link, Rect, Rect])[] {
   const output = sketch.rectOf(OUTPUT_ID);
   const taken = Math.min(
     ...links.map(({ keys }) => (lineRectOf(sketch, keys)?.y ?? bottomOf(output) + 3) - 3),
@@ -124,7 +132,9 @@ function drawLinks(sketch: Sketch, links: readonly Link[]): readonly (readonly [
     if (left === undefined || left.height <= 0) return [];
     const right = boundsOf(same.map(({ from }) => sketch.rectOf(from)));
     const edge = rightOf(sketch.rectOf('client')) - (link.keys.length > 0 ? sketch.scale.padding : 0);
-    drawBand(sketch, link.from, { ...left, width: edge - left.x }, right, link.colour, RETURN[0]);
+    const y = clamp(top, left.y, bottomOf(left) - 8);
+    const colour = commonColourOf(same.map((one) => one.colour));
+    drawBand(sketch, link.from, rect(left.x, y, edge - left.x, bottomOf(left) - y), right, colour, RETURN[0]);
     return [[link, left, right] as const];
   });
 }
@@ -132,13 +142,13 @@ function drawLinks(sketch: Sketch, links: readonly Link[]): readonly (readonly [
 /** Level rows each get an arrow. Otherwise, one arrow returns below the request. */
 function drawResponse(sketch: Sketch, { response }: Answer, { links, rows }: Contents, laneY: number): void {
   const [client, server, { scale }] = [sketch.rectOf('client'), sketch.rectOf('apiserver'), sketch];
-  const ends = drawLinks(sketch, links);
+  const backY = laneY + scale.label + 18;
+  const ends = drawLinks(sketch, links, backY + scale.label);
   const x = (rightOf(client) + server.x) / 2;
   const isLevel = rows && ends.length > 0 && ends.every(([, left, right]) => Math.abs(left.y - right.y) < 2);
   if (!isLevel) {
-    const y = laneY + scale.label + 22;
-    const points = [point(server.x, y), point(rightOf(client), y)];
-    sketch.trail('response', points, { ...response, at: point(x + 5, y), index: 1, count: 2 });
+    const points = [point(server.x, backY), point(rightOf(client), backY)];
+    sketch.trail('response', points, { ...response, at: point(x + 5, backY), index: 1, count: 2 });
     return;
   }
   for (const [{ from, colour }, , right] of ends) {
@@ -231,7 +241,8 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
   const chrome = clientOf(0).height;
   const outputRoom = {
     width: inner,
-    height: area.height * (isNarrow ? 0.42 : 1) - chrome,
+    // The panel begins level with kube-apiserver, below the folded etcd.
+    height: (isNarrow ? area.height * 0.42 : area.height - foldedHeightOf(sketch) / 2) - chrome,
     size,
     cue: RETURN[0] + 0.15,
   };

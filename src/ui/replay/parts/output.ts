@@ -1,6 +1,6 @@
-/** Shortens a command's output to the lines and columns that a picture has room for. */
+/** A command's output as lines, and its tables narrowed to the room that a picture has. */
 import type { LogEvent } from '../../../protocol/trace.ts';
-import { elide } from '../../diagram/measure-text.ts';
+import { elide, type Font, measureText, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 
 export interface OutputLine {
@@ -10,7 +10,7 @@ export interface OutputLine {
   readonly key?: string;
   /** It is highlighted, and stays when others are left out. */
   readonly colour?: string;
-  /** It stays too, without a highlight. */
+  /** It stays too, without a highlight. On a table's header: the user chose every column. */
   readonly isKept?: boolean;
   /** Lines of a lower rank stay longer. A highlighted one has -1, and a plain one its indentation. */
   readonly rank?: number;
@@ -20,15 +20,20 @@ export interface OutputLine {
   readonly isRow?: boolean;
   /** A cell to point out: `plain` for a new value, or the tone of a doubtful one. */
   readonly stamp?: Pick<Note, 'text' | 'tone'>;
+  /** Explains it, at its right end. */
+  readonly note?: string;
+  /** The lines after it are left out. */
+  readonly isCut?: boolean;
 }
 
 const LINES_MAX = 2000;
 const LINE_LETTERS_MAX = 100;
-const PROSE_LETTERS_MAX = 46;
+/** The widths that output asks for: where it can wrap, and where it would be clipped. */
+const [WRAPPED_LETTERS_MAX, PROSE_LETTERS_MAX] = [44, 58];
 /** The lowest ranks of these classes of columns. */
-const [ORDINARY, DECISIVE] = [-30, 40];
+const [ORDINARY, DECISIVE, ASKED, NAMING] = [-30, 40, 70, 100];
 const DECISIVE_COLUMN =
-  /^(?:NODE|IP|MESSAGE|REASON|LABELS|STATUS|PORT\(S\)|ENDPOINTS|TARGETS|KIND|APIVERSION|SHORTNAMES)$/;
+  /^(?:NODE|IP|MESSAGE|DESCRIPTION|REASON|STATUS|PORT\(S\)|ENDPOINTS|TARGETS|CLAIM|KIND|APIVERSION|SHORTNAMES)$/;
 const HEADER = /^[A-Z][A-Z\d()%/_. -]*(?:\([a-z%]+\))?(?: {2,}[A-Z][\w()%/ .-]*)+$/;
 /** A table loses these first, in this order. */
 const ROUTINE_COLUMNS = [
@@ -49,13 +54,32 @@ export const linesOf = (output: readonly LogEvent[]): readonly OutputLine[] =>
     .flatMap(({ text, stream }) =>
       text.split('\n').map((line) => ({
         text: line.replaceAll('\t', '   ').trimEnd(),
-        isError: stream === 'stderr' && !/^(?:Warning|No resources|Found \d|Defaulted|\[\d+\] )/.test(text),
+        isError:
+          stream === 'stderr' &&
+          !/^(?:Warning|level=(?:WARN|INFO|DEBUG)|No resources|Found \d|Defaulted|\[\d+\] )/.test(text),
       })),
     )
     .filter(({ text }) => text !== '')
     .slice(0, LINES_MAX);
 
 export const isHeader = ({ text }: OutputLine): boolean => HEADER.test(text.replace(/ +…$/, ''));
+
+/** Breaks code after a space or a comma, or else inside a word. The last line gets all that is left. */
+export function wrapCode(text: string, font: Font, width: number, linesMax: number): readonly string[] {
+  let [fit, used] = [0, 0];
+  for (const character of text) {
+    used += measureText(character, font);
+    if (used > width + 0.01) break;
+    fit += character.length;
+  }
+  if (fit === text.length || fit === 0 || linesMax === 1) return [text];
+  const breaks = [/^.*[ ,]/, /^.*[/.:=-]/].map(
+    (pattern) => pattern.exec(text.slice(0, fit))?.[0].length ?? 0,
+  );
+  const end = text[fit] === ' ' ? fit : (breaks.find((at) => at > fit * 0.4) ?? fit);
+  const rest = text.slice(end).trimStart();
+  return [text.slice(0, end).trimEnd(), ...(rest === '' ? [] : wrapCode(rest, font, width, linesMax - 1))];
+}
 
 const cellsOf = ({ text }: OutputLine): readonly string[] => text.split(/ {2,}/);
 
@@ -73,16 +97,21 @@ interface Table {
 
 function rankOfColumn(names: readonly string[], index: number, cells: readonly string[]): number {
   const name = names[index] ?? '';
-  const isEmpty = cells.every((cell) => /^(?:<none>|<unset>|)$/.test(cell));
+  const isUnset = cells.every((cell) => /^(?:<none>|<unset>)$/.test(cell));
   const hasRestarts = name === 'RESTARTS' && cells.some((cell) => cell !== '0');
-  if (hasRestarts || DECISIVE_COLUMN.test(name)) return DECISIVE + index;
-  if (ROUTINE_COLUMNS.includes(name)) return ROUTINE_COLUMNS.indexOf(name) - 50;
-  if (index === 0 || name === 'NAME') return 100 + index;
-  if (isEmpty) return -60;
-  // Flags such as -o wide add their columns after AGE.
+  // -o wide, -L and --show-labels add their columns after AGE.
   const isAdded = names.slice(0, index).includes('AGE');
   const isMessage = names.length === 0 && cells.some((cell) => cell.split(' ').length > 3);
-  return isAdded || isMessage ? DECISIVE + index : -index;
+  const rules = [
+    [hasRestarts, DECISIVE + index],
+    [ROUTINE_COLUMNS.includes(name), ROUTINE_COLUMNS.indexOf(name) - 50],
+    [isAdded && (!isUnset || index === names.length - 1), ASKED + index],
+    [index === 0 || name === 'NAME', NAMING + index],
+    [cells.length > 0 && cells.join('') === '', -60],
+    [isMessage || DECISIVE_COLUMN.test(name), DECISIVE + index],
+    [isUnset, -60],
+  ] as const;
+  return rules.find(([applies]) => applies)?.[1] ?? -index;
 }
 
 /** Undefined for a block that is no table. Its header names the columns even if it is not shown. */
@@ -102,7 +131,9 @@ function tableOf(block: readonly OutputLine[], shown: readonly OutputLine[]): Ta
     const cellOf = (line: OutputLine) => rows.get(line)?.[index] ?? '';
     return {
       index,
-      rank: rankOfColumn(names, index, shown.filter((line) => line !== header).map(cellOf)),
+      rank: header?.isKept
+        ? NAMING - index
+        : rankOfColumn(names, index, shown.filter((line) => line !== header).map(cellOf)),
       width: Math.min(LINE_LETTERS_MAX, Math.max(...shown.map((line) => cellOf(line).length))),
     };
   });
@@ -112,7 +143,7 @@ function tableOf(block: readonly OutputLine[], shown: readonly OutputLine[]): Ta
 const lettersOfColumns = (columns: readonly Column[], isWhole: boolean): number =>
   columns.reduce((sum, { width }) => sum + width + 2, isWhole ? -2 : 1);
 
-/** Routine columns go first. Long cells are shortened before a column that matters is left out. */
+/** Routine columns go first, and those that the user asked for last. Long cells are shortened in between. */
 function narrowed(columns: readonly Column[], lettersMax: number): readonly Column[] {
   let kept = columns.map((column) => ({ ...column }));
   const isTooWide = () => lettersOfColumns(kept, kept.length === columns.length) > lettersMax;
@@ -120,9 +151,11 @@ function narrowed(columns: readonly Column[], lettersMax: number): readonly Colu
     for (const column of kept.toSorted((a, b) => a.rank - b.rank).slice(0, -1))
       if (column.rank < below && isTooWide()) kept = kept.filter((one) => one !== column);
   };
-  const shrink = (min: number) => {
+  const shrink = (min: number, isAsked = false) => {
     while (isTooWide()) {
-      const [widest] = kept.toSorted((a, b) => b.width - a.width);
+      const [widest] = kept
+        .filter(({ rank }) => isAsked || rank < ASKED || rank >= NAMING)
+        .toSorted((a, b) => b.width - a.width);
       if (widest === undefined || widest.width <= min) return;
       widest.width -= 1;
     }
@@ -130,7 +163,9 @@ function narrowed(columns: readonly Column[], lettersMax: number): readonly Colu
   drop(ORDINARY);
   shrink(24);
   drop(DECISIVE);
-  shrink(16);
+  shrink(30, true);
+  if (kept.some(({ rank }) => rank >= ASKED && rank < NAMING)) drop(ASKED);
+  shrink(14, true);
   drop(Number.POSITIVE_INFINITY);
   // A column that was left out may have freed more than was needed.
   for (const column of kept.toReversed()) {
@@ -144,20 +179,54 @@ function narrowed(columns: readonly Column[], lettersMax: number): readonly Colu
 const shortened = (cell: string, width: number): string =>
   cell.length > width && /[ ,=]/.test(cell) ? `${cell.slice(0, width - 1)}…` : elide(cell, width);
 
-function fitTable({ rows, columns }: Table, lettersMax: number): readonly OutputLine[] {
-  const kept = narrowed(columns, lettersMax);
-  return [...rows].map(([line, cells], n) => ({
-    ...line,
-    text: [
-      ...kept.map(({ index, width }) => shortened(cells[index] ?? '', width).padEnd(width)),
-      kept.length < columns.length && n === 0 ? '…' : '',
-    ]
-      .join('  ')
-      .trimEnd(),
-  }));
+/** A cell may take `depth` lines, which are joined by line feeds. */
+function printed(
+  { rows }: Table,
+  columns: readonly Column[],
+  depth: number,
+  mark = '',
+): readonly OutputLine[] {
+  const font = { size: 1 / MONO_ADVANCE_IN_EM, isMono: true };
+  return [...rows].map(([line, cells], n) => {
+    const parts = columns.map(({ index, width }) =>
+      wrapCode(cells[index] ?? '', font, width, isHeader(line) ? 1 : depth),
+    );
+    const texts = Array.from({ length: Math.max(...parts.map(({ length }) => length)) }, (_, i) =>
+      [
+        ...columns.map(({ width }, k) => shortened(parts[k]?.[i] ?? '', width).padEnd(width)),
+        n + i === 0 ? mark : '',
+      ].join('  '),
+    );
+    return { ...line, text: texts.map((text) => text.trimEnd()).join('\n') };
+  });
 }
 
-function blocksOf(lines: readonly OutputLine[]): readonly (readonly OutputLine[])[] {
+function fitTable(table: Table, lettersMax: number, depth: number): readonly OutputLine[] {
+  const kept = narrowed(table.columns, lettersMax);
+  return printed(table, kept, depth, kept.length < table.columns.length ? '…' : '');
+}
+
+const hasOneRow = (block: readonly OutputLine[]): boolean => block.length === 2 && block.some(isHeader);
+
+/** A table with one row keeps every column, and continues below itself. */
+function wrapTable(table: Table, lettersMax: number, depth: number): readonly OutputLine[] {
+  const bands: Column[][] = [];
+  for (const column of table.columns) {
+    const own = { ...column, width: Math.min(column.width, lettersMax - 1) };
+    const last = bands.at(-1);
+    if (last && lettersOfColumns([...last, own], true) + Number(bands.length > 1) <= lettersMax)
+      last.push(own);
+    else bands.push([own]);
+  }
+  return bands.flatMap((band, i) =>
+    printed(table, band, depth).map((line) =>
+      i === 0 ? line : { ...line, text: line.text.replaceAll(/^/gm, ' ') },
+    ),
+  );
+}
+
+/** Tables, errors, and the text between them. */
+export function blocksOf(lines: readonly OutputLine[]): readonly (readonly OutputLine[])[] {
   const blocks: OutputLine[][] = [];
   for (const line of lines) {
     const first = blocks.at(-1)?.[0];
@@ -168,66 +237,47 @@ function blocksOf(lines: readonly OutputLine[]): readonly (readonly OutputLine[]
   return blocks;
 }
 
-const squeezed = (line: OutputLine): OutputLine => ({
-  ...line,
-  text: line.text.replaceAll(/(?<=\S) {3,}/g, '  '),
-});
+/** The gap between a field and its value shrinks if it is very wide, or if the line is too long. */
+const squeezed = (line: OutputLine, lettersMax: number): OutputLine =>
+  line.text.length > lettersMax - 2 || /\S {24}/.test(line.text)
+    ? { ...line, text: line.text.replaceAll(/(?<=\S) {3,}/g, '  ') }
+    : line;
 
-/** Narrows each table, and the gap between a field and its value. It returns only the `shown` lines. */
+/** Fits the `shown` lines into a width. With a `depth` above 1, there is room for tables to wrap. */
 export function fitColumns(
   lines: readonly OutputLine[],
   lettersMax: number,
   shown: readonly OutputLine[] = lines,
+  depth = 1,
+  isLevel = false,
 ): readonly OutputLine[] {
   const isShown = new Set(shown);
-  return blocksOf(lines).flatMap((block) => {
+  const cut = new Set(lines.filter((line, i) => !isShown.has(lines[i + 1] ?? line)));
+  const blocks = blocksOf(lines);
+  return blocks.flatMap((block) => {
     const own = block.filter((line) => isShown.has(line));
     const table = tableOf(block, own);
-    return table ? fitTable(table, lettersMax) : own.map(squeezed);
+    if (!table) return own.map((line) => ({ ...squeezed(line, lettersMax), isCut: cut.has(line) }));
+    const isAlone = depth > 1 && !isLevel && blocks.length === 1 && hasOneRow(own);
+    return (isAlone ? wrapTable : fitTable)(table, lettersMax, depth);
   });
 }
 
 /** The width that the output should get: a small table as a whole, and a larger one without its routine columns. */
 export function lettersOf(lines: readonly OutputLine[]): number {
-  const widths = blocksOf(lines).map((block) => {
+  const blocks = blocksOf(lines);
+  const proseOf = ({ text, isError, isWrapped }: OutputLine) =>
+    Math.min(
+      text.length,
+      isError || (isWrapped && lines.length < 6) ? WRAPPED_LETTERS_MAX : PROSE_LETTERS_MAX,
+    );
+  const widths = blocks.map((block) => {
     const columns = tableOf(block, block)?.columns;
-    if (!columns)
-      return Math.min(PROSE_LETTERS_MAX, Math.max(...block.map((line) => squeezed(line).text.length)));
+    if (!columns) return Math.max(...block.map(proseOf));
     const whole = lettersOfColumns(columns, true);
+    if (blocks.length === 1 && hasOneRow(block)) return Math.min(whole, WRAPPED_LETTERS_MAX);
     const wanted = columns.filter(({ rank }) => rank >= ORDINARY);
     return whole <= PROSE_LETTERS_MAX ? whole : lettersOfColumns(wanted, wanted.length === columns.length);
   });
   return Math.max(0, ...widths);
-}
-
-/** The dash of a list item counts as half a level. */
-export const depthOf = ({ text }: OutputLine): number =>
-  text.length - text.trimStart().length + Number(/^ *- /.test(text));
-
-/** The outline of a document stays longest, and lines that say nothing go first. */
-export const rankByOutline = (line: OutputLine): number =>
-  depthOf(line) + (/^\s*[\]}],?$|<none>$/.test(line.text) || isHeader(line) ? 20 : 0);
-
-/**
- * The lines that fit, in their order. Errors and highlighted lines stay, then a table's header, and then the outline of
- * an indented document.
- */
-export function foldLines(lines: readonly OutputLine[], max: number): readonly OutputLine[] {
-  if (lines.length <= max) return lines;
-  const headers = lines.filter(isHeader);
-  const rankOf = (line: OutputLine) => {
-    // One header among the rows of several tables would mislead.
-    if (line.isError || (headers.length === 1 && headers[0] === line)) return -2;
-    if (line.rank !== undefined) return line.rank;
-    if (line.colour) return -1;
-    return line.isKept ? -0.5 : rankByOutline(line);
-  };
-  const kept = new Set(
-    lines
-      .map((line) => ({ line, rank: rankOf(line) }))
-      .toSorted((a, b) => a.rank - b.rank)
-      .slice(0, max - 1)
-      .map(({ line }) => line),
-  );
-  return lines.filter((line) => kept.has(line));
 }

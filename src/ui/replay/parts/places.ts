@@ -1,16 +1,17 @@
 /** The places of a replay's picture: the client, the control plane and the nodes. Those that do not open are folded. */
-import { isSystemObject } from '../../../kube/relations/app.ts';
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { isKubeletUnreachable, partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
 import { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { type Box, type BoxOptions, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { elbowBetween } from '../../diagram/elbow.ts';
 import { bottomOf, clamp, rect } from '../../diagram/geometry.ts';
 import { FLOOR } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
-import { failureMark, INK, QUIET, surface, tint, word } from '../../shapes/basics.ts';
+import { bold, clipped, failureMark, INK, QUIET, surface, tint, word } from '../../shapes/basics.ts';
 import type { IconName } from '../../shapes/icons.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { nodeId, nodeTarget } from '../../shapes/things/node.ts';
@@ -19,10 +20,11 @@ import { blockLook } from '../../shapes/things/pod.ts';
 import { sheetSurface } from '../../shapes/things/record.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import { wrapCode } from './output.ts';
 
 const NODES_MAX = 3;
 const SHEETS_MAX = 5;
-const PODS_MAX = 8;
+const APPS_MAX = 4;
 const FOLDED_SIZE = 14;
 const NODE_WIDTH = 104;
 /** Below this width, folded nodes are only icons. */
@@ -61,15 +63,15 @@ export const foldedNodesWidthOf = (sketch: Sketch): number =>
 /** The height that the folded components take from the control plane. */
 export const foldedHeightOf = ({ isNarrow }: Sketch): number => (isNarrow ? 50 : 106);
 
-function foldedBox(
+export function foldedBox(
   symbol: IconName,
   name: string,
-  { isBroken, ...options }: BoxOptions & { isBroken: boolean },
+  { isBroken, lettersMax = 24, ...options }: BoxOptions & { isBroken: boolean; lettersMax?: number },
   ...rest: readonly Child[]
 ): Box {
   return row(
     { gap: 6, padding: [6, 8], paint: panelPaint({ emphasis: 'muted', isBroken }), ...options },
-    panelTitle(symbol, name, FOLDED_SIZE, { colour: isBroken ? INK : QUIET, lettersMax: 24 }),
+    panelTitle(symbol, name, FOLDED_SIZE, { colour: isBroken ? INK : QUIET, lettersMax }),
     isBroken && failureMark(FOLDED_SIZE),
     ...rest,
   );
@@ -93,7 +95,11 @@ const userPodsOf = (cluster: Snapshot): readonly Pod[] =>
   cluster.index.list<Pod>('pods').flatMap(({ object }) => (isSystemObject(object) ? [] : object));
 
 function foldedEtcd({ cluster, etcdNote }: Places, { isNarrow }: Sketch): Box {
-  const colours = [...new Set(userPodsOf(cluster).map((pod) => cluster.colourOf(pod)))].slice(0, SHEETS_MAX);
+  // Even a new cluster has records.
+  const colours = [...new Set(userPodsOf(cluster).map((pod) => cluster.colourOf(pod))), QUIET, QUIET].slice(
+    0,
+    SHEETS_MAX,
+  );
   const options = { id: 'etcd', isBroken: isDown(cluster, 'etcd') };
   return foldedBox(
     'etcd',
@@ -105,25 +111,49 @@ function foldedEtcd({ cluster, etcdNote }: Places, { isNarrow }: Sketch): Box {
   );
 }
 
+/** A node's Pods, as one named block for each app and state. */
+function podBlocks(cluster: Snapshot, node: string): readonly Box[] {
+  const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${node}`) === 'power-off';
+  const pods = userPodsOf(cluster).filter(({ spec }) => spec.nodeName === node);
+  const groups = [
+    ...groupBy(pods, (pod) => `${cluster.colourOf(pod)} ${appOf(pod).name} ${podStateOf(pod)}`).values(),
+  ];
+  const shown = groups.slice(0, groups.length > APPS_MAX ? APPS_MAX - 1 : APPS_MAX);
+  const blocks = shown.map((own) => {
+    const pod = own[0] as Pod;
+    const { paint, ink } = blockLook({ state: isOff ? 'off' : podStateOf(pod) }, cluster.colourOf(pod));
+    const count = own.length > 1 && bold(`×${own.length}`, 13, ink);
+    const width = NODE_WIDTH - 28 - (count ? count.width : 0);
+    const lines = wrapCode(appOf(pod).name, { size: 13, isBold: true }, width, groups.length > 2 ? 1 : 2);
+    const name = column({}, ...lines.map((line) => clipped(line, 13, width + 0.02, ink, true)));
+    return row({ padding: [2, 5], gap: 2, paint: { ...paint, radius: 4 } }, name, count);
+  });
+  const more = pods.length - shown.flat().length;
+  return more > 0 ? [...blocks, word(`+${more}`, 13)] : blocks;
+}
+
+const nodeOptionsOf = ({ trace, us }: Snapshot, name: string) => ({
+  id: nodeId(name),
+  target: nodeTarget(name),
+  isBroken: isKubeletUnreachable(trace, us, `kubelet/${name}`),
+});
+
+/** A node as one line, without its Pods. */
+export const nodeLine = (cluster: Snapshot, name: string, options: BoxOptions = {}): Box =>
+  foldedBox('node', name, { ...nodeOptionsOf(cluster, name), lettersMax: 9, ...options });
+
+/** Workers come first. */
+export const nodeNamesOf = ({ index }: Snapshot): readonly string[] =>
+  index
+    .list('nodes')
+    .map(({ key }) => key.slice('nodes/'.length))
+    .toSorted((a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b));
+
 function foldedNode(cluster: Snapshot, name: string, sketch: Sketch, isCompact: boolean): Box {
-  const isBroken = isKubeletUnreachable(cluster.trace, cluster.us, `kubelet/${name}`);
-  const options = { id: nodeId(name), target: nodeTarget(name), isBroken };
-  if (isCompact || sketch.isNarrow) return foldedBox('node', name, options);
+  const options = nodeOptionsOf(cluster, name);
+  const { isBroken } = options;
+  if (isCompact) return nodeLine(cluster, name);
   if (!isRoomy(sketch)) return foldedBox('node', '', { ...options, grow: 1, gap: 0, padding: 6 });
-  const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${name}`) === 'power-off';
-  const blocks = userPodsOf(cluster)
-    .filter(({ spec }) => spec.nodeName === name)
-    .slice(0, PODS_MAX)
-    .map((pod) =>
-      row({
-        width: 18,
-        height: 18,
-        paint: {
-          ...blockLook({ state: isOff ? 'off' : podStateOf(pod) }, cluster.colourOf(pod)).paint,
-          radius: 4,
-        },
-      }),
-    );
   return column(
     {
       ...options,
@@ -138,22 +168,14 @@ function foldedNode(cluster: Snapshot, name: string, sketch: Sketch, isCompact: 
       panelTitle('node', name, FOLDED_SIZE, { colour: QUIET, lettersMax: 9 }),
       isBroken && failureMark(FOLDED_SIZE),
     ),
-    wrapped(NODE_WIDTH - 12, 4, blocks),
+    column({ gap: 3 }, ...podBlocks(cluster, name)),
   );
 }
 
 /** Open nodes first get a place, and they keep their order. */
 function nodeBoxes({ cluster, nodes = new Map(), t }: Places, sketch: Sketch): readonly Box[] {
   if (sketch.isNarrow) return [...nodes.values()];
-  const known = cluster.index.list('nodes').map(({ key }) => key.slice('nodes/'.length));
-  const all = [
-    ...new Set([
-      ...nodes.keys(),
-      ...known.toSorted(
-        (a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b),
-      ),
-    ]),
-  ];
+  const all = [...new Set([...nodes.keys(), ...nodeNamesOf(cluster)])];
   const shown = all.slice(0, Math.max(NODES_MAX, nodes.size)).toSorted(compareNames);
   const more = all.length - shown.length;
   return [
@@ -241,7 +263,8 @@ export function drawPlaces(sketch: Sketch, places: Places): void {
   );
   const [place, server] = [sketch.rectOf('client-place'), sketch.rectOf('apiserver')];
   const height = Math.max(client.height, server.height);
-  const y = clamp(server.y - (height - server.height) / 2, area.y, Math.max(area.y, bottomOf(area) - height));
+  const above = places.apiserver?.grow ? 0 : (height - server.height) / 2;
+  const y = clamp(server.y - above, area.y, Math.max(area.y, bottomOf(area) - height));
   sketch.fill(client, rect(place.x, y, place.width, height));
   drawIdleWires(sketch, nodes);
 }

@@ -1,22 +1,27 @@
 /** The client's panel, with the command and the output that the user got. */
-import { type Box, type BoxOptions, type Child, column, row, text } from '../../diagram/box.ts';
-import type { TextStyle } from '../../diagram/frame.ts';
 import {
-  clipText,
-  LINE_HEIGHT_IN_EM,
-  measureText,
-  MONO_ADVANCE_IN_EM,
-  wrapText,
-} from '../../diagram/measure-text.ts';
+  type Box,
+  type BoxOptions,
+  type Child,
+  column,
+  firstFitting,
+  row,
+  SPACER,
+  text,
+} from '../../diagram/box.ts';
+import type { TextStyle } from '../../diagram/frame.ts';
+import { clipText, LINE_HEIGHT_IN_EM, measureText, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
 import { panel, standsFor, titleRow } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { clipped, INK, inkOf, QUIET, type Scale, surface, tint, TONES } from '../../shapes/basics.ts';
+import { clipped, INK, inkOf, QUIET, type Scale, surface, tint, TONES, word } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
-import { fitColumns, foldLines, isHeader, type OutputLine } from './output.ts';
+import { foldLines } from './fold.ts';
+import { fitColumns, isHeader, type OutputLine, wrapCode } from './output.ts';
 
 const LINE_GAP = 3;
 const LINE_PADDING = [2, 6] as const;
 const ERROR_LINES_MAX = 6;
+const WRAPPED_LINES_MAX = 3;
 
 export const OUTPUT_ID = 'output';
 export const lineId = (key: string): string => `line:${key}`;
@@ -71,7 +76,9 @@ export function commandBox(
   const typed = `$ ${command.startsWith(`${name} `) && /^(?:kubectl|helm)$/.test(name) ? command.slice(name.length + 1) : command}`;
   return column(
     {},
-    ...wrapText(typed, style, width, 2).map((line) => text(clipText(line.trimEnd(), style, width), style)),
+    ...wrapCode(typed.replaceAll(/\s+/g, ' '), style, width, 2).map((line) =>
+      text(clipText(line, style, width + 0.02), style),
+    ),
   );
 }
 
@@ -103,20 +110,31 @@ function cellsBox(content: string, { isRow, stamp }: OutputLine, style: TextStyl
   );
 }
 
+/** The mark of the lines that are left out after this one, and its note. They get the room that is free. */
+function endOf({ isCut, note }: OutputLine, size: number, free: number): readonly Child[] {
+  const mark = isCut === true && free > size * 1.3 && row({}, row({ width: size * 0.3 }), word('…', size));
+  const remark = note !== undefined && word(note, size, 'var(--t2)');
+  return [mark, ...(remark && remark.width < free - size * 2 ? [SPACER, remark] : [])];
+}
+
 function lineBox(line: OutputLine, size: number, { width, rowHeight = 0 }: TerminalRoom): Box {
   const colour = line.isError ? TONES.bad : line.colour;
   const style = {
     size,
     isMono: true,
     isBold: colour !== undefined,
-    colour: colour ? inkOf(colour) : isHeader(line) ? 'var(--t2)' : INK,
+    colour: colour ? inkOf(colour) : isHeader({ text: line.text.trim() }) ? 'var(--t2)' : INK,
   };
-  const room = width - 2 * LINE_PADDING[1] + 0.01;
-  const isWrapped =
-    (line.isError === true || line.isWrapped === true) && measureText(line.text, style) > room;
-  const parts = isWrapped
-    ? wrapText(line.text, style, room, line.isError ? ERROR_LINES_MAX : 3)
-    : [line.text];
+  const room = width - 2 * LINE_PADDING[1] + 0.02;
+  const depth = line.isError ? ERROR_LINES_MAX : line.isWrapped ? WRAPPED_LINES_MAX : 1;
+  const parts = line.text
+    .split('\n')
+    .flatMap((part) => {
+      const indent = /^ {0,12}/.exec(part)?.[0] ?? '';
+      const free = room - 0.02 - measureText(indent, style);
+      return wrapCode(part.slice(indent.length), style, free, depth).map((one) => indent + one);
+    })
+    .map((part) => cellsBox(clipText(part, style, room), line, style));
   return column(
     {
       padding: LINE_PADDING,
@@ -124,17 +142,28 @@ function lineBox(line: OutputLine, size: number, { width, rowHeight = 0 }: Termi
       ...(line.key && { id: lineId(line.key) }),
       ...(colour && { height: rowHeight, paint: surface(tint(colour, 0.16), { radius: 5 }) }),
     },
-    ...parts.map((part) => cellsBox(clipText(part.trimEnd(), style, room), line, style)),
+    ...parts.map((part) =>
+      part === parts.at(-1) ? row({}, part, ...endOf(line, size, room - part.width)) : part,
+    ),
   );
 }
 
 /** How many lines of output fit into this height. */
-export const lineCountOf = (scale: Scale, height: number, size = outputSizeOf(scale)): number =>
+const lineCountOf = (height: number, size: number): number =>
   Math.max(2, Math.floor((height + LINE_GAP) / (size * LINE_HEIGHT_IN_EM + 2 * LINE_PADDING[0] + LINE_GAP)));
 
 /** The width of output with this many letters in a line. */
 export const outputWidthOf = (letters: number, size: number): number =>
   letters * size * MONO_ADVANCE_IN_EM + 2 * LINE_PADDING[1] + 1;
+
+/** Output that would lose lines or their ends gets a smaller font. */
+function sizeOf(lines: readonly OutputLine[], scale: Scale, { width, height }: TerminalRoom): number {
+  const size = outputSizeOf(scale);
+  const isWhole =
+    lines.length <= lineCountOf(height, size) &&
+    lines.every((line) => line.isError || outputWidthOf(line.text.length, size) <= width);
+  return isWhole ? size : scale.label;
+}
 
 /** Lines that do not fit are counted. */
 export function outputBox(
@@ -142,27 +171,41 @@ export function outputBox(
   scale: Scale,
   room: TerminalRoom,
 ): Box {
-  const { width, height, cue = 0.8, size = outputSizeOf(scale), linesMax = lines.length } = room;
+  const {
+    width,
+    height,
+    cue = 0.8,
+    size = sizeOf(lines, scale, room),
+    linesMax = lines.length,
+    rowHeight,
+  } = room;
   const letters = Math.floor((width - 2 * LINE_PADDING[1]) / size / MONO_ADVANCE_IN_EM);
   const remark = (content: string, colour: string) =>
     row({ padding: LINE_PADDING }, clipped(content, scale.label, width - 2 * LINE_PADDING[1], colour));
-  const boxOf = (count: number) => {
-    const shown = fitColumns(lines, letters, foldLines(lines, count));
+  const least = Math.max(1, Math.floor(((rowHeight ?? 0) - 2 * LINE_PADDING[0]) / size / LINE_HEIGHT_IN_EM));
+  const boxOf = (count: number, depth = least) => {
+    const shown = foldLines(lines, count);
     const more = lines.length - shown.length;
     return column(
       { id: OUTPUT_ID, gap: room.rowGap ?? LINE_GAP, cue, width },
-      ...shown.map((line) => lineBox(line, size, room)),
+      ...fitColumns(lines, letters, shown, depth, rowHeight !== undefined).map((line) =>
+        lineBox(line, size, room),
+      ),
       more > 0 && remark(t('replay.moreLines', { n: more }), 'var(--t2)'),
       lines.length === 0 && remark(note ?? t('replay.noOutput'), QUIET),
     );
   };
-  let count = Math.min(lineCountOf(scale, height, size), Math.max(2, linesMax));
-  while (count > 2 && boxOf(count).height > height) count -= 1;
-  return boxOf(count);
+  const most = Math.min(lineCountOf(height, size), Math.max(2, linesMax));
+  const depths = rowHeight === undefined && lines.length <= most ? [WRAPPED_LINES_MAX, 2] : [];
+  const forms = [
+    ...depths.map((depth) => [most, depth] as const),
+    ...Array.from({ length: most - 1 }, (_, i) => [most - i, least] as const),
+  ];
+  return firstFitting(forms, { height }, (form) => boxOf(...form));
 }
 
 /** The height that a terminal's heading, command and padding take. */
-export const terminalChromeOf = (scale: Scale): number =>
+const terminalChromeOf = (scale: Scale): number =>
   (scale.subject + scale.label * 2) * LINE_HEIGHT_IN_EM + 2 * scale.gap + 1.6 * scale.padding;
 
 export function terminalPanel(

@@ -72,6 +72,7 @@ function openNodesOf({ focus, cluster, t }: Reading, scale: Scale): ReadonlyMap<
 function responseOf({ form, focus, sources, cluster, t }: Reading): Answer['response'] {
   const records = form === 'list' ? focus.returned : sources.flatMap(({ returned }) => returned);
   if (records.length === 0 && focus.missing.length > 0) return { verb: '404', colour: TONES.bad };
+  if (records.length === 0) return { verb: t('replay.read.emptyList'), colour: REQUEST_COLOUR };
   const colours = [...groupBy(records, ({ object }) => cluster.colourOf(object))];
   const [colour = REQUEST_COLOUR] = colours.length === 1 ? (colours[0] ?? []) : [];
   return { verb: t('replay.read.records', { n: records.length }), colour };
@@ -83,10 +84,11 @@ const isMixed = (calls: Reading['calls']): boolean =>
 
 export function answerDrawing(read: Reading): Drawing {
   const { cluster, t, calls, origin, form, terminal, stale } = read;
-  const title = firstOf<'sources' | 'computed' | 'fetched' | 'cache'>(
+  const title = firstOf<'sources' | 'computed' | 'lookedUp' | 'fetched' | 'cache'>(
     [
       [form === 'report' || (form === 'list' ? isMixed(read.focus.calls) : isMixed(calls)), 'sources'],
       [origin === 'computed', 'computed'],
+      [form === 'record' && read.focus.returned.length === 0, 'lookedUp'],
       [read.focus.calls[0].attributes.verb === 'get', 'fetched'],
     ],
     'cache',

@@ -1,16 +1,17 @@
 /** The contents of a read with several resources, or with one record. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { type Box, column, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { clamp } from '../../diagram/geometry.ts';
 import { clipped, GROUND, INK, LINE, QUIET, surface, TONES, word } from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { recordId, recordPaint } from '../../shapes/things/record.ts';
 import { plain } from '../../story/poses/fields.ts';
-import { type Contents, fullest, type Link, type Room } from '../parts/answer.ts';
+import { commonColourOf, type Contents, fullest, type Link, type Room } from '../parts/answer.ts';
 import { sheetsBox } from '../parts/places.ts';
 import { absencePill } from '../parts/trails.ts';
-import { elsewhereLine, returnedRow } from './list.ts';
-import { emptySourceOf, hasError, type Reading } from './reading.ts';
-import { absentRecord, copyKeyOf, fieldsOf, MISSING, pickedFields, recordCard } from './records.ts';
+import { cardFieldsOf, elsewhereLine, returnedRow } from './list.ts';
+import { emptySourceOf, hasError, lacksNamespace, type Reading } from './reading.ts';
+import { absentRecord, copyKeyOf, FILTERED, MISSING, recordCard, recordRow } from './records.ts';
 import { nameIn, type Source } from './sources.ts';
 
 const SHEETS_MAX = 4;
@@ -27,7 +28,12 @@ export const omittedKindsOf = ({ sources }: Reading): readonly string[] =>
     : ALL.omitted.filter((kind) => sources.every((one) => one.kind !== kind));
 
 /** One row, with a sheet for each record. */
-function groupRow(source: Source, { cluster, t }: Reading, { width, size, scale, isNarrow }: Room): Box {
+function groupRow(
+  source: Source,
+  { cluster, form, sources, t }: Reading,
+  { width, height, size, scale, isNarrow }: Room,
+): Box {
+  const share = form === 'kinds' ? height / sources.length - GAP - 1 : 0;
   const { returned, kind, selector } = source;
   const sheets = row(
     { gap: 6 },
@@ -45,7 +51,7 @@ function groupRow(source: Source, { cluster, t }: Reading, { width, size, scale,
     {
       id: groupId(source),
       padding: [2, scale.padding],
-      height: isNarrow ? size * 1.5 : scale.subject * 1.9,
+      height: isNarrow ? size * 1.5 : clamp(share, scale.subject * 1.9, scale.subject * 3.4),
       paint: surface(GROUND, { stroke: LINE, radius: 8, isDashed: returned.length === 0 }),
     },
     row(
@@ -61,7 +67,7 @@ function groupRow(source: Source, { cluster, t }: Reading, { width, size, scale,
 const linkOf = (source: Source, { cluster }: Reading): Link => ({
   from: groupId(source),
   keys: [source.resource, ...source.returned.map(({ key }) => key)],
-  colour: source.returned[0] ? cluster.colourOf(source.returned[0].object) : QUIET,
+  colour: commonColourOf(source.returned.map(({ object }) => cluster.colourOf(object))),
 });
 
 /** In the order of their lines, so that ribbons do not cross. Empty ones are the first to be counted instead. */
@@ -102,32 +108,32 @@ export function kindsContents(read: Reading, room: Room): Contents {
   });
 }
 
-/** The fields that the command selects come first, with a check mark. */
-function cardFieldsOf({ object }: KeyedObject, { typed, cluster, t }: Reading): readonly Field[] {
-  const { namespace } = object.metadata;
-  const picked = pickedFields(object, typed.text);
-  const usual = [...fieldsOf(object, cluster, t), ...(namespace ? [plain('namespace', namespace)] : [])];
-  return [
-    ...picked.map((field): Field => ({ ...field, tone: 'good' })),
-    ...usual.filter(({ value }) => picked.every((one) => one.value !== value)),
-  ];
-}
-
 /** The names that do exist help to spot a typo. */
 function missingContents(read: Reading, room: Room): Contents {
   const { resource, kind, missing, others } = read.focus;
   const name = missing[0] ?? '';
   const absent = absentRecord(resource, kind, name);
-  const card = recordCard(absent, MISSING, room, [
-    { ...plain('', read.t('replay.read.missing')), tone: 'bad' },
-  ]);
+  const text = read.t(lacksNamespace(read) ? 'replay.read.noSuchNamespace' : 'replay.read.missing');
+  const field: Field = { ...plain(lacksNamespace(read) ? read.focus.namespace : '', text), tone: 'bad' };
+  const card = recordCard(absent, MISSING, room, [field], room.height * 0.35);
   const isAlike = (one: KeyedObject) => Number(nameIn(one).startsWith(name.slice(0, 3)));
   const similar = others.toSorted((a, b) => isAlike(b) - isAlike(a));
-  return fullest(5, room, (count) => ({
+  const small = { ...room, size: room.scale.label };
+  return fullest(4, room, (count) => ({
     box: column(
       { gap: GAP, justify: 'centre' },
       card,
-      ...similar.slice(0, count - 1).map((one) => returnedRow(one, read, room, room.size * 1.5)),
+      count > 1 &&
+        similar.length > 0 &&
+        clipped(
+          read.t('replay.read.existing', { n: others.length }),
+          room.scale.label,
+          room.width,
+          'var(--t2)',
+        ),
+      ...similar
+        .slice(0, count - 1)
+        .map((one) => recordRow(one, { ...FILTERED, isCopy: false }, small, small.size * 1.6)),
       elsewhereLine(read, room),
     ),
     links: [{ from: recordId(absent.key), keys: [], colour: TONES.bad }],
@@ -155,7 +161,15 @@ export function reportContents(read: Reading, room: Room): Contents {
     const n = focus.returned.length - shown.length;
     const own = second
       ? shown.map((one) => returnedRow(one, read, room, room.size * 1.6))
-      : [recordCard(first, look, room, cardFieldsOf(first, read).slice(0, spare))];
+      : [
+          recordCard(
+            first,
+            look,
+            room,
+            cardFieldsOf(first, read).slice(0, spare),
+            room.height - groups.box.height - GAP,
+          ),
+        ];
     return {
       box: column(
         { gap: GAP, justify: 'centre' },

@@ -4,33 +4,20 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { isObject, type KubeObject } from '../../../kube/json/value.ts';
 import { revisionOf } from '../../../kube/pods/rolling-update.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
-import { depthOf, isHeader, rankByOutline, type OutputLine } from '../parts/output.ts';
+import { isHeader, type OutputLine } from '../parts/output.ts';
 import { nameIn, type Sources } from './sources.ts';
 
 const HIDDEN = '•••••';
 const EVENT_LINES_MAX = 3;
 const RELATED_LINES_MAX = 2;
-const WRAPPED_LINES_MAX = 3;
-
-/** The lines of a document that say most about its object, by their rank. */
-const RANKS: readonly (readonly [RegExp, number])[] = [
-  [/^(?:Name|NAME|kind):|^ {2}name:/, -1.5],
-  [/^(?:Status|STATUS|Replicas|Selector|Taints|metadata|spec|status|data):|^ +Reason:|^ {2}phase:/, -0.8],
-  [/^(?:apiVersion|items|Node|IP|Type|Port|TargetPort|NodePort|Unschedulable|REVISION|StrategyType):/, -0.6],
-  [
-    /^ {2}(?:replicas|readyReplicas|nodeName|clusterIP|containers|type|- image):|^ +(?:Image|State|Last State):/,
-    -0.6,
-  ],
-  [
-    /^==>|^\s*(?:creation ?Timestamp|generation|resource ?Version|uid|annotations|kubectl\.kubernetes\.io\S+):/i,
-    15,
-  ],
-];
+const WRAPPED_LINES_MAX = 5;
+/** A longer line of a document, such as a certificate, would push the others out. */
+const WRAPPED_LETTERS_MAX = 130;
 
 /** The lines of a report that come from another resource without naming its objects. */
 const SECTIONS: Readonly<Record<string, RegExp>> = {
   'endpointslices.discovery.k8s.io': /^Endpoints:/,
-  'leases.coordination.k8s.io': /^Lease:/,
+  'leases.coordination.k8s.io': /^ {2}RenewTime:/,
 };
 
 export const wordsOf = ({ text, isError }: OutputLine): readonly string[] =>
@@ -72,7 +59,7 @@ function candidatesIn(
   const [byName, byRelease] = [groupBy(records, nameIn), groupBy(records, releaseOf)];
   const events = records.filter(({ object }) => object.kind === 'Event');
   return (line) => {
-    const cells = line.text.split(/\s+/);
+    const cells = line.text.replaceAll('"', '').split(/\s+/);
     if (isByRevision) return records.filter(({ object }) => revisionIn(object) === (Number(cells[0]) || -1));
     const named = cells.flatMap((cell) => {
       const [name = '', prefix] = cell.split('/').toReversed();
@@ -129,29 +116,7 @@ function eventLinesOf(lines: readonly OutputLine[]): ReadonlyMap<OutputLine, Out
   ]);
 }
 
-/** JSON has the same outline as YAML, one level deeper. */
-function documentRankOf({ text }: OutputLine): number | undefined {
-  const yaml = /^ +"/.test(text) ? text.slice(4).replaceAll('    ', '  ').replaceAll('"', '') : text;
-  return RANKS.find(([pattern]) => pattern.test(yaml))?.[1];
-}
-
-/** A heading stays as long as any line below it, so that no line appears under the wrong one. */
-function withHeadings(lines: readonly OutputLine[]): readonly OutputLine[] {
-  const ranks = lines.map((line) => line.rank ?? (line.key ? -0.9 : rankByOutline(line)));
-  const best = new Map<number, number>();
-  const open: number[] = [];
-  for (const [i, line] of lines.entries()) {
-    while (open.length > 0 && depthOf(lines[open.at(-1) ?? 0] as OutputLine) >= depthOf(line)) open.pop();
-    // A heading without a value says nothing by itself.
-    const isBare = /[:{[]$/.test(line.text) && depthOf(lines[i + 1] ?? line) > depthOf(line);
-    const rank = isBare && line.rank === undefined && !line.key ? Number.POSITIVE_INFINITY : (ranks[i] ?? 0);
-    open.push(i);
-    for (const j of open) best.set(j, Math.min(best.get(j) ?? rank, rank));
-  }
-  return lines.map((line, i) => ({ ...line, rank: best.get(i) ?? 0 }));
-}
-
-/** Ranks the lines of a document. Those that come from a related record, or name one of several, get its key. */
+/** The lines of a document that come from a related record, or name one of several, get its key. */
 export function keyedDocument(lines: readonly OutputLine[], sources: Sources): readonly OutputLine[] {
   const keyed = new Map(eventLinesOf(lines));
   const claim = (key: string, test: (line: OutputLine) => boolean) => {
@@ -170,13 +135,10 @@ export function keyedDocument(lines: readonly OutputLine[], sources: Sources): r
       .map(nameIn)
       .filter((one) => !own.has(one))
       .slice(0, RELATED_LINES_MAX))
-      claim(resource, (line) => wordsOf(line).includes(name));
+      claim(resource, (line) => !/^name:/i.test(line.text) && wordsOf(line).includes(name));
   }
-  return withHeadings(
-    lines.map((line) => {
-      const rank = documentRankOf(line);
-      return keyed.get(line) ?? (rank === undefined ? line : { ...line, rank });
-    }),
+  return lines.map(
+    (line) => keyed.get(line) ?? { ...line, isWrapped: line.text.length < WRAPPED_LETTERS_MAX },
   );
 }
 

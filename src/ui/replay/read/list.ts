@@ -2,7 +2,6 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
-import { clamp } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import {
   centred,
@@ -10,7 +9,10 @@ import {
   code,
   GROUND,
   icon,
+  INK,
+  inkOf,
   LINE,
+  noteBox,
   QUIET,
   surface,
   TONES,
@@ -18,21 +20,24 @@ import {
 } from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { recordId } from '../../shapes/things/record.ts';
-import { plain } from '../../story/poses/fields.ts';
+import { imageOf, plain } from '../../story/poses/fields.ts';
 import { type Contents, fullest, type Room } from '../parts/answer.ts';
-import { isHeader } from '../parts/output.ts';
+import { isHeader, lettersOf } from '../parts/output.ts';
 import { sheetsBox } from '../parts/places.ts';
 import { isHistory, revisionIn } from './lines.ts';
-import type { Reading } from './reading.ts';
+import { lacksNamespace, type Reading } from './reading.ts';
 import {
   absentRecord,
   copyKeyOf,
   endWidthOf,
+  fieldsOf,
   FILTERED,
   fittedValue,
+  isTall,
   lettersIn,
   MISSING,
   pickedFields,
+  recordCard,
   recordRow,
   type RowRoom,
   summaryOf,
@@ -43,35 +48,62 @@ const ROWS_MAX = 8;
 const UNMATCHED_MAX = 2;
 const ROW_GAP = 4;
 const FRAME_PADDING = 7;
-const ROW_HEIGHT_MAX = 46;
+const ROW_HEIGHT_MAX = 66;
+/** A table that needs more letters gets fewer rows, in which its cells can wrap. */
+const WRAPPED_FROM = 76;
 const SIDE_WIDTH = 122;
 const SIDE_FROM = 420;
-const FRAME_ID = 'returned';
 
-function labelOf({ object }: KeyedObject, { focus, typed, t }: Reading): Field | undefined {
+export const LABEL_FLAG = /\s(?:--show-labels|(?:-L|--label-columns)[= ]?([\w./-]+))/;
+
+function labelOf({ object }: KeyedObject, { focus, form, typed, t }: Reading): Field | undefined {
   const { labels = {} } = object.metadata;
-  const key =
-    /[\w./-]+/.exec(focus.selector)?.[0] ??
-    (typed.text.includes('--show-labels') ? Object.keys(labels)[0] : undefined);
+  const [flag, printed = Object.keys(labels)[0]] = LABEL_FLAG.exec(typed.text) ?? [];
+  const key = /[\w./-]+/.exec(form === 'list' ? focus.selector : '')?.[0] ?? (flag && printed);
   if (key === undefined) return undefined;
   const short = key.split('/').at(-1) ?? '';
   return Object.hasOwn(labels, key)
-    ? { name: '', value: `${short}=${labels[key]}`, look: 'label' }
+    ? { name: t('replay.read.label'), value: `${short}=${labels[key]}`, look: 'label' }
     : { name: '', value: t('replay.read.noLabel', { label: short }), look: 'blank' };
 }
 
-/** What the command asks about: a revision, a label, a field, or else the status. */
-function valueOf(one: KeyedObject, read: Reading): Field | undefined {
-  const { cluster, t, typed, terminal, stale, focus } = read;
+/** What the command asks about: a revision, a label or a field. */
+function askedOf(one: KeyedObject, read: Reading): Field | undefined {
+  const { t, typed, terminal, stale, focus } = read;
   const { key, object } = one;
   if (stale.includes(key)) return { ...plain('', t('replay.read.stale')), tone: 'warning' };
   if (isHistory(terminal.lines) && revisionIn(object) > 0)
-    return plain('', t('stage.revision', { n: String(revisionIn(object)) }));
+    return plain('revision', t('stage.revision', { n: String(revisionIn(object)) }));
   const fields = (focus.calls[0].query.get('fieldSelector') ?? '').split(',').map((term) => `.${term}`);
-  const picked = pickedFields(object, `${typed.text} ${fields.join(' ')}`).find(
+  const wide = typed.format === 'wide' ? '.spec.nodeName' : '';
+  const picked = pickedFields(object, `${typed.text} ${fields.join(' ')} ${wide}`).find(
     ({ name }) => name !== '.metadata.name',
   );
-  return labelOf(one, read) ?? picked ?? summaryOf(object, cluster, t);
+  return labelOf(one, read) ?? picked;
+}
+
+/** The fields that the command selects come first, with a check mark. */
+export function cardFieldsOf(one: KeyedObject, read: Reading): readonly Field[] {
+  const { typed, cluster, t } = read;
+  const { namespace } = one.object.metadata;
+  const fields = [
+    ...pickedFields(one.object, typed.text).map((field): Field => ({ ...field, tone: 'good' })),
+    ...[askedOf(one, read) ?? []].flat(),
+  ];
+  const asked = fields.filter(({ value }, i) => fields.findIndex((other) => other.value === value) === i);
+  const usual = [...fieldsOf(one.object, cluster, t), ...(namespace ? [plain('namespace', namespace)] : [])];
+  return [
+    ...asked,
+    ...usual.filter(({ name, value }) =>
+      asked.every((other) => other.name !== name && other.value !== value),
+    ),
+  ];
+}
+
+/** Revisions most often differ in their image. */
+function templateBox({ object }: KeyedObject, { terminal }: Reading, size: number, width: number): Child {
+  const image = imageOf(object);
+  return isHistory(terminal.lines) && image !== undefined && clipped(image, size, width, 'var(--t2)');
 }
 
 export function returnedRow(one: KeyedObject, read: Reading, room: RowRoom, height: number): Box {
@@ -83,23 +115,27 @@ export function returnedRow(one: KeyedObject, read: Reading, room: RowRoom, heig
     focus.others.length > 0 &&
     !isHistory(terminal.lines) &&
     icon(isReturned ? 'good' : 'barrier', size, isReturned ? TONES.good : QUIET);
-  const value = valueOf(one, read);
+  const value = askedOf(one, read) ?? summaryOf(one.object, cluster, read.t);
   // An arbitrary field says less than the name, so it gets only the room that is left.
   const isMinor = value?.value.includes(': ') === true;
-  const width = endWidthOf(one, room, isMinor ? Number.POSITIVE_INFINITY : undefined) - (mark ? size + 5 : 0);
+  const letters = isMinor ? Number.POSITIVE_INFINITY : undefined;
+  const width = endWidthOf(one, room, isTall(room, height) ? 0 : letters) - (mark ? size + 5 : 0);
   const end =
     value && width > size * (isMinor ? 9 : 4) && fittedValue(value, look.colour, width, size, room.scale);
-  return recordRow(one, look, room, height, row({ gap: 5 }, end, mark));
+  const template = end && isTall(room, height) && templateBox(one, read, size, width - end.width - 10);
+  return recordRow(one, look, room, height, row({ gap: 5 }, template, end, mark));
 }
 
-/** Records with a row in the output get a place first, and among them those that fail. Of Events, the latest do. */
+/** Records with a row in the output get a place first, and among them those that fail, and one of each namespace. Of Events, the latest do. */
 function shownOf({ focus, terminal, stale, cluster, t }: Reading, max: number): readonly KeyedObject[] {
   const places = new Map(terminal.lines.map(({ key }, i) => [key, i]));
   const placeOf = ({ key }: KeyedObject) => places.get(key) ?? places.size + terminal.lines.length;
   const ordered = focus.returned.toSorted((a, b) => placeOf(a) - placeOf(b));
+  const firsts = new Map(ordered.toReversed().map(({ key, object }) => [object.metadata.namespace, key]));
   const rankOf = ({ key, object }: KeyedObject) => {
+    const isFirst = firsts.size > 1 && firsts.get(object.metadata.namespace) === key;
     const isFailing = stale.includes(key) || (summaryOf(object, cluster, t)?.tone ?? 'plain') !== 'plain';
-    return (places.has(key) ? 0 : 2) + (isFailing ? 0 : 1);
+    return (places.has(key) ? 0 : 2) + (isFailing ? 0 : 1) - Number(isFirst) / 2;
   };
   const ranked = (focus.kind === 'Event' ? ordered.toReversed() : ordered).map(
     (one) => [one, rankOf(one)] as const,
@@ -157,7 +193,11 @@ function elsewhereColumn(read: Reading, { height }: Room): Box {
   );
 }
 
-function scopeBox({ focus: { namespace, isNamespaced }, t }: Reading, { width, scale }: RowRoom): Box {
+function scopeBox(read: Reading, { width, scale }: RowRoom): Box {
+  const {
+    focus: { namespace, isNamespaced },
+    t,
+  } = read;
   if (namespace === '')
     return word(
       t(isNamespaced ? 'replay.read.allNamespaces' : 'replay.read.clusterScoped'),
@@ -165,18 +205,51 @@ function scopeBox({ focus: { namespace, isNamespaced }, t }: Reading, { width, s
       'var(--t2)',
     );
   const title = word(t('replay.read.namespace'), scale.label, 'var(--t2)');
+  const colour = lacksNamespace(read) ? inkOf(TONES.bad) : INK;
   return row(
     { gap: 6 },
     title,
-    code(elide(namespace, lettersIn(width - title.width - 6, scale.label)), scale.label),
+    code(elide(namespace, lettersIn(width - title.width - 6, scale.label)), scale.label, colour),
   );
+}
+
+function nothingBox(read: Reading, { size, width }: RowRoom, height: number): Box {
+  const { focus, t } = read;
+  if (lacksNamespace(read))
+    return centred(
+      { id: 'nothing', height },
+      noteBox({ text: t('replay.read.noSuchNamespace'), tone: 'bad' }, size),
+    );
+  const text = t(`replay.read.${focus.others.length > 0 ? 'noMatch' : 'nothing'}`, {
+    resource: pluralOf(focus),
+  });
+  return centred(
+    { id: 'nothing', height, paint: surface('none', { stroke: QUIET, isDashed: true, strokeWidth: 1.5 }) },
+    clipped(text, size, width - 12, 'var(--t2)', true),
+  );
+}
+
+/** Each record is joined to its row. Without rows, they are all joined to the output as a whole. */
+function linksOf(shown: readonly KeyedObject[], { cluster, terminal, focus }: Reading): Contents['links'] {
+  const isKeyed = terminal.lines.some(({ key }) => key);
+  if (shown.length + focus.missing.length === 0) return [{ from: 'nothing', colour: QUIET, keys: [] }];
+  return shown.map(({ key, object }) => ({
+    from: recordId(copyKeyOf(key)),
+    keys: isKeyed ? [key] : [],
+    colour: cluster.colourOf(object),
+  }));
 }
 
 function rowsOf(read: Reading, room: RowRoom, count: number, height: number): Contents {
   const { focus, cluster, t, terminal } = read;
   const { returned, missing, resource, kind } = focus;
   const others = isHistory(terminal.lines) ? [] : focus.others;
-  const spare = Math.max(count - returned.length, Math.min(UNMATCHED_MAX, Math.floor(count / 3)));
+  // The only record opens, and its fields take the place of further rows.
+  const isOpen = returned.length === 1 && missing.length === 0 && count > 2;
+  const spare = Math.max(
+    isOpen ? 0 : count - returned.length,
+    Math.min(UNMATCHED_MAX, Math.floor(count / 3)),
+  );
   const absent = missing.slice(0, UNMATCHED_MAX).map((name) => absentRecord(resource, kind, name));
   const unmatched = others.slice(0, Math.max(0, spare - absent.length - Number(returned.length === 0)));
   const shown = shownOf(read, Math.max(1, count - unmatched.length - absent.length));
@@ -184,73 +257,66 @@ function rowsOf(read: Reading, room: RowRoom, count: number, height: number): Co
     returned.length > shown.length && t('replay.read.more', { n: returned.length - shown.length }),
     others.length > unmatched.length && t('replay.read.unmatched', { n: others.length - unmatched.length }),
   ].filter(Boolean);
+  const card = (one: KeyedObject) => {
+    const fields = cardFieldsOf(one, read).slice(0, count - unmatched.length - 1);
+    return recordCard(
+      one,
+      { colour: cluster.colourOf(one.object), isCopy: true },
+      room,
+      fields,
+      height * (fields.length + 1),
+    );
+  };
   const box = column(
     { gap: ROW_GAP, grow: 1, justify: 'centre' },
-    ...shown.map((one) => returnedRow(one, read, room, height)),
+    ...shown.map((one) => (isOpen ? card(one) : returnedRow(one, read, room, height))),
     ...absent.map((one) => recordRow(one, MISSING, room, height, word('404', room.size, TONES.bad))),
-    returned.length + absent.length === 0 &&
-      centred(
-        {
-          id: 'nothing',
-          height,
-          paint: surface('none', { stroke: QUIET, isDashed: true, strokeWidth: 1.5 }),
-        },
-        clipped(
-          t(`replay.read.${others.length > 0 ? 'noMatch' : 'nothing'}`, { resource: pluralOf(focus) }),
-          room.size,
-          room.width - 12,
-          'var(--t2)',
-          true,
-        ),
-      ),
+    returned.length + absent.length === 0 && nothingBox(read, room, height * (others.length > 0 ? 1 : 2)),
     ...unmatched.map((one) => returnedRow(one, read, room, height)),
     counts.length > 0 && clipped(counts.join(' · '), room.scale.label, room.width, 'var(--t2)'),
   );
-  const [first] = shown;
-  if (!terminal.lines.some(({ key }) => key)) {
-    const link = first
-      ? { from: FRAME_ID, colour: cluster.colourOf(first.object) }
-      : { from: 'nothing', colour: QUIET };
-    return { box, links: first || absent.length === 0 ? [{ ...link, keys: [] }] : [] };
-  }
-  const links = shown.map(({ key, object }) => ({
-    from: recordId(copyKeyOf(key)),
-    keys: [key],
-    colour: cluster.colourOf(object),
-  }));
-  const extra = terminal.lines.filter((line) => isHeader(line) || line.isError).length;
-  const linesMax = shown.length + extra + 1;
-  const isTable = terminal.lines.some(({ isRow }) => isRow);
-  return { box, links, ...(isTable && { rows: { rowHeight: height, rowGap: ROW_GAP, linesMax } }) };
+  const linesMax = shown.length + terminal.lines.filter((line) => isHeader(line) || line.isError).length + 1;
+  const isTable = !isOpen && terminal.lines.some(({ isRow }) => isRow);
+  return {
+    box,
+    links: linksOf(shown, read),
+    ...(isTable && { rows: { rowHeight: height, rowGap: ROW_GAP, linesMax } }),
+  };
 }
 
 export function listContents(read: Reading, room: Room): Contents {
-  const hasSide = read.focus.elsewhere.length > 0 && room.width >= SIDE_FROM;
+  const { elsewhere, returned } = read.focus;
+  // The names of the records matter more than the namespaces that they are not in.
+  const hasSide = elsewhere.length > 0 && room.width >= SIDE_FROM + (returned.length > 0 ? SIDE_WIDTH : 0);
   const inner = { ...room, width: room.width - 2 * FRAME_PADDING - (hasSide ? SIDE_WIDTH + 7 : 0) };
   const build = (count: number, height: number): Contents => {
     const contents = rowsOf(read, inner, count, height);
     const frame = column(
       {
-        id: FRAME_ID,
+        id: 'returned',
         grow: 1,
         gap: ROW_GAP,
         padding: [FRAME_PADDING - 2, FRAME_PADDING],
-        paint: surface(GROUND, { stroke: 'var(--t2)', strokeWidth: 1.5, radius: 9 }),
+        paint: lacksNamespace(read)
+          ? surface('none', { stroke: TONES.bad, strokeWidth: 1.5, radius: 9, isDashed: true })
+          : surface(GROUND, { stroke: 'var(--t2)', strokeWidth: 1.5, radius: 9 }),
       },
       scopeBox(read, inner),
       contents.box,
     );
-    const needsLine = !room.isNarrow || read.focus.returned.length === 0;
+    const needsLine = !room.isNarrow || returned.length === 0;
     const box = hasSide
       ? row({ gap: 7, align: 'stretch' }, frame, elsewhereColumn(read, room))
       : column({ gap: ROW_GAP }, frame, needsLine && elsewhereLine(read, room));
     return { ...contents, box };
   };
-  const lowest = room.size * 1.25 + 4;
+  const isWide =
+    !room.isNarrow && read.terminal.lines.some(isHeader) && lettersOf(read.terminal.lines) >= WRAPPED_FROM;
+  const lowest = room.size * (isWide ? 2.5 : 1.25) + 4;
   const count = Array.from({ length: ROWS_MAX }, (_, i) => ROWS_MAX - i).find(
     (one) => build(one, lowest).box.height <= room.height,
   );
   // The rows grow into the height that is left.
-  const steps = Math.floor(clamp(ROW_HEIGHT_MAX - lowest, 0, 30) / 3);
+  const steps = Math.floor(Math.max(0, ROW_HEIGHT_MAX - lowest) / 3);
   return fullest(steps + 1, room, (step) => build(count ?? 1, lowest + (step - 1) * 3));
 }

@@ -7,7 +7,8 @@ import { firstOf, isModelLimit } from '../parts/typed.ts';
 import { answerDrawing } from './answer-step.ts';
 import { omittedKindsOf } from './groups.ts';
 import { isAnswer, isHistory } from './lines.ts';
-import { emptySourceOf, hasError, nodeOf, type Reading, readingOf } from './reading.ts';
+import { LABEL_FLAG } from './list.ts';
+import { emptySourceOf, hasError, lacksNamespace, nodeOf, type Reading, readingOf } from './reading.ts';
 import { requestShot } from './request-step.ts';
 import { nameIn, pluralOf } from './sources.ts';
 
@@ -18,9 +19,6 @@ const rowCountOf = ({ terminal }: Reading): number =>
 
 const namesakeOf = ({ focus: { elsewhere, missing } }: Reading) =>
   elsewhere.find((one) => nameIn(one) === missing[0]);
-
-const lacksNamespace = ({ focus: { namespace }, cluster }: Reading): boolean =>
-  namespace !== '' && cluster.get(`namespaces/${namespace}`) === undefined;
 
 function nothingFound(read: Reading): Names {
   const { focus, client, form } = read;
@@ -37,7 +35,17 @@ function nothingFound(read: Reading): Names {
     ],
     'read.empty',
   );
-  return [isMissing ? 'read.missing' : form === 'kinds' ? 'read.noKinds' : 'read.empty', why];
+  const what = firstOf<Named<'what'>>(
+    [
+      [isMissing, 'read.missing'],
+      [form === 'kinds', 'read.noKinds'],
+      [client === 'helm', 'read.noRelease'],
+      [lacksNamespace(read), 'read.noNamespace'],
+      [focus.selector === '' && focus.others.length === 0, 'read.none'],
+    ],
+    'read.empty',
+  );
+  return [what, why];
 }
 
 function failure(read: Reading): Names {
@@ -62,7 +70,7 @@ function whatOf(read: Reading): Named<'what'> {
       [lines.length === 0 && typed.file !== '', 'read.saved'],
       [lines.length === 0 && typed.isSubstituted, 'read.substituted'],
       [form === 'kinds', 'read.kinds'],
-      [form === 'report', 'read.combined'],
+      [form === 'report', client === 'helm' ? 'read.release' : 'read.combined'],
       [isHistory(lines) && rows > 0, 'read.history'],
       [client === 'helm', 'read.helm'],
       [rows > 0, rowCountOf(read) < focus.returned.length ? 'read.someRows' : 'read.rows'],
@@ -90,6 +98,8 @@ function whyOf(read: Reading): Named<'why'> {
       [/^(?:yaml|json)$/.test(typed.format), 'read.document'],
       [origin === 'computed', 'read.computed'],
       [hasEvents, 'read.eventList'],
+      [isTable && typed.format === 'wide', 'read.wide'],
+      [isTable && LABEL_FLAG.test(typed.text), 'read.labels'],
       [!isTable && typed.file === '', 'read.fields'],
       [form === 'list' && focus.others.length > 0, 'read.selector'],
     ],
@@ -99,6 +109,9 @@ function whyOf(read: Reading): Named<'why'> {
 
 function namesOf(read: Reading): Names {
   const isEmpty = read.sources.every(({ returned }) => returned.length === 0);
+  // kube-apiserver answers a log request itself only if it has no kubelet to ask.
+  if (read.calls.some(({ attributes, code }) => attributes.subresource === 'log' && code < 400))
+    return ['read.noNode', 'read.noNode'];
   if (read.isPreparing && !hasError(read) && !isEmpty) return ['read.prepared', 'read.prepared'];
   if (isEmpty) return nothingFound(read);
   return hasError(read) ? failure(read) : [whatOf(read), whyOf(read)];

@@ -10,7 +10,7 @@ import type { Call } from '../command/calls.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
-import { answeredAtUs } from '../parts/shot.ts';
+import { answeredAtUs, hasSucceeded } from '../parts/shot.ts';
 import type { Terminal } from '../parts/terminal.ts';
 import { terminalOf, type Typed, typedOf } from '../parts/typed.ts';
 import { isDocument, isHistory, keyedDocument, keyedRows, withoutSecrets, wordsOf } from './lines.ts';
@@ -21,6 +21,8 @@ type Origin = 'cached' | 'direct' | 'computed' | 'watched';
 
 export interface ReadRequest {
   readonly client: string;
+  /** The line as it was typed. */
+  readonly command: string;
   readonly calls: readonly Call[];
   readonly sources: Sources;
   readonly origin: Origin;
@@ -51,6 +53,9 @@ export const isCutOff = ({ trace, us }: Snapshot, node: string): boolean =>
 
 export const hasError = ({ terminal }: Reading): boolean => terminal.lines.some(({ isError }) => isError);
 
+export const lacksNamespace = ({ focus: { namespace }, cluster }: Reading): boolean =>
+  namespace !== '' && cluster.get(`namespaces/${namespace}`) === undefined;
+
 /** A related list that came back empty, such as the Pods of a Deployment. */
 export const emptySourceOf = ({ sources: [, ...related] }: Reading): Source | undefined =>
   related.find(({ returned, selector }) => returned.length === 0 && selector !== '');
@@ -73,7 +78,13 @@ function formOf({ program }: Exchange, [first, second]: Sources): Reading['form'
 
 function keyedLines(printed: readonly OutputLine[], sources: Sources, typed: Typed): readonly OutputLine[] {
   const isTable = typed.format === '' && printed.some(isHeader);
-  const lines = isTable ? printed : withoutSecrets(printed, sources);
+  // What grep picks from a document may be indented deeply.
+  const margin = Math.min(...printed.map(({ text }) => text.length - text.trimStart().length));
+  const lines = (isTable ? printed : withoutSecrets(printed, sources)).map((line) => ({
+    ...line,
+    text: line.text.slice(margin),
+    ...(typed.format === 'custom-columns' && isHeader(line) && { isKept: true }),
+  }));
   return isDocument(lines) ? keyedDocument(lines, sources) : keyedRows(lines, sources);
 }
 
@@ -82,7 +93,10 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     command.trace,
     exchange.calls.at(-1)?.response?.atUs ?? answeredAtUs(exchange, command),
   );
-  const [printed, typed] = [linesOf(exchange.output), typedOf(exchange, command)];
+  const typed = typedOf(exchange, command);
+  const printed = linesOf(exchange.output).map((line) =>
+    hasSucceeded(command) ? { text: line.text } : line,
+  );
   const sources = sourcesOf(exchange.calls, cluster, new Set(printed.flatMap(wordsOf)));
   const lines = keyedLines(printed, sources, typed);
   const revision = isHistory(lines) && lines.find(({ isRow }) => isRow)?.key;
@@ -101,6 +115,7 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
   const terminal = terminalOf(exchange, command, stamped, t);
   return {
     client: terminal.name,
+    command: terminal.command,
     calls: sources.flatMap(({ calls }) => calls),
     sources,
     origin: originOf(sources[0]),
@@ -109,7 +124,7 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     form: history ? 'list' : formOf(exchange, sources),
     focus,
     typed,
-    isPreparing: /^kubectl (?!get|describe|events|rollout history|cluster-info)/.test(exchange.program),
+    isPreparing: /^kubectl (?!get|logs|describe|events|rollout history|cluster-info)/.test(exchange.program),
     terminal,
     stale: [...stale.keys()],
   };

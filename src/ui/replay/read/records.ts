@@ -37,11 +37,20 @@ export const absentRecord = (resource: string, kind: string, name: string): Keye
 export function fieldsOf(object: KubeObject, cluster: Snapshot, t: Translate): readonly Field[] {
   if (object.apiVersion === '') return [];
   const { reason, type } = object;
+  const { name: release = '', version = '', status: state = '' } = object.metadata.labels ?? {};
+  if (type === 'helm.sh/release.v1')
+    return [plain('release', release), plain('revision', version), plain('status', state)];
   const status: Field | undefined =
     object.kind === 'Event'
       ? { ...plain('reason', String(reason)), tone: type === 'Warning' ? 'warning' : 'plain' }
       : statusField(object);
-  const fields = [...(status ? [status] : []), ...usualFields(object, cluster, t)];
+  const capacity =
+    object.kind === 'Node' ? pickedFields(object, '.status.allocatable.cpu .status.allocatable.memory') : [];
+  const fields = [
+    ...(status ? [status] : []),
+    ...usualFields(object, cluster, t),
+    ...capacity.map(({ name, value }) => plain(name.replace('.status.', ''), value)),
+  ];
   return fields
     .filter((field, i) => fields.findIndex(({ name }) => name === field.name) === i)
     .map(({ slots: _slots, ...field }) => field);
@@ -74,7 +83,8 @@ export function pickedFields(object: KubeObject, typed: string): readonly Field[
 
 /** A value in at most this width. */
 export function fittedValue(field: Field, colour: string, width: number, size: number, scale: Scale): Box {
-  const boxOf = (lettersMax: number) => valueBox(field, colour, { ...scale, subject: size, lettersMax });
+  const boxOf = (lettersMax: number) =>
+    valueBox(field, colour, { ...scale, subject: size, lettersMax }, field.slots !== undefined);
   let letters = lettersIn(width, size);
   while (letters > 3 && boxOf(letters).width > width) letters -= 1;
   return boxOf(letters);
@@ -115,7 +125,10 @@ export const endWidthOf = (
   16 -
   Math.min(nameLetters, object.metadata.name?.length ?? 0) * size * MONO_ADVANCE_IN_EM;
 
-/** One line. Its name gets the width that `end` leaves. */
+/** A row of this height has a line for its name, and one for what follows. */
+export const isTall = ({ size }: RowRoom, height: number): boolean => height >= size * 2.5 + 4;
+
+/** Its name gets the width that `end` leaves. */
 export function recordRow(
   one: KeyedObject,
   look: RecordLook,
@@ -123,38 +136,52 @@ export function recordRow(
   height: number,
   end?: Child,
 ): Box {
-  const width = room.width - 2 * ROW_PADDING - 15 - (end ? end.width : 0);
-  return row(
-    { ...shapeOf(one, look), padding: [1, ROW_PADDING], height },
-    titleOf(one, look, { ...room, width }),
-    SPACER,
-    end,
-    row({ width: 6 }),
-  );
+  const options = { ...shapeOf(one, look), padding: [1, ROW_PADDING], height } as const;
+  const title = (taken: number) =>
+    titleOf(one, look, { ...room, width: room.width - 2 * ROW_PADDING - 15 - taken });
+  const [whole, beside] = [title(0), title(end ? end.width : 0)];
+  return end &&
+    isTall(room, height) &&
+    (beside.width !== whole.width || whole.width + end.width > room.width - 2 * ROW_PADDING - 15)
+    ? column({ ...options, justify: 'centre' }, whole, row({}, SPACER, end, row({ width: 6 })))
+    : row(options, beside, SPACER, end, row({ width: 6 }));
 }
 
+/** It grows toward `height`, as far as its fields can fill that. */
 export function recordCard(
   one: KeyedObject,
   look: RecordLook,
   { width, size, scale }: RowRoom,
   fields: readonly Field[],
+  height = 0,
 ): Box {
   const inner = width - 2 * scale.padding;
+  const sizeFor = (text: string, room: number) =>
+    text.length > lettersIn(room, size) ? Math.min(size, scale.label) : size;
   const fieldRow = (field: Field) => {
     const name = clipped(elide(field.name, 26), Math.min(size, scale.label), inner * 0.55, 'var(--t2)');
-    const value = fittedValue(field, look.colour, inner - name.width - 8, size, scale);
-    return row({ height: size * 1.4 }, name, SPACER, value);
+    const room = inner - name.width - 8;
+    const value = fittedValue(field, look.colour, room, sizeFor(field.value, room), scale);
+    return row({ height: size * 1.4, grow: 1 }, name, SPACER, value);
   };
   const { kind, metadata } = one.object;
   const kindBox = clipped(kind, Math.min(size, scale.label), inner - 12, 'var(--t2)');
+  const own = sizeFor(metadata.name ?? '', inner);
   const nameBox = recordName(
-    { name: elide(metadata.name ?? '', lettersIn(inner, size)), colour: look.colour },
-    size,
+    { name: elide(metadata.name ?? '', lettersIn(inner, own)), colour: look.colour },
+    own,
   );
   return column(
-    { ...shapeOf(one, look), gap: scale.gap - 2, padding: [scale.padding * 0.6, scale.padding], width },
+    {
+      ...shapeOf(one, look),
+      gap: scale.gap - 2,
+      padding: [scale.padding * 0.6, scale.padding],
+      width,
+      justify: 'centre',
+      height: Math.min(height, (fields.length + 1) * size * 2.4),
+    },
     kindBox.width + nameBox.width + 20 <= inner
-      ? row({ gap: 8 }, kindBox, nameBox)
+      ? row({ gap: 8, grow: 1 }, kindBox, nameBox)
       : column({}, kindBox, nameBox),
     ...fields.map(fieldRow),
   );

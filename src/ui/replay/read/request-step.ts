@@ -21,24 +21,28 @@ import {
 import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
-import type { Call } from '../command/calls.ts';
+import { type Call, resourceKeyOf } from '../command/calls.ts';
 import { drawPlaces, INSET, sheetsBox } from '../parts/places.ts';
 import type { Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
-import { clientPanel } from '../parts/terminal.ts';
+import { clientPanel, commandBox } from '../parts/terminal.ts';
 import { REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
 import { firstOf } from '../parts/typed.ts';
 import type { ReadRequest } from './reading.ts';
-import { absentRecord, fieldsOf, MISSING, recordCard } from './records.ts';
+import { absentRecord, fieldsOf, lettersIn, MISSING, recordCard } from './records.ts';
 import { pluralOf, type Source } from './sources.ts';
 
 const SHEETS_MAX = 6;
 const RESOURCES_MAX = 5;
 
-export const verbOf = (calls: readonly Call[]): string => {
+/** A client may read the same thing twice, or list it to find its name. That counts once. */
+export function verbOf(calls: readonly Call[]): string {
   const verbs = [...new Set(calls.map(({ attributes }) => attributes.verb))];
-  return `${verbs.length > 1 ? 'read' : verbs[0]}${calls.length > 1 ? ` ×${calls.length}` : ''}`;
-};
+  const resources = new Set(calls.map(resourceKeyOf));
+  const names = new Set(calls.map(({ attributes }) => attributes.name).filter(Boolean));
+  const count = resources.size > 1 ? resources.size : names.size;
+  return `${verbs.length > 1 ? 'read' : verbs[0]}${count > 1 ? ` ×${count}` : ''}`;
+}
 
 /** The names that the requests ask for. A watch names its object in a field selector. */
 const namesOf = ({ calls }: Source): readonly string[] =>
@@ -96,9 +100,9 @@ function revisionBox(id: string, { cluster, t }: ReadRequest, { scale, isNarrow 
 }
 
 /** The record that a read by name gets from etcd. */
-function storedBox({ sources: [first], cluster, t }: ReadRequest, { scale, isNarrow }: Sketch): Box {
+function storedBox({ sources: [first], cluster, t }: ReadRequest, { scale, area, isNarrow }: Sketch): Box {
   const [found] = first.returned;
-  const room = { width: scale.subject * 16, size: scale.subject, scale };
+  const room = { width: scale.subject * (area.width < 1000 ? 16 : 25), size: scale.subject, scale };
   const card = found
     ? recordCard(
         found,
@@ -112,17 +116,29 @@ function storedBox({ sources: [first], cluster, t }: ReadRequest, { scale, isNar
   return row({ justify: 'centre' }, card);
 }
 
-const fieldBox = ([name, value]: readonly [string, string], scale: Scale, isTight: boolean): Box =>
-  row(
-    {
-      gap: scale.padding,
-      padding: [isTight ? 1 : scale.gap, scale.padding],
-      paint: surface(tint(QUIET, 0.09)),
-    },
-    word(name, scale.label, 'var(--t2)'),
-    SPACER,
-    code(elide(value, isTight ? 18 : scale.lettersMax - 2), scale.subject),
-  );
+/** A long value gets a line of its own, and then a smaller font. */
+function fieldBox(
+  [name, value]: readonly [string, string],
+  scale: Scale,
+  width: number,
+  isTight: boolean,
+): Box {
+  const [label, room] = [word(name, scale.label, 'var(--t2)'), width - 2 * scale.padding];
+  const beside = lettersIn(room - label.width - 2 * scale.gap, scale.subject);
+  const options = {
+    padding: [isTight ? 1 : scale.gap, scale.padding],
+    paint: surface(tint(QUIET, 0.09)),
+  } as const;
+  if (isTight || value.length <= beside)
+    return row(
+      { ...options, gap: scale.gap },
+      label,
+      SPACER,
+      code(elide(value, isTight ? 18 : beside), scale.subject),
+    );
+  const size = value.length > lettersIn(room, scale.subject) ? scale.label : scale.subject;
+  return column(options, label, row({}, SPACER, code(elide(value, lettersIn(room, size)), size)));
+}
 
 function gatesBox(
   {
@@ -256,6 +272,8 @@ function requestDrawing(read: ReadRequest): Drawing {
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const fields = attributesOf(read, isNarrow ? 3 : RESOURCES_MAX).filter(([, value]) => value !== '');
+    const isTight = sketch.area.width < 1000;
+    const inner = scale.subject * (isTight ? 13 : 20) - 2 * scale.padding;
     const asksEtcd = origin === 'cached' || origin === 'direct';
     const hasCache = origin === 'cached' || origin === 'watched';
     drawPlaces(sketch, {
@@ -264,10 +282,11 @@ function requestDrawing(read: ReadRequest): Drawing {
       client: clientPanel(
         read.client,
         scale,
-        { width: scale.subject * (sketch.area.width < 1000 ? 13 : 19) },
+        { width: inner + 2 * scale.padding },
+        !isTight && commandBox({ name: read.client, command: read.command }, scale, inner),
         column(
           { grow: 1, gap: scale.gap, justify: 'centre' },
-          ...fields.map((field) => fieldBox(field, scale, sketch.area.width < 1000)),
+          ...fields.map((field) => fieldBox(field, scale, inner, isTight)),
         ),
       ),
       apiserver: apiserverPanel(scale, { grow: 1 }, gatesBox(read, sketch), hasCache && cacheBox(sketch)),

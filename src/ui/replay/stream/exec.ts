@@ -14,7 +14,7 @@ import { caption, type Named } from '../parts/texts.ts';
 import { isBeyondModel, terminalBox, terminalOf } from './output.ts';
 import { legsOf } from './path.ts';
 import { fittedName, lettersIn } from './pieces.ts';
-import { kubeletOf, podRecordOf, runtimeOf } from './relay.ts';
+import { kubeletOf, podAt, podRecordOf, runtimeOf } from './relay.ts';
 import { endedAtUs, failureShot, routeShots, type Stream } from './route-shots.ts';
 import { drawStage, roomsOf } from './stage.ts';
 
@@ -38,6 +38,8 @@ interface Session extends Stream {
   /** Empty unless it failed. */
   readonly exitCode: string;
   readonly isMissing: boolean;
+  /** The container's main process ended with it. */
+  readonly hasStopped: boolean;
   /** The prompt of the shell that it opened. */
   readonly prompt: string;
 }
@@ -60,6 +62,24 @@ function purposeOf({ exchange, call }: Stream, argv: readonly string[], prompt: 
   return prompt === '' ? 'exec' : 'shell';
 }
 
+/** The kubelet reports a container's exit within this time. */
+const REPORT_IN_US = 1_500_000;
+
+function hasContainerStopped(stream: Stream): boolean {
+  const {
+    call,
+    command: { trace },
+    key,
+    pod,
+  } = stream;
+  const later = podAt(trace, key, Math.min(trace.frontierUs, endedAtUs(stream) + REPORT_IN_US));
+  const [before, after] = [pod, later].map((one) =>
+    one?.status?.containerStatuses?.find(({ name }) => name === call.query.get('container')),
+  );
+  if (!before?.state?.running || !after) return false;
+  return !after.state?.running || after.restartCount !== before.restartCount;
+}
+
 function sessionOf(stream: Stream): Session {
   const { call, pod, exchange, command, outcome } = stream;
   const [argv, prompt] = [call.query.getAll('command'), promptOf(stream)];
@@ -76,6 +96,7 @@ function sessionOf(stream: Stream): Session {
     program: baseName(use === 'typed' ? command.prompt.text : argv[0]),
     exitCode: /^command terminated with exit code (\d+)/m.exec(output)?.[1] ?? '',
     isMissing: outcome === 'failed' && /executable file not found|no such file/.test(output),
+    hasStopped: (use === 'exec' || use === 'typed') && outcome === 'reached' && hasContainerStopped(stream),
   };
 }
 
@@ -108,7 +129,8 @@ function processesOf(session: Session): readonly Process[] {
     use === 'typed' && argv[0] !== undefined
       ? [{ name: baseName(argv[0]), note: t('replay.stream.session') }]
       : [];
-  return [main, ...shell, { name: program, note: noteOf(session), isSubject: true, isFailed }];
+  const first = session.hasStopped ? { ...main, note: t('replay.stream.exited'), isFailed: true } : main;
+  return [first, ...shell, { name: program, note: noteOf(session), isSubject: true, isFailed }];
 }
 
 function processBox(
@@ -117,8 +139,9 @@ function processBox(
   { scale }: Sketch,
   width: number,
 ): Box {
-  const ink = isSubject ? inkOf(isFailed ? TONES.bad : colour) : GROUND;
-  const paint = isSubject
+  const isFilled = isSubject === true || isFailed === true;
+  const ink = isFilled ? inkOf(isFailed ? TONES.bad : colour) : GROUND;
+  const paint = isFilled
     ? surface(isFailed ? tint(TONES.bad) : GROUND, {
         radius: 8,
         ...(isFailed && { stroke: TONES.bad, strokeWidth: 2.5, isDashed: true }),
@@ -178,6 +201,7 @@ function captionOf(session: Session): readonly [Named<'what'>, Named<'why'>] {
   const or = (why: Named<'why'>) => (isBeyondModel(exchange) ? 'stream.limit' : why);
   if (isMissing) return ['stream.missing', or(use.startsWith('copy') ? 'stream.copy' : 'stream.missing')];
   if (outcome === 'failed') return ['stream.failed', or('stream.refused')];
+  if (session.hasStopped) return ['stream.stopped', 'stream.stopped'];
   if (exitCode !== '') return ['stream.exit', or('stream.exit')];
   return [`stream.${use}`, or(use === 'copyIn' || use === 'copyOut' ? 'stream.copy' : `stream.${use}`)];
 }
@@ -234,7 +258,7 @@ export function execShots(stream: Stream): readonly Shot[] {
   if (command.exchanges.length > 1 || formSteps(command.trace, command.action.id).length === 0)
     return [...(use === 'typed' ? [] : routeShots(stream)), { ...last, ...caption(what, why, params) }];
   // The steps of the packets that the process sends come between these two.
-  const running = { ...session, exitCode: '' };
+  const running = { ...session, exitCode: '', hasStopped: false };
   return [
     {
       ...last,

@@ -1,6 +1,6 @@
 /** `kubectl logs`: the kubelet reads the file that the runtime writes. */
 import { groupBy } from '../../../base/collections/group-by.ts';
-import { type Box, column, row, text } from '../../diagram/box.ts';
+import { type Box, column, firstFitting, row, text } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../diagram/geometry.ts';
 import { clipText } from '../../diagram/measure-text.ts';
 import { connect } from '../../forms/parts/connect.ts';
@@ -13,7 +13,7 @@ import { sheetSurface } from '../../shapes/things/record.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import type { OutputLine } from '../parts/output.ts';
 import { answeredAtUs, type Shot } from '../parts/shot.ts';
-import { lineCountOf, type Terminal, terminalChromeOf } from '../parts/terminal.ts';
+import type { Terminal } from '../parts/terminal.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { terminalBox, terminalOf } from './output.ts';
 import { legsOf } from './path.ts';
@@ -25,6 +25,7 @@ import { drawStage, laneWidthOf, type Rooms, roomsOf } from './stage.ts';
 const FILE_ID = 'log-file';
 const NODES_MAX = 3;
 const PODS_MAX = 2;
+const TAIL_MAX = 10;
 /** A timestamp would fill the room that a line has. */
 const TIMESTAMP = /(?:- - )?\[?\d{2,4}[-/ ]\w{2,3}[-/ ]\d{2,4}[T: ]\d\d:[\d:.,]+(?:Z| \+\d{4}| UTC)?\]?/;
 
@@ -39,13 +40,16 @@ function logTerminalOf({ exchange, command, t, colour, call }: Stream): Terminal
 /** A terminal shows the end of a long log. */
 function tailBox(terminal: Terminal, sketch: Sketch, rooms: Rooms): Box {
   const { lines, t } = terminal;
-  const count = lineCountOf(sketch.scale, rooms.clientHeight - terminalChromeOf(sketch.scale));
-  const earlier = { text: t('replay.stream.earlier', { n: lines.length - count + 1 }) };
-  return terminalBox(
-    lines.length > count ? { ...terminal, lines: [earlier, ...lines.slice(1 - count)] } : terminal,
-    sketch,
-    rooms,
-  );
+  const most = Math.min(lines.length, TAIL_MAX);
+  const counts = Array.from({ length: Math.max(1, most) }, (_, i) => most - i);
+  return firstFitting(counts, { height: rooms.clientHeight }, (count) => {
+    const n = lines.length - count;
+    const tail = n > 0 ? [{ text: t('replay.stream.earlier', { n }) }, ...lines.slice(n)] : lines;
+    return terminalBox({ ...terminal, lines: tail }, sketch, {
+      ...rooms,
+      clientHeight: Number.POSITIVE_INFINITY,
+    });
+  });
 }
 
 /** Each run of a container has its own file, named after its restart count. */
@@ -134,7 +138,7 @@ function fileShot(stream: Stream): Shot {
   };
 }
 
-function nodeRow(own: readonly Stream[], { scale, isNarrow }: Sketch, width: number): Box {
+function nodeRow(own: readonly Stream[], { scale, isNarrow }: Sketch, width: number, isFew: boolean): Box {
   const [first] = own as [Stream];
   const { node, cluster, t } = first;
   const shown = own.slice(0, isNarrow ? 1 : PODS_MAX);
@@ -145,7 +149,11 @@ function nodeRow(own: readonly Stream[], { scale, isNarrow }: Sketch, width: num
         stream.pod,
         cluster,
         { ...scale, subject: scale.label, gap: 2 },
-        { width: width - scale.label * (isNarrow ? 7.5 : 6.5), height: scale.label * 2, grow: 1 },
+        {
+          width: width - scale.label * (isNarrow ? 7.5 : 6.5),
+          height: scale.label * (isFew && !isNarrow ? 4.5 : 2),
+          grow: 1,
+        },
       ),
       stream.outcome === 'reached'
         ? row(
@@ -189,7 +197,7 @@ function fanShot(streams: readonly Stream[]): Shot {
       const [rooms, { scale, isNarrow }] = [roomsOf(sketch), sketch];
       const nodes = column(
         { gap: scale.gap, grow: 1, justify: 'centre' },
-        ...shown.map(([, own]) => nodeRow(own, sketch, rooms.content)),
+        ...shown.map(([, own]) => nodeRow(own, sketch, rooms.content, streams.length <= NODES_MAX)),
         byNode.length > shown.length &&
           word(t('replay.moreNodes', { n: byNode.length - shown.length }), scale.label),
       );

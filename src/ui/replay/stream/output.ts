@@ -6,16 +6,10 @@ import type { Command, Exchange } from '../command/command.ts';
 import { linesOf, type OutputLine } from '../parts/output.ts';
 import { clientOf } from '../parts/shot.ts';
 import { type Terminal, terminalPanel } from '../parts/terminal.ts';
-import { lettersIn } from './pieces.ts';
 import type { Rooms } from './stage.ts';
 
 const ERROR_LETTERS_MAX = 140;
 const ERROR_START_LETTERS = 36;
-/** Up to so many lines are wrapped instead of clipped. */
-const WRAPPED_MAX = 3;
-const WRAPS_MAX = 3;
-/** A shorter remainder is clipped instead of getting a line of its own. */
-const ORPHAN_LETTERS = 4;
 const JOB_NUMBER = /^\[\d+\] \d+$/;
 const CLIENT_NOTICE =
   /^(?:Found \d|Default(?:ed|ing)|All commands and output|If you don't see|Handling connection|pod ".*" deleted|warning:)/;
@@ -50,29 +44,15 @@ export function terminalOf(exchange: Exchange, command: Command, t: Translate, c
 export const isBeyondModel = ({ output }: Exchange): boolean =>
   output.some(({ text }) => text.includes('kube-orrery:'));
 
-function wrapped(line: OutputLine, letters: number): readonly OutputLine[] {
-  if (line.isError || line.colour === undefined || / {2}/.test(line.text)) return [line];
-  const parts: string[] = [];
-  let rest = line.text;
-  while (rest.length > letters + ORPHAN_LETTERS && parts.length < WRAPS_MAX - 1) {
-    const space = rest.lastIndexOf(' ', letters);
-    const end = space > letters / 2 ? space : letters;
-    parts.push(rest.slice(0, end));
-    rest = rest.slice(end).trimStart();
-  }
-  return [...parts, rest].map((text) => ({ ...line, text }));
-}
-
+/** Beside the other places, long lines wrap. Columns would not survive that. */
 export function terminalBox(
   terminal: Terminal,
   sketch: Sketch,
   { client: width, clientHeight: height }: Rooms,
 ): Box {
-  const { subject, label, padding } = sketch.scale;
-  const letters = lettersIn(width - 2 * padding - 12, Math.round((subject + label) / 2));
-  const lines =
-    terminal.lines.length > WRAPPED_MAX || sketch.isNarrow
-      ? terminal.lines
-      : terminal.lines.flatMap((line) => wrapped(line, letters));
+  const lines = terminal.lines.map((line) => ({
+    ...line,
+    isWrapped: !sketch.isNarrow && !/\S {2}/.test(line.text),
+  }));
   return terminalPanel({ ...terminal, lines }, sketch, { width, height, cue: 0.86 });
 }

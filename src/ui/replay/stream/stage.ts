@@ -10,13 +10,11 @@ import { centreOf, point } from '../../diagram/geometry.ts';
 import { outcomeMark } from '../../forms/parts/marks.ts';
 import { apiserverPanel, etcdPanel, FLOOR, panel, standsFor } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { compareNames } from '../../narration/decision/checks.ts';
-import { failureMark, QUIET, word } from '../../shapes/basics.ts';
-import type { IconName } from '../../shapes/icons.ts';
+import { word } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
-import { nodeId, nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
+import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
-import { isDown } from '../parts/places.ts';
+import { foldedBox, isDown, nodeLine, nodeNamesOf } from '../parts/places.ts';
 import { absencePill, passedGates } from '../parts/trails.ts';
 import { drawPath, type Path, type Stop } from './path.ts';
 import { type ShownRecord, smallRecord, type Station, stationBox } from './pieces.ts';
@@ -81,46 +79,31 @@ export function roomsOf(sketch: Sketch, plane = 11.6, share = 0.52, outlet = 2.2
   const rest = width - inletOf(sketch) - scale.subject * outlet - planeWidth;
   return {
     client: rest * share,
-    clientHeight: area.height * 0.72,
+    clientHeight: area.height * 0.9,
     plane: planeWidth,
     outlet: scale.subject * outlet,
     content: rest * (1 - share) - 2 * scale.padding,
   };
 }
 
-/** The nodes beside the open one, workers first. */
-export const otherNodesOf = ({ index }: Snapshot, open: string): readonly string[] =>
-  index
-    .list('nodes')
-    .map(({ key }) => key.slice('nodes/'.length))
-    .filter((name) => name !== open)
-    .toSorted((a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b));
+export const otherNodesOf = (cluster: Snapshot, open: string): readonly string[] =>
+  nodeNamesOf(cluster).filter((name) => name !== open);
 
-const isLost = ({ trace, us }: Snapshot, node: string): boolean =>
-  isKubeletUnreachable(trace, us, `kubelet/${node}`);
+const FOLDED: BoxOptions = { grow: 1, gap: 4, padding: [0, 8], height: FOLDED_HEIGHT };
 
-const folded = (symbol: IconName, name: string, isBroken: boolean, options: BoxOptions): Box =>
-  row(
-    {
-      grow: 1,
-      gap: 4,
-      padding: [0, 8],
-      height: FOLDED_HEIGHT,
-      paint: panelPaint({ emphasis: 'muted', isBroken }),
-      ...options,
-    },
-    panelTitle(symbol, name, FOLDED_SIZE, { colour: QUIET, lettersMax: symbol === 'node' ? 9 : 24 }),
-    isBroken && failureMark(FOLDED_SIZE),
-  );
+const folded = (
+  id: 'etcd' | 'apiserver' | 'controllers' | 'scheduler',
+  name: string,
+  isBroken: boolean,
+  options: BoxOptions,
+): Box => foldedBox(id, name, { ...FOLDED, id, isBroken, ...options });
 
 function foldedNodes({ cluster, node, rooms }: Stage): Box {
   const all = otherNodesOf(cluster, node);
   const shown = all.slice(0, OTHER_NODES_MAX);
   return row(
     { gap: 6, height: FOLDED_HEIGHT, width: rooms.content },
-    ...shown.map((name) =>
-      folded('node', name, isLost(cluster, name), { id: nodeId(name), target: nodeTarget(name) }),
-    ),
+    ...shown.map((name) => nodeLine(cluster, name, FOLDED)),
     all.length > shown.length && word(`+${all.length - shown.length}`, FOLDED_SIZE),
   );
 }
@@ -142,7 +125,7 @@ function laneBox(stations: readonly Station[], sketch: Sketch, options: BoxOptio
 function etcdBox({ cluster, records = [], absent, rooms }: Stage, { scale, isNarrow }: Sketch): Box {
   const isBroken = isDown(cluster, 'etcd');
   if (isNarrow || (records.length === 0 && absent === undefined))
-    return folded('etcd', 'etcd', isBroken, { id: 'etcd', grow: 0 });
+    return folded('etcd', 'etcd', isBroken, { grow: 0 });
   return etcdPanel(
     { ...scale, subject: scale.label },
     { paint: panelPaint({ emphasis: 'muted', isBroken }) },
@@ -156,7 +139,7 @@ const PLANE: BoxOptions = { id: 'plane', paint: FLOOR, padding: 6 };
 
 function foldedControllers({ cluster, rooms }: Stage): Box {
   const box = (id: 'controllers' | 'scheduler', name: string) =>
-    folded(id, rooms.plane > 440 ? name : '', isDown(cluster, name), { id, justify: 'centre' });
+    folded(id, rooms.plane > 440 ? name : '', isDown(cluster, name), { justify: 'centre' });
   return row({ gap: 6 }, box('controllers', 'kube-controller-manager'), box('scheduler', 'kube-scheduler'));
 }
 
@@ -190,10 +173,7 @@ function planeBox(stage: Stage, sketch: Sketch): Box {
 /** The control plane, with a lane that runs past it. */
 function bypassBox(stage: Stage, stations: readonly Station[], sketch: Sketch): Box {
   const { scale, isNarrow } = sketch;
-  const server = folded('apiserver', APISERVER, isDown(stage.cluster, APISERVER), {
-    id: 'apiserver',
-    grow: 0,
-  });
+  const server = folded('apiserver', APISERVER, isDown(stage.cluster, APISERVER), { grow: 0 });
   const plane = column(
     { ...PLANE, gap: 6 },
     !isNarrow && etcdBox(stage, sketch),
@@ -216,7 +196,10 @@ function nodeBox(stage: Stage, sketch: Sketch): Box {
   const { node, content, stations, cluster, path } = stage;
   const { scale, isNarrow } = sketch;
   if (node === '') return content;
-  const options = { ...nodeShape(node, { isBroken: isLost(cluster, node) }), target: nodeTarget(node) };
+  const options = {
+    ...nodeShape(node, { isBroken: isKubeletUnreachable(cluster.trace, cluster.us, `kubelet/${node}`) }),
+    target: nodeTarget(node),
+  };
   const [title, lane] = [nodeTitle(node, scale.subject), laneBox(stations, sketch)];
   if (isNarrow)
     return panel(

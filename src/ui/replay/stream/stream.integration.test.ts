@@ -84,6 +84,15 @@ test('kubectl run --rm shows its output before the Pod is deleted', () => {
   expect(captions.join('\n')).toMatch(/reads a log file.*kubectl deletes/s);
 });
 
+test('a main process that is killed is shown as exited', () => {
+  const action = perform(harness, 'kubectl exec deploy/web -- kill 1');
+  perform(harness, 'sleep 2');
+  const last =
+    actionStory(harness.trace, action, translatorFor('en')).findLast(isDrawnStep) ?? expect.unreachable();
+  expect(last.what.code).toBe('replay.stream.stopped.what');
+  expect(textsOf(drawingFrameOf(last.draw, AREAS.wide, true))).toContain('exited');
+});
+
 test('a request ends before a kubelet that is stopped', () => {
   const pod = harness.trace.objectAt('pods/default/box', harness.trace.frontierUs)?.object as Pod;
   harness.act({ kind: 'fault', fault: { kind: 'stop', part: `kubelet/${pod.spec.nodeName}` } });

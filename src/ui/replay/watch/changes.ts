@@ -116,9 +116,11 @@ function watchedFieldsOf(
 ): readonly Field[] {
   const type = /--for[= ]['"]?condition=([\w./-]+)/.exec(typed)?.[1];
   const asked = type === undefined ? pickedFields(object, typed) : [conditionField(object, type, t)];
-  const counts = COUNTS.get(object.kind)?.map((path) =>
-    plain(path.slice(1), pickedFields(object, path)[0]?.value ?? 0),
-  );
+  const countAt = (path = '') => Number(pickedFields(object, path)[0]?.value ?? 0);
+  const counts = COUNTS.get(object.kind)?.map((path, _, [desired]): Field => {
+    const filled = countAt(path);
+    return { ...plain(path.slice(1), filled), slots: { filled, total: Math.max(filled, countAt(desired)) } };
+  });
   return [...asked, ...(counts ?? fieldsOf(object, cluster, t))];
 }
 

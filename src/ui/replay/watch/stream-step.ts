@@ -2,10 +2,21 @@
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
-import { bottomOf, centreOf, type Point, point, rect, rightOf } from '../../diagram/geometry.ts';
+import { bottomOf, centreOf, clamp, type Point, point, rect, rightOf } from '../../diagram/geometry.ts';
 import { apiserverPanel, etcdPanel } from '../../forms/parts/panels.ts';
 import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
-import { centred, clipped, INK, LINE, noteBox, QUIET, surface, tint, word } from '../../shapes/basics.ts';
+import {
+  centred,
+  clipped,
+  INK,
+  LINE,
+  noteBox,
+  paragraph,
+  QUIET,
+  surface,
+  tint,
+  word,
+} from '../../shapes/basics.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { cueOf, type Drawing, type Sketch, type Turn } from '../../shapes/sketch.ts';
 import { nodeId } from '../../shapes/things/node.ts';
@@ -13,10 +24,10 @@ import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { placeOf, verbOf } from '../../story/motions/sender.ts';
 import { clientSizeOf } from '../parts/answer.ts';
-import { drawPlaces, foldedHeightOf, foldedNodesWidthOf } from '../parts/places.ts';
+import { drawPlaces, foldedHeightOf, foldedNodesWidthOf, INSET } from '../parts/places.ts';
 import { type Terminal, terminalPanel } from '../parts/terminal.ts';
 import { absencePill, passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
-import { endWidthOf, fittedValue, recordCard, recordRow, type RowRoom } from '../read/records.ts';
+import { endWidthOf, fittedValue, isTall, recordCard, recordRow, type RowRoom } from '../read/records.ts';
 import { type Change, changedFieldsOf, changedSummaryOf } from './changes.ts';
 
 const TUBE_WIDTH = 20;
@@ -36,6 +47,8 @@ interface Watch {
   /** The client checks a condition, and does not print the records. */
   readonly isWaiting: boolean;
   readonly isOpen: boolean;
+  /** What it waits for, or empty. */
+  readonly condition: string;
   /** Below the output. */
   readonly verdict: Note;
 }
@@ -44,6 +57,7 @@ function changeRow(
   change: Change,
   { cluster, terminal: { t }, typed, isWaiting }: Watch,
   room: RowRoom,
+  height: number,
 ): Box {
   const colour = cluster.colourOf(change.object);
   const field = isWaiting
@@ -53,7 +67,10 @@ function changeRow(
   const { was = '', ...now } = field ?? { name: '', value: '', look: 'text' };
   const hasRoom = (was.length + now.value.length + 5) * size * 0.6 < width;
   const end = fittedValue(hasRoom && field ? field : now, colour, width, size, room.scale);
-  return recordRow(change, { colour, role: change.last ? 'subject' : 'context' }, room, room.size * 1.6, end);
+  const name =
+    isWaiting && isTall(room, height) && clipped(now.name, size, room.width - end.width - 50, 'var(--t2)');
+  const role = change.last || isWaiting ? 'subject' : 'context';
+  return recordRow(change, { colour, role }, room, height, row({ gap: 8 }, name, end));
 }
 
 function recordsBox(watch: Watch, room: RowRoom, height: number): Box {
@@ -73,12 +90,13 @@ function recordsBox(watch: Watch, room: RowRoom, height: number): Box {
   const look = { colour: cluster.colourOf(first.object) };
   return firstFitting(COUNTS, { height }, (count) => {
     const n = changes.length - count;
+    const pitch = clamp(height / changes.length - 4, room.size * 1.6, room.size * 3.2);
     return column(
       { gap: 4, grow: 1, justify: 'centre' },
       second && n > 0 && word(t('replay.read.more', { n }), room.scale.label, 'var(--t2)'),
       ...(second
-        ? changes.slice(-count).map((change) => changeRow(change, watch, room))
-        : [recordCard(first, look, room, changedFieldsOf(first, typed, cluster, t).slice(0, count))]),
+        ? changes.slice(-count).map((change) => changeRow(change, watch, room, pitch))
+        : [recordCard(first, look, room, changedFieldsOf(first, typed, cluster, t).slice(0, count), height)]),
     );
   });
 }
@@ -177,10 +195,23 @@ function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
   sketch.label('change', label, point(corner.x + 22, y), [1, 0.5]);
 }
 
-function verdictBox({ verdict }: Watch, { scale }: Sketch, width: number, cue: number): Child {
-  return row(
+function verdictBox(
+  { verdict, condition, terminal: { t } }: Watch,
+  { scale, isNarrow }: Sketch,
+  width: number,
+  cue: number,
+): Child {
+  const inner = width - 2 * scale.gap;
+  const note = row(
     { cue },
-    firstFitting([40, 28, 20], { width }, (letters) => noteBox(verdict, scale.label, letters)),
+    firstFitting([40, 28, 20], { width: inner }, (letters) => noteBox(verdict, scale.label, letters)),
+  );
+  if (condition === '') return note;
+  const text = t('replay.watch.until', { condition });
+  return column(
+    { gap: scale.gap, padding: scale.gap, paint: INSET },
+    isNarrow ? clipped(text, scale.label, inner, INK) : paragraph(text, scale.subject, inner, INK),
+    note,
   );
 }
 

@@ -62,16 +62,34 @@ function streamedLines(
     if (i < from) return { ...line, isWrapped: !isRow };
     const words = wordsOf(line);
     const { object } = changes.find((one) => words.includes(nameIn(one))) ?? changes.at(-1) ?? {};
+    const isLatest = i === lines.length - 1 || line.text.endsWith('condition met');
     const text = object && i === lines.length - 1 && summaryOf(object, cluster, t)?.value;
     return {
       ...line,
       isRow,
       isWrapped: !isRow,
       rank: -1 - (i - from) / 10,
-      ...(object && (isRow || i === lines.length - 1) && { colour: cluster.colourOf(object) }),
+      ...(object && (isRow || isLatest) && { colour: cluster.colourOf(object) }),
       ...(isRow && text && { stamp: { text, tone: 'plain' } }),
     };
   });
+}
+
+/** The client checks its condition itself, so only the command line has it. */
+function conditionOf({ program }: Exchange, typed: string, t: Translate): string {
+  if (program === 'kubectl rollout status') return t('replay.watch.rolledOut');
+  const [, form = '', rest = ''] = /--for[= ](\w+)=?(\S*)/.exec(typed.replaceAll(/["']/g, '')) ?? [];
+  if (form === 'delete' || form === 'create') return t(`replay.watch.${form}d`);
+  const [name = '', value] = rest.split(/=(?=[^={}]*$)/);
+  if (form === 'condition')
+    return t('replay.watch.is', {
+      name: t('replay.watch.condition', { type: name }),
+      value: value ?? 'True',
+    });
+  return (
+    form &&
+    t('replay.watch.is', { name: name.replaceAll(/[{}]/g, ''), value: value ?? t('replay.watch.set') })
+  );
 }
 
 /** The records that the watch covers: those that it names, or that the list before it returned. */
@@ -105,7 +123,7 @@ export const watchPicture: Picture = (exchange, command, t) => {
     : withoutSecrets(printed, [{ ...sources[0], returned: changes }]);
   const start = linesOf(output.filter((log) => log.atUs <= openedUs)).length;
   const terminal = terminalOf(exchange, command, streamedLines(shown, start, changes, cluster, t), t);
-  const last = events.at(-1);
+  const [last, { text: typed }] = [events.at(-1), typedOf(exchange, command)];
   const name = firstOf<State | 'streamed' | 'metAtOnce'>(
     [
       [!isWaiting && last !== undefined, 'streamed'],
@@ -121,7 +139,8 @@ export const watchPicture: Picture = (exchange, command, t) => {
     draw: streamDrawing({
       cluster,
       terminal,
-      typed: typedOf(exchange, command).text,
+      typed,
+      condition: conditionOf(exchange, typed, t),
       resource: pluralOf(sources[0]),
       changes,
       count: events.length,
@@ -131,6 +150,14 @@ export const watchPicture: Picture = (exchange, command, t) => {
       verdict: { text: t(`replay.watch.verdict.${state}`), tone: TONE_OF[state] },
     }),
   };
-  const request = { client: terminal.name, calls, sources, origin: 'watched', cluster: before, t } as const;
+  const request = {
+    client: terminal.name,
+    command: terminal.command,
+    calls,
+    sources,
+    origin: 'watched',
+    cluster: before,
+    t,
+  } as const;
   return command.exchanges.length > 1 ? [answer] : [requestShot(request), answer];
 };
