@@ -53,7 +53,9 @@ const isReadingDue: Rule = ({ object, writes: [first] }, moment) => {
     object['status'] as { readonly conditions?: readonly Condition[] },
     'ScalingActive',
   );
-  return active?.status === 'False' && NO_READING_YET.test(active.message ?? '');
+  // It reads no metric in a sync in which it applies its bounds.
+  if (active === undefined) return isMoving(moment);
+  return active.status === 'False' && NO_READING_YET.test(active.message ?? '');
 };
 
 /** The story shows a mounted file only if the change is its one write. */

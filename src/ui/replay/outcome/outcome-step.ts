@@ -114,7 +114,7 @@ export function outcomeStep(
     title: { code: 'replay.outcome.chapter' },
     root: episode.action.id,
     motionInSeconds: Math.min(MOTION_MAX_IN_SECONDS, 2 + outcome.path.count * 0.3),
-    ending: verdict.refusal ? 'refused' : verdict.kind === 'succeeded' ? 'done' : 'waits',
+    ending: verdict.refusal ? 'refused' : shown().verdict.kind === 'succeeded' ? 'done' : 'waits',
     concerns: [...new Set([...verdict.concerns, ...(previous.concerns ?? [])])],
     verdict: () => summaryOf(shown()),
     draw: (sketch) => (sketch.isNarrow ? drawDownward : drawAcross)(sketch, shown()),
