@@ -1,7 +1,7 @@
 /** What kube-apiserver knows about itself: discovery, OpenAPI schemas, its version and other paths. One click. */
 import type { Translate } from '../../kit/i18n.ts';
 import { TONES } from '../../shapes/basics.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import { drawAnswer } from '../parts/answer.ts';
 import { linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';

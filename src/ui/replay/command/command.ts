@@ -2,7 +2,7 @@
 import type { HopEvent, LogEvent, NoteEvent } from '../../../protocol/trace.ts';
 import type { TerminalCommand } from '../../trace/terminal-commands.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import type { Call, CallKind } from './calls.ts';
+import type { Call, CallKind } from '../../cluster-model/messages/calls.ts';
 
 /**
  * Three kinds send no API request. `tunnel` uses a stream that an earlier command opened, `network` connects to

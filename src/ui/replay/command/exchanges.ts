@@ -8,7 +8,7 @@ import { notesOfCommand } from '../../trace/command-notes.ts';
 import { commandsIn } from '../../trace/terminal-commands.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
-import { type Call, CALL_KINDS, type CallKind, callOf } from './calls.ts';
+import { type Call, CALL_KINDS, type CallKind, callOf } from '../../cluster-model/messages/calls.ts';
 import type { Command, Exchange } from './command.ts';
 import { withUnsentKind } from './unsent.ts';
 

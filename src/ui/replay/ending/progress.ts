@@ -5,7 +5,7 @@ import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import { readCommand } from '../command/exchanges.ts';
 
 export interface Progress {

@@ -1,6 +1,6 @@
 /** Why kube-apiserver rejected a request, from the stage, the status code and the message. */
 import type { Step } from '../../trace/api-requests/request-model.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { OutputLine } from '../parts/output.ts';
 import type { Message } from './boxes.ts';
 import type { NamedField } from './document.ts';

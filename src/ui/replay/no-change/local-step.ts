@@ -25,7 +25,7 @@ import { valueBox } from '../../shapes/records/record.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
 import { nodeId } from '../../shapes/things/node.ts';
 import { sheetSurface } from '../../shapes/things/record.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { OutputLine } from '../parts/output.ts';
 import { drawPlaces, foldedNodesWidthOf } from '../parts/places.ts';
 import { clientPanel, outputBox } from '../parts/terminal.ts';

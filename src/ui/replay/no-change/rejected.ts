@@ -7,7 +7,7 @@ import type { ChainLink } from '../../shapes/poses/pose.ts';
 import { budgetOf } from '../../story/motions/budget.ts';
 import { chainOf } from '../../story/motions/gates.ts';
 import { type RequestModel, requestModelOf, type Step } from '../../trace/api-requests/request-model.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';

@@ -1,7 +1,7 @@
 /** What a request says, for the client's panel and its trail. */
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { NamedRecord } from './boxes.ts';
 import { type DocumentLine, documentOf } from './document.ts';
 

@@ -6,7 +6,7 @@ import { wrapped } from '../../diagram/box.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { bold, inkOf, noteBox, TONES } from '../../shapes/basics.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import { fieldBox, recordBox } from './boxes.ts';
 import type { Cause } from './causes.ts';
 import { storedRecordOf } from './request.ts';

@@ -5,7 +5,7 @@ import { clusterAt } from '../parts/places.ts';
 import { answeredAtUs, clientOf, type Picture } from '../parts/shot.ts';
 import { caption } from '../parts/texts.ts';
 import { TONES } from '../../shapes/basics.ts';
-import { resourceKeyOf } from '../command/calls.ts';
+import { resourceKeyOf } from '../../cluster-model/messages/calls.ts';
 import { compareDrawing } from './compare-step.ts';
 import { type DocumentLine, documentOf, LAST_APPLIED } from './document.ts';
 import { type EqualField, equalFieldsOf } from './equal-fields.ts';

@@ -3,7 +3,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import { TONES } from '../../shapes/basics.ts';
 import { requestModelOf } from '../../trace/api-requests/request-model.ts';
 import { statusText } from '../../trace/api-requests/status-text.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import { linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { answeredAtUs, clientOf, type Picture } from '../parts/shot.ts';

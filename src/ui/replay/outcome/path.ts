@@ -12,7 +12,7 @@ import { deliveriesOf, keysOf, placeOf, senderOf, verbOf } from '../../story/mot
 import { objectParams } from '../../story/motions/write.ts';
 import { specOf } from '../../story/poses/fields.ts';
 import { likenessOf, type Writes } from '../../story/writes/causal-groups.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import { isDown } from '../parts/places.ts';
 import { isDeletion, type Result, type Trouble, type Verdict } from './verdict.ts';
 

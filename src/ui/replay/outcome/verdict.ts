@@ -14,7 +14,7 @@ import { specOf } from '../../story/poses/fields.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 import type { Named } from '../parts/texts.ts';

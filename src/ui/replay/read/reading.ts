@@ -6,7 +6,7 @@ import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';

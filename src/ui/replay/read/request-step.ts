@@ -21,7 +21,7 @@ import {
 import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import { drawPlaces, INSET, sheetsBox } from '../parts/places.ts';
 import type { Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';

@@ -3,7 +3,7 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { findResource } from '../../../kube/kinds/kinds.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { type Call, resourceKeyOf } from '../command/calls.ts';
+import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
 
 /** The reads of one resource. */
 export interface Source {

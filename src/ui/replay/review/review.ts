@@ -7,7 +7,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import { TONES } from '../../shapes/basics.ts';
 import { chainOf } from '../../story/motions/gates.ts';
 import { authorizationOf } from '../../trace/api-requests/authorization.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import { drawAnswer } from '../parts/answer.ts';
 import { linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';

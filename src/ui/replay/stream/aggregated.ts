@@ -13,7 +13,7 @@ import { podId, podTarget } from '../../shapes/things/pod.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { cardOfPart, lastSegmentOf } from '../../trace/hop-search.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { answeredAtUs, type Picture } from '../parts/shot.ts';

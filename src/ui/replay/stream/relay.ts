@@ -6,7 +6,7 @@ import { lastVersionOf } from '../../cluster-model/steps/subjects.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { partId } from '../../shapes/card.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { type Call, resourceKeyOf } from '../command/calls.ts';
+import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
 import type { Exchange } from '../command/command.ts';
 import { clusterAt } from '../parts/places.ts';
 import type { ShownRecord, Station } from './pieces.ts';

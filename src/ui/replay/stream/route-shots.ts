@@ -10,7 +10,7 @@ import { recordShape, recordTitle } from '../../shapes/things/record.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { statusField } from '../../story/poses/fields.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { INSET } from '../parts/places.ts';
 import { clientOf, type Shot } from '../parts/shot.ts';

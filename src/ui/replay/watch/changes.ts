@@ -9,7 +9,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { plain } from '../../story/poses/fields.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import { fieldsOf, pickedFields, summaryOf } from '../read/records.ts';
 
 /** The counts that a rollout is judged by, by kind. */

@@ -3,7 +3,7 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Tone } from '../../shapes/poses/pose.ts';
-import { resourceKeyOf } from '../command/calls.ts';
+import { resourceKeyOf } from '../../cluster-model/messages/calls.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
