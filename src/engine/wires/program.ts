@@ -18,7 +18,13 @@ export type Site =
         | { readonly as: 'hello-app' | 'serve-hostname' }
         | { readonly as: 'bootcamp'; readonly startedAtEpochSeconds: number };
     }
-  | { readonly kind: 'nginx'; readonly servers: readonly NginxServer[]; readonly upstreams: NginxUpstreams }
+  | {
+      readonly kind: 'nginx';
+      readonly servers: readonly NginxServer[];
+      readonly upstreams: NginxUpstreams;
+      /** Unless it is the latest. */
+      readonly version?: string;
+    }
   /** `agnhost netexec`: /hostname, /clientip, /echo and others. */
   | { readonly kind: 'agnhost' }
   /** Repeats the request: as JSON, or in one of the text layouts of registry.k8s.io/echoserver. */

@@ -73,3 +73,10 @@ test('a drain ends, and a command about an add-on is narrated', () => {
   const steps = run('kubectl scale deployment coredns -n kube-system --replicas=3');
   expect(steps.find(({ chapter }) => chapter === 'choose')?.subject).toMatch(ADD_ONS);
 });
+
+test('nginx reports the version of its image in its log, its headers and its error pages', () => {
+  const { run, output } = open();
+  run('kubectl run old --image=nginx:1.25.3');
+  run('kubectl logs old; kubectl exec old -- curl -si localhost/missing');
+  expect(output().match(/nginx\/\d[\d.]+/g)).toEqual(Array(3).fill('nginx/1.25.3'));
+});

@@ -88,13 +88,15 @@ const siteAt = (listeners: readonly Listener[], port: number): Site | undefined 
 
 function askedOf(
   config: ServerConfig,
-  { files, answers }: ServerState,
+  { files, answers, listeners }: ServerState,
   { request, client, port, atUs }: Pick<OpenRequest, 'request' | 'client' | 'port' | 'atUs'>,
   { epochSeconds }: Context,
 ): SiteRequest {
   const { address, hostname } = config;
+  const site = siteAt(listeners, port);
   return {
     request,
+    ...(site?.kind === 'nginx' && site.version !== undefined && { version: site.version }),
     // Programs of one Pod reach each other over the loopback device.
     client: client.address === address ? { ...client, address: '127.0.0.1' } : client,
     address,

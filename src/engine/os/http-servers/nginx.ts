@@ -12,7 +12,7 @@ import type { WebRequest, WebResponse } from '../../wires/web.ts';
 import { httpDate, logDate, statusLine } from './http-text.ts';
 import { type SiteRequest, siteAnswerOf, type Header, headerOf, type SiteAnswer } from './types.ts';
 
-export const NGINX = 'nginx/1.27.5';
+export const NGINX_VERSION = '1.27.5';
 /** The code with which it hangs up. */
 const HANG_UP = 444;
 
@@ -36,15 +36,18 @@ const MODIFIED = { nowUs: 0, epochSeconds: 1_744_804_871 };
 const connectionOf = ({ headers }: WebRequest) =>
   headerOf(headers, 'Connection')?.toLowerCase() === 'close' ? 'close' : 'keep-alive';
 
+const serverNameOf = ({ version = NGINX_VERSION }: SiteRequest): string => `nginx/${version}`;
+
 function respond(
-  { request, clock }: SiteRequest,
+  asked: SiteRequest,
   code: number,
   type: string,
   body: string,
   more: readonly Header[] = [],
 ): SiteAnswer {
+  const { request, clock } = asked;
   const headers: Header[] = [
-    ['Server', NGINX],
+    ['Server', serverNameOf(asked)],
     ['Date', httpDate(clock)],
     ['Content-Type', type],
     ['Content-Length', String(utf8Size(body))],
@@ -62,14 +65,14 @@ export function nginxPage(
   more: readonly Header[] = [],
   detail?: string,
 ): SiteAnswer {
-  const title = statusLine(code, NGINX).slice('HTTP/1.1 '.length);
+  const title = statusLine(code, serverNameOf(asked)).slice('HTTP/1.1 '.length);
   const lines = [
     '<html>',
     `<head><title>${detail === undefined ? title : `${code} ${detail}`}</title></head>`,
     '<body>',
     `<center><h1>${title}</h1></center>`,
     ...(detail === undefined ? [] : [`<center>${detail}</center>`]),
-    `<hr><center>${NGINX}</center>`,
+    `<hr><center>${serverNameOf(asked)}</center>`,
     '</body>',
     '</html>',
     '',

@@ -32,6 +32,8 @@ export interface SiteRequest {
   readonly hostname: string;
   readonly clock: Clock;
   readonly shelf: DocumentRoot;
+  /** Of the nginx that answers, unless it is the latest. */
+  readonly version?: string;
   /** How many responses the server has sent, by status code. */
   readonly responses?: Iterable<readonly [code: string, count: number]>;
 }

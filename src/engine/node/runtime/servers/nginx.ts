@@ -2,6 +2,7 @@
 import type { Credentials, FileSystem } from '../../../os/files/file-system.ts';
 import { orUndefined } from '../../../os/files/open.ts';
 import { absolute } from '../../../os/files/paths.ts';
+import { NGINX_VERSION } from '../../../os/http-servers/nginx.ts';
 import { listen, stderr, stdout, type Step, valueOfFlag } from '../../../os/program-steps.ts';
 import { ends, fails, ignoredSettings, type Program, server, standIn } from '../program.ts';
 import {
@@ -62,13 +63,14 @@ const startupLines = (level: string, text: string) => [
   `nginx: [${level}] ${text}`,
 ];
 
-const NOTICES = [
-  'using the "epoll" event method',
-  'nginx/1.27.5',
-  'start worker processes',
-  'start worker process 29',
-  'start worker process 30',
-].map((text) => `$(nginx-date) [notice] 1#1: ${text}`);
+const noticesOf = (launch: Launch) =>
+  [
+    'using the "epoll" event method',
+    `nginx/${versionOf(launch)}`,
+    'start worker processes',
+    'start worker process 29',
+    'start worker process 30',
+  ].map((text) => `$(nginx-date) [notice] 1#1: ${text}`);
 
 const SHUTDOWN = ['signal 3 (SIGQUIT) received, shutting down', 'exit'].map(
   (text) => `$(nginx-date) [notice] 1#1: ${text}`,
@@ -149,13 +151,28 @@ function run(
   const ports = portsOf(configuration);
   // The master process keeps the ports open although no worker is left to answer.
   if (worker && !canSwitchUser(userOf(launch)))
-    return server([...checked, ...stderr(...NOTICES, ...WORKERS_DIE), ...ports.map((port) => listen(port))]);
+    return server([
+      ...checked,
+      ...stderr(...noticesOf(launch), ...WORKERS_DIE),
+      ...ports.map((port) => listen(port)),
+    ]);
+  const version = versionOf(launch);
   const sites = ports.map((port) =>
-    listen(port, { kind: 'nginx', servers: servers.filter((one) => one.port === port), upstreams }),
+    listen(port, {
+      kind: 'nginx',
+      servers: servers.filter((one) => one.port === port),
+      upstreams,
+      ...(version !== NGINX_VERSION && { version }),
+    }),
   );
   return {
     ...server(
-      [...checked, ...stderr(...NOTICES), ...ignoredSettings('nginx', configuration.ignored), ...sites],
+      [
+        ...checked,
+        ...stderr(...noticesOf(launch)),
+        ...ignoredSettings('nginx', configuration.ignored),
+        ...sites,
+      ],
       ends(0, 90_000, ...SHUTDOWN),
     ),
     isGraceful: true,
@@ -186,7 +203,7 @@ function serve(launch: Launch, configuration: NginxConfiguration, before: readon
 }
 
 function versionOf({ version = [] }: Launch): string {
-  return version.length < 2 ? '1.27.5' : [...version, version[1] === 27 ? 5 : 0].slice(0, 3).join('.');
+  return version.length < 2 ? NGINX_VERSION : [...version, version[1] === 27 ? 5 : 0].slice(0, 3).join('.');
 }
 
 export const nginx: Server = (launch) => {
