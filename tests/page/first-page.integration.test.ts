@@ -35,7 +35,7 @@ test('the first page plays a Pod to Running, and hands its cluster to the Playgr
   const output = promptOf(page).locator('pre');
   await expect(output).toContainText('Running');
   expect((await output.element()).textContent.trim().split('\n')).toEqual(
-    Object.entries({ api: 2, auth: 1, cache: 2, db: 1, log: 3, web: 3 }).map(([app, node]) =>
+    Object.entries({ api: 2, auth: 1, cache: 3, db: 1, log: 2, web: 3 }).map(([app, node]) =>
       expect.stringMatching(new RegExp(`^${app}.*Running.*node-${node}`)),
     ),
   );
@@ -71,6 +71,9 @@ test('skipping the first page at once does not run its Pod', async () => {
   await button(page, 'Skip to the Playground').click();
   await expect(promptOf(page)).toContainText('sample-apps.yaml');
   expect(page.session.state.branches.map(({ journal }) => journal.length)).toEqual([1]);
+  const { trace, playhead } = page.session;
+  const output = trace.logsOf('t1', playhead.us).filter(({ stream }) => stream === 'stdout');
+  expect(output.map(({ text }) => text.split('/')[0])).toEqual(Array(5).fill('deployment.apps'));
 });
 
 test('Learn leads back to the first page, which does not replace the user’s work', async () => {
@@ -103,7 +106,7 @@ test('the terminal stays folded after a reload, and a file opens from it without
   await page.getByRole('button', { name: 'Fold', exact: true }).click();
   await page.reload();
   await promptOf(page).getByRole('button', { name: 'sample-apps.yaml', exact: true }).click();
-  await expect(editor).toContainText('nodeName');
+  await expect(editor).toContainText('kind: Deployment');
   await button(page, 'Use that text').click();
   await expect(editor).toHaveText('# my draft');
 });
