@@ -7,6 +7,7 @@ import { displayWidth } from '../../widgets/terminal-input/line-editor.ts';
 import { onKeylessInput } from './keyless-input.ts';
 import { commandRows, endOf, roomForCommand, type VisibleRow, withRoom } from './screen-layout.ts';
 import type { TranscriptLine } from '../../widgets/terminal-input/transcript.ts';
+import { withWrappedTables } from './table-wrap.ts';
 
 /** What follows the scrollback and is redrawn in place. The texts have our own colours. */
 export interface LiveArea {
@@ -92,8 +93,8 @@ export class TerminalScreen {
     const known = this.texts;
     const { cursorRow } = this;
     if (lines !== this.lines || cursorRow === null)
-      this.texts = lines.map((line) =>
-        line.isPrompt === true ? withRoom(line.text, roomForCommand(line, cols), cols) : line.text,
+      this.texts = withWrappedTables(lines, cols).map((text, i) =>
+        lines[i]?.isPrompt === true ? withRoom(text, roomForCommand(lines[i], cols), cols) : text,
       );
     const isAppend =
       cursorRow !== null && (known === this.texts || known.every((text, i) => text === this.texts[i]));
