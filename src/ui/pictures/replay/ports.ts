@@ -66,7 +66,7 @@ export class Ports {
     const { apiserver, busY } = this;
     const [end, client] = [point(apiserver.x + 14, busY), this.find('client')];
     if (place === 'controllers') return [point(end.x, this.rectOf(place).y), end];
-    if (client === undefined || !this.style.isStacked)
+    if (client === undefined || !this.style.isStacked || !this.style.closeUp)
       return [point(client ? rightOf(client) : 0, busY), end];
     const [x, { y }] = [client.x - 8, centreOf(client)];
     return [point(client.x, y), point(x, y), point(x, busY), end];

@@ -91,6 +91,13 @@ function insetFor(place: Place, { pose: { trails, passage }, scale, isRoomy }: S
   );
 }
 
+/** Without a column of its own, the client appears beside kube-apiserver while it sends. */
+const smallClient = (style: StepStyle): Box =>
+  centred(
+    { ...panelOptions('client', cardOf('client', style.pose), style), padding: 4 },
+    bold(elide(style.pose.client.name, 8), SMALL.label),
+  );
+
 /** kube-apiserver is between the labels of its trails. Either component below it folds for the other. */
 function compactRows(style: StepStyle): readonly [middle: Box, lower: Box] {
   const { pose, scale, isRoomy } = style;
@@ -104,11 +111,13 @@ function compactRows(style: StepStyle): readonly [middle: Box, lower: Box] {
     isIcon('scheduler', 'controllers'),
   ];
   const [scheduler, inset] = [compactCard('scheduler', style, hidesScheduler), insetFor('nodes', style)];
+  const hasSmallClient = !isRoomy && pose.trails.some(({ place }) => place === 'client');
   // It reaches under kube-apiserver, so that its trails are straight.
   const reach = !hidesScheduler && (isRoomy || isActive('scheduler')) ? inset + 52 : 0;
   return [
     row(
       { grow: pose.passage ? 1 : 0, align: 'stretch' },
+      hasSmallClient && smallClient(style),
       row({ width: insetFor('client', style) }),
       apiserverBox(style),
       row({ width: inset }),
