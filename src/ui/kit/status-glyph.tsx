@@ -5,6 +5,12 @@ import { useText } from './i18n.ts';
 /** The status set: shape and icon carry it, the word always follows, colour is the fourth cue. */
 export type GlyphStatus = 'ready' | 'pending' | 'warning' | 'failed' | 'terminating' | 'unknown' | 'stopped';
 
+/** Pending is amber, as it is in the scene. Other states that are under way are blue. */
+export function statusColour(status: GlyphStatus, word?: ReactNode): string {
+  if (status === 'pending' && word === 'Pending') return 'var(--st-warning)';
+  return `var(--st-${status === 'stopped' ? 'failed' : status})`;
+}
+
 interface StatusGlyphProps {
   readonly status: GlyphStatus;
   /** The word: Running, ContainerCreating, Back-off 18 s. Left out: the status' own name. `null` hides it (only beside a legend). */
@@ -16,11 +22,12 @@ interface StatusGlyphProps {
 export function StatusGlyph({ status, word, size, tiny = false }: StatusGlyphProps) {
   const t = useText();
   const shown = word === undefined ? t(`shell.status.${status}`) : word;
-  const colour = `var(--st-${status === 'stopped' ? 'failed' : status})`;
+  const colour = statusColour(status, word);
   return (
     <span className={tiny ? `${css.glyph} ${css.tiny}` : css.glyph} data-status={status}>
       <StatusShape
         status={status}
+        word={word}
         size={size ?? (tiny ? 13 : 14)}
         label={shown === null ? t(`shell.status.${status}`) : undefined}
       />
@@ -32,14 +39,16 @@ export function StatusGlyph({ status, word, size, tiny = false }: StatusGlyphPro
 /** The shape alone, as an svg that can also stand on the canvas. */
 export function StatusShape({
   status,
+  word,
   size = 14,
   label,
 }: {
   readonly status: GlyphStatus;
+  /** The word beside it. */
+  readonly word?: ReactNode;
   readonly size?: number;
   readonly label?: string;
 }) {
-  const colour = `var(--st-${status === 'stopped' ? 'failed' : status})`;
   return (
     <svg
       width={size}
@@ -50,7 +59,7 @@ export function StatusShape({
       aria-label={label}
       aria-hidden={label === undefined ? true : undefined}
     >
-      {shapes[status](colour)}
+      {shapes[status](statusColour(status, word))}
     </svg>
   );
 }

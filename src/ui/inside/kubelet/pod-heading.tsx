@@ -1,7 +1,7 @@
 import { Box, ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useText } from '../../kit/i18n.ts';
-import { type GlyphStatus, StatusShape } from '../../kit/status-glyph.tsx';
+import { type GlyphStatus, statusColour, StatusShape } from '../../kit/status-glyph.tsx';
 import { useSession } from '../../session/hooks.ts';
 import css from './kubelet-xray.module.css';
 import type { PodPicture } from './model/pod-picture.ts';
@@ -43,8 +43,8 @@ export function PodHeading({ picture }: { readonly picture: PodPicture }): React
   const glyph = glyphOf(picture);
   return (
     <div className={css.heading}>
-      <b className={css.fact} style={{ color: `var(--st-${glyph})` }}>
-        <StatusShape status={glyph} size={18} />
+      <b className={css.fact} style={{ color: statusColour(glyph, picture.status) }}>
+        <StatusShape status={glyph} word={picture.status} size={18} />
         {picture.presence === 'gone' ? t('xray.kubelet.gone') : picture.status}
       </b>
       <span className={css.fact}>

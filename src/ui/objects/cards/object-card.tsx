@@ -1,7 +1,7 @@
 import { type CSSProperties, Fragment, memo, useEffect, useRef } from 'react';
 import { Ellipsis } from 'lucide-react';
 import { type Translate, useText } from '../../kit/i18n.ts';
-import { StatusShape } from '../../kit/status-glyph.tsx';
+import { statusColour, StatusShape } from '../../kit/status-glyph.tsx';
 import { KindIcon } from '../../widgets/objects/kind-icon.tsx';
 import type { CardMarks } from '../marks.ts';
 import { CELLS_MAX } from './card-size.ts';
@@ -25,8 +25,8 @@ export interface CardData extends CardMarks {
 
 function StatusWord({ status: { glyph, word } }: { readonly status: Status }) {
   return (
-    <span className={css.status} style={{ color: `var(--st-${glyph})` }}>
-      <StatusShape status={glyph} size={13} />
+    <span className={css.status} style={{ color: statusColour(glyph, word) }}>
+      <StatusShape status={glyph} word={word} size={13} />
       {word}
     </span>
   );

@@ -112,7 +112,7 @@ function Cell({ half, column }: { readonly half: PodOnBranch; readonly column: P
   if (column === 'STATUS')
     return (
       <span className={css.status}>
-        <StatusShape status={half.status} size={13} />
+        <StatusShape status={half.status} word={said} size={13} />
         {said}
       </span>
     );

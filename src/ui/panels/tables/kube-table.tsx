@@ -165,7 +165,7 @@ const KubeRow = memo(function KubeRow(props: KubeRowProps) {
               <bdi>{cell}</bdi>
             ) : (
               <span className={css.status}>
-                <StatusShape status={shape as GlyphStatus} />
+                <StatusShape status={shape as GlyphStatus} word={cell} />
                 {cell}
               </span>
             )}
