@@ -156,9 +156,9 @@ test.describe('on a tablet', () => {
       await button('Reset the layout').tap();
       await button('Fit to view').tap();
       await button('Skip to the Playground').tap();
-      // The switch needs the height of the folded layout.
       await button('Fold').tap();
-      await page.getByRole('switch', { name: 'By hand' }).tap();
+      await page.getByRole('button', { name: /^Change the new Pod/ }).tap();
+      await page.getByRole('button', { name: /^By hand/ }).tap();
       await expect(page.getByRole('heading', { name: /would wait for you/ })).toBeVisible();
       await button('Submit').tap();
       await button('Bind to node-3').tap();

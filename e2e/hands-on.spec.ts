@@ -37,6 +37,7 @@ test('a Pod is placed by dragging or with keys, and its controls are accessible'
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Space');
     await expect(heading('You chose node-2.')).toBeVisible();
+    await expect(page.locator('main svg[class*="arrow"]'), 'no arrow to the filters').toHaveCount(0);
     await page.keyboard.press('Escape');
   });
 

@@ -55,8 +55,12 @@ test('the mouse alone submits Pods, adds a node, scales, rolls back and drains',
   await clickAndAdvance(page, 'More replicas', 8_000_000);
   await expect(podsOf(page, 'api')).toHaveCount(2);
 
+  const menu = page.locator('[data-actions-menu]');
+  await expect(menu).toHaveCount(0);
+  await podsOf(page, 'api').first().click();
   await clickAndAdvance(page, 'Broken version', 8_000_000);
-  await expect(podsOf(page, 'api', /ImagePull/)).toBeVisible();
+  await expect(menu).toHaveCount(0);
+  await podsOf(page, 'api', /ImagePull/).click();
   await expect(page.getByText('Revision 2 is failing. Revision 1 still serves.')).toBeVisible();
   await clickAndAdvance(page, 'Roll back', 8_000_000);
   await expect(page.locator('[data-pod^="api"]')).toHaveCount(2);
@@ -95,8 +99,11 @@ test('a Pod is bound by hand, and the kubelet rejects it if it does not fit', as
 
 test('a Pod that is bound by hand to the best node matches the scheduler’s choice', async () => {
   const page = await openSampleCluster();
-  await page.getByRole('switch', { name: 'By hand' }).click();
+  await buttonOf(page, /^Change the new Pod/).click();
+  await buttonOf(page, /^By hand/).click();
   await expect(headingOf(page, 'would wait for you')).toBeVisible();
+  await buttonOf(page, 'Close').click();
+  await expect(buttonOf(page, /^Change the new Pod/)).toContainText('By hand');
   await buttonOf(page, 'Submit').click();
   await buttonOf(page, 'Bind to node-3').click();
   await buttonOf(page, 'Skip to result').click();
@@ -109,7 +116,6 @@ test('an app’s menu scales it with the keyboard, and opens its rollout in plac
   await podsOf(page, 'log').press('Enter');
   await page.getByRole('spinbutton', { name: 'Replicas' }).press('ArrowUp');
   await expect(podsOf(page, 'log')).toHaveCount(2);
-  await page.keyboard.press('Escape');
 
   await podsOf(page, 'api').click();
   await page.getByRole('group', { name: 'Show' }).getByRole('button', { name: 'Rollout' }).click();

@@ -67,7 +67,8 @@ function Content({
           </Actions>
         </div>
         <p className={css.outcome} aria-live="polite" data-tone={note?.tone}>
-          {note?.text ?? t('hands.pointToPreview')}
+          {note?.text ??
+            t(matchMedia('(pointer: coarse)').matches ? 'hands.holdToPreview' : 'hands.pointToPreview')}
         </p>
         <Radix.Arrow className={css.arrow} width={16} height={9} />
       </Radix.Content>

@@ -49,7 +49,9 @@ export function AppActions({ subject, onDone, children }: ActionsProps) {
       <h2>
         {workload.kind} <code>{workload.metadata.name}</code>
       </h2>
-      {replicas !== undefined && <Replicas workload={workload} stored={replicas} colour={colour} />}
+      {replicas !== undefined && (
+        <Replicas workload={workload} stored={replicas} colour={colour} onRun={onDone} />
+      )}
       {workload.kind === 'Pod' && !controllerOf(workload) && <p className={css.note}>{t('hands.barePod')}</p>}
       {(Object.keys(gestures) as AppAction[]).map((id) => (
         <GestureItem
@@ -57,8 +59,7 @@ export function AppActions({ subject, onDone, children }: ActionsProps) {
           icon={ICONS[id]}
           label={t(`hands.${id}`)}
           gesture={gestures[id]}
-          // The menu covers the Services. After a new version, Roll back should be at hand.
-          onRun={() => !id.endsWith('Version') && onDone()}
+          onRun={onDone}
         />
       ))}
       {children}

@@ -1,4 +1,4 @@
-/** The replica count. Quick clicks add up to one command, because its replay closes the menu. */
+/** The replica count. Quick clicks add up to one command, which closes the menu. */
 import { Minus, Plus, type LucideIcon } from 'lucide-react';
 import { type KeyboardEvent, useRef, useState } from 'react';
 import type { KubeObject } from '../../../kube/json/value.ts';
@@ -12,21 +12,21 @@ import css from './menus.module.css';
 import { revisionsAt, revisionsBox } from './revisions.ts';
 
 const PAUSE_IN_MS = 500;
-/** By then the new count is stored, or was refused. */
-const STORED_IN_MS = 2000;
 
 interface ReplicasProps {
   readonly workload: KubeObject;
   readonly stored: number;
   readonly colour: string;
+  readonly onRun: () => void;
 }
 
-export function Replicas({ workload, stored, colour }: ReplicasProps) {
+export function Replicas({ workload, stored, colour, onRun }: ReplicasProps) {
   const t = useText();
   const session = useSession();
   const [wanted, setWanted] = useState<string>();
   const [pointed, setPointed] = useState(0);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const box = useRef<HTMLDivElement>(null);
   const revisions = useThrottledAtPlayhead((trace, us) => revisionsAt(trace, us, workload));
   const count = Number(wanted ?? stored);
   usePreview(pointed === 0 ? undefined : scaleGesture(workload, count + pointed));
@@ -38,8 +38,8 @@ export function Replicas({ workload, stored, colour }: ReplicasProps) {
     clearTimeout(timer.current);
     // It also runs if the menu has closed in the meantime.
     timer.current = setTimeout(() => {
+      if (box.current) onRun();
       void runGesture(session, gesture);
-      timer.current = setTimeout(() => setWanted(undefined), STORED_IN_MS);
     }, PAUSE_IN_MS);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
@@ -60,7 +60,7 @@ export function Replicas({ workload, stored, colour }: ReplicasProps) {
     </button>
   );
   return (
-    <div className={css.replicas}>
+    <div ref={box} className={css.replicas}>
       {button(-1, Minus, t('hands.fewer'))}
       <label>
         {t('hands.replicas')}

@@ -97,9 +97,11 @@ export function Nodes({ waiting, phase, remedy, options, placing, headline: give
   const { pod, explanation } = waiting;
   const [form, setForm] = useState<'domains' | 'nodes'>('domains');
   const spreadBy = phase === 'pending' ? blockingSpreadOf(explanation) : undefined;
+  // The focus can return to a node after the drop.
+  const pointed = phase === 'placing' ? placing?.pointed : undefined;
   const pose = fitPoseOf(remedy?.after ?? explanation, {
     ...options,
-    pointed: placing?.pointed,
+    pointed,
     isOverview: phase === 'pending',
     isRemedy: remedy !== undefined,
     isOwnChoice: phase === 'placed',
@@ -146,7 +148,7 @@ export function Nodes({ waiting, phase, remedy, options, placing, headline: give
                     ? remedyWires(frame, slot, one, one === remedy)
                     : [],
                 )
-              : filtersWires(frame, isGrouped ? undefined : placing?.pointed);
+              : filtersWires(frame, isGrouped ? undefined : pointed);
           return (
             <>
               {wires.length > 0 && (

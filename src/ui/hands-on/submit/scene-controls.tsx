@@ -1,4 +1,4 @@
-/** Submit, the scheduler's switches and Add node: in the slots that the layout keeps free, or in a bar below it. */
+/** Submit and Add node: in the slots that the layout keeps free, or in a bar below it. */
 import { ArrowLeft, Plus, SendHorizontal, SlidersHorizontal } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import type { Frame } from '../../diagram/frame.ts';
@@ -12,11 +12,11 @@ import { SLOTS } from '../../shapes/poses/cluster-pose.ts';
 import { appStyle, placeIn } from '../controls/box-view.tsx';
 import controls from '../controls/controls.module.css';
 import { GestureButton } from '../controls/gesture-button.tsx';
-import { SlowMotionSwitch, Switch } from '../controls/switch.tsx';
+import { SlowMotionSwitch } from '../controls/switch.tsx';
 import '../texts.ts';
 import { CONSTRAINTS, podCountOf } from './draft.ts';
 import css from './scene-controls.module.css';
-import { changeDraft, useSubmission, type Submission } from './use-draft.ts';
+import { useSubmission, type Submission } from './use-draft.ts';
 
 interface SubmissionProps {
   readonly submission: Submission;
@@ -41,7 +41,10 @@ function DraftButton({ submission: { draft, name, colour } }: SubmissionProps) {
   const t = useText();
   const session = useSession();
   const [count, n] = [podCountOf(draft), CONSTRAINTS.filter((one) => draft[one]).length];
-
+  const choices = [
+    ...(draft.placement === 'spread' ? [] : [t(`hands.placement.${draft.placement}`)]),
+    ...(n > 0 ? [t('hands.constraints', { n })] : []),
+  ];
   return (
     <button
       type="button"
@@ -60,7 +63,7 @@ function DraftButton({ submission: { draft, name, colour } }: SubmissionProps) {
       </span>
       <em>
         <SlidersHorizontal size={16} aria-hidden />
-        <span>{n > 0 ? t('hands.constraints', { n }) : t('hands.change')}</span>
+        <span>{choices.join(' · ') || t('hands.change')}</span>
       </em>
     </button>
   );
@@ -87,25 +90,10 @@ function AddNodeButton({ style }: { readonly style?: CSSProperties | undefined }
 export function SlotControls({ frame, zoom }: { readonly frame: Frame; readonly zoom: number }) {
   const t = useText();
   const submission = useSubmission();
-  const session = useSession();
   const hasSelection = useSessionState(({ selection }) => selection !== null);
-  const [scheduler, hint, addNode] = [SLOTS.scheduler, SLOTS.hint, SLOTS.addNode].map((id) =>
-    placeIn(frame, id),
-  );
+  const [hint, addNode] = [SLOTS.hint, SLOTS.addNode].map((id) => placeIn(frame, id));
   /* A form has no slots. */
   if (!placeIn(frame, SLOTS.submit)) return null;
-  const placement = (id: 'pack' | 'hand') => (
-    <Switch
-      label={t(`hands.placement.${id}`)}
-      hint={t(`hands.placement.${id}.hint`)}
-      isOn={submission.draft.placement === id}
-      onChange={(isOn) => {
-        changeDraft({ placement: isOn ? id : 'spread' });
-        // It applies to the next Submit, and the open card shows the difference.
-        if (isOn) openCard(session);
-      }}
-    />
-  );
   return (
     <div className={`${css.slots} nopan`} style={{ scale: 1 / zoom }}>
       <div className={css.card} style={placeIn(frame, SLOTS.submit)}>
@@ -113,12 +101,6 @@ export function SlotControls({ frame, zoom }: { readonly frame: Frame; readonly 
         <SubmitButton submission={submission} />
         <SlowMotionSwitch />
       </div>
-      {scheduler && (
-        <div className={css.switches} style={scheduler}>
-          {submission.canPack && placement('pack')}
-          {placement('hand')}
-        </div>
-      )}
       {addNode && <AddNodeButton style={addNode} />}
       {hint && !hasSelection && (
         <p className={css.hint} style={hint}>

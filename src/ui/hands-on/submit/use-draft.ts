@@ -1,4 +1,4 @@
-/** The draft is shared by the Submit card, its open form and the scheduler's switches. */
+/** The draft is shared by the Submit card and its open form. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';

@@ -256,7 +256,6 @@ export function schedulerCard(view: SchedulerView, style: CardStyle & { readonly
             { grow: 1, height: hasSlot ? QUEUE_HEIGHT : 0, paint: TRAY_SURFACE },
             clipped(emptyText, scale.label, width, 'var(--t2)'),
           ),
-    hasSlot && !isLow && width > 130 && row({ id: SLOTS.scheduler, height: 58 }),
   );
 }
 

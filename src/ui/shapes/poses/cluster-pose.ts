@@ -233,7 +233,6 @@ export interface ClusterPose {
 
 export const SLOTS = {
   submit: 'slot:submit',
-  scheduler: 'slot:scheduler',
   addNode: 'slot:add-node',
   hint: 'slot:hint',
 } as const;
