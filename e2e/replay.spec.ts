@@ -1,4 +1,5 @@
 /** The layout of the player: its buttons, the caption and the problem bar. */
+import type { Locator } from '@playwright/test';
 import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
 import { expectPace } from './support/controls.ts';
@@ -69,5 +70,38 @@ test('the player’s controls stay in place and uncovered, and its caption keeps
       expect(await text.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
     }
     await expectAccessible(page, 'a caption with a root cause');
+  });
+});
+
+test('nothing covers the scene or the controls around it', async ({ page }) => {
+  const boxOf = (locator: Locator) =>
+    locator.evaluate((element) => element.getBoundingClientRect().toJSON() as DOMRect);
+  const scene = page.getByRole('application', { name: 'Cluster' });
+  const line = `kubectl create ingress shop --rule=shop.example.com/=shop:80 --annotation=note=${'x'.repeat(80)}`;
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 5_000_000);
+
+  await test.step('the notice is below the scene', async () => {
+    const { top } = await boxOf(page.getByRole('region', { name: 'Missing component' }));
+    await expect.poll(async () => (await boxOf(scene)).bottom).toBeLessThanOrEqual(top);
+  });
+
+  await test.step('a long command stays between the controls of its row', async () => {
+    await page.getByRole('button', { name: /^Replay: kubectl create ingress/ }).click();
+    const command = await boxOf(page.locator('[data-replayed-command]'));
+    expect(command.left).toBeGreaterThan((await boxOf(page.locator('[data-view-switch]'))).right);
+    expect(command.right).toBeLessThan((await boxOf(page.getByRole('button', { name: 'Add fault' }))).left);
+  });
+
+  await test.step('a term under a resting pointer gets no tooltip, and PageDown draws no focus ring', async () => {
+    const server = scene.getByRole('button', { name: /^kube-apiserver/ });
+    await server.hover();
+    await expect(page.getByRole('tooltip')).toBeVisible();
+    await page.keyboard.press('PageDown');
+    await server.dispatchEvent('pointerover', { pointerType: 'mouse' });
+    await page.waitForTimeout(700);
+    await expect(page.getByRole('tooltip')).toHaveCount(0);
+    await expect(page.locator('#transport')).toHaveCSS('outline-style', 'none');
   });
 });

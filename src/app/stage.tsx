@@ -40,8 +40,8 @@ const LessonPreloader = lazy(async () => ({
 const TrafficButton = lazy(async () => ({
   default: (await import('../ui/panels/traffic/traffic-button.tsx')).TrafficButton,
 }));
-const ProblemsButton = lazy(async () => ({
-  default: (await import('../ui/widgets/diagnosis/problems-button.tsx')).ProblemsButton,
+const SceneNotice = lazy(async () => ({
+  default: (await import('../ui/panels/traffic/scene-notice.tsx')).SceneNotice,
 }));
 const OutageButton = lazy(async () => ({
   default: (await import('../ui/learn/case-studies/outage/outage-button.tsx')).OutageButton,
@@ -92,8 +92,12 @@ export function Stage() {
     >
       <RestoreCover />
       {placement !== 'none' && <ViewSwitch />}
-      {placement === 'row' && <ReplayedCommand />}
-      {placement === 'row' && hasToolbar && <CanvasTools />}
+      {placement === 'row' && (
+        <div className={css.row}>
+          <ReplayedCommand />
+          {hasToolbar && <CanvasTools />}
+        </div>
+      )}
       {placement === 'row' && isPhone && <TerminalButton className={css.terminal} />}
       <div className={css.canvas}>
         <ErrorBoundary resetKey={shown}>
@@ -197,8 +201,8 @@ function ClusterView() {
       <ClusterPicture />
       {hasSelectionBar && <SelectionBar />}
       <Suspense fallback={null}>
-        {hasControls && canSendTraffic && <TrafficButton />}
-        {isLive && hasControls && hasAllViews && <ProblemsButton isBar={isBeside} />}
+        {hasControls && canSendTraffic && !isBeside && <TrafficButton />}
+        {hasControls && <SceneNotice canInstall={canSendTraffic} showsProblems={isLive && hasAllViews} />}
         {hasRuntimeChains && hasCorner && (isFree || hasControls) && <CompareRuntimesButton />}
         {isObservable && hasAllViews && hasCorner && <OutageButton />}
       </Suspense>

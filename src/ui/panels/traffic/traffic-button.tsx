@@ -1,30 +1,16 @@
 import { Square, UsersRound } from 'lucide-react';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { useIsBesideTerminal } from '../../kit/beside-terminal.ts';
 import { useObjects, useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { clientsAt } from '../../trace/traffic/responses.ts';
-import { MissingPartNotice } from './missing-part-notice.tsx';
 import { RequestsPopover } from './requests-popover.tsx';
 import { stopTraffic } from './send.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import css from './traffic.module.css';
 
-/** What the map says and offers of requests. */
-export function TrafficButton() {
-  // Beside the terminal, the clients' card is the button.
-  const isBeside = useIsBesideTerminal();
-  return (
-    <>
-      {!isBeside && <SendersButton />}
-      <MissingPartNotice />
-    </>
-  );
-}
-
 /** Opens the traffic panel and stops the requests. Shown once the user has created a Service. */
-function SendersButton() {
+export function TrafficButton() {
   const t = useText();
   const services = useObjects('services/');
   const perSecond = useThrottledAtPlayhead((trace, us) => clientsAt(trace, us)?.perSecond ?? 0);

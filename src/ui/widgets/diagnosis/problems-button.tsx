@@ -10,7 +10,8 @@ import css from './problems-button.module.css';
 import { useDiagnosis } from './use-diagnosis.ts';
 
 /** Publishes the bar's height, so that the scene beside it can end above a long text. */
-function reserveHeight(bar: HTMLButtonElement): () => void {
+export function reserveHeight(bar: HTMLElement | null): (() => void) | undefined {
+  if (bar === null) return undefined;
   const style = bar.parentElement?.style;
   let frame = 0;
   // Resizing the scene from within the observer would raise a ResizeObserver loop error.
@@ -25,17 +26,17 @@ function reserveHeight(bar: HTMLButtonElement): () => void {
 }
 
 /** Counts the cluster's problems, and opens the newest. As a bar below the scene, it also names its cause. */
-export function ProblemsButton({ isBar = false }: { readonly isBar?: boolean }) {
+export function ProblemsButton({ look }: { readonly look: 'bar' | 'corner' | 'inline' }) {
   const t = useText();
   const session = useSession();
   const chains = useDiagnosis().filter(({ rank }) => rank !== undefined);
   const chain = chains.find(({ rank }) => rank === 0);
-  const symptom = chain?.links[0];
+  const [symptom, isBar] = [chain?.links[0], look === 'bar'];
   if (chain === undefined || symptom === undefined) return null;
   return (
     <Button
       ref={isBar ? reserveHeight : undefined}
-      className={isBar ? css.bar : css.problems}
+      className={{ bar: css.bar, corner: css.problems, inline: css.inline }[look]}
       onClick={() => openDiagnosis(session, symptom.subject)}
     >
       <StatusShape status="failed" />

@@ -29,6 +29,7 @@ export function GlossaryTooltip() {
   const [shown, setShown] = useState<Shown | null>(null);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
+    let pointed: EventTarget | null = null;
     const hide = () => {
       clearTimeout(timer);
       setShown(null);
@@ -38,9 +39,18 @@ export function GlossaryTooltip() {
       const found = termUnder(event.target, find);
       if (found !== null) timer = setTimeout(() => setShown(found), afterMs);
     };
-    const over = (event: PointerEvent) => event.pointerType === 'mouse' && show(event, SHOWN_AFTER_MS);
+    // The browser also reports a term that has moved under a resting pointer, but only as `pointerover`.
+    const move = (event: PointerEvent) => {
+      if (event.pointerType === 'mouse' && event.target !== pointed) show(event, SHOWN_AFTER_MS);
+      pointed = event.target;
+    };
+    const over = ({ pointerType }: PointerEvent) => {
+      pointed = null;
+      if (pointerType === 'mouse') hide();
+    };
     const up = (event: PointerEvent) => event.pointerType !== 'mouse' && show(event, 0);
     document.addEventListener('pointerover', over);
+    document.addEventListener('pointermove', move);
     document.addEventListener('pointerup', up);
     document.addEventListener('pointerdown', hide);
     document.addEventListener('keydown', hide);
@@ -48,6 +58,7 @@ export function GlossaryTooltip() {
     return () => {
       clearTimeout(timer);
       document.removeEventListener('pointerover', over);
+      document.removeEventListener('pointermove', move);
       document.removeEventListener('pointerup', up);
       document.removeEventListener('pointerdown', hide);
       document.removeEventListener('keydown', hide);
