@@ -11,10 +11,11 @@ import {
   rightOf,
 } from '../../diagram/geometry.ts';
 import { outcomeMark } from '../../forms/parts/marks.ts';
-import { code, GROUND, INK, QUIET, surface, tint, TONES } from '../../shapes/basics.ts';
+import { code, GROUND, INK, surface, TONES } from '../../shapes/basics.ts';
 import { type Anchor, ANCHORS, type Sketch, type Turn } from '../../shapes/sketch.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
+import { tubeWires } from '../../shapes/tube.ts';
 import { REQUEST_COLOUR } from '../parts/trails.ts';
 
 /** A trail. Without a verb it has no label. */
@@ -166,12 +167,8 @@ export function drawPath(sketch: Sketch, path: Path, lane: number, stops: readon
     const [first = [], ...rest] = piecesOf(sketch, lane, rects, end, { offset: 0, margin: 0 });
     const points = [first[0] as Point, ...(rest.at(-1) ?? first).slice(1)];
     const span = path.request && { span: spanOfLeg(path.request) };
-    sketch.wire('tube', points, { colour: QUIET, width: tubeWidthOf(sketch), ...span });
-    sketch.wire('tube:inside', points, {
-      colour: tint(QUIET, 0.07),
-      width: tubeWidthOf(sketch) - 3,
-      ...span,
-    });
+    for (const wire of tubeWires('tube', points, tubeWidthOf(sketch)))
+      sketch.wire(wire.id, points, { ...wire, ...span });
   }
   drawFlows(sketch, path, (offset) => piecesOf(sketch, lane, rects, end, { offset, margin }));
   for (const { id, box, at } of stops) sketch.label(id, box, at);
