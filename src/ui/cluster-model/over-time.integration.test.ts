@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { exhibitSourcesOf } from '../lesson-state/exhibit-sources.ts';
 import { openStoryHarness } from '../narration/story/testing/story-harness.ts';
-import { podRevisionAt } from './pods/pod-revision.ts';
+import { Snapshot } from './objects/snapshot.ts';
+import { podRevisionIn } from './pods/pod-revision.ts';
 import { nodeOf, podView } from './pods/pod-view.ts';
 import { volumeMovesBetween, volumesAt } from './pods/volumes.ts';
 
@@ -19,7 +20,12 @@ test('Pods show a revision once their Deployment has two, and the image if that 
   const { trace, run, pods } = cluster();
   const revisions = () =>
     pods()
-      .map(({ key, object }) => podRevisionAt(trace, trace.frontierUs, podView(key, object, undefined, true)))
+      .map(({ key, object }) =>
+        podRevisionIn(
+          new Snapshot(trace, trace.frontierUs, [], new Set()),
+          podView(key, object, undefined, true),
+        ),
+      )
       .toSorted((a, b) => (a?.number ?? 0) - (b?.number ?? 0));
   run('kubectl create deployment web --image=nginx:1.27', 8);
   expect(revisions()).toEqual([null]);

@@ -129,7 +129,7 @@ export function Picture({ shown, story, actions, visible, replaced, onSelectedAt
       )}
       {scene && !('wires' in scene.placed) && (
         <>
-          {flights && <LiveMotion plan={flights} routes={scene.routes} />}
+          {flights && <LiveMotion plan={flights} drawn={scene} />}
           <Trails story={story} drawn={scene} />
           <Messages routes={scene.routes} story={story} onSelectedAt={onSelectedAt} />
         </>

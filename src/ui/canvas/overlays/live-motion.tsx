@@ -1,87 +1,27 @@
-/** What moves by itself in Live: the user's objects, and a sample of the requests. */
-import { useMemo } from 'react';
-import { glide, ramp } from '../../diagram/easing.ts';
+/** What moves by itself in Live: the user's objects and API requests, and a sample of the traffic. */
+import { ramp } from '../../diagram/easing.ts';
 import { routeThrough, withoutRepeats } from '../../diagram/route.ts';
+import { useText } from '../../kit/i18n.ts';
 import { useAtPlayhead, useSession } from '../../session/hooks.ts';
-import { useAppColours } from '../../widgets/objects/app-colour.ts';
-import { shortName } from '../../widgets/objects/short-name.ts';
-import { type Flight, FLIGHT_IN_US, type FlightPlan } from '../../cluster-model/messages/flights.ts';
+import type { FlightPlan } from '../../cluster-model/messages/flights.ts';
 import { REQUEST_IN_US, requestsAt, type SampledRequest } from '../../cluster-model/traffic/requests.ts';
-import { APISERVER, ETCD } from '../../cluster-model/components/topology.ts';
-import { LiveWebhookLeg } from './webhook/live.tsx';
-import { WireView } from '../frame-view.tsx';
+import { FrameView } from '../frame-view.tsx';
+import type { ClusterFrame } from '../../pictures/cluster/layout/cluster-layout.ts';
 import type { Routes } from '../../pictures/cluster/layout/routes.ts';
+import { liveFrameOf, liveStateAt } from '../../pictures/cluster/messages/live-frame.ts';
 import { packetBox } from '../../shapes/cargo.ts';
-import { CentredBox, RecordCargo, TagCargo } from './cargo-view.tsx';
+import { CentredBox } from './cargo-view.tsx';
 import { Fade, Place } from './place.tsx';
-
-/** No trail crosses a record. */
-const LAYERS = ['trails', 'cargo'] as const;
-
-function Cargo({
-  flight: { cargo, objectKind, name, from, patch },
-  colour,
-}: {
-  readonly flight: Flight;
-  readonly colour: string;
-}) {
-  if (cargo.kind === 'binding') return <TagCargo text={cargo.node} colour="var(--now)" />;
-  if (cargo.kind === 'status') return <TagCargo text={cargo.word} colour={`var(--st-${cargo.status})`} />;
-  return (
-    <>
-      <RecordCargo kind={objectKind} name={name} colour={colour} isCopy={from === ETCD} />
-      {patch && <TagCargo y={40} text={shortName(patch, 24)} colour="var(--own)" />}
-      {cargo.kind === 'delete' && <TagCargo y={-37} text="DELETE" colour="var(--st-terminating)" />}
-    </>
-  );
-}
-
-interface MotionProps {
-  readonly routes: Routes;
-  readonly us: number;
-}
-
-function FlyingObject({
-  flight,
-  routes,
-  us,
-  layer,
-}: MotionProps & { readonly flight: Flight; readonly layer: (typeof LAYERS)[number] }) {
-  const { to, startUs, cargo } = flight;
-  const from = flight.isAdmitted ? APISERVER : flight.from;
-  const colour = useAppColours()(flight.app);
-  const points = useMemo(() => routes.viaHub(from, to), [routes, from, to]);
-  const route = useMemo(() => routeThrough(points), [points]);
-  const progress = (us - startUs) / FLIGHT_IN_US;
-  const share = glide(progress, 0, 1);
-  if ('uid' in cargo)
-    return (
-      layer === 'cargo' && (
-        <LiveWebhookLeg leg={cargo} {...{ from, routes, progress }}>
-          <Cargo flight={flight} colour={colour} />
-        </LiveWebhookLeg>
-      )
-    );
-  return (
-    <Fade opacity={ramp(progress, 0, 0.12) * ramp(progress, 1, 0.88)}>
-      {layer === 'trails' ? (
-        <WireView
-          wire={{ id: flight.key, points, colour, width: 3, drawn: share, isDotted: from === ETCD }}
-        />
-      ) : (
-        <Place at={route.at(share)}>
-          <Cargo flight={flight} colour={colour} />
-        </Place>
-      )}
-    </Fade>
-  );
-}
 
 function FlyingRequest({
   request: { stops, atUs, isDelivered },
   routes,
   us,
-}: MotionProps & { readonly request: SampledRequest }) {
+}: {
+  readonly request: SampledRequest;
+  readonly routes: Routes;
+  readonly us: number;
+}) {
   const points = withoutRepeats(stops.slice(1).flatMap((stop, i) => routes.between(stops[i] ?? stop, stop)));
   if (points.length < 2) return null;
   const progress = (us - atUs) / REQUEST_IN_US;
@@ -94,23 +34,18 @@ function FlyingRequest({
   );
 }
 
-export function LiveMotion({ plan, routes }: { readonly plan: FlightPlan; readonly routes: Routes }) {
-  const { trace } = useSession();
+export function LiveMotion({ plan, drawn }: { readonly plan: FlightPlan; readonly drawn: ClusterFrame }) {
+  const t = useText();
+  const { trace, playhead } = useSession();
   // It renders only while something moves.
-  const us = useAtPlayhead((_, now) => (plan.at(now).length + requestsAt(trace, now).length > 0 ? now : -1));
-  if (us < 0) return null;
+  const state = useAtPlayhead((_, now) => (requestsAt(trace, now).length > 0 ? now : liveStateAt(plan, now)));
+  if (state === '') return null;
+  const { us } = playhead;
   return (
-    <g data-live-motion>
-      {LAYERS.map((layer) =>
-        plan
-          .at(us)
-          .map(
-            (flight) =>
-              flight.startUs <= us && <FlyingObject key={flight.id} {...{ flight, routes, us, layer }} />,
-          ),
-      )}
+    <g data-live-motion aria-hidden>
+      <FrameView frame={liveFrameOf({ ...drawn, trace, t }, plan, us)} />
       {requestsAt(trace, us).map((request) => (
-        <FlyingRequest key={request.id} {...{ request, routes, us }} />
+        <FlyingRequest key={request.id} routes={drawn.routes} {...{ request, us }} />
       ))}
     </g>
   );

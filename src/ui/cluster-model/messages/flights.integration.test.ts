@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openStoryHarness } from '../../narration/story/testing/story-harness.ts';
-import { FLIGHT_IN_US, type Flight, FlightPlan } from './flights.ts';
+import { type Flight, FlightPlan } from './flights.ts';
 import { topologyOf } from '../components/topology.ts';
 
 const SECOND_IN_US = 1_000_000;
@@ -43,7 +43,7 @@ test('a Deployment travels to its node one step after another, and a deletion fo
   ]);
   const pod = flights.filter(({ objectKind }) => objectKind === 'Pod');
   for (const [i, flight] of pod.slice(1).entries())
-    expect(flight.startUs).toBeGreaterThanOrEqual((pod[i]?.startUs ?? 0) + FLIGHT_IN_US);
+    expect(flight.startUs).toBeGreaterThanOrEqual(pod[i]?.endUs ?? 0);
   expect(watch(8, 'kubectl scale deployment shop --replicas=0').map(describe)).toEqual([
     'Deployment record: kubectl > etcd',
     'Deployment record: etcd > kube-controller-manager',
@@ -52,7 +52,7 @@ test('a Deployment travels to its node one step after another, and a deletion fo
   ]);
 });
 
-test('an idle cluster and a read move nothing', () => {
+test('an idle cluster and a read move no record', () => {
   const { watch } = openCluster();
   watch(5);
   expect(watch(20, 'kubectl get pods -A')).toEqual([]);

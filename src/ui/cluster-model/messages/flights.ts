@@ -1,6 +1,7 @@
 /**
  * What moves in Live. A write takes milliseconds, so each step of the user's own objects is shown slowed down, in the
- * order of its causes. The plan depends only on the trace, so a frame depends only on the playhead.
+ * order of its causes. Everything passes kube-apiserver, so one motion plays at a time, and siblings share theirs.
+ * The plan depends only on the trace, so a frame depends only on the playhead.
  */
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { printedPodStatus } from '../../../kube/pods/pod-status.ts';
@@ -20,15 +21,22 @@ import {
   cardOfNode,
   CONTROLLERS,
   ETCD,
+  isNodeCard,
   isOwnCard,
   KUBECTL,
   SCHEDULER,
 } from '../components/topology.ts';
 import { programWriteOf } from '../../trace/program-writes.ts';
+import type { Call } from './calls.ts';
+import { ClientCalls, type Stream } from './client-calls.ts';
 
 export const FLIGHT_IN_US = 440_000;
+const ROUND_TRIP_IN_US = 3 * FLIGHT_IN_US;
 const RECORDED_WITHIN_IN_US = 20_000;
-const STAGGER_IN_US = 150_000;
+/** A sibling that comes this late still joins a motion. */
+const JOINS_WITHIN_IN_US = 200_000;
+/** A motion that has waited longer plays twice as fast. A Deployment's first Pod just does not. */
+const HURRY_AFTER_IN_US = 6.2 * FLIGHT_IN_US;
 /** A flight that would wait longer is left out, so that the picture stays current. */
 const WAIT_MAX_IN_US = LIVE_MOTION_IN_US - FLIGHT_IN_US;
 
@@ -44,11 +52,20 @@ export type Cargo =
   | { readonly kind: 'binding'; readonly node: string }
   | { readonly kind: 'status'; readonly word: string; readonly status: Status };
 
-export interface Flight {
+export interface Span {
+  readonly startUs: number;
+  readonly endUs: number;
+}
+
+/** A request that writes nothing, and its response. */
+export interface RoundTrip extends Span {
+  readonly call: Call;
+}
+
+export interface Flight extends Span {
   readonly id: number;
   /** When it really happened. */
   readonly atUs: number;
-  readonly startUs: number;
   /** Cards. Except on a detour, one of them is etcd: a write goes there, and a watch event comes from there. */
   readonly from: string;
   readonly to: string;
@@ -67,6 +84,8 @@ const CARD_OF_MANAGER: Readonly<Record<string, string>> = {
   'kube-controller-manager': CONTROLLERS,
   'kube-scheduler': SCHEDULER,
 };
+/** Stands for all of the user's controllers. */
+const OWN = 'own';
 const STARTING = new Set(['Pending', 'ContainerCreating', 'PodInitializing']);
 const BOOKKEEPING = new Set(['Event', 'Lease', 'EndpointSlice', 'Endpoints', 'ControllerRevision']);
 
@@ -111,6 +130,13 @@ function watcherOf({ cargo, from }: Flight, object: KubeObject): string | undefi
   return nodeNameOf(object) === '' ? SCHEDULER : cardOfNode(nodeNameOf(object));
 }
 
+/** Flights in the same lane can share a motion. All nodes count as one place. */
+function laneOf({ id, from, to, cargo, objectKind }: Omit<Flight, keyof Span>): string {
+  const places = [from, to].map((card) => (isNodeCard(card) ? 'nodes' : card));
+  const subject = 'uid' in cargo ? id : cargo.kind === 'status' ? cargo.word : from !== KUBECTL && objectKind;
+  return [...places, cargo.kind, subject].join();
+}
+
 export class FlightPlan {
   /** In the order of `atUs`. */
   readonly #flights: Flight[] = [];
@@ -118,34 +144,60 @@ export class FlightPlan {
   readonly #awaited = new Map<string, { readonly write: Flight; readonly watcher: string }>();
   /** By object key: the last write that a controller of the user's may yet get a watch event for. */
   readonly #news = new Map<string, Flight>();
-  /** By object key: such an event that came first, from another kube-apiserver. */
+  /** By object key and card: a watch event that came before its write was recorded, from another kube-apiserver. */
   readonly #heard = new Map<string, HopEvent>();
   /** By object key or card: when the last flight arrives. */
   readonly #arrivalsUs = new Map<string, number>();
-  readonly #departuresUs = new Map<string, number>();
+  /** By lane: the last motion. */
+  readonly #motions = new Map<string, Span>();
+  readonly #roundTrips: RoundTrip[] = [];
   /** By object key: the request that has been shown waiting for a webhook. */
   readonly #admitted = new Map<string, { readonly exchange: number; readonly patch?: string | undefined }>();
   readonly #trace: TraceWindow;
   readonly #cardOf: (part: string) => string | undefined;
+  #calls: ClientCalls;
+  /** When the last motion ends. */
+  #freeAtUs = 0;
   #cuts = -1;
   #read = 0;
 
   constructor(trace: TraceWindow, cardOf: (part: string) => string | undefined) {
     this.#trace = trace;
     this.#cardOf = cardOf;
+    this.#calls = this.#newCalls();
   }
 
   /** The flights that have happened and have not arrived yet, including those that wait for their turn. */
   at(us: number): readonly Flight[] {
     this.#readUpTo(us);
     const upTo = (atUs: number) => countUpTo(this.#flights, atUs, (flight) => flight.atUs);
-    return this.#flights
-      .slice(upTo(us - LIVE_MOTION_IN_US), upTo(us))
-      .filter(({ startUs }) => us < startUs + FLIGHT_IN_US);
+    return this.#flights.slice(upTo(us - LIVE_MOTION_IN_US), upTo(us)).filter(({ endUs }) => us < endUs);
+  }
+
+  roundTripAt(us: number): RoundTrip | undefined {
+    this.#readUpTo(us);
+    const last = this.#roundTrips[countUpTo(this.#roundTrips, us, ({ startUs }) => startUs) - 1];
+    return last && us < last.endUs ? last : undefined;
+  }
+
+  streamsAt(us: number): readonly Stream[] {
+    this.#readUpTo(us);
+    return this.#calls.streamsAt(us);
+  }
+
+  #newCalls(): ClientCalls {
+    return new ClientCalls(this.#trace, (call, atUs) => {
+      const startUs = Math.max(atUs, this.#freeAtUs);
+      // A loop of queries must not hold up the writes.
+      const isQueued = (this.#roundTrips.at(-1)?.startUs ?? 0) > atUs;
+      if (isQueued || startUs - atUs > LIVE_MOTION_IN_US - ROUND_TRIP_IN_US) return;
+      this.#freeAtUs = startUs + ROUND_TRIP_IN_US;
+      this.#roundTrips.push({ call, startUs, endUs: this.#freeAtUs });
+    });
   }
 
   #readUpTo(us: number): void {
-    const { foreground, cuts, frontierUs } = this.#trace;
+    const { events, cuts, frontierUs } = this.#trace;
     if (cuts !== this.#cuts) {
       for (const known of [
         this.#awaited,
@@ -153,18 +205,24 @@ export class FlightPlan {
         this.#heard,
         this.#admitted,
         this.#arrivalsUs,
-        this.#departuresUs,
+        this.#motions,
       ])
         known.clear();
-      [this.#cuts, this.#read, this.#flights.length] = [cuts, 0, 0];
+      [this.#cuts, this.#read, this.#freeAtUs, this.#calls] = [cuts, 0, 0, this.#newCalls()];
+      [this.#flights.length, this.#roundTrips.length] = [0, 0];
     }
-    const end = countUpTo(foreground, Math.min(us, frontierUs - 1), ({ atUs }) => atUs);
+    const untilUs = Math.min(us, frontierUs - 1);
+    const end = countUpTo(events, untilUs, ({ atUs }) => atUs);
     for (; this.#read < end; this.#read += 1) {
-      const event = foreground[this.#read] as TraceEvent;
+      const event = events[this.#read] as TraceEvent;
+      // A timeout or a probe can end a request, and what they cause is background.
+      this.#calls.read(event);
+      if (event.background) continue;
       if (event.kind === 'object') this.#readWrite(event);
       else if (event.kind === 'hop' && event.role === 'event') this.#readWatchEvent(event);
       else if (event.kind === 'note') this.#readWebhookNote(event);
     }
+    this.#calls.advanceTo(untilUs);
   }
 
   #readWebhookNote({ id, atUs, code, params }: NoteEvent): void {
@@ -220,11 +278,12 @@ export class FlightPlan {
     const { key, from, cargo } = write;
     const watcher = watcherOf(write, object);
     if (watcher) this.#awaited.set(key, { write, watcher });
-    if (isOwnCard(from) || (cargo.kind !== 'record' && cargo.kind !== 'delete')) return;
-    this.#news.set(key, write);
-    const heard = this.#heard.get(key);
-    if (heard && write.atUs - heard.atUs < RECORDED_WITHIN_IN_US)
-      this.#readWatchEvent({ ...heard, atUs: write.atUs });
+    if (!isOwnCard(from) && (cargo.kind === 'record' || cargo.kind === 'delete')) this.#news.set(key, write);
+    for (const card of [OWN, watcher]) {
+      const heard = this.#heard.get(`${key} ${card}`);
+      if (heard && write.atUs - heard.atUs < RECORDED_WITHIN_IN_US)
+        this.#readWatchEvent({ ...heard, atUs: write.atUs });
+    }
   }
 
   /** The user's controller is recognized by its request, because it chooses its manager's name. */
@@ -240,7 +299,7 @@ export class FlightPlan {
   /** Which watch event matters to a real program is known only once it writes. */
   #addPrompt(
     request: NoteEvent | undefined,
-    flight: Omit<Flight, 'id' | 'startUs' | 'from' | 'cargo'>,
+    flight: Omit<Flight, keyof Span | 'id' | 'from' | 'cargo'>,
   ): void {
     if (request?.params['prompt'] === flight.key)
       this.#add({ ...flight, id: request.id, from: ETCD, cargo: { kind: 'record' } });
@@ -248,12 +307,15 @@ export class FlightPlan {
 
   #readWatchEvent(hop: HopEvent): void {
     const { id, atUs, subject, to } = hop;
-    const isOwn = isOwnCard(this.#cardOf(to));
-    const news = isOwn ? this.#news.get(subject) : undefined;
-    if (news) this.#heard.delete(subject);
-    else if (isOwn) this.#heard.set(subject, hop);
+    const card = this.#cardOf(to);
+    const hearer = `${subject} ${isOwnCard(card) ? OWN : card}`;
+    const news = isOwnCard(card) ? this.#news.get(subject) : undefined;
     const awaited = news ? { write: news, watcher: to } : this.#awaited.get(subject);
-    if (awaited === undefined || awaited.watcher !== this.#cardOf(to)) return;
+    if (awaited === undefined || awaited.watcher !== card) {
+      this.#heard.set(hearer, hop);
+      return;
+    }
+    this.#heard.delete(hearer);
     (news ? this.#news : this.#awaited).delete(subject);
     const cargo = { kind: awaited.write.cargo.kind === 'delete' ? 'delete' : 'record' } as const;
     this.#add({
@@ -268,21 +330,29 @@ export class FlightPlan {
     });
   }
 
-  #add(planned: Omit<Flight, 'startUs'>): Flight | undefined {
+  #add(planned: Omit<Flight, keyof Span>): Flight | undefined {
     const { atUs, key, from, to } = planned;
-    const lane = `${from} ${to}`;
-    const startUs = Math.max(
-      atUs,
+    const readyUs = Math.max(
+      atUs - JOINS_WITHIN_IN_US,
       this.#arrivalsUs.get(key) ?? 0,
       // What a controller writes follows from what it has seen.
       from === CONTROLLERS || isOwnCard(from) ? (this.#arrivalsUs.get(from) ?? 0) : 0,
-      (this.#departuresUs.get(lane) ?? -STAGGER_IN_US) + STAGGER_IN_US,
     );
-    if (startUs - atUs > WAIT_MAX_IN_US) return undefined;
-    const flight = { ...planned, startUs };
+    const last = this.#motions.get(laneOf(planned));
+    const span = last && last.startUs >= readyUs ? last : this.#nextMotion(atUs);
+    if (span === undefined) return undefined;
+    const flight = { ...planned, ...span };
     this.#flights.push(flight);
-    this.#departuresUs.set(lane, startUs);
-    for (const place of [key, to]) this.#arrivalsUs.set(place, startUs + FLIGHT_IN_US);
+    this.#motions.set(laneOf(planned), span);
+    for (const place of [key, to])
+      this.#arrivalsUs.set(place, Math.max(span.endUs, this.#arrivalsUs.get(place) ?? 0));
     return flight;
+  }
+
+  #nextMotion(atUs: number): Span | undefined {
+    const startUs = Math.max(atUs, this.#freeAtUs);
+    if (startUs - atUs > WAIT_MAX_IN_US) return undefined;
+    this.#freeAtUs = startUs + FLIGHT_IN_US / (startUs - atUs > HURRY_AFTER_IN_US ? 2 : 1);
+    return { startUs, endUs: this.#freeAtUs };
   }
 }

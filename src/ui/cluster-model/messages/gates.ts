@@ -6,6 +6,20 @@ import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { StoryFrame } from '../steps/story-frame.ts';
 import { viewStateDetailOf } from '../components/view-state-detail.ts';
 
+/** How many gates a request has passed in each stage. A half means that it is at the next one. */
+export const GATES_PASSED: Readonly<Record<string, number>> = {
+  authentication: 0.5,
+  audit: 1,
+  'priority-and-fairness': 1,
+  authorization: 1.5,
+  'decode-and-default': 2,
+  'mutating-admission': 2.5,
+  validation: 2.5,
+  'validating-admission': 2.5,
+  registry: 3,
+  etcd: 3,
+};
+
 /** With each of these stages, the request moves on past this many gates. */
 const STOPS: Readonly<Record<string, number>> = {
   authentication: 0,

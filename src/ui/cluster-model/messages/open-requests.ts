@@ -96,6 +96,13 @@ function overReader(trace: TraceWindow): (hop: HopEvent, us: number) => boolean 
   };
 }
 
+/** Whether a request, or the stream that it has opened, ends with this event. */
+export function endsRequest(event: TraceEvent, request: HopEvent): boolean {
+  if (event.kind === 'hop' && event.role === 'answer') return event.exchange === request.id;
+  const end = event.kind === 'note' ? endOfNote(event) : endOfHop(event);
+  return end?.pair === pairOf(request.from, request.to) && (end.label === '' || end.label === request.label);
+}
+
 function byPair(all: readonly End[]): Map<string, readonly End[]> {
   const ends = new Map<string, End[]>();
   for (const end of all) {

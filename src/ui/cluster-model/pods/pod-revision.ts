@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { revisionOf } from '../../../kube/pods/rolling-update.ts';
 import type { ReplicaSet } from '../../../kube/types/workload.ts';
-import type { TraceWindow } from '../../trace/trace-window.ts';
+import type { Snapshot } from '../objects/snapshot.ts';
 import type { PodView } from './pod-view.ts';
 
 export interface PodRevision {
@@ -14,18 +14,16 @@ export interface PodRevision {
 
 const imageOf = (set: KubeObject): string =>
   (set as ReplicaSet).spec.template?.spec?.containers[0]?.image ?? '';
-const ownerOf = ({ metadata }: KubeObject): string | undefined => metadata.ownerReferences?.[0]?.uid;
 
 /** Null unless its Deployment has several revisions. */
-export function podRevisionAt(trace: TraceWindow, us: number, { owner, app }: PodView): PodRevision | null {
+export function podRevisionIn(cluster: Snapshot, { owner, app }: PodView): PodRevision | null {
   if (!owner.startsWith('ReplicaSet/')) return null;
-  const prefix = `replicasets.apps/${app.namespace}/`;
-  const own = trace.objectAt(owner.replace('ReplicaSet/', prefix), us)?.object as KubeObject | undefined;
-  if (own === undefined || ownerOf(own) === undefined) return null;
-  const sets = trace
-    .objectsAt(us, prefix + app.name)
-    .map(({ object }) => object as KubeObject)
-    .filter((set) => ownerOf(set) === ownerOf(own));
+  const own = cluster.get(owner.replace('ReplicaSet/', `replicasets.apps/${app.namespace}/`));
+  const deployment = own && cluster.ownerOf(own);
+  if (own === undefined || deployment === undefined) return null;
+  const sets = cluster
+    .dependentsOf(deployment.object)
+    .flatMap(({ object }) => (object.kind === 'ReplicaSet' ? [object] : []));
   if (sets.length < 2) return null;
   return {
     number: revisionOf(own),

@@ -22,6 +22,13 @@ import { recordBox } from '../records/record.ts';
 /** Raft's links run below the members. */
 export const RAFT_LANE_HEIGHT = 18;
 
+/** An app's tree during a rollout: a Deployment, two ReplicaSets and their Pods. */
+const TREE_HEIGHT = 170;
+
+/** Its tree grows and shrinks while controllers act on it. */
+export const ownsPods = ({ kind, children }: RecordView): boolean =>
+  children.length > 0 || /^(?:Deployment|ReplicaSet|StatefulSet|DaemonSet|Job|CronJob)$/.test(kind);
+
 const FOLDS: readonly TreeFold[] = [
   { namedMax: 5, cards: 'all', opens: true },
   { namedMax: 5, cards: 'single' },
@@ -33,6 +40,13 @@ const FOLDS: readonly TreeFold[] = [
   { namedMax: 2, cards: 'all', drops: 'all', isIndented: true },
   { namedMax: 2, cards: 'none', drops: 'all' },
 ];
+
+/** Pods come and go throughout a rollout, so they stay sheets instead of getting their lines back in between. */
+const isSteady = ({ cards, namedMax, drops }: TreeFold, records: readonly RecordView[]): boolean =>
+  cards === 'none' &&
+  (namedMax === 0 ||
+    drops !== undefined ||
+    records.every(({ children }) => children.filter(({ kind }) => kind === 'ReplicaSet').length < 2));
 
 /** The least that is drawn of the latest command. */
 const firstSubject = (records: readonly RecordView[]): Box =>
@@ -120,6 +134,8 @@ export function etcdCard(view: EtcdView, style: CardStyle, room: Size): Box {
         ),
     );
   };
+  // Around a tree that changes, everything keeps one form.
+  const isChanging = !hasSubjects && records.some(ownsPods);
   const sizes = hasSubjects
     ? [scale, { ...scale, label: SMALL.label, lettersMax: 18 }]
     : [MEDIUM, SMALL, { ...SMALL, lettersMax: 14 }];
@@ -129,18 +145,23 @@ export function etcdCard(view: EtcdView, style: CardStyle, room: Size): Box {
       : hasSubjects
         ? sizes.flatMap((size) => FOLDS.map((fold) => recordTree(records, fold, size, MOVED_AT)))
         : [
-            ...FOLDS.slice(2).flatMap((fold) =>
-              sizes.map((size) => recordTree(records, fold, size, MOVED_AT)),
-            ),
+            ...FOLDS.slice(2)
+              .filter((fold) => !isChanging || isSteady(fold, records))
+              .flatMap((fold) =>
+                sizes.slice(Number(isChanging)).map((size) => recordTree(records, fold, size, MOVED_AT)),
+              ),
             firstSubject(records),
           ];
-  const lists = hasSubjects && !toggle.isOn ? [] : appForms(view, scale, width);
+  const possible = hasSubjects && !toggle.isOn ? [] : appForms(view, scale, width);
+  const leavesRoom = (list: Box) =>
+    card(undefined, list).height + TREE_HEIGHT <= room.height && list.width <= width;
+  const lists = isChanging ? [possible.find(leavesRoom) ?? possible.at(-1)] : possible;
   const folded = toggle.isOn ? lists[0] : undefined;
   // The tree of the only app needs no list above it.
   const isAlone =
     apps.length === 1 &&
     apps[0]?.namespace === 'default' &&
-    flatten(records).some(({ kind }) => kind === 'Pod');
+    (isChanging || flatten(records).some(({ kind }) => kind === 'Pod'));
   const forms = [
     ...(isAlone ? trees.map((tree) => [tree, row({})] as const) : []),
     ...trees.flatMap((tree) => lists.map((list) => [tree, list] as const)),

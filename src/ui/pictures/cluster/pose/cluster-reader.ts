@@ -9,7 +9,13 @@ import { podGrouper, type PodsByNode } from '../../../cluster-model/pods/pod-gro
 import { sceneTrafficAt } from '../../../cluster-model/traffic/services.ts';
 import type { StepCards } from '../../../cluster-model/steps/story-frame.ts';
 import { cardsOfKey, FOLDED, lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
-import { APISERVER, ETCD, isNodeCard, type Topology } from '../../../cluster-model/components/topology.ts';
+import {
+  APISERVER,
+  ETCD,
+  isNodeCard,
+  KUBECTL,
+  type Topology,
+} from '../../../cluster-model/components/topology.ts';
 import type { ClusterPose } from '../../../shapes/poses/cluster-pose.ts';
 import { Snapshot } from '../../../cluster-model/objects/snapshot.ts';
 import { timeStripOf } from '../../../cluster-model/history/read-strip.ts';
@@ -59,6 +65,12 @@ function stripOf(moment: Moment): TimeStrip | undefined {
   return strip?.lanes.some(({ spans }) => spans.some(({ kind }) => kind === 'wait')) ? strip : undefined;
 }
 
+/** A rollback changes only existing ReplicaSets, which has no flight of its own. */
+function withheldBy(trace: TraceWindow, { key, objectKind, atUs }: Flight): readonly string[] {
+  const prefix = `${key.replace('deployments', 'replicasets')}-`;
+  return [key, ...(objectKind === 'Deployment' ? trace.objectsAt(atUs, prefix).map((set) => set.key) : [])];
+}
+
 /** Keeps the objects for as long as none of those that are drawn changes. */
 function objectReader(trace: TraceWindow) {
   const group = podGrouper();
@@ -74,7 +86,11 @@ function objectReader(trace: TraceWindow) {
       trace.hasWriteBetween(lastEpoch, epoch, (key) => !ROUTINE.test(key) || kept.includes(key))
     ) {
       const versions = new Map(
-        writes.toReversed().map(({ key, atUs }) => [key, trace.objectAt(key, atUs - 1)]),
+        writes
+          .toReversed()
+          .flatMap((write) =>
+            withheldBy(trace, write).map((key) => [key, trace.objectAt(key, write.atUs - 1)] as const),
+          ),
       );
       const present = [
         ...trace
@@ -110,13 +126,11 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
     const viewing = viewingFor(given, focus);
     const unfolded = focus?.unfolded ?? FOLDED;
     const isDirected = focus?.step.subjects !== undefined;
+    const writes = flights.filter(({ to }) => to === ETCD);
+    const storedUs = (writes.find(({ from }) => from === KUBECTL)?.atUs ?? us + 1) - 1;
     // A replay is about its own command, even if that writes nothing.
-    const latest = isDirected || focus?.step.title ? [] : latestAt(us);
-    const { cluster, pods } = objectsAt(
-      us,
-      [...unfolded.records, ...latest],
-      flights.filter(({ to }) => to === ETCD),
-    );
+    const latest = isDirected || focus?.step.title ? [] : latestAt(storedUs);
+    const { cluster, pods } = objectsAt(us, [...unfolded.records, ...latest], writes);
     const awaited = new Set(
       flights.flatMap(({ to, key, cargo }) =>
         isNodeCard(to) && cargo.kind === 'record' && cluster.index.get<Pod>(key)?.status?.phase === 'Pending'

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../../kube/json/value.ts';
 import { programOfPart } from '../../../../protocol/external-program.ts';
 import { startsWithHelm } from '../../../../protocol/helm.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
+import { GATES_PASSED } from '../../../cluster-model/messages/gates.ts';
 import { CONTROLLER_STATUS, controllerDetailAt, controllerStateOf } from '../../../trace/js-controller.ts';
 import { clientsAt, isSending } from '../../../trace/traffic/responses.ts';
 import { shownPartAt } from '../../../cluster-model/components/card-fault.ts';
@@ -36,20 +37,6 @@ import { waitingPodsOf } from './pods.ts';
 
 const LOOPS = ['deployment', 'replicaset', 'statefulset', 'daemonset', 'job'];
 const COMMAND_LENGTH_MAX = 128;
-
-/** How many gates a request has passed in each stage. A half means that it is at the next one. */
-const GATES_PASSED: Readonly<Record<string, number>> = {
-  authentication: 0.5,
-  audit: 1,
-  'priority-and-fairness': 1,
-  authorization: 1.5,
-  'decode-and-default': 2,
-  'mutating-admission': 2.5,
-  validation: 2.5,
-  'validating-admission': 2.5,
-  registry: 3,
-  etcd: 3,
-};
 
 export const componentAt = (
   { topology }: Moment,

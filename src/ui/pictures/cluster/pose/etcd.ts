@@ -6,6 +6,7 @@ import { endsOfFault } from '../../../../protocol/fault.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { SHAPE_IDS } from '../../../narration/direction.ts';
+import { ownsPods } from '../../../shapes/control-plane/etcd-card.ts';
 import { objectStatus } from '../../../widgets/objects/object-status.ts';
 import {
   type EtcdMemberState,
@@ -142,8 +143,7 @@ function contentsOf(moment: Moment, apps: readonly AppView[]): Pick<EtcdView, 'r
     apps.length > 1 &&
     apps.every(({ namespace }) => namespace === 'default');
   // The shelf says more about a command that wrote many apps than one of their trees would.
-  const isAboutApps =
-    isShelved && !moment.focus && records.filter(({ children }) => children.length > 0).length > 2;
+  const isAboutApps = isShelved && !moment.focus && records.filter(ownsPods).length > 2;
   // The nodes show their own labels, taints and cordons.
   const isAboutNodes = isShelved && !moment.focus && records.every(({ kind }) => kind === 'Node');
   return { isShelved, records: isAboutApps || isAboutNodes ? [] : records };

@@ -16,7 +16,7 @@ import { podFilter } from '../../../cluster-model/pods/pod-filter.ts';
 import type { StoredPod } from '../../../cluster-model/pods/pod-groups.ts';
 import { podInsideAt, podRowAt } from '../../../cluster-model/pods/pod-inside.ts';
 import { tileNameOf } from '../../../cluster-model/pods/pod-names.ts';
-import { type PodRevision, podRevisionAt } from '../../../cluster-model/pods/pod-revision.ts';
+import { type PodRevision, podRevisionIn } from '../../../cluster-model/pods/pod-revision.ts';
 import { podStatusLabel } from '../../../cluster-model/pods/pod-status-label.ts';
 import { isFoldable, type PodView as PrintedPod, shortStatus } from '../../../cluster-model/pods/pod-view.ts';
 import { isNodeCard, type Machine, USERS } from '../../../cluster-model/components/topology.ts';
@@ -158,7 +158,7 @@ export function podReader(
   const revisions = new Map<string, PodRevision | null>();
   const revisionOf = (view: PrintedPod) => {
     const id = view.app.id + view.owner;
-    if (!revisions.has(id)) revisions.set(id, podRevisionAt(trace, us, view));
+    if (!revisions.has(id)) revisions.set(id, podRevisionIn(cluster, view));
     return revisions.get(id) ?? null;
   };
   /** The step's field, or else the status, the responses that it has given to the users, or its revision. */
