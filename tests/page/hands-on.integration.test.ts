@@ -75,11 +75,11 @@ test('the mouse alone submits Pods, adds a node, scales, rolls back and drains',
 test('a Pod is bound by hand, and the kubelet rejects it if it does not fit', async () => {
   const page = await openSampleCluster();
   await buttonOf(page, /^Change the new Pod/).press('Enter');
+  await expect(page.getByRole('group', { name: 'Placement' })).toHaveText(
+    /Spreading node-2.*Bin packing node-3/,
+  );
   await page.getByRole('slider', { name: /^Requests/ }).press('ArrowRight');
   await expect(promptOf(page)).toContainText('cpu: 1250m');
-  await expect(page.getByRole('group', { name: 'Placement' })).toHaveText(
-    /Spreading node-3.*Bin packing node-2/,
-  );
   await page.getByRole('switch', { name: 'Slow motion' }).click();
   await buttonOf(page, /^By hand/).click();
   await buttonOf(page, 'Submit').click();
@@ -105,7 +105,7 @@ test('a Pod that is bound by hand to the best node matches the scheduler’s cho
   await buttonOf(page, 'Close').click();
   await expect(buttonOf(page, /^Change the new Pod/)).toContainText('By hand');
   await buttonOf(page, 'Submit').click();
-  await buttonOf(page, 'Bind to node-3').click();
+  await buttonOf(page, 'Bind to node-2').click();
   await buttonOf(page, 'Skip to result').click();
   await expect(headingOf(page, 'as the scheduler would have')).toBeVisible();
 });
