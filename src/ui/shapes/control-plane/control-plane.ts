@@ -92,13 +92,29 @@ function insetFor(place: Place, { pose: { trails, passage }, scale, isRoomy }: S
 }
 
 /** Without a column of its own, the client appears beside kube-apiserver while it sends. */
-const smallClient = (style: StepStyle): Box =>
+const smallClient = (style: StepStyle, isIcon: boolean): Box =>
   centred(
-    { ...panelOptions('client', cardOf('client', style.pose), style), padding: 4 },
-    bold(elide(style.pose.client.name, 8), SMALL.label),
+    { ...panelOptions('client', cardOf('client', style.pose), style), padding: isIcon ? 2 : 4 },
+    isIcon ? icon('client', 14, INK) : bold(elide(style.pose.client.name, 8), SMALL.label),
   );
 
-/** kube-apiserver is between the labels of its trails. Either component below it folds for the other. */
+/** kube-apiserver between the labels of its trails. In a full row, their margins pay for the client's icon. */
+function middleRow(style: StepStyle): Box {
+  const { pose, isRoomy, isStacked } = style;
+  const has = (wanted: Place) => pose.trails.some(({ place }) => place === wanted);
+  const hasClient = !isRoomy && has('client');
+  const isFull = hasClient && isStacked && (pose.passage !== undefined || has('nodes'));
+  const inset = (place: Place) => row({ width: insetFor(place, style) - (isFull ? 9 : 0) });
+  return row(
+    { grow: pose.passage ? 1 : 0, align: 'stretch' },
+    hasClient && smallClient(style, isFull),
+    inset('client'),
+    apiserverBox(style),
+    inset('nodes'),
+  );
+}
+
+/** Either component below kube-apiserver folds for the other. */
 function compactRows(style: StepStyle): readonly [middle: Box, lower: Box] {
   const { pose, scale, isRoomy } = style;
   const isActive = (id: 'controllers' | 'scheduler') => cardOf(id, pose).emphasis === 'subject';
@@ -111,17 +127,10 @@ function compactRows(style: StepStyle): readonly [middle: Box, lower: Box] {
     isIcon('scheduler', 'controllers'),
   ];
   const [scheduler, inset] = [compactCard('scheduler', style, hidesScheduler), insetFor('nodes', style)];
-  const hasSmallClient = !isRoomy && pose.trails.some(({ place }) => place === 'client');
   // It reaches under kube-apiserver, so that its trails are straight.
   const reach = !hidesScheduler && (isRoomy || isActive('scheduler')) ? inset + 52 : 0;
   return [
-    row(
-      { grow: pose.passage ? 1 : 0, align: 'stretch' },
-      hasSmallClient && smallClient(style),
-      row({ width: insetFor('client', style) }),
-      apiserverBox(style),
-      row({ width: inset }),
-    ),
+    middleRow(style),
     row(
       { id: 'lower', grow: pose.passage ? 0 : 1, gap: scale.gap + 2, align: 'stretch' },
       compactCard('controllers', style, hidesControllers),
