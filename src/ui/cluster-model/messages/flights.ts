@@ -52,7 +52,7 @@ export type Cargo =
   | { readonly kind: 'binding'; readonly node: string }
   | { readonly kind: 'status'; readonly word: string; readonly status: Status };
 
-export interface Span {
+interface Span {
   readonly startUs: number;
   readonly endUs: number;
 }

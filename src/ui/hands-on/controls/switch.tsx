@@ -10,7 +10,7 @@ interface SwitchProps {
   readonly onChange: (isOn: boolean) => void;
 }
 
-export function Switch({ label, hint, isOn, onChange }: SwitchProps) {
+function Switch({ label, hint, isOn, onChange }: SwitchProps) {
   return (
     <button
       type="button"

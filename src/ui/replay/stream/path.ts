@@ -167,8 +167,7 @@ export function drawPath(sketch: Sketch, path: Path, lane: number, stops: readon
     const [first = [], ...rest] = piecesOf(sketch, lane, rects, end, { offset: 0, margin: 0 });
     const points = [first[0] as Point, ...(rest.at(-1) ?? first).slice(1)];
     const span = path.request && { span: spanOfLeg(path.request) };
-    for (const wire of tubeWires('tube', points, tubeWidthOf(sketch)))
-      sketch.wire(wire.id, points, { ...wire, ...span });
+    sketch.wires.push(...tubeWires('tube', points, tubeWidthOf(sketch), span));
   }
   drawFlows(sketch, path, (offset) => piecesOf(sketch, lane, rects, end, { offset, margin }));
   for (const { id, box, at } of stops) sketch.label(id, box, at);

@@ -1,5 +1,6 @@
 /** What moves in Live, frame by frame. */
 import { expect, test } from 'vitest';
+import type { Pod } from '../../../../kube/types/pod.ts';
 import { FlightPlan } from '../../../cluster-model/messages/flights.ts';
 import { topologyOf } from '../../../cluster-model/components/topology.ts';
 import type { Frame, Item } from '../../../diagram/frame.ts';
@@ -157,10 +158,8 @@ test('a watch ends when a probe has made its Pod ready', () => {
 });
 
 test('a stream that cannot reach its node has no tube', () => {
-  const { spec } = trace.objectAt('pods/default/web', trace.frontierUs)?.object as {
-    spec: { nodeName: string };
-  };
-  harness.act({ kind: 'fault', fault: { kind: 'power-off', machine: spec.nodeName } });
+  const pod = trace.objectAt('pods/default/web', trace.frontierUs)?.object as Pod;
+  harness.act({ kind: 'fault', fault: { kind: 'power-off', machine: pod.spec.nodeName ?? '' } });
   const instants = run('kubectl logs web', 35);
   expect(instants.flatMap((us) => plan.streamsAt(us))).toEqual([]);
   expect(instants.some((us) => (plan.roundTripAt(us)?.call.code ?? 0) >= 500)).toBe(true);

@@ -131,7 +131,7 @@ function drawStream(
   if (points.length < 2) return colour;
   const drawn = glide(us, startUs, startUs + OPENING_IN_US);
   const back = glide(us, startUs + OPENING_IN_US, startUs + 2 * OPENING_IN_US);
-  overlay.wires.push(...tubeWires(id, points, TUBE_WIDTH).map((wire) => ({ ...wire, drawn })));
+  overlay.wires.push(...tubeWires(id, points, TUBE_WIDTH, { drawn }));
   if (back > 0)
     overlay.wires.push({
       id: `${id}:flow`,

@@ -71,6 +71,10 @@ function withheldBy(trace: TraceWindow, { key, objectKind, atUs }: Flight): read
   return [key, ...(objectKind === 'Deployment' ? trace.objectsAt(atUs, prefix).map((set) => set.key) : [])];
 }
 
+/** A command becomes the subject only when its write has reached etcd. */
+const storedUpTo = (writes: readonly Flight[], us: number): number =>
+  Math.min(us, ...writes.filter(({ from }) => from === KUBECTL).map(({ atUs }) => atUs - 1));
+
 /** Keeps the objects for as long as none of those that are drawn changes. */
 function objectReader(trace: TraceWindow) {
   const group = podGrouper();
@@ -127,9 +131,8 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
     const unfolded = focus?.unfolded ?? FOLDED;
     const isDirected = focus?.step.subjects !== undefined;
     const writes = flights.filter(({ to }) => to === ETCD);
-    const storedUs = (writes.find(({ from }) => from === KUBECTL)?.atUs ?? us + 1) - 1;
     // A replay is about its own command, even if that writes nothing.
-    const latest = isDirected || focus?.step.title ? [] : latestAt(storedUs);
+    const latest = isDirected || focus?.step.title ? [] : latestAt(storedUpTo(writes, us));
     const { cluster, pods } = objectsAt(us, [...unfolded.records, ...latest], writes);
     const awaited = new Set(
       flights.flatMap(({ to, key, cargo }) =>
