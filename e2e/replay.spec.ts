@@ -98,10 +98,10 @@ test('nothing covers the scene or the controls around it', async ({ page }) => {
     const server = scene.getByRole('button', { name: /^kube-apiserver/ });
     await server.hover();
     await expect(page.getByRole('tooltip')).toBeVisible();
-    await page.keyboard.press('PageDown');
     await server.dispatchEvent('pointerover', { pointerType: 'mouse' });
     await page.waitForTimeout(700);
     await expect(page.getByRole('tooltip')).toHaveCount(0);
+    await page.keyboard.press('PageDown');
     await expect(page.locator('#transport')).toHaveCSS('outline-style', 'none');
   });
 });
