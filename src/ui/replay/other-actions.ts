@@ -7,7 +7,7 @@ import { nodeId } from '../shapes/things/node.ts';
 import { isMachineNote } from '../trace/machines.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { CLIENTS } from '../trace/traffic/traffic-log.ts';
-import { callOf } from './command/calls.ts';
+import { callOf } from '../cluster-model/messages/calls.ts';
 import type { Command } from './command/command.ts';
 import { stepsOfShots } from './fault/fault-story.ts';
 import { caption } from './fault/texts.ts';

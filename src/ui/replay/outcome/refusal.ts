@@ -1,5 +1,5 @@
 /** Finds the part of a command that failed, although another part was written. */
-import type { Call } from '../command/calls.ts';
+import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 
