@@ -53,10 +53,7 @@ test.each([1, 2, 3] as const)('at depth %i, only the requests of kubectl are cal
 test('the steps in the client point at the values and the manifest of their revision', () => {
   const [install, upgrade, rollback] = actions.map((action) => {
     const steps = actionStory(trace, action, translatorFor('en'));
-    const note = trace.eventById(
-      steps.find(({ form }) => form?.name === 'release' && !form.flags.includes('hide:rendering'))?.event ??
-        0,
-    );
+    const note = trace.eventById(steps.find(({ form }) => form?.name === 'release')?.event ?? 0);
     return note?.kind === 'note' ? (note.data as ReleaseContent) : undefined;
   });
   expect(install?.values).toEqual([{ path: 'replicaCount', value: '2', chartDefault: '1' }]);

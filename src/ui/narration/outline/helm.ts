@@ -1,5 +1,5 @@
 /** What a helm command does in the client before it changes a release. */
-import { HELM_NOTE, type ReleaseContent } from '../../../protocol/helm.ts';
+import { HELM_NOTE } from '../../../protocol/helm.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
 import { notesOfCommand } from '../../trace/command-notes.ts';
@@ -8,35 +8,30 @@ import { showForm } from '../direction.ts';
 import type { StoryStep } from '../story-step.ts';
 import { outlineText } from './texts.ts';
 
-/** The steps in the client take no virtual time, so they play in the microseconds before the first request. */
+/** The step in the client takes no virtual time, so it plays in the microseconds before the first request. */
 const CLIENT_STEP_IN_US = 3;
 
-function clientSteps(note: NoteEvent, root: EventId): readonly StoryStep[] {
-  const operation =
-    note.code === HELM_NOTE.uninstall ? 'uninstall' : note.params['restored'] ? 'rollback' : 'render';
-  const parts = operation === 'uninstall' ? ['manifest'] : ['values', 'manifest'];
-  const params = { ...note.params, n: (note.data as ReleaseContent).values.length };
-  return parts.map((part, i) => {
-    const atUs = note.atUs - (parts.length - i) * CLIENT_STEP_IN_US;
-    return {
-      atUs,
-      standUs: atUs + 1,
-      what: outlineText(`helm-${operation}-${part}.what`, params),
-      why: outlineText(`helm-${operation}-${part}.why`, params),
-      title: outlineText(operation === 'render' ? 'short.render' : 'short.history'),
-      chapter: 'ask',
-      event: note.id,
-      lights: [note.part],
-      subject: '',
-      ...showForm('release', '', { flags: part === 'values' ? ['hide:rendering'] : [] }),
-      root,
-    };
-  });
+function clientStep(note: NoteEvent, root: EventId): StoryStep {
+  const operation = note.params['restored'] ? 'rollback' : 'render';
+  const atUs = note.atUs - CLIENT_STEP_IN_US;
+  return {
+    atUs,
+    standUs: atUs + 1,
+    what: outlineText(`helm-${operation}-manifest.what`, note.params),
+    why: outlineText(`helm-${operation}-manifest.why`, note.params),
+    title: outlineText(operation === 'render' ? 'short.render' : 'short.history'),
+    chapter: 'ask',
+    event: note.id,
+    lights: [note.part],
+    subject: '',
+    ...showForm('release', ''),
+    root,
+  };
 }
 
-/** Empty unless the command installs, upgrades, rolls back or uninstalls a release. */
+/** Empty unless the command installs, upgrades or rolls back a release. */
 export function helmSteps(trace: TraceWindow, root: EventId): readonly StoryStep[] {
   return notesOfCommand(trace, root, 'terminal')
-    .filter(({ data }) => data !== undefined)
-    .flatMap((note) => clientSteps(note, root));
+    .filter(({ code }) => code === HELM_NOTE.revision)
+    .map((note) => clientStep(note, root));
 }

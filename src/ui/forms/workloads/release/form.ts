@@ -203,11 +203,17 @@ export const releaseForm = defineForm(declaration, (reading) => {
     ...release,
     reading,
     stageCount,
+    isLocal: release.preparedAtUs > reading.us,
     isRendered: stageCount > 1 && !reading.has('hide:rendering'),
   };
   return (sketch) => {
     const { scale, isNarrow, area } = sketch;
     const client = clientPanel(scene, sketch);
+    if (scene.isLocal) {
+      sketch.fill(client);
+      drawRendering(sketch, scene);
+      return;
+    }
     sketch.fill(
       flow(
         sketch,

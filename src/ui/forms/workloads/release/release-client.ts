@@ -27,7 +27,7 @@ import type { Sketch } from '../../../shapes/sketch.ts';
 import { type ExcerptRow, excerptOf } from './manifest-excerpt.ts';
 import { type Release } from './release-history.ts';
 
-const ROWS_MAX = { values: 3, manifest: 8 };
+const ROWS_MAX = { values: 3, manifest: 8, templates: 4 };
 const LETTERS_MAX = 38;
 const SIGN_COLOURS = { '': INK, '+': inkOf(TONES.good), '-': inkOf(TONES.bad) };
 
@@ -35,6 +35,8 @@ export interface Scene extends Release {
   readonly reading: Reading;
   readonly stageCount: number;
   readonly isRendered: boolean;
+  /** Helm has sent nothing yet, so it has the whole picture. */
+  readonly isLocal: boolean;
 }
 
 const cut = (line: string, letters = LETTERS_MAX): string =>
@@ -125,7 +127,17 @@ function valuesFile({ reading: { t }, content: { values } }: Scene, scale: Scale
   );
 }
 
-function chartFile({ reading, content, chart, preparedAtUs, revisions }: Scene, scale: Scale): Box {
+const chartFilesOf = (content: Scene['content']): readonly string[] =>
+  [
+    'values.yaml',
+    ...new Set(excerptOf(content, ROWS_MAX.manifest).rows.flatMap(({ template }) => template || [])),
+  ].slice(0, ROWS_MAX.templates + 1);
+
+function chartFile(
+  { reading, content, chart, preparedAtUs, revisions, isLocal }: Scene,
+  scale: Scale,
+  isNarrow: boolean,
+): Box {
   const path = content.values[0]?.path ?? '';
   const line = content.templateLines[path];
   // Of a long line, the part that names the value matters.
@@ -140,13 +152,16 @@ function chartFile({ reading, content, chart, preparedAtUs, revisions }: Scene, 
     reading.t('form.release.chart'),
     scale,
     valueBox(stampedIf(isChanged, plain('', elide(chart, 20))), INK, scale),
+    ...(isLocal && !isNarrow ? chartFilesOf(content) : []).map((name) =>
+      code(elide(name, 32), scale.label, 'var(--t2)'),
+    ),
     template !== undefined && markedLine('release:gap', cut(template), scale.label),
   );
 }
 
 /** What the manifest comes from. A rollback renders nothing. */
-function sourceFiles(scene: Scene, scale: Scale): readonly Box[] {
-  const [{ t }, n] = [scene.reading, scene.revisions.at(-1)?.restored];
+function sourceFiles(scene: Scene, scale: Scale, isNarrow: boolean): readonly Box[] {
+  const [{ t }, n] = [scene.reading, scene.restored];
   if (scene.isUninstall) return [];
   return n
     ? [
@@ -159,14 +174,22 @@ function sourceFiles(scene: Scene, scale: Scale): readonly Box[] {
           word(t('form.release.reused'), scale.label, 'var(--t2)'),
         ),
       ]
-    : [valuesFile(scene, scale), chartFile(scene, scale)];
+    : [
+        ...(scene.isLocal && scene.content.values.length === 0 ? [] : [valuesFile(scene, scale)]),
+        chartFile(scene, scale, isNarrow),
+      ];
 }
 
-export function clientPanel(scene: Scene, { scale, isNarrow }: Sketch): Box {
+export function clientPanel(scene: Scene, { scale: usual, isNarrow, area }: Sketch): Box {
+  const zoom = scene.isLocal && area.width > 1000 ? 1.25 : 1;
+  const scale = { ...usual, subject: usual.subject * zoom, label: usual.label * zoom, gap: usual.gap * zoom };
   const {
     reading: { t, us },
     exitedAtUs,
   } = scene;
+  const gap = scale.label * (isNarrow ? 1.3 : 1.7);
+  const sources = sourceFiles(scene, scale, isNarrow);
+  const manifest = manifestFile(scene, scale, isNarrow && !scene.isLocal ? 3 : ROWS_MAX.manifest);
   return panel(
     { id: 'helm', gap: scale.gap },
     scale,
@@ -178,11 +201,9 @@ export function clientPanel(scene: Scene, { scale, isNarrow }: Sketch): Box {
       SPACER,
       exitedAtUs <= us && bold(t('form.pod.finished'), scale.label),
     ),
-    column(
-      { grow: 1, gap: scale.label * (isNarrow ? 1.3 : 1.7) },
-      ...sourceFiles(scene, scale),
-      manifestFile(scene, scale, isNarrow ? 3 : ROWS_MAX.manifest),
-    ),
+    scene.isLocal && !isNarrow
+      ? row({ grow: 1, gap: scale.subject * 3 }, column({ grow: 1, gap }, ...sources), manifest)
+      : column({ grow: 1, gap }, ...sources, manifest),
   );
 }
 

@@ -25,6 +25,8 @@ export interface Release {
   readonly chart: string;
   readonly content: ReleaseContent;
   readonly isUninstall: boolean;
+  /** The revision that the command copies, or 0. */
+  readonly restored: number;
   readonly preparedAtUs: number;
   /** Of the command that prepared it. Infinite while that runs. */
   readonly exitedAtUs: number;
@@ -92,6 +94,7 @@ export function releaseOf({ trace, cluster, key, us }: Reading): Release | undef
     chart: String(note.params['chart']),
     content: note.data as ReleaseContent,
     isUninstall: note.code === HELM_NOTE.uninstall,
+    restored: Number(note.params['restored'] ?? 0),
     preparedAtUs: note.atUs,
     exitedAtUs: exit?.atUs ?? Number.POSITIVE_INFINITY,
     revisions: revisions.slice(-REVISIONS_MAX),
