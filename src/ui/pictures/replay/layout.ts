@@ -18,6 +18,7 @@ import { flatten, type RecordView } from '../../shapes/poses/pose.ts';
 import { apiserverTitle, isGate } from '../../shapes/control-plane/apiserver.ts';
 import { INK, LINE, SMALL, tint, TONES, word } from '../../shapes/basics.ts';
 import { agentBox, agentId } from '../../shapes/nodes/node.ts';
+import { UNLINKED } from '../../shapes/records/record-board.ts';
 import { INDENT } from '../../shapes/records/record-tree.ts';
 import type { Pose } from '../../shapes/poses/step-pose.ts';
 import { nodeId } from '../../shapes/things/node.ts';
@@ -66,15 +67,20 @@ function idleWires(ports: Ports): readonly Wire[] {
     }));
 }
 
-/** Owning is a line, selecting a broad beam, and referring a thin grey line. */
-function linkStyleOf({ link, state }: RecordView, colour: string): Pick<Wire, 'colour' | 'width'> {
+/** Owning is a line, selecting a broad beam, and referring a thin grey line or, to a subject, an arrow. */
+function linkStyleOf(
+  { link, state, role }: RecordView,
+  colour: string,
+): Pick<Wire, 'colour' | 'width' | 'hasArrow'> {
   if (link === 'selects') return { colour: tint(colour, 0.22), width: 16 };
+  if (link === 'refers' && role === 'subject') return { colour: TONES.plain, width: 2, hasArrow: true };
   if (link === 'refers') return { colour: state === 'missing' ? TONES.bad : LINE, width: 1.5 };
   return { colour: state === 'gone' ? LINE : tint(colour, 0.65), width: 2.5 };
 }
 
 /** From each record to what it owns or refers to. A row of sheets has one link. */
 function recordLinks(ports: Ports, { records }: Pose): readonly Wire[] {
+  if (ports.find(UNLINKED)) return [];
   return flatten(records).flatMap(({ key, colour, children }) => {
     const parent = ports.items.get(recordId(key));
     const drawn = children.flatMap((child) => {

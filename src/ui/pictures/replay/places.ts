@@ -8,6 +8,7 @@ import { clientBox, controlPlanes, foldedPlane } from '../../shapes/control-plan
 import { ghostBox } from '../../shapes/nodes/track.ts';
 import { trackInsetOf } from '../../shapes/nodes/tracked-node.ts';
 import type { Pose } from '../../shapes/poses/step-pose.ts';
+import { needsBoard } from '../../shapes/records/record-board.ts';
 import { MARGIN } from '../canvas-size.ts';
 import { nodesColumn } from './nodes.ts';
 import { openedOf } from './opened.ts';
@@ -62,12 +63,23 @@ function hasClient({ pose, closeUp, fold, isRoomy }: StepStyle): boolean {
     : fold < 2 && pose.trails.some(({ place }) => place === 'client');
 }
 
+/** Nodes that take no part leave their room to a step's many records. */
+const hasIdleNodes = ({ records, nodes, impact }: Pose): boolean =>
+  impact === undefined &&
+  needsBoard(records, false) &&
+  nodes.every(({ isSubject, pods }) => !isSubject && pods.every(({ role }) => role === 'other'));
+
 /** The nodes' width, and the gutters on either side of the control plane. */
 function columnsOf(
   { pose, closeUp, scale, isRoomy }: StepStyle,
   room: Size,
 ): readonly [nodes: number, left: number, right: number] {
-  if (!closeUp) return [scale.subject * 5 + 122, isRoomy ? 16 : 0, isRoomy ? 50 : 36];
+  if (!closeUp)
+    return [
+      isRoomy && hasIdleNodes(pose) ? 124 : scale.subject * 5 + 122,
+      isRoomy ? 16 : 0,
+      isRoomy ? 50 : 36,
+    ];
   const widthOf = (share: number) => Math.floor(room.width * share);
   if (closeUp.draft && closeUp.draft.to !== 'sender')
     return isRoomy ? [widthOf(0.12), 100, 30] : [widthOf(0.17), 18, 30];

@@ -4,6 +4,7 @@ import { type Box, column, firstFitting, row, SPACER, wrapped } from '../../diag
 import { elide } from '../../diagram/measure-text.ts';
 import { type AppView, flatten, type RecordView } from '../poses/pose.ts';
 import type { Pose } from '../poses/step-pose.ts';
+import { FLAT_FOLDS, LINKED_FOLDS, needsBoard, recordBoard } from '../records/record-board.ts';
 import { sheetSurface } from '../things/record.ts';
 import {
   centred,
@@ -132,10 +133,10 @@ function within(boundary: RecordView | undefined, tree: Box, scale: Scale, cue: 
   );
 }
 
-function treeCard(style: StepStyle, fold: TreeFold): Box {
+function treeCard(style: StepStyle, { drops, isIndented }: Partial<TreeFold>, tree: Box): Box {
   const { pose, scale, cues } = style;
   const { records, apps, appsLabel, passage, logs, boundary } = pose;
-  const isListed = records.length === 0 && !passage && !logs && fold.drops === undefined;
+  const isListed = records.length === 0 && !passage && !logs && drops === undefined;
   const isOpen = records.length > 0 || isListed || logs !== undefined;
   const [emphasis, subject] = isOpen
     ? (['subject', scale.subject] as const)
@@ -151,12 +152,12 @@ function treeCard(style: StepStyle, fold: TreeFold): Box {
     ),
     isOpen &&
       centred(
-        { grow: 1, padding: [3, fold.isIndented || fold.drops === 'all' ? 12 : 0] },
+        { grow: 1, padding: [3, isIndented || drops === 'all' ? 12 : 0] },
         logs
           ? raftLogsBox(logs, scale, cues.records)
           : isListed
             ? appList(apps, scale)
-            : within(boundary, recordTree(records, fold, scale, cues.records), scale, cues.records),
+            : within(boundary, tree, scale, cues.records),
       ),
   );
 }
@@ -256,6 +257,13 @@ function suits({ namedMax, cards }: TreeFold, { controllers, records }: Pose): b
 export function* etcdBoxes(style: StepStyle): Generator<Box> {
   const folds =
     style.scale === LARGE ? [...WHOLE, ...PARTIAL] : [...WHOLE, ...INDENTED, ...PARTIAL, ...SUBJECTS];
+  const { records, boundary, controllers } = style.pose;
   if (isCloseUp(style)) yield recordCard(style);
-  else for (const fold of folds) if (suits(fold, style.pose)) yield treeCard(style, fold);
+  else if (needsBoard(records, boundary !== undefined) && controllers.inside?.kind !== 'limits')
+    for (const fold of [...LINKED_FOLDS, ...(style.scale === LARGE ? [] : FLAT_FOLDS)])
+      yield treeCard(style, {}, recordBoard(records, fold, style.scale, style.cues.records));
+  else
+    for (const fold of folds)
+      if (suits(fold, style.pose))
+        yield treeCard(style, fold, recordTree(records, fold, style.scale, style.cues.records));
 }

@@ -1,14 +1,22 @@
 /** A node with its Pods. */
-import { type Box, type BoxOptions, column, row, SPACER, wrapped } from '../../diagram/box.ts';
+import {
+  type Box,
+  type BoxOptions,
+  type Child,
+  column,
+  row,
+  SPACER,
+  text,
+  wrapped,
+} from '../../diagram/box.ts';
 import { mix, type Target } from '../../diagram/frame.ts';
 import { elide } from '../../diagram/measure-text.ts';
-import type { NodeView, Note, PodView } from '../poses/pose.ts';
+import type { Barrier, NodeView, Note, PodView, Rules } from '../poses/pose.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../things/node.ts';
 import type { PanelLook } from '../things/panel.ts';
 import {
   bold,
   centred,
-  code,
   GROUND,
   icon,
   INK,
@@ -25,6 +33,7 @@ import {
 } from '../basics.ts';
 import type { IconName } from '../icons.ts';
 import { podBox } from '../pods/pod.ts';
+import { barrierPaint } from './marks.ts';
 
 /** `open` names the Pods of the subject's app, and `card` only the subjects. */
 export type NodeForm = 'open' | 'card' | 'tiles' | 'line' | 'strip' | 'cell';
@@ -62,16 +71,19 @@ export function smallPods(
   return form === 'dot' ? row({ gap: 3 }, ...boxes, ...more) : wrapped(width, 3, [...boxes, ...more]);
 }
 
-function rulesBox({ from, to, colour }: NonNullable<NodeView['rules']>, { scale, cue }: NodeStyle): Box {
-  const targets = to.slice(0, 3).map((address) => code(address, scale.label));
+function rulesBox({ from, to, colour: own, isRemoved = false }: Rules, { scale, cue }: NodeStyle): Box {
+  const colour = isRemoved ? QUIET : own;
+  const address = (content: string, ink: string) =>
+    text(content, { size: scale.label, colour: ink, isMono: true, isBold: true, isStruck: isRemoved });
+  const targets = to.slice(0, 3).map((one) => address(one, isRemoved ? QUIET : INK));
   return row(
     {
       cue,
       gap: scale.gap,
       padding: scale.gap,
-      paint: surface(tint(colour), { stroke: colour, strokeWidth: 1.6 }),
+      paint: surface(tint(colour), { stroke: colour, strokeWidth: 1.6, isDashed: isRemoved }),
     },
-    column({}, ...from.map((address) => code(address, scale.label, inkOf(colour)))),
+    column({}, ...from.map((one) => address(one, inkOf(colour)))),
     // One arrow, because each address leads to all the endpoints.
     icon('plain', scale.label, inkOf(colour)),
     column(
@@ -81,6 +93,9 @@ function rulesBox({ from, to, colour }: NonNullable<NodeView['rules']>, { scale,
     ),
   );
 }
+
+const barrierBox = (barrier: Barrier | undefined, { scale, cue }: NodeStyle): Child =>
+  barrier && row({ cue, height: scale.subject * 1.7, paint: barrierPaint(barrier) });
 
 function cellBox({ pods, notes, isSubject }: NodeView, size: number, own: BoxOptions): Box {
   const isFailing = notes.some(({ tone }) => tone === 'bad') || pods.some(({ state }) => state === 'failing');
@@ -109,7 +124,7 @@ export function fittedNote(note: Note, width: number): Box {
 }
 
 function cardBox(node: NodeView, form: NodeForm, style: NodeStyle, own: BoxOptions): Box {
-  const { name, pods, notes, isSubject, agent, rules } = node;
+  const { name, pods, notes, isSubject, agent, rules, barrier } = node;
   const { scale, cue } = style;
   const inset = scale === SMALL ? 8 : INSET;
   const hasTray = form === 'open' && !rules;
@@ -139,6 +154,7 @@ function cardBox(node: NodeView, form: NodeForm, style: NodeStyle, own: BoxOptio
         ),
       ),
     rules && rulesBox(rules, style),
+    barrierBox(barrier, style),
     column(
       {
         grow: 1,

@@ -7,7 +7,7 @@ export type Tone = 'plain' | 'good' | 'warning' | 'bad';
 export interface Note {
   readonly text: string;
   readonly tone: Tone;
-  readonly icon?: 'lock' | 'barrier' | 'fault' | 'volume' | 'standby' | 'alert';
+  readonly icon?: 'lock' | 'barrier' | 'fault' | 'volume' | 'standby' | 'alert' | 'file';
 }
 
 /** A taint is a fence, and a cordon a rope. */
@@ -50,6 +50,10 @@ export interface RecordView {
   /** How its parent relates to it. */
   readonly link: 'owns' | 'selects' | 'refers' | 'none';
   readonly children: readonly RecordView[];
+  /** The field through which its parent refers to it, such as `envFrom`. */
+  readonly via?: string | undefined;
+  /** The command is about this record alone, so its values are shown in full. */
+  readonly isOpen?: boolean;
   /** Further subjects that it draws. */
   readonly aliases?: readonly string[];
 }
@@ -97,6 +101,14 @@ export interface PodView {
   readonly disks?: readonly string[];
 }
 
+/** The forwarding rules of one Service. */
+export interface Rules {
+  readonly from: readonly string[];
+  readonly to: readonly string[];
+  readonly colour: string;
+  readonly isRemoved?: boolean;
+}
+
 export interface NodeView {
   readonly name: string;
   readonly isSubject: boolean;
@@ -107,9 +119,9 @@ export interface NodeView {
   readonly pods: readonly PodView[];
   /** The program on it that takes part in this step. */
   readonly agent?: string | undefined;
-  readonly rules?:
-    | { readonly from: readonly string[]; readonly to: readonly string[]; readonly colour: string }
-    | undefined;
+  readonly rules?: Rules | undefined;
+  /** It is drawn across the node. */
+  readonly barrier?: Barrier | undefined;
 }
 
 export interface Slots {

@@ -1,9 +1,8 @@
 /** Records with their dependents, from left to right. Each depth is a column, so trails can pass between them. */
-import { type Box, column, row, wrapped } from '../../diagram/box.ts';
+import { type Box, column, row } from '../../diagram/box.ts';
 import { flatten, type RecordView } from '../poses/pose.ts';
-import { recordId } from '../things/record.ts';
-import { type Scale, word } from '../basics.ts';
-import { type RecordForm, recordBox } from './record.ts';
+import type { Scale } from '../basics.ts';
+import { type RecordForm, recordBox, sheetsBox } from './record.ts';
 
 export interface TreeFold {
   /** Of one set of siblings, this many keep their text. */
@@ -18,7 +17,6 @@ export interface TreeFold {
   readonly opens?: boolean;
 }
 
-const SHEETS_MAX = 8;
 export const INDENT = 18;
 
 const RANKS = { subject: 3, source: 2, context: 0 } as const;
@@ -46,11 +44,20 @@ interface Siblings {
 export function recordTree(records: readonly RecordView[], fold: TreeFold, scale: Scale, cue: number): Box {
   const widths: number[] = [];
   const isAlone = fold.opens && flatten(records).length === 1;
+  // The claims of several Pods are lines, as their Pods are.
+  const inList = new Set(
+    flatten(records).flatMap(({ children }) => {
+      const pods = children.filter(({ kind }) => kind === 'Pod');
+      return pods.length > 1 ? flatten(pods) : [];
+    }),
+  );
   const formOf = (record: RecordView, count: number, depth: number): RecordForm => {
     if (isAlone) return 'open';
     if (record.fields[0]?.isPinned) return 'card';
     const isListed =
-      record.kind === 'Pod' && record.children.length === 0 && (depth > 0 || count > 1) && !fold.isIndented;
+      !fold.isIndented &&
+      (inList.has(record) ||
+        (record.kind === 'Pod' && (count > 1 || (depth > 0 && record.children.length === 0))));
     const isOneOfMany =
       records.length > 1 && !fold.isIndented && records.some(({ children }) => children.length > 0);
     return !isListed && !isOneOfMany && (fold.cards === 'all' || (fold.cards === 'single' && count === 1))
@@ -86,18 +93,7 @@ export function recordTree(records: readonly RecordView[], fold: TreeFold, scale
         );
         return { box, children: siblingsOf(children, depth + 1) };
       });
-    const kinds = new Set(rest.map(({ kind }) => kind));
-    const label = kinds.size === 1 ? `${rest[0]?.kind} ×${rest.length}` : `+${rest.length}`;
-    const sheets = rest.slice(0, SHEETS_MAX).map((record) => recordBox(record, 'sheet', scale, cue));
-    const folded =
-      rest.length > 0 &&
-      row(
-        {},
-        {
-          ...wrapped(scale.subject * 17, 5, [...sheets, row({}, word(label, scale.label))]),
-          id: recordId('folded'),
-        },
-      );
+    const folded = rest.length > 0 && sheetsBox(rest, scale, cue);
     widths[depth] = Math.max(widths[depth] ?? 0, folded ? folded.width : 0);
     return { named, folded };
   };

@@ -1,9 +1,18 @@
 /** A record with its fields, in forms from open to a bare sheet. */
-import { type Box, type BoxOptions, type Child, column, row, SPACER, text } from '../../diagram/box.ts';
+import {
+  type Box,
+  type BoxOptions,
+  type Child,
+  column,
+  row,
+  SPACER,
+  text,
+  wrapped,
+} from '../../diagram/box.ts';
 import type { Target } from '../../diagram/frame.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Field, RecordView } from '../poses/pose.ts';
-import { recordName, recordShape, recordTitle, sheetSurface } from '../things/record.ts';
+import { recordId, recordName, recordShape, recordTitle, sheetSurface } from '../things/record.ts';
 import {
   bold,
   centred,
@@ -27,8 +36,12 @@ export type RecordForm = 'open' | 'fields' | 'card' | 'line' | 'sheet';
 
 const SLOTS_MAX = 8;
 const NOTES_MAX = 5;
+const SHEETS_MAX = 8;
+const TIGHT_LETTERS_MAX = 16;
+/** Of an open record's values: all together, and each. */
+const LINES_MAX = { all: 6, each: 3 };
 /** On a line, these values need no name. */
-const SELF_EVIDENT = /^(?:nodeName|status|image|labels|selector|podIP|exitCode)$/;
+const SELF_EVIDENT = /^(?:nodeName|status|image|labels|selector|podIP|exitCode|host)$/;
 
 export function bar(share: number, width: number, height: number, colour: string): Box {
   return row(
@@ -48,14 +61,30 @@ function slotsBox({ filled, total }: NonNullable<Field['slots']>, colour: string
   return row({ gap: 3 }, ...Array.from({ length: total }, (_, i) => slot(i)));
 }
 
+/** Breaks after commas, slashes and spaces. Only the last line can lose anything. */
+function linesOf(value: string, lettersMax: number, linesMax: number): readonly string[] {
+  const lines = [''];
+  for (const piece of value.slice(0, 400).match(/[^,/\s]{1,20}[,/\s]?|./gsu) ?? []) {
+    const line = lines.pop() ?? '';
+    const isFull = line.length + piece.length > lettersMax && lines.length + 1 < linesMax;
+    lines.push(...(isFull ? [line, piece] : [line + piece]));
+  }
+  return lines.map((line) => elide(line.trimEnd(), lettersMax));
+}
+
 function lookOf(
   { value, look, tone = 'plain' }: Field,
   colour: string,
   { subject, label, lettersMax }: Scale,
+  linesMax: number,
 ): Box {
   const shown = elide(value, lettersMax);
   const padding = [1, subject * 0.4] as const;
-  const marked = (ink: string) => [tone !== 'plain' && icon(tone, label, ink), code(shown, subject, ink)];
+  const lines = linesMax > 1 ? linesOf(value, lettersMax, linesMax) : [shown];
+  const marked = (ink: string) => [
+    tone !== 'plain' && icon(tone, label, ink),
+    column({}, ...lines.map((line) => code(line, subject, ink))),
+  ];
   switch (look) {
     case 'stamp':
       return row(
@@ -90,12 +119,12 @@ function lookOf(
   }
 }
 
-export function valueBox(field: Field, colour: string, scale: Scale, isStacked = false): Box {
+export function valueBox(field: Field, colour: string, scale: Scale, isStacked = false, linesMax = 1): Box {
   const { was, slots } = field;
   const old =
     was !== undefined &&
     text(elide(was, scale.lettersMax), { size: scale.label, colour: QUIET, isMono: true, isStruck: true });
-  const value = lookOf(field, colour, scale);
+  const value = lookOf(field, colour, scale, linesMax);
   // A line through a digit or two makes them hard to read.
   if (was !== undefined && was.length < 4)
     return row(
@@ -165,15 +194,115 @@ const kindLineOf = ({ kind, revision }: RecordView, form: RecordForm, { subject 
   elide(form === 'line' ? kind.replace('PersistentVolumeClaim', 'PVC') : kind, 24) +
   (revision && subject > SMALL.subject ? ` · ${revision}` : '');
 
+const shapeOf = (record: RecordView, cue: number): BoxOptions => ({
+  ...recordShape(record.key, record),
+  target: targetOf(record),
+  ...(record.role === 'subject' && { cue }),
+});
+
+const needsName = ({ name, was, slots }: Field): boolean =>
+  (was !== undefined || slots === undefined) && !SELF_EVIDENT.test(name);
+
+/** As many whole values as its lines allow, and a count of the others. */
+function openFields({ fields, colour }: RecordView, form: RecordForm, scale: Scale): readonly Child[] {
+  const isStacked = ({ was = '', value }: Field) =>
+    form === 'card' || was.length + value.length > scale.lettersMax;
+  const lineHeight = scale.subject * 1.4;
+  const rows: Box[] = [];
+  let free = LINES_MAX.all * lineHeight + 0.01;
+  for (const field of fields) {
+    const value = valueBox(field, colour, scale, isStacked(field), LINES_MAX.each);
+    const box = row({ gap: 12, height: lineHeight }, fieldName(field, scale), SPACER, value);
+    free -= box.height;
+    if (free < 0) break;
+    rows.push(box);
+  }
+  return [...rows, rows.length < fields.length && word(`+${fields.length - rows.length}`, scale.label)];
+}
+
+function usualRows({ kind, fields, colour }: RecordView, form: RecordForm, scale: Scale): readonly Child[] {
+  const stampCount = fields.filter(({ look }) => look === 'stamp').length;
+  return fields
+    .slice(0, form !== 'card' || fields[0]?.isPinned ? 3 : Math.max(1, Math.min(2, stampCount)))
+    .toSorted((a, b) => (kind === 'Pod' && !a.isPinned ? a.name.localeCompare(b.name) : 0))
+    .map((field) =>
+      (field.isPinned && field.name.length + field.value.length > scale.lettersMax + 8 ? column : row)(
+        { gap: field.isPinned ? 3 : 5, height: scale.subject * 1.4 },
+        fieldName(field, scale),
+        SPACER,
+        valueBox(field, colour, scale, form === 'card'),
+      ),
+    );
+}
+
+/** One of many records: its name is large, and its values are small. A number is how many of them it shows. */
+export function tileBox(record: RecordView, form: number | 'line' | 'name', scale: Scale, cue: number): Box {
+  const { fields, notes, colour, via } = record;
+  const { subject, label, gap, padding, lettersMax } = scale;
+  const isRoomy = typeof form === 'number' && form > 1;
+  // One long value must not cost all the others their place.
+  const scaleOf = ({ look }: Field): Scale => ({
+    ...scale,
+    subject: label,
+    lettersMax:
+      isRoomy || look === 'stamp' ? lettersMax + 8 : look === 'label' ? lettersMax : TIGHT_LETTERS_MAX,
+  });
+  const shown = { ...record, name: elide(record.name, lettersMax), kind: kindLineOf(record, 'line', scale) };
+  const count = typeof form === 'number' ? form : Number(form === 'line');
+  const hasName = (field: Field) =>
+    needsName(field) ||
+    (field.slots ? form !== 'line' : isRoomy && /^(?:status|nodeName|image)$/.test(field.name));
+  const values = [
+    ...fields
+      .slice(0, count)
+      .map((field) =>
+        row(
+          { gap: 6 },
+          hasName(field) && fieldName(field, scaleOf(field)),
+          valueBox(field, colour, scaleOf(field)),
+        ),
+      ),
+    ...notes.slice(0, count).map((note) => row({}, noteBox(note, label, lettersMax))),
+  ];
+  const more = fields.length === 0 && notes.length > count && word(`+${notes.length - count}`, label);
+  const own = { ...shapeOf(record, cue), padding: [gap - 2, padding] } as const;
+  if (typeof form === 'number')
+    return column(
+      { ...own, gap: 2 },
+      recordTitle({ ...shown, kind: via ? `${shown.kind} · ${via}` : shown.kind }, scale),
+      ...values.slice(0, count),
+      more,
+    );
+  return row(
+    { ...own, gap: 6 },
+    word(shown.kind, label, 'var(--t2)'),
+    form === 'name' && record.state === 'gone'
+      ? text(shown.name, { size: subject, colour: QUIET, isMono: true, isBold: true, isStruck: true })
+      : recordName(shown, subject),
+    SPACER,
+    ...(form === 'line' ? [values[0], more] : []),
+  );
+}
+
+/** Records without room for their names. */
+export function sheetsBox(records: readonly RecordView[], scale: Scale, cue: number, max = SHEETS_MAX): Box {
+  const isAlike = max === SHEETS_MAX && records.every(({ kind }) => kind === records[0]?.kind);
+  const label = isAlike ? `${records[0]?.kind} ×${records.length}` : `+${records.length}`;
+  const sheets = records.slice(0, max).map((record) => recordBox(record, 'sheet', scale, cue));
+  return row(
+    {},
+    {
+      ...wrapped(scale.subject * 17, 5, [...sheets, row({}, word(label, scale.label))]),
+      id: recordId('folded'),
+    },
+  );
+}
+
 export function recordBox(record: RecordView, form: RecordForm, given: Scale, cue: number): Box {
-  const { key, kind, colour, fields } = record;
+  const { kind, colour, fields } = record;
   const scale = form === 'open' ? enlarged(given) : given;
   const { subject, label, gap, padding } = scale;
-  const own: BoxOptions = {
-    ...recordShape(key, record),
-    target: targetOf(record),
-    ...(record.role === 'subject' && { cue }),
-  };
+  const own = shapeOf(record, cue);
   if (form === 'sheet') return sheetBox(record, subject, own);
   const shown = {
     ...record,
@@ -183,10 +312,6 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
   const name = recordName(shown, subject);
   const [first] = fields;
   if (form === 'line') {
-    const needsName =
-      first !== undefined &&
-      (first.was !== undefined || first.slots === undefined) &&
-      !SELF_EVIDENT.test(first.name);
     return column(
       { ...own, padding: [gap - 1, padding], gap: 2 },
       row(
@@ -194,7 +319,7 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
         word(shown.kind, label, 'var(--t2)'),
         name,
         SPACER,
-        needsName && fieldName(first, scale),
+        first && needsName(first) && fieldName(first, scale),
         first && valueBox(first, colour, scale),
         row({ width: 6 * Math.sign(record.notes.length) }),
       ),
@@ -217,22 +342,7 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
           row({ width: 10 }),
         )
       : recordTitle(shown, { subject, label: (subject + label) / 2 }),
-    ...fields
-      .slice(
-        0,
-        isWide || first?.isPinned
-          ? 3
-          : Math.max(1, Math.min(2, fields.filter(({ look }) => look === 'stamp').length)),
-      )
-      .toSorted((a, b) => (kind === 'Pod' && !a.isPinned ? a.name.localeCompare(b.name) : 0))
-      .map((field) =>
-        (field.isPinned && field.name.length + field.value.length > scale.lettersMax + 8 ? column : row)(
-          { gap: field.isPinned ? 3 : 5, height: subject * 1.4 },
-          fieldName(field, scale),
-          SPACER,
-          valueBox(field, colour, scale, form === 'card'),
-        ),
-      ),
+    ...(record.isOpen && form !== 'fields' ? openFields : usualRows)(record, form, scale),
     ...notesOf(record, scale, NOTES_MAX),
   );
 }

@@ -1,0 +1,153 @@
+/** Several subjects side by side. Their context and their values fold away before any of them loses its name. */
+import { type Box, column, row } from '../../diagram/box.ts';
+import { flatten, type RecordView } from '../poses/pose.ts';
+import type { Scale } from '../basics.ts';
+import { enlarged, recordBox, sheetsBox, tileBox } from './record.ts';
+
+/** The ID of an empty box, which is present if the records' places do not show their links. */
+export const UNLINKED = 'records-unlinked';
+
+export interface BoardFold {
+  /** A tile has this many rows below its name. A line has one value, and a name none. */
+  readonly form: number | 'line' | 'name';
+  /** `near` keeps the context next to a subject, and `flat` also drops the links. */
+  readonly context: 'all' | 'near' | 'none' | 'flat';
+  readonly columns: number;
+  /** More Pods of one owner become sheets beside one of them. */
+  readonly podsMax: number;
+  readonly rootsMax?: number;
+  readonly isEnlarged?: boolean;
+}
+
+const foldsOf = (
+  contexts: readonly BoardFold['context'][],
+  forms: readonly BoardFold['form'][],
+): readonly BoardFold[] =>
+  contexts.flatMap((context) =>
+    [4, 1].flatMap((podsMax) =>
+      forms.flatMap((form) => [1, 2, 3].map((columns) => ({ context, form, columns, podsMax }))),
+    ),
+  );
+
+export const LINKED_FOLDS: readonly BoardFold[] = [
+  ...[1, 2].map((columns) => ({ context: 'all', form: 3, columns, podsMax: 4, isEnlarged: true }) as const),
+  ...foldsOf(['all', 'near', 'none'], [3, 1, 'line']),
+  ...foldsOf(['near', 'none'], ['name']),
+];
+
+export const FLAT_FOLDS: readonly BoardFold[] = [
+  ...foldsOf(['flat'], ['line', 'name']),
+  ...[18, 14, 12, 10, 8, 6, 5, 4, 3, 2, 1].flatMap((rootsMax) =>
+    foldsOf(['flat'], ['name']).map((fold) => ({ ...fold, rootsMax })),
+  ),
+].filter(({ podsMax }) => podsMax === 1);
+
+/** What runs matters most, and then how it is reached. */
+const KINDS_BY_WEIGHT = [
+  /^(?:Service|Ingress|HTTPRoute|PersistentVolumeClaim)$/,
+  /^(?:Deployment|StatefulSet|DaemonSet|CronJob|Job|Pod)$/,
+];
+
+const weightOf = ({ kind, role, isFailing }: RecordView): number =>
+  Number(role === 'subject') * 8 + Number(isFailing) * 4 + KINDS_BY_WEIGHT.findIndex((one) => one.test(kind));
+
+/** The records that keep their names, and the others. Both stay in their order. */
+function split(records: readonly RecordView[], count: number) {
+  const kept = new Set(records.toSorted((a, b) => weightOf(b) - weightOf(a)).slice(0, count));
+  return [records.filter((one) => kept.has(one)), records.filter((one) => !kept.has(one))] as const;
+}
+
+const isLit = ({ role, state }: RecordView): boolean => role !== 'context' || state === 'missing';
+
+function pruned(
+  records: readonly RecordView[],
+  context: BoardFold['context'],
+  parent?: RecordView,
+): readonly RecordView[] {
+  return records.flatMap((record) => {
+    const children = pruned(record.children, context, record);
+    const isNear = (parent !== undefined && isLit(parent)) || record.children.some(isLit);
+    if (context === 'flat') return isLit(record) ? [{ ...record, children: [] }, ...children] : children;
+    if (context === 'all' || isLit(record) || (context === 'near' && isNear))
+      return [{ ...record, children }];
+    // Its parent must not seem to own its dependents.
+    return parent !== undefined && isLit(parent) && children.length > 0
+      ? [{ ...record, children }]
+      : children;
+  });
+}
+
+function treesBox(
+  roots: readonly RecordView[],
+  { form, podsMax }: BoardFold,
+  scale: Scale,
+  cue: number,
+): Box {
+  const widths: number[] = [];
+  const sheetWidths: number[] = [];
+  const boxOf = (record: RecordView, isListed: boolean): Box => {
+    if (typeof form !== 'number') return tileBox(record, form, scale, cue);
+    if (isListed) return recordBox(record, 'line', scale, cue);
+    return tileBox(record, record.role === 'context' ? 1 : form, scale, cue);
+  };
+  // Every box of a depth is measured before any is placed.
+  const measured = (all: readonly RecordView[], depth: number, isInList: boolean): (() => Box) => {
+    const isPods = depth > 0 && all.every(({ kind }) => kind === 'Pod');
+    const [named, rest] = split(all, isPods && all.length > podsMax ? 1 : all.length);
+    const rows = named.map((record) => {
+      const box = boxOf(depth === 0 ? { ...record, name: record.fullName } : record, isPods || isInList);
+      const sheets = rest.length > 0 && sheetsBox(rest, scale, cue, 2);
+      widths[depth] = Math.max(widths[depth] ?? 0, box.width);
+      sheetWidths[depth] = Math.max(sheetWidths[depth] ?? 0, sheets ? sheets.width + scale.gap : 0);
+      const children = record.children.length > 0 && measured(record.children, depth + 1, isPods || isInList);
+      return () =>
+        row(
+          {},
+          { ...box, width: widths[depth] ?? 0 },
+          row({ width: sheetWidths[depth] ?? 0 }, sheets && row({ width: scale.gap }), sheets),
+          children && row({}, row({ width: scale.subject * 1.7 }), children()),
+        );
+    });
+    return () => column({ gap: scale.gap }, ...rows.map((build) => build()));
+  };
+  return measured(roots, 0, false)();
+}
+
+const rowCountOf = (record: RecordView): number =>
+  flatten([record]).filter(({ children }) => children.length === 0).length;
+
+/** Columns of about the same height, with the trees before the single records. */
+function columnsOf(roots: readonly RecordView[], count: number): readonly (readonly RecordView[])[] {
+  const total = roots.reduce((sum, root) => sum + rowCountOf(root), 0);
+  const columns = Array.from({ length: count }, (): RecordView[] => []);
+  let above = 0;
+  for (const root of roots.toSorted((a, b) => Math.sign(b.children.length) - Math.sign(a.children.length))) {
+    columns[Math.floor((above * count) / total)]?.push(root);
+    above += rowCountOf(root);
+  }
+  return columns.filter(({ length }) => length > 0);
+}
+
+export function recordBoard(records: readonly RecordView[], fold: BoardFold, given: Scale, cue: number): Box {
+  const scale = fold.isEnlarged
+    ? { ...enlarged(given), subject: given.subject * 1.25, label: given.subject }
+    : given;
+  const all = pruned(records, fold.context);
+  const [roots, rest] = split(all, fold.rootsMax ?? all.length);
+  return column(
+    { gap: scale.gap },
+    fold.context === 'flat' && row({ id: UNLINKED }),
+    rest.length > 0 && sheetsBox(rest, scale, cue),
+    row(
+      { gap: scale.subject, align: 'end' },
+      ...columnsOf(roots, fold.columns).map((own) => treesBox(own, fold, scale, cue)),
+    ),
+  );
+}
+
+/** Whether a step has several subjects that are not just the dependents of one owner. */
+export function needsBoard(records: readonly RecordView[], isInBoundary: boolean): boolean {
+  const subjects = flatten(records).filter(({ role }) => role === 'subject');
+  if (records.length > 1) return isInBoundary || subjects.length > 1;
+  return records[0]?.role === 'subject' && subjects.some(({ link }) => link !== 'owns');
+}
