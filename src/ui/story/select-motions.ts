@@ -9,10 +9,11 @@ import { copyMotions } from './motions/copies.ts';
 import { freedPodOf, withWaitingPod } from './motions/freed-pod.ts';
 import { gateMotions } from './motions/gates.ts';
 import { isolationMotions } from './motions/isolation.ts';
+import { firstInputsOf } from './motions/inputs.ts';
 import type { Motion } from './poses/motion.ts';
 import { commandOf } from './motions/pod-messages.ts';
 import { probeFailureMotions } from './motions/probe-failure.ts';
-import { proxyMotions } from './motions/proxy.ts';
+import { serviceMotions } from './motions/proxy.ts';
 import { comparison, countedOwnerOf, excessOf, notification } from './motions/reconcile.ts';
 import { rolloutMotions } from './motions/rollout.ts';
 import { startupMotions } from './motions/runtime.ts';
@@ -20,7 +21,8 @@ import { schedulingMotions } from './motions/schedule.ts';
 import { placeOf, writeTrail } from './motions/sender.ts';
 import { waitBefore } from './motions/wait.ts';
 import { remainder, writeMotion } from './motions/write.ts';
-import { causalGroups, likenessOf, type Writes } from './writes/causal-groups.ts';
+import { causalGroups, likenessOf, withJointSweeps, type Writes } from './writes/causal-groups.ts';
+import { passingWritesOf } from './writes/passing.ts';
 import { podLivesOf } from './writes/pod-lives.ts';
 import { Snapshot } from '../cluster-model/objects/snapshot.ts';
 import type { Write } from '../cluster-model/objects/writes.ts';
@@ -124,6 +126,7 @@ function cycleBefore({ trace, action }: Episode, pod: string, group: Writes): Sc
 function explainer(
   episode: Episode,
   hasFailingProbe: boolean,
+  inputs: ReturnType<typeof firstInputsOf>,
 ): (group: Writes, reached: ReadonlySet<Write>) => readonly Motion[] {
   const { trace, action, writes } = episode;
   const ownPod = ownPodOf(writes);
@@ -141,15 +144,22 @@ function explainer(
       : [];
   };
   const atClient = ([first, second]: Writes, reached: ReadonlySet<Write>) => {
-    if (first.isOwn) return first === ownPod && second === undefined ? gateMotions(trace, first.request) : [];
+    if (first.isOwn)
+      return first === ownPod && second === undefined && !inputs ? gateMotions(trace, first.request) : [];
     const { trigger } = first;
     return trigger && [...reached].some(({ key }) => key === trigger.subject)
       ? once('notification', [notification(first, trigger)])
       : [];
   };
   // A failing probe is the point of its story, so the sandbox and the pull make room for it.
-  const startup = (report: Write) =>
-    once('startup', firstStartup(trace, report).slice(hasFailingProbe ? -1 : 0));
+  const atNodes = (group: Writes) => {
+    if (inputs) return group.includes(inputs.report) ? [inputs.motion] : [];
+    return group[0].key === ownPod?.key
+      ? once('startup', firstStartup(trace, group[0]).slice(hasFailingProbe ? -1 : 0))
+      : [];
+  };
+  // With many objects, the step that creates the Pods is enough to show their count.
+  const compares = action.code !== 'root.fault' && writes.filter(({ isOwn }) => isOwn).length < 3;
   return (group, reached) => {
     const [first] = group;
     const place = placeOf(first.request.from);
@@ -158,8 +168,8 @@ function explainer(
     const decided = place === 'scheduler' || isStorage(group) ? decision(group) : [];
     if (decided.length > 0) return decided;
     if (place === 'client') return atClient(group, reached);
-    if (place === 'nodes' && first.key === ownPod?.key) return startup(first);
-    if (place !== 'controllers' || given.has('comparison') || action.code === 'root.fault') return [];
+    if (place === 'nodes') return atNodes(group);
+    if (place !== 'controllers' || given.has('comparison') || !compares) return [];
     const cluster = new Snapshot(trace, first.request.atUs, writes, reached);
     const owner = countedOwnerOf(group, cluster);
     return owner && excessOf(owner.object, cluster) !== 0
@@ -194,14 +204,26 @@ function withPromptStops(parts: readonly (readonly Motion[])[]): readonly (reado
   return mark < 0 || bind < 0 || own?.length !== 1 ? parts : parts.toSpliced(stop, 1).toSpliced(bind, 0, own);
 }
 
+const withPassing = (motion: Motion, passing: ReadonlyMap<Write, Write>): Motion => ({
+  ...motion,
+  writes: [
+    ...motion.writes,
+    ...[...passing].flatMap(([write, host]) => (motion.writes.includes(host) ? write : [])),
+  ],
+});
+
 export function selectMotions(episode: Episode): readonly Motion[] {
   const { trace, writes, untilUs } = episode;
   const rollout = rolloutMotions(writes);
   const rolledOut = new Set(rollout.flatMap((motion) => motion.writes));
-  const groups = causalGroups(writes.filter((write) => !rolledOut.has(write)));
+  const passing = passingWritesOf(writes.filter((write) => !rolledOut.has(write)));
+  const groups = withJointSweeps(
+    causalGroups(writes.filter((write) => !rolledOut.has(write) && !passing.has(write))),
+  );
   const count = shownCountOf(groups);
   const probing = probeFailureMotions(trace, writes, untilUs);
-  const explain = explainer(episode, probing.length > 0);
+  const inputs = firstInputsOf(trace, groups.slice(0, count).flat());
+  const explain = explainer(episode, probing.length > 0, inputs);
   const reached = new Set<Write>();
   const parts = groups.slice(0, count).map((group) => {
     const motions = [...explain(group, reached), writeMotion(group)];
@@ -213,13 +235,11 @@ export function selectMotions(episode: Episode): readonly Motion[] {
     .flat()
     .toSorted((a, b) => a.event.id - b.event.id);
   const seen = new Set([...reached].map(likenessOf));
-  const isRepetition = groups.slice(count).every(([write]) => seen.has(likenessOf(write)));
+  const isRepetition = groups
+    .slice(count)
+    .every(([write]) => write.effect === 'endpoints' || seen.has(likenessOf(write)));
   const others = [...rollout, ...(next ? [remainder([next, ...rest], isRepetition)] : [])];
-  const own = writes.filter(({ isOwn }) => isOwn);
-  const slice = own.some(({ object }) => object.kind === 'Service')
-    ? writes.findLast(({ effect }) => effect === 'endpoints')
-    : undefined;
-  const rules = slice ? proxyMotions(trace, slice, untilUs) : [];
+  const rules = serviceMotions(trace, writes, untilUs);
   // The rules usually close a story, but not one that goes on to a failure.
   const [earlyRules, lastRules] = probing.length > 0 ? [rules, []] : [[], rules];
   const ordered = [...parts, ...others.map((motion) => [motion]), earlyRules, probing]
@@ -228,12 +248,12 @@ export function selectMotions(episode: Episode): readonly Motion[] {
   const [ownPod, freed] = [ownPodOf(writes), freedPodOf(writes)];
   const main = withPromptStops(ordered)
     .flat()
+    .map((motion) => withPassing(motion, passing))
     .map((motion) => (freed ? withWaitingPod(motion, freed) : motion));
   return [
-    ...(ownPod ? main.map(closely(ownPod)) : main),
+    ...(ownPod && !inputs ? main.map(closely(ownPod)) : main),
     ...lastRules,
-    ...(writes.length === 1
-      ? own.flatMap((write) => [...copyMotions(trace, write, untilUs), ...isolationMotions(trace, write)])
-      : []),
+    ...(writes.length === 1 && writes[0]?.isOwn ? copyMotions(trace, writes[0], untilUs) : []),
+    ...isolationMotions(trace, writes),
   ];
 }

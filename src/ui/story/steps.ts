@@ -38,9 +38,10 @@ const writePathOf = (trace: TraceWindow, write: Write): readonly Motion[] => [
 /** A group expands into its writes in their exact order, and a single write into its way through etcd. */
 function detailsOf(
   episode: Episode,
-  { writes, scheduled, isFinal }: Motion,
+  { writes: given, scheduled, isFinal }: Motion,
   t: Translate,
 ): StoryStep['details'] {
+  const writes = given.toSorted((a, b) => a.event.id - b.event.id);
   const [first] = writes;
   if (isFinal) return undefined;
   if (scheduled !== undefined) return () => decisionSteps(episode.trace, scheduled, t);

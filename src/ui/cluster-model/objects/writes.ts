@@ -90,6 +90,14 @@ function withoutNoise(writes: readonly Write[]): readonly Write[] {
   const isAboutSystem = writes.some(
     ({ isOwn, object }) => isOwn && object.kind !== 'Node' && isSystemObject(object),
   );
+  // What every new namespace gets matters only if the command creates nothing else.
+  const hasContents = writes.some(({ isOwn, object }) => isOwn && object.kind !== 'Namespace');
+  const isFurnishing = ({ isOwn, effect, object }: Write) =>
+    hasContents &&
+    !isOwn &&
+    effect === 'create' &&
+    /^(?:ServiceAccount|ConfigMap)$/.test(object.kind) &&
+    isSystemObject(object);
   const isAboutNode = writes[0]?.object.kind === 'Node';
   const failed = new Set<string | undefined>();
   const lastOf = new Map(writes.map((write) => [write.key, write]));
@@ -110,7 +118,7 @@ function withoutNoise(writes: readonly Write[]): readonly Write[] {
     const isEarly =
       effect === 'endpoints' && !write.before && readyAddressesOf(write.after).length === 0 && last !== write;
     const isAside = isSystem(write) && (!isAboutSystem || (isAboutNode && effect === 'endpoints'));
-    return !isPassing && !isEarly && !isAside;
+    return !isPassing && !isEarly && !isAside && !isFurnishing(write);
   });
 }
 

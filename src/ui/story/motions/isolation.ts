@@ -8,8 +8,10 @@ import { caption } from '../texts.ts';
 import { nameOf } from '../poses/names.ts';
 import type { Motion } from '../poses/motion.ts';
 
-export function isolationMotions(trace: TraceWindow, { key, object, event }: Write): readonly Motion[] {
-  if (!key.startsWith('networkpolicies.')) return [];
+export function isolationMotions(trace: TraceWindow, writes: readonly Write[]): readonly Motion[] {
+  const policy = writes.find(({ key, isOwn }) => isOwn && key.startsWith('networkpolicies.'));
+  if (policy === undefined) return [];
+  const [{ key, object }, { event }] = [policy, writes.at(-1) ?? policy];
   const pods = isolatedPodsOf(new Snapshot(trace, event.atUs, [], new Set()), key);
   return pods.slice(0, 1).map((pod) => ({
     atUs: event.atUs,
@@ -18,7 +20,7 @@ export function isolationMotions(trace: TraceWindow, { key, object, event }: Wri
       chapter: 'result',
       ...caption('isolation', 'isolation', { name: nameOf(object), count: pods.length }),
       subjects: [key],
-      picture: showForm('policy', pod),
+      picture: showForm('policy', pod, { flags: ['with:callers'] }),
     }),
   }));
 }

@@ -1,5 +1,9 @@
 /** Chooses the words for a group of writes. Any kind gets a caption, and known relations get a better reason. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { jsonEqual } from '../../../kube/json/value.ts';
+import { claimKeysOf } from '../../../kube/pods/volumes.ts';
+import { isSystemObject } from '../../../kube/relations/app.ts';
+import { releaseIdOf } from '../../../kube/relations/helm-releases.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
@@ -28,13 +32,36 @@ function selectorWording({ key, object }: Write, cluster: Snapshot): Wording {
   return ['store', 'select', matches > 0 ? 'select' : 'select.none', { matches }];
 }
 
+/** What an object that starts nothing is for. */
+const PURPOSES = lookupTable<Why>({
+  Secret: 'create.secret',
+  ConfigMap: 'create.config',
+  Namespace: 'create.namespace',
+  Role: 'create.role',
+  ClusterRole: 'create.role',
+  RoleBinding: 'create.binding',
+  ClusterRoleBinding: 'create.binding',
+  ServiceAccount: 'create.account',
+  Ingress: 'create.ingress',
+  ResourceQuota: 'create.quota',
+  CustomResourceDefinition: 'create.definition',
+});
+
 function ownCreateWording(writes: Writes, cluster: Snapshot): Wording {
   const [{ object }] = writes;
   if (writes.length === 1 && object.kind === 'Service' && specOf(object).selector)
     return selectorWording(writes[0], cluster);
-  if (writes.length === 1 && object.kind === 'Secret') return ['store', 'create', 'create.secret'];
   if (object.metadata.annotations?.['helm.sh/hook']) return ['store', 'create', 'helm.hook'];
-  return ['store', 'create', writes.some((write) => imageOf(write.object)) ? 'create.workload' : 'create'];
+  const keys = keysOf(writes);
+  if (
+    writes.every(({ key }) => /^(?:\w+\.rbac\.|serviceaccounts\/)/.test(key)) &&
+    keys.some((key) => key.includes('rolebindings.'))
+  )
+    return ['store', 'create', 'create.binding'];
+  if (writes.some((write) => relationsFromObject(cluster.index, write).some(({ to }) => keys.includes(to))))
+    return ['store', 'create', 'create.linked'];
+  if (writes.some((write) => imageOf(write.object))) return ['store', 'create', 'create.workload'];
+  return ['store', 'create', (writes.length === 1 && PURPOSES[object.kind]) || 'create'];
 }
 
 function podCreateWording(writes: Writes, pod: Write, cluster: Snapshot): Wording {
@@ -58,6 +85,9 @@ function createWording(writes: Writes, cluster: Snapshot): Wording {
   const pod = writes.find((write) => write.object.kind === 'Pod');
   if (pod) return podCreateWording(writes, pod, cluster);
   if (object.kind === 'PersistentVolume') return ['storage', 'create', 'create.volume'];
+  if (isSystemObject(object) && object.kind === 'ServiceAccount')
+    return ['reconcile', 'create', 'create.defaultAccount'];
+  if (isSystemObject(object) && object.kind === 'ConfigMap') return ['reconcile', 'create', 'create.rootCa'];
   return ['reconcile', 'create', object.kind === 'ReplicaSet' ? 'create.set' : 'react'];
 }
 
@@ -104,7 +134,13 @@ function markWording([write]: Writes): Wording {
   if (placeOf(write.request.from) === 'scheduler') return ['schedule', 'preempt', 'preempt'];
   if (verbOf(write.request) === 'evict') return ['delete', 'evict', 'evict'];
   if (accountOf(write) === 'node-controller') return ['delete', 'evict', 'evict.taint'];
-  if (kind === 'Pod' && params.seconds > 0) return ['delete', 'mark', 'mark.pod', params];
+  if (kind === 'Pod' && params.seconds > 0)
+    return [
+      'delete',
+      'mark',
+      accountOf(write) === 'generic-garbage-collector' ? 'mark.collected' : 'mark.pod',
+      params,
+    ];
   if (kind === 'Namespace') return ['delete', 'mark', 'mark.namespace'];
   return [
     'delete',
@@ -113,19 +149,36 @@ function markWording([write]: Writes): Wording {
   ];
 }
 
+/** The claims that outlive their deleted Pods. */
+export const keptClaimsOf = (writes: Writes, cluster: Snapshot): readonly string[] =>
+  writes
+    .flatMap(({ effect, object }) =>
+      effect === 'remove' && object.kind === 'Pod' ? claimKeysOf(object as Pod) : [],
+    )
+    .map((claim) => `persistentvolumeclaims/${claim}`)
+    .filter((key) => cluster.index.get(key) !== undefined && !cluster.written.includes(key));
+
+function stopWording(writes: Writes, cluster: Snapshot): Wording {
+  const bare = writes.find((one) => !one.object.metadata.ownerReferences?.length);
+  if (keptClaimsOf(writes, cluster).length > 0) return ['stop', 'stopped', 'stopped.claims'];
+  return ['stop', 'stopped', bare ? 'stopped.bare' : 'stopped', { pod: nameOf((bare ?? writes[0]).object) }];
+}
+
 function removeWording(writes: Writes, cluster: Snapshot): Wording {
   const [write] = writes;
-  const { object, request } = write;
-  const bare = writes.find((one) => !one.object.metadata.ownerReferences?.length);
-  if (placeOf(request.from) === 'nodes')
-    return ['stop', 'stopped', bare ? 'stopped.bare' : 'stopped', { pod: nameOf(bare?.object ?? object) }];
+  const { request, isOwn, object } = write;
+  if (placeOf(request.from) === 'nodes') return stopWording(writes, cluster);
   if (request.verb === 'PATCH' || request.verb === 'PUT') return ['delete', 'finalize', 'finalize'];
-  if (accountOf(write) === 'namespace-controller') return ['delete', 'remove', 'mark.namespace'];
+  if (writes.some((one) => accountOf(one) === 'namespace-controller'))
+    return ['delete', 'remove.contents', 'remove.contents'];
   if (accountOf(write) === 'generic-garbage-collector') return ['delete', 'remove', 'remove.collected'];
+  if (isOwn && releaseIdOf(object) && cluster.written.some(isReleaseSecretKey))
+    return ['delete', 'remove', 'helm.remove'];
   const hasDependents = writes.some((one) =>
     cluster.dependentsOf(one.object).some(({ key }) => !cluster.isGone(key)),
   );
-  return ['delete', 'remove', hasDependents ? 'remove.owner' : 'remove'];
+  if (!hasDependents) return ['delete', 'remove', 'remove'];
+  return ['delete', 'remove', writes.length > 1 ? 'remove.owners' : 'remove.owner'];
 }
 
 function statusWording(writes: Writes): Wording {
@@ -143,14 +196,12 @@ function statusWording(writes: Writes): Wording {
     : ['reconcile', 'status', kind === 'Node' ? 'status.node' : 'status'];
 }
 
-function releaseWording({
-  effect,
-  object: {
-    metadata: { labels = {} },
-  },
-}: Write): Wording {
+function releaseWording({ effect, object }: Write, cluster: Snapshot): Wording {
+  const { version = '', status = '' } = object.metadata.labels ?? {};
   const name = effect === 'create' ? 'helm.record' : effect === 'remove' ? 'helm.purge' : 'helm.status';
-  return ['store', name, name, { revision: labels['version'] ?? '', value: labels['status'] ?? '' }];
+  const isUnchanged =
+    status === 'deployed' && name === 'helm.status' && cluster.written.every(isReleaseSecretKey);
+  return ['store', name, isUnchanged ? 'helm.unchanged' : name, { revision: version, value: status }];
 }
 
 const bindReason = ({ request, isOwn }: Write): Why =>
@@ -168,7 +219,8 @@ const failWording = (write: Write): Wording =>
 export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {
   const [{ effect, key, request, object, event }] = writes;
   const place = placeOf(request.from);
-  if (isReleaseSecretKey(key) && /^helm$/i.test(event.manager)) return releaseWording(writes[0]);
+  if (isReleaseSecretKey(key) && /^helm$/i.test(event.manager))
+    return releaseWording(writes.at(-1) as Write, cluster);
   switch (effect) {
     case 'create':
       return createWording(writes, cluster);

@@ -1,22 +1,24 @@
 /** One sender writes some objects of any kind. */
-import { jsonEqual } from '../../../kube/json/value.ts';
+import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
 import { printedPodStatus } from '../../../kube/pods/pod-status.ts';
+import { isWorkload } from '../../../kube/relations/app.ts';
 import { selectorAt } from '../../../kube/relations/selectors.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Field, Trail } from '../../shapes/poses/pose.ts';
+import { type Entry, envEntries, SUMMARIZED, summaryOf } from '../poses/summaries.ts';
 import type { Writes } from '../writes/causal-groups.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
-import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
+import { type FieldChange, fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { caption } from '../texts.ts';
 import {
   countField,
-  imageOf,
   notesOf,
   plain,
+  podSpecOf,
   specOf,
   stampOf,
   statusField,
@@ -27,23 +29,46 @@ import type { Motion, Shot } from '../poses/motion.ts';
 import { countedOwnerOf, slotsOf } from './reconcile.ts';
 import { deliveriesOf, keysOf, placeOf, senderOf, watchTrail, writeTrail } from './sender.ts';
 import { gracePeriodOf } from './wait.ts';
-import { changesTemplate, wordingOf } from './write-caption.ts';
+import { changesTemplate, keptClaimsOf, wordingOf } from './write-caption.ts';
 
 const changesSelector = ({ before, after }: Write): boolean =>
   after?.kind === 'Service' && !jsonEqual(specOf(before).selector, specOf(after).selector);
 
+const entriesOf = (object: KubeObject | undefined): readonly Entry[] =>
+  object ? (summaryOf(object) ?? (isWorkload(object) ? envEntries(podSpecOf(object)) : [])) : [];
+
+/** The entries of a list that are new, changed or gone, whatever their positions. */
+function changedEntries({ before, object }: Write, t: Translate): readonly Field[] {
+  const only = (own: KubeObject | undefined, other: KubeObject | undefined) => {
+    const others = new Set(entriesOf(other).map(String));
+    return entriesOf(own).filter((entry) => !others.has(String(entry)));
+  };
+  const [added, removed] = [only(object, before), only(before, object)];
+  const dropped = removed.filter(([name]) => added.every(([one]) => one !== name));
+  return [...added, ...dropped.map(([name]) => [name, t('stage.unset')] as const)].map(([name, value]) => {
+    const was = removed.find(([one]) => one === name)?.[1];
+    return { name, value, look: 'stamp', ...(was !== undefined && { was }) };
+  });
+}
+
 function changedFields(write: Write, cluster: Snapshot, t: Translate): readonly Field[] {
   const { before, object } = write;
   if (changesSelector(write)) return usualFields(object, cluster, t);
-  const changes = fieldChanges(before, object);
+  const entries = changedEntries(write, t);
+  const changes = fieldChanges(before, object).filter(
+    ({ path }) => entries.length === 0 || !SUMMARIZED.test(path),
+  );
   const ofBody = changes.filter(({ path }) => !path.startsWith('metadata.'));
   const slots = countField(object, cluster)?.slots;
-  return (ofBody.length > 0 ? ofBody : changes)
-    .toSorted((a, b) => Number(b.path.endsWith('.image')) - Number(a.path.endsWith('.image')))
+  const rankOf = ({ path }: FieldChange) =>
+    Number(/\.(?:image|replicas|type)$/.test(path)) - Number(path.includes('.labels.'));
+  const stamps = (ofBody.length + entries.length > 0 ? ofBody : changes)
+    .toSorted((a, b) => rankOf(b) - rankOf(a))
     .map((change) => ({
       ...stampOf(object, change, t),
       ...(change.path === 'spec.replicas' && slots && { slots }),
     }));
+  return [...stamps, ...entries].toSorted((a, b) => Number(b.name === 'image') - Number(a.name === 'image'));
 }
 
 /** An update deletes an object by removing its last finalizer. */
@@ -69,7 +94,7 @@ export function stampedFields(write: Write, cluster: Snapshot, t: Translate): re
   if (isReleaseSecretKey(key))
     return [{ ...plain('status', status), look: 'stamp' }, plain('version', version)];
   if (effect === 'update') return changedFields(write, cluster, t);
-  const usual = usualFields(object, cluster, t);
+  const usual = usualFields(object, cluster, t, Number.POSITIVE_INFINITY);
   if (effect === 'create' || effect === 'endpoints') return usual;
   if (isRestart(write)) return [restartField(write), ...usual];
   if (effect === 'unschedulable')
@@ -104,10 +129,14 @@ export function objectParams(writes: Writes, t: Translate) {
 function trailsOf(writes: Writes, cluster: Snapshot, isCompared: boolean): readonly Trail[] {
   const [{ request, effect, trigger, object }] = writes;
   const place = placeOf(request.from);
+  const hasOneTrigger =
+    effect === 'remove' || effect === 'endpoints'
+      ? new Set(writes.map((one) => cluster.ownerOf(one.object))).size === 1
+      : true;
   const reachesNodes =
     place !== 'nodes' && object.kind === 'Pod' && ['bind', 'mark', 'create'].includes(effect);
   return [
-    ...(place === 'controllers' && !isCompared && !cluster.spansApps(keysOf(writes))
+    ...(place === 'controllers' && !isCompared && !cluster.spansApps(keysOf(writes)) && hasOneTrigger
       ? watchTrail([trigger], cluster)
       : []),
     writeTrail(writes, cluster),
@@ -118,9 +147,8 @@ function trailsOf(writes: Writes, cluster: Snapshot, isCompared: boolean): reado
 function aspectOf(writes: Writes): Shot['aspect'] {
   const [write] = writes;
   if (writes.some(changesTemplate)) return 'template';
-  const isNew =
-    write.effect === 'create' && (write.object.kind === 'Pod' || imageOf(write.object) === undefined);
-  return write.isOwn && writes.length === 1 && (isNew || changesSelector(write)) ? 'relations' : undefined;
+  const isAboutRelations = write.effect === 'create' || (writes.length === 1 && changesSelector(write));
+  return write.isOwn && isAboutRelations ? 'relations' : undefined;
 }
 
 /** The owner whose selector a Pod's labels no longer match. */
@@ -135,6 +163,11 @@ function formerOwnerOf({ before, object, effect }: Write, cluster: Snapshot) {
     selector: { ...plain('selector', shortLabels(`${label}=${wanted[label]}`)), look: 'label' } as const,
   };
 }
+
+const sourcesOf = (writes: Writes, cluster: Snapshot): readonly string[] =>
+  writes[0].effect === 'endpoints'
+    ? writes.flatMap(({ object }) => cluster.ownerOf(object)?.key ?? [])
+    : keptClaimsOf(writes, cluster);
 
 function show(writes: Writes, cluster: Snapshot, t: Translate): Shot {
   const [first] = writes;
@@ -152,12 +185,8 @@ function show(writes: Writes, cluster: Snapshot, t: Translate): Shot {
     chapter,
     ...caption(what, why, { actor, value: shown[0]?.value ?? '', ...objectParams(writes, t), ...params }),
     subjects: keysOf(writes),
-    sources:
-      first.effect === 'endpoints' && fields.size === 1
-        ? cluster.ownersOf(first.object).map(({ key }) => key)
-        : former
-          ? [former.key]
-          : [],
+    sources: former ? [former.key] : sourcesOf(writes, cluster),
+    isOpen: first.isOwn && writes.length === 1 && first.object.kind !== 'Pod',
     fields,
     trails,
     aspect: aspectOf(writes),

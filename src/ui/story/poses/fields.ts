@@ -9,7 +9,6 @@ import { isPodActive, isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import { revisionOf } from '../../../kube/pods/rolling-update.ts';
 import type { Job } from '../../../kube/types/batch.ts';
 import type { Pod, PodSpec } from '../../../kube/types/pod.ts';
-import type { Role } from '../../../kube/types/rbac.ts';
 import type { Endpoint, EndpointSlice, ServicePort } from '../../../kube/types/service.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
@@ -18,12 +17,16 @@ import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.t
 import { type FieldChange, fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { shortImage, shortLabels } from './names.ts';
+import { summaryOf } from './summaries.ts';
 
 interface Spec {
   readonly replicas?: number;
   readonly completions?: number;
   readonly parallelism?: number;
   readonly selector?: Labels;
+  readonly type?: string;
+  readonly schedule?: string;
+  readonly jobTemplate?: KubeObject;
   readonly clusterIP?: string;
   readonly externalTrafficPolicy?: string;
   readonly finalizers?: readonly string[];
@@ -33,8 +36,8 @@ interface Spec {
 
 /** The fields that say most about a new object of any kind come first. */
 const TELLING =
-  /\.(?:schedule|storage|minAvailable|maxUnavailable|m..Replicas|host|hard\..*)$|^(?:data\.|(?:roleRef|subjects).*name$|value$)/;
-const HIDDEN = '•••••';
+  /\.(?:schedule|storage|minAvailable|maxUnavailable|m..Replicas|target\.(?:average\w+|value)|provisioner|host|hard\..*)$|^(?:data\.|(?:roleRef|subjects).*name$|value$)/;
+export const HIDDEN = '•••••';
 
 export const specOf = (object: KubeObject | undefined): Spec => object?.['spec'] ?? {};
 
@@ -44,9 +47,11 @@ export const plain = (name: string, value: string | number): Field => ({
   look: 'text',
 });
 
+export const podSpecOf = (object: KubeObject): PodSpec | undefined =>
+  object.kind === 'Pod' ? (object as Pod).spec : specOf(object).template?.spec;
+
 export function imageOf(object: KubeObject): string | undefined {
-  const spec = object.kind === 'Pod' ? (object as Pod).spec : specOf(object).template?.spec;
-  const image = spec?.containers?.[0]?.image;
+  const image = podSpecOf(object)?.containers?.[0]?.image;
   return typeof image === 'string' ? shortImage(image) : undefined;
 }
 
@@ -56,6 +61,16 @@ function fieldNameOf(path: string): string {
   if (key !== undefined) return key.slice(key.lastIndexOf('/') + 1);
   const words = path.replaceAll(/\[[^\]]*\]/g, '').split('.');
   return words.slice(/^(?:name|value|cpu|memory|key|app)$/.test(words.at(-1) ?? '') ? -2 : -1).join('.');
+}
+
+/** Of a text with several lines, the first one that the other version lacks. Comments come last. */
+function lineOf(value: string, other = ''): string {
+  const [lines, others] = [value.trim().split('\n'), new Set(other.split('\n'))];
+  const line =
+    lines.find((one) => /^\s*[^\s#]/.test(one) && !others.has(one)) ??
+    lines.find((one) => !others.has(one)) ??
+    lines[0];
+  return lines.length > 1 ? `${line?.replaceAll('-----', '').trim()} …` : value;
 }
 
 export function stampOf({ kind }: KubeObject, { path, before, after }: FieldChange, t: Translate): Field {
@@ -69,8 +84,8 @@ export function stampOf({ kind }: KubeObject, { path, before, after }: FieldChan
   return {
     name,
     look: 'stamp',
-    value: after === undefined ? t('stage.unset') : shown(after),
-    ...(before !== undefined && { was: shown(before) }),
+    value: after === undefined ? t('stage.unset') : shown(lineOf(after, before)),
+    ...(before !== undefined && { was: shown(lineOf(before, after)) }),
   };
 }
 
@@ -141,36 +156,48 @@ export function revisionLabelOf(object: KubeObject, cluster: Snapshot, t: Transl
   return n > 0 ? t('stage.revision', { n: String(n) }) : undefined;
 }
 
+function serviceFields({
+  selector,
+  type = 'ClusterIP',
+  clusterIP = '',
+}: Spec): readonly (Field | undefined)[] {
+  return [
+    selector && { ...plain('selector', shortLabels(formatLabels(selector))), look: 'label' },
+    type === 'ClusterIP' ? undefined : plain('type', type),
+    plain('clusterIP', clusterIP),
+  ];
+}
+
 function kindFields(object: KubeObject, cluster: Snapshot, t: Translate): readonly (Field | undefined)[] {
-  const { selector, clusterIP } = specOf(object);
+  const { clusterIP, schedule = '', jobTemplate } = specOf(object);
   const image = imageOf(object);
   if (image !== undefined)
     return [
       ...(object.kind === 'Pod' ? podFields(object as Pod, t) : [countField(object, cluster)]),
       requestField(object) ?? plain('image', image),
     ];
-  if (object.kind === 'Service' && clusterIP !== undefined)
-    return [
-      selector && { ...plain('selector', shortLabels(formatLabels(selector))), look: 'label' },
-      plain('clusterIP', clusterIP),
-    ];
+  if (object.kind === 'Service' && clusterIP !== undefined) return serviceFields(specOf(object));
+  if (object.kind === 'CronJob' && jobTemplate)
+    return [plain('schedule', schedule), plain('image', imageOf(jobTemplate) ?? '')];
   if (/^(?:EndpointSlice|Node|Namespace|ServiceAccount)$/.test(object.kind)) return [statusField(object)];
-  if (/^(?:Cluster)?Role$/.test(object.kind))
-    return ((object as Role).rules ?? []).map(({ verbs, resources = [] }) =>
-      plain(resources.join(), verbs.join()),
-    );
-  const values = fieldChanges(undefined, object)
-    .filter(({ path }) => !path.startsWith('metadata.'))
-    .toSorted((a, b) => Number(TELLING.test(b.path)) - Number(TELLING.test(a.path)))
-    .slice(0, 3)
+  return summaryOf(object)?.map(([name, value]) => plain(name, value)) ?? otherFields(object, t);
+}
+
+function otherFields(object: KubeObject, t: Translate): readonly (Field | undefined)[] {
+  const all = fieldChanges(undefined, object).filter(({ path }) => !/^metadata\.|\.apiVersion$/.test(path));
+  // An empty object can be the whole point of a spec.
+  if (all.length === 0) return Object.keys(specOf(object)).map((name) => plain(name, '{}'));
+  const telling = all.filter(({ path }) => TELLING.test(path));
+  const values = [...new Set([...telling, ...all])]
+    .slice(0, Math.max(3, telling.length))
     .map((change): Field => ({ ...stampOf(object, change, t), look: 'text' }));
   return object.kind.startsWith('PersistentVolume') ? [statusField(object), ...values] : values;
 }
 
-export const usualFields = (object: KubeObject, cluster: Snapshot, t: Translate): readonly Field[] =>
-  (object.metadata.deletionTimestamp ? [statusField(object)] : kindFields(object, cluster, t)).filter(
-    (field) => field !== undefined,
-  );
+export const usualFields = (object: KubeObject, cluster: Snapshot, t: Translate, max = 4): readonly Field[] =>
+  (object.metadata.deletionTimestamp ? [statusField(object)] : kindFields(object, cluster, t))
+    .filter((field) => field !== undefined)
+    .slice(0, max);
 
 const templateOf = memoizeByIdentity((owner: KubeObject): string =>
   [...leavesOf(specOf(owner).template)]

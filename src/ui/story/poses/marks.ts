@@ -4,7 +4,9 @@ import { taintText } from '../../../scheduling/nodes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Barrier, Mark } from '../../shapes/poses/pose.ts';
 import { shortLabelKey } from './constraints.ts';
-import { IMPLIED_TAINT } from './nodes.ts';
+
+/** The notes for the cordon and for NotReady already say this. */
+export const IMPLIED_TAINT = /^(?:unschedulable|unreachable|not-ready):NoSchedule$/;
 
 const BUILT_IN_LABEL = /^(?:(?:beta\.|node\.|node-role\.)?kubernetes\.io)\//;
 

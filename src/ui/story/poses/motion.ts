@@ -62,6 +62,8 @@ export interface Staging {
   readonly fields?: ReadonlyMap<string, readonly Field[]>;
   /** What the other records show: their Pod template, or what they select and refer to. */
   readonly aspect?: 'template' | 'relations' | undefined;
+  /** The only subject shows its values in full. */
+  readonly isOpen?: boolean;
   readonly client?: Partial<Component>;
   readonly controllers?: Partial<Component>;
   readonly scheduler?: Partial<Component>;

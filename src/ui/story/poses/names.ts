@@ -22,7 +22,7 @@ export function nameOf({
 
 export function fullNameOf(object: KubeObject): string {
   const [{ name = '' }, short] = [object.metadata, nameOf(object)];
-  if (short === name || !isWorkload(object)) return short;
+  if (short === name || !(isWorkload(object) || object.kind === 'EndpointSlice')) return short;
   if (!object.metadata.ownerReferences) return elide(name, NAME_LETTERS_MAX);
   const elided = `${`${appOf(object).name}-`.slice(0, 15)}…${short.slice(-GENERATED_LETTERS)}`;
   return name.length <= elided.length ? name : elided;

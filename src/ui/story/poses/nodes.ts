@@ -5,6 +5,7 @@ import { isPodReady, isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import { claimKeysOf } from '../../../kube/pods/volumes.ts';
 import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { EPOCH_SECONDS } from '../../../protocol/epoch.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -12,6 +13,7 @@ import { compareNames } from '../../narration/decision/checks.ts';
 import { nodeStateAt } from '../../cluster-model/nodes/node-state.ts';
 import { isKubeletUnreachable, partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { nodeView } from '../../cluster-model/pods/pod-view.ts';
+import { barrierOf, IMPLIED_TAINT } from './marks.ts';
 import type { Staging } from './motion.ts';
 import type { NodeView, Note, PodState, PodView } from '../../shapes/poses/pose.ts';
 import { isFailing } from '../../cluster-model/objects/effect.ts';
@@ -19,9 +21,6 @@ import { taintsOf } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { isOutdated, statusField } from './fields.ts';
 import { fullNameOf, nameOf } from './names.ts';
-
-/** The notes for the cordon and for NotReady already say this. */
-export const IMPLIED_TAINT = /^(?:unschedulable|unreachable|not-ready):NoSchedule$/;
 
 export function podStateOf(pod: Pod): PodState {
   if (pod.metadata.deletionTimestamp) return 'terminating';
@@ -127,6 +126,10 @@ export function nodeViews(
       order: Math.min(places.size, ...pods.flatMap((pod) => places.get(pod.key) ?? [])),
       isSubject: isActing || subjects.has(key) || pods.some(({ role }) => role === 'subject'),
       notes: notesOf(object, cluster, t),
+      barrier:
+        written.has(key) && !isKubeletUnreachable(cluster.trace, cluster.us, `kubelet/${name}`)
+          ? barrierOf(object as Node)
+          : undefined,
       ...(isActing && { agent: rules ? 'kube-proxy' : 'kubelet', rules }),
     };
   });

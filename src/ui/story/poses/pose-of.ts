@@ -31,7 +31,7 @@ export function appsOf(cluster: Snapshot): readonly AppView[] {
 /** Every namespace has these, so they say nothing about its contents. */
 const BUILT_IN = /^(?:events|endpoints)[./]|^serviceaccounts\/.*\/default$|\/kube-root-ca\.crt$/;
 
-/** A namespace that is being deleted is a boundary around what is left in it. */
+/** A namespace is a boundary around what it gets when it is new, and around what is left while it is deleted. */
 function recordsOf(cluster: Snapshot, shot: Staging, t: Translate): Pick<Pose, 'records' | 'boundary'> {
   const { followed } = shot;
   if (followed)
@@ -40,17 +40,18 @@ function recordsOf(cluster: Snapshot, shot: Staging, t: Translate): Pick<Pose, '
     };
   const [key = '', ...others] = cluster.written.filter((one) => one.startsWith('namespaces/'));
   const { name, deletionTimestamp } = cluster.index.get(key)?.metadata ?? {};
-  if (!deletionTimestamp || others.length > 0) return { records: new RecordTrees(cluster, shot, t).roots() };
   const subjects = shot.subjects.filter((one) => one !== key);
-  const contents =
-    subjects.length > 0
-      ? []
-      : cluster.index.all.filter(
-          (one) =>
-            one.object.metadata.namespace === name &&
-            !one.object.metadata.ownerReferences &&
-            !BUILT_IN.test(one.key),
-        );
+  const isFurnished =
+    subjects.length > 0 && subjects.every((one) => BUILT_IN.test(one) && one.includes(`/${name}/`));
+  if (!(deletionTimestamp || isFurnished) || others.length > 0)
+    return { records: new RecordTrees(cluster, shot, t).roots() };
+  const contents = cluster.index.all.filter(
+    ({ key: own, object: { metadata } }) =>
+      metadata.namespace === name &&
+      (deletionTimestamp
+        ? subjects.length === 0 && !metadata.ownerReferences && !BUILT_IN.test(own)
+        : cluster.written.includes(own)),
+  );
   const all = new RecordTrees(
     cluster,
     { ...shot, sources: [key, ...contents.map((one) => one.key)] },

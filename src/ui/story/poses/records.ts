@@ -33,7 +33,7 @@ const BASE = {
   children: [],
 } as const;
 
-type Subjects = Pick<Shot, 'subjects' | 'sources' | 'trails' | 'fields' | 'aspect'>;
+type Subjects = Pick<Shot, 'subjects' | 'sources' | 'trails' | 'fields' | 'aspect' | 'isOpen'>;
 
 export class RecordTrees {
   readonly #cluster: Snapshot;
@@ -60,9 +60,36 @@ export class RecordTrees {
     return [...this.#subjects].flatMap((key) => this.#leaf(key, 'owns'));
   }
 
+  /** Each subject hangs from the first one that selects it or refers to it. */
+  #linked(): readonly RecordView[] {
+    const subjects = [...this.#subjects];
+    const targets = new Set(subjects.flatMap((key) => this.#relationsOf(key).map(({ to }) => to)));
+    return subjects
+      .toSorted((a, b) => Number(targets.has(a)) - Number(targets.has(b)))
+      .flatMap((key) => this.#tree(key, 'owns'));
+  }
+
+  #relationsOf(key: string): readonly Relation[] {
+    const object = this.#cluster.index.get(key);
+    const relations = object ? relationsFromObject(this.#cluster.index, { key, object }) : [];
+    const isBound = relations.some(({ to }) => to.startsWith('persistentvolumes/'));
+    return relations.filter(
+      ({ to, label, broken }) =>
+        !(isBound && to.startsWith('storageclasses.')) &&
+        // A StatefulSet's Service selects it in turn, and what the story creates later is not missing.
+        !(label === 'serviceName' && this.#subjects.has(to)) &&
+        !(broken?.reason === 'not-found' && this.#cluster.written.includes(to)),
+    );
+  }
+
   roots(): readonly RecordView[] {
+    if (this.#shot.aspect === 'relations' && this.#subjects.size > 1) return this.#linked();
     // The apps keep their rows from step to step.
-    const subjects = this.#isNarrowed ? [...this.#subjects].sort() : this.#subjects;
+    const ordered = this.#isNarrowed ? [...this.#subjects].sort() : [...this.#subjects];
+    // Pods hang from their owners rather than from a Service's endpoints.
+    const subjects = ordered.toSorted(
+      (a, b) => Number(a.startsWith('services/')) - Number(b.startsWith('services/')),
+    );
     return [...subjects, ...this.#sources].flatMap((key) => {
       const object = this.#drawn.has(key) ? undefined : this.#cluster.get(key);
       if (object === undefined) return [];
@@ -94,11 +121,24 @@ export class RecordTrees {
     return this.#subjects.has(key) || this.#sources.has(key);
   }
 
+  /** What a deleted owner leaves behind, or what the story writes while it has few subjects. */
+  #mattersAmongApps(key: string, object: KubeObject): boolean {
+    const cluster = this.#cluster;
+    if (cluster.isGone(key)) return false;
+    return this.#subjects.size > 2
+      ? cluster.isGone(cluster.ownerOf(object)?.key ?? '')
+      : cluster.written.includes(key);
+  }
+
+  #roleOf(key: string, field: Field | undefined): RecordView['role'] {
+    if (this.#subjects.has(key)) return 'subject';
+    return this.#sources.has(key) || field?.look === 'label' ? 'source' : 'context';
+  }
+
   #isWorthDrawing({ key, object }: KeyedObject): boolean {
     const cluster = this.#cluster;
     if (this.#isLit(key)) return true;
-    if (this.#isNarrowed)
-      return this.#subjects.size <= 2 && !cluster.isGone(key) && cluster.written.includes(key);
+    if (this.#isNarrowed) return this.#mattersAmongApps(key, object);
     // A rollback returns to a ReplicaSet that has no Pods.
     if (object.kind === 'ReplicaSet' && this.#shot.aspect === 'template' && !isOutdated(object, cluster))
       return true;
@@ -146,13 +186,10 @@ export class RecordTrees {
             : undefined,
         colour: cluster.colourOf(object),
         state: isGone ? 'gone' : object.metadata.deletionTimestamp ? 'terminating' : 'stored',
-        role: this.#subjects.has(key)
-          ? 'subject'
-          : this.#sources.has(key) || field?.look === 'label'
-            ? 'source'
-            : 'context',
+        role: this.#roleOf(key, field),
         isOutdated: this.#shot.aspect === 'template' && isOutdated(object, cluster),
         isFailing: isFailing(object),
+        isOpen: this.#shot.isOpen === true && this.#subjects.has(key),
         fields: field ? [field] : this.#fieldsOf(key, object),
         notes: isGone ? [] : notesOf(object, this.#t),
         children: [],
@@ -189,6 +226,9 @@ export class RecordTrees {
       };
       return (pods.length > 0 ? pods : [closestKey]).flatMap((key) => this.#leaf(key, 'none', field));
     }
+    if (this.#subjects.has(to) && type === 'selects') return this.#tree(to, type);
+    if (this.#subjects.has(to))
+      return this.#tree(to, 'refers').map((record) => ({ ...record, via: label?.match(/^\w+$/)?.[0] }));
     return this.#leaf(
       to,
       type === 'selects' ? type : 'refers',
@@ -196,9 +236,8 @@ export class RecordTrees {
     );
   }
 
-  #referredBy(entry: KeyedObject): readonly RecordView[] {
-    const { key, object } = entry;
-    if (this.#cluster.isGone(key)) return [];
+  #referredBy({ key, object }: KeyedObject): readonly RecordView[] {
+    if (this.#cluster.isGone(key) && object.kind !== 'Pod') return [];
     if (object.kind === 'EndpointSlice')
       return endpointsOf(object).flatMap(({ targetRef, conditions, addresses: [address = ''] }) =>
         this.#leaf(
@@ -208,7 +247,7 @@ export class RecordTrees {
         ),
       );
     if (this.#shot.aspect === 'relations' && this.#subjects.has(key))
-      return relationsFromObject(this.#cluster.index, entry).flatMap((relation) => this.#related(relation));
+      return this.#relationsOf(key).flatMap((relation) => this.#related(relation));
     const leadsToSubject = (one: string) => {
       const next = this.#cluster.get(one);
       return (

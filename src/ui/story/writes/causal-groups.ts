@@ -20,7 +20,7 @@ export function likenessOf(write: Write): string {
     !isOwn && (effect === 'mark' || effect === 'remove')
       ? [object.kind === 'Pod', object.kind === 'Namespace', request.verb]
       : '';
-  const release = isReleaseSecretKey(key) && (effect === 'remove' || key);
+  const release = isReleaseSecretKey(key) && (effect !== 'create' || key);
   return [
     sender,
     effect,
@@ -48,4 +48,20 @@ export function causalGroups(writes: readonly Write[]): readonly Writes[] {
     for (const key of [write, write.key, likeness]) indexOf.set(key, index);
   }
   return groups;
+}
+
+/** The garbage collector races the Namespace controller for a namespace's contents, which is one idea. */
+export function withJointSweeps(groups: readonly Writes[]): readonly Writes[] {
+  const isSweep = (group: Writes | undefined) =>
+    group?.every(
+      ({ effect, user, object }) =>
+        effect === 'remove' &&
+        object.kind !== 'Namespace' &&
+        /:(?:namespace-controller|generic-garbage-collector)$/.test(user),
+    );
+  if (!groups.some(([{ user }]) => user.endsWith(':namespace-controller'))) return groups;
+  const joined: Writes[] = [];
+  for (const group of groups)
+    joined.push(isSweep(group) && isSweep(joined.at(-1)) ? [...(joined.pop() as Writes), ...group] : group);
+  return joined;
 }

@@ -8,7 +8,7 @@ export const declaration = declareForm({
     'The NetworkPolicies that isolate the Pod, and what they allow. `with:request` asks about a client.',
   appliesTo: ['pods/*'],
   alsoDraws: 'Client Pods',
-  options: ['with:request=NAME'],
+  options: ['with:request=NAME', 'with:callers'],
   keyFor: ({ key, pod, cluster }) =>
     key.startsWith('networkpolicies.')
       ? isolatedPodsOf(cluster, key)[0]

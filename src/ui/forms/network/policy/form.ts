@@ -1,6 +1,5 @@
 /** NetworkPolicies as a wall around a Pod and its replicas, with one door for each ingress rule. */
 import { controllerOf } from '../../../../kube/api/owner-references.ts';
-import { formatLabelSelector } from '../../../../kube/notation/labels.ts';
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import { appOf } from '../../../../kube/relations/app.ts';
 import type { NetworkPolicy, NetworkPolicyRule } from '../../../../kube/types/network.ts';
@@ -9,6 +8,7 @@ import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, type Point, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import { ruleTexts } from '../../../story/poses/summaries.ts';
 import { connectionOf, isDnsQuery, requestsUpTo } from '../../../trace/traffic/connection.ts';
 import { bold, centred, GROUND, INK, surface, tint, TONES, word } from '../../../shapes/basics.ts';
 import { valueBox } from '../../../shapes/records/record.ts';
@@ -48,20 +48,9 @@ interface Client extends FormPod {
   readonly connects: boolean | undefined;
 }
 
-function doorOf({ from = [], ports = [] }: NetworkPolicyRule, t: Translate): Door {
-  const peers = from.map(
-    ({ podSelector, namespaceSelector, ipBlock }) =>
-      ipBlock?.cidr ??
-      [namespaceSelector, podSelector]
-        .flatMap((one) => (one ? shortLabels(formatLabelSelector(one)).replace('<none>', '*') : []))
-        .join(' / '),
-  );
-  return {
-    from: peers.join(', ') || t('form.policy.anyone'),
-    ports:
-      ports.map(({ protocol = 'TCP', port = '*' }) => `${protocol} ${port}`).join(', ') ||
-      t('form.policy.anyPort'),
-  };
+function doorOf(rule: NetworkPolicyRule, t: Translate): Door {
+  const { peers, ports } = ruleTexts(rule);
+  return { from: peers || t('form.policy.anyone'), ports: ports || t('form.policy.anyPort') };
 }
 
 /** The other Pods that exactly the same policies isolate. */
@@ -245,6 +234,32 @@ function drawDoors(sketch: Sketch, doors: readonly Door[], t: Translate): void {
   }
 }
 
+/** Before any client has tried: one that the first rule allows, and one that no rule does. */
+function drawCallers(sketch: Sketch, hasDoor: boolean, isClosed: boolean, t: Translate): void {
+  const [{ scale, isNarrow }, wall] = [sketch, sketch.rectOf('wall')];
+  const x = Math.max(sketch.area.x + scale.padding, wall.x - scale.subject * 20);
+  const caller = (kind: 'allowed' | 'refused', y: number) => {
+    const [isAllowed, id] = [kind === 'allowed', `caller:${kind}`];
+    const colour = TONES[isAllowed ? 'good' : 'bad'];
+    const box = centred(
+      {
+        padding: [scale.gap, isNarrow ? 4 : scale.padding],
+        paint: surface(GROUND, { stroke: colour, strokeWidth: 2 }),
+      },
+      bold(t(`form.policy.caller.${kind}`), scale.subject, INK),
+    );
+    const from = sketch.place(id, box, point(x, y), ANCHORS.left);
+    const end = isAllowed ? wall.x + scale.subject * (isNarrow ? 1 : 2.6) : wall.x - scale.subject * 0.8;
+    const points = [point(rightOf(from), y), point(end, y)];
+    sketch.wire(id, points, { colour, width: 4, hasArrow: true, span: [0.45, 0.8] });
+    sketch.send(envelope(`packet:${kind}`, colour, scale.label), points, [0.45, 0.8]);
+    if (!isAllowed)
+      sketch.label('dropped', { ...outcomeMark(false, scale.subject * 1.5), cue: 0.8 }, point(wall.x, y));
+  };
+  if (hasDoor) caller('allowed', centreOf(sketch.rectOf('door:0')).y);
+  if (isClosed) caller('refused', hasDoor ? bottomOf(wall) - scale.subject * 1.2 : centreOf(wall).y);
+}
+
 function drawPolicies(
   sketch: Sketch,
   shown: ReturnType<typeof policiesOf>,
@@ -282,6 +297,10 @@ function drawPolicies(
     );
 }
 
+/** To the right of the wall, which is centred unless it needs room on its left. */
+const marginOf = ({ scale, isNarrow }: Sketch, hasClients: boolean): Box =>
+  hasClients || isNarrow ? row({ width: isNarrow ? 8 : scale.subject * 2 }) : SPACER;
+
 export const policyForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, trace, us } = reading;
   const server = cluster.index.get<Pod>(key);
@@ -303,6 +322,10 @@ export const policyForm = defineForm(declaration, (reading) => {
     )[0];
   const [near, far] = [clientsIn(namespace), clientsIn(farNamespace)];
   const folded = clients.filter((one) => ![...near, ...far].includes(one));
+  const hasCallers = reading.has('with:callers') && clients.length === 0;
+  const isClosed = policies
+    .flatMap(({ object }) => object.spec.ingress ?? [])
+    .every(({ from = [], ports = [] }) => from.length + ports.length > 0);
   const replicas = replicasOf(reading, server);
   const drawn = [...replicas.map(podKeyOf), ...clients.map((one) => one.key)];
 
@@ -359,6 +382,7 @@ export const policyForm = defineForm(declaration, (reading) => {
         sketch,
       ),
     );
+    const margin = marginOf(sketch, near.length > 0);
     const floor = (name: string, grow: number, ...content: Parameters<typeof row>[1][]) =>
       column(
         { id: `namespace:${name}`, grow, paint: FLOOR, padding: isNarrow ? 4 : scale.padding },
@@ -380,13 +404,14 @@ export const policyForm = defineForm(declaration, (reading) => {
           column({}, ...near.map(cell)),
           SPACER,
           wall,
-          near.length > 0 || isNarrow ? row({ width: isNarrow ? 8 : scale.subject * 2 }) : SPACER,
+          hasCallers && !isNarrow ? row({ width: scale.subject * 6 }) : margin,
         ),
         far[0] && floor(farNamespace, isNarrow ? 0 : 1, SPACER, column({}, ...far.map(cell))),
       ),
     );
     if (isWalled) drawPolicies(sketch, shown, near[0], t);
     drawDoors(sketch, doors, t);
+    if (hasCallers) drawCallers(sketch, doors.length > 0, isClosed, t);
     for (const client of [...near, ...far]) drawAttempt(sketch, client, key, isWalled);
   };
 });

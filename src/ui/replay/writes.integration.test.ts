@@ -1,0 +1,150 @@
+/** The steps before the Outcome, for commands that write several objects or a kind without a picture of its own. */
+import { expect, test } from 'vitest';
+import { textsOf } from '../diagram/testing/frame-problems.ts';
+import { loadCatalog } from '../kit/catalog.ts';
+import { translatorFor } from '../kit/i18n.ts';
+import { openStoryHarness } from '../narration/story/testing/story-harness.ts';
+import { replayFrameOf } from '../pictures/replay/layout.ts';
+import { perform } from '../scene/testing/cases.ts';
+import { AREAS, storyProblems } from '../scene/testing/story-problems.ts';
+import { isStageStep } from '../story/stage-step.ts';
+import { actionStory } from './action-story.ts';
+
+await loadCatalog('zh-CN');
+
+const object = (apiVersion: string, kind: string, name: string, body: string): string =>
+  `{apiVersion: ${apiVersion}, kind: ${kind}, metadata: {name: ${name}}, ${body}}`;
+const app = (name: string, container = '', spec = ''): readonly string[] => [
+  object(
+    'apps/v1',
+    'Deployment',
+    name,
+    `spec: {selector: {matchLabels: {app: ${name}}}, template: {metadata: {labels: {app: ${name}}},
+      spec: {containers: [{name: app, image: "nginx:1.27", ${container}}], ${spec}}}}`,
+  ),
+  object('v1', 'Service', name, `spec: {selector: {app: ${name}}, ports: [{port: 80}]}`),
+];
+const APPS = ['cart', 'mail', 'news', 'rank'];
+
+const FILES = Object.fromEntries(
+  Object.entries({
+    'shop.yaml': [
+      object('v1', 'ConfigMap', 'prices', 'data: {TAX: "19"}'),
+      object('v1', 'Secret', 'login', 'stringData: {password: example}'),
+      ...app(
+        'shop',
+        'envFrom: [{configMapRef: {name: prices}}], volumeMounts: [{name: login, mountPath: /login}]',
+        'volumes: [{name: login, secret: {secretName: login}}]',
+      ),
+      object(
+        'networking.k8s.io/v1',
+        'Ingress',
+        'entry',
+        `spec: {rules: [{host: shop.test, http: {paths: [
+          {path: /, pathType: Prefix, backend: {service: {name: shop, port: {number: 80}}}}]}}]}`,
+      ),
+    ],
+    'apps.yaml': APPS.flatMap((name) => app(name)),
+    'claim.yaml': [
+      object(
+        'v1',
+        'PersistentVolumeClaim',
+        'notes',
+        'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}',
+      ),
+      object(
+        'v1',
+        'Pod',
+        'writer',
+        `spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: notes}}],
+          containers: [{name: app, image: "nginx:1.27", volumeMounts: [{name: data, mountPath: /data}]}]}`,
+      ),
+    ],
+    'crd.yaml': [
+      object(
+        'apiextensions.k8s.io/v1',
+        'CustomResourceDefinition',
+        'teas.a.io',
+        `spec: {group: a.io, scope: Namespaced, names: {kind: Tea, plural: teas},
+          versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}`,
+      ),
+    ],
+  }).map(([path, objects]) => [path, objects.join('\n---\n')]),
+);
+
+interface Example {
+  readonly line: string;
+  /** All its steps, by the middle of their captions' codes. */
+  readonly steps?: string;
+  /** What the first step of a kind draws. */
+  readonly shows: Readonly<Record<string, readonly string[]>>;
+}
+
+const EXAMPLES: readonly Example[] = [
+  {
+    line: 'kubectl apply -f shop.yaml',
+    steps: 'create create create bind inputs ready endpoints proxy',
+    shows: {
+      create: ['shop.test', 'shop:80', 'ConfigMap · envFrom', 'Secret · volume'],
+      inputs: ['$TAX', '19', '/login', 'password', 'watch'],
+    },
+  },
+  { line: 'kubectl apply -f apps.yaml', shows: { create: APPS.map((name) => `app=${name}`) } },
+  {
+    line: 'kubectl delete -f apps.yaml',
+    steps: 'remove mark stopped',
+    shows: { remove: [...APPS, 'Service', 'Deployment'] },
+  },
+  {
+    line: 'kubectl delete service shop',
+    steps: 'remove remove proxy.removed',
+    shows: { 'proxy.removed': ['kube-proxy'] },
+  },
+  {
+    line: 'kubectl set env deployment/shop DATABASE=postgres://orders.example.com:5432/orders',
+    shows: { update: ['env.DATABASE', 'postgres://', 'orders.example.com:5432/', 'orders'] },
+  },
+  { line: 'kubectl apply -f claim.yaml', shows: { 'inputs.volume': ['/data', '1Gi'] } },
+  { line: 'kubectl delete pod writer', shows: { stopped: ['notes', 'Bound'] } },
+  { line: 'kubectl apply -f crd.yaml', shows: { create: ['Tea', '/apis/a.io/v1/teas'] } },
+  {
+    line: 'kubectl create clusterrolebinding readers --clusterrole=view --user=ann --group=support',
+    shows: { create: ['User', 'ann', 'Group', 'support', 'view'] },
+  },
+  {
+    line: 'kubectl create quota team --hard=pods=90,services=80,secrets=70,configmaps=60',
+    shows: { create: ['90', '80', '70', '60'] },
+  },
+  {
+    line: 'kubectl create namespace old; kubectl create deployment web -n old --image=nginx:1.27',
+    shows: { create: ['old'] },
+  },
+  {
+    line: 'kubectl delete namespace old',
+    steps: 'mark mark stopped remove.contents finalize',
+    shows: { 'remove.contents': ['Deployment', 'ReplicaSet', 'Terminating'] },
+  },
+  {
+    line: 'helm install web orrery/nginx',
+    steps: 'helm-render-manifest create helm.status create create bind ready endpoints proxy',
+    shows: { create: ['Service', 'Deployment'] },
+  },
+];
+
+const harness = openStoryHarness(42, 'standard+dns');
+
+test.each(EXAMPLES)('$line', ({ line, steps: expected, shows }) => {
+  const action = perform(harness, line, FILES);
+  for (const t of [translatorFor('en'), translatorFor('zh-CN')]) {
+    const steps = actionStory(harness.trace, action, t).slice(0, -1);
+    const names = steps.map(({ what }) => what.code.split('.').slice(1, -1).join('.'));
+    expect(names.join(' ')).toBe(expected ?? names.join(' '));
+    expect(storyProblems(harness.trace, steps, t)).toEqual([]);
+    for (const [name, texts] of Object.entries(shows)) {
+      const step = steps[names.indexOf(name)];
+      expect(isStageStep(step) && textsOf(replayFrameOf(step.pose(), AREAS.wide))).toEqual(
+        expect.arrayContaining([...texts]),
+      );
+    }
+  }
+});

@@ -1,0 +1,115 @@
+/** The fields of kinds whose meaning lies in a list or in several fields together. */
+import { lookupTable } from '../../../base/lookup.ts';
+import type { KubeObject, LabelSelector } from '../../../kube/json/value.ts';
+import { policyTypesOf, peersOf, rulesOf } from '../../../kube/api/network-policy.ts';
+import { formatLabelSelector } from '../../../kube/notation/labels.ts';
+import { fieldsAt, stringIn } from '../../../kube/relations/fields.ts';
+import { isReleaseSecret } from '../../../kube/relations/helm-releases.ts';
+import type {
+  Ingress,
+  IngressBackend,
+  NetworkPolicy,
+  NetworkPolicyRule,
+} from '../../../kube/types/network.ts';
+import type { EnvVar, PodSpec } from '../../../kube/types/pod.ts';
+import type { Role, RoleBinding } from '../../../kube/types/rbac.ts';
+import { shortLabels } from './names.ts';
+
+export type Entry = readonly [name: string, value: string];
+
+const roleEntries = (role: KubeObject): readonly Entry[] =>
+  ((role as Role).rules ?? []).map(({ verbs, resources, nonResourceURLs = [] }) => [
+    (resources ?? nonResourceURLs).join(),
+    verbs.join(),
+  ]);
+
+function bindingEntries(binding: KubeObject): readonly Entry[] {
+  const { subjects = [], roleRef } = binding as RoleBinding;
+  return [roleRef, ...subjects].map(({ kind, name }) => [kind, name]);
+}
+
+const backendText = ({ service, resource }: IngressBackend = {}): string =>
+  service ? `${service.name}:${service.port?.number ?? service.port?.name}` : (resource?.name ?? '');
+
+function ingressEntries(ingress: KubeObject): readonly Entry[] {
+  const { rules = [], defaultBackend } = (ingress as Ingress).spec ?? {};
+  return [
+    ...rules.flatMap(({ host = '*', http }): readonly Entry[] => [
+      ['host', host],
+      ...(http?.paths ?? []).map(({ path = '/', backend }): Entry => [`path ${path}`, backendText(backend)]),
+    ]),
+    ...(defaultBackend ? [['defaultBackend', backendText(defaultBackend)] as const] : []),
+  ];
+}
+
+const selectorText = (selector: LabelSelector): string =>
+  shortLabels(formatLabelSelector(selector)).replace('<none>', '*');
+
+/** Each is empty if the rule allows all. */
+export const ruleTexts = (rule: NetworkPolicyRule): { readonly peers: string; readonly ports: string } => ({
+  peers: peersOf(rule)
+    .map(
+      ({ podSelector, namespaceSelector, ipBlock }) =>
+        ipBlock?.cidr ??
+        [namespaceSelector, podSelector].flatMap((one) => (one ? selectorText(one) : [])).join(' / '),
+    )
+    .join(', '),
+  ports: (rule.ports ?? []).map(({ protocol = 'TCP', port = '*' }) => `${protocol} ${port}`).join(', '),
+});
+
+function policyEntries(object: KubeObject): readonly Entry[] {
+  const policy = object as NetworkPolicy;
+  const ofType = (type: 'Ingress' | 'Egress'): readonly Entry[] => {
+    const rules = rulesOf(policy, type).map(ruleTexts);
+    if (rules.length === 0) return [[type.toLowerCase(), '[]']];
+    return rules.flatMap(({ peers, ports }): readonly Entry[] => [
+      [type === 'Ingress' ? 'ingress.from' : 'egress.to', peers || '*'],
+      ...(ports ? [['ports', ports] as const] : []),
+    ]);
+  };
+  return [
+    ['podSelector', selectorText(policy.spec.podSelector ?? {})],
+    ...(['Ingress', 'Egress'] as const)
+      .filter((type) => policyTypesOf(policy.spec).includes(type))
+      .flatMap(ofType),
+  ];
+}
+
+function definitionEntries(value: KubeObject): readonly Entry[] {
+  const textAt = (path: string, name: string) => stringIn(fieldsAt({ path: '', value }, path)[0], name) ?? '';
+  const [group, version] = [textAt('spec', 'group'), textAt('spec.versions[]', 'name')];
+  return [
+    ['kind', textAt('spec.names', 'kind')],
+    ['endpoint', `/apis/${group}/${version}/${textAt('spec.names', 'plural')}`],
+    ['scope', textAt('spec', 'scope')],
+  ];
+}
+
+const SUMMARIES = lookupTable<(object: KubeObject) => readonly Entry[]>({
+  Role: roleEntries,
+  ClusterRole: roleEntries,
+  RoleBinding: bindingEntries,
+  ClusterRoleBinding: bindingEntries,
+  Ingress: ingressEntries,
+  NetworkPolicy: policyEntries,
+  CustomResourceDefinition: definitionEntries,
+});
+
+export function summaryOf(object: KubeObject): readonly Entry[] | undefined {
+  if (!isReleaseSecret(object)) return SUMMARIES[object.kind]?.(object);
+  return ['status', 'version'].map((name) => [name, object.metadata.labels?.[name] ?? '']);
+}
+
+function sourceOf({ value = '""', valueFrom = {} }: EnvVar): string {
+  const reference = valueFrom.configMapKeyRef ?? valueFrom.secretKeyRef;
+  if (reference) return `${reference.name}/${reference.key}`;
+  return valueFrom.fieldRef?.fieldPath ?? valueFrom.resourceFieldRef?.resource ?? value;
+}
+
+export const envEntries = (spec: PodSpec | undefined): readonly Entry[] =>
+  (spec?.containers ?? []).flatMap(({ env = [] }) =>
+    env.map((one): Entry => [`env.${one.name}`, sourceOf(one)]),
+  );
+
+/** The paths that these entries replace. Their indexes shift when an item is added or removed. */
+export const SUMMARIZED = /^(?:rules|subjects|spec\.(?:rules|ingress|egress))\[|\.containers\[\d+\]\.env\[/;
