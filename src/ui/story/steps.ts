@@ -13,7 +13,7 @@ import { flatten } from '../shapes/poses/pose.ts';
 import type { Pose } from '../shapes/poses/step-pose.ts';
 import { poseOf } from './poses/pose-of.ts';
 import { PodStory } from './pod-story.ts';
-import type { Episode } from './select-motions.ts';
+import type { Episode } from './episode.ts';
 import { Snapshot } from '../cluster-model/objects/snapshot.ts';
 import type { StageStep } from './stage-step.ts';
 import type { Write } from '../cluster-model/objects/writes.ts';
@@ -38,9 +38,10 @@ const writePathOf = (trace: TraceWindow, write: Write): readonly Motion[] => [
 /** A group expands into its writes in their exact order, and a single write into its way through etcd. */
 function detailsOf(
   episode: Episode,
-  { writes, scheduled, isFinal }: Motion,
+  { writes: given, scheduled, isFinal }: Motion,
   t: Translate,
 ): StoryStep['details'] {
+  const writes = given.toSorted((a, b) => a.event.id - b.event.id);
   const [first] = writes;
   if (isFinal) return undefined;
   if (scheduled !== undefined) return () => decisionSteps(episode.trace, scheduled, t);

@@ -6,7 +6,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import { diagnosisAt } from '../../narration/diagnosis-at.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
 import { keysOf } from '../../story/motions/sender.ts';
-import type { Episode } from '../../story/select-motions.ts';
+import type { Episode } from '../../story/episode.ts';
 import type { DrawnStep } from '../../story/stage-step.ts';
 import { MOTION_IN_US } from '../../story/steps.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';

@@ -34,7 +34,8 @@ export const captionOf = (reason: Reason): Pick<Shot, 'what' | 'why'> => ({
 
 /** Undefined if the writes have different Reasons, since one of them would seem to explain all. */
 function sharedReasonOf(writes: readonly Write[]): Reason | undefined {
-  const reasons = writes.flatMap(({ request }) => request.reason ?? []);
+  // Writes without a step of their own may follow those of the controller.
+  const reasons = writes.flatMap(({ request, user }) => (user === writes[0]?.user && request.reason) || []);
   const last = reasons.at(-1);
   const isSame = ({ rule, subject, wanted }: Reason) =>
     rule === last?.rule &&
