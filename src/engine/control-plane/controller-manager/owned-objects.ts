@@ -9,7 +9,7 @@ import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import type { ListReason } from '../../../protocol/reason.ts';
 import type { Action } from '../../client-go/controller.ts';
 import type { Change } from '../../client-go/informer.ts';
-import { labelEntries, listReason, selectorEntries } from '../../client-go/reasons.ts';
+import { claimReason } from './claim-reason.ts';
 import { STRATEGIC_MERGE } from './pod-control.ts';
 
 /** Objects without a controller are indexed under this UID. */
@@ -63,24 +63,6 @@ export function observeOwned<T extends KubeObject>(
 
 type Owner = KubeObject & { readonly spec: { readonly selector?: LabelSelector } };
 type Plural = 'replicasets' | 'controllerrevisions';
-
-/** An owner adopts an object that its selector matches, and releases one that it does not. */
-export function claimReason(
-  rule: 'adopt' | 'release',
-  owner: KubeObject,
-  selector: LabelSelector | undefined,
-  { metadata: { labels } }: KubeObject,
-): ListReason {
-  const wanted = selectorEntries(selector);
-  const isWanted = (label: string) => wanted.some(({ name }) => name === label);
-  const selected = labelEntries(labels).filter(({ name }) =>
-    wanted.some((one) => one.name.split('=')[0] === name.split('=')[0]),
-  );
-  const saw = (selected.length > 0 ? selected : labelEntries(labels)).map(
-    ({ name }) => ({ name, mark: rule === 'adopt' || isWanted(name) ? 'match' : 'miss' }) as const,
-  );
-  return listReason(rule, owner, wanted, saw);
-}
 
 function patchOwners(plural: Plural, object: KubeObject, reference: object, reason: ListReason): Action {
   const { namespace, name, uid } = object.metadata;

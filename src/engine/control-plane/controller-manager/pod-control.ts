@@ -7,7 +7,7 @@ import { type KubeObject, keyOf, type LabelSelector } from '../../../kube/json/v
 import type { Action, Batch } from '../../client-go/controller.ts';
 import { referenceTo } from '../../client-go/event-recorder.ts';
 import { CREATE, deleteMark } from './expectation-marks.ts';
-import { claimReason } from './owned-objects.ts';
+import { claimReason } from './claim-reason.ts';
 import type { OwnedPods, OwnerMemory } from './owned-pods.ts';
 
 const SLOW_START_INITIAL_BATCH = 1;
