@@ -5,7 +5,7 @@ export const declaration = declareForm({
   name: 'policy',
   place: 'kernel',
   summary:
-    'The NetworkPolicies that isolate the Pod, and what they allow. `with:request` asks about a client.',
+    'The NetworkPolicies that isolate the Pod, and what they allow. `with:request` asks about a client, and `with:callers` adds an allowed and a refused one.',
   appliesTo: ['pods/*'],
   alsoDraws: 'Client Pods',
   options: ['with:request=NAME', 'with:callers'],
