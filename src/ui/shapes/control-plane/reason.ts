@@ -216,8 +216,8 @@ function verdictBox(
       height: size,
       paint: surface(tint(colour, 0.16), { stroke: colour, strokeWidth: 2.4, radius: size }),
     },
-    symbol === 'wait'
-      ? icon('standby', scale.subject * 1.2, inkOf(colour))
+    symbol === 'wait' || symbol === 'due'
+      ? icon(symbol === 'wait' ? 'standby' : 'alert', scale.subject * 1.2, inkOf(colour))
       : bold(symbol, scale.subject * 1.6, inkOf(colour)),
   );
   const linesOf = (content: string, ink: string) => {

@@ -31,7 +31,7 @@ export interface ReasonView {
   readonly desired: Side;
   readonly actual: Side;
   readonly verdict: {
-    readonly symbol: '=' | '≠' | '<' | '>' | 'wait';
+    readonly symbol: '=' | '≠' | '<' | '>' | 'wait' | 'due';
     readonly tone: 'good' | 'warning' | 'bad';
     readonly finding: string;
     readonly action: string;

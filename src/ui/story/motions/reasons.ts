@@ -1,7 +1,6 @@
 /** Adds the engine's Reasons to a story: why a controller wrote, why a kubelet failed, and what is still waited for. */
-import { jsonEqual } from '../../../kube/json/value.ts';
 import { kindOf } from '../../../kube/kinds/kinds.ts';
-import { isListReason, type Reason, type RecordedReason } from '../../../protocol/reason.ts';
+import type { Reason, RecordedReason } from '../../../protocol/reason.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
@@ -11,6 +10,7 @@ import type { ReasonView } from '../../shapes/poses/reason-pose.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
 import { paramsOf, prefixOf, reasonView } from '../poses/reason.ts';
 import type { Episode } from '../episode.ts';
+import { jointReasonOf } from '../writes/joint-reason.ts';
 import { deliveriesOf, placeOf } from './sender.ts';
 
 /** More would repeat one idea for several objects. */
@@ -32,20 +32,9 @@ export const captionOf = (reason: Reason): Pick<Shot, 'what' | 'why'> => ({
   why: { code: `${prefixOf(reason)}.why`, params: paramsOf(reason) },
 });
 
-/** Undefined if the writes have different Reasons, since one of them would seem to explain all. */
-function sharedReasonOf(writes: readonly Write[]): Reason | undefined {
-  // Writes without a step of their own may follow those of the controller.
-  const reasons = writes.flatMap(({ request, user }) => (user === writes[0]?.user && request.reason) || []);
-  const last = reasons.at(-1);
-  const isSame = ({ rule, subject, wanted }: Reason) =>
-    rule === last?.rule &&
-    (subject === last.subject || (isListReason(last) && jsonEqual(wanted, last.wanted)));
-  return reasons.every(isSame) ? last : undefined;
-}
-
 export function withControllerReason(motion: Motion): Motion {
   const [first] = motion.writes;
-  const reason = first && placeOf(first.request.from) === 'controllers' && sharedReasonOf(motion.writes);
+  const reason = first && placeOf(first.request.from) === 'controllers' && jointReasonOf(motion.writes);
   if (!reason) return motion;
   return {
     ...motion,

@@ -45,7 +45,7 @@ const SHAPES: Readonly<Record<AmountReason['rule'], Shape>> = {
 const VERDICTS: Readonly<Partial<Record<Reason['rule'], readonly [Verdict['symbol'], Verdict['tone']]>>> = {
   completions: ['=', 'good'],
   schedule: ['=', 'good'],
-  ttl: ['=', 'warning'],
+  ttl: ['due', 'warning'],
   adopt: ['=', 'good'],
   volume: ['=', 'good'],
   available: ['=', 'good'],
@@ -53,9 +53,9 @@ const VERDICTS: Readonly<Partial<Record<Reason['rule'], readonly [Verdict['symbo
   emptied: ['=', 'good'],
   unused: ['=', 'good'],
   failures: ['<', 'bad'],
-  deadline: ['=', 'bad'],
-  heartbeat: ['=', 'bad'],
-  toleration: ['=', 'bad'],
+  deadline: ['due', 'bad'],
+  heartbeat: ['due', 'bad'],
+  toleration: ['due', 'bad'],
   taint: ['≠', 'bad'],
   probe: ['≠', 'bad'],
   containers: ['≠', 'bad'],
@@ -87,9 +87,8 @@ export const paramsOf = ({
 /** Of the rule's texts. Some rules have variants. */
 export function prefixOf({ rule, params, wanted, saw }: Reason): string {
   if (rule === 'probe') return `reason.probe.${params?.['probe']}`;
-  return rule === 'ordinals' && countOf(saw) >= countOf(wanted)
-    ? 'reason.ordinals.surplus'
-    : `reason.${rule}`;
+  const hasSurplus = (rule === 'ordinals' || rule === 'pods') && countOf(saw) >= countOf(wanted);
+  return `reason.${rule}${hasSurplus ? '.surplus' : ''}`;
 }
 
 /** As on the Pod's own card, without the names of its owners. */

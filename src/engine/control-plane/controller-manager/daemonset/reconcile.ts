@@ -202,17 +202,18 @@ function statusActions(sync: Sync, isSeen: boolean): readonly Action[] {
 
 const NOTHING: Managed = { creates: [], deletes: [], events: [], failures: [] };
 
-/** The nodes that should run a Pod, and those that do. The ones that differ come first. */
+/** The nodes that should run a Pod, and those that do. Of many, the ones that differ come first. */
 function nodesReason({ ds, nodes, pods }: Sync, { creates, deletes }: PodChanges): ListReason {
   const eligible = nodes
     .filter((node) => nodeShouldRunDaemonPod(ds, node).starts)
     .map(({ metadata }) => metadata.name ?? '');
   const surplus = new Set(deletes.map(targetNodeOf));
+  const shown = (names: readonly string[]) => [...new Set(nodes.length > 3 ? names : names.toSorted())];
   return listReason(
     'nodes',
     ds,
-    entriesOf([...new Set([...creates, ...eligible])], (name) => ({ name })),
-    entriesOf([...new Set([...surplus, ...pods.keys()])], (name) => ({
+    entriesOf(shown([...creates, ...eligible]), (name) => ({ name })),
+    entriesOf(shown([...surplus, ...pods.keys()]), (name) => ({
       name,
       mark: surplus.has(name) ? 'miss' : 'match',
     })),

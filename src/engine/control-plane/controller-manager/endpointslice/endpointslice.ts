@@ -3,6 +3,7 @@ import { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { EndpointSlice, Service } from '../../../../kube/types/service.ts';
+import type { Reason } from '../../../../protocol/reason.ts';
 import {
   type Action,
   cacheOf,
@@ -169,6 +170,25 @@ function failureOf(service: Service, error: string): EventSpec {
   };
 }
 
+/** Going over all Pods of a large Service for each write would be slow, so its slices give the count. */
+function reasonOf(
+  service: Service,
+  slices: readonly EndpointSlice[],
+  changed: readonly Pod[],
+  view: View<EndpointSliceMemory>,
+): Reason {
+  const selector = labelEntries(selectorOf(service));
+  if (slices.length <= 1)
+    return listReason(
+      'endpoints',
+      service,
+      selector,
+      entriesOf(podsFor(view.memory.selections, cacheOf<Pod>(view, 'pods'), service), readinessEntry),
+    );
+  const count = slices.reduce((sum, { endpoints }) => sum + (endpoints?.length ?? 0), 0);
+  return listReason('endpoints', service, selector, { ...entriesOf(changed, readinessEntry), count });
+}
+
 function reconcile(key: string, view: View<EndpointSliceMemory>, endpointsMax: number): Plan {
   const { memory } = view;
   const shares = sharesOf(memory.zones);
@@ -198,15 +218,7 @@ function reconcile(key: string, view: View<EndpointSliceMemory>, endpointsMax: n
       saw: writes.length > 0 ? [`${sight.pods.length} Pods looked at, ${slices.length} slices`] : [],
       failure,
     }),
-    reason:
-      writes.length > 0
-        ? listReason(
-            'endpoints',
-            service,
-            labelEntries(selectorOf(service)),
-            entriesOf(podsFor(memory.selections, pods, service), readinessEntry),
-          )
-        : undefined,
+    reason: writes.length > 0 ? reasonOf(service, slices, sight.pods, view) : undefined,
     events: failure === undefined ? events : [...events, failureOf(service, failure)],
     remember: {
       times: trigger.times,

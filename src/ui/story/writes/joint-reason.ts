@@ -1,0 +1,58 @@
+/** One Reason for the sibling writes of a step. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { jsonEqual } from '../../../kube/json/value.ts';
+import { countOf, type Entries, isListReason, type Reason } from '../../../protocol/reason.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+
+/** The Reasons of several objects add up to one of the same rule. */
+const ADDITIVE: ReadonlySet<Reason['rule']> = new Set([
+  'pods',
+  'replicas',
+  'template',
+  'endpoints',
+  'owner',
+  'missing',
+]);
+/** With more, the records need the room. */
+const SUBJECTS_MAX = 3;
+const ENTRIES_MAX = 3;
+
+const joined = (sides: readonly Entries[]): Entries => ({
+  first: sides.flatMap(({ first }) => first).slice(0, ENTRIES_MAX),
+  count: sides.reduce((sum, { count }) => sum + count, 0),
+});
+
+function sumOf(first: Reason, all: readonly Reason[]): Reason {
+  const total = (side: 'wanted' | 'saw') => all.reduce((sum, one) => sum + countOf(one[side]), 0);
+  if (!isListReason(first)) return { ...first, wanted: total('wanted'), saw: total('saw') };
+  const lists = all.filter(isListReason);
+  return {
+    ...first,
+    wanted: joined(lists.map(({ wanted }) => wanted)),
+    saw: joined(lists.map(({ saw }) => saw)),
+  };
+}
+
+/** Undefined if they come from different comparisons that do not add up, since one of them would seem to explain all. */
+export function jointReasonOf(writes: readonly Write[]): Reason | undefined {
+  // Writes without a step of their own may follow those of the controller.
+  const reasons = writes.flatMap(
+    ({ request, user, effect }) =>
+      (user === writes[0]?.user && effect === writes[0].effect && request.reason) || [],
+  );
+  const [first] = reasons;
+  if (first === undefined || reasons.some(({ rule }) => rule !== first.rule)) return undefined;
+  // Dependents have their owner in common.
+  const groups = [
+    ...groupBy(reasons, ({ rule, subject, wanted }) =>
+      rule === 'owner' ? JSON.stringify(wanted) : subject,
+    ).values(),
+  ];
+  // An EndpointSlice is drawn as its last write has left it.
+  const isSettled = (group: readonly Reason[]) =>
+    first.rule === 'endpoints' || group.every(({ saw }) => jsonEqual(saw, group[0]?.saw));
+  const latest = groups.flatMap((group) => group.slice(-1));
+  if (!groups.every(isSettled) || latest.length > SUBJECTS_MAX) return undefined;
+  if (latest.length === 1) return latest[0];
+  return ADDITIVE.has(first.rule) ? sumOf(first, latest) : undefined;
+}
