@@ -51,7 +51,7 @@ const CLAIMS: Readonly<Partial<Record<CaseName, Claim>>> = {
   },
   create: drawsSubjects(/^$/),
   autoscale(steps, played) {
-    drawsSubjects(/^autoscaler:/)(steps, played);
+    expect(steps.map(({ what }) => what.code)).toContain('reason.usage.hold.what');
     // No lesson or replay has this form, and this is the only case with metrics.
     const run = { ...played, us: played.trace.frontierUs };
     const outline = outlineOf(stillFrameOf(run, showForm('usage', 'nodes'), PINNED.area, PINNED.t));
