@@ -3,7 +3,7 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { lookupTable } from '../../../base/lookup.ts';
 import { type Condition, jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
 import { conditionOf } from '../../../kube/pods/pod-status.ts';
-import type { CronJob, Job } from '../../../kube/types/batch.ts';
+import type { Job } from '../../../kube/types/batch.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import { qualifyKind } from '../../cluster-model/objects/qualify-kind.ts';

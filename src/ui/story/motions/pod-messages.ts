@@ -1,7 +1,7 @@
 /** A Pod's writes and watch events, one in each motion. */
 
 import { keyOf } from '../../../kube/json/value.ts';
-import { isPodReady } from '../../../kube/pods/pod-status.ts';
+import { isPodActive, isPodReady } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import { countOf } from '../../../protocol/reason.ts';
@@ -92,7 +92,9 @@ function reconcileMotions({ trace, pod, writes: [write] }: PodLife): readonly Po
   const owner = countedOwnerOf([write], cluster);
   const { reason } = write.request;
   if (owner === undefined || reason === undefined) return [];
-  const [desired, found] = [countOf(reason.wanted), countOf(reason.saw)];
+  // One decision creates several Pods, and the slots already hold the earlier ones.
+  const [desired, found] = [countOf(reason.wanted), cluster.podsOf(owner.object).filter(isPodActive).length];
+  if (found >= desired) return [];
   const wording = worded('submit.reconcile', { kind: owner.object.kind, found, desired });
   return [
     {

@@ -36,7 +36,6 @@ interface Draft {
   readonly deletes: Action[];
   readonly creates: Action[];
   requeueAfterInUs: number | undefined;
-  wait?: Reason;
   readonly nowUs: number;
 }
 
@@ -209,15 +208,7 @@ function schedule(draft: Draft, jobs: readonly Job[]): void {
     const why = `invalid timeZone: ${JSON.stringify(timeZone)}: unknown time zone ${timeZone}`;
     return say(draft, 'Warning', 'UnknownTimeZone', why);
   }
-  if (suspend) {
-    draft.wait = listReason(
-      'suspended',
-      cron,
-      [{ name: 'suspend: true' }],
-      entriesOf(draft.status.active ?? [], ({ name = '' }) => ({ name })),
-    );
-    return;
-  }
+  if (suspend) return;
   const times = scheduleOf(cron);
   if ('error' in times) {
     const why = `unparseable schedule: ${JSON.stringify(cron.spec.schedule)} : ${times.error}`;
@@ -247,8 +238,20 @@ function schedule(draft: Draft, jobs: readonly Job[]): void {
     }
   }
   draft.requeueAfterInUs = untilNextInUs({ ...cron, status: draft.status }, unixUs, times);
-  if (draft.requeueAfterInUs !== undefined && at === undefined)
-    draft.wait = scheduleReason(draft, Math.floor((unixUs + draft.requeueAfterInUs) / 1_000_000));
+}
+
+function waitOf(draft: Draft): Reason | undefined {
+  const { cron, status, unixUs, requeueAfterInUs, creates } = draft;
+  if (cron.spec.suspend)
+    return listReason(
+      'suspended',
+      cron,
+      [{ name: 'suspend: true' }],
+      entriesOf(status.active ?? [], ({ name = '' }) => ({ name })),
+    );
+  return requeueAfterInUs === undefined || creates.length > 0
+    ? undefined
+    : scheduleReason(draft, Math.floor((unixUs + requeueAfterInUs) / 1_000_000));
 }
 
 function statusAction({ cron, status, creates }: Draft): readonly Action[] {
@@ -288,7 +291,7 @@ export function reconcile(key: string, view: View<CronJobMemory>): Plan {
   return {
     batches,
     saw: [`${jobs.length} Jobs, ${draft.status.active?.length ?? 0} active`],
-    wait: draft.wait,
+    wait: waitOf(draft),
     ...(events.length > 0 ? { events } : {}),
     ...(requeueAfterInUs === undefined ? {} : { requeueAfterInUs }),
   };

@@ -310,6 +310,11 @@ function ordinalsReason({ set, pods }: Sync, rule: 'ordinals' | 'order'): ListRe
   return listReason(rule, set, { first, count: replicas }, { ...saw, count: existing.length });
 }
 
+function reasonsOf(sync: Sync, steps: readonly Batch[], active: number): Pick<Plan, 'reason' | 'wait'> {
+  if (steps.some(({ actions }) => actions.length > 0)) return { reason: ordinalsReason(sync, 'ordinals') };
+  return active > 0 && active < (sync.set.spec.replicas ?? 1) ? { wait: ordinalsReason(sync, 'order') } : {};
+}
+
 function syncStatefulSet(set: StatefulSet, owned: OwnedPods, view: View<StatefulSetMemory>): Plan {
   const { template, minReadySeconds = 0, replicas = 1 } = set.spec;
   const { currentRevision, collisionCount = 0, availableReplicas = 0 } = set.status ?? {};
@@ -326,7 +331,6 @@ function syncStatefulSet(set: StatefulSet, owned: OwnedPods, view: View<Stateful
   };
   const isRipening = minReadySeconds > 0 && owned.ready > availableReplicas;
   const steps = set.metadata.deletionTimestamp ? [] : plan(sync);
-  const isActing = steps.some(({ actions }) => actions.length > 0);
   return {
     batches: [
       { actions: history.actions },
@@ -335,9 +339,7 @@ function syncStatefulSet(set: StatefulSet, owned: OwnedPods, view: View<Stateful
       { actions: cleanUp(sync, history.old) },
     ],
     saw: [`${owned.active}/${replicas} Pods, ${owned.ready} ready`],
-    reason: isActing ? ordinalsReason(sync, 'ordinals') : undefined,
-    wait:
-      !isActing && owned.active < replicas && owned.active > 0 ? ordinalsReason(sync, 'order') : undefined,
+    ...reasonsOf(sync, steps, owned.active),
     ...(isRipening ? { requeueAfterInUs: minReadySeconds * 1_000_000 } : {}),
   };
 }
