@@ -6,7 +6,7 @@ import { caption } from '../parts/texts.ts';
 import type { Entry, Listing } from './entries.ts';
 
 const FIELD = /^ {2,3}(\w+) +(<.+>)/;
-const FIELDS_MAX = 4;
+const FIELDS_MAX = 6;
 const DESCRIPTION_LINES = 1;
 
 const valueAfter = (lines: readonly OutputLine[], label: string): string =>

@@ -166,6 +166,7 @@ export const compareDrawing =
       client: clientBox(comparison, sketch, width, area.height),
       apiserver,
       etcd,
+      subjects: records.flatMap(({ key }) => cluster.get(key) ?? []),
       inlet,
       rise: 20,
     });

@@ -7,6 +7,8 @@ export interface EqualField {
   readonly value: string;
 }
 
+/** A longer value would be cut. */
+const LETTERS_MAX = 24;
 const IDENTITY = /^(?:apiVersion|kind|status\b.*|metadata\.(?!labels|annotations).*)$/;
 const INFORMATIVE = /\.(?:replicas|image|containerPort|type|port|targetPort|schedule|storage|host)$|^data\./;
 
@@ -28,5 +30,6 @@ export function equalFieldsOf(
         (/\.\d+$/.test(path) ? null : /^(.*?): (.*)/.exec(text)) ?? [];
       return { name, value };
     })
+    .filter(({ name, value }) => name === 'image' || value.length <= LETTERS_MAX)
     .filter(({ name }, i, all) => all.findIndex((one) => one.name === name) === i);
 }

@@ -9,7 +9,7 @@ import type { Command } from '../command/command.ts';
 
 export interface FileChange {
   readonly path: string;
-  readonly change: 'created' | 'changed' | 'removed';
+  readonly change: 'created' | 'changed' | 'removed' | 'absent';
 }
 
 export interface LocalEffects {
@@ -31,6 +31,12 @@ const stamp = (name: string, value: string, was?: string): Field => ({
 
 type Listing = Readonly<Record<string, number>>;
 
+/** Manifests come first, and of those the ones at the top of a folder and an app's main objects. */
+const rankOf = (path: string): number =>
+  (/\.ya?ml$/.test(path) ? 0 : 100) +
+  path.split('/').length * 2 -
+  Number(/(?:deployment|service)\.yaml$/.test(path));
+
 /** Files may also be uploaded with a command, so only those count that it names. */
 function fileChangesOf(line: string, before: Listing, after: Listing): readonly FileChange[] {
   const names = new Set(line.split('\n')[0]?.match(/[\w.-]+/g));
@@ -48,6 +54,7 @@ function fileChangesOf(line: string, before: Listing, after: Listing): readonly 
     .filter(
       (path, _, all) => !path.endsWith('/') || !all.some((other) => other !== path && other.startsWith(path)),
     )
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
     .map((path) => ({
       path: abbreviateHome(path),
       change: before[path] === undefined ? 'created' : after[path] === undefined ? 'removed' : 'changed',

@@ -58,6 +58,10 @@ export interface Local {
   readonly source: string;
   /** The word of the command that the error names, or empty. */
   readonly culprit: string;
+  /** The argument that the error asks for, or empty. */
+  readonly slot: string;
+  /** The path that was not found, or empty. */
+  readonly absentPath: string;
   readonly printed: readonly PrintedLine[];
   /** The objects that the client read first. */
   readonly reads: readonly Call[];
@@ -71,14 +75,33 @@ export interface Local {
   readonly isPiped: boolean;
 }
 
-function typedBox({ command, culprit }: Local, scale: Scale, width: number): Box {
-  const words = `$ ${command.split('\n')[0]}`.split(/\s+/).map((one) => {
+function typedBox({ command, culprit, slot, program }: Local, scale: Scale, width: number): Box {
+  const typed = `$ ${command.split('\n')[0]}`.split(/\s+/);
+  const words = typed.map((one) => {
     const isCulprit = culprit !== '' && one.split('=').includes(culprit);
     const shown = codeLine(one, scale.subject, width - 8, isCulprit ? inkOf(TONES.bad) : INK, true);
     return isCulprit
       ? row({ padding: [0, 4], paint: surface(tint(TONES.bad, 0.16), { stroke: TONES.bad }) }, shown)
       : shown;
   });
+  // Helm takes a single argument for the chart, so its name is missing before that.
+  const flagAt = [...typed, '-'].findIndex((one) => one.startsWith('-'));
+  const slotAt =
+    slot === 'NAME' && program === 'helm'
+      ? 3
+      : slot.startsWith('-')
+        ? [...typed, '--'].indexOf('--')
+        : flagAt;
+  const paint = surface('none', { stroke: TONES.bad, strokeWidth: 2, isDashed: true });
+  if (slot !== '')
+    words.splice(
+      slotAt,
+      0,
+      row(
+        { padding: [0, 12], paint, cue: DONE_AT },
+        codeLine(slot, scale.subject, width / 2, inkOf(TONES.bad)),
+      ),
+    );
   const gap = scale.subject * 0.6;
   const { children: rows } = wrapped(width - 2 * gap, gap, words);
   const kept = rows.slice(0, COMMAND_LINES_MAX);
@@ -109,18 +132,15 @@ const peerBox = ({ program, peer }: Local, scale: Scale): Child =>
   );
 
 function fileBox({ path, change }: FileChange, t: Translate, scale: Scale, width: number): Box {
-  const note = bold(
-    t(`replay.local.${change}`),
-    scale.label,
-    inkOf(change === 'removed' ? QUIET : TONES.good),
-  );
+  const colour = { created: TONES.good, changed: TONES.good, removed: QUIET, absent: TONES.bad }[change];
+  const note = bold(t(`replay.local.${change}`), scale.label, inkOf(colour));
   const room = width - note.width - scale.subject - 3 * scale.gap - 2 * scale.padding - 8;
   return row(
     {
       gap: scale.gap,
       padding: [scale.gap, scale.padding],
       cue: DONE_AT,
-      paint: { ...sheetSurface(QUIET), isDashed: change === 'removed' },
+      paint: { ...sheetSurface(change === 'absent' ? colour : QUIET), isDashed: colour !== TONES.good },
     },
     icon('file', scale.subject, 'var(--t2)'),
     codeLine(elide(path, lettersIn(room, textSizeOf(scale))), textSizeOf(scale), room, INK, true),
@@ -130,7 +150,7 @@ function fileBox({ path, change }: FileChange, t: Translate, scale: Scale, width
 }
 
 function effectBoxes(
-  { effects: { files, shell, kubeconfig, services }, t }: Local,
+  { effects: { files, shell, kubeconfig, services }, absentPath, t }: Local,
   scale: Scale,
   width: number,
 ): readonly Child[] {
@@ -138,6 +158,7 @@ function effectBoxes(
     fields.slice(0, FIELDS_MAX).map((field) => settingBox(field, scale, width - 6 * scale.gap));
   if (kubeconfig.length > 0) return [sheetBox('file', 'kubeconfig', scale, width, ...settings(kubeconfig))];
   return [
+    absentPath !== '' && fileBox({ path: absentPath, change: 'absent' }, t, scale, width),
     services.length > 0 && sheetBox('node', 'systemd', scale, width, ...settings(services)),
     shell.length > 0 && sheetBox('client', t('replay.local.session'), scale, width, ...settings(shell)),
     ...files.slice(0, FILES_MAX).map((file) => fileBox(file, t, scale, width)),
@@ -273,7 +294,7 @@ export const localDrawing =
       { width, height: height * 0.6 },
       ...contentOf(local, scale, width - 2 * scale.padding, height),
     );
-    drawPlaces(sketch, { cluster, t, client, inlet, ...(apiserver && { apiserver }) });
+    drawPlaces(sketch, { cluster, t, client, inlet, subjects: [], ...(apiserver && { apiserver }) });
     drawArgumentArrows(sketch);
     const colour = REQUEST_COLOUR;
     if (apiserver)

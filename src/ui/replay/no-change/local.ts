@@ -19,6 +19,10 @@ type Name = Named<'what'> & Named<'why'>;
 const EVENTS_MAX = 5000;
 const COLOUR = 'var(--w-http)';
 
+const NO_FILE = /path ".*" (?:does not exist|not found)|no such file or directory/i;
+const NO_ARGUMENT =
+  /must (?:either )?(?:provide|specify)|required flag|is required|requires at least|resource not specified/i;
+
 /** By the error. The first match counts. */
 const ERRORS: readonly (readonly [Name, RegExp])[] = [
   ['local.unsupported', UNSUPPORTED],
@@ -26,7 +30,7 @@ const ERRORS: readonly (readonly [Name, RegExp])[] = [
   ['local.shellSyntax', /^bash: (?:syntax error|unexpected EOF)/],
   ['local.flag', /unknown (?:shorthand )?flag/],
   ['local.subcommand', /unknown command "/],
-  ['local.noFile', /the path ".*" does not exist|no such file or directory/i],
+  ['local.noFile', NO_FILE],
   ['local.syntax', /error parsing|error converting YAML|error validating|unable to decode/],
 ];
 
@@ -55,9 +59,10 @@ function onwardOf({ trace, action, exit }: Command): readonly HopEvent[] {
     .filter((event): event is HopEvent => event.kind === 'hop' && event.role === 'request');
 }
 
-function nameOf({ command, error, reads, effects, peer, hasWritten }: Local): Name {
+function nameOf({ command, error, reads, effects, peer, hasWritten, slot }: Local): Name {
   const known = error === '' ? undefined : ERRORS.find(([, pattern]) => pattern.test(error))?.[0];
   if (known) return known;
+  if (slot !== '') return 'local.incomplete';
   if (hasWritten) return 'local.late';
   const [service] = effects.services;
   if (service) return service.value === 'active' ? 'local.started' : 'local.stopped';
@@ -125,6 +130,37 @@ function errorOf({ output, allCalls }: Exchange, command: Command): string {
     : errors.join('\n');
 }
 
+/** The argument, or the value of a flag, that the error quotes or names as a path. */
+function culpritOf(line: string, error: string): string {
+  const named = new Set(error.split(/[\s"']+/).map((one) => one.replace(/[:,]$/, '')));
+  const isNamed = (one: string) =>
+    error.includes(`"${one}"`) || (/\w[./]|[./]\w/.test(one) && named.has(one));
+  const values = wordsOf(line)
+    .slice(1)
+    .flatMap((one) => one.split('=').toReversed());
+  const isProgram = (one: string) => /^(?:kubectl|helm)$/.test(one);
+  return (
+    explainKubectlError(error, false).params['word'] ||
+    (values.find((one) => one !== '' && !isProgram(one) && isNamed(one)) ?? '')
+  );
+}
+
+/** What the error asks for, if an argument is missing. Otherwise empty. */
+function slotOf(line: string, error: string): string {
+  const [first = ''] = error.split('\n');
+  if (
+    !/^(?:kubectl|helm|k) /.test(line) ||
+    !NO_ARGUMENT.test(first) ||
+    /only|got [1-9]|cannot|both/.test(first)
+  )
+    return '';
+  if (/ a name|NAME/.test(first)) return 'NAME';
+  const flag = /flag\(s\) "([\w-]+)/.exec(first)?.[1];
+  return flag
+    ? `--${flag}`
+    : (first.match(/(?<= )--?[a-z][\w-]*/g)?.find((one) => !line.includes(one)) ?? '?');
+}
+
 export const localPicture: Picture = (exchange, command, t) => {
   const { trace, prompt } = command;
   const atUs = answeredAtUs(exchange, command);
@@ -135,7 +171,7 @@ export const localPicture: Picture = (exchange, command, t) => {
   const onward = exchange.allCalls.length > 0 ? [] : onwardOf(command);
   const typed = error.startsWith('bash: ') ? 'bash' : programOf(line).replace(/^k$/, 'kubectl');
   const program = exchange.program.split(' ')[0] || typed;
-  const effects = localEffectsOf(command);
+  const [effects, culprit] = [localEffectsOf(command), culpritOf(line, error)];
   const local: Local = {
     cluster: clusterAt(trace, atUs),
     t,
@@ -147,7 +183,9 @@ export const localPicture: Picture = (exchange, command, t) => {
     notice: notices[0]?.text.split('\n')[0] ?? '',
     source,
     hasWritten,
-    culprit: explainKubectlError(error, false).params['word'] ?? '',
+    culprit,
+    slot: exchange.allCalls.length > 0 ? '' : slotOf(line, error),
+    absentPath: NO_FILE.test(error) ? culprit : '',
     printed: error === '' ? printedOf(line, program, lines) : [],
     reads: exchange.allCalls.filter(({ kind }) => kind === 'read' && !hasWritten),
     hasRequests: exchange.allCalls.length > 0 || onward.some(isApiRequest),
@@ -163,13 +201,16 @@ export const localPicture: Picture = (exchange, command, t) => {
     peer: local.peer,
     service: effects.services[0]?.name ?? '',
   };
-  const dryWhy = firstOf<Named<'why'>>(
+  const why = firstOf<Named<'why'>>(
     [
-      [effects.files.length > 0, 'local.files'],
-      [local.reads.length > 0, 'local.dryRead'],
+      [name === 'local.dryRun' && effects.files.length > 0, 'local.files'],
+      [name === 'local.dryRun' && local.reads.length > 0, 'local.dryRead'],
+      [
+        name === 'local.configEdit' && !/\sconfig use|--current\b|current-context/.test(line),
+        'local.configEntry',
+      ],
     ],
     name,
   );
-  const why = name === 'local.dryRun' ? dryWhy : name;
   return [{ atUs, chapter: 'local', ...caption(name, why, params), draw: localDrawing(local) }];
 };

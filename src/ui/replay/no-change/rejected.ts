@@ -11,15 +11,16 @@ import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
+import { outputBox } from '../parts/terminal.ts';
 import { clientOf, type Picture, type Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { chainBox } from './access-chain.ts';
-import { documentBox, type Message, messageBox } from './boxes.ts';
+import { ANSWERED_AT, documentBox, type Message, messageBox } from './boxes.ts';
 import { type Cause, causeOf, fieldsOf, messageOf } from './causes.ts';
 import { withMark } from './document.ts';
 import { attributesOf, isWholeObject, resourceOf, type Sent, sentOf, shortUser, verbOf } from './request.ts';
 import { STAGES, stagesDrawing, type StagesStep } from './stages-step.ts';
-import { missingNameOf, storedOf } from './stored.ts';
+import { absentOf, missingNameOf, storedOf } from './stored.ts';
 
 /** A command may be rejected many times, or retry for minutes. */
 const CALLS_MAX = 40;
@@ -93,6 +94,20 @@ function whatOf({ cause, stage }: Rejection, field: string): Named<'what'> {
   return stage === 'defaulting' ? 'rejected.decoding' : 'rejected.object';
 }
 
+/** Requests for several missing objects show them all, in place of the first request. */
+function severalOf(
+  group: readonly Rejection[],
+  t: Translate,
+): Pick<StagesStep, 'content' | 'stored'> | undefined {
+  const calls = group.filter(({ cause }) => cause === 'missing').map(({ call }) => call);
+  if (new Set(calls.map(({ message }) => message)).size < 2) return undefined;
+  const lines = calls.map(({ message }) => ({ text: message, isError: true }));
+  return {
+    content: (scale, width, height) => [outputBox({ lines, t }, scale, { width, height, cue: ANSWERED_AT })],
+    stored: absentOf(calls, t),
+  };
+}
+
 function shotOf(group: readonly Rejection[], exchange: Exchange, command: Command, t: Translate): Shot {
   const [rejection] = group as [Rejection];
   const { call, states, stage, cause } = rejection;
@@ -110,12 +125,14 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
     code,
     user: shortUser(facts?.user ?? ''),
     name: missingNameOf(call),
+    n: group.length,
   };
+  const several = severalOf(group, t);
   return {
     atUs: response?.dueAtUs ?? request.dueAtUs,
     chapter: 'answer',
     ...caption(
-      whatOf(rejection, field),
+      several ? 'rejected.allMissing' : whatOf(rejection, field),
       chain[1]?.isMissing ? 'rejected.unbound' : `rejected.${cause}`,
       params,
     ),
@@ -136,6 +153,7 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
       content: contentOf(sent, messageOf(call, linesOf(exchange.output))),
       evidence: evidenceOf(rejection, chain, cluster, t),
       stored: storedOf(call, cause, cluster, t),
+      ...several,
     }),
   };
 }

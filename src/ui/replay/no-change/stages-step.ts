@@ -228,15 +228,16 @@ export const stagesDrawing =
     const { cluster, t, absence, stored } = step;
     const apiserver = serverBox(step, sketch);
     const note = absence !== undefined && { ...absencePill(absence, scale), cue: REACHED_AT };
+    const serverWidth = Math.max(apiserver.width, area.width >= WIDE_FROM ? 420 : 250);
     const etcd =
       stored &&
       etcdPanel(
         scale,
         { note },
-        stored(scale, (isNarrow ? area.width - 12 : apiserver.width) - 2 * scale.padding),
+        stored(scale, (isNarrow ? area.width - 12 : serverWidth) - 2 * scale.padding),
       );
     const inlet = roomFor(sketch, step.request, step.response) - (isNarrow ? 16 : 0);
-    const planeWidth = Math.max(apiserver.width, etcd?.width ?? 0, area.width >= WIDE_FROM ? 420 : 250) + 12;
+    const planeWidth = Math.max(serverWidth, etcd?.width ?? 0) + 12;
     const width = isNarrow
       ? area.width
       : Math.max(scale.subject * 15, area.width - inlet - foldedNodesWidthOf(sketch) - planeWidth);
@@ -250,6 +251,7 @@ export const stagesDrawing =
       t,
       client: clientPanel(step.client, scale, { width, height: scale.subject * 8.5 }, ...content),
       apiserver,
+      subjects: [],
       ...(etcd ? { etcd } : { etcdNote: note }),
       inlet,
     });

@@ -2,12 +2,12 @@
 import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { ETCD } from '../../cluster-model/components/topology.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { wrapped } from '../../diagram/box.ts';
+import { column, row, wrapped } from '../../diagram/box.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { bold, inkOf, noteBox, TONES } from '../../shapes/basics.ts';
+import { bold, inkOf, noteBox, surface, TONES, word } from '../../shapes/basics.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
-import { fieldBox, recordBox } from './boxes.ts';
+import { codeLine, fieldBox, recordBox } from './boxes.ts';
 import type { Cause } from './causes.ts';
 import { storedRecordOf } from './request.ts';
 import type { StagesStep } from './stages-step.ts';
@@ -58,6 +58,22 @@ function membersOf({ trace, us }: Snapshot): StagesStep['stored'] {
       members.map((member) => noteBox(member, scale.label)),
     );
 }
+
+/** The places of several records that do not exist. */
+export const absentOf =
+  (calls: readonly Call[], t: Translate): StagesStep['stored'] =>
+  ({ gap, subject }, width) => {
+    const paint = surface('none', { stroke: TONES.bad, strokeWidth: 1.4, isDashed: true });
+    const places = calls.map((call) => {
+      const kind = word(call.facts?.kind ?? '', 13, 'var(--t2)');
+      const name = codeLine(missingNameOf(call), 13, width - kind.width - 20, inkOf(TONES.bad), true);
+      return row({ gap: 4, padding: [2, 5], paint }, kind, name);
+    });
+    const { children: rows } = wrapped(width, gap, places);
+    const shown = rows.slice(0, subject < 20 ? 1 : 3);
+    const n = calls.length - shown.flatMap(({ children }) => children).length;
+    return column({ gap: 3 }, ...shown, n > 0 && word(t('replay.unchanged.more', { n }), 13, 'var(--t2)'));
+  };
 
 export function storedOf(call: Call, cause: Cause, cluster: Snapshot, t: Translate): StagesStep['stored'] {
   if (cause === 'timeout') return membersOf(cluster);

@@ -12,13 +12,13 @@ import {
   rect,
   rightOf,
 } from '../../diagram/geometry.ts';
-import { LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
+import { clipText, LINE_HEIGHT_IN_EM, measureText } from '../../diagram/measure-text.ts';
 import { apiserverPanel } from '../../forms/parts/panels.ts';
-import { clipped, INK, QUIET, type Scale } from '../../shapes/basics.ts';
+import { clipped, code, GROUND, icon, INK, QUIET, type Scale, surface, word } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
-import { lettersOf, type OutputLine } from './output.ts';
+import { isHeader, lettersOf, type OutputLine, wrapCode } from './output.ts';
 import { drawPlaces, foldedHeightOf, foldedNodesWidthOf, INSET, type Places } from './places.ts';
 import {
   clientPanel,
@@ -30,7 +30,15 @@ import {
   type Terminal,
   type TerminalRoom,
 } from './terminal.ts';
-import { drawBand, drawExchange, type Message, passedGates, REQUEST_COLOUR, roomFor } from './trails.ts';
+import {
+  absencePill,
+  drawBand,
+  drawExchange,
+  type Message,
+  passedGates,
+  REQUEST_COLOUR,
+  roomFor,
+} from './trails.ts';
 
 const RETURN = spanOf(1, 2);
 const INSET_PADDING = 7;
@@ -40,12 +48,13 @@ const FLOOR_PADDING = 12;
 const SERVER_WIDTH_MIN = 360;
 const LETTERS_MIN = 36;
 const LARGE_LINES_MAX = 10;
+const TABLE_SIZE_MIN = 14;
 
 /** The room for the contents of kube-apiserver. */
 export interface Room {
   readonly width: number;
   readonly height: number;
-  /** The font size of the output, which names share. */
+  /** The font size of names, which follows that of the output. */
   readonly size: number;
   readonly scale: Scale;
   readonly isNarrow: boolean;
@@ -65,7 +74,11 @@ export interface Contents {
   readonly rows?: Pick<TerminalRoom, 'rowHeight' | 'rowGap' | 'linesMax'>;
 }
 
-export interface Answer extends Pick<Places, 'etcdNote' | 'nodes' | 'outlet'> {
+export interface Answer extends Pick<Places, 'etcdNote' | 'nodes' | 'outlet' | 'sheets' | 'subjects'> {
+  /** The rest of the pipeline, which the output has passed through. */
+  readonly filter?: string;
+  /** Names the request that the answer has prevented. */
+  readonly unsent?: string;
   readonly cluster: Snapshot;
   readonly terminal: Terminal;
   readonly request: string;
@@ -95,12 +108,18 @@ export function clientSizeOf(
   const { subject, label, padding } = scale;
   const isRoomy = area.width >= 1000;
   const max = isNarrow ? area.width : isRoomy ? free - serverMin : free * 0.52;
-  const letters = Math.max(LETTERS_MIN, lettersOf(lines));
-  const widthOf = (size: number) => outputWidthOf(letters, size) + 2 * padding;
+  const widthOf = (size: number, letters: number) =>
+    outputWidthOf(Math.max(LETTERS_MIN, letters), size) + 2 * padding;
   const isLong = lines.length > LARGE_LINES_MAX && !lines.some(({ isRow }) => isRow);
   const sizes = isRoomy ? [subject, (subject + label) / 2, label].slice(Number(isLong)) : [label];
-  const size = sizes.find((one) => widthOf(one) <= max) ?? Math.max(13, isRoomy ? label : label - 2);
-  return { size, width: isNarrow ? max : Math.min(max, widthOf(size)) };
+  const [whole, brief] = [lettersOf(lines, Number.POSITIVE_INFINITY), lettersOf(lines)];
+  // A table gets a smaller font before it loses a column.
+  const smallest = isRoomy && lines.some(isHeader) ? [TABLE_SIZE_MIN] : [];
+  const [size, letters] = [
+    ...[...sizes, ...smallest].map((one) => [one, whole] as const),
+    ...[label, ...smallest].map((one) => [one, brief] as const),
+  ].find((form) => widthOf(...form) <= max) ?? [Math.max(13, isRoomy ? label : label - 2), brief];
+  return { size, width: isNarrow ? max : Math.min(max, widthOf(size, letters)) };
 }
 
 function lineRectOf({ items }: Sketch, keys: readonly string[]): Rect | undefined {
@@ -223,6 +242,31 @@ function serverBox({ gates, title }: Answer, { width, scale, isNarrow }: Room, b
 const nodesWidthOf = ({ nodes, outlet = 0 }: Answer, sketch: Sketch): number =>
   nodes ? outlet + Math.max(...[...nodes.values()].map(({ width }) => width)) : foldedNodesWidthOf(sketch);
 
+/** The way from the program's own output through the pipeline, to the lines below. */
+function filterBox({ filter = '', terminal: { t } }: Answer, { label }: Scale, width: number): Child {
+  const arrow = icon('plain', label, INK);
+  const whole = row(
+    { gap: 5, padding: [3, 8], paint: INSET },
+    icon('file', label, 'var(--t2)'),
+    word(t('replay.read.whole'), label, 'var(--t2)'),
+  );
+  const result = word(t('replay.read.result'), label, 'var(--t2)');
+  const style = { size: label, isMono: true, isBold: true };
+  const isAlone = measureText(filter, style) > width - whole.width - result.width - 2 * label - 50;
+  const lines = wrapCode(isAlone ? `| ${filter}` : filter, style, width - 26, 2);
+  const stage = column(
+    { padding: [3, 8], paint: surface(GROUND, { stroke: INK, strokeWidth: 2 }) },
+    ...lines.map((line) => code(clipText(line, style, width - 25), label)),
+  );
+  return (
+    filter !== '' &&
+    row({ gap: 6, padding: 4 }, ...(isAlone ? [stage] : [whole, arrow, stage, arrow, result]))
+  );
+}
+
+/** Its record has room for the largest font, however wide the table is. */
+const isOneRow = (lines: readonly OutputLine[]): boolean => lines.length === 2 && lines.some(isHeader);
+
 export function drawAnswer(sketch: Sketch, answer: Answer): void {
   const { scale, area, isNarrow } = sketch;
   const { terminal, request, response } = answer;
@@ -237,8 +281,11 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
       { width },
       commandBox(terminal, scale, inner),
       row({ id: 'output-place', grow: 1, height }),
+      answer.unsent !== undefined &&
+        row({ justify: 'centre', cue: RETURN[1] }, absencePill(answer.unsent, scale)),
     );
-  const chrome = clientOf(0).height;
+  const filter = !isNarrow && filterBox(answer, scale, inner);
+  const chrome = clientOf(0).height + (filter ? filter.height + 4 : 0);
   const outputRoom = {
     width: inner,
     // The panel begins level with kube-apiserver, below the folded etcd.
@@ -252,7 +299,7 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
   const room = {
     width: (isNarrow ? free : free - width) - 2 * (scale.padding + INSET_PADDING),
     height: area.height - foldedHeightOf(sketch) - (isNarrow ? chrome + stacked + inlet + 4 : 0),
-    size,
+    size: area.width < 1000 ? size : Math.max(size, isOneRow(terminal.lines) ? scale.subject : scale.label),
     scale,
     isNarrow,
   };
@@ -260,11 +307,13 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
     ...room,
     height: room.height - serverBox(answer, room, row({})).height,
   });
-  const output = outputBox({ ...terminal, lines: highlighted(terminal.lines, contents.links) }, scale, {
+  const printed = outputBox({ ...terminal, lines: highlighted(terminal.lines, contents.links) }, scale, {
     ...outputRoom,
     ...(isNarrow ? { height: stacked } : contents.rows),
   });
+  const output = column({ ...printed, height: 0 }, filter, ...printed.children);
   drawPlaces(sketch, {
+    subjects: [],
     ...answer,
     t: terminal.t,
     client: clientOf(output.height),

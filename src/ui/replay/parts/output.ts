@@ -206,23 +206,15 @@ function fitTable(table: Table, lettersMax: number, depth: number): readonly Out
   return printed(table, kept, depth, kept.length < table.columns.length ? '…' : '');
 }
 
-const hasOneRow = (block: readonly OutputLine[]): boolean => block.length === 2 && block.some(isHeader);
-
-/** A table with one row keeps every column, and continues below itself. */
-function wrapTable(table: Table, lettersMax: number, depth: number): readonly OutputLine[] {
-  const bands: Column[][] = [];
-  for (const column of table.columns) {
-    const own = { ...column, width: Math.min(column.width, lettersMax - 1) };
-    const last = bands.at(-1);
-    if (last && lettersOfColumns([...last, own], true) + Number(bands.length > 1) <= lettersMax)
-      last.push(own);
-    else bands.push([own]);
-  }
-  return bands.flatMap((band, i) =>
-    printed(table, band, depth).map((line) =>
-      i === 0 ? line : { ...line, text: line.text.replaceAll(/^/gm, ' ') },
-    ),
-  );
+/** The cells of a table's row, each with the name of its column. */
+export function namedCellsOf(
+  lines: readonly OutputLine[],
+  line: OutputLine,
+): readonly (readonly [string, string])[] {
+  const block = blocksOf(lines).find((one) => one.includes(line)) ?? [];
+  const header = block.slice(0, 1).find(isHeader);
+  const cells = tableOf(block, [line])?.rows.get(line) ?? [];
+  return header ? cellsOf(header).map((name, i) => [name, cells[i] ?? '']) : [];
 }
 
 /** Tables, errors, and the text between them. */
@@ -243,41 +235,36 @@ const squeezed = (line: OutputLine, lettersMax: number): OutputLine =>
     ? { ...line, text: line.text.replaceAll(/(?<=\S) {3,}/g, '  ') }
     : line;
 
-/** Fits the `shown` lines into a width. With a `depth` above 1, there is room for tables to wrap. */
+/** Fits the `shown` lines into a width. With a `depth` above 1, there is room for long cells to wrap. */
 export function fitColumns(
   lines: readonly OutputLine[],
   lettersMax: number,
   shown: readonly OutputLine[] = lines,
   depth = 1,
-  isLevel = false,
 ): readonly OutputLine[] {
   const isShown = new Set(shown);
   const cut = new Set(lines.filter((line, i) => !isShown.has(lines[i + 1] ?? line)));
-  const blocks = blocksOf(lines);
-  return blocks.flatMap((block) => {
+  return blocksOf(lines).flatMap((block) => {
     const own = block.filter((line) => isShown.has(line));
     const table = tableOf(block, own);
     if (!table) return own.map((line) => ({ ...squeezed(line, lettersMax), isCut: cut.has(line) }));
-    const isAlone = depth > 1 && !isLevel && blocks.length === 1 && hasOneRow(own);
-    return (isAlone ? wrapTable : fitTable)(table, lettersMax, depth);
+    return fitTable(table, lettersMax, depth);
   });
 }
 
-/** The width that the output should get: a small table as a whole, and a larger one without its routine columns. */
-export function lettersOf(lines: readonly OutputLine[]): number {
-  const blocks = blocksOf(lines);
+/** The width that the output should get: a table of up to `wholeMax` letters as a whole, and a larger one without its routine columns. */
+export function lettersOf(lines: readonly OutputLine[], wholeMax = PROSE_LETTERS_MAX): number {
   const proseOf = ({ text, isError, isWrapped }: OutputLine) =>
     Math.min(
       text.length,
       isError || (isWrapped && lines.length < 6) ? WRAPPED_LETTERS_MAX : PROSE_LETTERS_MAX,
     );
-  const widths = blocks.map((block) => {
+  const widths = blocksOf(lines).map((block) => {
     const columns = tableOf(block, block)?.columns;
     if (!columns) return Math.max(...block.map(proseOf));
     const whole = lettersOfColumns(columns, true);
-    if (blocks.length === 1 && hasOneRow(block)) return Math.min(whole, WRAPPED_LETTERS_MAX);
     const wanted = columns.filter(({ rank }) => rank >= ORDINARY);
-    return whole <= PROSE_LETTERS_MAX ? whole : lettersOfColumns(wanted, wanted.length === columns.length);
+    return whole <= wholeMax ? whole : lettersOfColumns(wanted, wanted.length === columns.length);
   });
   return Math.max(0, ...widths);
 }

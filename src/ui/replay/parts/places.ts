@@ -1,5 +1,6 @@
 /** The places of a replay's picture: the client, the control plane and the nodes. Those that do not open are folded. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { isKubeletUnreachable, partFaultOn } from '../../cluster-model/components/part-fault.ts';
@@ -44,6 +45,10 @@ export interface Places {
   readonly etcd?: Box;
   /** At the end of the folded etcd's heading. */
   readonly etcdNote?: Child;
+  /** The colours of the records in the folded etcd. By default, those of the apps. */
+  readonly sheets?: readonly string[];
+  /** If given, folded nodes name only the Pods that belong to these objects, and count the others. */
+  readonly subjects?: readonly KubeObject[];
   /** The nodes that open, by name. */
   readonly nodes?: ReadonlyMap<string, Box>;
   /** Room for trails: from the client to kube-apiserver, from there to etcd, and to the nodes. */
@@ -94,7 +99,7 @@ export const sheetsBox = (colours: readonly string[], height: number, isCopy = f
 const userPodsOf = (cluster: Snapshot): readonly Pod[] =>
   cluster.index.list<Pod>('pods').flatMap(({ object }) => (isSystemObject(object) ? [] : object));
 
-function foldedEtcd({ cluster, etcdNote }: Places, { isNarrow }: Sketch): Box {
+function foldedEtcd({ cluster, etcdNote, sheets }: Places, { isNarrow }: Sketch): Box {
   // Even a new cluster has records.
   const colours = [...new Set(userPodsOf(cluster).map((pod) => cluster.colourOf(pod))), QUIET, QUIET].slice(
     0,
@@ -105,31 +110,54 @@ function foldedEtcd({ cluster, etcdNote }: Places, { isNarrow }: Sketch): Box {
     'etcd',
     'etcd',
     options,
-    !isNarrow && sheetsBox(colours, 16),
+    !isNarrow && sheetsBox(sheets ?? colours, 16),
     etcdNote && SPACER,
     etcdNote,
   );
 }
 
+const appKeyOf = (object: KubeObject): string =>
+  `${object.metadata.namespace}/${object.kind === 'Pod' ? object.metadata.name : appOf(object).name}`;
+
+function namedPodsOf({ cluster, subjects }: Places): readonly Pod[] {
+  if (subjects === undefined) return userPodsOf(cluster);
+  const keys = new Set(subjects.map(appKeyOf));
+  return cluster.index
+    .list<Pod>('pods')
+    .map(({ object }) => object)
+    .filter((pod) => keys.has(appKeyOf(pod)) || keys.has(`${pod.metadata.namespace}/${appOf(pod).name}`));
+}
+
 /** A node's Pods, as one named block for each app and state. */
-function podBlocks(cluster: Snapshot, node: string): readonly Box[] {
+function podBlocks(places: Places, node: string): readonly Box[] {
+  const { cluster, subjects, t } = places;
   const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${node}`) === 'power-off';
-  const pods = userPodsOf(cluster).filter(({ spec }) => spec.nodeName === node);
+  const isHere = ({ spec }: Pod) => spec.nodeName === node;
+  const pods = namedPodsOf(places).filter(isHere);
   const groups = [
     ...groupBy(pods, (pod) => `${cluster.colourOf(pod)} ${appOf(pod).name} ${podStateOf(pod)}`).values(),
   ];
   const shown = groups.slice(0, groups.length > APPS_MAX ? APPS_MAX - 1 : APPS_MAX);
+  const more = new Set([...pods, ...userPodsOf(cluster).filter(isHere)]).size - shown.flat().length;
+  const depth = Math.max(1, Math.floor((subjects ? 6 - Math.sign(more) : 4) / shown.length));
   const blocks = shown.map((own) => {
     const pod = own[0] as Pod;
     const { paint, ink } = blockLook({ state: isOff ? 'off' : podStateOf(pod) }, cluster.colourOf(pod));
     const count = own.length > 1 && bold(`×${own.length}`, 13, ink);
     const width = NODE_WIDTH - 28 - (count ? count.width : 0);
-    const lines = wrapCode(appOf(pod).name, { size: 13, isBold: true }, width, groups.length > 2 ? 1 : 2);
+    const lines = wrapCode(
+      appOf(pod).name,
+      { size: 13, isBold: true },
+      width,
+      Math.min(depth, subjects ? 4 : 2),
+    );
     const name = column({}, ...lines.map((line) => clipped(line, 13, width + 0.02, ink, true)));
     return row({ padding: [2, 5], gap: 2, paint: { ...paint, radius: 4 } }, name, count);
   });
-  const more = pods.length - shown.flat().length;
-  return more > 0 ? [...blocks, word(`+${more}`, 13)] : blocks;
+  const rest = shown.length > 0 ? `+${more}` : t('replay.podCount', { n: more });
+  return more > 0
+    ? [...blocks, row({ padding: [1, 5], paint: { ...INSET, radius: 4 } }, word(rest, 13, 'var(--t2)'))]
+    : blocks;
 }
 
 const nodeOptionsOf = ({ trace, us }: Snapshot, name: string) => ({
@@ -149,7 +177,8 @@ export const nodeNamesOf = ({ index }: Snapshot): readonly string[] =>
     .map(({ key }) => key.slice('nodes/'.length))
     .toSorted((a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b));
 
-function foldedNode(cluster: Snapshot, name: string, sketch: Sketch, isCompact: boolean): Box {
+function foldedNode(places: Places, name: string, sketch: Sketch, isCompact: boolean): Box {
+  const { cluster } = places;
   const options = nodeOptionsOf(cluster, name);
   const { isBroken } = options;
   if (isCompact) return nodeLine(cluster, name);
@@ -168,18 +197,19 @@ function foldedNode(cluster: Snapshot, name: string, sketch: Sketch, isCompact: 
       panelTitle('node', name, FOLDED_SIZE, { colour: QUIET, lettersMax: 9 }),
       isBroken && failureMark(FOLDED_SIZE),
     ),
-    column({ gap: 3 }, ...podBlocks(cluster, name)),
+    column({ gap: 3 }, ...podBlocks(places, name)),
   );
 }
 
 /** Open nodes first get a place, and they keep their order. */
-function nodeBoxes({ cluster, nodes = new Map(), t }: Places, sketch: Sketch): readonly Box[] {
+function nodeBoxes(places: Places, sketch: Sketch): readonly Box[] {
+  const { cluster, nodes = new Map<string, Box>(), t } = places;
   if (sketch.isNarrow) return [...nodes.values()];
   const all = [...new Set([...nodes.keys(), ...nodeNamesOf(cluster)])];
   const shown = all.slice(0, Math.max(NODES_MAX, nodes.size)).toSorted(compareNames);
   const more = all.length - shown.length;
   return [
-    ...shown.map((name) => nodes.get(name) ?? foldedNode(cluster, name, sketch, nodes.size > 0)),
+    ...shown.map((name) => nodes.get(name) ?? foldedNode(places, name, sketch, nodes.size > 0)),
     ...(more > 0
       ? [word(isRoomy(sketch) ? t('replay.moreNodes', { n: more }) : `+${more}`, FOLDED_SIZE)]
       : []),

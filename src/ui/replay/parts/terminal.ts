@@ -71,12 +71,13 @@ export function commandBox(
   { name, command }: Pick<Terminal, 'name' | 'command'>,
   { label }: Scale,
   width: number,
+  linesMax = 2,
 ): Box {
   const style = { size: label, colour: 'var(--t2)', isMono: true, isBold: true };
   const typed = `$ ${command.startsWith(`${name} `) && /^(?:kubectl|helm)$/.test(name) ? command.slice(name.length + 1) : command}`;
   return column(
     {},
-    ...wrapCode(typed.replaceAll(/\s+/g, ' '), style, width, 2).map((line) =>
+    ...wrapCode(typed.replaceAll(/\s+/g, ' '), style, width, linesMax).map((line) =>
       text(clipText(line, style, width + 0.02), style),
     ),
   );
@@ -130,7 +131,7 @@ function lineBox(line: OutputLine, size: number, { width, rowHeight = 0 }: Termi
   const parts = line.text
     .split('\n')
     .flatMap((part) => {
-      const indent = /^ {0,12}/.exec(part)?.[0] ?? '';
+      const indent = /^ {0,20}/.exec(part)?.[0] ?? '';
       const free = room - 0.02 - measureText(indent, style);
       return wrapCode(part.slice(indent.length), style, free, depth).map((one) => indent + one);
     })
@@ -188,9 +189,7 @@ export function outputBox(
     const more = lines.length - shown.length;
     return column(
       { id: OUTPUT_ID, gap: room.rowGap ?? LINE_GAP, cue, width },
-      ...fitColumns(lines, letters, shown, depth, rowHeight !== undefined).map((line) =>
-        lineBox(line, size, room),
-      ),
+      ...fitColumns(lines, letters, shown, depth).map((line) => lineBox(line, size, room)),
       more > 0 && remark(t('replay.moreLines', { n: more }), 'var(--t2)'),
       lines.length === 0 && remark(note ?? t('replay.noOutput'), QUIET),
     );

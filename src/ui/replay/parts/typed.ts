@@ -11,6 +11,8 @@ export interface Typed {
   /** The value of -o, up to its argument. */
   readonly format: string;
   readonly isPiped: boolean;
+  /** The commands after the first pipe, or empty. */
+  readonly filter: string;
   readonly isSubstituted: boolean;
   /** Where the shell writes the output, or empty. */
   readonly file: string;
@@ -20,11 +22,14 @@ export function typedOf({ program }: Exchange, { prompt }: Command): Typed {
   const verb = program.split(' ')[1] ?? program;
   const commands = prompt.text.split(/; |&&/).filter((one) => one.includes(verb));
   const text = commands.join('; ') || prompt.text;
-  const unquoted = text.replaceAll(/'[^']*'|"[^"]*"/g, '""');
+  const unquoted = text.replaceAll(/'[^']*'|"[^"]*"/g, (quoted) => '"'.repeat(quoted.length));
+  const start = Math.max(0, unquoted.indexOf(verb));
+  const pipe = unquoted.slice(start).search(/(?<!\|)\|[^|]/);
   return {
     text,
     format: [...text.matchAll(/\s(?:-o|--output)[= ]?\s*['"]?([a-z][\w-]*)/g)].at(-1)?.[1] ?? '',
-    isPiped: /[^|]\|[^|]/.test(unquoted.slice(Math.max(0, unquoted.indexOf(verb)))),
+    isPiped: pipe >= 0,
+    filter: pipe < 0 ? '' : text.slice(start + pipe + 1).trim(),
     isSubstituted: /\$\(|`/.test(text),
     file: /[^2>]>+\s*([\w./~-]+)/.exec(unquoted)?.[1] ?? '',
   };

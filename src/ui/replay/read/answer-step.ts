@@ -18,7 +18,7 @@ import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
 import { firstOf } from '../parts/typed.ts';
 import { kindsContents, reportContents } from './groups.ts';
 import { listContents } from './list.ts';
-import { hasError, isCutOff, nodeOf, type Reading } from './reading.ts';
+import { hasError, isCutOff, nodeOf, type Reading, sheetsOf } from './reading.ts';
 import { verbOf } from './request-step.ts';
 import { pluralOf } from './sources.ts';
 
@@ -82,6 +82,21 @@ function responseOf({ form, focus, sources, cluster, t }: Reading): Answer['resp
 const isMixed = (calls: Reading['calls']): boolean =>
   new Set(calls.map(({ attributes }) => attributes.verb)).size > 1;
 
+/** A value that the command picks from one record is the subject. */
+function shownLinesOf(read: Reading): readonly OutputLine[] {
+  const {
+    form,
+    focus,
+    typed,
+    cluster,
+    terminal: { lines },
+  } = read;
+  if (form === 'kinds') return kindLinesOf(read);
+  const [only, other] = focus.returned;
+  const isValue = only && !other && lines.length === 1 && /jsonpath|template/.test(typed.format);
+  return isValue ? lines.map((line) => ({ ...line, colour: cluster.colourOf(only.object) })) : lines;
+}
+
 export function answerDrawing(read: Reading): Drawing {
   const { cluster, t, calls, origin, form, terminal, stale } = read;
   const title = firstOf<'sources' | 'computed' | 'lookedUp' | 'fetched' | 'cache'>(
@@ -95,7 +110,11 @@ export function answerDrawing(read: Reading): Drawing {
   );
   const answer: Answer = {
     cluster,
-    terminal: form === 'kinds' ? { ...terminal, lines: kindLinesOf(read) } : terminal,
+    terminal: { ...terminal, lines: shownLinesOf(read) },
+    sheets: sheetsOf(read),
+    subjects: read.sources[0].returned.map(({ object }) => object),
+    filter: hasError(read) || terminal.lines.length === 0 ? '' : read.typed.filter,
+    ...(read.unsent !== '' && { unsent: t('replay.read.unsent', { verb: read.unsent }) }),
     request: verbOf(calls),
     response: responseOf(read),
     gates: 2,

@@ -25,6 +25,7 @@ import { type Contents, fullest, type Room } from '../parts/answer.ts';
 import { isHeader, lettersOf } from '../parts/output.ts';
 import { sheetsBox } from '../parts/places.ts';
 import { isHistory, revisionIn } from './lines.ts';
+import { cellFieldsOf, keptFieldsOf } from './printed-fields.ts';
 import { lacksNamespace, type Reading } from './reading.ts';
 import {
   absentRecord,
@@ -82,22 +83,37 @@ function askedOf(one: KeyedObject, read: Reading): Field | undefined {
   return labelOf(one, read) ?? picked;
 }
 
+/** The fields that the output shows. If it shows none, the usual ones say what else the record holds. */
+function printedFieldsOf(
+  one: KeyedObject,
+  { terminal: { lines }, typed, cluster, t }: Reading,
+): readonly Field[] {
+  const usual = fieldsOf(one.object, cluster, t);
+  const cells = cellFieldsOf(one, lines).map(
+    (cell) => usual.find(({ value, tone }) => tone && value === cell.value) ?? cell,
+  );
+  const printed = usual.filter(({ value }) =>
+    lines.some(({ text, isError }) => !isError && text.includes(value)),
+  );
+  const isPicked = pickedFields(one.object, typed.text).length > 0;
+  const kept = typed.isPiped ? keptFieldsOf(one, lines) : [];
+  return (
+    [cells, kept, isPicked ? [] : printed].find(({ length }) => length > 0) ??
+    usual.slice(0, isPicked ? 2 : 4)
+  );
+}
+
 /** The fields that the command selects come first, with a check mark. */
 export function cardFieldsOf(one: KeyedObject, read: Reading): readonly Field[] {
-  const { typed, cluster, t } = read;
-  const { namespace } = one.object.metadata;
   const fields = [
-    ...pickedFields(one.object, typed.text).map((field): Field => ({ ...field, tone: 'good' })),
+    ...pickedFields(one.object, read.typed.text).map((field): Field => ({ ...field, tone: 'good' })),
     ...[askedOf(one, read) ?? []].flat(),
   ];
   const asked = fields.filter(({ value }, i) => fields.findIndex((other) => other.value === value) === i);
-  const usual = [...fieldsOf(one.object, cluster, t), ...(namespace ? [plain('namespace', namespace)] : [])];
-  return [
-    ...asked,
-    ...usual.filter(({ name, value }) =>
-      asked.every((other) => other.name !== name && other.value !== value),
-    ),
-  ];
+  const rest = printedFieldsOf(one, read).filter(({ value }) =>
+    asked.every((other) => other.value !== value),
+  );
+  return [...asked, ...rest.filter(({ name }, i) => rest.findIndex((other) => other.name === name) === i)];
 }
 
 /** Revisions most often differ in their image. */
@@ -156,7 +172,9 @@ const namespacesOf = ({ focus }: Reading) => [
 /** The other namespaces, in one line. */
 export function elsewhereLine(read: Reading, { width, scale: { label } }: Room): Child {
   const counts = namespacesOf(read).map(([name, all]) => `${name} (${all.length})`);
-  const text = read.t('replay.read.elsewhere', { names: counts.join(', ') });
+  const named = read.t('replay.read.elsewhere', { names: counts.join(', ') });
+  const fits = word(named, label).width <= width - label - 5;
+  const text = fits ? named : read.t('replay.read.otherNamespaces', { n: counts.length });
   return (
     counts.length > 0 &&
     row({ gap: 5 }, icon('barrier', label, QUIET), clipped(text, label, width - label - 5, 'var(--t2)'))

@@ -50,12 +50,29 @@ const CASES: readonly Case[] = [
   { line: 'kubectl get pods', what: 'read.rows', shows: /^node-\d\nweb$[^]*1\/1 +Running[^]*records ×4/m },
   { line: 'kubectl get pods -l app=web', what: 'read.rows', shows: /app=web[^]*db[^]*no app/ },
   { line: 'kubectl get pods -A -o wide', what: 'read.rows', shows: /NAMESPACE.*IP +NODE/ },
-  { line: 'kubectl get pods | grep ^db', what: 'read.someRows', shows: /records ×4/ },
+  {
+    line: 'kubectl get pods | grep ^db',
+    what: 'read.someRows',
+    shows: /full output\ngrep \^db\nprinted[^]*records ×4/,
+  },
   { line: 'kubectl get all', what: 'read.kinds', shows: /not requested[^]*PORT\(S\)[^]*service\/kubernetes/ },
   { line: 'kubectl describe svc web', what: 'read.combined', shows: /EndpointSlice[^]*Endpoints: +10\./ },
   { line: 'kubectl get secret login -o yaml', what: 'read.document', shows: /password: •••••/ },
   { line: 'kubectl rollout history deploy/web', what: 'read.history', shows: /rev 1/ },
   { line: 'kubectl describe pod nope', what: 'read.missing', shows: /not found\nNot read[^]*404/ },
+  { line: 'kubectl exec nope -- ls', what: 'read.missing', shows: /exec: not sent/ },
+  { line: 'kubectl get svc web', what: 'read.rows', shows: /port\(s\)\n80\/TCP[^]*NAME +TYPE.*AGE\n/ },
+  {
+    line: 'kubectl get pod db -o jsonpath={.metadata.uid}',
+    what: 'read.fields',
+    shows: /uid\n[\da-f-]{36}\n/,
+  },
+  { line: 'kubectl get pods -n kube-system', what: 'read.rows', shows: /^node-\d\ncoredns$/m },
+  {
+    line: 'kubectl describe node node-1 | grep os=',
+    what: 'read.combined',
+    shows: /^kubernetes.io\/os\nlinux/m,
+  },
   { line: 'kubectl auth whoami', what: 'review.identity', shows: /client certificate[^]*system:masters/ },
   { line: 'kubectl get jobs', what: 'read.none', shows: /no jobs[^]*empty list/ },
   { line: 'kubectl get pods -o wide -L colour', what: 'read.rows', shows: /NAME .*IP +NODE +COLOUR/ },
@@ -63,7 +80,7 @@ const CASES: readonly Case[] = [
   {
     line: 'kubectl get storageclass',
     what: 'read.rows',
-    shows: /reclaimPolicy[^]*WaitForFirstConsumer[^]*AGE/,
+    shows: /reclaimPolicy[^]*WaitForFirstConsumer[^]*NAME +PROVISIONER.*…\n/,
   },
   {
     line: 'kubectl get deploy web -o yaml',
@@ -105,7 +122,7 @@ const CASES: readonly Case[] = [
     line: 'kubectl rollout status deploy/web',
     seconds: 5,
     what: 'watch.met',
-    shows: /availableReplicas\n3\n4/,
+    shows: /availableReplicas\n3\n4[^]*Watch cache/,
   },
   {
     before: 'power-off node-2',

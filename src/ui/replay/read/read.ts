@@ -7,7 +7,7 @@ import { firstOf, isModelLimit } from '../parts/typed.ts';
 import { answerDrawing } from './answer-step.ts';
 import { omittedKindsOf } from './groups.ts';
 import { isAnswer, isHistory } from './lines.ts';
-import { LABEL_FLAG } from './list.ts';
+import { cardFieldsOf, LABEL_FLAG } from './list.ts';
 import { emptySourceOf, hasError, lacksNamespace, nodeOf, type Reading, readingOf } from './reading.ts';
 import { requestShot } from './request-step.ts';
 import { nameIn, pluralOf } from './sources.ts';
@@ -28,7 +28,7 @@ function nothingFound(read: Reading): Names {
       [client === 'helm', 'read.helm'],
       [namesakeOf(read) !== undefined, 'read.misplaced'],
       [lacksNamespace(read), 'read.noNamespace'],
-      [isMissing && read.isPreparing && hasError(read), 'read.stopsShort'],
+      [read.unsent !== '', 'read.stopsShort'],
       [isMissing, hasError(read) ? 'read.missing' : 'read.tolerated'],
       [focus.others.length > 0, 'read.unmatched'],
       [focus.elsewhere.length > 0, 'read.elsewhere'],
@@ -141,6 +141,7 @@ export const readPicture: Picture = (exchange, command, t) => {
     subjects: focus.returned.slice(0, 1).map(({ key }) => key),
     draw: answerDrawing(read),
   };
+  const stored = sources[0].returned.slice(0, 1).flatMap((one) => cardFieldsOf(one, read));
   // In a line with several commands, the gates are beside the point.
-  return command.exchanges.length > 1 ? [answer] : [requestShot(read, form !== 'kinds'), answer];
+  return command.exchanges.length > 1 ? [answer] : [requestShot(read, form !== 'kinds', stored), answer];
 };

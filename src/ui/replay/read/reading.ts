@@ -38,11 +38,22 @@ export interface Reading extends ReadRequest {
   readonly typed: Typed;
   /** The program is meant for something other than reading, and has sent no write. */
   readonly isPreparing: boolean;
+  /** The subcommand whose own request was not sent, because the object is missing. Otherwise empty. */
+  readonly unsent: string;
   /** A line that comes from one record has its key, and one that comes from several their resource. */
   readonly terminal: Terminal;
   /** The keys of the records that still look healthy, because their node cannot report. */
   readonly stale: readonly string[];
 }
+
+const SHEETS_MAX = 6;
+
+/** The stored records of the resources that are read. Both clicks draw the same ones. */
+export const sheetsOf = ({ sources, cluster }: ReadRequest): readonly string[] =>
+  sources
+    .flatMap(({ returned, others, elsewhere }) => [...returned, ...others, ...elsewhere])
+    .slice(0, SHEETS_MAX)
+    .map(({ object }) => cluster.colourOf(object));
 
 export const nodeOf = (object: KubeObject): string =>
   (object.kind === 'Node' ? object.metadata.name : object.kind === 'Pod' && (object as Pod).spec.nodeName) ||
@@ -88,6 +99,13 @@ function keyedLines(printed: readonly OutputLine[], sources: Sources, typed: Typ
   return isDocument(lines) ? keyedDocument(lines, sources) : keyedRows(lines, sources);
 }
 
+function unsentOf({ program, calls }: Exchange, { missing, returned }: Source): string {
+  const isLookup = calls.every(({ attributes }) => attributes.subresource === '');
+  const [, verb = ''] =
+    /^kubectl (?!get|describe|events|rollout (?:history|status)|cluster-info|wait)(.*)/.exec(program) ?? [];
+  return isLookup && missing.length > 0 && returned.length === 0 ? verb : '';
+}
+
 export function readingOf(exchange: Exchange, command: Command, t: Translate): Reading {
   const cluster = clusterAt(
     command.trace,
@@ -125,6 +143,7 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     focus,
     typed,
     isPreparing: /^kubectl (?!get|logs|describe|events|rollout history|cluster-info)/.test(exchange.program),
+    unsent: lines.some(({ isError }) => isError) ? unsentOf(exchange, focus) : '',
     terminal,
     stale: [...stale.keys()],
   };

@@ -11,10 +11,12 @@ import { valueBox } from '../../shapes/records/record.ts';
 import { type RecordLook, recordName, recordShape } from '../../shapes/things/record.ts';
 import { plain, statusField, usualFields } from '../../story/poses/fields.ts';
 import { fullNameOf } from '../../story/poses/names.ts';
+import { wrapCode } from '../parts/output.ts';
 import type { Room } from '../parts/answer.ts';
 
 const NAME_LETTERS_MIN = 10;
 const ROW_PADDING = 9;
+const SIZE_MIN = 14;
 
 export type RowRoom = Pick<Room, 'width' | 'size' | 'scale'>;
 
@@ -107,6 +109,8 @@ function titleOf({ object }: KeyedObject, { colour }: RecordLook, { width, size,
   const kind = word(object.kind, Math.max(13, Math.min(size, scale.label) - 1), 'var(--t2)');
   const beside = Math.floor((width - kind.width - 6) / size / MONO_ADVANCE_IN_EM);
   const short = object.kind === 'Event' ? name : fullNameOf(object);
+  const fitting = Math.min(size, Math.floor(width / name.length / MONO_ADVANCE_IN_EM));
+  if (beside < name.length && fitting >= SIZE_MIN) return recordName({ name, colour }, fitting);
   const hasKind = beside >= Math.min(short.length, NAME_LETTERS_MIN * 2);
   const letters = hasKind ? beside : lettersIn(width, size);
   // A generated name keeps the start and the suffix that tell it from others.
@@ -139,12 +143,45 @@ export function recordRow(
   const options = { ...shapeOf(one, look), padding: [1, ROW_PADDING], height } as const;
   const title = (taken: number) =>
     titleOf(one, look, { ...room, width: room.width - 2 * ROW_PADDING - 15 - taken });
+  const [name, inner] = [shownNameOf(one.object), room.width - 2 * ROW_PADDING - 15];
+  if (isTall(room, height) && name.length > lettersIn(inner, SIZE_MIN)) {
+    const [first = '', rest = ''] = wrapCode(name, { size: SIZE_MIN, isMono: true }, inner, 2);
+    const line = (part: string) =>
+      recordName({ ...look, name: elide(part, lettersIn(inner, SIZE_MIN)) }, SIZE_MIN);
+    const isBeside = end && line(rest).width + end.width <= inner;
+    const isBelow = end && !isBeside && line(rest).height * 2 + end.height + 2 <= height;
+    const ending = row({ grow: 1 }, SPACER, end, row({ width: 6 }));
+    return column(
+      { ...options, justify: 'centre' },
+      line(first),
+      row({}, line(rest), isBeside && ending),
+      isBelow && ending,
+    );
+  }
   const [whole, beside] = [title(0), title(end ? end.width : 0)];
   return end &&
     isTall(room, height) &&
     (beside.width !== whole.width || whole.width + end.width > room.width - 2 * ROW_PADDING - 15)
     ? column({ ...options, justify: 'centre' }, whole, row({}, SPACER, end, row({ width: 6 })))
     : row(options, beside, SPACER, end, row({ width: 6 }));
+}
+
+/** A long value gets a line of its own. If it would still be cut, it is left out, unless it is marked. */
+function fieldRow(field: Field, colour: string, { width, size, scale }: RowRoom): Child {
+  const small = Math.min(size, scale.label);
+  const name = clipped(elide(field.name, 36), small, width * 0.7, 'var(--t2)');
+  const valueAt = (own: number) => fittedValue(field, colour, 4000, own, scale);
+  const isPicked = field.name.startsWith('.');
+  const beside = (isPicked ? [size] : [size, small])
+    .map(valueAt)
+    .find((box) => box.width <= width - name.width - 8);
+  if (beside) return row({ height: size * 1.4, grow: 1 }, name, SPACER, beside);
+  const below = [size, (size + small) / 2, small, Math.min(small, SIZE_MIN)]
+    .map(valueAt)
+    .find((box) => box.width <= width);
+  const isMarked = isPicked || field.tone !== undefined || field.look !== 'text' || field.was !== undefined;
+  const value = below ?? (isMarked && fittedValue(field, colour, width, small, scale));
+  return value && column({ grow: 1, justify: 'centre' }, name, row({}, SPACER, value));
 }
 
 /** It grows toward `height`, as far as its fields can fill that. */
@@ -158,12 +195,18 @@ export function recordCard(
   const inner = width - 2 * scale.padding;
   const sizeFor = (text: string, room: number) =>
     text.length > lettersIn(room, size) ? Math.min(size, scale.label) : size;
-  const fieldRow = (field: Field) => {
-    const name = clipped(elide(field.name, 26), Math.min(size, scale.label), inner * 0.55, 'var(--t2)');
-    const room = inner - name.width - 8;
-    const value = fittedValue(field, look.colour, room, sizeFor(field.value, room), scale);
-    return row({ height: size * 1.4, grow: 1 }, name, SPACER, value);
-  };
+  // The fields that a path selects are the largest.
+  const isMinor = ({ name }: Field) =>
+    !name.startsWith('.') && fields.some((other) => other.name.startsWith('.'));
+  const rows = fields
+    .map((field) =>
+      fieldRow(field, look.colour, {
+        width: inner,
+        size: isMinor(field) ? Math.min(size, scale.label) : size,
+        scale,
+      }),
+    )
+    .filter(Boolean);
   const { kind, metadata } = one.object;
   const kindBox = clipped(kind, Math.min(size, scale.label), inner - 12, 'var(--t2)');
   const own = sizeFor(metadata.name ?? '', inner);
@@ -178,11 +221,11 @@ export function recordCard(
       padding: [scale.padding * 0.6, scale.padding],
       width,
       justify: 'centre',
-      height: Math.min(height, (fields.length + 1) * size * 2.4),
+      height: Math.min(height, (rows.length + 1) * size * 2.4),
     },
     kindBox.width + nameBox.width + 20 <= inner
       ? row({ gap: 8, grow: 1 }, kindBox, nameBox)
       : column({}, kindBox, nameBox),
-    ...fields.map(fieldRow),
+    ...rows,
   );
 }

@@ -28,11 +28,11 @@ import { caption, type Named } from '../parts/texts.ts';
 import { clientPanel, commandBox } from '../parts/terminal.ts';
 import { REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
 import { firstOf } from '../parts/typed.ts';
-import type { ReadRequest } from './reading.ts';
-import { absentRecord, fieldsOf, lettersIn, MISSING, recordCard } from './records.ts';
+import type { Field } from '../../shapes/poses/pose.ts';
+import { type ReadRequest, sheetsOf } from './reading.ts';
+import { absentRecord, lettersIn, MISSING, recordCard } from './records.ts';
 import { pluralOf, type Source } from './sources.ts';
 
-const SHEETS_MAX = 6;
 const RESOURCES_MAX = 5;
 
 /** A client may read the same thing twice, or list it to find its name. That counts once. */
@@ -100,16 +100,15 @@ function revisionBox(id: string, { cluster, t }: ReadRequest, { scale, isNarrow 
 }
 
 /** The record that a read by name gets from etcd. */
-function storedBox({ sources: [first], cluster, t }: ReadRequest, { scale, area, isNarrow }: Sketch): Box {
+function storedBox(
+  { sources: [first], cluster, t }: ReadRequest,
+  fields: readonly Field[],
+  { scale, area, isNarrow }: Sketch,
+): Box {
   const [found] = first.returned;
   const room = { width: scale.subject * (area.width < 1000 ? 16 : 25), size: scale.subject, scale };
   const card = found
-    ? recordCard(
-        found,
-        { colour: cluster.colourOf(found.object) },
-        room,
-        fieldsOf(found.object, cluster, t).slice(0, isNarrow ? 0 : 2),
-      )
+    ? recordCard(found, { colour: cluster.colourOf(found.object) }, room, fields.slice(0, isNarrow ? 0 : 2))
     : recordCard(absentRecord(first.resource, first.kind, first.missing[0] ?? ''), MISSING, room, [
         { ...plain('', t('replay.read.missing')), tone: 'bad' },
       ]);
@@ -232,12 +231,9 @@ function drawStorageTrail(sketch: Sketch, { origin, t }: ReadRequest, turn: Poin
   );
 }
 
-function requestDrawing(read: ReadRequest): Drawing {
+function requestDrawing(read: ReadRequest, stored: readonly Field[]): Drawing {
   const { sources, cluster, origin, t } = read;
-  const colours = sources
-    .flatMap(({ returned, others, elsewhere }) => [...returned, ...others, ...elsewhere])
-    .slice(0, SHEETS_MAX)
-    .map(({ object }) => cluster.colourOf(object));
+  const colours = sheetsOf(read);
   const sheets = ({ subject }: Scale, isCopy: boolean) =>
     colours.length > 0 ? sheetsBox(colours, subject * 1.7, isCopy) : word(t('replay.read.none'), subject);
   const cacheBox = (sketch: Sketch) => {
@@ -259,15 +255,15 @@ function requestDrawing(read: ReadRequest): Drawing {
   };
   const etcdBox = (sketch: Sketch) => {
     const { scale, isNarrow } = sketch;
-    if (origin === 'direct') return etcdPanel(scale, {}, storedBox(read, sketch));
-    const stored = row(
+    if (origin === 'direct') return etcdPanel(scale, {}, storedBox(read, stored, sketch));
+    const note = row(
       { grow: 6, gap: 8 },
       !isNarrow && sheets(scale, false),
       SPACER,
       revisionBox('revision:etcd', read, sketch),
       row({ width: scale.padding - 8 }),
     );
-    return etcdPanel(scale, { note: stored });
+    return etcdPanel(scale, { note });
   };
   return (sketch) => {
     const { scale, isNarrow } = sketch;
@@ -279,6 +275,8 @@ function requestDrawing(read: ReadRequest): Drawing {
     drawPlaces(sketch, {
       cluster,
       t,
+      sheets: colours,
+      subjects: sources[0].returned.map(({ object }) => object),
       client: clientPanel(
         read.client,
         scale,
@@ -297,8 +295,8 @@ function requestDrawing(read: ReadRequest): Drawing {
   };
 }
 
-/** Its caption says what is asked for. `isRelated`: the first source leads to the others. */
-export function requestShot(read: ReadRequest, isRelated = false): Shot {
+/** Its caption says what is asked for. `isRelated`: the first source leads to the others. `stored`: the fields of its first record. */
+export function requestShot(read: ReadRequest, isRelated = false, stored: readonly Field[] = []): Shot {
   const { sources, origin, client } = read;
   const [first, second] = sources;
   const names = namesOf(first);
@@ -326,6 +324,6 @@ export function requestShot(read: ReadRequest, isRelated = false): Shot {
       selector: first.selector || (first.calls[0].query.get('fieldSelector') ?? ''),
       n: second ? sources.length : names.length,
     }),
-    draw: requestDrawing(read),
+    draw: requestDrawing(read, stored),
   };
 }

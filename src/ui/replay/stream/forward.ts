@@ -141,14 +141,10 @@ export function forwardShots(stream: Stream): readonly Shot[] {
         : caption('stream.forward', why, { local, remote })),
       subjects: [stream.key],
       draw: (sketch) =>
-        drawTunnel(
-          sketch,
-          stream,
-          t,
-          forward,
-          terminalBox(terminal, sketch, roomsOf(sketch)),
-          legsOf(t('replay.stream.tunnel'), false, false),
-        ),
+        drawTunnel(sketch, stream, t, forward, terminalBox(terminal, sketch, roomsOf(sketch)), {
+          ...legsOf(t('replay.stream.tunnel'), false, local !== '' && t('replay.stream.replies')),
+          localPort: local,
+        }),
     },
   ];
 }

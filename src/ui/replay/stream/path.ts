@@ -37,6 +37,8 @@ export interface Path {
   /** The ID of the box in the node at which it ends. */
   readonly target?: string | undefined;
   readonly port?: string;
+  /** The port on which the client listens. */
+  readonly localPort?: string;
   /** The target refuses it, or without a target, nothing answers beyond the last stop. */
   readonly fails?: boolean;
 }
@@ -152,16 +154,22 @@ function portBox(port: string, fails: boolean, size: number): Box {
   );
 }
 
+/** Returns the client's rectangle, extended to the port. */
+function drawLocalPort(sketch: Sketch, port: string, lane: number): Rect {
+  const [client, box] = [sketch.rectOf('client'), portBox(port, false, sketch.scale.label + 2)];
+  sketch.label('local-port', box, point(rightOf(client) - 8, lane), ANCHORS.left);
+  return { ...client, width: client.width + box.width - 6 };
+}
+
 /** `lane` is the path's y, or its x on a phone. */
 export function drawPath(sketch: Sketch, path: Path, lane: number, stops: readonly Stop[]): void {
   const { isNarrow, scale } = sketch;
-  const { target, port = '', fails = false } = path;
+  const { target, port = '', localPort = '', fails = false } = path;
   const end = target === undefined ? undefined : endOf(sketch, sketch.rectOf(target));
   const mark = end && (port !== '' || fails) ? portBox(port, fails, scale.label + 2) : undefined;
-  const rects = [
-    sketch.rectOf('client'),
-    ...stops.map(({ box, at }) => rectAround(at, box.width, box.height)),
-  ];
+  const client =
+    isNarrow || localPort === '' ? sketch.rectOf('client') : drawLocalPort(sketch, localPort, lane);
+  const rects = [client, ...stops.map(({ box, at }) => rectAround(at, box.width, box.height))];
   const margin = mark ? (isNarrow ? mark.width : mark.height) / 2 + 1 : 0;
   if (path.isTube) {
     const [first = [], ...rest] = piecesOf(sketch, lane, rects, end, { offset: 0, margin: 0 });

@@ -44,6 +44,14 @@ export function fittedName(object: KubeObject, width: number, size: number): str
     : `${name.slice(0, Math.min(letters - GENERATED_LETTERS - 1, appOf(object).name.length + 1))}…${suffix}`;
 }
 
+/** The subject's font size, or a smaller one if that keeps the name whole. */
+export const nameSizeOf = (
+  { metadata: { name = '' } }: KubeObject,
+  width: number,
+  { subject, label }: Scale,
+): number =>
+  [subject, (subject + label) / 2, label].find((size) => name.length <= lettersIn(width, size)) ?? subject;
+
 /** Something that a connection passes through. */
 export interface Station {
   readonly id: string;
@@ -117,11 +125,12 @@ export function podBox(pod: Pod, cluster: Snapshot, scale: Scale, { note, ...opt
   const [key, state] = [`pods/${keyOf(pod)}`, podStateOf(pod)];
   const [look, room] = [{ colour: cluster.colourOf(pod), state }, options.width - 2 * scale.padding];
   const second = note ?? (state === 'ready' ? undefined : statusField(pod)?.value);
+  const size = nameSizeOf(pod, room, scale);
   return closedPod(
     key,
     look,
     { target: podTarget(key), padding: [scale.gap, scale.padding], height: scale.subject * 2.3, ...options },
-    code(fittedName(pod, room, scale.subject), scale.subject, podInk(look)),
+    code(fittedName(pod, room, size), size, podInk(look)),
     second !== undefined && clipped(second, scale.label, room, podInk(look), true),
   );
 }

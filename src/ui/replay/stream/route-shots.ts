@@ -19,7 +19,7 @@ import { caption, type Named } from '../parts/texts.ts';
 import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
 import { terminalBox, terminalOf } from './output.ts';
 import { legsOf } from './path.ts';
-import { fittedName, lettersIn, podBox, SECONDARY, smallRecord } from './pieces.ts';
+import { fittedName, lettersIn, nameSizeOf, podBox, SECONDARY, smallRecord, unusedBox } from './pieces.ts';
 import { kubeletOf, originOf, podRecordOf, type Relay } from './relay.ts';
 import { drawStage, roomsOf } from './stage.ts';
 
@@ -45,7 +45,8 @@ const verbOf = (call: Call): string => call.attributes.subresource.replace('port
 function podRecord({ key, pod, colour, node }: Stream, { scale, isNarrow }: Sketch, width: number): Box {
   const field = (name: string, value: Box) =>
     row({ gap: scale.gap }, word(name, scale.label, SECONDARY), SPACER, value);
-  const name = fittedName(pod, width - 2 * scale.padding - scale.subject * 3, scale.subject);
+  const room = width - 2 * scale.padding - scale.subject * 3;
+  const subject = nameSizeOf(pod, room, scale);
   return column(
     {
       ...recordShape(key, { colour }),
@@ -54,7 +55,7 @@ function podRecord({ key, pod, colour, node }: Stream, { scale, isNarrow }: Sket
       gap: isNarrow ? scale.gap : scale.gap * 2,
       padding: scale.padding,
     },
-    recordTitle({ kind: 'Pod', name, colour }, scale, true),
+    recordTitle({ kind: 'Pod', name: fittedName(pod, room, subject), colour }, { ...scale, subject }, true),
     !isNarrow && field('status', code(elide(statusField(pod)?.value ?? '', 18), scale.label, SECONDARY)),
     field(
       'nodeName',
@@ -66,6 +67,22 @@ function podRecord({ key, pod, colour, node }: Stream, { scale, isNarrow }: Sket
   );
 }
 
+/** The other Pods that the client could have picked. */
+function unpickedBox({ exchange, key, cluster, t }: Stream, { scale }: Sketch, width: number): Child {
+  const listed = exchange.allCalls.find(
+    ({ attributes }) => attributes.verb === 'list' && attributes.resource === 'pods',
+  );
+  const others = (listed?.response?.items ?? []).flatMap((item) =>
+    `pods/${item}` === key ? [] : (cluster.get(`pods/${item}`) ?? []),
+  );
+  const size = Math.max(13, scale.label - 2);
+  const names = others
+    .slice(0, 2)
+    .map((pod) => code(fittedName(pod, width - 2 * scale.padding, size), size, SECONDARY));
+  const title = word(t('replay.stream.unpicked', { n: others.length }), size, SECONDARY);
+  return others.length > 0 && unusedBox('unpicked', scale, title, ...names);
+}
+
 function openEtcd(stream: Stream, sketch: Sketch, width: number): Box {
   const { call, exchange, cluster, t } = stream;
   const { scale, isNarrow } = sketch;
@@ -75,6 +92,7 @@ function openEtcd(stream: Stream, sketch: Sketch, width: number): Box {
   const [origin, side] = [originOf(exchange, cluster, t), scale.subject * 9.4];
   const left: readonly Child[] = [
     origin && smallRecord(origin, cluster, scale, side),
+    origin && unpickedBox(stream, sketch, side),
     absent && row({}, absent),
   ];
   const hasLeft = left.some(Boolean);
@@ -83,7 +101,7 @@ function openEtcd(stream: Stream, sketch: Sketch, width: number): Box {
     {},
     row(
       { gap: scale.padding },
-      hasLeft && column({ width: side, gap: scale.padding }, ...left),
+      hasLeft && column({ width: side, gap: scale.gap }, ...left),
       podRecord(stream, sketch, width - 12 - 2 * scale.padding - (hasLeft ? side + scale.padding : 0)),
     ),
   );
@@ -108,7 +126,7 @@ function drawLookup(sketch: Sketch, { colour, t }: Stream, lane: number): void {
   else sketch.label('call', call, point(outlet.x, lane - scale.subject - 4), [0.5, 1]);
 }
 
-function requestBox({ call, exchange, command }: Stream, { scale }: Sketch, width: number): Box {
+function requestBox({ call, exchange, command }: Stream, { scale, isNarrow }: Sketch, width: number): Box {
   const [name, room] = [clientOf(exchange, command), width - 2 * scale.padding];
   const field = (label: string, value: string) =>
     column(
@@ -121,7 +139,7 @@ function requestBox({ call, exchange, command }: Stream, { scale }: Sketch, widt
     name,
     scale,
     { width },
-    commandBox({ name, command: command.prompt.text }, scale, room),
+    commandBox({ name, command: command.prompt.text }, scale, room, isNarrow ? 2 : 6),
     field('resource', `pods/${call.attributes.subresource}`),
     container !== null && field('container', container),
   );

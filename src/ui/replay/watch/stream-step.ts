@@ -6,6 +6,7 @@ import { bottomOf, centreOf, clamp, type Point, point, rect, rightOf } from '../
 import { apiserverPanel, etcdPanel } from '../../forms/parts/panels.ts';
 import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
 import {
+  bold,
   centred,
   clipped,
   INK,
@@ -118,8 +119,13 @@ function writePathOf(sketch: Sketch, { writer }: Watch): readonly Point[] {
   return [...start, point(x, y), point(x, bottomOf(sketch.rectOf('etcd')))];
 }
 
-/** The connection, with the request's label. Returns the way from kube-apiserver back through it. */
-function drawTube(sketch: Sketch, { isOpen }: Watch, verb: string, turn: Turn): readonly [Point, Point] {
+/** The connection, with the request's label. Returns where a change enters it, and the way back through it. */
+function drawTube(
+  sketch: Sketch,
+  { isOpen, terminal }: Watch,
+  verb: string,
+  turn: Turn,
+): readonly [Point, Point, Point] {
   const { scale, isNarrow } = sketch;
   const [client, server, lane] = [sketch.rectOf('client'), sketch.rectOf('apiserver'), sketch.rectOf('lane')];
   const paint = surface(tint(QUIET, 0.14), {
@@ -139,7 +145,7 @@ function drawTube(sketch: Sketch, { isOpen }: Watch, verb: string, turn: Turn): 
       cue,
     );
     sketch.label('request', label, point(x - TUBE_WIDTH, (bottomOf(client) + server.y) / 2), [1, 0.5]);
-    return [point(x, centreOf(server).y), point(x, bottomOf(client))];
+    return [point(x, centreOf(server).y), point(x, centreOf(server).y), point(x, bottomOf(client))];
   }
   const [x, { y }] = [server.x + Math.max(scale.subject * 10.6, server.width * 0.48), centreOf(lane)];
   sketch.paint(
@@ -155,7 +161,12 @@ function drawTube(sketch: Sketch, { isOpen }: Watch, verb: string, turn: Turn): 
     [0.5, 1],
   );
   sketch.label('gates', passedGates(2, scale), point(lane.x + 8, y), [0, 0.5]);
-  return [point(x, y), point(rightOf(client), y)];
+  const cache = row(
+    { padding: [3, 8], paint: { ...INSET, stroke: QUIET } },
+    bold(terminal.t('replay.read.cache'), scale.label),
+  );
+  sketch.label('watch-cache', cache, point(x, y), [0.7, 0.5]);
+  return [point(x, y - cache.height / 2 - 2), point(x - cache.width * 0.7 - 2, y), point(rightOf(client), y)];
 }
 
 function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
@@ -170,7 +181,7 @@ function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
   const [server, etcd, { isNarrow, scale }] = [sketch.rectOf('apiserver'), sketch.rectOf('etcd'), sketch];
   const path = writePathOf(sketch, watch);
   const count = path.length > 0 ? 3 : 2;
-  const [corner, end] = drawTube(sketch, watch, verb, { index: 0, count });
+  const [corner, start, end] = drawTube(sketch, watch, verb, { index: 0, count });
   const y = isNarrow ? (bottomOf(server) + etcd.y) / 2 : (bottomOf(etcd) + server.y) / 2;
   if (writer && path.length > 0) {
     const at = point((path.at(-1) as Point).x, y + 4);
@@ -184,14 +195,11 @@ function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
   const [colour, index] = [cluster.colourOf(last.object), count - 1];
   const text = n > 0 ? t('replay.watch.changes', { n }) : t('replay.watch.state');
   const label = { ...trailLabel(index, text, colour, scale), cue: spanOf(index, count)[0] };
-  const points = isNarrow ? [point(corner.x, etcd.y), end] : [point(corner.x, bottomOf(etcd)), corner, end];
-  sketch.wire('change', points, {
-    colour,
-    width: 3,
-    hasArrow: true,
-    isDotted: true,
-    span: spanOf(index, count),
-  });
+  const [from, to] = spanOf(index, count);
+  const [look, half] = [{ colour, width: 3, isDotted: true }, (from + to) / 2];
+  const source = point(corner.x, isNarrow ? etcd.y : bottomOf(etcd));
+  sketch.wire('change', [source, corner], { ...look, hasArrow: !isNarrow, span: [from, half] });
+  sketch.wire('change:sent', [start, end], { ...look, hasArrow: true, span: [half, to] });
   sketch.label('change', label, point(corner.x + 22, y), [1, 0.5]);
 }
 
@@ -249,6 +257,7 @@ export const streamDrawing =
     drawPlaces(sketch, {
       cluster,
       t: terminal.t,
+      subjects: watch.changes.map(({ object }) => object),
       client: isNarrow ? panel : heightened(panel, area.height * 0.8),
       apiserver,
       etcd: etcdPanel(scale, { grow: 1 }, recordsBox(watch, room, height)),
