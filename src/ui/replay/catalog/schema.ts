@@ -1,7 +1,6 @@
 /** The OpenAPI schema of a kind, as the path from the kind down to the field that is explained. */
 import type { Translate } from '../../kit/i18n.ts';
-import { NOISE } from '../parts/fold.ts';
-import type { OutputLine } from '../parts/output.ts';
+import { NOISE, type OutputLine } from '../parts/output.ts';
 import { caption } from '../parts/texts.ts';
 import type { Entry, Listing } from './entries.ts';
 

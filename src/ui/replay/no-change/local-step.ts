@@ -75,13 +75,16 @@ export interface Local {
   readonly isPiped: boolean;
 }
 
-function typedBox({ command, culprit, slot, program }: Local, scale: Scale, width: number): Box {
+const colourOf = (error: string): string => (UNSUPPORTED.test(error) ? TONES.warning : TONES.bad);
+
+function typedBox({ command, culprit, slot, program, error }: Local, scale: Scale, width: number): Box {
+  const colour = colourOf(error);
   const typed = `$ ${command.split('\n')[0]}`.split(/\s+/);
   const words = typed.map((one) => {
     const isCulprit = culprit !== '' && one.split('=').includes(culprit);
-    const shown = codeLine(one, scale.subject, width - 8, isCulprit ? inkOf(TONES.bad) : INK, true);
+    const shown = codeLine(one, scale.subject, width - 8, isCulprit ? inkOf(colour) : INK, true);
     return isCulprit
-      ? row({ padding: [0, 4], paint: surface(tint(TONES.bad, 0.16), { stroke: TONES.bad }) }, shown)
+      ? row({ padding: [0, 4], paint: surface(tint(colour, 0.16), { stroke: colour }) }, shown)
       : shown;
   });
   // Helm takes a single argument for the chart, so its name is missing before that.
@@ -212,7 +215,7 @@ function contentOf(local: Local, usual: Scale, width: number, height: number): r
   if (printed.length > 0) return [argumentsBox(printed, title, t, usual, width, height)];
   const typed = typedBox(local, scale, width);
   const effects = effectBoxes(local, scale, width);
-  const colour = UNSUPPORTED.test(error) ? TONES.warning : TONES.bad;
+  const colour = colourOf(error);
   const message =
     error === ''
       ? notice !== '' &&

@@ -134,7 +134,9 @@ function errorOf({ output, allCalls }: Exchange, command: Command): string {
 function culpritOf(line: string, error: string): string {
   const named = new Set(error.split(/[\s"']+/).map((one) => one.replace(/[:,]$/, '')));
   const isNamed = (one: string) =>
-    error.includes(`"${one}"`) || (/\w[./]|[./]\w/.test(one) && named.has(one));
+    error.includes(`"${one}"`) ||
+    error.includes(` ${one} is not simulated`) ||
+    (/\w[./]|[./]\w/.test(one) && named.has(one));
   const values = wordsOf(line)
     .slice(1)
     .flatMap((one) => one.split('=').toReversed());
@@ -161,6 +163,32 @@ function slotOf(line: string, error: string): string {
     : (first.match(/(?<= )--?[a-z][\w-]*/g)?.find((one) => !line.includes(one)) ?? '?');
 }
 
+function mistakeOf(
+  { allCalls }: Exchange,
+  line: string,
+  error: string,
+): Pick<Local, 'culprit' | 'slot' | 'absentPath'> {
+  const culprit = culpritOf(line, error);
+  return {
+    culprit,
+    slot: allCalls.length > 0 ? '' : slotOf(line, error),
+    absentPath: NO_FILE.test(error) ? culprit : '',
+  };
+}
+
+const whyOf = (name: Name, { command, effects, reads }: Local): Named<'why'> =>
+  firstOf<Named<'why'>>(
+    [
+      [name === 'local.dryRun' && effects.files.length > 0, 'local.files'],
+      [name === 'local.dryRun' && reads.length > 0, 'local.dryRead'],
+      [
+        name === 'local.configEdit' && !/\sconfig use|--current\b|current-context/.test(command),
+        'local.configEntry',
+      ],
+    ],
+    name,
+  );
+
 export const localPicture: Picture = (exchange, command, t) => {
   const { trace, prompt } = command;
   const atUs = answeredAtUs(exchange, command);
@@ -171,7 +199,7 @@ export const localPicture: Picture = (exchange, command, t) => {
   const onward = exchange.allCalls.length > 0 ? [] : onwardOf(command);
   const typed = error.startsWith('bash: ') ? 'bash' : programOf(line).replace(/^k$/, 'kubectl');
   const program = exchange.program.split(' ')[0] || typed;
-  const [effects, culprit] = [localEffectsOf(command), culpritOf(line, error)];
+  const effects = localEffectsOf(command);
   const local: Local = {
     cluster: clusterAt(trace, atUs),
     t,
@@ -183,9 +211,7 @@ export const localPicture: Picture = (exchange, command, t) => {
     notice: notices[0]?.text.split('\n')[0] ?? '',
     source,
     hasWritten,
-    culprit,
-    slot: exchange.allCalls.length > 0 ? '' : slotOf(line, error),
-    absentPath: NO_FILE.test(error) ? culprit : '',
+    ...mistakeOf(exchange, line, error),
     printed: error === '' ? printedOf(line, program, lines) : [],
     reads: exchange.allCalls.filter(({ kind }) => kind === 'read' && !hasWritten),
     hasRequests: exchange.allCalls.length > 0 || onward.some(isApiRequest),
@@ -201,16 +227,7 @@ export const localPicture: Picture = (exchange, command, t) => {
     peer: local.peer,
     service: effects.services[0]?.name ?? '',
   };
-  const why = firstOf<Named<'why'>>(
-    [
-      [name === 'local.dryRun' && effects.files.length > 0, 'local.files'],
-      [name === 'local.dryRun' && local.reads.length > 0, 'local.dryRead'],
-      [
-        name === 'local.configEdit' && !/\sconfig use|--current\b|current-context/.test(line),
-        'local.configEntry',
-      ],
-    ],
-    name,
-  );
-  return [{ atUs, chapter: 'local', ...caption(name, why, params), draw: localDrawing(local) }];
+  return [
+    { atUs, chapter: 'local', ...caption(name, whyOf(name, local), params), draw: localDrawing(local) },
+  ];
 };

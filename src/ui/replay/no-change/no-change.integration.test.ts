@@ -37,6 +37,7 @@ const SETUP = [
   'kubectl create secret generic login --from-literal=password=first',
   'kubectl create namespace strict',
   'kubectl create quota few --hard=configmaps=1 -n strict',
+  'kubectl create quota cpu --hard=cpu=1 -n kube-public',
   'kubectl label namespace strict pod-security.kubernetes.io/enforce=restricted',
 ].join('; ');
 
@@ -53,6 +54,7 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
   ['kubectl run db --image=redis:7 -n strict', 'rejected.podSecurity', 'enforce', 'restricted'],
   [`kubectl patch deploy web -p '{"metadata":{"resourceVersion":"1"}}'`, 'rejected.conflict', 'error 409'],
   ['kubectl create configmap extra -n strict', 'rejected.quota', 'ResourceQuota', '1 of 1 used'],
+  ['kubectl run db --image=redis:7 -n kube-public', 'rejected.quota', 'resources: {}', 'must be specified'],
   ['kubectl get pods --as=bob', 'rejected.authorization', 'bob', 'RoleBinding', 'list pods'],
   ['kubectl get pods --token=wrong', 'rejected.authentication', 'error 401'],
   ['kubectl apply -f web.yaml', 'unchanged.apply', 'nginx:1.27', 'equal', 'no write'],

@@ -17,7 +17,7 @@ import { caption, type Named } from '../parts/texts.ts';
 import { chainBox } from './access-chain.ts';
 import { ANSWERED_AT, documentBox, type Message, messageBox } from './boxes.ts';
 import { type Cause, causeOf, fieldsOf, messageOf } from './causes.ts';
-import { withMark } from './document.ts';
+import { type NamedField, withMark } from './document.ts';
 import { attributesOf, isWholeObject, resourceOf, type Sent, sentOf, shortUser, verbOf } from './request.ts';
 import { STAGES, stagesDrawing, type StagesStep } from './stages-step.ts';
 import { absentOf, missingNameOf, storedOf } from './stored.ts';
@@ -39,10 +39,21 @@ function rejectionOf(call: Call, { trace }: Command): Rejection {
   return { call, states, stage, cause: causeOf(stage, call) };
 }
 
+/** The resources of the container for which a quota demands requests or limits. */
+function unmeteredOf({ message }: Call, lines: Sent['lines']): readonly NamedField[] {
+  const container = /failed quota: .* must specify \S+ for: ([\w-]+)/.exec(message)?.[1];
+  return lines
+    .filter(({ path, value }) => /ontainers\.\d+\.name$/.test(path) && value === container)
+    .map(({ path }) => ({ path: path.replace(/name$/, 'resources'), isMissing: true }));
+}
+
 function markedOf({ call, stage, cause }: Rejection, t: Translate): Sent {
   if (stage === 'authentication' || stage === 'authorization') return attributesOf(call, t);
   const { title, lines } = sentOf(call, t);
-  const fields = cause === 'missing' ? [{ path: 'name' }] : fieldsOf(cause, call.message);
+  const fields =
+    cause === 'missing'
+      ? [{ path: 'name' }]
+      : [...fieldsOf(cause, call.message), ...unmeteredOf(call, lines)];
   let marked = lines;
   for (const field of fields) marked = withMark(marked, field, isWholeObject(call), t('replay.sent.missing'));
   return { title, lines: marked };

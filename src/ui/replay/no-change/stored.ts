@@ -23,6 +23,7 @@ function quotaOf({ message, attributes }: Call, cluster: Snapshot, t: Translate)
   const [, name, resource = ''] =
     /quota: ([\w.-]+)[,:] (?:requested: |must specify )([\w./-]+)/.exec(message) ?? [];
   const key = `resourcequotas/${attributes.namespace}/${name}`;
+  if (message.includes('must specify')) return [key, resource, t('replay.rejected.mustSpecify')];
   const { used = {}, hard = {} } = (cluster.get(key)?.['status'] ?? {}) as { used?: Amounts; hard?: Amounts };
   return [
     key,

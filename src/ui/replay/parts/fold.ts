@@ -1,15 +1,15 @@
 /** Chooses the lines of a long output that a picture has room for. */
-import { blocksOf, isHeader, type OutputLine } from './output.ts';
-
-/** Lines from this rank on are not worth their room, once anything is left out. */
-export const NOISE = 15;
+import { blocksOf, isHeader, NOISE, type OutputLine } from './output.ts';
 
 /** The lines of a manifest or a report that say most about its object, by their rank. */
 const RANKS: readonly (readonly [RegExp, number])[] = [
   [/^(?:Name|NAME|kind):|^ {2}name:/, -1.5],
   [/^(?:Status|STATUS|Replicas|Selector|Taints|spec|status|data):|^ +Reason:|^ {2}phase:/, -0.8],
   [/^(?:items|Node|IP|Type|Port|TargetPort|NodePort|Unschedulable|REVISION|StrategyType):/, -0.6],
-  [/^ {2,4}(?:replicas|readyReplicas|nodeName|clusterIP|type):|^[ -]+(?:[Ii]mage|State|Last State):/, -0.6],
+  [
+    /^ {2,4}(?:replicas|readyReplicas|nodeName|clusterIP):|^ {2}type:|^[ -]+(?:[Ii]mage|State|Last State):/,
+    -0.6,
+  ],
   [/^ {2}(?:cpu|memory) .*%/, -0.6],
   [/^==>|^\s*[\]}],?$|<none>$|^\s*\{"apiVersion"/, NOISE],
   [

@@ -49,18 +49,26 @@ const ROUTINE_COLUMNS = [
   'UPDATED',
 ];
 
-export const linesOf = (output: readonly LogEvent[]): readonly OutputLine[] =>
-  output
-    .flatMap(({ text, stream }) =>
-      text.split('\n').map((line) => ({
+/** Lines from this rank on are not worth their room, once anything is left out. */
+export const NOISE = 15;
+
+const NOTICE = /^(?:Warning|level=(?:WARN|INFO|DEBUG)|No resources|Found \d|Defaulted|\[\d+\] )/;
+
+export function linesOf(output: readonly LogEvent[]): readonly OutputLine[] {
+  // With -v, kubectl logs its requests on stderr.
+  const isVerbose = output.some(({ text, stream }) => stream === 'stderr' && /^I\d{4} /.test(text));
+  return output
+    .flatMap(({ text, stream }) => {
+      const isLogged = isVerbose && stream === 'stderr' && !/^(?:error|The )/i.test(text);
+      return text.split('\n').map((line) => ({
         text: line.replaceAll('\t', '   ').trimEnd(),
-        isError:
-          stream === 'stderr' &&
-          !/^(?:Warning|level=(?:WARN|INFO|DEBUG)|No resources|Found \d|Defaulted|\[\d+\] )/.test(text),
-      })),
-    )
+        isError: stream === 'stderr' && !isLogged && !NOTICE.test(text),
+        ...(isLogged && { rank: NOISE }),
+      }));
+    })
     .filter(({ text }) => text !== '')
     .slice(0, LINES_MAX);
+}
 
 export const isHeader = ({ text }: OutputLine): boolean => HEADER.test(text.replace(/ +…$/, ''));
 

@@ -108,10 +108,10 @@ function eventLinesOf(lines: readonly OutputLine[]): ReadonlyMap<OutputLine, Out
     [heading, { ...heading, key: 'events' }],
     ...latest.map((line, i) => {
       const [, reason, ...rest] = line.text.trim().split(/ {2,}/);
-      const message = rest.at(-1)?.replace(/^spec\.\w+\{[^}]*\}: /, '');
+      const message = rest.at(-1)?.replaceAll(/^spec\.\w+\{[^}]*\}: | in [\d.]+m?s \(.*/g, '');
       const isLast = i === latest.length - 1;
       const brief = { text: `  ${reason}: ${message}`, key: 'events', rank: isLast ? -1 : -0.7 };
-      return [line, { ...brief, isWrapped: isLast && isWarning(line) > 0 }] as const;
+      return [line, { ...brief, isWrapped: true }] as const;
     }),
   ]);
 }

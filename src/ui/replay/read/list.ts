@@ -41,6 +41,7 @@ import {
   recordCard,
   recordRow,
   type RowRoom,
+  SIZE_MIN,
   summaryOf,
 } from './records.ts';
 import { pluralOf } from './sources.ts';
@@ -122,6 +123,18 @@ function templateBox({ object }: KeyedObject, { terminal }: Reading, size: numbe
   return isHistory(terminal.lines) && image !== undefined && clipped(image, size, width, 'var(--t2)');
 }
 
+/** A value that was not asked for and shows no problem gets only the room that the whole name leaves. */
+function endOf(one: KeyedObject, read: Reading, room: RowRoom, colour: string, hasLine: boolean): Child {
+  const [size, asked] = [Math.min(room.size, room.scale.label), askedOf(one, read)];
+  const value = asked ?? summaryOf(one.object, read.cluster, read.t);
+  if (value === undefined) return false;
+  const isMinor = !asked && value.tone !== 'warning' && value.tone !== 'bad';
+  const letters = isMinor ? Number.POSITIVE_INFINITY : undefined;
+  const width = endWidthOf(one, isMinor ? { ...room, size: SIZE_MIN } : room, hasLine ? 0 : letters);
+  const box = fittedValue(value, colour, isMinor ? Number.MAX_SAFE_INTEGER : width, size, room.scale);
+  return width > (isMinor ? box.width : size * 4) && box;
+}
+
 export function returnedRow(one: KeyedObject, read: Reading, room: RowRoom, height: number): Box {
   const { cluster, focus, terminal } = read;
   const isReturned = focus.returned.includes(one);
@@ -131,13 +144,14 @@ export function returnedRow(one: KeyedObject, read: Reading, room: RowRoom, heig
     focus.others.length > 0 &&
     !isHistory(terminal.lines) &&
     icon(isReturned ? 'good' : 'barrier', size, isReturned ? TONES.good : QUIET);
-  const value = askedOf(one, read) ?? summaryOf(one.object, cluster, read.t);
-  // An arbitrary field says less than the name, so it gets only the room that is left.
-  const isMinor = value?.value.includes(': ') === true;
-  const letters = isMinor ? Number.POSITIVE_INFINITY : undefined;
-  const width = endWidthOf(one, room, isTall(room, height) ? 0 : letters) - (mark ? size + 5 : 0);
-  const end =
-    value && width > size * (isMinor ? 9 : 4) && fittedValue(value, look.colour, width, size, room.scale);
+  const end = endOf(
+    one,
+    read,
+    { ...room, width: room.width - (mark ? size + 5 : 0) },
+    look.colour,
+    isTall(room, height),
+  );
+  const width = endWidthOf(one, room, 0) - size - 5;
   const template = end && isTall(room, height) && templateBox(one, read, size, width - end.width - 10);
   return recordRow(one, look, room, height, row({ gap: 5 }, template, end, mark));
 }

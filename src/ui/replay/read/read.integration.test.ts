@@ -73,6 +73,8 @@ const CASES: readonly Case[] = [
     what: 'read.combined',
     shows: /^kubernetes.io\/os\nlinux/m,
   },
+  { line: 'kubectl get pod db -v6', what: 'read.rows', shows: /1\/1 +Running/ },
+  { line: 'kubectl get apiservices', what: 'read.rows', shows: /^v1.apiextensions.k8s.io$[^]*^NAME/m },
   { line: 'kubectl auth whoami', what: 'review.identity', shows: /client certificate[^]*system:masters/ },
   { line: 'kubectl get jobs', what: 'read.none', shows: /no jobs[^]*empty list/ },
   { line: 'kubectl get pods -o wide -L colour', what: 'read.rows', shows: /NAME .*IP +NODE +COLOUR/ },

@@ -113,7 +113,7 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
   );
   const typed = typedOf(exchange, command);
   const printed = linesOf(exchange.output).map((line) =>
-    hasSucceeded(command) ? { text: line.text } : line,
+    hasSucceeded(command) ? { ...line, isError: false } : line,
   );
   const sources = sourcesOf(exchange.calls, cluster, new Set(printed.flatMap(wordsOf)));
   const lines = keyedLines(printed, sources, typed);

@@ -16,7 +16,7 @@ import type { Room } from '../parts/answer.ts';
 
 const NAME_LETTERS_MIN = 10;
 const ROW_PADDING = 9;
-const SIZE_MIN = 14;
+export const SIZE_MIN = 14;
 
 export type RowRoom = Pick<Room, 'width' | 'size' | 'scale'>;
 
@@ -170,7 +170,7 @@ export function recordRow(
 function fieldRow(field: Field, colour: string, { width, size, scale }: RowRoom): Child {
   const small = Math.min(size, scale.label);
   const name = clipped(elide(field.name, 36), small, width * 0.7, 'var(--t2)');
-  const valueAt = (own: number) => fittedValue(field, colour, 4000, own, scale);
+  const valueAt = (own: number) => fittedValue(field, colour, Number.MAX_SAFE_INTEGER, own, scale);
   const isPicked = field.name.startsWith('.');
   const beside = (isPicked ? [size] : [size, small])
     .map(valueAt)
@@ -193,11 +193,9 @@ export function recordCard(
   height = 0,
 ): Box {
   const inner = width - 2 * scale.padding;
-  const sizeFor = (text: string, room: number) =>
-    text.length > lettersIn(room, size) ? Math.min(size, scale.label) : size;
   // The fields that a path selects are the largest.
-  const isMinor = ({ name }: Field) =>
-    !name.startsWith('.') && fields.some((other) => other.name.startsWith('.'));
+  const isMinor = (field: Field) =>
+    !field.name.startsWith('.') && fields.some((other) => other.name.startsWith('.'));
   const rows = fields
     .map((field) =>
       fieldRow(field, look.colour, {
@@ -209,10 +207,15 @@ export function recordCard(
     .filter(Boolean);
   const { kind, metadata } = one.object;
   const kindBox = clipped(kind, Math.min(size, scale.label), inner - 12, 'var(--t2)');
-  const own = sizeFor(metadata.name ?? '', inner);
-  const nameBox = recordName(
-    { name: elide(metadata.name ?? '', lettersIn(inner, own)), colour: look.colour },
-    own,
+  const { name = '' } = metadata;
+  const own =
+    [size, Math.min(size, scale.label)].find((font) => name.length <= lettersIn(inner, font)) ??
+    Math.min(size, SIZE_MIN);
+  const nameBox = column(
+    {},
+    ...wrapCode(name, { size: own, isMono: true }, inner, 2).map((line) =>
+      recordName({ name: elide(line, lettersIn(inner, own)), colour: look.colour }, own),
+    ),
   );
   return column(
     {

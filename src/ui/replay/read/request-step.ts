@@ -135,7 +135,7 @@ function fieldBox(
       SPACER,
       code(elide(value, isTight ? 18 : beside), scale.subject),
     );
-  const size = value.length > lettersIn(room, scale.subject) ? scale.label : scale.subject;
+  const size = [scale.subject, scale.label].find((one) => value.length <= lettersIn(room, one)) ?? 13;
   return column(options, label, row({}, SPACER, code(elide(value, lettersIn(room, size)), size)));
 }
 

@@ -155,8 +155,9 @@ function portBox(port: string, fails: boolean, size: number): Box {
 }
 
 /** Returns the client's rectangle, extended to the port. */
-function drawLocalPort(sketch: Sketch, port: string, lane: number): Rect {
+function drawLocalPort(sketch: Sketch, { localPort: port = '' }: Path, lane: number): Rect {
   const [client, box] = [sketch.rectOf('client'), portBox(port, false, sketch.scale.label + 2)];
+  if (sketch.isNarrow || port === '') return client;
   sketch.label('local-port', box, point(rightOf(client) - 8, lane), ANCHORS.left);
   return { ...client, width: client.width + box.width - 6 };
 }
@@ -164,11 +165,10 @@ function drawLocalPort(sketch: Sketch, port: string, lane: number): Rect {
 /** `lane` is the path's y, or its x on a phone. */
 export function drawPath(sketch: Sketch, path: Path, lane: number, stops: readonly Stop[]): void {
   const { isNarrow, scale } = sketch;
-  const { target, port = '', localPort = '', fails = false } = path;
+  const { target, port = '', fails = false } = path;
   const end = target === undefined ? undefined : endOf(sketch, sketch.rectOf(target));
   const mark = end && (port !== '' || fails) ? portBox(port, fails, scale.label + 2) : undefined;
-  const client =
-    isNarrow || localPort === '' ? sketch.rectOf('client') : drawLocalPort(sketch, localPort, lane);
+  const client = drawLocalPort(sketch, path, lane);
   const rects = [client, ...stops.map(({ box, at }) => rectAround(at, box.width, box.height))];
   const margin = mark ? (isNarrow ? mark.width : mark.height) / 2 + 1 : 0;
   if (path.isTube) {
