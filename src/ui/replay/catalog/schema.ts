@@ -1,12 +1,11 @@
 /** The OpenAPI schema of a kind, as the path from the kind down to the field that is explained. */
 import type { Translate } from '../../kit/i18n.ts';
-import { NOISE } from '../parts/fold.ts';
-import type { OutputLine } from '../parts/output.ts';
+import { NOISE, type OutputLine } from '../parts/output.ts';
 import { caption } from '../parts/texts.ts';
 import type { Entry, Listing } from './entries.ts';
 
 const FIELD = /^ {2,3}(\w+) +(<.+>)/;
-const FIELDS_MAX = 4;
+const FIELDS_MAX = 6;
 const DESCRIPTION_LINES = 1;
 
 const valueAfter = (lines: readonly OutputLine[], label: string): string =>

@@ -19,6 +19,10 @@ type Name = Named<'what'> & Named<'why'>;
 const EVENTS_MAX = 5000;
 const COLOUR = 'var(--w-http)';
 
+const NO_FILE = /path ".*" (?:does not exist|not found)|no such file or directory/i;
+const NO_ARGUMENT =
+  /must (?:either )?(?:provide|specify)|required flag|is required|requires at least|resource not specified/i;
+
 /** By the error. The first match counts. */
 const ERRORS: readonly (readonly [Name, RegExp])[] = [
   ['local.unsupported', UNSUPPORTED],
@@ -26,7 +30,7 @@ const ERRORS: readonly (readonly [Name, RegExp])[] = [
   ['local.shellSyntax', /^bash: (?:syntax error|unexpected EOF)/],
   ['local.flag', /unknown (?:shorthand )?flag/],
   ['local.subcommand', /unknown command "/],
-  ['local.noFile', /the path ".*" does not exist|no such file or directory/i],
+  ['local.noFile', NO_FILE],
   ['local.syntax', /error parsing|error converting YAML|error validating|unable to decode/],
 ];
 
@@ -55,9 +59,10 @@ function onwardOf({ trace, action, exit }: Command): readonly HopEvent[] {
     .filter((event): event is HopEvent => event.kind === 'hop' && event.role === 'request');
 }
 
-function nameOf({ command, error, reads, effects, peer, hasWritten }: Local): Name {
+function nameOf({ command, error, reads, effects, peer, hasWritten, slot }: Local): Name {
   const known = error === '' ? undefined : ERRORS.find(([, pattern]) => pattern.test(error))?.[0];
   if (known) return known;
+  if (slot !== '') return 'local.incomplete';
   if (hasWritten) return 'local.late';
   const [service] = effects.services;
   if (service) return service.value === 'active' ? 'local.started' : 'local.stopped';
@@ -125,6 +130,65 @@ function errorOf({ output, allCalls }: Exchange, command: Command): string {
     : errors.join('\n');
 }
 
+/** The argument, or the value of a flag, that the error quotes or names as a path. */
+function culpritOf(line: string, error: string): string {
+  const named = new Set(error.split(/[\s"']+/).map((one) => one.replace(/[:,]$/, '')));
+  const isNamed = (one: string) =>
+    error.includes(`"${one}"`) ||
+    error.includes(` ${one} is not simulated`) ||
+    (/\w[./]|[./]\w/.test(one) && named.has(one));
+  const values = wordsOf(line)
+    .slice(1)
+    .flatMap((one) => one.split('=').toReversed());
+  const isProgram = (one: string) => /^(?:kubectl|helm)$/.test(one);
+  return (
+    explainKubectlError(error, false).params['word'] ||
+    (values.find((one) => one !== '' && !isProgram(one) && isNamed(one)) ?? '')
+  );
+}
+
+/** What the error asks for, if an argument is missing. Otherwise empty. */
+function slotOf(line: string, error: string): string {
+  const [first = ''] = error.split('\n');
+  if (
+    !/^(?:kubectl|helm|k) /.test(line) ||
+    !NO_ARGUMENT.test(first) ||
+    /only|got [1-9]|cannot|both/.test(first)
+  )
+    return '';
+  if (/ a name|NAME/.test(first)) return 'NAME';
+  const flag = /flag\(s\) "([\w-]+)/.exec(first)?.[1];
+  return flag
+    ? `--${flag}`
+    : (first.match(/(?<= )--?[a-z][\w-]*/g)?.find((one) => !line.includes(one)) ?? '?');
+}
+
+function mistakeOf(
+  { allCalls }: Exchange,
+  line: string,
+  error: string,
+): Pick<Local, 'culprit' | 'slot' | 'absentPath'> {
+  const culprit = culpritOf(line, error);
+  return {
+    culprit,
+    slot: allCalls.length > 0 ? '' : slotOf(line, error),
+    absentPath: NO_FILE.test(error) ? culprit : '',
+  };
+}
+
+const whyOf = (name: Name, { command, effects, reads }: Local): Named<'why'> =>
+  firstOf<Named<'why'>>(
+    [
+      [name === 'local.dryRun' && effects.files.length > 0, 'local.files'],
+      [name === 'local.dryRun' && reads.length > 0, 'local.dryRead'],
+      [
+        name === 'local.configEdit' && !/\sconfig use|--current\b|current-context/.test(command),
+        'local.configEntry',
+      ],
+    ],
+    name,
+  );
+
 export const localPicture: Picture = (exchange, command, t) => {
   const { trace, prompt } = command;
   const atUs = answeredAtUs(exchange, command);
@@ -147,7 +211,7 @@ export const localPicture: Picture = (exchange, command, t) => {
     notice: notices[0]?.text.split('\n')[0] ?? '',
     source,
     hasWritten,
-    culprit: explainKubectlError(error, false).params['word'] ?? '',
+    ...mistakeOf(exchange, line, error),
     printed: error === '' ? printedOf(line, program, lines) : [],
     reads: exchange.allCalls.filter(({ kind }) => kind === 'read' && !hasWritten),
     hasRequests: exchange.allCalls.length > 0 || onward.some(isApiRequest),
@@ -163,13 +227,7 @@ export const localPicture: Picture = (exchange, command, t) => {
     peer: local.peer,
     service: effects.services[0]?.name ?? '',
   };
-  const dryWhy = firstOf<Named<'why'>>(
-    [
-      [effects.files.length > 0, 'local.files'],
-      [local.reads.length > 0, 'local.dryRead'],
-    ],
-    name,
-  );
-  const why = name === 'local.dryRun' ? dryWhy : name;
-  return [{ atUs, chapter: 'local', ...caption(name, why, params), draw: localDrawing(local) }];
+  return [
+    { atUs, chapter: 'local', ...caption(name, whyOf(name, local), params), draw: localDrawing(local) },
+  ];
 };

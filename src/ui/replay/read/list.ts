@@ -25,6 +25,7 @@ import { type Contents, fullest, type Room } from '../parts/answer.ts';
 import { isHeader, lettersOf } from '../parts/output.ts';
 import { sheetsBox } from '../parts/places.ts';
 import { isHistory, revisionIn } from './lines.ts';
+import { cellFieldsOf, keptFieldsOf } from './printed-fields.ts';
 import { lacksNamespace, type Reading } from './reading.ts';
 import {
   absentRecord,
@@ -40,6 +41,7 @@ import {
   recordCard,
   recordRow,
   type RowRoom,
+  SIZE_MIN,
   summaryOf,
 } from './records.ts';
 import { pluralOf } from './sources.ts';
@@ -82,28 +84,55 @@ function askedOf(one: KeyedObject, read: Reading): Field | undefined {
   return labelOf(one, read) ?? picked;
 }
 
+/** The fields that the output shows. If it shows none, the usual ones say what else the record holds. */
+function printedFieldsOf(
+  one: KeyedObject,
+  { terminal: { lines }, typed, cluster, t }: Reading,
+): readonly Field[] {
+  const usual = fieldsOf(one.object, cluster, t);
+  const cells = cellFieldsOf(one, lines).map(
+    (cell) => usual.find(({ value, tone }) => tone && value === cell.value) ?? cell,
+  );
+  const printed = usual.filter(({ value }) =>
+    lines.some(({ text, isError }) => !isError && text.includes(value)),
+  );
+  const isPicked = pickedFields(one.object, typed.text).length > 0;
+  const kept = typed.isPiped ? keptFieldsOf(one, lines) : [];
+  return (
+    [cells, kept, isPicked ? [] : printed].find(({ length }) => length > 0) ??
+    usual.slice(0, isPicked ? 2 : 4)
+  );
+}
+
 /** The fields that the command selects come first, with a check mark. */
 export function cardFieldsOf(one: KeyedObject, read: Reading): readonly Field[] {
-  const { typed, cluster, t } = read;
-  const { namespace } = one.object.metadata;
   const fields = [
-    ...pickedFields(one.object, typed.text).map((field): Field => ({ ...field, tone: 'good' })),
+    ...pickedFields(one.object, read.typed.text).map((field): Field => ({ ...field, tone: 'good' })),
     ...[askedOf(one, read) ?? []].flat(),
   ];
   const asked = fields.filter(({ value }, i) => fields.findIndex((other) => other.value === value) === i);
-  const usual = [...fieldsOf(one.object, cluster, t), ...(namespace ? [plain('namespace', namespace)] : [])];
-  return [
-    ...asked,
-    ...usual.filter(({ name, value }) =>
-      asked.every((other) => other.name !== name && other.value !== value),
-    ),
-  ];
+  const rest = printedFieldsOf(one, read).filter(({ value }) =>
+    asked.every((other) => other.value !== value),
+  );
+  return [...asked, ...rest.filter(({ name }, i) => rest.findIndex((other) => other.name === name) === i)];
 }
 
 /** Revisions most often differ in their image. */
 function templateBox({ object }: KeyedObject, { terminal }: Reading, size: number, width: number): Child {
   const image = imageOf(object);
   return isHistory(terminal.lines) && image !== undefined && clipped(image, size, width, 'var(--t2)');
+}
+
+/** A value that was not asked for and shows no problem gets only the room that the whole name leaves. */
+function endOf(one: KeyedObject, read: Reading, room: RowRoom, colour: string, hasLine: boolean): Child {
+  const [size, asked] = [Math.min(room.size, room.scale.label), askedOf(one, read)];
+  const value = asked ?? summaryOf(one.object, read.cluster, read.t);
+  if (value === undefined) return false;
+  const isMinor = !asked && value.tone !== 'warning' && value.tone !== 'bad';
+  const letters = isMinor ? Number.POSITIVE_INFINITY : undefined;
+  const width = endWidthOf(one, isMinor ? { ...room, size: SIZE_MIN } : room, hasLine ? 0 : letters);
+  const box = fittedValue(value, colour, isMinor ? Number.MAX_SAFE_INTEGER : width, size, room.scale);
+  return width > (isMinor ? box.width : size * 4) && box;
 }
 
 export function returnedRow(one: KeyedObject, read: Reading, room: RowRoom, height: number): Box {
@@ -115,13 +144,14 @@ export function returnedRow(one: KeyedObject, read: Reading, room: RowRoom, heig
     focus.others.length > 0 &&
     !isHistory(terminal.lines) &&
     icon(isReturned ? 'good' : 'barrier', size, isReturned ? TONES.good : QUIET);
-  const value = askedOf(one, read) ?? summaryOf(one.object, cluster, read.t);
-  // An arbitrary field says less than the name, so it gets only the room that is left.
-  const isMinor = value?.value.includes(': ') === true;
-  const letters = isMinor ? Number.POSITIVE_INFINITY : undefined;
-  const width = endWidthOf(one, room, isTall(room, height) ? 0 : letters) - (mark ? size + 5 : 0);
-  const end =
-    value && width > size * (isMinor ? 9 : 4) && fittedValue(value, look.colour, width, size, room.scale);
+  const end = endOf(
+    one,
+    read,
+    { ...room, width: room.width - (mark ? size + 5 : 0) },
+    look.colour,
+    isTall(room, height),
+  );
+  const width = endWidthOf(one, room, 0) - size - 5;
   const template = end && isTall(room, height) && templateBox(one, read, size, width - end.width - 10);
   return recordRow(one, look, room, height, row({ gap: 5 }, template, end, mark));
 }
@@ -156,7 +186,9 @@ const namespacesOf = ({ focus }: Reading) => [
 /** The other namespaces, in one line. */
 export function elsewhereLine(read: Reading, { width, scale: { label } }: Room): Child {
   const counts = namespacesOf(read).map(([name, all]) => `${name} (${all.length})`);
-  const text = read.t('replay.read.elsewhere', { names: counts.join(', ') });
+  const named = read.t('replay.read.elsewhere', { names: counts.join(', ') });
+  const fits = word(named, label).width <= width - label - 5;
+  const text = fits ? named : read.t('replay.read.otherNamespaces', { n: counts.length });
   return (
     counts.length > 0 &&
     row({ gap: 5 }, icon('barrier', label, QUIET), clipped(text, label, width - label - 5, 'var(--t2)'))
