@@ -102,7 +102,10 @@ test('a custom kind with the name of a built-in one is an ordinary record', () =
     `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: peapods.a.io}, spec: ${spec}}`,
   );
   const steps = apply('{apiVersion: a.io/v1, kind: Pod, metadata: {name: pea}, spec: {volumes: 3}}');
-  expect(steps.map(({ what }) => t.say(what))).toEqual(['kubectl creates Pod.a.io pea.']);
+  expect(steps.map(({ what }) => t.say(what))).toEqual([
+    'kubectl creates Pod.a.io pea.',
+    'The record is stored, but no controller acts on the kind Pod.a.io.',
+  ]);
   expect(textsIn(steps[0])).toContain('volumes');
 });
 

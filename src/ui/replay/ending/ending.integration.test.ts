@@ -139,7 +139,7 @@ const ROWS: readonly Row[] = [
     name: 'a CronJob has its first run',
     line: `kubectl create cronjob tick --image=busybox:1.36 --schedule='* * * * *' -- true`,
     seconds: [2, 70],
-    captions: /creates Job.*as Complete/,
+    captions: /a Job is created.*as Complete/,
     after: 'kubectl delete cronjob tick',
   },
   {

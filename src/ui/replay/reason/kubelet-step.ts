@@ -56,16 +56,18 @@ function podBox(
 ): Box {
   const { paint, ink } = blockLook({ state: rule === 'probe' ? 'ready' : 'failing' }, colour);
   const container = String(params['container'] ?? pod.spec.containers[0]?.name);
-  return row(
-    { ...openPodShape(subject, colour), gap: scale.gap, padding: scale.gap * 1.5 },
+  const name = row(
+    { gap: scale.gap },
     word('Pod', scale.label, 'var(--t2)'),
-    code(elide(pod.metadata.name ?? '', isNarrow ? 14 : 24), scale.subject, inkOf(colour)),
-    SPACER,
-    centred(
-      { id: 'container', grow: 3, padding: scale.gap, paint },
-      code(elide(container, 14), scale.subject, ink),
-    ),
+    code(elide(pod.metadata.name ?? '', isNarrow ? 18 : 24), scale.subject, inkOf(colour)),
   );
+  const block = centred(
+    { id: 'container', grow: 3, padding: scale.gap, paint },
+    code(elide(container, 14), scale.subject, ink),
+  );
+  const options = { ...openPodShape(subject, colour), gap: scale.gap, padding: scale.gap * 1.5 };
+  // The labels of the trails need the container's whole width.
+  return isNarrow ? column(options, block, name) : row(options, name, SPACER, block);
 }
 
 const drawingOf =
@@ -107,13 +109,13 @@ const drawingOf =
     const [{ x }, y, half] = [
       centreOf(target),
       top + (scale.label + 34) / 2 + scale.gap,
-      Math.min(target.width / 2 - 8, scale.subject * 5.5),
+      Math.min(target.width / (isNarrow ? 4 : 2) - 8, scale.subject * 5.5),
     ];
     const verb =
       rule === 'probe'
         ? elide(String(request), isNarrow ? 12 : 18)
         : t(`reason.${rule === 'mount' ? 'mount' : 'containers'}.verb`);
-    const [there, back] = [x - half, x + half * (isNarrow ? 0.4 : 0.8)];
+    const [there, back] = [x - half, x + half * (isNarrow ? 1.4 : 0.8)];
     sketch.trail('try', [point(there, top), point(there, target.y)], {
       verb,
       colour: INK,
