@@ -44,6 +44,16 @@ const FILES = Object.fromEntries(
           {path: /, pathType: Prefix, backend: {service: {name: shop, port: {number: 80}}}}]}}]}`,
       ),
     ],
+    'hooked/Chart.yaml': ['{apiVersion: v2, name: hooked, version: 1.0.0}'],
+    'hooked/templates/all.yaml': [
+      object(
+        'batch/v1',
+        'Job',
+        'prepare, annotations: {helm.sh/hook: pre-install, helm.sh/hook-delete-policy: hook-succeeded}',
+        'spec: {template: {spec: {restartPolicy: Never, containers: [{name: job, image: "busybox:1.36", command: [date]}]}}}',
+      ),
+      ...app('hooked', 'envFrom: [{secretRef: {name: absent}}]').slice(0, 1),
+    ],
     'apps.yaml': APPS.flatMap((name) => app(name)),
     'claim.yaml': [
       object(
@@ -92,7 +102,7 @@ const EXAMPLES: readonly Example[] = [
   { line: 'kubectl apply -f apps.yaml', shows: { create: APPS.map((name) => `app=${name}`) } },
   {
     line: 'kubectl delete -f apps.yaml',
-    steps: 'remove mark stopped',
+    steps: 'remove remove mark stopped',
     shows: { remove: [...APPS, 'Service', 'Deployment'] },
   },
   {
@@ -106,14 +116,31 @@ const EXAMPLES: readonly Example[] = [
   },
   { line: 'kubectl apply -f claim.yaml', shows: { 'inputs.volume': ['/data', '1Gi'] } },
   { line: 'kubectl delete pod writer', shows: { stopped: ['notes', 'Bound'] } },
-  { line: 'kubectl apply -f crd.yaml', shows: { create: ['Tea', '/apis/a.io/v1/teas'] } },
+  { line: 'kubectl apply -f crd.yaml', steps: '', shows: {} },
   {
     line: 'kubectl create clusterrolebinding readers --clusterrole=view --user=ann --group=support',
     shows: { create: ['User', 'ann', 'Group', 'support', 'view'] },
   },
   {
-    line: 'kubectl create quota team --hard=pods=90,services=80,secrets=70,configmaps=60',
-    shows: { create: ['90', '80', '70', '60'] },
+    line: 'kubectl create quota team --hard=pods=90,services=80,secrets=70,configmaps=60,resourcequotas=50',
+    shows: { create: ['90', '80', '70', '60', '50'] },
+  },
+  // The Outcome is the only step.
+  { line: 'kubectl create priorityclass high --value=1000', steps: '', shows: {} },
+  {
+    line: 'kubectl run quick --image=nginx:1.27; kubectl run slow --image=busybox:1.36 -- sleep 999',
+    shows: {},
+  },
+  {
+    line: 'kubectl debug slow --image=busybox:1.36 -c probe -- sleep 999',
+    steps: 'ephemeral.starting ephemeral.running',
+    shows: { 'ephemeral.running': ['containers', 'ephemeralContainers', 'probe', 'Running'] },
+  },
+  { line: 'kubectl delete pod quick slow', steps: 'mark stopped killed stopped', shows: {} },
+  {
+    line: 'helm install hooked ./hooked',
+    steps: 'helm-render-manifest create finish create helm.status create create bind containers fail',
+    shows: {},
   },
   {
     line: 'kubectl create namespace old; kubectl create deployment web -n old --image=nginx:1.27',

@@ -46,6 +46,11 @@ function shownCountOf(groups: readonly Writes[]): number {
       : groups.length;
 }
 
+/** It gets a step however long the story is. */
+const isLastingFailure = (write: Write, writes: readonly Write[]): boolean =>
+  (write.effect === 'fail' || write.effect === 'unschedulable') &&
+  writes.findLast(({ key }) => key === write.key) === write;
+
 /** A Pod that the user creates alone is followed closely. */
 function ownPodOf(writes: readonly Write[]): Write | undefined {
   const pods = writes.filter(({ effect, object }) => effect === 'create' && object.kind === 'Pod');
@@ -214,23 +219,22 @@ export function selectMotions(episode: Episode): readonly Motion[] {
     causalGroups(writes.filter((write) => !rolledOut.has(write) && !passing.has(write))),
   );
   const count = shownCountOf(groups);
+  const shown = groups.filter(
+    (group, i) => i < count || group.some((write) => isLastingFailure(write, writes)),
+  );
+  const folded = groups.filter((group) => !shown.includes(group));
   const probing = probeFailureMotions(episode);
-  const inputs = firstInputsOf(trace, groups.slice(0, count).flat());
+  const inputs = firstInputsOf(trace, shown.flat());
   const explain = explainer(episode, probing.length > 0, inputs);
   const reached = new Set<Write>();
-  const parts = groups.slice(0, count).map((group) => {
+  const parts = shown.map((group) => {
     const motions = [...explain(group, reached), writeMotion(group)];
     for (const write of group) reached.add(write);
     return motions;
   });
-  const [next, ...rest] = groups
-    .slice(count)
-    .flat()
-    .toSorted((a, b) => a.event.id - b.event.id);
+  const [next, ...rest] = folded.flat().toSorted((a, b) => a.event.id - b.event.id);
   const seen = new Set([...reached].map(likenessOf));
-  const isRepetition = groups
-    .slice(count)
-    .every(([write]) => write.effect === 'endpoints' || seen.has(likenessOf(write)));
+  const isRepetition = folded.every(([write]) => write.effect === 'endpoints' || seen.has(likenessOf(write)));
   const others = [...rollout, ...(next ? [remainder([next, ...rest], isRepetition)] : [])];
   const rules = serviceMotions(trace, writes, untilUs);
   // The rules usually close a story, but not one that goes on to a failure.

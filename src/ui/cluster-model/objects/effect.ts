@@ -5,6 +5,7 @@ import { SELECTED_NODE } from '../../../kube/pods/volumes.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { EndpointSlice } from '../../../kube/types/service.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
+import { ephemeralOf } from './ephemeral.ts';
 import { fieldChanges } from './field-changes.ts';
 
 export type Effect =
@@ -19,6 +20,7 @@ export type Effect =
   | 'ready'
   | 'unready'
   | 'finish'
+  | 'ephemeral'
   | 'fail';
 
 /** The picture derives their status from their Pods. */
@@ -69,12 +71,18 @@ export function isRestart({
   });
 }
 
+function movesEphemeral(before: Pod, after: Pod): boolean {
+  const [was, now] = [ephemeralOf(before), ephemeralOf(after)];
+  return now !== undefined && now.phase !== 'starting' && now.phase !== was?.phase;
+}
+
 function podEffect(before: Pod, after: Pod): Effect | undefined {
   const turns = (test: (pod: Pod) => unknown) => !test(before) && Boolean(test(after));
   if (after.metadata.deletionTimestamp) return undefined;
   if (turns(({ spec }) => spec.nodeName)) return 'bind';
   if (turns(isUnschedulable)) return 'unschedulable';
   if (turns(isPodTerminal)) return 'finish';
+  if (movesEphemeral(before, after)) return 'ephemeral';
   if (isRestart({ before, after })) return 'fail';
   if (isFailing(after)) return objectStatus(before)?.word === objectStatus(after)?.word ? undefined : 'fail';
   if (turns(isPodReady)) return 'ready';

@@ -12,7 +12,7 @@ import {
   actorWidthOf,
   drawActors,
   drawIdle,
-  drawOthers,
+  drawIdleControllers,
   drawStopMark,
   OTHERS_WIDTH,
 } from './actors.ts';
@@ -302,6 +302,20 @@ function arrangementOf(sketch: Sketch, plan: Plan, outcome: Outcome) {
   return undefined;
 }
 
+/** Returns the places of the actors. The other controllers are inside their manager too. */
+function drawPanels(sketch: Sketch, { actors, hasOthers }: Plan, all: readonly Rect[], outcome: Outcome) {
+  const { others: names } = outcome.path;
+  if (hasOthers && names.length > 0)
+    return drawActors(
+      sketch,
+      [{ place: 'controllers', names, note: '', hops: [] }, ...actors],
+      all,
+      outcome,
+    ).slice(1);
+  if (hasOthers) drawIdleControllers(sketch, all[0] as Rect);
+  return drawActors(sketch, actors, all.slice(Number(hasOthers)), outcome);
+}
+
 export function drawAcross(sketch: Sketch, outcome: Outcome): void {
   const { area, scale } = sketch;
   const plan = planOf(outcome);
@@ -322,8 +336,7 @@ export function drawAcross(sketch: Sketch, outcome: Outcome): void {
   drawPlane(sketch, rows, outcome);
   drawRecords(sketch, rows.etcd, slots, records, outcome);
   if (actors.length === 0) drawIdle(sketch, rows.actors, outcome);
-  if (hasOthers) drawOthers(sketch, all[0] as Rect, outcome);
-  const boxes = drawActors(sketch, actors, places, outcome);
+  const boxes = drawPanels(sketch, plan, all, outcome);
   const [width, left] = tail ? [nodeWidthOf(scale), BUS_WIDTH] : [FOLDED_NODES_WIDTH, 14];
   const height = isTall ? area.height - NODE_GAP : bottomOf(rows.actors) - area.y - 40;
   const place = rect(rightOf(area) - side + left, area.y + NODE_GAP, width, height);

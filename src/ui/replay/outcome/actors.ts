@@ -11,7 +11,7 @@ import { linesBox, noteColourOf, othersOf, type Outcome, spanOfHop, stagePaint, 
 const CONTROLLERS = 'kube-controller-manager';
 const TITLE_HEIGHT = 22;
 const NAMES_MAX = 3;
-export const OTHERS_WIDTH = 176;
+export const OTHERS_WIDTH = 180;
 
 export const actorsHeightOf = ({ subject, label }: Scale): number =>
   (subject + label) * 2.5 + TITLE_HEIGHT + 8;
@@ -108,13 +108,15 @@ export function drawActors(
         : place;
     const isScheduler = i === stages.findIndex((one) => one.place === 'scheduler');
     sketch.fill(
-      actorBox(
-        stage,
-        isScheduler ? 'scheduler' : `actor:${i}`,
-        at.width - (stage.isStop ? 18 : 0),
-        outcome,
-        sketch.scale,
-      ),
+      stage.hops.length === 0 && !stage.isStop
+        ? othersBox(stage, at, outcome, sketch.scale)
+        : actorBox(
+            stage,
+            isScheduler ? 'scheduler' : `actor:${i}`,
+            at.width - (stage.isStop ? 18 : 0),
+            outcome,
+            sketch.scale,
+          ),
       at,
     );
     drawStopMark(sketch, stage, at, outcome);
@@ -128,28 +130,22 @@ const idleBox = (id: 'controllers' | 'scheduler', title: Box): Box =>
 
 const OTHERS = { id: 'others', paint: surface('var(--bg)', { stroke: QUIET, isDashed: true, radius: 10 }) };
 
-/** Before the actors: the components of the chains that are not drawn, or else the idle controllers. */
-export function drawOthers(sketch: Sketch, at: Rect, outcome: Outcome): void {
-  const size = Math.min(14, sketch.scale.label);
-  const names = limited(outcome.path.others, Math.floor(at.height / size / 1.25) - 2, outcome);
-  const fits = names.every((name) => measureText(name, { size }) <= at.width - 10);
-  sketch.fill(
-    names.length === 0
-      ? idleBox(
-          'controllers',
-          centred(
-            { gap: 4 },
-            icon('controllers', 18, QUIET),
-            bold(CONTROLLERS, at.width > 240 ? 16 : 13, QUIET),
-          ),
-        )
-      : centred(
-          OTHERS,
-          bold(outcome.t('replay.outcome.others'), size, 'var(--t2)'),
-          ...names.map((name) => clipped(name, fits ? size : 13, at.width - 10, 'var(--t2)')),
-        ),
-    at,
+/** The controllers of the chains that are not drawn. */
+function othersBox({ names }: Stage, { width, height }: Rect, outcome: Outcome, { label }: Scale): Box {
+  const shown = limited(names, Math.floor(height / 14 / 1.25) - 1, outcome);
+  const size = shown.every((name) => measureText(name, { size: 14 }) <= width - 10)
+    ? Math.min(14, label)
+    : 13;
+  return centred(
+    OTHERS,
+    bold(outcome.t('replay.outcome.others'), size, 'var(--t2)'),
+    ...shown.map((name) => clipped(name, size, width - 10, 'var(--t2)')),
   );
+}
+
+export function drawIdleControllers(sketch: Sketch, at: Rect): void {
+  const title = bold(CONTROLLERS, at.width > 240 ? 16 : 13, QUIET);
+  sketch.fill(idleBox('controllers', centred({ gap: 4 }, icon('controllers', 18, QUIET), title)), at);
 }
 
 /** The row of a path without actors. */

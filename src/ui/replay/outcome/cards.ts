@@ -54,6 +54,7 @@ export interface CardRoom {
 /** Records that one line describes. */
 type Siblings = readonly [Entry, ...Entry[]];
 
+export const FIELDS_MAX = 4;
 const GAP = 4;
 const SHEETS_MAX = 7;
 const LETTERS_MIN = 7;
@@ -189,7 +190,7 @@ function cardBox(siblings: Siblings, detail: Detail, room: CardRoom): Box {
   const small = { ...scale, subject: isFull ? subject : (subject + label) / 2 };
   const fields = fieldsOf(siblings, t)
     .filter(({ look }, i) => siblings.length === 1 || look === 'stamp' || (i === 0 && hasState(entry)))
-    .slice(0, isFull && siblings.length === 1 ? clamp(count, 1, 4) : 1);
+    .slice(0, isFull && siblings.length === 1 ? clamp(count, 1, FIELDS_MAX) : 1);
   const titleOf = ({ name }: Field) => word(elide(name, letters + 4), label, 'var(--t2)');
   const width = Math.max(0, ...fields.map((field) => titleOf(field).width));
   const fieldBox = (field: Field) => {
@@ -300,7 +301,11 @@ function narrowValue(field: Field, entry: Entry, width: number, size: number, is
       { align: 'start', max: 3 },
     );
   const fitted = Math.min(size, value.length > 9 ? 13 : size);
-  const letters = Math.floor((width - (look === 'text' ? 0 : 16)) / fitted / MONO_ADVANCE_IN_EM);
+  const letters = Math.floor(
+    (width - (look === 'text' ? 0 : 16) - (look === 'stamp' && tone !== 'plain' ? 18 : 0)) /
+      fitted /
+      MONO_ADVANCE_IN_EM,
+  );
   const scale = { subject: fitted, label: fitted, gap: 2, padding: 4, lettersMax: letters };
   const box = valueOf(field, entry, scale, { ...DETAILS.terse, letters });
   const title = clipped(name, 13, width, 'var(--t2)');

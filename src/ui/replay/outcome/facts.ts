@@ -4,6 +4,7 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import { aliasOf } from '../../story/poses/fields.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import {
@@ -27,6 +28,7 @@ type Name =
   | 'running'
   | 'exited'
   | 'serving'
+  | 'alias'
   | 'bound'
   | 'deleted'
   | 'evicted'
@@ -79,6 +81,10 @@ function healthFacts(subjects: readonly KeyedObject[], result: Result): readonly
     ...fact('running', running, result, { ready: running.length }),
     ...fact('exited', having('Completed', isBare), result),
     ...fact('serving', services, result, { ready: sum(services, (one) => endpointCountOf(one, cluster)) }),
+    ...subjects
+      .filter(({ object }) => aliasOf(object))
+      .slice(0, 1)
+      .flatMap((one) => fact('alias', [one], result, { alias: aliasOf(one.object) ?? '' })),
     ...fact(
       'bound',
       having('Bound', ({ object }) => object.kind === 'PersistentVolumeClaim'),
@@ -101,7 +107,7 @@ function deletionFacts(result: Result): readonly Fact[] {
   const isEvicted = asked.some(({ request }) => request.label.includes('/eviction'));
   const name = isEvicted ? 'evicted' : isReplaced ? 'replaced' : 'deleted';
   return [
-    ...fact(name, old ?? [], result, { others: gone.length - asked.length, total: gone.length }),
+    ...fact(name, old ?? [], result, { others: gone.length - asked.length }),
     ...fact('temporary', temporary ?? [], result),
   ];
 }

@@ -1,6 +1,5 @@
 /** The last step of a command that writes: its whole path on one picture, with a verdict. */
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
-import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { isApiRequest, nearestCause, type Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { diagnosisAt } from '../../narration/diagnosis-at.ts';
@@ -10,6 +9,8 @@ import type { Episode } from '../../story/episode.ts';
 import type { DrawnStep } from '../../story/stage-step.ts';
 import { MOTION_IN_US } from '../../story/steps.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
+import { succeededHooksOf } from '../../story/writes/hooks.ts';
+import { stopgapsOf } from '../../story/writes/passing.ts';
 import type { Command } from '../command/command.ts';
 import { clusterAt } from '../parts/places.ts';
 import { caption } from '../parts/texts.ts';
@@ -17,7 +18,6 @@ import { drawAcross } from './across.ts';
 import { drawDownward } from './downward.ts';
 import { pathOf } from './path.ts';
 import type { Outcome } from './pieces.ts';
-import { isDeletion, latestOf, uidOf } from './result.ts';
 import { verdictOf } from './verdict.ts';
 
 const MOTION_MAX_IN_SECONDS = 3;
@@ -54,11 +54,10 @@ function withoutReleases(writes: readonly Write[]): Writes {
   return (others.some(({ isOwn }) => isOwn) ? others : writes) as Writes;
 }
 
-/** While objects are being deleted, a controller may briefly replace one whose owner is about to go too. */
-function withoutStopgaps(writes: Writes, cluster: Snapshot): Writes {
-  if (!writes.every((write) => !write.isOwn || isDeletion(write))) return writes;
-  const stopgaps = new Set(writes.filter((one) => !one.before && !latestOf(one, cluster)).map(uidOf));
-  return writes.filter((write) => write.isOwn || !stopgaps.has(uidOf(write))) as unknown as Writes;
+/** What has come and gone on the way is not part of the result. */
+function withoutTransients(writes: readonly Write[]): readonly Write[] {
+  const transient = new Set([...stopgapsOf(writes), ...succeededHooksOf(writes)]);
+  return writes.filter((write) => !transient.has(write));
 }
 
 /** Undefined until the rules of the diagnosis have been loaded. */
@@ -91,7 +90,7 @@ export function outcomeStep(
 ): OutcomeStep {
   const endUs = endOf(episode);
   const cluster = clusterAt(episode.trace, endUs);
-  const result = { cluster, writes: withoutStopgaps(withoutReleases(episode.writes), cluster), command, t };
+  const result = { cluster, writes: withoutReleases(withoutTransients(episode.writes)), command, t };
   const verdict = verdictOf(result);
   const outcome = { ...result, verdict, path: pathOf(result, verdict) };
   const [what, why, params] = verdict.caption;

@@ -50,6 +50,18 @@ const CASES: readonly Case[] = [
     /typo$/,
   ],
   [
+    'kubectl create service externalname docs --external-name=kubernetes.io',
+    'ok',
+    /^(?!.*selector).*CoreDNS docs.default.svc → CNAME kubernetes.io/,
+    /docs$/,
+  ],
+  [
+    'kubectl expose deployment web --name=peers --port=80 --cluster-ip=None',
+    'ok',
+    /CoreDNS peers.default.svc → 3 Pod IPs/,
+    /peers$/,
+  ],
+  [
     'kubectl set image deployment/web nginx=nginx:1.27',
     'ok',
     /creates 3 Pods, deletes 3 Pods.*Steps 2–10 repeat/,
@@ -80,7 +92,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl scale deployment web --replicas=1',
     'ok',
-    /deletes 2 Pods.*1 of 1 Pod is ready/,
+    /Running.*deleted.*deletes 2 Pods.*1 of 1 Pod is ready/,
     WEB,
     /^Ready 1$/,
   ],
@@ -120,7 +132,12 @@ const CASES: readonly Case[] = [
     /Deployment controller.*DaemonSet controller.*kube-scheduler.*3 other objects are stored/,
     /^serviceaccounts/,
   ],
-  ['kubectl apply -f db.yaml', 'ok', /Bound.*provisioner.*2 claims are bound.*repeat/, /^services/],
+  [
+    'kubectl apply -f db.yaml',
+    'ok',
+    /Bound.*PersistentVolume controller.*2 claims are bound.*repeat/,
+    /^services/,
+  ],
   [
     'kubectl delete -f db.yaml',
     'ok',
@@ -142,7 +159,13 @@ const CASES: readonly Case[] = [
     /ClusterRoleBinding viewer.*3 objects are stored/,
     /^serviceaccounts/,
   ],
-  ['kubectl apply -f crd.yaml', 'ok', /pizzas.example.com is stored/, /^customresource/, /^Established/],
+  [
+    'kubectl apply -f crd.yaml',
+    'ok',
+    /endpoint .apis.*pizzas.example.com is stored/,
+    /^customresource/,
+    /^Established/,
+  ],
   ['kubectl apply -f pizza.yaml', 'ok', /Pizza margherita is stored/, /^pizzas/],
   ['kubectl create ingress app --rule=/=app:80', 'waiting', /no IngressClass/, /^ingresses/],
   [
@@ -183,6 +206,22 @@ const CASES: readonly Case[] = [
     /api$/,
     /^CreateContainerConfigError/,
   ],
+  ['kubectl run app --image=nginx:1.27', 'ok', /app is Running/, /app$/, /^Running/],
+  [
+    'kubectl debug app --image=busybox:1.36 -c probe -- sleep 999',
+    'ok',
+    /kubelet.*Ephemeral container probe is running/,
+    /app$/,
+    /^Running/,
+  ],
+  [
+    'kubectl debug app --image=nginx:nope -c typo',
+    'failed',
+    /Ephemeral container typo cannot start/,
+    /app$/,
+    /^Running/,
+  ],
+  ['kubectl create namespace blue', 'ok', /controller create 1 /, /blue$/, /^Active/],
   ['kubectl apply -f huge.yaml', 'waiting', /finds no node.*huge is Pending.*Diagnose/, /huge$/, /^Pending/],
   ['kubectl apply -f unready.yaml', 'waiting', /unready is not ready/, /unready$/, /^0\/1 Running/],
   [

@@ -10,11 +10,21 @@ import { TONES } from '../../shapes/basics.ts';
 import type { Place } from '../../shapes/poses/pose.ts';
 import { proxyMotions } from '../../story/motions/proxy.ts';
 import { deliveriesOf, placeOf, senderOf, verbOf } from '../../story/motions/sender.ts';
-import { specOf } from '../../story/poses/fields.ts';
+import { aliasOf, specOf } from '../../story/poses/fields.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { isDown } from '../parts/places.ts';
 import { type Chain, chainOf, type Turn } from './chain.ts';
-import { distinct, isDeletion, isPod, pluralOf, type Result, shortKindOf, uidOf } from './result.ts';
+import {
+  distinct,
+  dnsNameOf,
+  endpointCountOf,
+  isDeletion,
+  isPod,
+  pluralOf,
+  type Result,
+  shortKindOf,
+  uidOf,
+} from './result.ts';
 import type { Trouble, Verdict } from './verdict.ts';
 
 export interface Hop {
@@ -47,7 +57,7 @@ export interface Path extends Pick<Chain, 'slots' | 'hasSide'> {
   readonly count: number;
   /** The number from which the steps repeat. */
   readonly loop: number | undefined;
-  /** The components that also acted. */
+  /** The built-in controllers that also acted. */
   readonly others: readonly string[];
 }
 
@@ -109,7 +119,7 @@ function countedOf(records: readonly Write[], t: Translate): string {
 
 function noteOf(writes: Writes, t: Translate): string {
   const [{ effect, trigger, request }] = writes;
-  const records = distinct(writes);
+  const [records, by] = [distinct(writes), unique(writes.map((one) => actorOf(one, t)[1])).length];
   const unplaced = records.filter((one) => one.effect === 'unschedulable').length;
   if (unplaced > 0) return t('replay.outcome.does.unschedulable', { n: unplaced });
   const bound = records.filter((one) => one.effect === 'bind').length;
@@ -120,13 +130,13 @@ function noteOf(writes: Writes, t: Translate): string {
   const counted = countedOf(records, t);
   const isScaling = ({ before, after }: Write) => specOf(before).replicas !== specOf(after).replicas;
   if (writes.some((one) => one.effect === 'update') && records.every(isScaling))
-    return t('replay.outcome.does.scale', { records: counted });
+    return t('replay.outcome.does.scale', { by, records: counted });
   const waitInUs = request.atUs - (trigger ?? request).atUs;
   if (records.length === 1 && effect === 'create' && waitInUs > NOTICEABLE_IN_US)
     return t('replay.outcome.does.later', { records: counted, seconds: Math.round(waitInUs / 1_000_000) });
   const deeds = groupBy(records, (one) => (isDeletion(one) ? 'delete' : one.before ? 'update' : 'create'));
   return [...deeds]
-    .map(([deed, some]) => t(`replay.outcome.does.${deed}`, { records: countedOf(some, t) }))
+    .map(([deed, some]) => t(`replay.outcome.does.${deed}`, { by, records: countedOf(some, t) }))
     .join(t('replay.outcome.comma'));
 }
 
@@ -184,6 +194,26 @@ function proxyStageOf({ slots }: Chain, result: Result): Stage | undefined {
   };
 }
 
+const hasDns = ({ trace, us }: Result['cluster']): boolean =>
+  trace.parts().some((part) => trace.dynamicComponents.at(part, us)?.entry.kind === 'coredns');
+
+/** A Service without a cluster IP exists only in DNS. */
+function dnsStageOf({ slots }: Chain, result: Result): Stage | undefined {
+  const { writes, cluster, t } = result;
+  const [service, other] = distinct(writes.filter(({ isOwn }) => isOwn));
+  const object = service?.after;
+  if (!object || other || !hasDns(cluster)) return undefined;
+  const [alias, n] = [aliasOf(object), endpointCountOf(object, cluster)];
+  if (!alias && (specOf(object).clusterIP !== 'None' || n === 0)) return undefined;
+  const name = dnsNameOf(object);
+  return {
+    place: 'other',
+    names: ['CoreDNS'],
+    note: alias ? `${name} → CNAME ${alias}` : t('replay.outcome.does.resolve', { name, n }),
+    hops: watchHops(slots.at(-1) ?? [], slots.length - 1, result),
+  };
+}
+
 /** The built-in controller that acts on an object next. */
 function controllerFor({ object: { kind }, name }: Trouble): string | undefined {
   if (name === 'endpoints') return 'EndpointSlice';
@@ -235,6 +265,8 @@ function withStop(
     ? (['controllers', t('stage.controller', { kind })] as const)
     : (['scheduler', schedulerFor(trouble)] as const);
   const found = stages.findLast(({ names }) => names.includes(name));
+  // The controller has done its part: the fault is in the Service or its Pods.
+  if (found && trouble.name === 'endpoints') return stages;
   if (found) return stages.map((stage) => (stage === found ? { ...stage, isStop: true } : stage));
   const end = stages.findIndex((stage) => stage.place === 'nodes');
   // The chain has reached the nodes, so the controller has either done its part, or belongs to another chain.
@@ -300,16 +332,20 @@ function loopOf(stages: readonly Stage[]): number | undefined {
 export function pathOf(result: Result, { trouble, refusal }: Verdict): Path {
   const { t } = result;
   const chain = chainOf(result.writes);
-  const proxy = proxyStageOf(chain, result);
+  const end = dnsStageOf(chain, result) ?? proxyStageOf(chain, result);
   const written = joined(
     chain.turns.map((turn) => stageOf(turn, result)),
     t,
   );
-  const all = proxy?.hops.length && written.at(-1)?.place !== 'nodes' ? [...written, proxy] : written;
+  const all = end?.hops.length && written.at(-1)?.place !== 'nodes' ? [...written, end] : written;
   const marked = all.map((stage, i) => (refusal && i === 0 ? { ...stage, isStop: true } : stage));
   const stages = numbered(trouble ? withStop(all, trouble, chain, result) : marked);
   const drawn = new Set(stages.flatMap(({ names }) => names));
-  const others = unique([...chain.rest.map((write) => actorOf(write, t)[1]), ...(proxy?.names ?? [])]);
+  const others = unique(
+    chain.rest
+      .map((write) => actorOf(write, t))
+      .flatMap(([place, name]) => (place === 'controllers' ? name : [])),
+  );
   return {
     slots: chain.slots,
     hasSide: chain.hasSide,

@@ -1,6 +1,7 @@
 /** What both arrangements of the Outcome are made of: trails, the components' panels and the verdict. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
 import type { Surface } from '../../diagram/frame.ts';
 import type { Point } from '../../diagram/geometry.ts';
@@ -25,7 +26,7 @@ import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import type { Hop, Path, Stage } from './path.ts';
-import { latestOf, type Result } from './result.ts';
+import { distinct, latestOf, type Result, survivorsOf } from './result.ts';
 import { podStatusOf, type Slot } from './slots.ts';
 import type { Verdict, VerdictKind } from './verdict.ts';
 
@@ -152,15 +153,17 @@ export function linesBox(
 }
 
 /** The Pods that a kubelet's turn is about, as they end up. */
-export function podsOf({ pods = [] }: Stage, outcome: Outcome): readonly NodePod[] {
+export function podsOf({ pods }: Stage, outcome: Outcome): readonly NodePod[] {
   const { cluster, t } = outcome;
   const rankOf = ({ state }: NodePod) => Number(state === 'off') - Number(state === 'failing');
-  return pods
+  return distinct(pods ? [...pods, ...survivorsOf(outcome)] : [])
     .map(({ key, object }): NodePod => {
       const [pod, colour] = [latestOf({ key, object }, cluster) as Pod | undefined, cluster.colourOf(object)];
       if (pod === undefined) return { key, object, colour, state: 'off', status: t('stage.gone') };
       const { value, tone } = podStatusOf(key, pod, outcome);
-      return { key, object: pod, colour, state: tone === 'bad' ? 'failing' : podStateOf(pod), status: value };
+      const added = outcome.writes.some(addsEphemeral) && ephemeralOf(pod);
+      const status = added ? `+ ${added.name}` : value;
+      return { key, object: pod, colour, state: tone === 'bad' ? 'failing' : podStateOf(pod), status };
     })
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }

@@ -57,6 +57,18 @@ function drawOwnership(sketch: Sketch, slots: readonly Slot[], outcome: Outcome)
     }
 }
 
+/** A new namespace is a boundary around what it gets. */
+function drawBoundary(sketch: Sketch, slots: readonly Slot[], outcome: Outcome): void {
+  const [first, ...rest] = slots.flatMap(({ entries }) => entries);
+  if (first?.object.kind !== 'Namespace' || first.state !== 'stored' || slots.length !== 2) return;
+  if (rest.some(({ object }) => object.metadata.namespace !== first.object.metadata.name)) return;
+  const [left, right] = [sketch.rectOf('slot:0'), sketch.rectOf('slot:1')];
+  const [x, y] = [left.x - 4, Math.min(left.y, right.y) - 4];
+  const [end, bottom, cue] = [rightOf(right) + 4, bottomOf(right) + 4, cueOfSlot(slots[0] as Slot, outcome)];
+  const corners = [point(x, y), point(end, y), point(end, bottom), point(x, bottom), point(x, y)];
+  sketch.wire('boundary', corners, { colour: first.colour, isDashed: true, span: [cue, cue + 0.1] });
+}
+
 export function drawRecords(
   sketch: Sketch,
   etcd: Rect,
@@ -77,4 +89,5 @@ export function drawRecords(
     );
   }
   drawOwnership(sketch, slots, outcome);
+  drawBoundary(sketch, slots, outcome);
 }

@@ -1,5 +1,6 @@
 /** The end of a command's story, and what it says about single objects. */
-import type { KubeObject } from '../../../kube/json/value.ts';
+import { keyOf, type KubeObject } from '../../../kube/json/value.ts';
+import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
@@ -84,3 +85,16 @@ export function remainingClaimsOf({ cluster: { index }, cluster, writes }: Resul
     return object && !object.metadata.deletionTimestamp && !used.has(key) ? { key, object } : [];
   });
 }
+
+/** The Pods that a scale-down has left alone. */
+export function survivorsOf({ cluster, writes }: Result): readonly KeyedObject[] {
+  const written = new Set(writes.map(uidOf));
+  const pods = writes
+    .filter(({ before, after }) => (specOf(after).replicas ?? Infinity) < (specOf(before).replicas ?? 0))
+    .flatMap(({ object }) => cluster.podsOf(object))
+    .map((object) => ({ key: `pods/${keyOf(object)}`, object }));
+  return distinct(pods).filter((pod) => !written.has(uidOf(pod)) && isPodActive(pod.object as Pod));
+}
+
+/** Relative to the cluster's domain. */
+export const dnsNameOf = ({ metadata }: KubeObject): string => `${metadata.name}.${metadata.namespace}.svc`;

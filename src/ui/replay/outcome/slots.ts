@@ -6,12 +6,14 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
+import { addsEphemeral } from '../../cluster-model/objects/ephemeral.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { TONES } from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { recordId } from '../../shapes/things/record.ts';
 import { stampedFields } from '../../story/motions/write.ts';
+import { ephemeralFields } from '../../story/poses/ephemeral.ts';
 import { notesOf, plain, statusField, usualFields } from '../../story/poses/fields.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import type { Hop, Path } from './path.ts';
@@ -23,6 +25,7 @@ import {
   newRestartsOf,
   remainingClaimsOf,
   type Result,
+  survivorsOf,
   uidOf,
 } from './result.ts';
 import type { Trouble, Verdict } from './verdict.ts';
@@ -97,6 +100,7 @@ function stateFields(writes: Writes, object: KubeObject, result: Result): readon
 function fieldsOf(writes: Writes, latest: KubeObject, result: Result): readonly Field[] {
   const { cluster, t } = result;
   const [{ before }] = writes;
+  if (writes.some(addsEphemeral)) return ephemeralFields(latest);
   const last = writes.findLast(({ effect }) => effect === 'update');
   const changes = before && last ? stampedFields({ ...last, before }, cluster, t) : [];
   const state = stateFields(writes, latest, result).filter(({ name }) =>
@@ -118,10 +122,20 @@ function entryOf(writes: Writes, isSide: boolean, result: Result): Entry {
   if (latest === undefined) return { ...entry, state: 'gone', fields: [plain('', t('stage.gone'))] };
   const fields = fieldsOf(writes, latest, result);
   const isSlice = latest.kind === 'EndpointSlice';
-  if (!isSlice && !(isSide && hasSelector(latest))) return { ...entry, state: 'stored', fields };
   const endpoints = isSlice ? readyAddressesOf(latest).length : endpointCountOf(latest, cluster);
+  const isCounted = isSlice || (hasSelector(latest) && (isSide || endpoints === 0));
+  if (!isCounted) return { ...entry, state: 'stored', fields };
   return { ...entry, state: 'stored', endpoints, fields: [endpointsField(endpoints, t), ...fields] };
 }
+
+const unwrittenEntry = ({ key, object }: KeyedObject, field: Field, { cluster }: Result): Entry => ({
+  id: `context:${key}`,
+  key,
+  object,
+  colour: cluster.colourOf(object),
+  state: 'stored',
+  fields: [field],
+});
 
 /** What is not on the path, but explains the verdict: refused, missing and troubled objects, and claims that remain. */
 function contextOf({ slots }: Path, { trouble, refusal }: Verdict, result: Result): readonly Entry[] {
@@ -138,19 +152,12 @@ function contextOf({ slots }: Path, { trouble, refusal }: Verdict, result: Resul
     state: 'missing',
     fields: [{ ...plain('', text), tone: 'bad' }],
   });
-  const present = ({ key, object }: KeyedObject, field: Field): Entry => ({
-    id: `context:${key}`,
-    key,
-    object,
-    colour: cluster.colourOf(object),
-    state: 'stored',
-    fields: [field],
-  });
+  const present = (one: KeyedObject, field: Field) => unwrittenEntry(one, field, result);
   const statusOf = (one: Trouble): Field =>
     isPod(one)
       ? podStatusOf(one.key, one.object as Pod, result)
       : { ...plain('status', one.reason), tone: 'warning' };
-  const drawn = new Set(slots.flat().map(uidOf));
+  const drawn = new Set([...slots.flat(), ...survivorsOf(result)].map(uidOf));
   const missing = (trouble ? relationsFromObject(cluster.index, trouble) : []).flatMap(({ to, broken }) =>
     broken?.reason === 'not-found' ? absent(to, broken, t('stage.missing')) : [],
   );
@@ -171,6 +178,9 @@ function contextOf({ slots }: Path, { trouble, refusal }: Verdict, result: Resul
 const isRetired = ({ state, fields: [first] }: Entry): boolean =>
   state === 'gone' || (first?.name === 'replicas' && Number(first.value) < Number(first.was));
 
+/** The lines end at the bottom, so a Pod that nothing wrote is on top. */
+const heightOf = (entry: Entry): number => (entry.id.startsWith('context:') ? 2 : Number(isRetired(entry)));
+
 const rootOf = (entry: Entry): Entry => (entry.owner ? rootOf(entry.owner) : entry);
 
 /** Each kind of chain keeps its row. The longest is at the bottom, nearest to the lines, and Pods win a tie. What it replaces is above. */
@@ -183,7 +193,7 @@ function inRows(slots: readonly Slot[]): readonly Slot[] {
     new Set(entries.map(({ object }) => object.kind)).size + Number(entries.some(isPod)) / 2;
   const order = [...rows.values()]
     .toSorted((a, b) => rankOf(a) - rankOf(b))
-    .flatMap((entries) => entries.toSorted((a, b) => Number(isRetired(b)) - Number(isRetired(a))));
+    .flatMap((entries) => entries.toSorted((a, b) => heightOf(b) - heightOf(a)));
   return slots.map((slot) => ({ ...slot, entries: order.filter((entry) => slot.entries.includes(entry)) }));
 }
 
@@ -194,9 +204,14 @@ export function slotsOf(path: Path, verdict: Verdict, result: Result): readonly 
   const slots = inRows(
     path.slots.map((records, i): Slot => {
       const isSide = path.hasSide && i === 0;
-      const entries = records.map((record) => {
-        const entry = entryOf(byUid.get(uidOf(record)) as unknown as Writes, isSide, result);
-        const owner = earlier.get(record.object.metadata.ownerReferences?.[0]?.uid ?? '');
+      const written = records.map((one) =>
+        entryOf(byUid.get(uidOf(one)) as unknown as Writes, isSide, result),
+      );
+      const kept = (i === path.slots.length - 1 ? survivorsOf(result) : []).map((pod) =>
+        unwrittenEntry(pod, podStatusOf(pod.key, pod.object as Pod, result), result),
+      );
+      const entries = [...written, ...kept].map((entry) => {
+        const owner = earlier.get(entry.object.metadata.ownerReferences?.[0]?.uid ?? '');
         return owner ? { ...entry, owner } : entry;
       });
       for (const entry of entries) earlier.set(uidOf(entry), entry);
@@ -208,6 +223,11 @@ export function slotsOf(path: Path, verdict: Verdict, result: Result): readonly 
   const owner = slots.at(-1)?.entries.find(({ key }) => key === verdict.trouble?.key);
   const entries = context.map((entry) => (owner && entry.state === 'missing' ? { ...entry, owner } : entry));
   if (path.count <= SHORT_PATH) return [...slots, { hops: [], entries, isSide: false }];
+  // Beside the Pod that needs it, a missing object has room for its name.
+  if (owner && context.every(({ state }) => state === 'missing'))
+    return slots.map((slot) =>
+      slot === slots.at(-1) ? { ...slot, entries: [...context, ...slot.entries] } : slot,
+    );
   return first?.isSide
     ? [{ ...first, entries: [...context, ...first.entries] }, ...rest]
     : [{ hops: [], entries: context, isSide: true }, ...slots];

@@ -6,6 +6,7 @@ import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
+import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -71,6 +72,13 @@ const TROUBLES = {
   external: 'waiting',
   unserved: 'waiting',
 } as const satisfies Record<string, VerdictKind>;
+
+const EPHEMERAL_VERDICTS = {
+  starting: 'ongoing',
+  running: 'succeeded',
+  exited: 'succeeded',
+  failing: 'failed',
+} as const;
 
 /** An error that comes later than this after the last write is one that the client waited for. */
 const PROMPT_IN_US = 500_000;
@@ -237,7 +245,7 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Verdict {
     message: sentences(rest, t),
     caption: [
       isPlain ? `outcome.${name === 'updated' ? name : 'stored'}` : `outcome.${name}`,
-      `outcome.${name === 'release' ? name : isAlone ? 'alone' : 'path'}`,
+      `outcome.${name === 'release' || name === 'alias' ? name : isAlone ? 'alone' : 'path'}`,
       { ...params, ...(isPlain && { n }) },
     ],
     // An object can be stored and still be useless, like an Ingress without a controller.
@@ -258,11 +266,35 @@ function refused(refusal: Refusal, { prompt }: Command, t: Translate): Verdict {
   };
 }
 
+/** `kubectl debug` is judged by the container that it adds, however the Pod's own are doing. */
+function ephemeralVerdict({ writes, cluster, t }: Result): Verdict | undefined {
+  const write = writes.find((one) => one.isOwn && addsEphemeral(one));
+  const object = write && latestOf(write, cluster);
+  const added = ephemeralOf(object);
+  if (!write || !object || !added) return undefined;
+  const [{ key }, { phase, reason, message }] = [write, added];
+  const params = { name: nameOf(object), container: added.name, reason };
+  const kind = EPHEMERAL_VERDICTS[phase];
+  const name = kind === 'succeeded' ? 'ephemeral' : 'ephemeral.stuck';
+  return {
+    kind,
+    headline: t(`replay.outcome.is.ephemeral.${phase}`, params),
+    message,
+    caption: [`outcome.${name}`, `outcome.${name}`, params],
+    concerns: kind === 'succeeded' ? [] : [key],
+    ...(kind !== 'succeeded' && {
+      trouble: { key, object, reason, name: kind === 'failed' ? 'failing' : 'ongoing' },
+    }),
+  };
+}
+
 export function verdictOf(result: Result): Verdict {
   const { command, writes, t } = result;
   const subjects = subjectsOf(result);
   const [first, ...rest] = troublesOf(subjects, result);
   const refusal = command && refusalOf(command);
+  const debugged = ephemeralVerdict(result);
+  if (debugged && (!refusal || debugged.trouble)) return debugged;
   if (command && refusal) {
     const lastUs = writes.findLast(({ isOwn }) => isOwn)?.event.atUs ?? 0;
     // A command that waits for its objects fails because they do.

@@ -109,7 +109,7 @@ export function serviceMotions(
   const slices = writes.filter(serviceOf);
   const slice = slices.findLast(({ after }) => readyAddressesOf(after).length > 0) ?? slices.at(-1);
   const service = slice && serviceOf(slice);
-  if (!slice || !service) return [];
+  if (!slice || !service || specOf(service.object).clusterIP === 'None') return [];
   if (service.after) return proxyMotions(trace, slice, untilUs);
   return writes.some(({ object }) => object.kind === 'Pod')
     ? []

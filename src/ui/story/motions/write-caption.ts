@@ -1,6 +1,6 @@
 /** Chooses the words for a group of writes. Any kind gets a caption, and known relations get a better reason. */
 import { lookupTable } from '../../../base/lookup.ts';
-import { jsonEqual } from '../../../kube/json/value.ts';
+import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
 import { claimKeysOf } from '../../../kube/pods/volumes.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import { releaseIdOf } from '../../../kube/relations/helm-releases.ts';
@@ -8,6 +8,7 @@ import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';
+import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import type { Writes } from '../writes/causal-groups.ts';
 import { readyAddressesOf, isRejected, isRestart } from '../../cluster-model/objects/effect.ts';
@@ -15,8 +16,9 @@ import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { ChapterName, What, Why } from '../texts.ts';
-import { exitCodeOf, imageOf, specOf, statusField } from '../poses/fields.ts';
+import { aliasOf, exitCodeOf, imageOf, specOf, statusField } from '../poses/fields.ts';
 import { nameOf } from '../poses/names.ts';
+import { isHook } from '../writes/hooks.ts';
 import { accountOf, keysOf, placeOf, verbOf } from './sender.ts';
 
 type Wording = readonly [chapter: ChapterName, what: What, why: Why, params?: Text['params']];
@@ -29,7 +31,16 @@ function selectorWording({ key, object }: Write, cluster: Snapshot): Wording {
     ({ type, to }) => type === 'selects' && to.startsWith('pods/'),
   );
   const matches = new Set(pods.map(({ to }) => to)).size;
-  return ['store', 'select', matches > 0 ? 'select' : 'select.none', { matches }];
+  const why = specOf(object).clusterIP === 'None' ? 'select.headless' : 'select';
+  return ['store', 'select', matches > 0 ? why : 'select.none', { matches }];
+}
+
+function serviceWording(write: Write, cluster: Snapshot): Wording {
+  const alias = aliasOf(write.object);
+  if (alias) return ['store', 'alias', 'alias'];
+  return specOf(write.object).selector
+    ? selectorWording(write, cluster)
+    : ['store', 'create', 'create.manual'];
 }
 
 /** What an object that starts nothing is for. */
@@ -44,14 +55,18 @@ const PURPOSES = lookupTable<Why>({
   ServiceAccount: 'create.account',
   Ingress: 'create.ingress',
   ResourceQuota: 'create.quota',
+  LimitRange: 'create.limits',
+  PriorityClass: 'create.priority',
+  PodDisruptionBudget: 'create.budget',
+  StorageClass: 'create.class',
+  PersistentVolume: 'create.staticVolume',
   CustomResourceDefinition: 'create.definition',
 });
 
 function ownCreateWording(writes: Writes, cluster: Snapshot): Wording {
   const [{ object }] = writes;
-  if (writes.length === 1 && object.kind === 'Service' && specOf(object).selector)
-    return selectorWording(writes[0], cluster);
-  if (object.metadata.annotations?.['helm.sh/hook']) return ['store', 'create', 'helm.hook'];
+  if (writes.length === 1 && object.kind === 'Service') return serviceWording(writes[0], cluster);
+  if (isHook(object)) return ['store', 'create', 'helm.hook'];
   const keys = keysOf(writes);
   if (
     writes.every(({ key }) => /^(?:\w+\.rbac\.|serviceaccounts\/)/.test(key)) &&
@@ -91,13 +106,18 @@ function createWording(writes: Writes, cluster: Snapshot): Wording {
   return ['reconcile', 'create', object.kind === 'ReplicaSet' ? 'create.set' : 'react'];
 }
 
-function updateReason(write: Write, { name, value }: Field): Why {
+function taintReason({ value, was }: Field): Why {
+  if (was !== undefined) return 'untaint';
+  if (value.endsWith(':PreferNoSchedule')) return 'update.prefer';
+  return value.endsWith(':NoExecute') ? 'update.noExecute' : 'update.taint';
+}
+
+function updateReason(write: Write, { name }: Field): Why {
   if (changesTemplate(write)) return 'update.template';
   if (name === 'replicas') return write.isOwn ? 'update.replicas' : 'update.set';
-  if (name === 'taints') return value.endsWith(':NoExecute') ? 'update.noExecute' : 'update.taint';
-
   if (!jsonEqual(write.before?.metadata.labels, write.after?.metadata.labels)) return 'update.labels';
-  return write.isOwn ? 'update' : 'react';
+  if (!write.isOwn) return 'react';
+  return changeOf(write) === 'update.annotations' ? 'update.annotations' : 'update';
 }
 
 function changeOf({ before, after }: Write): What {
@@ -113,7 +133,7 @@ function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapsh
   if (field.name === 'unschedulable')
     return field.value === 'true' ? [chapter, 'cordon', 'cordon'] : [chapter, 'uncordon', 'uncordon'];
   if (field.name === 'taints')
-    return [chapter, field.was === undefined ? 'taint' : 'untaint', updateReason(write, field)];
+    return [chapter, field.was === undefined ? 'taint' : 'untaint', taintReason(field)];
   if (field.name === 'ownerReferences' && !write.isOwn)
     return [chapter, field.was === undefined ? 'adopt' : 'orphan', 'update.owner'];
   if (field.name === 'selected-node') return ['storage', 'selectNode', 'selectNode'];
@@ -207,7 +227,15 @@ function releaseWording({ effect, object }: Write, cluster: Snapshot): Wording {
 const bindReason = ({ request, isOwn }: Write): Why =>
   placeOf(request.from) === 'scheduler' ? 'bind' : isOwn ? 'bind.own' : 'bind.external';
 
-function finishWording(pod: Pod): Wording {
+function ephemeralWording(pod: KubeObject): Wording {
+  const { name = '', phase = 'starting', reason = '' } = ephemeralOf(pod) ?? {};
+  const what = `ephemeral.${phase}` as const;
+  return [phase === 'starting' ? 'store' : 'run', what, what, { container: name, reason }];
+}
+
+function finishWording(pod: Pod, cluster: Snapshot): Wording {
+  if (exitCodeOf(pod) === 0 && isHook(cluster.ownerOf(pod)?.object ?? pod))
+    return ['run', 'finish', 'helm.hook.done'];
   if (isRejected(pod)) return ['run', 'fail', 'reject'];
   return ['run', exitCodeOf(pod) === undefined ? 'fail' : 'finish', 'finish'];
 }
@@ -225,7 +253,9 @@ export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Sna
     case 'create':
       return createWording(writes, cluster);
     case 'update':
-      return updateWording(writes, fields, cluster);
+      return addsEphemeral(writes[0]) ? ephemeralWording(object) : updateWording(writes, fields, cluster);
+    case 'ephemeral':
+      return ephemeralWording((writes.at(-1) as Write).object);
     case 'mark':
       return markWording(writes);
     case 'remove':
@@ -244,7 +274,7 @@ export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Sna
     case 'unschedulable':
       return ['schedule', effect, effect];
     case 'finish':
-      return finishWording(object as Pod);
+      return finishWording(object as Pod, cluster);
     case 'unready':
       return place === 'nodes' ? ['run', effect, effect] : ['reconcile', 'unready.node', effect];
     case 'ready':

@@ -5,8 +5,10 @@ import { isWorkload } from '../../../kube/relations/app.ts';
 import { selectorAt } from '../../../kube/relations/selectors.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
+import { addsEphemeral } from '../../cluster-model/objects/ephemeral.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Field, Trail } from '../../shapes/poses/pose.ts';
+import { containersInside, ephemeralFields } from '../poses/ephemeral.ts';
 import { type Entry, envEntries, SUMMARIZED, summaryOf } from '../poses/summaries.ts';
 import type { Writes } from '../writes/causal-groups.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
@@ -15,6 +17,7 @@ import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { caption } from '../texts.ts';
 import {
+  aliasOf,
   countField,
   notesOf,
   plain,
@@ -53,7 +56,7 @@ function changedEntries({ before, object }: Write, t: Translate): readonly Field
 
 function changedFields(write: Write, cluster: Snapshot, t: Translate): readonly Field[] {
   const { before, object } = write;
-  if (changesSelector(write)) return usualFields(object, cluster, t);
+  if (changesSelector(write) || (aliasOf(object) && !aliasOf(before))) return usualFields(object, cluster, t);
   const entries = changedEntries(write, t);
   const changes = fieldChanges(before, object).filter(
     ({ path }) => entries.length === 0 || !SUMMARIZED.test(path),
@@ -86,13 +89,17 @@ function restartField({ before, object }: Write): Field {
   return { ...plain('restartCount', now as string), was: was as string, look: 'stamp', tone: 'bad' };
 }
 
+function releaseFields({ metadata }: KubeObject): readonly Field[] {
+  const { status = '', version = '' } = metadata.labels ?? {};
+  return [{ ...plain('status', status), look: 'stamp' }, plain('version', version)];
+}
+
 /** The fields of a record after a write, with what has changed as a stamp. */
 export function stampedFields(write: Write, cluster: Snapshot, t: Translate): readonly Field[] {
   const { effect, object, key } = write;
   if (effect === 'remove') return removedFields(write, t);
-  const { status = '', version = '' } = object.metadata.labels ?? {};
-  if (isReleaseSecretKey(key))
-    return [{ ...plain('status', status), look: 'stamp' }, plain('version', version)];
+  if (isReleaseSecretKey(key)) return releaseFields(object);
+  if (effect === 'ephemeral' || addsEphemeral(write)) return ephemeralFields(object);
   if (effect === 'update') return changedFields(write, cluster, t);
   const usual = usualFields(object, cluster, t, Number.POSITIVE_INFINITY);
   if (effect === 'create' || effect === 'endpoints') return usual;
@@ -134,7 +141,9 @@ function trailsOf(writes: Writes, cluster: Snapshot, isCompared: boolean): reado
       ? new Set(writes.map((one) => cluster.ownerOf(one.object))).size === 1
       : true;
   const reachesNodes =
-    place !== 'nodes' && object.kind === 'Pod' && ['bind', 'mark', 'create'].includes(effect);
+    place !== 'nodes' &&
+    object.kind === 'Pod' &&
+    (['bind', 'mark', 'create'].includes(effect) || addsEphemeral(writes[0]));
   return [
     ...(place === 'controllers' && !isCompared && !cluster.spansApps(keysOf(writes)) && hasOneTrigger
       ? watchTrail([trigger], cluster)
@@ -169,6 +178,14 @@ const sourcesOf = (writes: Writes, cluster: Snapshot): readonly string[] =>
     ? writes.flatMap(({ object }) => cluster.ownerOf(object)?.key ?? [])
     : keptClaimsOf(writes, cluster);
 
+function openPodOf(writes: Writes, trails: readonly Trail[], t: Translate): Shot['openPod'] {
+  const last = writes.at(-1) as Write;
+  if (last.effect === 'ephemeral') return containersInside(last.key, last.object, t);
+  const isStopping =
+    last.effect === 'mark' && writes.length === 1 && trails.some(({ place }) => place === 'nodes');
+  return isStopping ? gracePeriodOf(last, last.event.atUs, t) : undefined;
+}
+
 function show(writes: Writes, cluster: Snapshot, t: Translate): Shot {
   const [first] = writes;
   const fields = new Map(writes.map((write) => [write.key, stampedFields(write, cluster, t)]));
@@ -179,8 +196,6 @@ function show(writes: Writes, cluster: Snapshot, t: Translate): Shot {
   const { actor, opens } = senderOf(first, t);
   const owner = countedOwnerOf(writes, cluster);
   const trails = trailsOf(writes, cluster, owner !== undefined && first.cause?.effect !== 'ready');
-  const isStopping =
-    first.effect === 'mark' && writes.length === 1 && trails.some(({ place }) => place === 'nodes');
   return {
     chapter,
     ...caption(what, why, { actor, value: shown[0]?.value ?? '', ...objectParams(writes, t), ...params }),
@@ -190,7 +205,7 @@ function show(writes: Writes, cluster: Snapshot, t: Translate): Shot {
     fields,
     trails,
     aspect: aspectOf(writes),
-    openPod: isStopping ? gracePeriodOf(first, first.event.atUs, t) : undefined,
+    openPod: openPodOf(writes, trails, t),
     ...opens,
     ...(owner && {
       controllers: { ...opens.controllers, inside: slotsOf(owner.object, cluster, t, first.request.reason) },

@@ -28,6 +28,7 @@ interface Spec {
   readonly schedule?: string;
   readonly jobTemplate?: KubeObject;
   readonly clusterIP?: string;
+  readonly externalName?: string;
   readonly externalTrafficPolicy?: string;
   readonly finalizers?: readonly string[];
   readonly ports?: readonly ServicePort[];
@@ -40,6 +41,12 @@ const TELLING =
 export const HIDDEN = '•••••';
 
 export const specOf = (object: KubeObject | undefined): Spec => object?.['spec'] ?? {};
+
+/** The name that an ExternalName Service stands for. Its selector, if it has one, is ignored. */
+export const aliasOf = (object: KubeObject | undefined): string | undefined =>
+  object?.kind === 'Service' && specOf(object).type === 'ExternalName'
+    ? specOf(object).externalName
+    : undefined;
 
 export const plain = (name: string, value: string | number): Field => ({
   name,
@@ -170,7 +177,8 @@ function serviceFields({
 
 function kindFields(object: KubeObject, cluster: Snapshot, t: Translate): readonly (Field | undefined)[] {
   const { clusterIP, schedule = '', jobTemplate } = specOf(object);
-  const image = imageOf(object);
+  const [image, alias] = [imageOf(object), aliasOf(object)];
+  if (alias) return [plain('type', 'ExternalName'), plain('externalName', alias)];
   if (image !== undefined)
     return [
       ...(object.kind === 'Pod' ? podFields(object as Pod, t) : [countField(object, cluster)]),

@@ -226,14 +226,13 @@ export class RecordTrees {
       };
       return (pods.length > 0 ? pods : [closestKey]).flatMap((key) => this.#leaf(key, 'none', field));
     }
-    if (this.#subjects.has(to) && type === 'selects') return this.#tree(to, type);
+    const matched: readonly Field[] =
+      type === 'selects' && label ? [{ name: 'labels', value: shortLabels(label), look: 'label' }] : [];
+    if (this.#subjects.has(to) && type === 'selects')
+      return this.#tree(to, type).map((record) => ({ ...record, fields: [...matched, ...record.fields] }));
     if (this.#subjects.has(to))
       return this.#tree(to, 'refers').map((record) => ({ ...record, via: label?.match(/^\w+$/)?.[0] }));
-    return this.#leaf(
-      to,
-      type === 'selects' ? type : 'refers',
-      type === 'selects' && label ? { name: 'labels', value: shortLabels(label), look: 'label' } : undefined,
-    );
+    return this.#leaf(to, type === 'selects' ? type : 'refers', matched[0]);
   }
 
   #referredBy({ key, object }: KeyedObject): readonly RecordView[] {

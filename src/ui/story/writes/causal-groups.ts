@@ -2,14 +2,21 @@
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import { isHook } from './hooks.ts';
 
 export type Writes = readonly [Write, ...Write[]];
 
 /** A controller's writes that are further apart are separate decisions. */
 const SAME_DECISION_IN_US = 2_000_000;
 
-const isReport = ({ request, effect }: Write): boolean =>
-  request.from.startsWith('kubelet/') || effect === 'endpoints';
+/** A Pod that waits out its grace period stops long after the others. */
+const SAME_STOP_IN_US = 10_000_000;
+
+/** Reports belong together however long they take. */
+function gapMaxOf({ request, effect }: Write): number {
+  if (request.from.startsWith('kubelet/')) return effect === 'remove' ? SAME_STOP_IN_US : Infinity;
+  return effect === 'endpoints' ? Infinity : SAME_DECISION_IN_US;
+}
 
 /** Equal for writes that one sentence describes. */
 export function likenessOf(write: Write): string {
@@ -26,6 +33,7 @@ export function likenessOf(write: Write): string {
     effect,
     level,
     release,
+    isOwn && effect === 'create' && isHook(object),
     isRestart(write),
     effect === 'finish' && JSON.stringify(object['status']).includes('"Failed"'),
   ].join();
@@ -41,8 +49,7 @@ export function causalGroups(writes: readonly Write[]): readonly Writes[] {
     const earliest = Math.max(indexOf.get(cause) ?? 0, indexOf.get(write.key) ?? 0);
     let index = indexOf.get(likeness) ?? -1;
     const group = groups[index];
-    const isClose =
-      isReport(write) || write.event.atUs - (group?.at(-1)?.event.atUs ?? 0) < SAME_DECISION_IN_US;
+    const isClose = write.event.atUs - (group?.at(-1)?.event.atUs ?? 0) < gapMaxOf(write);
     if (group !== undefined && index >= earliest && isClose) group.push(write);
     else index = groups.push([write]) - 1;
     for (const key of [write, write.key, likeness]) indexOf.set(key, index);
