@@ -67,7 +67,7 @@ test('a teacher presents in large type, and controls the page from the speaker v
   await test.step('a replay’s player takes the place of the presenter’s', async () => {
     await page.getByRole('radio', { name: 'Playground' }).click();
     await button(/^Present/).click();
-    await typeInPrompt(page, 'kubectl create configmap notes');
+    await typeInPrompt(page, 'kubectl create namespace notes');
     await button(/^Replay$/).click();
     await expect(button('Back to Live')).toBeVisible();
     await expect(button(/^Next$/)).toHaveCount(1);

@@ -5,13 +5,14 @@ import { textsOf } from '../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import { FILES } from '../narration/story/testing/random-commands.ts';
 import { openStoryHarness } from '../narration/story/testing/story-harness.ts';
+import { drawingFrameOf } from '../pictures/cluster/layout/form-places.ts';
 import { clientsAt } from '../trace/traffic/responses.ts';
 import { layout } from '../pictures/replay/layout.ts';
 import { motionFrames } from '../pictures/replay/motion-frames.ts';
 import { CASES, perform, playCase } from '../scene/testing/cases.ts';
 import { AREAS, storyProblems } from '../scene/testing/story-problems.ts';
 import { actionStory } from './action-story.ts';
-import { isStageStep, type StageStep } from '../story/stage-step.ts';
+import { type DrawnStep, isStageStep, type StageStep } from '../story/stage-step.ts';
 
 const t = translatorFor('en');
 const WEB = 'kubectl create deployment web --image=nginx:1.27 --replicas=3';
@@ -121,12 +122,16 @@ test('the packets of a short-lived Pod come between its start and its deletion',
 });
 
 test('the values of a Secret are never drawn', () => {
-  const { replay } = openCluster();
+  const harness = openCluster();
   const texts = [
-    ...replay('kubectl create secret generic login --from-literal=password=first'),
-    ...replay(`kubectl patch secret login -p '{"stringData":{"password":"second"}}'`),
-  ].flatMap(textsIn);
-  expect(texts.filter((text) => text === 'password')).toHaveLength(2);
+    'kubectl create secret generic login --from-literal=password=first',
+    `kubectl patch secret login -p '{"stringData":{"password":"second"}}'`,
+  ].flatMap((line) => {
+    const [outcome] = actionStory(harness.trace, perform(harness, line), t) as readonly [DrawnStep];
+    const details = (outcome.details?.() ?? []).filter(isStageStep);
+    return [...textsOf(drawingFrameOf(outcome.draw, AREAS.wide, true)), ...textsIn(details.at(-1))];
+  });
+  expect(texts.filter((text) => text === 'password')).toHaveLength(4);
   expect(texts.join()).not.toMatch(
     new RegExp(['first', 'second'].flatMap((value) => [value, btoa(value)]).join('|')),
   );
@@ -142,7 +147,7 @@ test('a rollout under traffic says how many requests fail, and a harmless comman
     traffic: { url: 'http://192.0.2.10:30080/', perSecond: 20, keptConnections: 0, headers: [] },
   });
   runTo(trace.frontierUs + 2_000_000);
-  expect(failuresOf('kubectl create configmap harmless')).toBe(0);
+  expect(failuresOf('kubectl create namespace harmless')).toBe(0);
   const failures = failuresOf('kubectl set image deploy/web nginx=nginx:1.28');
   // The clients count a request without a response only when they give up.
   runTo(trace.frontierUs + 11_000_000);

@@ -18,6 +18,7 @@ import type { Command } from './command/command.ts';
 import { readCommand } from './command/exchanges.ts';
 import { endingOfCommand, exchangeSteps } from './exchange-steps.ts';
 import { outcomeStep } from './outcome/outcome-step.ts';
+import { withoutRepetition } from './outcome/repetition.ts';
 import { withKubeletReason } from './reason/kubelet-step.ts';
 import { withForms } from './step-forms.ts';
 import { isStageStep } from '../story/stage-step.ts';
@@ -134,12 +135,12 @@ function withOutcome(
   closing: StoryStep | undefined,
   t: Translate,
 ): readonly StoryStep[] {
-  return [
+  return withoutRepetition([
     ...steps
       .filter((step) => step.what !== closing?.what || !isStageStep(step))
       .map(({ ending: _ending, concerns: _concerns, ...step }) => step),
     outcomeStep(episode, command, steps.at(-1) as StoryStep, t),
-  ];
+  ]);
 }
 
 /** From a node's last heartbeat to the replacement of its Pods. They play after the fault's first step. */
