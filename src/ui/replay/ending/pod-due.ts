@@ -10,6 +10,7 @@ import type { Container, Pod } from '../../../kube/types/pod.ts';
 import { EPOCH_SECONDS } from '../../../protocol/epoch.ts';
 import type { ContainerRow, ProbeRow } from '../../../protocol/view-state.ts';
 import { isFailing, isRestart, isUnschedulable } from '../../cluster-model/objects/effect.ts';
+import { ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import { containersAt, probedContainersOf } from '../../story/motions/probe.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { isAhead, isMoving, lastWriteUs, type Moment, type Touched } from './moment.ts';
@@ -69,6 +70,7 @@ export function isPodDue(touched: Touched<Pod>, moment: Moment): boolean {
       isMoving(moment) ||
       (!isPodTerminal(pod) && isAhead(moment, virtualTimeOf(deletionTimestamp, EPOCH_SECONDS)))
     );
+  if (ephemeralOf(pod)?.phase === 'starting' && isMoving(moment)) return true;
   if (isPodTerminal(pod) || hasPodFailed(touched)) return false;
   // A container that has crashed once may do so again.
   const isUnsteady = !isPodReady(pod) || writes.some(({ effect }) => effect === 'fail');
