@@ -121,7 +121,11 @@ function valuesFile({ reading: { t }, content: { values } }: Scene, scale: Scale
     ...values
       .slice(0, ROWS_MAX.values)
       .map(({ path, value }, i) =>
-        markedLine(`release:value:${i}`, cut(`${path}: ${value}`, 28), scale.subject),
+        markedLine(
+          `release:value:${i}`,
+          cut(`${elide(path, Math.max(14, 26 - value.length))}: ${value}`, 28),
+          scale.subject,
+        ),
       ),
     values.length === 0 && word(t('form.storage.none'), scale.subject),
   );
