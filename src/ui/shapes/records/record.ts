@@ -287,7 +287,9 @@ export function tileBox(record: RecordView, form: number | 'line' | 'name', scal
 /** Records without room for their names. */
 export function sheetsBox(records: readonly RecordView[], scale: Scale, cue: number, max = SHEETS_MAX): Box {
   const isAlike = max === SHEETS_MAX && records.every(({ kind }) => kind === records[0]?.kind);
-  const label = isAlike ? `${records[0]?.kind} ×${records.length}` : `+${records.length}`;
+  const label = isAlike
+    ? `${records.length > max ? '… ' : ''}${records[0]?.kind} ×${records.length}`
+    : `+${records.length}`;
   const sheets = records.slice(0, max).map((record) => recordBox(record, 'sheet', scale, cue));
   return row(
     {},
