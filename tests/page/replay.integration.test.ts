@@ -87,8 +87,8 @@ test('a fault is replayed from the scene', async () => {
   const fault = { kind: 'power-off', machine: 'node-2' } as const;
   await performAndAdvance(page, { kind: 'fault', fault }, 1_000_000);
   await buttonOf(page, 'Replay').click();
-  await buttonOf(page, /^The Pods stay on node-2/).click();
-  await expect(page.getByRole('img', { name: /50 s grace period.*300 s toleration/ })).toBeVisible();
+  await buttonOf(page, /a controller evicts .* from node-2/).click();
+  await expect(page.locator('#map')).toContainText('Pods’ toleration');
   await page.keyboard.press('Escape');
   await expect(page.locator('#map')).toContainText('API says Ready');
 });

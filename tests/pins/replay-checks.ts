@@ -40,12 +40,14 @@ const drawsSubjects =
 /** Further claims about single cases. They hold whatever is written to the pins. */
 const CLAIMS: Readonly<Partial<Record<CaseName, Claim>>> = {
   'crash-loop': drawsSubjects(/^time:pods\//),
-  'power-off': drawsSubjects(/^time:nodes\/node-2,time:nodes\/node-2$/),
+  'power-off': drawsSubjects(/^$/),
   'oom-kill': drawsSubjects(/^memory:/),
   'init-container': drawsSubjects(/^pod:/),
   policy: drawsSubjects(/^policy:/),
   leader: drawsSubjects(/^leader:kube-scheduler$/),
-  balancer: drawsSubjects(/^balancer:/),
+  balancer(steps) {
+    expect(steps.map(({ what }) => what.code)).toContain('replay.fault.balanced.what');
+  },
   refused(steps) {
     expect(steps.map(({ what }) => what.code)).toEqual(['replay.unanswered.refused.what']);
   },

@@ -1,16 +1,14 @@
 /** The story of a command or a fault, as Replay plays it. A pure function of the trace. */
 import type { KubeObject } from '../../kube/json/value.ts';
-import type { Pod } from '../../kube/types/pod.ts';
 import type { NoteEvent } from '../../protocol/trace.ts';
 import type { Translate } from '../kit/i18n.ts';
 import { formSteps } from '../narration/outline/outline.ts';
 import { commandSteps } from '../narration/replay-steps.ts';
 import type { StoryStep } from '../narration/story-step.ts';
-import { withControllerReason, withReasons } from '../story/motions/reasons.ts';
+import { withReasons } from '../story/motions/reasons.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import type { Motion } from '../story/poses/motion.ts';
 import { keysOf } from '../story/motions/sender.ts';
-import { nodeFault } from '../story/motions/wait.ts';
 import { statusField } from '../story/poses/fields.ts';
 import type { Episode } from '../story/episode.ts';
 import { selectMotions } from '../story/select-motions.ts';
@@ -28,23 +26,9 @@ import { incidentOf } from './fault/incident.ts';
 import { plainSteps, untypedCommand } from './other-actions.ts';
 import { SETTLE_IN_US, storyEndOf } from './story-end.ts';
 
-function episodeOf(trace: TraceWindow, action: NoteEvent, node?: string): Episode {
+function episodeOf(trace: TraceWindow, action: NoteEvent): Episode {
   const untilUs = Math.min(storyEndOf(trace, action), trace.frontierUs);
-  const isOnNode = (key: string, object: unknown) =>
-    key === `nodes/${node}` || (key.startsWith('pods/') && (object as Pod).spec.nodeName === node);
-  const affected =
-    node === undefined ? [] : trace.objectsAt(action.atUs).filter(({ key, object }) => isOnNode(key, object));
-  return {
-    trace,
-    action,
-    untilUs,
-    writes: writesOf(
-      trace,
-      action,
-      untilUs,
-      affected.map(({ object }) => (object as KubeObject).metadata.uid),
-    ),
-  };
+  return { trace, action, untilUs, writes: writesOf(trace, action, untilUs, []) };
 }
 
 /** The action has not had its effect, and no write says why: a component is down, or a finalizer stays. */
@@ -142,25 +126,9 @@ function withOutcome(
   ];
 }
 
-/** From a node's last heartbeat to the replacement of its Pods. They play after the fault's first step. */
-function lostNodeSteps(
-  trace: TraceWindow,
-  action: NoteEvent,
-  node: string,
-  t: Translate,
-): readonly StoryStep[] {
-  const episode = episodeOf(trace, action, node);
-  return withForms(
-    trace,
-    stepsOf(episode, [nodeFault(action, node), ...selectMotions(episode).map(withControllerReason)], t),
-    t,
-  );
-}
-
 /** Writes become motions, and every other exchange gets the picture of its kind. */
 export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate): readonly StoryStep[] {
-  if (action.code === 'root.fault')
-    return faultStory(incidentOf(trace, action), (node) => lostNodeSteps(trace, action, node, t), t);
+  if (action.code === 'root.fault') return faultStory(incidentOf(trace, action), t);
   const episode = episodeOf(trace, action);
   const typed = readCommand(trace, action);
   const command = typed ?? untypedCommand(trace, action, episode.untilUs);

@@ -152,11 +152,11 @@ function explainer(
       : [];
   };
   // With many objects, the step that creates the Pods is enough to show their count.
-  const compares = action.code !== 'root.fault' && writes.filter(({ isOwn }) => isOwn).length < 3;
+  const compares = writes.filter(({ isOwn }) => isOwn).length < 3;
   return (group, reached) => {
     const [first] = group;
     const place = placeOf(first.request.from);
-    const wait = waitBefore(group, writes, action);
+    const wait = waitBefore(group, writes);
     if (wait) return once(`wait ${first.effect}`, [wait]);
     const decided = place === 'scheduler' || isStorage(group) ? decision(group) : [];
     if (decided.length > 0) return decided;

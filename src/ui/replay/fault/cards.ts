@@ -1,7 +1,4 @@
-/** The components and nodes of a fault's picture, each with its replicas and its state. */
-import { isPodReady } from '../../../kube/pods/pod-status.ts';
-import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
-import type { Pod } from '../../../kube/types/pod.ts';
+/** The components of a fault's picture, each with its replicas and its state. */
 import { ANYONE, type FaultEnds } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import { machineFaultOn, partFaultOn } from '../../cluster-model/components/part-fault.ts';
@@ -14,13 +11,13 @@ import {
   bold,
   centred,
   code,
+  countdownBox,
   GROUND,
   icon,
   INK,
   inkOf,
   LINE,
   noteBox,
-  QUIET,
   surface,
   tint,
   TONES,
@@ -30,16 +27,12 @@ import { partId } from '../../shapes/card.ts';
 import type { IconName } from '../../shapes/icons.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
-import { nodeId, nodeTarget } from '../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
-import { closedPod, podInk, podTarget } from '../../shapes/things/pod.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
-import { podStateOf } from '../../story/poses/nodes.ts';
 import type { Health } from './health.ts';
-import { cardOf, machineOf, nodeOf, partsWith, podKeyOf, roleOf, shortNameOf } from './roles.ts';
+import { cardOf, machineOf, nodeOf, partsWith, roleOf, shortNameOf } from './roles.ts';
 import { NETWORK, type Scene, type Stored } from './view.ts';
 
-const PODS_MAX = 6;
 const COMPONENT_NEEDS = {
   etcd: 'store',
   apiserver: 'api',
@@ -48,15 +41,20 @@ const COMPONENT_NEEDS = {
 } as const;
 const BROKEN = { tone: 'bad', icon: 'fault' } as const;
 const HINDERED = { tone: 'warning', icon: 'warning' } as const;
-const WORK_CUE = 0.84;
+export const WORK_CUE = 0.84;
 
 export interface Context extends Scene {
   readonly sketch: Sketch;
   readonly cluster: Snapshot;
   readonly health: Health;
+  /** The control plane is small, and a node is open. */
+  readonly isFolded: boolean;
 }
 
-const smallOf = ({ sketch }: Context): number => Math.max(13, sketch.scale.label - 2);
+/** The replicas of a card lie side by side, so that a trail can end at one of them. */
+export const hasReplicaRows = ({ isFolded, sketch }: Context): boolean => !isFolded && !sketch.isNarrow;
+
+export const smallOf = ({ sketch }: Context): number => Math.max(13, sketch.scale.label - 2);
 
 /** The fault lies on one part or one link, so there is room to enlarge it. */
 export const isSingle = ({ parts }: Context): boolean => parts.length <= 2;
@@ -69,7 +67,7 @@ export function linkedReplicasOf({ trace, link, linkNote }: Scene): readonly Par
   );
 }
 
-function faultNoteOf(context: Context, part: PartId): Note | undefined {
+export function faultNoteOf(context: Context, part: PartId): Note | undefined {
   const { trace, us, t, marks, linkNote } = context;
   if (linkedReplicasOf(context).includes(part)) return marks?.get(part) ?? linkNote;
   const isSkewed =
@@ -79,9 +77,23 @@ function faultNoteOf(context: Context, part: PartId): Note | undefined {
   return marks?.get(part) ?? (fault && { text: t(`canvas.fault.${fault}`), ...look });
 }
 
+/** It has lost its Lease, and no replica has acquired it since. */
+function stepDownOf({ trace, us, t, health }: Context, part: PartId): Note | undefined {
+  const role = roleOf(part);
+  const last = trace.notes.findLast(
+    (note) => note.code.startsWith('leader.') && note.atUs <= us && roleOf(note.part) === role,
+  );
+  return last?.code === 'leader.lost' && last.part === part && !health.leads(part)
+    ? { text: t('replay.fault.lease-lost.label'), ...HINDERED }
+    : undefined;
+}
+
 function dutyOf({ trace, us, health, t }: Context, part: PartId): Note | undefined {
   const role = roleOf(part);
-  if (role === 'apiserver') return { text: t('replay.fault.serving'), tone: 'plain' };
+  if (role === 'apiserver')
+    return health.hasStore(part)
+      ? { text: t('replay.fault.serving'), tone: 'plain' }
+      : { text: t('replay.fault.noStore'), ...HINDERED };
   if (role !== 'etcd' && role !== 'scheduler' && role !== 'controllers') return undefined;
   if (health.leads(part)) return { text: t('replay.fault.leader'), tone: 'plain', icon: 'leader' };
   const raftRole = viewStateDetailOf(trace.viewStateAt(part, us), 'etcd')?.role;
@@ -89,7 +101,7 @@ function dutyOf({ trace, us, health, t }: Context, part: PartId): Note | undefin
   return { text: t(`replay.fault.${duty}`), tone: 'plain' };
 }
 
-const chipPaint = (fault: Note | undefined): Surface =>
+export const chipPaint = (fault: Note | undefined): Surface =>
   fault
     ? surface(tint(TONES[fault.tone], 0.14), { stroke: TONES[fault.tone], strokeWidth: 2.4 })
     : surface(GROUND, { stroke: LINE, strokeWidth: 1.2 });
@@ -97,33 +109,18 @@ const chipPaint = (fault: Note | undefined): Surface =>
 function replicaChip(context: Context, part: PartId, size: number, width: number): Box {
   const { trace, us } = context;
   const fault = faultNoteOf(context, part);
-  const note = fault ?? dutyOf(context, part);
+  const note = fault ?? stepDownOf(context, part) ?? dutyOf(context, part);
   const ink = inkOf(TONES[note?.tone ?? 'plain']);
+  const symbol =
+    fault?.tone === 'warning' && dutyOf(context, part)?.icon === 'leader' ? 'leader' : note?.icon;
   return centred(
     { id: partId(part), paint: chipPaint(fault), padding: [3, 6], width, grow: 1 },
     row(
       { gap: 3 },
-      note?.icon && icon(note.icon, size, ink),
+      symbol && icon(symbol, size, ink),
       bold(elide(part.includes('/') ? machineOf(trace, us, part) : part, 16), size),
     ),
     note && (fault ? bold : word)(note.text, Math.max(smallOf(context), size - 3), ink),
-  );
-}
-
-/** `hasState` is false if its node says the same for all of its daemons. */
-function daemonChip(context: Context, part: PartId, hasState: boolean): Box {
-  const { subject, label } = context.sketch.scale;
-  const fault = hasState ? faultNoteOf(context, part) : undefined;
-  const name = elide(shortNameOf(part), 16);
-  const options = { id: partId(part), paint: chipPaint(fault), padding: [3, 6], gap: 6 } as const;
-  const paint = { ...options.paint, isDashed: !context.health.works(part) };
-  if (fault === undefined) return row({ ...options, paint }, bold(name, smallOf(context), 'var(--t2)'));
-  const ink = inkOf(TONES[fault.tone]);
-  return row(
-    options,
-    icon(fault.icon ?? fault.tone, subject, ink),
-    bold(name, subject),
-    bold(fault.text, label, ink),
   );
 }
 
@@ -144,7 +141,7 @@ const innerLinkOf = ({ link, linkNote }: Context, parts: readonly PartId[]): Fau
   link && linkNote && parts.includes(link.a) && parts.includes(link.b) ? link : undefined;
 
 /** The ends of a link within one card come first, with the link between them. */
-function chipsOf(
+export function chipsOf(
   context: Context,
   parts: readonly PartId[],
   width: number,
@@ -174,10 +171,18 @@ interface Card {
   /** At the end of its heading. */
   readonly aside?: Child;
   readonly hasSmallTitle?: boolean;
+  /** Above its heading. */
+  readonly top?: Child;
+  /** Below its title, and left of `aside`. */
+  readonly subtitle?: Child;
 }
 
-function card({ sketch: { scale, isNarrow } }: Context, given: Card, ...content: readonly Child[]): Box {
-  const { id, symbol, name, isOpen, fault, aside, hasSmallTitle } = given;
+export function card(
+  { sketch: { scale, isNarrow } }: Context,
+  given: Card,
+  ...content: readonly Child[]
+): Box {
+  const { id, symbol, name, isOpen, fault, aside, hasSmallTitle, top, subtitle } = given;
   return column(
     {
       id,
@@ -190,14 +195,19 @@ function card({ sketch: { scale, isNarrow } }: Context, given: Card, ...content:
         outline: fault !== undefined && TONES[fault.tone],
       }),
     },
+    top,
     row(
       { gap: scale.gap },
-      panelTitle(symbol, name, hasSmallTitle ? scale.label : scale.subject, {
-        colour: isOpen ? INK : 'var(--t2)',
-        hasIcon: !isNarrow,
-        lettersMax: 26,
-      }),
-      aside && SPACER,
+      column(
+        { gap: 2, align: 'start' },
+        panelTitle(symbol, name, hasSmallTitle ? scale.label : scale.subject, {
+          colour: isOpen ? INK : 'var(--t2)',
+          hasIcon: !isNarrow,
+          lettersMax: 26,
+        }),
+        subtitle,
+      ),
+      aside && !aside.grow && SPACER,
       aside,
     ),
     ...content,
@@ -227,6 +237,7 @@ function workBox(context: Context, need: (typeof COMPONENT_NEEDS)[keyof typeof C
   // With kube-apiserver down, etcd is only idle. Without etcd, kube-apiserver serves no writes.
   if (verdict === undefined || (need === 'store' && lacks('api'))) return undefined;
   const name = need === 'api' && !lacks('api') && lacks('store') ? 'store' : need;
+  if (context.isFolded && !lacks(name)) return undefined;
   const note: Note = lacks(name)
     ? { text: t(`replay.fault.${name}.out`), tone: 'warning' }
     : { text: t(`replay.fault.${need}.on`), tone: 'good' };
@@ -242,46 +253,100 @@ const isLowCard = (id: Component): boolean => id === 'controllers' || id === 'sc
 
 /** They are large if the fault lies on one of them. The scheduler's and the controller manager's show only then. */
 function replicasBox(context: Context, id: Component, replicas: readonly PartId[], width: number): Child {
-  const { parts, sketch, marks } = context;
-  const isTight = isLowCard(id) || sketch.isNarrow;
+  const { parts, sketch, marks, trails = [] } = context;
+  const isNamed = (part: PartId) => parts.includes(part) || trails.some((trail) => trail.part === part);
+  const isTight = isLowCard(id) || !hasReplicaRows(context);
   if (
     replicas.length < 2 ||
-    (isTight && !replicas.some((part) => parts.includes(part) || faultNoteOf(context, part)))
+    (isTight &&
+      !replicas.some((part) => isNamed(part) || faultNoteOf(context, part) || stepDownOf(context, part)))
   )
     return undefined;
   // Of a link to kube-apiserver, the other end is the subject.
   const isSubject = (part: PartId) =>
     marks?.has(part) === true || (parts.includes(part) && roleOf(part) === context.role);
-  const isLarge = replicas.some(isSubject) && isSingle(context) && !sketch.isNarrow;
+  const isLarge = replicas.some(isSubject) && isSingle(context) && hasReplicaRows(context);
   const share = innerLinkOf(context, replicas) || isTight ? 0 : width / Math.max(3, replicas.length) - 6;
-  const size = isLarge ? sketch.scale.subject : smallOf(context);
+  const size = isLarge ? sketch.scale[id === 'etcd' ? 'subject' : 'label'] : smallOf(context);
   return chipsOf(context, replicas, width, (part) => replicaChip(context, part, size, share));
 }
 
+type Contents = Pick<Card, 'aside' | 'top' | 'subtitle'> & { readonly content: readonly Child[] };
+
+function etcdContents(context: Context, work: Child, chips: Child): Contents {
+  const record = context.stored && storedBox(context, context.stored);
+  return context.isFolded && !context.sketch.isNarrow
+    ? { aside: work, content: [record && row({}, record), chips] }
+    : { aside: record ?? work, content: [chips] };
+}
+
+/** The replicas are beside the title, so that trails reach them from above and from below. */
+function serverContents(context: Context, work: Child, chips: Child): Contents {
+  const { trace, t } = context;
+  if (!chips || !hasReplicaRows(context)) return { aside: work, content: [chips] };
+  const hasBalancer = partsWith(trace, 'balancer').length > 0;
+  const subtitle = work || (hasBalancer && word(t('replay.fault.balancer'), smallOf(context)));
+  return { subtitle, aside: { ...chips, grow: 1 }, content: [] };
+}
+
+function lowContents(context: Context, id: Component, work: Child, chips: Child): Contents {
+  const { trace, countdown, isFolded, sketch, t } = context;
+  const [first = ''] = partsWith(trace, id);
+  const stepDown = !chips && stepDownOf(context, first);
+  const ring = id === 'controllers' && isFolded && !sketch.isNarrow && countdown;
+  return {
+    top: chips,
+    content: [
+      stepDown && row({}, noteBox(stepDown, sketch.scale.label)),
+      ring &&
+        countdownBox(
+          {
+            kind: 'countdown',
+            value: t('stage.seconds', { seconds: ring.seconds }),
+            label: ring.label,
+            start: 0,
+            share: 1,
+          },
+          sketch.scale,
+        ),
+      work,
+    ],
+  };
+}
+
+function contentsOf(context: Context, id: Component, replicas: readonly PartId[], width: number): Contents {
+  const work = workBox(context, COMPONENT_NEEDS[id]);
+  const room = id === 'apiserver' && hasReplicaRows(context) ? width * 0.72 : width;
+  const chips = replicasBox(context, id, replicas, room);
+  if (isLowCard(id)) return lowContents(context, id, work, chips);
+  return (id === 'etcd' ? etcdContents : serverContents)(context, work, chips);
+}
+
 export function componentCard(context: Context, id: Component, width: number): Box {
-  const { trace, parts, sketch, stored, trails = [] } = context;
+  const { trace, parts, sketch, verdict, isFolded, trails = [] } = context;
   const own = partsWith(trace, id);
   const replicas = [...parts.filter((part) => id === 'apiserver' && roleOf(part) === 'balancer'), ...own];
   const [first = id] = own;
   const fault = replicas.length === 1 ? faultNoteOf(context, first) : undefined;
-  const [work, isLow] = [workBox(context, COMPONENT_NEEDS[id]), isLowCard(id)];
+  const isLow = isLowCard(id);
   const isPassed = trails.some(
     (trail) => trail.card === id || (id === 'apiserver' && trail.card !== NETWORK),
   );
+  const name = isLow && isFolded ? shortNameOf(first).replace(/^kube-/, '') : shortNameOf(first);
+  const { content, ...heading } = contentsOf(context, id, replicas, width);
   return card(
     context,
     {
       id,
       symbol: id,
-      name: id === 'etcd' ? id : shortNameOf(first),
-      isOpen: [isPassed, work, ...replicas.map((part) => parts.includes(part))].some(Boolean),
+      name: id === 'etcd' ? id : name,
+      isOpen: [isPassed, verdict && !isFolded, ...replicas.map((part) => parts.includes(part))].some(Boolean),
       fault,
-      hasSmallTitle: isLow && !(fault && isSingle(context)),
-      aside: id === 'etcd' && stored ? storedBox(context, stored) : !isLow && work,
+      hasSmallTitle: isLow ? !(fault && isSingle(context)) : isFolded,
+      ...heading,
     },
     fault && row({}, noteBox(fault, sketch.scale.subject)),
-    replicasBox(context, id, replicas, width),
-    isLow && work,
+    ...content,
   );
 }
 
@@ -309,115 +374,4 @@ export function usersCard(context: Context): Box {
   const isEveryone = !parts.some((part) => cardOf(part) === 'users') && [link?.a, link?.b].includes(ANYONE);
   const name = t(isEveryone ? 'replay.fault.everyone' : 'replay.fault.users');
   return card(context, { id: 'users', symbol: 'users', name, isOpen: true, hasSmallTitle: true });
-}
-
-/** A Pod that was failing anyway is beside the point. */
-export function wasSound({ trace, action }: Pick<Scene, 'trace' | 'action'>, key: string): boolean {
-  const pod = trace.objectAt(key, action.atUs - 1)?.object as Pod | undefined;
-  const hasCrashed = pod?.status?.containerStatuses?.some(
-    ({ lastState }) => lastState?.terminated?.reason === 'Error',
-  );
-  return pod === undefined || (podStateOf(pod) !== 'failing' && (isPodReady(pod) || hasCrashed !== true));
-}
-
-function podBlock(context: Context, key: string, pod: Pod): Box {
-  const { parts, cluster, health, marks } = context;
-  const part = parts.find((one) => podKeyOf(one) === key);
-  const note = marks?.get(key) ?? (part === undefined ? undefined : faultNoteOf(context, part));
-  const state = health.isDead(key, pod) ? 'off' : podStateOf(pod);
-  const look = { colour: cluster.colourOf(pod), state: note?.tone === 'bad' ? ('failing' as const) : state };
-  const size =
-    part === undefined
-      ? note
-        ? context.sketch.scale.label
-        : smallOf(context)
-      : context.sketch.scale.subject;
-  return closedPod(
-    key,
-    look,
-    { padding: [3, 6], target: podTarget(key) },
-    row(
-      { gap: 6 },
-      bold(elide(appOf(pod).name, 20), size, podInk(look)),
-      note && noteBox(note, context.sketch.scale.label),
-    ),
-  );
-}
-
-function podsOf(context: Context, node: string): readonly Box[] {
-  const { cluster, parts, marks } = context;
-  const isHit = (key: string) => marks?.has(key) === true || parts.some((part) => podKeyOf(part) === key);
-  const pods = cluster.index
-    .list<Pod>('pods')
-    .filter(
-      ({ key, object }) =>
-        object.spec.nodeName === node && (isHit(key) || (!isSystemObject(object) && wasSound(context, key))),
-    )
-    .toSorted((a, b) => Number(isHit(b.key)) - Number(isHit(a.key)));
-  const shown = pods.slice(0, context.nodes.includes(node) ? PODS_MAX : PODS_MAX / 2);
-  const more = pods.length - shown.length;
-  return [
-    ...shown.map(({ key, object }) => podBlock(context, key, object)),
-    ...(more > 0 ? [centred({}, word(`+${more}`, smallOf(context)))] : []),
-  ];
-}
-
-function machineNoteOf({ trace, us, t, marks }: Context, node: string): Note | undefined {
-  const isOff = partFaultOn(trace, us, `kubelet/${node}`) === 'power-off';
-  const fault = isOff ? 'power-off' : machineFaultOn(trace, us, node);
-  const tone = fault === 'clock-skew' ? 'warning' : 'bad';
-  return (
-    marks?.get(`nodes/${node}`) ??
-    (fault ? { text: t(`canvas.fault.${fault}`), tone, icon: 'fault' } : undefined)
-  );
-}
-
-function daemonsOf(context: Context, node: string, width: number, hasStates: boolean): Box {
-  const { trace, parts, link } = context;
-  const usual = (['kubelet', 'runtime', 'proxy'] as const).flatMap(
-    (role) => partsWith(trace, role).find((part) => nodeOf(part) === node) ?? [],
-  );
-  const isInside = link !== undefined && cardOf(link.a) === cardOf(link.b);
-  const own = parts.filter(
-    (part) => hasStates && (isInside || (!podKeyOf(part) && roleOf(part) !== 'network')),
-  );
-  const all = [...new Set([...usual, ...own])].filter((part) => nodeOf(part) === node);
-  return chipsOf(context, all, width, (part) => daemonChip(context, part, hasStates));
-}
-
-export function nodeCard(context: Context, node: string, width: number): Box {
-  const { outages, nodes, t, sketch, cluster, health } = context;
-  const [fault, pods, isOpen] = [machineNoteOf(context, node), podsOf(context, node), nodes.includes(node)];
-  const outage = outages?.find((one) => one.node === node);
-  const runsPods = cluster.index
-    .list<Pod>('pods')
-    .some(
-      ({ key, object }) =>
-        object.spec.nodeName === node &&
-        !isSystemObject(object) &&
-        isPodReady(object) &&
-        !health.isDead(key, object),
-    );
-  const aside: Note | undefined =
-    fault ??
-    (outages && runsPods && outage?.need !== 'pods'
-      ? { text: t('replay.fault.pods.on'), tone: 'good' }
-      : undefined);
-  const { subject, label } = sketch.scale;
-  const box = card(
-    context,
-    {
-      id: nodeId(node),
-      symbol: 'node',
-      name: elide(node, 16),
-      isOpen,
-      fault,
-      aside: aside && noteBox(aside, fault ? subject : label),
-    },
-    isOpen && daemonsOf(context, node, width, fault === undefined),
-    pods.length > 0 ? wrapped(width, 4, pods) : word(t('replay.fault.noPods'), smallOf(context), QUIET),
-    outage &&
-      row({ cue: WORK_CUE }, noteBox({ text: t(`replay.fault.${outage.need}.out`), tone: 'warning' }, label)),
-  );
-  return { ...box, target: nodeTarget(node) };
 }

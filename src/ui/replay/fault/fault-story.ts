@@ -5,16 +5,19 @@ import type { StoryStep } from '../../narration/story-step.ts';
 import type { DrawnStep } from '../../story/stage-step.ts';
 import { MOTION_IN_US } from '../../story/steps.ts';
 import { QUIET_IN_US } from '../ending/command-end.ts';
-import { closingShot, impactOf, shotAbout, trialShot } from './impact.ts';
+import { closingShot, impactOf, trialShot } from './impact.ts';
 import type { Focus, Incident } from './incident.ts';
+import { metersOf } from './latency.ts';
 import { nodeReactions } from './node-reactions.ts';
 import { noteOf, openingOf } from './opening.ts';
 import { clusterDrawing } from './picture.ts';
 import { planeReactions } from './plane-reactions.ts';
 import { cardOf, nodeOf } from './roles.ts';
-import type { Scene, Shot, View } from './view.ts';
+import { type Milestone, type Scene, type Shot, shotAbout, type View } from './view.ts';
 
 const MOTION_IN_SECONDS = 3;
+/** A shorter story has no wait to show. */
+const TIMELINE_MIN_IN_US = 100_000;
 
 /** A form plays all the time since the previous step. */
 export function stepsOfShots(
@@ -56,35 +59,53 @@ function shownLinkOf(incident: Incident, t: Translate): Pick<Scene, 'link' | 'li
   return cut ? { link: cut, linkNote: { text: t('replay.fault.cut.label'), tone: 'bad', icon: 'cut' } } : {};
 }
 
-/** `lostNodeSteps` are the motions from a node's last heartbeat to the replacement of its Pods. */
-export function faultStory(
-  given: Incident,
-  lostNodeSteps: (node: string) => readonly StoryStep[],
-  t: Translate,
-): readonly StoryStep[] {
+/** A wait that overlaps earlier ones has no stretch of its own, so it has no name. */
+function milestonesOf({ action }: Incident, shots: readonly Shot[]): readonly Milestone[] {
+  const marked = shots.filter(({ milestone }) => milestone !== undefined);
+  return marked.map((shot, i) => {
+    const [afterInUs, previousInUs] = [shot.atUs - action.atUs, (marked[i - 1] ?? shot).atUs - action.atUs];
+    const hasStretch = previousInUs < afterInUs / 10 || shotAbout([shot], 'deleted') !== undefined;
+    return { afterInUs, text: shot.milestone ?? '', wait: hasStretch ? shot.wait : undefined };
+  });
+}
+
+/** Gives each picture of the cluster what earlier steps have left, and the strip below it. */
+function withHistory(incident: Incident, shots: readonly Shot[], t: Translate): readonly Shot[] {
+  const totalInUs = milestonesOf(incident, shots).at(-1)?.afterInUs ?? 0;
+  let kept: View = { meters: metersOf(incident, t) };
+  return shots.map((shot, i) => {
+    const { picture, keeps, settleInUs = 0 } = shot;
+    kept = { ...kept, ...keeps };
+    if ('subjects' in picture) return shot;
+    const milestones = milestonesOf(incident, shots.slice(0, i + 1));
+    const timeline = totalInUs > TIMELINE_MIN_IN_US ? { milestones, totalInUs } : undefined;
+    const atUs = Math.max(
+      shot.atUs,
+      Math.min(shot.atUs + settleInUs, (shots[i + 1]?.atUs ?? 0) - MOTION_IN_US - 1),
+    );
+    return { ...shot, atUs, picture: { ...kept, timeline, ...picture } };
+  });
+}
+
+export function faultStory(given: Incident, t: Translate): readonly StoryStep[] {
   const { trace, action, lostNode } = given;
   const incident = { ...given, endUs: Math.min(given.endUs, trace.frontierUs) };
-  const focus = { ...incident, ...shownLinkOf(incident, t) };
   const opening = openingOf(incident, t);
   const reactions = [...planeReactions(incident, t), ...nodeReactions(incident, t)].toSorted(
     (a, b) => a.atUs - b.atUs,
   );
-  const motions = lostNode !== undefined && shotAbout(reactions, 'unknown') ? lostNodeSteps(lostNode) : [];
-  const lastUs = Math.max(action.atUs, reactions.at(-1)?.atUs ?? 0, motions.at(-1)?.standUs ?? 0);
+  const lastUs = reactions.at(-1)?.atUs ?? action.atUs;
   const impact = impactOf(incident, Math.min(incident.endUs, lastUs + QUIET_IN_US));
-  const milestones = [opening, ...reactions].flatMap(({ atUs, milestone }) =>
-    milestone === undefined ? [] : { afterInUs: atUs - action.atUs, text: milestone },
-  );
-  const replaced = shotAbout(reactions, 'replaced');
-  const hasTrial =
-    motions.length === 0 && !replaced && (impact.outage !== undefined || reactions.length === 0);
+  const isTold = shotAbout(reactions, 'replaced') ?? (lostNode && shotAbout(reactions, 'unknown'));
+  const hasTrial = !isTold && (impact.outage !== undefined || reactions.length === 0);
   const shots = [
-    ...(motions.length === 0 ? reactions : []),
+    opening,
+    ...reactions,
     ...(hasTrial ? [trialShot(incident, impact, t)] : []),
-    closingShot(impact, milestones, reactions, t),
+    closingShot(impact, milestonesOf(incident, reactions), reactions, t),
   ];
-  const first = [...stepsOfShots(focus, [opening], action.atUs - 1, t), ...motions];
-  const steps = [...first, ...stepsOfShots(focus, shots, first.at(-1)?.standUs ?? 0, t)];
+  const focus = { ...incident, ...shownLinkOf(incident, t) };
+  const steps = stepsOfShots(focus, withHistory(incident, shots, t), action.atUs - 1, t);
   const last = steps.at(-1) as StoryStep;
   return steps.with(-1, { ...last, chapter: 'end', ending: impact.outage ? 'waits' : 'done', concerns: [] });
 }

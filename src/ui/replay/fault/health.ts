@@ -60,16 +60,29 @@ export class Health {
     return up.filter((one) => up.filter((other) => this.#isLinked(one, other)).length * 2 > members.length);
   }
 
+  /** The kube-apiserver that the load balancer has given a part. kubectl opens a new connection for each command. */
+  serverOf(part: PartId): PartId | undefined {
+    const [balancer] = partsWith(this.#trace, 'balancer');
+    if (balancer === undefined || part === KUBECTL) return undefined;
+    return viewStateDetailOf(this.#trace.viewStateAt(balancer, this.#us), 'load-balancer')?.servers.find(
+      ({ clients }) => clients.includes(part),
+    )?.id;
+  }
+
+  /** The member of etcd that a kube-apiserver is connected to. */
+  memberOf(server: PartId): PartId {
+    return viewStateDetailOf(this.#trace.viewStateAt(server, this.#us), 'kube-apiserver')?.etcdEndpoint ?? '';
+  }
+
+  /** Whether a kube-apiserver's own member of etcd can answer it. */
+  hasStore(server: PartId): boolean {
+    const member = this.memberOf(server);
+    return this.quorum().includes(member) && this.#isLinked(server, member);
+  }
+
   /** Whether a part has a working connection to a kube-apiserver. */
   reaches(part: PartId): boolean {
-    const [balancer] = partsWith(this.#trace, 'balancer');
-    // kubectl opens a new connection for each command.
-    const own =
-      balancer === undefined || part === KUBECTL
-        ? undefined
-        : viewStateDetailOf(this.#trace.viewStateAt(balancer, this.#us), 'load-balancer')?.servers.find(
-            ({ clients }) => clients.includes(part),
-          )?.id;
+    const [[balancer], own] = [partsWith(this.#trace, 'balancer'), this.serverOf(part)];
     const servers = this.#servers().filter((server) => server === (own ?? server));
     return (
       this.works(part) &&
@@ -85,6 +98,18 @@ export class Health {
       (!this.#present().has(part) || !this.works(part));
     const prefix = `process/${nodeName}/${key.slice('pods/'.length)}`;
     return this.#isOff(nodeName) || containers.some(({ name }) => hasEnded(`${prefix}/${name}`));
+  }
+
+  /** By the runtime's account. Containers outlive a runtime that is down, and then the record is the last account. */
+  runs(key: string, pod: Pod): boolean {
+    const runtime = partsWith(this.#trace, 'runtime').find(
+      (part) => nodeOf(part) === pod.spec.nodeName && this.works(part),
+    );
+    const detail = viewStateDetailOf(this.#trace.viewStateAt(runtime ?? '', this.#us), 'runtime');
+    const hasContainer = detail
+      ? detail.containers.some((one) => `pods/${one.pod}` === key && one.state === 'Running')
+      : pod.status?.containerStatuses?.some(({ state }) => state?.running) === true;
+    return hasContainer && !this.isDead(key, pod);
   }
 
   outages(nodes: readonly string[]): readonly Outage[] {

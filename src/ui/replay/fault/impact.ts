@@ -3,12 +3,13 @@ import type { Translate } from '../../kit/i18n.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { nodeId } from '../../shapes/things/node.ts';
 import { Health, type Need, type Outage } from './health.ts';
-import type { Incident } from './incident.ts';
+import { type Incident, isOnNode } from './incident.ts';
+import { latencyOf } from './latency.ts';
 import { paramsOf } from './opening.ts';
-import { shownNodesOf } from './picture.ts';
+import { shownNodesOf } from './wires.ts';
 import { type Role, roleOf } from './roles.ts';
 import { caption, type Named } from './texts.ts';
-import { type Milestone, NETWORK, type Shot, type Stored, type Trail, type View } from './view.ts';
+import { type Milestone, NETWORK, type Shot, shotAbout, type Stored, type Trail } from './view.ts';
 
 /** The need that a role serves. */
 const NEEDS = {
@@ -82,7 +83,7 @@ interface Path {
   readonly stored?: Stored;
 }
 
-function pathOf({ trace }: Incident, { us, node }: Impact, need: Need, fails: boolean, t: Translate): Path {
+function pathOf(incident: Incident, { us, node }: Impact, need: Need, fails: boolean, t: Translate): Path {
   const create = { card: 'client', verb: 'create', isInbound: true };
   const store = { card: 'etcd', verb: t('replay.fault.store') };
   if (need === 'api' || need === 'client') return { trails: [{ ...create, fails }] };
@@ -103,7 +104,13 @@ function pathOf({ trace }: Incident, { us, node }: Impact, need: Need, fails: bo
   const watch =
     'card' in watcher
       ? { card: watcher.card, fails }
-      : { card: nodeId(node), fails: !new Health(trace, us).reaches(`${watcher.agent}/${node}`) };
+      : { card: nodeId(node), fails: !new Health(incident.trace, us).reaches(`${watcher.agent}/${node}`) };
+  // What becomes of the object shows on the open node.
+  if ('agent' in watcher && isOnNode(incident))
+    return {
+      trails: [{ ...watch, verb: 'watch' }],
+      stored: { ...storedAs(watcher.kind), note: { text: t('replay.fault.store.done'), tone: 'good' } },
+    };
   return { trails: [create, store, { ...watch, verb: 'watch' }], stored: storedAs(watcher.kind) };
 }
 
@@ -130,35 +137,50 @@ function clockShot(incident: Incident, { us, node }: Impact, t: Translate): Shot
   };
 }
 
+/** A smaller rise is within the usual variation. */
+const NOTICEABLE_FACTOR = 1.3;
+
+function latencyCaption(incident: Incident): Pick<Shot, 'what' | 'why'> | undefined {
+  const latency = latencyOf(incident);
+  if (latency === undefined) return undefined;
+  if (latency.now > latency.usual * NOTICEABLE_FACTOR) return caption('latency', 'slower', { ...latency });
+  return incident.role === 'etcd' ? caption('majority', 'majority') : undefined;
+}
+
 /** Nothing in the trace shows it: the path is that of a request that nobody has sent. */
 export function trialShot(incident: Incident, impact: Impact, t: Translate): Shot {
   const { us, outage, outages, harmless, node } = impact;
   const clock = !outage && harmless === 'clock' && clockShot(incident, impact, t);
   if (clock) return clock;
   const usual = NEEDS[incident.role];
-  const { trails, stored } = pathOf(incident, impact, outage?.need ?? usual, outage !== undefined, t);
-  const isSlow = harmless === 'slower';
+  const trial = { need: outage?.need ?? usual, fails: outage !== undefined };
+  const { trails, stored } = pathOf(incident, impact, trial.need, trial.fails, t);
+  const measured = harmless === 'slower' ? latencyCaption(incident) : undefined;
+  const isSlow = harmless === 'slower' && measured?.what.code !== 'replay.fault.majority.what';
   return {
     ...(outage
       ? caption(`${outage.need}.fails`, `${outage.need}.fails`, { node })
-      : caption(`${usual}.works`, incident.fault.kind === 'restart' ? 'rebuilt' : harmless, { node })),
+      : (measured ??
+        caption(`${usual}.works`, incident.fault.kind === 'restart' ? 'rebuilt' : harmless, { node }))),
+    keeps: outage ? { trial, stored } : {},
     atUs: us,
     chapter: 'impact',
     picture: {
       trails: trails.with(-1, { ...(trails.at(-1) as Trail), isSlow }),
       stored,
+      trial,
       outages,
       sender: node,
     },
   };
 }
 
-export const shotAbout = (shots: readonly Shot[], name: Named<'what'>): Shot | undefined =>
-  shots.find(({ what }) => what.code === `replay.fault.${name}.what`);
-
 function verdictOf({ outage, harmless }: Impact, reactions: readonly Shot[]): Named<'verdict'> {
   if (shotAbout(reactions, 'hung') && outage?.node !== '') return 'hung';
-  if (outage) return outage.node !== '' && shotAbout(reactions, 'replaced') ? 'moved' : outage.need;
+  if (outage?.node && shotAbout(reactions, 'replaced'))
+    return shotAbout(reactions, 'deleted') && outage.need !== 'power' ? 'twice' : 'moved';
+  if (outage) return outage.need;
+  if (harmless === 'absorbed' && shotAbout(reactions, 'unknown')) return 'flapped';
   if (shotAbout(reactions, 'unready') && !shotAbout(reactions, 'resumed')) return 'unready';
   return harmless === 'absorbed' && reactions.some(({ milestone }) => milestone) ? 'failover' : harmless;
 }
@@ -170,9 +192,12 @@ export function closingShot(
   t: Translate,
 ): Shot {
   const { us, outages, node } = impact;
-  const replaced = shotAbout(reactions, 'replaced')?.picture as View | undefined;
   const name = verdictOf(impact, reactions);
-  const params = { node, after: milestones.at(-1)?.afterInUs ?? 0 };
+  const flapped = shotAbout(reactions, 'unknown')?.what.params?.['node'];
+  const params = {
+    node: name === 'flapped' ? String(flapped) : node,
+    after: milestones.at(-1)?.afterInUs ?? 0,
+  };
   const isGood = name === 'recovered' || name === 'absorbed' || name === 'failover';
   const isBad = name === 'api' || name === 'store' || name === 'power';
   const verdict: Note = {
@@ -180,9 +205,9 @@ export function closingShot(
     tone: isGood ? 'good' : isBad ? 'bad' : 'warning',
   };
   return {
-    ...caption(`${name}.end`, `${name}.end`, { node }),
+    ...caption(`${name}.end`, `${name}.end`, params),
     atUs: us,
     chapter: 'outcome',
-    picture: { outages, verdict, milestones, sender: node, marks: replaced?.marks ?? new Map() },
+    picture: { outages, verdict, sender: node },
   };
 }

@@ -25,6 +25,11 @@ export interface Focus {
   readonly role?: Role;
 }
 
+/** The fault lies on a node or on its link, so the node opens and the control plane folds. */
+export const isOnNode = ({ nodes, parts }: Focus): boolean =>
+  nodes.length > 0 &&
+  parts.every((part) => nodeOf(part) !== '' || /^(?:apiserver|balancer|users)$/.test(roleOf(part)));
+
 export interface Incident extends Focus {
   readonly fault: Fault;
   readonly isRepair: boolean;

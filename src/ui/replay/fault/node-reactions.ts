@@ -1,16 +1,22 @@
 /** What a fault does to Nodes and Pods, read from their records. */
 import { conditionOf, isConditionTrue, isPodReady } from '../../../kube/pods/pod-status.ts';
-import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
+import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Note, Tone } from '../../shapes/poses/pose.ts';
 import { nodeId } from '../../shapes/things/node.ts';
-import { wasSound } from './cards.ts';
+import { countOf } from '../../../protocol/reason.ts';
+import { SECOND_IN_US } from '../../trace/hop-search.ts';
+import { isRejected, restartsOf, wasSound } from './pods.ts';
 import type { Incident } from './incident.ts';
-import { podKeyOf } from './roles.ts';
+import { nodeOf, partsWith, podKeyOf } from './roles.ts';
 import { caption, type Named } from './texts.ts';
-import type { Shot } from './view.ts';
+import { type Shot, shotAbout, type Trail, type View } from './view.ts';
+
+const HEARTBEAT_IN_US = 10 * SECOND_IN_US;
+/** By then, controllers have reacted to a status with taints and endpoints. */
+const SETTLE_IN_US = SECOND_IN_US / 2;
 
 interface Change<T> {
   readonly key: string;
@@ -19,25 +25,35 @@ interface Change<T> {
   readonly after: T | undefined;
 }
 
-/** A change that is worth a step. The kubelet reports it, unless a controller does. */
+/** A change that is worth a step. */
 interface Rule<T> {
   readonly name: Named<'milestone'> & Named<'what'> & Named<'why'> & Named<'label'>;
   readonly tone: Tone;
   readonly holds: (object: T | undefined) => boolean;
-  readonly isControllers?: boolean;
+  /** The rule of the controller's Reason. */
+  readonly waitsFor?: 'heartbeat' | 'toleration';
+  readonly settleInUs?: number;
 }
 
 const readinessOf = (node: Node | undefined) => conditionOf(node?.status, 'Ready')?.status;
 
 const NODE_RULES: readonly Rule<Node>[] = [
-  { name: 'unknown', tone: 'bad', holds: (node) => readinessOf(node) === 'Unknown', isControllers: true },
+  {
+    name: 'unknown',
+    tone: 'bad',
+    holds: (node) => readinessOf(node) === 'Unknown',
+    waitsFor: 'heartbeat',
+    settleInUs: SETTLE_IN_US,
+  },
   { name: 'not-ready', tone: 'bad', holds: (node) => readinessOf(node) === 'False' },
   { name: 'ready', tone: 'good', holds: (node) => readinessOf(node) === 'True' },
-  { name: 'pressure', tone: 'warning', holds: (node) => isConditionTrue(node?.status, 'DiskPressure') },
+  {
+    name: 'pressure',
+    tone: 'warning',
+    holds: (node) => isConditionTrue(node?.status, 'DiskPressure'),
+    settleInUs: SETTLE_IN_US,
+  },
 ];
-
-const restartsOf = (pod: Pod | undefined): number =>
-  (pod?.status?.containerStatuses ?? []).reduce((sum, { restartCount = 0 }) => sum + restartCount, 0);
 
 const isReady = (pod: Pod | undefined): boolean => pod !== undefined && isPodReady(pod);
 
@@ -55,10 +71,67 @@ function changesOf<T>({ trace, action, endUs }: Incident, prefix: string): reado
 const matching = <T>(changes: readonly Change<T>[], holds: Rule<T>['holds']): readonly Change<T>[] =>
   changes.filter(({ before, after }) => holds(after) && !holds(before));
 
-/** The step shows the last of `changes`, and marks all of their Pods. */
+/** The limit in the Reason that the controller recorded with its write. */
+function countdownOf(
+  { trace, action }: Incident,
+  rule: Rule<Node>['waitsFor'],
+  atUs: number,
+  t: Translate,
+): View['countdown'] {
+  if (rule === undefined) return undefined;
+  const { reason } =
+    trace.hops.findLast((hop) => hop.reason?.rule === rule && hop.atUs > action.atUs && hop.atUs <= atUs) ??
+    {};
+  return reason && { seconds: countOf(reason.wanted), label: t(`replay.fault.${rule}.wait`) };
+}
+
+function trailsOf(name: Rule<Node>['name'], node: string, t: Translate): readonly Trail[] {
+  const store = { card: 'etcd', verb: t('replay.fault.store') };
+  const from = (card: string, verb: string) => ({ card, verb, isInbound: true });
+  const own = nodeId(node);
+  switch (name) {
+    case 'unknown':
+      return [from('controllers', 'status'), store];
+    case 'deleted':
+      return [from('controllers', 'delete'), store];
+    case 'removed':
+      return [from(own, 'delete'), store];
+    case 'pressure':
+      return [from(own, 'status'), store, from('controllers', 'taint')];
+    case 'replaced':
+    case 'rejected':
+      return [from('controllers', 'create'), from('scheduler', 'bind'), { card: own, verb: 'watch' }];
+    default:
+      return [from(own, 'status'), store];
+  }
+}
+
+/** What a step adds to the picture, beside its trails and its record. */
+function extrasOf(
+  { trace }: Incident,
+  name: Rule<Node>['name'],
+  node: string,
+  keys: readonly string[],
+  note: Note,
+  t: Translate,
+): Pick<Shot, 'keeps'> & { readonly view?: View } {
+  const marks = new Map(keys.map((key) => [key, note]));
+  if (name === 'rejected') return { keeps: { rejected: keys.length } };
+  if (name === 'replaced') return { keeps: { marks } };
+  if (name === 'resumed') return { view: { marks } };
+  if (name !== 'restarted') return {};
+  const runtime = partsWith(trace, 'runtime').find((part) => nodeOf(part) === node) ?? '';
+  const link = { a: `kubelet/${node}`, b: runtime, isOneWay: true };
+  return {
+    keeps: { marks },
+    view: { link, linkNote: { text: t('replay.fault.startContainer'), tone: 'plain' } },
+  };
+}
+
+/** The step shows the last of `changes`. */
 function shotOf<T extends Node | Pod>(
   incident: Incident,
-  { name, tone, isControllers }: Omit<Rule<T>, 'holds'>,
+  { name, tone, waitsFor, settleInUs }: Omit<Rule<T>, 'holds'>,
   changes: readonly Change<T>[],
   t: Translate,
 ): readonly Shot[] {
@@ -70,14 +143,11 @@ function shotOf<T extends Node | Pod>(
   const keys = [...new Set(changes.map(({ key }) => key))];
   const note: Note = { text: t(`replay.fault.${name}.label`), tone };
   const params = { node, n: keys.length, after: last.atUs - incident.action.atUs };
-  const trails = [
-    {
-      card: isControllers ? 'controllers' : nodeId(node),
-      verb: last.after ? 'status' : 'delete',
-      isInbound: true,
-    },
-    { card: 'etcd', verb: t('replay.fault.store') },
-  ];
+  const countdown = countdownOf(incident, waitsFor, last.atUs, t);
+  const { view, ...kept } = extrasOf(incident, name, node, keys, note, t);
+  const stored = isPod
+    ? { kind: t('replay.fault.podCount', params), name: '', note }
+    : { kind: 'Node', name: node, note };
   return [
     {
       ...caption(
@@ -85,15 +155,30 @@ function shotOf<T extends Node | Pod>(
         name === 'unknown' && incident.fault.kind === 'clock-skew' ? 'clock-back' : name,
         params,
       ),
+      ...kept,
       atUs: last.atUs,
+      settleInUs,
       chapter: tone === 'good' ? 'recovery' : 'detection',
-      picture: {
-        trails,
-        stored: { kind: isPod ? 'Pod' : 'Node', name: isPod ? appOf(object).name : node, note },
-        marks: new Map(isPod ? keys.map((key) => [key, note]) : []),
-        sender: node,
-      },
+      picture: { trails: trailsOf(name, node, t), stored, countdown, sender: node, ...view },
       milestone: t(`replay.fault.${name}.milestone`, params),
+      wait: waitsFor && t(`replay.fault.${waitsFor}.wait`),
+    },
+  ];
+}
+
+/** The first heartbeat that is missing. */
+function silenceShots({ trace, action, endUs, lostNode: node }: Incident, t: Translate): readonly Shot[] {
+  const atUs = action.atUs + HEARTBEAT_IN_US;
+  const record = trace.objectAt(`nodes/${node}`, atUs)?.object as Node | undefined;
+  if (node === undefined || atUs > endUs || readinessOf(record) !== 'True') return [];
+  const trails = [{ card: nodeId(node), verb: t('replay.fault.heartbeat'), isInbound: true, fails: true }];
+  const stored = { kind: 'Node', name: node, note: { text: 'Ready', tone: 'good' } } as const;
+  return [
+    {
+      ...caption('silence', 'silence', { node }),
+      atUs,
+      chapter: 'impact',
+      picture: { trails, stored, sender: node },
     },
   ];
 }
@@ -106,7 +191,7 @@ function podShots(incident: Incident, t: Translate): readonly Shot[] {
     return hit.has(key) || (pod !== undefined && !isSystemObject(pod) && wasSound(incident, key));
   });
   const here = all.filter(({ before }) => nodes.includes(before?.spec.nodeName ?? ''));
-  const evicted = matching(here, (pod) => pod?.status?.reason === 'Evicted');
+  const evicted = matching(here, (pod) => pod?.status?.reason === 'Evicted' && !isRejected(pod));
   const deleted =
     lostNode === undefined ? [] : matching(here, (pod) => pod?.metadata.deletionTimestamp !== undefined);
   const stays = ({ after }: Change<Pod>) => after !== undefined && !after.metadata.deletionTimestamp;
@@ -126,9 +211,10 @@ function podShots(incident: Incident, t: Translate): readonly Shot[] {
   const resumes = isRepair || incident.fault.kind === 'clock-skew';
   const replaced = evicted.length + deleted.length > 0 ? ready.filter(isNew) : [];
   return [
-    ...shotOf(incident, { name: 'evicted', tone: 'bad' }, evicted, t),
-    ...shotOf(incident, { name: 'evicted', tone: 'bad', isControllers: true }, deleted, t),
-    ...shotOf(incident, { name: 'restarted', tone: 'good' }, restarted, t),
+    ...shotOf(incident, { name: 'evicted', tone: 'bad', settleInUs: SETTLE_IN_US }, evicted, t),
+    ...shotOf(incident, { name: 'deleted', tone: 'bad', waitsFor: 'toleration' }, deleted, t),
+    ...shotOf(incident, { name: 'rejected', tone: 'bad' }, matching(here, isRejected), t),
+    ...shotOf(incident, { name: 'restarted', tone: 'good', settleInUs: SETTLE_IN_US }, restarted, t),
     ...shotOf(incident, { name: 'removed', tone: 'plain' }, removed, t),
     ...shotOf(incident, { name: 'unready', tone: 'warning' }, unready.slice(0, 1), t),
     ...shotOf(
@@ -141,11 +227,20 @@ function podShots(incident: Incident, t: Translate): readonly Shot[] {
 }
 
 export function nodeReactions(incident: Incident, t: Translate): readonly Shot[] {
-  const changes = changesOf<Node>(incident, 'nodes/').filter(({ key }) =>
-    incident.nodes.includes(key.slice('nodes/'.length)),
+  const { nodes } = incident;
+  // A fault in the control plane can make any node look lost.
+  const changes = changesOf<Node>(incident, 'nodes/').filter(
+    ({ key, before }) =>
+      before !== undefined && (nodes.length === 0 || nodes.includes(key.slice('nodes/'.length))),
   );
-  return [
+  const shots = [
+    ...silenceShots(incident, t),
     ...NODE_RULES.flatMap((rule) => shotOf(incident, rule, matching(changes, rule.holds).slice(0, 1), t)),
     ...podShots(incident, t),
   ];
+  // The last rejected Pod may still be on its way when the report ends the rejections.
+  const [rejected, pressure] = [shotAbout(shots, 'rejected'), shotAbout(shots, 'pressure')];
+  return shots.map((shot) =>
+    shot === rejected && pressure ? { ...shot, atUs: Math.min(shot.atUs, pressure.atUs - 1) } : shot,
+  );
 }

@@ -2,21 +2,19 @@
 import type { PartId } from '../../../protocol/ids.ts';
 import type { NoteEvent, PhaseEvent } from '../../../protocol/trace.ts';
 import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
-import { APISERVER, KUBECTL } from '../../cluster-model/components/topology.ts';
-import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { type Direction, showForm } from '../../narration/direction.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { Health } from './health.ts';
 import type { Incident } from './incident.ts';
 import { nameOf } from './opening.ts';
-import { cardOf, machineOf, partsWith, roleOf, shortNameOf } from './roles.ts';
+import { cardOf, machineOf, nodeOf, partsWith, roleOf, shortNameOf } from './roles.ts';
 import { caption } from './texts.ts';
 import type { Shot, Trail } from './view.ts';
 
 /** Long enough for a few Lease renewals to reach etcd's log. */
 const LOG_IN_US = 3 * SECOND_IN_US;
-/** By then, the clients of a lost kube-apiserver have connected to another. */
+/** A client whose connection was closed has connected to another kube-apiserver by then. */
 const RECONNECT_IN_US = 3 * SECOND_IN_US;
 /** Before the write with which a standby takes a Lease. */
 const EXPIRED_IN_US = 200_000;
@@ -40,6 +38,20 @@ function showRaft({ link }: Incident, ...keys: readonly string[]): Direction {
   return showForm('raft', '', { keys, subjects });
 }
 
+function handoverShots({ action, fault, isRepair }: Incident, name: PartId, t: Translate): readonly Shot[] {
+  if (isRepair || !('part' in fault)) return [];
+  const link = { a: fault.part, b: name, isOneWay: true };
+  const linkNote = { text: t('replay.fault.transfer.label'), tone: 'plain' } as const;
+  return [
+    {
+      ...caption('transfer', 'transfer', { name }),
+      atUs: action.atUs,
+      chapter: 'takeover',
+      picture: { link, linkNote },
+    },
+  ];
+}
+
 function electionShots(incident: Incident, t: Translate): readonly Shot[] {
   const { trace, action } = incident;
   const roles = partsWith(trace, 'etcd')
@@ -58,8 +70,9 @@ function electionShots(incident: Incident, t: Translate): readonly Shot[] {
     chapter: 'takeover',
     picture: showRaft(incident, 'votes', 'timers'),
     milestone: t('replay.fault.leads', params),
+    wait: timeout && t('replay.fault.election.wait'),
   };
-  if (timeout === undefined) return [elected];
+  if (timeout === undefined) return [...handoverShots(incident, won.part, t), elected];
   const picture = showRaft(incident, 'timers');
   return [
     { ...caption('timeout', 'timeout', params), atUs: timeout.atUs, chapter: 'detection', picture },
@@ -81,6 +94,8 @@ function raftShots(incident: Incident, t: Translate): readonly Shot[] {
   const { trace, action, fault, endUs, isRepair } = incident;
   const members = partsWith(trace, 'etcd');
   const election = electionShots(incident, t);
+  // Raft's log does not show that a member is slow.
+  if (election.length === 0 && /^(?:slow|delay|loss)$/.test(fault.kind)) return [];
   const atUs = Math.min(endUs, (election.at(-1)?.atUs ?? action.atUs) + LOG_IN_US);
   const health = new Health(trace, atUs);
   const quorum = health.quorum();
@@ -96,8 +111,7 @@ function raftShots(incident: Incident, t: Translate): readonly Shot[] {
 function endpointShots(incident: Incident, t: Translate): readonly Shot[] {
   const { trace, action, parts, endUs, isRepair } = incident;
   const health = new Health(trace, endUs);
-  const endpointAt = (server: PartId, us: number) =>
-    viewStateDetailOf(trace.viewStateAt(server, us), 'kube-apiserver')?.etcdEndpoint ?? '';
+  const endpointAt = (server: PartId, us: number) => new Health(trace, us).memberOf(server);
   const server = partsWith(trace, 'apiserver').find((one) => {
     const [before, after] = [endpointAt(one, action.atUs - 1), endpointAt(one, endUs)];
     return health.works(one) && parts.includes(before) && after !== before && health.quorum().includes(after);
@@ -113,64 +127,91 @@ function endpointShots(incident: Incident, t: Translate): readonly Shot[] {
       chapter: 'detection',
       picture: {
         trails: [{ card: 'etcd', verb: t('replay.fault.connect') }],
-        marks: new Map([[member, { text: t('replay.fault.connected'), tone: 'good' }]]),
+        server,
+        abandoned: endpointAt(server, action.atUs - 1),
       },
       milestone: t('replay.fault.endpoint.milestone', params),
+      wait: params.after < SECOND_IN_US ? undefined : t('replay.fault.timeout.wait'),
     },
   ];
 }
 
+/** One client stands for all that were connected to the lost replica. */
 function balancerShots(incident: Incident, t: Translate): readonly Shot[] {
   const { trace, action, parts, endUs } = incident;
-  const [[balancer], health] = [partsWith(trace, 'balancer'), new Health(trace, endUs)];
+  const [before, health] = [new Health(trace, action.atUs - 1), new Health(trace, endUs)];
   const servers = partsWith(trace, 'apiserver');
   const lost = servers.find((server) => parts.includes(server) && !health.works(server));
-  if (balancer === undefined || lost === undefined || !servers.some((server) => health.works(server)))
+  const client = (['kubelet', 'scheduler', 'controllers', 'proxy'] as const)
+    .flatMap((role) => partsWith(trace, role))
+    .find((part) => before.serverOf(part) === lost && health.works(part));
+  if (lost === undefined || client === undefined || !servers.some((server) => health.works(server)))
     return [];
-  const hasClients = (us: number) =>
-    viewStateDetailOf(trace.viewStateAt(balancer, us), 'load-balancer')?.servers.some(
-      ({ id, clients }) => id === lost && clients.some((client) => client !== KUBECTL),
-    );
-  const leftUs = turnOf(incident, (us) => hasClients(us) !== true);
-  const [picture, chapter] = [showForm('balancer', APISERVER), 'takeover'] as const;
-  if (leftUs === undefined) return [{ ...caption('hung', 'hung'), atUs: endUs, chapter, picture }];
-  const atUs = Math.min(endUs, leftUs + RECONNECT_IN_US);
-  const seconds = Math.ceil((atUs - action.atUs) / SECOND_IN_US - 0.01);
+  const serverAt = (us: number) => new Health(trace, us).serverOf(client) ?? lost;
+  const atUs = turnOf(incident, (us) => serverAt(us) !== lost);
+  const trail = { card: cardOf(client), part: client, isInbound: true };
+  const [name, sender, chapter] = [nameOf(incident, client, t), nodeOf(client), 'takeover'] as const;
+  if (atUs === undefined) {
+    const trails = [{ ...trail, verb: t('replay.fault.waits'), isSlow: true }];
+    return [
+      {
+        ...caption('hung', 'hung', { name }),
+        atUs: endUs,
+        chapter,
+        picture: { trails, sender, server: lost },
+      },
+    ];
+  }
+  const [server, after] = [serverAt(atUs), atUs - action.atUs];
+  const [trails, isSilent] = [[{ ...trail, verb: t('replay.fault.connect') }], after > RECONNECT_IN_US];
+  const params = { name, after, machine: machineOf(trace, atUs, server) };
   return [
     {
-      ...caption('balanced', leftUs - action.atUs < 2 * SECOND_IN_US ? 'closed' : 'silent', { seconds }),
+      ...caption('balanced', isSilent ? 'silent' : 'balanced', params),
       atUs,
       chapter,
-      picture,
-      milestone: t('replay.fault.balanced.milestone'),
+      picture: { trails, sender, server, abandoned: lost },
+      milestone: t('replay.fault.balanced.milestone', params),
+      wait: isSilent ? t('replay.fault.timeout.wait') : undefined,
     },
   ];
 }
 
-function lostShot(incident: Incident, { part, atUs }: NoteEvent, t: Translate): Shot {
-  const params = { name: nameOf(incident, part, t), after: atUs - incident.action.atUs };
+/** One step for the scheduler and the controller manager, if both step down. */
+function lostShots(incident: Incident, notes: readonly NoteEvent[], t: Translate): readonly Shot[] {
+  const last = notes.toSorted((a, b) => a.atUs - b.atUs).at(-1);
+  if (last === undefined) return [];
+  const { part, atUs } = last;
+  const params = { name: nameOf(incident, part, t), n: notes.length, after: atUs - incident.action.atUs };
   const health = new Health(incident.trace, atUs);
   const isStoreDown =
     health.reaches(part) &&
     (incident.role === 'etcd' || health.outages([]).some(({ need }) => need === 'store'));
-  const renewal: Trail = {
-    card: cardOf(part),
-    verb: t('replay.fault.renew'),
-    isInbound: true,
-    fails: !isStoreDown,
-  };
-  return {
-    ...caption('lease-lost', 'lease-lost', params),
-    atUs,
-    chapter: 'detection',
-    picture: {
-      trails: isStoreDown
-        ? [renewal, { card: 'etcd', verb: t('replay.fault.store'), fails: true }]
-        : [renewal],
-      marks: new Map([[part, { text: t('replay.fault.lease-lost.label'), tone: 'warning' }]]),
+  const renewals = notes.map(
+    (note): Trail => ({
+      card: cardOf(note.part),
+      part: note.part,
+      verb: t('replay.fault.renew'),
+      isInbound: true,
+      fails: !isStoreDown,
+    }),
+  );
+  const note = { text: t('replay.fault.notRenewed'), tone: 'warning' } as const;
+  return [
+    {
+      ...caption('lease-lost', 'lease-lost', params),
+      atUs,
+      chapter: 'detection',
+      picture: {
+        trails: isStoreDown
+          ? [...renewals, { card: 'etcd', verb: t('replay.fault.store'), fails: true }]
+          : renewals,
+        stored: { kind: 'Lease', name: '', note },
+      },
+      milestone: t('replay.fault.lease-lost.milestone', { name: shortNameOf(part), n: notes.length }),
+      wait: t('replay.fault.renewal.wait'),
     },
-    milestone: t('replay.fault.lease-lost.milestone', { name: shortNameOf(part) }),
-  };
+  ];
 }
 
 function wonShots(
@@ -191,11 +232,12 @@ function wonShots(
     atUs,
     chapter: 'takeover',
     milestone: t('replay.fault.leads', params),
+    wait: holder === '' ? undefined : t('replay.fault.lease.wait'),
   } as const;
   // The form shows a Lease that expires because its holder is down.
   if (holder === '' || holder === machine || partFaultOn(trace, atUs, `${component}/${holder}`) === null) {
     const trails = [
-      { card: cardOf(part), verb: t('replay.fault.acquire'), isInbound: true },
+      { card: cardOf(part), part, verb: t('replay.fault.acquire'), isInbound: true },
       { card: 'etcd', verb: t('replay.fault.store') },
     ];
     const note = { text: t('replay.fault.heldBy', params), tone: 'good' } as const;
@@ -217,10 +259,10 @@ function wonShots(
 function leaseShots(incident: Incident, t: Translate): readonly Shot[] {
   const { trace, action, role, parts, endUs } = incident;
   const notes = trace.notes.filter((note) => note.code.startsWith('leader.') && isWithin(incident, note));
-  const lost = notes.find(({ code }) => code === 'leader.lost');
-  const won = (['scheduler', 'controllers'] as const).flatMap(
-    (own) => notes.find(({ code, part }) => code === 'leader.won' && roleOf(part) === own) ?? [],
-  );
+  const firstOfEach = (wanted: string) =>
+    (['controllers', 'scheduler'] as const).flatMap(
+      (own) => notes.find(({ code, part }) => code === wanted && roleOf(part) === own) ?? [],
+    );
   const [[part = ''], atUs] = [parts, Math.min(endUs, action.atUs + LOG_IN_US)];
   const health = new Health(trace, atUs);
   const isStandby =
@@ -238,8 +280,8 @@ function leaseShots(incident: Incident, t: Translate): readonly Shot[] {
       },
     ];
   return [
-    ...(lost ? [lostShot(incident, lost, t)] : []),
-    ...won.flatMap((note) => wonShots(incident, note, t)),
+    ...lostShots(incident, firstOfEach('leader.lost'), t),
+    ...firstOfEach('leader.won').flatMap((note) => wonShots(incident, note, t)),
   ];
 }
 

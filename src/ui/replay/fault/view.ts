@@ -1,9 +1,11 @@
 /** What one picture of a fault's story shows. */
+import type { FaultEnds } from '../../../protocol/fault.ts';
+import type { PartId } from '../../../protocol/ids.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Direction } from '../../narration/direction.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
-import type { Outage } from './health.ts';
+import type { Need, Outage } from './health.ts';
 import type { Focus } from './incident.ts';
 import type { Named } from './texts.ts';
 
@@ -14,6 +16,8 @@ export const NETWORK = 'network';
 export interface Trail {
   readonly card: string;
   readonly verb: string;
+  /** The replica or daemon within the card. By default, the leader or the kubelet. */
+  readonly part?: PartId;
   /** It runs toward kube-apiserver. */
   readonly isInbound?: boolean;
   readonly fails?: boolean;
@@ -30,13 +34,40 @@ export interface Stored {
 export interface Milestone {
   readonly afterInUs: number;
   readonly text: string;
+  /** Names the wait that ends here. */
+  readonly wait?: string | undefined;
+}
+
+export interface Timeline {
+  /** Those that the story has reached. */
+  readonly milestones: readonly Milestone[];
+  readonly totalInUs: number;
+}
+
+/** An amount under the fault, beside the usual one. */
+export interface Meter {
+  readonly title: string;
+  readonly usual: readonly [amount: number, text: string];
+  readonly now: readonly [amount: number, text: string];
+  readonly max?: number;
 }
 
 export interface View {
   /** By part, or by the key of a node or a Pod. They replace the states that these have. */
   readonly marks?: ReadonlyMap<string, Note>;
+  readonly link?: FaultEnds | undefined;
   readonly linkNote?: Note | undefined;
   readonly trails?: readonly Trail[];
+  /** The kube-apiserver that the trails pass. By default, the one that their sender is connected to. */
+  readonly server?: PartId;
+  /** The replica that the first trail's sender was connected to before. */
+  readonly abandoned?: PartId;
+  /** The limit that a controller has waited for. */
+  readonly countdown?: { readonly seconds: number; readonly label: string } | undefined;
+  /** How many Pods the kubelet has refused to admit. */
+  readonly rejected?: number;
+  /** What would become of a new object that needs this. */
+  readonly trial?: { readonly need: Need; readonly fails: boolean };
   /** A node that must be drawn, even on a phone. */
   readonly sender?: string;
   readonly stored?: Stored | undefined;
@@ -44,7 +75,8 @@ export interface View {
   readonly outages?: readonly Outage[];
   /** With a verdict, so does every component. */
   readonly verdict?: Note;
-  readonly milestones?: readonly Milestone[];
+  readonly timeline?: Timeline | undefined;
+  readonly meters?: readonly Meter[];
 }
 
 export interface Scene extends View, Focus {
@@ -59,6 +91,14 @@ export interface Shot {
   readonly what: Text;
   readonly why: Text;
   readonly picture: View | Direction;
-  /** Its entry on the closing picture's timeline. */
+  /** What stays in the later pictures. */
+  readonly keeps?: View;
+  /** Its entry on the timeline. */
   readonly milestone?: string;
+  readonly wait?: string | undefined;
+  /** The picture is taken this much later, so that it has the writes that follow at once. */
+  readonly settleInUs?: number | undefined;
 }
+
+export const shotAbout = (shots: readonly Shot[], name: Named<'what'>): Shot | undefined =>
+  shots.find(({ what }) => what.code === `replay.fault.${name}.what`);

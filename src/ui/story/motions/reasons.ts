@@ -43,7 +43,7 @@ function sharedReasonOf(writes: readonly Write[]): Reason | undefined {
   return reasons.every(isSame) ? last : undefined;
 }
 
-export function withControllerReason(motion: Motion): Motion {
+function withControllerReason(motion: Motion): Motion {
   const [first] = motion.writes;
   const reason = first && placeOf(first.request.from) === 'controllers' && sharedReasonOf(motion.writes);
   if (!reason) return motion;

@@ -1,16 +1,12 @@
 /** Time passes until a deadline. */
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import type { NoteEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { showTimeStrip } from '../../narration/direction.ts';
-import { fieldOf, fieldText } from '../../cluster-model/objects/object-field.ts';
 import type { Countdown } from '../../shapes/poses/pose.ts';
-import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { caption } from '../texts.ts';
-import { leaseKeyOf } from '../../cluster-model/history/node-history.ts';
-import { exitCodeOf, plain, SIGKILL_EXIT_CODE } from '../poses/fields.ts';
+import { exitCodeOf, SIGKILL_EXIT_CODE } from '../poses/fields.ts';
 import { nameOf } from '../poses/names.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
 import { accountOf, keysOf } from './sender.ts';
@@ -20,7 +16,6 @@ import '../../cluster-model/texts.ts';
 const SECOND_IN_US = 1_000_000;
 /** A shorter wait is not worth a step. */
 const NOTICEABLE_IN_US = 3 * SECOND_IN_US;
-const AFTER_FAULT_IN_US = 1000;
 
 const secondsBetween = (fromUs: number, toUs: number): number => Math.round((toUs - fromUs) / SECOND_IN_US);
 
@@ -68,37 +63,6 @@ function shutdown(mark: Write, removal: Write): Motion {
   };
 }
 
-/** A node's heartbeat is the renewal of its Lease. */
-function leaseOf(node: string, cluster: Snapshot, t: Translate): Pick<Shot, 'sources' | 'fields'> {
-  const key = leaseKeyOf(node);
-  const lease = cluster.get(key);
-  const field = lease && plain('renewTime', fieldText(t, fieldOf(lease, 'spec.renewTime').value, cluster.us));
-  return field
-    ? {
-        sources: [key],
-        fields: new Map([[key, [field]]]),
-      }
-    : {};
-}
-
-function heartbeatWait(faultUs: number, { key, object, request: { atUs } }: Write): Motion {
-  const name = nameOf(object);
-  return {
-    atUs,
-    writes: [],
-    show({ trace }) {
-      const renewal = trace.objectHistory(leaseKeyOf(name)).findLast((one) => one.atUs < atUs);
-      const seconds = Math.floor((atUs - (renewal?.atUs ?? faultUs)) / SECOND_IN_US);
-      return {
-        chapter: 'wait',
-        ...caption('heartbeat', 'heartbeat', { seconds, name }),
-        subjects: [key],
-        picture: showTimeStrip(key, key),
-      };
-    },
-  };
-}
-
 function tolerationWait({ key, object, event }: Write, evictions: readonly Write[], end: Write): Motion {
   const seconds = secondsBetween(event.atUs, end.request.atUs);
   return {
@@ -114,11 +78,7 @@ function tolerationWait({ key, object, event }: Write, evictions: readonly Write
 }
 
 /** The wait that ends with one of `writes`, if there is one. `all` are the writes of the story. */
-export function waitBefore(
-  writes: readonly Write[],
-  all: readonly Write[],
-  action: NoteEvent,
-): Motion | undefined {
+export function waitBefore(writes: readonly Write[], all: readonly Write[]): Motion | undefined {
   const write = writes.at(-1) as Write;
   const { effect, key, object, request } = write;
   const earlier = (test: (one: Write) => boolean) =>
@@ -128,22 +88,9 @@ export function waitBefore(
     return mark && (writes.length === 1 || !isSystemObject(object)) ? shutdown(mark, write) : undefined;
   }
   if (accountOf(write) !== 'node-controller') return undefined;
-  if (effect === 'status' && action.code === 'root.fault') return heartbeatWait(action.atUs, write);
   const taint =
     effect === 'mark'
       ? earlier((one) => one.effect === 'update' && one.key === `nodes/${(object as Pod).spec.nodeName}`)
       : undefined;
   return taint && tolerationWait(taint, writes, write);
 }
-
-/** The kubelet of a node can no longer report. The step before it shows why. */
-export const nodeFault = ({ atUs }: NoteEvent, name: string): Motion => ({
-  atUs: atUs + AFTER_FAULT_IN_US,
-  writes: [],
-  show: (cluster, t) => ({
-    chapter: 'fault',
-    ...leaseOf(name, cluster, t),
-    ...caption('fault', 'fault', { name }),
-    subjects: [`nodes/${name}`],
-  }),
-});
