@@ -121,7 +121,7 @@ function explainer(
   hasFailingProbe: boolean,
   inputs: ReturnType<typeof firstInputsOf>,
 ): (group: Writes, reached: ReadonlySet<Write>) => readonly Motion[] {
-  const { trace, action, writes } = episode;
+  const { trace, writes } = episode;
   const ownPod = ownPodOf(writes);
   const followed = ownPod ?? writes.find(({ effect }) => effect === 'unschedulable') ?? freedPodOf(writes);
   const given = new Set<string>();

@@ -121,8 +121,13 @@ describe('a node’s Pods are drawn as they really are', () => {
   const cluster = open('standard+dns');
 
   test('they keep running behind a cut link, which is in every picture', () => {
+    perform(cluster(), 'kubectl expose deployment web --port=80');
     const action = perform(cluster(), 'cut kubelet/node-1 kube-apiserver');
-    check(cluster(), action, /^cut silence unknown deleted replaced twice.end$/, ['50 s', '300 s']);
+    check(cluster(), action, /^cut silence unknown deleted replaced twice.end$/, [
+      '50 s',
+      '300 s',
+      'Pod on node-1: left out',
+    ]);
     const { pictures } = storyOf(cluster(), action, en);
     for (const texts of pictures) {
       expect(texts).toEqual(expect.arrayContaining(['cut', 'running']));

@@ -7,7 +7,7 @@ import { type Incident, isOnNode } from './incident.ts';
 import { latencyOf } from './latency.ts';
 import { paramsOf } from './opening.ts';
 import { shownNodesOf } from './wires.ts';
-import { type Role, roleOf } from './roles.ts';
+import { cardOf, type Role, roleOf } from './roles.ts';
 import { caption, type Named } from './texts.ts';
 import { type Milestone, NETWORK, type Shot, shotAbout, type Stored, type Trail } from './view.ts';
 
@@ -140,28 +140,43 @@ function clockShot(incident: Incident, { us, node }: Impact, t: Translate): Shot
 /** A smaller rise is within the usual variation. */
 const NOTICEABLE_FACTOR = 1.3;
 
-function latencyCaption(incident: Incident): Pick<Shot, 'what' | 'why'> | undefined {
+/** The measured writes are Lease renewals, so the trails start at a component that renews one, if the fault has one. */
+function latencyShot(incident: Incident, { us, node }: Impact, t: Translate): Shot | undefined {
   const latency = latencyOf(incident);
   if (latency === undefined) return undefined;
-  if (latency.now > latency.usual * NOTICEABLE_FACTOR) return caption('latency', 'slower', { ...latency });
-  return incident.role === 'etcd' ? caption('majority', 'majority') : undefined;
+  const isSlow = latency.now > latency.usual * NOTICEABLE_FACTOR;
+  if (!isSlow && incident.role !== 'etcd') return undefined;
+  const part = incident.parts.find((one) => /^(?:kubelet|scheduler|controllers)$/.test(roleOf(one)));
+  const store = { card: 'etcd', verb: t('replay.fault.store'), isSlow: isSlow && part === undefined };
+  const write: Trail =
+    part === undefined
+      ? { card: 'client', verb: 'create', isInbound: true }
+      : { card: cardOf(part), part, verb: t('replay.fault.renew'), isInbound: true, isSlow };
+  const kind = part === undefined ? t('replay.fault.new', { kind: 'Pod' }) : 'Lease';
+  const stored = { kind, name: '', note: { text: t('replay.fault.store.done'), tone: 'good' } } as const;
+  return {
+    ...(isSlow ? caption('latency', 'slower', { ...latency }) : caption('majority', 'majority')),
+    atUs: us,
+    chapter: 'impact',
+    picture: { trails: [write, store], stored, sender: node },
+  };
 }
+
+const HARMLESS_SHOTS: Partial<Record<Harmless, typeof clockShot>> = { clock: clockShot, slower: latencyShot };
 
 /** Nothing in the trace shows it: the path is that of a request that nobody has sent. */
 export function trialShot(incident: Incident, impact: Impact, t: Translate): Shot {
   const { us, outage, outages, harmless, node } = impact;
-  const clock = !outage && harmless === 'clock' && clockShot(incident, impact, t);
-  if (clock) return clock;
+  const own = outage ? undefined : HARMLESS_SHOTS[harmless]?.(incident, impact, t);
+  if (own) return own;
   const usual = NEEDS[incident.role];
   const trial = { need: outage?.need ?? usual, fails: outage !== undefined };
   const { trails, stored } = pathOf(incident, impact, trial.need, trial.fails, t);
-  const measured = harmless === 'slower' ? latencyCaption(incident) : undefined;
-  const isSlow = harmless === 'slower' && measured?.what.code !== 'replay.fault.majority.what';
+  const isSlow = harmless === 'slower';
   return {
     ...(outage
       ? caption(`${outage.need}.fails`, `${outage.need}.fails`, { node })
-      : (measured ??
-        caption(`${usual}.works`, incident.fault.kind === 'restart' ? 'rebuilt' : harmless, { node }))),
+      : caption(`${usual}.works`, incident.fault.kind === 'restart' ? 'rebuilt' : harmless, { node })),
     keeps: outage ? { trial, stored } : {},
     atUs: us,
     chapter: 'impact',

@@ -11,7 +11,7 @@ import type { Meter } from './view.ts';
 
 const USUAL_IN_US = 20 * SECOND_IN_US;
 
-export interface Latency {
+interface Latency {
   readonly usual: number;
   readonly now: number;
 }
