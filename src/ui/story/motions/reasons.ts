@@ -32,7 +32,7 @@ export const captionOf = (reason: Reason): Pick<Shot, 'what' | 'why'> => ({
   why: { code: `${prefixOf(reason)}.why`, params: paramsOf(reason) },
 });
 
-export function withControllerReason(motion: Motion): Motion {
+function withControllerReason(motion: Motion): Motion {
   const [first] = motion.writes;
   const reason = first && placeOf(first.request.from) === 'controllers' && jointReasonOf(motion.writes);
   if (!reason) return motion;
