@@ -89,7 +89,7 @@ function scalingLayout(
 ): Layout | undefined {
   const { trace, scaledUs } = source;
   const action = trace.notes.find(({ code, atUs }) => code === 'root.action' && atUs === scaledUs);
-  const writes = action ? writesOf(trace, action, scaledUs + SETTLED_IN_US, []) : [];
+  const writes = action ? writesOf(trace, action, scaledUs + SETTLED_IN_US) : [];
   const own = writes.filter(({ key }) => key.startsWith(prefix));
   return motionLayout(source, writes, prefix === 'pods/' ? own[0] : own.at(-1), motionOf);
 }

@@ -29,7 +29,7 @@ import { SETTLE_IN_US, storyEndOf } from './story-end.ts';
 
 function episodeOf(trace: TraceWindow, action: NoteEvent): Episode {
   const untilUs = Math.min(storyEndOf(trace, action), trace.frontierUs);
-  return { trace, action, untilUs, writes: writesOf(trace, action, untilUs, []) };
+  return { trace, action, untilUs, writes: writesOf(trace, action, untilUs) };
 }
 
 /** The action has not had its effect, and no write says why: a component is down, or a finalizer stays. */

@@ -92,7 +92,7 @@ function replay(line: string): Replayed {
   harness.act({ kind: 'interrupt', session: 't1' }, startUs);
   harness.runTo(startUs + 1000);
   const action = perform(onPage, line, VERB_FILES);
-  const [steps, writes] = [actionStory(trace, action, en), writesOf(trace, action, trace.frontierUs, [])];
+  const [steps, writes] = [actionStory(trace, action, en), writesOf(trace, action, trace.frontierUs)];
   const command = typed().at(-1) as TerminalCommand;
   if (writes.length > 0) harness.runTo(trace.frontierUs + AFTERWARDS_IN_US);
   return { action, command, steps, writes };

@@ -28,7 +28,7 @@ function writesIn(trace: TraceWindow, { event, atUs, standUs }: StoryStep) {
   const action = trace.notes.findLast(
     (note) => note.atUs < standUs && /^root\.(?:action|fault)$/.test(note.code),
   );
-  const writes = action ? writesOf(trace, action, standUs, []) : [];
+  const writes = action ? writesOf(trace, action, standUs) : [];
   const own = trace.eventById(event);
   if (own?.kind !== 'object' || own.atUs < Math.floor(atUs)) return { writes, write: undefined };
   const isOwn = (write: Write) => write.event.id === event;

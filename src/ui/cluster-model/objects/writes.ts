@@ -124,7 +124,7 @@ function withoutNoise(writes: readonly Write[]): readonly Write[] {
 
 /**
  * Reads an action's writes as the trace grows. Probes and other periodic checks start chains of their own, so a write
- * also counts if the action has already touched its object or its owner. `affected` are the uids that a fault touches.
+ * also counts if the action has already touched its object or its owner.
  */
 export class WriteReader {
   readonly writes: Write[] = [];
@@ -133,16 +133,15 @@ export class WriteReader {
   readonly #trace: TraceWindow;
   readonly #action: TraceEvent;
   readonly #ownRoots: ReadonlySet<EventId | undefined>;
-  readonly #touched: Set<string | undefined>;
+  readonly #touched = new Set<string | undefined>();
   readonly #byRequest = new Map<EventId, Write>();
   readonly #index = indexOf([]);
   #readUs: number;
 
-  constructor(trace: TraceWindow, action: TraceEvent, affected: readonly (string | undefined)[]) {
+  constructor(trace: TraceWindow, action: TraceEvent) {
     this.#trace = trace;
     this.#action = action;
     this.#ownRoots = new Set([action, ...notesOfCommand(trace, action.id, 'editor')].map(({ id }) => id));
-    this.#touched = new Set(affected);
     this.#readUs = action.atUs - 1;
   }
 
@@ -200,13 +199,8 @@ export class WriteReader {
 }
 
 /** The writes that a story shows. */
-export function writesOf(
-  trace: TraceWindow,
-  action: TraceEvent,
-  untilUs: number,
-  affected: readonly (string | undefined)[],
-): readonly Write[] {
-  const reader = new WriteReader(trace, action, affected);
+export function writesOf(trace: TraceWindow, action: TraceEvent, untilUs: number): readonly Write[] {
+  const reader = new WriteReader(trace, action);
   reader.readTo(untilUs);
   return withoutNoise(withoutRecoveries(reader.writes));
 }

@@ -36,7 +36,7 @@ function searchOf(trace: TraceWindow, action: NoteEvent): Search {
   const start = notesOfCommand(trace, action.id, 'editor').at(-1) ?? action;
   const known = byAction.get(action.id);
   if (known?.cuts === trace.cuts && known.start.id === start.id) return known;
-  const reader = new WriteReader(trace, action, []);
+  const reader = new WriteReader(trace, action);
   const search = { cuts: trace.cuts, start, reader, checkedUs: start.atUs - 1 };
   byAction.set(action.id, search);
   return search;

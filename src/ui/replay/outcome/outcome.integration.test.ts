@@ -280,7 +280,7 @@ test.each(CASES.map((one) => [one[0], one] as const))(
 /** The Outcome of a story that lasts until now. */
 function outcomeUntilNow(action: NoteEvent): DrawnStep {
   const untilUs = trace.frontierUs;
-  const episode = { trace, action, untilUs, writes: writesOf(trace, action, untilUs, []) };
+  const episode = { trace, action, untilUs, writes: writesOf(trace, action, untilUs) };
   return outcomeStep(episode, undefined, actionStory(trace, action, en)[0] as DrawnStep, en);
 }
 
