@@ -63,7 +63,12 @@ test.each(SAMPLES)('the form %s matches the pin of %s, up to the step %s', async
 });
 
 test('each form is in a sample above, or in a pin that the quick replays compare', () => {
-  const replayed = [...QUICK_CASES.map((name) => `replays/${name}`), 'forms/usage']
+  const replayed = [
+    ...QUICK_CASES.map((name) => `replays/${name}`),
+    'forms/usage',
+    'forms/autoscaler',
+    'forms/balancer',
+  ]
     .flatMap((name) => [...readPin(name).matchAll(/^#form <group (\S+)/gm)])
     .map(([, subject = '']) => subject.split(':')[0]);
   const covered = new Set<string | undefined>([...replayed, ...SAMPLES.map(([form]) => form)]);

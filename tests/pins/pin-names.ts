@@ -21,6 +21,8 @@ export const expectedPins = (): readonly string[] =>
     ...Object.keys(SCENE_EXAMPLES).map((name) => `pod-paths/${name}`),
     ...[...ARCHITECTURE_LAYERS, 'tour'].map((name) => `architecture/${name}`),
     'forms/usage',
+    'forms/autoscaler',
+    'forms/balancer',
     'live/playground',
   ].sort();
 

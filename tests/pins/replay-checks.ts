@@ -37,6 +37,13 @@ const drawsSubjects =
     ).toMatch(pattern);
   };
 
+/** For a form that no replay shows. */
+function pinForm(played: PlayedCase, name: 'usage' | 'autoscaler' | 'balancer', subject: string): void {
+  const run = { ...played, us: played.trace.frontierUs };
+  const outline = outlineOf(stillFrameOf(run, showForm(name, subject), PINNED.area, PINNED.t));
+  expectPin(`forms/${name}`, pinOf([{ title: `${name}:${subject}`, notes: [], outline }]));
+}
+
 /** Further claims about single cases. They hold whatever is written to the pins. */
 const CLAIMS: Readonly<Partial<Record<CaseName, Claim>>> = {
   'crash-loop': drawsSubjects(/^time:pods\//),
@@ -45,7 +52,8 @@ const CLAIMS: Readonly<Partial<Record<CaseName, Claim>>> = {
   'init-container': drawsSubjects(/^pod:/),
   policy: drawsSubjects(/^policy:/),
   leader: drawsSubjects(/^leader:kube-scheduler$/),
-  balancer(steps) {
+  balancer(steps, played) {
+    pinForm(played, 'balancer', 'kube-apiserver');
     expect(steps.map(({ what }) => what.code)).toContain('replay.fault.balanced.what');
   },
   refused(steps) {
@@ -54,10 +62,8 @@ const CLAIMS: Readonly<Partial<Record<CaseName, Claim>>> = {
   create: drawsSubjects(/^$/),
   autoscale(steps, played) {
     expect(steps.map(({ what }) => what.code)).toContain('reason.usage.hold.what');
-    // No lesson or replay has this form, and this is the only case with metrics.
-    const run = { ...played, us: played.trace.frontierUs };
-    const outline = outlineOf(stillFrameOf(run, showForm('usage', 'nodes'), PINNED.area, PINNED.t));
-    expectPin('forms/usage', pinOf([{ title: 'usage:nodes', notes: [], outline }]));
+    pinForm(played, 'usage', 'nodes');
+    pinForm(played, 'autoscaler', 'horizontalpodautoscalers.autoscaling/default/web');
   },
   // At rest beside the terminal, each of 12 apps and 8 nodes has its name.
   crowded(steps) {

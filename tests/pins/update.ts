@@ -41,7 +41,9 @@ const SNAPSHOTS: Readonly<Record<string, readonly string[]>> = {
 
 /** A test's title has the name of its pin. */
 const titleOf = (pin: string): string =>
-  pin === 'forms/usage' ? 'replays/autoscale' : pin.replace(/^transcripts\//, 'replays/');
+  /^forms\/(?:usage|autoscaler)$/.test(pin)
+    ? 'replays/autoscale'
+    : pin.replace(/^(?:transcripts|forms)\//, 'replays/');
 
 function runVitest(files: readonly string[], ...flags: readonly string[]): void {
   // Without file names, vitest would run every file.

@@ -68,7 +68,11 @@ function Content({
         </div>
         <p className={css.outcome} aria-live="polite" data-tone={note?.tone}>
           {note?.text ??
-            t(matchMedia('(pointer: coarse)').matches ? 'hands.holdToPreview' : 'hands.pointToPreview')}
+            t(
+              globalThis.matchMedia?.('(pointer: coarse)').matches
+                ? 'hands.holdToPreview'
+                : 'hands.pointToPreview',
+            )}
         </p>
         <Radix.Arrow className={css.arrow} width={16} height={9} />
       </Radix.Content>

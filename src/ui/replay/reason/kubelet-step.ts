@@ -25,6 +25,7 @@ import { cueOf, type Drawing } from '../../shapes/sketch.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { blockLook, openPodShape } from '../../shapes/things/pod.ts';
 import { viewOf } from '../../story/motions/reasons.ts';
+import { prefixOf } from '../../story/poses/reason.ts';
 import { type DrawnStep, isStageStep } from '../../story/stage-step.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { clusterAt, drawPlaces } from '../parts/places.ts';
@@ -114,7 +115,7 @@ const drawingOf =
     const verb =
       rule === 'probe'
         ? elide(String(request), isNarrow ? 12 : 18)
-        : t(`reason.${rule === 'mount' ? 'mount' : 'containers'}.verb`);
+        : t.say({ code: `${prefixOf(reason)}.verb` });
     const [there, back] = [x - half, x + half * (isNarrow ? 1.4 : 0.8)];
     sketch.trail('try', [point(there, top), point(there, target.y)], {
       verb,

@@ -87,6 +87,14 @@ export const paramsOf = ({
 /** Of the rule's texts. Some rules have variants. */
 export function prefixOf({ rule, params, wanted, saw }: Reason): string {
   if (rule === 'probe') return `reason.probe.${params?.['probe']}`;
+  // A container that has run has an exit code.
+  if (
+    rule === 'containers' &&
+    typeof saw !== 'number' &&
+    !/^CrashLoop/.test(saw.first[0]?.name ?? '') &&
+    !saw.first[0]?.value
+  )
+    return 'reason.containers.waiting';
   const hasSurplus = (rule === 'ordinals' || rule === 'pods') && countOf(saw) >= countOf(wanted);
   return `reason.${rule}${hasSurplus ? '.surplus' : ''}`;
 }

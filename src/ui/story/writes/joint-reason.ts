@@ -4,7 +4,7 @@ import { jsonEqual } from '../../../kube/json/value.ts';
 import { countOf, type Entries, isListReason, type Reason } from '../../../protocol/reason.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 
-/** The Reasons of several objects add up to one of the same rule. */
+/** The Reasons of several objects add up to one of the same rule, which has no subject and so no app's colour. */
 const ADDITIVE: ReadonlySet<Reason['rule']> = new Set([
   'pods',
   'replicas',
@@ -54,5 +54,5 @@ export function jointReasonOf(writes: readonly Write[]): Reason | undefined {
   const latest = groups.flatMap((group) => group.slice(-1));
   if (!groups.every(isSettled) || latest.length > SUBJECTS_MAX) return undefined;
   if (latest.length === 1) return latest[0];
-  return ADDITIVE.has(first.rule) ? sumOf(first, latest) : undefined;
+  return ADDITIVE.has(first.rule) ? sumOf({ ...first, subject: '' }, latest) : undefined;
 }
