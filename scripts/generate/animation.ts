@@ -42,7 +42,8 @@ export async function recordAnimation(harness: PageHarness, locale: Locale, path
     );
     const stepCount = await page.evaluate(() => {
       window.__orrery.playhead.pause();
-      return window.__orrery.storySteps.length;
+      // The last step only ends the replay.
+      return window.__orrery.storySteps.length - 1;
     });
     for (let step = 0; step < stepCount; step += 1)
       for (let frame = 1; frame <= FRAMES_PER_STEP; frame += 1) {
