@@ -139,7 +139,7 @@ const EXAMPLES: readonly Example[] = [
   { line: 'kubectl delete pod quick slow', steps: 'mark stopped killed stopped', shows: {} },
   {
     line: 'helm install hooked ./hooked',
-    steps: 'helm-render-manifest create finish create helm.status create create bind containers fail',
+    steps: 'helm-render-manifest create finish create helm.status create create bind containers.waiting fail',
     shows: {},
   },
   {
