@@ -91,7 +91,7 @@ export function prefixOf({ rule, params, wanted, saw }: Reason): string {
   if (
     rule === 'containers' &&
     typeof saw !== 'number' &&
-    !/^CrashLoop/.test(saw.first[0]?.name ?? '') &&
+    saw.first[0]?.name !== 'CrashLoopBackOff' &&
     !saw.first[0]?.value
   )
     return 'reason.containers.waiting';
