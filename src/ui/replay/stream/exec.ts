@@ -11,7 +11,7 @@ import { spanOf } from '../../shapes/timing.ts';
 import type { Shot } from '../parts/shot.ts';
 import type { Terminal } from '../parts/terminal.ts';
 import { caption, type Named } from '../parts/texts.ts';
-import { isBeyondModel, terminalBox, terminalOf } from './output.ts';
+import { isBeyondModel, staysOpen, terminalBox, terminalOf } from './output.ts';
 import { legsOf } from './path.ts';
 import { fittedName, lettersIn } from './pieces.ts';
 import { kubeletOf, podAt, podRecordOf, runtimeOf } from './relay.ts';
@@ -193,6 +193,15 @@ function containerBox(session: Session, sketch: Sketch, width: number): Box {
     ),
     isShown &&
       row({}, SPACER, code(elide(argv.join(' '), lettersIn(room, scale.label)), scale.label, GROUND)),
+    processes.length > 1 &&
+      !isNarrow &&
+      centred(
+        {
+          padding: 2,
+          paint: surface('none', { stroke: GROUND, strokeWidth: 1.2, radius: 8, isDashed: true }),
+        },
+        clipped(t('replay.stream.shared'), scale.label, room - 8, GROUND),
+      ),
   );
 }
 
@@ -206,14 +215,20 @@ function captionOf(session: Session): readonly [Named<'what'>, Named<'why'>] {
   return [`stream.${use}`, or(use === 'copyIn' || use === 'copyOut' ? 'stream.copy' : `stream.${use}`)];
 }
 
-function verbsOf({ use, outcome, t }: Session, isStart: boolean): readonly (string | false)[] {
-  const reply = outcome === 'failed' ? t('replay.stream.error') : 'stdout';
+function replyOf({ outcome, exitCode, exchange, prompt, t }: Session): string {
+  if (outcome === 'failed') return t('replay.stream.error');
+  const isSilent = exchange.output.length === 0 && prompt === '' && !exchange.isFollowed;
+  return exitCode === '' && !isSilent ? 'stdout' : t('replay.stream.result');
+}
+
+function verbsOf(session: Session, isStart: boolean): readonly (string | false)[] {
+  const [{ use, outcome, t }, reply] = [session, replyOf(session)];
   if (use === 'attach') return ['attach', false, reply];
   if (use === 'copyIn')
     return [t('replay.stream.files'), t('replay.stream.unpack'), outcome === 'failed' && reply];
   if (use === 'copyOut')
     return ['exec', t('replay.stream.pack'), outcome === 'failed' ? reply : t('replay.stream.files')];
-  return [use === 'typed' ? 'stdin' : 'exec', t('replay.stream.run'), !isStart && reply];
+  return [use === 'exec' ? 'exec' : 'stdin', t('replay.stream.run'), !isStart && reply];
 }
 
 function drawing(session: Session, terminal: Terminal, isStart: boolean): Shot['draw'] {
@@ -246,7 +261,8 @@ export function execShots(stream: Stream): readonly Shot[] {
   const session = sessionOf(stream);
   const { use, program, exitCode, prompt, runtime } = session;
   const own = terminalOf(exchange, command, t, colour);
-  const terminal = prompt === '' ? own : { ...own, lines: [...own.lines, { text: `${prompt} _`, colour }] };
+  const terminal =
+    prompt === '' ? own : staysOpen({ ...own, lines: [...own.lines, { text: `${prompt} _`, colour }] });
   const params = { program, runtime, code: exitCode };
   const [what, why] = captionOf(session);
   const last = {

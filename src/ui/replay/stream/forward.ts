@@ -20,7 +20,7 @@ import { answeredAtUs, type Picture, type Shot } from '../parts/shot.ts';
 import { clientPanel } from '../parts/terminal.ts';
 import { caption } from '../parts/texts.ts';
 import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
-import { terminalBox, terminalOf } from './output.ts';
+import { staysOpen, terminalBox, terminalOf } from './output.ts';
 import { legsOf, type Path } from './path.ts';
 import { podBox, SECONDARY, type ShownRecord, unusedBox } from './pieces.ts';
 import {
@@ -141,10 +141,17 @@ export function forwardShots(stream: Stream): readonly Shot[] {
         : caption('stream.forward', why, { local, remote })),
       subjects: [stream.key],
       draw: (sketch) =>
-        drawTunnel(sketch, stream, t, forward, terminalBox(terminal, sketch, roomsOf(sketch)), {
-          ...legsOf(t('replay.stream.tunnel'), false, local !== '' && t('replay.stream.replies')),
-          localPort: local,
-        }),
+        drawTunnel(
+          sketch,
+          stream,
+          t,
+          forward,
+          terminalBox(local === '' ? terminal : staysOpen(terminal), sketch, roomsOf(sketch)),
+          {
+            ...legsOf(t('replay.stream.tunnel'), false, local !== '' && t('replay.stream.replies')),
+            localPort: local,
+          },
+        ),
     },
   ];
 }

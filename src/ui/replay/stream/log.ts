@@ -15,7 +15,7 @@ import type { OutputLine } from '../parts/output.ts';
 import { answeredAtUs, type Shot } from '../parts/shot.ts';
 import type { Terminal } from '../parts/terminal.ts';
 import { caption, type Named } from '../parts/texts.ts';
-import { terminalBox, terminalOf } from './output.ts';
+import { staysOpen, terminalBox, terminalOf } from './output.ts';
 import { legsOf } from './path.ts';
 import { podBox, SECONDARY, stationBox } from './pieces.ts';
 import { kubeletOf, podRecordOf, runtimeOf } from './relay.ts';
@@ -30,7 +30,8 @@ const TAIL_MAX = 10;
 const TIMESTAMP = /(?:- - )?\[?\d{2,4}[-/ ]\w{2,3}[-/ ]\d{2,4}[T: ]\d\d:[\d:.,]+(?:Z| \+\d{4}| UTC)?\]?/;
 
 function logTerminalOf({ exchange, command, t, colour, call }: Stream): Terminal {
-  const terminal = terminalOf(exchange, command, t, colour);
+  const own = terminalOf(exchange, command, t, colour);
+  const terminal = call.query.has('follow') && !command.exit ? staysOpen(own) : own;
   if (call.query.has('timestamps')) return terminal;
   const short = (line: OutputLine) =>
     line.colour && line.text.length > 40 ? { ...line, text: line.text.replace(TIMESTAMP, '…') } : line;

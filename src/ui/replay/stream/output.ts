@@ -1,6 +1,7 @@
 /** The terminal of a stream. What the Pod sent has the Pod's colour. */
-import type { Box } from '../../diagram/box.ts';
+import { type Box, row } from '../../diagram/box.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { noteBox } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { linesOf, type OutputLine } from '../parts/output.ts';
@@ -40,13 +41,20 @@ export function terminalOf(exchange: Exchange, command: Command, t: Translate, c
   };
 }
 
+/** A terminal whose command has not exited. */
+export interface StreamTerminal extends Terminal {
+  readonly isOpen?: boolean;
+}
+
+export const staysOpen = (terminal: Terminal): StreamTerminal => ({ ...terminal, isOpen: true });
+
 /** The simulator said that it cannot do this. */
 export const isBeyondModel = ({ output }: Exchange): boolean =>
-  output.some(({ text }) => text.includes('kube-orrery:'));
+  output.some(({ text }) => /kube-orrery:|\(Kube Orrery\b/.test(text));
 
 /** Beside the other places, long lines wrap. Columns would not survive that. */
 export function terminalBox(
-  terminal: Terminal,
+  terminal: StreamTerminal,
   sketch: Sketch,
   { client: width, clientHeight: height }: Rooms,
 ): Box {
@@ -54,5 +62,12 @@ export function terminalBox(
     ...line,
     isWrapped: !sketch.isNarrow && !/\S {2}/.test(line.text),
   }));
-  return terminalPanel({ ...terminal, lines }, sketch, { width, height, cue: 0.86 });
+  const open =
+    terminal.isOpen === true &&
+    !sketch.isNarrow &&
+    row(
+      { justify: 'end' },
+      noteBox({ text: terminal.t('replay.stream.open'), tone: 'good' }, sketch.scale.label),
+    );
+  return terminalPanel({ ...terminal, lines }, sketch, { width, height, cue: 0.86 }, open);
 }

@@ -96,7 +96,9 @@ export function smallRecord(
   const [colour, room, size] = [cluster.colourOf(object), width - 2 * (gap + 2), Math.max(13, label - 2)];
   const kind = word(object.kind, size, SECONDARY);
   const isInline = kind.width < room * 0.3;
-  const name = fittedName(object, isInline ? room - kind.width - 16 : room, label);
+  const free = isInline ? room - kind.width - 16 : room;
+  const nameSize = (object.metadata.name ?? '').length <= lettersIn(free, label) ? label : 13;
+  const name = fittedName(object, free, nameSize);
   const start = clipped(field, size, room, SECONDARY);
   return column(
     {
@@ -105,7 +107,7 @@ export function smallRecord(
       padding: [gap, gap + 2],
       gap: 2,
     },
-    (isInline ? row : column)({ gap: isInline ? 5 : 0 }, kind, recordName({ name, colour }, label)),
+    (isInline ? row : column)({ gap: isInline ? 5 : 0 }, kind, recordName({ name, colour }, nameSize)),
     row(
       {},
       start,

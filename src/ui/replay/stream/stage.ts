@@ -10,8 +10,9 @@ import { centreOf, point } from '../../diagram/geometry.ts';
 import { outcomeMark } from '../../forms/parts/marks.ts';
 import { apiserverPanel, etcdPanel, FLOOR, panel, standsFor } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { word } from '../../shapes/basics.ts';
-import type { Sketch } from '../../shapes/sketch.ts';
+import { TONES, word } from '../../shapes/basics.ts';
+import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
+import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { foldedBox, isDown, nodeLine, nodeNamesOf } from '../parts/places.ts';
@@ -135,12 +136,23 @@ function etcdBox({ cluster, records = [], absent, rooms }: Stage, { scale, isNar
   );
 }
 
+const isWide = ({ plane }: Rooms): boolean => plane > 440;
+
+/** Below the lane, for the names of the gates. */
+const namesRoomOf = ({ rooms }: Stage): Child => isWide(rooms) && row({ height: 8 });
+
 const PLANE: BoxOptions = { id: 'plane', paint: FLOOR, padding: 6 };
 
 function foldedControllers({ cluster, rooms }: Stage): Box {
-  const box = (id: 'controllers' | 'scheduler', name: string) =>
-    folded(id, rooms.plane > 440 ? name : '', isDown(cluster, name), { justify: 'centre' });
-  return row({ gap: 6 }, box('controllers', 'kube-controller-manager'), box('scheduler', 'kube-scheduler'));
+  const box = (id: 'controllers' | 'scheduler', name: string, shown: string) =>
+    folded(id, shown, isDown(cluster, name), { justify: 'centre' });
+  const [manager, scheduler] = ['kube-controller-manager', 'kube-scheduler'];
+  const short = rooms.plane > 225 ? 'controller-manager' : '';
+  return row(
+    { gap: 6 },
+    box('controllers', manager, isWide(rooms) ? manager : short),
+    box('scheduler', scheduler, isWide(rooms) ? scheduler : ''),
+  );
 }
 
 function planeBox(stage: Stage, sketch: Sketch): Box {
@@ -151,7 +163,7 @@ function planeBox(stage: Stage, sketch: Sketch): Box {
       { ...PLANE, width: stage.rooms.plane },
       stage.etcd ?? etcdBox(stage, sketch),
       rise,
-      apiserverPanel(scale, {}, laneBox([], sketch, { id: 'lane' })),
+      apiserverPanel(scale, {}, laneBox([], sketch, { id: 'lane' }), namesRoomOf(stage)),
       row({ height: 10 }),
       foldedControllers(stage),
     );
@@ -218,16 +230,25 @@ function nodeBox(stage: Stage, sketch: Sketch): Box {
     { ...content, grow: 1 },
     row({ height: scale.subject * (path.inner ? 1.6 : 1.1) }),
     row({}, lane, row({ width: scale.subject * 3.6 })),
+    namesRoomOf(stage),
   );
   const others = stage.above ? row({ height: FOLDED_HEIGHT }) : foldedNodes(stage);
   return column({}, stage.above, open, row({ height: 10 }), others, row({ height: 6 }));
 }
 
-function stopsOf(
-  { through, stations, reached = stations.length, path }: Stage,
-  sketch: Sketch,
-  lane: number,
-): readonly Stop[] {
+/** A wide kube-apiserver has room to name its gates. */
+function namedGates(count: 2 | 3, { t }: Stage, sketch: Sketch, lane: number): readonly Stop[] {
+  const { label, subject } = sketch.scale;
+  return GATES.slice(0, count).map((gate, i) => {
+    const at = point(sketch.rectOf('lane').x + subject * (3 + i * 6), lane);
+    const name = word(t(`scene.gate.${gate}`), Math.max(13, label - 1), TONES.good);
+    sketch.label(`name:${gate}`, name, point(at.x, lane + label), ANCHORS.top);
+    return { id: `stop:${gate}`, box: gateBox(gate, 'good', label - 2), at };
+  });
+}
+
+function stopsOf(stage: Stage, sketch: Sketch, lane: number): readonly Stop[] {
+  const { through, stations, reached = stations.length, path, rooms } = stage;
   const { scale, isNarrow } = sketch;
   const onLane = (id: string) => {
     const { x, y } = centreOf(sketch.rectOf(id));
@@ -239,10 +260,12 @@ function stopsOf(
     at: centreOf(sketch.rectOf(`place:${station.id}`)),
   });
   for (const { id, box, at } of stations.slice(reached).map(stopOf)) sketch.label(id, box, at);
+  const gates = (count: 2 | 3) =>
+    isWide(rooms) && !isNarrow
+      ? namedGates(count, stage, sketch, lane)
+      : [{ id: 'gates', box: passedGates(count, scale), at: onLane('lane') }];
   return [
-    ...(typeof through === 'number'
-      ? [{ id: 'gates', box: passedGates(through, scale), at: onLane('lane') }]
-      : through.map(stopOf)),
+    ...(typeof through === 'number' ? gates(through) : through.map(stopOf)),
     ...stations.slice(0, reached).map(stopOf),
     ...(path.fails && path.target === undefined
       ? [{ id: 'dead-end', box: outcomeMark(false, scale.subject * 1.3), at: onLane('outlet') }]

@@ -127,8 +127,9 @@ function queriesBox(scene: Scene): Box {
   const current = queries.findIndex((one) => one === connection);
   const lines = queries.map((query, i) => {
     const [answer, isLast] = [dnsAnswerOf(reading.trace, query), i === queries.length - 1];
-    const name = elide(query.first.label.replace(/\.$/, ''), isNarrow && !isLast ? 28 : 38);
-    const size = queries.length === 1 ? scale.subject : scale.label;
+    const whole = query.first.label.replace(/\.$/, '');
+    const name = elide(whole, isNarrow ? (isLast ? 38 : 28) : isLast ? 56 : 38);
+    const size = queries.length === 1 && name.length <= 38 ? scale.subject : scale.label;
     return (isLast ? column : row)(
       { gap: scale.gap, align: 'start' },
       station(scene, `query:${i}`, code(name, size), Number(i <= current)),
