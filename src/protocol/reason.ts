@@ -57,6 +57,8 @@ export type ListRule =
   | 'conditions'
   | 'taint'
   | 'abandoned'
+  | 'generated'
+  | 'address'
   | 'containers'
   | 'mount';
 

@@ -2,9 +2,13 @@
 import type { ContainerStatus, PodStatus, Probe } from '../../../kube/types/pod.ts';
 import type { Entry, Reason } from '../../../protocol/reason.ts';
 import { amountReason, entriesOf, listReason } from '../../client-go/reasons.ts';
+import { statusCodeOf } from '../../os/net/prober.ts';
 import type { PodWorker, ProbeState } from './types.ts';
 
 const isStarting = (reason = ''): boolean => /^(?:ContainerCreating|PodInitializing)$/.test(reason);
+
+const hasRun = ({ state, lastState }: ContainerStatus): boolean =>
+  state?.terminated !== undefined || lastState?.terminated !== undefined;
 
 function stateEntry({ name: container, state: { waiting, terminated } = {} }: ContainerStatus): Entry {
   if (terminated) {
@@ -26,7 +30,13 @@ export function containersReason({ key }: PodWorker, status: PodStatus): Reason 
     `pods/${key}`,
     entriesOf(shown, ({ image = '' }) => ({ name: image })),
     entriesOf(shown, stateEntry),
-    failing && { params: { container: failing.name, message: terminated?.message ?? '' } },
+    failing && {
+      params: {
+        container: failing.name,
+        message: terminated?.message ?? '',
+        stage: hasRun(failing) ? 'run' : 'create',
+      },
+    },
   );
 }
 
@@ -46,6 +56,6 @@ export function probeReason(
         ? 'exec'
         : 'gRPC';
   return amountReason('probe', `pods/${key}`, failureThreshold, run, {
-    params: { probe: kind, container, request, message },
+    params: { probe: kind, container, request, message, statusCode: statusCodeOf(message) },
   });
 }

@@ -6,6 +6,12 @@ import type { CriTarget, ProbeResult } from '../../wires/cri.ts';
 import type { WebRequest, WebResponse } from '../../wires/web.ts';
 import { headerOf } from '../http-servers/types.ts';
 
+const BAD_STATUS = 'HTTP probe failed with statuscode: ';
+
+/** Empty unless an HTTP probe failed because of its response's status. */
+export const statusCodeOf = (output: string): string =>
+  output.startsWith(BAD_STATUS) ? output.slice(BAD_STATUS.length) : '';
+
 export type NetworkTarget = Exclude<CriTarget, { by: 'exec' }>;
 type HttpTarget = Extract<CriTarget, { by: 'http' }>;
 
@@ -91,7 +97,7 @@ function judgeResponse(
     return { ok: true, output, isWarning: true };
   }
   if (target.isHook) return SUCCESS;
-  if (code < 200 || code >= 400) return failure(`HTTP probe failed with statuscode: ${code}`);
+  if (code < 200 || code >= 400) return failure(`${BAD_STATUS}${code}`);
   if (code < 300) return SUCCESS;
   return { ok: true, output: `Probe terminated redirects, Response body: ${body}`, isWarning: true };
 }

@@ -8,30 +8,18 @@ import { elide, wrapText } from '../../diagram/measure-text.ts';
 import { nodePanel, panel, titleRow } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
-import {
-  centred,
-  code,
-  INK,
-  inkOf,
-  QUIET,
-  type Scale,
-  surface,
-  tint,
-  TONES,
-  word,
-} from '../../shapes/basics.ts';
+import { centred, code, INK, inkOf, type Scale, surface, tint, TONES, word } from '../../shapes/basics.ts';
 import { reasonBox } from '../../shapes/control-plane/reason.ts';
 import { cueOf, type Drawing } from '../../shapes/sketch.ts';
-import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { blockLook, openPodShape } from '../../shapes/things/pod.ts';
 import { viewOf } from '../../story/motions/reasons.ts';
 import { prefixOf } from '../../story/poses/reason.ts';
 import { type DrawnStep, isStageStep } from '../../story/stage-step.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { clusterAt, drawPlaces } from '../parts/places.ts';
+import { clusterAt } from '../parts/places.ts';
+import { addOnDrawing } from './add-on.ts';
+import { drawOnNode, reasonWidthOf } from './on-node.ts';
 
-/** The folded client and control plane, with their gaps. */
-const FOLDED_WIDTH = { roomy: 350, low: 250 } as const;
 const DRAWING_IN_SECONDS = 3;
 
 /** The kubelet's own words. */
@@ -74,12 +62,10 @@ function podBox(
 const drawingOf =
   (reason: Reason, pod: Pod, cluster: Snapshot, t: Translate): Drawing =>
   (sketch) => {
-    const { scale, area, isNarrow } = sketch;
+    const { scale, isNarrow } = sketch;
     const { rule, params: { message = '', request = '' } = {} } = reason;
-    const isRoomy = area.width >= 1000;
-    const width =
-      (isNarrow ? area.width : area.width - FOLDED_WIDTH[isRoomy ? 'roomy' : 'low']) - 4 * scale.padding - 4;
-    const view = viewOf(reason, cluster, t);
+    const width = reasonWidthOf(sketch);
+    const view = viewOf({ reason }, cluster, t);
     const node = pod.spec.nodeName ?? '';
     const kubelet = panel(
       { id: 'kubelet', grow: 1 },
@@ -96,16 +82,7 @@ const drawingOf =
       row({ height: scale.label + 34 }),
       podBox(reason, pod, view.colour, scale, isNarrow),
     );
-    const client = row(
-      {
-        id: 'client',
-        padding: [6, isRoomy ? 12 : 6],
-        justify: 'centre',
-        paint: panelPaint({ emphasis: 'muted' }),
-      },
-      panelTitle('client', isRoomy || isNarrow ? 'kubectl' : '', 14, { colour: QUIET }),
-    );
-    drawPlaces(sketch, { cluster, t, client, inlet: 12, outlet: 16, nodes: new Map([[node, open]]) });
+    drawOnNode(sketch, cluster, t, node, open);
     const [top, target] = [bottomOf(sketch.rectOf('kubelet')), sketch.rectOf('container')];
     const [{ x }, y, half] = [
       centreOf(target),
@@ -138,8 +115,9 @@ export function withKubeletReason(step: StoryStep, trace: TraceWindow, t: Transl
   if (!isStageStep(step) || step.reason === undefined) return step;
   const { pose: _pose, poseBefore: _poseBefore, opening: _opening, reason, ...rest } = step;
   const cluster = clusterAt(trace, step.standUs);
-  const pod = cluster.index.get<Pod>(reason.subject);
-  return pod
-    ? { ...rest, subjects: [], motionInSeconds: DRAWING_IN_SECONDS, draw: drawingOf(reason, pod, cluster, t) }
-    : step;
+  const author = reason.params?.['author'];
+  const pod = cluster.index.get<Pod>(String(author ?? reason.subject));
+  if (pod === undefined) return step;
+  const draw = (author === undefined ? drawingOf : addOnDrawing)(reason, pod, cluster, t);
+  return { ...rest, subjects: [], motionInSeconds: DRAWING_IN_SECONDS, draw };
 }

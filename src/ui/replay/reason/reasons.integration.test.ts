@@ -14,7 +14,7 @@ import { actionStory } from '../action-story.ts';
 await loadCatalog('zh-CN');
 
 const [english, chinese] = [translatorFor('en'), translatorFor('zh-CN')];
-const harness = openStoryHarness(42, 'standard+dns+fast-metrics');
+const harness = openStoryHarness(42, 'standard+dns+fast-metrics+prometheus-operator');
 
 const pod = (name: string, container: string, rest = '') =>
   `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {${rest} containers: [{name: app, image: "nginx:1.27", ${container}}]}}`;
@@ -35,6 +35,16 @@ const FILES = {
   'crd.yaml': `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: databases.example.com},
     spec: {group: example.com, scope: Namespaced, names: {plural: databases, kind: Database},
     versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}`,
+  'two.yaml': ['front', 'back']
+    .map(
+      (app) =>
+        `{apiVersion: v1, kind: Service, metadata: {name: ${app}}, spec: {selector: {app: ${app}}, ports: [{port: 80}]}}`,
+    )
+    .join('\n---\n'),
+  'prometheus.yaml':
+    '{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {name: own}, spec: {}}',
+  'role.yaml': `{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: operate},
+    rules: [{apiGroups: [example.com], resources: [databases/status], verbs: [update]}]}`,
   'orders.yaml': '{apiVersion: example.com/v1, kind: Database, metadata: {name: orders}}',
 };
 
@@ -80,6 +90,19 @@ const CASES: readonly { readonly before?: string; readonly line: string; readonl
     before: 'kubectl apply -f crd.yaml',
     line: 'kubectl apply -f orders.yaml',
     shows: /Database[^]*no controller/,
+  },
+  {
+    before: `kubectl apply -f role.yaml; kubectl create serviceaccount operator; kubectl create clusterrolebinding operate --clusterrole=operate --serviceaccount=default:operator; kubectl run db-operator --image=example/operator:1 --overrides='{"spec":{"serviceAccountName":"operator"}}'; kubectl delete -f orders.yaml`,
+    line: 'kubectl create -f orders.yaml',
+    shows: /a limit of the model[^]*db-operator\nnot simulated/,
+  },
+  {
+    line: 'kubectl apply -f two.yaml',
+    shows: /selector\nfront\napp=front\nback\napp=back/,
+  },
+  {
+    line: 'kubectl apply -f prometheus.yaml',
+    shows: /prometheus-operator[^]*prometheus-own\nStatefulSet[^]*none exists/,
   },
   {
     line: 'kubectl create cronjob night --image=busybox:1.36 --schedule="0 3 * * *" -- date',

@@ -1,8 +1,6 @@
-/** Adds the engine's Reasons to a story: why a controller wrote, why a kubelet failed, and what is still waited for. */
-import { kindOf } from '../../../kube/kinds/kinds.ts';
+/** Adds the engine's Reasons to a story: why a controller wrote, why a kubelet failed, why an add-on acted, and what is still waited for. */
 import type { Reason, RecordedReason } from '../../../protocol/reason.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import type { Write } from '../../cluster-model/objects/writes.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { INK } from '../../shapes/basics.ts';
@@ -10,8 +8,9 @@ import type { ReasonView } from '../../shapes/poses/reason-pose.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
 import { paramsOf, prefixOf, reasonView } from '../poses/reason.ts';
 import type { Episode } from '../episode.ts';
-import { jointReasonOf } from '../writes/joint-reason.ts';
-import { deliveriesOf, placeOf } from './sender.ts';
+import { type JointReason, jointReasonOf } from '../writes/joint-reason.ts';
+import { placeOf } from './sender.ts';
+import { unwatchedMotions } from './unwatched.ts';
 
 /** More would repeat one idea for several objects. */
 const WAITS_MAX = 2;
@@ -22,9 +21,9 @@ const BEFORE_REPORT_IN_US = 200;
 export const reasonsOf = ({ trace, action, untilUs }: Episode): readonly RecordedReason[] =>
   trace.eventsBetween(action.atUs, untilUs).flatMap(({ reasons = [] }) => reasons);
 
-export function viewOf(reason: Reason, cluster: Snapshot, t: Translate): ReasonView {
+export function viewOf({ reason, parts }: JointReason, cluster: Snapshot, t: Translate): ReasonView {
   const object = cluster.get(reason.subject);
-  return reasonView(reason, object ? cluster.colourOf(object) : INK, t);
+  return reasonView(reason, object ? cluster.colourOf(object) : INK, t, parts);
 }
 
 export const captionOf = (reason: Reason): Pick<Shot, 'what' | 'why'> => ({
@@ -34,8 +33,9 @@ export const captionOf = (reason: Reason): Pick<Shot, 'what' | 'why'> => ({
 
 function withControllerReason(motion: Motion): Motion {
   const [first] = motion.writes;
-  const reason = first && placeOf(first.request.from) === 'controllers' && jointReasonOf(motion.writes);
-  if (!reason) return motion;
+  const joint = first && placeOf(first.request.from) === 'controllers' && jointReasonOf(motion.writes);
+  if (!joint) return motion;
+  const { reason } = joint;
   return {
     ...motion,
     show(cluster, t) {
@@ -47,7 +47,7 @@ function withControllerReason(motion: Motion): Motion {
       return {
         ...shot,
         ...(hasCaption && { ...captionOf(reason), sources: [...(shot.sources ?? []), reason.subject] }),
-        controllers: { ...shot.controllers, inside: viewOf(reason, cluster, t) },
+        controllers: { ...shot.controllers, inside: viewOf(joint, cluster, t) },
       };
     },
   };
@@ -87,7 +87,7 @@ function waitMotion(recorded: RecordedReason): Motion {
       aspect: 'relations',
       controllers: {
         title: t.say({ code: `reason.${reason.rule}.actor` }),
-        inside: viewOf(reason, cluster, t),
+        inside: viewOf({ reason }, cluster, t),
       },
     }),
   };
@@ -109,53 +109,23 @@ function waitMotions(episode: Episode): readonly Motion[] {
   return [...byRule.values()].slice(0, WAITS_MAX).map(waitMotion);
 }
 
-/** No component makes this comparison. The garbage collector watches every kind, but only its metadata. */
-function unwatchedMotions({ trace, writes }: Episode): readonly Motion[] {
-  const [write, ...others] = writes;
-  const isCustom = ({ object, after }: Write) =>
-    after && !kindOf(object.apiVersion ?? '', object.kind.split('.')[0] ?? '');
-  if (write === undefined || !writes.every(isCustom)) return [];
-  const watchers = trace.parts().filter((part) => placeOf(part) === 'client' && part !== 'kubectl');
-  const programs = new Set(watchers.map((part) => part.split('/')[0] ?? ''));
-  if ([...programs].some((program) => deliveriesOf({ trace }, [write, ...others], program).length > 0))
-    return [];
-  const params = { kind: write.object.kind };
-  const listOf = (names: readonly string[], rest: string) =>
-    ({ kind: 'list', entries: names.map((name) => ({ name })), rest }) as const;
-  const show: Motion['show'] = (cluster, t) => ({
-    chapter: 'reconcile',
-    what: { code: 'reason.unwatched.what', params },
-    why: { code: 'reason.unwatched.why', params },
-    subjects: [write.key],
-    aspect: 'relations',
-    controllers: {
-      inside: {
-        kind: 'reason',
-        colour: cluster.colourOf(write.object),
-        desired: {
-          title: t('reason.unwatched.needed'),
-          source: t('reason.unwatched.wanted'),
-          operand: listOf([params.kind], ''),
-        },
-        actual: {
-          title: t('reason.unwatched.running'),
-          source: t('reason.unwatched.saw'),
-          operand: listOf(['Deployment', 'Job'], t('reason.unwatched.others')),
-        },
-        verdict: {
-          symbol: '≠',
-          tone: 'warning',
-          finding: t('reason.unwatched.finding'),
-          action: t('reason.unwatched.action'),
-        },
-      },
-    },
+/** Before an add-on's first write for each rule. Replay draws it inside the add-on's own Pod. */
+function withAddOnReasons(motions: readonly Motion[]): readonly Motion[] {
+  const told = new Set<Reason['rule']>();
+  return motions.flatMap((motion) => {
+    const { reason, from = '', atUs = 0 } = motion.writes[0]?.request ?? {};
+    const [kind, , namespace, name] = from.split('/');
+    if (reason === undefined || kind !== 'process' || told.has(reason.rule)) return [motion];
+    told.add(reason.rule);
+    const params = { ...reason.params, author: `pods/${namespace}/${name}` };
+    return [kubeletMotion({ atUs: atUs - BEFORE_REPORT_IN_US, reason: { ...reason, params } }), motion];
   });
-  return [{ atUs: write.event.atUs, writes: [], show }];
 }
 
 export const withReasons = (episode: Episode, motions: readonly Motion[]): readonly Motion[] => [
-  ...withFailure(motions.filter((motion) => !isAfterword(motion)).map(withControllerReason)),
+  ...withAddOnReasons(
+    withFailure(motions.filter((motion) => !isAfterword(motion)).map(withControllerReason)),
+  ),
   ...waitMotions(episode),
   ...unwatchedMotions(episode),
 ];

@@ -87,14 +87,7 @@ export const paramsOf = ({
 /** Of the rule's texts. Some rules have variants. */
 export function prefixOf({ rule, params, wanted, saw }: Reason): string {
   if (rule === 'probe') return `reason.probe.${params?.['probe']}`;
-  // A container that has run has an exit code.
-  if (
-    rule === 'containers' &&
-    typeof saw !== 'number' &&
-    saw.first[0]?.name !== 'CrashLoopBackOff' &&
-    !saw.first[0]?.value
-  )
-    return 'reason.containers.waiting';
+  if (params?.['stage'] === 'create') return 'reason.containers.waiting';
   const hasSurplus = (rule === 'ordinals' || rule === 'pods') && countOf(saw) >= countOf(wanted);
   return `reason.${rule}${hasSurplus ? '.surplus' : ''}`;
 }
@@ -139,8 +132,7 @@ function amountsOf({ rule, wanted, saw, params = {} }: AmountReason, t: Translat
       ];
     case 'clock':
       return [clockOf(wanted, saw, String(params['schedule'])), clockOf(saw, saw, t('reason.now'))];
-    case 'tries': {
-      const [, code = ''] = /statuscode: (\d+)/.exec(String(params['message'])) ?? [];
+    case 'tries':
       return [
         {
           kind: 'tries',
@@ -150,10 +142,9 @@ function amountsOf({ rule, wanted, saw, params = {} }: AmountReason, t: Translat
         {
           kind: 'tries',
           text: t('reason.probe.streak', { n: saw }),
-          cells: Array.from({ length: Math.min(saw, 99) }, () => code),
+          cells: Array.from({ length: Math.min(saw, 99) }, () => String(params['statusCode'])),
         },
       ];
-    }
   }
 }
 
@@ -175,7 +166,24 @@ function verdictOf(reason: Reason): readonly [Verdict['symbol'], Verdict['tone']
   return VERDICTS[rule] ?? ['≠', 'warning'];
 }
 
-export function reasonView(reason: Reason, colour: string, t: Translate): ReasonView {
+/** One row for each object, so that two apps never read as one. */
+function rowsOf(parts: readonly Reason[], side: 'wanted' | 'saw', empty: string, t: Translate): Operand {
+  const valueOf = ({ rule, [side]: value }: Reason) => {
+    if (typeof value === 'number' || (rule === 'endpoints' && side === 'saw'))
+      return t('reason.podCount', { n: countOf(value) });
+    return value.first.map(({ name }) => shortName(name)).join(',') || empty;
+  };
+  const entries = parts.map((part) => ({ name: String(paramsOf(part)['name']), value: valueOf(part) }));
+  return { kind: 'list', entries, rest: '' };
+}
+
+/** With `parts`, the Reason is their sum. */
+export function reasonView(
+  reason: Reason,
+  colour: string,
+  t: Translate,
+  parts: readonly Reason[] = [],
+): ReasonView {
   const params = paramsOf(reason);
   const say = (part: string) => {
     const code = [prefixOf(reason), `reason.${reason.rule}`]
@@ -183,9 +191,13 @@ export function reasonView(reason: Reason, colour: string, t: Translate): Reason
       .find((one) => t.has(one));
     return t.say({ code: code ?? `reason.${part}`, params });
   };
-  const [desired, actual] = isListReason(reason)
-    ? [listOf(reason.wanted, say('nothing'), t), listOf(reason.saw, say('none'), t)]
-    : amountsOf(reason, t);
+  const [nothing, none] = [say('nothing'), say('none')];
+  const [desired, actual] =
+    parts.length > 1
+      ? [rowsOf(parts, 'wanted', nothing, t), rowsOf(parts, 'saw', none, t)]
+      : isListReason(reason)
+        ? [listOf(reason.wanted, nothing, t), listOf(reason.saw, none, t)]
+        : amountsOf(reason, t);
   const [symbol, tone] = verdictOf(reason);
   return {
     kind: 'reason',

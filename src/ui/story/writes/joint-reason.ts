@@ -4,18 +4,19 @@ import { jsonEqual } from '../../../kube/json/value.ts';
 import { countOf, type Entries, isListReason, type Reason } from '../../../protocol/reason.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 
-/** The Reasons of several objects add up to one of the same rule, which has no subject and so no app's colour. */
-const ADDITIVE: ReadonlySet<Reason['rule']> = new Set([
-  'pods',
-  'replicas',
-  'template',
-  'endpoints',
-  'owner',
-  'missing',
-]);
+/** These keep a row for each object. */
+const BY_OBJECT: ReadonlySet<Reason['rule']> = new Set(['pods', 'replicas', 'template', 'endpoints']);
+/** The entries of these name their objects, so they make one list. */
+const MERGED: ReadonlySet<Reason['rule']> = new Set(['owner', 'missing']);
 /** With more, the records need the room. */
 const SUBJECTS_MAX = 3;
 const ENTRIES_MAX = 3;
+
+export interface JointReason {
+  /** The sum of several has no subject, and so no app's colour. */
+  readonly reason: Reason;
+  readonly parts?: readonly Reason[];
+}
 
 const joined = (sides: readonly Entries[]): Entries => ({
   first: sides.flatMap(({ first }) => first).slice(0, ENTRIES_MAX),
@@ -34,7 +35,7 @@ function sumOf(first: Reason, all: readonly Reason[]): Reason {
 }
 
 /** Undefined if they come from different comparisons that do not add up, since one of them would seem to explain all. */
-export function jointReasonOf(writes: readonly Write[]): Reason | undefined {
+export function jointReasonOf(writes: readonly Write[]): JointReason | undefined {
   // Writes without a step of their own may follow those of the controller.
   const reasons = writes.flatMap(
     ({ request, user, effect }) =>
@@ -53,6 +54,8 @@ export function jointReasonOf(writes: readonly Write[]): Reason | undefined {
     first.rule === 'endpoints' || group.every(({ saw }) => jsonEqual(saw, group[0]?.saw));
   const latest = groups.flatMap((group) => group.slice(-1));
   if (!groups.every(isSettled) || latest.length > SUBJECTS_MAX) return undefined;
-  if (latest.length === 1) return latest[0];
-  return ADDITIVE.has(first.rule) ? sumOf({ ...first, subject: '' }, latest) : undefined;
+  if (latest.length === 1) return { reason: latest[0] as Reason };
+  const reason = sumOf({ ...first, subject: '' }, latest);
+  if (BY_OBJECT.has(first.rule)) return { reason, parts: latest };
+  return MERGED.has(first.rule) ? { reason } : undefined;
 }

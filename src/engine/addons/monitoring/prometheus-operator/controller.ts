@@ -7,7 +7,8 @@ import type {
 } from '../../../../protocol/addons/prometheus-operator/objects.ts';
 import { MONITORING_GROUP } from '../../../../protocol/addons/prometheus-operator/objects.ts';
 import { timeText } from '../../../../kube/notation/time.ts';
-import { jsonEqual, type KubeObject } from '../../../../kube/json/value.ts';
+import { jsonEqual, keyOf, type KubeObject } from '../../../../kube/json/value.ts';
+import type { Reason } from '../../../../protocol/reason.ts';
 import {
   type Action,
   cacheOf,
@@ -17,6 +18,7 @@ import {
   type View,
 } from '../../../client-go/controller.ts';
 import { type InformerConfig, storeOf } from '../../../client-go/informer.ts';
+import { listReason, objectEntry } from '../../../client-go/reasons.ts';
 import { type Desired, desiredFor, INPUT_HASH, MANAGED_BY } from './desired.ts';
 
 const OWN = Object.entries(MANAGED_BY)
@@ -120,6 +122,26 @@ function statusAction(prometheus: Prometheus, view: View<unknown>): readonly Act
 const sawOf = ({ taken }: Desired): string =>
   `${taken.serviceMonitors} ServiceMonitors, ${taken.podMonitors} PodMonitors, ${taken.rules} PrometheusRules`;
 
+/** Compares the objects that a Prometheus needs with those that exist. */
+function generatedReason(key: string, desired: Desired, view: View<unknown>): Reason {
+  const wanted = [
+    ['statefulsets', desired.statefulSet],
+    ['secrets', desired.secret],
+    ['configmaps', desired.rules],
+    ['services', desired.service],
+  ] as const;
+  const found = wanted.flatMap(([kind, object]) => {
+    const there = cacheOf<KubeObject>(view, kind).get(keyOf(object));
+    return there ? [objectEntry(object, isAsWanted(kind, there, object) ? 'match' : 'miss')] : [];
+  });
+  return listReason(
+    'generated',
+    `${PROMETHEUSES}.${MONITORING_GROUP}/${key}`,
+    wanted.map(([, object]) => objectEntry(object)),
+    found.toSorted((a, b) => Number(b.mark === 'miss') - Number(a.mark === 'miss')),
+  );
+}
+
 function reconcile(key: string, view: View<null>): Plan {
   const prometheus = cacheOf<Prometheus>(view, PROMETHEUSES).get(key);
   // What belonged to one that is gone goes with it: its owner references say so.
@@ -139,7 +161,7 @@ function reconcile(key: string, view: View<null>): Plan {
     ...statusAction(prometheus, view),
   ];
   const batches = [files, servers].filter(({ length }) => length > 0).map((actions) => ({ actions }));
-  return { batches, saw: [`${key}: ${sawOf(desired)}`] };
+  return { batches, saw: [`${key}: ${sawOf(desired)}`], reason: generatedReason(key, desired, view) };
 }
 
 export const operatorController: Controller<null> = {

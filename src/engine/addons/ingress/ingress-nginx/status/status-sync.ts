@@ -6,6 +6,7 @@ import type { Ingress } from '../../../../../kube/types/network.ts';
 import type { Node } from '../../../../../kube/types/node.ts';
 import type { Pod } from '../../../../../kube/types/pod.ts';
 import type { BalancerIngress, Service } from '../../../../../kube/types/service.ts';
+import { listReason } from '../../../../client-go/reasons.ts';
 import type { Context } from '../../../../sim/part.ts';
 import {
   type ClientEvent,
@@ -160,7 +161,16 @@ function onIngress(
   );
   const body: Ingress = { ...ingress, status: { ...ingress.status, loadBalancer: { ingress: places } } };
   const path = `${ingressPath(ingress)}/status`;
-  return send(reporting, { method: 'PUT', path, body, subject: subjectOf(ingress) }, 'written', context);
+  const subject = subjectOf(ingress);
+  const entries = (all: readonly BalancerIngress[] = []) =>
+    all.map(({ hostname, ip }) => ({ name: hostname ?? ip ?? '' }));
+  const reason = listReason(
+    'address',
+    subject,
+    entries(places),
+    entries(ingress.status?.loadBalancer?.ingress),
+  );
+  return send(reporting, { method: 'PUT', path, body, subject, reason }, 'written', context);
 }
 
 /** What an answer to one of a round's requests leads to. */
