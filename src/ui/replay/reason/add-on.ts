@@ -8,7 +8,7 @@ import { column, row } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { nodePanel } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { code, inkOf, word } from '../../shapes/basics.ts';
+import { code, GROUND, inkOf, surface, word } from '../../shapes/basics.ts';
 import { reasonBox } from '../../shapes/control-plane/reason.ts';
 import { cueOf, type Drawing } from '../../shapes/sketch.ts';
 import { openPodShape } from '../../shapes/things/pod.ts';
@@ -21,7 +21,13 @@ export const addOnDrawing =
     const { scale, isNarrow } = sketch;
     const [colour, node] = [cluster.colourOf(pod), pod.spec.nodeName ?? ''];
     const open = column(
-      { ...openPodShape(`pods/${keyOf(pod)}`, colour), grow: 1, gap: scale.gap, padding: scale.padding },
+      {
+        ...openPodShape(`pods/${keyOf(pod)}`, colour),
+        paint: surface(GROUND, { stroke: colour, strokeWidth: 2.4, radius: 10 }),
+        grow: 1,
+        gap: scale.gap,
+        padding: scale.padding,
+      },
       row(
         { gap: scale.gap },
         word('Pod', scale.label, 'var(--t2)'),
