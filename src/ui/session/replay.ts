@@ -42,6 +42,8 @@ export async function replayAction(
   const action = session.wholeTrace.causesOf(prompt.id).at(-1);
   if (action?.kind !== 'note') return sayNothingToReplay(session, options);
   const story = new ReplayStory(session, action, reader, limitOf(session, options));
+  // A story that needs no look-ahead is then built only once.
+  story.isLoaded = reader.endOf(trace, action) <= trace.frontierUs;
   const { mode, speed } = playhead;
   const replay: Replay = { prompt, root: action.id, story, ...returnPointOf(session, options) };
   playhead.pause();
