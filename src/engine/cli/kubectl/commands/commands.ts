@@ -283,6 +283,8 @@ type Context = KubeconfigContext | undefined;
 /** The script of a command line (the words behind `kubectl`). */
 export function scriptOf(shell: Shell): Script {
   const plain = positionalArgs(shell.words);
+  if (plain[0] === 'help' && plain.length > 1 && !plain.includes('help', 1))
+    return scriptOf({ ...shell, words: [...plain.slice(1), '--help'] });
   if (plain.every((word) => word === '') || plain[0] === 'help') return overview();
   const other = withoutCommand(plain);
   if (other) return other;
