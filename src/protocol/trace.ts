@@ -1,4 +1,5 @@
 import type { EventId, PartId, Wire } from './ids.ts';
+import type { LocalFact } from './local-fact.ts';
 import type { Reason, RecordedReason } from './reason.ts';
 
 /** What every event of the trace carries. `cause` is an earlier event's id, or 0 for a root (see NoteEvent). Times are virtual microseconds. */
@@ -76,6 +77,8 @@ export interface LogEvent extends TraceBase {
   readonly source: string;
   readonly stream: LogStream;
   readonly text: string;
+  /** With the exit code of a line that ran kubectl or helm, or changed files. */
+  readonly local?: LocalFact;
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { RandomStream } from '../../base/hashing/random-stream.ts';
 import type { Fault, FaultKind } from '../../protocol/fault.ts';
 import type { EventId, PartId, PartKind } from '../../protocol/ids.ts';
+import type { LocalFact } from '../../protocol/local-fact.ts';
 import type { Reason } from '../../protocol/reason.ts';
 import type { LogStream } from '../../protocol/trace.ts';
 import {
@@ -417,7 +418,7 @@ export class PartContext implements Context {
     );
   }
 
-  log(source: string, stream: LogStream, text: string): EventId {
+  log(source: string, stream: LogStream, text: string, local?: LocalFact): EventId {
     const { trace } = this.simulator;
     const { cause } = this;
     return trace.add(
@@ -431,6 +432,7 @@ export class PartContext implements Context {
         source,
         stream,
         text,
+        ...(local && { local }),
       },
       undefined,
     );

@@ -14,6 +14,7 @@ import { type Command, COMMANDS, NOT_SIMULATED } from './commands/commands.ts';
 import { checkReleaseFlags } from './commands/release-flags.ts';
 import { HelmError, messageOf, NotSimulated, notSimulated } from './errors.ts';
 import { commandHelp, overview, usageOf } from './help.ts';
+import { factOfRun } from './local-fact.ts';
 import { formatOf } from './output.ts';
 import { HELM_VERSION } from './render/capabilities.ts';
 import { resumable } from './resumable.ts';
@@ -150,5 +151,7 @@ function* helm(shell: Shell): Script {
   yield { do: 'note', code: HELM_NOTE.exited };
   return code;
 }
+
+export const helmFactOf: typeof factOfRun = (shell, after) => factOfRun(shell, after);
 
 export const helmProgram = (shell: Shell): Script => resumable(shell, () => helm(shell));

@@ -15,7 +15,7 @@ import { KUBECONFIG_PATH } from '../kubeconfig.ts';
 import { afterReboots } from '../../../os/kernel-state.ts';
 import { readOnlyView } from '../../../os/machine-disk.ts';
 import type { DiskFiles, FileWrite } from '../types.ts';
-import type { Draft } from './draft.ts';
+import { changeSession, type Draft } from './draft.ts';
 import { sendToRuntime, withChangesByPods } from './node-disk.ts';
 import { log } from './output.ts';
 import type { Disk, Session, ShellProcess } from './state.ts';
@@ -121,6 +121,9 @@ export function withFiles<T>(draft: Draft, { session, machine }: Place, use: (fi
   if (store.layer === disk.layer) return result;
   const changed = { ...disk, layer: store.layer };
   putDisk(draft, machine, { ...changed, listing: listingOf(changed) });
+  const writer = draft.state.sessions.get(session);
+  if (writer?.running && writer.firstWrite === undefined)
+    changeSession(draft, session, { firstWrite: { machine, layer: disk.layer } });
   reportUnreadChanges(draft, session, disk, changed);
   if (machine !== '') notifyKubelet(draft, machine);
   else if (draft.config.contexts !== undefined) noteCurrentContext(draft, changed);

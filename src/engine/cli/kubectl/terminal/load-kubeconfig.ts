@@ -28,7 +28,12 @@ function merged(configs: readonly Kubeconfig[]): Kubeconfig {
   };
 }
 
-function load(draft: Draft, machine: string, paths: readonly string[], inputs?: Call['inputFiles']): Loaded {
+export function loadFiles(
+  draft: Draft,
+  machine: string,
+  paths: readonly string[],
+  inputs?: Call['inputFiles'],
+): Loaded {
   const disk = diskOf(draft, machine);
   const files: KubeconfigFile[] = [];
   for (const path of new Set(paths)) {
@@ -61,14 +66,14 @@ function loadKubeconfig(draft: Draft, session: string, machine: string, call: Ca
   const flag = globalFlagOf(call.argv, 'kubeconfig');
   const listed = config.isLegacy ? [] : (call.env.get('KUBECONFIG') ?? '').split(':').filter(Boolean);
   const named = (flag === '' ? listed : [flag]).map((path) => absolute(path, call.cwd));
-  if (named.length > 0) return load(draft, machine, named, call.inputFiles);
+  if (named.length > 0) return loadFiles(draft, machine, named, call.inputFiles);
   // A lab's checks must work whatever the student has done to the kubeconfig.
   if (session === GRADER_SESSION)
     return { ...NO_KUBECONFIG, kubeconfig: adminKubeconfigOf(config, context.epochSeconds) };
   // Only kubeadm says which machines have a kubeconfig. The others share the terminal's.
   if (machine !== '' && (config.isLegacy || config.kubeadmControlPlanes === undefined))
-    return load(draft, '', [KUBECONFIG_PATH]);
-  return load(draft, machine, [absolute('.kube/config', call.env.get('HOME') ?? HOME)]);
+    return loadFiles(draft, '', [KUBECONFIG_PATH]);
+  return loadFiles(draft, machine, [absolute('.kube/config', call.env.get('HOME') ?? HOME)]);
 }
 
 function accessOf({ config, context }: Draft, machine: string): ClusterAccess {

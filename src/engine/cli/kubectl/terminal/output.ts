@@ -1,4 +1,5 @@
 /** Routes output to the screen or to the shell that reads it, and logs prompts and exit codes. */
+import type { LocalFact } from '../../../../protocol/local-fact.ts';
 import { abbreviateHome } from '../../../../protocol/terminal.ts';
 import type { LogStream } from '../../../../protocol/trace.ts';
 import type { Output } from '../../../shell/host.ts';
@@ -57,8 +58,9 @@ export function logPromptChange(draft: Draft, id: string): void {
 }
 
 /** The exit code is the last thing that a line logs. */
-export function endLine(draft: Draft, id: string, code: number): void {
+export function endLine(draft: Draft, id: string, code: number, local?: LocalFact): void {
   logPromptChange(draft, id);
-  log(draft, id, 'exit', String(code));
-  changeSession(draft, id, { running: false });
+  flush(draft, id);
+  draft.context.log(id, 'exit', String(code), local);
+  changeSession(draft, id, { running: false, client: undefined, firstWrite: undefined });
 }

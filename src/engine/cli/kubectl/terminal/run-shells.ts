@@ -4,7 +4,15 @@ import type { ExternalCall, Output, Turn } from '../../../shell/host.ts';
 import { runShell, withCallResult } from '../../../shell/shell.ts';
 import type { Shell } from '../types.ts';
 import { diskOf, TERMINAL_HOSTNAME, withFiles } from './disks.ts';
-import { type Draft, findJob, notifyShell, putShell, sessionOf, type TerminalTimer } from './draft.ts';
+import {
+  changeSession,
+  type Draft,
+  findJob,
+  notifyShell,
+  putShell,
+  sessionOf,
+  type TerminalTimer,
+} from './draft.ts';
 import { advanceJob, answerJob, discoveryOf, killJob, removeShell } from './job.ts';
 import { environmentOf } from './load-kubeconfig.ts';
 import { replyToProgram } from './machine-calls.ts';
@@ -53,8 +61,11 @@ export function startJob(
   draft: Draft,
   job: Pick<Job, 'session' | 'caller' | 'name' | 'invocation' | 'isVisible'>,
 ): void {
-  let id = job.session;
-  for (let n = 2; draft.state.jobs.has(id); n += 1) id = `${job.session}.${n}`;
+  const { session, name, invocation } = job;
+  if (/^(?:k|kubectl|helm)$/.test(name) && sessionOf(draft, session).running)
+    changeSession(draft, session, { client: { name, invocation } });
+  let id = session;
+  for (let n = 2; draft.state.jobs.has(id); n += 1) id = `${session}.${n}`;
   advanceJob(draft, { ...job, id, answers: [], done: 0, pending: null, process: null, editor: null });
 }
 

@@ -20,6 +20,7 @@ import { runsInContainerShell } from './container-shell.ts';
 import { keepSuppliedFiles } from './disks.ts';
 import { changeSession, type Draft, findJob, notifyShell, sessionOf, without } from './draft.ts';
 import { answerJob, killJob, removeShell } from './job.ts';
+import { localFactOf } from './local-fact.ts';
 import { foregroundShellId, startSessionShell } from './new-shell.ts';
 import { endLine, flush, log, logPromptChange } from './output.ts';
 import { cancelRequest } from './requests.ts';
@@ -110,6 +111,8 @@ export function enterLine(draft: Draft, action: Extract<Action, { kind: 'kubectl
   const own = draft.state.shells.get(id) as ShellProcess;
   if (line !== UPLOAD && !isLabSession(id))
     keepSuppliedFiles(draft, session, cwdOf(own.interpreter), action.overwrites);
+  // Supplied files, and what background jobs did before, are not this line's work.
+  changeSession(draft, id, { client: undefined, firstWrite: undefined });
   runInShell(draft, session);
 }
 
@@ -190,5 +193,6 @@ export function settleSession(draft: Draft, session: Session): void {
     draft.state = { ...draft.state, lastShell: interpreter };
   if (session.nextMachine !== '') logIn(draft, session);
   noteShell(draft, id);
-  endLine(draft, id, statusOf(interpreter));
+  const code = statusOf(interpreter);
+  endLine(draft, id, code, localFactOf(draft, session, code));
 }

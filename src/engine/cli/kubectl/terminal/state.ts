@@ -35,6 +35,10 @@ export interface Session {
   /** The user's aliases and functions. */
   readonly commands: readonly string[];
   readonly history: ShellHistory | null;
+  /** The running line's last call of kubectl or helm. */
+  readonly client?: Pick<Job, 'name' | 'invocation'> | undefined;
+  /** The first disk that the running line has changed, as it was before. */
+  readonly firstWrite?: { readonly machine: string; readonly layer: DiskFiles['layer'] } | undefined;
 }
 
 /** Which streams go straight to the screen, and not into a pipe or a file. */

@@ -38,7 +38,7 @@ const LIST_FILE = `${HOME}/.config/helm/repositories.yaml`;
 const cacheFile = (name: string) => `${HOME}/.cache/helm/repository/${name}-index.yaml`;
 
 /** Until the user changes the list, it has the built-in repository. */
-export function repositoriesOf({ shell }: Run): readonly Repository[] {
+export function repositoriesOf({ shell }: Pick<Run, 'shell'>): readonly Repository[] {
   const file = readLocalFile(shell, LIST_FILE);
   if (file === undefined) return [BUILT_IN];
   const [document] = withPrefix(`failed loading file: ${LIST_FILE}`, () => readDocuments(file));
@@ -85,7 +85,7 @@ function builtInArchives(): Record<string, { readonly entry: IndexEntry; readonl
   );
 }
 
-function builtInIndex(run: Run, url: string): readonly IndexEntry[] | undefined {
+function builtInIndex(run: Pick<Run, 'warn'>, url: string): readonly IndexEntry[] | undefined {
   if (BITNAMI.test(url)) run.warn(BITNAMI_NOTE);
   else if (url.replace(/\/$/, '') !== BUILT_IN.url) return undefined;
   return sorted(Object.values(builtInArchives()).map(({ entry }) => entry));
@@ -114,7 +114,10 @@ export function* updateIndex(run: Run, { name, url }: Repository): Step<void> {
     yield* writeFiles(run, [[cacheFile(name), JSON.stringify({ apiVersion: 'v1', entries: { all } })]]);
 }
 
-export function cachedIndex(run: Run, { name, url }: Repository): readonly IndexEntry[] {
+export function cachedIndex(
+  run: Pick<Run, 'shell' | 'warn'>,
+  { name, url }: Repository,
+): readonly IndexEntry[] {
   const file = readLocalFile(run.shell, cacheFile(name));
   const index = builtInIndex(run, url) ?? (file === undefined ? undefined : readIndex(file));
   if (index === undefined)
