@@ -16,12 +16,16 @@ const isOwnError = ({ program, allCalls, output }: Exchange): boolean =>
   output.every(({ stream }) => stream === 'stderr') &&
   output.at(-1)?.text.startsWith('error: ') === true;
 
-/** Helm looks for earlier revisions, and then only prints what it has rendered. */
-const isHelmDryRun = ({ kind, program, output }: Exchange, line: string): boolean =>
+const NO_CHART =
+  /cannot be fetched|repo \S+ not found|path ".*" not found|not found in \S+ index|no such file or directory|non-absolute URLs/;
+
+/** Helm looks for earlier revisions, and then finds no chart, or only prints what it has rendered. */
+const isHelmLocal = ({ kind, program, output }: Exchange, line: string): boolean =>
   (kind === 'read' || kind === 'catalog') &&
   program === 'helm' &&
-  CLIENT_DRY_RUN.test(line) &&
-  output.some(({ text }) => text.includes('# Source: '));
+  output.some(({ stream, text }) =>
+    stream === 'stderr' ? NO_CHART.test(text) : CLIENT_DRY_RUN.test(line) && text.includes('# Source: '),
+  );
 
 export function withUnsentKind(exchange: Exchange, line: string): Exchange {
   const { kind, program, allCalls, output } = exchange;
@@ -30,7 +34,7 @@ export function withUnsentKind(exchange: Exchange, line: string): Exchange {
   );
   const says = (pattern: RegExp) => errors.some(({ text }) => pattern.test(text));
   if (kind === 'local') return says(NO_CONNECTION) ? { ...exchange, kind: 'unanswered' } : exchange;
-  if (isHelmDryRun(exchange, line) || (kind === 'read' && isOwnError(exchange)))
+  if (isHelmLocal(exchange, line) || (kind === 'read' && isOwnError(exchange)))
     return { ...exchange, kind: 'local' };
   if ((kind !== 'read' && kind !== 'catalog') || !WRITERS.test(program) || says(UNKNOWN_KIND))
     return exchange;

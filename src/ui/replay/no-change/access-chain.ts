@@ -2,9 +2,11 @@
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import {
+  clipped,
   code,
   failureMark,
   GROUND,
+  INK,
   inkOf,
   type Scale,
   surface,
@@ -44,7 +46,7 @@ function linkBox(
   );
 }
 
-export function chainBox(chain: readonly ChainLink[], scale: Scale, isWide: boolean): Box {
+export function chainBox(chain: readonly ChainLink[], title: string, scale: Scale, isWide: boolean): Box {
   const joint = (isBroken: boolean) =>
     row(
       { justify: 'centre', height: scale.subject * 1.2 },
@@ -54,6 +56,7 @@ export function chainBox(chain: readonly ChainLink[], scale: Scale, isWide: bool
     );
   return column(
     { gap: isWide ? 0 : 2 },
+    isWide && row({ padding: [scale.gap, 0] }, clipped(title, scale.label, scale.subject * 12, INK, true)),
     ...chain.flatMap((link, i) => [
       isWide && i > 0 && joint(link.isMissing || chain[i - 1]?.isMissing === true),
       linkBox(link, i > 0 && i < chain.length - 1, scale, isWide),

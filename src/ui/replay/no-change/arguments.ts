@@ -1,11 +1,10 @@
 /** Joins a command's arguments to the lines of YAML that they became. */
 import { ownValue } from '../../../base/lookup.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
-import { lerp } from '../../diagram/geometry.ts';
+import { clamp, lerp } from '../../diagram/geometry.ts';
 import { elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
 import { connect } from '../../forms/parts/connect.ts';
-import type { Translate } from '../../kit/i18n.ts';
-import { bold, INK, inkOf, type Scale, surface, tint } from '../../shapes/basics.ts';
+import { bold, clipped, icon, INK, inkOf, type Scale, surface, tint, word } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import type { OutputLine } from '../parts/output.ts';
@@ -14,7 +13,7 @@ import { codeLine, lettersIn, textSizeOf } from './boxes.ts';
 import { foldOutline, type OutlineLine } from './outline.ts';
 
 const COLOUR = 'var(--w-http)';
-const ARGUMENTS_MAX = 6;
+const ARGUMENTS_MAX = 8;
 /** These choose how the result is printed. */
 const ABOUT_OUTPUT = /^(?:-o|--output|--dry-run|-f|--filename)/;
 const SHORT_KINDS: Readonly<Record<string, string>> = {
@@ -30,6 +29,8 @@ export interface PrintedLine extends OutlineLine {
   readonly argument: string | undefined;
   /** It names the kind of an object that has a joined line. */
   readonly isHeading: boolean;
+  /** How the argument was encoded. */
+  readonly note?: string | undefined;
 }
 
 export const wordsOf = (line: string): readonly string[] => line.match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? [];
@@ -83,13 +84,16 @@ export function printedLinesOf(command: string, output: readonly OutputLine[]): 
   const starts = output.flatMap(({ text }, i) => (i === 0 || text === '---' ? i : []));
   const documentAt = (i: number) => starts.findLast((start) => start <= i);
   const joined = new Set([...found.keys()].map(documentAt));
+  const isSecret = output.some(({ text }) => text === 'kind: Secret');
   // Of several objects, those without a joined line keep only their kind.
   return output.flatMap(({ text }, i) => {
     const [isKind, isJoined] = [text.startsWith('kind:'), joined.has(documentAt(i))];
     if (starts.length > 1 && !isKind && (!isJoined || /^(?:---|#|apiVersion)/.test(text))) return [];
     const isItem = text.trimStart().startsWith('- ');
     const indent = text.length - text.trimStart().length + (isItem ? 2 : 0);
-    return { text: text.trim(), indent, isItem, argument: found.get(i), isHeading: isKind && isJoined };
+    const argument = found.get(i);
+    const note = isSecret && argument?.startsWith('--from-') ? 'base64' : undefined;
+    return { text: text.trim(), indent, isItem, argument, note, isHeading: isKind && isJoined };
   });
 }
 
@@ -101,21 +105,27 @@ function rankOf({ argument, isHeading, indent, text }: PrintedLine): number {
 
 export function argumentsBox(
   lines: readonly PrintedLine[],
-  title: string,
-  t: Translate,
+  [title, result]: readonly [string, string],
+  isFile: boolean,
   scale: Scale,
   room: number,
   height: number,
 ): Box {
   // Overflowing selects a smaller scale, at which the lines keep their values.
   const width = Math.max(room, scale.subject * 25);
-  const size = textSizeOf(scale);
-  const [pitch, lane, padding] = [size * 1.5, scale.subject * 2, scale.gap];
-  const count = Math.floor((height - scale.subject * 1.25 - 2 * padding) / (pitch + 2));
+  const [lane, padding] = [scale.subject * 2, scale.gap];
+  const joined = lines.filter(({ argument }) => argument !== undefined);
+  const longest = Math.max(9, ...joined.map(({ argument = '' }) => argument.length));
+  const widest = Math.max(16, ...joined.map(({ text, indent }) => text.length + indent + 2));
+  const free = width - lane - 8 * padding - 2;
+  const size = longest + widest <= lettersIn(free, textSizeOf(scale)) ? textSizeOf(scale) : scale.label;
+  const usable = height - scale.subject * 1.25 - 2 * padding;
+  const pitch = clamp((usable * 0.85) / lines.length - 2, size * 1.5, size * 2.2);
+  const count = Math.floor(usable / (pitch + 2));
   // A chart may have more objects than there are lines.
   const shown = foldOutline(lines, count, rankOf).slice(0, count);
-  const longest = Math.max(9, ...shown.map(({ argument = '' }) => argument.length));
-  const left = Math.min((width - lane) * 0.45, longest * size * MONO_ADVANCE_IN_EM + 4 * padding + 1);
+  const share = Math.max(0.45, Math.min(0.6, longest / (longest + widest)));
+  const left = clamp(longest * size * MONO_ADVANCE_IN_EM, free * 0.3, free * share) + 4 * padding + 1;
   const [right, paint] = [width - lane - left, surface(tint(COLOUR, 0.16), { radius: 5 })];
   const cell = { height: pitch, padding: [0, padding] } as const;
   const options = { gap: 2, padding, paint: INSET };
@@ -123,6 +133,14 @@ export function argumentsBox(
   const printed = (line: PrintedLine, i: number) => {
     const margin = Math.min(right / 4, (line.indent - (line.isItem ? 2 : 0)) * size * MONO_ADVANCE_IN_EM);
     const isJoined = line.argument !== undefined;
+    const content = codeLine(
+      line.text,
+      size,
+      right - margin - 4 * padding,
+      isJoined ? inkOf(COLOUR) : INK,
+      isJoined,
+    );
+    const note = line.note !== undefined && word(line.note, 13, 'var(--t2)');
     return row(
       {
         ...cell,
@@ -130,7 +148,10 @@ export function argumentsBox(
         ...(isJoined && { id: `printed:${i}`, paint }),
       },
       row({ width: margin }),
-      codeLine(line.text, size, right - margin - 4 * padding, isJoined ? inkOf(COLOUR) : INK, isJoined),
+      content,
+      note &&
+        content.width + note.width + margin + 5 * padding < right &&
+        row({ grow: 1, justify: 'end' }, note),
     );
   };
   const given = ({ argument }: PrintedLine, i: number) =>
@@ -151,7 +172,11 @@ export function argumentsBox(
     column({ ...options, id: 'arguments', width: left }, bold(title, scale.subject), ...shown.map(given)),
     column(
       { ...options, id: 'printed', width: right },
-      bold(t('replay.local.printed'), scale.subject),
+      row(
+        { gap: 5 },
+        isFile && icon('file', scale.subject, INK),
+        clipped(result, scale.subject, right - 2 * padding - scale.subject - 5, INK, true),
+      ),
       ...shown.map(printed),
     ),
   );

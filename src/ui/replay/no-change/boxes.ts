@@ -1,5 +1,6 @@
 /** What the pictures show inside their panels: a document, an error message and a record. */
 import { type Box, type Child, column, row, SPACER, text } from '../../diagram/box.ts';
+import type { Size } from '../../diagram/geometry.ts';
 import {
   clipText,
   elide,
@@ -11,6 +12,7 @@ import { MOVED_AT } from '../../diagram/tween.ts';
 import {
   clipped,
   failureMark,
+  GROUND,
   icon,
   INK,
   inkOf,
@@ -60,6 +62,21 @@ export const sheetBox = (
     ...content,
   );
 
+/** A sheet whose content gets the room that is left. */
+export function filledSheet(
+  symbol: IconName,
+  title: string,
+  scale: Scale,
+  { width, height }: Size,
+  content: (width: number, height: number) => Box,
+): Box {
+  const inner = content(
+    width - 4 * scale.gap,
+    height - sheetBox(symbol, title, scale, width).height - 2 * scale.gap - 2,
+  );
+  return sheetBox(symbol, title, scale, width, column({ padding: scale.gap }, inner));
+}
+
 function documentLine(line: DocumentLine, isFirstMark: boolean, size: number, width: number): Box {
   const { indent, isItem, isMarked } = line;
   const margin = Math.min(width / 3, (indent - (isItem ? 2 : 0)) * size * MONO_ADVANCE_IN_EM);
@@ -101,6 +118,32 @@ export function documentBox(
   );
 }
 
+/** A request's attributes, each with its name. */
+export const attributesBox = (
+  title: string,
+  lines: readonly DocumentLine[],
+  scale: Scale,
+  width: number,
+): Box =>
+  sheetBox(
+    'packet',
+    title,
+    scale,
+    width,
+    ...lines.map(({ path, value, isMarked }) =>
+      column(
+        {
+          grow: 1,
+          justify: 'centre',
+          padding: [1, scale.gap * 2],
+          paint: isMarked ? surface(tint(TONES.bad, 0.16), { stroke: TONES.bad }) : surface(GROUND),
+          ...(isMarked && { id: MARKED_ID }),
+        },
+        fieldBox(path, String(value), scale, width - 6 * scale.gap),
+      ),
+    ),
+  );
+
 /** An error as the terminal printed it. */
 export interface Message {
   /** The words before the reason. */
@@ -109,11 +152,11 @@ export interface Message {
   readonly colour?: string;
 }
 
-/** Breaks at spaces, and inside a word that is longer than a line after a dot, slash or comma. */
+/** Breaks at spaces, and inside a word that is longer than a line after punctuation. */
 function wrapCode(content: string, size: number, width: number): readonly string[] {
   const letters = lettersIn(width, size);
   const pieces = (content.match(/\S+\s*/g) ?? [])
-    .flatMap((one) => (one.trimEnd().length > letters ? one.split(/(?<=[./,])/) : one))
+    .flatMap((one) => (one.trimEnd().length > letters ? one.split(/(?<=[./,:@])/) : one))
     .flatMap((one) =>
       Array.from({ length: Math.ceil(one.trimEnd().length / letters) }, (_, i) =>
         one.slice(i * letters, (i + 1) * letters < one.trimEnd().length ? (i + 1) * letters : undefined),
@@ -146,7 +189,7 @@ export function messageBox(
   height: number,
 ): Box {
   const [small, size, inner] = [Math.max(13, scale.label - 2), textSizeOf(scale), width - 4 * scale.gap];
-  const leads = wrappedCode(lead, small, inner, height > scale.subject * 8 ? 3 : 1);
+  const leads = wrappedCode(lead, small, inner, height > scale.subject * 8 || reason === '' ? 3 : 1);
   const room = height - 2 * scale.gap - leads.length * small * LINE_HEIGHT_IN_EM;
   const reasons = wrappedCode(reason, size, inner, Math.max(3, Math.floor(room / size / LINE_HEIGHT_IN_EM)));
   return column(
@@ -188,10 +231,12 @@ export const recordBox = (
     ...content,
   );
 
-/** A field's name and value on one line, or on two if they are long. */
+/** A field's name and value on one line, or on several if they are long. */
 export function fieldBox(name: string, value: string, scale: Scale, width: number): Box {
   const size = textSizeOf(scale);
   const label = word(elide(name, lettersIn(width, scale.label)), scale.label, 'var(--t2)');
-  const shown = codeLine(elide(value, lettersIn(width, size)), size, width, INK, true);
+  const own = value.length > lettersIn(width, size) ? scale.label : size;
+  const lines = wrappedCode(value, own, width, scale.subject < 20 ? 1 : 3);
+  const shown = column({}, ...lines.map((line) => codeLine(line, own, width, INK, true)));
   return label.width + shown.width + 8 <= width ? row({}, label, SPACER, shown) : column({}, label, shown);
 }

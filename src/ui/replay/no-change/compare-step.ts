@@ -7,6 +7,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import {
   bold,
   centred,
+  clipped,
   GROUND,
   inkOf,
   LINE,
@@ -18,7 +19,7 @@ import {
 } from '../../shapes/basics.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
-import type { OutputLine } from '../parts/output.ts';
+import { type OutputLine, wrapCode } from '../parts/output.ts';
 import { drawPlaces, foldedNodesWidthOf, INSET } from '../parts/places.ts';
 import { clientPanel, outputBox } from '../parts/terminal.ts';
 import { absencePill, drawExchange, passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
@@ -32,10 +33,13 @@ export interface Comparison {
   readonly cluster: Snapshot;
   readonly t: Translate;
   readonly client: string;
-  readonly isApply: boolean;
+  /** The file or the words that say what is desired. */
+  readonly source: string;
   readonly records: readonly NamedRecord[];
   /** Of the only record. Several records are compared as wholes. */
   readonly fields: readonly EqualField[];
+  /** One field of each of several records, by key. */
+  readonly samples: ReadonlyMap<string, EqualField | undefined>;
   readonly verb: string;
   readonly lines: readonly OutputLine[];
 }
@@ -45,7 +49,7 @@ const moreBox = (n: number, t: Translate, { label }: Scale): Box | false =>
 
 function sideBox(
   side: 'desired' | 'actual',
-  { t, records, fields, isApply }: Comparison,
+  { t, records, fields, samples, source }: Comparison,
   scale: Scale,
   width: number,
   count: number,
@@ -55,9 +59,23 @@ function sideBox(
   const contents =
     fields.length > 0
       ? fields.map(({ name, value }) => fieldBox(name, value, scale, inner))
-      : records.map((record) => recordHeading(record, scale, inner));
+      : records.map((record) => {
+          const sample = records.length <= STORED_MAX && scale.subject >= 20 && samples.get(record.key);
+          return column(
+            {},
+            recordHeading(record, scale, inner),
+            sample && fieldBox(sample.name, sample.value, scale, inner),
+          );
+        });
   const isActual = side === 'actual';
-  const source = isActual ? 'stored' : isApply ? 'file' : 'arguments';
+  const heading = first && fields.length > 0 ? `${first.kind} ${first.name}` : t('replay.unchanged.stored');
+  const titles = [source, heading].map((title) =>
+    wrapCode(title, { size: scale.label, isBold: true }, inner, 2).map((line) =>
+      clipped(line, scale.label, inner + 1, 'var(--t2)', true),
+    ),
+  );
+  // The rows of both sides run level.
+  const headingHeight = Math.max(...titles.map((lines) => column({}, ...lines).height));
   const paint =
     isActual && first
       ? recordPaint({ ...first, isCopy: true })
@@ -67,16 +85,21 @@ function sideBox(
     bold(t(`replay.unchanged.${side}`), scale.subject),
     column(
       { grow: 1, gap: scale.gap, padding: scale.gap, paint, ...(isActual && { cue: ANSWERED_AT - 0.06 }) },
-      word(t(`replay.unchanged.${source}`), scale.label, 'var(--t2)'),
+      column({ height: headingHeight }, ...(titles[Number(isActual)] ?? [])),
       ...contents
         .slice(0, count)
-        .map((content) => column({ padding: scale.gap, paint: surface(tint(TONES.good, 0.13)) }, content)),
-      fields.length === 0 && moreBox(records.length - count, t, scale),
+        .map((content) =>
+          column(
+            { grow: 1, justify: 'centre', padding: scale.gap, paint: surface(tint(TONES.good, 0.13)) },
+            content,
+          ),
+        ),
+      moreBox(contents.length - count, t, scale),
     ),
   );
 }
 
-function verdictBox({ t }: Comparison, scale: Scale): Box {
+function verdictBox({ t }: Comparison, { scale, isNarrow }: Sketch): Box {
   const size = scale.subject * 2.4;
   return centred(
     { id: 'verdict', gap: scale.gap, padding: [0, scale.gap], cue: ANSWERED_AT },
@@ -89,12 +112,20 @@ function verdictBox({ t }: Comparison, scale: Scale): Box {
       bold('=', scale.subject * 1.7, inkOf(TONES.good)),
     ),
     bold(t('replay.unchanged.equal'), scale.subject, inkOf(TONES.good)),
+    !isNarrow &&
+      centred(
+        {},
+        ...t('replay.unchanged.emptyPatch')
+          .split(' ')
+          .map((one) => bold(one, scale.label)),
+      ),
   );
 }
 
-function clientBox(comparison: Comparison, { scale }: Sketch, width: number, height: number): Box {
-  const { client, lines, t } = comparison;
-  const verdict = verdictBox(comparison, scale);
+function clientBox(comparison: Comparison, sketch: Sketch, width: number, height: number): Box {
+  const { scale } = sketch;
+  const { client, lines, fields, records, t } = comparison;
+  const verdict = verdictBox(comparison, sketch);
   const inner = width - 2 * scale.padding;
   const output = outputBox({ lines, t }, scale, { width: inner, height: height * 0.24, cue: ANSWERED_AT });
   const boxOf = (count: number) => {
@@ -103,7 +134,13 @@ function clientBox(comparison: Comparison, { scale }: Sketch, width: number, hei
     return clientPanel(
       client,
       scale,
-      { width },
+      {
+        width,
+        height: Math.min(
+          height,
+          scale.subject * (10 + 3 * Math.min(count, Math.max(fields.length, records.length))),
+        ),
+      },
       row({ grow: 1, align: 'stretch' }, side('desired'), verdict, side('actual')),
       output,
     );
@@ -122,7 +159,11 @@ function storedBoxes(
     .slice(0, STORED_MAX)
     .map(({ name, value }) => fieldBox(name, value, scale, width - 3 * scale.gap));
   return [
-    ...records.slice(0, STORED_MAX).map((record) => recordBox(record, scale, width, ...rows)),
+    ...records
+      .slice(0, STORED_MAX)
+      .map((record) =>
+        recordBox(record, scale, width, ...rows, moreBox(fields.length - STORED_MAX, t, scale)),
+      ),
     moreBox(records.length - STORED_MAX, t, scale),
   ];
 }

@@ -1,5 +1,6 @@
 /** The fields on which a document and a stored object agree, the most informative first. */
 import type { KubeObject } from '../../../kube/json/value.ts';
+import type { Translate } from '../../kit/i18n.ts';
 import { type DocumentLine, documentOf } from './document.ts';
 
 export interface EqualField {
@@ -8,7 +9,7 @@ export interface EqualField {
 }
 
 /** A longer value would be cut. */
-const LETTERS_MAX = 24;
+const LETTERS_MAX = 48;
 const IDENTITY = /^(?:apiVersion|kind|status\b.*|metadata\.(?!labels|annotations).*)$/;
 const INFORMATIVE = /\.(?:replicas|image|containerPort|type|port|targetPort|schedule|storage|host)$|^data\./;
 
@@ -18,7 +19,7 @@ export function equalFieldsOf(
 ): readonly EqualField[] {
   const actual = new Map(documentOf(stored, stored?.kind).map(({ path, value }) => [path, value]));
   const rankOf = ({ path }: DocumentLine) =>
-    INFORMATIVE.test(path) ? 0 : /metadata\.|\.name$/.test(path) ? 2 : 1;
+    INFORMATIVE.test(path) ? 0 : /metadata\.|\.name$|Labels\./.test(path) ? 2 : 1;
   return lines
     .filter(
       ({ path, value }) => typeof value !== 'object' && !IDENTITY.test(path) && actual.get(path) === value,
@@ -28,8 +29,34 @@ export function equalFieldsOf(
       // An item of a list has the list's name.
       const [, name = path.split('.').at(-2) ?? '', value = text] =
         (/\.\d+$/.test(path) ? null : /^(.*?): (.*)/.exec(text)) ?? [];
-      return { name, value };
+      const parent = path.split('.').findLast((key, i, all) => i < all.length - 1 && /\D/.test(key));
+      if (/[Ll]abels\./.test(path)) return { name: 'label', value: `${name}=${value}` };
+      // These say little without the key above them.
+      return { name: /^(?:name|type|key|value|path)$/.test(name) ? `${parent}.${name}` : name, value };
     })
     .filter(({ name, value }) => name === 'image' || value.length <= LETTERS_MAX)
     .filter(({ name }, i, all) => all.findIndex((one) => one.name === name) === i);
+}
+
+/** By the client's error: the name and the path of the field that it has checked. */
+const CHECKED = [
+  [/rollout history|specified revision/, 'revision', /kubernetes\.io\/revision$/],
+  [/find port/, 'containerPort', /\.containerPort$/],
+  [/container .*not (?:valid|found)|find container|container name/, 'containers', /\.containers\.\d+\.name$/],
+  [/paused/, 'paused', /^spec\.paused$/],
+] as const;
+
+/** The stored field because of which the client stops. */
+export function checkedFieldOf(
+  error: string,
+  stored: KubeObject | undefined,
+  t: Translate,
+): EqualField | undefined {
+  const [, key, old = ''] = /'(\S+)' already has a value \((.*?)\)/.exec(error) ?? [];
+  if (key !== undefined) return { name: key, value: old };
+  const [, name, pattern] = CHECKED.find(([said]) => said.test(error)) ?? [];
+  const values = documentOf(stored, stored?.kind).flatMap(({ path, value }) =>
+    pattern?.test(path) ? String(value) : [],
+  );
+  return name && { name, value: values.join(', ') || t('replay.sent.missing') };
 }

@@ -5,15 +5,14 @@ import { bottomOf, centreOf, lerpPoint, point } from '../../diagram/geometry.ts'
 import { elide } from '../../diagram/measure-text.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
 import { pill as pillOf } from '../../forms/parts/marks.ts';
-import { apiserverPanel, nodePanel } from '../../forms/parts/panels.ts';
+import { apiserverPanel, etcdPanel, nodePanel } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import {
-  bold,
   icon,
   INK,
   inkOf,
   LINE,
-  QUIET,
+  noteBox,
   type Scale,
   surface,
   tint,
@@ -24,25 +23,35 @@ import type { Field } from '../../shapes/poses/pose.ts';
 import { valueBox } from '../../shapes/records/record.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
 import { nodeId } from '../../shapes/things/node.ts';
-import { sheetSurface } from '../../shapes/things/record.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import { isHeader, type OutputLine } from '../parts/output.ts';
-import { drawPlaces, foldedNodesWidthOf } from '../parts/places.ts';
+import { drawPlaces, foldedNodesWidthOf, type Places } from '../parts/places.ts';
 import { clientPanel, outputBox } from '../parts/terminal.ts';
 import { absencePill, drawExchange, passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
-import { argumentsBox, drawArgumentArrows, type PrintedLine } from './arguments.ts';
-import { ANSWERED_AT, codeLine, lettersIn, messageBox, sheetBox, textSizeOf } from './boxes.ts';
-import type { FileChange, LocalEffects } from './local-effects.ts';
-import { verbOf } from './request.ts';
+import { drawArgumentArrows } from './arguments.ts';
+import {
+  ANSWERED_AT,
+  codeLine,
+  fieldBox,
+  lettersIn,
+  messageBox,
+  recordBox,
+  sheetBox,
+  textSizeOf,
+} from './boxes.ts';
+import { checkedFieldOf } from './equal-fields.ts';
+import { REMOTE_ID, remoteBox } from './limit-view.ts';
+import type { LocalEffects } from './local-effects.ts';
+import { storedRecordOf, verbOf } from './request.ts';
+import { DONE_AT, type Remote, type View } from './view.ts';
 
-const FILES_MAX = 4;
 const FIELDS_MAX = 4;
 const COMMAND_LINES_MAX = 3;
-const DONE_AT = 0.55;
+/** A view shows what these lines only point to. */
+const HINT = /\n(?:See '|Use "|Run '|Usage: ).*/g;
+const [CULPRIT_ID, VIEW_ID] = ['culprit', 'view'];
 /** Of the folded control plane. */
 const PLANE = { width: 166, height: 82 } as const;
-
-export const UNSUPPORTED = /not simulated|^kube-orrery: /im;
 
 export interface Local {
   readonly cluster: Snapshot;
@@ -58,11 +67,7 @@ export interface Local {
   readonly source: string;
   /** The word of the command that the error names, or empty. */
   readonly culprit: string;
-  /** The argument that the error asks for, or empty. */
-  readonly slot: string;
-  /** The path that was not found, or empty. */
-  readonly absentPath: string;
-  readonly printed: readonly PrintedLine[];
+  readonly view: View | undefined;
   /** The objects that the client read first. */
   readonly reads: readonly Call[];
   /** Including discovery. */
@@ -75,43 +80,51 @@ export interface Local {
   readonly isPiped: boolean;
 }
 
-const colourOf = (error: string): string => (UNSUPPORTED.test(error) ? TONES.warning : TONES.bad);
+const colourOf = ({ view }: Local): string => (view?.isLimit ? TONES.warning : TONES.bad);
 
-function typedBox({ command, culprit, slot, program, error }: Local, scale: Scale, width: number): Box {
-  const colour = colourOf(error);
+/** Helm takes a single argument for the chart, so its name is missing before that. */
+function slotIndexOf(slot: string, program: string, typed: readonly string[]): number {
+  if (slot === 'NAME' && program === 'helm') return 3;
+  return [...typed, '--'].findIndex((one, i) =>
+    slot.startsWith('-') ? one === '--' : i > 2 && one.startsWith('-'),
+  );
+}
+
+/** The command. If a word of it leads to a view, it ends with that word's line. */
+function typedBox(local: Local, scale: Scale, width: number): Box {
+  const { command, culprit, program, view, t } = local;
+  const colour = colourOf(local);
   const typed = `$ ${command.split('\n')[0]}`.split(/\s+/);
-  const words = typed.map((one) => {
-    const isCulprit = culprit !== '' && one.split('=').includes(culprit);
-    const shown = codeLine(one, scale.subject, width - 8, isCulprit ? inkOf(colour) : INK, true);
-    return isCulprit
-      ? row({ padding: [0, 4], paint: surface(tint(colour, 0.16), { stroke: colour }) }, shown)
-      : shown;
-  });
-  // Helm takes a single argument for the chart, so its name is missing before that.
-  const flagAt = [...typed, '-'].findIndex((one) => one.startsWith('-'));
-  const slotAt =
-    slot === 'NAME' && program === 'helm'
-      ? 3
-      : slot.startsWith('-')
-        ? [...typed, '--'].indexOf('--')
-        : flagAt;
-  const paint = surface('none', { stroke: TONES.bad, strokeWidth: 2, isDashed: true });
-  if (slot !== '')
+  const at = typed.findLastIndex(
+    (one) => culprit !== '' && [...one.split('='), ...one.split('/'), one].includes(culprit),
+  );
+  const marked = (content: string, isDashed: boolean) =>
+    row(
+      {
+        id: CULPRIT_ID,
+        padding: [0, 4],
+        paint: surface(tint(colour, isDashed ? 0 : 0.16), { stroke: colour, strokeWidth: 2, isDashed }),
+      },
+      codeLine(content, scale.subject, width - 8, inkOf(colour), true),
+    );
+  const words = typed.map((one, i) =>
+    i === at ? marked(one, false) : codeLine(one, scale.subject, width - 32, INK, true),
+  );
+  if (view?.slot)
     words.splice(
-      slotAt,
+      slotIndexOf(view.slot, program, typed),
       0,
-      row(
-        { padding: [0, 12], paint, cue: DONE_AT },
-        codeLine(slot, scale.subject, width / 2, inkOf(TONES.bad)),
-      ),
+      marked(t('replay.local.slot', { slot: view.slot }), true),
     );
   const gap = scale.subject * 0.6;
   const { children: rows } = wrapped(width - 2 * gap, gap, words);
-  const kept = rows.slice(0, COMMAND_LINES_MAX);
-  const isCut = (i: number) => i === kept.length - 1 && rows.length > kept.length;
+  const last = view ? rows.findIndex(({ children }) => children.some(({ id }) => id === CULPRIT_ID)) : -1;
+  const end = last < 0 ? COMMAND_LINES_MAX : last + 1;
+  const kept = rows.slice(0, end).filter((_, i) => i === 0 || i > end - COMMAND_LINES_MAX);
+  const isCut = (one: Box, i: number) => one !== rows.at(-1) && rows[rows.indexOf(one) + 1] !== kept[i + 1];
   return column(
     { gap: 2 },
-    ...kept.map((one, i) => row({ gap: 2 }, one, isCut(i) && word('…', scale.subject))),
+    ...kept.map((one, i) => row({ gap: 2 }, one, isCut(one, i) && word('…', scale.subject))),
   );
 }
 
@@ -134,48 +147,25 @@ const peerBox = ({ program, peer }: Local, scale: Scale): Child =>
     pillOf(INK, scale, elide(peer, 20)),
   );
 
-function fileBox({ path, change }: FileChange, t: Translate, scale: Scale, width: number): Box {
-  const colour = { created: TONES.good, changed: TONES.good, removed: QUIET, absent: TONES.bad }[change];
-  const note = bold(t(`replay.local.${change}`), scale.label, inkOf(colour));
-  const room = width - note.width - scale.subject - 3 * scale.gap - 2 * scale.padding - 8;
-  return row(
-    {
-      gap: scale.gap,
-      padding: [scale.gap, scale.padding],
-      cue: DONE_AT,
-      paint: { ...sheetSurface(change === 'absent' ? colour : QUIET), isDashed: colour !== TONES.good },
-    },
-    icon('file', scale.subject, 'var(--t2)'),
-    codeLine(elide(path, lettersIn(room, textSizeOf(scale))), textSizeOf(scale), room, INK, true),
-    SPACER,
-    row({}, note, row({ width: 8 })),
-  );
-}
-
 function effectBoxes(
-  { effects: { files, shell, kubeconfig, services }, absentPath, t }: Local,
+  { effects: { shell, services }, t }: Local,
   scale: Scale,
   width: number,
 ): readonly Child[] {
   const settings = (fields: readonly Field[]) =>
     fields.slice(0, FIELDS_MAX).map((field) => settingBox(field, scale, width - 6 * scale.gap));
-  if (kubeconfig.length > 0) return [sheetBox('file', 'kubeconfig', scale, width, ...settings(kubeconfig))];
   return [
-    absentPath !== '' && fileBox({ path: absentPath, change: 'absent' }, t, scale, width),
     services.length > 0 && sheetBox('node', 'systemd', scale, width, ...settings(services)),
     shell.length > 0 && sheetBox('client', t('replay.local.session'), scale, width, ...settings(shell)),
-    ...files.slice(0, FILES_MAX).map((file) => fileBox(file, t, scale, width)),
-    files.length > FILES_MAX &&
-      word(t('replay.unchanged.more', { n: files.length - FILES_MAX }), scale.label, 'var(--t2)'),
   ];
 }
 
 /** Without output, a here-document is what there is to see. */
 function resultBox(local: Local, scale: Scale, width: number, height: number): Child {
-  const { command, error, effects, isPiped, source, t } = local;
-  const hasEffects = effects.files.length + effects.shell.length + effects.services.length > 0;
+  const { command, error, effects, isPiped, source, view, t } = local;
+  const hasEffects = view !== undefined || effects.shell.length + effects.services.length > 0;
   const typed =
-    command.includes('<<') && error === ''
+    command.includes('<<') && error === '' && !view?.hasOutput
       ? command
           .split('\n')
           .slice(1, -1)
@@ -195,35 +185,89 @@ function resultBox(local: Local, scale: Scale, width: number, height: number): C
 }
 
 /** A command with little to show is drawn larger. */
-function scaleFor({ command, lines, error, notice, effects }: Local, scale: Scale, width: number): Scale {
+function scaleFor({ command, lines, error, notice }: Local, scale: Scale, width: number): Scale {
   const large = { ...scale, subject: scale.subject * 1.3, label: scale.label * 1.25, gap: scale.gap * 2 };
   const letters = lettersIn(width - 6 * large.gap, textSizeOf(large));
-  const count =
-    lines.length +
-    1.5 * (effects.files.length + effects.kubeconfig.length) +
-    (command.length + error.length + notice.length / 2) / letters;
+  const count = lines.length + (command.length + error.length + notice.length / 2) / letters;
   const isBrief =
     count + command.split('\n').length < 8.5 &&
     (lines.some(isHeader) || lines.every(({ text }) => text.length <= letters));
   return isBrief && width > scale.subject * 30 ? large : scale;
 }
 
+function errorBox(local: Local, scale: Scale, width: number, height: number): Child {
+  const { error, notice, view } = local;
+  if (error !== '')
+    return messageBox(
+      { lead: '', reason: view ? error.replaceAll(HINT, '') : error, colour: colourOf(local) },
+      scale,
+      width,
+      height,
+    );
+  return (
+    notice !== '' &&
+    !view?.remote &&
+    messageBox({ lead: notice, reason: '', colour: TONES.warning }, scale, width, height)
+  );
+}
+
+const heightOf = (boxes: readonly Child[], { gap }: Scale): number =>
+  boxes.reduce((sum, box) => sum + (box ? box.height + gap : 0), 0);
+
+/** The view is the subject, so the error gets a smaller font. */
+function viewContentOf(local: Local, view: View, scale: Scale, width: number, height: number): Box {
+  const isPointed = view.culprit !== undefined || view.slot !== undefined;
+  const isSilent = local.lines.length === 0 && local.error === '' && !view.hasOutput;
+  const isTyped = isPointed || (isSilent && !local.command.includes('<<'));
+  const typed =
+    isTyped && column({}, typedBox(local, scale, width), isPointed && row({ height: scale.subject }));
+  const message = errorBox(local, { ...scale, subject: scale.label }, width, height * 0.3);
+  const free = height - heightOf([typed, message], scale);
+  const least = !view.hasOutput && resultBox(local, scale, width, free * 0.3);
+  const own = { ...view.draw(scale, width, free - heightOf([least], scale)), id: VIEW_ID };
+  const result = least && resultBox(local, scale, width, free - own.height - scale.gap);
+  return column({ grow: 1, gap: scale.gap, justify: 'centre' }, typed, own, result, message);
+}
+
 function contentOf(local: Local, usual: Scale, width: number, height: number): readonly Child[] {
+  const { view } = local;
+  if (view) {
+    const tight = viewContentOf(local, view, usual, width, height);
+    const isRoomy = tight.height < height * 0.74 && width > usual.subject * 30 && !view.hasOutput;
+    return [isRoomy ? viewContentOf(local, view, { ...usual, gap: usual.gap * 1.6 }, width, height) : tight];
+  }
   const scale = scaleFor(local, usual, width);
-  const { printed, error, notice, program, t } = local;
-  const title = t(program === 'helm' ? 'replay.local.templates' : 'replay.local.arguments');
-  if (printed.length > 0) return [argumentsBox(printed, title, t, usual, width, height)];
-  const typed = typedBox(local, scale, width);
-  const effects = effectBoxes(local, scale, width);
-  const colour = colourOf(error);
-  const message =
-    error === ''
-      ? notice !== '' &&
-        messageBox({ lead: notice, reason: '', colour: TONES.warning }, usual, width, height * 0.55)
-      : messageBox({ lead: '', reason: error, colour }, scale, width, height * 0.55);
-  const used = [typed, ...effects, message].reduce((sum, box) => sum + (box ? box.height + scale.gap : 0), 0);
-  const result = resultBox(local, scale, width, height - used);
-  return [column({ grow: 1, gap: scale.gap, justify: 'centre' }, typed, ...effects, result, message)];
+  const parts = [typedBox(local, scale, width), ...effectBoxes(local, scale, width)];
+  const message = errorBox(local, local.error === '' ? usual : scale, width, height * 0.55);
+  const result = resultBox(local, scale, width, height - heightOf([...parts, message], scale));
+  return [column({ grow: 1, gap: scale.gap, justify: 'centre' }, ...parts, result, message)];
+}
+
+/** The arrows inside the client: from arguments to lines, and from the wrong word to what was there instead. */
+function drawPointers(sketch: Sketch, local: Local): void {
+  drawArgumentArrows(sketch);
+  if (!local.view || !sketch.items.some(({ id }) => id === CULPRIT_ID)) return;
+  const [from, to] = [sketch.rectOf(CULPRIT_ID), sketch.rectOf(VIEW_ID)];
+  const { x } = centreOf(from);
+  const look = { colour: colourOf(local), width: 3, hasArrow: true, span: [0.3, DONE_AT] as const };
+  sketch.wire('pointer', [point(x, bottomOf(from)), point(x, to.y)], look);
+}
+
+function drawDownload(sketch: Sketch, { state }: Remote, t: Translate): void {
+  const way = wayBetween(sketch.rectOf(REMOTE_ID), sketch.rectOf('client'));
+  const isBlocked = state === 'blocked';
+  const colour = isBlocked ? TONES.warning : REQUEST_COLOUR;
+  const label = isBlocked
+    ? noteBox({ text: t('replay.local.noDownload'), tone: 'warning' }, sketch.scale.label)
+    : pillOf(colour, sketch.scale, t('replay.local.download'));
+  sketch.wire('download', way, {
+    colour,
+    width: 3,
+    hasArrow: true,
+    isDashed: isBlocked,
+    span: [0.3, DONE_AT],
+  });
+  sketch.label('download', label, lerpPoint(...way, 0.42));
 }
 
 function drawAbsence(sketch: Sketch, from: string, to: string, pill: Box): void {
@@ -267,38 +311,76 @@ function drawOnMachine(sketch: Sketch, local: Local): void {
   sketch.trail('login', [point(x, bottomOf(from)), point(x, y), point(to.x, y)], trail);
 }
 
+/** The server and the record that the client has read. */
+function readBoxes(
+  { cluster, reads, error, t }: Local,
+  pill: Box,
+  { scale, isNarrow }: Sketch,
+): Pick<Places, 'apiserver' | 'etcd'> {
+  if (reads.length === 0) return {};
+  const apiserver = apiserverPanel(
+    scale,
+    { width: scale.subject * 12.5 },
+    row({ gap: scale.gap }, passedGates(2, scale), SPACER, pill),
+  );
+  const record = reads.flatMap(({ request }) => storedRecordOf(request.subject, cluster) ?? [])[0];
+  if (record === undefined || isNarrow) return { apiserver };
+  const width = apiserver.width - 2 * scale.padding;
+  const field = checkedFieldOf(error, cluster.get(record.key), t);
+  const card = recordBox(
+    record,
+    scale,
+    width,
+    field && fieldBox(field.name, field.value, scale, width - 3 * scale.gap),
+  );
+  return { apiserver, etcd: etcdPanel(scale, {}, card) };
+}
+
+function clientBox(local: Local, { scale, isNarrow }: Sketch, width: number, room: number): Box {
+  const { program, view, t } = local;
+  const name = /^(?:kubectl|helm)$/.test(program)
+    ? t('replay.local.on', { program })
+    : t('replay.local.computer');
+  const remote = view?.remote && remoteBox(view.remote, t, scale, width);
+  const lane = scale.label + (isNarrow ? 32 : 44);
+  const height = room - (remote ? remote.height + lane : 0);
+  const inner = height - clientPanel(name, scale, {}).height - scale.gap;
+  const content = contentOf(local, scale, width - 2 * scale.padding, inner);
+  const client = clientPanel(name, scale, { width, height: room * 0.5 }, ...content);
+  return remote ? column({}, remote, row({ height: lane }), client) : client;
+}
+
 export const localDrawing =
   (local: Local): Drawing =>
   (sketch) => {
     const { scale, area, isNarrow } = sketch;
-    const { cluster, t, program, reads, hasRequests, effects } = local;
+    const { cluster, t, reads, hasRequests, effects, view } = local;
     if (effects.machine !== '') {
       drawOnMachine(sketch, local);
-      drawArgumentArrows(sketch);
+      drawPointers(sketch, local);
       return;
     }
     const absent = hasRequests ? 'replay.noWrite' : 'replay.noRequest';
     const pill = absencePill(t(local.hasWritten ? 'replay.local.noRollback' : absent), scale);
     const [verb, code] = [verbOf(reads), String(reads.at(-1)?.code)];
-    const apiserver =
-      reads.length > 0 &&
-      apiserverPanel(scale, {}, row({ gap: scale.gap }, passedGates(2, scale), SPACER, pill));
+    const { apiserver, etcd } = readBoxes(local, pill, sketch);
     const plane = apiserver ? { width: apiserver.width + 12, height: apiserver.height + 52 } : PLANE;
     const inlet = apiserver ? roomFor(sketch, verb, code) : (isNarrow ? pill.height : pill.width) + 30;
     const width = isNarrow
       ? area.width
       : Math.max(scale.subject * 22, area.width - inlet - foldedNodesWidthOf(sketch) - plane.width);
-    const name = /^(?:kubectl|helm)$/.test(program) ? program : t('replay.local.computer');
-    const height =
-      area.height - (isNarrow ? inlet + plane.height : 0) - clientPanel(name, scale, {}).height - scale.gap;
-    const client = clientPanel(
-      name,
-      scale,
-      { width, height: height * 0.6 },
-      ...contentOf(local, scale, width - 2 * scale.padding, height),
-    );
-    drawPlaces(sketch, { cluster, t, client, inlet, subjects: [], ...(apiserver && { apiserver }) });
-    drawArgumentArrows(sketch);
+    const client = clientBox(local, sketch, width, area.height - (isNarrow ? inlet + plane.height : 0));
+    drawPlaces(sketch, {
+      cluster,
+      t,
+      client,
+      inlet,
+      subjects: [],
+      ...(apiserver && { apiserver }),
+      ...(etcd && { etcd }),
+    });
+    drawPointers(sketch, local);
+    if (view?.remote) drawDownload(sketch, view.remote, t);
     const colour = REQUEST_COLOUR;
     if (apiserver)
       drawExchange(sketch, { verb, colour, index: 0, count: 2 }, { verb: code, colour, index: 1, count: 2 });

@@ -28,7 +28,7 @@ const FILES = {
   'mesh.yaml':
     '{apiVersion: v1, kind: ConfigMap, metadata: {name: mesh}}\n---\n{apiVersion: a.io/v1, kind: Route, metadata: {name: mesh}}',
   'first.yaml': '{apiVersion: v1, kind: ConfigMap, metadata: {name: first}}',
-  'broken.yaml': 'a: b\n  c: d\n',
+  'broken.yaml': 'apiVersion: b\n  c: d\n',
 };
 
 const SETUP = [
@@ -55,9 +55,9 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
   [`kubectl patch deploy web -p '{"metadata":{"resourceVersion":"1"}}'`, 'rejected.conflict', 'error 409'],
   ['kubectl create configmap extra -n strict', 'rejected.quota', 'ResourceQuota', '1 of 1 used'],
   ['kubectl run db --image=redis:7 -n kube-public', 'rejected.quota', 'resources: {}', 'must be specified'],
-  ['kubectl get pods --as=bob', 'rejected.authorization', 'bob', 'RoleBinding', 'list pods'],
+  ['kubectl get pods --as=bob', 'rejected.authorization', 'bob', 'RBAC in namespace default', 'list pods'],
   ['kubectl get pods --token=wrong', 'rejected.authentication', 'error 401'],
-  ['kubectl apply -f web.yaml', 'unchanged.apply', 'nginx:1.27', 'equal', 'no write'],
+  ['kubectl apply -f web.yaml', 'unchanged.apply', 'web.yaml', 'nginx:1.27', 'equal', 'no write'],
   ['kubectl set image deploy/web nginx=nginx:1.27', 'unchanged.command', 'nginx:1.27'],
   ['kubectl scale deploy web --replicas=2', 'unchanged.server', 'replicas: 2', 'no change'],
   ['kubectl diff -f next.yaml', 'dryRun.diff', '+ - image: nginx:1.28'],
@@ -72,24 +72,62 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
   ['kubectl delete deploy web --dry-run=server', 'dryRun.server', 'skipped: dry run'],
   ['kubectl run db --image=redis:7 --dry-run=client -o yaml', 'local.dryRun', '--image=redis:7', 'kind: Pod'],
   ['kubectl expose deploy web --port=80 --dry-run=client -o yaml', 'local.dryRun', 'get', 'no write'],
-  ['kubectl label deploy web a=b --bogus', 'local.flag', '--bogus', 'no request'],
-  ['kubectl apply -f absent.yaml', 'local.noFile', 'absent.yaml', 'not found'],
+  ['kubectl label deploy web a=b --bogus', 'local.flag', '--bogus', '--all', 'no request'],
+  ['kubectl apply -f absent.yaml', 'local.noFile', 'absent.yaml', 'not found', 'What is there:'],
   ['helm template ./absent', 'local.noFile', './absent', 'not found'],
-  ['helm install shop', 'local.incomplete', 'NAME'],
-  ['kubectl run db', 'local.incomplete', '--image'],
-  ['helm create shop', 'local.helm', '~/shop/values.yaml', '~/shop/templates/deployment.yaml'],
+  ['helm install shop', 'local.incomplete', 'missing: NAME'],
+  ['kubectl run db', 'local.incomplete', 'missing: --image'],
+  ['helm create shop', 'local.chartFiles', 'Directory ~/shop/', 'values.yaml', 'templates/'],
+  ['helm lint shop', 'local.lint', 'Chart shop'],
+  ['helm show values orrery/redis', 'local.chart', 'values.yaml'],
+  ['helm install db dockercoins', 'local.noFile', 'dockercoins', 'not found'],
+  ['helm repo add elastic https://helm.elastic.co', 'local.repoBlocked', 'helm.elastic.co', 'would be added'],
+  ['helm pull elastic/kibana', 'local.noRepo', 'https://helm.elastic.co'],
+  ['helm repo add bitnami https://charts.bitnami.com/bitnami', 'local.repoAdded', 'index.yaml', '3 charts'],
+  ['helm repo update', 'local.repoUpdated', 'bitnami'],
+  ['helm install db bitnami/kafka', 'local.noChart', 'kafka', 'redis'],
+  ['helm repo remove bitnami', 'local.repoRemoved', 'removed'],
+  [
+    'helm upgrade -i db db --repo https://charts.acme.io',
+    'local.download',
+    'charts.acme.io',
+    'Render its templates',
+  ],
+  ['kubectl apply -f https://acme.io/app.yaml', 'local.download', 'app.yaml', 'simulation ends here'],
+  ['kubectl edit deploy web', 'local.editor', 'Open it in an editor', 'Deployment'],
+  ['kubectl get', 'local.incomplete', 'missing: TYPE', 'pods'],
+  ['kubectl gte pods', 'local.subcommand', 'gte', 'get'],
+  ['kubectl scale deploy web --replicas=N', 'local.value', '--replicas=N', '2'],
+  ['kubectl help run', 'local.help', 'Usage: kubectl run [options]', '--image'],
+  ['kubectl run db --image=redis:7 --dry-run=client', 'local.dryRun', 'skipped: dry run'],
+  [
+    'kubectl create secret generic db --from-literal=a=b --dry-run=client -o yaml > db.yaml',
+    'local.saved',
+    '~/db.yaml',
+    '--from-literal=a=b',
+    'a: Yg==',
+    'base64',
+  ],
+  ['kubectl config set-context lab --cluster=lab', 'local.entryAdded', 'This file defines no cluster “lab”'],
+  ['kubectl config set-context lab --namespace=shop', 'local.entryChanged', 'default', 'shop'],
+  ['kubectl config use-context lab', 'local.switched', 'current-context:', 'kubernetes-admin@kubernetes'],
+  ['kubectl config use-context kubernetes-admin@kubernetes', 'local.switched', 'lab'],
+  ['kubectl config delete-context lab', 'local.entryRemoved', 'removed'],
+  ['kubectl config set-credentials ann --token=abc', 'local.entryAdded', 'ann', 'token'],
+  ['kubectl get pods --context=kind', 'local.noEntry', 'kind', 'not found', 'kubernetes-admin@kubernetes'],
+  ['kubectl config view --raw > copy', 'local.configSaved', '~/copy'],
   ['kubectl delete pod/one service/two', 'rejected.allMissing', 'one', 'services "two" not found'],
-  ['kubectl apply -f broken.yaml', 'local.syntax'],
-  ['kubectl expose deploy web', 'local.checked'],
+  ['kubectl apply -f broken.yaml', 'local.syntax', 'broken.yaml'],
+  ['kubectl expose deploy web', 'local.checked', 'containerPort', '(not set)', 'fails here'],
   ['kubectl logs deploy/web -c other', 'local.checked'],
-  ['kubectl config get-contexts', 'local.config', 'kubeconfig'],
+  ['kubectl config get-contexts', 'local.config', 'kubeconfig: ~/.kube/config'],
   ['kubectl config view', 'local.config', 'where requests go', 'in use'],
-  ['helm search repo redis', 'local.search', 'index of the chart repositories'],
+  ['helm search repo redis', 'local.search', 'https://charts.orrery.example'],
   ['helm template db orrery/redis', 'local.template', 'Templates', 'kind: Service'],
   ['kubectl get pods |', 'local.shellSyntax', 'Your computer'],
   ['helm upgrade --install db orrery/redis --dry-run', 'local.dryRun', 'Templates', 'no write'],
   ['terraform apply', 'local.unsupported'],
-  ['cat > note.txt <<EOF\nhello\nEOF', 'local.files', '~/note.txt', 'created', 'hello'],
+  ['cat > note.txt <<EOF\nhello\nEOF', 'local.files', 'note.txt', 'created', 'hello'],
   ['export APP=web', 'local.setting', '$APP:'],
   ['ssh node-1 crictl ps', 'local.peer', 'containerd', 'no request'],
   ['kubectl get pods --kubeconfig=/dev/null', 'unanswered.noConfig', 'running'],
@@ -117,6 +155,21 @@ test.each(COMMANDS)('%s is drawn as %s', (line, picture, ...facts) => checkPictu
 test('a write times out while etcd has no majority', () => {
   for (const member of ['etcd-1', 'etcd-2']) perform(harness, `stop ${member}`);
   checkPicture('kubectl create configmap late', 'rejected.timeout', 'etcd-1', 'result unknown');
+});
+
+test('no credential gets from the kubeconfig into the fact', () => {
+  const fresh = openStoryHarness();
+  for (const line of [
+    'kubectl config set-credentials ann --token=hunter2',
+    'kubectl config view --raw > copy',
+    'grep token ~/.kube/config > token',
+    'kubectl create configmap all --from-file=copy --dry-run=client -o yaml > all.yaml',
+    'kubectl apply -f copy',
+  ])
+    perform(fresh, line);
+  const facts = fresh.trace.logsOf('t1', fresh.trace.frontierUs).flatMap(({ local }) => local ?? []);
+  expect(facts).toHaveLength(5);
+  expect(JSON.stringify(facts)).not.toMatch(/hunter2|LS0t/);
 });
 
 test('reading the kubeconfig does not create it', () => {

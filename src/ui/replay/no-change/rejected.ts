@@ -15,7 +15,7 @@ import { outputBox } from '../parts/terminal.ts';
 import { clientOf, type Picture, type Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { chainBox } from './access-chain.ts';
-import { ANSWERED_AT, documentBox, type Message, messageBox } from './boxes.ts';
+import { ANSWERED_AT, attributesBox, documentBox, type Message, messageBox } from './boxes.ts';
 import { type Cause, causeOf, fieldsOf, messageOf } from './causes.ts';
 import { type NamedField, withMark } from './document.ts';
 import { attributesOf, isWholeObject, resourceOf, type Sent, sentOf, shortUser, verbOf } from './request.ts';
@@ -49,15 +49,19 @@ function unmeteredOf({ message }: Call, lines: Sent['lines']): readonly NamedFie
 
 function markedOf({ call, stage, cause }: Rejection, t: Translate): Sent {
   if (stage === 'authentication' || stage === 'authorization') return attributesOf(call, t);
-  const { title, lines } = sentOf(call, t);
+  const sent = sentOf(call, t);
+  const { lines } = sent;
   const fields =
     cause === 'missing'
       ? [{ path: 'name' }]
       : [...fieldsOf(cause, call.message), ...unmeteredOf(call, lines)];
   let marked = lines;
   for (const field of fields) marked = withMark(marked, field, isWholeObject(call), t('replay.sent.missing'));
-  return { title, lines: marked };
+  return { ...sent, lines: marked };
 }
+
+const scopeOf = ({ attributes: { namespace } }: Call, t: Translate): string =>
+  namespace === '' ? t('replay.rejected.rbacCluster') : t('replay.rejected.rbacIn', { namespace });
 
 function evidenceOf(
   { call, cause }: Rejection,
@@ -65,18 +69,24 @@ function evidenceOf(
   cluster: Snapshot,
   t: Translate,
 ): StagesStep['evidence'] {
-  if (chain.length > 0) return (scale, isWide) => chainBox(chain, scale, isWide);
+  if (chain.length > 0) return (scale, isWide) => chainBox(chain, scopeOf(call, t), scale, isWide);
   const budget = cause === 'budget' ? budgetOf(call.request.subject, cluster, t) : undefined;
   return budget && ((scale) => limitsBox(budget, scale));
 }
 
 /** On a phone, the message may leave no room for what was sent. */
 const contentOf =
-  ({ title, lines }: Sent, message: Message): StagesStep['content'] =>
+  ({ title, lines, isAttributes }: Sent, message: Message): StagesStep['content'] =>
   (scale, width, height) => {
     const least = documentBox(title, lines, scale, width, 0).height + scale.gap;
     const hasMark = lines.some(({ isMarked }) => isMarked);
     if (!hasMark && height < least + scale.subject * 6) return [messageBox(message, scale, width, height)];
+    const attributes = isAttributes && attributesBox(title, lines, scale, width);
+    if (attributes && attributes.height < height * 0.6)
+      return [
+        { ...attributes, grow: 3 },
+        { ...messageBox(message, scale, width, height - attributes.height - scale.gap), grow: 1 },
+      ];
     const whole = documentBox(title, lines, scale, width, height * 0.55).height + scale.gap;
     const error = messageBox(message, scale, width, height - whole);
     const sent = documentBox(title, lines, scale, width, height - error.height - scale.gap);
@@ -84,7 +94,8 @@ const contentOf =
   };
 
 function absenceOf({ call, cause }: Rejection, t: Translate): string | undefined {
-  if (call.request.verb === 'GET') return undefined;
+  if (call.request.verb === 'GET') return cause.startsWith('auth') ? t('replay.rejected.notRead') : undefined;
+  if (cause === 'exists') return t('replay.noWrite');
   if (cause === 'timeout') return t('replay.rejected.unknown');
   return t(isWholeObject(call) && call.attributes.subresource === '' ? 'replay.notStored' : 'replay.noWrite');
 }
@@ -135,7 +146,7 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
     wanted,
     code,
     user: shortUser(facts?.user ?? ''),
-    name: missingNameOf(call),
+    name: cause === 'exists' ? (/"(.*)" already/.exec(call.message)?.[1] ?? '') : missingNameOf(call),
     n: group.length,
   };
   const several = severalOf(group, t);

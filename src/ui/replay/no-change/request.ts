@@ -8,6 +8,8 @@ import { type DocumentLine, documentOf } from './document.ts';
 export interface Sent {
   readonly title: string;
   readonly lines: readonly DocumentLine[];
+  /** The lines are the request's attributes, and no document. */
+  readonly isAttributes?: boolean;
 }
 
 export const shortUser = (user: string): string => user.replace(/^system:serviceaccount:[^:]*:/, '');
@@ -42,8 +44,9 @@ export function attributesOf(call: Call, t: Translate): Sent {
   };
   return {
     title: t('replay.sent.request'),
+    isAttributes: true,
     lines: Object.entries(fields).flatMap(([path, value]) =>
-      value === '' ? [] : { path, indent: 0, text: `${path}: ${value}` },
+      value === '' ? [] : { path, value, indent: 0, text: `${path}: ${value}` },
     ),
   };
 }

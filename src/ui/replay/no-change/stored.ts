@@ -3,14 +3,16 @@ import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { ETCD } from '../../cluster-model/components/topology.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { column, row, wrapped } from '../../diagram/box.ts';
+import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { bold, inkOf, noteBox, surface, TONES, word } from '../../shapes/basics.ts';
+import { bold, clipped, inkOf, noteBox, surface, TONES, word } from '../../shapes/basics.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
-import type { Call } from '../../cluster-model/messages/calls.ts';
+import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
 import { codeLine, fieldBox, recordBox } from './boxes.ts';
 import type { Cause } from './causes.ts';
 import { storedRecordOf } from './request.ts';
 import type { StagesStep } from './stages-step.ts';
+import { nearestTo } from './usage-view.ts';
 
 const ENFORCE = 'pod-security.kubernetes.io/enforce';
 
@@ -76,6 +78,17 @@ export const absentOf =
     return column({ gap: 3 }, ...shown, n > 0 && word(t('replay.unchanged.more', { n }), 13, 'var(--t2)'));
   };
 
+/** What is stored where the missing record was looked for. */
+function othersOf(call: Call, kind: string, { index }: Snapshot, t: Translate): string {
+  const [resource, namespace] =
+    kind === 'Namespace' ? ['namespaces', ''] : [resourceKeyOf(call), call.attributes.namespace];
+  const names = index.list(resource, namespace || undefined).map(({ object }) => object.metadata.name ?? '');
+  const nearest = nearestTo(missingNameOf(call), names.slice(0, 200)).map(({ text }) => elide(text, 28));
+  const shown = nearest.filter((_, i) => nearest.slice(0, i + 1).join(', ').length <= 28);
+  const rest = names.length > shown.length ? [`+${names.length - shown.length}`] : [];
+  return t('replay.rejected.others', { n: names.length, kind, names: [...shown, ...rest].join(', ') });
+}
+
 export function storedOf(call: Call, cause: Cause, cluster: Snapshot, t: Translate): StagesStep['stored'] {
   if (cause === 'timeout') return membersOf(cluster);
   if (cause === 'missing' || cause === 'noNamespace') {
@@ -88,13 +101,28 @@ export function storedOf(call: Call, cause: Cause, cluster: Snapshot, t: Transla
       state: 'missing',
     } as const;
     return (scale, width) =>
-      recordBox(absent, scale, width, bold(t('replay.rejected.missing.note'), scale.label, inkOf(TONES.bad)));
+      column(
+        { gap: 3 },
+        recordBox(
+          absent,
+          scale,
+          width,
+          bold(t('replay.rejected.missing.note'), scale.label, inkOf(TONES.bad)),
+        ),
+        scale.subject >= 20 && clipped(othersOf(call, kind, cluster, t), scale.label, width, 'var(--t2)'),
+      );
   }
   const [key, field = '', value = ''] = findingOf(call, cause, cluster, t);
   const record = storedRecordOf(key, cluster);
   return (
     record &&
     ((scale, width) =>
-      recordBox(record, scale, width, value !== '' && fieldBox(field, value, scale, width - 3 * scale.gap)))
+      recordBox(
+        record,
+        scale,
+        width,
+        value !== '' && fieldBox(field, value, scale, width - 3 * scale.gap),
+        cause === 'exists' && bold(t('replay.rejected.taken'), scale.label, inkOf(TONES.bad)),
+      ))
   );
 }

@@ -34,6 +34,12 @@ function fieldsOf(program: string, line: string, object: KubeObject): readonly E
   return equalFieldsOf(program === 'kubectl apply' ? lastAppliedOf(object) : namedIn(line, object), object);
 }
 
+/** The only manifest that the line names. */
+function fileOf(line: string): string | undefined {
+  const [file, other] = line.match(/[\w.-]+\.(?:ya?ml|json)(?=\s|$)/g) ?? [];
+  return other === undefined && !line.includes('|') ? file : undefined;
+}
+
 export const unchangedPicture: Picture = (exchange, command, t) => {
   const { allCalls, program } = exchange;
   const isApply = program === 'kubectl apply';
@@ -55,9 +61,18 @@ export const unchangedPicture: Picture = (exchange, command, t) => {
     cluster,
     t,
     client,
-    isApply,
+    source: isApply
+      ? (fileOf(command.prompt.text) ?? t('replay.unchanged.file'))
+      : t('replay.unchanged.arguments'),
     records,
     fields: only ? fieldsOf(program, command.prompt.text, only) : [],
+    samples: new Map(
+      records.slice(0, 3).map(({ key }) => {
+        const object = cluster.get(key);
+        const fields = object && fieldsOf(program, command.prompt.text, object);
+        return [key, fields?.find(({ value }) => value.length < 20)];
+      }),
+    ),
     verb: verbOf(own),
     lines: linesOf(exchange.output).map((line) =>
       line.isError ? { text: line.text } : { ...line, colour: TONES.good },

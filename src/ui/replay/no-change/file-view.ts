@@ -1,0 +1,193 @@
+/** The files that a command has written, and the folder in which it has missed one. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { ownValue } from '../../../base/lookup.ts';
+import type { ChangedFile } from '../../../protocol/local-fact.ts';
+import { abbreviateHome, HOME } from '../../../protocol/terminal.ts';
+import { column } from '../../diagram/box.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { clipped } from '../../shapes/basics.ts';
+import { outputBox } from '../parts/terminal.ts';
+import { firstOf } from '../parts/typed.ts';
+import { argumentsBox, printedLinesOf, renderedLinesOf, wordsOf } from './arguments.ts';
+import { documentBox, filledSheet } from './boxes.ts';
+import { shellStateAt } from './local-effects.ts';
+import { type Chip, chipsBox, type Row, tableBox } from './table.ts';
+import { nearestTo } from './usage-view.ts';
+import { DONE_AT, type View, type ViewFinder } from './view.ts';
+
+export const NO_FILE = /path ".*" (?:does not exist|not found)|no such file or directory|non-absolute URLs/i;
+const CHART_PARTS = {
+  'Chart.yaml': 'chart',
+  'values.yaml': 'values',
+  'templates/': 'templates',
+  'charts/': 'charts',
+} as const;
+
+/** The argument, or the value of a flag, that the error quotes or names as a path. */
+export function namedWordOf(line: string, error: string): string {
+  const named = new Set(error.split(/[\s"']+/).map((one) => one.replace(/[:,]$/, '')));
+  const isNamed = (one: string) =>
+    error.includes(`"${one}"`) ||
+    error.includes(` ${one}: `) ||
+    error.endsWith(`got: ${one}`) ||
+    (/\w[./]|[./]\w/.test(one) && named.has(one.replace(/^~/, HOME)));
+  const values = wordsOf(line)
+    .slice(1)
+    .flatMap((one) => one.split('=').toReversed());
+  return values.find((one) => one !== '' && !/^(?:kubectl|helm)$/.test(one) && isNamed(one)) ?? '';
+}
+
+function partsOf(path: string, cwd: string): readonly string[] {
+  const parts: string[] = [];
+  for (const part of (/^[/~]/.test(path) ? path.replace(/^~/, HOME) : `${cwd}/${path}`).split('/'))
+    if (part === '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  return parts;
+}
+
+export const missingFileView: ViewFinder = ({ command, line, error, t }) => {
+  const path = NO_FILE.test(error) ? namedWordOf(line, error) : '';
+  if (path === '' || line.startsWith('ssh ')) return undefined;
+  const { cwd, files } = shellStateAt(command, command.exit?.atUs ?? command.prompt.atUs);
+  const parts = partsOf(path, cwd);
+  const folderAt = (depth: number) => ['', ...parts.slice(0, depth), ''].join('/');
+  const depth = Math.max(
+    0,
+    parts.findLastIndex((_, i) => folderAt(i) in files),
+  );
+  const [folder, absent] = [folderAt(depth), parts.slice(depth).join('/')];
+  const names = Object.keys(files)
+    .filter((one) => one.startsWith(folder))
+    .map((one) => one.slice(folder.length))
+    .filter((name) => /^[^./][^/]*\/?$/.test(name));
+  const name = absent + (path.endsWith('/') ? '/' : '');
+  const chips = nearestTo(absent, names).map(
+    (chip): Chip => ({ ...chip, symbol: chip.text.endsWith('/') ? 'folder' : 'file' }),
+  );
+  const title = t(folder === `${cwd}/` ? 'replay.local.cwd' : 'replay.local.folder', {
+    path: abbreviateHome(folder),
+  });
+  return {
+    what: 'local.noFile',
+    why: error.includes('non-absolute') ? 'local.noChartPath' : 'local.noFile',
+    culprit: path,
+    draw: (scale, width, height) =>
+      filledSheet('folder', title, scale, { width, height }, (inner, room) => {
+        const rows: readonly Row[] = [
+          { cells: [{ text: name }], look: 'missing', note: t('replay.local.absent') },
+        ];
+        const missing = tableBox([''], rows, t, scale, inner, room);
+        const label = clipped(
+          t(names.length > 0 ? 'replay.local.present' : 'replay.local.empty'),
+          scale.label,
+          inner,
+          'var(--t2)',
+        );
+        const rest = room - missing.height - label.height - 2 * scale.gap;
+        return column(
+          { gap: scale.gap },
+          missing,
+          label,
+          names.length > 0 && chipsBox(chips, t, scale, inner, Math.min(rest, scale.subject * 4.5)),
+        );
+      }),
+  };
+};
+
+/** The parser counts lines within a document, so a line is marked only in a file that has one. */
+export const syntaxView: ViewFinder = ({ fact: { inputs = [] }, error }) => {
+  const input = inputs.find(
+    ({ path, lines }) => lines.length > 0 && error.includes(`error parsing ${path}:`),
+  );
+  const number = Number(/yaml: line (\d+)/.exec(error)?.[1]);
+  if (!input || !(number <= input.lines.length) || input.lines.includes('---')) return undefined;
+  const lines = input.lines.map((text, i) => ({
+    path: String(i),
+    indent: 0,
+    text: `${String(i + 1).padEnd(3)}${text}`.replaceAll(' ', '\u00a0'),
+    isMarked: i + 1 === number,
+  }));
+  return {
+    what: 'local.syntax',
+    why: 'local.syntax',
+    draw: (scale, width, height) => documentBox(input.path, lines, scale, width, height),
+  };
+};
+
+/** The objects that the command prints or saves instead of sending them, joined to what they come from. */
+export const generatedView: ViewFinder = ({ fact, line, lines, error, t }) => {
+  const file = fact.files.find((one) => lines.length === 0 && one.lines.length > 0);
+  const source = file?.lines.map((text) => ({ text })) ?? lines;
+  const isHelm = fact.command.startsWith('helm');
+  const isGenerated =
+    /^kubectl (?!config|kustomize)/.test(fact.command) && source.some(({ text }) => text.startsWith('kind:'));
+  const printed = isHelm ? renderedLinesOf(source) : printedLinesOf(line, isGenerated ? source : []);
+  if (error !== '' || printed.length === 0) return undefined;
+  const titles = [
+    t(isHelm ? 'replay.local.templates' : 'replay.local.arguments'),
+    file ? abbreviateHome(file.path) : t('replay.local.printed'),
+  ] as const;
+  const name = fact.command === 'helm template' ? 'local.template' : 'local.dryRun';
+  const isSecret = printed.some(({ note }) => note !== undefined);
+  return {
+    what: file && !isHelm ? 'local.saved' : name,
+    why: firstOf<View['why']>(
+      [
+        [isSecret, 'local.encoded'],
+        [file !== undefined, 'local.files'],
+      ],
+      name,
+    ),
+    hasOutput: true,
+    showsReads: true,
+    draw: (scale, width, height) => argumentsBox(printed, titles, file !== undefined, scale, width, height),
+  };
+};
+
+/** One row for each entry of the folder that has all the files. */
+function listingOf(files: readonly ChangedFile[], t: Translate): readonly [string, readonly Row[]] {
+  const [first = ''] = files.map(({ path }) => path);
+  const folders = [...first.matchAll(/\/(?=.)/g)].map(({ index }) => first.slice(0, index + 1));
+  const inner = files.filter(
+    ({ path }) =>
+      !files.some((other) => other.path !== path && other.path.startsWith(path) && path.endsWith('/')),
+  );
+  const folder =
+    [...folders, first].findLast(
+      (one) => one.endsWith('/') && inner.every(({ path }) => path.startsWith(one) && path !== one),
+    ) ?? '/';
+  const entries = groupBy(inner, ({ path }) => /^[^/]*\/?/.exec(path.slice(folder.length))?.[0] ?? '');
+  const isChart = entries.has('Chart.yaml');
+  const rows = [...entries].map(([name, [{ change } = { change: 'created' as const }]]): Row => {
+    const part = isChart ? ownValue(CHART_PARTS, name) : undefined;
+    const look = change === 'removed' ? 'removed' : isChart && !part ? 'plain' : 'added';
+    return {
+      cells: [{ text: name }],
+      look,
+      note: t(part ? `replay.local.part.${part}` : `replay.local.${change}`),
+    };
+  });
+  return [abbreviateHome(folder), rows];
+}
+
+export const filesView: ViewFinder = ({ fact: { files, command }, lines: output, error, t }) => {
+  const [first] = files;
+  if (first === undefined || error !== '') return undefined;
+  const [folder, rows] = listingOf(files, t);
+  const lines = first.lines.map((text) => ({ text }));
+  const title = `${abbreviateHome(first.path)} (${t(`replay.local.${first.change}`)})`;
+  const draw: View['draw'] = (scale, width, height) =>
+    files.length === 1 && lines.length > 0
+      ? filledSheet('file', title, scale, { width, height }, (inner, room) =>
+          outputBox({ lines, t }, scale, { width: inner, height: room, cue: DONE_AT }),
+        )
+      : filledSheet(
+          'folder',
+          t('replay.local.folder', { path: folder }),
+          scale,
+          { width, height },
+          (inner, room) => tableBox([''], rows, t, scale, inner, room),
+        );
+  const name = /^helm (?:create|pull|package)/.test(command) ? 'local.chartFiles' : 'local.files';
+  return { what: name, why: name, hasOutput: lines.length > 0 && output.length === 0, draw };
+};

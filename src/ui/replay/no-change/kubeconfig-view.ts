@@ -1,0 +1,217 @@
+/** The kubeconfig's contexts, clusters or users, with what the command has changed or missed. */
+import type {
+  ChangedFile,
+  KubeconfigRow,
+  KubeconfigSummary,
+  LocalFact,
+} from '../../../protocol/local-fact.ts';
+import { abbreviateHome } from '../../../protocol/terminal.ts';
+import { type Box, column, row, wrapped } from '../../diagram/box.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { bold, INK, inkOf, QUIET, type Scale, TONES, word } from '../../shapes/basics.ts';
+import { firstOf } from '../parts/typed.ts';
+import { codeLine, filledSheet } from './boxes.ts';
+import { type Cell, type Row, stamped, struck, tableBox } from './table.ts';
+import type { LocalRun, View, ViewFinder } from './view.ts';
+
+type Kubeconfig = NonNullable<LocalFact['kubeconfig']>;
+
+const COLUMNS = {
+  contexts: ['context', 'cluster', 'user', 'namespace'],
+  clusters: ['cluster', 'server'],
+  users: ['user', 'credentials'],
+} as const;
+
+type Section = keyof typeof COLUMNS;
+
+const entryOf = (entries: readonly KubeconfigRow[], name = '') => entries.find(([own]) => own === name);
+
+/** The column of a context that names a cluster or a user which the file does not define. */
+const danglingIn = ([, cluster, user]: KubeconfigRow, { clusters, users }: KubeconfigSummary) =>
+  [!!cluster && !entryOf(clusters, cluster) && 1, !!user && !entryOf(users, user) && 2].find(Boolean) || 0;
+
+function rowsOf(
+  section: Section,
+  { before, after }: Kubeconfig,
+  active: string,
+  t: Translate,
+): readonly Row[] {
+  const shown = (value: string, i: number) => value || (i === 3 ? 'default' : t('replay.sent.missing'));
+  const kept = after[section].map((entry): Row => {
+    const old = entryOf(before[section], entry[0]);
+    const dangling = section === 'contexts' ? danglingIn(entry, after) : 0;
+    const cells = entry.map(
+      (value, i): Cell => ({
+        text: shown(value, i),
+        was: old && shown(old[i] ?? '', i) !== shown(value, i) ? shown(old[i] ?? '', i) : undefined,
+        colour: value === '' ? QUIET : i > 0 && i === dangling ? inkOf(TONES.warning) : undefined,
+      }),
+    );
+    const warning = t('replay.local.undefined', {
+      kind: COLUMNS.contexts[dangling] ?? '',
+      name: entry[dangling] ?? '',
+    });
+    const look = old ? (entry[0] === active ? 'active' : 'plain') : 'added';
+    return { cells, look, isDoubtful: true, note: dangling > 0 && look !== 'plain' ? warning : undefined };
+  });
+  const removed = before[section].filter(([name]) => !entryOf(after[section], name));
+  return [
+    ...kept,
+    ...removed.map(
+      (entry): Row => ({
+        cells: entry.map((text) => ({ text })),
+        look: 'removed',
+        note: t('replay.local.removed'),
+      }),
+    ),
+  ];
+}
+
+function currentBox(
+  { before, after }: Kubeconfig,
+  t: Translate,
+  { subject, gap }: Scale,
+  width: number,
+): Box {
+  const isSwitched = before.current !== after.current;
+  const name = after.current || t('replay.sent.missing');
+  const value = codeLine(name, subject, width - 12, isSwitched ? 'var(--nowink)' : INK, true);
+  const parts = [
+    codeLine('current-context:', subject, width),
+    ...(isSwitched ? [struck(before.current, subject, width), stamped(value)] : [value]),
+  ];
+  return wrapped(
+    width,
+    gap * 2,
+    parts.map((part) => row({}, part)),
+  );
+}
+
+function captionOf(
+  rows: readonly Row[],
+  section: Section,
+  { before, after }: Kubeconfig,
+  isEdit: boolean,
+): Pick<View, 'what' | 'why' | 'params'> {
+  const isStamp = ({ was }: Cell) => was !== undefined;
+  const { look, cells = [] } =
+    rows.find((one) => /added|removed/.test(one.look) || one.cells.some(isStamp)) ?? {};
+  const isSwitched = before.current !== after.current;
+  const name = isSwitched ? after.current : (cells[0]?.text ?? '');
+  const what = firstOf<View['what']>(
+    [
+      [isSwitched, 'local.switched'],
+      [look === 'added', 'local.entryAdded'],
+      [look === 'removed', 'local.entryRemoved'],
+      [look !== undefined, 'local.entryChanged'],
+      [isEdit, 'local.entrySame'],
+    ],
+    'local.config',
+  );
+  const why = firstOf<View['why']>(
+    [
+      [!isEdit, 'local.config'],
+      [
+        section === 'contexts' && (name === after.current || name === '') && look !== 'removed',
+        'local.switched',
+      ],
+    ],
+    'local.configEntry',
+  );
+  const [field = '', value = ''] = [COLUMNS[section][cells.findIndex(isStamp)], cells.find(isStamp)?.text];
+  return { what, why, params: { name, field, value, kind: COLUMNS[section][0] } };
+}
+
+const sectionOf = (command: string): Section =>
+  command.includes('cluster') && command.includes(' config ')
+    ? 'clusters'
+    : /user|credentials/.test(command)
+      ? 'users'
+      : 'contexts';
+
+const withCopy =
+  (sheet: View['draw'], { path, change }: ChangedFile, t: Translate): View['draw'] =>
+  (scale, width, height) => {
+    const rows: readonly Row[] = [
+      { cells: [{ text: abbreviateHome(path) }], look: 'added', note: t(`replay.local.${change}`) },
+    ];
+    const file = column(
+      { gap: 2 },
+      row(
+        { gap: scale.gap, justify: 'centre' },
+        bold('↓', scale.subject),
+        word(t('replay.local.savedTo'), scale.label, 'var(--t2)'),
+      ),
+      tableBox([''], rows, t, scale, width, height),
+    );
+    return column({ gap: 2 }, sheet(scale, width, height - file.height - 2), file);
+  };
+
+const sheetOf =
+  (kubeconfig: Kubeconfig, section: Section, rows: readonly Row[], t: Translate): View['draw'] =>
+  (scale, width, height) =>
+    filledSheet(
+      'file',
+      `kubeconfig: ${abbreviateHome(kubeconfig.path)}`,
+      scale,
+      { width, height },
+      (inner, room) => {
+        const current =
+          section === 'contexts' &&
+          rows.at(-1)?.look !== 'missing' &&
+          currentBox(kubeconfig, t, scale, inner);
+        const rest = room - (current ? current.height + scale.gap * 2 : 0);
+        return column(
+          { gap: scale.gap * 2 },
+          current,
+          tableBox(COLUMNS[section], rows, t, scale, inner, rest),
+        );
+      },
+    );
+
+function missingEntryOf(
+  { fact: { command, args }, error, t }: LocalRun,
+  kubeconfig: Kubeconfig,
+): View | undefined {
+  const section = sectionOf(command);
+  const absent = [...args, kubeconfig.context].find(
+    (name) => name !== '' && error.includes(name) && !entryOf(kubeconfig.after[section], name),
+  );
+  if (absent === undefined) return undefined;
+  const rows: readonly Row[] = [
+    ...rowsOf(section, kubeconfig, '', t),
+    { cells: [{ text: absent }], look: 'missing', note: t('replay.local.absent') },
+  ];
+  const params = { name: absent, kind: COLUMNS[section][0] };
+  return {
+    what: 'local.noEntry',
+    why: 'local.noEntry',
+    params,
+    culprit: absent,
+    draw: sheetOf(kubeconfig, section, rows, t),
+  };
+}
+
+export const kubeconfigView: ViewFinder = (run) => {
+  const {
+    fact: {
+      kubeconfig,
+      command,
+      args,
+      files: [copy],
+    },
+    error,
+    lines,
+    t,
+  } = run;
+  if (kubeconfig === undefined) return undefined;
+  if (error !== '') return missingEntryOf(run, kubeconfig);
+  if (!command.includes(' config ') || (command.endsWith(' view') && lines.length > 0)) return undefined;
+  const [section, isEdit] = [sectionOf(command), / (?:use|set|delete|rename)-/.test(command)];
+  const active = (isEdit && args[0]) || (section === 'contexts' ? kubeconfig.context : '');
+  const rows = rowsOf(section, kubeconfig, active, t);
+  const draw = sheetOf(kubeconfig, section, rows, t);
+  return copy && !isEdit
+    ? { what: 'local.configSaved', why: 'local.config', hasOutput: true, draw: withCopy(draw, copy, t) }
+    : { ...captionOf(rows, section, kubeconfig, isEdit), draw };
+};

@@ -1,0 +1,82 @@
+/** What a real command would go on to do, and where the model stops. */
+import { type Box, column, row } from '../../diagram/box.ts';
+import { panel } from '../../forms/parts/panels.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { clipped, icon, INK, inkOf, type Scale, TONES, word } from '../../shapes/basics.ts';
+import { textSizeOf } from './boxes.ts';
+import { progressOf, type Stage } from './progress-view.ts';
+import { chipsBox } from './table.ts';
+import { type Remote, UNSUPPORTED, type ViewFinder } from './view.ts';
+
+export const REMOTE_ID = 'remote';
+
+export const blockedUrlOf = (error: string): string | undefined =>
+  /^kube-orrery: (\S+) cannot be fetched/m.exec(error)?.[1];
+
+function downloadStagesOf(command: string): readonly Stage[] {
+  if (/^helm (?:install|upgrade)/.test(command)) return ['chart', 'render', 'send'];
+  if (command.startsWith('helm')) return ['chart', 'use'];
+  return /^kubectl (?!kustomize)/.test(command) ? ['manifest', 'parse', 'send'] : ['file', 'use'];
+}
+
+export const limitView: ViewFinder = ({ fact: { command }, error, t }) => {
+  if (!UNSUPPORTED.test(error)) return undefined;
+  const url = blockedUrlOf(error);
+  if (url !== undefined)
+    return {
+      what: 'local.download',
+      why: 'local.download',
+      isLimit: true,
+      remote: { urls: [url], contents: [], state: 'blocked' },
+      draw: progressOf(downloadStagesOf(command), 0, 'stops', t),
+    };
+  if (command === 'kubectl edit' && error.includes('no editor'))
+    return {
+      what: 'local.editor',
+      why: 'local.editor',
+      isLimit: true,
+      showsReads: true,
+      draw: progressOf(['read', 'edit', 'patch'], 1, 'stops', t),
+    };
+  const culprit =
+    /flag (-[\w-]+)|([\w./-]+)"? (?:is|are) not simulated/.exec(error)?.slice(1).find(Boolean) ?? '';
+  return {
+    what: 'local.unsupported',
+    why: 'local.unsupported',
+    isLimit: true,
+    culprit,
+    draw: progressOf(['run'], 0, 'stops', t),
+  };
+};
+
+export function remoteBox({ urls, contents, state }: Remote, t: Translate, scale: Scale, width: number): Box {
+  const host = urls.map((url) => /^(?:\w+:\/\/)?([^/]+)/.exec(url)?.[1]).join(', ');
+  const file = /[^/]\/([^/?]+)(?:\?.*)?$/.exec(urls[0] ?? '')?.[1] ?? '';
+  const inner = width - 2 * scale.padding;
+  const note = word(
+    t(`replay.local.remote.${state}`),
+    scale.label,
+    state === 'builtIn' ? inkOf(TONES.warning) : 'var(--t2)',
+  );
+  const title = row(
+    { gap: scale.gap },
+    icon('registry', scale.subject, INK),
+    clipped(host, scale.subject, inner - scale.subject - scale.gap, INK, true),
+  );
+  const isBeside = title.width + note.width + 2 * scale.gap <= inner;
+  const sheet = chipsBox([{ text: file || '/', symbol: 'file' }], t, scale, inner, 0);
+  const charts =
+    contents.length > 0
+      ? t('replay.local.lists', { names: contents.join(', ') })
+      : t('replay.local.listsCharts');
+  return panel(
+    { id: REMOTE_ID, width },
+    scale,
+    (isBeside ? row : column)({ gap: isBeside ? 2 * scale.gap : 0 }, title, note),
+    row(
+      { gap: 2 * scale.gap },
+      sheet,
+      file === 'index.yaml' && clipped(charts, textSizeOf(scale), inner - sheet.width - 2 * scale.gap, INK),
+    ),
+  );
+}

@@ -1,0 +1,56 @@
+/** A view draws the part of the user's computer that a command worked with. */
+import type { LocalFact } from '../../../protocol/local-fact.ts';
+import type { Text } from '../../../protocol/text.ts';
+import type { Box } from '../../diagram/box.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { Scale } from '../../shapes/basics.ts';
+import type { Command } from '../command/command.ts';
+import type { OutputLine } from '../parts/output.ts';
+import type { Named } from '../parts/texts.ts';
+
+export const UNSUPPORTED = /not simulated|^kube-orrery: /im;
+export const NO_FACT: LocalFact = { command: '', args: [], files: [] };
+/** When a local command has its effect. */
+export const DONE_AT = 0.55;
+
+export interface LocalRun {
+  readonly command: Command;
+  readonly fact: LocalFact;
+  readonly line: string;
+  /** The output, without the error. */
+  readonly lines: readonly OutputLine[];
+  readonly error: string;
+  /** What the simulator says about its own limits, although the command succeeds. */
+  readonly notice: string;
+  /** What the client has sent before it stopped, apart from discovery. */
+  readonly sent: 'nothing' | 'reads' | 'writes';
+  readonly t: Translate;
+}
+
+/** The server outside the cluster that a download comes from. */
+export interface Remote {
+  /** The first is drawn, and the hosts of the others are named. */
+  readonly urls: readonly string[];
+  readonly contents: readonly string[];
+  readonly state: 'fetched' | 'builtIn' | 'blocked';
+}
+
+export interface View {
+  readonly what: Named<'what'>;
+  readonly why: Named<'why'>;
+  readonly params?: Text['params'];
+  readonly draw: (scale: Scale, width: number, height: number) => Box;
+  /** The typed word that leads to this view. The command is then drawn above it. */
+  readonly culprit?: string;
+  /** The same for an argument that is missing. */
+  readonly slot?: string;
+  /** The model stops here, and the user has made no mistake. */
+  readonly isLimit?: boolean;
+  /** It has the output in it. */
+  readonly hasOutput?: boolean;
+  /** The objects that the client has read belong to the picture. */
+  readonly showsReads?: boolean;
+  readonly remote?: Remote | undefined;
+}
+
+export type ViewFinder = (run: LocalRun) => View | undefined;
