@@ -29,7 +29,7 @@ export interface PrintedLine extends OutlineLine {
   readonly argument: string | undefined;
   /** It names the kind of an object that has a joined line. */
   readonly isHeading: boolean;
-  /** How the argument was encoded. */
+  /** How the values below it are encoded. */
   readonly note?: string | undefined;
 }
 
@@ -92,7 +92,7 @@ export function printedLinesOf(command: string, output: readonly OutputLine[]): 
     const isItem = text.trimStart().startsWith('- ');
     const indent = text.length - text.trimStart().length + (isItem ? 2 : 0);
     const argument = found.get(i);
-    const note = isSecret && argument?.startsWith('--from-') ? 'base64' : undefined;
+    const note = isSecret && text === 'data:' ? 'base64' : undefined;
     return { text: text.trim(), indent, isItem, argument, note, isHeading: isKind && isJoined };
   });
 }
@@ -140,7 +140,7 @@ export function argumentsBox(
       isJoined ? inkOf(COLOUR) : INK,
       isJoined,
     );
-    const note = line.note !== undefined && word(line.note, 13, 'var(--t2)');
+    const note = line.note !== undefined && word(line.note, scale.label, 'var(--t2)');
     return row(
       {
         ...cell,
@@ -150,8 +150,8 @@ export function argumentsBox(
       row({ width: margin }),
       content,
       note &&
-        content.width + note.width + margin + 5 * padding < right &&
-        row({ grow: 1, justify: 'end' }, note),
+        content.width + note.width + margin + 6 * padding < right &&
+        row({ padding: [0, padding * 2] }, note),
     );
   };
   const given = ({ argument }: PrintedLine, i: number) =>

@@ -71,10 +71,10 @@ export function filledSheet(
   content: (width: number, height: number) => Box,
 ): Box {
   const inner = content(
-    width - 4 * scale.gap,
+    width - 2 * scale.gap - 4,
     height - sheetBox(symbol, title, scale, width).height - 2 * scale.gap - 2,
   );
-  return sheetBox(symbol, title, scale, width, column({ padding: scale.gap }, inner));
+  return sheetBox(symbol, title, scale, width, column({ padding: [scale.gap, 2] }, inner));
 }
 
 function documentLine(line: DocumentLine, isFirstMark: boolean, size: number, width: number): Box {

@@ -35,6 +35,7 @@ export interface Comparison {
   readonly client: string;
   /** The file or the words that say what is desired. */
   readonly source: string;
+  readonly isApply: boolean;
   readonly records: readonly NamedRecord[];
   /** Of the only record. Several records are compared as wholes. */
   readonly fields: readonly EqualField[];
@@ -99,7 +100,7 @@ function sideBox(
   );
 }
 
-function verdictBox({ t }: Comparison, { scale, isNarrow }: Sketch): Box {
+function verdictBox({ t, isApply }: Comparison, { scale, isNarrow }: Sketch): Box {
   const size = scale.subject * 2.4;
   return centred(
     { id: 'verdict', gap: scale.gap, padding: [0, scale.gap], cue: ANSWERED_AT },
@@ -112,7 +113,8 @@ function verdictBox({ t }: Comparison, { scale, isNarrow }: Sketch): Box {
       bold('=', scale.subject * 1.7, inkOf(TONES.good)),
     ),
     bold(t('replay.unchanged.equal'), scale.subject, inkOf(TONES.good)),
-    !isNarrow &&
+    isApply &&
+      !isNarrow &&
       centred(
         {},
         ...t('replay.unchanged.emptyPatch')

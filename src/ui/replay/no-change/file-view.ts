@@ -158,15 +158,17 @@ function listingOf(files: readonly ChangedFile[], t: Translate): readonly [strin
     ) ?? '/';
   const entries = groupBy(inner, ({ path }) => /^[^/]*\/?/.exec(path.slice(folder.length))?.[0] ?? '');
   const isChart = entries.has('Chart.yaml');
-  const rows = [...entries].map(([name, [{ change } = { change: 'created' as const }]]): Row => {
-    const part = isChart ? ownValue(CHART_PARTS, name) : undefined;
-    const look = change === 'removed' ? 'removed' : isChart && !part ? 'plain' : 'added';
-    return {
-      cells: [{ text: name }],
-      look,
-      note: t(part ? `replay.local.part.${part}` : `replay.local.${change}`),
-    };
-  });
+  const rows = [...entries]
+    .filter(([name]) => !isChart || !name.startsWith('.'))
+    .map(([name, [{ change } = { change: 'created' as const }]]): Row => {
+      const part = isChart ? ownValue(CHART_PARTS, name) : undefined;
+      const look = change === 'removed' ? 'removed' : isChart && !part ? 'plain' : 'added';
+      return {
+        cells: [{ text: name }],
+        look,
+        note: t(part ? `replay.local.part.${part}` : `replay.local.${change}`),
+      };
+    });
   return [abbreviateHome(folder), rows];
 }
 

@@ -221,7 +221,12 @@ function viewContentOf(local: Local, view: View, scale: Scale, width: number, he
   const isTyped = isPointed || (isSilent && !local.command.includes('<<'));
   const typed =
     isTyped && column({}, typedBox(local, scale, width), isPointed && row({ height: scale.subject }));
-  const message = errorBox(local, { ...scale, subject: scale.label }, width, height * 0.3);
+  const message = errorBox(
+    local,
+    { ...scale, subject: scale.label, gap: scale.padding / 2 },
+    width,
+    height * 0.4,
+  );
   const free = height - heightOf([typed, message], scale);
   const least = !view.hasOutput && resultBox(local, scale, width, free * 0.3);
   const own = { ...view.draw(scale, width, free - heightOf([least], scale)), id: VIEW_ID };

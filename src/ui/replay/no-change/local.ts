@@ -152,7 +152,9 @@ function runOf(exchange: Exchange, command: Command, t: Translate): LocalRun {
     lines:
       error === ''
         ? pointedOut(lines, fact.command === 'kubectl config view', t)
-        : lines.flatMap(({ text, isError }) => (isError ? [] : { text, isWrapped: true })),
+        : lines.flatMap(({ text, isError }) =>
+            isError || text.startsWith('Warning') ? [] : { text, isWrapped: true },
+          ),
     error,
     sent: firstOf<LocalRun['sent']>(
       [

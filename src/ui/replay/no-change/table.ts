@@ -120,7 +120,7 @@ export function tableBox(
   width: number,
   height: number,
 ): Box {
-  const [gap, mark, padding] = [scale.gap * 3, scale.label, scale.gap + 2];
+  const [gap, mark, padding] = [scale.label, scale.label, scale.label / 2];
   const inner = width - 2 * padding - mark - scale.gap;
   // A stamp is wider than its text.
   const extras = names.map((_, i): number =>
@@ -150,7 +150,7 @@ export function tableBox(
       isBeside ? row({ grow: 1 }, own, SPACER, remark) : column({ gap: 2 }, own, remark),
     );
   };
-  const header = line(names.map((name, i) => clipped(name, scale.label, widths[i] ?? 0, 'var(--t2)')));
+  const header = line(names.map((name, i) => clipped(name, scale.label, (widths[i] ?? 0) + 6, 'var(--t2)')));
   const ranked = rows.toSorted((a, b) => Number(a.look === 'plain') - Number(b.look === 'plain'));
   const counts = Array.from({ length: Math.max(1, rows.length) }, (_, i) => rows.length - i);
   return firstFitting(counts, { height }, (count) =>

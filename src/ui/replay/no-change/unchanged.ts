@@ -61,6 +61,7 @@ export const unchangedPicture: Picture = (exchange, command, t) => {
     cluster,
     t,
     client,
+    isApply,
     source: isApply
       ? (fileOf(command.prompt.text) ?? t('replay.unchanged.file'))
       : t('replay.unchanged.arguments'),

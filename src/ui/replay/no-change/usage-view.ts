@@ -69,7 +69,13 @@ function unknownWordOf({ fact: { command }, error, t }: LocalRun): View | undefi
     nearestTo(word, names).slice(0, 12),
     t,
   );
-  return { what: 'local.subcommand', why: 'local.subcommand', params: { word }, culprit: word, draw };
+  return {
+    what: 'local.subcommand',
+    why: parent.includes(' ') ? 'local.subcommand' : 'local.plugin',
+    params: { word },
+    culprit: word,
+    draw,
+  };
 }
 
 function wrongValueOf({ error, t }: LocalRun): View | undefined {

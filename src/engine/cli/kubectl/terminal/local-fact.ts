@@ -101,5 +101,6 @@ export function localFactOf(draft: Draft, session: Session, code: number): Local
   const files = (firstWrite && disk ? changedFilesOf(disk, firstWrite.layer) : []).filter(
     ({ path }) => path !== call.kubeconfig?.path,
   );
-  return { ...call, files: files.slice(0, FILES_MAX) };
+  const depthOf = ({ path }: ChangedFile) => path.split('/').length;
+  return { ...call, files: files.toSorted((a, b) => depthOf(a) - depthOf(b)).slice(0, FILES_MAX) };
 }
