@@ -39,7 +39,8 @@ function rowsOf(
   const shown = (value: string, i: number) => value || (i === 3 ? 'default' : t('replay.sent.missing'));
   const kept = after[section].map((entry): Row => {
     const old = entryOf(before[section], entry[0]);
-    const dangling = section === 'contexts' ? danglingIn(entry, after) : 0;
+    const look = old ? (entry[0] === active ? 'active' : 'plain') : 'added';
+    const dangling = section === 'contexts' && look !== 'plain' ? danglingIn(entry, after) : 0;
     const cells = entry.map(
       (value, i): Cell => ({
         text: shown(value, i),
@@ -51,8 +52,9 @@ function rowsOf(
       kind: COLUMNS.contexts[dangling] ?? '',
       name: entry[dangling] ?? '',
     });
-    const look = old ? (entry[0] === active ? 'active' : 'plain') : 'added';
-    return { cells, look, isDoubtful: true, note: dangling > 0 && look !== 'plain' ? warning : undefined };
+    if (dangling > 0) return { cells, look, isDoubtful: true, note: warning };
+    const isNamed = look === 'active' && section === 'contexts' && active !== after.current;
+    return { cells, look, note: isNamed ? t('replay.local.named') : undefined };
   });
   const removed = before[section].filter(([name]) => !entryOf(after[section], name));
   return [
@@ -154,7 +156,8 @@ const sheetOf =
       'file',
       `kubeconfig: ${abbreviateHome(kubeconfig.path)}`,
       scale,
-      { width, height },
+      // Overflowing selects a smaller scale, at which four columns have room.
+      { width: Math.max(width, scale.subject * 26), height },
       (inner, room) => {
         const current =
           section === 'contexts' &&

@@ -100,7 +100,9 @@ function columnsOf(names: readonly string[], rows: readonly Row[], scale: Scale,
     ),
   );
   const fitsAt = (size: number) => letters.reduce((a, b) => a + b, 0) * size * MONO_ADVANCE_IN_EM <= room;
-  const size = [scale.subject, textSizeOf(scale)].find(fitsAt) ?? scale.label;
+  const size =
+    [scale.subject, textSizeOf(scale), Math.max(scale.label, textSizeOf(scale) - 1)].find(fitsAt) ??
+    scale.label;
   while (!fitsAt(size) && Math.max(...letters) > 4) {
     const widest = Math.max(...letters);
     letters[letters.indexOf(widest)] = widest - 1;
