@@ -351,7 +351,12 @@ function clientBox(local: Local, { scale, isNarrow }: Sketch, width: number, roo
   const height = room - (remote ? remote.height + lane : 0);
   const inner = height - clientPanel(name, scale, {}).height - scale.gap;
   const content = contentOf(local, scale, width - 2 * scale.padding, inner);
-  const client = clientPanel(name, scale, { width, height: room * 0.5 }, ...content);
+  const client = clientPanel(
+    name,
+    { ...scale, lettersMax: name.length },
+    { width, height: room * 0.5 },
+    ...content,
+  );
   return remote ? column({}, remote, row({ height: lane }), client) : client;
 }
 

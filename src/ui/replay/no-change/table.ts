@@ -38,6 +38,8 @@ export interface Row {
   readonly note?: string | undefined;
   /** The note warns of something. */
   readonly isDoubtful?: boolean;
+  /** On a line of its own, above the cells. */
+  readonly heading?: Cell | undefined;
 }
 
 export interface Chip {
@@ -122,6 +124,11 @@ export function tableBox(
   width: number,
   height: number,
 ): Box {
+  // Four columns are too many for a phone.
+  if (names.length > 3 && width < 440) {
+    const stacked = rows.map((one): Row => ({ ...one, heading: one.cells[0], cells: one.cells.slice(1) }));
+    return tableBox(names.slice(1), stacked, t, scale, width, height);
+  }
   const [gap, mark, padding] = [scale.label, scale.label, scale.label / 2];
   const inner = width - 2 * padding - mark - scale.gap;
   // A stamp is wider than its text.
@@ -136,8 +143,12 @@ export function tableBox(
   );
   const line = (cells: readonly Box[]) =>
     row({ gap }, ...cells.map((cell, i) => row({ width: (widths[i] ?? 0) + (extras[i] ?? 0) }, cell)));
-  const rowBox = ({ cells, look, note, isDoubtful }: Row) => {
-    const own = line(cells.map((cell, i) => cellBox(cell, look, size, widths[i] ?? 0)));
+  const rowBox = ({ cells, look, note, isDoubtful, heading }: Row) => {
+    const own = column(
+      {},
+      heading && cellBox(heading, look, size, inner - 1),
+      line(cells.map((cell, i) => cellBox(cell, look, size, widths[i] ?? 0))),
+    );
     const colour = inkOf(isDoubtful ? TONES.warning : COLOURS[look]);
     const remark = note !== undefined && clipped(note, scale.label, inner, colour, look !== 'plain');
     const isBeside = remark && own.width + remark.width + gap <= inner;
