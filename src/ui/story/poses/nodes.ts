@@ -113,7 +113,11 @@ export function nodeViews(
   const byNode = groupBy(shown, ({ object }) => object.spec.nodeName);
   const places = new Map(cluster.written.map((key, i) => [key, i]));
   const reached = new Set(trails.flatMap(({ nodes }) => nodes));
-  const nodes = cluster.index.list('nodes').map(({ key, object }): NodeView => {
+  // Deleting a Node removes only the record, so its machine stays in the picture.
+  const unregistered = cluster.written
+    .filter((key) => key.startsWith('nodes/') && cluster.isGone(key))
+    .map((key) => ({ key, object: cluster.get(key) as KubeObject }));
+  const nodes = [...cluster.index.list('nodes'), ...unregistered].map(({ key, object }): NodeView => {
     const { name = '' } = object.metadata;
     const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${name}`) === 'power-off';
     const pods = (byNode.get(name) ?? []).map(

@@ -43,7 +43,8 @@ function recordsOf(cluster: Snapshot, shot: Staging, t: Translate): Pick<Pose, '
   const subjects = shot.subjects.filter((one) => one !== key);
   const isFurnished =
     subjects.length > 0 && subjects.every((one) => BUILT_IN.test(one) && one.includes(`/${name}/`));
-  if (!(deletionTimestamp || isFurnished) || others.length > 0)
+  const isOutside = subjects.some((one) => cluster.get(one)?.metadata.namespace === undefined);
+  if (!(deletionTimestamp || isFurnished) || others.length > 0 || isOutside)
     return { records: new RecordTrees(cluster, shot, t).roots() };
   const contents = cluster.index.all.filter(
     ({ key: own, object: { metadata } }) =>
