@@ -7,18 +7,11 @@ import type { Sketch } from '../../shapes/sketch.ts';
 import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { passedGates } from '../parts/trails.ts';
-import {
-  actorsHeightOf,
-  actorWidthOf,
-  drawActors,
-  drawIdle,
-  drawIdleControllers,
-  drawStopMark,
-  OTHERS_WIDTH,
-} from './actors.ts';
-import { type CardRoom, type Detail, DETAILS, slotBox } from './cards.ts';
+import { ACTORS_HEIGHT, actorWidthOf, drawActors, drawIdle, drawStopMark } from './actors.ts';
+import { type CardRoom, DETAILS, slotWidthOf } from './cards.ts';
 import { drawDownward } from './downward.ts';
-import { drawNodes, NODE_GAP, nodeWidthOf, type OpenNode } from './nodes.ts';
+import { drawNodes, NODE_GAP, nodeWidthOf, type OpenNode, openNodesOf } from './nodes.ts';
+import { outputPanel } from './output.ts';
 import { type Hop, nodeOf, type Stage } from './path.ts';
 import {
   drawLine,
@@ -31,19 +24,18 @@ import {
   stationsOf,
   verdictBox,
 } from './pieces.ts';
-import { CARD_MARGIN, cardRoomsOf, drawRecords } from './records.ts';
+import { CARD_MARGIN, cardRoomsOf, drawRecords, isBelowHeading } from './records.ts';
+import { unregisteredOf } from './result.ts';
 import { type Slot, slotsOf } from './slots.ts';
 import { type Axis, packed, stretched } from './spread.ts';
 
 interface Plan {
-  /** The stages below kube-apiserver. */
+  /** The stages below kube-apiserver, after the controllers that are not on the path. */
   readonly actors: readonly Stage[];
   /** The last stage, if it is on the nodes. */
   readonly tail: Stage | undefined;
   readonly slots: readonly Slot[];
   readonly stations: readonly Station[];
-  /** The components that are not on the path have a panel, before the actors. */
-  readonly hasOthers: boolean;
 }
 
 /** The rows of the control plane. */
@@ -62,6 +54,9 @@ const INSET = 16;
 /** The room for lines to the left of the nodes, and to their right. */
 const [BUS_WIDTH, RETURN_WIDTH] = [44, 12];
 const FOLDED_NODES_WIDTH = 110;
+/** How much of the width that the path does not need may go to the nodes. */
+const NODES_GROWTH = 110;
+const OUTPUT_SHARE = 0.37;
 const IDLE_HEIGHT = 44;
 /** From this width on, no other arrangement is tried. */
 const ROOMY_FROM = 980;
@@ -72,16 +67,16 @@ const serverTitle = ({ label }: Scale): Box => panelTitle('apiserver', 'kube-api
 function rowsOf(
   { area, scale }: Sketch,
   { actors: { length }, tail, slots }: Plan,
-  verdict: Box,
+  footer: number,
   side: number,
 ): Rows {
   const { subject, label } = scale;
   const x = area.x + clientWidthOf(scale) + 14;
   const width = rightOf(area) - side - PADDING - x;
-  const height = area.height - verdict.height - 8 - 2 * PADDING;
-  const [actors, server] = [length > 0 ? actorsHeightOf(scale) : IDLE_HEIGHT, label * 3.1 + 8];
+  const height = area.height - footer - 8 - 2 * PADDING;
+  const [actors, server] = [length > 0 ? ACTORS_HEIGHT : IDLE_HEIGHT, label * 3.1 + 8];
   const [least, isWatched] = [label + 27, length > 0 || tail !== undefined];
-  const wanted = subject * (slots.some(({ entries }) => entries.length > 4) ? 15 : 10);
+  const wanted = subject * (slots.some(({ entries }) => entries.length > 3) ? 15 : 10);
   const etcd = Math.min(wanted, height - actors - server - least - (isWatched ? least : 10));
   const free = height - etcd - actors - server;
   const [above, below] = isWatched
@@ -102,22 +97,21 @@ function rowsOf(
 function planOf(outcome: Outcome): Plan {
   const { stages, others } = outcome.path;
   const tail = stages.find(({ place }) => place === 'nodes');
-  const actors = stages.filter((stage, i) => i > 0 && stage !== tail);
+  const acting = stages.filter((stage, i) => i > 0 && stage !== tail);
+  const aside = acting.length > 0 && others ? [others] : [];
   const slots = slotsOf(outcome.path, outcome.verdict, outcome);
-  const hasOthers =
-    actors.length > 0 && (others.length > 0 || actors.every(({ place }) => place === 'scheduler'));
   const stations = stationsOf(stages, slots).filter(({ stage, hop }) => hop ?? (!tail || stage !== tail));
-  return { actors, tail, slots, hasOthers, stations: hasOthers ? [{ slot: -1 }, ...stations] : stations };
+  return {
+    actors: [...aside, ...acting],
+    tail,
+    slots,
+    stations: [...aside.map((stage) => ({ stage, slot: -1 })), ...stations],
+  };
 }
 
-function axisOf(
-  plan: Plan,
-  detail: Detail,
-  rooms: readonly CardRoom[],
-  outcome: Outcome,
-  scale: Scale,
-): Axis {
-  const { actors, tail, slots, stations, hasOthers } = plan;
+/** `sizes` are the least widths of the slots. */
+function axisOf(plan: Plan, sizes: readonly number[], etcd: Rect, outcome: Outcome, scale: Scale): Axis {
+  const { actors, tail, slots, stations } = plan;
   const halfOf = (hop: Hop | undefined) => (hop ? hopLabel(hop, outcome, scale).width / 2 : 0);
   const first = stations.findIndex(({ hop }) => hop);
   // Write labels are in one row and watch labels in another, so only labels of one row need their full widths.
@@ -128,37 +122,26 @@ function axisOf(
       (before?.kind === hop?.kind ? halfOf(before) + halfOf(hop) : Math.max(halfOf(before), halfOf(hop))) + 5
     );
   };
-  const panelOf = (stage: Stage | undefined, i: number) =>
-    stage && actors.includes(stage)
-      ? actors.indexOf(stage) + Number(hasOthers)
-      : hasOthers && i === 0
-        ? 0
-        : -1;
   const last = stations.at(-1)?.hop;
-  // The slot beside the chain only takes the room that is left.
-  const detailOf = ({ isSide }: Slot) => (isSide && detail !== DETAILS.full ? DETAILS.terse : detail);
   return {
     inset: INSET,
     margin: halfOf(last) * (tail && last?.kind === 'watch' ? 1.8 : 1),
     stations: stations.map(({ stage, hop, slot }, i) => ({
       clearance: clearanceOf(hop, i),
-      boxes: [slot, panelOf(stage, i)],
+      boxes: [slot, stage ? actors.indexOf(stage) : -1],
     })),
     lanes: [
       {
-        start: slots[0]?.isSide ? 8 : etcdTitle(scale.label + 2).width + 20,
+        start: isBelowHeading(slots, etcd) ? 8 : etcdTitle(scale.label + 2).width + 20,
         gap: 18,
-        growth: slots.length > 1 ? 110 : 70,
-        sizes: slots.map(
-          (slot, i) =>
-            slotBox(slot, detailOf(slot), rooms[i] as CardRoom).width + (slot === slots.at(-1) ? 8 : 0),
-        ),
+        growth: stations.length > 1 ? 16 : 70,
+        sizes: sizes.with(-1, (sizes.at(-1) ?? 0) + 8),
       },
       {
         start: 0,
         gap: 6,
-        growth: Number.POSITIVE_INFINITY,
-        sizes: [...(hasOthers ? [OTHERS_WIDTH] : []), ...actors.map((stage) => actorWidthOf(stage, scale))],
+        growth: actors.some(({ place }) => place === 'other') ? Number.POSITIVE_INFINITY : 50,
+        sizes: actors.map((stage) => actorWidthOf(stage, scale)),
       },
     ],
   };
@@ -284,71 +267,90 @@ function drawHop(
   );
 }
 
-/** The most detailed arrangement that fits. Nodes that the path does not reach are drawn if there is room. */
-function arrangementOf(sketch: Sketch, plan: Plan, outcome: Outcome) {
-  const [{ area, scale }, { tail }] = [sketch, plan];
-  const isTall = (tail?.nodes?.length ?? 0) > 1;
-  const open = nodeWidthOf(scale) + BUS_WIDTH + Number(isTall) * RETURN_WIDTH;
-  const verdict = verdictBox(outcome, area.width - (isTall ? open : 0), sketch);
-  const rooms = cardRoomsOf(plan.slots, rowsOf(sketch, plan, verdict, 0).etcd, sketch, outcome);
-  for (const detail of Object.values(DETAILS)) {
-    const axis = axisOf(plan, detail, rooms, outcome, scale);
-    const { length } = packed(axis);
-    for (const side of tail ? [open] : [FOLDED_NODES_WIDTH + 14, 0]) {
-      const rows = rowsOf(sketch, plan, verdict, side);
-      if (length <= rows.etcd.width) return { axis, rows, side, verdict, isTall };
-    }
+/** Slots lose detail one at a time until the path fits. The one beside the chain is the first to shrink, and the last to cut names. */
+function fittedAxisOf(sketch: Sketch, plan: Plan, etcd: Rect, outcome: Outcome): Axis | undefined {
+  const rooms = cardRoomsOf(plan.slots, etcd, sketch, outcome);
+  const slots = plan.slots.map((slot, i) => ({
+    isSide: slot.isSide,
+    widths: Object.values(DETAILS).map((detail) => slotWidthOf(slot, detail, rooms[i] as CardRoom)),
+  }));
+  for (;;) {
+    const axis = axisOf(
+      plan,
+      slots.map(({ widths: [width = 0] }) => width),
+      etcd,
+      outcome,
+      sketch.scale,
+    );
+    if (packed(axis).length <= etcd.width) return axis;
+    const rankOf = ({ isSide, widths: { length, 0: width = 0 } }: (typeof slots)[number]) =>
+      length + (isSide ? (length > 2 ? 1.5 : -0.5) : 0) + width / 10_000;
+    const [next] = slots.filter(({ widths }) => widths.length > 1).toSorted((a, b) => rankOf(b) - rankOf(a));
+    if (next === undefined) return undefined;
+    next.widths.shift();
+  }
+}
+
+/** Nodes that the path does not reach are drawn if there is room. `left` and `right` are their margins. */
+function arrangementOf(sketch: Sketch, plan: Plan, footer: number, outcome: Outcome) {
+  const { tail } = plan;
+  const [left, right] = tail
+    ? [BUS_WIDTH, openNodesOf(tail, outcome).length > 1 ? RETURN_WIDTH : 0]
+    : [14, 0];
+  const hasContents = tail !== undefined || outcome.path.kept.length + unregisteredOf(outcome).length > 0;
+  for (const least of tail ? [nodeWidthOf(tail, sketch.scale)] : [FOLDED_NODES_WIDTH, -left]) {
+    const { etcd } = rowsOf(sketch, plan, footer, left + least + right);
+    const axis = fittedAxisOf(sketch, plan, etcd, outcome);
+    if (axis === undefined) continue;
+    const spare = hasContents && least > 0 ? (etcd.width - packed(axis).length) * 0.6 : 0;
+    const width = least + Math.min(NODES_GROWTH, spare);
+    return { axis, rows: rowsOf(sketch, plan, footer, left + width + right), width, right };
   }
   return undefined;
 }
 
-/** Returns the places of the actors. The other controllers are inside their manager too. */
-function drawPanels(sketch: Sketch, { actors, hasOthers }: Plan, all: readonly Rect[], outcome: Outcome) {
-  const { others: names } = outcome.path;
-  if (hasOthers && names.length > 0)
-    return drawActors(
-      sketch,
-      [{ place: 'controllers', names, note: '', hops: [] }, ...actors],
-      all,
-      outcome,
-    ).slice(1);
-  if (hasOthers) drawIdleControllers(sketch, all[0] as Rect);
-  return drawActors(sketch, actors, all.slice(Number(hasOthers)), outcome);
+/** The output hangs on the client, and the verdict takes the rest of the row. */
+function drawFooter(sketch: Sketch, output: Box | undefined, verdict: Box, at: Rect): void {
+  const indent = output ? output.width + 8 : 0;
+  sketch.fill(verdict, { ...at, x: at.x + indent, width: at.width - indent });
+  if (output === undefined) return;
+  const client = sketch.rectOf('client');
+  sketch.fill(output, { ...at, width: output.width });
+  sketch.wire('printed', [point(centreOf(client).x, bottomOf(client)), point(centreOf(client).x, at.y)]);
 }
 
 export function drawAcross(sketch: Sketch, outcome: Outcome): void {
   const { area, scale } = sketch;
   const plan = planOf(outcome);
-  const arrangement = arrangementOf(sketch, plan, outcome);
+  const output = outputPanel(outcome, area.width * OUTPUT_SHARE, 3);
+  const verdict = verdictBox(outcome, area.width - (output ? output.width + 8 : 0), sketch);
+  const footer = Math.max(verdict.height, output?.height ?? 0);
+  const arrangement = arrangementOf(sketch, plan, footer, outcome);
   if (arrangement === undefined)
     return area.width >= ROOMY_FROM && scale.subject <= 13 ? drawDownward(sketch, outcome) : overflow(sketch);
-  const [{ actors, tail, slots, stations, hasOthers }, { axis, rows, side, verdict, isTall }] = [
-    plan,
-    arrangement,
-  ];
+  const [{ actors, tail, slots, stations }, { axis, rows, width, right }] = [plan, arrangement];
   const {
     at,
     spans: [records = [], panels = []],
   } = stretched(axis, rows.etcd.width);
-  const all = panels.map(({ from, to }) => ({ ...rows.actors, x: rows.actors.x + from, width: to - from }));
-  const places = all.slice(Number(hasOthers));
+  const places = panels.map(({ from, to }) => ({
+    ...rows.actors,
+    x: rows.actors.x + from,
+    width: to - from,
+  }));
   drawFloor(sketch, rows, actors, places);
   drawPlane(sketch, rows, outcome);
   drawRecords(sketch, rows.etcd, slots, records, outcome);
   if (actors.length === 0) drawIdle(sketch, rows.actors, outcome);
-  const boxes = drawPanels(sketch, plan, all, outcome);
-  const [width, left] = tail ? [nodeWidthOf(scale), BUS_WIDTH] : [FOLDED_NODES_WIDTH, 14];
-  const height = isTall ? area.height - NODE_GAP : bottomOf(rows.actors) - area.y - 40;
-  const place = rect(rightOf(area) - side + left, area.y + NODE_GAP, width, height);
-  const nodes = side > 0 ? drawNodes(sketch, place, tail, outcome) : [];
+  const boxes = actors.length > 0 ? drawActors(sketch, actors, places, rows.actors, outcome) : [];
+  const top = area.y + (right > 0 ? NODE_GAP - 4 : 0);
+  const place = rect(rightOf(area) - right - width, top, width, bottomOf(area) - footer - 6 - top);
+  const nodes = width > 0 ? drawNodes(sketch, place, tail, outcome) : [];
   for (const [i, { stage, hop }] of stations.entries()) {
     const x = rows.etcd.x + (at[i] ?? 0);
     if (hop === undefined || stage === undefined) continue;
     if (stage === tail) drawTailHop(sketch, hop, x, rows, nodes, outcome);
     else drawHop(sketch, hop, x, rows, boxes[actors.indexOf(stage)], outcome);
   }
-  sketch.fill(
-    verdict,
-    rect(area.x, bottomOf(area) - verdict.height, area.width - Number(isTall) * side, verdict.height),
-  );
+  drawFooter(sketch, output, verdict, rect(area.x, bottomOf(area) - footer, area.width, footer));
 }

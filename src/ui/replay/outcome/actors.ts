@@ -1,66 +1,102 @@
 /** The row of components below kube-apiserver. */
-import { type Box, column, row } from '../../diagram/box.ts';
+import { type Box, type Child, column, firstFitting, row } from '../../diagram/box.ts';
 import { point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
 import { measureText } from '../../diagram/measure-text.ts';
-import { bold, centred, clipped, icon, INK, QUIET, type Scale, surface, word } from '../../shapes/basics.ts';
+import {
+  bold,
+  centred,
+  clipped,
+  code,
+  icon,
+  INK,
+  LARGE,
+  QUIET,
+  type Scale,
+  surface,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
+import { valueBox } from '../../shapes/records/record.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
-import type { Stage } from './path.ts';
+import { nodeNamesOf } from './nodes.ts';
+import { nodeOf, type Stage } from './path.ts';
 import { linesBox, noteColourOf, othersOf, type Outcome, spanOfHop, stagePaint, stopMark } from './pieces.ts';
 
 const CONTROLLERS = 'kube-controller-manager';
+export const ACTORS_HEIGHT = 86;
 const TITLE_HEIGHT = 22;
+const GAP = 6;
 const NAMES_MAX = 3;
-export const OTHERS_WIDTH = 180;
+/** The least room for the name of a component that is only named. */
+const IDLE_WIDTH = 130;
+const OTHERS = surface('var(--bg)', { stroke: QUIET, isDashed: true, radius: 10 });
 
-export const actorsHeightOf = ({ subject, label }: Scale): number =>
-  (subject + label) * 2.5 + TITLE_HEIGHT + 8;
+const isAside = ({ hops, isStop }: Stage): boolean => hops.length === 0 && !isStop;
 
-/** The least width at which a text takes two lines. */
-function twoLineWidthOf(content: string, size: number, isBold: boolean): number {
-  const widthOf = (part: string) => measureText(part.trim(), { size, isBold });
-  const cuts = [...content.matchAll(/ |\p{sc=Han}/gu)].map(({ index }) => index);
-  const widths = cuts.map((at) => Math.max(widthOf(content.slice(0, at)), widthOf(content.slice(at))));
-  return Math.min(size * 10, widthOf(content), ...widths) + size * 0.5;
+/** The names take one line each, and the note at most two. */
+export function actorWidthOf(stage: Stage, { label }: Scale): number {
+  const { names, note, isStop } = stage;
+  const size = isAside(stage) || names.length > 2 ? 13 : label;
+  const widths = names.map((name) => Math.min(230, measureText(name, { size, isBold: true })));
+  const noteWidth = names.length > 1 ? 0 : measureText(note, { size: 13 }) * 0.62;
+  return Math.max(...widths, noteWidth) + (isStop ? 40 : 22);
 }
 
-function limited(names: readonly string[], max: number, { t }: Outcome): readonly string[] {
-  return names.length > max
-    ? [...names.slice(0, max - 1), t('replay.outcome.more', { n: names.length - max + 1 })]
-    : names;
-}
-
-const listSizeOf = ({ label }: Scale): number => Math.max(13, label - 1);
-
-export function actorWidthOf({ names, note, place, isStop }: Stage, scale: Scale): number {
-  const { subject, label } = scale;
-  const widths = names.map((name) =>
-    names.length > 1
-      ? Math.min(200, measureText(name, { size: listSizeOf(scale), isBold: true }))
-      : twoLineWidthOf(name, subject, true),
-  );
-  return (
-    Math.max(...widths, twoLineWidthOf(note, label, false), label * 6.6) +
-    (place === 'controllers' ? 22 : 14) +
-    (isStop ? 18 : 0)
-  );
-}
-
-function actorBox(stage: Stage, id: string, width: number, outcome: Outcome, scale: Scale): Box {
-  const { subject, label } = scale;
-  const { names, note, hops } = stage;
-  const fits = (content: string) => measureText(content, { size: subject, isBold: true }) < width - 24;
-  const isCrowded = names.length > 2 || (names.length > 1 && ![...names, note].every(fits));
-  const size = isCrowded ? Math.min(14, label) : fits(note) ? (subject + label) / 2 : label;
-  const title = isCrowded
-    ? limited(names, NAMES_MAX, outcome).map((name) =>
-        clipped(name, listSizeOf(scale), width - 12, INK, true),
-      )
-    : names.map((name) => linesBox(name, width - 12, { size: subject, isBold: true }));
-  return centred({ id, paint: stagePaint(stage, outcome), padding: [0, 6] }, ...title, {
-    ...linesBox(note, width - 12, { size, colour: noteColourOf(stage, outcome) }),
-    ...(hops[0] && { cue: spanOfHop(hops[0], outcome)[1] }),
+/** The nodes that the scheduler had to choose from, if there is room. */
+function choiceBox({ hops }: Stage, { cluster }: Outcome, width: number): Child {
+  const writes = hops.flatMap((hop) => (hop.kind === 'write' ? hop.writes : []));
+  const chosen = new Set(writes.filter(({ effect }) => effect === 'bind').map(nodeOf));
+  const names = nodeNamesOf(cluster, chosen);
+  const chips = names.map((name) => {
+    if (chosen.has(name))
+      return valueBox({ name, value: name, look: 'stamp' }, INK, { ...LARGE, subject: 15 });
+    return row(
+      { padding: [1, 6] },
+      chosen.size === 0 && icon('cross', 15, TONES.warning),
+      code(name, 15, QUIET),
+    );
   });
+  return (
+    writes.length > 0 &&
+    [row({ gap: 6 }, ...chips), column({ gap: 3, align: 'centre' }, ...chips)].find(
+      (box) => box.width <= width,
+    )
+  );
+}
+
+function actorBox(stage: Stage, id: string, { width, height }: Rect, outcome: Outcome, scale: Scale): Box {
+  const { names, note, hops, isStop, place } = stage;
+  const inner = width - (isStop ? 30 : 12);
+  const more = names.length - NAMES_MAX + 1;
+  const shown =
+    more > 1 ? [...names.slice(0, NAMES_MAX - 1), outcome.t('replay.outcome.more', { n: more })] : names;
+  const [ink, colour] = isAside(stage) ? ['var(--t2)', 'var(--t2)'] : [INK, noteColourOf(stage, outcome)];
+  const cue = hops[0] && { cue: spanOfHop(hops[0], outcome)[1] };
+  const sizes = [scale.subject, 18, 16, 15, 13].filter(
+    (size) => size <= (isAside(stage) ? scale.label : scale.subject),
+  );
+  const title = (size: number) =>
+    shown.map((name) => (place === 'scheduler' ? panelTitle(place, name, size) : bold(name, size, ink)));
+  const noteBox = (size: number) => note !== '' && { ...word(note, size, colour), ...cue };
+  const forms = [
+    ...sizes.slice(0, 3).map((size) => centred({}, ...title(size), noteBox(Math.max(13, size - 2)))),
+    ...sizes.map((size) =>
+      centred(
+        {},
+        ...title(size),
+        names.length === 1 && { ...linesBox(note, inner, { size: 13, colour }), ...cue },
+      ),
+    ),
+    centred({}, ...shown.map((name) => clipped(name, 13, inner, ink, true))),
+  ];
+  const text = firstFitting(forms, { width: inner, height: height - 2 }, (box) => box);
+  const choice = place === 'scheduler' && choiceBox(stage, outcome, inner - text.width - 30);
+  return row(
+    { id, gap: 20, justify: 'centre', paint: isAside(stage) ? OTHERS : stagePaint(stage, outcome) },
+    text,
+    choice && { ...choice, ...cue },
+  );
 }
 
 /** Consecutive controllers, as their first and last index. */
@@ -78,89 +114,116 @@ export function drawStopMark(sketch: Sketch, stage: Stage, at: Rect, outcome: Ou
   if (mark) sketch.label('stop', row(backing, mark), point(rightOf(at) - 4, at.y + 2));
 }
 
-export function drawActors(
-  sketch: Sketch,
-  stages: readonly Stage[],
-  places: readonly Rect[],
-  outcome: Outcome,
-): readonly Rect[] {
-  const runs = runsOf(stages);
-  for (const [i, [from, to]] of runs.entries()) {
-    const { x, y, height } = places[from] as Rect;
-    const width = rightOf(places[to] as Rect) - x;
-    const titles = [
-      panelTitle('controllers', CONTROLLERS, 14, { colour: 'var(--t2)' }),
-      word(CONTROLLERS, 13, 'var(--t2)'),
-    ];
-    const title = titles.find((one) => one.width < width - 6) ?? icon('controllers', 14, 'var(--t2)');
-    const id = i === 0 ? 'controllers' : `controllers:${i}`;
-    sketch.fill(
-      column({ id, paint: panelPaint({}), padding: [2, 0], justify: 'end', align: 'centre' }, title),
-      rect(x, y, width, height),
-    );
-  }
-  return stages.map((stage, i) => {
-    const place = places[i] as Rect;
-    const [left = 0, right = 0] = [0, 1].map((end) => (runs.some((run) => run[end] === i) ? 4 : 0));
-    const at =
-      stage.place === 'controllers'
-        ? rect(place.x + left, place.y + 4, place.width - left - right, place.height - TITLE_HEIGHT - 4)
-        : place;
-    const isScheduler = i === stages.findIndex((one) => one.place === 'scheduler');
-    sketch.fill(
-      stage.hops.length === 0 && !stage.isStop
-        ? othersBox(stage, at, outcome, sketch.scale)
-        : actorBox(
-            stage,
-            isScheduler ? 'scheduler' : `actor:${i}`,
-            at.width - (stage.isStop ? 18 : 0),
-            outcome,
-            sketch.scale,
-          ),
-      at,
-    );
-    drawStopMark(sketch, stage, at, outcome);
-    return at;
-  });
-}
+const foldedTitle = (id: 'controllers' | 'scheduler', name: string, colour: string): Box =>
+  row(
+    { gap: 4 },
+    icon(id, 14, colour),
+    column({}, ...name.split(/(?<=-)(?=manager)/).map((line) => bold(line, 13, colour))),
+  );
 
 /** It may have made routine writes, which a story leaves out, so it is only named. */
-const idleBox = (id: 'controllers' | 'scheduler', title: Box): Box =>
-  centred({ id, grow: 1, paint: panelPaint({ emphasis: 'muted' }) }, title);
-
-const OTHERS = { id: 'others', paint: surface('var(--bg)', { stroke: QUIET, isDashed: true, radius: 10 }) };
-
-/** The controllers of the chains that are not drawn. */
-function othersBox({ names }: Stage, { width, height }: Rect, outcome: Outcome, { label }: Scale): Box {
-  const shown = limited(names, Math.floor(height / 14 / 1.25) - 1, outcome);
-  const size = shown.every((name) => measureText(name, { size: 14 }) <= width - 10)
-    ? Math.min(14, label)
-    : 13;
+function idleBox(id: 'controllers' | 'scheduler', width: number): Box {
+  const name = id === 'scheduler' ? 'kube-scheduler' : CONTROLLERS;
+  const title = panelTitle(id, name, 16, { colour: QUIET });
   return centred(
-    OTHERS,
-    bold(outcome.t('replay.outcome.others'), size, 'var(--t2)'),
-    ...shown.map((name) => clipped(name, size, width - 10, 'var(--t2)')),
+    { id, grow: 1, paint: panelPaint({ emphasis: 'muted' }) },
+    title.width < width - 8 ? title : foldedTitle(id, name, QUIET),
   );
 }
 
-export function drawIdleControllers(sketch: Sketch, at: Rect): void {
-  const title = bold(CONTROLLERS, at.width > 240 ? 16 : 13, QUIET);
-  sketch.fill(idleBox('controllers', centred({ gap: 4 }, icon('controllers', 18, QUIET), title)), at);
+/** Fills the ends of the row with the components that take no part, and returns what is left of it. */
+function drawIdleEnds(sketch: Sketch, stages: readonly Stage[], places: readonly Rect[], at: Rect): Rect {
+  const lacks = (place: Stage['place']) =>
+    stages.every((stage) => stage.place !== place && stage.place !== 'other');
+  const [left, free] = [
+    (places[0] as Rect).x - at.x - GAP,
+    rightOf(at) - rightOf(places.at(-1) as Rect) - 2 * GAP,
+  ];
+  if (lacks('controllers') && left >= IDLE_WIDTH) {
+    sketch.fill(idleBox('controllers', left), { ...at, width: left });
+    return { ...at, x: at.x + left + GAP, width: at.width - left - GAP };
+  }
+  if (!lacks('scheduler') || free < IDLE_WIDTH) return at;
+  sketch.fill(idleBox('scheduler', free), { ...at, x: rightOf(at) - free, width: free });
+  return { ...at, width: at.width - free - GAP };
+}
+
+/** Its name is beside its controllers if there is room, and otherwise below them. Returns their room. */
+function drawManager(sketch: Sketch, id: string, at: Rect, free: number): Rect {
+  const beside = foldedTitle('controllers', CONTROLLERS, 'var(--t2)');
+  const titles = [
+    panelTitle('controllers', CONTROLLERS, 14, { colour: 'var(--t2)' }),
+    word(CONTROLLERS, 13, 'var(--t2)'),
+  ];
+  const below = titles.find((one) => one.width < at.width - 6) ?? icon('controllers', 14, 'var(--t2)');
+  const [options, isBeside] = [{ id, paint: panelPaint({}) }, beside.width + 16 <= free];
+  sketch.fill(
+    isBeside
+      ? row(options, centred({ width: free }, beside))
+      : column({ ...options, padding: [2, 0], justify: 'end', align: 'centre' }, below),
+    at,
+  );
+  const left = isBeside ? free : 4;
+  return rect(at.x + left, at.y + 4, at.width - left - 4, at.height - (isBeside ? 8 : TITLE_HEIGHT + 4));
+}
+
+/** Returns where each stage's lines end. */
+export function drawActors(
+  sketch: Sketch,
+  stages: readonly Stage[],
+  given: readonly Rect[],
+  whole: Rect,
+  outcome: Outcome,
+): readonly Rect[] {
+  const at = drawIdleEnds(sketch, stages, given, whole);
+  // The last panel reaches to the end of the row, and the first to its start unless an idle one is there.
+  const places = given.map((place, i) => {
+    const x = i === 0 && stages[0]?.place !== 'controllers' ? at.x : place.x;
+    return { ...place, x, width: rightOf(i === given.length - 1 ? at : place) - x };
+  });
+  for (const [i, [from, to]] of runsOf(stages).entries()) {
+    const [before, after] = [given[from - 1], given[to + 1]];
+    const [left, right] = [before ? rightOf(before) + GAP : at.x, after ? after.x - GAP : rightOf(at)];
+    const id = i === 0 ? 'controllers' : `controllers:${i}`;
+    const room = drawManager(
+      sketch,
+      id,
+      rect(left, at.y, right - left, at.height),
+      (given[from] as Rect).x - left,
+    );
+    for (const [j, place] of given.slice(from, to + 1).entries()) {
+      const x = j === 0 ? room.x : place.x;
+      places[from + j] = { ...room, x, width: rightOf(from + j === to ? room : place) - x };
+    }
+  }
+  for (const [i, stage] of stages.entries()) {
+    const [place, isScheduler] = [
+      places[i] as Rect,
+      i === stages.findIndex((one) => one.place === 'scheduler'),
+    ];
+    sketch.fill(
+      actorBox(stage, isScheduler ? 'scheduler' : `actor:${i}`, place, outcome, sketch.scale),
+      place,
+    );
+    drawStopMark(sketch, stage, place, outcome);
+  }
+  return places;
 }
 
 /** The row of a path without actors. */
 export function drawIdle(sketch: Sketch, at: Rect, outcome: Outcome): void {
-  const [{ label }, others] = [sketch.scale, othersOf(outcome)];
-  const idle = (id: 'controllers' | 'scheduler', name: string) =>
-    idleBox(id, panelTitle(id, name, label, { colour: QUIET }));
+  const others = othersOf(outcome);
   sketch.fill(
     others === ''
       ? row(
-          { gap: 6, align: 'stretch' },
-          idle('controllers', CONTROLLERS),
-          idle('scheduler', 'kube-scheduler'),
+          { gap: GAP, align: 'stretch' },
+          idleBox('controllers', at.width / 2),
+          idleBox('scheduler', at.width / 2),
         )
-      : centred(OTHERS, clipped(others, label, at.width - 20, 'var(--t2)')),
+      : centred(
+          { id: 'others', paint: OTHERS },
+          clipped(others, sketch.scale.label, at.width - 20, 'var(--t2)'),
+        ),
     at,
   );
 }

@@ -1,7 +1,6 @@
-/** Draws a slot: one card, or a stack of lines. */
-import { groupBy } from '../../../base/collections/group-by.ts';
-import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
-import { clamp } from '../../diagram/geometry.ts';
+/** Draws a slot as a stack of cards. Each card says as much as fits into its room. */
+import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { clamp, type Size } from '../../diagram/geometry.ts';
 import { elide, LINE_HEIGHT_IN_EM, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import {
@@ -18,277 +17,293 @@ import {
 } from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { valueBox } from '../../shapes/records/record.ts';
-import { recordName, recordPaint } from '../../shapes/things/record.ts';
 import { nameOf } from '../../story/poses/names.ts';
-import { sheetsBox } from '../parts/places.ts';
-import { times } from './path.ts';
 import { linesBox } from './pieces.ts';
-import { shortKindOf } from './result.ts';
-import { type Entry, endpointsField, type Slot } from './slots.ts';
+import { isPod, titleOf } from './result.ts';
+import {
+  fieldsOf,
+  hasState,
+  kindOf,
+  lettersIn,
+  limited,
+  merged,
+  nameBox,
+  shapeOf,
+  type Siblings,
+} from './siblings.ts';
+import type { Entry, Slot } from './slots.ts';
 
-/** How much a card says. */
+/** What a card asks room for. */
 export interface Detail {
+  readonly size: number;
   readonly letters: number;
-  readonly isFull: boolean;
-  /** Siblings share a line. */
-  readonly isMerged: boolean;
+  readonly fields: number;
 }
 
 export const DETAILS = {
-  full: { letters: 28, isFull: true, isMerged: false },
-  usual: { letters: 16, isFull: true, isMerged: false },
-  short: { letters: 12, isFull: false, isMerged: true },
-  terse: { letters: 7, isFull: false, isMerged: true },
+  full: { size: 20, letters: 28, fields: 3 },
+  usual: { size: 16, letters: 28, fields: 2 },
+  short: { size: 14, letters: 22, fields: 1 },
+  terse: { size: 13, letters: 12, fields: 1 },
 } as const satisfies Record<string, Detail>;
 
 export interface CardRoom {
   readonly scale: Scale;
   readonly height: number;
-  /** Once it is known, names take all of it. */
-  readonly width?: number;
-  /** The slots line up in this many rows, so that an owner's line can pass over a slot. */
-  readonly rows?: number;
   readonly t: Translate;
 }
 
-/** Records that one line describes. */
-type Siblings = readonly [Entry, ...Entry[]];
+interface Card {
+  readonly siblings: Siblings;
+  readonly kind: Box;
+  readonly fields: readonly Field[];
+  readonly scale: Scale;
+  readonly height: number;
+  /** How many lines of text that height holds. */
+  readonly lines: number;
+  readonly isAlone: boolean;
+  readonly isSide: boolean;
+}
 
 export const FIELDS_MAX = 4;
-const GAP = 4;
-const SHEETS_MAX = 7;
-const LETTERS_MIN = 7;
-const SELF_EVIDENT = /^(?:status|nodeName|image|)$/;
+const [GAP, PADDING, CORNER] = [4, 10, 11];
+const SMALLEST = 13;
+const LINE_MIN = 20;
+/** How many records get a card each: if they are deleted or beside the chain, in general, and if all are Pods. */
+const [MINOR_MAX, CARDS_MAX, PODS_MAX] = [2, 4, 6];
+const LETTERS_MIN = 10;
+const SELF_EVIDENT = /^(?:status|nodeName|podIP|image|selector|type|)$/;
 
-const isTroubled = ({ fields: [first] }: Entry): boolean =>
-  first?.tone === 'bad' || first?.tone === 'warning';
-const hasState = ({ fields: [first] }: Entry): boolean => /^(?:status|)$/.test(first?.name ?? '-');
-
-const isRbac = ({ object }: Entry): boolean => object.apiVersion.startsWith('rbac.');
-
-/** Siblings have the same kind, state and kind of owner. If that leaves too many, the kinds of RBAC count as one. */
-function merged(entries: readonly Entry[], max = entries.length): readonly Siblings[] {
-  const by = (kindIn: (entry: Entry) => string) =>
-    [
-      ...groupBy(entries, (entry) => {
-        const [field] = entry.fields;
-        const isTelling = hasState(entry) || (field?.was !== undefined && entry.owner);
-        const state = entry.endpoints === undefined ? isTelling && field?.value : field?.tone;
-        return [kindIn(entry), state, entry.owner?.object.kind].join();
-      }).values(),
-    ] as unknown as Siblings[];
-  const all = by(({ object }) => object.kind);
-  return all.length <= max ? all : by((entry) => (isRbac(entry) ? 'RBAC' : entry.object.kind));
-}
-
-/** The fields that all of them have. */
-function fieldsOf(siblings: Siblings, t: Translate): readonly Field[] {
-  const [{ fields, endpoints }] = siblings;
-  const total = siblings.reduce((n, one) => n + (one.endpoints ?? 0), 0);
-  const shared = fields.filter(({ name, value }) =>
-    siblings.every((entry) => entry.fields.some((one) => one.name === name && one.value === value)),
-  );
-  return endpoints === undefined
-    ? shared
-    : [endpointsField(total, t), ...shared.filter(({ name }) => name !== '')];
-}
-
-/** Failures never fold away. Next come those with a state, and then the last, which the chain continues from. */
-function limited(all: readonly Siblings[], max: number): readonly [shown: readonly Siblings[], more: number] {
-  if (all.length <= max) return [all, 0];
-  const rankOf = ([entry]: Siblings) => Number(isTroubled(entry)) * 2 + Number(hasState(entry));
-  const kept = all.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(1 - max);
-  return [all.filter((one) => kept.includes(one)), all.filter((one) => !kept.includes(one)).flat().length];
-}
-
-const colourOf = ([{ colour }, ...rest]: Siblings): string =>
-  rest.every((entry) => entry.colour === colour) ? colour : TONES.plain;
-
-function shapeOf(siblings: Siblings): BoxOptions {
-  const [[{ id, key, object, state, fields }], colour] = [siblings, colourOf(siblings)];
-  const label = `${object.metadata.name} (${object.kind})`;
-  return {
-    id,
-    paint: recordPaint({ colour, state, isFailing: fields[0]?.tone === 'bad' }),
-    ...(state === 'stored' && { target: { kind: 'record', id: key, label } }),
-  };
-}
-
-function kindOf(siblings: Siblings, letters: number): string {
-  const { kind } = siblings[0].object;
-  const short = kind.length > letters ? elide(shortKindOf(kind), Math.max(letters, 18)) : kind;
-  return times(siblings.every(({ object }) => object.kind === kind) ? short : 'RBAC', siblings.length);
-}
-
-const lettersIn = (width: number, size: number): number => Math.floor(width / size / MONO_ADVANCE_IN_EM);
-
-function nameBox({ object, colour, state }: Entry, letters: number, size: number): Box {
-  const { name = '', generateName } = object.metadata;
-  const isWhole = name.length <= letters && !(object.kind === 'Pod' && generateName);
-  return recordName({ name: isWhole ? name : elide(nameOf(object), letters), colour, state }, size);
-}
-
-/** One line. Siblings whose names do not fit on it are sheets of paper in their apps' colours. */
-function namesBox(siblings: Siblings, letters: number, size: number): Box {
-  if (siblings.length === 1) return nameBox(siblings[0], letters, size);
-  const width = letters * size * MONO_ADVANCE_IN_EM;
-  const names = row(
-    { gap: size * 0.6 },
-    ...siblings.slice(0, SHEETS_MAX).map((one) => nameBox(one, 30, size)),
-  );
-  if (names.width <= width && siblings.length <= SHEETS_MAX && !siblings[0].owner) return names;
-  const count = Math.min(SHEETS_MAX, Math.floor(width / size));
-  const shown = siblings.slice(0, siblings.length > count ? count - 1 : count);
-  const isGone = siblings[0].state !== 'stored';
-  const colours = shown.map(({ colour }) => (isGone ? QUIET : colour));
-  return row(
-    { gap: 3, height: size * LINE_HEIGHT_IN_EM },
-    sheetsBox(colours, size, isGone),
-    shown.length < siblings.length && word('…', 13, 'var(--t2)'),
-  );
-}
-
-function valueOf(field: Field, { colour }: Entry, scale: Scale, { letters, isFull }: Detail): Box {
-  const { was, ...rest } = field;
-  const shown = was !== undefined && (was.length < 4 || (isFull && letters > 20)) ? field : rest;
-  const lettersMax = /^(?:status|)$/.test(field.name) ? Math.max(letters, 18) : letters;
-  return valueBox(shown, colour, { ...scale, lettersMax });
-}
+const fits = (box: Box, { width, height }: Size): boolean =>
+  box.width <= width + 0.01 && box.height <= height + 0.01;
+const widthOfLetters = (letters: number, size: number): number => letters * size * MONO_ADVANCE_IN_EM;
 
 const moreBox = (n: number, size: number, t: Translate): Child =>
   n > 0 && row({ justify: 'centre' }, bold(t('replay.outcome.more', { n }), size, 'var(--t2)'));
 
-/** Siblings that the user has named are listed. */
-function namesOnCard(
-  siblings: Siblings,
-  { letters }: Detail,
-  { scale, width, t }: CardRoom,
-  height: number,
-): Box {
-  const lettersAt = (size: number) => (width ? lettersIn(width - 2 * scale.padding, size) : letters);
-  const max = Math.floor(height / 14 / LINE_HEIGHT_IN_EM);
-  if (siblings.length === 1 || siblings[0].object.metadata.ownerReferences || max < 2) {
-    const isLong = nameOf(siblings[0].object).length > lettersAt(scale.subject) && siblings.length === 1;
-    const size = isLong && width ? scale.label : scale.subject;
-    return namesBox(siblings, lettersAt(size), size);
-  }
-  const shown = siblings.slice(0, siblings.length > max ? max - 1 : max);
-  const fitted = Math.floor(height / Math.min(max, siblings.length) / LINE_HEIGHT_IN_EM);
-  const size = Math.min(scale.label, fitted);
-  return column(
-    { align: 'start' },
-    ...shown.map((entry) => nameBox(entry, lettersAt(size), size)),
-    moreBox(siblings.length - shown.length, 13, t),
-  );
+/** In a list, the owner's name tells ReplicaSets and EndpointSlices apart better than their suffixes. */
+function shortNameOf(entry: Entry, isListed: boolean): string {
+  const { name = '', ownerReferences: [owner] = [] } = entry.object.metadata;
+  if (owner === undefined) return titleOf(entry.object);
+  return isListed && !isPod(entry) && name.startsWith(`${owner.name}-`)
+    ? `${owner.name}-…`
+    : nameOf(entry.object);
 }
 
-function cardBox(siblings: Siblings, detail: Detail, room: CardRoom): Box {
-  const [[entry], { isFull }, { scale, height, t }] = [siblings, detail, room];
-  const { subject, label, padding } = scale;
-  const letters = Math.max(12, detail.letters);
-  const count = Math.floor((height - (subject + label) * LINE_HEIGHT_IN_EM - padding) / (subject * 1.4 + 2));
-  const small = { ...scale, subject: isFull ? subject : (subject + label) / 2 };
-  const fields = fieldsOf(siblings, t)
-    .filter(({ look }, i) => siblings.length === 1 || look === 'stamp' || (i === 0 && hasState(entry)))
-    .slice(0, isFull && siblings.length === 1 ? clamp(count, 1, FIELDS_MAX) : 1);
-  const titleOf = ({ name }: Field) => word(elide(name, letters + 4), label, 'var(--t2)');
-  const width = Math.max(0, ...fields.map((field) => titleOf(field).width));
-  const fieldBox = (field: Field) => {
-    const value = valueOf(field, entry, small, { ...detail, letters });
-    if (field.name === '' || (!isFull && SELF_EVIDENT.test(field.name))) return row({}, value);
-    return isFull || field.value.length < 5
-      ? row({ gap: 10, height: subject * 1.4 }, row({ width }, titleOf(field)), value)
-      : column({ align: 'start' }, count > 1 && titleOf(field), value);
-  };
-  const values = fields.map(fieldBox);
-  const free = values.reduce(
-    (rest, box) => rest - box.height - 2,
-    height - label * LINE_HEIGHT_IN_EM - padding,
-  );
-  return column(
-    { ...shapeOf(siblings), gap: 2, padding: [padding / 2, padding], justify: 'centre' },
-    column(
-      {},
-      row({}, word(kindOf(siblings, letters + 6), label, 'var(--t2)'), row({ width: 8 })),
-      namesOnCard(siblings, detail, room, free),
-    ),
-    ...values,
-  );
-}
-
-/** A line has room for a state, a short change or a ReplicaSet's size, and in full for a Pod's node or any first field. */
-function lineFieldsOf(siblings: Siblings, { isFull, letters }: Detail, t: Translate): readonly Field[] {
-  const [[entry], [first, ...rest]] = [siblings, fieldsOf(siblings, t)];
-  if (first === undefined) return [];
-  const isChange = first.look === 'stamp' && (isFull || first.value.length < 4);
-  // Beside a ReplicaSet that shrinks, a new one reads as having grown.
-  if (first.name === 'replicas' && entry.owner?.fields[0]?.look === 'stamp')
-    return [{ was: '0', ...first, look: 'stamp' }];
+/** Whole names come before large ones. A list loses whole items, and only a single name its middle. */
+function namesBox(siblings: Siblings, size: number, room: Size): Child {
+  const [first, { length }] = [siblings[0], siblings];
+  const listOf = (name: (entry: Entry) => string, at: number, count = length) =>
+    wrapped(room.width, 0, [
+      ...siblings
+        .slice(0, count)
+        .map((one, i) => row({}, nameBox(one, name(one), at), i < length - 1 && row({ width: at * 0.6 }))),
+      ...(count < length ? [bold(`+${length - count}`, at, 'var(--t2)')] : []),
+    ]);
+  const [whole, short] = [
+    ({ object }: Entry) => titleOf(object),
+    (one: Entry) => shortNameOf(one, length > 1),
+  ];
+  const sizes = [size, 18, 16, 14, SMALLEST].filter((one) => one <= size);
+  const letters = lettersIn(room.width, SMALLEST);
   return [
-    ...(siblings.length === 1 && isFull ? rest.filter(({ name }) => name === 'nodeName') : []),
-    ...(hasState(entry) || isChange || (letters > 20 && first.value.length <= 20) ? [first] : []),
+    ...sizes.filter((at) => at >= size * 0.8).map((at) => listOf(whole, at)),
+    ...sizes.map((at) => listOf(short, at)),
+    ...siblings
+      .slice(1, 12)
+      .map((_, i) => listOf(short, SMALLEST, i + 1))
+      .toReversed(),
+    ...(length === 1 && letters >= LETTERS_MIN
+      ? [nameBox(first, elide(short(first), letters), SMALLEST)]
+      : []),
+  ].find((box) => fits(box, room));
+}
+
+/** From the fullest to the narrowest. */
+function fieldForms(
+  field: Field,
+  { siblings: [{ colour, state }], scale, lines, isAlone }: Card,
+): readonly Box[] {
+  if (state === 'gone' && !isAlone) return [word(field.value, scale.label, 'var(--t2)')];
+  const { was = '', ...latest } = field;
+  // Only a change is worth showing in part. Any other value is whole, or left out.
+  const lettersMax = field.look === 'stamp' ? scale.lettersMax : Number.POSITIVE_INFINITY;
+  const [full, value] = [field, was.length < 4 ? field : latest].map((one) =>
+    valueBox(one, colour, { ...scale, lettersMax }),
+  ) as [Box, Box];
+  const isEvident = SELF_EVIDENT.test(field.name);
+  if (field.name === '' || (isEvident && lines < 3)) return [row({}, full), row({}, value)];
+  const title = word(elide(field.name, scale.lettersMax), scale.label, 'var(--t2)');
+  return [
+    row({ gap: 4 }, title, SPACER, full),
+    row({ gap: 4 }, title, SPACER, value),
+    ...(lines > 3 ? [column({ align: 'start' }, title, value)] : []),
+    ...(isEvident ? [row({}, value)] : []),
   ];
 }
 
-/** If it is narrow and tall enough, the names go below the kind. */
-function lineBox(siblings: Siblings, detail: Detail, { scale, width, t }: CardRoom, height: number): Box {
-  const [[entry], { letters, isFull }] = [siblings, detail];
-  const isTall = !isFull && height >= (scale.subject + scale.label) * LINE_HEIGHT_IN_EM + 5;
-  const kind = word(kindOf(siblings, isFull ? letters + 4 : 15), scale.label, 'var(--t2)');
-  const values = lineFieldsOf(siblings, detail, t).flatMap((field) => [
-    isFull && !SELF_EVIDENT.test(field.name) && word(elide(field.name, letters), scale.label, 'var(--t2)'),
-    valueOf(field, entry, scale, { ...detail, letters: Math.max(letters, 12) }),
-  ]);
-  const head = (names: Child) => row({ gap: 6, grow: 1 }, kind, names, SPACER, ...values);
-  const free = (width ?? 0) - (isTall ? 20 : head(false).width + 28);
-  // The tersest line gives up its name, unless there turns out to be room.
-  const own = width ? lettersIn(free, scale.subject) : isTall || letters > LETTERS_MIN ? letters : 0;
-  const fitted = namesBox(siblings, Math.max(own, 4), scale.subject);
-  const isLegible =
-    own >= LETTERS_MIN || (own > 3 && (siblings.length > 1 || nameOf(entry.object).length <= own));
-  const names = isLegible && fitted;
-  const options = { ...shapeOf(siblings), padding: [0, 10], height } as const;
-  return isTall
-    ? column({ ...options, justify: 'centre' }, row({}, head(false), row({ width: 9 })), names)
-    : row(options, head(names), row({ width: 2 }));
+/** The fields that a card needs room for. On one or two lines, those are a state, a change and a Pod's place. */
+function neededOf({ siblings: [entry], fields, lines }: Card, detail: Detail): readonly Field[] {
+  const isShort = ({ look, value }: Field) => look === 'stamp' || value.length <= DETAILS.full.letters;
+  if (lines > 2) return fields.filter(isShort).slice(0, Math.min(detail.fields, lines - 2));
+  if (entry.state === 'gone') return detail.fields > 1 ? fields : [];
+  return fields
+    .slice(0, Math.min(detail.fields, 2))
+    .filter(({ name, look }, i) =>
+      i === 0 ? hasState(entry) || look === 'stamp' : isPod(entry) && name !== 'image',
+    );
 }
 
-export const rowCountOf = ({ entries }: Slot): number => merged(entries).length;
+function leastWidthOf(card: Card, detail: Detail): number {
+  const { siblings, kind, scale, lines } = card;
+  const lengths = siblings.map((one) => shortNameOf(one, siblings.length > 1).length);
+  const letters =
+    lengths.reduce((sum, length) => sum + length + 1, -1) /
+    (siblings.length > 1 ? Math.max(1, lines - 1) : 1);
+  const name = widthOfLetters(Math.min(Math.max(letters, ...lengths), detail.letters + 2), scale.subject);
+  const values = neededOf(card, detail).map((field) => {
+    const forms = fieldForms(field, card);
+    return (forms[detail.fields > 1 ? 3 - detail.fields : -1] ?? (forms.at(-1) as Box)).width + 8;
+  });
+  const [first = 0, second = 0] = values;
+  const isNameless = detail === DETAILS.terse || (card.isSide && detail === DETAILS.short);
+  const width =
+    lines === 1
+      ? kind.width + 8 + (isNameless ? 0 : name) + first + second + CORNER
+      : lines === 2 || siblings.length > 1
+        ? Math.max(kind.width + first + CORNER, name + second)
+        : Math.max(kind.width + CORNER, name, ...values);
+  return width + 2 * PADDING;
+}
 
-export function slotBox({ entries, isSide }: Slot, detail: Detail, given: CardRoom): Box {
-  const scale = isSide
-    ? { ...given.scale, subject: Math.min(15, given.scale.subject), label: Math.min(14, given.scale.label) }
-    : given.scale;
-  const { height, t, rows = 0 } = given;
-  const max = Math.max(2, Math.floor((height + GAP) / (scale.label * LINE_HEIGHT_IN_EM + 3 + GAP)));
-  const isMerged =
-    detail.isMerged || rows > 0 || entries.length > Math.min(max, entries.every(hasState) ? 4 : max);
-  const all = isMerged ? merged(entries, max) : entries.map((entry): Siblings => [entry]);
-  const [only] = all;
-  if (only && all.length === 1 && rows === 0) return cardBox(only, detail, { ...given, scale });
-  const [shown, more] = limited(all, max);
-  const count = Math.max(rows, shown.length + Number(more > 0));
-  const pitch = Math.min(
-    scale.subject * (detail.isFull && rows === 0 ? 2.1 : 3.2),
-    (height + GAP) / count - GAP,
+const fittedField = (field: Field | undefined, card: Card, room: Size): Box | undefined =>
+  field && fieldForms(field, card).find((box) => fits(box, room));
+
+/** The kind, the name, and up to two values. */
+function lineOf(card: Card, detail: Detail, width: number): Box {
+  const { siblings, kind, fields, scale, height } = card;
+  const needed = neededOf(card, detail);
+  let free = width - kind.width - CORNER - 8;
+  const take = (box: Child) => {
+    free -= box ? box.width + 8 : 0;
+    return box;
+  };
+  const valueOf = (field: Field) => take(fittedField(field, card, { width: free - 8, height }));
+  const values = needed.map(valueOf);
+  const name = namesBox(siblings, scale.subject, { width: free, height: scale.subject * LINE_HEIGHT_IN_EM });
+  free -= name ? name.width : 0;
+  const others = card.isSide ? [] : fields.slice(needed.length, 1).map(valueOf);
+  return row(
+    {},
+    kind,
+    row({ width: 8 }),
+    name,
+    SPACER,
+    ...[...values, ...others].toReversed().map((box) => box && row({}, row({ width: 8 }), box)),
+    row({ width: CORNER }),
   );
+}
+
+/** The first value is beside the kind, and the second beside the name. */
+function blockOf(card: Card, width: number): Box {
+  const { siblings, kind, fields, scale, height } = card;
+  const flat = { ...card, lines: 2 };
+  const beside = { width: width - kind.width - CORNER - 8, height };
+  const lead = fields.findIndex((field) => fittedField(field, flat, beside));
+  const first = fittedField(fields[lead], flat, beside);
+  const head = row({}, kind, SPACER, first, row({ width: CORNER }));
+  const room = { width, height: Math.max(height - head.height - 4, SMALLEST * LINE_HEIGHT_IN_EM) };
+  const name = namesBox(siblings, scale.subject, room);
+  const second = fittedField(fields[lead + 1], flat, { ...room, width: width - (name ? name.width : 0) - 8 });
+  return column({}, head, row({}, name, SPACER, second));
+}
+
+/** One field on each line. The name is beside the kind if that makes room for another field. */
+function sheetOf(card: Card, width: number): Box {
+  const { siblings, kind, fields, scale, height, lines } = card;
+  const name = namesBox(siblings, scale.subject, { width, height: scale.subject * LINE_HEIGHT_IN_EM });
+  const inline = row({ gap: 8 }, kind, name, row({}));
+  const head = inline.width <= width && fields.length > lines - 2 ? inline : column({}, kind, name);
+  let free = height - head.height - 4;
+  const values = fields.slice(0, FIELDS_MAX).map((field, i) => {
+    const room = { width, height: free - 2 };
+    const cut = { ...field, value: elide(field.value, Math.max(4, lettersIn(width - 40, scale.subject))) };
+    const isVital = i === 0 && (field.look === 'stamp' || hasState(siblings[0]) || fields.length === 1);
+    const box = fittedField(field, card, room) ?? fittedField(isVital ? cut : undefined, card, room);
+    free -= box ? box.height + 2 : 0;
+    return box;
+  });
+  return column({ gap: 2 }, head, ...values);
+}
+
+function stackOf({ entries, isSide }: Slot, height: number): ReturnType<typeof limited> {
+  const max = Math.max(2, Math.floor((height + GAP) / (LINE_MIN + GAP)));
+  const arePods = entries.every((entry) => isPod(entry) && entry.state === 'stored');
+  const isMinor = isSide || entries.every(({ state }) => state === 'gone');
+  const isApart = entries.length <= Math.min(max, arePods ? PODS_MAX : isMinor ? MINOR_MAX : CARDS_MAX);
+  return limited(isApart ? entries.map((entry): Siblings => [entry]) : merged(entries, max), max);
+}
+
+function cardsOf(slot: Slot, detail: Detail, { scale, height: total, t }: CardRoom): readonly Card[] {
+  const [shown, more] = stackOf(slot, total);
+  const height = (total + GAP) / (shown.length + Number(more > 0)) - GAP;
   const size = clamp(
-    Math.floor((pitch - 5) / 1.25),
-    13,
-    detail.isFull || isSide ? scale.subject : scale.label,
+    Math.floor((height - 4) / LINE_HEIGHT_IN_EM),
+    SMALLEST,
+    Math.min(detail.size, slot.isSide ? 16 : scale.subject),
   );
-  const room = { ...given, scale: { ...scale, subject: size, label: Math.min(size, scale.label) } };
-  return column(
-    { gap: GAP },
-    moreBox(more, room.scale.label, t),
-    ...shown.map((siblings) => lineBox(siblings, detail, room, pitch)),
-  );
+  const label = Math.min(size, scale.label, detail === DETAILS.full ? 16 : 15);
+  const lines =
+    1 +
+    Math.max(
+      0,
+      Math.floor((height - 4 - label * LINE_HEIGHT_IN_EM) / (size * LINE_HEIGHT_IN_EM + (size > 14 ? 5 : 2))),
+    );
+  return shown.map((siblings) => ({
+    siblings,
+    kind: word(kindOf(siblings, detail.letters + 2, 32), label, 'var(--t2)'),
+    fields: fieldsOf(siblings, t),
+    scale: { ...scale, subject: size, label, lettersMax: Math.max(26, detail.letters) },
+    height,
+    lines,
+    isAlone: shown.length === 1,
+    isSide: slot.isSide,
+  }));
 }
 
-export function fittedSlotBox(slot: Slot, width: number, room: CardRoom): Box {
-  const fits = (box: Box) => box.width <= width + 0.01 && box.height <= room.height + 0.01;
-  const detail = Object.values(DETAILS).find((one) => fits(slotBox(slot, one, room))) ?? DETAILS.terse;
-  return slotBox(slot, detail, { ...room, width });
+export const cardCountOf = (slot: Slot, height: number): number => stackOf(slot, height)[0].length;
+
+export const slotWidthOf = (slot: Slot, detail: Detail, room: CardRoom): number =>
+  Math.max(...cardsOf(slot, detail, room).map((card) => leastWidthOf(card, detail)));
+
+export function slotBox(slot: Slot, width: number, room: CardRoom): Box {
+  const detail =
+    Object.values(DETAILS).find((one) => slotWidthOf(slot, one, room) <= width + 0.01) ?? DETAILS.terse;
+  const [cards, inner] = [cardsOf(slot, detail, room), width - 2 * PADDING];
+  const lines = cards.map((card) => ({ ...card, lines: 1 }));
+  // A long stack reads best as a table.
+  const isTable =
+    cards.length > 2 &&
+    lines.every(
+      (card) => card.siblings.length === 1 && leastWidthOf(card, detail) <= width && detail !== DETAILS.terse,
+    );
+  const boxes = (isTable ? lines : cards).map((card) => {
+    const content =
+      card.lines === 1
+        ? lineOf(card, detail, inner)
+        : card.lines === 2 || card.siblings.length > 1
+          ? blockOf(card, inner)
+          : sheetOf(card, inner);
+    const height = clamp(
+      cards.length === 2 ? 92 : content.height + 18,
+      content.height,
+      Math.max(content.height, card.height),
+    );
+    // Single cards are stretched to one height, and their headings stay level.
+    const padding = [(height - content.height) / 2, PADDING] as const;
+    return column({ ...shapeOf(card.siblings), padding, grow: 1 }, content);
+  });
+  return column({ gap: GAP }, ...boxes, moreBox(stackOf(slot, room.height)[1], SMALLEST, room.t));
 }
 
 function narrowValue(field: Field, entry: Entry, width: number, size: number, isAlone: boolean): Box {
@@ -300,15 +315,20 @@ function narrowValue(field: Field, entry: Entry, width: number, size: number, is
       { size, colour: inkOf(TONES[tone]), isBold: true },
       { align: 'start', max: 3 },
     );
-  const fitted = Math.min(size, value.length > 9 ? 13 : size);
-  const letters = Math.floor(
-    (width - (look === 'text' ? 0 : 16) - (look === 'stamp' && tone !== 'plain' ? 18 : 0)) /
-      fitted /
-      MONO_ADVANCE_IN_EM,
+  const fitted = Math.min(size, value.length > 9 ? SMALLEST : size);
+  const lettersMax = lettersIn(
+    width - (look === 'text' ? 0 : 16) - (look === 'stamp' && tone !== 'plain' ? 18 : 0),
+    fitted,
   );
-  const scale = { subject: fitted, label: fitted, gap: 2, padding: 4, lettersMax: letters };
-  const box = valueOf(field, entry, scale, { ...DETAILS.terse, letters });
-  const title = clipped(name, 13, width, 'var(--t2)');
+  const { was = '', ...latest } = field;
+  const box = valueBox(was.length < 4 ? field : latest, entry.colour, {
+    subject: fitted,
+    label: fitted,
+    gap: 2,
+    padding: 4,
+    lettersMax,
+  });
+  const title = clipped(name, SMALLEST, width, 'var(--t2)');
   if (title.width + box.width + 4 <= width) return row({ gap: 4 }, title, box);
   return column({ align: 'start' }, isAlone && value.length < 5 && title, box);
 }
@@ -329,7 +349,7 @@ export function narrowSlotBox(
     const [field] = fieldsOf(siblings, t);
     const isShown =
       field && (hasState(entry) || field.was !== undefined || (isAlone && siblings.length === 1));
-    const kind = kindOf(siblings, 14);
+    const kind = kindOf(siblings, 14, 18);
     return column(
       {
         ...shapeOf(siblings),
@@ -344,7 +364,7 @@ export function narrowSlotBox(
         { size: kind.length > lettersIn(inner, size) ? 13 : size, colour: 'var(--t2)' },
         { align: 'start' },
       ),
-      (isAlone || max > 5) && namesBox(siblings, lettersIn(inner, size), size),
+      (isAlone || max > 5) && namesBox(siblings, size, { width: inner, height: size * LINE_HEIGHT_IN_EM }),
       isShown && narrowValue(field, entry, inner, size, isAlone),
     );
   };

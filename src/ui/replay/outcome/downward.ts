@@ -7,6 +7,7 @@ import type { Sketch } from '../../shapes/sketch.ts';
 import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
 import { panelPaint } from '../../shapes/things/panel.ts';
 import { narrowSlotBox } from './cards.ts';
+import { outputPanel } from './output.ts';
 import { type Stage, times } from './path.ts';
 import {
   blocksBox,
@@ -45,7 +46,7 @@ interface Columns {
 function actorBox(stage: Stage, id: string, { actor: width, scale }: Columns, outcome: Outcome): Box {
   const size = scale.label;
   const work = stage.hops.find(({ kind }) => kind === 'local');
-  const pods = blocksBox(podsOf(stage, outcome), size);
+  const pods = stage.pods && blocksBox(podsOf(stage, outcome), size, width - size - 14);
   const hasNote =
     stage.hops.length === 0 || stage.isStop === true || outcome.path.stages.length <= SHORT_PATH;
   const [name = '', ...others] = stage.names;
@@ -107,12 +108,18 @@ export function drawDownward(sketch: Sketch, outcome: Outcome): void {
   const [actor, record] = outcome.path.stages.length > 1 ? [0.285, 0.32] : [0.2, 0.42];
   const columns = { actor: area.width * actor, record: area.width * record, scale };
   const verdict = verdictBox(outcome, area.width, sketch);
-  const [top, length] = [area.y + HEADER, area.height - HEADER - verdict.height - 11];
   const slots = slotsOf(outcome.path, outcome.verdict, outcome);
-  const plan = STACK_SIZES.slice(0, size > SMALLEST ? 2 : undefined)
-    .map((max) => planOf(slots, max, columns, outcome))
-    .find(({ axis }) => packed(axis).length <= length);
+  const plans = STACK_SIZES.slice(0, size > SMALLEST ? 2 : undefined).map((max) =>
+    planOf(slots, max, columns, outcome),
+  );
+  const [top, free] = [area.y + HEADER, area.height - HEADER - verdict.height - 11];
+  const plan = plans.find(({ axis }) => packed(axis).length <= free);
   if (plan === undefined) return overflow(sketch);
+  // The path matters more than the output.
+  const output = outputPanel(outcome, area.width, 2);
+  const hasOutput = output !== undefined && packed(plan.axis).length + output.height + 4 <= free;
+  const length = free - (hasOutput ? output.height + 4 : 0);
+  if (hasOutput) sketch.fill(output, rect(area.x, top + length + 11, area.width, output.height));
   const {
     at,
     spans: [records = [], panels = []],

@@ -5,7 +5,6 @@ import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { aliasOf } from '../../story/poses/fields.ts';
-import { nameOf } from '../../story/poses/names.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import {
   distinct,
@@ -13,10 +12,12 @@ import {
   hasSelector,
   isDeletion,
   isPod,
+  keptPodsOf,
   latestOf,
   pluralOf,
   remainingClaimsOf,
   type Result,
+  titleOf,
   uidOf,
   WORKLOAD,
 } from './result.ts';
@@ -31,6 +32,8 @@ type Name =
   | 'alias'
   | 'bound'
   | 'deleted'
+  | 'unregistered'
+  | 'unexposed'
   | 'evicted'
   | 'replaced'
   | 'derived'
@@ -53,7 +56,7 @@ function fact(name: Name, about: readonly KeyedObject[], { t }: Result, more: Fa
   if (first === undefined) return [];
   const { kind } = first.object;
   const kinds = pluralOf(about.every(({ object }) => object.kind === kind) ? kind : undefined, t);
-  return [{ name, about, params: { n: about.length, kind, kinds, name: nameOf(first.object), ...more } }];
+  return [{ name, about, params: { n: about.length, kind, kinds, name: titleOf(first.object), ...more } }];
 }
 
 const sum = (all: readonly KeyedObject[], count: (object: KubeObject) => number | undefined): number =>
@@ -103,11 +106,17 @@ function deletionFacts(result: Result): readonly Fact[] {
   const successors = writes.filter(
     (one) => isPod(one) && !one.isOwn && !one.before && latestOf(one, cluster),
   );
-  const isReplaced = asked.every(isPod) && successors.length === asked.length;
-  const isEvicted = asked.some(({ request }) => request.label.includes('/eviction'));
-  const name = isEvicted ? 'evicted' : isReplaced ? 'replaced' : 'deleted';
+  const pods = keptPodsOf(result).length;
+  const isOne = (kind: string) => asked.length === 1 && asked[0]?.object.kind === kind;
+  const names = [
+    ['evicted', asked.some(({ request }) => request.label.includes('/eviction'))],
+    ['replaced', asked.every(isPod) && successors.length === asked.length],
+    ['unregistered', isOne('Node')],
+    ['unexposed', isOne('Service') && pods > 0 && !writes.some(isPod)],
+  ] as const;
+  const name = names.find(([, applies]) => applies)?.[0] ?? 'deleted';
   return [
-    ...fact(name, old ?? [], result, { others: gone.length - asked.length }),
+    ...fact(name, old ?? [], result, { others: gone.length - asked.length, pods }),
     ...fact('temporary', temporary ?? [], result),
   ];
 }

@@ -18,6 +18,7 @@ import { drawAcross } from './across.ts';
 import { drawDownward } from './downward.ts';
 import { pathOf } from './path.ts';
 import type { Outcome } from './pieces.ts';
+import { distinct, isSlice } from './result.ts';
 import { verdictOf } from './verdict.ts';
 
 const MOTION_MAX_IN_SECONDS = 3;
@@ -60,6 +61,16 @@ function withoutTransients(writes: readonly Write[]): readonly Write[] {
   return writes.filter((write) => !transient.has(write));
 }
 
+/** The story leaves out a new EndpointSlice while it is empty, so its first write stands for its creation. */
+function withCreations({ trace, action }: Episode, writes: readonly Write[]): readonly Write[] {
+  const firsts = distinct(writes.filter(isSlice)).filter(
+    ({ key }) => !trace.objectAt(key, action.atUs)?.object,
+  );
+  return writes.map((write) =>
+    write.after && firsts.includes(write) ? { ...write, before: undefined } : write,
+  );
+}
+
 /** Undefined until the rules of the diagnosis have been loaded. */
 function diagnosed(outcome: Outcome): Outcome | undefined {
   const { cluster, verdict, t } = outcome;
@@ -90,7 +101,8 @@ export function outcomeStep(
 ): OutcomeStep {
   const endUs = endOf(episode);
   const cluster = clusterAt(episode.trace, endUs);
-  const result = { cluster, writes: withoutReleases(withoutTransients(episode.writes)), command, t };
+  const writes = withoutReleases(withCreations(episode, withoutTransients(episode.writes)));
+  const result = { cluster, writes, command, t };
   const verdict = verdictOf(result);
   const outcome = { ...result, verdict, path: pathOf(result, verdict) };
   const [what, why, params] = verdict.caption;
@@ -102,7 +114,7 @@ export function outcomeStep(
     return known ?? outcome;
   };
   return {
-    ...caption(what, why, { ...params, steps: outcome.path.count }),
+    ...caption(what, why, { ...params, hops: outcome.path.count }),
     atUs: standUs - MOTION_IN_US,
     standUs,
     event: 0,

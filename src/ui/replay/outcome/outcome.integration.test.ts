@@ -11,7 +11,8 @@ import { openStoryHarness } from '../../narration/story/testing/story-harness.ts
 import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
 import { perform } from '../../scene/testing/cases.ts';
 import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
-import type { DrawnStep } from '../../story/stage-step.ts';
+import { TONES } from '../../shapes/basics.ts';
+import { type DrawnStep, isStageStep } from '../../story/stage-step.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import { actionStory } from '../action-story.ts';
 import { outcomeStep, type StoryVerdict, verdictOfStory } from './outcome-step.ts';
@@ -42,7 +43,12 @@ const CASES: readonly Case[] = [
     WEB,
     /^Ready 3$/,
   ],
-  ['kubectl expose deployment web --port=80', 'ok', /kube-proxy.*3 ready endpoints/, /^services/],
+  [
+    'kubectl expose deployment web --port=80',
+    'ok',
+    /Pod \w+ 10\.244.*kube-proxy 10\.96\S+ 3 Pods.*3 ready endpoints.*service.web exposed/,
+    /^services/,
+  ],
   [
     'kubectl expose deployment web --name=typo --port=80 --selector=app=webb',
     'waiting',
@@ -64,7 +70,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl set image deployment/web nginx=nginx:1.27',
     'ok',
-    /creates 3 Pods, deletes 3 Pods.*Steps 2–10 repeat/,
+    /creates 3 Pods, deletes 3 Pods.*Hops 2–10 repeat/,
     WEB,
     /^Ready 3$/,
   ],
@@ -96,18 +102,33 @@ const CASES: readonly Case[] = [
     WEB,
     /^Ready 1$/,
   ],
+  [
+    'kubectl delete service web',
+    'ok',
+    /Running.*kube-proxy.*Its Pod remains.*5 remove/,
+    /^services/,
+    /^gone$/,
+  ],
+  [
+    'kubectl scale deployment web --replicas=3',
+    'ok',
+    /(?:Pod \w+ node-\d Running ){3}.*3 of 3.*create ×2/,
+    WEB,
+    /^Ready 3$/,
+  ],
+  ['kubectl scale deployment web --replicas=1', 'ok', /1 of 1/, WEB, /^Ready 1$/],
   ['kubectl delete pod -l app=web', 'ok', /a new Pod has replaced it/, /^pods/, /^gone$/],
   [
     'kubectl set image deployment/web nginx=nginx:nope',
     'failed',
-    /is failing: \w*ImagePull.*nope.*Diagnose/,
+    /Image registry nginx:nope not found.*is failing: \w*ImagePull.*Diagnose.*9 pull/,
     /^pods/,
     /ImagePull/,
   ],
   [
     'kubectl annotate deployment web team=a',
     'ok',
-    /^(?!.*no write).*web is updated. 1 patch$/,
+    /^(?!.*no write).*web is updated. deployment.apps.web annotated 1 patch$/,
     WEB,
     /^Progressing/,
   ],
@@ -115,13 +136,13 @@ const CASES: readonly Case[] = [
   [
     'kubectl apply -f app.yaml',
     'ok',
-    /2 of 2 Pods are ready.*2 ready endpoints.*app-settings is stored/,
+    /EndpointSlice.*2 endpoints.*EndpointSlice controller.*2 of 2 Pods are ready.*app-settings is stored.*3 create ×2/,
     /^configmaps/,
   ],
   [
     'kubectl apply -f coins.yaml',
     'ok',
-    /Service ×5.*Deployment ×5.*ReplicaSet ×5.*Pod ×5.*10 status ×5/,
+    /Service ×5 hasher redis rng webui worker.*Deployment ×5.*ReplicaSet ×5.*10 status ×5/,
     /^deployments/,
     /^Ready 1$/,
   ],
@@ -141,7 +162,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl delete -f db.yaml',
     'ok',
-    /data-db-1.*not deleted.*2 PersistentVolumeClaims remain/,
+    /not deleted data-db-1.*2 PersistentVolumeClaims remain/,
     /^services/,
     /^gone$/,
   ],
@@ -202,7 +223,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl apply -f api.yaml',
     'failed',
-    /db-password not found.*refers to Secret db-password.*Diagnose/,
+    /db-password not found.*no container.*refers to Secret db-password.*Diagnose/,
     /api$/,
     /^CreateContainerConfigError/,
   ],
@@ -223,13 +244,33 @@ const CASES: readonly Case[] = [
   ],
   ['kubectl create namespace blue', 'ok', /controller create 1 /, /blue$/, /^Active/],
   ['kubectl apply -f huge.yaml', 'waiting', /finds no node.*huge is Pending.*Diagnose/, /huge$/, /^Pending/],
-  ['kubectl apply -f unready.yaml', 'waiting', /unready is not ready/, /unready$/, /^0\/1 Running/],
+  [
+    'kubectl apply -f unready.yaml',
+    'waiting',
+    /readinessProbe fails.*unready is not ready.*5 probe/,
+    /unready$/,
+    /^0\/1 Running/,
+  ],
   [
     'kubectl run crash --image=busybox:1.36 -- false',
     'failed',
-    /crash (?:is failing|has restarted)/,
+    /exit code 1.*crash (?:is failing|has restarted).*5 restart/,
     /crash$/,
     /^(?:Error|CrashLoop)/,
+  ],
+  [
+    'kubectl apply -f writer.yaml',
+    'waiting',
+    /needs a bound claim.*writer is Pending: it has no volume/,
+    /writer$/,
+    /^Pending/,
+  ],
+  [
+    'kubectl -n blue create quota pods --hard=pods=1; sleep 1; kubectl -n blue create deployment many --image=nginx:1.27 --replicas=3',
+    'failed',
+    /(?:rejected.*){2}cannot create more Pods.*1 of 3 Pods/,
+    /many$/,
+    /^ReplicaFailure/,
   ],
 ];
 
@@ -265,12 +306,17 @@ test.each(CASES.map((one) => [one[0], one] as const))(
     expect(statusAt(subject, outcome.standUs)).toMatch(status);
     expect(steps.flatMap(({ ending }) => (ending ? ending === 'done' : []))).toEqual([state === 'ok']);
     expect(texts).toMatch(shown);
-    expect(texts.match(/kubectl|Helm(?! has)/g)).toHaveLength(1);
+    expect(texts.match(/kubectl|Helm(?! has|ing)/g)).toHaveLength(1);
     expect(texts).not.toMatch(/ 11 (?:watch|create|status)/);
     expect(outcome.motionInSeconds).toBeLessThanOrEqual(3);
     expect(frame.items.some(({ paint }) => paint?.kind === 'text' && paint.size === 20)).toBe(true);
     const button = frame.items.find(({ target }) => target?.kind === 'diagnosis');
     expect(button?.target?.id).toBe(texts.includes('Diagnose') ? subject : undefined);
+    expect(
+      frame.items.filter(
+        ({ id, paint }) => /^node:\S+$/.test(id) && JSON.stringify(paint).includes(TONES.bad),
+      ),
+    ).toEqual([]);
     expect(crossingsOf(frame)).toEqual([]);
     expect(storyProblems(trace, [outcome], en)).toEqual([]);
     expect(storyProblems(trace, actionStory(trace, action, zhCN).slice(-1), zhCN)).toEqual([]);
@@ -284,7 +330,7 @@ function outcomeUntilNow(action: NoteEvent): DrawnStep {
   return outcomeStep(episode, undefined, actionStory(trace, action, en)[0] as DrawnStep, en);
 }
 
-test('a Deployment takes ten steps, and a later command does not change its verdict', () => {
+test('a Deployment takes ten hops, and a later command does not change its verdict', () => {
   const action = perform(harness, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3');
   perform(harness, 'kubectl delete deployment shop');
   const outcome = outcomeUntilNow(action);
@@ -292,7 +338,7 @@ test('a Deployment takes ten steps, and a later command does not change its verd
     id.startsWith('hop:9:'),
   );
   expect(reports.length).toBeGreaterThan(1);
-  expect(en.say(outcome.what)).toBe('One command, 10 steps, 3 running Pods.');
+  expect(en.say(outcome.what)).toBe('From one command to 3 running Pods, in 10 hops.');
   const verbs = drawingFrameOf(outcome.draw, AREAS.phone, true).labels.flatMap(({ paint }) =>
     paint?.kind === 'text' ? paint.text : [],
   );
@@ -306,6 +352,19 @@ test('a Pod that is Ready again after a restart is no success', () => {
   harness.runTo(action.atUs + 17_000_000);
   const outcome = outcomeUntilNow(action);
   expect(statusAt('pods/default/live', outcome.standUs)).toMatch(/^Running/);
-  expect([outcome.ending, outcome.what.code]).toEqual(['waits', 'replay.outcome.restarted.what']);
+  expect([outcome.ending, outcome.what.code]).toEqual(['waits', 'replay.outcome.cause.probe.what']);
   expect(storyProblems(trace, [outcome], en)).toEqual([]);
+});
+
+test('deleting a Node leaves its machine in every step', () => {
+  const steps = actionStory(trace, perform(harness, 'kubectl delete node node-3'), en);
+  const frame = drawingFrameOf((steps.at(-1) as DrawnStep).draw, AREAS.wide, true);
+  expect(textsOf(frame).join(' ')).toMatch(/node-3 kubelet The machine remains/);
+  expect(
+    steps
+      .find(isStageStep)
+      ?.pose()
+      .nodes.map(({ name }) => name),
+  ).toContain('node-3');
+  expect(storyProblems(trace, steps, en)).toEqual([]);
 });

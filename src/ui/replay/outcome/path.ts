@@ -2,15 +2,15 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import { TONES } from '../../shapes/basics.ts';
 import type { Place } from '../../shapes/poses/pose.ts';
-import { proxyMotions } from '../../story/motions/proxy.ts';
 import { deliveriesOf, placeOf, senderOf, verbOf } from '../../story/motions/sender.ts';
-import { aliasOf, specOf } from '../../story/poses/fields.ts';
+import { aliasOf, specOf, statusField } from '../../story/poses/fields.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { isDown } from '../parts/places.ts';
 import { type Chain, chainOf, type Turn } from './chain.ts';
@@ -20,6 +20,8 @@ import {
   endpointCountOf,
   isDeletion,
   isPod,
+  isSlice,
+  keptPodsOf,
   pluralOf,
   type Result,
   shortKindOf,
@@ -39,6 +41,14 @@ export interface Hop {
   readonly writes: readonly Write[];
 }
 
+/** What kube-proxy has written to a node's kernel, or removed from it. */
+export interface Rules {
+  readonly from: readonly string[];
+  readonly to: string;
+  readonly colour: string;
+  readonly isRemoved: boolean;
+}
+
 export interface Stage {
   /** `other` is a program in a Pod, or one outside the cluster. */
   readonly place: Place | 'other';
@@ -47,6 +57,7 @@ export interface Stage {
   readonly hops: readonly Hop[];
   readonly nodes?: readonly string[];
   readonly pods?: readonly KeyedObject[];
+  readonly rules?: Rules;
   /** The path stops here. */
   readonly isStop?: boolean;
 }
@@ -57,8 +68,9 @@ export interface Path extends Pick<Chain, 'slots' | 'hasSide'> {
   readonly count: number;
   /** The number from which the steps repeat. */
   readonly loop: number | undefined;
-  /** The built-in controllers that also acted. */
-  readonly others: readonly string[];
+  /** The built-in controllers that also acted. It has no hops. */
+  readonly others: Stage | undefined;
+  readonly kept: readonly KeyedObject[];
 }
 
 const NOTICEABLE_IN_US = 3_000_000;
@@ -81,7 +93,9 @@ function colourOf(writes: readonly Write[], { cluster }: Result): string {
 
 const verbsOf = (writes: readonly Write[]): readonly string[] =>
   unique(
-    writes.map(({ request, before }) => (request.verb === 'PATCH' && !before ? 'apply' : verbOf(request))),
+    writes.map(({ request, before }) =>
+      before ? verbOf(request) : request.verb === 'PATCH' ? 'apply' : 'create',
+    ),
   );
 
 /** It counts records, not requests, so that the label agrees with the cards. */
@@ -126,6 +140,10 @@ function noteOf(writes: Writes, t: Translate): string {
   if (bound > 0)
     return t(`replay.outcome.does.${records.some(isDeletion) ? 'preempt' : 'bind'}`, { n: bound });
   if (records.every((one) => one.effect === 'endpoints')) return t('replay.outcome.does.endpoints');
+  if (records.every((one) => one.effect === 'remove' && one.request.verb !== 'DELETE'))
+    return t('replay.outcome.does.finalize', { by });
+  if (records.every((one) => one.effect === 'status' && statusField(one.object)?.value === 'Bound'))
+    return t('replay.outcome.does.claims');
   if (records.every((one) => one.effect === 'status')) return t('replay.outcome.does.status');
   const counted = countedOf(records, t);
   const isScaling = ({ before, after }: Write) => specOf(before).replicas !== specOf(after).replicas;
@@ -175,21 +193,48 @@ function stageOf({ writes, slot, watched, source }: Turn, result: Result): Stage
   return { place, names, note: '', hops: [...watch, work, write], pods, nodes: unique(pods.map(nodeOf)) };
 }
 
+function rulesOf(services: readonly Write[], slices: readonly Write[], result: Result): Rules {
+  const [{ t }, { object, after }] = [result, services[0] as Write];
+  const { clusterIP = '', ports: [port] = [] } = specOf(object);
+  const n = new Set(slices.flatMap((slice) => readyAddressesOf(slice.object))).size;
+  const addresses = [clusterIP, ...(port?.nodePort ? [`:${port.nodePort}`] : [])];
+  return {
+    from: services.length > 1 ? [countedOf(services, t)] : addresses,
+    to: t('replay.outcome.counted', { n, kind: 'Pod', kinds: pluralOf('Pod', t) }),
+    colour: colourOf(services, result),
+    isRemoved: after === undefined,
+  };
+}
+
 /** kube-proxy writes to the kernel, not to the API. */
 function proxyStageOf({ slots }: Chain, result: Result): Stage | undefined {
   const { writes, cluster, t } = result;
-  const slice = writes.findLast(({ effect }) => effect === 'endpoints');
-  const hasService = writes.some(({ isOwn, object }) => isOwn && object.kind === 'Service');
-  if (!slice || !hasService || proxyMotions(cluster.trace, slice, cluster.us).length === 0) return undefined;
-  const slices = (slots.at(-1) ?? []).filter(({ object }) => object.kind === 'EndpointSlice');
+  const latest = distinct(writes.toReversed());
+  const slices = latest.filter((one) => isSlice(one) && readyAddressesOf(one.object).length > 0);
+  const services = latest.filter(
+    ({ isOwn, object }) =>
+      isOwn &&
+      specOf(object).clusterIP !== 'None' &&
+      slices.some((slice) => slice.object.metadata.ownerReferences?.[0]?.uid === object.metadata.uid),
+  );
+  const events = services.length > 0 ? deliveriesOf(cluster, [slices[0] as Write], 'kube-proxy') : [];
+  if (events.length === 0) return undefined;
+  const rules = rulesOf(services, slices, result);
   return {
     place: 'nodes',
     names: ['kube-proxy'],
-    note: t('replay.outcome.rules'),
-    nodes: unique(deliveriesOf(cluster, [slice], 'kube-proxy').map(({ to }) => nodeNameOfPart(to))),
-    hops: watchHops(slices, slots.length - 1, result).flatMap((hop) => [
+    note: rules.isRemoved ? '' : `${rules.from[0]} → ${rules.to}`,
+    rules,
+    nodes: unique(events.map(({ to }) => nodeNameOfPart(to))),
+    hops: watchHops((slots.at(-1) ?? []).filter(isSlice), slots.length - 1, result).flatMap((hop) => [
       hop,
-      { ...hop, kind: 'local', verb: t('replay.outcome.sync'), slot: -1, writes: [] },
+      {
+        ...hop,
+        kind: 'local',
+        verb: t(`replay.outcome.${rules.isRemoved ? 'remove' : 'sync'}`),
+        slot: -1,
+        writes: [],
+      },
     ]),
   };
 }
@@ -219,14 +264,16 @@ function controllerFor({ object: { kind }, name }: Trouble): string | undefined 
   if (name === 'endpoints') return 'EndpointSlice';
   if (kind === 'HorizontalPodAutoscaler') return 'HPA';
   if (kind === 'PersistentVolumeClaim') return 'PersistentVolume';
-  if (kind === 'Deployment' && name === 'broken') return 'ReplicaSet';
+  if (kind === 'Deployment' && (name === 'broken' || name === 'unadmitted')) return 'ReplicaSet';
   return /^(?:Deployment|(?:Replica|Stateful|Daemon)Set|Job)$/.test(kind) ? kind : undefined;
 }
 
 /** kube-scheduler may serve several names, but one that gets no answer is another scheduler's. */
 function schedulerFor({ object, name }: Trouble): string {
   const { schedulerName = 'default-scheduler' } = (object as Pod).spec;
-  return name === 'unschedulable' || schedulerName === 'default-scheduler' ? 'kube-scheduler' : schedulerName;
+  return name === 'unschedulable' || name === 'unbound' || schedulerName === 'default-scheduler'
+    ? 'kube-scheduler'
+    : schedulerName;
 }
 
 /** A kubelet that has reported nothing about the Pod may still have been told of it. */
@@ -248,6 +295,9 @@ function withStopOnNode(stages: readonly Stage[], pod: Trouble, { slots }: Chain
   ];
 }
 
+const stopNoteOf = ({ name }: Trouble, t: Translate): Partial<Stage> =>
+  name === 'unadmitted' || name === 'unbound' ? { note: t(`replay.outcome.does.${name}`) } : {};
+
 /** Marks the responsible component's stage, or adds one if it has written nothing. */
 function withStop(
   stages: readonly Stage[],
@@ -267,7 +317,8 @@ function withStop(
   const found = stages.findLast(({ names }) => names.includes(name));
   // The controller has done its part: the fault is in the Service or its Pods.
   if (found && trouble.name === 'endpoints') return stages;
-  if (found) return stages.map((stage) => (stage === found ? { ...stage, isStop: true } : stage));
+  const own = stopNoteOf(trouble, t);
+  if (found) return stages.map((stage) => (stage === found ? { ...stage, ...own, isStop: true } : stage));
   const end = stages.findIndex((stage) => stage.place === 'nodes');
   // The chain has reached the nodes, so the controller has either done its part, or belongs to another chain.
   if (kind && end >= 0) return stages;
@@ -279,7 +330,34 @@ function withStop(
     note,
     hops: [],
     isStop: true,
+    ...own,
   });
+}
+
+/** The kubelet's work is named after the call that fails. */
+function withCause(stage: Stage, { cause, kind }: Verdict, t: Translate): Stage {
+  const [watch, ...rest] = stage.hops;
+  if (!cause || !stage.isStop || stage.place !== 'nodes' || watch?.kind !== 'watch') return stage;
+  const work: Hop = {
+    ...(rest[0] ?? watch),
+    kind: 'local',
+    slot: -1,
+    verb: t(`replay.outcome.cause.${cause.name}`),
+    colour: kind === 'failed' ? TONES.bad : TONES.warning,
+  };
+  return { ...stage, hops: [watch, work, ...rest.slice(1)] };
+}
+
+/** The controllers of the chains that are not drawn. */
+function othersOf({ rest }: Chain, stages: readonly Stage[], t: Translate): Stage | undefined {
+  const drawn = new Set(['kube-controller-manager', ...stages.flatMap(({ names }) => names)]);
+  const writes = rest.filter((write) => {
+    const [place, name] = actorOf(write, t);
+    return place === 'controllers' && !drawn.has(name);
+  });
+  const names = unique(writes.map((write) => actorOf(write, t)[1]));
+  if (names.length === 0) return undefined;
+  return { place: 'controllers', names, note: noteOf(writes as unknown as Writes, t), hops: [] };
 }
 
 /** A component that acts twice in a row has one stage. */
@@ -329,8 +407,8 @@ function loopOf(stages: readonly Stage[]): number | undefined {
   return (first?.hops[0]?.index ?? 0) + 1;
 }
 
-export function pathOf(result: Result, { trouble, refusal }: Verdict): Path {
-  const { t } = result;
+export function pathOf(result: Result, verdict: Verdict): Path {
+  const [{ t }, { trouble, refusal }] = [result, verdict];
   const chain = chainOf(result.writes);
   const end = dnsStageOf(chain, result) ?? proxyStageOf(chain, result);
   const written = joined(
@@ -339,19 +417,15 @@ export function pathOf(result: Result, { trouble, refusal }: Verdict): Path {
   );
   const all = end?.hops.length && written.at(-1)?.place !== 'nodes' ? [...written, end] : written;
   const marked = all.map((stage, i) => (refusal && i === 0 ? { ...stage, isStop: true } : stage));
-  const stages = numbered(trouble ? withStop(all, trouble, chain, result) : marked);
-  const drawn = new Set(stages.flatMap(({ names }) => names));
-  const others = unique(
-    chain.rest
-      .map((write) => actorOf(write, t))
-      .flatMap(([place, name]) => (place === 'controllers' ? name : [])),
-  );
+  const stopped = trouble ? withStop(all, trouble, chain, result) : marked;
+  const stages = numbered(stopped.map((stage) => withCause(stage, verdict, t)));
   return {
     slots: chain.slots,
     hasSide: chain.hasSide,
     stages,
     count: Math.max(...stages.flatMap(({ hops }) => hops.map(({ index }) => index + 1))),
     loop: loopOf(stages),
-    others: others.filter((name) => !drawn.has(name)),
+    others: othersOf(chain, stages, t),
+    kept: keptPodsOf(result),
   };
 }

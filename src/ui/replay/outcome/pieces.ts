@@ -26,7 +26,7 @@ import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import type { Hop, Path, Stage } from './path.ts';
-import { distinct, latestOf, type Result, survivorsOf } from './result.ts';
+import { distinct, latestOf, type Result } from './result.ts';
 import { podStatusOf, type Slot } from './slots.ts';
 import type { Verdict, VerdictKind } from './verdict.ts';
 
@@ -47,7 +47,6 @@ const COLOURS: Readonly<Record<VerdictKind, string>> = {
 };
 
 const VERDICT_CUE = 0.89;
-const BLOCKS_MAX = 4;
 
 export const spanOfHop = ({ index }: Hop, { path }: Outcome): readonly [number, number] =>
   spanOf(index, path.count);
@@ -152,11 +151,12 @@ export function linesBox(
   return column({ align }, ...lines.map((line) => clipped(line.trimEnd(), size, width, colour, isBold)));
 }
 
-/** The Pods that a kubelet's turn is about, as they end up. */
-export function podsOf({ pods }: Stage, outcome: Outcome): readonly NodePod[] {
+/** The Pods that a kubelet's turn is about and those that were left alone, as they end up. The troubled one is first. */
+export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly NodePod[] {
   const { cluster, t } = outcome;
-  const rankOf = ({ state }: NodePod) => Number(state === 'off') - Number(state === 'failing');
-  return distinct(pods ? [...pods, ...survivorsOf(outcome)] : [])
+  const rankOf = ({ key, state }: NodePod) =>
+    Number(state === 'off') - Number(state === 'failing') - Number(key === outcome.verdict.trouble?.key);
+  return distinct([...(stage?.pods ?? []), ...outcome.path.kept])
     .map(({ key, object }): NodePod => {
       const [pod, colour] = [latestOf({ key, object }, cluster) as Pod | undefined, cluster.colourOf(object)];
       if (pod === undefined) return { key, object, colour, state: 'off', status: t('stage.gone') };
@@ -168,8 +168,9 @@ export function podsOf({ pods }: Stage, outcome: Outcome): readonly NodePod[] {
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
-export function blocksBox(pods: readonly NodePod[], size: number): Child {
-  const shown = pods.slice(0, pods.length > BLOCKS_MAX ? BLOCKS_MAX - 1 : BLOCKS_MAX);
+export function blocksBox(pods: readonly NodePod[], size: number, width: number): Child {
+  const max = Math.floor((width + 4) / (size * 1.2 + 4));
+  const shown = pods.slice(0, pods.length > max ? Math.max(1, max - 1) : max);
   const block = (pod: NodePod) =>
     row({ width: size * 1.2, height: size, paint: { ...blockLook(pod, pod.colour).paint, radius: 4 } });
   return (
@@ -189,7 +190,7 @@ export const stopMark = ({ isStop }: Stage, { verdict }: Outcome, size: number):
   isStop === true && { ...verdictMark(verdict.kind, size), cue: VERDICT_CUE };
 
 export const othersOf = ({ path: { others }, t }: Outcome): string =>
-  others.length > 0 ? t('replay.outcome.othersNamed', { names: others.join(t('replay.outcome.list')) }) : '';
+  others ? t('replay.outcome.othersNamed', { names: others.names.join(t('replay.outcome.list')) }) : '';
 
 function diagnoseButton({ verdict: { diagnosed }, t }: Outcome, size: number): Child {
   const label = t('shell.diagnose');

@@ -1,20 +1,21 @@
 /** The records inside etcd, from left to right, with a line from each owner to what it owns. */
-import { column } from '../../diagram/box.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
 import { countHits, segmentsOf } from '../../diagram/wiring.ts';
 import type { Surface } from '../../diagram/frame.ts';
 import { QUIET } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
-import { type CardRoom, fittedSlotBox, rowCountOf } from './cards.ts';
+import { cardCountOf, type CardRoom, slotBox } from './cards.ts';
 import { cueOfSlot, type Outcome } from './pieces.ts';
 import type { Entry, Slot } from './slots.ts';
 import type { Span } from './spread.ts';
 
 /** Between the cards and the edge of etcd. */
 export const CARD_MARGIN = 7;
-/** The slot beside the chain is below etcd's heading. */
-const HEADING_HEIGHT = 26;
-const ROWS_MAX = 3;
+const HEADING_HEIGHT = 24;
+
+/** The first slot is below etcd's heading, unless it needs the whole height. */
+export const isBelowHeading = ([first]: readonly Slot[], { height }: Rect): boolean =>
+  first !== undefined && (first.isSide || cardCountOf(first, height) <= 2);
 
 export function cardRoomsOf(
   slots: readonly Slot[],
@@ -22,14 +23,14 @@ export function cardRoomsOf(
   { scale }: Sketch,
   { t }: Outcome,
 ): CardRoom[] {
-  const height = etcd.height - 2 * CARD_MARGIN;
-  const isPassing = slots.some(({ entries }, i) =>
-    entries.some(({ owner }) => owner && !slots[i - 1]?.entries.includes(owner)),
-  );
-  const rows = Math.min(ROWS_MAX, Math.max(...slots.map((slot) => (slot.isSide ? 0 : rowCountOf(slot)))));
-  return slots.map(({ isSide }) =>
-    isSide ? { scale, t, height: height - HEADING_HEIGHT } : { scale, t, height, rows: isPassing ? rows : 0 },
-  );
+  // Slots with two cards are equally high, so that their rows line up.
+  const isLow = (slot: Slot, i: number) =>
+    isBelowHeading(slots, etcd) && (i === 0 || (!slots[0]?.isSide && cardCountOf(slot, etcd.height) === 2));
+  return slots.map((slot, i) => ({
+    scale,
+    t,
+    height: etcd.height - 2 * CARD_MARGIN - (isLow(slot, i) ? HEADING_HEIGHT : 0),
+  }));
 }
 
 /** A line that would cross another card is left out. */
@@ -77,15 +78,23 @@ export function drawRecords(
   outcome: Outcome,
 ): void {
   const rooms = cardRoomsOf(slots, etcd, sketch, outcome);
-  for (const [i, slot] of slots.entries()) {
-    const [{ from, to }, room] = [spans[i] as Span, rooms[i] as CardRoom];
-    const width = Math.min(to, etcd.width - 8) - from;
-    const box = fittedSlotBox(slot, width, room);
-    const isCard = box.id !== undefined && !slot.isSide;
-    const height = Math.max(box.height, isCard ? Math.min(room.height, sketch.scale.subject * 6) : 0);
+  const starts = spans.map(({ from }, i) => (slots[i]?.isSide && slots.length > 2 ? 8 : from));
+  const widths = spans.map(({ to }, i) => Math.min(to, etcd.width - 8) - (starts[i] as number));
+  const boxes = slots.map((slot, i) => slotBox(slot, widths[i] as number, rooms[i] as CardRoom));
+  const single = Math.max(...boxes.map(({ children, height }) => (children.length === 1 ? height : 0)));
+  for (const [i, box] of boxes.entries()) {
+    const height =
+      box.children.length === 1 && !slots[i]?.isSide
+        ? Math.max(box.height, Math.min(single, (rooms[i] as CardRoom).height))
+        : box.height;
     sketch.fill(
-      column({ id: `slot:${i}`, cue: cueOfSlot(slot, outcome) }, { ...box, grow: 1 }),
-      rect(etcd.x + from, bottomOf(etcd) - CARD_MARGIN - height, width, height),
+      { ...box, id: `slot:${i}`, cue: cueOfSlot(slots[i] as Slot, outcome) },
+      rect(
+        etcd.x + (starts[i] as number),
+        bottomOf(etcd) - CARD_MARGIN - height,
+        widths[i] as number,
+        height,
+      ),
     );
   }
   drawOwnership(sketch, slots, outcome);

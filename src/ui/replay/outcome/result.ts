@@ -1,5 +1,5 @@
 /** The end of a command's story, and what it says about single objects. */
-import { keyOf, type KubeObject } from '../../../kube/json/value.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
@@ -8,9 +8,12 @@ import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { specOf } from '../../story/poses/fields.ts';
+import { endpointsOf, specOf } from '../../story/poses/fields.ts';
+import { nameOf } from '../../story/poses/names.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
+import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
 
 export interface Result {
@@ -32,8 +35,15 @@ export const shortKindOf = (kind: string): string =>
 export const pluralOf = (kind: string | undefined, t: Translate): string =>
   kind === undefined || /[sy]$/.test(kind) ? t('stage.kinds.mixed') : t('stage.kinds', { kind });
 
+/** The whole name, unless it is generated and says nothing. */
+export const titleOf = (object: KubeObject): string =>
+  object.kind === 'Pod' && object.metadata.generateName
+    ? nameOf(object)
+    : elide(object.metadata.name ?? '', 44);
+
 export const uidOf = ({ object }: KeyedObject): string => object.metadata.uid ?? '';
 export const isPod = ({ object }: KeyedObject): boolean => object.kind === 'Pod';
+export const isSlice = ({ object }: KeyedObject): boolean => object.kind === 'EndpointSlice';
 export const isDeletion = ({ effect }: Write): boolean => effect === 'mark' || effect === 'remove';
 
 /** The first entry about each object. */
@@ -86,15 +96,54 @@ export function remainingClaimsOf({ cluster: { index }, cluster, writes }: Resul
   });
 }
 
-/** The Pods that a scale-down has left alone. */
-export function survivorsOf({ cluster, writes }: Result): readonly KeyedObject[] {
-  const written = new Set(writes.map(uidOf));
-  const pods = writes
-    .filter(({ before, after }) => (specOf(after).replicas ?? Infinity) < (specOf(before).replicas ?? 0))
-    .flatMap(({ object }) => cluster.podsOf(object))
-    .map((object) => ({ key: `pods/${keyOf(object)}`, object }));
-  return distinct(pods).filter((pod) => !written.has(uidOf(pod)) && isPodActive(pod.object as Pod));
+/** What the command has touched, with its workloads and their Pods. A new label says nothing about health. */
+export function subjectsOf({ cluster, writes }: Result): readonly KeyedObject[] {
+  const changed = writes.filter(
+    ({ effect, before, after }) =>
+      effect !== 'update' || fieldChanges(before, after).some(({ path }) => !path.startsWith('metadata.')),
+  );
+  const touched = distinct(changed).flatMap((write) => {
+    const object = latestOf(write, cluster);
+    const own = object ? [{ key: write.key, object }] : [];
+    const top = [...own, ...cluster.ownersOf(object ?? write.object)].findLast((one) =>
+      WORKLOAD.test(one.object.kind),
+    );
+    return top ? [top] : own;
+  });
+  return distinct(touched).flatMap((one) => {
+    const isDone = objectStatus(one.object)?.word === 'Complete';
+    const pods = WORKLOAD.test(one.object.kind) && !isDone ? cluster.podsOf(one.object) : [];
+    return [
+      ...pods.map((object) => ({ key: `pods/${object.metadata.namespace}/${object.metadata.name}`, object })),
+      one,
+    ];
+  });
 }
+
+/** The Pods that an EndpointSlice lists, or listed until it was deleted. */
+export const podsBehind = (slice: KubeObject, { index }: Snapshot): readonly KeyedObject[] =>
+  endpointsOf(slice).flatMap(({ targetRef }) => {
+    const key = `pods/${slice.metadata.namespace}/${targetRef?.name}`;
+    const object = index.get<KubeObject>(key);
+    return object ? { key, object } : [];
+  });
+
+/** The Pods that the verdict counts, although the story has not written them. */
+export function keptPodsOf(result: Result): readonly KeyedObject[] {
+  const { writes, cluster } = result;
+  const written = new Set(writes.map(uidOf));
+  const slices = writes.some(isPod) ? [] : distinct(writes.filter(isSlice).toReversed());
+  return distinct([
+    ...subjectsOf(result).filter(isPod),
+    ...slices.flatMap(({ object }) => podsBehind(object, cluster)),
+  ]).filter((pod) => !written.has(uidOf(pod)) && isPodActive(pod.object as Pod));
+}
+
+/** The names of the Nodes that the story has deleted. */
+export const unregisteredOf = ({ writes, cluster }: Result): readonly string[] =>
+  writes.flatMap(({ key, object, after }) =>
+    object.kind === 'Node' && !after && !cluster.get(key) ? (object.metadata.name ?? []) : [],
+  );
 
 /** Relative to the cluster's domain. */
 export const dnsNameOf = ({ metadata }: KubeObject): string => `${metadata.name}.${metadata.namespace}.svc`;

@@ -8,24 +8,27 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import { addsEphemeral } from '../../cluster-model/objects/ephemeral.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import { clamp } from '../../diagram/geometry.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { compareNames } from '../../narration/decision/checks.ts';
 import { TONES } from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { recordId } from '../../shapes/things/record.ts';
 import { stampedFields } from '../../story/motions/write.ts';
 import { ephemeralFields } from '../../story/poses/ephemeral.ts';
-import { notesOf, plain, statusField, usualFields } from '../../story/poses/fields.ts';
+import { notesOf, plain, specOf, statusField, usualFields } from '../../story/poses/fields.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import type { Hop, Path } from './path.ts';
 import {
   endpointCountOf,
   hasSelector,
   isPod,
+  isSlice,
+  podsBehind,
   latestOf,
   newRestartsOf,
   remainingClaimsOf,
   type Result,
-  survivorsOf,
   uidOf,
 } from './result.ts';
 import type { Trouble, Verdict } from './verdict.ts';
@@ -40,8 +43,10 @@ export interface Entry {
   readonly fields: readonly Field[];
   /** Its ready endpoints, which add up when cards merge. */
   readonly endpoints?: number;
-  /** Its owner, or what refers to a missing object, if that is in an earlier slot. */
+  /** What owns it or refers to it, if that is in an earlier slot. */
   readonly owner?: Entry;
+  /** The story has left it alone. */
+  readonly isUnwritten?: boolean;
 }
 
 export interface Slot {
@@ -58,6 +63,7 @@ const COUNTED = /^(?:Deployment|ReplicaSet|ReplicationController|StatefulSet|Dae
 const TEMPLATE_NAME = /^(?:metadata|containers)\.name$/;
 /** A longer path has no room for another slot at its end. */
 const SHORT_PATH = 8;
+const REJECTED_MAX = 100;
 
 /** A Pod's status as a verdict reads it: Running alone is no success. */
 export function podStatusOf(key: string, pod: Pod, result: Result): Field {
@@ -76,17 +82,30 @@ export const endpointsField = (n: number, t: Translate): Field => ({
   tone: n > 0 ? 'good' : 'warning',
 });
 
+/** `place` is its node, or its address if it is there as an endpoint. */
+function podFields(key: string, pod: Pod, place: Field, result: Result): readonly Field[] {
+  const usual = usualFields(pod, result.cluster, result.t).filter(({ name }) =>
+    /^(?:image|requests)/.test(name),
+  );
+  return [podStatusOf(key, pod, result), place, ...usual];
+}
+
+const nodeField = ({ spec: { nodeName } }: Pod, look: Field['look'], t: Translate): Field =>
+  nodeName
+    ? { name: 'nodeName', value: nodeName, look }
+    : { name: 'nodeName', value: t('stage.noNode'), look: 'blank' };
+
 function stateFields(writes: Writes, object: KubeObject, result: Result): readonly Field[] {
   const { cluster, t } = result;
   if (object.kind === 'Pod') {
-    const { nodeName } = (object as Pod).spec;
     const look = writes.some(({ effect }) => effect === 'bind') ? 'stamp' : 'text';
-    const node: Field = { ...plain('nodeName', nodeName ?? ''), look };
-    return [podStatusOf(writes[0].key, object as Pod, result), ...(nodeName ? [node] : [])];
+    return podFields(writes[0].key, object as Pod, nodeField(object as Pod, look, t), result);
   }
   const own = statusField(object);
   const isTelling = !COUNTED.test(object.kind) || object.metadata.deletionTimestamp || own?.tone === 'bad';
-  const status = isTelling ? own : undefined;
+  const status = isTelling
+    ? own && { ...own, ...(own.value === 'Pending' && { tone: 'warning' as const }) }
+    : undefined;
   const locks = notesOf(object, t).flatMap(({ icon, text }) =>
     icon === 'lock' ? plain('finalizers', text) : [],
   );
@@ -121,45 +140,50 @@ function entryOf(writes: Writes, isSide: boolean, result: Result): Entry {
   const entry = { id, key, object, colour: cluster.colourOf(object) };
   if (latest === undefined) return { ...entry, state: 'gone', fields: [plain('', t('stage.gone'))] };
   const fields = fieldsOf(writes, latest, result);
-  const isSlice = latest.kind === 'EndpointSlice';
-  const endpoints = isSlice ? readyAddressesOf(latest).length : endpointCountOf(latest, cluster);
-  const isCounted = isSlice || (hasSelector(latest) && (isSide || endpoints === 0));
+  const endpoints = isSlice(entry) ? readyAddressesOf(latest).length : endpointCountOf(latest, cluster);
+  const isCounted = isSlice(entry) || (hasSelector(latest) && (isSide || endpoints === 0));
   if (!isCounted) return { ...entry, state: 'stored', fields };
   return { ...entry, state: 'stored', endpoints, fields: [endpointsField(endpoints, t), ...fields] };
 }
 
-const unwrittenEntry = ({ key, object }: KeyedObject, field: Field, { cluster }: Result): Entry => ({
+const unwrittenEntry = (
+  { key, object }: KeyedObject,
+  fields: readonly Field[],
+  { cluster }: Result,
+): Entry => ({
   id: `context:${key}`,
   key,
   object,
   colour: cluster.colourOf(object),
   state: 'stored',
-  fields: [field],
+  fields,
+  isUnwritten: true,
+});
+
+const absentEntry = (
+  key: string,
+  { kind, name }: Readonly<{ kind: string; name: string }>,
+  text: string,
+): Entry => ({
+  id: `missing:${key}`,
+  key,
+  object: { apiVersion: '', kind, metadata: { name } },
+  colour: TONES.bad,
+  state: 'missing',
+  fields: [{ ...plain('', text), tone: 'bad' }],
 });
 
 /** What is not on the path, but explains the verdict: refused, missing and troubled objects, and claims that remain. */
-function contextOf({ slots }: Path, { trouble, refusal }: Verdict, result: Result): readonly Entry[] {
+function contextOf({ slots, kept }: Path, { trouble, refusal }: Verdict, result: Result): readonly Entry[] {
   const { cluster, t } = result;
-  const absent = (
-    key: string,
-    { kind, name }: Readonly<{ kind: string; name: string }>,
-    text: string,
-  ): Entry => ({
-    id: `missing:${key}`,
-    key,
-    object: { apiVersion: '', kind, metadata: { name } },
-    colour: TONES.bad,
-    state: 'missing',
-    fields: [{ ...plain('', text), tone: 'bad' }],
-  });
-  const present = (one: KeyedObject, field: Field) => unwrittenEntry(one, field, result);
+  const present = (one: KeyedObject, field: Field) => unwrittenEntry(one, [field], result);
   const statusOf = (one: Trouble): Field =>
     isPod(one)
       ? podStatusOf(one.key, one.object as Pod, result)
       : { ...plain('status', one.reason), tone: 'warning' };
-  const drawn = new Set([...slots.flat(), ...survivorsOf(result)].map(uidOf));
+  const drawn = new Set([...slots.flat(), ...kept].map(uidOf));
   const missing = (trouble ? relationsFromObject(cluster.index, trouble) : []).flatMap(({ to, broken }) =>
-    broken?.reason === 'not-found' ? absent(to, broken, t('stage.missing')) : [],
+    broken?.reason === 'not-found' ? absentEntry(to, broken, t('stage.missing')) : [],
   );
   const reason = t(refusal?.code ? 'replay.outcome.refused' : 'replay.outcome.unknownKind');
   return [
@@ -167,7 +191,7 @@ function contextOf({ slots }: Path, { trouble, refusal }: Verdict, result: Resul
       const object = cluster.index.get<KubeObject>(one.key);
       return object
         ? present({ key: one.key, object }, { ...plain('', t('replay.outcome.kept')), tone: 'bad' })
-        : absent(`${one.kind}/${one.name}`, one, reason);
+        : absentEntry(`${one.kind}/${one.name}`, one, reason);
     }),
     ...missing.slice(0, 1),
     ...(trouble && !drawn.has(uidOf(trouble)) ? [present(trouble, statusOf(trouble))] : []),
@@ -179,7 +203,9 @@ const isRetired = ({ state, fields: [first] }: Entry): boolean =>
   state === 'gone' || (first?.name === 'replicas' && Number(first.value) < Number(first.was));
 
 /** The lines end at the bottom, so a Pod that nothing wrote is on top. */
-const heightOf = (entry: Entry): number => (entry.id.startsWith('context:') ? 2 : Number(isRetired(entry)));
+const heightOf = (entry: Entry): number => (entry.isUnwritten ? 2 : Number(isRetired(entry)));
+
+const placeOf = ({ fields }: Entry): string => fields.find(({ name }) => name === 'nodeName')?.value ?? '';
 
 const rootOf = (entry: Entry): Entry => (entry.owner ? rootOf(entry.owner) : entry);
 
@@ -193,32 +219,84 @@ function inRows(slots: readonly Slot[]): readonly Slot[] {
     new Set(entries.map(({ object }) => object.kind)).size + Number(entries.some(isPod)) / 2;
   const order = [...rows.values()]
     .toSorted((a, b) => rankOf(a) - rankOf(b))
-    .flatMap((entries) => entries.toSorted((a, b) => heightOf(b) - heightOf(a)));
+    .flatMap((entries) =>
+      entries.toSorted(
+        (a, b) =>
+          heightOf(b) - heightOf(a) ||
+          compareNames(rootOf(a).key, rootOf(b).key) ||
+          compareNames(placeOf(a), placeOf(b)),
+      ),
+    );
   return slots.map((slot) => ({ ...slot, entries: order.filter((entry) => slot.entries.includes(entry)) }));
+}
+
+/** A Pod that is there as an endpoint hangs on its EndpointSlice, and shows its address. */
+function keptEntryOf(pod: KeyedObject, written: readonly Entry[], result: Result): Entry {
+  const [{ cluster, writes, t }, object] = [result, pod.object as Pod];
+  const lists = (entry: Entry) =>
+    isSlice(entry) &&
+    podsBehind(latestOf(entry, cluster) ?? entry.object, cluster).some(({ key }) => key === pod.key);
+  const slice = writes.some(isPod) ? undefined : written.find(lists);
+  const place = slice ? plain('podIP', object.status?.podIP ?? '') : nodeField(object, 'text', t);
+  const owner =
+    slice ??
+    cluster.ownersOf(object).flatMap((one) => written.filter((entry) => uidOf(entry) === uidOf(one)))[0];
+  return {
+    ...unwrittenEntry(pod, podFields(pod.key, object, place, result).slice(0, 2), result),
+    ...(owner?.state === 'stored' && { owner }),
+  };
+}
+
+/** The Pods that a controller wants, and that kube-apiserver does not admit. */
+function rejectedPodsOf(
+  { trouble }: Verdict,
+  written: readonly Entry[],
+  { cluster, t }: Result,
+): readonly Entry[] {
+  if (trouble?.name !== 'unadmitted') return [];
+  const owner = written.findLast(({ fields: [first] }) => first?.value === trouble.reason);
+  const count = (specOf(trouble.object).replicas ?? 0) - cluster.podsOf(trouble.object).length;
+  const pod = { kind: 'Pod', name: `${trouble.object.metadata.name}-…` };
+  return Array.from({ length: clamp(count, 1, REJECTED_MAX) }, (_, i) => ({
+    ...absentEntry(`pods/${i}`, pod, t('replay.outcome.refused')),
+    ...(owner && { owner }),
+  }));
+}
+
+/** Beside a ReplicaSet that shrinks, a new one reads as having grown. */
+function grown(entry: Entry, owner: Entry): Entry {
+  const [first, ...rest] = entry.fields;
+  const isRolledOut = first?.name === 'replicas' && owner.fields[0]?.look === 'stamp';
+  return isRolledOut ? { ...entry, fields: [{ was: '0', ...first, look: 'stamp' }, ...rest] } : entry;
 }
 
 export function slotsOf(path: Path, verdict: Verdict, result: Result): readonly Slot[] {
   const byUid = groupBy(result.writes, uidOf);
   const hops = path.stages.flatMap((stage) => stage.hops);
   const earlier = new Map<string, Entry>();
+  const written = path.slots.map((records, i): Slot => {
+    const isSide = path.hasSide && i === 0;
+    const entries = records.map((one) => {
+      const entry = entryOf(byUid.get(uidOf(one)) as unknown as Writes, isSide, result);
+      const owner = earlier.get(entry.object.metadata.ownerReferences?.[0]?.uid ?? '');
+      return owner ? { ...grown(entry, owner), owner } : entry;
+    });
+    for (const entry of entries) earlier.set(uidOf(entry), entry);
+    return { hops: hops.filter(({ slot }) => slot === i), entries, isSide };
+  });
+  const [all, last] = [[...earlier.values()], written.at(-1) as Slot];
+  const kept = [
+    ...path.kept.map((pod) => keptEntryOf(pod, all, result)),
+    ...rejectedPodsOf(verdict, all, result),
+  ];
+  const hasPods = last.entries.some(isPod);
   const slots = inRows(
-    path.slots.map((records, i): Slot => {
-      const isSide = path.hasSide && i === 0;
-      const written = records.map((one) =>
-        entryOf(byUid.get(uidOf(one)) as unknown as Writes, isSide, result),
-      );
-      const kept = (i === path.slots.length - 1 ? survivorsOf(result) : []).map((pod) =>
-        unwrittenEntry(pod, podStatusOf(pod.key, pod.object as Pod, result), result),
-      );
-      const entries = [...written, ...kept].map((entry) => {
-        const owner = earlier.get(entry.object.metadata.ownerReferences?.[0]?.uid ?? '');
-        return owner ? { ...entry, owner } : entry;
-      });
-      for (const entry of entries) earlier.set(uidOf(entry), entry);
-      return { hops: hops.filter(({ slot }) => slot === i), entries, isSide };
-    }),
+    hasPods ? written.with(-1, { ...last, entries: [...last.entries, ...kept] }) : written,
   );
-  const [context, [first, ...rest]] = [contextOf(path, verdict, result), slots];
+  const [context, [first, ...rest]] = [
+    [...contextOf(path, verdict, result), ...(hasPods ? [] : kept)],
+    slots,
+  ];
   if (context.length === 0) return slots;
   const owner = slots.at(-1)?.entries.find(({ key }) => key === verdict.trouble?.key);
   const entries = context.map((entry) => (owner && entry.state === 'missing' ? { ...entry, owner } : entry));

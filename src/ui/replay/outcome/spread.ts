@@ -36,7 +36,7 @@ export interface Axis {
   readonly margin: number;
 }
 
-const STRETCH_MAX = 1.5;
+const STRETCH_MAX = 1.25;
 const ROUNDS = 6;
 
 /** The shortest arrangement. Boxes keep the order of their stations, so no two lines cross. */

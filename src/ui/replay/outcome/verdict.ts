@@ -1,20 +1,19 @@
 /** Judges a command by what the API says at the end of its story. */
 import type { Condition, KubeObject } from '../../../kube/json/value.ts';
-import { isPodReady } from '../../../kube/pods/pod-status.ts';
+import { conditionOf, isPodReady } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
-import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { specOf } from '../../story/poses/fields.ts';
-import { nameOf } from '../../story/poses/names.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
 import type { Named } from '../parts/texts.ts';
+import { type Cause, causeOf, eventsOf } from './cause.ts';
 import { factsOf } from './facts.ts';
 import { type Refusal, refusalOf } from './refusal.ts';
 import {
@@ -25,6 +24,8 @@ import {
   latestOf,
   newRestartsOf,
   type Result,
+  subjectsOf,
+  titleOf,
   WORKLOAD,
 } from './result.ts';
 
@@ -42,6 +43,8 @@ export interface Verdict {
   /** The one of them that has a diagnosis. */
   readonly diagnosed?: string;
   readonly trouble?: Trouble;
+  /** Of a Pod's trouble on its node. */
+  readonly cause?: Cause;
   /** The command itself reported an error. */
   readonly refusal?: Refusal;
 }
@@ -52,17 +55,13 @@ export interface Trouble extends KeyedObject {
   readonly reason: string;
 }
 
-interface EventFields {
-  readonly type?: string;
-  readonly message?: string;
-  readonly involvedObject?: { readonly uid?: string };
-}
-
 /** The first in this list decides. */
 const TROUBLES = {
+  unadmitted: 'failed',
   broken: 'failed',
   failing: 'failed',
   restarted: 'failed',
+  unbound: 'waiting',
   unschedulable: 'waiting',
   unready: 'waiting',
   finalizer: 'waiting',
@@ -80,34 +79,13 @@ const EPHEMERAL_VERDICTS = {
   failing: 'failed',
 } as const;
 
+/** The facts whose captions have an explanation of their own. */
+const EXPLAINED = ['release', 'alias', 'unregistered', 'unexposed'] as const;
+
 /** An error that comes later than this after the last write is one that the client waited for. */
 const PROMPT_IN_US = 500_000;
 /** The user asked for these states, or they are no fault. */
 const INTENDED = /^(?:Paused|Suspended|Released|InsufficientPods)$|SchedulingDisabled/;
-
-/** What the command has touched, with its workloads and their Pods. A new label says nothing about health. */
-function subjectsOf({ cluster, writes }: Result): readonly KeyedObject[] {
-  const changed = writes.filter(
-    ({ effect, before, after }) =>
-      effect !== 'update' || fieldChanges(before, after).some(({ path }) => !path.startsWith('metadata.')),
-  );
-  const touched = distinct(changed).flatMap((write) => {
-    const object = latestOf(write, cluster);
-    const own = object ? [{ key: write.key, object }] : [];
-    const top = [...own, ...cluster.ownersOf(object ?? write.object)].findLast((one) =>
-      WORKLOAD.test(one.object.kind),
-    );
-    return top ? [top] : own;
-  });
-  return distinct(touched).flatMap((one) => {
-    const isDone = objectStatus(one.object)?.word === 'Complete';
-    const pods = WORKLOAD.test(one.object.kind) && !isDone ? cluster.podsOf(one.object) : [];
-    return [
-      ...pods.map((object) => ({ key: `pods/${object.metadata.namespace}/${object.metadata.name}`, object })),
-      one,
-    ];
-  });
-}
 
 function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
   const pod = entry.object as Pod;
@@ -116,7 +94,10 @@ function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | und
   if (pod.status?.phase === 'Succeeded' || isOver) return undefined;
   if (isFailing(pod)) return 'failing';
   if (newRestartsOf(entry, result) > 0) return 'restarted';
-  if (isUnschedulable(pod)) return 'unschedulable';
+  if (isUnschedulable(pod))
+    return /persistentvolumeclaim/i.test(conditionOf(pod.status, 'PodScheduled')?.message ?? '')
+      ? 'unbound'
+      : 'unschedulable';
   if (isPodReady(pod)) return undefined;
   return pod.status?.phase === 'Running' ? 'unready' : 'ongoing';
 }
@@ -136,7 +117,7 @@ function troubleNameOf(entry: KeyedObject, result: Result): Trouble['name'] | un
   const { glyph = 'ready', word = '' } = objectStatus(object) ?? {};
   // A custom resource may have a phase whose meaning we do not know.
   if (glyph === 'ready' || glyph === 'unknown' || INTENDED.test(word)) return undefined;
-  if (glyph === 'failed') return 'broken';
+  if (glyph === 'failed') return word === 'ReplicaFailure' ? 'unadmitted' : 'broken';
   if (object.kind === 'Service') return 'external';
   return WORKLOAD.test(object.kind) ? 'ongoing' : 'pending';
 }
@@ -153,10 +134,8 @@ function troublesOf(subjects: readonly KeyedObject[], result: Result): readonly 
 }
 
 /** The latest warning about an object, or else its latest Event. */
-function eventOf({ metadata }: KubeObject, cluster: Snapshot): string | undefined {
-  const events = cluster.index
-    .list<KubeObject & EventFields>('events')
-    .flatMap(({ object }) => (object.involvedObject?.uid === metadata.uid ? [object] : []));
+function eventOf(object: KubeObject, cluster: Snapshot): string | undefined {
+  const events = eventsOf(object, cluster);
   return (events.findLast(({ type }) => type === 'Warning') ?? events.at(-1))?.message;
 }
 
@@ -191,8 +170,10 @@ const sentences = (all: readonly string[], { locale }: Translate): string =>
 function extentOf(troubles: readonly Trouble[], subjects: readonly KeyedObject[], { cluster, t }: Result) {
   const topOf = (one: KeyedObject) =>
     cluster.ownersOf(one.object).findLast(({ object }) => WORKLOAD.test(object.kind)) ?? one;
-  // A Service has no endpoints because its Pods are not ready.
-  const tops = distinct(troubles.filter(({ name }, i) => i === 0 || name !== 'endpoints').map(topOf));
+  // A Service has no endpoints because its Pods are not ready, and a Pod waits because its claim does.
+  const isSame = ({ name }: Trouble) =>
+    name === 'endpoints' || (name === 'pending' && troubles[0]?.name === 'unbound');
+  const tops = distinct(troubles.filter((one, i) => i === 0 || !isSame(one)).map(topOf));
   const isJob = tops[0]?.object.kind === 'Job';
   const counts = subjects
     .filter(({ object: { kind } }) => WORKLOAD.test(kind) && (kind === 'Job') === isJob)
@@ -215,18 +196,21 @@ function troubled(
   const { name, object, reason } = trouble;
   const params = {
     kind: object.kind,
-    name: nameOf(object),
+    name: titleOf(object),
     reason,
     n: name === 'restarted' ? newRestartsOf(trouble, result) : 0,
     seconds: Math.max(1, Math.round((cluster.us - writes[0].request.atUs) / 1_000_000)),
   };
+  const cause = object.kind === 'Pod' ? causeOf(object as Pod, result) : undefined;
+  const topic = cause && name !== 'unready' ? (`cause.${cause.name}` as const) : name;
   return {
     kind: TROUBLES[name],
     headline: sentences([t(`replay.outcome.is.${name}`, params), ...extentOf(all, subjects, result)], t),
     message: name === 'ongoing' ? '' : messageOf(trouble, result),
-    caption: [`outcome.${name}`, `outcome.${name}`, params],
+    caption: [`outcome.${topic}`, `outcome.${topic}`, params],
     concerns: all.map(({ key }) => key),
     trouble,
+    ...(cause && { cause }),
   };
 }
 
@@ -245,8 +229,12 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Verdict {
     message: sentences(rest, t),
     caption: [
       isPlain ? `outcome.${name === 'updated' ? name : 'stored'}` : `outcome.${name}`,
-      `outcome.${name === 'release' || name === 'alias' ? name : isAlone ? 'alone' : 'path'}`,
-      { ...params, ...(isPlain && { n }) },
+      `outcome.${EXPLAINED.find((one) => one === name) ?? (isAlone ? 'alone' : 'path')}`,
+      {
+        ...params,
+        services: facts.find((one) => one.name === 'serving')?.about.length ?? 0,
+        ...(isPlain && { n }),
+      },
     ],
     // An object can be stored and still be useless, like an Ingress without a controller.
     concerns: own.flatMap(({ effect, key }) => (effect === 'create' ? key : [])),
@@ -273,7 +261,7 @@ function ephemeralVerdict({ writes, cluster, t }: Result): Verdict | undefined {
   const added = ephemeralOf(object);
   if (!write || !object || !added) return undefined;
   const [{ key }, { phase, reason, message }] = [write, added];
-  const params = { name: nameOf(object), container: added.name, reason };
+  const params = { name: titleOf(object), container: added.name, reason };
   const kind = EPHEMERAL_VERDICTS[phase];
   const name = kind === 'succeeded' ? 'ephemeral' : 'ephemeral.stuck';
   return {

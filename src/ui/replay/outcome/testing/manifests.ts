@@ -75,6 +75,15 @@ export const FILES = {
     'live',
     'livenessProbe: {tcpSocket: {port: 81}, initialDelaySeconds: 10, periodSeconds: 1}',
   ),
+  'writer.yaml': file(
+    plain('PersistentVolumeClaim', 'fast', 'v1', `spec: {storageClassName: fast, ${STORAGE}}`),
+    plain(
+      'Pod',
+      'writer',
+      'v1',
+      'spec: {containers: [{name: app, image: "nginx:1.27"}], volumes: [{name: data, persistentVolumeClaim: {claimName: fast}}]}',
+    ),
+  ),
   'half.yaml': file(plain('ConfigMap', 'half'), service('half', 99_999)),
   'mesh.yaml': file(
     workload('Deployment', 'mesh'),

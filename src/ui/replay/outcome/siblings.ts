@@ -1,0 +1,88 @@
+/** Decides which of a slot's records share a card, and what that card says. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { type Box, type BoxOptions, text } from '../../diagram/box.ts';
+import { elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { TONES } from '../../shapes/basics.ts';
+import type { Field } from '../../shapes/poses/pose.ts';
+import { recordName, recordPaint } from '../../shapes/things/record.ts';
+import { times } from './path.ts';
+import { shortKindOf } from './result.ts';
+import { type Entry, endpointsField } from './slots.ts';
+
+export type Siblings = readonly [Entry, ...Entry[]];
+
+const isTroubled = ({ fields: [first] }: Entry): boolean =>
+  first?.tone === 'bad' || first?.tone === 'warning';
+export const hasState = ({ fields: [first] }: Entry): boolean => /^(?:status|)$/.test(first?.name ?? '-');
+
+const isRbac = ({ object }: Entry): boolean => object.apiVersion.startsWith('rbac.');
+
+/** Siblings have the same kind and state. If that leaves too many cards, the kinds of RBAC count as one. */
+export function merged(entries: readonly Entry[], max: number): readonly Siblings[] {
+  const by = (kindIn: (entry: Entry) => string) =>
+    [
+      ...groupBy(entries, (entry) => {
+        const [field] = entry.fields;
+        const isTelling = hasState(entry) || (field?.was !== undefined && entry.owner);
+        const state = entry.endpoints === undefined ? isTelling && field?.value : field?.tone;
+        return [kindIn(entry), state, entry.isUnwritten].join();
+      }).values(),
+    ] as unknown as Siblings[];
+  const all = by(({ object }) => object.kind);
+  return all.length <= max ? all : by((entry) => (isRbac(entry) ? 'RBAC' : entry.object.kind));
+}
+
+/** The fields that all of them have. */
+export function fieldsOf(siblings: Siblings, t: Translate): readonly Field[] {
+  const [{ fields, endpoints }] = siblings;
+  if (siblings.length === 1) return fields;
+  const total = siblings.reduce((n, one) => n + (one.endpoints ?? 0), 0);
+  const shared = fields.filter(({ name, value }) =>
+    siblings.every((entry) => entry.fields.some((one) => one.name === name && one.value === value)),
+  );
+  return endpoints === undefined
+    ? shared.filter(({ look }, i) => i === 0 && (look === 'stamp' || hasState(siblings[0])))
+    : [endpointsField(total, t)];
+}
+
+/** Failures never fold away. Next come those with a state, and then the last, which the chain continues from. */
+export function limited(
+  all: readonly Siblings[],
+  max: number,
+): readonly [shown: readonly Siblings[], more: number] {
+  if (all.length <= max) return [all, 0];
+  const rankOf = ([entry]: Siblings) => Number(isTroubled(entry)) * 2 + Number(hasState(entry));
+  const kept = all.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(1 - max);
+  return [all.filter((one) => kept.includes(one)), all.filter((one) => !kept.includes(one)).flat().length];
+}
+
+export function shapeOf(siblings: Siblings): BoxOptions {
+  const [{ id, key, object, state, fields, colour, isUnwritten }] = siblings;
+  const label = `${object.metadata.name} (${object.kind})`;
+  return {
+    id,
+    paint: recordPaint({
+      colour: siblings.every((entry) => entry.colour === colour) ? colour : TONES.plain,
+      state,
+      role: isUnwritten ? 'source' : 'subject',
+      isFailing: fields[0]?.tone === 'bad',
+    }),
+    ...(state === 'stored' && { target: { kind: 'record', id: key, label } }),
+  };
+}
+
+/** Beyond `letters`, a kind has its usual abbreviation, and beyond `max` it loses its middle. */
+export function kindOf(siblings: Siblings, letters: number, max: number): string {
+  const { kind } = siblings[0].object;
+  const short = kind.length > letters ? elide(shortKindOf(kind), max) : kind;
+  return times(siblings.every(({ object }) => object.kind === kind) ? short : 'RBAC', siblings.length);
+}
+
+export const lettersIn = (width: number, size: number): number =>
+  Math.floor(width / size / MONO_ADVANCE_IN_EM + 0.01);
+
+export const nameBox = ({ colour, state }: Entry, name: string, size: number): Box =>
+  state === 'gone'
+    ? text(name, { size, colour: 'var(--t2)', isMono: true, isStruck: true })
+    : recordName({ name, colour, state }, size);
