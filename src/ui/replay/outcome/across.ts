@@ -56,7 +56,8 @@ const [BUS_WIDTH, RETURN_WIDTH] = [44, 12];
 const FOLDED_NODES_WIDTH = 110;
 /** How much of the width that the path does not need may go to the nodes. */
 const NODES_GROWTH = 110;
-const OUTPUT_SHARE = 0.37;
+/** The output's share of the last row, of which a diagnosis needs more. */
+const OUTPUT_SHARES = { usual: 0.37, diagnosed: 0.26 } as const;
 const IDLE_HEIGHT = 44;
 /** From this width on, no other arrangement is tried. */
 const ROOMY_FROM = 980;
@@ -76,7 +77,8 @@ function rowsOf(
   const height = area.height - footer - 8 - 2 * PADDING;
   const [actors, server] = [length > 0 ? ACTORS_HEIGHT : IDLE_HEIGHT, label * 3.1 + 8];
   const [least, isWatched] = [label + 27, length > 0 || tail !== undefined];
-  const wanted = subject * (slots.some(({ entries }) => entries.length > 3) ? 15 : 10);
+  const isSparse = slots.every(({ entries: [first, other] }) => first?.state === 'gone' && !other);
+  const wanted = subject * (slots.some(({ entries }) => entries.length > 3) ? 15 : isSparse ? 7 : 10);
   const etcd = Math.min(wanted, height - actors - server - least - (isWatched ? least : 10));
   const free = height - etcd - actors - server;
   const [above, below] = isWatched
@@ -309,6 +311,17 @@ function arrangementOf(sketch: Sketch, plan: Plan, footer: number, outcome: Outc
   return undefined;
 }
 
+function footerOf(sketch: Sketch, outcome: Outcome) {
+  const { width } = sketch.area;
+  const output = outputPanel(
+    outcome,
+    width * OUTPUT_SHARES[outcome.verdict.diagnosed ? 'diagnosed' : 'usual'],
+    3,
+  );
+  const verdict = verdictBox(outcome, width - (output ? output.width + 8 : 0), sketch);
+  return { output, verdict, footer: Math.max(verdict.height, output?.height ?? 0) };
+}
+
 /** The output hangs on the client, and the verdict takes the rest of the row. */
 function drawFooter(sketch: Sketch, output: Box | undefined, verdict: Box, at: Rect): void {
   const indent = output ? output.width + 8 : 0;
@@ -322,9 +335,7 @@ function drawFooter(sketch: Sketch, output: Box | undefined, verdict: Box, at: R
 export function drawAcross(sketch: Sketch, outcome: Outcome): void {
   const { area, scale } = sketch;
   const plan = planOf(outcome);
-  const output = outputPanel(outcome, area.width * OUTPUT_SHARE, 3);
-  const verdict = verdictBox(outcome, area.width - (output ? output.width + 8 : 0), sketch);
-  const footer = Math.max(verdict.height, output?.height ?? 0);
+  const { output, verdict, footer } = footerOf(sketch, outcome);
   const arrangement = arrangementOf(sketch, plan, footer, outcome);
   if (arrangement === undefined)
     return area.width >= ROOMY_FROM && scale.subject <= 13 ? drawDownward(sketch, outcome) : overflow(sketch);

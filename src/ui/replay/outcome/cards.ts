@@ -61,7 +61,6 @@ interface Card {
   readonly height: number;
   /** How many lines of text that height holds. */
   readonly lines: number;
-  readonly isAlone: boolean;
   readonly isSide: boolean;
 }
 
@@ -71,7 +70,7 @@ const SMALLEST = 13;
 const LINE_MIN = 20;
 /** How many records get a card each: if they are deleted or beside the chain, in general, and if all are Pods. */
 const [MINOR_MAX, CARDS_MAX, PODS_MAX] = [2, 4, 6];
-const LETTERS_MIN = 10;
+const [LETTERS_MIN, OWNER_LETTERS_MAX] = [10, 14];
 const SELF_EVIDENT = /^(?:status|nodeName|podIP|image|selector|type|)$/;
 
 const fits = (box: Box, { width, height }: Size): boolean =>
@@ -85,14 +84,17 @@ const moreBox = (n: number, size: number, t: Translate): Child =>
 function shortNameOf(entry: Entry, isListed: boolean): string {
   const { name = '', ownerReferences: [owner] = [] } = entry.object.metadata;
   if (owner === undefined) return titleOf(entry.object);
-  return isListed && !isPod(entry) && name.startsWith(`${owner.name}-`)
+  return isListed &&
+    !isPod(entry) &&
+    owner.name.length <= OWNER_LETTERS_MAX &&
+    name.startsWith(`${owner.name}-`)
     ? `${owner.name}-…`
     : nameOf(entry.object);
 }
 
-/** Whole names come before large ones. A list loses whole items, and only a single name its middle. */
-function namesBox(siblings: Siblings, size: number, room: Size): Child {
-  const [first, { length }] = [siblings[0], siblings];
+/** Whole names come before large ones. Then a list loses whole items, and only at last do names lose their middle. */
+function namesBox(siblings: Siblings, size: number, room: Size, isOptional = false): Child {
+  const { length } = siblings;
   const listOf = (name: (entry: Entry) => string, at: number, count = length) =>
     wrapped(room.width, 0, [
       ...siblings
@@ -106,31 +108,32 @@ function namesBox(siblings: Siblings, size: number, room: Size): Child {
   ];
   const sizes = [size, 18, 16, 14, SMALLEST].filter((one) => one <= size);
   const letters = lettersIn(room.width, SMALLEST);
-  return [
+  const complete = [
     ...sizes.filter((at) => at >= size * 0.8).map((at) => listOf(whole, at)),
     ...sizes.map((at) => listOf(short, at)),
-    ...siblings
-      .slice(1, 12)
-      .map((_, i) => listOf(short, SMALLEST, i + 1))
-      .toReversed(),
-    ...(length === 1 && letters >= LETTERS_MIN
-      ? [nameBox(first, elide(short(first), letters), SMALLEST)]
-      : []),
   ].find((box) => fits(box, room));
+  if (complete || isOptional) return complete;
+  const counts = Array.from({ length: Math.min(length, 12) }, (_, i) => i + 1).toReversed();
+  const elided = (one: Entry) => elide(short(one), Math.max(LETTERS_MIN, letters - Number(length > 1)));
+  return [short, elided]
+    .flatMap((name) => counts.map((count) => listOf(name, SMALLEST, count)))
+    .find((box) => fits(box, room));
 }
 
 /** From the fullest to the narrowest. */
-function fieldForms(
-  field: Field,
-  { siblings: [{ colour, state }], scale, lines, isAlone }: Card,
-): readonly Box[] {
-  if (state === 'gone' && !isAlone) return [word(field.value, scale.label, 'var(--t2)')];
+function fieldForms(field: Field, { siblings: [{ colour, state }], scale, lines }: Card): readonly Box[] {
+  if (state === 'gone') return [bold(field.value, scale.label, 'var(--t2)')];
   const { was = '', ...latest } = field;
   // Only a change is worth showing in part. Any other value is whole, or left out.
-  const lettersMax = field.look === 'stamp' ? scale.lettersMax : Number.POSITIVE_INFINITY;
-  const [full, value] = [field, was.length < 4 ? field : latest].map((one) =>
-    valueBox(one, colour, { ...scale, lettersMax }),
-  ) as [Box, Box];
+  const boxOf = (one: Field, letters: number) =>
+    valueBox(one, colour, {
+      ...scale,
+      lettersMax: field.look === 'stamp' ? letters : Number.POSITIVE_INFINITY,
+    });
+  const [full, value] = [
+    boxOf(field, scale.lettersMax * 2),
+    boxOf(was.length < 4 ? field : latest, scale.lettersMax),
+  ];
   const isEvident = SELF_EVIDENT.test(field.name);
   if (field.name === '' || (isEvident && lines < 3)) return [row({}, full), row({}, value)];
   const title = word(elide(field.name, scale.lettersMax), scale.label, 'var(--t2)');
@@ -190,7 +193,12 @@ function lineOf(card: Card, detail: Detail, width: number): Box {
   };
   const valueOf = (field: Field) => take(fittedField(field, card, { width: free - 8, height }));
   const values = needed.map(valueOf);
-  const name = namesBox(siblings, scale.subject, { width: free, height: scale.subject * LINE_HEIGHT_IN_EM });
+  const name = namesBox(
+    siblings,
+    scale.subject,
+    { width: free, height: scale.subject * LINE_HEIGHT_IN_EM },
+    card.isSide,
+  );
   free -= name ? name.width : 0;
   const others = card.isSide ? [] : fields.slice(needed.length, 1).map(valueOf);
   return row(
@@ -265,8 +273,7 @@ function cardsOf(slot: Slot, detail: Detail, { scale, height: total, t }: CardRo
     fields: fieldsOf(siblings, t),
     scale: { ...scale, subject: size, label, lettersMax: Math.max(26, detail.letters) },
     height,
-    lines,
-    isAlone: shown.length === 1,
+    lines: siblings.length === 1 && siblings[0].state === 'gone' ? Math.min(2, lines) : lines,
     isSide: slot.isSide,
   }));
 }
@@ -295,7 +302,7 @@ export function slotBox(slot: Slot, width: number, room: CardRoom): Box {
           ? blockOf(card, inner)
           : sheetOf(card, inner);
     const height = clamp(
-      cards.length === 2 ? 92 : content.height + 18,
+      Math.max(content.height + 18, cards.length > 2 ? 0 : 84),
       content.height,
       Math.max(content.height, card.height),
     );
@@ -364,7 +371,11 @@ export function narrowSlotBox(
         { size: kind.length > lettersIn(inner, size) ? 13 : size, colour: 'var(--t2)' },
         { align: 'start' },
       ),
-      (isAlone || max > 5) && namesBox(siblings, size, { width: inner, height: size * LINE_HEIGHT_IN_EM }),
+      (isAlone || max > 5) &&
+        namesBox(siblings, size, {
+          width: inner,
+          height: size * LINE_HEIGHT_IN_EM * (isAlone && max > 5 ? 2 : 1),
+        }),
       isShown && narrowValue(field, entry, inner, size, isAlone),
     );
   };

@@ -101,6 +101,15 @@ function planOf(slots: readonly Slot[], max: number, columns: Columns, outcome: 
   return { cards, actors, stations, axis };
 }
 
+/** Only in the room that the path leaves. Returns the height that it takes. */
+function drawOutput(sketch: Sketch, bottom: number, spare: number, outcome: Outcome): number {
+  const { x, width } = sketch.area;
+  const output = outputPanel(outcome, width, 2);
+  if (output === undefined || output.height + 4 > spare) return 0;
+  sketch.fill(output, rect(x, bottom - output.height, width, output.height));
+  return output.height + 4;
+}
+
 export function drawDownward(sketch: Sketch, outcome: Outcome): void {
   const { area } = sketch;
   const size = Math.min(area.width < 500 ? 15 : 16, sketch.scale.label);
@@ -115,11 +124,7 @@ export function drawDownward(sketch: Sketch, outcome: Outcome): void {
   const [top, free] = [area.y + HEADER, area.height - HEADER - verdict.height - 11];
   const plan = plans.find(({ axis }) => packed(axis).length <= free);
   if (plan === undefined) return overflow(sketch);
-  // The path matters more than the output.
-  const output = outputPanel(outcome, area.width, 2);
-  const hasOutput = output !== undefined && packed(plan.axis).length + output.height + 4 <= free;
-  const length = free - (hasOutput ? output.height + 4 : 0);
-  if (hasOutput) sketch.fill(output, rect(area.x, top + length + 11, area.width, output.height));
+  const length = free - drawOutput(sketch, top + free + 7, free - packed(plan.axis).length, outcome);
   const {
     at,
     spans: [records = [], panels = []],

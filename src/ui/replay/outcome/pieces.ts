@@ -5,7 +5,7 @@ import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemera
 import { type Box, type Child, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
 import type { Surface } from '../../diagram/frame.ts';
 import type { Point } from '../../diagram/geometry.ts';
-import { type Font, measureText, wrapText } from '../../diagram/measure-text.ts';
+import { measureText } from '../../diagram/measure-text.ts';
 import { outcomeMark } from '../../forms/parts/marks.ts';
 import {
   bold,
@@ -122,16 +122,16 @@ export function stagePaint({ isStop }: Stage, { verdict: { kind } }: Outcome): S
   };
 }
 
-/** A name such as CreateContainerConfigError breaks between its words if it is too wide. */
-function breakable(content: string, font: Font, width: number): string {
-  return content.replaceAll(/\b[A-Z][A-Za-z]+\b/g, (name) => {
-    const lines = [''];
-    for (const part of name.split(/(?=[A-Z][a-z])/)) {
-      const line = lines.pop() ?? '';
-      lines.push(...(line === '' || measureText(line + part, font) <= width ? [line + part] : [line, part]));
-    }
-    return lines.join(' ');
-  });
+/** A name such as CreateContainerConfigError, or a field's path, breaks between its parts only if no line holds it. */
+function wrapWords(content: string, fits: (line: string) => boolean): readonly string[] {
+  const words =
+    content.replaceAll(/\s+/g, ' ').match(/\p{sc=Han}[，。、：；？！）]? ?|[^ \p{sc=Han}]+ ?/gu) ?? [];
+  const lines = [''];
+  for (const part of words.flatMap((one) => (fits(one) ? one : one.split(/(?<=[./:-])|(?=[A-Z][a-z])/)))) {
+    const line = lines.pop() ?? '';
+    lines.push(...(line === '' || fits(line + part) ? [line + part] : [line, part]));
+  }
+  return lines;
 }
 
 export function linesBox(
@@ -140,14 +140,12 @@ export function linesBox(
   { size, colour = INK, isBold = false }: Readonly<{ size: number; colour?: string; isBold?: boolean }>,
   { max = 2, align = 'centre' }: Readonly<{ max?: number; align?: 'start' | 'centre' }> = {},
 ): Box {
-  const font = { size, isBold };
-  // `wrapText` keeps room for an ellipsis.
-  const wrap = (text: string) => wrapText(text, font, width + size * 0.6, max);
-  const fits = (text: string) => measureText(text, font) <= width;
+  const fits = (text: string) => measureText(text.trimEnd(), { size, isBold }) <= width;
   // Two clauses break at their comma, and a name and its role at their space, also in Chinese.
   const halves = content.split(content.includes(', ') ? /(?<=,) / : ' ');
   const isPair = halves.length === 2 && halves.every(fits);
-  const lines = fits(content) ? [content] : isPair ? halves : wrap(breakable(content, font, width));
+  const all = isPair && !fits(content) ? halves : wrapWords(content, fits);
+  const lines = all.length > max ? [...all.slice(0, max - 1), all.slice(max - 1).join('')] : all;
   return column({ align }, ...lines.map((line) => clipped(line.trimEnd(), size, width, colour, isBold)));
 }
 
@@ -159,7 +157,8 @@ export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly Nod
   return distinct([...(stage?.pods ?? []), ...outcome.path.kept])
     .map(({ key, object }): NodePod => {
       const [pod, colour] = [latestOf({ key, object }, cluster) as Pod | undefined, cluster.colourOf(object)];
-      if (pod === undefined) return { key, object, colour, state: 'off', status: t('stage.gone') };
+      if (pod === undefined)
+        return { key, object, colour, state: 'off', status: t('replay.outcome.stopped') };
       const { value, tone } = podStatusOf(key, pod, outcome);
       const added = outcome.writes.some(addsEphemeral) && ephemeralOf(pod);
       const status = added ? `+ ${added.name}` : value;
@@ -231,13 +230,15 @@ export function verdictBox(outcome: Outcome, width: number, { scale, isNarrow }:
   const lines = (content: string, style: Parameters<typeof linesBox>[2], max: number) =>
     content !== '' && linesBox(content, room, style, { align: 'start', max });
   const isLong = measureText(verdict.headline, { size, isBold: true }) > room;
+  const messageSize =
+    [small, 14].find((one) => one <= small && measureText(verdict.message, { size: one }) < room * 1.7) ?? 13;
   const texts = [
     lines(
       verdict.headline,
       { size: isLong ? Math.max(small, Math.round(size * 0.87)) : size, colour: inkOf(colour), isBold: true },
       3,
     ),
-    lines(verdict.message, { size: small }, isNarrow ? 4 : 2),
+    lines(verdict.message, { size: messageSize }, isNarrow ? 4 : 3),
   ];
   const inline = row({ gap: 10 }, ...texts);
   return row(

@@ -29,7 +29,7 @@ const ABBREVIATED =
   /^(?:PersistentVolume(?:Claim)?|HorizontalPodAutoscaler|PodDisruptionBudget|CustomResourceDefinition)$/;
 
 export const shortKindOf = (kind: string): string =>
-  ABBREVIATED.test(kind) ? kind.replaceAll(/[a-z]/g, '') : kind;
+  ABBREVIATED.test(kind) ? kind.replaceAll(/[a-z]/g, '') : kind.replace(/(?<=Webhook)Configuration$/, '');
 
 /** The plural of a kind, or "objects" if adding an s would misspell it. */
 export const pluralOf = (kind: string | undefined, t: Translate): string =>

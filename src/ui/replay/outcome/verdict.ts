@@ -14,7 +14,7 @@ import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
 import type { Named } from '../parts/texts.ts';
 import { type Cause, causeOf, eventsOf } from './cause.ts';
-import { factsOf } from './facts.ts';
+import { type Fact, factsOf } from './facts.ts';
 import { type Refusal, refusalOf } from './refusal.ts';
 import {
   containersOf,
@@ -87,6 +87,9 @@ const PROMPT_IN_US = 500_000;
 /** The user asked for these states, or they are no fault. */
 const INTENDED = /^(?:Paused|Suspended|Released|InsufficientPods)$|SchedulingDisabled/;
 
+const awaitsClaim = ({ status }: Pod): boolean =>
+  /persistentvolumeclaim/i.test(conditionOf(status, 'PodScheduled')?.message ?? '');
+
 function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
   const pod = entry.object as Pod;
   const isOver = pod.status?.phase === 'Failed' && !result.writes.some(({ key }) => key === entry.key);
@@ -94,10 +97,7 @@ function podTroubleOf(entry: KeyedObject, result: Result): Trouble['name'] | und
   if (pod.status?.phase === 'Succeeded' || isOver) return undefined;
   if (isFailing(pod)) return 'failing';
   if (newRestartsOf(entry, result) > 0) return 'restarted';
-  if (isUnschedulable(pod))
-    return /persistentvolumeclaim/i.test(conditionOf(pod.status, 'PodScheduled')?.message ?? '')
-      ? 'unbound'
-      : 'unschedulable';
+  if (isUnschedulable(pod)) return awaitsClaim(pod) ? 'unbound' : 'unschedulable';
   if (isPodReady(pod)) return undefined;
   return pod.status?.phase === 'Running' ? 'unready' : 'ongoing';
 }
@@ -214,6 +214,16 @@ function troubled(
   };
 }
 
+function explanationOf(name: Fact['name'], { writes }: Result): Named<'why'> {
+  const own = EXPLAINED.find((one) => one === name);
+  if (own) return `outcome.${own}`;
+  if (writes.every(({ isOwn }) => isOwn)) return 'outcome.alone';
+  const isStopped = writes.some(
+    ({ effect, request }) => effect === 'remove' && request.from.startsWith('kubelet/'),
+  );
+  return name === 'deleted' && isStopped ? 'outcome.stopped' : 'outcome.path';
+}
+
 function succeeded(subjects: readonly KeyedObject[], result: Result): Verdict {
   const { writes, t } = result;
   const facts = factsOf(subjects, result);
@@ -222,14 +232,13 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Verdict {
   const { name = 'stored', params = {} } = facts[0] ?? {};
   const isPlain = name === 'stored' || name === 'updated' || name === 'remaining' || name === 'derived';
   const n = facts.reduce((sum, one) => sum + (one.name === 'remaining' ? 0 : one.about.length), 0);
-  const isAlone = writes.every(({ isOwn }) => isOwn);
   return {
     kind: 'succeeded',
     headline,
     message: sentences(rest, t),
     caption: [
       isPlain ? `outcome.${name === 'updated' ? name : 'stored'}` : `outcome.${name}`,
-      `outcome.${EXPLAINED.find((one) => one === name) ?? (isAlone ? 'alone' : 'path')}`,
+      explanationOf(name, result),
       {
         ...params,
         services: facts.find((one) => one.name === 'serving')?.about.length ?? 0,
