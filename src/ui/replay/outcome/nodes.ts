@@ -176,7 +176,7 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
   );
   const indent = registry ? PULL_WIDTH : 0;
   const content = rules
-    ? rulesBox(rules, width, scale.label)
+    ? { ...rulesBox(rules, width, scale.label), id: `rules:${name}` }
     : podsBox(
         pods,
         { width: width - indent, height: room.height - head.height - 10 },

@@ -46,7 +46,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl expose deployment web --port=80',
     'ok',
-    /Pod \w+ 10\.244.*kube-proxy 10\.96\S+ 3 Pods.*3 ready endpoints.*service.web exposed/,
+    /Pod .*10\.244.*kube-proxy 10\.96\S+ 3 Pods.*3 ready endpoints.*service.web exposed/,
     /^services/,
   ],
   [
@@ -242,7 +242,7 @@ const CASES: readonly Case[] = [
     /app$/,
     /^Running/,
   ],
-  ['kubectl create namespace blue', 'ok', /controller create 1 /, /blue$/, /^Active/],
+  ['kubectl create namespace blue', 'ok', /Root CA publisher create 1 /, /blue$/, /^Active/],
   ['kubectl apply -f huge.yaml', 'waiting', /finds no node.*huge is Pending.*Diagnose/, /huge$/, /^Pending/],
   [
     'kubectl apply -f unready.yaml',

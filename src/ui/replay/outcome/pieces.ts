@@ -58,8 +58,12 @@ export const hopLabel = (hop: Hop, outcome: Outcome, scale: Scale): Box => ({
   cue: spanOfHop(hop, outcome)[0],
 });
 
-export const cueOfSlot = ({ hops: [hop] }: Slot, outcome: Outcome): number =>
-  hop ? spanOfHop(hop, outcome)[1] : VERDICT_CUE;
+/** Records that the story has left alone appear with the last write, which refers to them. */
+export function cueOfSlot({ hops, entries }: Slot, outcome: Outcome): number {
+  const writes = outcome.path.stages.flatMap((stage) => stage.hops).filter(({ kind }) => kind === 'write');
+  const hop = hops[0] ?? (entries.every(({ isUnwritten }) => isUnwritten) ? writes.at(-1) : undefined);
+  return hop ? spanOfHop(hop, outcome)[1] : VERDICT_CUE;
+}
 
 /** A place along the path: a line, or a stage or a slot that has none. */
 export interface Station {
