@@ -7,6 +7,7 @@ import type { Sketch } from '../../shapes/sketch.ts';
 import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
 import { panelPaint } from '../../shapes/things/panel.ts';
 import { narrowSlotBox } from './cards.ts';
+import { outputPanel } from './output.ts';
 import { type Stage, times } from './path.ts';
 import {
   blocksBox,
@@ -45,7 +46,7 @@ interface Columns {
 function actorBox(stage: Stage, id: string, { actor: width, scale }: Columns, outcome: Outcome): Box {
   const size = scale.label;
   const work = stage.hops.find(({ kind }) => kind === 'local');
-  const pods = blocksBox(podsOf(stage, outcome), size);
+  const pods = stage.pods && blocksBox(podsOf(stage, outcome), size, width - size - 14);
   const hasNote =
     stage.hops.length === 0 || stage.isStop === true || outcome.path.stages.length <= SHORT_PATH;
   const [name = '', ...others] = stage.names;
@@ -100,6 +101,15 @@ function planOf(slots: readonly Slot[], max: number, columns: Columns, outcome: 
   return { cards, actors, stations, axis };
 }
 
+/** Only in the room that the path leaves. Returns the height that it takes. */
+function drawOutput(sketch: Sketch, bottom: number, spare: number, outcome: Outcome): number {
+  const { x, width } = sketch.area;
+  const output = outputPanel(outcome, width, 2);
+  if (output === undefined || output.height + 4 > spare) return 0;
+  sketch.fill(output, rect(x, bottom - output.height, width, output.height));
+  return output.height + 4;
+}
+
 export function drawDownward(sketch: Sketch, outcome: Outcome): void {
   const { area } = sketch;
   const size = Math.min(area.width < 500 ? 15 : 16, sketch.scale.label);
@@ -107,12 +117,14 @@ export function drawDownward(sketch: Sketch, outcome: Outcome): void {
   const [actor, record] = outcome.path.stages.length > 1 ? [0.285, 0.32] : [0.2, 0.42];
   const columns = { actor: area.width * actor, record: area.width * record, scale };
   const verdict = verdictBox(outcome, area.width, sketch);
-  const [top, length] = [area.y + HEADER, area.height - HEADER - verdict.height - 11];
   const slots = slotsOf(outcome.path, outcome.verdict, outcome);
-  const plan = STACK_SIZES.slice(0, size > SMALLEST ? 2 : undefined)
-    .map((max) => planOf(slots, max, columns, outcome))
-    .find(({ axis }) => packed(axis).length <= length);
+  const plans = STACK_SIZES.slice(0, size > SMALLEST ? 2 : undefined).map((max) =>
+    planOf(slots, max, columns, outcome),
+  );
+  const [top, free] = [area.y + HEADER, area.height - HEADER - verdict.height - 11];
+  const plan = plans.find(({ axis }) => packed(axis).length <= free);
   if (plan === undefined) return overflow(sketch);
+  const length = free - drawOutput(sketch, top + free + 7, free - packed(plan.axis).length, outcome);
   const {
     at,
     spans: [records = [], panels = []],

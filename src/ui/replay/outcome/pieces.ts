@@ -5,7 +5,7 @@ import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemera
 import { type Box, type Child, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
 import type { Surface } from '../../diagram/frame.ts';
 import type { Point } from '../../diagram/geometry.ts';
-import { type Font, measureText, wrapText } from '../../diagram/measure-text.ts';
+import { measureText } from '../../diagram/measure-text.ts';
 import { outcomeMark } from '../../forms/parts/marks.ts';
 import {
   bold,
@@ -26,7 +26,7 @@ import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import type { Hop, Path, Stage } from './path.ts';
-import { distinct, latestOf, type Result, survivorsOf } from './result.ts';
+import { distinct, latestOf, type Result } from './result.ts';
 import { podStatusOf, type Slot } from './slots.ts';
 import type { Verdict, VerdictKind } from './verdict.ts';
 
@@ -47,7 +47,6 @@ const COLOURS: Readonly<Record<VerdictKind, string>> = {
 };
 
 const VERDICT_CUE = 0.89;
-const BLOCKS_MAX = 4;
 
 export const spanOfHop = ({ index }: Hop, { path }: Outcome): readonly [number, number] =>
   spanOf(index, path.count);
@@ -59,8 +58,12 @@ export const hopLabel = (hop: Hop, outcome: Outcome, scale: Scale): Box => ({
   cue: spanOfHop(hop, outcome)[0],
 });
 
-export const cueOfSlot = ({ hops: [hop] }: Slot, outcome: Outcome): number =>
-  hop ? spanOfHop(hop, outcome)[1] : VERDICT_CUE;
+/** Records that the story has left alone appear with the last write, which refers to them. */
+export function cueOfSlot({ hops, entries }: Slot, outcome: Outcome): number {
+  const writes = outcome.path.stages.flatMap((stage) => stage.hops).filter(({ kind }) => kind === 'write');
+  const hop = hops[0] ?? (entries.every(({ isUnwritten }) => isUnwritten) ? writes.at(-1) : undefined);
+  return hop ? spanOfHop(hop, outcome)[1] : VERDICT_CUE;
+}
 
 /** A place along the path: a line, or a stage or a slot that has none. */
 export interface Station {
@@ -123,16 +126,16 @@ export function stagePaint({ isStop }: Stage, { verdict: { kind } }: Outcome): S
   };
 }
 
-/** A name such as CreateContainerConfigError breaks between its words if it is too wide. */
-function breakable(content: string, font: Font, width: number): string {
-  return content.replaceAll(/\b[A-Z][A-Za-z]+\b/g, (name) => {
-    const lines = [''];
-    for (const part of name.split(/(?=[A-Z][a-z])/)) {
-      const line = lines.pop() ?? '';
-      lines.push(...(line === '' || measureText(line + part, font) <= width ? [line + part] : [line, part]));
-    }
-    return lines.join(' ');
-  });
+/** A name such as CreateContainerConfigError, or a field's path, breaks between its parts only if no line holds it. */
+function wrapWords(content: string, fits: (line: string) => boolean): readonly string[] {
+  const words =
+    content.replaceAll(/\s+/g, ' ').match(/\p{sc=Han}[，。、：；？！）]? ?|[^ \p{sc=Han}]+ ?/gu) ?? [];
+  const lines = [''];
+  for (const part of words.flatMap((one) => (fits(one) ? one : one.split(/(?<=[./:-])|(?=[A-Z][a-z])/)))) {
+    const line = lines.pop() ?? '';
+    lines.push(...(line === '' || fits(line + part) ? [line + part] : [line, part]));
+  }
+  return lines;
 }
 
 export function linesBox(
@@ -141,25 +144,25 @@ export function linesBox(
   { size, colour = INK, isBold = false }: Readonly<{ size: number; colour?: string; isBold?: boolean }>,
   { max = 2, align = 'centre' }: Readonly<{ max?: number; align?: 'start' | 'centre' }> = {},
 ): Box {
-  const font = { size, isBold };
-  // `wrapText` keeps room for an ellipsis.
-  const wrap = (text: string) => wrapText(text, font, width + size * 0.6, max);
-  const fits = (text: string) => measureText(text, font) <= width;
+  const fits = (text: string) => measureText(text.trimEnd(), { size, isBold }) <= width;
   // Two clauses break at their comma, and a name and its role at their space, also in Chinese.
   const halves = content.split(content.includes(', ') ? /(?<=,) / : ' ');
   const isPair = halves.length === 2 && halves.every(fits);
-  const lines = fits(content) ? [content] : isPair ? halves : wrap(breakable(content, font, width));
+  const all = isPair && !fits(content) ? halves : wrapWords(content, fits);
+  const lines = all.length > max ? [...all.slice(0, max - 1), all.slice(max - 1).join('')] : all;
   return column({ align }, ...lines.map((line) => clipped(line.trimEnd(), size, width, colour, isBold)));
 }
 
-/** The Pods that a kubelet's turn is about, as they end up. */
-export function podsOf({ pods }: Stage, outcome: Outcome): readonly NodePod[] {
+/** The Pods that a kubelet's turn is about and those that were left alone, as they end up. The troubled one is first. */
+export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly NodePod[] {
   const { cluster, t } = outcome;
-  const rankOf = ({ state }: NodePod) => Number(state === 'off') - Number(state === 'failing');
-  return distinct(pods ? [...pods, ...survivorsOf(outcome)] : [])
+  const rankOf = ({ key, state }: NodePod) =>
+    Number(state === 'off') - Number(state === 'failing') - Number(key === outcome.verdict.trouble?.key);
+  return distinct([...(stage?.pods ?? []), ...outcome.path.kept])
     .map(({ key, object }): NodePod => {
       const [pod, colour] = [latestOf({ key, object }, cluster) as Pod | undefined, cluster.colourOf(object)];
-      if (pod === undefined) return { key, object, colour, state: 'off', status: t('stage.gone') };
+      if (pod === undefined)
+        return { key, object, colour, state: 'off', status: t('replay.outcome.stopped') };
       const { value, tone } = podStatusOf(key, pod, outcome);
       const added = outcome.writes.some(addsEphemeral) && ephemeralOf(pod);
       const status = added ? `+ ${added.name}` : value;
@@ -168,8 +171,9 @@ export function podsOf({ pods }: Stage, outcome: Outcome): readonly NodePod[] {
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
-export function blocksBox(pods: readonly NodePod[], size: number): Child {
-  const shown = pods.slice(0, pods.length > BLOCKS_MAX ? BLOCKS_MAX - 1 : BLOCKS_MAX);
+export function blocksBox(pods: readonly NodePod[], size: number, width: number): Child {
+  const max = Math.floor((width + 4) / (size * 1.2 + 4));
+  const shown = pods.slice(0, pods.length > max ? Math.max(1, max - 1) : max);
   const block = (pod: NodePod) =>
     row({ width: size * 1.2, height: size, paint: { ...blockLook(pod, pod.colour).paint, radius: 4 } });
   return (
@@ -189,7 +193,7 @@ export const stopMark = ({ isStop }: Stage, { verdict }: Outcome, size: number):
   isStop === true && { ...verdictMark(verdict.kind, size), cue: VERDICT_CUE };
 
 export const othersOf = ({ path: { others }, t }: Outcome): string =>
-  others.length > 0 ? t('replay.outcome.othersNamed', { names: others.join(t('replay.outcome.list')) }) : '';
+  others ? t('replay.outcome.othersNamed', { names: others.names.join(t('replay.outcome.list')) }) : '';
 
 function diagnoseButton({ verdict: { diagnosed }, t }: Outcome, size: number): Child {
   const label = t('shell.diagnose');
@@ -230,13 +234,15 @@ export function verdictBox(outcome: Outcome, width: number, { scale, isNarrow }:
   const lines = (content: string, style: Parameters<typeof linesBox>[2], max: number) =>
     content !== '' && linesBox(content, room, style, { align: 'start', max });
   const isLong = measureText(verdict.headline, { size, isBold: true }) > room;
+  const messageSize =
+    [small, 14].find((one) => one <= small && measureText(verdict.message, { size: one }) < room * 1.7) ?? 13;
   const texts = [
     lines(
       verdict.headline,
       { size: isLong ? Math.max(small, Math.round(size * 0.87)) : size, colour: inkOf(colour), isBold: true },
       3,
     ),
-    lines(verdict.message, { size: small }, isNarrow ? 4 : 2),
+    lines(verdict.message, { size: messageSize }, isNarrow ? 4 : 3),
   ];
   const inline = row({ gap: 10 }, ...texts);
   return row(
