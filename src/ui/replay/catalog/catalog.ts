@@ -52,7 +52,13 @@ function pathListing(call: Call, lines: readonly OutputLine[], client: string, t
     title: t('replay.catalog.paths'),
     entries: others.toSpliced(2, 0, asked),
     lines: lines.map((line) =>
-      line === server ? { ...line, key: 'server' } : { ...line, isWrapped: lines.length < 3 },
+      line === server
+        ? { ...line, key: 'server' }
+        : {
+            ...line,
+            isWrapped: lines.length < 3,
+            ...(server && / Version: /.test(line.text) && { note: t('replay.catalog.builtIn') }),
+          },
     ),
     ...caption(`catalog.${name}`, `catalog.${name}`, { client, path }),
   };

@@ -1,6 +1,6 @@
 /** The things that kube-apiserver serves, as a column of rows. */
-import { type Box, type Child, column, row, text } from '../../diagram/box.ts';
-import { clipText, elide } from '../../diagram/measure-text.ts';
+import { type Box, column, row } from '../../diagram/box.ts';
+import { elide, LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
 import {
   clipped,
   code,
@@ -14,6 +14,7 @@ import {
 } from '../../shapes/basics.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { type Contents, fullest, type Room } from '../parts/answer.ts';
+import { listBox } from '../parts/list-box.ts';
 import { isHeader, type OutputLine } from '../parts/output.ts';
 import { lettersIn } from '../read/records.ts';
 
@@ -47,14 +48,6 @@ export interface Listing {
 const idOf = ({ name, depth = 0 }: Entry): string => `entry:${depth}:${name}`;
 const colourOf = ({ role }: Entry): string => (role === 'missing' ? TONES.bad : API_COLOUR);
 
-/** A list loses whole items. */
-function detailBox(detail: string, size: number, width: number): Child {
-  const style = { size, colour: 'var(--t2)' };
-  const part = clipText(detail, style, width);
-  const shown = detail.includes(', ') ? part.replace(/(?:^|,)[^,]*…$/, '…') : part;
-  return shown !== '…' && text(shown, style);
-}
-
 function entryRow(entry: Entry, { width, size, scale }: Room, height: number): Box {
   const { name, detail, role, depth = 0 } = entry;
   const [colour, isOther] = [colourOf(entry), role === 'other'];
@@ -67,6 +60,8 @@ function entryRow(entry: Entry, { width, size, scale }: Room, height: number): B
     ? surface(GROUND, { stroke: LINE, radius: 8 })
     : surface(tint(colour), { stroke: colour, strokeWidth: 2, radius: 8, isDashed: isMissing });
   const options = { id: idOf(entry), grow: 1, padding: [1, 10], height, paint } as const;
+  const [items, small] = [detail.split(', '), Math.min(size, scale.label)];
+  const isBelow = items.length > 1 && height >= title.height + small * LINE_HEIGHT_IN_EM + 2;
   // What is missing says so on a line of its own, however long its name is.
   const box = isMissing
     ? column(
@@ -78,12 +73,9 @@ function entryRow(entry: Entry, { width, size, scale }: Room, height: number): B
           clipped(detail, scale.label, inner - scale.label - 6, inkOf(colour), true),
         ),
       )
-    : row(
-        options,
-        title,
-        row({ grow: 1 }),
-        rest > 50 && detail !== '' && detailBox(detail, Math.min(size, scale.label), rest),
-      );
+    : isBelow
+      ? column({ ...options, justify: 'centre' }, title, listBox(items, small, inner))
+      : row(options, title, row({ grow: 1 }), listBox(items, small, rest));
   return row({}, row({ width: inset }), box);
 }
 

@@ -8,25 +8,34 @@ import {
   centreOf,
   clamp,
   point,
+  type Point,
   type Rect,
   rect,
   rightOf,
 } from '../../diagram/geometry.ts';
-import { clipText, LINE_HEIGHT_IN_EM, measureText } from '../../diagram/measure-text.ts';
+import { LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
 import { apiserverPanel } from '../../forms/parts/panels.ts';
-import { clipped, code, GROUND, icon, INK, QUIET, type Scale, surface, word } from '../../shapes/basics.ts';
+import { clipped, INK, QUIET, type Scale } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
-import { isHeader, lettersOf, type OutputLine, wrapCode } from './output.ts';
-import { drawPlaces, foldedHeightOf, foldedNodesWidthOf, INSET, type Places } from './places.ts';
+import { clientSizeOf } from './client-size.ts';
+import { isHeader, type OutputLine } from './output.ts';
+import { drawPipes, INPUT, type Pipeline, pipelineBox } from './pipeline.ts';
+import {
+  drawPlaces,
+  foldedHeightOf,
+  foldedNodesWidthOf,
+  INSET,
+  nodeWidthFor,
+  type Places,
+} from './places.ts';
 import {
   clientPanel,
   commandBox,
   lineId,
   OUTPUT_ID,
   outputBox,
-  outputWidthOf,
   type Terminal,
   type TerminalRoom,
 } from './terminal.ts';
@@ -44,11 +53,6 @@ const RETURN = spanOf(1, 2);
 const INSET_PADDING = 7;
 /** The control plane's padding, on both sides. */
 const FLOOR_PADDING = 12;
-/** The folded components below kube-apiserver need this much. */
-const SERVER_WIDTH_MIN = 360;
-const LETTERS_MIN = 36;
-const LARGE_LINES_MAX = 10;
-const TABLE_SIZE_MIN = 14;
 
 /** The room for the contents of kube-apiserver. */
 export interface Room {
@@ -56,6 +60,8 @@ export interface Room {
   readonly height: number;
   /** The font size of names, which follows that of the output. */
   readonly size: number;
+  /** The lines that a row of the output takes. */
+  readonly depth: number;
   readonly scale: Scale;
   readonly isNarrow: boolean;
 }
@@ -74,9 +80,10 @@ export interface Contents {
   readonly rows?: Pick<TerminalRoom, 'rowHeight' | 'rowGap' | 'linesMax'>;
 }
 
-export interface Answer extends Pick<Places, 'etcdNote' | 'nodes' | 'outlet' | 'sheets' | 'subjects'> {
-  /** The rest of the pipeline, which the output has passed through. */
-  readonly filter?: string;
+export interface Answer
+  extends Pick<Places, 'etcdNote' | 'nodes' | 'outlet' | 'sheets' | 'subjects' | 'isUnasked'> {
+  /** What the client's side does to the response, before the output appears. */
+  readonly pipeline?: Pipeline | undefined;
   /** Names the request that the answer has prevented. */
   readonly unsent?: string;
   readonly cluster: Snapshot;
@@ -96,30 +103,6 @@ export function fullest(max: number, { height }: Room, build: (count: number) =>
     if (contents.box.height <= height + 0.01) return contents;
   }
   return build(1);
-}
-
-/** The largest font in which the output fits, and the width of its panel. `free` is shared with kube-apiserver. */
-export function clientSizeOf(
-  lines: readonly OutputLine[],
-  { scale, area, isNarrow }: Sketch,
-  free: number,
-  serverMin = SERVER_WIDTH_MIN,
-): { readonly size: number; readonly width: number } {
-  const { subject, label, padding } = scale;
-  const isRoomy = area.width >= 1000;
-  const max = isNarrow ? area.width : isRoomy ? free - serverMin : free * 0.52;
-  const widthOf = (size: number, letters: number) =>
-    outputWidthOf(Math.max(LETTERS_MIN, letters), size) + 2 * padding;
-  const isLong = lines.length > LARGE_LINES_MAX && !lines.some(({ isRow }) => isRow);
-  const sizes = isRoomy ? [subject, (subject + label) / 2, label].slice(Number(isLong)) : [label];
-  const [whole, brief] = [lettersOf(lines, Number.POSITIVE_INFINITY), lettersOf(lines)];
-  // A table gets a smaller font before it loses a column.
-  const smallest = isRoomy && lines.some(isHeader) ? [TABLE_SIZE_MIN] : [];
-  const [size, letters] = [
-    ...[...sizes, ...smallest].map((one) => [one, whole] as const),
-    ...[label, ...smallest].map((one) => [one, brief] as const),
-  ].find((form) => widthOf(...form) <= max) ?? [Math.max(13, isRoomy ? label : label - 2), brief];
-  return { size, width: isNarrow ? max : Math.min(max, widthOf(size, letters)) };
 }
 
 function lineRectOf({ items }: Sketch, keys: readonly string[]): Rect | undefined {
@@ -153,35 +136,45 @@ function drawLinks(
     const edge = rightOf(sketch.rectOf('client')) - (link.keys.length > 0 ? sketch.scale.padding : 0);
     const y = clamp(top, left.y, bottomOf(left) - 8);
     const colour = commonColourOf(same.map((one) => one.colour));
-    drawBand(sketch, link.from, rect(left.x, y, edge - left.x, bottomOf(left) - y), right, colour, RETURN[0]);
-    return [[link, left, right] as const];
+    const end = rect(left.x, y, edge - left.x, bottomOf(left) - y);
+    drawBand(sketch, link.from, end, right, colour, RETURN[0]);
+    return [[{ ...link, colour }, end, right] as const];
   });
 }
 
-/** Level rows each get an arrow. Otherwise, one arrow returns below the request. */
-function drawResponse(sketch: Sketch, { response }: Answer, { links, rows }: Contents, laneY: number): void {
+const laneOf = (sketch: Sketch): number => sketch.rectOf('lane').y + 14;
+
+/** From the client to the height of a lane: out of its side, or out of its top if it lies lower. */
+function exitOf({ x, y, width }: Rect, laneY: number, inset: number): readonly Point[] {
+  const right = x + width;
+  return laneY > y ? [point(right, laneY)] : [point(right - inset, y), point(right - inset, laneY)];
+}
+
+/** Each ribbon gets an arrow, if all have room for a level one. Otherwise, one arrow returns below the request. */
+function drawResponse(sketch: Sketch, { response }: Answer, links: readonly Link[], laneY: number): void {
   const [client, server, { scale }] = [sketch.rectOf('client'), sketch.rectOf('apiserver'), sketch];
   const backY = laneY + scale.label + 18;
-  const ends = drawLinks(sketch, links, backY + scale.label);
+  const ends = drawLinks(sketch, links, backY + scale.label).map(([link, left, right]) => {
+    const [top, bottom] = [Math.max(left.y, right.y), Math.min(bottomOf(left), bottomOf(right))];
+    return { ...link, left, right, y: (top + bottom) / 2, isLevel: bottom - top >= 12 };
+  });
   const x = (rightOf(client) + server.x) / 2;
-  const isLevel = rows && ends.length > 0 && ends.every(([, left, right]) => Math.abs(left.y - right.y) < 2);
-  if (!isLevel) {
-    const points = [point(server.x, backY), point(rightOf(client), backY)];
+  if (ends.length === 0 || ends.some(({ isLevel }) => !isLevel)) {
+    const points = [point(server.x, backY), ...exitOf(client, backY, 30).toReversed()];
     sketch.trail('response', points, { ...response, at: point(x + 5, backY), index: 1, count: 2 });
     return;
   }
-  for (const [{ from, colour }, , right] of ends) {
-    const { y } = centreOf(right);
+  for (const { from, colour, left, right, y } of ends) {
     const look = { colour, width: 2.5, hasArrow: true, span: RETURN };
-    sketch.wire(`row:${from}`, [point(right.x, y), point(rightOf(client) - scale.padding + 2, y)], look);
+    sketch.wire(`row:${from}`, [point(right.x, y), point(rightOf(left) + 2, y)], look);
   }
-  const top = Math.min(...ends.map(([, left]) => left.y));
+  const top = Math.min(...ends.map(({ left, right }) => Math.min(left.y, (left.y + right.y) / 2)));
   const label = { ...trailLabel(1, response.verb, response.colour, scale), cue: RETURN[0] };
-  sketch.label('response', label, point(x, top - 5), [0.5, 1]);
+  sketch.label('response', label, point(x, Math.max(top - 5, backY + label.height / 2)), [0.5, 1]);
 }
 
 /** The request passes the gates, and turns down to the contents. */
-function drawTrails(sketch: Sketch, answer: Answer, contents: Contents): void {
+function drawTrails(sketch: Sketch, answer: Answer, links: readonly Link[]): void {
   const request = { verb: answer.request, colour: REQUEST_COLOUR, index: 0, count: 2 };
   if (sketch.isNarrow) {
     drawExchange(sketch, request, { ...answer.response, index: 1, count: 2 });
@@ -192,14 +185,14 @@ function drawTrails(sketch: Sketch, answer: Answer, contents: Contents): void {
     sketch.rectOf('apiserver'),
     sketch.rectOf('cache'),
   ];
-  const y = sketch.rectOf('lane').y + 14;
+  const y = laneOf(sketch);
   const x = inset.x + inset.width * 0.7;
-  sketch.trail('request', [point(rightOf(client), y), point(x, y), point(x, inset.y + 6)], {
+  sketch.trail('request', [...exitOf(client, y, 64), point(x, y), point(x, inset.y + 6)], {
     ...request,
     at: point((rightOf(client) + server.x) / 2, y),
   });
   sketch.label('gates', passedGates(answer.gates, sketch.scale), point(inset.x + 8, y), [0, 0.5]);
-  drawResponse(sketch, answer, contents, y);
+  drawResponse(sketch, answer, links, y);
 }
 
 function highlighted(lines: readonly OutputLine[], links: readonly Link[]): readonly OutputLine[] {
@@ -210,19 +203,25 @@ function highlighted(lines: readonly OutputLine[], links: readonly Link[]): read
   });
 }
 
-/** The output runs level with what it comes from. */
-function placeOutput(sketch: Sketch, output: Box, { links, rows }: Contents): void {
+/** The height at which the output runs level with what it comes from. */
+function levelOf(sketch: Sketch, output: Box, { links, rows }: Omit<Contents, 'box'>): number {
   const [first] = links;
-  const place = sketch.rectOf('output-place');
   const index = output.children.findIndex(({ id }) => id === lineId(first?.keys[0] ?? ''));
   const above = output.children.slice(0, index).reduce((sum, box) => sum + box.height + (output.gap ?? 0), 0);
-  const source = first && !sketch.isNarrow ? boundsOf(links.map(({ from }) => sketch.rectOf(from))) : place;
-  const wanted =
-    rows && first && index >= 0
-      ? sketch.rectOf(first.from).y - above
-      : centreOf(source).y - output.height / 2;
-  const y = clamp(wanted, place.y, bottomOf(place) - output.height);
-  sketch.fill(output, rect(place.x, y, place.width, output.height));
+  if (rows && first && index >= 0) return sketch.rectOf(first.from).y - above;
+  const source = first ? boundsOf(links.map(({ from }) => sketch.rectOf(from))) : sketch.rectOf('cache');
+  // A table's header is not part of its ribbon.
+  const header = links.length === 1 && index === 1 ? above : 0;
+  return centreOf(source).y - (output.height + header) / 2;
+}
+
+/** The panel fits its contents. One that would end near a trail reaches up to kube-apiserver's heading instead. */
+function clientSpanOf(sketch: Sketch, panel: Box, bottom: number): Pick<Rect, 'y' | 'height'> {
+  const { area, scale } = sketch;
+  const end = clamp(bottom + scale.gap, area.y + panel.height, bottomOf(area));
+  const top = Math.max(area.y, end - panel.height - 3 * scale.gap);
+  const y = top < laneOf(sketch) + scale.label * 4 ? Math.min(top, sketch.rectOf('apiserver').y) : top;
+  return { y, height: end - y };
 }
 
 function serverBox({ gates, title }: Answer, { width, scale, isNarrow }: Room, box: Child): Box {
@@ -239,41 +238,44 @@ function serverBox({ gates, title }: Answer, { width, scale, isNarrow }: Room, b
 }
 
 /** The width of the nodes, with the gap before them. */
-const nodesWidthOf = ({ nodes, outlet = 0 }: Answer, sketch: Sketch): number =>
-  nodes ? outlet + Math.max(...[...nodes.values()].map(({ width }) => width)) : foldedNodesWidthOf(sketch);
-
-/** The way from the program's own output through the pipeline, to the lines below. */
-function filterBox({ filter = '', terminal: { t } }: Answer, { label }: Scale, width: number): Child {
-  const arrow = icon('plain', label, INK);
-  const whole = row(
-    { gap: 5, padding: [3, 8], paint: INSET },
-    icon('file', label, 'var(--t2)'),
-    word(t('replay.read.whole'), label, 'var(--t2)'),
-  );
-  const result = word(t('replay.read.result'), label, 'var(--t2)');
-  const style = { size: label, isMono: true, isBold: true };
-  const isAlone = measureText(filter, style) > width - whole.width - result.width - 2 * label - 50;
-  const lines = wrapCode(isAlone ? `| ${filter}` : filter, style, width - 26, 2);
-  const stage = column(
-    { padding: [3, 8], paint: surface(GROUND, { stroke: INK, strokeWidth: 2 }) },
-    ...lines.map((line) => code(clipText(line, style, width - 25), label)),
-  );
-  return (
-    filter !== '' &&
-    row({ gap: 6, padding: 4 }, ...(isAlone ? [stage] : [whole, arrow, stage, arrow, result]))
-  );
-}
+const nodesWidthOf = ({ nodes, outlet = 0 }: Answer, sketch: Sketch, folded: number): number =>
+  nodes
+    ? outlet + Math.max(...[...nodes.values()].map(({ width }) => width))
+    : foldedNodesWidthOf(sketch, folded);
 
 /** Its record has room for the largest font, however wide the table is. */
 const isOneRow = (lines: readonly OutputLine[]): boolean => lines.length === 2 && lines.some(isHeader);
 
+/** The output, below the pipeline that it has passed through, and the links that lead to it. */
+function joinedOutput(
+  terminal: Terminal,
+  { links, rows }: Contents,
+  pipeline: Box | undefined,
+  { scale, isNarrow }: Sketch,
+  room: TerminalRoom,
+): Omit<Contents, 'box'> & { readonly output: Box } {
+  const lines = highlighted(terminal.lines, links);
+  const own = lines.length === 0 ? { ...scale, label: scale.subject } : scale;
+  const printed = outputBox({ ...terminal, lines }, own, { ...room, ...(!isNarrow && !pipeline && rows) });
+  if (!pipeline) return { output: printed, links, ...(rows && { rows }) };
+  return { output: column({}, pipeline, printed), links: links.map((link) => ({ ...link, keys: [INPUT] })) };
+}
+
 export function drawAnswer(sketch: Sketch, answer: Answer): void {
   const { scale, area, isNarrow } = sketch;
-  const { terminal, request, response } = answer;
+  const { terminal, request, response, cluster, subjects = [] } = answer;
   const inlet = roomFor(sketch, request, response.verb) - (isNarrow ? 6 : 14);
-  const free = area.width - FLOOR_PADDING - (isNarrow ? 0 : inlet + nodesWidthOf(answer, sketch));
-  const { size, width } = clientSizeOf(terminal.lines, sketch, free);
+  const nodeWidth = nodeWidthFor({ cluster, subjects });
+  const free = area.width - FLOOR_PADDING - (isNarrow ? 0 : inlet + nodesWidthOf(answer, sketch, nodeWidth));
+  const { size, width, depth } = clientSizeOf(terminal.lines, sketch, free);
   const inner = width - 2 * scale.padding;
+  const unsent =
+    answer.unsent === undefined
+      ? undefined
+      : row(
+          { padding: [scale.gap, 0], justify: 'centre', cue: RETURN[1] },
+          absencePill(answer.unsent, scale),
+        );
   const clientOf = (height: number) =>
     clientPanel(
       terminal.name,
@@ -281,11 +283,10 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
       { width },
       commandBox(terminal, scale, inner),
       row({ id: 'output-place', grow: 1, height }),
-      answer.unsent !== undefined &&
-        row({ justify: 'centre', cue: RETURN[1] }, absencePill(answer.unsent, scale)),
+      unsent,
     );
-  const filter = !isNarrow && filterBox(answer, scale, inner);
-  const chrome = clientOf(0).height + (filter ? filter.height + 4 : 0);
+  const pipeline = isNarrow ? undefined : pipelineBox(answer.pipeline, terminal.t, scale, inner, RETURN[0]);
+  const chrome = clientOf(pipeline?.height ?? 0).height;
   const outputRoom = {
     width: inner,
     // The panel begins level with kube-apiserver, below the folded etcd.
@@ -293,13 +294,15 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
     size,
     cue: RETURN[0] + 0.15,
   };
-  const stacked = isNarrow
-    ? Math.max(outputBox(terminal, scale, outputRoom).height, size * LINE_HEIGHT_IN_EM)
-    : 0;
+  const stacked = Math.max(
+    outputBox(terminal, scale, outputRoom).height,
+    scale.subject * LINE_HEIGHT_IN_EM + 4,
+  );
   const room = {
     width: (isNarrow ? free : free - width) - 2 * (scale.padding + INSET_PADDING),
     height: area.height - foldedHeightOf(sketch) - (isNarrow ? chrome + stacked + inlet + 4 : 0),
     size: area.width < 1000 ? size : Math.max(size, isOneRow(terminal.lines) ? scale.subject : scale.label),
+    depth,
     scale,
     isNarrow,
   };
@@ -307,19 +310,25 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
     ...room,
     height: room.height - serverBox(answer, room, row({})).height,
   });
-  const printed = outputBox({ ...terminal, lines: highlighted(terminal.lines, contents.links) }, scale, {
+  const { output, ...joined } = joinedOutput(terminal, contents, pipeline, sketch, {
     ...outputRoom,
-    ...(isNarrow ? { height: stacked } : contents.rows),
+    ...(isNarrow && { height: stacked }),
   });
-  const output = column({ ...printed, height: 0 }, filter, ...printed.children);
+  const client = clientOf(output.height);
+  const foot = scale.padding * 0.8 + (unsent ? unsent.height + scale.gap : 0);
   drawPlaces(sketch, {
-    subjects: [],
     ...answer,
+    subjects,
+    nodeWidth,
     t: terminal.t,
-    client: clientOf(output.height),
+    client,
+    clientAt: () => clientSpanOf(sketch, client, levelOf(sketch, output, joined) + output.height + foot),
     apiserver: serverBox(answer, room, { ...contents.box, grow: 1 }),
     inlet,
   });
-  placeOutput(sketch, output, contents);
-  drawTrails(sketch, answer, contents);
+  const place = sketch.rectOf('output-place');
+  const y = clamp(levelOf(sketch, output, joined), place.y, bottomOf(place) - output.height);
+  sketch.fill(output, rect(place.x, y, place.width, output.height));
+  if (pipeline) drawPipes(sketch, RETURN);
+  drawTrails(sketch, answer, joined.links);
 }

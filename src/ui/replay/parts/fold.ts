@@ -23,10 +23,10 @@ const depthOf = ({ text }: OutputLine): number =>
   text.length - text.trimStart().length + Number(/^ *- /.test(text));
 
 /** Undefined for a line that only its indentation ranks. */
-function ownRankOf({ text, isError, rank, colour, isKept }: OutputLine): number | undefined {
+function ownRankOf({ text, isError, rank, colour, isFaint, isKept }: OutputLine): number | undefined {
   if (isError) return -2;
   if (rank !== undefined) return rank;
-  if (colour) return -1;
+  if (colour && !isFaint) return -1;
   // JSON has the same outline as YAML, one level deeper.
   const yaml = /^ +"/.test(text) ? text.slice(4).replaceAll('    ', '  ').replaceAll('"', '') : text;
   return isKept ? -0.5 : RANKS.find(([pattern]) => pattern.test(yaml))?.[1];

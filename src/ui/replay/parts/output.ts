@@ -10,6 +10,10 @@ export interface OutputLine {
   readonly key?: string;
   /** It is highlighted, and stays when others are left out. */
   readonly colour?: string;
+  /** Its colour only says where it comes from, and does not make it stay. */
+  readonly isFaint?: boolean;
+  /** It names the columns of a table, or some of them. */
+  readonly isHeading?: boolean;
   /** It stays too, without a highlight. On a table's header: the user chose every column. */
   readonly isKept?: boolean;
   /** Lines of a lower rank stay longer. A highlighted one has -1, and a plain one its indentation. */
@@ -28,6 +32,8 @@ export interface OutputLine {
 
 const LINES_MAX = 2000;
 const LINE_LETTERS_MAX = 100;
+/** Before each further tier of a table. */
+const INDENT = '  ';
 /** The widths that output asks for: where it can wrap, and where it would be clipped. */
 const [WRAPPED_LETTERS_MAX, PROSE_LETTERS_MAX] = [44, 58];
 /** The lowest ranks of these classes of columns. */
@@ -205,13 +211,72 @@ function printed(
         n + i === 0 ? mark : '',
       ].join('  '),
     );
-    return { ...line, text: texts.map((text) => text.trimEnd()).join('\n') };
+    return { ...line, isHeading: isHeader(line), text: texts.map((text) => text.trimEnd()).join('\n') };
   });
 }
 
+/** Breaks the columns into the fewest tiers that fit, of similar widths. */
+function tiersOf(columns: readonly Column[], lettersMax: number): readonly (readonly Column[])[] {
+  const pack = (max: number) => {
+    const tiers: Column[][] = [];
+    for (const column of columns) {
+      const last = tiers.at(-1);
+      const room = max - (tiers.length > 1 ? INDENT.length : 0);
+      if (last && lettersOfColumns([...last, column], true) <= room) last.push(column);
+      else tiers.push([{ ...column, width: Math.min(column.width, lettersMax - INDENT.length) }]);
+    }
+    return tiers;
+  };
+  const count = pack(lettersMax).length;
+  let max = lettersMax;
+  while (max > lettersMax * 0.7 && pack(max - 1).length === count) max -= 1;
+  return pack(max);
+}
+
+/** Each row continues on further lines, as the header does. A single row has each tier below its own header. */
+function tiered(
+  table: Table,
+  tiers: readonly (readonly Column[])[],
+  depth: number,
+  mark: string,
+): readonly OutputLine[] {
+  const [header, only, other] = table.rows.keys();
+  const isSingle = header && isHeader(header) && only && !other;
+  const parts = tiers.map((tier, i) =>
+    printed(table, tier, isSingle ? depth : depth - tiers.length + 1, i === tiers.length - 1 ? mark : '').map(
+      (line) => ({ ...line, text: i > 0 ? line.text.replaceAll(/^/gm, INDENT) : line.text }),
+    ),
+  );
+  if (isSingle)
+    return parts
+      .flat()
+      .map((line, i) =>
+        i > 0 && line.isHeading && only.colour ? { ...line, colour: only.colour, isFaint: true } : line,
+      );
+  return (parts[0] ?? []).map((line, n) => ({
+    ...line,
+    text: parts
+      .map((part) => part[n]?.text ?? '')
+      .filter((text) => text.trim() !== '')
+      .join('\n'),
+  }));
+}
+
+/** A table that is too wide continues on further tiers. It loses columns only if `depth` is too small for that. */
 function fitTable(table: Table, lettersMax: number, depth: number): readonly OutputLine[] {
-  const kept = narrowed(table.columns, lettersMax);
-  return printed(table, kept, depth, kept.length < table.columns.length ? '…' : '');
+  const { columns, rows } = table;
+  const kept = narrowed(columns, lettersMax);
+  const isProse = ({ index }: Column) => [...rows.values()].some((cells) => / .* /.test(cells[index] ?? ''));
+  const isWhole =
+    kept.length === columns.length &&
+    kept.every((column) => column.width === columns[column.index]?.width || isProse(column));
+  const routine = columns.filter(({ rank }) => rank < ORDINARY).toSorted((a, b) => a.rank - b.rank);
+  for (let n = 0; n <= routine.length && !isWhole && depth > 1; n += 1) {
+    const own = columns.filter((column) => !routine.slice(0, n).includes(column));
+    const tiers = tiersOf(own, lettersMax - (n > 0 ? 3 : 0));
+    if (tiers.length <= depth) return tiered(table, tiers, depth, n > 0 ? '…' : '');
+  }
+  return printed(table, kept, depth, kept.length < columns.length ? '…' : '');
 }
 
 /** The cells of a table's row, each with the name of its column. */
@@ -237,13 +302,16 @@ export function blocksOf(lines: readonly OutputLine[]): readonly (readonly Outpu
   return blocks;
 }
 
-/** The gap between a field and its value shrinks if it is very wide, or if the line is too long. */
-const squeezed = (line: OutputLine, lettersMax: number): OutputLine =>
-  line.text.length > lettersMax - 2 || /\S {24}/.test(line.text)
-    ? { ...line, text: line.text.replaceAll(/(?<=\S) {3,}/g, '  ') }
-    : line;
+/** The gaps between fields and their values shrink together, if one is very wide or a line is too long. */
+function squeezed(lines: readonly OutputLine[], lettersMax: number): readonly OutputLine[] {
+  const isLoose = ({ text }: OutputLine) =>
+    /\S {24}/.test(text) || (text.length > lettersMax - 2 && /\S {3}/.test(text));
+  return lines.some(isLoose)
+    ? lines.map((line) => ({ ...line, text: line.text.replaceAll(/(?<=\S) {3,}/g, '  ') }))
+    : lines;
+}
 
-/** Fits the `shown` lines into a width. With a `depth` above 1, there is room for long cells to wrap. */
+/** Fits the `shown` lines into a width. With a `depth` above 1, there is room for a table's rows to wrap. */
 export function fitColumns(
   lines: readonly OutputLine[],
   lettersMax: number,
@@ -255,8 +323,11 @@ export function fitColumns(
   return blocksOf(lines).flatMap((block) => {
     const own = block.filter((line) => isShown.has(line));
     const table = tableOf(block, own);
-    if (!table) return own.map((line) => ({ ...squeezed(line, lettersMax), isCut: cut.has(line) }));
-    return fitTable(table, lettersMax, depth);
+    if (table) return fitTable(table, lettersMax, depth);
+    return squeezed(
+      own.map((line) => ({ ...line, isCut: cut.has(line) && line.key === undefined })),
+      lettersMax,
+    );
   });
 }
 

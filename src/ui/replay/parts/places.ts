@@ -8,7 +8,7 @@ import { APISERVER } from '../../cluster-model/components/topology.ts';
 import { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { elbowBetween } from '../../diagram/elbow.ts';
-import { bottomOf, clamp, rect } from '../../diagram/geometry.ts';
+import { bottomOf, centreOf, clamp, point, rect, type Rect, rightOf } from '../../diagram/geometry.ts';
 import { FLOOR } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
@@ -22,12 +22,15 @@ import { sheetSurface } from '../../shapes/things/record.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { wrapCode } from './output.ts';
+import { absencePill } from './trails.ts';
 
 const NODES_MAX = 3;
 const SHEETS_MAX = 5;
 const APPS_MAX = 4;
 const FOLDED_SIZE = 14;
-const NODE_WIDTH = 104;
+const [NODE_WIDTH, NODE_WIDTH_MAX] = [104, 146];
+/** Beside a name in a folded node. */
+const NODE_PADDING = 18;
 /** Below this width, folded nodes are only icons. */
 const ROOMY_FROM = 1000;
 
@@ -47,7 +50,7 @@ export interface Places {
   readonly etcdNote?: Child;
   /** The colours of the records in the folded etcd. By default, those of the apps. */
   readonly sheets?: readonly string[];
-  /** If given, folded nodes name only the Pods that belong to these objects, and count the others. */
+  /** If given, folded nodes colour only the Pods that belong to these objects. Without any, they count their Pods. */
   readonly subjects?: readonly KubeObject[];
   /** The nodes that open, by name. */
   readonly nodes?: ReadonlyMap<string, Box>;
@@ -55,6 +58,12 @@ export interface Places {
   readonly inlet: number;
   readonly rise?: number;
   readonly outlet?: number;
+  /** Of the folded nodes, from `nodeWidthFor`. */
+  readonly nodeWidth?: number;
+  /** A pill says that no request goes to the folded nodes. */
+  readonly isUnasked?: boolean;
+  /** Moves the client up or down, once the other places are laid out. It is not used on a phone. */
+  readonly clientAt?: () => Pick<Rect, 'y' | 'height'>;
   /** A control plane that grows in width keeps its own height. */
   readonly isLow?: boolean;
 }
@@ -62,8 +71,8 @@ export interface Places {
 const isRoomy = ({ area, isNarrow }: Sketch): boolean => area.width >= ROOMY_FROM && !isNarrow;
 
 /** The width that the folded nodes take, with the gap before them. */
-export const foldedNodesWidthOf = (sketch: Sketch): number =>
-  sketch.isNarrow ? 0 : isRoomy(sketch) ? NODE_WIDTH + 22 : 48;
+export const foldedNodesWidthOf = (sketch: Sketch, nodeWidth = NODE_WIDTH): number =>
+  sketch.isNarrow ? 0 : isRoomy(sketch) ? nodeWidth + 22 : 48;
 
 /** The height that the folded components take from the control plane. */
 export const foldedHeightOf = ({ isNarrow }: Sketch): number => (isNarrow ? 50 : 106);
@@ -119,7 +128,9 @@ function foldedEtcd({ cluster, etcdNote, sheets }: Places, { isNarrow }: Sketch)
 const appKeyOf = (object: KubeObject): string =>
   `${object.metadata.namespace}/${object.kind === 'Pod' ? object.metadata.name : appOf(object).name}`;
 
-function namedPodsOf({ cluster, subjects }: Places): readonly Pod[] {
+type Occupants = Pick<Places, 'cluster' | 'subjects'>;
+
+function namedPodsOf({ cluster, subjects }: Occupants): readonly Pod[] {
   if (subjects === undefined) return userPodsOf(cluster);
   const keys = new Set(subjects.map(appKeyOf));
   return cluster.index
@@ -128,36 +139,64 @@ function namedPodsOf({ cluster, subjects }: Places): readonly Pod[] {
     .filter((pod) => keys.has(appKeyOf(pod)) || keys.has(`${pod.metadata.namespace}/${appOf(pod).name}`));
 }
 
-/** A node's Pods, as one named block for each app and state. */
+/** A node's Pods by app and state, those of the subjects first. */
+function podGroupsOf(
+  places: Occupants,
+  node: string,
+): readonly { pods: readonly Pod[]; isSubject: boolean }[] {
+  const { cluster } = places;
+  const named = new Set(namedPodsOf(places));
+  const all = new Set(named.size > 0 ? [...named, ...userPodsOf(cluster)] : []);
+  const groups = groupBy(
+    [...all].filter(({ spec }) => spec.nodeName === node),
+    (pod) => `${appOf(pod).name} ${named.has(pod) && `${cluster.colourOf(pod)} ${podStateOf(pod)}`}`,
+  );
+  return [...groups.values()].map((pods) => ({ pods, isSubject: named.has(pods[0] as Pod) }));
+}
+
+const countBox = ({ length }: readonly Pod[], ink: string): Box =>
+  length > 1 ? row({}, row({ width: 3 }), bold(`×${length}`, 13, ink)) : row({});
+
+/** The width in which the folded nodes have the names of their apps on one line. */
+export function nodeWidthFor(places: Occupants): number {
+  const widths = nodeNamesOf(places.cluster)
+    .slice(0, NODES_MAX)
+    .flatMap((node) => podGroupsOf(places, node).slice(0, APPS_MAX))
+    .map(({ pods }) => bold(appOf(pods[0] as Pod).name, 13).width + countBox(pods, INK).width);
+  return clamp(Math.ceil(Math.max(0, ...widths)) + NODE_PADDING, NODE_WIDTH, NODE_WIDTH_MAX);
+}
+
+/** One named block for each group. The Pods beyond them are counted. */
 function podBlocks(places: Places, node: string): readonly Box[] {
-  const { cluster, subjects, t } = places;
+  const { cluster, subjects, nodeWidth, t } = places;
   const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${node}`) === 'power-off';
-  const isHere = ({ spec }: Pod) => spec.nodeName === node;
-  const pods = namedPodsOf(places).filter(isHere);
-  const groups = [
-    ...groupBy(pods, (pod) => `${cluster.colourOf(pod)} ${appOf(pod).name} ${podStateOf(pod)}`).values(),
-  ];
+  const groups = podGroupsOf(places, node);
   const shown = groups.slice(0, groups.length > APPS_MAX ? APPS_MAX - 1 : APPS_MAX);
-  const more = new Set([...pods, ...userPodsOf(cluster).filter(isHere)]).size - shown.flat().length;
-  const depth = Math.max(1, Math.floor((subjects ? 6 - Math.sign(more) : 4) / shown.length));
-  const blocks = shown.map((own) => {
-    const pod = own[0] as Pod;
-    const { paint, ink } = blockLook({ state: isOff ? 'off' : podStateOf(pod) }, cluster.colourOf(pod));
-    const count = own.length > 1 && bold(`×${own.length}`, 13, ink);
-    const width = NODE_WIDTH - 28 - (count ? count.width : 0);
-    const lines = wrapCode(
-      appOf(pod).name,
-      { size: 13, isBold: true },
-      width,
-      Math.min(depth, subjects ? 4 : 2),
+  const more =
+    groups.length > 0
+      ? groups.slice(shown.length).flatMap(({ pods }) => pods).length
+      : userPodsOf(cluster).filter(({ spec }) => spec.nodeName === node).length;
+  const linesMax = subjects && !nodeWidth ? 6 : APPS_MAX;
+  const depth = clamp(Math.floor((linesMax - Math.sign(more)) / shown.length), 1, subjects ? 4 : 2);
+  const muted = { paint: INSET, ink: 'var(--t2)' };
+  const block = ({ paint }: Pick<typeof muted, 'paint'>, ...content: readonly Box[]) =>
+    row({ padding: [2, 4], paint: { ...paint, radius: 4 } }, ...content);
+  const blocks = shown.map(({ pods, isSubject }) => {
+    const pod = pods[0] as Pod;
+    const look = isSubject
+      ? blockLook({ state: isOff ? 'off' : podStateOf(pod) }, cluster.colourOf(pod))
+      : muted;
+    const count = countBox(pods, look.ink);
+    const width = (nodeWidth ?? NODE_WIDTH) - NODE_PADDING - count.width;
+    const lines = wrapCode(appOf(pod).name, { size: 13, isBold: true }, width, depth);
+    return block(
+      look,
+      column({}, ...lines.map((line) => clipped(line, 13, width + 0.02, look.ink, true))),
+      count,
     );
-    const name = column({}, ...lines.map((line) => clipped(line, 13, width + 0.02, ink, true)));
-    return row({ padding: [2, 5], gap: 2, paint: { ...paint, radius: 4 } }, name, count);
   });
-  const rest = shown.length > 0 ? `+${more}` : t('replay.podCount', { n: more });
-  return more > 0
-    ? [...blocks, row({ padding: [1, 5], paint: { ...INSET, radius: 4 } }, word(rest, 13, 'var(--t2)'))]
-    : blocks;
+  const rest = `${shown.length > 0 ? '+' : ''}${t('replay.podCount', { n: more })}`;
+  return more > 0 ? [...blocks, block(muted, word(rest, 13, muted.ink))] : blocks;
 }
 
 const nodeOptionsOf = ({ trace, us }: Snapshot, name: string) => ({
@@ -187,13 +226,13 @@ function foldedNode(places: Places, name: string, sketch: Sketch, isCompact: boo
     {
       ...options,
       grow: 1,
-      width: NODE_WIDTH,
-      gap: 6,
-      padding: [6, 8],
+      width: places.nodeWidth ?? NODE_WIDTH,
+      gap: 4,
+      padding: [6, 5],
       paint: panelPaint({ emphasis: 'muted', isBroken }),
     },
     row(
-      { gap: 4 },
+      { gap: 4, padding: [0, 3] },
       panelTitle('node', name, FOLDED_SIZE, { colour: QUIET, lettersMax: 9 }),
       isBroken && failureMark(FOLDED_SIZE),
     ),
@@ -260,6 +299,37 @@ function drawIdleWires(sketch: Sketch, nodes: readonly Box[]): void {
     );
 }
 
+/** The way to the nodes, which no request takes. */
+function drawUnasked(sketch: Sketch, nodes: readonly Box[], t: Translate): void {
+  const [server, place] = [sketch.rectOf('apiserver'), sketch.rectOf('no-request-place')];
+  const [x, y] = [place.x - 10, bottomOf(place) - 20];
+  const look = { colour: QUIET, width: 1.6, isDashed: true };
+  const levels = nodes.flatMap(({ id }) => (id === undefined ? [] : centreOf(sketch.rectOf(id)).y));
+  sketch.wire('no-request', [point(rightOf(server), y), point(place.x, y)], look);
+  sketch.wire(
+    'no-request:nodes',
+    [point(place.x + 12, y + 8), point(x, y + 26), point(x, levels.at(-1) ?? y)],
+    look,
+  );
+  for (const level of levels)
+    sketch.wire(`no-request:${level}`, [point(x, level), point(place.x, level)], look);
+  const pill = absencePill(t('replay.noRequest'), { ...sketch.scale, label: FOLDED_SIZE });
+  sketch.label('no-request', pill, point(Math.min(place.x - 4, rightOf(place) - pill.width), y), [0, 0.5]);
+}
+
+function placeClient(sketch: Sketch, { client, clientAt, apiserver }: Places): void {
+  const [place, server, { area }] = [sketch.rectOf('client-place'), sketch.rectOf('apiserver'), sketch];
+  const level = Math.max(client.height, server.height);
+  const { y, height } = clientAt?.() ?? {
+    y: server.y - (apiserver?.grow ? 0 : (level - server.height) / 2),
+    height: level,
+  };
+  sketch.fill(
+    client,
+    rect(place.x, clamp(y, area.y, Math.max(area.y, bottomOf(area) - height)), place.width, height),
+  );
+}
+
 /** Whatever has a `grow` shares the free room: the client, the control plane or the open nodes. */
 export function drawPlaces(sketch: Sketch, places: Places): void {
   const { area, isNarrow } = sketch;
@@ -279,6 +349,7 @@ export function drawPlaces(sketch: Sketch, places: Places): void {
     );
     return;
   }
+  const isUnasked = places.isUnasked && isRoomy(sketch) && open.size === 0;
   sketch.fill(
     row(
       { align: 'stretch' },
@@ -288,13 +359,14 @@ export function drawPlaces(sketch: Sketch, places: Places): void {
         ? plane
         : column({ justify: 'centre', grow: plane.grow ?? 0 }, { ...plane, grow: 0 }),
       row({ width: outlet }),
-      column({ gap: 6, grow, justify: 'centre' }, ...nodes),
+      column(
+        { gap: 6, grow, justify: 'centre' },
+        isUnasked && row({ id: 'no-request-place', height: 88 }),
+        ...nodes,
+      ),
     ),
   );
-  const [place, server] = [sketch.rectOf('client-place'), sketch.rectOf('apiserver')];
-  const height = Math.max(client.height, server.height);
-  const above = places.apiserver?.grow ? 0 : (height - server.height) / 2;
-  const y = clamp(server.y - above, area.y, Math.max(area.y, bottomOf(area) - height));
-  sketch.fill(client, rect(place.x, y, place.width, height));
-  drawIdleWires(sketch, nodes);
+  placeClient(sketch, places);
+  if (isUnasked) drawUnasked(sketch, nodes, places.t);
+  else drawIdleWires(sketch, nodes);
 }

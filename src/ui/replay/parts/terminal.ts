@@ -22,6 +22,7 @@ const LINE_GAP = 3;
 const LINE_PADDING = [2, 6] as const;
 const ERROR_LINES_MAX = 6;
 const WRAPPED_LINES_MAX = 3;
+export const TIERS_MAX = 4;
 
 export const OUTPUT_ID = 'output';
 export const lineId = (key: string): string => `line:${key}`;
@@ -118,22 +119,28 @@ function endOf({ isCut, note }: OutputLine, size: number, free: number): readonl
   return [mark, ...(remark && remark.width < free - size * 2 ? [SPACER, remark] : [])];
 }
 
+function styleOf(line: OutputLine, colour: string | undefined, size: number): TextStyle {
+  const isMarked = colour !== undefined && (!line.isFaint || line.isRow === true);
+  const usual = line.isHeading || isHeader({ text: line.text.trim() }) ? 'var(--t2)' : INK;
+  return { size, isMono: true, isBold: isMarked, colour: isMarked ? inkOf(colour) : usual };
+}
+
 function lineBox(line: OutputLine, size: number, { width, rowHeight = 0 }: TerminalRoom): Box {
   const colour = line.isError ? TONES.bad : line.colour;
-  const style = {
-    size,
-    isMono: true,
-    isBold: colour !== undefined,
-    colour: colour ? inkOf(colour) : isHeader({ text: line.text.trim() }) ? 'var(--t2)' : INK,
-  };
+  const style = styleOf(line, colour, size);
   const room = width - 2 * LINE_PADDING[1] + 0.02;
   const depth = line.isError ? ERROR_LINES_MAX : line.isWrapped ? WRAPPED_LINES_MAX : 1;
   const parts = line.text
     .split('\n')
     .flatMap((part) => {
       const indent = /^ {0,20}/.exec(part)?.[0] ?? '';
-      const free = room - 0.02 - measureText(indent, style);
-      return wrapCode(part.slice(indent.length), style, free, depth).map((one) => indent + one);
+      const isLong = measureText(part, style) > room;
+      // The value of a field continues with a hanging indent.
+      const hanging = isLong && !line.isError && /^[ -]*[\w ]+: /.test(part) ? `${indent}  ` : indent;
+      const free = room - 0.02 - measureText(hanging, style);
+      return wrapCode(part.slice(indent.length), style, free, depth).map(
+        (one, i) => (i > 0 ? hanging : indent) + one,
+      );
     })
     .map((part) => cellsBox(clipText(part, style, room), line, style));
   return column(
@@ -141,7 +148,10 @@ function lineBox(line: OutputLine, size: number, { width, rowHeight = 0 }: Termi
       padding: LINE_PADDING,
       justify: 'centre',
       ...(line.key && { id: lineId(line.key) }),
-      ...(colour && { height: rowHeight, paint: surface(tint(colour, 0.16), { radius: 5 }) }),
+      ...(colour && {
+        height: rowHeight,
+        paint: surface(tint(colour, line.isFaint ? 0.09 : 0.16), { radius: 5 }),
+      }),
     },
     ...parts.map((part) =>
       part === parts.at(-1) ? row({}, part, ...endOf(line, size, room - part.width)) : part,
@@ -156,6 +166,9 @@ const lineCountOf = (height: number, size: number): number =>
 /** The width of output with this many letters in a line. */
 export const outputWidthOf = (letters: number, size: number): number =>
   letters * size * MONO_ADVANCE_IN_EM + 2 * LINE_PADDING[1] + 1;
+
+export const outputLettersOf = (width: number, size: number): number =>
+  Math.floor((width - 2 * LINE_PADDING[1]) / size / MONO_ADVANCE_IN_EM);
 
 /** Output that would lose lines or their ends gets a smaller font. */
 function sizeOf(lines: readonly OutputLine[], scale: Scale, { width, height }: TerminalRoom): number {
@@ -180,10 +193,13 @@ export function outputBox(
     linesMax = lines.length,
     rowHeight,
   } = room;
-  const letters = Math.floor((width - 2 * LINE_PADDING[1]) / size / MONO_ADVANCE_IN_EM);
+  const letters = outputLettersOf(width, size);
   const remark = (content: string, colour: string) =>
     row({ padding: LINE_PADDING }, clipped(content, scale.label, width - 2 * LINE_PADDING[1], colour));
-  const least = Math.max(1, Math.floor(((rowHeight ?? 0) - 2 * LINE_PADDING[0]) / size / LINE_HEIGHT_IN_EM));
+  const least = Math.max(
+    1,
+    Math.floor(((rowHeight ?? 0) - 2 * LINE_PADDING[0] + 0.1) / size / LINE_HEIGHT_IN_EM),
+  );
   const boxOf = (count: number, depth = least) => {
     const shown = foldLines(lines, count);
     const more = lines.length - shown.length;
@@ -195,7 +211,7 @@ export function outputBox(
     );
   };
   const most = Math.min(lineCountOf(height, size), Math.max(2, linesMax));
-  const depths = rowHeight === undefined && lines.length <= most ? [WRAPPED_LINES_MAX, 2] : [];
+  const depths = rowHeight === undefined && lines.length <= most ? [TIERS_MAX, 3, 2] : [];
   const forms = [
     ...depths.map((depth) => [most, depth] as const),
     ...Array.from({ length: most - 1 }, (_, i) => [most - i, least] as const),

@@ -12,11 +12,14 @@ import { nodeId } from '../../shapes/things/node.ts';
 import { closedPod, podInk } from '../../shapes/things/pod.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
-import { type Answer, drawAnswer } from '../parts/answer.ts';
+import { type Answer, commonColourOf, drawAnswer } from '../parts/answer.ts';
 import type { OutputLine } from '../parts/output.ts';
+import type { Pipeline } from '../parts/pipeline.ts';
 import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
 import { firstOf } from '../parts/typed.ts';
+import { documentContents } from './document.ts';
 import { kindsContents, reportContents } from './groups.ts';
+import { SECTION } from './lines.ts';
 import { listContents } from './list.ts';
 import { hasError, isCutOff, nodeOf, type Reading, sheetsOf } from './reading.ts';
 import { verbOf } from './request-step.ts';
@@ -24,6 +27,7 @@ import { pluralOf } from './sources.ts';
 
 const CONTENTS = { list: listContents, kinds: kindsContents, record: reportContents, report: reportContents };
 const OPEN_NODES_MAX = 3;
+const VALUES_MAX = 5;
 const NODE_WIDTH = 164;
 
 /** In a table of several kinds, each row has its app's colour, and every kind keeps its first rows. */
@@ -69,32 +73,55 @@ function openNodesOf({ focus, cluster, t }: Reading, scale: Scale): ReadonlyMap<
   );
 }
 
-function responseOf({ form, focus, sources, cluster, t }: Reading): Answer['response'] {
+function responseOf({
+  form,
+  focus,
+  sources,
+  cluster,
+  typed,
+  terminal,
+  client,
+  t,
+}: Reading): Answer['response'] {
   const records = form === 'list' ? focus.returned : sources.flatMap(({ returned }) => returned);
   if (records.length === 0 && focus.missing.length > 0) return { verb: '404', colour: TONES.bad };
-  if (records.length === 0) return { verb: t('replay.read.emptyList'), colour: REQUEST_COLOUR };
+  if (records.length === 0) return { verb: t('replay.read.emptyList'), colour: TONES.good };
   const colours = [...groupBy(records, ({ object }) => cluster.colourOf(object))];
   const [colour = REQUEST_COLOUR] = colours.length === 1 ? (colours[0] ?? []) : [];
-  return { verb: t('replay.read.records', { n: records.length }), colour };
+  // kube-apiserver builds the rows of kubectl's usual table itself.
+  const isTable =
+    client === 'kubectl' &&
+    /^(?:wide)?$/.test(typed.format) &&
+    terminal.lines.some(({ text }) => /^NAME/.test(text));
+  return { verb: t(isTable ? 'replay.read.rows' : 'replay.read.records', { n: records.length }), colour };
 }
 
 /** Lists come from the cache, and reads by name from etcd. */
 const isMixed = (calls: Reading['calls']): boolean =>
   new Set(calls.map(({ attributes }) => attributes.verb)).size > 1;
 
-/** A value that the command picks from one record is the subject. */
+const TEMPLATE =
+  /(?:-o|--output)[= ]?\s*(?=['"]?(?:jsonpath|custom-columns|(?:go-)?template))(?:'[^']*'|"[^"]*"|[^\s|)])+/;
+
+/** Undefined if the output is simply what the program prints. */
+function pipelineOf(read: Reading): Pipeline | undefined {
+  const { typed, sources, cluster, t } = read;
+  const template = TEMPLATE.exec(typed.text)?.[0] ?? '';
+  const shell = typed.isPiped ? `| ${typed.filter}` : typed.file && `> ${typed.file}`;
+  const commands = [template, shell].filter(Boolean).map((one) => one.replaceAll(/\s+/g, ' '));
+  const sheets = sources.flatMap(({ returned }) => returned).map(({ object }) => cluster.colourOf(object));
+  const input = template ? t('replay.read.wholeRecords', { n: sheets.length }) : t('replay.read.whole');
+  return commands.length > 0 && sheets.length > 0 && !hasError(read)
+    ? { sheets, input, commands }
+    : undefined;
+}
+
+/** The few values that a command picks from the records are the subject. */
 function shownLinesOf(read: Reading): readonly OutputLine[] {
-  const {
-    form,
-    focus,
-    typed,
-    cluster,
-    terminal: { lines },
-  } = read;
-  if (form === 'kinds') return kindLinesOf(read);
-  const [only, other] = focus.returned;
-  const isValue = only && !other && lines.length === 1 && /jsonpath|template/.test(typed.format);
-  return isValue ? lines.map((line) => ({ ...line, colour: cluster.colourOf(only.object) })) : lines;
+  const { lines } = read.terminal;
+  if (read.form === 'kinds') return kindLinesOf(read);
+  const sheets = lines.length <= VALUES_MAX && lines.every(({ isRow }) => !isRow) && pipelineOf(read)?.sheets;
+  return sheets ? lines.map((line) => ({ ...line, isFaint: false, colour: commonColourOf(sheets) })) : lines;
 }
 
 export function answerDrawing(read: Reading): Drawing {
@@ -108,25 +135,24 @@ export function answerDrawing(read: Reading): Drawing {
     ],
     'cache',
   );
+  const isSectioned = terminal.lines.some(({ key }) => key?.startsWith(SECTION));
   const answer: Answer = {
     cluster,
     terminal: { ...terminal, lines: shownLinesOf(read) },
     sheets: sheetsOf(read),
     subjects: read.sources[0].returned.map(({ object }) => object),
-    filter: hasError(read) || terminal.lines.length === 0 ? '' : read.typed.filter,
+    pipeline: pipelineOf(read),
+    isUnasked: true,
     ...(read.unsent !== '' && { unsent: t('replay.read.unsent', { verb: read.unsent }) }),
     request: verbOf(calls),
     response: responseOf(read),
     gates: 2,
     title: [t(`replay.read.${title}`), form === 'list' && pluralOf(read.focus)].filter(Boolean).join(' · '),
-    contents: (room) => CONTENTS[form](read, room),
+    contents: (room) => (isSectioned ? documentContents : CONTENTS[form])(read, room),
   };
   return (sketch) => {
     if (stale.length === 0 || sketch.area.width < 1000) {
-      const etcdNote =
-        read.isPreparing &&
-        !hasError(read) &&
-        absencePill(t('replay.noWrite'), { ...sketch.scale, label: 13 });
+      const etcdNote = absencePill(t('replay.noWrite'), { ...sketch.scale, label: 13 });
       drawAnswer(sketch, { ...answer, etcdNote });
       return;
     }

@@ -1,68 +1,27 @@
 /** The contents of a read with several resources, or with one record. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
-import { type Box, column, row, SPACER, wrapped } from '../../diagram/box.ts';
-import { clamp } from '../../diagram/geometry.ts';
-import { clipped, GROUND, INK, LINE, QUIET, surface, TONES, word } from '../../shapes/basics.ts';
+import { column, row, wrapped } from '../../diagram/box.ts';
+import { QUIET, TONES, word } from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { recordId, recordPaint } from '../../shapes/things/record.ts';
 import { plain } from '../../story/poses/fields.ts';
 import { commonColourOf, type Contents, fullest, type Link, type Room } from '../parts/answer.ts';
-import { sheetsBox } from '../parts/places.ts';
 import { absencePill } from '../parts/trails.ts';
-import { cardFieldsOf, elsewhereLine, returnedRow } from './list.ts';
+import { cardFieldsOf, elsewhereBox, returnedRow, scopeFrame } from './list.ts';
 import { emptySourceOf, hasError, lacksNamespace, type Reading } from './reading.ts';
-import { absentRecord, copyKeyOf, FILTERED, MISSING, recordCard, recordRow } from './records.ts';
-import { nameIn, type Source } from './sources.ts';
+import { absentRecord, copyKeyOf, MISSING, recordCard } from './records.ts';
+import { cardsBox, groupId, kindShelf, namespaceShelves, shelvesOf } from './shelves.ts';
+import type { Source } from './sources.ts';
 
-const SHEETS_MAX = 4;
-const ENTRIES_MAX = 8;
+const FIELDS_MAX = 6;
 const GAP = 5;
 /** `kubectl get all` asks for this many kinds or more, but not for these. */
 const ALL = { kindsMin: 8, omitted: ['ConfigMap', 'Secret', 'Ingress'] } as const;
-
-const groupId = ({ resource }: Source): string => `source:${resource}`;
 
 export const omittedKindsOf = ({ sources }: Reading): readonly string[] =>
   sources.length < ALL.kindsMin
     ? []
     : ALL.omitted.filter((kind) => sources.every((one) => one.kind !== kind));
-
-/** One row, with a sheet for each record. */
-function groupRow(
-  source: Source,
-  { cluster, form, sources, t }: Reading,
-  { width, height, size, scale, isNarrow }: Room,
-): Box {
-  const share = form === 'kinds' ? height / sources.length - GAP - 1 : 0;
-  const { returned, kind, selector } = source;
-  const sheets = row(
-    { gap: 6 },
-    sheetsBox(
-      returned.slice(0, SHEETS_MAX).map(({ object }) => cluster.colourOf(object)),
-      size * 1.15,
-      true,
-    ),
-    word(returned.length > 0 ? `×${returned.length}` : t('replay.read.none'), scale.label, 'var(--t2)'),
-  );
-  const room = width - 2 * scale.padding - sheets.width - 8;
-  const title = clipped(kind, size, room, INK, true);
-  const rest = room - title.width - 8;
-  return row(
-    {
-      id: groupId(source),
-      padding: [2, scale.padding],
-      height: isNarrow ? size * 1.5 : clamp(share, scale.subject * 1.9, scale.subject * 3.4),
-      paint: surface(GROUND, { stroke: LINE, radius: 8, isDashed: returned.length === 0 }),
-    },
-    row(
-      { gap: 8 },
-      title,
-      returned.length === 0 && rest > 60 && selector !== '' && clipped(selector, scale.label, rest),
-    ),
-    SPACER,
-    sheets,
-  );
-}
 
 const linkOf = (source: Source, { cluster }: Reading): Link => ({
   from: groupId(source),
@@ -70,25 +29,22 @@ const linkOf = (source: Source, { cluster }: Reading): Link => ({
   colour: commonColourOf(source.returned.map(({ object }) => cluster.colourOf(object))),
 });
 
-/** In the order of their lines, so that ribbons do not cross. Empty ones are the first to be counted instead. */
-function groupsOf(sources: readonly Source[], read: Reading, room: Room, max: number): Contents {
-  const { t, terminal } = read;
-  const filled = sources.filter(({ returned }) => returned.length > 0 || sources.length <= max);
+/** In the order of their lines, so that ribbons do not cross. */
+function groupsOf(sources: readonly Source[], read: Reading, room: Room): Contents {
+  const { t, terminal, cluster, form } = read;
   const placeOf = (source: Source) => {
     const keys = new Set<string | undefined>(linkOf(source, read).keys);
     const index = terminal.lines.findIndex(({ key }) => keys.has(key));
     return index < 0 ? terminal.lines.length : index;
   };
-  const shown = filled.toSorted((a, b) => placeOf(a) - placeOf(b)).slice(0, max);
-  const n = sources.length - shown.length;
-  const rest = t(filled.length > shown.length ? 'replay.read.otherKinds' : 'replay.read.emptyKinds', { n });
+  const ordered = sources.toSorted((a, b) => placeOf(a) - placeOf(b));
+  const shelves = ordered.map((source) => kindShelf(source, t, form === 'kinds'));
+  const { box, shown } = shelvesOf(shelves, { ...room, cluster, t, isCopy: true });
   return {
-    box: column(
-      { gap: GAP },
-      ...shown.map((source) => groupRow(source, read, room)),
-      n > 0 && row({ padding: [0, room.scale.padding] }, word(rest, room.scale.label, 'var(--t2)')),
-    ),
-    links: shown.map((source) => linkOf(source, read)),
+    box: { ...box, grow: 1 },
+    links: ordered
+      .filter((source) => shown.some(({ id }) => id === groupId(source)))
+      .map((source) => linkOf(source, read)),
   };
 }
 
@@ -102,42 +58,39 @@ export function kindsContents(read: Reading, room: Room): Contents {
       absencePill(read.t('replay.read.notRequested'), small),
       ...omitted.map((kind) => row({ padding: [2, 6], paint }, word(kind, small.label, 'var(--t2)'))),
     ]);
-  return fullest(ENTRIES_MAX, room, (count) => {
-    const { box, links } = groupsOf(read.sources, read, room, count);
-    return { box: column({ gap: GAP * 2, justify: 'centre' }, box, footer), links };
-  });
+  const height = room.height - (footer ? footer.height + GAP * 2 : 0);
+  const { box, links } = groupsOf(read.sources, read, { ...room, height });
+  return { box: column({ gap: GAP * 2 }, box, footer), links };
 }
 
-/** The names that do exist help to spot a typo. */
+/** The names that do exist help to spot a typo, or the wrong namespace. */
 function missingContents(read: Reading, room: Room): Contents {
-  const { resource, kind, missing, others } = read.focus;
-  const name = missing[0] ?? '';
-  const absent = absentRecord(resource, kind, name);
-  const text = read.t(lacksNamespace(read) ? 'replay.read.noSuchNamespace' : 'replay.read.missing');
-  const field: Field = { ...plain(lacksNamespace(read) ? read.focus.namespace : '', text), tone: 'bad' };
-  const card = recordCard(absent, MISSING, room, [field], room.height * 0.35);
-  const isAlike = (one: KeyedObject) => Number(nameIn(one).startsWith(name.slice(0, 3)));
-  const similar = others.toSorted((a, b) => isAlike(b) - isAlike(a));
-  const small = { ...room, size: room.scale.label };
-  return fullest(4, room, (count) => ({
-    box: column(
-      { gap: GAP, justify: 'centre' },
-      card,
-      count > 1 &&
-        similar.length > 0 &&
-        clipped(
-          read.t('replay.read.existing', { n: others.length }),
-          room.scale.label,
-          room.width,
-          'var(--t2)',
-        ),
-      ...similar
-        .slice(0, count - 1)
-        .map((one) => recordRow(one, { ...FILTERED, isCopy: false }, small, small.size * 1.6)),
-      elsewhereLine(read, room),
-    ),
-    links: [{ from: recordId(absent.key), keys: [], colour: TONES.bad }],
-  }));
+  const { focus, cluster, t } = read;
+  const absent = absentRecord(focus.resource, focus.kind, focus.missing[0] ?? '');
+  const text = t(lacksNamespace(read) ? 'replay.read.noSuchNamespace' : 'replay.read.missing');
+  const field: Field = { ...plain(lacksNamespace(read) ? focus.namespace : '', text), tone: 'bad' };
+  const [own] = namespaceShelves(focus, cluster, t);
+  const elsewhere = elsewhereBox(read, room);
+  return fullest(4, room, (level) => {
+    const frame = scopeFrame(read, room, (width) =>
+      column(
+        { gap: GAP, grow: 1, justify: 'centre' },
+        recordCard(absent, MISSING, { ...room, width }, [field]),
+        level > 2 &&
+          own?.others[0] &&
+          cardsBox(
+            { ...own, missing: [] },
+            { ...room, cluster, t, width, isCopy: true },
+            room.scale.label,
+            level - 2,
+          ),
+      ),
+    );
+    return {
+      box: column({ gap: GAP }, frame, level > 1 && elsewhere),
+      links: [{ from: recordId(absent.key), keys: [], colour: TONES.bad }],
+    };
+  });
 }
 
 /** One record as a card, or several as rows, and below them the related resources. */
@@ -150,13 +103,13 @@ export function reportContents(read: Reading, room: Room): Contents {
   const cause = hasError(read) && emptySourceOf(read);
   const ownLink = ({ key, object }: KeyedObject): Link => ({
     from: recordId(copyKeyOf(key)),
-    keys: second || terminal.lines.some((line) => line.key === key && related.length === 0) ? [key] : [],
+    keys: second || terminal.lines.some((line) => line.key === key) ? [key] : [],
     colour: cluster.colourOf(object),
   });
   const look = { colour: cluster.colourOf(first.object), isCopy: true };
-  return fullest(ENTRIES_MAX, room, (count) => {
-    const groups = groupsOf(related, read, room, Math.ceil(count * 0.6));
-    const spare = count - groups.links.length;
+  const groups = groupsOf(related, read, { ...room, height: room.height * 0.52 });
+  return fullest(FIELDS_MAX + 1, room, (level) => {
+    const spare = level - 1;
     const shown = focus.returned.slice(0, Math.max(1, Math.min(spare, 3)));
     const n = focus.returned.length - shown.length;
     const own = second
@@ -175,7 +128,7 @@ export function reportContents(read: Reading, room: Room): Contents {
         { gap: GAP, justify: 'centre' },
         ...own,
         n > 0 && word(read.t('replay.read.more', { n }), room.scale.label, 'var(--t2)'),
-        related.length > 0 && groups.box,
+        related.length > 0 && { ...groups.box, grow: 0 },
       ),
       links:
         cause && groups.links.some(({ from }) => from === groupId(cause))

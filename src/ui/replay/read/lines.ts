@@ -7,6 +7,9 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { isHeader, type OutputLine } from '../parts/output.ts';
 import { nameIn, type Sources } from './sources.ts';
 
+/** Begins the key of a record's top-level field. */
+export const SECTION = 'section:';
+
 const HIDDEN = '•••••';
 const EVENT_LINES_MAX = 3;
 const RELATED_LINES_MAX = 2;
@@ -121,7 +124,7 @@ export function keyedDocument(lines: readonly OutputLine[], sources: Sources): r
   const keyed = new Map(eventLinesOf(lines));
   const claim = (key: string, test: (line: OutputLine) => boolean) => {
     const line = lines.find((one) => !keyed.has(one) && test(one));
-    if (line) keyed.set(line, { ...line, key });
+    if (line) keyed.set(line, { ...line, key, isWrapped: true });
   };
   const [{ returned }, ...related] = sources;
   const isName = (name: string) => (line: OutputLine) =>
@@ -137,9 +140,32 @@ export function keyedDocument(lines: readonly OutputLine[], sources: Sources): r
       .slice(0, RELATED_LINES_MAX))
       claim(resource, (line) => !/^name:/i.test(line.text) && wordsOf(line).includes(name));
   }
+  // What comes before them is from the only record.
+  const key = returned.length === 1 ? returned[0]?.key : undefined;
+  const end = keyed.size > 0 ? lines.findIndex((line) => keyed.has(line)) : lines.length;
   return lines.map(
-    (line) => keyed.get(line) ?? { ...line, isWrapped: line.text.length < WRAPPED_LETTERS_MAX },
+    (line, i) =>
+      keyed.get(line) ?? {
+        ...line,
+        isWrapped: line.text.length < WRAPPED_LETTERS_MAX,
+        ...(key && i < end && isAnswer(line) && { key, isFaint: true }),
+      },
   );
+}
+
+/** The lines of one record in YAML or JSON get the key of their top-level field, if that has fields of its own. */
+export function keyedSections(lines: readonly OutputLine[], object: KubeObject): readonly OutputLine[] {
+  let name = '';
+  return lines.map((line) => {
+    name =
+      /^(?: {4}")?(\w+)"?:/.exec(lines[0]?.text === '{' || /^\w/.test(line.text) ? line.text : '')?.[1] ??
+      name;
+    return {
+      ...line,
+      isWrapped: line.text.length < WRAPPED_LETTERS_MAX,
+      ...(typeof object[name] === 'object' && { key: SECTION + name, isFaint: true }),
+    };
+  });
 }
 
 /** Pictures end up on slides, so the values of a Secret are never drawn. */

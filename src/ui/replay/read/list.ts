@@ -1,8 +1,7 @@
 /** The records of one resource: those that are returned, and those that the selector or the namespace leaves out. */
-import { groupBy } from '../../../base/collections/group-by.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
-import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
-import { elide } from '../../diagram/measure-text.ts';
+import { type Box, type Child, column, row } from '../../diagram/box.ts';
+import { elide, LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
 import {
   centred,
   clipped,
@@ -11,7 +10,6 @@ import {
   icon,
   INK,
   inkOf,
-  LINE,
   noteBox,
   QUIET,
   surface,
@@ -22,10 +20,9 @@ import type { Field } from '../../shapes/poses/pose.ts';
 import { recordId } from '../../shapes/things/record.ts';
 import { imageOf, plain } from '../../story/poses/fields.ts';
 import { type Contents, fullest, type Room } from '../parts/answer.ts';
-import { isHeader, lettersOf } from '../parts/output.ts';
-import { sheetsBox } from '../parts/places.ts';
+import { isHeader } from '../parts/output.ts';
 import { isHistory, revisionIn } from './lines.ts';
-import { cellFieldsOf, keptFieldsOf } from './printed-fields.ts';
+import { cellFieldsOf, keptFieldsOf, reportedFieldsOf } from './printed-fields.ts';
 import { lacksNamespace, type Reading } from './reading.ts';
 import {
   absentRecord,
@@ -37,6 +34,7 @@ import {
   isTall,
   lettersIn,
   MISSING,
+  pathsIn,
   pickedFields,
   recordCard,
   recordRow,
@@ -44,6 +42,7 @@ import {
   SIZE_MIN,
   summaryOf,
 } from './records.ts';
+import { namespaceShelves, shelvesOf } from './shelves.ts';
 import { pluralOf } from './sources.ts';
 
 const ROWS_MAX = 8;
@@ -51,10 +50,6 @@ const UNMATCHED_MAX = 2;
 const ROW_GAP = 4;
 const FRAME_PADDING = 7;
 const ROW_HEIGHT_MAX = 66;
-/** A table that needs more letters gets fewer rows, in which its cells can wrap. */
-const WRAPPED_FROM = 76;
-const SIDE_WIDTH = 122;
-const SIDE_FROM = 420;
 
 export const LABEL_FLAG = /\s(?:--show-labels|(?:-L|--label-columns)[= ]?([\w./-]+))/;
 
@@ -81,7 +76,11 @@ function askedOf(one: KeyedObject, read: Reading): Field | undefined {
   const picked = pickedFields(object, `${typed.text} ${fields.join(' ')} ${wide}`).find(
     ({ name }) => name !== '.metadata.name',
   );
-  return labelOf(one, read) ?? picked;
+  const [path] = pathsIn(typed.text).filter((name) => name !== '.metadata.name');
+  const unset: Field | undefined = path
+    ? { name: path, value: t('replay.watch.unset'), look: 'blank' }
+    : undefined;
+  return picked?.name === wide ? (labelOf(one, read) ?? picked) : (picked ?? labelOf(one, read) ?? unset);
 }
 
 /** The fields that the output shows. If it shows none, the usual ones say what else the record holds. */
@@ -99,8 +98,9 @@ function printedFieldsOf(
   const isPicked = pickedFields(one.object, typed.text).length > 0;
   const kept = typed.isPiped ? keptFieldsOf(one, lines) : [];
   return (
-    [cells, kept, isPicked ? [] : printed].find(({ length }) => length > 0) ??
-    usual.slice(0, isPicked ? 2 : 4)
+    [cells, kept, ...(isPicked ? [] : [printed, reportedFieldsOf(one, lines)])].find(
+      ({ length }) => length > 0,
+    ) ?? usual.slice(0, isPicked ? 2 : 4)
   );
 }
 
@@ -117,10 +117,11 @@ export function cardFieldsOf(one: KeyedObject, read: Reading): readonly Field[] 
   return [...asked, ...rest.filter(({ name }, i) => rest.findIndex((other) => other.name === name) === i)];
 }
 
-/** Revisions most often differ in their image. */
-function templateBox({ object }: KeyedObject, { terminal }: Reading, size: number, width: number): Child {
-  const image = imageOf(object);
-  return isHistory(terminal.lines) && image !== undefined && clipped(image, size, width, 'var(--t2)');
+/** Before a value: the path that selects it, or the image of a revision. */
+function detailBox(one: KeyedObject, read: Reading, size: number, width: number): Child {
+  const path = askedOf(one, read)?.name ?? '';
+  const detail = isHistory(read.terminal.lines) ? imageOf(one.object) : path.startsWith('.') && path;
+  return detail && word(detail, size).width <= width ? word(detail, size, 'var(--t2)') : false;
 }
 
 /** A value that was not asked for and shows no problem gets only the room that the whole name leaves. */
@@ -147,13 +148,13 @@ export function returnedRow(one: KeyedObject, read: Reading, room: RowRoom, heig
   const end = endOf(
     one,
     read,
-    { ...room, width: room.width - (mark ? size + 5 : 0) },
+    { ...room, width: room.width - (mark ? size + 8 : 0) },
     look.colour,
     isTall(room, height),
   );
   const width = endWidthOf(one, room, 0) - size - 5;
-  const template = end && isTall(room, height) && templateBox(one, read, size, width - end.width - 10);
-  return recordRow(one, look, room, height, row({ gap: 5 }, template, end, mark));
+  const detail = end && isTall(room, height) && detailBox(one, read, size, width - end.width - 10);
+  return recordRow(one, look, room, height, row({ gap: 8 }, detail, end, mark));
 }
 
 /** Records with a row in the output get a place first, and among them those that fail, and one of each namespace. Of Events, the latest do. */
@@ -177,52 +178,6 @@ function shownOf({ focus, terminal, stale, cluster, t }: Reading, max: number): 
       .map(([one]) => one),
   );
   return ordered.filter((one) => kept.has(one));
-}
-
-const namespacesOf = ({ focus }: Reading) => [
-  ...groupBy(focus.elsewhere, ({ object }) => object.metadata.namespace ?? ''),
-];
-
-/** The other namespaces, in one line. */
-export function elsewhereLine(read: Reading, { width, scale: { label } }: Room): Child {
-  const counts = namespacesOf(read).map(([name, all]) => `${name} (${all.length})`);
-  const named = read.t('replay.read.elsewhere', { names: counts.join(', ') });
-  const fits = word(named, label).width <= width - label - 5;
-  const text = fits ? named : read.t('replay.read.otherNamespaces', { n: counts.length });
-  return (
-    counts.length > 0 &&
-    row({ gap: 5 }, icon('barrier', label, QUIET), clipped(text, label, width - label - 5, 'var(--t2)'))
-  );
-}
-
-/** The other namespaces, beside the one that is read. */
-function elsewhereColumn(read: Reading, { height }: Room): Box {
-  const all = namespacesOf(read);
-  const shown = all.slice(0, Math.max(1, Math.floor((height - 20) / 62)));
-  return column(
-    { width: SIDE_WIDTH, gap: 5 },
-    ...shown.map(([name, records]) =>
-      column(
-        {
-          grow: 1,
-          gap: 4,
-          padding: 6,
-          paint: surface('none', { stroke: LINE, strokeWidth: 1.3, radius: 9 }),
-        },
-        row({}, code(elide(name, 11), 14, 'var(--t2)'), SPACER, icon('barrier', 14, QUIET)),
-        row(
-          { gap: 4, grow: 1 },
-          sheetsBox(
-            records.slice(0, 3).map(({ object }) => read.cluster.colourOf(object)),
-            23,
-            true,
-          ),
-          records.length > 3 && word(`+${records.length - 3}`, 14, 'var(--t2)'),
-        ),
-      ),
-    ),
-    all.length > shown.length && word(read.t('replay.read.more', { n: all.length - shown.length }), 14),
-  );
 }
 
 function scopeBox(read: Reading, { width, scale }: RowRoom): Box {
@@ -316,35 +271,41 @@ function rowsOf(read: Reading, room: RowRoom, count: number, height: number): Co
   };
 }
 
+/** Around the records of the namespace that is read. */
+export const scopeFrame = (read: Reading, room: RowRoom, build: (inner: number) => Box): Box =>
+  column(
+    {
+      id: `namespace:${read.focus.namespace}`,
+      grow: 1,
+      gap: ROW_GAP,
+      padding: [FRAME_PADDING - 2, FRAME_PADDING],
+      paint: lacksNamespace(read)
+        ? surface('none', { stroke: TONES.bad, strokeWidth: 1.5, radius: 9, isDashed: true })
+        : surface(GROUND, { stroke: 'var(--t2)', strokeWidth: 1.5, radius: 9 }),
+    },
+    scopeBox(read, { ...room, width: room.width - 2 * FRAME_PADDING }),
+    build(room.width - 2 * FRAME_PADDING),
+  );
+
+/** For a read that finds nothing: what the other namespaces have. */
+export function elsewhereBox({ focus, cluster, t }: Reading, room: Room): Child {
+  if (focus.namespace === '' || focus.returned.length > 0) return false;
+  const shelves = namespaceShelves(focus, cluster, t).slice(1);
+  const height = room.height * (focus.others.length > 0 ? 0.3 : 0.55);
+  if (shelves.length > 0) return shelvesOf(shelves, { ...room, cluster, t, height, isCopy: true }).box;
+  const text = t('replay.read.nowhereElse');
+  return focus.others.length === 0 && clipped(text, room.scale.label, room.width, 'var(--t2)');
+}
+
 export function listContents(read: Reading, room: Room): Contents {
-  const { elsewhere, returned } = read.focus;
-  // The names of the records matter more than the namespaces that they are not in.
-  const hasSide = elsewhere.length > 0 && room.width >= SIDE_FROM + (returned.length > 0 ? SIDE_WIDTH : 0);
-  const inner = { ...room, width: room.width - 2 * FRAME_PADDING - (hasSide ? SIDE_WIDTH + 7 : 0) };
+  const inner = { ...room, width: room.width - 2 * FRAME_PADDING };
+  const elsewhere = elsewhereBox(read, room);
   const build = (count: number, height: number): Contents => {
     const contents = rowsOf(read, inner, count, height);
-    const frame = column(
-      {
-        id: 'returned',
-        grow: 1,
-        gap: ROW_GAP,
-        padding: [FRAME_PADDING - 2, FRAME_PADDING],
-        paint: lacksNamespace(read)
-          ? surface('none', { stroke: TONES.bad, strokeWidth: 1.5, radius: 9, isDashed: true })
-          : surface(GROUND, { stroke: 'var(--t2)', strokeWidth: 1.5, radius: 9 }),
-      },
-      scopeBox(read, inner),
-      contents.box,
-    );
-    const needsLine = !room.isNarrow || returned.length === 0;
-    const box = hasSide
-      ? row({ gap: 7, align: 'stretch' }, frame, elsewhereColumn(read, room))
-      : column({ gap: ROW_GAP }, frame, needsLine && elsewhereLine(read, room));
-    return { ...contents, box };
+    const frame = scopeFrame(read, room, () => contents.box);
+    return { ...contents, box: column({ gap: ROW_GAP }, frame, elsewhere) };
   };
-  const isWide =
-    !room.isNarrow && read.terminal.lines.some(isHeader) && lettersOf(read.terminal.lines) >= WRAPPED_FROM;
-  const lowest = room.size * (isWide ? 2.5 : 1.25) + 4;
+  const lowest = room.size * LINE_HEIGHT_IN_EM * (read.focus.returned.length > 1 ? room.depth : 1) + 4;
   const count = Array.from({ length: ROWS_MAX }, (_, i) => ROWS_MAX - i).find(
     (one) => build(one, lowest).box.height <= room.height,
   );

@@ -39,3 +39,10 @@ export function keptFieldsOf({ object }: KeyedObject, lines: readonly OutputLine
     .filter((field) => field.value !== '' && field.name !== 'name' && isKept(field))
     .toSorted((a, b) => a.name.length + a.value.length - b.name.length - b.value.length);
 }
+
+/** The lines of a report that have a name and a short value. */
+export const reportedFieldsOf = ({ key }: KeyedObject, lines: readonly OutputLine[]): readonly Field[] =>
+  lines.flatMap((line) => {
+    const [, name, value = ''] = /^(?!Name:)([A-Z][\w ]*): +([^<\s].{0,29})$/.exec(line.text) ?? [];
+    return name && line.key === key ? plain(name.toLowerCase(), value) : [];
+  });

@@ -7,7 +7,7 @@ import { firstOf, isModelLimit } from '../parts/typed.ts';
 import { answerDrawing } from './answer-step.ts';
 import { omittedKindsOf } from './groups.ts';
 import { isAnswer, isHistory } from './lines.ts';
-import { cardFieldsOf, LABEL_FLAG } from './list.ts';
+import { LABEL_FLAG } from './list.ts';
 import { emptySourceOf, hasError, lacksNamespace, nodeOf, type Reading, readingOf } from './reading.ts';
 import { requestShot } from './request-step.ts';
 import { nameIn, pluralOf } from './sources.ts';
@@ -141,7 +141,6 @@ export const readPicture: Picture = (exchange, command, t) => {
     subjects: focus.returned.slice(0, 1).map(({ key }) => key),
     draw: answerDrawing(read),
   };
-  const stored = sources[0].returned.slice(0, 1).flatMap((one) => cardFieldsOf(one, read));
   // In a line with several commands, the gates are beside the point.
-  return command.exchanges.length > 1 ? [answer] : [requestShot(read, form !== 'kinds', stored), answer];
+  return command.exchanges.length > 1 ? [answer] : [requestShot(read, form !== 'kinds'), answer];
 };

@@ -13,7 +13,15 @@ import { clusterAt } from '../parts/places.ts';
 import { answeredAtUs, hasSucceeded } from '../parts/shot.ts';
 import type { Terminal } from '../parts/terminal.ts';
 import { terminalOf, type Typed, typedOf } from '../parts/typed.ts';
-import { isDocument, isHistory, keyedDocument, keyedRows, withoutSecrets, wordsOf } from './lines.ts';
+import {
+  isDocument,
+  isHistory,
+  keyedDocument,
+  keyedRows,
+  keyedSections,
+  withoutSecrets,
+  wordsOf,
+} from './lines.ts';
 import { type Source, type Sources, sourcesOf } from './sources.ts';
 
 /** Where kube-apiserver gets the answer. A watch uses the cache too, without checking its revision first. */
@@ -74,7 +82,7 @@ export const emptySourceOf = ({ sources: [, ...related] }: Reading): Source | un
 const healthyWordOf = ({ object }: KeyedObject): string | undefined =>
   /Running$|^Ready$/.exec(objectStatus(object)?.word ?? '')?.[0];
 
-function originOf({ calls: [{ attributes, phases }], resource }: Source): Origin {
+export function originOf({ calls: [{ attributes, phases }], resource }: Source): Origin {
   if (resource === 'componentstatuses') return 'computed';
   if (attributes.verb === 'list') return 'cached';
   return phases.some(({ to }) => to === 'etcd') ? 'direct' : 'computed';
@@ -96,6 +104,16 @@ function keyedLines(printed: readonly OutputLine[], sources: Sources, typed: Typ
     text: line.text.slice(margin),
     ...(typed.format === 'custom-columns' && isHeader(line) && { isKept: true }),
   }));
+  const [
+    {
+      returned: [only, other],
+      calls,
+    },
+    related,
+  ] = sources;
+  const isWhole =
+    /^(?:yaml|json)$/.test(typed.format) && !typed.isPiped && calls[0].attributes.verb === 'get';
+  if (isWhole && only && !other && !related && isDocument(lines)) return keyedSections(lines, only.object);
   return isDocument(lines) ? keyedDocument(lines, sources) : keyedRows(lines, sources);
 }
 

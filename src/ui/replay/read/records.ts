@@ -60,10 +60,12 @@ export function fieldsOf(object: KubeObject, cluster: Snapshot, t: Translate): r
 
 /** One value that stands for a record. */
 export function summaryOf(object: KubeObject, cluster: Snapshot, t: Translate): Field | undefined {
-  const [field] = fieldsOf(object, cluster, t);
-  if (field === undefined || field.look !== 'text' || /^(?:status|reason|clusterIP)$/.test(field.name))
-    return field;
-  return { ...field, value: `${field.name}: ${field.value}` };
+  const fields = fieldsOf(object, cluster, t);
+  const [field] = fields;
+  return (
+    fields.find(({ name }) => /^(?:status|reason|clusterIP)$/.test(name)) ??
+    (field?.look === 'text' ? { ...field, value: `${field.name}: ${field.value}` } : field)
+  );
 }
 
 function valuesAt(value: unknown, [name, ...rest]: readonly string[]): readonly unknown[] {
@@ -73,13 +75,31 @@ function valuesAt(value: unknown, [name, ...rest]: readonly string[]): readonly 
   return isObject(value) && Object.hasOwn(value, name) ? valuesAt(value[name], rest) : [];
 }
 
-/** The plain fields that the paths in a JSONPath, a template or a jq filter select. */
+/** A value, and all that are nested in it. */
+const descendantsOf = (value: unknown): readonly unknown[] =>
+  typeof value === 'object' && value !== null
+    ? [...(Array.isArray(value) ? [] : [value]), ...Object.values(value).flatMap(descendantsOf)]
+    : [];
+
+/** The paths in a JSONPath, a template, custom columns or a jq filter. */
+export function pathsIn(typed: string): readonly string[] {
+  const paths = typed
+    .replaceAll(/\[[^\]]*\]/g, '')
+    .match(
+      /(?:(?<=[{\]:]|items)\.\.\w+|[.:](?:metadata|spec|status|data|secrets|subjects|rules)\b)(?:\.(?:\\+\.|[\w/-])+)*/g,
+    );
+  return [...new Set(paths?.map((path) => path.replace(/^:/, '.')))];
+}
+
+/** The fields that those paths select. */
 export function pickedFields(object: KubeObject, typed: string): readonly Field[] {
-  const paths = typed.replaceAll(/\[[^\]]*\]/g, '').match(/\.(?:metadata|spec|status|data)(?:\.\w+)+/g) ?? [];
-  return [...new Set(paths)].flatMap((path) => {
-    const values = valuesAt(object, path.split('.').slice(1)).filter((value) => !isObject(value));
-    const isSecret = object.kind === 'Secret' && path.startsWith('.data');
-    return values.length > 0 ? plain(path, isSecret ? '•••••' : values.join(' ')) : [];
+  return pathsIn(typed).flatMap((path) => {
+    const names = path.split(/(?<!\\)\./).flatMap((name) => (name === '' ? [] : name.replaceAll('\\', '')));
+    const values = valuesAt(path.startsWith('..') ? descendantsOf(object) : object, names);
+    // An annotation may hold a copy of the data.
+    const isSecret = object.kind === 'Secret' && !/^\.metadata\.(?:name|labels|creation)/.test(path);
+    const texts = values.map((value) => (isObject(value) ? JSON.stringify(value) : String(value)));
+    return values.length > 0 ? plain(path, isSecret ? '•••••' : texts.join(' ')) : [];
   });
 }
 
@@ -92,7 +112,7 @@ export function fittedValue(field: Field, colour: string, width: number, size: n
   return boxOf(letters);
 }
 
-const shapeOf = ({ key, object }: KeyedObject, look: RecordLook) => ({
+export const shapeOf = ({ key, object }: KeyedObject, look: RecordLook) => ({
   ...recordShape(look.isCopy ? copyKeyOf(key) : key, look),
   ...(object.apiVersion !== '' && {
     target: { kind: 'record', id: key, label: `${object.metadata.name} (${object.kind})` } as const,

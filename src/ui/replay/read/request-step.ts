@@ -1,12 +1,16 @@
 /** A read's first click: what is asked, the gates, and where kube-apiserver gets the answer. */
+import { spanOf } from '../../shapes/timing.ts';
+import { tubeWires } from '../../shapes/tube.ts';
 import { plain } from '../../story/poses/fields.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
-import { bottomOf, centreOf, point, type Point, type Rect, rightOf } from '../../diagram/geometry.ts';
+import { bottomOf, centreOf, point, type Point, rightOf } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { apiserverPanel, etcdPanel } from '../../forms/parts/panels.ts';
 import {
   bold,
+  centred,
+  clipped,
   code,
   INK,
   inkOf,
@@ -16,24 +20,25 @@ import {
   tint,
   TONES,
   word,
-  centred,
 } from '../../shapes/basics.ts';
 import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
-import { drawPlaces, INSET, sheetsBox } from '../parts/places.ts';
+import { drawPlaces, foldedNodesWidthOf, INSET, nodeWidthFor, sheetsBox } from '../parts/places.ts';
 import type { Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { clientPanel, commandBox } from '../parts/terminal.ts';
 import { REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
 import { firstOf } from '../parts/typed.ts';
-import type { Field } from '../../shapes/poses/pose.ts';
-import { type ReadRequest, sheetsOf } from './reading.ts';
-import { absentRecord, lettersIn, MISSING, recordCard } from './records.ts';
+import { originOf, type ReadRequest, sheetsOf } from './reading.ts';
+import { lettersIn } from './records.ts';
+import { kindShelf, namespaceShelves, type ShelfRoom, shelvesOf } from './shelves.ts';
 import { pluralOf, type Source } from './sources.ts';
 
 const RESOURCES_MAX = 5;
+const GATE_SIZE_IN_EM = 1.15;
+const TUBE_WIDTH = 16;
 
 /** A client may read the same thing twice, or list it to find its name. That counts once. */
 export function verbOf(calls: readonly Call[]): string {
@@ -53,7 +58,10 @@ const namesOf = ({ calls }: Source): readonly string[] =>
 function attributesOf({ sources, t }: ReadRequest, max: number): readonly (readonly [string, string])[] {
   const [first, second] = sources;
   const [{ attributes, query }] = first.calls;
-  const scope = ['namespace', first.namespace || (first.isNamespaced ? t('replay.read.all') : '')] as const;
+  const scope = [
+    'namespace',
+    first.namespace || t(first.isNamespaced ? 'replay.read.all' : 'replay.read.none'),
+  ] as const;
   if (second) {
     const shown = sources.slice(0, sources.length > max ? max - 1 : max);
     const n = sources.length - shown.length;
@@ -66,7 +74,8 @@ function attributesOf({ sources, t }: ReadRequest, max: number): readonly (reado
           ] as const,
       ),
       ['…', n > 0 ? t('replay.read.otherKinds', { n }) : ''],
-      scope,
+      // Otherwise, each kind's shelf has its own.
+      ...(sources.every(({ namespace }) => namespace === first.namespace) ? [scope] : []),
     ];
   }
   const names = namesOf(first);
@@ -97,22 +106,6 @@ function revisionBox(id: string, { cluster, t }: ReadRequest, { scale, isNarrow 
     !isNarrow && word(t('replay.read.revision'), scale.label, 'var(--t2)'),
     row({ id, padding: [1, 8], paint }, code(String(revisionAt(cluster)), scale.subject, inkOf(TONES.good))),
   );
-}
-
-/** The record that a read by name gets from etcd. */
-function storedBox(
-  { sources: [first], cluster, t }: ReadRequest,
-  fields: readonly Field[],
-  { scale, area, isNarrow }: Sketch,
-): Box {
-  const [found] = first.returned;
-  const room = { width: scale.subject * (area.width < 1000 ? 16 : 25), size: scale.subject, scale };
-  const card = found
-    ? recordCard(found, { colour: cluster.colourOf(found.object) }, room, fields.slice(0, isNarrow ? 0 : 2))
-    : recordCard(absentRecord(first.resource, first.kind, first.missing[0] ?? ''), MISSING, room, [
-        { ...plain('', t('replay.read.missing')), tone: 'bad' },
-      ]);
-  return row({ justify: 'centre' }, card);
 }
 
 /** A long value gets a line of its own, and then a smaller font. */
@@ -162,9 +155,9 @@ function gatesBox(
   return row(
     { gap: scale.gap * 2, grow: 1 },
     ...GATES.map((id, i) => {
-      const { width, height } = gateBox(id, 'good', scale.subject * 1.3);
+      const { width, height } = gateBox(id, 'good', scale.subject * GATE_SIZE_IN_EM);
       return centred(
-        { id: `station:${id}`, grow: 1, gap: scale.gap },
+        { id: `station:${id}`, grow: 1, gap: 2 },
         bold(t(`scene.gate.${id}`), isNarrow ? scale.label : scale.subject, i < 2 ? INK : QUIET),
         row({ id: `place:${id}`, width, height }),
         { ...word(results[i] ?? '', scale.label, i < 2 ? inkOf(TONES.good) : QUIET), cue: 0.42 + i * 0.06 },
@@ -174,132 +167,182 @@ function gatesBox(
   );
 }
 
+/** The sources that etcd answers, and those that the watch cache does. */
+function splitOf({ sources, origin }: ReadRequest): Readonly<Record<'direct' | 'cached', readonly Source[]>> {
+  const from = (place: string) =>
+    sources.filter((one) => (origin === 'watched' ? 'cached' : originOf(one)) === place);
+  return { direct: from('direct'), cached: from('cached') };
+}
+
 /** The request passes two gates, and turns off before the third. */
-function drawTrails(sketch: Sketch, read: ReadRequest): void {
-  const { calls, origin } = read;
+function drawTrails(sketch: Sketch, read: ReadRequest, verb: string): void {
   const { scale, isNarrow } = sketch;
-  const [client, server, cache] = ['client', 'apiserver', 'cache'].map((id) => sketch.rectOf(id)) as [
-    Rect,
-    Rect,
-    Rect,
-  ];
+  const { direct, cached } = splitOf(read);
+  const [client, server] = [sketch.rectOf('client'), sketch.rectOf('apiserver')];
   const { y } = centreOf(sketch.rectOf('place:authentication'));
   const turn = point(
     (rightOf(sketch.rectOf('station:authorization')) + sketch.rectOf('station:admission').x) / 2,
     y,
   );
-  const count = origin === 'cached' || origin === 'direct' ? 2 : 1;
+  const count = direct.length + cached.length > 0 ? 2 : 1;
   const edge = server.x + scale.padding / 2 - 1;
   const entry = isNarrow ? [point(edge, bottomOf(client)), point(edge, y)] : [point(rightOf(client), y)];
+  const label = { ...trailLabel(0, verb, REQUEST_COLOUR, scale), cue: spanOf(0, count)[0] };
   const at = isNarrow
-    ? point(edge + scale.subject * 4, (bottomOf(client) + server.y) / 2)
+    ? point(edge + label.width / 2 + 12, (bottomOf(client) + server.y) / 2)
     : point((rightOf(client) + server.x) / 2 - 3, y);
-  const end = origin === 'cached' || origin === 'watched' ? [point(turn.x, cache.y)] : [];
-  sketch.trail('request', [...entry, turn, ...end], {
-    verb: verbOf(calls),
+  const points = [...entry, turn, ...(cached.length > 0 ? [point(turn.x, sketch.rectOf('cache').y)] : [])];
+  const span = spanOf(0, count);
+  if (read.origin === 'watched' && !isNarrow)
+    sketch.wires.push(...tubeWires('tube', points, TUBE_WIDTH, { span }));
+  sketch.wire('request', points, {
     colour: REQUEST_COLOUR,
-    at,
-    index: 0,
-    count,
+    width: 3,
+    hasArrow: cached.length > 0 || count === 1,
+    span,
   });
+  sketch.label('request', label, at);
   for (const [i, id] of GATES.entries()) {
-    const gate = gateBox(id, i < 2 ? 'good' : 'plain', scale.subject * 1.3);
+    const gate = gateBox(id, i < 2 ? 'good' : 'plain', scale.subject * GATE_SIZE_IN_EM);
     sketch.label(`mark:${id}`, gate, centreOf(sketch.rectOf(`place:${id}`)));
   }
   if (count === 2) drawStorageTrail(sketch, read, turn);
 }
 
-/** A list compares the cache's revision with etcd's. A get reads the record itself. */
-function drawStorageTrail(sketch: Sketch, { origin, t }: ReadRequest, turn: Point): void {
+/** A get reads the record itself. A list compares the cache's revision with etcd's. For a watch, etcd feeds the cache. */
+function drawStorageTrail(sketch: Sketch, read: ReadRequest, turn: Point): void {
   const { scale, isNarrow } = sketch;
-  const [server, etcd] = [sketch.rectOf('apiserver'), sketch.rectOf('etcd')];
+  const [server, etcd, { origin, t }] = [sketch.rectOf('apiserver'), sketch.rectOf('etcd'), read];
   const [near, far] = isNarrow ? [bottomOf(server), etcd.y] : [server.y, bottomOf(etcd)];
-  const [y, trail] = [(near + far) / 2, { colour: REQUEST_COLOUR, index: 1, count: 2 }];
-  if (origin === 'direct') {
-    const at = point(turn.x, y + (isNarrow ? -4 : 4));
-    sketch.trail('storage', [turn, point(turn.x, far)], { ...trail, verb: t('replay.read.read'), at });
-    return;
-  }
-  const [own, stored] = [sketch.rectOf('revision:cache'), sketch.rectOf('revision:etcd')];
-  const [x, verb] = [rightOf(stored) - scale.subject * 0.8, t('replay.read.check')];
-  const ends = isNarrow ? [bottomOf(own), stored.y] : [own.y, bottomOf(stored)];
-  const at = point(x + scale.subject - trailLabel(1, verb, INK, scale).width / 2, y);
-  sketch.trail(
-    'storage',
-    ends.map((end) => point(x, end)),
-    { ...trail, verb, at },
+  const { direct, cached } = splitOf(read);
+  const isFeed = origin === 'watched';
+  const verb = t(direct.length > 0 ? 'replay.read.read' : isFeed ? 'replay.watch.feed' : 'replay.read.check');
+  const label = { ...trailLabel(1, verb, REQUEST_COLOUR, scale), cue: spanOf(1, 2)[0] };
+  const look = { colour: REQUEST_COLOUR, width: 3, hasArrow: true, span: spanOf(1, 2) };
+  const x = direct.length > 0 ? turn.x : rightOf(server) - scale.padding * 2 - scale.subject * 0.8;
+  const own = sketch.rectOf(isFeed || isNarrow ? 'cache' : 'revision:cache');
+  const start =
+    direct.length > 0 && !(isNarrow && cached.length > 0) ? turn.y : isNarrow ? bottomOf(own) : own.y;
+  const points = [point(x, start), point(x, far)];
+  sketch.wire('storage', isFeed ? points.toReversed() : points, { ...look, isDotted: isFeed });
+  sketch.label('storage', label, point(x - 10, (near + far) / 2), [1, 0.5]);
+}
+
+/** One resource by namespace, or several by kind. */
+function recordsBox(read: ReadRequest, own: readonly Source[], room: Omit<ShelfRoom, 'cluster' | 't'>): Box {
+  const { sources, cluster, t } = read;
+  const isMixed = sources.some(({ namespace }) => namespace !== sources[0].namespace);
+  const shelves =
+    sources.length > 1
+      ? own.map((one) => kindShelf(one, t, isMixed))
+      : namespaceShelves(sources[0], cluster, t);
+  return { ...shelvesOf(shelves, { ...room, cluster, t }).box, grow: 1 };
+}
+
+function cacheBox(read: ReadRequest, sketch: Sketch, width: number, records: Box): Box {
+  const [{ sources, origin, t }, { scale }] = [read, sketch];
+  const title = bold(t('replay.read.cache'), scale.subject);
+  const revision =
+    origin !== 'watched' && splitOf(read).direct.length === 0 && revisionBox('revision:cache', read, sketch);
+  const room = width - title.width - (revision ? revision.width : 0) - 3 * scale.gap;
+  const note = [
+    sources.length > 1 ? '' : t('replay.read.copiesOf', { resource: pluralOf(sources[0]) }),
+    t('replay.read.copies'),
+  ]
+    .map((text) => word(text, scale.label, 'var(--t2)'))
+    .find((box) => box.width > 0 && box.width <= room);
+  return column(
+    { id: 'cache', grow: 3, gap: 4, padding: [scale.gap, scale.padding], paint: INSET },
+    row({ gap: scale.gap }, title, note, SPACER, revision),
+    records,
   );
 }
 
-function requestDrawing(read: ReadRequest, stored: readonly Field[]): Drawing {
+/** It opens if it answers. Otherwise it has the originals of the cache's copies. */
+function etcdBox(read: ReadRequest, sketch: Sketch, width: number, height: number): Box {
+  const [{ sources, origin, t }, { scale, isNarrow }] = [read, sketch];
+  const { direct, cached } = splitOf(read);
+  const resource = sources.length > 1 ? t('replay.read.stored') : pluralOf(sources[0]);
+  const name = clipped(resource, scale.label, width - scale.subject * (isNarrow ? 9 : 21), 'var(--t2)');
+  if (cached.length === 0)
+    return etcdPanel(
+      scale,
+      { note: name, grow: 2 },
+      recordsBox(read, direct, { scale, width, height, isCopy: false }),
+    );
+  const room = { scale, width: width - scale.subject * 4.5, height: Math.min(height, 70), isCopy: false };
+  if (direct.length > 0) return etcdPanel(scale, { note: { ...recordsBox(read, direct, room), grow: 99 } });
+  const note = row(
+    { grow: 9, gap: 8 },
+    !isNarrow && sheetsBox(sheetsOf(read), scale.subject * 1.3),
+    sheetsOf(read).length > 0 && name.width > 40 && name,
+    SPACER,
+    origin !== 'watched' && revisionBox('revision:etcd', read, sketch),
+    row({ width: scale.padding - 8 }),
+  );
+  return etcdPanel(scale, { note });
+}
+
+function clientBox(read: ReadRequest, { scale, area, isNarrow }: Sketch): Box {
+  const fields = attributesOf(read, isNarrow ? 3 : RESOURCES_MAX).filter(([, value]) => value !== '');
+  const isTight = area.width < 1000;
+  const inner = scale.subject * (isTight ? 13 : 20) - 2 * scale.padding;
+  return clientPanel(
+    read.client,
+    scale,
+    { width: inner + 2 * scale.padding },
+    !isTight && commandBox({ name: read.client, command: read.command }, scale, inner),
+    ...fields.map((field) => fieldBox(field, scale, inner, isTight)),
+  );
+}
+
+function requestDrawing(read: ReadRequest): Drawing {
   const { sources, cluster, origin, t } = read;
-  const colours = sheetsOf(read);
-  const sheets = ({ subject }: Scale, isCopy: boolean) =>
-    colours.length > 0 ? sheetsBox(colours, subject * 1.7, isCopy) : word(t('replay.read.none'), subject);
-  const cacheBox = (sketch: Sketch) => {
-    const { scale } = sketch;
-    return column(
-      { id: 'cache', gap: scale.gap, padding: [scale.gap * 1.5, scale.padding], paint: INSET },
-      row(
-        { gap: scale.gap },
-        bold(t('replay.read.cache'), scale.subject),
-        word(t('replay.read.copies'), scale.label, 'var(--t2)'),
-      ),
-      row(
-        { gap: 8 },
-        sheets(scale, true),
-        SPACER,
-        origin === 'cached' && revisionBox('revision:cache', read, sketch),
-      ),
-    );
-  };
-  const etcdBox = (sketch: Sketch) => {
-    const { scale, isNarrow } = sketch;
-    if (origin === 'direct') return etcdPanel(scale, {}, storedBox(read, stored, sketch));
-    const note = row(
-      { grow: 6, gap: 8 },
-      !isNarrow && sheets(scale, false),
-      SPACER,
-      revisionBox('revision:etcd', read, sketch),
-      row({ width: scale.padding - 8 }),
-    );
-    return etcdPanel(scale, { note });
-  };
+  const { direct, cached } = splitOf(read);
+  const subjects = sources[0].returned.map(({ object }) => object);
   return (sketch) => {
-    const { scale, isNarrow } = sketch;
-    const fields = attributesOf(read, isNarrow ? 3 : RESOURCES_MAX).filter(([, value]) => value !== '');
-    const isTight = sketch.area.width < 1000;
-    const inner = scale.subject * (isTight ? 13 : 20) - 2 * scale.padding;
-    const asksEtcd = origin === 'cached' || origin === 'direct';
-    const hasCache = origin === 'cached' || origin === 'watched';
+    const { scale, area, isNarrow } = sketch;
+    const verb = origin === 'watched' && area.width >= 1000 ? t('replay.watch.open') : verbOf(read.calls);
+    const [client, inlet, rise] = [clientBox(read, sketch), roomFor(sketch, verb) - 12, scale.label + 24];
+    const nodeWidth = nodeWidthFor({ cluster, subjects });
+    const beside = isNarrow ? 0 : client.width + inlet + foldedNodesWidthOf(sketch, nodeWidth);
+    const width = area.width - beside - 12 - 2 * scale.padding;
+    const inner = width - 2 * scale.padding;
+    const serverOf = (records: Box) =>
+      apiserverPanel(
+        scale,
+        { grow: 1, gap: 4 },
+        gatesBox(read, sketch),
+        cached.length > 0 && cacheBox(read, sketch, inner, records),
+      );
+    const free = area.height - rise - serverOf(row({})).height - (isNarrow ? client.height + inlet + 12 : 52);
+    const etcd = etcdBox(read, sketch, width, cached.length > 0 ? free / 3 : free - scale.subject * 2.6);
     drawPlaces(sketch, {
       cluster,
       t,
-      sheets: colours,
-      subjects: sources[0].returned.map(({ object }) => object),
-      client: clientPanel(
-        read.client,
-        scale,
-        { width: inner + 2 * scale.padding },
-        !isTight && commandBox({ name: read.client, command: read.command }, scale, inner),
-        column(
-          { grow: 1, gap: scale.gap, justify: 'centre' },
-          ...fields.map((field) => fieldBox(field, scale, inner, isTight)),
-        ),
+      subjects,
+      nodeWidth,
+      client,
+      clientAt: () => ({
+        y: centreOf(sketch.rectOf('place:authentication')).y - client.height / 2,
+        height: client.height,
+      }),
+      apiserver: serverOf(
+        recordsBox(read, cached, { scale, width: inner, height: free - etcd.height, isCopy: true }),
       ),
-      apiserver: apiserverPanel(scale, { grow: 1 }, gatesBox(read, sketch), hasCache && cacheBox(sketch)),
-      ...(asksEtcd && { etcd: etcdBox(sketch), rise: scale.label + 34 }),
-      inlet: roomFor(sketch, verbOf(read.calls)),
+      ...(direct.length + cached.length > 0 && { etcd, rise }),
+      inlet,
     });
-    drawTrails(sketch, read);
+    drawTrails(sketch, read, verb);
   };
 }
 
-/** Its caption says what is asked for. `isRelated`: the first source leads to the others. `stored`: the fields of its first record. */
-export function requestShot(read: ReadRequest, isRelated = false, stored: readonly Field[] = []): Shot {
+/** Its caption says what is asked for. `isRelated`: the first source leads to the others. */
+export function requestShot(read: ReadRequest, isRelated = false): Shot {
   const { sources, origin, client } = read;
   const [first, second] = sources;
   const names = namesOf(first);
+  const { direct, cached } = splitOf(read);
   const isWatch = origin === 'watched';
   const what = firstOf<Named<'what'>>(
     [
@@ -315,7 +358,7 @@ export function requestShot(read: ReadRequest, isRelated = false, stored: readon
   return {
     atUs: first.calls[0].request.dueAtUs,
     chapter: 'request',
-    ...caption(what, `read.${origin}`, {
+    ...caption(what, direct.length > 0 && cached.length > 0 ? 'read.mixed' : `read.${origin}`, {
       client,
       kind: first.kind,
       resource: pluralOf(first),
@@ -324,6 +367,6 @@ export function requestShot(read: ReadRequest, isRelated = false, stored: readon
       selector: first.selector || (first.calls[0].query.get('fieldSelector') ?? ''),
       n: second ? sources.length : names.length,
     }),
-    draw: requestDrawing(read, stored),
+    draw: requestDrawing(read),
   };
 }

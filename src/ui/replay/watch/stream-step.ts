@@ -1,7 +1,7 @@
 /** An open watch: a write reaches etcd, and its change flows through the connection to the client. */
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { type Box, type Child, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
+import { type Box, type Child, column, firstFitting, row } from '../../diagram/box.ts';
 import { bottomOf, centreOf, clamp, type Point, point, rect, rightOf } from '../../diagram/geometry.ts';
 import { apiserverPanel, etcdPanel } from '../../forms/parts/panels.ts';
 import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
@@ -24,15 +24,15 @@ import { nodeId } from '../../shapes/things/node.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { placeOf, verbOf } from '../../story/motions/sender.ts';
-import { clientSizeOf } from '../parts/answer.ts';
-import { drawPlaces, foldedHeightOf, foldedNodesWidthOf, INSET } from '../parts/places.ts';
+import { clientSizeOf } from '../parts/client-size.ts';
+import { drawPlaces, foldedHeightOf, foldedNodesWidthOf, INSET, nodeWidthFor } from '../parts/places.ts';
 import { type Terminal, terminalPanel } from '../parts/terminal.ts';
 import { absencePill, passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
 import { endWidthOf, fittedValue, isTall, recordCard, recordRow, type RowRoom } from '../read/records.ts';
 import { type Change, changedFieldsOf, changedSummaryOf } from './changes.ts';
 
 const TUBE_WIDTH = 20;
-const SERVER_WIDTH_MIN = 430;
+const SERVER_WIDTH_MIN = 400;
 const COUNTS = [7, 6, 5, 4, 3, 2, 1];
 
 interface Watch {
@@ -188,8 +188,13 @@ function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
     sketch.trail('write', path, { verb: verbOf(writer), colour: INK, at, index: 1, count });
   }
   const last = changes.at(-1);
+  const source = point(corner.x, isNarrow ? etcd.y : bottomOf(etcd));
   if (last === undefined || (n === 0 && !isWaiting)) {
-    sketch.label('change', absencePill(t('replay.watch.listed'), scale), point(corner.x + 22, y), [1, 0.5]);
+    // The way that a change would take.
+    const idle = { colour: QUIET, width: 2.5, isDotted: true, span: spanOf(1, 2) };
+    sketch.wire('change', [source, corner], { ...idle, hasArrow: !isNarrow });
+    sketch.wire('change:sent', [start, end], { ...idle, hasArrow: true });
+    sketch.label('change', absencePill(t('replay.watch.listed'), scale), point(corner.x - 10, y), [1, 0.5]);
     return;
   }
   const [colour, index] = [cluster.colourOf(last.object), count - 1];
@@ -197,14 +202,13 @@ function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
   const label = { ...trailLabel(index, text, colour, scale), cue: spanOf(index, count)[0] };
   const [from, to] = spanOf(index, count);
   const [look, half] = [{ colour, width: 3, isDotted: true }, (from + to) / 2];
-  const source = point(corner.x, isNarrow ? etcd.y : bottomOf(etcd));
   sketch.wire('change', [source, corner], { ...look, hasArrow: !isNarrow, span: [from, half] });
   sketch.wire('change:sent', [start, end], { ...look, hasArrow: true, span: [half, to] });
-  sketch.label('change', label, point(corner.x + 22, y), [1, 0.5]);
+  sketch.label('change', label, point(corner.x - 10, y), [1, 0.5]);
 }
 
 function verdictBox(
-  { verdict, condition, terminal: { t } }: Watch,
+  { verdict, condition, isOpen, terminal: { t } }: Watch,
   { scale, isNarrow }: Sketch,
   width: number,
   cue: number,
@@ -214,6 +218,18 @@ function verdictBox(
     { cue },
     firstFitting([40, 28, 20], { width: inner }, (letters) => noteBox(verdict, scale.label, letters)),
   );
+  // The place of the next line.
+  if (condition === '' && isOpen)
+    return row(
+      {
+        cue,
+        gap: 8,
+        padding: scale.gap,
+        paint: surface('none', { stroke: QUIET, strokeWidth: 1.5, isDashed: true }),
+      },
+      row({ width: 9, height: scale.subject, paint: surface(INK, { radius: 1 }) }),
+      clipped(verdict.text, isNarrow ? scale.label : scale.subject, inner - 17, 'var(--t2)'),
+    );
   if (condition === '') return note;
   const text = t('replay.watch.until', { condition });
   return column(
@@ -223,10 +239,6 @@ function verdictBox(
   );
 }
 
-/** The heading and the command stay at the top, and the output moves down, toward the connection. */
-const heightened = (panel: Box, height: number): Box =>
-  column({ ...panel, height }, ...panel.children.toSpliced(2, 0, row({ grow: 2 })), SPACER);
-
 export const streamDrawing =
   (watch: Watch): Drawing =>
   (sketch) => {
@@ -234,13 +246,15 @@ export const streamDrawing =
     const { cluster, terminal, isOpen } = watch;
     const verb = isOpen && area.width >= 1000 ? terminal.t('replay.watch.open') : 'watch';
     const inlet = roomFor(sketch, verb) - (isNarrow ? 10 : 22);
-    const free = area.width - 12 - (isNarrow ? 0 : inlet + foldedNodesWidthOf(sketch));
+    const subjects = watch.changes.map(({ object }) => object);
+    const nodeWidth = nodeWidthFor({ cluster, subjects });
+    const free = area.width - 12 - (isNarrow ? 0 : inlet + foldedNodesWidthOf(sketch, nodeWidth));
     const { size, width } = clientSizeOf(terminal.lines, sketch, free, SERVER_WIDTH_MIN);
     const cue = cueOf({ index: 2, count: 3 }) - 0.05;
     const panel = terminalPanel(
       terminal,
       sketch,
-      { width, height: area.height * (isNarrow ? 0.44 : 0.8), size, cue },
+      { width, height: area.height * (isNarrow ? 0.44 : 0.9), size, cue },
       verdictBox(watch, sketch, width - 2 * scale.padding, cue),
     );
     const apiserver = apiserverPanel(
@@ -257,8 +271,11 @@ export const streamDrawing =
     drawPlaces(sketch, {
       cluster,
       t: terminal.t,
-      subjects: watch.changes.map(({ object }) => object),
-      client: isNarrow ? panel : heightened(panel, area.height * 0.8),
+      subjects,
+      nodeWidth,
+      client: panel,
+      // The connection ends beside the latest line.
+      clientAt: () => ({ y: centreOf(sketch.rectOf('lane')).y + 28 - panel.height, height: panel.height }),
       apiserver,
       etcd: etcdPanel(scale, { grow: 1 }, recordsBox(watch, room, height)),
       inlet,

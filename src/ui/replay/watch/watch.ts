@@ -13,7 +13,7 @@ import { firstOf, terminalOf, typedOf } from '../parts/typed.ts';
 import { withoutSecrets, wordsOf } from '../read/lines.ts';
 import { summaryOf } from '../read/records.ts';
 import { requestShot } from '../read/request-step.ts';
-import { nameIn, pluralOf, sourcesOf } from '../read/sources.ts';
+import { nameIn, pluralOf, type Source, sourcesOf } from '../read/sources.ts';
 import { type Change, changeEventsOf, changesOf, writerOf } from './changes.ts';
 import { streamDrawing } from './stream-step.ts';
 
@@ -59,9 +59,11 @@ function streamedLines(
     const isRow = / {2}/.test(line.text);
     if (isHeader(line) || line.isError) return line;
     // Of the older lines, those at the start show what has changed since.
-    if (i < from) return { ...line, isWrapped: !isRow };
     const words = wordsOf(line);
-    const { object } = changes.find((one) => words.includes(nameIn(one))) ?? changes.at(-1) ?? {};
+    const own = changes.find((one) => words.includes(nameIn(one)));
+    const look = own && isRow && { isRow, isFaint: true, colour: cluster.colourOf(own.object) };
+    if (i < from) return { ...line, isWrapped: !isRow, ...look };
+    const { object } = own ?? changes.at(-1) ?? {};
     const isLatest = i === lines.length - 1 || line.text.endsWith('condition met');
     const text = object && i === lines.length - 1 && summaryOf(object, cluster, t)?.value;
     return {
@@ -105,6 +107,13 @@ function watchedOf({ calls, allCalls }: Exchange, cluster: Snapshot): readonly K
   return [...new Map([...listed, ...named].map((one) => [one.key, one])).values()];
 }
 
+/** A watch returns no list, so its records are those that it covers. */
+function covering(source: Source, watched: readonly KeyedObject[]): Source {
+  const returned = watched.filter(({ key }) => key.startsWith(`${source.resource}/`));
+  const keys = new Set(returned.map(({ key }) => key));
+  return { ...source, returned, others: source.others.filter(({ key }) => !keys.has(key)) };
+}
+
 export const watchPicture: Picture = (exchange, command, t) => {
   const { calls, output } = exchange;
   const { trace, exit } = command;
@@ -116,7 +125,8 @@ export const watchPicture: Picture = (exchange, command, t) => {
   const events = changeEventsOf(trace, calls, (isOpen ? undefined : exit?.atUs) ?? trace.frontierUs);
   const atUs = Math.max(answeredAtUs(exchange, command), openedUs, events.at(-1)?.dueAtUs ?? 0);
   const [before, cluster] = [clusterAt(trace, openedUs), clusterAt(trace, atUs)];
-  const changes = changesOf(watchedOf(exchange, before), events, cluster);
+  const watched = watchedOf(exchange, before);
+  const changes = changesOf(watched, events, cluster);
   const sources = sourcesOf(calls, before, new Set());
   const shown = printed.some(isHeader)
     ? printed
@@ -154,7 +164,7 @@ export const watchPicture: Picture = (exchange, command, t) => {
     client: terminal.name,
     command: terminal.command,
     calls,
-    sources,
+    sources: sources.map((source) => covering(source, watched)) as [Source],
     origin: 'watched',
     cluster: before,
     t,

@@ -1,0 +1,76 @@
+/** What happens to a response on the user's computer: an output template, a pipe or a redirection. */
+import { type Box, column, row } from '../../diagram/box.ts';
+import { bottomOf, centreOf, point, rightOf } from '../../diagram/geometry.ts';
+import { clipText, measureText } from '../../diagram/measure-text.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { centred, clipped, code, GROUND, icon, INK, type Scale, surface, word } from '../../shapes/basics.ts';
+import type { Sketch } from '../../shapes/sketch.ts';
+import { wrapCode } from './output.ts';
+import { INSET, sheetsBox } from './places.ts';
+import { lineId, OUTPUT_ID } from './terminal.ts';
+
+const ARROW = 28;
+const [SHEETS_MAX, LINES_MAX] = [4, 4];
+
+/** The key of the box where the response arrives. */
+export const INPUT = 'pipeline:input';
+
+export interface Pipeline {
+  /** The colours of the records that enter it. */
+  readonly sheets: readonly string[];
+  /** Says in which form they enter it. */
+  readonly input: string;
+  readonly commands: readonly string[];
+}
+
+/** The response enters on the right, and the result leaves at the bottom. */
+export function pipelineBox(
+  pipeline: Pipeline | undefined,
+  t: Translate,
+  scale: Scale,
+  width: number,
+  cue: number,
+): Box | undefined {
+  if (pipeline === undefined) return undefined;
+  const { sheets, input, commands } = pipeline;
+  const entry = centred(
+    { id: lineId(INPUT), gap: 3, padding: [scale.gap, 8], paint: INSET },
+    sheetsBox(sheets.slice(0, SHEETS_MAX), scale.subject * 1.3, true),
+    word(input, scale.label, 'var(--t2)'),
+  );
+  const room = width - entry.width - ARROW - 18;
+  const fontOf = (size: number) => ({ size, isMono: true, isBold: true });
+  const isShort = commands.every((one) => measureText(one, fontOf(scale.subject)) <= room);
+  const font = fontOf(isShort ? scale.subject : scale.label);
+  const stage = column(
+    {
+      id: 'pipeline',
+      grow: 1,
+      justify: 'centre',
+      padding: [scale.gap, 8],
+      paint: surface(GROUND, { stroke: INK, strokeWidth: 2 }),
+    },
+    row(
+      { gap: 5 },
+      icon('filter', scale.label, INK),
+      clipped(t('replay.read.local'), scale.label, room - 22, 'var(--t2)'),
+    ),
+    ...commands
+      .flatMap((one) => wrapCode(one, font, room, Math.max(1, Math.floor(LINES_MAX / commands.length))))
+      .map((line) => code(clipText(line, font, room + 0.02), font.size)),
+  );
+  return column(
+    { id: 'pipeline-place', cue },
+    row({ height: scale.padding }),
+    row({ gap: ARROW, align: 'stretch' }, stage, entry),
+    row({ height: ARROW }),
+  );
+}
+
+export function drawPipes(sketch: Sketch, span: readonly [number, number]): void {
+  const [entry, stage] = [sketch.rectOf(lineId(INPUT)), sketch.rectOf('pipeline')];
+  const [{ y }, x] = [centreOf(stage), stage.x + 40];
+  const look = { colour: INK, width: 2.5, hasArrow: true, span };
+  sketch.wire('pipe:in', [point(entry.x, y), point(rightOf(stage), y)], look);
+  sketch.wire('pipe:out', [point(x, bottomOf(stage)), point(x, sketch.rectOf(OUTPUT_ID).y - 1)], look);
+}
