@@ -87,6 +87,9 @@ export const catalogPicture: Picture = (exchange, command, t) => {
         : pathListing(last, lines, client, t)),
       ...caption('catalog.preliminary', why, { client }),
     };
+  const isDiscovery = topic === 'discovery' && !isAsked;
+  const success = isDiscovery ? t('replay.catalog.types') : '200 OK';
+  const isUnknown = isDiscovery && listing.entries[0]?.role === 'missing';
   return [
     {
       atUs,
@@ -97,9 +100,10 @@ export const catalogPicture: Picture = (exchange, command, t) => {
         drawAnswer(sketch, {
           cluster,
           terminal: terminalOf(exchange, command, listing.lines, t),
-          request: topic === 'discovery' && !isAsked ? t('replay.catalog.request') : 'get',
+          ...(isUnknown && { unsent: t('replay.catalog.unsent') }),
+          request: isDiscovery ? t('replay.catalog.request') : 'get',
           response: {
-            verb: last.code === 200 ? '200 OK' : String(last.code),
+            verb: last.code === 200 ? success : String(last.code),
             colour: last.code >= 400 ? TONES.bad : API_COLOUR,
           },
           gates: 2,

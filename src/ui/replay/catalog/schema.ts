@@ -6,7 +6,7 @@ import type { Entry, Listing } from './entries.ts';
 
 const FIELD = /^ {2,3}(\w+) +(<.+>)/;
 const FIELDS_MAX = 6;
-const DESCRIPTION_LINES = 1;
+const HEAD = 'schema:head';
 
 const valueAfter = (lines: readonly OutputLine[], label: string): string =>
   lines
@@ -39,12 +39,22 @@ export function schemaListing(
       .slice(0, FIELDS_MAX),
   );
   const description = lines.findIndex(({ text }) => text.startsWith('DESCRIPTION:'));
+  const prose =
+    description < 0
+      ? []
+      : lines.slice(description + 1, description + 4).filter(({ text }) => /^ {4}/.test(text));
+  // Its first sentence.
+  const summary = prose
+    .map(({ text }) => text.trim())
+    .join(' ')
+    .replace(/(?<=\.) [A-Z].*/, '');
+  const own = { key: HEAD, isKept: true, isFaint: true };
   const trail = names.map((name, depth): Entry => {
     const isLast = depth === names.length - 1;
     const detail = (depth === 0 ? types[0] : isLast ? types[1] : '') ?? '';
     if (isLast && absent !== undefined)
       return { name, depth, detail: t('replay.catalog.noField'), role: 'missing', key: '' };
-    return { name, depth, detail, role: 'asked', ...(isLast && { key: '' }) };
+    return { name, depth, detail, role: 'asked', ...(isLast && { key: description < 0 ? '' : HEAD }) };
   });
   const children = fields.map((line): Entry => {
     const [, name = '', detail = ''] = FIELD.exec(line.text) ?? [];
@@ -57,11 +67,10 @@ export function schemaListing(
     rest: (n) => t('replay.catalog.moreFields', { n }),
     lines: lines.map((line, i) => {
       if (shown.has(line)) return { ...line, key: FIELD.exec(line.text)?.[1] ?? '' };
-      const isDescription = description >= 0 && i > description && i <= description + DESCRIPTION_LINES;
-      if (isDescription && line.text.startsWith(' ')) return { ...line, isKept: true, isWrapped: true };
+      if (i === description + 1 && summary !== '') return { text: `    ${summary}`, ...own, isWrapped: true };
       // The description of a field would lose its end.
       if (/^ {4}/.test(line.text) && !line.text.includes('<')) return { ...line, rank: NOISE };
-      return { ...line, isKept: /^(?:KIND|FIELDS?|DESCRIPTION):/.test(line.text) };
+      return /^(?:KIND|GROUP|VERSION|FIELDS?|DESCRIPTION):/.test(line.text) ? { ...line, ...own } : line;
     }),
     ...(absent === undefined
       ? caption('catalog.schema', 'catalog.schema', { name: names.at(-1) ?? '' })

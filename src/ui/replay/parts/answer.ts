@@ -164,6 +164,12 @@ function drawResponse(sketch: Sketch, { response }: Answer, links: readonly Link
     sketch.trail('response', points, { ...response, at: point(x + 5, backY), index: 1, count: 2 });
     return;
   }
+  const [only, other] = ends;
+  if (only && !other) {
+    const points = [point(only.right.x, only.y), point(rightOf(only.left) + 2, only.y)];
+    sketch.trail('response', points, { ...response, at: point(x + 5, only.y), index: 1, count: 2 });
+    return;
+  }
   for (const { from, colour, left, right, y } of ends) {
     const look = { colour, width: 2.5, hasArrow: true, span: RETURN };
     sketch.wire(`row:${from}`, [point(right.x, y), point(rightOf(left) + 2, y)], look);
@@ -212,15 +218,18 @@ function levelOf(sketch: Sketch, output: Box, { links, rows }: Omit<Contents, 'b
   const source = first ? boundsOf(links.map(({ from }) => sketch.rectOf(from))) : sketch.rectOf('cache');
   // A table's header is not part of its ribbon.
   const header = links.length === 1 && index === 1 ? above : 0;
-  return centreOf(source).y - (output.height + header) / 2;
+  const middle = centreOf(source).y - (output.height + header) / 2;
+  // The first ribbon begins below the trails' labels.
+  return index >= 0 ? Math.max(middle, laneOf(sketch) + 50 - above) : middle;
 }
 
-/** The panel fits its contents. One that would end near a trail reaches up to kube-apiserver's heading instead. */
+/** The panel fits its contents. One whose top would be near the request's lane reaches above it. */
 function clientSpanOf(sketch: Sketch, panel: Box, bottom: number): Pick<Rect, 'y' | 'height'> {
   const { area, scale } = sketch;
   const end = clamp(bottom + scale.gap, area.y + panel.height, bottomOf(area));
   const top = Math.max(area.y, end - panel.height - 3 * scale.gap);
-  const y = top < laneOf(sketch) + scale.label * 4 ? Math.min(top, sketch.rectOf('apiserver').y) : top;
+  const [lane, margin] = [laneOf(sketch), scale.label * 1.5];
+  const y = top < lane + margin ? Math.min(top, lane - margin) : top;
   return { y, height: end - y };
 }
 

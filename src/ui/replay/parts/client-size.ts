@@ -29,7 +29,7 @@ function tieredForm(lines: readonly OutputLine[], size: number, width: number): 
     texts.every((text) => !text.includes('…')) &&
     (depth * pitch <= ROW_HEIGHT_MAX || lines.length === 2) &&
     texts.length * pitch + rows.length * 7 <= TABLE_HEIGHT_MAX;
-  const letters = Math.min(outputLettersOf(width, size), Math.max(...texts.map(({ length }) => length)));
+  const letters = Math.min(outputLettersOf(width, size), Math.max(...texts.map(({ length }) => length)) + 1);
   return fits ? { size, letters, depth } : undefined;
 }
 

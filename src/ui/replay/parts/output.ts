@@ -233,6 +233,23 @@ function tiersOf(columns: readonly Column[], lettersMax: number): readonly (read
   return pack(max);
 }
 
+/** The columns of all tiers begin at the same places, if there is room for that. */
+function aligned(tiers: readonly (readonly Column[])[], lettersMax: number): readonly (readonly Column[])[] {
+  const indentOf = (tier: number, place: number) => (tier > 0 && place === 0 ? INDENT.length : 0);
+  // A tier's last column may run on below the next ones.
+  const widthAt = (place: number) =>
+    Math.max(
+      ...tiers.map((tier, i) => (tier[place + 1] ? (tier[place]?.width ?? 0) + indentOf(i, place) : 0)),
+    );
+  const grid = tiers.map((tier, i) =>
+    tier.map((column, place) => ({
+      ...column,
+      width: Math.max(column.width, widthAt(place) - indentOf(i, place)),
+    })),
+  );
+  return grid.every((tier, i) => lettersOfColumns(tier, true) + indentOf(i, 0) <= lettersMax) ? grid : tiers;
+}
+
 /** Each row continues on further lines, as the header does. A single row has each tier below its own header. */
 function tiered(
   table: Table,
@@ -271,10 +288,20 @@ function fitTable(table: Table, lettersMax: number, depth: number): readonly Out
     kept.length === columns.length &&
     kept.every((column) => column.width === columns[column.index]?.width || isProse(column));
   const routine = columns.filter(({ rank }) => rank < ORDINARY).toSorted((a, b) => a.rank - b.rank);
-  for (let n = 0; n <= routine.length && !isWhole && depth > 1; n += 1) {
-    const own = columns.filter((column) => !routine.slice(0, n).includes(column));
-    const tiers = tiersOf(own, lettersMax - (n > 0 ? 3 : 0));
-    if (tiers.length <= depth) return tiered(table, tiers, depth, n > 0 ? '…' : '');
+  const isUnset = ({ index }: Column) =>
+    [...rows].every(([line, cells]) => isHeader(line) || /^(?:<\w+>)?$/.test(cells[index] ?? ''));
+  // Several rows are hard to read on more than two tiers, so their empty columns go first.
+  const forms = [
+    ...(rows.size > 2 ? [[], routine.filter(isUnset)].map((left) => [left, 2] as const) : []),
+    ...Array.from({ length: routine.length + 1 }, (_, n) => [routine.slice(0, n), depth] as const),
+  ];
+  for (const [left, max] of isWhole || depth === 1 ? [] : forms) {
+    const letters = lettersMax - (left.length > 0 ? 3 : 0);
+    const tiers = tiersOf(
+      columns.filter((column) => !left.includes(column)),
+      letters,
+    );
+    if (tiers.length <= max) return tiered(table, aligned(tiers, letters), depth, left.length > 0 ? '…' : '');
   }
   return printed(table, kept, depth, kept.length < columns.length ? '…' : '');
 }

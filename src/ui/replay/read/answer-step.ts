@@ -138,7 +138,11 @@ export function answerDrawing(read: Reading): Drawing {
   const isSectioned = terminal.lines.some(({ key }) => key?.startsWith(SECTION));
   const answer: Answer = {
     cluster,
-    terminal: { ...terminal, lines: shownLinesOf(read) },
+    terminal: {
+      ...(/^e?grep [^|>]*$/.test(read.typed.filter) && { note: t('replay.read.noLine') }),
+      ...terminal,
+      lines: shownLinesOf(read),
+    },
     sheets: sheetsOf(read),
     subjects: read.sources[0].returned.map(({ object }) => object),
     pipeline: pipelineOf(read),

@@ -11,7 +11,7 @@ import { cardFieldsOf, elsewhereBox, returnedRow, scopeFrame } from './list.ts';
 import { emptySourceOf, hasError, lacksNamespace, type Reading } from './reading.ts';
 import { absentRecord, copyKeyOf, MISSING, recordCard } from './records.ts';
 import { cardsBox, groupId, kindShelf, namespaceShelves, shelvesOf } from './shelves.ts';
-import type { Source } from './sources.ts';
+import { hasScopes, type Source } from './sources.ts';
 
 const FIELDS_MAX = 6;
 const GAP = 5;
@@ -38,7 +38,7 @@ function groupsOf(sources: readonly Source[], read: Reading, room: Room): Conten
     return index < 0 ? terminal.lines.length : index;
   };
   const ordered = sources.toSorted((a, b) => placeOf(a) - placeOf(b));
-  const shelves = ordered.map((source) => kindShelf(source, t, form === 'kinds'));
+  const shelves = ordered.map((source) => kindShelf(source, t, form === 'kinds' && hasScopes(sources)));
   const { box, shown } = shelvesOf(shelves, { ...room, cluster, t, isCopy: true });
   return {
     box: { ...box, grow: 1 },
@@ -56,7 +56,7 @@ export function kindsContents(read: Reading, room: Room): Contents {
     omitted.length > 0 &&
     wrapped(room.width, GAP, [
       absencePill(read.t('replay.read.notRequested'), small),
-      ...omitted.map((kind) => row({ padding: [2, 6], paint }, word(kind, small.label, 'var(--t2)'))),
+      ...omitted.map((kind) => row({ padding: [2, 4], paint }, word(kind, small.label, 'var(--t2)'))),
     ]);
   const height = room.height - (footer ? footer.height + GAP * 2 : 0);
   const { box, links } = groupsOf(read.sources, read, { ...room, height });
@@ -76,13 +76,13 @@ function missingContents(read: Reading, room: Room): Contents {
       column(
         { gap: GAP, grow: 1, justify: 'centre' },
         recordCard(absent, MISSING, { ...room, width }, [field]),
+        level > 2 && own?.others[0] && word(t('replay.read.existing'), room.scale.label, 'var(--t2)'),
         level > 2 &&
           own?.others[0] &&
           cardsBox(
             { ...own, missing: [] },
             { ...room, cluster, t, width, isCopy: true },
-            room.scale.label,
-            level - 2,
+            { size: room.scale.label, lines: level - 2 },
           ),
       ),
     );

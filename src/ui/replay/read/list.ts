@@ -204,7 +204,7 @@ function nothingBox(read: Reading, { size, width }: RowRoom, height: number): Bo
   const { focus, t } = read;
   if (lacksNamespace(read))
     return centred(
-      { id: 'nothing', height },
+      { id: 'nothing', height, paint: surface(GROUND) },
       noteBox({ text: t('replay.read.noSuchNamespace'), tone: 'bad' }, size),
     );
   const text = t(`replay.read.${focus.others.length > 0 ? 'noMatch' : 'nothing'}`, {
@@ -287,14 +287,21 @@ export const scopeFrame = (read: Reading, room: RowRoom, build: (inner: number) 
     build(room.width - 2 * FRAME_PADDING),
   );
 
-/** For a read that finds nothing: what the other namespaces have. */
+/** For a read that finds nothing: what the other namespaces have of its kind, or with its name. */
 export function elsewhereBox({ focus, cluster, t }: Reading, room: Room): Child {
   if (focus.namespace === '' || focus.returned.length > 0) return false;
-  const shelves = namespaceShelves(focus, cluster, t).slice(1);
+  const isByName = focus.missing.length > 0;
+  const shelves = namespaceShelves(focus, cluster, t)
+    .slice(1)
+    .flatMap((shelf) => (!isByName ? shelf : shelf.chosen.length > 0 ? { ...shelf, others: [] } : []));
   const height = room.height * (focus.others.length > 0 ? 0.3 : 0.55);
   if (shelves.length > 0) return shelvesOf(shelves, { ...room, cluster, t, height, isCopy: true }).box;
-  const text = t('replay.read.nowhereElse');
-  return focus.others.length === 0 && clipped(text, room.scale.label, room.width, 'var(--t2)');
+  return clipped(
+    t(`replay.read.${isByName ? 'noNamesake' : 'nowhereElse'}`),
+    room.scale.label,
+    room.width,
+    'var(--t2)',
+  );
 }
 
 export function listContents(read: Reading, room: Room): Contents {

@@ -34,7 +34,7 @@ import { firstOf } from '../parts/typed.ts';
 import { originOf, type ReadRequest, sheetsOf } from './reading.ts';
 import { lettersIn } from './records.ts';
 import { kindShelf, namespaceShelves, type ShelfRoom, shelvesOf } from './shelves.ts';
-import { pluralOf, type Source } from './sources.ts';
+import { hasScopes, pluralOf, type Source } from './sources.ts';
 
 const RESOURCES_MAX = 5;
 const GATE_SIZE_IN_EM = 1.15;
@@ -63,19 +63,15 @@ function attributesOf({ sources, t }: ReadRequest, max: number): readonly (reado
     first.namespace || t(first.isNamespaced ? 'replay.read.all' : 'replay.read.none'),
   ] as const;
   if (second) {
-    const shown = sources.slice(0, sources.length > max ? max - 1 : max);
+    const isEmpty = ({ returned }: Source) => Number(returned.length === 0);
+    const shown =
+      sources.length > max ? sources.toSorted((a, b) => isEmpty(a) - isEmpty(b)).slice(0, max - 1) : sources;
     const n = sources.length - shown.length;
     return [
-      ...shown.map(
-        (source) =>
-          [
-            source.calls[0].attributes.verb,
-            [pluralOf(source), ...namesOf(source).slice(0, 1)].join('/'),
-          ] as const,
-      ),
+      ...shown.map((source) => [source.calls[0].attributes.verb, pluralOf(source)] as const),
       ['…', n > 0 ? t('replay.read.otherKinds', { n }) : ''],
       // Otherwise, each kind's shelf has its own.
-      ...(sources.every(({ namespace }) => namespace === first.namespace) ? [scope] : []),
+      ...(hasScopes(sources) ? [] : [scope]),
     ];
   }
   const names = namesOf(first);
@@ -147,7 +143,7 @@ function gatesBox(
 ): Box {
   const results = [
     elide(facts?.user.replace(/^system:serviceaccount:[^:]*:/, '') ?? '', 18),
-    other || isNarrow || (attributes.resource ?? '').length > 12
+    other || isNarrow || (attributes.verb + attributes.resource).length > 15
       ? t('replay.read.mayRead')
       : t('replay.read.may', { verb: calls[0]?.attributes.verb ?? '', resource: attributes.resource ?? '' }),
     t('replay.read.noAdmission'),
@@ -231,10 +227,9 @@ function drawStorageTrail(sketch: Sketch, read: ReadRequest, turn: Point): void 
 /** One resource by namespace, or several by kind. */
 function recordsBox(read: ReadRequest, own: readonly Source[], room: Omit<ShelfRoom, 'cluster' | 't'>): Box {
   const { sources, cluster, t } = read;
-  const isMixed = sources.some(({ namespace }) => namespace !== sources[0].namespace);
   const shelves =
     sources.length > 1
-      ? own.map((one) => kindShelf(one, t, isMixed))
+      ? own.map((one) => kindShelf(one, t, hasScopes(sources)))
       : namespaceShelves(sources[0], cluster, t);
   return { ...shelvesOf(shelves, { ...room, cluster, t }).box, grow: 1 };
 }
@@ -260,22 +255,30 @@ function cacheBox(read: ReadRequest, sketch: Sketch, width: number, records: Box
 
 /** It opens if it answers. Otherwise it has the originals of the cache's copies. */
 function etcdBox(read: ReadRequest, sketch: Sketch, width: number, height: number): Box {
-  const [{ sources, origin, t }, { scale, isNarrow }] = [read, sketch];
+  const [{ sources, origin, t }, { scale }] = [read, sketch];
   const { direct, cached } = splitOf(read);
   const resource = sources.length > 1 ? t('replay.read.stored') : pluralOf(sources[0]);
-  const name = clipped(resource, scale.label, width - scale.subject * (isNarrow ? 9 : 21), 'var(--t2)');
+  const name = clipped(resource, scale.label, width - scale.subject * 5, 'var(--t2)');
+  const sheets = sheetsBox(sheetsOf(read), scale.subject * 1.3);
   if (cached.length === 0)
     return etcdPanel(
       scale,
       { note: name, grow: 2 },
       recordsBox(read, direct, { scale, width, height, isCopy: false }),
     );
-  const room = { scale, width: width - scale.subject * 4.5, height: Math.min(height, 70), isCopy: false };
+  const room = {
+    scale,
+    width: width - scale.subject * 4.5,
+    height: Math.min(height, direct.length * 40),
+    isCopy: false,
+  };
   if (direct.length > 0) return etcdPanel(scale, { note: { ...recordsBox(read, direct, room), grow: 99 } });
   const note = row(
     { grow: 9, gap: 8 },
-    !isNarrow && sheetsBox(sheetsOf(read), scale.subject * 1.3),
-    sheetsOf(read).length > 0 && name.width > 40 && name,
+    sheets,
+    sheets.width > 0 &&
+      sheets.width + name.width <= width - scale.subject * (origin === 'watched' ? 6 : 13) &&
+      name,
     SPACER,
     origin !== 'watched' && revisionBox('revision:etcd', read, sketch),
     row({ width: scale.padding - 8 }),
@@ -316,7 +319,7 @@ function requestDrawing(read: ReadRequest): Drawing {
         cached.length > 0 && cacheBox(read, sketch, inner, records),
       );
     const free = area.height - rise - serverOf(row({})).height - (isNarrow ? client.height + inlet + 12 : 52);
-    const etcd = etcdBox(read, sketch, width, cached.length > 0 ? free / 3 : free - scale.subject * 2.6);
+    const etcd = etcdBox(read, sketch, width, cached.length > 0 ? free / 2.5 : free - scale.subject * 2.6);
     drawPlaces(sketch, {
       cluster,
       t,
@@ -343,11 +346,12 @@ export function requestShot(read: ReadRequest, isRelated = false): Shot {
   const [first, second] = sources;
   const names = namesOf(first);
   const { direct, cached } = splitOf(read);
+  const related = names.length === 1 ? 'read.askOneRelated' : 'read.askRelated';
   const isWatch = origin === 'watched';
   const what = firstOf<Named<'what'>>(
     [
       [isWatch, names.length === 1 ? 'watch.askOne' : 'watch.ask'],
-      [second !== undefined, isRelated ? 'read.askRelated' : 'read.askKinds'],
+      [second !== undefined, isRelated ? related : 'read.askKinds'],
       [names.length > 0, names.length === 1 ? 'read.askOne' : 'read.askNames'],
       [first.selector !== '' || first.calls[0].query.has('fieldSelector'), 'read.askSelected'],
       [first.namespace !== '', 'read.askNamespace'],

@@ -2,7 +2,7 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { type Box, type Child, column, countBoxes, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import {
@@ -25,10 +25,11 @@ import { sheetsBox } from '../parts/places.ts';
 import { absentRecord, FILTERED, lettersIn, MISSING, shapeOf, SIZE_MIN } from './records.ts';
 import { nameIn, type Source } from './sources.ts';
 
-const GAP = 4;
+const [GAP, CARD_GAP] = [4, 6];
 const PADDING = [4, 8] as const;
 const CARDS_MAX = 12;
-const [ASKED_MAX, UNASKED_MAX] = [6, 2];
+/** Of more than a few shelves, the empty ones are only counted. */
+const [FEW, SHELVES_MAX] = [3, 6];
 
 export interface Shelf {
   readonly id: string;
@@ -96,58 +97,66 @@ export function namespaceShelves(source: Source, cluster: Snapshot, t: Translate
   });
 }
 
+/** How the cards of a shelf are drawn. Without `lines` of their own, they stand beside its title. */
+interface Form {
+  readonly size: number;
+  readonly lines: number;
+  /** They have their kind above their name. */
+  readonly isLarge?: boolean;
+}
+
 /** An Event goes by its reason. */
-function cardBox(one: KeyedObject, look: RecordLook, size: number, width: number): Box {
+function cardBox(one: KeyedObject, look: RecordLook, { size, isLarge }: Form, width: number): Box {
   const name = one.object.kind === 'Event' ? String(one.object['reason']) : nameIn(one);
   const mark = look.state === 'missing' && icon('bad', size, TONES.bad);
-  const room = width - 20 - (mark ? size + GAP : 0);
+  const room = width - 24 - (mark ? size + GAP : 0);
   const font =
     [size, Math.min(size, 16)].find((own) => name.length <= lettersIn(room, own)) ?? Math.min(size, SIZE_MIN);
+  const title = recordName({ name: elide(name, lettersIn(room, font)), colour: look.colour }, font);
   return row(
-    { ...shapeOf(one, look), gap: GAP, padding: [size / 8, 6] },
+    { ...shapeOf(one, look), gap: GAP, padding: isLarge ? [4, 8] : [size / 8, 6] },
     mark,
-    recordName({ name: elide(name, lettersIn(room, font)), colour: look.colour }, font),
-    row({ width: 3 }),
+    column({}, isLarge && clipped(one.object.kind, SIZE_MIN, room, 'var(--t2)'), title),
+    row({ width: isLarge ? 4 : 1 }),
   );
 }
 
-/** As many cards as fit on these lines, and a count of the others. */
-export function cardsBox(shelf: Shelf, room: ShelfRoom, size: number, linesMax: number): Box {
-  const { cluster, t, width, isCopy, scale } = room;
+/** As many cards as fit on their lines, and a count of the others. */
+export function cardsBox(shelf: Shelf, room: ShelfRoom, form: Form): Box {
+  const { cluster, width, isCopy, scale } = room;
   const all = [
     ...shelf.missing.map((one) => [one, MISSING] as const),
     ...shelf.chosen.map((one) => [one, { colour: cluster.colourOf(one.object), isCopy }] as const),
     ...shelf.others.map((one) => [one, { ...FILTERED, isCopy }] as const),
   ];
-  if (all.length === 0)
-    return word(
-      t(shelf.state === 'absent' ? 'replay.read.noSuchNamespace' : 'replay.read.none'),
-      size,
-      'var(--t2)',
-    );
-  const isOpen = linesMax > 1 || width > 260;
+  const small = { ...form, size: Math.min(form.size, scale.label) };
+  // Beside a title, a name is either whole or left out.
+  const widthMax = form.lines > 0 ? width - (all.length > 1 ? 34 : 0) : Number.MAX_SAFE_INTEGER;
   const cards = all
     .slice(0, CARDS_MAX)
-    .map(([one, look]) =>
-      cardBox(
-        one,
-        look,
-        look.colour === QUIET ? Math.min(size, scale.label) : size,
-        isOpen ? width - 34 : 999,
-      ),
-    );
+    .map(([one, look]) => cardBox(one, look, look.colour === QUIET ? small : form, widthMax));
   for (let count = cards.length; count > 0; count -= 1) {
     const rest =
       all.length > count ? [row({}, word(`+${all.length - count}`, scale.label, 'var(--t2)'))] : [];
-    const box = wrapped(width, GAP, [...cards.slice(0, count), ...rest]);
-    if (box.children.length <= linesMax && box.width <= width) return box;
+    const box = wrapped(width, CARD_GAP, [...cards.slice(0, count), ...rest]);
+    if (box.children.length <= Math.max(1, form.lines) && box.width <= width) return box;
   }
   const colours = all.slice(0, 3).map(([, { colour }]) => colour);
   return row(
     { gap: GAP },
-    sheetsBox(colours, size * 1.2, isCopy),
+    sheetsBox(colours, form.size * 1.2, isCopy),
     word(`×${all.length}`, scale.label, 'var(--t2)'),
   );
+}
+
+function emptyBox({ state }: Shelf, { t }: ShelfRoom, { size, lines }: Form): Box {
+  const text = word(
+    t(state === 'absent' ? 'replay.read.noSuchNamespace' : 'replay.read.noRecords'),
+    size,
+    'var(--t2)',
+  );
+  const paint = surface('none', { stroke: QUIET, strokeWidth: 1.4, isDashed: true });
+  return row({ padding: [size / 8, 8], justify: 'centre', paint, grow: Math.sign(lines) }, text);
 }
 
 function titleBox(
@@ -158,33 +167,41 @@ function titleBox(
 ): Box {
   const colour = { asked: INK, absent: inkOf(TONES.bad), skipped: 'var(--t2)' }[state];
   const own = kind !== undefined && clipped(kind, size, width, INK, true);
-  const room = width - (own ? own.width + 8 : 0);
-  const parts = (font: number, hasLabel: boolean): readonly Child[] => [
-    scope && hasLabel && word(scope.label, font, 'var(--t2)'),
-    scope && scope.name !== '' && code(elide(scope.name, 24), font, colour),
-  ];
-  const place = [
-    parts(label, true),
-    parts(Math.min(label, SIZE_MIN), true),
-    parts(Math.min(label, SIZE_MIN), false),
-  ]
-    .map((one) => row({ gap: 5 }, ...one))
-    .find((one) => one.width <= room);
-  return row({ gap: 8 }, own, place);
+  const placeOf = (font: number, hasLabel: boolean) =>
+    row(
+      { gap: 5 },
+      scope && hasLabel && word(scope.label, font, 'var(--t2)'),
+      scope && scope.name !== '' && code(elide(scope.name, 24), font, colour),
+    );
+  const small = Math.min(label, SIZE_MIN);
+  const forms = [placeOf(label, true), placeOf(small, true), placeOf(small, false)];
+  return row({ gap: 8 }, own, scope && forms.find((one) => one.width <= width - (own ? own.width + 8 : 0)));
 }
 
-/** With no `lines` of their own, the cards stand beside the title. */
-function shelfBox(shelf: Shelf, room: ShelfRoom, size: number, lines: number): Box {
+/** Whether a namespace is read. Its words get only the room that is left. */
+function markBox({ state, kind }: Shelf, { scale, t }: ShelfRoom, width: number): Child {
+  if (kind !== undefined || state === 'absent') return false;
+  const [symbol, colour] =
+    state === 'skipped' ? (['barrier', 'var(--t2)'] as const) : (['good', TONES.good] as const);
+  const text = bold(t(`replay.read.${state}`), SIZE_MIN, inkOf(colour));
+  return row(
+    { gap: GAP },
+    icon(symbol, scale.label, colour),
+    text.width + scale.label + GAP <= width && text,
+  );
+}
+
+function shelfBox(shelf: Shelf, room: ShelfRoom, form: Form): Box {
   const { id, state, chosen, others, missing } = shelf;
-  const { scale, t } = room;
-  const isSkipped = state === 'skipped';
-  const inner = room.width - 2 * PADDING[1];
-  const isBeside = lines === 0 || chosen.length + others.length + missing.length === 0;
-  const remark = isSkipped && !isBeside && bold(t('replay.read.unsearched'), 14, 'var(--t2)');
-  const mark = row({ gap: GAP }, isSkipped && icon('barrier', scale.label, QUIET), remark);
-  const title = titleBox(shelf, room, size, inner - mark.width - (isBeside ? size * 5.5 : 8));
-  const width = isBeside ? inner - title.width - mark.width - 24 : inner;
-  const cards = cardsBox(shelf, { ...room, width }, size, Math.max(1, lines));
+  const [isSkipped, isBeside] = [state === 'skipped', form.lines === 0];
+  const inner = room.width - 2 * PADDING[1] - (shelf.kind === undefined ? room.scale.label + 16 : 0);
+  const title = titleBox(shelf, room, form.size, inner - (isBeside ? form.size * 6.5 : 0));
+  const width = isBeside ? inner - title.width - 16 : room.width - 2 * PADDING[1];
+  const cards =
+    chosen.length + others.length + missing.length > 0
+      ? cardsBox(shelf, { ...room, width }, form)
+      : emptyBox(shelf, room, form);
+  const mark = markBox(shelf, room, inner - title.width - (isBeside ? cards.width : 0));
   const stroke = { asked: 'var(--t2)', absent: TONES.bad, skipped: LINE }[state];
   const paint = surface(isSkipped ? 'none' : GROUND, {
     stroke,
@@ -195,7 +212,7 @@ function shelfBox(shelf: Shelf, room: ShelfRoom, size: number, lines: number): B
   const options = { id, gap: GAP, padding: PADDING, paint, grow: isSkipped ? 0 : 1 };
   return isBeside
     ? row({ ...options, gap: 8 }, title, cards, SPACER, mark)
-    : column({ ...options, justify: 'centre' }, row({}, title, SPACER, mark), cards);
+    : column(options, row({}, title, SPACER, mark), column({ grow: 1, justify: 'centre' }, cards), row({}));
 }
 
 export interface Shelves {
@@ -211,39 +228,37 @@ function restOf(left: readonly Shelf[], t: Translate): string {
   return t(left.some(isFilled) ? 'replay.read.otherKinds' : 'replay.read.emptyKinds', { n });
 }
 
-/** The fullest form that fits. Skipped shelves give up their room first, and then empty ones. */
+/** The largest form that has every chosen record, or else the fullest. Skipped shelves give up their room first, and then empty ones. */
 export function shelvesOf(shelves: readonly Shelf[], room: ShelfRoom): Shelves {
   const { subject, label } = room.scale;
   const rankOf = (shelf: Shelf) => (shelf.state === 'skipped' ? 2 : 0) + (isFilled(shelf) ? 0 : 1);
   const ranked = shelves.toSorted((a, b) => rankOf(a) - rankOf(b));
   const asked = shelves.filter(({ state }) => state !== 'skipped');
-  const most = Math.min(shelves.length, ASKED_MAX, asked.length + UNASKED_MAX);
-  const needed = Math.max(
-    1,
-    Math.min(most, asked.length > 3 ? asked.filter(isFilled).length : asked.length + 1),
-  );
-  const build = (size: number, lines: number, count: number): Shelves => {
+  const wanted = asked.length > FEW ? asked.filter(isFilled).length || FEW : Math.max(2, asked.length + 1);
+  const most = Math.min(shelves.length, SHELVES_MAX, wanted);
+  const build = (form: Form, count: number): Shelves => {
     const shown = shelves.filter((shelf) => ranked.indexOf(shelf) < count);
     const boxOf = (shelf: Shelf) =>
-      shelf.state === 'skipped'
-        ? shelfBox(shelf, room, label, asked.length > 0 ? 0 : lines)
-        : shelfBox(shelf, room, size, lines);
+      shelfBox(shelf, room, shelf.state === 'skipped' && asked.length > 0 ? { size: label, lines: 0 } : form);
     const rest =
-      count < shelves.length && clipped(restOf(ranked.slice(count), room.t), 14, room.width, 'var(--t2)');
+      count < shelves.length &&
+      clipped(restOf(ranked.slice(count), room.t), SIZE_MIN, room.width, 'var(--t2)');
     return { shown, box: column({ gap: GAP }, ...shown.map(boxOf), rest) };
   };
-  const isFew = asked.every(({ chosen }) => chosen.length <= 2);
-  const counts = Array.from({ length: most }, (_, i) => most - i);
-  const forms = [
-    ...(isFew ? [2, 1].map((lines) => [subject, lines, most] as const) : []),
-    ...[4, 3, 2, 1].flatMap((lines) =>
-      counts.filter((n) => n >= needed).map((n) => [label, lines, n] as const),
-    ),
-    ...counts.map((n) => [label, 0, n] as const),
-  ];
-  for (const form of forms) {
-    const built = build(...form);
-    if (built.box.height <= room.height) return built;
-  }
-  return build(label, 0, 1);
+  const keys = new Set(ranked.slice(0, most).flatMap(({ chosen }) => chosen.map(({ key }) => key)));
+  const fits = ({ box }: Shelves) => box.height <= room.height;
+  const countOf = ({ box }: Shelves) => countBoxes(box, ({ target }) => keys.has(target?.id ?? ''));
+  const hasKinds = shelves[0]?.kind !== undefined;
+  const large = [
+    ...(hasKinds || asked.length === 0 ? [] : [{ size: subject, lines: 2, isLarge: true }]),
+    ...(asked.length === 0 ? [] : [3, 0].map((lines) => ({ size: subject, lines }))),
+  ].map((form) => build(form, most));
+  const small = [4, 3, 2, 1, 0].map((lines) => build({ size: label, lines }, most)).filter(fits);
+  const fewer = Array.from({ length: most - 1 }, (_, i) => build({ size: label, lines: 0 }, most - 1 - i));
+  return (
+    large.find((one) => fits(one) && countOf(one) === keys.size) ??
+    small.toSorted((a, b) => countOf(b) - countOf(a))[0] ??
+    fewer.find(fits) ??
+    build({ size: label, lines: 0 }, 1)
+  );
 }

@@ -88,3 +88,7 @@ export const nameIn = ({ object }: KeyedObject): string => object.metadata.name 
 
 /** The resource as the request names it, such as `deployments`. */
 export const pluralOf = ({ calls: [{ attributes }] }: Source): string => attributes.resource ?? '';
+
+/** They differ in their namespace, or in having one. */
+export const hasScopes = (sources: readonly Source[]): boolean =>
+  new Set(sources.map(({ namespace, isNamespaced }) => isNamespaced && namespace)).size > 1;

@@ -172,10 +172,10 @@ function tokenReview({ call: { attributes }, lines, t }: Question): Review {
       step(
         t('replay.review.token'),
         minutes === undefined ? 'JWT' : t('replay.review.validFor', { n: minutes }),
-        { key: '' },
+        { key: lines.length > 0 ? 'token' : '' },
       ),
     ],
-    lines: lines.map((line) => ({ ...line, text: shortened(line.text) })),
+    lines: lines.map((line) => ({ ...line, text: shortened(line.text), key: 'token' })),
     response: t('replay.review.token'),
     ...caption('review.token', 'review.token', { name: attributes.name }),
   };
