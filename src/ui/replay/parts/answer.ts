@@ -212,15 +212,16 @@ function highlighted(lines: readonly OutputLine[], links: readonly Link[]): read
 /** The height at which the output runs level with what it comes from. */
 function levelOf(sketch: Sketch, output: Box, { links, rows }: Omit<Contents, 'box'>): number {
   const [first] = links;
-  const index = output.children.findIndex(({ id }) => id === lineId(first?.keys[0] ?? ''));
-  const above = output.children.slice(0, index).reduce((sum, box) => sum + box.height + (output.gap ?? 0), 0);
-  if (rows && first && index >= 0) return sketch.rectOf(first.from).y - above;
+  const ids = new Set(links.flatMap(({ keys }) => keys.map(lineId)));
+  const isLinked = ({ id = '' }: Box) => ids.has(id);
+  const [start, end] = [output.children.findIndex(isLinked), output.children.findLastIndex(isLinked)];
+  const heightOf = (count: number) =>
+    output.children.slice(0, count).reduce((sum, box) => sum + box.height + (output.gap ?? 0), 0);
   const source = first ? boundsOf(links.map(({ from }) => sketch.rectOf(from))) : sketch.rectOf('cache');
-  // A table's header is not part of its ribbon.
-  const header = links.length === 1 && index === 1 ? above : 0;
-  const middle = centreOf(source).y - (output.height + header) / 2;
+  if (start < 0) return centreOf(source).y - output.height / 2;
+  const top = rows ? source.y : centreOf(source).y - (heightOf(end + 1) - heightOf(start)) / 2;
   // The first ribbon begins below the trails' labels.
-  return index >= 0 ? Math.max(middle, laneOf(sketch) + 50 - above) : middle;
+  return (rows ? top : Math.max(top, laneOf(sketch) + 50)) - heightOf(start);
 }
 
 /** The panel fits its contents. One whose top would be near the request's lane reaches above it. */

@@ -279,6 +279,21 @@ function tiered(
   }));
 }
 
+/** The columns to leave out, each with the most tiers that are then acceptable. */
+function sacrificesOf(
+  { columns, rows }: Table,
+  depth: number,
+): readonly (readonly [readonly Column[], number])[] {
+  const routine = columns.filter(({ rank }) => rank < ORDINARY).toSorted((a, b) => a.rank - b.rank);
+  const unset = routine.filter(({ index }) =>
+    [...rows].every(([line, cells]) => isHeader(line) || /^(?:<\w+>)?$/.test(cells[index] ?? '')),
+  );
+  const growing = (all: readonly Column[], max: number) =>
+    Array.from({ length: all.length + 1 }, (_, n) => [all.slice(0, n), max] as const);
+  // Several rows are hard to read on more than two tiers, so their empty columns go first.
+  return [...(rows.size > 2 ? growing(unset.toReversed(), 2) : []), ...growing(routine, depth)];
+}
+
 /** A table that is too wide continues on further tiers. It loses columns only if `depth` is too small for that. */
 function fitTable(table: Table, lettersMax: number, depth: number): readonly OutputLine[] {
   const { columns, rows } = table;
@@ -287,21 +302,13 @@ function fitTable(table: Table, lettersMax: number, depth: number): readonly Out
   const isWhole =
     kept.length === columns.length &&
     kept.every((column) => column.width === columns[column.index]?.width || isProse(column));
-  const routine = columns.filter(({ rank }) => rank < ORDINARY).toSorted((a, b) => a.rank - b.rank);
-  const isUnset = ({ index }: Column) =>
-    [...rows].every(([line, cells]) => isHeader(line) || /^(?:<\w+>)?$/.test(cells[index] ?? ''));
-  // Several rows are hard to read on more than two tiers, so their empty columns go first.
-  const forms = [
-    ...(rows.size > 2 ? [[], routine.filter(isUnset)].map((left) => [left, 2] as const) : []),
-    ...Array.from({ length: routine.length + 1 }, (_, n) => [routine.slice(0, n), depth] as const),
-  ];
-  for (const [left, max] of isWhole || depth === 1 ? [] : forms) {
-    const letters = lettersMax - (left.length > 0 ? 3 : 0);
+  for (const [left, max] of isWhole || depth === 1 ? [] : sacrificesOf(table, depth)) {
+    const [mark, letters] = left.length > 0 ? ['…', lettersMax - 3] : ['', lettersMax];
     const tiers = tiersOf(
       columns.filter((column) => !left.includes(column)),
       letters,
     );
-    if (tiers.length <= max) return tiered(table, aligned(tiers, letters), depth, left.length > 0 ? '…' : '');
+    if (tiers.length <= max) return tiered(table, aligned(tiers, letters), depth, mark);
   }
   return printed(table, kept, depth, kept.length < columns.length ? '…' : '');
 }
@@ -333,9 +340,15 @@ export function blocksOf(lines: readonly OutputLine[]): readonly (readonly Outpu
 function squeezed(lines: readonly OutputLine[], lettersMax: number): readonly OutputLine[] {
   const isLoose = ({ text }: OutputLine) =>
     /\S {24}/.test(text) || (text.length > lettersMax - 2 && /\S {3}/.test(text));
-  return lines.some(isLoose)
-    ? lines.map((line) => ({ ...line, text: line.text.replaceAll(/(?<=\S) {3,}/g, '  ') }))
-    : lines;
+  if (!lines.some(isLoose)) return lines;
+  const label = /^[^:]{1,20}: {2}(?=\S)/;
+  const tight = lines.map((line) => ({ ...line, text: line.text.replaceAll(/(?<=\S) {3,}/g, '  ') }));
+  const column = Math.max(0, ...tight.map(({ text }) => label.exec(text)?.[0].length ?? 0));
+  // The values stay aligned, except one that would then no longer fit.
+  return tight.map((line) => {
+    const text = line.text.replace(label, (start) => start.padEnd(column));
+    return text.length <= lettersMax || line.text.length > lettersMax ? { ...line, text } : line;
+  });
 }
 
 /** Fits the `shown` lines into a width. With a `depth` above 1, there is room for a table's rows to wrap. */
@@ -346,13 +359,15 @@ export function fitColumns(
   depth = 1,
 ): readonly OutputLine[] {
   const isShown = new Set(shown);
-  const cut = new Set(lines.filter((line, i) => !isShown.has(lines[i + 1] ?? line)));
+  // Among highlighted sections, a mark would look like the end of a clipped line.
+  const isMarked = lines.every(({ isFaint }) => !isFaint);
+  const cut = new Set(lines.filter((line, i) => isMarked && !isShown.has(lines[i + 1] ?? line)));
   return blocksOf(lines).flatMap((block) => {
     const own = block.filter((line) => isShown.has(line));
     const table = tableOf(block, own);
     if (table) return fitTable(table, lettersMax, depth);
     return squeezed(
-      own.map((line) => ({ ...line, isCut: cut.has(line) && line.key === undefined })),
+      own.map((line) => ({ ...line, isCut: cut.has(line) })),
       lettersMax,
     );
   });

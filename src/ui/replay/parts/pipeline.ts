@@ -10,7 +10,7 @@ import { INSET, sheetsBox } from './places.ts';
 import { lineId, OUTPUT_ID } from './terminal.ts';
 
 const ARROW = 28;
-const [SHEETS_MAX, LINES_MAX] = [4, 4];
+const [SHEETS_MAX, LINES_MAX] = [3, 4];
 
 /** The key of the box where the response arrives. */
 export const INPUT = 'pipeline:input';
@@ -33,9 +33,14 @@ export function pipelineBox(
 ): Box | undefined {
   if (pipeline === undefined) return undefined;
   const { sheets, input, commands } = pipeline;
+  const more = sheets.length - SHEETS_MAX;
   const entry = centred(
     { id: lineId(INPUT), gap: 3, padding: [scale.gap, 8], paint: INSET },
-    sheetsBox(sheets.slice(0, SHEETS_MAX), scale.subject * 1.3, true),
+    row(
+      { gap: 4 },
+      sheetsBox(sheets.slice(0, SHEETS_MAX), scale.subject * 1.3, true),
+      more > 0 && word(`+${more}`, scale.label, 'var(--t2)'),
+    ),
     word(input, scale.label, 'var(--t2)'),
   );
   const room = width - entry.width - ARROW - 18;

@@ -126,7 +126,8 @@ export function reportContents(read: Reading, room: Room): Contents {
     return {
       box: column(
         { gap: GAP, justify: 'centre' },
-        ...own,
+        // Long reports have most of their lines from the record itself.
+        ...own.map((box) => ({ ...box, grow: Number(!second && related.length > 0) })),
         n > 0 && word(read.t('replay.read.more', { n }), room.scale.label, 'var(--t2)'),
         related.length > 0 && { ...groups.box, grow: 0 },
       ),

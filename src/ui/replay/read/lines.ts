@@ -124,7 +124,9 @@ export function keyedDocument(lines: readonly OutputLine[], sources: Sources): r
   const keyed = new Map(eventLinesOf(lines));
   const claim = (key: string, test: (line: OutputLine) => boolean) => {
     const line = lines.find((one) => !keyed.has(one) && test(one));
-    if (line) keyed.set(line, { ...line, key, isWrapped: true });
+    // A row of an indented table has no header here, so only its namespace and name are of use.
+    const text = line?.text.replace(/^( +[\w-]+ {2,}[\w.-]+) {2,}\S.* {2}.*/, '$1') ?? '';
+    if (line) keyed.set(line, { ...line, text, key, isWrapped: true });
   };
   const [{ returned }, ...related] = sources;
   const isName = (name: string) => (line: OutputLine) =>
@@ -138,7 +140,7 @@ export function keyedDocument(lines: readonly OutputLine[], sources: Sources): r
       .map(nameIn)
       .filter((one) => !own.has(one))
       .slice(0, RELATED_LINES_MAX))
-      claim(resource, (line) => !/^name:/i.test(line.text) && wordsOf(line).includes(name));
+      claim(resource, (line) => !/^name(?:space)?:/i.test(line.text) && wordsOf(line).includes(name));
   }
   // What comes before them is from the only record.
   const key = returned.length === 1 ? returned[0]?.key : undefined;
@@ -155,15 +157,15 @@ export function keyedDocument(lines: readonly OutputLine[], sources: Sources): r
 
 /** The lines of one record in YAML or JSON get the key of their top-level field, if that has fields of its own. */
 export function keyedSections(lines: readonly OutputLine[], object: KubeObject): readonly OutputLine[] {
+  const isJson = lines.some(({ text }) => text === '{');
   let name = '';
   return lines.map((line) => {
-    name =
-      /^(?: {4}")?(\w+)"?:/.exec(lines[0]?.text === '{' || /^\w/.test(line.text) ? line.text : '')?.[1] ??
-      name;
+    const heading = (isJson ? /^ {4}"(\w+)":/ : /^(\w+):/).exec(line.text)?.[1];
+    name = heading ?? name;
     return {
       ...line,
       isWrapped: line.text.length < WRAPPED_LETTERS_MAX,
-      ...(typeof object[name] === 'object' && { key: SECTION + name, isFaint: true }),
+      ...(typeof object[name] === 'object' && { key: SECTION + name, isFaint: heading === undefined }),
     };
   });
 }

@@ -233,10 +233,11 @@ function rowsOf(read: Reading, room: RowRoom, count: number, height: number): Co
   const others = isHistory(terminal.lines) ? [] : focus.others;
   // The only record opens, and its fields take the place of further rows.
   const isOpen = returned.length === 1 && missing.length === 0 && count > 2;
-  const spare = Math.max(
-    isOpen ? 0 : count - returned.length,
-    Math.min(UNMATCHED_MAX, Math.floor(count / 3)),
-  );
+  // Records that are filtered out displace none of a list that fits.
+  const spare =
+    !isOpen && returned.length <= count
+      ? count - returned.length
+      : Math.min(UNMATCHED_MAX, Math.floor(count / 3));
   const absent = missing.slice(0, UNMATCHED_MAX).map((name) => absentRecord(resource, kind, name));
   const unmatched = others.slice(0, Math.max(0, spare - absent.length - Number(returned.length === 0)));
   const shown = shownOf(read, Math.max(1, count - unmatched.length - absent.length));
@@ -294,7 +295,7 @@ export function elsewhereBox({ focus, cluster, t }: Reading, room: Room): Child 
   const shelves = namespaceShelves(focus, cluster, t)
     .slice(1)
     .flatMap((shelf) => (!isByName ? shelf : shelf.chosen.length > 0 ? { ...shelf, others: [] } : []));
-  const height = room.height * (focus.others.length > 0 ? 0.3 : 0.55);
+  const height = room.height * (focus.others.length > 0 && !isByName ? 0.3 : 0.5);
   if (shelves.length > 0) return shelvesOf(shelves, { ...room, cluster, t, height, isCopy: true }).box;
   return clipped(
     t(`replay.read.${isByName ? 'noNamesake' : 'nowhereElse'}`),

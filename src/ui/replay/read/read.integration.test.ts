@@ -42,32 +42,74 @@ interface Case {
   readonly what: string;
   /** In the last step's frame. */
   readonly shows: RegExp;
+  /** In the first step's frame. */
+  readonly asks?: RegExp;
   readonly before?: string;
   readonly seconds?: number;
 }
 
 const CASES: readonly Case[] = [
-  { line: 'kubectl get pods', what: 'read.rows', shows: /^node-\d\nweb$[^]*1\/1 +Running[^]*records ×4/m },
+  {
+    line: 'kubectl get pods',
+    what: 'read.rows',
+    asks: /default\nsearched\n[^]*db\n[^]*not searched/,
+    shows: /no write[^]*1\/1 +Running[^]*no request[^]*rows ×4/,
+  },
+  {
+    line: 'kubectl get pvc,pv',
+    what: 'read.noKinds',
+    asks: /PersistentVolume\nno namespace/,
+    shows: /PersistentVolumeClaim\n(?:namespace\n)?default/,
+  },
+  {
+    line: 'kubectl get pod db -n kube-public',
+    what: 'read.missing',
+    shows: /not found[^]*default\nnot searched\nPod\ndb/,
+  },
+  {
+    line: 'kubectl get pods -n kube-node-lease',
+    what: 'read.none',
+    shows: /no pods\nnamespace\ndefault\nnot searched\ndb/,
+  },
+  {
+    line: 'kubectl get nodes -o custom-columns=NAME:metadata.name,CPU:status.capacity.cpu',
+    what: 'read.rows',
+    shows: /\.status\.capacity\.cpu\n4[^]*on your computer[^]*3 whole records/,
+  },
+  {
+    line: 'kubectl get nodes -o jsonpath={..allocatable.cpu}',
+    what: 'read.fields',
+    shows: /\.\.allocatable\.cpu\n4/,
+  },
   { line: 'kubectl get pods -l app=web', what: 'read.rows', shows: /app=web[^]*db[^]*no app/ },
-  { line: 'kubectl get pods -A -o wide', what: 'read.rows', shows: /NAMESPACE.*IP +NODE/ },
+  { line: 'kubectl get pods -A -o wide', what: 'read.rows', shows: /NAMESPACE[^]*IP +NODE/ },
   {
     line: 'kubectl get pods | grep ^db',
     what: 'read.someRows',
-    shows: /full output\ngrep \^db\nprinted[^]*records ×4/,
+    shows: /on your computer\n\| grep \^db\n[^]*full output[^]*records ×4/,
   },
   { line: 'kubectl get all', what: 'read.kinds', shows: /not requested[^]*PORT\(S\)[^]*service\/kubernetes/ },
-  { line: 'kubectl describe svc web', what: 'read.combined', shows: /EndpointSlice[^]*Endpoints: +10\./ },
+  {
+    line: 'kubectl describe svc web',
+    what: 'read.combined',
+    asks: /etcd\nService\nweb[^]*EndpointSlice\nweb-/,
+    shows: /EndpointSlice[^]*Endpoints: +10\./,
+  },
   { line: 'kubectl get secret login -o yaml', what: 'read.document', shows: /password: •••••/ },
   { line: 'kubectl rollout history deploy/web', what: 'read.history', shows: /rev 1/ },
-  { line: 'kubectl describe pod nope', what: 'read.missing', shows: /not found\nNot read[^]*404/ },
+  { line: 'kubectl describe pod nope', what: 'read.missing', shows: /not found\nThese exist:\ndb[^]*404/ },
   { line: 'kubectl exec nope -- ls', what: 'read.missing', shows: /exec: not sent/ },
-  { line: 'kubectl get svc web', what: 'read.rows', shows: /port\(s\)\n80\/TCP[^]*NAME +TYPE.*AGE\n/ },
+  {
+    line: 'kubectl get svc web',
+    what: 'read.rows',
+    shows: /port\(s\)\n80\/TCP[^]*NAME +TYPE[^…]*EXTERNAL-IP[^…]*AGE\n/,
+  },
   {
     line: 'kubectl get pod db -o jsonpath={.metadata.uid}',
     what: 'read.fields',
     shows: /uid\n[\da-f-]{36}\n/,
   },
-  { line: 'kubectl get pods -n kube-system', what: 'read.rows', shows: /^node-\d\ncoredns$/m },
+  { line: 'kubectl get pods -n kube-system', what: 'read.rows', shows: /^node-\d\ncoredns\n(?:web|db)/m },
   {
     line: 'kubectl describe node node-1 | grep os=',
     what: 'read.combined',
@@ -76,18 +118,18 @@ const CASES: readonly Case[] = [
   { line: 'kubectl get pod db -v6', what: 'read.rows', shows: /1\/1 +Running/ },
   { line: 'kubectl get apiservices', what: 'read.rows', shows: /^v1.apiextensions.k8s.io$[^]*^NAME/m },
   { line: 'kubectl auth whoami', what: 'review.identity', shows: /client certificate[^]*system:masters/ },
-  { line: 'kubectl get jobs', what: 'read.none', shows: /no jobs[^]*empty list/ },
-  { line: 'kubectl get pods -o wide -L colour', what: 'read.rows', shows: /NAME .*IP +NODE +COLOUR/ },
+  { line: 'kubectl get jobs', what: 'read.none', shows: /no jobs\nnone in any other[^]*200, empty/ },
+  { line: 'kubectl get pods -o wide -L colour', what: 'read.rows', shows: /NAME[^]*IP +NODE[^]*COLOUR/ },
   { line: 'kubectl get pods --show-labels', what: 'read.rows', shows: /pod-template-hash=\s*\w+$/m },
   {
     line: 'kubectl get storageclass',
     what: 'read.rows',
-    shows: /reclaimPolicy[^]*WaitForFirstConsumer[^]*NAME +PROVISIONER.*…\n/,
+    shows: /reclaimPolicy[^]*WaitForFirstConsumer[^]*NAME +PROVISIONER[^…]*ALLOWVOLUMEEXPANSION/,
   },
   {
     line: 'kubectl get deploy web -o yaml',
     what: 'read.document',
-    shows: /containers:\n +- image: nginx:1.27\n…/,
+    shows: /spec\ndesired state[^]*containers:\n +- image: nginx:1.27\n/,
   },
   { line: 'kubectl get pods -n nowhere', what: 'read.noNamespace', shows: /nowhere\ndoes not exist/ },
   { line: 'kubectl describe secret login', what: 'read.fields', shows: /^get$/m },
@@ -137,11 +179,12 @@ const CASES: readonly Case[] = [
     line: 'kubectl get pods -w',
     seconds: 3,
     what: 'watch.streamed',
-    shows: /late[^]*Running[^]*watch: open/,
+    asks: /every change/,
+    shows: /late[^]*Running[^]*next change appears here[^]*watch: open/,
   },
 ];
 
-test.each(CASES)('$line is drawn as $what', ({ line, what, shows, before, seconds = 0.2 }) => {
+test.each(CASES)('$line is drawn as $what', ({ line, what, shows, asks = /./, before, seconds = 0.2 }) => {
   if (before !== undefined) run(before, 0.1);
   const action = run(line, seconds);
   const steps = actionStory(trace, action, english);
@@ -149,12 +192,17 @@ test.each(CASES)('$line is drawn as $what', ({ line, what, shows, before, second
     ...storyProblems(trace, steps, english),
     ...storyProblems(trace, actionStory(trace, action, chinese), chinese),
   ]).toEqual([]);
-  const last = steps.filter(isDrawnStep).at(-1);
-  expect(last?.what.code).toBe(`replay.${what}.what`);
-  const frame = drawingFrameOf(last?.draw ?? (() => {}), AREAS.wide, true);
-  expect(textsOf(frame).join('\n').replaceAll('\u00a0', ' ')).toMatch(shows);
-  // The drawing fits at the largest scale.
-  expect(frame.items.find(({ id }) => id === 'apiserver "kube-apiserver"')?.paint).toMatchObject({
-    size: 20,
-  });
+  const drawn = steps.filter(isDrawnStep);
+  expect(drawn.at(-1)?.what.code).toBe(`replay.${what}.what`);
+  for (const [step, pattern] of [
+    [drawn[0], asks],
+    [drawn.at(-1), shows],
+  ] as const) {
+    const frame = drawingFrameOf(step?.draw ?? (() => {}), AREAS.wide, true);
+    expect(textsOf(frame).join('\n').replaceAll('\u00a0', ' ')).toMatch(pattern);
+    // The drawing fits at the largest scale.
+    expect(frame.items.find(({ id }) => id === 'apiserver "kube-apiserver"')?.paint).toMatchObject({
+      size: 20,
+    });
+  }
 });

@@ -106,7 +106,13 @@ interface Form {
 }
 
 /** An Event goes by its reason. */
-function cardBox(one: KeyedObject, look: RecordLook, { size, isLarge }: Form, width: number): Box {
+function cardBox(
+  one: KeyedObject,
+  look: RecordLook,
+  { size, isLarge }: Form,
+  width: number,
+  t: Translate,
+): Box {
   const name = one.object.kind === 'Event' ? String(one.object['reason']) : nameIn(one);
   const mark = look.state === 'missing' && icon('bad', size, TONES.bad);
   const room = width - 24 - (mark ? size + GAP : 0);
@@ -114,9 +120,18 @@ function cardBox(one: KeyedObject, look: RecordLook, { size, isLarge }: Form, wi
     [size, Math.min(size, 16)].find((own) => name.length <= lettersIn(room, own)) ?? Math.min(size, SIZE_MIN);
   const title = recordName({ name: elide(name, lettersIn(room, font)), colour: look.colour }, font);
   return row(
-    { ...shapeOf(one, look), gap: GAP, padding: isLarge ? [4, 8] : [size / 8, 6] },
+    {
+      ...shapeOf(one, look),
+      gap: GAP,
+      padding: isLarge ? [4, 8] : [size / 8, 6],
+      grow: Number(isLarge === true),
+    },
     mark,
-    column({}, isLarge && clipped(one.object.kind, SIZE_MIN, room, 'var(--t2)'), title),
+    column(
+      {},
+      isLarge && clipped(mark ? t('replay.read.missing') : one.object.kind, SIZE_MIN, room, 'var(--t2)'),
+      title,
+    ),
     row({ width: isLarge ? 4 : 1 }),
   );
 }
@@ -134,7 +149,7 @@ export function cardsBox(shelf: Shelf, room: ShelfRoom, form: Form): Box {
   const widthMax = form.lines > 0 ? width - (all.length > 1 ? 34 : 0) : Number.MAX_SAFE_INTEGER;
   const cards = all
     .slice(0, CARDS_MAX)
-    .map(([one, look]) => cardBox(one, look, look.colour === QUIET ? small : form, widthMax));
+    .map(([one, look]) => cardBox(one, look, look.colour === QUIET ? small : form, widthMax, room.t));
   for (let count = cards.length; count > 0; count -= 1) {
     const rest =
       all.length > count ? [row({}, word(`+${all.length - count}`, scale.label, 'var(--t2)'))] : [];
@@ -212,7 +227,7 @@ function shelfBox(shelf: Shelf, room: ShelfRoom, form: Form): Box {
   const options = { id, gap: GAP, padding: PADDING, paint, grow: isSkipped ? 0 : 1 };
   return isBeside
     ? row({ ...options, gap: 8 }, title, cards, SPACER, mark)
-    : column(options, row({}, title, SPACER, mark), column({ grow: 1, justify: 'centre' }, cards), row({}));
+    : column(options, row({}, title, SPACER, mark), column({ grow: 1, justify: 'centre' }, cards));
 }
 
 export interface Shelves {
@@ -250,7 +265,7 @@ export function shelvesOf(shelves: readonly Shelf[], room: ShelfRoom): Shelves {
   const countOf = ({ box }: Shelves) => countBoxes(box, ({ target }) => keys.has(target?.id ?? ''));
   const hasKinds = shelves[0]?.kind !== undefined;
   const large = [
-    ...(hasKinds || asked.length === 0 ? [] : [{ size: subject, lines: 2, isLarge: true }]),
+    ...(hasKinds || asked.length + keys.size === 0 ? [] : [{ size: subject, lines: 2, isLarge: true }]),
     ...(asked.length === 0 ? [] : [3, 0].map((lines) => ({ size: subject, lines }))),
   ].map((form) => build(form, most));
   const small = [4, 3, 2, 1, 0].map((lines) => build({ size: label, lines }, most)).filter(fits);
