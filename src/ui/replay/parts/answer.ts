@@ -53,6 +53,8 @@ const RETURN = spanOf(1, 2);
 const INSET_PADDING = 7;
 /** The control plane's padding, on both sides. */
 const FLOOR_PADDING = 12;
+/** Of the width that the client shares with kube-apiserver. */
+const PIPELINE_SHARE = 0.55;
 
 /** The room for the contents of kube-apiserver. */
 export interface Room {
@@ -271,13 +273,17 @@ function joinedOutput(
   return { output: column({}, pipeline, printed), links: links.map((link) => ({ ...link, keys: [INPUT] })) };
 }
 
+const pipelineWidthOf = ({ pipeline }: Answer, free: number): number =>
+  pipeline ? free * PIPELINE_SHARE : 0;
+
 export function drawAnswer(sketch: Sketch, answer: Answer): void {
   const { scale, area, isNarrow } = sketch;
   const { terminal, request, response, cluster, subjects = [] } = answer;
   const inlet = roomFor(sketch, request, response.verb) - (isNarrow ? 6 : 14);
   const nodeWidth = nodeWidthFor({ cluster, subjects });
   const free = area.width - FLOOR_PADDING - (isNarrow ? 0 : inlet + nodesWidthOf(answer, sketch, nodeWidth));
-  const { size, width, depth } = clientSizeOf(terminal.lines, sketch, free);
+  const { size, depth, ...own } = clientSizeOf(terminal.lines, sketch, free);
+  const width = Math.max(own.width, pipelineWidthOf(answer, free));
   const inner = width - 2 * scale.padding;
   const unsent =
     answer.unsent === undefined

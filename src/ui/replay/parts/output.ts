@@ -342,7 +342,12 @@ function squeezed(lines: readonly OutputLine[], lettersMax: number): readonly Ou
     /\S {24}/.test(text) || (text.length > lettersMax - 2 && /\S {3}/.test(text));
   if (!lines.some(isLoose)) return lines;
   const label = /^[^:]{1,20}: {2}(?=\S)/;
-  const tight = lines.map((line) => ({ ...line, text: line.text.replaceAll(/(?<=\S) {3,}/g, '  ') }));
+  // The rows of an indented table keep their columns, if they fit.
+  const tight = lines.map((line) =>
+    isLoose(line) || /: {2}/.test(line.text)
+      ? { ...line, text: line.text.replaceAll(/(?<=\S) {3,}/g, '  ') }
+      : line,
+  );
   const column = Math.max(0, ...tight.map(({ text }) => label.exec(text)?.[0].length ?? 0));
   // The values stay aligned, except one that would then no longer fit.
   return tight.map((line) => {

@@ -332,7 +332,7 @@ function placeClient(sketch: Sketch, { client, clientAt, apiserver }: Places): v
 
 /** Whatever has a `grow` shares the free room: the client, the control plane or the open nodes. */
 export function drawPlaces(sketch: Sketch, places: Places): void {
-  const { area, isNarrow } = sketch;
+  const { isNarrow } = sketch;
   const { client, inlet, outlet = isRoomy(sketch) ? 22 : 12, nodes: open = new Map<string, Box>() } = places;
   const [plane, nodes] = [planeBox(places, sketch), nodeBoxes(places, sketch)];
   const grow = Math.max(0, ...[...open.values()].map((box) => box.grow ?? 0));

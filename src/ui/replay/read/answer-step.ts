@@ -92,7 +92,7 @@ function responseOf({
   const isTable =
     client === 'kubectl' &&
     /^(?:wide)?$/.test(typed.format) &&
-    terminal.lines.some(({ text }) => /^NAME/.test(text));
+    terminal.lines.some(({ text }) => text.startsWith('NAME'));
   return { verb: t(isTable ? 'replay.read.rows' : 'replay.read.records', { n: records.length }), colour };
 }
 

@@ -20,6 +20,9 @@ const WRAPPED_LETTERS_MAX = 130;
 /** The lines of a report that come from another resource without naming its objects. */
 const SECTIONS: Readonly<Record<string, RegExp>> = {
   'endpointslices.discovery.k8s.io': /^Endpoints:/,
+  pods: /^Used By:/,
+  resourcequotas: /^(?:Resource Quotas|No resource quota)/,
+  limitranges: /^(?:Resource Limits|No LimitRange)/,
   'leases.coordination.k8s.io': /^ {2}RenewTime:/,
 };
 
@@ -145,14 +148,16 @@ export function keyedDocument(lines: readonly OutputLine[], sources: Sources): r
   // What comes before them is from the only record.
   const key = returned.length === 1 ? returned[0]?.key : undefined;
   const end = keyed.size > 0 ? lines.findIndex((line) => keyed.has(line)) : lines.length;
-  return lines.map(
-    (line, i) =>
-      keyed.get(line) ?? {
-        ...line,
-        isWrapped: line.text.length < WRAPPED_LETTERS_MAX,
-        ...(key && i < end && isAnswer(line) && { key, isFaint: true }),
-      },
-  );
+  let section: string | undefined;
+  return lines.flatMap((line, i) => {
+    // An indented line continues the related record above it.
+    section = keyed.get(line)?.key ?? (line.text.startsWith(' ') && related.length > 0 ? section : undefined);
+    const source = i < end && isAnswer(line) ? key : section;
+    // Events are shortened to two of their columns.
+    if (section === 'events' && /^ +(?:Type +Reason|-+ +-)/.test(line.text)) return [];
+    const look = source && { key: source, isFaint: true };
+    return keyed.get(line) ?? { ...line, isWrapped: line.text.length < WRAPPED_LETTERS_MAX, ...look };
+  });
 }
 
 /** The lines of one record in YAML or JSON get the key of their top-level field, if that has fields of its own. */

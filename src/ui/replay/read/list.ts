@@ -96,11 +96,13 @@ function printedFieldsOf(
     lines.some(({ text, isError }) => !isError && text.includes(value)),
   );
   const isPicked = pickedFields(one.object, typed.text).length > 0;
+  const reported = reportedFieldsOf(one, lines).filter(({ value }) =>
+    printed.every((field) => !value.includes(field.value)),
+  );
   const kept = typed.isPiped ? keptFieldsOf(one, lines) : [];
   return (
-    [cells, kept, ...(isPicked ? [] : [printed, reportedFieldsOf(one, lines)])].find(
-      ({ length }) => length > 0,
-    ) ?? usual.slice(0, isPicked ? 2 : 4)
+    [cells, kept, isPicked ? [] : [...printed, ...reported]].find(({ length }) => length > 0) ??
+    usual.slice(0, isPicked ? 2 : 4)
   );
 }
 

@@ -58,7 +58,7 @@ const CASES: readonly Case[] = [
   {
     line: 'kubectl get pvc,pv',
     what: 'read.noKinds',
-    asks: /PersistentVolume\nno namespace/,
+    asks: /PersistentVolume\ncluster-scoped/,
     shows: /PersistentVolumeClaim\n(?:namespace\n)?default/,
   },
   {
@@ -81,7 +81,12 @@ const CASES: readonly Case[] = [
     what: 'read.fields',
     shows: /\.\.allocatable\.cpu\n4/,
   },
-  { line: 'kubectl get pods -l app=web', what: 'read.rows', shows: /app=web[^]*db[^]*no app/ },
+  {
+    line: 'kubectl get pods -l app=web',
+    what: 'read.rows',
+    asks: /3 of 4 match/,
+    shows: /app=web[^]*db[^]*no app/,
+  },
   { line: 'kubectl get pods -A -o wide', what: 'read.rows', shows: /NAMESPACE[^]*IP +NODE/ },
   {
     line: 'kubectl get pods | grep ^db',

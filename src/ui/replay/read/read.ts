@@ -70,6 +70,10 @@ function whatOf(read: Reading): Named<'what'> {
       [lines.length === 0 && typed.file !== '', 'read.saved'],
       [lines.length === 0 && typed.isSubstituted, 'read.substituted'],
       [form === 'kinds', 'read.kinds'],
+      [
+        form === 'report' && read.sources.slice(1).every(({ returned }) => returned.length === 0),
+        'read.alone',
+      ],
       [form === 'report', client === 'helm' ? 'read.release' : 'read.combined'],
       [isHistory(lines) && rows > 0, 'read.history'],
       [client === 'helm', 'read.helm'],

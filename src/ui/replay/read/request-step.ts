@@ -1,7 +1,6 @@
 /** A read's first click: what is asked, the gates, and where kube-apiserver gets the answer. */
 import { spanOf } from '../../shapes/timing.ts';
 import { tubeWires } from '../../shapes/tube.ts';
-import { plain } from '../../story/poses/fields.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Point, rightOf } from '../../diagram/geometry.ts';
@@ -229,7 +228,7 @@ function recordsBox(read: ReadRequest, own: readonly Source[], room: Omit<ShelfR
   const { sources, cluster, t } = read;
   const shelves =
     sources.length > 1
-      ? own.map((one) => kindShelf(one, t, hasScopes(sources)))
+      ? own.map((one) => kindShelf(one, t, hasScopes(sources) && splitOf(read).direct.length === 0))
       : namespaceShelves(sources[0], cluster, t);
   return { ...shelvesOf(shelves, { ...room, cluster, t }).box, grow: 1 };
 }
@@ -275,7 +274,7 @@ function etcdBox(read: ReadRequest, sketch: Sketch, width: number, height: numbe
   if (direct.length > 0) return etcdPanel(scale, { note: { ...recordsBox(read, direct, room), grow: 99 } });
   const note = row(
     { grow: 9, gap: 8 },
-    sheets,
+    sheets.width > 0 ? sheets : word(t('replay.read.noRecords'), scale.label, 'var(--t2)'),
     sheets.width > 0 &&
       sheets.width + name.width <= width - scale.subject * (origin === 'watched' ? 6 : 13) &&
       name,

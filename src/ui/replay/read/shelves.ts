@@ -28,6 +28,7 @@ import { nameIn, type Source } from './sources.ts';
 const [GAP, CARD_GAP] = [4, 6];
 const PADDING = [4, 8] as const;
 const CARDS_MAX = 12;
+const [BRIEF_FROM, MARK_WIDTH] = [440, 112];
 /** Of more than a few shelves, the empty ones are only counted. */
 const [FEW, SHELVES_MAX] = [3, 6];
 
@@ -39,6 +40,8 @@ export interface Shelf {
   readonly scope?: { readonly label: string; readonly name: string };
   /** An `absent` namespace is asked, but does not exist. */
   readonly state: 'asked' | 'absent' | 'skipped';
+  /** A selector has chosen among its records. */
+  readonly isSelected?: boolean;
   /** They have their colour, and the others are grey. */
   readonly chosen: readonly KeyedObject[];
   readonly others: readonly KeyedObject[];
@@ -92,6 +95,7 @@ export function namespaceShelves(source: Source, cluster: Snapshot, t: Translate
       state: namespace !== '' && name !== namespace ? 'skipped' : isAbsent ? 'absent' : 'asked',
       chosen: records.filter((one) => chosen.has(one)),
       others: records.filter((one) => !chosen.has(one)),
+      isSelected: source.selector !== '',
       missing: name === namespace ? missingOf(source) : [],
     };
   });
@@ -185,7 +189,7 @@ function titleBox(
   const placeOf = (font: number, hasLabel: boolean) =>
     row(
       { gap: 5 },
-      scope && hasLabel && word(scope.label, font, 'var(--t2)'),
+      scope && hasLabel && scope.label !== '' && word(scope.label, font, 'var(--t2)'),
       scope && scope.name !== '' && code(elide(scope.name, 24), font, colour),
     );
   const small = Math.min(label, SIZE_MIN);
@@ -194,11 +198,17 @@ function titleBox(
 }
 
 /** Whether a namespace is read. Its words get only the room that is left. */
-function markBox({ state, kind }: Shelf, { scale, t }: ShelfRoom, width: number): Child {
+function markBox(
+  { state, kind, isSelected, chosen, others }: Shelf,
+  { scale, t }: ShelfRoom,
+  width: number,
+): Child {
   if (kind !== undefined || state === 'absent') return false;
   const [symbol, colour] =
     state === 'skipped' ? (['barrier', 'var(--t2)'] as const) : (['good', TONES.good] as const);
-  const text = bold(t(`replay.read.${state}`), SIZE_MIN, inkOf(colour));
+  const counts = { n: chosen.length, total: chosen.length + others.length };
+  const name = state === 'asked' && isSelected && counts.total > 0 ? 'matches' : state;
+  const text = bold(t(`replay.read.${name}`, counts), SIZE_MIN, inkOf(colour));
   return row(
     { gap: GAP },
     icon(symbol, scale.label, colour),
@@ -206,25 +216,27 @@ function markBox({ state, kind }: Shelf, { scale, t }: ShelfRoom, width: number)
   );
 }
 
+const PAINTS = {
+  asked: surface(GROUND, { stroke: 'var(--t2)', strokeWidth: 1.5, radius: 9 }),
+  absent: surface(GROUND, { stroke: TONES.bad, strokeWidth: 1.5, radius: 9, isDashed: true }),
+  skipped: surface('none', { stroke: LINE, strokeWidth: 1.5, radius: 9 }),
+};
+
 function shelfBox(shelf: Shelf, room: ShelfRoom, form: Form): Box {
   const { id, state, chosen, others, missing } = shelf;
   const [isSkipped, isBeside] = [state === 'skipped', form.lines === 0];
   const inner = room.width - 2 * PADDING[1] - (shelf.kind === undefined ? room.scale.label + 16 : 0);
-  const title = titleBox(shelf, room, form.size, inner - (isBeside ? form.size * 6.5 : 0));
-  const width = isBeside ? inner - title.width - 16 : room.width - 2 * PADDING[1];
+  // Beside its cards, a skipped namespace gives up its label for the words of its mark.
+  const isBrief = isBeside && isSkipped && inner > BRIEF_FROM;
+  const brief = { ...shelf, scope: { label: '', name: shelf.scope?.name ?? '' } };
+  const title = titleBox(isBrief ? brief : shelf, room, form.size, inner - (isBeside ? form.size * 6.5 : 0));
+  const width = isBeside ? inner - title.width - (isBrief ? MARK_WIDTH : 16) : room.width - 2 * PADDING[1];
   const cards =
     chosen.length + others.length + missing.length > 0
       ? cardsBox(shelf, { ...room, width }, form)
       : emptyBox(shelf, room, form);
   const mark = markBox(shelf, room, inner - title.width - (isBeside ? cards.width : 0));
-  const stroke = { asked: 'var(--t2)', absent: TONES.bad, skipped: LINE }[state];
-  const paint = surface(isSkipped ? 'none' : GROUND, {
-    stroke,
-    strokeWidth: 1.5,
-    radius: 9,
-    isDashed: state === 'absent',
-  });
-  const options = { id, gap: GAP, padding: PADDING, paint, grow: isSkipped ? 0 : 1 };
+  const options = { id, gap: GAP, padding: PADDING, paint: PAINTS[state], grow: isSkipped ? 0 : 1 };
   return isBeside
     ? row({ ...options, gap: 8 }, title, cards, SPACER, mark)
     : column(options, row({}, title, SPACER, mark), column({ grow: 1, justify: 'centre' }, cards));
@@ -269,11 +281,14 @@ export function shelvesOf(shelves: readonly Shelf[], room: ShelfRoom): Shelves {
     ...(asked.length === 0 ? [] : [3, 0].map((lines) => ({ size: subject, lines }))),
   ].map((form) => build(form, most));
   const small = [4, 3, 2, 1, 0].map((lines) => build({ size: label, lines }, most)).filter(fits);
-  const fewer = Array.from({ length: most - 1 }, (_, i) => build({ size: label, lines: 0 }, most - 1 - i));
+  const fewer = Array.from({ length: most - 1 }, (_, i) => most - 1 - i).flatMap((count) =>
+    [0, 1].map((lines) => build({ size: label, lines }, count)),
+  );
+  const rest = [...small.toSorted((a, b) => countOf(b) - countOf(a)), ...fewer.filter(fits)];
   return (
     large.find((one) => fits(one) && countOf(one) === keys.size) ??
-    small.toSorted((a, b) => countOf(b) - countOf(a))[0] ??
-    fewer.find(fits) ??
+    rest.find((one) => countOf(one) > 0) ??
+    rest[0] ??
     build({ size: label, lines: 0 }, 1)
   );
 }

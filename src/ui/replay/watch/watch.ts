@@ -46,6 +46,10 @@ function stateOf(
   return isCutShort ? 'unmet' : 'met';
 }
 
+/** Of the older lines, those at the start show what has changed since. */
+const earlierLine = (line: OutputLine, isRow: boolean, colour: string | undefined): OutputLine =>
+  isRow && colour ? { ...line, isRow, isFaint: true, colour } : { ...line, isWrapped: !isRow };
+
 /** The latest lines that arrived over the watch are highlighted, and stay when older ones are left out. */
 function streamedLines(
   lines: readonly OutputLine[],
@@ -58,11 +62,9 @@ function streamedLines(
   return lines.map((line, i) => {
     const isRow = / {2}/.test(line.text);
     if (isHeader(line) || line.isError) return line;
-    // Of the older lines, those at the start show what has changed since.
     const words = wordsOf(line);
     const own = changes.find((one) => words.includes(nameIn(one)));
-    const look = own && isRow && { isRow, isFaint: true, colour: cluster.colourOf(own.object) };
-    if (i < from) return { ...line, isWrapped: !isRow, ...look };
+    if (i < from) return earlierLine(line, isRow, own && cluster.colourOf(own.object));
     const { object } = own ?? changes.at(-1) ?? {};
     const isLatest = i === lines.length - 1 || line.text.endsWith('condition met');
     const text = object && i === lines.length - 1 && summaryOf(object, cluster, t)?.value;
