@@ -7,6 +7,9 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { isHeader, type OutputLine } from '../parts/output.ts';
 import { nameIn, type Sources } from './sources.ts';
 
+/** Begins the key of a record's top-level field. */
+export const SECTION = 'section:';
+
 const HIDDEN = '•••••';
 const EVENT_LINES_MAX = 3;
 const RELATED_LINES_MAX = 2;
@@ -17,6 +20,9 @@ const WRAPPED_LETTERS_MAX = 130;
 /** The lines of a report that come from another resource without naming its objects. */
 const SECTIONS: Readonly<Record<string, RegExp>> = {
   'endpointslices.discovery.k8s.io': /^Endpoints:/,
+  pods: /^Used By:/,
+  resourcequotas: /^(?:Resource Quotas|No resource quota)/,
+  limitranges: /^(?:Resource Limits|No LimitRange)/,
   'leases.coordination.k8s.io': /^ {2}RenewTime:/,
 };
 
@@ -121,7 +127,9 @@ export function keyedDocument(lines: readonly OutputLine[], sources: Sources): r
   const keyed = new Map(eventLinesOf(lines));
   const claim = (key: string, test: (line: OutputLine) => boolean) => {
     const line = lines.find((one) => !keyed.has(one) && test(one));
-    if (line) keyed.set(line, { ...line, key });
+    // A row of an indented table has no header here, so only its namespace and name are of use.
+    const text = line?.text.replace(/^( +[\w-]+ {2,}[\w.-]+) {2,}\S.* {2}.*/, '$1') ?? '';
+    if (line) keyed.set(line, { ...line, text, key, isWrapped: true });
   };
   const [{ returned }, ...related] = sources;
   const isName = (name: string) => (line: OutputLine) =>
@@ -135,11 +143,36 @@ export function keyedDocument(lines: readonly OutputLine[], sources: Sources): r
       .map(nameIn)
       .filter((one) => !own.has(one))
       .slice(0, RELATED_LINES_MAX))
-      claim(resource, (line) => !/^name:/i.test(line.text) && wordsOf(line).includes(name));
+      claim(resource, (line) => !/^name(?:space)?:/i.test(line.text) && wordsOf(line).includes(name));
   }
-  return lines.map(
-    (line) => keyed.get(line) ?? { ...line, isWrapped: line.text.length < WRAPPED_LETTERS_MAX },
-  );
+  // What comes before them is from the only record.
+  const key = returned.length === 1 ? returned[0]?.key : undefined;
+  const end = keyed.size > 0 ? lines.findIndex((line) => keyed.has(line)) : lines.length;
+  let section: string | undefined;
+  return lines.flatMap((line, i) => {
+    // An indented line continues the related record above it.
+    section = keyed.get(line)?.key ?? (line.text.startsWith(' ') && related.length > 0 ? section : undefined);
+    const source = i < end && isAnswer(line) ? key : section;
+    // Events are shortened to two of their columns.
+    if (section === 'events' && /^ +(?:Type +Reason|-+ +-)/.test(line.text)) return [];
+    const look = source && { key: source, isFaint: true };
+    return keyed.get(line) ?? { ...line, isWrapped: line.text.length < WRAPPED_LETTERS_MAX, ...look };
+  });
+}
+
+/** The lines of one record in YAML or JSON get the key of their top-level field, if that has fields of its own. */
+export function keyedSections(lines: readonly OutputLine[], object: KubeObject): readonly OutputLine[] {
+  const isJson = lines.some(({ text }) => text === '{');
+  let name = '';
+  return lines.map((line) => {
+    const heading = (isJson ? /^ {4}"(\w+)":/ : /^(\w+):/).exec(line.text)?.[1];
+    name = heading ?? name;
+    return {
+      ...line,
+      isWrapped: line.text.length < WRAPPED_LETTERS_MAX,
+      ...(typeof object[name] === 'object' && { key: SECTION + name, isFaint: heading === undefined }),
+    };
+  });
 }
 
 /** Pictures end up on slides, so the values of a Secret are never drawn. */

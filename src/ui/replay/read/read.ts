@@ -7,7 +7,7 @@ import { firstOf, isModelLimit } from '../parts/typed.ts';
 import { answerDrawing } from './answer-step.ts';
 import { omittedKindsOf } from './groups.ts';
 import { isAnswer, isHistory } from './lines.ts';
-import { cardFieldsOf, LABEL_FLAG } from './list.ts';
+import { LABEL_FLAG } from './list.ts';
 import { emptySourceOf, hasError, lacksNamespace, nodeOf, type Reading, readingOf } from './reading.ts';
 import { requestShot } from './request-step.ts';
 import { nameIn, pluralOf } from './sources.ts';
@@ -70,6 +70,10 @@ function whatOf(read: Reading): Named<'what'> {
       [lines.length === 0 && typed.file !== '', 'read.saved'],
       [lines.length === 0 && typed.isSubstituted, 'read.substituted'],
       [form === 'kinds', 'read.kinds'],
+      [
+        form === 'report' && read.sources.slice(1).every(({ returned }) => returned.length === 0),
+        'read.alone',
+      ],
       [form === 'report', client === 'helm' ? 'read.release' : 'read.combined'],
       [isHistory(lines) && rows > 0, 'read.history'],
       [client === 'helm', 'read.helm'],
@@ -92,6 +96,7 @@ function whyOf(read: Reading): Named<'why'> {
       [terminal.lines.some(({ text }) => text.includes('•••••')), 'read.secret'],
       [typed.isSubstituted, 'read.substituted'],
       [typed.isPiped, 'read.piped'],
+      [typed.file !== '' && terminal.lines.length === 0, 'read.saved'],
       [isHistory(terminal.lines), 'read.history'],
       [form === 'kinds', omittedKindsOf(read).length === 3 ? 'read.all' : 'read.kinds'],
       [form === 'report', hasEvents ? 'read.events' : 'read.combined'],
@@ -99,7 +104,7 @@ function whyOf(read: Reading): Named<'why'> {
       [origin === 'computed', 'read.computed'],
       [hasEvents, 'read.eventList'],
       [isTable && typed.format === 'wide', 'read.wide'],
-      [isTable && LABEL_FLAG.test(typed.text), 'read.labels'],
+      [isTable && LABEL_FLAG.test(typed.text) && focus.others.length === 0, 'read.labels'],
       [!isTable && typed.file === '', 'read.fields'],
       [form === 'list' && focus.others.length > 0, 'read.selector'],
     ],
@@ -141,7 +146,6 @@ export const readPicture: Picture = (exchange, command, t) => {
     subjects: focus.returned.slice(0, 1).map(({ key }) => key),
     draw: answerDrawing(read),
   };
-  const stored = sources[0].returned.slice(0, 1).flatMap((one) => cardFieldsOf(one, read));
   // In a line with several commands, the gates are beside the point.
-  return command.exchanges.length > 1 ? [answer] : [requestShot(read, form !== 'kinds', stored), answer];
+  return command.exchanges.length > 1 ? [answer] : [requestShot(read, form !== 'kinds'), answer];
 };
