@@ -2,12 +2,16 @@
 
 import { type Box, column, row } from '../diagram/box.ts';
 import type { Target } from '../diagram/frame.ts';
+import { clamp } from '../diagram/geometry.ts';
 import { elide } from '../diagram/measure-text.ts';
 import type { RecordView } from './poses/pose.ts';
 import { recordName, recordPaint, recordTitle } from './things/record.ts';
-import { bold, centred, code, icon, type Scale, surface, TONES } from './basics.ts';
+import { bold, centred, code, icon, type Scale, SMALL, surface, TONES } from './basics.ts';
 
 export const CARGO = { draft: 'cargo:draft', copy: 'cargo:copy', tag: 'cargo:tag' } as const;
+
+/** A longer name is set smaller. */
+const NAME_LETTERS = 15;
 
 export function paperBox(
   id: string,
@@ -22,7 +26,13 @@ export function paperBox(
       width: scale.subject * 3.4,
       paint: recordPaint({ colour, isCopy: id === CARGO.copy }),
     },
-    recordTitle({ kind, name, colour }, scale),
+    recordTitle(
+      { kind, name, colour },
+      {
+        ...scale,
+        subject: clamp((scale.subject * NAME_LETTERS) / name.length, SMALL.subject, scale.subject),
+      },
+    ),
     detail !== '' && bold(detail, scale.label),
   );
 }

@@ -167,7 +167,11 @@ function admissionCard(style: CloseUpStyle, { gates }: Passage): Box {
       row({ height: verdict.height, cue: 0.46 + i * 0.1 }, hasPassed && verdict),
     );
   });
-  const level = (at: Stop) => isRoomy && row({ height: gateSize * 1.75 }, stop(at));
+  // A record that does not wait at the entrance needs no room there.
+  const level = (at: Stop) =>
+    isRoomy &&
+    (at === 'exit' || !hasPassed || draft.from !== 'sender') &&
+    row({ height: gateSize * 1.75 }, stop(at));
   return card(
     'apiserver',
     { ...style, scale },

@@ -1,6 +1,7 @@
 /** The client and the control plane of a step. */
 import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
-import { elide } from '../../diagram/measure-text.ts';
+import { clamp } from '../../diagram/geometry.ts';
+import { elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
 import { MOVED_AT } from '../../diagram/tween.ts';
 import type { Place, Trail } from '../poses/pose.ts';
 import { apiserverBox, gateBox, GATES, laneInset } from './apiserver.ts';
@@ -54,6 +55,9 @@ const draftAt = (place: Place, { closeUp: { draft, pod, words }, scale, isRoomy 
     place === 'client' ? words.cpu : '',
   );
 
+export const longestWordOf = (command: string): number =>
+  Math.max(1, ...command.split(/[\s=/]/).map(({ length }) => length));
+
 export function clientBox(style: StepStyle): Box {
   if (!isCloseUp(style)) {
     const box = compactCard('client', { ...style, width: 0 });
@@ -77,7 +81,10 @@ export function clientBox(style: StepStyle): Box {
         ),
     );
   }
-  const lines = command !== '' && fold < 2 && commandBox(command, scale.label, width - 2 * scale.padding, 2);
+  const room = width - 2 * scale.padding;
+  // A long file name is set smaller before it is broken.
+  const size = clamp(room / longestWordOf(command) / MONO_ADVANCE_IN_EM - 0.01, SMALL.label, scale.label);
+  const lines = command !== '' && fold < 2 && commandBox(command, size, room, 2);
   return card('client', style, { gap: scale.gap, padding: scale.padding }, draft || lines);
 }
 
@@ -120,7 +127,7 @@ function compactRows(style: StepStyle): readonly [middle: Box, lower: Box] {
   const isActive = (id: 'controllers' | 'scheduler') => cardOf(id, pose).emphasis === 'subject';
   const isIcon = (own: 'controllers' | 'scheduler', other: typeof own): boolean =>
     isRoomy
-      ? !isActive(own) && ['limits', 'reason'].includes(pose[other].inside?.kind ?? '')
+      ? !isActive(own) && ['limits', 'reason', 'choice'].includes(pose[other].inside?.kind ?? '')
       : pose[other].inside !== undefined || (!isActive(own) && isActive(other));
   const [hidesControllers, hidesScheduler] = [
     isIcon('controllers', 'scheduler'),
@@ -225,7 +232,7 @@ export function foldedPlane(style: CloseUpStyle): Box {
     record &&
     !feedback &&
     firstFitting(
-      [MEDIUM, SMALL, { ...SMALL, lettersMax: 11 }],
+      [MEDIUM, SMALL, { ...SMALL, lettersMax: 20 }, { ...SMALL, lettersMax: 11 }],
       { width: width - 2 * MEDIUM.padding },
       (size) => recordBox({ ...record, role: 'source', notes: [] }, 'fields', size, MOVED_AT),
     );
