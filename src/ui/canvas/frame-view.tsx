@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/group-by.ts';
 import { jsonEqual } from '../../kube/json/value.ts';
 import type { Frame, Item, Paint, Surface, Wire } from '../diagram/frame.ts';
 import { BoxText } from '../diagram/svg-text.tsx';
-import { bottomOf, centreOf, type Rect } from '../diagram/geometry.ts';
+import { centreOf, type Rect } from '../diagram/geometry.ts';
 import { routeThrough } from '../diagram/route.ts';
 import { simplified } from '../diagram/wiring.ts';
 import { subjectAttribute } from '../kit/subject.ts';
@@ -116,15 +116,6 @@ function PaintView({ paint, rect }: { readonly paint: Paint; readonly rect: Rect
   if (paint.kind === 'icon') {
     const Icon = ICONS[paint.name as IconName];
     return <Icon {...rect} color={paint.colour} />;
-  }
-  if (paint.kind === 'ribbon') {
-    const [a, b, c, d] = [...paint.top, ...paint.bottom].map((offset) => rect.x + offset);
-    return (
-      <path
-        d={`M${a} ${rect.y}C${a} ${y} ${c} ${y} ${c} ${bottomOf(rect)}H${d}C${d} ${y} ${b} ${y} ${b} ${rect.y}z`}
-        fill={paint.colour}
-      />
-    );
   }
   if (paint.kind === 'band') {
     const [a, b, c, d] = [...paint.left, ...paint.right].map((offset) => rect.y + offset);

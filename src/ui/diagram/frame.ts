@@ -27,9 +27,7 @@ type Range = readonly [from: number, to: number];
 
 export type Paint =
   | Surface
-  /** A band between two ranges, in px from its left edge. */
-  | { readonly kind: 'ribbon'; readonly colour: string; readonly top: Range; readonly bottom: Range }
-  /** The same from left to right, in px from its top. */
+  /** A band from one range on the left to another on the right, in px from its top. */
   | { readonly kind: 'band'; readonly colour: string; readonly left: Range; readonly right: Range }
   | {
       readonly kind: 'dots';

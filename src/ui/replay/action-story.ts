@@ -15,6 +15,7 @@ import { selectMotions } from '../story/select-motions.ts';
 import type { Command } from './command/command.ts';
 import { readCommand } from './command/exchanges.ts';
 import { endingOfCommand, exchangeSteps } from './exchange-steps.ts';
+import { withNodeWork } from './node/node-step.ts';
 import { outcomeStep } from './outcome/outcome-step.ts';
 import { withoutRepetition } from './outcome/repetition.ts';
 import { withKubeletReason } from './reason/kubelet-step.ts';
@@ -145,7 +146,7 @@ export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate)
   }
   const { closing, last } = endingOf(episode, motions);
   const staged = stepsOf(episode, [...motions, ...closing], t).map((step) =>
-    withKubeletReason(step, trace, t),
+    withNodeWork(withKubeletReason(step, trace, t), trace, t),
   );
   const steps = withFormSteps(trace, staged, forms);
   const ended = steps.map((step) => (step === steps.at(-1) ? { ...step, ...last } : step));

@@ -17,6 +17,12 @@ interface Ending {
 
 const FORM_IN_SECONDS = 3;
 
+/** A container that has never run has no history to show. */
+const hasRun = ({ status }: Pod): boolean =>
+  [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].some(
+    ({ state, lastState }) => state?.terminated ?? lastState?.terminated,
+  );
+
 function podPicture({ step: { subject, what }, cluster, t }: Ending): Direction | undefined {
   // The restart count is on the record.
   if (what.code === 'stage.restart.what') return undefined;
@@ -31,7 +37,7 @@ function podPicture({ step: { subject, what }, cluster, t }: Ending): Direction 
   const waits = timeStripOf({ trace: cluster.trace, us: cluster.us, t }, key)?.lanes.some(({ spans }) =>
     spans.some(({ kind }) => kind === 'wait'),
   );
-  if (waits) return showTimeStrip(key, subject);
+  if (waits && hasRun(pod)) return showTimeStrip(key, subject);
   return spec.containers.length + (spec.initContainers?.length ?? 0) > 1
     ? showForm('pod', subject)
     : undefined;

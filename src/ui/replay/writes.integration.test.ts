@@ -96,7 +96,6 @@ const EXAMPLES: readonly Example[] = [
     steps: 'create create create bind inputs ready endpoints proxy',
     shows: {
       create: ['shop.test', 'shop:80', 'ConfigMap · envFrom', 'Secret · volume'],
-      inputs: ['$TAX', '19', '/login', 'password', 'watch'],
     },
   },
   { line: 'kubectl apply -f apps.yaml', shows: { create: APPS.map((name) => `app=${name}`) } },
@@ -108,13 +107,13 @@ const EXAMPLES: readonly Example[] = [
   {
     line: 'kubectl delete service shop',
     steps: 'remove remove proxy.removed',
-    shows: { 'proxy.removed': ['kube-proxy'] },
+    shows: {},
   },
   {
     line: 'kubectl set env deployment/shop DATABASE=postgres://orders.example.com:5432/orders',
     shows: { update: ['env.DATABASE', 'postgres://', 'orders.example.com:5432/', 'orders'] },
   },
-  { line: 'kubectl apply -f claim.yaml', shows: { 'inputs.volume': ['/data', '1Gi'] } },
+  { line: 'kubectl apply -f claim.yaml', shows: {} },
   { line: 'kubectl delete pod writer', shows: { stopped: ['notes', 'Bound'] } },
   { line: 'kubectl apply -f crd.yaml', steps: '', shows: {} },
   {

@@ -6,6 +6,7 @@ import type { CloseUp } from './poses/close-up-pose.ts';
 import type { CardView, Emphasis } from './poses/cluster-pose.ts';
 import type { Component, Cues, Note } from './poses/pose.ts';
 import type { Pose } from './poses/step-pose.ts';
+import { choiceBox } from './scheduling/choice.ts';
 import { panelPaint, panelTitle } from './things/panel.ts';
 import { centred, countdownBox, type Fit, INK, QUIET, type Scale, SMALL, word } from './basics.ts';
 import { cardOptions, cardTitle, wrappedNote } from './card.ts';
@@ -60,6 +61,8 @@ function insideBox(
       return slotsBox(inside, scale);
     case 'limits':
       return limitsBox(inside, scale);
+    case 'choice':
+      return choiceBox(inside, scale, reasonWidth);
     case 'countdown':
       return countdownBox(inside, scale, true);
   }
@@ -140,7 +143,7 @@ export function card(id: CardId, style: StepStyle, options: BoxOptions, ...conte
           id: `${id} ${inside.kind}`,
           grow: 1,
           justify: 'centre',
-          ...(inside.kind !== 'countdown' && inside.kind !== 'reason' && { cue: cues.inside }),
+          ...(['slots', 'limits'].includes(inside.kind) && { cue: cues.inside }),
         },
         insideBox(inside, style),
       ),

@@ -5,6 +5,7 @@ import { isReleaseSecretKey } from '../../protocol/helm.ts';
 import { type SchedulingCycle, schedulingCyclesOf } from '../narration/decision/cycles.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import type { Episode } from './episode.ts';
+import { withAgentWork } from './motions/agent-work.ts';
 import { copyMotions } from './motions/copies.ts';
 import { freedPodOf, withWaitingPod } from './motions/freed-pod.ts';
 import { gateMotions } from './motions/gates.ts';
@@ -248,7 +249,7 @@ export function selectMotions(episode: Episode): readonly Motion[] {
     .map((motion) => withPassing(motion, passing))
     .map((motion) => (freed ? withWaitingPod(motion, freed) : motion));
   return [
-    ...(ownPod && !inputs ? main.map(closely(ownPod)) : main),
+    ...(ownPod && !inputs ? main.map(closely(ownPod)) : main).map(withAgentWork),
     ...lastRules,
     ...(writes.length === 1 && writes[0]?.isOwn ? copyMotions(trace, writes[0], untilUs) : []),
     ...isolationMotions(trace, writes),

@@ -2,6 +2,7 @@ import type { Reason } from '../../protocol/reason.ts';
 import type { StoryStep } from '../narration/story-step.ts';
 import type { Pose } from '../shapes/poses/step-pose.ts';
 import type { Drawing } from '../shapes/sketch.ts';
+import type { NodeWork } from './poses/node-work.ts';
 
 /** A story step that the stage draws. Its poses are computed when they are first needed. */
 export interface StageStep extends StoryStep {
@@ -11,6 +12,7 @@ export interface StageStep extends StoryStep {
   readonly pose: () => Pose;
   /** See `Motion.reason`. */
   readonly reason?: Reason | undefined;
+  readonly nodeWork?: NodeWork | undefined;
 }
 
 export const isStageStep = (step: StoryStep | undefined): step is StageStep =>

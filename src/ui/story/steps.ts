@@ -118,6 +118,7 @@ export function stepsOf(
       ),
       details: detailsOf(episode, motion, t),
       ...(motion.reason && { reason: motion.reason }),
+      nodeWork: motion.nodeWork,
       poseBefore,
       opening: () =>
         motion.writes.length === 0

@@ -2,47 +2,14 @@
 
 import { arrange, carried, column, row, SPACER } from '../../diagram/box.ts';
 import type { Item } from '../../diagram/frame.ts';
-import { bottomOf, boundsOf, centreOf, point, rect, type Rect, rightOf } from '../../diagram/geometry.ts';
-import { CHANGE_SHARE } from '../../diagram/tween.ts';
-import { CANDIDATE_ROWS_MAX, type CloseUp, type DecisionView } from '../../shapes/poses/close-up-pose.ts';
-import { GROUND, LINE, surface, tint, TONES } from '../../shapes/basics.ts';
+import { centreOf, point, rect, rightOf } from '../../diagram/geometry.ts';
+import type { CloseUp, DecisionView } from '../../shapes/poses/close-up-pose.ts';
+import { GROUND, LINE, surface, TONES } from '../../shapes/basics.ts';
 import { spillId, verdictCue } from '../../shapes/scheduling/candidates.ts';
 import { CARGO } from '../../shapes/cargo.ts';
 import { SCHEDULER_VIEW, VIEW_SURFACE } from '../../shapes/scheduling/scheduler-view.ts';
-import { segmentId, shadeOf, stageCue } from '../../shapes/scheduling/scores.ts';
 import { ghostBox, OVERFLOW_MAX, overflowId, usedOf } from '../../shapes/nodes/track.ts';
 import type { Ports } from './ports.ts';
-
-/** Ribbons join the same plugin in neighbouring bars. */
-function ribbons(ports: Ports, view: DecisionView): readonly Item[] {
-  const { candidates, plugins } = view;
-  if (ports.style.isStacked || candidates.length > CANDIDATE_ROWS_MAX) return [];
-  return candidates.slice(1).flatMap(({ name }, above) =>
-    plugins.flatMap((_, i) => {
-      const [top, bottom] = [
-        ports.find(segmentId(candidates[above]?.name ?? '', i)),
-        ports.find(segmentId(name, i)),
-      ];
-      if (!top || !bottom) return [];
-      const { x, width } = boundsOf([top, bottom]);
-      const edgeOf = (segment: Rect) => [segment.x - x, rightOf(segment) - x] as const;
-      const paint = {
-        kind: 'ribbon',
-        colour: tint(shadeOf(view, i).fill, 0.14),
-        top: edgeOf(top),
-        bottom: edgeOf(bottom),
-      } as const;
-      return arrange(
-        row({
-          id: `ribbon:${name}:${i}`,
-          paint,
-          cue: stageCue(view, 'score', i / plugins.length) + 1.5 * CHANGE_SHARE,
-        }),
-        rect(x, bottomOf(top) + 2, width, bottom.y - bottomOf(top) - 4),
-      );
-    }),
-  );
-}
 
 /** Joins the scheduler's card and its view into one outline. */
 function neck(ports: Ports): readonly Item[] {
@@ -98,6 +65,5 @@ export function withDecisionMarks(ports: Ports, view: DecisionView): readonly It
     ...items.map((item) => spilled(item, spills.get(item.id))),
     ...items.filter(({ id }) => spills.has(id)).flatMap(limitLine),
     ...neck(ports),
-    ...ribbons(ports, view),
   ];
 }

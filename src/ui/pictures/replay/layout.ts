@@ -14,6 +14,7 @@ import {
 } from '../../diagram/geometry.ts';
 import { CHANGE_SHARE } from '../../diagram/tween.ts';
 import { countHits, freePlace, type Path, segmentsOf, simplified } from '../../diagram/wiring.ts';
+import { podsId } from '../../shapes/nodes/acting-node.ts';
 import { flatten, type RecordView } from '../../shapes/poses/pose.ts';
 import { apiserverTitle, isGate } from '../../shapes/control-plane/apiserver.ts';
 import { INK, LINE, SMALL, tint, TONES, word } from '../../shapes/basics.ts';
@@ -27,7 +28,7 @@ import type { Canvas } from '../canvas-size.ts';
 import { withDecisionMarks } from './decision-marks.ts';
 import { type Places, placesOf } from './places.ts';
 import { Ports } from './ports.ts';
-import { callWires } from './runtime-calls.ts';
+import { actionWires, callWires } from './runtime-calls.ts';
 import { cargoOf, withWays } from './trail-cargo.ts';
 import { drawTrails } from './trails.ts';
 
@@ -129,7 +130,7 @@ function ownsLabel(
     : arrange({ ...label, ...(link?.span && { cue: link.span[0] }) }, at);
 }
 
-/** Only a node's card has room for one on its edge. A node with a track has its kubelet inside. */
+/** Only a node's card has room for one on its edge. A node with a track or an acting kubelet has it inside. */
 function kubelets(ports: Ports): readonly Item[] {
   const { pose, closeUp, isRoomy } = ports.style;
   return (isRoomy && !closeUp ? pose.nodes : []).flatMap(({ name, agent }) => {
@@ -138,7 +139,7 @@ function kubelets(ports: Ports): readonly Item[] {
     const program = agent ?? 'kubelet';
     const target = { kind: 'part', id: `${program}/${name}`, label: `${program} (${name})` } as const;
     const box = agentBox(name, program === 'kubelet' ? 'kubelet' : 'proxy', target, agent && INK);
-    return node.height < 28
+    return node.height < 28 || ports.find(podsId(name))
       ? []
       : placeAt(box, point(node.x, clamp(ports.busY, node.y + inset, bottomOf(node) - inset)));
   });
@@ -201,6 +202,7 @@ export function layout(pose: Pose, area: Canvas): Frame {
       ...idleWires(ports),
       ...links,
       ...trails.wires,
+      ...actionWires(ports),
       ...(closeUp?.runtime ? callWires(ports, closeUp, closeUp.runtime) : []),
     ],
     labels: [

@@ -1,6 +1,7 @@
 /** Folds the nodes, starting with those that a step is not about, until they fit. */
 import { type Box, type BoxOptions, column, firstFitting, row, wrapped } from '../../diagram/box.ts';
 import type { Size } from '../../diagram/geometry.ts';
+import { actingNodeBox, hasActingKubelet } from '../../shapes/nodes/acting-node.ts';
 import type { TrackedNode } from '../../shapes/poses/close-up-pose.ts';
 import type { NodeView } from '../../shapes/poses/pose.ts';
 import { icon, INK, paragraph, surface, tint, TONES } from '../../shapes/basics.ts';
@@ -13,6 +14,9 @@ type Fold = readonly [subject: NodeForm, related: NodeForm, other: NodeForm, cou
 
 const LAST: Fold = ['card', 'cell', 'cell', 1];
 const BESIDE: readonly Fold[] = [
+  ['full', 'full', 'full'],
+  ['full', 'open', 'open'],
+  ['full', 'open', 'line'],
   ['open', 'open', 'open'],
   ['open', 'open', 'line'],
   ['open', 'tiles', 'tiles'],
@@ -53,6 +57,11 @@ function rankOf({ isSubject, pods }: NodeView): 0 | 1 | 2 {
 
 const isOpened = ({ pods }: NodeView): number => Number(pods.some(({ inside }) => inside));
 
+const cardOf = (node: NodeView, form: NodeForm, style: NodeStyle): Box =>
+  (form === 'full' || form === 'open') && hasActingKubelet(node)
+    ? actingNodeBox(node, form === 'full', style)
+    : nodeBox(node, form, style);
+
 /** The cards, and below them a cell for each folded node. */
 function withCells(
   options: BoxOptions,
@@ -85,7 +94,7 @@ function nodesWithPods({ pose: { nodes }, scale, cues, isStacked }: StepStyle, r
     };
     const cards = nodes
       .filter((node) => kept.includes(node))
-      .map((node) => nodeBox(node, fold[rankOf(node)], style));
+      .map((node) => cardOf(node, fold[rankOf(node)], style));
     return withCells(
       { width: room.width },
       isStacked ? [row({ gap: scale.gap, align: 'stretch' }, ...cards)] : cards,

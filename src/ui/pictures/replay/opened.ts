@@ -16,6 +16,13 @@ interface Opened {
   readonly registry?: Box | undefined;
 }
 
+/** The Pod has its node, so the others need not keep a tile free for it. */
+function withoutFreeTile(node: TrackedNode): TrackedNode {
+  const { unit, request, blocks } = node.track;
+  const wider = blocks.map((block) => ({ ...block, share: block.share / (1 - request) }));
+  return unit > 0 ? node : { ...node, track: { ...node.track, blocks: wider } };
+}
+
 function aroundOpenNode(style: CloseUpStyle, node: TrackedNode, view: RuntimeView, room: Size): Opened {
   const {
     pose,
@@ -35,7 +42,7 @@ function aroundOpenNode(style: CloseUpStyle, node: TrackedNode, view: RuntimeVie
     fold < 2 &&
     row(
       { gap: 6 },
-      ...others.slice(0, 2).map((one) => trackedNodeBox(one, 'line', 'muted', lineStyle)),
+      ...others.slice(0, 2).map((one) => trackedNodeBox(withoutFreeTile(one), 'line', 'muted', lineStyle)),
       others.length > 2 && word(`+${others.length - 2}`, SMALL.label),
     );
   const [record] = pose.records;

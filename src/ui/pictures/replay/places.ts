@@ -1,10 +1,17 @@
 /** Places the client, the control plane and the nodes, at the largest scale and with the least folding that fits. */
 import { type Box, column, row } from '../../diagram/box.ts';
 import type { Size } from '../../diagram/geometry.ts';
+import { elide } from '../../diagram/measure-text.ts';
 import { cheapest } from '../../diagram/wiring.ts';
 import { centred, type Fit, LARGE, MEDIUM, SMALL, word } from '../../shapes/basics.ts';
 import { type CloseUpStyle, isCloseUp, type StepStyle } from '../../shapes/component.ts';
-import { clientBox, controlPlanes, foldedPlane } from '../../shapes/control-plane/control-plane.ts';
+import {
+  clientBox,
+  controlPlanes,
+  foldedPlane,
+  longestWordOf,
+} from '../../shapes/control-plane/control-plane.ts';
+import { hasActingKubelet } from '../../shapes/nodes/acting-node.ts';
 import { ghostBox } from '../../shapes/nodes/track.ts';
 import { trackInsetOf } from '../../shapes/nodes/tracked-node.ts';
 import type { Pose } from '../../shapes/poses/step-pose.ts';
@@ -20,7 +27,7 @@ const BESIDE_FROM_WIDTH = 640;
 export const ROOMY_FROM_WIDTH = 1000;
 /** The page's buttons lie above the folded control plane. */
 const CORNER_HEIGHT_MIN = 44;
-const FOLDED_PLANE_WIDTH = 236;
+const FOLDED_PLANE_WIDTH = 250;
 
 /** `corner` is how far the page's controls reach into the top left corner. */
 type Area = Size & { readonly corner?: Size | undefined };
@@ -76,7 +83,9 @@ function columnsOf(
 ): readonly [nodes: number, left: number, right: number] {
   if (!closeUp)
     return [
-      isRoomy && hasIdleNodes(pose) ? 124 : scale.subject * 5 + 122,
+      isRoomy && hasIdleNodes(pose)
+        ? 124
+        : scale.subject * 5 + (isRoomy && pose.nodes.some(hasActingKubelet) ? 172 : 122),
       isRoomy ? 16 : 0,
       isRoomy ? 50 : 36,
     ];
@@ -87,11 +96,19 @@ function columnsOf(
   return isRoomy ? [width, 40, 60] : [width, 18, 30];
 }
 
+function clientWidthOf({ closeUp, scale, isRoomy }: StepStyle): number {
+  const hasLongWord = longestWordOf(closeUp?.command ?? '') > 18;
+  return scale.subject * (isRoomy ? (hasLongWord ? 10.2 : 8.5) : 7);
+}
+
 function* beside(style: StepStyle, room: Size, corner: Size): Generator<Sections> {
-  const { closeUp, scale, isRoomy } = style;
+  const { closeUp } = style;
   const [nodeWidth, gutter, between] = columnsOf(style, room);
   const card = hasClient(style)
-    ? clientBox({ ...style, width: scale.subject * (isRoomy ? 8.5 : 7) })
+    ? clientBox({
+        ...style,
+        width: clientWidthOf(style),
+      })
     : undefined;
   const request = requestBoxes(style, nodeWidth);
   const below = centred({ gap: 4 }, ...request);
@@ -182,6 +199,12 @@ function fitsOf({ closeUp }: Pose, { width, height }: Size): readonly Fit[] {
   return CLOSE_UP_FITS.slice(isLarge ? 0 : 2).map(([scale, fold]) => ({ scale, fold, isRoomy, isStacked }));
 }
 
+/** A wide canvas has room for more of the Pod's name. */
+const closeUpFor = ({ closeUp }: Pose, { isRoomy }: Fit): Pose['closeUp'] =>
+  closeUp && isRoomy
+    ? { ...closeUp, pod: { ...closeUp.pod, name: elide(closeUp.pod.fullName, 24) } }
+    : closeUp;
+
 /** If nothing fits, the result is larger than the area, and the canvas zooms out. */
 export function placesOf(pose: Pose, area: Area): Places {
   const { width, height, corner = { width: 0, height: 0 } } = area;
@@ -190,7 +213,13 @@ export function placesOf(pose: Pose, area: Area): Places {
   for (const fit of fitsOf(pose, area)) {
     const margin: Places['margin'] = pose.closeUp && fit.isRoomy ? [10, 16] : [MARGIN, MARGIN];
     const room = { width: width - 2 * margin[1], height: height - 2 * margin[0] };
-    const style: StepStyle = { ...fit, pose, closeUp: pose.closeUp, cues: cuesOf(pose), width: room.width };
+    const style: StepStyle = {
+      ...fit,
+      pose,
+      closeUp: closeUpFor(pose, fit),
+      cues: cuesOf(pose),
+      width: room.width,
+    };
     const opened = isCloseUp(style) && aroundOpened(style, room, corner);
     for (const sections of opened ? [opened] : (fit.isStacked ? stacked : beside)(style, room, corner)) {
       const places = { ...sections, style, margin, root: column({ padding: margin }, rootOf(sections)) };

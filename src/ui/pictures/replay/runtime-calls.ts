@@ -2,11 +2,13 @@
 import { elbowBetween } from '../../diagram/elbow.ts';
 import type { Wire } from '../../diagram/frame.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rightOf } from '../../diagram/geometry.ts';
+import { CHANGE_SHARE } from '../../diagram/tween.ts';
 import type { Path } from '../../diagram/wiring.ts';
+import { ELBOW, podsId } from '../../shapes/nodes/acting-node.ts';
 import type { CloseUp, RuntimeView } from '../../shapes/poses/close-up-pose.ts';
 import { TONES } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
-import { CALLED_AT, CRI } from '../../shapes/nodes/open-node.ts';
+import { CALL, CALLED_AT } from '../../shapes/nodes/open-node.ts';
 import type { Ports } from './ports.ts';
 
 function upwards(from: Rect, to: Rect): Path {
@@ -28,7 +30,7 @@ export function callWires(
     partId(`${node?.runtime}/${node?.name}`),
     container < 0 ? `pod:${pod.key}` : `container:${container}`,
   ];
-  const colour = hasFailed ? TONES.bad : pod.colour;
+  const colour = hasFailed ? TONES.bad : CALL;
   const arrow = (from: string, to: string, own: string, start: number, end: number): readonly Wire[] => {
     const [a, b] = [ports.find(from), ports.find(to)];
     return a && b
@@ -51,13 +53,29 @@ export function callWires(
   if (action === 'probe') return arrow(kubelet, subject, TONES[hasFailed ? 'bad' : 'good'], 0.35, CALLED_AT);
   if (action === 'pull')
     return [
-      ...arrow(kubelet, runtime, CRI, 0.1, 0.26),
-      ...arrow(runtime, 'image', CRI, 0.22, 0.32).map((wire) => ({ ...wire, hasArrow: false, width: 2 })),
+      ...arrow(kubelet, runtime, CALL, 0.1, 0.26),
+      ...arrow(runtime, 'image', CALL, 0.22, 0.32).map((wire) => ({ ...wire, hasArrow: false, width: 2 })),
       ...arrow('registry', 'image', colour, 0.3, 0.44),
     ];
   return [
-    ...arrow(kubelet, runtime, CRI, 0.3, 0.46),
+    ...arrow(kubelet, runtime, CALL, 0.3, 0.46),
     ...arrow('image', runtime, colour, 0.44, 0.58),
     ...arrow(runtime, subject, colour, 0.56, CALLED_AT),
   ];
 }
+
+/** From each acting kubelet to its Pods. */
+export const actionWires = (ports: Ports): readonly Wire[] =>
+  ports.style.pose.nodes.flatMap(({ name, action }) => {
+    const [kubelet, pods] = [ports.rectOf(partId(`kubelet/${name}`)), ports.find(podsId(name))];
+    if (action === undefined || pods === undefined) return [];
+    const [x, { y }, cue] = [rightOf(kubelet), centreOf(kubelet), ports.style.cues.nodes];
+    return {
+      id: `action:${name}:${action}`,
+      points: [point(x, y), point(x + ELBOW, y), point(x + ELBOW, pods.y + 4)],
+      colour: CALL,
+      width: 2.5,
+      hasArrow: true,
+      span: [cue, cue + CHANGE_SHARE],
+    };
+  });

@@ -32,11 +32,11 @@ import {
   word,
 } from '../basics.ts';
 import type { IconName } from '../icons.ts';
-import { podBox } from '../pods/pod.ts';
+import { podBox, podChip } from '../pods/pod.ts';
 import { barrierPaint } from './marks.ts';
 
-/** `open` names the Pods of the subject's app, and `card` only the subjects. */
-export type NodeForm = 'open' | 'card' | 'tiles' | 'line' | 'strip' | 'cell';
+/** `full` names every Pod and opens the subjects, `open` names the Pods of their app, and `card` only the subjects. */
+export type NodeForm = 'full' | 'open' | 'card' | 'tiles' | 'line' | 'strip' | 'cell';
 
 export interface NodeStyle {
   readonly scale: Scale;
@@ -48,11 +48,12 @@ export interface NodeStyle {
 /** Leaves room for the kubelet, which sits on the left edge. */
 const INSET = 16;
 const TRAY = 4;
+const CHIPS_MAX = 3;
 
 const relevanceOf = ({ role, state, inside }: PodView): number =>
   (inside ? 8 : 0) + { subject: 4, related: 1, other: 0 }[role] + (state === 'failing' ? 2 : 0);
 
-function mostRelevant(pods: readonly PodView[], count: number): readonly PodView[] {
+export function mostRelevant(pods: readonly PodView[], count: number): readonly PodView[] {
   const kept = new Set(pods.toSorted((a, b) => relevanceOf(b) - relevanceOf(a)).slice(0, count));
   return pods.filter((pod) => kept.has(pod));
 }
@@ -123,17 +124,57 @@ export function fittedNote(note: Note, width: number): Box {
       );
 }
 
+/** Their names if they are few and short, or else a count. */
+export function otherPods(
+  { othersLabel }: NodeView,
+  pods: readonly PodView[],
+  width: number,
+  style: NodeStyle,
+  countMax: number,
+): Box {
+  const chips =
+    pods.length > countMax
+      ? []
+      : pods.map((pod) => podChip(pod, style.cue, countMax > 1 ? width : Number.POSITIVE_INFINITY));
+  if (chips.length > 0 && chips.every((chip) => chip.width <= width)) return wrapped(width, 3, chips);
+  const count = word(`${othersLabel} ×${pods.length}`, SMALL.label);
+  const dots = mostRelevant(pods, Math.max(1, Math.floor((width - count.width) / 15)));
+  return row({ gap: 3 }, ...dots.map((pod) => podBox(pod, 'dot', style.scale, style.cue)), count);
+}
+
+const restBox = (
+  node: NodeView,
+  pods: readonly PodView[],
+  form: NodeForm,
+  width: number,
+  style: NodeStyle,
+): Box =>
+  form === 'card'
+    ? smallPods(pods, 'dot', width, style)
+    : otherPods(node, pods, width, style, form === 'open' ? 1 : CHIPS_MAX);
+
+export const notesOf = (
+  { notes }: NodeView,
+  { scale, cue }: NodeStyle,
+  width: number,
+  isLarge: boolean,
+): readonly Box[] =>
+  notes
+    .slice(0, 3)
+    .map((note) => column({ cue }, isLarge ? noteBox(note, scale.label, 26) : fittedNote(note, width)));
+
 function cardBox(node: NodeView, form: NodeForm, style: NodeStyle, own: BoxOptions): Box {
-  const { name, pods, notes, isSubject, agent, rules, barrier } = node;
+  const { name, pods, isSubject, agent, rules, barrier } = node;
   const { scale, cue } = style;
   const inset = scale === SMALL ? 8 : INSET;
-  const hasTray = form === 'open' && !rules;
+  const isOpen = form === 'full' || form === 'open';
+  const hasTray = isOpen && !rules;
   const width = style.width - 2 * (inset + (hasTray ? TRAY : 0));
   const isNamed = ({ role, inside }: PodView) =>
     form !== 'tiles' &&
     !rules &&
-    (role === 'subject' || inside !== undefined || (form === 'open' && role === 'related'));
-  const named = mostRelevant(pods.filter(isNamed), form === 'open' ? 4 : 2);
+    (role === 'subject' || inside !== undefined || (isOpen && role === 'related'));
+  const named = mostRelevant(pods.filter(isNamed), isOpen ? 4 : 2);
   const others = pods.filter((pod) => !named.includes(pod));
   const isAboutNode = isSubject && agent === undefined && pods.every(({ role }) => role !== 'subject');
   const colour = isSubject ? INK : QUIET;
@@ -145,14 +186,7 @@ function cardBox(node: NodeView, form: NodeForm, style: NodeStyle, own: BoxOptio
       SPACER,
       agent !== undefined && style.width > 150 && word(agent, SMALL.label, 'var(--t2)'),
     ),
-    ...notes
-      .slice(0, 3)
-      .map((note) =>
-        column(
-          { cue },
-          isAboutNode ? noteBox(note, scale.label, 26) : fittedNote(note, style.width - 2 * inset),
-        ),
-      ),
+    ...notesOf(node, style, style.width - 2 * inset, isAboutNode),
     rules && rulesBox(rules, style),
     barrierBox(barrier, style),
     column(
@@ -165,9 +199,9 @@ function cardBox(node: NodeView, form: NodeForm, style: NodeStyle, own: BoxOptio
         wrapped(
           width,
           4,
-          named.map((pod) => podBox(pod, 'block', scale, cue)),
+          named.map((pod) => podBox(pod, 'block', scale, cue, form === 'full' ? width : undefined)),
         ),
-      others.length > 0 && smallPods(others, form === 'card' ? 'dot' : 'tile', width, style),
+      others.length > 0 && restBox(node, others, form, width, style),
     ),
   );
 }

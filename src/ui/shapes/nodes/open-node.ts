@@ -1,14 +1,16 @@
 /** A node from close up: its kubelet calls the runtime, which builds the Pod's sandbox and containers. */
 
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
-import { elide, LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
+import { elide, LINE_HEIGHT_IN_EM, measureText } from '../../diagram/measure-text.ts';
 import { MOVED_AT } from '../../diagram/tween.ts';
+import { fittedCode } from '../fitted-code.ts';
 import type { CloseUp, RuntimeView, TrackedNode } from '../poses/close-up-pose.ts';
 import { nodeTitle } from '../things/node.ts';
 import { blockLook, openPodShape } from '../things/pod.ts';
 import {
   bold,
   centred,
+  clipped,
   code,
   GROUND,
   icon,
@@ -17,6 +19,7 @@ import {
   LINE,
   QUIET,
   type Scale,
+  SMALL,
   surface,
   tint,
   TONES,
@@ -27,13 +30,17 @@ import { programBox } from './tracked-node.ts';
 
 export const CRI = 'var(--w-cri)';
 
+/** Neutral, because beside a call's result any hue would read as its status. */
+export const CALL = 'var(--now)';
+
 /** When the call has been carried out. */
 export const CALLED_AT = 0.74;
 
 function sandboxBox(
-  { action, hasFailed, sandbox, containers }: RuntimeView,
-  { key, name, colour }: CloseUp['pod'],
+  { action, hasFailed, sandbox, pause, containers }: RuntimeView,
+  { key, name, fullName, colour }: CloseUp['pod'],
   scale: Scale,
+  isStacked: boolean,
 ): Box {
   const { subject, label, gap } = scale;
   const exists = action !== 'sandbox' || !hasFailed;
@@ -49,8 +56,11 @@ function sandboxBox(
         padding: [0, gap],
         paint: own === '' ? { ...paint, fill: 'var(--bg)' } : paint,
       },
-      own !== '' && code(elide(own, 18 / containers.length), subject * (own.length < 8 ? 1.3 : 1), ink),
-      note !== '' && bold(note, label, ink),
+      own !== '' &&
+        (own.length * containers.length > 18
+          ? code(elide(own, Math.floor((isStacked ? 21 : 30) / containers.length)), label, ink)
+          : code(own, subject * (own.length < 8 ? 1.2 : 1), ink)),
+      own === '' ? i === 0 && !isStacked && word(note, label) : note !== '' && bold(note, label, ink),
     );
   });
   const cue = action === 'sandbox' ? CALLED_AT : MOVED_AT;
@@ -63,11 +73,24 @@ function sandboxBox(
       gap: gap / 2,
       padding: gap * 0.8,
     },
-    row({ gap }, code(name, label, inkOf(colour)), SPACER, exists && address),
+    row(
+      { gap },
+      !isStacked && word('Pod', label, 'var(--t2)'),
+      code(isStacked ? name : elide(fullName, 22), label, inkOf(colour)),
+      SPACER,
+      exists && address,
+    ),
     row(
       { gap, height, align: 'stretch' },
       ...(exists
-        ? [centred({ padding: [0, gap], paint: surface(tint(colour, 0.36)) }, code('pause', label)), ...boxes]
+        ? [
+            centred(
+              { padding: [0, gap], paint: surface(tint(colour, 0.36)) },
+              code('pause', label),
+              word(pause, Math.max(SMALL.label, label * 0.8), INK),
+            ),
+            ...boxes,
+          ]
         : []),
     ),
   );
@@ -88,6 +111,17 @@ function imageBox(
   };
   if (image === undefined) return row(size);
   const isMissing = action === 'pull' && hasFailed;
+  // On a phone, the arrow comes from above, so only an unusual note is worth its place.
+  const hasNote = !isStacked || isMissing || image.registry === '';
+  const noteSize =
+    measureText(image.note, { size: label, isBold: isMissing }) > size.width ? label * 0.75 : label;
+  const note = clipped(
+    image.note,
+    Math.max(SMALL.label, noteSize),
+    size.width,
+    TONES[isMissing ? 'bad' : 'plain'],
+    isMissing,
+  );
   const layers = [2, 1, 0].map((i) =>
     row({
       width: size.width,
@@ -106,15 +140,15 @@ function imageBox(
   );
   return centred(
     { ...size, id: 'image', gap: 3 },
-    centred({ height: above }, image.note !== '' && word(image.note, label, 'var(--t2)')),
+    centred({ height: above }, hasNote && note),
     ...layers,
-    code(elide(image.name, 16), label, isMissing ? inkOf(TONES.bad) : INK),
+    fittedCode(image.name, label, size.width, isMissing ? inkOf(TONES.bad) : INK),
   );
 }
 
 function callBoxes({ calls, action }: RuntimeView, { label }: Scale): readonly Box[] {
   return calls.map(({ text: name, tone }, i) => {
-    const fill = i < calls.length - 1 ? undefined : tone === 'bad' || action === 'probe' ? TONES[tone] : CRI;
+    const fill = i < calls.length - 1 ? undefined : tone === 'bad' || action === 'probe' ? TONES[tone] : CALL;
     const ink = fill ? 'var(--pill-ink)' : 'var(--t2)';
     return row(
       {
@@ -145,6 +179,9 @@ export function openNodeBox(
     programBox(`${runtime}/${name}`, 'container', subject, view.action !== 'probe'),
   ];
   const [image, calls] = [imageBox(view, pod.colour, scale, isStacked), callBoxes(view, scale)];
+  const retry =
+    view.retry !== undefined &&
+    row({ gap: 5, cue: 0.88 }, icon('controllers', label, INK), bold(view.retry, label));
   return column(
     {
       ...nodeOptions(node, { emphasis: 'subject' }),
@@ -154,7 +191,7 @@ export function openNodeBox(
     },
     row({ gap }, nodeTitle(name, subject), node.notes[0] && fittedNote(node.notes[0], subject * 10)),
     // Here its width does not mean CPU, so it has left the track.
-    row({ padding: [0, isStacked ? 0 : subject * 4] }, sandboxBox(view, pod, scale)),
+    row({ padding: [0, isStacked ? 0 : subject * 2.5] }, sandboxBox(view, pod, scale, isStacked)),
     ...(isStacked
       ? [
           arrow,
@@ -167,7 +204,7 @@ export function openNodeBox(
             view.image && image,
           ),
         ]
-      : [row({ grow: 1 }), row({}, ...programs, arrow, image), row({ gap, grow: 1 }, ...calls)]),
+      : [row({ grow: 1 }), row({}, ...programs, arrow, image), row({ gap, grow: 1 }, ...calls, retry)]),
   );
 }
 

@@ -1,18 +1,22 @@
 /** A Pod on its node, drawn as a block. */
-import { type Box, type BoxOptions, column, row, SPACER } from '../../diagram/box.ts';
+import { type Box, type BoxOptions, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
+import { fittedCode } from '../fitted-code.ts';
 import type { PodInside, PodView } from '../poses/pose.ts';
-import { blockLook, closedPod, podId, podInk, podTarget } from '../things/pod.ts';
+import { blockLook, closedPod, openPodShape, podId, podInk, podTarget } from '../things/pod.ts';
 import {
   bold,
   centred,
+  clipped,
   code,
   countdownBox,
   GROUND,
   icon,
+  inkOf,
   LARGE,
   LINE,
   noteBox,
+  QUIET,
   type Scale,
   SMALL,
   surface,
@@ -24,6 +28,8 @@ import { valueBox } from '../records/record.ts';
 import { volumeBox } from './volume.ts';
 
 export type PodForm = 'block' | 'tile' | 'dot';
+
+const CONTAINERS_MAX = 3;
 
 export const appTile = (app: string, colour: string, options: BoxOptions): Box =>
   centred(
@@ -92,20 +98,91 @@ function withDisk(block: Box, { disks: [name] = [], colour }: PodView, scale: Sc
   );
 }
 
-export function podBox(pod: PodView, form: PodForm, scale: Scale, cue: number): Box {
+const optionsOf = ({ key, status, role }: PodView, cue: number): BoxOptions => ({
+  id: podId(key),
+  target: podTarget(key, status),
+  ...(role === 'subject' && { cue }),
+});
+
+/** A generated suffix has its app before or above it. */
+export function podLabel(
+  { name, prefix }: Pick<PodView, 'name' | 'prefix'>,
+  scale: Scale,
+  width: number,
+  ink: string,
+): Box {
+  const own = fittedCode(name, scale.subject, width, ink);
+  if (prefix === undefined) return own;
+  const app = (one: number) => word(prefix, one, ink);
+  const forms = [row({ gap: 6 }, app(scale.label), own), centred({}, app(SMALL.label), own), own];
+  return firstFitting(forms, { width }, (form) => form);
+}
+
+/** A Pod that the step is not about. */
+export function podChip(pod: PodView, cue: number, width: number): Box {
+  const look = { ...pod, isMuted: pod.role === 'other' };
+  return closedPod(
+    pod.key,
+    look,
+    { ...optionsOf(pod, cue), padding: [2, 6] },
+    wrapped(
+      width - 12,
+      0,
+      pod.app.split(/(?<=-)/).map((part) => word(part, SMALL.label, podInk(look))),
+    ),
+  );
+}
+
+/** A Pod as a frame around its containers. */
+export function openPodBox(pod: PodView, scale: Scale, cue: number, width: number): Box {
+  const { key, colour, state, grace, containers = [] } = pod;
+  const [room, size] = [width - 10, scale.label];
+  const outline = state === 'off' ? QUIET : state === 'failing' ? TONES.bad : colour;
+  const blocks = containers.slice(0, CONTAINERS_MAX).map(({ name, note, state: own }) => {
+    const { paint, ink } = blockLook({ state: own }, colour);
+    const [symbol, text] = [icon('container', size, ink), (own === 'terminating' && grace) || note];
+    const forms = [
+      [symbol, code(name, size, ink), word(text, size, ink)],
+      [symbol, word(text, size, ink)],
+      [word(text, size, ink)],
+      [clipped(text, SMALL.label, room - 10, ink)],
+    ];
+    return firstFitting(forms, { width: room }, (form) =>
+      row(
+        { grow: 1, gap: 5, padding: [2, 5], justify: 'centre', ...(own !== 'starting' && { paint }) },
+        ...form,
+      ),
+    );
+  });
+  const frame = column(
+    {
+      ...openPodShape(key, outline, state === 'ready' || state === 'terminating'),
+      ...optionsOf(pod, cue),
+      grow: 1,
+      width,
+      padding: 5,
+      gap: 2,
+    },
+    row({ justify: 'centre' }, podLabel(pod, scale, room, inkOf(outline))),
+    ...blocks,
+    containers.length > CONTAINERS_MAX && word(`+${containers.length - CONTAINERS_MAX}`, SMALL.label),
+  );
+  return withDisk(frame, pod, scale);
+}
+
+/** With a `width`, a block also names its app. */
+export function podBox(pod: PodView, form: PodForm, scale: Scale, cue: number, width?: number): Box {
   const { key, inside, state, colour } = pod;
-  const own: BoxOptions = {
-    id: podId(key),
-    target: podTarget(key, pod.status),
-    ...(pod.role === 'subject' && { cue }),
-  };
+  const own = optionsOf(pod, cue);
   if (form === 'dot' || form === 'tile') return smallPod(pod, form === 'tile', own);
   const ink = podInk(pod);
   const name = row(
     { gap: 5, justify: 'centre' },
     state === 'finished' && icon('good', scale.label, TONES.good),
     state === 'failing' && icon('bad', scale.label, ink),
-    code(elide(pod.name, scale === SMALL ? 10 : 14), scale.subject, ink),
+    width === undefined
+      ? code(elide(pod.name, scale === SMALL ? 10 : 14), scale.subject, ink)
+      : podLabel(pod, scale, width - 2 * scale.gap - (state === 'ready' ? 0 : scale.label + 5), ink),
   );
   const inPod = (content: Box) =>
     closedPod(
@@ -117,7 +194,12 @@ export function podBox(pod: PodView, form: PodForm, scale: Scale, cue: number): 
     );
 
   if (inside)
-    return inPod(column({ padding: scale.gap, paint: surface(GROUND) }, insideBox(inside, colour, scale)));
+    return inPod(
+      column(
+        { grow: 1, justify: 'centre', padding: scale.gap, paint: surface(GROUND) },
+        insideBox(inside, colour, scale),
+      ),
+    );
   const note = state === 'failing' ? pod.status : pod.grace;
   const block = closedPod(
     key,

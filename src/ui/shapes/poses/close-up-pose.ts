@@ -1,7 +1,7 @@
 /** What a pose adds while it follows one Pod: the nodes' tracks, the scheduler's view, or the Pod's open node. */
 
 import type { Emphasis } from './cluster-pose.ts';
-import type { Field, NodeView, Note, Place, PodState, PodView, Barrier } from './pose.ts';
+import type { Field, NodeView, Note, Place, PodState, PodView, Barrier, Standing } from './pose.ts';
 
 /** A Pod, or several that are counted. Shares and lengths are fractions of the longest track. */
 export interface TrackBlock {
@@ -63,6 +63,9 @@ export interface Candidate {
   /** Its tone is plain if the node was not checked. */
   readonly verdict: Note;
   readonly detail: string;
+  /** The filters that it has passed, if no node was rejected. */
+  readonly checks: readonly string[];
+  readonly standing: Standing | undefined;
   /** The user's plugin failed to score it. */
   readonly error?: Note;
   readonly barrier: Barrier | undefined;
@@ -97,6 +100,10 @@ export interface RuntimeView {
   /** The kubelet's calls so far. The last one is the step's. */
   readonly calls: readonly Note[];
   readonly sandbox: Field;
+  /** What the pause container is for. */
+  readonly pause: string;
+  /** Set if the kubelet will repeat the call. */
+  readonly retry?: string | undefined;
   /** One without a name is an empty slot. */
   readonly containers: readonly {
     readonly name: string;
@@ -122,6 +129,7 @@ export interface CloseUp {
     readonly key: string;
     readonly kind: string;
     readonly name: string;
+    readonly fullName: string;
     readonly app: string;
     readonly colour: string;
   };

@@ -110,6 +110,12 @@ export interface PodView {
   readonly grace?: string | undefined;
   /** The names of its claims. */
   readonly disks?: readonly string[];
+  /** Its app, if its name is only a generated suffix. */
+  readonly prefix?: string | undefined;
+  /** Set while its kubelet acts on it. */
+  readonly containers?:
+    | readonly { readonly name: string; readonly state: PodState; readonly note: string }[]
+    | undefined;
 }
 
 /** The forwarding rules of one Service. */
@@ -130,6 +136,10 @@ export interface NodeView {
   readonly pods: readonly PodView[];
   /** The program on it that takes part in this step. */
   readonly agent?: string | undefined;
+  /** For the count of the Pods that the step is not about. */
+  readonly othersLabel: string;
+  /** What the kubelet does to the subjects. */
+  readonly action?: string | undefined;
   readonly rules?: Rules | undefined;
   /** It is drawn across the node. */
   readonly barrier?: Barrier | undefined;
@@ -158,6 +168,33 @@ export interface Limits {
   /** The Pods after each change, with the available ones first. */
   readonly history: readonly (readonly StackedPod[])[];
   readonly axis: string;
+}
+
+/** Why a node has won or nearly won, in a long and a short form. */
+export interface Standing {
+  readonly texts: readonly [long: string, short: string];
+  readonly isRandom: boolean;
+}
+
+/** The scheduler's decisions for some Pods, as a table. */
+export interface Choice {
+  readonly kind: 'choice';
+  readonly title: string;
+  readonly nodes: readonly string[];
+  readonly podCount: number;
+  readonly pods: readonly {
+    readonly name: string;
+    readonly colour: string;
+    /** One for each node: its score, or why it has none. */
+    readonly cells: readonly (
+      | Note
+      | {
+          readonly score: number | undefined;
+          readonly isChosen: boolean;
+          readonly standing: Standing | undefined;
+        }
+    )[];
+  }[];
 }
 
 export interface RaftLogs {
@@ -203,7 +240,7 @@ export interface Component {
   readonly fault?: string | undefined;
   /** The controller in it that acts. */
   readonly title?: string | undefined;
-  readonly inside?: Slots | Limits | Countdown | ReasonView | undefined;
+  readonly inside?: Slots | Limits | Countdown | Choice | ReasonView | undefined;
 }
 
 export type Place = 'client' | 'controllers' | 'scheduler' | 'nodes';

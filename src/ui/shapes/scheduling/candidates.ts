@@ -1,6 +1,15 @@
 /** A decision among a few nodes: the Pod is tried on each, and its verdict or score is beside it or below it. */
 
-import { type Box, type BoxOptions, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
+import {
+  type Box,
+  type BoxOptions,
+  type Child,
+  column,
+  firstFitting,
+  row,
+  SPACER,
+  wrapped,
+} from '../../diagram/box.ts';
 import { mix } from '../../diagram/frame.ts';
 import { clamp, type Size } from '../../diagram/geometry.ts';
 import { measureText } from '../../diagram/measure-text.ts';
@@ -16,6 +25,7 @@ import type { Note } from '../poses/pose.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../things/node.ts';
 import type { PanelLook } from '../things/panel.ts';
 import {
+  bold,
   centred,
   clipped,
   type Fit,
@@ -74,13 +84,24 @@ export function verdictLine({ text: title, tone, icon: own }: Note, size: number
   );
 }
 
+const checksBox = (checks: readonly string[], size: number, width: number): Child =>
+  checks.length > 0 &&
+  row(
+    { padding: [4, 0] },
+    wrapped(
+      width,
+      6,
+      checks.map((check) => row({ gap: 3 }, icon('check', size, TONES.good), word(check, size, 'var(--t2)'))),
+    ),
+  );
+
 function outcomeBox(
   candidate: Candidate,
   width: number,
   cue: number,
-  { view, scale, isStacked, fold }: DecisionStyle,
+  { view, scale, isStacked, isRoomy, fold }: DecisionStyle,
 ): Box {
-  const { name, verdict, detail, points, victims } = candidate;
+  const { name, verdict, detail, checks, points, victims } = candidate;
   const { subject, label } = scale;
   if (points.length > 0)
     return scoreBar(view, candidate, { width, height: subject * (isStacked ? 1.7 - fold * 0.15 : 2.4) });
@@ -96,6 +117,7 @@ function outcomeBox(
       { id: `verdict:${name}`, cue },
       verdictLine(verdict, size, room),
       candidate.error && verdictLine(candidate.error, label, room),
+      isRoomy && checksBox(checks, label, room),
       detail !== '' &&
         !(isStacked && fold === 2) &&
         paragraph(detail, isStacked ? SMALL.label : label * 1.1, room, 'var(--t2)'),
@@ -117,7 +139,25 @@ const switchBox = ({ id, text: name, isOn }: Switch, { label }: Scale): Box =>
     word(name, label, isOn ? 'var(--pill-ink)' : INK),
   );
 
-function headerBox({ name, facts, free, switches }: Candidate, width: number, scale: Scale): Box {
+function standingBox({ standing, isChosen }: Candidate, form: number, { view, scale }: DecisionStyle): Child {
+  const [text, ink] = [standing?.texts[form], isChosen ? 'var(--nowink)' : INK];
+  return (
+    text !== undefined &&
+    row(
+      {
+        gap: 5,
+        padding: [0, 9],
+        cue: stageCue(view, 'choose', 0),
+        paint: surface(isChosen ? 'var(--now)' : 'var(--s3)', { radius: scale.label }),
+      },
+      isChosen && icon(standing?.isRandom ? 'random' : 'check', scale.label, ink),
+      bold(text, (scale.subject + scale.label) / 2, ink),
+    )
+  );
+}
+
+function headerBox(candidate: Candidate, width: number, style: DecisionStyle): Box {
+  const [{ name, facts, free, switches }, { scale }] = [candidate, style];
   const title = nodeTitle(name, scale.subject);
   if (switches.length > 0)
     return row({ gap: 6 }, title, SPACER, ...switches.map((one) => switchBox(one, scale)));
@@ -127,8 +167,24 @@ function headerBox({ name, facts, free, switches }: Candidate, width: number, sc
       { padding: [1, 8], paint: surface('var(--s3)', { stroke: 'var(--line3)', radius: 12 }) },
       clipped(facts, scale.label, width - title.width - 32, INK),
     );
-  return firstFitting([free, ''], { width }, (amount) =>
-    row({ gap: 8 }, title, chip, SPACER, amount !== '' && word(amount, scale.label, 'var(--t2)')),
+  return firstFitting(
+    [
+      [0, free],
+      [1, free],
+      [0, ''],
+      [1, ''],
+      [2, ''],
+    ] as const,
+    { width },
+    ([form, amount]) =>
+      row(
+        { gap: 8 },
+        title,
+        chip,
+        standingBox(candidate, form, style),
+        SPACER,
+        amount !== '' && word(amount, scale.label, 'var(--t2)'),
+      ),
   );
 }
 
@@ -174,7 +230,7 @@ function candidateCard(candidate: Candidate, cue: number, style: DecisionStyle):
     },
     column(
       { cue: MOVED_AT - CHANGE_SHARE, gap: scale.gap - 2 },
-      headerBox(candidate, width, scale),
+      headerBox(candidate, width, style),
       trackBox(
         name,
         { ...track, barrier },

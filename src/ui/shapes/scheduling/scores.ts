@@ -16,15 +16,10 @@ const SHADES = [
   { fill: mix(QUIET, GROUND, 0.55), ink: INK },
 ] as const;
 
-export const shadeOf = (
-  { plugins }: DecisionView,
-  index: number,
-): Readonly<Record<'fill' | 'ink', string>> =>
+const shadeOf = ({ plugins }: DecisionView, index: number): Readonly<Record<'fill' | 'ink', string>> =>
   plugins[index]?.isOwn
     ? { fill: 'var(--own)', ink: 'var(--bg)' }
     : (SHADES[index % SHADES.length] ?? SHADES[0]);
-
-export const segmentId = (node: string, plugin: number): string => `score:${node}:${plugin}`;
 
 export const totalOf = ({ points }: Candidate): number => points.reduce((sum, { value }) => sum + value, 0);
 
@@ -47,13 +42,13 @@ export function scoreBar(view: DecisionView, candidate: Candidate, { width, heig
   const segments = points.map(({ value, text: product }, i) => {
     const [{ fill, ink }, cue] = [shadeOf(view, i), stageCue(view, 'score', i / points.length)];
     const digits = [product, String(value)]
-      // The total is beside the bar.
-      .filter((one) => points.length > 1 || one !== String(value))
+      // The total is beside the bar, so a single segment says what it rewards.
+      .map((one) => (points.length === 1 && one === String(value) ? (view.plugins[0]?.meaning ?? '') : one))
       .map((one) => bold(one, sizeOf(0.46), ink))
       .find((one) => one.width + 4 < value * unit);
     return centred(
       {
-        id: segmentId(name, i),
+        id: `score:${name}:${i}`,
         cue,
         width: value * unit,
         height,

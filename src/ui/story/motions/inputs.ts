@@ -1,26 +1,25 @@
 /** The kubelet gives a new Pod's containers their ConfigMaps, Secrets and volumes. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
 import { fieldsAt, stringIn } from '../../../kube/relations/fields.ts';
 import type { Container, Pod } from '../../../kube/types/pod.ts';
-import type { PersistentVolumeClaim } from '../../../kube/types/storage.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { isWatchEvent, type Write } from '../../cluster-model/objects/writes.ts';
-import type { Field, Trail } from '../../shapes/poses/pose.ts';
-import { HIDDEN, plain } from '../poses/fields.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+import { HIDDEN } from '../poses/fields.ts';
 import type { Motion } from '../poses/motion.ts';
 import { nameOf } from '../poses/names.ts';
+import type { Input } from '../poses/node-work.ts';
 import { caption } from '../texts.ts';
-import type { Translate } from '../../kit/i18n.ts';
 
-const SHOWN_MAX = 3;
+type VolumeMount = NonNullable<Container['volumeMounts']>[number];
 
-interface Input {
+interface Use {
   /** The key of its source. */
   readonly key: string;
-  readonly kind: 'env' | 'file' | 'volume';
-  /** A path or a variable. With `envFrom`, it is only the prefix. */
-  readonly name: string;
-  /** The key in the source's data that a variable gets. */
-  readonly entry?: string;
+  readonly kind: Input['kind'];
+  /** Where an entry of the source's data ends up. Undefined if it is not used. */
+  readonly targetOf: (entry: string) => string | undefined;
+  readonly path?: string;
 }
 
 const VOLUME_SOURCES = [
@@ -29,98 +28,74 @@ const VOLUME_SOURCES = [
   ['persistentVolumeClaim', 'claimName', 'persistentvolumeclaims', 'volume'],
 ] as const;
 
-function inputsIn(pod: Pod, { env = [], envFrom = [], volumeMounts = [] }: Container): readonly Input[] {
-  const from = (resource: string, source: string | undefined, input: Omit<Input, 'key'>) =>
-    source === undefined ? [] : [{ ...input, key: `${resource}/${pod.metadata.namespace}/${source}` }];
+function fileOf(source: unknown, { mountPath, subPath }: VolumeMount, entry: string): string | undefined {
+  const { items } = source as { readonly items?: readonly Readonly<Record<'key' | 'path', string>>[] };
+  const path = items ? items.find(({ key }) => key === entry)?.path : entry;
+  if (subPath) return subPath === path ? mountPath : undefined;
+  return path && `${mountPath.replace(/\/$/, '')}/${path}`;
+}
+
+function usesIn(pod: Pod, { env = [], envFrom = [], volumeMounts = [] }: Container): readonly Use[] {
+  const from = (resource: string, source: string | undefined, use: Omit<Use, 'key'>) =>
+    source === undefined ? [] : [{ ...use, key: `${resource}/${pod.metadata.namespace}/${source}` }];
   return [
-    ...volumeMounts.flatMap(({ name, mountPath }) => {
-      const volume = { path: '', value: pod.spec.volumes?.find((one) => one.name === name) ?? {} };
-      return VOLUME_SOURCES.flatMap(([path, field, resource, kind]) =>
-        from(resource, stringIn(fieldsAt(volume, path)[0], field), { kind, name: mountPath }),
-      );
+    ...volumeMounts.flatMap((mount) => {
+      const volume = { path: '', value: pod.spec.volumes?.find(({ name }) => name === mount.name) ?? {} };
+      return VOLUME_SOURCES.flatMap(([path, field, resource, kind]) => {
+        const [source] = fieldsAt(volume, path);
+        const targetOf = (entry: string) => fileOf(source?.value, mount, entry);
+        return from(resource, stringIn(source, field), { kind, targetOf, path: mount.mountPath });
+      });
     }),
-    ...env.flatMap(({ name, valueFrom: { configMapKeyRef, secretKeyRef } = {} }) => [
-      ...from('configmaps', configMapKeyRef?.name, { kind: 'env', name, entry: configMapKeyRef?.key ?? '' }),
-      ...from('secrets', secretKeyRef?.name, { kind: 'env', name, entry: secretKeyRef?.key ?? '' }),
-    ]),
-    ...envFrom.flatMap(({ prefix = '', configMapRef, secretRef }) => [
-      ...from('configmaps', configMapRef?.name, { kind: 'env', name: prefix }),
-      ...from('secrets', secretRef?.name, { kind: 'env', name: prefix }),
-    ]),
+    ...env.flatMap(({ name, valueFrom: { configMapKeyRef, secretKeyRef } = {} }) => {
+      const ref = configMapKeyRef ?? secretKeyRef;
+      const targetOf = (entry: string) => (entry === ref?.key ? `$${name}` : undefined);
+      return from(configMapKeyRef ? 'configmaps' : 'secrets', ref?.name, { kind: 'env', targetOf });
+    }),
+    ...envFrom.flatMap(({ prefix = '', configMapRef, secretRef }) =>
+      from(configMapRef ? 'configmaps' : 'secrets', (configMapRef ?? secretRef)?.name, {
+        kind: 'env',
+        targetOf: (entry) => `$${prefix}${entry}`,
+      }),
+    ),
   ];
 }
 
-function fieldOf({ key, kind, name, entry }: Input, cluster: Snapshot): Field {
-  const data = (cluster.get(key)?.['data'] ?? {}) as Readonly<Record<string, string>>;
-  const [first = ''] = Object.keys(data);
-  if (kind === 'volume')
-    return plain(
-      name,
-      (cluster.get(key) as PersistentVolumeClaim | undefined)?.status?.capacity?.['storage'] ?? '',
+/** A source that is used both as variables and as files is shown in its first use. */
+function inputOf(uses: readonly Use[], source: KubeObject): Input {
+  const { key, kind, path = '' } = uses[0] as Use;
+  const data = Object.entries((source['data'] ?? {}) as Readonly<Record<string, string>>);
+  const entries = uses
+    .filter((use) => use.kind === kind)
+    .flatMap(({ targetOf }) =>
+      data.flatMap(([name, value]) => {
+        const target = targetOf(name);
+        return target === undefined ? [] : { name, target, value: source.kind === 'Secret' ? HIDDEN : value };
+      }),
     );
-  if (kind === 'file') return plain(name, first);
-  const value = key.startsWith('secrets/') ? HIDDEN : (data[entry ?? first] ?? '');
-  return plain(`$${name}${entry === undefined ? first : ''}`, value);
+  return { key, source, kind, path, entries };
 }
 
-/** The kubelet watches each ConfigMap and Secret by name. */
-function readTrails(
-  { request, object }: Write,
-  sinceUs: number,
-  inputs: readonly Input[],
-  cluster: Snapshot,
-): readonly Trail[] {
-  const events = cluster.trace
-    .eventsBetween(sinceUs, request.atUs)
-    .filter(isWatchEvent)
-    .filter(({ to, subject }) => to === request.from && inputs.some(({ key }) => key === subject));
-  if (events.length === 0) return [];
-  return [
-    {
-      kind: 'watch',
-      place: 'nodes',
-      nodes: [(object as Pod).spec.nodeName ?? ''],
-      keys: events.map(({ subject }) => subject),
-      verb: 'watch',
-      colour: cluster.colourOf(object),
-      hops: events.map(({ id }) => id),
-    },
-  ];
-}
-
-function inputMotion(creation: Write, report: Write, all: readonly Input[]): Motion {
-  const inputs = all.filter((input, i) => all.findIndex(({ key }) => key === input.key) === i);
-  const show = (cluster: Snapshot, t: Translate) => {
-    const sources = inputs.flatMap(({ key }) => cluster.get(key) ?? []);
-    const [source = report.object] = sources;
-    const name = inputs.length === 1 && inputs[0]?.kind === 'volume' ? 'inputs.volume' : 'inputs';
-    const copies = inputs.slice(0, SHOWN_MAX).map((input) => ({
-      title: t(`stage.copy.${input.kind}`),
-      field: fieldOf(input, cluster),
-      note: {
-        text: nameOf(cluster.get(input.key) ?? source),
-        tone: 'plain',
-        icon: input.kind === 'volume' ? 'volume' : 'file',
-      } as const,
-    }));
-    return {
+function inputMotion(report: Write, container: string, inputs: readonly Input[]): Motion {
+  const { source, kind, path } = inputs[0] as Input;
+  const name = inputs.length === 1 && kind === 'volume' ? 'inputs.volume' : 'inputs';
+  return {
+    atUs: report.request.atUs,
+    writes: [],
+    nodeWork: { kind: 'inputs', pod: report.object as Pod, container, inputs },
+    show: (_, t) => ({
       chapter: 'run',
       ...caption(name, name, {
-        n: sources.length,
+        n: inputs.length,
         kind: source.kind,
         kinds: t('stage.kinds.mixed'),
         name: nameOf(source),
         pod: nameOf(report.object),
-        path: inputs[0]?.name ?? '',
+        path,
       }),
       subjects: [report.key, ...inputs.map(({ key }) => key)],
-      aspect: 'relations',
-      fields: new Map([[report.key, [plain('nodeName', (report.object as Pod).spec.nodeName ?? '')]]]),
-      trails: readTrails(report, creation.event.atUs, inputs, cluster),
-      openPod: { key: report.key, inside: { kind: 'copies', copies } },
-    } as const;
+    }),
   };
-  return { atUs: report.request.atUs, writes: [], show };
 }
 
 /** For the first new Pod that starts and has any. `report` is its kubelet's first status after that. */
@@ -136,11 +111,13 @@ export function firstInputsOf(
     const creation = created.find(({ key }) => key === report.key);
     if (creation === undefined || !['ready', 'finish'].includes(report.effect)) continue;
     const pod = report.object as Pod;
-    const inputs = pod.spec.containers
-      .flatMap((container) => inputsIn(pod, container))
-      .filter(({ key }) => !generated.has(key) && trace.objectAt(key, report.request.atUs));
-    if (inputs.length > 0 && pod.status?.containerStatuses)
-      return { report, motion: inputMotion(creation, report, inputs) };
+    for (const container of pod.status?.containerStatuses ? pod.spec.containers : []) {
+      const inputs = [...groupBy(usesIn(pod, container), ({ key }) => key)].flatMap(([key, uses]) => {
+        const source = trace.objectAt(key, report.request.atUs)?.object as KubeObject | undefined;
+        return source && !generated.has(key) ? inputOf(uses, source) : [];
+      });
+      if (inputs.length > 0) return { report, motion: inputMotion(report, container.name, inputs) };
+    }
   }
   return undefined;
 }

@@ -1,13 +1,14 @@
 /** kube-proxy turns an EndpointSlice into forwarding rules. */
 import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
-import type { Service } from '../../../kube/types/service.ts';
-import { showForm } from '../../narration/direction.ts';
+import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
+import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import type { RulesWork } from '../poses/node-work.ts';
 import { caption } from '../texts.ts';
-import { endpointsOf, specOf } from '../poses/fields.ts';
+import { specOf } from '../poses/fields.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
 import { deliveriesOf, watchTrail } from './sender.ts';
 
@@ -25,6 +26,18 @@ function syncsAfter(trace: TraceWindow, write: Write, untilUs: number) {
     return sync ? [{ event, sync }] : [];
   });
 }
+
+const workOf = (
+  kind: RulesWork['kind'],
+  service: KubeObject,
+  slice: KubeObject,
+  synced: ReturnType<typeof syncsAfter>,
+): RulesWork => ({
+  kind,
+  service: service as Service,
+  slice: slice as EndpointSlice,
+  nodes: synced.map(({ event }) => nodeNameOfPart(event.to)),
+});
 
 function removalMotions(
   trace: TraceWindow,
@@ -45,7 +58,8 @@ function removalMotions(
     ),
     rules: { from: [clusterIP], to, colour: cluster.colourOf(service.object), isRemoved: true },
   });
-  return [{ atUs: Math.max(...synced.map(({ sync }) => sync.dueAtUs)), writes: [], show }];
+  const nodeWork = workOf('removal', service.object, slice.before ?? slice.object, synced);
+  return [{ atUs: Math.max(...synced.map(({ sync }) => sync.dueAtUs)), writes: [], nodeWork, show }];
 }
 
 const awaitsBalancer = (service: Service | undefined): boolean =>
@@ -58,35 +72,32 @@ export function proxyMotions(trace: TraceWindow, slice: Write, untilUs: number):
   const atUs = Math.max(...synced.map(({ sync }) => sync.dueAtUs));
   const { namespace, ownerReferences } = slice.object.metadata;
   const key = `services/${namespace}/${ownerReferences?.[0]?.name}`;
-  const {
-    clusterIP = '',
-    ports = [],
-    externalTrafficPolicy,
-  } = specOf(trace.objectAt(key, atUs)?.object as KubeObject | undefined);
+  const service = trace.objectAt(key, atUs)?.object as KubeObject | undefined;
+  if (service === undefined) return [];
+  const { clusterIP = '', ports = [], externalTrafficPolicy } = specOf(service);
   const nodePort = externalTrafficPolicy === 'Local' ? undefined : ports[0]?.nodePort;
-  const show = (cluster: Snapshot, from: readonly string[]): Shot => ({
+  const show = (cluster: Snapshot): Shot => ({
     chapter: 'service',
-    ...caption('proxy', 'proxy', { count: synced.length, value: clusterIP }),
+    ...caption('proxy', 'proxy', { count: synced.length, value: clusterIP, pods: to.length }),
     subjects: [slice.key],
     sources: [key],
     trails: watchTrail(
       synced.map(({ event }) => event),
       cluster,
     ),
-    rules: { from, to, colour: cluster.colourOf(slice.object) },
+    rules: { from: [clusterIP], to, colour: cluster.colourOf(slice.object) },
   });
-  const rules: Motion = { atUs, writes: [], show: (cluster) => show(cluster, [clusterIP]) };
+  const rules: Motion = { atUs, writes: [], nodeWork: workOf('rules', service, slice.object, synced), show };
   if (nodePort === undefined) return [rules];
   const isPending = awaitsBalancer(trace.objectAt(key, untilUs)?.object as Service | undefined);
-  const pods = endpointsOf(slice.object).map(({ targetRef }) => `pods/${namespace}/${targetRef?.name}`);
   return [
     rules,
     {
       ...rules,
-      show: (cluster, t) => ({
-        ...show(cluster, [clusterIP, t('stage.nodePort', { nodePort })]),
+      nodeWork: workOf(isPending ? 'pendingBalancer' : 'nodePort', service, slice.object, synced),
+      show: (cluster) => ({
+        ...show(cluster),
         ...caption('nodePort', isPending ? 'nodePort.pending' : 'nodePort', { nodePort }),
-        picture: showForm('entrance', 'addresses', { subjects: [key, ...pods] }),
       }),
     },
   ];

@@ -48,7 +48,7 @@ export function sandboxAt(
   container: string,
   note: string,
   t: Translate,
-): Pick<RuntimeView, 'sandbox' | 'containers'> {
+): Pick<RuntimeView, 'sandbox' | 'pause' | 'containers'> {
   const { trace, pod, writes } = life;
   const done = callsOf(life).filter(
     ({ id, atUs, verb }) => atUs <= us && verb.endsWith('Container') && trace.answerOf(id)?.verb === 'ok',
@@ -59,13 +59,14 @@ export function sandboxAt(
       t('scene.sandbox'),
       writes.map(({ object }) => (object as Pod).status?.podIP).find(Boolean) ?? '',
     ),
+    pause: t('scene.pause'),
     containers: (container === '' || main.includes(container) ? main : [container]).map((name) => {
       const last = done.findLast((call) => containerOf(call) === name);
       return {
         name: last ? name : '',
         state: last ? (last.verb === 'StartContainer' ? 'ready' : 'off') : 'starting',
         isSubject: name === container,
-        note: name === container ? note : '',
+        note: last ? (name === container ? note : '') : t('scene.noContainer'),
       };
     }),
   };
@@ -77,11 +78,17 @@ function wasKilled({ writes }: PodLife, container: string, stoppedAtUs: number):
   return (state?.terminated ?? lastState?.terminated)?.exitCode === SIGKILL_EXIT_CODE;
 }
 
-function imageView(life: PodLife, container: string, t: Translate): RuntimeView['image'] {
+/** `pull` is the call that the step shows. The message of a failed one ends in its cause. */
+function imageView(life: PodLife, container: string, t: Translate, pull?: HopEvent): RuntimeView['image'] {
   const isPulled = callsOf(life).some((one) => one.verb === 'PullImage' && containerOf(one) === container);
+  const answer = pull && life.trace.answerOf(pull.id);
+  const result =
+    answer &&
+    (answer.label.split(': ').at(-1) ||
+      t('scene.pulled', { seconds: ((answer.atUs - pull.atUs) / 1_000_000).toFixed(1) }));
   return {
     name: shortImage(imageFor(life.pod, container)),
-    note: isPulled ? '' : t('scene.imageCached'),
+    note: result ?? t(isPulled ? 'scene.image' : 'scene.imageCached'),
     registry: isPulled ? t('scene.registry') : '',
   };
 }
@@ -117,8 +124,18 @@ export function callMotions(
           action,
           hasFailed,
           calls: calls.slice(-SHOWN_MAX),
-          ...sandboxAt(life, call.atUs, container, ending ? t(`scene.container.${ending}`) : '', t),
-          image: episode === 'run' && container !== '' ? imageView(life, container, t) : undefined,
+          retry: hasFailed ? t('scene.kubelet.failing') : undefined,
+          ...sandboxAt(
+            life,
+            call.atUs,
+            container,
+            action === 'stop' && hasFailed ? '' : t(`scene.container.${ending || 'running'}`),
+            t,
+          ),
+          image:
+            episode === 'run' && container !== ''
+              ? imageView(life, container, t, action === 'pull' ? call : undefined)
+              : undefined,
         },
       },
     })),

@@ -100,6 +100,7 @@ export function closeUpOf(
       key,
       kind: 'Pod',
       name: elide(pod.metadata.name ?? '', NAME_LETTERS_MAX),
+      fullName: pod.metadata.name ?? '',
       app: app.name,
       colour: cluster.colourOf(pod),
     },

@@ -21,7 +21,7 @@ import type { NodeView, Note, Tone } from '../../shapes/poses/pose.ts';
 import { labelKeysOf, podFactsOf, relevanceTo, shortLabelKey } from './constraints.ts';
 import { largestOf, nodesAt, type SceneNode, type ScenePod, scenePodOf } from './node-usage.ts';
 import { rejectionOf } from './rejection.ts';
-import { decidingPluginOf, pluginTexts, rawScoreOf, scoreTableOf } from './scores.ts';
+import { decidingPluginOf, pluginTexts, rawScoreOf, scoreTableOf, standingOf } from './scores.ts';
 import { resourceTrack, showsCpu, tileTrack, trackBlockOf, type TrackContext, unsizedOn } from './tracks.ts';
 
 export function stagesOf({ chosen, preemption, nodes }: Decision): readonly DecisionStage[] {
@@ -117,6 +117,13 @@ function pointsOf(decided: DecidedNode | undefined, { decision, stages }: Contex
   });
 }
 
+/** Where a node is rejected, that already shows what the filters look at. */
+const checksOf = (decided: DecidedNode | undefined, { t, decision }: Context): readonly string[] =>
+  (decided && decision.nodes.every(passesFilters) ? decided.filters : [])
+    .map(({ plugin }) => `scene.passed.${plugin}`)
+    .filter((code) => t.has(code))
+    .map((code) => t.say({ code }));
+
 function candidateOf(whole: SceneNode, view: NodeView | undefined, context: Context): Candidate {
   const { t, decision, stages, subject, isCpu, changes } = context;
   const { name } = whole;
@@ -152,6 +159,8 @@ function candidateOf(whole: SceneNode, view: NodeView | undefined, context: Cont
             pod: subject.app.name,
           }),
         )),
+    checks: checksOf(decided, context),
+    standing: stages.includes('choose') ? standingOf(t, decision, name) : undefined,
     points: pointsOf(decided, context),
     victims: victims.map((pod) => ({ ...trackBlockOf(pod, 0, context), state: 'terminating' })),
     isChosen: victims.length > 0 || (stages.includes('choose') && name === decision.chosen),
@@ -185,9 +194,14 @@ function resultOf({ t, decision, stages }: Context): Note | undefined {
     : undefined;
 }
 
-function footnoteOf({ t, decision, stages }: Context): string {
+function footnoteOf({ t, decision, stages, changes }: Context): string {
   const { foldedPoints: points } = scoreTableOf(decision);
-  if (stages.includes('choose') && decision.tied.length > 1) return t('scene.tie');
+  if (
+    stages.includes('choose') &&
+    decision.tied.length > 1 &&
+    (decision.nodesInAll > CANDIDATE_ROWS_MAX || changes)
+  )
+    return t('scene.tie');
   return stages.includes('score') && points > 0 ? t('scene.folded', { points }) : '';
 }
 

@@ -20,6 +20,7 @@ import type {
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { ChapterName } from '../texts.ts';
+import type { NodeWork } from './node-work.ts';
 
 export interface Attempt {
   readonly scheduler: PartId;
@@ -92,6 +93,8 @@ export interface Motion {
   readonly scheduled?: string | undefined;
   /** A kubelet's Reason that it is about. */
   readonly reason?: Reason;
+  /** Replay draws it on the nodes instead of the pose. */
+  readonly nodeWork?: NodeWork;
   /** It has no further details. */
   readonly isFinal?: boolean;
   /** Gets the cluster after the motion. */

@@ -28,6 +28,11 @@ export function podStateOf(pod: Pod): PodState {
   return isPodTerminal(pod) ? 'finished' : isPodReady(pod) ? 'ready' : 'starting';
 }
 
+export const podNameOf = (pod: Pod): Pick<PodView, 'name' | 'prefix'> => ({
+  name: nameOf(pod),
+  prefix: fullNameOf(pod) === nameOf(pod) ? undefined : appOf(pod).name,
+});
+
 /** Its cordon and its taints. */
 export const barriersOf = (node: KubeObject, t: Translate): readonly Note[] =>
   [
@@ -67,6 +72,37 @@ function graceOf({ metadata, spec, status }: Pod, { trace, us }: Snapshot, t: Tr
   return seconds > 0 ? t('stage.graceLeft', { seconds }) : undefined;
 }
 
+function containersOf(pod: Pod, t: Translate): NonNullable<PodView['containers']> {
+  const own = podStateOf(pod);
+  return pod.spec.containers.map(({ name }) => {
+    const { running, terminated, waiting } =
+      pod.status?.containerStatuses?.find((one) => one.name === name)?.state ?? {};
+    if (running)
+      return { name, state: own === 'terminating' ? own : 'ready', note: t('scene.container.running') };
+    const state = own === 'failing' ? own : terminated ? 'finished' : 'starting';
+    if (terminated)
+      return { name, state, note: t('scene.container.exitCode', { code: terminated.exitCode }) };
+    return { name, state, note: (own === 'failing' && waiting?.reason) || t('scene.container.waiting') };
+  });
+}
+
+/** Nothing is claimed about a Pod that has ended by itself, or that was running and is reported as not Ready. */
+function actionOn(
+  pods: readonly PodView[],
+  isReport: boolean,
+  cluster: Snapshot,
+  t: Translate,
+): string | undefined {
+  const pod = pods.find(({ containers, inside }) => containers && inside?.kind !== 'copies');
+  if (pod?.containers === undefined) return undefined;
+  const { key, state, containers } = pod;
+  const hasEnded = state !== 'off' && isPodTerminal(cluster.get(key) as Pod);
+  const isDue = isReport
+    ? state !== 'starting'
+    : state === 'terminating' || containers.every((one) => one.state === 'starting');
+  return state !== 'finished' && !hasEnded && isDue ? t(`scene.kubelet.${state}`) : undefined;
+}
+
 /** `apps` are the ids of the apps whose records are open in etcd. */
 export function nodeViews(
   cluster: Snapshot,
@@ -77,20 +113,19 @@ export function nodeViews(
   const { openPod, trails = [], rules } = shot ?? {};
   const subjects = new Set([...(shot?.subjects ?? []), openPod?.key]);
   const [isNarrowed, written] = [cluster.spansApps(shot?.subjects ?? []), new Set(cluster.written)];
-  const hasSeveralApps = cluster.spansApps(cluster.written);
+  const reached = new Set(trails.flatMap(({ nodes }) => nodes));
+  const isReport = trails.some(({ kind, place }) => kind === 'write' && place === 'nodes');
+  const isActedOn = (key: string, { spec }: Pod) => subjects.has(key) && reached.has(spec.nodeName ?? '');
   const podView = ({ key, object }: KeyedObject<Pod>): PodView => ({
     key,
-    // A suffix alone would not say which app it is.
-    name:
-      hasSeveralApps && fullNameOf(object) !== nameOf(object)
-        ? `${appOf(object).name.slice(0, 8)}…${nameOf(object)}`
-        : nameOf(object),
+    ...podNameOf(object),
     grace: graceOf(object, cluster, t),
     disks: claimKeysOf(object).map((claim) => claim.slice(claim.indexOf('/') + 1)),
     app: appOf(object).name,
     status: statusField(object)?.value ?? '',
     colour: cluster.colourOf(object),
-    state: podStateOf(object),
+    state: cluster.isGone(key) ? 'off' : podStateOf(object),
+    containers: isActedOn(key, object) ? containersOf(object, t) : undefined,
     isOutdated: shot?.aspect === 'template' && apps.has(appOf(object).id) && isOutdated(object, cluster),
     role: subjects.has(key)
       ? 'subject'
@@ -110,9 +145,12 @@ export function nodeViews(
         isFailing(object) ||
         !isSystemObject(object),
     );
-  const byNode = groupBy(shown, ({ object }) => object.spec.nodeName);
+  // A Pod that has just stopped stays in sight while its kubelet deletes the record.
+  const stopped = (isReport ? (shot?.subjects ?? []) : [])
+    .filter((key) => key.startsWith('pods/') && cluster.isGone(key))
+    .map((key) => ({ key, object: cluster.get(key) as Pod }));
+  const byNode = groupBy([...shown, ...stopped], ({ object }) => object.spec.nodeName);
   const places = new Map(cluster.written.map((key, i) => [key, i]));
-  const reached = new Set(trails.flatMap(({ nodes }) => nodes));
   const nodes = cluster.index.list('nodes').map(({ key, object }): NodeView => {
     const { name = '' } = object.metadata;
     const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${name}`) === 'power-off';
@@ -125,12 +163,17 @@ export function nodeViews(
       pods,
       order: Math.min(places.size, ...pods.flatMap((pod) => places.get(pod.key) ?? [])),
       isSubject: isActing || subjects.has(key) || pods.some(({ role }) => role === 'subject'),
+      othersLabel: pods.some(({ role }) => role === 'subject') ? t('scene.others') : 'Pod',
       notes: notesOf(object, cluster, t),
       barrier:
         written.has(key) && !isKubeletUnreachable(cluster.trace, cluster.us, `kubelet/${name}`)
           ? barrierOf(object as Node)
           : undefined,
-      ...(isActing && { agent: rules ? 'kube-proxy' : 'kubelet', rules }),
+      ...(isActing && {
+        agent: rules ? 'kube-proxy' : 'kubelet',
+        rules,
+        action: actionOn(pods, isReport, cluster, t),
+      }),
     };
   });
   return nodes.toSorted((a, b) => compareNames(a.name, b.name));

@@ -5,6 +5,7 @@ import { isUserPlugin } from '../../../protocol/addons/scheduler-plugins.ts';
 import type { Decision } from '../../../protocol/view-state.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { type DecidedNode, nodesInOrder, scoresOf, scoringNameOf } from '../../narration/decision/checks.ts';
+import type { Standing } from '../../shapes/poses/pose.ts';
 
 export interface ScoreRow {
   readonly node: string;
@@ -71,6 +72,22 @@ export function decidingPluginOf(decision: Decision, rival?: string): string | u
   if (winner === undefined || other === undefined) return undefined;
   const leads = winner.points.map((points, i) => points - (other.points[i] ?? 0));
   return scoreTableOf(decision).plugins[leads.indexOf(Math.max(...leads))];
+}
+
+/** Undefined for a node that another has beaten. */
+export function standingOf(
+  t: Translate,
+  { chosen, tied, nodes }: Decision,
+  node: string,
+): Standing | undefined {
+  const isTied = tied.length > 1 && tied.includes(node);
+  if (node !== chosen && !isTied) return undefined;
+  const isScored = nodes.some(({ scores }) => scores.length > 0);
+  const code = node !== chosen ? 'tied' : isTied ? 'drawn' : isScored ? 'best' : 'only';
+  return {
+    texts: [t(`scene.standing.${code}`), t(`scene.standing.${code}.short`)],
+    isRandom: code === 'drawn',
+  };
 }
 
 /** What a plugin rewards, and its name. */

@@ -1,4 +1,4 @@
-/** A node's Pods in a row: as blocks whose width is their request, or as equal tiles. */
+/** A node's Pods in a row: as blocks whose width is their request, or as tiles that fit their names. */
 
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { milliValueOf } from '../../../kube/notation/quantity.ts';
@@ -20,8 +20,9 @@ import { podStateOf } from './nodes.ts';
 
 /** A smaller share of the largest node is too narrow for a name. */
 const BLOCK_SHARE_MIN = 0.12;
-const SUBJECT_TILE_SHARE = 0.26;
 const TILES_MAX = 3;
+/** How many letters a track of tiles holds in large and in small type. */
+const TRACK_LETTERS = { large: 34, small: 48 } as const;
 
 /** Width means CPU only if the Pod's request is wide enough to see, or has kept it off a node. */
 export function showsCpu(trace: TraceWindow, pod: Pod, us: number): boolean {
@@ -87,6 +88,9 @@ export function resourceTrack(
   };
 }
 
+/** With its margins. */
+const lettersOf = (name: string, least = 8): number => clamp(name.length + 2, least, 26);
+
 /** One tile for each Pod while they fit, then one for each app. Failures and Pods that matter to the decision fold last. */
 export function tileTrack({ pods }: SceneNode, context: TrackContext): Track {
   const { subject, t } = context;
@@ -102,15 +106,32 @@ export function tileTrack({ pods }: SceneNode, context: TrackContext): Track {
             (pod) => `${pod.app.id} ${pod.isTerminating} ${rankOf(pod)}`,
           ).values(),
         ];
-  const named = groups.slice(0, groups.length > TILES_MAX ? TILES_MAX - 1 : TILES_MAX);
-  const rest = groups.slice(named.length).flat();
-  const share = (1 - SUBJECT_TILE_SHARE) / clamp(groups.length, 2.4, TILES_MAX);
   const tileOf = (group: readonly ScenePod[]): TrackBlock => {
-    const block = trackBlockOf(group[0] as ScenePod, share, context);
+    const block = trackBlockOf(group[0] as ScenePod, 0, context);
     return group.length > 1 ? { ...block, note: `×${group.length}` } : block;
   };
-  const others = rest.length > 0 ? [{ ...tileOf(rest), name: t('scene.others'), colour: 'var(--t3)' }] : [];
-  return { length: 1, unit: 0, request: SUBJECT_TILE_SHARE, blocks: [...named.map(tileOf), ...others] };
+  const tilesOf = (count: number): readonly TrackBlock[] => {
+    const rest = groups.slice(count).flat();
+    const others = rest.length > 0 ? [{ ...tileOf(rest), name: t('scene.others'), colour: 'var(--t3)' }] : [];
+    return [...groups.slice(0, count).map(tileOf), ...others];
+  };
+  // The subject's tile also holds its status.
+  const own = lettersOf(subject.app.name, 11);
+  const lengthOf = (tiles: readonly TrackBlock[]) =>
+    tiles.reduce((sum, { name }) => sum + lettersOf(name), own);
+  // Rather than cut names, it folds more Pods, but only those that do not matter.
+  let count = groups.length > TILES_MAX ? TILES_MAX - 1 : groups.length;
+  const canFold = () =>
+    count > 0 && groups.slice(count - 1).every((group) => group.every((pod) => rankOf(pod) === 0));
+  while (lengthOf(tilesOf(count)) > TRACK_LETTERS.small && canFold()) count--;
+  const tiles = tilesOf(count);
+  const total = Math.max(TRACK_LETTERS.large, lengthOf(tiles));
+  return {
+    length: 1,
+    unit: 0,
+    request: own / total,
+    blocks: tiles.map((tile) => ({ ...tile, share: lettersOf(tile.name) / total })),
+  };
 }
 
 /** The Pods that request no CPU, and so have no block in a CPU track. */

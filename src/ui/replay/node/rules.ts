@@ -1,0 +1,344 @@
+/** A Service's rule in each node's kernel, and the Pods that it leads to. kube-proxy writes it, and clients use it. */
+import type { Node } from '../../../kube/types/node.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { type Box, type Child, column, row, SPACER, text } from '../../diagram/box.ts';
+import { bottomOf, centreOf, lerpPoint, type Point, point, rightOf } from '../../diagram/geometry.ts';
+import { wayBetween } from '../../forms/parts/connect.ts';
+import { podKeyOf } from '../../forms/parts/pods.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { compareNames } from '../../narration/decision/checks.ts';
+import {
+  bold,
+  centred,
+  code,
+  GROUND,
+  icon,
+  INK,
+  inkOf,
+  QUIET,
+  surface,
+  tint,
+  word,
+} from '../../shapes/basics.ts';
+import { partId } from '../../shapes/card.ts';
+import { packetBox } from '../../shapes/cargo.ts';
+import { programBox } from '../../shapes/nodes/tracked-node.ts';
+import { podLabel } from '../../shapes/pods/pod.ts';
+import { ANCHORS, cueOf, type Drawing, type Sketch } from '../../shapes/sketch.ts';
+import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
+import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
+import { closedPod, podId, podInk, podTarget } from '../../shapes/things/pod.ts';
+import { spanOf } from '../../shapes/timing.ts';
+import { trailLabel } from '../../shapes/trail-label.ts';
+import { endpointsOf } from '../../story/poses/fields.ts';
+import type { RulesWork } from '../../story/poses/node-work.ts';
+import { podNameOf } from '../../story/poses/nodes.ts';
+import { drawOpenNodes, fieldRow, isRoomy, recordCard } from './plane.ts';
+
+const NODES_MAX = 3;
+const ADDRESSES_MAX = 4;
+const SECOND = { index: 1, count: 2 } as const;
+
+interface Backend {
+  readonly address: string;
+  readonly pod: Pod | undefined;
+}
+
+interface Scene extends RulesWork {
+  readonly cluster: Snapshot;
+  readonly t: Translate;
+  readonly colour: string;
+  readonly backends: readonly Backend[];
+  /** Clients come from the right, so each node is mirrored. */
+  readonly isEntered: boolean;
+}
+
+const podsMaxOf = ({ isNarrow }: Sketch): number => (isNarrow ? 1 : 2);
+
+const kernelId = (node: string): string => `kernel:${node}`;
+const portId = (node: string): string => `port:${node}`;
+
+const backendsOn = ({ backends }: Scene, node: string): readonly Backend[] =>
+  backends.filter(({ pod }) => pod?.spec.nodeName === node);
+
+function kernelBox(
+  { kind, service, slice, backends, colour, isEntered, t }: Scene,
+  node: string,
+  { scale }: Sketch,
+): Box {
+  const [{ clusterIP, ports: [port] = [] }, isRemoved] = [service.spec, kind === 'removal'];
+  const targetPort = slice.ports?.find(({ name = '' }) => name === (port?.name ?? ''))?.port;
+  const target =
+    backends.length > 1
+      ? t('scene.rules.oneOf', { count: backends.length })
+      : [backends[0]?.address, targetPort].filter(Boolean).join(':');
+  const line = (start: Box, content: string, ink: string) =>
+    row(
+      { gap: 6 },
+      centred({ width: 30 }, start),
+      text(content, {
+        size: scale.subject,
+        colour: isRemoved ? QUIET : ink,
+        isMono: true,
+        isBold: true,
+        isStruck: isRemoved,
+      }),
+    );
+  const own = isRemoved ? QUIET : colour;
+  return column(
+    {
+      id: kernelId(node),
+      padding: scale.gap,
+      gap: scale.gap,
+      paint: surface('var(--s3)', { radius: 10, stroke: 'var(--line3)' }),
+    },
+    panelTitle('kernel', t('scene.rules.kernel'), scale.label),
+    column(
+      {
+        padding: [3, scale.gap],
+        ...(!isEntered && { cue: cueOf(SECOND) }),
+        paint: surface(tint(own), { stroke: own, strokeWidth: 1.6, isDashed: isRemoved }),
+      },
+      line(
+        { ...packetBox(isRemoved), id: `packet:${node}` },
+        isEntered ? `:${port?.nodePort}` : `${clusterIP}:${port?.port}`,
+        inkOf(colour),
+      ),
+      line(icon('plain', scale.subject, own), target, INK),
+    ),
+  );
+}
+
+function podsBox(scene: Scene, node: string, sketch: Sketch): Box {
+  const [own, { scale, isNarrow }] = [backendsOn(scene, node), sketch];
+  const width = scale.subject * (isRoomy(sketch) ? 10.5 : 9);
+  const blocks = own.slice(0, podsMaxOf(sketch)).map(({ address, pod: given }) => {
+    const pod = given as Pod;
+    const [key, look] = [podKeyOf(pod), { state: 'ready', colour: scene.cluster.colourOf(pod) } as const];
+    return closedPod(
+      key,
+      look,
+      { target: podTarget(key), width, padding: [2, 6] },
+      podLabel(podNameOf(pod), scale, width - 12, podInk(look)),
+      row({ gap: 6 }, word('Pod IP', scale.label, podInk(look)), code(address, scale.label, podInk(look))),
+    );
+  });
+  return (isNarrow ? row : column)(
+    { id: `backends:${node}`, width, gap: 4, justify: 'centre' },
+    ...blocks,
+    own.length > blocks.length && word(`+${own.length - blocks.length}`, scale.label),
+  );
+}
+
+function portBox({ cluster, service, colour }: Scene, node: string, { scale }: Sketch): Box {
+  const address = cluster.index
+    .get<Node>(`nodes/${node}`)
+    ?.status?.addresses?.find(({ type }) => type === 'InternalIP');
+  return centred(
+    {
+      id: portId(node),
+      padding: [scale.gap, scale.padding],
+      paint: surface(GROUND, { stroke: colour, strokeWidth: 2 }),
+    },
+    word('NodePort', scale.label, 'var(--t2)'),
+    address && code(address.address, scale.label),
+    code(`:${service.spec.ports?.[0]?.nodePort}`, scale.subject * 1.2, inkOf(colour)),
+  );
+}
+
+function nodeBox(scene: Scene, node: string, sketch: Sketch): Box {
+  const { scale, isNarrow } = sketch;
+  const [title, kernel, pods] = [
+    nodeTitle(node, scale.label + 1),
+    kernelBox(scene, node, sketch),
+    podsBox(scene, node, sketch),
+  ];
+  const entry = scene.isEntered
+    ? portBox(scene, node, sketch)
+    : programBox(`kube-proxy/${node}`, 'proxy', (scale.subject + scale.label) / 2, true);
+  const own = {
+    ...nodeShape(node),
+    target: nodeTarget(node),
+    grow: 1,
+    padding: [scale.gap, scale.padding],
+  } as const;
+  if (isNarrow)
+    return column(
+      { ...own, align: 'centre', justify: 'centre' },
+      row({ width: sketch.area.width - 30 }, title),
+      entry,
+      row({ height: scale.label + 32 }),
+      kernel,
+      row({ height: 24 }),
+      pods,
+    );
+  const gap = (width: number) => row({ width, grow: 1 });
+  const middle = (box: Box) => column({ justify: 'centre' }, box);
+  const parts = scene.isEntered
+    ? [
+        column({}, title, { ...pods, grow: 1 }, pods.children.length < 2 && row({ height: title.height })),
+        gap(scale.label * 9.5),
+        middle(kernel),
+        gap(30),
+        middle(entry),
+      ]
+    : [
+        column({}, title, SPACER, entry, SPACER, row({ height: title.height })),
+        gap(scale.label * 7.5),
+        middle(kernel),
+        gap(50),
+        pods,
+      ];
+  return row({ ...own, align: 'stretch' }, ...parts);
+}
+
+/** Every kernel leads to every Pod, on whichever node it is. */
+function drawForwarding(scene: Scene, nodes: readonly string[], sketch: Sketch): void {
+  const { isEntered, colour } = scene;
+  const span = isEntered ? spanOf(1, 2) : ([cueOf(SECOND), 1] as const);
+  for (const from of nodes)
+    for (const { pod } of nodes.flatMap((node) => backendsOn(scene, node).slice(0, podsMaxOf(sketch)))) {
+      const id = podId(podKeyOf(pod as Pod));
+      const [kernel, block] = [sketch.rectOf(kernelId(from)), sketch.rectOf(id)];
+      const [start, end] = [centreOf(kernel), centreOf(block)];
+      const [x, endX] = isEntered ? [kernel.x, rightOf(block)] : [rightOf(kernel), block.x];
+      const trunk = endX + (isEntered ? 28 : -28);
+      const points = sketch.isNarrow
+        ? [
+            point(start.x, bottomOf(kernel)),
+            point(start.x, block.y - 16),
+            point(end.x, block.y - 16),
+            point(end.x, block.y),
+          ]
+        : [point(x, start.y), point(trunk, start.y), point(trunk, end.y), point(endX, end.y)];
+      sketch.wire(`forward:${from}:${id}`, points, { colour, width: 3, hasArrow: true, span });
+    }
+}
+
+function recordsOf(scene: Scene, sketch: Sketch): readonly Box[] {
+  const { kind, service, slice, backends, colour, isEntered } = scene;
+  const [{ scale, isNarrow }, { namespace }] = [sketch, service.metadata];
+  const look = { colour, width: scale.subject * 11, state: kind === 'removal' ? 'gone' : 'stored' } as const;
+  const field = (name: string, value: unknown) => fieldRow(name, code(String(value), scale.label), sketch);
+  const own = recordCard(
+    `services/${namespace}/${service.metadata.name}`,
+    service,
+    look,
+    sketch,
+    ...(isEntered
+      ? [field('type', service.spec.type), field('nodePort', service.spec.ports?.[0]?.nodePort)]
+      : [field('clusterIP', service.spec.clusterIP)]),
+    kind === 'pendingBalancer' && field('external IP', '<pending>'),
+    kind === 'removal' && bold(scene.t('stage.gone'), scale.label),
+  );
+  if (isEntered || isNarrow || kind === 'removal') return [own];
+  const addresses = backends.slice(0, ADDRESSES_MAX).map(({ address }) => code(address, scale.label));
+  const more = backends.length > ADDRESSES_MAX && word(`+${backends.length - ADDRESSES_MAX}`, scale.label);
+  return [
+    own,
+    recordCard(
+      `endpointslices.discovery.k8s.io/${namespace}/${slice.metadata.name}`,
+      slice,
+      look,
+      sketch,
+      ...addresses,
+      more,
+    ),
+  ];
+}
+
+/** A trail that runs on each node, with its label on one. */
+function drawOnEach(
+  sketch: Sketch,
+  paths: ReadonlyMap<string, readonly Point[]>,
+  { index, verb, colour }: Readonly<{ index: number; verb: string; colour: string }>,
+): void {
+  const span = spanOf(index, 2);
+  for (const [node, points] of paths) {
+    const id = `${verb}:${node}`;
+    sketch.wire(id, points, { colour, width: 3, hasArrow: true, span });
+    sketch.label(
+      id,
+      { ...trailLabel(index, verb, colour, sketch.scale), cue: span[0] },
+      lerpPoint(points.at(-2) as Point, points.at(-1) as Point, 0.44),
+    );
+  }
+}
+
+/** The control plane takes no part in a connection, so it is left out. */
+function drawEntered(scene: Scene, nodes: ReadonlyMap<string, Box>, more: Child, sketch: Sketch): void {
+  const [{ t, colour }, { scale, isNarrow }, names] = [scene, sketch, [...nodes.keys()]];
+  const clients = centred(
+    { id: 'users', padding: [scale.gap * 2, scale.padding], paint: panelPaint({}) },
+    panelTitle('users', t('scene.rules.clients'), scale.subject),
+    word(t('scene.rules.outside'), scale.label, 'var(--t2)'),
+  );
+  const [record = SPACER] = recordsOf(scene, sketch);
+  const cards = column({ grow: 1, gap: scale.gap }, ...nodes.values(), more);
+  sketch.fill(
+    isNarrow
+      ? column({}, record, row({ height: 8 }), clients, row({ height: scale.label + 30 }), cards)
+      : row(
+          { align: 'stretch' },
+          cards,
+          row({ width: scale.label * 9.5 }),
+          column({}, record, SPACER, clients, SPACER, row({ height: record.height })),
+        ),
+  );
+  const users = sketch.rectOf('users');
+  const paths = names.map((node) => {
+    const port = sketch.rectOf(portId(node));
+    const [from, to, x] = [centreOf(users), centreOf(port), users.x - 14];
+    sketch.wire(portId(node), wayBetween(port, sketch.rectOf(kernelId(node))), {
+      colour,
+      width: 3,
+      hasArrow: true,
+      span: spanOf(1, 2),
+    });
+    const across = [point(users.x, from.y), point(x, from.y), point(x, to.y), point(rightOf(port), to.y)];
+    return [node, isNarrow ? wayBetween(users, port) : across] as const;
+  });
+  drawOnEach(sketch, new Map(paths), { index: 0, verb: t('scene.rules.connect'), colour: INK });
+  drawForwarding(scene, names, sketch);
+  const label = { ...trailLabel(1, t('scene.rules.forward'), colour, scale), cue: spanOf(1, 2)[0] };
+  for (const node of isNarrow ? [] : names) {
+    const kernel = sketch.rectOf(kernelId(node));
+    sketch.label(`forward:${node}`, label, point(kernel.x - 8, centreOf(kernel).y), ANCHORS.right);
+  }
+}
+
+function drawWritten(scene: Scene, nodes: ReadonlyMap<string, Box>, sketch: Sketch): void {
+  const [{ kind, cluster, t, colour }, names] = [scene, [...nodes.keys()]];
+  const delivery = { program: 'kube-proxy', verb: 'watch', colour };
+  drawOpenNodes(sketch, { cluster, t, records: recordsOf(scene, sketch), nodes, delivery });
+  const paths = names.map(
+    (node) =>
+      [node, wayBetween(sketch.rectOf(partId(`kube-proxy/${node}`)), sketch.rectOf(kernelId(node)))] as const,
+  );
+  const verb = t(kind === 'removal' ? 'scene.rules.remove' : 'scene.rules.write');
+  drawOnEach(sketch, new Map(paths), { index: 1, verb, colour: INK });
+  if (kind !== 'removal') drawForwarding(scene, names, sketch);
+}
+
+export function rulesDrawing(work: RulesWork, cluster: Snapshot, t: Translate): Drawing {
+  const { kind, service, slice } = work;
+  const backends = endpointsOf(slice)
+    .filter(({ conditions }) => conditions?.ready !== false)
+    .map(({ addresses: [address = ''], targetRef }) => ({
+      address,
+      pod: cluster.index.get<Pod>(`pods/${service.metadata.namespace}/${targetRef?.name}`),
+    }));
+  const isEntered = kind === 'nodePort' || kind === 'pendingBalancer';
+  const scene: Scene = { ...work, cluster, t, backends, isEntered, colour: cluster.colourOf(service) };
+  const hasPods = (node: string) => Number(backendsOn(scene, node).length > 0);
+  const ranked = [...new Set(work.nodes)].toSorted((a, b) => hasPods(b) - hasPods(a) || compareNames(a, b));
+  return (sketch) => {
+    const shown = ranked.slice(0, sketch.isNarrow ? 1 : NODES_MAX).toSorted(compareNames);
+    const nodes = new Map(shown.map((node) => [node, nodeBox(scene, node, sketch)]));
+    const n = ranked.length - shown.length;
+    if (isEntered)
+      drawEntered(scene, nodes, n > 0 && word(t('replay.moreNodes', { n }), sketch.scale.label), sketch);
+    else drawWritten(scene, nodes, sketch);
+  };
+}

@@ -1,0 +1,62 @@
+/** A node whose kubelet acts on some of its Pods. */
+import { type Box, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { bold, icon, SMALL, TONES } from '../basics.ts';
+import { openPodBox, podBox } from '../pods/pod.ts';
+import type { NodeView } from '../poses/pose.ts';
+import { nodeTitle } from '../things/node.ts';
+import { mostRelevant, type NodeStyle, nodeOptions, notesOf, otherPods } from './node.ts';
+import { programBox } from './tracked-node.ts';
+
+/** How far the arrow from a kubelet runs before it turns down to its Pods. */
+export const ELBOW = 14;
+
+export const hasActingKubelet = ({ agent, pods, barrier }: NodeView): boolean =>
+  agent === 'kubelet' && !barrier && pods.some(({ role }) => role === 'subject');
+
+export const podsId = (node: string): string => `pods:${node}`;
+
+/** The kubelet, what it does, and below it the Pods that it does it to. */
+export function actingNodeBox(node: NodeView, isFull: boolean, style: NodeStyle): Box {
+  const { name, pods, action } = node;
+  const { scale, cue } = style;
+  const width = style.width - 2 * scale.padding;
+  const named = mostRelevant(
+    pods.filter(({ role, inside }) => role === 'subject' || inside),
+    4,
+  );
+  const others = pods.filter((pod) => !named.includes(pod));
+  const title = nodeTitle(name, scale.label + 1);
+  const share = named.length > 1 ? (width - 6) / 2 : width;
+  const blocks = named.map((pod) =>
+    isFull && pod.containers && !pod.inside
+      ? openPodBox(pod, scale, cue, share)
+      : podBox(pod, 'block', scale, cue, isFull || named.length === 1 ? width : undefined),
+  );
+  const rows = wrapped(width + 0.01, 6, blocks);
+  const kubelet = programBox(`kubelet/${name}`, 'kubelet', scale.label, true);
+  const ready =
+    named.every(({ state }) => state === 'ready') &&
+    row({ gap: 2 }, icon('good', SMALL.label, TONES.good), bold('Ready', SMALL.label, TONES.good));
+  return column(
+    { ...nodeOptions(node), grow: 1, width: style.width, padding: [scale.gap, scale.padding], gap: 3 },
+    row(
+      { gap: 6 },
+      title,
+      SPACER,
+      others.length > 0 && otherPods(node, others, width - title.width - 12, style, 1),
+    ),
+    ...notesOf(node, style, width, false),
+    row(
+      { gap: 2 * ELBOW },
+      kubelet,
+      action !== undefined &&
+        firstFitting([ready, false] as const, { width: width - kubelet.width - 2 * ELBOW }, (mark) =>
+          row({ gap: 6, cue }, bold(action, scale.label), mark),
+        ),
+    ),
+    column(
+      { id: podsId(name), grow: 1, padding: [4, 0], gap: 4 },
+      ...rows.children.map((one) => ({ ...one, grow: 1 })),
+    ),
+  );
+}

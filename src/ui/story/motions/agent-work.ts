@@ -1,0 +1,106 @@
+/** Adds to a write what its sender did first: the scheduler chose among the nodes, or a kubelet started containers. */
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { Decision } from '../../../protocol/view-state.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { compareNames, scoresOf } from '../../narration/decision/checks.ts';
+import { schedulingCyclesOf } from '../../narration/decision/cycles.ts';
+import type { Choice, Field } from '../../shapes/poses/pose.ts';
+import type { Followed, Motion, Shot } from '../poses/motion.ts';
+import { nameOf } from '../poses/names.ts';
+import { rejectionOf } from '../poses/rejection.ts';
+import { standingOf } from '../poses/scores.ts';
+import { placeOf } from './sender.ts';
+
+const PODS_MAX = 4;
+const NODES_MAX = 3;
+
+function cellOf(
+  decision: Decision,
+  pod: Pod,
+  node: string,
+  t: Translate,
+): Choice['pods'][number]['cells'][number] {
+  const decided = decision.nodes.find(({ name }) => name === node);
+  if (decided === undefined) return { text: t('scene.notChecked'), tone: 'plain' };
+  const rejection = rejectionOf(t, decided, pod);
+  if (rejection) return { text: rejection.title, tone: 'bad' };
+  return {
+    score: decided.scores.length > 0 ? decided.total : undefined,
+    isChosen: node === decision.chosen,
+    standing: standingOf(t, decision, node),
+  };
+}
+
+/** The chosen nodes get a row first, and a Pod gets a column only if its node has one. */
+function choiceOf(writes: readonly Write[], cluster: Snapshot, t: Translate): Choice | undefined {
+  const decided = writes.slice(0, PODS_MAX).flatMap(({ key, object, request }) => {
+    const cycle = schedulingCyclesOf(cluster.trace, key).findLast(
+      (one) => one.decision.startedAtUs <= request.atUs,
+    );
+    return cycle ? { pod: object as Pod, decision: cycle.decision } : [];
+  });
+  const names = [
+    ...decided.map(({ decision }) => decision.chosen).filter(Boolean),
+    ...decided.flatMap(({ decision }) => decision.nodes.map(({ name }) => name)).toSorted(compareNames),
+  ];
+  const nodes = [...new Set(names)].slice(0, NODES_MAX).toSorted(compareNames);
+  if (nodes.length === 0) return undefined;
+  const isScored = decided.some(({ decision }) => scoresOf(decision).length > 0);
+  return {
+    kind: 'choice',
+    title: t(isScored ? 'scene.choice.scores' : 'scene.choice.filters'),
+    nodes,
+    podCount: writes.length,
+    pods: decided
+      .filter(({ decision }) => ['', ...nodes].includes(decision.chosen))
+      .map(({ pod, decision }) => ({
+        name: nameOf(pod),
+        colour: cluster.colourOf(pod),
+        cells: nodes.map((node) => cellOf(decision, pod, node, t)),
+      })),
+  };
+}
+
+/** A close-up has shown the details in earlier steps. */
+function notesOf({ effect, object, request }: Write, t: Translate): NonNullable<Followed['notes']> {
+  if (effect === 'bind' && placeOf(request.from) === 'scheduler')
+    return {
+      scheduler: {
+        text: t('scene.choice.picked', { node: (object as Pod).spec.nodeName ?? '' }),
+        tone: 'good',
+      },
+    };
+  if (effect === 'ready') return { kubelet: { text: t('scene.kubelet.isReady'), tone: 'good' } };
+  return effect === 'fail' ? { kubelet: { text: t('scene.kubelet.backOff'), tone: 'warning' } } : {};
+}
+
+/** The caption says that nothing replaces a Pod without an owner. */
+const withoutOwners = ({ fields }: Shot, cluster: Snapshot, t: Translate): NonNullable<Shot['fields']> =>
+  new Map(
+    [...(fields ?? [])].map(([key, own]) => {
+      const blank: Field = { name: 'ownerReferences', value: t('stage.none'), look: 'blank' };
+      return [key, cluster.get(key)?.metadata.ownerReferences ? own : [...own, blank]];
+    }),
+  );
+
+export function withAgentWork(motion: Motion): Motion {
+  const [first] = motion.writes;
+  if (first?.object.kind !== 'Pod') return motion;
+  const decided = motion.writes.filter(
+    ({ effect, request }) =>
+      placeOf(request.from) === 'scheduler' && (effect === 'bind' || effect === 'unschedulable'),
+  );
+  return {
+    ...motion,
+    show(cluster, t) {
+      const shot = motion.show(cluster, t);
+      if (shot.followed) return { ...shot, followed: { notes: notesOf(first, t), ...shot.followed } };
+      if (shot.why.code === 'stage.stopped.bare.why')
+        return { ...shot, fields: withoutOwners(shot, cluster, t) };
+      const inside = shot.trails?.[0]?.place === 'scheduler' && choiceOf(decided, cluster, t);
+      return inside ? { ...shot, scheduler: { ...shot.scheduler, inside } } : shot;
+    },
+  };
+}
