@@ -212,7 +212,7 @@ function drawForwarding(scene: Scene, nodes: readonly string[], sketch: Sketch):
             point(end.x, block.y),
           ]
         : [point(x, start.y), point(trunk, start.y), point(trunk, end.y), point(endX, end.y)];
-      sketch.wire(`forward:${from}:${id}`, points, { colour, width: 3, hasArrow: true, span });
+      sketch.wire(`forward:${from}:${scene.kind}:${id}`, points, { colour, width: 3, hasArrow: true, span });
     }
 }
 
