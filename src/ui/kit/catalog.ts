@@ -47,6 +47,7 @@ import type enReplayCatalog from './i18n/en/replay-catalog.json';
 import type enReplayStream from './i18n/en/replay-stream.json';
 import type enReplayNoChange from './i18n/en/replay-no-change.json';
 import type enReplayOutcome from './i18n/en/replay-outcome.json';
+import type enReplayStored from './i18n/en/replay-stored.json';
 import type enScene from './i18n/en/scene.json';
 import type enReason from './i18n/en/reason.json';
 import type enRaft from './i18n/en/raft.json';
@@ -138,6 +139,7 @@ export type TextCode =
   | keyof typeof enReplayStream
   | keyof typeof enReplayNoChange
   | keyof typeof enReplayOutcome
+  | keyof typeof enReplayStored
   | keyof typeof enScene
   | keyof typeof enReason
   | keyof typeof enRaft

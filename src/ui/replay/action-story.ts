@@ -16,10 +16,10 @@ import type { Command } from './command/command.ts';
 import { readCommand } from './command/exchanges.ts';
 import { endingOfCommand, exchangeSteps } from './exchange-steps.ts';
 import { outcomeStep } from './outcome/outcome-step.ts';
-import { withoutRepetition } from './outcome/repetition.ts';
 import { withKubeletReason } from './reason/kubelet-step.ts';
+import { storedStory } from './stored/stored-story.ts';
 import { withForms } from './step-forms.ts';
-import { isStageStep } from '../story/stage-step.ts';
+import { isStageStep, type StageStep } from '../story/stage-step.ts';
 import { MOTION_IN_US, stepsOf } from '../story/steps.ts';
 import { writesOf } from '../cluster-model/objects/writes.ts';
 import { faultStory } from './fault/fault-story.ts';
@@ -119,12 +119,12 @@ function withOutcome(
   closing: StoryStep | undefined,
   t: Translate,
 ): readonly StoryStep[] {
-  return withoutRepetition([
+  return [
     ...steps
       .filter((step) => step.what !== closing?.what || !isStageStep(step))
       .map(({ ending: _ending, concerns: _concerns, ...step }) => step),
     outcomeStep(episode, command, steps.at(-1) as StoryStep, t),
-  ]);
+  ];
 }
 
 /** Writes become motions, and every other exchange gets the picture of its kind. */
@@ -147,8 +147,18 @@ export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate)
   const staged = stepsOf(episode, [...motions, ...closing], t).map((step) =>
     withKubeletReason(step, trace, t),
   );
-  const steps = withFormSteps(trace, staged, forms);
+  const stored = typed && storedStory(episode, typed, t);
+  // Steps without a write, such as a policy's callers, keep their pictures.
+  const own = stored
+    ? [
+        stored.first(staged[0] as StageStep),
+        ...staged.filter((_, i) => i > 0 && motions[i]?.writes.length === 0),
+      ]
+    : staged;
+  const steps = withFormSteps(trace, own, forms);
   const ended = steps.map((step) => (step === steps.at(-1) ? { ...step, ...last } : step));
   const drawn = withForms(trace, ended, t);
-  return hasWrites ? withOutcome(episode, typed, drawn, staged[motions.length], t) : drawn;
+  if (!hasWrites) return drawn;
+  const told = withOutcome(episode, typed, drawn, staged[motions.length], t);
+  return stored ? stored.finish(told) : told;
 }

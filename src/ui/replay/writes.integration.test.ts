@@ -70,15 +70,6 @@ const FILES = Object.fromEntries(
           containers: [{name: app, image: "nginx:1.27", volumeMounts: [{name: data, mountPath: /data}]}]}`,
       ),
     ],
-    'crd.yaml': [
-      object(
-        'apiextensions.k8s.io/v1',
-        'CustomResourceDefinition',
-        'teas.a.io',
-        `spec: {group: a.io, scope: Namespaced, names: {kind: Tea, plural: teas},
-          versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}`,
-      ),
-    ],
   }).map(([path, objects]) => [path, objects.join('\n---\n')]),
 );
 
@@ -116,17 +107,6 @@ const EXAMPLES: readonly Example[] = [
   },
   { line: 'kubectl apply -f claim.yaml', shows: { 'inputs.volume': ['/data', '1Gi'] } },
   { line: 'kubectl delete pod writer', shows: { stopped: ['notes', 'Bound'] } },
-  { line: 'kubectl apply -f crd.yaml', steps: '', shows: {} },
-  {
-    line: 'kubectl create clusterrolebinding readers --clusterrole=view --user=ann --group=support',
-    shows: { create: ['User', 'ann', 'Group', 'support', 'view'] },
-  },
-  {
-    line: 'kubectl create quota team --hard=pods=90,services=80,secrets=70,configmaps=60,resourcequotas=50',
-    shows: { create: ['90', '80', '70', '60', '50'] },
-  },
-  // The Outcome is the only step.
-  { line: 'kubectl create priorityclass high --value=1000', steps: '', shows: {} },
   {
     line: 'kubectl run quick --image=nginx:1.27; kubectl run slow --image=busybox:1.36 -- sleep 999',
     shows: {},

@@ -107,7 +107,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl annotate deployment web team=a',
     'ok',
-    /^(?!.*no write).*web is updated. 1 patch$/,
+    /^(?!.*no write).*web is updated. 1 patch/,
     WEB,
     /^Progressing/,
   ],

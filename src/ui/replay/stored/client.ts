@@ -1,0 +1,182 @@
+/** kubectl, with what the user gave it and the output that they got. */
+import { isObject, type KubeObject } from '../../../kube/json/value.ts';
+import { type Box, type Child, column, row } from '../../diagram/box.ts';
+import type { Size } from '../../diagram/geometry.ts';
+import { LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
+import { INK, inkOf, type Scale, surface, tint } from '../../shapes/basics.ts';
+import type { Command } from '../command/command.ts';
+import { codeLine, lettersIn, sheetBox, textSizeOf } from '../no-change/boxes.ts';
+import { type DocumentLine, documentOf, LAST_APPLIED } from '../no-change/document.ts';
+import { foldOutline } from '../no-change/outline.ts';
+import { linesOf, wrapCode } from '../parts/output.ts';
+import { clientPanel, commandBox, outputBox } from '../parts/terminal.ts';
+import { sentOf } from '../no-change/request.ts';
+import type { Writes } from '../../story/writes/causal-groups.ts';
+import { labelChangesOf, linesOfWrite } from './lines.ts';
+import type { Scene } from './links.ts';
+
+const MARKED_MAX = 5;
+const ARGUMENTS_MAX = 5;
+const FILE = /\s(?:-f|-k|--filename)[ =]?\s*(\S*)/;
+
+const ROUTINE = /^(?:apiGroups?|apiVersions|admissionReviewVersions)$/;
+
+const highlight = (colour: string) => surface(tint(colour, 0.16), { radius: 5 });
+
+/** The trace has no files. An applied object keeps its manifest, and any other stands in for it. */
+function manifestOf(object: KubeObject): unknown {
+  let applied: unknown;
+  try {
+    applied = JSON.parse(
+      object.metadata.annotations?.[LAST_APPLIED] ?? JSON.stringify(object),
+      (key, value: unknown) => (ROUTINE.test(key) ? undefined : value),
+    );
+  } catch {
+    applied = object;
+  }
+  const {
+    apiVersion: _version,
+    status: _status,
+    metadata: _metadata,
+    kind: _kind,
+    ...body
+  } = isObject(applied) ? applied : object;
+  return { kind: object.kind, metadata: { name: object.metadata.name }, ...body };
+}
+
+interface Sheet {
+  readonly title: string;
+  readonly lines: readonly DocumentLine[];
+}
+
+const NAMING = /^(?:kind|metadata(?:\.name)?)$/;
+
+/** The user's file, the object that kubectl has built from arguments, or else the request. */
+function sheetOf(file: string | undefined, { exchanges }: Command, { writes, t }: Scene): Sheet | undefined {
+  const isOne = writes.length === 1;
+  const call = exchanges.find(({ kind }) => kind === 'write')?.calls.at(-1);
+  if (file === undefined && writes.some(({ before }) => before))
+    return call && (isOne || writes.every((write) => labelChangesOf(write).length > 0))
+      ? sentOf(call, t)
+      : undefined;
+  const name = /[\w.-]+\.(?:ya?ml|json)$/.exec(file ?? '')?.[0] ?? t('replay.stored.manifest');
+  return {
+    title: file === undefined ? t('replay.stored.built') : t('replay.stored.excerpt', { title: name }),
+    lines: writes.flatMap(({ object, after }) =>
+      isOne
+        ? documentOf(manifestOf(object), object.kind).filter(({ path }) => after ?? NAMING.test(path))
+        : [{ path: '', indent: 0, text: `${object.kind} ${object.metadata.name}`, isMarked: true }],
+    ),
+  };
+}
+
+/** The lines whose values are on the record are highlighted, and stay. */
+function excerptBox(
+  { title, lines }: Sheet,
+  { writes, cluster }: Scene,
+  scale: Scale,
+  { width, height }: Size,
+): Box {
+  const [write] = writes as Writes;
+  const [colour, room] = [cluster.colourOf(write.object), width - 2 * scale.gap - 8];
+  const words = new Set(
+    linesOfWrite(write, [])
+      .filter(({ mark }, i) => (write.before ? mark : i < MARKED_MAX))
+      .flatMap(({ name, value }) => [
+        name,
+        value,
+        ...value.split(', '),
+        ...`${name} ${value}`.split(/[ ,:=()]+|(?=\/)/),
+      ])
+      .filter(Boolean),
+  );
+  const isMarked = (line: DocumentLine) =>
+    line.isMarked ??
+    (!NAMING.test(line.path) &&
+      !line.text.endsWith(':') &&
+      (words.has(String(line.value)) || words.has(line.text.split(': ')[0] ?? '')));
+  const contentOf = ({ isItem, text }: DocumentLine) => `${isItem ? '- ' : ''}${text}`;
+  const marginOf = ({ indent, isItem }: DocumentLine) =>
+    Math.min(room / 3, (indent - (isItem ? 2 : 0)) * scale.label * 0.45);
+  const countAt = (size: number) =>
+    Math.floor((height - scale.label * 1.25 - 2 * scale.gap) / (size * LINE_HEIGHT_IN_EM + 2));
+  const large = textSizeOf(scale);
+  const isWhole =
+    lines.length <= countAt(large) &&
+    lines.every((line) => contentOf(line).length <= lettersIn(room - marginOf(line), large));
+  const size = isWhole ? large : scale.label;
+  const shown = foldOutline(lines, Math.max(2, countAt(size)), (line) =>
+    NAMING.test(line.path) ? 0 : isMarked(line) ? 1 : 2,
+  );
+  const lineBox = (line: DocumentLine) => {
+    const isOn = isMarked(lines.find(({ path }) => path === line.path) ?? line);
+    return row(
+      { padding: [0, 4], ...(isOn && { paint: highlight(colour) }) },
+      row({ width: marginOf(line) }),
+      codeLine(contentOf(line), size, room - marginOf(line), isOn ? inkOf(colour) : INK, isOn),
+    );
+  };
+  return sheetBox('file', title, scale, width, ...shown.map(lineBox));
+}
+
+/** The words up to the object's name, and then each argument that carries a value. */
+function argumentsOf(line: string): readonly [head: string, rest: readonly string[]] {
+  const words = line.match(/(?:[^\s'"]|"[^"]*"|'[^']*')+/g) ?? [];
+  const start = words.findIndex((one, i) => i > 1 && /^-|[=:]|-$/.test(one));
+  if (start < 0 || words.some((one) => /^(?:\||&&|<<.*|\$\(.*)$|;$/.test(one))) return [line, []];
+  const rest: string[] = [];
+  for (const one of words.slice(start).filter((word) => word !== '\\'))
+    rest.push(
+      /^-(?:[a-z]|-[a-z-]+)$/.test(rest.at(-1) ?? '') && !one.startsWith('-') ? `${rest.pop()} ${one}` : one,
+    );
+  return rest.length > ARGUMENTS_MAX ? [line, []] : [words.slice(0, start).join(' '), rest];
+}
+
+function argumentBox(argument: string, colour: string, scale: Scale, width: number): Box {
+  const size = argument.length > lettersIn(width - 12, textSizeOf(scale)) ? scale.label : textSizeOf(scale);
+  const lines = wrapCode(argument.replaceAll(/\s+/g, ' '), { size, isMono: true }, width - 12, 4);
+  return column(
+    { padding: [2, 6], paint: highlight(colour) },
+    ...lines.map((line) => codeLine(line, size, width - 11.9, inkOf(colour), true)),
+  );
+}
+
+export interface ClientRoom extends Size {
+  /** When the output appears. */
+  readonly cue: number;
+  /** It shows the manifest or the arguments. */
+  readonly isOpen: boolean;
+}
+
+export function clientBox(command: Command, scene: Scene, scale: Scale, room: ClientRoom): Box {
+  const [{ prompt, output }, { cluster, writes, t }] = [command, scene];
+  const width = room.width - 2 * scale.padding;
+  const lines = linesOf(output)
+    .filter(({ text }) => room.isOpen || !text.startsWith('Warning'))
+    .map((line) => ({ ...line, isWrapped: true }));
+  const answer = outputBox({ lines, t }, scale, {
+    width,
+    height: room.isOpen ? room.height * (writes.length > 1 ? 0.42 : 0.26) : room.height - scale.subject * 2.6,
+    cue: room.cue,
+    size: scale.label,
+  });
+  const panel = (...content: readonly Child[]) =>
+    clientPanel('kubectl', scale, { width: room.width }, ...content, answer);
+  if (!room.isOpen) return panel();
+  const file = FILE.exec(prompt.text)?.[1];
+  const typedBox = (text: string) => commandBox({ name: 'kubectl', command: text }, scale, width, 3);
+  const [head, rest] = file === undefined ? argumentsOf(prompt.text) : [prompt.text, []];
+  const colour = cluster.colourOf(writes[0]?.object as KubeObject);
+  const apart = column(
+    { gap: scale.gap },
+    typedBox(head),
+    ...rest.map((one) => argumentBox(one, colour, scale, width)),
+  );
+  const typed = panel(apart).height <= room.height ? apart : typedBox(prompt.text);
+  const height = room.height - panel(typed).height - scale.gap;
+  const sheet = sheetOf(file, command, scene);
+  return panel(
+    typed,
+    sheet && height > scale.label * 5.5 && excerptBox(sheet, scene, scale, { width, height }),
+  );
+}

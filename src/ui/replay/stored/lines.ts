@@ -1,0 +1,177 @@
+/** What a record's card says: its values, and how a write has changed them. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { isWorkload } from '../../../kube/relations/app.ts';
+import type { Role } from '../../../kube/types/rbac.ts';
+import { fieldChanges, taintsOf } from '../../cluster-model/objects/field-changes.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+import { HIDDEN, imageOf } from '../../story/poses/fields.ts';
+import { type Entry, summaryOf } from '../../story/poses/summaries.ts';
+import { objectStatus } from '../../widgets/objects/object-status.ts';
+
+export interface Line {
+  /** Empty for a label, whose value is `key=value`. */
+  readonly name: string;
+  readonly value: string;
+  readonly was?: string | undefined;
+  /** `chosen` marks a label that the command's selector has matched. */
+  readonly mark?: 'set' | 'removed' | 'chosen' | undefined;
+}
+
+/** With more values than this, a change is shown without the others. */
+const CONTEXT_MAX = 5;
+const RULES_MAX = 3;
+const PATH_LETTERS_MAX = 26;
+const APART = /^metadata\.(?:labels|annotations|ownerReferences)|^spec\.taints/;
+/** Mostly defaults. They come last. */
+const ROUTINE =
+  /(?:apiVersions?|apiGroups?|Versions|matchPolicy|timeoutSeconds|sideEffects|scope|caBundle|volumeMode|^type|^request|^groups|^extra.*|^uid)$/;
+
+/** A long path loses its outer keys. The keys of a map stay whole. */
+function nameOfPath(path: string): string {
+  const key = /^(?:data|binaryData|spec\.hard)\.(.+)/.exec(path)?.[1];
+  const words = path.replaceAll(/\[[^\]]*\]|^(?:spec|metadata|webhooks\[\d+\])\./g, '');
+  const parts = words.replace(/^limits\./, '').split('.');
+  const start = parts.findIndex((_, i) => parts.slice(i).join('.').length <= PATH_LETTERS_MAX);
+  return key ?? parts.slice(start).join('.');
+}
+
+const merged = (entries: readonly Entry[]): ReadonlyMap<string, string> =>
+  new Map(
+    [...groupBy(entries, ([name]) => name)].map(([name, all]) => [
+      name,
+      [...new Set(all.map(([, value]) => value))].join(', '),
+    ]),
+  );
+
+const spaced = (list: string): string => list.replaceAll(/,(?! )/g, ', ');
+
+function leavesOf(object: KubeObject): readonly Entry[] {
+  const all = fieldChanges(undefined, object)
+    .filter(({ path }) => !APART.test(path))
+    .map(({ path, after }): Entry => [nameOfPath(path), after || '""']);
+  return all.toSorted(([a], [b]) => Number(ROUTINE.test(a)) - Number(ROUTINE.test(b)));
+}
+
+/** An Ingress may have the same path on several hosts. */
+function withHosts(entries: readonly Entry[]): readonly Entry[] {
+  return entries.flatMap(([name, value], i): readonly Entry[] => {
+    const host = entries.findLast(([one], j) => one === 'host' && j < i)?.[1] ?? '';
+    return name === 'host' ? [] : [[name.replace(/^path /, () => host), value]];
+  });
+}
+
+/** A rule with `resourceNames` covers only those objects. Of many rules, those with the same verbs share a line. */
+function withNames(entries: readonly Entry[], { rules = [] }: Role): readonly Entry[] {
+  const all = entries.map(([name, value], i): Entry => {
+    const names = rules[i]?.resourceNames?.map((one) => `"${one}"`) ?? [];
+    return [names.length > 0 ? `${name} ${names.join(' ')}` : name, value];
+  });
+  if (rules.length <= RULES_MAX) return all;
+  return [...groupBy(all, ([, verbs]) => verbs)].map(([verbs, some]) => {
+    const resources = [...new Set(some.flatMap(([name]) => name.split(', ')))];
+    return [
+      resources.toSorted((a, b) => Number(a.includes('/')) - Number(b.includes('/'))).join(', '),
+      verbs,
+    ];
+  });
+}
+
+function valuesOf(object: KubeObject): ReadonlyMap<string, string> {
+  const summary = summaryOf(object)?.map(([name, value]): Entry => [spaced(name), spaced(value)]);
+  if (summary === undefined) return merged(leavesOf(object));
+  return merged(object.kind === 'Ingress' ? withHosts(summary) : withNames(summary, object as Role));
+}
+
+function masked({ kind, type }: KubeObject, line: Line): Line {
+  if (kind !== 'Secret' || (line.name === 'type' && line.value === type) || line.name === 'immutable')
+    return line;
+  return { ...line, value: `${HIDDEN} base64`, was: line.was && HIDDEN };
+}
+
+function differences(before: ReadonlyMap<string, string>, after: ReadonlyMap<string, string>): Line[] {
+  return [...new Set([...after.keys(), ...before.keys()])].flatMap((name): Line[] => {
+    const [was, value] = [before.get(name), after.get(name)];
+    if (was === value) return [];
+    return [
+      value === undefined ? { name, value: was ?? '', mark: 'removed' } : { name, value, was, mark: 'set' },
+    ];
+  });
+}
+
+const mapOf = (object: KubeObject | undefined, field: 'labels' | 'annotations'): Map<string, string> =>
+  new Map(Object.entries(object?.metadata[field] ?? {}).filter(([key]) => !key.includes('last-applied')));
+
+/** The changed labels, each under its key. */
+export const labelChangesOf = ({ before, after }: Write): readonly Line[] =>
+  before && after ? differences(mapOf(before, 'labels'), mapOf(after, 'labels')) : [];
+
+const tagOf = ({ name, value, was, mark }: Line): Line => ({
+  name: '',
+  value: `${name}=${value}`,
+  was: was === undefined ? undefined : `${name}=${was}`,
+  mark,
+});
+
+export function linesOfObject(object: KubeObject): readonly Line[] {
+  const { kind, metadata } = object;
+  const image = imageOf(object);
+  if (isWorkload(object) && image)
+    return [
+      { name: 'status', value: objectStatus(object)?.word ?? '' },
+      { name: 'image', value: image },
+    ].filter(({ value }) => value !== '');
+  const lines = [...valuesOf(object)].map(([name, value]) => masked(object, { name, value }));
+  return kind === 'ServiceAccount'
+    ? [{ name: 'username', value: `system:serviceaccount:${metadata.namespace}:${metadata.name}` }, ...lines]
+    : lines;
+}
+
+function changedValues(before: KubeObject, after: KubeObject): readonly Line[] {
+  const taints = (object: KubeObject) => new Map(taintsOf(object).map((taint) => [taint, taint]));
+  const summarized = differences(valuesOf(before), valuesOf(after));
+  const leaves = (part: (object: KubeObject) => KubeObject) =>
+    differences(merged(leavesOf(part(before))), merged(leavesOf(part(after))));
+  const status = leaves(({ apiVersion, kind, status: spec }) => ({ apiVersion, kind, metadata: {}, spec }));
+  const values =
+    [summarized, leaves((object) => object), status.filter(({ name }) => !name.endsWith('Time'))].find(
+      ({ length }) => length > 0,
+    ) ?? [];
+  return [
+    ...values.map((line) => masked(after, line)),
+    ...differences(taints(before), taints(after)).map((line) => ({ ...line, name: 'taint' })),
+  ];
+}
+
+/** Changes come first. `chosen` are the keys in the command's label selector. */
+export function linesOfWrite(write: Write, chosen: readonly string[]): readonly Line[] {
+  const { before, after, object } = write;
+  const changed = labelChangesOf(write);
+  const labels = [...mapOf(object, 'labels')]
+    .filter(([key]) => changed.every(({ name }) => name !== key))
+    .map(([name, value]): Line => ({ name, value, mark: chosen.includes(name) ? 'chosen' : undefined }));
+  const picked = labels.filter(({ mark }) => mark).map(tagOf);
+  if (!before || !after) return [...picked, ...linesOfObject(object)];
+  const values = changedValues(before, after);
+  const notes = differences(mapOf(before, 'annotations'), mapOf(after, 'annotations'));
+  const others =
+    values.length > 0 && object.kind !== 'Node' && valuesOf(after).size <= CONTEXT_MAX
+      ? linesOfObject(after).filter(
+          ({ name }) => valuesOf(after).has(name) && values.every((line) => line.name !== name),
+        )
+      : [];
+  const kept =
+    changed.length > 0
+      ? labels
+          .filter(({ name, mark }) => !mark && !/kubernetes\.io\/|hash$/.test(name))
+          .slice(0, Math.max(0, 3 - changed.length - picked.length))
+      : [];
+  return [
+    ...changed.map(tagOf),
+    ...values,
+    ...notes.map((line) => ({ ...line, name: `annotations.${line.name}` })),
+    ...picked,
+    ...kept.map(tagOf),
+    ...others,
+  ];
+}

@@ -1,0 +1,134 @@
+/** What a stored record means now: its links to other objects, and who reads it. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { stringIn } from '../../../kube/relations/fields.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { Text } from '../../../protocol/text.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+import type { IconName } from '../../shapes/icons.ts';
+import { pluralOf } from '../outcome/result.ts';
+import { caption, type Named } from '../parts/texts.ts';
+import type { Card } from './cards.ts';
+import { labelChangesOf } from './lines.ts';
+import { absent, at, cardOf, type Link, referrersOf, type Scene, targetsOf } from './links.ts';
+import { type Focus, SIDES } from './sides.ts';
+import { isUndone, READERS, type Topic, topicOf, TOPICS } from './topics.ts';
+
+export interface Reader {
+  readonly place: (typeof READERS)[keyof typeof READERS][0];
+  readonly symbol: IconName;
+  readonly name: string;
+  readonly does: string;
+  readonly isMissing: boolean;
+}
+
+export interface Meaning {
+  readonly subject: Card;
+  /** The arrows lead from left to right. */
+  readonly left: readonly Link[];
+  readonly right: readonly Link[];
+  readonly reader: Reader | undefined;
+  readonly what: Text;
+  readonly why: Text;
+}
+
+/** Their links already show their values. */
+const LINKED = /^(?:binding|ingress|webhook)$/;
+
+export const paramsOf = (writes: readonly KeyedObject[], { t }: Scene) => {
+  const { kind, metadata } = writes[0]?.object as KubeObject;
+  const kinds = pluralOf(writes.every(({ object }) => object.kind === kind) ? kind : undefined, t);
+  return { n: writes.length, kind, kinds, name: metadata.name ?? '', namespace: metadata.namespace ?? '' };
+};
+
+function detailsOf(write: Write, { t }: Scene) {
+  const changes = labelChangesOf(write);
+  const label = changes.find(({ mark }) => mark === 'set') ?? changes[0];
+  const { kind, metadata } = write.object;
+  const { namespace } = metadata;
+  return {
+    label: label ? `${label.name}=${label.value}` : '',
+    scope: namespace ? t('replay.stored.scope.one', { namespace }) : t('replay.stored.scope.all'),
+    defined: stringIn(at(write.object, 'spec.names')[0], 'kind') ?? kind,
+  };
+}
+
+const isReal = ({ card: { look } }: Link): boolean => look !== 'absent';
+
+/** Records of these kinds do nothing until another refers to them. */
+const PASSIVE = ['config', 'role', 'priority', 'storage'] as const;
+const isPassive = (topic: Topic | undefined): topic is (typeof PASSIVE)[number] =>
+  PASSIVE.some((one) => one === topic);
+
+type Wording = readonly [what: Named<'what'>, why: Named<'why'>];
+
+function wordingOfDeletion(topic: Topic | undefined, left: readonly Link[]): Wording {
+  if (topic === undefined || topic === 'account' || isPassive(topic))
+    return left.some(isReal)
+      ? ['stored.dangling', 'stored.dangling']
+      : ['stored.unneeded', 'stored.unneeded'];
+  if (topic === 'policy' || topic === 'budget') return ['stored.unselected', 'stored.gone'];
+  return [topic === 'ingress' || topic === 'binding' ? `stored.${topic}.gone` : 'stored.gone', 'stored.gone'];
+}
+
+function wordingOf(topic: Topic | undefined, { write, left }: Focus, hasMissing: boolean): Wording {
+  if (!write.after) return wordingOfDeletion(topic, left);
+  if (topic === undefined) return ['stored.linked', 'stored.linked'];
+  if (hasMissing) return ['stored.broken', `stored.${topic}`];
+  if (topic === 'config' && write.before && left.some(({ card }) => card.kind === 'Pod'))
+    return ['stored.used', 'stored.edited'];
+  if (isPassive(topic)) return [left.some(isReal) ? 'stored.used' : 'stored.unused', `stored.${topic}`];
+  if (topic === 'label' || topic === 'placement')
+    return [left.every(isReal) ? 'stored.selectors' : 'stored.label', `stored.${topic}`];
+  const name = TOPICS[topic] === 'scheduler' && isUndone(write, topic) ? 'reopened' : topic;
+  return [`stored.${name}`, `stored.${name}`];
+}
+
+function readerOf(topic: Topic, { write, scene: { cluster, t } }: Focus, params: Text['params']): Reader {
+  const [place, symbol] = READERS[TOPICS[topic]];
+  const isMissing =
+    topic === 'ingress' && cluster.index.list('ingressclasses.networking.k8s.io').length === 0;
+  const does = isMissing ? 'uninstalled' : (`${topic}.${isUndone(write, topic) ? 'off' : 'on'}` as const);
+  const name = t(`replay.stored.reader.${TOPICS[topic]}`);
+  return { place, symbol, name, does: t(`replay.stored.${does}`, params), isMissing };
+}
+
+/** `group` has the same kind and topic. Undefined if it has no links. */
+export function meaningOf(group: readonly Write[], given: Scene): Meaning | undefined {
+  const [write, scene] = [group[0] as Write, { ...given, chosen: [] }];
+  const topic = topicOf(write, scene);
+  if (topic === 'annotation') return undefined;
+  const keys = group.map(({ key }) => key);
+  const found = { write, scene, left: referrersOf(keys, scene), right: targetsOf(write, scene) };
+  const focus = { ...found, ...(topic && SIDES[topic]?.(found, topic)) };
+  const { left, right } = focus;
+  if (left.length + right.length === 0) return undefined;
+  const missing = [...right.slice(0, 1), ...left.slice(0, 1)].find(
+    ({ card }) => card.look === 'missing',
+  )?.card;
+  const params = {
+    ...paramsOf(group, scene),
+    ...detailsOf(write, scene),
+    users: left.flatMap(({ card }) => card.names).length,
+    user: left[0]?.card.kind ?? '',
+    targetKind: missing?.kind ?? '',
+    target: missing?.names[0] ?? '',
+  };
+  const [what, why] = wordingOf(topic, focus, missing !== undefined);
+  const cut = (link: Link): Link =>
+    write.after || !isReal(link)
+      ? link
+      : { ...link, state: what === 'stored.dangling' && left.includes(link) ? 'broken' : 'cut' };
+  const card = cardOf(group, scene);
+  return {
+    subject: {
+      ...card,
+      ...(LINKED.test(topic ?? '') && { lines: card.lines.filter(({ mark }) => mark) }),
+      ...(topic === 'binding' && write.after && { note: scene.t('replay.stored.applies', params) }),
+    },
+    left: left.map(cut),
+    right: right.map(cut),
+    reader: topic && what !== 'stored.unneeded' ? readerOf(topic, focus, params) : undefined,
+    ...caption(what, why, params),
+  };
+}

@@ -1,0 +1,211 @@
+/** The links that a topic adds to a record, or shows as missing. */
+import { isPodActive } from '../../../kube/pods/pod-status.ts';
+import { isSystemObject } from '../../../kube/relations/app.ts';
+import { stringIn } from '../../../kube/relations/fields.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import { policiesOf } from '../../cluster-model/objects/network-policies.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+import type { Card } from './cards.ts';
+import { labelChangesOf, linesOfObject } from './lines.ts';
+import {
+  absent,
+  at,
+  cardOf,
+  entriesOf,
+  labelled,
+  type Link,
+  plainCard,
+  type Scene,
+  selectorsOf,
+  subjectsOf,
+  targetsOf,
+} from './links.ts';
+import { definitionOf, isUndone, type Topic } from './topics.ts';
+
+type Sides = Partial<Pick<Focus, 'left' | 'right'>>;
+
+/** A write with the links that its references and selectors make. */
+export interface Focus {
+  readonly write: Write;
+  readonly scene: Scene;
+  readonly left: readonly Link[];
+  readonly right: readonly Link[];
+}
+
+const orElse = (links: readonly Link[], otherwise: Link): readonly Link[] =>
+  links.length > 0 ? links : [otherwise];
+
+function podLinks(label: string, pods: readonly Pod[], scene: Scene): readonly Link[] {
+  const entries = pods.filter(isPodActive).map((object) => ({
+    key: `pods/${object.metadata.namespace}/${object.metadata.name}`,
+    object,
+  }));
+  return entries.length > 0 ? [{ label, card: cardOf(entries, scene) }] : [];
+}
+
+const userPodsOf = ({ cluster }: Scene, namespace?: string): readonly Pod[] =>
+  cluster.index.list<Pod>('pods', namespace).flatMap(({ object }) => (isSystemObject(object) ? [] : object));
+
+function nodeSides({ write, scene }: Focus, topic: Topic): Sides {
+  const isOpen = isUndone(write, topic);
+  const pods = userPodsOf(scene).filter(({ spec }) => spec.nodeName === write.object.metadata.name);
+  const label = labelled(isOpen ? 'admitted' : topic === 'prefer' ? 'avoids' : 'keptOff', scene);
+  const link = absent(label, '', topic === 'cordon' ? 'any' : 'toleration', scene);
+  return {
+    left: [{ ...link, state: isOpen || topic === 'prefer' ? undefined : 'cut' }],
+    right: podLinks(labelled('stillRuns', scene), pods, scene),
+  };
+}
+
+function labelSides({ write, scene }: Focus): Sides {
+  const selectors = selectorsOf(write, scene);
+  const none = absent(
+    labelled('selects', scene),
+    labelChangesOf(write)
+      .map(({ name }) => name)
+      .join(', '),
+    'selector',
+    scene,
+  );
+  const pods = write.object.kind === 'Pod' ? [] : scene.cluster.podsOf(write.object);
+  return {
+    left: selectors.some(({ isAbout }) => isAbout) ? selectors : [none, ...selectors.slice(0, 1)],
+    right: podLinks(labelled('notCopied', scene), pods, scene).map((link) => ({ ...link, state: 'cut' })),
+  };
+}
+
+function accountSides({ scene, left, right }: Focus, topic: Topic): Sides {
+  const isBound = ({ card }: Link) => card.kind.endsWith('RoleBinding');
+  const bindings = left.filter(isBound).map((link) => {
+    return { ...link, next: entriesOf([link.card.key ?? ''], scene).flatMap((one) => targetsOf(one, scene)) };
+  });
+  const pods = left.filter((link) => !isBound(link));
+  if (topic === 'pull') return { left: [absent(labelled('runsAs', scene), '', 'any', scene)] };
+  return {
+    left: orElse(pods, absent(labelled('runsAs', scene), 'Pod', 'user', scene)),
+    right: [
+      ...orElse(bindings, absent(labelled('boundBy', scene), 'RoleBinding', 'binding', scene)),
+      ...right,
+    ],
+  };
+}
+
+/** Admission applies it to new objects. A quota also counts those that exist. */
+function namespaceSides({ write: { key, object }, scene }: Focus): Sides {
+  const { name = '', namespace = name } = object.metadata;
+  const [status] = at(scene.cluster.index.get(key) ?? object, 'status');
+  const lines = Object.entries(status?.value['used'] ?? {}).map(([one, used]) => ({
+    name: one,
+    value: scene.t('replay.stored.used', { used: String(used) }),
+  }));
+  const usage = {
+    label: labelled('appliesTo', scene),
+    card: { ...plainCard('context', 'Namespace', namespace), lines },
+  };
+  const pods = podLinks(labelled('leaves', scene), userPodsOf(scene, namespace), scene);
+  return {
+    left: [absent(labelled('checked', scene), namespace, 'inNamespace', scene)],
+    right: object.kind === 'ResourceQuota' ? [usage] : pods.map((link) => ({ ...link, state: 'cut' })),
+  };
+}
+
+function webhookSides({ write: { object }, scene, right }: Focus): Sides {
+  const listOf = (name: string) =>
+    [...new Set(at(object, 'webhooks[].rules[]').flatMap(({ value }) => value[name] as string[]))].join(', ');
+  const urls = at(object, 'webhooks[].clientConfig').flatMap((one) => stringIn(one, 'url') ?? []);
+  const [label, note] = [labelled('calls', scene), scene.t('replay.stored.uncalled')];
+  return {
+    left: [
+      absent(labelled('matches', scene), `${listOf('operations')} ${listOf('resources')}`, 'requests', scene),
+    ],
+    right: [
+      ...right.map((link) => ({ ...link, label })),
+      ...urls.map((url) => ({ label, card: { ...plainCard('outside', 'clientConfig.url', url), note } })),
+    ],
+  };
+}
+
+/** Whether the selected Pods are isolated now, by this policy or another. */
+function policySides({ scene, right }: Focus): Sides {
+  const stateOf = ({ key = '' }: Card) => {
+    const pod = key.startsWith('pods/') ? scene.cluster.index.get<Pod>(key) : undefined;
+    const name = pod && (policiesOf(scene, pod).length > 0 ? 'isolated' : 'open');
+    return name && { note: scene.t(`replay.stored.${name}`) };
+  };
+  return { right: right.map((link) => ({ ...link, card: { ...link.card, ...stateOf(link.card) } })) };
+}
+
+function definitionSides({ write: { object }, scene }: Focus): Sides {
+  const objects = scene.cluster.index.list(object.metadata.name ?? '');
+  const [label, kind] = [labelled('defines', scene), stringIn(at(object, 'spec.names')[0], 'kind') ?? ''];
+  return {
+    right: [
+      objects.length > 0 ? { label, card: cardOf(objects, scene) } : absent(label, kind, 'object', scene),
+    ],
+  };
+}
+
+function customSides({ write, scene, left }: Focus): Sides {
+  const definition = definitionOf(write, scene) as KeyedObject;
+  const card = { ...cardOf([definition], scene), lines: linesOfObject(definition.object).slice(0, 1) };
+  return { left: [{ label: labelled('defines', scene), card }, ...left] };
+}
+
+function signingSides({ write: { key, object }, scene }: Focus): Sides {
+  const isIssued = stringIn(at(scene.cluster.index.get(key) ?? object, 'status')[0], 'certificate');
+  const label = labelled('asksFor', scene);
+  const card = plainCard('outside', scene.t('replay.stored.certificate'), 'status.certificate');
+  return { right: [isIssued ? { label, card } : absent(label, '', 'certificate', scene)] };
+}
+
+const usedBy =
+  (label: string, kind: string) =>
+  ({ left, scene }: Focus): Sides => ({ left: orElse(left, absent(label, kind, 'user', scene)) });
+
+function configSides(focus: Focus): Sides {
+  const type = String(focus.write.object['type']);
+  if (type.endsWith('/tls')) return usedBy('tls', 'Ingress')(focus);
+  return usedBy(type.includes('/docker') ? 'imagePullSecrets' : labelled('input', focus.scene), 'Pod')(focus);
+}
+
+function roleSides({ left, scene }: Focus): Sides {
+  const user = absent(labelled('boundBy', scene), '', 'subject', scene);
+  return {
+    left: orElse(left, {
+      ...absent(labelled('grants', scene), 'RoleBinding', 'binding', scene),
+      next: [user],
+    }),
+  };
+}
+
+export const SIDES: Readonly<Partial<Record<Topic, (focus: Focus, topic: Topic) => Sides>>> = {
+  config: configSides,
+  role: roleSides,
+  binding: ({ write, scene }) => ({ left: subjectsOf(write.object, scene) }),
+  account: accountSides,
+  pull: accountSides,
+  policy: policySides,
+  quota: namespaceSides,
+  limits: namespaceSides,
+  webhook: webhookSides,
+  priority: usedBy('priorityClassName', 'Pod'),
+  storage: (focus) =>
+    usedBy(
+      focus.write.object.kind === 'StorageClass' ? 'storageClassName' : 'volumeName',
+      'PersistentVolumeClaim',
+    )(focus),
+  definition: definitionSides,
+  custom: customSides,
+  signing: signingSides,
+  label: labelSides,
+  placement: labelSides,
+  security: namespaceSides,
+  taint: nodeSides,
+  prefer: nodeSides,
+  cordon: nodeSides,
+  workload: ({ write, scene }) => ({
+    left: [],
+    right: podLinks(labelled('unchanged', scene), scene.cluster.podsOf(write.object), scene),
+  }),
+};

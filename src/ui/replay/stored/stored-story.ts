@@ -1,0 +1,202 @@
+/** The first and the last step of a command whose writes set no controller or kubelet in motion. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { lazy } from '../../../base/lazy.ts';
+import { lookupTable } from '../../../base/lookup.ts';
+import { isReleaseSecretKey } from '../../../protocol/helm.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { diagnosisAt } from '../../narration/diagnosis-at.ts';
+import type { StoryStep } from '../../narration/story-step.ts';
+import type { Episode } from '../../story/episode.ts';
+import { verbOf } from '../../story/motions/sender.ts';
+import { nameOf } from '../../story/poses/names.ts';
+import type { DrawnStep, StageStep } from '../../story/stage-step.ts';
+import type { Writes } from '../../story/writes/causal-groups.ts';
+import type { Command } from '../command/command.ts';
+import { verdictOfStory } from '../outcome/outcome-step.ts';
+import { pathOf, times } from '../outcome/path.ts';
+import { verdictBox } from '../outcome/pieces.ts';
+import type { Result } from '../outcome/result.ts';
+import { type Verdict, verdictOf } from '../outcome/verdict.ts';
+import { clusterAt, isDown } from '../parts/places.ts';
+import { caption } from '../parts/texts.ts';
+import { labelChangesOf } from './lines.ts';
+import { cardOf, type Link, type Scene } from './links.ts';
+import { meaningOf, paramsOf } from './meaning.ts';
+import { drawMeaning } from './meaning-picture.ts';
+import type { VerdictBar, View } from './pieces.ts';
+import { topicOf } from './topics.ts';
+import { drawWrite } from './write-picture.ts';
+
+export interface StoredStory {
+  /** Takes the place of the write's motion. */
+  readonly first: (motion: StageStep) => DrawnStep;
+  /** Redraws the Outcome. If the records have no links, it is the first step with a verdict. */
+  readonly finish: (steps: readonly StoryStep[]) => readonly StoryStep[];
+}
+
+/** One write for each record, from its first version to the last that the command wrote. */
+const netWritesOf = (writes: readonly Write[]): readonly Write[] =>
+  [...groupBy(writes, ({ key }) => key).values()].map((all) => ({
+    ...(all.at(-1) as Write),
+    before: all[0]?.before,
+  }));
+
+const deedOf = ({ before, after }: Write) => (after ? (before ? 'update' : 'create') : 'delete');
+
+/** A new Pod has a path, and a Service has endpoints or a DNS name. */
+const isInert = (write: Write, scene: Scene): boolean =>
+  !isReleaseSecretKey(write.key) &&
+  (write.before ?? write.after) !== undefined &&
+  (!/^(?:Pod|Service)$/.test(write.object.kind) ||
+    !write.after ||
+    /^(?:label|annotation)$/.test(topicOf(write, scene) ?? ''));
+
+function viewOf(scene: Scene, command: Command): View {
+  const { writes, cluster, t } = scene;
+  const calls = command.exchanges.flatMap((exchange) => (exchange.kind === 'write' ? exchange.calls : []));
+  const [verb = '', other] = new Set(writes.map(({ request }) => verbOf(request)));
+  const isUntouched = writes.every(
+    ({ key, after }) => cluster.index.get(key)?.metadata.resourceVersion === after?.metadata.resourceVersion,
+  );
+  // These have a reader that may act at once, without a write.
+  const isWatched = writes.some((write) => /^(?:ingress|policy|custom)$/.test(topicOf(write, scene) ?? ''));
+  const isAlike = (write: Write) => writes.length > 4 || labelChangesOf(write).length > 0;
+  const groups = groupBy(writes, (write) =>
+    isAlike(write) ? `${write.object.kind} ${deedOf(write)}` : write.key,
+  );
+  return {
+    ...scene,
+    command,
+    verb: times(other ? 'write' : verb, writes.length),
+    status: calls.at(-1)?.code === 201 ? '201 Created' : '200 OK',
+    cards: [...groups.values()].map((group) => cardOf(group, scene)),
+    absence: t(isUntouched && !isWatched ? 'replay.stored.noReaction' : 'replay.stored.noPods'),
+  };
+}
+
+const PARTS = lookupTable({
+  label: 'labels',
+  placement: 'labels',
+  security: 'labels',
+  annotation: 'annotations',
+  taint: 'taints',
+  prefer: 'taints',
+} as const);
+
+function writeCaptionOf(scene: Scene) {
+  const { writes } = scene;
+  const [deed = 'update', other] = new Set(writes.map(deedOf));
+  const [topic, second] = new Set(writes.map((write) => topicOf(write, scene)));
+  const part = second === undefined ? PARTS[topic ?? ''] : undefined;
+  const name = other ? 'write' : (part ?? deed);
+  const isSecret = name !== 'delete' && writes.every(({ object }) => object.kind === 'Secret');
+  const why = name === 'annotations' || name === 'delete' ? name : isSecret ? 'secret' : 'write';
+  return caption(`stored.${name}`, `stored.${why}`, paramsOf(writes, scene));
+}
+
+const namesIn = (links: readonly Link[]): readonly string[] =>
+  links.flatMap(({ card, next = [] }) => [
+    ...card.names.map((name) => `${card.kind} ${name}`),
+    ...namesIn(next),
+  ]);
+
+/** Of several records, the one whose links reach most of the others. */
+function focusOf(scene: Scene) {
+  const { writes, t } = scene;
+  const groups = groupBy(writes, (write) =>
+    /^(?:config|label|placement|security|taint|cordon|custom)$/.test(topicOf(write, scene) ?? '')
+      ? `${write.object.kind} ${deedOf(write)} ${topicOf(write, scene)}`
+      : write.key,
+  );
+  const all = [...groups.values()].slice(0, 12).flatMap((group) => {
+    const meaning = meaningOf(group, scene);
+    if (!meaning) return [];
+    const drawn = namesIn([{ label: '', card: meaning.subject }, ...meaning.left, ...meaning.right]);
+    const rest = writes
+      .map(({ object }) => `${object.kind} ${object.metadata.name}`)
+      .filter((one) => !drawn.includes(one));
+    const others =
+      rest.length > 0 ? t('replay.stored.others', { n: rest.length - 1, first: rest[0] ?? '' }) : '';
+    // A binding is the middle of its chain.
+    return { meaning, others, rank: rest.length - Number(meaning.subject.kind.endsWith('Binding')) / 2 };
+  });
+  return all.toSorted((a, b) => a.rank - b.rank)[0];
+}
+
+/** These pictures have no owner beside a record, so its name stays whole. */
+function withFullNames(verdict: Verdict, [{ object }]: Writes): Verdict {
+  return {
+    ...verdict,
+    headline: verdict.headline.replace(` ${nameOf(object)} `, () => ` ${object.metadata.name} `),
+  };
+}
+
+/** The Outcome's verdict, in the words of the diagnosis if it has any. */
+function verdictBarOf(result: Result, verdict: Verdict, steps: readonly StoryStep[]): VerdictBar {
+  const { cluster, t } = result;
+  const path = lazy(() => pathOf(result, verdict));
+  return (width, sketch) => {
+    const { state = 'ok', keys: [key = ''] = [] } = verdictOfStory(steps) ?? {};
+    const chains = state === 'ok' ? [] : (diagnosisAt(cluster.trace, cluster.us)?.chains ?? []);
+    const cause = chains.find(({ affected }) => affected.includes(key))?.rootCause;
+    const diagnosis = cause && { message: t.say(cause.text).replaceAll('`', ''), diagnosed: key };
+    const kind = state === 'ok' ? 'succeeded' : state;
+    return verdictBox(
+      { ...result, path: path(), verdict: { ...verdict, ...diagnosis, kind } },
+      width,
+      sketch,
+    );
+  };
+}
+
+/** Undefined if the writes have consequences, or if the command has failed or waits for a controller. */
+export function storedStory(episode: Episode, command: Command, t: Translate): StoredStory | undefined {
+  const { trace, writes: all, untilUs } = episode;
+  const writes = netWritesOf(all.filter(({ isOwn }) => isOwn));
+  const isOwn = (write: Write) =>
+    write.isOwn || (write.effect === 'status' && writes.some(({ key }) => key === write.key));
+  // An autoscaler's status is its decision, which has a picture.
+  const isDecided = all.some((write) => !write.isOwn && write.object.kind === 'HorizontalPodAutoscaler');
+  if (writes.length === 0 || isDecided || !all.every(isOwn)) return undefined;
+  const selectors = command.exchanges.flatMap(({ allCalls }) =>
+    allCalls.map(({ query }) => query.get('labelSelector')),
+  );
+  const chosen = selectors.flatMap(
+    (one) => one?.split(',').map((term) => term.split(/[=! ]/)[0] ?? '') ?? [],
+  );
+  const scene = { cluster: clusterAt(trace, untilUs), writes, chosen, t };
+  if (!writes.every((write) => isInert(write, scene)) || isDown(scene.cluster, 'kube-controller-manager'))
+    return undefined;
+  const result = { cluster: scene.cluster, writes: all as Writes, command, t };
+  const verdict = withFullNames(verdictOf(result), result.writes);
+  if (verdict.refusal || (verdict.trouble && verdict.trouble.name !== 'unserved')) return undefined;
+  const [view, focus, words] = [viewOf(scene, command), focusOf(scene), writeCaptionOf(scene)];
+  return {
+    first: ({ pose: _pose, poseBefore: _before, opening: _opening, reason: _reason, ...step }) => ({
+      ...step,
+      ...words,
+      subjects: [],
+      motionInSeconds: 3,
+      draw: (sketch) => drawWrite(sketch, view),
+    }),
+    finish(steps) {
+      const [bar, outcome] = [verdictBarOf(result, verdict, steps), steps.at(-1) as DrawnStep];
+      if (!focus && steps.length > 2) return steps;
+      const last: DrawnStep = focus
+        ? {
+            ...outcome,
+            what: focus.meaning.what,
+            why: focus.meaning.why,
+            draw: (sketch) => drawMeaning(sketch, view, focus.meaning, focus.others, bar),
+          }
+        : {
+            ...outcome,
+            ...words,
+            details: steps[0]?.details,
+            draw: (sketch) => drawWrite(sketch, view, bar),
+          };
+      return focus ? steps.with(-1, last) : [last];
+    },
+  };
+}

@@ -1,0 +1,175 @@
+import { expect, test } from 'vitest';
+import { textsOf } from '../../diagram/testing/frame-problems.ts';
+import { loadCatalog } from '../../kit/catalog.ts';
+import { translatorFor } from '../../kit/i18n.ts';
+import { openStoryHarness } from '../../narration/story/testing/story-harness.ts';
+import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
+import { perform } from '../../scene/testing/cases.ts';
+import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
+import { isDrawnStep } from '../../story/stage-step.ts';
+import { actionStory } from '../action-story.ts';
+
+await loadCatalog('zh-CN');
+
+const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1';
+
+const FILES = {
+  'till.yaml': `{apiVersion: v1, kind: Pod, metadata: {name: till}, spec: {containers: [{name: till, image: "nginx:1.27",
+    env: [{name: PRICE, valueFrom: {configMapKeyRef: {name: settings, key: price}}}]}]}}`,
+  'access.yaml': [
+    '{apiVersion: v1, kind: ServiceAccount, metadata: {name: robot}}',
+    `{${RBAC}, kind: ClusterRole, metadata: {name: reader}, rules: [{apiGroups: [""], resources: [pods], resourceNames: [till], verbs: [get]}]}`,
+    `{${RBAC}, kind: ClusterRoleBinding, metadata: {name: reads}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: reader},
+      subjects: [{kind: ServiceAccount, name: robot, namespace: default}]}`,
+    '{apiVersion: v1, kind: ConfigMap, metadata: {name: theme}, data: {site.conf: "a b\\n  c d\\n"}}',
+  ].join('\n---\n'),
+  'deny.yaml': `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny},
+    spec: {podSelector: {matchLabels: {tier: front}}}}`,
+  'crd.yaml': `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: teas.a.io},
+    spec: {group: a.io, scope: Namespaced, names: {kind: Tea, plural: teas}, versions: [{name: v1, served: true, storage: true,
+    schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}`,
+  'tea.yaml':
+    '{apiVersion: a.io/v1, kind: Tea, metadata: {name: sencha}, spec: {selector: 5, toppings: [lemon, mint]}}',
+};
+
+/** The steps by the last word of their captions' codes, and what the first and the last one draw. */
+type Case = readonly [line: string, steps: string, first: RegExp, last: RegExp];
+
+const CASES: readonly Case[] = [
+  [
+    'kubectl create configmap settings --from-literal=price=5',
+    'create unused',
+    /--from-literal=price=5.*settings created.*price 5.*no controller reacts.*201 Created/,
+    /No Pod uses it env or volume.*kubelet/,
+  ],
+  ['kubectl apply -f till.yaml', '', /./, /till is Running/],
+  [
+    `kubectl patch configmap settings -p '{"data":{"price":"7"}}'`,
+    'update copies used',
+    /price 5 7/,
+    /Pod till.*env ConfigMap/,
+  ],
+  ['kubectl delete configmap settings', 'delete dangling', /settings deleted/, /till.*cannot start a new/],
+  [
+    'kubectl create secret generic db --from-file=login.txt=deny.yaml',
+    'create unused',
+    /^(?!.*YXBp).*login.txt •+ base64/,
+    /No Pod uses it/,
+  ],
+  [
+    'kubectl create role lister --verb=get,list --resource=pods',
+    'create unused',
+    /pods get, list/,
+    /No user has this role bound by No binding refers to it grants Role/,
+  ],
+  [
+    'kubectl create rolebinding lists --role=lister --user=ann',
+    'create binding',
+    /User ann/,
+    /ann.*bound by.*applies in namespace default grants Role lister pods get, list/,
+  ],
+  [
+    'kubectl create rolebinding typo --role=listr --group=support',
+    'create broken',
+    /listr/,
+    /Role listr not found/,
+  ],
+  [
+    'kubectl create clusterrolebinding all --clusterrole=edit --user=ann',
+    'create binding',
+    /edit/,
+    /all namespaces/,
+  ],
+  [
+    'kubectl apply -f access.yaml',
+    'create binding',
+    /create ×4/,
+    /ConfigMap theme.*robot.*reads.*pods "till" get/,
+  ],
+  [
+    `kubectl patch sa robot -p 'imagePullSecrets: [name: hub]'`,
+    'update broken',
+    /hub added/,
+    /hub not found/,
+  ],
+  [
+    'kubectl delete -f access.yaml',
+    'delete gone',
+    /delete ×4/,
+    /robot deleted.*reads deleted.*reader deleted/,
+  ],
+  [
+    'kubectl label pods -l app=web stage=test',
+    'labels label',
+    /stage=test added app=web matches -l/,
+    /No selector uses stage.*still selects/,
+  ],
+  ['kubectl apply -f deny.yaml', 'create policy', /ingress none allowed/, /No Pod matches/],
+  [
+    'kubectl label pod till tier=front',
+    'labels selectors',
+    /tier=front added/,
+    /deny selector tier=front now selects/,
+  ],
+  [
+    'kubectl label pod till tier=back --overwrite',
+    'labels selectors',
+    /tier=front tier=back/,
+    /no longer selects/,
+  ],
+  ['kubectl label node node-1 disk=ssd', 'labels label', /disk=ssd added/, /nodeSelector disk=ssd/],
+  [
+    'kubectl label ns default pod-security.kubernetes.io/warn=baseline',
+    'labels security',
+    /baseline/,
+    /Admission checks each new Pod/,
+  ],
+  ['kubectl annotate deployment web team=a', 'annotations', /annotations.team a added/, /web is updated/],
+  ['kubectl taint node node-1 gpu=true:NoSchedule', 'taints taint', /gpu=true:NoSchedule added/, /kept off/],
+  ['kubectl taint node node-1 gpu-', 'taints reopened', /gpu=true:NoSchedule removed/, /no longer kept off/],
+  ['kubectl cordon node-2', 'update cordon', /unschedulable true.*no Pod starts/, /skips node-2/],
+  [
+    'kubectl create ingress shop --rule=shop.test/=web:80 --rule=shop.test/api=api:80',
+    'create ingress',
+    /shop.test\/api api:80/,
+    /shop.test\/ Service web selects app=web Pod ×2.*api not found.*not installed/,
+  ],
+  [
+    'kubectl create quota team --hard=pods=90,services=80,secrets=70,configmaps=60',
+    'create quota',
+    /pods 90/,
+    /pods 3 used/,
+  ],
+  ['kubectl create priorityclass high --value=1000', 'create unused', /value 1000/, /No Pod uses it/],
+  [
+    'kubectl create pdb web --selector=app=web --min-available=1',
+    'create budget',
+    /minAvailable 1/,
+    /Pod ×2.*Eviction/,
+  ],
+  ['kubectl apply -f crd.yaml', 'create definition', /\/apis\/a.io\/v1\/teas/, /No Tea exists/],
+  ['kubectl apply -f tea.yaml', 'create unwatched custom', /toppings lemon, mint/, /teas.a.io.*defines Tea/],
+];
+
+const harness = openStoryHarness(42, 'standard+dns');
+perform(
+  harness,
+  'kubectl create deployment web --image=nginx:1.27 --replicas=2; kubectl expose deploy web --port=80',
+);
+
+test.each(CASES)('%s', (line, expected, first, last) => {
+  const action = perform(harness, line, FILES);
+  const [en, zhCN] = [translatorFor('en'), translatorFor('zh-CN')];
+  const steps = actionStory(harness.trace, action, en);
+  const names = steps.map(({ what }) => what.code.split('.').at(-2)).join(' ');
+  const texts = steps
+    .filter(isDrawnStep)
+    .map(({ draw }) => textsOf(drawingFrameOf(draw, AREAS.wide, true)).join(' '));
+  // A command with consequences keeps its motions.
+  if (expected === '') expect(steps.filter(({ what }) => what.code.startsWith('replay.stored.'))).toEqual([]);
+  else expect(names).toBe(expected);
+  expect([texts[0], texts.at(-1)]).toEqual([expect.stringMatching(first), expect.stringMatching(last)]);
+  expect(steps.filter(({ ending }) => ending)).toEqual(steps.slice(-1));
+  expect(storyProblems(harness.trace, steps, en)).toEqual([]);
+  expect(storyProblems(harness.trace, actionStory(harness.trace, action, zhCN), zhCN)).toEqual([]);
+});
