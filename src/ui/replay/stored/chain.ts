@@ -37,7 +37,7 @@ function sideBox(all: readonly Link[], id: string, room: Room): Box | false {
       column(
         { width: Math.max(scale.subject * 4.5, widest(labels) + scale.subject * 1.4), justify: 'centre' },
         labels[i],
-        row({ id: `${id}.${i}`, height: scale.subject }),
+        row({ id: `${id}.${i}`, height: scale.label + 5 }),
       ),
       { ...(cards[i] as Box), width: widest(cards) },
       sideBox(next, `${id}.${i}`, { ...room, rows, count: links.length > 1 ? 1 : count }),

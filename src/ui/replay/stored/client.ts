@@ -12,6 +12,7 @@ import { linesOf, wrapCode } from '../parts/output.ts';
 import { clientPanel, commandBox, outputBox } from '../parts/terminal.ts';
 import { sentOf } from '../no-change/request.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
+import { HIDDEN } from '../../story/poses/fields.ts';
 import { labelChangesOf, linesOfWrite } from './lines.ts';
 import type { Scene } from './links.ts';
 
@@ -19,6 +20,8 @@ const MARKED_MAX = 5;
 const ARGUMENTS_MAX = 5;
 const FILE = /\s(?:-f|-k|--filename)[ =]?\s*(\S*)/;
 
+const SECRET_VALUE =
+  /(--from-literal[= ][^=\s]+=|\s(?:--docker-password|-p|--patch)[= ])(?:[^\s'";]|"[^"]*"|'[^']*')+/g;
 const ROUTINE = /^(?:apiGroups?|apiVersions|admissionReviewVersions)$/;
 
 const highlight = (colour: string) => surface(tint(colour, 0.16), { radius: 5 });
@@ -153,7 +156,7 @@ export function clientBox(command: Command, scene: Scene, scale: Scale, room: Cl
   const width = room.width - 2 * scale.padding;
   const lines = linesOf(output)
     .filter(({ text }) => room.isOpen || !text.startsWith('Warning'))
-    .map((line) => ({ ...line, isWrapped: true }));
+    .map((one) => ({ ...one, isWrapped: true }));
   const answer = outputBox({ lines, t }, scale, {
     width,
     height: room.isOpen ? room.height * (writes.length > 1 ? 0.42 : 0.26) : room.height - scale.subject * 2.6,
@@ -163,16 +166,18 @@ export function clientBox(command: Command, scene: Scene, scale: Scale, room: Cl
   const panel = (...content: readonly Child[]) =>
     clientPanel('kubectl', scale, { width: room.width }, ...content, answer);
   if (!room.isOpen) return panel();
-  const file = FILE.exec(prompt.text)?.[1];
+  const isSecret = writes.some(({ object }) => object.kind === 'Secret');
+  const line = isSecret ? prompt.text.replaceAll(SECRET_VALUE, `$1${HIDDEN}`) : prompt.text;
+  const file = FILE.exec(line)?.[1];
   const typedBox = (text: string) => commandBox({ name: 'kubectl', command: text }, scale, width, 3);
-  const [head, rest] = file === undefined ? argumentsOf(prompt.text) : [prompt.text, []];
+  const [head, rest] = file === undefined ? argumentsOf(line) : [line, []];
   const colour = cluster.colourOf(writes[0]?.object as KubeObject);
   const apart = column(
     { gap: scale.gap },
     typedBox(head),
     ...rest.map((one) => argumentBox(one, colour, scale, width)),
   );
-  const typed = panel(apart).height <= room.height ? apart : typedBox(prompt.text);
+  const typed = panel(apart).height <= room.height ? apart : typedBox(line);
   const height = room.height - panel(typed).height - scale.gap;
   const sheet = sheetOf(file, command, scene);
   return panel(

@@ -62,7 +62,8 @@ function withHosts(entries: readonly Entry[]): readonly Entry[] {
 }
 
 /** A rule with `resourceNames` covers only those objects. Of many rules, those with the same verbs share a line. */
-function withNames(entries: readonly Entry[], { rules = [] }: Role): readonly Entry[] {
+function withNames(entries: readonly Entry[], role: Role): readonly Entry[] {
+  const rules = role.rules ?? [];
   const all = entries.map(([name, value], i): Entry => {
     const names = rules[i]?.resourceNames?.map((one) => `"${one}"`) ?? [];
     return [names.length > 0 ? `${name} ${names.join(' ')}` : name, value];

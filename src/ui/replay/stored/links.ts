@@ -48,7 +48,7 @@ export const at = (object: KubeObject, path: string) => fieldsAt({ path: '', val
 export const labelled = (name: Suffix<'link'>, { t }: Scene): string => t(`replay.stored.link.${name}`);
 
 /** A policy's empty selectors and lists mean opposite things. */
-const SYMBOLS = lookupTable({ '*': 'all', '[]': 'nothing' } as const);
+const SYMBOLS = lookupTable<'all' | 'nothing'>({ '*': 'all', '[]': 'nothing' });
 
 function linesOf({ key, object }: KeyedObject, { writes, chosen, t }: Scene): readonly Line[] {
   const write = writes.find((one) => one.key === key);

@@ -1,8 +1,7 @@
 /** What a stored record means now: its links to other objects, and who reads it. */
-import type { KubeObject } from '../../../kube/json/value.ts';
 import { stringIn } from '../../../kube/relations/fields.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
-import type { Pod } from '../../../kube/types/pod.ts';
+
 import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { IconName } from '../../shapes/icons.ts';
@@ -10,7 +9,7 @@ import { pluralOf } from '../outcome/result.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import type { Card } from './cards.ts';
 import { labelChangesOf } from './lines.ts';
-import { absent, at, cardOf, type Link, referrersOf, type Scene, targetsOf } from './links.ts';
+import { at, cardOf, type Link, referrersOf, type Scene, targetsOf } from './links.ts';
 import { type Focus, SIDES } from './sides.ts';
 import { isUndone, READERS, type Topic, topicOf, TOPICS } from './topics.ts';
 
@@ -36,7 +35,7 @@ export interface Meaning {
 const LINKED = /^(?:binding|ingress|webhook)$/;
 
 export const paramsOf = (writes: readonly KeyedObject[], { t }: Scene) => {
-  const { kind, metadata } = writes[0]?.object as KubeObject;
+  const { kind, metadata } = (writes[0] as KeyedObject).object;
   const kinds = pluralOf(writes.every(({ object }) => object.kind === kind) ? kind : undefined, t);
   return { n: writes.length, kind, kinds, name: metadata.name ?? '', namespace: metadata.namespace ?? '' };
 };
@@ -93,6 +92,11 @@ function readerOf(topic: Topic, { write, scene: { cluster, t } }: Focus, params:
   return { place, symbol, name, does: t(`replay.stored.${does}`, params), isMissing };
 }
 
+function subjectOf(card: Card, topic: Topic | undefined, scope: string): Card {
+  const lines = LINKED.test(topic ?? '') ? card.lines.filter(({ mark }) => mark) : card.lines;
+  return { ...(topic === 'binding' && { note: scope }), ...card, lines };
+}
+
 /** `group` has the same kind and topic. Undefined if it has no links. */
 export function meaningOf(group: readonly Write[], given: Scene): Meaning | undefined {
   const [write, scene] = [group[0] as Write, { ...given, chosen: [] }];
@@ -119,13 +123,8 @@ export function meaningOf(group: readonly Write[], given: Scene): Meaning | unde
     write.after || !isReal(link)
       ? link
       : { ...link, state: what === 'stored.dangling' && left.includes(link) ? 'broken' : 'cut' };
-  const card = cardOf(group, scene);
   return {
-    subject: {
-      ...card,
-      ...(LINKED.test(topic ?? '') && { lines: card.lines.filter(({ mark }) => mark) }),
-      ...(topic === 'binding' && write.after && { note: scene.t('replay.stored.applies', params) }),
-    },
+    subject: subjectOf(cardOf(group, scene), topic, scene.t('replay.stored.applies', params)),
     left: left.map(cut),
     right: right.map(cut),
     reader: topic && what !== 'stored.unneeded' ? readerOf(topic, focus, params) : undefined,

@@ -75,14 +75,14 @@ function viewOf(scene: Scene, command: Command): View {
   };
 }
 
-const PARTS = lookupTable({
+const PARTS = lookupTable<'labels' | 'annotations' | 'taints'>({
   label: 'labels',
   placement: 'labels',
   security: 'labels',
   annotation: 'annotations',
   taint: 'taints',
   prefer: 'taints',
-} as const);
+});
 
 function writeCaptionOf(scene: Scene) {
   const { writes } = scene;

@@ -91,7 +91,7 @@ export function drawWrite(sketch: Sketch, view: View, verdict?: VerdictBar): voi
   } else {
     const [inlet, nodes] = [roomFor(sketch, verb, status) - 10, isRoomy(sketch) && nodesBox(view)];
     const client = clientBox(command, view, scale, {
-      width: area.width * 0.35,
+      width: area.width * (nodes ? 0.35 : 0.32),
       height: height - FLOOR_PADDING,
       cue,
       isOpen: true,
@@ -138,7 +138,7 @@ export function drawWrite(sketch: Sketch, view: View, verdict?: VerdictBar): voi
     turn.y + scale.label + 20,
   ];
   const back = isNarrow
-    ? ([point(rightOf(server) - 50, server.y), point(rightOf(server) - 50, bottomOf(client))] as const)
+    ? ([point(rightOf(server) - 76, server.y), point(rightOf(server) - 76, bottomOf(client))] as const)
     : ([point(server.x, y), point(rightOf(client), y)] as const);
   sketch.trail('request', points, { verb, colour, at, index: 0, count: 3 });
   sketch.trail('store', [turn, end], {
