@@ -94,8 +94,9 @@ test.each([1, 40])(
 );
 
 test('a custom kind with the name of a built-in one is an ordinary record', () => {
-  const { replay } = openCluster();
-  const apply = (manifest: string) => replay(`echo '${manifest}' | kubectl apply -f -`);
+  const harness = openCluster();
+  const apply = (manifest: string) =>
+    actionStory(harness.trace, perform(harness, `echo '${manifest}' | kubectl apply -f -`), t);
   const version =
     '{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}';
   const spec = `{group: a.io, scope: Namespaced, names: {kind: Pod, plural: peapods}, versions: [${version}]}`;
@@ -104,10 +105,11 @@ test('a custom kind with the name of a built-in one is an ordinary record', () =
   );
   const steps = apply('{apiVersion: a.io/v1, kind: Pod, metadata: {name: pea}, spec: {volumes: 3}}');
   expect(steps.map(({ what }) => t.say(what))).toEqual([
-    'kubectl creates Pod.a.io pea.',
+    'kubectl creates Pod.a.io pea, and kube-apiserver stores it in etcd.',
     'The record is stored, but no controller acts on the kind Pod.a.io.',
+    'A CustomResourceDefinition defines the kind Pod.a.io.',
   ]);
-  expect(textsIn(steps[0])).toContain('volumes');
+  expect(textsOf(drawingFrameOf((steps[0] as DrawnStep).draw, AREAS.wide, true))).toContain('volumes');
 });
 
 test('the packets of a short-lived Pod come between its start and its deletion', () => {
@@ -130,9 +132,9 @@ test('the values of a Secret are never drawn', () => {
     'kubectl create secret generic login --from-literal=password=first',
     `kubectl patch secret login -p '{"stringData":{"password":"second"}}'`,
   ].flatMap((line) => {
-    const [outcome] = actionStory(harness.trace, perform(harness, line), t) as readonly [DrawnStep];
-    const details = (outcome.details?.() ?? []).filter(isStageStep);
-    return [...textsOf(drawingFrameOf(outcome.draw, AREAS.wide, true)), ...textsIn(details.at(-1))];
+    const [write] = actionStory(harness.trace, perform(harness, line), t) as readonly [DrawnStep];
+    const details = (write.details?.() ?? []).filter(isStageStep);
+    return [...textsOf(drawingFrameOf(write.draw, AREAS.wide, true)), ...textsIn(details.at(-1))];
   });
   expect(texts.filter((text) => text === 'password')).toHaveLength(4);
   expect(texts.join()).not.toMatch(

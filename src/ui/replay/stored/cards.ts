@@ -1,7 +1,7 @@
 /** A record, several of one kind, or the place of one that does not exist. */
 import { type Box, type Child, column, row, SPACER, text, wrapped } from '../../diagram/box.ts';
 import type { Surface } from '../../diagram/frame.ts';
-import { clipText, elide, measureText, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
+import { clipText, elide, measureText } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import {
   bold,
@@ -20,6 +20,7 @@ import {
   word,
 } from '../../shapes/basics.ts';
 import { recordId, recordPaint } from '../../shapes/things/record.ts';
+import { lettersIn } from '../no-change/boxes.ts';
 import { wrapCode } from '../parts/output.ts';
 import type { Line } from './lines.ts';
 
@@ -50,9 +51,6 @@ export interface CardRoom {
 
 const SOFT = 'var(--t2)';
 const STAMP_PADDING = 7;
-
-const lettersIn = (width: number, size: number): number =>
-  Math.max(4, Math.floor(width / size / MONO_ADVANCE_IN_EM + 0.01));
 
 /** A list loses whole items, and counts them. */
 function textLines(value: string, size: number, width: number, max: number): readonly string[] {

@@ -3,7 +3,7 @@ import { type Box, column, firstFitting, row } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf, type Size } from '../../diagram/geometry.ts';
 import { clipText } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { bold, centred, GROUND, icon, INK, QUIET, surface, TONES, word } from '../../shapes/basics.ts';
+import { bold, centred, GROUND, icon, INK, QUIET, SMALL, surface, TONES, word } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { wrapCode } from '../parts/output.ts';
 import { cardBox, enlargedScalesOf, type CardRoom } from './cards.ts';
@@ -122,6 +122,8 @@ export function chainBox({ subject, left, right }: Meaning, size: Size, sketch: 
   return (
     large ??
     firstFitting(FORMS, size, ([rows, count]) => {
+      // A smaller scale is better than cards without values.
+      if (rows === 0 && scale.subject > SMALL.subject) return undefined;
       const room = { scale, t, rows, count, width: size.width };
       return isNarrow
         ? downward(room)

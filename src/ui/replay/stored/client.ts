@@ -89,7 +89,7 @@ function excerptBox(
         name,
         value,
         ...value.split(', '),
-        ...`${name} ${value}`.split(/[ ,:=()]+|(?=\/)/),
+        ...`${name} ${value}`.split(/[ ,:="]+|(?=\/)/),
       ])
       .filter(Boolean),
   );

@@ -55,6 +55,7 @@ function leavesOf(object: KubeObject): readonly Entry[] {
 
 /** An Ingress may have the same path on several hosts. */
 function withHosts(entries: readonly Entry[]): readonly Entry[] {
+  if (entries.filter(([name]) => name === 'host').length < 2) return entries;
   return entries.flatMap(([name, value], i): readonly Entry[] => {
     const host = entries.findLast(([one], j) => one === 'host' && j < i)?.[1] ?? '';
     return name === 'host' ? [] : [[name.replace(/^path /, () => host), value]];

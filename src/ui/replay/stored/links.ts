@@ -155,7 +155,10 @@ export function targetsOf(entry: KeyedObject, scene: Scene, depth = 2): readonly
   const groups = groupBy(edges, ({ type, to }) => (type === 'selects' ? resourceOfKey(to) : to));
   return [...groups.values()].map((group): Link => {
     const edge = group[0] as Relation;
-    const label = [...new Set(group.map((one) => labelOf(one, scene)))].join(', ');
+    const isOver = edge.type === 'selects' && !cluster.index.get(entry.key);
+    const label = isOver
+      ? labelled('noLonger', scene)
+      : [...new Set(group.map((one) => labelOf(one, scene)))].join(', ');
     const found = entriesOf(
       group.map(({ to }) => to),
       scene,

@@ -3,6 +3,8 @@ import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import { stringIn } from '../../../kube/relations/fields.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { policyTypesOf } from '../../../kube/api/network-policy.ts';
+import type { NetworkPolicy } from '../../../kube/types/network.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { policiesOf } from '../../cluster-model/objects/network-policies.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
@@ -127,13 +129,20 @@ function webhookSides({ write: { object }, scene, right }: Focus): Sides {
 }
 
 /** Whether the selected Pods are isolated now, by this policy or another. */
-function policySides({ scene, right }: Focus): Sides {
-  const stateOf = ({ key = '' }: Card) => {
-    const pod = key.startsWith('pods/') ? scene.cluster.index.get<Pod>(key) : undefined;
-    const name = pod && (policiesOf(scene, pod).length > 0 ? 'isolated' : 'open');
-    return name && { note: scene.t(`replay.stored.${name}`) };
+function policySides({ write: { object }, scene, right }: Focus): Sides {
+  const isIngress = policyTypesOf((object as NetworkPolicy).spec).includes('Ingress');
+  const withState = (card: Card): Card => {
+    const pods = card.names.flatMap(
+      (name) => scene.cluster.index.get<Pod>(`pods/${object.metadata.namespace}/${name}`) ?? [],
+    );
+    const [state, other] = new Set(
+      pods.map((pod) => (policiesOf(scene, pod).length > 0 ? 'isolated' : 'open')),
+    );
+    return isIngress && state && !other
+      ? { ...card, note: scene.t(`replay.stored.${state}`), lines: [] }
+      : card;
   };
-  return { right: right.map((link) => ({ ...link, card: { ...link.card, ...stateOf(link.card) } })) };
+  return { right: right.map((link) => ({ ...link, card: withState(link.card) })) };
 }
 
 function definitionSides({ write: { object }, scene }: Focus): Sides {

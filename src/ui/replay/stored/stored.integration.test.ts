@@ -51,9 +51,9 @@ const CASES: readonly Case[] = [
   ],
   ['kubectl delete configmap settings', 'delete dangling', /settings deleted/, /till.*cannot start a new/],
   [
-    'kubectl create secret generic db --from-file=login.txt=deny.yaml',
+    'kubectl create secret generic db --from-literal=login.txt=hunter2',
     'create unused',
-    /^(?!.*YXBp).*login.txt •+ base64/,
+    /^(?!.*(?:hunter2|aHVu)).*login.txt •+ base64/,
     /No Pod uses it/,
   ],
   [
@@ -131,7 +131,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl create ingress shop --rule=shop.test/=web:80 --rule=shop.test/api=api:80',
     'create ingress',
-    /shop.test\/api api:80/,
+    /host shop.test.*path \/api api:80/,
     /shop.test\/ Service web selects app=web Pod ×2.*api not found.*not installed/,
   ],
   [

@@ -2,11 +2,12 @@
 import { type Box, column, firstFitting, row, wrapped } from '../../diagram/box.ts';
 import { bottomOf, lerpPoint, point, rightOf, type Size } from '../../diagram/geometry.ts';
 import { apiserverPanel, etcdPanel, FLOOR } from '../../forms/parts/panels.ts';
-import { centred, INK, word } from '../../shapes/basics.ts';
+import { centred, INK, SMALL, word } from '../../shapes/basics.ts';
 import { cueOf, type Sketch } from '../../shapes/sketch.ts';
 import { absencePill, roomFor } from '../parts/trails.ts';
 import { cardBox, enlargedScalesOf } from './cards.ts';
 import { SUBJECT_ID } from './chain.ts';
+import { lettersIn } from '../no-change/boxes.ts';
 import { clientBox } from './client.ts';
 import {
   FLOOR_PADDING,
@@ -46,13 +47,21 @@ function recordsBox({ cards, t }: View, { scale, isNarrow }: Sketch, room: Size)
       ...wrapped(room.width + 1, scale.gap, cells).children.map((line) => ({ ...line, grow: 1 })),
     );
   };
+  const texts = cards.flatMap(({ names, lines }) => [
+    ...names,
+    ...lines.flatMap(({ name, value }) => [name, value]),
+  ]);
+  const longest = Math.max(...texts.map(({ length }) => length));
   const large = enlargedScalesOf(scale)
-    .map((one) => grid(cards.map((card) => cardBox(card, { scale: one, width: 2 * room.width, rows: 8, t }))))
+    .filter(({ subject, padding }) => longest <= lettersIn(width - 2 * padding - 24, subject))
+    .map((one) => grid(cards.map((card) => cardBox(card, { scale: one, width, rows: 8, t }))))
     .find((box) => box.width <= room.width + 0.01 && box.height <= room.height);
   return (
     large ??
-    firstFitting(FORMS, room, ([rows, count]) =>
-      grid(cards.slice(0, count).map((card) => cardBox(card, { scale, width, rows, t }))),
+    firstFitting(
+      isNarrow && scale.subject > SMALL.subject ? FORMS.slice(0, -4) : FORMS,
+      room,
+      ([rows, count]) => grid(cards.slice(0, count).map((card) => cardBox(card, { scale, width, rows, t }))),
     )
   );
 }
