@@ -51,6 +51,7 @@ export interface CardRoom {
 
 const SOFT = 'var(--t2)';
 const STAMP_PADDING = 7;
+const WORDY_FROM = 80;
 
 /** A list loses whole items, and counts them. */
 function textLines(value: string, size: number, width: number, max: number): readonly string[] {
@@ -205,7 +206,9 @@ export function cardBox(card: Card, room: CardRoom): Box {
   const { key, kind, colour, look, names } = card;
   const width = room.width - 2 * scale.padding;
   const count = Math.min(names.length, Math.max(1, Math.min(4, rows)));
-  const lines = card.lines.slice(0, rows);
+  // Long lists of resources get several lines each, so there are fewer of them.
+  const isWordy = card.lines.some(({ name }) => name.length > WORDY_FROM);
+  const lines = card.lines.slice(0, isWordy ? Math.ceil(rows / 3) : rows);
   const depth = Math.max(1, Math.min(6, Math.floor(rows / Math.max(1, lines.length))));
   const more = (n: number) => n > 0 && rows > 0 && word(t('replay.stored.more', { n }), scale.label, SOFT);
   const isStored = key !== undefined && (look === 'subject' || look === 'context');

@@ -123,7 +123,9 @@ export function linesOfObject(object: KubeObject): readonly Line[] {
       { name: 'status', value: objectStatus(object)?.word ?? '' },
       { name: 'image', value: image },
     ].filter(({ value }) => value !== '');
-  const lines = [...valuesOf(object)].map(([name, value]) => masked(object, { name, value }));
+  const lines = [...valuesOf(object)]
+    .filter(([name]) => kind !== 'CronJob' || /^(?:schedule|suspend)$|image$/.test(name))
+    .map(([name, value]) => masked(object, { name, value }));
   return kind === 'ServiceAccount'
     ? [{ name: 'username', value: `system:serviceaccount:${metadata.namespace}:${metadata.name}` }, ...lines]
     : lines;

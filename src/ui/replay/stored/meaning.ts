@@ -70,13 +70,20 @@ function wordingOfDeletion(topic: Topic | undefined, left: readonly Link[]): Wor
   return [topic === 'ingress' || topic === 'binding' ? `stored.${topic}.gone` : 'stored.gone', 'stored.gone'];
 }
 
+function configWhyOf({ before }: Write, left: readonly Link[]): Named<'why'> {
+  if (left.some(({ label }) => /^(?:tls|imagePullSecrets)$/.test(label))) return 'stored.credentials';
+  return before && left.some(({ card }) => card.kind === 'Pod') ? 'stored.edited' : 'stored.config';
+}
+
 function wordingOf(topic: Topic | undefined, { write, left }: Focus, hasMissing: boolean): Wording {
   if (!write.after) return wordingOfDeletion(topic, left);
   if (topic === undefined) return ['stored.linked', 'stored.linked'];
   if (hasMissing) return ['stored.broken', `stored.${topic}`];
-  if (topic === 'config' && write.before && left.some(({ card }) => card.kind === 'Pod'))
-    return ['stored.used', 'stored.edited'];
-  if (isPassive(topic)) return [left.some(isReal) ? 'stored.used' : 'stored.unused', `stored.${topic}`];
+  if (isPassive(topic))
+    return [
+      left.some(isReal) ? 'stored.used' : 'stored.unused',
+      topic === 'config' ? configWhyOf(write, left) : `stored.${topic}`,
+    ];
   if (topic === 'label' || topic === 'placement')
     return [left.every(isReal) ? 'stored.selectors' : 'stored.label', `stored.${topic}`];
   const name = TOPICS[topic] === 'scheduler' && isUndone(write, topic) ? 'reopened' : topic;
@@ -127,7 +134,10 @@ export function meaningOf(group: readonly Write[], given: Scene): Meaning | unde
     subject: subjectOf(cardOf(group, scene), topic, scene.t('replay.stored.applies', params)),
     left: left.map(cut),
     right: right.map(cut),
-    reader: topic && what !== 'stored.unneeded' ? readerOf(topic, focus, params) : undefined,
+    reader:
+      topic && what !== 'stored.unneeded' && !left.some(({ label }) => label === 'tls')
+        ? readerOf(topic, focus, params)
+        : undefined,
     ...caption(what, why, params),
   };
 }

@@ -68,7 +68,7 @@ function recordsBox({ cards, t }: View, { scale, isNarrow }: Sketch, room: Size)
 
 export function drawWrite(sketch: Sketch, view: View, verdict?: VerdictBar): void {
   const { area, scale, isNarrow } = sketch;
-  const { command, verb, status, absence, t } = view;
+  const { command, verb, status, absence } = view;
   const bar = verdict?.(area.width, sketch);
   const height = area.height - (bar ? bar.height + 8 : 0);
   const [cue, rise] = [cueOf({ index: 2, count: 3 }), scale.label + 26];
@@ -139,6 +139,11 @@ export function drawWrite(sketch: Sketch, view: View, verdict?: VerdictBar): voi
       ),
     );
   }
+  drawTrails(sketch, view, rise);
+}
+
+function drawTrails(sketch: Sketch, view: View, rise: number): void {
+  const [{ scale, isNarrow }, { verb, status, t }] = [sketch, view];
   const [client, server, etcd] = [sketch.rectOf('client'), sketch.rectOf('apiserver'), sketch.rectOf('etcd')];
   const { points, at, turn } = wayOf(sketch);
   const colour = view.cards[0]?.colour ?? INK;
