@@ -70,7 +70,8 @@ function withNames(entries: readonly Entry[], role: Role): readonly Entry[] {
     return [names.length > 0 ? `${name} ${names.join(' ')}` : name, value];
   });
   if (rules.length <= RULES_MAX) return all;
-  return [...groupBy(all, ([, verbs]) => verbs)].map(([verbs, some]) => {
+  const groups = [...groupBy(all, ([, verbs]) => verbs)].toSorted(([, a], [, b]) => b.length - a.length);
+  return groups.map(([verbs, some]) => {
     const resources = [...new Set(some.flatMap(([name]) => name.split(', ')))];
     return [
       resources.toSorted((a, b) => Number(a.includes('/')) - Number(b.includes('/'))).join(', '),
