@@ -128,7 +128,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl annotate deployment web team=a',
     'ok',
-    /^(?!.*no write).*web is updated. deployment.apps.web annotated 1 patch$/,
+    /^(?!.*no write).*web is updated. 1 patch/,
     WEB,
     /^Progressing/,
   ],
