@@ -38,7 +38,10 @@ export function jointReasonOf(writes: readonly Write[]): Reason | undefined {
   // Writes without a step of their own may follow those of the controller.
   const reasons = writes.flatMap(
     ({ request, user, effect }) =>
-      (user === writes[0]?.user && effect === writes[0].effect && request.reason) || [],
+      (user === writes[0]?.user &&
+        (effect === writes[0].effect || request.verb === 'DELETE') &&
+        request.reason) ||
+      [],
   );
   const [first] = reasons;
   if (first === undefined || reasons.some(({ rule }) => rule !== first.rule)) return undefined;
