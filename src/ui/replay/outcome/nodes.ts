@@ -143,7 +143,10 @@ export function drawNodes(
 ): readonly OpenNode[] {
   const { scale } = sketch;
   const open = stage ? openNodesOf(stage, outcome) : [];
-  const known = outcome.cluster.index.list('nodes').map(({ key }) => key.slice('nodes/'.length));
+  // A machine outlives its Node.
+  const known = [...outcome.cluster.index.list('nodes'), ...outcome.writes].flatMap(
+    ({ key }) => /^nodes\/(.+)/.exec(key)?.[1] ?? [],
+  );
   const workers = known.toSorted(
     (a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b),
   );
