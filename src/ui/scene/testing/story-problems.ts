@@ -46,7 +46,7 @@ function trailProblems(trace: TraceWindow, { kind, place, nodes, keys, hops }: T
 function shows(text: string, name: string): boolean {
   const [start = '', end] = text.split('…');
   return (
-    text.includes(name) ||
+    name.split('…').every((part) => text.includes(part)) ||
     (end !== undefined && name.endsWith(end) && (name.startsWith(start) || start.endsWith('-')))
   );
 }
