@@ -55,6 +55,19 @@ const FILES = Object.fromEntries(
       ...app('hooked', 'envFrom: [{secretRef: {name: absent}}]').slice(0, 1),
     ],
     'apps.yaml': APPS.flatMap((name) => app(name)),
+    'team.yaml': [
+      object('v1', 'Namespace', 'team', 'spec: {}'),
+      object(
+        'rbac.authorization.k8s.io/v1',
+        'ClusterRole',
+        'team-reader-of-everything-in-the-cluster',
+        'rules: [{apiGroups: [""], resources: [pods], verbs: [get]}]',
+      ),
+      ...['a', 'b', 'c', 'd', 'e'].map((name) =>
+        object('v1', 'ConfigMap', `${name}, namespace: team`, 'data: {}'),
+      ),
+      ...app('desk').map((one) => one.replace('{name: desk}', '{name: desk, namespace: team}')),
+    ],
     'claim.yaml': [
       object(
         'v1',
@@ -88,6 +101,8 @@ interface Example {
   readonly steps?: string;
   /** What the first step of a kind draws. */
   readonly shows: Readonly<Record<string, readonly string[]>>;
+  /** The first step's explanation, by the middle of its code. */
+  readonly why?: string;
 }
 
 const EXAMPLES: readonly Example[] = [
@@ -104,6 +119,36 @@ const EXAMPLES: readonly Example[] = [
     line: 'kubectl delete -f apps.yaml',
     steps: 'remove remove mark stopped',
     shows: { remove: [...APPS, 'Service', 'Deployment'] },
+  },
+  {
+    line: 'kubectl apply -f team.yaml',
+    why: 'create.many',
+    shows: {
+      create: [
+        '×5',
+        'team-reader-of-everything-in-the-cluster',
+        '$ apply -f team.yaml',
+        'deployment.apps/desk created',
+      ],
+    },
+  },
+  {
+    line: 'kubectl delete -f team.yaml',
+    steps: 'remove remove mark stopped remove.contents finalize',
+    why: 'remove.mixed',
+    shows: {
+      remove: ['ClusterRole', 'Namespace', 'Terminating', '×5', 'delete ×9'],
+      mark: ['Deployment', 'ReplicaSet'],
+    },
+  },
+  {
+    line: 'kubectl label pods -l app=shop app-',
+    shows: { 'update.unlabel': ['app=shop'] },
+  },
+  {
+    line: 'kubectl delete pods -l app=shop --force',
+    why: 'remove.forced',
+    shows: { remove: ['watch'] },
   },
   {
     line: 'kubectl delete service shop',
@@ -154,18 +199,31 @@ const EXAMPLES: readonly Example[] = [
   {
     line: 'helm install web orrery/nginx',
     steps: 'helm-render-manifest create helm.status create create bind ready endpoints proxy',
-    shows: { create: ['Service', 'Deployment'] },
+    shows: { create: ['Service', 'Deployment'], 'helm.status': ['STATUS: deployed'] },
+  },
+  {
+    line: 'helm uninstall web',
+    steps: 'remove remove mark stopped',
+    why: 'helm.uninstall',
+    shows: { remove: ['Secret', 'release "web" uninstalled'] },
+  },
+  { line: 'kubectl create deployment spread --image=nginx:1.27 --replicas=3', shows: {} },
+  {
+    line: 'kubectl delete node node-1',
+    why: 'remove.node',
+    shows: { remove: ['node-1', 'node-2', 'node-3'], quarantine: ['Node', 'Pod'], ready: ['node-1'] },
   },
 ];
 
 const harness = openStoryHarness(42, 'standard+dns');
 
-test.each(EXAMPLES)('$line', ({ line, steps: expected, shows }) => {
+test.each(EXAMPLES)('$line', ({ line, steps: expected, shows, why }) => {
   const action = perform(harness, line, FILES);
   for (const t of [translatorFor('en'), translatorFor('zh-CN')]) {
     const steps = actionStory(harness.trace, action, t).slice(0, -1);
     const names = steps.map(({ what }) => what.code.split('.').slice(1, -1).join('.'));
     expect(names.join(' ')).toBe(expected ?? names.join(' '));
+    if (why) expect(steps[0]?.why.code).toBe(`stage.${why}.why`);
     expect(storyProblems(harness.trace, steps, t)).toEqual([]);
     for (const [name, texts] of Object.entries(shows)) {
       const step = steps[names.indexOf(name)];

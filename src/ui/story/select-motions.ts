@@ -11,7 +11,6 @@ import { gateMotions } from './motions/gates.ts';
 import { isolationMotions } from './motions/isolation.ts';
 import { firstInputsOf } from './motions/inputs.ts';
 import type { Motion } from './poses/motion.ts';
-import { commandOf } from './motions/pod-messages.ts';
 import { probeFailureMotions } from './motions/probe-failure.ts';
 import { serviceMotions } from './motions/proxy.ts';
 import { comparison, countedOwnerOf, notification } from './motions/reconcile.ts';
@@ -19,6 +18,7 @@ import { rolloutMotions } from './motions/rollout.ts';
 import { startupMotions } from './motions/runtime.ts';
 import { schedulingMotions } from './motions/schedule.ts';
 import { placeOf, writeTrail } from './motions/sender.ts';
+import { commandOf } from './motions/terminal.ts';
 import { waitBefore } from './motions/wait.ts';
 import { remainder, writeMotion } from './motions/write.ts';
 import { causalGroups, likenessOf, withJointSweeps, type Writes } from './writes/causal-groups.ts';
@@ -120,6 +120,9 @@ function cycleBefore({ trace, action }: Episode, pod: string, group: Writes): Sc
   return isStorage(group) && cycle?.decision.chosen === '' ? undefined : cycle;
 }
 
+/** With many objects, the step that creates the Pods also shows the comparison. */
+const compares = (writes: readonly Write[]): boolean => writes.filter(({ isOwn }) => isOwn).length < 3;
+
 /** Returns a function that gives the motions that explain a group of writes. Each explanation is given once. */
 function explainer(
   episode: Episode,
@@ -156,8 +159,6 @@ function explainer(
       ? once('startup', firstStartup(trace, group[0]).slice(hasFailingProbe ? -1 : 0))
       : [];
   };
-  // With many objects, the step that creates the Pods is enough to show their count.
-  const compares = writes.filter(({ isOwn }) => isOwn).length < 3;
   return (group, reached) => {
     const [first] = group;
     const place = placeOf(first.request.from);
@@ -167,7 +168,7 @@ function explainer(
     if (decided.length > 0) return decided;
     if (place === 'client') return atClient(group, reached);
     if (place === 'nodes') return atNodes(group);
-    if (place !== 'controllers' || given.has('comparison') || !compares) return [];
+    if (place !== 'controllers' || given.has('comparison') || !compares(writes)) return [];
     const cluster = new Snapshot(trace, first.request.atUs, writes, reached);
     const owner = countedOwnerOf(group, cluster);
     return owner && first.request.reason?.rule === 'pods'
@@ -228,7 +229,7 @@ export function selectMotions(episode: Episode): readonly Motion[] {
   const explain = explainer(episode, probing.length > 0, inputs);
   const reached = new Set<Write>();
   const parts = shown.map((group) => {
-    const motions = [...explain(group, reached), writeMotion(group)];
+    const motions = [...explain(group, reached), writeMotion(group, compares(writes))];
     for (const write of group) reached.add(write);
     return motions;
   });

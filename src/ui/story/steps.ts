@@ -5,6 +5,7 @@ import type { StoryStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { lazy } from '../../base/lazy.ts';
 import { gateMotions } from './motions/gates.ts';
+import { terminalOf } from './motions/terminal.ts';
 import type { Motion, Shot } from './poses/motion.ts';
 import { raftMotions } from './motions/raft.ts';
 import { senderOf } from './motions/sender.ts';
@@ -97,7 +98,10 @@ export function stepsOf(
               motion === motions.at(-1) && !isExact ? episode.untilUs : cluster.us,
             )
           : undefined;
-      return { ...poseOf(cluster, { ...client, ...shot }, t), impact: failures && t.say(failures) };
+      const posed = poseOf(cluster, { ...client, ...shot }, t);
+      const isSending = !isExact && shot.trails?.[0]?.place === 'client';
+      const terminal = isSending ? terminalOf(episode, motion.writes, cluster, t) : undefined;
+      return { ...posed, client: { ...posed.client, terminal }, impact: failures && t.say(failures) };
     });
     const { what, why, subjects, trails = [] } = shot;
     return {

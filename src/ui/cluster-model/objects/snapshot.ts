@@ -25,6 +25,8 @@ export class Snapshot {
   readonly index: ObjectIndex;
   /** The keys that the whole story writes, in the order of their first write. */
   readonly written: readonly string[];
+  /** Those of them that the command itself writes. */
+  readonly own: readonly string[];
   /** What the story has deleted so far. */
   readonly #gone = new Map<string, KubeObject>();
   readonly #byUid: ReadonlyMap<string | undefined, KeyedObject>;
@@ -54,6 +56,7 @@ export class Snapshot {
     }
     const entries = [...objects].map(([key, object]) => ({ key, object }));
     this.written = [...byKey.keys()];
+    this.own = this.written.filter((key) => byKey.get(key)?.some(({ isOwn }) => isOwn));
     this.index = new ObjectIndex(entries.filter(({ key }) => !this.#gone.has(key)));
     this.#byUid = new Map(entries.map((entry) => [entry.object.metadata.uid, entry]));
     this.#byOwner = groupBy(entries, ({ object }) => ownerUidOf(object));
@@ -62,6 +65,12 @@ export class Snapshot {
   /** Also finds what the story has deleted. */
   get(key: string): KubeObject | undefined {
     return this.index.get(key) ?? this.#gone.get(key);
+  }
+
+  /** A machine outlives its Node. */
+  machines(): readonly KeyedObject[] {
+    const gone = [...this.#gone].flatMap(([key, object]) => (object.kind === 'Node' ? { key, object } : []));
+    return [...this.index.list('nodes'), ...gone];
   }
 
   isGone(key: string): boolean {

@@ -1,6 +1,7 @@
 /** Reads the writes that follow from one action: who sent each, what it changed, and which write led to it. */
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent, ObjectEvent, TraceEvent } from '../../../protocol/trace.ts';
 import { notesOfCommand } from '../../trace/command-notes.ts';
@@ -70,8 +71,11 @@ function versionsOf(trace: TraceWindow, { key, atUs }: ObjectEvent) {
   return { before, after, object: after ?? before };
 }
 
-const isHidden = ({ key }: ObjectEvent, { from, to, subject }: HopEvent, isOwn: boolean): boolean =>
-  from === to || (BACKGROUND.test(key) && !(isOwn && subject === key));
+const endsHeartbeat = ({ key, verb }: ObjectEvent): boolean =>
+  verb === 'DELETED' && key.startsWith('leases.coordination.k8s.io/kube-node-lease/');
+
+const isHidden = (event: ObjectEvent, { from, to, subject }: HopEvent, isOwn: boolean): boolean =>
+  from === to || (BACKGROUND.test(event.key) && !(isOwn && subject === event.key) && !endsHeartbeat(event));
 
 /** A container that its probe has restarted may be Ready again, but only until the probe fails once more. */
 function withoutRecoveries(writes: readonly Write[]): readonly Write[] {
@@ -124,7 +128,7 @@ function withoutNoise(writes: readonly Write[]): readonly Write[] {
 
 /**
  * Reads an action's writes as the trace grows. Probes and other periodic checks start chains of their own, so a write
- * also counts if the action has already touched its object or its owner.
+ * also counts if the action has already touched its object or its owner, or has deleted its Pod's Node.
  */
 export class WriteReader {
   readonly writes: Write[] = [];
@@ -134,6 +138,7 @@ export class WriteReader {
   readonly #action: TraceEvent;
   readonly #ownRoots: ReadonlySet<EventId | undefined>;
   readonly #touched = new Set<string | undefined>();
+  readonly #deletedNodes = new Set<string | undefined>();
   readonly #byRequest = new Map<EventId, Write>();
   readonly #index = indexOf([]);
   #readUs: number;
@@ -180,7 +185,9 @@ export class WriteReader {
     };
   }
 
-  #isTouched({ object: { metadata }, effect }: Write): boolean {
+  #isTouched({ object, effect }: Write): boolean {
+    const { kind, metadata } = object;
+    if (kind === 'Pod' && this.#deletedNodes.has((object as Pod).spec.nodeName)) return true;
     const owners = effect === 'create' ? (metadata.ownerReferences ?? []) : [];
     return [metadata, ...owners].some(({ uid }) => this.#touched.has(uid));
   }
@@ -193,6 +200,8 @@ export class WriteReader {
       if (isOthers || !(this.#isTouched(write) || write.cause)) return;
     }
     this.#touched.add(write.object.metadata.uid);
+    if (write.object.kind === 'Node' && write.effect === 'remove')
+      this.#deletedNodes.add(write.object.metadata.name);
     this.#byRequest.set(write.request.id, write);
     this.writes.push(write);
   }

@@ -14,6 +14,7 @@ import {
 } from '../../diagram/geometry.ts';
 import { CHANGE_SHARE } from '../../diagram/tween.ts';
 import { countHits, freePlace, type Path, segmentsOf, simplified } from '../../diagram/wiring.ts';
+import { TERMINAL_SLOT, terminalBox } from '../../shapes/control-plane/client-terminal.ts';
 import { flatten, type RecordView } from '../../shapes/poses/pose.ts';
 import { apiserverTitle, isGate } from '../../shapes/control-plane/apiserver.ts';
 import { INK, LINE, SMALL, tint, TONES, word } from '../../shapes/basics.ts';
@@ -115,7 +116,9 @@ function ownsLabel(
 ): readonly Item[] {
   const label = word(text, SMALL.label, 'var(--t2)');
   const ids = flatten(records).flatMap(({ key, children: [child, other] }) =>
-    child?.link === 'owns' && !other && child.kind !== 'Lease' ? [`link:${key}:${child.key}`] : [],
+    child?.link === 'owns' && !other && (child.kind !== 'Lease' || child.role === 'subject')
+      ? [`link:${key}:${child.key}`]
+      : [],
   );
   const link = links.find(({ id }) => id === ids[0]);
   const [line, bend] = segmentsOf(simplified(link?.points ?? []));
@@ -164,8 +167,12 @@ function placedItems(
   const items = arrange(root, { x: 0, y: 0, ...size });
   const ports = new Ports(items, style);
   const image = centreOf(ports.rectOf('image'));
+  const slot = ports.find(TERMINAL_SLOT);
+  const small = client ? placeAt(client, point(horizontal + client.width / 2, ports.busY)) : [];
   return [
-    ...(client ? placeAt(client, point(horizontal + client.width / 2, ports.busY)) : []),
+    ...(slot
+      ? arrange(terminalBox(style, slot.width), { ...slot, x: horizontal, width: rightOf(slot) - horizontal })
+      : small),
     ...items,
     ...(registry
       ? placeAt(

@@ -67,7 +67,10 @@ function hasClient({ pose, closeUp, fold, isRoomy }: StepStyle): boolean {
 const hasIdleNodes = ({ records, nodes, impact }: Pose): boolean =>
   impact === undefined &&
   needsBoard(records, false) &&
-  nodes.every(({ isSubject, pods }) => !isSubject && pods.every(({ role }) => role === 'other'));
+  nodes.every(
+    ({ isSubject, notes, pods }) =>
+      !isSubject && notes.length < 2 && pods.every(({ role }) => role === 'other'),
+  );
 
 /** The nodes' width, and the gutters on either side of the control plane. */
 function columnsOf(
@@ -99,7 +102,9 @@ function* beside(style: StepStyle, room: Size, corner: Size): Generator<Sections
   const client = isAtClient ? column({ gap: 14 }, row({ height: below.height }), card, below) : card;
   const left = Math.max((card?.width ?? 0) + gutter, card && !closeUp ? corner.width : 0);
   const nodes = nodesColumn(style, { ...room, width: nodeWidth }, isAtClient ? [] : request);
-  for (const plane of controlPlanes({ ...style, width: room.width - left - between - nodeWidth }))
+  // An opened node may be wider than its column.
+  const width = room.width - left - between - (closeUp ? nodeWidth : nodes.width);
+  for (const plane of controlPlanes({ ...style, width }))
     yield { client, plane, nodes, isBelow: false, gutters: [left, between, 0] };
 }
 

@@ -106,7 +106,10 @@ function candidatesOf(
   const drawn = keys
     .flatMap((key) => ports.items.get(recordId(key)) ?? [])
     .map(({ parent, rect }) => (isTopLevel(parent) ? rect : ports.rectOf(parent)));
-  const lowest = drawn.toSorted((a, b) => bottomOf(b) - bottomOf(a) || a.x - b.x).slice(0, 2);
+  const bottom = Math.max(...drawn.map(bottomOf));
+  const lowest = drawn
+    .toSorted((a, b) => bottomOf(b) - bottomOf(a) || a.x - b.x)
+    .filter((one, i) => i < 2 || (i < 4 && bottom - bottomOf(one) < 8));
   const etcd = ports.rectOf('etcd');
   // A watch event that follows its write branches off where the write passes kube-apiserver.
   const fork = place === 'nodes' ? previous?.path.filter(({ y }) => y === ports.busY) : undefined;

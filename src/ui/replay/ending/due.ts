@@ -3,6 +3,7 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { lookupTable } from '../../../base/lookup.ts';
 import { type Condition, jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
 import { conditionOf } from '../../../kube/pods/pod-status.ts';
+import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Job } from '../../../kube/types/batch.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
@@ -93,7 +94,21 @@ function touchedAt({ trace, us, writes }: Moment): readonly Touched[] {
 
 const isPod = (touched: Touched): touched is Touched<Pod> => touched.object.kind === 'Pod';
 
+/** The Pod garbage collector gets to the Pods of a deleted Node within 80 seconds. */
+const hasAbandonedPods = ({ trace, us, writes }: Moment): boolean =>
+  writes.some(
+    ({ key, object: { kind, metadata } }) =>
+      kind === 'Node' &&
+      trace.objectAt(key, us) === undefined &&
+      trace
+        .objectsAt(us, 'pods/')
+        .some(
+          ({ object }) => (object as Pod).spec.nodeName === metadata.name && !isSystemObject(object as Pod),
+        ),
+  );
+
 export function isAnythingDue(moment: Moment): boolean {
+  if (hasAbandonedPods(moment)) return true;
   const all = touchedAt(moment);
   const isBlocked = all.some((touched) => isPod(touched) && hasPodFailed(touched));
   return all.some((touched) => {

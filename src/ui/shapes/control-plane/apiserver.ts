@@ -216,7 +216,10 @@ export function apiserverBox(style: StepStyle): Box {
       { grow: 1, padding: scale.padding, gap: scale.gap },
       ...passageBoxes(passage, scale),
     );
-  const gates = scale === SMALL ? [] : GATES.map((id) => gateBox(id, 'plain', 14));
+  const hasPassed = pose.trails.some(({ kind, place }) => kind === 'write' && place === 'client');
+  const gates = (scale === SMALL ? [] : GATES).map((id) =>
+    hasPassed ? { ...gateBox(id, 'good', 14), cue: style.cues.records } : gateBox(id, 'plain', 14),
+  );
   return column(
     {
       ...panelOptions('apiserver', cardOf('apiserver', pose), style),

@@ -52,7 +52,7 @@ const QUEUE_HEIGHT = 53;
 const clientId = (card: string): string => (card === KUBECTL ? 'client' : `client:${card}`);
 
 /** A line ends at a space, or else inside a long flag or path. */
-function commandLines(command: string, letters: number): readonly string[] {
+export function commandLines(command: string, letters: number): readonly string[] {
   const rest = command.replaceAll(/\s+/g, ' ').trim();
   if (rest.length <= letters) return [rest];
   const [line = rest.slice(0, letters)] =

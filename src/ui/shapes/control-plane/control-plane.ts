@@ -20,6 +20,7 @@ import {
 import { cardTitle, TRAY_SURFACE } from '../card.ts';
 import { CARGO, copyTarget, paperBox } from '../cargo.ts';
 import { card, cardOf, type CloseUpStyle, isCloseUp, panelOptions, type StepStyle } from '../component.ts';
+import { slotWidthOf, TERMINAL_SLOT, terminalBox } from './client-terminal.ts';
 import { commandBox, loopsBox } from './control-plane-cards.ts';
 import { etcdBoxes } from './etcd.ts';
 import { enlarged, recordBox } from '../records/record.ts';
@@ -82,11 +83,11 @@ export function clientBox(style: StepStyle): Box {
 }
 
 /** The room beside kube-apiserver for the labels of trails. */
-function insetFor(place: Place, { pose: { trails, passage }, scale, isRoomy }: StepStyle): number {
+function insetFor(place: Place, { pose: { trails, passage, client }, scale, isRoomy }: StepStyle): number {
   const verbs = trails.filter((trail) => trail.place === place).map(({ verb }) => verb);
   if (passage && place === 'client' && scale !== SMALL) verbs.push(passage.request);
   return Math.max(
-    isRoomy && !passage ? 124 : 14,
+    isRoomy && !passage && (place === 'client' || !client.terminal) ? 124 : 14,
     ...verbs.map((verb) => trailLabel(0, verb, INK, scale).width + (passage ? 24 : isRoomy ? 4 : 14)),
   );
 }
@@ -198,15 +199,20 @@ export function* controlPlanes(outer: StepStyle): Generator<Box> {
   const [above, below] = gapsOf(style);
   const [middle, lower] = isCloseUp(style) ? [apiserverBox(style), queueRow(style)] : compactRows(style);
   const name = closeUp && fold === 0 && word(closeUp.words.plane, scale.label, 'var(--t2)');
-  for (const etcd of etcdBoxes(style))
-    yield column(
-      { id: 'control-plane', grow: 1, padding, paint },
-      etcd,
-      row({ height: above, padding: [0, 4] }, name),
-      middle,
-      row({ height: below }),
-      lower,
+  const tray = { id: 'control-plane', grow: 1, padding, paint };
+  const rows = [middle, row({ height: below }), lower];
+  const width = slotWidthOf(outer);
+  const beside =
+    width > 0 &&
+    row(
+      { grow: 0.5, gap: 14, align: 'stretch' },
+      row({ id: TERMINAL_SLOT, width, height: terminalBox(outer, width).height }),
+      column(tray, ...rows),
     );
+  for (const etcd of etcdBoxes(style))
+    yield beside
+      ? column({ grow: 1, gap: above + 6 }, etcd, beside)
+      : column(tray, etcd, row({ height: above, padding: [0, 4] }, name), ...rows);
 }
 
 /** Beside the scheduler's view or an open node. The record stays in sight. */

@@ -5,6 +5,7 @@ import { elide } from '../../diagram/measure-text.ts';
 import { type AppView, flatten, type RecordView } from '../poses/pose.ts';
 import type { Pose } from '../poses/step-pose.ts';
 import { FLAT_FOLDS, LINKED_FOLDS, needsBoard, recordBoard } from '../records/record-board.ts';
+import { PILE_FOLDS, recordPiles } from '../records/record-piles.ts';
 import { sheetSurface } from '../things/record.ts';
 import {
   centred,
@@ -34,7 +35,7 @@ import {
 import { appTile } from '../pods/pod.ts';
 import { raftLogsBox } from './raft-logs.ts';
 import { recordTree, type TreeFold } from '../records/record-tree.ts';
-import { enlarged, recordBox } from '../records/record.ts';
+import { enlarged, recordBox, renamed, roomy } from '../records/record.ts';
 
 export const BOUNDARY = 'boundary';
 const SHELF_MAX = 7;
@@ -120,7 +121,7 @@ function within(boundary: RecordView | undefined, tree: Box, scale: Scale, cue: 
     {
       id: BOUNDARY,
       gap: scale.gap,
-      padding: scale.gap,
+      padding: [scale.gap + 1, scale.padding],
       paint: surface(tint(boundary.colour, 0.04), {
         stroke: boundary.colour,
         strokeWidth: 2,
@@ -253,17 +254,43 @@ function suits({ namedMax, cards }: TreeFold, { controllers, records }: Pose): b
   return controllers.inside?.kind !== 'limits' || (namedMax <= 2 && cards !== 'single');
 }
 
+/** Each form is tried with whole names first, as large as they fit. */
+const ZOOMS = [1.3, 1.15, 1];
+
+function* treeCards(style: StepStyle): Generator<Box> {
+  const { pose, scale, cues } = style;
+  const folds = scale === LARGE ? [...WHOLE, ...PARTIAL] : [...WHOLE, ...INDENTED, ...PARTIAL, ...SUBJECTS];
+  const isSteady = pose.controllers.inside?.kind === 'limits';
+  const [whole, short] = [
+    renamed(pose.records, true),
+    isSteady ? pose.records : renamed(pose.records, false),
+  ];
+  for (const fold of folds.filter((one) => suits(one, pose))) {
+    // A record that opens is enlarged anyway.
+    const zooms = scale === LARGE && !(fold.opens && flatten(whole).length === 1) ? ZOOMS : [1];
+    for (const zoom of isSteady ? [] : zooms)
+      yield treeCard(style, fold, recordTree(whole, fold, roomy(scale, zoom), cues.records));
+    yield treeCard(style, fold, recordTree(short, fold, scale, cues.records));
+  }
+}
+
+function* boardCards(style: StepStyle): Generator<Box> {
+  const { pose, scale, cues, reasonWidth = 0 } = style;
+  const { records, isPiled } = pose;
+  const width = reasonWidth + (pose.boundary ? 0 : 2 * scale.padding);
+  for (const [namesMax, zoom] of isPiled ? PILE_FOLDS : [])
+    yield treeCard(style, {}, recordPiles(records, namesMax, roomy(scale, zoom), cues.records, width));
+  const linked = LINKED_FOLDS.filter(
+    ({ columns, isWhole }) => columns <= records.length + 1 && !(isWhole && scale === SMALL),
+  );
+  for (const fold of [...(isPiled ? [] : linked), ...(scale === LARGE ? [] : FLAT_FOLDS)])
+    yield treeCard(style, {}, recordBoard(records, fold, scale, cues.records));
+}
+
 /** etcd's card, with more and more folding. A close-up has only one record, so there is nothing to fold. */
-export function* etcdBoxes(style: StepStyle): Generator<Box> {
-  const folds =
-    style.scale === LARGE ? [...WHOLE, ...PARTIAL] : [...WHOLE, ...INDENTED, ...PARTIAL, ...SUBJECTS];
+export function etcdBoxes(style: StepStyle): Iterable<Box> {
   const { records, boundary, controllers } = style.pose;
-  if (isCloseUp(style)) yield recordCard(style);
-  else if (needsBoard(records, boundary !== undefined) && controllers.inside?.kind !== 'limits')
-    for (const fold of [...LINKED_FOLDS, ...(style.scale === LARGE ? [] : FLAT_FOLDS)])
-      yield treeCard(style, {}, recordBoard(records, fold, style.scale, style.cues.records));
-  else
-    for (const fold of folds)
-      if (suits(fold, style.pose))
-        yield treeCard(style, fold, recordTree(records, fold, style.scale, style.cues.records));
+  if (isCloseUp(style)) return [recordCard(style)];
+  const isBoard = needsBoard(records, boundary !== undefined) && controllers.inside?.kind !== 'limits';
+  return isBoard ? boardCards(style) : treeCards(style);
 }

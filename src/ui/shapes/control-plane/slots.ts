@@ -1,9 +1,9 @@
 /** A controller's comparison of the desired count with the dependents that it has. */
-import { type Box, row, SPACER } from '../../diagram/box.ts';
+import { type Box, row } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Slots } from '../poses/pose.ts';
-import { recordPaint } from '../things/record.ts';
-import { bold, centred, code, icon, INK, inkOf, type Scale, SMALL, TONES, word } from '../basics.ts';
+import { recordPaint, sheetSurface } from '../things/record.ts';
+import { bold, centred, code, icon, INK, inkOf, LARGE, type Scale, SMALL, TONES, word } from '../basics.ts';
 import { bar } from '../records/record.ts';
 
 const SLOTS_MAX = 8;
@@ -18,11 +18,15 @@ export function slotsBox({ desired, names, colour, words }: Slots, scale: Scale)
     return centred(
       {
         id: `slot:${i}`,
-        width: subject * (hasText ? 4.4 : 1.5),
+        width: subject * (hasText ? (count < 4 && scale === LARGE ? 6 : 4.4) : 1.5),
         height: subject * 3,
         padding: [0, 4],
-        paint: recordPaint({ colour: stroke, isCopy: name !== undefined }),
+        paint:
+          name === undefined
+            ? { ...sheetSurface(stroke, 0), isDashed: true }
+            : recordPaint({ colour: stroke }),
       },
+      hasText && name !== undefined && i < desired && word('Pod', label, 'var(--t2)'),
       hasText &&
         (name === undefined
           ? bold(words.empty, label, inkOf(stroke))
@@ -34,11 +38,11 @@ export function slotsBox({ desired, names, colour, words }: Slots, scale: Scale)
   const figure = (value: string, name: string, ink: string) =>
     centred({}, bold(value, subject * 2.1, ink), word(name, label, 'var(--t2)'));
   return row(
-    { gap: scale.gap },
+    { gap: scale.gap, justify: 'centre' },
     count > SLOTS_MAX
       ? bar(Math.min(desired, names.length) / count, subject * 13, subject * 2, colour)
       : row({ gap: scale.gap }, ...Array.from({ length: count }, (_, i) => slot(i))),
-    SPACER,
+    row({ width: scale === SMALL ? 0 : subject }),
     figure(String(desired), words.desired, INK),
     figure(desired === names.length ? '=' : '≠', '', tone),
     figure(String(names.length), words.actual, tone),

@@ -36,6 +36,8 @@ export interface Field {
   /** `stamp` was just written, `blank` is unset, and `mismatch` is a label that a selector misses. */
   readonly look: 'text' | 'stamp' | 'blank' | 'label' | 'mismatch';
   readonly was?: string;
+  /** Its name is the key of one of the object's labels. */
+  readonly isLabel?: boolean;
   /** It never folds away. */
   readonly isPinned?: boolean;
   readonly tone?: Tone;
@@ -48,6 +50,8 @@ export interface RecordView {
   /** Beside its owner, and without it. */
   readonly name: string;
   readonly fullName: string;
+  /** For a picture with room to spare. */
+  readonly wholeName?: string;
   readonly revision?: string | undefined;
   readonly colour: string;
   readonly state: 'stored' | 'terminating' | 'gone' | 'missing';
@@ -197,6 +201,18 @@ export interface Passage {
   readonly chain: readonly ChainLink[];
 }
 
+export interface ClientTerminal {
+  /** Without the program's name. */
+  readonly command: string;
+  readonly lines: readonly {
+    readonly text: string;
+    readonly colour: string | undefined;
+    /** It is among the last to fold away. */
+    readonly isDecisive: boolean;
+  }[];
+  readonly moreText: (count: number) => string;
+}
+
 export interface Component {
   readonly part: PartId;
   readonly name: string;
@@ -204,6 +220,7 @@ export interface Component {
   /** The controller in it that acts. */
   readonly title?: string | undefined;
   readonly inside?: Slots | Limits | Countdown | ReasonView | undefined;
+  readonly terminal?: ClientTerminal | undefined;
 }
 
 export type Place = 'client' | 'controllers' | 'scheduler' | 'nodes';

@@ -6,6 +6,8 @@ import type { AppView, Component, NodeView, Passage, RaftLogs, RecordView, Trail
 export interface Pose
   extends Readonly<Record<'client' | 'etcd' | 'apiserver' | 'controllers' | 'scheduler', Component>> {
   readonly records: readonly RecordView[];
+  /** The records are drawn by kind, without their links. */
+  readonly isPiled?: boolean;
   /** Those that are not among the records. */
   readonly apps: readonly AppView[];
   readonly appsLabel: string;

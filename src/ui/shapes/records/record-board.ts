@@ -2,7 +2,7 @@
 import { type Box, column, row } from '../../diagram/box.ts';
 import { flatten, type RecordView } from '../poses/pose.ts';
 import type { Scale } from '../basics.ts';
-import { enlarged, recordBox, sheetsBox, tileBox } from './record.ts';
+import { enlarged, recordBox, renamed, roomy, sheetsBox, tileBox } from './record.ts';
 
 /** The ID of an empty box, which is present if the records' places do not show their links. */
 export const UNLINKED = 'records-unlinked';
@@ -17,21 +17,28 @@ export interface BoardFold {
   readonly podsMax: number;
   readonly rootsMax?: number;
   readonly isEnlarged?: boolean;
+  /** No name or value is shortened. */
+  readonly isWhole?: boolean;
 }
 
 const foldsOf = (
   contexts: readonly BoardFold['context'][],
   forms: readonly BoardFold['form'][],
+  wholes: readonly boolean[] = [false],
 ): readonly BoardFold[] =>
   contexts.flatMap((context) =>
     [4, 1].flatMap((podsMax) =>
-      forms.flatMap((form) => [1, 2, 3].map((columns) => ({ context, form, columns, podsMax }))),
+      wholes.flatMap((isWhole) =>
+        forms.flatMap((form) => [1, 2, 3].map((columns) => ({ context, form, columns, podsMax, isWhole }))),
+      ),
     ),
   );
 
 export const LINKED_FOLDS: readonly BoardFold[] = [
-  ...[1, 2].map((columns) => ({ context: 'all', form: 3, columns, podsMax: 4, isEnlarged: true }) as const),
-  ...foldsOf(['all', 'near', 'none'], [3, 1, 'line']),
+  ...[1, 2].map(
+    (columns) => ({ context: 'all', form: 3, columns, podsMax: 4, isEnlarged: true, isWhole: true }) as const,
+  ),
+  ...foldsOf(['all', 'near', 'none'], [3, 1, 'line'], [true, false]),
   ...foldsOf(['near', 'none'], ['name']),
 ];
 
@@ -48,7 +55,7 @@ const KINDS_BY_WEIGHT = [
   /^(?:Deployment|StatefulSet|DaemonSet|CronJob|Job|Pod)$/,
 ];
 
-const weightOf = ({ kind, role, isFailing }: RecordView): number =>
+export const weightOf = ({ kind, role, isFailing }: RecordView): number =>
   Number(role === 'subject') * 8 + Number(isFailing) * 4 + KINDS_BY_WEIGHT.findIndex((one) => one.test(kind));
 
 /** The records that keep their names, and the others. Both stay in their order. */
@@ -105,7 +112,7 @@ function treesBox(
           {},
           { ...box, width: widths[depth] ?? 0 },
           row({ width: sheetWidths[depth] ?? 0 }, sheets && row({ width: scale.gap }), sheets),
-          children && row({}, row({ width: scale.subject * 1.7 }), children()),
+          children && row({}, row({ width: scale.subject * 2 }), children()),
         );
     });
     return () => column({ gap: scale.gap }, ...rows.map((build) => build()));
@@ -128,18 +135,19 @@ function columnsOf(roots: readonly RecordView[], count: number): readonly (reado
   return columns.filter(({ length }) => length > 0);
 }
 
-export function recordBoard(records: readonly RecordView[], fold: BoardFold, given: Scale, cue: number): Box {
+export function recordBoard(records: readonly RecordView[], fold: BoardFold, usual: Scale, cue: number): Box {
+  const given = fold.isWhole ? roomy(usual) : usual;
   const scale = fold.isEnlarged
     ? { ...enlarged(given), subject: given.subject * 1.25, label: given.subject }
     : given;
-  const all = pruned(records, fold.context);
+  const all = pruned(renamed(records, fold.isWhole === true), fold.context);
   const [roots, rest] = split(all, fold.rootsMax ?? all.length);
   return column(
     { gap: scale.gap },
     fold.context === 'flat' && row({ id: UNLINKED }),
     rest.length > 0 && sheetsBox(rest, scale, cue),
     row(
-      { gap: scale.subject, align: 'end' },
+      { gap: scale.subject * 1.5, align: 'end' },
       ...columnsOf(roots, fold.columns).map((own) => treesBox(own, fold, scale, cue)),
     ),
   );

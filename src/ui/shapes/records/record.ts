@@ -38,10 +38,11 @@ const SLOTS_MAX = 8;
 const NOTES_MAX = 5;
 const SHEETS_MAX = 8;
 const TIGHT_LETTERS_MAX = 16;
+const WHOLE_LETTERS_MAX = 44;
 /** Of an open record's values: all together, and each. */
 const LINES_MAX = { all: 6, each: 3 };
 /** On a line, these values need no name. */
-const SELF_EVIDENT = /^(?:nodeName|status|image|labels|selector|podIP|exitCode|host)$/;
+const SELF_EVIDENT = /^(?:nodeName|status|image|labels?|selector|podIP|exitCode|host)$/;
 
 export function bar(share: number, width: number, height: number, colour: string): Box {
   return row(
@@ -56,9 +57,18 @@ function slotsBox({ filled, total }: NonNullable<Field['slots']>, colour: string
     row({
       width: size * (total > 4 ? 0.65 : 1.05),
       height: size * 0.9,
-      paint: i < filled ? sheetSurface(colour, 0.5) : sheetSurface(LINE),
+      paint: i < filled ? sheetSurface(colour, 0.5) : { ...sheetSurface(QUIET, 0), isDashed: true },
     });
   return row({ gap: 3 }, ...Array.from({ length: total }, (_, i) => slot(i)));
+}
+
+/** A list keeps whole items, and counts the others. */
+function shortened(value: string, lettersMax: number): string {
+  const items = value.split(',');
+  if (value.length <= lettersMax || items.length === 1 || value.includes(' '))
+    return elide(value, lettersMax);
+  const count = items.findLastIndex((_, i) => items.slice(0, i + 1).join().length <= lettersMax - 3) + 1 || 1;
+  return `${elide(items.slice(0, count).join(), lettersMax - 3)} +${items.length - count}`;
 }
 
 /** Breaks after commas, slashes and spaces. Only the last line can lose anything. */
@@ -78,7 +88,7 @@ function lookOf(
   { subject, label, lettersMax }: Scale,
   linesMax: number,
 ): Box {
-  const shown = elide(value, lettersMax);
+  const shown = shortened(value, lettersMax);
   const padding = [1, subject * 0.4] as const;
   const lines = linesMax > 1 ? linesOf(value, lettersMax, linesMax) : [shown];
   const marked = (ink: string) => [
@@ -119,17 +129,26 @@ function lookOf(
   }
 }
 
+function formerBox(value: string, isTag: boolean, { label, lettersMax }: Scale): Box {
+  const struck = text(elide(value, lettersMax), { size: label, colour: QUIET, isMono: true, isStruck: true });
+  return isTag
+    ? row(
+        { padding: [1, label * 0.4], paint: { kind: 'tag', fill: GROUND, stroke: QUIET } },
+        row({ width: 6 }),
+        struck,
+      )
+    : struck;
+}
+
 export function valueBox(field: Field, colour: string, scale: Scale, isStacked = false, linesMax = 1): Box {
   const { was, slots } = field;
-  const old =
-    was !== undefined &&
-    text(elide(was, scale.lettersMax), { size: scale.label, colour: QUIET, isMono: true, isStruck: true });
+  const old = was !== undefined && formerBox(was, field.name === 'label', scale);
   const value = lookOf(field, colour, scale, linesMax);
   // A line through a digit or two makes them hard to read.
   if (was !== undefined && was.length < 4)
     return row(
       { gap: 4 },
-      slots && isStacked && slotsBox(slots, colour, scale.subject),
+      slots && isStacked && row({}, slotsBox(slots, colour, scale.subject), row({ width: 4 })),
       code(was, scale.subject, QUIET),
       icon('plain', scale.label, QUIET),
       value,
@@ -139,7 +158,7 @@ export function valueBox(field: Field, colour: string, scale: Scale, isStacked =
 }
 
 const fieldName = ({ name }: Field, { label, lettersMax }: Scale): Child =>
-  name !== '' && text(elide(name, lettersMax), { size: label, colour: 'var(--t2)', isMono: true });
+  name !== '' && text(shortened(name, lettersMax), { size: label, colour: 'var(--t2)', isMono: true });
 
 function notesOf({ notes }: RecordView, scale: Scale, countMax: number): readonly Child[] {
   const count = notes.length > countMax ? countMax - 1 : countMax;
@@ -160,8 +179,31 @@ export const enlarged = (scale: Scale): Scale => ({
   label: scale.label * 1.3,
   gap: scale.gap * 2,
   padding: scale.padding * 1.6,
-  lettersMax: 34,
+  lettersMax: Math.max(34, scale.lettersMax),
 });
+
+/** For records with room to spare: names and values are whole, and everything is larger by `zoom`. */
+export const roomy = (scale: Scale, zoom = 1): Scale => ({
+  ...scale,
+  subject: Math.round(scale.subject * zoom),
+  label: Math.round(scale.label * zoom),
+  gap: Math.round(scale.gap * zoom),
+  lettersMax: WHOLE_LETTERS_MAX,
+});
+
+/** With their whole names, or else with a mark where a name has lost its owner's. A Pod is named as on its node. */
+export const renamed = (records: readonly RecordView[], isWhole: boolean): readonly RecordView[] =>
+  records.map((record) => {
+    const { kind, name, wholeName = name, children } = record;
+    const isSuffix = wholeName.endsWith(`-${name}`);
+    const own = isWhole ? wholeName : isSuffix ? `…${name}` : name;
+    return {
+      ...record,
+      name: kind === 'Pod' && isSuffix ? name : own,
+      ...(isWhole && { fullName: wholeName }),
+      children: renamed(children, isWhole),
+    };
+  });
 
 function sheetBox(
   { state, colour, isFailing, isOutdated, fields }: RecordView,
@@ -194,7 +236,7 @@ const kindLineOf = ({ kind, revision }: RecordView, form: RecordForm, { subject 
   elide(form === 'line' ? kind.replace('PersistentVolumeClaim', 'PVC') : kind, 24) +
   (revision && subject > SMALL.subject ? ` · ${revision}` : '');
 
-const shapeOf = (record: RecordView, cue: number): BoxOptions => ({
+export const shapeOf = (record: RecordView, cue: number): BoxOptions => ({
   ...recordShape(record.key, record),
   target: targetOf(record),
   ...(record.role === 'subject' && { cue }),
@@ -245,7 +287,11 @@ export function tileBox(record: RecordView, form: number | 'line' | 'name', scal
     ...scale,
     subject: label,
     lettersMax:
-      isRoomy || look === 'stamp' ? lettersMax + 8 : look === 'label' ? lettersMax : TIGHT_LETTERS_MAX,
+      isRoomy || look === 'stamp'
+        ? lettersMax + 8
+        : look === 'label' || lettersMax === WHOLE_LETTERS_MAX
+          ? lettersMax
+          : TIGHT_LETTERS_MAX,
   });
   const shown = { ...record, name: elide(record.name, lettersMax), kind: kindLineOf(record, 'line', scale) };
   const count = typeof form === 'number' ? form : Number(form === 'line');
@@ -254,6 +300,13 @@ export function tileBox(record: RecordView, form: number | 'line' | 'name', scal
     (field.slots ? form !== 'line' : isRoomy && /^(?:status|nodeName|image)$/.test(field.name));
   const values = [
     ...fields
+      // A part of a value that has not changed says nothing.
+      .filter(
+        (field) =>
+          field.look !== 'text' ||
+          !shortened(field.value, scaleOf(field).lettersMax).includes('…') ||
+          field.value.includes('…'),
+      )
       .slice(0, count)
       .map((field) =>
         row(
@@ -276,7 +329,7 @@ export function tileBox(record: RecordView, form: number | 'line' | 'name', scal
   return row(
     { ...own, gap: 6 },
     word(shown.kind, label, 'var(--t2)'),
-    form === 'name' && record.state === 'gone'
+    form === 'name' && record.state === 'gone' && record.role === 'subject'
       ? text(shown.name, { size: subject, colour: QUIET, isMono: true, isBold: true, isStruck: true })
       : recordName(shown, subject),
     SPACER,

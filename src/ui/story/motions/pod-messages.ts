@@ -9,7 +9,6 @@ import type { TraceEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { partRoleOf, podNameOfProcess } from '../../narration/captions/caption-names.ts';
 import { milliCpuToCores } from '../../narration/decision/captions.ts';
-import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { Stop } from '../../shapes/poses/close-up-pose.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { blockerAt } from '../writes/blockers.ts';
@@ -34,15 +33,10 @@ import {
 } from './pod-motion.ts';
 import { comparison, countedOwnerOf } from './reconcile.ts';
 import { placeOf, senderOf, writeTrail } from './sender.ts';
+import { commandOf } from './terminal.ts';
 import { stampedFields } from './write.ts';
 
 export const clientNameOf = (client: PartId): string => podNameOfProcess(client) ?? partRoleOf(client);
-
-/** The command line that sent a write, or empty. */
-export function commandOf(trace: TraceWindow, { request, isOwn }: Write): string {
-  const root = trace.causesOf(request.id).at(-1);
-  return isOwn && root?.kind === 'note' ? String(root.params['line'] ?? '') : '';
-}
 
 function writeStaging(
   write: Write,

@@ -53,8 +53,18 @@ export function placeOf(part: PartId): Place {
 
 export const accountOf = ({ user }: Write): string => user.slice(user.lastIndexOf(':') + 1);
 
+/** The Pod garbage collector writes only Pods that no kubelet will end. */
+export const isAbandoned = (write: Write): boolean => accountOf(write) === 'pod-garbage-collector';
+
 export const verbOf = ({ label, verb }: HopEvent): string =>
   VERBS[resourceOf(label).split('/')[1] ?? ''] ?? VERBS[verb] ?? verb;
+
+/** Some controllers share an account. */
+function controllerOf(write: Write): string {
+  const account = accountOf(write);
+  if (account === 'kube-controller-manager' && write.object.kind === 'Secret') return 'tokens';
+  return account === 'node-controller' && write.effect === 'mark' ? 'taint-eviction' : account;
+}
 
 /** `actor` begins a sentence. `opens` puts the same name on the sender's card. */
 export function senderOf(
@@ -70,9 +80,7 @@ export function senderOf(
       opens: place === 'client' ? { client: { name, part } } : {},
     };
   }
-  // Two controllers share this account.
-  const account =
-    accountOf(write) === 'node-controller' && write.effect === 'mark' ? 'taint-eviction' : accountOf(write);
+  const account = controllerOf(write);
   // In a real cluster, the provisioner is a Pod.
   const host = account.startsWith('local-path') && { name: 'local-path-provisioner' };
   const [kind, code] = [CONTROLLED_KINDS[account], `stage.account.${account}`];

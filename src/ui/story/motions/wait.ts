@@ -6,10 +6,11 @@ import { showTimeStrip } from '../../narration/direction.ts';
 import type { Countdown } from '../../shapes/poses/pose.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { caption } from '../texts.ts';
-import { exitCodeOf, SIGKILL_EXIT_CODE } from '../poses/fields.ts';
+import { exitCodeOf, plain, SIGKILL_EXIT_CODE } from '../poses/fields.ts';
 import { nameOf } from '../poses/names.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
-import { accountOf, keysOf } from './sender.ts';
+import type { Writes } from '../writes/causal-groups.ts';
+import { accountOf, isAbandoned, keysOf, senderOf } from './sender.ts';
 
 import '../../cluster-model/texts.ts';
 
@@ -77,8 +78,29 @@ function tolerationWait({ key, object, event }: Write, evictions: readonly Write
   };
 }
 
+/** The Pod garbage collector gives a deleted Node time to come back. */
+function quarantine({ key, object, event }: Write, writes: Writes): Motion {
+  const [end] = writes;
+  const seconds = secondsBetween(event.atUs, end.request.atUs);
+  return {
+    atUs: end.request.atUs,
+    writes: [],
+    show: (_, t) => ({
+      chapter: 'wait',
+      ...caption('quarantine', 'quarantine', { seconds, name: nameOf(object) }),
+      subjects: keysOf(writes),
+      sources: [key],
+      fields: new Map(keysOf(writes).map((pod) => [pod, [plain('nodeName', nameOf(object))]])),
+      controllers: {
+        ...senderOf(end, t).opens.controllers,
+        inside: countdown(seconds, [0, 1], t('stage.quarantine', { name: nameOf(object) }), t),
+      },
+    }),
+  };
+}
+
 /** The wait that ends with one of `writes`, if there is one. `all` are the writes of the story. */
-export function waitBefore(writes: readonly Write[], all: readonly Write[]): Motion | undefined {
+export function waitBefore(writes: Writes, all: readonly Write[]): Motion | undefined {
   const write = writes.at(-1) as Write;
   const { effect, key, object, request } = write;
   const earlier = (test: (one: Write) => boolean) =>
@@ -87,10 +109,10 @@ export function waitBefore(writes: readonly Write[], all: readonly Write[]): Mot
     const mark = earlier((one) => one.key === key && one.effect === 'mark');
     return mark && (writes.length === 1 || !isSystemObject(object)) ? shutdown(mark, write) : undefined;
   }
+  const node = `nodes/${(object as Pod).spec?.nodeName}`;
+  const removal = isAbandoned(write) && earlier((one) => one.key === node && one.effect === 'remove');
+  if (removal) return quarantine(removal, writes);
   if (accountOf(write) !== 'node-controller') return undefined;
-  const taint =
-    effect === 'mark'
-      ? earlier((one) => one.effect === 'update' && one.key === `nodes/${(object as Pod).spec.nodeName}`)
-      : undefined;
+  const taint = effect === 'mark' ? earlier((one) => one.effect === 'update' && one.key === node) : undefined;
   return taint && tolerationWait(taint, writes, write);
 }

@@ -1,6 +1,7 @@
 /** Chooses the words for a group of writes. Any kind gets a caption, and known relations get a better reason. */
 import { lookupTable } from '../../../base/lookup.ts';
 import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
+import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import { claimKeysOf } from '../../../kube/pods/volumes.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import { releaseIdOf } from '../../../kube/relations/helm-releases.ts';
@@ -10,6 +11,7 @@ import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
+import { areMany } from '../poses/records.ts';
 import type { Writes } from '../writes/causal-groups.ts';
 import { readyAddressesOf, isRejected, isRestart } from '../../cluster-model/objects/effect.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
@@ -19,7 +21,8 @@ import type { ChapterName, What, Why } from '../texts.ts';
 import { aliasOf, exitCodeOf, imageOf, specOf, statusField } from '../poses/fields.ts';
 import { nameOf } from '../poses/names.ts';
 import { isHook } from '../writes/hooks.ts';
-import { accountOf, keysOf, placeOf, verbOf } from './sender.ts';
+import { accountOf, isAbandoned, keysOf, placeOf, verbOf } from './sender.ts';
+import { commandOf } from './terminal.ts';
 
 type Wording = readonly [chapter: ChapterName, what: What, why: Why, params?: Text['params']];
 
@@ -63,10 +66,22 @@ const PURPOSES = lookupTable<Why>({
   CustomResourceDefinition: 'create.definition',
 });
 
+/** The first object that a new workload refers to in vain. */
+function missingOf(writes: Writes, { index, written }: Snapshot): Text['params'] | undefined {
+  const [first] = writes
+    .filter(({ object }) => imageOf(object))
+    .flatMap((write) => relationsFromObject(index, write))
+    .flatMap(({ to, broken }) => (broken?.reason === 'not-found' && !written.includes(to) ? broken : []));
+  return first && { missingKind: first.kind, missing: first.name };
+}
+
 function ownCreateWording(writes: Writes, cluster: Snapshot): Wording {
   const [{ object }] = writes;
   if (writes.length === 1 && object.kind === 'Service') return serviceWording(writes[0], cluster);
   if (isHook(object)) return ['store', 'create', 'helm.hook'];
+  if (areMany(writes)) return ['store', 'create', 'create.many'];
+  const missing = missingOf(writes, cluster);
+  if (missing) return ['store', 'create', 'create.missing', missing];
   const keys = keysOf(writes);
   if (
     writes.every(({ key }) => /^(?:\w+\.rbac\.|serviceaccounts\/)/.test(key)) &&
@@ -90,7 +105,8 @@ function podCreateWording(writes: Writes, pod: Write, cluster: Snapshot): Wordin
       after === 'ready' ? 'create.ordered' : 'create.stateful',
       { pod: nameOf(pod.object), claims },
     ];
-  if (after === 'mark') return ['reconcile', 'create', 'create.replacement'];
+  if (after === 'mark' || (writes[0].cause && isAbandoned(writes[0].cause)))
+    return ['reconcile', 'create', 'create.replacement'];
   return ['reconcile', 'create', owner === 'DaemonSet' ? 'create.daemon' : 'create.pods'];
 }
 
@@ -116,15 +132,22 @@ function updateReason(write: Write, { name }: Field): Why {
   if (changesTemplate(write)) return 'update.template';
   if (name === 'replicas') return write.isOwn ? 'update.replicas' : 'update.set';
   if (!jsonEqual(write.before?.metadata.labels, write.after?.metadata.labels)) return 'update.labels';
-  if (!write.isOwn) return 'react';
+  if (!write.isOwn)
+    return write.object['type'] === 'kubernetes.io/service-account-token' ? 'update.token' : 'react';
   return changeOf(write) === 'update.annotations' ? 'update.annotations' : 'update';
 }
 
 function changeOf({ before, after }: Write): What {
-  const paths = fieldChanges(before, after).map(({ path }) => path);
-  if (paths.every((path) => path.includes('.labels.'))) return 'update.labels';
+  const changes = fieldChanges(before, after);
+  const paths = changes.map(({ path }) => path);
+  if (paths.every((path) => path.includes('.labels.')))
+    return changes.every((change) => change.after === undefined) ? 'update.unlabel' : 'update.labels';
   return paths.every((path) => path.includes('.annotations.')) ? 'update.annotations' : 'update';
 }
+
+/** One field of one object, or one label of any number. */
+const isOneChange = (writes: Writes, fields: readonly Field[]): boolean =>
+  fields.length === 1 && (keysOf(writes).length === 1 || fields[0]?.isLabel === true);
 
 function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {
   const [[write], [field]] = [writes, fields];
@@ -137,30 +160,23 @@ function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapsh
   if (field.name === 'ownerReferences' && !write.isOwn)
     return [chapter, field.was === undefined ? 'adopt' : 'orphan', 'update.owner'];
   if (field.name === 'selected-node') return ['storage', 'selectNode', 'selectNode'];
-  const isOne = keysOf(writes).length === 1;
-  if (isOne && field.look === 'label') return selectorWording(write, cluster);
+  if (keysOf(writes).length === 1 && field.look === 'label') return selectorWording(write, cluster);
   const why = updateReason(writes.find(changesTemplate) ?? write, field);
-  return [
-    chapter,
-    isOne && fields.length === 1 ? changeOf(write) : 'update.many',
-    why,
-    { field: field.name },
-  ];
+  return [chapter, isOneChange(writes, fields) ? changeOf(write) : 'update.many', why, { field: field.name }];
 }
 
-function markWording([write]: Writes): Wording {
+function graceReason(write: Write, { trace }: Snapshot): Why {
+  if (accountOf(write) === 'generic-garbage-collector') return 'mark.collected';
+  return commandOf(trace, write).includes('kubectl delete ') ? 'mark.own' : 'mark.pod';
+}
+
+function markWording([write]: Writes, cluster: Snapshot): Wording {
   const { kind, metadata } = write.object;
   const params = { seconds: metadata.deletionGracePeriodSeconds ?? 0 };
   if (placeOf(write.request.from) === 'scheduler') return ['schedule', 'preempt', 'preempt'];
   if (verbOf(write.request) === 'evict') return ['delete', 'evict', 'evict'];
   if (accountOf(write) === 'node-controller') return ['delete', 'evict', 'evict.taint'];
-  if (kind === 'Pod' && params.seconds > 0)
-    return [
-      'delete',
-      'mark',
-      accountOf(write) === 'generic-garbage-collector' ? 'mark.collected' : 'mark.pod',
-      params,
-    ];
+  if (kind === 'Pod' && params.seconds > 0) return ['delete', 'mark', graceReason(write, cluster), params];
   if (kind === 'Namespace') return ['delete', 'mark', 'mark.namespace'];
   return [
     'delete',
@@ -184,22 +200,55 @@ function stopWording(writes: Writes, cluster: Snapshot): Wording {
   return ['stop', 'stopped', bare ? 'stopped.bare' : 'stopped', { pod: nameOf((bare ?? writes[0]).object) }];
 }
 
-function removeWording(writes: Writes, cluster: Snapshot): Wording {
+/** The user has removed the record of a Pod that was still on its node. */
+export const isForced = ({ isOwn, effect, object }: Write): boolean =>
+  isOwn &&
+  effect === 'remove' &&
+  object.kind === 'Pod' &&
+  Boolean((object as Pod).spec.nodeName) &&
+  !isPodTerminal(object as Pod);
+
+export const isUninstall = ({ isOwn, request, object }: Write, { own }: Snapshot): boolean =>
+  isOwn && request.verb === 'DELETE' && Boolean(releaseIdOf(object)) && own.some(isReleaseSecretKey);
+
+function removeReason(writes: Writes, cluster: Snapshot): Why {
   const [write] = writes;
-  const { request, isOwn, object } = write;
-  if (placeOf(request.from) === 'nodes') return stopWording(writes, cluster);
-  if (request.verb === 'PATCH' || request.verb === 'PUT') return ['delete', 'finalize', 'finalize'];
-  if (writes.some((one) => accountOf(one) === 'namespace-controller'))
-    return ['delete', 'remove.contents', 'remove.contents'];
-  if (accountOf(write) === 'generic-garbage-collector') return ['delete', 'remove', 'remove.collected'];
-  if (isOwn && releaseIdOf(object) && cluster.written.some(isReleaseSecretKey))
-    return ['delete', 'remove', 'helm.remove'];
+  if (isUninstall(write, cluster))
+    return writes.some(({ key }) => isReleaseSecretKey(key)) ? 'helm.uninstall' : 'helm.remove';
+  if (writes.every(({ object }) => object.kind === 'Node')) return 'remove.node';
+  if (writes.some(isForced)) return 'remove.forced';
+  const hasPods = writes.some(({ object }) => object.kind === 'Pod');
+  if (!hasPods && / delete .*--force\b(?!=false)/.test(commandOf(cluster.trace, write)))
+    return 'remove.force';
+  if (writes.some(({ effect }) => effect === 'mark')) return 'remove.mixed';
   const hasDependents = writes.some((one) =>
     cluster.dependentsOf(one.object).some(({ key }) => !cluster.isGone(key)),
   );
-  if (!hasDependents) return ['delete', 'remove', 'remove'];
-  return ['delete', 'remove', writes.length > 1 ? 'remove.owners' : 'remove.owner'];
+  if (!hasDependents || areMany(writes)) return 'remove';
+  return writes.length > 1 ? 'remove.owners' : 'remove.owner';
 }
+
+function removeWording(writes: Writes, cluster: Snapshot): Wording {
+  const [write] = writes;
+  const { request } = write;
+  if (placeOf(request.from) === 'nodes') return stopWording(writes, cluster);
+  if (request.verb === 'PATCH' || request.verb === 'PUT') return ['delete', 'finalize', 'finalize'];
+  if (writes.some((one) => accountOf(one) === 'namespace-controller'))
+    return [
+      'delete',
+      'remove.contents',
+      writes.every((one) => one.user === write.user) ? 'remove.kinds' : 'remove.contents',
+    ];
+  if (accountOf(write) === 'generic-garbage-collector') return ['delete', 'remove', 'remove.collected'];
+  if (isAbandoned(write)) return ['delete', 'remove', 'remove.abandoned'];
+  return ['delete', 'remove', removeReason(writes, cluster)];
+}
+
+/** The garbage collector's and the user's requests may mark some objects and remove others. */
+const deleteWording = (writes: Writes, cluster: Snapshot): Wording =>
+  writes.every(({ effect }) => effect === 'mark')
+    ? markWording(writes, cluster)
+    : removeWording(writes, cluster);
 
 function statusWording(writes: Writes): Wording {
   const { kind } = writes[0].object;
@@ -245,9 +294,9 @@ const failWording = (write: Write): Wording =>
 
 /** `fields` are those that the first record shows. */
 export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {
-  const [{ effect, key, request, object, event }] = writes;
+  const [{ effect, request, object, event }] = writes;
   const place = placeOf(request.from);
-  if (isReleaseSecretKey(key) && /^helm$/i.test(event.manager))
+  if (keysOf(writes).every(isReleaseSecretKey) && /^helm$/i.test(event.manager))
     return releaseWording(writes.at(-1) as Write, cluster);
   switch (effect) {
     case 'create':
@@ -257,9 +306,8 @@ export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Sna
     case 'ephemeral':
       return ephemeralWording((writes.at(-1) as Write).object);
     case 'mark':
-      return markWording(writes);
     case 'remove':
-      return removeWording(writes, cluster);
+      return deleteWording(writes, cluster);
     case 'status':
       return statusWording(writes);
     case 'endpoints':

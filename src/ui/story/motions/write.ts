@@ -5,10 +5,12 @@ import { isWorkload } from '../../../kube/relations/app.ts';
 import { selectorAt } from '../../../kube/relations/selectors.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
+import { isListReason } from '../../../protocol/reason.ts';
 import { addsEphemeral } from '../../cluster-model/objects/ephemeral.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Field, Trail } from '../../shapes/poses/pose.ts';
 import { containersInside, ephemeralFields } from '../poses/ephemeral.ts';
+import { areMany } from '../poses/records.ts';
 import { type Entry, envEntries, SUMMARIZED, summaryOf } from '../poses/summaries.ts';
 import type { Writes } from '../writes/causal-groups.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
@@ -27,12 +29,21 @@ import {
   statusField,
   usualFields,
 } from '../poses/fields.ts';
-import { nameOf, shortLabels } from '../poses/names.ts';
+import { nameOf, shortLabels, wholeNameOf } from '../poses/names.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
 import { countedOwnerOf, slotsOf } from './reconcile.ts';
-import { deliveriesOf, keysOf, placeOf, senderOf, watchTrail, writeTrail } from './sender.ts';
+import {
+  accountOf,
+  deliveriesOf,
+  isAbandoned,
+  keysOf,
+  placeOf,
+  senderOf,
+  watchTrail,
+  writeTrail,
+} from './sender.ts';
 import { gracePeriodOf } from './wait.ts';
-import { changesTemplate, keptClaimsOf, wordingOf } from './write-caption.ts';
+import { changesTemplate, isForced, isUninstall, keptClaimsOf, wordingOf } from './write-caption.ts';
 
 const changesSelector = ({ before, after }: Write): boolean =>
   after?.kind === 'Service' && !jsonEqual(specOf(before).selector, specOf(after).selector);
@@ -55,7 +66,8 @@ function changedEntries({ before, object }: Write, t: Translate): readonly Field
 }
 
 function changedFields(write: Write, cluster: Snapshot, t: Translate): readonly Field[] {
-  const { before, object } = write;
+  const { before, object, request } = write;
+  const wanted = request.reason && isListReason(request.reason) ? request.reason.wanted.first : [];
   if (changesSelector(write) || (aliasOf(object) && !aliasOf(before))) return usualFields(object, cluster, t);
   const entries = changedEntries(write, t);
   const changes = fieldChanges(before, object).filter(
@@ -64,7 +76,8 @@ function changedFields(write: Write, cluster: Snapshot, t: Translate): readonly 
   const ofBody = changes.filter(({ path }) => !path.startsWith('metadata.'));
   const slots = countField(object, cluster)?.slots;
   const rankOf = ({ path }: FieldChange) =>
-    Number(/\.(?:image|replicas|type)$/.test(path)) - Number(path.includes('.labels.'));
+    Number(/\.(?:image|replicas|type)$/.test(path) || wanted.some(({ name }) => name === path)) -
+    Number(path.includes('.labels.'));
   const stamps = (ofBody.length + entries.length > 0 ? ofBody : changes)
     .toSorted((a, b) => rankOf(b) - rankOf(a))
     .map((change) => ({
@@ -80,7 +93,9 @@ function removedFields({ request, object }: Write, t: Translate): readonly Field
     request.verb === 'DELETE' ? undefined : notesOf(object, t).find(({ icon }) => icon === 'lock')?.text;
   return [
     { name: '', value: t('stage.gone'), look: 'stamp' },
-    ...(was === undefined ? [] : [{ name: 'finalizers', was, value: '[]', look: 'stamp' } as const]),
+    ...(was === undefined
+      ? []
+      : [{ name: 'finalizers', was, value: t('stage.none'), look: 'stamp' } as const]),
   ];
 }
 
@@ -89,16 +104,20 @@ function restartField({ before, object }: Write): Field {
   return { ...plain('restartCount', now as string), was: was as string, look: 'stamp', tone: 'bad' };
 }
 
-function releaseFields({ metadata }: KubeObject): readonly Field[] {
+function releaseFields({ metadata }: KubeObject, t: Translate): readonly Field[] {
   const { status = '', version = '' } = metadata.labels ?? {};
-  return [{ ...plain('status', status), look: 'stamp' }, plain('version', version)];
+  return [
+    { ...plain('status', status), look: 'stamp' },
+    plain('version', version),
+    plain('data', t('stage.helm.contents')),
+  ];
 }
 
 /** The fields of a record after a write, with what has changed as a stamp. */
 export function stampedFields(write: Write, cluster: Snapshot, t: Translate): readonly Field[] {
   const { effect, object, key } = write;
   if (effect === 'remove') return removedFields(write, t);
-  if (isReleaseSecretKey(key)) return releaseFields(object);
+  if (isReleaseSecretKey(key)) return releaseFields(object, t);
   if (effect === 'ephemeral' || addsEphemeral(write)) return ephemeralFields(object);
   if (effect === 'update') return changedFields(write, cluster, t);
   const usual = usualFields(object, cluster, t, Number.POSITIVE_INFINITY);
@@ -127,34 +146,42 @@ export function objectParams(writes: Writes, t: Translate) {
   return {
     n: keysOf(writes).length,
     kind: object.kind,
-    name: nameOf(object),
+    name: object.kind === 'Pod' && object.metadata.generateName ? nameOf(object) : wholeNameOf(object),
     kinds: isAlike ? t('stage.kinds', { kind: object.kind }) : t('stage.kinds.mixed'),
   };
 }
 
+/** With several owners, the watch events for those. */
+function triggersOf(writes: Writes, cluster: Snapshot): readonly Write['trigger'][] {
+  const [{ effect, trigger }] = writes;
+  const owners = writes.map(({ object }) => cluster.ownerOf(object)?.key);
+  const hasOneOwner = (effect !== 'remove' && effect !== 'endpoints') || new Set(owners).size === 1;
+  if (hasOneOwner && !cluster.spansApps(keysOf(writes))) return [trigger];
+  return writes.flatMap((write, i) => (write.trigger?.subject === owners[i] ? [write.trigger] : []));
+}
+
+/** A kubelet also learns of a running Pod whose record is removed without its consent. */
+const concernsKubelet = (write: Write): boolean =>
+  write.object.kind === 'Pod' &&
+  (['bind', 'mark', 'create'].includes(write.effect) ||
+    addsEphemeral(write) ||
+    isForced(write) ||
+    isAbandoned(write));
+
 /** A comparison has already shown the watch event that led to it. */
 function trailsOf(writes: Writes, cluster: Snapshot, isCompared: boolean): readonly Trail[] {
-  const [{ request, effect, trigger, object }] = writes;
-  const place = placeOf(request.from);
-  const hasOneTrigger =
-    effect === 'remove' || effect === 'endpoints'
-      ? new Set(writes.map((one) => cluster.ownerOf(one.object))).size === 1
-      : true;
-  const reachesNodes =
-    place !== 'nodes' &&
-    object.kind === 'Pod' &&
-    (['bind', 'mark', 'create'].includes(effect) || addsEphemeral(writes[0]));
+  const place = placeOf(writes[0].request.from);
+  const [pod, ...pods] = place === 'nodes' ? [] : writes.filter(concernsKubelet);
   return [
-    ...(place === 'controllers' && !isCompared && !cluster.spansApps(keysOf(writes)) && hasOneTrigger
-      ? watchTrail([trigger], cluster)
-      : []),
+    ...(place === 'controllers' && !isCompared ? watchTrail(triggersOf(writes, cluster), cluster) : []),
     writeTrail(writes, cluster),
-    ...(reachesNodes ? watchTrail(deliveriesOf(cluster, writes, 'kubelet'), cluster) : []),
+    ...(pod ? watchTrail(deliveriesOf(cluster, [pod, ...pods], 'kubelet'), cluster) : []),
   ];
 }
 
 function aspectOf(writes: Writes): Shot['aspect'] {
   const [write] = writes;
+  if (write.isOwn && areMany(writes)) return 'kinds';
   if (writes.some(changesTemplate)) return 'template';
   const isAboutRelations = write.effect === 'create' || (writes.length === 1 && changesSelector(write));
   return write.isOwn && isAboutRelations ? 'relations' : undefined;
@@ -173,10 +200,15 @@ function formerOwnerOf({ before, object, effect }: Write, cluster: Snapshot) {
   };
 }
 
-const sourcesOf = (writes: Writes, cluster: Snapshot): readonly string[] =>
-  writes[0].effect === 'endpoints'
+function sourcesOf(writes: Writes, cluster: Snapshot): readonly string[] {
+  const [first] = writes;
+  if (isAbandoned(first))
+    return [`nodes/${(first.object as Pod).spec.nodeName}`].filter((key) => cluster.isGone(key));
+  if (isUninstall(first, cluster)) return cluster.own.filter(isReleaseSecretKey);
+  return first.effect === 'endpoints' || accountOf(first) === 'generic-garbage-collector'
     ? writes.flatMap(({ object }) => cluster.ownerOf(object)?.key ?? [])
     : keptClaimsOf(writes, cluster);
+}
 
 function openPodOf(writes: Writes, trails: readonly Trail[], t: Translate): Shot['openPod'] {
   const last = writes.at(-1) as Write;
@@ -186,21 +218,41 @@ function openPodOf(writes: Writes, trails: readonly Trail[], t: Translate): Shot
   return isStopping ? gracePeriodOf(last, last.event.atUs, t) : undefined;
 }
 
-function show(writes: Writes, cluster: Snapshot, t: Translate): Shot {
+/** A label is a tag, as it is in a selector. */
+function tagged(field: Field, t: Translate): Field {
+  const { name, value, was, isLabel } = field;
+  if (!isLabel) return field;
+  const old = was !== undefined && { was: `${name}=${was}` };
+  return value === t('stage.unset')
+    ? { name: 'label', value: t('stage.removed'), look: 'stamp', ...old }
+    : { name: 'label', value: `${name}=${value}`, look: 'label', ...old };
+}
+
+/** Of an object that is removed within the step, only the removal counts. */
+function finalOf(writes: Writes): Writes {
+  const removed = new Set(keysOf(writes.filter(({ effect }) => effect === 'remove')));
+  return writes.filter(
+    ({ key, effect }) => effect === 'remove' || !removed.has(key),
+  ) as readonly Write[] as Writes;
+}
+
+function show(writes: Writes, hasSlots: boolean, cluster: Snapshot, t: Translate): Shot {
   const [first] = writes;
-  const fields = new Map(writes.map((write) => [write.key, stampedFields(write, cluster, t)]));
-  const shown = fields.get(first.key) ?? [];
+  const fields = new Map<string, readonly Field[]>(
+    writes.map((write) => [write.key, stampedFields(write, cluster, t).map((field) => tagged(field, t))]),
+  );
+  const shown = stampedFields(writes.findLast(({ key }) => key === first.key) ?? first, cluster, t);
   const former = formerOwnerOf(first, cluster);
   if (former) fields.set(former.key, [former.selector]);
   const [chapter, what, why, params] = wordingOf(writes, shown, cluster);
   const { actor, opens } = senderOf(first, t);
-  const owner = countedOwnerOf(writes, cluster);
+  const owner = hasSlots ? countedOwnerOf(writes, cluster) : undefined;
   const trails = trailsOf(writes, cluster, owner !== undefined && first.cause?.effect !== 'ready');
   return {
     chapter,
     ...caption(what, why, { actor, value: shown[0]?.value ?? '', ...objectParams(writes, t), ...params }),
     subjects: keysOf(writes),
-    sources: former ? [former.key] : sourcesOf(writes, cluster),
+    sources: former ? [former.key] : [...sourcesOf(writes, cluster), ...(owner ? [owner.key] : [])],
     isOpen: first.isOwn && writes.length === 1 && first.object.kind !== 'Pod',
     fields,
     trails,
@@ -213,7 +265,8 @@ function show(writes: Writes, cluster: Snapshot, t: Translate): Shot {
   };
 }
 
-export function writeMotion(writes: Writes): Motion {
+/** Slots show the count after the writes, so they need an earlier step for the count before. */
+export function writeMotion(writes: Writes, hasSlots = true): Motion {
   const [{ effect, key, request }] = writes;
   const isDecision =
     writes.length === 1 &&
@@ -223,7 +276,7 @@ export function writeMotion(writes: Writes): Motion {
     atUs: (writes.at(-1) as Write).event.atUs,
     writes,
     scheduled: isDecision ? key : undefined,
-    show: (cluster, t) => show(writes, cluster, t),
+    show: (cluster, t) => show(finalOf(writes), hasSlots, cluster, t),
   };
 }
 

@@ -91,6 +91,7 @@ export function stampOf({ kind }: KubeObject, { path, before, after }: FieldChan
   return {
     name,
     look: 'stamp',
+    ...(path.startsWith('metadata.labels.') && { isLabel: true }),
     value: after === undefined ? t('stage.unset') : shown(lineOf(after, before)),
     ...(before !== undefined && { was: shown(lineOf(before, after)) }),
   };
@@ -117,11 +118,19 @@ export const exitCodeOf = (pod: Pod): number | undefined => {
   return codes.find((code) => code !== 0) ?? codes[0];
 };
 
+/** A DaemonSet ties each Pod to its node before the scheduler binds it. */
+function unboundText({ spec }: Pod, t: Translate): string {
+  const [term] =
+    spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
+  const [{ operator = '', values = [] } = {}] = term?.matchFields ?? [];
+  return operator === 'In' && values[0] ? t('stage.forNode', { node: values[0] }) : t('stage.noNode');
+}
+
 function podFields(pod: Pod, t: Translate): readonly (Field | undefined)[] {
   const { nodeName } = pod.spec;
   const node: Field = nodeName
     ? plain('nodeName', nodeName)
-    : { name: 'nodeName', value: t('stage.noNode'), look: 'blank' };
+    : { name: 'nodeName', value: unboundText(pod, t), look: 'blank' };
   const status = statusField(pod);
   const exitCode = isPodTerminal(pod) && !pod.metadata.deletionTimestamp ? exitCodeOf(pod) : undefined;
   if (exitCode !== undefined)

@@ -61,8 +61,8 @@ export interface Staging {
   readonly trails?: readonly Trail[];
   /** By key. They replace the fields that a record usually shows. */
   readonly fields?: ReadonlyMap<string, readonly Field[]>;
-  /** What the other records show: their Pod template, or what they select and refer to. */
-  readonly aspect?: 'template' | 'relations' | undefined;
+  /** What the other records show: their Pod template, or what they select and refer to. `kinds` leaves them out. */
+  readonly aspect?: 'template' | 'relations' | 'kinds' | undefined;
   /** The only subject shows its values in full. */
   readonly isOpen?: boolean;
   readonly client?: Partial<Component>;

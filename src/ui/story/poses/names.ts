@@ -4,6 +4,8 @@ import { elide } from '../../diagram/measure-text.ts';
 
 const GENERATED_LETTERS = 5;
 const NAME_LETTERS_MAX = 26;
+const WHOLE_LETTERS_MAX = 44;
+const RELEASE_PREFIX = 'sh.helm.release.v1.';
 const PREFIXED_LETTERS_MAX = 16;
 
 /** The name in records, blocks and captions. Next to its owner, a generated name needs only its suffix. */
@@ -12,6 +14,8 @@ export function nameOf({
   metadata: { name = '', generateName, ownerReferences: [owner] = [] },
 }: KubeObject): string {
   if (kind === 'PersistentVolume') return elide(name, 11);
+  if (kind === 'Secret' && name.length > NAME_LETTERS_MAX && name.startsWith(RELEASE_PREFIX))
+    return `sh.helm…${name.slice(RELEASE_PREFIX.length).slice(8 - NAME_LETTERS_MAX)}`;
   // A released Pod keeps the name that it had beside its owner.
   if (kind === 'Pod' && generateName !== undefined && owner === undefined)
     return name.slice(-GENERATED_LETTERS);
@@ -19,6 +23,12 @@ export function nameOf({
   const isRedundant = kind === 'Pod' ? generateName !== undefined : name.length > PREFIXED_LETTERS_MAX;
   return elide(isRedundant && suffix.length >= GENERATED_LETTERS ? suffix : name, NAME_LETTERS_MAX);
 }
+
+/** A volume's generated name says nothing. */
+export const wholeNameOf = (object: KubeObject): string =>
+  object.kind === 'PersistentVolume' && object.metadata.name?.startsWith('pvc-')
+    ? nameOf(object)
+    : elide(object.metadata.name ?? '', WHOLE_LETTERS_MAX);
 
 export function fullNameOf(object: KubeObject): string {
   const [{ name = '' }, short] = [object.metadata, nameOf(object)];

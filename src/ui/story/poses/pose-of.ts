@@ -5,13 +5,13 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import type { Staging } from './motion.ts';
-import { type AppView, type Component, flatten } from '../../shapes/poses/pose.ts';
+import { type AppView, type Component, flatten, type RecordView } from '../../shapes/poses/pose.ts';
 import type { Pose } from '../../shapes/poses/step-pose.ts';
 import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { closeUpOf, followedRecord } from './close-up.ts';
 import { nodeViews } from './nodes.ts';
-import { RecordTrees } from './records.ts';
+import { areMany, RecordTrees } from './records.ts';
 
 export function appsOf(cluster: Snapshot): readonly AppView[] {
   const pods = cluster.index.list<Pod>('pods').filter(({ object }) => !isSystemObject(object));
@@ -31,20 +31,31 @@ export function appsOf(cluster: Snapshot): readonly AppView[] {
 /** Every namespace has these, so they say nothing about its contents. */
 const BUILT_IN = /^(?:events|endpoints)[./]|^serviceaccounts\/.*\/default$|\/kube-root-ca\.crt$/;
 
+const piled = (records: readonly RecordView[]): Pick<Pose, 'records' | 'isPiled'> => ({
+  isPiled: true,
+  records: flatten(records).flatMap((record) =>
+    record.role === 'context' ? [] : { ...record, children: [] },
+  ),
+});
+
 /** A namespace is a boundary around what it gets when it is new, and around what is left while it is deleted. */
-function recordsOf(cluster: Snapshot, shot: Staging, t: Translate): Pick<Pose, 'records' | 'boundary'> {
+function recordsOf(
+  cluster: Snapshot,
+  shot: Staging,
+  t: Translate,
+): Pick<Pose, 'records' | 'boundary' | 'isPiled'> {
   const { followed } = shot;
-  if (followed)
-    return {
-      records: new RecordTrees(cluster, shot, t).leaves().map((record) => followedRecord(record, followed)),
-    };
+  const trees = new RecordTrees(cluster, shot, t);
+  if (followed) return { records: trees.leaves().map((record) => followedRecord(record, followed)) };
+  if (shot.aspect === 'kinds') return piled(trees.leaves());
   const [key = '', ...others] = cluster.written.filter((one) => one.startsWith('namespaces/'));
   const { name, deletionTimestamp } = cluster.index.get(key)?.metadata ?? {};
   const subjects = shot.subjects.filter((one) => one !== key);
-  const isFurnished =
-    subjects.length > 0 && subjects.every((one) => BUILT_IN.test(one) && one.includes(`/${name}/`));
-  if (!(deletionTimestamp || isFurnished) || others.length > 0)
-    return { records: new RecordTrees(cluster, shot, t).roots() };
+  const isFurnished = subjects.length > 0 && subjects.every((one) => BUILT_IN.test(one));
+  const isInside = others.length === 0 && subjects.every((one) => one.includes(`/${name}/`));
+  // If the command names its contents too, they go for that reason.
+  const isEmptied = deletionTimestamp && cluster.own.length < 2;
+  if (!(isEmptied || isFurnished) || !isInside) return { records: trees.roots() };
   const contents = cluster.index.all.filter(
     ({ key: own, object: { metadata } }) =>
       metadata.namespace === name &&
@@ -52,13 +63,14 @@ function recordsOf(cluster: Snapshot, shot: Staging, t: Translate): Pick<Pose, '
         ? subjects.length === 0 && !metadata.ownerReferences && !BUILT_IN.test(own)
         : cluster.written.includes(own)),
   );
-  const all = new RecordTrees(
-    cluster,
-    { ...shot, sources: [key, ...contents.map((one) => one.key)] },
-    t,
-  ).roots();
+  const sources = [key, ...(shot.sources ?? []), ...contents.map((one) => one.key)];
+  const all = new RecordTrees(cluster, { ...shot, sources }, t).roots();
   const records = all.filter((one) => one.key !== key);
-  return records.length === 0 ? { records: all } : { records, boundary: all.find((one) => one.key === key) };
+  if (records.length === 0) return { records: all };
+  return {
+    ...(areMany(contents) ? piled(records) : { records }),
+    boundary: all.find((one) => one.key === key),
+  };
 }
 
 /** Without a shot, the cluster is at rest. */
@@ -77,16 +89,18 @@ export function poseOf(cluster: Snapshot, shot: Staging | undefined, t: Translat
       ...own,
     };
   };
-  const { records, boundary } =
-    shot && !shot.logs ? recordsOf(cluster, shot, t) : { records: [], boundary: undefined };
-  const drawn = new Set(flatten(records).map(({ key }) => key));
-  const ownApps = new Set(
-    [...drawn]
-      .flatMap((key) => cluster.get(key) ?? [])
-      .filter(isWorkload)
-      .map((object) => appOf(object).id),
-  );
-  const apps = appsOf(cluster).filter(({ id }) => !ownApps.has(id));
+  const stored = shot && !shot.logs ? recordsOf(cluster, shot, t) : { records: [] };
+  const appIdsOf = (keys: readonly string[]) =>
+    new Set(
+      keys
+        .flatMap((key) => cluster.get(key) ?? [])
+        .filter(isWorkload)
+        .map((object) => appOf(object).id),
+    );
+  const ownApps = appIdsOf(flatten(stored.records).map(({ key }) => key));
+  // What the story writes in another step is not another app.
+  const written = appIdsOf(stored.records.length > 0 ? cluster.written : []);
+  const apps = appsOf(cluster).filter(({ id }) => !ownApps.has(id) && !written.has(id));
   const nodes = nodeViews(cluster, shot, ownApps, t);
   return {
     client: component('kubectl', shot?.client),
@@ -94,8 +108,7 @@ export function poseOf(cluster: Snapshot, shot: Staging | undefined, t: Translat
     apiserver: component('kube-apiserver'),
     controllers: component('kube-controller-manager', shot?.controllers),
     scheduler: component('kube-scheduler', shot?.scheduler),
-    records,
-    boundary,
+    ...stored,
     ownsLabel: t('stage.owns'),
     apps,
     appsLabel: t('stage.otherApps', { count: apps.length }),

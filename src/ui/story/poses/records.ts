@@ -22,7 +22,7 @@ import {
   specOf,
   usualFields,
 } from './fields.ts';
-import { fullNameOf, nameOf, shortLabels } from './names.ts';
+import { fullNameOf, nameOf, shortLabels, wholeNameOf } from './names.ts';
 
 const BASE = {
   role: 'context',
@@ -32,6 +32,12 @@ const BASE = {
   link: 'refers',
   children: [],
 } as const;
+
+/** From here on, objects are drawn by kind. */
+const MANY = { objects: 9, kinds: 3 } as const;
+
+export const areMany = (entries: readonly KeyedObject[]): boolean =>
+  entries.length >= MANY.objects && new Set(entries.map(({ object }) => object.kind)).size >= MANY.kinds;
 
 type Subjects = Pick<Shot, 'subjects' | 'sources' | 'trails' | 'fields' | 'aspect' | 'isOpen'>;
 
@@ -145,9 +151,14 @@ export class RecordTrees {
     if (/^(?:ControllerRevision|Lease|CSINode)$/.test(object.kind)) return false;
     if (object.kind === 'EndpointSlice' && this.#shot.aspect === 'relations') return false;
     const isEmpty = cluster.isGone(key) || (object.kind === 'ReplicaSet' && specOf(object).replicas === 0);
-    return (
-      !isEmpty || cluster.dependentsOf(object).some((one) => this.#isLit(one.key) || !cluster.isGone(one.key))
-    );
+    return !isEmpty || cluster.dependentsOf(object).some((one) => this.#isLit(one.key) || this.#remains(one));
+  }
+
+  /** A Pod that an earlier command has left terminating is beside the point. */
+  #remains({ key, object }: KeyedObject): boolean {
+    const { written } = this.#cluster;
+    const isLeftOver = object.metadata.deletionTimestamp && written.length > 0 && !written.includes(key);
+    return !this.#cluster.isGone(key) && (!isLeftOver || this.#shot.aspect === 'template');
   }
 
   #fieldsOf(key: string, object: KubeObject): readonly Field[] {
@@ -177,6 +188,7 @@ export class RecordTrees {
         kind: object.kind,
         name: nameOf(object),
         fullName: fullNameOf(object),
+        wholeName: wholeNameOf(object),
         // A rollback renumbers its ReplicaSet in a routine write, which must not show before the controller acts.
         revision:
           this.#shot.aspect === 'template' &&

@@ -18,10 +18,17 @@ function gapMaxOf({ request, effect }: Write): number {
   return effect === 'endpoints' ? Infinity : SAME_DECISION_IN_US;
 }
 
+/** One request marks one object and removes another, and the Pod garbage collector first reports a Pod as failed. */
+function isJointDeletion({ isOwn, user, object, request, effect }: Write): boolean {
+  if (isOwn) return request.verb === 'DELETE';
+  return object.kind === 'Pod' && user.endsWith('-garbage-collector') && effect !== 'update';
+}
+
 /** Equal for writes that one sentence describes. */
 export function likenessOf(write: Write): string {
   const { request, user, effect, key, isOwn, object } = write;
   const sender = request.from.startsWith('kubelet/') ? 'kubelet' : user;
+  if (isJointDeletion(write)) return `${sender},delete`;
   // A deletion spreads through the owners one level at a time.
   const level =
     !isOwn && (effect === 'mark' || effect === 'remove')
