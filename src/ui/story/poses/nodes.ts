@@ -39,7 +39,8 @@ export const barriersOf = (node: KubeObject, t: Translate): readonly Note[] =>
     ...(!text.endsWith(':PreferNoSchedule') && { icon: 'barrier' }),
   }));
 
-function notesOf(node: KubeObject, { trace, us }: Snapshot, t: Translate): readonly Note[] {
+function notesOf(node: KubeObject, cluster: Snapshot, t: Translate): readonly Note[] {
+  const { trace, us } = cluster;
   const { name = '' } = node.metadata;
   const { fault } = nodeStateAt(t, trace, us, {
     name,
@@ -47,6 +48,11 @@ function notesOf(node: KubeObject, { trace, us }: Snapshot, t: Translate): reado
     runtime: `containerd/${name}`,
     proxy: `kube-proxy/${name}`,
   });
+  if (fault === '' && cluster.isGone(`nodes/${name}`))
+    return [
+      { text: t('stage.unregistered'), tone: 'warning' },
+      { text: t('stage.stillRuns'), tone: 'good' },
+    ];
   const { word } = nodeView(node);
   return [
     ...(fault === '' ? [] : [{ text: fault, tone: 'bad', icon: 'fault' } as const]),
@@ -113,7 +119,7 @@ export function nodeViews(
   const byNode = groupBy(shown, ({ object }) => object.spec.nodeName);
   const places = new Map(cluster.written.map((key, i) => [key, i]));
   const reached = new Set(trails.flatMap(({ nodes }) => nodes));
-  const nodes = cluster.index.list('nodes').map(({ key, object }): NodeView => {
+  const nodes = cluster.machines().map(({ key, object }): NodeView => {
     const { name = '' } = object.metadata;
     const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${name}`) === 'power-off';
     const pods = (byNode.get(name) ?? []).map(
@@ -127,7 +133,9 @@ export function nodeViews(
       isSubject: isActing || subjects.has(key) || pods.some(({ role }) => role === 'subject'),
       notes: notesOf(object, cluster, t),
       barrier:
-        written.has(key) && !isKubeletUnreachable(cluster.trace, cluster.us, `kubelet/${name}`)
+        written.has(key) &&
+        !cluster.isGone(key) &&
+        !isKubeletUnreachable(cluster.trace, cluster.us, `kubelet/${name}`)
           ? barrierOf(object as Node)
           : undefined,
       ...(isActing && { agent: rules ? 'kube-proxy' : 'kubelet', rules }),
