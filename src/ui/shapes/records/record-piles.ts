@@ -14,6 +14,7 @@ export const PILE_FOLDS = [
   [3, 1],
   [2, 1],
   [1, 1],
+  [0, 1.2],
   [0, 1],
 ] as const;
 
@@ -47,7 +48,7 @@ function pileBox(records: readonly RecordView[], namesMax: number, scale: Scale,
       rest.length > 0 && bold(`×${records.length}`, subject, INK),
       SPACER,
       stamp && valueBox(stamp, first.colour, { ...scale, subject: Math.max(13, label - 2) }),
-      row({ width: 2 }),
+      row({ width: 5 }),
     ),
     ...named.map(nameOf),
     lock && row({}, noteBox(lock, Math.max(13, label - 2))),

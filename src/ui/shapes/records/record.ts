@@ -347,7 +347,7 @@ export function sheetsBox(records: readonly RecordView[], scale: Scale, cue: num
   return row(
     {},
     {
-      ...wrapped(scale.subject * 17, 5, [...sheets, row({}, word(label, scale.label))]),
+      ...wrapped(scale.subject * 17, 5, [...sheets, row({ padding: [0, 2] }, word(label, scale.label))]),
       id: recordId('folded'),
     },
   );
