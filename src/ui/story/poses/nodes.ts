@@ -44,7 +44,8 @@ export const barriersOf = (node: KubeObject, t: Translate): readonly Note[] =>
     ...(!text.endsWith(':PreferNoSchedule') && { icon: 'barrier' }),
   }));
 
-function notesOf(node: KubeObject, { trace, us }: Snapshot, t: Translate): readonly Note[] {
+function notesOf(node: KubeObject, cluster: Snapshot, t: Translate): readonly Note[] {
+  const { trace, us } = cluster;
   const { name = '' } = node.metadata;
   const { fault } = nodeStateAt(t, trace, us, {
     name,
@@ -52,6 +53,11 @@ function notesOf(node: KubeObject, { trace, us }: Snapshot, t: Translate): reado
     runtime: `containerd/${name}`,
     proxy: `kube-proxy/${name}`,
   });
+  if (fault === '' && cluster.isGone(`nodes/${name}`))
+    return [
+      { text: t('stage.unregistered'), tone: 'warning' },
+      { text: t('stage.stillRuns'), tone: 'good' },
+    ];
   const { word } = nodeView(node);
   return [
     ...(fault === '' ? [] : [{ text: fault, tone: 'bad', icon: 'fault' } as const]),
@@ -151,11 +157,7 @@ export function nodeViews(
     .map((key) => ({ key, object: cluster.get(key) as Pod }));
   const byNode = groupBy([...shown, ...stopped], ({ object }) => object.spec.nodeName);
   const places = new Map(cluster.written.map((key, i) => [key, i]));
-  // Deleting a Node removes only the record, so its machine stays in the picture.
-  const unregistered = cluster.written
-    .filter((key) => key.startsWith('nodes/') && cluster.isGone(key))
-    .map((key) => ({ key, object: cluster.get(key) as KubeObject }));
-  const nodes = [...cluster.index.list('nodes'), ...unregistered].map(({ key, object }): NodeView => {
+  const nodes = cluster.machines().map(({ key, object }): NodeView => {
     const { name = '' } = object.metadata;
     const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${name}`) === 'power-off';
     const pods = (byNode.get(name) ?? []).map(
@@ -170,7 +172,9 @@ export function nodeViews(
       othersLabel: pods.some(({ role }) => role === 'subject') ? t('scene.others') : 'Pod',
       notes: notesOf(object, cluster, t),
       barrier:
-        written.has(key) && !isKubeletUnreachable(cluster.trace, cluster.us, `kubelet/${name}`)
+        written.has(key) &&
+        !cluster.isGone(key) &&
+        !isKubeletUnreachable(cluster.trace, cluster.us, `kubelet/${name}`)
           ? barrierOf(object as Node)
           : undefined,
       ...(isActing && {
