@@ -42,6 +42,7 @@ import type enClusterScene from './i18n/en/cluster-scene.json';
 import type enPacket from './i18n/en/packet.json';
 import type enReplay from './i18n/en/replay.json';
 import type enReplayFault from './i18n/en/replay-fault.json';
+import type enReplayNode from './i18n/en/replay-node.json';
 import type enReplayRead from './i18n/en/replay-read.json';
 import type enReplayCatalog from './i18n/en/replay-catalog.json';
 import type enReplayStream from './i18n/en/replay-stream.json';
@@ -133,6 +134,7 @@ export type TextCode =
   | keyof typeof enPacket
   | keyof typeof enReplay
   | keyof typeof enReplayFault
+  | keyof typeof enReplayNode
   | keyof typeof enReplayRead
   | keyof typeof enReplayCatalog
   | keyof typeof enReplayStream

@@ -3,7 +3,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { nodeId } from '../../shapes/things/node.ts';
 import { Health, type Need, type Outage } from './health.ts';
-import { type Incident, isOnNode } from './incident.ts';
+import type { Incident } from './incident.ts';
 import { latencyOf } from './latency.ts';
 import { paramsOf } from './opening.ts';
 import { shownNodesOf } from './wires.ts';
@@ -105,12 +105,6 @@ function pathOf(incident: Incident, { us, node }: Impact, need: Need, fails: boo
     'card' in watcher
       ? { card: watcher.card, fails }
       : { card: nodeId(node), fails: !new Health(incident.trace, us).reaches(`${watcher.agent}/${node}`) };
-  // What becomes of the object shows on the open node.
-  if ('agent' in watcher && isOnNode(incident))
-    return {
-      trails: [{ ...watch, verb: 'watch' }],
-      stored: { ...storedAs(watcher.kind), note: { text: t('replay.fault.store.done'), tone: 'good' } },
-    };
   return { trails: [create, store, { ...watch, verb: 'watch' }], stored: storedAs(watcher.kind) };
 }
 
@@ -177,13 +171,12 @@ export function trialShot(incident: Incident, impact: Impact, t: Translate): Sho
     ...(outage
       ? caption(`${outage.need}.fails`, `${outage.need}.fails`, { node })
       : caption(`${usual}.works`, incident.fault.kind === 'restart' ? 'rebuilt' : harmless, { node })),
-    keeps: outage ? { trial, stored } : {},
+    keeps: outage ? { stored } : {},
     atUs: us,
     chapter: 'impact',
     picture: {
       trails: trails.with(-1, { ...(trails.at(-1) as Trail), isSlow }),
       stored,
-      trial,
       outages,
       sender: node,
     },

@@ -1,4 +1,5 @@
 /** What a fault or a repair has changed, and how long its story is followed. */
+import type { Pod } from '../../../kube/types/pod.ts';
 import {
   type ActiveFault,
   ANYONE,
@@ -13,7 +14,7 @@ import type { NoteEvent } from '../../../protocol/trace.ts';
 import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { machineOf, nodeOf, type Role, roleOf, ROLES } from './roles.ts';
+import { machineOf, nodeOf, podKeyOf, type Role, roleOf, ROLES } from './roles.ts';
 
 /** What a picture of the cluster is about. */
 export interface Focus {
@@ -50,6 +51,8 @@ const HORIZONS_IN_SECONDS = {
   node: 45,
   /** A silent connection is given up after 45 s, and a Lease may have to expire after that. */
   silence: 70,
+  /** A liveness probe has failed several times, and the grace period of the hung process is over. */
+  probes: 100,
   /** The node monitor's grace period, the default toleration, and the start of the replacements. */
   lostNode: 380,
 } as const;
@@ -109,18 +112,37 @@ function partsOf(trace: TraceWindow, us: number, fault: Fault): readonly PartId[
   return link ? [link.a, link.b].filter((end) => end !== ANYONE) : [];
 }
 
+/** Its kubelet cannot be reached or its runtime has exited, so its Pods will be evicted. */
+const isOutOfService = (trace: TraceWindow, us: number, node: string): boolean =>
+  isKubeletUnreachable(trace, us, `kubelet/${node}`) ||
+  trace.faultsAt(us).some(({ fault }) => {
+    const hit = fault.kind === 'stop' || fault.kind === 'crash' ? fault.part : '';
+    return roleOf(hit) === 'runtime' && nodeOf(hit) === node;
+  });
+
+function isProbed({ trace, action, fault, isRepair }: Omit<Incident, 'endUs'>): boolean {
+  const key = 'part' in fault && SILENT.has(fault.kind) && !isRepair ? podKeyOf(fault.part) : undefined;
+  const pod = trace.objectAt(key ?? '', action.atUs)?.object as Pod | undefined;
+  return pod?.spec.containers.some(({ livenessProbe }) => livenessProbe) === true;
+}
+
 function endOf(incident: Omit<Incident, 'endUs'>): number {
-  const { trace, action, fault, isRepair, role, lostNode } = incident;
+  const { trace, action, fault, isRepair, role, nodes } = incident;
   const after = (name: keyof typeof HORIZONS_IN_SECONDS) =>
     action.atUs + HORIZONS_IN_SECONDS[name] * SECOND_IN_US;
+  const lost = nodes.find(
+    (node) =>
+      fault.kind !== 'restart' &&
+      isOutOfService(trace, action.atUs, node) &&
+      !isOutOfService(trace, action.atUs - 1, node),
+  );
   const endsIt = ({ code, atUs }: NoteEvent) =>
-    code === 'root.fault' &&
-    atUs > action.atUs &&
-    (lostNode === undefined || !isKubeletUnreachable(trace, atUs, `kubelet/${lostNode}`));
+    code === 'root.fault' && atUs > action.atUs && (lost === undefined || !isOutOfService(trace, atUs, lost));
   const isSilent = SILENT.has(fault.kind) && /^(?:etcd|apiserver|balancer)$/.test(role);
-  const isLong = !isRepair && (isSilent || fault.kind === 'clock-skew');
+  const isLong = fault.kind === 'clock-skew' ? nodes.length > 0 || !isRepair : isSilent && !isRepair;
+  const usual = isLong ? 'silence' : isProbed(incident) ? 'probes' : HORIZONS[role];
   return Math.min(
-    after(lostNode === undefined ? (isLong ? 'silence' : HORIZONS[role]) : 'lostNode'),
+    after(lost === undefined ? usual : 'lostNode'),
     (trace.notes.find(endsIt)?.atUs ?? Number.POSITIVE_INFINITY) - 1,
   );
 }

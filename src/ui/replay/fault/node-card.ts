@@ -1,17 +1,16 @@
-/** A node of a fault's picture. The one that the fault lies on is open. */
+/** A node in the picture of the whole cluster. One that a fault lies on shows its daemons. */
 import { conditionOf, isConditionTrue } from '../../../kube/pods/pod-status.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import { machineFaultOn, partFaultOn } from '../../cluster-model/components/part-fault.ts';
-import { type Box, type Child, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { type Box, type Child, row, wrapped } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { bold, icon, inkOf, noteBox, TONES } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { nodeId, nodeTarget } from '../../shapes/things/node.ts';
 import { card, chipPaint, chipsOf, type Context, faultNoteOf, smallOf, WORK_CUE } from './cards.ts';
-import { clocksBox, diskBox, rulesBox, serviceBox } from './mechanisms.ts';
-import { podBlocks, podsOn, podTable } from './pods.ts';
+import { podBlocks, podsOn } from './pods.ts';
 import { cardOf, nodeOf, partsWith, podKeyOf, roleOf, shortNameOf } from './roles.ts';
 
 const PODS_MAX = 3;
@@ -74,45 +73,23 @@ function recordNotesOf({ cluster, t }: Context, name: string, hasTaint: boolean)
   return notes.filter((note) => note !== false);
 }
 
-function notesBox(context: Context, node: string, width: number, isOpen: boolean): Child {
+function notesBox(context: Context, node: string, width: number, isHit: boolean): Child {
   const { outages, rejected, t, sketch } = context;
   const outage = outages?.find((one) => one.node === node);
   const { label } = sketch.scale;
   const notes = [
-    ...recordNotesOf(context, node, isOpen).map((note) => noteBox(note, label)),
-    isOpen &&
+    ...recordNotesOf(context, node, isHit).map((note) => noteBox(note, label)),
+    isHit &&
       rejected !== undefined &&
       noteBox({ text: t('replay.fault.rejected.milestone', { n: rejected }), tone: 'bad' }, label),
     outage &&
-      !(isOpen && recordNotesOf(context, node, false).length > 0) && {
+      !(isHit && recordNotesOf(context, node, false).length > 0) && {
         ...noteBox({ text: t(`replay.fault.${outage.need}.out`), tone: 'warning' }, label),
         cue: WORK_CUE,
       },
   ].filter((box) => box !== false && box !== undefined);
   return notes.length > 0 && wrapped(width, 4, notes);
 }
-
-function openContents(context: Context, node: string, width: number): readonly Child[] {
-  const { parts, sketch } = context;
-  const pods = podsOn(context, node);
-  const hasAgent = parts.some((part) => nodeOf(part) === node && roleOf(part) === context.role);
-  const rules = hasAgent && context.trial?.need !== 'start' && rulesBox(context, width);
-  if (rules) return [rules, podBlocks(context, pods, PODS_MAX, width)];
-  const hit = parts.flatMap((part) => podKeyOf(part) ?? []);
-  const gauge = diskBox(context, node, width) ?? clocksBox(context, [node]);
-  const service = !gauge && serviceBox(context, hit.length > 0 ? hit : pods.map(({ key }) => key), width);
-  const max = sketch.isNarrow || hit.length > 0 ? PODS_MAX - 1 : PODS_MAX;
-  return [gauge, podTable(context, pods, max, width), service];
-}
-
-/** A fault of the Pod network lies between nodes, so it opens none. */
-const openNodeOf = ({ isFolded, nodes, role, sender }: Context): string | undefined =>
-  isFolded && role !== 'network' && role !== 'users'
-    ? (nodes.find((node) => node === sender) ?? nodes[0])
-    : undefined;
-
-const spaced = ({ sketch }: Context, sections: readonly Child[]): readonly Child[] =>
-  sketch.isNarrow ? sections : [...sections.flatMap((section) => (section ? [SPACER, section] : [])), SPACER];
 
 function asideOf(context: Context, node: string, fault: Note | undefined): Child {
   const { outages, health, t, sketch } = context;
@@ -124,29 +101,14 @@ function asideOf(context: Context, node: string, fault: Note | undefined): Child
 }
 
 export function nodeCard(context: Context, node: string, width: number): Box {
-  const { nodes, sketch } = context;
-  const [fault, isHit, open] = [machineNoteOf(context, node), nodes.includes(node), openNodeOf(context)];
+  const [fault, isHit] = [machineNoteOf(context, node), context.nodes.includes(node)];
   const look = { id: nodeId(node), symbol: 'node', name: elide(node, 16), isOpen: isHit, fault } as const;
-  const notes = notesBox(context, node, width, node === open);
-  const blocksIn = (room: number) =>
-    podBlocks(context, podsOn(context, node), isHit ? PODS_MAX * 2 : PODS_MAX, room);
-  const isLine = open !== undefined && !isHit && !fault && !sketch.isNarrow;
-  const box = isLine
-    ? card(
-        context,
-        {
-          ...look,
-          hasSmallTitle: true,
-          aside: blocksIn(width - sketch.scale.label * (node.length * 0.6 + 3)),
-        },
-        notes,
-      )
-    : card(
-        context,
-        { ...look, aside: asideOf(context, node, fault) },
-        isHit && daemonsOf(context, node, width, fault === undefined),
-        notes,
-        ...(node === open ? spaced(context, openContents(context, node, width)) : [blocksIn(width)]),
-      );
-  return { ...box, target: nodeTarget(node), grow: node === open ? 5 : 1 };
+  const box = card(
+    context,
+    { ...look, aside: asideOf(context, node, fault) },
+    isHit && daemonsOf(context, node, width, fault === undefined),
+    notesBox(context, node, width, isHit),
+    podBlocks(context, podsOn(context, node), isHit ? PODS_MAX * 2 : PODS_MAX, width),
+  );
+  return { ...box, target: nodeTarget(node), grow: 1 };
 }

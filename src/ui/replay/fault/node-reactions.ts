@@ -18,7 +18,7 @@ const HEARTBEAT_IN_US = 10 * SECOND_IN_US;
 /** By then, controllers have reacted to a status with taints and endpoints. */
 const SETTLE_IN_US = SECOND_IN_US / 2;
 
-interface Change<T> {
+export interface Change<T> {
   readonly key: string;
   readonly atUs: number;
   readonly before: T | undefined;
@@ -57,7 +57,7 @@ const NODE_RULES: readonly Rule<Node>[] = [
 
 const isReady = (pod: Pod | undefined): boolean => pod !== undefined && isPodReady(pod);
 
-function changesOf<T>({ trace, action, endUs }: Incident, prefix: string): readonly Change<T>[] {
+export function changesOf<T>({ trace, action, endUs }: Incident, prefix: string): readonly Change<T>[] {
   return trace.objectWrites
     .filter(({ key, atUs }) => atUs > action.atUs && atUs <= endUs && key.startsWith(prefix))
     .map(({ key, atUs, object }) => ({
@@ -68,7 +68,7 @@ function changesOf<T>({ trace, action, endUs }: Incident, prefix: string): reado
     }));
 }
 
-const matching = <T>(changes: readonly Change<T>[], holds: Rule<T>['holds']): readonly Change<T>[] =>
+export const matching = <T>(changes: readonly Change<T>[], holds: Rule<T>['holds']): readonly Change<T>[] =>
   changes.filter(({ before, after }) => holds(after) && !holds(before));
 
 /** The limit in the Reason that the controller recorded with its write. */

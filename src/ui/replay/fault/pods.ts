@@ -1,15 +1,14 @@
-/** The Pods of a node as its runtime has them, and beside them what their records say. */
+/** The Pods of a node as its runtime has them. */
 import { isPodReady } from '../../../kube/pods/pod-status.ts';
 import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { type Box, row, wrapped } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
-import { bold, centred, clipped, icon, inkOf, noteBox, QUIET, TONES, word } from '../../shapes/basics.ts';
+import { bold, centred, noteBox, QUIET, word } from '../../shapes/basics.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
-import { blockLook, closedPod, podInk, type PodLook, podTarget } from '../../shapes/things/pod.ts';
-import { recordPaint } from '../../shapes/things/record.ts';
+import { closedPod, podInk, type PodLook, podTarget } from '../../shapes/things/pod.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
-import { type Context, faultNoteOf, smallOf, WORK_CUE } from './cards.ts';
+import { type Context, faultNoteOf, smallOf } from './cards.ts';
 import { podKeyOf } from './roles.ts';
 import type { Scene } from './view.ts';
 
@@ -84,96 +83,4 @@ export function podBlocks(context: Context, pods: readonly Entry[], max: number,
     );
   });
   return wrapped(width, 4, [...blocks, ...moreOf(context, pods.length - max)]);
-}
-
-function recordNoteOf({ t }: Context, pod: Pod): Note {
-  if (pod.metadata.deletionTimestamp) return { text: 'Terminating', tone: 'bad' };
-  if (pod.status?.reason === 'Evicted') return { text: 'Evicted', tone: 'bad' };
-  if (isPodReady(pod)) return { text: 'Ready', tone: 'good' };
-  const text = pod.status?.phase === 'Pending' ? 'Pending' : t('replay.fault.unready.label');
-  return { text, tone: 'warning' };
-}
-
-function paper({ sketch: { scale } }: Context, { text, tone }: Note, detail: Child): Box {
-  return column(
-    { padding: [3, 8], grow: 1, justify: 'centre', paint: recordPaint({ colour: TONES[tone] }) },
-    bold(text, scale.label, inkOf(TONES[tone])),
-    detail,
-  );
-}
-
-/** The widths of the record, the sign between and the block. */
-function columnsOf({ sketch: { scale } }: Context, width: number): readonly [number, number, number] {
-  const [record, sign] = [Math.max(scale.label * 7.4, width * 0.26), scale.subject * 1.7];
-  return [record, sign, width - record - sign];
-}
-
-function tableRow(context: Context, width: number, record: Box, differs: boolean, block: Box): Box {
-  const [left, sign] = columnsOf(context, width);
-  return row(
-    { align: 'stretch' },
-    row({ width: left, align: 'stretch' }, record),
-    centred({ width: sign }, differs && icon('unequal', context.sketch.scale.subject * 1.25, TONES.bad)),
-    { ...block, grow: 1 },
-  );
-}
-
-/** The state gives way if the name needs the room. */
-function blockLine(context: Context, name: string, ink: string, state: Box, width: number): Box {
-  const { subject } = context.sketch.scale;
-  const room = columnsOf(context, width)[2] - 18;
-  const hasState = room - state.width > subject * 5;
-  const title = clipped(name, subject, hasState ? room - state.width - 8 : room, ink, true);
-  return row({ width: room }, title, SPACER, hasState && state);
-}
-
-function podRow(context: Context, entry: Entry, width: number): Box {
-  const [{ key, object }, { t, sketch }] = [entry, context];
-  const [look, note, record] = [lookOf(context, entry), noteOf(context, key), recordNoteOf(context, object)];
-  const [runs, ink] = [look.state === 'ready', podInk(look)];
-  const state = note
-    ? noteBox(note, sketch.scale.label)
-    : word(t(`replay.fault.${runs ? 'running' : 'notRunning'}`), sketch.scale.label, ink);
-  const restarts =
-    processOf(context, key) !== undefined &&
-    bold(t('replay.fault.restarts', { n: restartsOf(object) }), sketch.scale.label);
-  const block = closedPod(
-    key,
-    look,
-    { padding: [3, 8], target: podTarget(key) },
-    blockLine(context, appOf(object).name, ink, state, width),
-  );
-  return tableRow(context, width, paper(context, record, restarts), runs !== (record.tone === 'good'), block);
-}
-
-/** The Pod that nobody has created. */
-function trialRow(context: Context, width: number): Child {
-  const { trial, t, sketch } = context;
-  if (trial?.need !== 'start') return undefined;
-  const { paint, ink } = blockLook({ state: trial.fails ? 'failing' : 'ready' }, TONES.plain);
-  const state = word(t(`replay.fault.${trial.fails ? 'start.stuck' : 'running'}`), sketch.scale.label, ink);
-  const record: Note = trial.fails ? { text: 'Pending', tone: 'warning' } : { text: 'Ready', tone: 'good' };
-  const line = blockLine(context, t('replay.fault.new', { kind: 'Pod' }), ink, state, width);
-  const block = centred({ paint, padding: [3, 8] }, line);
-  return { ...tableRow(context, width, paper(context, record, false), false, block), cue: WORK_CUE };
-}
-
-export function podTable(context: Context, pods: readonly Entry[], max: number, width: number): Box {
-  const { t } = context;
-  const trial = trialRow(context, width);
-  if (pods.length === 0 && !trial) return podBlocks(context, pods, max, width);
-  const shown = pods.slice(0, trial ? max - 1 : max);
-  const [left, sign] = columnsOf(context, width);
-  return column(
-    { gap: 4 },
-    row(
-      {},
-      row({ width: left + sign }, word(t('replay.fault.inApi'), smallOf(context), 'var(--t2)')),
-      word(t('replay.fault.onNode'), smallOf(context), 'var(--t2)'),
-      SPACER,
-      ...moreOf(context, pods.length - shown.length),
-    ),
-    ...shown.map((entry) => podRow(context, entry, width)),
-    trial,
-  );
 }

@@ -5,7 +5,7 @@ import type { Text } from '../../../protocol/text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Direction } from '../../narration/direction.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
-import type { Need, Outage } from './health.ts';
+import type { Outage } from './health.ts';
 import type { Focus } from './incident.ts';
 import type { Named } from './texts.ts';
 
@@ -66,8 +66,6 @@ export interface View {
   readonly countdown?: { readonly seconds: number; readonly label: string } | undefined;
   /** How many Pods the kubelet has refused to admit. */
   readonly rejected?: number;
-  /** What would become of a new object that needs this. */
-  readonly trial?: { readonly need: Need; readonly fails: boolean };
   /** A node that must be drawn, even on a phone. */
   readonly sender?: string;
   readonly stored?: Stored | undefined;
