@@ -172,27 +172,50 @@ function drawPackets(
   if (tone !== 'bad') draw(TONES[tone], 0.74);
 }
 
-function drawLink(context: Context, link: Link): void {
+/** A link's wire, and the place of its mark on the last segment. */
+interface Way {
+  readonly id: string;
+  readonly points: readonly Point[];
+  readonly at: Point;
+  readonly mark: Child;
+}
+
+function drawCall(context: Context, link: Link, index: number, { id, points, at, mark }: Way): void {
   const { sketch, calls = [] } = context;
-  const [a, b] = link.map((end) => rectOf(context, end));
-  const points = a && b && wayBetween(a, b, link[0] === 'apiserver' || link[0] === 'caller');
-  if (!points) return;
-  const [id, index] = [`link:${link.join('-')}`, calls.findIndex((one) => joins(link, one))];
-  const [call, note, span] = [calls[index], noteOn(context, link), spanOf(index, calls.length)];
+  const [call, span] = [calls[index], spanOf(index, calls.length)];
+  if (call === undefined) return;
   const [start, end] = points.slice(-2) as [Point, Point];
-  const [at, mark] = [lerpPoint(start, end, 0.5), markOf(context, note, call, span[1])];
-  const tone = note?.tone ?? (isDead(context, link) || call?.tone === 'bad' ? 'bad' : undefined);
-  const look = tone ? { colour: TONES[tone], width: 2.5, isDotted: tone !== 'good' } : { width: 1.5 };
-  sketch.wire(`wire:${id}`, points, look);
-  if (mark) sketch.label(id, mark, at);
-  if (!call) return;
-  const isForward = call.from === link[0];
-  const [whole, half] = isForward ? [points, [...points.slice(0, -1), at]] : [points.toReversed(), [end, at]];
+  const [whole, half] =
+    call.from === link[0] ? [points, points.with(-1, at)] : [points.toReversed(), [end, at]];
   const [colour, fails] = [call.tone === 'plain' ? INK : TONES[call.tone], call.tone === 'bad'];
   sketch.wire(`${id}:call`, fails ? half : whole, { colour, width: 3.5, hasArrow: !fails, span });
   const label = trailLabel(index, call.verb, colour, { ...sketch.scale, subject: sketch.scale.label });
   placeLabel(context, `${id}:call`, { ...label, cue: span[0] }, at, mark, start.y === end.y);
   if (link[0] === 'pods' && !sketch.isNarrow) drawPackets(context, id, call, [start, end], span[1]);
+}
+
+function wayOf(context: Context, link: Link): readonly Point[] | undefined {
+  const [a, b] = link.map((end) => rectOf(context, end));
+  return a && b && wayBetween(a, b, link[0] === 'apiserver' || link[0] === 'caller');
+}
+
+function drawLink(context: Context, link: Link): void {
+  const [{ sketch, calls = [] }, points] = [context, wayOf(context, link)];
+  if (!points) return;
+  const [id, index] = [`link:${link.join('-')}`, calls.findIndex((one) => joins(link, one))];
+  const [call, note] = [calls[index], noteOn(context, link)];
+  const [start, end] = points.slice(-2) as [Point, Point];
+  // The other nodes' wire bends beside kube-apiserver.
+  const share = link[1] === 'agent' && points.length === 2 && start.y === end.y ? 0.56 : 0.5;
+  const [at, mark] = [
+    lerpPoint(start, end, share),
+    markOf(context, note, call, spanOf(index, calls.length)[1]),
+  ];
+  const tone = note?.tone ?? (isDead(context, link) || call?.tone === 'bad' ? 'bad' : undefined);
+  const look = tone ? { colour: TONES[tone], width: 2.5, isDotted: tone !== 'good' } : { width: 1.5 };
+  sketch.wire(`wire:${id}`, points, look);
+  if (mark) sketch.label(id, mark, at);
+  drawCall(context, link, index, { id, points, at, mark });
 }
 
 /** Only kube-apiserver talks to etcd, so a write goes on from there. */

@@ -114,7 +114,7 @@ function bodyBox(context: Context): Box {
       planeBox(context, area.width),
       nodesBox(context, area.width),
     );
-  const [left, gap] = [area.width * 0.36, scale.label * 9.4];
+  const [left, gap] = [area.width * 0.36, scale.label * 10.2];
   return row(
     { grow: 1, align: 'stretch' },
     planeBox(context, left),

@@ -33,8 +33,7 @@ export function arrivalOf({ calls = [] }: Context, test: (call: Call) => boolean
 export const taintOf = (node: Node | undefined): string | undefined =>
   node?.spec?.taints?.find(({ key }) => LIFECYCLE_TAINT.test(key))?.key.replace(LIFECYCLE_TAINT, '');
 
-export const renewTimeOf = (lease: KubeObject | undefined | null): string =>
-  (lease as Lease | undefined)?.spec?.renewTime ?? '';
+export const renewTimeOf = (lease: unknown): string => (lease as Lease | undefined)?.spec?.renewTime ?? '';
 
 export const clockOf = (timestamp: string): string => timestamp.slice(11, 19);
 
@@ -106,8 +105,14 @@ interface Paper {
   readonly isGone?: boolean;
 }
 
-/** One line, or two if `isTall`. The notes of one line shrink before the name is cut. */
-function paperBox(context: Context, paper: Paper, width: number, size: number, isTall: boolean): Box {
+/** One line in the first of `sizes` that fits, or else two lines. */
+function paperBox(
+  context: Context,
+  paper: Paper,
+  width: number,
+  size: number,
+  sizes: readonly number[],
+): Box {
   const { key, kind, name, colour, notes, isGone } = paper;
   const [{ label }, isWritten] = [context.sketch.scale, context.written?.includes(key) === true];
   const stampsIn = (own: number) =>
@@ -121,8 +126,11 @@ function paperBox(context: Context, paper: Paper, width: number, size: number, i
   const room = width - title.width - 38;
   const fitsIn = (own: number) => stampsIn(own).width + Math.min(code(name, own).width, own * 9) <= room;
   const hasTwoStates = size > label && notes.filter(({ tone }) => tone !== 'plain').length > 1;
-  const inline = isTall || hasTwoStates ? undefined : [size, label].find(fitsIn);
-  const [stamps, font] = [stampsIn(inline ?? size), { size: inline ?? size, isBold: true, isMono: true }];
+  const inline = hasTwoStates ? undefined : sizes.find(fitsIn);
+  const stamps = stampsIn(
+    inline ?? [size, size * 0.87].find((own) => own >= label && stampsIn(own).width <= width - 16) ?? label,
+  );
+  const font = { size: inline ?? size, isBold: true, isMono: true };
   const shown = code(clipText(name, font, inline ? room - stamps.width : room), font.size, inkOf(colour));
   const paint = recordPaint({
     colour,
@@ -138,8 +146,9 @@ function paperBox(context: Context, paper: Paper, width: number, size: number, i
 
 function paperOf(context: Context, key: string): readonly Paper[] {
   const { trace, us, action, cluster, t, written } = context;
-  const now = trace.objectAt(key, us)?.object;
-  const object = now ?? (written?.includes(key) ? trace.objectAt(key, action.atUs)?.object : undefined);
+  const objectAt = (at: number) => trace.objectAt(key, at)?.object as KubeObject | undefined;
+  const now = objectAt(us);
+  const object = now ?? (written?.includes(key) ? objectAt(action.atUs) : undefined);
   if (!object) return [];
   const isOfApp = /^(?:pods|endpointslices)\b/.test(key);
   const name = isOfApp ? appOf(object).name : (object.metadata.name ?? '').replace(/^v\w+\./, '');
@@ -157,6 +166,18 @@ function paperOf(context: Context, key: string): readonly Paper[] {
 
 export const trialKindOf = ({ role }: Pick<Context, 'role'>): string =>
   role === 'proxy' ? 'Service' : role === 'policy' ? 'NetworkPolicy' : 'Pod';
+
+/** The fewer the records, the larger they are. The second value has the sizes that are tried for a single line. */
+function sizesOf(
+  { sketch, verdict, waits, meter }: Context,
+  count: number,
+): readonly [number, readonly number[]] {
+  const { subject, label } = sketch.scale;
+  if (sketch.isNarrow || count > 4) return [label, [label]];
+  if (count < 3) return [subject * 1.15, []];
+  const isLow = count > 3 || (verdict !== undefined && (waits ?? meter) !== undefined);
+  return [subject, isLow ? [subject, label] : [subject]];
+}
 
 function etcdCard(context: Context, width: number): Box {
   const { records, trial, sketch, t, verdict, written = [] } = context;
@@ -177,8 +198,7 @@ function etcdCard(context: Context, width: number): Box {
   const shown = sketch.isNarrow
     ? papers.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, verdict ? 2 : 3)
     : papers.slice(0, RECORDS_MAX);
-  const isTall = !sketch.isNarrow && shown.length < 3;
-  const size = sketch.isNarrow || shown.length > 4 ? label : subject * (isTall ? 1.15 : 1);
+  const [size, sizes] = sizesOf(context, shown.length);
   return column(
     {
       id: 'etcd',
@@ -193,7 +213,7 @@ function etcdCard(context: Context, width: number): Box {
       SPACER,
       papers.length > shown.length && word(`+${papers.length - shown.length}`, label),
     ),
-    ...shown.map((paper) => paperBox(context, paper, width - padding * 1.4, size, isTall)),
+    ...shown.map((paper) => paperBox(context, paper, width - padding * 1.4, size, sizes)),
     row({ grow: shown.length < 2 ? 1 : 0 }),
   );
 }

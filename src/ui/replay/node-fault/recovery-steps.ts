@@ -141,7 +141,7 @@ export function recoverySteps(site: Site): readonly Step[] {
     calls: [script.call('agent', 'apiserver', 'status'), script.call('controllers', 'apiserver', 'untaint')],
     records: [leaseKeyOf(site.node), ...written],
     written,
-    controller: { name: script.label('node-controller') },
+    controller: { name: script.label('node-controller'), note: script.note('cleared', 'good') },
     scheduler: script.note('may-use', 'good'),
   };
   const steps = [

@@ -14,14 +14,14 @@ import { wasSound } from '../fault/pods.ts';
 import { nodeOf, partsWith, podKeyOf, roleOf } from '../fault/roles.ts';
 
 /** `node` is the machine, its kubelet or its runtime. `rules` is kube-proxy or the policy agent. */
-export type Subject = 'node' | 'rules' | 'network' | 'pod';
+type Subject = 'node' | 'rules' | 'network' | 'pod';
 
 export interface Entry {
   readonly key: string;
   readonly object: Pod;
 }
 
-export interface Slice extends KubeObject {
+interface Slice extends KubeObject {
   readonly endpoints?:
     | readonly {
         readonly nodeName?: string;
@@ -31,7 +31,7 @@ export interface Slice extends KubeObject {
     | null;
 }
 
-export interface Service {
+interface Service {
   /** The key of its EndpointSlice. */
   readonly key: string;
   readonly name: string;
@@ -66,9 +66,10 @@ export const podsAt = (trace: TraceWindow, us: number): readonly Entry[] =>
 export const servicesAt = (trace: TraceWindow, us: number): readonly Service[] =>
   trace
     .objectsAt(us, 'endpointslices.discovery.k8s.io/')
+    .map(({ key, object }) => ({ key, object: object as Slice }))
     .toSorted((a, b) => Number(isSystemObject(a.object)) - Number(isSystemObject(b.object)))
     .map(({ key, object }) => {
-      const endpoints = ((object as Slice).endpoints ?? []).filter(({ targetRef }) => targetRef);
+      const endpoints = (object.endpoints ?? []).filter(({ targetRef }) => targetRef);
       const keysOf = (some: typeof endpoints) =>
         some.map(({ targetRef }) => `pods/${targetRef?.namespace}/${targetRef?.name}`);
       return {

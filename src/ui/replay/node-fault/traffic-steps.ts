@@ -2,6 +2,7 @@
 import type { Tone } from '../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { Health } from '../fault/health.ts';
+import { changesOf } from '../fault/node-reactions.ts';
 import { noteOf } from '../fault/opening.ts';
 import { podChangesOf } from './changes.ts';
 import { isHit } from './links.ts';
@@ -13,6 +14,10 @@ import { type Call, keysOf, leaseKeyOf, nodeKeyOf, Script, type Stage, type Step
 const ENDPOINTS_IN_US = 30_000;
 /** A restarted kube-proxy has written its rules by then. */
 const RESYNC_IN_US = SECOND_IN_US;
+
+interface ApiService {
+  readonly spec: { readonly service?: { readonly name?: string } };
+}
 
 export const isSlowing = ({ fault, isRepair }: Site): boolean =>
   !isRepair && /^(?:slow|delay|loss)$/.test(fault.kind);
@@ -39,10 +44,7 @@ export function recordsOf({
       : keysOf(trace.objectsAt(action.atUs, 'networkpolicies.networking.k8s.io/')).slice(0, 2);
   const apis = trace
     .objectsAt(action.atUs, 'apiservices.')
-    .filter(
-      ({ object }) =>
-        service && (object['spec'] as { service?: { name?: string } }).service?.name === service.name,
-    );
+    .filter(({ object }) => service && (object as ApiService).spec.service?.name === service.name);
   return keysOf([...pods, ...(service ? [service] : []), ...apis]);
 }
 
@@ -194,7 +196,12 @@ export function podSteps(site: Site): readonly Step[] {
   const { action, endUs, isRepair } = site;
   const { unready, restarted, resumed } = podChangesOf(site);
   const [unreadyUs, restartUs] = [unready[0]?.atUs, restarted[0]?.atUs];
-  const backUs = Math.max(action.atUs, restartUs ?? 0, resumed[0]?.atUs ?? 0) + ENDPOINTS_IN_US;
+  // An aggregated API becomes available a little later than its Pod.
+  const availableUs = changesOf(site, 'apiservices.').find(
+    ({ key, atUs }) => atUs > (restartUs ?? endUs) && recordsOf(site).includes(key),
+  )?.atUs;
+  const backUs =
+    Math.max(action.atUs, restartUs ?? 0, resumed[0]?.atUs ?? 0, availableUs ?? 0) + ENDPOINTS_IN_US;
   if (isRepair) return [restartUs ? restartStep(site, backUs) : requestStep(site, backUs)];
   const steps = [
     ...(unreadyUs && unreadyUs < (restartUs ?? endUs) ? [unreadyStep(site, unreadyUs)] : []),
