@@ -87,8 +87,8 @@ test('a fault is replayed from the scene', async () => {
   const fault = { kind: 'power-off', machine: 'node-2' } as const;
   await performAndAdvance(page, { kind: 'fault', fault }, 1_000_000);
   await buttonOf(page, 'Replay').click();
-  await buttonOf(page, /a controller evicts .* from node-2/).click();
-  await expect(page.locator('#map')).toContainText('Pods’ toleration');
+  await buttonOf(page, /the taint for 300 s/).click();
+  await expect(page.locator('#map')).toContainText('300 s toleration');
   await page.keyboard.press('Escape');
   await expect(page.locator('#map')).toContainText('API says Ready');
 });

@@ -282,7 +282,7 @@ test('the replay of a lost node plays on to the replacement, and now does not mo
     page,
     page.session.trace.notes.find(({ code }) => code === 'root.fault') as NoteEvent,
   );
-  expect(captions.join()).toMatch(/No heartbeat.*NotReady.*evicts.*Ready on other nodes/);
+  expect(captions.join()).toMatch(/No heartbeat.*NotReady.*evicted.*new Pods? starts? on/);
 });
 
 test('going back to the cluster continues with its own steps, and any Pod’s decision can be opened', async () => {

@@ -47,15 +47,6 @@ const TRAFFIC: readonly Row[] = [
 const NODES: readonly Row[] = [
   ['restart kubelet/node-2', { restart: ['restarting'], lists: ['Pod list', 'containers', '='] }],
   [
-    'clock-skew node-1 -300',
-    {
-      'clock-skew': ['true time'],
-      older: ['Lease'],
-      'unknown-clock': ['NotReady', 'running'],
-      flapped: ['clock −300 s', 'Ready'],
-    },
-  ],
-  [
     'cut kubelet/node-2 kube-apiserver',
     {
       cut: ['cut', 'running'],
@@ -66,6 +57,15 @@ const NODES: readonly Row[] = [
     },
   ],
   ['heal', { link: ['restored'], removed: ['deleted'], ready: ['Ready'] }],
+  [
+    'clock-skew node-1 -300',
+    {
+      'clock-skew': ['true time'],
+      older: ['Lease'],
+      'unknown-clock': ['NotReady', 'running'],
+      flapped: ['clock −300 s', 'Ready'],
+    },
+  ],
   [
     'disk-full node-3',
     {
