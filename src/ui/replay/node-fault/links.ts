@@ -136,7 +136,7 @@ function markOf(
 
 /** Above a level wire, and beside an upright one. */
 function placeLabel(
-  { sketch }: Context,
+  { sketch, subject }: Context,
   id: string,
   label: Box,
   at: Point,
@@ -146,6 +146,9 @@ function placeLabel(
   const [dx, dy] = mark ? [mark.width / 2 + 4, mark.height / 2 + 2] : [9, 6];
   if (isLevel) return sketch.label(id, label, point(at.x, at.y - dy), ANCHORS.bottom);
   const isLeft = at.x + dx + label.width > rightOf(sketch.area);
+  // On a phone, the other packet's label lies to the left.
+  if (isLeft && sketch.isNarrow && subject === 'network')
+    return sketch.label(id, label, point(at.x, at.y + dy), ANCHORS.top);
   return sketch.label(
     id,
     label,
