@@ -51,7 +51,9 @@ const CLAIMS: Readonly<Partial<Record<CaseName, Claim>>> = {
   'oom-kill': drawsSubjects(/^memory:/),
   'init-container': drawsSubjects(/^pod:/),
   policy: drawsSubjects(/^policy:/),
-  leader: drawsSubjects(/^leader:kube-scheduler$/),
+  leader(steps) {
+    expect(steps.map(({ what }) => what.code)).toContain('replay.fault.standby.what');
+  },
   balancer(steps, played) {
     pinForm(played, 'balancer', 'kube-apiserver');
     expect(steps.map(({ what }) => what.code)).toContain('replay.fault.balanced.what');

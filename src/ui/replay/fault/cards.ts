@@ -41,6 +41,7 @@ const COMPONENT_NEEDS = {
 } as const;
 const BROKEN = { tone: 'bad', icon: 'fault' } as const;
 const HINDERED = { tone: 'warning', icon: 'warning' } as const;
+const PAUSED = { tone: 'bad', icon: 'standby' } as const;
 export const WORK_CUE = 0.84;
 
 export interface Context extends Scene {
@@ -73,7 +74,7 @@ export function faultNoteOf(context: Context, part: PartId): Note | undefined {
   const isSkewed =
     nodeOf(part) === '' && machineFaultOn(trace, us, machineOf(trace, us, part)) === 'clock-skew';
   const fault = partFaultOn(trace, us, part) ?? (isSkewed ? 'clock-skew' : undefined);
-  const look = fault === 'slow' || fault === 'clock-skew' ? HINDERED : BROKEN;
+  const look = fault === 'slow' || fault === 'clock-skew' ? HINDERED : fault === 'pause' ? PAUSED : BROKEN;
   return marks?.get(part) ?? (fault && { text: t(`canvas.fault.${fault}`), ...look });
 }
 
@@ -231,8 +232,8 @@ function storedBox({ sketch: { scale, isNarrow } }: Context, { kind, name, note 
 }
 
 /** On the closing picture: whether a component does its work. */
-function workBox(context: Context, need: (typeof COMPONENT_NEEDS)[keyof typeof COMPONENT_NEEDS]): Child {
-  const { verdict, outages = [], t, sketch } = context;
+export function workBox(context: Context, id: Component): Child {
+  const [{ verdict, outages = [], t, sketch }, need] = [context, COMPONENT_NEEDS[id]];
   const lacks = (name: string) => outages.some((outage) => outage.need === name);
   // With kube-apiserver down, etcd is only idle. Without etcd, kube-apiserver serves no writes.
   if (verdict === undefined || (need === 'store' && lacks('api'))) return undefined;
@@ -315,7 +316,7 @@ function lowContents(context: Context, id: Component, work: Child, chips: Child)
 }
 
 function contentsOf(context: Context, id: Component, replicas: readonly PartId[], width: number): Contents {
-  const work = workBox(context, COMPONENT_NEEDS[id]);
+  const work = workBox(context, id);
   const room = id === 'apiserver' && hasReplicaRows(context) ? width * 0.72 : width;
   const chips = replicasBox(context, id, replicas, room);
   if (isLowCard(id)) return lowContents(context, id, work, chips);

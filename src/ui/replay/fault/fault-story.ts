@@ -11,7 +11,10 @@ import { metersOf } from './latency.ts';
 import { nodeReactions } from './node-reactions.ts';
 import { noteOf, openingOf } from './opening.ts';
 import { clusterDrawing } from './picture.ts';
+import { planeDrawing } from './plane-picture.ts';
 import { planeReactions } from './plane-reactions.ts';
+import { withMilestone } from './plane-shots.ts';
+import { planeShots } from './plane-story.ts';
 import { cardOf, nodeOf } from './roles.ts';
 import { type Milestone, type Scene, type Shot, shotAbout, type View } from './view.ts';
 
@@ -43,7 +46,8 @@ export function stepsOfShots(
       motionInSeconds: MOTION_IN_SECONDS,
     } as const;
     if ('subjects' in picture) return { ...step, ...picture, atUs: freeUs };
-    const draw = clusterDrawing({ ...focus, ...picture, us: standUs, t });
+    const scene = { ...focus, ...picture, us: standUs, t };
+    const draw = picture.plane ? planeDrawing(scene, picture.plane) : clusterDrawing(scene);
     return { ...step, subjects: [], atUs: standUs - MOTION_IN_US, draw };
   });
 }
@@ -87,13 +91,21 @@ function withHistory(incident: Incident, shots: readonly Shot[], t: Translate): 
   });
 }
 
+function ended(steps: readonly StoryStep[], waits: boolean): readonly StoryStep[] {
+  const last = steps.at(-1) as StoryStep;
+  return steps.with(-1, { ...last, chapter: 'end', ending: waits ? 'waits' : 'done', concerns: [] });
+}
+
 export function faultStory(given: Incident, t: Translate): readonly StoryStep[] {
   const { trace, action, lostNode } = given;
   const incident = { ...given, endUs: Math.min(given.endUs, trace.frontierUs) };
+  const own = planeShots(incident, t);
+  if (own) return ended(stepsOfShots(incident, own.shots, action.atUs - 1, t), own.waits);
   const opening = openingOf(incident, t);
-  const reactions = [...planeReactions(incident, t), ...nodeReactions(incident, t)].toSorted(
-    (a, b) => a.atUs - b.atUs,
-  );
+  const reactions = [
+    ...planeReactions(incident, t).map(withMilestone),
+    ...nodeReactions(incident, t),
+  ].toSorted((a, b) => a.atUs - b.atUs);
   const lastUs = reactions.at(-1)?.atUs ?? action.atUs;
   const impact = impactOf(incident, Math.min(incident.endUs, lastUs + QUIET_IN_US));
   const isTold = shotAbout(reactions, 'replaced') ?? (lostNode && shotAbout(reactions, 'unknown'));
@@ -106,6 +118,5 @@ export function faultStory(given: Incident, t: Translate): readonly StoryStep[] 
   ];
   const focus = { ...incident, ...shownLinkOf(incident, t) };
   const steps = stepsOfShots(focus, withHistory(incident, shots, t), action.atUs - 1, t);
-  const last = steps.at(-1) as StoryStep;
-  return steps.with(-1, { ...last, chapter: 'end', ending: impact.outage ? 'waits' : 'done', concerns: [] });
+  return ended(steps, impact.outage !== undefined);
 }

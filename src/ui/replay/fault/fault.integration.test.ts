@@ -28,16 +28,10 @@ type Row = readonly [line: string, steps: RegExp, ...texts: readonly string[]];
 const STANDARD: readonly Row[] = [
   ['stop kube-scheduler', /^stop schedule.fails schedule.end$/, 'stopped', 'Pending'],
   ['kubectl run late --image=nginx:1.27', /./],
-  ['heal', /^start lease-won resumed recovered.end$/, 'held by cp-1'],
-  ['crash etcd-2', /^crash timeout elected quorum failover.end$/, '2 of 3 running'],
-  [
-    'stop etcd-1',
-    /^stop no-quorum lease-lost store.fails store.end$/,
-    'requests fail',
-    'not leading',
-    '· both leaders step down',
-  ],
-  ['heal', /^repairs (timeout )?elected rejoined lease-won lease-won recovered.end$/],
+  ['heal', /^start (observed )?lease-won resumed recovered.end$/, 'held by'],
+  ['crash etcd-2', /^crash timeout elected quorum failover.end$/, '2 of 3'],
+  ['stop etcd-1', /^stop no-quorum lease-lost store.end$/, 'requests fail', 'not leading', 'steps down'],
+  ['heal', /^repairs elected rejoined observed lease-won recovered.end$/],
   ['slow kube-proxy/node-1', /^slow routes.works slower.end$/, '8× slower', 'usual', '8×'],
   [
     'pause kube-proxy/node-2',
@@ -62,11 +56,11 @@ const STANDARD: readonly Row[] = [
 ];
 
 const HIGHLY_AVAILABLE: readonly Row[] = [
-  ['crash kube-scheduler/cp-1', /^crash standby absorbed.end$/, 'Lease'],
-  ['crash kube-scheduler/cp-2', /^crash expiry lease-won failover.end$/, 'expired'],
-  ['stop kube-apiserver/cp-1', /^stop balanced failover.end$/, 'connect', 'behind a load balancer'],
+  ['crash kube-scheduler/cp-1', /^crash standby absorbed.end$/, 'reads Lease'],
+  ['crash kube-scheduler/cp-2', /^crash expiry lease-won failover.end$/, 'not renewed'],
+  ['stop kube-apiserver/cp-1', /^stop balanced failover.end$/, 'reconnect', 'Load balancer'],
   ['power-off cp-1', /^power-off .*quorum.* (absorbed|failover|flapped).end$/, 'no power'],
-  ['slow etcd-3', /^slow (latency|majority) slower.end$/, 'Mean time of a write on this path'],
+  ['slow etcd-3', /^slow majority latency slower.end$/, 'Mean time of a write on this path'],
   ['clock-skew node-1', /^clock-skew clock.node clock.end$/, 'lastHeartbeatTime', 'true time'],
 ];
 

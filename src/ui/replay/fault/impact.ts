@@ -137,25 +137,20 @@ function clockShot(incident: Incident, { us, node }: Impact, t: Translate): Shot
   };
 }
 
-/** A smaller rise is within the usual variation. */
-const NOTICEABLE_FACTOR = 1.3;
-
 /** The measured writes are Lease renewals, so the trails start at a component that renews one, if the fault has one. */
 function latencyShot(incident: Incident, { us, node }: Impact, t: Translate): Shot | undefined {
   const latency = latencyOf(incident);
-  if (latency === undefined) return undefined;
-  const isSlow = latency.now > latency.usual * NOTICEABLE_FACTOR;
-  if (!isSlow && incident.role !== 'etcd') return undefined;
+  if (!latency?.isNoticeable) return undefined;
   const part = incident.parts.find((one) => /^(?:kubelet|scheduler|controllers)$/.test(roleOf(one)));
-  const store = { card: 'etcd', verb: t('replay.fault.store'), isSlow: isSlow && part === undefined };
+  const store = { card: 'etcd', verb: t('replay.fault.store'), isSlow: part === undefined };
   const write: Trail =
     part === undefined
       ? { card: 'client', verb: 'create', isInbound: true }
-      : { card: cardOf(part), part, verb: t('replay.fault.renew'), isInbound: true, isSlow };
+      : { card: cardOf(part), part, verb: t('replay.fault.renew'), isInbound: true, isSlow: true };
   const kind = part === undefined ? t('replay.fault.new', { kind: 'Pod' }) : 'Lease';
   const stored = { kind, name: '', note: { text: t('replay.fault.store.done'), tone: 'good' } } as const;
   return {
-    ...(isSlow ? caption('latency', 'slower', { ...latency }) : caption('majority', 'majority')),
+    ...caption('latency', 'slower', { usual: latency.usual, now: latency.now }),
     atUs: us,
     chapter: 'impact',
     picture: { trails: [write, store], stored, sender: node },

@@ -6,28 +6,38 @@ import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { Health } from './health.ts';
 import { partsWith } from './roles.ts';
 import type { PartId } from '../../../protocol/ids.ts';
-import type { Incident } from './incident.ts';
+import type { Focus, Incident } from './incident.ts';
 import type { Meter } from './view.ts';
 
 const USUAL_IN_US = 20 * SECOND_IN_US;
+/** A smaller rise is within the usual variation. */
+const NOTICEABLE_FACTOR = 1.3;
+const RETRANSMIT_IN_US = 200_000;
+const MESSAGES_MAX = 10;
 
 interface Latency {
   readonly usual: number;
   readonly now: number;
+  readonly isNoticeable: boolean;
 }
 
 /** The mean time of the Lease renewals that pass the fault, because these writes go on all the time. */
 export function latencyOf({ trace, action, endUs, fault, role, parts }: Incident): Latency | undefined {
   const health = new Health(trace, action.atUs);
-  const isHit = (server: PartId) => parts.includes(server) || parts.includes(health.memberOf(server));
-  // A slow follower delays only the clients of the kube-apiserver that uses it.
-  const isLocal =
-    fault.kind === 'slow' &&
-    !(role === 'etcd' && health.leads(fault.part)) &&
-    partsWith(trace, 'apiserver').some(isHit);
-  const passes = ({ from, to }: HopEvent) => {
-    if (isLocal) return isHit(health.serverOf(from) ?? to);
-    return role === 'etcd' || ('a' in fault && isOnLink(fault, from, to));
+  const servers = partsWith(trace, 'apiserver');
+  const isOwn = (member: PartId) =>
+    parts.includes(member) && (!health.leads(member) || parts.some((one) => servers.includes(one)));
+  const isHit = (server: PartId, us: number) => {
+    const member = new Health(trace, us).memberOf(server);
+    return servers.some((one) => parts.includes(one))
+      ? parts.includes(server) && (role !== 'etcd' || isOwn(member))
+      : isOwn(member);
+  };
+  // A slow follower delays only the clients of a kube-apiserver that uses it.
+  const isLocal = (role === 'etcd' || role === 'apiserver') && servers.some((one) => isHit(one, action.atUs));
+  const passes = ({ from, to, atUs }: HopEvent) => {
+    if (isLocal) return isHit(to, atUs);
+    return role === 'etcd' || isOnLink(fault, from, to);
   };
   const meanOf = (fromUs: number, toUs: number) => {
     const times = trace
@@ -41,7 +51,34 @@ export function latencyOf({ trace, action, endUs, fault, role, parts }: Incident
     return times.reduce((sum, time) => sum + time, 0) / times.length;
   };
   const [usual, now] = [meanOf(action.atUs - USUAL_IN_US, action.atUs), meanOf(action.atUs, endUs)];
-  return usual > 0 && now > 0 ? { usual: Math.round(usual), now: Math.round(now) } : undefined;
+  const isNoticeable = now > usual * NOTICEABLE_FACTOR;
+  return usual > 0 && now > 0 ? { usual: Math.round(usual), now: Math.round(now), isNoticeable } : undefined;
+}
+
+/** What became of a typical run of messages on a lossy link. TCP sends a lost one again, so that is only late. */
+export function messagesOf({ trace, action, link }: Focus): readonly ('arrived' | 'lost' | 'late')[] {
+  const events = trace.eventsBetween(action.atUs, action.atUs + USUAL_IN_US);
+  const lost = new Set(
+    events.flatMap((event) => (event.kind === 'note' && event.code === 'fault.lost' ? event.of : [])),
+  );
+  const isOnIt = ({ from, to }: HopEvent) =>
+    (from === link?.a && to === link.b) || (from === link?.b && to === link.a && !link.isOneWay);
+  const fates = events
+    .filter((event) => event.kind === 'hop')
+    .filter(isOnIt)
+    .map(({ id, atUs, dueAtUs }) =>
+      lost.has(id) ? 'lost' : dueAtUs - atUs >= RETRANSMIT_IN_US ? 'late' : 'arrived',
+    );
+  const [share = 0] = trace
+    .faultsAt(action.atUs)
+    .flatMap(({ fault }) => (fault.kind === 'loss' ? fault.share : []))
+    .slice(-1);
+  const runs = fates
+    .map((_, i) => fates.slice(i, i + MESSAGES_MAX))
+    .filter((run, i) => i === 0 || run.length === MESSAGES_MAX);
+  const errorOf = (run: typeof fates) =>
+    Math.abs(run.filter((fate) => fate !== 'arrived').length - share * run.length);
+  return runs.toSorted((a, b) => errorOf(a) - errorOf(b))[0] ?? [];
 }
 
 function causeOf({ fault }: Incident, t: Translate): Meter | undefined {

@@ -44,7 +44,7 @@ export function nameOf({ trace }: Pick<Incident, 'trace'>, part: PartId, t: Tran
   return isOneOfMany ? t('replay.fault.on', { name, machine }) : name;
 }
 
-function amountsOf(fault: Fault): Params {
+export function amountsOf(fault: Fault): Params {
   if (fault.kind === 'clock-skew')
     return { seconds: Math.abs(fault.offsetInSeconds), isAhead: Number(fault.offsetInSeconds > 0) };
   if (fault.kind === 'slow') return { factor: fault.factor };
@@ -55,6 +55,7 @@ function amountsOf(fault: Fault): Params {
 const wasLeader = ({ trace, action, role, fault, isRepair }: Incident): boolean =>
   'part' in fault &&
   !isRepair &&
+  fault.kind !== 'slow' &&
   /^(?:etcd|scheduler|controllers)$/.test(role) &&
   partsWith(trace, role).length > 1 &&
   new Health(trace, action.atUs - 1).leads(fault.part);

@@ -93,6 +93,11 @@ function meterBox({ sketch: { scale }, t }: Context, meter: Meter, width: number
   );
 }
 
+export function metersBox(context: Context, meters: readonly Meter[]): Box {
+  const width = Math.floor(context.sketch.area.width / meters.length);
+  return row({}, ...meters.map((meter) => meterBox(context, meter, width)));
+}
+
 export function stripBox(context: Context): Child {
   const { trace, us, parts, isFolded, timeline, meters = [], sketch } = context;
   if (timeline) return column({ gap: 9 }, trackBox(context, timeline), labelsBox(context, timeline));
@@ -104,9 +109,7 @@ export function stripBox(context: Context): Child {
         parts.map((part) => machineOf(trace, us, part)),
       )
     );
-  const shown = sketch.isNarrow ? meters.slice(-1) : meters;
-  const width = Math.floor(sketch.area.width / shown.length);
-  return row({}, ...shown.map((meter) => meterBox(context, meter, width)));
+  return metersBox(context, sketch.isNarrow ? meters.slice(-1) : meters);
 }
 
 /** Joins each instant to its label, once the strip is placed. */

@@ -7,6 +7,7 @@ import type { Direction } from '../../narration/direction.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import type { Need, Outage } from './health.ts';
 import type { Focus } from './incident.ts';
+import type { PlaneView } from './plane-view.ts';
 import type { Named } from './texts.ts';
 
 /** The wire of the Pod network, which does not pass kube-apiserver. */
@@ -58,10 +59,8 @@ export interface View {
   readonly link?: FaultEnds | undefined;
   readonly linkNote?: Note | undefined;
   readonly trails?: readonly Trail[];
-  /** The kube-apiserver that the trails pass. By default, the one that their sender is connected to. */
-  readonly server?: PartId;
-  /** The replica that the first trail's sender was connected to before. */
-  readonly abandoned?: PartId;
+  /** With it, the control plane has the picture to itself. */
+  readonly plane?: PlaneView;
   /** The limit that a controller has waited for. */
   readonly countdown?: { readonly seconds: number; readonly label: string } | undefined;
   /** How many Pods the kubelet has refused to admit. */

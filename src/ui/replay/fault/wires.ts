@@ -99,15 +99,14 @@ function senderOf({ trace, health, parts }: Context, { card, part }: Trail): Par
   return part ?? replicas.find((one) => health.leads(one)) ?? replicas.find((one) => parts.includes(one));
 }
 
-/** Unless the step says otherwise, a request takes a replica that works, and a slow request the slow one. */
+/** A request takes a replica that works, and a slow request the slow one. */
 function serverOf(context: Context, trail: Trail): PartId | undefined {
-  const { trace, health, parts, server, trails = [] } = context;
+  const { trace, health, parts, trails = [] } = context;
   const servers = partsWith(trace, 'apiserver').filter((one) => health.works(one));
   const isSlow = trails.some((one) => one.isSlow);
   const isHit = (one: PartId) => parts.includes(one) || parts.includes(health.memberOf(one));
   const sender = senderOf(context, trail.card === 'etcd' ? (trails[0] ?? trail) : trail);
   return (
-    server ??
     health.serverOf(sender ?? '') ??
     servers.find((one) => isSlow && isHit(one)) ??
     servers.find((one) => health.hasStore(one) && !isHit(one)) ??
@@ -195,15 +194,14 @@ function placeLabel(
   mark: Child,
   isLevel: boolean,
 ): void {
-  const { sketch, abandoned } = context;
+  const { sketch } = context;
   const [halfWidth, halfHeight] = mark ? [mark.width / 2 + 4, mark.height / 2 + 3] : [8, 6];
   if (isLevel)
     return at.y - halfHeight - label.height < sketch.area.y
       ? sketch.label(id, label, point(at.x, at.y + halfHeight), ANCHORS.top)
       : sketch.label(id, label, point(at.x, at.y - halfHeight), ANCHORS.bottom);
-  const old = chipOf(context, abandoned);
-  // It keeps clear of the old connection, and of the scheduler's trail to the same replica.
-  const yields = old ? centreOf(old).x > at.x : id.startsWith('trail:controllers') && hasReplicaRows(context);
+  // It keeps clear of the scheduler's trail to the same replica.
+  const yields = id.startsWith('trail:controllers') && hasReplicaRows(context);
   const isLeft =
     yields || at.x + halfWidth + label.width > rightOf(sketch.rectOf('plane')) + (sketch.isNarrow ? 0 : 20);
   sketch.label(
@@ -234,20 +232,6 @@ function isDead({ trace, health }: Context, id: string): boolean {
   return id !== NETWORK && !health.reaches(id === 'client' ? KUBECTL : `kubelet/${id.slice('node:'.length)}`);
 }
 
-function drawAbandoned(context: Context, id: string, ends: Ends): void {
-  const { sketch, abandoned } = context;
-  if (chipOf(context, abandoned) === undefined) return;
-  const { points } = wayOf(
-    context,
-    id,
-    id === 'etcd' ? { ...ends, own: abandoned } : { ...ends, server: abandoned },
-  );
-  const at =
-    id === 'etcd' ? lerpPoint(points[1] as Point, points[2] as Point, 0.25) : (points.at(-2) as Point);
-  sketch.wire('abandoned', points, { colour: TONES.bad, width: 3, isDotted: true });
-  sketch.label('abandoned', outcomeMark(false, sketch.scale.subject), at);
-}
-
 /** The fault of the link, unless the trail runs between other replicas. */
 function linkNoteOn(context: Context, id: string, { own, server }: Ends): Note | undefined {
   const isOnIt = linkedReplicasOf(context).every((end) => end === own || end === server);
@@ -262,7 +246,6 @@ export function drawWire(context: Context, id: string): void {
   const { points, markAt } = wayOf(context, id, ends);
   const [from, to] = points.slice(markAt) as [Point, Point];
   const note = linkNoteOn(context, id, ends);
-  if (index === 0) drawAbandoned(context, id, ends);
   const mark = markOf(context, note, index);
   const middle = lerpPoint(from, to, 0.5);
   const reach = mark ? mark.width / 2 : 0;

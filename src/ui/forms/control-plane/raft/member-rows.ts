@@ -82,6 +82,9 @@ export function drawMembers(scene: Scene): void {
   for (const [i, member] of pose.members.entries()) {
     const { id, down, role } = member;
     const text = roleText(reading.t, member);
+    // During an election, the votes take the place of the cut links.
+    const isIsolated =
+      step.form === 'election' && pose.motion.faults.some((one) => one.kind === 'isolate' && one.part === id);
     const label = reading.t('canvas.label.member', { name: id, word: text });
     const box = (isNarrow ? column : row)(
       {
@@ -96,6 +99,7 @@ export function drawMembers(scene: Scene): void {
         {},
         bold(id, scale.subject, down ? QUIET : INK),
         word(isNarrow ? text.replace(/[,，].*/, '') : text, scale.label, down ? TONES.bad : ROLES[role][0]),
+        isIsolated && bold(reading.t('canvas.fault.isolate'), scale.label, TONES.bad),
       ),
     );
     sketch.fill(box, rect(layout.avatar.left, layout.yOf(i) - box.height / 2, 0, 0));

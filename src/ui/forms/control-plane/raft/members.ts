@@ -29,7 +29,8 @@ export function memberAt(trace: TraceWindow, id: PartId, us: number): Member {
   const detail = etcdDetailAt(trace, id, us);
   if (detail) {
     const leftInUs = detail.timer?.name === 'election' ? detail.timer.dueAtUs - us : 0;
-    return { ...detail, id, down: null, leftInUs: clamp(leftInUs, 0, TIMEOUT_MAX_IN_US) };
+    const down = partFaultOn(trace, us, id) === 'pause' ? 'pause' : null;
+    return { ...detail, id, down, leftInUs: clamp(leftInUs, 0, TIMEOUT_MAX_IN_US) };
   }
   const last = trace
     .faultsAt(us)

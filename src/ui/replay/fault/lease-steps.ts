@@ -1,0 +1,273 @@
+/** How the scheduler and the controller manager react to a fault: a Lease runs out, and another process acquires it. */
+import type { PartId } from '../../../protocol/ids.ts';
+import type { NoteEvent } from '../../../protocol/trace.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { SECOND_IN_US } from '../../trace/hop-search.ts';
+import { Health } from './health.ts';
+import type { Incident } from './incident.ts';
+import { latencyOf } from './latency.ts';
+import { leaseAt } from './lease.ts';
+import { nameOf } from './opening.ts';
+import {
+  afterOf,
+  isCut,
+  isFaultyLink,
+  isHindrance,
+  isWithin,
+  type PlaneShot,
+  resentFlows,
+  trialRecord,
+} from './plane-shots.ts';
+import { ELECTED, type Elected, type Flow, type Lane, type LeaseRecord, timingOf } from './plane-view.ts';
+import { serverOf } from './plane-wires.ts';
+import { machineOf, partsWith, roleOf, shortNameOf } from './roles.ts';
+import { caption } from './texts.ts';
+
+/** A Lease is shown this long after its last renewal. A shorter wait has no step. */
+const RUNNING_OUT_IN_US = 8 * SECOND_IN_US;
+/** The Lease's duration, and half a retry period. */
+const OBSERVED_IN_US = 16 * SECOND_IN_US;
+
+const ACQUIRING_IN_US = 50_000;
+
+const tierOf = ({ part }: NoteEvent): Elected => (roleOf(part) === 'scheduler' ? 'scheduler' : 'controllers');
+
+export const leaseRecord = (tier: Elected, seenUs?: number): LeaseRecord => ({
+  id: `record:lease:${tier}`,
+  tier,
+  seenUs,
+});
+
+const serverAt = ({ trace }: Incident, us: number, part: PartId): PartId =>
+  serverOf({ trace, health: new Health(trace, us) }, part);
+
+const lastUsOf = (notes: readonly NoteEvent[]): number => Math.max(...notes.map(({ atUs }) => atUs));
+
+function readFlows(incident: Incident, us: number, tier: Elected, t: Translate): readonly Flow[] {
+  const health = new Health(incident.trace, us);
+  return partsWith(incident.trace, tier)
+    .filter((part) => health.reaches(part) && !health.leads(part))
+    .map((part) => ({ stops: [serverAt(incident, us, part), part], verb: t('replay.fault.readLease') }));
+}
+
+function laneOf(incident: Incident, note: NoteEvent, t: Translate): Lane {
+  const { trace, action } = incident;
+  const before = new Health(trace, action.atUs - 1);
+  const old = partsWith(trace, tierOf(note)).find((part) => before.leads(part) && before.reaches(part));
+  const leads = (part: PartId) => t('replay.fault.leads', { name: machineOf(trace, note.atUs, part) });
+  return {
+    name: shortNameOf(note.part),
+    before: old ? leads(old) : t('replay.fault.election.wait'),
+    wait: t(`replay.fault.${tierOf(note)}.wait`),
+    end: { afterInUs: note.atUs - action.atUs, text: leads(note.part) },
+  };
+}
+
+/** The Lease runs out while nothing is done. */
+function waitShots(
+  incident: Incident,
+  won: readonly NoteEvent[],
+  lanes: readonly Lane[],
+  t: Translate,
+): readonly PlaneShot[] {
+  const { trace, action, fault, isRepair } = incident;
+  const firstUs = Math.min(...won.map(({ atUs }) => atUs));
+  const isNew =
+    isRepair ||
+    won.every(
+      (note) => leaseAt(trace, tierOf(note), action.atUs).holder === machineOf(trace, note.atUs, note.part),
+    );
+  const sinceUs = isNew ? Math.max(action.atUs, firstUs - OBSERVED_IN_US) : action.atUs;
+  const [atUs, tiers] = [sinceUs + RUNNING_OUT_IN_US, won.map(tierOf)];
+  if (won.length === 0 || atUs >= firstUs) return [];
+  const flows = tiers.flatMap((tier): readonly Flow[] => {
+    const holder = partsWith(trace, tier).find((part) =>
+      part.endsWith(`/${leaseAt(trace, tier, atUs).holder}`),
+    );
+    const reads = readFlows(incident, atUs, tier, t);
+    if (isNew || holder === undefined || reads.some(({ stops }) => stops.includes(holder))) return reads;
+    return [
+      { stops: [holder, serverAt(incident, atUs, holder)], verb: t('replay.fault.noRenewal'), fate: 'lost' },
+      ...reads,
+    ];
+  });
+  const records = tiers.flatMap((tier) => [
+    leaseRecord(tier, isNew ? sinceUs : undefined),
+    trialRecord(tier, false, t),
+  ]);
+  const params = {
+    n: tiers.length,
+    effect: t(`replay.fault.${tiers.length > 1 ? 'both' : (tiers[0] ?? 'scheduler')}.effect`),
+  };
+  const name = isNew ? 'observed' : 'expiry';
+  return [
+    {
+      ...caption(name, fault.kind === 'stop' && !isNew ? 'unreleased' : name, params),
+      atUs,
+      chapter: 'detection',
+      picture: { plane: { open: tiers, flows, records, lanes } },
+    },
+  ];
+}
+
+function lostShots(
+  incident: Incident,
+  lost: readonly NoteEvent[],
+  lanes: readonly Lane[],
+  t: Translate,
+): readonly PlaneShot[] {
+  const [{ trace, action, parts }, [first]] = [incident, lost];
+  if (first === undefined) return [];
+  const [atUs, tiers] = [lastUsOf(lost), lost.map(tierOf)];
+  const isDeposed = leaseAt(trace, tierOf(first), atUs).holder !== machineOf(trace, atUs, first.part);
+  const flows = lost.map((note): Flow => {
+    const [{ part }, health] = [note, new Health(trace, note.atUs - 1)];
+    const server = serverAt(incident, note.atUs - 1, part);
+    const arrives = health.reaches(part) && !isCut(incident, atUs, part, server);
+    const stops = [part, server, ...(arrives ? [leaseRecord(tierOf(note)).id] : [])];
+    return { stops, verb: t('replay.fault.renew'), turn: 0, fate: 'lost' };
+  });
+  const isOwn = (tier: Elected) => !isDeposed && parts.some((part) => roleOf(part) === tier);
+  const records = tiers.flatMap((tier) => [
+    leaseRecord(tier),
+    ...(isOwn(tier) ? [trialRecord(tier, false, t)] : []),
+  ]);
+  const mark = { text: t('replay.fault.steppedDown'), tone: 'warning' } as const;
+  const end = { afterInUs: atUs - action.atUs, text: t('replay.fault.stopsWorking'), isBad: true };
+  // If nobody takes over, the wait ends here.
+  const own =
+    lanes.length > 0 || incident.isRepair
+      ? []
+      : lost.map((note) => ({ ...laneOf(incident, note, t), wait: t('replay.fault.renewal.wait'), end }));
+  const params = { name: nameOf(incident, first.part, t), n: lost.length, ...timingOf(atUs - action.atUs) };
+  return [
+    {
+      ...caption('lease-lost', isDeposed ? 'deposed' : 'lease-lost', params),
+      atUs,
+      chapter: 'detection',
+      picture: {
+        plane: {
+          open: tiers,
+          flows,
+          records,
+          lanes: [...lanes, ...own],
+          duties: new Map(lost.map(({ part }) => [part, mark])),
+        },
+      },
+      ...(own.length > 0 && { lanes: own }),
+    },
+  ];
+}
+
+function releaseShots(
+  incident: Incident,
+  won: NoteEvent,
+  lanes: readonly Lane[],
+  t: Translate,
+): readonly PlaneShot[] {
+  const [tier, atUs] = [tierOf(won), won.atUs - ACQUIRING_IN_US];
+  const [old, lease] = [incident.parts.find((part) => roleOf(part) === tier), leaseRecord(tier)];
+  if (old === undefined) return [];
+  const flows = [
+    { stops: [old, serverAt(incident, atUs, old), lease.id], verb: t('replay.fault.release'), turn: 0 },
+  ];
+  const plane = { open: [tier], flows, records: [lease, trialRecord(tier, false, t)], lanes };
+  return [{ ...caption('release', 'release'), atUs, chapter: 'detection', picture: { plane } }];
+}
+
+function wonShots(
+  incident: Incident,
+  won: readonly NoteEvent[],
+  lanes: readonly Lane[],
+  t: Translate,
+): readonly PlaneShot[] {
+  const [{ trace, action }, [first]] = [incident, won];
+  if (first === undefined) return [];
+  const [atUs, tiers] = [lastUsOf(won), won.map(tierOf)];
+  const flows = won.map((note): Flow => {
+    const stops = [note.part, serverAt(incident, atUs, note.part), leaseRecord(tierOf(note)).id];
+    return { stops, verb: t('replay.fault.acquire'), turn: 0 };
+  });
+  const records = tiers.flatMap((tier) => [leaseRecord(tier), trialRecord(tier, true, t)]);
+  const isReleased = leaseAt(trace, tierOf(first), first.atUs - ACQUIRING_IN_US).holder === '';
+  const params = { name: nameOf(incident, first.part, t), n: won.length, ...timingOf(atUs - action.atUs) };
+  return [
+    ...(isReleased && !incident.isRepair ? releaseShots(incident, first, lanes, t) : []),
+    {
+      ...caption('lease-won', isReleased ? 'released' : 'expired', params),
+      atUs,
+      chapter: 'takeover',
+      picture: { plane: { open: tiers, flows, records, lanes } },
+      lanes,
+    },
+  ];
+}
+
+function steadyCaption(incident: Incident, part: PartId, leader: PartId, server: PartId) {
+  const { link, isRepair, fault } = incident;
+  if (isRepair || fault.kind === 'restart' || 'hop' in fault)
+    return part === leader ? caption('renews', 'recovered') : caption('returned', 'returned');
+  if (part !== leader) return caption('standby', 'standby');
+  if (link && !isFaultyLink(incident, leader, server)) return caption('renews', 'other-server');
+  const latency = latencyOf(incident);
+  return latency?.isNoticeable
+    ? caption('slow-renewal', 'in-time', { usual: latency.usual, now: latency.now })
+    : caption('renews', 'in-time');
+}
+
+/** The leader keeps its Lease, although the fault lies on one of the replicas or on its link. */
+function steadyShots(incident: Incident, tier: Elected, t: Translate): readonly PlaneShot[] {
+  const { trace, parts, fault, link } = incident;
+  const atUs = afterOf(incident, 3 * SECOND_IN_US);
+  const health = new Health(trace, atUs);
+  const leader = partsWith(trace, tier).find((one) => health.leads(one) && health.reaches(one));
+  const part = parts.find((one) => roleOf(one) === tier);
+  if (leader === undefined || part === undefined) return [];
+  const [server, lease] = [serverAt(incident, atUs, leader), leaseRecord(tier)];
+  const isHit = isHindrance(incident) && part === leader && (!link || isFaultyLink(incident, leader, server));
+  const renewal: Flow = {
+    stops: [leader, server, lease.id],
+    verb: t('replay.fault.renew'),
+    turn: 0,
+    fate: isHit ? 'late' : undefined,
+  };
+  const isAside = link !== undefined && !isHit && part === leader && partsWith(trace, 'apiserver').length > 1;
+  const plane = isAside
+    ? ({ open: ['apiserver', tier], flows: [{ ...renewal, stops: [leader, server] }] } as const)
+    : ({
+        open: [tier],
+        flows: [renewal, ...readFlows(incident, atUs, tier, t)],
+        records: [lease, trialRecord(tier, true, t)],
+        gauge: isHit ? 'latency' : undefined,
+      } as const);
+  const resent: PlaneShot = {
+    ...caption('resent', 'resent'),
+    atUs,
+    chapter: 'impact',
+    picture: {
+      plane: { open: [tier], records: [lease], flows: resentFlows(leader, server, t), gauge: 'messages' },
+    },
+  };
+  return [
+    ...(isHit && fault.kind === 'loss' ? [resent] : []),
+    { ...steadyCaption(incident, part, leader, server), atUs, chapter: 'impact', picture: { plane } },
+  ];
+}
+
+export function leaseShots(incident: Incident, t: Translate): readonly PlaneShot[] {
+  const { trace, role } = incident;
+  const notes = trace.notes.filter((note) => note.code.startsWith('leader.') && isWithin(incident, note));
+  const [lost = [], won = []] = ['leader.lost', 'leader.won'].map((wanted) =>
+    ELECTED.flatMap((tier) => notes.find(({ code, part }) => code === wanted && roleOf(part) === tier) ?? []),
+  );
+  if (notes.length === 0)
+    return role === 'scheduler' || role === 'controllers' ? steadyShots(incident, role, t) : [];
+  const lanes = won.map((note) => laneOf(incident, note, t));
+  // The step in which a leader steps down shows its Lease running out, unless it then waits for that Lease itself.
+  const isTold = lost.length > 0 && won.every(({ part }) => lost.every((note) => note.part !== part));
+  return [
+    ...(isTold ? [] : waitShots(incident, won, lanes, t)),
+    ...lostShots(incident, lost, lanes, t),
+    ...wonShots(incident, won, lanes, t),
+  ];
+}
