@@ -169,7 +169,11 @@ function releaseShots(
   const [old, lease] = [incident.parts.find((part) => roleOf(part) === tier), leaseRecord(tier)];
   if (old === undefined) return [];
   const flows = [
-    { stops: [old, serverAt(incident, atUs, old), lease.id], verb: t('replay.fault.release'), turn: 0 },
+    {
+      stops: [old, serverAt(incident, incident.action.atUs - 1, old), lease.id],
+      verb: t('replay.fault.release'),
+      turn: 0,
+    },
   ];
   const plane = { open: [tier], flows, records: [lease, trialRecord(tier, false, t)], lanes };
   return [{ ...caption('release', 'release'), atUs, chapter: 'detection', picture: { plane } }];

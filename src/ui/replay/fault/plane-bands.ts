@@ -49,7 +49,7 @@ export const titleWidthOf = ({ sketch, isCompact, isGrid }: Plane): number =>
 export const arcHeightsOf = ({ isCompact, flows = [] }: Plane): readonly [number, number, number] => {
   const hasTwin = flows.some(({ side }) => side);
   if (isCompact) return [16, 46, hasTwin ? 76 : 46];
-  return hasTwin ? [14, 44, 44] : [11, 24, 24];
+  return hasTwin ? [18, 49, 49] : [11, 24, 24];
 };
 
 const titleOf = (

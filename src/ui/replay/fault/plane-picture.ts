@@ -48,10 +48,11 @@ function stackBox(plane: Plane): Box {
   const { flows = [], hasBalancer, verdict, sketch } = plane;
   const { area, scale } = sketch;
   const rise = row({ height: scale.label + (flows.length > 0 ? 28 : verdict ? 8 : 16), grow: 1 });
+  const hasTwoWays = plane.former !== undefined && !hasBalancer;
   return column(
     { grow: 1 },
     wideBand(plane, 'etcd', area.width),
-    rise,
+    hasTwoWays ? { ...rise, height: rise.height + 28 } : rise,
     wideBand(plane, 'apiserver', area.width),
     ...(hasBalancer ? [rise, balancerBand(plane)] : []),
     rise,

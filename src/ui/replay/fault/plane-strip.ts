@@ -106,7 +106,7 @@ function messagesBox(plane: Plane): Box {
   );
   const count = t('replay.fault.lostCount', { n: hit.length, all: fates.length });
   return wrapped(sketch.area.width, 6, [
-    bold(t('replay.fault.messages'), label),
+    centred({}, bold(t('replay.fault.messages'), label)),
     ...marks,
     bold(count, subject, inkOf(colour)),
   ]);

@@ -26,6 +26,8 @@ import { ELECTED, type Flow } from './plane-view.ts';
 import { cardOf, nodeOf, partsWith, roleOf } from './roles.ts';
 
 const SIDE_SHIFT = 15;
+/** A former connection runs above the new one. */
+const FORMER_SHIFT = 16;
 /** A narrower gap between two members has no room for a label. */
 const LEVEL_GAP_MIN = 110;
 
@@ -153,7 +155,10 @@ function memberPairsOf(plane: Plane): readonly (readonly [PartId, PartId])[] {
 
 function linksOf(plane: Plane): readonly Link[] {
   const { trace, action, health, link, hasBalancer, t } = plane;
-  const wiring = plane.isOnset ? new Health(trace, action.atUs - 1) : health;
+  const before = new Health(trace, action.atUs - 1);
+  const wiring = plane.isOnset ? before : health;
+  const ownServerOf = (client: PartId) =>
+    health.serverOf(client) ?? before.serverOf(client) ?? serverOf(plane, client);
   const [[balancer = ''], servers] = [partsWith(trace, 'balancer'), partsWith(trace, 'apiserver')];
   const between = (a: PartId, b: PartId, note = linkStateOf(plane, a, b), slot = 0) =>
     legsOf(plane, [a, b], 0, slot)
@@ -162,9 +167,7 @@ function linksOf(plane: Plane): readonly Link[] {
   const unhealthy = { text: plane.isCompact ? '' : t('replay.fault.unhealthy'), tone: 'bad' } as const;
   const isReplicated = plane.open.includes('apiserver') || servers.length === 1;
   return [
-    ...clientsOf(plane).flatMap((client) =>
-      between(client, hasBalancer ? balancer : serverOf(plane, client)),
-    ),
+    ...clientsOf(plane).flatMap((client) => between(client, hasBalancer ? balancer : ownServerOf(client))),
     ...(hasBalancer ? servers : []).flatMap((one) =>
       between(balancer, one, health.works(one) ? undefined : unhealthy),
     ),
@@ -186,7 +189,7 @@ const endXOf = (legs: readonly Leg[]): number => legs.at(-1)?.points.at(-1)?.x ?
 
 function formerLinkOf(plane: Plane): readonly Link[] {
   const { former, flows = [], t } = plane;
-  const legs = former ? legsOf(plane, former) : [];
+  const legs = former ? legsOf(plane, former, 0, -FORMER_SHIFT) : [];
   const [first, last] = [legs[0], legs.at(-1)];
   if (!former || !first || !last) return [];
   if (first !== last) {
@@ -196,6 +199,8 @@ function formerLinkOf(plane: Plane): readonly Link[] {
     return [{ leg: { ...last, key: 'former', points }, note: { text: '', tone: 'bad' } }];
   }
   const own = linkStateOf(plane, ...former) ?? { text: '', tone: 'plain' };
+  if (plane.isCompact || last.points.length > 2)
+    return [{ leg: last, note: { icon: 'barrier', ...own, text: '' } }];
   const side = endXOf(legsOf(plane, flows[0]?.stops ?? [])) > endXOf(legs) ? -1 : 1;
   return [{ leg: last, side, note: { icon: 'barrier', ...own, text: own.text || t('replay.fault.former') } }];
 }
@@ -304,7 +309,7 @@ function drawArrows(plane: Plane, id: string, flow: Flow, legs: readonly Leg[]):
 
 function drawFlow(plane: Plane, id: string, flow: Flow, notes: ReadonlyMap<string, Note | undefined>): void {
   const [{ sketch }, { stops, turn = 0, fate, side }] = [plane, flow];
-  const legs = legsOf(plane, stops, side);
+  const legs = legsOf(plane, stops, side, plane.former ? FORMER_SHIFT : 0);
   const last = legs.at(-1);
   if (last === undefined) return;
   const noted = side === 1 ? undefined : legs.find(({ key }) => notes.get(key)?.text);
