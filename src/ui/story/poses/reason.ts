@@ -96,7 +96,7 @@ export function prefixOf({ rule, params, wanted, saw }: Reason): string {
 const shortName = (name: string): string =>
   name.includes('=')
     ? shortLabels(name)
-    : shortImage(name).replace(/^.+-[a-z\d]{8,10}-(?=[a-z\d]{5}$)/, 'Pod ');
+    : shortImage(name).replace(/^.+-[b-df-hj-np-tv-xz\d]{8,10}-(?=[a-z\d]{5}$)/, 'Pod ');
 
 function clockOf(seconds: number, nowSeconds: number, note: string): Operand {
   const [time, today] = [formatSeconds(seconds), formatSeconds(nowSeconds).slice(0, 10)];
