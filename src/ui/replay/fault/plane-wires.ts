@@ -383,5 +383,5 @@ export function drawPlaneWires(plane: Plane): void {
     (used.some(isToStore) && isToStore(key) && (!note || key === 'apiserver~etcd'));
   for (const link of links.values()) if (!isReplaced(link)) drawLink(plane, link);
   const notes = new Map([...links].map(([key, { note }]) => [key, note]));
-  for (const [i, flow] of flows.entries()) drawFlow(plane, `flow:${i}:`, flow, notes);
+  for (const [i, flow] of flows.entries()) drawFlow(plane, `flow:${i}:${flow.verb}:`, flow, notes);
 }
