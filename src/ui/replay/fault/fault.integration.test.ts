@@ -47,7 +47,7 @@ const STANDARD: readonly Row[] = [
   ['delay kubectl to kube-apiserver', /^delay store.works slower.end$/, '+200 ms', 'usual'],
   ['cut kubectl kube-apiserver', /^cut client.fails client.end$/, 'cut'],
   ['heal', /recovered.end$/],
-  ['cut kube-apiserver etcd-3', /^cut .*endpoint .*failover.end$/, 'connect'],
+  ['cut kube-apiserver etcd-3', /^cut stuck .*endpoint .*detour.end$/, 'connect'],
   ['kubectl expose deployment web --port=80', /./],
   ['pause web', /^pause pods.fails pods.end$/, 'paused', 'Requests to Service'],
   ['restart web', /^restart restarted recovered.end$/, 'restarts: 0', 'start container', 'restarts: 1'],
