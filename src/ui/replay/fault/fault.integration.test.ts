@@ -37,7 +37,7 @@ const STANDARD: readonly Row[] = [
   ['delay kubectl to kube-apiserver', /^delay store.works slower.end$/, '+200 ms', 'usual'],
   ['cut kubectl kube-apiserver', /^cut client.fails client.end$/, 'cut'],
   ['heal', /recovered.end$/],
-  ['cut kube-apiserver etcd-3', /^cut .*endpoint .*failover.end$/, 'connect'],
+  ['cut kube-apiserver etcd-3', /^cut stuck .*endpoint .*detour.end$/, 'connect'],
 ];
 
 const HIGHLY_AVAILABLE: readonly Row[] = [
