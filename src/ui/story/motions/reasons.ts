@@ -9,6 +9,7 @@ import type { Motion, Shot } from '../poses/motion.ts';
 import { paramsOf, prefixOf, reasonView } from '../poses/reason.ts';
 import type { Episode } from '../episode.ts';
 import { type JointReason, jointReasonOf } from '../writes/joint-reason.ts';
+import type { PodMotion } from './pod-motion.ts';
 import { placeOf } from './sender.ts';
 import { unwatchedMotions } from './unwatched.ts';
 
@@ -65,11 +66,12 @@ export const kubeletMotion = ({ atUs, reason }: RecordedReason): Motion => ({
   show: () => ({ chapter: 'run', ...captionOf(reason), subjects: [reason.subject] }),
 });
 
-/** Before the first report of a container that does not run, unless a probe has ended it. */
+/** Before the first report of a container that does not run, unless a probe or a pull has a step that shows why. */
 function withFailure(motions: readonly Motion[]): readonly Motion[] {
   const index = motions.findIndex(({ writes: [write] }) => write?.effect === 'fail' && !isRestart(write));
   const { reason, atUs = 0 } = motions[index]?.writes[0]?.request ?? {};
-  return reason?.params === undefined || motions.some((motion) => motion.reason)
+  const previous: Partial<PodMotion> = motions[index - 1] ?? {};
+  return reason?.params === undefined || previous.kind === 'pull' || motions.some((motion) => motion.reason)
     ? motions
     : motions.toSpliced(index, 0, kubeletMotion({ atUs: atUs - BEFORE_REPORT_IN_US, reason }));
 }
