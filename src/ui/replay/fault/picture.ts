@@ -115,7 +115,7 @@ function narrowBody(context: Context, client: Child): Box {
   );
 }
 
-export function verdictBox({ verdict, sketch: { scale, area } }: Context): Child {
+export function verdictBox({ verdict, sketch: { scale, area } }: Pick<Context, 'verdict' | 'sketch'>): Child {
   if (verdict === undefined) return undefined;
   const [colour, size] = [TONES[verdict.tone], scale.subject * 1.15];
   const lines = wrapText(verdict.text, { size, isBold: true }, area.width - size * 3.5, 3);

@@ -1,29 +1,17 @@
 /** The records on the left, the open node on the right, and below them the waits, to scale. */
 import { type Box, type Child, column, row } from '../../diagram/box.ts';
-import { wrapText } from '../../diagram/measure-text.ts';
 import { envelope, outcomeMark } from '../../forms/parts/marks.ts';
-import { bold, centred, GROUND, icon, inkOf, LINE, surface, tint, TONES, word } from '../../shapes/basics.ts';
+import { bold, centred, GROUND, LINE, surface, tint, TONES, word } from '../../shapes/basics.ts';
 import type { Drawing } from '../../shapes/sketch.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { Health } from '../fault/health.ts';
+import { verdictBox } from '../fault/picture.ts';
 import { clusterAt } from '../parts/places.ts';
 import { drawLinks } from './links.ts';
 import { clientsBox, openNode, peersBox } from './node.ts';
 import { planeBox } from './records.ts';
 import type { Site } from './site.ts';
 import type { Context, Meter, Stage, Wait } from './stage.ts';
-
-function verdictBox({ verdict, sketch: { scale, area } }: Context): Child {
-  if (verdict === undefined) return undefined;
-  const [colour, size] = [TONES[verdict.tone], scale.subject * 1.1];
-  const lines = wrapText(verdict.text, { size, isBold: true }, area.width - size * 3.5, 3);
-  const paint = surface(tint(colour, 0.14), { stroke: colour, strokeWidth: 2, radius: 10 });
-  return row(
-    { id: 'verdict', gap: scale.gap * 1.5, justify: 'centre', padding: [scale.gap, scale.padding], paint },
-    icon(verdict.tone, size, colour),
-    column({}, ...lines.map((line) => bold(line, size, inkOf(colour)))),
-  );
-}
 
 /** Each bar is followed by what happens at its end. The bars' lengths are in proportion. */
 function waitsBox({ sketch: { scale, area, isNarrow }, t }: Context, all: readonly Wait[]): Box {
