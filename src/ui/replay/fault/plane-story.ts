@@ -232,7 +232,9 @@ function lastShot(incident: Incident, given: Impact, shots: readonly PlaneShot[]
     gauge: given.outage ? undefined : CLOSING_GAUGES[harmless],
   };
   const isDetour =
-    shotAbout([shot], 'failover.end') && !shotAbout(shots, 'elected') && (incident.link ?? isHindrance(incident));
+    shotAbout([shot], 'failover.end') &&
+    !shotAbout(shots, 'elected') &&
+    (incident.link ?? isHindrance(incident));
   const hasStandby = shotAbout(shots, 'lease-won') && partsWith(incident.trace, 'scheduler').length > 1;
   if (!isDetour || hasStandby) return { ...shot, picture: { ...shot.picture, plane } };
   const verdict = { text: t('replay.fault.detour.verdict', timing), tone: 'good' } as const;

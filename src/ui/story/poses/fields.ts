@@ -122,7 +122,7 @@ export const exitCodeOf = (pod: Pod): number | undefined => {
 function unboundText({ spec }: Pod, t: Translate): string {
   const [term] =
     spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
-  const [{ operator = '', values = [] } = {}] = term?.matchFields ?? [];
+  const { operator, values = [] } = term?.matchFields?.[0] ?? {};
   return operator === 'In' && values[0] ? t('stage.forNode', { node: values[0] }) : t('stage.noNode');
 }
 
