@@ -7,7 +7,7 @@ import type { Command, Exchange, ExchangeKind } from './command/command.ts';
 import { localPicture } from './no-change/local.ts';
 import { rejectedPicture } from './no-change/rejected.ts';
 import { unansweredPicture } from './no-change/unanswered.ts';
-import { unchangedPicture } from './no-change/unchanged.ts';
+import { recordedPicture, unchangedPicture } from './no-change/unchanged.ts';
 import { unstoredPicture } from './no-change/unstored.ts';
 import type { Picture, Shot } from './parts/shot.ts';
 import { catalogPicture } from './catalog/catalog.ts';
@@ -24,8 +24,7 @@ const DRAWING_IN_SECONDS = 3;
 const EXCHANGES_MAX = 6;
 
 const PICTURES: Readonly<Record<ExchangeKind, Picture>> = {
-  // Motions draw these.
-  write: () => [],
+  write: recordedPicture,
   read: readPicture,
   watch: watchPicture,
   catalog: catalogPicture,

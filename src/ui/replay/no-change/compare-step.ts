@@ -1,4 +1,4 @@
-/** The client reads the stored records, compares them with what it wants, and sends no write. */
+/** The client reads the stored records, compares them with what it wants, and changes no value. */
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../diagram/geometry.ts';
@@ -8,6 +8,7 @@ import {
   bold,
   centred,
   clipped,
+  code,
   GROUND,
   inkOf,
   LINE,
@@ -43,6 +44,8 @@ export interface Comparison {
   readonly samples: ReadonlyMap<string, EqualField | undefined>;
   readonly verb: string;
   readonly lines: readonly OutputLine[];
+  /** The bookkeeping field that is written although every value is equal. */
+  readonly recorded?: string;
 }
 
 const moreBox = (n: number, t: Translate, { label }: Scale): Box | false =>
@@ -100,7 +103,7 @@ function sideBox(
   );
 }
 
-function verdictBox({ t, isApply }: Comparison, { scale, isNarrow }: Sketch): Box {
+function verdictBox({ t, isApply, recorded }: Comparison, { scale, isNarrow }: Sketch): Box {
   const size = scale.subject * 2.4;
   return centred(
     { id: 'verdict', gap: scale.gap, padding: [0, scale.gap], cue: ANSWERED_AT },
@@ -117,7 +120,7 @@ function verdictBox({ t, isApply }: Comparison, { scale, isNarrow }: Sketch): Bo
       !isNarrow &&
       centred(
         {},
-        ...t('replay.unchanged.emptyPatch')
+        ...t(recorded ? 'replay.unchanged.values' : 'replay.unchanged.emptyPatch')
           .split(' ')
           .map((one) => bold(one, scale.label)),
       ),
@@ -152,21 +155,38 @@ function clientBox(comparison: Comparison, sketch: Sketch, width: number, height
   return boxOf(count);
 }
 
+const recordedBox = (field: string, t: Translate, { label, gap }: Scale): Box =>
+  column(
+    { padding: gap, paint: surface('var(--now)'), cue: ANSWERED_AT },
+    word(t('replay.unchanged.written'), label, 'var(--nowink)'),
+    code(field, Math.max(13, label - 1), 'var(--nowink)'),
+  );
+
 function storedBoxes(
-  { records, fields, t }: Comparison,
+  { records, fields, recorded, t }: Comparison,
   scale: Scale,
   width: number,
 ): readonly (Box | false)[] {
+  const count = recorded ? 1 : STORED_MAX;
+  const stamp = recorded !== undefined && recordedBox(recorded, t, scale);
   const rows = fields
-    .slice(0, STORED_MAX)
+    .slice(0, count)
     .map(({ name, value }) => fieldBox(name, value, scale, width - 3 * scale.gap));
   return [
     ...records
       .slice(0, STORED_MAX)
       .map((record) =>
-        recordBox(record, scale, width, ...rows, moreBox(fields.length - STORED_MAX, t, scale)),
+        recordBox(
+          record,
+          scale,
+          width,
+          ...rows,
+          moreBox(fields.length - count, t, scale),
+          records.length === 1 && stamp,
+        ),
       ),
     moreBox(records.length - STORED_MAX, t, scale),
+    records.length > 1 && stamp,
   ];
 }
 
@@ -174,7 +194,8 @@ export const compareDrawing =
   (comparison: Comparison): Drawing =>
   (sketch) => {
     const { scale, area, isNarrow } = sketch;
-    const { cluster, t, records, verb } = comparison;
+    const { cluster, t, records, verb, recorded } = comparison;
+    const gates = passedGates(recorded ? 3 : 2, scale);
     const request = { verb, colour: REQUEST_COLOUR, index: 0, count: 2 };
     const response = {
       verb: t('replay.unchanged.records', { n: records.length }),
@@ -183,9 +204,12 @@ export const compareDrawing =
       count: 2,
     };
     const inlet = roomFor(sketch, verb, response.verb) - (isNarrow ? 0 : 10);
-    const note = { ...absencePill(t('replay.noWrite'), scale), cue: ANSWERED_AT };
+    const note = {
+      ...absencePill(t(recorded ? 'replay.unchanged.noValue' : 'replay.noWrite'), scale),
+      cue: ANSWERED_AT,
+    };
     if (isNarrow) {
-      const apiserver = apiserverPanel(scale, { note: passedGates(2, scale) });
+      const apiserver = apiserverPanel(scale, { note: gates });
       const client = clientBox(
         comparison,
         sketch,
@@ -232,5 +256,5 @@ export const compareDrawing =
       ...response,
       at: point(middle + 6, corner.y),
     });
-    sketch.label('gates', passedGates(2, scale), point(lanes.x + scale.subject * 2, y));
+    sketch.label('gates', gates, point(lanes.x + scale.subject * 2, y));
   };

@@ -60,6 +60,13 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
   ['kubectl apply -f web.yaml', 'unchanged.apply', 'web.yaml', 'nginx:1.27', 'equal', 'no write'],
   ['kubectl set image deploy/web nginx=nginx:1.27', 'unchanged.command', 'nginx:1.27'],
   ['kubectl scale deploy web --replicas=2', 'unchanged.server', 'replicas: 2', 'no change'],
+  [
+    'kubectl apply --server-side -f web.yaml',
+    'unchanged.recorded',
+    'nginx:1.27',
+    'managedFields',
+    'no new value',
+  ],
   ['kubectl diff -f next.yaml', 'dryRun.diff', '+ - image: nginx:1.28'],
   [
     'kubectl apply -f next.yaml --dry-run=server',

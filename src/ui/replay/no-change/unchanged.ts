@@ -1,11 +1,13 @@
 /** A command that finds the cluster already as it wants it. */
 import type { KubeObject } from '../../../kube/json/value.ts';
+import { effectOf } from '../../cluster-model/objects/effect.ts';
+import type { Command, Exchange } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { answeredAtUs, clientOf, type Picture } from '../parts/shot.ts';
 import { caption } from '../parts/texts.ts';
 import { TONES } from '../../shapes/basics.ts';
-import { resourceKeyOf } from '../../cluster-model/messages/calls.ts';
+import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
 import { compareDrawing } from './compare-step.ts';
 import { type DocumentLine, documentOf, LAST_APPLIED } from './document.ts';
 import { type EqualField, equalFieldsOf } from './equal-fields.ts';
@@ -82,4 +84,51 @@ export const unchangedPicture: Picture = (exchange, command, t) => {
   const name = isApply ? 'unchanged.apply' : 'unchanged.command';
   const texts = caption(name, patches.length > 0 ? 'unchanged.patched' : name, { client, n: records.length });
   return [{ atUs, chapter: 'answer', ...texts, subjects: records.slice(0, 1).map(({ key }) => key), draw }];
+};
+
+/** The records of a command's writes, if these change only who applied what. */
+function recordedKeysOf({ calls }: Exchange, { trace }: Command): readonly string[] {
+  const isRecordOnly = ({ request, response }: Call) => {
+    const [before, after] = [request.atUs, response?.atUs ?? request.atUs].map(
+      (us) => trace.objectAt(request.subject, us)?.object as KubeObject | undefined,
+    );
+    return (
+      /^P(?:ATCH|UT)$/.test(request.verb) &&
+      before !== undefined &&
+      before !== after &&
+      effectOf(before, after, true) === undefined
+    );
+  };
+  return calls.every(isRecordOnly) ? [...new Set(calls.map(({ request }) => request.subject))] : [];
+}
+
+/** Motions draw every other write. */
+export const recordedPicture: Picture = (exchange, command, t) => {
+  const keys = recordedKeysOf(exchange, command);
+  if (keys.length === 0) return [];
+  const atUs = answeredAtUs(exchange, command);
+  const cluster = clusterAt(command.trace, atUs);
+  const [call] = exchange.calls as [Call];
+  const only = keys.length === 1 ? cluster.get(call.request.subject) : undefined;
+  const isAnnotation = JSON.stringify(call.facts?.sent ?? '').includes(LAST_APPLIED);
+  const sent = only && (isAnnotation ? lastAppliedOf(only) : documentOf(call.facts?.sent, only.kind));
+  const [client, field] = [
+    clientOf(exchange, command),
+    isAnnotation ? 'last-applied-configuration' : 'managedFields',
+  ];
+  const draw = compareDrawing({
+    cluster,
+    t,
+    client,
+    isApply: true,
+    source: fileOf(command.prompt.text) ?? t('replay.unchanged.file'),
+    records: keys.flatMap((key) => storedRecordOf(key, cluster) ?? []),
+    fields: sent ? equalFieldsOf(sent, only) : [],
+    samples: new Map(),
+    verb: verbOf(exchange.calls),
+    lines: linesOf(exchange.output).map(({ text }) => ({ text })),
+    recorded: field,
+  });
+  const texts = caption('unchanged.recorded', 'unchanged.recorded', { client, field });
+  return [{ atUs, chapter: 'answer', ...texts, subjects: keys.slice(0, 1), draw }];
 };
