@@ -207,7 +207,7 @@ function containerBox(session: Session, sketch: Sketch, width: number): Box {
 
 function captionOf(session: Session): readonly [Named<'what'>, Named<'why'>] {
   const { use, outcome, isMissing, exitCode, exchange } = session;
-  const or = (why: Named<'why'>) => (isBeyondModel(exchange) ? 'stream.limit' : why);
+  const or = (why: Named<'why'>) => (use !== 'attach' && isBeyondModel(exchange) ? 'stream.limit' : why);
   if (isMissing) return ['stream.missing', or(use.startsWith('copy') ? 'stream.copy' : 'stream.missing')];
   if (outcome === 'failed') return ['stream.failed', or('stream.refused')];
   if (session.hasStopped) return ['stream.stopped', 'stream.stopped'];
@@ -260,7 +260,8 @@ export function execShots(stream: Stream): readonly Shot[] {
   if (outcome === 'unreachable' || outcome === 'refused') return [...routeShots(stream), failureShot(stream)];
   const session = sessionOf(stream);
   const { use, program, exitCode, prompt, runtime } = session;
-  const own = terminalOf(exchange, command, t, colour);
+  const printed = terminalOf(exchange, command, t, colour);
+  const own = use === 'attach' && !command.exit ? staysOpen(printed) : printed;
   const terminal =
     prompt === '' ? own : staysOpen({ ...own, lines: [...own.lines, { text: `${prompt} _`, colour }] });
   const params = { program, runtime, code: exitCode };

@@ -62,12 +62,14 @@ export function terminalBox(
     ...line,
     isWrapped: !sketch.isNarrow && !/\S {2}/.test(line.text),
   }));
-  const open =
-    terminal.isOpen === true &&
-    !sketch.isNarrow &&
-    row(
-      { justify: 'end' },
-      noteBox({ text: terminal.t('replay.stream.open'), tone: 'good' }, sketch.scale.label),
-    );
-  return terminalPanel({ ...terminal, lines }, sketch, { width, height, cue: 0.86 }, open);
+  const { t, isOpen = false, command } = terminal;
+  const note = (text: string, tone: 'good' | 'plain') =>
+    isOpen && !sketch.isNarrow && row({ justify: 'end' }, noteBox({ text, tone }, sketch.scale.label));
+  return terminalPanel(
+    { ...terminal, lines },
+    sketch,
+    { width, height, cue: 0.86 },
+    note(t('replay.stream.open'), 'good'),
+    /\s--rm\b/.test(command) && note(t('replay.stream.removes'), 'plain'),
+  );
 }

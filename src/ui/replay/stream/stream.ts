@@ -37,7 +37,11 @@ export const logPicture: Picture = (exchange, command, t) => {
   if (attach && streamsOf(attach, command, t).at(-1)?.outcome === 'reached') return [];
   const streams = streamsOf(exchange, command, t);
   // The simulator follows the log in place of an attach without input.
-  return exchange.program === 'kubectl attach' && streams[0] ? execShots(streams[0]) : logShots(streams);
+  const [first] = streams;
+  const isAttach =
+    exchange.program === 'kubectl attach' ||
+    (exchange.program !== 'kubectl logs' && first?.outcome === 'reached' && first.call.query.has('follow'));
+  return isAttach && first ? execShots(first) : logShots(streams);
 };
 
 export const portForwardPicture: Picture = (exchange, command, t) =>
