@@ -63,7 +63,7 @@ const CASES: readonly { readonly before?: string; readonly line: string; readonl
     line: 'kubectl set image deployment/web nginx=nginx:1.26',
     shows: /nginx:1\.26[^]*paused[^]*nginx:1\.27/,
   },
-  { line: 'kubectl delete deployment web', shows: /owner reference\nweb\nDeployment[^]*not found/ },
+  { line: 'kubectl delete deployment web', shows: /Owner reference\n.*\nweb\nDeployment[^]*not found/ },
   {
     before: `kubectl create deployment busy --image=busybox:1.36 -- sh -c 'while true; do :; done'; kubectl set resources deployment busy --requests=cpu=100m --limits=cpu=200m; sleep 45`,
     line: 'kubectl autoscale deployment busy --cpu=50% --max=2',

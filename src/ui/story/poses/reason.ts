@@ -84,10 +84,16 @@ export const paramsOf = ({
   name: subject.slice(subject.lastIndexOf('/') + 1),
 });
 
+const isNoneReady = (side: Reason['saw']): boolean =>
+  typeof side !== 'number' &&
+  side.count > 0 &&
+  side.count === side.first.filter(({ mark }) => mark !== 'match').length;
+
 /** Of the rule's texts. Some rules have variants. */
 export function prefixOf({ rule, params, wanted, saw }: Reason): string {
   if (rule === 'probe') return `reason.probe.${params?.['probe']}`;
   if (params?.['stage'] === 'create') return 'reason.containers.waiting';
+  if (rule === 'endpoints' && isNoneReady(saw)) return 'reason.endpoints.unready';
   const hasSurplus = (rule === 'ordinals' || rule === 'pods') && countOf(saw) >= countOf(wanted);
   return `reason.${rule}${hasSurplus ? '.surplus' : ''}`;
 }
@@ -162,6 +168,7 @@ function verdictOf(reason: Reason): readonly [Verdict['symbol'], Verdict['tone']
   const sign = wanted < saw ? '<' : wanted > saw ? '>' : '=';
   if (rule === 'usage') return [sign, 'warning'];
   if (rule === 'usage.hold') return [sign, 'good'];
+  if (rule === 'endpoints' && isNoneReady(saw)) return ['wait', 'warning'];
   if (rule === 'endpoints') return countOf(saw) > 0 ? ['=', 'good'] : ['≠', 'warning'];
   return VERDICTS[rule] ?? ['≠', 'warning'];
 }
@@ -203,11 +210,11 @@ export function reasonView(
     kind: 'reason',
     colour,
     desired: {
-      title: t('reason.desired'),
+      title: say('desired'),
       source: t(`reason.${reason.rule}.wanted`, params),
       operand: desired,
     },
-    actual: { title: t('reason.actual'), source: t(`reason.${reason.rule}.saw`, params), operand: actual },
+    actual: { title: say('actual'), source: t(`reason.${reason.rule}.saw`, params), operand: actual },
     verdict: { symbol, tone, finding: say('finding'), action: say('action') },
   };
 }
