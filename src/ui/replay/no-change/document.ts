@@ -1,6 +1,7 @@
 /** A request's body as lines of YAML, with the field that an error names marked. */
 import { isObject } from '../../../kube/json/value.ts';
 import { printYaml } from '../../../kube/printers/yaml-json.ts';
+import { HIDDEN } from '../../story/poses/fields.ts';
 import { foldOutline, type OutlineLine } from './outline.ts';
 
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -56,7 +57,9 @@ export function documentOf(body: unknown, kind: string | undefined): readonly Do
   const lines = isBranch(body) ? linesAt(body, '', 0) : [];
   const isSecret = ({ path }: DocumentLine) => /^(?:data\.|stringData\.|\d+\.value)/.test(path);
   return kind === 'Secret'
-    ? lines.map((line) => (isSecret(line) ? { ...line, text: line.text.replace(/: .*/, ': ***') } : line))
+    ? lines.map((line) =>
+        isSecret(line) ? { ...line, text: line.text.replace(/: .*/, `: ${HIDDEN}`) } : line,
+      )
     : lines;
 }
 

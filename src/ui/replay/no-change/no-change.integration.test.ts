@@ -48,7 +48,11 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
   ['kubectl apply -f bare.yaml', 'rejected.required', 'image: (not set)', 'error 422'],
   ['kubectl apply -f labels.yaml', 'rejected.selector', 'app: web', 'app: www'],
   ['kubectl apply -f half.yaml', 'rejected.invalid', '- port: 80800'],
-  ['kubectl create secret generic login --from-literal=password=second', 'rejected.exists', 'password: ***'],
+  [
+    'kubectl create secret generic login --from-literal=password=second',
+    'rejected.exists',
+    'password: •••••',
+  ],
   ['kubectl delete pod nobody', 'rejected.missing', 'nobody', 'error 404'],
   ['kubectl run db --image=redis:7 -n nowhere', 'rejected.noNamespace', 'Namespace', 'nowhere'],
   ['kubectl run db --image=redis:7 -n strict', 'rejected.podSecurity', 'enforce', 'restricted'],
