@@ -50,7 +50,9 @@ const CLAIMS: Readonly<Partial<Record<CaseName, Claim>>> = {
   'power-off': drawsSubjects(/^$/),
   'oom-kill': drawsSubjects(/^memory:/),
   'init-container': drawsSubjects(/^pod:/),
-  policy: drawsSubjects(/^policy:/),
+  policy(steps) {
+    expect(steps.at(-1)?.what.code).toBe('replay.stored.traffic.closed.what');
+  },
   leader(steps) {
     expect(steps.map(({ what }) => what.code)).toContain('replay.fault.standby.what');
   },

@@ -16,6 +16,7 @@ import {
   paragraph,
   QUIET,
   type Scale,
+  SMALL,
   surface,
   word,
 } from '../../shapes/basics.ts';
@@ -167,7 +168,11 @@ function nameBoxes(
   const shown = names.slice(0, count);
   if (look === 'absent') return shown.map((name) => paragraph(name, scale.subject * 0.9 + 1.3, width, INK));
   const isSmall = count > 2 || shown.some(({ length }) => length > lettersIn(width, scale.subject));
-  const size = isSmall ? scale.label : scale.subject;
+  // A name shrinks before it loses its middle.
+  const fitting = [scale.label, scale.label - 1, scale.label - 2].find(
+    (one) => one >= SMALL.label && shown.every(({ length }) => length <= lettersIn(width, one)),
+  );
+  const size = isSmall ? (fitting ?? scale.label) : scale.subject;
   return shown.map((name, i) =>
     code(elide(name, lettersIn(width, size)), size, look === 'gone' ? SOFT : inkOf(colours?.[i] ?? colour)),
   );

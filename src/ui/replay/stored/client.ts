@@ -157,18 +157,23 @@ export function clientBox(command: Command, scene: Scene, scale: Scale, room: Cl
   const lines = linesOf(output)
     .filter(({ text }) => room.isOpen || !text.startsWith('Warning'))
     .map((one) => ({ ...one, isWrapped: true }));
+  const isSecret = writes.some(({ object }) => object.kind === 'Secret');
+  const line = isSecret ? prompt.text.replaceAll(SECRET_VALUE, `$1${HIDDEN}`) : prompt.text;
+  const file = FILE.exec(line)?.[1];
+  const sheet = sheetOf(file, command, scene);
+  const share = Math.max(
+    room.height * (writes.length > 1 ? 0.42 : 0.26),
+    sheet ? 0 : room.height - scale.subject * 9,
+  );
   const answer = outputBox({ lines, t }, scale, {
     width,
-    height: room.isOpen ? room.height * (writes.length > 1 ? 0.42 : 0.26) : room.height - scale.subject * 2.6,
+    height: room.isOpen ? share : room.height - scale.subject * 2.6,
     cue: room.cue,
     size: scale.label,
   });
   const panel = (...content: readonly Child[]) =>
     clientPanel('kubectl', scale, { width: room.width }, ...content, answer);
   if (!room.isOpen) return panel();
-  const isSecret = writes.some(({ object }) => object.kind === 'Secret');
-  const line = isSecret ? prompt.text.replaceAll(SECRET_VALUE, `$1${HIDDEN}`) : prompt.text;
-  const file = FILE.exec(line)?.[1];
   const typedBox = (text: string) => commandBox({ name: 'kubectl', command: text }, scale, width, 3);
   const [head, rest] = file === undefined ? argumentsOf(line) : [line, []];
   const colour = cluster.colourOf(writes[0]?.object as KubeObject);
@@ -179,7 +184,6 @@ export function clientBox(command: Command, scene: Scene, scale: Scale, room: Cl
   );
   const typed = panel(apart).height <= room.height ? apart : typedBox(line);
   const height = room.height - panel(typed).height - scale.gap;
-  const sheet = sheetOf(file, command, scene);
   return panel(
     typed,
     sheet && height > scale.label * 5.5 && excerptBox(sheet, scene, scale, { width, height }),

@@ -100,9 +100,9 @@ export const plainCard = (look: Card['look'], kind: string, name: string): Card 
 });
 
 /** A link to the place of something that does not exist. */
-export const absent = (label: string, kind: string, name: Suffix<'none'>, { t }: Scene): Link => ({
+export const absent = (label: string, kind: string, name: Suffix<'none'>, { t }: Scene, n = 1): Link => ({
   label,
-  card: plainCard('absent', '', t(`replay.stored.none.${name}`, { kind })),
+  card: plainCard('absent', '', t(`replay.stored.none.${name}`, { kind, n })),
 });
 
 /** References that the cluster's relations leave out, because they cannot break a running app. */

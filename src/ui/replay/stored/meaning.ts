@@ -54,6 +54,9 @@ function detailsOf(write: Write, { t }: Scene) {
 
 const isReal = ({ card: { look } }: Link): boolean => look !== 'absent';
 
+/** A referrer that the same command has deleted leaves nothing dangling. */
+const remains = (link: Link): boolean => isReal(link) && link.card.look !== 'gone';
+
 /** Records of these kinds do nothing until another refers to them. */
 const PASSIVE = ['config', 'role', 'priority', 'storage'] as const;
 const isPassive = (topic: Topic | undefined): topic is (typeof PASSIVE)[number] =>
@@ -63,7 +66,7 @@ type Wording = readonly [what: Named<'what'>, why: Named<'why'>];
 
 function wordingOfDeletion(topic: Topic | undefined, left: readonly Link[]): Wording {
   if (topic === undefined || topic === 'account' || isPassive(topic))
-    return left.some(isReal)
+    return left.some(remains)
       ? ['stored.dangling', 'stored.dangling']
       : ['stored.unneeded', 'stored.unneeded'];
   if (topic === 'policy' || topic === 'budget') return ['stored.unselected', 'stored.gone'];
@@ -110,7 +113,13 @@ export function meaningOf(group: readonly Write[], given: Scene): Meaning | unde
   const topic = topicOf(write, scene);
   if (topic === 'annotation') return undefined;
   const keys = group.map(({ key }) => key);
-  const found = { write, scene, left: referrersOf(keys, scene), right: targetsOf(write, scene) };
+  const found = {
+    write,
+    scene,
+    count: keys.length,
+    left: referrersOf(keys, scene),
+    right: targetsOf(write, scene),
+  };
   const focus = { ...found, ...(topic && SIDES[topic]?.(found, topic)) };
   const { left, right } = focus;
   if (left.length + right.length === 0) return undefined;
@@ -120,8 +129,8 @@ export function meaningOf(group: readonly Write[], given: Scene): Meaning | unde
   const params = {
     ...paramsOf(group, scene),
     ...detailsOf(write, scene),
-    users: left.flatMap(({ card }) => card.names).length,
-    user: left[0]?.card.kind ?? '',
+    users: left.filter(remains).flatMap(({ card }) => card.names).length,
+    user: left.find(remains)?.card.kind ?? '',
     targetKind: missing?.kind ?? '',
     target: missing?.names[0] ?? '',
   };
@@ -129,7 +138,10 @@ export function meaningOf(group: readonly Write[], given: Scene): Meaning | unde
   const cut = (link: Link): Link =>
     write.after || !isReal(link)
       ? link
-      : { ...link, state: what === 'stored.dangling' && left.includes(link) ? 'broken' : 'cut' };
+      : {
+          ...link,
+          state: what === 'stored.dangling' && left.includes(link) && remains(link) ? 'broken' : 'cut',
+        };
   return {
     subject: subjectOf(cardOf(group, scene), topic, scene.t('replay.stored.applies', params)),
     left: left.map(cut),

@@ -3,12 +3,8 @@ import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import { stringIn } from '../../../kube/relations/fields.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
-import { policyTypesOf } from '../../../kube/api/network-policy.ts';
-import type { NetworkPolicy } from '../../../kube/types/network.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { policiesOf } from '../../cluster-model/objects/network-policies.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
-import type { Card } from './cards.ts';
 import { labelChangesOf, linesOfObject } from './lines.ts';
 import {
   absent,
@@ -30,6 +26,8 @@ type Sides = Partial<Pick<Focus, 'left' | 'right'>>;
 /** A write with the links that its references and selectors make. */
 export interface Focus {
   readonly write: Write;
+  /** How many records share its card. */
+  readonly count: number;
   readonly scene: Scene;
   readonly left: readonly Link[];
   readonly right: readonly Link[];
@@ -62,14 +60,8 @@ function nodeSides({ write, scene }: Focus, topic: Topic): Sides {
 
 function labelSides({ write, scene }: Focus): Sides {
   const selectors = selectorsOf(write, scene);
-  const none = absent(
-    labelled('selects', scene),
-    labelChangesOf(write)
-      .map(({ name }) => name)
-      .join(', '),
-    'selector',
-    scene,
-  );
+  const keys = labelChangesOf(write).map(({ name }) => name);
+  const none: Link = { ...absent('', keys.join(', '), 'selector', scene, keys.length), state: 'cut' };
   const pods = write.object.kind === 'Pod' ? [] : scene.cluster.podsOf(write.object);
   return {
     left: selectors.some(({ isAbout }) => isAbout) ? selectors : [none, ...selectors.slice(0, 1)],
@@ -128,23 +120,6 @@ function webhookSides({ write: { object }, scene, right }: Focus): Sides {
   };
 }
 
-/** Whether the selected Pods are isolated now, by this policy or another. */
-function policySides({ write: { object }, scene, right }: Focus): Sides {
-  const isIngress = policyTypesOf((object as NetworkPolicy).spec).includes('Ingress');
-  const withState = (card: Card): Card => {
-    const pods = card.names.flatMap(
-      (name) => scene.cluster.index.get<Pod>(`pods/${object.metadata.namespace}/${name}`) ?? [],
-    );
-    const [state, other] = new Set(
-      pods.map((pod) => (policiesOf(scene, pod).length > 0 ? 'isolated' : 'open')),
-    );
-    return isIngress && state && !other
-      ? { ...card, note: scene.t(`replay.stored.${state}`), lines: [] }
-      : card;
-  };
-  return { right: right.map((link) => ({ ...link, card: withState(link.card) })) };
-}
-
 function definitionSides({ write: { object }, scene }: Focus): Sides {
   const objects = scene.cluster.index.list(object.metadata.name ?? '');
   const [label, kind] = [labelled('defines', scene), stringIn(at(object, 'spec.names')[0], 'kind') ?? ''];
@@ -170,7 +145,9 @@ function signingSides({ write: { key, object }, scene }: Focus): Sides {
 
 const usedBy =
   (label: string, kind: string) =>
-  ({ left, scene }: Focus): Sides => ({ left: orElse(left, absent(label, kind, 'user', scene)) });
+  ({ left, scene, count }: Focus): Sides => ({
+    left: orElse(left, absent(label, kind, 'user', scene, count)),
+  });
 
 function configSides(focus: Focus): Sides {
   const type = String(focus.write.object['type']);
@@ -178,11 +155,11 @@ function configSides(focus: Focus): Sides {
   return usedBy(type.includes('/docker') ? 'imagePullSecrets' : labelled('input', focus.scene), 'Pod')(focus);
 }
 
-function roleSides({ left, scene }: Focus): Sides {
-  const user = absent(labelled('boundBy', scene), '', 'subject', scene);
+function roleSides({ left, scene, count }: Focus): Sides {
+  const user = absent(labelled('boundBy', scene), '', 'subject', scene, count);
   return {
     left: orElse(left, {
-      ...absent(labelled('grants', scene), 'RoleBinding', 'binding', scene),
+      ...absent(labelled('grants', scene), 'RoleBinding', 'binding', scene, count),
       next: [user],
     }),
   };
@@ -194,7 +171,6 @@ export const SIDES: Readonly<Partial<Record<Topic, (focus: Focus, topic: Topic) 
   binding: ({ write, scene }) => ({ left: subjectsOf(write.object, scene) }),
   account: accountSides,
   pull: accountSides,
-  policy: policySides,
   quota: namespaceSides,
   limits: namespaceSides,
   webhook: webhookSides,

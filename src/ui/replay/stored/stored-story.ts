@@ -2,11 +2,13 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { lazy } from '../../../base/lazy.ts';
 import { lookupTable } from '../../../base/lookup.ts';
+import { appOf } from '../../../kube/relations/app.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { diagnosisAt } from '../../narration/diagnosis-at.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
+import type { Sketch } from '../../shapes/sketch.ts';
 import type { Episode } from '../../story/episode.ts';
 import { verbOf } from '../../story/motions/sender.ts';
 import { nameOf } from '../../story/poses/names.ts';
@@ -21,12 +23,14 @@ import { type Verdict, verdictOf } from '../outcome/verdict.ts';
 import { clusterAt, isDown } from '../parts/places.ts';
 import { caption } from '../parts/texts.ts';
 import { labelChangesOf } from './lines.ts';
-import { cardOf, type Link, type Scene } from './links.ts';
+import { cardOf, type Link, referrersOf, type Scene } from './links.ts';
 import { meaningOf, paramsOf } from './meaning.ts';
 import { drawMeaning } from './meaning-picture.ts';
 import type { VerdictBar, View } from './pieces.ts';
 import { topicOf } from './topics.ts';
-import { drawWrite } from './write-picture.ts';
+import { isChanged, trafficOf } from './traffic.ts';
+import { drawTraffic } from './traffic-picture.ts';
+import { drawWrite, writesSecrets } from './write-picture.ts';
 
 export interface StoredStory {
   /** Takes the place of the write's motion. */
@@ -90,7 +94,7 @@ function writeCaptionOf(scene: Scene) {
   const [topic, second] = new Set(writes.map((write) => topicOf(write, scene)));
   const part = second === undefined ? PARTS[topic ?? ''] : undefined;
   const name = other ? 'write' : (part ?? deed);
-  const isSecret = name !== 'delete' && writes.every(({ object }) => object.kind === 'Secret');
+  const isSecret = writesSecrets(scene);
   const why = name === 'annotations' || name === 'delete' ? name : isSecret ? 'secret' : 'write';
   return caption(`stored.${name}`, `stored.${why}`, paramsOf(writes, scene));
 }
@@ -101,27 +105,67 @@ const namesIn = (links: readonly Link[]): readonly string[] =>
     ...namesIn(next),
   ]);
 
-/** Of several records, the one whose links reach most of the others. */
-function focusOf(scene: Scene) {
-  const { writes, t } = scene;
-  const groups = groupBy(writes, (write) =>
-    /^(?:config|label|placement|security|taint|cordon|custom)$/.test(topicOf(write, scene) ?? '')
-      ? `${write.object.kind} ${deedOf(write)} ${topicOf(write, scene)}`
-      : write.key,
-  );
+/** Names the written records that a picture leaves out. */
+function othersOf(drawn: readonly string[], { writes, t }: Scene): string {
+  const titleOf = ({ object }: Write) => `${object.kind} ${object.metadata.name}`;
+  const rest = writes.filter((write) => !drawn.includes(titleOf(write)));
+  const [deed, other] = new Set(rest.map(deedOf));
+  const params = { n: rest.length - 1, first: rest.map(titleOf)[0] ?? '' };
+  return deed ? t(`replay.stored.also.${other ? 'write' : deed}`, params) : '';
+}
+
+/** Records share a card only if the same caption is true for each. */
+function groupOf(write: Write, scene: Scene): string {
+  const topic = topicOf(write, scene) ?? '';
+  const isUsed =
+    /^(?:config|role|priority|storage)$/.test(topic) && referrersOf([write.key], scene).length > 0;
+  const alike = isUsed
+    ? /^config$/
+    : /^(?:config|role|priority|storage|label|placement|security|taint|cordon|custom)$/;
+  return alike.test(topic) ? `${write.object.kind} ${deedOf(write)} ${topic} ${isUsed}` : write.key;
+}
+
+interface Ending extends Pick<StoryStep, 'what' | 'why'> {
+  readonly draw: (sketch: Sketch, bar: VerdictBar) => void;
+}
+
+/** Of several records, one with a broken reference, or else the one whose links reach most of the others. */
+function linksEndingOf(view: View): Ending | undefined {
+  const groups = groupBy(view.writes, (write) => groupOf(write, view));
   const all = [...groups.values()].slice(0, 12).flatMap((group) => {
-    const meaning = meaningOf(group, scene);
+    const meaning = meaningOf(group, view);
     if (!meaning) return [];
-    const drawn = namesIn([{ label: '', card: meaning.subject }, ...meaning.left, ...meaning.right]);
-    const rest = writes
-      .map(({ object }) => `${object.kind} ${object.metadata.name}`)
-      .filter((one) => !drawn.includes(one));
-    const others =
-      rest.length > 0 ? t('replay.stored.others', { n: rest.length - 1, first: rest[0] ?? '' }) : '';
+    const { subject, left, right, what, why } = meaning;
+    const drawn = namesIn([{ label: '', card: subject }, ...left, ...right]);
+    const reached = view.writes.filter(({ object }) =>
+      drawn.includes(`${object.kind} ${object.metadata.name}`),
+    );
+    const isBroken = [...left, ...right].some(({ state }) => state === 'broken');
+    const draw: Ending['draw'] = (sketch, bar) =>
+      drawMeaning(sketch, view, meaning, othersOf(drawn, view), bar);
     // A binding is the middle of its chain.
-    return { meaning, others, rank: rest.length - Number(meaning.subject.kind.endsWith('Binding')) / 2 };
+    const rank =
+      (isBroken ? view.writes.length : 0) + reached.length + Number(subject.kind.endsWith('Binding')) / 2;
+    return { what, why, draw, rank };
   });
-  return all.toSorted((a, b) => a.rank - b.rank)[0];
+  return all.toSorted((a, b) => b.rank - a.rank)[0];
+}
+
+function trafficEndingOf(scene: Scene): Ending | undefined {
+  const traffic = trafficOf(scene);
+  if (!traffic) return undefined;
+  const { pod, policies, flows } = traffic;
+  const [isOpened, other] = new Set(flows.filter(isChanged).map(({ passes }) => passes[1]));
+  const change = other === undefined ? (isOpened ? 'opened' : 'closed') : 'mixed';
+  const drawn = policies.flat().map(({ kind, metadata }) => `${kind} ${metadata.name}`);
+  const why = policies[1]?.length ? (policies[1].length > 1 ? 'added' : 'isolated') : 'open';
+  const name = appOf(pod).name;
+  return {
+    ...caption(`stored.traffic.${isOpened === undefined ? 'same' : change}`, `stored.traffic.${why}`, {
+      name,
+    }),
+    draw: (sketch, bar) => drawTraffic(sketch, traffic, scene, othersOf(drawn, scene), bar),
+  };
 }
 
 /** These pictures have no owner beside a record, so its name stays whole. */
@@ -171,7 +215,8 @@ export function storedStory(episode: Episode, command: Command, t: Translate): S
   const result = { cluster: scene.cluster, writes: all as Writes, command, t };
   const verdict = withFullNames(verdictOf(result), result.writes);
   if (verdict.refusal || (verdict.trouble && verdict.trouble.name !== 'unserved')) return undefined;
-  const [view, focus, words] = [viewOf(scene, command), focusOf(scene), writeCaptionOf(scene)];
+  const [view, traffic, words] = [viewOf(scene, command), trafficEndingOf(scene), writeCaptionOf(scene)];
+  const focus = traffic ?? linksEndingOf(view);
   return {
     first: ({ pose: _pose, poseBefore: _before, opening: _opening, reason: _reason, ...step }) => ({
       ...step,
@@ -186,9 +231,9 @@ export function storedStory(episode: Episode, command: Command, t: Translate): S
       const last: DrawnStep = focus
         ? {
             ...outcome,
-            what: focus.meaning.what,
-            why: focus.meaning.why,
-            draw: (sketch) => drawMeaning(sketch, view, focus.meaning, focus.others, bar),
+            what: focus.what,
+            why: focus.why,
+            draw: (sketch) => focus.draw(sketch, bar),
           }
         : {
             ...outcome,
@@ -196,7 +241,9 @@ export function storedStory(episode: Episode, command: Command, t: Translate): S
             details: steps[0]?.details,
             draw: (sketch) => drawWrite(sketch, view, bar),
           };
-      return focus ? steps.with(-1, last) : [last];
+      // The picture of the traffic includes what the policy's form shows.
+      const earlier = steps.slice(0, -1).filter(({ form }) => !traffic || !form);
+      return focus ? [...earlier, last] : [last];
     },
   };
 }

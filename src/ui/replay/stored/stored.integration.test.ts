@@ -13,6 +13,10 @@ await loadCatalog('zh-CN');
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1';
 
+const policy = (name: string, rules: string) =>
+  `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: ${name}},
+    spec: {podSelector: {matchLabels: {app: web}}, ${rules}}}`;
+
 const FILES = {
   'till.yaml': `{apiVersion: v1, kind: Pod, metadata: {name: till}, spec: {containers: [{name: till, image: "nginx:1.27",
     env: [{name: PRICE, valueFrom: {configMapKeyRef: {name: settings, key: price}}}]}]}}`,
@@ -25,6 +29,13 @@ const FILES = {
   ].join('\n---\n'),
   'deny.yaml': `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny},
     spec: {podSelector: {matchLabels: {tier: front}}}}`,
+  'wall.yaml': policy('wall', ''),
+  'door.yaml': policy(
+    'door',
+    'ingress: [{from: [{podSelector: {matchLabels: {run: curl}}}], ports: [{port: 80}]}]',
+  ),
+  'near.yaml': policy('near', 'ingress: [{from: [{podSelector: {}}]}]'),
+  'out.yaml': policy('door', 'policyTypes: [Egress], egress: [{to: [{ipBlock: {cidr: 10.0.0.0/24}}]}]'),
   'crd.yaml': `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: teas.a.io},
     spec: {group: a.io, scope: Namespaced, names: {kind: Tea, plural: teas}, versions: [{name: v1, served: true, storage: true,
     schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}`,
@@ -53,7 +64,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl create secret generic db --from-literal=login.txt=hunter2',
     'create unused',
-    /^(?!.*(?:hunter2|aHVu)).*login.txt •+ base64/,
+    /^(?!.*(?:hunter2|aHVu|\*)).*hello.*reversible.*aGVsbG8=.*login.txt •+ base64/,
     /No Pod uses it/,
   ],
   [
@@ -102,7 +113,7 @@ const CASES: readonly Case[] = [
     'kubectl label pods -l app=web stage=test',
     'labels label',
     /stage=test added app=web matches -l/,
-    /No selector uses stage.*still selects/,
+    /No selector uses the label stage.*still selects/,
   ],
   ['kubectl apply -f deny.yaml', 'create policy', /ingress none allowed/, /No Pod matches/],
   [
@@ -116,6 +127,38 @@ const CASES: readonly Case[] = [
     'labels selectors',
     /tier=front tier=back/,
     /no longer selects/,
+  ],
+  [
+    'kubectl apply -f wall.yaml',
+    'create closed',
+    /wall/,
+    /Before No policy.*Now.*wall.*allowed isolates[a-z, ]+plugin blocked$/,
+  ],
+  [
+    'kubectl apply -f door.yaml',
+    'create opened',
+    /door/,
+    /run=curl.*blocked blocked isolates.*plugin allowed blocked$/,
+  ],
+  [
+    'kubectl apply -f near.yaml',
+    'create opened',
+    /near/,
+    /allowed blocked blocked isolates.*plugin allowed allowed blocked$/,
+  ],
+  // Another policy still allows what the deleted one did.
+  [
+    'kubectl delete netpol door',
+    'delete same',
+    /door deleted/,
+    /(?: isolates.*plugin allowed allowed blocked){2}$/,
+  ],
+  ['kubectl apply -f out.yaml', 'create closed', /door/, /10.0.0.0\/24.*Other outgoing.*allowed blocked$/],
+  [
+    'kubectl delete netpol --all',
+    'delete opened',
+    /delete ×4/,
+    /Now No policy.*Also deleted: NetworkPolicy deny.*(?: allowed){4}$/,
   ],
   ['kubectl label node node-1 disk=ssd', 'labels label', /disk=ssd added/, /nodeSelector disk=ssd/],
   [

@@ -2,13 +2,15 @@
 import { type Box, column, firstFitting, row, wrapped } from '../../diagram/box.ts';
 import { bottomOf, lerpPoint, point, rightOf, type Size } from '../../diagram/geometry.ts';
 import { apiserverPanel, etcdPanel, FLOOR } from '../../forms/parts/panels.ts';
-import { centred, INK, SMALL, word } from '../../shapes/basics.ts';
+import { centred, code, icon, INK, type Scale, SMALL, word } from '../../shapes/basics.ts';
 import { cueOf, type Sketch } from '../../shapes/sketch.ts';
+import { INSET } from '../parts/places.ts';
 import { absencePill, roomFor } from '../parts/trails.ts';
 import { cardBox, enlargedScalesOf } from './cards.ts';
 import { SUBJECT_ID } from './chain.ts';
 import { lettersIn } from '../no-change/boxes.ts';
 import { clientBox } from './client.ts';
+import type { Scene } from './links.ts';
 import {
   FLOOR_PADDING,
   isRoomy,
@@ -24,6 +26,8 @@ import {
   type VerdictBar,
   type View,
 } from './pieces.ts';
+
+const SAMPLE = 'hello';
 
 /** How many lines a card shows, and how many cards there are. */
 const FORMS = [
@@ -66,6 +70,21 @@ function recordsBox({ cards, t }: View, { scale, isNarrow }: Sketch, room: Size)
   );
 }
 
+export const writesSecrets = ({ writes }: Scene): boolean =>
+  writes.every(({ object, after }) => object.kind === 'Secret' && after !== undefined);
+
+/** The user's values stay hidden, so a sample shows that the encoding can be reversed. */
+function encodingBox({ t }: View, { subject, label }: Scale): Box {
+  const part = (top: Box, name: string) =>
+    centred({}, row({ height: subject * 1.25 }, top), word(name, label, INK));
+  return row(
+    { gap: subject, padding: [3, 6], justify: 'centre', paint: INSET },
+    part(code(SAMPLE, subject), t('replay.stored.sample')),
+    part(icon('swap', subject * 1.25, INK), t('replay.stored.reversible')),
+    part(code(btoa(SAMPLE), subject), 'base64'),
+  );
+}
+
 export function drawWrite(sketch: Sketch, view: View, verdict?: VerdictBar): void {
   const { area, scale, isNarrow } = sketch;
   const { command, verb, status, absence } = view;
@@ -73,8 +92,14 @@ export function drawWrite(sketch: Sketch, view: View, verdict?: VerdictBar): voi
   const height = area.height - (bar ? bar.height + 8 : 0);
   const [cue, rise] = [cueOf({ index: 2, count: 3 }), scale.label + 26];
   const pill = centred({ padding: [5, 0], cue }, absencePill(absence, scale));
-  const etcdBox = (size: Size) =>
-    etcdPanel(scale, { grow: 1 }, recordsBox(view, sketch, etcdRoomOf(scale, size)));
+  const sample = writesSecrets(view) && encodingBox(view, scale);
+  const etcdBox = (size: Size) => {
+    const room = etcdRoomOf(scale, {
+      ...size,
+      height: size.height - (sample ? sample.height + scale.gap : 0),
+    });
+    return etcdPanel(scale, { grow: 1 }, sample, recordsBox(view, sketch, room));
+  };
   if (isNarrow) {
     const client = clientBox(command, view, scale, {
       width: area.width,

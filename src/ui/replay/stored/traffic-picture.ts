@@ -1,0 +1,201 @@
+/** The Outcome of a NetworkPolicy: the same packets at the same Pod, before the command and after it. */
+import { formatLabelSelector } from '../../../kube/notation/labels.ts';
+import { appOf } from '../../../kube/relations/app.ts';
+import { type Box, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
+import { bottomOf, centreOf, point, rect, rightOf } from '../../diagram/geometry.ts';
+import { envelope, outcomeMark } from '../../forms/parts/marks.ts';
+import { FLOOR, nodePanel } from '../../forms/parts/panels.ts';
+import { podBlock, podKeyOf } from '../../forms/parts/pods.ts';
+import { bold, GROUND, inkOf, LINE, paragraph, SMALL, surface, tint, TONES } from '../../shapes/basics.ts';
+import { ANCHORS, cueOf, type Sketch } from '../../shapes/sketch.ts';
+import { spanOf } from '../../shapes/timing.ts';
+import { nameOf, shortLabels } from '../../story/poses/names.ts';
+import { podStateOf } from '../../story/poses/nodes.ts';
+import { wrapCode } from '../parts/output.ts';
+import { type Card, cardBox } from './cards.ts';
+import { linesOfObject } from './lines.ts';
+import { absent, plainCard, type Scene } from './links.ts';
+import { gap, type VerdictBar } from './pieces.ts';
+import { isChanged, type Traffic } from './traffic.ts';
+
+type Flow = Traffic['flows'][number];
+
+const WALL = 'var(--t2)';
+const isRest = ({ peer, ports }: Flow): boolean => !peer && ports === '';
+
+/** Who is at the other end, and then its namespace and the ports. */
+function textsOf(flow: Flow, { pod, flows }: Traffic, { t }: Scene): readonly [string, string] {
+  const { type, peer, ports } = flow;
+  const isOnly = flows.filter((one) => one.type === type).length === 1;
+  if (isRest(flow)) return [t(`replay.stored.flow.${isOnly ? 'all' : 'other'}${type}`), ''];
+  if (!peer || peer.ipBlock) return [peer?.ipBlock?.cidr ?? t('replay.stored.flow.anyone'), ports];
+  const [pods, namespaces] = [peer.podSelector, peer.namespaceSelector].map((selector) =>
+    shortLabels(formatLabelSelector(selector ?? {})).replace('<none>', ''),
+  );
+  const name = peer.namespaceSelector ? (namespaces ? 'labelled' : 'all') : 'one';
+  const scope = t(`replay.stored.scope.${name}`, {
+    namespace: pod.metadata.namespace ?? '',
+    labels: namespaces ?? '',
+  });
+  return [pods ? `Pod ${pods}` : t('replay.stored.flow.anyPod'), [scope, ports].filter(Boolean).join(', ')];
+}
+
+function policiesCard(policies: Traffic['policies'][number], scene: Scene): Card {
+  const [first, second] = policies;
+  if (!first) return absent('', '', 'policy', scene).card;
+  return {
+    ...plainCard('context', first.kind, ''),
+    names: policies.map(({ metadata }) => metadata.name ?? ''),
+    colours: policies.map((policy) => scene.cluster.colourOf(policy)),
+    lines: second ? [] : linesOfObject(first).filter(({ value }, i) => i === 0 && value !== '*'),
+  };
+}
+
+function stateBox(sketch: Sketch, traffic: Traffic, flows: readonly Flow[], scene: Scene, side: number): Box {
+  const [{ area, scale, isNarrow }, { pod }, { cluster, t }] = [sketch, traffic, scene];
+  const { subject, label, padding } = scale;
+  const policies = traffic.policies[side] ?? [];
+  const width = (isNarrow ? area.width : (area.width - 12) / 2) - 2 * padding;
+  const [name, app] = [nameOf(pod), appOf(pod).name];
+  const look = { colour: cluster.colourOf(pod), state: podStateOf(pod), isOutdated: false, isSubject: false };
+  const block = podBlock({ ...look, key: podKeyOf(pod), name, app: app === name ? '' : app }, scale, '', {
+    width: subject * 5.5,
+  });
+  const wall = row(
+    {
+      id: `wall:${side}`,
+      grow: 1,
+      align: 'stretch',
+      padding: subject * 0.7,
+      paint: surface('none', {
+        radius: subject,
+        stroke: policies[0] ? WALL : 'none',
+        strokeWidth: subject / 2.2,
+      }),
+    },
+    row({ width: subject * 1.8 }),
+    row({ id: `target:${side}`, align: 'stretch' }, block),
+  );
+  const node = nodePanel(pod.spec.nodeName ?? '', scale, { id: `host:${side}`, gap: padding }, wall);
+  const room = Math.max(subject * 7.5, width - node.width - subject * 5.2);
+  const peers = flows.map((flow, i) => {
+    const [who, where] = textsOf(flow, traffic, scene);
+    const linesOf = (content: string, size: number) =>
+      wrapCode(content, { size, isBold: true }, room - 18, 3);
+    const size = linesOf(who, subject).length > 1 ? label : subject;
+    const paint = surface(GROUND, { stroke: LINE, strokeWidth: 1.6, radius: 12 });
+    return column(
+      { grow: 1, justify: 'centre', height: label * 2.3 },
+      column(
+        { id: `peer:${side}:${i}`, width: room, padding: [scale.gap, 8], paint },
+        ...linesOf(who, size).map((line) => bold(line, size)),
+        where !== '' &&
+          column({}, ...linesOf(where, label).map((line) => paragraph(line, label, room, WALL))),
+      ),
+    );
+  });
+  const card = cardBox(policiesCard(policies, scene), {
+    scale,
+    t,
+    width: width * 0.76,
+    rows: isNarrow ? 1 : 3,
+  });
+  return column(
+    { id: `state:${side}`, width: width + 2 * padding, padding, paint: FLOOR },
+    row(
+      { align: 'start', grow: 1 },
+      bold(t(side === 0 ? 'replay.stored.before' : 'replay.stored.after'), subject * 1.2),
+      SPACER,
+      { ...card, id: `policy:${side}`, width: Math.max(card.width, node.width) },
+    ),
+    gap(label + 10),
+    row(
+      { align: 'stretch', height: isNarrow ? 0 : area.height * 0.5 },
+      column(
+        {},
+        gap(subject * 1.25 + 1.8 * padding + subject * 0.7),
+        column({ grow: 1, gap: scale.gap }, ...peers),
+        gap(padding * 0.8 + subject * 0.7),
+      ),
+      row({ grow: 1, width: subject * 4.4 }),
+      node,
+    ),
+  );
+}
+
+function drawPackets(
+  sketch: Sketch,
+  flows: readonly Flow[],
+  side: number,
+  isWalled: boolean,
+  { t }: Scene,
+): void {
+  const { subject, label } = sketch.scale;
+  const [wall, pod] = [sketch.rectOf(`wall:${side}`), sketch.rectOf(`target:${side}`)];
+  const [span, cue] = [spanOf(side, 2), cueOf({ index: side, count: 2 })];
+  if (isWalled) {
+    const [x, y] = [rightOf(wall) - subject * 1.2, bottomOf(sketch.rectOf(`policy:${side}`))];
+    const [id, verb] = [`isolates:${side}`, bold(t('replay.stored.link.isolates'), label)];
+    sketch.wire(id, [point(x, y), point(x, wall.y)], { colour: WALL, isDotted: true, width: 3 });
+    sketch.label(id, verb, point(x - 8, (y + sketch.rectOf(`host:${side}`).y) / 2), ANCHORS.right);
+  }
+  for (const [i, { type, passes }] of flows.entries()) {
+    const [id, isOpen, peer] = [`${side}:${i}`, passes[side] === true, sketch.rectOf(`peer:${side}:${i}`)];
+    const [{ y }, colour, isIn] = [centreOf(peer), TONES[isOpen ? 'good' : 'bad'], type === 'Ingress'];
+    const [from, to] = isIn ? [rightOf(peer), pod.x] : [pod.x, rightOf(peer)];
+    const points = [point(from, y), point(isOpen ? to : wall.x + subject * (isIn ? -0.7 : 0.7), y)];
+    const middle = (rightOf(peer) + sketch.rectOf(`host:${side}`).x) / 2;
+    if (isOpen && isWalled) {
+      const paint = surface(tint(colour, 0.3), { stroke: colour, strokeWidth: 2.5 });
+      sketch.paint(
+        `door:${id}`,
+        paint,
+        rect(wall.x - subject / 2, y - subject * 0.8, subject, subject * 1.6),
+      );
+    }
+    sketch.wire(`flow:${id}`, points, { colour, width: 4, hasArrow: true, span });
+    sketch.send(envelope(`packet:${id}`, colour, label), points, span);
+    const verdict = bold(t(isOpen ? 'replay.stored.allowed' : 'replay.stored.blocked'), label, inkOf(colour));
+    sketch.label(`flow:${id}`, { ...verdict, cue }, point(middle, y - label * 0.65), ANCHORS.bottom);
+    if (isIn || isOpen)
+      sketch.label(`sent:${id}`, { ...envelope(`held:${id}`, colour, label), cue }, point(middle, y));
+    if (!isOpen)
+      sketch.label(`dropped:${id}`, { ...outcomeMark(false, subject * 1.4), cue }, point(wall.x, y));
+  }
+}
+
+/** `others` names the written records that are not drawn. */
+export function drawTraffic(
+  sketch: Sketch,
+  traffic: Traffic,
+  scene: Scene,
+  others: string,
+  verdict: VerdictBar,
+): void {
+  const [{ area, scale, isNarrow }, { flows, alike, policies }, { t }] = [sketch, traffic, scene];
+  const rankOf = (flow: Flow) => Number(isChanged(flow)) * 2 + Number(isRest(flow));
+  const ranked = flows.toSorted((a, b) => rankOf(b) - rankOf(a));
+  const first = (count: number) => flows.filter((flow) => ranked.indexOf(flow) < count);
+  const box = firstFitting(scale.subject > SMALL.subject ? [4] : [4, 3, 2, 1], area, (count) => {
+    const shown = first(count);
+    const n = flows.length - shown.length;
+    const notes = [
+      n > 0 && t('replay.stored.flow.more', { n }),
+      alike > 0 && t('replay.stored.alike', { n: alike }),
+      others,
+    ];
+    const note = notes.filter(Boolean).join(' · ');
+    return column(
+      { gap: 6 },
+      (isNarrow ? column : row)(
+        { grow: 1, gap: isNarrow ? 6 : 12, align: 'stretch' },
+        ...policies.map((_, side) => ({ ...stateBox(sketch, traffic, shown, scene, side), grow: 1 })),
+      ),
+      note !== '' && paragraph(note, scale.label, area.width, WALL),
+      verdict(area.width, sketch),
+    );
+  });
+  sketch.fill(box);
+  const drawn = first(sketch.items.filter(({ id }) => /^peer:0:\d$/.test(id)).length);
+  for (const [side, { length }] of policies.entries()) drawPackets(sketch, drawn, side, length > 0, scene);
+}

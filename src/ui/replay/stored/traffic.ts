@@ -1,0 +1,117 @@
+/** What a change of NetworkPolicies does to a running Pod's traffic, by all the policies that select it. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import {
+  isolates,
+  peerSelects,
+  peersOf,
+  type PolicyType,
+  rulesOf,
+} from '../../../kube/api/network-policy.ts';
+import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
+import { isPodActive } from '../../../kube/pods/pod-status.ts';
+import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyRule } from '../../../kube/types/network.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import { ruleTexts } from '../../story/poses/summaries.ts';
+import type { Scene } from './links.ts';
+
+/** The connections that one peer of a rule describes. Without a peer and ports, all the others. */
+interface Flow {
+  readonly type: PolicyType;
+  readonly peer: NetworkPolicyPeer | undefined;
+  readonly ports: string;
+}
+
+/** Each list has the state before the command and after it. */
+export interface Traffic {
+  readonly pod: Pod;
+  /** How many other Pods have the same policies. */
+  readonly alike: number;
+  readonly policies: readonly (readonly NetworkPolicy[])[];
+  readonly flows: readonly (Flow & { readonly passes: readonly boolean[] })[];
+}
+
+const TYPES = ['Ingress', 'Egress'] as const;
+
+/** A rule is tried on a Pod that has just the labels that the flow names. */
+function allows(
+  rule: NetworkPolicyRule,
+  policy: NetworkPolicy,
+  { peer, ports }: Flow,
+  scene: Scene,
+): boolean {
+  const open = ruleTexts(rule).ports;
+  if (open !== '' && !ports.split(', ').every((port) => open.split(', ').includes(port))) return false;
+  if (!peer || peersOf(rule).length === 0) return peersOf(rule).length === 0;
+  const { namespaceSelector: selector, podSelector, ipBlock } = peer;
+  const home = scene.cluster.index
+    .list('namespaces')
+    .map(({ object }) => object.metadata)
+    .findLast(({ name, labels }) =>
+      selector ? matchesLabelSelector(selector, labels) : name === policy.metadata.namespace,
+    );
+  const pod = { metadata: { namespace: home?.name, labels: podSelector?.matchLabels }, spec: {} } as Pod;
+  return peersOf(rule).some(
+    (one) =>
+      JSON.stringify(one) === JSON.stringify(peer) ||
+      (!ipBlock &&
+        !one.ipBlock &&
+        peerSelects(one, policy, pod, home?.labels ?? selector?.matchLabels ?? {})),
+  );
+}
+
+function flowsOf(pod: Pod, states: Traffic['policies'], scene: Scene): Traffic['flows'] {
+  return TYPES.flatMap((type) => {
+    const walls = states.map((all) => all.filter((policy) => isolates(policy, pod, type)));
+    const named = walls
+      .flat()
+      .flatMap((policy) => rulesOf(policy, type))
+      .flatMap((rule) =>
+        (peersOf(rule).length > 0 ? peersOf(rule) : [undefined]).map(
+          (peer): Flow => ({ type, peer, ports: ruleTexts(rule).ports }),
+        ),
+      );
+    const flows = walls.flat().length > 0 ? [...named, { type, peer: undefined, ports: '' }] : [];
+    return [...new Map(flows.map((flow) => [JSON.stringify(flow), flow])).values()].map((flow) => ({
+      ...flow,
+      passes: walls.map(
+        (all) =>
+          all.length === 0 ||
+          all.some((one) => rulesOf(one, type).some((rule) => allows(rule, one, flow, scene))),
+      ),
+    }));
+  });
+}
+
+export const isChanged = ({ passes: [was, is] }: Traffic['flows'][number]): boolean => was !== is;
+
+/** Of the Pods that a written policy selects or selected, the one whose traffic changes most. */
+export function trafficOf(scene: Scene): Traffic | undefined {
+  const writes = scene.writes.filter(({ object }) => object.kind === 'NetworkPolicy');
+  if (writes.length === 0) return undefined;
+  const { index } = scene.cluster;
+  const kept = index
+    .list<NetworkPolicy>('networkpolicies.networking.k8s.io')
+    .flatMap(({ key, object }) => (writes.some((write) => write.key === key) ? [] : object));
+  const written = (['before', 'after'] as const).map(
+    (when) => writes.flatMap((write) => write[when] ?? []) as NetworkPolicy[],
+  );
+  const selecting = (all: readonly NetworkPolicy[], pod: Pod) =>
+    all.filter((policy) => TYPES.some((type) => isolates(policy, pod, type)));
+  const pods = index
+    .list<Pod>('pods')
+    .map(({ object: pod }) => ({ pod, policies: written.map((own) => selecting([...own, ...kept], pod)) }))
+    .filter(({ pod }) => isPodActive(pod) && pod.spec.nodeName && selecting(written.flat(), pod).length > 0);
+  const groups = groupBy(pods, ({ policies }) =>
+    policies.map((all) => all.map((one) => one.metadata.uid)).join(' '),
+  );
+  const rankOf = ({ flows, policies }: Traffic) =>
+    flows.filter(isChanged).length + policies.flat().length / 2;
+  return [...groups.values()]
+    .map((group): Traffic => {
+      const { pod, policies } = group[0] as (typeof pods)[number];
+      return { pod, policies, alike: group.length - 1, flows: flowsOf(pod, policies, scene) };
+    })
+    .toSorted(
+      (a, b) => Number(b.flows.some(isChanged)) - Number(a.flows.some(isChanged)) || rankOf(b) - rankOf(a),
+    )[0];
+}
