@@ -16,6 +16,9 @@ import { trailLabel } from '../../shapes/trail-label.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import { drawPlaces, foldedBox } from '../parts/places.ts';
 
+/** The trail turns in kube-apiserver, to the right of its name. */
+const PLANE_WIDTH_MIN = 165;
+
 export const isRoomy = ({ area }: Sketch): boolean => area.width >= 1000;
 
 export const fieldRow = (name: string, value: Box, { scale }: Sketch): Box =>
@@ -51,7 +54,7 @@ export function drawOpenNodes(sketch: Sketch, { cluster, t, records, nodes, deli
   const { scale, isNarrow } = sketch;
   const etcd = etcdPanel(
     { ...scale, subject: scale.label },
-    { id: 'etcd', padding: scale.gap + 2 },
+    { id: 'etcd', padding: scale.gap + 2, width: PLANE_WIDTH_MIN },
     ...records,
   );
   const client = foldedBox('client', isNarrow ? 'kubectl' : '', { id: 'client', isBroken: false, gap: 0 });
