@@ -6,7 +6,7 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import { countOf } from '../../../protocol/reason.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { type Change, changesOf, matching } from '../fault/node-reactions.ts';
-import { isRejected, restartsOf } from '../fault/pods.ts';
+import { restartsOf } from '../fault/pods.ts';
 import { taintOf } from './records.ts';
 import type { Site } from './site.ts';
 import { nodeKeyOf } from './stage.ts';
@@ -15,15 +15,7 @@ import { nodeKeyOf } from './stage.ts';
 export const SETTLE_IN_US = SECOND_IN_US / 20;
 
 type NodeChange = 'unknown' | 'notReady' | 'ready' | 'untainted' | 'pressure';
-type PodChange =
-  | 'deleted'
-  | 'removed'
-  | 'evicted'
-  | 'rejected'
-  | 'restarted'
-  | 'unready'
-  | 'resumed'
-  | 'replaced';
+type PodChange = 'deleted' | 'removed' | 'evicted' | 'restarted' | 'unready' | 'resumed' | 'replaced';
 
 /** When the Node first changed in each way. */
 export function nodeChangesOf(site: Site): Readonly<Record<NodeChange, number | undefined>> {
@@ -54,7 +46,6 @@ export function podChangesOf(site: Site): Readonly<Record<PodChange, readonly Ch
     deleted: matching(own, (pod) => pod?.metadata.deletionTimestamp !== undefined),
     removed: matching(own, (pod) => pod === undefined),
     evicted: matching(own, (pod) => pod?.status?.reason === 'Evicted' && pod.status.phase === 'Failed'),
-    rejected: matching(created, isRejected),
     restarted: staying.filter(({ before, after }) => restartsOf(after) > restartsOf(before)),
     unready: matching(staying, (pod) => !isReady(pod)),
     resumed: matching(staying, isReady),

@@ -11,15 +11,16 @@ import {
   rightOf,
 } from '../../diagram/geometry.ts';
 import { envelope, outcomeMark, pill } from '../../forms/parts/marks.ts';
-import { bold, centred, GROUND, icon, INK, inkOf, surface, TONES } from '../../shapes/basics.ts';
+import { icon, INK, inkOf, TONES } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
+import { nodeId } from '../../shapes/things/node.ts';
 import { ANCHORS } from '../../shapes/sketch.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { noteOf } from '../fault/opening.ts';
 import { nodeOf } from '../fault/roles.ts';
-import { hasPodsOnTop, runs, shownPeersOf } from './node.ts';
+import { shownPeersOf } from './node.ts';
 import { podStatusOf } from './records.ts';
 import { type Entry, isAggregated } from './site.ts';
 import type { Call, Context, End } from './stage.ts';
@@ -30,11 +31,13 @@ type Link = readonly [End | 'etcd', End];
 const OVERLAP_MIN = 14;
 
 function rectOf(context: Context, end: End | 'etcd'): Rect | undefined {
-  const { sketch, agent, engine } = context;
+  const { sketch, agent, engine, subject, node } = context;
   const ids: Partial<Record<string, string>> = {
     agent: partId(agent),
     engine: partId(engine),
     caller: isAggregated(context) && !sketch.isNarrow ? 'apiserver' : 'caller',
+    // The Pod network begins at the node's edge.
+    pods: subject === 'network' ? nodeId(node) : 'pods',
     first: 'peer:0',
     last: `peer:${shownPeersOf(context).length - 1}`,
   };
@@ -58,27 +61,32 @@ function wayBetween(a: Rect, b: Rect, canBend: boolean): readonly Point[] | unde
 }
 
 function linksOf({ subject, service, sketch, peers, calls = [] }: Context): readonly Link[] {
-  const probe: Link = ['agent', 'pods'];
+  const used = (...links: readonly Link[]) => links.filter((link) => calls.some((call) => joins(link, call)));
   const plane = (['controllers', 'scheduler', 'agent'] as const).map((end): Link => ['apiserver', end]);
-  const fanOf = (end: End): readonly Link[] =>
+  const fan: readonly Link[] =
     peers.length > 1
       ? [
-          [end, 'first'],
-          [end, 'last'],
+          ['pods', 'first'],
+          ['pods', 'last'],
         ]
-      : [[end, 'last']];
+      : [['pods', 'last']];
   const chain: readonly Link[] = [
     ['agent', 'engine'],
     ['engine', 'pods'],
   ];
   const requests: readonly Link[] = service
-    ? [['caller', 'service'], ['service', 'pods'], ...fanOf('service')]
+    ? [
+        ['caller', 'service'],
+        ['service', 'pods'],
+        ['service', 'last'],
+        ...used(['caller', 'pods'], ['caller', 'last']),
+      ]
     : [['caller', 'pods']];
   const own: Record<typeof subject, readonly Link[]> = {
     node: chain,
     rules: [...chain, ['engine', 'last']],
-    network: fanOf('pods'),
-    pod: [...chain, ...requests, ...(calls.some((call) => joins(probe, call)) ? [probe] : [])],
+    network: [...fan, ...(peers.length > 1 && !sketch.isNarrow ? [['first', 'last'] as const] : [])],
+    pod: [...chain, ...requests, ...used(['agent', 'pods'])],
   };
   return [
     ['etcd', 'apiserver'],
@@ -134,23 +142,22 @@ function markOf(
   return isJudged && { ...outcomeMark(call.tone === 'good', scale.subject * 1.1), cue };
 }
 
-/** Above a level wire, and beside an upright one. */
+/** Above a level wire and to the right of an upright one, or on the other side. */
 function placeLabel(
   { sketch, subject }: Context,
-  id: string,
   label: Box,
-  at: Point,
-  mark: Child,
-  isLevel: boolean,
+  { id, points, at, mark }: Way,
+  isFlipped: boolean,
 ): void {
   const [dx, dy] = mark ? [mark.width / 2 + 4, mark.height / 2 + 2] : [9, 6];
-  if (isLevel) return sketch.label(id, label, point(at.x, at.y - dy), ANCHORS.bottom);
-  const isLeft = at.x + dx + label.width > rightOf(sketch.area);
+  const isLeft = at.x + dx + label.width > rightOf(sketch.area) || (isFlipped && at.x > dx + label.width);
+  const isLevel = points.some(({ x, y }) => y === at.y && x !== at.x);
   // On a phone, the other packet's label lies to the left.
-  if (isLeft && sketch.isNarrow && subject === 'network')
-    return sketch.label(id, label, point(at.x, at.y + dy), ANCHORS.top);
+  if (isLevel ? isFlipped : isLeft && sketch.isNarrow && subject === 'network')
+    return sketch.label(`${id}:call`, label, point(at.x, at.y + dy), ANCHORS.top);
+  if (isLevel) return sketch.label(`${id}:call`, label, point(at.x, at.y - dy), ANCHORS.bottom);
   return sketch.label(
-    id,
+    `${id}:call`,
     label,
     point(at.x + (isLeft ? -dx : dx), at.y),
     isLeft ? ANCHORS.right : ANCHORS.left,
@@ -171,7 +178,7 @@ function drawPackets(
       { ...envelope(`envelope:${id}:${share}`, colour, sketch.scale.label), cue },
       lerpPoint(start, end, share),
     );
-  if (tone === 'bad' || (tone === 'warning' && fault.kind === 'loss')) draw(TONES.bad, 0.22);
+  if (tone === 'bad' || (tone === 'warning' && fault.kind === 'loss')) draw(TONES.bad, 0.14);
   if (tone !== 'bad') draw(TONES[tone], 0.74);
 }
 
@@ -183,42 +190,80 @@ interface Way {
   readonly mark: Child;
 }
 
-function drawCall(context: Context, link: Link, index: number, { id, points, at, mark }: Way): void {
-  const { sketch, calls = [] } = context;
-  const [call, span] = [calls[index], spanOf(index, calls.length)];
-  if (call === undefined) return;
+function drawCall(context: Context, link: Link, call: Call, way: Way, isFlipped: boolean): void {
+  const [{ sketch, subject, calls = [] }, { id, points, at }] = [context, way];
+  const [index, span] = [call.request ?? calls.indexOf(call), spanOf(calls.indexOf(call), calls.length)];
   const [start, end] = points.slice(-2) as [Point, Point];
   const [whole, half] =
     call.from === link[0] ? [points, points.with(-1, at)] : [points.toReversed(), [end, at]];
   const [colour, fails] = [call.tone === 'plain' ? INK : TONES[call.tone], call.tone === 'bad'];
   sketch.wire(`${id}:call`, fails ? half : whole, { colour, width: 3.5, hasArrow: !fails, span });
   const label = trailLabel(index, call.verb, colour, { ...sketch.scale, subject: sketch.scale.label });
-  placeLabel(context, `${id}:call`, { ...label, cue: span[0] }, at, mark, start.y === end.y);
-  if (link[0] === 'pods' && !sketch.isNarrow) drawPackets(context, id, call, [start, end], span[1]);
+  // The next leg has the same label.
+  const isRepeated = sketch.isNarrow && call.to === 'service' && call.request !== undefined;
+  if (!isRepeated) placeLabel(context, { ...label, cue: span[0] }, way, isFlipped);
+  if (subject === 'network' && link[0] === 'pods' && !sketch.isNarrow)
+    drawPackets(context, id, call, [start, end], span[1]);
 }
 
 function wayOf(context: Context, link: Link): readonly Point[] | undefined {
   const [a, b] = link.map((end) => rectOf(context, end));
-  return a && b && wayBetween(a, b, link[0] === 'apiserver' || link[0] === 'caller');
+  if (!a || !b) return undefined;
+  if (link[0] !== 'first') return wayBetween(a, b, link[0] === 'apiserver' || link[1] === 'service');
+  const [left, right, y] = [rightOf(a) - 12, b.x + 12, a.y - context.sketch.scale.label * 2];
+  return [point(left, a.y), point(left, y), point(right, y), point(right, b.y)];
 }
 
-function drawLink(context: Context, link: Link): void {
-  const [{ sketch, calls = [] }, points] = [context, wayOf(context, link)];
-  if (!points) return;
-  const [id, index] = [`link:${link.join('-')}`, calls.findIndex((one) => joins(link, one))];
-  const [call, note] = [calls[index], noteOn(context, link)];
-  const [start, end] = points.slice(-2) as [Point, Point];
+/** Where a link's mark lies. */
+function middleOf({ subject }: Context, [a, b]: Link, points: readonly Point[]): Point {
+  const [start, end] = points.slice(a === 'first' ? 1 : -2) as [Point, Point];
+  if (subject === 'network' && a === 'pods') return lerpPoint(start, end, 0.36);
   // The other nodes' wire bends beside kube-apiserver.
-  const share = link[1] === 'agent' && points.length === 2 && start.y === end.y ? 0.56 : 0.5;
-  const [at, mark] = [
-    lerpPoint(start, end, share),
-    markOf(context, note, call, spanOf(index, calls.length)[1]),
-  ];
+  return lerpPoint(start, end, b === 'agent' && points.length === 2 && start.y === end.y ? 0.56 : 0.5);
+}
+
+function drawLane(context: Context, link: Link, points: readonly Point[], call?: Call, lane = 0): void {
+  const [{ sketch, calls = [] }, note] = [context, noteOn(context, link)];
+  const [id, at] = [`link:${lane || ''}${link.join('-')}`, middleOf(context, link, points)];
+  const mark = markOf(
+    context,
+    note,
+    call,
+    spanOf(
+      calls.findIndex((one) => one === call),
+      calls.length,
+    )[1],
+  );
   const tone = note?.tone ?? (isDead(context, link) || call?.tone === 'bad' ? 'bad' : undefined);
   const look = tone ? { colour: TONES[tone], width: 2.5, isDotted: tone !== 'good' } : { width: 1.5 };
   sketch.wire(`wire:${id}`, points, look);
   if (mark) sketch.label(id, mark, at);
-  drawCall(context, link, index, { id, points, at, mark });
+  if (call === undefined) return;
+  const isLevel = link[1] === 'service';
+  drawCall(
+    context,
+    link,
+    call,
+    { id, points, at, mark },
+    lane === (isLevel ? 1 : -1) || (lane === 0 && call.to === 'caller'),
+  );
+}
+
+/** Two calls on one link run side by side. */
+function drawLink(context: Context, link: Link): void {
+  const [calls, points] = [context.calls?.filter((one) => joins(link, one)) ?? [], wayOf(context, link)];
+  if (!points) return;
+  if (calls.length < 2) return drawLane(context, link, points, calls[0]);
+  const isLevel = link[1] === 'service';
+  // A phone has no room for a label to the left of the middle.
+  const dx = context.sketch.isNarrow ? 30 : 0;
+  for (const [i, call] of calls.entries()) {
+    const lane = (i === 0) === isLevel ? 1 : -1;
+    const shifted = points.map(({ x, y }) =>
+      isLevel ? point(x, y + lane * 8) : point(x + dx + lane * 16, y),
+    );
+    drawLane(context, link, shifted, call, lane);
+  }
 }
 
 /** Only kube-apiserver talks to etcd, so a write goes on from there. */
@@ -231,26 +276,9 @@ function drawStore(context: Context): void {
   sketch.wire('store', points, { colour: INK, width: 3.5, hasArrow: true, span: [end - 0.04, end] });
 }
 
-/** The records and the containers disagree. */
-function drawDifference(context: Context): void {
-  const { sketch, pods, cluster, records } = context;
-  const differs = pods.some((entry) => {
-    const pod = records.includes(entry.key) ? cluster.index.get<Entry['object']>(entry.key) : undefined;
-    return pod && (podStatusOf(context, pod).tone === 'good') !== runs(context, entry);
-  });
-  const points = wayBetween(sketch.rectOf('etcd'), sketch.rectOf('pods'), false);
-  if (!differs || !hasPodsOnTop(context) || !points) return;
-  const size = sketch.scale.subject * 1.7;
-  const paint = surface(GROUND, { stroke: TONES.bad, strokeWidth: 2, radius: size });
-  const sign = centred({ width: size, height: size, paint, cue: 0.84 }, bold('≠', size * 0.7, TONES.bad));
-  sketch.wire('difference', points, { colour: TONES.bad, width: 1.5, isDashed: true });
-  sketch.label('difference', sign, lerpPoint(points[0] as Point, points[1] as Point, 0.5));
-}
-
 export function drawLinks(context: Context): void {
   // The wires to the nodes share their start, where a trail must be on top.
   const rankOf = (link: Link) => Number(context.calls?.some((call) => joins(link, call)) === true);
   for (const link of linksOf(context).toSorted((a, b) => rankOf(a) - rankOf(b))) drawLink(context, link);
   drawStore(context);
-  drawDifference(context);
 }

@@ -25,14 +25,32 @@ const TRAFFIC: readonly Row[] = [
   ['heal', { start: [], resync: ['list', 'write'] }],
   [
     'cut kernel/node-1 kernel/node-2',
-    { cut: ['cut'], 'packet-dropped': ['dropped', 'arrives'], unnoticed: ['cut', 'heartbeat'] },
+    {
+      cut: ['cut'],
+      'packet-dropped': ['Pod network', 'dropped', 'arrives'],
+      unnoticed: ['cut', 'heartbeat'],
+    },
   ],
   ['heal', { link: ['restored'], 'packet-arrives': ['arrives'] }],
   [
     'pause web',
-    { pause: ['paused'], 'pod-fails': ['timeout', 'answered'], unseen: ['no probes defined', 'Ready'] },
+    { pause: ['paused'], 'pod-fails': ['timeout', 'reply'], unseen: ['no probes defined', 'Ready'] },
   ],
-  ['heal', { resume: [], 'pod-answers': ['answered'] }],
+  ['heal', { resume: [], 'pod-answers': ['reply'] }],
+  [
+    'slow coredns',
+    {
+      slow: ['Response time'],
+      'pod-late': ['reply', 'slow reply', 'lookup 1', 'lookup 2'],
+      'probe-passes': ['probe passes', 'timeout', '1 s'],
+    },
+  ],
+  ['heal', { speed: [], 'pod-answers': [] }],
+  [
+    'isolate kernel/node-2',
+    { 'off-network': ['Pod network'], 'packet-dropped': ['dropped', 'arrives'], unnoticed: [] },
+  ],
+  ['heal', { reconnect: [], 'packet-arrives': [] }],
   [
     'crash coredns',
     {
@@ -53,7 +71,7 @@ const NODES: readonly Row[] = [
       silence: ['cut', 'not renewed', 'Ready'],
       unknown: ['cut', '50 s', 'taint: unreachable'],
       deleted: ['cut', '300 s', 'Terminating', 'running'],
-      twice: ['cut', 'new', '≠'],
+      twice: ['cut', 'new', 'record: Terminating'],
     },
   ],
   ['heal', { link: ['restored'], removed: ['deleted'], ready: ['Ready'] }],
@@ -71,8 +89,7 @@ const NODES: readonly Row[] = [
     {
       'disk-full': ['eviction threshold: 90%'],
       evicted: ['Evicted'],
-      rejected: ['rejected'],
-      pressure: ['taint: disk-pressure'],
+      pressure: ['Ready', 'DiskPressure: True', 'taint: disk-pressure'],
       replaced: ['new'],
     },
   ],

@@ -1,9 +1,10 @@
 /** The open node, with its daemons and its Pods as they really run, and the other nodes below it. */
 import { isPodReady } from '../../../kube/pods/pod-status.ts';
 import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
+import { ANYONE } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import { machineFaultOn, partFaultOn } from '../../cluster-model/components/part-fault.ts';
-import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { EMPTY } from '../../forms/parts/marks.ts';
 import {
@@ -26,17 +27,20 @@ import type { Note } from '../../shapes/poses/pose.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { blockLook, closedPod, podInk, type PodLook, podTarget } from '../../shapes/things/pod.ts';
+import { noteOf } from '../fault/opening.ts';
 import { wasSound } from '../fault/pods.ts';
 import { shortNameOf } from '../fault/roles.ts';
 import { gaugeBox, listsBox, probesBox, rulesBox } from './mechanisms.ts';
-import { arrivalOf } from './records.ts';
+import { arrivalOf, podNameOf, podStatusOf } from './records.ts';
 import { type Entry, hasExited, isAggregated, podsAt } from './site.ts';
 import type { Context } from './stage.ts';
 
 /** The Pods lie level with their records, unless a packet has to leave them downward. */
-export const hasPodsOnTop = ({ subject, sketch }: Context): boolean => subject === 'node' && !sketch.isNarrow;
+const hasPodsOnTop = ({ subject, sketch }: Context): boolean => subject === 'node' && !sketch.isNarrow;
 
-export const shownPeersOf = ({ peers }: Context): readonly string[] => peers.slice(0, 2);
+/** One other replica is enough for a Pod's story. */
+export const shownPeersOf = ({ peers, subject }: Context): readonly string[] =>
+  peers.slice(0, subject === 'pod' ? 1 : 2);
 
 function partNoteOf({ trace, us, t, mark, fault, link }: Context, part: PartId): Note | undefined {
   if (mark && !link && 'part' in fault && fault.part === part) return mark;
@@ -46,7 +50,9 @@ function partNoteOf({ trace, us, t, mark, fault, link }: Context, part: PartId):
   return kind === 'slow' ? { text, tone: 'warning' } : { text, tone: 'bad', icon: 'fault' };
 }
 
-function machineNoteOf({ trace, us, t, mark, fault }: Context, node: string): Note | undefined {
+function machineNoteOf(context: Context, node: string): Note | undefined {
+  const { trace, us, t, mark, fault, link, isRepair } = context;
+  if (link?.a === `kernel/${node}` && link.b === ANYONE) return isRepair ? mark : noteOf(context, t);
   if (mark && 'machine' in fault && fault.machine === node) return mark;
   const isOff = partFaultOn(trace, us, `kubelet/${node}`) === 'power-off';
   const kind = isOff ? 'power-off' : machineFaultOn(trace, us, node);
@@ -75,8 +81,28 @@ function daemonCard(
   );
 }
 
-export const runs = ({ health, cluster }: Context, { key, object }: Entry): boolean =>
+const runs = ({ health, cluster }: Context, { key, object }: Entry): boolean =>
   health.runs(key, cluster.index.get<Entry['object']>(key) ?? object);
+
+/** With its suffix, if there is room for it. */
+function podNameBox({ sketch }: Context, { object }: Entry, look: PodLook, width: number): Box {
+  const { subject, label } = sketch.scale;
+  const full = firstFitting([subject, Math.max(label, subject * 0.9)], { width }, (size) =>
+    bold(podNameOf(object), size, podInk(look)),
+  );
+  return full.width <= width ? full : clipped(appOf(object).name, subject, width, podInk(look), true);
+}
+
+/** What the Pod's record says, if its containers contradict it. */
+function differenceBox(context: Context, entry: Entry, width: number): Child {
+  const { cluster, sketch, t } = context;
+  const pod = cluster.index.get<Entry['object']>(entry.key);
+  const status = pod && podStatusOf(context, pod);
+  if (!status || !hasPodsOnTop(context) || (status.tone === 'good') === runs(context, entry))
+    return undefined;
+  const text = t('replay.node.recorded.label', { status: status.text });
+  return { ...wrappedNote({ text, tone: 'warning' }, sketch.scale.label, width), cue: 0.84 };
+}
 
 function podBlock(context: Context, entry: Entry, width: number): Box {
   const { cluster, sketch, t, podNote, parts, subject } = context;
@@ -91,14 +117,8 @@ function podBlock(context: Context, entry: Entry, width: number): Box {
   const state = note
     ? noteBox(note, subject === 'pod' ? sketch.scale.subject : label)
     : word(t(`replay.node.${isUp ? 'running' : 'down'}.label`), label, podInk(look));
-  const isLine = subject === 'pod' || subject === 'network';
-  const name = clipped(
-    appOf(object).name,
-    sketch.scale.subject,
-    width - 16 - (isLine ? state.width + label * 2.6 : 0),
-    podInk(look),
-    true,
-  );
+  const isLine = subject === 'pod';
+  const name = podNameBox(context, entry, look, width - 10 - (isLine ? state.width + label * 3 : 0));
   return closedPod(
     key,
     look,
@@ -108,7 +128,9 @@ function podBlock(context: Context, entry: Entry, width: number): Box {
       target: podTarget(key),
       ...arrivalOf(context, ({ to, tone }) => to === 'pods' && tone === 'plain'),
     },
-    isLine ? row({ gap: 8 }, word('Pod', label, podInk(look)), name, state) : centred({}, name, state),
+    isLine
+      ? row({ gap: 8 }, word('Pod', label, podInk(look)), name, state)
+      : centred({ gap: 1 }, name, state, differenceBox(context, entry, width - 8)),
   );
 }
 
@@ -235,14 +257,12 @@ function peerBlock(context: Context, entry: Entry, width: number): Box {
     noteBox({ text: t('replay.node.new.label'), tone: 'good' }, Math.max(13, label - 2));
   const state = runs(context, entry) ? 'ready' : tag ? 'starting' : 'off';
   const look: PodLook = { colour: cluster.colourOf(entry.object), state };
-  const name = clipped(
-    appOf(entry.object).name,
-    label,
-    width - 18 - (tag ? tag.width : 0),
-    podInk(look),
-    true,
-  );
-  const options = { padding: [3, 6], target: podTarget(entry.key), ...(tag && { cue: 0.84 }) } as const;
+  const name =
+    tag || context.subject === 'pod'
+      ? podNameBox(context, entry, look, width - 18 - (tag ? tag.width : 0))
+      : clipped(appOf(entry.object).name, label, width - 18, podInk(look), true);
+  const large = { width, padding: [sketch.isNarrow ? 3 : 7, 6], cue: 0.84 } as const;
+  const options = { padding: [3, 6], target: podTarget(entry.key), ...(tag && large) } as const;
   return closedPod(entry.key, look, options, row({ gap: 6 }, name, tag));
 }
 
@@ -250,7 +270,8 @@ function peerCard(context: Context, node: string, index: number, width: number):
   const { sketch, subject, t, written } = context;
   const { label, gap } = sketch.scale;
   const [note, related] = [machineNoteOf(context, node), relatedPodsOn(context, node)];
-  const max = subject === 'node' ? (sketch.isNarrow ? 1 : 2) : 1;
+  const news = related.filter(({ key }) => isNew(context, key)).length;
+  const max = subject === 'node' && !sketch.isNarrow && news !== 1 ? 2 : 1;
   const blocks = related
     .slice(0, max)
     .map((entry) =>
@@ -298,11 +319,17 @@ export function clientsBox(context: Context, width: number): Box {
   const { label, subject } = sketch.scale;
   const isTop = isAggregated(context);
   const caller = row(
-    { id: 'caller', padding: [4, 8], paint: panelPaint({ emphasis: 'normal' }) },
+    {
+      id: 'caller',
+      width: isTop ? 0 : width * 0.3,
+      justify: 'centre',
+      padding: [4, 8],
+      paint: panelPaint({ emphasis: 'normal' }),
+    },
     bold(isTop ? 'API' : t('replay.node.client.label'), subject),
   );
   if (service === undefined) return row({ justify: 'centre' }, caller);
-  const room = width - caller.width - label * 8.6;
+  const room = width - caller.width - label * (sketch.isNarrow && !isTop ? 4 : 8);
   return row(
     { align: 'stretch', height: sketch.isNarrow ? 0 : subject * 2.2 },
     (sketch.isNarrow || !isTop) && caller,

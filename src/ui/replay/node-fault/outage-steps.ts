@@ -39,11 +39,11 @@ export function unknownStep(site: Site, atUs: number, name: 'unknown' | 'unknown
   );
 }
 
-function replacedSteps(site: Site, waits: readonly Wait[] | undefined): readonly Step[] {
+function replacedSteps(site: Site, waits: readonly Wait[] | undefined, taintedUs = 0): readonly Step[] {
   const { trace, pods } = site;
   const [script, { replaced }] = [new Script(site), podChangesOf(site)];
-  const atUs = replaced.at(-1)?.atUs;
-  if (atUs === undefined) return [];
+  if (replaced.length === 0) return [];
+  const atUs = Math.max(taintedUs, ...replaced.map((one) => one.atUs));
   const [written, health] = [keysOf(replaced), new Health(trace, atUs)];
   const isTwice = pods.some(({ key, object }) => health.runs(key, object));
   const records = [nodeKeyOf(site.node), ...keysOf(pods).slice(0, 2), ...written, ...keysOf(pods).slice(2)];
@@ -128,7 +128,7 @@ export function runtimeSteps(site: Site): readonly Step[] {
   ];
   const calls = [failure, script.call('agent', 'apiserver', 'heartbeat', 'good')];
   const atUs = Math.min(endUs, action.atUs + RUNTIME_CHECK_IN_US);
-  const first = { calls, records: [leaseKeyOf(node), ...records], finding: script.note('no-answer', 'bad') };
+  const first = { calls, records: [leaseKeyOf(node), ...records] };
   const isSilent = Number(!hasExited(site) && notReady === undefined);
   const steps = [
     script.step('runtime-fails', ['impact', atUs], first, ['runtime-fails', 'warning'], { isSilent }),
@@ -149,7 +149,7 @@ export function runtimeSteps(site: Site): readonly Step[] {
     records,
     written: [nodeKeyOf(node)],
     finding: script.note('runtime-down', 'bad'),
-    controller: { name: script.label('node-controller') },
+    controller: { name: script.label('node-controller'), detail: script.label('taints') },
     scheduler: script.note('avoids', 'warning'),
     waits: [wait],
   };
@@ -162,52 +162,32 @@ export function runtimeSteps(site: Site): readonly Step[] {
   ];
 }
 
+/** Until the taint is set, the kubelet may reject replacements. That race is left out. */
 export function diskSteps(site: Site): readonly Step[] {
-  const [script, { pressure }, { evicted, rejected }] = [
-    new Script(site),
-    nodeChangesOf(site),
-    podChangesOf(site),
+  const [script, { pressure }, { evicted }] = [new Script(site), nodeChangesOf(site), podChangesOf(site)];
+  const [own, evictedUs, taintedUs] = [
+    nodeKeyOf(site.node),
+    evicted.at(-1)?.atUs,
+    pressure && pressure + SETTLE_IN_US,
   ];
-  const [own, [first]] = [nodeKeyOf(site.node), evicted];
-  const [records, verdict] = [
-    [own, ...keysOf(site.pods)],
-    ['pressure', 'warning'],
-  ] as const;
-  const report = script.call('agent', 'apiserver', 'status');
-  const eviction = first && {
+  const [report, verdict] = [script.call('agent', 'apiserver', 'status'), ['pressure', 'warning'] as const];
+  const common = { records: [own, ...keysOf(site.pods)], finding: script.note('low-disk', 'warning') };
+  const eviction = {
+    ...common,
     calls: [script.call('agent', 'engine', 'stop'), script.call('engine', 'pods', 'kill'), report],
-    records,
-    written: [first.key],
-    finding: script.note('low-disk', 'bad'),
-  };
-  const [n, kind] = [keysOf(rejected).length, rejected[0]?.after?.metadata.ownerReferences?.[0]?.kind ?? ''];
-  const rejection = {
-    calls: [
-      script.call('controllers', 'apiserver', 'create'),
-      script.call('scheduler', 'apiserver', 'bind'),
-      script.call('apiserver', 'agent', 'watch'),
-    ],
-    records: [own, ...keysOf(rejected).slice(0, 1), ...keysOf(site.pods)],
-    written: keysOf(rejected),
-    controller: { name: script.label('owner', { kind }), note: script.note('retries-create', 'plain') },
-    scheduler: script.note('picks', 'plain'),
-    finding: script.note('rejects', 'bad', { n }),
+    written: keysOf(evicted),
   };
   const taint = {
+    ...common,
     calls: [report, script.call('controllers', 'apiserver', 'taint')],
-    records,
     written: [own],
-    finding: script.note('low-disk', 'bad'),
-    controller: { name: script.label('node-controller') },
+    controller: { name: script.label('node-controller'), detail: script.label('taints') },
     scheduler: script.note('avoids', 'warning'),
   };
+  const params = { n: eviction.written.length, isEarly: Number((evictedUs ?? 0) < (pressure ?? site.endUs)) };
   return [
-    ...(first && eviction ? [script.step('evicted', ['impact', first.atUs], eviction, verdict)] : []),
-    // The last rejected Pod may still be on its way when the report ends the rejections.
-    ...(n > 0 && pressure
-      ? [script.step('rejected', ['impact', pressure - 1], rejection, verdict, { n })]
-      : []),
-    ...(pressure ? [script.step('pressure', ['detection', pressure + SETTLE_IN_US], taint, verdict)] : []),
-    ...replacedSteps(site, undefined),
+    ...(evictedUs ? [script.step('evicted', ['impact', evictedUs], eviction, verdict, params)] : []),
+    ...(taintedUs ? [script.step('pressure', ['detection', taintedUs], taint, verdict)] : []),
+    ...replacedSteps(site, undefined, taintedUs),
   ].toSorted((a, b) => a.atUs - b.atUs);
 }

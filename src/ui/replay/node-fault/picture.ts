@@ -41,11 +41,14 @@ function waitsBox({ sketch: { scale, area, isNarrow }, t }: Context, all: readon
 
 function meterBox({ sketch: { scale, area, isNarrow }, t }: Context, meter: Meter): Box {
   const title = bold(meter.title, scale.label);
-  const room = area.width - scale.label * 10 - (isNarrow ? 0 : title.width + 24);
+  const nameOf = (name: 'usual' | 'now') =>
+    word(meter.names?.[name] ?? t(`replay.node.${name}.label`), scale.label, 'var(--t2)');
+  const indent = Math.max(nameOf('usual').width, nameOf('now').width);
+  const room = area.width - indent - scale.label * 6.6 - (isNarrow ? 0 : title.width + 24);
   const bar = (name: 'usual' | 'now', colour: string) =>
     row(
       { gap: 6 },
-      row({ width: scale.label * 3.4 }, word(t(`replay.node.${name}.label`), scale.label, 'var(--t2)')),
+      row({ width: indent }, nameOf(name)),
       row({
         width: Math.max(3, (room * meter[name][0]) / Math.max(meter.usual[0], meter.now[0])),
         height: scale.label * 0.9,
@@ -78,11 +81,28 @@ function stripBox(context: Context): Child {
 /** In units of the label's size: the room for the trails between the open node and the others. */
 const PASSAGES = { node: 0.5, rules: 3.2, network: 8, pod: 2.6 } as const;
 
+/** The packets' wires are drawn over it. */
+const networkBox = ({ sketch: { scale, isNarrow }, t }: Context): Box =>
+  column(
+    {
+      id: 'network',
+      grow: 1,
+      justify: 'end',
+      align: isNarrow ? 'centre' : 'start',
+      padding: isNarrow ? 0 : scale.gap + 2,
+      paint: surface(tint(TONES.plain, 0.1), { stroke: LINE, isDashed: true, radius: 13 }),
+    },
+    bold(t('replay.node.network.label'), scale.subject),
+  );
+
 function nodesBox(context: Context, width: number): Box {
   const { subject, sketch, service } = context;
-  const height = Math.min(PASSAGES[subject], sketch.isNarrow ? 4.4 : 10) * sketch.scale.label;
+  const height = Math.min(PASSAGES[subject], sketch.isNarrow ? 4.7 : 10) * sketch.scale.label;
   const [passage, peers] = [
-    row({ height, grow: subject === 'node' ? 0 : 1 }),
+    column(
+      { height, padding: [4, 0], grow: subject === 'node' ? 0 : 1 },
+      subject === 'network' && networkBox(context),
+    ),
     (subject !== 'pod' || service) && peersBox(context, width),
   ];
   return column(

@@ -4,7 +4,7 @@ import { conditionOf, isConditionTrue, isPodReady } from '../../../kube/pods/pod
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Lease, Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
+import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { clipText } from '../../diagram/measure-text.ts';
 import { FLOOR } from '../../forms/parts/panels.ts';
 import { bold, centred, code, INK, inkOf, noteBox, TONES, word } from '../../shapes/basics.ts';
@@ -15,7 +15,8 @@ import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { recordId, recordPaint } from '../../shapes/things/record.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
-import { isRejected, restartsOf } from '../fault/pods.ts';
+import { shortName } from '../../widgets/objects/short-name.ts';
+import { restartsOf } from '../fault/pods.ts';
 import { servicesAt } from './site.ts';
 import type { Call, Context } from './stage.ts';
 
@@ -37,13 +38,23 @@ export const renewTimeOf = (lease: unknown): string => (lease as Lease | undefin
 
 export const clockOf = (timestamp: string): string => timestamp.slice(11, 19);
 
-function nodeNotes({ t }: Context, node: Node): readonly Note[] {
+/** Without the template's hash, but with the suffix that tells a Pod from its replacement. */
+export const podNameOf = (pod: KubeObject): string =>
+  pod.metadata.generateName
+    ? shortName(pod.metadata.name ?? '', appOf(pod).name.length + '-…xxxxx'.length)
+    : (pod.metadata.name ?? '');
+
+function nodeNotes({ t, fault }: Context, node: Node): readonly Note[] {
   const [taint, hasPressure] = [taintOf(node), isConditionTrue(node.status, 'DiskPressure')];
-  const state: Note = isConditionTrue(node.status, 'Ready')
-    ? { text: hasPressure ? 'DiskPressure' : 'Ready', tone: hasPressure ? 'warning' : 'good' }
-    : { text: 'NotReady', tone: 'bad' };
-  const text = t('replay.node.taint.label', { taint: taint ?? '' });
-  return taint === undefined ? [state] : [state, { text, tone: 'warning', icon: 'barrier' }];
+  const notes: Note[] = [
+    isConditionTrue(node.status, 'Ready')
+      ? { text: 'Ready', tone: 'good' }
+      : { text: 'NotReady', tone: 'bad' },
+  ];
+  if (hasPressure) notes.push({ text: 'DiskPressure: True', tone: 'warning' });
+  else if (fault.kind === 'disk-full') notes.push({ text: 'DiskPressure: False', tone: 'plain' });
+  if (taint) notes.push({ text: t('replay.node.taint.label', { taint }), tone: 'warning', icon: 'barrier' });
+  return notes;
 }
 
 function leaseNotes({ trace, us, t, fault }: Context, key: string, lease: KubeObject): readonly Note[] {
@@ -57,7 +68,6 @@ function leaseNotes({ trace, us, t, fault }: Context, key: string, lease: KubeOb
 
 export function podStatusOf({ t }: Context, pod: Pod): Note {
   if (pod.metadata.deletionTimestamp) return { text: 'Terminating', tone: 'bad' };
-  if (isRejected(pod)) return { text: t('replay.node.rejected.label'), tone: 'bad' };
   if (pod.status?.reason === 'Evicted') return { text: 'Evicted', tone: 'bad' };
   if (isPodReady(pod)) return { text: 'Ready', tone: 'good' };
   return {
@@ -105,7 +115,7 @@ interface Paper {
   readonly isGone?: boolean;
 }
 
-/** One line in the first of `sizes` that fits, or else two lines. */
+/** One line in the first of `sizes` that fits, or else two lines. The first of three notes stays beside the name. */
 function paperBox(
   context: Context,
   paper: Paper,
@@ -115,23 +125,28 @@ function paperBox(
 ): Box {
   const { key, kind, name, colour, notes, isGone } = paper;
   const [{ label }, isWritten] = [context.sketch.scale, context.written?.includes(key) === true];
-  const stampsIn = (own: number) =>
+  const stampsIn = (own: number, some = notes) =>
     row(
-      { gap: 6, ...(isWritten && arrivalOf(context, ({ to }) => to === 'apiserver')) },
-      ...notes.map((note) =>
-        note.tone === 'plain' ? bold(note.text, own, 'var(--t2)') : noteBox(note, own),
+      isWritten ? arrivalOf(context, ({ to }) => to === 'apiserver') : {},
+      wrapped(
+        width - 16,
+        5,
+        some.map((note) =>
+          note.tone === 'plain' ? row({}, bold(note.text, own, 'var(--t2)')) : noteBox(note, own),
+        ),
       ),
     );
   const title = name === '' ? bold(kind, size) : word(kind, label, 'var(--t2)');
   const room = width - title.width - 38;
-  const fitsIn = (own: number) => stampsIn(own).width + Math.min(code(name, own).width, own * 9) <= room;
+  const fitsIn = (own: number) =>
+    stampsIn(own).height < own * 2 && stampsIn(own).width + Math.min(code(name, own).width, own * 13) <= room;
   const hasTwoStates = size > label && notes.filter(({ tone }) => tone !== 'plain').length > 1;
   const inline = hasTwoStates ? undefined : sizes.find(fitsIn);
-  const stamps = stampsIn(
-    inline ?? [size, size * 0.87].find((own) => own >= label && stampsIn(own).width <= width - 16) ?? label,
-  );
+  const count = inline ? notes.length : Number(notes.length > 2);
+  const [beside, rest] = [stampsIn(inline ?? size, notes.slice(0, count)), notes.slice(count)];
+  const below = [size, size * 0.87].find((own) => own >= label && stampsIn(own, rest).height < own * 2);
   const font = { size: inline ?? size, isBold: true, isMono: true };
-  const shown = code(clipText(name, font, inline ? room - stamps.width : room), font.size, inkOf(colour));
+  const shown = code(clipText(name, font, room - beside.width), font.size, inkOf(colour));
   const paint = recordPaint({
     colour,
     role: isWritten ? 'subject' : 'context',
@@ -139,8 +154,8 @@ function paperBox(
   });
   return column(
     { id: recordId(key), grow: 1, justify: 'centre', padding: [3, 8], gap: 2, paint },
-    row({ gap: 5 }, title, name !== '' && shown, SPACER, inline !== undefined && stamps, row({ width: 0 })),
-    inline === undefined && row({}, stamps),
+    row({ gap: 5 }, title, name !== '' && shown, SPACER, beside, row({ width: 0 })),
+    rest.length > 0 && stampsIn(below ?? label, rest),
   );
 }
 
@@ -150,8 +165,9 @@ function paperOf(context: Context, key: string): readonly Paper[] {
   const now = objectAt(us);
   const object = now ?? (written?.includes(key) ? objectAt(action.atUs) : undefined);
   if (!object) return [];
-  const isOfApp = /^(?:pods|endpointslices)\b/.test(key);
-  const name = isOfApp ? appOf(object).name : (object.metadata.name ?? '').replace(/^v\w+\./, '');
+  const name = key.startsWith('pods/')
+    ? podNameOf(object)
+    : (object.metadata.name ?? '').replace(/^v\w+\./, '');
   return [
     {
       key,
@@ -176,7 +192,7 @@ function sizesOf(
   if (sketch.isNarrow || count > 4) return [label, [label]];
   if (count < 3) return [subject * 1.15, []];
   const isLow = count > 3 || (verdict !== undefined && (waits ?? meter) !== undefined);
-  return [subject, isLow ? [subject, label] : [subject]];
+  return [subject, [subject, subject * 0.9, ...(isLow ? [label] : [])]];
 }
 
 function etcdCard(context: Context, width: number): Box {

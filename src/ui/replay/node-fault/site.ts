@@ -128,7 +128,7 @@ export function siteOf(incident: Incident, t: Translate): Site | undefined {
     node,
     agent: (subject === 'rules' && here(role)) || `kubelet/${node}`,
     engine: (subject !== 'rules' && here('runtime')) || `kernel/${node}`,
-    pods: subject === 'node' ? own : [...sender, ...own].slice(0, 1),
+    pods: subject === 'node' || subject === 'network' ? own : [...sender, ...own].slice(0, 1),
     peers: [...new Set([...nodes, ...others])].filter((name) => name !== node && serves(name)),
     service,
   };

@@ -28,6 +28,8 @@ export interface Call {
   readonly verb: string;
   /** `good` and `bad` get a mark. A `bad` call ends at it. */
   readonly tone: Tone;
+  /** The index of the request that it is a leg of. By default, each call has its own number. */
+  readonly request?: number;
 }
 
 export interface Wait {
@@ -41,6 +43,8 @@ export interface Wait {
 
 export interface Meter {
   readonly title: string;
+  /** Instead of "usual" and "now". */
+  readonly names?: { readonly usual: string; readonly now: string };
   readonly usual: readonly [amount: number, text: string];
   readonly now: readonly [amount: number, text: string];
 }

@@ -15,7 +15,7 @@ import { recoverySteps, slowSteps } from './recovery-steps.ts';
 import { type Site, siteOf } from './site.ts';
 import { type Meter, Script, type Step } from './stage.ts';
 import { type Named, textOf } from './texts.ts';
-import { isSlowing, networkSteps, podSteps, recordsOf, rulesSteps } from './traffic-steps.ts';
+import { isSlowing, networkSteps, podSteps, recordsOf, rulesSteps, slowMeterOf } from './traffic-steps.ts';
 
 const MOTION_IN_SECONDS = 3;
 const USUAL_IN_US = 30 * SECOND_IN_US;
@@ -34,7 +34,9 @@ function reactionsOf(site: Site): readonly Step[] {
 function openingWhyOf({ subject, role, fault, isRepair, link }: Site): Named<'why'> | undefined {
   if (subject === 'network') return 'network-opening';
   if (!isRepair && (fault.kind === 'clock-skew' || fault.kind === 'disk-full')) return fault.kind;
-  if (isRepair || link || !('part' in fault) || fault.kind === 'slow') return undefined;
+  if (isRepair) return subject === 'pod' ? 'pod-repair' : undefined;
+  if (link || !('part' in fault)) return undefined;
+  if (fault.kind === 'slow') return 'slow-opening';
   if (subject === 'node') return role === 'runtime' ? 'runtime-opening' : 'kubelet-opening';
   return `${subject}-opening`;
 }
@@ -59,8 +61,7 @@ function meterOf(site: Site): Meter | undefined {
   if (!isSlowing(site)) return undefined;
   const script = new Script(site);
   const timeOf = (after: number) => [after, script.label('time', { after })] as const;
-  if (fault.kind === 'slow')
-    return { title: script.label('work'), usual: [1, '1×'], now: [fault.factor, `${fault.factor}×`] };
+  if (fault.kind === 'slow') return slowMeterOf(script, fault.factor);
   const [usual, now] = [
     roundTripOf(site, action.atUs - USUAL_IN_US, action.atUs),
     roundTripOf(site, action.atUs, endUs),
@@ -78,11 +79,17 @@ function withVictimOverRuntime(site: Site): Site {
   return victim ? { ...site, pods: site.pods.filter((pod) => pod !== victim).toSpliced(2, 0, victim) } : site;
 }
 
+/** Only the first nodes are drawn, and the replacements' trail ends at the first. */
+function withTakersFirst(site: Site): Site {
+  const takers = podChangesOf(site).replaced.flatMap(({ after }) => after?.spec.nodeName ?? []);
+  return site.subject === 'node' ? { ...site, peers: [...new Set([...takers, ...site.peers])] } : site;
+}
+
 /** Undefined for the faults that the picture of the whole cluster shows. */
 export function nodeFaultStory(incident: Incident, t: Translate): readonly StoryStep[] | undefined {
   const found = siteOf(incident, t);
   if (found === undefined) return undefined;
-  const site = withVictimOverRuntime(found);
+  const site = withTakersFirst(withVictimOverRuntime(found));
   const { action, isRepair, fault } = site;
   const [{ what, why, chapter }, own, mark] = [openingOf(site, t), openingWhyOf(site), noteOf(site, t)];
   const stage = { records: recordsOf(site), mark };

@@ -8,12 +8,24 @@ import { podChangesOf } from './changes.ts';
 import { isHit } from './links.ts';
 import { trialKindOf } from './records.ts';
 import { hasExited, isAggregated, servicesAt, type Site } from './site.ts';
-import { type Call, keysOf, leaseKeyOf, nodeKeyOf, Script, type Stage, type Step } from './stage.ts';
+import {
+  type Call,
+  keysOf,
+  leaseKeyOf,
+  type Meter,
+  nodeKeyOf,
+  Script,
+  type Stage,
+  type Step,
+} from './stage.ts';
 
 /** The EndpointSlice controller has followed a Pod's status by then. */
 const ENDPOINTS_IN_US = 30_000;
 /** A restarted kube-proxy has written its rules by then. */
 const RESYNC_IN_US = SECOND_IN_US;
+
+/** The trace does not say how much of its timeout a passing probe takes. */
+const PROBE_SHARE = 0.2;
 
 interface ApiService {
   readonly spec: { readonly service?: { readonly name?: string } };
@@ -21,6 +33,12 @@ interface ApiService {
 
 export const isSlowing = ({ fault, isRepair }: Site): boolean =>
   !isRepair && /^(?:slow|delay|loss)$/.test(fault.kind);
+
+export const slowMeterOf = (script: Script, factor: number): Meter => ({
+  title: script.label('work'),
+  usual: [1, '1×'],
+  now: [factor, `${factor}×`],
+});
 
 /** What becomes of a message that meets the fault. */
 const toneOf = (site: Site): Tone => (site.isRepair ? 'good' : isSlowing(site) ? 'warning' : 'bad');
@@ -37,7 +55,8 @@ export function recordsOf({
   role,
 }: Site): readonly string[] {
   if (subject === 'node') return [leaseKeyOf(node), nodeKeyOf(node), ...keysOf(pods)];
-  if (subject === 'network') return [...[node, ...peers.slice(0, 2)].map(nodeKeyOf), ...keysOf(pods)];
+  if (subject === 'network')
+    return [...[node, ...peers.slice(0, 1)].map(nodeKeyOf), ...keysOf(pods).slice(0, 2)];
   if (subject === 'rules')
     return role === 'proxy'
       ? keysOf([...(service ? [service] : []), ...servicesAt(trace, action.atUs)]).slice(0, 2)
@@ -53,12 +72,13 @@ export function networkSteps(site: Site): readonly Step[] {
   const [script, tone, records] = [new Script(site), toneOf(site), recordsOf(site)];
   const verb = tone === 'bad' ? 'dropped' : fault.kind === 'loss' ? 'resent' : 'late';
   const shown = peers.slice(0, 2);
-  const calls = shown.map((peer, i): Call => {
+  const packets = shown.map((peer, i): Call => {
     const to = i < shown.length - 1 ? 'first' : 'last';
     return isHit(site, peer) && !isRepair
       ? script.call('pods', to, verb, tone)
       : script.call('pods', to, 'arrives', 'good');
   });
+  const calls = shown.length > 1 ? [...packets, script.call('first', 'last', 'arrives', 'good')] : packets;
   const params = { peer: peers[0] ?? '', spared: shown.filter((peer) => !isHit(site, peer)).length };
   if (isRepair)
     return [
@@ -115,31 +135,48 @@ export function rulesSteps(site: Site): readonly Step[] {
   return [...flows, script.step(name, ['impact', endUs], stage, [verdict, 'warning'], params)];
 }
 
+/** One request's way to a Pod, and back unless it fails. */
+function legsOf(
+  site: Site,
+  use: 'lookup' | 'metrics' | 'request',
+  to: 'pods' | 'last',
+  tone: Tone,
+): readonly Call[] {
+  const [script, from] = [new Script(site), site.service ? 'service' : 'caller'] as const;
+  const first = site.service ? [script.call('caller', 'service', use)] : [];
+  if (tone === 'bad') return [...first, script.call(from, to, hasExited(site) ? 'refused' : 'timeout', tone)];
+  const reply = tone === 'good' ? 'reply' : 'late-reply';
+  // kube-apiserver is too far from the Pod for a wire of its own.
+  return use === 'metrics'
+    ? [...first, script.call(from, to, reply === 'reply' ? 'arrives' : 'late', tone)]
+    : [...first, script.call(from, to, use), script.call(to, 'caller', reply, tone)];
+}
+
 function requestStep(site: Site, atUs: number): Step {
-  const { service, peers } = site;
+  const { service, peers, fault } = site;
   const [script, tone] = [new Script(site), toneOf(site)];
   const use = service?.name === 'kube-dns' ? 'lookup' : isAggregated(site) ? 'metrics' : 'request';
-  const failure = hasExited(site) ? 'refused' : 'timeout';
-  const verb = tone === 'bad' ? failure : tone === 'good' ? 'answered' : 'late';
   const hasOthers = service !== undefined && peers.length > 0;
-  const calls = [
-    ...(service ? [script.call('caller', 'service', use)] : []),
-    script.call(service ? 'service' : 'caller', 'pods', verb, tone),
-    ...(hasOthers ? [script.call('service', 'last', 'answered', 'good')] : []),
+  // The healthy one comes first, so that it does not look like a retry.
+  const requests = [
+    ...(hasOthers && use !== 'metrics' ? [legsOf(site, use, 'last', 'good')] : []),
+    legsOf(site, use, 'pods', tone),
   ];
+  const calls = requests.flatMap((legs, request) => legs.map((leg) => ({ ...leg, request })));
   const params = {
     use: script.label(use === 'metrics' ? use : `${use}s`),
     others: service ? Number(hasOthers) : 2,
   };
-  const [chapter, stage] = [
-    tone === 'good' ? 'recovery' : 'impact',
-    { calls, records: recordsOf(site) },
-  ] as const;
+  const nameOf = (request: number) => `${script.call('caller', 'pods', use).verb} ${request}`;
+  const names = { usual: nameOf(1), now: nameOf(2) };
+  const meter =
+    tone === 'warning' && fault.kind === 'slow' && requests.length > 1 && slowMeterOf(script, fault.factor);
+  const stage = { calls, records: recordsOf(site), ...(meter && { meter: { ...meter, names } }) };
   if (tone === 'good')
-    return script.step('pod-answers', [chapter, atUs], stage, ['recovered', 'good'], params);
+    return script.step('pod-answers', ['recovery', atUs], stage, ['recovered', 'good'], params);
   return tone === 'bad'
-    ? script.step('pod-fails', [chapter, atUs], stage, ['hung', 'warning'], params)
-    : script.step('pod-late', [chapter, atUs], stage, ['slower', 'warning'], params);
+    ? script.step('pod-fails', ['impact', atUs], stage, ['hung', 'warning'], params)
+    : script.step('pod-late', ['impact', atUs], stage, ['slower', 'warning'], params);
 }
 
 /** What the kubelet has found when a probe reaches its threshold. */
@@ -213,23 +250,38 @@ export function podSteps(site: Site): readonly Step[] {
   ];
 }
 
-/** The process exists, and no probe has failed. */
+/** The process exists, and no probe has reached its failure threshold. */
 function unseenStep(site: Site): Step {
-  const script = new Script(site);
-  const probes = Number(
-    site.pods[0]?.object.spec.containers.some((one) => one.livenessProbe ?? one.readinessProbe),
-  );
-  const stage = {
-    calls: [script.call('engine', 'agent', 'running'), script.call('agent', 'apiserver', 'still-ready')],
-    records: recordsOf(site),
-    written: keysOf(site.pods),
-    finding: script.note(probes ? 'probes-pass' : 'no-probes', 'warning'),
-  };
-  return script.step(
-    'unseen',
-    ['detection', site.endUs],
-    stage,
-    [isSlowing(site) ? 'slower' : 'hung', 'warning'],
-    { probes },
-  );
+  const [script, containers] = [new Script(site), site.pods[0]?.object.spec.containers ?? []];
+  const readiness = containers.find((one) => one.readinessProbe)?.readinessProbe;
+  const probe = readiness ?? containers.find((one) => one.livenessProbe)?.livenessProbe;
+  const [report, call] = [
+    script.call('agent', 'apiserver', 'still-ready'),
+    script.call('agent', 'pods', 'probe'),
+  ];
+  const stepOf = (name: 'unseen' | 'probe-passes', stage: Partial<Stage>) =>
+    script.step(
+      name,
+      ['detection', site.endUs],
+      { records: recordsOf(site), written: keysOf(site.pods), ...stage },
+      [isSlowing(site) ? 'slower' : 'hung', 'warning'],
+      { probes: Number(probe !== undefined), isReadiness: Number(readiness !== undefined) },
+    );
+  if (probe === undefined)
+    return stepOf('unseen', {
+      calls: [script.call('engine', 'agent', 'running'), report],
+      finding: script.note('no-probes', 'warning'),
+    });
+  if (!isSlowing(site))
+    return stepOf('unseen', { calls: [call, report], finding: script.note('below-threshold', 'plain') });
+  return stepOf('probe-passes', {
+    calls: [call, script.call('pods', 'agent', 'late-reply', 'warning'), report],
+    finding: script.note('probes-pass', 'good'),
+    meter: {
+      title: script.label('probe'),
+      names: { usual: script.label('timeout'), now: script.label('reply') },
+      usual: [1, script.label('time', { after: (probe.timeoutSeconds ?? 1) * SECOND_IN_US })],
+      now: [PROBE_SHARE, script.label('passes')],
+    },
+  });
 }
