@@ -3,7 +3,7 @@ import { type Box, column } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
 import { FLOOR, standsFor } from '../../forms/parts/panels.ts';
 import { bold, centred, icon, INK, QUIET, type Scale, word } from '../../shapes/basics.ts';
-import type { Sketch } from '../../shapes/sketch.ts';
+import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
 import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { passedGates } from '../parts/trails.ts';
@@ -262,11 +262,9 @@ function drawHop(
   const isBranch = outcome.path.hasSide && hop.slot === 0;
   const turn = actor ? junction : point(x - 2, railY - 2);
   drawLine(sketch, hop, outcome, { points, ...(!isBranch && { junction: turn }) });
-  sketch.label(
-    hopId(hop),
-    hopLabel(hop, outcome, sketch.scale),
-    point(x, hop.kind === 'write' ? writeY : watchY),
-  );
+  const label = hopLabel(hop, outcome, sketch.scale);
+  if (!hop.isFork) sketch.label(hopId(hop), label, point(x, hop.kind === 'write' ? writeY : watchY));
+  else if (isBranch) sketch.label(hopId(hop), label, point(x - 10, railY), ANCHORS.left);
 }
 
 /** Slots lose detail one at a time until the path fits. The one beside the chain is the first to shrink, and the last to cut names. */

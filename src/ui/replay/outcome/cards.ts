@@ -23,6 +23,7 @@ import { isPod, titleOf } from './result.ts';
 import {
   fieldsOf,
   hasState,
+  isCounted,
   kindOf,
   lettersIn,
   limited,
@@ -67,7 +68,8 @@ interface Card {
 export const FIELDS_MAX = 4;
 const [GAP, PADDING, CORNER] = [4, 10, 11];
 const SMALLEST = 13;
-const LINE_MIN = 20;
+/** The least height of a card: in general, and among folded records. */
+const [LINE_MIN, FOLDED_LINE_MIN] = [20, 26];
 /** How many records get a card each: if they are deleted or beside the chain, in general, and if all are Pods. */
 const [MINOR_MAX, CARDS_MAX, PODS_MAX] = [2, 4, 6];
 const [LETTERS_MIN, OWNER_LETTERS_MAX] = [10, 14];
@@ -157,7 +159,25 @@ function neededOf({ siblings: [entry], fields, lines }: Card, detail: Detail): r
     );
 }
 
+/** The kind and the count are the subject, with the state below them or beside them. */
+function countBox(card: Card): Box {
+  const {
+    siblings,
+    fields: [field],
+    scale,
+    height,
+  } = card;
+  const kind = row({}, bold(kindOf(siblings, 14, 24), scale.subject), row({ width: CORNER }));
+  const state =
+    field &&
+    hasState(siblings[0]) &&
+    fieldForms(field, { ...card, scale: { ...scale, subject: scale.label } }).at(-1);
+  const stacked = column({ align: 'start' }, kind, state);
+  return stacked.height <= height - 2 ? stacked : row({}, kind, SPACER, state, row({ width: CORNER }));
+}
+
 function leastWidthOf(card: Card, detail: Detail): number {
+  if (isCounted(card.siblings, card.isSide)) return countBox(card).width + 2 * PADDING;
   const { siblings, kind, scale, lines } = card;
   const lengths = siblings.map((one) => shortNameOf(one, siblings.length > 1).length);
   const letters =
@@ -245,7 +265,14 @@ function sheetOf(card: Card, width: number): Box {
 }
 
 function stackOf({ entries, isSide }: Slot, height: number): ReturnType<typeof limited> {
-  const max = Math.max(2, Math.floor((height + GAP) / (LINE_MIN + GAP)));
+  const isFolded = entries.some((entry) => entry.isFolded);
+  const max = Math.max(2, Math.floor((height + GAP) / ((isFolded ? FOLDED_LINE_MIN : LINE_MIN) + GAP)));
+  if (isFolded) {
+    const all = merged(entries, Math.min(max, CARDS_MAX));
+    const open = all.filter((siblings) => !isCounted(siblings, true)).length;
+    // If not all fit, those with a problem get the room.
+    return limited(all, all.length > max && open > 0 ? Math.min(max, open + 1) : max);
+  }
   const arePods = entries.every((entry) => isPod(entry) && entry.state === 'stored');
   const isMinor = isSide || entries.every(({ state }) => state === 'gone');
   const isApart = entries.length <= Math.min(max, arePods ? PODS_MAX : isMinor ? MINOR_MAX : CARDS_MAX);
@@ -258,7 +285,7 @@ function cardsOf(slot: Slot, detail: Detail, { scale, height: total, t }: CardRo
   const size = clamp(
     Math.floor((height - 4) / LINE_HEIGHT_IN_EM),
     SMALLEST,
-    Math.min(detail.size, slot.isSide ? 16 : scale.subject),
+    Math.min(detail.size, slot.isSide && !slot.entries.some(({ isFolded }) => isFolded) ? 16 : scale.subject),
   );
   const label = Math.min(size, scale.label, detail === DETAILS.full ? 16 : 15);
   const lines =
@@ -283,6 +310,12 @@ export const cardCountOf = (slot: Slot, height: number): number => stackOf(slot,
 export const slotWidthOf = (slot: Slot, detail: Detail, room: CardRoom): number =>
   Math.max(...cardsOf(slot, detail, room).map((card) => leastWidthOf(card, detail)));
 
+function contentOf(card: Card, detail: Detail, width: number): Box {
+  if (isCounted(card.siblings, card.isSide)) return countBox(card);
+  if (card.lines === 1) return lineOf(card, detail, width);
+  return card.lines === 2 || card.siblings.length > 1 ? blockOf(card, width) : sheetOf(card, width);
+}
+
 export function slotBox(slot: Slot, width: number, room: CardRoom): Box {
   const detail =
     Object.values(DETAILS).find((one) => slotWidthOf(slot, one, room) <= width + 0.01) ?? DETAILS.terse;
@@ -295,12 +328,7 @@ export function slotBox(slot: Slot, width: number, room: CardRoom): Box {
       (card) => card.siblings.length === 1 && leastWidthOf(card, detail) <= width && detail !== DETAILS.terse,
     );
   const boxes = (isTable ? lines : cards).map((card) => {
-    const content =
-      card.lines === 1
-        ? lineOf(card, detail, inner)
-        : card.lines === 2 || card.siblings.length > 1
-          ? blockOf(card, inner)
-          : sheetOf(card, inner);
+    const content = contentOf(card, detail, inner);
     const height = clamp(
       Math.max(content.height + 18, cards.length > 2 ? 0 : 84),
       content.height,
@@ -310,7 +338,11 @@ export function slotBox(slot: Slot, width: number, room: CardRoom): Box {
     const padding = [(height - content.height) / 2, PADDING] as const;
     return column({ ...shapeOf(card.siblings), padding, grow: 1 }, content);
   });
-  return column({ gap: GAP }, ...boxes, moreBox(stackOf(slot, room.height)[1], SMALLEST, room.t));
+  return column(
+    { gap: GAP },
+    moreBox(stackOf(slot, room.height)[1], cards[0]?.scale.subject ?? SMALLEST, room.t),
+    ...boxes,
+  );
 }
 
 function narrowValue(field: Field, entry: Entry, width: number, size: number, isAlone: boolean): Box {
@@ -342,7 +374,7 @@ function narrowValue(field: Field, entry: Entry, width: number, size: number, is
 
 /** In a narrow column. */
 export function narrowSlotBox(
-  { entries }: Slot,
+  { entries, isSide }: Slot,
   width: number,
   size: number,
   max: number,
@@ -372,6 +404,7 @@ export function narrowSlotBox(
         { align: 'start' },
       ),
       (isAlone || max > 5) &&
+        !isCounted(siblings, isSide) &&
         namesBox(siblings, size, {
           width: inner,
           height: size * LINE_HEIGHT_IN_EM * (isAlone && max > 5 ? 2 : 1),

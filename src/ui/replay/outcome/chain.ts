@@ -100,7 +100,9 @@ function reactionsOf(writes: readonly Write[], lineage: Lineage): readonly (read
     lineage,
   );
   // A Service that comes with its workload gets its EndpointSlice while the first controller acts.
-  const slices = controlled.filter((one) => isSlice(one) && lineage(one)[0]?.object.kind === 'Service');
+  const slices = controlled.filter(
+    (one) => isSlice(one) && !isDeletion(one) && lineage(one)[0]?.object.kind === 'Service',
+  );
   const first = levels.find(({ length }) => length > 0);
   return [
     ...levels.map((level) =>
@@ -112,9 +114,14 @@ function reactionsOf(writes: readonly Write[], lineage: Lineage): readonly (read
   ];
 }
 
-export function chainOf(writes: Writes): Chain {
+/** With a `focus`, it follows only the command's object that led to that write. */
+export function chainOf(writes: Writes, focus: Write | undefined): Chain {
   const lineage = lineageOf(writes);
-  const groups = reactionsOf(writes, lineage);
+  const rootOf = (write: Write) => uidOf(lineage(write).at(-1) ?? write);
+  const followed = writes.filter(
+    (one) => !focus || uidOf(one) === rootOf(focus) || rootOf(one) === rootOf(focus),
+  );
+  const groups = reactionsOf(followed, lineage);
   const roots = new Set(distinct(groups.flat()).flatMap((one) => [one, ...lineage(one)].map(uidOf)));
   const own = groupBy(distinct(writes.filter(({ isOwn }) => isOwn)), (one) => roots.has(uidOf(one)));
   const slots = [own.get(false), own.get(true)].filter((slot) => slot !== undefined) as (readonly Write[])[];

@@ -21,6 +21,7 @@ import {
   podsOf,
   cueOfSlot,
   stagePaint,
+  type Station,
   stationsOf,
   stopMark,
   verdictBox,
@@ -110,6 +111,31 @@ function drawOutput(sketch: Sketch, bottom: number, spare: number, outcome: Outc
   return output.height + 4;
 }
 
+/** The lines run from the components, through kube-apiserver's column, to the records. */
+function drawHops(
+  sketch: Sketch,
+  stations: readonly Station[],
+  [left, server, right]: readonly [number, number, number],
+  ys: readonly number[],
+  scale: Scale,
+  outcome: Outcome,
+): void {
+  for (const [i, { hop }] of stations.entries()) {
+    if (hop === undefined) continue;
+    const [x, y, forkY] = [server + SERVER_WIDTH / 2 - 2, ys[i] ?? 0, ys[i - 1] ?? 0];
+    const [points, junction] = [[point(left, y), point(right, y)], point(x, y)];
+    if (hop.isFork && hop.slot > 0) {
+      drawLine(sketch, hop, outcome, {
+        points: [point(left, forkY), point(x, forkY), junction, point(right, y)],
+      });
+      continue;
+    }
+    drawLine(sketch, hop, outcome, { points: hop.kind === 'watch' ? points.toReversed() : points, junction });
+    const shift = hop.kind === 'watch' ? 5 : 0;
+    sketch.label(hopId(hop), hopLabel(hop, outcome, scale), point((left + server) / 2 + shift, y));
+  }
+}
+
 export function drawDownward(sketch: Sketch, outcome: Outcome): void {
   const { area } = sketch;
   const size = Math.min(area.width < 500 ? 15 : 16, sketch.scale.label);
@@ -143,14 +169,8 @@ export function drawDownward(sketch: Sketch, outcome: Outcome): void {
     const { from, to } = panels[i] as Span;
     sketch.fill(panel, rect(area.x, top + from, columns.actor, to - from));
   }
-  for (const [i, { hop }] of plan.stations.entries()) {
-    if (hop === undefined) continue;
-    const y = top + (at[i] ?? 0);
-    const [start, junction] = [point(area.x + columns.actor, y), point(server.x + SERVER_WIDTH / 2 - 2, y)];
-    const points = [start, point(etcd.x + 5, y)];
-    drawLine(sketch, hop, outcome, { points: hop.kind === 'watch' ? points.toReversed() : points, junction });
-    const shift = hop.kind === 'watch' ? 5 : 0;
-    sketch.label(hopId(hop), hopLabel(hop, outcome, scale), point((start.x + server.x) / 2 + shift, y));
-  }
+  const xs = [area.x + columns.actor, server.x, etcd.x + 5] as const;
+  const ys = at.map((y) => top + y);
+  drawHops(sketch, plan.stations, xs, ys, scale, outcome);
   sketch.fill(verdict, rect(area.x, bottomOf(area) - verdict.height, area.width, verdict.height));
 }

@@ -33,12 +33,13 @@ import {
   linesBox,
   type NodePod,
   type Outcome,
+  overflow,
   podsOf,
   spanOfHop,
   stopMark,
   workLabel,
 } from './pieces.ts';
-import { titleOf, unregisteredOf } from './result.ts';
+import { isCrowded, titleOf, unregisteredOf } from './result.ts';
 import { lettersIn } from './siblings.ts';
 
 const NODES_MAX = 3;
@@ -50,7 +51,7 @@ const PULL_WIDTH = 24;
 
 /** The least width of open nodes. */
 export const nodeWidthOf = ({ isStop, rules }: Stage, { subject }: Scale): number =>
-  rules ? 210 : Math.max(146, subject * (isStop ? 10 : 8));
+  rules ? Math.max(210, (rules.from[0]?.length ?? 0) * 8 + 96) : Math.max(146, subject * (isStop ? 10 : 8));
 
 const agentId = (node: string): string => `agent:${node}`;
 const workId = (node: string): string => `work:${node}`;
@@ -130,21 +131,22 @@ function rulesBox({ from, to, colour, isRemoved }: Rules, width: number, size: n
   });
   return firstFitting(from.length > 1 ? [14, 13] : [size, 14, 13], { width }, (at) => {
     const style = { size: at, colour: ink, isBold: true, isStruck: isRemoved };
-    const lines = from.map((one) => text(one, { ...style, isMono: true }));
-    return row(
-      { gap: 4, padding: [1, 4], height: 28, justify: 'centre', paint },
-      column({ align: 'end' }, ...lines),
-      icon('plain', at, ink),
-      text(to, style),
+    const rules = from.map((one) =>
+      row({ gap: 4 }, text(one, { ...style, isMono: true }), icon('plain', at, ink), text(to, style)),
     );
+    return row({ padding: [1, 4], height: 28, justify: 'centre', paint }, column({ align: 'end' }, ...rules));
   });
 }
 
 const cordonMark = (name: string, { cluster }: Outcome, size: number): Child =>
   isCordoned(cluster.get(`nodes/${name}`)) && icon('barrier', size, TONES.warning);
 
-const podsOn = (name: string, stage: Stage | undefined, outcome: Outcome): readonly NodePod[] =>
-  podsOf(stage, outcome).filter((pod) => nodeOf(pod) === name);
+/** Among many objects, stopped Pods are named only on a node that has no others. */
+function podsOn(name: string, stage: Stage | undefined, outcome: Outcome): readonly NodePod[] {
+  const pods = podsOf(stage, outcome).filter((pod) => nodeOf(pod) === name);
+  const alive = pods.filter(({ state }) => state !== 'off');
+  return alive.length > 0 && isCrowded(outcome) ? alive : pods;
+}
 
 const agentBox = (name: string, agent: string, size: number, mark?: Child): Box =>
   row(
@@ -232,6 +234,21 @@ function registryBox({ verdict: { cause }, t }: Outcome, width: number, { label 
   );
 }
 
+/** The load balancer that a Service waits for. */
+function balancerBox({ verdict: { trouble }, t }: Outcome, width: number, { label }: Scale): Child {
+  const [paint, style] = [
+    { ...panelPaint({}), stroke: TONES.warning, isDashed: true },
+    { size: label, colour: inkOf(TONES.warning), isBold: true },
+  ];
+  return (
+    trouble?.name === 'external' &&
+    centred(
+      { id: 'balancer', padding: [14, 4], paint },
+      linesBox(t('replay.outcome.noBalancer'), width - 8, style, { max: 3 }),
+    )
+  );
+}
+
 /** Each node's label says what its own kubelet does. */
 function drawWork(sketch: Sketch, name: string, stage: Stage, work: Hop, outcome: Outcome): void {
   const { trouble, cause } = outcome.verdict;
@@ -254,22 +271,21 @@ export interface OpenNode {
 }
 
 /** The nodes that a picture has room for. Those that take part come first, and the control plane's last. */
-export function nodeNamesOf({ index }: Outcome['cluster'], involved: ReadonlySet<string>): readonly string[] {
+export function nodeNamesOf(
+  { index }: Outcome['cluster'],
+  involved: ReadonlySet<string>,
+  max = NODES_MAX,
+): readonly string[] {
   const known = index.list('nodes').map(({ key }) => key.slice('nodes/'.length));
   const workers = known.toSorted(
     (a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b),
   );
-  return [...new Set([...involved, ...workers])].slice(0, NODES_MAX).toSorted(compareNames);
+  return [...new Set([...involved, ...workers])].slice(0, max).toSorted(compareNames);
 }
 
-export function drawNodes(
-  sketch: Sketch,
-  at: Rect,
-  stage: Stage | undefined,
-  outcome: Outcome,
-): readonly OpenNode[] {
-  const [{ scale }, { trouble }] = [sketch, outcome.verdict];
-  const open = stage ? openNodesOf(stage, outcome) : [];
+function nodesColumn(at: Size, stage: Stage | undefined, max: number, outcome: Outcome, scale: Scale) {
+  const { trouble } = outcome.verdict;
+  const open = stage ? openNodesOf(stage, outcome).slice(0, max) : [];
   const involved = new Set(
     [
       ...open,
@@ -278,19 +294,36 @@ export function drawNodes(
       ...podsOf(stage, outcome).map(nodeOf),
     ].filter(Boolean),
   );
-  const [names, more] = [nodeNamesOf(outcome.cluster, involved), involved.size - NODES_MAX];
+  const [names, more] = [nodeNamesOf(outcome.cluster, involved, max), involved.size - max];
   const closed = names.map(
     (name) => !open.includes(name) && closedNode(name, stage, at.width, outcome, scale),
   );
   const registry = stage?.isStop && registryBox(outcome, at.width, scale);
   const rest = more > 0 && centred({}, word(outcome.t('replay.moreNodes', { n: more }), 13, 'var(--t2)'));
-  const used = [...closed, registry, rest].reduce((sum, box) => sum + (box ? box.height + NODE_GAP : 0), 0);
+  const balancer = balancerBox(outcome, at.width, scale);
+  const used = [...closed, registry, balancer, rest].reduce(
+    (sum, box) => sum + (box ? box.height + NODE_GAP : 0),
+    0,
+  );
   const room = { width: at.width, height: (at.height - used + NODE_GAP) / open.length - NODE_GAP };
   const boxes = names.flatMap((name, i) => [
     closed[i] || openNode(name, stage as Stage, room, outcome, scale),
     registry && trouble && nodeOf(trouble) === name && registry,
   ]);
-  sketch.fill(column({ id: 'nodes', gap: NODE_GAP, justify: 'centre' }, ...boxes, rest), at);
+  return { open, box: column({ id: 'nodes', gap: NODE_GAP, justify: 'centre' }, balancer, ...boxes, rest) };
+}
+
+export function drawNodes(
+  sketch: Sketch,
+  at: Rect,
+  stage: Stage | undefined,
+  outcome: Outcome,
+): readonly OpenNode[] {
+  // Every node has the same rules, so fewer nodes are better than smaller text.
+  const columnOf = (n: number) => nodesColumn(at, stage, n, outcome, sketch.scale);
+  const max = stage?.rules ? [NODES_MAX, 2].find((n) => columnOf(n).box.height <= at.height) : NODES_MAX;
+  const { box, open } = columnOf(max ?? 1);
+  if (sketch.fill(box, at).height > at.height + 0.5) overflow(sketch);
   const work = stage?.hops.find(({ kind }) => kind === 'local');
   if (stage && work) for (const name of open) drawWork(sketch, name, stage, work, outcome);
   return open.map((name) => ({

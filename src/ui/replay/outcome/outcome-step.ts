@@ -18,8 +18,8 @@ import { drawAcross } from './across.ts';
 import { drawDownward } from './downward.ts';
 import { pathOf } from './path.ts';
 import type { Outcome } from './pieces.ts';
-import { distinct, isSlice } from './result.ts';
-import { verdictOf } from './verdict.ts';
+import { distinct, isDeletion, isSlice } from './result.ts';
+import { sentences, type Verdict, verdictOf } from './verdict.ts';
 
 const MOTION_MAX_IN_SECONDS = 3;
 
@@ -49,10 +49,22 @@ function endOf({ trace, writes, untilUs }: Episode): number {
   return Math.max(last.atUs, next ? next.atUs - 1 : untilUs);
 }
 
-/** Helm's record of a release is beside the point, unless it is all that changes. */
+/** Helm's record of a release is beside the point, unless it is all that changes, or the release is uninstalled. */
 function withoutReleases(writes: readonly Write[]): Writes {
   const others = writes.filter(({ key }) => !isReleaseSecretKey(key));
-  return (others.some(({ isOwn }) => isOwn) ? others : writes) as Writes;
+  const own = others.filter(({ isOwn }) => isOwn);
+  if (own.length === 0) return writes as Writes;
+  const isUninstalled = writes.every(({ isOwn, before }) => !isOwn || before) && own.every(isDeletion);
+  return writes.filter(
+    (one) => others.includes(one) || (isUninstalled && isDeletion(one)),
+  ) as unknown as Writes;
+}
+
+/** Hooks are not drawn, but an earlier step has shown Helm deleting them. */
+function withHooks(verdict: Verdict, { writes }: Episode, t: Translate): Verdict {
+  const n = distinct(succeededHooksOf(writes).filter((one) => one.isOwn && isDeletion(one))).length;
+  if (n === 0 || verdict.kind !== 'succeeded') return verdict;
+  return { ...verdict, message: sentences([verdict.message, t('replay.outcome.is.hooks', { n })], t).trim() };
 }
 
 /** What has come and gone on the way is not part of the result. */
@@ -103,7 +115,7 @@ export function outcomeStep(
   const cluster = clusterAt(episode.trace, endUs);
   const writes = withoutReleases(withCreations(episode, withoutTransients(episode.writes)));
   const result = { cluster, writes, command, t };
-  const verdict = verdictOf(result);
+  const verdict = withHooks(verdictOf(result), episode, t);
   const outcome = { ...result, verdict, path: pathOf(result, verdict) };
   const [what, why, params] = verdict.caption;
   const standUs = Math.max(endUs, previous.standUs + MOTION_IN_US + 2);

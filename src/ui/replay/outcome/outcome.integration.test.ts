@@ -3,6 +3,7 @@ import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
 import { writesOf } from '../../cluster-model/objects/writes.ts';
 import type { Frame, Wire } from '../../diagram/frame.ts';
+import { overlaps } from '../../diagram/geometry.ts';
 import { textsOf } from '../../diagram/testing/frame-problems.ts';
 import { countHits, segmentsOf } from '../../diagram/wiring.ts';
 import { loadCatalog } from '../../kit/catalog.ts';
@@ -54,6 +55,13 @@ const CASES: readonly Case[] = [
     'waiting',
     /no ready endpoints.*app=webb/,
     /typo$/,
+  ],
+  [
+    'kubectl expose deployment web --name=public --port=80 --type=LoadBalancer',
+    'waiting',
+    /external IP <pending>.*No load balancer.*10\.96\S+:80 3 Pods node IP:\d+ 3 Pods/,
+    /public$/,
+    /^Pending/,
   ],
   [
     'kubectl create service externalname docs --external-name=kubernetes.io',
@@ -142,11 +150,17 @@ const CASES: readonly Case[] = [
   [
     'kubectl apply -f coins.yaml',
     'ok',
-    /Service ×5 hasher redis rng webui worker.*Deployment ×5.*ReplicaSet ×5.*10 status ×5/,
+    /Service ×5 Deployment ×5.*ReplicaSet ×5 Pod ×5 Running.*10 status ×5/,
     /^deployments/,
     /^Ready 1$/,
   ],
-  ['kubectl delete -f coins.yaml', 'ok', /10 objects are deleted, along with 15/, /^deployments/, /^gone$/],
+  [
+    'kubectl delete -f coins.yaml',
+    'ok',
+    /ReplicaSet ×5 deleted Pod ×5 deleted.*10 objects are deleted, along with 15/,
+    /^deployments/,
+    /^gone$/,
+  ],
   [
     'kubectl apply -f logging.yaml',
     'ok',
@@ -204,6 +218,8 @@ const CASES: readonly Case[] = [
     /^Active/,
   ],
   ['helm upgrade site orrery/nginx -n shop', 'ok', /revision 2, but has changed none/, /^secrets/],
+  ['helm install blog orrery/nginx -n shop', 'ok', /1 of 1 Pod is ready/, /blog/, /./],
+  ['helm uninstall blog -n shop', 'ok', /Release Secret/, /blog/, /^gone$/],
   [
     'kubectl delete namespace shop',
     'ok',
@@ -219,7 +235,21 @@ const CASES: readonly Case[] = [
     /^commands/,
     /^gone$/,
   ],
-  ['kubectl delete all --all', 'ok', /objects are deleted/, /^pods/, /^gone$/],
+  [
+    'kubectl apply -f stack.yaml',
+    'waiting',
+    /Deployment ×3.*Deployment big.*Pod ×3 Running.*3 of 4 Pods are ready.* 1 create ×8 2 watch 3 create 4/,
+    /big/,
+    /^Pending/,
+  ],
+  [
+    'kubectl delete pod,deployment,service --all',
+    'ok',
+    /^(?=.*ReplicaSet ×\d+ deleted)(?=.*DaemonSet.*not deleted).*objects are deleted/,
+    /^pods/,
+    /^gone$/,
+  ],
+  ['kubectl delete all --all', 'ok', /deleted/, /^pods/, /^gone$/],
   [
     'kubectl apply -f api.yaml',
     'failed',
@@ -318,6 +348,11 @@ test.each(CASES.map((one) => [one[0], one] as const))(
       ),
     ).toEqual([]);
     expect(crossingsOf(frame)).toEqual([]);
+    expect(
+      frame.labels.filter(({ id, parent }) => parent === '' && id.startsWith('hop:0:')).length,
+    ).toBeLessThan(2);
+    const [nodes, bar] = ['nodes', 'verdict'].map((name) => frame.items.find(({ id }) => id === name)?.rect);
+    expect(nodes && bar && overlaps(nodes, bar)).toBeFalsy();
     expect(storyProblems(trace, [outcome], en)).toEqual([]);
     expect(storyProblems(trace, actionStory(trace, action, zhCN).slice(-1), zhCN)).toEqual([]);
   },
@@ -360,6 +395,7 @@ test('deleting a Node leaves its machine in every step', () => {
   const steps = actionStory(trace, perform(harness, 'kubectl delete node node-3'), en);
   const frame = drawingFrameOf((steps.at(-1) as DrawnStep).draw, AREAS.wide, true);
   expect(textsOf(frame).join(' ')).toMatch(/node-3 kubelet The machine remains/);
+  expect(textsOf(frame).join(' ')).not.toMatch(/updates? \d+ Pod/);
   expect(
     steps
       .find(isStageStep)

@@ -21,7 +21,9 @@ import {
   isDeletion,
   isPod,
   isSlice,
+  isCrowded,
   keptPodsOf,
+  latestOf,
   pluralOf,
   type Result,
   shortKindOf,
@@ -32,13 +34,15 @@ import type { Trouble, Verdict } from './verdict.ts';
 export interface Hop {
   /** `local` is work on a node, which sends no request. */
   readonly kind: 'write' | 'watch' | 'local';
-  /** Its number, from 0. The command's requests may share one. */
+  /** Its number, from 0. The command's line may fork, and its branches share one. */
   readonly index: number;
   readonly verb: string;
   readonly colour: string;
   /** The slot of the chain that its line touches, or -1. */
   readonly slot: number;
   readonly writes: readonly Write[];
+  /** It is one of those branches. The first has the label, which counts both. */
+  readonly isFork?: boolean;
 }
 
 /** What kube-proxy has written to a node's kernel, or removed from it. */
@@ -98,9 +102,16 @@ const verbsOf = (writes: readonly Write[]): readonly string[] =>
     ),
   );
 
+/** One write for each record. A component that updates a record and then deletes it has deleted it. */
+const recordsOf = (writes: readonly Write[]): readonly Write[] =>
+  distinct(writes).map(
+    (first) =>
+      (first.before && writes.find((one) => uidOf(one) === uidOf(first) && isDeletion(one))) ?? first,
+  );
+
 /** It counts records, not requests, so that the label agrees with the cards. */
 function writeHop(writes: readonly Write[], slot: number, result: Result): Hop {
-  const records = distinct(writes);
+  const records = recordsOf(writes);
   const [verb = '', other] = verbsOf(records);
   const effects = new Set(distinct(writes.toReversed()).map(({ effect }) => effect));
   const colour = records.every(({ before }) => before === undefined)
@@ -133,7 +144,7 @@ function countedOf(records: readonly Write[], t: Translate): string {
 
 function noteOf(writes: Writes, t: Translate): string {
   const [{ effect, trigger, request }] = writes;
-  const [records, by] = [distinct(writes), unique(writes.map((one) => actorOf(one, t)[1])).length];
+  const [records, by] = [recordsOf(writes), unique(writes.map((one) => actorOf(one, t)[1])).length];
   const unplaced = records.filter((one) => one.effect === 'unschedulable').length;
   if (unplaced > 0) return t('replay.outcome.does.unschedulable', { n: unplaced });
   const bound = records.filter((one) => one.effect === 'bind').length;
@@ -197,7 +208,10 @@ function rulesOf(services: readonly Write[], slices: readonly Write[], result: R
   const [{ t }, { object, after }] = [result, services[0] as Write];
   const { clusterIP = '', ports: [port] = [] } = specOf(object);
   const n = new Set(slices.flatMap((slice) => readyAddressesOf(slice.object))).size;
-  const addresses = [clusterIP, ...(port?.nodePort ? [`:${port.nodePort}`] : [])];
+  const addresses = [
+    port ? `${clusterIP}:${port.port}` : clusterIP,
+    ...(port?.nodePort ? [t('replay.outcome.nodePort', { port: String(port.nodePort) })] : []),
+  ];
   return {
     from: services.length > 1 ? [countedOf(services, t)] : addresses,
     to: t('replay.outcome.counted', { n, kind: 'Pod', kinds: pluralOf('Pod', t) }),
@@ -375,19 +389,21 @@ function joined(stages: readonly Stage[], t: Translate): readonly Stage[] {
   return all;
 }
 
-/** The command's two lines share a number, unless it does one thing first and another afterwards. */
-function numbered(stages: readonly Stage[]): readonly Stage[] {
+/** The command's two lines are one that forks, unless it does one thing first and another afterwards. */
+function numbered(stages: readonly Stage[], result: Result): readonly Stage[] {
   const [side = [], main = []] = stages[0]?.hops.map(({ writes }) => writes) ?? [];
   const isSequence =
     side.every(({ event }) => event.id < (main[0]?.event.id ?? 0)) &&
-    verbsOf(side).every((verb) => !verbsOf(main).includes(verb));
+    verbsOf(side).every((one) => !verbsOf(main).includes(one));
+  const { verb } = writeHop([...side, ...main], 0, result);
   let index = -1;
   return stages.map((stage) => ({
     ...stage,
     ...(stage.nodes && { nodes: stage.nodes.toSorted(compareNames) }),
     hops: stage.hops.map((hop, i) => {
-      if (stage.place !== 'client' || i === 0 || isSequence) index += 1;
-      return { ...hop, index };
+      const isFork = stage === stages[0] && main.length > 0 && !isSequence;
+      if (!isFork || i === 0) index += 1;
+      return { ...hop, index, ...(isFork && { verb, colour: TONES.plain, isFork }) };
     }),
   }));
 }
@@ -409,7 +425,14 @@ function loopOf(stages: readonly Stage[]): number | undefined {
 
 export function pathOf(result: Result, verdict: Verdict): Path {
   const [{ t }, { trouble, refusal }] = [result, verdict];
-  const chain = chainOf(result.writes);
+  const pods = distinct(result.writes.filter(isPod));
+  const focus = isCrowded(result) ? pods.find(({ key }) => key === trouble?.key) : undefined;
+  const chain = chainOf(result.writes, focus);
+  const drawn = new Set(chain.slots.flat().map(uidOf));
+  const unfollowed = (focus ? pods : []).flatMap((pod) => {
+    const object = latestOf(pod, result.cluster);
+    return object && !drawn.has(uidOf(pod)) ? { key: pod.key, object } : [];
+  });
   const end = dnsStageOf(chain, result) ?? proxyStageOf(chain, result);
   const written = joined(
     chain.turns.map((turn) => stageOf(turn, result)),
@@ -418,14 +441,17 @@ export function pathOf(result: Result, verdict: Verdict): Path {
   const all = end?.hops.length && written.at(-1)?.place !== 'nodes' ? [...written, end] : written;
   const marked = all.map((stage, i) => (refusal && i === 0 ? { ...stage, isStop: true } : stage));
   const stopped = trouble ? withStop(all, trouble, chain, result) : marked;
-  const stages = numbered(stopped.map((stage) => withCause(stage, verdict, t)));
+  const stages = numbered(
+    stopped.map((stage) => withCause(stage, verdict, t)),
+    result,
+  );
   return {
     slots: chain.slots,
     hasSide: chain.hasSide,
     stages,
     count: Math.max(...stages.flatMap(({ hops }) => hops.map(({ index }) => index + 1))),
     loop: loopOf(stages),
-    others: othersOf(chain, stages, t),
-    kept: keptPodsOf(result),
+    others: focus ? undefined : othersOf(chain, stages, t),
+    kept: [...keptPodsOf(result), ...unfollowed],
   };
 }

@@ -51,7 +51,7 @@ const VERDICT_CUE = 0.89;
 export const spanOfHop = ({ index }: Hop, { path }: Outcome): readonly [number, number] =>
   spanOf(index, path.count);
 
-export const hopId = ({ index, slot }: Hop): string => `hop:${index}:${slot}:`;
+export const hopId = ({ index, slot, isFork }: Hop): string => `hop:${index}:${isFork ? '' : slot}:`;
 
 export const hopLabel = (hop: Hop, outcome: Outcome, scale: Scale): Box => ({
   ...trailLabel(hop.index, hop.verb, hop.colour, scale),
@@ -103,7 +103,7 @@ export function drawLine(
   outcome: Outcome,
   { points, junction, branch = '' }: Line,
 ): void {
-  sketch.wire(hopId(hop) + branch, points, {
+  sketch.wire(hopId(hop) + (hop.isFork ? hop.slot : branch), points, {
     colour: hop.colour,
     width: 3,
     hasArrow: true,

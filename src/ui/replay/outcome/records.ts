@@ -40,7 +40,7 @@ function drawOwnership(sketch: Sketch, slots: readonly Slot[], outcome: Outcome)
   const entries = slots.flatMap((slot) => slot.entries);
   const cards = entries.flatMap(({ id }) => rects.get(id) ?? []);
   const cardOf = (entry: Entry) => {
-    const siblings = slots.find((slot) => slot.entries.includes(entry))?.entries ?? [];
+    const siblings = slots.find((slot) => slot.entries.some(({ id }) => id === entry.id))?.entries ?? [];
     const alike = siblings.filter(({ id, object }) => object.kind === entry.object.kind && rects.has(id));
     return rects.get(entry.id) ?? (alike.length === 1 ? rects.get(alike[0]?.id ?? '') : undefined);
   };

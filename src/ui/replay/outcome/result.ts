@@ -23,6 +23,7 @@ export interface Result {
   readonly t: Translate;
 }
 
+const NAMED_MAX = 8;
 export const WORKLOAD = /^(?:Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|Job)$/;
 /** These are commonly known by their initials. */
 const ABBREVIATED =
@@ -51,6 +52,10 @@ export function distinct<One extends KeyedObject>(all: readonly One[]): readonly
   const seen = new Set<string>();
   return all.filter((one) => !seen.has(uidOf(one)) && seen.add(uidOf(one)));
 }
+
+/** It has too many objects to name them all. */
+export const isCrowded = ({ writes }: Result): boolean =>
+  distinct(writes.filter((write) => !isPod(write))).length > NAMED_MAX;
 
 /** Undefined once the object is gone, even if another has taken its name. */
 export function latestOf({ key, object }: KeyedObject, cluster: Snapshot): KubeObject | undefined {

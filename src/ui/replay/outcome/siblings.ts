@@ -1,5 +1,6 @@
 /** Decides which of a slot's records share a card, and what that card says. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { type Box, type BoxOptions, text } from '../../diagram/box.ts';
 import { elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -8,29 +9,33 @@ import type { Field } from '../../shapes/poses/pose.ts';
 import { recordName, recordPaint } from '../../shapes/things/record.ts';
 import { times } from './path.ts';
 import { shortKindOf } from './result.ts';
-import { type Entry, endpointsField } from './slots.ts';
+import { type Entry, endpointsField, isTroubled } from './slots.ts';
 
 export type Siblings = readonly [Entry, ...Entry[]];
 
-const isTroubled = ({ fields: [first] }: Entry): boolean =>
-  first?.tone === 'bad' || first?.tone === 'warning';
+/** Their card shows only a kind, a count and a state. A single record on the chain keeps its name. */
+export const isCounted = (siblings: Siblings, isSide: boolean): boolean =>
+  siblings.every(({ isFolded }) => isFolded) && (siblings.length > 1 || isSide);
+
+const kindIn = ({ key, object }: Entry): string => (isReleaseSecretKey(key) ? 'Release Secret' : object.kind);
+
 export const hasState = ({ fields: [first] }: Entry): boolean => /^(?:status|)$/.test(first?.name ?? '-');
 
 const isRbac = ({ object }: Entry): boolean => object.apiVersion.startsWith('rbac.');
 
 /** Siblings have the same kind and state. If that leaves too many cards, the kinds of RBAC count as one. */
 export function merged(entries: readonly Entry[], max: number): readonly Siblings[] {
-  const by = (kindIn: (entry: Entry) => string) =>
+  const by = (groupOf: (entry: Entry) => string) =>
     [
       ...groupBy(entries, (entry) => {
         const [field] = entry.fields;
         const isTelling = hasState(entry) || (field?.was !== undefined && entry.owner);
         const state = entry.endpoints === undefined ? isTelling && field?.value : field?.tone;
-        return [kindIn(entry), state, entry.isUnwritten].join();
+        return [groupOf(entry), state, entry.isUnwritten].join();
       }).values(),
     ] as unknown as Siblings[];
-  const all = by(({ object }) => object.kind);
-  return all.length <= max ? all : by((entry) => (isRbac(entry) ? 'RBAC' : entry.object.kind));
+  const all = by(kindIn);
+  return all.length <= max ? all : by((entry) => (isRbac(entry) ? 'RBAC' : kindIn(entry)));
 }
 
 /** The fields that all of them have. */
@@ -74,9 +79,9 @@ export function shapeOf(siblings: Siblings): BoxOptions {
 
 /** Beyond `letters`, a kind has its usual abbreviation, and beyond `max` it loses its middle. */
 export function kindOf(siblings: Siblings, letters: number, max: number): string {
-  const { kind } = siblings[0].object;
+  const kind = kindIn(siblings[0]);
   const short = kind.length > letters ? elide(shortKindOf(kind), max) : kind;
-  return times(siblings.every(({ object }) => object.kind === kind) ? short : 'RBAC', siblings.length);
+  return times(siblings.every((one) => kindIn(one) === kind) ? short : 'RBAC', siblings.length);
 }
 
 export const lettersIn = (width: number, size: number): number =>

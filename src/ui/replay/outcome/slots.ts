@@ -21,7 +21,10 @@ import type { Writes } from '../../story/writes/causal-groups.ts';
 import type { Hop, Path } from './path.ts';
 import {
   endpointCountOf,
+  distinct,
   hasSelector,
+  isCrowded,
+  isDeletion,
   isPod,
   isSlice,
   podsBehind,
@@ -29,7 +32,9 @@ import {
   newRestartsOf,
   remainingClaimsOf,
   type Result,
+  subjectsOf,
   uidOf,
+  WORKLOAD,
 } from './result.ts';
 import type { Trouble, Verdict } from './verdict.ts';
 
@@ -47,6 +52,8 @@ export interface Entry {
   readonly owner?: Entry;
   /** The story has left it alone. */
   readonly isUnwritten?: boolean;
+  /** It is one of many and has no problem, so it needs no name. */
+  readonly isFolded?: boolean;
 }
 
 export interface Slot {
@@ -95,6 +102,13 @@ const nodeField = ({ spec: { nodeName } }: Pod, look: Field['look'], t: Translat
     ? { name: 'nodeName', value: nodeName, look }
     : { name: 'nodeName', value: t('stage.noNode'), look: 'blank' };
 
+/** A Service has no phase. Only its external IP can be pending. */
+function pendingMarked(status: Field, { kind }: KubeObject, t: Translate): Field {
+  if (status.value !== 'Pending') return status;
+  const field = kind === 'Service' ? plain(t('replay.outcome.externalIp'), '<pending>') : status;
+  return { ...field, tone: 'warning' };
+}
+
 function stateFields(writes: Writes, object: KubeObject, result: Result): readonly Field[] {
   const { cluster, t } = result;
   if (object.kind === 'Pod') {
@@ -103,9 +117,7 @@ function stateFields(writes: Writes, object: KubeObject, result: Result): readon
   }
   const own = statusField(object);
   const isTelling = !COUNTED.test(object.kind) || object.metadata.deletionTimestamp || own?.tone === 'bad';
-  const status = isTelling
-    ? own && { ...own, ...(own.value === 'Pending' && { tone: 'warning' as const }) }
-    : undefined;
+  const status = isTelling && own ? pendingMarked(own, object, t) : undefined;
   const locks = notesOf(object, t).flatMap(({ icon, text }) =>
     icon === 'lock' ? plain('finalizers', text) : [],
   );
@@ -173,6 +185,22 @@ const absentEntry = (
   fields: [{ ...plain('', text), tone: 'bad' }],
 });
 
+/** What the verdict of a deletion counts, although the chain leaves it out: dependents, and the owners of new Pods. */
+function leftOutOf(drawn: ReadonlySet<string>, result: Result): readonly Entry[] {
+  const { writes, cluster } = result;
+  if (!writes.every((write) => !write.isOwn || isDeletion(write))) return [];
+  const gone = distinct(writes).filter((write) => !drawn.has(uidOf(write)) && !latestOf(write, cluster));
+  const owners = isCrowded(result)
+    ? subjectsOf(result).filter(({ object }) => WORKLOAD.test(object.kind))
+    : [];
+  return [
+    ...gone.map((write) => entryOf([write], true, result)),
+    ...owners
+      .filter((one) => !drawn.has(uidOf(one)))
+      .map((one) => unwrittenEntry(one, [plain('', result.t('replay.outcome.remains'))], result)),
+  ];
+}
+
 /** What is not on the path, but explains the verdict: refused, missing and troubled objects, and claims that remain. */
 function contextOf({ slots, kept }: Path, { trouble, refusal }: Verdict, result: Result): readonly Entry[] {
   const { cluster, t } = result;
@@ -194,6 +222,7 @@ function contextOf({ slots, kept }: Path, { trouble, refusal }: Verdict, result:
         : absentEntry(`${one.kind}/${one.name}`, one, reason);
     }),
     ...missing.slice(0, 1),
+    ...leftOutOf(new Set([...drawn, ...(trouble ? [uidOf(trouble)] : [])]), result),
     ...(trouble && !drawn.has(uidOf(trouble)) ? [present(trouble, statusOf(trouble))] : []),
     ...remainingClaimsOf(result).map((claim) => present(claim, plain('', t('replay.outcome.remains')))),
   ];
@@ -270,7 +299,7 @@ function grown(entry: Entry, owner: Entry): Entry {
   return isRolledOut ? { ...entry, fields: [{ was: '0', ...first, look: 'stamp' }, ...rest] } : entry;
 }
 
-export function slotsOf(path: Path, verdict: Verdict, result: Result): readonly Slot[] {
+function openSlotsOf(path: Path, verdict: Verdict, result: Result): readonly Slot[] {
   const byUid = groupBy(result.writes, uidOf);
   const hops = path.stages.flatMap((stage) => stage.hops);
   const earlier = new Map<string, Entry>();
@@ -309,4 +338,16 @@ export function slotsOf(path: Path, verdict: Verdict, result: Result): readonly 
   return first?.isSide
     ? [{ ...first, entries: [...context, ...first.entries] }, ...rest]
     : [{ hops: [], entries: context, isSide: true }, ...slots];
+}
+
+export const isTroubled = ({ fields: [first] }: Entry): boolean =>
+  first?.tone === 'bad' || first?.tone === 'warning';
+
+export function slotsOf(path: Path, verdict: Verdict, result: Result): readonly Slot[] {
+  const slots = openSlotsOf(path, verdict, result);
+  const folded = (entry: Entry): Entry => ({
+    ...entry,
+    isFolded: !isTroubled(entry) && entry.key !== verdict.trouble?.key,
+  });
+  return isCrowded(result) ? slots.map((slot) => ({ ...slot, entries: slot.entries.map(folded) })) : slots;
 }

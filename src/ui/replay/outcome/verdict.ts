@@ -163,7 +163,7 @@ function messageOf(trouble: Trouble, result: Result): string {
   return waiting[0] ?? bad?.message ?? eventOf(object, cluster) ?? '';
 }
 
-const sentences = (all: readonly string[], { locale }: Translate): string =>
+export const sentences = (all: readonly string[], { locale }: Translate): string =>
   all.join(locale === 'en' ? ' ' : '');
 
 /** How far the workloads have come, and how many other objects have a problem of their own. */

@@ -34,6 +34,11 @@ export const FILES = {
       service(name),
     ]),
   ),
+  'stack.yaml': file(
+    ...['one', 'two', 'three'].flatMap((name) => [workload('Deployment', name), service(name)]),
+    workload('Deployment', 'big', '', 'resources: {requests: {cpu: "64"}}'),
+    plain('ConfigMap', 'stack'),
+  ),
   'logging.yaml': file(
     ...access('fluentd'),
     workload('DaemonSet', 'fluentd'),
