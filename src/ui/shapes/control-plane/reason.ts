@@ -130,6 +130,10 @@ function triesBox({ text: content, cells }: Of<'tries'>, { scale, width, accent 
   );
 }
 
+/** Images of one project differ at their ends. */
+const shortValue = (value: string): string =>
+  value.length > 22 && /^\S+:\S{1,12}$/.test(value) ? `…${value.slice(-21)}` : elide(value, 22);
+
 function entryBox(
   { name, value, mark }: Of<'list'>['entries'][number],
   { scale, width, colour, accent }: SideStyle,
@@ -137,7 +141,7 @@ function entryBox(
   const [symbol, ink] = mark ? MARKS[mark] : [undefined, accent ? QUIET : colour];
   const room = width - 2 * scale.gap - (symbol ? scale.label + 4 : 0);
   const lettersAt = (size: number, taken = 0) => Math.floor((room - taken) / (size * MONO_ADVANCE_IN_EM));
-  const note = value !== undefined && value !== '' && word(elide(value, 22), scale.label, 'var(--t2)');
+  const note = value !== undefined && value !== '' && word(shortValue(value), scale.label, 'var(--t2)');
   const isInline = !note || name.length <= lettersAt(scale.label, note.width + 6);
   const taken = note && isInline ? note.width + 6 : 0;
   const size = name.length <= lettersAt(scale.subject, taken) ? scale.subject : scale.label;
