@@ -24,6 +24,7 @@ import { waitBefore } from './motions/wait.ts';
 import { remainder, writeMotion } from './motions/write.ts';
 import { causalGroups, likenessOf, withJointSweeps, type Writes } from './writes/causal-groups.ts';
 import { passingWritesOf } from './writes/passing.ts';
+import { blamesClaim } from './writes/waiting-claims.ts';
 import { podLivesOf } from './writes/pod-lives.ts';
 import { Snapshot } from '../cluster-model/objects/snapshot.ts';
 import type { Write } from '../cluster-model/objects/writes.ts';
@@ -79,7 +80,14 @@ const closely =
       const isAtGates = shot.passage?.response === '';
       const hasRelations =
         shot.aspect === 'relations' && relationsFromObject(cluster.index, { key, object }).length > 0;
-      if (shot.followed || shot.openPod || hasRelations || !(isAtGates || shot.subjects.join() === key))
+      const isAboutClaim = /^stage\.unschedulable\.(?:claim|missing)/.test(shot.why.code);
+      if (
+        shot.followed ||
+        shot.openPod ||
+        hasRelations ||
+        isAboutClaim ||
+        !(isAtGates || shot.subjects.join() === key)
+      )
         return shot;
       const followed = { pod: object as Pod, command: commandOf(cluster.trace, creation) };
       const trails = [writeTrail([creation], cluster)];
@@ -138,7 +146,8 @@ function explainer(
     given.has(name) || motions.length === 0 ? [] : given.add(name) && motions;
   const decision = (group: Writes) => {
     const cycle = followed && cycleBefore(episode, followed.key, group);
-    return cycle
+    // No node is checked for a Pod whose claim is not ready, and the step that marks it shows the claim.
+    return cycle && !blamesClaim(cycle.decision.message)
       ? once(
           `decision ${cycle.decision.chosen}`,
           schedulingMotions(trace, cycle, followed.object as Pod, true),

@@ -261,10 +261,7 @@ function* treeCards(style: StepStyle): Generator<Box> {
   const { pose, scale, cues } = style;
   const folds = scale === LARGE ? [...WHOLE, ...PARTIAL] : [...WHOLE, ...INDENTED, ...PARTIAL, ...SUBJECTS];
   const isSteady = pose.controllers.inside?.kind === 'limits';
-  const [whole, short] = [
-    renamed(pose.records, true),
-    isSteady ? pose.records : renamed(pose.records, false),
-  ];
+  const [whole, short] = [renamed(pose.records, true), renamed(pose.records, false)];
   for (const fold of folds.filter((one) => suits(one, pose))) {
     // A record that opens is enlarged anyway.
     const zooms = scale === LARGE && !(fold.opens && flatten(whole).length === 1) ? ZOOMS : [1];

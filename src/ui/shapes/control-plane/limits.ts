@@ -67,7 +67,7 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
   const labelOf = (pod: StackedPod) =>
     unit - 2 * inset >= label * 1.25 &&
     code(
-      elide(pod.label, isSmall ? 12 : 26),
+      elide(pod.label, isSmall ? 12 : subject < 20 ? 26 : 32),
       room && unit > 50 ? (subject + label) / 2 : label,
       blockLook(pod, colour).ink,
     );

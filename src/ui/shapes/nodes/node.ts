@@ -149,9 +149,9 @@ const restBox = (
   width: number,
   style: NodeStyle,
 ): Box =>
-  form === 'card'
+  form === 'card' && pods.every(({ role }) => role !== 'subject')
     ? smallPods(pods, 'dot', width, style)
-    : otherPods(node, pods, width, style, form === 'open' ? 1 : CHIPS_MAX);
+    : otherPods(node, pods, width, style, form === 'open' || form === 'card' ? 1 : CHIPS_MAX);
 
 export const notesOf = (
   { notes }: NodeView,

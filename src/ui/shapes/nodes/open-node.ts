@@ -45,8 +45,14 @@ function sandboxBox(
   const { subject, label, gap } = scale;
   const exists = action !== 'sandbox' || !hasFailed;
   const height = subject * 2.6;
-  const boxes = containers.map(({ name: own, state, note }, i) => {
+  const boxes = containers.map(({ name: own, state, note, limits }, i) => {
     const { paint, ink } = blockLook({ state, isOutdated: false }, colour);
+    const hasLimits = limits && state === 'ready' && containers.length === 1 && !isStacked;
+    const status = row(
+      { gap: gap * 2 },
+      note !== '' && bold(note, label, ink),
+      Boolean(hasLimits) && word(`limits: ${limits}`, label, ink),
+    );
     return centred(
       {
         id: `container:${i}`,
@@ -60,7 +66,7 @@ function sandboxBox(
         (own.length * containers.length > 18
           ? code(elide(own, Math.floor((isStacked ? 21 : 30) / containers.length)), label, ink)
           : code(own, subject * (own.length < 8 ? 1.2 : 1), ink)),
-      own === '' ? i === 0 && !isStacked && word(note, label) : note !== '' && bold(note, label, ink),
+      own === '' ? i === 0 && !isStacked && word(note, label) : status,
     );
   });
   const cue = action === 'sandbox' ? CALLED_AT : MOVED_AT;
@@ -142,7 +148,12 @@ function imageBox(
     { ...size, id: 'image', gap: 3 },
     centred({ height: above }, hasNote && note),
     ...layers,
-    fittedCode(image.name, label, size.width, isMissing ? inkOf(TONES.bad) : INK),
+    fittedCode(
+      image.wholeName.length * 9 <= size.width ? image.wholeName : image.name,
+      label,
+      size.width,
+      isMissing ? inkOf(TONES.bad) : INK,
+    ),
   );
 }
 

@@ -30,6 +30,8 @@ import { volumeBox } from './volume.ts';
 export type PodForm = 'block' | 'tile' | 'dot';
 
 const CONTAINERS_MAX = 3;
+/** A long status breaks between its words: CreateContainer, ConfigError. */
+const STATUS_LINE = /.{1,20}(?=[A-Z][a-z]|$)|.{1,20}/g;
 
 export const appTile = (app: string, colour: string, options: BoxOptions): Box =>
   centred(
@@ -206,7 +208,7 @@ export function podBox(pod: PodView, form: PodForm, scale: Scale, cue: number, w
     pod,
     { ...own, grow: 1, padding: [scale.gap - 1, scale.gap] },
     name,
-    note !== undefined && scale !== SMALL && bold(elide(note, 20), SMALL.label, ink),
+    ...(scale === SMALL ? [] : (note?.match(STATUS_LINE) ?? [])).map((line) => bold(line, SMALL.label, ink)),
   );
   return withDisk(block, pod, scale);
 }

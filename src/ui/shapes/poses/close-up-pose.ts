@@ -110,8 +110,11 @@ export interface RuntimeView {
     readonly state: PodState;
     readonly note: string;
     readonly isSubject: boolean;
+    readonly limits?: string;
   }[];
-  readonly image: { readonly name: string; readonly note: string; readonly registry: string } | undefined;
+  readonly image:
+    | { readonly name: string; readonly wholeName: string; readonly note: string; readonly registry: string }
+    | undefined;
 }
 
 /** Where a new Pod's record is: at its sender, in front of the gates, past them, or in etcd. */

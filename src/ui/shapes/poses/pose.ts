@@ -36,6 +36,8 @@ export interface Field {
   /** `stamp` was just written, `blank` is unset, and `mismatch` is a label that a selector misses. */
   readonly look: 'text' | 'stamp' | 'blank' | 'label' | 'mismatch';
   readonly was?: string;
+  /** An image's registry and path. They precede both values where there is room. */
+  readonly prefix?: string;
   /** Its name is the key of one of the object's labels. */
   readonly isLabel?: boolean;
   /** It never folds away. */
@@ -53,6 +55,8 @@ export interface RecordView {
   /** For a picture with room to spare. */
   readonly wholeName?: string;
   readonly revision?: string | undefined;
+  /** What it is to Helm. */
+  readonly purpose?: string | undefined;
   readonly colour: string;
   readonly state: 'stored' | 'terminating' | 'gone' | 'missing';
   /** A `subject` changes in this step, and a `source` is why. Both outlast `context` when the tree folds. */

@@ -13,7 +13,7 @@ export interface BoardFold {
   /** `near` keeps the context next to a subject, and `flat` also drops the links. */
   readonly context: 'all' | 'near' | 'none' | 'flat';
   readonly columns: number;
-  /** More Pods of one owner become sheets beside one of them. */
+  /** More dependents of one kind and owner become sheets beside one of them. */
   readonly podsMax: number;
   readonly rootsMax?: number;
   readonly isEnlarged?: boolean;
@@ -100,7 +100,12 @@ function treesBox(
   // Every box of a depth is measured before any is placed.
   const measured = (all: readonly RecordView[], depth: number, isInList: boolean): (() => Box) => {
     const isPods = depth > 0 && all.every(({ kind }) => kind === 'Pod');
-    const [named, rest] = split(all, isPods && all.length > podsMax ? 1 : all.length);
+    const isAlike =
+      depth > 0 &&
+      all.every(
+        ({ kind, link, children }) => kind === all[0]?.kind && link === 'owns' && children.length === 0,
+      );
+    const [named, rest] = split(all, (isPods || isAlike) && all.length > podsMax ? 1 : all.length);
     const rows = named.map((record) => {
       const box = boxOf(depth === 0 ? { ...record, name: record.fullName } : record, isPods || isInList);
       const sheets = rest.length > 0 && sheetsBox(rest, scale, cue, 2);

@@ -5,7 +5,7 @@ import { elide } from '../../diagram/measure-text.ts';
 import { bold, INK, inkOf, noteBox, QUIET, type Scale, word } from '../basics.ts';
 import type { RecordView } from '../poses/pose.ts';
 import { weightOf } from './record-board.ts';
-import { shapeOf, valueBox } from './record.ts';
+import { shapeOf, valueBox, withPurpose } from './record.ts';
 
 /** How many records of a kind keep their names, and the zoom, in the order to try. */
 export const PILE_FOLDS = [
@@ -44,7 +44,15 @@ function pileBox(records: readonly RecordView[], namesMax: number, scale: Scale,
     },
     row(
       { gap },
-      bold(elide(first.kind, lettersMax), (subject + label) / 2, INK),
+      bold(
+        withPurpose(
+          elide(first.kind, lettersMax),
+          rest.every(({ purpose }) => purpose === first.purpose) ? first : { ...first, purpose: undefined },
+          scale,
+        ),
+        (subject + label) / 2,
+        INK,
+      ),
       rest.length > 0 && bold(`×${records.length}`, subject, INK),
       SPACER,
       stamp && valueBox(stamp, first.colour, { ...scale, subject: Math.max(13, label - 2) }),

@@ -38,6 +38,7 @@ const SLOTS_MAX = 8;
 const NOTES_MAX = 5;
 const SHEETS_MAX = 8;
 const TIGHT_LETTERS_MAX = 16;
+const PREFIXED_LETTERS_MAX = 30;
 const WHOLE_LETTERS_MAX = 44;
 /** Of an open record's values: all together, and each. */
 const LINES_MAX = { all: 6, each: 3 };
@@ -140,7 +141,16 @@ function formerBox(value: string, isTag: boolean, { label, lettersMax }: Scale):
     : struck;
 }
 
-export function valueBox(field: Field, colour: string, scale: Scale, isStacked = false, linesMax = 1): Box {
+function withPrefix(field: Field, { lettersMax }: Scale): Field {
+  const { prefix = '', value, was } = field;
+  const length = prefix.length + Math.max(value.length, was?.length ?? 0);
+  return lettersMax >= PREFIXED_LETTERS_MAX && length <= PREFIXED_LETTERS_MAX
+    ? { ...field, value: prefix + value, ...(was !== undefined && { was: prefix + was }) }
+    : field;
+}
+
+export function valueBox(given: Field, colour: string, scale: Scale, isStacked = false, linesMax = 1): Box {
+  const field = withPrefix(given, scale);
   const { was, slots } = field;
   const old = was !== undefined && formerBox(was, field.name === 'label', scale);
   const value = lookOf(field, colour, scale, linesMax);
@@ -200,7 +210,8 @@ export const renamed = (records: readonly RecordView[], isWhole: boolean): reado
     return {
       ...record,
       name: kind === 'Pod' && isSuffix ? name : own,
-      ...(isWhole && { fullName: wholeName }),
+      // A ReplicaSet has one short name, with or without its owner.
+      ...((isWhole || (isSuffix && kind === 'ReplicaSet')) && { fullName: own }),
       children: renamed(children, isWhole),
     };
   });
@@ -232,9 +243,16 @@ const targetOf = ({ key, kind, fields, notes, aliases = [] }: RecordView): Targe
   ].join(', '),
 });
 
-const kindLineOf = ({ kind, revision }: RecordView, form: RecordForm, { subject }: Scale): string =>
+export const withPurpose = (kind: string, { purpose }: RecordView, { subject }: Scale): string =>
+  purpose && subject > SMALL.subject ? `${kind} · ${purpose}` : kind;
+
+const kindLineOf = (
+  { kind, revision, purpose = revision }: RecordView,
+  form: RecordForm,
+  { subject }: Scale,
+): string =>
   elide(form === 'line' ? kind.replace('PersistentVolumeClaim', 'PVC') : kind, 24) +
-  (revision && subject > SMALL.subject ? ` · ${revision}` : '');
+  (purpose && subject > SMALL.subject ? ` · ${purpose}` : '');
 
 export const shapeOf = (record: RecordView, cue: number): BoxOptions => ({
   ...recordShape(record.key, record),
@@ -269,7 +287,7 @@ function usualRows({ kind, fields, colour }: RecordView, form: RecordForm, scale
     .toSorted((a, b) => (kind === 'Pod' && !a.isPinned ? a.name.localeCompare(b.name) : 0))
     .map((field) =>
       (field.isPinned && field.name.length + field.value.length > scale.lettersMax + 8 ? column : row)(
-        { gap: field.isPinned ? 3 : 5, height: scale.subject * 1.4 },
+        { gap: field.isPinned ? Math.max(3, scale.gap - 4) : 5, height: scale.subject * 1.4 },
         fieldName(field, scale),
         SPACER,
         valueBox(field, colour, scale, form === 'card'),
@@ -305,7 +323,7 @@ export function tileBox(record: RecordView, form: number | 'line' | 'name', scal
         (field) =>
           field.look !== 'text' ||
           !shortened(field.value, scaleOf(field).lettersMax).includes('…') ||
-          field.value.includes('…'),
+          shortened(field.value, scaleOf(field).lettersMax) === field.value,
       )
       .slice(0, count)
       .map((field) =>
@@ -322,7 +340,7 @@ export function tileBox(record: RecordView, form: number | 'line' | 'name', scal
   if (typeof form === 'number')
     return column(
       { ...own, gap: 2 },
-      recordTitle({ ...shown, kind: via ? `${shown.kind} · ${via}` : shown.kind }, scale),
+      recordTitle({ ...shown, kind: via && !record.purpose ? `${shown.kind} · ${via}` : shown.kind }, scale),
       ...values.slice(0, count),
       more,
     );
@@ -392,7 +410,7 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
     isWide
       ? row(
           { gap: 12 },
-          bold(kind, Math.max(SMALL.label, subject * 0.9), 'var(--t2)'),
+          bold(withPurpose(kind, record, given), Math.max(SMALL.label, subject * 0.9), 'var(--t2)'),
           name,
           row({ width: 10 }),
         )

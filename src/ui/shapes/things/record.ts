@@ -30,7 +30,11 @@ export function recordPaint({
   isCopy = false,
 }: RecordLook): Surface {
   if (state === 'gone' || state === 'missing')
-    return { ...sheetSurface(state === 'gone' ? QUIET : TONES.bad), fill: GROUND, isDashed: true };
+    return {
+      ...sheetSurface(state === 'gone' ? QUIET : colour === TONES.warning ? colour : TONES.bad),
+      fill: GROUND,
+      isDashed: true,
+    };
   const own = isOutdated ? tint(colour, 0.45) : colour;
   return {
     kind: 'paper',

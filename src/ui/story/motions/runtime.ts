@@ -9,7 +9,7 @@ import type { RuntimeView } from '../../shapes/poses/close-up-pose.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import type { PodLife } from '../writes/pod-lives.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
-import { plain, SIGKILL_EXIT_CODE } from '../poses/fields.ts';
+import { amountsText, plain, SIGKILL_EXIT_CODE } from '../poses/fields.ts';
 import { shortImage } from '../poses/names.ts';
 import { pendingFields, podMotion, type PodMotion, type Wording } from './pod-motion.ts';
 
@@ -66,6 +66,7 @@ export function sandboxAt(
         name: last ? name : '',
         state: last ? (last.verb === 'StartContainer' ? 'ready' : 'off') : 'starting',
         isSubject: name === container,
+        limits: amountsText(pod.spec.containers.find((one) => one.name === name)?.resources?.limits),
         note: last ? (name === container ? note : '') : t('scene.noContainer'),
       };
     }),
@@ -88,6 +89,7 @@ function imageView(life: PodLife, container: string, t: Translate, pull?: HopEve
       t('scene.pulled', { seconds: ((answer.atUs - pull.atUs) / 1_000_000).toFixed(1) }));
   return {
     name: shortImage(imageFor(life.pod, container)),
+    wholeName: imageFor(life.pod, container),
     note: result ?? t(isPulled ? 'scene.image' : 'scene.imageCached'),
     registry: isPulled ? t('scene.registry') : '',
   };

@@ -18,8 +18,17 @@ import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { ChapterName, What, Why } from '../texts.ts';
-import { aliasOf, exitCodeOf, imageOf, specOf, statusField } from '../poses/fields.ts';
+import {
+  aliasOf,
+  exitCodeOf,
+  hasEverStarted,
+  hasRunningContainer,
+  imageOf,
+  specOf,
+  statusField,
+} from '../poses/fields.ts';
 import { nameOf } from '../poses/names.ts';
+import { waitingClaimsOf } from '../writes/waiting-claims.ts';
 import { isHook } from '../writes/hooks.ts';
 import { accountOf, isAbandoned, keysOf, placeOf, verbOf } from './sender.ts';
 import { commandOf } from './terminal.ts';
@@ -165,18 +174,21 @@ function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapsh
   return [chapter, isOneChange(writes, fields) ? changeOf(write) : 'update.many', why, { field: field.name }];
 }
 
-function graceReason(write: Write, { trace }: Snapshot): Why {
+function graceReason(writes: Writes, { trace }: Snapshot): Why {
+  const [write] = writes;
+  if (!writes.some(({ object }) => hasRunningContainer(object))) return 'mark.idle';
   if (accountOf(write) === 'generic-garbage-collector') return 'mark.collected';
   return commandOf(trace, write).includes('kubectl delete ') ? 'mark.own' : 'mark.pod';
 }
 
-function markWording([write]: Writes, cluster: Snapshot): Wording {
+function markWording(writes: Writes, cluster: Snapshot): Wording {
+  const [write] = writes;
   const { kind, metadata } = write.object;
   const params = { seconds: metadata.deletionGracePeriodSeconds ?? 0 };
   if (placeOf(write.request.from) === 'scheduler') return ['schedule', 'preempt', 'preempt'];
   if (verbOf(write.request) === 'evict') return ['delete', 'evict', 'evict'];
   if (accountOf(write) === 'node-controller') return ['delete', 'evict', 'evict.taint'];
-  if (kind === 'Pod' && params.seconds > 0) return ['delete', 'mark', graceReason(write, cluster), params];
+  if (kind === 'Pod' && params.seconds > 0) return ['delete', 'mark', graceReason(writes, cluster), params];
   if (kind === 'Namespace') return ['delete', 'mark', 'mark.namespace'];
   return [
     'delete',
@@ -196,6 +208,7 @@ export const keptClaimsOf = (writes: Writes, cluster: Snapshot): readonly string
 
 function stopWording(writes: Writes, cluster: Snapshot): Wording {
   const bare = writes.find((one) => !one.object.metadata.ownerReferences?.length);
+  if (!writes.some(({ object }) => hasEverStarted(object))) return ['stop', 'unstarted', 'unstarted'];
   if (keptClaimsOf(writes, cluster).length > 0) return ['stop', 'stopped', 'stopped.claims'];
   return ['stop', 'stopped', bare ? 'stopped.bare' : 'stopped', { pod: nameOf((bare ?? writes[0]).object) }];
 }
@@ -215,6 +228,13 @@ function removeReason(writes: Writes, cluster: Snapshot): Why {
   const [write] = writes;
   if (isUninstall(write, cluster))
     return writes.some(({ key }) => isReleaseSecretKey(key)) ? 'helm.uninstall' : 'helm.remove';
+  const others = writes.filter(({ object }) => !isHook(object));
+  if (
+    others.length > 0 &&
+    others.length < writes.length &&
+    others.every(({ key }) => isReleaseSecretKey(key))
+  )
+    return 'helm.cleanup';
   if (writes.every(({ object }) => object.kind === 'Node')) return 'remove.node';
   if (writes.some(isForced)) return 'remove.forced';
   const hasPods = writes.some(({ object }) => object.kind === 'Pod');
@@ -289,6 +309,17 @@ function finishWording(pod: Pod, cluster: Snapshot): Wording {
   return ['run', exitCodeOf(pod) === undefined ? 'fail' : 'finish', 'finish'];
 }
 
+function unschedulableWording(write: Write, cluster: Snapshot): Wording {
+  const [key] = waitingClaimsOf(write, cluster);
+  if (key === undefined) return ['schedule', 'unschedulable', 'unschedulable'];
+  const claim = cluster.index.get(key);
+  const params = {
+    claim: key.slice(key.lastIndexOf('/') + 1),
+    status: (claim && statusField(claim)?.value) ?? '',
+  };
+  return ['schedule', 'unschedulable', claim ? 'unschedulable.claim' : 'unschedulable.missing', params];
+}
+
 const failWording = (write: Write): Wording =>
   isRestart(write) ? ['run', 'restart', 'restart'] : ['run', 'fail', 'fail'];
 
@@ -320,7 +351,7 @@ export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Sna
     case 'bind':
       return ['schedule', 'bind', bindReason(writes[0])];
     case 'unschedulable':
-      return ['schedule', effect, effect];
+      return unschedulableWording(writes[0], cluster);
     case 'finish':
       return finishWording(object as Pod, cluster);
     case 'unready':

@@ -2,6 +2,7 @@
 import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
 import { printedPodStatus } from '../../../kube/pods/pod-status.ts';
 import { isWorkload } from '../../../kube/relations/app.ts';
+import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import { selectorAt } from '../../../kube/relations/selectors.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
@@ -12,6 +13,7 @@ import type { Field, Trail } from '../../shapes/poses/pose.ts';
 import { containersInside, ephemeralFields } from '../poses/ephemeral.ts';
 import { areMany } from '../poses/records.ts';
 import { type Entry, envEntries, SUMMARIZED, summaryOf } from '../poses/summaries.ts';
+import { waitingClaimsOf } from '../writes/waiting-claims.ts';
 import type { Writes } from '../writes/causal-groups.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
 import { type FieldChange, fieldChanges } from '../../cluster-model/objects/field-changes.ts';
@@ -21,6 +23,7 @@ import { caption } from '../texts.ts';
 import {
   aliasOf,
   countField,
+  hasRunningContainer,
   notesOf,
   plain,
   podSpecOf,
@@ -200,8 +203,25 @@ function formerOwnerOf({ before, object, effect }: Write, cluster: Snapshot) {
   };
 }
 
+/** With the StorageClass of each, if that is missing. */
+const claimSourcesOf = (write: Write, cluster: Snapshot): readonly string[] =>
+  waitingClaimsOf(write, cluster).flatMap((key) => {
+    const object = cluster.index.get(key);
+    const relations = object ? relationsFromObject(cluster.index, { key, object }) : [];
+    return [key, ...relations.flatMap(({ to, broken }) => (broken ? to : []))];
+  });
+
+function waitingClaimFields(claim: KubeObject | undefined, t: Translate): readonly Field[] {
+  const status = claim && statusField(claim);
+  const volume: Field = { name: 'volume', value: t('stage.none'), look: 'blank' };
+  return status
+    ? [{ ...status, tone: 'warning', isPinned: true }, ...(status.value === 'Pending' ? [volume] : [])]
+    : [];
+}
+
 function sourcesOf(writes: Writes, cluster: Snapshot): readonly string[] {
   const [first] = writes;
+  if (first.effect === 'unschedulable') return claimSourcesOf(first, cluster);
   if (isAbandoned(first))
     return [`nodes/${(first.object as Pod).spec.nodeName}`].filter((key) => cluster.isGone(key));
   if (isUninstall(first, cluster)) return cluster.own.filter(isReleaseSecretKey);
@@ -215,7 +235,7 @@ function openPodOf(writes: Writes, trails: readonly Trail[], t: Translate): Shot
   if (last.effect === 'ephemeral') return containersInside(last.key, last.object, t);
   const isStopping =
     last.effect === 'mark' && writes.length === 1 && trails.some(({ place }) => place === 'nodes');
-  return isStopping ? gracePeriodOf(last, last.event.atUs, t) : undefined;
+  return isStopping && hasRunningContainer(last.object) ? gracePeriodOf(last, last.event.atUs, t) : undefined;
 }
 
 /** A label is a tag, as it is in a selector. */
@@ -236,15 +256,40 @@ function finalOf(writes: Writes): Writes {
   ) as readonly Write[] as Writes;
 }
 
+/** A command's updates of one object count as one, from the first version to the last. */
+function combined(write: Write, writes: Writes): Write {
+  const same = writes.filter(({ key }) => key === write.key);
+  const isRepeated = same.length > 1 && same.every(({ isOwn, effect }) => isOwn && effect === 'update');
+  return isRepeated ? { ...(same.at(-1) as Write), before: same[0]?.before } : write;
+}
+
+/** Changes of the metadata follow those of the spec, if they took a request of their own. */
+function fieldsAfter(key: string, writes: Writes, cluster: Snapshot, t: Translate): readonly Field[] {
+  const same = writes.filter((write) => write.key === key);
+  const last = same.at(-1) as Write;
+  const whole = combined(last, writes);
+  const main = stampedFields(whole, cluster, t);
+  const more = (whole === last ? [] : same)
+    .flatMap((write) => stampedFields(write, cluster, t))
+    .filter(({ name }) => main.every((field) => field.name !== name))
+    .map(({ was: _was, ...field }): Field => ({ ...field, look: 'text' }));
+  return [...main, ...more].map((field) => tagged(field, t));
+}
+
 function show(writes: Writes, hasSlots: boolean, cluster: Snapshot, t: Translate): Shot {
   const [first] = writes;
-  const fields = new Map<string, readonly Field[]>(
-    writes.map((write) => [write.key, stampedFields(write, cluster, t).map((field) => tagged(field, t))]),
-  );
-  const shown = stampedFields(writes.findLast(({ key }) => key === first.key) ?? first, cluster, t);
+  const fields = new Map(keysOf(writes).map((key) => [key, fieldsAfter(key, writes, cluster, t)]));
+  for (const key of waitingClaimsOf(first, cluster))
+    fields.set(key, waitingClaimFields(cluster.index.get(key), t));
+  const last = writes.findLast(({ key }) => key === first.key) ?? first;
+  const shown = stampedFields(combined(last, writes), cluster, t);
   const former = formerOwnerOf(first, cluster);
   if (former) fields.set(former.key, [former.selector]);
-  const [chapter, what, why, params] = wordingOf(writes, shown, cluster);
+  const [chapter, what, why, params] = wordingOf(
+    [combined(first, writes), ...writes.slice(1)],
+    shown,
+    cluster,
+  );
   const { actor, opens } = senderOf(first, t);
   const owner = hasSlots ? countedOwnerOf(writes, cluster) : undefined;
   const trails = trailsOf(writes, cluster, owner !== undefined && first.cause?.effect !== 'ready');
@@ -253,7 +298,7 @@ function show(writes: Writes, hasSlots: boolean, cluster: Snapshot, t: Translate
     ...caption(what, why, { actor, value: shown[0]?.value ?? '', ...objectParams(writes, t), ...params }),
     subjects: keysOf(writes),
     sources: former ? [former.key] : [...sourcesOf(writes, cluster), ...(owner ? [owner.key] : [])],
-    isOpen: first.isOwn && writes.length === 1 && first.object.kind !== 'Pod',
+    isOpen: first.isOwn && keysOf(writes).length === 1 && first.object.kind !== 'Pod',
     fields,
     trails,
     aspect: aspectOf(writes),

@@ -1,5 +1,6 @@
 /** Completes what a motion says about the Pod that it follows. */
 
+import { podLimits, podRequests, resourceListOf } from '../../../kube/pods/pod-requests.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -12,11 +13,17 @@ import type { Field, NodeView, Note, RecordView } from '../../shapes/poses/pose.
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { relevanceTo } from './constraints.ts';
 import { decisionViewOf } from './decision.ts';
-import { imageOf, plain } from './fields.ts';
+import { amountsText, imageField, plain } from './fields.ts';
 import { largestOf, nodesAt, scenePodOf } from './node-usage.ts';
 import { resourceTrack, showsCpu, tileTrack, trackBlockOf, type TrackContext, unsizedOn } from './tracks.ts';
 
 const NAME_LETTERS_MAX = 12;
+
+/** Less than one CPU is written as in a manifest. */
+function cpuText(milliCpu: number, t: Translate): string {
+  if (milliCpu >= 1000) return t('scene.cpus', { cpu: milliCpuToCores(milliCpu) });
+  return milliCpu > 0 ? `${milliCpu}m CPU` : '';
+}
 
 function runtimesOf({ trace, us }: Snapshot): ReadonlyMap<string, string> {
   // Building a view state is slow, so the other components are ruled out by name.
@@ -115,7 +122,7 @@ export function closeUpOf(
       plane: t('scene.controlPlane'),
       queue: t('scene.queue'),
       request: t('scene.itsRequest'),
-      cpu: requests.milliCpu > 0 ? t('scene.cpus', { cpu: milliCpuToCores(requests.milliCpu) }) : '',
+      cpu: cpuText(requests.milliCpu, t),
     },
   };
 }
@@ -125,8 +132,8 @@ export function followedRecord(record: RecordView, { draft, pod }: Followed): Re
   const { milliCpu } = scenePodOf(pod).requests;
   const asked =
     milliCpu > 0 && !record.isFailing
-      ? plain('requests.cpu', milliCpuToCores(milliCpu))
-      : plain('image', imageOf(pod) ?? '');
+      ? plain('requests.cpu', milliCpu < 1000 ? `${milliCpu}m` : milliCpuToCores(milliCpu))
+      : imageField(pod);
   const isStuck = record.isFailing || record.fields[0]?.name === 'PodScheduled';
   const fields = record.fields
     .filter(({ name, look }) => look === 'stamp' || (name !== 'image' && name !== 'requests.cpu'))
@@ -138,6 +145,14 @@ export function followedRecord(record: RecordView, { draft, pod }: Followed): Re
             ? { ...field, tone: 'good' }
             : field,
     );
+  const [requests = '', limits] = [podRequests(pod), podLimits(pod)].map((one) =>
+    amountsText(resourceListOf(one)),
+  );
+  if (draft && (limits || requests.includes('memory'))) {
+    const amounts = [plain('requests', requests), ...(limits ? [plain('limits', limits)] : [])];
+    const all = [...fields.slice(0, 3 - amounts.length), ...amounts];
+    return { ...record, name: record.fullName, fields: all.map((field) => ({ ...field, isPinned: true })) };
+  }
   return {
     ...record,
     name: record.fullName,

@@ -1,7 +1,7 @@
 /** The fields and notes that a record shows. */
 import { memoizeByIdentity } from '../../../base/collections/memo.ts';
 import { leavesOf } from '../../../kube/json/leaves.ts';
-import { keyOf, type KubeObject } from '../../../kube/json/value.ts';
+import { keyOf, type KubeObject, type ResourceList } from '../../../kube/json/value.ts';
 import { formatLabels, type Labels } from '../../../kube/notation/labels.ts';
 import { quantityText } from '../../../kube/notation/quantity.ts';
 import { podRequests } from '../../../kube/pods/pod-requests.ts';
@@ -62,6 +62,33 @@ export function imageOf(object: KubeObject): string | undefined {
   return typeof image === 'string' ? shortImage(image) : undefined;
 }
 
+const repositoryOf = (image: string): string => image.slice(0, image.lastIndexOf('/') + 1);
+
+export function imageField(object: KubeObject): Field {
+  const image = podSpecOf(object)?.containers?.[0]?.image;
+  return {
+    ...plain('image', imageOf(object) ?? ''),
+    prefix: typeof image === 'string' ? repositoryOf(image) : '',
+  };
+}
+
+/** Empty if it has neither CPU nor memory. */
+export const amountsText = (amounts: ResourceList = {}): string =>
+  ['cpu', 'memory'].flatMap((name) => (amounts[name] ? `${name} ${amounts[name]}` : [])).join(', ');
+
+function containerStatusesOf(pod: KubeObject) {
+  const { initContainerStatuses = [], containerStatuses = [] } = (pod as Pod).status ?? {};
+  return [...initContainerStatuses, ...containerStatuses];
+}
+
+export const hasRunningContainer = (pod: KubeObject): boolean =>
+  containerStatusesOf(pod).some(({ state }) => state?.running);
+
+export const hasEverStarted = (pod: KubeObject): boolean =>
+  containerStatusesOf(pod).some(
+    ({ state, lastState }) => state?.running ?? state?.terminated ?? lastState?.terminated,
+  );
+
 /** The key of a map, or else the last word of the path. */
 function fieldNameOf(path: string): string {
   const key = /(?:^data|\.labels|\.annotations|\.hard)\.(.+)$/.exec(path)?.[1];
@@ -82,15 +109,15 @@ function lineOf(value: string, other = ''): string {
 
 export function stampOf({ kind }: KubeObject, { path, before, after }: FieldChange, t: Translate): Field {
   const name = fieldNameOf(path);
+  // Images from different repositories must not look the same.
+  const [prefix = '', other] = new Set([before, after].flatMap((one) => (one ? repositoryOf(one) : [])));
+  const isShortened = name === 'image' && other === undefined;
   const shown = (value: string) =>
-    kind === 'Secret' && path.startsWith('data.')
-      ? HIDDEN
-      : name === 'image'
-        ? shortImage(value)
-        : value || '""';
+    kind === 'Secret' && path.startsWith('data.') ? HIDDEN : isShortened ? shortImage(value) : value || '""';
   return {
     name,
     look: 'stamp',
+    ...(isShortened && after !== undefined && { prefix }),
     ...(path.startsWith('metadata.labels.') && { isLabel: true }),
     value: after === undefined ? t('stage.unset') : shown(lineOf(after, before)),
     ...(before !== undefined && { was: shown(lineOf(before, after)) }),
@@ -191,11 +218,10 @@ function kindFields(object: KubeObject, cluster: Snapshot, t: Translate): readon
   if (image !== undefined)
     return [
       ...(object.kind === 'Pod' ? podFields(object as Pod, t) : [countField(object, cluster)]),
-      requestField(object) ?? plain('image', image),
+      requestField(object) ?? imageField(object),
     ];
   if (object.kind === 'Service' && clusterIP !== undefined) return serviceFields(specOf(object));
-  if (object.kind === 'CronJob' && jobTemplate)
-    return [plain('schedule', schedule), plain('image', imageOf(jobTemplate) ?? '')];
+  if (object.kind === 'CronJob' && jobTemplate) return [plain('schedule', schedule), imageField(jobTemplate)];
   if (/^(?:EndpointSlice|Node|Namespace|ServiceAccount)$/.test(object.kind)) return [statusField(object)];
   return summaryOf(object)?.map(([name, value]) => plain(name, value)) ?? otherFields(object, t);
 }

@@ -19,7 +19,7 @@ import type { NodeView, Note, PodState, PodView } from '../../shapes/poses/pose.
 import { isFailing } from '../../cluster-model/objects/effect.ts';
 import { taintsOf } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { isOutdated, statusField } from './fields.ts';
+import { hasRunningContainer, isOutdated, statusField } from './fields.ts';
 import { fullNameOf, nameOf } from './names.ts';
 
 export function podStateOf(pod: Pod): PodState {
@@ -67,10 +67,11 @@ function notesOf(node: KubeObject, cluster: Snapshot, t: Translate): readonly No
 }
 
 /** Nothing counts down on a node whose kubelet has not heard of the deletion. */
-function graceOf({ metadata, spec, status }: Pod, { trace, us }: Snapshot, t: Translate): string | undefined {
+function graceOf(pod: Pod, { trace, us }: Snapshot, t: Translate): string | undefined {
+  const { metadata, spec } = pod;
   if (
     !metadata.deletionTimestamp ||
-    status?.phase !== 'Running' ||
+    !hasRunningContainer(pod) ||
     isKubeletUnreachable(trace, us, `kubelet/${spec.nodeName}`)
   )
     return undefined;
@@ -81,8 +82,11 @@ function graceOf({ metadata, spec, status }: Pod, { trace, us }: Snapshot, t: Tr
 function containersOf(pod: Pod, t: Translate): NonNullable<PodView['containers']> {
   const own = podStateOf(pod);
   return pod.spec.containers.map(({ name }) => {
-    const { running, terminated, waiting } =
-      pod.status?.containerStatuses?.find((one) => one.name === name)?.state ?? {};
+    const status = pod.status?.containerStatuses?.find((one) => one.name === name);
+    const { running, terminated, waiting } = {
+      ...(own === 'terminating' && status?.lastState),
+      ...status?.state,
+    };
     if (running)
       return { name, state: own === 'terminating' ? own : 'ready', note: t('scene.container.running') };
     const state = own === 'failing' ? own : terminated ? 'finished' : 'starting';
@@ -102,10 +106,10 @@ function actionOn(
   const pod = pods.find(({ containers, inside }) => containers && inside?.kind !== 'copies');
   if (pod?.containers === undefined) return undefined;
   const { key, state, containers } = pod;
+  const isIdle = !pod.inside && containers.every((one) => one.state === 'starting');
+  if (isIdle && cluster.get(key)?.metadata.deletionTimestamp) return t('scene.kubelet.cleanup');
   const hasEnded = state !== 'off' && isPodTerminal(cluster.get(key) as Pod);
-  const isDue = isReport
-    ? state !== 'starting'
-    : state === 'terminating' || containers.every((one) => one.state === 'starting');
+  const isDue = isReport ? state !== 'starting' : state === 'terminating' || isIdle;
   return state !== 'finished' && !hasEnded && isDue ? t(`scene.kubelet.${state}`) : undefined;
 }
 

@@ -3,9 +3,11 @@ import { keyOf, type KubeObject } from '../../../kube/json/value.ts';
 import { formatLabels } from '../../../kube/notation/labels.ts';
 import { claimKeysOf } from '../../../kube/pods/volumes.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
-import type { Relation } from '../../../kube/relations/relation.ts';
+import type { BrokenReason, Relation } from '../../../kube/relations/relation.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { isReleaseSecretKey } from '../../../protocol/helm.ts';
+import { TONES } from '../../shapes/basics.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Shot } from './motion.ts';
 import type { Field, RecordView } from '../../shapes/poses/pose.ts';
@@ -14,6 +16,7 @@ import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import {
   countField,
   endpointsOf,
+  imageField,
   imageOf,
   isOutdated,
   notesOf,
@@ -22,6 +25,7 @@ import {
   specOf,
   usualFields,
 } from './fields.ts';
+import { isHook } from '../writes/hooks.ts';
 import { fullNameOf, nameOf, shortLabels, wholeNameOf } from './names.ts';
 
 const BASE = {
@@ -172,7 +176,12 @@ export class RecordTrees {
         ? imageOf(object)
         : undefined;
     if (image === undefined) return usualFields(object, this.#cluster, this.#t);
-    return [plain('image', image), countField(object, this.#cluster)].filter((field) => field !== undefined);
+    return [imageField(object), countField(object, this.#cluster)].filter((field) => field !== undefined);
+  }
+
+  #purposeOf(key: string, object: KubeObject): string | undefined {
+    if (isReleaseSecretKey(key)) return this.#t('stage.purpose.release');
+    return isHook(object) ? this.#t('stage.purpose.hook') : undefined;
   }
 
   #leaf(key: string, link: RecordView['link'], field?: Field): readonly RecordView[] {
@@ -196,6 +205,7 @@ export class RecordTrees {
           (this.#isLit(key) || isOutdated(object, cluster))
             ? revisionLabelOf(object, cluster, this.#t)
             : undefined,
+        purpose: this.#purposeOf(key, object),
         colour: cluster.colourOf(object),
         state: isGone ? 'gone' : object.metadata.deletionTimestamp ? 'terminating' : 'stored',
         role: this.#roleOf(key, field),
@@ -209,7 +219,26 @@ export class RecordTrees {
     ];
   }
 
-  #related({ type, to, label, broken }: Relation): readonly RecordView[] {
+  /** The Pods that nearly match a selector, or else an empty place for one. */
+  #unmatched(from: string, broken: Extract<BrokenReason, { reason: 'no-match' }>): readonly RecordView[] {
+    const { closestKey = '', closestLabels, selector } = broken;
+    const closest = this.#cluster.get(closestKey);
+    if (closest) {
+      const pods = this.#cluster.podsOf(closest).map((pod) => `pods/${keyOf(pod)}`);
+      const field: Field = {
+        name: 'labels',
+        value: shortLabels(formatLabels(closestLabels)),
+        look: 'mismatch',
+      };
+      return (pods.length > 0 ? pods : [closestKey]).flatMap((key) => this.#leaf(key, 'none', field));
+    }
+    if (!from.startsWith('services/')) return [];
+    const name = shortLabels(selector);
+    const place = { key: `${from}#selector`, kind: this.#t('stage.noPodWith'), name, fullName: name };
+    return [{ ...BASE, ...place, link: 'selects', colour: TONES.warning, state: 'missing', fields: [] }];
+  }
+
+  #related({ type, from, to, label, broken }: Relation): readonly RecordView[] {
     if (broken?.reason === 'not-found') {
       const fields = [{ ...plain('', this.#t('stage.missing')), tone: 'bad' } as const];
       if (this.#drawn.has(to)) return [];
@@ -218,6 +247,7 @@ export class RecordTrees {
         {
           ...BASE,
           key: to,
+          role: this.#roleOf(to, undefined),
           kind: broken.kind,
           name: broken.name,
           fullName: broken.name,
@@ -227,17 +257,7 @@ export class RecordTrees {
         },
       ];
     }
-    if (broken?.reason === 'no-match') {
-      const { closestKey = '', closestLabels } = broken;
-      const closest = this.#cluster.get(closestKey);
-      const pods = closest ? this.#cluster.podsOf(closest).map((pod) => `pods/${keyOf(pod)}`) : [];
-      const field: Field = {
-        name: 'labels',
-        value: shortLabels(formatLabels(closestLabels)),
-        look: 'mismatch',
-      };
-      return (pods.length > 0 ? pods : [closestKey]).flatMap((key) => this.#leaf(key, 'none', field));
-    }
+    if (broken?.reason === 'no-match') return this.#unmatched(from, broken);
     const matched: readonly Field[] =
       type === 'selects' && label ? [{ name: 'labels', value: shortLabels(label), look: 'label' }] : [];
     if (this.#subjects.has(to) && type === 'selects')
@@ -267,9 +287,15 @@ export class RecordTrees {
         (next !== undefined && this.#storageOf(next).some((volume) => this.#isLit(volume)))
       );
     };
-    return this.#storageOf(object)
-      .filter(leadsToSubject)
-      .flatMap((one) => this.#tree(one, 'refers'));
+    const missing = (this.#isLit(key) ? this.#relationsOf(key) : []).filter(
+      ({ to, broken }) => broken?.reason === 'not-found' && this.#sources.has(to),
+    );
+    return [
+      ...this.#storageOf(object)
+        .filter(leadsToSubject)
+        .flatMap((one) => this.#tree(one, 'refers')),
+      ...missing.flatMap((relation) => this.#related(relation)),
+    ];
   }
 
   #tree(key: string, link: RecordView['link']): readonly RecordView[] {
