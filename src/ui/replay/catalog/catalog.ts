@@ -89,7 +89,7 @@ export const catalogPicture: Picture = (exchange, command, t) => {
     };
   const isDiscovery = topic === 'discovery' && !isAsked;
   const success = isDiscovery ? t('replay.catalog.types') : '200 OK';
-  const isUnknown = isDiscovery && listing.entries[0]?.role === 'missing';
+  const missing = isDiscovery ? listing.entries.filter(({ role }) => role === 'missing').length : 0;
   return [
     {
       atUs,
@@ -100,7 +100,7 @@ export const catalogPicture: Picture = (exchange, command, t) => {
         drawAnswer(sketch, {
           cluster,
           terminal: terminalOf(exchange, command, listing.lines, t),
-          ...(isUnknown && { unsent: t('replay.catalog.unsent') }),
+          ...(missing > 0 && { unsent: t('replay.catalog.unsent', { n: missing }) }),
           request: isDiscovery ? t('replay.catalog.request') : 'get',
           response: {
             verb: last.code === 200 ? success : String(last.code),

@@ -98,6 +98,20 @@ export function discoveryListing(
   };
 }
 
+const NO_MATCH = /no matches for kind "([^"]*)" in (?:version|group) "([^"]*)"/;
+
+/** One error for each missing kind, without the names of its objects and files. The advice comes once, at the end. */
+function briefErrorsOf(lines: readonly OutputLine[]): readonly OutputLine[] {
+  const isAdvice = ({ text }: OutputLine) => text.startsWith('ensure CRDs');
+  const brief = lines.flatMap((line) => {
+    const [reason, kind] = NO_MATCH.exec(line.text) ?? [];
+    if (kind !== undefined) return { ...line, text: `… ${reason}`, key: kind };
+    return isAdvice(line) ? [] : { ...line, ...(line.isError && { key: 'error' }) };
+  });
+  const advice = lines.filter(isAdvice).map(({ text }) => ({ text }));
+  return [...new Map([...brief, ...advice].map((line) => [line.text, line])).values()];
+}
+
 /** Undefined unless the client has looked for a kind that the server does not have. */
 export function unknownKindListing(
   lines: readonly OutputLine[],
@@ -105,13 +119,14 @@ export function unknownKindListing(
   t: Translate,
 ): Listing | undefined {
   const error = lines.flatMap(({ text, isError }) => (isError ? text : [])).join(' ');
-  const [, kind, version = ''] =
-    /no matches for kind "([^"]*)" in (?:version|group) "([^"]*)"/.exec(error) ?? [];
+  const [, kind, version = ''] = NO_MATCH.exec(error) ?? [];
   const type = /have a resource type "([^"]*)"/.exec(error)?.[1];
   const name = kind ?? type ?? (error.includes('Metrics API not available') ? METRICS : undefined);
   if (name === undefined) return undefined;
   const groups = groupsAt(cluster);
-  const namesake = [...groups.values()].flat().find((one) => one.kind.toLowerCase() === kind?.toLowerCase());
+  const namesakeOf = (own = '') =>
+    [...groups.values()].flat().find((one) => one.kind.toLowerCase() === own.toLowerCase());
+  const namesake = kind === undefined ? undefined : namesakeOf(kind);
   const served = namesake ? versionOf(namesake) : '';
   const why = firstOf<'metrics' | 'moved' | 'noDefinition' | 'unknown'>(
     [
@@ -121,22 +136,34 @@ export function unknownKindListing(
     ],
     'unknown',
   );
+  const versions = new Map(
+    lines
+      .map(({ text }) => NO_MATCH.exec(text))
+      .flatMap((match) => (match ? [[match[1] ?? '', match[2] ?? ''] as const] : [])),
+  );
+  const missing = [...(kind === undefined ? [[name, ''] as const] : versions)].map(
+    ([one, own]): Entry => ({
+      name: one,
+      detail: t(own && namesakeOf(one) ? 'replay.catalog.notIn' : 'replay.catalog.notServed', {
+        version: own,
+      }),
+      role: 'missing',
+      key: kind === undefined ? 'error' : one,
+    }),
+  );
+  const what = version ? 'catalog.unknownVersion' : 'catalog.unknown';
   return {
     ...frameOf(t),
     entries: [
-      {
-        name,
-        detail: t(version ? 'replay.catalog.notIn' : 'replay.catalog.notServed', { version }),
-        role: 'missing',
-        key: 'error',
-      },
+      ...missing,
       ...entriesOf(groups).map(
         (entry): Entry =>
           entry.name === served ? { ...entry, detail: namesake?.kind ?? '', role: 'asked' } : entry,
       ),
     ],
-    lines: lines.map((line) => (line.isError ? { ...line, key: 'error' } : line)),
-    ...caption(version ? 'catalog.unknownVersion' : 'catalog.unknown', `catalog.${why}`, {
+    lines: briefErrorsOf(lines),
+    ...caption(missing.length > 1 ? 'catalog.unknownKinds' : what, `catalog.${why}`, {
+      n: missing.length,
       name,
       version,
       served,

@@ -128,7 +128,7 @@ function stageRow(stage: Step, step: StagesStep, sketch: Sketch): Box {
   );
 }
 
-function serverBox(step: StagesStep, sketch: Sketch): Box {
+function serverBox(step: StagesStep, stages: readonly Step[], sketch: Sketch): Box {
   const { scale, area, isNarrow } = sketch;
   const isWide = area.width >= WIDE_FROM;
   const evidence =
@@ -137,13 +137,13 @@ function serverBox(step: StagesStep, sketch: Sketch): Box {
       { id: 'evidence', cue: REACHED_AT, padding: scale.gap, justify: 'centre', paint: INSET },
       step.evidence(scale, isWide),
     );
-  const rows = (isNarrow ? STAGES : STAGES.toReversed()).map((stage) => stageRow(stage, step, sketch));
-  const stages = column({ grow: 1 }, ...rows);
+  const rows = (isNarrow ? stages : stages.toReversed()).map((stage) => stageRow(stage, step, sketch));
+  const list = column({ grow: 1 }, ...rows);
   const content = isWide
-    ? [row({ grow: 1, gap: scale.gap, align: 'stretch' }, stages, evidence)]
+    ? [row({ grow: 1, gap: scale.gap, align: 'stretch' }, list, evidence)]
     : isNarrow
-      ? [stages, evidence]
-      : [evidence, stages];
+      ? [list, evidence]
+      : [evidence, list];
   return apiserverPanel(scale, { grow: isNarrow ? 0 : 1 }, ...content);
 }
 
@@ -199,7 +199,7 @@ function waysBelow(sketch: Sketch, step: StagesStep, first: Point, last: Point):
   ];
 }
 
-function drawTrails(sketch: Sketch, step: StagesStep): void {
+function drawTrails(sketch: Sketch, step: StagesStep, stages: readonly Step[]): void {
   const centreAt = (stage: Step) => centreOf(sketch.rectOf(`place:${stage}`));
   const [first, last] = [centreAt('authentication'), centreAt(step.last)];
   const [there, back] = sketch.isNarrow
@@ -214,21 +214,26 @@ function drawTrails(sketch: Sketch, step: StagesStep): void {
   });
   const colour = step.isFailure ? TONES.bad : TONES.good;
   sketch.trail('response', back.points, { verb: step.response, colour, at: back.at, index: 1, count: 2 });
-  for (const stage of STAGES.slice(0, STAGES.indexOf(step.last) + 1)) {
+  for (const stage of stages.slice(0, stages.indexOf(step.last) + 1)) {
     const passed = step.states[stage] === 'done' ? TONES.good : QUIET;
     const gate = gateOf(stage, stage === step.last ? colourOf(step) : passed, gateSizeOf(sketch));
     sketch.label(`mark:${stage}`, { ...gate, cue: cueAt(stage, step) }, centreAt(stage));
   }
 }
 
+/** Below a tall etcd, the stages that the object only passes give up their room. */
+const stagesOf = ({ last }: StagesStep, etcd: Box | undefined, { subject }: Scale): readonly Step[] =>
+  etcd && etcd.height > subject * 7.7
+    ? STAGES.filter((stage) => stage === last || /^auth|^storage/.test(stage))
+    : STAGES;
+
 export const stagesDrawing =
   (step: StagesStep): Drawing =>
   (sketch) => {
     const { scale, area, isNarrow } = sketch;
     const { cluster, t, absence, stored } = step;
-    const apiserver = serverBox(step, sketch);
     const note = absence !== undefined && { ...absencePill(absence, scale), cue: REACHED_AT };
-    const serverWidth = Math.max(apiserver.width, area.width >= WIDE_FROM ? 420 : 250);
+    const serverWidth = Math.max(serverBox(step, STAGES, sketch).width, area.width >= WIDE_FROM ? 420 : 250);
     const etcd =
       stored &&
       etcdPanel(
@@ -236,6 +241,8 @@ export const stagesDrawing =
         { note },
         stored(scale, (isNarrow ? area.width - 12 : serverWidth) - 2 * scale.padding),
       );
+    const stages = stagesOf(step, etcd, scale);
+    const apiserver = serverBox(step, stages, sketch);
     const inlet = roomFor(sketch, step.request, step.response) - (isNarrow ? 16 : 0);
     const planeWidth = Math.max(serverWidth, etcd?.width ?? 0) + 12;
     const width = isNarrow
@@ -255,5 +262,5 @@ export const stagesDrawing =
       ...(etcd ? { etcd } : { etcdNote: note }),
       inlet,
     });
-    drawTrails(sketch, step);
+    drawTrails(sketch, step, stages);
   };

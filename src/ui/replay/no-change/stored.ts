@@ -2,36 +2,65 @@
 import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { ETCD } from '../../cluster-model/components/topology.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { column, row, wrapped } from '../../diagram/box.ts';
+import { type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { bold, clipped, inkOf, noteBox, surface, TONES, word } from '../../shapes/basics.ts';
+import { bold, clipped, code, INK, inkOf, noteBox, type Scale, TONES, word } from '../../shapes/basics.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
-import { codeLine, fieldBox, recordBox } from './boxes.ts';
+import { recordShape } from '../../shapes/things/record.ts';
+import { gridBox } from '../parts/grid.ts';
+import { fieldBox, lettersIn, recordBox } from './boxes.ts';
 import type { Cause } from './causes.ts';
 import { storedRecordOf } from './request.ts';
 import type { StagesStep } from './stages-step.ts';
 import { nearestTo } from './usage-view.ts';
 
 const ENFORCE = 'pod-security.kubernetes.io/enforce';
+const MISSING = { colour: TONES.bad, state: 'missing' } as const;
 
 type Amounts = Readonly<Record<string, string>>;
 type Finding = readonly [key: string, field?: string, value?: string];
 
 export const missingNameOf = ({ message }: Call): string => /"([^"]+)" not found/.exec(message)?.[1] ?? '';
 
-function quotaOf({ message, attributes }: Call, cluster: Snapshot, t: Translate): Finding {
-  const [, name, resource = ''] =
-    /quota: ([\w.-]+)[,:] (?:requested: |must specify )([\w./-]+)/.exec(message) ?? [];
+/** As many as etcd has room for, with a line that counts the others. */
+function fewOf<Item>(
+  items: readonly Item[],
+  { subject, label }: Scale,
+  t: Translate,
+): readonly [readonly Item[], Child] {
+  const max = subject < 20 ? 2 : 6;
+  const shown = items.length > max ? items.slice(0, max - 1) : items;
+  const n = items.length - shown.length;
+  return [shown, n > 0 && word(t('replay.unchanged.more', { n }), label, 'var(--t2)')];
+}
+
+/** The quota's limits that the object breaks, each beside what the object asks for. */
+function quotaOf({ message, attributes }: Call, cluster: Snapshot, t: Translate): StagesStep['stored'] {
+  const [, name, named = ''] =
+    /quota: ([\w.-]+)[,:] (?:requested: |must specify )(.*?)(?:, used: |$)/.exec(message) ?? [];
   const key = `resourcequotas/${attributes.namespace}/${name}`;
-  if (message.includes('must specify')) return [key, resource, t('replay.rejected.mustSpecify')];
+  const record = storedRecordOf(key, cluster);
   const { used = {}, hard = {} } = (cluster.get(key)?.['status'] ?? {}) as { used?: Amounts; hard?: Amounts };
-  return [
-    key,
-    resource,
-    t('replay.rejected.used', { used: used[resource] ?? '0', hard: hard[resource] ?? '' }),
-  ];
+  const asked = [...named.matchAll(/([\w./-]+)(?:=([^,]+)| for: )/g)];
+  return (
+    record &&
+    ((scale, width) => {
+      const { label, gap } = scale;
+      const [shown, rest] = fewOf(asked, scale, t);
+      const heading = (['used', 'hard', 'requested'] as const).map((one) =>
+        word(t(`replay.rejected.quota.${one}`), label, 'var(--t2)'),
+      );
+      const rows = shown.map(([, resource = '', amount = t('replay.watch.unset')]) => [
+        clipped(resource, label, width * 0.36, INK),
+        code(used[resource] ?? '0', label),
+        code(hard[resource] ?? '', label),
+        bold(amount, label, inkOf(TONES.bad)),
+      ]);
+      return recordBox(record, scale, width, gridBox([[row({}), ...heading], ...rows], 2 * gap), rest);
+    })
+  );
 }
 
 function findingOf(call: Call, cause: Cause, cluster: Snapshot, t: Translate): Finding {
@@ -39,7 +68,6 @@ function findingOf(call: Call, cause: Cause, cluster: Snapshot, t: Translate): F
     call.response?.subject || call.request.subject,
     `namespaces/${call.attributes.namespace}`,
   ];
-  if (cause === 'quota') return quotaOf(call, cluster, t);
   if (cause === 'podSecurity')
     return [namespace, 'enforce', cluster.get(namespace)?.metadata.labels?.[ENFORCE] ?? ''];
   if (cause === 'noNode') return [key, 'nodeName', t('stage.noNode')];
@@ -65,17 +93,24 @@ function membersOf({ trace, us }: Snapshot): StagesStep['stored'] {
 /** The places of several records that do not exist. */
 export const absentOf =
   (calls: readonly Call[], t: Translate): StagesStep['stored'] =>
-  ({ gap, subject }, width) => {
-    const paint = surface('none', { stroke: TONES.bad, strokeWidth: 1.4, isDashed: true });
-    const places = calls.map((call) => {
-      const kind = word(call.facts?.kind ?? '', 13, 'var(--t2)');
-      const name = codeLine(missingNameOf(call), 13, width - kind.width - 20, inkOf(TONES.bad), true);
-      return row({ gap: 4, padding: [2, 5], paint }, kind, name);
+  (scale, width) => {
+    const [shown, rest] = fewOf(calls, scale, t);
+    const note = bold(t('replay.rejected.missing.note'), scale.label, inkOf(TONES.bad));
+    const places = shown.map((call, i) => {
+      const record = {
+        ...MISSING,
+        key: `absent:${i}`,
+        kind: call.facts?.kind ?? '',
+        name: missingNameOf(call),
+      };
+      const kind = clipped(record.kind, scale.label, width * 0.3, 'var(--t2)');
+      const room = width - kind.width - note.width - 44;
+      const size = record.name.length > lettersIn(room, scale.label) ? 13 : scale.label;
+      const name = code(elide(record.name, lettersIn(room, size)), size, inkOf(TONES.bad));
+      const options = { ...recordShape(record.key, record), gap: 6, padding: [scale.gap - 1, 8] } as const;
+      return row(options, kind, name, SPACER, note, row({ width: 2 }));
     });
-    const { children: rows } = wrapped(width, gap, places);
-    const shown = rows.slice(0, subject < 20 ? 1 : 3);
-    const n = calls.length - shown.flatMap(({ children }) => children).length;
-    return column({ gap: 3 }, ...shown, n > 0 && word(t('replay.unchanged.more', { n }), 13, 'var(--t2)'));
+    return column({ gap: 3 }, ...places, rest);
   };
 
 /** What is stored where the missing record was looked for. */
@@ -91,15 +126,10 @@ function othersOf(call: Call, kind: string, { index }: Snapshot, t: Translate): 
 
 export function storedOf(call: Call, cause: Cause, cluster: Snapshot, t: Translate): StagesStep['stored'] {
   if (cause === 'timeout') return membersOf(cluster);
+  if (cause === 'quota') return quotaOf(call, cluster, t);
   if (cause === 'missing' || cause === 'noNamespace') {
     const kind = call.message.startsWith('namespaces ') ? 'Namespace' : (call.facts?.kind ?? '');
-    const absent = {
-      key: 'absent',
-      kind,
-      name: missingNameOf(call),
-      colour: TONES.bad,
-      state: 'missing',
-    } as const;
+    const absent = { ...MISSING, key: 'absent', kind, name: missingNameOf(call) };
     return (scale, width) =>
       column(
         { gap: 3 },

@@ -2,7 +2,7 @@
 import { LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { fitColumns, isHeader, lettersOf, type OutputLine } from './output.ts';
-import { outputLettersOf, outputWidthOf, TIERS_MAX } from './terminal.ts';
+import { outputLettersOf, outputWidthOf, ROW_LINES_MAX } from './terminal.ts';
 
 /** The folded components below kube-apiserver need this much. */
 const SERVER_WIDTH_MIN = 360;
@@ -21,7 +21,7 @@ interface Form {
 
 /** Undefined if the table would lose anything, or be too tall. */
 function tieredForm(lines: readonly OutputLine[], size: number, width: number): Form | undefined {
-  const fitted = fitColumns(lines, outputLettersOf(width, size), lines, TIERS_MAX);
+  const fitted = fitColumns(lines, outputLettersOf(width, size), lines, ROW_LINES_MAX);
   const rows = fitted.map(({ text }) => text.split('\n'));
   const [texts, depth] = [rows.flat(), Math.max(...rows.map(({ length }) => length))];
   const pitch = size * LINE_HEIGHT_IN_EM;
@@ -41,7 +41,7 @@ function formsOf(lines: readonly OutputLine[], { scale: { subject, label } }: Sk
   const sizes = [subject, (subject + label) / 2, label];
   if (!lines.some((line) => line.isRow || isHeader(line)))
     return sizes.slice(Number(lines.length > LARGE_LINES_MAX)).map((size) => plain(size));
-  const level = lines.length > 2 ? [...sizes, Math.max(13, label - 1)] : sizes.slice(0, 2);
+  const level = lines.length > 2 ? [...sizes, Math.max(13, label - 1)] : sizes;
   return [
     ...level.map((size) => plain(size)),
     ...(lines.length <= TIERED_LINES_MAX

@@ -26,14 +26,15 @@ export interface OutputLine {
   readonly stamp?: Pick<Note, 'text' | 'tone'>;
   /** Explains it, at its right end. */
   readonly note?: string;
-  /** The lines after it are left out. */
-  readonly isCut?: boolean;
+  /** Counts the lines after it that are left out. */
+  readonly cut?: string;
 }
 
 const LINES_MAX = 2000;
 const LINE_LETTERS_MAX = 100;
 /** Before each further tier of a table. */
 const INDENT = '  ';
+const TIERS_MAX = 2;
 /** The widths that output asks for: where it can wrap, and where it would be clipped. */
 const [WRAPPED_LETTERS_MAX, PROSE_LETTERS_MAX] = [44, 58];
 /** The lowest ranks of these classes of columns. */
@@ -143,11 +144,11 @@ function tableOf(block: readonly OutputLine[], shown: readonly OutputLine[]): Ta
   const count = Math.max(0, ...[...rows.values()].map((cells) => cells.length));
   const columns = Array.from({ length: count }, (_, index) => {
     const cellOf = (line: OutputLine) => rows.get(line)?.[index] ?? '';
+    const rank = rankOfColumn(names, index, shown.filter((line) => line !== header).map(cellOf));
+    const isStamped = shown.some((line) => line.stamp?.text === cellOf(line));
     return {
       index,
-      rank: header?.isKept
-        ? NAMING - index
-        : rankOfColumn(names, index, shown.filter((line) => line !== header).map(cellOf)),
+      rank: header?.isKept ? NAMING - index : isStamped ? Math.max(rank, DECISIVE + index) : rank,
       width: Math.min(LINE_LETTERS_MAX, Math.max(...shown.map((line) => cellOf(line).length))),
     };
   });
@@ -250,26 +251,19 @@ function aligned(tiers: readonly (readonly Column[])[], lettersMax: number): rea
   return grid.every((tier, i) => lettersOfColumns(tier, true) + indentOf(i, 0) <= lettersMax) ? grid : tiers;
 }
 
-/** Each row continues on further lines, as the header does. A single row has each tier below its own header. */
+/** Each row continues on further lines, as the header does. */
 function tiered(
   table: Table,
   tiers: readonly (readonly Column[])[],
   depth: number,
   mark: string,
 ): readonly OutputLine[] {
-  const [header, only, other] = table.rows.keys();
-  const isSingle = header && isHeader(header) && only && !other;
   const parts = tiers.map((tier, i) =>
-    printed(table, tier, isSingle ? depth : depth - tiers.length + 1, i === tiers.length - 1 ? mark : '').map(
-      (line) => ({ ...line, text: i > 0 ? line.text.replaceAll(/^/gm, INDENT) : line.text }),
-    ),
+    printed(table, tier, depth - tiers.length + 1, i === tiers.length - 1 ? mark : '').map((line) => ({
+      ...line,
+      text: i > 0 ? line.text.replaceAll(/^/gm, INDENT) : line.text,
+    })),
   );
-  if (isSingle)
-    return parts
-      .flat()
-      .map((line, i) =>
-        i > 0 && line.isHeading && only.colour ? { ...line, colour: only.colour, isFaint: true } : line,
-      );
   return (parts[0] ?? []).map((line, n) => ({
     ...line,
     text: parts
@@ -279,22 +273,13 @@ function tiered(
   }));
 }
 
-/** The columns to leave out, each with the most tiers that are then acceptable. */
-function sacrificesOf(
-  { columns, rows }: Table,
-  depth: number,
-): readonly (readonly [readonly Column[], number])[] {
-  const routine = columns.filter(({ rank }) => rank < ORDINARY).toSorted((a, b) => a.rank - b.rank);
-  const unset = routine.filter(({ index }) =>
-    [...rows].every(([line, cells]) => isHeader(line) || /^(?:<\w+>)?$/.test(cells[index] ?? '')),
-  );
-  const growing = (all: readonly Column[], max: number) =>
-    Array.from({ length: all.length + 1 }, (_, n) => [all.slice(0, n), max] as const);
-  // Several rows are hard to read on more than two tiers, so their empty columns go first.
-  return [...(rows.size > 2 ? growing(unset.toReversed(), 2) : []), ...growing(routine, depth)];
+/** The sets of columns to leave out, from none to all that are not decisive. */
+function sacrificesOf({ columns }: Table): readonly (readonly Column[])[] {
+  const minor = columns.filter(({ rank }) => rank < DECISIVE).toSorted((a, b) => a.rank - b.rank);
+  return Array.from({ length: minor.length + 1 }, (_, n) => minor.slice(0, n));
 }
 
-/** A table that is too wide continues on further tiers. It loses columns only if `depth` is too small for that. */
+/** A table that is too wide continues on a second tier, if `depth` allows. Beyond that, it loses columns. */
 function fitTable(table: Table, lettersMax: number, depth: number): readonly OutputLine[] {
   const { columns, rows } = table;
   const kept = narrowed(columns, lettersMax);
@@ -302,13 +287,13 @@ function fitTable(table: Table, lettersMax: number, depth: number): readonly Out
   const isWhole =
     kept.length === columns.length &&
     kept.every((column) => column.width === columns[column.index]?.width || isProse(column));
-  for (const [left, max] of isWhole || depth === 1 ? [] : sacrificesOf(table, depth)) {
+  for (const left of isWhole || depth === 1 ? [] : sacrificesOf(table)) {
     const [mark, letters] = left.length > 0 ? ['…', lettersMax - 3] : ['', lettersMax];
     const tiers = tiersOf(
       columns.filter((column) => !left.includes(column)),
       letters,
     );
-    if (tiers.length <= max) return tiered(table, aligned(tiers, letters), depth, mark);
+    if (tiers.length <= TIERS_MAX) return tiered(table, aligned(tiers, letters), depth, mark);
   }
   return printed(table, kept, depth, kept.length < columns.length ? '…' : '');
 }
@@ -364,17 +349,10 @@ export function fitColumns(
   depth = 1,
 ): readonly OutputLine[] {
   const isShown = new Set(shown);
-  // Among highlighted sections, a mark would look like the end of a clipped line.
-  const isMarked = lines.every(({ isFaint }) => !isFaint);
-  const cut = new Set(lines.filter((line, i) => isMarked && !isShown.has(lines[i + 1] ?? line)));
   return blocksOf(lines).flatMap((block) => {
     const own = block.filter((line) => isShown.has(line));
     const table = tableOf(block, own);
-    if (table) return fitTable(table, lettersMax, depth);
-    return squeezed(
-      own.map((line) => ({ ...line, isCut: cut.has(line) })),
-      lettersMax,
-    );
+    return table ? fitTable(table, lettersMax, depth) : squeezed(own, lettersMax);
   });
 }
 

@@ -22,7 +22,9 @@ const LINE_GAP = 3;
 const LINE_PADDING = [2, 6] as const;
 const ERROR_LINES_MAX = 6;
 const WRAPPED_LINES_MAX = 3;
-export const TIERS_MAX = 4;
+/** A long cell, such as a message, may wrap onto this many. */
+export const ROW_LINES_MAX = 4;
+const CUT_SIZE = 13;
 
 export const OUTPUT_ID = 'output';
 export const lineId = (key: string): string => `line:${key}`;
@@ -112,11 +114,12 @@ function cellsBox(content: string, { isRow, stamp }: OutputLine, style: TextStyl
   );
 }
 
-/** The mark of the lines that are left out after this one, and its note. They get the room that is free. */
-function endOf({ isCut, note }: OutputLine, size: number, free: number): readonly Child[] {
-  const mark = isCut === true && free > size * 1.3 && row({}, row({ width: size * 0.3 }), word('…', size));
-  const remark = note !== undefined && word(note, size, 'var(--t2)');
-  return [mark, ...(remark && remark.width < free - size * 2 ? [SPACER, remark] : [])];
+/** Its note, or else the count of the lines that are left out after it. They get the room that is free. */
+function endOf({ cut, note }: OutputLine, size: number, free: number): readonly Child[] {
+  const own = note === undefined ? [] : [word(note, size, 'var(--t2)')];
+  const marks = cut === undefined ? [] : [cut, '…'].map((mark) => word(mark, CUT_SIZE, 'var(--t2)'));
+  const remark = [...own, ...marks].find(({ width }) => width < free - size / 2);
+  return remark ? [SPACER, remark] : [];
 }
 
 function styleOf(line: OutputLine, colour: string | undefined, size: number): TextStyle {
@@ -125,11 +128,11 @@ function styleOf(line: OutputLine, colour: string | undefined, size: number): Te
   return { size, isMono: true, isBold: isMarked, colour: isMarked ? inkOf(colour) : usual };
 }
 
-function lineBox(line: OutputLine, size: number, { width, rowHeight = 0 }: TerminalRoom): Box {
+function lineBox(line: OutputLine, size: number, { width, rowHeight = 0 }: TerminalRoom, wrap: number): Box {
   const colour = line.isError ? TONES.bad : line.colour;
   const style = styleOf(line, colour, size);
   const room = width - 2 * LINE_PADDING[1] + 0.02;
-  const depth = line.isError ? ERROR_LINES_MAX : line.isWrapped ? WRAPPED_LINES_MAX : 1;
+  const depth = line.isError ? Math.max(wrap, ERROR_LINES_MAX) : line.isWrapped ? wrap : 1;
   const parts = line.text
     .split('\n')
     .flatMap((part) => {
@@ -179,7 +182,15 @@ function sizeOf(lines: readonly OutputLine[], scale: Scale, { width, height }: T
   return isWhole ? size : scale.label;
 }
 
-/** Lines that do not fit are counted. */
+/** How many lines are left out before each shown one, and after the last. A table counts them all at its end. */
+function gapsOf(lines: readonly OutputLine[], shown: readonly OutputLine[]): readonly number[] {
+  if (shown.some((line) => line.isRow || isHeader(line)))
+    return [...shown.map(() => 0), lines.length - shown.length];
+  const places = [...shown.map((line) => lines.indexOf(line)), lines.length];
+  return places.map((place, i) => place - (places[i - 1] ?? -1) - 1);
+}
+
+/** Lines that do not fit are counted where they are left out. The longest gap gets a line of its own. */
 export function outputBox(
   { lines, note, t }: Pick<Terminal, 'lines' | 'note' | 't'>,
   scale: Scale,
@@ -200,42 +211,48 @@ export function outputBox(
     1,
     Math.floor(((rowHeight ?? 0) - 2 * LINE_PADDING[0] + 0.1) / size / LINE_HEIGHT_IN_EM),
   );
-  const boxOf = (count: number, depth = least) => {
+  const boxOf = (count: number, depth: number, wrap: number) => {
     const shown = foldLines(lines, count);
-    const more = lines.length - shown.length;
+    const gaps = gapsOf(lines, shown);
+    const more = Math.max(...gaps);
+    const at = gaps.lastIndexOf(more);
+    const boxes: readonly Child[] = fitColumns(lines, letters, shown, depth).map((line, i) => {
+      const n = i + 1 === at ? 0 : (gaps[i + 1] ?? 0);
+      return lineBox(n > 0 ? { ...line, cut: t('replay.read.cut', { n }) } : line, size, room, wrap);
+    });
     return column(
       { id: OUTPUT_ID, gap: room.rowGap ?? LINE_GAP, cue, width },
-      ...fitColumns(lines, letters, shown, depth).map((line) => lineBox(line, size, room)),
-      more > 0 && remark(t('replay.moreLines', { n: more }), 'var(--t2)'),
+      ...boxes.toSpliced(at, 0, more > 0 && remark(t('replay.moreLines', { n: more }), 'var(--t2)')),
       lines.length === 0 && remark(note ?? t('replay.noOutput'), QUIET),
     );
   };
   const most = Math.min(lineCountOf(height, size), Math.max(2, linesMax));
-  const depths = rowHeight === undefined && lines.length <= most ? [TIERS_MAX, 3, 2] : [];
+  const isWhole = rowHeight === undefined && lines.length <= most;
+  // Wrapped lines take the room that the others leave.
+  const spare = lines.some(({ isWrapped }) => isWrapped) ? Math.min(20, lineCountOf(height, size)) : 0;
+  const wraps = Array.from({ length: spare - WRAPPED_LINES_MAX }, (_, i) => spare - i);
   const forms = [
-    ...depths.map((depth) => [most, depth] as const),
-    ...Array.from({ length: most - 1 }, (_, i) => [most - i, least] as const),
+    ...(isWhole ? wraps : []).map((wrap) => [most, ROW_LINES_MAX, wrap] as const),
+    ...(isWhole ? [ROW_LINES_MAX, 3, 2] : []).map((depth) => [most, depth, WRAPPED_LINES_MAX] as const),
+    ...Array.from({ length: most - 1 }, (_, i) => [most - i, least, WRAPPED_LINES_MAX] as const),
   ];
   return firstFitting(forms, { height }, (form) => boxOf(...form));
 }
 
-/** The height that a terminal's heading, command and padding take. */
-const terminalChromeOf = (scale: Scale): number =>
-  (scale.subject + scale.label * 2) * LINE_HEIGHT_IN_EM + 2 * scale.gap + 1.6 * scale.padding;
-
 export function terminalPanel(
   terminal: Terminal,
-  { scale }: Sketch,
+  { scale, area }: Sketch,
   room: TerminalRoom,
   ...more: readonly Child[]
 ): Box {
   const width = room.width - 2 * scale.padding;
-  const used = more.reduce((sum, box) => sum + (box ? box.height + scale.gap : 0), terminalChromeOf(scale));
+  const command = commandBox(terminal, scale, width, area.width < 1000 ? 2 : 4);
+  const used = clientPanel(terminal.name, scale, {}, command, ...more).height + scale.gap;
   return clientPanel(
     terminal.name,
     scale,
     { width: room.width },
-    commandBox(terminal, scale, width),
+    command,
     outputBox(terminal, scale, { ...room, width, height: room.height - used }),
     ...more,
   );

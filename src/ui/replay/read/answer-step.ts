@@ -22,6 +22,7 @@ import { kindsContents, reportContents } from './groups.ts';
 import { SECTION } from './lines.ts';
 import { listContents } from './list.ts';
 import { hasError, isCutOff, nodeOf, type Reading, sheetsOf } from './reading.ts';
+import { isUnhealthy } from './records.ts';
 import { verbOf } from './request-step.ts';
 import { pluralOf } from './sources.ts';
 
@@ -30,13 +31,16 @@ const OPEN_NODES_MAX = 3;
 const VALUES_MAX = 5;
 const NODE_WIDTH = 164;
 
-/** In a table of several kinds, each row has its app's colour, and every kind keeps its first rows. */
+/** In a table of several kinds, each row has its app's colour, and every kind keeps one. Healthy rows fold first. */
 function kindLinesOf({ terminal: { lines }, sources, cluster }: Reading): readonly OutputLine[] {
   const looks = new Map(
     sources.flatMap(({ returned }) =>
-      returned.map(
-        ({ key, object }, i) => [key, { colour: cluster.colourOf(object), rank: -1 / (i + 1) }] as const,
-      ),
+      returned
+        .toSorted((a, b) => Number(isUnhealthy(b.object)) - Number(isUnhealthy(a.object)))
+        .map(({ key, object }, i) => {
+          const rank = Math.min(-1 / (i + 1), isUnhealthy(object) ? -0.6 : 0);
+          return [key, { colour: cluster.colourOf(object), rank }] as const;
+        }),
     ),
   );
   return lines.map((line) => ({ ...line, ...looks.get(line.key ?? '') }));

@@ -26,7 +26,7 @@ export const omittedKindsOf = ({ sources }: Reading): readonly string[] =>
 const linkOf = (source: Source, { cluster }: Reading): Link => ({
   from: groupId(source),
   keys: [source.resource, ...source.returned.map(({ key }) => key)],
-  colour: commonColourOf(source.returned.map(({ object }) => cluster.colourOf(object))),
+  colour: source.colour ?? commonColourOf(source.returned.map(({ object }) => cluster.colourOf(object))),
 });
 
 /** In the order of their lines, so that ribbons do not cross. */

@@ -32,6 +32,7 @@ import {
   FILTERED,
   fittedValue,
   isTall,
+  isUnhealthy,
   lettersIn,
   MISSING,
   pathsIn,
@@ -43,7 +44,7 @@ import {
   summaryOf,
 } from './records.ts';
 import { namespaceShelves, shelvesOf } from './shelves.ts';
-import { pluralOf } from './sources.ts';
+import { kindsOf } from './sources.ts';
 
 const ROWS_MAX = 8;
 const UNMATCHED_MAX = 2;
@@ -167,7 +168,10 @@ function shownOf({ focus, terminal, stale, cluster, t }: Reading, max: number): 
   const firsts = new Map(ordered.toReversed().map(({ key, object }) => [object.metadata.namespace, key]));
   const rankOf = ({ key, object }: KeyedObject) => {
     const isFirst = firsts.size > 1 && firsts.get(object.metadata.namespace) === key;
-    const isFailing = stale.includes(key) || (summaryOf(object, cluster, t)?.tone ?? 'plain') !== 'plain';
+    const isFailing =
+      stale.includes(key) ||
+      isUnhealthy(object) ||
+      (summaryOf(object, cluster, t)?.tone ?? 'plain') !== 'plain';
     return (places.has(key) ? 0 : 2) + (isFailing ? 0 : 1) - Number(isFirst) / 2;
   };
   const ranked = (focus.kind === 'Event' ? ordered.toReversed() : ordered).map(
@@ -210,7 +214,7 @@ function nothingBox(read: Reading, { size, width }: RowRoom, height: number): Bo
       noteBox({ text: t('replay.read.noSuchNamespace'), tone: 'bad' }, size),
     );
   const text = t(`replay.read.${focus.others.length > 0 ? 'noMatch' : 'nothing'}`, {
-    resource: pluralOf(focus),
+    resource: kindsOf(focus),
   });
   return centred(
     { id: 'nothing', height, paint: surface('none', { stroke: QUIET, isDashed: true, strokeWidth: 1.5 }) },

@@ -69,7 +69,7 @@ const CASES: readonly Case[] = [
   {
     line: 'kubectl get pods -n kube-node-lease',
     what: 'read.none',
-    shows: /no pods\nnamespace\ndefault\nnot searched\ndb/,
+    shows: /no Pods\nnamespace\ndefault\nnot searched\ndb/,
   },
   {
     line: 'kubectl get nodes -o custom-columns=NAME:metadata.name,CPU:status.capacity.cpu',
@@ -97,7 +97,7 @@ const CASES: readonly Case[] = [
   {
     line: 'kubectl describe svc web',
     what: 'read.combined',
-    asks: /etcd\nService\nweb[^]*EndpointSlice\nweb-/,
+    asks: /etcd\nService\nweb[^]*EndpointSlice\nweb-[^]*1\nget\n2\nlist ×2/,
     shows: /EndpointSlice[^]*Endpoints: +10\./,
   },
   { line: 'kubectl get secret login -o yaml', what: 'read.document', shows: /password: •••••/ },
@@ -107,7 +107,7 @@ const CASES: readonly Case[] = [
   {
     line: 'kubectl get svc web',
     what: 'read.rows',
-    shows: /port\(s\)\n80\/TCP[^]*NAME +TYPE[^…]*EXTERNAL-IP[^…]*AGE\n/,
+    shows: /port\(s\)\n80\/TCP[^]*NAME +TYPE[^…]*EXTERNAL-IP[^…]*AGE\nweb\n/,
   },
   {
     line: 'kubectl get pod db -o jsonpath={.metadata.uid}',
@@ -123,13 +123,18 @@ const CASES: readonly Case[] = [
   { line: 'kubectl get pod db -v6', what: 'read.rows', shows: /1\/1 +Running/ },
   { line: 'kubectl get apiservices', what: 'read.rows', shows: /^v1.apiextensions.k8s.io$[^]*^NAME/m },
   { line: 'kubectl auth whoami', what: 'review.identity', shows: /client certificate[^]*system:masters/ },
-  { line: 'kubectl get jobs', what: 'read.none', shows: /no jobs\nnone in any other[^]*200, empty/ },
+  {
+    line: 'kubectl get jobs',
+    what: 'read.none',
+    asks: /etcd\nno Jobs/,
+    shows: /no Jobs\nnone in any other[^]*200, empty/,
+  },
   { line: 'kubectl get pods -o wide -L colour', what: 'read.rows', shows: /NAME[^]*IP +NODE[^]*COLOUR/ },
   { line: 'kubectl get pods --show-labels', what: 'read.rows', shows: /pod-template-hash=\s*\w+$/m },
   {
     line: 'kubectl get storageclass',
     what: 'read.rows',
-    shows: /reclaimPolicy[^]*WaitForFirstConsumer[^]*NAME +PROVISIONER[^…]*ALLOWVOLUMEEXPANSION/,
+    shows: /reclaimPolicy[^]*WaitForFirstConsumer[^]*NAME +PROVISIONER.*\n.*ALLOWVOLUMEEXPANSION.*\nlocal-path/,
   },
   {
     line: 'kubectl get deploy web -o yaml',
@@ -164,7 +169,7 @@ const CASES: readonly Case[] = [
     line: 'kubectl wait --for=condition=Done pod/db --timeout=1s',
     seconds: 1.5,
     what: 'watch.timedOut',
-    shows: /condition Done\nnot set[^]*until condition Done is True/,
+    shows: /condition Done\nnot set[^]*until condition Done is True[^]*True\n≠\nnot set\n1s\ntimed out/,
   },
   {
     before: 'kubectl scale deploy web --replicas=4',
@@ -172,6 +177,18 @@ const CASES: readonly Case[] = [
     seconds: 5,
     what: 'watch.met',
     shows: /availableReplicas\n3\n4[^]*Watch cache/,
+  },
+  {
+    before:
+      'kubectl create deployment zz --image=nginx:1.27; kubectl set resources deploy zz --requests=cpu=99',
+    line: 'kubectl get all',
+    what: 'read.kinds',
+    shows: /pod\/zz-.*\n.*\nPending[^]*deployment.apps\/zz\n.*\n0\/1/,
+  },
+  {
+    line: `echo '{"apiVersion":"a.io/v1","kind":"Cat","metadata":{"name":"a"}} {"apiVersion":"a.io/v1","kind":"Dog","metadata":{"name":"b"}}' | kubectl apply -f -`,
+    what: 'catalog.unknownKinds',
+    shows: /Cat\nnot served.*\nDog\nnot served/,
   },
   {
     before: 'power-off node-2',

@@ -146,6 +146,7 @@ export const readPicture: Picture = (exchange, command, t) => {
     subjects: focus.returned.slice(0, 1).map(({ key }) => key),
     draw: answerDrawing(read),
   };
-  // In a line with several commands, the gates are beside the point.
-  return command.exchanges.length > 1 ? [answer] : [requestShot(read, form !== 'kinds'), answer];
+  // In a line with several commands, the gates are beside the point. A 404 would show the same card twice.
+  const isMissing = form === 'record' && focus.returned.length === 0;
+  return command.exchanges.length > 1 || isMissing ? [answer] : [requestShot(read, form !== 'kinds'), answer];
 };

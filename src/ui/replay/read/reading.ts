@@ -5,9 +5,11 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { QUIET } from '../../shapes/basics.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command, Exchange } from '../command/command.ts';
+import { commonColourOf } from '../parts/answer.ts';
 import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { answeredAtUs, hasSucceeded } from '../parts/shot.ts';
@@ -22,6 +24,7 @@ import {
   withoutSecrets,
   wordsOf,
 } from './lines.ts';
+import { isUnhealthy } from './records.ts';
 import { type Source, type Sources, sourcesOf } from './sources.ts';
 
 /** Where kube-apiserver gets the answer. A watch uses the cache too, without checking its revision first. */
@@ -55,6 +58,7 @@ export interface Reading extends ReadRequest {
 }
 
 const SHEETS_MAX = 6;
+const SOURCE_COLOURS = [2, 8, 1, 3].map((n) => `var(--app-${n})`);
 
 /** The stored records of the resources that are read. Both clicks draw the same ones. */
 export const sheetsOf = ({ sources, cluster }: ReadRequest): readonly string[] =>
@@ -81,6 +85,26 @@ export const emptySourceOf = ({ sources: [, ...related] }: Reading): Source | un
 
 const healthyWordOf = ({ object }: KeyedObject): string | undefined =>
   /Running$|^Ready$/.exec(objectStatus(object)?.word ?? '')?.[0];
+
+/** The cell of a row that shows what is wrong with its record: its status, or else its count of ready ones. */
+function problemIn({ text, isRow }: OutputLine, object: KubeObject | undefined): string | undefined {
+  if (!isRow || !object || !isUnhealthy(object)) return undefined;
+  const { word, ready, desired } = objectStatus(object) ?? {};
+  const cells = text.split(/ {2,}/);
+  const counts = ready === desired ? [] : [`${ready}/${desired}`, String(ready)];
+  return [word?.split(' ')[0], ...counts].find((one) => cells.includes(one ?? ''));
+}
+
+/** Each source of a report gets a colour that no earlier one has. */
+function coloured(sources: Sources, cluster: Snapshot): Sources {
+  const taken = new Set<string>();
+  return sources.map((source) => {
+    const own = commonColourOf(source.returned.map(({ object }) => cluster.colourOf(object)));
+    const colour = own !== QUIET && taken.has(own) && SOURCE_COLOURS.find((one) => !taken.has(one));
+    taken.add(colour || own);
+    return colour ? { ...source, colour } : source;
+  }) as [Source];
+}
 
 export function originOf({ calls: [{ attributes, phases }], resource }: Source): Origin {
   if (resource === 'componentstatuses') return 'computed';
@@ -145,19 +169,20 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     }),
   );
   const stamped = lines.map((line): OutputLine => {
-    const text = stale.get(line.key ?? '');
+    const text = stale.get(line.key ?? '') ?? problemIn(line, cluster.get(line.key ?? ''));
     return text ? { ...line, stamp: { text, tone: 'warning' } } : line;
   });
   const terminal = terminalOf(exchange, command, stamped, t);
+  const form = history ? 'list' : formOf(exchange, sources);
   return {
     client: terminal.name,
     command: terminal.command,
     calls: sources.flatMap(({ calls }) => calls),
-    sources,
+    sources: form === 'report' ? coloured(sources, cluster) : sources,
     origin: originOf(sources[0]),
     cluster,
     t,
-    form: history ? 'list' : formOf(exchange, sources),
+    form,
     focus,
     typed,
     isPreparing: /^kubectl (?!get|logs|describe|events|rollout history|cluster-info)/.test(exchange.program),

@@ -11,6 +11,7 @@ import { valueBox } from '../../shapes/records/record.ts';
 import { type RecordLook, recordName, recordShape } from '../../shapes/things/record.ts';
 import { plain, statusField, usualFields } from '../../story/poses/fields.ts';
 import { fullNameOf } from '../../story/poses/names.ts';
+import { objectStatus } from '../../widgets/objects/object-status.ts';
 import { wrapCode } from '../parts/output.ts';
 import type { Room } from '../parts/answer.ts';
 
@@ -57,6 +58,10 @@ export function fieldsOf(object: KubeObject, cluster: Snapshot, t: Translate): r
     .filter((field, i) => fields.findIndex(({ name }) => name === field.name) === i)
     .map(({ slots: _slots, ...field }) => field);
 }
+
+/** It reports that it has failed, or is not ready yet. */
+export const isUnhealthy = (object: KubeObject): boolean =>
+  (objectStatus(object)?.glyph ?? 'ready') !== 'ready';
 
 /** One value that stands for a record. */
 export function summaryOf(object: KubeObject, cluster: Snapshot, t: Translate): Field | undefined {

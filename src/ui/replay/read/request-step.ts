@@ -33,7 +33,7 @@ import { firstOf } from '../parts/typed.ts';
 import { originOf, type ReadRequest, sheetsOf } from './reading.ts';
 import { lettersIn } from './records.ts';
 import { kindShelf, namespaceShelves, type ShelfRoom, shelvesOf } from './shelves.ts';
-import { hasScopes, pluralOf, type Source } from './sources.ts';
+import { hasScopes, kindsOf, pluralOf, type Source } from './sources.ts';
 
 const RESOURCES_MAX = 5;
 const GATE_SIZE_IN_EM = 1.15;
@@ -169,6 +169,26 @@ function splitOf({ sources, origin }: ReadRequest): Readonly<Record<'direct' | '
   return { direct: from('direct'), cached: from('cached') };
 }
 
+/** Reads by name turn up to etcd, and lists down to the cache. They are numbered in the order of their requests. */
+function drawBothTrails(sketch: Sketch, read: ReadRequest, turn: Point): void {
+  const { direct, cached } = splitOf(read);
+  const [start, end] = [rightOf(sketch.rectOf('client')), sketch.rectOf('apiserver').x];
+  const ways = [
+    ['storage', direct, -1, bottomOf(sketch.rectOf('etcd'))],
+    ['request', cached, 1, sketch.rectOf('cache').y],
+  ] as const;
+  for (const [id, own, side, goal] of ways) {
+    const y = turn.y + side * 7;
+    sketch.trail(id, [point(start, y), point(turn.x, y), point(turn.x, goal)], {
+      verb: verbOf(own.map(({ calls }) => calls[0])),
+      colour: REQUEST_COLOUR,
+      at: point((start + end) / 2 - 3, y + side * (sketch.scale.label + 2)),
+      index: Number(!own.includes(read.sources[0])),
+      count: 2,
+    });
+  }
+}
+
 /** The request passes two gates, and turns off before the third. */
 function drawTrails(sketch: Sketch, read: ReadRequest, verb: string): void {
   const { scale, isNarrow } = sketch;
@@ -179,6 +199,10 @@ function drawTrails(sketch: Sketch, read: ReadRequest, verb: string): void {
     (rightOf(sketch.rectOf('station:authorization')) + sketch.rectOf('station:admission').x) / 2,
     y,
   );
+  if (!isNarrow && direct.length * cached.length > 0) {
+    drawBothTrails(sketch, read, turn);
+    return;
+  }
   const count = direct.length + cached.length > 0 ? 2 : 1;
   const edge = server.x + scale.padding / 2 - 1;
   const entry = isNarrow ? [point(edge, bottomOf(client)), point(edge, y)] : [point(rightOf(client), y)];
@@ -197,10 +221,6 @@ function drawTrails(sketch: Sketch, read: ReadRequest, verb: string): void {
     span,
   });
   sketch.label('request', label, at);
-  for (const [i, id] of GATES.entries()) {
-    const gate = gateBox(id, i < 2 ? 'good' : 'plain', scale.subject * GATE_SIZE_IN_EM);
-    sketch.label(`mark:${id}`, gate, centreOf(sketch.rectOf(`place:${id}`)));
-  }
   if (count === 2) drawStorageTrail(sketch, read, turn);
 }
 
@@ -272,9 +292,13 @@ function etcdBox(read: ReadRequest, sketch: Sketch, width: number, height: numbe
     isCopy: false,
   };
   if (direct.length > 0) return etcdPanel(scale, { note: { ...recordsBox(read, direct, room), grow: 99 } });
+  const nothing =
+    sources.length > 1
+      ? t('replay.read.noKinds')
+      : t('replay.read.nothing', { resource: kindsOf(sources[0]) });
   const note = row(
     { grow: 9, gap: 8 },
-    sheets.width > 0 ? sheets : word(t('replay.read.noRecords'), scale.label, 'var(--t2)'),
+    sheets.width > 0 ? sheets : clipped(nothing, scale.label, width - scale.subject * 11, 'var(--t2)'),
     sheets.width > 0 &&
       sheets.width + name.width <= width - scale.subject * (origin === 'watched' ? 6 : 13) &&
       name,
@@ -293,7 +317,7 @@ function clientBox(read: ReadRequest, { scale, area, isNarrow }: Sketch): Box {
     read.client,
     scale,
     { width: inner + 2 * scale.padding },
-    !isTight && commandBox({ name: read.client, command: read.command }, scale, inner),
+    !isTight && commandBox({ name: read.client, command: read.command }, scale, inner, 5),
     ...fields.map((field) => fieldBox(field, scale, inner, isTight)),
   );
 }
@@ -336,6 +360,10 @@ function requestDrawing(read: ReadRequest): Drawing {
       inlet,
     });
     drawTrails(sketch, read, verb);
+    for (const [i, id] of GATES.entries()) {
+      const gate = gateBox(id, i < 2 ? 'good' : 'plain', scale.subject * GATE_SIZE_IN_EM);
+      sketch.label(`mark:${id}`, gate, centreOf(sketch.rectOf(`place:${id}`)));
+    }
   };
 }
 

@@ -23,7 +23,7 @@ import {
 import { type RecordLook, recordName } from '../../shapes/things/record.ts';
 import { sheetsBox } from '../parts/places.ts';
 import { absentRecord, FILTERED, lettersIn, MISSING, shapeOf, SIZE_MIN } from './records.ts';
-import { nameIn, type Source } from './sources.ts';
+import { kindsOf, nameIn, type Source } from './sources.ts';
 
 const [GAP, CARD_GAP] = [4, 6];
 const PADDING = [4, 8] as const;
@@ -42,6 +42,10 @@ export interface Shelf {
   readonly state: 'asked' | 'absent' | 'skipped';
   /** A selector has chosen among its records. */
   readonly isSelected?: boolean;
+  /** Replaces the colours of the chosen records. */
+  readonly colour?: string | undefined;
+  /** What it says if it is empty, unless its title names the kind. */
+  readonly nothing?: string;
   /** They have their colour, and the others are grey. */
   readonly chosen: readonly KeyedObject[];
   readonly others: readonly KeyedObject[];
@@ -71,6 +75,7 @@ export const groupId = ({ resource }: Source): string => `source:${resource}`;
 export const kindShelf = (source: Source, t: Translate, hasScope: boolean): Shelf => ({
   id: groupId(source),
   kind: source.kind,
+  colour: source.colour,
   ...(hasScope && { scope: scopeOf(source.namespace, source, t) }),
   state: 'asked',
   chosen: source.returned,
@@ -92,6 +97,7 @@ export function namespaceShelves(source: Source, cluster: Snapshot, t: Translate
     return {
       id: `namespace:${name}`,
       scope: scopeOf(name, source, t),
+      nothing: t('replay.read.nothing', { resource: kindsOf(source) }),
       state: namespace !== '' && name !== namespace ? 'skipped' : isAbsent ? 'absent' : 'asked',
       chosen: records.filter((one) => chosen.has(one)),
       others: records.filter((one) => !chosen.has(one)),
@@ -145,7 +151,9 @@ export function cardsBox(shelf: Shelf, room: ShelfRoom, form: Form): Box {
   const { cluster, width, isCopy, scale } = room;
   const all = [
     ...shelf.missing.map((one) => [one, MISSING] as const),
-    ...shelf.chosen.map((one) => [one, { colour: cluster.colourOf(one.object), isCopy }] as const),
+    ...shelf.chosen.map(
+      (one) => [one, { colour: shelf.colour ?? cluster.colourOf(one.object), isCopy }] as const,
+    ),
     ...shelf.others.map((one) => [one, { ...FILTERED, isCopy }] as const),
   ];
   const small = { ...form, size: Math.min(form.size, scale.label) };
@@ -168,12 +176,12 @@ export function cardsBox(shelf: Shelf, room: ShelfRoom, form: Form): Box {
   );
 }
 
-function emptyBox({ state }: Shelf, { t }: ShelfRoom, { size, lines }: Form): Box {
-  const text = word(
-    t(state === 'absent' ? 'replay.read.noSuchNamespace' : 'replay.read.noRecords'),
-    size,
-    'var(--t2)',
-  );
+function emptyBox({ state, nothing }: Shelf, { t, width }: ShelfRoom, { size, lines }: Form): Box {
+  const note =
+    state === 'absent'
+      ? t('replay.read.noSuchNamespace')
+      : (lines > 0 && nothing) || t('replay.read.noRecords');
+  const text = clipped(note, size, width - 16, 'var(--t2)');
   const paint = surface('none', { stroke: QUIET, strokeWidth: 1.4, isDashed: true });
   return row({ padding: [size / 8, 8], justify: 'centre', paint, grow: Math.sign(lines) }, text);
 }

@@ -21,6 +21,8 @@ export interface Source {
   /** The label selector, or empty. */
   readonly selector: string;
   readonly isNamespaced: boolean;
+  /** In a report, replaces the colour of its records, which an earlier source already has. */
+  readonly colour?: string;
 }
 
 function keysOf(call: Call): readonly string[] {
@@ -88,6 +90,12 @@ export const nameIn = ({ object }: KeyedObject): string => object.metadata.name 
 
 /** The resource as the request names it, such as `deployments`. */
 export const pluralOf = ({ calls: [{ attributes }] }: Source): string => attributes.resource ?? '';
+
+/** The plural with its kind's capitals, such as `NetworkPolicies`. */
+export function kindsOf(source: Source): string {
+  const [stem, plural] = [source.kind.slice(0, -1), pluralOf(source)];
+  return plural.startsWith(stem.toLowerCase()) ? stem + plural.slice(stem.length) : plural;
+}
 
 /** They differ in their namespace, or in having one. */
 export const hasScopes = (sources: readonly Source[]): boolean =>

@@ -94,7 +94,22 @@ export function changedSummaryOf(
   return stamped(now ?? plain('status', last.verb), was);
 }
 
-function conditionField(object: KubeObject, type: string, t: Translate): Field {
+/** The option `--for`, such as `condition`, `Ready` and `True`. */
+export function goalOf(typed: string): {
+  readonly form: string;
+  readonly name: string;
+  readonly value: string | undefined;
+} {
+  const [, form = '', rest = ''] = /--for[= ](\w+)=?(\S*)/.exec(typed.replaceAll(/["']/g, '')) ?? [];
+  const [name = '', value] = rest.split(/=(?=[^={}]*$)/);
+  return {
+    form,
+    name: name.replaceAll(/[{}]/g, ''),
+    value: value ?? (form === 'condition' ? 'True' : undefined),
+  };
+}
+
+function conditionField(object: KubeObject, type: string, wanted: string, t: Translate): Field {
   const { status } = object;
   const conditions: readonly unknown[] =
     isObject(status) && Array.isArray(status['conditions']) ? status['conditions'] : [];
@@ -102,9 +117,44 @@ function conditionField(object: KubeObject, type: string, t: Translate): Field {
     .filter(isObject)
     .find((one) => String(one['type']).toLowerCase() === type.toLowerCase());
   const name = t('replay.watch.condition', { type });
+  const value = String(found?.['status']);
   return found
-    ? plain(name, String(found['status']))
+    ? { ...plain(name, value), ...(value.toLowerCase() !== wanted.toLowerCase() && { tone: 'warning' }) }
     : { name, value: t('replay.watch.unset'), look: 'blank' };
+}
+
+const countAt = (object: KubeObject, path = ''): number => Number(pickedFields(object, path)[0]?.value ?? 0);
+
+export interface Comparison {
+  readonly name: string;
+  readonly wanted: string;
+  readonly actual: string;
+}
+
+export const isMet = ({ wanted, actual }: Comparison): boolean =>
+  wanted.toLowerCase() === actual.toLowerCase();
+
+/** What a waiting client wants of a record, beside what the record has. Without `--for`, it waits for a rollout. */
+export function comparisonsOf({ object, last }: Change, typed: string, t: Translate): readonly Comparison[] {
+  const { form, name, value: wanted } = goalOf(typed);
+  if (form === '') {
+    const [desired, ...counts] = COUNTS.get(object.kind) ?? [];
+    return counts.map((path) => ({
+      name: path.replace('.status.', ''),
+      wanted: String(countAt(object, desired)),
+      actual: String(countAt(object, path)),
+    }));
+  }
+  if (form === 'delete') {
+    const gone = t('stage.gone');
+    return [
+      { name: object.kind, wanted: gone, actual: last?.verb === 'DELETED' ? gone : t('replay.watch.exists') },
+    ];
+  }
+  if (wanted === undefined) return [];
+  const [field] =
+    form === 'condition' ? [conditionField(object, name, wanted, t)] : pickedFields(object, name);
+  return [{ name, wanted, actual: field?.value ?? t('replay.watch.unset') }];
 }
 
 /** The fields that the client is waiting for, or else the record's usual ones. */
@@ -114,12 +164,14 @@ function watchedFieldsOf(
   cluster: Snapshot,
   t: Translate,
 ): readonly Field[] {
-  const type = /--for[= ]['"]?condition=([\w./-]+)/.exec(typed)?.[1];
-  const asked = type === undefined ? pickedFields(object, typed) : [conditionField(object, type, t)];
-  const countAt = (path = '') => Number(pickedFields(object, path)[0]?.value ?? 0);
+  const { form, name, value = '' } = goalOf(typed);
+  const asked = form === 'condition' ? [conditionField(object, name, value, t)] : pickedFields(object, typed);
   const counts = COUNTS.get(object.kind)?.map((path, _, [desired]): Field => {
-    const filled = countAt(path);
-    return { ...plain(path.slice(1), filled), slots: { filled, total: Math.max(filled, countAt(desired)) } };
+    const filled = countAt(object, path);
+    return {
+      ...plain(path.slice(1), filled),
+      slots: { filled, total: Math.max(filled, countAt(object, desired)) },
+    };
   });
   return [...asked, ...(counts ?? fieldsOf(object, cluster, t))];
 }

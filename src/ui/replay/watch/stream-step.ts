@@ -1,21 +1,25 @@
 /** An open watch: a write reaches etcd, and its change flows through the connection to the client. */
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { type Box, type Child, column, firstFitting, row } from '../../diagram/box.ts';
+import { type Box, type Child, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
 import { bottomOf, centreOf, clamp, type Point, point, rect, rightOf } from '../../diagram/geometry.ts';
+import { elide } from '../../diagram/measure-text.ts';
 import { apiserverPanel, etcdPanel } from '../../forms/parts/panels.ts';
 import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
 import {
   bold,
   centred,
   clipped,
+  code,
   INK,
+  inkOf,
   LINE,
   noteBox,
   paragraph,
   QUIET,
   surface,
   tint,
+  TONES,
   word,
 } from '../../shapes/basics.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
@@ -25,11 +29,20 @@ import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { placeOf, verbOf } from '../../story/motions/sender.ts';
 import { clientSizeOf } from '../parts/client-size.ts';
+import { gridBox } from '../parts/grid.ts';
 import { drawPlaces, foldedHeightOf, foldedNodesWidthOf, INSET, nodeWidthFor } from '../parts/places.ts';
 import { type Terminal, terminalPanel } from '../parts/terminal.ts';
 import { absencePill, passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
-import { endWidthOf, fittedValue, isTall, recordCard, recordRow, type RowRoom } from '../read/records.ts';
-import { type Change, changedFieldsOf, changedSummaryOf } from './changes.ts';
+import {
+  endWidthOf,
+  fittedValue,
+  isTall,
+  lettersIn,
+  recordCard,
+  recordRow,
+  type RowRoom,
+} from '../read/records.ts';
+import { type Change, changedFieldsOf, changedSummaryOf, type Comparison, isMet } from './changes.ts';
 
 const TUBE_WIDTH = 20;
 const SERVER_WIDTH_MIN = 400;
@@ -50,6 +63,9 @@ interface Watch {
   readonly isOpen: boolean;
   /** What it waits for, or empty. */
   readonly condition: string;
+  readonly comparisons: readonly Comparison[];
+  /** The time that has run out, or empty. */
+  readonly timeout: string;
   /** Below the output. */
   readonly verdict: Note;
 }
@@ -207,12 +223,50 @@ function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
   sketch.label('change', label, point(corner.x - 10, y), [1, 0.5]);
 }
 
-function verdictBox(
-  { verdict, condition, isOpen, terminal: { t } }: Watch,
-  { scale, isNarrow }: Sketch,
+/** Wanted beside actual, and the time that has run out. */
+function comparisonBox(
+  { comparisons, timeout, verdict, terminal: { t } }: Watch,
+  { scale }: Sketch,
   width: number,
-  cue: number,
-): Child {
+): Box {
+  const { subject, label, padding } = scale;
+  const paint = { kind: 'ring', start: 0, share: 1, colour: TONES.bad } as const;
+  const ring =
+    timeout !== '' &&
+    centred(
+      { gap: 4, padding: [0, padding] },
+      centred({ width: subject * 4, height: subject * 4, paint }, bold(timeout, subject)),
+      noteBox(verdict, label),
+    );
+  const room = width - (ring ? ring.width + 2 * padding : 0);
+  const rows = comparisons.map((one) => {
+    const colour = TONES[isMet(one) ? 'good' : verdict.tone];
+    const valueOf = (value: string, ink: string) =>
+      code(elide(value, lettersIn(room * 0.28, subject)), subject, ink);
+    const values = [
+      valueOf(one.wanted, INK),
+      code(isMet(one) ? '=' : '≠', subject, inkOf(colour)),
+      row(
+        { padding: [0, 6], paint: surface(tint(colour, 0.16), { stroke: colour }) },
+        valueOf(one.actual, inkOf(colour)),
+      ),
+    ];
+    const rest = values.reduce((sum, box) => sum - Math.max(box.width, label * 3) - padding, room);
+    return [clipped(one.name, label, rest, INK), ...values];
+  });
+  const heading = ['', t('replay.watch.wanted'), '', t('replay.watch.actual')].map((text) =>
+    text ? word(text, label, 'var(--t2)') : row({}),
+  );
+  return row({ gap: padding }, rows.length > 0 && gridBox([heading, ...rows], padding), SPACER, ring);
+}
+
+function verdictBox(watch: Watch, sketch: Sketch, width: number, cue: number): Child {
+  const [{ verdict, condition, isOpen, timeout }, { t }, { scale, isNarrow, area }] = [
+    watch,
+    watch.terminal,
+    sketch,
+  ];
+  const isRoomy = area.width >= 1000;
   const inner = width - 2 * scale.gap;
   const note = row(
     { cue },
@@ -235,7 +289,8 @@ function verdictBox(
   return column(
     { gap: scale.gap, padding: scale.gap, paint: INSET },
     isNarrow ? clipped(text, scale.label, inner, INK) : paragraph(text, scale.subject, inner, INK),
-    note,
+    isRoomy && { ...comparisonBox(watch, sketch, inner), cue },
+    (!isRoomy || timeout === '') && note,
   );
 }
 

@@ -13,11 +13,21 @@ import { firstOf, terminalOf, typedOf } from '../parts/typed.ts';
 import { withoutSecrets, wordsOf } from '../read/lines.ts';
 import { summaryOf } from '../read/records.ts';
 import { requestShot } from '../read/request-step.ts';
-import { nameIn, pluralOf, type Source, sourcesOf } from '../read/sources.ts';
-import { type Change, changeEventsOf, changesOf, writerOf } from './changes.ts';
+import { kindsOf, nameIn, type Source, sourcesOf } from '../read/sources.ts';
+import {
+  type Change,
+  changeEventsOf,
+  changesOf,
+  type Comparison,
+  comparisonsOf,
+  goalOf,
+  isMet,
+  writerOf,
+} from './changes.ts';
 import { streamDrawing } from './stream-step.ts';
 
 const NEW_LINES_MAX = 4;
+const DEFAULT_TIMEOUT = '30s';
 
 /** `open` and `closed` are watches that print. The others wait for a condition. */
 type State = 'open' | 'closed' | 'waiting' | 'met' | 'unmet' | 'timedOut' | 'failed';
@@ -82,19 +92,25 @@ function streamedLines(
 /** The client checks its condition itself, so only the command line has it. */
 function conditionOf({ program }: Exchange, typed: string, t: Translate): string {
   if (program === 'kubectl rollout status') return t('replay.watch.rolledOut');
-  const [, form = '', rest = ''] = /--for[= ](\w+)=?(\S*)/.exec(typed.replaceAll(/["']/g, '')) ?? [];
+  const { form, name, value = t('replay.watch.set') } = goalOf(typed);
   if (form === 'delete' || form === 'create') return t(`replay.watch.${form}d`);
-  const [name = '', value] = rest.split(/=(?=[^={}]*$)/);
-  if (form === 'condition')
-    return t('replay.watch.is', {
-      name: t('replay.watch.condition', { type: name }),
-      value: value ?? 'True',
-    });
-  return (
-    form &&
-    t('replay.watch.is', { name: name.replaceAll(/[{}]/g, ''), value: value ?? t('replay.watch.set') })
-  );
+  const subject = form === 'condition' ? t('replay.watch.condition', { type: name }) : name;
+  return form && t('replay.watch.is', { name: subject, value });
 }
+
+/** Those of the record that decides: one that fails the condition, if there is any. None if they contradict the result. */
+function decisiveOf(
+  changes: readonly Change[],
+  state: State,
+  typed: string,
+  t: Translate,
+): readonly Comparison[] {
+  const all = changes.map((change) => comparisonsOf(change, typed, t));
+  return all.findLast((own) => own.every(isMet) === (state === 'met')) ?? [];
+}
+
+const timeoutOf = (state: State, typed: string): string =>
+  state === 'timedOut' ? (/--timeout[= ]['"]?([\w.]{1,8})/.exec(typed)?.[1] ?? DEFAULT_TIMEOUT) : '';
 
 /** The records that the watch covers: those that it names, or that the list before it returned. */
 function watchedOf({ calls, allCalls }: Exchange, cluster: Snapshot): readonly KeyedObject[] {
@@ -153,7 +169,9 @@ export const watchPicture: Picture = (exchange, command, t) => {
       terminal,
       typed,
       condition: conditionOf(exchange, typed, t),
-      resource: pluralOf(sources[0]),
+      comparisons: decisiveOf(changes, state, typed, t),
+      timeout: timeoutOf(state, typed),
+      resource: kindsOf(sources[0]),
       changes,
       count: events.length,
       writer: last && writerOf(trace, last),
