@@ -72,7 +72,7 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
     'dryRun.server',
     'deployment.apps/web configured (server dry run)',
   ],
-  ['kubectl apply -f mesh.yaml', 'catalog.unknownVersion', 'Route', 'not served in a.io/v1'],
+  ['kubectl apply -f mesh.yaml', 'catalog.unknownVersion', 'Route', 'not served by this cluster'],
   ['kubectl apply -f first.yaml -f broken.yaml', 'local.syntax', 'configmap/first created', 'writes stay'],
   ['kubectl label configmap first absent a=b', 'local.late', 'configmap/first labeled'],
   ['kubectl delete deploy web --dry-run=server', 'dryRun.server', 'skipped: dry run'],

@@ -236,7 +236,7 @@ export function outputBox(
     ...(isWhole ? [ROW_LINES_MAX, 3, 2] : []).map((depth) => [most, depth, WRAPPED_LINES_MAX] as const),
     ...Array.from({ length: most - 1 }, (_, i) => [most - i, least, WRAPPED_LINES_MAX] as const),
   ];
-  return firstFitting(forms, { height }, (form) => boxOf(...form));
+  return firstFitting(forms, { height }, ([count, depth, wrap]) => boxOf(count, depth, wrap));
 }
 
 export function terminalPanel(
