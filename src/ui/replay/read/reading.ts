@@ -6,6 +6,7 @@ import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { QUIET } from '../../shapes/basics.ts';
+import { statusField } from '../../story/poses/fields.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command, Exchange } from '../command/command.ts';
@@ -169,8 +170,10 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     }),
   );
   const stamped = lines.map((line): OutputLine => {
-    const text = stale.get(line.key ?? '') ?? problemIn(line, cluster.get(line.key ?? ''));
-    return text ? { ...line, stamp: { text, tone: 'warning' } } : line;
+    const object = cluster.get(line.key ?? '');
+    const text = stale.get(line.key ?? '') ?? problemIn(line, object);
+    const tone = object && statusField(object)?.tone === 'bad' ? 'bad' : 'warning';
+    return text ? { ...line, stamp: { text, tone } } : line;
   });
   const terminal = terminalOf(exchange, command, stamped, t);
   const form = history ? 'list' : formOf(exchange, sources);
