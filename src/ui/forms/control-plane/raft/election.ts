@@ -1,15 +1,20 @@
 /** Each member's election timer, and the votes that a candidate has. */
 import { type Box, row } from '../../../diagram/box.ts';
 import { centreOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
-import { bold, centred, GROUND, surface, tint, TONES, word } from '../../../shapes/basics.ts';
+import { bold, centred, clipped, GROUND, surface, tint, TONES, word } from '../../../shapes/basics.ts';
 import { ANCHORS } from '../../../shapes/sketch.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { statusBox } from '../../parts/marks.ts';
 import { votersOf } from './margin.ts';
-import { type Member, quorumSizeOf, TIMEOUT_MAX_IN_US } from './members.ts';
-import { NOW, RAFT, type Scene, WELL } from './pieces.ts';
+import { etcdDetailAt, type Member, quorumSizeOf, TIMEOUT_MAX_IN_US } from './members.ts';
+import { isIsolated, NOW, RAFT, rowOf, type Scene, WELL } from './pieces.ts';
 
-function drawTimer({ sketch, pose, reading: { t } }: Scene, index: number, track: Rect): void {
+function drawTimer(scene: Scene, index: number, track: Rect): void {
+  const {
+    sketch,
+    pose,
+    reading: { t },
+  } = scene;
   const { id, role, down } = pose.members[index] as Member;
   const { scale, isNarrow } = sketch;
   const write = (box: Box, offset = 0) =>
@@ -27,7 +32,8 @@ function drawTimer({ sketch, pose, reading: { t } }: Scene, index: number, track
     );
   const leftInUs = pose.blend(({ members }) => members[index]?.leftInUs ?? 0);
   const width = Math.max(2, (track.width * leftInUs) / TIMEOUT_MAX_IN_US);
-  sketch.paint(`timer:${id}:left`, surface(tint(RAFT, 0.3), { stroke: RAFT, radius: 9 }), {
+  const colour = isIsolated(scene, id) ? TONES.bad : RAFT;
+  sketch.paint(`timer:${id}:left`, surface(tint(colour, 0.3), { stroke: colour, radius: 9 }), {
     ...track,
     width,
   });
@@ -53,6 +59,40 @@ function votesBox(scene: Scene, member: Member, cell: Rect): Box | undefined {
   return voters.length > 0 ? row({ id: `votes:${member.id}`, gap: 4 }, ...cells) : undefined;
 }
 
+/** An isolated member's links stay cut, so it can neither vote nor keep a quorum. */
+function drawIsolation(scene: Scene, { id, role }: Member, cell: Rect): void {
+  const {
+    sketch,
+    layout,
+    pose,
+    reading: { trace, t },
+  } = scene;
+  const y = layout.yOf(rowOf(scene, id));
+  for (const [i, other] of pose.members.entries())
+    if (other.id !== id)
+      sketch.wire(`cut:${id}:${i}`, layout.marginPath(y, layout.yOf(i), 0.9), {
+        colour: TONES.bad,
+        width: 3,
+        isDotted: true,
+      });
+  if (sketch.isNarrow || role === 'Leader' || role === 'Candidate' || scene.reading.has('hide:quorum'))
+    return;
+  const hasLed = trace
+    .faultsAt(pose.us)
+    .some(({ sinceUs }) => etcdDetailAt(trace, id, sinceUs - 1)?.role === 'Leader');
+  const text = clipped(
+    t(hasLed ? 'raft.steppedDown' : 'raft.cutOff'),
+    sketch.scale.label,
+    cell.width,
+    TONES.bad,
+    true,
+  );
+  sketch.fill(
+    centred({ id: `alone:${id}`, paint: surface(tint(TONES.bad, 0.14), { radius: 9 }) }, text),
+    cell,
+  );
+}
+
 export function drawElection(scene: Scene): void {
   const {
     sketch,
@@ -76,5 +116,6 @@ export function drawElection(scene: Scene): void {
     const votes = votesBox(scene, member, cell);
     if (votes) sketch.fill(votes, cell);
     else if (!isNarrow) sketch.paint(`ballots:${member.id}`, WELL, cell);
+    if (isIsolated(scene, member.id)) drawIsolation(scene, member, cell);
   }
 }

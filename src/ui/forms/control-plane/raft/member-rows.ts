@@ -19,7 +19,7 @@ import {
 import { ANCHORS } from '../../../shapes/sketch.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { connectedOf, type Member, quorumSizeOf, TIMEOUT_MAX_IN_US } from './members.ts';
-import { NOW, RAFT, type Scene } from './pieces.ts';
+import { isIsolated, NOW, RAFT, type Scene } from './pieces.ts';
 
 const ROLES = {
   Leader: [NOW, 'leader'],
@@ -31,16 +31,17 @@ const ROLES = {
 const roleText = (t: Translate, { down, role, term }: Member): string =>
   down ? t(`canvas.fault.${down}`) : t(`raft.role.${role}`, { term });
 
-function avatarBox({ pose, layout, step, reading, sketch }: Scene, index: number): Box {
-  const { down, role } = pose.members[index] as Member;
+function avatarBox(scene: Scene, index: number): Box {
+  const { pose, layout, step, reading, sketch } = scene;
+  const { id, down, role } = pose.members[index] as Member;
   const { size } = layout.avatar;
   const blend = (valueOf: (one: Member) => number | boolean) =>
     pose.blend(({ members }) => Number(valueOf(members[index] as Member)));
   const disc = { width: size * 0.8, height: size * 0.8 };
   const framed = (inner: Box) => centred({ width: size, height: size }, inner);
-  if (down) {
-    const paint = surface(tint(TONES.bad, 0.2), { radius: size, stroke: TONES.bad, isDashed: true });
-    return framed(centred({ ...disc, paint }, icon('fault', size * 0.4, TONES.bad)));
+  if (down || (step.form === 'election' && role !== 'Leader' && isIsolated(scene, id))) {
+    const paint = surface(tint(TONES.bad, 0.2), { radius: size, stroke: TONES.bad, isDashed: down !== null });
+    return framed(centred({ ...disc, paint }, icon(down ? 'fault' : 'cut', size * 0.4, TONES.bad)));
   }
   const [colour, symbol] = ROLES[role];
   const paint = surface(
@@ -82,9 +83,6 @@ export function drawMembers(scene: Scene): void {
   for (const [i, member] of pose.members.entries()) {
     const { id, down, role } = member;
     const text = roleText(reading.t, member);
-    // During an election, the votes take the place of the cut links.
-    const isIsolated =
-      step.form === 'election' && pose.motion.faults.some((one) => one.kind === 'isolate' && one.part === id);
     const label = reading.t('canvas.label.member', { name: id, word: text });
     const box = (isNarrow ? column : row)(
       {
@@ -99,7 +97,9 @@ export function drawMembers(scene: Scene): void {
         {},
         bold(id, scale.subject, down ? QUIET : INK),
         word(isNarrow ? text.replace(/[,，].*/, '') : text, scale.label, down ? TONES.bad : ROLES[role][0]),
-        isIsolated && bold(reading.t('canvas.fault.isolate'), scale.label, TONES.bad),
+        step.form === 'election' &&
+          isIsolated(scene, id) &&
+          bold(reading.t('canvas.fault.isolate'), scale.label, TONES.bad),
       ),
     );
     sketch.fill(box, rect(layout.avatar.left, layout.yOf(i) - box.height / 2, 0, 0));

@@ -30,6 +30,9 @@ export interface Scene {
 export const rowOf = ({ pose }: Scene, member: string): number =>
   pose.members.findIndex(({ id }) => id === member);
 
+export const isIsolated = ({ pose }: Scene, member: string): boolean =>
+  pose.motion.faults.some((fault) => fault.kind === 'isolate' && fault.part === member);
+
 /** The app's colour for an object key. */
 export function colourOfKey({ trace, cluster }: Reading, key: string): string {
   const object = trace.objectHistory(key).find((version) => version.object)?.object;
