@@ -18,6 +18,7 @@ import {
   type PlaneShot,
   resentFlows,
   turnOf,
+  withResponse,
 } from './plane-shots.ts';
 import { type Flow, type Lane, type PlaneView, timingOf } from './plane-view.ts';
 import { machineOf, partsWith, roleOf } from './roles.ts';
@@ -196,13 +197,29 @@ function writeFlows(
     : [write, { stops: [member, leader], verb: t('replay.fault.forward'), turn: 1 }];
 }
 
+/** A candidate asks members that cannot answer. */
+function voteFlows(incident: Incident, us: number, t: Translate): readonly Flow[] {
+  const [health, members] = [new Health(incident.trace, us), partsWith(incident.trace, 'etcd')];
+  const candidate = members.find(
+    (one) => health.works(one) && memberAt(incident.trace, one, us).role.endsWith('Candidate'),
+  );
+  if (candidate === undefined) return [];
+  return members
+    .filter((one) => !health.works(one))
+    .slice(0, 2)
+    .map((one) => ({ stops: [candidate, one], verb: t('replay.fault.vote'), fate: 'lost', isSecond: true }));
+}
+
 function commitShot(incident: Incident, atUs: number, t: Translate): PlaneShot {
   const { trace, link, fault } = incident;
   const all = partsWith(trace, 'etcd').length;
   const [leader, params] = [leaderAt(incident, atUs), { all, needed: quorumSizeOf(all) }];
   if (leader === undefined) {
     const name = new Health(trace, atUs).quorum().length > 0 ? 'leaderless' : 'no-quorum';
-    const plane = { open: ['etcd'], flows: blockedFlows(incident, atUs, t) } as const;
+    const plane = {
+      open: ['etcd'],
+      flows: [...blockedFlows(incident, atUs, t), ...voteFlows(incident, atUs, t)],
+    } as const;
     return { ...caption(name, name, params), atUs, chapter: 'impact', picture: { plane } };
   }
   const entrance = entranceTo(incident, atUs, leader);
@@ -260,7 +277,7 @@ function hindranceShots(incident: Incident, t: Translate): readonly PlaneShot[] 
   const { flows, entries, late } = replicationOf(incident, atUs, leader, 0, t);
   const latency = latencyOf(incident);
   const shots: PlaneShot[] = [];
-  const add = (said: ReturnType<typeof caption>, view: Omit<PlaneView, 'open'>) =>
+  const add = (said: ReturnType<typeof caption>, view: Partial<PlaneView>) =>
     shots.push({ ...said, atUs, chapter: 'impact', picture: { plane: { open: ['etcd'], ...view } } });
   if (late && fault.kind === 'loss')
     add(caption('resent', 'resent.raft'), { flows: resentFlows(leader, late, t), gauge: 'messages' });
@@ -268,13 +285,19 @@ function hindranceShots(incident: Incident, t: Translate): readonly PlaneShot[] 
   const entrance = entranceTo(incident, atUs, late ?? leader);
   if (latency?.isNoticeable && entrance && (!late || entrance[1] === late)) {
     const slow = writeFlows(entrance, leader, t).map((flow): Flow => ({ ...flow, fate: 'late' }));
+    const waits = { text: t('replay.fault.slowed'), tone: 'warning' } as const;
     add(
       caption('latency', late ? 'through' : 'slow-leader', {
         usual: latency.usual,
         now: latency.now,
         name: entrance[1],
       }),
-      { flows: slow, gauge: 'latency' },
+      {
+        flows: withResponse(incident, slow, t),
+        gauge: 'latency',
+        // Only this replica's clients wait for a slow follower.
+        ...(late && { open: ['etcd', 'apiserver'], duties: new Map([[entrance[0], waits]]) }),
+      },
     );
   }
   return shots.length > 0 ? shots : [commitShot(incident, atUs, t)];

@@ -47,6 +47,7 @@ export interface Impact {
   readonly outage: Outage | undefined;
   readonly harmless: Harmless;
   readonly node: string;
+  readonly faultCount: number;
 }
 
 function harmlessOf({ trace, fault, isRepair, role, parts }: Incident, us: number): Harmless {
@@ -75,6 +76,7 @@ export function impactOf(incident: Incident, us: number): Impact {
     outage,
     harmless: harmlessOf(incident, us),
     node: outage?.node || (nodes[0] ?? ''),
+    faultCount: trace.faultsAt(us).length,
   };
 }
 
@@ -195,11 +197,13 @@ export function closingShot(
   t: Translate,
 ): Shot {
   const { us, outages, node } = impact;
-  const name = verdictOf(impact, reactions);
+  const own = verdictOf(impact, reactions);
+  const name = own === 'recovered' && impact.faultCount > 0 ? 'partly' : own;
   const flapped = shotAbout(reactions, 'unknown')?.what.params?.['node'];
   const params = {
     node: name === 'flapped' ? String(flapped) : node,
     after: milestones.at(-1)?.afterInUs ?? 0,
+    n: impact.faultCount,
   };
   const isGood = name === 'recovered' || name === 'absorbed' || name === 'failover';
   const isBad = name === 'api' || name === 'store' || name === 'power';

@@ -93,6 +93,14 @@ function causeOf({ fault }: Incident, t: Translate): Meter | undefined {
   return { title: t('replay.fault.delay.meter'), usual: [0, '0'], now };
 }
 
+/** The delayed messages that account for a write's time, if they do. */
+function crossingsOf({ fault, link }: Incident, { usual, now }: Latency, t: Translate): readonly string[] {
+  if (fault.kind !== 'delay' || link?.isOneWay || Math.abs((now - usual) / fault.delayInUs - 2) > 0.2)
+    return [];
+  const delay = t('replay.fault.delay.label', { delay: fault.delayInUs });
+  return [t('replay.fault.request'), t('replay.fault.response')].map((name) => `${name} ${delay}`);
+}
+
 /** The fault's own amount, and its measured effect. */
 export function metersOf(incident: Incident, t: Translate): readonly Meter[] {
   const cause = incident.isRepair ? undefined : causeOf(incident, t);
@@ -106,6 +114,7 @@ export function metersOf(incident: Incident, t: Translate): readonly Meter[] {
           title: t('replay.fault.latency.meter'),
           usual: amountOf(latency.usual),
           now: amountOf(latency.now),
+          parts: crossingsOf(incident, latency, t),
         },
       ]
     : [cause];

@@ -17,6 +17,8 @@ import {
   type PlaneShot,
   resentFlows,
   trialRecord,
+  TRIALS,
+  withResponse,
 } from './plane-shots.ts';
 import { ELECTED, type Elected, type Flow, type Lane, type LeaseRecord, timingOf } from './plane-view.ts';
 import { serverOf } from './plane-wires.ts';
@@ -188,9 +190,15 @@ function wonShots(
   const [{ trace, action }, [first]] = [incident, won];
   if (first === undefined) return [];
   const [atUs, tiers] = [lastUsOf(won), won.map(tierOf)];
-  const flows = won.map((note): Flow => {
-    const stops = [note.part, serverAt(incident, atUs, note.part), leaseRecord(tierOf(note)).id];
-    return { stops, verb: t('replay.fault.acquire'), turn: 0 };
+  const flows = won.flatMap((note): readonly Flow[] => {
+    const [tier, way] = [tierOf(note), [note.part, serverAt(incident, atUs, note.part)]];
+    const acquire = { stops: [...way, leaseRecord(tier).id], verb: t('replay.fault.acquire'), turn: 0 };
+    if (won.length > 1) return [acquire];
+    const stops = [...way, trialRecord(tier, true, t).id];
+    return [
+      { ...acquire, side: -1 },
+      { stops, verb: TRIALS[tier].verb, turn: 1, side: 1, isSecond: true },
+    ];
   });
   const records = tiers.flatMap((tier) => [leaseRecord(tier), trialRecord(tier, true, t)]);
   const isReleased = leaseAt(trace, tierOf(first), first.atUs - ACQUIRING_IN_US).holder === '';
@@ -240,7 +248,9 @@ function steadyShots(incident: Incident, tier: Elected, t: Translate): readonly 
     ? ({ open: ['apiserver', tier], flows: [{ ...renewal, stops: [leader, server] }] } as const)
     : ({
         open: [tier],
-        flows: [renewal, ...readFlows(incident, atUs, tier, t)],
+        flows: isHit
+          ? withResponse(incident, [renewal], t)
+          : [renewal, ...readFlows(incident, atUs, tier, t)],
         records: [lease, trialRecord(tier, true, t)],
         gauge: isHit ? 'latency' : undefined,
       } as const);

@@ -58,7 +58,7 @@ function daemonsOf(context: Context, node: string, width: number, hasStates: boo
 }
 
 /** What is wrong according to the Node's record. */
-function recordNotesOf({ cluster, t }: Context, name: string, hasTaint: boolean): readonly Note[] {
+export function recordNotesOf({ cluster, t }: Context, name: string, hasTaint: boolean): readonly Note[] {
   const node = cluster.index.get<Node>(`nodes/${name}`);
   const isReady = (conditionOf(node?.status, 'Ready')?.status ?? 'True') === 'True';
   const taint = node?.spec?.taints

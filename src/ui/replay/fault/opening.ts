@@ -91,8 +91,10 @@ function captionOf(incident: Incident, t: Translate): Pick<Shot, 'what' | 'why'>
   if (fault.kind === 'isolate' && link) return caption('off-network', 'off-network', params);
   if ('machine' in fault && fault.kind !== 'clock-skew' && nodes.length === 0)
     return caption(fault.kind, `${fault.kind}.plane`, params);
+  if (fault.kind === 'crash' && /^(?:etcd|apiserver|controllers|scheduler)$/.test(role))
+    return caption('crash', 'crash.plane', params);
   const isRaft = role === 'etcd' && link !== undefined && cardOf(link.a) === cardOf(link.b);
-  const isLost = fault.kind === 'loss' || fault.kind === 'drop-message';
+  const isLost = /^(?:loss|drop-message)$/.test(fault.kind);
   return caption(fault.kind, isRaft && isLost ? 'loss.raft' : fault.kind, params);
 }
 

@@ -63,7 +63,7 @@ const titleOf = (
     hasIcon: !isNarrow,
   });
 
-function nameOf({ trace, isCompact }: Plane, tier: Tier): string {
+export function nameOf({ trace, isCompact }: Plane, tier: Tier): string {
   const name = tier === 'etcd' ? tier : shortNameOf(partsWith(trace, tier)[0] ?? tier);
   return isCompact && tier !== 'apiserver' ? name.replace(/^kube-/, '') : name;
 }
@@ -182,9 +182,30 @@ function cellsBox(plane: Plane, tier: Tier, width: number, gap: number): Box {
   return row({ gap, grow: 1, align: 'stretch' }, ...parts.map((part) => cellOf(plane, part, share)));
 }
 
+const dotBox = (size: number, colour: string, isFilled: boolean): Box =>
+  row({
+    width: size,
+    height: size,
+    paint: surface(isFilled ? colour : GROUND, { stroke: colour, radius: size }),
+  });
+
+/** One dot for each replica. */
+function replicasBadge({ health, t, sketch: { scale } }: Plane, tier: Tier, parts: readonly PartId[]): Box {
+  const up = parts.map((part) => health.works(part));
+  const count = up.filter(Boolean).length;
+  const isEnough = tier === 'etcd' ? health.quorum().length > 0 : count > 0;
+  const text = t('replay.fault.up', { count, all: parts.length });
+  return row(
+    { gap: 3, padding: [2, 0] },
+    ...up.map((isUp) => dotBox(scale.label * 0.8, TONES[isUp ? 'good' : 'bad'], isUp)),
+    row({}),
+    bold(text, scale.label, inkOf(TONES[isEnough ? 'good' : 'bad'])),
+  );
+}
+
 /** What a folded band says of its replicas. */
-function badgesOf(plane: Plane, tier: Tier): readonly Box[] {
-  const { trace, us, sketch } = plane;
+export function badgesOf(plane: Plane, tier: Tier): readonly Box[] {
+  const { trace, us, health, open, sketch } = plane;
   const parts = partsWith(trace, tier);
   const notes = parts.map((part) => {
     const duty = dutyOf(plane, part);
@@ -192,15 +213,45 @@ function badgesOf(plane: Plane, tier: Tier): readonly Box[] {
   });
   const [first] = notes;
   if (first && notes.every((note) => note?.text === first.text)) return [noteBox(first, sketch.scale.label)];
-  return parts.flatMap((part, i) => {
+  // The count also explains why one band has a wire to each member of etcd.
+  const isCounted =
+    parts.some((part) => !health.works(part)) || (tier === 'apiserver' && open.includes('etcd'));
+  const named = parts.flatMap((part, i) => {
     const [note, name] = [notes[i], tier === 'etcd' ? part : machineOf(trace, us, part)];
-    return note ? noteBox({ ...note, text: `${name}: ${note.text}` }, sketch.scale.label) : [];
+    return note && health.works(part)
+      ? noteBox({ ...note, text: `${name}: ${note.text}` }, sketch.scale.label)
+      : [];
   });
+  return isCounted && parts.length > 1 ? [replicasBadge(plane, tier, parts), ...named] : named;
+}
+
+const JOBS = {
+  etcd: [],
+  apiserver: ['authenticate', 'authorize', 'admit', 'persist'],
+  controllers: ['deployments', 'replicaSets', 'jobs', 'lifecycle'],
+  scheduler: ['queue', 'filter', 'score', 'assign'],
+} as const;
+
+/** Some of a component's controllers or stages, which are idle while it does not work. */
+function jobsBox({ health, t, sketch: { scale } }: Plane, tier: Tier, part: PartId): Box {
+  const isIdle = tier === 'apiserver' ? !health.works(part) : !health.leads(part) || !health.reaches(part);
+  const state: Note = isIdle
+    ? { text: t('replay.fault.idle'), tone: 'plain', icon: 'standby' }
+    : { text: t('replay.fault.active'), tone: 'good' };
+  const chips = JOBS[tier].map((job) =>
+    centred(
+      { width: scale.label * 6, padding: [3, 6], paint: { ...chipPaint(undefined), isDashed: isIdle } },
+      bold(t(`replay.fault.${job}.part`), scale.label, 'var(--t2)'),
+      noteBox(state, scale.label),
+    ),
+  );
+  const name = t(`replay.fault.${tier === 'controllers' ? 'control.lane' : 'stages'}`);
+  return row({ gap: 6, padding: [4, 0] }, word(name, scale.label, 'var(--t2)'), ...chips);
 }
 
 /** An open component without replicas. */
 function singleBand(plane: Plane, tier: Tier, grow: number): Box {
-  const { trace, us, t, size, isCompact, sketch } = plane;
+  const { trace, us, t, size, open, isCompact, sketch } = plane;
   const [part = ''] = partsWith(trace, tier);
   const note = troubleOf(plane, part) ?? dutyOf(plane, part);
   return centred(
@@ -220,6 +271,7 @@ function singleBand(plane: Plane, tier: Tier, grow: number): Box {
       note && noteBox(note.tone === 'plain' ? { ...note, tone: 'good' } : note, size),
       workBox(plane, tier),
     ),
+    !isCompact && open.length === 1 && jobsBox(plane, tier, part),
   );
 }
 
@@ -242,13 +294,7 @@ function quorumBox(plane: Plane): Child {
   const count = entries ? [...entries.values()].filter(({ tone }) => tone === 'good').length : up;
   const hasMajority = count >= quorumSizeOf(members.length);
   const colour = TONES[hasMajority ? (leader ? 'good' : 'warning') : 'bad'];
-  const dots = members.map((_, i) =>
-    row({
-      width: label,
-      height: label,
-      paint: surface(i < count ? colour : GROUND, { stroke: colour, radius: label }),
-    }),
-  );
+  const dots = members.map((_, i) => dotBox(label, colour, i < count));
   const name = hasMajority ? majorityNameOf(plane, leader) : 'noQuorum';
   return (plane.isCompact ? row : column)(
     { gap: 4, ...(entries && { cue: WORK_CUE }) },
@@ -257,7 +303,7 @@ function quorumBox(plane: Plane): Child {
   );
 }
 
-function bandOptions(plane: Plane, tier: Tier): BoxOptions {
+export function bandOptions(plane: Plane, tier: Tier): BoxOptions {
   const [first = '', second] = partsWith(plane.trace, tier);
   const trouble = first !== '' && second === undefined ? troubleOf(plane, first) : undefined;
   const isOpen = plane.open.includes(tier);

@@ -9,6 +9,7 @@ import { clusterAt } from '../parts/places.ts';
 import { Health } from './health.ts';
 import { verdictBox } from './picture.ts';
 import { BALANCER, balancerBand, kubectlCard, lowBand, NODES, nodesCard, wideBand } from './plane-bands.ts';
+import { drawOutage } from './plane-outcome.ts';
 import { planeStrip } from './plane-strip.ts';
 import { type Plane, troubleOf } from './plane-states.ts';
 import { ELECTED, type PlaneView, type Tier, TIERS } from './plane-view.ts';
@@ -118,6 +119,7 @@ function planeOf(scene: Scene, view: PlaneView, sketch: Sketch): Plane {
   const isReplicated = (tier: Tier) => partsWith(trace, tier).length > 1;
   const isGrid =
     !isCompact &&
+    !view.isOutage &&
     !view.flows?.length &&
     ELECTED.every((tier) => view.open.includes(tier) && isReplicated(tier));
   const context = {
@@ -138,6 +140,7 @@ function planeOf(scene: Scene, view: PlaneView, sketch: Sketch): Plane {
     ...context,
     ...view,
     open,
+    flows: (view.flows ?? []).filter(({ isSecond }) => !(isSecond && isCompact)),
     records: view.records?.slice(0, isCompact ? 2 : undefined) ?? [],
     isCompact,
     isGrid,
@@ -149,6 +152,7 @@ function planeOf(scene: Scene, view: PlaneView, sketch: Sketch): Plane {
 export function planeDrawing(scene: Scene, view: PlaneView): Drawing {
   return (sketch) => {
     const plane = planeOf(scene, view, sketch);
+    if (plane.isOutage) return drawOutage(plane);
     const [verdict, strip] = [verdictBox(plane), planeStrip(plane)];
     const wholeOf = (zoom: number) =>
       column(

@@ -5,6 +5,7 @@ import {
   centred,
   code,
   GROUND,
+  icon,
   inkOf,
   noteBox,
   QUIET,
@@ -72,16 +73,40 @@ function leaseBox(
   );
 }
 
-function trialBox({ size, sketch: { scale } }: Plane, { id, kind, note }: TrialRecord): Box {
+/** Something that is desired, and whether it exists. */
+export function slotBox({ sketch: { scale } }: Plane, name: string, isFilled: boolean, width: number): Box {
+  const colour = TONES[isFilled && name !== 'Pending' ? 'good' : 'warning'];
+  const paint = isFilled
+    ? recordPaint({ colour })
+    : surface(GROUND, { stroke: colour, strokeWidth: 2, isDashed: true });
   return centred(
+    { width, height: scale.subject * 2, padding: [0, 6], paint },
+    name === '' ? isFilled && icon('check', scale.subject, colour) : bold(name, scale.label, inkOf(colour)),
+  );
+}
+
+function trialBox(plane: Plane, { id, kind, note, slots = [] }: TrialRecord): Box {
+  const { size, records = [], isCompact } = plane;
+  const [{ scale }, isDone] = [plane.sketch, note.tone === 'good'];
+  const cue = isDone && { cue: WORK_CUE };
+  const slotOf = (name: string) =>
+    centred(
+      { gap: 2, ...cue },
+      word(name, scale.label, 'var(--t2)'),
+      slotBox(plane, '', isDone, scale.subject * 3),
+    );
+  return row(
     {
       id,
       gap: scale.gap,
       padding: [scale.gap, scale.padding],
       paint: recordPaint({ colour: TONES[note.tone] }),
     },
-    row({ padding: [0, 12] }, bold(kind, size)),
-    { ...noteBox(note, size), ...(note.tone === 'good' && { cue: WORK_CUE }) },
+    centred({ gap: scale.gap }, row({ padding: [0, 12] }, bold(kind, size)), {
+      ...noteBox(note, size),
+      ...cue,
+    }),
+    ...(isCompact || records.length > 2 ? [] : slots.map(slotOf)),
   );
 }
 

@@ -5,6 +5,7 @@ import { isSevered } from '../../cluster-model/components/severed.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Incident } from './incident.ts';
 import type { Elected, Flow, Lane, TrialRecord } from './plane-view.ts';
+import { roleOf } from './roles.ts';
 import type { Shot } from './view.ts';
 
 export interface PlaneShot extends Shot {
@@ -55,19 +56,40 @@ export const resentFlows = (from: PartId, to: PartId, t: Translate): readonly Fl
   { stops: [from, to], verb: t('replay.fault.resend'), turn: 1, side: 1 },
 ];
 
+/** A delay in both directions also holds up the response, which explains the measured time. */
+export function withResponse(
+  { fault, link }: Incident,
+  flows: readonly Flow[],
+  t: Translate,
+): readonly Flow[] {
+  if (fault.kind !== 'delay' || !link || link.isOneWay) return flows;
+  const isEnd = (stop: string) => stop === link.a || stop === link.b;
+  const request = flows.find(({ stops, fate }) => fate === 'late' && stops.filter(isEnd).length === 2);
+  if (request === undefined) return flows;
+  const stops = request.stops.filter(isEnd).toReversed();
+  const isLevel = stops.every((stop) => roleOf(stop) === 'etcd');
+  // There is no room left of kubectl's wire.
+  const verb = stops.includes('kubectl') ? '' : t('replay.fault.response');
+  return [
+    ...flows.map((flow): Flow => (flow === request && isLevel ? { ...flow, side: -1 } : flow)),
+    { stops, verb, turn: (request.turn ?? 0) + 1, fate: 'late', side: isLevel ? 1 : -1, isSecond: true },
+  ];
+}
+
 export const TRIALS = {
-  controllers: { need: 'control', kind: 'Deployment' },
-  scheduler: { need: 'schedule', kind: 'Pod' },
-  store: { need: 'store', kind: 'Pod' },
+  controllers: { need: 'control', kind: 'Deployment', slots: ['Pod', 'Pod', 'Pod'], verb: 'create' },
+  scheduler: { need: 'schedule', kind: 'Pod', slots: ['nodeName'], verb: 'bind' },
+  store: { need: 'store', kind: 'Pod', slots: [] },
 } as const;
 
 /** A new object that needs this component. */
 export function trialRecord(name: Elected | 'store', works: boolean, t: Translate): TrialRecord {
-  const { need, kind } = TRIALS[name];
+  const { need, kind, slots } = TRIALS[name];
   const text = t(`replay.fault.${need}.${works ? 'done' : 'stuck'}`);
   return {
     id: `record:${name}`,
     kind: t('replay.fault.new', { kind }),
     note: { text, tone: works ? 'good' : 'warning' },
+    slots,
   };
 }

@@ -23,6 +23,7 @@ import {
   trialRecord,
   TRIALS,
   turnOf,
+  withResponse,
 } from './plane-shots.ts';
 import { ELECTED, type Flow, type Gauge, type Lane, type PlaneView, TIERS, timingOf } from './plane-view.ts';
 import { serverOf } from './plane-wires.ts';
@@ -155,7 +156,7 @@ function writeShots(incident: Incident, t: Translate): readonly PlaneShot[] {
   const write = {
     ...shot,
     ...writeCaption(incident, server, member, t),
-    picture: { plane: { ...view, flows, gauge } },
+    picture: { plane: { ...view, flows: withResponse(incident, flows, t), gauge } },
   };
   if (!isLate || fault.kind !== 'loss') return [write];
   const plane = { ...view, flows: resentFlows(server, member, t), gauge: 'messages' } as const;
@@ -193,16 +194,13 @@ function reportShot(incident: Incident, shot: Shot, t: Translate): Shot {
 
 function closingLanesOf({ outage }: Impact, shots: readonly PlaneShot[], t: Translate): readonly Lane[] {
   const [need, waits] = [outage?.need, shots.flatMap((shot) => shot.lanes ?? [])];
-  // A leader that has stepped down has a lane already.
-  const isOwn = (need === 'control' || need === 'schedule') && waits.length === 0;
-  if (need !== 'api' && need !== 'store' && !isOwn) return waits;
+  if (need !== 'api' && need !== 'store' && need !== 'control' && need !== 'schedule') return waits;
   return [
     {
       name: t(`replay.fault.${need}.lane`),
       before: t('replay.fault.works'),
       wait: t(`replay.fault.${need}.out`),
     },
-    ...waits,
   ];
 }
 
@@ -211,10 +209,12 @@ const CLOSING_GAUGES: Readonly<Partial<Record<Impact['harmless'], Gauge>>> = {
   clock: 'clocks',
 };
 
+const OUTAGES = ['api', 'store', 'control', 'schedule'] as const;
+
 function lastShot(incident: Incident, given: Impact, shots: readonly PlaneShot[], t: Translate): Shot {
   const [lanes, view] = [closingLanesOf(given, shots, t), viewOf(incident)];
-  const isSlow = shots.some(({ picture }) => 'plane' in picture && picture.plane?.gauge === 'latency');
-  const harmless = given.harmless === 'slower' && (lanes.length > 0 || !isSlow) ? 'absorbed' : given.harmless;
+  const slow = shots.map(({ picture }) => (picture as View).plane).find((one) => one?.gauge === 'latency');
+  const harmless = given.harmless === 'slower' && (lanes.length > 0 || !slow) ? 'absorbed' : given.harmless;
   const timing = timingOf(Math.max(0, ...lanes.map(({ end }) => end?.afterInUs ?? 0)));
   const shot = closingShot(
     { ...given, harmless },
@@ -222,12 +222,12 @@ function lastShot(incident: Incident, given: Impact, shots: readonly PlaneShot[]
     shots.map(withMilestone),
     t,
   );
-  const stuck = ELECTED.filter((tier) => TRIALS[tier].need === given.outage?.need).map((tier) =>
-    trialRecord(tier, false, t),
-  );
+  if (OUTAGES.some((need) => shotAbout([shot], `${need}.end`)))
+    return { ...shot, picture: { ...shot.picture, plane: { open: [], isOutage: true, lanes } } };
   const plane = {
     ...view,
-    records: [...(view.records ?? []), ...stuck],
+    // The gauge measures a path, so that stays.
+    ...(harmless === 'slower' && slow),
     lanes: lanes.every(({ end }) => end && timingOf(end.afterInUs).isSoon) ? [] : lanes,
     gauge: given.outage ? undefined : CLOSING_GAUGES[harmless],
   };

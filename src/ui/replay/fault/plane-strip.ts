@@ -24,6 +24,7 @@ import { metersBox } from './strip.ts';
 
 /** The longest wait takes this share of a lane, which leaves room for what follows it. */
 const WAIT_SHARE = 0.66;
+const RENEW_DEADLINE_IN_US = 10_000_000;
 
 const heightOf = ({ sketch }: Plane): number => sketch.scale.label * 1.6;
 
@@ -51,21 +52,21 @@ function leadBox(plane: Plane, before: string): Box {
 
 /** The wait up to now, and what follows it. */
 function waitBox(plane: Plane, { wait, end }: Lane, room: number, longestInUs: number): Box {
-  const { action, us, t, isCompact, sketch } = plane;
+  const { action, us, t, sketch } = plane;
   if (end === undefined) return spanBox(plane, t('replay.fault.untilRepair', { wait }), room, 'bad');
   const isOver = us - action.atUs >= end.afterInUs;
   const width = (room * WAIT_SHARE * Math.min(end.afterInUs, us - action.atUs)) / longestInUs;
   const text = isOver ? t('replay.fault.waited', { wait, ...timingOf(end.afterInUs) }) : `${wait}…`;
   const name = bold(text, sketch.scale.label, inkOf(TONES.warning));
   const fits = name.width + 8 < width;
-  // A short wait is named right after it.
-  const aside = !fits && name.width + 12 < room - width && row({ padding: [0, 6] }, name);
-  const next = isOver && !(isCompact && aside) ? end.text : '';
+  // A short wait has no room for its name, so what follows it says how long it took.
+  const aside = !fits && !isOver && name.width + 12 < room - width && row({ padding: [0, 6] }, name);
+  const next = fits ? end.text : t('replay.fault.afterWait', { next: end.text, ...timingOf(end.afterInUs) });
   const tone = end.isBad ? 'bad' : 'good';
   return row(
     {},
-    spanBox(plane, aside ? '' : text, width, 'warning'),
-    spanBox(plane, next, room - width, isOver ? tone : undefined, aside),
+    spanBox(plane, fits ? text : '', width, 'warning'),
+    spanBox(plane, isOver ? next : '', room - width, isOver ? tone : undefined, aside),
   );
 }
 
@@ -125,7 +126,7 @@ function diskBox({ action, t, sketch: { scale } }: Plane): Box {
 }
 
 export function planeStrip(plane: Plane): Child {
-  const { trace, us, parts, gauge, lanes = [], meters = [] } = plane;
+  const { trace, us, parts, gauge, verdict, t, lanes = [], meters = [] } = plane;
   if (gauge === 'messages') return messagesBox(plane);
   if (gauge === 'disk') return diskBox(plane);
   if (gauge === 'clocks')
@@ -133,6 +134,13 @@ export function planeStrip(plane: Plane): Child {
       plane,
       parts.map((part) => machineOf(trace, us, part)),
     );
+  const [, latency] = meters;
+  if (gauge && verdict && latency) {
+    const usual = [RENEW_DEADLINE_IN_US, t('replay.fault.after', { after: RENEW_DEADLINE_IN_US })] as const;
+    return metersBox(plane, [
+      { title: t('replay.fault.limit.meter'), usual, now: latency.now, isLimit: true },
+    ]);
+  }
   if (gauge)
     return meters.length > 0 && metersBox(plane, gauge === 'cause' ? meters.slice(0, 1) : meters.slice(-1));
   const longestInUs = Math.max(300_000, ...lanes.map(({ end }) => end?.afterInUs ?? 0));

@@ -21,6 +21,8 @@ export interface Flow {
   readonly fate?: 'lost' | 'late' | undefined;
   /** Keeps it apart from another flow on the same link. */
   readonly side?: -1 | 1 | undefined;
+  /** It only adds to another flow, so a small canvas leaves it out. */
+  readonly isSecond?: boolean;
 }
 
 export interface LeaseRecord {
@@ -35,6 +37,8 @@ export interface TrialRecord {
   readonly id: string;
   readonly kind: string;
   readonly note: Note;
+  /** The names of what it needs from its component. */
+  readonly slots?: readonly string[];
 }
 
 /** One activity over time: how it was before the action, how long it waited, and how it went on. */
@@ -63,6 +67,8 @@ export interface PlaneView {
   /** They replace what these replicas do. */
   readonly duties?: ReadonlyMap<PartId, Note>;
   readonly hasTimers?: boolean;
+  /** The nodes open beside the control plane, whose outage they survive. */
+  readonly isOutage?: boolean;
   readonly lanes?: readonly Lane[];
   readonly gauge?: Gauge | undefined;
 }

@@ -1,5 +1,6 @@
 /** The connections between the bands of the control plane, and the messages on them. */
 import type { PartId } from '../../../protocol/ids.ts';
+import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { type Box, row } from '../../diagram/box.ts';
 import {
   bottomOf,
@@ -143,6 +144,8 @@ interface Link {
   readonly side?: number;
 }
 
+const isMarked = (note: Note | undefined): boolean => Boolean(note?.text) || note?.icon === 'cut';
+
 /** Followers have no link worth drawing, unless the fault lies on it. */
 function memberPairsOf(plane: Plane): readonly (readonly [PartId, PartId])[] {
   const { trace, health, open } = plane;
@@ -150,7 +153,7 @@ function memberPairsOf(plane: Plane): readonly (readonly [PartId, PartId])[] {
   const isLed = members.some((one) => health.leads(one));
   return members
     .flatMap((a, i) => members.slice(i + 1).map((b) => [a, b] as const))
-    .filter(([a, b]) => !isLed || health.leads(a) || health.leads(b) || linkStateOf(plane, a, b)?.text);
+    .filter(([a, b]) => !isLed || health.leads(a) || health.leads(b) || isMarked(linkStateOf(plane, a, b)));
 }
 
 function linksOf(plane: Plane): readonly Link[] {
@@ -295,11 +298,13 @@ function colourOf({ fate, turn }: Flow): string {
 const countOf = ({ flows = [] }: Plane): number => 1 + Math.max(0, ...flows.map((one) => one.turn ?? 0));
 
 function drawArrows(plane: Plane, id: string, flow: Flow, legs: readonly Leg[]): void {
-  const { turn = 0, fate } = flow;
+  const { turn = 0, fate, side } = flow;
   const [[start, end], stretches] = [spanOf(turn, countOf(plane)), stretchesOf(plane, legs)];
   const shareOf = (n: number) => start + ((end - start) * n) / stretches.length;
+  // Of two flows side by side, the outer one runs above, so that they do not cross.
+  const shift = side ? 4 * side * Math.sign(endXOf(legs) - (legs[0]?.points[0]?.x ?? 0)) - 3 : -8 * turn;
   for (const [i, stretch] of stretches.entries())
-    plane.sketch.wire(`${id}${i}`, joined(plane, stretch, -8 * turn), {
+    plane.sketch.wire(`${id}${i}`, joined(plane, stretch, shift), {
       colour: colourOf(flow),
       width: flow.turn === undefined ? 2.5 : 3.5,
       hasArrow: fate !== 'lost' || i < stretches.length - 1,
@@ -307,18 +312,27 @@ function drawArrows(plane: Plane, id: string, flow: Flow, legs: readonly Leg[]):
     });
 }
 
+/** Only the links of etcd have room to repeat their fault beside the response. */
+const isNoted = ({ stops, side, isSecond }: Flow): boolean =>
+  isSecond ? stops.some((stop) => roleOf(stop) === 'etcd') : side !== 1;
+
+/** An isolated process still sends, but one that is paused or gone does not. */
+const isSilent = ({ trace, us }: Plane, part = ''): boolean =>
+  /^(?:pause|power-off|stop|crash)$/.test(partFaultOn(trace, us, part) ?? '');
+
 function drawFlow(plane: Plane, id: string, flow: Flow, notes: ReadonlyMap<string, Note | undefined>): void {
   const [{ sketch }, { stops, turn = 0, fate, side }] = [plane, flow];
   const legs = legsOf(plane, stops, side, plane.former ? FORMER_SHIFT : 0);
   const last = legs.at(-1);
   if (last === undefined) return;
-  const noted = side === 1 ? undefined : legs.find(({ key }) => notes.get(key)?.text);
+  const noted = isNoted(flow) ? legs.find(({ key }) => notes.get(key)?.text) : undefined;
   const note = noted && notes.get(noted.key);
   if (fate !== 'lost') {
     drawArrows(plane, id, flow, legs);
     return drawVerb(plane, id, flow, noted ?? (fate ? last : (legs[0] as Leg)), note);
   }
-  drawArrows(plane, id, flow, legs.with(-1, { ...last, points: cutShort(last.points) }));
+  if (!isSilent(plane, stops[0]))
+    drawArrows(plane, id, flow, legs.with(-1, { ...last, points: cutShort(last.points) }));
   drawVerb(plane, id, flow, last, note);
   sketch.wire(`${id}rest`, last.points, { colour: TONES.bad, isDotted: true });
   const cross = { ...outcomeMark(false, sketch.scale.subject * 1.2), cue: spanOf(turn, countOf(plane))[1] };
@@ -339,7 +353,7 @@ function verbBox(plane: Plane, flow: Flow, isShort: boolean): Box {
 /** The fault of the link shares the label's place, so that neither covers the other. */
 function drawVerb(plane: Plane, id: string, flow: Flow, leg: Leg, note: Note | undefined): void {
   const [{ scale, isNarrow }, { turn, fate, side = 1 }] = [plane.sketch, flow];
-  if (isNarrow && turn === undefined && !fate) return;
+  if (flow.verb === '' || (isNarrow && turn === undefined && !fate)) return;
   const [isLost, mark] = [fate === 'lost', !isNarrow && noteMark(plane, note)];
   const name = verbBox(plane, flow, isNarrow && (isAcross(leg) || isLost));
   if (!isAcross(leg)) {
@@ -351,7 +365,8 @@ function drawVerb(plane: Plane, id: string, flow: Flow, leg: Leg, note: Note | u
   if (leg.points.length > 2) return placeMark(plane, id, row({ gap: 6 }, label, mark), leg.points, 0);
   const { at } = markPlaceOf(leg.points);
   plane.sketch.label(id, label, at);
-  if (mark) plane.sketch.label(`${id}fault`, mark, point(at.x, at.y - label.height / 2 - 2), ANCHORS.bottom);
+  if (mark)
+    plane.sketch.label(`${id}fault`, mark, point(at.x, at.y + (flow.side ?? -1) * (label.height + 2)));
 }
 
 /** The cross takes the middle, so the label goes beside it. */
@@ -376,11 +391,13 @@ export function drawPlaneWires(plane: Plane): void {
   const senders = flows
     .map(({ stops }) => stopOf(plane, stops[0] ?? '')?.id)
     .filter((id) => id === 'client' || id === NODES);
+  const isCompared =
+    plane.gauge === 'latency' && plane.open.includes('apiserver') && plane.open.includes('etcd');
   // A message replaces the wire that it takes, and the sound wires to etcd that it could be mistaken for.
   const isReplaced = ({ leg: { key }, note }: Link) =>
     used.includes(key) ||
     senders.some((id) => key.split('~').includes(id)) ||
-    (used.some(isToStore) && isToStore(key) && (!note || key === 'apiserver~etcd'));
+    (!isCompared && used.some(isToStore) && isToStore(key) && (!note || key === 'apiserver~etcd'));
   for (const link of links.values()) if (!isReplaced(link)) drawLink(plane, link);
   const notes = new Map([...links].map(([key, { note }]) => [key, note]));
   for (const [i, flow] of flows.entries()) drawFlow(plane, `flow:${i}:${flow.verb}:`, flow, notes);

@@ -32,6 +32,15 @@ const STANDARD: readonly Row[] = [
     'loss kube-scheduler kube-apiserver 50',
     { resent: ['50% lost', 'resend'], 'slow-renewal': ['usual', 'has a node'] },
   ],
+  [
+    'restart kube-controller-manager',
+    { 'partly.end': ['This works again, but another fault is still active.'] },
+  ],
+  ['heal', {}],
+  [
+    'crash kube-controller-manager',
+    { crash: ['ReplicaSet', 'idle'], 'control.end': ['not replaced', 'Scale up'] },
+  ],
 ];
 
 const HIGHLY_AVAILABLE: readonly Row[] = [
@@ -42,6 +51,14 @@ const HIGHLY_AVAILABLE: readonly Row[] = [
   ['heal', { resume: ['thinks it leads'], 'lease-lost': ['steps down'] }],
   ['stop kube-scheduler/cp-2', { release: ['nobody', 'Pending'], 'lease-won': ['new leader'] }],
   ['crash kube-apiserver/cp-1', { balanced: ['Load balancer', 'fails health check', '0 clients'] }],
+  [
+    'delay etcd-3 etcd-2 800',
+    {
+      latency: ['response', 'response +800 ms'],
+      'slower.end': ['forward', 'limit'],
+      majority: ['2 of 3 up'],
+    },
+  ],
 ];
 
 describe.each([

@@ -74,14 +74,23 @@ function meterBox({ sketch: { scale }, t }: Context, meter: Meter, width: number
   const max = meter.max ?? Math.max(meter.usual[0], meter.now[0]);
   const nameWidth = scale.label * 3.6;
   const room = width - nameWidth - scale.label * 6;
-  const bar = (name: 'usual' | 'now', colour: string) =>
+  const bar = (name: 'usual' | 'now', colour: string, parts: readonly string[] = ['']) =>
     row(
       { gap: 6 },
-      row({ width: nameWidth }, word(t(`replay.fault.${name}`), scale.label, 'var(--t2)')),
-      row({
-        width: Math.max(3, (room * meter[name][0]) / max),
-        height: scale.label,
-        paint: surface(colour, { radius: 2 }),
+      row(
+        { width: nameWidth },
+        word(
+          t(`replay.fault.${name === 'usual' && meter.isLimit ? 'limit' : name}`),
+          scale.label,
+          'var(--t2)',
+        ),
+      ),
+      ...parts.map((part) => {
+        const length = Math.max(3, (room * meter[name][0]) / max / parts.length - 3);
+        return centred(
+          { width: length, height: scale.label, paint: surface(colour, { radius: 2 }) },
+          part !== '' && clipped(part, scale.label, length, GROUND, true),
+        );
       }),
       bold(meter[name][1], scale.label),
     );
@@ -89,7 +98,7 @@ function meterBox({ sketch: { scale }, t }: Context, meter: Meter, width: number
     { id: `meter:${meter.title}`, width },
     clipped(meter.title, scale.label, width, INK, true),
     bar('usual', TONES.plain),
-    bar('now', TONES.warning),
+    bar('now', TONES.warning, meter.parts?.length ? meter.parts : undefined),
   );
 }
 

@@ -51,6 +51,10 @@ export interface Meter {
   readonly usual: readonly [amount: number, text: string];
   readonly now: readonly [amount: number, text: string];
   readonly max?: number;
+  /** `usual` is a limit instead. */
+  readonly isLimit?: boolean;
+  /** The names of the equal parts that `now` consists of. */
+  readonly parts?: readonly string[];
 }
 
 export interface View {
