@@ -104,7 +104,8 @@ function layoutProblems(step: StageStep): readonly string[] {
     const hasSubject =
       step.lights.length === 0 ||
       textsOf(frame).some(
-        (text) => pose.closeUp && (text === pose.closeUp.pod.name || shows(text, pose.closeUp.pod.app)),
+        (text) =>
+          pose.closeUp && (shows(text, pose.closeUp.pod.fullName) || shows(text, pose.closeUp.pod.app)),
       ) ||
       frame.items.some(({ parent, paint }) => paint?.kind === 'text' && subjects.includes(parent));
     return [...frameProblems(frame, area), ...(hasSubject ? [] : ['no subject has its name'])].map(

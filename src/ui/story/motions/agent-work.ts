@@ -64,7 +64,7 @@ function choiceOf(writes: readonly Write[], cluster: Snapshot, t: Translate): Ch
 }
 
 /** A close-up has shown the details in earlier steps. */
-function notesOf({ effect, object, request }: Write, t: Translate): NonNullable<Followed['notes']> {
+export function notesOf({ effect, object, request }: Write, t: Translate): NonNullable<Followed['notes']> {
   if (effect === 'bind' && placeOf(request.from) === 'scheduler')
     return {
       scheduler: {

@@ -19,6 +19,7 @@ import { isWatchEvent, nearestCause, type Write } from '../../cluster-model/obje
 import { plain, statusField } from '../poses/fields.ts';
 import { scenePodOf } from '../poses/node-usage.ts';
 import { showsCpu } from '../poses/tracks.ts';
+import { notesOf } from './agent-work.ts';
 import { gateMotions } from './gates.ts';
 import {
   instantOf,
@@ -49,7 +50,11 @@ function writeStaging(
     ...senderOf(write, t).opens,
     fields: new Map([[write.key, [...more, ...usual]]]),
     trails: [writeTrail([write], cluster)],
-    followed: { command: commandOf(cluster.trace, write), isUndelivered: write.effect === 'bind' },
+    followed: {
+      command: commandOf(cluster.trace, write),
+      isUndelivered: write.effect === 'bind',
+      ...(write.effect === 'ready' && { notes: notesOf(write, t) }),
+    },
   };
 }
 
