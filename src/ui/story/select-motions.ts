@@ -24,7 +24,7 @@ import { waitBefore } from './motions/wait.ts';
 import { remainder, writeMotion } from './motions/write.ts';
 import { causalGroups, likenessOf, withJointSweeps, type Writes } from './writes/causal-groups.ts';
 import { passingWritesOf } from './writes/passing.ts';
-import { blamesClaim } from './writes/waiting-claims.ts';
+import { blamesClaim } from './motions/waiting-claims.ts';
 import { podLivesOf } from './writes/pod-lives.ts';
 import { Snapshot } from '../cluster-model/objects/snapshot.ts';
 import type { Write } from '../cluster-model/objects/writes.ts';

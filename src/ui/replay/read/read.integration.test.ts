@@ -134,7 +134,8 @@ const CASES: readonly Case[] = [
   {
     line: 'kubectl get storageclass',
     what: 'read.rows',
-    shows: /reclaimPolicy[^]*WaitForFirstConsumer[^]*NAME +PROVISIONER.*\n.*ALLOWVOLUMEEXPANSION.*\nlocal-path/,
+    shows:
+      /reclaimPolicy[^]*WaitForFirstConsumer[^]*NAME +PROVISIONER.*\n.*ALLOWVOLUMEEXPANSION.*\nlocal-path/,
   },
   {
     line: 'kubectl get deploy web -o yaml',

@@ -28,7 +28,7 @@ import {
   statusField,
 } from '../poses/fields.ts';
 import { nameOf } from '../poses/names.ts';
-import { waitingClaimsOf } from '../writes/waiting-claims.ts';
+import { waitingClaimsOf } from './waiting-claims.ts';
 import { isHook } from '../writes/hooks.ts';
 import { accountOf, isAbandoned, keysOf, placeOf, verbOf } from './sender.ts';
 import { commandOf } from './terminal.ts';

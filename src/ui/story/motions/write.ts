@@ -13,7 +13,7 @@ import type { Field, Trail } from '../../shapes/poses/pose.ts';
 import { containersInside, ephemeralFields } from '../poses/ephemeral.ts';
 import { areMany } from '../poses/records.ts';
 import { type Entry, envEntries, SUMMARIZED, summaryOf } from '../poses/summaries.ts';
-import { waitingClaimsOf } from '../writes/waiting-claims.ts';
+import { waitingClaimsOf } from './waiting-claims.ts';
 import type { Writes } from '../writes/causal-groups.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
 import { type FieldChange, fieldChanges } from '../../cluster-model/objects/field-changes.ts';
