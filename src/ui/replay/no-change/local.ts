@@ -18,6 +18,7 @@ import { limitView } from './limit-view.ts';
 import { localEffectsOf } from './local-effects.ts';
 import { type Local, localDrawing } from './local-step.ts';
 import { progressView } from './progress-view.ts';
+import { proxyAddressOf, proxyDrawing } from './proxy.ts';
 import { chartView, repositoryView } from './repository-view.ts';
 import { helpView, usageView } from './usage-view.ts';
 import { type LocalRun, NO_FACT, type View, type ViewFinder } from './view.ts';
@@ -79,7 +80,6 @@ function nameOf({ command, error, reads, effects, peer, hasWritten }: Local, fac
   return firstOf<Name>(
     [
       [/\s--dry-run\b/.test(command), 'local.dryRun'],
-      [/^(?:kubectl|k) proxy\b/.test(command), 'local.proxy'],
       ...PURPOSES.map(([name, pattern]) => [pattern.test(fact.command), name] as const),
       [effects.shell.length > 0, 'local.setting'],
     ],
@@ -185,6 +185,11 @@ export const localPicture: Picture = (exchange, command, t) => {
   const { allCalls } = exchange;
   const [atUs, run] = [answeredAtUs(exchange, command), runOf(exchange, command, t)];
   const { fact, line, lines, error, notice } = run;
+  const address = proxyAddressOf(lines);
+  if (address !== undefined) {
+    const draw = proxyDrawing(address, lines.slice(-1), clusterAt(command.trace, atUs), t);
+    return [{ atUs, chapter: 'local', ...caption('local.proxy', 'local.proxy'), draw }];
+  }
   const view = VIEWS.reduce<View | undefined>((found, find) => found ?? find(run), undefined);
   const hasWritten = run.sent === 'writes';
   const onward = allCalls.length > 0 ? [] : onwardOf(command);

@@ -115,6 +115,7 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
   ['kubectl get', 'local.incomplete', 'missing: TYPE', 'pods'],
   ['kubectl gte pods', 'local.subcommand', 'gte', 'get'],
   ['kubectl scale deploy web --replicas=N', 'local.value', '--replicas=N', '2'],
+  ['kubectl proxy &', 'local.proxy', '127.0.0.1:8001', 'adds your credentials', 'no request yet'],
   ['kubectl help run', 'local.help', 'Usage: kubectl run [options]', '--image'],
   ['kubectl run db --image=redis:7 --dry-run=client', 'local.dryRun', 'skipped: dry run'],
   [

@@ -1,0 +1,82 @@
+/** `kubectl proxy` has opened its port, and nothing has used it yet. */
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { type Box, column, row } from '../../diagram/box.ts';
+import { bottomOf, centreOf, point } from '../../diagram/geometry.ts';
+import { wayBetween } from '../../forms/parts/connect.ts';
+import { apiserverPanel } from '../../forms/parts/panels.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { bold, centred, code, GROUND, icon, INK, QUIET, surface, word } from '../../shapes/basics.ts';
+import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
+import type { Drawing, Sketch } from '../../shapes/sketch.ts';
+import type { OutputLine } from '../parts/output.ts';
+import { drawPlaces, INSET } from '../parts/places.ts';
+import { clientPanel, outputBox } from '../parts/terminal.ts';
+import { absencePill } from '../parts/trails.ts';
+
+const WAITING = { colour: QUIET, width: 3, isDotted: true, hasArrow: true } as const;
+
+/** Undefined unless the output is that of a proxy that listens. */
+export const proxyAddressOf = (lines: readonly OutputLine[]): string | undefined =>
+  lines.flatMap(({ text }) => /^Starting to serve on (\S+)/.exec(text)?.[1] ?? [])[0];
+
+function callerBox(address: string, t: Translate, { scale }: Sketch): Box {
+  const paint = surface(GROUND, { stroke: QUIET, strokeWidth: 1.6, isDashed: true, radius: 12 });
+  return centred(
+    { id: 'caller', padding: scale.padding, paint },
+    word(t('replay.local.proxy.caller'), scale.label, 'var(--t2)'),
+    code(`curl ${address}/api`, scale.subject),
+  );
+}
+
+export const proxyDrawing =
+  (address: string, lines: readonly OutputLine[], cluster: Snapshot, t: Translate): Drawing =>
+  (sketch) => {
+    const { scale, area, isNarrow } = sketch;
+    const width = isNarrow ? area.width : Math.min(scale.subject * 24, area.width * 0.42);
+    const port = row(
+      { id: 'port', padding: [3, 12], paint: surface(GROUND, { stroke: INK, strokeWidth: 2, radius: 16 }) },
+      code(address, scale.subject),
+    );
+    const proxy = clientPanel(
+      'kubectl proxy',
+      scale,
+      { id: 'proxy', width },
+      row({ justify: 'centre' }, port),
+      row(
+        { gap: scale.gap, padding: scale.gap, paint: INSET },
+        icon('file', scale.subject, INK),
+        column(
+          {},
+          bold(t('replay.local.proxy.credentials'), scale.subject),
+          code('~/.kube/config', scale.label),
+        ),
+      ),
+      outputBox({ lines, t }, scale, { width: width - 2 * scale.padding, height: scale.subject * 4 }),
+    );
+    const pill = absencePill(t('replay.local.proxy.waiting'), scale);
+    const client = column(
+      { id: 'client' },
+      callerBox(address, t, sketch),
+      row({ height: scale.subject * 1.6 }),
+      proxy,
+    );
+    const gates = row({ gap: 4 }, ...GATES.map((gate) => gateBox(gate, 'plain', scale.label)));
+    const apiserver = isNarrow
+      ? apiserverPanel(scale, { note: gates })
+      : apiserverPanel(
+          scale,
+          { width: area.width > 1000 ? area.width * 0.35 : 0 },
+          row({ height: scale.subject * 4 }, gates),
+        );
+    drawPlaces(sketch, { cluster, t, client, apiserver, inlet: (isNarrow ? pill.height : pill.width) + 40 });
+    const [target, server] = [sketch.rectOf('port'), sketch.rectOf('apiserver')];
+    const { x } = centreOf(target);
+    sketch.wire(
+      'call',
+      [point(x, bottomOf(sketch.rectOf('caller'))), point(x, sketch.rectOf('proxy').y)],
+      WAITING,
+    );
+    const [from, to] = wayBetween(sketch.rectOf('proxy'), server);
+    sketch.wire('onward', [from, to], WAITING);
+    sketch.label('onward', pill, point((from.x + to.x) / 2 - (isNarrow ? 0 : 5), (from.y + to.y) / 2));
+  };
