@@ -156,11 +156,18 @@ const agentBox = (name: string, agent: string, size: number, mark?: Child): Box 
     mark,
   );
 
+/** The kubelet's arrow ends on the first Pod, which must not be one that it leaves alone. */
+function withActedOnFirst(pods: readonly NodePod[], work: Hop | undefined): readonly NodePod[] {
+  const keys = new Set(work?.writes.map(({ key }) => key));
+  return [...pods.filter(({ key }) => keys.has(key)), ...pods.filter(({ key }) => !keys.has(key))];
+}
+
 /** A Pod's failure is not its node's, so only the Pod and the kubelet's call are marked. */
 function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scale: Scale): Box {
   const [{ rules, names, hops }, { trouble, cause }] = [stage, outcome.verdict];
-  const [pods, work] = [podsOn(name, stage, outcome), hops.find(({ kind }) => kind === 'local')];
-  const isStop = stage.isStop === true && pods.some(({ key }) => key === trouble?.key);
+  const [all, work] = [podsOn(name, stage, outcome), hops.find(({ kind }) => kind === 'local')];
+  const isStop = stage.isStop === true && all.some(({ key }) => key === trouble?.key);
+  const pods = isStop ? all : withActedOnFirst(all, work);
   const { finding, registry } = (isStop && cause) || {};
   const [title, width] = [nodeTitle(name, scale.label + 1, { lettersMax: 12 }), room.width - 2 * PADDING];
   const head = column(
