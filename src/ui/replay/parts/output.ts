@@ -32,9 +32,6 @@ export interface OutputLine {
 
 const LINES_MAX = 2000;
 const LINE_LETTERS_MAX = 100;
-/** Before each further tier of a table. */
-const INDENT = '  ';
-const TIERS_MAX = 2;
 /** The widths that output asks for: where it can wrap, and where it would be clipped. */
 const [WRAPPED_LETTERS_MAX, PROSE_LETTERS_MAX] = [44, 58];
 /** The lowest ranks of these classes of columns. */
@@ -118,7 +115,7 @@ function rankOfColumn(names: readonly string[], index: number, cells: readonly s
   const isAdded = names.slice(0, index).includes('AGE');
   const isMessage = names.length === 0 && cells.some((cell) => cell.split(' ').length > 3);
   const rules = [
-    [hasRestarts, DECISIVE + index],
+    [hasRestarts || cells.includes('<pending>'), DECISIVE + index],
     [ROUTINE_COLUMNS.includes(name), ROUTINE_COLUMNS.indexOf(name) - 50],
     [isAdded && (!isUnset || index === names.length - 1), ASKED + index],
     [index === 0 || name === 'NAME', NAMING + index],
@@ -216,86 +213,10 @@ function printed(
   });
 }
 
-/** Breaks the columns into the fewest tiers that fit, of similar widths. */
-function tiersOf(columns: readonly Column[], lettersMax: number): readonly (readonly Column[])[] {
-  const pack = (max: number) => {
-    const tiers: Column[][] = [];
-    for (const column of columns) {
-      const last = tiers.at(-1);
-      const room = max - (tiers.length > 1 ? INDENT.length : 0);
-      if (last && lettersOfColumns([...last, column], true) <= room) last.push(column);
-      else tiers.push([{ ...column, width: Math.min(column.width, lettersMax - INDENT.length) }]);
-    }
-    return tiers;
-  };
-  const count = pack(lettersMax).length;
-  let max = lettersMax;
-  while (max > lettersMax * 0.7 && pack(max - 1).length === count) max -= 1;
-  return pack(max);
-}
-
-/** The columns of all tiers begin at the same places, if there is room for that. */
-function aligned(tiers: readonly (readonly Column[])[], lettersMax: number): readonly (readonly Column[])[] {
-  const indentOf = (tier: number, place: number) => (tier > 0 && place === 0 ? INDENT.length : 0);
-  // A tier's last column may run on below the next ones.
-  const widthAt = (place: number) =>
-    Math.max(
-      ...tiers.map((tier, i) => (tier[place + 1] ? (tier[place]?.width ?? 0) + indentOf(i, place) : 0)),
-    );
-  const grid = tiers.map((tier, i) =>
-    tier.map((column, place) => ({
-      ...column,
-      width: Math.max(column.width, widthAt(place) - indentOf(i, place)),
-    })),
-  );
-  return grid.every((tier, i) => lettersOfColumns(tier, true) + indentOf(i, 0) <= lettersMax) ? grid : tiers;
-}
-
-/** Each row continues on further lines, as the header does. */
-function tiered(
-  table: Table,
-  tiers: readonly (readonly Column[])[],
-  depth: number,
-  mark: string,
-): readonly OutputLine[] {
-  const parts = tiers.map((tier, i) =>
-    printed(table, tier, depth - tiers.length + 1, i === tiers.length - 1 ? mark : '').map((line) => ({
-      ...line,
-      text: i > 0 ? line.text.replaceAll(/^/gm, INDENT) : line.text,
-    })),
-  );
-  return (parts[0] ?? []).map((line, n) => ({
-    ...line,
-    text: parts
-      .map((part) => part[n]?.text ?? '')
-      .filter((text) => text.trim() !== '')
-      .join('\n'),
-  }));
-}
-
-/** The sets of columns to leave out, from none to all that are not decisive. */
-function sacrificesOf({ columns }: Table): readonly (readonly Column[])[] {
-  const minor = columns.filter(({ rank }) => rank < DECISIVE).toSorted((a, b) => a.rank - b.rank);
-  return Array.from({ length: minor.length + 1 }, (_, n) => minor.slice(0, n));
-}
-
-/** A table that is too wide continues on a second tier, if `depth` allows. Beyond that, it loses columns. */
+/** Columns that do not fit become an ellipsis, so that each value stays under its heading. */
 function fitTable(table: Table, lettersMax: number, depth: number): readonly OutputLine[] {
-  const { columns, rows } = table;
-  const kept = narrowed(columns, lettersMax);
-  const isProse = ({ index }: Column) => [...rows.values()].some((cells) => / .* /.test(cells[index] ?? ''));
-  const isWhole =
-    kept.length === columns.length &&
-    kept.every((column) => column.width === columns[column.index]?.width || isProse(column));
-  for (const left of isWhole || depth === 1 ? [] : sacrificesOf(table)) {
-    const [mark, letters] = left.length > 0 ? ['…', lettersMax - 3] : ['', lettersMax];
-    const tiers = tiersOf(
-      columns.filter((column) => !left.includes(column)),
-      letters,
-    );
-    if (tiers.length <= TIERS_MAX) return tiered(table, aligned(tiers, letters), depth, mark);
-  }
-  return printed(table, kept, depth, kept.length < columns.length ? '…' : '');
+  const kept = narrowed(table.columns, lettersMax);
+  return printed(table, kept, depth, kept.length < table.columns.length ? '…' : '');
 }
 
 /** The cells of a table's row, each with the name of its column. */
@@ -341,7 +262,7 @@ function squeezed(lines: readonly OutputLine[], lettersMax: number): readonly Ou
   });
 }
 
-/** Fits the `shown` lines into a width. With a `depth` above 1, there is room for a table's rows to wrap. */
+/** Fits the `shown` lines into a width. With a `depth` above 1, there is room for a table's cells to wrap. */
 export function fitColumns(
   lines: readonly OutputLine[],
   lettersMax: number,

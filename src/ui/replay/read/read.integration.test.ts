@@ -107,7 +107,7 @@ const CASES: readonly Case[] = [
   {
     line: 'kubectl get svc web',
     what: 'read.rows',
-    shows: /port\(s\)\n80\/TCP[^]*NAME +TYPE[^…]*EXTERNAL-IP[^…]*AGE\nweb\n/,
+    shows: /port\(s\)\n80\/TCP[^]*NAME +TYPE.*PORT\(S\).*\nweb\n/,
   },
   {
     line: 'kubectl get pod db -o jsonpath={.metadata.uid}',
@@ -134,8 +134,7 @@ const CASES: readonly Case[] = [
   {
     line: 'kubectl get storageclass',
     what: 'read.rows',
-    shows:
-      /reclaimPolicy[^]*WaitForFirstConsumer[^]*NAME +PROVISIONER.*\n.*ALLOWVOLUMEEXPANSION.*\nlocal-path/,
+    shows: /reclaimPolicy[^]*WaitForFirstConsumer[^]*NAME +PROVISIONER.*…\nlocal-path/,
   },
   {
     line: 'kubectl get deploy web -o yaml',
