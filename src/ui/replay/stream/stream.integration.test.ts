@@ -81,7 +81,7 @@ test('kubectl run --rm shows its output before the Pod is deleted', () => {
   const t = translatorFor('en');
   const action = perform(harness, 'kubectl run tmp --rm -it --image=busybox:1.36 --restart=Never -- echo hi');
   const captions = actionStory(harness.trace, action, t).map(({ what }) => t.say(what));
-  expect(captions.join('\n')).toMatch(/reads a log file.*kubectl deletes/s);
+  expect(captions.join('\n')).toMatch(/kubectl attaches.*kubectl deletes/s);
 });
 
 test('a main process that is killed is shown as exited', () => {
