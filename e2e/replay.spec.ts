@@ -77,7 +77,8 @@ test('nothing covers the scene or the controls around it', async ({ page }) => {
   const boxOf = (locator: Locator) =>
     locator.evaluate((element) => element.getBoundingClientRect().toJSON() as DOMRect);
   const scene = page.getByRole('application', { name: 'Cluster' });
-  const line = `kubectl create ingress shop --rule=shop.example.com/=shop:80 --annotation=note=${'x'.repeat(80)}`;
+  // With the Service, the replay begins with a motion, whose components are glossary terms.
+  const line = `kubectl create ingress shop --rule=shop.example.com/=shop:80 --annotation=note=${'x'.repeat(80)}; kubectl create service clusterip shop --tcp=80`;
   await page.goto('/?mode=playground');
   await waitForWorld(page);
   await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 5_000_000);
