@@ -184,7 +184,7 @@ const EXAMPLES: readonly Example[] = [
     line: 'helm uninstall web',
     steps: 'remove remove mark stopped',
     why: 'helm.uninstall',
-    shows: { remove: ['Secret · release record', 'release "web" uninstalled'] },
+    shows: { remove: ['sh.helm.release.v1.web.v1', 'release "web" uninstalled'] },
   },
   { line: 'kubectl create deployment spread --image=nginx:1.27 --replicas=3', shows: {} },
   {
