@@ -86,6 +86,12 @@ describe('kubectl against a real API server', () => {
     expect(again.requests).toHaveLength(1);
   });
 
+  it('says configured for a patch that changes nothing, as for any Secret with stringData', () => {
+    const files = { 's.yaml': 'apiVersion: v1\nkind: Secret\nmetadata: {name: s}\nstringData: {a: b}' };
+    c.type('kubectl apply -f s.yaml', files);
+    expect(c.type('kubectl apply -f s.yaml', files).out).toBe('secret/s configured');
+  });
+
   it('applies: created, unchanged, configured', () => {
     const made = c.type('kubectl apply -f pod.yaml', { 'pod.yaml': POD('a') });
     expect(made).toMatchObject({ out: 'pod/a created', err: '', code: '0' });

@@ -93,11 +93,8 @@ function* updateOne(
   const answer = yield* patchOne(line, item, patch, namespace);
   const problem = problemOf(answer, patchErrorText(item, namespace, patch));
   if (problem !== undefined) return { problem };
-  const object = bodyOf<KubeObject>(answer);
-  // A dry run keeps the resourceVersion, whatever it would change.
-  const same =
-    dryRunOf(line) !== 'server' && object.metadata.resourceVersion === live.metadata.resourceVersion;
-  return { object, done: same ? 'unchanged' : 'configured' };
+  // kubectl judges by the patch, so it says this even if the server finds nothing to change.
+  return { object: bodyOf<KubeObject>(answer), done: 'configured' };
 }
 
 /** What is wrong with the name of an item, before anything is asked. */
