@@ -54,7 +54,7 @@ export function callHook(
 }
 
 /** Whether a hook did what it was asked. */
-export function hookSucceeded(answer: CriResponse | { readonly method: 'lost' }): boolean {
+export function hookSucceeded(answer: CriResponse): boolean {
   if (answer.method === 'ExecSync') return answer.exitCode === 0;
   return answer.method === 'Probe' && answer.ok;
 }
@@ -154,12 +154,11 @@ export function onEndingAnswer(
   state: KubeletState,
   worker: PodWorker,
   purpose: Extract<CriPurpose, { for: 'worker' }>,
-  answer: CriResponse | { readonly method: 'lost' },
+  answer: CriResponse,
   env: Env,
 ): { readonly state: KubeletState; readonly over: boolean } {
   const view = worker.containers.find(({ name }) => name === purpose.container);
   if (!view?.ending) return { state, over: false };
-  if (answer.method === 'lost') return { state, over: true };
   if (purpose.what === 'StopContainer') {
     const request = { method: 'ContainerStatus' as const, container: view.live?.id ?? '' };
     return { state: callFor(state, worker, request, env, view.name), over: false };

@@ -406,6 +406,40 @@ describe('the node', () => {
     expect(w.kubelet.viewState(w.simulator.states[2] as never, w.simulator.nowUs).status).toBe('ready');
   });
 
+  it('reports NotReady while the runtime hangs, and Ready once it answers', () => {
+    const w = world([]);
+    const ready = () =>
+      (w.objects.get('/api/v1/nodes/node-1') as unknown as Node).status?.conditions?.find(
+        ({ type }) => type === 'Ready',
+      );
+    w.run(5 * S);
+    w.simulator.inject({ kind: 'fault', fault: { kind: 'pause', part: 'rt' } });
+    w.run(29 * S);
+    expect(ready()?.status).toBe('True');
+    w.run(46 * S);
+    expect(ready()).toMatchObject({ status: 'False', message: 'container runtime is down' });
+    w.simulator.inject({ kind: 'heal-all' });
+    w.run(60 * S);
+    expect(ready()?.status).toBe('True');
+  });
+
+  it('keeps a deleted Pod until the runtime is back to stop it', () => {
+    const w = world([
+      { atUs: 2 * S, object: pod('a', busybox(['sleep', '3600']), { terminationGracePeriodSeconds: 2 }) },
+      { atUs: 12 * S, delete: 'a', grace: 2 },
+    ]);
+    const deletions = () => w.log.filter((line) => line === 'DELETE /api/v1/namespaces/default/pods/a');
+    w.run(10 * S);
+    w.simulator.inject({ kind: 'fault', fault: { kind: 'crash', part: 'rt' } });
+    w.run(60 * S);
+    expect(deletions()).toHaveLength(0);
+    expect(w.podHistory.at(-1)?.status?.phase).toBe('Running');
+    w.simulator.inject({ kind: 'heal-all' });
+    w.run(80 * S);
+    expect(deletions()).toHaveLength(1);
+    expect(w.podHistory.at(-1)?.status?.containerStatuses?.[0]?.state?.terminated?.exitCode).toBe(137);
+  });
+
   it('asks for its Lease again within seven seconds when the API server comes back', () => {
     const w = world([]);
     w.run(5 * S);

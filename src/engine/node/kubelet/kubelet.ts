@@ -61,7 +61,7 @@ import { onProbeTick } from './prober.ts';
 import { retryResizes } from './resize.ts';
 import { enforceStorageLimits, noteDiskUsage } from './storage-limits.ts';
 import { onObjectAnswer } from './volume-lookups.ts';
-import { onDial, onRuntimeAnswer, runtimeLost } from './runtime-answers.ts';
+import { checkRuntime, onDial, onRuntimeAnswer, runtimeLost } from './runtime-answers.ts';
 import { initialStaticPods, logManifestProblems, onFilesChanged, runManifests } from './static-pods.ts';
 import { asksForStats, serveStats } from './stats-server.ts';
 import { onStatusAnswer, reconcileStatuses, retryStatuses } from './status-manager.ts';
@@ -257,7 +257,7 @@ type TimerHandler = (state: KubeletState, data: string, env: Env) => KubeletStat
 
 /** Timers by the first part of their names. */
 const TIMERS = new Map<string, TimerHandler>([
-  ['lease', (state, _, env) => renewLease(state, env)],
+  ['lease', (state, _, env) => renewLease(checkRuntime(state, env), env)],
   ['node-status', (state, _, env) => periodicReport(state, env)],
   ['node-status-soon', (state, _, env) => (state.agent.statusDue ? reportStatus(state, env) : state)],
   ['cordon', (state, _, env) => recordCordon(state, env)],

@@ -87,6 +87,16 @@ function sandboxStopped(state: KubeletState, worker: PodWorker, env: Env): Kubel
   return told;
 }
 
+/** Without the runtime, the containers keep running and the Pod stays Terminating. The first sync after its return tries again. */
+function suspendKill(state: KubeletState, worker: PodWorker, { context }: Env): KubeletState {
+  for (const { name } of worker.containers) context.cancel(`hook/${worker.uid}/${name}`);
+  const containers = worker.containers.map((view) => ({ ...view, ending: null }));
+  return withPod(state, { ...worker, containers, step: { at: 'idle' } });
+}
+
+export const isKillSuspended = ({ value, step }: PodWorker): boolean =>
+  value.startsWith('TerminatingPod') && step.at === 'idle';
+
 /** The answer to a call made while the Pod is being ended. */
 export function onKillAnswer(
   state: KubeletState,
@@ -96,6 +106,7 @@ export function onKillAnswer(
   env: Env,
 ): KubeletState {
   const { step } = worker;
+  if (answer.method === 'lost') return suspendKill(state, worker, env);
   if (step.at === 'stop-sandbox')
     return purpose.what === 'StopPodSandbox' ? sandboxStopped(state, worker, env) : state;
   if (step.at !== 'kill') return state;

@@ -26,7 +26,7 @@ import {
   warnOfPullSecrets,
 } from './image-puller.ts';
 import { NETWORK_NOT_READY } from './node-status.ts';
-import { mustEnd, onKillAnswer, terminate } from './pod-kill.ts';
+import { isKillSuspended, mustEnd, onKillAnswer, terminate } from './pod-kill.ts';
 import { containerSpec, phaseOf, podStatus, terminatedState } from './pod-status.ts';
 import { moveWorker } from './pod-worker.chart.ts';
 import { armProbes, endProbes, freshProbes } from './prober.ts';
@@ -48,6 +48,7 @@ const isTerminal = (phase: string) => phase === 'Succeeded' || phase === 'Failed
 export function syncPod(state: KubeletState, uid: string, env: Env): KubeletState {
   const worker = state.pods.get(uid);
   if (!worker || worker.terminated || worker.rejected) return state;
+  if (isKillSuspended(worker) && state.agent.runtimeReady) return terminate(state, worker, env);
   if (worker.value.startsWith('Terminat') || worker.value === 'Admitting') return state;
   if (mustEnd(worker)) return terminate(state, worker, env);
   // Containers that were adopted keep running while a volume is stuck, so their status must not wait for it.

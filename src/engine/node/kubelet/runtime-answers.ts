@@ -162,7 +162,13 @@ export function runtimeLost(
   return failAll(next, env);
 }
 
-function runtimeDown(state: KubeletState, env: Env): KubeletState {
+/** A runtime that hangs closes no socket. Its status check is not simulated, so the next heartbeat notices the silence. */
+export function checkRuntime(state: KubeletState, env: Env): KubeletState {
+  const silence = state.agent.runtimeReady ? env.context.silenceOf(env.config.runtime) : null;
+  return silence ? runtimeDown(state, env, env.context.nowUs - silence.sinceUs) : state;
+}
+
+function runtimeDown(state: KubeletState, env: Env, silentInUs = 0): KubeletState {
   const { agent } = state;
   logError(env, 'kubelet.go:2661', 'Skipping pod synchronization', { err: 'container runtime is down' });
   let next: KubeletState = stateWith(state, { agent: { ...agent, runtimeReady: false } });
@@ -170,7 +176,10 @@ function runtimeDown(state: KubeletState, env: Env): KubeletState {
   else if (agent.runtimeReady)
     env.context.timer({
       name: 'runtime-down',
-      afterInUs: RUNTIME_PATIENCE_IN_US - env.context.random.between(0, RUNTIME_RETRY_IN_US),
+      afterInUs: Math.max(
+        0,
+        RUNTIME_PATIENCE_IN_US - silentInUs - env.context.random.between(0, RUNTIME_RETRY_IN_US),
+      ),
     });
   env.context.timer({
     name: 'runtime-retry',

@@ -112,11 +112,11 @@ function partsOf(trace: TraceWindow, us: number, fault: Fault): readonly PartId[
   return link ? [link.a, link.b].filter((end) => end !== ANYONE) : [];
 }
 
-/** Its kubelet cannot be reached or its runtime has exited, so its Pods will be evicted. */
+/** Its kubelet cannot be reached or its runtime does not answer, so its Pods will be evicted. */
 const isOutOfService = (trace: TraceWindow, us: number, node: string): boolean =>
   isKubeletUnreachable(trace, us, `kubelet/${node}`) ||
   trace.faultsAt(us).some(({ fault }) => {
-    const hit = fault.kind === 'stop' || fault.kind === 'crash' ? fault.part : '';
+    const hit = fault.kind === 'stop' || fault.kind === 'crash' || fault.kind === 'pause' ? fault.part : '';
     return roleOf(hit) === 'runtime' && nodeOf(hit) === node;
   });
 

@@ -108,10 +108,24 @@ const RUNTIME: readonly Row[] = [
   ],
 ];
 
+const HUNG_RUNTIME: readonly Row[] = [
+  [
+    'pause containerd/node-1',
+    {
+      pause: ['paused'],
+      'runtime-fails': ['no response', 'heartbeat'],
+      'runtime-down': ['taint: not-ready'],
+      deleted: ['stop', 'Terminating'],
+      twice: ['new'],
+    },
+  ],
+];
+
 describe.each([
   ['traffic', TRAFFIC],
   ['nodes', NODES],
   ['the runtime', RUNTIME],
+  ['a hung runtime', HUNG_RUNTIME],
 ])('faults of %s', (_name, rows) => {
   const cluster = lazy(() => {
     const harness = openStoryHarness(42, 'standard+dns');

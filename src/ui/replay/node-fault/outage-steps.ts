@@ -3,7 +3,7 @@ import { NODE_MONITOR_GRACE_IN_US } from '../../../kube/pods/controller-delays.t
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { Health } from '../fault/health.ts';
 import { limitOf, nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
-import { hasExited, type Site } from './site.ts';
+import type { Site } from './site.ts';
 import { keysOf, leaseKeyOf, nodeKeyOf, Script, type Step, type Wait } from './stage.ts';
 
 /** Two heartbeats have been missed by then. */
@@ -129,10 +129,7 @@ export function runtimeSteps(site: Site): readonly Step[] {
   const calls = [failure, script.call('agent', 'apiserver', 'heartbeat', 'good')];
   const atUs = Math.min(endUs, action.atUs + RUNTIME_CHECK_IN_US);
   const first = { calls, records: [leaseKeyOf(node), ...records] };
-  const isSilent = Number(!hasExited(site) && notReady === undefined);
-  const steps = [
-    script.step('runtime-fails', ['impact', atUs], first, ['runtime-fails', 'warning'], { isSilent }),
-  ];
+  const steps = [script.step('runtime-fails', ['impact', atUs], first, ['runtime-fails', 'warning'])];
   if (notReady === undefined) return steps;
   const seconds = Math.round((notReady - action.atUs) / SECOND_IN_US);
   const wait = {
