@@ -28,7 +28,7 @@ const STANDARD: readonly Row[] = [
   ['stop kube-scheduler', /^stop schedule.fails schedule.end$/, 'stopped', 'Pending'],
   ['kubectl run late --image=nginx:1.27', /./],
   ['heal', /^start (observed )?lease-won resumed recovered.end$/, 'held by'],
-  ['crash etcd-2', /^crash timeout elected quorum failover.end$/, '2 of 3'],
+  ['crash etcd-2', /^crash timeout elected quorum failover.end$/, '2 of 3, needs 2'],
   [
     'stop etcd-1',
     /^stop no-quorum lease-lost store.end$/,

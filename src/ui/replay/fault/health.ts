@@ -46,8 +46,13 @@ export class Health {
   }
 
   leads(part: PartId): boolean {
+    return this.works(part) && this.claimsToLead(part);
+  }
+
+  /** By its own account, which an isolated process keeps until it steps down. */
+  claimsToLead(part: PartId): boolean {
     const detail = this.#trace.viewStateAt(part, this.#us)?.detail;
-    if (detail === undefined || !this.works(part)) return false;
+    if (detail === undefined) return false;
     return detail.kind === 'etcd'
       ? detail.role === 'Leader'
       : !('leader' in detail) || Boolean(detail.leader);

@@ -290,15 +290,17 @@ function quorumBox(plane: Plane): Child {
   const reached = running.filter(
     (one) => one === leader || linkStateOf(plane, leader ?? '', one)?.tone !== 'bad',
   );
-  const up = leader ? reached.length : health.quorum().length || Math.min(1, running.length);
-  const count = entries ? [...entries.values()].filter(({ tone }) => tone === 'good').length : up;
-  const hasMajority = count >= quorumSizeOf(members.length);
+  const quorum = health.quorum();
+  const up = leader ? reached : quorum.length > 0 ? quorum : running.slice(0, 1);
+  const counted = entries ? members.filter((one) => entries.get(one)?.tone === 'good') : up;
+  const [count, needed] = [counted.length, quorumSizeOf(members.length)];
+  const hasMajority = count >= needed;
   const colour = TONES[hasMajority ? (leader ? 'good' : 'warning') : 'bad'];
-  const dots = members.map((_, i) => dotBox(label, colour, i < count));
+  const dots = members.map((one) => dotBox(label, colour, counted.includes(one)));
   const name = hasMajority ? majorityNameOf(plane, leader) : 'noQuorum';
   return (plane.isCompact ? row : column)(
     { gap: 4, ...(entries && { cue: WORK_CUE }) },
-    row({ gap: 4 }, ...dots, bold(t('replay.fault.share', { count, all: members.length }), label)),
+    row({ gap: 4 }, ...dots, bold(t('replay.fault.share', { count, all: members.length, needed }), label)),
     bold(t(`replay.fault.${name}`), sketch.scale.subject, inkOf(colour)),
   );
 }

@@ -86,9 +86,16 @@ export function dutyOf(context: Plane, part: PartId): Note | undefined {
       : { text: t('replay.fault.noStore'), tone: 'warning', icon: 'warning' };
   }
   if (role === 'apiserver' || partsWith(trace, role).length === 1) return undefined;
-  const before = new Health(trace, (activeFaultOf(context, part)?.sinceUs ?? action.atUs) - 1);
+  return formerDutyOf(context, part);
+}
+
+function formerDutyOf(context: Plane, part: PartId): Note | undefined {
+  const [{ trace, action, health, t }, active] = [context, activeFaultOf(context, part)];
+  if (active?.fault.kind === 'isolate' && health.claimsToLead(part))
+    return { text: t('replay.fault.staleLeader'), tone: 'warning', icon: 'leader' };
+  const before = new Health(trace, (active?.sinceUs ?? action.atUs) - 1);
   if (before.leads(part)) return { text: t('replay.fault.exLeader'), tone: 'plain', icon: 'leader' };
-  const past = role === 'etcd' ? 'exFollower' : 'exStandby';
+  const past = roleOf(part) === 'etcd' ? 'exFollower' : 'exStandby';
   return before.works(part) ? { text: t(`replay.fault.${past}`), tone: 'plain' } : undefined;
 }
 

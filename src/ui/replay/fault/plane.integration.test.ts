@@ -20,9 +20,12 @@ type Row = readonly [line: string, steps: Readonly<Record<string, readonly strin
 const STANDARD: readonly Row[] = [
   [
     'loss etcd-1 etcd-2 30',
-    { resent: ['lost', 'resend', '3 of 10 lost'], majority: ['gets it later', '2 of 3', 'committed'] },
+    {
+      resent: ['lost', 'resend', '3 of 10 lost'],
+      majority: ['gets it later', '2 of 3, needs 2', 'committed'],
+    },
   ],
-  ['heal', { quorum: ['3 of 3'] }],
+  ['heal', { quorum: ['3 of 3, needs 2'] }],
   [
     'crash etcd-2',
     { crash: ['was leader', 'on cp-2'], timeout: ['no leader', 'write waits'], quorum: ['new leader'] },
@@ -61,9 +64,14 @@ const HIGHLY_AVAILABLE: readonly Row[] = [
   ],
 ];
 
+const ISOLATED: readonly Row[] = [
+  ['isolate kube-scheduler/cp-2', { isolate: ['thinks it leads'], 'lease-won': ['was leader'] }],
+];
+
 describe.each([
   ['standard', STANDARD],
   ['ha+standbys', HIGHLY_AVAILABLE],
+  ['ha+standbys', ISOLATED],
 ])('in %s', (preset, rows) => {
   const cluster = lazy(() => openStoryHarness(42, preset));
   test.each(rows)('%s', (line, expected) => {
