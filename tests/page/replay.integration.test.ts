@@ -160,3 +160,22 @@ test('a link and an embed open the scheduling step that was on screen', async ()
     await other.close();
   }
 });
+
+test('a link opens a failed Outcome, whose Diagnose button leads to the cause', async () => {
+  const line = 'kubectl run web --image=nginx:no-such-tag';
+  const page = await openPlayground();
+  await runAndAdvance(page, line, 30_000_000);
+  await buttonOf(page, `Replay: ${line}`).click();
+  await page.eventually(() => page.session.playhead.isReplaying && page.session.playhead.playing).toBe(true);
+  await captionOf(page).getByRole('button', { name: 'Pause' }).click();
+  await barOf(page).getByRole('listitem').last().getByRole('button').last().click();
+  const sentence = await captionOf(page).locator('p').first().text();
+  const { hash } = new URL(await shareLink(page));
+  await page.close();
+
+  const other = await openPage(`/${hash}`);
+  await expect(captionOf(other)).toContainText(sentence);
+  await other.locator('#map').getByRole('button', { name: 'Diagnose', exact: true }).click();
+  await expect(inspectorOf(other).getByRole('tab', { name: /^Diagnos/, selected: true })).toBeVisible();
+  await expect(inspectorOf(other)).toContainText('nginx:no-such-tag');
+});
