@@ -61,9 +61,9 @@ function likenessOf(argument: string, line: string): number {
   return value.toLowerCase().startsWith(ownValue(SHORT_KINDS, given) ?? given) ? 3 : 0;
 }
 
-/** Helm names the template that each object comes from. Empty for other output. */
-export function renderedLinesOf(output: readonly OutputLine[]): readonly PrintedLine[] {
-  let template: string | undefined;
+/** Helm names the template that each object comes from. Other output is empty, unless it has one `source`. */
+export function renderedLinesOf(output: readonly OutputLine[], source?: string): readonly PrintedLine[] {
+  let template = source;
   return output.flatMap(({ text }): PrintedLine[] => {
     template = /^# Source: .*?([^/]+)$/.exec(text)?.[1] ?? template;
     if (template === undefined || !/^(?:kind:|metadata:| {2}name:)/.test(text)) return [];

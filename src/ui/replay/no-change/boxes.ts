@@ -78,21 +78,24 @@ export function filledSheet(
 }
 
 function documentLine(line: DocumentLine, isFirstMark: boolean, size: number, width: number): Box {
-  const { indent, isItem, isMarked } = line;
+  const { indent, isItem, isMarked, isChanged, note = '' } = line;
   const margin = Math.min(width / 3, (indent - (isItem ? 2 : 0)) * size * MONO_ADVANCE_IN_EM);
   const room = width - margin - 8 - (isFirstMark ? size : 0);
-  const content = `${isItem ? '- ' : ''}${line.text}`;
-  if (!isMarked) return row({ padding: [0, 4] }, row({ width: margin }), codeLine(content, size, room));
+  const content = codeLine(`${isItem ? '- ' : ''}${line.text}`, size, room, INK, isMarked);
+  const remark = word(note, Math.max(13, size - 3), 'var(--t2)');
+  const colour = isMarked ? TONES.bad : 'var(--w-http)';
+  const outline = isFirstMark && { stroke: colour, strokeWidth: 1.5, isDashed: line.value === undefined };
+  const paint = surface(tint(colour, 0.16), { radius: 4, ...outline });
   return row(
     {
       ...(isFirstMark && { id: MARKED_ID }),
+      ...((isMarked || isChanged) && { cue: ANSWERED_AT, paint }),
       padding: [0, 4],
-      cue: ANSWERED_AT,
-      paint: surface(tint(TONES.bad, 0.16), { radius: 4, ...(isFirstMark && { stroke: TONES.bad }) }),
     },
     row({ width: margin }),
-    { ...codeLine(content, size, room, INK, true), cue: MOVED_AT },
+    { ...content, cue: MOVED_AT },
     SPACER,
+    note !== '' && content.width + remark.width + 16 < room && row({ padding: [0, 4] }, remark),
     isFirstMark && failureMark(size - 2),
   );
 }

@@ -1,7 +1,8 @@
 /** The client reads the stored records, compares them with what it wants, and changes no value. */
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
-import { bottomOf, centreOf, point, rightOf } from '../../diagram/geometry.ts';
+import { bottomOf, lerpPoint, type Point, point, rightOf } from '../../diagram/geometry.ts';
+import { wayBetween } from '../../forms/parts/connect.ts';
 import { apiserverPanel, etcdPanel } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import {
@@ -18,17 +19,18 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import type { Drawing, Sketch } from '../../shapes/sketch.ts';
+import { cueOf, type Drawing, type Sketch } from '../../shapes/sketch.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
 import { type OutputLine, wrapCode } from '../parts/output.ts';
 import { drawPlaces, foldedNodesWidthOf, INSET } from '../parts/places.ts';
 import { clientPanel, outputBox } from '../parts/terminal.ts';
-import { absencePill, drawExchange, passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
+import { absencePill, passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
 import { ANSWERED_AT, fieldBox, type NamedRecord, recordBox, recordHeading } from './boxes.ts';
 import type { EqualField } from './equal-fields.ts';
 
 const ROWS_MAX = 4;
 const STORED_MAX = 3;
+const TRAILS = ['request', 'response', 'patch'];
 
 export interface Comparison {
   readonly cluster: Snapshot;
@@ -46,18 +48,24 @@ export interface Comparison {
   readonly lines: readonly OutputLine[];
   /** The bookkeeping field that is written although every value is equal. */
   readonly recorded?: string;
+  /** The write of kubectl's annotation, which follows the comparison, and whether the record had one. */
+  readonly patch?: { readonly verb: string; readonly isFirst: boolean } | undefined;
 }
+
+/** When the record arrives. */
+const comparedAt = ({ patch }: Comparison): number => cueOf({ index: 1, count: patch ? 3 : 2 });
 
 const moreBox = (n: number, t: Translate, { label }: Scale): Box | false =>
   n > 0 && word(t('replay.unchanged.more', { n }), label, 'var(--t2)');
 
 function sideBox(
   side: 'desired' | 'actual',
-  { t, records, fields, samples, source }: Comparison,
+  comparison: Comparison,
   scale: Scale,
   width: number,
   count: number,
 ): Box {
+  const { t, records, fields, samples, source, patch } = comparison;
   const [first] = records;
   const inner = width - 6 * scale.gap;
   const contents =
@@ -78,6 +86,7 @@ function sideBox(
       clipped(line, scale.label, inner + 1, 'var(--t2)', true),
     ),
   );
+  const annotation = isActual ? (patch?.isFirst ? 'none' : 'older') : 'current';
   // The rows of both sides run level.
   const headingHeight = Math.max(...titles.map((lines) => column({}, ...lines).height));
   const paint =
@@ -88,7 +97,13 @@ function sideBox(
     { id: side, width, gap: scale.gap, padding: scale.gap, paint: INSET },
     bold(t(`replay.unchanged.${side}`), scale.subject),
     column(
-      { grow: 1, gap: scale.gap, padding: scale.gap, paint, ...(isActual && { cue: ANSWERED_AT - 0.06 }) },
+      {
+        grow: 1,
+        gap: scale.gap,
+        padding: scale.gap,
+        paint,
+        ...(isActual && { cue: comparedAt(comparison) - 0.06 }),
+      },
       column({ height: headingHeight }, ...(titles[Number(isActual)] ?? [])),
       ...contents
         .slice(0, count)
@@ -99,14 +114,26 @@ function sideBox(
           ),
         ),
       moreBox(contents.length - count, t, scale),
+      patch &&
+        column(
+          { padding: scale.gap, paint: surface(tint(TONES.warning, 0.16)) },
+          clipped(
+            t(`replay.unchanged.annotation.${annotation}`),
+            scale.label,
+            inner,
+            inkOf(TONES.warning),
+            true,
+          ),
+        ),
     ),
   );
 }
 
-function verdictBox({ t, isApply, recorded }: Comparison, { scale, isNarrow }: Sketch): Box {
+function verdictBox(comparison: Comparison, { scale, isNarrow }: Sketch): Box {
+  const { t, isApply, recorded } = comparison;
   const size = scale.subject * 2.4;
   return centred(
-    { id: 'verdict', gap: scale.gap, padding: [0, scale.gap], cue: ANSWERED_AT },
+    { id: 'verdict', gap: scale.gap, padding: [0, scale.gap], cue: comparedAt(comparison) },
     centred(
       {
         width: size,
@@ -151,14 +178,18 @@ function clientBox(comparison: Comparison, sketch: Sketch, width: number, height
     );
   };
   let count = ROWS_MAX;
-  while (count > 2 && boxOf(count).height > height) count -= 1;
+  while (count > (comparison.patch ? 1 : 2) && boxOf(count).height > height) count -= 1;
   return boxOf(count);
 }
 
 const recordedBox = (field: string, t: Translate, { label, gap }: Scale): Box =>
   column(
     { padding: gap, paint: surface('var(--now)'), cue: ANSWERED_AT },
-    word(t('replay.unchanged.written'), label, 'var(--nowink)'),
+    word(
+      t(field === 'managedFields' ? 'replay.unchanged.written' : 'replay.unchanged.annotated'),
+      label,
+      'var(--nowink)',
+    ),
     code(field, Math.max(13, label - 1), 'var(--nowink)'),
   );
 
@@ -194,20 +225,20 @@ export const compareDrawing =
   (comparison: Comparison): Drawing =>
   (sketch) => {
     const { scale, area, isNarrow } = sketch;
-    const { cluster, t, records, verb, recorded } = comparison;
+    const { cluster, t, records, verb, recorded, patch } = comparison;
     const gates = passedGates(recorded ? 3 : 2, scale);
-    const request = { verb, colour: REQUEST_COLOUR, index: 0, count: 2 };
-    const response = {
-      verb: t('replay.unchanged.records', { n: records.length }),
-      colour: records[0]?.colour ?? REQUEST_COLOUR,
-      index: 1,
-      count: 2,
+    const answer = t('replay.unchanged.records', { n: records.length });
+    const verbs = [verb, answer, ...(patch ? [patch.verb] : [])];
+    const drawTrails = (wayOf: (index: number) => readonly [readonly Point[], Point]) => {
+      for (const [index, own] of verbs.entries()) {
+        const [points, at] = wayOf(index);
+        const colour = (index === 1 && records[0]?.colour) || REQUEST_COLOUR;
+        const trail = { verb: own, colour, at, index, count: verbs.length };
+        sketch.trail(TRAILS[index] ?? '', index === 1 ? points.toReversed() : points, trail);
+      }
     };
-    const inlet = roomFor(sketch, verb, response.verb) - (isNarrow ? 0 : 10);
-    const note = {
-      ...absencePill(t(recorded ? 'replay.unchanged.noValue' : 'replay.noWrite'), scale),
-      cue: ANSWERED_AT,
-    };
+    const inlet = roomFor(sketch, ...verbs) - (isNarrow ? 0 : 10);
+    const note = !recorded && { ...absencePill(t('replay.noWrite'), scale), cue: ANSWERED_AT };
     if (isNarrow) {
       const apiserver = apiserverPanel(scale, { note: gates });
       const client = clientBox(
@@ -217,12 +248,20 @@ export const compareDrawing =
         area.height - inlet - apiserver.height - 62,
       );
       drawPlaces(sketch, { cluster, t, client, apiserver, etcdNote: note, inlet });
-      drawExchange(sketch, request, response);
+      drawTrails((index) => {
+        const way = wayBetween(
+          sketch.rectOf('client'),
+          sketch.rectOf('apiserver'),
+          0,
+          (index + 0.5) / verbs.length,
+        );
+        return [way, lerpPoint(...way, index === 1 ? 0.56 : 0.44)];
+      });
       return;
     }
     const etcd = etcdPanel(scale, { note }, ...storedBoxes(comparison, scale, scale.subject * 13.5));
     const pitch = scale.label + 18;
-    const apiserver = apiserverPanel(scale, {}, row({ id: 'lanes', height: pitch * 1.8 }));
+    const apiserver = apiserverPanel(scale, {}, row({ id: 'lanes', height: pitch * (verbs.length - 0.2) }));
     const width = Math.max(
       scale.subject * 24,
       area.width - inlet - foldedNodesWidthOf(sketch) - etcd.width - 12,
@@ -242,19 +281,10 @@ export const compareDrawing =
       rightOf(sketch.rectOf('client')),
       bottomOf(sketch.rectOf('etcd')),
     ];
-    const [y, x, middle] = [
-      centreOf(lanes).y - pitch / 2,
-      rightOf(lanes) - scale.subject * 2,
-      edge + inlet / 2,
-    ];
-    sketch.trail('request', [point(edge, y), point(x, y), point(x, top)], {
-      ...request,
-      at: point(middle, y),
+    const levelOf = (index: number) => lanes.y + pitch * (index + 0.4);
+    drawTrails((index) => {
+      const [x, y] = [rightOf(lanes) - scale.subject * (verbs.length - index - 0.4) * 1.2, levelOf(index)];
+      return [[point(edge, y), point(x, y), point(x, top)], point(edge + inlet / 2 + (index % 2) * 6, y)];
     });
-    const corner = point(x + scale.subject * 1.2, y + pitch);
-    sketch.trail('response', [point(corner.x, top), corner, point(edge, corner.y)], {
-      ...response,
-      at: point(middle + 6, corner.y),
-    });
-    sketch.label('gates', gates, point(lanes.x + scale.subject * 2, y));
+    sketch.label('gates', gates, point(lanes.x + scale.subject * 2, levelOf(patch ? 2 : 0)));
   };

@@ -11,6 +11,9 @@ export interface DocumentLine extends OutlineLine {
   readonly path: string;
   readonly value?: unknown;
   readonly isMarked?: boolean;
+  /** It differs from the stored object. */
+  readonly isChanged?: boolean;
+  readonly note?: string;
 }
 
 /** What a message says about a field. */
@@ -23,7 +26,7 @@ export interface NamedField {
 
 const NOISE = /^(?:\$|managedFields$|creationTimestamp$)/;
 
-const isBranch = (value: unknown): value is object =>
+export const isBranch = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && Object.keys(value).length > 0;
 
 const scalarOf = (value: unknown): string => printYaml(value).trim().replaceAll(/\s+/g, ' ');
@@ -72,8 +75,16 @@ function withMissing(lines: readonly DocumentLine[], path: string, note: string)
   const parent = parentOf(path);
   const siblings = lines.filter((line) => parent === '' || isBelow(line.path, parent));
   const [first, last] = [siblings[0], siblings.at(-1)];
-  if (!first || !last) return lines;
   const text = `${path.split('.').at(-1)}: ${note}`;
+  if (!first || !last)
+    return lines.flatMap((line) =>
+      line.path === parent && isObject(line.value)
+        ? [
+            { ...line, text: line.text.replace(' {}', '') },
+            { path, indent: line.indent + 2, text, isMarked: true },
+          ]
+        : line,
+    );
   return lines.toSpliced(lines.indexOf(last) + 1, 0, { path, indent: first.indent, text, isMarked: true });
 }
 
@@ -103,6 +114,7 @@ export function excerptOf(lines: readonly DocumentLine[], max: number): readonly
   const start = lines.findIndex(({ isMarked }) => isMarked);
   return foldOutline(lines, max, (line, i) => {
     if (values.includes(line)) return values.indexOf(line) < 2 ? -1 : 2;
+    if (line.isChanged) return 1.5;
     return /^(?:kind|metadata\.name)$/.test(line.path) ? 1 : 3 + Math.abs(i - start);
   });
 }

@@ -11,7 +11,7 @@ import { firstOf } from '../parts/typed.ts';
 import { argumentsBox, printedLinesOf, renderedLinesOf, wordsOf } from './arguments.ts';
 import { documentBox, filledSheet } from './boxes.ts';
 import { shellStateAt } from './local-effects.ts';
-import { type Chip, chipsBox, type Row, tableBox } from './table.ts';
+import { type Chip, chipsBox, type Row, rowOf, tableBox, tableSheet } from './table.ts';
 import { nearestTo } from './usage-view.ts';
 import { DONE_AT, type View, type ViewFinder } from './view.ts';
 
@@ -73,9 +73,7 @@ export const missingFileView: ViewFinder = ({ command, line, error, t }) => {
     culprit: path,
     draw: (scale, width, height) =>
       filledSheet('folder', title, scale, { width, height }, (inner, room) => {
-        const rows: readonly Row[] = [
-          { cells: [{ text: name }], look: 'missing', note: t('replay.local.absent') },
-        ];
+        const rows = [rowOf('missing', t('replay.local.absent'), name)];
         const missing = tableBox([''], rows, t, scale, inner, room);
         const label = clipped(
           t(names.length > 0 ? 'replay.local.present' : 'replay.local.empty'),
@@ -112,6 +110,15 @@ export const syntaxView: ViewFinder = ({ fact: { inputs = [] }, error }) => {
     why: 'local.syntax',
     draw: (scale, width, height) => documentBox(input.path, lines, scale, width, height),
   };
+};
+
+export const kustomizeView: ViewFinder = ({ fact: { command }, lines, t }) => {
+  const printed = command === 'kubectl kustomize' ? renderedLinesOf(lines, 'kustomization.yaml') : [];
+  if (printed.length === 0) return undefined;
+  const titles = [t('replay.local.builtFrom'), t('replay.local.printed')] as const;
+  const draw: View['draw'] = (scale, width, height) =>
+    argumentsBox(printed, titles, false, scale, width, height);
+  return { what: 'local.kustomize', why: 'local.kustomize', hasOutput: true, culprit: '', draw };
 };
 
 /** The objects that the command prints or saves instead of sending them, joined to what they come from. */
@@ -163,11 +170,7 @@ function listingOf(files: readonly ChangedFile[], t: Translate): readonly [strin
     .map(([name, [{ change } = { change: 'created' as const }]]): Row => {
       const part = isChart ? ownValue(CHART_PARTS, name) : undefined;
       const look = change === 'removed' ? 'removed' : isChart && !part ? 'plain' : 'added';
-      return {
-        cells: [{ text: name }],
-        look,
-        note: t(part ? `replay.local.part.${part}` : `replay.local.${change}`),
-      };
+      return rowOf(look, t(part ? `replay.local.part.${part}` : `replay.local.${change}`), name);
     });
   return [abbreviateHome(folder), rows];
 }
@@ -183,13 +186,7 @@ export const filesView: ViewFinder = ({ fact: { files, command }, lines: output,
       ? filledSheet('file', title, scale, { width, height }, (inner, room) =>
           outputBox({ lines, t }, scale, { width: inner, height: room, cue: DONE_AT }),
         )
-      : filledSheet(
-          'folder',
-          t('replay.local.folder', { path: folder }),
-          scale,
-          { width, height },
-          (inner, room) => tableBox([''], rows, t, scale, inner, room),
-        );
-  const name = /^helm (?:create|pull|package)/.test(command) ? 'local.chartFiles' : 'local.files';
+      : tableSheet('folder', t('replay.local.folder', { path: folder }), rows, t)(scale, width, height);
+  const name = /^helm (?:create|pull|package|dependency)/.test(command) ? 'local.chartFiles' : 'local.files';
   return { what: name, why: name, hasOutput: lines.length > 0 && output.length === 0, draw };
 };

@@ -10,8 +10,8 @@ import { type Box, column, row, wrapped } from '../../diagram/box.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { bold, INK, inkOf, QUIET, type Scale, TONES, word } from '../../shapes/basics.ts';
 import { firstOf } from '../parts/typed.ts';
-import { codeLine, filledSheet } from './boxes.ts';
-import { type Cell, type Row, stamped, struck, tableBox } from './table.ts';
+import { codeLine, filledSheet, textSizeOf } from './boxes.ts';
+import { type Cell, type Row, rowOf, stamped, struck, tableBox } from './table.ts';
 import type { LocalRun, View, ViewFinder } from './view.ts';
 
 type Kubeconfig = NonNullable<LocalFact['kubeconfig']>;
@@ -23,6 +23,7 @@ const COLUMNS = {
 } as const;
 
 type Section = keyof typeof COLUMNS;
+const SECTIONS = Object.keys(COLUMNS) as readonly Section[];
 
 const entryOf = (entries: readonly KubeconfigRow[], name = '') => entries.find(([own]) => own === name);
 
@@ -57,16 +58,7 @@ function rowsOf(
     return { cells, look, note: isNamed ? t('replay.local.named') : undefined };
   });
   const removed = before[section].filter(([name]) => !entryOf(after[section], name));
-  return [
-    ...kept,
-    ...removed.map(
-      (entry): Row => ({
-        cells: entry.map((text) => ({ text })),
-        look: 'removed',
-        note: t('replay.local.removed'),
-      }),
-    ),
-  ];
+  return [...kept, ...removed.map((entry) => rowOf('removed', t('replay.local.removed'), ...entry))];
 }
 
 function currentBox(
@@ -134,9 +126,7 @@ const sectionOf = (command: string): Section =>
 const withCopy =
   (sheet: View['draw'], { path, change }: ChangedFile, t: Translate): View['draw'] =>
   (scale, width, height) => {
-    const rows: readonly Row[] = [
-      { cells: [{ text: abbreviateHome(path) }], look: 'added', note: t(`replay.local.${change}`) },
-    ];
+    const rows = [rowOf('added', t(`replay.local.${change}`), abbreviateHome(path))];
     const file = column(
       { gap: 2 },
       row(
@@ -150,7 +140,11 @@ const withCopy =
   };
 
 const sheetOf =
-  (kubeconfig: Kubeconfig, section: Section, rows: readonly Row[], t: Translate): View['draw'] =>
+  (
+    kubeconfig: Kubeconfig,
+    tables: readonly (readonly [Section, readonly Row[]])[],
+    t: Translate,
+  ): View['draw'] =>
   (scale, width, height) =>
     filledSheet(
       'file',
@@ -160,15 +154,17 @@ const sheetOf =
       { width: Math.max(width, scale.subject * 26), height },
       (inner, room) => {
         const current =
-          section === 'contexts' &&
-          rows.at(-1)?.look !== 'missing' &&
+          tables.some(([section, rows]) => section === 'contexts' && rows.at(-1)?.look !== 'missing') &&
           currentBox(kubeconfig, t, scale, inner);
-        const rest = room - (current ? current.height + scale.gap * 2 : 0);
-        return column(
-          { gap: scale.gap * 2 },
-          current,
-          tableBox(COLUMNS[section], rows, t, scale, inner, rest),
-        );
+        const own = tables.length > 1 ? { ...scale, subject: textSizeOf(scale), gap: 3 } : scale;
+        let rest = room - (current ? current.height : 0) - tables.length * own.gap * 2;
+        const boxes = tables.map(([section, rows], i) => {
+          const others = (tables.length - 1 - i) * scale.subject * 4;
+          const table = tableBox(COLUMNS[section], rows, t, own, inner, rest - others);
+          rest -= table.height;
+          return table;
+        });
+        return column({ gap: own.gap * 2 }, current, ...boxes);
       },
     );
 
@@ -181,40 +177,50 @@ function missingEntryOf(
     (name) => name !== '' && error.includes(name) && !entryOf(kubeconfig.after[section], name),
   );
   if (absent === undefined) return undefined;
-  const rows: readonly Row[] = [
-    ...rowsOf(section, kubeconfig, '', t),
-    { cells: [{ text: absent }], look: 'missing', note: t('replay.local.absent') },
-  ];
+  const rows = [...rowsOf(section, kubeconfig, '', t), rowOf('missing', t('replay.local.absent'), absent)];
   const params = { name: absent, kind: COLUMNS[section][0] };
   return {
     what: 'local.noEntry',
     why: 'local.noEntry',
     params,
     culprit: absent,
-    draw: sheetOf(kubeconfig, section, rows, t),
+    draw: sheetOf(kubeconfig, [[section, rows]], t),
   };
 }
 
-export const kubeconfigView: ViewFinder = (run) => {
-  const {
-    fact: {
-      kubeconfig,
-      command,
-      args,
-      files: [copy],
-    },
-    error,
-    lines,
+function entryView(run: LocalRun, kubeconfig: Kubeconfig, section: Section, isEdit: boolean): View {
+  const { fact, t } = run;
+  const active = (isEdit && fact.args[0]) || (section === 'contexts' ? kubeconfig.context : '');
+  const rows = rowsOf(section, kubeconfig, active, t);
+  const draw = sheetOf(kubeconfig, [[section, rows]], t);
+  const [copy] = fact.files;
+  if (copy && !isEdit)
+    return { what: 'local.configSaved', why: 'local.config', hasOutput: true, draw: withCopy(draw, copy, t) };
+  const view = { ...captionOf(rows, section, kubeconfig, isEdit), draw };
+  // The summary has no values of credentials or TLS settings, so the flags say what was set.
+  const [field] = run.line.match(/(?<= --)(?:token|client-|certificate-|insecure-)[\w-]*/) ?? [];
+  if (field === undefined || view.what !== 'local.entrySame') return view;
+  const set = { look: 'added', note: t('replay.local.newValue', { field }) } as const;
+  const sheet = sheetOf(
+    kubeconfig,
+    [[section, rows.map((one) => (one.look === 'active' ? { ...one, ...set } : one))]],
     t,
-  } = run;
+  );
+  return { ...view, what: 'local.entrySet', params: { ...view.params, name: active, field }, draw: sheet };
+}
+
+export const kubeconfigView: ViewFinder = (run) => {
+  const { fact, error, t } = run;
+  const { kubeconfig, command } = fact;
   if (kubeconfig === undefined) return undefined;
   if (error !== '') return missingEntryOf(run, kubeconfig);
-  if (!command.includes(' config ') || (command.endsWith(' view') && lines.length > 0)) return undefined;
+  if (!command.includes(' config ')) return undefined;
   const [section, isEdit] = [sectionOf(command), / (?:use|set|delete|rename)-/.test(command)];
-  const active = (isEdit && args[0]) || (section === 'contexts' ? kubeconfig.context : '');
-  const rows = rowsOf(section, kubeconfig, active, t);
-  const draw = sheetOf(kubeconfig, section, rows, t);
-  return copy && !isEdit
-    ? { what: 'local.configSaved', why: 'local.config', hasOutput: true, draw: withCopy(draw, copy, t) }
-    : { ...captionOf(rows, section, kubeconfig, isEdit), draw };
+  if (!isEdit && !command.includes('context') && fact.files.length === 0) {
+    // A context begins with its own name, and those of its cluster and its user.
+    const used = entryOf(kubeconfig.after.contexts, kubeconfig.context) ?? [];
+    const tables = SECTIONS.map((one, i) => [one, rowsOf(one, kubeconfig, used[i] ?? '', t)] as const);
+    return { what: 'local.config', why: 'local.config', draw: sheetOf(kubeconfig, tables, t) };
+  }
+  return entryView(run, kubeconfig, section, isEdit);
 };

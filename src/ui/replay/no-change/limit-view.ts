@@ -19,6 +19,16 @@ function downloadStagesOf(command: string): readonly Stage[] {
   return /^kubectl (?!kustomize)/.test(command) ? ['manifest', 'parse', 'send'] : ['file', 'use'];
 }
 
+/** What a real client would do, by the part of the command that the model lacks. */
+const UNSUPPORTED_STAGES: readonly (readonly [RegExp, readonly Stage[]])[] = [
+  [/(?:kubectl|helm) plugin/, ['plugin']],
+  [/search hub/, ['hub', 'print']],
+  [/kubectl config (?:un)?set\b/, ['kubeconfig']],
+  [/(?:kubectl|helm) completion/, ['script', 'load', 'tab']],
+  [/view-last-applied|cluster-info dump/, ['read', 'print']],
+  [/kubectl options|helm env/, ['print']],
+];
+
 export const limitView: ViewFinder = ({ fact: { command }, error, t }) => {
   if (!UNSUPPORTED.test(error)) return undefined;
   const url = blockedUrlOf(error);
@@ -40,12 +50,14 @@ export const limitView: ViewFinder = ({ fact: { command }, error, t }) => {
     };
   const culprit =
     /flag (-[\w-]+)|([\w./-]+)"? (?:is|are) not simulated/.exec(error)?.slice(1).find(Boolean) ?? '';
+  const stages = UNSUPPORTED_STAGES.find(([pattern]) => pattern.test(error))?.[1] ?? ['run'];
+  // The arrow from a word could end on another stage.
+  const view = { isLimit: true, culprit: stages.length > 1 ? '' : culprit };
   return {
+    ...view,
     what: 'local.unsupported',
     why: 'local.unsupported',
-    isLimit: true,
-    culprit,
-    draw: progressOf(['run'], 0, 'stops', t),
+    draw: progressOf(stages, 0, 'stops', t),
   };
 };
 

@@ -82,40 +82,23 @@ export interface Local {
 
 const colourOf = ({ view }: Local): string => (view?.isLimit ? TONES.warning : TONES.bad);
 
-/** Helm takes a single argument for the chart, so its name is missing before that. */
-function slotIndexOf(slot: string, program: string, typed: readonly string[]): number {
-  if (slot === 'NAME' && program === 'helm') return 3;
-  return [...typed, '--'].findIndex((one, i) =>
-    slot.startsWith('-') ? one === '--' : i > 2 && one.startsWith('-'),
-  );
-}
-
 /** The command. If a word of it leads to a view, it ends with that word's line. */
 function typedBox(local: Local, scale: Scale, width: number): Box {
-  const { command, culprit, program, view, t } = local;
+  const { command, culprit, view } = local;
   const colour = colourOf(local);
   const typed = `$ ${command.split('\n')[0]}`.split(/\s+/);
   const at = typed.findLastIndex(
     (one) => culprit !== '' && [...one.split('='), ...one.split('/'), one].includes(culprit),
   );
-  const marked = (content: string, isDashed: boolean) =>
-    row(
-      {
-        id: CULPRIT_ID,
-        padding: [0, 4],
-        paint: surface(tint(colour, isDashed ? 0 : 0.16), { stroke: colour, strokeWidth: 2, isDashed }),
-      },
-      codeLine(content, scale.subject, width - 8, inkOf(colour), true),
-    );
+  const paint = surface(tint(colour, 0.16), { stroke: colour, strokeWidth: 2 });
   const words = typed.map((one, i) =>
-    i === at ? marked(one, false) : codeLine(one, scale.subject, width - 32, INK, true),
+    i === at
+      ? row(
+          { id: CULPRIT_ID, padding: [0, 4], paint },
+          codeLine(one, scale.subject, width - 8, inkOf(colour), true),
+        )
+      : codeLine(one, scale.subject, width - 32, INK, true),
   );
-  if (view?.slot)
-    words.splice(
-      slotIndexOf(view.slot, program, typed),
-      0,
-      marked(t('replay.local.slot', { slot: view.slot }), true),
-    );
   const gap = scale.subject * 0.6;
   const { children: rows } = wrapped(width - 2 * gap, gap, words);
   const last = view ? rows.findIndex(({ children }) => children.some(({ id }) => id === CULPRIT_ID)) : -1;
@@ -216,11 +199,10 @@ const heightOf = (boxes: readonly Child[], { gap }: Scale): number =>
 
 /** The view is the subject, so the error gets a smaller font. */
 function viewContentOf(local: Local, view: View, scale: Scale, width: number, height: number): Box {
-  const isPointed = view.culprit !== undefined || view.slot !== undefined;
   const isSilent = local.lines.length === 0 && local.error === '' && !view.hasOutput;
-  const isTyped = isPointed || (isSilent && !local.command.includes('<<'));
+  const isTyped = view.culprit !== undefined || (isSilent && !local.command.includes('<<'));
   const typed =
-    isTyped && column({}, typedBox(local, scale, width), isPointed && row({ height: scale.subject }));
+    isTyped && column({}, typedBox(local, scale, width), row({ height: view.culprit ? scale.subject : 0 }));
   const message = errorBox(
     local,
     { ...scale, subject: scale.label, gap: scale.padding / 2 },

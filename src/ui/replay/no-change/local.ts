@@ -1,7 +1,5 @@
 /** A command that does its work, or fails, without asking the cluster to change anything. */
 import type { EventId } from '../../../protocol/ids.ts';
-import type { LocalFact } from '../../../protocol/local-fact.ts';
-import { abbreviateHome } from '../../../protocol/terminal.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { isApiRequest } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -12,7 +10,15 @@ import { answeredAtUs, hasSucceeded, type Picture } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { firstOf } from '../parts/typed.ts';
 import { wordsOf } from './arguments.ts';
-import { filesView, generatedView, missingFileView, namedWordOf, NO_FILE, syntaxView } from './file-view.ts';
+import {
+  filesView,
+  generatedView,
+  kustomizeView,
+  missingFileView,
+  namedWordOf,
+  NO_FILE,
+  syntaxView,
+} from './file-view.ts';
 import { kubeconfigView } from './kubeconfig-view.ts';
 import { limitView } from './limit-view.ts';
 import { localEffectsOf } from './local-effects.ts';
@@ -20,7 +26,7 @@ import { type Local, localDrawing } from './local-step.ts';
 import { progressView } from './progress-view.ts';
 import { proxyAddressOf, proxyDrawing } from './proxy.ts';
 import { chartView, repositoryView } from './repository-view.ts';
-import { helpView, usageView } from './usage-view.ts';
+import { helpView, programView, usageView } from './usage-view.ts';
 import { type LocalRun, NO_FACT, type View, type ViewFinder } from './view.ts';
 
 type Name = Named<'what'> & Named<'why'>;
@@ -36,23 +42,17 @@ const ERRORS: readonly (readonly [Name, RegExp])[] = [
   ['local.syntax', /error parsing|error converting YAML|error validating|unable to decode/],
 ];
 
-/** By the client's command, for one that has succeeded. */
-const PURPOSES: readonly (readonly [Name, RegExp])[] = [
-  ['local.kustomize', /^kubectl kustomize/],
-  ['local.template', /^helm template/],
-  ['local.helm', /^helm/],
-  ['local.config', /^kubectl config/],
-];
-
 /** The first view that applies is drawn. */
 const VIEWS: readonly ViewFinder[] = [
   repositoryView,
   limitView,
   usageView,
   helpView,
+  programView,
   kubeconfigView,
   missingFileView,
   syntaxView,
+  kustomizeView,
   generatedView,
   filesView,
   chartView,
@@ -69,7 +69,7 @@ function onwardOf({ trace, action, exit }: Command): readonly HopEvent[] {
     .filter((event): event is HopEvent => event.kind === 'hop' && event.role === 'request');
 }
 
-function nameOf({ command, error, reads, effects, peer, hasWritten }: Local, fact: LocalFact): Name {
+function nameOf({ command, error, reads, effects, peer, hasWritten }: Local): Name {
   const known = error === '' ? undefined : ERRORS.find(([, pattern]) => pattern.test(error))?.[0];
   if (known) return known;
   if (hasWritten) return 'local.late';
@@ -77,14 +77,8 @@ function nameOf({ command, error, reads, effects, peer, hasWritten }: Local, fac
   if (service) return service.value === 'active' ? 'local.started' : 'local.stopped';
   if (effects.machine !== '') return peer === '' ? 'local.machine' : 'local.peer';
   if (error !== '') return reads.length > 0 ? 'local.checked' : 'local.error';
-  return firstOf<Name>(
-    [
-      [/\s--dry-run\b/.test(command), 'local.dryRun'],
-      ...PURPOSES.map(([name, pattern]) => [pattern.test(fact.command), name] as const),
-      [effects.shell.length > 0, 'local.setting'],
-    ],
-    'local.shell',
-  );
+  if (/\s--dry-run\b/.test(command)) return 'local.dryRun';
+  return effects.shell.length > 0 ? 'local.setting' : 'local.shell';
 }
 
 /** The first word that is neither `sudo`, an assignment, nor the way to a machine. */
@@ -93,42 +87,17 @@ const programOf = (line: string): string =>
     .find((one) => one !== 'sudo' && !one.includes('='))
     ?.slice(0, 20) ?? 'shell';
 
-const KUBECONFIG_NOTES = [
-  ['server', /^ {4}server: /],
-  ['cluster', /^ {4}cluster: /],
-  ['user', /^ {4}user: /],
-  ['namespace', /^ {4}namespace: /],
-  ['current', /^current-context: /],
-  ['credential', /^ {4}(?:client-certificate(?:-data)?|token): /],
-] as const;
-
-/** Points out the lines of a kubeconfig that matter, and where each object begins. Warnings are no errors. */
-function pointedOut(
-  lines: readonly OutputLine[],
-  isKubeconfig: boolean,
-  t: Translate,
-): readonly OutputLine[] {
-  return lines.map(({ text }) => {
-    if (!isKubeconfig)
-      return {
-        text,
-        isWrapped: lines.length < 6,
-        ...(/^\s*#/.test(text) && { rank: NOISE }),
-        ...(text.startsWith('kind: ') && { colour: COLOUR }),
-      };
-    const name = KUBECONFIG_NOTES.find(([, pattern]) => pattern.test(text))?.[0];
-    if (text.startsWith('* ')) return { text, colour: COLOUR };
-    return name
-      ? { text, colour: COLOUR, note: t(`replay.local.kubeconfig.${name}`) }
-      : { text, rank: Number(!text.includes('name:')) };
-  });
-}
-
-/** What the output is read from, or empty. */
-function sourceOf({ fact: { command, kubeconfig }, line }: LocalRun): string {
-  if (command === 'kubectl config view') return `kubeconfig: ${abbreviateHome(kubeconfig?.path ?? '')}`;
-  return /^cat ([\w./~-]+)$/.exec(line)?.[1] ?? '';
-}
+/** Points out where each object begins, and a kubeconfig's current context. Warnings are no errors. */
+const pointedOut = (lines: readonly OutputLine[], isKubeconfig: boolean): readonly OutputLine[] =>
+  lines.map(({ text }, i) => ({
+    text,
+    isWrapped: lines.length < 6,
+    ...(isKubeconfig && { rank: 1 }),
+    ...(/^\s*#|: (?:\{\}|\[\]|"")$/.test(text) && { rank: NOISE }),
+    // A fold is marked at the line before it.
+    ...(i === 0 && { rank: -1 }),
+    ...(text.startsWith(isKubeconfig ? 'current-context: ' : 'kind: ') && { colour: COLOUR, rank: -1 }),
+  }));
 
 function errorOf({ output, allCalls }: Exchange, command: Command): string {
   const errors = linesOf(output)
@@ -151,7 +120,10 @@ function runOf(exchange: Exchange, command: Command, t: Translate): LocalRun {
     line: command.prompt.text.trim(),
     lines:
       error === ''
-        ? pointedOut(lines, fact.command === 'kubectl config view', t)
+        ? pointedOut(
+            lines,
+            lines.some(({ text }) => text === 'kind: Config'),
+          )
         : lines.flatMap(({ text, isError }) =>
             isError || text.startsWith('Warning') ? [] : { text, isWrapped: true },
           ),
@@ -172,9 +144,9 @@ function runOf(exchange: Exchange, command: Command, t: Translate): LocalRun {
 const culpritOf = ({ line, error }: LocalRun, view: View | undefined): string =>
   view ? (view.culprit ?? '') : (/(\S+): command not found/.exec(error)?.[1] ?? namedWordOf(line, error));
 
-function captionOf(local: Local, fact: LocalFact): Pick<View, 'what' | 'why'> {
+function captionOf(local: Local): Pick<View, 'what' | 'why'> {
   const { view, effects, reads, error } = local;
-  const name = nameOf(local, fact);
+  const name = nameOf(local);
   // Files on a node are not on the user's computer.
   const isOwn = error === '' ? effects.machine === '' : name !== 'local.syntax';
   const { what, why } = view && isOwn ? view : { what: name, why: name };
@@ -184,10 +156,10 @@ function captionOf(local: Local, fact: LocalFact): Pick<View, 'what' | 'why'> {
 export const localPicture: Picture = (exchange, command, t) => {
   const { allCalls } = exchange;
   const [atUs, run] = [answeredAtUs(exchange, command), runOf(exchange, command, t)];
-  const { fact, line, lines, error, notice } = run;
-  const address = proxyAddressOf(lines);
+  const { line, lines, error, notice } = run;
+  const address = proxyAddressOf(line, lines);
   if (address !== undefined) {
-    const draw = proxyDrawing(address, lines.slice(-1), clusterAt(command.trace, atUs), t);
+    const draw = proxyDrawing(address, line, lines.slice(-1), clusterAt(command.trace, atUs), t);
     return [{ atUs, chapter: 'local', ...caption('local.proxy', 'local.proxy'), draw }];
   }
   const view = VIEWS.reduce<View | undefined>((found, find) => found ?? find(run), undefined);
@@ -204,7 +176,7 @@ export const localPicture: Picture = (exchange, command, t) => {
     lines,
     error,
     notice,
-    source: sourceOf(run),
+    source: /^cat [\w./~-]+$/.test(line) ? line.slice('cat '.length) : '',
     hasWritten,
     view,
     culprit: culpritOf(run, view),
@@ -214,7 +186,7 @@ export const localPicture: Picture = (exchange, command, t) => {
     effects,
     isPiped: exchange.isFollowed,
   };
-  const { what, why } = captionOf(local, fact);
+  const { what, why } = captionOf(local);
   const params = {
     program,
     machine: effects.machine,

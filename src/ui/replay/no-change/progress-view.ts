@@ -1,28 +1,15 @@
 /** The stages of a client's work, with the one at which it ends. */
 import { column, row } from '../../diagram/box.ts';
 import { wrapText } from '../../diagram/measure-text.ts';
+import type { TextCode } from '../../kit/catalog.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { bold, icon, INK, inkOf, QUIET, TONES, word } from '../../shapes/basics.ts';
 import { textSizeOf } from './boxes.ts';
 import { markOf, paintOf } from './table.ts';
 import type { View, ViewFinder } from './view.ts';
 
-export type Stage =
-  | 'manifest'
-  | 'chart'
-  | 'file'
-  | 'parse'
-  | 'render'
-  | 'send'
-  | 'use'
-  | 'read'
-  | 'edit'
-  | 'patch'
-  | 'run'
-  | 'prepare'
-  | 'check'
-  | 'build'
-  | 'request';
+type NameIn<Code> = Code extends `replay.local.stage.${infer Name}` ? Name : never;
+export type Stage = Exclude<NameIn<TextCode>, keyof typeof STATES>;
 
 const STATES = {
   done: ['added', TONES.good],
@@ -37,7 +24,7 @@ export const progressOf =
   (
     stages: readonly Stage[],
     end: number,
-    ending: 'stops' | 'fails' | 'skipped',
+    ending: 'stops' | 'fails' | 'skipped' | 'later',
     t: Translate,
   ): View['draw'] =>
   (scale, width) => {
@@ -46,7 +33,7 @@ export const progressOf =
     const lines = (content: string, at: number) =>
       wrapText(content, { size: at, isBold: true }, each - 1.8 * scale.subject, 4);
     const boxOf = (stage: Stage, i: number) => {
-      const state = i < end ? 'done' : i === end ? ending : ending === 'stops' ? 'later' : 'never';
+      const state = i < end ? 'done' : i === end ? ending : /stops|later/.test(ending) ? 'later' : 'never';
       const [look, colour] = STATES[state];
       return column(
         { width: each, gap: scale.gap, padding: scale.subject * 0.6, paint: paintOf(look) },
@@ -87,7 +74,7 @@ export const progressView: ViewFinder = ({ fact: { command }, line, error, sent,
       'fails',
       t,
     );
-    return { what: name, why: name, showsReads: true, draw };
+    return { what: name, why: name, showsReads: true, culprit: '', draw };
   }
   if (!/\s--dry-run\b/.test(line)) return undefined;
   const draw = progressOf([...first, 'build', 'request'], first.length + 1, 'skipped', t);

@@ -6,7 +6,7 @@ import { wayBetween } from '../../forms/parts/connect.ts';
 import { apiserverPanel } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { bold, centred, code, GROUND, icon, INK, QUIET, surface, word } from '../../shapes/basics.ts';
-import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
+import { gateBox } from '../../shapes/control-plane/apiserver.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
 import type { OutputLine } from '../parts/output.ts';
 import { drawPlaces, INSET } from '../parts/places.ts';
@@ -15,24 +15,25 @@ import { absencePill } from '../parts/trails.ts';
 
 const WAITING = { colour: QUIET, width: 3, isDotted: true, hasArrow: true } as const;
 
-/** Undefined unless the output is that of a proxy that listens. */
-export const proxyAddressOf = (lines: readonly OutputLine[]): string | undefined =>
-  lines.flatMap(({ text }) => /^Starting to serve on (\S+)/.exec(text)?.[1] ?? [])[0];
+/** A proxy in the foreground has no exit yet, and so no fact. Only its output says that it listens, and where. */
+export const proxyAddressOf = (line: string, lines: readonly OutputLine[]): string | undefined =>
+  / proxy\b[^]*\nStarting to serve on (\S+)/.exec([line, ...lines.map(({ text }) => text)].join('\n'))?.[1];
 
 function callerBox(address: string, t: Translate, { scale }: Sketch): Box {
   const paint = surface(GROUND, { stroke: QUIET, strokeWidth: 1.6, isDashed: true, radius: 12 });
   return centred(
     { id: 'caller', padding: scale.padding, paint },
     word(t('replay.local.proxy.caller'), scale.label, 'var(--t2)'),
-    code(`curl ${address}/api`, scale.subject),
+    code(`curl ${address.replace('[::]', 'localhost')}/api`, scale.subject),
   );
 }
 
 export const proxyDrawing =
-  (address: string, lines: readonly OutputLine[], cluster: Snapshot, t: Translate): Drawing =>
+  (address: string, line: string, lines: readonly OutputLine[], cluster: Snapshot, t: Translate): Drawing =>
   (sketch) => {
     const { scale, area, isNarrow } = sketch;
     const width = isNarrow ? area.width : Math.min(scale.subject * 24, area.width * 0.42);
+    const source = / --token\b/.test(line) ? 'token' : 'kubeconfig';
     const port = row(
       { id: 'port', padding: [3, 12], paint: surface(GROUND, { stroke: INK, strokeWidth: 2, radius: 16 }) },
       code(address, scale.subject),
@@ -48,7 +49,7 @@ export const proxyDrawing =
         column(
           {},
           bold(t('replay.local.proxy.credentials'), scale.subject),
-          code('~/.kube/config', scale.label),
+          word(t(`replay.local.proxy.${source}`), scale.label, 'var(--t2)'),
         ),
       ),
       outputBox({ lines, t }, scale, { width: width - 2 * scale.padding, height: scale.subject * 4 }),
@@ -60,15 +61,20 @@ export const proxyDrawing =
       row({ height: scale.subject * 1.6 }),
       proxy,
     );
-    const gates = row({ gap: 4 }, ...GATES.map((gate) => gateBox(gate, 'plain', scale.label)));
-    const apiserver = isNarrow
-      ? apiserverPanel(scale, { note: gates })
-      : apiserverPanel(
-          scale,
-          { width: area.width > 1000 ? area.width * 0.35 : 0 },
-          row({ height: scale.subject * 4 }, gates),
-        );
-    drawPlaces(sketch, { cluster, t, client, apiserver, inlet: (isNarrow ? pill.height : pill.width) + 40 });
+    const gates = (['authentication', 'authorization'] as const).map((gate) =>
+      row(
+        { gap: scale.gap * 2, padding: isNarrow ? 0 : scale.gap },
+        gateBox(gate, 'plain', scale.label),
+        column(
+          {},
+          bold(t(`replay.stages.${gate}`), scale.label),
+          word(t(`replay.local.proxy.${gate}`), scale.label, 'var(--t2)'),
+        ),
+      ),
+    );
+    const apiserver = apiserverPanel(scale, { width: area.width > 1000 ? area.width * 0.35 : 0 }, ...gates);
+    const inlet = (isNarrow ? pill.height : pill.width) + 40;
+    drawPlaces(sketch, { cluster, t, client, apiserver, subjects: [], inlet });
     const [target, server] = [sketch.rectOf('port'), sketch.rectOf('apiserver')];
     const { x } = centreOf(target);
     sketch.wire(

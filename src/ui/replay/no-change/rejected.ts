@@ -18,9 +18,10 @@ import { chainBox } from './access-chain.ts';
 import { ANSWERED_AT, attributesBox, documentBox, type Message, messageBox } from './boxes.ts';
 import { type Cause, causeOf, fieldsOf, messageOf } from './causes.ts';
 import { type NamedField, withMark } from './document.ts';
+import { producedOf } from './produced.ts';
 import { attributesOf, isWholeObject, resourceOf, type Sent, sentOf, shortUser, verbOf } from './request.ts';
 import { STAGES, stagesDrawing, type StagesStep } from './stages-step.ts';
-import { absentOf, missingNameOf, storedOf } from './stored.ts';
+import { absentOf, definitionOf, missingNameOf, storedOf } from './stored.ts';
 
 /** A command may be rejected many times, or retry for minutes. */
 const CALLS_MAX = 40;
@@ -47,17 +48,23 @@ function unmeteredOf({ message }: Call, lines: Sent['lines']): readonly NamedFie
     .map(({ path }) => ({ path: path.replace(/name$/, 'resources'), isMissing: true }));
 }
 
-function markedOf({ call, stage, cause }: Rejection, t: Translate): Sent {
+function markedOf({ call, stage, cause }: Rejection, cluster: Snapshot, line: string, t: Translate): Sent {
   if (stage === 'authentication' || stage === 'authorization') return attributesOf(call, t);
-  const sent = sentOf(call, t);
-  const { lines } = sent;
+  const isStrategic = !definitionOf(call, cluster) && !/--type\W+merge/.test(line);
+  const produced =
+    stage === 'validation' ? producedOf(call, cluster.get(call.request.subject), isStrategic, t) : undefined;
+  const sent = produced ?? sentOf(call, t);
   const fields =
     cause === 'missing'
       ? [{ path: 'name' }]
-      : [...fieldsOf(cause, call.message), ...unmeteredOf(call, lines)];
-  let marked = lines;
-  for (const field of fields) marked = withMark(marked, field, isWholeObject(call), t('replay.sent.missing'));
-  return { ...sent, lines: marked };
+      : [...fieldsOf(cause, call.message), ...unmeteredOf(call, sent.lines)];
+  const isWhole = produced !== undefined || isWholeObject(call);
+  let { lines } = sent;
+  for (const field of fields) lines = withMark(lines, field, isWhole, t('replay.sent.missing'));
+  // The message names a whole section, of which only the changed fields are at fault.
+  if (cause === 'immutable' && lines.some(({ isMarked, isChanged }) => isMarked && isChanged))
+    lines = lines.map((one) => (one.isChanged ? one : { ...one, isMarked: false }));
+  return { ...sent, lines };
 }
 
 const scopeOf = ({ attributes: { namespace } }: Call, t: Translate): string =>
@@ -116,6 +123,11 @@ function whatOf({ cause, stage }: Rejection, field: string): Named<'what'> {
   return stage === 'defaulting' ? 'rejected.decoding' : 'rejected.object';
 }
 
+function whyOf(cause: Cause, chain: readonly ChainLink[], { isProduced }: Sent): Named<'why'> {
+  if (chain[1]?.isMissing) return 'rejected.unbound';
+  return isProduced && /required|invalid/.test(cause) ? 'rejected.produced' : `rejected.${cause}`;
+}
+
 /** Requests for several missing objects show them all, in place of the first request. */
 function severalOf(
   group: readonly Rejection[],
@@ -137,7 +149,7 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
   const cluster = clusterAt(command.trace, response?.atUs ?? request.dueAtUs);
   const wanted = `${attributes.verb} ${resourceOf(call)}`;
   const chain = facts && cause === 'authorization' ? chainOf(facts, wanted, cluster, t) : [];
-  const sent = markedOf(rejection, t);
+  const sent = markedOf(rejection, cluster, command.prompt.text, t);
   const field = fieldNameOf(rejection, sent);
   const client = clientOf(exchange, command);
   const params = {
@@ -153,11 +165,7 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
   return {
     atUs: response?.dueAtUs ?? request.dueAtUs,
     chapter: 'answer',
-    ...caption(
-      several ? 'rejected.allMissing' : whatOf(rejection, field),
-      chain[1]?.isMissing ? 'rejected.unbound' : `rejected.${cause}`,
-      params,
-    ),
+    ...caption(several ? 'rejected.allMissing' : whatOf(rejection, field), whyOf(cause, chain, sent), params),
     draw: stagesDrawing({
       cluster,
       t,
@@ -174,7 +182,7 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
       absence: absenceOf(rejection, t),
       content: contentOf(sent, messageOf(call, linesOf(exchange.output))),
       evidence: evidenceOf(rejection, chain, cluster, t),
-      stored: storedOf(call, cause, cluster, t),
+      stored: storedOf(call, cause, sent, cluster, t),
       ...several,
     }),
   };

@@ -4,26 +4,18 @@ import type { ChartRepository } from '../../../protocol/local-fact.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { commandsIn } from '../../trace/terminal-commands.ts';
 import { firstOf } from '../parts/typed.ts';
-import { filledSheet } from './boxes.ts';
 import { blockedUrlOf } from './limit-view.ts';
-import { type Chip, chipSheet, type Look, type Row, tableBox } from './table.ts';
+import { type Chip, chipSheet, type Look, type Row, rowOf, tableSheet } from './table.ts';
 import { type LocalRun, type Remote, UNSUPPORTED, type View, type ViewFinder } from './view.ts';
 
 const NO_REPOSITORY = /repo (\S+) not found|no repo named "(.*)" found|no repositories found matching '(.*)'/;
 const NO_CHART = /chart "(.*)" matching .* not found in (\S+) index/;
 
-const rowOf = ({ name, url }: Pick<ChartRepository, 'name' | 'url'>, look: Look, note?: string): Row => ({
-  cells: [{ text: name }, ...(url === '' ? [] : [{ text: url }])],
-  look,
-  note,
-});
+const entryOf = ({ name, url }: Pick<ChartRepository, 'name' | 'url'>, look: Look, note?: string): Row =>
+  rowOf(look, note, ...[name, url].filter(Boolean));
 
-const drawingOf =
-  (rows: readonly Row[], t: Translate): View['draw'] =>
-  (scale, width, height) =>
-    filledSheet('file', t('replay.local.repositories'), scale, { width, height }, (inner, room) =>
-      tableBox(['', ''], rows, t, scale, inner, room),
-    );
+const drawingOf = (rows: readonly Row[], t: Translate): View['draw'] =>
+  tableSheet('file', t('replay.local.repositories'), rows, t);
 
 /** The URL of an earlier `helm repo add` of this name that the model could not download. */
 function blockedEarlier({ command: { trace, prompt } }: LocalRun, name: string): string | undefined {
@@ -61,7 +53,7 @@ function noChartOf({ error, t }: LocalRun, all: readonly ChartRepository[]): Vie
 
 function failureOf(run: LocalRun, all: readonly ChartRepository[]): View | undefined {
   const { fact, error, t } = run;
-  const listWith = (last: Row) => drawingOf([...all.map((one) => rowOf(one, 'plain')), last], t);
+  const listWith = (last: Row) => drawingOf([...all.map((one) => entryOf(one, 'plain')), last], t);
   const [added = '', address = ''] = fact.args;
   const blocked = blockedUrlOf(error);
   if (blocked !== undefined && fact.command === 'helm repo add')
@@ -70,7 +62,7 @@ function failureOf(run: LocalRun, all: readonly ChartRepository[]): View | undef
       why: 'local.repoBlocked',
       isLimit: true,
       remote: { urls: [blocked], contents: [], state: 'blocked' },
-      draw: listWith(rowOf({ name: added, url: address }, 'limit', t('replay.local.notAdded'))),
+      draw: listWith(entryOf({ name: added, url: address }, 'limit', t('replay.local.notAdded'))),
     };
   const name = NO_REPOSITORY.exec(error)?.slice(1).find(Boolean);
   if (name === undefined) return undefined;
@@ -83,8 +75,8 @@ function failureOf(run: LocalRun, all: readonly ChartRepository[]): View | undef
     isLimit: url !== undefined,
     draw: listWith(
       url === undefined
-        ? rowOf({ name, url: '' }, 'missing', t('replay.local.absent'))
-        : rowOf({ name, url }, 'limit', t('replay.local.neverAdded')),
+        ? entryOf({ name, url: '' }, 'missing', t('replay.local.absent'))
+        : entryOf({ name, url }, 'limit', t('replay.local.neverAdded')),
     ),
   };
 }
@@ -103,24 +95,26 @@ const CHART_FILES = {
   crds: 'crds/',
 } as const;
 
+const CHART_CAPTIONS = { show: 'local.chart', lint: 'local.lint', dependency: 'local.dependency' } as const;
+
 /** The part of a chart that Helm prints or checks. */
-export const chartView: ViewFinder = ({ fact: { command, args }, lines, t }) => {
-  const [, verb, section = ''] = /^helm (show|lint) ?(\w*)/.exec(command) ?? [];
-  if (verb === undefined || lines.length === 0) return undefined;
-  const shown = ownValue(CHART_FILES, section);
+export const chartView: ViewFinder = ({ fact: { command, args }, lines, error, t }) => {
+  const [, verb = '', section = ''] = command.split(' ');
+  const what = ownValue(CHART_CAPTIONS, verb);
+  if (what === undefined || (lines.length === 0 && error !== '')) return undefined;
+  const shown = verb === 'dependency' ? 'Chart.yaml' : ownValue(CHART_FILES, section);
+  const hasError = (name: string) => lines.some(({ text }) => text.startsWith(`[ERROR] ${name}`));
   const chips = [...new Set(['Chart.yaml', 'values.yaml', 'templates/', shown ?? 'Chart.yaml'])].map(
     (text): Chip => ({
       text,
       symbol: text.endsWith('/') ? 'folder' : 'file',
-      look: text === shown ? 'active' : 'plain',
+      look: verb === 'lint' ? (hasError(text) ? 'missing' : 'added') : text === shown ? 'active' : 'plain',
     }),
   );
-  const draw = chipSheet('folder', t('replay.local.chartName', { chart: args[0] ?? '.' }), chips, t);
-  return {
-    what: verb === 'show' ? 'local.chart' : 'local.lint',
-    why: verb === 'show' ? 'local.chart' : 'local.chartFiles',
-    draw,
-  };
+  const isEmpty = verb === 'dependency' && lines.length === 0;
+  const all = isEmpty ? chips.toSpliced(1, 2, { text: 'dependencies: []' }) : chips;
+  const draw = chipSheet('folder', t('replay.local.chartName', { chart: args[0] ?? '.' }), all, t);
+  return { what: isEmpty ? 'local.noDependency' : what, why: what, draw };
 };
 
 export const repositoryView: ViewFinder = (run) => {
@@ -137,8 +131,8 @@ export const repositoryView: ViewFinder = (run) => {
   const sources = after.filter((one) => one === added || (isUpdate && one.chartCount > 0));
   const rows = after.map((one) =>
     one.chartCount === 0
-      ? rowOf(one, one === added ? 'added' : 'plain')
-      : rowOf(
+      ? entryOf(one, one === added ? 'added' : 'plain')
+      : entryOf(
           one,
           one === added || isUpdate ? 'added' : 'active',
           t('replay.local.charts', { n: one.chartCount }),
@@ -158,6 +152,9 @@ export const repositoryView: ViewFinder = (run) => {
     why: what === 'local.search' ? what : 'local.repo',
     params: { name: (added ?? removed[0])?.name ?? '' },
     remote: sources.length > 0 ? remoteOf(sources, notice) : undefined,
-    draw: drawingOf([...rows, ...removed.map((one) => rowOf(one, 'removed', t('replay.local.removed')))], t),
+    draw: drawingOf(
+      [...rows, ...removed.map((one) => entryOf(one, 'removed', t('replay.local.removed')))],
+      t,
+    ),
   };
 };

@@ -10,6 +10,8 @@ export interface Sent {
   readonly lines: readonly DocumentLine[];
   /** The lines are the request's attributes, and no document. */
   readonly isAttributes?: boolean;
+  /** The lines are the stored object with the request's changes. */
+  readonly isProduced?: boolean;
 }
 
 export const shortUser = (user: string): string => user.replace(/^system:serviceaccount:[^:]*:/, '');

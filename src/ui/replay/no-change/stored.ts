@@ -1,4 +1,11 @@
 /** The record in etcd that explains a rejection, or the place of the one that is missing. */
+import { ownValue } from '../../../base/lookup.ts';
+import {
+  type Definition,
+  itemsOf,
+  schemaOfVersion,
+} from '../../../kube/schema/custom-resources/definition.ts';
+import { DEFINITIONS } from '../../forms/api/watching-pods.ts';
 import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { ETCD } from '../../cluster-model/components/topology.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -11,12 +18,14 @@ import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts'
 import { recordShape } from '../../shapes/things/record.ts';
 import { gridBox } from '../parts/grid.ts';
 import { fieldBox, lettersIn, recordBox } from './boxes.ts';
-import type { Cause } from './causes.ts';
-import { storedRecordOf } from './request.ts';
+import { type Cause, fieldsOf } from './causes.ts';
+import { documentOf } from './document.ts';
+import { type Sent, storedRecordOf } from './request.ts';
 import type { StagesStep } from './stages-step.ts';
 import { nearestTo } from './usage-view.ts';
 
 const ENFORCE = 'pod-security.kubernetes.io/enforce';
+const RULES = ['enum', 'pattern', 'minimum', 'maximum', 'minLength', 'maxLength', 'type'] as const;
 const MISSING = { colour: TONES.bad, state: 'missing' } as const;
 
 type Amounts = Readonly<Record<string, string>>;
@@ -61,6 +70,35 @@ function quotaOf({ message, attributes }: Call, cluster: Snapshot, t: Translate)
       return recordBox(record, scale, width, gridBox([[row({}), ...heading], ...rows], 2 * gap), rest);
     })
   );
+}
+
+export const definitionOf = (call: Call, cluster: Snapshot): Definition | undefined =>
+  cluster.get(DEFINITIONS + resourceKeyOf(call)) as Definition | undefined;
+
+/** What a CustomResourceDefinition demands of the field that the error names. */
+function demandOf(call: Call, cause: Cause, cluster: Snapshot): Finding | undefined {
+  const { versions = [] } = definitionOf(call, cluster)?.spec ?? {};
+  const version = versions.find(({ name }) => call.request.label.includes(`/${name}/`));
+  const keys = fieldsOf(cause, call.message)[0]?.path.split('.');
+  if (!version || !keys || !/required|invalid|unknownField/.test(cause)) return undefined;
+  const path = cause === 'invalid' ? keys : keys.slice(0, -1);
+  let schema = schemaOfVersion(version);
+  for (const key of path) schema = itemsOf(schema) ?? ownValue(schema.properties ?? {}, key) ?? {};
+  const names = cause === 'invalid' ? RULES : ([cause === 'required' ? 'required' : 'properties'] as const);
+  const rules = names.flatMap((name) => {
+    const rule = name === 'properties' ? Object.keys(schema.properties ?? {}) : schema[name];
+    return rule === undefined
+      ? []
+      : `${name}: ${Array.isArray(rule) ? `[${rule.join(', ')}]` : String(rule)}`;
+  });
+  return [DEFINITIONS + resourceKeyOf(call), path.at(-1) ?? 'schema', rules.slice(0, 2).join(', ')];
+}
+
+/** The stored value of the field that the update would have changed. */
+function keptOf({ request: { subject } }: Call, { lines }: Sent, cluster: Snapshot, t: Translate): Finding {
+  const [stored, marked] = [cluster.get(subject), lines.find((line) => line.isMarked && line.isChanged)];
+  const old = documentOf(stored, stored?.kind).find(({ path }) => path === marked?.path);
+  return marked ? [subject, t('replay.rejected.stays'), old?.text ?? t('replay.sent.missing')] : [subject];
 }
 
 function findingOf(call: Call, cause: Cause, cluster: Snapshot, t: Translate): Finding {
@@ -124,7 +162,13 @@ function othersOf(call: Call, kind: string, { index }: Snapshot, t: Translate): 
   return t('replay.rejected.others', { n: names.length, kind, names: [...shown, ...rest].join(', ') });
 }
 
-export function storedOf(call: Call, cause: Cause, cluster: Snapshot, t: Translate): StagesStep['stored'] {
+export function storedOf(
+  call: Call,
+  cause: Cause,
+  sent: Sent,
+  cluster: Snapshot,
+  t: Translate,
+): StagesStep['stored'] {
   if (cause === 'timeout') return membersOf(cluster);
   if (cause === 'quota') return quotaOf(call, cluster, t);
   if (cause === 'missing' || cause === 'noNamespace') {
@@ -142,7 +186,9 @@ export function storedOf(call: Call, cause: Cause, cluster: Snapshot, t: Transla
         scale.subject >= 20 && clipped(othersOf(call, kind, cluster, t), scale.label, width, 'var(--t2)'),
       );
   }
-  const [key, field = '', value = ''] = findingOf(call, cause, cluster, t);
+  const [key, field = '', value = ''] =
+    demandOf(call, cause, cluster) ??
+    (sent.isProduced ? keptOf(call, sent, cluster, t) : findingOf(call, cause, cluster, t));
   const record = storedRecordOf(key, cluster);
   return (
     record &&

@@ -211,3 +211,16 @@ export const chipSheet =
     filledSheet(symbol, title, scale, { width, height }, (inner, room) =>
       chipsBox(chips, t, scale, inner, room),
     );
+
+export const tableSheet =
+  (symbol: IconName, title: string, rows: readonly Row[], t: Translate, names = ['', '']): View['draw'] =>
+  (scale, width, height) =>
+    filledSheet(symbol, title, scale, { width, height }, (inner, room) =>
+      tableBox(rows.some(({ cells }) => cells.length > 1) ? names : [''], rows, t, scale, inner, room),
+    );
+
+export const rowOf = (look: Look, note: string | undefined, ...texts: readonly string[]): Row => ({
+  cells: texts.map((content) => ({ text: content })),
+  look,
+  note,
+});

@@ -116,6 +116,9 @@ export const recordedPicture: Picture = (exchange, command, t) => {
     clientOf(exchange, command),
     isAnnotation ? 'last-applied-configuration' : 'managedFields',
   ];
+  const reads = exchange.allCalls.filter(({ kind }) => kind === 'read');
+  const isFirst = exchange.output.some(({ text }) => text.includes(`is missing the ${LAST_APPLIED}`));
+  const patch = isAnnotation && reads.length > 0 ? { verb: verbOf(exchange.calls), isFirst } : undefined;
   const draw = compareDrawing({
     cluster,
     t,
@@ -125,10 +128,15 @@ export const recordedPicture: Picture = (exchange, command, t) => {
     records: keys.flatMap((key) => storedRecordOf(key, cluster) ?? []),
     fields: sent ? equalFieldsOf(sent, only) : [],
     samples: new Map(),
-    verb: verbOf(exchange.calls),
-    lines: linesOf(exchange.output).map(({ text }) => ({ text })),
+    verb: verbOf(patch ? reads : exchange.calls),
+    patch,
+    lines: linesOf(exchange.output).map(({ text }) => ({
+      text: text.replace(/ which .*/, ' …'),
+      isWrapped: true,
+    })),
     recorded: field,
   });
-  const texts = caption('unchanged.recorded', 'unchanged.recorded', { client, field });
+  const name = isAnnotation ? 'unchanged.annotated' : 'unchanged.recorded';
+  const texts = caption(name, name, { client, field });
   return [{ atUs, chapter: 'answer', ...texts, subjects: keys.slice(0, 1), draw }];
 };

@@ -22,8 +22,8 @@ const differencesOf = (lines: readonly OutputLine[]): readonly OutputLine[] =>
     if (text.startsWith('diff ')) return [{ text: text.split('/').at(-1) ?? '', isKept: true }];
     if (!/^[+-](?![+-]{2} )/.test(text)) return [];
     const line = { text: text.replace(/^(.) */, '$1 ') };
-    // The server counts the generation, so it is the first line to be left out.
-    if (/^. generation:/.test(line.text)) return [line];
+    // The server sets these, so they are the first lines to be left out.
+    if (/^. (?:generation|uid|creationTimestamp):/.test(line.text)) return [line];
     return [{ ...line, colour: text.startsWith('+') ? TONES.good : TONES.bad }];
   });
 

@@ -40,10 +40,8 @@ export interface View {
   readonly why: Named<'why'>;
   readonly params?: Text['params'];
   readonly draw: (scale: Scale, width: number, height: number) => Box;
-  /** The typed word that leads to this view. The command is then drawn above it. */
+  /** The typed word that leads to this view. The command is then drawn above it, even if this is empty. */
   readonly culprit?: string;
-  /** The same for an argument that is missing. */
-  readonly slot?: string;
   /** The model stops here, and the user has made no mistake. */
   readonly isLimit?: boolean;
   /** It has the output in it. */
