@@ -15,11 +15,11 @@ import {
 } from '../../diagram/geometry.ts';
 import { LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
 import { apiserverPanel } from '../../forms/parts/panels.ts';
-import { clipped, INK, QUIET, type Scale } from '../../shapes/basics.ts';
+import { bold, clipped, INK, QUIET, type Scale } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
-import { clientSizeOf } from './client-size.ts';
+import { clientSizeOf, SERVER_WIDTH_MIN } from './client-size.ts';
 import { isHeader, type OutputLine } from './output.ts';
 import { drawPipes, INPUT, type Pipeline, pipelineBox } from './pipeline.ts';
 import {
@@ -51,6 +51,8 @@ import {
 
 const RETURN = spanOf(1, 2);
 const INSET_PADDING = 7;
+/** A trail to etcd passes to the right of the title of kube-apiserver. */
+const TITLE_WIDTH = 196;
 /** The control plane's padding, on both sides. */
 const FLOOR_PADDING = 12;
 /** Of the width that the client shares with kube-apiserver. */
@@ -94,6 +96,8 @@ export interface Answer
   readonly response: Pick<Message, 'verb' | 'colour'>;
   /** A read skips admission. */
   readonly gates: 2 | 3;
+  /** No cache has the answer, so the request continues to etcd. */
+  readonly isFromEtcd?: boolean;
   readonly title: string;
   readonly contents: (room: Room) => Contents;
 }
@@ -181,7 +185,7 @@ function drawResponse(sketch: Sketch, { response }: Answer, links: readonly Link
   sketch.label('response', label, point(x, Math.max(top - 5, backY + label.height / 2)), [0.5, 1]);
 }
 
-/** The request passes the gates, and turns down to the contents. */
+/** The request passes the gates, and turns down to the contents or up to etcd. */
 function drawTrails(sketch: Sketch, answer: Answer, links: readonly Link[]): void {
   const request = { verb: answer.request, colour: REQUEST_COLOUR, index: 0, count: 2 };
   if (sketch.isNarrow) {
@@ -194,11 +198,17 @@ function drawTrails(sketch: Sketch, answer: Answer, links: readonly Link[]): voi
     sketch.rectOf('cache'),
   ];
   const y = laneOf(sketch);
-  const x = inset.x + inset.width * 0.7;
-  sketch.trail('request', [...exitOf(client, y, 64), point(x, y), point(x, inset.y + 6)], {
+  const x = inset.x + Math.max(TITLE_WIDTH, inset.width * 0.58);
+  const [stored, inside] = [bottomOf(sketch.rectOf('etcd')), inset.y + 6];
+  const end = point(x, answer.isFromEtcd ? stored : inside);
+  sketch.trail('request', [...exitOf(client, y, 64), point(x, y), end], {
     ...request,
     at: point((rightOf(client) + server.x) / 2, y),
   });
+  if (answer.isFromEtcd) {
+    const look = { colour: answer.response.colour, width: 3, hasArrow: true, span: RETURN };
+    sketch.wire('stored', [point(x + 26, stored), point(x + 26, inside)], look);
+  }
   sketch.label('gates', passedGates(answer.gates, sketch.scale), point(inset.x + 8, y), [0, 0.5]);
   drawResponse(sketch, answer, links, y);
 }
@@ -243,7 +253,13 @@ function serverBox({ gates, title }: Answer, { width, scale, isNarrow }: Room, b
     !isNarrow && row({ id: 'lane', height: scale.label + 14 }),
     column(
       { id: 'cache', grow: 1, gap: 4, padding: INSET_PADDING, paint: INSET },
-      clipped(title, scale.label, width, INK, true),
+      clipped(
+        bold(title, scale.label).width > width ? title.replace(/ · .*/, '') : title,
+        scale.label,
+        width,
+        INK,
+        true,
+      ),
       box,
     ),
   );
@@ -336,6 +352,7 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
     ...answer,
     subjects,
     nodeWidth,
+    isTight: free - width < SERVER_WIDTH_MIN - 0.01,
     t: terminal.t,
     client,
     clientAt: () => clientSpanOf(sketch, client, levelOf(sketch, output, joined) + output.height + foot),

@@ -4,7 +4,9 @@ import { isHeader, lettersOf, type OutputLine } from './output.ts';
 import { outputLettersOf, outputWidthOf } from './terminal.ts';
 
 /** The folded components below kube-apiserver need this much. */
-const SERVER_WIDTH_MIN = 360;
+export const SERVER_WIDTH_MIN = 360;
+/** They give up this much, with shorter names, before a table of several rows loses a column. */
+const SPARE_WIDTH = 60;
 const LETTERS_MIN = 36;
 const LARGE_LINES_MAX = 10;
 
@@ -26,7 +28,7 @@ function formsOf(lines: readonly OutputLine[], { scale: { subject, label } }: Sk
   const level = lines.length > 2 ? [...sizes, Math.max(13, label - 1)] : sizes;
   return [
     ...level.map((size) => plain(size)),
-    ...sizes.map((size) => plain(size, lettersOf(lines))),
+    ...level.map((size) => plain(size, lettersOf(lines))),
     { size: label, letters: outputLettersOf(width, label), depth: 2 },
   ];
 }
@@ -40,10 +42,11 @@ export function clientSizeOf(
 ): Omit<Form, 'letters'> & { readonly width: number } {
   const { scale, area, isNarrow } = sketch;
   const isRoomy = area.width >= 1000;
-  const max = isNarrow ? area.width : isRoomy ? free - serverMin : free * 0.52;
   const widthOf = ({ size, letters }: Form) =>
     outputWidthOf(Math.max(LETTERS_MIN, letters), size) + 2 * scale.padding;
   const brief: Form = { size: scale.label, letters: lettersOf(lines), depth: 1 };
+  const isWide = lines.filter(({ isRow }) => isRow).length > 1 && widthOf(brief) > free - serverMin;
+  const max = isNarrow ? area.width : isRoomy ? free - serverMin + Number(isWide) * SPARE_WIDTH : free * 0.52;
   const forms = isRoomy ? formsOf(lines, sketch, max - 2 * scale.padding - 1) : [brief];
   const form = forms.find((one) => widthOf(one) <= max) ?? {
     ...brief,

@@ -109,7 +109,7 @@ interface Table {
 
 function rankOfColumn(names: readonly string[], index: number, cells: readonly string[]): number {
   const name = names[index] ?? '';
-  const isUnset = cells.every((cell) => /^(?:<none>|<unset>)$/.test(cell));
+  const isUnset = cells.length > 0 && cells.every((cell) => /^(?:<none>|<unset>)$/.test(cell));
   const hasRestarts = name === 'RESTARTS' && cells.some((cell) => cell !== '0');
   // -o wide, -L and --show-labels add their columns after AGE.
   const isAdded = names.slice(0, index).includes('AGE');
@@ -173,6 +173,9 @@ function narrowed(columns: readonly Column[], lettersMax: number): readonly Colu
     }
   };
   drop(ORDINARY);
+  // A whole name matters more than an ordinary column after the third.
+  shrink(40);
+  drop(-2);
   shrink(24);
   drop(DECISIVE);
   shrink(30, true);

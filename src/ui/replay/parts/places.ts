@@ -5,8 +5,17 @@ import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { isKubeletUnreachable, partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
+import { isFailing } from '../../cluster-model/objects/effect.ts';
 import { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
+import {
+  type Box,
+  type BoxOptions,
+  type Child,
+  column,
+  firstFitting,
+  row,
+  SPACER,
+} from '../../diagram/box.ts';
 import { elbowBetween } from '../../diagram/elbow.ts';
 import { bottomOf, centreOf, clamp, point, rect, type Rect, rightOf } from '../../diagram/geometry.ts';
 import { FLOOR } from '../../forms/parts/panels.ts';
@@ -27,6 +36,9 @@ import { absencePill } from './trails.ts';
 const NODES_MAX = 3;
 const SHEETS_MAX = 5;
 const APPS_MAX = 4;
+const NAME_LINES_MAX = 3;
+/** Of a Pod's block with one line, and the gap after it. */
+const BLOCK_HEIGHT = 23.3;
 const FOLDED_SIZE = 14;
 const [NODE_WIDTH, NODE_WIDTH_MAX] = [104, 146];
 /** Beside a name in a folded node. */
@@ -50,7 +62,7 @@ export interface Places {
   readonly etcdNote?: Child;
   /** The colours of the records in the folded etcd. By default, those of the apps. */
   readonly sheets?: readonly string[];
-  /** If given, folded nodes colour only the Pods that belong to these objects. Without any, they count their Pods. */
+  /** If given, folded nodes name only the Pods that belong to these objects or fail, and count the others. */
   readonly subjects?: readonly KubeObject[];
   /** The nodes that open, by name. */
   readonly nodes?: ReadonlyMap<string, Box>;
@@ -66,6 +78,8 @@ export interface Places {
   readonly clientAt?: () => Pick<Rect, 'y' | 'height'>;
   /** A control plane that grows in width keeps its own height. */
   readonly isLow?: boolean;
+  /** The folded components get short names. */
+  readonly isTight?: boolean;
 }
 
 const isRoomy = ({ area, isNarrow }: Sketch): boolean => area.width >= ROOMY_FROM && !isNarrow;
@@ -139,64 +153,67 @@ function namedPodsOf({ cluster, subjects }: Occupants): readonly Pod[] {
     .filter((pod) => keys.has(appKeyOf(pod)) || keys.has(`${pod.metadata.namespace}/${appOf(pod).name}`));
 }
 
-/** A node's Pods by app and state, those of the subjects first. */
-function podGroupsOf(
-  places: Occupants,
-  node: string,
-): readonly { pods: readonly Pod[]; isSubject: boolean }[] {
+/** The Pods that a node names, by app and state: those that fail, and then those of the subjects. */
+function podGroupsOf(places: Occupants, node: string | undefined): readonly (readonly Pod[])[] {
   const { cluster } = places;
-  const named = new Set(namedPodsOf(places));
-  const all = new Set(named.size > 0 ? [...named, ...userPodsOf(cluster)] : []);
+  const named = namedPodsOf(places);
+  const pods = new Set([...[...named, ...(node ? userPodsOf(cluster) : [])].filter(isFailing), ...named]);
   const groups = groupBy(
-    [...all].filter(({ spec }) => spec.nodeName === node),
-    (pod) => `${appOf(pod).name} ${named.has(pod) && `${cluster.colourOf(pod)} ${podStateOf(pod)}`}`,
+    [...pods].filter(({ spec }) => spec.nodeName === node),
+    (pod) => `${appOf(pod).name} ${cluster.colourOf(pod)} ${podStateOf(pod)}`,
   );
-  return [...groups.values()].map((pods) => ({ pods, isSubject: named.has(pods[0] as Pod) }));
+  return [...groups.values()];
 }
+
+/** Some Pods of the subjects have no node yet. */
+const hasUnbound = (places: Occupants): boolean =>
+  places.subjects !== undefined && podGroupsOf(places, undefined).length > 0;
 
 const countBox = ({ length }: readonly Pod[], ink: string): Box =>
   length > 1 ? row({}, row({ width: 3 }), bold(`×${length}`, 13, ink)) : row({});
 
 /** The width in which the folded nodes have the names of their apps on one line. */
 export function nodeWidthFor(places: Occupants): number {
-  const widths = nodeNamesOf(places.cluster)
-    .slice(0, NODES_MAX)
+  const widths = [...nodeNamesOf(places.cluster).slice(0, NODES_MAX), undefined]
     .flatMap((node) => podGroupsOf(places, node).slice(0, APPS_MAX))
-    .map(({ pods }) => bold(appOf(pods[0] as Pod).name, 13).width + countBox(pods, INK).width);
+    .map((pods) => bold(appOf(pods[0] as Pod).name, 13).width + countBox(pods, INK).width);
   return clamp(Math.ceil(Math.max(0, ...widths)) + NODE_PADDING, NODE_WIDTH, NODE_WIDTH_MAX);
 }
 
-/** One named block for each group. The Pods beyond them are counted. */
-function podBlocks(places: Places, node: string): readonly Box[] {
+/** One block for each group whose whole name has room. The Pods beyond them are counted. */
+function podBlocks(places: Places, node?: string): readonly Box[] {
   const { cluster, subjects, nodeWidth, t } = places;
   const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${node}`) === 'power-off';
-  const groups = podGroupsOf(places, node);
-  const shown = groups.slice(0, groups.length > APPS_MAX ? APPS_MAX - 1 : APPS_MAX);
-  const more =
-    groups.length > 0
-      ? groups.slice(shown.length).flatMap(({ pods }) => pods).length
-      : userPodsOf(cluster).filter(({ spec }) => spec.nodeName === node).length;
-  const linesMax = subjects && !nodeWidth ? 6 : APPS_MAX;
-  const depth = clamp(Math.floor((linesMax - Math.sign(more)) / shown.length), 1, subjects ? 4 : 2);
   const muted = { paint: INSET, ink: 'var(--t2)' };
   const block = ({ paint }: Pick<typeof muted, 'paint'>, ...content: readonly Box[]) =>
     row({ padding: [2, 4], paint: { ...paint, radius: 4 } }, ...content);
-  const blocks = shown.map(({ pods, isSubject }) => {
+  const groups = podGroupsOf(places, node);
+  const blocks = groups.slice(0, APPS_MAX).map((pods) => {
     const pod = pods[0] as Pod;
-    const look = isSubject
-      ? blockLook({ state: isOff ? 'off' : podStateOf(pod) }, cluster.colourOf(pod))
-      : muted;
+    const look = blockLook({ state: isOff ? 'off' : podStateOf(pod) }, cluster.colourOf(pod));
     const count = countBox(pods, look.ink);
     const width = (nodeWidth ?? NODE_WIDTH) - NODE_PADDING - count.width;
-    const lines = wrapCode(appOf(pod).name, { size: 13, isBold: true }, width, depth);
+    const parts = wrapCode(appOf(pod).name, { size: 13, isBold: true }, width, NAME_LINES_MAX);
     return block(
       look,
-      column({}, ...lines.map((line) => clipped(line, 13, width + 0.02, look.ink, true))),
+      column({}, ...parts.map((line) => clipped(line, 13, width + 0.02, look.ink, true))),
       count,
     );
   });
-  const rest = `${shown.length > 0 ? '+' : ''}${t('replay.podCount', { n: more })}`;
-  return more > 0 ? [...blocks, block(muted, word(rest, 13, muted.ink))] : blocks;
+  const all = new Set([
+    ...groups.flat(),
+    ...userPodsOf(cluster).filter(({ spec }) => node && spec.nodeName === node),
+  ]);
+  const firstOnes = (count: number) => {
+    const n = all.size - groups.slice(0, count).flat().length;
+    const hidesFailure = groups.slice(count).flat().some(isFailing);
+    const look = hidesFailure ? blockLook({ state: 'failing' }, QUIET) : muted;
+    const rest = word(`${count > 0 ? '+' : ''}${t('replay.podCount', { n })}`, 13, look.ink);
+    return column({ gap: 3 }, ...blocks.slice(0, count), n > 0 && block(look, rest));
+  };
+  const lines = hasUnbound(places) ? 2 + Number(node !== undefined) : subjects && !nodeWidth ? 6 : APPS_MAX;
+  const counts = [...blocks.map((_, i) => blocks.length - i), 0];
+  return firstFitting(counts, { height: lines * BLOCK_HEIGHT }, firstOnes).children;
 }
 
 const nodeOptionsOf = ({ trace, us }: Snapshot, name: string) => ({
@@ -240,6 +257,13 @@ function foldedNode(places: Places, name: string, sketch: Sketch, isCompact: boo
   );
 }
 
+const unboundBox = (places: Places): Box =>
+  column(
+    { gap: 3, padding: 5, paint: surface('none', { stroke: QUIET, isDashed: true, radius: 10 }) },
+    word(places.t('stage.noNode'), FOLDED_SIZE, 'var(--t2)'),
+    ...podBlocks(places),
+  );
+
 /** Open nodes first get a place, and they keep their order. */
 function nodeBoxes(places: Places, sketch: Sketch): readonly Box[] {
   const { cluster, nodes = new Map<string, Box>(), t } = places;
@@ -252,6 +276,7 @@ function nodeBoxes(places: Places, sketch: Sketch): readonly Box[] {
     ...(more > 0
       ? [word(isRoomy(sketch) ? t('replay.moreNodes', { n: more }) : `+${more}`, FOLDED_SIZE)]
       : []),
+    ...(isRoomy(sketch) && nodes.size === 0 && hasUnbound(places) ? [unboundBox(places)] : []),
   ];
 }
 
@@ -263,7 +288,7 @@ function planeBox(places: Places, sketch: Sketch): Box {
   if (sketch.isNarrow) return column(options, server, row({ height: rise }), etcd);
   const isWide = isRoomy(sketch) && options.grow > 0;
   const folded = (id: 'controllers' | 'scheduler', name: string) =>
-    foldedBox(id, isWide ? name : '', {
+    foldedBox(id, isWide ? name.replace(places.isTight ? 'kube-' : '', '') : '', {
       id,
       grow: 1,
       justify: isWide ? 'start' : 'centre',

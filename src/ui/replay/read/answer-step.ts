@@ -21,10 +21,10 @@ import { documentContents } from './document.ts';
 import { kindsContents, reportContents } from './groups.ts';
 import { SECTION } from './lines.ts';
 import { listContents } from './list.ts';
-import { hasError, isCutOff, nodeOf, type Reading, sheetsOf } from './reading.ts';
+import { hasError, isCutOff, nodeOf, originOf, type Reading, sheetsOf } from './reading.ts';
 import { isUnhealthy } from './records.ts';
 import { verbOf } from './request-step.ts';
-import { pluralOf } from './sources.ts';
+import { kindsOf } from './sources.ts';
 
 const CONTENTS = { list: listContents, kinds: kindsContents, record: reportContents, report: reportContents };
 const OPEN_NODES_MAX = 3;
@@ -96,13 +96,9 @@ function responseOf({
   const isTable =
     client === 'kubectl' &&
     /^(?:wide)?$/.test(typed.format) &&
-    terminal.lines.some(({ text }) => text.startsWith('NAME'));
+    terminal.lines.some(({ text }) => /^(?:NAME|LAST SEEN)/.test(text));
   return { verb: t(isTable ? 'replay.read.rows' : 'replay.read.records', { n: records.length }), colour };
 }
-
-/** Lists come from the cache, and reads by name from etcd. */
-const isMixed = (calls: Reading['calls']): boolean =>
-  new Set(calls.map(({ attributes }) => attributes.verb)).size > 1;
 
 const TEMPLATE =
   /(?:-o|--output)[= ]?\s*(?=['"]?(?:jsonpath|custom-columns|(?:go-)?template))(?:'[^']*'|"[^"]*"|[^\s|)])+/;
@@ -129,15 +125,16 @@ function shownLinesOf(read: Reading): readonly OutputLine[] {
 }
 
 export function answerDrawing(read: Reading): Drawing {
-  const { cluster, t, calls, origin, form, terminal, stale } = read;
+  const { cluster, t, calls, form, terminal, stale } = read;
+  const origins = new Set((form === 'list' ? [read.focus] : read.sources).map(originOf));
   const title = firstOf<'sources' | 'computed' | 'lookedUp' | 'fetched' | 'cache'>(
     [
-      [form === 'report' || (form === 'list' ? isMixed(read.focus.calls) : isMixed(calls)), 'sources'],
-      [origin === 'computed', 'computed'],
+      [origins.size > 1, 'sources'],
+      [origins.has('computed'), 'computed'],
+      [origins.has('cached'), 'cache'],
       [form === 'record' && read.focus.returned.length === 0, 'lookedUp'],
-      [read.focus.calls[0].attributes.verb === 'get', 'fetched'],
     ],
-    'cache',
+    'fetched',
   );
   const isSectioned = terminal.lines.some(({ key }) => key?.startsWith(SECTION));
   const answer: Answer = {
@@ -155,7 +152,8 @@ export function answerDrawing(read: Reading): Drawing {
     request: verbOf(calls),
     response: responseOf(read),
     gates: 2,
-    title: [t(`replay.read.${title}`), form === 'list' && pluralOf(read.focus)].filter(Boolean).join(' · '),
+    isFromEtcd: origins.size === 1 && origins.has('direct'),
+    title: [t(`replay.read.${title}`), form === 'list' && kindsOf(read.focus)].filter(Boolean).join(' · '),
     contents: (room) => (isSectioned ? documentContents : CONTENTS[form])(read, room),
   };
   return (sketch) => {

@@ -8,12 +8,11 @@ import { plain } from '../../story/poses/fields.ts';
 import { commonColourOf, type Contents, fullest, type Link, type Room } from '../parts/answer.ts';
 import { absencePill } from '../parts/trails.ts';
 import { cardFieldsOf, elsewhereBox, returnedRow, scopeFrame } from './list.ts';
-import { emptySourceOf, hasError, lacksNamespace, type Reading } from './reading.ts';
-import { absentRecord, copyKeyOf, MISSING, recordCard } from './records.ts';
+import { emptySourceOf, hasError, lacksNamespace, namesakesOf, type Reading } from './reading.ts';
+import { absentRecord, copyKeyOf, FIELDS_MAX, MISSING, recordCard } from './records.ts';
 import { cardsBox, groupId, kindShelf, namespaceShelves, shelvesOf } from './shelves.ts';
-import { hasScopes, type Source } from './sources.ts';
+import { hasScopes, nameIn, type Source } from './sources.ts';
 
-const FIELDS_MAX = 6;
 const GAP = 5;
 /** `kubectl get all` asks for this many kinds or more, but not for these. */
 const ALL = { kindsMin: 8, omitted: ['ConfigMap', 'Secret', 'Ingress'] } as const;
@@ -63,26 +62,34 @@ export function kindsContents(read: Reading, room: Room): Contents {
   return { box: column({ gap: GAP * 2 }, box, footer), links };
 }
 
-/** The names that do exist help to spot a typo, or the wrong namespace. */
+/** The names that do exist help to spot a typo, the wrong kind or the wrong namespace. */
 function missingContents(read: Reading, room: Room): Contents {
   const { focus, cluster, t } = read;
   const absent = absentRecord(focus.resource, focus.kind, focus.missing[0] ?? '');
   const text = t(lacksNamespace(read) ? 'replay.read.noSuchNamespace' : 'replay.read.missing');
   const field: Field = { ...plain(lacksNamespace(read) ? focus.namespace : '', text), tone: 'bad' };
   const [own] = namespaceShelves(focus, cluster, t);
-  const elsewhere = elsewhereBox(read, room);
-  return fullest(4, room, (level) => {
+  const namesakes = namesakesOf(read);
+  // A record with the same name says more than the absence of one.
+  const isElsewhere = focus.elsewhere.some((one) => nameIn(one) === focus.missing[0]);
+  const elsewhere = (isElsewhere || namesakes.length === 0) && elsewhereBox(read, room);
+  const namesakeRow = (one: KeyedObject, width: number) =>
+    recordCard(one, { colour: cluster.colourOf(one.object), isCopy: true }, { ...room, width }, []);
+  return fullest(5, room, (level) => {
+    const alike = namesakes.slice(0, Math.min(level - 1, level > 4 ? 2 : 1));
     const frame = scopeFrame(read, room, (width) =>
       column(
         { gap: GAP, grow: 1, justify: 'centre' },
         recordCard(absent, MISSING, { ...room, width }, [field]),
+        alike.length > 0 && word(t('replay.read.sameName'), room.scale.label, 'var(--t2)'),
+        ...alike.map((one) => namesakeRow(one, width)),
         level > 2 && own?.others[0] && word(t('replay.read.existing'), room.scale.label, 'var(--t2)'),
         level > 2 &&
           own?.others[0] &&
           cardsBox(
             { ...own, missing: [] },
             { ...room, cluster, t, width, isCopy: true },
-            { size: room.scale.label, lines: level - 2 },
+            { size: room.scale.label, lines: Math.min(2, level - 2) },
           ),
       ),
     );

@@ -4,13 +4,13 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { isObject, type KubeObject } from '../../../kube/json/value.ts';
 import { revisionOf } from '../../../kube/pods/rolling-update.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { HIDDEN } from '../../story/poses/fields.ts';
 import { isHeader, type OutputLine } from '../parts/output.ts';
 import { nameIn, type Sources } from './sources.ts';
 
 /** Begins the key of a record's top-level field. */
 export const SECTION = 'section:';
 
-const HIDDEN = '•••••';
 const EVENT_LINES_MAX = 3;
 const RELATED_LINES_MAX = 2;
 const WRAPPED_LINES_MAX = 5;
@@ -19,7 +19,7 @@ const WRAPPED_LETTERS_MAX = 130;
 
 /** The lines of a report that come from another resource without naming its objects. */
 const SECTIONS: Readonly<Record<string, RegExp>> = {
-  'endpointslices.discovery.k8s.io': /^Endpoints:/,
+  'endpointslices.discovery.k8s.io': /^Endpoints:|:\w+ \((?:\)|\d+\.\d)/,
   pods: /^Used By:/,
   resourcequotas: /^(?:Resource Quotas|No resource quota)/,
   limitranges: /^(?:Resource Limits|No LimitRange)/,
@@ -37,6 +37,9 @@ export const revisionIn = (object: KubeObject): number =>
 
 export const isAnswer = ({ text, isError }: OutputLine): boolean =>
   !isError && !/^(?:Warning|No resources)/.test(text);
+
+/** What kubectl describe prints in place of a Secret's value. */
+export const isSize = ({ text }: OutputLine): boolean => /^\S+: +\d+ bytes$/.test(text);
 
 export const isDocument = (lines: readonly OutputLine[]): boolean =>
   /^\s*(?:[{[]|(?:- )?"?[\w-]+"?:(?:\s|$))/.test(lines.find(isAnswer)?.text ?? '');
@@ -155,7 +158,7 @@ export function keyedDocument(lines: readonly OutputLine[], sources: Sources): r
     const source = i < end && isAnswer(line) ? key : section;
     // Events are shortened to two of their columns.
     if (section === 'events' && /^ +(?:Type +Reason|-+ +-)/.test(line.text)) return [];
-    const look = source && { key: source, isFaint: true };
+    const look = source && { key: source, isFaint: !isSize(line) };
     return keyed.get(line) ?? { ...line, isWrapped: line.text.length < WRAPPED_LETTERS_MAX, ...look };
   });
 }

@@ -18,7 +18,7 @@ import {
 } from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { recordId } from '../../shapes/things/record.ts';
-import { imageOf, plain } from '../../story/poses/fields.ts';
+import { HIDDEN, imageOf, plain } from '../../story/poses/fields.ts';
 import { type Contents, fullest, type Room } from '../parts/answer.ts';
 import { isHeader } from '../parts/output.ts';
 import { isHistory, revisionIn } from './lines.ts';
@@ -47,6 +47,7 @@ import { namespaceShelves, shelvesOf } from './shelves.ts';
 import { kindsOf } from './sources.ts';
 
 const ROWS_MAX = 8;
+const FIELDS_MIN = 3;
 const UNMATCHED_MAX = 2;
 const ROW_GAP = 4;
 const FRAME_PADDING = 7;
@@ -84,27 +85,47 @@ function askedOf(one: KeyedObject, read: Reading): Field | undefined {
   return picked?.name === wide ? (labelOf(one, read) ?? picked) : (picked ?? labelOf(one, read) ?? unset);
 }
 
-/** The fields that the output shows. If it shows none, the usual ones say what else the record holds. */
+/** A short value, such as a count, may be that of several fields. */
+const isSame = (a: Field, b: Field): boolean =>
+  a.value === b.value && (a.name === b.name || (a.value.length > 5 && a.value !== HIDDEN));
+
+const distinct = (all: readonly Field[]): readonly Field[] =>
+  all.filter((field, i) => all.findIndex((other) => isSame(field, other)) === i);
+
+/** The fields that the output shows. If they are few, others say what else the record holds. */
 function printedFieldsOf(
   one: KeyedObject,
   { terminal: { lines }, typed, cluster, t }: Reading,
 ): readonly Field[] {
   const usual = fieldsOf(one.object, cluster, t);
-  const cells = cellFieldsOf(one, lines).map(
-    (cell) => usual.find(({ value, tone }) => tone && value === cell.value) ?? cell,
+  const [cells, kept] = [cellFieldsOf(one, lines), typed.isPiped ? keptFieldsOf(one, lines) : []];
+  if (cells.length === 0 && kept.length > 0) return distinct(kept);
+  if (pickedFields(one.object, typed.text).length > 0) return cells.length > 0 ? cells : usual.slice(0, 2);
+  const reported = cells.length > 0 ? [] : reportedFieldsOf(one, lines);
+  // A report prints a Pod's phase as its status. The word of kubectl get is then only a reason.
+  const phase = reported.filter(({ name }) => name === 'phase');
+  const isProblem = ({ tone }: Field) => tone === 'warning' || tone === 'bad';
+  const problems = usual
+    .filter(isProblem)
+    .map((field) =>
+      phase[0] && field.name === 'status'
+        ? { ...field, name: phase[0].value === field.value ? 'phase' : 'reason' }
+        : field,
+    );
+  const taken = new Set([...cells.map(({ name }) => name), phase[0] && 'status']);
+  const rest = usual.filter((field) => !taken.has(field.name) && !isProblem(field));
+  const isPrinted = ({ name, value }: Field) =>
+    name.startsWith('data.') ||
+    lines.some(
+      ({ text, isError }) =>
+        !isError && (name === 'status' ? `${text} `.includes(` ${value} `) : text.includes(value)),
+    );
+  const printed = distinct([...problems, ...cells, ...phase, ...rest.filter(isPrinted), ...reported]);
+  const { namespace, creationTimestamp, resourceVersion } = one.object.metadata;
+  const metadata = Object.entries({ namespace, creationTimestamp, resourceVersion }).flatMap(
+    ([name, value]) => (value ? plain(name, value) : []),
   );
-  const printed = usual.filter(({ value }) =>
-    lines.some(({ text, isError }) => !isError && text.includes(value)),
-  );
-  const isPicked = pickedFields(one.object, typed.text).length > 0;
-  const reported = reportedFieldsOf(one, lines).filter(({ value }) =>
-    printed.every((field) => !value.includes(field.value)),
-  );
-  const kept = typed.isPiped ? keptFieldsOf(one, lines) : [];
-  return (
-    [cells, kept, isPicked ? [] : [...printed, ...reported]].find(({ length }) => length > 0) ??
-    usual.slice(0, isPicked ? 2 : 4)
-  );
+  return distinct([...printed, ...rest, ...metadata]).slice(0, Math.max(FIELDS_MIN, printed.length));
 }
 
 /** The fields that the command selects come first, with a check mark. */
@@ -117,7 +138,7 @@ export function cardFieldsOf(one: KeyedObject, read: Reading): readonly Field[] 
   const rest = printedFieldsOf(one, read).filter(({ value }) =>
     asked.every((other) => other.value !== value),
   );
-  return [...asked, ...rest.filter(({ name }, i) => rest.findIndex((other) => other.name === name) === i)];
+  return [...asked, ...rest];
 }
 
 /** Before a value: the path that selects it, or the image of a revision. */
@@ -135,7 +156,11 @@ function endOf(one: KeyedObject, read: Reading, room: RowRoom, colour: string, h
   const isMinor = !asked && value.tone !== 'warning' && value.tone !== 'bad';
   const letters = isMinor ? Number.POSITIVE_INFINITY : undefined;
   const width = endWidthOf(one, isMinor ? { ...room, size: SIZE_MIN } : room, hasLine ? 0 : letters);
-  const box = fittedValue(value, colour, isMinor ? Number.MAX_SAFE_INTEGER : width, size, room.scale);
+  const wholeAt = (font: number) => fittedValue(value, colour, Number.MAX_SAFE_INTEGER, font, room.scale);
+  const box = isMinor
+    ? wholeAt(size)
+    : ([size, 13].map(wholeAt).find((own) => own.width <= width) ??
+      fittedValue(value, colour, width, size, room.scale));
   return width > (isMinor ? box.width : size * 4) && box;
 }
 

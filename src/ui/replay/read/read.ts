@@ -6,11 +6,19 @@ import { caption, type Named } from '../parts/texts.ts';
 import { firstOf, isModelLimit } from '../parts/typed.ts';
 import { answerDrawing } from './answer-step.ts';
 import { omittedKindsOf } from './groups.ts';
-import { isAnswer, isHistory } from './lines.ts';
+import { isAnswer, isHistory, isSize } from './lines.ts';
 import { LABEL_FLAG } from './list.ts';
-import { emptySourceOf, hasError, lacksNamespace, nodeOf, type Reading, readingOf } from './reading.ts';
+import {
+  emptySourceOf,
+  hasError,
+  lacksNamespace,
+  namesakesOf,
+  nodeOf,
+  type Reading,
+  readingOf,
+} from './reading.ts';
 import { requestShot } from './request-step.ts';
-import { nameIn, pluralOf } from './sources.ts';
+import { nameIn, kindsOf } from './sources.ts';
 
 type Names = readonly [Named<'what'>, Named<'why'>];
 
@@ -27,6 +35,7 @@ function nothingFound(read: Reading): Names {
     [
       [client === 'helm', 'read.helm'],
       [namesakeOf(read) !== undefined, 'read.misplaced'],
+      [namesakesOf(read).length > 0, 'read.otherKind'],
       [lacksNamespace(read), 'read.noNamespace'],
       [read.unsent !== '', 'read.stopsShort'],
       [isMissing, hasError(read) ? 'read.missing' : 'read.tolerated'],
@@ -89,17 +98,20 @@ function whyOf(read: Reading): Named<'why'> {
   const { form, focus, typed, terminal, sources, client, origin } = read;
   const isTable = /^(?:wide)?$/.test(typed.format) && terminal.lines.some(({ isRow }) => isRow);
   const hasEvents = sources.some(({ kind }) => kind === 'Event');
+  const found = sources.slice(1).filter(({ returned }) => returned.length > 0);
+  const isAboutOthers = found.length > 0 && found.every(({ kind }) => kind !== 'Event');
   return firstOf<Named<'why'>>(
     [
       [read.stale.length > 0, 'read.stale'],
       [client === 'helm', 'read.helm'],
       [terminal.lines.some(({ text }) => text.includes('•••••')), 'read.secret'],
+      [terminal.lines.some(isSize), 'read.sizes'],
       [typed.isSubstituted, 'read.substituted'],
       [typed.isPiped, 'read.piped'],
       [typed.file !== '' && terminal.lines.length === 0, 'read.saved'],
       [isHistory(terminal.lines), 'read.history'],
       [form === 'kinds', omittedKindsOf(read).length === 3 ? 'read.all' : 'read.kinds'],
-      [form === 'report', hasEvents ? 'read.events' : 'read.combined'],
+      [form === 'report', hasEvents && !isAboutOthers ? 'read.events' : 'read.combined'],
       [/^(?:yaml|json)$/.test(typed.format), 'read.document'],
       [origin === 'computed', 'read.computed'],
       [hasEvents, 'read.eventList'],
@@ -133,10 +145,11 @@ export const readPicture: Picture = (exchange, command, t) => {
       client,
       kind: focus.kind,
       kinds: sources.length,
-      resource: pluralOf(focus),
+      resource: kindsOf(focus),
       namespace: focus.namespace,
       name: sources.flatMap(({ missing }) => missing)[0] ?? '',
       other: namesakeOf(read)?.object.metadata.namespace ?? '',
+      namesake: namesakesOf(read)[0]?.object.kind ?? '',
       related: emptySourceOf(read)?.kind ?? '',
       node: staleObject ? nodeOf(staleObject) : '',
       file: elide(typed.file, 30),

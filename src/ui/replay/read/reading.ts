@@ -59,6 +59,11 @@ export interface Reading extends ReadRequest {
 }
 
 const SHEETS_MAX = 6;
+/** The kinds that people confuse, the likeliest first. */
+const NAMED_RESOURCES = [
+  ...['deployments', 'statefulsets', 'daemonsets', 'replicasets'].map((name) => `${name}.apps`),
+  ...'cronjobs.batch jobs.batch pods services configmaps secrets persistentvolumeclaims'.split(' '),
+];
 const SOURCE_COLOURS = [2, 8, 1, 3].map((n) => `var(--app-${n})`);
 
 /** The stored records of the resources that are read. Both clicks draw the same ones. */
@@ -80,6 +85,17 @@ export const hasError = ({ terminal }: Reading): boolean => terminal.lines.some(
 export const lacksNamespace = ({ focus: { namespace }, cluster }: Reading): boolean =>
   namespace !== '' && cluster.get(`namespaces/${namespace}`) === undefined;
 
+/** Records of other kinds that have the missing name. */
+export const namesakesOf = ({
+  focus: { missing, namespace, resource },
+  cluster,
+}: Reading): readonly KeyedObject[] =>
+  NAMED_RESOURCES.filter((one) => one !== resource).flatMap((one) => {
+    const key = `${one}/${namespace}/${missing[0]}`;
+    const object = cluster.get(key);
+    return object ? { key, object } : [];
+  });
+
 /** A related list that came back empty, such as the Pods of a Deployment. */
 export const emptySourceOf = ({ sources: [, ...related] }: Reading): Source | undefined =>
   related.find(({ returned, selector }) => returned.length === 0 && selector !== '');
@@ -87,11 +103,14 @@ export const emptySourceOf = ({ sources: [, ...related] }: Reading): Source | un
 const healthyWordOf = ({ object }: KeyedObject): string | undefined =>
   /Running$|^Ready$/.exec(objectStatus(object)?.word ?? '')?.[0];
 
-/** The cell of a row that shows what is wrong with its record: its status, or else its count of ready ones. */
+/** The cell of a row that shows what is wrong with its record: a value that is missing, its status, or else its count of ready ones. */
 function problemIn({ text, isRow }: OutputLine, object: KubeObject | undefined): string | undefined {
-  if (!isRow || !object || !isUnhealthy(object)) return undefined;
-  const { word, ready, desired } = objectStatus(object) ?? {};
+  if (!isRow || !object) return undefined;
   const cells = text.split(/ {2,}/);
+  const absent = cells.find((cell) => /<(?:unknown|pending)>/.test(cell) && object.kind !== 'Event');
+  if (object.kind === 'Endpoints' && cells.includes('<none>')) return '<none>';
+  if (absent !== undefined || !isUnhealthy(object)) return absent;
+  const { word, ready, desired } = objectStatus(object) ?? {};
   const counts = ready === desired ? [] : [`${ready}/${desired}`, String(ready)];
   return [word?.split(' ')[0], ...counts].find((one) => cells.includes(one ?? ''));
 }
@@ -107,17 +126,17 @@ function coloured(sources: Sources, cluster: Snapshot): Sources {
   }) as [Source];
 }
 
-export function originOf({ calls: [{ attributes, phases }], resource }: Source): Origin {
+export function originOf({ calls: [{ attributes, phases }], resource, kind }: Source): Origin {
   if (resource === 'componentstatuses') return 'computed';
-  if (attributes.verb === 'list') return 'cached';
+  // By default, kube-apiserver keeps no watch cache for Events.
+  if (attributes.verb === 'list') return kind === 'Event' ? 'direct' : 'cached';
   return phases.some(({ to }) => to === 'etcd') ? 'direct' : 'computed';
 }
 
 function formOf({ program }: Exchange, [first, second]: Sources): Reading['form'] {
   if (second) return program === 'kubectl get' ? 'kinds' : 'report';
-  return originOf(first) === 'direct' && first.returned.length + first.missing.length === 1
-    ? 'record'
-    : 'list';
+  const isByName = originOf(first) === 'direct' && first.calls[0].attributes.verb === 'get';
+  return isByName && first.returned.length + first.missing.length === 1 ? 'record' : 'list';
 }
 
 function keyedLines(printed: readonly OutputLine[], sources: Sources, typed: Typed): readonly OutputLine[] {

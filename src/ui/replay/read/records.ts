@@ -9,14 +9,16 @@ import { clipped, QUIET, type Scale, TONES, word } from '../../shapes/basics.ts'
 import type { Field } from '../../shapes/poses/pose.ts';
 import { valueBox } from '../../shapes/records/record.ts';
 import { type RecordLook, recordName, recordShape } from '../../shapes/things/record.ts';
-import { plain, statusField, usualFields } from '../../story/poses/fields.ts';
+import { HIDDEN, plain, statusField, usualFields } from '../../story/poses/fields.ts';
 import { fullNameOf } from '../../story/poses/names.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import { wrapCode } from '../parts/output.ts';
+import { dataFieldsOf } from './printed-fields.ts';
 import type { Room } from '../parts/answer.ts';
 
 const NAME_LETTERS_MIN = 10;
 const ROW_PADDING = 9;
+export const FIELDS_MAX = 6;
 export const SIZE_MIN = 14;
 
 export type RowRoom = Pick<Room, 'width' | 'size' | 'scale'>;
@@ -36,26 +38,44 @@ export const absentRecord = (resource: string, kind: string, name: string): Keye
   object: { apiVersion: '', kind, metadata: { name } },
 });
 
+function stateOf(object: KubeObject, t: Translate): Field | undefined {
+  const { kind, reason, type } = object;
+  if (kind === 'Event')
+    return { ...plain('reason', String(reason)), tone: type === 'Warning' ? 'warning' : 'plain' };
+  if (/^Endpoint(?:s|Slice)$/.test(kind)) {
+    const n = valuesAt(object, [kind === 'Endpoints' ? 'subsets' : 'endpoints', 'addresses']).length;
+    return { ...plain('addresses', t('replay.read.addresses', { n })), tone: n > 0 ? 'plain' : 'warning' };
+  }
+  const status = statusField(object);
+  // The Service itself works. Only its load balancer is pending.
+  return kind === 'Service' && status?.value === 'Pending'
+    ? { ...status, value: t('replay.read.noExternalIp'), tone: 'warning' }
+    : status;
+}
+
 /** Its status and its main fields. An object that is not stored has none. */
 export function fieldsOf(object: KubeObject, cluster: Snapshot, t: Translate): readonly Field[] {
   if (object.apiVersion === '') return [];
-  const { reason, type } = object;
-  const { name: release = '', version = '', status: state = '' } = object.metadata.labels ?? {};
+  const { type } = object;
+  const { version = '', status: state = '' } = object.metadata.labels ?? {};
   if (type === 'helm.sh/release.v1')
-    return [plain('release', release), plain('revision', version), plain('status', state)];
-  const status: Field | undefined =
-    object.kind === 'Event'
-      ? { ...plain('reason', String(reason)), tone: type === 'Warning' ? 'warning' : 'plain' }
-      : statusField(object);
+    return [
+      plain('labels.version', version),
+      plain('labels.status', state),
+      plain('data.release', t('replay.read.releaseData')),
+    ];
+  const data = dataFieldsOf(object);
+  if (data.length > 0) return [...data, ...(typeof type === 'string' ? [plain('type', type)] : [])];
+  const status = stateOf(object, t);
   const capacity =
     object.kind === 'Node' ? pickedFields(object, '.status.allocatable.cpu .status.allocatable.memory') : [];
   const fields = [
     ...(status ? [status] : []),
-    ...usualFields(object, cluster, t),
+    ...usualFields(object, cluster, t, FIELDS_MAX),
     ...capacity.map(({ name, value }) => plain(name.replace('.status.', ''), value)),
   ];
   return fields
-    .filter((field, i) => fields.findIndex(({ name }) => name === field.name) === i)
+    .filter((field, i) => i === 0 || field.name !== status?.name)
     .map(({ slots: _slots, ...field }) => field);
 }
 
@@ -67,8 +87,10 @@ export const isUnhealthy = (object: KubeObject): boolean =>
 export function summaryOf(object: KubeObject, cluster: Snapshot, t: Translate): Field | undefined {
   const fields = fieldsOf(object, cluster, t);
   const [field] = fields;
+  const n = dataFieldsOf(object).length;
   return (
-    fields.find(({ name }) => /^(?:status|reason|clusterIP)$/.test(name)) ??
+    fields.find(({ name }) => /^(?:(?:labels\.)?status|reason|clusterIP|addresses)$/.test(name)) ??
+    (n > 0 ? plain('data', t('replay.read.keys', { n })) : undefined) ??
     (field?.look === 'text' ? { ...field, value: `${field.name}: ${field.value}` } : field)
   );
 }
@@ -104,7 +126,7 @@ export function pickedFields(object: KubeObject, typed: string): readonly Field[
     // An annotation may hold a copy of the data.
     const isSecret = object.kind === 'Secret' && !/^\.metadata\.(?:name|labels|creation)/.test(path);
     const texts = values.map((value) => (isObject(value) ? JSON.stringify(value) : String(value)));
-    return values.length > 0 ? plain(path, isSecret ? '•••••' : texts.join(' ')) : [];
+    return values.length > 0 ? plain(path, isSecret ? HIDDEN : texts.join(' ')) : [];
   });
 }
 

@@ -48,11 +48,17 @@ export function verbOf(calls: readonly Call[]): string {
   return `${verbs.length > 1 ? 'read' : verbs[0]}${count > 1 ? ` ×${count}` : ''}`;
 }
 
-/** The names that the requests ask for. A watch names its object in a field selector. */
-const namesOf = ({ calls }: Source): readonly string[] =>
+/** The names that the requests ask for, without a prefix that was tried first. A watch names its object in a field selector. */
+const namesOf = ({ calls, missing }: Source): readonly string[] =>
   calls[0].attributes.verb === 'list'
     ? []
-    : [...new Set(calls.map(({ attributes }) => attributes.name).filter(Boolean))];
+    : [
+        ...new Set(
+          calls.flatMap(({ attributes: { name }, code }) =>
+            name && (code !== 404 || missing.includes(name)) ? name : [],
+          ),
+        ),
+      ];
 
 function attributesOf({ sources, t }: ReadRequest, max: number): readonly (readonly [string, string])[] {
   const [first, second] = sources;
@@ -169,7 +175,7 @@ function splitOf({ sources, origin }: ReadRequest): Readonly<Record<'direct' | '
   return { direct: from('direct'), cached: from('cached') };
 }
 
-/** Reads by name turn up to etcd, and lists down to the cache. They are numbered in the order of their requests. */
+/** Reads by name and Events turn up to etcd, and other lists down to the cache. They are numbered in the order of their requests. */
 function drawBothTrails(sketch: Sketch, read: ReadRequest, turn: Point): void {
   const { direct, cached } = splitOf(read);
   const [start, end] = [rightOf(sketch.rectOf('client')), sketch.rectOf('apiserver').x];
@@ -260,7 +266,7 @@ function cacheBox(read: ReadRequest, sketch: Sketch, width: number, records: Box
     origin !== 'watched' && splitOf(read).direct.length === 0 && revisionBox('revision:cache', read, sketch);
   const room = width - title.width - (revision ? revision.width : 0) - 3 * scale.gap;
   const note = [
-    sources.length > 1 ? '' : t('replay.read.copiesOf', { resource: pluralOf(sources[0]) }),
+    sources.length > 1 ? '' : t('replay.read.copiesOf', { resource: kindsOf(sources[0]) }),
     t('replay.read.copies'),
   ]
     .map((text) => word(text, scale.label, 'var(--t2)'))
@@ -276,7 +282,7 @@ function cacheBox(read: ReadRequest, sketch: Sketch, width: number, records: Box
 function etcdBox(read: ReadRequest, sketch: Sketch, width: number, height: number): Box {
   const [{ sources, origin, t }, { scale }] = [read, sketch];
   const { direct, cached } = splitOf(read);
-  const resource = sources.length > 1 ? t('replay.read.stored') : pluralOf(sources[0]);
+  const resource = sources.length > 1 ? t('replay.read.stored') : kindsOf(sources[0]);
   const name = clipped(resource, scale.label, width - scale.subject * 5, 'var(--t2)');
   const sheets = sheetsBox(sheetsOf(read), scale.subject * 1.3);
   if (cached.length === 0)
@@ -342,7 +348,12 @@ function requestDrawing(read: ReadRequest): Drawing {
         cached.length > 0 && cacheBox(read, sketch, inner, records),
       );
     const free = area.height - rise - serverOf(row({})).height - (isNarrow ? client.height + inlet + 12 : 52);
-    const etcd = etcdBox(read, sketch, width, cached.length > 0 ? free / 2.5 : free - scale.subject * 2.6);
+    const etcd = etcdBox(
+      read,
+      sketch,
+      width,
+      cached.length > 0 ? free / (direct.length > 2 && !isNarrow ? 1.7 : 2.5) : free - scale.subject * 2.6,
+    );
     drawPlaces(sketch, {
       cluster,
       t,
@@ -386,13 +397,21 @@ export function requestShot(read: ReadRequest, isRelated = false): Shot {
     ],
     'read.askAll',
   );
+  const hasEvents = direct.some(({ calls }) => calls[0].attributes.verb === 'list');
+  const why = firstOf<Named<'why'>>(
+    [
+      [direct.length > 0 && cached.length > 0, hasEvents ? 'read.mixedEvents' : 'read.mixed'],
+      [hasEvents, direct.length > 1 ? 'read.withEvents' : 'read.uncached'],
+    ],
+    `read.${origin}`,
+  );
   return {
     atUs: first.calls[0].request.dueAtUs,
     chapter: 'request',
-    ...caption(what, direct.length > 0 && cached.length > 0 ? 'read.mixed' : `read.${origin}`, {
+    ...caption(what, why, {
       client,
       kind: first.kind,
-      resource: pluralOf(first),
+      resource: kindsOf(first),
       namespace: first.namespace,
       name: names[0] ?? '',
       selector: first.selector || (first.calls[0].query.get('fieldSelector') ?? ''),

@@ -64,7 +64,9 @@ function fileNameOf({ pod: { status }, call: { query } }: Stream): string {
 
 function fileBox(stream: Stream, { lines }: Terminal, { scale, isNarrow }: Sketch, width: number): Box {
   const style = { size: scale.label, colour: inkOf(stream.colour), isMono: true, isBold: true };
-  const last = lines.filter(({ colour }) => colour).slice(isNarrow ? -2 : -3);
+  const last = lines
+    .filter(({ colour }) => colour)
+    .slice((isNarrow ? -2 : -3) + Number(stream.call.query.has('previous')));
   return column(
     {
       id: FILE_ID,
@@ -78,6 +80,8 @@ function fileBox(stream: Stream, { lines }: Terminal, { scale, isNarrow }: Sketc
       !isNarrow && icon('file', scale.label, SECONDARY),
       code(`/var/log/pods/…/${fileNameOf(stream)}`, scale.label, SECONDARY),
     ),
+    stream.call.query.has('previous') &&
+      row({}, noteBox({ text: stream.t('replay.stream.previousRun'), tone: 'plain' }, scale.label)),
     ...last.map((line) => text(clipText(line.text.trim(), style, width - 2 * scale.padding), style)),
     last.length === 0 && word(stream.t('replay.stream.noLines'), scale.label),
   );

@@ -11,6 +11,8 @@ import type { Rooms } from './stage.ts';
 
 const ERROR_LETTERS_MAX = 140;
 const ERROR_START_LETTERS = 36;
+/** The kubelet adds several for each Service. They fold before the container's own variables. */
+const SERVICE_VARIABLE = /^\w+_(?:SERVICE_PORT\w*=|PORT_\d+_\w+=|PORT=\w+:)/;
 const JOB_NUMBER = /^\[\d+\] \d+$/;
 const CLIENT_NOTICE =
   /^(?:Found \d|Default(?:ed|ing)|All commands and output|If you don't see|Handling connection|pod ".*" deleted|warning:)/;
@@ -30,7 +32,7 @@ export function terminalOf(exchange: Exchange, command: Command, t: Translate, c
       // Many programs report their progress on stderr.
       return isError && (!hasSucceeded || /error/i.test(text))
         ? { text: shortError(text), isError }
-        : { text, colour };
+        : { text, colour, ...(SERVICE_VARIABLE.test(text) && { rank: 0 }) };
     });
   return {
     name: clientOf(exchange, command),
@@ -70,6 +72,7 @@ export function terminalBox(
     sketch,
     { width, height, cue: 0.86 },
     note(t('replay.stream.open'), 'good'),
-    /\s--rm\b/.test(command) && note(t('replay.stream.removes'), 'plain'),
+    // The deletion is not in the trace yet. After `--`, a flag is the container's.
+    /\srun\s(?:(?! -- ).)*--rm(?!=false)/.test(command) && note(t('replay.stream.removes'), 'plain'),
   );
 }

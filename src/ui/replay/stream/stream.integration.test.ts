@@ -26,11 +26,12 @@ const SETUP = [
 /** A command, its pictures, and texts in the last one. Later rows use what earlier ones opened. */
 const COMMANDS: readonly (readonly [line: string, pictures: string, texts: readonly string[]])[] = [
   ['kubectl logs deploy/web', 'route log', ['no logs in etcd', '/var/log/pods/…/0.log', 'kubelet']],
-  ['kubectl logs crash --previous', 'route previous', ['boom']],
+  ['kubectl logs crash --previous', 'route previous', ['boom', 'from before the last restart']],
   ['kubectl logs box', 'route emptyLog', ['no lines']],
   ['kubectl logs typo', 'route notStarted', ['no log file yet']],
   ['kubectl logs -l app=web', 'logs', ['log ×2', '0.log']],
   ['kubectl exec box -- ls /', 'route exec', ['sleep', 'PID 1', 'ls', 'new process', 'bin']],
+  ['kubectl exec deploy/web -- env', 'route exec', ['HOME=/root']],
   ['kubectl exec box -- bash', 'route missing', ['bash', 'not found']],
   ['kubectl exec box -- false', 'route exit', ['exit code 1']],
   ['kubectl exec typo -- ls', 'route notRunning', ['error']],
