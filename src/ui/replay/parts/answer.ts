@@ -19,7 +19,7 @@ import { bold, clipped, INK, QUIET, type Scale } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
-import { clientSizeOf, SERVER_WIDTH_MIN } from './client-size.ts';
+import { clientSizeOf } from './client-size.ts';
 import { isHeader, type OutputLine } from './output.ts';
 import { drawPipes, INPUT, type Pipeline, pipelineBox } from './pipeline.ts';
 import {
@@ -352,7 +352,7 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
     ...answer,
     subjects,
     nodeWidth,
-    isTight: free - width < SERVER_WIDTH_MIN - 0.01,
+    isTight: own.isTight,
     t: terminal.t,
     client,
     clientAt: () => clientSpanOf(sketch, client, levelOf(sketch, output, joined) + output.height + foot),

@@ -4,7 +4,7 @@ import { isHeader, lettersOf, type OutputLine } from './output.ts';
 import { outputLettersOf, outputWidthOf } from './terminal.ts';
 
 /** The folded components below kube-apiserver need this much. */
-export const SERVER_WIDTH_MIN = 360;
+const SERVER_WIDTH_MIN = 360;
 /** They give up this much, with shorter names, before a table of several rows loses a column. */
 const SPARE_WIDTH = 60;
 const LETTERS_MIN = 36;
@@ -39,7 +39,7 @@ export function clientSizeOf(
   sketch: Sketch,
   free: number,
   serverMin = SERVER_WIDTH_MIN,
-): Omit<Form, 'letters'> & { readonly width: number } {
+): Omit<Form, 'letters'> & { readonly width: number; readonly isTight: boolean } {
   const { scale, area, isNarrow } = sketch;
   const isRoomy = area.width >= 1000;
   const widthOf = ({ size, letters }: Form) =>
@@ -52,5 +52,6 @@ export function clientSizeOf(
     ...brief,
     size: isRoomy ? scale.label : Math.max(13, scale.label - 2),
   };
-  return { size: form.size, depth: form.depth, width: isNarrow ? max : Math.min(max, widthOf(form)) };
+  const width = isNarrow ? max : Math.min(max, widthOf(form));
+  return { size: form.size, depth: form.depth, width, isTight: free - width < SERVER_WIDTH_MIN - 0.01 };
 }

@@ -115,7 +115,7 @@ function rankOfColumn(names: readonly string[], index: number, cells: readonly s
   const isAdded = names.slice(0, index).includes('AGE');
   const isMessage = names.length === 0 && cells.some((cell) => cell.split(' ').length > 3);
   const rules = [
-    [hasRestarts || cells.includes('<pending>'), DECISIVE + index],
+    [hasRestarts || cells.includes('<pending>'), DECISIVE],
     [ROUTINE_COLUMNS.includes(name), ROUTINE_COLUMNS.indexOf(name) - 50],
     [isAdded && (!isUnset || index === names.length - 1), ASKED + index],
     [index === 0 || name === 'NAME', NAMING + index],
@@ -145,7 +145,7 @@ function tableOf(block: readonly OutputLine[], shown: readonly OutputLine[]): Ta
     const isStamped = shown.some((line) => line.stamp?.text === cellOf(line));
     return {
       index,
-      rank: header?.isKept ? NAMING - index : isStamped ? Math.max(rank, DECISIVE + index) : rank,
+      rank: header?.isKept ? NAMING - index : isStamped ? Math.max(rank, ASKED - 1) : rank,
       width: Math.min(LINE_LETTERS_MAX, Math.max(...shown.map((line) => cellOf(line).length))),
     };
   });

@@ -36,6 +36,7 @@ import { absencePill } from './trails.ts';
 const NODES_MAX = 3;
 const SHEETS_MAX = 5;
 const APPS_MAX = 4;
+const UNASKED_HEIGHT = 88;
 const NAME_LINES_MAX = 3;
 /** Of a Pod's block with one line, and the gap after it. */
 const BLOCK_HEIGHT = 23.3;
@@ -181,8 +182,8 @@ export function nodeWidthFor(places: Occupants): number {
 }
 
 /** One block for each group whose whole name has room. The Pods beyond them are counted. */
-function podBlocks(places: Places, node?: string): readonly Box[] {
-  const { cluster, subjects, nodeWidth, t } = places;
+function podBlocks(places: Places, node: string | undefined, lines: number): readonly Box[] {
+  const { cluster, nodeWidth, t } = places;
   const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${node}`) === 'power-off';
   const muted = { paint: INSET, ink: 'var(--t2)' };
   const block = ({ paint }: Pick<typeof muted, 'paint'>, ...content: readonly Box[]) =>
@@ -211,7 +212,6 @@ function podBlocks(places: Places, node?: string): readonly Box[] {
     const rest = word(`${count > 0 ? '+' : ''}${t('replay.podCount', { n })}`, 13, look.ink);
     return column({ gap: 3 }, ...blocks.slice(0, count), n > 0 && block(look, rest));
   };
-  const lines = hasUnbound(places) ? 2 + Number(node !== undefined) : subjects && !nodeWidth ? 6 : APPS_MAX;
   const counts = [...blocks.map((_, i) => blocks.length - i), 0];
   return firstFitting(counts, { height: lines * BLOCK_HEIGHT }, firstOnes).children;
 }
@@ -233,11 +233,11 @@ export const nodeNamesOf = ({ index }: Snapshot): readonly string[] =>
     .map(({ key }) => key.slice('nodes/'.length))
     .toSorted((a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b));
 
-function foldedNode(places: Places, name: string, sketch: Sketch, isCompact: boolean): Box {
-  const { cluster } = places;
+function foldedNode(places: Places, name: string, sketch: Sketch, lines: number): Box {
+  const { cluster, nodes } = places;
   const options = nodeOptionsOf(cluster, name);
   const { isBroken } = options;
-  if (isCompact) return nodeLine(cluster, name);
+  if (nodes?.size) return nodeLine(cluster, name);
   if (!isRoomy(sketch)) return foldedBox('node', '', { ...options, grow: 1, gap: 0, padding: 6 });
   return column(
     {
@@ -253,7 +253,7 @@ function foldedNode(places: Places, name: string, sketch: Sketch, isCompact: boo
       panelTitle('node', name, FOLDED_SIZE, { colour: QUIET, lettersMax: 9 }),
       isBroken && failureMark(FOLDED_SIZE),
     ),
-    column({ gap: 3 }, ...podBlocks(places, name)),
+    column({ gap: 3 }, ...podBlocks(places, name, lines)),
   );
 }
 
@@ -261,7 +261,7 @@ const unboundBox = (places: Places): Box =>
   column(
     { gap: 3, padding: 5, paint: surface('none', { stroke: QUIET, isDashed: true, radius: 10 }) },
     word(places.t('stage.noNode'), FOLDED_SIZE, 'var(--t2)'),
-    ...podBlocks(places),
+    ...podBlocks(places, undefined, 2),
   );
 
 /** Open nodes first get a place, and they keep their order. */
@@ -271,13 +271,18 @@ function nodeBoxes(places: Places, sketch: Sketch): readonly Box[] {
   const all = [...new Set([...nodes.keys(), ...nodeNamesOf(cluster)])];
   const shown = all.slice(0, Math.max(NODES_MAX, nodes.size)).toSorted(compareNames);
   const more = all.length - shown.length;
-  return [
-    ...shown.map((name) => nodes.get(name) ?? foldedNode(places, name, sketch, nodes.size > 0)),
-    ...(more > 0
-      ? [word(isRoomy(sketch) ? t('replay.moreNodes', { n: more }) : `+${more}`, FOLDED_SIZE)]
-      : []),
-    ...(isRoomy(sketch) && nodes.size === 0 && hasUnbound(places) ? [unboundBox(places)] : []),
-  ];
+  const rest =
+    more > 0 && word(isRoomy(sketch) ? t('replay.moreNodes', { n: more }) : `+${more}`, FOLDED_SIZE);
+  const unbound = isRoomy(sketch) && nodes.size === 0 && hasUnbound(places) && unboundBox(places);
+  const boxOf = (lines: number) =>
+    column(
+      { gap: 6 },
+      ...shown.map((name) => nodes.get(name) ?? foldedNode(places, name, sketch, lines)),
+      rest,
+      unbound,
+    );
+  // Every step leaves room for the pill, so that the nodes look the same in all of them.
+  return firstFitting([6, 5, 4, 3, 2], { height: sketch.area.height - UNASKED_HEIGHT - 6 }, boxOf).children;
 }
 
 function planeBox(places: Places, sketch: Sketch): Box {
@@ -386,7 +391,7 @@ export function drawPlaces(sketch: Sketch, places: Places): void {
       row({ width: outlet }),
       column(
         { gap: 6, grow, justify: 'centre' },
-        isUnasked && row({ id: 'no-request-place', height: 88 }),
+        isUnasked && row({ id: 'no-request-place', height: UNASKED_HEIGHT }),
         ...nodes,
       ),
     ),

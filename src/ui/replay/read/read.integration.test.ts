@@ -171,6 +171,11 @@ const CASES: readonly Case[] = [
     what: 'read.combined',
     shows: /phase\nSucceeded\n(?!status)[^]*^a-job-with-a-[\w-]*\n[\w-]*name$/m,
   },
+  {
+    line: 'kubectl get pods -n kube-public -o wide',
+    what: 'read.rows',
+    shows: /NAME.* STATUS.* NODE/,
+  },
   { line: 'kubectl get pods -n kube-public', what: 'read.rows', shows: /^no node\nstuck$/m },
   {
     before: 'kubectl run typo -n kube-public --image=nginx:nope',
@@ -238,7 +243,7 @@ const CASES: readonly Case[] = [
   },
   {
     before: 'kubectl run late --image=nginx:1.27 --overrides=\'{"spec":{"nodeName":"node-1"}}\'',
-    line: 'kubectl get pods -w',
+    line: 'kubectl get pods -w -o wide',
     seconds: 3,
     what: 'watch.streamed',
     asks: /every change/,

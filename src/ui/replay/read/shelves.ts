@@ -124,7 +124,9 @@ function cardBox(
   t: Translate,
 ): Box {
   const name = one.object.kind === 'Event' ? String(one.object['reason']) : nameIn(one);
-  const mark = look.state === 'missing' && icon('bad', size, TONES.bad);
+  const isMissing = look.state === 'missing';
+  const tone = isMissing ? 'bad' : one.object['type'] === 'Warning' && 'warning';
+  const mark = tone && icon(tone, size, TONES[tone]);
   const room = width - 24 - (mark ? size + GAP : 0);
   const font =
     [size, Math.min(size, 16)].find((own) => name.length <= lettersIn(room, own)) ?? Math.min(size, SIZE_MIN);
@@ -139,7 +141,7 @@ function cardBox(
     mark,
     column(
       {},
-      isLarge && clipped(mark ? t('replay.read.missing') : one.object.kind, SIZE_MIN, room, 'var(--t2)'),
+      isLarge && clipped(isMissing ? t('replay.read.missing') : one.object.kind, SIZE_MIN, room, 'var(--t2)'),
       title,
     ),
     row({ width: isLarge ? 4 : 1 }),

@@ -304,7 +304,7 @@ export const streamDrawing =
     const subjects = watch.changes.map(({ object }) => object);
     const nodeWidth = nodeWidthFor({ cluster, subjects });
     const free = area.width - 12 - (isNarrow ? 0 : inlet + foldedNodesWidthOf(sketch, nodeWidth));
-    const { size, width } = clientSizeOf(terminal.lines, sketch, free, SERVER_WIDTH_MIN);
+    const { size, width, isTight } = clientSizeOf(terminal.lines, sketch, free, SERVER_WIDTH_MIN);
     const cue = cueOf({ index: 2, count: 3 }) - 0.05;
     const panel = terminalPanel(
       terminal,
@@ -328,6 +328,7 @@ export const streamDrawing =
       t: terminal.t,
       subjects,
       nodeWidth,
+      isTight,
       client: panel,
       // The connection ends beside the latest line.
       clientAt: () => ({ y: centreOf(sketch.rectOf('lane')).y + 28 - panel.height, height: panel.height }),
