@@ -109,13 +109,13 @@ interface Table {
 
 function rankOfColumn(names: readonly string[], index: number, cells: readonly string[]): number {
   const name = names[index] ?? '';
-  const isUnset = cells.every((cell) => /^(?:<none>|<unset>)$/.test(cell));
+  const isUnset = cells.length > 0 && cells.every((cell) => /^(?:<none>|<unset>)$/.test(cell));
   const hasRestarts = name === 'RESTARTS' && cells.some((cell) => cell !== '0');
   // -o wide, -L and --show-labels add their columns after AGE.
   const isAdded = names.slice(0, index).includes('AGE');
   const isMessage = names.length === 0 && cells.some((cell) => cell.split(' ').length > 3);
   const rules = [
-    [hasRestarts || cells.includes('<pending>'), DECISIVE + index],
+    [hasRestarts || cells.includes('<pending>'), DECISIVE],
     [ROUTINE_COLUMNS.includes(name), ROUTINE_COLUMNS.indexOf(name) - 50],
     [isAdded && (!isUnset || index === names.length - 1), ASKED + index],
     [index === 0 || name === 'NAME', NAMING + index],
@@ -145,7 +145,7 @@ function tableOf(block: readonly OutputLine[], shown: readonly OutputLine[]): Ta
     const isStamped = shown.some((line) => line.stamp?.text === cellOf(line));
     return {
       index,
-      rank: header?.isKept ? NAMING - index : isStamped ? Math.max(rank, DECISIVE + index) : rank,
+      rank: header?.isKept ? NAMING - index : isStamped ? Math.max(rank, ASKED - 1) : rank,
       width: Math.min(LINE_LETTERS_MAX, Math.max(...shown.map((line) => cellOf(line).length))),
     };
   });
@@ -173,6 +173,9 @@ function narrowed(columns: readonly Column[], lettersMax: number): readonly Colu
     }
   };
   drop(ORDINARY);
+  // A whole name matters more than an ordinary column after the third.
+  shrink(40);
+  drop(-2);
   shrink(24);
   drop(DECISIVE);
   shrink(30, true);

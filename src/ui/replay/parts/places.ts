@@ -5,8 +5,17 @@ import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { isKubeletUnreachable, partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
+import { isFailing } from '../../cluster-model/objects/effect.ts';
 import { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
+import {
+  type Box,
+  type BoxOptions,
+  type Child,
+  column,
+  firstFitting,
+  row,
+  SPACER,
+} from '../../diagram/box.ts';
 import { elbowBetween } from '../../diagram/elbow.ts';
 import { bottomOf, centreOf, clamp, point, rect, type Rect, rightOf } from '../../diagram/geometry.ts';
 import { FLOOR } from '../../forms/parts/panels.ts';
@@ -27,6 +36,10 @@ import { absencePill } from './trails.ts';
 const NODES_MAX = 3;
 const SHEETS_MAX = 5;
 const APPS_MAX = 4;
+const UNASKED_HEIGHT = 88;
+const NAME_LINES_MAX = 3;
+/** Of a Pod's block with one line, and the gap after it. */
+const BLOCK_HEIGHT = 23.3;
 const FOLDED_SIZE = 14;
 const [NODE_WIDTH, NODE_WIDTH_MAX] = [104, 146];
 /** Beside a name in a folded node. */
@@ -50,7 +63,7 @@ export interface Places {
   readonly etcdNote?: Child;
   /** The colours of the records in the folded etcd. By default, those of the apps. */
   readonly sheets?: readonly string[];
-  /** If given, folded nodes colour only the Pods that belong to these objects. Without any, they count their Pods. */
+  /** If given, folded nodes name only the Pods that belong to these objects or fail, and count the others. */
   readonly subjects?: readonly KubeObject[];
   /** The nodes that open, by name. */
   readonly nodes?: ReadonlyMap<string, Box>;
@@ -66,6 +79,8 @@ export interface Places {
   readonly clientAt?: () => Pick<Rect, 'y' | 'height'>;
   /** A control plane that grows in width keeps its own height. */
   readonly isLow?: boolean;
+  /** The folded components get short names. */
+  readonly isTight?: boolean;
 }
 
 const isRoomy = ({ area, isNarrow }: Sketch): boolean => area.width >= ROOMY_FROM && !isNarrow;
@@ -139,64 +154,66 @@ function namedPodsOf({ cluster, subjects }: Occupants): readonly Pod[] {
     .filter((pod) => keys.has(appKeyOf(pod)) || keys.has(`${pod.metadata.namespace}/${appOf(pod).name}`));
 }
 
-/** A node's Pods by app and state, those of the subjects first. */
-function podGroupsOf(
-  places: Occupants,
-  node: string,
-): readonly { pods: readonly Pod[]; isSubject: boolean }[] {
+/** The Pods that a node names, by app and state: those that fail, and then those of the subjects. */
+function podGroupsOf(places: Occupants, node: string | undefined): readonly (readonly Pod[])[] {
   const { cluster } = places;
-  const named = new Set(namedPodsOf(places));
-  const all = new Set(named.size > 0 ? [...named, ...userPodsOf(cluster)] : []);
+  const named = namedPodsOf(places);
+  const pods = new Set([...[...named, ...(node ? userPodsOf(cluster) : [])].filter(isFailing), ...named]);
   const groups = groupBy(
-    [...all].filter(({ spec }) => spec.nodeName === node),
-    (pod) => `${appOf(pod).name} ${named.has(pod) && `${cluster.colourOf(pod)} ${podStateOf(pod)}`}`,
+    [...pods].filter(({ spec }) => spec.nodeName === node),
+    (pod) => `${appOf(pod).name} ${cluster.colourOf(pod)} ${podStateOf(pod)}`,
   );
-  return [...groups.values()].map((pods) => ({ pods, isSubject: named.has(pods[0] as Pod) }));
+  return [...groups.values()];
 }
+
+/** Some Pods of the subjects have no node yet. */
+const hasUnbound = (places: Occupants): boolean =>
+  places.subjects !== undefined && podGroupsOf(places, undefined).length > 0;
 
 const countBox = ({ length }: readonly Pod[], ink: string): Box =>
   length > 1 ? row({}, row({ width: 3 }), bold(`×${length}`, 13, ink)) : row({});
 
 /** The width in which the folded nodes have the names of their apps on one line. */
 export function nodeWidthFor(places: Occupants): number {
-  const widths = nodeNamesOf(places.cluster)
-    .slice(0, NODES_MAX)
+  const widths = [...nodeNamesOf(places.cluster).slice(0, NODES_MAX), undefined]
     .flatMap((node) => podGroupsOf(places, node).slice(0, APPS_MAX))
-    .map(({ pods }) => bold(appOf(pods[0] as Pod).name, 13).width + countBox(pods, INK).width);
+    .map((pods) => bold(appOf(pods[0] as Pod).name, 13).width + countBox(pods, INK).width);
   return clamp(Math.ceil(Math.max(0, ...widths)) + NODE_PADDING, NODE_WIDTH, NODE_WIDTH_MAX);
 }
 
-/** One named block for each group. The Pods beyond them are counted. */
-function podBlocks(places: Places, node: string): readonly Box[] {
-  const { cluster, subjects, nodeWidth, t } = places;
+/** One block for each group whose whole name has room. The Pods beyond them are counted. */
+function podBlocks(places: Places, node: string | undefined, lines: number): readonly Box[] {
+  const { cluster, nodeWidth, t } = places;
   const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${node}`) === 'power-off';
-  const groups = podGroupsOf(places, node);
-  const shown = groups.slice(0, groups.length > APPS_MAX ? APPS_MAX - 1 : APPS_MAX);
-  const more =
-    groups.length > 0
-      ? groups.slice(shown.length).flatMap(({ pods }) => pods).length
-      : userPodsOf(cluster).filter(({ spec }) => spec.nodeName === node).length;
-  const linesMax = subjects && !nodeWidth ? 6 : APPS_MAX;
-  const depth = clamp(Math.floor((linesMax - Math.sign(more)) / shown.length), 1, subjects ? 4 : 2);
   const muted = { paint: INSET, ink: 'var(--t2)' };
   const block = ({ paint }: Pick<typeof muted, 'paint'>, ...content: readonly Box[]) =>
     row({ padding: [2, 4], paint: { ...paint, radius: 4 } }, ...content);
-  const blocks = shown.map(({ pods, isSubject }) => {
+  const groups = podGroupsOf(places, node);
+  const blocks = groups.slice(0, APPS_MAX).map((pods) => {
     const pod = pods[0] as Pod;
-    const look = isSubject
-      ? blockLook({ state: isOff ? 'off' : podStateOf(pod) }, cluster.colourOf(pod))
-      : muted;
+    const look = blockLook({ state: isOff ? 'off' : podStateOf(pod) }, cluster.colourOf(pod));
     const count = countBox(pods, look.ink);
     const width = (nodeWidth ?? NODE_WIDTH) - NODE_PADDING - count.width;
-    const lines = wrapCode(appOf(pod).name, { size: 13, isBold: true }, width, depth);
+    const parts = wrapCode(appOf(pod).name, { size: 13, isBold: true }, width, NAME_LINES_MAX);
     return block(
       look,
-      column({}, ...lines.map((line) => clipped(line, 13, width + 0.02, look.ink, true))),
+      column({}, ...parts.map((line) => clipped(line, 13, width + 0.02, look.ink, true))),
       count,
     );
   });
-  const rest = `${shown.length > 0 ? '+' : ''}${t('replay.podCount', { n: more })}`;
-  return more > 0 ? [...blocks, block(muted, word(rest, 13, muted.ink))] : blocks;
+  const all = new Set([
+    ...groups.flat(),
+    ...userPodsOf(cluster).filter(({ spec }) => node && spec.nodeName === node),
+  ]);
+  const firstOnes = (count: number) => {
+    const n = all.size - groups.slice(0, count).flat().length;
+    const hidesFailure = groups.slice(count).flat().some(isFailing);
+    const look = hidesFailure ? blockLook({ state: 'failing' }, QUIET) : muted;
+    const rest = word(`${count > 0 ? '+' : ''}${t('replay.podCount', { n })}`, 13, look.ink);
+    return column({ gap: 3 }, ...blocks.slice(0, count), n > 0 && block(look, rest));
+  };
+  const counts = [...blocks.map((_, i) => blocks.length - i), 0];
+  return firstFitting(counts, { height: lines * BLOCK_HEIGHT }, firstOnes).children;
 }
 
 const nodeOptionsOf = ({ trace, us }: Snapshot, name: string) => ({
@@ -216,11 +233,11 @@ export const nodeNamesOf = ({ index }: Snapshot): readonly string[] =>
     .map(({ key }) => key.slice('nodes/'.length))
     .toSorted((a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b));
 
-function foldedNode(places: Places, name: string, sketch: Sketch, isCompact: boolean): Box {
-  const { cluster } = places;
+function foldedNode(places: Places, name: string, sketch: Sketch, lines: number): Box {
+  const { cluster, nodes } = places;
   const options = nodeOptionsOf(cluster, name);
   const { isBroken } = options;
-  if (isCompact) return nodeLine(cluster, name);
+  if (nodes?.size) return nodeLine(cluster, name);
   if (!isRoomy(sketch)) return foldedBox('node', '', { ...options, grow: 1, gap: 0, padding: 6 });
   return column(
     {
@@ -236,9 +253,16 @@ function foldedNode(places: Places, name: string, sketch: Sketch, isCompact: boo
       panelTitle('node', name, FOLDED_SIZE, { colour: QUIET, lettersMax: 9 }),
       isBroken && failureMark(FOLDED_SIZE),
     ),
-    column({ gap: 3 }, ...podBlocks(places, name)),
+    column({ gap: 3 }, ...podBlocks(places, name, lines)),
   );
 }
+
+const unboundBox = (places: Places): Box =>
+  column(
+    { gap: 3, padding: 5, paint: surface('none', { stroke: QUIET, isDashed: true, radius: 10 }) },
+    word(places.t('stage.noNode'), FOLDED_SIZE, 'var(--t2)'),
+    ...podBlocks(places, undefined, 2),
+  );
 
 /** Open nodes first get a place, and they keep their order. */
 function nodeBoxes(places: Places, sketch: Sketch): readonly Box[] {
@@ -247,12 +271,18 @@ function nodeBoxes(places: Places, sketch: Sketch): readonly Box[] {
   const all = [...new Set([...nodes.keys(), ...nodeNamesOf(cluster)])];
   const shown = all.slice(0, Math.max(NODES_MAX, nodes.size)).toSorted(compareNames);
   const more = all.length - shown.length;
-  return [
-    ...shown.map((name) => nodes.get(name) ?? foldedNode(places, name, sketch, nodes.size > 0)),
-    ...(more > 0
-      ? [word(isRoomy(sketch) ? t('replay.moreNodes', { n: more }) : `+${more}`, FOLDED_SIZE)]
-      : []),
-  ];
+  const rest =
+    more > 0 && word(isRoomy(sketch) ? t('replay.moreNodes', { n: more }) : `+${more}`, FOLDED_SIZE);
+  const unbound = isRoomy(sketch) && nodes.size === 0 && hasUnbound(places) && unboundBox(places);
+  const boxOf = (lines: number) =>
+    column(
+      { gap: 6 },
+      ...shown.map((name) => nodes.get(name) ?? foldedNode(places, name, sketch, lines)),
+      rest,
+      unbound,
+    );
+  // Every step leaves room for the pill, so that the nodes look the same in all of them.
+  return firstFitting([6, 5, 4, 3, 2], { height: sketch.area.height - UNASKED_HEIGHT - 6 }, boxOf).children;
 }
 
 function planeBox(places: Places, sketch: Sketch): Box {
@@ -263,7 +293,7 @@ function planeBox(places: Places, sketch: Sketch): Box {
   if (sketch.isNarrow) return column(options, server, row({ height: rise }), etcd);
   const isWide = isRoomy(sketch) && options.grow > 0;
   const folded = (id: 'controllers' | 'scheduler', name: string) =>
-    foldedBox(id, isWide ? name : '', {
+    foldedBox(id, isWide ? name.replace(places.isTight ? 'kube-' : '', '') : '', {
       id,
       grow: 1,
       justify: isWide ? 'start' : 'centre',
@@ -361,7 +391,7 @@ export function drawPlaces(sketch: Sketch, places: Places): void {
       row({ width: outlet }),
       column(
         { gap: 6, grow, justify: 'centre' },
-        isUnasked && row({ id: 'no-request-place', height: 88 }),
+        isUnasked && row({ id: 'no-request-place', height: UNASKED_HEIGHT }),
         ...nodes,
       ),
     ),
