@@ -199,6 +199,14 @@ const webhookReferences = (root: Field): readonly Found[] =>
     }),
   );
 
+const tokenReferences = (secret: Field): readonly Found[] =>
+  (stringIn(secret, 'type') === 'kubernetes.io/service-account-token'
+    ? fieldsAt(secret, 'metadata.annotations')
+    : []
+  ).flatMap((at) =>
+    named('ServiceAccount', at, 'kubernetes.io/service-account.name', { label: 'token', isOptional: true }),
+  );
+
 const inSpec =
   (read: (spec: Field) => readonly Found[], path = 'spec') =>
   (root: Field) =>
@@ -211,6 +219,7 @@ const READERS: ReadonlyMap<string, (root: Field) => readonly Found[]> = new Map(
   ['statefulsets.apps', inSpec((spec) => named('Service', spec, 'serviceName', { label: 'serviceName' }))],
   ['mutatingwebhookconfigurations.admissionregistration.k8s.io', webhookReferences],
   ['validatingwebhookconfigurations.admissionregistration.k8s.io', webhookReferences],
+  ['secrets', tokenReferences],
   ['persistentvolumeclaims', claimReferences],
   ['persistentvolumes', (root) => classReferences(root, true)],
   ['horizontalpodautoscalers.autoscaling', inSpec(autoscalerReferences, 'spec.scaleTargetRef')],
