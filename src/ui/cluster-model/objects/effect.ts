@@ -100,6 +100,13 @@ function statusEffect(before: KubeObject, after: KubeObject): Effect | undefined
     : 'status';
 }
 
+/** A Job gets its default labels with its first status, which does not count. */
+const hasNewValues = (before: KubeObject, after: KubeObject, isOwn: boolean): boolean =>
+  (isOwn || jsonEqual(before['status'], after['status'])) &&
+  fieldChanges(before, after).some(
+    ({ path }) => isOwn || !ROUTINE.test(path) || path.endsWith(SELECTED_NODE),
+  );
+
 /** Every write of the user's own has an effect. */
 export function effectOf(
   before: KubeObject | undefined,
@@ -113,13 +120,9 @@ export function effectOf(
       : 'endpoints';
   if (before === undefined) return 'create';
   if (after.metadata.deletionTimestamp && !before.metadata.deletionTimestamp) return 'mark';
-  // A Job gets its default labels with its first status.
-  const isChanged =
-    (isOwn || jsonEqual(before['status'], after['status'])) &&
-    fieldChanges(before, after).some(
-      ({ path }) => isOwn || !ROUTINE.test(path) || path.endsWith(SELECTED_NODE),
-    );
-  const status = statusEffect(before, after);
+  const [isChanged, status] = [hasNewValues(before, after, isOwn), statusEffect(before, after)];
   if (isOwn && isChanged && status !== 'bind') return 'update';
-  return status ?? (isChanged ? 'update' : undefined);
+  // An approval changes nothing but the status.
+  const isDecision = isOwn && !jsonEqual(before['status'], after['status']);
+  return status ?? (isChanged || isDecision ? 'update' : undefined);
 }
