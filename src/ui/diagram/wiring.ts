@@ -4,6 +4,7 @@ import {
   lerpPoint,
   overlaps,
   type Point,
+  point,
   type Rect,
   rect,
   rectAround,
@@ -25,6 +26,12 @@ export const segmentsOf = (path: Path): readonly Rect[] =>
       Math.abs(to.y - from.y),
     );
   });
+
+/** Once around a rectangle, from the middle of its bottom edge. */
+export function outlineOf({ x, y, width, height }: Rect): Path {
+  const [right, bottom, start] = [x + width, y + height, point(x + width / 2, y + height)];
+  return [start, point(x, bottom), point(x, y), point(right, y), point(right, bottom), start];
+}
 
 const isNear = (a: number, b: number): boolean => Math.abs(a - b) < 0.01;
 

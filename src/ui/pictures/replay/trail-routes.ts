@@ -2,8 +2,11 @@
 import type { Wire } from '../../diagram/frame.ts';
 import {
   bottomOf,
+  boundsOf,
   centreOf,
+  encloses,
   inflate,
+  overlaps,
   type Point,
   point,
   type Rect,
@@ -25,11 +28,22 @@ export interface Route {
   readonly hub: Point;
   /** The best place for the centre of its label. */
   readonly label: Point;
+  /** A write of several records forks to each of them, or else ends at a bracket around them. */
+  readonly forks?: readonly Path[];
+  readonly bracket?: Rect;
+  /** Added to the cost of its path. */
+  readonly penalty?: number;
 }
+
+type Leg = Pick<Route, 'path' | 'forks' | 'bracket' | 'penalty'>;
 
 /** Half the distance between a watch and a status on their way to a node. */
 const PAIR_OFFSET = 8;
 const SHIFTS = [0, 40, -40, 80, -80, 130, -130, 180, -180];
+
+const FORKS_MAX = 6;
+/** A bracket is better than a fork that crosses two links, and both are better than reaching one record of several. */
+const PENALTIES = { bracket: 400, partial: 3000 } as const;
 
 const isTopLevel = (parent: string): boolean => parent === 'etcd' || parent === BOUNDARY;
 
@@ -66,10 +80,16 @@ function laneRoute(ports: Ports, trail: Trail, index: number): Route {
   return { hub, path: [ports.etcdAbove(hub), hub, ...rest], label: laneLabel(ports, trail, hub) };
 }
 
+function toBus(ports: Ports, start: Path, sideX = 0): readonly Path[] {
+  const laneY = (bottomOf(ports.rectOf('etcd')) + ports.apiserver.y) / 2;
+  const own = (start.at(-1) as Point).x;
+  const hubs = [own, sideX, Number.POSITIVE_INFINITY].map((one) => ports.onBus(one));
+  return hubs.map((hub) => [...start, point(own, laneY), point(hub.x, laneY), hub]);
+}
+
 /** The ways from a record to the bus: straight down, or out of a side and down the gutter. */
 function recordLegs(ports: Ports, record: Rect, towardX: number): readonly Path[] {
   const etcd = ports.rectOf('etcd');
-  const laneY = (bottomOf(etcd) + ports.apiserver.y) / 2;
   const { x, y } = centreOf(record);
   const downs = [
     ...SHIFTS.map((shift) => x + shift),
@@ -87,17 +107,50 @@ function recordLegs(ports: Ports, record: Rect, towardX: number): readonly Path[
       .filter((one) => one > etcd.x)
       .map((one) => [point(record.x, y + 6), point(one, y + 6)]),
   ];
-  return starts.flatMap((start) => {
-    const own = (start.at(-1) as Point).x;
-    const hubs = [own, 0, Number.POSITIVE_INFINITY].map((one) => ports.onBus(one));
-    return hubs.map((hub) => [...start, point(own, laneY), point(hub.x, laneY), hub]);
+  return starts.flatMap((start) => toBus(ports, start));
+}
+
+/** The ways to the bus that reach all of several records. */
+function groupLegs(
+  ports: Ports,
+  records: readonly Rect[],
+  obstacles: readonly Rect[],
+  sender: Rect,
+): readonly Leg[] {
+  const [etcd, bounds] = [inflate(ports.rectOf('etcd'), -4), boundsOf(records)];
+  const bracket = inflate(bounds, 4);
+  // Between two records, a fork would look like a link.
+  const trunks = (
+    records.length > FORKS_MAX ? [] : [rightOf(bounds) + 26, rightOf(bounds) + 19, bounds.x - 26]
+  ).filter((x) => x > etcd.x && x < rightOf(etcd));
+  const forked = trunks.flatMap((x) => {
+    // Links meet a record at its middle.
+    const [first = [], ...forks] = records
+      .map((one) => point(x < one.x ? one.x : rightOf(one), one.y + one.height * 0.72))
+      .toSorted((a, b) => a.y - b.y)
+      .map((end) => [end, point(x, end.y)]);
+    const isClear = forks
+      .flatMap(segmentsOf)
+      .every((one) => one.width < 90 && countHits([one], obstacles) === 0);
+    return isClear
+      ? toBus(ports, first, Math.min(x, rightOf(ports.apiserver), rightOf(sender)) - 44).map((path) => ({
+          path,
+          forks,
+        }))
+      : [];
   });
+  const hasOthers = obstacles.some(
+    (one) => overlaps(one, bounds) && !records.some((record) => encloses(record, one)),
+  );
+  const bracketed = hasOthers ? [] : recordLegs(ports, bracket, sender.x + 14);
+  return [...forked, ...bracketed.map((path) => ({ path, bracket, penalty: PENALTIES.bracket }))];
 }
 
 function candidatesOf(
   ports: Ports,
-  { place, keys }: Trail,
+  { place, keys, kind }: Trail,
   { width }: Size,
+  obstacles: readonly Rect[],
   previous: Route | undefined,
 ): readonly Route[] {
   const { apiserver } = ports;
@@ -113,15 +166,24 @@ function candidatesOf(
   const etcd = ports.rectOf('etcd');
   // A watch event that follows its write branches off where the write passes kube-apiserver.
   const fork = place === 'nodes' ? previous?.path.filter(({ y }) => y === ports.busY) : undefined;
-  const legs =
+  const [records, sender] = [[...new Set(drawn)], ports.rectOf(place)];
+  const legs: readonly Leg[] =
     previous && fork
-      ? [[point(Math.max(previous.hub.x, ...fork.map(({ x }) => x)), ports.busY)]]
-      : (lowest.length > 0 ? lowest : [etcd]).flatMap((record) =>
-          recordLegs(ports, record, ports.rectOf(place).x + 14),
-        );
+      ? [{ path: [point(Math.max(previous.hub.x, ...fork.map(({ x }) => x)), ports.busY)] }]
+      : [
+          ...(kind === 'write' && records.length > 1 ? groupLegs(ports, records, obstacles, sender) : []),
+          ...(lowest.length > 0 ? lowest : [etcd])
+            .flatMap((record) => recordLegs(ports, record, sender.x + 14))
+            .map((path) => ({ path, penalty: PENALTIES.partial })),
+        ];
   return legs.flatMap((leg): readonly Route[] => {
-    const hub = leg.at(-1) as Point;
-    const route = (rest: Path, label: Point) => ({ hub, path: simplified([...leg, ...rest]), label });
+    const hub = leg.path.at(-1) as Point;
+    const route = (rest: Path, label: Point) => ({
+      ...leg,
+      hub,
+      path: simplified([...leg.path, ...rest]),
+      label,
+    });
     if (place === 'client') return [route([client], point((client.x + apiserver.x) / 2, hub.y))];
     if (place === 'nodes')
       return [route([point(rightOf(apiserver), hub.y)], point(rightOf(apiserver) + 7 + width / 2, hub.y))];
@@ -148,6 +210,7 @@ export function routesOf(ports: Ports, links: readonly Wire[]): readonly Route[]
         isTopLevel(parent) && (id.startsWith(recordId('')) || paint?.kind === 'text'),
     )
     .map(({ rect }) => inflate(rect, -1));
+  const margins = obstacles.map((one) => ({ ...one, x: one.x - 8, width: one.width + 16 }));
   const right = rightOf(ports.rectOf('control-plane')) + 8;
   const titleWidth = apiserverTitle(pose.apiserver, scale).width;
   const routes: Route[] = [];
@@ -162,13 +225,19 @@ export function routesOf(ports: Ports, links: readonly Wire[]): readonly Route[]
       [...obstacles, ...labels],
       [...others, ...labels],
     ];
-    const route = cheapest(candidatesOf(ports, trail, size, routes.at(-1)), (one) => {
+    const route = cheapest(candidatesOf(ports, trail, size, obstacles, routes.at(-1)), (one) => {
       const [label, hubs] = [labelOf(one), [...routes, one].map(({ hub }) => hub.x)];
       const isCramped =
         !leavesRoom(ports.apiserver, hubs, titleWidth) || label.x < 0 || rightOf(label) > right;
       // The first of two trails keeps to the left, which leaves room for the second.
       const lean = trails[i + 1]?.place === trail.place ? label.x / 50 : 0;
-      return costOf(one.path, solid, others) + 50_000 * (countHits([label], busy) + Number(isCramped)) + lean;
+      // A trail that runs along a record's edge seems to lead there.
+      const grazed = countHits(
+        segmentsOf(one.path).filter(({ width }) => width === 0),
+        margins,
+      );
+      const cost = costOf(one.path, solid, others) + (one.penalty ?? 0) + 500 * grazed;
+      return cost + 50_000 * (countHits([label], busy) + Number(isCramped)) + lean;
     });
     routes.push(route);
     labels.push(inflate(labelOf(route), 4));

@@ -15,7 +15,7 @@ import {
   type Size,
 } from '../../diagram/geometry.ts';
 import { routeThrough } from '../../diagram/route.ts';
-import { type Path, segmentsOf, simplified } from '../../diagram/wiring.ts';
+import { outlineOf, type Path, segmentsOf, simplified } from '../../diagram/wiring.ts';
 import { type Draft, STOPS } from '../../shapes/poses/close-up-pose.ts';
 import type { Passage, Trail } from '../../shapes/poses/pose.ts';
 import { gateId, isGate } from '../../shapes/control-plane/apiserver.ts';
@@ -57,7 +57,7 @@ function lineOf(
   ports: Ports,
   { kind, place, nodes, hops, verb, colour }: Trail,
   index: number,
-  { path, hub, label }: Route,
+  { path, hub, label, forks = [], bracket }: Route,
 ): Line {
   const { pose, closeUp } = ports.style;
   const count = pose.trails.length;
@@ -80,7 +80,18 @@ function lineOf(
       return closeUp?.draft ? draftWires(ports, closeUp.draft, wire) : wire;
     },
   );
-  return { id, span, verb, colour, label, wires };
+  const arrival = { colour, span: [lerp(...span, 0.8), span[1]] } as const;
+  const ends = [
+    ...forks.map((fork, n) => ({
+      ...arrival,
+      id: `${id}fork${n}`,
+      points: fork.toReversed(),
+      width: 3,
+      hasArrow: true,
+    })),
+    ...(bracket ? [{ ...arrival, id: `${id}bracket`, points: outlineOf(bracket), width: 2 }] : []),
+  ];
+  return { id, span, verb, colour, label, wires: [...wires, ...ends] };
 }
 
 /** A request up to the gate that refuses it, and the refusal's way back. */

@@ -271,14 +271,21 @@ function* treeCards(style: StepStyle): Generator<Box> {
   }
 }
 
+/** A few dependents, and the contents of namespaces, stand in one column, so that a trail can fork to all. */
+const isOneColumn = (records: readonly RecordView[]): boolean =>
+  records.every(({ role, children }) => role !== 'subject' && children.length > 0) &&
+  (records[0]?.kind === 'Namespace' ||
+    flatten(records).filter(({ children }) => children.length === 0).length <= 4);
+
 function* boardCards(style: StepStyle): Generator<Box> {
   const { pose, scale, cues, reasonWidth = 0 } = style;
   const { records, isPiled } = pose;
   const width = reasonWidth + (pose.boundary ? 0 : 2 * scale.padding);
   for (const [namesMax, zoom] of isPiled ? PILE_FOLDS : [])
     yield treeCard(style, {}, recordPiles(records, namesMax, roomy(scale, zoom), cues.records, width));
+  const columnsMax = isOneColumn(records) ? 1 : records.length + 1;
   const linked = LINKED_FOLDS.filter(
-    ({ columns, isWhole }) => columns <= records.length + 1 && !(isWhole && scale === SMALL),
+    ({ columns, isWhole }) => columns <= columnsMax && !(isWhole && scale === SMALL),
   );
   for (const fold of [...(isPiled ? [] : linked), ...(scale === LARGE ? [] : FLAT_FOLDS)])
     yield treeCard(style, {}, recordBoard(records, fold, scale, cues.records));
