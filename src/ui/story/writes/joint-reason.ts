@@ -1,7 +1,13 @@
 /** One Reason for the sibling writes of a step. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { jsonEqual } from '../../../kube/json/value.ts';
-import { countOf, type Entries, isListReason, type Reason } from '../../../protocol/reason.ts';
+import {
+  countOf,
+  type Entries,
+  isListReason,
+  type ListReason,
+  type Reason,
+} from '../../../protocol/reason.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 
 /** These keep a row for each object. */
@@ -23,10 +29,17 @@ const joined = (sides: readonly Entries[]): Entries => ({
   count: sides.reduce((sum, { count }) => sum + count, 0),
 });
 
+/** Every namespace wants the same names, so an entry says which one it is for. */
+function withNamespace(reason: ListReason): ListReason {
+  const [resource, value = ''] = reason.subject.split('/');
+  const first = reason.wanted.first.map((entry) => ({ ...entry, value }));
+  return resource === 'namespaces' ? { ...reason, wanted: { ...reason.wanted, first } } : reason;
+}
+
 function sumOf(first: Reason, all: readonly Reason[]): Reason {
   const total = (side: 'wanted' | 'saw') => all.reduce((sum, one) => sum + countOf(one[side]), 0);
   if (!isListReason(first)) return { ...first, wanted: total('wanted'), saw: total('saw') };
-  const lists = all.filter(isListReason);
+  const lists = all.filter(isListReason).map(withNamespace);
   return {
     ...first,
     wanted: joined(lists.map(({ wanted }) => wanted)),
@@ -34,10 +47,18 @@ function sumOf(first: Reason, all: readonly Reason[]): Reason {
   };
 }
 
+/** A status that the same step replaces is never seen. */
+export const withLastStatuses = (writes: readonly Write[]): readonly Write[] =>
+  writes.filter(
+    (write) =>
+      write.effect !== 'status' ||
+      write === writes.findLast(({ key, effect }) => key === write.key && effect === 'status'),
+  );
+
 /** Undefined if they come from different comparisons that do not add up, since one of them would seem to explain all. */
 export function jointReasonOf(writes: readonly Write[]): JointReason | undefined {
   // Writes without a step of their own may follow those of the controller.
-  const reasons = writes.flatMap(
+  const reasons = withLastStatuses(writes).flatMap(
     ({ request, user, effect }) =>
       (user === writes[0]?.user &&
         (effect === writes[0].effect || request.verb === 'DELETE') &&
