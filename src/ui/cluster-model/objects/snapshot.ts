@@ -7,6 +7,7 @@ import { type KeyedObject, ObjectIndex } from '../../../kube/relations/object-in
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { appColoursOf } from '../../widgets/objects/app-colour.ts';
+import { fieldChanges } from './field-changes.ts';
 import { qualifyKind } from './qualify-kind.ts';
 import type { Write } from './writes.ts';
 
@@ -29,6 +30,7 @@ export class Snapshot {
   readonly own: readonly string[];
   /** What the story has deleted so far. */
   readonly #gone = new Map<string, KubeObject>();
+  readonly #reached: ReadonlySet<Write>;
   readonly #byUid: ReadonlyMap<string | undefined, KeyedObject>;
   readonly #byOwner: ReadonlyMap<string | undefined, readonly KeyedObject[]>;
 
@@ -41,6 +43,7 @@ export class Snapshot {
   ) {
     this.trace = trace;
     this.us = us;
+    this.#reached = reached;
     const objects = new Map(
       [...present, ...gone].map(({ key, object }) => [key, qualifyKind(object as KubeObject)]),
     );
@@ -75,6 +78,18 @@ export class Snapshot {
 
   isGone(key: string): boolean {
     return this.#gone.has(key);
+  }
+
+  /** As `key=value`, if labels are all that the command has changed in a record. */
+  labelsSetOn(key: string): readonly string[] {
+    const write = [...this.#reached].findLast((one) => one.isOwn && one.key === key);
+    const changes = write?.before && write.after ? fieldChanges(write.before, write.after) : [];
+    const prefix = 'metadata.labels.';
+    return changes.every(({ path }) => path.startsWith(prefix))
+      ? changes.flatMap(({ path, after }) =>
+          after === undefined ? [] : `${path.slice(prefix.length)}=${after}`,
+        )
+      : [];
   }
 
   ownerOf(object: KubeObject): KeyedObject | undefined {
