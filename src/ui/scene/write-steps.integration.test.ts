@@ -19,6 +19,14 @@ const mounting = (claim: string): string =>
   pod(`${claim}-user`, '', `volumes: [{name: data, persistentVolumeClaim: {claimName: ${claim}}}]`);
 
 const FILES = {
+  'spaces.yaml': ['dev', 'test']
+    .map((name) => `{apiVersion: v1, kind: Namespace, metadata: {name: ${name}}}`)
+    .join('\n---\n'),
+  'volume.yaml': `{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk},
+    spec: {storageClassName: manual, accessModes: [ReadWriteOnce], capacity: {storage: 2Gi}, hostPath: {path: /mnt}}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: files},
+    spec: {storageClassName: manual, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`,
   'limits.yaml': pod('limited', 'resources: {requests: {cpu: 50m}, limits: {cpu: 100m, memory: 128Mi}}'),
   'stuck.yaml': pod('stuck', 'envFrom: [{configMapRef: {name: absent}}]'),
   'missing.yaml': mounting('absent'),
@@ -49,6 +57,14 @@ const EXAMPLES: readonly (readonly [line: string, shows: Readonly<Record<string,
   ['kubectl apply -f missing.yaml', { 'stage.unschedulable.missing.why': ['absent', 'not found'] }],
   ['kubectl apply -f unbound.yaml', { 'stage.unschedulable.claim.why': ['notes', 'Pending', 'fast'] }],
   ['kubectl run client --image=alpine/httpie', { 'stage.create.workload.why': ['alpine/httpie'] }],
+  ['kubectl apply -f volume.yaml', { 'stage.status.volume.why': ['Bound', 'it fits'] }],
+  [
+    'kubectl apply -f spaces.yaml',
+    {
+      'stage.create.defaultAccount.why': ['Namespace', 'namespace', 'dev', 'test'],
+      'stage.create.rootCa.why': ['Namespace', 'namespace', 'dev', 'test'],
+    },
+  ],
   ['kubectl apply -f stuck.yaml', {}],
   [
     'kubectl delete pod stuck',
@@ -70,4 +86,13 @@ test.each(EXAMPLES)('%s', (line, shows) => {
     const drawn = isStageStep(step) ? textsOf(replayFrameOf(step.pose(), AREAS.wide)) : [];
     expect.soft(drawn, code).toEqual(expect.arrayContaining([...texts]));
   }
+});
+
+test.each([
+  ['kubectl label pods -l app=web app=old --overwrite', /fork1$/],
+  ['kubectl delete -f volume.yaml', /bracket$|fork0$/],
+])('the trail of %s reaches every record', (line, end) => {
+  const steps = actionStory(harness.trace, perform(harness, line), translatorFor('en')).filter(isStageStep);
+  const ids = steps.flatMap((step) => replayFrameOf(step.pose(), AREAS.wide).wires.map(({ id }) => id));
+  expect(ids).toContainEqual(expect.stringMatching(end));
 });

@@ -45,7 +45,7 @@ export function terminalOf(
       .map((line) => ({
         text: line,
         colour: stream === 'stderr' ? TONES[line.startsWith('Warning') ? 'warning' : 'bad'] : colourOf(line),
-        isDecisive: DECISIVE.test(line),
+        isDecisive: DECISIVE.test(line) || (stream === 'stderr' && !line.startsWith('Warning')),
       }));
   });
   const command = prompt.text.replace(/(<<.*)\n[^]*/, '$1').replace(/^(?:kubectl|helm) /, '');

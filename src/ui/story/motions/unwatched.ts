@@ -4,13 +4,14 @@ import { kindOf } from '../../../kube/kinds/kinds.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import { grantsOf, isControllerOf } from '../../../kube/support/stand-ins.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Side } from '../../shapes/poses/reason-pose.ts';
 import type { Episode } from '../episode.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
-import { deliveriesOf, placeOf } from './sender.ts';
+import { deliveriesOf, keysOf, placeOf } from './sender.ts';
 
 /** A Pod that may write the object's status, although it watches nothing, is a stand-in for its operator. */
 function standInFor({ key, object }: Write, { index }: Snapshot): string | undefined {
@@ -24,7 +25,7 @@ function standInFor({ key, object }: Write, { index }: Snapshot): string | undef
   return found && appOf(found.object).name;
 }
 
-function show(write: Write, cluster: Snapshot, t: Translate): Shot {
+function show(write: Write, writes: readonly Write[], cluster: Snapshot, t: Translate): Shot {
   const [{ kind }, operator] = [write.object, standInFor(write, cluster)];
   const name = operator === undefined ? 'unwatched' : 'standIn';
   const params = { kind, operator: operator ?? '' };
@@ -44,7 +45,7 @@ function show(write: Write, cluster: Snapshot, t: Translate): Shot {
     chapter: 'reconcile',
     what: { code: `reason.${name}.what`, params },
     why: { code: `reason.${name}.why`, params },
-    subjects: [write.key],
+    subjects: keysOf(writes.filter(({ object }) => object.kind === kind)),
     aspect: 'relations',
     controllers: {
       inside: {
@@ -70,13 +71,17 @@ function show(write: Write, cluster: Snapshot, t: Translate): Shot {
 const isCustom = ({ object, after }: Write): boolean =>
   after !== undefined && !kindOf(object.apiVersion ?? '', object.kind.split('.')[0] ?? '');
 
+/** Nobody expects a controller to act on a label or an annotation. */
+const changesOnlyMetadata = ({ before, after }: Write): boolean =>
+  before !== undefined && fieldChanges(before, after).every(({ path }) => path.startsWith('metadata.'));
+
 /** The garbage collector watches every kind, but only its metadata, so it does not count. */
 export function unwatchedMotions({ trace, writes }: Episode): readonly Motion[] {
   const [write, ...others] = writes;
-  if (write === undefined || !writes.every(isCustom)) return [];
+  if (write === undefined || !writes.every(isCustom) || writes.every(changesOnlyMetadata)) return [];
   const watchers = trace.parts().filter((part) => placeOf(part) === 'client' && part !== 'kubectl');
   const programs = new Set(watchers.map((part) => part.split('/')[0] ?? ''));
   if ([...programs].some((program) => deliveriesOf({ trace }, [write, ...others], program).length > 0))
     return [];
-  return [{ atUs: write.event.atUs, writes: [], show: (cluster, t) => show(write, cluster, t) }];
+  return [{ atUs: write.event.atUs, writes: [], show: (cluster, t) => show(write, writes, cluster, t) }];
 }

@@ -12,6 +12,7 @@ import type { Text } from '../../../protocol/text.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { areMany } from '../poses/records.ts';
+import { isTokenSecret } from '../poses/summaries.ts';
 import type { Writes } from '../writes/causal-groups.ts';
 import { readyAddressesOf, isRejected, isRestart } from '../../cluster-model/objects/effect.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
@@ -37,6 +38,9 @@ type Wording = readonly [chapter: ChapterName, what: What, why: Why, params?: Te
 
 export const changesTemplate = ({ before, after }: Write): boolean =>
   before !== undefined && after !== undefined && !jsonEqual(specOf(before).template, specOf(after).template);
+
+export const issuesToken = ({ isOwn, effect, object }: Write): boolean =>
+  !isOwn && effect === 'update' && isTokenSecret(object);
 
 function selectorWording({ key, object }: Write, cluster: Snapshot): Wording {
   const pods = relationsFromObject(cluster.index, { key, object }).filter(
@@ -73,6 +77,8 @@ const PURPOSES = lookupTable<Why>({
   StorageClass: 'create.class',
   PersistentVolume: 'create.staticVolume',
   CustomResourceDefinition: 'create.definition',
+  HorizontalPodAutoscaler: 'create.autoscaler',
+  PersistentVolumeClaim: 'create.request',
 });
 
 /** The first object that a new workload refers to in vain. */
@@ -100,7 +106,11 @@ function ownCreateWording(writes: Writes, cluster: Snapshot): Wording {
   if (writes.some((write) => relationsFromObject(cluster.index, write).some(({ to }) => keys.includes(to))))
     return ['store', 'create', 'create.linked'];
   if (writes.some((write) => imageOf(write.object))) return ['store', 'create', 'create.workload'];
-  return ['store', 'create', (writes.length === 1 && PURPOSES[object.kind]) || 'create'];
+  // The other purposes speak of one object.
+  const main = writes.findLast(
+    (one) => writes.length === 1 || /^(?:Namespace|PersistentVolumeClaim)$/.test(one.object.kind),
+  );
+  return ['store', 'create', PURPOSES[main?.object.kind ?? ''] ?? 'create'];
 }
 
 function podCreateWording(writes: Writes, pod: Write, cluster: Snapshot): Wording {
@@ -141,8 +151,7 @@ function updateReason(write: Write, { name }: Field): Why {
   if (changesTemplate(write)) return 'update.template';
   if (name === 'replicas') return write.isOwn ? 'update.replicas' : 'update.set';
   if (!jsonEqual(write.before?.metadata.labels, write.after?.metadata.labels)) return 'update.labels';
-  if (!write.isOwn)
-    return write.object['type'] === 'kubernetes.io/service-account-token' ? 'update.token' : 'react';
+  if (!write.isOwn) return 'react';
   return changeOf(write) === 'update.annotations' ? 'update.annotations' : 'update';
 }
 
@@ -162,6 +171,7 @@ function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapsh
   const [[write], [field]] = [writes, fields];
   const chapter = write.isOwn ? 'store' : 'reconcile';
   if (field === undefined) return [chapter, 'update.many', 'update'];
+  if (issuesToken(write)) return [chapter, 'update.token', 'update.token'];
   if (field.name === 'unschedulable')
     return field.value === 'true' ? [chapter, 'cordon', 'cordon'] : [chapter, 'uncordon', 'uncordon'];
   if (field.name === 'taints')

@@ -13,6 +13,7 @@ import type { Field, Trail } from '../../shapes/poses/pose.ts';
 import { containersInside, ephemeralFields } from '../poses/ephemeral.ts';
 import { areMany } from '../poses/records.ts';
 import { type Entry, envEntries, SUMMARIZED, summaryOf } from '../poses/summaries.ts';
+import { withLastStatuses } from '../writes/joint-reason.ts';
 import { waitingClaimsOf } from './waiting-claims.ts';
 import type { Writes } from '../writes/causal-groups.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
@@ -46,7 +47,14 @@ import {
   writeTrail,
 } from './sender.ts';
 import { gracePeriodOf } from './wait.ts';
-import { changesTemplate, isForced, isUninstall, keptClaimsOf, wordingOf } from './write-caption.ts';
+import {
+  changesTemplate,
+  isForced,
+  issuesToken,
+  isUninstall,
+  keptClaimsOf,
+  wordingOf,
+} from './write-caption.ts';
 
 const changesSelector = ({ before, after }: Write): boolean =>
   after?.kind === 'Service' && !jsonEqual(specOf(before).selector, specOf(after).selector);
@@ -157,6 +165,7 @@ export function objectParams(writes: Writes, t: Translate) {
 /** With several owners, the watch events for those. */
 function triggersOf(writes: Writes, cluster: Snapshot): readonly Write['trigger'][] {
   const [{ effect, trigger }] = writes;
+  if (trigger?.subject.startsWith('namespaces/')) return writes.map((write) => write.trigger);
   const owners = writes.map(({ object }) => cluster.ownerOf(object)?.key);
   const hasOneOwner = (effect !== 'remove' && effect !== 'endpoints') || new Set(owners).size === 1;
   if (hasOneOwner && !cluster.spansApps(keysOf(writes))) return [trigger];
@@ -186,6 +195,7 @@ function aspectOf(writes: Writes): Shot['aspect'] {
   const [write] = writes;
   if (write.isOwn && areMany(writes)) return 'kinds';
   if (writes.some(changesTemplate)) return 'template';
+  if (issuesToken(write) || write.object.kind === 'HorizontalPodAutoscaler') return 'relations';
   const isAboutRelations = write.effect === 'create' || (writes.length === 1 && changesSelector(write));
   return write.isOwn && isAboutRelations ? 'relations' : undefined;
 }
@@ -251,7 +261,7 @@ function tagged(field: Field, t: Translate): Field {
 /** Of an object that is removed within the step, only the removal counts. */
 function finalOf(writes: Writes): Writes {
   const removed = new Set(keysOf(writes.filter(({ effect }) => effect === 'remove')));
-  return writes.filter(
+  return withLastStatuses(writes).filter(
     ({ key, effect }) => effect === 'remove' || !removed.has(key),
   ) as readonly Write[] as Writes;
 }
@@ -273,7 +283,8 @@ function fieldsAfter(key: string, writes: Writes, cluster: Snapshot, t: Translat
     .flatMap((write) => stampedFields(write, cluster, t))
     .filter(({ name }) => main.every((field) => field.name !== name))
     .map(({ was: _was, ...field }): Field => ({ ...field, look: 'text' }));
-  return [...main, ...more].map((field) => tagged(field, t));
+  const type = issuesToken(last) ? [{ ...plain('type', String(last.object['type'])), isPinned: true }] : [];
+  return [...type, ...main, ...more].map((field) => tagged(field, t));
 }
 
 function show(writes: Writes, hasSlots: boolean, cluster: Snapshot, t: Translate): Shot {

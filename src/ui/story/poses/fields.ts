@@ -17,7 +17,7 @@ import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.t
 import { type FieldChange, fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { shortImage, shortLabels } from './names.ts';
-import { summaryOf } from './summaries.ts';
+import { spelledOut, summaryOf } from './summaries.ts';
 
 interface Spec {
   readonly replicas?: number;
@@ -223,7 +223,7 @@ function kindFields(object: KubeObject, cluster: Snapshot, t: Translate): readon
   if (object.kind === 'Service' && clusterIP !== undefined) return serviceFields(specOf(object));
   if (object.kind === 'CronJob' && jobTemplate) return [plain('schedule', schedule), imageField(jobTemplate)];
   if (/^(?:EndpointSlice|Node|Namespace|ServiceAccount)$/.test(object.kind)) return [statusField(object)];
-  return summaryOf(object)?.map(([name, value]) => plain(name, value)) ?? otherFields(object, t);
+  return summaryOf(object)?.map((entry) => plain(...spelledOut(object, entry, t))) ?? otherFields(object, t);
 }
 
 function otherFields(object: KubeObject, t: Translate): readonly (Field | undefined)[] {
@@ -237,8 +237,33 @@ function otherFields(object: KubeObject, t: Translate): readonly (Field | undefi
   return object.kind.startsWith('PersistentVolume') ? [statusField(object), ...values] : values;
 }
 
+/** Its namespace, if the story writes a record of the same kind and name in another. */
+export function distinctNamespaceOf(
+  { kind, metadata }: KubeObject,
+  cluster: Snapshot,
+  written = cluster.written,
+): string | undefined {
+  const { name, namespace } = metadata;
+  const isTwin = (key: string) =>
+    key.endsWith(`/${name}`) && !key.endsWith(`/${namespace}/${name}`) && cluster.get(key)?.kind === kind;
+  return written.some(isTwin) ? namespace : undefined;
+}
+
+/** A workload's first field is its state. */
+export function namespaceField(
+  object: KubeObject,
+  cluster: Snapshot,
+  written?: readonly string[],
+): Field | undefined {
+  const namespace = podSpecOf(object) ? undefined : distinctNamespaceOf(object, cluster, written);
+  return namespace === undefined ? undefined : plain('namespace', namespace);
+}
+
 export const usualFields = (object: KubeObject, cluster: Snapshot, t: Translate, max = 4): readonly Field[] =>
-  (object.metadata.deletionTimestamp ? [statusField(object)] : kindFields(object, cluster, t))
+  (object.metadata.deletionTimestamp
+    ? [statusField(object)]
+    : [namespaceField(object, cluster), ...kindFields(object, cluster, t)]
+  )
     .filter((field) => field !== undefined)
     .slice(0, max);
 

@@ -15,6 +15,7 @@ import { isFailing } from '../../cluster-model/objects/effect.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import {
   countField,
+  distinctNamespaceOf,
   endpointsOf,
   imageField,
   imageOf,
@@ -79,9 +80,22 @@ export class RecordTrees {
       .flatMap((key) => this.#tree(key, 'owns'));
   }
 
-  #relationsOf(key: string): readonly Relation[] {
+  #edgesFrom(key: string): readonly Relation[] {
     const object = this.#cluster.index.get(key);
-    const relations = object ? relationsFromObject(this.#cluster.index, { key, object }) : [];
+    return object ? relationsFromObject(this.#cluster.index, { key, object }) : [];
+  }
+
+  #relationsOf(key: string): readonly Relation[] {
+    // Among subjects, a grant reads from the ServiceAccount through its binding to the role.
+    const isGrant = ({ label, to }: Relation) => label === 'subject' && this.#subjects.has(to);
+    const grants = (key.startsWith('serviceaccounts/') ? [...this.#subjects] : [])
+      .flatMap((one) => this.#edgesFrom(one))
+      .filter((edge) => isGrant(edge) && edge.to === key)
+      .map(({ type, field, from }) => ({ type, field, from: key, to: from }));
+    const relations: readonly Relation[] = [
+      ...this.#edgesFrom(key).filter((edge) => !isGrant(edge)),
+      ...grants,
+    ];
     const isBound = relations.some(({ to }) => to.startsWith('persistentvolumes/'));
     return relations.filter(
       ({ to, label, broken }) =>
@@ -105,7 +119,23 @@ export class RecordTrees {
       if (object === undefined) return [];
       const start = this.#userOf({ key, object });
       const top = this.#cluster.ownersOf(start.object).at(this.#isNarrowed ? 0 : -1) ?? start;
-      return [...this.#tree(top.key, 'owns'), ...this.#tree(key, 'owns')];
+      return [this.#holderOf(top) ?? top.key, top.key, key].flatMap((one) => this.#tree(one, 'owns'));
+    });
+  }
+
+  /** One namespace is a boundary. Of several, each leads to what the cluster puts into it or removes from it. */
+  #holderOf({ key, object }: KeyedObject): string | undefined {
+    const { written, own } = this.#cluster;
+    const namespaces = written.filter((one) => one.startsWith('namespaces/'));
+    const isHeld = namespaces.length > 1 && !own.includes(key) && !this.#cluster.ownerOf(object);
+    return namespaces.find((one) => isHeld && one === `namespaces/${object.metadata.namespace}`);
+  }
+
+  #contentsOf(namespace: string): readonly RecordView[] {
+    const cluster = this.#cluster;
+    return cluster.written.flatMap((key) => {
+      const object = this.#isLit(key) ? cluster.get(key) : cluster.index.get(key);
+      return object && this.#holderOf({ key, object }) === namespace ? this.#tree(key, 'refers') : [];
     });
   }
 
@@ -175,11 +205,16 @@ export class RecordTrees {
       this.#shot.aspect === 'template' && !isFailing(object) && !object.metadata.deletionTimestamp
         ? imageOf(object)
         : undefined;
-    if (image === undefined) return usualFields(object, this.#cluster, this.#t);
+    const labels = this.#cluster
+      .labelsSetOn(key)
+      .map((label): Field => ({ ...plain('label', shortLabels(label)), look: 'label' }));
+    if (image === undefined) return [...labels, ...usualFields(object, this.#cluster, this.#t)];
     return [imageField(object), countField(object, this.#cluster)].filter((field) => field !== undefined);
   }
 
-  #purposeOf(key: string, object: KubeObject): string | undefined {
+  #purposeOf(key: string, object: KubeObject, [first]: readonly Field[]): string | undefined {
+    const namespace = first?.name === 'namespace' ? undefined : distinctNamespaceOf(object, this.#cluster);
+    if (namespace !== undefined) return this.#t('stage.purpose.namespace', { namespace });
     if (isReleaseSecretKey(key)) return this.#t('stage.purpose.release');
     return isHook(object) ? this.#t('stage.purpose.hook') : undefined;
   }
@@ -189,7 +224,7 @@ export class RecordTrees {
     const object = cluster.get(key);
     if (object === undefined || this.#drawn.has(key)) return [];
     this.#drawn.add(key);
-    const isGone = cluster.isGone(key);
+    const [isGone, fields] = [cluster.isGone(key), field ? [field] : this.#fieldsOf(key, object)];
     return [
       {
         key,
@@ -205,14 +240,14 @@ export class RecordTrees {
           (this.#isLit(key) || isOutdated(object, cluster))
             ? revisionLabelOf(object, cluster, this.#t)
             : undefined,
-        purpose: this.#purposeOf(key, object),
+        purpose: this.#purposeOf(key, object, fields),
         colour: cluster.colourOf(object),
         state: isGone ? 'gone' : object.metadata.deletionTimestamp ? 'terminating' : 'stored',
         role: this.#roleOf(key, field),
         isOutdated: this.#shot.aspect === 'template' && isOutdated(object, cluster),
         isFailing: isFailing(object),
         isOpen: this.#shot.isOpen === true && this.#subjects.has(key),
-        fields: field ? [field] : this.#fieldsOf(key, object),
+        fields,
         notes: isGone ? [] : notesOf(object, this.#t),
         children: [],
       },
@@ -269,6 +304,7 @@ export class RecordTrees {
 
   #referredBy({ key, object }: KeyedObject): readonly RecordView[] {
     if (this.#cluster.isGone(key) && object.kind !== 'Pod') return [];
+    if (object.kind === 'Namespace') return this.#contentsOf(key);
     if (object.kind === 'EndpointSlice')
       return endpointsOf(object).flatMap(({ targetRef, conditions, addresses: [address = ''] }) =>
         this.#leaf(

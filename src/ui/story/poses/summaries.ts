@@ -1,5 +1,6 @@
 /** The fields of kinds whose meaning lies in a list or in several fields together. */
 import { lookupTable } from '../../../base/lookup.ts';
+import { type SigningRequest, signingStateOf } from '../../../kube/api/signing-request.ts';
 import type { KubeObject, LabelSelector } from '../../../kube/json/value.ts';
 import { policyTypesOf, peersOf, rulesOf } from '../../../kube/api/network-policy.ts';
 import { formatLabelSelector } from '../../../kube/notation/labels.ts';
@@ -13,15 +14,30 @@ import type {
 } from '../../../kube/types/network.ts';
 import type { EnvVar, PodSpec } from '../../../kube/types/pod.ts';
 import type { Role, RoleBinding } from '../../../kube/types/rbac.ts';
+import type { Translate } from '../../kit/i18n.ts';
 import { shortLabels } from './names.ts';
 
 export type Entry = readonly [name: string, value: string];
 
+export const isTokenSecret = ({ kind, type }: KubeObject): boolean =>
+  kind === 'Secret' && type === 'kubernetes.io/service-account-token';
+
 const roleEntries = (role: KubeObject): readonly Entry[] =>
-  ((role as Role).rules ?? []).map(({ verbs, resources, nonResourceURLs = [] }) => [
-    (resources ?? nonResourceURLs).join(),
-    verbs.join(),
-  ]);
+  ((role as Role).rules ?? []).map(({ verbs, resources, apiGroups = [], nonResourceURLs = [] }) => {
+    const groups = apiGroups.includes('*') ? '' : ` (${apiGroups.map((one) => one || 'core').join()})`;
+    const names = resources?.includes('*') ? `*${groups}` : resources?.join();
+    return [names ?? `URL ${nonResourceURLs.join()}`, verbs.join()];
+  });
+
+/** A role's wildcards in words. */
+export function spelledOut({ kind }: KubeObject, [name, value]: Entry, t: Translate): Entry {
+  if (!/^(?:Cluster)?Role$/.test(kind)) return [name, value];
+  if (name === '*' && value === '*') return ['rule', t('stage.rule.all')];
+  return [
+    name.replace(/^\*(?= |$)/, t('stage.rule.resources')),
+    value === '*' ? t('stage.rule.verbs') : value,
+  ];
+}
 
 function bindingEntries(binding: KubeObject): readonly Entry[] {
   const { subjects = [], roleRef } = binding as RoleBinding;
@@ -85,6 +101,25 @@ function definitionEntries(value: KubeObject): readonly Entry[] {
   ];
 }
 
+/** Each type of object has bounds of its own. */
+const limitEntries = (value: KubeObject): readonly Entry[] =>
+  fieldsAt({ path: '', value }, 'spec.limits[]').flatMap(({ value: { type, ...bounds } }) =>
+    Object.entries(bounds).map(
+      ([name, amounts]): Entry => [
+        `${String(type)} ${name}`,
+        Object.entries(amounts ?? {})
+          .map((amount) => amount.join(' '))
+          .join(', '),
+      ],
+    ),
+  );
+
+const signingEntries = (request: SigningRequest): readonly Entry[] => [
+  ['condition', signingStateOf(request)],
+  ['signerName', request.spec?.signerName ?? ''],
+  ['usages', request.spec?.usages?.join(', ') ?? ''],
+];
+
 const SUMMARIES = lookupTable<(object: KubeObject) => readonly Entry[]>({
   Role: roleEntries,
   ClusterRole: roleEntries,
@@ -93,6 +128,8 @@ const SUMMARIES = lookupTable<(object: KubeObject) => readonly Entry[]>({
   Ingress: ingressEntries,
   NetworkPolicy: policyEntries,
   CustomResourceDefinition: definitionEntries,
+  LimitRange: limitEntries,
+  CertificateSigningRequest: signingEntries,
 });
 
 export function summaryOf(object: KubeObject): readonly Entry[] | undefined {
