@@ -153,11 +153,13 @@ export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate)
     withNodeWork(withKubeletReason(step, trace, t), trace, t),
   );
   const stored = typed && storedStory(episode, typed, t);
-  // Steps without a write, such as a policy's callers, keep their pictures.
+  // Steps without a write, such as a policy's callers, keep their pictures, and so does a controller's answer.
   const own = stored
     ? [
         stored.first(staged[0] as StageStep),
-        ...staged.filter((_, i) => i > 0 && motions[i]?.writes.length === 0),
+        ...staged.filter(
+          (_, i) => i > 0 && motions[i]?.writes.every(({ isOwn, effect }) => !isOwn && effect !== 'status'),
+        ),
       ]
     : staged;
   const steps = withFormSteps(trace, own, forms);

@@ -37,7 +37,7 @@ import { podNameOf } from '../../story/poses/nodes.ts';
 import { drawOpenNodes, fieldRow, isRoomy, recordCard } from './plane.ts';
 
 const NODES_MAX = 3;
-const ADDRESSES_MAX = 4;
+const ADDRESSES_MAX = 5;
 const SECOND = { index: 1, count: 2 } as const;
 
 interface Backend {
@@ -233,8 +233,9 @@ function recordsOf(scene: Scene, sketch: Sketch): readonly Box[] {
     kind === 'removal' && bold(scene.t('stage.gone'), scale.label),
   );
   if (isEntered || isNarrow || kind === 'removal') return [own];
-  const addresses = backends.slice(0, ADDRESSES_MAX).map(({ address }) => code(address, scale.label));
-  const more = backends.length > ADDRESSES_MAX && word(`+${backends.length - ADDRESSES_MAX}`, scale.label);
+  const count = backends.length > ADDRESSES_MAX ? ADDRESSES_MAX - 1 : ADDRESSES_MAX;
+  const addresses = backends.slice(0, count).map(({ address }) => code(address, scale.label));
+  const more = backends.length > count && word(`+${backends.length - count}`, scale.label);
   return [
     own,
     recordCard(

@@ -11,6 +11,8 @@ import type { Link } from './links.ts';
 import type { Meaning } from './meaning.ts';
 
 export const SUBJECT_ID = 'subject';
+/** Begins the ID of a card that is no record. */
+export const OUTSIDE_ID = 'outside:';
 export const LINKS_CUE = 0.62;
 const CARD_WIDTH_MAX = 520;
 
@@ -32,14 +34,20 @@ function sideBox(all: readonly Link[], id: string, room: Room): Box | false {
   const labels = links.map((link) => labelBox(link, scale.label, width * 0.62));
   const cards = links.map(({ card }) => cardBox(card, { ...room, rows }));
   const widest = (boxes: readonly Box[]) => Math.max(...boxes.map((box) => box.width));
-  const branches = links.map(({ next = [] }, i) => {
+  // etcd's edge needs room beside the label.
+  const margin = scale.subject * 1.4 + (links.every(({ card }) => card.look === 'outside') ? 36 : 0);
+  const branches = links.map(({ next = [], card }, i) => {
     const parts = [
       column(
-        { width: Math.max(scale.subject * 4.5, widest(labels) + scale.subject * 1.4), justify: 'centre' },
+        { width: Math.max(scale.subject * 4.5, widest(labels) + margin), justify: 'centre' },
         labels[i],
         row({ id: `${id}.${i}`, height: scale.label + 5 }),
       ),
-      { ...(cards[i] as Box), width: widest(cards) },
+      {
+        ...(cards[i] as Box),
+        width: widest(cards),
+        ...(card.look === 'outside' && { id: `${OUTSIDE_ID}${id}.${i}` }),
+      },
       sideBox(next, `${id}.${i}`, { ...room, rows, count: links.length > 1 ? 1 : count }),
     ];
     const isLeft = id.startsWith('left');

@@ -25,7 +25,7 @@ const PATH_LETTERS_MAX = 26;
 const APART = /^metadata\.(?:labels|annotations|ownerReferences)|^spec\.taints/;
 /** Mostly defaults. They come last. */
 const ROUTINE =
-  /(?:apiVersions?|apiGroups?|Versions|matchPolicy|timeoutSeconds|sideEffects|scope|caBundle|volumeMode|^type|^request|^groups|^extra.*|^uid)$/;
+  /(?:apiVersions?|apiGroups?|Versions|matchPolicy|timeoutSeconds|sideEffects|scope|caBundle|volumeMode|hostPath\.type|^type|^request|^groups|^extra.*|^uid)$/;
 
 /** A long path loses its outer keys. The keys of a map stay whole. */
 function nameOfPath(path: string): string {
@@ -125,6 +125,7 @@ export function linesOfObject(object: KubeObject): readonly Line[] {
       { name: 'image', value: image },
     ].filter(({ value }) => value !== '');
   const lines = [...valuesOf(object)]
+    .filter(([name]) => name !== 'finalizers' || metadata.deletionTimestamp)
     .filter(([name]) => kind !== 'CronJob' || /^(?:schedule|suspend)$|image$/.test(name))
     .map(([name, value]) => masked(object, { name, value }));
   return kind === 'ServiceAccount'

@@ -14,6 +14,7 @@ import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { TextCode } from '../../kit/catalog.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { TONES } from '../../shapes/basics.ts';
+import { spelledOut } from '../../story/poses/summaries.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Card } from './cards.ts';
 import { labelChangesOf, type Line, linesOfObject, linesOfWrite } from './lines.ts';
@@ -55,8 +56,9 @@ function linesOf({ key, object }: KeyedObject, { writes, chosen, t }: Scene): re
   const status = objectStatus(object)?.word;
   if (!write && !isRole(object)) return status ? [{ name: 'status', value: status }] : [];
   return (write ? linesOfWrite(write, chosen) : linesOfObject(object)).map((line) => {
-    const name = object.kind === 'NetworkPolicy' && SYMBOLS[line.value];
-    return name ? { ...line, value: t(`replay.stored.${name}`) } : line;
+    const symbol = object.kind === 'NetworkPolicy' && SYMBOLS[line.value];
+    const [name, value] = spelledOut(object, [line.name, line.value], t);
+    return { ...line, name, value: symbol ? t(`replay.stored.${symbol}`) : value };
   });
 }
 
@@ -123,6 +125,7 @@ function furtherEdgesOf({ key, object }: KeyedObject): readonly Relation[] {
 
 function labelOf({ type, label, field }: Pick<Relation, 'type' | 'label' | 'field'>, scene: Scene): string {
   if (type === 'selects') return [labelled('selects', scene), label].filter(Boolean).join(' ');
+  if (label === 'token') return labelled('tokenFor', scene);
   if (label === 'roleRef') return labelled('grants', scene);
   if (field.endsWith('serviceAccountName')) return labelled('runsAs', scene);
   return label ?? field.split('.').at(-1) ?? '';

@@ -1,50 +1,47 @@
 /** The Outcome: the stored record among its links, above the component that will read it. */
 import { APISERVER } from '../../cluster-model/components/topology.ts';
 import { arrange, type Box, column, row } from '../../diagram/box.ts';
+import type { Item } from '../../diagram/frame.ts';
 import {
   bottomOf,
   centreOf,
   clamp,
-  inflate,
+  overlaps,
   point,
   type Rect,
-  rect,
   rightOf,
   type Size,
 } from '../../diagram/geometry.ts';
-import { etcdPanel, FLOOR } from '../../forms/parts/panels.ts';
+import { etcdPanel } from '../../forms/parts/panels.ts';
 import { bold, centred, icon, INK, paragraph, QUIET } from '../../shapes/basics.ts';
-import { FORM_ID, type Sketch } from '../../shapes/sketch.ts';
+import type { Sketch } from '../../shapes/sketch.ts';
 import { panelPaint } from '../../shapes/things/panel.ts';
+import { recordId } from '../../shapes/things/record.ts';
 import type { Command } from '../command/command.ts';
 import { foldedBox } from '../parts/places.ts';
 import { linesOf } from '../parts/output.ts';
 import { outputWidthOf } from '../parts/terminal.ts';
 import { roomFor } from '../parts/trails.ts';
-import { chainBox, drawLinks, LINKS_CUE, SUBJECT_ID } from './chain.ts';
+import { chainBox, drawLinks, LINKS_CUE, OUTSIDE_ID, SUBJECT_ID } from './chain.ts';
 import { clientBox } from './client.ts';
 import type { Meaning, Reader } from './meaning.ts';
 import {
-  FLOOR_PADDING,
-  isRoomy,
-  gatesBox,
-  drawGates,
-  readerBox,
   componentsBox,
-  nodesBox,
+  drawFloors,
+  drawGates,
   etcdRoomOf,
+  FLOOR_PADDING,
   gap,
-  wayOf,
-  TURN,
+  gatesBox,
+  isRoomy,
   narrowServerBox,
+  nodesBox,
+  readerBox,
+  TURN,
   type VerdictBar,
   type View,
+  wayOf,
 } from './pieces.ts';
-
-function drawFloor(sketch: Sketch, id: string, at: Rect): void {
-  const items = arrange(row({ id, paint: FLOOR }), inflate(at, FLOOR_PADDING));
-  sketch.items.unshift(...items.map((item) => ({ ...item, parent: FORM_ID })));
-}
 
 /** The width at which the output takes two lines, or one for each object. */
 function lettersOfOutput({ output }: Command): number {
@@ -100,6 +97,32 @@ function lowerBox(sketch: Sketch, view: View, reader: Reader | undefined): Box {
   );
 }
 
+/** Where etcd begins, if users or groups stand to the left of all records. */
+function edgeBeside(items: readonly Item[]): number | undefined {
+  const rectsOf = (prefix: string) => items.flatMap(({ id, rect: at }) => (id.startsWith(prefix) ? at : []));
+  const edge = Math.max(...rectsOf(`${OUTSIDE_ID}left`).map(rightOf)) + 22;
+  return edge > 0 && rectsOf(recordId('')).every(({ x }) => x > edge) ? edge : undefined;
+}
+
+/** It ends at the subject, and forks to the command's other records in the same row. */
+function drawRequest(sketch: Sketch, { verb, writes }: View, colour: string, rise: number): void {
+  const [etcd, record] = [sketch.rectOf('etcd'), sketch.rectOf(SUBJECT_ID)];
+  const { points, at, turn } = wayOf(sketch);
+  const y = bottomOf(etcd) + rise / 2;
+  const upTo = (x: number) => [point(turn.x, y), point(x, y), point(x, bottomOf(record))];
+  const isAbove = turn.x > record.x + 20 && turn.x < rightOf(record) - 20;
+  const rest = sketch.isNarrow
+    ? [point(turn.x, etcd.y)]
+    : upTo(isAbove ? turn.x : clamp(turn.x, record.x + 60, rightOf(record) - 60));
+  sketch.trail('request', [...points, ...rest], { verb, colour, at, index: 0, count: 2 });
+  const look = { colour, width: 3, hasArrow: true, span: [LINKS_CUE, LINKS_CUE + 0.15] } as const;
+  for (const { key } of writes) {
+    const card = sketch.rectOf(recordId(key));
+    if (!overlaps(card, record) && Math.abs(bottomOf(card) - bottomOf(record)) < 2)
+      sketch.wire(`fork:${key}`, [point(turn.x, y + rise / 2), ...upTo(centreOf(card).x)], look);
+  }
+}
+
 /** `others` names the written records that are not drawn. */
 export function drawMeaning(
   sketch: Sketch,
@@ -111,11 +134,13 @@ export function drawMeaning(
   const { area, scale, isNarrow } = sketch;
   const { reader, subject } = meaning;
   const [bar, rise] = [verdict(area.width, sketch), isNarrow ? 14 : 24];
-  const etcdBox = (size: Size) =>
+  const chainIn = (size: Size) =>
+    centred({ id: 'chain', grow: 1 }, chainBox(meaning, etcdRoomOf(scale, size), sketch, view.t));
+  const etcdBox = (width: number, content?: Box) =>
     etcdPanel(
       scale,
-      { grow: 1, note: others !== '' && paragraph(others, scale.label, size.width - 120, 'var(--t2)') },
-      centred({ grow: 1 }, chainBox(meaning, etcdRoomOf(scale, size), sketch, view.t)),
+      { grow: 1, note: others !== '' && paragraph(others, scale.label, width - 120, 'var(--t2)') },
+      content,
     );
   if (isNarrow) {
     const upper = column(
@@ -130,7 +155,10 @@ export function drawMeaning(
       column(
         {},
         upper,
-        etcdBox({ width: area.width, height: area.height - upper.height - lower.height }),
+        etcdBox(
+          area.width,
+          chainIn({ width: area.width, height: area.height - upper.height - lower.height }),
+        ),
         lower,
       ),
     );
@@ -140,35 +168,34 @@ export function drawMeaning(
       width: area.width - 2 * FLOOR_PADDING,
       height: area.height - lower.height - FLOOR_PADDING,
     };
-    sketch.fill(
-      column({}, gap(FLOOR_PADDING), column({ grow: 1, padding: [0, FLOOR_PADDING] }, etcdBox(size)), lower),
+    const chain = chainIn(size);
+    const whole = column(
+      {},
+      gap(FLOOR_PADDING),
+      column({ grow: 1, padding: [0, FLOOR_PADDING] }, etcdBox(size.width, chain)),
+      lower,
     );
-    const [etcd, plane] = [sketch.rectOf('etcd'), sketch.rectOf('lower')];
-    drawFloor(sketch, 'plane', etcd);
-    drawFloor(sketch, 'plane:lower', rect(plane.x, etcd.y, plane.width, bottomOf(plane) - etcd.y));
+    const items = arrange(whole, area);
+    const edge = edgeBeside(items);
+    if (edge === undefined || whole.height > area.height + 0.5) sketch.fill(whole);
+    else {
+      const [panel, place] = ['etcd', 'chain'].map((id) => items.find((item) => item.id === id)?.rect) as [
+        Rect,
+        Rect,
+      ];
+      sketch.fill(etcdBox(rightOf(panel) - edge), { ...panel, x: edge, width: rightOf(panel) - edge });
+      sketch.fill(chain, place);
+      sketch.fill(column({ id: 'below', justify: 'end' }, lower), {
+        ...area,
+        y: bottomOf(panel),
+        height: lower.height,
+      });
+    }
+    drawFloors(sketch);
   }
-  const [etcd, record, server] = [
-    sketch.rectOf('etcd'),
-    sketch.rectOf(SUBJECT_ID),
-    sketch.rectOf('apiserver'),
-  ];
-  const { points, at, turn } = wayOf(sketch);
-  const isAbove = turn.x > record.x + 20 && turn.x < rightOf(record) - 20;
-  const [x, y] = [
-    isAbove ? turn.x : clamp(turn.x, record.x + 60, rightOf(record) - 60),
-    bottomOf(etcd) + rise / 2,
-  ];
-  const rest = isNarrow
-    ? [point(turn.x, etcd.y)]
-    : [point(turn.x, y), point(x, y), point(x, bottomOf(record))];
-  sketch.trail('request', [...points, ...rest], {
-    verb: view.verb,
-    colour: subject.colour,
-    at,
-    index: 0,
-    count: 2,
-  });
+  drawRequest(sketch, view, subject.colour, rise);
   if (reader?.place === 'node' && !isNarrow) {
+    const server = sketch.rectOf('apiserver');
     const level = centreOf(server).y;
     const ends = [point(rightOf(server), level), point(sketch.rectOf('reader').x, level)];
     sketch.wire('read', ends, {

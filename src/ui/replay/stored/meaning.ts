@@ -5,6 +5,7 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { IconName } from '../../shapes/icons.ts';
+import { objectStatus } from '../../widgets/objects/object-status.ts';
 import { pluralOf } from '../outcome/result.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import type { Card } from './cards.ts';
@@ -31,8 +32,9 @@ export interface Meaning {
   readonly why: Text;
 }
 
-/** Their links already show their values. */
-const LINKED = /^(?:binding|ingress|webhook)$/;
+/** Their links already show their values, apart from these. */
+const LINKED = /^(?:binding|ingress|webhook|token)$/;
+const TELLING = /^(?:failurePolicy|type|token)$/;
 
 export const paramsOf = (writes: readonly KeyedObject[], { t }: Scene) => {
   const { kind, metadata } = (writes[0] as KeyedObject).object;
@@ -78,10 +80,11 @@ function configWhyOf({ before }: Write, left: readonly Link[]): Named<'why'> {
   return before && left.some(({ card }) => card.kind === 'Pod') ? 'stored.edited' : 'stored.config';
 }
 
-function wordingOf(topic: Topic | undefined, { write, left }: Focus, hasMissing: boolean): Wording {
+function wordingOf(topic: Topic | undefined, { write, left, right }: Focus, hasMissing: boolean): Wording {
   if (!write.after) return wordingOfDeletion(topic, left);
   if (topic === undefined) return ['stored.linked', 'stored.linked'];
   if (hasMissing) return ['stored.broken', `stored.${topic}`];
+  if (topic === 'signing' && right.some(isReal)) return ['stored.issued', 'stored.signing'];
   if (isPassive(topic))
     return [
       left.some(isReal) ? 'stored.used' : 'stored.unused',
@@ -102,9 +105,15 @@ function readerOf(topic: Topic, { write, scene: { cluster, t } }: Focus, params:
   return { place, symbol, name, does: t(`replay.stored.${does}`, params), isMissing };
 }
 
-function subjectOf(card: Card, topic: Topic | undefined, scope: string): Card {
-  const lines = LINKED.test(topic ?? '') ? card.lines.filter(({ mark }) => mark) : card.lines;
-  return { ...(topic === 'binding' && { note: scope }), ...card, lines };
+function subjectOf(group: readonly Write[], topic: Topic | undefined, scope: string, scene: Scene): Card {
+  const card = cardOf(group, scene);
+  const lines = card.lines.filter(
+    ({ mark, name }) => !LINKED.test(topic ?? '') || mark || TELLING.test(name),
+  );
+  const volume =
+    card.kind === 'PersistentVolume' && group.length === 1 && scene.cluster.index.get(card.key ?? '');
+  const status = volume ? [{ name: 'status', value: objectStatus(volume)?.word ?? '' }] : [];
+  return { ...(topic === 'binding' && { note: scope }), ...card, lines: [...status, ...lines] };
 }
 
 /** `group` has the same kind and topic. Undefined if it has no links. */
@@ -143,7 +152,7 @@ export function meaningOf(group: readonly Write[], given: Scene): Meaning | unde
           state: what === 'stored.dangling' && left.includes(link) && remains(link) ? 'broken' : 'cut',
         };
   return {
-    subject: subjectOf(cardOf(group, scene), topic, scene.t('replay.stored.applies', params)),
+    subject: subjectOf(group, topic, scene.t('replay.stored.applies', params), scene),
     left: left.map(cut),
     right: right.map(cut),
     reader:

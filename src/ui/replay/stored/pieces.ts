@@ -1,7 +1,17 @@
 /** What both pictures are made of: the gates, the components and the way of the request. */
 import { APISERVER } from '../../cluster-model/components/topology.ts';
-import { type Box, column, row } from '../../diagram/box.ts';
-import { bottomOf, centreOf, clamp, lerpPoint, point, rightOf, type Size } from '../../diagram/geometry.ts';
+import { arrange, type Box, column, row } from '../../diagram/box.ts';
+import {
+  bottomOf,
+  centreOf,
+  clamp,
+  inflate,
+  lerpPoint,
+  point,
+  rightOf,
+  type Size,
+} from '../../diagram/geometry.ts';
+import { FLOOR } from '../../forms/parts/panels.ts';
 import {
   bold,
   centred,
@@ -16,7 +26,7 @@ import {
   TONES,
 } from '../../shapes/basics.ts';
 import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
-import type { Sketch } from '../../shapes/sketch.ts';
+import { FORM_ID, type Sketch } from '../../shapes/sketch.ts';
 import { panelPaint } from '../../shapes/things/panel.ts';
 import type { Command } from '../command/command.ts';
 import { foldedBox, isDown, nodeLine, nodeNamesOf } from '../parts/places.ts';
@@ -113,6 +123,19 @@ export const etcdRoomOf = ({ subject, padding, gap }: Scale, { width, height }: 
   width: width - 2 * padding,
   height: height - subject * 1.25 - 1.6 * padding - gap,
 });
+
+/** The control plane's floor, if etcd is wider than the components in `lower`. */
+export function drawFloors(sketch: Sketch): void {
+  const [etcd, lower] = [sketch.rectOf('etcd'), sketch.rectOf('lower')];
+  const y = bottomOf(etcd) - 20;
+  for (const [id, at] of [
+    ['plane', etcd],
+    ['plane:lower', { ...lower, y, height: bottomOf(lower) - y }],
+  ] as const) {
+    const items = arrange(row({ id, paint: FLOOR }), inflate(at, FLOOR_PADDING));
+    sketch.items.unshift(...items.map((item) => ({ ...item, parent: FORM_ID })));
+  }
+}
 
 export const gap = (height: number): Box => row({ height });
 

@@ -14,6 +14,7 @@ import {
   labelled,
   type Link,
   plainCard,
+  referrersOf,
   type Scene,
   selectorsOf,
   subjectsOf,
@@ -69,19 +70,33 @@ function labelSides({ write, scene }: Focus): Sides {
   };
 }
 
+const isBound = ({ card }: Link): boolean => card.kind.endsWith('RoleBinding');
+
+/** Of the referrers of a ServiceAccount, the bindings, each with its role. */
+const grantsAmong = (referrers: readonly Link[], scene: Scene): readonly Link[] =>
+  orElse(
+    referrers.filter(isBound).map((link) => ({
+      ...link,
+      next: entriesOf([link.card.key ?? ''], scene).flatMap((one) => targetsOf(one, scene)),
+    })),
+    absent(labelled('boundBy', scene), 'RoleBinding', 'binding', scene),
+  );
+
+const tokenSides = ({ right, scene }: Focus): Sides => ({
+  left: [],
+  right: right.map((link) => ({
+    ...link,
+    card: { ...link.card, lines: [] },
+    next: grantsAmong(referrersOf([link.card.key ?? ''], scene), scene),
+  })),
+});
+
 function accountSides({ scene, left, right }: Focus, topic: Topic): Sides {
-  const isBound = ({ card }: Link) => card.kind.endsWith('RoleBinding');
-  const bindings = left.filter(isBound).map((link) => {
-    return { ...link, next: entriesOf([link.card.key ?? ''], scene).flatMap((one) => targetsOf(one, scene)) };
-  });
   const pods = left.filter((link) => !isBound(link));
-  if (topic === 'pull') return { left: [absent(labelled('runsAs', scene), '', 'any', scene)] };
+  if (topic === 'pull') return { left: [absent(labelled('runAs', scene), '', 'any', scene)] };
   return {
     left: orElse(pods, absent(labelled('runsAs', scene), 'Pod', 'user', scene)),
-    right: [
-      ...orElse(bindings, absent(labelled('boundBy', scene), 'RoleBinding', 'binding', scene)),
-      ...right,
-    ],
+    right: [...grantsAmong(left, scene), ...right],
   };
 }
 
@@ -167,6 +182,7 @@ function roleSides({ left, scene, count }: Focus): Sides {
 
 export const SIDES: Readonly<Partial<Record<Topic, (focus: Focus, topic: Topic) => Sides>>> = {
   config: configSides,
+  token: tokenSides,
   role: roleSides,
   binding: ({ write, scene }) => ({ left: subjectsOf(write.object, scene) }),
   account: accountSides,

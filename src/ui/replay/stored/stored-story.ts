@@ -2,6 +2,7 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { lazy } from '../../../base/lazy.ts';
 import { lookupTable } from '../../../base/lookup.ts';
+import { isolates } from '../../../kube/api/network-policy.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
@@ -11,6 +12,7 @@ import type { StoryStep } from '../../narration/story-step.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import type { Episode } from '../../story/episode.ts';
 import { verbOf } from '../../story/motions/sender.ts';
+import { issuesToken } from '../../story/motions/write-caption.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import type { DrawnStep, StageStep } from '../../story/stage-step.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
@@ -64,7 +66,11 @@ function viewOf(scene: Scene, command: Command): View {
     ({ key, after }) => cluster.index.get(key)?.metadata.resourceVersion === after?.metadata.resourceVersion,
   );
   // These have a reader that may act at once, without a write.
-  const isWatched = writes.some((write) => /^(?:ingress|policy|custom)$/.test(topicOf(write, scene) ?? ''));
+  const isWatched = writes.some(
+    (write) =>
+      (write.object.kind === 'Namespace' && !write.before) ||
+      /^(?:ingress|policy|custom)$/.test(topicOf(write, scene) ?? ''),
+  );
   const isAlike = (write: Write) => writes.length > 4 || labelChangesOf(write).length > 0;
   const groups = groupBy(writes, (write) =>
     isAlike(write) ? `${write.object.kind} ${deedOf(write)}` : write.key,
@@ -143,9 +149,9 @@ function linksEndingOf(view: View): Ending | undefined {
     const isBroken = [...left, ...right].some(({ state }) => state === 'broken');
     const draw: Ending['draw'] = (sketch, bar) =>
       drawMeaning(sketch, view, meaning, othersOf(drawn, view), bar);
-    // A binding is the middle of its chain.
-    const rank =
-      (isBroken ? view.writes.length : 0) + reached.length + Number(subject.kind.endsWith('Binding')) / 2;
+    // A binding is the middle of its chain, and a token is its start.
+    const isKey = /^(?:binding|token)$/.test(topicOf(group[0] as Write, view) ?? '');
+    const rank = (isBroken ? view.writes.length : 0) + reached.length + Number(isKey) / 2;
     return { what, why, draw, rank };
   });
   return all.toSorted((a, b) => b.rank - a.rank)[0];
@@ -158,7 +164,9 @@ function trafficEndingOf(scene: Scene): Ending | undefined {
   const [isOpened, other] = new Set(flows.filter(isChanged).map(({ passes }) => passes[1]));
   const change = other === undefined ? (isOpened ? 'opened' : 'closed') : 'mixed';
   const drawn = policies.flat().map(({ kind, metadata }) => `${kind} ${metadata.name}`);
-  const why = policies[1]?.length ? (policies[1].length > 1 ? 'added' : 'isolated') : 'open';
+  const [, now = []] = policies;
+  const isFreed = flows.some((flow) => isChanged(flow) && now.every((one) => !isolates(one, pod, flow.type)));
+  const why = now.length === 0 ? 'open' : isFreed ? 'direction' : now.length > 1 ? 'added' : 'isolated';
   const name = appOf(pod).name;
   return {
     ...caption(`stored.traffic.${isOpened === undefined ? 'same' : change}`, `stored.traffic.${why}`, {
@@ -199,9 +207,13 @@ export function storedStory(episode: Episode, command: Command, t: Translate): S
   const { trace, writes: all, untilUs } = episode;
   const writes = netWritesOf(all.filter(({ isOwn }) => isOwn));
   const isOwn = (write: Write) =>
-    write.isOwn || (write.effect === 'status' && writes.some(({ key }) => key === write.key));
-  // An autoscaler's status is its decision, which has a picture.
-  const isDecided = all.some((write) => !write.isOwn && write.object.kind === 'HorizontalPodAutoscaler');
+    write.isOwn ||
+    ((write.effect === 'status' || issuesToken(write)) && writes.some(({ key }) => key === write.key));
+  // The status of an autoscaler or a claim is a controller's decision, which has a picture.
+  const isDecided = all.some(
+    ({ isOwn: isUsers, object }) =>
+      !isUsers && /^(?:HorizontalPodAutoscaler|PersistentVolumeClaim)$/.test(object.kind),
+  );
   if (writes.length === 0 || isDecided || !all.every(isOwn)) return undefined;
   const selectors = command.exchanges.flatMap(({ allCalls }) =>
     allCalls.map(({ query }) => query.get('labelSelector')),
@@ -216,7 +228,9 @@ export function storedStory(episode: Episode, command: Command, t: Translate): S
   const verdict = withFullNames(verdictOf(result), result.writes);
   if (verdict.refusal || (verdict.trouble && verdict.trouble.name !== 'unserved')) return undefined;
   const [view, traffic, words] = [viewOf(scene, command), trafficEndingOf(scene), writeCaptionOf(scene)];
-  const focus = traffic ?? linksEndingOf(view);
+  // A token Secret has its token only at the end.
+  const issued = netWritesOf(all.filter((write) => write.isOwn || issuesToken(write)));
+  const focus = traffic ?? linksEndingOf({ ...view, writes: issued });
   return {
     first: ({ pose: _pose, poseBefore: _before, opening: _opening, reason: _reason, ...step }) => ({
       ...step,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { rightOf } from '../../diagram/geometry.ts';
 import { textsOf } from '../../diagram/testing/frame-problems.ts';
 import { loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
@@ -17,6 +18,18 @@ const policy = (name: string, rules: string) =>
   `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: ${name}},
     spec: {podSelector: {matchLabels: {app: web}}, ${rules}}}`;
 
+const REQUEST = `-----BEGIN CERTIFICATE REQUEST-----
+MIIBTTCBtwIBADAOMQwwCgYDVQQDDANhbm4wgZ8wDQYJKoZIhvcNAQEBBQADgY0A
+MIGJAoGBAN6K0MQGsgYiGBHCITOrEyBKRzgPM0qRKq8olkYu0Aqd1unOMH94x07j
+nSewoIC5JNOlIV/EZJsGpnLRhpGU5dmSEINXHyY1IBsRN9/ct59xN3v4gR8jtYxI
+Htcm6Pa0YkdvKj1d3dObCLjPwvKzQXFEDKdo+uBE/laYLGE2Z9bRAgMBAAGgADAN
+BgkqhkiG9w0BAQsFAAOBgQBsoedd7miItcAWcbuSG5rqssbc6BFA0Eeg4V0K+RR3
+4XWRV+x+Lr++Q1muH4rgYvdDIin9/wz6JAf8yoCS1g7yVwVPThEmHTiKAT6A2U73
+d93xON8yh1dY16pC6JDNYPtRd+UW90yhCQ3AlzZ7kuuJnPi5N1XwCowEsERv+htD
+Xg==
+-----END CERTIFICATE REQUEST-----
+`;
+
 const FILES = {
   'till.yaml': `{apiVersion: v1, kind: Pod, metadata: {name: till}, spec: {containers: [{name: till, image: "nginx:1.27",
     env: [{name: PRICE, valueFrom: {configMapKeyRef: {name: settings, key: price}}}]}]}}`,
@@ -27,6 +40,17 @@ const FILES = {
       subjects: [{kind: ServiceAccount, name: robot, namespace: default}]}`,
     '{apiVersion: v1, kind: ConfigMap, metadata: {name: theme}, data: {site.conf: "a b\\n  c d\\n"}}',
   ].join('\n---\n'),
+  'token.yaml': [
+    '{apiVersion: v1, kind: ServiceAccount, metadata: {name: admin}}',
+    `{apiVersion: v1, kind: Secret, type: kubernetes.io/service-account-token,
+      metadata: {name: admin-token, annotations: {kubernetes.io/service-account.name: admin}}}`,
+    `{${RBAC}, kind: ClusterRoleBinding, metadata: {name: admins}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin},
+      subjects: [{kind: ServiceAccount, name: admin, namespace: default}]}`,
+  ].join('\n---\n'),
+  'limits.yaml': `{apiVersion: v1, kind: LimitRange, metadata: {name: bounds, namespace: kube-public},
+    spec: {limits: [{type: Container, max: {cpu: 2}}, {type: Pod, max: {cpu: 4}}]}}`,
+  'csr.yaml': `{apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest, metadata: {name: ann},
+    spec: {signerName: kubernetes.io/kube-apiserver-client, usages: [client auth], request: ${btoa(REQUEST)}}}`,
   'deny.yaml': `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny},
     spec: {podSelector: {matchLabels: {tier: front}}}}`,
   'wall.yaml': policy('wall', ''),
@@ -192,6 +216,16 @@ const CASES: readonly Case[] = [
   ],
   ['kubectl apply -f crd.yaml', 'create definition', /\/apis\/a.io\/v1\/teas/, /No Tea exists/],
   ['kubectl apply -f tea.yaml', 'create unwatched custom', /toppings lemon, mint/, /teas.a.io.*defines Tea/],
+  ['kubectl label tea sencha hot=yes', 'labels label', /hot=yes added/, /hot=yes/],
+  [
+    'kubectl apply -f token.yaml',
+    'create token token',
+    /type kubernetes.io\/ ?service- ?account- ?token/,
+    /admin-token.*type.*token for ServiceAccount.*bound by.*admins.*grants.*all verbs on all resources/,
+  ],
+  ['kubectl apply -f limits.yaml', 'create limits', /Container max cpu 2.*Pod max cpu 4/, /Admission/],
+  ['kubectl apply -f csr.yaml', 'create signing', /condition Pending/, /No certificate is issued/],
+  ['kubectl certificate approve ann', 'update issued', /condition Pending Approved/, /status.certificate/],
 ];
 
 const harness = openStoryHarness(42, 'standard+dns');
@@ -215,4 +249,12 @@ test.each(CASES)('%s', (line, expected, first, last) => {
   expect(steps.filter(({ ending }) => ending)).toEqual(steps.slice(-1));
   expect(storyProblems(harness.trace, steps, en)).toEqual([]);
   expect(storyProblems(harness.trace, actionStory(harness.trace, action, zhCN), zhCN)).toEqual([]);
+});
+
+test('a user stands outside etcd', () => {
+  const action = perform(harness, 'kubectl create rolebinding views --clusterrole=view --user=bob');
+  const step = actionStory(harness.trace, action, translatorFor('en')).findLast(isDrawnStep);
+  const { items } = drawingFrameOf(step!.draw, AREAS.wide, true);
+  const [user, etcd] = ['outside:left.0', 'etcd'].map((id) => items.find((item) => item.id === id)!.rect);
+  expect(rightOf(user!)).toBeLessThan(etcd!.x);
 });

@@ -5,6 +5,7 @@ import { type KeyedObject, resourceOfKey } from '../../../kube/relations/object-
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { IconName } from '../../shapes/icons.ts';
+import { isTokenSecret } from '../../story/poses/summaries.ts';
 import type { Scene } from './links.ts';
 
 /** The component that acts on a record when the time comes, by where it runs. */
@@ -12,6 +13,7 @@ export const READERS = {
   kubelet: ['node', 'kubelet'],
   router: ['node', 'balancer'],
   network: ['node', 'policy'],
+  authentication: ['apiserver', 'authentication'],
   authorization: ['apiserver', 'authorization'],
   admission: ['apiserver', 'admission'],
   eviction: ['apiserver', 'eviction'],
@@ -23,6 +25,7 @@ export const READERS = {
 
 export const TOPICS = {
   config: 'kubelet',
+  token: 'authentication',
   pull: 'admission',
   role: 'authorization',
   binding: 'authorization',
@@ -95,6 +98,7 @@ function topicOfChange(write: Write): Topic | 'annotation' | undefined {
 
 export function topicOf(write: Write, scene: Scene): Topic | 'annotation' | undefined {
   const change = write.before && write.after && topicOfChange(write);
+  if (!change && write.after && isTokenSecret(write.after)) return 'token';
   return change ?? KINDS[write.object.kind] ?? (definitionOf(write, scene) && 'custom');
 }
 

@@ -3,11 +3,24 @@ import { formatLabelSelector } from '../../../kube/notation/labels.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import { type Box, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, rect, rightOf } from '../../diagram/geometry.ts';
+import { elide } from '../../diagram/measure-text.ts';
 import { envelope, outcomeMark } from '../../forms/parts/marks.ts';
 import { FLOOR, nodePanel } from '../../forms/parts/panels.ts';
-import { podBlock, podKeyOf } from '../../forms/parts/pods.ts';
-import { bold, GROUND, inkOf, LINE, paragraph, SMALL, surface, tint, TONES } from '../../shapes/basics.ts';
+import { podKeyOf } from '../../forms/parts/pods.ts';
+import {
+  bold,
+  code,
+  GROUND,
+  inkOf,
+  LINE,
+  paragraph,
+  SMALL,
+  surface,
+  tint,
+  TONES,
+} from '../../shapes/basics.ts';
 import { ANCHORS, cueOf, type Sketch } from '../../shapes/sketch.ts';
+import { closedPod, podInk, podTarget } from '../../shapes/things/pod.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { nameOf, shortLabels } from '../../story/poses/names.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
@@ -57,10 +70,21 @@ function stateBox(sketch: Sketch, traffic: Traffic, flows: readonly Flow[], scen
   const policies = traffic.policies[side] ?? [];
   const width = (isNarrow ? area.width : (area.width - 12) / 2) - 2 * padding;
   const [name, app] = [nameOf(pod), appOf(pod).name];
-  const look = { colour: cluster.colourOf(pod), state: podStateOf(pod), isOutdated: false, isSubject: false };
-  const block = podBlock({ ...look, key: podKeyOf(pod), name, app: app === name ? '' : app }, scale, '', {
-    width: subject * 5.5,
-  });
+  const look = { colour: cluster.colourOf(pod), state: podStateOf(pod) };
+  const nameBoxes = (text: string, size: number) =>
+    wrapCode(text, { size, isMono: true }, subject * 7.5, 4).map((line) => code(line, size, podInk(look)));
+  const block = closedPod(
+    podKeyOf(pod),
+    look,
+    {
+      target: podTarget(podKeyOf(pod)),
+      padding: [scale.gap, padding],
+      width: subject * 5.5,
+      height: subject * 2.6,
+    },
+    ...nameBoxes(name, subject),
+    ...(app === name ? [] : nameBoxes(elide(app, 30), label)),
+  );
   const wall = row(
     {
       id: `wall:${side}`,

@@ -1,9 +1,11 @@
 /** A write on its way: from what the user gave, through the gates, to the record in etcd. */
 import { type Box, column, firstFitting, row, wrapped } from '../../diagram/box.ts';
-import { bottomOf, lerpPoint, point, rightOf, type Size } from '../../diagram/geometry.ts';
-import { apiserverPanel, etcdPanel, FLOOR } from '../../forms/parts/panels.ts';
+import { bottomOf, inflate, lerpPoint, point, rightOf, type Size } from '../../diagram/geometry.ts';
+import { outlineOf } from '../../diagram/wiring.ts';
+import { apiserverPanel, etcdPanel } from '../../forms/parts/panels.ts';
 import { centred, code, icon, INK, type Scale, SMALL, word } from '../../shapes/basics.ts';
 import { cueOf, type Sketch } from '../../shapes/sketch.ts';
+import { spanOf } from '../../shapes/timing.ts';
 import { INSET } from '../parts/places.ts';
 import { absencePill, roomFor } from '../parts/trails.ts';
 import { cardBox, enlargedScalesOf } from './cards.ts';
@@ -12,19 +14,20 @@ import { lettersIn } from '../no-change/boxes.ts';
 import { clientBox } from './client.ts';
 import type { Scene } from './links.ts';
 import {
-  FLOOR_PADDING,
-  isRoomy,
-  gatesBox,
-  drawGates,
   componentsBox,
-  nodesBox,
+  drawFloors,
+  drawGates,
   etcdRoomOf,
+  FLOOR_PADDING,
   gap,
-  wayOf,
-  TURN,
+  gatesBox,
+  isRoomy,
   narrowServerBox,
+  nodesBox,
+  TURN,
   type VerdictBar,
   type View,
+  wayOf,
 } from './pieces.ts';
 
 const SAMPLE = 'hello';
@@ -38,15 +41,26 @@ const FORMS = [
   [0, 1],
 ] as const;
 
-/** Several records share the room in two columns, and those that do not fit are counted. */
-function recordsBox({ cards, t }: View, { scale, isNarrow }: Sketch, room: Size): Box {
-  const columns = cards.length > 2 && !isNarrow ? 2 : 1;
+/** Several records get the whole width, above the client. */
+const isGroup = ({ cards }: View, { isNarrow }: Sketch): boolean => cards.length > 1 && !isNarrow;
+
+/** Several records share the room in columns, and those that do not fit are counted. */
+function recordsBox(view: View, sketch: Sketch, room: Size): Box {
+  const [{ cards, t }, { scale, isNarrow }] = [view, sketch];
+  const most = isNarrow ? 1 : Math.floor(room.width / (scale.subject * 14));
+  const columns = Math.ceil(cards.length / Math.ceil(cards.length / Math.max(1, most)));
   const width = (room.width - (columns - 1) * scale.gap) / columns;
   const grid = (boxes: readonly Box[]) => {
     const more = cards.slice(boxes.length).flatMap(({ names }) => names).length;
     const cells = boxes.map((box) => ({ ...box, width: Math.max(box.width, width) }));
     return column(
-      { id: SUBJECT_ID, gap: scale.gap, grow: 1, cue: cueOf({ index: 1, count: 3 }) },
+      {
+        id: SUBJECT_ID,
+        gap: scale.gap,
+        grow: Number(!isGroup(view, sketch)),
+        height: Math.min(room.height, scale.subject * 8),
+        cue: cueOf({ index: 1, count: 3 }),
+      },
       more > 0 && word(t('replay.stored.more', { n: more }), scale.label, 'var(--t2)'),
       ...wrapped(room.width + 1, scale.gap, cells).children.map((line) => ({ ...line, grow: 1 })),
     );
@@ -57,7 +71,10 @@ function recordsBox({ cards, t }: View, { scale, isNarrow }: Sketch, room: Size)
   ]);
   const longest = Math.max(...texts.map(({ length }) => length));
   const large = enlargedScalesOf(scale)
-    .filter(({ subject, padding }) => longest <= lettersIn(width - 2 * padding - 24, subject))
+    .filter(
+      ({ subject, padding }) =>
+        longest <= lettersIn(width - 2 * padding - 24, subject) * (columns > 1 ? 2 : 1),
+    )
     .map((one) => grid(cards.map((card) => cardBox(card, { scale: one, width, rows: 8, t }))))
     .find((box) => box.width <= room.width + 0.01 && box.height <= room.height);
   return (
@@ -94,11 +111,13 @@ export function drawWrite(sketch: Sketch, view: View, verdict?: VerdictBar): voi
   const pill = centred({ padding: [5, 0], cue }, absencePill(absence, scale));
   const sample = writesSecrets(view) && encodingBox(view, scale);
   const etcdBox = (size: Size) => {
+    const margin = isGroup(view, sketch) ? 6 : 0;
     const room = etcdRoomOf(scale, {
-      ...size,
-      height: size.height - (sample ? sample.height + scale.gap : 0),
+      width: size.width - 2 * margin,
+      height: size.height - 2 * margin - (sample ? sample.height + scale.gap : 0),
     });
-    return etcdPanel(scale, { grow: 1 }, sample, recordsBox(view, sketch, room));
+    const records = column({ grow: 1, justify: 'centre', padding: margin }, recordsBox(view, sketch, room));
+    return etcdPanel(scale, { grow: 1 }, sample, records);
   };
   if (isNarrow) {
     const client = clientBox(command, view, scale, {
@@ -126,9 +145,9 @@ export function drawWrite(sketch: Sketch, view: View, verdict?: VerdictBar): voi
     const [inlet, nodes] = [roomFor(sketch, verb, status) - 10, isRoomy(sketch) && nodesBox(view)];
     const client = clientBox(command, view, scale, {
       width: area.width * (nodes ? 0.35 : 0.32),
-      height: height - FLOOR_PADDING,
+      height: isGroup(view, sketch) ? scale.subject * 8.6 : height - FLOOR_PADDING,
       cue,
-      isOpen: true,
+      isOpen: !isGroup(view, sketch),
     });
     const width = area.width - client.width - inlet - (nodes ? nodes.width + 12 : 0) - 2 * FLOOR_PADDING;
     const server = apiserverPanel(
@@ -136,33 +155,31 @@ export function drawWrite(sketch: Sketch, view: View, verdict?: VerdictBar): voi
       {},
       row({ gap: 4 }, gatesBox(view, scale, true), row({ grow: 1 }), TURN, row({ grow: 1 })),
     );
-    const lower = column({}, server, pill, componentsBox(view, sketch, width));
-    const etcd = etcdBox({ width, height: height - lower.height - rise - 2 * FLOOR_PADDING });
+    const lower = column({ id: 'lower', width }, server, pill, componentsBox(view, sketch, width));
     const place = column(
       { justify: 'end', padding: [FLOOR_PADDING / 2, 0] },
       { ...client, height: Math.max(client.height, lower.height + 4) },
     );
-    const plane = column(
-      { id: 'plane', paint: FLOOR, padding: FLOOR_PADDING, grow: 1 },
-      etcd,
+    const around = (plane: Box) =>
+      row({ align: 'stretch' }, place, row({ width: inlet }), plane, nodes && row({ width: 12 }), nodes);
+    const above = (size: Size) => [
+      etcdBox({ ...size, height: size.height - rise - 2 * FLOOR_PADDING }),
       gap(rise),
-      lower,
-    );
-    sketch.fill(
-      column(
-        {},
-        row(
-          { align: 'stretch', grow: 1 },
-          place,
-          row({ width: inlet }),
-          plane,
-          nodes && row({ width: 12 }),
-          nodes,
-        ),
-        bar && gap(8),
-        bar,
-      ),
-    );
+    ];
+    if (isGroup(view, sketch)) {
+      const below = around(column({ padding: [0, FLOOR_PADDING] }, lower, gap(FLOOR_PADDING)));
+      const size = { width: area.width - 2 * FLOOR_PADDING, height: height - below.height };
+      const upper = column({ grow: 1, padding: [0, FLOOR_PADDING] }, gap(FLOOR_PADDING), ...above(size));
+      sketch.fill(column({}, upper, below, bar && gap(8), bar));
+    } else {
+      const plane = column(
+        { padding: FLOOR_PADDING, grow: 1 },
+        ...above({ width, height: height - lower.height }),
+        lower,
+      );
+      sketch.fill(column({}, { ...around(plane), grow: 1 }, bar && gap(8), bar));
+    }
+    drawFloors(sketch);
   }
   drawTrails(sketch, view, rise);
 }
@@ -172,10 +189,9 @@ function drawTrails(sketch: Sketch, view: View, rise: number): void {
   const [client, server, etcd] = [sketch.rectOf('client'), sketch.rectOf('apiserver'), sketch.rectOf('etcd')];
   const { points, at, turn } = wayOf(sketch);
   const colour = view.cards[0]?.colour ?? INK;
-  const [end, y] = [
-    point(turn.x, isNarrow ? etcd.y : bottomOf(sketch.rectOf(SUBJECT_ID))),
-    turn.y + scale.label + 20,
-  ];
+  const records = inflate(sketch.rectOf(SUBJECT_ID), isGroup(view, sketch) ? 5 : 0);
+  const [end, y] = [point(turn.x, isNarrow ? etcd.y : bottomOf(records)), turn.y + scale.label + 20];
+  if (isGroup(view, sketch)) sketch.wire('bracket', outlineOf(records), { colour, span: spanOf(1, 3) });
   const back = isNarrow
     ? ([point(rightOf(server) - 76, server.y), point(rightOf(server) - 76, bottomOf(client))] as const)
     : ([point(server.x, y), point(rightOf(client), y)] as const);
