@@ -1,8 +1,21 @@
 /** The Outcome from left to right: records above kube-apiserver, the components that act below it, and then the nodes. */
-import { type Box, column } from '../../diagram/box.ts';
+import { type Box, column, row } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
 import { FLOOR, standsFor } from '../../forms/parts/panels.ts';
-import { bold, centred, icon, INK, QUIET, type Scale, word } from '../../shapes/basics.ts';
+import {
+  bold,
+  centred,
+  failureMark,
+  GROUND,
+  icon,
+  INK,
+  inkOf,
+  QUIET,
+  type Scale,
+  surface,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
 import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
 import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
@@ -10,15 +23,16 @@ import { passedGates } from '../parts/trails.ts';
 import { ACTORS_HEIGHT, actorWidthOf, drawActors, drawIdle, drawStopMark } from './actors.ts';
 import { type CardRoom, DETAILS, slotWidthOf } from './cards.ts';
 import { drawDownward } from './downward.ts';
-import { drawNodes, NODE_GAP, nodeWidthOf, type OpenNode, openNodesOf } from './nodes.ts';
+import { drawNodes, nodeWidthsOf, type OpenNode } from './nodes.ts';
 import { outputPanel } from './output.ts';
-import { type Hop, nodeOf, type Stage } from './path.ts';
+import { type Hop, nodeOf, type Stage, times } from './path.ts';
 import {
   drawLine,
   hopId,
   hopLabel,
   type Outcome,
   overflow,
+  spanOfHop,
   stagePaint,
   type Station,
   stationsOf,
@@ -36,6 +50,8 @@ interface Plan {
   readonly tail: Stage | undefined;
   readonly slots: readonly Slot[];
   readonly stations: readonly Station[];
+  /** The branch of the command that kube-apiserver has rejected. */
+  readonly rejected: Hop | undefined;
 }
 
 /** The rows of the control plane. */
@@ -51,8 +67,10 @@ interface Rows {
 
 const PADDING = 6;
 const INSET = 16;
-/** The room for lines to the left of the nodes, and to their right. */
-const [BUS_WIDTH, RETURN_WIDTH] = [44, 12];
+/** Where the gates end, and how far a label stays from a fork. */
+const [TRUNK_FROM, FORK_GAP] = [100, 12];
+/** The room for lines to the left of the nodes. */
+const BUS_WIDTH = 46;
 const FOLDED_NODES_WIDTH = 110;
 /** How much of the width that the path does not need may go to the nodes. */
 const NODES_GROWTH = 110;
@@ -100,14 +118,31 @@ function planOf(outcome: Outcome): Plan {
   const { stages, others } = outcome.path;
   const tail = stages.find(({ place }) => place === 'nodes');
   const acting = stages.filter((stage, i) => i > 0 && stage !== tail);
-  const aside = acting.length > 0 && others ? [others] : [];
+  const aside = others ? [others] : [];
   const slots = slotsOf(outcome.path, outcome.verdict, outcome);
   const stations = stationsOf(stages, slots).filter(({ stage, hop }) => hop ?? (!tail || stage !== tail));
+  const { code = 0, verb = '', objects = [] } = outcome.verdict.refusal ?? {};
+  const rejected: Hop | undefined =
+    code > 0
+      ? {
+          kind: 'write',
+          index: 0,
+          verb: `${times(verb, objects.length)}: ${code}`,
+          colour: TONES.bad,
+          slot: -1,
+          writes: [],
+        }
+      : undefined;
   return {
+    rejected,
     actors: [...aside, ...acting],
     tail,
     slots,
-    stations: [...aside.map((stage) => ({ stage, slot: -1 })), ...stations],
+    stations: [
+      ...aside.map((stage) => ({ stage, slot: -1 })),
+      ...(rejected ? [{ hop: rejected, slot: 0 }] : []),
+      ...stations.filter(({ hop }, i) => !rejected || i > 0 || hop),
+    ],
   };
 }
 
@@ -118,8 +153,9 @@ function axisOf(plan: Plan, sizes: readonly number[], etcd: Rect, outcome: Outco
   const first = stations.findIndex(({ hop }) => hop);
   // Write labels are in one row and watch labels in another, so only labels of one row need their full widths.
   const clearanceOf = (hop: Hop | undefined, i: number) => {
-    if (i <= first) return i < first ? 0 : serverTitle(scale).width + 20 - Math.min(i, 1) * INSET;
     const before = stations[i - 1]?.hop;
+    if (i <= first) return i < first ? 0 : serverTitle(scale).width + 20 - Math.min(i, 1) * INSET;
+    if (hop?.isFork) return 2 * (halfOf(hop) + FORK_GAP);
     return (
       (before?.kind === hop?.kind ? halfOf(before) + halfOf(hop) : Math.max(halfOf(before), halfOf(hop))) + 5
     );
@@ -127,7 +163,7 @@ function axisOf(plan: Plan, sizes: readonly number[], etcd: Rect, outcome: Outco
   const last = stations.at(-1)?.hop;
   return {
     inset: INSET,
-    margin: halfOf(last) * (tail && last?.kind === 'watch' ? 1.8 : 1),
+    margin: halfOf(last) * (tail && last?.kind === 'watch' ? 2.1 : 1),
     stations: stations.map(({ stage, hop, slot }, i) => ({
       clearance: clearanceOf(hop, i),
       boxes: [slot, stage ? actors.indexOf(stage) : -1],
@@ -208,7 +244,7 @@ function drawFloor(
       );
 }
 
-/** The watch fans out on the left of the nodes. Several reports come together on their right, so that nothing crosses. */
+/** The watch fans out to the nodes, and their reports come together beside it. */
 function drawTailHop(
   sketch: Sketch,
   hop: Hop,
@@ -219,30 +255,24 @@ function drawTailHop(
 ): void {
   const { etcd, railY, writeY, watchY } = rows;
   const [top, isWatch] = [point(x, bottomOf(etcd) - CARD_MARGIN), hop.kind === 'watch'];
-  const bus = rightOf(etcd) + (isWatch ? 28 : 15);
-  const over = (nodes[0]?.node.y ?? 0) - NODE_GAP / 2;
-  for (const { name, node, agent } of nodes) {
+  const bus = rightOf(etcd) + (isWatch ? 31 : 15);
+  for (const { name, agent } of nodes) {
     if (!isWatch && hop.writes.every((write) => nodeOf(write) !== name)) continue;
-    const [{ y }, right] = [centreOf(agent), rightOf(node) + RETURN_WIDTH - 2];
-    const start =
-      nodes.length > 1
-        ? [point(rightOf(agent), y), point(right, y), point(right, over), point(bus, over)]
-        : [point(agent.x, y - 7), point(bus, y - 7)];
-    const end = nodes.length > 1 ? y : y + 7;
+    const level = centreOf(agent).y + (isWatch ? 7 : -7);
+    // A tiny jog would look like a mistake.
+    const y = !isWatch && Math.abs(level - railY) < 6 ? railY : level;
     const points = isWatch
-      ? [top, point(x, watchY), point(bus, watchY), point(bus, end), point(agent.x, end)]
-      : [...start, point(bus, railY), point(x, railY), top];
+      ? [top, point(x, watchY), point(bus, watchY), point(bus, y), point(agent.x, y)]
+      : [point(agent.x, y), point(bus, y), point(bus, railY), point(x, railY), top];
     drawLine(sketch, hop, outcome, {
       points,
       junction: isWatch ? point(x, railY) : point(x + 2, railY - 2),
       branch: name,
     });
   }
-  sketch.label(
-    hopId(hop),
-    hopLabel(hop, outcome, sketch.scale),
-    isWatch ? point((x + bus) / 2, watchY) : point(x, writeY),
-  );
+  const label = hopLabel(hop, outcome, sketch.scale);
+  const middle = Math.min((x + bus) / 2, rightOf(etcd) + PADDING - label.width / 2);
+  sketch.label(hopId(hop), label, isWatch ? point(middle, watchY) : point(x, writeY));
 }
 
 /** Without an actor, the hop comes from the client. */
@@ -264,7 +294,25 @@ function drawHop(
   drawLine(sketch, hop, outcome, { points, ...(!isBranch && { junction: turn }) });
   const label = hopLabel(hop, outcome, sketch.scale);
   if (!hop.isFork) sketch.label(hopId(hop), label, point(x, hop.kind === 'write' ? writeY : watchY));
-  else if (isBranch) sketch.label(hopId(hop), label, point(x - 10, railY), ANCHORS.left);
+  else if (isBranch) {
+    const before = x - FORK_GAP - label.width;
+    const isOnTrunk = before > etcd.x + TRUNK_FROM && !outcome.verdict.refusal;
+    sketch.label(hopId(hop), label, point(isOnTrunk ? before : x + FORK_GAP, railY), ANCHORS.left);
+  }
+}
+
+/** It ends at the edge of kube-apiserver, below the record that it has not reached. */
+function drawRejected(sketch: Sketch, hop: Hop, x: number, { server, railY }: Rows, outcome: Outcome): void {
+  const [{ label }, span] = [sketch.scale, spanOfHop(hop, outcome)];
+  const [start, end] = [point(x, railY), point(x, server.y + 6)];
+  const paint = surface(GROUND, { stroke: TONES.bad, strokeWidth: 1.8, radius: label });
+  const pill = row(
+    { gap: 5, padding: [3, 8], paint, cue: span[1] },
+    failureMark(label),
+    bold(hop.verb, label, inkOf(TONES.bad)),
+  );
+  sketch.wire('rejected', [start, end], { colour: TONES.bad, width: 3, span });
+  sketch.label('rejected', pill, end, ANCHORS.bottom);
 }
 
 /** Slots lose detail one at a time until the path fits. The one beside the chain is the first to shrink, and the last to cut names. */
@@ -291,20 +339,18 @@ function fittedAxisOf(sketch: Sketch, plan: Plan, etcd: Rect, outcome: Outcome):
   }
 }
 
-/** Nodes that the path does not reach are drawn if there is room. `left` and `right` are their margins. */
+/** Nodes that the path does not reach are drawn if there is room. `left` is their margin. */
 function arrangementOf(sketch: Sketch, plan: Plan, footer: number, outcome: Outcome) {
   const { tail } = plan;
-  const [left, right] = tail
-    ? [BUS_WIDTH, openNodesOf(tail, outcome).length > 1 ? RETURN_WIDTH : 0]
-    : [14, 0];
+  const left = tail ? BUS_WIDTH : 14;
   const hasContents = tail !== undefined || outcome.path.kept.length + unregisteredOf(outcome).length > 0;
-  for (const least of tail ? [nodeWidthOf(tail, sketch.scale)] : [FOLDED_NODES_WIDTH, -left]) {
-    const { etcd } = rowsOf(sketch, plan, footer, left + least + right);
+  for (const least of tail ? nodeWidthsOf(tail, outcome, sketch.scale) : [FOLDED_NODES_WIDTH, -left]) {
+    const { etcd } = rowsOf(sketch, plan, footer, left + least);
     const axis = fittedAxisOf(sketch, plan, etcd, outcome);
     if (axis === undefined) continue;
     const spare = hasContents && least > 0 ? (etcd.width - packed(axis).length) * 0.6 : 0;
     const width = least + Math.min(NODES_GROWTH, spare);
-    return { axis, rows: rowsOf(sketch, plan, footer, left + width + right), width, right };
+    return { axis, rows: rowsOf(sketch, plan, footer, left + width), width };
   }
   return undefined;
 }
@@ -337,7 +383,7 @@ export function drawAcross(sketch: Sketch, outcome: Outcome): void {
   const arrangement = arrangementOf(sketch, plan, footer, outcome);
   if (arrangement === undefined)
     return area.width >= ROOMY_FROM && scale.subject <= 13 ? drawDownward(sketch, outcome) : overflow(sketch);
-  const [{ actors, tail, slots, stations }, { axis, rows, width, right }] = [plan, arrangement];
+  const [{ actors, tail, slots, stations, rejected }, { axis, rows, width }] = [plan, arrangement];
   const {
     at,
     spans: [records = [], panels = []],
@@ -350,16 +396,16 @@ export function drawAcross(sketch: Sketch, outcome: Outcome): void {
   drawFloor(sketch, rows, actors, places);
   drawPlane(sketch, rows, outcome);
   drawRecords(sketch, rows.etcd, slots, records, outcome);
-  if (actors.length === 0) drawIdle(sketch, rows.actors, outcome);
+  if (actors.length === 0) drawIdle(sketch, rows.actors);
   const boxes = actors.length > 0 ? drawActors(sketch, actors, places, rows.actors, outcome) : [];
-  const top = area.y + (right > 0 ? NODE_GAP - 4 : 0);
-  const place = rect(rightOf(area) - right - width, top, width, bottomOf(area) - footer - 6 - top);
+  const place = rect(rightOf(area) - width, area.y, width, area.height - footer - 6);
   const nodes = width > 0 ? drawNodes(sketch, place, tail, outcome) : [];
   for (const [i, { stage, hop }] of stations.entries()) {
     const x = rows.etcd.x + (at[i] ?? 0);
-    if (hop === undefined || stage === undefined) continue;
-    if (stage === tail) drawTailHop(sketch, hop, x, rows, nodes, outcome);
-    else drawHop(sketch, hop, x, rows, boxes[actors.indexOf(stage)], outcome);
+    if (hop === undefined) continue;
+    if (hop === rejected) drawRejected(sketch, hop, x, rows, outcome);
+    else if (stage === tail) drawTailHop(sketch, hop, x, rows, nodes, outcome);
+    else drawHop(sketch, hop, x, rows, boxes[actors.indexOf(stage as Stage)], outcome);
   }
   drawFooter(sketch, output, verdict, rect(area.x, bottomOf(area) - footer, area.width, footer));
 }

@@ -13,6 +13,7 @@ import {
   QUIET,
   type Scale,
   surface,
+  tint,
   TONES,
   word,
 } from '../../shapes/basics.ts';
@@ -21,7 +22,7 @@ import type { Sketch } from '../../shapes/sketch.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { nodeNamesOf } from './nodes.ts';
 import { nodeOf, type Stage } from './path.ts';
-import { linesBox, noteColourOf, othersOf, type Outcome, spanOfHop, stagePaint, stopMark } from './pieces.ts';
+import { linesBox, noteColourOf, type Outcome, spanOfHop, stagePaint, stopMark } from './pieces.ts';
 
 const CONTROLLERS = 'kube-controller-manager';
 export const ACTORS_HEIGHT = 86;
@@ -66,29 +67,28 @@ function choiceBox({ hops }: Stage, { cluster }: Outcome, width: number): Child 
 }
 
 function actorBox(stage: Stage, id: string, { width, height }: Rect, outcome: Outcome, scale: Scale): Box {
-  const { names, note, hops, isStop, place } = stage;
+  const {
+    names: [name = ''],
+    note,
+    hops,
+    isStop,
+    place,
+  } = stage;
   const inner = width - (isStop ? 30 : 12);
-  const more = names.length - NAMES_MAX + 1;
-  const shown =
-    more > 1 ? [...names.slice(0, NAMES_MAX - 1), outcome.t('replay.outcome.more', { n: more })] : names;
   const [ink, colour] = isAside(stage) ? ['var(--t2)', 'var(--t2)'] : [INK, noteColourOf(stage, outcome)];
   const cue = hops[0] && { cue: spanOfHop(hops[0], outcome)[1] };
   const sizes = [scale.subject, 18, 16, 15, 13].filter(
     (size) => size <= (isAside(stage) ? scale.label : scale.subject),
   );
   const title = (size: number) =>
-    shown.map((name) => (place === 'scheduler' ? panelTitle(place, name, size) : bold(name, size, ink)));
+    place === 'scheduler' ? panelTitle(place, name, size) : bold(name, size, ink);
   const noteBox = (size: number) => note !== '' && { ...word(note, size, colour), ...cue };
   const forms = [
-    ...sizes.slice(0, 3).map((size) => centred({}, ...title(size), noteBox(Math.max(13, size - 2)))),
+    ...sizes.slice(0, 3).map((size) => centred({}, title(size), noteBox(Math.max(13, size - 2)))),
     ...sizes.map((size) =>
-      centred(
-        {},
-        ...title(size),
-        names.length === 1 && { ...linesBox(note, inner, { size: 13, colour }), ...cue },
-      ),
+      centred({}, title(size), { ...linesBox(note, inner, { size: 13, colour }), ...cue }),
     ),
-    centred({}, ...shown.map((name) => clipped(name, 13, inner, ink, true))),
+    centred({}, clipped(name, 13, inner, ink, true)),
   ];
   const text = firstFitting(forms, { width: inner, height: height - 2 }, (box) => box);
   const choice = place === 'scheduler' && choiceBox(stage, outcome, inner - text.width - 30);
@@ -96,6 +96,29 @@ function actorBox(stage: Stage, id: string, { width, height }: Rect, outcome: Ou
     { id, gap: 20, justify: 'centre', paint: isAside(stage) ? OTHERS : stagePaint(stage, outcome) },
     text,
     choice && { ...choice, ...cue },
+  );
+}
+
+/** Components that act at the same time have a box each, in a frame where their lines end. */
+function actorsBox(stage: Stage, id: string, at: Rect, outcome: Outcome): Box {
+  const { names, notes = [], hops } = stage;
+  const more = names.length - NAMES_MAX + 1;
+  const shown =
+    more > 1 ? [...names.slice(0, NAMES_MAX - 1), outcome.t('replay.outcome.more', { n: more })] : names;
+  const [ink, cue] = [isAside(stage) ? 'var(--t2)' : INK, hops[0] && { cue: spanOfHop(hops[0], outcome)[1] }];
+  const frame = isAside(stage) ? OTHERS : { ...stagePaint(stage, outcome), fill: tint(QUIET, 0.16) };
+  const forms = [true, false].flatMap((hasNote) => [16, 15, 14, 13].map((size) => ({ size, hasNote })));
+  return firstFitting(forms, at, ({ size, hasNote }) =>
+    column(
+      { id, gap: 2, padding: [shown.length > 2 ? 2 : 3, 3], paint: frame },
+      ...shown.map((name, i) =>
+        row(
+          { gap: 7, grow: 1, padding: [0, 4], justify: 'centre', paint: { ...panelPaint({}), radius: 7 } },
+          clipped(name, size, size > 13 ? Infinity : at.width - 14, ink, true),
+          hasNote && name === names[i] && { ...word(notes[i] ?? '', Math.max(13, size - 1), ink), ...cue },
+        ),
+      ),
+    ),
   );
 }
 
@@ -150,7 +173,8 @@ function drawIdleEnds(sketch: Sketch, stages: readonly Stage[], places: readonly
 
 /** Its name is beside its controllers if there is room, and otherwise below them. Returns their room. */
 function drawManager(sketch: Sketch, id: string, at: Rect, free: number): Rect {
-  const beside = foldedTitle('controllers', CONTROLLERS, 'var(--t2)');
+  const whole = panelTitle('controllers', CONTROLLERS, 16, { colour: 'var(--t2)' });
+  const beside = whole.width + 16 <= free ? whole : foldedTitle('controllers', CONTROLLERS, 'var(--t2)');
   const titles = [
     panelTitle('controllers', CONTROLLERS, 14, { colour: 'var(--t2)' }),
     word(CONTROLLERS, 13, 'var(--t2)'),
@@ -201,29 +225,18 @@ export function drawActors(
       places[i] as Rect,
       i === stages.findIndex((one) => one.place === 'scheduler'),
     ];
-    sketch.fill(
-      actorBox(stage, isScheduler ? 'scheduler' : `actor:${i}`, place, outcome, sketch.scale),
-      place,
-    );
+    const box = stage.names.length > 1 ? actorsBox : actorBox;
+    sketch.fill(box(stage, isScheduler ? 'scheduler' : `actor:${i}`, place, outcome, sketch.scale), place);
     drawStopMark(sketch, stage, place, outcome);
   }
   return places;
 }
 
 /** The row of a path without actors. */
-export function drawIdle(sketch: Sketch, at: Rect, outcome: Outcome): void {
-  const others = othersOf(outcome);
+export function drawIdle(sketch: Sketch, at: Rect): void {
+  const half = at.width / 2;
   sketch.fill(
-    others === ''
-      ? row(
-          { gap: GAP, align: 'stretch' },
-          idleBox('controllers', at.width / 2),
-          idleBox('scheduler', at.width / 2),
-        )
-      : centred(
-          { id: 'others', paint: OTHERS },
-          clipped(others, sketch.scale.label, at.width - 20, 'var(--t2)'),
-        ),
+    row({ gap: GAP, align: 'stretch' }, idleBox('controllers', half), idleBox('scheduler', half)),
     at,
   );
 }

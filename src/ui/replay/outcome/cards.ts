@@ -1,4 +1,5 @@
 /** Draws a slot as a stack of cards. Each card says as much as fits into its room. */
+import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { clamp, type Size } from '../../diagram/geometry.ts';
 import { elide, LINE_HEIGHT_IN_EM, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
@@ -85,7 +86,8 @@ const moreBox = (n: number, size: number, t: Translate): Child =>
 /** In a list, the owner's name tells ReplicaSets and EndpointSlices apart better than their suffixes. */
 function shortNameOf(entry: Entry, isListed: boolean): string {
   const { name = '', ownerReferences: [owner] = [] } = entry.object.metadata;
-  if (owner === undefined) return titleOf(entry.object);
+  if (isReleaseSecretKey(entry.key)) return name.replace(/^sh\.helm\.release\.v1\./, '…');
+  if (owner === undefined) return entry.title ?? titleOf(entry.object);
   return isListed &&
     !isPod(entry) &&
     owner.name.length <= OWNER_LETTERS_MAX &&
@@ -105,7 +107,7 @@ function namesBox(siblings: Siblings, size: number, room: Size, isOptional = fal
       ...(count < length ? [bold(`+${length - count}`, at, 'var(--t2)')] : []),
     ]);
   const [whole, short] = [
-    ({ object }: Entry) => titleOf(object),
+    ({ title, object }: Entry) => title ?? titleOf(object),
     (one: Entry) => shortNameOf(one, length > 1),
   ];
   const sizes = [size, 18, 16, 14, SMALLEST].filter((one) => one <= size);
@@ -274,8 +276,10 @@ function stackOf({ entries, isSide }: Slot, height: number): ReturnType<typeof l
     return limited(all, all.length > max && open > 0 ? Math.min(max, open + 1) : max);
   }
   const arePods = entries.every((entry) => isPod(entry) && entry.state === 'stored');
-  const isMinor = isSide || entries.every(({ state }) => state === 'gone');
-  const isApart = entries.length <= Math.min(max, arePods ? PODS_MAX : isMinor ? MINOR_MAX : CARDS_MAX);
+  const isMinor = isSide || entries.every(({ state, isUnwritten }) => state === 'gone' || isUnwritten);
+  // The Pods of several owners get one card for each owner.
+  const podsMax = new Set(entries.map(({ owner }) => owner?.id)).size > 1 ? 1 : PODS_MAX;
+  const isApart = entries.length <= Math.min(max, arePods ? podsMax : isMinor ? MINOR_MAX : CARDS_MAX);
   return limited(isApart ? entries.map((entry): Siblings => [entry]) : merged(entries, max), max);
 }
 
@@ -311,7 +315,14 @@ export const slotWidthOf = (slot: Slot, detail: Detail, room: CardRoom): number 
   Math.max(...cardsOf(slot, detail, room).map((card) => leastWidthOf(card, detail)));
 
 function contentOf(card: Card, detail: Detail, width: number): Box {
-  if (isCounted(card.siblings, card.isSide)) return countBox(card);
+  if (isCounted(card.siblings, card.isSide)) {
+    const head = countBox({ ...card, height: 0 });
+    const room = { width, height: card.height - head.height - 6 };
+    // A generated name says little, except for the Pods that are also on the nodes.
+    const isTelling = isPod(card.siblings[0]) || !card.siblings[0].object.metadata.ownerReferences;
+    const names = isTelling && head.width <= width && namesBox(card.siblings, card.scale.label, room, true);
+    return names ? column({}, head, names) : countBox(card);
+  }
   if (card.lines === 1) return lineOf(card, detail, width);
   return card.lines === 2 || card.siblings.length > 1 ? blockOf(card, width) : sheetOf(card, width);
 }

@@ -1,13 +1,16 @@
 /** What a kubelet fails at, by a Pod's status and Events. */
 import type { KubeObject } from '../../../kube/json/value.ts';
+import { STAND_IN_LOG_PREFIX } from '../../../kube/support/stand-ins.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { containersOf, type Result } from './result.ts';
 
 export interface Cause {
-  readonly name: 'pull' | 'create' | 'mount' | 'probe' | 'restart';
+  readonly name: 'pull' | 'create' | 'mount' | 'probe' | 'restart' | 'standIn';
   /** What has become of the container. */
   readonly finding: string;
+  /** The container that runs a stand-in for its program. */
+  readonly standIn?: Readonly<{ container: string; image: string }>;
   /** The image that the registry does not deliver, and its answer. */
   readonly registry?: Readonly<{ image: string; answer: string }>;
 }
@@ -57,8 +60,27 @@ function runCauseOf(pod: Pod, events: readonly EventFields[], { t }: Result): Ca
   return exitCode === undefined ? undefined : { name: 'restart', finding: t('stage.exit', { exitCode }) };
 }
 
+/** A stand-in does none of the work that its Pod waits for. Its log says what it is, or the command has warned of it. */
+function standInCauseOf(pod: Pod, { cluster: { trace, us }, command, t }: Result): Cause | undefined {
+  const { metadata, spec } = pod;
+  const held = containersOf(pod).find(({ ready, restartCount = 0 }) => !ready || restartCount > 0);
+  if (!held?.state?.running && !held?.restartCount) return undefined;
+  const container = held.name;
+  const { image = '' } =
+    [...(spec.initContainers ?? []), ...spec.containers].find(({ name }) => name === container) ?? {};
+  const logs = trace.logsOf(`pods/${metadata.namespace}/${metadata.name}/${container}`, us).slice(0, 2);
+  const isStandIn =
+    logs.some(({ text }) => text.startsWith(STAND_IN_LOG_PREFIX)) ||
+    command?.output.some(({ text }) => text.includes(`Warning: ${image} is not simulated`));
+  return isStandIn
+    ? { name: 'standIn', finding: t('replay.outcome.standIn'), standIn: { container, image } }
+    : undefined;
+}
+
 export function causeOf(pod: Pod, result: Result): Cause | undefined {
   if (pod.metadata.deletionTimestamp) return undefined;
   const events = eventsOf(pod, result.cluster);
-  return startCauseOf(pod, events, result) ?? runCauseOf(pod, events, result);
+  const cause = startCauseOf(pod, events, result) ?? runCauseOf(pod, events, result);
+  const isInitializing = pod.status?.phase === 'Pending' && cause === undefined;
+  return ((isInitializing || cause?.name === 'probe') && standInCauseOf(pod, result)) || cause;
 }

@@ -122,7 +122,11 @@ export function chainOf(writes: Writes, focus: Write | undefined): Chain {
     (one) => !focus || uidOf(one) === rootOf(focus) || rootOf(one) === rootOf(focus),
   );
   const groups = reactionsOf(followed, lineage);
-  const roots = new Set(distinct(groups.flat()).flatMap((one) => [one, ...lineage(one)].map(uidOf)));
+  // The owners of the other Pods stand beside the followed one, where a line can reach them.
+  const others = writes.filter((one) => focus && isPod(one) && !one.isOwn);
+  const roots = new Set(
+    distinct([...groups.flat(), ...others]).flatMap((one) => [one, ...lineage(one)].map(uidOf)),
+  );
   const own = groupBy(distinct(writes.filter(({ isOwn }) => isOwn)), (one) => roots.has(uidOf(one)));
   const slots = [own.get(false), own.get(true)].filter((slot) => slot !== undefined) as (readonly Write[])[];
   const turns = slots.map((slot, i): Turn => ({ writes: slot as Writes, slot: i, watched: [], source: i }));

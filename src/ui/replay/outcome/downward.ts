@@ -51,7 +51,7 @@ function actorBox(stage: Stage, id: string, { actor: width, scale }: Columns, ou
   const hasNote =
     stage.hops.length === 0 || stage.isStop === true || outcome.path.stages.length <= SHORT_PATH;
   const [name = '', ...others] = stage.names;
-  const title = others.length > 0 ? `${name} +${others.length}` : times(name, stage.nodes?.length ?? 1);
+  const title = others.length > 0 ? `${name} +${others.length}` : times(name, stage.nodes?.length ?? 0);
   const fits = title.split(' ').every((part) => measureText(part, { size, isBold: true }) <= width - 6);
   return centred(
     { id, paint: stagePaint(stage, outcome), padding: 3, gap: 2 },

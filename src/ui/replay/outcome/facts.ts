@@ -1,19 +1,24 @@
 /** What a command has achieved. Every object that it wrote is covered by one of the facts. */
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { relationsFromObject } from '../../../kube/relations/relations.ts';
+import type { Role, RoleBinding } from '../../../kube/types/rbac.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { aliasOf } from '../../story/poses/fields.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import {
+  accountOf,
   distinct,
+  emptiedServicesOf,
   endpointCountOf,
   hasSelector,
   isDeletion,
   isPod,
   keptPodsOf,
   latestOf,
+  orphansOf,
   pluralOf,
   remainingClaimsOf,
   type Result,
@@ -42,6 +47,10 @@ type Name =
   | 'cordoned'
   | 'uncordoned'
   | 'release'
+  | 'emptied'
+  | 'granted'
+  | 'token'
+  | 'orphaned'
   | 'stored'
   | 'updated';
 
@@ -132,6 +141,32 @@ function cordonFacts(own: readonly Write[], result: Result): readonly Fact[] {
   return fact(isCordoned(nodes[0]?.after) ? 'cordoned' : 'uncordoned', nodes, result);
 }
 
+/** What new records give to a user or a ServiceAccount. */
+function accessFacts(own: readonly Write[], result: Result): readonly Fact[] {
+  const created = own.filter(({ before, after }) => !before && after);
+  const grants = created.flatMap((write) => {
+    const { roleRef, subjects: [subject] = [], metadata } = write.object as RoleBinding;
+    const edge = relationsFromObject(result.cluster.index, write).find(({ label }) => label === 'roleRef');
+    const role = edge && result.cluster.index.get<Role>(edge.to);
+    if (!role || !subject) return [];
+    const isAll = role.rules?.some(({ verbs, resources, apiGroups }) =>
+      [verbs, resources, apiGroups].every((list) => list?.includes('*')),
+    );
+    const { namespace = '' } = metadata;
+    return fact('granted', [write], result, {
+      kind: subject.kind,
+      name: subject.name,
+      roleKind: roleRef.kind,
+      role: roleRef.name,
+      namespace,
+      all: Number(isAll === true),
+      scoped: Number(namespace !== ''),
+    });
+  });
+  const tokens = created.filter((one) => accountOf(latestOf(one, result.cluster)) !== undefined);
+  return [...grants.slice(0, 1), ...fact('token', tokens, result)];
+}
+
 /** The most important comes first, and there is at least one. */
 export function factsOf(subjects: readonly KeyedObject[], result: Result): readonly Fact[] {
   const { writes, t } = result;
@@ -159,7 +194,8 @@ export function factsOf(subjects: readonly KeyedObject[], result: Result): reado
         : one,
     );
   return [
-    ...facts,
+    ...(facts.length > 0 ? facts : accessFacts(own, result)),
+    ...fact('emptied', emptiedServicesOf(result), result),
     ...rest('stored', ({ before }) => !before),
     ...rest('updated', ({ before }) => before !== undefined),
     ...fact(
@@ -167,6 +203,7 @@ export function factsOf(subjects: readonly KeyedObject[], result: Result): reado
       facts.length > 0 ? [] : writes.filter(({ isOwn, before }) => !isOwn && !before),
       result,
     ),
+    ...fact('orphaned', orphansOf(result), result),
     ...fact('remaining', remainingClaimsOf(result), result),
   ];
 }

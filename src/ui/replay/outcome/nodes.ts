@@ -1,7 +1,9 @@
 /** The nodes to the right of the control plane. They open if the path ends on them. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { appOf } from '../../../kube/relations/app.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER, text, wrapped } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, type Size } from '../../diagram/geometry.ts';
-import { clipText, elide } from '../../diagram/measure-text.ts';
+import { clipText, elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import {
   bold,
@@ -20,14 +22,13 @@ import {
   word,
 } from '../../shapes/basics.ts';
 import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
-import { nodeId, nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
+import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { closedPod, podInk, podTarget } from '../../shapes/things/pod.ts';
 import { wrapCode } from '../parts/output.ts';
 import { isCordoned } from './facts.ts';
 import { type Hop, nodeOf, type Rules, type Stage, workOf } from './path.ts';
 import {
-  blocksBox,
   drawLine,
   hopId,
   linesBox,
@@ -39,25 +40,35 @@ import {
   stopMark,
   workLabel,
 } from './pieces.ts';
-import { isCrowded, titleOf, unregisteredOf } from './result.ts';
+import { titleOf, uidOf, unregisteredOf } from './result.ts';
 import { lettersIn } from './siblings.ts';
 
 const NODES_MAX = 3;
 const PADDING = 8;
-/** Between two nodes, where a line can pass. */
-export const NODE_GAP = 12;
+const NODE_GAP = 8;
 /** The room that the line to the registry takes beside the Pods. */
 const PULL_WIDTH = 24;
 
-/** The least width of open nodes. */
-export const nodeWidthOf = ({ isStop, rules }: Stage, { subject }: Scale): number =>
-  rules ? Math.max(210, (rules.from[0]?.length ?? 0) * 8 + 96) : Math.max(146, subject * (isStop ? 10 : 8));
+/** The least width of an arrow with its label. */
+const LANE_WIDTH = 84;
+const [NAME_PADDING, NAME_LETTERS_MAX] = [5, 30];
+
+/** The least widths of open nodes: with whole names, and without. */
+export function nodeWidthsOf(stage: Stage, outcome: Outcome, { subject }: Scale): readonly number[] {
+  const { isStop, rules, nodes = [] } = stage;
+  if (rules) return [Math.max(210, (rules.from[0]?.length ?? 0) * 8 + 96)];
+  const lanes = Math.max(...nodes.map((name) => lanesOf(name, stage, outcome).length));
+  const least = Math.max(146, subject * (isStop ? 10 : 8.6), lanes * LANE_WIDTH + 2 * PADDING + 3);
+  const letters = Math.max(...podsOf(stage, outcome).map(({ object }) => titleOf(object).length));
+  const whole = Math.min(letters, NAME_LETTERS_MAX) * 13 * MONO_ADVANCE_IN_EM + 2 * (PADDING + NAME_PADDING);
+  return [...new Set([Math.max(least, whole + (isStop ? 14 + PULL_WIDTH : 0)), least])];
+}
 
 const agentId = (node: string): string => `agent:${node}`;
-const workId = (node: string): string => `work:${node}`;
+const workId = (node: string, lane: number): string => `work:${node}:${lane}`;
 
 /** The node where the path stops gets a place first, and has it to itself if there is a cause to show. */
-export function openNodesOf(
+function openNodesOf(
   { nodes = [], hops, isStop }: Stage,
   { verdict: { trouble, cause } }: Outcome,
 ): readonly string[] {
@@ -72,33 +83,34 @@ export function openNodesOf(
 }
 
 function podBox(pod: NodePod, size: number, width: number, ...lines: readonly Child[]): Box {
-  const { key, object, state, status } = pod;
-  const name = elide(titleOf(object), Math.max(7, size > 13 ? Infinity : lettersIn(width - 8, size)));
+  const { key, object, state, status, app } = pod;
+  const room = width - 2 * NAME_PADDING - (state === 'failing' ? 14 : 0);
+  const name = elide(titleOf(object), Math.max(7, size > 13 ? Infinity : lettersIn(room, size)));
   return closedPod(
     key,
     pod,
-    { padding: [2, 3], grow: 1, ...(state !== 'off' && { target: podTarget(key, status) }) },
+    { padding: [2, NAME_PADDING], grow: 1, ...(state !== 'off' && { target: podTarget(key, status) }) },
     row(
       { gap: 3 },
       state === 'failing' && failureMark(size - 2),
-      text(name, { size, colour: podInk(pod), isMono: true, isBold: true, isStruck: state === 'off' }),
+      app !== undefined && word(`${app} `, Math.max(13, size - 3), podInk(pod)),
+      text(name, { size, colour: podInk(pod), isMono: true, isBold: true }),
     ),
     ...lines,
   );
 }
 
-/** With names if they fit, and a status for the first if it is alone or at fault. Deleted Pods are the first to go. */
-function podsBox(pods: readonly NodePod[], room: Size, size: number, finding?: string): Child {
+/** With a status for the first if it is alone or at fault. The last names fold into a count if not all fit. */
+function podsBox(named: readonly NodePod[], room: Size, size: number, finding?: string): Child {
+  const pods = named.map(({ app: _app, ...pod }) => pod);
   const [first, ...rest] = pods;
   if (first === undefined) return false;
-  const alive = pods.filter(({ state }) => state !== 'off');
-  const listOf = (some: readonly NodePod[], at: number) =>
-    wrapped(
-      room.width,
-      3,
-      some.map((pod) => podBox(pod, at, room.width)),
-    );
-  const style = { size: Math.min(size, 15), colour: podInk(first) };
+  const listOf = (some: readonly NodePod[], at: number, more = 0) =>
+    wrapped(room.width, 3, [
+      ...some.map((pod) => podBox(pod, at, room.width)),
+      ...(more > 0 ? [centred({}, bold(`+${more}`, 13, 'var(--t2)'))] : []),
+    ]);
+  const style = (at: number) => ({ size: Math.min(at, 15), colour: podInk(first) });
   const detailed = (at: number) =>
     column(
       { gap: 3 },
@@ -106,17 +118,19 @@ function podsBox(pods: readonly NodePod[], room: Size, size: number, finding?: s
         first,
         at,
         room.width,
-        linesBox(first.status, room.width - 8, { ...style, isBold: true }),
-        finding !== undefined && linesBox(finding, room.width - 8, { ...style, colour: INK }),
+        linesBox(first.status, room.width - 8, { ...style(at), isBold: true }),
+        finding !== undefined && linesBox(finding, room.width - 8, { ...style(at), colour: INK }),
       ),
       rest.length > 0 && listOf(rest, 13),
     );
   const sizes = [size, 16, 13].filter((at) => at <= size);
+  const isStuck = first.state === 'starting' || first.state === 'failing';
+  const told = rest.length > 0 ? [] : sizes.slice(0, isStuck ? 3 : Number(named[0]?.app === undefined));
   return firstFitting(
     [
-      ...(finding === undefined ? sizes.slice(0, Number(rest.length === 0)) : sizes).map(detailed),
-      ...[pods, alive].flatMap((some) => (some.length > 0 ? sizes.map((at) => listOf(some, at)) : [])),
-      blocksBox(pods, 18, room.width) as Box,
+      ...(finding === undefined ? told : sizes).map(detailed),
+      ...[named, pods].flatMap((all) => sizes.map((at) => listOf(all, at))),
+      ...[7, 6, 5, 4, 3, 2, 1].map((n) => listOf(pods.slice(0, n), 13, pods.length - n)),
     ],
     room,
     (box) => box,
@@ -141,11 +155,15 @@ function rulesBox({ from, to, colour, isRemoved }: Rules, width: number, size: n
 const cordonMark = (name: string, { cluster }: Outcome, size: number): Child =>
   isCordoned(cluster.get(`nodes/${name}`)) && icon('barrier', size, TONES.warning);
 
-/** Among many objects, stopped Pods are named only on a node that has no others. */
+/** Beside the Pods of other apps, a generated name needs its app's. */
 function podsOn(name: string, stage: Stage | undefined, outcome: Outcome): readonly NodePod[] {
-  const pods = podsOf(stage, outcome).filter((pod) => nodeOf(pod) === name);
-  const alive = pods.filter(({ state }) => state !== 'off');
-  return alive.length > 0 && isCrowded(outcome) ? alive : pods;
+  const all = podsOf(stage, outcome);
+  const isMixed = new Set(all.map(({ object }) => appOf(object).id)).size > 1;
+  return all
+    .filter((pod) => nodeOf(pod) === name)
+    .map((pod) =>
+      isMixed && pod.object.metadata.generateName ? { ...pod, app: appOf(pod.object).name } : pod,
+    );
 }
 
 const agentBox = (name: string, agent: string, size: number, mark?: Child): Box =>
@@ -156,18 +174,31 @@ const agentBox = (name: string, agent: string, size: number, mark?: Child): Box 
     mark,
   );
 
-/** The kubelet's arrow ends on the first Pod, which must not be one that it leaves alone. */
-function withActedOnFirst(pods: readonly NodePod[], work: Hop | undefined): readonly NodePod[] {
-  const keys = new Set(work?.writes.map(({ key }) => key));
-  return [...pods.filter(({ key }) => keys.has(key)), ...pods.filter(({ key }) => !keys.has(key))];
+/** An arrow ends on the first Pod of each lane: one that has started, and one that has stopped. A failure has the node to itself. */
+function lanesOf(name: string, stage: Stage, outcome: Outcome): readonly (readonly NodePod[])[] {
+  const [pods, { trouble, cause }] = [podsOn(name, stage, outcome), outcome.verdict];
+  if (cause && pods[0]?.key === trouble?.key) return [pods];
+  const acted = new Set(stage.pods?.map(uidOf));
+  const groups = groupBy(
+    pods,
+    (pod) => acted.has(uidOf(pod)) && (/^(?:off|terminating)$/.test(pod.state) ? 'stop' : 'start'),
+  );
+  const [started = [], stopped = [], kept = []] = [
+    groups.get('start'),
+    groups.get('stop'),
+    groups.get(false),
+  ];
+  return started.length > 0 && stopped.length > 0
+    ? [[...started, ...kept], stopped]
+    : [[...started, ...stopped, ...kept]];
 }
 
 /** A Pod's failure is not its node's, so only the Pod and the kubelet's call are marked. */
 function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scale: Scale): Box {
   const [{ rules, names, hops }, { trouble, cause }] = [stage, outcome.verdict];
-  const [all, work] = [podsOn(name, stage, outcome), hops.find(({ kind }) => kind === 'local')];
-  const isStop = stage.isStop === true && all.some(({ key }) => key === trouble?.key);
-  const pods = isStop ? all : withActedOnFirst(all, work);
+  const [lanes, work] = [lanesOf(name, stage, outcome), hops.find(({ kind }) => kind === 'local')];
+  const pods = lanes.flat();
+  const isStop = stage.isStop === true && pods.some(({ key }) => key === trouble?.key);
   const { finding, registry } = (isStop && cause) || {};
   const [title, width] = [nodeTitle(name, scale.label + 1, { lettersMax: 12 }), room.width - 2 * PADDING];
   const head = column(
@@ -181,22 +212,28 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
         : cordonMark(name, outcome, 20),
     ),
     agentBox(name, names[0] ?? '', scale.label, isStop && !work && stopMark(stage, outcome, 18)),
-    row({ id: workId(name), height: work ? scale.label + 19 : 6 }),
   );
-  const indent = registry ? PULL_WIDTH : 0;
-  const content = rules
-    ? { ...rulesBox(rules, width, scale.label), id: `rules:${name}` }
-    : podsBox(
-        pods,
-        { width: width - indent, height: room.height - head.height - 10 },
-        scale.subject,
-        finding,
-      );
+  const [indent, drop] = [registry ? PULL_WIDTH : 0, work ? scale.label + 19 : 6];
+  const laneBox = (lane: readonly NodePod[], i: number) => {
+    const own = (width + 3) / lanes.length - 3;
+    const size = { width: own - indent, height: room.height - head.height - drop - 10 };
+    const content = rules
+      ? { ...rulesBox(rules, width, scale.label), id: `rules:${name}` }
+      : podsBox(lane, size, scale.subject, finding);
+    return column(
+      { width: own },
+      row({ id: workId(name, i), height: drop }),
+      content &&
+        row(work ? { cue: spanOfHop(work, outcome)[1] } : {}, row({ width: indent }), {
+          ...content,
+          grow: 1,
+        }),
+    );
+  };
   return column(
     { ...nodeShape(name), target: nodeTarget(name), padding: [5, PADDING] },
     head,
-    content &&
-      row(work ? { cue: spanOfHop(work, outcome)[1] } : {}, row({ width: indent }), { ...content, grow: 1 }),
+    row({ gap: 3, align: 'start' }, ...lanes.map(laneBox)),
   );
 }
 
@@ -208,8 +245,12 @@ function closedNode(
   outcome: Outcome,
   scale: Scale,
 ): Box {
-  const inner = width - 2 * PADDING;
-  const pods = podsBox(podsOn(name, stage, outcome), { width: inner, height: stage ? 26 : 42 }, 16);
+  const [inner, { cause }] = [width - 2 * PADDING, outcome.verdict];
+  const pods = podsBox(
+    podsOn(name, stage, outcome),
+    { width: inner, height: stage && (!cause || cause.registry) ? 26 : 46 },
+    16,
+  );
   if (unregisteredOf(outcome).includes(name))
     return column(
       { ...nodeShape(name), padding: PADDING, gap: 6 },
@@ -262,16 +303,19 @@ function drawWork(sketch: Sketch, name: string, stage: Stage, work: Hop, outcome
   const isStop = stage.isStop && trouble && cause && nodeOf(trouble) === name;
   const writes = work.writes.filter((write) => nodeOf(write) === name);
   if (writes.length === 0 && work.writes.length > 0 && !isStop) return;
-  const hop = writes.length > 0 && !isStop ? { ...work, verb: workOf(writes, outcome.t) } : work;
-  const place = sketch.rectOf(workId(name));
-  const [x, end] = [place.x + 12, isStop && cause.registry ? sketch.rectOf('registry').y : bottomOf(place)];
-  const label = workLabel(hop, place.width - 22, outcome, sketch.scale);
-  drawLine(sketch, hop, outcome, { points: [point(x, place.y), point(x, end)], branch: name });
-  sketch.label(hopId(hop) + name, label, point(x + 11, centreOf(place).y), ANCHORS.left);
+  const lanes = lanesOf(name, stage, outcome).length;
+  const own = writes.length > 0 && !isStop ? workOf(writes, outcome.t) : work.verb;
+  const verbs = lanes > 1 ? [outcome.t('replay.outcome.start'), outcome.t('replay.outcome.stop')] : [own];
+  for (const [i, verb] of verbs.entries()) {
+    const [place, hop, branch] = [sketch.rectOf(workId(name, i)), { ...work, verb }, `${name}:${i}`];
+    const [x, end] = [place.x + 10, isStop && cause.registry ? sketch.rectOf('registry').y : bottomOf(place)];
+    const label = workLabel(hop, place.width - 19, outcome, sketch.scale);
+    drawLine(sketch, hop, outcome, { points: [point(x, place.y), point(x, end)], branch });
+    sketch.label(hopId(hop) + branch, label, point(x + 9, centreOf(place).y), ANCHORS.left);
+  }
 }
 
 export interface OpenNode {
-  readonly node: Rect;
   /** Its kubelet or kube-proxy. */
   readonly agent: Rect;
   readonly name: string;
@@ -333,9 +377,5 @@ export function drawNodes(
   if (sketch.fill(box, at).height > at.height + 0.5) overflow(sketch);
   const work = stage?.hops.find(({ kind }) => kind === 'local');
   if (stage && work) for (const name of open) drawWork(sketch, name, stage, work, outcome);
-  return open.map((name) => ({
-    name,
-    node: sketch.rectOf(nodeId(name)),
-    agent: sketch.rectOf(agentId(name)),
-  }));
+  return open.map((name) => ({ name, agent: sketch.rectOf(agentId(name)) }));
 }

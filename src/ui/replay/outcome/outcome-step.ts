@@ -86,7 +86,7 @@ function withCreations({ trace, action }: Episode, writes: readonly Write[]): re
 /** Undefined until the rules of the diagnosis have been loaded. */
 function diagnosed(outcome: Outcome): Outcome | undefined {
   const { cluster, verdict, t } = outcome;
-  if (verdict.concerns.length === 0) return outcome;
+  if (verdict.concerns.length === 0 || verdict.cause?.standIn) return outcome;
   const chains = diagnosisAt(cluster.trace, cluster.us)?.chains;
   if (chains === undefined) return undefined;
   const chainOf = (key: string) => chains.find(({ affected }) => affected.includes(key));

@@ -3,7 +3,7 @@ import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
 import { writesOf } from '../../cluster-model/objects/writes.ts';
 import type { Frame, Wire } from '../../diagram/frame.ts';
-import { overlaps } from '../../diagram/geometry.ts';
+import { overlaps, type Point, rect, rightOf } from '../../diagram/geometry.ts';
 import { textsOf } from '../../diagram/testing/frame-problems.ts';
 import { countHits, segmentsOf } from '../../diagram/wiring.ts';
 import { loadCatalog } from '../../kit/catalog.ts';
@@ -125,7 +125,13 @@ const CASES: readonly Case[] = [
     /^Ready 3$/,
   ],
   ['kubectl scale deployment web --replicas=1', 'ok', /1 of 1/, WEB, /^Ready 1$/],
-  ['kubectl delete pod -l app=web', 'ok', /a new Pod has replaced it/, /^pods/, /^gone$/],
+  [
+    'kubectl delete pod -l app=web',
+    'ok',
+    /ReplicaSet.*web-\w+.*a new Pod has replaced it/,
+    /^pods/,
+    /^gone$/,
+  ],
   [
     'kubectl set image deployment/web nginx=nginx:nope',
     'failed',
@@ -150,7 +156,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl apply -f coins.yaml',
     'ok',
-    /Service ×5 Deployment ×5.*ReplicaSet ×5 Pod ×5 Running.*10 status ×5/,
+    /Service ×5 .*Deployment ×5 hasher.*Pod ×5 Running.*Deployment controller creates 5 ReplicaSets EndpointSlice controller.*hasher +\w{5} .*10 status ×5/,
     /^deployments/,
     /^Ready 1$/,
   ],
@@ -227,7 +233,13 @@ const CASES: readonly Case[] = [
     /^namespaces/,
     /^gone$/,
   ],
-  ['kubectl apply -f half.yaml', 'failed', /Service half rejected.*status 422/, /^commands/, /^gone$/],
+  [
+    'kubectl apply -f half.yaml',
+    'failed',
+    /Service half rejected.*status 422.*create: 422/,
+    /^commands/,
+    /^gone$/,
+  ],
   [
     'kubectl apply -f mesh.yaml | cat',
     'failed',
@@ -272,7 +284,7 @@ const CASES: readonly Case[] = [
     /app$/,
     /^Running/,
   ],
-  ['kubectl create namespace blue', 'ok', /Root CA publisher create 1 /, /blue$/, /^Active/],
+  ['kubectl create namespace blue', 'ok', /Root CA publisher creates 1 ConfigMap/, /blue$/, /^Active/],
   ['kubectl apply -f huge.yaml', 'waiting', /finds no node.*huge is Pending.*Diagnose/, /huge$/, /^Pending/],
   [
     'kubectl apply -f unready.yaml',
@@ -295,6 +307,44 @@ const CASES: readonly Case[] = [
     /writer$/,
     /^Pending/,
   ],
+  ['kubectl apply -f teams.yaml', 'ok', /(?:\w+ dev.\S+ ){2}(?:\w+ test.\S+ ){2}/, /dev$/, /^Active/],
+  [
+    'kubectl apply -f admin.yaml',
+    'ok',
+    /admin gets ClusterRole cluster-admin: all verbs.*login holds a ServiceAccount token/,
+    /admin$/,
+  ],
+  ['kubectl run solo --image=nginx:1.27 --port=80 --expose', 'ok', /solo is Running/, /solo$/, /./],
+  [
+    'kubectl delete pod solo',
+    'ok',
+    /Service.*0 endpoints.*kubelet solo stopped.*solo has no ready endpoints left.*3 stop/,
+    /solo$/,
+    /^gone$/,
+  ],
+  ['kubectl delete pod app --force', 'ok', /^(?!.*Warning).*kubelet app stopped.*3 stop$/, /app$/, /^gone$/],
+  ['kubectl create deployment kept --image=nginx:1.27', 'ok', /1 of 1/, /kept$/, /^Ready/],
+  [
+    'kubectl delete deployment kept --cascade=orphan',
+    'ok',
+    /Pod.*Running.*ReplicaSet \S+ remains, without an owner/,
+    /kept$/,
+    /^gone$/,
+  ],
+  [
+    'kubectl apply -f unmounted.yaml',
+    'waiting',
+    /(?:node-\d (?:kubelet )?\w{5} ContainerCreating.*){2}/,
+    /unmounted/,
+    /^ContainerCreating/,
+  ],
+  [
+    'kubectl apply -f agent.yaml',
+    'waiting',
+    /runs a stand-in.*a limit of the model.*example.agent:1.0 is not simulated/,
+    /agent$/,
+    /^0\/1 Running/,
+  ],
   [
     'kubectl -n blue create quota pods --hard=pods=1; sleep 1; kubectl -n blue create deployment many --image=nginx:1.27 --replicas=3',
     'failed',
@@ -310,9 +360,11 @@ function statusAt(key: string, us: number): string {
   return object ? `${word} ${ready}` : 'gone';
 }
 
-/** Pairs of numbered lines that touch. The branches of one line, and the client's lines, share a trunk. */
+/** Pairs of numbered lines that touch. The branches of one line share a trunk, and those to several nodes must cross. */
 function crossingsOf({ wires }: Frame): readonly string[] {
-  const lines = wires.filter(({ id }) => id.startsWith('hop:'));
+  const all = wires.filter(({ id }) => id.startsWith('hop:'));
+  const watches = all.filter(({ id, isDotted }) => isDotted && id.includes(':node-'));
+  const lines = all.filter((line) => watches.length < 2 || !watches.includes(line));
   const isBranch = (a: Wire, b: Wire) => [0, -1].some((end) => jsonEqual(a.points.at(end), b.points.at(end)));
   return lines.flatMap((line, i) =>
     lines
@@ -321,6 +373,27 @@ function crossingsOf({ wires }: Frame): readonly string[] {
       .filter(({ points }) => countHits(segmentsOf(points), segmentsOf(line.points)) > 0)
       .map(({ id }) => `${line.id} ${id}`),
   );
+}
+
+/** Lines that run around the nodes, labels on a fork, and a kubelet's arrows that end on the wrong Pod. */
+function straysOf({ wires, items, labels }: Frame): readonly string[] {
+  const rectOf = (name: string) => items.find(({ id }) => id === name)?.rect;
+  const nodes = rectOf('nodes');
+  const fork = labels.find(({ id }) => id === 'hop:0::');
+  return wires
+    .filter(({ id, points }) => {
+      const { x, y } = points.at(-1) as Point;
+      const verb = labels.find((label) => label.parent.startsWith(id) && /"(?:start|stop)"$/.test(label.id));
+      const pod = items.find(
+        (item) => /^pod:\S+$/.test(item.id) && overlaps(item.rect, rect(x, y + 2, 1, 1)),
+      );
+      return (
+        (nodes && points.some((one) => one.x > rightOf(nodes) - 5)) ||
+        (fork && id.startsWith(fork.id) && x < rightOf(fork.rect) && x > fork.rect.x) ||
+        (verb && (pod === undefined || verb.id.endsWith('"stop"') !== (pod.target === undefined)))
+      );
+    })
+    .map(({ id }) => id);
 }
 
 test.each(CASES.map((one) => [one[0], one] as const))(
@@ -347,7 +420,7 @@ test.each(CASES.map((one) => [one[0], one] as const))(
         ({ id, paint }) => /^node:\S+$/.test(id) && JSON.stringify(paint).includes(TONES.bad),
       ),
     ).toEqual([]);
-    expect(crossingsOf(frame)).toEqual([]);
+    expect([...crossingsOf(frame), ...straysOf(frame)]).toEqual([]);
     expect(
       frame.labels.filter(({ id, parent }) => parent === '' && id.startsWith('hop:0:')).length,
     ).toBeLessThan(2);

@@ -24,8 +24,10 @@ export function outputPanel({ command, t }: Result, widthMax: number, rowsMax: n
     const style = { size, isMono: true, colour: isError && /^error/i.test(content) ? inkOf(TONES.bad) : INK };
     return wrapCode(content, style, width, 2).map((part) => text(clipText(part, style, width + 0.02), style));
   };
-  const isWhole = lines.length <= rowsMax && lines.flatMap(rowsOf).length <= rowsMax;
-  const telling = lines.filter((line) => !ROUTINE.test(line.text));
+  const isShort = lines.every((line) => line.text.length <= 2 * lettersIn(width, size));
+  const isWhole = isShort && lines.flatMap(rowsOf).length <= rowsMax;
+  const all = lines.filter((line) => !ROUTINE.test(line.text));
+  const telling = all.some(({ isError }) => isError) ? all.filter(({ isError }) => isError) : all;
   const shown = isWhole
     ? [...lines]
     : (telling.length > 0 ? telling : lines)

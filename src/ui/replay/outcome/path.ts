@@ -1,5 +1,6 @@
 /** Numbers a chain, and names who acts at each stage and what they do. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
@@ -18,16 +19,18 @@ import {
   distinct,
   dnsNameOf,
   endpointCountOf,
+  isCrowded,
   isDeletion,
   isPod,
   isSlice,
-  isCrowded,
   keptPodsOf,
   latestOf,
+  losesEndpoints,
   pluralOf,
   type Result,
   shortKindOf,
   uidOf,
+  unregisteredOf,
 } from './result.ts';
 import type { Trouble, Verdict } from './verdict.ts';
 
@@ -58,6 +61,8 @@ export interface Stage {
   readonly place: Place | 'other';
   readonly names: readonly string[];
   readonly note: string;
+  /** What each of `names` does. */
+  readonly notes?: readonly string[];
   readonly hops: readonly Hop[];
   readonly nodes?: readonly string[];
   readonly pods?: readonly KeyedObject[];
@@ -150,7 +155,8 @@ function noteOf(writes: Writes, t: Translate): string {
   const bound = records.filter((one) => one.effect === 'bind').length;
   if (bound > 0)
     return t(`replay.outcome.does.${records.some(isDeletion) ? 'preempt' : 'bind'}`, { n: bound });
-  if (records.every((one) => one.effect === 'endpoints')) return t('replay.outcome.does.endpoints');
+  if (records.every((one) => one.effect === 'endpoints'))
+    return t(`replay.outcome.does.${writes.every(losesEndpoints) ? 'unlist' : 'endpoints'}`);
   if (records.every((one) => one.effect === 'remove' && one.request.verb !== 'DELETE'))
     return t('replay.outcome.does.finalize', { by });
   if (records.every((one) => one.effect === 'status' && statusField(one.object)?.value === 'Bound'))
@@ -178,6 +184,12 @@ function actorOf(write: Write, t: Translate): readonly [place: Stage['place'], n
   return [place, write.request.from.split('/')[0] ?? ''];
 }
 
+function rolesOf(writes: readonly Write[], t: Translate): Pick<Stage, 'names' | 'note' | 'notes'> {
+  const byName = groupBy(writes, (write) => actorOf(write, t)[1]);
+  const notes = [...byName.values()].map((own) => noteOf(own as unknown as Writes, t));
+  return { names: [...byName.keys()], note: noteOf(writes as Writes, t), notes };
+}
+
 /** Of a stage that succeeds for some Pods, or that starts some and stops others, the line shows that part. */
 function mainOf(writes: Writes): readonly Write[] {
   const main = writes.filter((one) => one.effect === 'bind' || (isKubelet(one) && !isDeletion(one)));
@@ -192,16 +204,40 @@ export function workOf(writes: readonly Write[], t: Translate): string {
 
 function stageOf({ writes, slot, watched, source }: Turn, result: Result): Stage {
   const { t } = result;
-  const actors = writes.map((write) => actorOf(write, t));
-  const [place = 'other', other] = new Set(actors.map(([one]) => one));
-  const names = unique(actors.map(([, name]) => name));
+  const [place = 'other', other] = new Set(writes.map((write) => actorOf(write, t)[0]));
+  const roles = rolesOf(writes, t);
   const [watch, write] = [watchHops(watched, source, result), writeHop(mainOf(writes), slot, result)];
-  if (place !== 'nodes')
-    return { place: other ? 'other' : place, names, note: noteOf(writes, t), hops: [...watch, write] };
+  if (place !== 'nodes') return { place: other ? 'other' : place, ...roles, hops: [...watch, write] };
   const colour = writes.some(({ effect }) => effect !== 'fail') ? colourOf(writes, result) : TONES.bad;
   const work: Hop = { kind: 'local', index: 0, verb: workOf(writes, t), colour, slot: -1, writes };
   const pods = distinct(writes);
-  return { place, names, note: '', hops: [...watch, work, write], pods, nodes: unique(pods.map(nodeOf)) };
+  return { place, names: roles.names, note: '', hops: [...watch, work, write], pods };
+}
+
+/** A kubelet also starts a Pod that gets stuck before any report, and stops one whose record is removed at once. */
+function withUnreported(stages: readonly Stage[], { slots }: Chain, result: Result): readonly Stage[] {
+  const stage = stages.find(({ place }) => place === 'nodes');
+  const held = new Set((stage ? slots : slots.slice(-1)).flat().map(uidOf));
+  const [reported, lost] = [new Set(stage?.pods?.map(uidOf)), new Set(['', ...unregisteredOf(result)])];
+  const last = distinct(result.writes.filter(isPod).toReversed())
+    .filter((one) => held.has(uidOf(one)) && !reported.has(uidOf(one)) && !lost.has(nodeOf(one)))
+    .filter(
+      ({ effect, object }) => /^(?:create|bind|mark|remove)$/.test(effect) && !isPodTerminal(object as Pod),
+    )
+    .toReversed();
+  const events = last.length > 0 ? deliveriesOf(result.cluster, last as unknown as Writes, 'kubelet') : [];
+  const told = last.filter(({ key }) => events.some(({ subject }) => subject === key));
+  const [watch] = watchHops(told, slots.length - 1, result);
+  if (watch === undefined) return stages;
+  const { hops = [watch, { ...watch, kind: 'local', slot: -1, writes: [] }], pods = [] } = stage ?? {};
+  const withWork = (hop: Hop): Hop => {
+    const writes = [...hop.writes, ...told];
+    return hop.kind === 'local' ? { ...hop, writes, verb: workOf(writes, result.t) } : hop;
+  };
+  return [
+    ...stages.filter((one) => one !== stage),
+    { place: 'nodes', names: ['kubelet'], note: '', hops: hops.map(withWork), pods: [...pods, ...told] },
+  ];
 }
 
 function rulesOf(services: readonly Write[], slices: readonly Write[], result: Result): Rules {
@@ -290,22 +326,11 @@ function schedulerFor({ object, name }: Trouble): string {
     : schedulerName;
 }
 
-/** A kubelet that has reported nothing about the Pod may still have been told of it. */
-function withStopOnNode(stages: readonly Stage[], pod: Trouble, { slots }: Chain, result: Result) {
-  const writes = result.writes.filter((write) => uidOf(write) === uidOf(pod));
-  const held = (slots.at(-1) ?? []).filter((write) => uidOf(write) === uidOf(pod));
-  const isTold =
-    held.length > 0 && deliveriesOf(result.cluster, writes as unknown as Writes, 'kubelet').length > 0;
-  const stage: Stage = stages.find(({ names }) => names.includes('kubelet')) ?? {
-    place: 'nodes',
-    names: ['kubelet'],
-    note: '',
-    hops: watchHops(isTold ? held : [], slots.length - 1, result),
-  };
-  const pods = distinct([pod, ...(stage.pods ?? [])]);
+function withStopOnNode(stages: readonly Stage[], pod: Trouble): readonly Stage[] {
+  const { hops = [], pods = [] } = stages.find(({ names }) => names.includes('kubelet')) ?? {};
   return [
     ...stages.filter(({ place }) => place !== 'nodes'),
-    { ...stage, pods, nodes: unique(pods.map(nodeOf)), isStop: true },
+    { place: 'nodes', names: ['kubelet'], note: '', hops, pods: distinct([pod, ...pods]), isStop: true },
   ];
 }
 
@@ -313,15 +338,10 @@ const stopNoteOf = ({ name }: Trouble, t: Translate): Partial<Stage> =>
   name === 'unadmitted' || name === 'unbound' ? { note: t(`replay.outcome.does.${name}`) } : {};
 
 /** Marks the responsible component's stage, or adds one if it has written nothing. */
-function withStop(
-  stages: readonly Stage[],
-  trouble: Trouble,
-  chain: Chain,
-  result: Result,
-): readonly Stage[] {
+function withStop(stages: readonly Stage[], trouble: Trouble, result: Result): readonly Stage[] {
   const { cluster, t } = result;
   if (trouble.name === 'finalizer') return stages;
-  if (isPod(trouble) && nodeOf(trouble) !== '') return withStopOnNode(stages, trouble, chain, result);
+  if (isPod(trouble) && nodeOf(trouble) !== '') return withStopOnNode(stages, trouble);
   const kind = controllerFor(trouble);
   if (kind === undefined && !isPod(trouble)) return stages;
 
@@ -369,9 +389,7 @@ function othersOf({ rest }: Chain, stages: readonly Stage[], t: Translate): Stag
     const [place, name] = actorOf(write, t);
     return place === 'controllers' && !drawn.has(name);
   });
-  const names = unique(writes.map((write) => actorOf(write, t)[1]));
-  if (names.length === 0) return undefined;
-  return { place: 'controllers', names, note: noteOf(writes as unknown as Writes, t), hops: [] };
+  return writes.length > 0 ? { place: 'controllers', ...rolesOf(writes, t), hops: [] } : undefined;
 }
 
 /** A component that acts twice in a row has one stage. */
@@ -382,8 +400,8 @@ function joined(stages: readonly Stage[], t: Translate): readonly Stage[] {
     if (last?.names.join() !== stage.names.join() || last.place !== stage.place) all.push(stage);
     else {
       const hops = [...last.hops, ...stage.hops];
-      const writes = hops.flatMap((hop) => (hop.kind === 'write' ? hop.writes : [])) as unknown as Writes;
-      all[all.length - 1] = { ...stage, hops, note: noteOf(writes, t) };
+      const writes = hops.flatMap((hop) => (hop.kind === 'write' ? hop.writes : []));
+      all[all.length - 1] = { ...stage, hops, ...rolesOf(writes, t) };
     }
   }
   return all;
@@ -399,7 +417,7 @@ function numbered(stages: readonly Stage[], result: Result): readonly Stage[] {
   let index = -1;
   return stages.map((stage) => ({
     ...stage,
-    ...(stage.nodes && { nodes: stage.nodes.toSorted(compareNames) }),
+    nodes: (stage.nodes ?? unique((stage.pods ?? []).map(nodeOf))).toSorted(compareNames),
     hops: stage.hops.map((hop, i) => {
       const isFork = stage === stages[0] && main.length > 0 && !isSequence;
       if (!isFork || i === 0) index += 1;
@@ -434,13 +452,11 @@ export function pathOf(result: Result, verdict: Verdict): Path {
     return object && !drawn.has(uidOf(pod)) ? { key: pod.key, object } : [];
   });
   const end = dnsStageOf(chain, result) ?? proxyStageOf(chain, result);
-  const written = joined(
-    chain.turns.map((turn) => stageOf(turn, result)),
-    t,
-  );
+  const turns = chain.turns.map((turn) => stageOf(turn, result));
+  const written = withUnreported(joined(turns, t), chain, result);
   const all = end?.hops.length && written.at(-1)?.place !== 'nodes' ? [...written, end] : written;
   const marked = all.map((stage, i) => (refusal && i === 0 ? { ...stage, isStop: true } : stage));
-  const stopped = trouble ? withStop(all, trouble, chain, result) : marked;
+  const stopped = trouble ? withStop(all, trouble, result) : marked;
   const stages = numbered(
     stopped.map((stage) => withCause(stage, verdict, t)),
     result,

@@ -37,6 +37,7 @@ export interface Outcome extends Result {
 
 export interface NodePod extends PodLook, KeyedObject {
   readonly status: string;
+  readonly app?: string;
 }
 
 const COLOURS: Readonly<Record<VerdictKind, string>> = {
@@ -192,7 +193,7 @@ export const noteColourOf = ({ isStop, hops }: Stage, { verdict }: Outcome): str
 export const stopMark = ({ isStop }: Stage, { verdict }: Outcome, size: number): Child =>
   isStop === true && { ...verdictMark(verdict.kind, size), cue: VERDICT_CUE };
 
-export const othersOf = ({ path: { others }, t }: Outcome): string =>
+const othersOf = ({ path: { others }, t }: Outcome): string =>
   others ? t('replay.outcome.othersNamed', { names: others.names.join(t('replay.outcome.list')) }) : '';
 
 function diagnoseButton({ verdict: { diagnosed }, t }: Outcome, size: number): Child {

@@ -25,7 +25,10 @@ export function cardRoomsOf(
 ): CardRoom[] {
   // Slots with two cards are equally high, so that their rows line up.
   const isLow = (slot: Slot, i: number) =>
-    isBelowHeading(slots, etcd) && (i === 0 || (!slots[0]?.isSide && cardCountOf(slot, etcd.height) === 2));
+    isBelowHeading(slots, etcd) &&
+    (i === 0 ||
+      (!slots[0]?.isSide &&
+        (cardCountOf(slot, etcd.height) === 2 || slot.entries[0]?.owner?.object.kind === 'Namespace')));
   return slots.map((slot, i) => ({
     scale,
     t,
@@ -58,18 +61,6 @@ function drawOwnership(sketch: Sketch, slots: readonly Slot[], outcome: Outcome)
     }
 }
 
-/** A new namespace is a boundary around what it gets. */
-function drawBoundary(sketch: Sketch, slots: readonly Slot[], outcome: Outcome): void {
-  const [first, ...rest] = slots.flatMap(({ entries }) => entries);
-  if (first?.object.kind !== 'Namespace' || first.state !== 'stored' || slots.length !== 2) return;
-  if (rest.some(({ object }) => object.metadata.namespace !== first.object.metadata.name)) return;
-  const [left, right] = [sketch.rectOf('slot:0'), sketch.rectOf('slot:1')];
-  const [x, y] = [left.x - 4, Math.min(left.y, right.y) - 4];
-  const [end, bottom, cue] = [rightOf(right) + 4, bottomOf(right) + 4, cueOfSlot(slots[0] as Slot, outcome)];
-  const corners = [point(x, y), point(end, y), point(end, bottom), point(x, bottom), point(x, y)];
-  sketch.wire('boundary', corners, { colour: first.colour, isDashed: true, span: [cue, cue + 0.1] });
-}
-
 export function drawRecords(
   sketch: Sketch,
   etcd: Rect,
@@ -81,12 +72,11 @@ export function drawRecords(
   const starts = spans.map(({ from }, i) => (slots[i]?.isSide && slots.length > 2 ? 8 : from));
   const widths = spans.map(({ to }, i) => Math.min(to, etcd.width - 8) - (starts[i] as number));
   const boxes = slots.map((slot, i) => slotBox(slot, widths[i] as number, rooms[i] as CardRoom));
-  const single = Math.max(...boxes.map(({ children, height }) => (children.length === 1 ? height : 0)));
   for (const [i, box] of boxes.entries()) {
-    const height =
-      box.children.length === 1 && !slots[i]?.isSide
-        ? Math.max(box.height, Math.min(single, (rooms[i] as CardRoom).height))
-        : box.height;
+    // Stacks of the same length are equally high, so that their rows line up.
+    const peers = boxes.filter((one, j) => !slots[j]?.isSide && one.children.length === box.children.length);
+    const limit = slots[i]?.isSide ? 0 : (rooms[i] as CardRoom).height;
+    const height = Math.max(box.height, ...peers.map((one) => Math.min(one.height, limit)));
     sketch.fill(
       { ...box, id: `slot:${i}`, cue: cueOfSlot(slots[i] as Slot, outcome) },
       rect(
@@ -98,5 +88,4 @@ export function drawRecords(
     );
   }
   drawOwnership(sketch, slots, outcome);
-  drawBoundary(sketch, slots, outcome);
 }

@@ -1,11 +1,13 @@
 /** Finds the part of a command that failed, although another part was written. */
 import type { Call } from '../../cluster-model/messages/calls.ts';
+import { verbOf } from '../../story/motions/sender.ts';
 import type { Command } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 
 export interface Refusal {
   /** The HTTP status, or 0 if the error is the client's own. */
   readonly code: number;
+  readonly verb?: string;
   readonly message: string;
   readonly atUs: number;
   /** What the command could not write. */
@@ -60,8 +62,10 @@ export function refusalOf(command: Command): Refusal | undefined {
   const named = [...rejections.map(objectOf), ...unknown];
   const objects = [...new Map(named.map((one) => [`${one.kind}/${one.name}`, one])).values()];
   const [rejected] = rejections;
-  if (rejected)
-    return { code: rejected.code, message: rejected.message, atUs: rejected.request.atUs, objects };
+  if (rejected) {
+    const { code, message, request } = rejected;
+    return { code, verb: verbOf(request), message, atUs: request.atUs, objects };
+  }
   // A pipe or a later command hides the exit code. Ctrl-C is no failure.
   const error = errors.find(({ text }) => ERROR.test(text) || UNKNOWN_KIND.test(text));
   const { text: exit = '0', atUs: exitUs = 0 } = command.exit ?? {};

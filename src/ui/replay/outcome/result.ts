@@ -10,6 +10,7 @@ import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { compareNames } from '../../narration/decision/checks.ts';
 import { endpointsOf, specOf } from '../../story/poses/fields.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
@@ -87,6 +88,27 @@ export const hasSelector = (object: KubeObject): boolean =>
 export const endpointCountOf = (service: KubeObject, cluster: Snapshot): number =>
   cluster.dependentsOf(service).flatMap(({ object }) => readyAddressesOf(object)).length;
 
+export const losesEndpoints = ({ before, after }: Write): boolean =>
+  readyAddressesOf(after).length < readyAddressesOf(before).length;
+
+/** The Services that the story has left alone, but whose last ready endpoints it has taken away. */
+export const emptiedServicesOf = ({ writes, cluster }: Result): readonly KeyedObject[] =>
+  distinct(
+    writes
+      .filter((one) => isSlice(one) && losesEndpoints(one))
+      .flatMap(({ object }) => cluster.ownerOf(object) ?? []),
+  )
+    .filter(
+      ({ key, object }) => endpointCountOf(object, cluster) === 0 && writes.every((one) => one.key !== key),
+    )
+    .toSorted((a, b) => compareNames(a.key, b.key));
+
+/** The records that have lost their owner, and still exist. */
+export const orphansOf = ({ writes, cluster }: Result): readonly KeyedObject[] =>
+  distinct(writes.filter((one) => one.before?.metadata.ownerReferences)).filter(
+    (one) => latestOf(one, cluster) && !latestOf(one, cluster)?.metadata.ownerReferences?.length,
+  );
+
 /** The claims of deleted Pods that still exist, and that no other Pod uses. */
 export function remainingClaimsOf({ cluster: { index }, cluster, writes }: Result): readonly KeyedObject[] {
   const claimsOf = (pod: KeyedObject) =>
@@ -140,6 +162,7 @@ export function keptPodsOf(result: Result): readonly KeyedObject[] {
   const slices = writes.some(isPod) ? [] : distinct(writes.filter(isSlice).toReversed());
   return distinct([
     ...subjectsOf(result).filter(isPod),
+    ...orphansOf(result).flatMap(({ object }) => cluster.dependentsOf(object).filter(isPod)),
     ...slices.flatMap(({ object }) => podsBehind(object, cluster)),
   ]).filter((pod) => !written.has(uidOf(pod)) && isPodActive(pod.object as Pod));
 }
@@ -149,6 +172,10 @@ export const unregisteredOf = ({ writes, cluster }: Result): readonly string[] =
   writes.flatMap(({ key, object, after }) =>
     object.kind === 'Node' && !after && !cluster.get(key) ? (object.metadata.name ?? []) : [],
   );
+
+/** The UID of the ServiceAccount whose token a Secret holds. */
+export const accountOf = (secret: KubeObject | undefined): string | undefined =>
+  secret?.metadata.annotations?.['kubernetes.io/service-account.uid'];
 
 /** Relative to the cluster's domain. */
 export const dnsNameOf = ({ metadata }: KubeObject): string => `${metadata.name}.${metadata.namespace}.svc`;

@@ -8,7 +8,7 @@ import { TONES } from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { recordName, recordPaint } from '../../shapes/things/record.ts';
 import { times } from './path.ts';
-import { shortKindOf } from './result.ts';
+import { isPod, shortKindOf } from './result.ts';
 import { type Entry, endpointsField, isTroubled } from './slots.ts';
 
 export type Siblings = readonly [Entry, ...Entry[]];
@@ -23,7 +23,7 @@ export const hasState = ({ fields: [first] }: Entry): boolean => /^(?:status|)$/
 
 const isRbac = ({ object }: Entry): boolean => object.apiVersion.startsWith('rbac.');
 
-/** Siblings have the same kind and state. If that leaves too many cards, the kinds of RBAC count as one. */
+/** Siblings have the same kind, state and owner. If that leaves too many cards, owners and the kinds of RBAC count as one. */
 export function merged(entries: readonly Entry[], max: number): readonly Siblings[] {
   const by = (groupOf: (entry: Entry) => string) =>
     [
@@ -31,10 +31,14 @@ export function merged(entries: readonly Entry[], max: number): readonly Sibling
         const [field] = entry.fields;
         const isTelling = hasState(entry) || (field?.was !== undefined && entry.owner);
         const state = entry.endpoints === undefined ? isTelling && field?.value : field?.tone;
-        return [groupOf(entry), state, entry.isUnwritten].join();
+        return [groupOf(entry), state, entry.isUnwritten, !isPod(entry) && entry.isFolded].join();
       }).values(),
     ] as unknown as Siblings[];
-  const all = by(kindIn);
+  // Among many objects, only the owner's kind counts.
+  const isFolded = entries.some((entry) => entry.isFolded);
+  const all = by(
+    (one) => `${kindIn(one)} ${isPod(one) && (isFolded ? one.owner?.object.kind : one.owner?.id)}`,
+  );
   return all.length <= max ? all : by((entry) => (isRbac(entry) ? 'RBAC' : kindIn(entry)));
 }
 

@@ -20,16 +20,18 @@ import { notesOf, plain, specOf, statusField, usualFields } from '../../story/po
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import type { Hop, Path } from './path.ts';
 import {
-  endpointCountOf,
+  accountOf,
   distinct,
+  emptiedServicesOf,
+  endpointCountOf,
   hasSelector,
   isCrowded,
   isDeletion,
   isPod,
   isSlice,
-  podsBehind,
   latestOf,
   newRestartsOf,
+  podsBehind,
   remainingClaimsOf,
   type Result,
   subjectsOf,
@@ -50,6 +52,8 @@ export interface Entry {
   readonly endpoints?: number;
   /** What owns it or refers to it, if that is in an earlier slot. */
   readonly owner?: Entry;
+  /** With its namespace, if another record has the same name. */
+  readonly title?: string;
   /** The story has left it alone. */
   readonly isUnwritten?: boolean;
   /** It is one of many and has no problem, so it needs no name. */
@@ -201,8 +205,8 @@ function leftOutOf(drawn: ReadonlySet<string>, result: Result): readonly Entry[]
   ];
 }
 
-/** What is not on the path, but explains the verdict: refused, missing and troubled objects, and claims that remain. */
-function contextOf({ slots, kept }: Path, { trouble, refusal }: Verdict, result: Result): readonly Entry[] {
+/** What is not on the path, but explains the verdict: missing and troubled objects, and claims and Services that remain. */
+function contextOf({ slots, kept }: Path, { trouble }: Verdict, result: Result): readonly Entry[] {
   const { cluster, t } = result;
   const present = (one: KeyedObject, field: Field) => unwrittenEntry(one, [field], result);
   const statusOf = (one: Trouble): Field =>
@@ -213,20 +217,35 @@ function contextOf({ slots, kept }: Path, { trouble, refusal }: Verdict, result:
   const missing = (trouble ? relationsFromObject(cluster.index, trouble) : []).flatMap(({ to, broken }) =>
     broken?.reason === 'not-found' ? absentEntry(to, broken, t('stage.missing')) : [],
   );
-  const reason = t(refusal?.code ? 'replay.outcome.refused' : 'replay.outcome.unknownKind');
   return [
-    ...(refusal?.objects ?? []).map((one) => {
-      const object = cluster.index.get<KubeObject>(one.key);
-      return object
-        ? present({ key: one.key, object }, { ...plain('', t('replay.outcome.kept')), tone: 'bad' })
-        : absentEntry(`${one.kind}/${one.name}`, one, reason);
-    }),
     ...missing.slice(0, 1),
     ...leftOutOf(new Set([...drawn, ...(trouble ? [uidOf(trouble)] : [])]), result),
     ...(trouble && !drawn.has(uidOf(trouble)) ? [present(trouble, statusOf(trouble))] : []),
     ...remainingClaimsOf(result).map((claim) => present(claim, plain('', t('replay.outcome.remains')))),
+    ...emptiedServicesOf(result).map((service) => present(service, endpointsField(0, t))),
   ];
 }
+
+function refusedOf({ refusal }: Verdict, result: Result): readonly Entry[] {
+  const { cluster, t } = result;
+  const reason = t(refusal?.code ? 'replay.outcome.refused' : 'replay.outcome.unknownKind');
+  return (refusal?.objects ?? []).map((one) => {
+    const object = cluster.index.get<KubeObject>(one.key);
+    return object
+      ? unwrittenEntry(
+          { key: one.key, object },
+          [{ ...plain('', t('replay.outcome.kept')), tone: 'bad' }],
+          result,
+        )
+      : absentEntry(`${one.kind}/${one.name}`, one, reason);
+  });
+}
+
+/** Puts records before the chain. */
+const withSide = (entries: readonly Entry[], [first, ...rest]: readonly Slot[]): readonly Slot[] =>
+  first?.isSide
+    ? [{ ...first, entries: [...entries, ...first.entries] }, ...rest]
+    : [{ hops: [], entries, isSide: true }, first as Slot, ...rest];
 
 const isRetired = ({ state, fields: [first] }: Entry): boolean =>
   state === 'gone' || (first?.name === 'replicas' && Number(first.value) < Number(first.was));
@@ -244,13 +263,19 @@ function inRows(slots: readonly Slot[]): readonly Slot[] {
     slots.flatMap(({ entries }) => entries),
     (entry) => rootOf(entry).object.kind,
   );
-  const rankOf = (entries: readonly Entry[]) =>
-    new Set(entries.map(({ object }) => object.kind)).size + Number(entries.some(isPod)) / 2;
+  const rankOf = (all: readonly Entry[]) => {
+    const entries = all.filter((entry) => !entry.isUnwritten && !rootOf(entry).isUnwritten);
+    return new Set(entries.map(({ object }) => object.kind)).size + Number(entries.some(isPod)) / 2;
+  };
+  const followed = new Set(
+    [...rows.values()].flat().flatMap((one) => (one.owner && !one.isUnwritten ? rootOf(one) : [])),
+  );
   const order = [...rows.values()]
     .toSorted((a, b) => rankOf(a) - rankOf(b))
     .flatMap((entries) =>
       entries.toSorted(
         (a, b) =>
+          Number(followed.has(rootOf(a))) - Number(followed.has(rootOf(b))) ||
           heightOf(b) - heightOf(a) ||
           compareNames(rootOf(a).key, rootOf(b).key) ||
           compareNames(placeOf(a), placeOf(b)),
@@ -299,17 +324,48 @@ function grown(entry: Entry, owner: Entry): Entry {
   return isRolledOut ? { ...entry, fields: [{ was: '0', ...first, look: 'stamp' }, ...rest] } : entry;
 }
 
+/** The owners that have replaced Pods without being written themselves. */
+function unwrittenOwnersOf({ slots }: Path, { trouble }: Verdict, result: Result): readonly Entry[] {
+  const { cluster, t } = result;
+  const drawn = new Set([...slots.flat(), ...(trouble ? [trouble] : [])].map(uidOf));
+  const pods = (slots.at(-1) ?? []).filter((one) => isPod(one) && !one.isOwn && !one.before);
+  const owners = distinct(pods.flatMap(({ object }) => cluster.ownerOf(object) ?? []));
+  return owners
+    .filter((owner) => owners.length <= 2 && !isCrowded(result) && !drawn.has(uidOf(owner)))
+    .map((owner) => unwrittenEntry(owner, usualFields(owner.object, cluster, t).slice(0, 1), result));
+}
+
+/** A short list hangs on the namespaces that it is in, and records with one name are told apart by them. */
+function withNamespaces(entries: readonly Entry[], namespaces: readonly Entry[]): readonly Entry[] {
+  return entries.map((entry) => {
+    const { name, namespace } = entry.object.metadata;
+    const isTwin = ({ object: { kind, metadata } }: Entry) =>
+      kind === entry.object.kind && metadata.name === name && metadata.namespace !== namespace;
+    const owner = entries.length <= 4 && namespaces.find(({ key }) => key === `namespaces/${namespace}`);
+    return {
+      ...(owner && { owner }),
+      ...entry,
+      ...(entries.some(isTwin) && { title: `${namespace}/${name}` }),
+    };
+  });
+}
+
 function openSlotsOf(path: Path, verdict: Verdict, result: Result): readonly Slot[] {
   const byUid = groupBy(result.writes, uidOf);
   const hops = path.stages.flatMap((stage) => stage.hops);
   const earlier = new Map<string, Entry>();
   const written = path.slots.map((records, i): Slot => {
     const isSide = path.hasSide && i === 0;
-    const entries = records.map((one) => {
+    const own = records.map((one) => {
       const entry = entryOf(byUid.get(uidOf(one)) as unknown as Writes, isSide, result);
-      const owner = earlier.get(entry.object.metadata.ownerReferences?.[0]?.uid ?? '');
+      const uid = entry.object.metadata.ownerReferences?.[0]?.uid ?? accountOf(latestOf(one, result.cluster));
+      const owner = earlier.get(uid ?? '');
       return owner ? { ...grown(entry, owner), owner } : entry;
     });
+    const entries = [
+      ...withNamespaces(own, path.hasSide ? [] : [...earlier.values()]),
+      ...(i === path.slots.length - 2 ? unwrittenOwnersOf(path, verdict, result) : []),
+    ];
     for (const entry of entries) earlier.set(uidOf(entry), entry);
     return { hops: hops.filter(({ slot }) => slot === i), entries, isSide };
   });
@@ -322,10 +378,7 @@ function openSlotsOf(path: Path, verdict: Verdict, result: Result): readonly Slo
   const slots = inRows(
     hasPods ? written.with(-1, { ...last, entries: [...last.entries, ...kept] }) : written,
   );
-  const [context, [first, ...rest]] = [
-    [...contextOf(path, verdict, result), ...(hasPods ? [] : kept)],
-    slots,
-  ];
+  const context = [...contextOf(path, verdict, result), ...(hasPods ? [] : kept)];
   if (context.length === 0) return slots;
   const owner = slots.at(-1)?.entries.find(({ key }) => key === verdict.trouble?.key);
   const entries = context.map((entry) => (owner && entry.state === 'missing' ? { ...entry, owner } : entry));
@@ -335,19 +388,20 @@ function openSlotsOf(path: Path, verdict: Verdict, result: Result): readonly Slo
     return slots.map((slot) =>
       slot === slots.at(-1) ? { ...slot, entries: [...context, ...slot.entries] } : slot,
     );
-  return first?.isSide
-    ? [{ ...first, entries: [...context, ...first.entries] }, ...rest]
-    : [{ hops: [], entries: context, isSide: true }, ...slots];
+  return withSide(context, slots);
 }
 
 export const isTroubled = ({ fields: [first] }: Entry): boolean =>
   first?.tone === 'bad' || first?.tone === 'warning';
 
 export function slotsOf(path: Path, verdict: Verdict, result: Result): readonly Slot[] {
-  const slots = openSlotsOf(path, verdict, result);
-  const folded = (entry: Entry): Entry => ({
-    ...entry,
-    isFolded: !isTroubled(entry) && entry.key !== verdict.trouble?.key,
+  const [open, refused] = [openSlotsOf(path, verdict, result), refusedOf(verdict, result)];
+  const slots = refused.length > 0 ? withSide(refused, open) : open;
+  const { trouble } = verdict;
+  const named = trouble ? [trouble, ...result.cluster.ownersOf(trouble.object)].map(uidOf) : [];
+  const folded = (one: Entry): Entry => ({
+    ...one,
+    isFolded: !isTroubled(one) && !named.includes(uidOf(one)),
   });
   return isCrowded(result) ? slots.map((slot) => ({ ...slot, entries: slot.entries.map(folded) })) : slots;
 }

@@ -1,6 +1,6 @@
 /** Judges a command by what the API says at the end of its story. */
 import type { Condition, KubeObject } from '../../../kube/json/value.ts';
-import { conditionOf, isPodReady } from '../../../kube/pods/pod-status.ts';
+import { conditionOf, isPodReady, isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
@@ -8,6 +8,7 @@ import type { Text } from '../../../protocol/text.ts';
 import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { specOf } from '../../story/poses/fields.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
@@ -80,7 +81,15 @@ const EPHEMERAL_VERDICTS = {
 } as const;
 
 /** The facts whose captions have an explanation of their own. */
-const EXPLAINED = ['release', 'alias', 'unregistered', 'unexposed'] as const;
+const EXPLAINED = [
+  'release',
+  'alias',
+  'unregistered',
+  'unexposed',
+  'emptied',
+  'granted',
+  'orphaned',
+] as const;
 
 /** An error that comes later than this after the last write is one that the client waited for. */
 const PROMPT_IN_US = 500_000;
@@ -148,6 +157,7 @@ function mismatchOf(service: KeyedObject, { cluster, t }: Result): string {
 
 function messageOf(trouble: Trouble, result: Result): string {
   const [{ object, name }, { cluster }] = [trouble, result];
+  if (name === 'ongoing') return '';
   if (name === 'endpoints') return mismatchOf(trouble, result);
   if (name === 'restarted' || name === 'unready') return eventOf(object, cluster) ?? '';
   if (name === 'finalizer')
@@ -192,21 +202,22 @@ function troubled(
   subjects: readonly KeyedObject[],
   result: Result,
 ): Verdict {
-  const [[trouble], { cluster, writes, t }] = [all, result];
+  const [[trouble], { t }] = [all, result];
   const { name, object, reason } = trouble;
   const params = {
     kind: object.kind,
     name: titleOf(object),
     reason,
     n: name === 'restarted' ? newRestartsOf(trouble, result) : 0,
-    seconds: Math.max(1, Math.round((cluster.us - writes[0].request.atUs) / 1_000_000)),
   };
   const cause = object.kind === 'Pod' ? causeOf(object as Pod, result) : undefined;
-  const topic = cause && name !== 'unready' ? (`cause.${cause.name}` as const) : name;
+  const standIn = cause?.standIn;
+  const topic = cause && (standIn || name !== 'unready') ? (`cause.${cause.name}` as const) : name;
+  const headline = t(`replay.outcome.is.${standIn ? 'standIn' : name}`, params);
   return {
-    kind: TROUBLES[name],
-    headline: sentences([t(`replay.outcome.is.${name}`, params), ...extentOf(all, subjects, result)], t),
-    message: name === 'ongoing' ? '' : messageOf(trouble, result),
+    kind: standIn ? 'waiting' : TROUBLES[name],
+    headline: sentences([headline, ...extentOf(all, subjects, result)], t),
+    message: standIn ? t('replay.outcome.notSimulated', standIn) : messageOf(trouble, result),
     caption: [`outcome.${topic}`, `outcome.${topic}`, params],
     concerns: all.map(({ key }) => key),
     trouble,
@@ -214,14 +225,24 @@ function troubled(
   };
 }
 
-function explanationOf(name: Fact['name'], { writes }: Result): Named<'why'> {
-  const own = EXPLAINED.find((one) => one === name);
+/** The record of a running Pod has gone without being marked first. */
+const isForced = ({ effect, object }: Write): boolean =>
+  effect === 'remove' &&
+  object.kind === 'Pod' &&
+  !object.metadata.deletionTimestamp &&
+  (object as Pod).spec.nodeName !== undefined &&
+  !isPodTerminal(object as Pod);
+
+function explanationOf(facts: readonly Fact[], { writes }: Result): Named<'why'> {
+  const own = EXPLAINED.find((one) => facts.some(({ name }) => name === one));
   if (own) return `outcome.${own}`;
   if (writes.every(({ isOwn }) => isOwn)) return 'outcome.alone';
+  if (facts[0]?.name !== 'deleted') return 'outcome.path';
+  if (writes.some(isForced)) return 'outcome.forced';
   const isStopped = writes.some(
     ({ effect, request }) => effect === 'remove' && request.from.startsWith('kubelet/'),
   );
-  return name === 'deleted' && isStopped ? 'outcome.stopped' : 'outcome.path';
+  return isStopped ? 'outcome.stopped' : 'outcome.path';
 }
 
 function succeeded(subjects: readonly KeyedObject[], result: Result): Verdict {
@@ -231,14 +252,17 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Verdict {
   const own = distinct(writes.filter(({ isOwn }) => isOwn));
   const { name = 'stored', params = {} } = facts[0] ?? {};
   const isPlain = name === 'stored' || name === 'updated' || name === 'remaining' || name === 'derived';
-  const n = facts.reduce((sum, one) => sum + (one.name === 'remaining' ? 0 : one.about.length), 0);
+  const n = facts.reduce(
+    (sum, one) => sum + (/^(?:remaining|emptied|orphaned)$/.test(one.name) ? 0 : one.about.length),
+    0,
+  );
   return {
     kind: 'succeeded',
     headline,
     message: sentences(rest, t),
     caption: [
       isPlain ? `outcome.${name === 'updated' ? name : 'stored'}` : `outcome.${name}`,
-      explanationOf(name, result),
+      explanationOf(facts, result),
       {
         ...params,
         services: facts.find((one) => one.name === 'serving')?.about.length ?? 0,

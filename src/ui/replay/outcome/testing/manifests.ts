@@ -89,6 +89,25 @@ export const FILES = {
       'spec: {containers: [{name: app, image: "nginx:1.27"}], volumes: [{name: data, persistentVolumeClaim: {claimName: fast}}]}',
     ),
   ),
+  'teams.yaml': file(plain('Namespace', 'dev'), plain('Namespace', 'test')),
+  'admin.yaml': file(
+    plain('ServiceAccount', 'admin'),
+    `{apiVersion: v1, kind: Secret, type: kubernetes.io/service-account-token,
+      metadata: {name: login, annotations: {kubernetes.io/service-account.name: admin}}}`,
+    plain(
+      'ClusterRoleBinding',
+      'operators',
+      `${RBAC}/v1`,
+      `roleRef: {apiGroup: ${RBAC}, kind: ClusterRole, name: cluster-admin}, subjects: [{kind: ServiceAccount, name: admin, namespace: default}]`,
+    ),
+  ),
+  'unmounted.yaml': workload('DaemonSet', 'unmounted')
+    .replace('spec: {containers:', 'spec: {volumes: [{name: conf, configMap: {name: absent}}], containers:')
+    .replace('nginx:1.27",', 'nginx:1.27", volumeMounts: [{name: conf, mountPath: /conf}]'),
+  'agent.yaml': pod(
+    'agent',
+    'readinessProbe: {exec: {command: [cat, /tmp/ready]}, periodSeconds: 1}',
+  ).replace('nginx:1.27', 'example/agent:1.0'),
   'half.yaml': file(plain('ConfigMap', 'half'), service('half', 99_999)),
   'mesh.yaml': file(
     workload('Deployment', 'mesh'),
