@@ -2,7 +2,9 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { lazy } from '../../../base/lazy.ts';
 import { lookupTable } from '../../../base/lookup.ts';
+import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import { appOf } from '../../../kube/relations/app.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -48,12 +50,16 @@ const netWritesOf = (writes: readonly Write[]): readonly Write[] =>
 
 const deedOf = ({ before, after }: Write) => (after ? (before ? 'update' : 'create') : 'delete');
 
+/** A kubelet stops a Pod whose record is removed at once. */
+const isOnNode = ({ object }: Write): boolean =>
+  object.kind === 'Pod' && Boolean((object as Pod).spec.nodeName) && !isPodTerminal(object as Pod);
+
 /** A new Pod has a path, and a Service has endpoints or a DNS name. */
 const isInert = (write: Write, scene: Scene): boolean =>
   !isReleaseSecretKey(write.key) &&
   (write.before ?? write.after) !== undefined &&
   (!/^(?:Pod|Service)$/.test(write.object.kind) ||
-    !write.after ||
+    (!write.after && !isOnNode(write)) ||
     /^(?:label|annotation)$/.test(topicOf(write, scene) ?? ''));
 
 function viewOf(scene: Scene, command: Command): View {
