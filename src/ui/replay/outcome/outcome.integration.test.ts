@@ -250,7 +250,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl apply -f stack.yaml',
     'waiting',
-    /Deployment ×3.*Deployment big.*Pod ×3 Running.*3 of 4 Pods are ready.* 1 create ×8 2 watch 3 create 4/,
+    /Deployment ×3 .*Deployment .*big.*Pod ×3 Running.*3 of 4 Pods are ready.* 1 create ×8 2 watch 3 create 4/,
     /big/,
     /^Pending/,
   ],
@@ -322,7 +322,7 @@ const CASES: readonly Case[] = [
     /solo$/,
     /^gone$/,
   ],
-  ['kubectl delete pod app --force', 'ok', /^(?!.*Warning).*kubelet app stopped.*3 stop$/, /app$/, /^gone$/],
+  ['kubectl delete pod app --force', 'ok', /^(?!.*Warning).*kubelet app stopped.*3 stop/, /app$/, /^gone$/],
   ['kubectl create deployment kept --image=nginx:1.27', 'ok', /1 of 1/, /kept$/, /^Ready/],
   [
     'kubectl delete deployment kept --cascade=orphan',

@@ -236,9 +236,9 @@ const isForced = ({ effect, object }: Write): boolean =>
 function explanationOf(facts: readonly Fact[], { writes }: Result): Named<'why'> {
   const own = EXPLAINED.find((one) => facts.some(({ name }) => name === one));
   if (own) return `outcome.${own}`;
+  if (facts[0]?.name === 'deleted' && writes.some(isForced)) return 'outcome.forced';
   if (writes.every(({ isOwn }) => isOwn)) return 'outcome.alone';
   if (facts[0]?.name !== 'deleted') return 'outcome.path';
-  if (writes.some(isForced)) return 'outcome.forced';
   const isStopped = writes.some(
     ({ effect, request }) => effect === 'remove' && request.from.startsWith('kubelet/'),
   );
