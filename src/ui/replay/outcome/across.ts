@@ -25,7 +25,7 @@ import { type CardRoom, DETAILS, slotWidthOf } from './cards.ts';
 import { drawDownward } from './downward.ts';
 import { drawNodes, nodeWidthsOf, type OpenNode } from './nodes.ts';
 import { outputPanel } from './output.ts';
-import { type Hop, nodeOf, type Stage, times } from './path.ts';
+import { type Hop, type Stage, times } from './path.ts';
 import {
   drawLine,
   hopId,
@@ -244,7 +244,7 @@ function drawFloor(
       );
 }
 
-/** The watch fans out to the nodes, and their reports come together beside it. */
+/** The watch fans out to the nodes. The report of the uppermost one stands for all, because the others would cross the watch. */
 function drawTailHop(
   sketch: Sketch,
   hop: Hop,
@@ -256,8 +256,7 @@ function drawTailHop(
   const { etcd, railY, writeY, watchY } = rows;
   const [top, isWatch] = [point(x, bottomOf(etcd) - CARD_MARGIN), hop.kind === 'watch'];
   const bus = rightOf(etcd) + (isWatch ? 31 : 15);
-  for (const { name, agent } of nodes) {
-    if (!isWatch && hop.writes.every((write) => nodeOf(write) !== name)) continue;
+  for (const { name, agent } of isWatch ? nodes : nodes.slice(0, 1)) {
     const level = centreOf(agent).y + (isWatch ? 7 : -7);
     // A tiny jog would look like a mistake.
     const y = !isWatch && Math.abs(level - railY) < 6 ? railY : level;

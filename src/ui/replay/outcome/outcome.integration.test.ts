@@ -360,11 +360,9 @@ function statusAt(key: string, us: number): string {
   return object ? `${word} ${ready}` : 'gone';
 }
 
-/** Pairs of numbered lines that touch. The branches of one line share a trunk, and those to several nodes must cross. */
+/** Pairs of numbered lines that touch. The branches of one line, and the client's lines, share a trunk. */
 function crossingsOf({ wires }: Frame): readonly string[] {
-  const all = wires.filter(({ id }) => id.startsWith('hop:'));
-  const watches = all.filter(({ id, isDotted }) => isDotted && id.includes(':node-'));
-  const lines = all.filter((line) => watches.length < 2 || !watches.includes(line));
+  const lines = wires.filter(({ id }) => id.startsWith('hop:'));
   const isBranch = (a: Wire, b: Wire) => [0, -1].some((end) => jsonEqual(a.points.at(end), b.points.at(end)));
   return lines.flatMap((line, i) =>
     lines
@@ -445,7 +443,7 @@ test('a Deployment takes ten hops, and a later command does not change its verdi
   const reports = drawingFrameOf(outcome.draw, AREAS.wide, true).wires.filter(({ id }) =>
     id.startsWith('hop:9:'),
   );
-  expect(reports.length).toBeGreaterThan(1);
+  expect(reports.map(({ id }) => id.split(':').at(-1))).toEqual(['node-1']);
   expect(en.say(outcome.what)).toBe('From one command to 3 running Pods, in 10 hops.');
   const verbs = drawingFrameOf(outcome.draw, AREAS.phone, true).labels.flatMap(({ paint }) =>
     paint?.kind === 'text' ? paint.text : [],

@@ -19,8 +19,7 @@ export const isCounted = (siblings: Siblings, isSide: boolean): boolean =>
 
 const kindIn = ({ key, object }: Entry): string => (isReleaseSecretKey(key) ? 'Release Secret' : object.kind);
 
-export const hasState = ({ fields: [first] }: Entry): boolean =>
-  /^(?:status|namespace|)$/.test(first?.name ?? '-');
+export const hasState = ({ fields: [first] }: Entry): boolean => /^(?:status|)$/.test(first?.name ?? '-');
 
 const isRbac = ({ object }: Entry): boolean => object.apiVersion.startsWith('rbac.');
 

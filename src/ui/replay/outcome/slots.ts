@@ -16,14 +16,7 @@ import type { Field } from '../../shapes/poses/pose.ts';
 import { recordId } from '../../shapes/things/record.ts';
 import { stampedFields } from '../../story/motions/write.ts';
 import { ephemeralFields } from '../../story/poses/ephemeral.ts';
-import {
-  namespaceField,
-  notesOf,
-  plain,
-  specOf,
-  statusField,
-  usualFields,
-} from '../../story/poses/fields.ts';
+import { notesOf, plain, specOf, statusField, usualFields } from '../../story/poses/fields.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import type { Hop, Path } from './path.ts';
 import {
@@ -135,12 +128,7 @@ function stateFields(writes: Writes, object: KubeObject, result: Result): readon
   const usual = usualFields(object, cluster, t).filter(
     ({ name }) => name !== status?.name && !TEMPLATE_NAME.test(name),
   );
-  const namespace = namespaceField(
-    object,
-    cluster,
-    result.writes.map(({ key }) => key),
-  );
-  return [...[status, namespace].filter((field) => field !== undefined), ...locks, ...usual];
+  return [...(status ? [status] : []), ...locks, ...usual];
 }
 
 /** A problem comes first, then what the story has changed, and then the rest. */
@@ -273,8 +261,7 @@ const rootOf = (entry: Entry): Entry => (entry.owner ? rootOf(entry.owner) : ent
 function inRows(slots: readonly Slot[]): readonly Slot[] {
   const rows = groupBy(
     slots.flatMap(({ entries }) => entries),
-    (entry) =>
-      entry.fields.find(({ name }, i) => i === 0 && name === 'namespace')?.value ?? rootOf(entry).object.kind,
+    (entry) => rootOf(entry).object.kind,
   );
   const rankOf = (all: readonly Entry[]) => {
     const entries = all.filter((entry) => !entry.isUnwritten && !rootOf(entry).isUnwritten);
