@@ -73,7 +73,8 @@ export function stepsOf(
   t: Translate,
   isExact = false,
 ): readonly StageStep[] {
-  const { trace, action, writes } = episode;
+  const { trace, action } = episode;
+  const writes = [...new Set([...episode.writes, ...motions.flatMap((motion) => motion.writes)])];
   const upTo = (us: number) => writes.filter(({ event }) => event.atUs <= us);
   let standUs = isExact
     ? (motions.find((motion) => motion.writes.length > 0)?.writes[0]?.request.atUs ?? 0)

@@ -122,6 +122,7 @@ function candidatesOf(
   return legs.flatMap((leg): readonly Route[] => {
     const hub = leg.at(-1) as Point;
     const route = (rest: Path, label: Point) => ({ hub, path: simplified([...leg, ...rest]), label });
+    if (place === 'apiserver') return [route([], point(hub.x, bottomOf(etcd) - 16))];
     if (place === 'client') return [route([client], point((client.x + apiserver.x) / 2, hub.y))];
     if (place === 'nodes')
       return [route([point(rightOf(apiserver), hub.y)], point(rightOf(apiserver) + 7 + width / 2, hub.y))];

@@ -2,18 +2,30 @@
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Reason } from '../../../protocol/reason.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { type Box, column, row, SPACER, text } from '../../diagram/box.ts';
+import { type Box, type Child, column, row, SPACER, text } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point } from '../../diagram/geometry.ts';
 import { elide, wrapText } from '../../diagram/measure-text.ts';
 import { nodePanel, panel, titleRow } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
-import { centred, code, INK, inkOf, type Scale, surface, tint, TONES, word } from '../../shapes/basics.ts';
+import {
+  centred,
+  code,
+  INK,
+  inkOf,
+  noteBox,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
 import { reasonBox } from '../../shapes/control-plane/reason.ts';
-import { cueOf, type Drawing } from '../../shapes/sketch.ts';
+import { cueOf, type Drawing, type Sketch } from '../../shapes/sketch.ts';
 import { blockLook, openPodShape } from '../../shapes/things/pod.ts';
 import { viewOf } from '../../story/motions/reasons.ts';
-import { prefixOf } from '../../story/poses/reason.ts';
+import { statusField } from '../../story/poses/fields.ts';
+import { isKubeletWaiting, prefixOf } from '../../story/poses/reason.ts';
 import { type DrawnStep, isStageStep } from '../../story/stage-step.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { clusterAt } from '../parts/places.ts';
@@ -23,40 +35,66 @@ import { drawOnNode, reasonWidthOf } from './on-node.ts';
 const DRAWING_IN_SECONDS = 3;
 
 /** The kubelet's own words. */
-function messageBox(message: string, { label, gap }: Scale, width: number): Box {
-  const font = { size: label, colour: inkOf(TONES.bad), isMono: true };
+function messageBox(message: string, tone: string, { label, gap }: Scale, width: number): Box {
+  const font = { size: label, colour: inkOf(tone), isMono: true };
   return column(
     {
       id: 'message',
       padding: gap,
-      paint: surface(tint(TONES.bad, 0.08)),
+      paint: surface(tint(tone, 0.08)),
       cue: cueOf({ index: 1, count: 2 }),
     },
     ...wrapText(message, font, width - 2 * gap, 3).map((line) => text(line, font)),
   );
 }
 
+/** The app's container, which waits for an init container. */
+function nextBox({ spec }: Pod, container: string, colour: string, scale: Scale, t: Translate): Child {
+  const { paint, ink } = blockLook({ state: 'starting' }, colour);
+  return (
+    spec.initContainers?.some(({ name }) => name === container) &&
+    centred(
+      { grow: 1, padding: scale.gap, paint },
+      code(elide(spec.containers[0]?.name ?? '', 16), scale.subject, ink),
+      word(t('scene.container.waiting'), scale.label, ink),
+    )
+  );
+}
+
 function podBox(
-  { subject, rule, params = {} }: Reason,
+  reason: Reason,
   pod: Pod,
   colour: string,
-  scale: Scale,
-  isNarrow: boolean,
+  { scale, isNarrow, area }: Sketch,
+  t: Translate,
 ): Box {
-  const { paint, ink } = blockLook({ state: rule === 'probe' ? 'ready' : 'failing' }, colour);
+  const { subject, rule, params = {} } = reason;
+  const isRunning = rule === 'probe' || isKubeletWaiting(reason);
+  const { paint, ink } = blockLook({ state: isRunning ? 'ready' : 'failing' }, colour);
+  const status = statusField(pod);
+  const lettersMax = area.width < 1000 ? 14 : 30;
   const container = String(params['container'] ?? pod.spec.containers[0]?.name);
   const name = row(
     { gap: scale.gap },
     word('Pod', scale.label, 'var(--t2)'),
-    code(elide(pod.metadata.name ?? '', isNarrow ? 18 : 24), scale.subject, inkOf(colour)),
+    code(elide(pod.metadata.name ?? '', isNarrow ? 18 : lettersMax + 10), scale.subject, inkOf(colour)),
+  );
+  const title = column(
+    { align: 'start', justify: 'centre' },
+    name,
+    isKubeletWaiting(reason) &&
+      status &&
+      noteBox({ text: `${status.name}: ${status.value}`, tone: 'warning' }, scale.label),
   );
   const block = centred(
     { id: 'container', grow: 3, padding: scale.gap, paint },
-    code(elide(container, 14), scale.subject, ink),
+    code(elide(container, lettersMax), scale.subject, ink),
+    isKubeletWaiting(reason) && word(t('scene.container.running'), scale.label, ink),
   );
+  const next = area.width >= 1000 && nextBox(pod, container, colour, scale, t);
   const options = { ...openPodShape(subject, colour), gap: scale.gap, padding: scale.gap * 1.5 };
   // The labels of the trails need the container's whole width.
-  return isNarrow ? column(options, block, name) : row(options, name, SPACER, block);
+  return isNarrow ? column(options, block, title) : row(options, title, SPACER, block, next);
 }
 
 const drawingOf =
@@ -72,7 +110,7 @@ const drawingOf =
       scale,
       titleRow('kubelet', 'kubelet', scale),
       reasonBox(view, scale, width, cueOf({ index: 1, count: 2 })),
-      message !== '' && messageBox(String(message), scale, width),
+      message !== '' && messageBox(String(message), TONES[view.verdict.tone], scale, width),
     );
     const open = nodePanel(
       node,
@@ -80,7 +118,7 @@ const drawingOf =
       { grow: 1 },
       kubelet,
       row({ height: scale.label + 34 }),
-      podBox(reason, pod, view.colour, scale, isNarrow),
+      podBox(reason, pod, view.colour, sketch, t),
     );
     drawOnNode(sketch, cluster, t, node, open);
     const [top, target] = [bottomOf(sketch.rectOf('kubelet')), sketch.rectOf('container')];
@@ -101,6 +139,7 @@ const drawingOf =
       count: 2,
       at: point(there, y),
     });
+    if (isKubeletWaiting(reason)) return;
     sketch.trail('result', [point(back, target.y), point(back, top)], {
       verb: t('reason.fails'),
       colour: TONES.bad,

@@ -41,14 +41,35 @@ const FILES = {
         `{apiVersion: v1, kind: Service, metadata: {name: ${app}}, spec: {selector: {app: ${app}}, ports: [{port: 80}]}}`,
     )
     .join('\n---\n'),
+  'many.yaml': ['a', 'b', 'c', 'd']
+    .map(
+      (app) => `{apiVersion: apps/v1, kind: Deployment, metadata: {name: ${app}}, spec: {${template(app)}}}`,
+    )
+    .join('\n---\n'),
   'prometheus.yaml':
     '{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {name: own}, spec: {}}',
   'role.yaml': `{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: operate},
     rules: [{apiGroups: [example.com], resources: [databases/status], verbs: [update]}]}`,
+  'slow.yaml': pod('slow', 'readinessProbe: {httpGet: {path: /, port: 80}, initialDelaySeconds: 5}'),
+  'init.yaml': pod(
+    'init',
+    '',
+    'initContainers: [{name: prepare, image: "busybox:1.36", command: [sh, -c, "echo waiting for db; sleep 999"]}],',
+  ),
+  'env.yaml': pod('env', 'envFrom: [{configMapRef: {name: absent}}]'),
+  'plugin.yaml': pod(
+    'plugin',
+    '',
+    'initContainers: [{name: setup, image: "calico/node:v3.26.1", command: [calico-node, -init]}],',
+  ),
   'orders.yaml': '{apiVersion: example.com/v1, kind: Database, metadata: {name: orders}}',
 };
 
-const CASES: readonly { readonly before?: string; readonly line: string; readonly shows: RegExp }[] = [
+const CASES: readonly {
+  readonly before?: string;
+  readonly line: string;
+  readonly shows: RegExp | readonly RegExp[];
+}[] = [
   {
     line: 'kubectl create deployment web --image=nginx:1.27 --replicas=2',
     shows: /nginx:1\.27[^]*no ReplicaSet/,
@@ -57,6 +78,16 @@ const CASES: readonly { readonly before?: string; readonly line: string; readonl
   {
     line: 'kubectl scale deployment web --replicas=1',
     shows: /Deployment\n1\n[^]*set it to 1[^]*ReplicaSet\n2/,
+  },
+  {
+    before: 'kubectl scale deployment web --replicas=10',
+    line: 'kubectl scale deployment web --replicas=4',
+    shows: /extra ×6/,
+  },
+  {
+    before: 'kubectl label $(kubectl get pods -l app=web -o name | head -3) doomed=yes',
+    line: 'kubectl delete pods -l doomed',
+    shows: [/1 of 4 Ready[^]*these labels\nPod \w+\nReady\n/, /replicas\n4\n[^]*active Pods\n1\n/],
   },
   {
     before: 'kubectl rollout pause deployment web',
@@ -97,9 +128,29 @@ const CASES: readonly { readonly before?: string; readonly line: string; readonl
     shows: /a limit of the model[^]*db-operator\nnot simulated/,
   },
   {
-    line: 'kubectl apply -f two.yaml',
-    shows: /selector\nfront\napp=front\nback\napp=back/,
+    line: 'kubectl delete -f crd.yaml',
+    shows: [/orders\ndeleted/, /customresourcecleanup[^]*none/],
   },
+  {
+    before: 'kubectl run front --image=nginx:1.27 -l app=front',
+    line: 'kubectl apply -f two.yaml',
+    shows: /selector\nfront\napp=front\nback\napp=back[^]*front\n1 Ready/,
+  },
+  {
+    before: `kubectl run quick --image=nginx:1.27 --overrides='{"spec":{"terminationGracePeriodSeconds":0}}'`,
+    line: 'kubectl delete pod quick',
+    shows: /grace period 0 s[^]*stopping/,
+  },
+  {
+    before: `kubectl create deployment huge --image=nginx:1.27 --dry-run=client -o yaml | kubectl set resources --local -f - --requests=cpu=99 -o yaml | kubectl create -f -`,
+    line: 'kubectl delete deployment huge',
+    shows: /no node\ndeleted/,
+  },
+  { line: 'kubectl apply -f slow.yaml', shows: /GET \/[^]*after 5 s\nno success yet/ },
+  { line: 'kubectl apply -f plugin.yaml', shows: /node:v3[^]*a limit of the model[^]*setup/ },
+  { line: 'kubectl apply -f init.yaml', shows: /prepare[^]*still running[^]*log: waiting for db/ },
+  { line: 'kubectl apply -f env.yaml', shows: /not created[^]*configmap "absent" not found/ },
+  { line: 'kubectl apply -f many.yaml', shows: /4 desired, 0 active/ },
   {
     line: 'kubectl apply -f prometheus.yaml',
     shows: /prometheus-operator[^]*prometheus-own\nStatefulSet[^]*none exists/,
@@ -124,7 +175,8 @@ test.each(CASES)('$line shows what was compared', ({ before, line, shows }) => {
   const action = perform(harness, line, FILES);
   const { trace } = harness;
   const steps = actionStory(trace, action, english);
-  expect(steps.map(textOf)).toContainEqual(expect.stringMatching(shows));
+  const texts = steps.map(textOf);
+  for (const pattern of [shows].flat()) expect(texts).toContainEqual(expect.stringMatching(pattern));
   expect([
     ...storyProblems(trace, steps, english),
     ...storyProblems(trace, actionStory(trace, action, chinese), chinese),

@@ -20,6 +20,7 @@ export const AREAS = {
 
 const PARTS: Readonly<Record<Place, RegExp>> = {
   client: /^(?!kube-|kubelet)/,
+  apiserver: /^kube-apiserver/,
   controllers: /^kube-controller-manager/,
   scheduler: /^kube-scheduler/,
   nodes: /^kube(?:let|-proxy)\//,

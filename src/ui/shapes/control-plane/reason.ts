@@ -1,5 +1,5 @@
 /** A Reason: desired, verdict and actual. Both sides have the same shape. */
-import { type Box, column, row, SPACER, text } from '../../diagram/box.ts';
+import { type Box, column, row, SPACER, text, wrapped } from '../../diagram/box.ts';
 import { elide, MONO_ADVANCE_IN_EM, wrapText } from '../../diagram/measure-text.ts';
 import type { Operand, ReasonView, Side } from '../poses/reason-pose.ts';
 import { sheetSurface } from '../things/record.ts';
@@ -21,7 +21,8 @@ import {
   word,
 } from '../basics.ts';
 
-const SLOTS_MAX = 8;
+/** Narrower sheets become a bar. */
+const SHEET = { widthMin: 12, countMin: 8 } as const;
 const CELLS_MAX = 5;
 const MARKS = {
   match: ['good', TONES.good],
@@ -42,7 +43,7 @@ type Of<Kind extends Operand['kind']> = Extract<Operand, { kind: Kind }>;
 const figure = (content: string, { scale, accent }: SideStyle): Box =>
   bold(content, scale.subject * 1.6, accent ? inkOf(accent) : INK);
 
-function barBox(
+export function barBox(
   { share, limit }: Pick<Of<'bar'>, 'share' | 'limit'>,
   { scale, width, colour, accent = colour }: SideStyle,
 ): Box {
@@ -67,18 +68,23 @@ function countBox({ count, slots, limit }: Of<'count'>, style: SideStyle): Box {
   const width = style.width - number.width - scale.padding;
   const size = Math.min(scale.subject * 1.5, width / Math.max(1, slots) - 4);
   const sheet = (i: number) =>
-    row({
-      width: size,
-      height: size * 1.25,
-      paint:
-        i < count
-          ? sheetSurface(i < limit ? colour : accent, 0.4)
-          : { ...sheetSurface(QUIET, 0), isDashed: true },
-    });
+    centred(
+      {
+        width: size,
+        height: size * 1.25,
+        paint:
+          i >= count
+            ? { ...sheetSurface(QUIET, 0), isDashed: true }
+            : i < limit
+              ? sheetSurface(colour, 0.4)
+              : sheetSurface(accent, 0.1),
+      },
+      i >= limit && icon('cross', size * 0.8, accent),
+    );
   return row(
     { gap: scale.padding },
     number,
-    slots > SLOTS_MAX
+    slots > SHEET.countMin && size < SHEET.widthMin
       ? barBox({ share: count / slots, limit: limit / slots }, { ...style, width })
       : row({ gap: 4 }, ...Array.from({ length: Math.max(count, limit) }, (_, i) => sheet(i))),
   );
@@ -130,28 +136,31 @@ function triesBox({ text: content, cells }: Of<'tries'>, { scale, width, accent 
   );
 }
 
-/** Images of one project differ at their ends. */
-const shortValue = (value: string): string =>
-  value.length > 22 && /^\S+:\S{1,12}$/.test(value) ? `…${value.slice(-21)}` : elide(value, 22);
-
 function entryBox(
-  { name, value, mark }: Of<'list'>['entries'][number],
+  { name, value = '', mark, colour: own, marks = [] }: Of<'list'>['entries'][number],
   { scale, width, colour, accent }: SideStyle,
 ): Box {
-  const [symbol, ink] = mark ? MARKS[mark] : [undefined, accent ? QUIET : colour];
+  const hue = own ?? (accent ? undefined : colour);
+  const [symbol, ink] = mark ? MARKS[mark] : [undefined, hue ?? QUIET];
   const room = width - 2 * scale.gap - (symbol ? scale.label + 4 : 0);
   const lettersAt = (size: number, taken = 0) => Math.floor((room - taken) / (size * MONO_ADVANCE_IN_EM));
-  const note = value !== undefined && value !== '' && word(shortValue(value), scale.label, 'var(--t2)');
-  const isInline = !note || name.length <= lettersAt(scale.label, note.width + 6);
-  const taken = note && isInline ? note.width + 6 : 0;
+  const pods = marks.slice(0, CELLS_MAX).map((one) => icon(MARKS[one][0], scale.label, MARKS[one][1]));
+  const forms = [pods, []].map((icons) => row({ gap: 3 }, ...icons, word(value, scale.label, 'var(--t2)')));
+  const note = forms.find((form) => name.length <= lettersAt(scale.label, form.width + 8));
+  const taken = value !== '' && note ? note.width + 8 : 0;
   const size = name.length <= lettersAt(scale.subject, taken) ? scale.subject : scale.label;
-  const title = code(elide(name, lettersAt(size, taken)), size, accent ? INK : inkOf(colour));
+  // A long image has its tag on a second line.
+  const lines = name.length > lettersAt(size, taken) ? name.split(/(?=:[^:]+$)/) : [name];
+  const nameInk = hue ? inkOf(hue) : INK;
+  const title = column({}, ...lines.map((line) => code(elide(line, lettersAt(size, taken)), size, nameInk)));
   return row(
     { gap: 4, padding: [1, scale.gap], paint: surface(tint(ink, 0.12), { stroke: tint(ink, 0.6) }) },
     symbol && icon(symbol, scale.label, ink),
-    ...(isInline
-      ? [title, SPACER, note]
-      : [column({}, title, clipped(value ?? '', scale.label, room, 'var(--t2)'))]),
+    ...(value === ''
+      ? [title]
+      : note
+        ? [title, SPACER, note]
+        : [column({}, title, clipped(value, scale.label, room, 'var(--t2)'))]),
   );
 }
 
@@ -236,11 +245,16 @@ function verdictBox(
 
 /** The verdict appears at `cue`. Without room between the sides, it goes below them. */
 export function reasonBox(
-  { colour, desired, actual, verdict }: ReasonView,
+  { colour, desired, actual, verdict, isBrief }: ReasonView,
   scale: Scale,
   width: number,
   cue: number,
 ): Box {
+  if (isBrief) {
+    const finding = bold(verdict.finding, scale.label, inkOf(TONES[verdict.tone]));
+    const action = row({ gap: 6 }, icon('plain', scale.label, INK), bold(verdict.action, scale.label));
+    return { ...wrapped(width, 6, [finding, action]), id: 'verdict', cue };
+  }
   const isBelow = width < scale.subject * 30;
   const between = isBelow ? scale.gap : Math.round(width * 0.23);
   const style = { scale, colour, width: Math.floor((width - between) / 2) };

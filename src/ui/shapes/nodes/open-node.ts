@@ -102,19 +102,26 @@ function sandboxBox(
   );
 }
 
+/** A long name loses its registry, and then its tag gets a line of its own. */
+function imageLines(image: RuntimeView['image'], width: number, isStacked: boolean): readonly string[] {
+  const { name = '', wholeName = '' } = image ?? {};
+  const whole = [wholeName, name].find((one) => one.length * 9 <= width);
+  return whole === undefined && !isStacked ? name.split(/(?=[:@])/, 2) : [whole ?? name];
+}
+
 function imageBox(
   { image, action, hasFailed, calls }: RuntimeView,
   colour: string,
   { subject, label }: Scale,
   isStacked: boolean,
 ): Box {
+  const width = subject * (isStacked ? 6 : 7);
+  const lines = imageLines(image, width, isStacked);
+  const below = lines.length * label * LINE_HEIGHT_IN_EM;
   // Arrows point at the middle, where the layers are.
-  const above = isStacked ? 0 : label * LINE_HEIGHT_IN_EM;
+  const above = isStacked ? 0 : below;
   const layerHeight = subject * (isStacked ? 0.5 : 0.75);
-  const size = {
-    width: subject * (isStacked ? 6 : 7),
-    height: layerHeight * 3 + 12 + label * LINE_HEIGHT_IN_EM + above,
-  };
+  const size = { width, height: layerHeight * 3 + 12 + below + above };
   if (image === undefined) return row(size);
   const isMissing = action === 'pull' && hasFailed;
   // On a phone, the arrow comes from above, so only an unusual note is worth its place.
@@ -146,14 +153,9 @@ function imageBox(
   );
   return centred(
     { ...size, id: 'image', gap: 3 },
-    centred({ height: above }, hasNote && note),
+    centred({ height: above, justify: isStacked ? 'centre' : 'end' }, hasNote && note),
     ...layers,
-    fittedCode(
-      image.wholeName.length * 9 <= size.width ? image.wholeName : image.name,
-      label,
-      size.width,
-      isMissing ? inkOf(TONES.bad) : INK,
-    ),
+    centred({}, ...lines.map((line) => fittedCode(line, label, width, isMissing ? inkOf(TONES.bad) : INK))),
   );
 }
 

@@ -147,7 +147,8 @@ export function openPodBox(pod: PodView, scale: Scale, cue: number, width: numbe
       [symbol, code(name, size, ink), word(text, size, ink)],
       [symbol, word(text, size, ink)],
       [word(text, size, ink)],
-      [clipped(text, SMALL.label, room - 10, ink)],
+      [word(text, SMALL.label, ink)],
+      [clipped(text.split(/[,，] ?/).at(-1) ?? text, SMALL.label, room - 10, ink)],
     ];
     return firstFitting(forms, { width: room }, (form) =>
       row(

@@ -264,7 +264,7 @@ export interface Component {
   readonly terminal?: ClientTerminal | undefined;
 }
 
-export type Place = 'client' | 'controllers' | 'scheduler' | 'nodes';
+export type Place = 'client' | 'apiserver' | 'controllers' | 'scheduler' | 'nodes';
 
 /** Requests or watch events between a place and some records, always through kube-apiserver. */
 export interface Trail {

@@ -1,5 +1,7 @@
 /** What a component compared: the desired side, the actual side in the same shape, and the verdict between them. */
 
+type Mark = 'match' | 'miss' | 'waiting';
+
 export type Operand =
   /** `slots` is the larger of the two counts. */
   | { readonly kind: 'count'; readonly count: number; readonly slots: number; readonly limit: number }
@@ -12,7 +14,10 @@ export type Operand =
       readonly entries: readonly {
         readonly name: string;
         readonly value?: string | undefined;
-        readonly mark?: 'match' | 'miss' | 'waiting' | undefined;
+        readonly mark?: Mark | undefined;
+        /** A row for one of several objects has its app's colour, and may have a mark for each of its Pods. */
+        readonly colour?: string;
+        readonly marks?: readonly Mark[];
       }[];
       /** Instead of the entries if there are none, and otherwise for those that are left out. */
       readonly rest: string;
@@ -28,6 +33,8 @@ export interface Side {
 export interface ReasonView {
   readonly kind: 'reason';
   readonly colour: string;
+  /** Only the verdict is drawn. */
+  readonly isBrief?: boolean | undefined;
   readonly desired: Side;
   readonly actual: Side;
   readonly verdict: {

@@ -1,4 +1,5 @@
 /** Adds to a write what its sender did first: the scheduler chose among the nodes, or a kubelet started containers. */
+import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Decision } from '../../../protocol/view-state.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -8,10 +9,11 @@ import { compareNames, scoresOf } from '../../narration/decision/checks.ts';
 import { schedulingCyclesOf } from '../../narration/decision/cycles.ts';
 import type { Choice, Field } from '../../shapes/poses/pose.ts';
 import type { Followed, Motion, Shot } from '../poses/motion.ts';
+import { statusField } from '../poses/fields.ts';
 import { nameOf } from '../poses/names.ts';
 import { rejectionOf } from '../poses/rejection.ts';
 import { standingOf } from '../poses/scores.ts';
-import { placeOf } from './sender.ts';
+import { deliveriesOf, isAbandoned, placeOf, watchTrail } from './sender.ts';
 
 const PODS_MAX = 4;
 const NODES_MAX = 3;
@@ -85,9 +87,49 @@ const withoutOwners = ({ fields }: Shot, cluster: Snapshot, t: Translate): NonNu
     }),
   );
 
+/** Why kube-apiserver removes a Pod's record without waiting for a kubelet. */
+function promptnessOf({ effect, object, request }: Write): 'unbound' | 'finished' | 'graceless' | undefined {
+  const pod = object as Pod;
+  if (
+    effect !== 'remove' ||
+    pod.kind !== 'Pod' ||
+    request.verb !== 'DELETE' ||
+    placeOf(request.from) === 'nodes'
+  )
+    return undefined;
+  if (!pod.spec.nodeName) return 'unbound';
+  if (isPodTerminal(pod)) return 'finished';
+  return pod.spec.terminationGracePeriodSeconds === 0 ? 'graceless' : undefined;
+}
+
+/** Each such Pod says why on its record, and the caption does if it is true of all. */
+function withPromptness(writes: readonly Write[], shot: Shot, cluster: Snapshot, t: Translate): Shot {
+  const [first, ...rest] = writes.filter((write) => shot.subjects.includes(write.key) && promptnessOf(write));
+  if (first === undefined || isAbandoned(first)) return shot;
+  const [{ fields = [], trails = [] }, cause] = [shot, promptnessOf(first)];
+  const stamps = [first, ...rest].map((write): readonly [string, readonly Field[]] => {
+    const own = promptnessOf(write);
+    const name =
+      own === 'finished' ? (statusField(write.object)?.value ?? '') : t.say({ code: `stage.prompt.${own}` });
+    return [write.key, [{ name, value: t('stage.gone'), look: 'stamp' }]];
+  });
+  const isAll =
+    stamps.length === shot.subjects.length && rest.every((write) => promptnessOf(write) === cause);
+  const isUntold = cause === 'graceless' && trails.every(({ place }) => place !== 'nodes');
+  return {
+    ...shot,
+    ...(isAll && { why: { code: `stage.prompt.${cause}.why` } }),
+    fields: new Map([...fields, ...stamps]),
+    trails: [
+      ...trails,
+      ...(isUntold ? watchTrail(deliveriesOf(cluster, [first, ...rest], 'kubelet'), cluster) : []),
+    ],
+  };
+}
+
 export function withAgentWork(motion: Motion): Motion {
   const [first] = motion.writes;
-  if (first?.object.kind !== 'Pod') return motion;
+  if (!first || motion.writes.every(({ object }) => object.kind !== 'Pod')) return motion;
   const decided = motion.writes.filter(
     ({ effect, request }) =>
       placeOf(request.from) === 'scheduler' && (effect === 'bind' || effect === 'unschedulable'),
@@ -95,7 +137,7 @@ export function withAgentWork(motion: Motion): Motion {
   return {
     ...motion,
     show(cluster, t) {
-      const shot = motion.show(cluster, t);
+      const shot = withPromptness(motion.writes, motion.show(cluster, t), cluster, t);
       if (shot.followed) return { ...shot, followed: { notes: notesOf(first, t), ...shot.followed } };
       if (shot.why.code === 'stage.stopped.bare.why')
         return { ...shot, fields: withoutOwners(shot, cluster, t) };

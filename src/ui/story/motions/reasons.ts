@@ -5,10 +5,14 @@ import { isRestart } from '../../cluster-model/objects/effect.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { INK } from '../../shapes/basics.ts';
 import type { ReasonView } from '../../shapes/poses/reason-pose.ts';
+import { statusField } from '../poses/fields.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
 import { paramsOf, prefixOf, reasonView } from '../poses/reason.ts';
+import { withShownPods } from '../poses/endpoints-reason.ts';
 import type { Episode } from '../episode.ts';
-import { type JointReason, jointReasonOf } from '../writes/joint-reason.ts';
+import { type JointReason, jointReasonOf, sumOf } from '../writes/joint-reason.ts';
+import { definitionMotions } from './definitions.ts';
+import { openExitOf, unprobedReasonOf } from './kubelet-waits.ts';
 import type { PodMotion } from './pod-motion.ts';
 import { placeOf } from './sender.ts';
 import { unwatchedMotions } from './unwatched.ts';
@@ -17,14 +21,25 @@ import { unwatchedMotions } from './unwatched.ts';
 const WAITS_MAX = 2;
 /** The kubelet has found the failure just before it reports it. */
 const BEFORE_REPORT_IN_US = 200;
+/** Leaves time for the Outcome. */
+const BEFORE_END_IN_US = 10_000;
 
 /** The decisions without a request, in their order. */
 export const reasonsOf = ({ trace, action, untilUs }: Episode): readonly RecordedReason[] =>
   trace.eventsBetween(action.atUs, untilUs).flatMap(({ reasons = [] }) => reasons);
 
-export function viewOf({ reason, parts }: JointReason, cluster: Snapshot, t: Translate): ReasonView {
-  const object = cluster.get(reason.subject);
-  return reasonView(reason, object ? cluster.colourOf(object) : INK, t, parts);
+export function viewOf({ reason, parts = [] }: JointReason, cluster: Snapshot, t: Translate): ReasonView {
+  const colourOf = ({ subject }: Reason) => {
+    const object = cluster.get(subject);
+    return object ? cluster.colourOf(object) : INK;
+  };
+  const shown = parts.map((part) => withShownPods(part, cluster));
+  return reasonView(
+    shown.length > 0 ? sumOf(reason, shown) : withShownPods(reason, cluster),
+    colourOf(reason),
+    t,
+    shown.map((part) => [part, colourOf(part)]),
+  );
 }
 
 export const captionOf = (reason: Reason): Pick<Shot, 'what' | 'why'> => ({
@@ -48,7 +63,10 @@ function withControllerReason(motion: Motion): Motion {
       return {
         ...shot,
         ...(hasCaption && { ...captionOf(reason), sources: [...(shot.sources ?? []), reason.subject] }),
-        controllers: { ...shot.controllers, inside: viewOf(joint, cluster, t) },
+        controllers: {
+          ...shot.controllers,
+          inside: { ...viewOf(joint, cluster, t), isBrief: joint.isBrief },
+        },
       };
     },
   };
@@ -69,9 +87,12 @@ export const kubeletMotion = ({ atUs, reason }: RecordedReason): Motion => ({
 /** Before the first report of a container that does not run, unless a probe or a pull has a step that shows why. */
 function withFailure(motions: readonly Motion[]): readonly Motion[] {
   const index = motions.findIndex(({ writes: [write] }) => write?.effect === 'fail' && !isRestart(write));
-  const { reason, atUs = 0 } = motions[index]?.writes[0]?.request ?? {};
+  const report = motions[index]?.writes[0];
+  if (report === undefined) return motions;
+  const { reason, atUs } = report.request;
   const previous: Partial<PodMotion> = motions[index - 1] ?? {};
-  return reason?.params === undefined || previous.kind === 'pull' || motions.some((motion) => motion.reason)
+  const isPullShown = previous.kind === 'pull' && /ImagePull/.test(statusField(report.object)?.value ?? '');
+  return reason?.params === undefined || isPullShown || motions.some((motion) => motion.reason)
     ? motions
     : motions.toSpliced(index, 0, kubeletMotion({ atUs: atUs - BEFORE_REPORT_IN_US, reason }));
 }
@@ -124,10 +145,25 @@ function withAddOnReasons(motions: readonly Motion[]): readonly Motion[] {
   });
 }
 
-export const withReasons = (episode: Episode, motions: readonly Motion[]): readonly Motion[] => [
-  ...withAddOnReasons(
-    withFailure(motions.filter((motion) => !isAfterword(motion)).map(withControllerReason)),
-  ),
-  ...waitMotions(episode),
-  ...unwatchedMotions(episode),
-];
+/** A Pod that is not Ready yet is drawn with the probe that it waits for, unless a later step shows that probe failing. */
+function withProbeWait(motion: Motion, all: readonly Motion[]): Motion {
+  const write = motion.writes.at(-1);
+  if (write?.effect !== 'unready' || placeOf(write.request.from) !== 'nodes') return motion;
+  const isShown = all.some(
+    ({ reason }) => reason?.rule === 'probe' && reason.params?.['probe'] !== 'liveness',
+  );
+  const reason = isShown ? undefined : unprobedReasonOf(write);
+  return reason ? { ...kubeletMotion({ atUs: motion.atUs, reason }), writes: motion.writes } : motion;
+}
+
+export function withReasons(episode: Episode, motions: readonly Motion[]): readonly Motion[] {
+  const own = withFailure(motions.filter((motion) => !isAfterword(motion)).map(withControllerReason));
+  const exit = openExitOf(episode);
+  return [
+    ...withAddOnReasons(own.map((motion) => withProbeWait(motion, own))),
+    ...definitionMotions(episode),
+    ...waitMotions(episode),
+    ...unwatchedMotions(episode),
+    ...(exit ? [kubeletMotion({ atUs: episode.untilUs - BEFORE_END_IN_US, reason: exit })] : []),
+  ];
+}

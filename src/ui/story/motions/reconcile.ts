@@ -68,12 +68,16 @@ export const notification = (write: Write, event: HopEvent): Motion => ({
 });
 
 /** `writes` are those that follow from the comparison. */
-export const comparison = ([write]: Writes, { key, object }: KeyedObject): Motion => ({
+export const comparison = ([write, ...rest]: Writes, { key, object }: KeyedObject): Motion => ({
   atUs: write.request.atUs,
   writes: [],
   show(cluster, t) {
     const { actor, opens } = senderOf(write, t);
-    const inside = slotsOf(object, cluster, t, write.request.reason);
+    const slots = slotsOf(object, cluster, t, write.request.reason);
+    // The extra Pods are those that the controller goes on to delete.
+    const doomed = new Set([write, ...rest].map((one) => nameOf(one.object)));
+    const names = slots.names.toSorted((a, b) => Number(doomed.has(a)) - Number(doomed.has(b)));
+    const inside = { ...slots, names };
     const hasTerminating = cluster.podsOf(object).some(({ metadata }) => metadata.deletionTimestamp);
     return {
       chapter: 'reconcile',

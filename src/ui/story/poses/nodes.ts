@@ -79,7 +79,14 @@ function graceOf(pod: Pod, { trace, us }: Snapshot, t: Translate): string | unde
   return seconds > 0 ? t('stage.graceLeft', { seconds }) : undefined;
 }
 
-function containersOf(pod: Pod, t: Translate): NonNullable<PodView['containers']> {
+/** With `isAbrupt`, the record has gone before the kubelet could stop anything. */
+function containersOf(pod: Pod, isAbrupt: boolean, t: Translate): NonNullable<PodView['containers']> {
+  if (isAbrupt && hasRunningContainer(pod))
+    return pod.spec.containers.map(({ name }) => ({
+      name,
+      state: 'terminating',
+      note: t('stage.prompt.stopping'),
+    }));
   const own = podStateOf(pod);
   return pod.spec.containers.map(({ name }) => {
     const status = pod.status?.containerStatuses?.find((one) => one.name === name);
@@ -125,6 +132,7 @@ export function nodeViews(
   const [isNarrowed, written] = [cluster.spansApps(shot?.subjects ?? []), new Set(cluster.written)];
   const reached = new Set(trails.flatMap(({ nodes }) => nodes));
   const isReport = trails.some(({ kind, place }) => kind === 'write' && place === 'nodes');
+  const goneState = isReport ? 'off' : 'terminating';
   const isActedOn = (key: string, { spec }: Pod) => subjects.has(key) && reached.has(spec.nodeName ?? '');
   const podView = ({ key, object }: KeyedObject<Pod>): PodView => ({
     key,
@@ -134,8 +142,10 @@ export function nodeViews(
     app: appOf(object).name,
     status: statusField(object)?.value ?? '',
     colour: cluster.colourOf(object),
-    state: cluster.isGone(key) ? 'off' : podStateOf(object),
-    containers: isActedOn(key, object) ? containersOf(object, t) : undefined,
+    state: cluster.isGone(key) ? goneState : podStateOf(object),
+    containers: isActedOn(key, object)
+      ? containersOf(object, cluster.isGone(key) && !isReport, t)
+      : undefined,
     isOutdated: shot?.aspect === 'template' && apps.has(appOf(object).id) && isOutdated(object, cluster),
     role: subjects.has(key)
       ? 'subject'
@@ -155,10 +165,11 @@ export function nodeViews(
         isFailing(object) ||
         !isSystemObject(object),
     );
-  // A Pod that has just stopped stays in sight while its kubelet deletes the record.
-  const stopped = (isReport ? (shot?.subjects ?? []) : [])
+  // A Pod stays in sight while its kubelet deletes the record, or learns that it is gone.
+  const stopped = (shot?.subjects ?? [])
     .filter((key) => key.startsWith('pods/') && cluster.isGone(key))
-    .map((key) => ({ key, object: cluster.get(key) as Pod }));
+    .map((key) => ({ key, object: cluster.get(key) as Pod }))
+    .filter(({ key, object }) => isActedOn(key, object));
   const byNode = groupBy([...shown, ...stopped], ({ object }) => object.spec.nodeName);
   const places = new Map(cluster.written.map((key, i) => [key, i]));
   const nodes = cluster.machines().map(({ key, object }): NodeView => {

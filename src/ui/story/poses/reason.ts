@@ -1,4 +1,5 @@
 /** Puts a Reason from the engine into words and shapes. It compares nothing itself. */
+import { groupBy } from '../../../base/collections/group-by.ts';
 import { formatSeconds } from '../../../kube/notation/time.ts';
 import {
   type AmountReason,
@@ -17,6 +18,7 @@ import { shortImage, shortLabels } from './names.ts';
 registerCaptions(en, zhCN);
 
 type Shape = 'count' | 'usage' | 'timer' | 'clock' | 'tries';
+type Part = readonly [reason: Reason, colour: string];
 type Verdict = ReasonView['verdict'];
 type Operands = readonly [desired: Operand, actual: Operand];
 
@@ -71,6 +73,14 @@ const VERDICTS: Readonly<Partial<Record<Reason['rule'], readonly [Verdict['symbo
   used: ['wait', 'warning'],
 };
 
+/** One more takes the place of the line that would count it. */
+const ENTRIES_MAX = 3;
+/** The kubelet has nothing to do but wait. */
+const WAITING_STAGES = /^(?:unprobed|init|standIn)$/;
+
+const matchesOf = (side: Reason['saw']): number =>
+  typeof side === 'number' ? 0 : side.first.filter(({ mark }) => mark === 'match').length;
+
 /** For the rule's texts. */
 export const paramsOf = ({
   wanted,
@@ -81,19 +91,21 @@ export const paramsOf = ({
   ...params,
   wanted: countOf(wanted),
   saw: countOf(saw),
+  matches: matchesOf(saw),
   name: subject.slice(subject.lastIndexOf('/') + 1),
 });
 
-const isNoneReady = (side: Reason['saw']): boolean =>
-  typeof side !== 'number' &&
-  side.count > 0 &&
-  side.count === side.first.filter(({ mark }) => mark !== 'match').length;
+export const isKubeletWaiting = ({ params }: Reason): boolean =>
+  WAITING_STAGES.test(String(params?.['stage']));
 
 /** Of the rule's texts. Some rules have variants. */
-export function prefixOf({ rule, params, wanted, saw }: Reason): string {
-  if (rule === 'probe') return `reason.probe.${params?.['probe']}`;
-  if (params?.['stage'] === 'create') return 'reason.containers.waiting';
-  if (rule === 'endpoints' && isNoneReady(saw)) return 'reason.endpoints.unready';
+export function prefixOf(reason: Reason): string {
+  const { rule, params = {}, wanted, saw } = reason;
+  if (rule === 'probe') return `reason.probe.${params['probe']}`;
+  if (params['stage'] === 'create') return 'reason.containers.waiting';
+  if (isKubeletWaiting(reason)) return `reason.containers.${params['stage']}`;
+  if (rule === 'endpoints' && matchesOf(saw) < countOf(saw))
+    return `reason.endpoints.${matchesOf(saw) > 0 ? 'mixed' : 'unready'}`;
   const hasSurplus = (rule === 'ordinals' || rule === 'pods') && countOf(saw) >= countOf(wanted);
   return `reason.${rule}${hasSurplus ? '.surplus' : ''}`;
 }
@@ -155,11 +167,11 @@ function amountsOf({ rule, wanted, saw, params = {} }: AmountReason, t: Translat
 }
 
 function listOf({ first, count }: Entries, empty: string, t: Translate): Operand {
-  const entries = first.map((entry) => ({
+  const entries = first.slice(0, ENTRIES_MAX + Number(count === ENTRIES_MAX + 1)).map((entry) => ({
     ...entry,
-    name: shortName(entry.name),
+    name: entry.name.includes(' ') ? entry.name : shortName(entry.name),
   }));
-  const more = count > first.length ? t('reason.more', { n: count - first.length }) : '';
+  const more = count > entries.length ? t('reason.more', { n: count - entries.length }) : '';
   return { kind: 'list', entries, rest: count === 0 ? empty : more };
 }
 
@@ -168,19 +180,28 @@ function verdictOf(reason: Reason): readonly [Verdict['symbol'], Verdict['tone']
   const sign = wanted < saw ? '<' : wanted > saw ? '>' : '=';
   if (rule === 'usage') return [sign, 'warning'];
   if (rule === 'usage.hold') return [sign, 'good'];
-  if (rule === 'endpoints' && isNoneReady(saw)) return ['wait', 'warning'];
+  if (isKubeletWaiting(reason) || prefixOf(reason) === 'reason.endpoints.unready') return ['wait', 'warning'];
   if (rule === 'endpoints') return countOf(saw) > 0 ? ['=', 'good'] : ['≠', 'warning'];
   return VERDICTS[rule] ?? ['≠', 'warning'];
 }
 
 /** One row for each object, so that two apps never read as one. */
-function rowsOf(parts: readonly Reason[], side: 'wanted' | 'saw', empty: string, t: Translate): Operand {
-  const valueOf = ({ rule, [side]: value }: Reason) => {
-    if (typeof value === 'number' || (rule === 'endpoints' && side === 'saw'))
-      return t('reason.podCount', { n: countOf(value) });
-    return value.first.map(({ name }) => shortName(name)).join(',') || empty;
+function rowsOf(parts: readonly Part[], side: 'wanted' | 'saw', empty: string, t: Translate): Operand {
+  const contentOf = ({ rule, [side]: value }: Reason) => {
+    if (typeof value === 'number') return { value: t('reason.podCount', { n: value }) };
+    if (rule !== 'endpoints' || side === 'wanted')
+      return { value: value.first.map(({ name }) => shortName(name)).join(',') || empty };
+    const states = [...groupBy(value.first, (pod) => pod.value)];
+    return {
+      value: states.map(([state, pods]) => `${pods.length} ${state}`).join(', ') || empty,
+      marks: value.first.flatMap(({ mark }) => mark ?? []),
+    };
   };
-  const entries = parts.map((part) => ({ name: String(paramsOf(part)['name']), value: valueOf(part) }));
+  const entries = parts.map(([part, colour]) => ({
+    name: String(paramsOf(part)['name']),
+    colour,
+    ...contentOf(part),
+  }));
   return { kind: 'list', entries, rest: '' };
 }
 
@@ -189,11 +210,15 @@ export function reasonView(
   reason: Reason,
   colour: string,
   t: Translate,
-  parts: readonly Reason[] = [],
+  parts: readonly Part[] = [],
 ): ReasonView {
   const params = paramsOf(reason);
   const say = (part: string) => {
-    const code = [prefixOf(reason), `reason.${reason.rule}`]
+    const code = [
+      ...(parts.length > 1 ? [`reason.${reason.rule}.joint`] : []),
+      prefixOf(reason),
+      `reason.${reason.rule}`,
+    ]
       .map((prefix) => `${prefix}.${part}`)
       .find((one) => t.has(one));
     return t.say({ code: code ?? `reason.${part}`, params });
@@ -211,10 +236,10 @@ export function reasonView(
     colour,
     desired: {
       title: say('desired'),
-      source: t(`reason.${reason.rule}.wanted`, params),
+      source: say('wanted'),
       operand: desired,
     },
-    actual: { title: say('actual'), source: t(`reason.${reason.rule}.saw`, params), operand: actual },
+    actual: { title: say('actual'), source: say('saw'), operand: actual },
     verdict: { symbol, tone, finding: say('finding'), action: say('action') },
   };
 }

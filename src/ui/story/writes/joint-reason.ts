@@ -8,22 +8,22 @@ import type { Write } from '../../cluster-model/objects/writes.ts';
 const BY_OBJECT: ReadonlySet<Reason['rule']> = new Set(['pods', 'replicas', 'template', 'endpoints']);
 /** The entries of these name their objects, so they make one list. */
 const MERGED: ReadonlySet<Reason['rule']> = new Set(['owner', 'missing']);
-/** With more, the records need the room. */
+/** With more, the records need the room, and only the verdict is drawn. */
 const SUBJECTS_MAX = 3;
-const ENTRIES_MAX = 3;
 
 export interface JointReason {
   /** The sum of several has no subject, and so no app's colour. */
   readonly reason: Reason;
   readonly parts?: readonly Reason[];
+  readonly isBrief?: boolean;
 }
 
 const joined = (sides: readonly Entries[]): Entries => ({
-  first: sides.flatMap(({ first }) => first).slice(0, ENTRIES_MAX),
+  first: sides.flatMap(({ first }) => first),
   count: sides.reduce((sum, { count }) => sum + count, 0),
 });
 
-function sumOf(first: Reason, all: readonly Reason[]): Reason {
+export function sumOf(first: Reason, all: readonly Reason[]): Reason {
   const total = (side: 'wanted' | 'saw') => all.reduce((sum, one) => sum + countOf(one[side]), 0);
   if (!isListReason(first)) return { ...first, wanted: total('wanted'), saw: total('saw') };
   const lists = all.filter(isListReason);
@@ -32,6 +32,16 @@ function sumOf(first: Reason, all: readonly Reason[]): Reason {
     wanted: joined(lists.map(({ wanted }) => wanted)),
     saw: joined(lists.map(({ saw }) => saw)),
   };
+}
+
+/** Several syncs, each of which corrects a part of the count, add up to one comparison. */
+function netOf(group: readonly Reason[], isCreation: boolean): Reason {
+  const [first, last] = [group[0] as Reason, group.at(-1) as Reason];
+  if (last.rule !== 'pods') return last;
+  const saw = isCreation
+    ? Math.max(0, Math.min(countOf(first.saw), last.wanted - group.length))
+    : Math.max(countOf(first.saw), last.wanted + group.length);
+  return { ...last, saw };
 }
 
 /** Undefined if they come from different comparisons that do not add up, since one of them would seem to explain all. */
@@ -54,11 +64,12 @@ export function jointReasonOf(writes: readonly Write[]): JointReason | undefined
   ];
   // An EndpointSlice is drawn as its last write has left it.
   const isSettled = (group: readonly Reason[]) =>
-    first.rule === 'endpoints' || group.every(({ saw }) => jsonEqual(saw, group[0]?.saw));
-  const latest = groups.flatMap((group) => group.slice(-1));
-  if (!groups.every(isSettled) || latest.length > SUBJECTS_MAX) return undefined;
+    /^(?:endpoints|pods)$/.test(first.rule) || group.every(({ saw }) => jsonEqual(saw, group[0]?.saw));
+  const latest = groups.map((group) => netOf(group, writes[0]?.effect === 'create'));
+  if (!groups.every(isSettled)) return undefined;
   if (latest.length === 1) return { reason: latest[0] as Reason };
   const reason = sumOf({ ...first, subject: '' }, latest);
-  if (BY_OBJECT.has(first.rule)) return { reason, parts: latest };
-  return MERGED.has(first.rule) ? { reason } : undefined;
+  const isBrief = latest.length > SUBJECTS_MAX;
+  if (BY_OBJECT.has(first.rule)) return { reason, parts: latest, isBrief };
+  return MERGED.has(first.rule) ? { reason, isBrief } : undefined;
 }
