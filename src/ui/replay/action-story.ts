@@ -5,10 +5,12 @@ import type { Translate } from '../kit/i18n.ts';
 import { formSteps } from '../narration/outline/outline.ts';
 import { commandSteps } from '../narration/replay-steps.ts';
 import type { StoryStep } from '../narration/story-step.ts';
+import { openExitOf } from '../story/motions/kubelet-waits.ts';
 import { withReasons } from '../story/motions/reasons.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import type { Motion } from '../story/poses/motion.ts';
 import { keysOf } from '../story/motions/sender.ts';
+import { isForced } from '../story/motions/write-caption.ts';
 import { statusField } from '../story/poses/fields.ts';
 import type { Episode } from '../story/episode.ts';
 import { selectMotions } from '../story/select-motions.ts';
@@ -95,6 +97,8 @@ function endingOf(
         concerns: keysOf(stuck.filter((write) => motions.at(-1)?.writes.includes(write))),
       },
     };
+  // The last step has already shown the wait.
+  if (openExitOf(episode)) return { closing: [], last: { ending: 'waits', concerns: [] } };
   const isAboutStory = end !== undefined && isLastWord(end, writes);
   if (end?.ending === undefined || end.ending === 'done' || !isAboutStory)
     return { closing: [], last: { ending: 'done', concerns: [] } };
@@ -129,6 +133,10 @@ function withOutcome(
   ];
 }
 
+/** A kubelet stops containers or kube-apiserver cleans up, although the episode has no write for it. */
+const hasAftermath = ({ writes }: Episode, motions: readonly Motion[]): boolean =>
+  motions.some((motion) => motion.writes.some((write) => isForced(write) || !writes.includes(write)));
+
 /** Writes become motions, and every other exchange gets the picture of its kind. */
 export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate): readonly StoryStep[] {
   if (action.code === 'root.fault') {
@@ -152,7 +160,7 @@ export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate)
   const staged = stepsOf(episode, [...motions, ...closing], t).map((step) =>
     withNodeWork(withKubeletReason(step, trace, t), trace, t),
   );
-  const stored = typed && storedStory(episode, typed, t);
+  const stored = typed && !hasAftermath(episode, motions) ? storedStory(episode, typed, t) : undefined;
   // Steps without a write, such as a policy's callers, keep their pictures.
   const own = stored
     ? [
