@@ -355,7 +355,7 @@ export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Sna
     case 'finish':
       return finishWording(object as Pod, cluster);
     case 'unready':
-      return place === 'nodes' ? ['run', effect, effect] : ['reconcile', 'unready.node', effect];
+      return place === 'nodes' ? ['run', effect, effect] : ['reconcile', 'unready.node', 'unready.node'];
     case 'ready':
       return ['run', effect, effect];
     case 'fail':

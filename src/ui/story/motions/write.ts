@@ -158,7 +158,8 @@ export function objectParams(writes: Writes, t: Translate) {
 function triggersOf(writes: Writes, cluster: Snapshot): readonly Write['trigger'][] {
   const [{ effect, trigger }] = writes;
   const owners = writes.map(({ object }) => cluster.ownerOf(object)?.key);
-  const hasOneOwner = (effect !== 'remove' && effect !== 'endpoints') || new Set(owners).size === 1;
+  if (effect === 'endpoints' && new Set(owners).size > 1) return writes.map((write) => write.trigger);
+  const hasOneOwner = effect !== 'remove' || new Set(owners).size === 1;
   if (hasOneOwner && !cluster.spansApps(keysOf(writes))) return [trigger];
   return writes.flatMap((write, i) => (write.trigger?.subject === owners[i] ? [write.trigger] : []));
 }
@@ -292,7 +293,7 @@ function show(writes: Writes, hasSlots: boolean, cluster: Snapshot, t: Translate
   );
   const { actor, opens } = senderOf(first, t);
   const owner = hasSlots ? countedOwnerOf(writes, cluster) : undefined;
-  const trails = trailsOf(writes, cluster, owner !== undefined && first.cause?.effect !== 'ready');
+  const trails = trailsOf(writes, cluster, owner !== undefined && first.request.reason?.rule === 'pods');
   return {
     chapter,
     ...caption(what, why, { actor, value: shown[0]?.value ?? '', ...objectParams(writes, t), ...params }),
