@@ -9,6 +9,7 @@ import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.t
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { openExitOf } from '../../story/motions/kubelet-waits.ts';
 import { specOf } from '../../story/poses/fields.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
@@ -203,11 +204,14 @@ function troubled(
   };
   const cause = object.kind === 'Pod' ? causeOf(object as Pod, result) : undefined;
   const topic = cause && name !== 'unready' ? (`cause.${cause.name}` as const) : name;
+  const isLimit =
+    name === 'ongoing' &&
+    openExitOf({ trace: cluster.trace, writes, untilUs: cluster.us })?.params?.['stage'] === 'standIn';
   return {
     kind: TROUBLES[name],
     headline: sentences([t(`replay.outcome.is.${name}`, params), ...extentOf(all, subjects, result)], t),
     message: name === 'ongoing' ? '' : messageOf(trouble, result),
-    caption: [`outcome.${topic}`, `outcome.${topic}`, params],
+    caption: [`outcome.${topic}`, `outcome.${isLimit ? 'standIn' : topic}`, params],
     concerns: all.map(({ key }) => key),
     trouble,
     ...(cause && { cause }),
