@@ -158,8 +158,10 @@ export function objectParams(writes: Writes, t: Translate) {
 function triggersOf(writes: Writes, cluster: Snapshot): readonly Write['trigger'][] {
   const [{ effect, trigger }] = writes;
   const owners = writes.map(({ object }) => cluster.ownerOf(object)?.key);
-  if (effect === 'endpoints' && new Set(owners).size > 1) return writes.map((write) => write.trigger);
-  const hasOneOwner = effect !== 'remove' || new Set(owners).size === 1;
+  const { size } = new Set(owners);
+  // Beside more Services, their Pods would take the room of the addresses.
+  if (effect === 'endpoints' && size > 1) return size > 3 ? [] : writes.map((write) => write.trigger);
+  const hasOneOwner = effect !== 'remove' || size === 1;
   if (hasOneOwner && !cluster.spansApps(keysOf(writes))) return [trigger];
   return writes.flatMap((write, i) => (write.trigger?.subject === owners[i] ? [write.trigger] : []));
 }
