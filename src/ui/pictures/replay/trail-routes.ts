@@ -184,6 +184,7 @@ function candidatesOf(
       path: simplified([...leg.path, ...rest]),
       label,
     });
+    if (place === 'apiserver') return [route([], point(hub.x, bottomOf(etcd) - 16))];
     if (place === 'client') return [route([client], point((client.x + apiserver.x) / 2, hub.y))];
     if (place === 'nodes')
       return [route([point(rightOf(apiserver), hub.y)], point(rightOf(apiserver) + 7 + width / 2, hub.y))];
