@@ -76,14 +76,14 @@ function sheetOf(file: string | undefined, { exchanges }: Command, { writes, t }
 /** The lines whose values are on the record are highlighted, and stay. */
 function excerptBox(
   { title, lines }: Sheet,
-  { writes, cluster }: Scene,
+  { writes, cluster, t }: Scene,
   scale: Scale,
   { width, height }: Size,
 ): Box {
   const [write] = writes as Writes;
   const [colour, room] = [cluster.colourOf(write.object), width - 2 * scale.gap - 8];
   const words = new Set(
-    linesOfWrite(write, [])
+    linesOfWrite(write, [], t)
       .filter(({ mark }, i) => (write.before ? mark : i < MARKED_MAX))
       .flatMap(({ name, value }) => [
         name,

@@ -5,6 +5,7 @@ import { isWorkload } from '../../../kube/relations/app.ts';
 import type { Role } from '../../../kube/types/rbac.ts';
 import { fieldChanges, taintsOf } from '../../cluster-model/objects/field-changes.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import type { Translate } from '../../kit/i18n.ts';
 import { HIDDEN, imageOf } from '../../story/poses/fields.ts';
 import { type Entry, summaryOf } from '../../story/poses/summaries.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
@@ -80,8 +81,8 @@ function withNames(entries: readonly Entry[], role: Role): readonly Entry[] {
   });
 }
 
-function valuesOf(object: KubeObject): ReadonlyMap<string, string> {
-  const summary = summaryOf(object)?.map(([name, value]): Entry => [spaced(name), spaced(value)]);
+function valuesOf(object: KubeObject, t: Translate): ReadonlyMap<string, string> {
+  const summary = summaryOf(object, t)?.map(([name, value]): Entry => [spaced(name), spaced(value)]);
   if (summary === undefined) return merged(leavesOf(object));
   return merged(object.kind === 'Ingress' ? withHosts(summary) : withNames(summary, object as Role));
 }
@@ -116,7 +117,7 @@ const tagOf = ({ name, value, was, mark }: Line): Line => ({
   mark,
 });
 
-export function linesOfObject(object: KubeObject): readonly Line[] {
+export function linesOfObject(object: KubeObject, t: Translate): readonly Line[] {
   const { kind, metadata } = object;
   const image = imageOf(object);
   if (isWorkload(object) && image)
@@ -124,7 +125,7 @@ export function linesOfObject(object: KubeObject): readonly Line[] {
       { name: 'status', value: objectStatus(object)?.word ?? '' },
       { name: 'image', value: image },
     ].filter(({ value }) => value !== '');
-  const lines = [...valuesOf(object)]
+  const lines = [...valuesOf(object, t)]
     .filter(([name]) => name !== 'finalizers' || metadata.deletionTimestamp)
     .filter(([name]) => kind !== 'CronJob' || /^(?:schedule|suspend)$|image$/.test(name))
     .map(([name, value]) => masked(object, { name, value }));
@@ -133,9 +134,9 @@ export function linesOfObject(object: KubeObject): readonly Line[] {
     : lines;
 }
 
-function changedValues(before: KubeObject, after: KubeObject): readonly Line[] {
+function changedValues(before: KubeObject, after: KubeObject, t: Translate): readonly Line[] {
   const taints = (object: KubeObject) => new Map(taintsOf(object).map((taint) => [taint, taint]));
-  const summarized = differences(valuesOf(before), valuesOf(after));
+  const summarized = differences(valuesOf(before, t), valuesOf(after, t));
   const leaves = (part: (object: KubeObject) => KubeObject) =>
     differences(merged(leavesOf(part(before))), merged(leavesOf(part(after))));
   const status = leaves(({ apiVersion, kind, status: spec }) => ({ apiVersion, kind, metadata: {}, spec }));
@@ -150,20 +151,20 @@ function changedValues(before: KubeObject, after: KubeObject): readonly Line[] {
 }
 
 /** Changes come first. `chosen` are the keys in the command's label selector. */
-export function linesOfWrite(write: Write, chosen: readonly string[]): readonly Line[] {
+export function linesOfWrite(write: Write, chosen: readonly string[], t: Translate): readonly Line[] {
   const { before, after, object } = write;
   const changed = labelChangesOf(write);
   const labels = [...mapOf(object, 'labels')]
     .filter(([key]) => changed.every(({ name }) => name !== key))
     .map(([name, value]): Line => ({ name, value, mark: chosen.includes(name) ? 'chosen' : undefined }));
   const picked = labels.filter(({ mark }) => mark).map(tagOf);
-  if (!before || !after) return [...picked, ...linesOfObject(object)];
-  const values = changedValues(before, after);
+  if (!before || !after) return [...picked, ...linesOfObject(object, t)];
+  const values = changedValues(before, after, t);
   const notes = differences(mapOf(before, 'annotations'), mapOf(after, 'annotations'));
   const others =
-    values.length > 0 && object.kind !== 'Node' && valuesOf(after).size <= CONTEXT_MAX
-      ? linesOfObject(after).filter(
-          ({ name }) => valuesOf(after).has(name) && values.every((line) => line.name !== name),
+    values.length > 0 && object.kind !== 'Node' && valuesOf(after, t).size <= CONTEXT_MAX
+      ? linesOfObject(after, t).filter(
+          ({ name }) => valuesOf(after, t).has(name) && values.every((line) => line.name !== name),
         )
       : [];
   const kept =

@@ -1,6 +1,5 @@
 /** What a record refers to or selects, and what refers to or selects it. */
 import { groupBy } from '../../../base/collections/group-by.ts';
-import { lookupTable } from '../../../base/lookup.ts';
 import { isObject, type KubeObject, type LabelSelector } from '../../../kube/json/value.ts';
 import { formatLabelSelector, matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
@@ -48,17 +47,13 @@ export const at = (object: KubeObject, path: string) => fieldsAt({ path: '', val
 
 export const labelled = (name: Suffix<'link'>, { t }: Scene): string => t(`replay.stored.link.${name}`);
 
-/** A policy's empty selectors and lists mean opposite things. */
-const SYMBOLS = lookupTable<'all' | 'nothing'>({ '*': 'all', '[]': 'nothing' });
-
 function linesOf({ key, object }: KeyedObject, { writes, chosen, t }: Scene): readonly Line[] {
   const write = writes.find((one) => one.key === key);
   const status = objectStatus(object)?.word;
   if (!write && !isRole(object)) return status ? [{ name: 'status', value: status }] : [];
-  return (write ? linesOfWrite(write, chosen) : linesOfObject(object)).map((line) => {
-    const symbol = object.kind === 'NetworkPolicy' && SYMBOLS[line.value];
+  return (write ? linesOfWrite(write, chosen, t) : linesOfObject(object, t)).map((line) => {
     const [name, value] = spelledOut(object, [line.name, line.value], t);
-    return { ...line, name, value: symbol ? t(`replay.stored.${symbol}`) : value };
+    return { ...line, name, value };
   });
 }
 

@@ -147,7 +147,10 @@ function definitionSides({ write: { object }, scene }: Focus): Sides {
 
 function customSides({ write, scene, left }: Focus): Sides {
   const definition = definitionOf(write, scene) as KeyedObject;
-  const card = { ...cardOf([definition], scene), lines: linesOfObject(definition.object).slice(0, 1) };
+  const card = {
+    ...cardOf([definition], scene),
+    lines: linesOfObject(definition.object, scene.t).slice(0, 1),
+  };
   return { left: [{ label: labelled('defines', scene), card }, ...left] };
 }
 

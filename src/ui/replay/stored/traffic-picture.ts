@@ -1,5 +1,4 @@
 /** The Outcome of a NetworkPolicy: the same packets at the same Pod, before the command and after it. */
-import { formatLabelSelector } from '../../../kube/notation/labels.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import { type Box, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, rect, rightOf } from '../../diagram/geometry.ts';
@@ -22,7 +21,8 @@ import {
 import { ANCHORS, cueOf, type Sketch } from '../../shapes/sketch.ts';
 import { closedPod, podInk, podTarget } from '../../shapes/things/pod.ts';
 import { spanOf } from '../../shapes/timing.ts';
-import { nameOf, shortLabels } from '../../story/poses/names.ts';
+import { nameOf } from '../../story/poses/names.ts';
+import { peerScopeText, peerText, portsText, selectorText } from '../../story/poses/summaries.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import { wrapCode } from '../parts/output.ts';
 import { type Card, cardBox } from './cards.ts';
@@ -34,23 +34,20 @@ import { isChanged, type Traffic } from './traffic.ts';
 type Flow = Traffic['flows'][number];
 
 const WALL = 'var(--t2)';
-const isRest = ({ peer, ports }: Flow): boolean => !peer && ports === '';
+const isRest = ({ peer, ports }: Flow): boolean => !peer && ports.length === 0;
 
 /** Who is at the other end, and then its namespace and the ports. */
 function textsOf(flow: Flow, { pod, flows }: Traffic, { t }: Scene): readonly [string, string] {
-  const { type, peer, ports } = flow;
-  const isOnly = flows.filter((one) => one.type === type).length === 1;
-  if (isRest(flow)) return [t(`replay.stored.flow.${isOnly ? 'all' : 'other'}${type}`), ''];
-  if (!peer || peer.ipBlock) return [peer?.ipBlock?.cidr ?? t('replay.stored.flow.anyone'), ports];
-  const [pods, namespaces] = [peer.podSelector, peer.namespaceSelector].map((selector) =>
-    shortLabels(formatLabelSelector(selector ?? {})).replace('<none>', ''),
-  );
-  const name = peer.namespaceSelector ? (namespaces ? 'labelled' : 'all') : 'one';
-  const scope = t(`replay.stored.scope.${name}`, {
-    namespace: pod.metadata.namespace ?? '',
-    labels: namespaces ?? '',
-  });
-  return [pods ? `Pod ${pods}` : t('replay.stored.flow.anyPod'), [scope, ports].filter(Boolean).join(', ')];
+  const [{ type, peer }, ports, home] = [flow, portsText(flow.ports), pod.metadata.namespace ?? ''];
+  const others = flows.filter((one) => one !== flow && one.type === type);
+  if (isRest(flow)) return [t(`replay.stored.flow.${others.length === 0 ? 'all' : 'other'}${type}`), ''];
+  if (!peer || peer.ipBlock) return [peer ? peerText(peer, home, t) : t('replay.stored.flow.anyone'), ports];
+  const labelsOf = (one: Flow) => selectorText(one.peer?.podSelector);
+  const rest = t(`replay.stored.flow.${others.some(labelsOf) ? 'otherPods' : 'anyPod'}`);
+  return [
+    labelsOf(flow) ? `Pod ${labelsOf(flow)}` : rest,
+    [peerScopeText(peer, home, t), ports].filter(Boolean).join(', '),
+  ];
 }
 
 function policiesCard(policies: Traffic['policies'][number], scene: Scene): Card {
@@ -60,7 +57,7 @@ function policiesCard(policies: Traffic['policies'][number], scene: Scene): Card
     ...plainCard('context', first.kind, ''),
     names: policies.map(({ metadata }) => metadata.name ?? ''),
     colours: policies.map((policy) => scene.cluster.colourOf(policy)),
-    lines: second ? [] : linesOfObject(first).filter(({ value }, i) => i === 0 && value !== '*'),
+    lines: second ? [] : linesOfObject(first, scene.t).slice(0, 1),
   };
 }
 

@@ -9,16 +9,20 @@ import {
 } from '../../../kube/api/network-policy.ts';
 import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
-import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyRule } from '../../../kube/types/network.ts';
+import type {
+  NetworkPolicy,
+  NetworkPolicyPeer,
+  NetworkPolicyPort,
+  NetworkPolicyRule,
+} from '../../../kube/types/network.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { ruleTexts } from '../../story/poses/summaries.ts';
 import type { Scene } from './links.ts';
 
 /** The connections that one peer of a rule describes. Without a peer and ports, all the others. */
 interface Flow {
   readonly type: PolicyType;
   readonly peer: NetworkPolicyPeer | undefined;
-  readonly ports: string;
+  readonly ports: readonly NetworkPolicyPort[];
 }
 
 /** Each list has the state before the command and after it. */
@@ -32,6 +36,13 @@ export interface Traffic {
 
 const TYPES = ['Ingress', 'Egress'] as const;
 
+function covers({ protocol = 'TCP', port, endPort }: NetworkPolicyPort, other: NetworkPolicyPort): boolean {
+  if (protocol !== (other.protocol ?? 'TCP')) return false;
+  if (typeof port !== 'number' || typeof other.port !== 'number')
+    return port === undefined || port === other.port;
+  return port <= other.port && (other.endPort ?? other.port) <= (endPort ?? port);
+}
+
 /** A rule is tried on a Pod that has just the labels that the flow names. */
 function allows(
   rule: NetworkPolicyRule,
@@ -39,8 +50,9 @@ function allows(
   { peer, ports }: Flow,
   scene: Scene,
 ): boolean {
-  const open = ruleTexts(rule).ports;
-  if (open !== '' && !ports.split(', ').every((port) => open.split(', ').includes(port))) return false;
+  const open = rule.ports ?? [];
+  const isCovered = ports.length > 0 && ports.every((port) => open.some((one) => covers(one, port)));
+  if (open.length > 0 && !isCovered) return false;
   if (!peer || peersOf(rule).length === 0) return peersOf(rule).length === 0;
   const { namespaceSelector: selector, podSelector, ipBlock } = peer;
   const home = scene.cluster.index
@@ -67,10 +79,10 @@ function flowsOf(pod: Pod, states: Traffic['policies'], scene: Scene): Traffic['
       .flatMap((policy) => rulesOf(policy, type))
       .flatMap((rule) =>
         (peersOf(rule).length > 0 ? peersOf(rule) : [undefined]).map(
-          (peer): Flow => ({ type, peer, ports: ruleTexts(rule).ports }),
+          (peer): Flow => ({ type, peer, ports: rule.ports ?? [] }),
         ),
       );
-    const flows = walls.flat().length > 0 ? [...named, { type, peer: undefined, ports: '' }] : [];
+    const flows = walls.flat().length > 0 ? [...named, { type, peer: undefined, ports: [] }] : [];
     return [...new Map(flows.map((flow) => [JSON.stringify(flow), flow])).values()].map((flow) => ({
       ...flow,
       passes: walls.map(

@@ -59,14 +59,14 @@ import {
 const changesSelector = ({ before, after }: Write): boolean =>
   after?.kind === 'Service' && !jsonEqual(specOf(before).selector, specOf(after).selector);
 
-const entriesOf = (object: KubeObject | undefined): readonly Entry[] =>
-  object ? (summaryOf(object) ?? (isWorkload(object) ? envEntries(podSpecOf(object)) : [])) : [];
+const entriesOf = (object: KubeObject | undefined, t: Translate): readonly Entry[] =>
+  object ? (summaryOf(object, t) ?? (isWorkload(object) ? envEntries(podSpecOf(object)) : [])) : [];
 
 /** The entries of a list that are new, changed or gone, whatever their positions. */
 function changedEntries({ before, object }: Write, t: Translate): readonly Field[] {
   const only = (own: KubeObject | undefined, other: KubeObject | undefined) => {
-    const others = new Set(entriesOf(other).map(String));
-    return entriesOf(own).filter((entry) => !others.has(String(entry)));
+    const others = new Set(entriesOf(other, t).map(String));
+    return entriesOf(own, t).filter((entry) => !others.has(String(entry)));
   };
   const [added, removed] = [only(object, before), only(before, object)];
   const dropped = removed.filter(([name]) => added.every(([one]) => one !== name));

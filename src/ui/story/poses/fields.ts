@@ -223,7 +223,9 @@ function kindFields(object: KubeObject, cluster: Snapshot, t: Translate): readon
   if (object.kind === 'Service' && clusterIP !== undefined) return serviceFields(specOf(object));
   if (object.kind === 'CronJob' && jobTemplate) return [plain('schedule', schedule), imageField(jobTemplate)];
   if (/^(?:EndpointSlice|Node|Namespace|ServiceAccount)$/.test(object.kind)) return [statusField(object)];
-  return summaryOf(object)?.map((entry) => plain(...spelledOut(object, entry, t))) ?? otherFields(object, t);
+  return (
+    summaryOf(object, t)?.map((entry) => plain(...spelledOut(object, entry, t))) ?? otherFields(object, t)
+  );
 }
 
 function otherFields(object: KubeObject, t: Translate): readonly (Field | undefined)[] {

@@ -10,12 +10,12 @@ import type {
   Ingress,
   IngressBackend,
   NetworkPolicy,
+  NetworkPolicyPeer,
   NetworkPolicyRule,
 } from '../../../kube/types/network.ts';
 import type { EnvVar, PodSpec } from '../../../kube/types/pod.ts';
 import type { Role, RoleBinding } from '../../../kube/types/rbac.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { shortLabels } from './names.ts';
 
 export type Entry = readonly [name: string, value: string];
 
@@ -58,33 +58,50 @@ function ingressEntries(ingress: KubeObject): readonly Entry[] {
   ];
 }
 
-const selectorText = (selector: LabelSelector): string =>
-  shortLabels(formatLabelSelector(selector)).replace('<none>', '*');
+/** Empty if it selects everything. A comma would read as "or". */
+export const selectorText = (selector: LabelSelector = {}): string =>
+  formatLabelSelector(selector)
+    .replace('<none>', '')
+    .replaceAll(/,(?![^(]*\))/g, ' & ');
 
-/** Each is empty if the rule allows all. */
-export const ruleTexts = (rule: NetworkPolicyRule): { readonly peers: string; readonly ports: string } => ({
-  peers: peersOf(rule)
-    .map(
-      ({ podSelector, namespaceSelector, ipBlock }) =>
-        ipBlock?.cidr ??
-        [namespaceSelector, podSelector].flatMap((one) => (one ? selectorText(one) : [])).join(' / '),
-    )
-    .join(', '),
-  ports: (rule.ports ?? []).map(({ protocol = 'TCP', port = '*' }) => `${protocol} ${port}`).join(', '),
-});
+/** Without a `namespaceSelector`, a peer is in the policy's own namespace. */
+export function peerScopeText({ namespaceSelector }: NetworkPolicyPeer, home: string, t: Translate): string {
+  const labels = selectorText(namespaceSelector);
+  const namespace = namespaceSelector ? /^kubernetes\.io\/metadata\.name=(\S+)$/.exec(labels)?.[1] : home;
+  if (namespace !== undefined) return t('stage.peer.namespace', { namespace });
+  return labels ? t('stage.peer.labelled', { labels }) : t('stage.peer.everywhere');
+}
 
-function policyEntries(object: KubeObject): readonly Entry[] {
-  const policy = object as NetworkPolicy;
+export function peerText(peer: NetworkPolicyPeer, home: string, t: Translate): string {
+  const { cidr, except = [] } = peer.ipBlock ?? {};
+  if (cidr) return except.length > 0 ? t('stage.peer.except', { cidr, except: except.join(' & ') }) : cidr;
+  const [labels, scope] = [selectorText(peer.podSelector), peerScopeText(peer, home, t)];
+  return labels ? t('stage.peer.some', { labels, scope }) : t('stage.peer.pods', { scope });
+}
+
+/** Empty if all ports are allowed. */
+export const portsText = (ports: NetworkPolicyRule['ports'] = []): string =>
+  ports
+    .map(({ protocol = 'TCP', port = '*', endPort }) => `${protocol} ${port}${endPort ? `-${endPort}` : ''}`)
+    .join(', ');
+
+function policyEntries(object: KubeObject, t: Translate): readonly Entry[] {
+  const [policy, home] = [object as NetworkPolicy, object.metadata.namespace ?? ''];
   const ofType = (type: 'Ingress' | 'Egress'): readonly Entry[] => {
-    const rules = rulesOf(policy, type).map(ruleTexts);
-    if (rules.length === 0) return [[type.toLowerCase(), '[]']];
-    return rules.flatMap(({ peers, ports }): readonly Entry[] => [
-      [type === 'Ingress' ? 'ingress.from' : 'egress.to', peers || '*'],
-      ...(ports ? [['ports', ports] as const] : []),
-    ]);
+    const [rules, field] = [rulesOf(policy, type), type.toLowerCase()];
+    if (rules.length === 0) return [[field, t('stage.peer.nothing')]];
+    return rules.flatMap((rule, i): readonly Entry[] => {
+      // Ports apply only to the peers of their own rule.
+      const [path, ports] = [rules.length > 1 ? `${field}[${i}]` : field, portsText(rule.ports)];
+      const peers = peersOf(rule).map((peer) => peerText(peer, home, t));
+      return [
+        [`${path}.${type === 'Ingress' ? 'from' : 'to'}`, peers.join(', ') || t('stage.peer.anywhere')],
+        ...(ports ? [[`${path}.ports`, ports] as const] : []),
+      ];
+    });
   };
   return [
-    ['podSelector', selectorText(policy.spec.podSelector ?? {})],
+    ['podSelector', selectorText(policy.spec.podSelector) || t('stage.peer.all')],
     ...(['Ingress', 'Egress'] as const)
       .filter((type) => policyTypesOf(policy.spec).includes(type))
       .flatMap(ofType),
@@ -120,7 +137,7 @@ const signingEntries = (request: SigningRequest): readonly Entry[] => [
   ['usages', request.spec?.usages?.join(', ') ?? ''],
 ];
 
-const SUMMARIES = lookupTable<(object: KubeObject) => readonly Entry[]>({
+const SUMMARIES = lookupTable<(object: KubeObject, t: Translate) => readonly Entry[]>({
   Role: roleEntries,
   ClusterRole: roleEntries,
   RoleBinding: bindingEntries,
@@ -132,8 +149,8 @@ const SUMMARIES = lookupTable<(object: KubeObject) => readonly Entry[]>({
   CertificateSigningRequest: signingEntries,
 });
 
-export function summaryOf(object: KubeObject): readonly Entry[] | undefined {
-  if (!isReleaseSecret(object)) return SUMMARIES[object.kind]?.(object);
+export function summaryOf(object: KubeObject, t: Translate): readonly Entry[] | undefined {
+  if (!isReleaseSecret(object)) return SUMMARIES[object.kind]?.(object, t);
   return ['status', 'version'].map((name) => [name, object.metadata.labels?.[name] ?? '']);
 }
 

@@ -8,7 +8,7 @@ import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, type Point, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { ruleTexts } from '../../../story/poses/summaries.ts';
+import { peerText, portsText, selectorText } from '../../../story/poses/summaries.ts';
 import { connectionOf, isDnsQuery, requestsUpTo } from '../../../trace/traffic/connection.ts';
 import { bold, centred, GROUND, INK, surface, tint, TONES, word } from '../../../shapes/basics.ts';
 import { valueBox } from '../../../shapes/records/record.ts';
@@ -48,9 +48,17 @@ interface Client extends FormPod {
   readonly connects: boolean | undefined;
 }
 
-function doorOf(rule: NetworkPolicyRule, t: Translate): Door {
-  const { peers, ports } = ruleTexts(rule);
-  return { from: peers || t('form.policy.anyone'), ports: ports || t('form.policy.anyPort') };
+/** A sign is short, so it leaves out the policy's own namespace beside labels. */
+function doorOf({ from = [], ports }: NetworkPolicyRule, namespace: string, t: Translate): Door {
+  const peers = from.map((peer) =>
+    peer.ipBlock || peer.namespaceSelector
+      ? peerText(peer, namespace, t)
+      : selectorText(peer.podSelector) || t('stage.peer.here', { namespace }),
+  );
+  return {
+    from: peers.join(', ') || t('form.policy.anyone'),
+    ports: portsText(ports) || t('form.policy.anyPort'),
+  };
 }
 
 /** The other Pods that exactly the same policies isolate. */
@@ -307,7 +315,9 @@ export const policyForm = defineForm(declaration, (reading) => {
   if (server === undefined) return undefined;
   const { namespace = '' } = server.metadata;
   const policies = policiesOf(reading, server);
-  const rules = policies.flatMap(({ object }) => object.spec.ingress ?? []).map((rule) => doorOf(rule, t));
+  const rules = policies
+    .flatMap(({ object }) => object.spec.ingress ?? [])
+    .map((rule) => doorOf(rule, namespace, t));
   const clients = clientsOf(
     reading,
     server,
