@@ -34,6 +34,8 @@ export interface Card {
   readonly colour: string;
   /** Of each name. */
   readonly colours?: readonly string[];
+  /** How many of the first names the command has written. They are highlighted. */
+  readonly written?: number;
   /** `missing` is named by a reference, `absent` is only described, and `outside` is no API object. */
   readonly look: 'subject' | 'context' | 'gone' | 'missing' | 'absent' | 'outside';
   readonly lines: readonly Line[];
@@ -79,7 +81,7 @@ function textLines(value: string, size: number, width: number, max: number): rea
   return wrapCode(value.slice(0, 600), font, width, max).map((line) => clipText(line, font, width + 0.02));
 }
 
-function valueBox(
+export function valueBox(
   { name, value, mark }: Line,
   colour: string,
   size: number,
@@ -160,7 +162,7 @@ function paintOf({ look, colour }: Card): Surface {
 }
 
 function nameBoxes(
-  { look, colour, colours, names }: Card,
+  { look, colour, colours, names, written = 0 }: Card,
   count: number,
   scale: Scale,
   width: number,
@@ -173,9 +175,26 @@ function nameBoxes(
     (one) => one >= SMALL.label && shown.every(({ length }) => length <= lettersIn(width, one)),
   );
   const size = isSmall ? (fitting ?? scale.label) : scale.subject;
-  return shown.map((name, i) =>
-    code(elide(name, lettersIn(width, size)), size, look === 'gone' ? SOFT : inkOf(colours?.[i] ?? colour)),
+  const boxes = shown.map((name, i) =>
+    i < written
+      ? row(
+          {},
+          valueBox(
+            { name: 'name', value: elide(name, lettersIn(width - 2 * STAMP_PADDING, size)), mark: 'set' },
+            colour,
+            size,
+            width,
+            1,
+          ),
+        )
+      : code(
+          elide(name, lettersIn(width, size)),
+          size,
+          look === 'gone' ? SOFT : inkOf(colours?.[i] ?? colour),
+        ),
   );
+  // A link to their effect starts below the card.
+  return [...boxes.slice(written), ...boxes.slice(0, written)];
 }
 
 function noteBox({ note, look }: Card, { label }: Scale, width: number): Child {

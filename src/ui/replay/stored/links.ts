@@ -174,7 +174,7 @@ export function targetsOf(entry: KeyedObject, scene: Scene, depth = 2): readonly
 /** The users, groups and ServiceAccounts of a binding. */
 export function subjectsOf(binding: KubeObject, scene: Scene): readonly Link[] {
   const kinds = groupBy(at(binding, 'subjects[]'), (one) => stringIn(one, 'kind') ?? '');
-  return [...kinds].map(([kind, all]): Link => {
+  return [...kinds].flatMap(([kind, all]): Link | readonly Link[] => {
     const names = all.map((one) => stringIn(one, 'name') ?? '');
     const label = labelled('boundBy', scene);
     if (kind !== 'ServiceAccount')
@@ -186,9 +186,12 @@ export function subjectsOf(binding: KubeObject, scene: Scene): readonly Link[] {
       (one, i) => `serviceaccounts/${stringIn(one, 'namespace') ?? binding.metadata.namespace}/${names[i]}`,
     );
     const found = entriesOf(keys, scene);
-    if (found.length > 0) return { label, card: { ...cardOf(found, scene), lines: [] } };
-    const card = { ...plainCard('missing', kind, ''), names, note: scene.t('replay.stored.missing') };
-    return { label, card, state: 'broken' };
+    const lost = names.filter((_, i) => found.every(({ key }) => key !== keys[i]));
+    const card = { ...plainCard('missing', kind, ''), names: lost, note: scene.t('replay.stored.missing') };
+    return [
+      ...(found.length > 0 ? [{ label, card: { ...cardOf(found, scene), lines: [] } }] : []),
+      ...(lost.length > 0 ? [{ label, card, state: 'broken' } as const] : []),
+    ];
   });
 }
 
@@ -230,7 +233,6 @@ export function referrersOf(keys: readonly string[], scene: Scene): readonly Lin
 /** The fields that select objects of a kind. */
 const SELECTORS: readonly (readonly [kind: string, field: RegExp])[] = [
   ['Pod', /^(?:selector|podSelector|labelSelector)$/],
-  ['Node', /^(?:nodeSelector|nodeSelectorTerms|preference)$/],
   ['Namespace', /^namespaceSelector$/],
 ];
 

@@ -12,7 +12,7 @@ import type { Card } from './cards.ts';
 import { labelChangesOf } from './lines.ts';
 import { at, cardOf, type Link, referrersOf, type Scene, targetsOf } from './links.ts';
 import { type Focus, SIDES } from './sides.ts';
-import { isUndone, READERS, type Topic, topicOf, TOPICS } from './topics.ts';
+import { isNodeTopic, isUndone, READERS, type Topic, topicOf, TOPICS } from './topics.ts';
 
 export interface Reader {
   readonly place: (typeof READERS)[keyof typeof READERS][0];
@@ -83,24 +83,35 @@ function configWhyOf({ before }: Write, left: readonly Link[]): Named<'why'> {
 function wordingOf(topic: Topic | undefined, { write, left, right }: Focus, hasMissing: boolean): Wording {
   if (!write.after) return wordingOfDeletion(topic, left);
   if (topic === undefined) return ['stored.linked', 'stored.linked'];
-  if (hasMissing) return ['stored.broken', `stored.${topic}`];
+  if (hasMissing) return ['stored.broken', topic === 'binding' ? 'stored.unchecked' : `stored.${topic}`];
   if (topic === 'signing' && right.some(isReal)) return ['stored.issued', 'stored.signing'];
   if (isPassive(topic))
     return [
       left.some(isReal) ? 'stored.used' : 'stored.unused',
       topic === 'config' ? configWhyOf(write, left) : `stored.${topic}`,
     ];
-  if (topic === 'label' || topic === 'placement')
-    return [left.every(isReal) ? 'stored.selectors' : 'stored.label', `stored.${topic}`];
-  const name = TOPICS[topic] === 'scheduler' && isUndone(write, topic) ? 'reopened' : topic;
-  return [`stored.${name}`, `stored.${name}`];
+  if (topic === 'label') return [left.every(isReal) ? 'stored.selectors' : 'stored.label', `stored.${topic}`];
+  if (topic === 'binding' && !left.some(isReal)) return ['stored.unbound', 'stored.role'];
+  return [`stored.${topic}`, `stored.${topic}`];
 }
 
-function readerOf(topic: Topic, { write, scene: { cluster, t } }: Focus, params: Text['params']): Reader {
+const isIneffective = ({ left, right }: Focus): boolean =>
+  [left, right].some((links) => links.every(({ card }) => card.look === 'missing' || card.look === 'absent'));
+
+function readerOf(topic: Topic, focus: Focus, params: Text['params']): Reader {
+  const {
+    write,
+    scene: { cluster, t },
+  } = focus;
   const [place, symbol] = READERS[TOPICS[topic]];
   const isMissing =
     topic === 'ingress' && cluster.index.list('ingressclasses.networking.k8s.io').length === 0;
-  const does = isMissing ? 'uninstalled' : (`${topic}.${isUndone(write, topic) ? 'off' : 'on'}` as const);
+  const usual = `${topic}.${isUndone(write, topic) ? 'off' : 'on'}` as const;
+  const does = isMissing
+    ? 'uninstalled'
+    : usual === 'binding.on' && isIneffective(focus)
+      ? 'binding.idle'
+      : usual;
   const name = t(`replay.stored.reader.${TOPICS[topic]}`);
   return { place, symbol, name, does: t(`replay.stored.${does}`, params), isMissing };
 }
@@ -116,11 +127,21 @@ function subjectOf(group: readonly Write[], topic: Topic | undefined, scope: str
   return { ...(topic === 'binding' && { note: scope }), ...card, lines: [...status, ...lines] };
 }
 
+/** The first broken reference, in words. */
+export function problemOf({ subject, left, right }: Meaning, { t }: Scene): string | undefined {
+  const flat = (links: readonly Link[]): readonly Link[] =>
+    links.flatMap((link) => [link, ...flat(link.next ?? [])]);
+  const card = flat([...right, ...left]).find(({ state }) => state === 'broken')?.card;
+  if (!card) return undefined;
+  const name = card.look === 'missing' ? 'missing' : subject.look === 'gone' ? 'dangling' : 'port';
+  return t(`replay.stored.problem.${name}`, { kind: card.kind, name: card.names[0] ?? '' });
+}
+
 /** `group` has the same kind and topic. Undefined if it has no links. */
 export function meaningOf(group: readonly Write[], given: Scene): Meaning | undefined {
   const [write, scene] = [group[0] as Write, { ...given, chosen: [] }];
   const topic = topicOf(write, scene);
-  if (topic === 'annotation') return undefined;
+  if (topic === 'annotation' || isNodeTopic(topic)) return undefined;
   const keys = group.map(({ key }) => key);
   const found = {
     write,

@@ -20,7 +20,7 @@ import {
   subjectsOf,
   targetsOf,
 } from './links.ts';
-import { definitionOf, isUndone, type Topic } from './topics.ts';
+import { definitionOf, type Topic } from './topics.ts';
 
 type Sides = Partial<Pick<Focus, 'left' | 'right'>>;
 
@@ -47,17 +47,6 @@ function podLinks(label: string, pods: readonly Pod[], scene: Scene): readonly L
 
 const userPodsOf = ({ cluster }: Scene, namespace?: string): readonly Pod[] =>
   cluster.index.list<Pod>('pods', namespace).flatMap(({ object }) => (isSystemObject(object) ? [] : object));
-
-function nodeSides({ write, scene }: Focus, topic: Topic): Sides {
-  const isOpen = isUndone(write, topic);
-  const pods = userPodsOf(scene).filter(({ spec }) => spec.nodeName === write.object.metadata.name);
-  const label = labelled(isOpen ? 'admitted' : topic === 'prefer' ? 'avoids' : 'keptOff', scene);
-  const link = absent(label, '', topic === 'cordon' ? 'any' : 'toleration', scene);
-  return {
-    left: [{ ...link, state: isOpen || topic === 'prefer' ? undefined : 'cut' }],
-    right: podLinks(labelled('stillRuns', scene), pods, scene),
-  };
-}
 
 function labelSides({ write, scene }: Focus): Sides {
   const selectors = selectorsOf(write, scene);
@@ -120,13 +109,25 @@ function namespaceSides({ write: { key, object }, scene }: Focus): Sides {
 }
 
 function webhookSides({ write: { object }, scene, right }: Focus): Sides {
-  const listOf = (name: string) =>
-    [...new Set(at(object, 'webhooks[].rules[]').flatMap(({ value }) => value[name] as string[]))].join(', ');
+  const rules = at(object, 'webhooks[].rules[]');
+  const listOf = (name: 'operations' | 'resources') => {
+    const all = [...new Set(rules.flatMap(({ value }) => value[name] as string[]))];
+    return all.includes('*') || all.includes('*/*') ? scene.t(`replay.stored.any.${name}`) : all.join(', ');
+  };
+  // Selectors, conditions and the pairing of operations with resources narrow what the card lists.
+  const isNarrowed =
+    rules.length > 1 || /"match(?:Labels|Expressions|Conditions)"/.test(JSON.stringify(object['webhooks']));
+  const requests = `${listOf('operations')} ${listOf('resources')}`;
   const urls = at(object, 'webhooks[].clientConfig').flatMap((one) => stringIn(one, 'url') ?? []);
   const [label, note] = [labelled('calls', scene), scene.t('replay.stored.uncalled')];
   return {
     left: [
-      absent(labelled('matches', scene), `${listOf('operations')} ${listOf('resources')}`, 'requests', scene),
+      absent(
+        labelled(isNarrowed ? 'mayMatch' : 'matches', scene),
+        requests,
+        rules.length > 0 ? 'requests' : 'rules',
+        scene,
+      ),
     ],
     right: [
       ...right.map((link) => ({ ...link, label })),
@@ -187,7 +188,9 @@ export const SIDES: Readonly<Partial<Record<Topic, (focus: Focus, topic: Topic) 
   config: configSides,
   token: tokenSides,
   role: roleSides,
-  binding: ({ write, scene }) => ({ left: subjectsOf(write.object, scene) }),
+  binding: ({ write, scene }) => ({
+    left: orElse(subjectsOf(write.object, scene), absent(labelled('boundBy', scene), '', 'subjects', scene)),
+  }),
   account: accountSides,
   pull: accountSides,
   quota: namespaceSides,
@@ -203,11 +206,7 @@ export const SIDES: Readonly<Partial<Record<Topic, (focus: Focus, topic: Topic) 
   custom: customSides,
   signing: signingSides,
   label: labelSides,
-  placement: labelSides,
   security: namespaceSides,
-  taint: nodeSides,
-  prefer: nodeSides,
-  cordon: nodeSides,
   workload: ({ write, scene }) => ({
     left: [],
     right: podLinks(labelled('unchanged', scene), scene.cluster.podsOf(write.object), scene),

@@ -23,14 +23,16 @@ import { verdictOfStory } from '../outcome/outcome-step.ts';
 import { pathOf, times } from '../outcome/path.ts';
 import { verdictBox } from '../outcome/pieces.ts';
 import type { Result } from '../outcome/result.ts';
-import { type Verdict, verdictOf } from '../outcome/verdict.ts';
+import { sentences, type Verdict, verdictOf } from '../outcome/verdict.ts';
 import { clusterAt, isDown } from '../parts/places.ts';
 import { caption } from '../parts/texts.ts';
 import { labelChangesOf } from './lines.ts';
 import { cardOf, type Link, referrersOf, type Scene } from './links.ts';
-import { meaningOf, paramsOf } from './meaning.ts';
+import { meaningOf, paramsOf, problemOf } from './meaning.ts';
 import { drawMeaning } from './meaning-picture.ts';
 import type { VerdictBar, View } from './pieces.ts';
+import { placementCaptionOf, placementOf } from './placement.ts';
+import { drawPlacement } from './placement-picture.ts';
 import { topicOf } from './topics.ts';
 import { isChanged, trafficOf } from './traffic.ts';
 import { drawTraffic } from './traffic-picture.ts';
@@ -97,7 +99,6 @@ const PARTS = lookupTable<'labels' | 'annotations' | 'taints'>({
   security: 'labels',
   annotation: 'annotations',
   taint: 'taints',
-  prefer: 'taints',
 });
 
 function writeCaptionOf(scene: Scene) {
@@ -131,13 +132,13 @@ function groupOf(write: Write, scene: Scene): string {
   const topic = topicOf(write, scene) ?? '';
   const isUsed =
     /^(?:config|role|priority|storage)$/.test(topic) && referrersOf([write.key], scene).length > 0;
-  const alike = isUsed
-    ? /^config$/
-    : /^(?:config|role|priority|storage|label|placement|security|taint|cordon|custom)$/;
+  const alike = isUsed ? /^config$/ : /^(?:config|role|priority|storage|label|security|custom)$/;
   return alike.test(topic) ? `${write.object.kind} ${deedOf(write)} ${topic} ${isUsed}` : write.key;
 }
 
 interface Ending extends Pick<StoryStep, 'what' | 'why'> {
+  /** A broken reference, which the verdict must mention. */
+  readonly problem?: string | undefined;
   readonly draw: (sketch: Sketch, bar: VerdictBar) => void;
 }
 
@@ -152,13 +153,13 @@ function linksEndingOf(view: View): Ending | undefined {
     const reached = view.writes.filter(({ object }) =>
       drawn.includes(`${object.kind} ${object.metadata.name}`),
     );
-    const isBroken = [...left, ...right].some(({ state }) => state === 'broken');
+    const problem = problemOf(meaning, view);
     const draw: Ending['draw'] = (sketch, bar) =>
       drawMeaning(sketch, view, meaning, othersOf(drawn, view), bar);
     // A binding is the middle of its chain, and a token is its start.
     const isKey = /^(?:binding|token)$/.test(topicOf(group[0] as Write, view) ?? '');
-    const rank = (isBroken ? view.writes.length : 0) + reached.length + Number(isKey) / 2;
-    return { what, why, draw, rank };
+    const rank = (problem ? view.writes.length : 0) + reached.length + Number(isKey) / 2;
+    return { what, why, draw, rank, problem };
   });
   return all.toSorted((a, b) => b.rank - a.rank)[0];
 }
@@ -182,6 +183,16 @@ function trafficEndingOf(scene: Scene): Ending | undefined {
   };
 }
 
+function placementEndingOf(scene: Scene): Ending | undefined {
+  const placement = scene.writes.map((write) => placementOf(write, scene)).find(Boolean);
+  if (!placement) return undefined;
+  const others = othersOf([`Node ${placement.name}`], scene);
+  return {
+    ...placementCaptionOf(placement, scene),
+    draw: (sketch, bar) => drawPlacement(sketch, placement, scene, others, bar),
+  };
+}
+
 /** These pictures have no owner beside a record, so its name stays whole. */
 function withFullNames(verdict: Verdict, [{ object }]: Writes): Verdict {
   return {
@@ -191,7 +202,12 @@ function withFullNames(verdict: Verdict, [{ object }]: Writes): Verdict {
 }
 
 /** The Outcome's verdict, in the words of the diagnosis if it has any. */
-function verdictBarOf(result: Result, verdict: Verdict, steps: readonly StoryStep[]): VerdictBar {
+function verdictBarOf(
+  result: Result,
+  verdict: Verdict,
+  steps: readonly StoryStep[],
+  problem: string | undefined,
+): VerdictBar {
   const { cluster, t } = result;
   const path = lazy(() => pathOf(result, verdict));
   return (width, sketch) => {
@@ -199,9 +215,10 @@ function verdictBarOf(result: Result, verdict: Verdict, steps: readonly StorySte
     const chains = state === 'ok' ? [] : (diagnosisAt(cluster.trace, cluster.us)?.chains ?? []);
     const cause = chains.find(({ affected }) => affected.includes(key))?.rootCause;
     const diagnosis = cause && { message: t.say(cause.text).replaceAll('`', ''), diagnosed: key };
-    const kind = state === 'ok' ? 'succeeded' : state;
+    const kind = state === 'ok' ? (problem ? 'waiting' : 'succeeded') : state;
+    const message = sentences([verdict.message, problem ?? ''], t).trim();
     return verdictBox(
-      { ...result, path: path(), verdict: { ...verdict, ...diagnosis, kind } },
+      { ...result, path: path(), verdict: { ...verdict, message, ...diagnosis, kind } },
       width,
       sketch,
     );
@@ -236,7 +253,8 @@ export function storedStory(episode: Episode, command: Command, t: Translate): S
   const [view, traffic, words] = [viewOf(scene, command), trafficEndingOf(scene), writeCaptionOf(scene)];
   // A token Secret has its token only at the end.
   const issued = netWritesOf(all.filter((write) => write.isOwn || issuesToken(write)));
-  const focus = traffic ?? linksEndingOf({ ...view, writes: issued });
+  const links = linksEndingOf({ ...view, writes: issued });
+  const focus = traffic ?? placementEndingOf(scene) ?? links;
   return {
     first: ({ pose: _pose, poseBefore: _before, opening: _opening, reason: _reason, ...step }) => ({
       ...step,
@@ -246,7 +264,10 @@ export function storedStory(episode: Episode, command: Command, t: Translate): S
       draw: (sketch) => drawWrite(sketch, view),
     }),
     finish(steps) {
-      const [bar, outcome] = [verdictBarOf(result, verdict, steps), steps.at(-1) as DrawnStep];
+      const [bar, outcome] = [
+        verdictBarOf(result, verdict, steps, links?.problem),
+        steps.at(-1) as DrawnStep,
+      ];
       if (!focus && steps.length > 2) return steps;
       const last: DrawnStep = focus
         ? {

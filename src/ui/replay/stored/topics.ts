@@ -42,15 +42,17 @@ export const TOPICS = {
   signing: 'controllers',
   custom: 'endpoint',
   label: 'query',
-  placement: 'scheduler',
   security: 'admission',
-  taint: 'scheduler',
-  prefer: 'scheduler',
-  cordon: 'scheduler',
   workload: 'controllers',
 } as const satisfies Record<string, keyof typeof READERS>;
 
 export type Topic = keyof typeof TOPICS;
+
+/** These are drawn on the node. */
+export type NodeTopic = 'placement' | 'taint' | 'cordon';
+
+export const isNodeTopic = (topic: string | undefined): topic is NodeTopic =>
+  /^(?:placement|taint|cordon)$/.test(topic ?? '');
 
 const KINDS = lookupTable<Topic>({
   ConfigMap: 'config',
@@ -82,7 +84,7 @@ export function definitionOf({ key }: KeyedObject, { cluster }: Scene): KeyedObj
   return object && { key: own, object };
 }
 
-function topicOfChange(write: Write): Topic | 'annotation' | undefined {
+function topicOfChange(write: Write): Topic | NodeTopic | 'annotation' | undefined {
   const paths = fieldChanges(write.before, write.after).map(({ path }) => path);
   const has = (pattern: RegExp) => paths.some((path) => pattern.test(path));
   if (paths.length === 0 || has(/^metadata\.(?:finalizers|ownerReferences)/)) return undefined;
@@ -93,10 +95,10 @@ function topicOfChange(write: Write): Topic | 'annotation' | undefined {
   if (has(/^imagePullSecrets/)) return 'pull';
   if (kind !== 'Node') return isWorkload(write.object) ? 'workload' : undefined;
   if (has(/^spec\.unschedulable/)) return 'cordon';
-  return has(/:PreferNoSchedule/) ? 'prefer' : has(/^spec\.taints/) ? 'taint' : undefined;
+  return has(/^spec\.taints/) ? 'taint' : undefined;
 }
 
-export function topicOf(write: Write, scene: Scene): Topic | 'annotation' | undefined {
+export function topicOf(write: Write, scene: Scene): Topic | NodeTopic | 'annotation' | undefined {
   const change = write.before && write.after && topicOfChange(write);
   if (!change && write.after && isTokenSecret(write.after)) return 'token';
   return change ?? KINDS[write.object.kind] ?? (definitionOf(write, scene) && 'custom');
@@ -105,7 +107,6 @@ export function topicOf(write: Write, scene: Scene): Topic | 'annotation' | unde
 /** The write takes away what its topic is about. */
 export function isUndone({ before, after }: Write, topic: Topic | undefined): boolean {
   if (!after || !before) return !after;
-  const isAboutPart =
-    topic !== undefined && /^(?:label|placement|security|taint|prefer|cordon|pull)$/.test(topic);
+  const isAboutPart = topic !== undefined && /^(?:label|security|pull)$/.test(topic);
   return isAboutPart && fieldChanges(before, after).every((change) => change.after === undefined);
 }

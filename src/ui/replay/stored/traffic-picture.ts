@@ -29,12 +29,14 @@ import { type Card, cardBox } from './cards.ts';
 import { linesOfObject } from './lines.ts';
 import { absent, plainCard, type Scene } from './links.ts';
 import { gap, type VerdictBar } from './pieces.ts';
-import { isChanged, type Traffic } from './traffic.ts';
+import { hasOpener, isChanged, type Traffic } from './traffic.ts';
 
 type Flow = Traffic['flows'][number];
 
 const WALL = 'var(--t2)';
 const isRest = ({ peer, ports }: Flow): boolean => !peer && ports.length === 0;
+
+const isOpening = (flow: Flow): boolean => isChanged(flow) && flow.passes[1] === true && !isRest(flow);
 
 /** Who is at the other end, and then its namespace and the ports. */
 function textsOf(flow: Flow, { pod, flows }: Traffic, { t }: Scene): readonly [string, string] {
@@ -56,6 +58,7 @@ function policiesCard(policies: Traffic['policies'][number], scene: Scene): Card
   return {
     ...plainCard('context', first.kind, ''),
     names: policies.map(({ metadata }) => metadata.name ?? ''),
+    written: policies.filter((policy) => scene.writes.some(({ after }) => after === policy)).length,
     colours: policies.map((policy) => scene.cluster.colourOf(policy)),
     lines: second ? [] : linesOfObject(first, scene.t).slice(0, 1),
   };
@@ -127,7 +130,7 @@ function stateBox(sketch: Sketch, traffic: Traffic, flows: readonly Flow[], scen
       { align: 'start', grow: 1 },
       bold(t(side === 0 ? 'replay.stored.before' : 'replay.stored.after'), subject * 1.2),
       SPACER,
-      { ...card, id: `policy:${side}`, width: Math.max(card.width, node.width) },
+      { ...card, id: `policy:${side}`, width: Math.max(card.width, node.width + subject * 1.6) },
     ),
     gap(label + 10),
     row(
@@ -144,6 +147,28 @@ function stateBox(sketch: Sketch, traffic: Traffic, flows: readonly Flow[], scen
   );
 }
 
+/** From the policies to the wall, or from a written one to the opening that it makes, which is the first. */
+function drawPolicyLink(sketch: Sketch, side: number, isOpener: boolean, { t }: Scene): void {
+  const [{ subject, label }, id] = [sketch.scale, `isolates:${side}`];
+  const [wall, host, top] = [
+    sketch.rectOf(`wall:${side}`),
+    sketch.rectOf(`host:${side}`),
+    bottomOf(sketch.rectOf(`policy:${side}`)),
+  ];
+  const x = isOpener ? host.x - subject * 0.55 : rightOf(wall) - subject * 1.2;
+  const door = centreOf(sketch.rectOf(`peer:${side}:0`)).y - subject * 0.8;
+  if (isOpener)
+    sketch.wire(id, [point(x, top), point(x, door - subject), point(wall.x - subject * 0.4, door)], {
+      colour: 'var(--now)',
+      width: 3,
+      hasArrow: true,
+      span: spanOf(side, 2),
+    });
+  else sketch.wire(id, [point(x, top), point(x, wall.y)], { colour: WALL, isDotted: true, width: 3 });
+  const verb = bold(t(`replay.stored.link.${isOpener ? 'opens' : 'isolates'}`), label);
+  sketch.label(id, verb, point(x - 8, (top + host.y) / 2), ANCHORS.right);
+}
+
 function drawPackets(
   sketch: Sketch,
   flows: readonly Flow[],
@@ -154,12 +179,6 @@ function drawPackets(
   const { subject, label } = sketch.scale;
   const [wall, pod] = [sketch.rectOf(`wall:${side}`), sketch.rectOf(`target:${side}`)];
   const [span, cue] = [spanOf(side, 2), cueOf({ index: side, count: 2 })];
-  if (isWalled) {
-    const [x, y] = [rightOf(wall) - subject * 1.2, bottomOf(sketch.rectOf(`policy:${side}`))];
-    const [id, verb] = [`isolates:${side}`, bold(t('replay.stored.link.isolates'), label)];
-    sketch.wire(id, [point(x, y), point(x, wall.y)], { colour: WALL, isDotted: true, width: 3 });
-    sketch.label(id, verb, point(x - 8, (y + sketch.rectOf(`host:${side}`).y) / 2), ANCHORS.right);
-  }
   for (const [i, { type, passes }] of flows.entries()) {
     const [id, isOpen, peer] = [`${side}:${i}`, passes[side] === true, sketch.rectOf(`peer:${side}:${i}`)];
     const [{ y }, colour, isIn] = [centreOf(peer), TONES[isOpen ? 'good' : 'bad'], type === 'Ingress'];
@@ -196,7 +215,10 @@ export function drawTraffic(
   const [{ area, scale, isNarrow }, { flows, alike, policies }, { t }] = [sketch, traffic, scene];
   const rankOf = (flow: Flow) => Number(isChanged(flow)) * 2 + Number(isRest(flow));
   const ranked = flows.toSorted((a, b) => rankOf(b) - rankOf(a));
-  const first = (count: number) => flows.filter((flow) => ranked.indexOf(flow) < count);
+  const first = (count: number) =>
+    flows
+      .filter((flow) => ranked.indexOf(flow) < count)
+      .toSorted((a, b) => Number(isOpening(b)) - Number(isOpening(a)));
   const box = firstFitting(scale.subject > SMALL.subject ? [4] : [4, 3, 2, 1], area, (count) => {
     const shown = first(count);
     const n = flows.length - shown.length;
@@ -218,5 +240,9 @@ export function drawTraffic(
   });
   sketch.fill(box);
   const drawn = first(sketch.items.filter(({ id }) => /^peer:0:\d$/.test(id)).length);
-  for (const [side, { length }] of policies.entries()) drawPackets(sketch, drawn, side, length > 0, scene);
+  for (const [side, { length }] of policies.entries()) {
+    const opening = side === 1 && drawn[0] && isOpening(drawn[0]) && hasOpener(traffic, drawn[0], scene);
+    if (length > 0) drawPolicyLink(sketch, side, opening === true, scene);
+    drawPackets(sketch, drawn, side, length > 0, scene);
+  }
 }

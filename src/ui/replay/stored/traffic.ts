@@ -96,6 +96,15 @@ function flowsOf(pod: Pod, states: Traffic['policies'], scene: Scene): Traffic['
 
 export const isChanged = ({ passes: [was, is] }: Traffic['flows'][number]): boolean => was !== is;
 
+/** A written policy allows the flow. Otherwise it may pass because its direction is no longer isolated. */
+export const hasOpener = ({ pod, policies: [, now = []] }: Traffic, flow: Flow, scene: Scene): boolean =>
+  now.some(
+    (policy) =>
+      scene.writes.some(({ after }) => after === policy) &&
+      isolates(policy, pod, flow.type) &&
+      rulesOf(policy, flow.type).some((rule) => allows(rule, policy, flow, scene)),
+  );
+
 /** Of the Pods that a written policy selects or selected, the one whose traffic changes most. */
 export function trafficOf(scene: Scene): Traffic | undefined {
   const writes = scene.writes.filter(({ object }) => object.kind === 'NetworkPolicy');

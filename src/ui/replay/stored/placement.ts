@@ -1,0 +1,101 @@
+/** What a change to a Node's taints, cordon or labels means for new Pods. */
+import { isPodActive } from '../../../kube/pods/pod-status.ts';
+import { isSystemObject } from '../../../kube/relations/app.ts';
+import type { Node } from '../../../kube/types/node.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+import { caption } from '../parts/texts.ts';
+import { labelChangesOf } from './lines.ts';
+import type { Scene } from './links.ts';
+import { isNodeTopic, type NodeTopic, topicOf } from './topics.ts';
+
+/** A label, a taint or the cordon, and what it does to a Pod that does not tolerate it. */
+export interface Mark {
+  readonly text: string;
+  readonly effect: 'cordon' | 'taint' | 'avoided' | 'label';
+}
+
+/** Each list has the state before the command and after it. */
+export interface Placement {
+  readonly name: string;
+  readonly topic: NodeTopic;
+  readonly marks: readonly (readonly Mark[])[];
+  /** Imagined Pods. The change is about the first. */
+  readonly probes: readonly {
+    readonly spec: string;
+    readonly verdicts: readonly (Exclude<Mark['effect'], 'label'> | 'NodeAffinity' | 'allowed')[];
+  }[];
+  readonly pods: readonly Pod[];
+}
+
+const OBSTACLES = ['cordon', 'taint', 'avoided'] as const;
+
+function marksOf({ spec, metadata }: Node, keys: readonly string[], { t }: Scene): readonly Mark[] {
+  const labels = Object.entries(metadata.labels ?? {}).filter(([key]) => keys.includes(key));
+  // A controller mirrors the cordon in this taint.
+  const taints = (spec.taints ?? []).filter(({ key }) => key !== 'node.kubernetes.io/unschedulable');
+  return [
+    ...labels.map((label): Mark => ({ text: label.join('='), effect: 'label' })),
+    ...(spec.unschedulable ? [{ text: t('scene.out.cordon'), effect: 'cordon' } as const] : []),
+    ...taints.map(
+      ({ key, value, effect }): Mark => ({
+        text: `${key}${value ? `=${value}` : ''}:${effect}`,
+        effect: effect === 'PreferNoSchedule' ? 'avoided' : 'taint',
+      }),
+    ),
+  ];
+}
+
+export const includes = (marks: readonly Mark[], { text }: Mark): boolean =>
+  marks.some((one) => one.text === text);
+
+export function placementOf(write: Write, scene: Scene): Placement | undefined {
+  const [topic, { cluster, t }, name] = [topicOf(write, scene), scene, write.object.metadata.name ?? ''];
+  if (!isNodeTopic(topic)) return undefined;
+  const keys = labelChangesOf(write).map((line) => line.name);
+  const marks = [write.before, write.after].map((node) => marksOf(node as Node, keys, scene));
+  const changed = marks
+    .toReversed()
+    .flat()
+    .filter((mark) => !marks.every((all) => includes(all, mark)));
+  if (changed.length === 0) return undefined;
+  const probe = (spec: string, tolerated: readonly Mark[], selected?: Mark) => ({
+    spec,
+    verdicts: marks.map((all) =>
+      selected && !includes(all, selected)
+        ? 'NodeAffinity'
+        : (OBSTACLES.find((one) => all.some((mark) => mark.effect === one && !includes(tolerated, mark))) ??
+          'allowed'),
+    ),
+  });
+  const probes = {
+    cordon: [probe('', [])],
+    taint: [
+      probe(t('replay.stored.node.intolerant'), []),
+      probe(t('replay.stored.node.tolerant', { n: changed.length }), changed),
+    ],
+    placement: [
+      ...changed.map((mark) => probe(`nodeSelector ${mark.text}`, [], mark)),
+      probe(t('replay.stored.node.unselective'), []),
+    ].slice(0, 2),
+  }[topic];
+  const pods = cluster.index
+    .list<Pod>('pods')
+    .flatMap(({ object }) => (object.spec.nodeName === name && isPodActive(object) ? object : []))
+    .toSorted((a, b) => Number(isSystemObject(a)) - Number(isSystemObject(b)));
+  return { name, topic, marks, probes, pods };
+}
+
+export const admits = (verdict: string | undefined): boolean =>
+  verdict === 'allowed' || verdict === 'avoided';
+
+export function placementCaptionOf({ name, topic, probes }: Placement, { t }: Scene) {
+  const [was, is] = probes[0]?.verdicts ?? [];
+  const params = { name, pods: t(`replay.stored.node.pods.${topic}`) };
+  if (!admits(is))
+    return admits(was)
+      ? caption('stored.node.closed', `stored.${topic}`, params)
+      : caption('stored.node.still', 'stored.node.still', params);
+  if (is === 'avoided' && admits(was)) return caption('stored.node.avoided', 'stored.prefer', params);
+  return caption(`stored.node.${admits(was) ? 'unavoided' : 'opened'}`, 'stored.reopened', params);
+}
