@@ -81,7 +81,7 @@ function stateBox(
     const title = bold(t('replay.stored.node.pod'), subject);
     const lines = spec === '' ? [] : wrapCode(spec, { size: label }, left - 12, 6);
     const pod = centred(
-      { id: `new:${side}:${i}`, width: left, padding: gap, paint: NEW_POD },
+      { id: `new:${side}:${i}`, width: left, height: subject * 2.8, padding: gap, paint: NEW_POD },
       title,
       ...lines.map((line) => word(line, label, INK)),
     );
@@ -111,7 +111,7 @@ function stateBox(
     return closedPod(key, look, { target: podTarget(key), padding: [gap / 2, 6], grow: 1 }, text);
   });
   const more = (n: number) => n > 0 && word(t('replay.stored.more', { n }), label, SOFT);
-  const isShort = marks.flat().every(({ text }) => text.length <= lettersIn(inner - subject * 2, subject));
+  const isShort = marks.flat().every(({ text }) => text.length <= lettersIn(inner - subject * 6, subject));
   const tags = markBoxes(placement, side, isShort ? subject : label, inner, scene);
   const residents = column(
     { gap: 2 },

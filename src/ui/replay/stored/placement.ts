@@ -1,5 +1,5 @@
 /** What a change to a Node's taints, cordon or labels means for new Pods. */
-import { isPodActive } from '../../../kube/pods/pod-status.ts';
+import { isPodActive, isPodReady } from '../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
@@ -30,13 +30,13 @@ export interface Placement {
 
 const OBSTACLES = ['cordon', 'taint', 'avoided'] as const;
 
-function marksOf({ spec, metadata }: Node, keys: readonly string[], { t }: Scene): readonly Mark[] {
+function marksOf({ spec, metadata }: Node, keys: readonly string[]): readonly Mark[] {
   const labels = Object.entries(metadata.labels ?? {}).filter(([key]) => keys.includes(key));
   // A controller mirrors the cordon in this taint.
   const taints = (spec.taints ?? []).filter(({ key }) => key !== 'node.kubernetes.io/unschedulable');
   return [
     ...labels.map((label): Mark => ({ text: label.join('='), effect: 'label' })),
-    ...(spec.unschedulable ? [{ text: t('scene.out.cordon'), effect: 'cordon' } as const] : []),
+    ...(spec.unschedulable ? [{ text: 'unschedulable', effect: 'cordon' } as const] : []),
     ...taints.map(
       ({ key, value, effect }): Mark => ({
         text: `${key}${value ? `=${value}` : ''}:${effect}`,
@@ -53,7 +53,7 @@ export function placementOf(write: Write, scene: Scene): Placement | undefined {
   const [topic, { cluster, t }, name] = [topicOf(write, scene), scene, write.object.metadata.name ?? ''];
   if (!isNodeTopic(topic)) return undefined;
   const keys = labelChangesOf(write).map((line) => line.name);
-  const marks = [write.before, write.after].map((node) => marksOf(node as Node, keys, scene));
+  const marks = [write.before, write.after].map((node) => marksOf(node as Node, keys));
   const changed = marks
     .toReversed()
     .flat()
@@ -82,7 +82,11 @@ export function placementOf(write: Write, scene: Scene): Placement | undefined {
   const pods = cluster.index
     .list<Pod>('pods')
     .flatMap(({ object }) => (object.spec.nodeName === name && isPodActive(object) ? object : []))
-    .toSorted((a, b) => Number(isSystemObject(a)) - Number(isSystemObject(b)));
+    .toSorted(
+      (a, b) =>
+        Number(isSystemObject(a)) - Number(isSystemObject(b)) ||
+        Number(isPodReady(b)) - Number(isPodReady(a)),
+    );
   return { name, topic, marks, probes, pods };
 }
 
@@ -97,5 +101,9 @@ export function placementCaptionOf({ name, topic, probes }: Placement, { t }: Sc
       ? caption('stored.node.closed', `stored.${topic}`, params)
       : caption('stored.node.still', 'stored.node.still', params);
   if (is === 'avoided' && admits(was)) return caption('stored.node.avoided', 'stored.prefer', params);
-  return caption(`stored.node.${admits(was) ? 'unavoided' : 'opened'}`, 'stored.reopened', params);
+  return caption(
+    `stored.node.${admits(was) ? 'unavoided' : 'opened'}`,
+    topic === 'placement' ? 'stored.placement' : 'stored.reopened',
+    params,
+  );
 }

@@ -236,9 +236,14 @@ const CASES: readonly Case[] = [
     'kubectl cordon node-2',
     'update closed',
     /unschedulable true.*no Pod starts/,
-    /Cordoned added.*allowed kept off$/,
+    /unschedulable added Cordoned.*allowed kept off$/,
   ],
-  ['kubectl uncordon node-2', 'update opened', /unschedulable/, /Cordoned removed.*kept off allowed$/],
+  [
+    'kubectl uncordon node-2',
+    'update opened',
+    /unschedulable/,
+    /Cordoned.*Now.*unschedulable removed.*kept off allowed$/,
+  ],
   [
     'kubectl taint node --all example.com/reserved-for-a-long-running-batch-job=true:NoSchedule',
     'taints closed',
