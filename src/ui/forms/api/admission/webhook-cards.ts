@@ -1,4 +1,5 @@
 /** A webhook's configuration, and the Pod that serves it. */
+import { isPodReady } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Webhook } from '../../../../kube/types/webhook.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
@@ -43,10 +44,10 @@ export function configurationBox(
   };
   const fields = [...matchFieldsOf(reading, webhook), ...(reading.has('hide:policy') ? [] : [policy])];
   const others = (configuration.webhooks?.length ?? 0) - 1;
-  const small = { ...scale, subject: Math.min(scale.subject, 20), lettersMax: 18 };
+  const small = { ...scale, subject: Math.min(scale.subject, 20), lettersMax: scale.subject >= 20 ? 20 : 18 };
   const box = paper(
     { key, kind: configuration.kind, name: configuration.metadata.name ?? '', colour: 'var(--t2)' },
-    { ...small, lettersMax: 28, gap: 2 },
+    { ...small, lettersMax: small.lettersMax + 10, gap: 2 },
     ...fields.map((field) => fieldRow(field, 'var(--t2)', small)),
     others > 0 && word(reading.t('form.admission.others', { n: others }), scale.label, 'var(--t2)'),
   );
@@ -68,17 +69,21 @@ function sourceOf({ cluster }: Reading, { metadata, spec }: Pod): readonly strin
 export function webhookBox(
   reading: Reading,
   { pods: [pod, ...others], webhook, configuration }: WebhookReview,
-  { scale, isNarrow }: Sketch,
+  { scale, area, isNarrow }: Sketch,
 ): Box {
   const { t } = reading;
   const isMissing = pod === undefined && webhook.clientConfig?.service !== undefined;
   const size = Math.max(13, scale.label - 2);
   const source = pod && reading.has('with:code') && !isNarrow ? sourceOf(reading, pod) : [];
+  const named = area.width >= 1000 && source.length === 0 ? { ...scale, lettersMax: 52 } : scale;
   const block =
     pod &&
-    podBlock({ ...formPodOf(pod, reading), name: configuration.metadata.name ?? '' }, scale, 'Pod', {
-      width: scale.subject * 6.5,
-    });
+    podBlock(
+      { ...formPodOf(pod, reading), name: configuration.metadata.name ?? '' },
+      named,
+      isPodReady(pod) ? 'Pod' : t('form.admission.notReady'),
+      { width: scale.subject * 6.5 },
+    );
   return panel(
     { id: 'webhook', grow: 1, ...(isMissing && { paint: ABSENT }) },
     scale,
