@@ -13,6 +13,7 @@ import { codeLine, lettersIn, textSizeOf } from './boxes.ts';
 import { foldOutline, type OutlineLine } from './outline.ts';
 
 const COLOUR = 'var(--w-http)';
+export const COPIED_ID = 'copied';
 const ARGUMENTS_MAX = 8;
 /** These choose how the result is printed. */
 const ABOUT_OUTPUT = /^(?:-o|--output|--dry-run|-f|--filename)/;
@@ -29,6 +30,8 @@ export interface PrintedLine extends OutlineLine {
   readonly argument: string | undefined;
   /** It names the kind of an object that has a joined line. */
   readonly isHeading: boolean;
+  /** The colour of the record that it is copied from. */
+  readonly origin?: string;
   /** How the values below it are encoded. */
   readonly note?: string | undefined;
 }
@@ -97,8 +100,8 @@ export function printedLinesOf(command: string, output: readonly OutputLine[]): 
   });
 }
 
-function rankOf({ argument, isHeading, indent, text }: PrintedLine): number {
-  if (argument !== undefined || isHeading) return -1;
+function rankOf({ argument, origin, isHeading, indent, text }: PrintedLine): number {
+  if (argument !== undefined || origin !== undefined || isHeading) return -1;
   if (indent === 0 && text.startsWith('kind:')) return 0;
   return 1 + indent + (/(?:\{\}|:|null)$/.test(text) ? 40 : 0);
 }
@@ -133,12 +136,13 @@ export function argumentsBox(
   const printed = (line: PrintedLine, i: number) => {
     const margin = Math.min(right / 4, (line.indent - (line.isItem ? 2 : 0)) * size * MONO_ADVANCE_IN_EM);
     const isJoined = line.argument !== undefined;
+    const colour = isJoined ? COLOUR : line.origin;
     const content = codeLine(
       line.text,
       size,
       right - margin - 4 * padding,
-      isJoined ? inkOf(COLOUR) : INK,
-      isJoined,
+      colour ? inkOf(colour) : INK,
+      Boolean(colour),
     );
     const note = line.note !== undefined && word(line.note, scale.label, 'var(--t2)');
     return row(
@@ -146,6 +150,10 @@ export function argumentsBox(
         ...cell,
         cue: lerp(from, to, (i + 1) / shown.length),
         ...(isJoined && { id: `printed:${i}`, paint }),
+        ...(line.origin && {
+          id: COPIED_ID,
+          paint: surface(tint(line.origin, 0.16), { stroke: line.origin }),
+        }),
       },
       row({ width: margin }),
       content,

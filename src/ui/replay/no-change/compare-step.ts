@@ -129,19 +129,30 @@ function sideBox(
   );
 }
 
+const signBox = (sign: string, colour: string, size: number): Box =>
+  centred(
+    {
+      width: size,
+      height: size,
+      paint: surface(tint(colour, 0.16), { stroke: colour, strokeWidth: 2.4, radius: size }),
+    },
+    code(sign, size * 0.7, inkOf(colour)),
+  );
+
 function verdictBox(comparison: Comparison, { scale, isNarrow }: Sketch): Box {
-  const { t, isApply, recorded } = comparison;
-  const size = scale.subject * 2.4;
+  const { t, isApply, recorded, patch } = comparison;
+  const options = { id: 'verdict', gap: scale.gap, cue: comparedAt(comparison) };
+  // The values and the annotation each get a sign, level with their rows.
+  if (patch)
+    return centred(
+      { ...options, padding: [2 * scale.gap, scale.gap] },
+      row({ height: scale.subject * 2.5 }),
+      centred({ grow: 1 }, signBox('=', TONES.good, scale.label * 2)),
+      signBox('≠', TONES.warning, scale.label * 2),
+    );
   return centred(
-    { id: 'verdict', gap: scale.gap, padding: [0, scale.gap], cue: comparedAt(comparison) },
-    centred(
-      {
-        width: size,
-        height: size,
-        paint: surface(tint(TONES.good, 0.16), { stroke: TONES.good, strokeWidth: 2.4, radius: size }),
-      },
-      bold('=', scale.subject * 1.7, inkOf(TONES.good)),
-    ),
+    { ...options, padding: [0, scale.gap] },
+    signBox('=', TONES.good, scale.subject * 2.4),
     bold(t('replay.unchanged.equal'), scale.subject, inkOf(TONES.good)),
     isApply &&
       !isNarrow &&
@@ -286,5 +297,8 @@ export const compareDrawing =
       const [x, y] = [rightOf(lanes) - scale.subject * (verbs.length - index - 0.4) * 1.2, levelOf(index)];
       return [[point(edge, y), point(x, y), point(x, top)], point(edge + inlet / 2 + (index % 2) * 6, y)];
     });
-    sketch.label('gates', gates, point(lanes.x + scale.subject * 2, levelOf(patch ? 2 : 0)));
+    sketch.label('gates', gates, point(lanes.x + 4, levelOf(patch ? 2 : 0)), [0, 0.5]);
+    const first = passedGates(2, scale).children.map((gate, i) => ({ ...gate, id: `read-gate:${i}` }));
+    if (patch)
+      sketch.label('read-gates', row({ gap: 4 }, ...first), point(lanes.x + 4, levelOf(0)), [0, 0.5]);
   };

@@ -7,13 +7,15 @@ import { column } from '../../diagram/box.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { clipped } from '../../shapes/basics.ts';
 import { outputBox } from '../parts/terminal.ts';
+import { clusterAt } from '../parts/places.ts';
 import { firstOf } from '../parts/typed.ts';
-import { argumentsBox, printedLinesOf, renderedLinesOf, wordsOf } from './arguments.ts';
+import { argumentsBox, type PrintedLine, printedLinesOf, renderedLinesOf, wordsOf } from './arguments.ts';
 import { documentBox, filledSheet } from './boxes.ts';
+import { documentOf } from './document.ts';
 import { shellStateAt } from './local-effects.ts';
 import { type Chip, chipsBox, type Row, rowOf, tableBox, tableSheet } from './table.ts';
 import { nearestTo } from './usage-view.ts';
-import { DONE_AT, type View, type ViewFinder } from './view.ts';
+import { DONE_AT, type LocalRun, type View, type ViewFinder } from './view.ts';
 
 export const NO_FILE = /path ".*" (?:does not exist|not found)|no such file or directory|non-absolute URLs/i;
 const CHART_PARTS = {
@@ -121,8 +123,37 @@ export const kustomizeView: ViewFinder = ({ fact: { command }, lines, t }) => {
   return { what: 'local.kustomize', why: 'local.kustomize', hasOutput: true, culprit: '', draw };
 };
 
+/** The selector or the image that the client has copied from the record that it read. */
+function copyOf({ command: { trace, exchanges, prompt }, t }: LocalRun, printed: readonly PrintedLine[]) {
+  const cluster = clusterAt(trace, prompt.atUs);
+  const [object] = exchanges.flatMap(({ allCalls }) =>
+    allCalls.flatMap(({ request }) => cluster.get(request.subject) ?? []),
+  );
+  const stored = documentOf(object, object?.kind);
+  const sourcesOf = (line: PrintedLine) => stored.filter(({ text }) => text === line.text.replace(/^- /, ''));
+  const line = printed.find(
+    (one, i) =>
+      one.argument === undefined &&
+      (printed[i - 1]?.text === 'selector:' ? /: ./ : /^(?:- )?image: /).test(one.text) &&
+      sourcesOf(one).length > 0,
+  );
+  if (!object || !line) return undefined;
+  const [, key = '', value = ''] = /^(?:- )?(.*?): (.*)/.exec(line.text) ?? [];
+  const name = sourcesOf(line).some(({ path }) => path.includes('.selector.'))
+    ? 'selector'
+    : t('replay.read.label');
+  const copied = key === 'image' ? { name: key, value } : { name, value: `${key}=${value}` };
+  const marked = { ...line, origin: cluster.colourOf(object) };
+  return {
+    copied,
+    params: { kind: object.kind, field: copied.name },
+    lines: printed.with(printed.indexOf(line), marked),
+  };
+}
+
 /** The objects that the command prints or saves instead of sending them, joined to what they come from. */
-export const generatedView: ViewFinder = ({ fact, line, lines, error, t }) => {
+export const generatedView: ViewFinder = (run) => {
+  const { fact, line, lines, error, t } = run;
   const file = fact.files.find((one) => lines.length === 0 && one.lines.length > 0);
   const source = file?.lines.map((text) => ({ text })) ?? lines;
   const isHelm = fact.command.startsWith('helm');
@@ -136,23 +167,31 @@ export const generatedView: ViewFinder = ({ fact, line, lines, error, t }) => {
   ] as const;
   const name = fact.command === 'helm template' ? 'local.template' : 'local.dryRun';
   const isSecret = printed.some(({ note }) => note !== undefined);
+  const copy = copyOf(run, printed);
   return {
+    ...(copy && { copied: copy.copied, params: copy.params }),
     what: file && !isHelm ? 'local.saved' : name,
     why: firstOf<View['why']>(
       [
         [isSecret, 'local.encoded'],
+        [copy !== undefined, 'local.copied'],
         [file !== undefined, 'local.files'],
       ],
       name,
     ),
     hasOutput: true,
     showsReads: true,
-    draw: (scale, width, height) => argumentsBox(printed, titles, file !== undefined, scale, width, height),
+    draw: (scale, width, height) =>
+      argumentsBox(copy?.lines ?? printed, titles, file !== undefined, scale, width, height),
   };
 };
 
 /** One row for each entry of the folder that has all the files. */
-function listingOf(files: readonly ChangedFile[], t: Translate): readonly [string, readonly Row[]] {
+function listingOf(
+  files: readonly ChangedFile[],
+  warnings: string,
+  t: Translate,
+): readonly [string, readonly Row[]] {
   const [first = ''] = files.map(({ path }) => path);
   const folders = [...first.matchAll(/\/(?=.)/g)].map(({ index }) => first.slice(0, index + 1));
   const inner = files.filter(
@@ -170,15 +209,24 @@ function listingOf(files: readonly ChangedFile[], t: Translate): readonly [strin
     .map(([name, [{ change } = { change: 'created' as const }]]): Row => {
       const part = isChart ? ownValue(CHART_PARTS, name) : undefined;
       const look = change === 'removed' ? 'removed' : isChart && !part ? 'plain' : 'added';
-      return rowOf(look, t(part ? `replay.local.part.${part}` : `replay.local.${change}`), name);
+      const note = t(part ? `replay.local.part.${part}` : `replay.local.${change}`);
+      if (!warnings.includes(`"${folder}${name}`)) return rowOf(look, note, name);
+      return rowOf('replaced', `${note} · ${t('replay.local.overwritten')}`, name);
     });
   return [abbreviateHome(folder), rows];
 }
 
-export const filesView: ViewFinder = ({ fact: { files, command }, lines: output, error, t }) => {
+export const filesView: ViewFinder = ({
+  command: typed,
+  fact: { files, command },
+  lines: output,
+  error,
+  t,
+}) => {
   const [first] = files;
   if (first === undefined || error !== '') return undefined;
-  const [folder, rows] = listingOf(files, t);
+  const warnings = typed.output.flatMap(({ text }) => (text.includes('Overwriting') ? text : []));
+  const [folder, rows] = listingOf(files, warnings.join(), t);
   const lines = first.lines.map((text) => ({ text }));
   const title = `${abbreviateHome(first.path)} (${t(`replay.local.${first.change}`)})`;
   const draw: View['draw'] = (scale, width, height) =>

@@ -3,10 +3,11 @@ import { type Box, column, row } from '../../diagram/box.ts';
 import { panel } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { clipped, icon, INK, inkOf, type Scale, TONES, word } from '../../shapes/basics.ts';
-import { textSizeOf } from './boxes.ts';
+import { filledSheet, textSizeOf } from './boxes.ts';
+import { kubectlSpecOf } from './parameters.ts';
 import { progressOf, type Stage } from './progress-view.ts';
-import { chipsBox } from './table.ts';
-import { type Remote, UNSUPPORTED, type ViewFinder } from './view.ts';
+import { chipsBox, rowOf, tableBox } from './table.ts';
+import { type Remote, UNSUPPORTED, type View, type ViewFinder } from './view.ts';
 
 export const REMOTE_ID = 'remote';
 
@@ -29,6 +30,43 @@ const UNSUPPORTED_STAGES: readonly (readonly [RegExp, readonly Stage[]])[] = [
   [/kubectl options|helm env/, ['print']],
 ];
 
+/** The flag that the model lacks, above those of the command that it has. */
+function flagView(flag: string, command: string, t: Translate): View {
+  const chips = (kubectlSpecOf(command)?.flags ?? []).map(({ name }) => ({ text: `--${name}` }));
+  const draw: View['draw'] = (scale, width, height) =>
+    filledSheet(
+      'client',
+      t('replay.local.allFlags', { command }),
+      scale,
+      { width, height },
+      (inner, room) => {
+        const lacking = tableBox(
+          [''],
+          [rowOf('limit', t('replay.local.realFlag'), flag)],
+          t,
+          scale,
+          inner,
+          room,
+        );
+        const label = clipped(t('replay.local.simulatedFlags'), scale.label, inner, 'var(--t2)');
+        const rest = Math.min(room - lacking.height - label.height - 2 * scale.gap, scale.subject * 6);
+        return column(
+          { gap: scale.gap },
+          lacking,
+          ...(chips.length > 0 ? [label, chipsBox(chips, t, scale, inner, rest)] : []),
+        );
+      },
+    );
+  return {
+    what: 'local.unsupportedFlag',
+    why: 'local.unsupported',
+    params: { word: flag },
+    isLimit: true,
+    culprit: flag,
+    draw,
+  };
+}
+
 export const limitView: ViewFinder = ({ fact: { command }, error, t }) => {
   if (!UNSUPPORTED.test(error)) return undefined;
   const url = blockedUrlOf(error);
@@ -50,6 +88,7 @@ export const limitView: ViewFinder = ({ fact: { command }, error, t }) => {
     };
   const culprit =
     /flag (-[\w-]+)|([\w./-]+)"? (?:is|are) not simulated/.exec(error)?.slice(1).find(Boolean) ?? '';
+  if (culprit.startsWith('-') && command !== '') return flagView(culprit, command, t);
   const stages = UNSUPPORTED_STAGES.find(([pattern]) => pattern.test(error))?.[1] ?? ['run'];
   // The arrow from a word could end on another stage.
   const view = { isLimit: true, culprit: stages.length > 1 ? '' : culprit };

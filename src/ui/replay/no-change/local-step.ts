@@ -1,7 +1,7 @@
 /** The terminal or a node does the work, beside a control plane that stays folded. */
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
-import { bottomOf, centreOf, lerpPoint, point } from '../../diagram/geometry.ts';
+import { bottomOf, centreOf, lerpPoint, point, rightOf } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
 import { pill as pillOf } from '../../forms/parts/marks.ts';
@@ -28,7 +28,7 @@ import { isHeader, type OutputLine } from '../parts/output.ts';
 import { drawPlaces, foldedNodesWidthOf, type Places } from '../parts/places.ts';
 import { clientPanel, outputBox } from '../parts/terminal.ts';
 import { absencePill, drawExchange, passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
-import { drawArgumentArrows } from './arguments.ts';
+import { COPIED_ID, drawArgumentArrows } from './arguments.ts';
 import {
   ANSWERED_AT,
   codeLine,
@@ -47,6 +47,8 @@ import { DONE_AT, type Remote, type View } from './view.ts';
 
 const FIELDS_MAX = 4;
 const COMMAND_LINES_MAX = 3;
+/** The room in which a response turns toward its line. */
+const BEND = 24;
 /** A view shows what these lines only point to. */
 const HINT = /\n(?:See '|Use "|Run '|Usage: ).*/g;
 const [CULPRIT_ID, VIEW_ID] = ['culprit', 'view'];
@@ -300,20 +302,23 @@ function drawOnMachine(sketch: Sketch, local: Local): void {
 
 /** The server and the record that the client has read. */
 function readBoxes(
-  { cluster, reads, error, t }: Local,
+  { cluster, command, reads, error, view, t }: Local,
   pill: Box,
   { scale, isNarrow }: Sketch,
 ): Pick<Places, 'apiserver' | 'etcd'> {
   if (reads.length === 0) return {};
-  const apiserver = apiserverPanel(
-    scale,
-    { width: scale.subject * 12.5 },
-    row({ gap: scale.gap }, passedGates(2, scale), SPACER, pill),
-  );
+  const serverOf = (...content: readonly Box[]) =>
+    apiserverPanel(scale, { width: scale.subject * 13 }, ...content);
   const record = reads.flatMap(({ request }) => storedRecordOf(request.subject, cluster) ?? [])[0];
-  if (record === undefined || isNarrow) return { apiserver };
+  if (record === undefined || isNarrow)
+    return { apiserver: serverOf(row({ gap: scale.gap }, passedGates(2, scale), SPACER, pill)) };
+  const flag = /--dry-run(?:=client)?/.exec(command)?.[0];
+  const apiserver = serverOf(
+    row({ id: 'lanes', height: (scale.label + 18) * 2 }),
+    row({ gap: 4 }, flag !== undefined && codeLine(flag, 13, 130, 'var(--t2)', true), SPACER, pill),
+  );
   const width = apiserver.width - 2 * scale.padding;
-  const field = checkedFieldOf(error, cluster.get(record.key), t);
+  const field = view?.copied ?? checkedFieldOf(error, cluster.get(record.key), t);
   const card = recordBox(
     record,
     scale,
@@ -321,6 +326,36 @@ function readBoxes(
     field && fieldBox(field.name, field.value, scale, width - 3 * scale.gap),
   );
   return { apiserver, etcd: etcdPanel(scale, {}, card) };
+}
+
+/** The get passes the gates to the record, and the response ends at the line that is copied from it. */
+function drawRead(sketch: Sketch, { reads, cluster }: Local, verb: string, code: string): void {
+  const colour = storedRecordOf(reads[0]?.request.subject ?? '', cluster)?.colour ?? REQUEST_COLOUR;
+  const [lanes, edge, top] = [
+    sketch.rectOf('lanes'),
+    rightOf(sketch.rectOf('client')),
+    bottomOf(sketch.rectOf('etcd')),
+  ];
+  const [there, back] = [lanes.y + lanes.height * 0.22, lanes.y + lanes.height * 0.72];
+  const [x, middle] = [rightOf(lanes) - 8, (edge + BEND + sketch.rectOf('apiserver').x) / 2];
+  const line = sketch.items.find(({ id }) => id === COPIED_ID)?.rect;
+  const end = line
+    ? [
+        point(edge + BEND / 2, back),
+        point(edge + BEND / 2, centreOf(line).y),
+        point(rightOf(line), centreOf(line).y),
+      ]
+    : [point(edge, back)];
+  const request = { verb, colour: REQUEST_COLOUR, at: point(middle, there), index: 0, count: 2 };
+  sketch.trail('request', [point(edge, there), point(x - 22, there), point(x - 22, top)], request);
+  sketch.trail('response', [point(x, top), point(x, back), ...end], {
+    verb: code,
+    colour,
+    at: point(middle, back),
+    index: 1,
+    count: 2,
+  });
+  sketch.label('gates', passedGates(2, sketch.scale), point(lanes.x + 4, there), [0, 0.5]);
 }
 
 function clientBox(local: Local, { scale, isNarrow }: Sketch, width: number, room: number): Box {
@@ -369,12 +404,13 @@ export const localDrawing =
       inlet,
       subjects: [],
       ...(apiserver && { apiserver }),
-      ...(etcd && { etcd }),
+      ...(etcd && { etcd, rise: 20 }),
     });
     drawPointers(sketch, local);
     if (view?.remote) drawDownload(sketch, view.remote, t);
     const colour = REQUEST_COLOUR;
-    if (apiserver)
+    if (etcd) drawRead(sketch, local, verb, code);
+    else if (apiserver)
       drawExchange(sketch, { verb, colour, index: 0, count: 2 }, { verb: code, colour, index: 1, count: 2 });
     else drawAbsence(sketch, 'client', 'apiserver', pill);
   };

@@ -3,6 +3,8 @@ import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { isApiRequest } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { TONES } from '../../shapes/basics.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { linesOf, NOISE, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
@@ -99,6 +101,18 @@ const pointedOut = (lines: readonly OutputLine[], isKubeconfig: boolean): readon
     ...(text.startsWith(isKubeconfig ? 'current-context: ' : 'kind: ') && { colour: COLOUR, rank: -1 }),
   }));
 
+/** Warnings that differ only in a quoted name become one line, with their count. */
+function withFoldedWarnings(lines: readonly OutputLine[]): readonly OutputLine[] {
+  const groups = groupBy(lines, (line) =>
+    /^warning/i.test(line.text) ? line.text.replaceAll(/"[^"]*"/g, '"…"') : line,
+  );
+  return [...groups].flatMap(([text, same]) =>
+    same.length > 1
+      ? { text: `${text as string} ×${same.length}`, colour: TONES.warning, isWrapped: true }
+      : same,
+  );
+}
+
 function errorOf({ output, allCalls }: Exchange, command: Command): string {
   const errors = linesOf(output)
     .filter(({ isError }) => isError)
@@ -120,9 +134,11 @@ function runOf(exchange: Exchange, command: Command, t: Translate): LocalRun {
     line: command.prompt.text.trim(),
     lines:
       error === ''
-        ? pointedOut(
-            lines,
-            lines.some(({ text }) => text === 'kind: Config'),
+        ? withFoldedWarnings(
+            pointedOut(
+              lines,
+              lines.some(({ text }) => text === 'kind: Config'),
+            ),
           )
         : lines.flatMap(({ text, isError }) =>
             isError || text.startsWith('Warning') ? [] : { text, isWrapped: true },

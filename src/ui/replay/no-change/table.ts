@@ -23,7 +23,7 @@ import { wrapCode } from '../parts/output.ts';
 import { codeLine, filledSheet, lettersIn, textSizeOf } from './boxes.ts';
 import { DONE_AT, type View } from './view.ts';
 
-export type Look = 'plain' | 'active' | 'added' | 'removed' | 'missing' | 'limit';
+export type Look = 'plain' | 'active' | 'added' | 'replaced' | 'removed' | 'missing' | 'limit';
 
 export interface Cell {
   readonly text: string;
@@ -52,6 +52,7 @@ const COLOURS: Readonly<Record<Look, string>> = {
   plain: 'var(--t2)',
   active: INK,
   added: TONES.good,
+  replaced: TONES.warning,
   removed: QUIET,
   missing: TONES.bad,
   limit: TONES.warning,
@@ -68,7 +69,14 @@ export const paintOf = (look: Look): Surface =>
 export function markOf(look: Look, size: number): Box {
   if (look === 'missing') return failureMark(size);
   const symbol = (
-    { active: 'plain', added: 'good', limit: 'warning', removed: 'cross', plain: null } as const
+    {
+      active: 'plain',
+      added: 'good',
+      replaced: 'warning',
+      limit: 'warning',
+      removed: 'cross',
+      plain: null,
+    } as const
   )[look];
   return symbol ? icon(symbol, size, COLOURS[look]) : row({ width: size });
 }
@@ -157,7 +165,7 @@ export function tableBox(
         gap: scale.gap,
         padding: [scale.gap * (scale.subject < 20 ? 1 : 1.6), padding],
         paint: paintOf(look),
-        ...(/added|missing|limit/.test(look) && { cue: DONE_AT }),
+        ...(/added|replaced|missing|limit/.test(look) && { cue: DONE_AT }),
       },
       markOf(look, mark),
       isBeside ? row({ grow: 1 }, own, SPACER, remark) : column({ gap: 2 }, own, remark),

@@ -6,6 +6,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import type { Scale } from '../../shapes/basics.ts';
 import type { Command } from '../command/command.ts';
 import type { OutputLine } from '../parts/output.ts';
+import type { EqualField } from './equal-fields.ts';
 import type { Named } from '../parts/texts.ts';
 
 export const UNSUPPORTED = /not simulated|^kube-orrery: /im;
@@ -48,6 +49,8 @@ export interface View {
   readonly hasOutput?: boolean;
   /** The objects that the client has read belong to the picture. */
   readonly showsReads?: boolean;
+  /** The field of the first of them that the output has a copy of. */
+  readonly copied?: EqualField;
   readonly remote?: Remote | undefined;
 }
 
