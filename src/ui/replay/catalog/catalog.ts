@@ -10,7 +10,7 @@ import { caption } from '../parts/texts.ts';
 import { absencePill } from '../parts/trails.ts';
 import { firstOf, isModelLimit, terminalOf, typedOf } from '../parts/typed.ts';
 import { discoveryListing, preliminaryListing, unknownKindListing } from './discovery.ts';
-import { API_COLOUR, type Entry, entryContents, type Listing } from './entries.ts';
+import { API_COLOUR, type Entry, entryContents, type Listing, unknownBox } from './entries.ts';
 import { schemaListing } from './schema.ts';
 
 const PATHS = [
@@ -79,7 +79,7 @@ export const catalogPicture: Picture = (exchange, command, t) => {
   const isAsked =
     /^kubectl (?:get|version)$/.test(program) && (text.includes('--raw') || topic === 'version');
   const why = isModelLimit(lines) ? 'read.limit' : 'catalog.preliminary';
-  const listing = unknownKindListing(lines, cluster, t) ??
+  const listing: Listing = unknownKindListing(lines, cluster, t) ??
     (isAsked ? pathListing(last, lines, client, t) : undefined) ??
     (topic === 'openapi' ? schemaListing(lines, text, t) : discoveryListing(lines, cluster, t)) ?? {
       ...(topic === 'discovery'
@@ -89,7 +89,8 @@ export const catalogPicture: Picture = (exchange, command, t) => {
     };
   const isDiscovery = topic === 'discovery' && !isAsked;
   const success = isDiscovery ? t('replay.catalog.types') : '200 OK';
-  const missing = isDiscovery ? listing.entries.filter(({ role }) => role === 'missing').length : 0;
+  const { unknown = [] } = listing;
+  const missing = isDiscovery ? unknown.length : 0;
   return [
     {
       atUs,
@@ -106,6 +107,7 @@ export const catalogPicture: Picture = (exchange, command, t) => {
             verb: last.code === 200 ? success : String(last.code),
             colour: last.code >= 400 ? TONES.bad : API_COLOUR,
           },
+          lookup: (room) => unknownBox(unknown, room, room.isNarrow ? 1 : 3, t),
           gates: 2,
           title: listing.title,
           // A health check does test the connection to etcd.

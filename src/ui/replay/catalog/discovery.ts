@@ -81,7 +81,9 @@ export function discoveryListing(
   );
   if (joined.size === 0) return undefined;
   const names = lines.flatMap((line) => joined.get(line) ?? []);
-  const all = entriesOf(groups);
+  // The output also has the aggregated APIs, and a group's older versions.
+  const printed = lines.filter(({ text }) => /^\S+\/v\d\w*$/.test(text) && !groups.has(text));
+  const all = entriesOf(new Map([...groups, ...printed.map(({ text }) => [text, []] as const)]));
   return {
     ...frameOf(t),
     entries: [
@@ -104,9 +106,9 @@ const NO_MATCH = /no matches for kind "([^"]*)" in (?:version|group) "([^"]*)"/;
 function briefErrorsOf(lines: readonly OutputLine[]): readonly OutputLine[] {
   const isAdvice = ({ text }: OutputLine) => text.startsWith('ensure CRDs');
   const brief = lines.flatMap((line) => {
-    const [reason, kind] = NO_MATCH.exec(line.text) ?? [];
-    if (kind !== undefined) return { ...line, text: `… ${reason}`, key: kind };
-    return isAdvice(line) ? [] : { ...line, ...(line.isError && { key: 'error' }) };
+    const reason = NO_MATCH.exec(line.text)?.[0];
+    if (reason !== undefined) return { ...line, text: `… ${reason}` };
+    return isAdvice(line) ? [] : line;
   });
   const advice = lines.filter(isAdvice).map(({ text }) => ({ text }));
   return [...new Map([...brief, ...advice].map((line) => [line.text, line])).values()];
@@ -148,19 +150,19 @@ export function unknownKindListing(
         version: own,
       }),
       role: 'missing',
-      key: kind === undefined ? 'error' : one,
     }),
   );
   const what = version ? 'catalog.unknownVersion' : 'catalog.unknown';
   return {
     ...frameOf(t),
-    entries: [
-      ...missing,
-      ...entriesOf(groups).map(
-        (entry): Entry =>
-          entry.name === served ? { ...entry, detail: namesake?.kind ?? '', role: 'asked' } : entry,
-      ),
-    ],
+    unknown: missing,
+    entries: entriesOf(groups).map(
+      (entry): Entry => ({
+        ...entry,
+        key: '',
+        ...(entry.name === served && { detail: namesake?.kind ?? '', role: 'asked' }),
+      }),
+    ),
     lines: briefErrorsOf(lines),
     ...caption(missing.length > 1 ? 'catalog.unknownKinds' : what, `catalog.${why}`, {
       n: missing.length,

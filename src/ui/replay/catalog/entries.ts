@@ -1,5 +1,6 @@
 /** The things that kube-apiserver serves, as a column of rows. */
-import { type Box, column, row } from '../../diagram/box.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { type Box, type Child, column, row } from '../../diagram/box.ts';
 import { elide, LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
 import {
   clipped,
@@ -16,7 +17,7 @@ import type { Text } from '../../../protocol/text.ts';
 import { type Contents, fullest, type Room } from '../parts/answer.ts';
 import { listBox } from '../parts/list-box.ts';
 import { isHeader, type OutputLine } from '../parts/output.ts';
-import { lettersIn } from '../read/records.ts';
+import { lettersIn, type RowRoom } from '../read/records.ts';
 
 const ENTRIES_MAX = 7;
 const INDENT = 16;
@@ -38,6 +39,8 @@ export interface Entry {
 export interface Listing {
   readonly title: string;
   readonly entries: readonly Entry[];
+  /** The types that the client does not find among the entries. */
+  readonly unknown?: readonly Entry[];
   /** Counts the entries that are left out. */
   readonly rest?: (n: number) => string;
   readonly lines: readonly OutputLine[];
@@ -48,12 +51,13 @@ export interface Listing {
 const idOf = ({ name, depth = 0 }: Entry): string => `entry:${depth}:${name}`;
 const colourOf = ({ role }: Entry): string => (role === 'missing' ? TONES.bad : API_COLOUR);
 
-function entryRow(entry: Entry, { width, size, scale }: Room, height: number): Box {
+function entryRow(entry: Entry, { width, size, scale }: RowRoom, height: number): Box {
   const { name, detail, role, depth = 0 } = entry;
   const [colour, isOther] = [colourOf(entry), role === 'other'];
   const inset = Math.min(depth, 5) * INDENT;
   const inner = width - inset - 20;
-  const title = code(elide(name, lettersIn(inner, size)), size, isOther ? 'var(--t2)' : inkOf(colour));
+  const font = name.length > lettersIn(inner, size) ? Math.min(size, scale.label) : size;
+  const title = code(elide(name, lettersIn(inner, font)), font, isOther ? 'var(--t2)' : inkOf(colour));
   const rest = inner - title.width - 12;
   const isMissing = role === 'missing';
   const paint = isOther
@@ -79,6 +83,13 @@ function entryRow(entry: Entry, { width, size, scale }: Room, height: number): B
   return row({}, row({ width: inset }), box);
 }
 
+export function unknownBox(unknown: readonly Entry[], room: RowRoom, max: number, t: Translate): Child {
+  const n = unknown.length - max;
+  const rest = n > 0 && clipped(t('replay.read.more', { n }), room.scale.label, room.width, 'var(--t2)');
+  const rows = unknown.slice(0, max).map((entry) => entryRow(entry, room, room.size * 1.4));
+  return rows.length > 0 && column({ gap: GAP }, ...rows, rest);
+}
+
 /** Those that the command is about keep their place when room is short. */
 export function entryContents({ entries, rest, lines }: Listing, room: Room): Contents {
   const ranks = { missing: 0, asked: 1, other: 2 };
@@ -89,7 +100,9 @@ export function entryContents({ entries, rest, lines }: Listing, room: Room): Co
   return fullest(ENTRIES_MAX, room, (count) => {
     const shown = entries.filter((entry) => ranked.indexOf(entry) < count);
     const n = entries.length - shown.length;
-    const linesMax = Math.max(ENTRIES_MAX, shown.filter(({ key }) => key).length + 2);
+    const joined = shown.filter(({ key }) => key).length;
+    // Without a header, a spare line above the rows would look like one.
+    const linesMax = joined > 2 && !lines.some(isHeader) ? joined + 1 : Math.max(ENTRIES_MAX, joined + 2);
     return {
       ...(lines.some(({ isRow }) => isRow) && { rows: { rowHeight: height, rowGap: GAP, linesMax } }),
       box: column(

@@ -88,6 +88,8 @@ export interface Answer
   extends Pick<Places, 'etcdNote' | 'nodes' | 'outlet' | 'sheets' | 'subjects' | 'isUnasked'> {
   /** What the client's side does to the response, before the output appears. */
   readonly pipeline?: Pipeline | undefined;
+  /** What the client looks for in the response. It comes before the output. */
+  readonly lookup?: (room: Omit<Room, 'height' | 'depth'>) => Child;
   /** Names the request that the answer has prevented. */
   readonly unsent?: string;
   readonly cluster: Snapshot;
@@ -292,22 +294,55 @@ function joinedOutput(
 const pipelineWidthOf = ({ pipeline }: Answer, free: number): number =>
   pipeline ? free * PIPELINE_SHARE : 0;
 
+/** An error of the shell, or of a program after a pipe. */
+function isShellError({ text, isError }: OutputLine, command: string): boolean {
+  const programs = command.split('|').map((part) => part.trim().split(' ')[0]);
+  return isError === true && ['bash', ...programs.slice(1)].some((name) => text.startsWith(`${name}: `));
+}
+
+/** Below the output, and outside the response's ribbon. */
+function footBox(
+  { unsent, terminal }: Answer,
+  lines: readonly OutputLine[],
+  scale: Scale,
+  width: number,
+): Box | undefined {
+  if (unsent === undefined && lines.length === 0) return undefined;
+  const room = { width, height: scale.subject * 4, size: scale.label };
+  return column(
+    { padding: [scale.gap, 0], gap: 3, cue: RETURN[1] },
+    unsent !== undefined && row({ justify: 'centre' }, absencePill(unsent, scale)),
+    lines.length > 0 && clipped(terminal.t('replay.read.shell'), scale.label, width, 'var(--t2)'),
+    lines.length > 0 && { ...outputBox({ ...terminal, lines }, scale, room), id: 'shell-errors' },
+  );
+}
+
+/** What the response meets in the client, before it becomes output. */
+function intakeBox(
+  { lookup, pipeline, terminal }: Answer,
+  { scale, isNarrow }: Sketch,
+  width: number,
+): Box | undefined {
+  const found = lookup?.({ width, size: scale.subject, scale, isNarrow });
+  if (found) return column({ id: lineId(INPUT), padding: [scale.gap, 0], cue: RETURN[1] }, found);
+  return isNarrow ? undefined : pipelineBox(pipeline, terminal.t, scale, width, RETURN[0]);
+}
+
 export function drawAnswer(sketch: Sketch, answer: Answer): void {
   const { scale, area, isNarrow } = sketch;
-  const { terminal, request, response, cluster, subjects = [] } = answer;
+  const errors = answer.terminal.lines.filter((line) => isShellError(line, answer.terminal.command));
+  const terminal = {
+    ...answer.terminal,
+    lines: answer.terminal.lines.filter((line) => !errors.includes(line)),
+  };
+  const { request, response, cluster, subjects = [] } = answer;
   const inlet = roomFor(sketch, request, response.verb) - (isNarrow ? 6 : 14);
   const nodeWidth = nodeWidthFor({ cluster, subjects });
   const free = area.width - FLOOR_PADDING - (isNarrow ? 0 : inlet + nodesWidthOf(answer, sketch, nodeWidth));
   const { size, depth, ...own } = clientSizeOf(terminal.lines, sketch, free);
   const width = Math.max(own.width, pipelineWidthOf(answer, free));
   const inner = width - 2 * scale.padding;
-  const unsent =
-    answer.unsent === undefined
-      ? undefined
-      : row(
-          { padding: [scale.gap, 0], justify: 'centre', cue: RETURN[1] },
-          absencePill(answer.unsent, scale),
-        );
+  const below = footBox(answer, errors, scale, inner);
   const clientOf = (height: number) =>
     clientPanel(
       terminal.name,
@@ -315,9 +350,9 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
       { width },
       commandBox(terminal, scale, inner),
       row({ id: 'output-place', grow: 1, height }),
-      unsent,
+      below,
     );
-  const pipeline = isNarrow ? undefined : pipelineBox(answer.pipeline, terminal.t, scale, inner, RETURN[0]);
+  const pipeline = intakeBox(answer, sketch, inner);
   const chrome = clientOf(pipeline?.height ?? 0).height;
   const outputRoom = {
     width: inner,
@@ -347,7 +382,7 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
     ...(isNarrow && { height: stacked }),
   });
   const client = clientOf(output.height);
-  const foot = scale.padding * 0.8 + (unsent ? unsent.height + scale.gap : 0);
+  const foot = scale.padding * 0.8 + (below ? below.height + scale.gap : 0);
   drawPlaces(sketch, {
     ...answer,
     subjects,
@@ -362,6 +397,6 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
   const place = sketch.rectOf('output-place');
   const y = clamp(levelOf(sketch, output, joined), place.y, bottomOf(place) - output.height);
   sketch.fill(output, rect(place.x, y, place.width, output.height));
-  if (pipeline) drawPipes(sketch, RETURN);
+  if (pipeline && answer.pipeline) drawPipes(sketch, RETURN);
   drawTrails(sketch, answer, joined.links);
 }

@@ -21,7 +21,19 @@ import { bottomOf, centreOf, clamp, point, rect, type Rect, rightOf } from '../.
 import { FLOOR } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
-import { bold, clipped, failureMark, INK, QUIET, surface, tint, word } from '../../shapes/basics.ts';
+import {
+  bold,
+  clipped,
+  failureMark,
+  icon,
+  INK,
+  inkOf,
+  QUIET,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
 import type { IconName } from '../../shapes/icons.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { nodeId, nodeTarget } from '../../shapes/things/node.ts';
@@ -170,8 +182,15 @@ function podGroupsOf(places: Occupants, node: string | undefined): readonly (rea
 const hasUnbound = (places: Occupants): boolean =>
   places.subjects !== undefined && podGroupsOf(places, undefined).length > 0;
 
-const countBox = ({ length }: readonly Pod[], ink: string): Box =>
-  length > 1 ? row({}, row({ width: 3 }), bold(`×${length}`, 13, ink)) : row({});
+const FAILURE = row({ padding: [0, 2] }, icon('bad', 13, TONES.bad));
+
+/** After the name of a group: its size, and whether it fails. */
+const countBox = (pods: readonly Pod[], ink: string): Box =>
+  row(
+    {},
+    pods.length > 1 && row({}, row({ width: 3 }), bold(`×${pods.length}`, 13, ink)),
+    pods.some(isFailing) && FAILURE,
+  );
 
 /** The width in which the folded nodes have the names of their apps on one line. */
 export function nodeWidthFor(places: Occupants): number {
@@ -186,12 +205,15 @@ function podBlocks(places: Places, node: string | undefined, lines: number): rea
   const { cluster, nodeWidth, t } = places;
   const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${node}`) === 'power-off';
   const muted = { paint: INSET, ink: 'var(--t2)' };
-  const block = ({ paint }: Pick<typeof muted, 'paint'>, ...content: readonly Box[]) =>
+  const block = ({ paint }: Pick<typeof muted, 'paint'>, ...content: readonly Child[]) =>
     row({ padding: [2, 4], paint: { ...paint, radius: 4 } }, ...content);
-  const groups = podGroupsOf(places, node);
+  const [groups, named] = [podGroupsOf(places, node), new Set(namedPodsOf(places))];
   const blocks = groups.slice(0, APPS_MAX).map((pods) => {
     const pod = pods[0] as Pod;
-    const look = blockLook({ state: isOff ? 'off' : podStateOf(pod) }, cluster.colourOf(pod));
+    const state = isOff ? 'off' : podStateOf(pod);
+    // Dashed red stands for what is missing here, and the failures of other apps stay quiet.
+    const failing = named.has(pod) ? { paint: surface(tint(TONES.bad, 0.16)), ink: inkOf(TONES.bad) } : muted;
+    const look = state === 'failing' ? failing : blockLook({ state }, cluster.colourOf(pod));
     const count = countBox(pods, look.ink);
     const width = (nodeWidth ?? NODE_WIDTH) - NODE_PADDING - count.width;
     const parts = wrapCode(appOf(pod).name, { size: 13, isBold: true }, width, NAME_LINES_MAX);
@@ -208,9 +230,12 @@ function podBlocks(places: Places, node: string | undefined, lines: number): rea
   const firstOnes = (count: number) => {
     const n = all.size - groups.slice(0, count).flat().length;
     const hidesFailure = groups.slice(count).flat().some(isFailing);
-    const look = hidesFailure ? blockLook({ state: 'failing' }, QUIET) : muted;
-    const rest = word(`${count > 0 ? '+' : ''}${t('replay.podCount', { n })}`, 13, look.ink);
-    return column({ gap: 3 }, ...blocks.slice(0, count), n > 0 && block(look, rest));
+    const rest = word(`${count > 0 ? '+' : ''}${t('replay.podCount', { n })}`, 13, muted.ink);
+    return column(
+      { gap: 3 },
+      ...blocks.slice(0, count),
+      n > 0 && block(muted, rest, hidesFailure && FAILURE),
+    );
   };
   const counts = [...blocks.map((_, i) => blocks.length - i), 0];
   return firstFitting(counts, { height: lines * BLOCK_HEIGHT }, firstOnes).children;

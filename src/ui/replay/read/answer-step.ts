@@ -87,7 +87,10 @@ function responseOf({
   client,
   t,
 }: Reading): Answer['response'] {
-  const records = form === 'list' ? focus.returned : sources.flatMap(({ returned }) => returned);
+  const records =
+    form === 'list'
+      ? focus.returned
+      : sources.flatMap(({ returned, unused = [] }) => [...returned, ...unused]);
   if (records.length === 0 && focus.missing.length > 0) return { verb: '404', colour: TONES.bad };
   if (records.length === 0) return { verb: t('replay.read.emptyList'), colour: TONES.good };
   const colours = [...groupBy(records, ({ object }) => cluster.colourOf(object))];
@@ -149,7 +152,7 @@ export function answerDrawing(read: Reading): Drawing {
     pipeline: pipelineOf(read),
     isUnasked: true,
     ...(read.unsent !== '' && { unsent: t('replay.read.unsent', { verb: read.unsent }) }),
-    request: verbOf(calls),
+    request: verbOf(form === 'list' ? read.focus.calls : calls),
     response: responseOf(read),
     gates: 2,
     isFromEtcd: origins.size === 1 && origins.has('direct'),

@@ -43,6 +43,7 @@ function groupsOf(sources: readonly Source[], read: Reading, room: Room): Conten
     box: { ...box, grow: 1 },
     links: ordered
       .filter((source) => shown.some(({ id }) => id === groupId(source)))
+      .filter(({ returned, unused = [] }) => returned.length > 0 || unused.length === 0)
       .map((source) => linkOf(source, read)),
   };
 }

@@ -1,6 +1,7 @@
 /** The records of one resource: those that are returned, and those that the selector or the namespace leaves out. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
-import { type Box, type Child, column, row } from '../../diagram/box.ts';
+import type { Node } from '../../../kube/types/node.ts';
+import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { elide, LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
 import {
   centred,
@@ -23,7 +24,7 @@ import { type Contents, fullest, type Room } from '../parts/answer.ts';
 import { isHeader } from '../parts/output.ts';
 import { isHistory, revisionIn } from './lines.ts';
 import { cellFieldsOf, keptFieldsOf, reportedFieldsOf } from './printed-fields.ts';
-import { lacksNamespace, type Reading } from './reading.ts';
+import { lacksNamespace, missingReleaseOf, type Reading } from './reading.ts';
 import {
   absentRecord,
   copyKeyOf,
@@ -66,6 +67,26 @@ function labelOf({ object }: KeyedObject, { focus, form, typed, t }: Reading): F
     : { name: '', value: t('replay.read.noLabel', { label: short }), look: 'blank' };
 }
 
+export const changeCauseOf = ({ object }: KeyedObject): string | undefined =>
+  object.metadata.annotations?.['kubernetes.io/change-cause'];
+
+const printsCauses = ({ terminal }: Reading): boolean =>
+  terminal.lines.some((line) => isHeader(line) && line.text.includes('CHANGE-CAUSE'));
+
+/** A Node's taints, if a filter has kept their line. */
+function taintsField({ object }: KeyedObject, { typed, terminal, t }: Reading): Field | undefined {
+  if (
+    object.kind !== 'Node' ||
+    !typed.isPiped ||
+    !terminal.lines.some(({ text }) => text.startsWith('Taints:'))
+  )
+    return undefined;
+  const [first, ...rest] = (object as Node).spec?.taints ?? [];
+  if (first === undefined) return { name: 'taints', value: t('replay.read.noTaints'), look: 'blank' };
+  const taint = `${[first.key, first.value].filter(Boolean).join('=')}:${first.effect}`;
+  return plain('taints', rest.length > 0 ? `${taint} +${rest.length}` : taint);
+}
+
 /** What the command asks about: a revision, a label or a field. */
 function askedOf(one: KeyedObject, read: Reading): Field | undefined {
   const { t, typed, terminal, stale, focus } = read;
@@ -82,7 +103,9 @@ function askedOf(one: KeyedObject, read: Reading): Field | undefined {
   const unset: Field | undefined = path
     ? { name: path, value: t('replay.watch.unset'), look: 'blank' }
     : undefined;
-  return picked?.name === wide ? (labelOf(one, read) ?? picked) : (picked ?? labelOf(one, read) ?? unset);
+  return picked?.name === wide
+    ? (labelOf(one, read) ?? picked)
+    : (picked ?? labelOf(one, read) ?? taintsField(one, read) ?? unset);
 }
 
 /** A short value, such as a count, may be that of several fields. */
@@ -133,6 +156,9 @@ export function cardFieldsOf(one: KeyedObject, read: Reading): readonly Field[] 
   const fields = [
     ...pickedFields(one.object, read.typed.text).map((field): Field => ({ ...field, tone: 'good' })),
     ...[askedOf(one, read) ?? []].flat(),
+    ...(printsCauses(read)
+      ? [plain('change-cause', changeCauseOf(one) ?? read.t('replay.watch.unset'))]
+      : []),
   ];
   const asked = fields.filter(({ value }, i) => fields.findIndex((other) => other.value === value) === i);
   const rest = printedFieldsOf(one, read).filter(({ value }) =>
@@ -164,8 +190,36 @@ function endOf(one: KeyedObject, read: Reading, room: RowRoom, colour: string, h
   return width > (isMinor ? box.width : size * 4) && box;
 }
 
+/** A revision, with its image and the annotation that its row prints. Causes differ at their ends. */
+function revisionRow(one: KeyedObject, read: Reading, room: RowRoom, height: number): Box {
+  const { focus, cluster, t } = read;
+  const [cause, look] = [changeCauseOf(one), { colour: cluster.colourOf(one.object), isCopy: true }];
+  const n = revisionIn(one.object) - 1;
+  const isCopied =
+    cause && focus.returned.some((old) => revisionIn(old.object) === n && changeCauseOf(old) === cause);
+  const field = (name: string, value: string, colour: string) => {
+    const label = word(name, 13, 'var(--t2)');
+    const letters = lettersIn(room.width - label.width - 26, 13);
+    const end = value.length > letters ? `…${value.slice(1 - letters).replace(/^\w*(?=[ /=])/, '')}` : value;
+    return row({}, label, SPACER, code(end, 13, colour));
+  };
+  const own = { ...room, size: Math.min(room.size, room.scale.label) };
+  const title = recordRow(one, look, own, 0, endOf(one, read, own, look.colour, false));
+  const text = cause?.replace(/ --record\S*/, '') ?? t('replay.watch.unset');
+  return column(
+    { ...title, height, justify: 'centre', align: 'stretch' },
+    row({}, ...title.children),
+    field('image', imageOf(one.object) ?? '', INK),
+    isCopied
+      ? field('change-cause', t('replay.read.sameAs', { n }), inkOf(TONES.warning))
+      : field('change-cause', text, cause ? INK : 'var(--t2)'),
+  );
+}
+
 export function returnedRow(one: KeyedObject, read: Reading, room: RowRoom, height: number): Box {
   const { cluster, focus, terminal } = read;
+  const revision = printsCauses(read) && imageOf(one.object) && revisionRow(one, read, room, height);
+  if (revision && revision.height <= height) return revision;
   const isReturned = focus.returned.includes(one);
   const look = isReturned ? { colour: cluster.colourOf(one.object), isCopy: true } : FILTERED;
   const size = Math.min(room.size, room.scale.label);
@@ -231,8 +285,13 @@ function scopeBox(read: Reading, { width, scale }: RowRoom): Box {
   );
 }
 
-function nothingBox(read: Reading, { size, width }: RowRoom, height: number): Box {
-  const { focus, t } = read;
+function nothingBox(read: Reading, room: RowRoom, height: number): Box {
+  const [{ focus, t }, { size, width }, release] = [read, room, missingReleaseOf(read)];
+  if (release !== '') {
+    const secret = absentRecord('secrets', 'Secret', `sh.helm.release.v1.${release}.v*`);
+    const field: Field = { ...plain(`release ${release}`, t('replay.read.missing')), tone: 'bad' };
+    return { ...recordCard(secret, MISSING, room, [field]), id: 'nothing' };
+  }
   if (lacksNamespace(read))
     return centred(
       { id: 'nothing', height, paint: surface(GROUND) },

@@ -7,11 +7,12 @@ import { firstOf, isModelLimit } from '../parts/typed.ts';
 import { answerDrawing } from './answer-step.ts';
 import { omittedKindsOf } from './groups.ts';
 import { isAnswer, isHistory, isSize } from './lines.ts';
-import { LABEL_FLAG } from './list.ts';
+import { changeCauseOf, LABEL_FLAG } from './list.ts';
 import {
   emptySourceOf,
   hasError,
   lacksNamespace,
+  missingReleaseOf,
   namesakesOf,
   nodeOf,
   type Reading,
@@ -48,6 +49,7 @@ function nothingFound(read: Reading): Names {
     [
       [isMissing, 'read.missing'],
       [form === 'kinds', 'read.noKinds'],
+      [missingReleaseOf(read) !== '', 'read.missingRelease'],
       [client === 'helm', 'read.noRelease'],
       [lacksNamespace(read), 'read.noNamespace'],
       [focus.selector === '' && focus.others.length === 0, 'read.none'],
@@ -109,7 +111,7 @@ function whyOf(read: Reading): Named<'why'> {
       [typed.isSubstituted, 'read.substituted'],
       [typed.isPiped, 'read.piped'],
       [typed.file !== '' && terminal.lines.length === 0, 'read.saved'],
-      [isHistory(terminal.lines), 'read.history'],
+      [isHistory(terminal.lines), focus.returned.some(changeCauseOf) ? 'read.changeCause' : 'read.history'],
       [form === 'kinds', omittedKindsOf(read).length === 3 ? 'read.all' : 'read.kinds'],
       [form === 'report', hasEvents && !isAboutOthers ? 'read.events' : 'read.combined'],
       [/^(?:yaml|json)$/.test(typed.format), 'read.document'],
@@ -139,7 +141,8 @@ export const readPicture: Picture = (exchange, command, t) => {
   const { client, focus, sources, cluster, stale, typed, form } = read;
   const staleObject = cluster.get(stale[0] ?? '');
   const answer: Shot = {
-    atUs: answeredAtUs(exchange, command),
+    // The shell may print an error before the response arrives.
+    atUs: Math.max(answeredAtUs(exchange, command), read.calls[0]?.response?.dueAtUs ?? 0),
     chapter: 'answer',
     ...caption(...namesOf(read), {
       client,
@@ -147,6 +150,7 @@ export const readPicture: Picture = (exchange, command, t) => {
       kinds: sources.length,
       resource: kindsOf(focus),
       namespace: focus.namespace,
+      release: missingReleaseOf(read),
       name: sources.flatMap(({ missing }) => missing)[0] ?? '',
       other: namesakeOf(read)?.object.metadata.namespace ?? '',
       namesake: namesakesOf(read)[0]?.object.kind ?? '',
@@ -160,6 +164,6 @@ export const readPicture: Picture = (exchange, command, t) => {
     draw: answerDrawing(read),
   };
   // In a line with several commands, the gates are beside the point. A 404 would show the same card twice.
-  const isMissing = form === 'record' && focus.returned.length === 0;
+  const isMissing = (form === 'record' && focus.returned.length === 0) || missingReleaseOf(read) !== '';
   return command.exchanges.length > 1 || isMissing ? [answer] : [requestShot(read, form !== 'kinds'), answer];
 };

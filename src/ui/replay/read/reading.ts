@@ -26,7 +26,7 @@ import {
   wordsOf,
 } from './lines.ts';
 import { isUnhealthy } from './records.ts';
-import { type Source, type Sources, sourcesOf } from './sources.ts';
+import { isCached, nameIn, type Source, type Sources, sourcesOf } from './sources.ts';
 
 /** Where kube-apiserver gets the answer. A watch uses the cache too, without checking its revision first. */
 type Origin = 'cached' | 'direct' | 'computed' | 'watched';
@@ -96,6 +96,14 @@ export const namesakesOf = ({
     return object ? { key, object } : [];
   });
 
+/** The release that Helm needs, if its namespace has no Secret for it. Otherwise empty. */
+export function missingReleaseOf({ focus: { selector, returned, others }, terminal }: Reading): string {
+  const name = (selector.includes('owner=helm') && /(?:^|,)name=([^,]+)/.exec(selector)?.[1]) || '';
+  const isNeeded = terminal.lines.some(({ text, isError }) => isError && /not found|no deployed/.test(text));
+  const isStored = [...returned, ...others].some(({ object }) => object.metadata.labels?.['name'] === name);
+  return isNeeded && !isStored ? name : '';
+}
+
 /** A related list that came back empty, such as the Pods of a Deployment. */
 export const emptySourceOf = ({ sources: [, ...related] }: Reading): Source | undefined =>
   related.find(({ returned, selector }) => returned.length === 0 && selector !== '');
@@ -126,10 +134,26 @@ function coloured(sources: Sources, cluster: Snapshot): Sources {
   }) as [Source];
 }
 
-export function originOf({ calls: [{ attributes, phases }], resource, kind }: Source): Origin {
-  if (resource === 'componentstatuses') return 'computed';
-  // By default, kube-apiserver keeps no watch cache for Events.
-  if (attributes.verb === 'list') return kind === 'Event' ? 'direct' : 'cached';
+/** To find the users of a claim, kubectl lists every Pod in its namespace. */
+function withClaimUsers(sources: Sources): Sources {
+  const [{ kind, returned: claims }] = sources;
+  if (kind !== 'PersistentVolumeClaim') return sources;
+  const names = new Set<string | undefined>(claims.map(nameIn));
+  const isUser = ({ object }: KeyedObject) =>
+    (object as Pod).spec.volumes?.some(({ persistentVolumeClaim }) =>
+      names.has(persistentVolumeClaim?.claimName),
+    );
+  return sources.map((one) =>
+    one.kind === 'Pod'
+      ? { ...one, returned: one.returned.filter(isUser), unused: one.returned.filter((pod) => !isUser(pod)) }
+      : one,
+  ) as [Source];
+}
+
+export function originOf(source: Source): Origin {
+  const [{ attributes, phases }] = source.calls;
+  if (source.resource === 'componentstatuses') return 'computed';
+  if (attributes.verb === 'list') return isCached(source) ? 'cached' : 'direct';
   return phases.some(({ to }) => to === 'etcd') ? 'direct' : 'computed';
 }
 
@@ -200,7 +224,7 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     client: terminal.name,
     command: terminal.command,
     calls: sources.flatMap(({ calls }) => calls),
-    sources: form === 'report' ? coloured(sources, cluster) : sources,
+    sources: form === 'report' ? coloured(withClaimUsers(sources), cluster) : sources,
     origin: originOf(sources[0]),
     cluster,
     t,

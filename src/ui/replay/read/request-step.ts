@@ -33,7 +33,7 @@ import { firstOf } from '../parts/typed.ts';
 import { originOf, type ReadRequest, sheetsOf } from './reading.ts';
 import { lettersIn } from './records.ts';
 import { kindShelf, namespaceShelves, type ShelfRoom, shelvesOf } from './shelves.ts';
-import { hasScopes, kindsOf, pluralOf, type Source } from './sources.ts';
+import { hasScopes, isCached, kindsOf, pluralOf, type Source } from './sources.ts';
 
 const RESOURCES_MAX = 5;
 const GATE_SIZE_IN_EM = 1.15;
@@ -170,8 +170,9 @@ function gatesBox(
 
 /** The sources that etcd answers, and those that the watch cache does. */
 function splitOf({ sources, origin }: ReadRequest): Readonly<Record<'direct' | 'cached', readonly Source[]>> {
-  const from = (place: string) =>
-    sources.filter((one) => (origin === 'watched' ? 'cached' : originOf(one)) === place);
+  const placeOf = (one: Source) =>
+    origin !== 'watched' ? originOf(one) : isCached(one) ? 'cached' : 'direct';
+  const from = (place: string) => sources.filter((one) => placeOf(one) === place);
   return { direct: from('direct'), cached: from('cached') };
 }
 
@@ -237,7 +238,7 @@ function drawStorageTrail(sketch: Sketch, read: ReadRequest, turn: Point): void 
   const [near, far] = isNarrow ? [bottomOf(server), etcd.y] : [server.y, bottomOf(etcd)];
   const { direct, cached } = splitOf(read);
   const isFeed = origin === 'watched';
-  const verb = t(direct.length > 0 ? 'replay.read.read' : isFeed ? 'replay.watch.feed' : 'replay.read.check');
+  const verb = t(isFeed ? 'replay.watch.feed' : direct.length > 0 ? 'replay.read.read' : 'replay.read.check');
   const label = { ...trailLabel(1, verb, REQUEST_COLOUR, scale), cue: spanOf(1, 2)[0] };
   const look = { colour: REQUEST_COLOUR, width: 3, hasArrow: true, span: spanOf(1, 2) };
   const x = direct.length > 0 ? turn.x : rightOf(server) - scale.padding * 2 - scale.subject * 0.8;
@@ -400,6 +401,7 @@ export function requestShot(read: ReadRequest, isRelated = false): Shot {
   const hasEvents = direct.some(({ calls }) => calls[0].attributes.verb === 'list');
   const why = firstOf<Named<'why'>>(
     [
+      [isWatch && direct.length > 0, 'watch.uncached'],
       [direct.length > 0 && cached.length > 0, hasEvents ? 'read.mixedEvents' : 'read.mixed'],
       [hasEvents, direct.length > 1 ? 'read.withEvents' : 'read.uncached'],
     ],

@@ -76,10 +76,13 @@ export const kindShelf = (source: Source, t: Translate, hasScope: boolean): Shel
   id: groupId(source),
   kind: source.kind,
   colour: source.colour,
+  ...(source.unused?.[0] && {
+    scope: { label: t('replay.read.users', { n: source.returned.length }), name: '' },
+  }),
   ...(hasScope && { scope: scopeOf(source.namespace, source, t) }),
   state: 'asked',
   chosen: source.returned,
-  others: [],
+  others: source.unused ?? [],
   missing: missingOf(source),
 });
 

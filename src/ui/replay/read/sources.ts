@@ -16,6 +16,8 @@ export interface Source {
   /** In the same namespace, but not selected. */
   readonly others: readonly KeyedObject[];
   readonly elsewhere: readonly KeyedObject[];
+  /** Listed, but of no use to the report. */
+  readonly unused?: readonly KeyedObject[];
   /** The names that were not found. */
   readonly missing: readonly string[];
   /** The label selector, or empty. */
@@ -85,6 +87,9 @@ export function sourcesOf(calls: readonly Call[], cluster: Snapshot, words: Read
 }
 
 export type Sources = readonly [Source, ...Source[]];
+
+/** By default, kube-apiserver keeps no watch cache for Events. */
+export const isCached = ({ kind }: Source): boolean => kind !== 'Event';
 
 export const nameIn = ({ object }: KeyedObject): string => object.metadata.name ?? '';
 

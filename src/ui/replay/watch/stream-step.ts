@@ -42,6 +42,8 @@ import {
   recordRow,
   type RowRoom,
 } from '../read/records.ts';
+import { namespaceShelves, shelvesOf } from '../read/shelves.ts';
+import { isCached, kindsOf, type Source } from '../read/sources.ts';
 import { type Change, changedFieldsOf, changedSummaryOf, type Comparison, isMet } from './changes.ts';
 
 const TUBE_WIDTH = 20;
@@ -52,7 +54,7 @@ interface Watch {
   readonly cluster: Snapshot;
   readonly terminal: Terminal;
   readonly typed: string;
-  readonly resource: string;
+  readonly source: Source;
   readonly changes: readonly Change[];
   /** How many changes have arrived. */
   readonly count: number;
@@ -95,15 +97,20 @@ function recordsBox(watch: Watch, room: RowRoom, height: number): Box {
     changes,
     cluster,
     typed,
-    resource,
+    source,
     terminal: { t },
   } = watch;
   const [first, second] = changes;
-  if (first === undefined)
-    return centred(
-      { grow: 1 },
-      clipped(t('replay.read.nothing', { resource }), room.size, room.width, QUIET, true),
+  if (first === undefined) {
+    // etcd may hold records that the watch does not cover.
+    const { namespace } = source;
+    const shelves = namespaceShelves(source, cluster, t).map((shelf) =>
+      namespace === ''
+        ? shelf
+        : { ...shelf, nothing: t('replay.read.noneIn', { namespace, resource: kindsOf(source) }) },
     );
+    return { ...shelvesOf(shelves, { ...room, cluster, t, height, isCopy: false }).box, grow: 1 };
+  }
   const look = { colour: cluster.colourOf(first.object) };
   return firstFitting(COUNTS, { height }, (count) => {
     const n = changes.length - count;
@@ -138,7 +145,7 @@ function writePathOf(sketch: Sketch, { writer }: Watch): readonly Point[] {
 /** The connection, with the request's label. Returns where a change enters it, and the way back through it. */
 function drawTube(
   sketch: Sketch,
-  { isOpen, terminal }: Watch,
+  { isOpen, terminal, source }: Watch,
   verb: string,
   turn: Turn,
 ): readonly [Point, Point, Point] {
@@ -177,6 +184,7 @@ function drawTube(
     [0.5, 1],
   );
   sketch.label('gates', passedGates(2, scale), point(lane.x + 8, y), [0, 0.5]);
+  if (!isCached(source)) return [point(x, y - TUBE_WIDTH / 2), point(x, y), point(rightOf(client), y)];
   const cache = row(
     { padding: [3, 8], paint: { ...INSET, stroke: QUIET } },
     bold(terminal.t('replay.read.cache'), scale.label),

@@ -13,7 +13,7 @@ import { firstOf, terminalOf, typedOf } from '../parts/typed.ts';
 import { withoutSecrets, wordsOf } from '../read/lines.ts';
 import { summaryOf } from '../read/records.ts';
 import { requestShot } from '../read/request-step.ts';
-import { kindsOf, nameIn, type Source, sourcesOf } from '../read/sources.ts';
+import { nameIn, type Source, sourcesOf } from '../read/sources.ts';
 import {
   type Change,
   changeEventsOf,
@@ -145,7 +145,7 @@ export const watchPicture: Picture = (exchange, command, t) => {
   const [before, cluster] = [clusterAt(trace, openedUs), clusterAt(trace, atUs)];
   const watched = watchedOf(exchange, before);
   const changes = changesOf(watched, events, cluster);
-  const sources = sourcesOf(calls, before, new Set());
+  const sources = sourcesOf(calls, before, new Set()).map((one) => covering(one, watched)) as [Source];
   const shown = printed.some(isHeader)
     ? printed
     : withoutSecrets(printed, [{ ...sources[0], returned: changes }]);
@@ -171,7 +171,7 @@ export const watchPicture: Picture = (exchange, command, t) => {
       condition: conditionOf(exchange, typed, t),
       comparisons: decisiveOf(changes, state, typed, t),
       timeout: timeoutOf(state, typed),
-      resource: kindsOf(sources[0]),
+      source: sources[0],
       changes,
       count: events.length,
       writer: last && writerOf(trace, last),
@@ -184,7 +184,7 @@ export const watchPicture: Picture = (exchange, command, t) => {
     client: terminal.name,
     command: terminal.command,
     calls,
-    sources: sources.map((source) => covering(source, watched)) as [Source],
+    sources,
     origin: 'watched',
     cluster: before,
     t,
