@@ -136,13 +136,15 @@ function namesOf(read: Reading): Names {
   return hasError(read) ? failure(read) : [whatOf(read), whyOf(read)];
 }
 
+/** The shell may print an error before this. */
+const respondedAtUs = ({ calls }: Reading): number => calls[0]?.response?.dueAtUs ?? 0;
+
 export const readPicture: Picture = (exchange, command, t) => {
   const read = readingOf(exchange, command, t);
   const { client, focus, sources, cluster, stale, typed, form } = read;
   const staleObject = cluster.get(stale[0] ?? '');
   const answer: Shot = {
-    // The shell may print an error before the response arrives.
-    atUs: Math.max(answeredAtUs(exchange, command), read.calls[0]?.response?.dueAtUs ?? 0),
+    atUs: Math.max(answeredAtUs(exchange, command), respondedAtUs(read)),
     chapter: 'answer',
     ...caption(...namesOf(read), {
       client,

@@ -141,7 +141,7 @@ function withClaimUsers(sources: Sources): Sources {
   const names = new Set<string | undefined>(claims.map(nameIn));
   const isUser = ({ object }: KeyedObject) =>
     (object as Pod).spec.volumes?.some(({ persistentVolumeClaim }) =>
-      names.has(persistentVolumeClaim?.claimName),
+      names.has((persistentVolumeClaim as { claimName?: string } | undefined)?.claimName),
     );
   return sources.map((one) =>
     one.kind === 'Pod'
