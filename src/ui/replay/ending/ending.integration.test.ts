@@ -100,6 +100,18 @@ const ROWS: readonly Row[] = [
     after: 'kubectl delete pod unready',
   },
   {
+    name: 'a readiness probe that must succeed three times',
+    line: apply(
+      pod(
+        'careful',
+        nginx('readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 15, successThreshold: 3}'),
+      ),
+    ),
+    seconds: [25, 60],
+    captions: /and Ready/,
+    after: 'kubectl delete pod careful',
+  },
+  {
     name: 'healthy probes are followed to their first verdict',
     line: apply(deployment('web', nginx(probe('liveness', '/', 10)))),
     seconds: [9, 15],

@@ -34,8 +34,10 @@ function isVerdictDue(probe: ProbeRow, container: Container, touched: Touched<Po
   // At its threshold, a startup or liveness probe is followed on to the restart.
   if (last === false) return kind !== 'readiness' || streak < failureThreshold;
   const { object: pod } = touched;
-  const startedAt = containerStatusOf(pod, container.name)?.state?.running?.startedAt;
-  const startUs = virtualTimeOf(startedAt, EPOCH_SECONDS) ?? moment.us;
+  const { state, ready } = containerStatusOf(pod, container.name) ?? {};
+  // A successThreshold may ask for several successes in a row.
+  if (last && kind === 'readiness') return !ready;
+  const startUs = virtualTimeOf(state?.running?.startedAt, EPOCH_SECONDS) ?? moment.us;
   if (last)
     return (
       kind === 'liveness' && !pod.metadata.ownerReferences && isAhead(moment, startUs + LIVENESS_TRIAL_IN_US)
