@@ -1,44 +1,30 @@
 /** The Outcome from left to right: records above kube-apiserver, the components that act below it, and then the nodes. */
-import { type Box, column, row } from '../../diagram/box.ts';
+import { type Box, column } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
 import { FLOOR, standsFor } from '../../forms/parts/panels.ts';
-import {
-  bold,
-  centred,
-  failureMark,
-  GROUND,
-  icon,
-  INK,
-  inkOf,
-  QUIET,
-  type Scale,
-  surface,
-  TONES,
-  word,
-} from '../../shapes/basics.ts';
+import { bold, centred, icon, INK, QUIET, type Scale, word } from '../../shapes/basics.ts';
 import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
 import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
-import { passedGates } from '../parts/trails.ts';
 import { ACTORS_HEIGHT, actorWidthOf, drawActors, drawIdle, drawStopMark } from './actors.ts';
 import { type CardRoom, DETAILS, slotWidthOf } from './cards.ts';
 import { drawDownward } from './downward.ts';
 import { drawNodes, nodeWidthsOf, type OpenNode } from './nodes.ts';
 import { outputPanel } from './output.ts';
-import { type Hop, type Stage, times } from './path.ts';
+import type { Hop, Stage } from './path.ts';
 import {
   drawLine,
   hopId,
   hopLabel,
   type Outcome,
   overflow,
-  spanOfHop,
   stagePaint,
   type Station,
   stationsOf,
   verdictBox,
 } from './pieces.ts';
 import { CARD_MARGIN, cardRoomsOf, drawRecords, isBelowHeading } from './records.ts';
+import { drawGates, rejectedBox } from './rejected.ts';
 import { unregisteredOf } from './result.ts';
 import { type Slot, slotsOf } from './slots.ts';
 import { type Axis, packed, stretched } from './spread.ts';
@@ -50,8 +36,8 @@ interface Plan {
   readonly tail: Stage | undefined;
   readonly slots: readonly Slot[];
   readonly stations: readonly Station[];
-  /** The branch of the command that kube-apiserver has rejected. */
-  readonly rejected: Hop | undefined;
+  /** The width that a rejected object takes from the row of the watch labels, or 0. */
+  readonly rejected: number;
 }
 
 /** The rows of the control plane. */
@@ -80,12 +66,12 @@ const IDLE_HEIGHT = 44;
 /** From this width on, no other arrangement is tried. */
 const ROOMY_FROM = 980;
 
-const clientWidthOf = ({ subject }: Scale): number => subject * 4.6;
+const clientWidthOf = ({ subject }: Scale): number => Math.max(76, subject * 4.6);
 const serverTitle = ({ label }: Scale): Box => panelTitle('apiserver', 'kube-apiserver', label);
 
 function rowsOf(
   { area, scale }: Sketch,
-  { actors: { length }, tail, slots }: Plan,
+  { actors: { length }, tail, slots, rejected }: Plan,
   footer: number,
   side: number,
 ): Rows {
@@ -94,7 +80,7 @@ function rowsOf(
   const width = rightOf(area) - side - PADDING - x;
   const height = area.height - footer - 8 - 2 * PADDING;
   const [actors, server] = [length > 0 ? ACTORS_HEIGHT : IDLE_HEIGHT, label * 3.1 + 8];
-  const [least, isWatched] = [label + 27, length > 0 || tail !== undefined];
+  const [least, isWatched] = [label + 27, length + rejected > 0 || tail !== undefined];
   const isSparse = slots.every(({ entries: [first, other] }) => first?.state === 'gone' && !other);
   const wanted = subject * (slots.some(({ entries }) => entries.length > 3) ? 15 : isSparse ? 7 : 10);
   const etcd = Math.min(wanted, height - actors - server - least - (isWatched ? least : 10));
@@ -114,41 +100,25 @@ function rowsOf(
   };
 }
 
-function planOf(outcome: Outcome): Plan {
+function planOf(outcome: Outcome, { label }: Scale): Plan {
   const { stages, others } = outcome.path;
   const tail = stages.find(({ place }) => place === 'nodes');
   const acting = stages.filter((stage, i) => i > 0 && stage !== tail);
   const aside = others ? [others] : [];
   const slots = slotsOf(outcome.path, outcome.verdict, outcome);
   const stations = stationsOf(stages, slots).filter(({ stage, hop }) => hop ?? (!tail || stage !== tail));
-  const { code = 0, verb = '', objects = [] } = outcome.verdict.refusal ?? {};
-  const rejected: Hop | undefined =
-    code > 0
-      ? {
-          kind: 'write',
-          index: 0,
-          verb: `${times(verb, objects.length)}: ${code}`,
-          colour: TONES.bad,
-          slot: -1,
-          writes: [],
-        }
-      : undefined;
   return {
-    rejected,
+    rejected: rejectedBox(outcome, label)?.width ?? 0,
     actors: [...aside, ...acting],
     tail,
     slots,
-    stations: [
-      ...aside.map((stage) => ({ stage, slot: -1 })),
-      ...(rejected ? [{ hop: rejected, slot: 0 }] : []),
-      ...stations.filter(({ hop }, i) => !rejected || i > 0 || hop),
-    ],
+    stations: [...aside.map((stage) => ({ stage, slot: -1 })), ...stations],
   };
 }
 
 /** `sizes` are the least widths of the slots. */
 function axisOf(plan: Plan, sizes: readonly number[], etcd: Rect, outcome: Outcome, scale: Scale): Axis {
-  const { actors, tail, slots, stations } = plan;
+  const { actors, tail, slots, stations, rejected } = plan;
   const halfOf = (hop: Hop | undefined) => (hop ? hopLabel(hop, outcome, scale).width / 2 : 0);
   const first = stations.findIndex(({ hop }) => hop);
   // Write labels are in one row and watch labels in another, so only labels of one row need their full widths.
@@ -166,6 +136,7 @@ function axisOf(plan: Plan, sizes: readonly number[], etcd: Rect, outcome: Outco
     margin: halfOf(last) * (tail && last?.kind === 'watch' ? 2.1 : 1),
     stations: stations.map(({ stage, hop, slot }, i) => ({
       clearance: clearanceOf(hop, i),
+      least: rejected > 0 && hop && stage?.place !== 'client' ? rejected + halfOf(hop) + 12 : 0,
       boxes: [slot, stage ? actors.indexOf(stage) : -1],
     })),
     lanes: [
@@ -185,7 +156,7 @@ function axisOf(plan: Plan, sizes: readonly number[], etcd: Rect, outcome: Outco
   };
 }
 
-function drawPlane(sketch: Sketch, { etcd, server, railY }: Rows, outcome: Outcome): void {
+function drawPlane(sketch: Sketch, { etcd, server, railY, watchY }: Rows, outcome: Outcome): void {
   const [{ area, scale }, { path, t }] = [sketch, outcome];
   const [client, width] = [path.stages[0] as Stage, clientWidthOf(scale)];
   sketch.fill(column({ ...etcdShape(), padding: [7, 10] }, etcdTitle(scale.label + 2)), etcd);
@@ -196,12 +167,7 @@ function drawPlane(sketch: Sketch, { etcd, server, railY }: Rows, outcome: Outco
     ),
     server,
   );
-  sketch.label(
-    'gates',
-    passedGates(3, { ...scale, label: scale.label - 1 }),
-    point(server.x + 22, railY),
-    [0, 0.5],
-  );
+  drawGates(sketch, point(server.x, railY), watchY + 3, outcome);
   const at = sketch.fill(
     centred(
       { id: 'client', target: standsFor('kubectl'), paint: stagePaint(client, outcome) },
@@ -244,7 +210,7 @@ function drawFloor(
       );
 }
 
-/** The watch fans out to the nodes. The report of the uppermost one stands for all, because the others would cross the watch. */
+/** The watch fans out to the nodes. The uppermost one has reported, and its report stands for all, because the others would cross the watch. */
 function drawTailHop(
   sketch: Sketch,
   hop: Hop,
@@ -298,20 +264,6 @@ function drawHop(
     const isOnTrunk = before > etcd.x + TRUNK_FROM && !outcome.verdict.refusal;
     sketch.label(hopId(hop), label, point(isOnTrunk ? before : x + FORK_GAP, railY), ANCHORS.left);
   }
-}
-
-/** It ends at the edge of kube-apiserver, below the record that it has not reached. */
-function drawRejected(sketch: Sketch, hop: Hop, x: number, { server, railY }: Rows, outcome: Outcome): void {
-  const [{ label }, span] = [sketch.scale, spanOfHop(hop, outcome)];
-  const [start, end] = [point(x, railY), point(x, server.y + 6)];
-  const paint = surface(GROUND, { stroke: TONES.bad, strokeWidth: 1.8, radius: label });
-  const pill = row(
-    { gap: 5, padding: [3, 8], paint, cue: span[1] },
-    failureMark(label),
-    bold(hop.verb, label, inkOf(TONES.bad)),
-  );
-  sketch.wire('rejected', [start, end], { colour: TONES.bad, width: 3, span });
-  sketch.label('rejected', pill, end, ANCHORS.bottom);
 }
 
 /** Slots lose detail one at a time until the path fits. The one beside the chain is the first to shrink, and the last to cut names. */
@@ -377,12 +329,12 @@ function drawFooter(sketch: Sketch, output: Box | undefined, verdict: Box, at: R
 
 export function drawAcross(sketch: Sketch, outcome: Outcome): void {
   const { area, scale } = sketch;
-  const plan = planOf(outcome);
+  const plan = planOf(outcome, scale);
   const { output, verdict, footer } = footerOf(sketch, outcome);
   const arrangement = arrangementOf(sketch, plan, footer, outcome);
   if (arrangement === undefined)
     return area.width >= ROOMY_FROM && scale.subject <= 13 ? drawDownward(sketch, outcome) : overflow(sketch);
-  const [{ actors, tail, slots, stations, rejected }, { axis, rows, width }] = [plan, arrangement];
+  const [{ actors, tail, slots, stations }, { axis, rows, width }] = [plan, arrangement];
   const {
     at,
     spans: [records = [], panels = []],
@@ -402,8 +354,7 @@ export function drawAcross(sketch: Sketch, outcome: Outcome): void {
   for (const [i, { stage, hop }] of stations.entries()) {
     const x = rows.etcd.x + (at[i] ?? 0);
     if (hop === undefined) continue;
-    if (hop === rejected) drawRejected(sketch, hop, x, rows, outcome);
-    else if (stage === tail) drawTailHop(sketch, hop, x, rows, nodes, outcome);
+    if (stage === tail) drawTailHop(sketch, hop, x, rows, nodes, outcome);
     else drawHop(sketch, hop, x, rows, boxes[actors.indexOf(stage as Stage)], outcome);
   }
   drawFooter(sketch, output, verdict, rect(area.x, bottomOf(area) - footer, area.width, footer));

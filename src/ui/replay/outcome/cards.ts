@@ -18,6 +18,7 @@ import {
 } from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { valueBox } from '../../shapes/records/record.ts';
+import { recordPaint } from '../../shapes/things/record.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import { linesBox } from './pieces.ts';
 import { isPod, titleOf } from './result.ts';
@@ -80,8 +81,17 @@ const fits = (box: Box, { width, height }: Size): boolean =>
   box.width <= width + 0.01 && box.height <= height + 0.01;
 const widthOfLetters = (letters: number, size: number): number => letters * size * MONO_ADVANCE_IN_EM;
 
+/** It looks like a stored record, so that it does not read as more of the card beside it. */
 const moreBox = (n: number, size: number, t: Translate): Child =>
-  n > 0 && row({ justify: 'centre' }, bold(t('replay.outcome.more', { n }), size, 'var(--t2)'));
+  n > 0 &&
+  row(
+    {
+      justify: 'centre',
+      grow: 1,
+      paint: recordPaint({ colour: TONES.plain, state: 'stored', role: 'subject' }),
+    },
+    bold(t('replay.outcome.more', { n }), size, 'var(--t2)'),
+  );
 
 /** In a list, the owner's name tells ReplicaSets and EndpointSlices apart better than their suffixes. */
 function shortNameOf(entry: Entry, isListed: boolean): string {

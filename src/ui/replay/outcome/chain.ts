@@ -6,7 +6,7 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { placeOf } from '../../story/motions/sender.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
-import { distinct, isDeletion, isPod, isSlice, uidOf } from './result.ts';
+import { distinct, isDeletion, isPod, uidOf } from './result.ts';
 
 /** The writes of one level, whichever round of a rollout they belong to. */
 export interface Turn {
@@ -99,15 +99,8 @@ function reactionsOf(writes: readonly Write[], lineage: Lineage): readonly (read
     firsts.filter((pod) => !aside.has(uidOf(pod))),
     lineage,
   );
-  // A Service that comes with its workload gets its EndpointSlice while the first controller acts.
-  const slices = controlled.filter(
-    (one) => isSlice(one) && !isDeletion(one) && lineage(one)[0]?.object.kind === 'Service',
-  );
-  const first = levels.find(({ length }) => length > 0);
   return [
-    ...levels.map((level) =>
-      level === first ? [...level, ...slices.filter((one) => !levels.flat().includes(one))] : level,
-    ),
+    ...levels,
     // A Pod that waits only until its claim or its predecessor is there was never the point.
     pods.filter((one) => isAt('scheduler', one) && (one.effect === 'bind' || !bound.has(uidOf(one)))),
     pods.filter((one) => isAt('nodes', one)),

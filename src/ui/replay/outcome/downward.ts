@@ -27,6 +27,7 @@ import {
   verdictBox,
   workLabel,
 } from './pieces.ts';
+import { rejectedBox } from './rejected.ts';
 import { type Slot, slotsOf } from './slots.ts';
 import { type Axis, packed, type Span, stretched } from './spread.ts';
 
@@ -46,7 +47,7 @@ interface Columns {
 
 function actorBox(stage: Stage, id: string, { actor: width, scale }: Columns, outcome: Outcome): Box {
   const size = scale.label;
-  const work = stage.hops.find(({ kind }) => kind === 'local');
+  const works = stage.hops.filter(({ kind }) => kind === 'local');
   const pods = stage.pods && blocksBox(podsOf(stage, outcome), size, width - size - 14);
   const hasNote =
     stage.hops.length === 0 || stage.isStop === true || outcome.path.stages.length <= SHORT_PATH;
@@ -56,7 +57,7 @@ function actorBox(stage: Stage, id: string, { actor: width, scale }: Columns, ou
   return centred(
     { id, paint: stagePaint(stage, outcome), padding: 3, gap: 2 },
     linesBox(title, width - 6, { size: fits ? size : SMALLEST, isBold: true }, { max: 3 }),
-    work && workLabel(work, width - 6, outcome, scale),
+    ...works.map((work) => workLabel(work, width - 6, outcome, scale)),
     row(
       { gap: 4 },
       stopMark(stage, outcome, size + 2),
@@ -142,7 +143,7 @@ export function drawDownward(sketch: Sketch, outcome: Outcome): void {
   const scale = { ...sketch.scale, subject: size, label: size };
   const [actor, record] = outcome.path.stages.length > 1 ? [0.285, 0.32] : [0.2, 0.42];
   const columns = { actor: area.width * actor, record: area.width * record, scale };
-  const verdict = verdictBox(outcome, area.width, sketch);
+  const verdict = column({ gap: 3 }, rejectedBox(outcome, SMALLEST), verdictBox(outcome, area.width, sketch));
   const slots = slotsOf(outcome.path, outcome.verdict, outcome);
   const plans = STACK_SIZES.slice(0, size > SMALLEST ? 2 : undefined).map((max) =>
     planOf(slots, max, columns, outcome),

@@ -67,19 +67,26 @@ export function nodeWidthsOf(stage: Stage, outcome: Outcome, { subject }: Scale)
 const agentId = (node: string): string => `agent:${node}`;
 const workId = (node: string, lane: number): string => `work:${node}:${lane}`;
 
+/** The node whose report is drawn: the one where the path stops, if it has sent one. */
+function reporterOf({ hops }: Stage, { verdict: { trouble } }: Outcome): string | undefined {
+  const writes = hops.find(({ kind }) => kind === 'write')?.writes ?? [];
+  const own = writes.filter(({ key }) => key === trouble?.key);
+  return (own.length > 0 ? own : writes).map(nodeOf).toSorted(compareNames)[0];
+}
+
 /** The node where the path stops gets a place first, and has it to itself if there is a cause to show. */
-function openNodesOf(
-  { nodes = [], hops, isStop }: Stage,
-  { verdict: { trouble, cause } }: Outcome,
-): readonly string[] {
+function openNodesOf(stage: Stage, outcome: Outcome): readonly string[] {
+  const [{ nodes = [], hops, isStop }, { trouble, cause }] = [stage, outcome.verdict];
+  const reporter = reporterOf(stage, outcome);
   const stop = isStop && trouble ? nodeOf(trouble) : undefined;
   const isAlone =
     cause &&
     hops.every(({ kind, writes }) => kind !== 'write' || writes.some((write) => nodeOf(write) === stop));
   return nodes
-    .toSorted((a, b) => Number(b === stop) - Number(a === stop))
-    .slice(0, isAlone ? 1 : NODES_MAX)
-    .toSorted(compareNames);
+    .toSorted(
+      (a, b) => Number(b === stop) - Number(a === stop) || Number(b === reporter) - Number(a === reporter),
+    )
+    .slice(0, isAlone ? 1 : NODES_MAX);
 }
 
 function podBox(pod: NodePod, size: number, width: number, ...lines: readonly Child[]): Box {
@@ -193,6 +200,9 @@ function lanesOf(name: string, stage: Stage, outcome: Outcome): readonly (readon
     : [[...started, ...stopped, ...kept]];
 }
 
+/** In a rolling update, the stop is a hop of its own. */
+const stopOf = ({ hops }: Stage): Hop | undefined => hops.findLast(({ kind }) => kind === 'local');
+
 /** A Pod's failure is not its node's, so only the Pod and the kubelet's call are marked. */
 function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scale: Scale): Box {
   const [{ rules, names, hops }, { trouble, cause }] = [stage, outcome.verdict];
@@ -220,11 +230,12 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
     const content = rules
       ? { ...rulesBox(rules, width, scale.label), id: `rules:${name}` }
       : podsBox(lane, size, scale.subject, finding);
+    const hop = lane[0]?.state === 'off' ? stopOf(stage) : work;
     return column(
       { width: own },
       row({ id: workId(name, i), height: drop }),
       content &&
-        row(work ? { cue: spanOfHop(work, outcome)[1] } : {}, row({ width: indent }), {
+        row(hop ? { cue: spanOfHop(hop, outcome)[1] } : {}, row({ width: indent }), {
           ...content,
           grow: 1,
         }),
@@ -307,7 +318,8 @@ function drawWork(sketch: Sketch, name: string, stage: Stage, work: Hop, outcome
   const own = writes.length > 0 && !isStop ? workOf(writes, outcome.t) : work.verb;
   const verbs = lanes > 1 ? [outcome.t('replay.outcome.start'), outcome.t('replay.outcome.stop')] : [own];
   for (const [i, verb] of verbs.entries()) {
-    const [place, hop, branch] = [sketch.rectOf(workId(name, i)), { ...work, verb }, `${name}:${i}`];
+    const hop = { ...work, ...(verb === outcome.t('replay.outcome.stop') && stopOf(stage)), verb };
+    const [place, branch] = [sketch.rectOf(workId(name, i)), `${name}:${i}`];
     const [x, end] = [place.x + 10, isStop && cause.registry ? sketch.rectOf('registry').y : bottomOf(place)];
     const label = workLabel(hop, place.width - 19, outcome, sketch.scale);
     drawLine(sketch, hop, outcome, { points: [point(x, place.y), point(x, end)], branch });
@@ -345,7 +357,11 @@ function nodesColumn(at: Size, stage: Stage | undefined, max: number, outcome: O
       ...podsOf(stage, outcome).map(nodeOf),
     ].filter(Boolean),
   );
-  const [names, more] = [nodeNamesOf(outcome.cluster, involved, max), involved.size - max];
+  const [sorted, more] = [nodeNamesOf(outcome.cluster, involved, max), involved.size - max];
+  // Only the uppermost open node can report without crossing the watch.
+  const reporter = stage && reporterOf(stage, outcome);
+  const isTop = sorted.find((name) => open.includes(name)) === reporter;
+  const names = isTop ? sorted : sorted.toSorted((a, b) => Number(b === reporter) - Number(a === reporter));
   const closed = names.map(
     (name) => !open.includes(name) && closedNode(name, stage, at.width, outcome, scale),
   );
@@ -361,7 +377,10 @@ function nodesColumn(at: Size, stage: Stage | undefined, max: number, outcome: O
     closed[i] || openNode(name, stage as Stage, room, outcome, scale),
     registry && trouble && nodeOf(trouble) === name && registry,
   ]);
-  return { open, box: column({ id: 'nodes', gap: NODE_GAP, justify: 'centre' }, balancer, ...boxes, rest) };
+  return {
+    open: names.filter((name) => open.includes(name)),
+    box: column({ id: 'nodes', gap: NODE_GAP, justify: 'centre' }, balancer, ...boxes, rest),
+  };
 }
 
 export function drawNodes(

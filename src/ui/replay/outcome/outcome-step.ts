@@ -90,7 +90,8 @@ function diagnosed(outcome: Outcome): Outcome | undefined {
   const chains = diagnosisAt(cluster.trace, cluster.us)?.chains;
   if (chains === undefined) return undefined;
   const chainOf = (key: string) => chains.find(({ affected }) => affected.includes(key));
-  const key = verdict.concerns.find(chainOf);
+  // The diagnosis of another object would not explain the headline.
+  const key = (verdict.trouble ? [verdict.trouble.key] : verdict.concerns).find(chainOf);
   const cause = key === undefined ? undefined : chainOf(key)?.rootCause;
   if (key === undefined || cause === undefined) return outcome;
   const isQuoted = cause.isUnknown && verdict.kind !== 'succeeded' && verdict.message !== '';
@@ -126,7 +127,10 @@ export function outcomeStep(
     return known ?? outcome;
   };
   return {
-    ...caption(what, why, { ...params, hops: outcome.path.count }),
+    ...caption(what, outcome.path.isRolling ? 'outcome.rolling' : why, {
+      ...params,
+      hops: outcome.path.count,
+    }),
     atUs: standUs - MOTION_IN_US,
     standUs,
     event: 0,

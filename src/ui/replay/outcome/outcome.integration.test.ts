@@ -78,7 +78,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl set image deployment/web nginx=nginx:1.27',
     'ok',
-    /creates 3 Pods, deletes 3 Pods.*Hops 2–10 repeat/,
+    /creates 3 Pods, later deletes the old ones.*Hops 2–11 repeat.*9 start.*11 stop/,
     WEB,
     /^Ready 3$/,
   ],
@@ -150,13 +150,13 @@ const CASES: readonly Case[] = [
   [
     'kubectl apply -f app.yaml',
     'ok',
-    /EndpointSlice.*2 endpoints.*EndpointSlice controller.*2 of 2 Pods are ready.*app-settings is stored.*3 create ×2/,
+    /Service.*2 endpoints.*EndpointSlice controller.*2 of 2 Pods are ready.*app-settings is stored.*3 create 4/,
     /^configmaps/,
   ],
   [
     'kubectl apply -f coins.yaml',
     'ok',
-    /Service ×5 .*Deployment ×5 hasher.*Pod ×5 Running.*Deployment controller creates 5 ReplicaSets EndpointSlice controller.*hasher +\w{5} .*10 status ×5/,
+    /Service ×5 .*Deployment ×5 hasher.*Pod ×5 Running.*EndpointSlice controller.*Deployment controller creates 5 ReplicaSets.*hasher +\w{5} .*3 create ×5.*10 status ×5/,
     /^deployments/,
     /^Ready 1$/,
   ],
@@ -236,14 +236,14 @@ const CASES: readonly Case[] = [
   [
     'kubectl apply -f half.yaml',
     'failed',
-    /Service half rejected.*status 422.*create: 422/,
+    /^(?!.*Service half.*kube-apiserver).*status 422.*Service half rejected: 422/,
     /^commands/,
     /^gone$/,
   ],
   [
     'kubectl apply -f mesh.yaml | cat',
     'failed',
-    /routes not applied.*unknown kind or API version/,
+    /unknown kind or API version.*routes not applied/,
     /^commands/,
     /^gone$/,
   ],
@@ -284,7 +284,13 @@ const CASES: readonly Case[] = [
     /app$/,
     /^Running/,
   ],
-  ['kubectl create namespace blue', 'ok', /Root CA publisher creates 1 ConfigMap/, /blue$/, /^Active/],
+  [
+    'kubectl create namespace blue',
+    'ok',
+    /in namespace blue.*Root CA publisher creates 1 ConfigMap/,
+    /blue$/,
+    /^Active/,
+  ],
   ['kubectl apply -f huge.yaml', 'waiting', /finds no node.*huge is Pending.*Diagnose/, /huge$/, /^Pending/],
   [
     'kubectl apply -f unready.yaml',
@@ -451,6 +457,42 @@ test('a Deployment takes ten hops, and a later command does not change its verdi
   expect(verbs.join(' ')).toBe(
     '1 create 2 watch 3 create 4 watch 5 create ×3 6 watch 7 bind ×3 8 watch 10 status ×3',
   );
+});
+
+test('a rollout reports from the node of its new Pod', () => {
+  perform(harness, 'kubectl create deployment moved --image=nginx:1.27');
+  for (const node of ['node-1', 'node-3']) {
+    const patch = JSON.stringify({
+      spec: { template: { spec: { nodeSelector: { 'kubernetes.io/hostname': node } } } },
+    });
+    const outcome = outcomeUntilNow(perform(harness, `kubectl patch deployment moved -p '${patch}'`));
+    const { wires } = drawingFrameOf(outcome.draw, AREAS.wide, true);
+    expect(wires.flatMap(({ id }) => (id.startsWith('hop:9:') ? id.split(':').at(-1) : []))).toEqual([node]);
+  }
+});
+
+test('a Pod that is not ready is explained by its probe, and by the Services that list it', () => {
+  const outcome = actionStory(trace, perform(harness, 'kubectl apply -f peer.yaml', FILES), en).at(
+    -1,
+  ) as DrawnStep;
+  const texts = textsOf(drawingFrameOf(outcome.draw, AREAS.wide, true)).join(' ');
+  expect(texts).toMatch(/^(?!.*tune).*1 endpoint.*waits for readinessProbe/);
+  expect(en.say(outcome.why)).toContain('publishNotReadyAddresses');
+  expect(storyProblems(trace, [outcome], en)).toEqual([]);
+});
+
+test('an object that a webhook rejects leaves from a red admission gate, outside etcd', () => {
+  const outcome = actionStory(trace, perform(harness, 'kubectl apply -f hooked.yaml', FILES), en).at(
+    -1,
+  ) as DrawnStep;
+  const { items, labels } = drawingFrameOf(outcome.draw, AREAS.wide, true);
+  const red = labels.filter(
+    ({ id, paint }) => /^gate:\w+$/.test(id) && JSON.stringify(paint).includes(TONES.bad),
+  );
+  expect(red.map(({ id }) => id)).toEqual(['gate:admission']);
+  expect(JSON.stringify(items)).not.toContain('LimitRange');
+  expect(JSON.stringify(labels)).toContain('LimitRange');
+  expect(storyProblems(trace, [outcome], en)).toEqual([]);
 });
 
 test('a Pod that is Ready again after a restart is no success', () => {

@@ -77,6 +77,8 @@ export interface Path extends Pick<Chain, 'slots' | 'hasSide'> {
   readonly count: number;
   /** The number from which the steps repeat. */
   readonly loop: number | undefined;
+  /** Each old Pod is deleted only after a new one is ready. */
+  readonly isRolling: boolean;
   /** The built-in controllers that also acted. It has no hops. */
   readonly others: Stage | undefined;
   readonly kept: readonly KeyedObject[];
@@ -164,7 +166,7 @@ function noteOf(writes: Writes, t: Translate): string {
   if (records.every((one) => one.effect === 'status')) return t('replay.outcome.does.status');
   const counted = countedOf(records, t);
   const isScaling = ({ before, after }: Write) => specOf(before).replicas !== specOf(after).replicas;
-  if (writes.some((one) => one.effect === 'update') && records.every(isScaling))
+  if (records.some((one) => one.effect === 'update') && records.every(isScaling))
     return t('replay.outcome.does.scale', { by, records: counted });
   const waitInUs = request.atUs - (trigger ?? request).atUs;
   if (records.length === 1 && effect === 'create' && waitInUs > NOTICEABLE_IN_US)
@@ -382,6 +384,35 @@ function withCause(stage: Stage, { cause, kind }: Verdict, t: Translate): Stage 
   return { ...stage, hops: [watch, work, ...rest.slice(1)] };
 }
 
+/** The old Pods and their ReplicaSets, if each of these Pods is deleted only after another new one is ready. */
+function retiredOf({ writes }: Result): readonly Write[] {
+  const created = new Set(writes.filter(({ before }) => !before).map(uidOf));
+  const ready = distinct(writes.filter((one) => one.effect === 'ready' && created.has(uidOf(one))));
+  const pods = distinct(writes.filter((one) => isPod(one) && isDeletion(one) && !created.has(uidOf(one))));
+  if (!pods.every(({ isOwn, event }, i) => !isOwn && event.id > (ready[i]?.event.id ?? Infinity))) return [];
+  const owners = new Set(pods.map(({ object }) => object.metadata.ownerReferences?.[0]?.uid));
+  return [...pods, ...writes.filter((one) => one.object.kind === 'ReplicaSet' && owners.has(uidOf(one)))];
+}
+
+/** The numbers follow the new Pods. The old ones stop after the report. */
+function withRetirement(stage: Stage, retired: readonly Write[], result: Result): Stage {
+  const [{ t }, { hops, place }, uids] = [result, stage, new Set(retired.map(uidOf))];
+  const [work, last] = [hops.find(({ kind }) => kind === 'local'), hops.at(-1)];
+  if (work?.writes.some((one) => uids.has(uidOf(one)))) {
+    const started = hops.map((hop) => (hop === work ? { ...hop, verb: t('replay.outcome.start') } : hop));
+    return { ...stage, hops: [...started, { ...work, verb: t('replay.outcome.stop') }] };
+  }
+  const parts = groupBy(last?.writes ?? [], (one) => uids.has(uidOf(one)));
+  const [early, late] = [parts.get(false), parts.get(true)] as (Writes | undefined)[];
+  if (place !== 'controllers' || !last || !early || !late) return stage;
+  const params = { first: noteOf(early, t), n: distinct(late).length };
+  return {
+    ...stage,
+    note: t(`replay.outcome.does.${isPod(late[0]) ? 'retire' : 'shrink'}`, params),
+    hops: hops.with(-1, writeHop(early, last.slot, result)),
+  };
+}
+
 /** The controllers of the chains that are not drawn. */
 function othersOf({ rest }: Chain, stages: readonly Stage[], t: Translate): Stage | undefined {
   const drawn = new Set(['kube-controller-manager', ...stages.flatMap(({ names }) => names)]);
@@ -457,8 +488,9 @@ export function pathOf(result: Result, verdict: Verdict): Path {
   const all = end?.hops.length && written.at(-1)?.place !== 'nodes' ? [...written, end] : written;
   const marked = all.map((stage, i) => (refusal && i === 0 ? { ...stage, isStop: true } : stage));
   const stopped = trouble ? withStop(all, trouble, result) : marked;
+  const retired = verdict.kind === 'succeeded' ? retiredOf(result) : [];
   const stages = numbered(
-    stopped.map((stage) => withCause(stage, verdict, t)),
+    stopped.map((stage) => withRetirement(withCause(stage, verdict, t), retired, result)),
     result,
   );
   return {
@@ -467,6 +499,7 @@ export function pathOf(result: Result, verdict: Verdict): Path {
     stages,
     count: Math.max(...stages.flatMap(({ hops }) => hops.map(({ index }) => index + 1))),
     loop: loopOf(stages),
+    isRolling: retired.length > 0,
     others: focus ? undefined : othersOf(chain, stages, t),
     kept: [...keptPodsOf(result), ...unfollowed],
   };

@@ -1,8 +1,9 @@
 /** The records inside etcd, from left to right, with a line from each owner to what it owns. */
+import { column } from '../../diagram/box.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
 import { countHits, segmentsOf } from '../../diagram/wiring.ts';
 import type { Surface } from '../../diagram/frame.ts';
-import { QUIET } from '../../shapes/basics.ts';
+import { clipped, inkOf, QUIET, surface, tint } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { cardCountOf, type CardRoom, slotBox } from './cards.ts';
 import { cueOfSlot, type Outcome } from './pieces.ts';
@@ -36,7 +37,33 @@ export function cardRoomsOf(
   }));
 }
 
-/** A line that would cross another card is left out. */
+/** The Namespace that all of a slot's records are in. */
+function scopeOf({ entries }: Slot): Entry | undefined {
+  const owner = entries[0]?.owner;
+  return owner?.object.kind === 'Namespace' && entries.every((one) => one.owner?.id === owner.id)
+    ? owner
+    : undefined;
+}
+
+/** A titled frame around a slot. */
+function drawScope(
+  sketch: Sketch,
+  { id, colour, object }: Entry,
+  at: Rect,
+  cue: number,
+  { t }: Outcome,
+): void {
+  const frame = rect(at.x - 5, at.y - HEADING_HEIGHT - 2, at.width + 10, at.height + HEADING_HEIGHT + 6);
+  const paint = surface(tint(colour, 0.04), { stroke: colour, strokeWidth: 1.5, isDashed: true, radius: 10 });
+  const title = t('replay.outcome.scope', { name: object.metadata.name ?? '' });
+  const name = clipped(title, sketch.scale.label, at.width, inkOf(colour), true);
+  sketch.fill(
+    column({ id: `scope:${id}:${at.x}`, paint, padding: [3, 5], align: 'start', cue }, name),
+    frame,
+  );
+}
+
+/** A line that would cross another card is left out, and a namespace's frame needs only one. */
 function drawOwnership(sketch: Sketch, slots: readonly Slot[], outcome: Outcome): void {
   const rects = new Map(sketch.items.map((item) => [item.id, item.rect]));
   const paints = new Map(sketch.items.map((item) => [item.id, item.paint]));
@@ -48,7 +75,7 @@ function drawOwnership(sketch: Sketch, slots: readonly Slot[], outcome: Outcome)
     return rects.get(entry.id) ?? (alike.length === 1 ? rects.get(alike[0]?.id ?? '') : undefined);
   };
   for (const slot of slots)
-    for (const { id, owner } of slot.entries) {
+    for (const { id, owner } of slot.entries.slice(scopeOf(slot) ? -1 : 0)) {
       const [from, to] = [owner && cardOf(owner), rects.get(id)];
       if (from === undefined || to === undefined) continue;
       const [{ y }, x, cue] = [centreOf(to), to.x - 9, cueOfSlot(slot, outcome)];
@@ -77,15 +104,15 @@ export function drawRecords(
     const peers = boxes.filter((one, j) => !slots[j]?.isSide && one.children.length === box.children.length);
     const limit = slots[i]?.isSide ? 0 : (rooms[i] as CardRoom).height;
     const height = Math.max(box.height, ...peers.map((one) => Math.min(one.height, limit)));
-    sketch.fill(
-      { ...box, id: `slot:${i}`, cue: cueOfSlot(slots[i] as Slot, outcome) },
-      rect(
-        etcd.x + (starts[i] as number),
-        bottomOf(etcd) - CARD_MARGIN - height,
-        widths[i] as number,
-        height,
-      ),
+    const at = rect(
+      etcd.x + (starts[i] as number),
+      bottomOf(etcd) - CARD_MARGIN - height,
+      widths[i] as number,
+      height,
     );
+    const [scope, cue] = [scopeOf(slots[i] as Slot), cueOfSlot(slots[i] as Slot, outcome)];
+    if (scope && at.y - etcd.y > HEADING_HEIGHT + 4) drawScope(sketch, scope, at, cue, outcome);
+    sketch.fill({ ...box, id: `slot:${i}`, cue }, at);
   }
   drawOwnership(sketch, slots, outcome);
 }

@@ -1,17 +1,17 @@
 /** Finds the part of a command that failed, although another part was written. */
+import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
-import { verbOf } from '../../story/motions/sender.ts';
 import type { Command } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 
 export interface Refusal {
   /** The HTTP status, or 0 if the error is the client's own. */
   readonly code: number;
-  readonly verb?: string;
+  readonly request?: HopEvent;
   readonly message: string;
   readonly atUs: number;
   /** What the command could not write. */
-  readonly objects: readonly Readonly<{ key: string; kind: string; name: string }>[];
+  readonly objects: readonly Readonly<{ key: string; kind: string; name: string; isSent: boolean }>[];
 }
 
 const ERROR = /^error\b/i;
@@ -45,6 +45,7 @@ function objectOf({
   const own = sent?.metadata?.name;
   return {
     key: request.subject,
+    isSent: true,
     kind: subresource === 'eviction' ? 'Pod' : (facts?.kind ?? resource ?? ''),
     name: name || (typeof own === 'string' ? own : ''),
   };
@@ -57,14 +58,14 @@ export function refusalOf(command: Command): Refusal | undefined {
   const rejections = rejectionsOf(command);
   const unknown = errors.flatMap(({ text }) => {
     const [, name = '', kind] = UNKNOWN_KIND.exec(text) ?? [];
-    return kind === undefined ? [] : { key: '', kind, name };
+    return kind === undefined ? [] : { key: '', kind, name, isSent: false };
   });
   const named = [...rejections.map(objectOf), ...unknown];
   const objects = [...new Map(named.map((one) => [`${one.kind}/${one.name}`, one])).values()];
   const [rejected] = rejections;
   if (rejected) {
     const { code, message, request } = rejected;
-    return { code, verb: verbOf(request), message, atUs: request.atUs, objects };
+    return { code, request, message, atUs: request.atUs, objects };
   }
   // A pipe or a later command hides the exit code. Ctrl-C is no failure.
   const error = errors.find(({ text }) => ERROR.test(text) || UNKNOWN_KIND.test(text));

@@ -226,20 +226,13 @@ function contextOf({ slots, kept }: Path, { trouble }: Verdict, result: Result):
   ];
 }
 
-function refusedOf({ refusal }: Verdict, result: Result): readonly Entry[] {
-  const { cluster, t } = result;
-  const reason = t(refusal?.code ? 'replay.outcome.refused' : 'replay.outcome.unknownKind');
-  return (refusal?.objects ?? []).map((one) => {
-    const object = cluster.index.get<KubeObject>(one.key);
-    return object
-      ? unwrittenEntry(
-          { key: one.key, object },
-          [{ ...plain('', t('replay.outcome.kept')), tone: 'bad' }],
-          result,
-        )
-      : absentEntry(`${one.kind}/${one.name}`, one, reason);
+/** Only an object that was there before is in etcd. */
+const refusedOf = ({ refusal }: Verdict, result: Result): readonly Entry[] =>
+  (refusal?.objects ?? []).flatMap(({ key }) => {
+    const object = result.cluster.index.get<KubeObject>(key);
+    const field: Field = { ...plain('', result.t('replay.outcome.kept')), tone: 'bad' };
+    return object ? unwrittenEntry({ key, object }, [field], result) : [];
   });
-}
 
 /** Puts records before the chain. */
 const withSide = (entries: readonly Entry[], [first, ...rest]: readonly Slot[]): readonly Slot[] =>

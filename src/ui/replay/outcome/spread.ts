@@ -4,6 +4,8 @@ import { clamp } from '../../diagram/geometry.ts';
 export interface Station {
   /** The least distance from the previous station, or from the start. */
   readonly clearance: number;
+  /** The least distance from the start. */
+  readonly least?: number;
   /** For each lane, the index of the box that its line ends in, or -1. */
   readonly boxes: readonly number[];
 }
@@ -44,9 +46,10 @@ export function packed({ stations, lanes, inset, margin }: Axis): Spread {
   const spans = lanes.map((): Span[] => []);
   const freeOf = ({ start, gap }: Lane, i: number) => (spans[i]?.at(-1)?.to ?? start - gap) + gap;
   let position = 0;
-  const at = stations.map(({ clearance, boxes }) => {
+  const at = stations.map(({ clearance, least = 0, boxes }) => {
     const opens = (i: number) => boxes[i] === spans[i]?.length;
     position = Math.max(
+      least,
       position + clearance,
       ...lanes.map((lane, i) => (opens(i) ? freeOf(lane, i) + inset : 0)),
     );
@@ -89,10 +92,10 @@ export function stretched(axis: Axis, length: number): Spread {
   );
   const at = tight.at.map(moved);
   for (let round = 0; round < ROUNDS; round += 1)
-    for (const [i, { clearance, boxes }] of stations.entries()) {
+    for (const [i, { clearance, least = 0, boxes }] of stations.entries()) {
       const own = boxes.flatMap((index, lane) => spans[lane]?.[index] ?? []);
       const next = (at[i + 1] ?? total) - (stations[i + 1]?.clearance ?? margin);
-      const low = Math.max((at[i - 1] ?? 0) + clearance, ...own.map(({ from }) => from + inset));
+      const low = Math.max(least, (at[i - 1] ?? 0) + clearance, ...own.map(({ from }) => from + inset));
       at[i] = (low + Math.min(next, ...own.map(({ to }) => to - inset))) / 2;
     }
   return { at, spans, length: total };

@@ -10,7 +10,7 @@ import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemera
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { specOf } from '../../story/poses/fields.ts';
+import { endpointsOf, specOf } from '../../story/poses/fields.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
 import type { Named } from '../parts/texts.ts';
@@ -157,9 +157,8 @@ function mismatchOf(service: KeyedObject, { cluster, t }: Result): string {
 
 function messageOf(trouble: Trouble, result: Result): string {
   const [{ object, name }, { cluster }] = [trouble, result];
-  if (name === 'ongoing') return '';
+  if (name === 'ongoing' || name === 'restarted') return '';
   if (name === 'endpoints') return mismatchOf(trouble, result);
-  if (name === 'restarted' || name === 'unready') return eventOf(object, cluster) ?? '';
   if (name === 'finalizer')
     return `finalizers: ${[object.metadata.finalizers ?? [], specOf(object).finalizers ?? []].flat().join(', ')}`;
   const waiting =
@@ -197,6 +196,16 @@ function extentOf(troubles: readonly Trouble[], subjects: readonly KeyedObject[]
   ];
 }
 
+/** What it means for a Pod that it is not ready depends on the Services that list it. */
+function unreadyWhyOf({ object: { metadata } }: Trouble, { cluster }: Result): Named<'why'> {
+  const listed = cluster.index
+    .list<KubeObject>('endpointslices.discovery.k8s.io')
+    .flatMap(({ object }) => (object.metadata.namespace === metadata.namespace ? endpointsOf(object) : []))
+    .filter(({ targetRef }) => targetRef?.name === metadata.name);
+  if (listed.length === 0) return 'outcome.unlisted';
+  return listed.some(({ conditions }) => conditions?.ready) ? 'outcome.published' : 'outcome.unready';
+}
+
 function troubled(
   all: readonly [Trouble, ...Trouble[]],
   subjects: readonly KeyedObject[],
@@ -210,15 +219,23 @@ function troubled(
     reason,
     n: name === 'restarted' ? newRestartsOf(trouble, result) : 0,
   };
-  const cause = object.kind === 'Pod' ? causeOf(object as Pod, result) : undefined;
+  const found = object.kind === 'Pod' ? causeOf(trouble, result) : undefined;
+  // One container may wait for its probe while another has failed.
+  const cause = found?.name === 'unready' && TROUBLES[name] === 'failed' ? undefined : found;
   const standIn = cause?.standIn;
-  const topic = cause && (standIn || name !== 'unready') ? (`cause.${cause.name}` as const) : name;
+  const topic = cause && cause.name !== 'unready' ? (`cause.${cause.name}` as const) : name;
   const headline = t(`replay.outcome.is.${standIn ? 'standIn' : name}`, params);
   return {
     kind: standIn ? 'waiting' : TROUBLES[name],
     headline: sentences([headline, ...extentOf(all, subjects, result)], t),
-    message: standIn ? t('replay.outcome.notSimulated', standIn) : messageOf(trouble, result),
-    caption: [`outcome.${topic}`, `outcome.${topic}`, params],
+    message: standIn
+      ? t('replay.outcome.notSimulated', standIn)
+      : (cause?.message ?? messageOf(trouble, result)),
+    caption: [
+      `outcome.${topic}`,
+      topic === 'unready' ? unreadyWhyOf(trouble, result) : `outcome.${topic}`,
+      params,
+    ],
     concerns: all.map(({ key }) => key),
     trouble,
     ...(cause && { cause }),
@@ -276,12 +293,13 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Verdict {
 
 function refused(refusal: Refusal, { prompt }: Command, t: Translate): Verdict {
   const { code, message, objects } = refusal;
+  const n = objects.filter(({ isSent }) => isSent === code > 0).length;
   const name = code > 0 ? 'rejected' : objects.length > 0 ? 'unknown' : 'error';
   return {
     kind: 'failed',
-    headline: t(`replay.outcome.is.${name}`, { code: String(code), n: objects.length }),
+    headline: t(`replay.outcome.is.${name}`, { code: String(code), n }),
     message,
-    caption: [`outcome.${name}`, 'outcome.rejected', {}],
+    caption: [`outcome.${name}`, 'outcome.rejected', { n }],
     concerns: [`commands/${prompt.id}`],
     refusal,
   };

@@ -108,6 +108,25 @@ export const FILES = {
     'agent',
     'readinessProbe: {exec: {command: [cat, /tmp/ready]}, periodSeconds: 1}',
   ).replace('nginx:1.27', 'example/agent:1.0'),
+  'peer.yaml': file(
+    service('peer').replace('ports:', 'publishNotReadyAddresses: true, ports:'),
+    `{apiVersion: v1, kind: Pod, metadata: {name: peer, labels: {app: peer}}, spec: {
+      initContainers: [{name: tune, image: "busybox:1.36", command: [sysctl, -w, vm.max_map_count=262144], securityContext: {privileged: true}}],
+      containers: [{name: app, image: "nginx:1.27", readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 300}}]}}`,
+  ),
+  'hooked.yaml': file(
+    plain(
+      'ValidatingWebhookConfiguration',
+      'guard',
+      'admissionregistration.k8s.io/v1',
+      `webhooks: [{name: guard.example.com, sideEffects: None, admissionReviewVersions: [v1], clientConfig: {service: {name: guard, namespace: default}},
+        rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [limitranges]}]}]`,
+    ),
+    ...access('guard'),
+    workload('Deployment', 'guard'),
+    service('guard'),
+    plain('LimitRange', 'limits', 'v1', 'spec: {limits: []}'),
+  ),
   'half.yaml': file(plain('ConfigMap', 'half'), service('half', 99_999)),
   'mesh.yaml': file(
     workload('Deployment', 'mesh'),
