@@ -66,7 +66,7 @@ function objectBox(id: string, reviewed: Reviewed, isPatched: boolean, scale: Sc
   const hidden = Math.max(0, containers.length - LINES_MAX) + Math.max(0, changes.length - LINES_MAX);
   const { target: _target, ...sheet } = paper(
     { key: call.subject, kind: elide(call.kind, 14), name: call.name, colour: REQUEST_COLOUR },
-    { ...scale, lettersMax: 11 },
+    { ...scale, lettersMax: scale.subject < 20 ? 11 : 20 },
     ...containers.slice(0, LINES_MAX).map((name) => chip(elide(name, 8), REQUEST_COLOUR, scale)),
     ...changes.slice(0, LINES_MAX).map((line) => chip(line, REVIEW_COLOUR, scale)),
     hidden > 0 && word(`+${hidden}`, scale.label, 'var(--t2)'),

@@ -1,4 +1,5 @@
 /** A webhook's configuration, and the Pod that serves it. */
+import { isPodReady } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Webhook } from '../../../../kube/types/webhook.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
@@ -43,10 +44,11 @@ export function configurationBox(
   };
   const fields = [...matchFieldsOf(reading, webhook), ...(reading.has('hide:policy') ? [] : [policy])];
   const others = (configuration.webhooks?.length ?? 0) - 1;
-  const small = { ...scale, subject: Math.min(scale.subject, 20), lettersMax: 18 };
+  const lettersMax = isNarrow || scale.subject < 20 ? 18 : 26;
+  const small = { ...scale, subject: Math.min(scale.subject, 20), lettersMax };
   const box = paper(
     { key, kind: configuration.kind, name: configuration.metadata.name ?? '', colour: 'var(--t2)' },
-    { ...small, lettersMax: 28, gap: 2 },
+    { ...small, lettersMax: lettersMax + 10, gap: 2 },
     ...fields.map((field) => fieldRow(field, 'var(--t2)', small)),
     others > 0 && word(reading.t('form.admission.others', { n: others }), scale.label, 'var(--t2)'),
   );
@@ -74,9 +76,11 @@ export function webhookBox(
   const isMissing = pod === undefined && webhook.clientConfig?.service !== undefined;
   const size = Math.max(13, scale.label - 2);
   const source = pod && reading.has('with:code') && !isNarrow ? sourceOf(reading, pod) : [];
+  const roomy = source.length === 0 && !isNarrow ? { ...scale, lettersMax: 2 * scale.lettersMax } : scale;
+  const note = pod && !isPodReady(pod) ? `Pod ${t('form.probes.notReady').toLowerCase()}` : 'Pod';
   const block =
     pod &&
-    podBlock({ ...formPodOf(pod, reading), name: configuration.metadata.name ?? '' }, scale, 'Pod', {
+    podBlock({ ...formPodOf(pod, reading), name: configuration.metadata.name ?? '' }, roomy, note, {
       width: scale.subject * 6.5,
     });
   return panel(

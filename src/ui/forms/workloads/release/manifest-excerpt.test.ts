@@ -48,3 +48,8 @@ test('objects with nothing to show are left out first, and counted', () => {
     2,
   ]);
 });
+
+test('an amount says whether it is a request or a limit', () => {
+  const pod = (cpu: number) => document('Pod', `  limits:\n    cpu: 2\n  requests:\n    cpu: ${cpu}\n`);
+  expect(read(pod(2), pod(1))).toEqual(['Pod web', '-requests.cpu: 1', '+requests.cpu: 2', 0]);
+});

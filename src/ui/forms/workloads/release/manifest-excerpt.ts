@@ -24,13 +24,21 @@ const LINES_PER_OBJECT_MAX = 4;
 
 const unquoted = (text: string) => text.replace(/^(["'])(.*)\1$/, '$2');
 
+/** An amount says whether it is a request or a limit. */
+const withBounds = (text: string): string =>
+  text.replaceAll(/^( +)(requests|limits):\n(?:\1 +\S.*(?:\n|$))+/gm, (block, _, bound: string) =>
+    block.slice(block.indexOf('\n') + 1).replaceAll(/^ +(?=\w)/gm, `${bound}.`),
+  );
+
 function documentsOf(manifest: string): readonly Document[] {
   return manifest.split(/^---$/m).flatMap((text) => {
     const kind = /^kind:\s*(\S+)/m.exec(text)?.[1];
     const [, , name = ''] = /^metadata:\s*\n(?=( +))(?:.*\n)*?\1name:\s*(\S+)/m.exec(text) ?? [];
     if (kind === undefined) return [];
     const template = /^# Source: [^/]*\/(.*)/m.exec(text)?.[1] ?? '';
-    const lines = text.split('\n').map((line) => line.trim());
+    const lines = withBounds(text)
+      .split('\n')
+      .map((line) => line.trim());
     return [
       {
         name: `${unquoted(kind)} ${unquoted(name)}`,
@@ -56,7 +64,11 @@ function changedLines(before: Document, after: Document): readonly ExcerptRow[] 
 
 /** Replicas, images, and the lines that have a supplied value under the same key. */
 function keyLines({ lines }: Document, { values }: Content): readonly ExcerptRow[] {
-  const supplied = new Set(values.map(({ path, value }) => `${path.split('.').at(-1)}: ${unquoted(value)}`));
+  const supplied = new Set(
+    values.map(
+      ({ path, value }) => `${/(?:(?:requests|limits)\.)?[^.]*$/.exec(path)?.[0]}: ${unquoted(value)}`,
+    ),
+  );
   const isKey = (line: string) => KEY_LINE.test(line) || supplied.has(line.replace(/^- |"/g, ''));
   return [...new Set(lines.filter(isKey))].map((text) => ({ text, sign: '' }));
 }

@@ -69,7 +69,12 @@ function markedLine(id: string, line: string, size: number): Box {
   return row({ gap: size / 3 }, code(line.slice(0, at), size), marked(id, line.slice(at).trim(), size));
 }
 
-function manifestFile({ reading, content: full, isRendered }: Scene, scale: Scale, rowsMax: number): Box {
+function manifestFile(
+  { reading, content: full, isRendered }: Scene,
+  scale: Scale,
+  rowsMax: number,
+  extraLetters: number,
+): Box {
   const [{ t }, content] = [reading, reading.has('hide:changes') ? { ...full, previous: '' } : full];
   const { rows, omittedCount } = excerptOf(content, rowsMax);
   const { path = '', value = '' } = content.values[0] ?? {};
@@ -77,12 +82,16 @@ function manifestFile({ reading, content: full, isRendered }: Scene, scale: Scal
   const size = scale.subject;
   const line = ({ text: own, sign, template }: ExcerptRow) => {
     if (template !== undefined)
-      return bold(cut(`${sign} ${own}`.trim()), scale.label, sign === '' ? 'var(--t2)' : SIGN_COLOURS[sign]);
+      return bold(
+        elide(`${sign} ${own}`.trim(), LETTERS_MAX + 2 * extraLetters),
+        scale.label,
+        sign === '' ? 'var(--t2)' : SIGN_COLOURS[sign],
+      );
     return row(
       { padding: [0, scale.padding] },
-      own === filled && sign !== '-'
-        ? markedLine('release:filled', cut(own, 28), size)
-        : text(cut(`${sign} ${own}`.trim(), 28), {
+      own.replace(/^(?:requests|limits)\./, '') === filled && sign !== '-'
+        ? markedLine('release:filled', cut(own, 28 + extraLetters), size)
+        : text((own.includes('image: ') ? elide : cut)(`${sign} ${own}`.trim(), 28 + extraLetters), {
             size,
             isMono: true,
             isBold: true,
@@ -157,7 +166,7 @@ function chartFile(
     scale,
     valueBox(stampedIf(isChanged, plain('', elide(chart, 20))), INK, scale),
     ...(isLocal && !isNarrow ? chartFilesOf(content) : []).map((name) =>
-      code(elide(name, 32), scale.label, 'var(--t2)'),
+      code(elide(name, 36), scale.label, 'var(--t2)'),
     ),
     template !== undefined && markedLine('release:gap', cut(template), scale.label),
   );
@@ -193,7 +202,12 @@ export function clientPanel(scene: Scene, { scale: usual, isNarrow, area }: Sket
   } = scene;
   const gap = scale.label * (isNarrow ? 1.3 : 1.7);
   const sources = sourceFiles(scene, scale, isNarrow);
-  const manifest = manifestFile(scene, scale, isNarrow && !scene.isLocal ? 3 : ROWS_MAX.manifest);
+  const manifest = manifestFile(
+    scene,
+    scale,
+    isNarrow && !scene.isLocal ? 3 : ROWS_MAX.manifest,
+    zoom > 1 ? 6 : 0,
+  );
   return panel(
     { id: 'helm', gap: scale.gap },
     scale,
