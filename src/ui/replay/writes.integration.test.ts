@@ -101,7 +101,14 @@ const EXAMPLES: readonly Example[] = [
     line: 'kubectl apply -f shop.yaml',
     steps: 'create create create bind inputs ready endpoints proxy',
     shows: {
-      create: ['shop.test', 'shop:80', 'ConfigMap · envFrom', 'Secret · volume'],
+      create: [
+        'shop.test',
+        'shop:80',
+        'ConfigMap · envFrom',
+        'Secret · volume',
+        'stage.selects',
+        'stage.refers',
+      ],
     },
   },
   { line: 'kubectl apply -f apps.yaml', shows: { create: APPS.map((name) => `app=${name}`) } },
@@ -149,6 +156,16 @@ const EXAMPLES: readonly Example[] = [
     line: 'kubectl set env deployment/shop DATABASE=postgres://orders.example.com:5432/orders',
     shows: { update: ['env.DATABASE', 'postgres://', 'orders.example.com:5432/', 'orders'] },
   },
+  { line: 'kubectl taint node node-3 role/log:PreferNoSchedule', shows: {} },
+  {
+    line: 'kubectl set resources deployment/shop --requests=cpu=1',
+    shows: {
+      update: ['requests.cpu', 'stage.none', 'role/log'],
+      'rollout.new': ['requests.cpu', 'stage.none'],
+      'rollout.down': ['Terminating'],
+    },
+  },
+  { line: 'kubectl taint node node-3 role/log-', shows: {} },
   { line: 'kubectl apply -f claim.yaml', shows: {} },
   { line: 'kubectl delete pod writer', shows: { stopped: ['notes', 'Bound'] } },
   {
@@ -207,7 +224,7 @@ test.each(EXAMPLES)('$line', ({ line, steps: expected, shows, why }) => {
     for (const [name, texts] of Object.entries(shows)) {
       const step = steps[names.indexOf(name)];
       expect(isStageStep(step) && textsOf(replayFrameOf(step.pose(), AREAS.wide))).toEqual(
-        expect.arrayContaining([...texts]),
+        expect.arrayContaining(texts.map((code) => (code.startsWith('stage.') ? t.say({ code }) : code))),
       );
     }
   }

@@ -87,7 +87,8 @@ export function stepsOf(
     const earlier = new Set(reached);
     for (const write of isExact ? upTo(motion.atUs) : motion.writes) reached.add(write);
     standUs = Math.max(motion.atUs, standUs + MOTION_IN_US + 2);
-    const cluster = new Snapshot(trace, standUs, writes, reached);
+    const shown = new Set([...reached].filter((write) => !motion.deferred?.includes(write)));
+    const cluster = new Snapshot(trace, standUs, writes, motion.deferred ? shown : reached);
     const shot = motion.show(cluster, t);
     const poseBefore = pose;
     pose = lazy(() => {

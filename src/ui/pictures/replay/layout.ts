@@ -109,28 +109,35 @@ function recordLinks(ports: Ports, { records }: Pose): readonly Wire[] {
   });
 }
 
-/** The first straight line to a dependent says what such lines mean. */
-function ownsLabel(
-  { records, ownsLabel: text }: Pose,
+/** A grant and a namespace's contents are drawn against the direction of their references. */
+function isLabelled({ kind, role, children: [child, other] }: RecordView): boolean {
+  if (child?.link === 'owns') return !other && (child.kind !== 'Lease' || child.role === 'subject');
+  return role === 'subject' && child?.role === 'subject' && !/^(?:ServiceAccount|Namespace)$/.test(kind);
+}
+
+/** The first link of each sort says what such links mean. */
+function linkLabels(
+  { records, linkLabels: texts }: Pose,
   links: readonly Wire[],
   trails: readonly Wire[],
 ): readonly Item[] {
-  const label = word(text, SMALL.label, 'var(--t2)');
-  const ids = flatten(records).flatMap(({ key, children: [child, other] }) =>
-    child?.link === 'owns' && !other && (child.kind !== 'Lease' || child.role === 'subject')
-      ? [`link:${key}:${child.key}`]
-      : [],
-  );
-  const link = links.find(({ id }) => id === ids[0]);
-  const [line, bend] = segmentsOf(simplified(link?.points ?? []));
-  if (line === undefined || bend !== undefined || line.width < label.width + 4) return [];
-  const at = rectAround(point(centreOf(line).x, line.y - 11), label.width, label.height);
-  return countHits(
-    trails.flatMap(({ points }) => segmentsOf(points)),
-    [inflate(at, 3)],
-  ) > 0
-    ? []
-    : arrange({ ...label, ...(link?.span && { cue: link.span[0] }) }, at);
+  const parents = flatten(records).filter(isLabelled);
+  return Object.entries(texts).flatMap(([sort, text]) => {
+    const parent = parents.find(({ children }) => children[0]?.link === sort);
+    const link = links.find(({ id }) => id === `link:${parent?.key}:${parent?.children[0]?.key}`);
+    const [start, end, label] = [link?.points[0], link?.points.at(-1), word(text, SMALL.label, 'var(--t2)')];
+    if (!link || !start || !end || end.y > start.y + 1 || end.x - start.x < label.width + 4) return [];
+    // Above the link, or else below its fork.
+    const places = [
+      point((start.x + end.x) / 2, end.y - (sort === 'selects' ? 17 : 11)),
+      ...(end.y < start.y - 1 ? [point((start.x + end.x) / 2, 2 * start.y - end.y + 13)] : []),
+    ];
+    const segments = [...trails, ...links].flatMap(({ points }) => segmentsOf(points));
+    const at = places
+      .map((centre) => rectAround(centre, label.width, label.height))
+      .find((rect) => countHits(segments, [inflate(rect, 1)]) === 0);
+    return at ? arrange({ ...label, ...(link.span && { cue: link.span[0] }) }, at) : [];
+  });
 }
 
 /** Only a node's card has room for one on its edge. A node with a track or an acting kubelet has it inside. */
@@ -215,7 +222,7 @@ export function layout(pose: Pose, area: Canvas): Frame {
     labels: [
       ...items.filter(isStation),
       ...barTitle(ports, trails.wires),
-      ...ownsLabel(pose, links, trails.wires),
+      ...linkLabels(pose, links, trails.wires),
       ...trails.labels,
       ...withWays(ports, items.filter(isCargo), trails.wires),
     ],

@@ -13,7 +13,7 @@ import { nodeId } from '../../shapes/things/node.ts';
 import { type RecordLook, recordShape } from '../../shapes/things/record.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
-import { nameOf } from '../../story/poses/names.ts';
+import { fullNameOf, nameOf } from '../../story/poses/names.ts';
 import { drawPlaces, foldedBox } from '../parts/places.ts';
 
 /** The trail turns in kube-apiserver, to the right of its name. */
@@ -34,7 +34,12 @@ export function recordCard(
   return column(
     { ...recordShape(key, look), padding: [scale.gap, scale.padding] },
     row({}, word(object.kind, scale.label, 'var(--t2)'), row({ width: 12 })),
-    fittedCode(nameOf(object), scale.subject, width, inkOf(look.colour)),
+    fittedCode(
+      (object.kind === 'EndpointSlice' ? fullNameOf : nameOf)(object),
+      scale.subject,
+      width,
+      inkOf(look.colour),
+    ),
     ...lines,
   );
 }
@@ -57,7 +62,7 @@ export function drawOpenNodes(sketch: Sketch, { cluster, t, records, nodes, deli
     { id: 'etcd', padding: scale.gap + 2, width: PLANE_WIDTH_MIN },
     ...records,
   );
-  const client = foldedBox('client', isNarrow ? 'kubectl' : '', { id: 'client', isBroken: false, gap: 0 });
+  const client = foldedBox('client', '', { id: 'client', isBroken: false, gap: 0 });
   const gap = delivery ? scale.label + 34 : 10;
   drawPlaces(sketch, {
     cluster,

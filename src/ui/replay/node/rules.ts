@@ -33,7 +33,7 @@ import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { endpointsOf } from '../../story/poses/fields.ts';
 import type { RulesWork } from '../../story/poses/node-work.ts';
-import { podNameOf } from '../../story/poses/nodes.ts';
+import { podNameOf, podStateOf } from '../../story/poses/nodes.ts';
 import { drawOpenNodes, fieldRow, isRoomy, recordCard } from './plane.ts';
 
 const NODES_MAX = 3;
@@ -115,7 +115,10 @@ function podsBox(scene: Scene, node: string, sketch: Sketch): Box {
   const width = scale.subject * (isRoomy(sketch) ? 10.5 : 9);
   const blocks = own.slice(0, podsMaxOf(sketch)).map(({ address, pod: given }) => {
     const pod = given as Pod;
-    const [key, look] = [podKeyOf(pod), { state: 'ready', colour: scene.cluster.colourOf(pod) } as const];
+    const [key, look] = [
+      podKeyOf(pod),
+      { state: podStateOf(pod), colour: scene.cluster.colourOf(pod) } as const,
+    ];
     return closedPod(
       key,
       look,

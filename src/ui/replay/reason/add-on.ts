@@ -16,7 +16,7 @@ import { viewOf } from '../../story/motions/reasons.ts';
 import { drawOnNode, reasonWidthOf } from './on-node.ts';
 
 export const addOnDrawing =
-  (reason: Reason, pod: Pod, cluster: Snapshot, t: Translate): Drawing =>
+  (reason: Reason, pod: Pod, cluster: Snapshot, client: string, t: Translate): Drawing =>
   (sketch) => {
     const { scale, isNarrow } = sketch;
     const [colour, node] = [cluster.colourOf(pod), pod.spec.nodeName ?? ''];
@@ -35,5 +35,5 @@ export const addOnDrawing =
       ),
       reasonBox(viewOf({ reason }, cluster, t), scale, reasonWidthOf(sketch), cueOf({ index: 0, count: 1 })),
     );
-    drawOnNode(sketch, cluster, t, node, nodePanel(node, scale, { grow: 1 }, open));
+    drawOnNode(sketch, cluster, t, client, node, nodePanel(node, scale, { grow: 1 }, open));
   };

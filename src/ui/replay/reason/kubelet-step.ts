@@ -23,6 +23,7 @@ import {
 import { reasonBox } from '../../shapes/control-plane/reason.ts';
 import { cueOf, type Drawing, type Sketch } from '../../shapes/sketch.ts';
 import { blockLook, openPodShape } from '../../shapes/things/pod.ts';
+import { shortProbe } from '../../story/motions/kubelet-waits.ts';
 import { viewOf } from '../../story/motions/reasons.ts';
 import { statusField } from '../../story/poses/fields.ts';
 import { isKubeletWaiting, prefixOf } from '../../story/poses/reason.ts';
@@ -98,7 +99,7 @@ function podBox(
 }
 
 const drawingOf =
-  (reason: Reason, pod: Pod, cluster: Snapshot, t: Translate): Drawing =>
+  (reason: Reason, pod: Pod, cluster: Snapshot, client: string, t: Translate): Drawing =>
   (sketch) => {
     const { scale, isNarrow } = sketch;
     const { rule, params: { message = '', request = '' } = {} } = reason;
@@ -120,7 +121,7 @@ const drawingOf =
       row({ height: scale.label + 34 }),
       podBox(reason, pod, view.colour, sketch, t),
     );
-    drawOnNode(sketch, cluster, t, node, open);
+    drawOnNode(sketch, cluster, t, client, node, open);
     const [top, target] = [bottomOf(sketch.rectOf('kubelet')), sketch.rectOf('container')];
     const [{ x }, y, half] = [
       centreOf(target),
@@ -129,7 +130,7 @@ const drawingOf =
     ];
     const verb =
       rule === 'probe'
-        ? elide(String(request), isNarrow ? 12 : 18)
+        ? elide(shortProbe(String(request)), isNarrow ? 12 : 18)
         : t.say({ code: `${prefixOf(reason)}.verb` });
     const [there, back] = [x - half, x + half * (isNarrow ? 1.4 : 0.8)];
     sketch.trail('try', [point(there, top), point(there, target.y)], {
@@ -152,11 +153,12 @@ const drawingOf =
 /** Any other step stays as it is. */
 export function withKubeletReason(step: StoryStep, trace: TraceWindow, t: Translate): StoryStep | DrawnStep {
   if (!isStageStep(step) || step.reason === undefined) return step;
-  const { pose: _pose, poseBefore: _poseBefore, opening: _opening, reason, ...rest } = step;
+  const { pose, poseBefore: _poseBefore, opening: _opening, reason, ...rest } = step;
   const cluster = clusterAt(trace, step.standUs);
   const author = reason.params?.['author'];
   const pod = cluster.index.get<Pod>(String(author ?? reason.subject));
   if (pod === undefined) return step;
-  const draw = (author === undefined ? drawingOf : addOnDrawing)(reason, pod, cluster, t);
+  const draw: Drawing = (sketch) =>
+    (author === undefined ? drawingOf : addOnDrawing)(reason, pod, cluster, pose().client.name, t)(sketch);
   return { ...rest, subjects: [], motionInSeconds: DRAWING_IN_SECONDS, draw };
 }

@@ -19,7 +19,14 @@ export function reasonWidthOf(sketch: Sketch): number {
   return area.width - folded - 4 * scale.padding - 4;
 }
 
-export function drawOnNode(sketch: Sketch, cluster: Snapshot, t: Translate, node: string, open: Box): void {
+export function drawOnNode(
+  sketch: Sketch,
+  cluster: Snapshot,
+  t: Translate,
+  name: string,
+  node: string,
+  open: Box,
+): void {
   const client = row(
     {
       id: 'client',
@@ -27,7 +34,7 @@ export function drawOnNode(sketch: Sketch, cluster: Snapshot, t: Translate, node
       justify: 'centre',
       paint: panelPaint({ emphasis: 'muted' }),
     },
-    panelTitle('client', isRoomy(sketch) || sketch.isNarrow ? 'kubectl' : '', 14, { colour: QUIET }),
+    panelTitle('client', isRoomy(sketch) || sketch.isNarrow ? name : '', 14, { colour: QUIET }),
   );
   drawPlaces(sketch, { cluster, t, client, inlet: 12, outlet: 16, nodes: new Map([[node, open]]) });
 }

@@ -62,6 +62,18 @@ const FILES = {
     '',
     'initContainers: [{name: setup, image: "calico/node:v3.26.1", command: [calico-node, -init]}],',
   ),
+  'peer.yaml': pod(
+    'peer, labels: {example.com/role: peer}',
+    'readinessProbe: {initialDelaySeconds: 900, exec: {command: [bash, -c, "set -e; test -f /tmp/joined; test -f /tmp/synced"]}}',
+  ),
+  'peers.yaml': `{apiVersion: v1, kind: Service, metadata: {name: peers},
+    spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {example.com/role: peer}, ports: [{port: 80}]}}`,
+  'twice.yaml': ['public', 'cluster-internal']
+    .map(
+      (name) =>
+        `{apiVersion: v1, kind: Service, metadata: {name: storefront-gateway-${name}}, spec: {selector: {app: front}, ports: [{port: 80}]}}`,
+    )
+    .join('\n---\n'),
   'orders.yaml': '{apiVersion: example.com/v1, kind: Database, metadata: {name: orders}}',
 };
 
@@ -135,6 +147,12 @@ const CASES: readonly {
     before: 'kubectl run front --image=nginx:1.27 -l app=front',
     line: 'kubectl apply -f two.yaml',
     shows: /selector\nfront\napp=front\nback\napp=back[^]*front\n1 Ready/,
+  },
+  { line: 'kubectl apply -f twice.yaml', shows: /…public[^]*…cluster-internal[^]*1 Pod matches/ },
+  { line: 'kubectl apply -f peer.yaml', shows: /exec: bash script/ },
+  {
+    line: 'kubectl apply -f peers.yaml',
+    shows: /publishNotReadyAddresses[^]*…\/role=peer[^]*list anyway[^]*peer\nNotReady/,
   },
   {
     before: `kubectl run quick --image=nginx:1.27 --overrides='{"spec":{"terminationGracePeriodSeconds":0}}'`,

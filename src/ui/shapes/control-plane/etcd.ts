@@ -262,12 +262,21 @@ function* treeCards(style: StepStyle): Generator<Box> {
   const folds = scale === LARGE ? [...WHOLE, ...PARTIAL] : [...WHOLE, ...INDENTED, ...PARTIAL, ...SUBJECTS];
   const isSteady = pose.controllers.inside?.kind === 'limits';
   const [whole, short] = [renamed(pose.records, true), renamed(pose.records, false)];
+  const [root, other] = short;
+  const long = !isSteady &&
+    !other &&
+    root?.wholeName &&
+    root.name.includes('…') && { ...root, fullName: root.wholeName };
   for (const fold of folds.filter((one) => suits(one, pose))) {
     // A record that opens is enlarged anyway.
     const zooms = scale === LARGE && !(fold.opens && flatten(whole).length === 1) ? ZOOMS : [1];
     for (const zoom of isSteady ? [] : zooms)
       yield treeCard(style, fold, recordTree(whole, fold, roomy(scale, zoom), cues.records));
-    yield treeCard(style, fold, recordTree(short, fold, scale, cues.records));
+    // One long name stays whole if its dependents can spare the room.
+    if (long) yield treeCard(style, fold, recordTree([long], fold, roomy(scale), cues.records));
+    // A rollout's Pods show what has changed, so they shrink before they fold.
+    for (const size of isSteady && scale === LARGE ? [scale, MEDIUM] : [scale])
+      yield treeCard(style, fold, recordTree(short, fold, size, cues.records));
   }
 }
 
@@ -284,10 +293,9 @@ function* boardCards(style: StepStyle): Generator<Box> {
   for (const [namesMax, zoom] of isPiled ? PILE_FOLDS : [])
     yield treeCard(style, {}, recordPiles(records, namesMax, roomy(scale, zoom), cues.records, width));
   const columnsMax = isOneColumn(records) ? 1 : records.length + 1;
-  const linked = LINKED_FOLDS.filter(
-    ({ columns, isWhole }) => columns <= columnsMax && !(isWhole && scale === SMALL),
-  );
-  for (const fold of [...(isPiled ? [] : linked), ...(scale === LARGE ? [] : FLAT_FOLDS)])
+  const linked = LINKED_FOLDS.filter(({ columns }) => columns <= columnsMax);
+  const folds = [...(isPiled ? [] : linked), ...(scale === LARGE ? [] : FLAT_FOLDS)];
+  for (const fold of folds.filter(({ isWhole }) => !(isWhole && scale === SMALL)))
     yield treeCard(style, {}, recordBoard(records, fold, scale, cues.records));
 }
 

@@ -15,6 +15,7 @@ import {
   LINE,
   QUIET,
   type Scale,
+  SMALL,
   surface,
   tint,
   TONES,
@@ -148,7 +149,8 @@ function entryBox(
   const forms = [pods, []].map((icons) => row({ gap: 3 }, ...icons, word(value, scale.label, 'var(--t2)')));
   const note = forms.find((form) => name.length <= lettersAt(scale.label, form.width + 8));
   const taken = value !== '' && note ? note.width + 8 : 0;
-  const size = name.length <= lettersAt(scale.subject, taken) ? scale.subject : scale.label;
+  const sizes = [scale.subject, scale.label, ...(name.includes('=') ? [SMALL.label] : [])];
+  const size = sizes.find((one) => name.length <= lettersAt(one, taken)) ?? scale.label;
   // A long image has its tag on a second line.
   const lines = name.length > lettersAt(size, taken) ? name.split(/(?=:[^:]+$)/) : [name];
   const nameInk = hue ? inkOf(hue) : INK;

@@ -11,7 +11,7 @@ export interface Pose
   /** Those that are not among the records. */
   readonly apps: readonly AppView[];
   readonly appsLabel: string;
-  readonly ownsLabel: string;
+  readonly linkLabels: Readonly<Record<'owns' | 'selects' | 'refers', string>>;
   /** The namespace around the records, if the story deletes it. */
   readonly boundary?: RecordView | undefined;
   readonly nodes: readonly NodeView[];

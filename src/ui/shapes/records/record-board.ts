@@ -1,11 +1,13 @@
 /** Several subjects side by side. Their context and their values fold away before any of them loses its name. */
 import { type Box, column, row } from '../../diagram/box.ts';
 import { flatten, type RecordView } from '../poses/pose.ts';
-import type { Scale } from '../basics.ts';
+import { type Scale, SMALL } from '../basics.ts';
 import { enlarged, recordBox, renamed, roomy, sheetsBox, tileBox } from './record.ts';
 
 /** The ID of an empty box, which is present if the records' places do not show their links. */
 export const UNLINKED = 'records-unlinked';
+
+const LABELLED_LINK_WIDTH = 50;
 
 export interface BoardFold {
   /** A tile has this many rows below its name. A line has one value, and a name none. */
@@ -19,6 +21,7 @@ export interface BoardFold {
   readonly isEnlarged?: boolean;
   /** No name or value is shortened. */
   readonly isWhole?: boolean;
+  readonly zoom?: number;
 }
 
 const foldsOf = (
@@ -43,7 +46,8 @@ export const LINKED_FOLDS: readonly BoardFold[] = [
 ];
 
 export const FLAT_FOLDS: readonly BoardFold[] = [
-  ...foldsOf(['flat'], ['line', 'name']),
+  ...foldsOf(['flat'], ['line'], [true]).map((fold) => ({ ...fold, zoom: 1.25 })),
+  ...foldsOf(['flat'], ['line', 'name'], [true, false]),
   ...[18, 14, 12, 10, 8, 6, 5, 4, 3, 2, 1].flatMap((rootsMax) =>
     foldsOf(['flat'], ['name']).map((fold) => ({ ...fold, rootsMax })),
   ),
@@ -92,6 +96,12 @@ function treesBox(
 ): Box {
   const widths: number[] = [];
   const sheetWidths: number[] = [];
+  const isLabelled =
+    scale.subject > SMALL.subject &&
+    flatten(roots).some(({ children }) =>
+      children.some(({ link, role }) => link !== 'owns' && role === 'subject'),
+    );
+  const linkWidth = Math.max(scale.subject * 2, isLabelled ? LABELLED_LINK_WIDTH : 0);
   const boxOf = (record: RecordView, isListed: boolean): Box => {
     if (typeof form !== 'number') return tileBox(record, form, scale, cue);
     if (isListed) return recordBox(record, 'line', scale, cue);
@@ -117,7 +127,7 @@ function treesBox(
           {},
           { ...box, width: widths[depth] ?? 0 },
           row({ width: sheetWidths[depth] ?? 0 }, sheets && row({ width: scale.gap }), sheets),
-          children && row({}, row({ width: scale.subject * 2 }), children()),
+          children && row({}, row({ width: linkWidth }), children()),
         );
     });
     return () => column({ gap: scale.gap }, ...rows.map((build) => build()));
@@ -141,7 +151,7 @@ function columnsOf(roots: readonly RecordView[], count: number): readonly (reado
 }
 
 export function recordBoard(records: readonly RecordView[], fold: BoardFold, usual: Scale, cue: number): Box {
-  const given = fold.isWhole ? roomy(usual) : usual;
+  const given = fold.isWhole ? roomy(usual, fold.zoom) : usual;
   const scale = fold.isEnlarged
     ? { ...enlarged(given), subject: given.subject * 1.25, label: given.subject }
     : given;

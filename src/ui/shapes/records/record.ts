@@ -21,6 +21,7 @@ import {
   icon,
   INK,
   inkOf,
+  LARGE,
   LINE,
   noteBox,
   QUIET,
@@ -40,6 +41,8 @@ const SHEETS_MAX = 8;
 const TIGHT_LETTERS_MAX = 16;
 const PREFIXED_LETTERS_MAX = 30;
 const WHOLE_LETTERS_MAX = 44;
+/** A longer kind and name take a line each. */
+const TITLE_LETTERS_MAX = 54;
 /** Of an open record's values: all together, and each. */
 const LINES_MAX = { all: 6, each: 3 };
 /** On a line, these values need no name. */
@@ -201,18 +204,46 @@ export const roomy = (scale: Scale, zoom = 1): Scale => ({
   lettersMax: WHOLE_LETTERS_MAX,
 });
 
+const nameIn = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
+
+/** The leading words that several names have in common, if one of the names is too long to be shown whole. */
+export function sharedPrefixOf(names: readonly string[]): string {
+  const words = names[0]?.match(/[^-]+-/g) ?? [];
+  if (new Set(names).size < 2 || names.every(({ length }) => length <= LARGE.lettersMax)) return '';
+  const prefixes = words.map((_, i) => words.slice(0, i + 1).join(''));
+  return prefixes.findLast((prefix) => names.every((name) => name.startsWith(prefix))) ?? '';
+}
+
+/** Among others of its kind, a record without its owner keeps the part of its name that sets it apart. */
+function distinctNameOf({ key, kind }: RecordView, roots: readonly RecordView[]): string | undefined {
+  const names = roots.flatMap((one) => (one.kind === kind ? nameIn(one.key) : []));
+  if (names.length < 2 || /^(?:Pod|PersistentVolume)$/.test(kind)) return undefined;
+  const [prefix, wholeName] = [sharedPrefixOf(names), nameIn(key)];
+  const name = prefix ? `…${wholeName.slice(prefix.length)}` : wholeName;
+  // Its hash says least.
+  if (kind === 'ReplicaSet')
+    return name.length > SMALL.lettersMax ? `${name.slice(0, SMALL.lettersMax - 1)}…` : name;
+  return prefix ? name : undefined;
+}
+
 /** With their whole names, or else with a mark where a name has lost its owner's. A Pod is named as on its node. */
-export const renamed = (records: readonly RecordView[], isWhole: boolean): readonly RecordView[] =>
+export const renamed = (
+  records: readonly RecordView[],
+  isWhole: boolean,
+  isRoot = true,
+): readonly RecordView[] =>
   records.map((record) => {
     const { kind, name, wholeName = name, children } = record;
     const isSuffix = wholeName.endsWith(`-${name}`);
     const own = isWhole ? wholeName : isSuffix ? `…${name}` : name;
+    const distinct = isRoot && !isWhole && distinctNameOf(record, records);
     return {
       ...record,
       name: kind === 'Pod' && isSuffix ? name : own,
       // A ReplicaSet has one short name, with or without its owner.
       ...((isWhole || (isSuffix && kind === 'ReplicaSet')) && { fullName: own }),
-      children: renamed(children, isWhole),
+      ...(distinct && { fullName: distinct }),
+      children: renamed(children, isWhole, false),
     };
   });
 
@@ -237,7 +268,7 @@ const targetOf = ({ key, kind, fields, notes, aliases = [] }: RecordView): Targe
   id: key,
   keys: [key, ...aliases],
   label: [
-    `${key.split('/').at(-1)} (${kind})`,
+    `${nameIn(key)} (${kind})`,
     ...fields.map(({ name, value }) => `${name} ${value}`.trim()),
     ...notes.map((note) => note.text),
   ].join(', '),
@@ -400,6 +431,7 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
     );
   }
   const isWide = form !== 'card';
+  const isLong = form === 'open' && shown.kind.length + shown.name.length > TITLE_LETTERS_MAX;
   return column(
     {
       ...own,
@@ -408,8 +440,8 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
       width: subject * { open: 15, fields: 12.5, card: 8 }[form],
     },
     isWide
-      ? row(
-          { gap: 12 },
+      ? (isLong ? column : row)(
+          { gap: isLong ? 0 : 12 },
           bold(withPurpose(kind, record, given), Math.max(SMALL.label, subject * 0.9), 'var(--t2)'),
           name,
           row({ width: 10 }),

@@ -13,6 +13,8 @@ import { keysOf } from './sender.ts';
 /** Of an unknown program, and of a network plugin's agent. */
 const NOTICES = [STAND_IN_LOG_PREFIX, '(Kube Orrery: this agent is not simulated'];
 
+const PROBE_LETTERS_MAX = 44;
+
 const waitOf = (subject: string, wanted: Entry, params: Reason['params']): Reason => ({
   rule: 'containers',
   subject,
@@ -20,6 +22,12 @@ const waitOf = (subject: string, wanted: Entry, params: Reason['params']): Reaso
   saw: { first: [], count: 0 },
   params,
 });
+
+/** No excerpt of a long script is readable. */
+export const shortProbe = (request: string): string =>
+  request.length > PROBE_LETTERS_MAX
+    ? request.replace(/^(?:exec:? )?(?:\S*\/)?(\w*sh) -\w*c\s.*/s, 'exec: $1 script')
+    : request;
 
 function requestOf({ httpGet, tcpSocket, exec }: Probe): string {
   if (httpGet) return `GET ${httpGet.path ?? '/'}`;
@@ -37,7 +45,7 @@ export function unprobedReasonOf({ key, object, before }: Write): Reason | undef
   const { initialDelaySeconds: delay = 0, periodSeconds: period = 10 } = probe;
   return waitOf(
     key,
-    { name: requestOf(probe) },
+    { name: shortProbe(requestOf(probe)) },
     { stage: 'unprobed', container: spec.name, probe: kind, delay, period },
   );
 }

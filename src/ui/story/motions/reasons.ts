@@ -8,7 +8,7 @@ import type { ReasonView } from '../../shapes/poses/reason-pose.ts';
 import { statusField } from '../poses/fields.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
 import { paramsOf, prefixOf, reasonView } from '../poses/reason.ts';
-import { withShownPods } from '../poses/endpoints-reason.ts';
+import { withDistinctPods, withShownPods } from '../poses/endpoints-reason.ts';
 import type { Episode } from '../episode.ts';
 import { type JointReason, jointReasonOf, sumOf } from '../writes/joint-reason.ts';
 import { definitionMotions } from './definitions.ts';
@@ -35,7 +35,7 @@ export function viewOf({ reason, parts = [] }: JointReason, cluster: Snapshot, t
   };
   const shown = parts.map((part) => withShownPods(part, cluster));
   return reasonView(
-    shown.length > 0 ? sumOf(reason, shown) : withShownPods(reason, cluster),
+    shown.length > 0 ? withDistinctPods(sumOf(reason, shown), shown) : withShownPods(reason, cluster),
     colourOf(reason),
     t,
     shown.map((part) => [part, colourOf(part)]),

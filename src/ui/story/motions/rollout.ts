@@ -18,7 +18,15 @@ import { isRestart, isUnschedulable } from '../../cluster-model/objects/effect.t
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { caption, type What } from '../texts.ts';
-import { imageOf, isOutdated, plain, revisionLabelOf, specOf, statusField } from '../poses/fields.ts';
+import {
+  changedTemplateField,
+  imageOf,
+  isOutdated,
+  plain,
+  revisionLabelOf,
+  specOf,
+  statusField,
+} from '../poses/fields.ts';
 import { nameOf } from '../poses/names.ts';
 import { podStateOf } from '../poses/nodes.ts';
 import type { Motion, Shot } from '../poses/motion.ts';
@@ -35,6 +43,7 @@ interface Round {
 }
 
 const SINGLE_ROUNDS_MAX = 5;
+const VERSION_LETTERS_MAX = 20;
 
 const sizeOf = (set: KubeObject | undefined): number => specOf(set).replicas ?? 0;
 
@@ -76,6 +85,12 @@ export function stackOf(
     .dependentsOf(deployment)
     .every(({ object }) => imageOf(object) === imageOf(deployment));
   const isFirst = cluster.dependentsOf(deployment).length === 1;
+  const versionOf = (pod: Pod): string | undefined => {
+    const field = changedTemplateField(pod, cluster, t);
+    const text = field && `${field.name} ${field.value}`;
+    if (text && text.length <= VERSION_LETTERS_MAX) return text;
+    return isSameImage || field ? revisionLabelOf(pod, cluster, t) : imageOf(pod);
+  };
   const stacked = (pod: Pod): StackedPod => {
     const state = isUnschedulable(pod) ? 'failing' : podStateOf(pod);
     const isOld = isOutdated(pod, cluster);
@@ -85,7 +100,7 @@ export function stackOf(
         : isFirst || (isPlain && !isSameImage && state === 'ready')
           ? `Pod ${imageOf(pod)}`
           : t(`stage.pod.${isOld ? 'old' : state === 'ready' ? 'new' : 'starting'}`, {
-              image: (isSameImage ? revisionLabelOf(pod, cluster, t) : imageOf(pod)) ?? '',
+              image: versionOf(pod) ?? '',
             });
     return { state, isOutdated: isOld, label };
   };
@@ -237,9 +252,13 @@ export function rolloutMotions(writes: readonly Write[]): readonly Motion[] {
       .slice(from)
       .flatMap((round) => round.writes)
       .toSorted((a, b) => a.event.id - b.event.id);
+    const marked = new Set(
+      keysOf(reached.length === from + 1 ? own.filter(({ effect }) => effect === 'mark') : []),
+    );
     return {
       atUs: (own.at(-1) as Write).event.atUs,
       writes: own,
+      deferred: own.filter(({ key, before }) => marked.has(key) && before?.metadata.deletionTimestamp),
       show: (cluster, t) => show(change, reached, from, cluster, t),
     };
   });

@@ -11,6 +11,7 @@ import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
+import { publishesUnready } from '../poses/endpoints-reason.ts';
 import { areMany } from '../poses/records.ts';
 import { isTokenSecret } from '../poses/summaries.ts';
 import type { Writes } from '../writes/causal-groups.ts';
@@ -47,7 +48,8 @@ function selectorWording({ key, object }: Write, cluster: Snapshot): Wording {
     ({ type, to }) => type === 'selects' && to.startsWith('pods/'),
   );
   const matches = new Set(pods.map(({ to }) => to)).size;
-  const why = specOf(object).clusterIP === 'None' ? 'select.headless' : 'select';
+  const { clusterIP, publishNotReadyAddresses } = specOf(object);
+  const why = clusterIP === 'None' && !publishNotReadyAddresses ? 'select.headless' : 'select';
   return ['store', 'select', matches > 0 ? why : 'select.none', { matches }];
 }
 
@@ -330,6 +332,14 @@ function unschedulableWording(write: Write, cluster: Snapshot): Wording {
   return ['schedule', 'unschedulable', claim ? 'unschedulable.claim' : 'unschedulable.missing', params];
 }
 
+function endpointsWording(writes: Writes, cluster: Snapshot): Wording {
+  if (writes.some(({ object }) => publishesUnready(cluster.ownerOf(object)?.object, cluster)))
+    return ['service', 'endpoints.published', 'endpoints.published'];
+  const ready = keysOf(writes).flatMap((one) => readyAddressesOf(cluster.get(one))).length;
+  const isSelected = accountOf(writes[0]) === 'endpointslice-controller';
+  return ['service', 'endpoints', isSelected ? 'endpoints' : 'endpoints.manual', { ready }];
+}
+
 const failWording = (write: Write): Wording =>
   isRestart(write) ? ['run', 'restart', 'restart'] : ['run', 'fail', 'fail'];
 
@@ -352,12 +362,7 @@ export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Sna
     case 'status':
       return statusWording(writes);
     case 'endpoints':
-      return [
-        'service',
-        'endpoints',
-        'endpoints',
-        { ready: keysOf(writes).flatMap((one) => readyAddressesOf(cluster.get(one))).length },
-      ];
+      return endpointsWording(writes, cluster);
     case 'bind':
       return ['schedule', 'bind', bindReason(writes[0])];
     case 'unschedulable':

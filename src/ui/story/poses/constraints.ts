@@ -2,6 +2,7 @@
 import { formatLabelSelector, matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { ScenePod } from './node-usage.ts';
+import { shortLabels } from './names.ts';
 
 const HOSTNAME = 'kubernetes.io/hostname';
 
@@ -32,8 +33,9 @@ export function labelKeysOf(pod: Pod): readonly string[] {
   return [...new Set(keys)].filter((key) => key !== HOSTNAME);
 }
 
-/** `zone` for `topology.kubernetes.io/zone`. */
-export const shortLabelKey = (key: string): string => key.split('/').at(-1) ?? key;
+/** `zone` for `topology.kubernetes.io/zone`. Only the well-known keys of nodes lose their prefix without an ellipsis. */
+export const shortLabelKey = (key: string): string =>
+  shortLabels(key.replace(/^(?:(?:topology|node|node-role)\.)?kubernetes\.io\//, ''));
 
 export const hostPortsOf = ({ spec }: Pod): readonly number[] =>
   spec.containers.flatMap(({ ports = [] }) => ports.flatMap(({ hostPort }) => (hostPort ? [hostPort] : [])));

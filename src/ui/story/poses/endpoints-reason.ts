@@ -1,29 +1,61 @@
 /** The EndpointSlice controller's cache can be ahead of a step, so its comparison lists the Pods that the step shows. */
-import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { isPodReady, isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Entry, Reason } from '../../../protocol/reason.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { endpointsOf } from './fields.ts';
+import { endpointsOf, specOf } from './fields.ts';
+
+const PUBLISHED: Entry = { name: 'publishNotReadyAddresses', value: 'true' };
+
+function entryOf(pod: Pod): Entry {
+  const { name = '', deletionTimestamp } = pod.metadata;
+  if (deletionTimestamp) return { name, value: 'Terminating', mark: 'waiting' };
+  return isPodReady(pod)
+    ? { name, value: 'Ready', mark: 'match' }
+    : { name, value: 'NotReady', mark: 'waiting' };
+}
+
+/** Whether a Service has a ready endpoint for a Pod that is not Ready. */
+export function publishesUnready(service: KubeObject | undefined, cluster: Snapshot): boolean {
+  if (service === undefined || !specOf(service).publishNotReadyAddresses) return false;
+  return cluster
+    .dependentsOf(service)
+    .flatMap((slice) => endpointsOf(slice.object))
+    .flatMap(
+      ({ targetRef }) => cluster.index.get<Pod>(`pods/${targetRef?.namespace}/${targetRef?.name}`) ?? [],
+    )
+    .some((pod) => entryOf(pod).mark !== 'match');
+}
 
 /** The ready ones come first. Any other Reason stays as it is. */
 export function withShownPods(reason: Reason, cluster: Snapshot): Reason {
   const object = cluster.index.get(reason.subject);
   if (reason.rule !== 'endpoints' || object === undefined) return reason;
-  const ready = new Set(
-    cluster
-      .dependentsOf(object)
-      .flatMap((slice) => endpointsOf(slice.object))
-      .flatMap(({ conditions, targetRef }) => (conditions?.ready === false ? [] : targetRef?.name)),
-  );
-  const entryOf = ({ metadata: { name = '', deletionTimestamp } }: Pod): Entry =>
-    ready.has(name)
-      ? { name, value: 'Ready', mark: 'match' }
-      : { name, value: deletionTimestamp ? 'Terminating' : 'NotReady', mark: 'waiting' };
   const first = relationsFromObject(cluster.index, { key: reason.subject, object })
     .flatMap(({ to }) => (to.startsWith('pods/') && cluster.index.get<Pod>(to)) || [])
     .filter((pod) => !isPodTerminal(pod))
     .map(entryOf)
     .toSorted((a, b) => Number(b.mark === 'match') - Number(a.mark === 'match'));
-  return { ...reason, saw: { first, count: first.length } };
+  const shown = { ...reason, saw: { first, count: first.length } };
+  if (!publishesUnready(object, cluster)) return shown;
+  const wanted = { first: [PUBLISHED, ...reason.wanted.first], count: reason.wanted.count + 1 };
+  return { ...shown, wanted, params: { stage: 'published' } };
+}
+
+/** In the sum of several Services, a Pod counts once. */
+export function withDistinctPods(sum: Reason, parts: readonly Reason[]): Reason {
+  if (sum.rule !== 'endpoints') return sum;
+  const pods = parts.flatMap(({ subject, saw }) =>
+    typeof saw === 'number'
+      ? []
+      : saw.first.map((pod) => [`${subject.split('/')[1]}/${pod.name}`, pod] as const),
+  );
+  const first = [...new Map(pods).values()];
+  return {
+    ...sum,
+    saw: { first, count: first.length },
+    params: { ...parts.find(({ params }) => params)?.params },
+  };
 }

@@ -10,6 +10,7 @@ import { revisionOf } from '../../../kube/pods/rolling-update.ts';
 import type { Job } from '../../../kube/types/batch.ts';
 import type { Pod, PodSpec } from '../../../kube/types/pod.ts';
 import type { Endpoint, EndpointSlice, ServicePort } from '../../../kube/types/service.ts';
+import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Field, Note } from '../../shapes/poses/pose.ts';
@@ -17,7 +18,7 @@ import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.t
 import { type FieldChange, fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { shortImage, shortLabels } from './names.ts';
-import { spelledOut, summaryOf } from './summaries.ts';
+import { envEntries, spelledOut, SUMMARIZED, summaryOf } from './summaries.ts';
 
 interface Spec {
   readonly replicas?: number;
@@ -29,6 +30,7 @@ interface Spec {
   readonly jobTemplate?: KubeObject;
   readonly clusterIP?: string;
   readonly externalName?: string;
+  readonly publishNotReadyAddresses?: boolean;
   readonly externalTrafficPolicy?: string;
   readonly finalizers?: readonly string[];
   readonly ports?: readonly ServicePort[];
@@ -38,6 +40,7 @@ interface Spec {
 /** The fields that say most about a new object of any kind come first. */
 const TELLING =
   /\.(?:schedule|storage|minAvailable|maxUnavailable|m..Replicas|target\.(?:average\w+|value)|provisioner|host|hard\..*)$|^(?:data\.|(?:roleRef|subjects).*name$|value$)/;
+const TEMPLATE_VALUE_LETTERS_MAX = 20;
 export const HIDDEN = '•••••';
 
 export const specOf = (object: KubeObject | undefined): Spec => object?.['spec'] ?? {};
@@ -92,7 +95,8 @@ export const hasEverStarted = (pod: KubeObject): boolean =>
 /** The key of a map, or else the last word of the path. */
 function fieldNameOf(path: string): string {
   const key = /(?:^data|\.labels|\.annotations|\.hard)\.(.+)$/.exec(path)?.[1];
-  if (key !== undefined) return key.slice(key.lastIndexOf('/') + 1);
+  if (key !== undefined)
+    return path.includes('.annotations.') ? key.slice(key.lastIndexOf('/') + 1) : shortLabels(key);
   const words = path.replaceAll(/\[[^\]]*\]/g, '').split('.');
   return words.slice(/^(?:name|value|cpu|memory|key|app)$/.test(words.at(-1) ?? '') ? -2 : -1).join('.');
 }
@@ -280,6 +284,34 @@ export function isOutdated(object: KubeObject, cluster: Snapshot): boolean {
   const set = object.kind === 'Pod' ? cluster.ownerOf(object)?.object : object;
   const deployment = set?.kind === 'ReplicaSet' ? cluster.ownerOf(set)?.object : undefined;
   return set !== undefined && deployment?.kind === 'Deployment' && templateOf(set) !== templateOf(deployment);
+}
+
+/** A variable has its name as its path, because its index shifts. */
+const templateValuesOf = memoizeByIdentity(
+  (owner: KubeObject): ReadonlyMap<string, string | undefined> =>
+    new Map([
+      ...envEntries(podSpecOf(owner)),
+      ...fieldChanges(undefined, { metadata: {}, ...specOf(owner).template } as KubeObject)
+        .filter(({ path }) => !SUMMARIZED.test(path) && !path.endsWith('pod-template-hash'))
+        .map(({ path, after }) => [path, after] as const),
+    ]),
+);
+
+/** Of a ReplicaSet or its Pod, the field in which the Deployment's last two templates differ, unless the image does. */
+export function changedTemplateField(object: KubeObject, cluster: Snapshot, t: Translate): Field | undefined {
+  const [deployment, set] = [object, ...cluster.ownersOf(object).map((owner) => owner.object)].toReversed();
+  if (deployment?.kind !== 'Deployment' || set === undefined) return undefined;
+  const [old] = cluster
+    .dependentsOf(deployment)
+    .map((entry) => entry.object)
+    .filter((one) => isOutdated(one, cluster))
+    .toSorted((a, b) => revisionOf(b) - revisionOf(a));
+  if (old === undefined || [old, set].some((one) => imageOf(one) !== imageOf(deployment))) return undefined;
+  const [before, now] = [templateValuesOf(old), templateValuesOf(deployment)];
+  const path = [...now.keys(), ...before.keys()].find((one) => before.get(one) !== now.get(one));
+  if (path === undefined) return undefined;
+  const value = templateValuesOf(set).get(path) ?? t('stage.none');
+  return plain(path.startsWith('env.') ? path : fieldNameOf(path), elide(value, TEMPLATE_VALUE_LETTERS_MAX));
 }
 
 /** Those that are not ready come last. */

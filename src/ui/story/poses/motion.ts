@@ -89,6 +89,8 @@ export interface Motion {
   readonly atUs: number;
   /** The writes that the story reaches with it. */
   readonly writes: readonly Write[];
+  /** Those of them that only the next step shows, so that a Pod is seen terminating before it is gone. */
+  readonly deferred?: readonly Write[];
   /** The key of the Pod whose scheduling it shows. */
   readonly scheduled?: string | undefined;
   /** A kubelet's Reason that it is about. */

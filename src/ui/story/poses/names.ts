@@ -38,8 +38,8 @@ export function fullNameOf(object: KubeObject): string {
   return name.length <= elided.length ? name : elided;
 }
 
-/** Without the prefixes of the keys. */
-export const shortLabels = (labels: string): string => labels.replaceAll(/[^,/]+\//g, '');
+/** An ellipsis replaces the domain of each key. */
+export const shortLabels = (labels: string): string => labels.replaceAll(/[\w-]+\.[\w.-]+\//g, '…/');
 
 /** Without the registry and the path. */
 export const shortImage = (image: string): string => image.slice(image.lastIndexOf('/') + 1);

@@ -8,19 +8,19 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { EPOCH_SECONDS } from '../../../protocol/epoch.ts';
+import { taintText } from '../../../scheduling/nodes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import { nodeStateAt } from '../../cluster-model/nodes/node-state.ts';
 import { isKubeletUnreachable, partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { nodeView } from '../../cluster-model/pods/pod-view.ts';
-import { barrierOf, IMPLIED_TAINT } from './marks.ts';
+import { barrierOf, IMPLIED_TAINT, shortTaintText } from './marks.ts';
 import type { Staging } from './motion.ts';
 import type { NodeView, Note, PodState, PodView } from '../../shapes/poses/pose.ts';
 import { isFailing } from '../../cluster-model/objects/effect.ts';
-import { taintsOf } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { hasRunningContainer, isOutdated, statusField } from './fields.ts';
-import { fullNameOf, nameOf } from './names.ts';
+import { fullNameOf, nameOf, shortLabels } from './names.ts';
 
 export function podStateOf(pod: Pod): PodState {
   if (pod.metadata.deletionTimestamp) return 'terminating';
@@ -37,7 +37,9 @@ export const podNameOf = (pod: Pod): Pick<PodView, 'name' | 'prefix'> => ({
 export const barriersOf = (node: KubeObject, t: Translate): readonly Note[] =>
   [
     ...(nodeView(node).unschedulable ? [t('scene.out.cordon')] : []),
-    ...taintsOf(node).filter((taint) => !IMPLIED_TAINT.test(taint)),
+    ...((node as Node).spec?.taints ?? [])
+      .filter((taint) => !IMPLIED_TAINT.test(shortTaintText(taint)))
+      .map((taint) => shortLabels(taintText(taint))),
   ].map((text) => ({
     text,
     tone: 'warning',

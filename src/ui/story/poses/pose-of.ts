@@ -109,7 +109,7 @@ export function poseOf(cluster: Snapshot, shot: Staging | undefined, t: Translat
     controllers: component('kube-controller-manager', shot?.controllers),
     scheduler: component('kube-scheduler', shot?.scheduler),
     ...stored,
-    ownsLabel: t('stage.owns'),
+    linkLabels: { owns: t('stage.owns'), selects: t('stage.selects'), refers: t('stage.refers') },
     apps,
     appsLabel: t('stage.otherApps', { count: apps.length }),
     nodes,

@@ -5,6 +5,7 @@ import {
   type AmountReason,
   countOf,
   type Entries,
+  type Entry,
   isListReason,
   type Reason,
 } from '../../../protocol/reason.ts';
@@ -13,6 +14,7 @@ import en from '../../kit/i18n/en/reason.json';
 import zhCN from '../../kit/i18n/zh-CN/reason.json';
 import type { Operand, ReasonView } from '../../shapes/poses/reason-pose.ts';
 import { registerCaptions } from '../texts.ts';
+import { sharedPrefixOf } from '../../shapes/records/record.ts';
 import { shortImage, shortLabels } from './names.ts';
 
 registerCaptions(en, zhCN);
@@ -104,6 +106,7 @@ export function prefixOf(reason: Reason): string {
   if (rule === 'probe') return `reason.probe.${params['probe']}`;
   if (params['stage'] === 'create') return 'reason.containers.waiting';
   if (isKubeletWaiting(reason)) return `reason.containers.${params['stage']}`;
+  if (params['stage'] === 'published') return 'reason.endpoints.published';
   if (rule === 'endpoints' && matchesOf(saw) < countOf(saw))
     return `reason.endpoints.${matchesOf(saw) > 0 ? 'mixed' : 'unready'}`;
   const hasSurplus = (rule === 'ordinals' || rule === 'pods') && countOf(saw) >= countOf(wanted);
@@ -181,16 +184,28 @@ function verdictOf(reason: Reason): readonly [Verdict['symbol'], Verdict['tone']
   if (rule === 'usage') return [sign, 'warning'];
   if (rule === 'usage.hold') return [sign, 'good'];
   if (isKubeletWaiting(reason) || prefixOf(reason) === 'reason.endpoints.unready') return ['wait', 'warning'];
+  if (prefixOf(reason) === 'reason.endpoints.published') return ['=', 'warning'];
   if (rule === 'endpoints') return countOf(saw) > 0 ? ['=', 'good'] : ['≠', 'warning'];
   return VERDICTS[rule] ?? ['≠', 'warning'];
 }
 
 /** One row for each object, so that two apps never read as one. */
 function rowsOf(parts: readonly Part[], side: 'wanted' | 'saw', empty: string, t: Translate): Operand {
+  const prefix = sharedPrefixOf(parts.map(([part]) => String(paramsOf(part)['name'])));
+  const distinct = (text: string) => (prefix ? text.replace(prefix, '…') : text);
+  const isShared = ({ name }: Entry) =>
+    parts.every(
+      ([{ wanted }]) => typeof wanted !== 'number' && wanted.first.some((one) => one.name === name),
+    );
   const contentOf = ({ rule, [side]: value }: Reason) => {
     if (typeof value === 'number') return { value: t('reason.podCount', { n: value }) };
-    if (rule !== 'endpoints' || side === 'wanted')
+    if (rule !== 'endpoints')
       return { value: value.first.map(({ name }) => shortName(name)).join(',') || empty };
+    if (side === 'wanted') {
+      // Of a selector, the label that sets it apart.
+      const { name = empty } = value.first.find((one) => !isShared(one)) ?? value.first[0] ?? {};
+      return { value: distinct(shortName(name)) + (value.count > 1 ? ` +${value.count - 1}` : '') };
+    }
     const states = [...groupBy(value.first, (pod) => pod.value)];
     return {
       value: states.map(([state, pods]) => `${pods.length} ${state}`).join(', ') || empty,
@@ -198,7 +213,7 @@ function rowsOf(parts: readonly Part[], side: 'wanted' | 'saw', empty: string, t
     };
   };
   const entries = parts.map(([part, colour]) => ({
-    name: String(paramsOf(part)['name']),
+    name: distinct(String(paramsOf(part)['name'])),
     colour,
     ...contentOf(part),
   }));

@@ -14,6 +14,7 @@ import type { Field, RecordView } from '../../shapes/poses/pose.ts';
 import { isFailing } from '../../cluster-model/objects/effect.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import {
+  changedTemplateField,
   countField,
   distinctNamespaceOf,
   endpointsOf,
@@ -209,7 +210,10 @@ export class RecordTrees {
       .labelsSetOn(key)
       .map((label): Field => ({ ...plain('label', shortLabels(label)), look: 'label' }));
     if (image === undefined) return [...labels, ...usualFields(object, this.#cluster, this.#t)];
-    return [imageField(object), countField(object, this.#cluster)].filter((field) => field !== undefined);
+    return [
+      changedTemplateField(object, this.#cluster, this.#t) ?? imageField(object),
+      countField(object, this.#cluster),
+    ].filter((field) => field !== undefined);
   }
 
   #purposeOf(key: string, object: KubeObject, [first]: readonly Field[]): string | undefined {
