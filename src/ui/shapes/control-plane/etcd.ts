@@ -257,16 +257,15 @@ function suits({ namedMax, cards }: TreeFold, { controllers, records }: Pose): b
 /** Each form is tried with whole names first, as large as they fit. */
 const ZOOMS = [1.3, 1.15, 1];
 
+const longRootOf = ([root, other]: readonly RecordView[]): RecordView | undefined =>
+  !other && root?.wholeName && root.name.includes('…') ? { ...root, fullName: root.wholeName } : undefined;
+
 function* treeCards(style: StepStyle): Generator<Box> {
   const { pose, scale, cues } = style;
   const folds = scale === LARGE ? [...WHOLE, ...PARTIAL] : [...WHOLE, ...INDENTED, ...PARTIAL, ...SUBJECTS];
   const isSteady = pose.controllers.inside?.kind === 'limits';
   const [whole, short] = [renamed(pose.records, true), renamed(pose.records, false)];
-  const [root, other] = short;
-  const long = !isSteady &&
-    !other &&
-    root?.wholeName &&
-    root.name.includes('…') && { ...root, fullName: root.wholeName };
+  const long = isSteady ? undefined : longRootOf(short);
   for (const fold of folds.filter((one) => suits(one, pose))) {
     // A record that opens is enlarged anyway.
     const zooms = scale === LARGE && !(fold.opens && flatten(whole).length === 1) ? ZOOMS : [1];

@@ -137,6 +137,10 @@ function triesBox({ text: content, cells }: Of<'tries'>, { scale, width, accent 
   );
 }
 
+/** A label has no good place for a break, so it shrinks further. */
+const sizesOf = (name: string, { subject, label }: Scale): readonly number[] =>
+  name.includes('=') ? [subject, label, SMALL.label] : [subject, label];
+
 function entryBox(
   { name, value = '', mark, colour: own, marks = [] }: Of<'list'>['entries'][number],
   { scale, width, colour, accent }: SideStyle,
@@ -149,8 +153,7 @@ function entryBox(
   const forms = [pods, []].map((icons) => row({ gap: 3 }, ...icons, word(value, scale.label, 'var(--t2)')));
   const note = forms.find((form) => name.length <= lettersAt(scale.label, form.width + 8));
   const taken = value !== '' && note ? note.width + 8 : 0;
-  const sizes = [scale.subject, scale.label, ...(name.includes('=') ? [SMALL.label] : [])];
-  const size = sizes.find((one) => name.length <= lettersAt(one, taken)) ?? scale.label;
+  const size = sizesOf(name, scale).find((one) => name.length <= lettersAt(one, taken)) ?? scale.label;
   // A long image has its tag on a second line.
   const lines = name.length > lettersAt(size, taken) ? name.split(/(?=:[^:]+$)/) : [name];
   const nameInk = hue ? inkOf(hue) : INK;
