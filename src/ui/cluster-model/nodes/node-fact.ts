@@ -4,6 +4,7 @@ import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { podRequests } from '../../../kube/pods/pod-requests.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { shortTaintKey } from '../objects/field-changes.ts';
 
 export const NODE_FACTS = ['free-cpu', 'labels', 'taints', 'zones'] as const;
 export type NodeFact = (typeof NODE_FACTS)[number];
@@ -25,5 +26,5 @@ export function nodeFactText(fact: NodeFact, node: Node, pods: readonly Pod[], t
       .join(' ');
   if (fact === 'zones') return node.metadata.labels?.['topology.kubernetes.io/zone'] ?? '';
   const [taint] = node.spec?.taints ?? [];
-  return taint === undefined ? '' : `${taint.key.split('/').at(-1)}:${taint.effect}`;
+  return taint === undefined ? '' : `${shortTaintKey(taint.key)}:${taint.effect}`;
 }

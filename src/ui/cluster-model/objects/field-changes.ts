@@ -12,10 +12,13 @@ export interface FieldChange {
 const BOOKKEEPING =
   /last-applied-configuration|deprecated\.daemonset|^spec\.taints\[|^spec\.template\.metadata\.creationTimestamp/;
 
+/** Only the prefixes of Kubernetes itself go without saying. */
+export const shortTaintKey = (key: string): string => key.replace(/^(?:[\w-]+\.)*kubernetes\.io\//, '');
+
 export const taintsOf = (object: KubeObject): readonly string[] =>
   object.kind === 'Node'
     ? ((object as Node).spec?.taints ?? []).map(
-        ({ key, value, effect }) => `${key.split('/').at(-1)}${value ? `=${value}` : ''}:${effect}`,
+        ({ key, value, effect }) => `${shortTaintKey(key)}${value ? `=${value}` : ''}:${effect}`,
       )
     : [];
 
