@@ -80,8 +80,16 @@ function kernelAt(trace: TraceWindow, kernel: string, us: number): NodeKernelDet
   return detail?.kind === 'node-kernel' ? detail : undefined;
 }
 
-const podAddressAt = (trace: TraceWindow, key: string, us: number): string =>
-  (trace.objectAt(key, us)?.object as Pod | undefined)?.status?.podIP ?? '';
+/** A new Pod may send before the kubelet has reported its address. */
+function podAddressAt(trace: TraceWindow, key: string, us: number): string {
+  const ipOf = (version: { readonly object: unknown } | undefined) =>
+    (version?.object as Pod | undefined)?.status?.podIP;
+  return (
+    ipOf(trace.objectAt(key, us)) ??
+    ipOf(trace.objectHistory(key).find((one) => one.atUs > us && ipOf(one))) ??
+    ''
+  );
+}
 
 function podWithAddress(trace: TraceWindow, address: string, us: number): string {
   const owner = trace.objectsAt(us, 'pods/').find(({ object }) => {
