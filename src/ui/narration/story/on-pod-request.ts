@@ -9,7 +9,7 @@ import {
   opensRequest,
   requestsUpTo,
 } from '../../trace/traffic/connection.ts';
-import { dnsAnswerOf } from '../../trace/traffic/dns-answer.ts';
+import { clusterIpOf, dnsAnswerOf } from '../../trace/traffic/dns-answer.ts';
 import { showForm } from '../direction.ts';
 import { narrate, type NarrationContext } from './narration.ts';
 import type { StoryRun } from './run.ts';
@@ -23,7 +23,7 @@ const isFollowed = ({ said, exit }: StoryRun): boolean => said.has('exec') && !s
 
 /** Each step's part of the scene, and its text. */
 function stepsOf(connection: Connection): readonly (readonly [part: string, text: string])[] {
-  const { source, destination, newDestination, node, server, serverNode, outcome } = connection;
+  const { source, newSource, destination, newDestination, node, server, serverNode, outcome } = connection;
   // A request to the Pod itself never leaves its network namespace.
   if (addressOf(destination) === source || /^(?:127\.|$)/.test(destination)) return [];
   const isTranslated = destination !== newDestination;
@@ -40,7 +40,8 @@ function stepsOf(connection: Connection): readonly (readonly [part: string, text
     server === ''
       ? (['snat', 'snat'] as const)
       : (['route', serverNode === node ? 'bridge' : 'route'] as const);
-  const reply = ['reply', isTranslated ? 'reply-rewritten' : 'reply'] as const;
+  const plainReply = server === '' && source !== newSource ? 'reply-snat' : 'reply';
+  const reply = ['reply', isTranslated ? 'reply-rewritten' : plainReply] as const;
   return [...rules, onward, ...(outcome === 'answered' ? [reply] : [])];
 }
 
@@ -66,9 +67,9 @@ function narrateRequest(telling: NarrationContext, run: StoryRun, first: HopEven
       atUs,
       untilUs: atUs,
     });
-  const hasAddress = /^\d/.test(address);
-  if (isDnsQuery(first)) return say('dns', hasAddress ? 'dns' : address === 'NOERROR' ? 'lookup' : 'no-name');
-  if (query) say('dns', hasAddress ? 'dns' : 'lookup');
+  const found = query && address === clusterIpOf(trace, query) ? 'dns' : 'lookup';
+  if (isDnsQuery(first)) return say('dns', /^(?:\d|NOERROR)/.test(address) ? found : 'no-name');
+  if (query) say('dns', found);
   for (const [part, text] of stepsOf(connection)) say(part, text);
 }
 
