@@ -5,7 +5,7 @@ import type { Connection } from '../../../trace/traffic/connection.ts';
 import { dnsAnswerOf } from '../../../trace/traffic/dns-answer.ts';
 import { bold, code, GROUND, icon, type Scale, surface, TONES } from '../../../shapes/basics.ts';
 import { PACKET_COLOUR } from '../../parts/traffic.ts';
-import { isDirect } from './packet-step.ts';
+import { isDirect, isTranslated, type Part } from './packet-step.ts';
 import type { Scene } from './scene.ts';
 
 type Line = readonly [word: string, address: string];
@@ -52,6 +52,18 @@ function statusOf({ outcome, answer }: Connection): string {
   return outcome === 'refused' ? 'RST' : 'ICMP';
 }
 
+/** What the first node does to the packet of an SNAT step, or undoes for a reply. */
+export function translationOf(
+  part: Part,
+  connection: Connection,
+): Readonly<Record<'translation' | 'before' | 'after', string>> {
+  const { source, newSource, destination, newDestination } = connection;
+  if (part !== 'reply') return { translation: 'SNAT', before: source, after: newSource };
+  return isTranslated(connection) || source === newSource || connection.server !== ''
+    ? { translation: 'DNAT', before: newDestination, after: destination }
+    : { translation: 'SNAT', before: newSource, after: source };
+}
+
 /** The packet before and after its rewrite. A DNS query turns into its answer. */
 export function capsulesOf(
   { step: { part }, reading: { t, trace }, sketch }: Scene,
@@ -60,7 +72,8 @@ export function capsulesOf(
   const { source, newSource, destination, newDestination, first, outcome } = connection;
   const [from, to] = [t('packet.from'), t(first.verb === 'ping' ? 'packet.ping' : 'packet.to')];
   if (part === 'dns') {
-    const query = requestCapsule(['', `${elide(first.label.split('.')[0] ?? '', 16)}?`]);
+    const name = first.label.replace(/\.[^.]+\.svc\.cluster\.local\.$|\.$/, '');
+    const query = requestCapsule(['', `${elide(name, sketch.isNarrow ? 16 : sketch.scale.lettersMax + 4)}?`]);
     const answer = dnsAnswerOf(trace, connection);
     return [
       query,
@@ -69,12 +82,13 @@ export function capsulesOf(
   }
   if (part === 'snat') return [requestCapsule([from, source]), requestCapsule([from, newSource])];
   if (part === 'reply') {
+    const { translation, before, after } = translationOf(part, connection);
     const reply = (address: string): Capsule => ({
-      lines: [[`${statusOf(connection)} ${from}`.trim(), address]],
+      lines: [[`${statusOf(connection)} ${translation === 'SNAT' ? t('packet.to') : from}`.trim(), address]],
       look: 'reply',
       colour: outcome === 'answered' ? PACKET_COLOUR : TONES.bad,
     });
-    return [reply(newDestination), reply(destination)];
+    return [reply(before), reply(after)];
   }
   // Between two Pods, the point is that neither address changes.
   const lead: readonly Line[] = isDirect(connection) ? [[from, source]] : [];

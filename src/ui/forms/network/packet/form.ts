@@ -6,7 +6,7 @@ import { declaration } from './declaration.ts';
 import { drawCni } from './cni.ts';
 import { placeNodes } from './layout.ts';
 import { modesDrawing } from './modes.ts';
-import { isMode, type PacketStep, packetStepOf } from './packet-step.ts';
+import { isMode, packetStepOf } from './packet-step.ts';
 import { phasesAt } from './phases.ts';
 import { pictureOf, rowOf, rulesBefore } from './picture.ts';
 import { drawGates, drawQuestion, drawRequest } from './request.ts';
@@ -33,22 +33,6 @@ function drawNodes(scene: Scene): void {
   else if (reading.has('hide:source')) drawQuestion(scene);
 }
 
-/** A lookup plays its queries one after the other. */
-function playedOf(
-  step: PacketStep,
-  previous: PacketStep | undefined,
-  progress: number,
-): Pick<Scene, 'step' | 'at'> {
-  const { queries, connection } = step;
-  if (queries.length < 2 || previous?.connection?.first.id === connection?.first.id)
-    return { step, at: phasesAt(step, previous, progress) };
-  const index = Math.min(queries.length - 1, Math.floor(progress * queries.length));
-  return {
-    step: { ...step, connection: queries[index] },
-    at: phasesAt(step, undefined, progress * queries.length - index),
-  };
-}
-
 const previousStepOf = ({ trace, stepBefore: before }: FormReading) =>
   before?.form?.name === 'packet'
     ? packetStepOf(trace, { subjects: [], ...before, views: before.form.keys })
@@ -70,7 +54,7 @@ export const packetForm = defineForm(declaration, (reading) => {
     const [progress, isStacked] = [sketch.play(), sketch.area.width < STACKED_BELOW];
     draw({
       ...picture,
-      ...playedOf(step, previous, progress),
+      at: phasesAt(step, previous, progress),
       sketch,
       scale: sketch.scale,
       reading,

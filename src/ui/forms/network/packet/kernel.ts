@@ -1,7 +1,8 @@
 /** An opened kernel, with the table that the step is about. */
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import { dnsAnswerOf } from '../../../trace/traffic/dns-answer.ts';
+import { addressOf, type Connection } from '../../../trace/traffic/connection.ts';
+import { clusterIpOf, dnsAnswerOf } from '../../../trace/traffic/dns-answer.ts';
 import {
   bold,
   centred,
@@ -22,12 +23,20 @@ import { trailLabel } from '../../../shapes/trail-label.ts';
 import { standsFor } from '../../parts/panels.ts';
 import { paper } from '../../parts/records.ts';
 import { PACKET_COLOUR } from '../../parts/traffic.ts';
-import { answerColourOf } from './capsule.ts';
+import { answerColourOf, translationOf } from './capsule.ts';
 import { cniCallBox } from './cni.ts';
-import { isTranslated } from './packet-step.ts';
+import { isFromPod, isTranslated } from './packet-step.ts';
 import type { OpenNode } from './picture.ts';
 import { pill, rulesBox, rulesNowOf } from './rules.ts';
-import { isCut, type KernelView, kernelViewOf, type Scene, station, WRITTEN } from './scene.ts';
+import {
+  isCut,
+  isLookupOnOneNode,
+  type KernelView,
+  kernelViewOf,
+  type Scene,
+  station,
+  WRITTEN,
+} from './scene.ts';
 
 export const POLICY_COLOUR = 'var(--w-netlink)';
 const POLICIES_MAX = 2;
@@ -121,57 +130,74 @@ function queriesBox(scene: Scene): Box {
   const {
     sketch: { scale, isNarrow },
     reading,
-    step: { queries, connection },
+    step: { queries },
     at,
   } = scene;
-  const current = queries.findIndex((one) => one === connection);
+  const isRoomy = isLookupOnOneNode(scene);
   const lines = queries.map((query, i) => {
     const [answer, isLast] = [dnsAnswerOf(reading.trace, query), i === queries.length - 1];
     const whole = query.first.label.replace(/\.$/, '');
-    const name = elide(whole, isNarrow ? (isLast ? 38 : 28) : isLast ? 56 : 38);
-    const size = queries.length === 1 && name.length <= 38 ? scale.subject : scale.label;
-    return (isLast ? column : row)(
-      { gap: scale.gap, align: 'start' },
-      station(scene, `query:${i}`, code(name, size), Number(i <= current)),
+    const name = elide(whole, isNarrow ? (isLast ? 38 : 28) : isLast || isRoomy ? 56 : 38);
+    const size = isRoomy || (queries.length === 1 && name.length <= 38) ? scale.subject : scale.label;
+    const isBelow = isLast && (!isRoomy || queries.length === 1);
+    return (isBelow ? column : row)(
+      { gap: scale.gap * (isRoomy ? 2 : 1), align: 'start' },
+      station(scene, `query:${i}`, code(name, size)),
       station(
         scene,
         `answer:${i}`,
         code(
-          /^\d/.test(answer) ? `ClusterIP ${answer}` : answer,
-          isLast ? scale.subject * 1.2 : size,
+          answer === clusterIpOf(reading.trace, query.first) ? `ClusterIP ${answer}` : answer,
+          isBelow ? scale.subject * 1.2 : size,
           answerColourOf(answer),
         ),
-        i === current ? at('arrive') : Number(i < current),
+        isLast ? at('arrive') : 1,
       ),
     );
   });
   return column({ gap: 2 }, ...lines);
 }
 
-function snatBox(scene: Scene, { node }: OpenNode): Box {
-  const [{ subject }, { source = '', newSource = '' }] = [scene.scale, scene.step.connection ?? {}];
-  return station(
-    scene,
-    `snat:${node}`,
-    pill(
-      scene,
-      ENTRY,
-      code(source, subject),
-      icon('plain', subject, INK),
-      code(newSource, subject, PACKET_COLOUR),
-    ),
+/** The Pod's resolv.conf names the cluster's DNS Service. A program may ask another server. */
+function nameserverBox({ step: { connection, service }, scale: { label, gap }, sketch }: Scene): Box {
+  const isOwn = service?.key === 'services/kube-system/kube-dns';
+  return row(
+    { gap },
+    isOwn && word('resolv.conf:', label, TONES.plain),
+    code(`nameserver ${addressOf(connection?.destination ?? '')}`, label, TONES.plain),
+    isOwn && !sketch.isNarrow && word('(Service kube-dns)', label, TONES.plain),
   );
 }
 
+function natContent(scene: Scene, { node }: OpenNode): readonly [title: string, Box] {
+  const [{ subject }, { part, connection }] = [scene.scale, scene.step];
+  const { translation, before, after } = translationOf(part, connection as Connection);
+  // The Pod's side is on the left in both directions.
+  const entry =
+    part === 'reply'
+      ? [code(after, subject, PACKET_COLOUR), icon('swap', subject, INK), code(before, subject)]
+      : [code(before, subject), icon('plain', subject, INK), code(after, subject, PACKET_COLOUR)];
+  return [
+    part === 'reply' ? scene.t('packet.reverses', { translation }) : translation,
+    station(scene, `nat:${node}`, pill(scene, ENTRY, ...entry)),
+  ];
+}
+
 /** The entry lies on the lane, because every later packet of the connection passes it instead of the rules. */
-function conntrackBox(scene: Scene, { node }: OpenNode): Child {
+function conntrackBox(scene: Scene, { node }: OpenNode, view: KernelView): Child {
   const {
     scale,
     step: { part, connection, stream, views },
     at,
     isStacked,
   } = scene;
-  if (connection?.node !== node || !isTranslated(connection) || part === 'dns' || part === 'snat')
+  if (
+    connection?.node !== node ||
+    !isTranslated(connection) ||
+    part === 'dns' ||
+    part === 'snat' ||
+    view === 'nat'
+  )
     return false;
   const isUsed = connection.isTracked || part === 'reply';
   if (!isUsed && (connection.client === '' || stream.length > 0) && !views.includes('conntrack'))
@@ -244,27 +270,26 @@ function contentOf(scene: Scene, open: OpenNode, view: KernelView): readonly [ti
     case 'policies':
       return ['', policiesBox(scene, open)];
     case 'queries':
-      return [t('packet.queries'), queriesBox(scene)];
-    case 'snat':
-      return ['SNAT', snatBox(scene, open)];
+      return [t('packet.queries'), nameserverBox(scene), queriesBox(scene)];
+    case 'nat':
+      return natContent(scene, open);
   }
 }
 
-/** Below the Pods, a kernel takes height, so it opens only if the step needs it. */
-function isFolded(
-  { step: { part, connection, nodes }, rows }: Scene,
-  { node }: OpenNode,
-  view: KernelView,
-): boolean {
+/** A kernel opens only if the step needs it: for a Pod's request, or where it takes height below the Pods. */
+function isFolded({ step, rows, isStacked }: Scene, { node }: OpenNode, view: KernelView): boolean {
+  const { part, connection, nodes } = step;
+  if (view === 'idle') return isStacked || isFromPod(step);
   const sender = part === 'reply' ? connection?.serverNode : (nodes[0] ?? rows[0]?.node);
-  return view === 'idle' || (view === 'routes' && (node !== sender || part === 'policy'));
+  return isStacked && view === 'routes' && (node !== sender || part === 'policy');
 }
 
 /** `laneHeight` is the room that the lane from the bridge needs at its bottom. */
 export function kernelBox(scene: Scene, open: OpenNode, laneHeight: number): Box | undefined {
   const { scale, t, isStacked } = scene;
-  const [view, conntrack, { node }] = [kernelViewOf(scene, open), conntrackBox(scene, open), open];
-  if (isStacked && !conntrack && !open.isOff && isFolded(scene, open, view)) return undefined;
+  const [view, { node }] = [kernelViewOf(scene, open), open];
+  const conntrack = conntrackBox(scene, open, view);
+  if (!conntrack && !open.isOff && isFolded(scene, open, view)) return undefined;
   const [title, ...content] = contentOf(scene, open, view);
   const stale = noteBox({ text: t('packet.stale'), tone: 'bad' }, scale.label);
   return column(

@@ -1,5 +1,6 @@
 /** An opened node: its Pods on a bridge, the program that writes its rules, and its kernel. */
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
+import { clamp } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import {
   bold,
@@ -21,9 +22,10 @@ import { PACKET_COLOUR } from '../../parts/traffic.ts';
 import { CONNECTED, newPodOn } from './cni.ts';
 import { kernelBox } from './kernel.ts';
 import { type BridgedPod, shownPods } from './node-pods.ts';
+import { isFromPod } from './packet-step.ts';
 import type { OpenNode } from './picture.ts';
 import { failureBox, packetSizeOf } from './request.ts';
-import { isSync, kernelViewOf, type Scene } from './scene.ts';
+import { isLookupOnOneNode, isSync, kernelViewOf, type Scene } from './scene.ts';
 import { servedBox } from './stream.ts';
 
 /** A step about the rules alone leaves out the network. */
@@ -62,6 +64,36 @@ const readinessBox = ({ sketch, reading }: Scene, isReady: boolean): Box =>
     sketch.scale.subject,
   );
 
+/** The Pods of a node share the room for their names. The client has its whole name if that fits. */
+function namedBlock(scene: Scene, open: OpenNode, pod: BridgedPod, note: string): Box {
+  const { scale, step, sketch, isStacked } = scene;
+  const wideShares = isLookupOnOneNode(scene) ? 4 : 3;
+  const shares = isFromPod(step) && !sketch.isNarrow ? (isStacked ? 2 : wideShares) : 1;
+  const share = scale.lettersMax / 2;
+  const taken = open.pods.reduce(
+    (sum, { key, name }) => sum + (key === pod.key ? 0 : clamp(name.length, 10, share * 1.5)),
+    0,
+  );
+  const letters = Math.max(share, Math.floor(share * shares - taken));
+  const whole = pod.key.slice(pod.key.lastIndexOf('/') + 1);
+  const isWhole = pod.key === step.connection?.client && whole.length <= letters;
+  // In a lookup, the query and the answer lie side by side below their Pods.
+  const isSpread = step.part === 'dns' && !isStacked;
+  return podBlock(
+    isWhole ? { ...pod, name: whole } : pod,
+    { ...scale, lettersMax: letters * 2, label: step.service ? scale.label : scale.subject },
+    note,
+    {
+      // A badge may lie on its corner.
+      padding: [2, isFromPod(step) && step.service ? scale.subject / 2 : scale.gap],
+      width: isSpread
+        ? Math.max(scale.subject * 11, packetSizeOf(scene).width)
+        : scale.subject * (step.service ? 5.5 : 7),
+      ...(pod.isDeleted && { target: standsFor(pod.key) }),
+    },
+  );
+}
+
 function podBox(scene: Scene, open: OpenNode, pod: BridgedPod): Box {
   const { scale, t, step, rows, progress, isStacked } = scene;
   const isWaiting = pod.address === '' || (pod === newPodOn(scene, open) && progress < CONNECTED);
@@ -69,16 +101,9 @@ function podBox(scene: Scene, open: OpenNode, pod: BridgedPod): Box {
     rows.flatMap(({ pods }) => shownPods(pods, 3).map(({ key }) => key.split('/')[1])),
   );
   const isUnready = pod.address !== '' && (pod.state === 'starting' || pod.state === 'failing');
-  const block = podBlock(
-    isWaiting ? { ...pod, state: 'starting' } : pod,
-    { ...scale, label: step.service ? scale.label : scale.subject },
-    isWaiting ? t('packet.noAddress') : pod.address,
-    {
-      padding: [2, scale.gap],
-      width: scale.subject * (step.service ? 5.5 : 7),
-      ...(pod.isDeleted && { target: standsFor(pod.key) }),
-    },
-  );
+  const block = isWaiting
+    ? namedBlock(scene, open, { ...pod, state: 'starting' }, t('packet.noAddress'))
+    : namedBlock(scene, open, pod, pod.address);
   const notes = [
     !step.connection &&
       namespaces.size > 1 &&
@@ -92,10 +117,14 @@ function podBox(scene: Scene, open: OpenNode, pod: BridgedPod): Box {
 function factBox(scene: Scene, open: OpenNode): Child {
   const {
     scale,
-    step: { views, service },
+    step: { views, service, part },
   } = scene;
+  // Where a kernel shows rules instead of routes, the titles have the nodes' ranges.
+  if (part === 'route' && service && isFromPod(scene.step) && scene.rows.length > 1 && !scene.isStacked)
+    return code(open.podCidr, scale.label, TONES.plain);
   if (views.includes('ready') && !service) return readinessBox(scene, open.isReady);
-  if (kernelViewOf(scene, open) === 'snat') return code(open.address, scale.subject, PACKET_COLOUR);
+  if (kernelViewOf(scene, open) === 'nat' && open.address === scene.step.connection?.newSource)
+    return code(open.address, scale.subject, PACKET_COLOUR);
   return views.includes('node-ip') && code(open.address, scale.subject, TONES.plain);
 }
 
@@ -103,6 +132,12 @@ interface Halves {
   readonly open: OpenNode;
   readonly pods: Box;
   readonly kernel: Box | undefined;
+}
+
+/** In label heights. A lookup has labels beside its arrows. */
+function vethLengthOf({ step, isStacked }: Scene): number {
+  if (step.part === 'dns' && !isStacked) return 2.4;
+  return step.stream.length > 0 ? 0.8 : 1.4;
 }
 
 function halvesOf(scene: Scene, open: OpenNode): Halves {
@@ -120,7 +155,7 @@ function halvesOf(scene: Scene, open: OpenNode): Halves {
     { id: `more-pods:${node}` },
   );
   const blocks = row(
-    { gap: gap * 2, align: 'end' },
+    { gap: isLookupOnOneNode(scene) ? subject * 5 : gap * 2, align: 'end' },
     ...shown.map((pod) => podBox(scene, open, pod)),
     !isNarrow && more,
   );
@@ -130,7 +165,7 @@ function halvesOf(scene: Scene, open: OpenNode): Halves {
     laneHeight > 0 &&
     column(
       { grow: 1 },
-      row({ grow: 1, height: label * (scene.step.stream.length > 0 ? 0.8 : 1.4) }),
+      row({ grow: 1, height: label * vethLengthOf(scene) }),
       column(
         { height: laneHeight, width: packet.width + subject * 2, justify: 'centre' },
         row({ id: `bridge:${node}`, height: subject * 0.4, paint: surface(LINE, { radius: 4 }) }),
@@ -155,7 +190,7 @@ function halvesOf(scene: Scene, open: OpenNode): Halves {
         row({}, blocks, row({ width: subject * 2 })),
         bridge || row({ grow: 0.5 }),
       );
-  return { open, pods, kernel: kernelBox(scene, open, laneHeight) };
+  return { open, pods, kernel: kernelBox(scene, open, isLookupOnOneNode(scene) ? 0 : laneHeight) };
 }
 
 /** The kernels of all nodes line up. */
@@ -168,12 +203,12 @@ export function nodeBoxes(scene: Scene): readonly Box[] {
       {
         ...nodeShape(open.node, { isBroken: open.isOff }),
         target: nodeTarget(open.node),
-        grow: kernel ? 1 : 0.3,
+        grow: kernel || !isStacked ? 1 : 0.3,
         gap: 2,
         padding: 5,
       },
-      isStacked
-        ? column({ grow: 1, gap: isSync(step) ? scale.label : scale.gap }, pods, kernel)
+      isStacked || isLookupOnOneNode(scene)
+        ? column({ grow: 1, gap: isSync(step) ? scale.label : scale.gap }, { ...pods, grow: 1 }, kernel)
         : row(
             {
               grow: 1,

@@ -56,6 +56,8 @@ const QUERIES_MAX = 4;
 export const isTranslated = ({ destination, newDestination }: Connection): boolean =>
   destination !== newDestination;
 
+export const isFromPod = ({ connection }: PacketStep): boolean => Boolean(connection?.client);
+
 /** From one Pod to another Pod's own address. */
 export const isDirect = (connection: Connection): boolean =>
   connection.client !== '' && connection.server !== '' && !isTranslated(connection);
@@ -123,7 +125,7 @@ function stepOfRequest(trace: TraceWindow, step: Source, part: Part) {
   );
   const isStream = connection.client === '' && (part === 'route' || part === 'drop');
   const stream = isStream ? streamOf(trace, connection, step.standUs) : [];
-  const nodes = [node, serverNode, ...[...queries, ...stream].map((one) => one.serverNode)];
+  const nodes = [node, serverNode, ...stream.map((one) => one.serverNode)];
   return {
     connection,
     queries,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../../../../protocol/action.ts';
-import type { Size } from '../../../diagram/geometry.ts';
+import { centreOf, type Size } from '../../../diagram/geometry.ts';
 import { frameProblems, textsOf } from '../../../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../../../kit/i18n.ts';
 import { parseSubjects } from '../../../lesson-state/parse-subjects.ts';
@@ -247,15 +247,59 @@ test('every part of a request fits every canvas', () => {
     expectShown('packet:dnat', 'DNAT');
     expectShown('packet:route', `to ${web}:80`);
     expectShown('packet:reply', `200 from ${clusterIp}:8080`);
+    expectShown('packet:reply', `conntrack reverses the DNAT`);
     expectShown('packet:ipvs', '1 lookup');
   }
   get('far', 'example.com');
   expectShown('packet:dns', 'NXDOMAIN');
   expectShown('packet:snat', 'from 192.0.2.10');
-  expectShown('packet:reply', '200 from');
+  expectShown('packet:dns', '203.0.113.80');
+  expectShown('packet:reply', 'conntrack reverses the SNAT');
   run(traffic(1), 2);
   expectShown('packet:route', 'conntrack');
   expectShown('packet:reply', 'from 192.0.2.10:30080');
+});
+
+test('a Pod’s request shows only what takes part, and its reply passes the entry that it reverses', () => {
+  const { kubectl, stepOf, draw, frameOf, get, field } = openCluster('standard+dns');
+  const client = 'client-with-a-long-name';
+  kubectl(
+    'apply -f f.yaml',
+    10,
+    pod(client, 'node-2', 'busybox:1.36') + pod('broken', 'node-2', 'nginx:nope'),
+  );
+  const textsIn = (part: string) => textsOf(frameOf(part, AREAS.wide));
+  get(client, 'example.com');
+  for (const part of ['packet:snat', 'packet:reply']) {
+    const shown = draw(stepOf(part)).rows.map(({ node, pods }) => [node, ...pods.map(({ key }) => key)]);
+    expect(shown).toEqual([['node-2', `pods/default/${client}`]]);
+    expect(textsIn(part)).toEqual(expect.arrayContaining([client, '192.0.2.11']));
+  }
+  expect(textsIn('packet:reply')).toEqual(
+    expect.arrayContaining(['200 to', field(`pods/default/${client}`, 'podIP')]),
+  );
+  const { items, wires } = frameOf('packet:reply', AREAS.wide);
+  const entry = items.find(({ id }) => id === 'nat:node-2') ?? expect.unreachable();
+  expect(wires.find(({ id }) => id === 'trail:reply:match')?.points.at(-1)).toEqual(centreOf(entry.rect));
+  expect(textsIn('packet:dns')).toEqual(
+    expect.arrayContaining(['example.com?', '203.0.113.80', 'query', 'answer']),
+  );
+  expect(textsIn('packet:dns').join()).not.toContain('ClusterIP');
+  expect(frameOf('packet:dns', AREAS.wide).wires.find(({ id }) => id === 'query')?.hasArrow).toBe(true);
+  get('far', field('pods/default/web', 'podIP'));
+  const direct = frameOf('packet:reply', AREAS.wide);
+  const route = direct.items.find(({ id }) => id === 'route:node-2:node-1') ?? expect.unreachable();
+  expect(direct.wires.find(({ id }) => id === 'trail:reply:match')?.points.map(({ y }) => y)).toContain(
+    centreOf(route.rect).y,
+  );
+});
+
+test('a Pod that sends before its status has an address, and is deleted at once, is drawn running', () => {
+  const { kubectl, stepOf, draw } = openCluster('standard+dns');
+  kubectl('run brief --image=busybox:1.36 --rm -i --restart=Never -- wget -qO- example.com', 10);
+  expect(draw(stepOf('packet:snat')).rows.flatMap(({ pods }) => pods)).toMatchObject([
+    { name: 'brief', state: 'ready', address: expect.stringMatching(/^10\.244\./) },
+  ]);
 });
 
 test('every failure and policy fits every canvas', () => {

@@ -124,7 +124,8 @@ function onwardOf(scene: Scene, connection: Connection): readonly [Path, Path] {
 function entryOf(scene: Scene, connection: Connection): Rect | undefined {
   const [{ part }, { node, serverNode, isTracked, outcome }] = [scene.step, connection];
   if (part === 'dns') return undefined;
-  if (part === 'snat') return findRect(scene, `snat:${node}`);
+  const nat = findRect(scene, `nat:${node}`);
+  if (nat || part === 'snat') return nat;
   if (outcome === 'rejected') return findRect(scene, `service:${node}`);
   if (isTranslated(connection))
     return findRect(scene, `${isTracked || part === 'reply' ? 'conntrack' : 'service'}:${node}`);
@@ -149,7 +150,13 @@ function requestLegsOf(
   }
   const match = [lastOf(send), corner, point(corner.x, centreOf(entry).y), centreOf(entry)];
   if (connection.outcome === 'rejected')
-    return { send, match, follow: [], deliver: match.toReversed(), arrive: [] };
+    return {
+      send,
+      match,
+      follow: [],
+      deliver: match.toReversed(),
+      arrive: connection.client ? send.toReversed() : [],
+    };
   const endpoint = endpointOf(scene, connection);
   const last = centreOf(endpoint ?? entry);
   return {
@@ -159,6 +166,14 @@ function requestLegsOf(
     deliver: [last, point(join.x, last.y), join, ...onward],
     arrive,
   };
+}
+
+/** Through the route that the server's node has for the client's. */
+function replyRouteOf(scene: Scene, { node, serverNode }: Connection): Path {
+  const route = node !== serverNode && findRect(scene, `route:${serverNode}:${node}`);
+  if (!route) return [];
+  const [{ fork, join }, { y }] = [laneOf(scene, serverNode), centreOf(route)];
+  return [fork, point(fork.x, y), point(join.x, y), join];
 }
 
 export function legsOf(scene: Scene, connection: Connection): Legs {
@@ -175,5 +190,10 @@ export function legsOf(scene: Scene, connection: Connection): Legs {
   if (part !== 'reply') return legs;
   const home = { deliver: match.toReversed(), arrive: send.toReversed() };
   if (connection.outcome === 'rejected') return home;
-  return { send: arrive.toReversed(), match: deliver.toReversed(), ...home };
+  const [start, ...rest] = deliver.toReversed();
+  return {
+    send: arrive.toReversed(),
+    match: [start as Point, ...replyRouteOf(scene, connection), ...rest],
+    ...home,
+  };
 }

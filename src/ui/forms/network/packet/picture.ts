@@ -16,7 +16,7 @@ import {
   syncedAtUs,
 } from '../kernel-tables.ts';
 import { type BridgedPod, deletedPodsOn, podsBeyond, podsOn } from './node-pods.ts';
-import { isMode, isTranslated, type PacketStep } from './packet-step.ts';
+import { isFromPod, isMode, isTranslated, type PacketStep } from './packet-step.ts';
 
 const NODES_MAX = 3;
 const ENDPOINTS_MAX = 4;
@@ -118,36 +118,48 @@ function policiesOn(trace: TraceWindow, step: PacketStep, node: string, pods: re
   ];
 }
 
-/** A request, or a step about certain Pods, opens only their nodes, and a second one for comparison. */
-function nodesOf(
-  reading: Reading,
-  { part, nodes, connection, service, subjects }: PacketStep,
-): readonly string[] {
+/** A request, or a step about certain Pods, opens only their nodes, and a second one for comparison unless a Pod sends it. */
+function nodesOf(reading: Reading, step: PacketStep): readonly string[] {
+  const { part, nodes, connection, service, subjects } = step;
   const names = reading.topology.machines.map(({ name }) => name);
   const named = subjects.flatMap((key) => /^(?:nodes|kernel|kube-proxy)\/([^~]+)$/.exec(key)?.[1] ?? []);
   const own = new Set([...nodes, ...named].filter((name) => names.includes(name)));
   const isAboutPods = (part === 'network' || part === 'cni') && !service && !reading.has('hide:rules');
   const isLocal = connection ? !isMode(part) : isAboutPods && own.size > 0;
-  const count = isLocal ? Math.min(NODES_MAX, Math.max(2, own.size)) : NODES_MAX;
+  const count = isLocal ? Math.min(NODES_MAX, Math.max(isFromPod(step) ? 1 : 2, own.size)) : NODES_MAX;
   const shown = [...new Set([...own, ...names])].slice(0, count);
   return names.filter((name) => shown.includes(name));
 }
 
+/** A Pod's request has only its own Pods, as they were when it was sent. The client runs, whatever its status says yet. */
+function shownOn(
+  reading: Reading,
+  step: PacketStep,
+  node: string,
+  wanted: readonly string[],
+): readonly BridgedPod[] {
+  const { connection, views } = step;
+  if (!connection?.client || views.includes('ready'))
+    return podsOn({ ...reading, us: step.us }, node, wanted);
+  return podsOn({ ...reading, us: connection.first.atUs }, node, wanted)
+    .filter(({ rank }) => rank !== undefined)
+    .map((pod) =>
+      pod.key === connection.client ? { ...pod, state: 'ready', address: connection.source } : pod,
+    );
+}
+
 export function pictureOf(reading: Reading, step: PacketStep): PacketPicture {
   const { trace, sinceUs } = reading;
-  const { part, connection, queries, stream, service, subjects } = step;
+  const { part, connection, stream, service, subjects } = step;
   const us = connection?.first.dueAtUs ?? step.us;
-  const endpoints = (service && desiredRulesAt(trace, service, us)?.endpoints) ?? [];
-  const ends = [connection, ...queries, ...stream].flatMap((one) => (one ? [one.client, one.server] : []));
+  const endpoints = (!isFromPod(step) && service && desiredRulesAt(trace, service, us)?.endpoints) || [];
+  const ends = [connection, ...stream].flatMap((one) => (one ? [one.client, one.server] : []));
   const wanted = [...ends, ...subjects.filter((key) => key.startsWith('pods/')), ...endpoints.map(addressOf)];
   // A fault that begins or ends at the hold belongs to the next step.
   const faultOn = (id: string) => partFaultOn(trace, step.us - 1, id);
   const names = nodesOf(reading, step);
   const rows = names.map((node): OpenNode => {
-    const pods = [
-      ...podsOn({ ...reading, us: step.us }, node, wanted),
-      ...deletedPodsOn(reading, node, step),
-    ];
+    const pods = [...shownOn(reading, step, node, wanted), ...deletedPodsOn(reading, node, step)];
     const object = trace.objectAt(`nodes/${node}`, step.us)?.object;
     const conditions = (object as Node | undefined)?.status?.conditions ?? [];
     const writer = `${part === 'policy' ? 'network-agent' : 'kube-proxy'}/${node}`;

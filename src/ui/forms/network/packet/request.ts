@@ -18,6 +18,7 @@ import { addressOf, type Connection, type Outcome } from '../../../trace/traffic
 import { bold, centred, GROUND, icon, INK, noteBox, surface, TONES } from '../../../shapes/basics.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
 import { podId } from '../../../shapes/things/pod.ts';
+import { trailLabel } from '../../../shapes/trail-label.ts';
 import { standsFor } from '../../parts/panels.ts';
 import { PACKET_COLOUR } from '../../parts/traffic.ts';
 import { type Capsule, capsuleBox, capsulesOf, requestCapsule } from './capsule.ts';
@@ -161,6 +162,29 @@ function flipped(box: Box, share: number): Box {
   return openness > 0.6 ? box : { ...box, children: [], height: Math.max(4, (box.height * openness) / 0.6) };
 }
 
+/** The query and its answer share one path, so each gets a numbered arrow into its Pod. */
+function drawLookup(scene: Scene, legs: Legs, colours: readonly [query: string, answer: string]): void {
+  const { sketch, t, at, isStacked } = scene;
+  for (const [i, [phase, verb]] of (
+    [
+      ['follow', 'query'],
+      ['arrive', 'answer'],
+    ] as const
+  ).entries()) {
+    const [path = [], colour = INK] = [legs[phase], colours[i]];
+    if (path.length < 2 || at(phase) < 1) continue;
+    if (verb === 'query') drawArrival(scene, verb, path, colour);
+    const { x, y } = lastOf(path);
+    if (!isStacked && scene.step.connection?.server)
+      sketch.label(
+        `lookup:${verb}`,
+        trailLabel(i, t(`packet.${verb}`), colour, sketch.scale),
+        point(x - 10, y + 5),
+        [1, 0],
+      );
+  }
+}
+
 export function drawRequest(scene: Scene, connection: Connection): void {
   const {
     step: { part, service },
@@ -175,6 +199,7 @@ export function drawRequest(scene: Scene, connection: Connection): void {
       colour: phase === 'arrive' ? colour : before.colour,
     });
   if (at('arrive') === 1) drawArrival(scene, 'arrival', legs.arrive ?? [], colour);
+  if (part === 'dns') drawLookup(scene, legs, [before.colour, colour]);
   if (part === 'send' && service && connection.client !== '') drawMismatches(scene);
   drawPacket(scene, connection, legs, [before, { ...after, colour }]);
 }

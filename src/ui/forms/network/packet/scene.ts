@@ -7,7 +7,7 @@ import type { Connection } from '../../../trace/traffic/connection.ts';
 import { isSevered } from '../../../cluster-model/components/severed.ts';
 import type { Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import { isTranslated, type PacketStep } from './packet-step.ts';
+import { isFromPod, isTranslated, type PacketStep } from './packet-step.ts';
 import type { Clock } from './phases.ts';
 import type { OpenNode, PacketPicture, ShownRules } from './picture.ts';
 
@@ -31,6 +31,10 @@ export interface Scene extends PacketPicture {
 export const WRITTEN = 0.85;
 
 export const isSync = ({ part }: PacketStep): boolean => part === 'rules' || part === 'policy';
+
+/** The client and CoreDNS then need the node's width, so the queries go below them. */
+export const isLookupOnOneNode = ({ step, rows, isStacked }: Scene): boolean =>
+  step.part === 'dns' && rows.length === 1 && !isStacked;
 
 /** A cut that is made at the hold belongs to the next step. */
 export const isCut = ({ reading, step }: Scene, from: string, to: string): boolean =>
@@ -56,12 +60,20 @@ export function drawStations(scene: Scene): void {
   }
 }
 
-export type KernelView = 'rules' | 'idle' | 'policies' | 'routes' | 'range' | 'queries' | 'snat' | 'hidden';
+export type KernelView = 'rules' | 'idle' | 'policies' | 'routes' | 'range' | 'queries' | 'nat' | 'hidden';
 
-function viewOfRequest({ part, service }: PacketStep, connection: Connection, open: OpenNode): KernelView {
-  const isFirst = open.node === connection.node;
+/** The step's packet passes one entry of its first node: its SNAT, or the translation that a reply to a Pod reverses. */
+function passesNat(step: PacketStep, connection: Connection): boolean {
+  const hasSnat = connection.source !== connection.newSource;
+  if (step.part === 'reply')
+    return isFromPod(step) && ((hasSnat && connection.server === '') || isTranslated(connection));
+  return step.part === 'snat' && hasSnat;
+}
+
+function viewOfRequest(step: PacketStep, connection: Connection, open: OpenNode): KernelView {
+  const [{ part, service }, isFirst] = [step, open.node === connection.node];
   if (part === 'dns') return isFirst ? 'queries' : 'idle';
-  if (part === 'snat' && isFirst && connection.source !== connection.newSource) return 'snat';
+  if (isFirst && passesNat(step, connection)) return 'nat';
   const isOnward = part === 'route' || part === 'drop';
   if (isOnward && open.policies.length > 0 && !(isFirst && isTranslated(connection))) return 'policies';
   if (service === undefined) return 'routes';

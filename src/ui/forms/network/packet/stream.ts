@@ -1,8 +1,9 @@
 /** The outside of the cluster, and the stream of requests from there with its counts. */
 import { type Box, type Child, column, row } from '../../../diagram/box.ts';
 import { ramp } from '../../../diagram/easing.ts';
+import { addressOf } from '../../../trace/traffic/connection.ts';
 import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
-import { bold, centred, icon, INK, inkOf, TONES, word } from '../../../shapes/basics.ts';
+import { bold, centred, code, icon, INK, inkOf, TONES, word } from '../../../shapes/basics.ts';
 import { envelope, outcomeMark } from '../../parts/marks.ts';
 import { panel, standsFor } from '../../parts/panels.ts';
 import { isServed, type TracedRequest } from '../outcomes.ts';
@@ -80,6 +81,10 @@ export function outsideBox(scene: Scene): Box | undefined {
         { gap: 3 },
         icon(isClient ? 'users' : 'cluster', scale.subject * 1.3, INK),
         bold(t(isClient ? 'form.clients' : 'packet.outside'), scale.subject),
+        !isClient &&
+          !isStacked &&
+          connection.outcome === 'answered' &&
+          code(addressOf(connection.newDestination), scale.label, TONES.plain),
       ),
       ...tallies,
     ),
