@@ -62,6 +62,10 @@ export function withForms(
       return step;
     const ending = { step, t, cluster: new Snapshot(trace, step.standUs, [], new Set()) };
     const direction = podPicture(ending);
-    return direction ? redrawn(step, direction, steps[i - 1]) : step;
+    if (direction === undefined) return step;
+    // The Pod form has neither a kubelet nor its report.
+    const isInside = direction.form?.name === 'pod' && step.why.code === 'stage.ready.why';
+    const why = isInside ? { code: 'stage.ready.shared.why' } : step.why;
+    return redrawn({ ...step, why }, direction, steps[i - 1]);
   });
 }

@@ -222,7 +222,7 @@ function drawTailHop(
   const { etcd, railY, writeY, watchY } = rows;
   const [top, isWatch] = [point(x, bottomOf(etcd) - CARD_MARGIN), hop.kind === 'watch'];
   const bus = rightOf(etcd) + (isWatch ? 31 : 15);
-  for (const { name, agent } of isWatch ? nodes : nodes.slice(0, 1)) {
+  for (const { name, agent } of isWatch ? nodes.filter((one) => one.isWatching) : nodes.slice(0, 1)) {
     const level = centreOf(agent).y + (isWatch ? 7 : -7);
     // A tiny jog would look like a mistake.
     const y = !isWatch && Math.abs(level - railY) < 6 ? railY : level;

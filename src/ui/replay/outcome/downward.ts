@@ -48,7 +48,7 @@ interface Columns {
 function actorBox(stage: Stage, id: string, { actor: width, scale }: Columns, outcome: Outcome): Box {
   const size = scale.label;
   const works = stage.hops.filter(({ kind }) => kind === 'local');
-  const pods = stage.pods && blocksBox(podsOf(stage, outcome), size, width - size - 14);
+  const pods = stage.pods && works.length < 2 && blocksBox(podsOf(stage, outcome), size, width - size - 14);
   const hasNote =
     stage.hops.length === 0 || stage.isStop === true || outcome.path.stages.length <= SHORT_PATH;
   const [name = '', ...others] = stage.names;

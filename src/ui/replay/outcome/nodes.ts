@@ -40,7 +40,7 @@ import {
   stopMark,
   workLabel,
 } from './pieces.ts';
-import { titleOf, uidOf, unregisteredOf } from './result.ts';
+import { isDeletion, isPod, titleOf, uidOf, unregisteredOf } from './result.ts';
 import { lettersIn } from './siblings.ts';
 
 const NODES_MAX = 3;
@@ -200,8 +200,25 @@ function lanesOf(name: string, stage: Stage, outcome: Outcome): readonly (readon
     : [[...started, ...stopped, ...kept]];
 }
 
+/** A Pod that the command deletes stops while its replacement is being created, not after that is bound. */
+function earlyStopIndexOf({ path: { stages } }: Outcome): number | undefined {
+  const own = stages[0]?.hops.find(({ writes }) => writes.some((one) => isPod(one) && isDeletion(one)));
+  return own && stages.some(({ place }) => place === 'scheduler') ? own.index + 2 : undefined;
+}
+
 /** In a rolling update, the stop is a hop of its own. */
-const stopOf = ({ hops }: Stage): Hop | undefined => hops.findLast(({ kind }) => kind === 'local');
+function stopOf({ hops }: Stage, outcome: Outcome): Hop | undefined {
+  const hop = hops.findLast(({ kind }) => kind === 'local');
+  return hop && { ...hop, index: earlyStopIndexOf(outcome) ?? hop.index };
+}
+
+/** The watch that follows the bind does not reach a node that only stops such a Pod. */
+function isWatching(name: string, { hops }: Stage, outcome: Outcome): boolean {
+  const writes = hops.find(({ kind }) => kind === 'local')?.writes ?? [];
+  return (
+    earlyStopIndexOf(outcome) === undefined || writes.some((one) => nodeOf(one) === name && !isDeletion(one))
+  );
+}
 
 /** A Pod's failure is not its node's, so only the Pod and the kubelet's call are marked. */
 function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scale: Scale): Box {
@@ -230,7 +247,7 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
     const content = rules
       ? { ...rulesBox(rules, width, scale.label), id: `rules:${name}` }
       : podsBox(lane, size, scale.subject, finding);
-    const hop = lane[0]?.state === 'off' ? stopOf(stage) : work;
+    const hop = lane[0]?.state === 'off' ? stopOf(stage, outcome) : work;
     return column(
       { width: own },
       row({ id: workId(name, i), height: drop }),
@@ -318,7 +335,7 @@ function drawWork(sketch: Sketch, name: string, stage: Stage, work: Hop, outcome
   const own = writes.length > 0 && !isStop ? workOf(writes, outcome.t) : work.verb;
   const verbs = lanes > 1 ? [outcome.t('replay.outcome.start'), outcome.t('replay.outcome.stop')] : [own];
   for (const [i, verb] of verbs.entries()) {
-    const hop = { ...work, ...(verb === outcome.t('replay.outcome.stop') && stopOf(stage)), verb };
+    const hop = { ...work, ...(verb === outcome.t('replay.outcome.stop') && stopOf(stage, outcome)), verb };
     const [place, branch] = [sketch.rectOf(workId(name, i)), `${name}:${i}`];
     const [x, end] = [place.x + 10, isStop && cause.registry ? sketch.rectOf('registry').y : bottomOf(place)];
     const label = workLabel(hop, place.width - 19, outcome, sketch.scale);
@@ -331,6 +348,7 @@ export interface OpenNode {
   /** Its kubelet or kube-proxy. */
   readonly agent: Rect;
   readonly name: string;
+  readonly isWatching: boolean;
 }
 
 /** The nodes that a picture has room for. Those that take part come first, and the control plane's last. */
@@ -396,5 +414,9 @@ export function drawNodes(
   if (sketch.fill(box, at).height > at.height + 0.5) overflow(sketch);
   const work = stage?.hops.find(({ kind }) => kind === 'local');
   if (stage && work) for (const name of open) drawWork(sketch, name, stage, work, outcome);
-  return open.map((name) => ({ name, agent: sketch.rectOf(agentId(name)) }));
+  return open.map((name) => ({
+    name,
+    agent: sketch.rectOf(agentId(name)),
+    isWatching: !stage || isWatching(name, stage, outcome),
+  }));
 }

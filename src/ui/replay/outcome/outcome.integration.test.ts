@@ -128,7 +128,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl delete pod -l app=web',
     'ok',
-    /ReplicaSet.*web-\w+.*a new Pod has replaced it/,
+    /^(?=.* 3 stop).*ReplicaSet.*web-\w+.*a new Pod has replaced it/,
     /^pods/,
     /^gone$/,
   ],

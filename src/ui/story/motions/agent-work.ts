@@ -1,9 +1,10 @@
 /** Adds to a write what its sender did first: the scheduler chose among the nodes, or a kubelet started containers. */
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
+import { claimKeysOf } from '../../../kube/pods/volumes.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Decision } from '../../../protocol/view-state.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import type { Write } from '../../cluster-model/objects/writes.ts';
+import { type Write, writesTo } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { compareNames, scoresOf } from '../../narration/decision/checks.ts';
 import { schedulingCyclesOf } from '../../narration/decision/cycles.ts';
@@ -35,14 +36,40 @@ function cellOf(
   };
 }
 
+const isScheduler = ({ request }: Write): boolean => placeOf(request.from) === 'scheduler';
+
+const claimsOf = (pod: Pod): readonly string[] =>
+  claimKeysOf(pod).map((key) => `persistentvolumeclaims/${key}`);
+
+/** A decision belongs to its first write. For a Pod whose volume waits for it, that is the one to the claim. */
+function decisionsOf(
+  write: Write,
+  { trace, index }: Snapshot,
+): readonly { readonly pod: Pod; readonly decision: Decision }[] {
+  const isClaim = write.object.kind === 'PersistentVolumeClaim';
+  const pods = isClaim
+    ? index.list<Pod>('pods').filter(({ object }) => claimsOf(object).includes(write.key))
+    : [{ key: write.key, object: write.object as Pod }];
+  return pods.flatMap(({ key, object: pod }) => {
+    const { decision } =
+      schedulingCyclesOf(trace, key).findLast((one) => one.decision.startedAtUs <= write.request.atUs) ?? {};
+    if (decision === undefined) return [];
+    const first = claimsOf(pod)
+      .flatMap((claim) => writesTo(trace, claim))
+      .find((one) => isScheduler(one) && one.request.atUs >= decision.startedAtUs);
+    const isShownEarlier = write.effect === 'bind' && first !== undefined;
+    return (isClaim ? first?.event === write.event : !isShownEarlier) ? { pod, decision } : [];
+  });
+}
+
 /** The chosen nodes get a row first, and a Pod gets a column only if its node has one. */
 function choiceOf(writes: readonly Write[], cluster: Snapshot, t: Translate): Choice | undefined {
-  const decided = writes.slice(0, PODS_MAX).flatMap(({ key, object, request }) => {
-    const cycle = schedulingCyclesOf(cluster.trace, key).findLast(
-      (one) => one.decision.startedAtUs <= request.atUs,
-    );
-    return cycle ? { pod: object as Pod, decision: cycle.decision } : [];
-  });
+  const own = writes.filter(
+    (write) =>
+      isScheduler(write) &&
+      (write.object.kind === 'PersistentVolumeClaim' || /^(?:bind|unschedulable)$/.test(write.effect)),
+  );
+  const decided = own.slice(0, PODS_MAX).flatMap((write) => decisionsOf(write, cluster));
   const names = [
     ...decided.map(({ decision }) => decision.chosen).filter(Boolean),
     ...decided.flatMap(({ decision }) => decision.nodes.map(({ name }) => name)).toSorted(compareNames),
@@ -54,7 +81,7 @@ function choiceOf(writes: readonly Write[], cluster: Snapshot, t: Translate): Ch
     kind: 'choice',
     title: t(isScored ? 'scene.choice.scores' : 'scene.choice.filters'),
     nodes,
-    podCount: writes.length,
+    podCount: Math.max(decided.length, own.filter(({ object }) => object.kind === 'Pod').length),
     pods: decided
       .filter(({ decision }) => ['', ...nodes].includes(decision.chosen))
       .map(({ pod, decision }) => ({
@@ -129,11 +156,8 @@ function withPromptness(writes: readonly Write[], shot: Shot, cluster: Snapshot,
 
 export function withAgentWork(motion: Motion): Motion {
   const [first] = motion.writes;
-  if (!first || motion.writes.every(({ object }) => object.kind !== 'Pod')) return motion;
-  const decided = motion.writes.filter(
-    ({ effect, request }) =>
-      placeOf(request.from) === 'scheduler' && (effect === 'bind' || effect === 'unschedulable'),
-  );
+  if (!first || motion.writes.every((write) => write.object.kind !== 'Pod' && !isScheduler(write)))
+    return motion;
   return {
     ...motion,
     show(cluster, t) {
@@ -141,7 +165,7 @@ export function withAgentWork(motion: Motion): Motion {
       if (shot.followed) return { ...shot, followed: { notes: notesOf(first, t), ...shot.followed } };
       if (shot.why.code === 'stage.stopped.bare.why')
         return { ...shot, fields: withoutOwners(shot, cluster, t) };
-      const inside = shot.trails?.[0]?.place === 'scheduler' && choiceOf(decided, cluster, t);
+      const inside = shot.trails?.[0]?.place === 'scheduler' && choiceOf(motion.writes, cluster, t);
       return inside ? { ...shot, scheduler: { ...shot.scheduler, inside } } : shot;
     },
   };

@@ -9,6 +9,7 @@ import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { EPOCH_SECONDS } from '../../../protocol/epoch.ts';
 import { taintText } from '../../../scheduling/nodes.ts';
+import { shortTaintKey } from '../../cluster-model/objects/field-changes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import { nodeStateAt } from '../../cluster-model/nodes/node-state.ts';
@@ -39,7 +40,7 @@ export const barriersOf = (node: KubeObject, t: Translate): readonly Note[] =>
     ...(nodeView(node).unschedulable ? [t('scene.out.cordon')] : []),
     ...((node as Node).spec?.taints ?? [])
       .filter((taint) => !IMPLIED_TAINT.test(shortTaintText(taint)))
-      .map((taint) => shortLabels(taintText(taint))),
+      .map((taint) => shortLabels(shortTaintKey(taintText(taint)))),
   ].map((text) => ({
     text,
     tone: 'warning',
