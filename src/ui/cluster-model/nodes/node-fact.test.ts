@@ -22,7 +22,7 @@ test('a finished Pod does not count against the free CPU', () => {
   expect(NODE_FACTS.map((fact) => nodeFactText(fact, node, pods, translatorFor('en')))).toEqual([
     '2.5 CPU free',
     'gpu=yes',
-    'gpu:NoSchedule',
+    'example.com/gpu:NoSchedule',
     'zone-a',
   ]);
 });
