@@ -413,7 +413,8 @@ test.each(CASES.map((one) => [one[0], one] as const))(
     expect(statusAt(subject, outcome.standUs)).toMatch(status);
     expect(steps.flatMap(({ ending }) => (ending ? ending === 'done' : []))).toEqual([state === 'ok']);
     expect(texts).toMatch(shown);
-    expect(texts.match(/kubectl|Helm(?! has|ing)/g)).toHaveLength(1);
+    // A changed Node is drawn before and after, without the path.
+    expect(texts.match(/kubectl|Helm(?! has|ing)/g) ?? []).toHaveLength(line.includes('uncordon') ? 0 : 1);
     expect(texts).not.toMatch(/ 11 (?:watch|create|status)/);
     expect(outcome.motionInSeconds).toBeLessThanOrEqual(3);
     expect(frame.items.some(({ paint }) => paint?.kind === 'text' && paint.size === 20)).toBe(true);
