@@ -28,7 +28,10 @@ export async function run(): Promise<void> {
     await waitForArchitecture(page);
     print({ picture_ms: pictureInMs, traffic_ms: await sinceNavigation() });
     for (const layer of ['control', 'traffic', 'logs'] as const) {
-      await page.evaluate((name) => window.__orrery.set({ layer: name }), layer);
+      await page.evaluate(
+        (name) => window.__orrery.set({ canvas: { kind: 'architecture', layer: name, tour: null } }),
+        layer,
+      );
       print({ layer, ...(await withWork(page, timeFrames)) });
     }
   } finally {

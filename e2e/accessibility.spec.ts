@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { computeFirstPodLifecycle, goTo, settle, waitForWorld } from '../scripts/browser/moments.ts';
 import type { SessionState } from '../src/ui/session/state.ts';
+import { insideCanvas } from '../src/ui/session/testing/canvases.ts';
 import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { advanceBy, expectActionCount, nowUs } from './support/time.ts';
@@ -17,9 +18,9 @@ const VIEWS: readonly { readonly name: string; readonly state: Partial<SessionSt
   { name: 'faults and events', state: { bottomTab: 'faults', splitTab: 'events' } },
   { name: 'fault menu', state: { faultMenu: { target: { kind: 'part', id: 'etcd-2' }, x: 300, y: 200 } } },
   { name: 'shortcuts', state: { faultMenu: null, overlay: 'shortcuts' } },
-  { name: 'X-ray of the scheduler', state: { overlay: null, xray: 'kube-scheduler/cp-1' } },
-  { name: 'X-ray of etcd', state: { xray: 'etcd-1' } },
-  { name: 'Story', state: { xray: null, depth: 1 } },
+  { name: 'X-ray of the scheduler', state: { overlay: null, canvas: insideCanvas('kube-scheduler/cp-1') } },
+  { name: 'X-ray of etcd', state: { canvas: insideCanvas('etcd-1') } },
+  { name: 'Story', state: { canvas: { kind: 'cluster' }, depth: 1 } },
   { name: 'Trace', state: { depth: 3 } },
 ];
 

@@ -88,7 +88,7 @@ test('the Playground fits a small laptop, and its views are accessible', async (
   });
 
   await test.step('the Objects view', async () => {
-    await page.evaluate(() => window.__orrery.set({ selection: null, view: 'objects' }));
+    await page.evaluate(() => window.__orrery.set({ selection: null, canvas: { kind: 'objects' } }));
     await expect(page.getByRole('button', { name: /^Service web, No endpoints/ })).toBeVisible();
     await settle(page);
     await expectAccessible(page, 'the Objects view');

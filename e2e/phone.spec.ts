@@ -58,7 +58,11 @@ test('the first Pod can be followed on a phone', async ({ page }) => {
     await runPod(page);
     await expectActionCount(page, 1);
     await advanceBy(page, 10_000_000);
-    await page.evaluate(() => window.__orrery.set({ inside: 'pods/default/web' }));
+    await page.evaluate(() =>
+      window.__orrery.set({
+        canvas: { kind: 'decision', pod: 'pods/default/web', under: { kind: 'cluster' } },
+      }),
+    );
     await sceneOf(page).getByRole('button', { name: 'Details' }).tap();
     await expect(sceneOf(page)).toHaveCount(0);
     await expect(page.getByRole('row', { name: /chosen|random pick/ })).toBeInViewport();

@@ -8,6 +8,7 @@ import {
 } from '../scripts/browser/moments.ts';
 import type { SessionState } from '../src/ui/session/state.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
+import { decisionCanvas, insideCanvas } from '../src/ui/session/testing/canvases.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 /** The size of most projectors. */
@@ -43,9 +44,9 @@ const AROUND_THE_MAP: Views = [
 ];
 const DEPTHS_AND_INSIDES: Views = [
   ['Components', { faultMenu: null }],
-  ...INSIDE.map((part) => [`inside ${part}`, { xray: part }] as const),
-  ['Story', { xray: null, depth: 1 }],
-  ['the decision', { inside: 'pods/default/web' }],
+  ...INSIDE.map((part) => [`inside ${part}`, { canvas: insideCanvas(part) }] as const),
+  ['Story', { canvas: { kind: 'cluster' }, depth: 1 }],
+  ['the decision', { canvas: decisionCanvas('pods/default/web') }],
 ];
 
 async function expectReadable(page: Page, name: string): Promise<void> {
@@ -78,12 +79,17 @@ test('dense views are readable on a projector', { tag: '@full' }, async ({ stage
 
   await test.step('the outage timeline keeps a readable column for its explanations', async () => {
     await page.setViewportSize({ width: 1366, height: 768 });
-    await page.evaluate(() => window.__orrery.set({ presenting: null, textSize: 'normal', inside: null }));
+    await page.evaluate(() =>
+      window.__orrery.set({ presenting: null, textSize: 'normal', canvas: { kind: 'cluster' } }),
+    );
     await page.evaluate(() => window.__orrery.changeWorld('standard+dns+prometheus+logs'));
     await waitForWorld(page);
     await performAndAdvance(page, { kind: 'kubectl', session: 't1', line: 'kubectl version' }, 45e6);
     await performAndAdvance(page, { kind: 'fault', fault: { kind: 'power-off', machine: 'node-1' } }, 120e6);
-    await page.evaluate(() => window.__orrery.set({ depth: 2, bottomTab: 'terminal', xray: 'outage' }));
+    await page.evaluate(
+      (canvas) => window.__orrery.set({ depth: 2, bottomTab: 'terminal', canvas }),
+      insideCanvas('outage'),
+    );
 
     const timeline = page.getByRole('region', { name: 'Outage timeline' });
     const explanation = timeline.getByText('pending, to ignore brief failures');

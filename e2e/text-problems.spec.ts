@@ -16,7 +16,7 @@ async function motionProblemsOf(page: Page, hold: string): Promise<readonly stri
       const session = {
         playhead: { us: 1, seek: (us: number) => document.body.setHTMLUnsafe(pictures[us] ?? '') },
         storySteps: [{ atUs: 0, motionInSeconds: 1 }],
-        state: { view: 'cluster', xray: null, inside: null, exhibits: [], clusters: [] },
+        state: { canvas: { kind: 'cluster' }, clusters: [] },
         trace: { eventById: () => ({ cause: 1 }) },
       };
       Object.assign(window, { __orrery: session });

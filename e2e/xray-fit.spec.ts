@@ -1,6 +1,7 @@
 /** The inside views of the components: their fit, their scale on a projector and their accessibility. */
 import type { Page } from '@playwright/test';
 import { computeFirstPodLifecycle, goToStoryStep, performAndAdvance } from '../scripts/browser/moments.ts';
+import { insideCanvas } from '../src/ui/session/testing/canvases.ts';
 import { expectAccessible } from './support/axe.ts';
 import { nodeOf } from './support/pods.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -12,8 +13,8 @@ const CONTROLLERS = 'kube-controller-manager/cp-1';
 /** At a fractional position, the browser reports 0.9999998 for an element that is wholly visible. */
 const WHOLE = { ratio: 0.999 };
 
-const open = (page: Page, xray: string, xrayView: string) =>
-  page.evaluate((change) => window.__orrery.set(change), { xray, xrayView });
+const open = (page: Page, part: string, view: string, about = '') =>
+  page.evaluate((change) => window.__orrery.set(change), { canvas: insideCanvas(part, view, about) });
 const subject = (page: Page, name: string, container = '') =>
   page.locator(`${container} [data-subject~="${name}"]`);
 const stage = (page: Page, number: number) => page.locator('[data-xray] ol > li').nth(number - 1);
@@ -35,20 +36,19 @@ test('inside views fit at 1280×720, grow on a projector, and are accessible', a
 
   await test.step('in Present, the main parts of etcd and the scheduler are in view', async () => {
     await page.keyboard.press('p');
-    await page.evaluate(() => window.__orrery.set({ xrayAbout: 'pods/default/web' }));
     for (const [xray, view, shown] of [
       ['etcd-1', 'members', subject(page, 'raft:quorum')],
       ['etcd-1', 'request', subject(page, 'raft:layers')],
       ['etcd-1', 'details', page.getByRole('region', { name: 'Members' })],
       ['kube-scheduler/cp-1', 'decision', page.getByRole('region', { name: 'Why not' })],
     ] as const) {
-      await open(page, xray, view);
+      await open(page, xray, view, 'pods/default/web');
       await expect(shown.first()).toBeInViewport(WHOLE);
     }
   });
 
   await test.step('the kubelet’s view grows on a projector', async () => {
-    await open(page, `kubelet/${await nodeOf(page, 'web')}`, 'details');
+    await open(page, `kubelet/${await nodeOf(page, 'web')}`, 'details', 'pods/default/web');
     await expect(page.getByRole('application', { name: 'Cluster' })).toBeVisible();
     const scale = () =>
       stage(page, 3).evaluate(
@@ -59,7 +59,7 @@ test('inside views fit at 1280×720, grow on a projector, and are accessible', a
     await expect.poll(scale).toBeGreaterThan(1.4);
     await page.setViewportSize({ width: 1280, height: 720 });
     await page.keyboard.press('p');
-    await page.evaluate(() => window.__orrery.set({ xray: null, xrayAbout: '' }));
+    await page.evaluate(() => window.__orrery.set({ canvas: { kind: 'cluster' } }));
   });
 
   await test.step('the views of kube-apiserver and the controllers fit', async () => {

@@ -9,7 +9,10 @@ export function motionProblems(page: Page): Promise<readonly string[]> {
   return page.evaluate(async () => {
     const { playhead, storySteps, state, trace } = window.__orrery;
     const step = storySteps.findLast(({ atUs }) => atUs <= playhead.us);
-    const isSceneAlone = state.view === 'cluster' && state.xray === null && state.inside === null;
+    const { canvas } = state;
+    const isSceneAlone = ['cluster', 'form'].includes(
+      (canvas.kind === 'exhibit' ? canvas.under : canvas).kind,
+    );
     // A fault has no cause, and takes effect at once.
     const hasCause = Boolean(trace.eventById(step?.event ?? 0)?.cause);
     if (step === undefined || !hasCause || step.position?.step === 1 || !isSceneAlone) return [];
@@ -30,7 +33,7 @@ export function motionProblems(page: Page): Promise<readonly string[]> {
     // So does a federation's, in which a new record has already appeared within the first microsecond.
     const firstUs = state.clusters.length > 0 ? Math.floor(step.atUs) : startUs;
     const [start, hold] = [await pictureAt(firstUs), await pictureAt(heldUs)];
-    const isReplaced = [state.exhibits, state.clusters].some(({ length }) => length > 0);
+    const isReplaced = canvas.kind === 'exhibit' || state.clusters.length > 0;
     if (hold === undefined) return isReplaced ? [] : ['the scene is not drawn'];
     return start === hold || !step.motionInSeconds ? ['the step plays no motion'] : [];
   });

@@ -30,11 +30,12 @@ export async function openScene(
   if (later !== undefined) await performAndAdvance(page, later, STORY_IN_US);
   await page.evaluate(() => {
     const session = window.__orrery;
-    const inside = session.trace.objectWrites
+    const pod = session.trace.objectWrites
       .map(({ key }) => key)
       .filter((key, i, keys) => key.startsWith('pods/default/web') && keys.indexOf(key) === i)
       .at(-1);
-    session.set({ inside: inside ?? null, banners: [] });
+    const under = { kind: 'cluster' } as const;
+    session.set({ canvas: pod === undefined ? under : { kind: 'decision', pod, under }, banners: [] });
   });
   await page.waitForFunction(() => window.__orrery.storySteps[0]?.motionInSeconds !== undefined);
   await showSceneFrame(page, 0, 1);

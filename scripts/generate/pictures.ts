@@ -33,6 +33,9 @@ const manualNames = readdirSync(join(ROOT, MANUAL_FOLDER))
   .filter((file) => file.endsWith('.png'))
   .map((file) => basename(file, '.png'));
 
+/** `xray` names the part, or the kind of part, whose inside view is open. */
+type ShotView = Partial<SessionState> & { readonly xray?: string };
+
 interface Shot {
   readonly name: string;
   /** An event of the first Pod's life, or the part of a code by which the page tells a beat of it; without it nothing was done yet. */
@@ -51,7 +54,7 @@ interface Shot {
   readonly lesson?: string;
   /** The page has an address that others could open: on `localhost` it offers no QR code. */
   readonly isPublished?: true;
-  readonly view?: Partial<SessionState>;
+  readonly view?: ShotView;
   /** A key that is pressed at last, or the name of a button. */
   readonly press?: string | RegExp;
   readonly size?: { readonly width: number; readonly height: number };
@@ -327,8 +330,8 @@ async function liveScenario(page: Page, name: string, untilInSeconds: number): P
     );
 }
 
-async function dress(page: Page, view: Partial<SessionState>): Promise<void> {
-  const asked = view.xray ?? null;
+async function dress(page: Page, { xray, ...view }: ShotView): Promise<void> {
+  const asked = xray ?? null;
   const found = await page.evaluate(
     ([change, kind]) => {
       const session = window.__orrery;
@@ -338,7 +341,14 @@ async function dress(page: Page, view: Partial<SessionState>): Promise<void> {
         .roster.find((entry) => entry.id === kind || entry.id.startsWith(`${kind}/`));
       // All runtimes side by side, and an outage, have names of their own.
       const isAll = kind === 'runtimes' || kind === 'outage';
-      session.set({ ...change, xray: isAll ? kind : (part?.id ?? null) });
+      const id = isAll ? kind : part?.id;
+      const { canvas } = session.state;
+      const under = canvas.kind === 'inside' ? canvas.under : canvas;
+      session.set({
+        ...change,
+        canvas:
+          id === undefined ? under : { kind: 'inside', part: id, view: '', about: '', picture: null, under },
+      });
       return kind === null || isAll || part !== undefined;
     },
     [view, asked] as const,

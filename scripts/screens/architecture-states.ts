@@ -1,6 +1,7 @@
 /** The states of the Architecture view that `npm run screens` renders. */
 import type { Page } from '@playwright/test';
 import type { SessionState } from '../../src/ui/session/state.ts';
+import { architectureCanvas } from '../../src/ui/session/testing/canvases.ts';
 import { waitForArchitecture } from '../browser/moments.ts';
 
 /** Late enough for every target to have been scraped. */
@@ -22,12 +23,12 @@ async function open(page: Page, change: Partial<SessionState>): Promise<void> {
 }
 
 export const ARCHITECTURE_STATES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
-  'architecture-control': (page) => open(page, { layer: 'control' }),
-  'architecture-traffic': (page) => open(page, { layer: 'traffic' }),
-  'architecture-metrics': (page) => open(page, { layer: 'metrics' }),
-  'architecture-logs': (page) => open(page, { layer: 'logs' }),
+  'architecture-control': (page) => open(page, { canvas: architectureCanvas('control') }),
+  'architecture-traffic': (page) => open(page, { canvas: architectureCanvas('traffic') }),
+  'architecture-metrics': (page) => open(page, { canvas: architectureCanvas('metrics') }),
+  'architecture-logs': (page) => open(page, { canvas: architectureCanvas('logs') }),
   async 'architecture-federation'(page) {
-    await open(page, { layer: 'federation' });
+    await open(page, { canvas: architectureCanvas('federation') });
     await page.locator('[data-open-world]').click();
     await page
       .getByRole('img', { name: /^Pod web-/ })

@@ -15,6 +15,7 @@ import type { StoryStep } from '../../src/ui/narration/story-step.ts';
 import { type Clip, clipBetween } from '../../src/ui/pictures/clip.ts';
 import { federationClipOf } from '../../src/ui/pictures/federation/drawing.ts';
 import { overviewAt } from '../../src/ui/pictures/federation/overview.ts';
+import { setArchitecture } from '../../src/ui/session/change-canvas.ts';
 import type { Session } from '../../src/ui/session/session.ts';
 import type { ArchitectureLayer } from '../../src/ui/session/state.ts';
 import { TimedSession } from '../../src/ui/session/testing/timed-session.ts';
@@ -73,7 +74,7 @@ const caption = (id: string) => ({
 });
 
 function storylineClips(session: Session, layer: ArchitectureLayer): Clips {
-  session.set({ layer, tour: null });
+  setArchitecture(session, { layer, tour: null });
   const [{ steps }, world, us] = [storylineOf(session), worldOf(session), SHOWN_AT_IN_US];
   const clipAt = (current: number, t: Translate): Clip => {
     const at = (index: number) => layoutOf(session, us, { layer, steps, current: index }, t);

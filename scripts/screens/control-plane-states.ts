@@ -1,5 +1,6 @@
 /** States of the inside views of kube-apiserver and the controller manager. */
 import type { Page } from '@playwright/test';
+import { insideCanvas } from '../../src/ui/session/testing/canvases.ts';
 import { performAndAdvance, waitForWorld } from '../browser/moments.ts';
 
 const SERVER = 'kube-apiserver/cp-1';
@@ -17,7 +18,7 @@ const after =
         { kind: 'kubectl', session: 't1', line: `kubectl ${command}` },
         12_000_000,
       );
-    await page.evaluate((state) => window.__orrery.set(state), { xray, xrayView });
+    await page.evaluate((state) => window.__orrery.set(state), { canvas: insideCanvas(xray, xrayView) });
     await page.locator('[data-xray]').waitFor();
   };
 

@@ -37,7 +37,9 @@ async function openMarkedCluster(page: Page, more: readonly string[] = []): Prom
 
 async function openSubmitCard(page: Page): Promise<void> {
   await openMarkedCluster(page, ['kubectl cordon node-2']);
-  await page.evaluate(() => window.__orrery.set({ menu: 'submit' }));
+  await page.evaluate(() =>
+    window.__orrery.set({ canvas: { kind: 'composer', under: { kind: 'cluster' } } }),
+  );
   for (const key of ['ArrowRight', 'ArrowRight', 'ArrowUp', 'ArrowUp'])
     await page.locator('main [role="slider"]').press(key);
   await buttonNamed(page, /Node selector|节点选择器/).click();

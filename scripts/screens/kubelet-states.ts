@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { insideCanvas } from '../../src/ui/session/testing/canvases.ts';
 import { performAndAdvance, waitForWorld } from '../browser/moments.ts';
 
 const PODS = readFileSync(join(import.meta.dirname, '../../src/ui/inside/kubelet/testing/pods.yaml'), 'utf8');
@@ -15,7 +16,7 @@ const state = (xrayView: string, pod: string) => async (page: Page) => {
     { kind: 'kubectl', session: 't1', line, files: { 'pods.yaml': PODS } },
     55 * SECOND_IN_US,
   );
-  const shown = { xray: 'kubelet/node-1', xrayView, xrayAbout: `pods/default/${pod}` };
+  const shown = { canvas: insideCanvas('kubelet/node-1', xrayView, `pods/default/${pod}`) };
   await page.evaluate((change) => window.__orrery.set(change), shown);
 };
 

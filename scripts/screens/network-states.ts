@@ -30,7 +30,11 @@ const openXray = (page: Page, kind: string, xrayView = ''): Promise<void> =>
       const part = session.trace.dynamicComponents
         .presentAt(session.playhead.us)
         .find((entry) => entry.kind === wanted);
-      session.set({ xray: part?.id ?? null, xrayView: view, banners: [] });
+      if (part === undefined) throw new Error('The cluster has no part of this kind.');
+      session.set({
+        canvas: { kind: 'inside', part: part.id, view, about: '', picture: null, under: { kind: 'cluster' } },
+        banners: [],
+      });
     },
     [kind, xrayView] as const,
   );

@@ -17,7 +17,9 @@ const at =
       const session = window.__orrery;
       const parts = session.trace.dynamicComponents.presentAt(session.playhead.us);
       const xray = parts.find(({ kind }) => kind === part)?.id ?? part;
-      session.set({ xray, xrayView: view, xrayAbout: about });
+      session.set({
+        canvas: { kind: 'inside', part: xray, view, about, picture: null, under: { kind: 'cluster' } },
+      });
     }, shown);
     const selector = `[data-subject~="${subject}"], [data-subject^="${subject}:"]`;
     await page

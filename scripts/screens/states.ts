@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
 import type { Page } from '@playwright/test';
-import type { SessionState } from '../../src/ui/session/state.ts';
+import type { CanvasView, SessionState } from '../../src/ui/session/state.ts';
+import { decisionCanvas } from '../../src/ui/session/testing/canvases.ts';
 import {
   computeFirstPodLifecycle,
   goToStoryStep,
@@ -57,7 +58,7 @@ async function openPlayground(page: Page, query = '', preset?: string): Promise<
   await show(page, { banners: [] });
 }
 
-async function applyManifest(page: Page, manifest: string, view: SessionState['view']): Promise<void> {
+async function applyManifest(page: Page, manifest: string, view: CanvasView): Promise<void> {
   await openPlayground(page, `&view=${view}`, WITH_INGRESS);
   const files = { 'app.yaml': manifest };
   const line = 'kubectl apply -f app.yaml';
@@ -97,7 +98,7 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   },
   'decision-table': async (page) => {
     await computeFirstPodLifecycle(page);
-    await show(page, { inside: 'pods/default/web' });
+    await show(page, { canvas: decisionCanvas('pods/default/web') });
     await page.getByRole('button', { name: 'Details' }).click();
     await page.getByRole('table').waitFor();
   },

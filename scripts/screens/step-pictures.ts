@@ -197,7 +197,7 @@ function pausedSession(
     hasActed: true,
     playheadUs: us,
     selection: null,
-    xray: null,
+    canvas: { kind: 'cluster' },
     lesson: null,
     lab: null,
     details: {},

@@ -1,5 +1,6 @@
 /** The X-rays of etcd, the scheduler and a node's kernel, as Present shows them. */
 import type { Page } from '@playwright/test';
+import { insideCanvas } from '../../src/ui/session/testing/canvases.ts';
 import { computeFirstPodLifecycle, goToStoryStep, runServiceTraffic } from '../browser/moments.ts';
 
 type Enter = (page: Page) => Promise<void>;
@@ -15,7 +16,10 @@ const states = (name: string, xray: string, views: readonly string[], prepare: E
     async (page) => {
       await prepare(page);
       await page.keyboard.press('p');
-      await page.evaluate((change) => window.__orrery.set(change), { xray, xrayView, selection: null });
+      await page.evaluate((change) => window.__orrery.set(change), {
+        canvas: insideCanvas(xray, xrayView),
+        selection: null,
+      });
     },
   ]);
 

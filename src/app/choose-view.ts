@@ -1,6 +1,6 @@
 import { DEFAULT_WORLD } from '../protocol/default-world.ts';
 import { showFullArchitecture } from '../ui/architecture/show-full-architecture.ts';
-import { setView } from '../ui/session/mode.ts';
+import { setView } from '../ui/session/change-canvas.ts';
 import type { Session } from '../ui/session/session.ts';
 import type { CanvasView } from '../ui/session/state.ts';
 

@@ -2,6 +2,7 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { useWidth } from '../ui/kit/resize.ts';
 import { subjectSelector } from '../ui/kit/subject.ts';
+import { insideOf, openPartOf } from '../ui/session/canvas.ts';
 import { useSessionState, useStoryStep } from '../ui/session/hooks.ts';
 import { showsOwnController } from '../ui/session/open-terminal.ts';
 import { useEvidenceRoom } from '../ui/widgets/subjects/evidence-room.ts';
@@ -21,18 +22,19 @@ type Placement = 'none' | 'directed' | 'opened' | 'alone' | 'header';
 
 function usePlacement(widthInPx: number): Placement {
   const form = useStoryStep()?.isInside ? 'directed' : 'opened';
-  return useSessionState(({ xray, xrayPicture, clusters }) => {
-    if (xray === null) return 'none';
-    if (xrayPicture !== null) return 'header';
-    const isAmongClusters = clusters.length > 0 && form === 'directed';
-    const isWide = WHOLE_CANVAS.has(xray) || showsOwnController({ xray });
+  return useSessionState((state) => {
+    const inside = insideOf(state);
+    if (inside === undefined) return 'none';
+    if (inside.picture !== null) return 'header';
+    const isAmongClusters = state.clusters.length > 0 && form === 'directed';
+    const isWide = WHOLE_CANVAS.has(inside.part) || showsOwnController(state);
     return isWide || isAmongClusters || widthInPx < WIDTH_MIN_IN_PX[form] ? 'alone' : form;
   });
 }
 
 function Panel({ placement, children }: { readonly placement: Placement; readonly children: ReactNode }) {
   const panel = useRef<HTMLDivElement>(null);
-  const part = useSessionState((state) => state.xray ?? '');
+  const part = useSessionState((state) => openPartOf(state) ?? '');
   const step = useStoryStep();
   useEvidenceRoom(panel, placement === 'directed' ? step?.what.code : undefined);
   useLayoutEffect(() => {

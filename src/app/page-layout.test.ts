@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest';
 import { initialState, type SessionState } from '../ui/session/state.ts';
+import {
+  architectureCanvas,
+  CLUSTER_CANVAS,
+  decisionCanvas,
+  insideCanvas,
+} from '../ui/session/testing/canvases.ts';
 import { pageLayoutOf } from './page-layout.ts';
 
 const layoutOf = (change: Partial<SessionState>, hasSelection = false) =>
@@ -18,10 +24,10 @@ test('a first visit has the large caption and the lessons, and no panels or tran
 
 test('outside lessons, the Architecture view has the whole canvas, with the transport', () => {
   for (const mode of ['learn', 'playground'] as const) {
-    const layout = layoutOf({ view: 'architecture', mode, depth: 1 }, true);
+    const layout = layoutOf({ canvas: architectureCanvas(), mode, depth: 1 }, true);
     expect(layout).toMatchObject({ caption: null, side: null, hasTransport: true, isDrawer: true });
   }
-  expect(layoutOf({ view: 'architecture', depth: 1, lesson: 'first-pod' }).caption).toBe('story');
+  expect(layoutOf({ canvas: architectureCanvas(), depth: 1, lesson: 'first-pod' }).caption).toBe('story');
 });
 
 test('on a phone, Learn drops the transport wherever it has a caption', () => {
@@ -35,8 +41,8 @@ test('on a phone, Learn drops the transport wherever it has a caption', () => {
 
 test.each<Partial<SessionState>>([
   { depth: 1 },
-  { depth: 2, xray: 'etcd-1' },
-  { depth: 1, inside: 'pods/default/web' },
+  { depth: 2, canvas: insideCanvas('etcd-1') },
+  { depth: 1, canvas: decisionCanvas('pods/default/web') },
   { depth: 1, presenting },
   { depth: 1, presenting, mode: 'playground' },
 ])('the drawer starts closed and can be opened: %o', (state) => {
@@ -61,12 +67,12 @@ test('in the Playground, the terminal keeps its side, and folds for the views th
     const { isBeside, panels } = layoutOf({ mode: 'playground', ...change });
     return `${isBeside ? 'beside' : 'below'} ${panels}`;
   };
-  for (const change of [{}, { depth: 3 }, { view: 'objects' }] as const)
+  for (const change of [{}, { depth: 3 }, { canvas: { kind: 'objects' } }] as const)
     expect(placeOf(change)).toBe('beside open');
   for (const change of [
-    { view: 'architecture' },
-    { xray: 'etcd-1' },
-    { inside: 'pods/default/web' },
+    { canvas: architectureCanvas() },
+    { canvas: insideCanvas('etcd-1') },
+    { canvas: decisionCanvas('pods/default/web') },
   ] as const) {
     expect(placeOf(change)).toBe('beside collapsed');
     expect(placeOf({ ...change, drawerOpen: true })).toBe('beside open');
@@ -81,12 +87,12 @@ test('the Playground shows a caption in slow motion', () => {
 });
 
 test('the Objects view has an inspector at Story depth, and no request list at Wire depth', () => {
-  expect(layoutOf({ view: 'objects', depth: 1 }, true).side).toBe('inspector');
-  expect(layoutOf({ view: 'objects', depth: 3 }).isWire).toBe(false);
+  expect(layoutOf({ canvas: { kind: 'objects' }, depth: 1 }, true).side).toBe('inspector');
+  expect(layoutOf({ canvas: { kind: 'objects' }, depth: 3 }).isWire).toBe(false);
 });
 
 test('during the guided tour, panels below the canvas take the place of the transport', () => {
-  const touring = { ...initialState, view: 'architecture', mode: 'playground', tour: 3 } as const;
+  const touring = { ...initialState, canvas: architectureCanvas('control', 3), mode: 'playground' } as const;
   const hasTransport = (drawerOpen: boolean, isNarrow: boolean) =>
     pageLayoutOf({ ...touring, drawerOpen }, { isNarrow, isPhone: false, hasSelection: false }).hasTransport;
   expect([hasTransport(false, true), hasTransport(true, true), hasTransport(true, false)]).toEqual([
@@ -100,8 +106,8 @@ test('one line replaces the panels when they are folded, when a card needs room,
   const presenting = { before: initialState, sinceMs: 0 };
   for (const change of [
     { isTerminalFolded: true },
-    { menu: 'submit' },
-    { placing: 'pods/default/web' },
+    { canvas: { kind: 'composer', under: CLUSTER_CANVAS } },
+    { canvas: { kind: 'pending', pod: 'pods/default/web', under: CLUSTER_CANVAS } },
     { presenting, depth: 1 },
   ] as const)
     expect(layoutOf({ mode: 'playground', ...change })).toMatchObject({ hasPrompt: true, panels: null });

@@ -1,5 +1,5 @@
 /** Decides what the page shows for a mode, depth and view. */
-import { isArchitectureAlone } from '../ui/session/mode.ts';
+import { isArchitectureAlone, tourOf, viewOf } from '../ui/session/canvas.ts';
 import { arePanelsOpen, usesDrawer, showsPrompt } from '../ui/session/open-terminal.ts';
 import { isPresentationLayout } from '../ui/session/presenting.ts';
 import type { SessionState } from '../ui/session/state.ts';
@@ -88,7 +88,7 @@ function panelsOf(state: SessionState, hidesTabs: boolean): PageLayout['panels']
   return hidesTabs || showsPrompt(state) ? null : 'collapsed';
 }
 
-const isAtTraceDepth = ({ depth, view }: SessionState): boolean => depth === 3 && view === 'cluster';
+const isAtTraceDepth = (state: SessionState): boolean => state.depth === 3 && viewOf(state) === 'cluster';
 
 /** The terminal keeps its side in every view. One that needs the whole width only folds it. */
 const isBesideTerminal = (state: SessionState, { isNarrow }: LayoutInput): boolean =>
@@ -101,7 +101,9 @@ const needsCaption = (state: SessionState, isWire: boolean): boolean =>
   state.replay !== null || !(isWire || isArchitectureAlone(state) || isPresentationLayout(state));
 
 const isStoryShown = (state: SessionState): boolean =>
-  state.compare === null && (state.depth === 1 || state.inside !== null) && !isArchitectureAlone(state);
+  state.compare === null &&
+  (state.depth === 1 || state.canvas.kind === 'decision') &&
+  !isArchitectureAlone(state);
 
 function hasTransportOf(
   state: SessionState,
@@ -110,23 +112,22 @@ function hasTransportOf(
   isBeside: boolean,
 ): boolean {
   if (isBeside) return true;
-  const { replay, tour } = state;
   // The tour needs its caption, so the transport makes room for open panels.
-  if (tour !== null && isArchitectureAlone(state) && arePanelsOpen(state)) return false;
-  return replay !== null || !(isStory || (hasPhoneCaption && permits(state, 'story')));
+  if (tourOf(state) !== null && isArchitectureAlone(state) && arePanelsOpen(state)) return false;
+  return state.replay !== null || !(isStory || (hasPhoneCaption && permits(state, 'story')));
 }
 
 function captionOf(state: SessionState, isLarge: boolean): CaptionLook | null {
   if (state.replay !== null) return 'slim';
   if (permits(state, 'story')) return isLarge ? 'story' : 'line';
-  return state.pace === 'live' && state.inside === null ? null : 'slim';
+  return state.pace === 'live' && state.canvas.kind !== 'decision' ? null : 'slim';
 }
 
 function sideOf(state: SessionState, { isNarrow, hasSelection }: LayoutInput): PageLayout['side'] {
-  if (state.inside !== null || isArchitectureAlone(state)) return null;
-  if (state.xray !== null) return 'xray-inspector';
+  if (state.canvas.kind === 'decision' || isArchitectureAlone(state)) return null;
+  if (state.canvas.kind === 'inside') return 'xray-inspector';
   if (!usesDrawer(state)) return hasSelection && !isNarrow ? 'inspector' : null;
-  if (hasSelection && (state.view === 'objects' || !isNarrow)) return 'inspector';
+  if (hasSelection && (viewOf(state) === 'objects' || !isNarrow)) return 'inspector';
   // The picture of a lesson or a replay needs the column's space.
   if (state.lesson !== null || state.replay !== null) return null;
   return isNarrow || state.textSize === 'large' ? null : 'story';

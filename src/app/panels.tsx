@@ -12,6 +12,7 @@ import { type CSSProperties, useState, lazy, Suspense } from 'react';
 import { IconButton, Button } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
+import { openPartOf, viewOf } from '../ui/session/canvas.ts';
 import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
 import { setPanelsOpen, focusWhenMounted } from '../ui/session/open-terminal.ts';
 import { permits } from '../ui/session/permissions.ts';
@@ -125,8 +126,17 @@ function CollapseButton({ layout }: { readonly layout: PageLayout }) {
 function useMaximized(isOpen: boolean, tab: BottomTab): readonly [boolean, (isMaximized: boolean) => void] {
   const isPhone = useIsPhone();
   const isInLesson = useSessionState((state) => state.lesson !== null);
-  const context = useSessionState(({ mode, view, depth, pace, lesson, xray }) =>
-    [isOpen, isPhone && tab, mode, view, depth, pace, lesson, xray].join(),
+  const context = useSessionState((state) =>
+    [
+      isOpen,
+      isPhone && tab,
+      state.mode,
+      viewOf(state),
+      state.depth,
+      state.pace,
+      state.lesson,
+      openPartOf(state),
+    ].join(),
   );
   const [chosen, setChosen] = useState<{ context: string; isMaximized: boolean } | null>(null);
   if (chosen !== null && chosen.context !== context) setChosen(null);
@@ -138,7 +148,7 @@ function useSizeOf({ isBeside, isWire, isDrawer, hasTransport }: PageLayout, tab
   const isNarrow = useIsNarrow();
   const hasStoryLayout = usePermits('story');
   const isLargeText = useSessionState((state) => state.textSize === 'large');
-  const isArchitecture = useSessionState((state) => state.view === 'architecture');
+  const isArchitecture = useSessionState((state) => viewOf(state) === 'architecture');
   const context = {
     hasStoryLayout,
     tab,

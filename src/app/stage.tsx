@@ -1,10 +1,11 @@
-/** The canvas: the Cluster, Objects or Architecture view, an X-ray, or a scheduling decision. */
+/** The canvas: a view, or what is open over it. */
 import { lazy, Suspense, useMemo, useRef } from 'react';
 import { ClusterPicture } from '../ui/scene/cluster-picture.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsBesideTerminal } from '../ui/kit/beside-terminal.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
+import { type Canvas, exhibitsOf, isOpenOnCanvas, viewOf } from '../ui/session/canvas.ts';
 import { isInspecting } from '../ui/session/close-card.ts';
 import { offersGestures } from '../ui/session/gesture.ts';
 import { usePermits, useSessionState, useStoryStep, useTimeAttribute } from '../ui/session/hooks.ts';
@@ -50,26 +51,31 @@ const CompareRuntimesButton = lazy(async () => ({
   default: (await import('../ui/inside/runtimes/compare-runtimes-button.tsx')).CompareRuntimesButton,
 }));
 
-/** `submit`, or the key of a Pending Pod, while its view takes the cluster's place. */
-const openCardOf = (state: SessionState): string | null =>
-  offersGestures(state) && state.replay === null && state.xray === null
-    ? state.menu === 'submit'
-      ? 'submit'
-      : state.placing
-    : null;
+/** The composer and Why Pending stay open but hidden during a replay, and wherever gestures are not offered. */
+function shownOf(state: SessionState, canvas: Canvas = state.canvas): Canvas {
+  if (canvas.kind !== 'composer' && canvas.kind !== 'pending') return canvas;
+  return offersGestures(state) && state.replay === null ? canvas : shownOf(state, canvas.under);
+}
+
+/** The part or Pod of a view that replaces the view switch; otherwise null. */
+function subjectOf(state: SessionState): string | null {
+  const canvas = shownOf(state);
+  if (canvas.kind === 'composer') return canvas.kind;
+  if (canvas.kind === 'inside') return canvas.part;
+  return 'pod' in canvas ? canvas.pod : null;
+}
 
 /**
  * The view switch gets a row of its own, or floats over the canvas: the scene needs all the height,
  * and the Objects and Architecture views put their toolbars in the same row.
  */
 function switchPlacementOf(state: SessionState, needsRow: boolean): 'row' | 'floating' | 'none' {
-  if ((state.xray ?? state.inside ?? openCardOf(state)) !== null || isPresentationLayout(state))
-    return 'none';
-  if (state.view === 'architecture') return state.lesson === null ? 'floating' : 'row';
+  if (subjectOf(state) !== null || isPresentationLayout(state)) return 'none';
+  if (viewOf(state) === 'architecture') return state.lesson === null ? 'floating' : 'row';
   if (state.overlay === 'lesson-maker') return 'none';
   const hasFreeCorner =
     state.depth !== 3 && state.clusters.length === 0 && state.replay === null && !needsRow;
-  return state.view === 'objects' || hasFreeCorner ? 'floating' : 'row';
+  return viewOf(state) === 'objects' || hasFreeCorner ? 'floating' : 'row';
 }
 
 export function Stage() {
@@ -77,7 +83,7 @@ export function Stage() {
   const hasToolbar = useIsBesideTerminal();
   const isPhone = useIsPhone();
   const placement = useSessionState((state) => switchPlacementOf(state, isPhone || hasToolbar));
-  const shown = useSessionState((state) => state.inside ?? state.xray ?? openCardOf(state) ?? state.view);
+  const shown = useSessionState((state) => subjectOf(state) ?? viewOf(state));
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
   return (
@@ -124,38 +130,52 @@ function Loading() {
 }
 
 /** YAML and output are evidence beside the scene. A summary has the canvas to itself. */
-function exhibitPlacementOf({
-  exhibits,
-  xray,
-  inside,
-  view,
-  allClusters,
-  clusters,
-}: SessionState): 'none' | 'beside' | 'alone' {
-  if (exhibits.length === 0 || xray !== null || inside !== null) return 'none';
-  const isScene = view === 'cluster' && !(allClusters && clusters.length > 0);
-  return isScene && exhibits[0]?.kind !== 'summary' ? 'beside' : 'alone';
+const isEvidence = (state: SessionState): boolean =>
+  viewOf(state) === 'cluster' &&
+  !(state.allClusters && state.clusters.length > 0) &&
+  exhibitsOf(state)[0]?.kind !== 'summary';
+
+function useShownCanvas(): Canvas {
+  // The cluster stays until the story has loaded, so that the camera can move from one to the other.
+  const isWaiting = useSessionState(({ canvas, lesson }) => canvas.kind === 'decision' && lesson === null);
+  const isLoading = !useIsPodSceneSettled(isWaiting) && isWaiting;
+  return useSessionState((state) =>
+    isLoading && state.canvas.kind === 'decision' ? shownOf(state, state.canvas.under) : shownOf(state),
+  );
 }
 
 function CurrentView() {
-  const xray = useSessionState((state) => state.xray);
-  // The cluster stays until the story has loaded, so that the camera can move from one to the other.
-  const wanted = useSessionState((state) => state.inside);
-  const isWaiting = useSessionState((state) => state.inside !== null && state.lesson === null);
-  const inside = useIsPodSceneSettled(isWaiting) || !isWaiting ? wanted : null;
-  const view = useSessionState((state) => state.view);
-  const exhibits = useSessionState(exhibitPlacementOf);
-  const card = useSessionState(openCardOf);
-  if (exhibits === 'alone') return <Exhibits />;
-  if (inside !== null) return <DecisionView pod={inside} />;
-  if (card !== null) return card === 'submit' ? <Composer /> : <PendingView pod={card} />;
-  if (xray === null && view !== 'cluster') return view === 'objects' ? <ObjectsView /> : <ArchitectureView />;
+  const canvas = useShownCanvas();
+  const isBesideScene = useSessionState(isEvidence);
+  switch (canvas.kind) {
+    case 'cluster':
+    case 'form':
+      return <Scene />;
+    case 'inside':
+      return <Scene part={canvas.part} />;
+    case 'exhibit':
+      return isBesideScene ? <Scene hasEvidence /> : <Exhibits />;
+    case 'objects':
+      return <ObjectsView />;
+    case 'architecture':
+      return <ArchitectureView />;
+    case 'decision':
+      return <DecisionView pod={canvas.pod} />;
+    case 'pending':
+      return <PendingView pod={canvas.pod} />;
+    case 'composer':
+      return <Composer />;
+  }
+}
+
+function Scene({ part, hasEvidence }: { readonly part?: string; readonly hasEvidence?: boolean }) {
   return (
     <>
-      <SceneAndInside scene={<ClusterView />} inside={xray === null ? null : <InsideView part={xray} />} />
-      <Suspense fallback={<span hidden aria-busy />}>
-        {exhibits === 'beside' && <Exhibits isEvidence />}
-      </Suspense>
+      <SceneAndInside
+        scene={<ClusterView />}
+        inside={part === undefined ? null : <InsideView part={part} />}
+      />
+      <Suspense fallback={<span hidden aria-busy />}>{hasEvidence && <Exhibits isEvidence />}</Suspense>
     </>
   );
 }
@@ -173,16 +193,18 @@ const hasObservability = ({ world }: SessionState): boolean => /\+(?:prometheus|
 const offersSelectionBar = (state: SessionState): boolean =>
   permits(state, 'faults') &&
   isInspecting(state) &&
-  state.xray === null &&
+  !isOpenOnCanvas(state, 'inside') &&
   !(isPresentationLayout(state) && state.lesson !== null);
 
 const isCovered = (state: SessionState): boolean =>
-  state.xray !== null || state.exhibits.length > 0 || state.replay !== null;
+  isOpenOnCanvas(state, 'inside') || isOpenOnCanvas(state, 'exhibit') || state.replay !== null;
 
 const useHasForm = (): boolean => useStoryStep()?.form !== undefined;
 
 function ClusterView() {
-  const hasControls = useSessionState((state) => !isPresentationLayout(state) && state.xray === null);
+  const hasControls = useSessionState(
+    (state) => !isPresentationLayout(state) && !isOpenOnCanvas(state, 'inside'),
+  );
   const roster = useSessionState((state) => state.roster);
   const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
   // A lesson's form has no free corner.

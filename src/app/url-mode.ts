@@ -1,13 +1,14 @@
 /** Keeps `?mode=` and `?view=` in the address in step with the page. */
 import { FULL_PRESET } from '../protocol/default-world.ts';
 import { CANVAS_VIEWS } from '../protocol/step-view.ts';
+import { viewOf, withView } from '../ui/session/canvas.ts';
 import { setMode } from '../ui/session/mode.ts';
 import { openTerminal, showsPrompt } from '../ui/session/open-terminal.ts';
 import type { Session } from '../ui/session/session.ts';
 import type { Banner, CanvasView, Mode } from '../ui/session/state.ts';
 
 const VALUES = { mode: ['learn', 'playground'], view: CANVAS_VIEWS } as const;
-const IN_URL = ['mode', 'view', 'world', 'isInLabs', 'isTerminalFolded'] as const;
+const IN_URL = ['mode', 'world', 'isInLabs', 'isTerminalFolded'] as const;
 const SHOWN_VALUE_LENGTH_MAX = 40;
 
 export interface UrlMode {
@@ -79,15 +80,16 @@ export function followUrlMode(session: Session): void {
   // The history entry keeps the fold, so that a reload restores it and a link does not.
   const isTerminalFolded =
     (history.state as { isTerminalFolded?: unknown } | null)?.isTerminalFolded === true;
-  session.set({ view, isInLabs, isTerminalFolded });
+  session.set({ canvas: withView(session.state.canvas, view), isInLabs, isTerminalFolded });
   if (mode === 'playground' && view !== 'architecture' && !showsPrompt(session.state)) openTerminal(session);
   for (const notice of notices) session.say(notice);
   window.addEventListener('hashchange', ({ newURL }) => {
     if (OUTSIDE_LABS.test(new URL(newURL).hash)) session.set({ isInLabs: false });
   });
   session.store.subscribe((state, before) => {
-    if (state.isInLabs || IN_URL.every((name) => state[name] === before[name])) return;
-    const search = searchWithMode(location.search, state);
+    const isSame = viewOf(state) === viewOf(before) && IN_URL.every((name) => state[name] === before[name]);
+    if (state.isInLabs || isSame) return;
+    const search = searchWithMode(location.search, { ...state, view: viewOf(state) });
     history.replaceState(
       { ...history.state, isTerminalFolded: state.isTerminalFolded },
       '',

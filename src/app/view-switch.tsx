@@ -5,6 +5,7 @@ import { useText } from '../ui/kit/i18n.ts';
 import { observeResize } from '../ui/kit/resize.ts';
 import { SegmentedControl } from '../ui/kit/tabs.tsx';
 import { DepthControl } from '../ui/panels/transport/depth-control.tsx';
+import { viewOf } from '../ui/session/canvas.ts';
 import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
 import { permits } from '../ui/session/permissions.ts';
 import { chooseView } from './choose-view.ts';
@@ -13,7 +14,7 @@ import css from './stage.module.css';
 export function ViewSwitch() {
   const t = useText();
   const session = useSession();
-  const view = useSessionState((state) => state.view);
+  const view = useSessionState(viewOf);
   const depth = useSessionState((state) => state.depth);
   const isFirstScreen = useSessionState((state) => permits(state, 'story') && !state.hasActed);
   const hasAllViews = usePermits('allViews');

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { setInside } from '../../src/ui/session/change-canvas.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld, openTab } from './support/controls.ts';
@@ -40,7 +41,7 @@ async function openInsideView(preset: string, componentKind: string): Promise<Te
   await runAndAdvance(page, line, 40_000_000);
   const { session } = page;
   const components = session.trace.dynamicComponents.presentAt(session.playhead.us);
-  session.set({ xray: components.find(({ kind }) => kind === componentKind)?.id ?? null });
+  setInside(session, { part: components.find(({ kind }) => kind === componentKind)?.id ?? '' });
   return page;
 }
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Fault } from '../../src/protocol/fault.ts';
+import { setInside } from '../../src/ui/session/change-canvas.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld, openTab } from './support/controls.ts';
@@ -140,7 +141,7 @@ test('the quorum leaves out an etcd member whose links are cut', async () => {
   const page = await openComponents();
   await inject(page, { kind: 'cut', a: 'etcd-1', b: 'etcd-3' }, 0);
   await inject(page, { kind: 'cut', a: 'etcd-2', b: 'etcd-3' }, 4_000_000);
-  page.session.set({ xray: 'etcd-1', xrayView: 'details' });
+  setInside(page.session, { part: 'etcd-1', view: 'details' });
   const members = page.getByRole('region', { name: 'Members' });
   await expect(members).toContainText('Quorum: 2 of 3 members are connected');
   await expect(members.getByRole('row', { name: /^etcd-3/ })).toContainText('retry in');

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { findBrokenReference } from '../../src/ui/lecture/playlist/references.ts';
 import { openComponent } from '../../src/ui/lecture/playlist/show-item.ts';
+import { setInside } from '../../src/ui/session/change-canvas.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld } from './support/controls.ts';
@@ -28,7 +29,7 @@ test('a double click opens the scheduler, and Whole cluster closes it', async ()
 test('the scene beside an inside view shows messages, and leads to other components', async () => {
   const page = await openWithFirstPod();
   await goToEvent(page, { kind: 'hop', verb: '201', to: 'kubectl' }, 0.5);
-  page.session.set({ xray: 'kube-scheduler/cp-1', xrayView: 'details' });
+  setInside(page.session, { part: 'kube-scheduler/cp-1', view: 'details' });
   const inside = insideViewOf(page);
   const scene = page.locator('[data-inside="opened"]').getByRole('application', { name: 'Cluster' });
   const card = (name: RegExp) => scene.locator('[data-card]').getByRole('button', { name }).first();
@@ -51,7 +52,7 @@ test('kube-apiserver shows where a request stopped, an earlier request, and the 
   const page = await openPage();
   await runAndAdvance(page, RUN_WEB, 3_000_000);
   await runAndAdvance(page, 'kubectl run Shop --image=nginx:1.27', 3_000_000);
-  page.session.set({ xray: 'kube-apiserver/cp-1' });
+  setInside(page.session, { part: 'kube-apiserver/cp-1' });
   await expect(page.locator('[data-subject~="gate:response"]')).toHaveText('422 Invalid');
   await expect(page.getByRole('region', { name: 'Request pipeline' })).toContainText('Invalid value: "Shop"');
 
@@ -71,7 +72,7 @@ test('kube-apiserver shows where a request stopped, an earlier request, and the 
 test('the controller manager shows the object that each controller reconciled', async () => {
   const page = await openPage();
   await runAndAdvance(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3', 3_000_000);
-  page.session.set({ xray: 'kube-controller-manager/cp-1' });
+  setInside(page.session, { part: 'kube-controller-manager/cp-1' });
   await expect(pictureOf(page, 'selector')).toContainText('ReplicaSet controller');
   await page.getByRole('combobox', { name: 'Controller to show' }).selectOption('Deployment');
   await expect(pictureOf(page, 'owners')).toContainText('nginx:1.27');
@@ -107,7 +108,7 @@ test('the kubelet follows a Pod, and shows its IP address', async () => {
   await runAndAdvance(page, RUN_WEB, 8_000_000);
   const pod = JSON.stringify(page.session.trace.objectAt('pods/default/web', nowUs(page)));
   const ip = /"podIP":"([\d.]+)"/.exec(pod)?.[1] ?? 'no IP address';
-  page.session.set({ xray: `kubelet/${nodeOfWeb(page)}` });
+  setInside(page.session, { part: `kubelet/${nodeOfWeb(page)}` });
   await expect(page.getByRole('combobox', { name: 'Pod' })).toHaveValue('pods/default/web');
   await expect(pictureOf(page, 'processes')).toContainText(ip);
   await chooseView(page, 'Details');
@@ -137,7 +138,7 @@ test('the dashboard’s Scale button shows its API request and the kubectl equiv
   ] as const)
     await performAndAdvance(page, { kind: 'dashboard', click: { do: operation, on, value: '' } }, 1_000_000);
   const parts = page.session.trace.dynamicComponents.presentAt(nowUs(page));
-  page.session.set({ xray: parts.find(({ kind }) => kind === 'dashboard')?.id ?? null });
+  setInside(page.session, { part: parts.find(({ kind }) => kind === 'dashboard')?.id ?? '' });
   await expect(page.getByRole('region', { name: 'Dashboard request' })).toContainText('Headlamp');
 
   await chooseView(page, 'Page');

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../scripts/build/lesson-files.ts';
+import { findOverlay } from '../../src/ui/session/canvas.ts';
 import { openPage } from './driver/test-browser.ts';
 import { builtInLesson, openLessonFromPalette, runningLesson, stepLessonTo } from './support/lessons.ts';
 import { terminalOf, typeLine } from './support/terminal.ts';
@@ -118,7 +119,7 @@ test('a lesson with a misspelt option plays, and its warning leads to the editor
   await editor.getByRole('button', { name: 'Remove hide:limit' }).click();
   await expect(editor).toContainText('The lesson is complete.');
   await editor.getByRole('combobox', { name: 'Form', exact: true }).first().selectOption('owners');
-  expect(page.session.state.form?.form?.name).toBe('owners');
+  expect(findOverlay(page.session.state.canvas, 'form')?.direction.form?.name).toBe('owners');
 });
 
 test('the step number on screen opens that step', async () => {

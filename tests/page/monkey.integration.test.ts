@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { streamSeed, WordStream } from '../../src/base/hashing/random-stream.ts';
 import { testSize } from '../../src/base/testing/test-size.ts';
+import { withArchitecture, withView } from '../../src/ui/session/canvas.ts';
 import { isShown } from './driver/layout.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
@@ -76,7 +77,10 @@ async function giveInput(page: TestPage, random: WordStream): Promise<string> {
 /** Escape closes one layer at a time, and ends Present. Labs and the first page have no cluster menu. */
 async function returnToPlayground(page: TestPage): Promise<void> {
   // The Architecture view would open its own preset again.
-  page.session.set({ locale: 'en', view: 'cluster', tour: null });
+  page.session.set({
+    locale: 'en',
+    canvas: withArchitecture(withView(page.session.state.canvas, 'cluster'), { tour: null }),
+  });
   const playground = page.getByRole('banner').getByRole('radio', { name: 'Playground' });
   await page.until(async () => {
     await page.keyboard.press('Escape');

@@ -1,5 +1,7 @@
 /** Present, and the playlists that it plays. */
 import { expect, test } from 'vitest';
+import { openPartOf } from '../../src/ui/session/canvas.ts';
+import { setInside } from '../../src/ui/session/change-canvas.ts';
 import { openPage, TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { runningLesson } from './support/lessons.ts';
@@ -57,9 +59,9 @@ test('a teacher runs a command, replays it, and acts on a Pod and a node without
 test('a teacher tries something in the middle of a lesson, and returns to the same step', async () => {
   const page = await openPage('/#how-the-scheduler-chooses@5', PROJECTOR);
   const place = () => {
-    const { lesson, branch, branches, playheadUs, playing, view, inside, subjects } = page.session.state;
+    const { lesson, branch, branches, playheadUs, playing, canvas, subjects } = page.session.state;
     const { journal } = branches.find(({ id }) => id === branch) ?? {};
-    return { lesson, branch, journal, playheadUs, playing, view, inside, subjects };
+    return { lesson, branch, journal, playheadUs, playing, canvas, subjects };
   };
   await page.keyboard.press('p');
   await expect(page.getByText(/^Step 5 of/)).toBeVisible();
@@ -77,7 +79,7 @@ test('a teacher tries something in the middle of a lesson, and returns to the sa
   await page.eventually(place).toEqual(before);
 
   await button(page, 'What if…?').click();
-  await page.eventually(place).toMatchObject({ lesson: null, playing: false, view: 'cluster', inside: null });
+  await page.eventually(place).toMatchObject({ lesson: null, playing: false, canvas: { kind: 'cluster' } });
   await page.input(() => page.session.switchBranch(before.branch));
   await page.eventually(place).toEqual(before);
 });
@@ -87,23 +89,23 @@ test('R replays the latest action of a lesson up to the current step, and return
   const { session } = page;
   const replay = page.getByRole('region', { name: 'Replay', exact: true });
   const place = () => {
-    const { branch, playheadUs, playing, view, xray, subjects, exhibits } = session.state;
-    return { branch, playheadUs, playing, view, xray, subjects, exhibits };
+    const { branch, playheadUs, playing, canvas, subjects } = session.state;
+    return { branch, playheadUs, playing, canvas, subjects };
   };
   await page.keyboard.press('p');
   await expect(page.getByText(/^Step 5 of/)).toBeVisible();
   // After going back, the playhead is no longer at now.
   await page.keyboard.press('PageUp');
   await expect(runningLesson(page)).toHaveAttribute('data-step', 'compared');
-  await page.input(() => session.set({ xray: 'etcd-1' }));
+  await page.input(() => setInside(session, { part: 'etcd-1' }));
   await page.wait(400);
   const before = place();
 
   await page.keyboard.press('r');
   await expect(replay.getByRole('button', { name: 'Exit replay' })).toBeVisible();
   await page.eventually(() => session.state.playing).toBe(true);
+  expect(openPartOf(session.state)).toBeNull();
   expect(session.state).toMatchObject({
-    xray: null,
     replay: { prompt: { text: expect.stringContaining('delete pod') } },
   });
   const steps = session.storySteps.slice(0, -1);
@@ -135,7 +137,7 @@ test('the clicker runs through a playlist and reveals an answer, and a reload ke
   await page.keyboard.press('PageDown');
   await expect(page.locator('[data-lesson-card]')).toContainText('Answer:');
   await page.keyboard.press('PageDown');
-  const insideEtcd = { xray: 'etcd-1', xrayView: 'stores' };
+  const insideEtcd = { canvas: { kind: 'inside', part: 'etcd-1', view: 'stores' } };
   await page.eventually(() => page.session.state).toMatchObject(insideEtcd);
 
   await page.finish(page.session.saveNow());

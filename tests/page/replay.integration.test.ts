@@ -146,10 +146,10 @@ test('a link and an embed open the scheduling step that was on screen', async ()
   // The same step, as Show scheduling opens it.
   await page.keyboard.press('Escape');
   const { us } = session.playhead;
-  const { inside } = session.state;
+  const { canvas } = session.state;
   await page.getByRole('button', { name: 'Back to Live' }).click();
   await goToInstant(page, us);
-  await page.input(() => session.set({ inside }));
+  await page.input(() => session.set({ canvas }));
   const inDecision = new URL(await shareLink(page)).hash;
   await page.close();
 

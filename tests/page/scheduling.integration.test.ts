@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { FIRST_POD, FIRST_POD_KEY } from '../../src/ui/scene/first-pod.ts';
+import { openOnCanvas, setInside } from '../../src/ui/session/change-canvas.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld } from './support/controls.ts';
@@ -22,7 +23,7 @@ const decisionOf = (page: TestPage) => page.getByRole('region', { name: 'Which n
 async function openDecision(cpu: string): Promise<TestPage> {
   const page = await openPage();
   await apply(page, podRequesting({ cpu }), 1_000_000);
-  page.session.set({ inside: FIRST_POD_KEY });
+  openOnCanvas(page.session, { kind: 'decision', pod: FIRST_POD_KEY });
   await page.getByRole('button', { name: 'Details' }).click();
   await expect(decisionOf(page)).toBeVisible();
   return page;
@@ -33,7 +34,7 @@ test('the scene checks a guess, and What if asks the scheduler again', async () 
   await changeWorld(page, FIRST_POD.preset);
   await runAndAdvance(page, FIRST_POD.setup, 30_000_000, FIRST_POD.files);
   await runAndAdvance(page, FIRST_POD.line, 10_000_000, FIRST_POD.files);
-  page.session.set({ inside: FIRST_POD_KEY });
+  openOnCanvas(page.session, { kind: 'decision', pod: FIRST_POD_KEY });
   const scene = page.getByRole('region', { name: 'The path of Pod web' });
   await expect(scene).toBeVisible();
   await goToInstant(page, page.session.storySteps[0]?.standUs ?? 0);
@@ -81,7 +82,7 @@ test('the scheduler explains why each node was rejected, and what would have to 
   const page = await openPage('/', { preferences: { depth: 2 } });
   await runAndAdvance(page, 'kubectl taint node node-3 gpu=yes:NoSchedule', 2_000_000);
   await apply(page, podRequesting({ cpu: '2', memory: '24Gi' }), 2_000_000);
-  page.session.set({ xray: 'kube-scheduler/cp-1', xrayView: 'details' });
+  setInside(page.session, { part: 'kube-scheduler/cp-1', view: 'details' });
   const queue = insideViewOf(page).getByRole('region', { name: 'unschedulable' });
   await expect(queue).toContainText('web');
   await expect(queue).toContainText(

@@ -39,7 +39,7 @@ test('the search opens objects, tables and problems, and understands Chinese on 
   await advanceBy(page, 20_000_000);
   await choose('deploy/shop', /^shop Deployment/);
   expect(page.session.state).toMatchObject({
-    view: 'objects',
+    canvas: { kind: 'objects' },
     selection: { id: 'deployments.apps/default/shop' },
   });
   await choose('list replicasets', /^List all replicasets/);

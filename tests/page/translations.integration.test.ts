@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { SessionState } from '../../src/ui/session/state.ts';
+import { insideCanvas } from '../../src/ui/session/testing/canvases.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { computeFirstPodLifecycle, goToEvent } from './support/time.ts';
@@ -12,9 +13,9 @@ const VIEWS: Readonly<Record<string, Partial<SessionState>>> = {
   'faults and events': { bottomTab: 'faults', splitTab: 'events' },
   'fault menu': { faultMenu: { target: { kind: 'part', id: 'etcd-2' }, x: 300, y: 200 } },
   shortcuts: { faultMenu: null, overlay: 'shortcuts' },
-  'X-ray of the scheduler': { overlay: null, xray: 'kube-scheduler/cp-1' },
-  'X-ray of etcd': { xray: 'etcd-1' },
-  Story: { xray: null, depth: 1 },
+  'X-ray of the scheduler': { overlay: null, canvas: insideCanvas('kube-scheduler/cp-1') },
+  'X-ray of etcd': { canvas: insideCanvas('etcd-1') },
+  Story: { canvas: { kind: 'cluster' }, depth: 1 },
   Trace: { depth: 3 },
 };
 const CHINESE = /[\u4e00-\u9fff]/;

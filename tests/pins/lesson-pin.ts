@@ -11,6 +11,7 @@ import {
   runLesson,
 } from '../../src/ui/learn/player/testing/run-lesson.ts';
 import { lessonTextCode } from '../../src/ui/lesson-state/lesson-narration.ts';
+import { exhibitsOf } from '../../src/ui/session/canvas.ts';
 import { PINNED, type PinnedStep, pinnedStepOf, pinOf } from './pin-file.ts';
 
 const EVIDENCE_LINES_MAX = 12;
@@ -31,7 +32,8 @@ function choiceNotes(
 
 /** The YAML, table or output beside the scene. A marked line starts with `*`. */
 function evidenceNotes({ session: { trace, state } }: PlayedLesson, us: number): readonly string[] {
-  const { exhibits, epochSeconds } = state;
+  const { epochSeconds } = state;
+  const exhibits = exhibitsOf(state);
   const room = { linesMax: EVIDENCE_LINES_MAX / exhibits.length, columnsMax: columnsMaxIn('evidence') };
   return exhibits.flatMap((exhibit) => {
     if (exhibit.kind === 'graph' || exhibit.kind === 'summary') return `${exhibit.kind} of ${exhibit.of}`;

@@ -4,6 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { loadCatalog } from '../../ui/kit/catalog.ts';
 import { TextProvider, useText } from '../../ui/kit/i18n.ts';
 import { TooltipLayer } from '../../ui/kit/tooltip.tsx';
+import { decisionPodOf } from '../../ui/session/canvas.ts';
 import { connectHostPage } from './host-bridge.ts';
 import { EmbedBar } from './embed-bar.tsx';
 import './texts.ts';
@@ -86,7 +87,7 @@ function Embedded() {
 /** The cluster, or what a lesson shows from inside. */
 function Map() {
   const t = useText();
-  const inside = useSessionState((state) => state.inside);
+  const inside = useSessionState(decisionPodOf);
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
   return (

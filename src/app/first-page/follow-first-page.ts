@@ -1,5 +1,6 @@
 /** Keeps `state.isOnFirstPage` in step with the URL and with what the user does. */
 import { createStore } from 'zustand/vanilla';
+import { withView } from '../../ui/session/canvas.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { openFirstPageSession, SUBMIT_AT_US } from './first-page-session.ts';
 import { currentVisit, rememberLeaving } from './first-visit.ts';
@@ -23,7 +24,7 @@ async function handOver(page: Session, hasWeb: boolean): Promise<void> {
   // The user may have gone elsewhere in the meantime.
   if (!page.state.isOnFirstPage) return;
   setMode(page, 'playground');
-  page.set({ view: 'cluster', isTerminalFolded: true });
+  page.set({ canvas: withView(page.state.canvas, 'cluster'), isTerminalFolded: true });
   setPace(page, 'live');
 }
 
@@ -41,7 +42,8 @@ function open(page: Session): () => void {
   });
   // The table under Details has a button that leads to the map.
   session.store.subscribe((state, before) => {
-    if (state.inside === null && before.inside !== null) page.set({ isOnFirstPage: false });
+    if (state.canvas.kind !== 'decision' && before.canvas.kind === 'decision')
+      page.set({ isOnFirstPage: false });
   });
   return close;
 }

@@ -1,5 +1,6 @@
 /** Decides when the page shows the first Pod's scene instead of the user's own cluster. */
 import { DEFAULT_WORLD } from '../../protocol/default-world.ts';
+import { hasCanvasMoved } from '../../ui/session/canvas.ts';
 import type { SessionState } from '../../ui/session/state.ts';
 import { leadsToFirstPage, type Visit } from './first-visit.ts';
 
@@ -18,10 +19,7 @@ const OWN_CLUSTER = [
   'lesson',
   'mode',
   'isInLabs',
-  'view',
   'depth',
-  'xray',
-  'inside',
   'selection',
   'drawerOpen',
   'faultMenu',
@@ -39,6 +37,7 @@ export function leavesFirstPage(state: SessionState, before: SessionState): bool
   const isOtherWorld = state.world !== before.world && state.world !== DEFAULT_WORLD.preset;
   return (
     isOtherWorld ||
+    hasCanvasMoved(state, before) ||
     OVERLAYS_OF_MAP.has(state.overlay) ||
     OWN_CLUSTER.some((name) => state[name] !== before[name])
   );

@@ -11,6 +11,7 @@ import { WaitButton } from '../../ui/labs/player/wait-button.tsx';
 import { useLabs } from '../../ui/labs/state/store.ts';
 import { SessionPlayer } from '../../ui/panels/caption/session-player.tsx';
 import { preloadClusterPicture } from '../../ui/scene/cluster-picture.tsx';
+import { isOpenOnCanvas, viewOf } from '../../ui/session/canvas.ts';
 import { useShortcuts } from '../palette/shortcut-listener.ts';
 import { usePermits, useSession, useSessionState } from '../../ui/session/hooks.ts';
 import { openTerminal } from '../../ui/session/open-terminal.ts';
@@ -30,8 +31,11 @@ import { usePanelSize } from '../use-panel-size.ts';
 import css from './workspace.module.css';
 
 /** Whether the user has asked for something that only the map shows. */
-const needsMap = ({ replay, pace, selection, xray }: SessionState): boolean =>
-  replay !== null || pace !== 'live' || selection !== null || xray !== null;
+const needsMap = (state: SessionState): boolean =>
+  state.replay !== null ||
+  state.pace !== 'live' ||
+  state.selection !== null ||
+  isOpenOnCanvas(state, 'inside');
 
 /** From this window width on, the Objects view fits beside the task and the terminal. */
 const OBJECTS_BESIDE_FROM_IN_PX = 1680;
@@ -54,10 +58,10 @@ export function Workspace() {
   const isWide = useWindowWidth() >= OBJECTS_BESIDE_FROM_IN_PX;
   // The task takes a column too, so the other views and the debrief need the rest of the width.
   const fitsBeside = useSessionState(
-    ({ view, xray, inside, replay }) =>
-      (view === 'cluster' || (view === 'objects' && isWide)) &&
-      xray === null &&
-      (inside === null || replay !== null),
+    (state) =>
+      (viewOf(state) === 'cluster' || (viewOf(state) === 'objects' && isWide)) &&
+      !isOpenOnCanvas(state, 'inside') &&
+      (state.canvas.kind !== 'decision' || state.replay !== null),
   );
   const isBeside = hasMap && fitsBeside && !isNarrow && !hasEnded;
   useShortcuts(true);

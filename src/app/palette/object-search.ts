@@ -5,8 +5,9 @@ import type { Resource } from '../../kube/kinds/kinds.ts';
 import { isSystemObject } from '../../kube/relations/app.ts';
 import { type KeyedObject, resourceOfKey } from '../../kube/relations/object-index.ts';
 import { clusterOf, localName } from '../../protocol/cluster-id.ts';
+import { viewOf } from '../../ui/session/canvas.ts';
+import { setView } from '../../ui/session/change-canvas.ts';
 import { objectSelection } from '../../ui/session/inspection.ts';
-import { setView } from '../../ui/session/mode.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { objectStatus } from '../../ui/widgets/objects/object-status.ts';
 import type { Hit } from '../../ui/search/ranking.ts';
@@ -144,7 +145,7 @@ function reveal(session: Session, key: string): void {
   const view = key.startsWith('nodes/')
     ? 'cluster'
     : key.startsWith('pods/')
-      ? session.state.view
+      ? viewOf(session.state)
       : 'objects';
   setView(session, view);
   session.select(objectSelection(key));

@@ -5,7 +5,7 @@ import type { RosterEntry } from '../../protocol/update.ts';
 import type { TextCode } from '../../ui/kit/i18n.ts';
 import { openArchitecture } from '../../ui/architecture/open-architecture.ts';
 import { switchMode } from '../../ui/lesson-state/switch-mode.ts';
-import { setView } from '../../ui/session/mode.ts';
+import { setInside, setView } from '../../ui/session/change-canvas.ts';
 import { openPanel } from '../../ui/session/open-terminal.ts';
 import type { PageCommand } from '../../ui/panels/commands/commands.ts';
 import { presetVariantsOf } from '../../ui/panels/presets/choices.ts';
@@ -70,7 +70,7 @@ export function componentEntries(roster: readonly RosterEntry[]): readonly Entry
       title: () => (title === machine ? kind : title),
       detail: () => machine,
       keywords: () => `${id} ${kind} ${machine}`,
-      run: (session) => session.set({ xray: id }),
+      run: (session) => setInside(session, { part: id }),
     }));
 }
 

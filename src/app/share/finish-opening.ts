@@ -1,3 +1,4 @@
+import { withView } from '../../ui/session/canvas.ts';
 import { compareRuns } from '../../ui/session/open-moment.ts';
 import { openPanel } from '../../ui/session/open-terminal.ts';
 import type { Session } from '../../ui/session/session.ts';
@@ -20,7 +21,7 @@ export async function finishOpening(session: Session, moment: SharedMoment): Pro
   // The steps depend on these two, and a moment that opens as a branch has not set them.
   const { depth = session.state.depth, view = 'cluster' } = moment.view;
   session.isLending = true;
-  session.set({ depth, view });
+  session.set({ depth, canvas: withView(session.state.canvas, view) });
   session.isLending = false;
   await resumeReplay(session, moment);
 }

@@ -4,6 +4,7 @@ import { testSize } from '../../base/testing/test-size.ts';
 import { translatorFor } from '../../ui/kit/i18n.ts';
 import { progressAt, storyStepAt } from '../../ui/narration/story-step.ts';
 import { startReplay } from '../../ui/panels/transport/start-replay.ts';
+import { decisionPodOf, withView } from '../../ui/session/canvas.ts';
 import { currentMomentRecord } from '../../ui/session/current-moment.ts';
 import type { ReplayStory } from '../../ui/session/replay-story.ts';
 import type { Session } from '../../ui/session/session.ts';
@@ -55,7 +56,7 @@ function screenOf({ state, storySteps, playhead }: Session) {
   return {
     prompt: state.replay?.prompt,
     expansions: state.replay?.story.expansions,
-    inside: state.inside,
+    inside: decisionPodOf(state),
     captions: storySteps.map(({ what, why }) => `${t.say(what)} ${t.say(why)}`),
     position: step && [storySteps.indexOf(step), progressAt(step, playhead.us)],
     isPlaying: playhead.playing,
@@ -83,7 +84,10 @@ test.each(SEEDS)(
     await page.wait(1, 500);
     const prompt =
       commands[seed % 4] ?? pick(session.trace.notes.filter(({ code }) => code === 'root.fault'));
-    session.set({ depth: pick([1, 2, 2, 3] as const), view: pick(['cluster', 'objects'] as const) });
+    session.set({
+      depth: pick([1, 2, 2, 3] as const),
+      canvas: withView(session.state.canvas, pick(['cluster', 'objects'] as const)),
+    });
     await startReplay(session, prompt);
     session.playhead.pause();
     const story = session.state.replay?.story as ReplayStory;

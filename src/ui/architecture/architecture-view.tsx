@@ -3,6 +3,7 @@ import { useCallback } from 'react';
 import { useText } from '../kit/i18n.ts';
 import { useFederationClip } from '../scene/use-federation-clip.ts';
 import { Stage } from '../scene/stage.tsx';
+import { layerOf, tourOf } from '../session/canvas.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../session/hooks.ts';
 import { isPresentationLayout } from '../session/presenting.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
@@ -21,8 +22,8 @@ export function ArchitectureView() {
   const isStarting = useSessionState((state) => state.engine === 'starting');
   const hasStoryline = useStoryline() !== undefined;
   const showsAllClusters = useSessionState(
-    ({ layer, clusters, tour }) =>
-      layer === 'federation' && clusters.length > 0 && tour === null && !hasStoryline,
+    (state) =>
+      layerOf(state) === 'federation' && state.clusters.length > 0 && tourOf(state) === null && !hasStoryline,
   );
   return (
     <div className={css.view} data-architecture data-presentation={isPresentation}>

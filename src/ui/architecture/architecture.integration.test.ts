@@ -7,9 +7,10 @@ import { textsOf } from '../diagram/testing/frame-problems.ts';
 import { countHits, segmentsOf } from '../diagram/wiring.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import { viewStateDetailOf } from '../cluster-model/components/view-state-detail.ts';
+import { type Architecture, tourOf } from '../session/canvas.ts';
+import { setArchitecture } from '../session/change-canvas.ts';
 import { setPace } from '../session/pace.ts';
 import type { Session } from '../session/session.ts';
-import type { SessionState } from '../session/state.ts';
 import { TimedSession } from '../session/testing/timed-session.ts';
 import { clientsAt } from '../trace/traffic/responses.ts';
 import { faultOn, LESSONS } from './card-actions.ts';
@@ -33,15 +34,15 @@ const world = () => ({ ...session.state, trace: session.trace });
 const poseAt = (us: number, direction: Direction) => architecturePoseOf(world(), us, direction, t);
 const frameAt = (us: number, direction: Direction) => architectureFrameOf(poseAt(us, direction), LAPTOP, t);
 
-function storylineAt(us: number, change: Partial<SessionState>) {
+function storylineAt(us: number, change: Partial<Architecture>) {
   session.playhead.pause();
   session.playhead.seek(us);
-  session.set({ tour: null, ...change });
+  setArchitecture(session, { tour: null, ...change });
   return storylineOf(session);
 }
 
 /** Each step, with the kinds of the cards that it passes. */
-function outlineAt(us: number, change: Partial<SessionState>): readonly string[] {
+function outlineAt(us: number, change: Partial<Architecture>): readonly string[] {
   return storylineAt(us, change).steps.map(({ id, stops }) =>
     [`${id}:`, ...cardsAlong(cardsAt(world(), us), stops).map(({ kind }) => kind)].join(' '),
   );
@@ -192,10 +193,10 @@ test('after the tour, the clicker changes layers', async () => {
   await openArchitecture(session, { tour: true });
   session.playhead.pause();
   for (let i = 1; i < TOUR.length; i += 1) stepTour(session, 1);
-  expect(session.state.tour).toBe(TOUR.length - 1);
+  expect(tourOf(session.state)).toBe(TOUR.length - 1);
   expect([stepTour(session, 1), stepTour(session, 1)]).toEqual([true, false]);
   stepArchitecture(session, 1);
-  expect(session.state).toMatchObject({ tour: null, layer: 'traffic' });
+  expect(session.state.canvas).toMatchObject({ tour: null, layer: 'traffic' });
 });
 
 /** Returns the fault's instant, once ten more seconds have been computed. */

@@ -5,6 +5,8 @@ import { ARCHITECTURE_LAYERS } from '../../protocol/step-view.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { SegmentedControl } from '../kit/tabs.tsx';
+import { layerOf, tourOf } from '../session/canvas.ts';
+import { setArchitecture } from '../session/change-canvas.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../session/hooks.ts';
 import type { ArchitectureLayer } from '../session/state.ts';
 import { Announcer } from '../widgets/caption/announcer.tsx';
@@ -26,9 +28,9 @@ const LAYER_ICONS = {
 export function Toolbar() {
   const t = useText();
   const session = useSession();
-  const layer = useSessionState((state) => state.layer);
-  const tour = useSessionState((state) => state.tour);
-  const choose = (id: ArchitectureLayer) => session.set({ layer: id, tour: null });
+  const layer = useSessionState(layerOf);
+  const tour = useSessionState(tourOf);
+  const choose = (id: ArchitectureLayer) => setArchitecture(session, { layer: id, tour: null });
   return (
     <div className={css.toolbar}>
       {/* The tour's last step is about the layers. */}
@@ -62,7 +64,7 @@ export function Toolbar() {
             <IconButton
               icon={X}
               label={t('architecture.tour.exit')}
-              onClick={() => session.set({ tour: null })}
+              onClick={() => setArchitecture(session, { tour: null })}
             />
           </>
         )}
@@ -75,7 +77,7 @@ export function Toolbar() {
 function OpenWorldButton() {
   const t = useText();
   const session = useSession();
-  const layer = useSessionState((state) => state.layer);
+  const layer = useSessionState(layerOf);
   const world = useSessionState((state) => state.world);
   const isFederation = useSessionState((state) => state.clusters.length > 0);
   const isReady = useSessionState((state) => state.engine !== 'starting');
@@ -112,7 +114,7 @@ function TourButtons({ tour }: { readonly tour: number }) {
 export function Caption() {
   const t = useText();
   const caption = useArchitectureCaption();
-  const tour = useSessionState((state) => state.tour);
+  const tour = useSessionState(tourOf);
   if (caption === null) return null;
   return (
     <section className={css.caption} aria-label={t('architecture.caption')} data-tour={tour !== null}>

@@ -5,6 +5,8 @@ import {
   type PartFault,
   partFaultOn,
 } from '../cluster-model/components/part-fault.ts';
+import { withView } from '../session/canvas.ts';
+import { setInside } from '../session/change-canvas.ts';
 import { openPanel } from '../session/open-terminal.ts';
 import type { Session } from '../session/session.ts';
 import type { Selection } from '../session/state.ts';
@@ -53,11 +55,11 @@ export function lookInside(session: Session, card: Card): (() => void) | undefin
   if (card.kind === 'karmada')
     return () => {
       session.lookFromAfar();
-      session.set({ view: 'cluster', selection: null });
+      session.set({ canvas: withView(session.state.canvas, 'cluster'), selection: null });
     };
   const [part] =
     card.kind === 'node' ? [`kubelet/${card.name}`] : partsOf(session.trace, session.playhead.us, card);
-  return part === undefined ? undefined : () => session.set({ xray: part, xrayView: '', xrayAbout: '' });
+  return part === undefined ? undefined : () => setInside(session, { part, view: '', about: '' });
 }
 
 /** Lesson IDs, the best introduction first. */

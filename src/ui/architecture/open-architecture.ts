@@ -4,6 +4,7 @@ import type { Action } from '../../protocol/action.ts';
 import { FULL_PRESET } from '../../protocol/default-world.ts';
 import { switchMode } from '../lesson-state/switch-mode.ts';
 import { restoreSessionBanner } from '../session/banners.ts';
+import { CLOSE_UPS, withArchitecture, without, withView } from '../session/canvas.ts';
 import { branchRecord } from '../session/current-moment.ts';
 import { setMode } from '../session/mode.ts';
 import { setPace } from '../session/pace.ts';
@@ -80,7 +81,7 @@ async function showWorld(session: Session, preset: string): Promise<void> {
   if (!hasActed || presenting !== null || world === FULL_PRESET || world === 'federation') return;
   const goBack = () => {
     session.unsay('session');
-    session.set({ view: 'cluster', tour: null });
+    session.set({ canvas: withArchitecture(withView(session.state.canvas, 'cluster'), { tour: null }) });
     void session.changeWorld(world);
   };
   session.say(restoreSessionBanner('world', goBack));
@@ -92,7 +93,8 @@ async function open(session: Session, options: ArchitectureOptions): Promise<voi
   if (compare !== null) session.compare(null);
   if (lesson !== null) await switchMode(session, 'playground');
   setMode(session, 'playground');
-  session.set({ view: 'architecture', layer, tour: null, xray: null, inside: null, drawerOpen: false });
+  const canvas = withView(without(session.state.canvas, ...CLOSE_UPS), 'architecture');
+  session.set({ canvas: withArchitecture(canvas, { layer, tour: null }), drawerOpen: false });
   // The presentation layout needs Story depth, which the change of mode has replaced.
   if (presenting !== null) session.set({ depth: 1 });
   if (tour) showTourStep(session, 0);

@@ -1,6 +1,7 @@
 /** The guided tour, which introduces one component at a time. */
 import { ARCHITECTURE_LAYERS } from '../../protocol/step-view.ts';
-import { isArchitectureAlone } from '../session/mode.ts';
+import { isArchitectureAlone, layerOf, tourOf, withArchitecture } from '../session/canvas.ts';
+import { setArchitecture } from '../session/change-canvas.ts';
 import type { Session } from '../session/session.ts';
 
 /** Each step's subjects show where its component is, before it opens. */
@@ -25,15 +26,18 @@ export const TOUR = [
 ] as const;
 
 export function showTourStep(session: Session, step: number): void {
-  session.set({ tour: step, layer: 'control', selection: null });
+  session.set({
+    canvas: withArchitecture(session.state.canvas, { tour: step, layer: 'control' }),
+    selection: null,
+  });
 }
 
 /** Goes to the next or previous step. Returns false if no tour is on screen. */
 export function stepTour(session: Session, direction: 1 | -1): boolean {
-  const { tour } = session.state;
+  const tour = tourOf(session.state);
   if (tour === null || !isArchitectureAlone(session.state)) return false;
   if (tour + direction < TOUR.length) showTourStep(session, Math.max(0, tour + direction));
-  else session.set({ tour: null });
+  else setArchitecture(session, { tour: null });
   return true;
 }
 
@@ -41,7 +45,7 @@ export function stepTour(session: Session, direction: 1 | -1): boolean {
 export function stepArchitecture(session: Session, direction: 1 | -1): boolean {
   if (!isArchitectureAlone(session.state)) return false;
   if (stepTour(session, direction)) return true;
-  const layer = ARCHITECTURE_LAYERS[ARCHITECTURE_LAYERS.indexOf(session.state.layer) + direction];
-  if (layer !== undefined) session.set({ layer });
+  const layer = ARCHITECTURE_LAYERS[ARCHITECTURE_LAYERS.indexOf(layerOf(session.state)) + direction];
+  if (layer !== undefined) setArchitecture(session, { layer });
   return true;
 }

@@ -1,9 +1,9 @@
 /** The caption below the picture: a fault's effect, the tour's step, the storyline's step, or what the layer shows. */
 import { type Translate, useText } from '../kit/i18n.ts';
 import type { StoryStep } from '../narration/story-step.ts';
+import { isArchitectureAlone, layerOf, tourOf } from '../session/canvas.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../session/hooks.ts';
-import { isArchitectureAlone } from '../session/mode.ts';
-import type { SessionState } from '../session/state.ts';
+import type { ArchitectureLayer, SessionState } from '../session/state.ts';
 import { useCaptionText } from '../widgets/caption/use-caption-text.ts';
 import { faultStepAt } from './fault-story.ts';
 import { progressOf, type Storyline, storylineOf } from './storylines/player.ts';
@@ -13,16 +13,16 @@ import './texts.ts';
 const NEEDED = { metrics: /\+(?:prometheus|metrics|fast-metrics)\b/, logs: /\+logs\b/ } as const;
 
 /** Whether the world was started without what the lit layer is about. */
-function isLayerMissing({ layer, world, clusters }: SessionState): boolean {
+function isLayerMissing(layer: ArchitectureLayer, { world, clusters }: SessionState): boolean {
   if (layer === 'federation') return clusters.length === 0;
   return (layer === 'metrics' || layer === 'logs') && !NEEDED[layer].test(world);
 }
 
 function captionIdOf(state: SessionState): string | null {
-  const { tour, layer } = state;
+  const [tour, layer] = [tourOf(state), layerOf(state)];
   if (!isArchitectureAlone(state)) return null;
   if (tour !== null) return `tour.${TOUR[tour]?.id}`;
-  return isLayerMissing(state) ? `missing.${layer}` : `layer.${layer}`;
+  return isLayerMissing(layer, state) ? `missing.${layer}` : `layer.${layer}`;
 }
 
 export interface ArchitectureCaption {
@@ -43,7 +43,7 @@ export const architectureCaption = (state: SessionState, t: Translate): Architec
 /** Undefined in a lesson and during the tour, which have captions of their own. */
 export function useFaultStep(): StoryStep | undefined {
   const session = useSession();
-  const isFree = useSessionState((state) => isArchitectureAlone(state) && state.tour === null);
+  const isFree = useSessionState((state) => isArchitectureAlone(state) && tourOf(state) === null);
   return useAtPlayhead((trace, us) => (isFree ? faultStepAt(trace, session.storySteps, us) : undefined));
 }
 
@@ -53,7 +53,7 @@ export function useStoryline(): Storyline | undefined {
   const hasFaultStep = useFaultStep() !== undefined;
   const isPlayed = useSessionState(
     (state) =>
-      isArchitectureAlone(state) && state.tour === null && !(hasFaultStep && state.layer === 'control'),
+      isArchitectureAlone(state) && tourOf(state) === null && !(hasFaultStep && layerOf(state) === 'control'),
   );
   // The storyline depends on the layer and the open panel too.
   const read = () => (isPlayed ? storylineOf(session) : undefined);

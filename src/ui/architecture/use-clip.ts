@@ -5,6 +5,7 @@ import { useText } from '../kit/i18n.ts';
 import { progressAt } from '../narration/story-step.ts';
 import type { PlayedClip } from '../scene/clip-flow.tsx';
 import { clipBetween, type Layout } from '../pictures/clip.ts';
+import { layerOf, tourOf } from '../session/canvas.ts';
 import { useSession, useSessionState, useStoryStep, useThrottledAtPlayhead } from '../session/hooks.ts';
 import type { SideRun } from '../session/side-run.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
@@ -58,7 +59,7 @@ function useLayout(pose: ArchitecturePose | null): Layout | undefined {
 
 function useLessonClip(world: World): PlayedClip | undefined {
   const t = useText();
-  const layer = useSessionState((state) => (state.lesson === null ? undefined : state.layer));
+  const layer = useSessionState((state) => (state.lesson === null ? undefined : layerOf(state)));
   const [step, subjects] = [useStoryStep(), useSubjects()];
   const pose = usePose(
     world,
@@ -94,7 +95,7 @@ function useFederationRun(isNear: boolean): SideRun | null | undefined {
 function useTourClip(world: World): (PlayedClip & { readonly isBusy: boolean }) | undefined {
   const t = useText();
   const { playhead } = useSession();
-  const index = useSessionState((state) => (state.lesson === null ? (state.tour ?? -1) : -1));
+  const index = useSessionState((state) => (state.lesson === null ? (tourOf(state) ?? -1) : -1));
   const step = TOUR[index];
   const located = useLayout(
     usePose(
@@ -133,7 +134,7 @@ function useLayerClip(world: World): PlayedClip | undefined {
   const t = useText();
   const { playhead, clusters } = useSession();
   const layer = useSessionState((state) =>
-    state.lesson === null && state.tour === null ? state.layer : undefined,
+    state.lesson === null && tourOf(state) === null ? layerOf(state) : undefined,
   );
   const isReduced = useSessionState((state) => state.reducedMotion);
   const [storyline, affected] = [useStoryline(), useFaultStep()?.lights];

@@ -2,6 +2,7 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { inflate, type Rect } from '../diagram/geometry.ts';
 import { subjectAttribute } from '../kit/subject.ts';
+import { insideOf } from '../session/canvas.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import type { Selection } from '../session/state.ts';
 import { pointerHandlers } from './input/pointer-handlers.ts';
@@ -40,10 +41,13 @@ export function Target({
   const session = useSession();
   const isSelected = useSessionState((state) => keys.includes(mapElementOf(state.selection?.id ?? '')));
   // A node stands for all of its parts.
-  const isOpen = useSessionState(
-    ({ xray, xrayPicture }) =>
-      xrayPicture === null && keys.some((key) => key === xray || key === `nodes/${xray?.split('/')[1]}`),
-  );
+  const isOpen = useSessionState((state) => {
+    const inside = insideOf(state);
+    return (
+      inside?.picture === null &&
+      keys.some((key) => key === inside.part || key === `nodes/${inside.part.split('/')[1]}`)
+    );
+  });
   const isLit = useIsHighlighted(keys);
   const isCurrent = useIsCaptionFocus(keys) && !isRecord;
   const handlers = pointerHandlers(session, selection, menu);

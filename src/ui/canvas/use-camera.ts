@@ -5,6 +5,7 @@ import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react
 import { type Viewport, viewportFor } from '../diagram/camera.ts';
 import { centreOf, clamp, inflate, type Point, type Rect, type Size } from '../diagram/geometry.ts';
 import { isPodMotion } from '../narration/story-step.ts';
+import { isOpenOnCanvas } from '../session/canvas.ts';
 import { useSession, useSessionState, useStoryStep } from '../session/hooks.ts';
 
 export const ZOOM = { min: 0.1, max: 8, step: 1.25 } as const;
@@ -50,7 +51,7 @@ export function useCamera(fitted: Viewport, screen: Size): Camera {
   }, [isReady, isMoved, fitted, show]);
 
   // The picture fits again with the next step of a lesson or a Pod, and when a replay or an inside view opens or closes.
-  const view = useSessionState(({ xray, replay }) => `${xray === null} ${replay === null}`);
+  const view = useSessionState((state) => `${isOpenOnCanvas(state, 'inside')} ${state.replay === null}`);
   const step = useStoryStep();
   const occasion = `${isPodMotion(step) ? step?.atUs : step?.position?.step} ${view}`;
   const [fittedAt, setFittedAt] = useState(occasion);

@@ -3,6 +3,7 @@ import { type RefObject, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Size } from '../diagram/geometry.ts';
 import type { StoryStep } from '../narration/story-step.ts';
+import { openPartOf } from '../session/canvas.ts';
 import { useSessionState } from '../session/hooks.ts';
 import { evidenceRoom } from '../widgets/subjects/evidence-room.ts';
 import type { Canvas } from '../pictures/canvas-size.ts';
@@ -45,7 +46,7 @@ export function useRoom(
     [
       state.mode,
       state.lesson,
-      state.xray,
+      openPartOf(state),
       state.locale,
       state.presenting !== null,
       screen.width,

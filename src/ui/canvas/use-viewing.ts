@@ -2,6 +2,7 @@
 
 import { useIsBesideTerminal } from '../kit/beside-terminal.ts';
 import { useText } from '../kit/i18n.ts';
+import { findOverlay, insideOf, isOpenOnCanvas } from '../session/canvas.ts';
 import { useSessionState } from '../session/hooks.ts';
 import { permits } from '../session/permissions.ts';
 import type { SessionState } from '../session/state.ts';
@@ -44,14 +45,18 @@ export function useViewing(
     expanded,
     controls,
     menu: useSessionState(({ menu, selection }) => (menu === selection?.id ? menu : '')),
-    form: useSessionState(({ form, replay, xray, xrayPicture }) =>
-      xray === null ? (replay === null && form) || null : xrayPicture,
-    ),
+    form: useSessionState((state) => {
+      const inside = insideOf(state);
+      if (inside !== undefined) return inside.picture;
+      return state.replay === null ? (findOverlay(state.canvas, 'form')?.direction ?? null) : null;
+    }),
     isLive: useSessionState(({ pace }) => pace === 'live'),
     // Components also open whenever single messages can be followed.
     isOpen:
       useSessionState(
-        ({ depth, pace, xray }) => xray === null && (depth === 3 || (depth === 2 && pace !== 'live')),
+        (state) =>
+          !isOpenOnCanvas(state, 'inside') &&
+          (state.depth === 3 || (state.depth === 2 && state.pace !== 'live')),
       ) || zoomStep >= OPEN_ZOOM,
     showsContainers: zoomStep >= CONTAINERS_ZOOM,
     systemPods: useSessionState(({ showSystem }) => (canFold ? (showSystem ? 'shown' : 'folded') : 'always')),
@@ -65,7 +70,7 @@ export function useViewing(
     selectedHop: useSessionState(({ selection }) => (selection?.kind === 'hop' ? Number(selection.id) : 0)),
     canSend:
       useSessionState(
-        (state) => permits(state, 'anyAction') && state.xray === null && state.replay === null,
+        (state) => permits(state, 'anyAction') && !isOpenOnCanvas(state, 'inside') && state.replay === null,
       ) && isBeside,
     problem: claim ? t.say(claim).replaceAll('`', '') : '',
   });

@@ -3,6 +3,7 @@ import { ChevronLeft } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { Button } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
+import { closeOnCanvas } from '../session/change-canvas.ts';
 import { useSession } from '../session/hooks.ts';
 import { ActionsButton } from './menus/actions-menu.tsx';
 import { hasActions } from '../canvas/input/open-menu.ts';
@@ -16,7 +17,7 @@ export function FormBar({ subject }: { readonly subject: string }) {
   useEffect(() => bar.current?.querySelector('button')?.focus(), []);
   return (
     <div ref={bar} className={css.bar}>
-      <Button icon={ChevronLeft} look="fill" onClick={() => session.set({ form: null })}>
+      <Button icon={ChevronLeft} look="fill" onClick={() => closeOnCanvas(session, 'form')}>
         {t('hands.back')}
       </Button>
       {hasActions(subject) && <ActionsButton subject={subject} size="medium" />}

@@ -5,6 +5,7 @@ import { createPortal } from 'react-dom';
 import type { ActionOutcome } from '../../protocol/preview.ts';
 import type { Size } from '../diagram/geometry.ts';
 import { useSlot } from '../kit/slot.tsx';
+import { isOpenOnCanvas } from '../session/canvas.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import type { Viewing } from '../pictures/cluster/pose/moment.ts';
 import { FormBar } from './form-bar.tsx';
@@ -24,7 +25,7 @@ export function useControlsPlacement(
   canAct: boolean,
 ): { readonly controls: Viewing['controls']; readonly area: Size } {
   const isOn = useSessionState(isHandsOn) && canAct;
-  const hasForm = useSessionState(({ form }) => form !== null);
+  const hasForm = useSessionState((state) => isOpenOnCanvas(state, 'form'));
   return useMemo(() => {
     if (!isOn || (screen.height < BAR_FROM_HEIGHT && !hasForm)) return { controls: 'none', area: screen };
     const hasSlots = !hasForm && screen.width >= SLOTS_FROM.width && screen.height >= SLOTS_FROM.height;

@@ -6,6 +6,8 @@ import { Button, IconButton } from '../kit/button.tsx';
 import { type Translate, useText } from '../kit/i18n.ts';
 import { PartIcon } from '../kit/part-icon.tsx';
 import { Slot } from '../kit/slot.tsx';
+import { insideOf } from '../session/canvas.ts';
+import { closeOnCanvas, setInside } from '../session/change-canvas.ts';
 import {
   useAtPlayhead,
   useViewState,
@@ -68,8 +70,8 @@ function Header({ entry, isPresenting }: { readonly entry: RosterEntry; readonly
   const session = useSession();
   const viewState = useViewState(entry.id);
   const cluster = useEtcdClusterSummary();
-  const isPicture = useSessionState(({ xrayPicture }) => xrayPicture !== null);
-  const close = () => session.set({ xray: null });
+  const isPicture = useSessionState((state) => Boolean(insideOf(state)?.picture));
+  const close = () => closeOnCanvas(session, 'inside');
   const isEtcd = entry.kind === 'etcd';
   const where = entry.kind === 'node-kernel' ? t('xray.kernel.hint') : whereText(t, entry.machine, viewState);
   return (
@@ -144,7 +146,7 @@ function Neighbour({
       {here.map((entry) => {
         const name = entry.kind === 'kubelet' ? entry.kind : entry.title;
         return (
-          <Button key={entry.id} title={name} onClick={() => session.set({ xray: entry.id })}>
+          <Button key={entry.id} title={name} onClick={() => setInside(session, { part: entry.id })}>
             <PartIcon kind={entry.kind} size={14} coloured />
             <span>{name}</span>
           </Button>

@@ -1,6 +1,6 @@
 /** "What if…?" in Present: a live copy of the lesson's cluster, and the way back to the same step. */
+import { setView } from '../session/change-canvas.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
-import { setView } from '../session/mode.ts';
 import { setPace } from '../session/pace.ts';
 import type { Session } from '../session/session.ts';
 import { isBranchOfLesson, leaveLesson, resumeLesson } from './lesson-lifecycle.ts';

@@ -1,4 +1,5 @@
 /** Starts, leaves and resumes lessons, each on its own branch. */
+import { withInside, without, withView } from '../session/canvas.ts';
 import { fastForwardLesson, prepareOpening } from './fast-forward.ts';
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { legacyPresetOf, needsLegacyCluster } from '../storage/worlds.ts';
@@ -126,8 +127,10 @@ async function prepare(session: Session, id: string): Promise<Lesson | undefined
   saveProgress(id, { branch, world: lesson.world, said: {}, read: [], step: 0 });
   // Older lesson files do not choose their views.
   const isDirected = lesson.steps.some(({ subjects }) => subjects.length > 0);
-  const xray = !isDirected && readPreset(lesson.world).addOns.includes('runtimes') ? 'runtimes' : null;
-  session.set({ lesson: id, depth: 1, view: 'cluster', drawerOpen: false, hasActed: true, xray });
+  const showsRuntimes = !isDirected && readPreset(lesson.world).addOns.includes('runtimes');
+  const cluster = withView(without(session.state.canvas, 'inside'), 'cluster');
+  const canvas = showsRuntimes ? withInside(cluster, { part: 'runtimes' }) : cluster;
+  session.set({ lesson: id, depth: 1, canvas, drawerOpen: false, hasActed: true });
   return lesson;
 }
 
@@ -218,11 +221,11 @@ export function setResumableLesson(left: string | null): void {
  * lesson stays as it is.
  */
 export async function leaveLesson(session: Session): Promise<void> {
-  const { lesson: id, locale, inside } = session.state;
+  const { lesson: id, locale } = session.state;
   if (id === null) return;
   const { title } = allLessonCards().find((card) => card.id === id) ?? {};
   setResumableLesson(id);
-  session.set({ lesson: null, ...(inside === null ? {} : { inside: null }) });
+  session.set({ lesson: null, canvas: without(session.state.canvas, 'decision') });
   const before = session.trace.branch;
   const left = session
     .fork(translatorFor(locale)('lessons.own', { title: title?.[locale] ?? id }))

@@ -8,6 +8,7 @@ import { Button, IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { lazyView } from '../kit/lazy-view.ts';
 import { useSize } from '../kit/resize.ts';
+import { closeOnCanvas } from '../session/change-canvas.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
 import { GuessControls } from './guess-controls.tsx';
@@ -160,7 +161,7 @@ export function PodScene({ pod, guess, onGuess, onDetails, loading }: PodScenePr
     );
   const buttons = (
     <>
-      {hasMap && button(ChevronLeft, t('decision.map'), () => session.set({ inside: null }))}
+      {hasMap && button(ChevronLeft, t('decision.map'), () => closeOnCanvas(session, 'decision'))}
       {(hasMap || step?.motion.attempt) && button(Table2, t('scene.details'), onDetails)}
     </>
   );

@@ -5,6 +5,7 @@ import type { SchedulingChanges } from '../../protocol/what-if.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import { schedulingCyclesOf } from '../narration/decision/cycles.ts';
 import type { StoryStep } from '../narration/story-step.ts';
+import { closeOnCanvas } from '../session/change-canvas.ts';
 import { openDecision } from '../session/open-decision.ts';
 import { setPace } from '../session/pace.ts';
 import { TimedSession } from '../session/testing/timed-session.ts';
@@ -76,14 +77,14 @@ test('closing the decision returns a Live cluster to now', async () => {
   const nowUs = Math.floor(session.playhead.us);
   openDecision(session, POD);
   expect(session.playhead.isInPast).toBe(true);
-  session.set({ inside: null });
+  closeOnCanvas(session, 'decision');
   expect([session.state.pace, Math.floor(session.playhead.us)]).toEqual(['live', nowUs]);
 });
 
 test('Back to Live closes the decision', async () => {
   const { session } = (await openAtFirstStep()).page;
   setPace(session, 'live');
-  expect(session.state).toMatchObject({ inside: null, pace: 'live' });
+  expect(session.state).toMatchObject({ canvas: { kind: 'cluster' }, pace: 'live' });
   expect([session.playhead.isInPast, session.playhead.playing]).toEqual([false, true]);
 });
 

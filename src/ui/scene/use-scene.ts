@@ -4,6 +4,7 @@ import type { ActionOutcome } from '../../protocol/preview.ts';
 import { offsetBy, type PlacedCards } from '../diagram/card-offsets.ts';
 import { boundsOf, inflate, type Rect, scaled } from '../diagram/geometry.ts';
 import { useText } from '../kit/i18n.ts';
+import { isOpenOnCanvas } from '../session/canvas.ts';
 import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../session/hooks.ts';
 import { futureColoursOf } from '../widgets/objects/app-colour.ts';
 import { useCardMoves } from '../canvas/input/use-card-moves.ts';
@@ -93,7 +94,7 @@ export function useScene({
   const session = useSession();
   const { trace, playhead } = session;
   // Beside an inside view, the whole cluster points at the open component.
-  const isAlone = useSessionState(({ xray }) => xray === null);
+  const isAlone = useSessionState((state) => !isOpenOnCanvas(state, 'inside'));
   const isReplay = useSessionState(({ replay }) => replay !== null || isStill) && isAlone;
   const told = useStoryStep();
 

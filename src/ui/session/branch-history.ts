@@ -108,7 +108,10 @@ export class BranchHistory {
     endReplay(this.#deps);
     playhead.pause();
     positions.markLeft(store.getState().branch);
-    store.setState({ ...freshWorldState, arrangement: afterEngineStep(store.getState().arrangement) });
+    store.setState({
+      ...freshWorldState(store.getState()),
+      arrangement: afterEngineStep(store.getState().arrangement),
+    });
     await this.commit({ kind: 'begin', atUs: BOOT_UNTIL_US, ...(name === undefined ? {} : { name }) });
     if (permits(store.getState(), 'live') && playhead.pace === 'live') playhead.play();
   }

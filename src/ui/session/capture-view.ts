@@ -3,8 +3,9 @@ import { captionSeconds } from '../narration/current-story.ts';
 import type { FrameSource } from '../playback/frames.ts';
 import { memoryJournal } from '../storage/journal.ts';
 import { Playhead } from '../playback/playhead.ts';
+import { without } from './canvas.ts';
 import { Session } from './session.ts';
-import { CARDS_CLOSED, type SessionState } from './state.ts';
+import { cardsClosed, type SessionState } from './state.ts';
 
 const noFrames: FrameSource = { nowInMs: () => 0, request: () => () => undefined };
 const deaf = { post: () => undefined, onUpdate: () => undefined, respawn: () => undefined };
@@ -56,14 +57,13 @@ export function openCaptureView(
     preset: '',
     settings: {
       ...main.state,
-      ...CARDS_CLOSED,
+      ...cardsClosed(without(main.state.canvas, 'decision')),
       isMainSession: false,
       selection: null,
       highlight: [],
       podFilter: null,
       overlay: null,
       replay: null,
-      inside: null,
       ...look,
     },
     trace: main.trace,

@@ -1,21 +1,19 @@
+import { CARDS, isCloseUp, isOpenOnCanvas, without } from './canvas.ts';
 import type { Session } from './session.ts';
 import type { SessionState } from './state.ts';
 
-/** Another view is in front. The card returns when that closes. */
-const isCardCovered = ({ inside, xray, compare }: SessionState): boolean =>
-  (inside ?? xray ?? compare) !== null;
-
-/** Closes the open menu on the canvas, or else Why Pending, or else a form. Returns false if none is open. */
+/** Closes the open menu, or else the card in front. Returns false if none is open, or if another view covers it. */
 export function closeCard(session: Session): boolean {
-  const { menu, placing, form } = session.state;
-  if ((menu ?? placing ?? form) === null || isCardCovered(session.state)) return false;
-  if (menu === session.state.selection?.id) session.select(null);
-  session.set({
-    preview: null,
-    menu: null,
-    placing: menu === null ? null : placing,
-    form: (menu ?? placing) === null ? null : form,
-  });
+  const { state } = session;
+  if (isCloseUp(state) || state.compare !== null) return false;
+  if (state.menu !== null) {
+    if (state.menu === state.selection?.id) session.select(null);
+    session.set({ preview: null, menu: null });
+    return true;
+  }
+  const card = CARDS.find((kind) => isOpenOnCanvas(state, kind));
+  if (card === undefined) return false;
+  session.set({ preview: null, canvas: without(state.canvas, card) });
   return true;
 }
 

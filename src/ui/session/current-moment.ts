@@ -2,6 +2,7 @@
 import { LIMITS } from '../../base/limits.ts';
 import type { SessionRecord } from '../../protocol/action.ts';
 import { userBookmarksOnBranch } from '../storage/user-bookmark-list.ts';
+import { decisionPodOf, layerOf, viewOf } from './canvas.ts';
 import { showsCode } from './open-terminal.ts';
 import type { Session } from './session.ts';
 import { sharedReplayOf } from './shared-replay.ts';
@@ -39,11 +40,11 @@ export async function currentMomentRecord(
     locale: state.locale,
     lesson: state.lesson,
     // A replay opens the decision by itself.
-    inside: replay === undefined ? state.inside : null,
+    inside: replay === undefined ? decisionPodOf(state) : null,
     replay,
     mode: state.mode,
-    view: state.view,
-    layer: state.layer,
+    view: viewOf(state),
+    layer: layerOf(state),
     code: showsCode(state) && state.lesson === null ? state.codeFile : undefined,
     ...given,
   };

@@ -1,4 +1,5 @@
 /** Ends a replay. Separate from `replay.ts`, which is not part of the first load. */
+import { without } from './canvas.ts';
 import type { Core } from './session-core.ts';
 
 /** Restores the pace from before the replay and, unless `staysHere`, returns to now. No-op without a replay. */
@@ -10,7 +11,11 @@ export function endReplay({ store, playhead }: Core<'store' | 'playhead'>, { sta
   playhead.setPace(replay.returnPace);
   if (!staysHere) playhead.seek(replay.returnUs);
   // Last, because the terminal and a lesson follow the playhead again as soon as `replay` is null.
-  store.setState({ replay: null, inside: null, ...replay.returnView });
+  store.setState({
+    replay: null,
+    canvas: without(store.getState().canvas, 'decision'),
+    ...replay.returnView,
+  });
   playhead.told();
   if (!staysHere && replay.wasPlaying) playhead.play();
 }

@@ -1,6 +1,7 @@
 /** Runs what the user does on the canvas like a typed command. */
 import type { Action } from '../../protocol/action.ts';
 import { runningPrompt } from '../trace/terminal-commands.ts';
+import { isOpenOnCanvas } from './canvas.ts';
 import { returnToPresent } from './end-replay.ts';
 import { gestureHosts } from './gesture-host.ts';
 import { lookAhead } from './look-ahead.ts';
@@ -57,7 +58,7 @@ async function run(session: Session, { action, isInstant }: Gesture): Promise<vo
   if (!isOnScene) openTerminal(session, { focus: false });
   // An open form shows the result itself. If Replay cannot be loaded, the action still runs.
   const replay =
-    isOnScene && session.state.slowMotion && session.state.form === null && !isInstant
+    isOnScene && session.state.slowMotion && !isOpenOnCanvas(session.state, 'form') && !isInstant
       ? await host?.loadReplay().catch(() => undefined)
       : undefined;
   await session.whenCurrent(action, async () => {

@@ -1,6 +1,8 @@
 /** Opens a Pod's scheduling decision at its start. */
 import { schedulingCyclesOf } from '../narration/decision/cycles.ts';
 import { settingsFor } from '../playback/pace-settings.ts';
+import { without, withOverlay } from './canvas.ts';
+import { openOnCanvas } from './change-canvas.ts';
 import { setPace } from './pace.ts';
 import type { Session } from './session.ts';
 
@@ -8,7 +10,7 @@ import type { Session } from './session.ts';
 function returnToLiveWhenClosed(session: Session): void {
   const { mode, branch } = session.state;
   const stop = session.store.subscribe((state) => {
-    if (state.inside !== null) return;
+    if (state.canvas.kind === 'decision') return;
     stop();
     if (state.mode === mode && state.branch === branch && state.replay === null) setPace(session, 'live');
   });
@@ -21,11 +23,11 @@ export function openDecision(session: Session, pod: string): void {
   const cycle = cycles.findLast(({ decision }) => decision.startedAtUs <= playhead.us) ?? cycles[0];
   // Lessons and replays decide themselves where the playhead is.
   if (cycle === undefined || state.lesson !== null || state.replay !== null)
-    return session.set({ inside: pod });
+    return openOnCanvas(session, { kind: 'decision', pod });
   const wasLive = playhead.pace === 'live';
   playhead.pause();
   if (wasLive) playhead.setPace(settingsFor('slow', playhead));
   playhead.seek(cycle.decision.startedAtUs);
-  session.set({ inside: pod, xray: null });
+  session.set({ canvas: withOverlay(without(session.state.canvas, 'inside'), { kind: 'decision', pod }) });
   if (wasLive) returnToLiveWhenClosed(session);
 }

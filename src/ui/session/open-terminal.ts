@@ -1,31 +1,34 @@
 /** Opens a panel without leaving the current view. */
+import { isOpenOnCanvas, openPartOf, viewOf } from './canvas.ts';
 import { isPresentationLayout } from './presenting.ts';
 import type { Session } from './session.ts';
-import { type BottomTab, CARDS_CLOSED, type SessionState } from './state.ts';
+import { type BottomTab, cardsClosed, type SessionState } from './state.ts';
 import { permits } from './permissions.ts';
 
 /** The inside of the user's controller is open. It is drawn to fit beside its code. */
-export const showsOwnController = ({ xray }: Pick<SessionState, 'xray'>): boolean =>
-  /\/orrery-extensions\/.*\/controller$/.test(xray ?? '');
+export const showsOwnController = (state: SessionState): boolean =>
+  /\/orrery-extensions\/.*\/controller$/.test(openPartOf(state) ?? '');
 
 /** Whether the view needs the whole height, so that the panels are a drawer that starts closed. */
 export const usesDrawer = (state: SessionState): boolean =>
-  (state.xray !== null && !(showsOwnController(state) && state.lesson === null)) ||
-  state.view === 'architecture' ||
+  (isOpenOnCanvas(state, 'inside') && !(showsOwnController(state) && state.lesson === null)) ||
+  viewOf(state) === 'architecture' ||
   // A replay opens the decision by itself, and must not take the terminal away from the user.
-  (state.inside !== null && state.replay === null) ||
+  (state.canvas.kind === 'decision' && state.replay === null) ||
   state.compare !== null ||
   (state.depth === 1 && permits(state, 'story')) ||
   isPresentationLayout(state);
 
-const needsRoom = ({ menu, placing, xray, compare }: SessionState): boolean =>
-  (menu === 'submit' || placing !== null) && (xray ?? compare) === null;
+const needsRoom = (state: SessionState): boolean =>
+  (isOpenOnCanvas(state, 'composer') || isOpenOnCanvas(state, 'pending')) &&
+  !isOpenOnCanvas(state, 'inside') &&
+  state.compare === null;
 
 /** Whether one line of the terminal takes the place of the panels. */
 export const showsPrompt = (state: SessionState): boolean =>
   needsRoom(state) ||
   (isPresentationLayout(state)
-    ? !state.drawerOpen && (state.view !== 'architecture' || state.lesson !== null)
+    ? !state.drawerOpen && (viewOf(state) !== 'architecture' || state.lesson !== null)
     : state.isTerminalFolded && permits(state, 'gestures'));
 
 export const arePanelsOpen = (state: SessionState): boolean =>
@@ -38,7 +41,7 @@ export const showsCode = (state: SessionState): boolean =>
 export function setPanelsOpen(session: Session, isOpen: boolean): void {
   const { state } = session;
   const folds = permits(state, 'gestures') && !isPresentationLayout(state);
-  if (isOpen && needsRoom(state)) session.set(CARDS_CLOSED);
+  if (isOpen && needsRoom(state)) session.set(cardsClosed(state.canvas));
   if (usesDrawer(state))
     session.set({ drawerOpen: isOpen, ...(folds && isOpen && { isTerminalFolded: false }) });
   else session.set(folds ? { isTerminalFolded: !isOpen } : { bottomOpen: isOpen });

@@ -1,5 +1,6 @@
 /** Chooses Live, Slow motion or Step. The playhead holds the settings; `state.pace` only mirrors them. */
 import { type Pace, settingsFor } from '../playback/pace-settings.ts';
+import { closeOnCanvas } from './change-canvas.ts';
 import { endReplay } from './end-replay.ts';
 import type { Session } from './session.ts';
 
@@ -8,8 +9,8 @@ export function setPace(session: Session, pace: Pace): void {
   const { playhead } = session;
   if (pace === 'live') endReplay(session);
   // An open decision would hide the running cluster. A lesson chooses its own view.
-  if (pace === 'live' && session.state.inside !== null && session.state.lesson === null)
-    session.set({ inside: null });
+  if (pace === 'live' && session.state.canvas.kind === 'decision' && session.state.lesson === null)
+    closeOnCanvas(session, 'decision');
   playhead.setPace(settingsFor(pace, playhead));
   // Playback starts when the cluster has booted.
   if (session.state.engine !== 'ready' && session.state.engine !== 'busy') return;

@@ -1,5 +1,5 @@
 import type { Session } from './session.ts';
-import { CARDS_CLOSED, type SessionState } from './state.ts';
+import { cardsClosed, type SessionState } from './state.ts';
 
 /**
  * Whether the page shows only the canvas, the caption and the steps. Going deeper while presenting brings back
@@ -17,8 +17,9 @@ function setTemporarily(session: Session, change: Partial<SessionState>): void {
 
 /** Starts or ends Present. Ending it restores the depth, theme and text size. */
 export function togglePresenting(session: Session): void {
-  const { presenting, depth, textSize, theme } = session.state;
-  if (presenting !== null) return session.set({ ...presenting.before, ...CARDS_CLOSED, presenting: null });
+  const { presenting, depth, textSize, theme, canvas } = session.state;
+  if (presenting !== null)
+    return session.set({ ...presenting.before, ...cardsClosed(canvas), presenting: null });
   setTemporarily(session, {
     presenting: { before: { depth, textSize, theme }, sinceMs: Date.now() },
     depth: 1,

@@ -6,6 +6,7 @@ import { commandSteps } from '../narration/replay-steps.ts';
 import { readingSeconds, type StorySource, type StoryStep, storyStepAt } from '../narration/story-step.ts';
 import type { Expansion } from '../storage/shared-moment.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
+import { viewOf } from './canvas.ts';
 import type { Session } from './session.ts';
 
 /** The caller supplies it, because the session cannot import the scene. */
@@ -43,8 +44,8 @@ export class ReplayStory implements StorySource {
   }
 
   get #playsEveryMessage(): boolean {
-    const { view, depth } = this.#session.state;
-    return view !== 'objects' && depth === 3;
+    const { state } = this.#session;
+    return viewOf(state) !== 'objects' && state.depth === 3;
   }
 
   #mainSteps(): readonly StoryStep[] {

@@ -1,6 +1,8 @@
 /** Replays a command or a fault in slow motion and returns to now. It only moves the playhead. */
 import { isPodMotion, storyStepAt } from '../narration/story-step.ts';
 import type { Expansion } from '../storage/shared-moment.ts';
+import { CLOSE_UPS, decisionPodOf, savedCanvas, without, withView } from './canvas.ts';
+import { closeOnCanvas, openOnCanvas } from './change-canvas.ts';
 import { endReplay } from './end-replay.ts';
 import { lookAhead } from './look-ahead.ts';
 import { ReplayStory, type StoryReader } from './replay-story.ts';
@@ -73,17 +75,20 @@ function show(session: Session, replay: Replay): void {
   session.compare(null);
   // The inspector would cover the picture.
   if (!session.state.pinned) session.select(null);
-  session.set({ replay, inside: null, xray: null, menu: null, preview: null });
-  if (replay.returnView) session.set({ view: 'cluster', exhibits: [], subjects: [] });
+  // A form or Why Pending stays open, hidden until the replay ends.
+  const canvas = without(session.state.canvas, ...CLOSE_UPS, 'composer');
+  session.set({ replay, canvas, menu: null, preview: null });
+  if (replay.returnView)
+    session.set({ canvas: withView(without(canvas, 'exhibit'), 'cluster'), subjects: [] });
 }
 
 function returnPointOf(
-  { playhead, state: { view, inside, xray, exhibits, subjects } }: Session,
+  { playhead, state: { canvas, subjects } }: Session,
   { isFirstRun, returnsHere }: ReplayOptions,
 ): Omit<Replay, 'prompt' | 'root' | 'story'> {
   const { mode, speed, isStepping, playing, playedToUs } = playhead;
   const returnUs = Math.floor(returnsHere ? playhead.us : playedToUs);
-  const returnView = returnsHere ? { view, inside, xray, exhibits, subjects } : undefined;
+  const returnView = returnsHere ? { canvas: savedCanvas(without(canvas, 'composer')), subjects } : undefined;
   return isFirstRun
     ? { returnUs, returnPace: settingsFor('live', playhead), wasPlaying: true, isFirstRun }
     : { returnUs, returnPace: { mode, speed, isStepping }, wasPlaying: playing, returnView };
@@ -159,15 +164,17 @@ function followReplay(session: Session, replay: Replay, story: ReplayStory, stay
     const pod = step !== undefined && isPodMotion(step) ? step.subject : null;
     if (pod === openPod) return;
     openPod = pod;
-    session.set({ inside: pod });
+    if (pod === null) closeOnCanvas(session, 'decision');
+    else openOnCanvas(session, { kind: 'decision', pod });
   };
   const stopFollowingPlayhead = playhead.subscribe(follow);
-  const stopFollowingUser = session.store.subscribe(({ inside }, before) => {
+  const stopFollowingUser = session.store.subscribe((state, before) => {
     if (isOver()) return stopFollowingUser();
-    if (inside === before.inside || inside === openPod) return;
+    const pod = decisionPodOf(state);
+    if (pod === decisionPodOf(before) || pod === openPod) return;
     // The user has opened a decision or gone back to the cluster.
-    if (inside === null) story.collapse();
-    else story.expand(inside);
+    if (pod === null) story.collapse();
+    else story.expand(pod);
   });
   follow();
 }

@@ -147,7 +147,7 @@ export class SessionSwitcher {
   unload(): void {
     const { store } = this.#deps;
     for (const id of ['engine', 'refused', 'branch', 'moment', 'retargeted']) dismissBanner(store, id);
-    store.setState(freshWorldState);
+    store.setState(freshWorldState(store.getState()));
   }
 
   /** Loads a shared moment before the first start, without waiting for storage. */

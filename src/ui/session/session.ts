@@ -24,6 +24,16 @@ import { TraceWindow } from '../trace/trace-window.ts';
 import { ActionRunner } from './action-runner.ts';
 import { dismissBanner, type EngineFailure, nothingFoundBanner, showBanner } from './banners.ts';
 import { BranchHistory } from './branch-history.ts';
+import {
+  decisionPodOf,
+  isOpenOnCanvas,
+  layerOf,
+  viewOf,
+  withArchitecture,
+  without,
+  withOverlay,
+  withView,
+} from './canvas.ts';
 import { EngineConnection, type NewCommand, type UpdateListener } from './engine-connection.ts';
 import { EngineRecovery } from './engine-recovery.ts';
 import { followPlayhead } from './follow-playhead.ts';
@@ -157,8 +167,8 @@ export class Session {
       secondsOf: (step) => source()?.secondsOf?.(step) ?? captionSeconds(step, this.state),
       playsMotions: () => !this.state.reducedMotion,
       showsBackground: () =>
-        this.state.xray !== null ||
-        this.state.view === 'architecture' ||
+        isOpenOnCanvas(this.state, 'inside') ||
+        viewOf(this.state) === 'architecture' ||
         isSending(clientsAt(this.trace, this.playhead.us)),
       onward: () => source()?.onward?.() ?? null,
       awaits: () => source()?.awaits?.() ?? false,
@@ -207,10 +217,17 @@ export class Session {
   #applyLinkView(view: SharedMoment['view']): void {
     // A short code carries no view settings. A link without a mode is from Learn.
     const defaults = view.depth === undefined ? this.state : initialState;
-    const { mode = defaults.mode, view: canvas = defaults.view } = view;
-    const change = modeChange(this.state, mode);
+    const {
+      view: kind = viewOf(defaults),
+      layer = layerOf(this.state),
+      inside: pod = decisionPodOf(this.state),
+      ...settings
+    } = view;
+    const change = modeChange(this.state, view.mode ?? defaults.mode);
+    const under = withArchitecture(withView(change.canvas ?? this.state.canvas, kind), { layer });
+    const canvas = pod === null ? without(under, 'decision') : withOverlay(under, { kind: 'decision', pod });
     this.isLending = true;
-    this.set({ ...change, ...view, view: canvas });
+    this.set({ ...change, ...settings, canvas });
     if (change.pace !== undefined) this.playhead.setPace(settingsFor(change.pace, this.playhead));
     this.isLending = false;
   }

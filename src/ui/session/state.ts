@@ -1,10 +1,10 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Chain } from '../../diagnosis/chain.ts';
-import type { ARCHITECTURE_LAYERS, CANVAS_VIEWS, Exhibit } from '../../protocol/step-view.ts';
+import type { ARCHITECTURE_LAYERS, CANVAS_VIEWS } from '../../protocol/step-view.ts';
 import type { Action, JournalEntry } from '../../protocol/action.ts';
 import type { ChartPicture } from '../../protocol/view-state.ts';
 import type { FaultImpactRow } from '../../protocol/fault.ts';
-import type { EventId, PartId } from '../../protocol/ids.ts';
+import type { EventId } from '../../protocol/ids.ts';
 import type {
   BranchInfo,
   EventDetail,
@@ -12,7 +12,6 @@ import type {
   ReplayProgress,
   RosterEntry,
 } from '../../protocol/update.ts';
-import type { Direction } from '../narration/direction.ts';
 import { type CardArrangement, DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
 import type { Expansion } from '../storage/shared-moment.ts';
 import type { UserBookmark } from '../storage/user-bookmark.ts';
@@ -21,6 +20,7 @@ import type { LogEvent, NoteEvent } from '../../protocol/trace.ts';
 import type { StorySource } from '../narration/story-step.ts';
 import type { Pace, PaceMode, PaceSettings } from '../playback/pace-settings.ts';
 import type { Locale, TranslatableText } from '../kit/i18n.ts';
+import { baseOf, type Canvas, CARDS, viewOf, without, withView } from './canvas.ts';
 import type { Input } from './input.ts';
 import type { Depth } from '../narration/depth.ts';
 
@@ -70,7 +70,7 @@ export interface Replay {
   readonly returnPace: PaceSettings;
   readonly wasPlaying: boolean;
   /** What the canvas showed before a replay that returns to where it was started. */
-  readonly returnView?: Pick<SessionState, 'view' | 'inside' | 'xray' | 'exhibits' | 'subjects'>;
+  readonly returnView?: Pick<SessionState, 'canvas' | 'subjects'>;
   /** The action has just run, so the replay returns to its result. */
   readonly isFirstRun?: boolean;
   readonly story: StorySource & { readonly expansions: readonly Expansion[] };
@@ -95,7 +95,7 @@ export interface LabRules {
 }
 
 /** What each mode remembers while the other one is on. */
-export type ModeSettings = Pick<SessionState, 'depth' | 'view' | 'pace'>;
+export type ModeSettings = Pick<SessionState, 'depth' | 'pace'> & { readonly view: CanvasView };
 
 export type InspectorTab = 'diagnosis' | 'details' | 'yaml' | 'events';
 
@@ -185,10 +185,8 @@ export interface SessionState {
   readonly isOnLearnHome: boolean;
   /** Set in the session of a lab. `permissions.ts` says what each mode permits. */
   readonly lab: LabRules | null;
-  readonly view: CanvasView;
-  readonly layer: ArchitectureLayer;
-  /** The step of the Architecture view's guided tour, or null. */
-  readonly tour: number | null;
+  /** Change it with the transitions in `canvas.ts`. */
+  readonly canvas: Canvas;
   /** The settings of the mode that is not on. */
   readonly otherMode: ModeSettings;
   /** Whether the views show the cluster's own Pods and objects, such as those in `kube-system`. */
@@ -219,21 +217,10 @@ export interface SessionState {
   readonly tableResource: string;
   /** Which Pods the map shows, `status:Running app=web`; empty = all, null = the filter is closed. */
   readonly podFilter: string | null;
-  readonly xray: PartId | null;
-  /** The view within the X-ray; empty or unknown for the part's default. */
-  readonly xrayView: string;
-  /** What the X-ray follows, such as an object key or a query; empty lets the view choose. */
-  readonly xrayAbout: string;
-  /** The subjects, separated by spaces, with which the scene draws the open component. Empty while Details are open. */
-  readonly xrayPicture: Direction | null;
   /** What the current lesson step is about: part IDs, object keys, wires (`a~b`) and names that views define. */
   readonly subjects: readonly string[];
-  /** What the current lesson step shows in place of the canvas. */
-  readonly exhibits: readonly Exhibit[];
   /** The stretch of time that the timeline shows evenly, because a picture above it shares that axis; null = laid out by what takes a person's time. */
   readonly axis: { readonly fromUs: number; readonly toUs: number } | null;
-  /** Key of the Pod whose scheduling decision is told from inside, step by step; null = it is told in a sentence or two. */
-  readonly inside: string | null;
   /** Id of the demo that tells what is seen, or null for the free story. */
   readonly lesson: string | null;
   /** False in embeds, exports, labs and other secondary sessions. */
@@ -242,11 +229,7 @@ export interface SessionState {
   readonly slowMotion: boolean;
   /** The gesture that the user is pointing at. */
   readonly preview: Gesture | null;
-  /** The key of the Pod whose Why Pending view is open. */
-  readonly placing: string | null;
-  /** The subject of the form that takes the cluster's place, such as `memory:nodes/node-1`. */
-  readonly form: Direction | null;
-  /** The card that is open on the canvas: an object key, or `submit`. */
+  /** The key of the object whose actions menu is open. */
   readonly menu: string | null;
   /** The user has folded the Playground's panels to one line. `showsPrompt` says whether that line is shown. */
   readonly isTerminalFolded: boolean;
@@ -301,7 +284,11 @@ export interface SessionState {
 export type SessionStore = StoreApi<SessionState>;
 
 /** Closes what the user has opened on the canvas. */
-export const CARDS_CLOSED = { preview: null, placing: null, menu: null, form: null } as const;
+export const cardsClosed = (canvas: Canvas): Pick<SessionState, 'canvas' | 'menu' | 'preview'> => ({
+  canvas: without(canvas, ...CARDS),
+  menu: null,
+  preview: null,
+});
 
 export const initialState: SessionState = {
   engine: 'starting',
@@ -336,9 +323,7 @@ export const initialState: SessionState = {
   isOnFirstPage: false,
   isOnLearnHome: false,
   lab: null,
-  view: 'cluster',
-  layer: 'control',
-  tour: null,
+  canvas: { kind: 'cluster' },
   otherMode: { depth: 2, view: 'cluster', pace: 'live' },
   showSystem: false,
   depth: 2,
@@ -357,18 +342,13 @@ export const initialState: SessionState = {
   selectedPods: [],
   tableResource: 'pods',
   podFilter: null,
-  xray: null,
-  xrayView: '',
-  xrayAbout: '',
-  xrayPicture: null,
   subjects: [],
-  exhibits: [],
   axis: null,
-  inside: null,
   lesson: null,
   isMainSession: false,
   slowMotion: true,
-  ...CARDS_CLOSED,
+  preview: null,
+  menu: null,
   isTerminalFolded: false,
   bottomOpen: true,
   drawerOpen: false,
@@ -389,26 +369,28 @@ export const initialState: SessionState = {
 };
 
 /** What a fresh world begins with: nothing was done, chosen or asked. */
-export const freshWorldState: Partial<SessionState> = {
-  ...CARDS_CLOSED,
+export const freshWorldState = ({ canvas }: SessionState): Partial<SessionState> => ({
+  ...cardsClosed(baseOf(canvas)),
   hasActed: false,
   bookmarks: [],
   selection: null,
   pinned: false,
-  xray: null,
-  xrayAbout: '',
   subjects: [],
-  exhibits: [],
-  inside: null,
   lesson: null,
   details: {},
   faultImpact: null,
   highlight: [],
-};
+});
 
 /** The state change that swaps the two modes' settings; empty if `mode` is already on. */
 export function modeChange(state: SessionState, mode: Mode): Partial<SessionState> {
   if (state.mode === mode) return {};
-  const { depth, view, pace, otherMode } = state;
-  return { mode, ...CARDS_CLOSED, ...otherMode, otherMode: { depth, view, pace } };
+  const { depth, pace, canvas } = state;
+  const { view, ...settings } = state.otherMode;
+  return {
+    mode,
+    ...settings,
+    ...cardsClosed(withView(canvas, view)),
+    otherMode: { depth, view: viewOf(state), pace },
+  };
 }

@@ -1,6 +1,7 @@
 /** Tracks which cluster is in focus, and which parts and links it has at the playhead. */
 import type { NoteEvent } from '../../protocol/trace.ts';
 import type { WorldTopology } from '../trace/machines.ts';
+import { CLOSE_UPS, without } from './canvas.ts';
 import type { UpdateOf } from './engine-port.ts';
 import type { Core } from './session-core.ts';
 
@@ -52,13 +53,20 @@ export class Topology {
     if (!store.getState().clusters.includes(cluster)) return;
     store.setState({ allClusters });
     if (cluster === store.getState().cluster) return;
-    store.setState({ cluster, selection: null, pinned: false, xray: null, inside: null, highlight: [] });
+    store.setState({
+      cluster,
+      selection: null,
+      pinned: false,
+      canvas: without(store.getState().canvas, ...CLOSE_UPS),
+      highlight: [],
+    });
     this.#focusId = engine.send({ kind: 'tell-again' });
   }
 
   showAll(): void {
     const { store } = this.#deps;
-    if (store.getState().clusters.length > 0) store.setState({ allClusters: true, xray: null, inside: null });
+    if (store.getState().clusters.length > 0)
+      store.setState({ allClusters: true, canvas: without(store.getState().canvas, ...CLOSE_UPS) });
   }
 
   /** The engine has resent the trace after a change of focus. */

@@ -9,6 +9,7 @@ import { Button, IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { StatusShape } from '../kit/status-glyph.tsx';
 import { ChainView } from '../panels/inspector/diagnosis/chain-view.tsx';
+import { openOnCanvas } from '../session/change-canvas.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import { objectSelection } from '../session/inspection.ts';
 import { CodeText } from '../widgets/diagnosis/code-text.tsx';
@@ -58,7 +59,7 @@ export function ObjectPanel({
   const pending = new Set(snapshot.cluster.pending.map((pod) => `pods/${keyOf(pod)}`));
   const placing = [key, ...chains.flatMap(({ affected }) => affected)].find((one) => pending.has(one));
   const explain = () => {
-    session.set({ placing });
+    if (placing) openOnCanvas(session, { kind: 'pending', pod: placing });
     onExplain();
   };
   return (

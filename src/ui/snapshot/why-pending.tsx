@@ -21,6 +21,8 @@ import pendingCss from '../hands-on/pending/pending.module.css';
 import { PodCard } from '../hands-on/pending/pod-card.tsx';
 import { Remedies } from '../hands-on/pending/remedies.tsx';
 import { namedLike } from '../hands-on/pending/use-waiting-pod.ts';
+import { findOverlay } from '../session/canvas.ts';
+import { openOnCanvas } from '../session/change-canvas.ts';
 import { appSheet } from '../shapes/control-plane/etcd.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import { CodeText } from '../widgets/diagnosis/code-text.tsx';
@@ -66,7 +68,7 @@ function PodList({ snapshot, pod }: Props) {
             type="button"
             title={keyOf(first)}
             aria-pressed={pods.includes(pod)}
-            onClick={() => session.set({ placing: `pods/${keyOf(first)}` })}
+            onClick={() => openOnCanvas(session, { kind: 'pending', pod: `pods/${keyOf(first)}` })}
           >
             <BoxView box={appSheet(colours(appOf(first)), false, 20)} />
             <code>{isStateful ? name : appOf(first).name}</code>
@@ -152,8 +154,8 @@ function Explained({ snapshot, pod, colour }: Props & { readonly colour: string 
 export function WhyPending({ snapshot }: Pick<Props, 'snapshot'>) {
   const t = useText();
   const colours = useAppColours();
-  const key = useSessionState(({ placing }) => placing);
-  // The diagnosis button clears `placing`.
+  const key = useSessionState(({ canvas }) => findOverlay(canvas, 'pending')?.pod ?? null);
+  // The diagnosis button closes Why Pending.
   const [lastKey, setLastKey] = useState(key);
   if (key !== null && key !== lastKey) setLastKey(key);
   const pod = snapshot.objects.get<Pod>(lastKey ?? '') ?? snapshot.cluster.pending[0];

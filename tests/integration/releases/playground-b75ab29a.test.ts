@@ -92,7 +92,7 @@ const IN_FULL_RUN = IS_FULL_RUN ? (['handsOn', 'firstPod'] as const) : [];
 
 test.each(['twoTerminals', ...IN_FULL_RUN] as const)('the %s link replays exactly', async (name) => {
   const { state } = await openLink(OLD.runs[name]);
-  expect(state).toMatchObject({ mode: 'playground', view: 'cluster', depth: 2 });
+  expect(state).toMatchObject({ mode: 'playground', canvas: { kind: 'cluster' }, depth: 2 });
 });
 
 test('a link keeps its branch and bookmark, and its moment file holds the same', async () => {
@@ -105,7 +105,7 @@ test('a link keeps its branch and bookmark, and its moment file holds the same',
 
 test('a link with a second scheduler and five etcd members opens the Architecture view', async () => {
   const { state } = await openLink(OLD.runs.schedulers);
-  expect(state).toMatchObject({ view: 'architecture', layer: 'control' });
+  expect(state).toMatchObject({ canvas: { kind: 'architecture', layer: 'control' } });
 });
 
 test('a link with a scheduler plugin opens its code', async () => {

@@ -1,5 +1,6 @@
 /** Chooses the storyline for a layer, and says how far it has played. */
 import { ramp } from '../../diagram/easing.ts';
+import { layerOf } from '../../session/canvas.ts';
 import type { Session } from '../../session/session.ts';
 import type { SessionState } from '../../session/state.ts';
 import { lastFaultUsOf } from '../fault-story.ts';
@@ -41,8 +42,9 @@ export interface Storyline {
   readonly speed: number;
 }
 
-function storylineIdOf({ layer, drawerOpen, bottomTab }: SessionState): StorylineId {
-  return layer === 'control' && drawerOpen && bottomTab === 'dashboard' ? 'dashboard' : layer;
+function storylineIdOf(state: SessionState): StorylineId {
+  const layer = layerOf(state);
+  return layer === 'control' && state.drawerOpen && state.bottomTab === 'dashboard' ? 'dashboard' : layer;
 }
 
 function readSteps(session: Session, id: StorylineId, beginUs: number, nowUs: number): readonly Step[] {

@@ -1,6 +1,7 @@
 /** Which objects have actions, and what a click on one opens. */
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { isOpenOnCanvas, viewOf, withOverlay } from '../../session/canvas.ts';
 import { offersGestures } from '../../session/gesture.ts';
 import type { Session } from '../../session/session.ts';
 import type { Selection, SessionState } from '../../session/state.ts';
@@ -12,21 +13,24 @@ export const hasActions = (key: string): boolean => WITH_ACTIONS.test(key);
 
 /** Whether the cluster's picture has its controls. */
 export const isHandsOn = (state: SessionState): boolean =>
-  offersGestures(state) && state.replay === null && state.xray === null && state.clusters.length === 0;
+  offersGestures(state) &&
+  state.replay === null &&
+  !isOpenOnCanvas(state, 'inside') &&
+  state.clusters.length === 0;
 
 export const isWaiting = (pod: Pod): boolean =>
   !pod.spec.nodeName && !isPodTerminal(pod) && !pod.metadata.deletionTimestamp;
 
 export function openPlacing(session: Session, pod: string): void {
   session.select(null);
-  session.set({ placing: pod, menu: null });
+  session.set({ canvas: withOverlay(session.state.canvas, { kind: 'pending', pod }), menu: null });
 }
 
 /** Selects a shape. Its actions open beside it, in place of the inspector. */
 export function selectOnScene(session: Session, selection: Selection): void {
   const { state, trace, playhead } = session;
   const object =
-    isHandsOn(state) && state.view !== 'architecture' && !state.pinned && hasActions(selection.id)
+    isHandsOn(state) && viewOf(state) !== 'architecture' && !state.pinned && hasActions(selection.id)
       ? trace.objectAt(selection.id, playhead.us)?.object
       : undefined;
   if (object && selection.kind === 'pod' && isWaiting(object as Pod))

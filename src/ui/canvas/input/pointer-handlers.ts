@@ -1,5 +1,7 @@
 /** Pointer handlers for map elements: select, highlight, fault menu and X-ray. */
 import type { MouseEvent } from 'react';
+import { insideOf, withInside } from '../../session/canvas.ts';
+import { setInside } from '../../session/change-canvas.ts';
 import { highlightHandlers } from '../../session/highlight.ts';
 import type { Session } from '../../session/session.ts';
 import type { Selection } from '../../session/state.ts';
@@ -23,16 +25,19 @@ export function pointerHandlers(session: Session, selection: Selection, menu: Se
     onClick: (event: MouseEvent) => {
       event.stopPropagation();
       // Beside Details, the scene leads to the other components' Details.
-      const isBeside = session.state.xray !== null && session.state.xrayPicture === null;
-      const xray = isBeside ? insidePartOf(session, selection) : undefined;
-      if (xray === undefined) selectOnScene(session, selection);
-      else if (xray !== session.state.xray)
-        session.set({ xray, xrayView: 'details', xrayAbout: '', selection: null });
+      const inside = insideOf(session.state);
+      const part = inside?.picture === null ? insidePartOf(session, selection) : undefined;
+      if (part === undefined) selectOnScene(session, selection);
+      else if (part !== inside?.part)
+        session.set({
+          canvas: withInside(session.state.canvas, { part, view: 'details', about: '' }),
+          selection: null,
+        });
     },
     onDoubleClick: (event: MouseEvent) => {
       event.stopPropagation();
-      const xray = insidePartOf(session, selection);
-      if (xray !== undefined) session.set({ xray });
+      const part = insidePartOf(session, selection);
+      if (part !== undefined) setInside(session, { part });
     },
     onContextMenu: (event: MouseEvent) => {
       if (!menu) return;

@@ -4,6 +4,7 @@ import { useCallback } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { showForm } from '../../narration/direction.ts';
+import { withOverlay } from '../../session/canvas.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { useTopology } from '../../canvas/input/use-topology.ts';
@@ -30,7 +31,12 @@ function useForms(key: string): readonly FormChoice[] {
     label: t(`form.${form.name}`),
     open() {
       session.select(null);
-      session.set({ form: showForm(form.name, form.key), view: 'cluster', menu: null, preview: null });
+      const direction = showForm(form.name, form.key);
+      session.set({
+        canvas: withOverlay(session.state.canvas, { kind: 'form', direction }),
+        menu: null,
+        preview: null,
+      });
     },
   }));
 }

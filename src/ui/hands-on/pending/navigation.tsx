@@ -9,6 +9,7 @@ import { elide } from '../../diagram/measure-text.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSize } from '../../kit/resize.ts';
+import { closeOnCanvas, openOnCanvas } from '../../session/change-canvas.ts';
 import { useObjects, useSession } from '../../session/hooks.ts';
 import { DecisionButton } from '../../widgets/decision-button.tsx';
 import { useAppColours } from '../../widgets/objects/app-colour.ts';
@@ -75,13 +76,13 @@ export function Navigation({ pod }: { readonly pod: string }) {
     ({ object }) => colours(appOf(object)),
   );
   const inspect = () => {
-    session.set({ placing: null });
+    closeOnCanvas(session, 'pending');
     session.select({ kind: 'pod', id: pod });
   };
   return (
     <>
       <div className={css.buttons}>
-        <Button icon={ChevronLeft} look="fill" onClick={() => session.set({ placing: null })}>
+        <Button icon={ChevronLeft} look="fill" onClick={() => closeOnCanvas(session, 'pending')}>
           {t('hands.back')}
         </Button>
         {pods.some(({ key }) => key === pod) && (
@@ -99,7 +100,7 @@ export function Navigation({ pod }: { readonly pod: string }) {
           look="quiet"
           size="small"
           className="mono"
-          onClick={() => session.set({ placing: key })}
+          onClick={() => openOnCanvas(session, { kind: 'pending', pod: key })}
         >
           <BoxView box={appSheet(colours(appOf(object)), false)} /> {elide(podNameOf(key), 20)}
         </Button>

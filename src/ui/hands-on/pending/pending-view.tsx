@@ -7,6 +7,7 @@ import type { Text } from '../../../protocol/text.ts';
 import type { Remedy } from '../../../scheduling/explanation.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
+import { closeOnCanvas } from '../../session/change-canvas.ts';
 import { runGesture } from '../../session/gesture.ts';
 import { useSession } from '../../session/hooks.ts';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
@@ -198,7 +199,7 @@ function Explained({
   const remedy = phase === 'pending' ? remedies?.find(({ id }) => id === pointed) : undefined;
   usePreview(canAct && remedy ? remedyGesture(remedy, t) : undefined);
   const options = { t, colour, trace: session.trace, measure: measureOf(explanation, pod.spec.nodeName) };
-  const close = () => session.set({ placing: null });
+  const close = () => closeOnCanvas(session, 'pending');
   const apply = (chosen: Remedy) => {
     close();
     void runGesture(session, remedyGesture(chosen, t));

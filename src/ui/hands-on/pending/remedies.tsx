@@ -8,6 +8,7 @@ import { type Box, row } from '../../diagram/box.ts';
 import type { Frame, Wire } from '../../diagram/frame.ts';
 import { centreOf, clamp, point, rightOf } from '../../diagram/geometry.ts';
 import { useText, type Translate } from '../../kit/i18n.ts';
+import { closeOnCanvas } from '../../session/change-canvas.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { Gesture } from '../../session/state.ts';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
@@ -106,7 +107,7 @@ function NoRemedy({ pod }: { readonly pod: string }) {
   const session = useSession();
   const [chain] = useDiagnosisOf(pod);
   const diagnose = () => {
-    session.set({ placing: null });
+    closeOnCanvas(session, 'pending');
     openDiagnosis(session, pod);
   };
   return (

@@ -4,6 +4,7 @@ import type { CSSProperties } from 'react';
 import type { Frame } from '../../diagram/frame.ts';
 import { useText } from '../../kit/i18n.ts';
 import { milliCpuToCores } from '../../narration/decision/captions.ts';
+import { withOverlay } from '../../session/canvas.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import type { Gesture } from '../../session/state.ts';
@@ -34,7 +35,7 @@ function SubmitButton({ submission: { gesture, onRun } }: SubmissionProps) {
 
 function openCard(session: Session): void {
   session.select(null);
-  session.set({ menu: 'submit' });
+  session.set({ canvas: withOverlay(session.state.canvas, { kind: 'composer' }), menu: null });
 }
 
 function DraftButton({ submission: { draft, name, colour } }: SubmissionProps) {

@@ -5,6 +5,7 @@ import { createStore } from 'zustand/vanilla';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { PACKING_SCHEDULER } from '../../../protocol/scheduler-names.ts';
+import { openOnCanvas } from '../../session/change-canvas.ts';
 import { closeCard } from '../../session/close-card.ts';
 import { useObject, useSession, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import type { Gesture } from '../../session/state.ts';
@@ -98,7 +99,8 @@ export function useSubmission(): Submission {
         RESERVED_IN_MS,
       );
       closeCard(session);
-      if (isByHand && draft.kind === 'Pod') session.set({ placing: `pods/default/${name}` });
+      if (isByHand && draft.kind === 'Pod')
+        openOnCanvas(session, { kind: 'pending', pod: `pods/default/${name}` });
     };
     return {
       draft,

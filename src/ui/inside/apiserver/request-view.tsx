@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
+import { insideAboutOf } from '../../session/canvas.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 import { useRequestFacts } from '../../widgets/use-request-facts.ts';
@@ -23,7 +24,7 @@ import { statusText } from '../../trace/api-requests/status-text.ts';
 /** One request, as a picture or stage by stage. */
 export function RequestView({ isDetails }: { readonly isDetails: boolean }): ReactNode {
   const t = useText();
-  const about = useSessionState((state) => state.xrayAbout);
+  const about = useSessionState(insideAboutOf);
   const selected = useSessionState(({ selection }) => (selection?.kind === 'hop' ? selection.id : ''));
   const [picked, pick] = useChoice(`${about} ${selected}`);
   const { model, options } = useThrottledAtPlayhead((trace, us) => {

@@ -2,6 +2,7 @@ import { lazy, Suspense, useState } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { showForm } from '../../narration/direction.ts';
+import { insideAboutOf } from '../../session/canvas.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { InScene } from '../frame/in-scene.tsx';
 import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
@@ -33,7 +34,7 @@ export function EtcdXray() {
   const t = useText();
   const view = useXrayView(VIEWS);
   const roster = useSessionState((s) => s.roster);
-  const about = useSessionState((s) => s.xrayAbout);
+  const about = useSessionState(insideAboutOf);
   // A lesson step sets the gap with `about`; the reader's choice lasts until `about` changes.
   const [chosen, setChosen] = useState({ about: '', seconds: 180 });
   const awayInSeconds =

@@ -1,5 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { useSize } from '../../kit/resize.ts';
+import { insideOf } from '../../session/canvas.ts';
 import { useSessionState } from '../../session/hooks.ts';
 import css from './frame.module.css';
 import { xrayScale } from './scale.ts';
@@ -20,7 +21,7 @@ interface FrameProps {
 export function XrayFrame({ id, label, children }: FrameProps): ReactNode {
   const isPresenting = useIsPresenting();
   const { ref, size } = useSize<HTMLElement, typeof UNMEASURED>(UNMEASURED, sizeOf);
-  const isHeader = useSessionState(({ xrayPicture }) => xrayPicture !== null);
+  const isHeader = useSessionState((state) => Boolean(insideOf(state)?.picture));
   const scale = isHeader ? 1 : xrayScale(isPresenting ? 'presenting' : 'normal', size.width, size.height);
   return (
     <section ref={ref} className={css.frame} aria-label={label} data-xray={id} data-header={isHeader}>

@@ -5,7 +5,9 @@ import type { Direction } from '../../narration/direction.ts';
 import { useTopology } from '../../canvas/input/use-topology.ts';
 import { useStable } from '../../canvas/use-stable.ts';
 import { drawingOf } from '../../forms/read-form.ts';
-import { useSession, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { insideOf } from '../../session/canvas.ts';
+import { setInside } from '../../session/change-canvas.ts';
+import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
 interface InSceneProps {
@@ -28,8 +30,13 @@ export function InScene({ pictures, children }: InSceneProps): ReactNode {
     ),
   );
   useLayoutEffect(() => {
-    session.set({ xrayPicture: picture });
-    return () => session.set({ xrayPicture: null });
+    setInside(session, { picture });
+    return () => setInside(session, { picture: null });
   }, [session, picture]);
+  // A view that closes and opens again between two renders stays mounted, but has lost its picture.
+  const isMissing = useSessionState((state) => insideOf(state)?.picture === null);
+  useLayoutEffect(() => {
+    if (isMissing && picture !== null) setInside(session, { picture });
+  }, [session, picture, isMissing]);
   return picture === null && (children ?? <p>{t('xray.frame.nothing')}</p>);
 }

@@ -3,12 +3,14 @@ import { createPortal } from 'react-dom';
 import { useText } from '../../kit/i18n.ts';
 import { useSlot } from '../../kit/slot.tsx';
 import { SegmentedControl } from '../../kit/tabs.tsx';
+import { insideOf } from '../../session/canvas.ts';
+import { setInside } from '../../session/change-canvas.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import './texts.ts';
 
-/** The current view among `views`. The first one is the default, also when `xrayView` belongs to another part. */
+/** The current view among `views`. The first one is the default, also when the chosen one belongs to another part. */
 export function useXrayView<View extends string>(views: readonly [View, ...View[]]): View {
-  const wanted = useSessionState((state) => state.xrayView);
+  const wanted = useSessionState((state) => insideOf(state)?.view);
   return views.find((view) => view === wanted) ?? views[0];
 }
 
@@ -21,7 +23,7 @@ export function XrayControls({ children }: { readonly children: ReactNode }): Re
 interface ViewSwitchProps<View extends string> {
   readonly views: readonly [View, ...View[]];
   readonly labelOf: (view: View) => string;
-  /** Switching resets `xrayAbout`, for views in which it means different things. */
+  /** Switching resets `about`, for views in which it means different things. */
   readonly clearsAbout?: boolean;
   /** Further controls, shown after the switch. */
   readonly children?: ReactNode;
@@ -44,7 +46,7 @@ export function XrayViewSwitch<View extends string>({
         label={t('xray.frame.views')}
         options={views.map((id) => ({ id, label: labelOf(id) }))}
         value={view}
-        onChange={(xrayView) => session.set(clearsAbout ? { xrayView, xrayAbout: '' } : { xrayView })}
+        onChange={(next) => setInside(session, clearsAbout ? { view: next, about: '' } : { view: next })}
       />
       {children}
     </XrayControls>

@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import type { RuntimeDetail } from '../../../protocol/view-state.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { setInside } from '../../session/change-canvas.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import { roundPlayhead, formatTimeSpan } from '../time-format.ts';
 import { Bar, Card } from './card.tsx';
@@ -20,7 +21,7 @@ export function Runtime({ detail }: { readonly detail: RuntimeDetail }) {
     <>
       {hasRoads && (
         <div>
-          <Button icon={Columns4} onClick={() => session.set({ xray: 'runtimes' })}>
+          <Button icon={Columns4} onClick={() => setInside(session, { part: 'runtimes' })}>
             {t('xray.roads.open')}
           </Button>
         </div>

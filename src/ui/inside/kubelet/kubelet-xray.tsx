@@ -1,6 +1,7 @@
 import { type ReactNode, useCallback } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { type Direction, showForm } from '../../narration/direction.ts';
+import { insideAboutOf } from '../../session/canvas.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import type { SessionState } from '../../session/state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -58,7 +59,7 @@ function runtimeOf({ roster }: SessionState, kubelet: string): string {
 function OnePod({ part, view }: { readonly part: string; readonly view: View }) {
   const t = useText();
   const runtime = useSessionState((state) => runtimeOf(state, part));
-  const about = useSessionState((state) => state.xrayAbout);
+  const about = useSessionState(insideAboutOf);
   const selected = useSessionState((state) => state.selection?.id ?? '');
   const read = useCallback(
     (trace: TraceWindow, us: number) =>

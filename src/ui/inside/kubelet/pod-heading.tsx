@@ -2,6 +2,7 @@ import { Box, ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { type GlyphStatus, statusColour, StatusShape } from '../../kit/status-glyph.tsx';
+import { setInside } from '../../session/change-canvas.ts';
 import { useSession } from '../../session/hooks.ts';
 import css from './kubelet-xray.module.css';
 import type { PodPicture } from './model/pod-picture.ts';
@@ -25,7 +26,7 @@ export function PodPicker({ picture }: { readonly picture: PodPicture }): ReactN
       <select
         aria-label="Pod"
         value={picture.key}
-        onChange={(event) => session.set({ xrayAbout: event.target.value })}
+        onChange={(event) => setInside(session, { about: event.target.value })}
       >
         {picture.choices.map((key) => (
           <option key={key} value={key}>

@@ -4,6 +4,7 @@ import type { HopEvent } from '../../../protocol/trace.ts';
 import { Button } from '../../kit/button.tsx';
 import { Chip } from '../../kit/chip.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { setInside } from '../../session/change-canvas.ts';
 import { useViewState, useSession, useSessionState } from '../../session/hooks.ts';
 import { useIsPresenting } from '../frame/frame.tsx';
 import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
@@ -247,7 +248,7 @@ function Untouched({ request, passage }: UntouchedProps) {
       {passage !== undefined && (
         <>
           {!passage.isRejected && <p>{t('xray.kernel.elsewhere', { node: nodeIn(passage.kernel) })}</p>}
-          <Button onClick={() => session.set({ xray: passage.kernel })}>
+          <Button onClick={() => setInside(session, { part: passage.kernel })}>
             {t('inspector.road.rules', { node: nodeIn(passage.kernel) })}
           </Button>
         </>

@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
+import { setInside } from '../../session/change-canvas.ts';
 import { useAtPlayhead, useSession } from '../../session/hooks.ts';
 import { roundPlayhead, formatTimeSpan } from '../time-format.ts';
 import '../frame/texts.ts';
@@ -26,7 +27,7 @@ export function RulesOrigin({ proxy }: { readonly proxy: string }) {
         kube-apiserver
       </div>
       <p data-wire="watch">{reason === undefined ? t('xray.kernel.from.watch') : t.say(reason.words)}</p>
-      <button type="button" className={css.source} onClick={() => session.set({ xray: proxy })}>
+      <button type="button" className={css.source} onClick={() => setInside(session, { part: proxy })}>
         <PartIcon kind="kube-proxy" coloured />
         kube-proxy
       </button>

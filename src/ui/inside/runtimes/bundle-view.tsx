@@ -1,6 +1,7 @@
 /** One Pod's containers, from OCI bundle to process, on the node's one kernel. */
 import type { ReactNode } from 'react';
 import { useText } from '../../kit/i18n.ts';
+import { insideAboutOf } from '../../session/canvas.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { Card } from '../generic/card.tsx';
 import { Table } from '../generic/table.tsx';
@@ -13,7 +14,8 @@ const COLUMNS = ['title', 'command', 'own', 'joined', 'limits', 'process'] as co
 
 export function BundleView({ chains }: { readonly chains: readonly RuntimeChain[] }): ReactNode {
   const t = useText();
-  const about = useSessionState(({ xrayAbout }) => (xrayAbout.startsWith('pods/') ? xrayAbout : ''));
+  const followed = useSessionState(insideAboutOf);
+  const about = followed.startsWith('pods/') ? followed : '';
   const model = useThrottledAtPlayhead((trace, us) => podBundlesAt(trace, chains, about, us));
   if (model === null || model.bundles.length === 0) return <p className="t3">{t('xray.roads.empty')}</p>;
   const { pod, node, tool, bundles } = model;

@@ -2,6 +2,7 @@
 import { Columns4 } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { setInside } from '../../session/change-canvas.ts';
 import { useSession } from '../../session/hooks.ts';
 import css from './compare-runtimes-button.module.css';
 
@@ -14,7 +15,7 @@ export function CompareRuntimesButton() {
       className={css.corner}
       icon={Columns4}
       title={t('xray.roads.open.why')}
-      onClick={() => session.set({ xray: 'runtimes' })}
+      onClick={() => setInside(session, { part: 'runtimes' })}
     >
       {t('xray.roads.open')}
     </Button>

@@ -4,6 +4,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { showForm } from '../../narration/direction.ts';
+import { closeOnCanvas, setInside } from '../../session/change-canvas.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { useIsPresenting, XrayBody, XrayFrame } from '../frame/frame.tsx';
 import { InScene } from '../frame/in-scene.tsx';
@@ -65,7 +66,7 @@ export function Runtimes() {
             small
             label={t('xray.frame.views')}
             value={view}
-            onChange={(xrayView) => session.set({ xrayView })}
+            onChange={(next) => setInside(session, { view: next })}
             options={VIEWS.map((id) => ({
               id,
               label: t(id === 'details' ? 'xray.frame.details' : `xray.bundle.view.${id}`),
@@ -124,7 +125,7 @@ function ToMap() {
   const t = useText();
   const session = useSession();
   return (
-    <Button icon={ChevronLeft} look="fill" onClick={() => session.set({ xray: null })}>
+    <Button icon={ChevronLeft} look="fill" onClick={() => closeOnCanvas(session, 'inside')}>
       {t('xray.map')}
     </Button>
   );

@@ -4,6 +4,7 @@ import { useText } from '../../kit/i18n.ts';
 import { podDisplayName } from '../../narration/decision/captions.ts';
 import { schedulingCyclesOf } from '../../narration/decision/cycles.ts';
 import { usePodStep } from '../../scene/pod-scene.tsx';
+import { closeOnCanvas } from '../../session/change-canvas.ts';
 import { useAtPlayhead, useSession } from '../../session/hooks.ts';
 import { XrayBody, XrayFrame } from '../frame/frame.tsx';
 import css from '../xray.module.css';
@@ -36,7 +37,11 @@ export function DecisionDetails({ pod, onScene }: DecisionDetailsProps) {
     <XrayFrame id={pod} label={title}>
       {onScene && <SceneSteps pod={pod} />}
       <header className={css.head}>
-        <Button icon={ChevronLeft} look="fill" onClick={onScene ?? (() => session.set({ inside: null }))}>
+        <Button
+          icon={ChevronLeft}
+          look="fill"
+          onClick={onScene ?? (() => closeOnCanvas(session, 'decision'))}
+        >
           {t(onScene ? 'decision.scene' : 'decision.map')}
         </Button>
         <h2 className="type-xray">{title}</h2>

@@ -7,6 +7,13 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { shapeIdsOf } from '../../narration/direction.ts';
 import type { RelatedForm } from '../../forms/related-forms.ts';
+import {
+  savedCanvas,
+  withArchitecture,
+  without,
+  withOverlay,
+  withView as withCanvasView,
+} from '../../session/canvas.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import { expandSubject } from '../../lesson-state/resolve-names.ts';
@@ -25,14 +32,16 @@ export function previewStep(session: Session, step: DraftStep): void {
   const expand = (subjects: readonly string[]) =>
     subjects.flatMap((subject) => expandSubject(session, session.playhead.us, subject));
   const hasForm = direction.form !== undefined && isDraftInScene(step);
+  const view = kind === 'objects' || kind === 'architecture' ? kind : 'cluster';
+  const layer = ARCHITECTURE_LAYERS.find((one) => one === value) ?? 'control';
+  const canvas = withArchitecture(withCanvasView(without(session.state.canvas, 'inside', 'exhibit'), view), {
+    layer,
+  });
+  // An empty direction also hides the form of a lesson that is running.
+  const form = hasForm ? { ...direction, subjects: expand(direction.subjects) } : { subjects: [] };
   session.set({
-    view: kind === 'objects' || kind === 'architecture' ? kind : 'cluster',
-    layer: ARCHITECTURE_LAYERS.find((layer) => layer === value) ?? 'control',
+    canvas: view === 'cluster' ? withOverlay(canvas, { kind: 'form', direction: form }) : canvas,
     depth: kind === 'components' ? 2 : 1,
-    xray: null,
-    exhibits: [],
-    // An empty direction also hides the form of a lesson that is running.
-    form: hasForm ? { ...direction, subjects: expand(direction.subjects) } : { subjects: [] },
     subjects: expand(hasForm ? direction.subjects : shapeIdsOf(direction)),
   });
 }
@@ -41,10 +50,9 @@ export function previewStep(session: Session, step: DraftStep): void {
 export function useRestoredView(): void {
   const session = useSession();
   useEffect(() => {
-    const { view, layer, depth, xray, exhibits, form, subjects, branch } = session.state;
+    const { canvas, depth, subjects, branch } = session.state;
     return () => {
-      if (session.state.branch === branch)
-        session.set({ view, layer, depth, xray, exhibits, form, subjects });
+      if (session.state.branch === branch) session.set({ canvas: savedCanvas(canvas), depth, subjects });
     };
   }, [session]);
 }

@@ -3,6 +3,7 @@ import { type CSSProperties, useRef } from 'react';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { exhibitSubject } from '../../../protocol/step-view.ts';
 import { useText } from '../../kit/i18n.ts';
+import { exhibitsOf } from '../../session/canvas.ts';
 import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
 import { useCurrentLesson } from '../../lesson-state/current-lesson.ts';
 import { progressAt } from '../../narration/story-step.ts';
@@ -36,7 +37,7 @@ const filesOf = (lesson: Lesson | null): ReadonlyMap<string, string> =>
 export function Exhibits({ isEvidence = false }: { readonly isEvidence?: boolean }) {
   const t = useText();
   const { trace } = useSession();
-  const exhibits = useSessionState((state) => state.exhibits);
+  const exhibits = useSessionState(exhibitsOf);
   const step = useStoryStep();
   // During the step's motion, the card already has its final content, so that the camera knows its size.
   const us = useSessionState((state) => Math.max(state.playheadUs, step?.standUs ?? 0));

@@ -6,6 +6,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { isLessonInProgress, resumeLesson, startLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import { useSavedProgress } from '../../lesson-state/progress.ts';
+import { hasCanvasMoved } from '../../session/canvas.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { SessionState } from '../../session/state.ts';
 import { CourseTiles } from './course-tiles.tsx';
@@ -28,9 +29,6 @@ const CLUSTER_FIELDS = [
   'guest',
   'hasActed',
   'replay',
-  'view',
-  'xray',
-  'inside',
   'selection',
   'drawerOpen',
   'presenting',
@@ -44,7 +42,10 @@ export function LearnHome() {
   useEffect(
     () =>
       session.store.subscribe((now, before) => {
-        if (now.isOnLearnHome && CLUSTER_FIELDS.some((field) => now[field] !== before[field]))
+        if (
+          now.isOnLearnHome &&
+          (hasCanvasMoved(now, before) || CLUSTER_FIELDS.some((field) => now[field] !== before[field]))
+        )
           session.set({ isOnLearnHome: false });
       }),
     [session],

@@ -5,6 +5,7 @@ import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { leaveLesson } from '../../lesson-state/lesson-lifecycle.ts';
+import { exhibitsOf } from '../../session/canvas.ts';
 import { useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
 import { DialPicture, DialSlider } from '../dial/scene-dial.tsx';
 import type { DialRuns } from '../dial/use-dial-runs.ts';
@@ -24,11 +25,11 @@ interface ClosingProps {
 export function Closing({ lesson, moment, runs, isSolved }: ClosingProps) {
   const t = useText();
   const session = useSession();
-  const isSummary = useSessionState(({ exhibits }) => exhibits[0]?.kind === 'summary');
+  const isSummary = useSessionState((state) => exhibitsOf(state)[0]?.kind === 'summary');
   const recalled = useStoryStep()?.recalled?.position?.step ?? 0;
   const toggle = () => {
     directView(session, lesson, isSummary ? moment : undefined, moment);
-    if (!isSummary) session.set(summaryStateOf(lesson));
+    if (!isSummary) session.set(summaryStateOf(session.state.canvas, lesson));
   };
   return (
     <>

@@ -3,6 +3,7 @@ import { followLesson } from '../../../lessons/format/follow-lesson.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { readLesson } from '../../../lessons/format/read-lesson.ts';
 import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
+import { exhibitsOf, openPartOf, viewOf } from '../../session/canvas.ts';
 import type { SessionState } from '../../session/state.ts';
 import { type LessonRunResult, runLesson } from './testing/run-lesson.ts';
 
@@ -56,32 +57,32 @@ function stateAt(text: string): SessionState {
 }
 
 test('a view lasts for its step', () => {
-  expect(['intro', 'guess', 'count'].map((text) => stateAt(text).view)).toEqual([
+  expect(['intro', 'guess', 'count'].map((text) => viewOf(stateAt(text)))).toEqual([
     'cluster',
     'objects',
     'cluster',
   ]);
-  expect(stateAt('running').xray).toMatch(/^kubelet\/node-\d$/);
-  expect(stateAt('count')).toMatchObject({ xray: null, xrayAbout: '', subjects: [], exhibits: [] });
+  expect(openPartOf(stateAt('running'))).toMatch(/^kubelet\/node-\d$/);
+  expect(stateAt('count')).toMatchObject({ canvas: { kind: 'cluster' }, subjects: [] });
 });
 
 test('patterns and variables in subjects are resolved against the run', () => {
   expect(stateAt('running')).toMatchObject({
-    xrayAbout: 'pods/default/gpu-job',
+    canvas: { kind: 'inside', about: 'pods/default/gpu-job' },
     subjects: ['pods/default/gpu-job', 'kubectl~kube-apiserver/cp-1'],
   });
 });
 
 test('the key of a Pod opens the program that runs in it', () => {
-  expect(stateAt('dns').xray).toMatch(/^process\/node-\d\/kube-system\/coredns-/);
+  expect(openPartOf(stateAt('dns'))).toMatch(/^process\/node-\d\/kube-system\/coredns-/);
 });
 
 test('the marks of an exhibit are subjects, and the last step shows the summary', () => {
   expect(stateAt('stop')).toMatchObject({
-    exhibits: [{ kind: 'yaml', of: 'pods/default/gpu-job' }],
+    canvas: { kind: 'exhibit', exhibits: [{ kind: 'yaml', of: 'pods/default/gpu-job' }] },
     subjects: ['exhibit-1.1', 'exhibit-1.2'],
   });
-  expect(stateAt('summary').exhibits).toMatchObject([{ kind: 'summary', termCodes: ['lesson.x.term'] }]);
+  expect(exhibitsOf(stateAt('summary'))).toMatchObject([{ kind: 'summary', termCodes: ['lesson.x.term'] }]);
 });
 
 test('a run that was saved before an object was renamed still plays to its end', async () => {

@@ -8,8 +8,18 @@ import { podOf } from '../../lesson-state/old-views/find-keys.ts';
 import { directionOf } from '../../lesson-state/step-subjects.ts';
 import { shapeIdsOf } from '../../narration/direction.ts';
 import { TRACKS } from '../../cluster-model/steps/subjects.ts';
+import {
+  type Canvas,
+  type Inside,
+  insideOf,
+  withArchitecture,
+  withInside,
+  without,
+  withOverlay,
+  withView,
+} from '../../session/canvas.ts';
 import type { Session } from '../../session/session.ts';
-import { CARDS_CLOSED, type SessionState } from '../../session/state.ts';
+import { cardsClosed, type SessionState } from '../../session/state.ts';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { expandSubject, findPart } from '../../lesson-state/resolve-names.ts';
 
@@ -17,19 +27,19 @@ import { expandSubject, findPart } from '../../lesson-state/resolve-names.ts';
 const showsSummary = ({ summary }: Lesson, { kind, subjects }: LessonStep): boolean =>
   kind === 'end' && subjects.length === 0 && summary.terms.length > 0;
 
-export function summaryStateOf(lesson: Lesson): Partial<SessionState> {
+export function summaryStateOf(canvas: Canvas, lesson: Lesson): Partial<SessionState> {
   const { terms, commands, docs } = lesson.summary;
   const termCodes = terms.map((id) => lessonTextCode(lesson, id));
   const exhibits: readonly Exhibit[] = [
     { kind: 'summary', of: lesson.id, marks: [], termCodes, commands, docs },
   ];
-  return { subjects: exhibitSubjects(exhibits), exhibits };
+  return { subjects: exhibitSubjects(exhibits), canvas: withOverlay(canvas, { kind: 'exhibit', exhibits }) };
 }
 
-function xrayStateOf(session: Session, moment: LessonMoment): Partial<SessionState> {
+function stepInsideOf(session: Session, moment: LessonMoment): Partial<Inside> | null {
   const { step, names, standUs: us } = moment;
   const details = detailsOf(step);
-  if (details === null) return {};
+  if (details === null) return null;
   const fill = (text: string) => interpolateVariables(text, names);
   const [part, about] = [fill(details.part), fill(details.about)];
   // A kubelet's Details are about one Pod, on whichever node it is.
@@ -38,15 +48,20 @@ function xrayStateOf(session: Session, moment: LessonMoment): Partial<SessionSta
     (isOfPod && podOf({ trace: session.trace, us, part, about, subjects: [] })) || [];
   const node = pod?.spec.nodeName;
   return {
-    xray: node ? `kubelet/${node}` : (findPart(session, moment, part) ?? part),
-    xrayView: details.view,
-    xrayAbout: key,
+    part: node ? `kubelet/${node}` : (findPart(session, moment, part) ?? part),
+    view: details.view,
+    about: key,
   };
 }
 
-function stateOf(session: Session, lesson: Lesson, moment: LessonMoment): Partial<SessionState> {
+function stateOf(
+  session: Session,
+  lesson: Lesson,
+  moment: LessonMoment,
+  under: Canvas,
+): Partial<SessionState> {
   const { step, names, standUs } = moment;
-  if (showsSummary(lesson, step)) return summaryStateOf(lesson);
+  if (showsSummary(lesson, step)) return summaryStateOf(under, lesson);
   const fill = (text: string) => interpolateVariables(text, names);
   const exhibits = step.show.map(
     (one): Exhibit => ({ ...one, of: fill(one.of), marks: one.marks.map(fill) }),
@@ -54,41 +69,40 @@ function stateOf(session: Session, lesson: Lesson, moment: LessonMoment): Partia
   const subjects = shapeIdsOf(convertedDirectionOf(session.trace, moment) ?? directionOf(moment))
     .filter((subject) => subject !== TRACKS)
     .flatMap((subject) => expandSubject(session, standUs, subject));
+  const inside = stepInsideOf(session, moment);
+  // From one step's inside view to the next, the picture stays until the view replaces it.
+  const picture = insideOf(session.state)?.picture ?? null;
+  const layered = step.view === 'architecture' ? withArchitecture(under, { layer: step.layer }) : under;
+  const canvas = withOverlay(layered, { kind: 'exhibit', exhibits });
   return {
     subjects: [...new Set([...subjects, ...exhibitSubjects(exhibits)])],
-    exhibits,
-    ...xrayStateOf(session, moment),
-    ...(step.view === 'architecture' ? { layer: step.layer } : {}),
+    canvas: inside === null ? canvas : withInside(canvas, { ...inside, picture }),
   };
 }
 
 /** Undoes what a step opened. */
-const closing = ({ step }: LessonMoment): Partial<SessionState> => ({
-  subjects: [],
-  exhibits: [],
-  ...(detailsOf(step) && { xray: null, xrayView: '', xrayAbout: '' }),
-});
+const afterStep = (canvas: Canvas, { step }: LessonMoment): Canvas =>
+  detailsOf(step) === null ? without(canvas, 'exhibit') : without(canvas, 'exhibit', 'inside');
+
+const stepViewOf = (moment: LessonMoment | undefined): LessonStep['view'] => moment?.step.view ?? 'cluster';
+
+const stepDepthOf = (moment: LessonMoment | undefined): 1 | 2 =>
+  (moment?.step.depth ?? 'story') === 'story' ? 1 : 2;
 
 /** View and depth change only where the lesson changes them, so the learner's own choice lasts until then. */
-function changes(now: LessonMoment | undefined, before: LessonMoment | undefined): Partial<SessionState> {
-  const view = now?.step.view ?? 'cluster';
-  const depth = now?.step.depth ?? 'story';
-  return {
-    ...(view === (before?.step.view ?? 'cluster') ? {} : { view }),
-    ...(depth === (before?.step.depth ?? 'story') ? {} : { depth: depth === 'story' ? 1 : 2 }),
-  };
-}
-
 export function directView(
   session: Session,
   lesson: Lesson,
   now: LessonMoment | undefined,
   before: LessonMoment | undefined,
 ): void {
+  const [view, depth] = [stepViewOf(now), stepDepthOf(now)];
+  const left = before ? afterStep(session.state.canvas, before) : session.state.canvas;
+  const cleared = cardsClosed(view === stepViewOf(before) ? left : withView(left, view));
   session.set({
-    ...CARDS_CLOSED,
-    ...(before && closing(before)),
-    ...changes(now, before),
-    ...(now && stateOf(session, lesson, now)),
+    ...cleared,
+    ...(before && { subjects: [] }),
+    ...(depth !== stepDepthOf(before) && { depth }),
+    ...(now && stateOf(session, lesson, now, cleared.canvas)),
   });
 }

@@ -4,6 +4,7 @@ import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { readingSeconds, storyStepAt } from '../../narration/story-step.ts';
 import type { FrameSource } from '../../playback/frames.ts';
+import { without } from '../../session/canvas.ts';
 import type { Session } from '../../session/session.ts';
 import { lessonMomentAt, type LessonNarration, lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { playsController } from '../../lesson-state/step-motion.ts';
@@ -73,7 +74,7 @@ export function followSteps(
   });
   return () => {
     unsubscribe();
-    session.set({ subjects: [], exhibits: [] });
+    session.set({ subjects: [], canvas: without(session.state.canvas, 'exhibit') });
   };
 }
 

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { TOUR } from '../../architecture/tour.ts';
 import { Frames, openSession } from '../../learn/player/testing/run-lesson.ts';
 import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
+import { openPartOf } from '../../session/canvas.ts';
 import { BUILT_IN_FILES } from './library.ts';
 import { COMPONENT_WORLDS } from './new-item.ts';
 import { readPlaylist } from './playlist-file.ts';
@@ -69,7 +70,7 @@ const component = (name: string, world: string) =>
 test.each([...COMPONENT_WORLDS])('the editor offers %s in a cluster that has it', async (name, world) => {
   const session = await openSession(1, world, new Frames());
   expect(await showItem(session, component(name, ''), 'start')).toBeNull();
-  expect(session.state.xray).not.toBeNull();
+  expect(openPartOf(session.state)).not.toBeNull();
 });
 
 test('a component that the cluster lacks is reported', async () => {

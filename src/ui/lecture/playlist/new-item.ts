@@ -1,5 +1,6 @@
 /** The starting values of an item that the teacher adds. */
 import type { Translate } from '../../kit/i18n.ts';
+import { insideOf, layerOf, viewOf } from '../../session/canvas.ts';
 import type { Session } from '../../session/session.ts';
 import { allLessonCards } from '../../lesson-state/custom-lessons.ts';
 import { partsAt, portableName } from '../../lesson-state/resolve-names.ts';
@@ -25,20 +26,21 @@ export const COMPONENT_WORLDS: ReadonlyMap<string, string> = new Map([
 /** A new item starts from what is on screen, if that is of its kind. */
 export function newItem(kind: PlaylistItem['kind'], session: Session, t: Translate): PlaylistItem {
   const { state } = session;
-  const part = partsAt(session, session.playhead.us).find(({ id }) => id === state.xray);
+  const inside = insideOf(state);
+  const part = partsAt(session, session.playhead.us).find(({ id }) => id === inside?.part);
   const common = { minutes: 3, notes: '' };
   switch (kind) {
     case 'lesson':
       return { kind, lesson: state.lesson ?? allLessonCards()[0]?.id ?? '', from: '', to: '', ...common };
     case 'architecture':
-      return { kind, architecture: state.view === 'architecture' ? state.layer : 'tour', ...common };
+      return { kind, architecture: viewOf(state) === 'architecture' ? layerOf(state) : 'tour', ...common };
     case 'component':
-      return state.xray === null
+      return inside === undefined
         ? { kind, component: 'kube-apiserver', view: '', world: 'standard', caption: '', ...common }
         : {
             kind,
-            component: part === undefined ? state.xray : portableName(part),
-            view: state.xrayView,
+            component: part === undefined ? inside.part : portableName(part),
+            view: inside.view,
             world: state.world,
             caption: '',
             ...common,

@@ -2,6 +2,7 @@
 import { useEffect } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { formatElapsed, useNowInMs } from '../../kit/wall-clock.ts';
+import { tourOf } from '../../session/canvas.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { itemTitle } from './item-title.ts';
 import css from './playlist-stage.module.css';
@@ -20,7 +21,7 @@ export function PlaylistStage({ run, hasPosition }: PlaylistStageProps) {
   useEffect(() => {
     if (isReady) void reopenAfterReload(session);
   }, [session, isReady]);
-  const tour = useSessionState((state) => state.tour);
+  const tour = useSessionState(tourOf);
   const isShown = run.shown !== null;
   useEffect(() => {
     if (tour !== null && isShown) rememberTourStep(tour);

@@ -2,6 +2,7 @@
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { showTourStep, TOUR } from '../../architecture/tour.ts';
 import { type TranslatableText, translatorFor } from '../../kit/i18n.ts';
+import { tourOf, withArchitecture, withInside, without, withView } from '../../session/canvas.ts';
 import { setMode } from '../../session/mode.ts';
 import type { Session } from '../../session/session.ts';
 import { whenReady } from '../../session/when-ready.ts';
@@ -48,19 +49,13 @@ async function showArchitecture(
 /** Opens the component in the cluster that is on screen. Returns false if the cluster has no such component. */
 export function openComponent(session: Session, { component, view }: ItemOf<'component'>): boolean {
   const isOverview = component === 'runtimes' || component === 'outage';
-  const xray = isOverview
+  const part = isOverview
     ? component
     : findPart(session, { standUs: session.playhead.us, lights: [] }, component);
-  if (xray === undefined) return false;
-  session.set({
-    depth: 1,
-    view: 'cluster',
-    inside: null,
-    hasActed: true,
-    xray,
-    xrayView: currentXrayView(component, view),
-    xrayAbout: '',
-  });
+  if (part === undefined) return false;
+  const under = withView(without(session.state.canvas, 'decision'), 'cluster');
+  const canvas = withInside(under, { part, view: currentXrayView(component, view), about: '' });
+  session.set({ depth: 1, hasActed: true, canvas });
   return true;
 }
 
@@ -77,7 +72,7 @@ export async function showItem(
   if (session.state.engine === 'starting') await whenReady(session.store);
   // Each mode has its own depth, and any but Story would end the presentation layout while the item loads.
   setMode(session, 'learn');
-  session.set({ depth: 1, tour: null });
+  session.set({ depth: 1, canvas: withArchitecture(session.state.canvas, { tour: null }) });
   session.playhead.pause();
   if (item.kind === 'lesson') await showLesson(session, item, at);
   else if (item.kind === 'architecture') await showArchitecture(session, item, at);
@@ -100,7 +95,7 @@ export function hasStep(
   lesson: Lesson | null,
   direction: 1 | -1,
 ): boolean {
-  const { tour } = session.state;
+  const tour = tourOf(session.state);
   if (item.kind === 'architecture') return tour !== null && TOUR[tour + direction] !== undefined;
   if (item.kind !== 'lesson') return false;
   if (lesson === null) return true;

@@ -47,10 +47,10 @@ export function PresenterCaption({
   const text = { ...usePresenterCaption(caption.storyStep), problem: undefined };
   const architecture = useArchitectureCaption();
   const hasSteps = architecture === null && (run === null || !hasOwnCaption(run));
-  const isLessonStep = useSessionState(({ lesson, inside }) => lesson !== null && inside === null);
+  const isLessonStep = useSessionState(({ lesson, canvas }) => lesson !== null && canvas.kind !== 'decision');
   const hasTools = usePresenterState(controller, (state) => state.hasTools);
   const isOwnCluster =
-    useSessionState((state) => state.lesson === null && state.inside === null) &&
+    useSessionState((state) => state.lesson === null && state.canvas.kind !== 'decision') &&
     run === null &&
     architecture === null;
   const isLive = useSessionState((state) => state.pace === 'live');

@@ -18,6 +18,8 @@ import {
 } from 'lucide-react';
 import { stepArchitecture } from '../../architecture/tour.ts';
 import type { TextCode } from '../../kit/i18n.ts';
+import { findOverlay, isArchitectureAlone } from '../../session/canvas.ts';
+import { closeOnCanvas } from '../../session/change-canvas.ts';
 import { activeRun, goToItem, isCovered, isPlaylistLoading } from '../playlist/run.ts';
 import { hasStep } from '../playlist/show-item.ts';
 import { restartPresentation } from './restart.ts';
@@ -27,7 +29,6 @@ import { endReplay } from '../../session/end-replay.ts';
 import { openTerminal } from '../../session/open-terminal.ts';
 import { togglePresenting } from '../../session/presenting.ts';
 import { latestActionAt, promptOf } from '../../session/latest-action.ts';
-import { isArchitectureAlone } from '../../session/mode.ts';
 import type { Session } from '../../session/session.ts';
 import { closeCard } from '../../session/close-card.ts';
 import { stepStory } from '../../session/pace.ts';
@@ -108,12 +109,13 @@ const toggleCode = ({ session }: PresenterController) =>
 /** Esc closes what lies over the map first. */
 function leave(controller: PresenterController): void {
   const { isPenOn, hasTools } = controller.store.getState();
-  const { overlay, faultMenu, replay, selection, lesson, inside, placing } = controller.session.state;
+  const { overlay, faultMenu, replay, selection, lesson, canvas } = controller.session.state;
   if (overlay !== null || faultMenu !== null) controller.session.set({ overlay: null, faultMenu: null });
   else if (hasTools || isPenOn) controller.store.setState({ hasTools: false, isPenOn: false });
   else if (replay !== null) endReplay(controller.session);
   else if (closeCard(controller.session)) return;
-  else if (inside !== null && placing !== null) controller.session.set({ inside: null });
+  else if (canvas.kind === 'decision' && findOverlay(canvas, 'pending'))
+    closeOnCanvas(controller.session, 'decision');
   else if (selection !== null && lesson === null) controller.session.select(null);
   else togglePresenting(controller.session);
 }

@@ -1,4 +1,5 @@
 import { useText } from '../../kit/i18n.ts';
+import { isCloseUp } from '../../session/canvas.ts';
 import { useSessionState } from '../../session/hooks.ts';
 import { type PresenterController, usePresenterState } from './presenter-controller.ts';
 import css from './presenter.module.css';
@@ -7,7 +8,7 @@ import css from './presenter.module.css';
 export function PressedKeys({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
   const pressed = usePresenterState(controller, (state) => state.pressed);
-  const isInside = useSessionState((state) => state.inside !== null || state.xray !== null);
+  const isInside = useSessionState(isCloseUp);
   return (
     <ul className={css.pressed} data-inside={isInside} aria-hidden>
       {pressed.map(({ id, key, does }) => (

@@ -1,6 +1,7 @@
 /** The progress bar below the caption in presenter mode. */
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { useText } from '../../kit/i18n.ts';
+import { decisionPodOf } from '../../session/canvas.ts';
 import { useStorySteps, useSession, useSessionState } from '../../session/hooks.ts';
 import { RunProgress } from '../../panels/caption/chapter-strip.tsx';
 import { Progress, type ProgressMark, ProgressRow } from '../../panels/player/progress.tsx';
@@ -16,7 +17,7 @@ import { stepGroupsOf } from './step-groups.ts';
 
 /** A lesson's steps are grouped and limited to the playlist item. Everything else is shown as in Learn. */
 export function PresenterSteps({ caption }: { readonly caption: CaptionState }) {
-  const inside = useSessionState((state) => state.inside);
+  const inside = useSessionState(decisionPodOf);
   const lesson = useCurrentLesson();
   return (
     <ProgressRow>

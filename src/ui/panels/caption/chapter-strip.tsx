@@ -5,6 +5,7 @@ import { Button } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { Slot } from '../../kit/slot.tsx';
 import { useIsPhone } from '../../kit/use-is-phone.ts';
+import { decisionPodOf, isCloseUp, viewOf } from '../../session/canvas.ts';
 import { useObject, useSession, useSessionState, useStorySteps } from '../../session/hooks.ts';
 import { openDecision } from '../../session/open-decision.ts';
 import { shortCommand } from './short-command.ts';
@@ -35,11 +36,9 @@ interface ChapterStripProps {
 export function ChapterStrip({ caption, story, hasColumn, children }: ChapterStripProps) {
   const t = useText();
   const hasActed = useSessionState((state) => state.hasActed);
-  const inside = useSessionState((state) => state.inside);
+  const inside = useSessionState(decisionPodOf);
   // On a phone, the terminal button is beside the view switch.
-  const isOffMap = useSessionState(
-    (state) => state.xray !== null || state.inside !== null || state.view !== 'cluster',
-  );
+  const isOffMap = useSessionState((state) => isCloseUp(state) || viewOf(state) !== 'cluster');
   const terminal = (!useIsPhone() || isOffMap) && <TerminalButton className={css.terminal} />;
   if (!hasActed)
     return (
@@ -84,7 +83,7 @@ export function SceneStrip({ children }: { readonly children: ReactNode }) {
 /** The steps of an open decision or of a lesson, or else the chapters of the run. */
 export function RunProgress({ caption }: { readonly caption: CaptionState }) {
   const hasActed = useSessionState((state) => state.hasActed);
-  const isDecision = useSessionState((state) => state.inside !== null);
+  const isDecision = useSessionState((state) => state.canvas.kind === 'decision');
   const position = caption.storyStep?.position;
   if (!hasActed) return null;
   if (isDecision && position === undefined) return <DecisionMarks />;
@@ -127,7 +126,7 @@ interface LookInsideProps {
 export function LookInsideButton({ caption, size }: LookInsideProps) {
   const t = useText();
   const session = useSession();
-  const pod = useSessionState((state) => decidedPodOf(caption, state.inside));
+  const pod = useSessionState((state) => decidedPodOf(caption, decisionPodOf(state)));
   if (pod === null) return null;
   return (
     <Button icon={Scale} size={size} onClick={() => openDecision(session, pod)}>

@@ -2,6 +2,7 @@ import { Play } from 'lucide-react';
 import { lazy, type ReactNode, Suspense } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { isPodMotion } from '../../narration/story-step.ts';
+import { tourOf } from '../../session/canvas.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import { stepStory } from '../../session/pace.ts';
@@ -157,7 +158,7 @@ function Buttons({ caption, opening }: ButtonsProps) {
   const t = useText();
   const session = useSession();
   const isReplay = useSessionState((state) => state.replay !== null);
-  const isTouring = useSessionState((state) => state.tour !== null && state.view === 'architecture');
+  const isTouring = useSessionState((state) => tourOf(state) !== null);
   const lesson = useSessionState((state) => state.lesson);
   const skip = useSkipAhead();
   const onStep = (direction: 1 | -1) => stepStory(session, direction);

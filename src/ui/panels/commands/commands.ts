@@ -1,10 +1,11 @@
 import { isPodMotion } from '../../narration/story-step.ts';
 import { ANY_TARGET } from '../../session/any-target.ts';
 import type { TextCode } from '../../kit/i18n.ts';
+import { CLOSE_UPS, openPartOf, tourOf, viewOf, without, withView } from '../../session/canvas.ts';
+import { closeOnCanvas, setInside, setView } from '../../session/change-canvas.ts';
 import type { Session } from '../../session/session.ts';
 import { switchMode } from '../../lesson-state/switch-mode.ts';
 import type { Depth } from '../../narration/depth.ts';
-import { setView } from '../../session/mode.ts';
 import {
   focusWhenMounted,
   openPanel,
@@ -48,7 +49,7 @@ const step = (direction: 1 | -1, size: 'storyStep' | 'hop') => (session: Session
   // The scene shows no single messages.
   const isScene = isPodMotion(session.storySteps[0]);
   const stepInTime = () => session.playhead.step(direction, isScene ? 'storyStep' : size);
-  if (session.state.tour === null) return stepInTime();
+  if (tourOf(session.state) === null) return stepInTime();
   void import('../../architecture/tour.ts').then(
     ({ stepTour }) => stepTour(session, direction) || stepInTime(),
   );
@@ -56,25 +57,26 @@ const step = (direction: 1 | -1, size: 'storyStep' | 'hop') => (session: Session
 
 const showTab = (tab: BottomTab) => (session: Session) => openPanel(session, tab);
 
-const showDepth = (depth: Depth) => (session: Session) => session.set({ depth, view: 'cluster' });
+const showDepth = (depth: Depth) => (session: Session) =>
+  session.set({ depth, canvas: withView(session.state.canvas, 'cluster') });
 
 /** X on the keyboard: the menu opens for what is selected, in the middle of the map. */
 function breakSelected(session: Session): void {
-  const { selection, xray } = session.state;
-  const target = selection ?? (xray === null ? ANY_TARGET : ({ kind: 'part', id: xray } as const));
+  const part = openPartOf(session.state);
+  const target =
+    session.state.selection ?? (part === null ? ANY_TARGET : ({ kind: 'part', id: part } as const));
   session.openFaultMenu(target, window.innerWidth / 3, window.innerHeight / 4);
 }
 
 /** Esc goes up by one: menu, X-ray, selection, cluster; and the canvas leaves its follow mode. */
 function goUp(session: Session): void {
-  const { faultMenu, overlay, compare, inside, xray, selection, allClusters } = session.state;
+  const { faultMenu, overlay, compare, canvas, selection, allClusters } = session.state;
   if (overlay !== null) session.set({ overlay: null });
   else if (faultMenu !== null) session.set({ faultMenu: null });
   else if (session.state.replay !== null) endReplay(session);
   else if (closeCard(session)) return;
   else if (compare !== null) session.compare(null);
-  else if (inside !== null) session.set({ inside: null });
-  else if (xray !== null) session.set({ xray: null });
+  else if (canvas.kind === 'decision' || canvas.kind === 'inside') closeOnCanvas(session, canvas.kind);
   else if (selection !== null) session.select(null);
   else if (!allClusters) session.lookFromAfar();
   session.view('leave');
@@ -135,7 +137,7 @@ export const pageCommands: readonly PageCommand[] = [
     void switchMode(session, session.state.mode === 'learn' ? 'playground' : 'learn');
   }),
   command('view', 'view', 'shell.key.view', 'V', (session) =>
-    setView(session, session.state.view === 'cluster' ? 'objects' : 'cluster'),
+    setView(session, viewOf(session.state) === 'cluster' ? 'objects' : 'cluster'),
   ),
   command('depth-1', 'view', 'shell.depth.1', '1', showDepth(1)),
   command('depth-2', 'view', 'shell.depth.2', '2', showDepth(2)),
@@ -145,11 +147,14 @@ export const pageCommands: readonly PageCommand[] = [
   command('zoom-out', 'view', 'shell.zoomOut', '−', (session) => session.view('zoom-out')),
   command('fit', 'view', 'shell.fit', '0', (session) => session.view('fit')),
   command('arrange', 'view', 'canvas.arrange', '', (session) =>
-    session.set({ overlay: 'arrange', xray: null, inside: null }),
+    session.set({ overlay: 'arrange', canvas: without(session.state.canvas, ...CLOSE_UPS) }),
   ),
   command('as-given', 'view', 'canvas.arrange.given', '', (session) => session.arrange({})),
   command('filter', 'view', 'shell.key.filter', '/', (session) =>
-    session.set({ podFilter: session.state.podFilter ?? '', xray: null }),
+    session.set({
+      podFilter: session.state.podFilter ?? '',
+      canvas: without(session.state.canvas, 'inside'),
+    }),
   ),
   command('terminal', 'view', 'shell.tab.terminal', 'T', (session) =>
     showsPrompt(session.state) && session.state.presenting !== null
@@ -168,7 +173,7 @@ export const pageCommands: readonly PageCommand[] = [
   command('events', 'view', 'shell.tab.events', '', showTab('events')),
   command('trace', 'view', 'shell.tab.trace', '', showTab('trace')),
   command('faults', 'view', 'shell.tab.faults', '', showTab('faults')),
-  command('outage', 'view', 'shell.outage', '', (session) => session.set({ xray: 'outage' })),
+  command('outage', 'view', 'shell.outage', '', (session) => setInside(session, { part: 'outage' })),
   command('present', 'view', 'shell.present', 'P', togglePresenting),
   command('blackout', 'view', 'shell.blackout', '.', (session) => session.set({ overlay: 'black' })),
   command('theme', 'view', 'shell.theme', '', (session) =>

@@ -3,6 +3,7 @@ import type { PartId } from '../../../protocol/ids.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
+import { setInside } from '../../session/change-canvas.ts';
 import { DecisionButton } from '../../widgets/decision-button.tsx';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
@@ -125,7 +126,7 @@ function ChosenSheet({ selection, isDocked, chosen, scene }: ChosenSheetProps) {
           </Button>
         )}
         {chosen.inside !== '' && (
-          <Button icon={ScanSearch} onClick={() => session.set({ xray: chosen.inside })}>
+          <Button icon={ScanSearch} onClick={() => setInside(session, { part: chosen.inside })}>
             {t('fault.lookInside')}
           </Button>
         )}

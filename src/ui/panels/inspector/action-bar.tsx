@@ -16,6 +16,7 @@ import { ActionsButton } from '../../hands-on/menus/actions-menu.tsx';
 import { FormButtons } from '../../hands-on/menus/form-items.tsx';
 import { hasActions } from '../../canvas/input/open-menu.ts';
 import { WhyPendingButton } from '../../hands-on/pending/why-pending-button.tsx';
+import { setInside } from '../../session/change-canvas.ts';
 import { useAtPlayhead, useSession, usePermits } from '../../session/hooks.ts';
 import { DecisionButton } from '../../widgets/decision-button.tsx';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
@@ -55,7 +56,7 @@ export function ActionBar({ id, object }: ObjectProps) {
   return (
     <div className={`${css.buttons} ${own.actions}`}>
       {xray !== undefined && (
-        <Button size="small" icon={ScanSearch} onClick={() => session.set({ xray })}>
+        <Button size="small" icon={ScanSearch} onClick={() => setInside(session, { part: xray })}>
           {t('inspector.xray')}
         </Button>
       )}

@@ -6,6 +6,7 @@ import { Chip } from '../../kit/chip.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { formatClock, formatDuration } from '../../kit/template.ts';
+import { setInside } from '../../session/change-canvas.ts';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useIsBesideTerminal } from '../../kit/beside-terminal.ts';
 import { FormButtons } from '../../hands-on/menus/form-items.tsx';
@@ -197,7 +198,7 @@ function PartButtons({ part }: { readonly part: string }) {
   return (
     <Section>
       <div className={css.buttons}>
-        <Button icon={ScanSearch} onClick={() => session.set({ xray: part })}>
+        <Button icon={ScanSearch} onClick={() => setInside(session, { part })}>
           {t('inspector.xray')}
         </Button>
         <BreakButton kind="part" id={part} />

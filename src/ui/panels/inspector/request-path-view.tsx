@@ -9,6 +9,7 @@ import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { formatDuration } from '../../kit/template.ts';
 import { useEndpointNames } from '../../inside/node-kernel/endpoint-names.ts';
 import { useRuleTraversal } from '../../inside/node-kernel/use-rule-traversal.ts';
+import { setInside } from '../../session/change-canvas.ts';
 import { useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import { highlightHandlers } from '../../session/highlight.ts';
 import { verbWithReason } from '../../narration/event-text.ts';
@@ -166,7 +167,7 @@ function EndpointChoice({ passage }: { readonly passage: RuleTraversal }) {
       <p className={css.note}>{t.say(explainEndpointChoice(passage, nameOf))}</p>
       {isReused && <p className={css.note}>{t('inspector.road.why.open')}</p>}
       <div className={own.button}>
-        <Button icon={Eye} onClick={() => session.set({ xray: passage.kernel })}>
+        <Button icon={Eye} onClick={() => setInside(session, { part: passage.kernel })}>
           {t('inspector.road.rules', { node: nodeOf(passage.kernel) })}
         </Button>
       </div>

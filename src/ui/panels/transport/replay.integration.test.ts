@@ -3,6 +3,8 @@ import type { LogEvent, NoteEvent } from '../../../protocol/trace.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 
 import { type StoryStep, storyStepAt } from '../../narration/story-step.ts';
+import { decisionPodOf, withView } from '../../session/canvas.ts';
+import { closeOnCanvas } from '../../session/change-canvas.ts';
 import { memoryJournal } from '../../storage/journal.ts';
 import { endReplay } from '../../session/end-replay.ts';
 import { openDecision } from '../../session/open-decision.ts';
@@ -18,7 +20,8 @@ const storyOf = (session: TimedSession['session']) => session.state.replay?.stor
 
 /** What a replay must leave as it is. */
 function snapshotOf({ session }: TimedSession) {
-  const { branches, branch, pace, playing, inside, replay } = session.state;
+  const { branches, branch, pace, playing, replay } = session.state;
+  const inside = decisionPodOf(session.state);
   const { us, playedToUs, speed } = session.playhead;
   const journals = branches.map(({ journal }) => journal);
   return { journals, branch, pace, playing, inside, replay, us, playedToUs, speed };
@@ -38,7 +41,7 @@ async function watch(page: TimedSession, prompt: LogEvent | NoteEvent) {
   for (let frame = 0; frame < 1_000 && session.state.replay !== null; frame += 1) {
     const shown = storyStepAt(session.storySteps, session.playhead.us);
     steps.add(planned.find(({ atUs }) => atUs === shown?.atUs));
-    decisions.add(session.state.inside);
+    decisions.add(decisionPodOf(session.state));
     phases = page.podPhases();
     await page.wait(0.1, 100);
   }
@@ -65,7 +68,7 @@ test('the Objects view replays the main steps, whatever depth the map was left a
   const prompt = await page.type(CREATE);
   await page.wait(20, 500);
   const stepCountIn = async (view: 'cluster' | 'objects', depth: 1 | 2 | 3) => {
-    page.session.set({ view, depth });
+    page.session.set({ canvas: withView(page.session.state.canvas, view), depth });
     await startReplay(page.session, prompt);
     return page.session.storySteps.length;
   };
@@ -209,7 +212,7 @@ async function pausedReplay(depth: 1 | 2, ...lines: readonly string[]) {
   }
   await startReplay(session, prompt as LogEvent);
   const step = () => storyStepAt(session.storySteps, session.playhead.us);
-  const shown = () => `${step()?.what.code} ${session.state.inside ?? 'cluster'}`;
+  const shown = () => `${step()?.what.code} ${decisionPodOf(session.state) ?? 'cluster'}`;
   const move = (direction: 1 | -1) => session.playhead.step(direction, 'storyStep');
   const walk = (direction: 1 | -1, count: number) =>
     Array.from({ length: count }, () => {
@@ -289,9 +292,9 @@ test('going back to the cluster continues with its own steps, and any Pod’s de
   const { page, session, step, shown, move, walk } = await pausedReplay(2, CREATE);
   walk(1, 4);
   openDecision(session, step()?.subject ?? '');
-  const first = session.state.inside;
+  const first = decisionPodOf(session.state);
   walk(1, 2);
-  session.set({ inside: null });
+  closeOnCanvas(session, 'decision');
   expect(step()).toMatchObject({ standUs: session.playhead.us });
   expect([shown(), ...walk(1, 1)].join()).not.toMatch(/scene\.|pods\//);
 
@@ -313,6 +316,6 @@ test('a Pod that the replayed command did not schedule stays open until it is cl
   const { session, walk } = await pausedReplay(1, 'kubectl run web --image=nginx:1.27', CREATE);
   openDecision(session, 'pods/default/web');
   expect(walk(1, 1)).toEqual([expect.stringMatching(/ pods\/default\/web$/)]);
-  session.set({ inside: null });
+  closeOnCanvas(session, 'decision');
   expect(walk(1, 1)).toEqual([expect.stringMatching(/ cluster$/)]);
 });

@@ -1,4 +1,4 @@
-/** Parses `xrayAbout`, which says what the kube-apiserver and controller manager views follow. */
+/** Parses an inside view's `about`, which says what the kube-apiserver and controller manager views follow. */
 import { matchesWildcard } from '../../../base/wildcard.ts';
 
 /** Wildcard patterns; an empty one matches everything. */

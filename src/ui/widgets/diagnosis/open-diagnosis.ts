@@ -1,3 +1,4 @@
+import { CLOSE_UPS, without } from '../../session/canvas.ts';
 import { objectSelection } from '../../session/inspection.ts';
 import { usesDrawer } from '../../session/open-terminal.ts';
 import type { Session } from '../../session/session.ts';
@@ -17,7 +18,10 @@ export function selectionOfSubject({ trace, playhead }: Session, subject: string
 export function openDiagnosis(session: Session, subject: string): void {
   // The views in which the terminal is a drawer have no inspector.
   if (usesDrawer(session.state))
-    session.set({ depth: session.state.depth === 1 ? 2 : session.state.depth, xray: null, inside: null });
+    session.set({
+      depth: session.state.depth === 1 ? 2 : session.state.depth,
+      canvas: without(session.state.canvas, ...CLOSE_UPS),
+    });
   session.select(selectionOfSubject(session, subject));
   session.set({ inspectorTab: 'diagnosis' });
 }

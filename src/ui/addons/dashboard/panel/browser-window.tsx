@@ -4,6 +4,7 @@ import { type DashboardPage, type DashboardView, readClick } from '../../../../p
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
+import { setInside } from '../../../session/change-canvas.ts';
 import { useSession } from '../../../session/hooks.ts';
 import frame from './browser-window.module.css';
 import css from './dashboard.module.css';
@@ -42,7 +43,7 @@ export function BrowserWindow({ page, isPanel = false }: WindowProps): ReactNode
             size="small"
             look="quiet"
             icon={ScanSearch}
-            onClick={() => session.set({ xray: 'browser' })}
+            onClick={() => setInside(session, { part: 'browser' })}
           >
             {t('dashboard.showRequests')}
           </Button>

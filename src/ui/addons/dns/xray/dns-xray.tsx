@@ -2,6 +2,8 @@ import '../texts.ts';
 import { type ReactNode } from 'react';
 import { useText } from '../../../kit/i18n.ts';
 import { showForm } from '../../../narration/direction.ts';
+import { insideAboutOf } from '../../../session/canvas.ts';
+import { setInside } from '../../../session/change-canvas.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import { InScene } from '../../../inside/frame/in-scene.tsx';
 import { useXrayView, XrayViewSwitch } from '../../../inside/frame/view-switch.tsx';
@@ -16,7 +18,7 @@ export function DnsXray({ part }: { readonly part: string }): ReactNode {
   const t = useText();
   const session = useSession();
   const view = useXrayView(VIEWS);
-  const about = useSessionState((state) => state.xrayAbout);
+  const about = useSessionState(insideAboutOf);
   const asking = useThrottledAtPlayhead(askingPodsAt);
   const pod = about.startsWith('pods/') ? about : (asking[0] ?? '');
   const pods = [...new Set([pod, ...asking])].toSorted();
@@ -28,7 +30,7 @@ export function DnsXray({ part }: { readonly part: string }): ReactNode {
             className={css.picker}
             aria-label={t('dns.follow')}
             value={pod === about ? pod : ''}
-            onChange={(event) => session.set({ xrayAbout: event.target.value })}
+            onChange={(event) => setInside(session, { about: event.target.value })}
           >
             <option value="">{t('dns.follow.latest')}</option>
             {pods.map((key) => (

@@ -116,7 +116,7 @@ export function Compare({ plugin }: { readonly plugin: string }) {
   const question = { scheduler, plugin, wantsSample };
   // Stepping through a decision goes back in time, and the comparison should stay as it was.
   const { playhead } = useSession();
-  const heldUs = useSessionState(({ inside }) => (inside === null ? 0 : playhead.playedToUs));
+  const heldUs = useSessionState(({ canvas }) => (canvas.kind === 'decision' ? playhead.playedToUs : 0));
   const atUs = useThrottledAtPlayhead(
     useCallback((trace: TraceWindow, us: number) => lastChangeUs(trace, Math.max(us, heldUs)), [heldUs]),
   );

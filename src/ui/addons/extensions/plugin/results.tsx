@@ -34,8 +34,8 @@ function useStepThrough(): (decision: Decision) => void {
     session.set({ drawerOpen: true });
     openDecision(session, key);
     if (attempt !== undefined) session.playhead.seek(attempt.fromUs);
-    const stop = session.store.subscribe(({ inside }) => {
-      if (inside !== null) return;
+    const stop = session.store.subscribe(({ canvas }) => {
+      if (canvas.kind === 'decision') return;
       stop();
       session.set({ drawerOpen });
     });
@@ -48,7 +48,7 @@ export function Results({ extension }: { readonly extension: Extension }) {
   const stepThrough = useStepThrough();
   const decision = useShownDecision()?.decision;
   const run = runOf(decision, extension);
-  const isOpen = useSessionState(({ inside }) => inside !== null);
+  const isOpen = useSessionState(({ canvas }) => canvas.kind === 'decision');
   const canReplay = usePermits('rewind');
   return (
     <>

@@ -2,6 +2,7 @@
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { Decision, SchedulerDetail } from '../../../../protocol/view-state.ts';
 import { type SchedulingCycle, schedulingCyclesOf } from '../../../narration/decision/cycles.ts';
+import { decisionPodOf } from '../../../session/canvas.ts';
 import { useAtPlayhead, useSessionState } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 
@@ -53,7 +54,7 @@ export function shownDecisionAt(
 }
 
 export function useShownDecision(): ShownDecision | undefined {
-  const inside = useSessionState((state) => state.inside);
+  const inside = useSessionState(decisionPodOf);
   const decision = useAtPlayhead((trace, us) => shownDecisionAt(trace, us, inside)?.decision);
   const progress = useAtPlayhead((trace, us) => shownDecisionAt(trace, us, inside)?.progress ?? 0);
   return decision && { decision, progress };

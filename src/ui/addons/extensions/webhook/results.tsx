@@ -6,6 +6,7 @@ import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { startReplay } from '../../../panels/transport/start-replay.ts';
+import { setInside } from '../../../session/change-canvas.ts';
 import { useSession } from '../../../session/hooks.ts';
 import type { Session } from '../../../session/session.ts';
 import {
@@ -33,7 +34,7 @@ async function replay(session: Session, { uid, note, exchange, result }: Webhook
   playhead.pause();
   playhead.seek(trace.answerOf(exchange)?.dueAtUs ?? result?.atUs ?? note.atUs);
   session.select({ kind: 'hop', id: String(exchange) });
-  session.set({ xray: note.part });
+  setInside(session, { part: note.part });
 }
 
 function statusOf(call: WebhookCall) {

@@ -2,6 +2,7 @@ import '../texts.ts';
 import { type ReactNode, useCallback } from 'react';
 import { useText } from '../../../kit/i18n.ts';
 import { showForm } from '../../../narration/direction.ts';
+import { insideAboutOf } from '../../../session/canvas.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { Card } from '../../../inside/generic/card.tsx';
@@ -34,7 +35,7 @@ export function IngressXray({ part }: { readonly part: string }): ReactNode {
 
 function Rules({ part }: { readonly part: string }) {
   const t = useText();
-  const about = useSessionState((state) => state.xrayAbout);
+  const about = useSessionState(insideAboutOf);
   const routing = useThrottledAtPlayhead(
     useCallback((trace: TraceWindow, us: number) => routingAt(trace, us, part, about), [part, about]),
   );

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../../kit/i18n.ts';
+import { setInside } from '../../../session/change-canvas.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { Card } from '../../../inside/generic/card.tsx';
 import { Table } from '../../../inside/generic/table.tsx';
@@ -38,7 +39,7 @@ export function RuleTable({
               <button
                 type="button"
                 aria-pressed={rule.id === about}
-                onClick={() => session.set({ xrayAbout: rule.id === about ? '' : rule.id })}
+                onClick={() => setInside(session, { about: rule.id === about ? '' : rule.id })}
               >
                 {rule.host} {rule.path} {rule.conditions.join(', ')}
               </button>

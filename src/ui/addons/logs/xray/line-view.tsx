@@ -3,6 +3,7 @@ import { useCallback } from 'react';
 import { IconButton } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { showForm } from '../../../narration/direction.ts';
+import { setInside } from '../../../session/change-canvas.ts';
 import { useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { Notice } from '../../../widgets/server-query/query-panel.tsx';
@@ -34,7 +35,7 @@ function LineControls({ picked: { key, number, lineCount } }: { readonly picked:
   const t = useText();
   const session = useSession();
   const pods = useThrottledAtPlayhead(podsWithLogs);
-  const follow = (position: number) => session.set({ xrayAbout: `${key}#${position}` });
+  const follow = (position: number) => setInside(session, { about: `${key}#${position}` });
   const nameOf = (pod: string) => pod.slice('pods/'.length);
   return (
     <XrayControls>
@@ -42,7 +43,7 @@ function LineControls({ picked: { key, number, lineCount } }: { readonly picked:
         label={t('logLine.pod')}
         value={nameOf(key)}
         options={[...new Set([...pods, key])].map(nameOf)}
-        onChange={(name) => session.set({ xrayAbout: `pods/${name}` })}
+        onChange={(name) => setInside(session, { about: `pods/${name}` })}
       />
       <IconButton
         icon={ChevronLeft}

@@ -1,5 +1,6 @@
 import './texts.ts';
 import { useText } from '../../../kit/i18n.ts';
+import { insideAboutOf } from '../../../session/canvas.ts';
 import { useRosterEntry, useSessionState } from '../../../session/hooks.ts';
 import { useXrayView, XrayViewSwitch } from '../../../inside/frame/view-switch.tsx';
 import { GenericXray } from '../../../inside/generic/generic-xray.tsx';
@@ -15,7 +16,7 @@ export function LogsXray({ part }: { readonly part: string }) {
   const t = useText();
   const views = useRosterEntry(part)?.kind === 'elasticsearch' ? ELASTICSEARCH_VIEWS : SHIPPER_VIEWS;
   const view = useXrayView(views);
-  const about = useSessionState((state) => state.xrayAbout);
+  const about = useSessionState(insideAboutOf);
   return (
     <>
       <XrayViewSwitch views={views} labelOf={(id) => t(`logLine.view.${id}`)} clearsAbout />

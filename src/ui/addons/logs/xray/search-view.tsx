@@ -3,6 +3,7 @@ import type { FormEvent } from 'react';
 import type { LogLine, LogsAnswer } from '../../../../protocol/addons/logs.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useSize } from '../../../kit/resize.ts';
+import { setInside } from '../../../session/change-canvas.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
 import { Note, Status } from '../../../widgets/stages/stages.tsx';
 import { healthStatus } from '../elasticsearch/health-status.ts';
@@ -28,7 +29,7 @@ export function SearchView({ query }: { readonly query: string }) {
   const { ref, size: rowCount } = useSize<HTMLDivElement, number>(6, rowsIn);
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    session.set({ xrayAbout: event.currentTarget.querySelector('input')?.value.trim() ?? '' });
+    setInside(session, { about: event.currentTarget.querySelector('input')?.value.trim() ?? '' });
   };
   return (
     <div className={css.search}>

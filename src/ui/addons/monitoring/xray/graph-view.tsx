@@ -1,6 +1,7 @@
 import type { CSSProperties } from 'react';
 import { useText } from '../../../kit/i18n.ts';
 import { useSize } from '../../../kit/resize.ts';
+import { setInside } from '../../../session/change-canvas.ts';
 import { Updating } from '../../../widgets/server-query/query-panel.tsx';
 import { Note, Status } from '../../../widgets/stages/stages.tsx';
 import { useTimeWindow } from '../../../widgets/time-chart/use-time-window.ts';
@@ -47,7 +48,11 @@ export function GraphView({ query }: { readonly query: string }) {
         {isPresenting ? (
           <code>{query}</code>
         ) : (
-          <PromqlQueryForm key={query} query={query} onQuery={(xrayAbout) => session.set({ xrayAbout })} />
+          <PromqlQueryForm
+            key={query}
+            query={query}
+            onQuery={(next) => setInside(session, { about: next })}
+          />
         )}
       </div>
       <div ref={ref} className={css.plot} style={{ '--fs-note': `${textInPx}px` } as CSSProperties}>

@@ -2,6 +2,8 @@ import './texts.ts';
 import type { MetricLabels } from '../../../../protocol/addons/metrics.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { type Direction, showForm } from '../../../narration/direction.ts';
+import { insideAboutOf } from '../../../session/canvas.ts';
+import { setInside } from '../../../session/change-canvas.ts';
 import { useObjects, useRosterEntry, useSession, useSessionState } from '../../../session/hooks.ts';
 import { Notice, Updating } from '../../../widgets/server-query/query-panel.tsx';
 import { Note, SubjectPicker } from '../../../widgets/stages/stages.tsx';
@@ -28,7 +30,7 @@ export function PrometheusXray({ part }: { readonly part: string }) {
   const isOperator = useRosterEntry(part)?.kind === 'prometheus-operator';
   const views = VIEWS[isOperator ? 'operator' : isManaged ? 'managed' : 'plain'];
   const view = useXrayView(views);
-  const about = useSessionState((state) => state.xrayAbout);
+  const about = useSessionState(insideAboutOf);
   return (
     <>
       <XrayViewSwitch views={views} labelOf={(id) => t(`prometheus.view.${id}`)} clearsAbout />
@@ -54,7 +56,7 @@ function MonitorView({ about }: { readonly about: string }) {
           label="ServiceMonitor"
           value={chosen ?? ''}
           options={monitors}
-          onChange={(xrayAbout) => session.set({ xrayAbout })}
+          onChange={(next) => setInside(session, { about: next })}
         />
       </XrayControls>
       <InScene pictures={chosen ? [showForm('targets', MONITORS + chosen)] : []}>
@@ -85,7 +87,7 @@ function PipelineView({ about, isDetails }: { readonly about: string; readonly i
           label={t('prometheus.scrape.jobs')}
           value={pipeline.target?.labels['job'] ?? ''}
           options={pipeline.jobs.map(({ name }) => name)}
-          onChange={(xrayAbout) => session.set({ xrayAbout })}
+          onChange={(next) => setInside(session, { about: next })}
         />
       </XrayControls>
       {pipeline.target === undefined && (

@@ -4,6 +4,7 @@ import type { EtcdDetail } from '../../../../protocol/view-state.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { SegmentedControl } from '../../../kit/tabs.tsx';
+import { insideAboutOf } from '../../../session/canvas.ts';
 import {
   useAtPlayhead,
   useViewState,
@@ -19,7 +20,7 @@ import css from './write-path.module.css';
 export function MemberDisk({ members }: { readonly members: readonly string[] }) {
   const t = useText();
   const [chosen, choose] = useState('');
-  const about = useSessionState((state) => state.xrayAbout);
+  const about = useSessionState(insideAboutOf);
   const member = [chosen, about].find((id) => members.includes(id)) ?? members[0] ?? '';
   const viewState = useViewState(member);
   const detail = viewState?.detail.kind === 'etcd' ? viewState.detail : undefined;

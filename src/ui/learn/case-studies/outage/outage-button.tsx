@@ -3,6 +3,8 @@ import { Eye } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
+import { isCloseUp } from '../../../session/canvas.ts';
+import { setInside } from '../../../session/change-canvas.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { useHasElasticsearch } from '../../../addons/logs/panel/use-has-elasticsearch.ts';
@@ -30,18 +32,17 @@ function useOpensByItself(isBroken: boolean): void {
   useEffect(() => {
     const isNew = before.current === 0 && alerts > 0;
     before.current = alerts;
-    const { playing, lesson, xray, inside, depth } = session.state;
+    const { playing, lesson, depth } = session.state;
     if (
       isNew &&
       isBroken &&
       playing &&
       lesson === null &&
-      xray === null &&
-      inside === null &&
+      !isCloseUp(session.state) &&
       depth < 3 &&
       !isTyping()
     )
-      session.set({ xray: 'outage' });
+      setInside(session, { part: 'outage' });
   }, [alerts, isBroken, session]);
 }
 
@@ -60,7 +61,7 @@ export function OutageButton() {
       className={css.corner}
       icon={Eye}
       title={t('outage.open.why')}
-      onClick={() => session.set({ xray: 'outage' })}
+      onClick={() => setInside(session, { part: 'outage' })}
     >
       {t('outage.open')}
     </Button>

@@ -5,6 +5,7 @@ import type { MetricsAnswer } from '../../../../protocol/addons/metrics.ts';
 import { Button } from '../../../kit/button.tsx';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import { formatDuration } from '../../../kit/template.ts';
+import { closeOnCanvas } from '../../../session/change-canvas.ts';
 import { useTimeAttribute, usePlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
 import { useHasElasticsearch } from '../../../addons/logs/panel/use-has-elasticsearch.ts';
 import { ANY_TARGET } from '../../../session/any-target.ts';
@@ -55,7 +56,7 @@ function Back() {
   const t = useText();
   const session = useSession();
   return (
-    <Button icon={ChevronLeft} look="fill" size="small" onClick={() => session.set({ xray: null })}>
+    <Button icon={ChevronLeft} look="fill" size="small" onClick={() => closeOnCanvas(session, 'inside')}>
       {t('xray.map')}
     </Button>
   );

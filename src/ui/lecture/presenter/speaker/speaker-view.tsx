@@ -2,6 +2,7 @@ import { Check, Presentation, X } from 'lucide-react';
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { TOUR } from '../../../architecture/tour.ts';
 import { type TranslatableText, type Translate, useText } from '../../../kit/i18n.ts';
+import { tourOf } from '../../../session/canvas.ts';
 import { useStoryStep, useStorySteps, useSessionState } from '../../../session/hooks.ts';
 import { useCaptionState } from '../../../widgets/caption/caption-state.ts';
 import { lessonTextCode } from '../../../lesson-state/lesson-narration.ts';
@@ -117,9 +118,8 @@ function Next({ lesson, at, rehearsal }: Omit<LessonProps, 'lesson'> & { readonl
   const us = useStoryStep()?.atUs ?? -1;
   const known = storySteps.find(({ atUs }) => atUs > us);
   const step = lesson?.steps[at + 1];
-  const nextInTour = useSessionState(({ tour, view }) =>
-    tour === null || view !== 'architecture' ? undefined : TOUR[tour + 1]?.id,
-  );
+  const tour = useSessionState(tourOf);
+  const nextInTour = tour === null ? undefined : TOUR[tour + 1]?.id;
   if (lesson === null && nextInTour !== undefined)
     return <p className={css.next}>{t.say({ code: `architecture.tour.${nextInTour}.what` })}</p>;
   if (known === undefined && (lesson === null || step === undefined))

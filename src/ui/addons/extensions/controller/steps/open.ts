@@ -1,4 +1,5 @@
 /** Opens a controller's X-ray, which also gives the player its steps. */
+import { withInside, without } from '../../../../session/canvas.ts';
 import { setPace } from '../../../../session/pace.ts';
 import type { Session } from '../../../../session/session.ts';
 import { controllerPartAt } from '../../../../trace/js-controller.ts';
@@ -6,8 +7,11 @@ import type { TraceWindow } from '../../../../trace/trace-window.ts';
 import { controllerSteps } from './steps.ts';
 
 export function openController(session: Session, name: string): void {
-  const xray = controllerPartAt(session.trace, name, session.playhead.us) ?? null;
-  session.set({ xray, xrayView: '', xrayAbout: '', inside: null, selection: null });
+  const part = controllerPartAt(session.trace, name, session.playhead.us);
+  const { canvas } = session.state;
+  const opened =
+    part === undefined ? without(canvas, 'inside') : withInside(canvas, { part, view: '', about: '' });
+  session.set({ canvas: without(opened, 'decision'), selection: null });
 }
 
 /** Pauses at the first step from `fromUs` on. Slow motion plays from there. */

@@ -10,6 +10,7 @@ import { progressAt, storyStepAt } from '../../../../narration/story-step.ts';
 import { InteractiveFrame } from '../../../../canvas/interactive-frame.tsx';
 import type { Loop } from '../../../../forms/extensions/controller/controller-loop.ts';
 import { lazy } from '../../../../../base/lazy.ts';
+import { insideAboutOf } from '../../../../session/canvas.ts';
 import { useAtPlayhead, useObject, useSession, useSessionState } from '../../../../session/hooks.ts';
 import { showsCode } from '../../../../session/open-terminal.ts';
 import { useSubjects } from '../../../../widgets/subjects/use-subjects.ts';
@@ -36,7 +37,7 @@ function useInstant(name: string): Instant {
   const session = useSession();
   const hasOwnSteps = useSessionState(({ lesson, replay }) => lesson === null && replay === null);
   const isLive = useSessionState(({ pace }) => pace === 'live');
-  const about = useSessionState(({ xrayAbout }) => xrayAbout);
+  const about = useSessionState(insideAboutOf);
   const inside = useInsideStep();
   const us = useAtPlayhead((_, now) => now);
   const isPlaying = useAtPlayhead(() => session.playhead.playing);
