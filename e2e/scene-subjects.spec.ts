@@ -32,7 +32,9 @@ async function showSubjects(page: Page, subjects: readonly string[]): Promise<vo
   await page.evaluate((all) => {
     const session = window.__orrery;
     const step = session.storySteps.at(-1);
-    const steps = step ? [{ ...step, subjects: all, position: { step: 1, of: 1 } }] : [];
+    const lesson = { kind: 'lesson', position: { step: 1, of: 1 }, hops: [], motionInSeconds: 0 } as const;
+    const flags = { isInside: false, hasEvidence: false, asksForCard: false };
+    const steps = step ? [{ ...step, ...lesson, ...flags, subjects: all }] : [];
     session.tellBy({ storySteps: () => steps });
     session.set({ subjects: all });
   }, subjects);

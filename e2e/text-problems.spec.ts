@@ -15,7 +15,7 @@ async function motionProblemsOf(page: Page, hold: string): Promise<readonly stri
     (pictures) => {
       const session = {
         playhead: { us: 1, seek: (us: number) => document.body.setHTMLUnsafe(pictures[us] ?? '') },
-        storySteps: [{ atUs: 0, motionInSeconds: 1 }],
+        storySteps: [{ kind: 'lesson', atUs: 0, position: { step: 2 }, motionInSeconds: 1 }],
         state: { canvas: { kind: 'cluster' }, clusters: [] },
         trace: { eventById: () => ({ cause: 1 }) },
       };

@@ -15,7 +15,7 @@ export function motionProblems(page: Page): Promise<readonly string[]> {
     );
     // A fault has no cause, and takes effect at once.
     const hasCause = Boolean(trace.eventById(step?.event ?? 0)?.cause);
-    if (step === undefined || !hasCause || step.position?.step === 1 || !isSceneAlone) return [];
+    if (step?.kind !== 'lesson' || !hasCause || step.position.step === 1 || !isSceneAlone) return [];
     const GEOMETRY = ['x', 'y', 'cx', 'cy', 'r', 'width', 'height', 'd', 'transform', 'stroke-dasharray'];
     const pictureAt = async (us: number) => {
       playhead.seek(us);

@@ -37,7 +37,7 @@ export async function openScene(
     const under = { kind: 'cluster' } as const;
     session.set({ canvas: pod === undefined ? under : { kind: 'decision', pod, under }, banners: [] });
   });
-  await page.waitForFunction(() => window.__orrery.storySteps[0]?.motionInSeconds !== undefined);
+  await page.waitForFunction(() => window.__orrery.storySteps[0]?.kind === 'motion');
   await showSceneFrame(page, 0, 1);
 }
 

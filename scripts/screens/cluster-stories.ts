@@ -54,8 +54,8 @@ export async function openClusterStory(
       const session = window.__orrery;
       session.playhead.setPace({ mode: 'human', speed: 1, isStepping: true });
       session.set({ depth: level, banners: [] });
-      return session.storySteps.flatMap(({ root = 0 }, index) =>
-        (session.trace.eventById(root)?.atUs ?? 0) >= atUs ? [index] : [],
+      return session.storySteps.flatMap((step, index) =>
+        step.kind === 'narrated' && (session.trace.eventById(step.root)?.atUs ?? 0) >= atUs ? [index] : [],
       );
     },
     [fromUs, depth] as const,

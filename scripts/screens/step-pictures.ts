@@ -11,7 +11,7 @@ import { tween } from '../../src/ui/diagram/tween.ts';
 import { TextProvider, type Translate } from '../../src/ui/kit/i18n.ts';
 import { type PlayedLesson, runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
 import { isInScene } from '../../src/ui/lesson-state/step-subjects.ts';
-import { instantAtProgress, type StoryStep } from '../../src/ui/narration/story-step.ts';
+import { asLessonStep, instantAtProgress, type StoryStep } from '../../src/ui/narration/story-step.ts';
 import type { StoryHarness } from '../../src/ui/narration/story/testing/story-harness.ts';
 import { type StepCards, storyReader } from '../../src/ui/cluster-model/steps/story-frame.ts';
 import { topologyOf } from '../../src/ui/cluster-model/components/topology.ts';
@@ -108,13 +108,16 @@ function picturesOfStep(
   const viewing: Viewing = {
     ...DEFAULT_VIEWING,
     isLive: false,
-    systemPods: step.position ? 'always' : 'folded',
+    systemPods: step.kind === 'lesson' ? 'always' : 'folded',
   };
   const draw = (focus: StepCards | undefined, us: number) =>
     drawCluster(
       poseAt(us, viewing, focus),
       topology,
-      { ...area, width: area.width * (focus?.step.hasEvidence && !isNarrow ? BESIDE_EVIDENCE : 1) },
+      {
+        ...area,
+        width: area.width * (asLessonStep(focus?.step)?.hasEvidence && !isNarrow ? BESIDE_EVIDENCE : 1),
+      },
       focus,
     );
   const { current, previous } = read(steps, step.standUs) ?? {};

@@ -2,6 +2,7 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { useWidth } from '../ui/kit/resize.ts';
 import { subjectSelector } from '../ui/kit/subject.ts';
+import { playsInside } from '../ui/narration/story-step.ts';
 import { insideOf, openPartOf } from '../ui/session/canvas.ts';
 import { useSessionState, useStoryStep } from '../ui/session/hooks.ts';
 import { showsOwnController } from '../ui/session/open-terminal.ts';
@@ -21,7 +22,7 @@ const WHOLE_CANVAS = new Set(['runtimes', 'outage']);
 type Placement = 'none' | 'directed' | 'opened' | 'alone' | 'header';
 
 function usePlacement(widthInPx: number): Placement {
-  const form = useStoryStep()?.isInside ? 'directed' : 'opened';
+  const form = playsInside(useStoryStep()) ? 'directed' : 'opened';
   return useSessionState((state) => {
     const inside = insideOf(state);
     if (inside === undefined) return 'none';

@@ -15,6 +15,7 @@ import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { answerProblems } from '../../src/ui/learn/player/testing/answer-problems.ts';
 import { type LessonRunResult, runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
+import { asLessonStep } from '../../src/ui/narration/story-step.ts';
 import { AREAS } from '../../src/ui/scene/testing/story-problems.ts';
 import { pinLesson } from './lesson-pin.ts';
 import { expectPin, PINNED } from './pin-file.ts';
@@ -72,7 +73,7 @@ function missingValues({ steps, texts }: Lesson, { step, svg }: StepPicture): re
   const id = step.what.code.split('.').at(-1) ?? '';
   // A misconception run has no opening question, and need not show what it quotes.
   if (steps[0]?.kind !== 'question') return [];
-  if (step.hasEvidence || steps.find(({ text }) => text === id)?.kind !== 'say') return [];
+  if (asLessonStep(step)?.hasEvidence || steps.find(({ text }) => text === id)?.kind !== 'say') return [];
   const words = svg.replaceAll(/<[^>]*>/g, ' ').toLowerCase();
   return (
     [...(texts.en.said[id]?.what ?? '').matchAll(/`([^`]+)`/g)]

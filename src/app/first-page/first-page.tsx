@@ -3,6 +3,7 @@ import { LayoutGrid, Network } from 'lucide-react';
 import { Suspense, useEffect, useRef, useState } from 'react';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
+import { motionSecondsOf } from '../../ui/narration/story-step.ts';
 import { SessionPlayer, type Opening } from '../../ui/panels/caption/session-player.tsx';
 import { PlaygroundLink } from '../../ui/panels/caption/playground-link.tsx';
 import { FIRST_POD_KEY } from '../../ui/scene/first-pod.ts';
@@ -35,7 +36,7 @@ export function FirstPage({ session }: { readonly session: Session }) {
 
 function useIsReady(): boolean {
   const step = useStoryStep();
-  return useSessionState((state) => !state.isRestoring) && step?.motionInSeconds !== undefined;
+  return useSessionState((state) => !state.isRestoring) && motionSecondsOf(step) !== undefined;
 }
 
 function Scene() {

@@ -1,5 +1,5 @@
 /** The narrator's account of a fault, slowed down so that each sentence can be read. */
-import type { StoryStep } from '../narration/story-step.ts';
+import { rootOf, type StoryStep } from '../narration/story-step.ts';
 import { countUpTo } from '../trace/sorted-index.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 
@@ -22,8 +22,8 @@ export function faultStepAt(
 ): StoryStep | undefined {
   const sinceUs = lastFaultUsOf(trace, us);
   if (sinceUs < 0) return undefined;
-  const isCommand = ({ root = 0 }: StoryStep) => {
-    const event = trace.eventById(root);
+  const isCommand = (step: StoryStep) => {
+    const event = trace.eventById(rootOf(step) ?? 0);
     return event?.kind === 'note' && event.code === 'root.action';
   };
   let shown: StoryStep | undefined;

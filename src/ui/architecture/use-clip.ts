@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { ramp } from '../diagram/easing.ts';
 import { useText } from '../kit/i18n.ts';
-import { progressAt } from '../narration/story-step.ts';
+import { asLessonStep, progressAt } from '../narration/story-step.ts';
 import type { PlayedClip } from '../scene/clip-flow.tsx';
 import { clipBetween, type Layout } from '../pictures/clip.ts';
 import { layerOf, tourOf } from '../session/canvas.ts';
@@ -73,7 +73,7 @@ function useLessonClip(world: World): PlayedClip | undefined {
         : {
             ...clipBetween(architectureLayoutOf({ ...pose, trails: [] }, t), architectureLayoutOf(pose, t)),
             progressAt: (us) => (step ? progressAt(step, us) : 1),
-            occasion: `lesson ${step?.position?.step}`,
+            occasion: `lesson ${asLessonStep(step)?.position.step}`,
           },
     [pose, step, t],
   );

@@ -4,7 +4,7 @@ import { useReactFlow, useStore } from '@xyflow/react';
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { type Viewport, viewportFor } from '../diagram/camera.ts';
 import { centreOf, clamp, inflate, type Point, type Rect, type Size } from '../diagram/geometry.ts';
-import { isPodMotion } from '../narration/story-step.ts';
+import { asLessonStep } from '../narration/story-step.ts';
 import { isOpenOnCanvas } from '../session/canvas.ts';
 import { useSession, useSessionState, useStoryStep } from '../session/hooks.ts';
 
@@ -53,7 +53,7 @@ export function useCamera(fitted: Viewport, screen: Size): Camera {
   // The picture fits again with the next step of a lesson or a Pod, and when a replay or an inside view opens or closes.
   const view = useSessionState((state) => `${isOpenOnCanvas(state, 'inside')} ${state.replay === null}`);
   const step = useStoryStep();
-  const occasion = `${isPodMotion(step) ? step?.atUs : step?.position?.step} ${view}`;
+  const occasion = `${step?.kind === 'motion' ? step.atUs : asLessonStep(step)?.position.step} ${view}`;
   const [fittedAt, setFittedAt] = useState(occasion);
   if (occasion !== fittedAt) {
     setFittedAt(occasion);

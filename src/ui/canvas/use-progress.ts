@@ -7,6 +7,6 @@ import { useAtPlayhead, useSessionState } from '../session/hooks.ts';
 export function useProgress(step: StoryStep | undefined): number {
   const isReduced = useSessionState((state) => state.reducedMotion);
   return useAtPlayhead((_, us) =>
-    step === undefined || (isReduced && !step.position) ? 1 : progressAt(step, us),
+    step === undefined || (isReduced && step.kind !== 'lesson') ? 1 : progressAt(step, us),
   );
 }

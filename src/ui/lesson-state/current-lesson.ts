@@ -2,7 +2,6 @@
 import { useEffect, useState } from 'react';
 import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
-import type { StoryStep } from '../narration/story-step.ts';
 import { useSession, useSessionState, useStoryStep } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
 import { loadAnyLesson } from './custom-lessons.ts';
@@ -23,8 +22,6 @@ export function useLesson(id: string | null): Lesson | null {
 }
 
 export const useCurrentLesson = (): Lesson | null => useLesson(useSessionState((state) => state.lesson));
-
-export const isLessonStep = ({ position }: StoryStep): boolean => position !== undefined;
 
 /** A narration caches its progress in one trace. */
 const narrations = new WeakMap<object, { readonly lesson: Lesson; readonly narration: LessonNarration }>();
@@ -50,7 +47,7 @@ export function lessonPosition(
 export function useStepIndex(lesson: Lesson | null): number {
   const session = useSession();
   // A step begins with its motion, before its event.
-  const position = useStoryStep()?.position;
+  const step = useStoryStep();
   if (lesson === null) return -1;
-  return position ? position.step - 1 : lessonPosition(session, lesson).index;
+  return step?.kind === 'lesson' ? step.position.step - 1 : lessonPosition(session, lesson).index;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openLesson } from '../../lessons/catalog.ts';
-import { storyStepAt } from '../narration/story-step.ts';
+import { asLessonStep, storyStepAt } from '../narration/story-step.ts';
 import { importLessonFile } from '../learn/editor/open-lesson.ts';
 import { playLesson } from '../learn/player/play-lesson.ts';
 import { Frames, openSession, turn } from '../learn/player/testing/run-lesson.ts';
@@ -47,7 +47,7 @@ test.each([
       frames.next();
       await turn();
     }
-    return storyStepAt(session.storySteps, session.playhead.us)?.position?.step;
+    return asLessonStep(storyStepAt(session.storySteps, session.playhead.us))?.position.step;
   };
   const file = `minutes: 1
 goal: [{ object: nodes/node-1 }]

@@ -13,7 +13,7 @@ import { setPace } from '../session/pace.ts';
 import { loadTrace } from '../session/load-trace.ts';
 import type { Session } from '../session/session.ts';
 import { whenReady } from '../session/when-ready.ts';
-import { isLessonStep, lessonPosition } from './current-lesson.ts';
+import { lessonPosition } from './current-lesson.ts';
 import { allLessonCards, loadAnyLesson } from './custom-lessons.ts';
 import {
   type ProgressByLesson,
@@ -102,7 +102,12 @@ function playOnceNarrated(session: Session): void {
   playhead.play();
   const release = playhead.hold();
   const unsubscribe = playhead.subscribe(() => {
-    if (playhead.playing && session.state.lesson === lesson && !session.storySteps.some(isLessonStep)) return;
+    if (
+      playhead.playing &&
+      session.state.lesson === lesson &&
+      !session.storySteps.some(({ kind }) => kind === 'lesson')
+    )
+      return;
     unsubscribe();
     release();
   });

@@ -4,7 +4,8 @@ import { readPreset } from '../../protocol/presets.ts';
 import { followLesson, type LessonProgress } from '../../lessons/format/follow-lesson.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { markedCode, registerTexts } from '../kit/catalog.ts';
-import type { StoryStep } from '../narration/story-step.ts';
+import type { Direction } from '../narration/direction.ts';
+import type { LessonStoryStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import { type LearnerCommand, learnerCommandsOf, postponeSteps } from './learner-commands.ts';
@@ -29,10 +30,11 @@ export function registerLessonTexts(lesson: Lesson): void {
   }
 }
 
-function storyStepOf(lesson: Lesson, moment: LessonMoment): StoryStep {
+function storyStepOf(lesson: Lesson, moment: LessonMoment, direction: Direction): LessonStoryStep {
   const { step, names, atUs, standUs, event, lights } = moment;
   const code = lessonTextCode(lesson, step.text);
   return {
+    kind: 'lesson',
     atUs,
     standUs,
     what: { code, params: names },
@@ -47,6 +49,9 @@ function storyStepOf(lesson: Lesson, moment: LessonMoment): StoryStep {
     // Behind a counter-world the lesson goes on: nothing ends there.
     ...(step.kind === 'end' && lesson.steps[0]?.kind === 'question' ? { ending: 'done' as const } : {}),
     subject: lights.find((light) => light.startsWith('pods/') || light.startsWith('deployments')) ?? '',
+    hops: [],
+    motionInSeconds: 0,
+    ...direction,
   };
 }
 
@@ -57,12 +62,12 @@ function storyStepsOf(
   moments: readonly LessonMoment[],
   commands: readonly LearnerCommand[],
   directionAt: DirectionReader,
-): readonly StoryStep[] {
+): readonly LessonStoryStep[] {
   const isFederation = readPreset(lesson.world).kind === 'federation';
-  const steps = moments.map((moment, i): StoryStep => {
-    const step = { ...storyStepOf(lesson, moment), ...directionAt(trace, moment) };
+  const steps = moments.map((moment, i): LessonStoryStep => {
+    const step = storyStepOf(lesson, moment, directionAt(trace, moment));
     const before = moments[i - 1];
-    if (before === undefined) return { ...step, motionInSeconds: 0 };
+    if (before === undefined) return step;
     const answers = commands.flatMap(({ answeredAtUs: us }) => (us !== null && us < moment.atUs ? [us] : []));
     const isCut = !isInScene(before.step) && !isInScene(moment.step);
     const heldUs = Math.max(before.standUs, ...answers);
@@ -86,7 +91,7 @@ export function lessonMomentAt(moments: readonly LessonMoment[], us: number): Le
 /** A lesson's progress in a trace. Each function returns the same value while the trace is unchanged. */
 export interface LessonNarration {
   readonly progress: (trace: TraceWindow) => LessonProgress;
-  readonly storySteps: (trace: TraceWindow) => readonly StoryStep[];
+  readonly storySteps: (trace: TraceWindow) => readonly LessonStoryStep[];
   readonly commands: (trace: TraceWindow) => readonly LearnerCommand[];
 }
 
@@ -102,7 +107,7 @@ export function lessonNarrationOf(lesson: Lesson): LessonNarration {
   let known: {
     readonly version: number;
     readonly progress: LessonProgress;
-    readonly storySteps: readonly StoryStep[];
+    readonly storySteps: readonly LessonStoryStep[];
     readonly commands: readonly LearnerCommand[];
   } | null = null;
   const read = (trace: TraceWindow) => {

@@ -3,7 +3,7 @@ import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import { matchesWildcard } from '../../lessons/format/pattern.ts';
 import type { HopEvent } from '../../protocol/trace.ts';
 import type { Direction } from '../narration/direction.ts';
-import type { Keyframe, StoryStep } from '../narration/story-step.ts';
+import type { Keyframe, LessonStoryStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { isHandshake, isTraffic } from '../trace/traffic/traffic-log.ts';
 import { detailsOf } from './old-views/convert.ts';
@@ -81,7 +81,7 @@ const isAboutRequests = ({ step }: LessonMoment, direction: Direction): boolean 
 /** The view of the user's controller moves with the step's progress. */
 export const playsController = ({ step }: LessonMoment): boolean => detailsOf(step)?.part === 'js-controller';
 
-export type StepMotion = Required<Pick<StoryStep, 'atUs' | 'keyframes' | 'hops' | 'motionInSeconds'>>;
+export type StepMotion = Required<Pick<LessonStoryStep, 'atUs' | 'keyframes' | 'hops' | 'motionInSeconds'>>;
 
 interface MotionContext {
   /** Where the playhead was before. */

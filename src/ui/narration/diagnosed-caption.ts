@@ -2,7 +2,7 @@
 import type { Chain } from '../../diagnosis/chain.ts';
 import type { Text } from '../../protocol/text.ts';
 import type { Translate } from '../kit/i18n.ts';
-import type { StoryStep } from './story-step.ts';
+import { rootOf, type StoryStep } from './story-step.ts';
 
 export interface DiagnosedCaption {
   readonly what: string;
@@ -15,9 +15,14 @@ export interface DiagnosedCaption {
 /** These say only that nothing is happening. The diagnosis has a better headline. */
 const VAGUE = /^captions\.story\.wait-(long|answer|deleting)\./;
 
+const concernsOf = (step: StoryStep): readonly string[] | undefined =>
+  step.kind === 'lesson' || step.kind === 'reconcile' ? undefined : step.concerns;
+
 /** Lessons explain their own problems, and a run that is still in progress has none yet. */
 export const needsDiagnosis = (step: StoryStep | undefined): boolean =>
-  step?.root !== undefined && (step.ending !== undefined || step.concerns !== undefined);
+  step !== undefined &&
+  rootOf(step) !== undefined &&
+  (step.ending !== undefined || concernsOf(step) !== undefined);
 
 function problemAmong(subjects: readonly string[], chains: readonly Chain[]) {
   for (const subject of subjects) {
@@ -29,11 +34,11 @@ function problemAmong(subjects: readonly string[], chains: readonly Chain[]) {
 
 export function diagnosedCaption(step: StoryStep, chains: readonly Chain[], t: Translate): DiagnosedCaption {
   const plain = { what: t.say(step.what), why: step.why };
-  const found = needsDiagnosis(step) ? problemAmong(step.concerns ?? step.lights, chains) : undefined;
+  const found = needsDiagnosis(step) ? problemAmong(concernsOf(step) ?? step.lights, chains) : undefined;
   if (found === undefined) return plain;
   const { subject, chain } = found;
   // The caption of a fault already names the root cause.
-  if (step.concerns === undefined) return { ...plain, problem: subject };
+  if (concernsOf(step) === undefined) return { ...plain, problem: subject };
   const link = chain.links.find((one) => one.subject === subject) ?? chain.links[0];
   const namesSymptom = (step.ending === 'waits' || step.ending === 'refused') && !VAGUE.test(step.what.code);
   const what =

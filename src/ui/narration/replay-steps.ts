@@ -2,7 +2,7 @@
 import type { EventId } from '../../protocol/ids.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import type { Depth } from './depth.ts';
-import type { Ending, StoryStep } from './story-step.ts';
+import type { Ending, NarratedStep } from './story-step.ts';
 import { storyOf } from './story.ts';
 
 /** A step belongs to the replay if it follows the previous one within this time. */
@@ -20,7 +20,7 @@ const FOLLOWS_WITHIN_IN_US: Readonly<Record<Ending | 'open', number>> = {
 const REPLAY_MAX_IN_US = 300_000_000;
 
 export interface CommandSteps {
-  readonly steps: readonly StoryStep[];
+  readonly steps: readonly NarratedStep[];
   /** False while computing further ahead may add steps. */
   readonly isComplete: boolean;
 }
@@ -28,7 +28,7 @@ export interface CommandSteps {
 /** `root` is the command's `root.action` note. Steps of other commands in the same period are left out. */
 export function commandSteps(trace: TraceWindow, depth: Depth, root: EventId): CommandSteps {
   const limitUs = (trace.eventById(root)?.atUs ?? 0) + REPLAY_MAX_IN_US;
-  const steps: StoryStep[] = [];
+  const steps: NarratedStep[] = [];
   let untilUs = limitUs;
   for (const step of storyOf(trace, depth)) {
     if (step.root !== root) continue;

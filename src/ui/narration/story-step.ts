@@ -15,7 +15,7 @@ export type Ending = 'done' | 'waits' | 'refused';
  * One chosen moment of a telling: what the caption says from `atUs` until the next beat begins. A step stands at `standUs`, where picture and
  * sentence are about the same thing (the middle of a message's way); atUs ≤ standUs < atUs of the next beat.
  */
-export interface StoryStep extends Partial<Direction> {
+interface BaseStep extends Partial<Direction> {
   readonly atUs: number;
   readonly standUs: number;
   readonly what: Text;
@@ -29,37 +29,85 @@ export interface StoryStep extends Partial<Direction> {
   readonly ending?: Ending;
   /** The Pod, Deployment … that the run is about, as an object key; empty if none. */
   readonly subject: string;
-  /** In a lesson: which step this is, from 1, and how many there are. */
-  readonly position?: { readonly step: number; readonly of: number };
-  /** The action or fault that led to this step. Only the automatic narrator sets it. */
-  readonly root?: EventId;
+}
+
+/** A caption that the narrator derives from the trace. The playhead sets its pace. */
+export interface NarratedStep extends BaseStep {
+  readonly kind: 'narrated';
+  /** The action or fault that led to this step. */
+  readonly root: EventId;
   /** Objects and commands whose diagnosis takes precedence over this caption. See diagnosed-caption.ts. */
   readonly concerns?: readonly string[];
-  /** Set if the step is a motion that runs from `atUs` to `standUs`: how long it takes on screen. */
+}
+
+/** A step in the replay of a command or a fault. */
+export interface ReplayStep extends Omit<NarratedStep, 'kind'> {
+  readonly kind: 'replay';
+  /** The name of its chapter. */
+  readonly title: Text;
+  /** Missing if the step only repeats the narrator's caption. */
   readonly motionInSeconds?: number;
-  /** How the motion's time on screen is divided. Without them, virtual time runs evenly. */
-  readonly keyframes?: readonly Keyframe[];
-  /** In a lesson: the earlier step whose form it shows again. */
-  readonly recalled?: StoryStep;
-  /** The step plays in a component's inside view. */
-  readonly isInside?: boolean;
-  /** In a lesson: YAML or output takes about half of the canvas. */
-  readonly hasEvidence?: boolean;
-  /** In a lesson: the step asks to click a card, so none is dimmed. */
-  readonly asksForCard?: boolean;
-  /** In a lesson: the messages that led to the step, in order. */
-  readonly hops?: readonly EventId[];
-  /** In a replay: the name of its chapter, and the steps that it expands into. */
-  readonly title?: Text;
+  /** The steps that it expands into. */
   readonly details?: (() => readonly StoryStep[]) | undefined;
 }
+
+interface TimedStep extends BaseStep {
+  /** How long the motion from `atUs` to `standUs` takes on screen. */
+  readonly motionInSeconds: number;
+}
+
+/** A motion of one Pod's path, which has its own picture and progress row. Only a stuck Pod's has a root and concerns. */
+export interface MotionStep extends TimedStep, Partial<Pick<NarratedStep, 'root' | 'concerns'>> {
+  readonly kind: 'motion';
+}
+
+/** A step of the user's controller, which plays in its inside view. */
+export interface ReconcileStep extends TimedStep {
+  readonly kind: 'reconcile';
+}
+
+export interface LessonStoryStep extends TimedStep {
+  readonly kind: 'lesson';
+  readonly subjects: Direction['subjects'];
+  /** Which step this is, from 1, and how many there are. */
+  readonly position: { readonly step: number; readonly of: number };
+  /** The step plays in a component's inside view. */
+  readonly isInside: boolean;
+  /** YAML or output takes about half of the canvas. */
+  readonly hasEvidence: boolean;
+  /** The step asks to click a card, so none is dimmed. */
+  readonly asksForCard: boolean;
+  /** The messages that led to the step, in order. */
+  readonly hops: readonly EventId[];
+  /** How the motion's time on screen is divided. The first step has no motion to divide. */
+  readonly keyframes?: readonly Keyframe[];
+  /** The earlier step whose form it shows again. */
+  readonly recalled?: LessonStoryStep;
+}
+
+export type StoryStep = NarratedStep | ReplayStep | MotionStep | ReconcileStep | LessonStoryStep;
+
+/** For reading a lesson's fields from a step of any kind. */
+export const asLessonStep = (step: StoryStep | undefined): LessonStoryStep | undefined =>
+  step?.kind === 'lesson' ? step : undefined;
+
+/** Undefined if the step is not a motion. */
+export const motionSecondsOf = (step: StoryStep | undefined): number | undefined =>
+  step?.kind === 'narrated' ? undefined : step?.motionInSeconds;
+
+/** The action or fault that led to the step, if it names one. */
+export const rootOf = (step: StoryStep): EventId | undefined =>
+  step.kind === 'lesson' || step.kind === 'reconcile' ? undefined : step.root;
+
+export const playsInside = (step: StoryStep | undefined): boolean =>
+  step?.kind === 'lesson' ? step.isInside : step?.kind === 'reconcile';
 
 /** An instant, and the share of a motion that has played by then. Both increase from one keyframe to the next. */
 export type Keyframe = readonly [us: number, progress: number];
 
-type Motion = Pick<StoryStep, 'atUs' | 'standUs' | 'keyframes'>;
+export type MotionTiming = Pick<LessonStoryStep, 'atUs' | 'standUs' | 'keyframes'>;
 
-function interpolate({ atUs, standUs, keyframes }: Motion, value: number, from: 0 | 1): number {
+function interpolate({ atUs, standUs, keyframes }: MotionTiming, value: number, from: 0 | 1): number {
   const all: readonly Keyframe[] = keyframes ?? [
     [atUs, 0],
     [standUs, 1],
@@ -72,20 +120,10 @@ function interpolate({ atUs, standUs, keyframes }: Motion, value: number, from: 
 }
 
 /** 0 to 1. It stays 1 after the motion. */
-export const progressAt = (step: Motion, us: number): number => interpolate(step, us, 0);
+export const progressAt = (step: MotionTiming, us: number): number => interpolate(step, us, 0);
 
-export const instantAtProgress = (step: Motion, progress: number): number => interpolate(step, progress, 1);
-
-/** A step of a Pod's story, which has a picture and a progress row of its own. */
-export const isPodMotion = (step: StoryStep | undefined): boolean =>
-  step?.motionInSeconds !== undefined &&
-  step.position === undefined &&
-  step.title === undefined &&
-  !step.isInside;
-
-/** A step of a replay that names what it draws. It shows no messages, at any depth. */
-export const isDirectedReplay = (step: StoryStep | undefined): boolean =>
-  step?.subjects !== undefined && step.position === undefined;
+export const instantAtProgress = (step: MotionTiming, progress: number): number =>
+  interpolate(step, progress, 1);
 
 /** Whoever tells what is seen: the free story, a scheduling decision from inside, a lesson. Beats are sorted by time and pure functions of the trace. */
 export interface StorySource {
@@ -106,7 +144,10 @@ export interface StorySource {
 const atOf = (storyStep: StoryStep) => storyStep.atUs;
 
 /** The beat that is told at an instant, or undefined before the first. */
-export function storyStepAt(storySteps: readonly StoryStep[], us: number): StoryStep | undefined {
+export function storyStepAt<Step extends StoryStep>(
+  storySteps: readonly Step[],
+  us: number,
+): Step | undefined {
   return storySteps[countUpTo(storySteps, us, atOf) - 1];
 }
 

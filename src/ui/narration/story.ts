@@ -1,4 +1,4 @@
-import type { StoryStep } from './story-step.ts';
+import type { NarratedStep } from './story-step.ts';
 import type { Depth } from './depth.ts';
 import { Narrator } from './story/narrator.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
@@ -6,7 +6,7 @@ import type { TraceWindow } from '../trace/trace-window.ts';
 const narrators = new WeakMap<TraceWindow, Map<Depth, Narrator>>();
 
 /** The free story: the chosen moments of everything that was done, at a depth. Only what is new of the trace is read. */
-export function storyOf(trace: TraceWindow, depth: Depth): readonly StoryStep[] {
+export function storyOf(trace: TraceWindow, depth: Depth): readonly NarratedStep[] {
   const known = narrators.get(trace) ?? new Map<Depth, Narrator>();
   narrators.set(trace, known);
   const narrator = known.get(depth) ?? new Narrator(trace, depth);

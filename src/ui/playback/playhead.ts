@@ -1,4 +1,4 @@
-import { type StoryStep, storyStepAt } from '../narration/story-step.ts';
+import { motionSecondsOf, type StoryStep, storyStepAt } from '../narration/story-step.ts';
 import { bookmarksOf } from './bookmarks.ts';
 import type { FrameSource } from './frames.ts';
 import { LiveClock } from './live-clock.ts';
@@ -257,7 +257,13 @@ export class Playhead {
   #skipHold(): void {
     const next = this.#storySteps.findIndex(({ atUs }) => atUs > this.us);
     const [held, coming] = [this.#storySteps[next - 1], this.#storySteps[next]];
-    if (this.mode === 'ratio' || held?.motionInSeconds === undefined || coming === undefined) return;
+    if (
+      this.mode === 'ratio' ||
+      held === undefined ||
+      motionSecondsOf(held) === undefined ||
+      coming === undefined
+    )
+      return;
     // Except in a replay, the first step has nothing to play.
     if (this.us >= held.standUs || (next === 1 && !this.isReplaying)) this.#move(coming.atUs);
   }
@@ -270,8 +276,8 @@ export class Playhead {
   }
 
   /** A lesson acts just after the previous hold, which is already inside the step that the action leads to. */
-  #hasBegun({ atUs, position }: StoryStep, wasMoving: boolean): boolean {
-    const isAtAction = position !== undefined && !wasMoving && this.us === this.#actedAtUs;
+  #hasBegun({ atUs, kind }: StoryStep, wasMoving: boolean): boolean {
+    const isAtAction = kind === 'lesson' && !wasMoving && this.us === this.#actedAtUs;
     return this.us >= atUs && !isAtAction;
   }
 
@@ -282,7 +288,7 @@ export class Playhead {
     const restUs = wasMoving ? this.us : this.us + 1;
     const step = this.#storySteps.find(({ atUs, standUs }) => atUs > this.us || standUs > restUs);
     const isAlone = (this.#options.besideStorySteps?.().length ?? 0) === 0;
-    const seconds = step?.motionInSeconds ?? (isAlone ? this.#motionsInSeconds.at(-1) : undefined);
+    const seconds = motionSecondsOf(step) ?? (isAlone ? this.#motionsInSeconds.at(-1) : undefined);
     if (step === undefined || seconds === undefined) return false;
     this.#lastStep = null;
     this.ambient = false;
@@ -514,7 +520,7 @@ export class Playhead {
     if (this.mode === 'ratio') return Math.min(frontierUs, this.us + seconds * this.speed * 1_000_000);
     // A lesson's step keeps its reading time and the length of its motion, even if the cluster is idle.
     const lastStep = this.#storySteps.at(-1);
-    const isBeforeLessonStep = lastStep?.position !== undefined && lastStep.standUs > this.us;
+    const isBeforeLessonStep = lastStep?.kind === 'lesson' && lastStep.standUs > this.us;
     if (this.ambient && !isBeforeLessonStep)
       return this.#targetBy(this.#shown.ambientPaceAt(this.us), this.us, seconds * this.speed, frontierUs);
     // Quiet time is entered only when it is known what ends it: otherwise the playhead would run away with the frontier.

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import type { HopEvent } from '../../protocol/trace.ts';
-import type { StoryStep } from '../narration/story-step.ts';
+import type { NarratedStep, StoryStep } from '../narration/story-step.ts';
 import { PaceMap } from './pace.ts';
 import { type ReadingPace, advanceAtReadingPace } from './reading-pace.ts';
 
-const storyStep = (atUs: number, standUs = atUs, change: Partial<StoryStep> = {}): StoryStep => ({
+const storyStep = (atUs: number, standUs = atUs, change: Partial<NarratedStep> = {}): NarratedStep => ({
+  kind: 'narrated',
+  root: 0,
   atUs,
   standUs,
   what: { code: 'a' },

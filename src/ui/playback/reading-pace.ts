@@ -1,4 +1,11 @@
-import { instantAtProgress, progressAt, type StoryStep, storyStepAt } from '../narration/story-step.ts';
+import {
+  instantAtProgress,
+  motionSecondsOf,
+  type MotionTiming,
+  progressAt,
+  type StoryStep,
+  storyStepAt,
+} from '../narration/story-step.ts';
 import type { PaceMap } from './pace.ts';
 import { countUpTo } from '../trace/sorted-index.ts';
 
@@ -24,7 +31,7 @@ interface Piece {
   readonly toUs: number;
   readonly seconds: number;
   /** A motion follows its own keyframes, whatever happens in its time. */
-  readonly motion?: Pick<StoryStep, 'atUs' | 'standUs' | 'keyframes'>;
+  readonly motion?: MotionTiming;
 }
 
 /** A step plays its motion, and then holds until its caption has been read. */
@@ -34,7 +41,8 @@ function motionPiece(
   us: number,
   readingInSeconds: number,
 ): Piece | undefined {
-  const { atUs, standUs, motionInSeconds = 0 } = step;
+  const { atUs, standUs } = step;
+  const motionInSeconds = motionSecondsOf(step) ?? 0;
   if (us < standUs) return { fromUs: atUs, toUs: standUs, seconds: motionInSeconds, motion: step };
   const seconds = Math.max(0, readingInSeconds - motionInSeconds) + LOOK_IN_SECONDS;
   return next && { fromUs: standUs, toUs: next.atUs, seconds, motion: { atUs: standUs, standUs: next.atUs } };
@@ -47,7 +55,7 @@ function pieceAt({ storySteps, secondsOf, knownUs, quiet }: ReadingPace, us: num
   const next = storySteps[countUpTo(storySteps, us, (known) => known.atUs)];
   const words = secondsOf(storyStep);
   const atEnd = quiet || storyStep.ending !== undefined ? null : 'wait';
-  if (storyStep.motionInSeconds !== undefined) return motionPiece(storyStep, next, us, words) ?? atEnd;
+  if (motionSecondsOf(storyStep) !== undefined) return motionPiece(storyStep, next, us, words) ?? atEnd;
   if (words === 0) return null;
   // Who has just asked for something looks for the first thing that moves: there is nothing to look at before.
   const isOpening = storyStep.chapter === 'ask' && storyStep.standUs - storyStep.atUs <= 1;

@@ -3,6 +3,7 @@ import type { Action } from '../../protocol/action.ts';
 import type { NoteEvent } from '../../protocol/trace.ts';
 import { textsOf } from '../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../kit/i18n.ts';
+import type { ReplayStep } from '../narration/story-step.ts';
 import { FILES } from '../narration/story/testing/random-commands.ts';
 import { openStoryHarness } from '../narration/story/testing/story-harness.ts';
 import { drawingFrameOf } from '../pictures/cluster/layout/form-places.ts';
@@ -32,7 +33,7 @@ test('a group shows all its Pods without a node, and each of its writes expands 
   const writes = group?.details?.() ?? [];
   expect(writes).toHaveLength(3);
   for (const write of writes) {
-    const path = (write.details?.() ?? []).filter(isStageStep);
+    const path = ((write as ReplayStep).details?.() ?? []).filter(isStageStep);
     expect(storyProblems(trace, path, t)).toEqual([]);
     const stored = path.map((step) => textsIn(step).filter((text) => text === 'on disk').length);
     expect([stored.length, stored[0]]).toEqual([4, 0]);

@@ -4,7 +4,7 @@ import type { NoteEvent } from '../../protocol/trace.ts';
 import type { Translate } from '../kit/i18n.ts';
 import { formSteps } from '../narration/outline/outline.ts';
 import { commandSteps } from '../narration/replay-steps.ts';
-import type { StoryStep } from '../narration/story-step.ts';
+import type { NarratedStep, ReplayStep } from '../narration/story-step.ts';
 import { openExitOf } from '../story/motions/kubelet-waits.ts';
 import { withReasons } from '../story/motions/reasons.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
@@ -37,7 +37,7 @@ function episodeOf(trace: TraceWindow, action: NoteEvent): Episode {
 }
 
 /** The action has not had its effect, and no write says why: a component is down, or a finalizer stays. */
-const stall = ({ writes }: Episode, { what, why, standUs, subject }: StoryStep): Motion => ({
+const stall = ({ writes }: Episode, { what, why, standUs, subject }: NarratedStep): Motion => ({
   atUs: standUs,
   writes: [],
   show(cluster, t) {
@@ -55,11 +55,11 @@ const stall = ({ writes }: Episode, { what, why, standUs, subject }: StoryStep):
 /** A form shows a true instant, so it keeps its time, and a motion that would overlap it plays afterwards. */
 function withFormSteps(
   trace: TraceWindow,
-  steps: readonly StoryStep[],
-  forms: readonly StoryStep[],
-): readonly StoryStep[] {
+  steps: readonly ReplayStep[],
+  forms: readonly ReplayStep[],
+): readonly ReplayStep[] {
   // The narrator may show a packet only after its connection has ended.
-  const orderOf = (step: StoryStep) =>
+  const orderOf = (step: ReplayStep) =>
     forms.includes(step) ? Math.min(step.atUs, trace.eventById(step.event)?.atUs ?? step.atUs) : step.atUs;
   let freeUs = 0;
   return [...forms, ...steps]
@@ -73,7 +73,7 @@ function withFormSteps(
 }
 
 /** The narrator's ending may be about another object, or be overtaken by later writes. */
-function isLastWord({ subject, standUs }: StoryStep, writes: Episode['writes']): boolean {
+function isLastWord({ subject, standUs }: NarratedStep, writes: Episode['writes']): boolean {
   const last = writes.findLast(({ key }) => key === subject);
   return (
     (subject === '' || last?.after !== undefined) &&
@@ -84,7 +84,7 @@ function isLastWord({ subject, standUs }: StoryStep, writes: Episode['writes']):
 function endingOf(
   episode: Episode,
   motions: readonly Motion[],
-): { readonly closing: readonly Motion[]; readonly last: Partial<StoryStep> } {
+): { readonly closing: readonly Motion[]; readonly last: Pick<ReplayStep, 'ending' | 'concerns'> } {
   const { trace, action, writes } = episode;
   const end = commandSteps(trace, 1, action.id).steps.at(-1);
   const isStuck = ({ effect }: Motion['writes'][number]) => effect === 'fail' || effect === 'unschedulable';
@@ -121,15 +121,15 @@ function endingOf(
 function withOutcome(
   episode: Episode,
   command: Command | undefined,
-  steps: readonly StoryStep[],
-  closing: StoryStep | undefined,
+  steps: readonly ReplayStep[],
+  closing: ReplayStep | undefined,
   t: Translate,
-): readonly StoryStep[] {
+): readonly ReplayStep[] {
   return [
     ...steps
       .filter((step) => step.what !== closing?.what || !isStageStep(step))
       .map(({ ending: _ending, concerns: _concerns, ...step }) => step),
-    outcomeStep(episode, command, steps.at(-1) as StoryStep, t),
+    outcomeStep(episode, command, steps.at(-1) as ReplayStep, t),
   ];
 }
 
@@ -138,7 +138,7 @@ const hasAftermath = ({ writes }: Episode, motions: readonly Motion[]): boolean 
   motions.some((motion) => motion.writes.some((write) => isForced(write) || !writes.includes(write)));
 
 /** Writes become motions, and every other exchange gets the picture of its kind. */
-export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate): readonly StoryStep[] {
+export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate): readonly ReplayStep[] {
   if (action.code === 'root.fault') {
     const incident = incidentOf(trace, action);
     return nodeFaultStory(incident, t) ?? faultStory(incident, t);
@@ -154,7 +154,7 @@ export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate)
     const steps =
       forms.length > 0 ? withFormSteps(trace, [], forms) : plainSteps(trace, action, episode.untilUs, t);
     const ending = command ? endingOfCommand(command) : { ending: 'done' as const };
-    return withForms(trace, steps.with(-1, { ...(steps.at(-1) as StoryStep), ...ending }), t);
+    return withForms(trace, steps.with(-1, { ...(steps.at(-1) as ReplayStep), ...ending }), t);
   }
   const { closing, last } = endingOf(episode, motions);
   const staged = stepsOf(episode, [...motions, ...closing], t).map((step) =>
@@ -164,7 +164,7 @@ export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate)
   // Steps without a write, such as a policy's callers, keep their pictures, and so does a controller's answer.
   const own = stored
     ? [
-        stored.first(staged[0] as StageStep),
+        stored.first(staged[0] as StageStep<ReplayStep>),
         ...staged.filter(
           (_, i) => i > 0 && motions[i]?.writes.every(({ isOwn, effect }) => !isOwn && effect !== 'status'),
         ),

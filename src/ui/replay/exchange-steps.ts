@@ -1,6 +1,6 @@
 /** Chooses each exchange's picture by its kind, and turns the pictures into steps. */
 import type { Translate } from '../kit/i18n.ts';
-import type { StoryStep } from '../narration/story-step.ts';
+import type { ReplayStep } from '../narration/story-step.ts';
 import type { DrawnStep } from '../story/stage-step.ts';
 import { MOTION_IN_US } from '../story/steps.ts';
 import type { Command, Exchange, ExchangeKind } from './command/command.ts';
@@ -50,6 +50,7 @@ function drawnStepOf(
   const standUs = Math.max(atUs, startUs + MOTION_IN_US + 1);
   return {
     ...shot,
+    kind: 'replay',
     atUs: standUs - MOTION_IN_US,
     standUs,
     event: 0,
@@ -81,7 +82,7 @@ export function endingOfCommand({
   exit,
   prompt,
   exchanges,
-}: Command): Pick<StoryStep, 'ending' | 'concerns'> {
+}: Command): Pick<ReplayStep, 'ending' | 'concerns'> {
   const hasFailed =
     exit !== null && exit.text !== '0' && exit.text !== '130' && exchanges.at(-1)?.kind !== 'review';
   return hasFailed

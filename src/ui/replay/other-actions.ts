@@ -2,7 +2,7 @@
 import type { HopEvent, LogEvent, NoteEvent, PhaseEvent } from '../../protocol/trace.ts';
 import { isApiRequest, isWatchEvent, nearestCause } from '../cluster-model/objects/writes.ts';
 import type { Translate } from '../kit/i18n.ts';
-import type { StoryStep } from '../narration/story-step.ts';
+import type { ReplayStep } from '../narration/story-step.ts';
 import { nodeId } from '../shapes/things/node.ts';
 import { isMachineNote } from '../trace/machines.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
@@ -84,7 +84,7 @@ export function plainSteps(
   action: NoteEvent,
   untilUs: number,
   t: Translate,
-): readonly StoryStep[] {
+): readonly ReplayStep[] {
   const shot: Shot = { ...shotOf(trace, action, untilUs, t), atUs: action.atUs, chapter: 'action' };
   return stepsOfShots({ trace, action, parts: [], nodes: [] }, [shot], action.atUs - 1, t);
 }

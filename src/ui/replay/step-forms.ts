@@ -3,14 +3,14 @@ import { controllerOf } from '../../kube/api/owner-references.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import type { Translate } from '../kit/i18n.ts';
 import { type Direction, showForm, showTimeStrip } from '../narration/direction.ts';
-import type { StoryStep } from '../narration/story-step.ts';
+import type { ReplayStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { timeStripOf } from '../cluster-model/history/read-strip.ts';
 import { Snapshot } from '../cluster-model/objects/snapshot.ts';
 import type { StageStep } from '../story/stage-step.ts';
 
 interface Ending {
-  readonly step: StoryStep;
+  readonly step: ReplayStep;
   readonly cluster: Snapshot;
   readonly t: Translate;
 }
@@ -44,17 +44,21 @@ function podPicture({ step: { subject, what }, cluster, t }: Ending): Direction 
 }
 
 /** Without its poses, the step is drawn from its subjects. A time strip plays all the time since `previous`. */
-function redrawn(step: StoryStep, direction: Partial<Direction>, previous: StoryStep | undefined): StoryStep {
-  const { pose: _pose, poseBefore: _poseBefore, opening: _opening, ...rest } = step as StageStep;
+function redrawn(
+  step: ReplayStep,
+  direction: Partial<Direction>,
+  previous: ReplayStep | undefined,
+): ReplayStep {
+  const { pose: _pose, poseBefore: _poseBefore, opening: _opening, ...rest } = step as StageStep<ReplayStep>;
   const atUs = Math.min(step.atUs, (previous?.standUs ?? step.atUs) + 1);
   return { ...rest, ...direction, atUs, motionInSeconds: FORM_IN_SECONDS };
 }
 
 export function withForms(
   trace: TraceWindow,
-  steps: readonly StoryStep[],
+  steps: readonly ReplayStep[],
   t: Translate,
-): readonly StoryStep[] {
+): readonly ReplayStep[] {
   return steps.map((step, i) => {
     if (step.form ?? step.timeStrip) return redrawn(step, { form: step.form }, steps[i - 1]);
     // A stuck rollout has its own picture.

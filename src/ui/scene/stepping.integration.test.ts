@@ -4,7 +4,7 @@ import type { Decision } from '../../protocol/view-state.ts';
 import type { SchedulingChanges } from '../../protocol/what-if.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import { schedulingCyclesOf } from '../narration/decision/cycles.ts';
-import type { StoryStep } from '../narration/story-step.ts';
+import { motionSecondsOf, type StoryStep } from '../narration/story-step.ts';
 import { closeOnCanvas } from '../session/change-canvas.ts';
 import { openDecision } from '../session/open-decision.ts';
 import { setPace } from '../session/pace.ts';
@@ -35,7 +35,7 @@ test('Next plays one motion and holds, a second Next finishes it, and Back retur
   const { playhead } = page.session;
   const shareOf = ({ atUs, standUs }: StoryStep) => (playhead.us - atUs) / (standUs - atUs);
   playhead.step(1, 'storyStep');
-  await page.wait((step(1).motionInSeconds ?? 0) / 2);
+  await page.wait((motionSecondsOf(step(1)) ?? 0) / 2);
   expect(shareOf(step(1))).toBeCloseTo(0.5, 1);
   await page.wait(3);
   expect(playhead.us).toBe(step(1).standUs);
@@ -59,7 +59,7 @@ test('Play gives a motion its own time, however short its events are', async () 
   const filter = step(storySteps.findIndex(({ what }) => what.code.startsWith('scene.schedule.filter')));
   playhead.seek(filter.atUs);
   playhead.play();
-  await page.wait((filter.motionInSeconds ?? 0) / 2);
+  await page.wait((motionSecondsOf(filter) ?? 0) / 2);
   expect((playhead.us - filter.atUs) / (filter.standUs - filter.atUs)).toBeCloseTo(0.5, 1);
 });
 

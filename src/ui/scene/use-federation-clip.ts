@@ -2,7 +2,7 @@
 import { useCallback, useMemo } from 'react';
 import { ramp } from '../diagram/easing.ts';
 import { useText } from '../kit/i18n.ts';
-import { progressAt } from '../narration/story-step.ts';
+import { asLessonStep, progressAt } from '../narration/story-step.ts';
 import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../session/hooks.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { subjectEnds } from '../widgets/subjects/subject-keys.ts';
@@ -19,8 +19,7 @@ export function useFederationClip(hasButtons: boolean): PlayedClip {
   const t = useText();
   const { clusters } = useSession();
   const names = useSessionState((state) => state.clusters);
-  const told = useStoryStep();
-  const step = told?.position && told;
+  const step = asLessonStep(useStoryStep());
   const { subjects = NO_SUBJECTS, standUs = 0 } = step ?? {};
   const read = useCallback(
     (trace: TraceWindow, us: number) =>
@@ -44,7 +43,7 @@ export function useFederationClip(hasButtons: boolean): PlayedClip {
       ),
       progressAt: (us) =>
         step ? progressAt(step, us) : isRecent ? ramp(us, decidedUs, decidedUs + LIVE_MOTION_IN_US) : 1,
-      occasion: `${step?.position?.step}`,
+      occasion: `${step?.position.step}`,
     }),
     [now, subjects, hasButtons, startUs, read, clusters, t, step, isRecent, decidedUs],
   );

@@ -2,6 +2,7 @@
 import type { Action } from '../../protocol/action.ts';
 import { isBackgroundAction } from '../../protocol/external-program.ts';
 import type { CurrentStory } from '../narration/current-story.ts';
+import { rootOf } from '../narration/story-step.ts';
 import { afterEngineStep } from '../storage/card-arrangement.ts';
 import { withFaultTarget } from '../trace/fault-target.ts';
 import { withMissingNames } from '../trace/missing-names.ts';
@@ -62,9 +63,9 @@ export class ActionRunner {
     if (playhead.awaitsAnswer || trace.frontierUs <= atUs) return false;
     const steps = story
       .steps(store.getState())
-      .filter(({ root = 0 }) => trace.eventById(root)?.atUs === atUs);
-    const latest = Math.max(...steps.map(({ root = 0 }) => root));
-    const first = steps.find(({ root }) => root === latest);
+      .filter((step) => trace.eventById(rootOf(step) ?? 0)?.atUs === atUs);
+    const latest = Math.max(...steps.map((step) => rootOf(step) ?? 0));
+    const first = steps.find((step) => rootOf(step) === latest);
     if (first !== undefined && playhead.us === atUs) playhead.seek(first.standUs);
     return true;
   }

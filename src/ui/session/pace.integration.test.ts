@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { storyStepAt } from '../narration/story-step.ts';
+import { rootOf, storyStepAt } from '../narration/story-step.ts';
 import { memoryJournal } from '../storage/journal.ts';
 import { setPace } from './pace.ts';
 import { TimedSession } from './testing/timed-session.ts';
@@ -135,7 +135,7 @@ test('in Step, an action shows its first step, and each press shows the next', a
   for (const line of ['kubectl get nodes', 'kubectl run web --image=nginx:1.27']) {
     const prompt = await page.type(line);
     await page.wait(0.2);
-    const steps = session.storySteps.filter(({ root }) => root === prompt.cause);
+    const steps = session.storySteps.filter((step) => rootOf(step) === prompt.cause);
     for (const [i, step] of steps.slice(0, 8).entries()) {
       if (i > 0) session.playhead.toggle();
       await page.wait(0.1);

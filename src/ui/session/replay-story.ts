@@ -3,7 +3,13 @@ import type { NoteEvent } from '../../protocol/trace.ts';
 import { type Translate, translatorFor } from '../kit/i18n.ts';
 import { narratedSteps, withTitle } from '../narration/outline/outline.ts';
 import { commandSteps } from '../narration/replay-steps.ts';
-import { readingSeconds, type StorySource, type StoryStep, storyStepAt } from '../narration/story-step.ts';
+import {
+  motionSecondsOf,
+  readingSeconds,
+  type StorySource,
+  type StoryStep,
+  storyStepAt,
+} from '../narration/story-step.ts';
 import type { Expansion } from '../storage/shared-moment.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { viewOf } from './canvas.ts';
@@ -59,9 +65,11 @@ export class ReplayStory implements StorySource {
   }
 
   #detailsOf(steps: readonly StoryStep[], { returnUs, pod }: Expansion): readonly StoryStep[] {
+    const step = storyStepAt(steps, returnUs);
+    const own = step?.kind === 'replay' ? step.details : undefined;
     const details =
       pod === undefined
-        ? storyStepAt(steps, returnUs)?.details?.()
+        ? own?.()
         : this.#reader.decisionOf(this.#session.trace, pod, translatorFor(this.#session.state.locale));
     return (details ?? []).filter(({ atUs }) => atUs >= this.#action.atUs);
   }
@@ -118,7 +126,7 @@ export class ReplayStory implements StorySource {
   readonly secondsOf = (step: StoryStep): number => {
     const t = translatorFor(this.#session.state.locale);
     const isMessage =
-      this.#playsEveryMessage && step.motionInSeconds === undefined && step.ending === undefined;
+      this.#playsEveryMessage && motionSecondsOf(step) === undefined && step.ending === undefined;
     return readingSeconds(isMessage ? t.say(step.what) : `${t.say(step.what)} ${t.say(step.why)}`);
   };
 }

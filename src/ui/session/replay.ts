@@ -1,5 +1,5 @@
 /** Replays a command or a fault in slow motion and returns to now. It only moves the playhead. */
-import { isPodMotion, storyStepAt } from '../narration/story-step.ts';
+import { storyStepAt } from '../narration/story-step.ts';
 import type { Expansion } from '../storage/shared-moment.ts';
 import { CLOSE_UPS, decisionPodOf, savedCanvas, without, withView } from './canvas.ts';
 import { closeOnCanvas, openOnCanvas } from './change-canvas.ts';
@@ -161,7 +161,7 @@ function followReplay(session: Session, replay: Replay, story: ReplayStory, stay
     if (isPastEnd || us < replay.prompt.atUs)
       return staysOpen ? pauseWithinSteps(session) : endReplay(session, { staysHere });
     const step = storyStepAt(steps, us);
-    const pod = step !== undefined && isPodMotion(step) ? step.subject : null;
+    const pod = step?.kind === 'motion' ? step.subject : null;
     if (pod === openPod) return;
     openPod = pod;
     if (pod === null) closeOnCanvas(session, 'decision');

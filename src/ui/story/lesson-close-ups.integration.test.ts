@@ -47,6 +47,13 @@ test('a step about an image pull opens the node, unless it also points elsewhere
   ) as HopEvent;
   const imageOf = (...subjects: string[]) => {
     const step: StoryStep = {
+      kind: 'lesson',
+      position: { step: 1, of: 1 },
+      isInside: false,
+      hasEvidence: false,
+      asksForCard: false,
+      hops: [],
+      motionInSeconds: 0,
       atUs: 0,
       standUs: 1,
       what: { code: '' },

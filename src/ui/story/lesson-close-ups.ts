@@ -5,7 +5,7 @@ import type { Pod } from '../../kube/types/pod.ts';
 import type { Translate } from '../kit/i18n.ts';
 import { schedulingCyclesOf } from '../narration/decision/cycles.ts';
 import { shapeIdsOf } from '../narration/direction.ts';
-import type { StoryStep } from '../narration/story-step.ts';
+import { asLessonStep, type StoryStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import type { StepCards } from '../cluster-model/steps/story-frame.ts';
 import type { DecisionStage } from '../shapes/poses/close-up-pose.ts';
@@ -97,7 +97,7 @@ export function stagedStep(
   focus: StepCards | undefined,
   previous?: StoryStep,
 ): StageStep | undefined {
-  if (focus === undefined || focus.step.asksForCard) return undefined;
+  if (focus === undefined || asLessonStep(focus.step)?.asksForCard) return undefined;
   const { step } = focus;
   if (isStageStep(step)) return step;
   const played = motionPoseOf(trace, step, t);

@@ -2,7 +2,7 @@
 
 import { memoizeByIdentity } from '../../base/collections/memo.ts';
 import type { Translate } from '../kit/i18n.ts';
-import type { Chapter, Ending, StorySource } from '../narration/story-step.ts';
+import type { Chapter, Ending, MotionStep, StorySource } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { lazy } from '../../base/lazy.ts';
 import type { UserInput } from './poses/motion.ts';
@@ -14,10 +14,10 @@ import { podPathsOf } from './pod-path.ts';
 import { Snapshot } from '../cluster-model/objects/snapshot.ts';
 import type { StageStep } from './stage-step.ts';
 
-export interface PodStep extends StageStep {
+export interface PodStep extends StageStep<MotionStep> {
   readonly motion: PodMotion;
   /** The same step with the user's guess or What if. */
-  readonly with: (input: UserInput) => StageStep;
+  readonly with: (input: UserInput) => StageStep<MotionStep>;
 }
 
 const MOTION_IN_SECONDS = 3;
@@ -92,7 +92,8 @@ function pathSteps(
     const ending = i === path.length - 1 ? endingOf(path) : undefined;
     const poseAt = (index: number, input: UserInput) => () =>
       (posers[index] as (typeof posers)[number])(input);
-    const step = (input: UserInput): StageStep => ({
+    const step = (input: UserInput): StageStep<MotionStep> => ({
+      kind: 'motion',
       atUs: motion.fromUs,
       standUs: motion.atUs,
       ...motion.words,

@@ -1,11 +1,11 @@
 import type { Reason } from '../../protocol/reason.ts';
-import type { StoryStep } from '../narration/story-step.ts';
+import type { ReplayStep, StoryStep } from '../narration/story-step.ts';
 import type { Pose } from '../shapes/poses/step-pose.ts';
 import type { Drawing } from '../shapes/sketch.ts';
 import type { NodeWork } from './poses/node-work.ts';
 
-/** A story step that the stage draws. Its poses are computed when they are first needed. */
-export interface StageStep extends StoryStep {
+/** They are computed when they are first needed. */
+interface Poses {
   readonly poseBefore: () => Pose;
   /** The subjects as they were, if the previous step does not show them. */
   readonly opening: () => Pose | undefined;
@@ -15,11 +15,14 @@ export interface StageStep extends StoryStep {
   readonly nodeWork?: NodeWork | undefined;
 }
 
-export const isStageStep = (step: StoryStep | undefined): step is StageStep =>
+/** A step of any kind that the stage draws. */
+export type StageStep<Step extends StoryStep = StoryStep> = Step & Poses;
+
+export const isStageStep = <Step extends StoryStep>(step: Step | undefined): step is StageStep<Step> =>
   step !== undefined && 'pose' in step;
 
 /** A step with a drawing of its own, which gets the whole canvas. */
-export interface DrawnStep extends StoryStep {
+export interface DrawnStep extends ReplayStep {
   readonly draw: Drawing;
 }
 

@@ -1,7 +1,7 @@
 /** Turns motions into story steps, which the playhead and the caption follow. */
 import type { Translate } from '../kit/i18n.ts';
 import { failedRequestsOf } from '../narration/outline/failed-requests.ts';
-import type { StoryStep } from '../narration/story-step.ts';
+import type { ReplayStep, StoryStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { lazy } from '../../base/lazy.ts';
 import { gateMotions } from './motions/gates.ts';
@@ -41,7 +41,7 @@ function detailsOf(
   episode: Episode,
   { writes: given, scheduled, isFinal }: Motion,
   t: Translate,
-): StoryStep['details'] {
+): ReplayStep['details'] {
   const writes = given.toSorted((a, b) => a.event.id - b.event.id);
   const [first] = writes;
   if (isFinal) return undefined;
@@ -72,7 +72,7 @@ export function stepsOf(
   motions: readonly Motion[],
   t: Translate,
   isExact = false,
-): readonly StageStep[] {
+): readonly StageStep<ReplayStep>[] {
   const { trace, action } = episode;
   const writes = [...new Set([...episode.writes, ...motions.flatMap((motion) => motion.writes)])];
   const upTo = (us: number) => writes.filter(({ event }) => event.atUs <= us);
@@ -83,7 +83,7 @@ export function stepsOf(
   const client = writes[0]?.isOwn && senderOf(writes[0], t).opens;
   const startUs = standUs - 1;
   let pose = lazy(() => poseOf(new Snapshot(trace, startUs, writes, new Set(upTo(startUs))), undefined, t));
-  return motions.map((motion): StageStep => {
+  return motions.map((motion): StageStep<ReplayStep> => {
     const earlier = new Set(reached);
     for (const write of isExact ? upTo(motion.atUs) : motion.writes) reached.add(write);
     standUs = Math.max(motion.atUs, standUs + MOTION_IN_US + 2);
@@ -107,6 +107,7 @@ export function stepsOf(
     });
     const { what, why, subjects, trails = [] } = shot;
     return {
+      kind: 'replay',
       atUs: standUs - MOTION_IN_US,
       standUs,
       what,

@@ -29,7 +29,7 @@ test('the replay of a stale cache shows the Pods in kube-apiserver, none in the 
   const steps = playedSteps(session, 'pool').filter(({ standUs }) => standUs >= failure.showAtUs);
   const frameOf = (step: (typeof steps)[number] | undefined) =>
     loopFrameOf({ loop: loopOfStep(session.trace, 'pool', step), t, subjects: [] }, BESIDE_CODE);
-  const frame = frameOf(steps.find(({ isStale, call }) => isStale && call?.count === 0));
+  const frame = frameOf(steps.find(({ move }) => move.isStale && move.call?.count === 0));
   const textsIn = (card: string) =>
     textsOf({ ...frame, labels: [], items: frame.items.filter(({ id }) => id.startsWith(card)) });
   expect(textsIn('stored:Pod')).toEqual(['4 Pods']);

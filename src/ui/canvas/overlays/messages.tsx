@@ -14,7 +14,7 @@ import {
 } from '../../diagram/geometry.ts';
 import { useText } from '../../kit/i18n.ts';
 import { hopGroupLabel, isAnswer } from '../../narration/hop-labels.ts';
-import { isDirectedReplay } from '../../narration/story-step.ts';
+import { asLessonStep } from '../../narration/story-step.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { isTraffic } from '../../trace/traffic/traffic-log.ts';
@@ -161,13 +161,16 @@ function onlyOf(
   frame: StoryFrame | undefined,
   isStoryDepth: boolean,
 ): readonly number[] | undefined {
-  if (frame?.current.hasOwnMessages || (frame && hasOpenedInside(frame))) return [];
-  if (isDirectedReplay(frame?.current.step)) return [];
+  if (frame === undefined) return undefined;
+  const { step, hasOwnMessages } = frame.current;
+  if (hasOwnMessages || hasOpenedInside(frame)) return [];
+  // Outside a lesson, a step that names what it draws shows no messages, at any depth.
+  if (step.kind !== 'lesson' && step.subjects !== undefined) return [];
   // A story's last frame shows the result, not whatever is still on its way.
-  if (isStoryDepth && frame?.current.step.ending === 'done' && us <= frame.current.step.standUs) return [];
-  if (!isStoryDepth || !frame?.current.step.position) return undefined;
+  if (isStoryDepth && step.ending === 'done' && us <= step.standUs) return [];
+  if (!isStoryDepth || step.kind !== 'lesson') return undefined;
   // One that has arrived has left its trail, even if it still waits for its response.
-  return (frame.current.step.hops ?? []).filter((id) => (trace.hopById(id)?.dueAtUs ?? 0) > us);
+  return step.hops.filter((id) => (trace.hopById(id)?.dueAtUs ?? 0) > us);
 }
 
 interface MessagesProps {
@@ -211,7 +214,7 @@ export function Messages({ routes, story, onSelectedAt }: MessagesProps) {
   const cards = frame?.current.cards;
   const isDimmed = ({ hop }: PlacedMessage) =>
     cards !== undefined &&
-    !frame?.current.step.hops?.includes(hop.id) &&
+    !asLessonStep(frame?.current.step)?.hops.includes(hop.id) &&
     cards.size > 0 &&
     !moment.pinned.includes(hop.id) &&
     (current !== 0 ||

@@ -19,7 +19,7 @@ export function Trails({ story, drawn }: { readonly story: Story; readonly drawn
     : [];
   const ids = useStable(trails.map(({ hop, number }) => ({ hop, number })));
   // In a lesson, the trails are the step's own.
-  const colour = frame?.current.step.position ? 'var(--now)' : 'var(--t2)';
+  const colour = frame?.current.step.kind === 'lesson' ? 'var(--now)' : 'var(--t2)';
   const shapes = useMemo(() => drawMessageTrails(drawn, ids, colour), [drawn, ids, colour]);
   return (
     <g data-trails={shapes.length}>

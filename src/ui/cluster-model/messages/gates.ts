@@ -2,6 +2,7 @@
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { glide } from '../../diagram/easing.ts';
 import { lerp } from '../../diagram/geometry.ts';
+import { asLessonStep } from '../../narration/story-step.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { StoryFrame } from '../steps/story-frame.ts';
 import { viewStateDetailOf } from '../components/view-state-detail.ts';
@@ -47,7 +48,10 @@ export function railShareAt(
     if (passed === undefined || atUs > us) return share;
     const step = frame?.current.step;
     const isInStep =
-      step !== undefined && !step.keyframes && atUs >= step.atUs - LATE_MAX_IN_US && atUs < step.standUs;
+      step !== undefined &&
+      !asLessonStep(step)?.keyframes &&
+      atUs >= step.atUs - LATE_MAX_IN_US &&
+      atUs < step.standUs;
     const moved = isInStep
       ? glide(us, Math.max(atUs, step.atUs), step.standUs)
       : glide(us, atUs, atUs + MOVE_IN_US);

@@ -1,6 +1,12 @@
 /** The current story step as a motion: how far it has got, and which cards take part in it. */
 import type { HopEvent } from '../../../protocol/trace.ts';
-import { progressAt, type StoryStep } from '../../narration/story-step.ts';
+import {
+  type LessonStoryStep,
+  playsInside,
+  progressAt,
+  rootOf,
+  type StoryStep,
+} from '../../narration/story-step.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { subjectEnds } from '../../widgets/subjects/subject-keys.ts';
@@ -59,21 +65,21 @@ function keysOf({ lights, chapter }: StoryStep, hop: HopEvent | undefined): read
 
 type Cards = Omit<StepCards, 'step' | 'unfolded'>;
 
-function lessonCardsOf(context: SceneContext, step: StoryStep): Cards {
+function lessonCardsOf(context: SceneContext, step: LessonStoryStep): Cards {
   const cardsOfKeys = (keys: readonly string[]) =>
     keys.flatMap((key) => cardsOfKey(context, key, step.standUs));
   const own = cardsOfKeys([
-    ...subjectEnds(step.subjects ?? []),
+    ...subjectEnds(step.subjects),
     ...(step.recordFields ? [ETCD] : []),
     ...(step.schedulingStages ? [VERDICTS] : []),
   ]);
-  const hops = (step.hops ?? []).flatMap((id) => context.trace.hopById(id) ?? []);
+  const hops = step.hops.flatMap((id) => context.trace.hopById(id) ?? []);
   const passed = own.length === 0 ? [] : cardsOfKeys(hops.flatMap(({ from, to }) => [from, to]));
   return { cards: new Set(own), passed };
 }
 
 function narratedCardsOf({ trace, topology }: SceneContext, step: StoryStep): Cards {
-  if (step.ending !== undefined || !step.root) return { cards: new Set() };
+  if (step.ending !== undefined || !rootOf(step)) return { cards: new Set() };
   const own = keysOf(step, hopOf(trace, step)).flatMap(
     (key) => cardOfKey(trace, topology, key, step.standUs) ?? [],
   );
@@ -86,13 +92,14 @@ function narratedCardsOf({ trace, topology }: SceneContext, step: StoryStep): Ca
 function cardsOf(context: SceneContext, step: StoryStep): StepCards {
   const unfolded = unfoldedOf(context, step);
   if (step.form ?? 'draw' in step) return { step, unfolded, cards: new Set(), hasOwnMessages: true };
+  if (step.kind !== 'lesson') return { step, unfolded, ...narratedCardsOf(context, step) };
   if (step.asksForCard) return { step, unfolded: { ...unfolded, pods: [] }, cards: new Set() };
-  return { step, unfolded, ...(step.position ? lessonCardsOf : narratedCardsOf)(context, step) };
+  return { step, unfolded, ...lessonCardsOf(context, step) };
 }
 
 /** Beside an inside view, there is no room for messages and their trails. */
 export const hasOpenedInside = ({ current, progress }: StoryFrame): boolean =>
-  current.step.isInside === true && progress > 0.9;
+  playsInside(current.step) && progress > 0.9;
 
 export type StoryReader = (steps: readonly StoryStep[], us: number) => StoryFrame | undefined;
 

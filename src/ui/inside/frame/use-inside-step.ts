@@ -1,4 +1,4 @@
-import { type StoryStep, storyStepAt } from '../../narration/story-step.ts';
+import { playsInside, type StoryStep, storyStepAt } from '../../narration/story-step.ts';
 import { useAtPlayhead, useSession } from '../../session/hooks.ts';
 
 /** The lesson step that this view is playing or holding. Undefined where the view just follows the playhead. */
@@ -6,6 +6,6 @@ export function useInsideStep(): StoryStep | undefined {
   const session = useSession();
   return useAtPlayhead((_, us) => {
     const step = storyStepAt(session.storySteps, us);
-    return step?.isInside && us < step.standUs + 1 ? step : undefined;
+    return step && playsInside(step) && us < step.standUs + 1 ? step : undefined;
   });
 }

@@ -5,6 +5,7 @@ import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { leaveLesson } from '../../lesson-state/lesson-lifecycle.ts';
+import { asLessonStep } from '../../narration/story-step.ts';
 import { exhibitsOf } from '../../session/canvas.ts';
 import { useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
 import { DialPicture, DialSlider } from '../dial/scene-dial.tsx';
@@ -26,7 +27,7 @@ export function Closing({ lesson, moment, runs, isSolved }: ClosingProps) {
   const t = useText();
   const session = useSession();
   const isSummary = useSessionState((state) => exhibitsOf(state)[0]?.kind === 'summary');
-  const recalled = useStoryStep()?.recalled?.position?.step ?? 0;
+  const recalled = asLessonStep(useStoryStep())?.recalled?.position.step ?? 0;
   const toggle = () => {
     directView(session, lesson, isSummary ? moment : undefined, moment);
     if (!isSummary) session.set(summaryStateOf(session.state.canvas, lesson));

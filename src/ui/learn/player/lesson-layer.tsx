@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { lessonCards } from '../../../lessons/catalog.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { asLessonStep } from '../../narration/story-step.ts';
 import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
 import { SubjectHighlight } from '../../widgets/subjects/subject-highlight.tsx';
 import { type DialRuns, useDialRuns } from '../dial/use-dial-runs.ts';
@@ -82,7 +83,7 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
     lessonMomentAt(reading.progress(session.wholeTrace).moments, session.state.replay?.returnUs ?? us),
   );
   // What was asked at the previous step goes as soon as the next motion begins.
-  const captioned = useStoryStep()?.position?.step;
+  const captioned = asLessonStep(useStoryStep())?.position.step;
   const isReplaying = useSessionState((state) => state.replay !== null);
   const step = moment === undefined ? 0 : lesson.steps.indexOf(moment.step) + 1;
   const runs = useDialRuns(lesson, step >= lesson.steps.length - DIAL_LEAD_IN_STEPS);

@@ -27,7 +27,7 @@ function directedMomentOf(
 ): LessonMoment | undefined {
   const { moments } = reading.progress(wholeTrace);
   const reached = lessonMomentAt(moments, playhead.us);
-  const coming = moments[(storyStepAt(reading.storySteps(wholeTrace), playhead.us)?.position?.step ?? 0) - 1];
+  const coming = moments[(storyStepAt(reading.storySteps(wholeTrace), playhead.us)?.position.step ?? 0) - 1];
   if (reached === undefined || coming === undefined) return reached;
   const leavesScene =
     isInScene(reached.step) &&

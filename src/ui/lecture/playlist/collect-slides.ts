@@ -8,7 +8,7 @@ import { snapshotOf, waitForPaint } from '../../panels/export/offscreen-map.tsx'
 import { takeStoryStep } from '../../panels/export/take-story-step.ts';
 import { togglePresenting } from '../../session/presenting.ts';
 import type { Session } from '../../session/session.ts';
-import { isLessonStep, lessonPosition } from '../../lesson-state/current-lesson.ts';
+import { lessonPosition } from '../../lesson-state/current-lesson.ts';
 import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { itemTitle } from './item-title.ts';
@@ -67,7 +67,7 @@ async function lessonSlides(
     const { moment } = lessonPosition(session, lesson);
     const next = session.storySteps.find(({ atUs }) => atUs > session.playhead.us);
     // A scheduling decision has many small steps within one of the lesson's. Its last picture shows them all.
-    if (moment !== undefined && (next === undefined || isLessonStep(next)))
+    if (moment !== undefined && (next === undefined || next.kind === 'lesson'))
       pictures.set(lessonTextCode(lesson, moment.step.text), {
         params: moment.names,
         picture: await takePicture(),

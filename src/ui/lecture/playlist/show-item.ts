@@ -7,7 +7,7 @@ import { setMode } from '../../session/mode.ts';
 import type { Session } from '../../session/session.ts';
 import { whenReady } from '../../session/when-ready.ts';
 import { currentXrayView, findPart } from '../../lesson-state/resolve-names.ts';
-import { isLessonStep, lessonPosition } from '../../lesson-state/current-lesson.ts';
+import { lessonPosition } from '../../lesson-state/current-lesson.ts';
 import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
 import { fastForwardLesson } from '../../lesson-state/fast-forward.ts';
 import { leaveLesson, startCluster, startLesson } from '../../lesson-state/lesson-lifecycle.ts';
@@ -28,7 +28,7 @@ async function showLesson(session: Session, item: ItemOf<'lesson'>, at: ItemEnd)
   const [first, last] = stepRangeOf(item, lesson);
   await fastForwardLesson(session, lesson, (at === 'start' ? first : last) + 1);
   // The player attaches on the next render. Until then, the clicker would step through the automatic narration.
-  for (let i = 0; i < ATTACH_POLLS_MAX && !session.storySteps.some(isLessonStep); i += 1)
+  for (let i = 0; i < ATTACH_POLLS_MAX && !session.storySteps.some(({ kind }) => kind === 'lesson'); i += 1)
     await new Promise((done) => {
       setTimeout(done, ATTACH_POLL_IN_MS);
     });
@@ -107,6 +107,6 @@ export function hasStep(
     direction === 1
       ? storySteps.find(({ atUs }) => atUs > playhead.us)
       : storySteps.findLast(({ atUs }) => atUs <= playhead.us);
-  if (adjacent !== undefined && !isLessonStep(adjacent)) return true;
+  if (adjacent !== undefined && adjacent.kind !== 'lesson') return true;
   return direction === 1 ? index < last : index > first;
 }

@@ -5,16 +5,17 @@ import type { NoteEvent } from '../../../protocol/trace.ts';
 import { notesOfCommand } from '../../trace/command-notes.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { showForm } from '../direction.ts';
-import type { StoryStep } from '../story-step.ts';
+import type { ReplayStep } from '../story-step.ts';
 import { outlineText } from './texts.ts';
 
 /** The step in the client takes no virtual time, so it plays in the microseconds before the first request. */
 const CLIENT_STEP_IN_US = 3;
 
-function clientStep(note: NoteEvent, root: EventId): StoryStep {
+function clientStep(note: NoteEvent, root: EventId): ReplayStep {
   const operation = note.params['restored'] ? 'rollback' : 'render';
   const atUs = note.atUs - CLIENT_STEP_IN_US;
   return {
+    kind: 'replay',
     atUs,
     standUs: atUs + 1,
     what: outlineText(`helm-${operation}-manifest.what`, note.params),
@@ -30,7 +31,7 @@ function clientStep(note: NoteEvent, root: EventId): StoryStep {
 }
 
 /** Empty unless the command installs, upgrades or rolls back a release. */
-export function helmSteps(trace: TraceWindow, root: EventId): readonly StoryStep[] {
+export function helmSteps(trace: TraceWindow, root: EventId): readonly ReplayStep[] {
   return notesOfCommand(trace, root, 'terminal')
     .filter(({ code }) => code === HELM_NOTE.revision)
     .map((note) => clientStep(note, root));

@@ -2,7 +2,7 @@
 import type { EventId } from '../../../protocol/ids.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { commandSteps } from '../replay-steps.ts';
-import type { Chapter, StoryStep } from '../story-step.ts';
+import type { Chapter, NarratedStep, ReplayStep, StoryStep } from '../story-step.ts';
 import { helmSteps } from './helm.ts';
 import { outlineText } from './texts.ts';
 
@@ -26,20 +26,20 @@ const TITLES: Readonly<Record<Chapter, string>> = {
 /** `captions.story.make-pod.what` → `make-pod`. */
 const nameOf = ({ what }: StoryStep): string => what.code.split('.')[2] ?? '';
 
-export function withTitle(step: StoryStep): StoryStep {
+export function withTitle(step: NarratedStep): ReplayStep {
   const title =
     TITLES_BY_NAME.find(([pattern]) => pattern.test(nameOf(step)))?.[1] ??
     TITLES[step.ending ? 'end' : step.chapter];
-  return { ...step, title: outlineText(`short.${title}`) };
+  return { ...step, kind: 'replay', title: outlineText(`short.${title}`) };
 }
 
-export const narratedSteps = (trace: TraceWindow, root: EventId): readonly StoryStep[] =>
+export const narratedSteps = (trace: TraceWindow, root: EventId): readonly ReplayStep[] =>
   commandSteps(trace, 1, root)
     .steps.filter((step) => nameOf(step) !== 'discovery')
     .map(withTitle);
 
 /** The steps that have a picture of their own: Helm's rendering, webhook calls and packets. */
-export const formSteps = (trace: TraceWindow, root: EventId): readonly StoryStep[] => [
+export const formSteps = (trace: TraceWindow, root: EventId): readonly ReplayStep[] => [
   ...helmSteps(trace, root),
   ...narratedSteps(trace, root).filter(({ subjects }) => subjects !== undefined),
 ];

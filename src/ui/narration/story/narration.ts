@@ -5,7 +5,7 @@ import type { HopEvent, PhaseEvent, TraceEvent } from '../../../protocol/trace.t
 import { templateOf } from '../../kit/catalog.ts';
 import { placeholdersOf } from '../../kit/template.ts';
 import type { Direction } from '../direction.ts';
-import type { StoryStep, Ending } from '../story-step.ts';
+import type { Ending, NarratedStep } from '../story-step.ts';
 import { captionForEvent } from '../captions/caption-events.ts';
 import { hopSubjectName, objectName } from '../captions/caption-names.ts';
 import type { Depth } from '../depth.ts';
@@ -104,7 +104,7 @@ export interface NarrationContext {
   readonly trace: TraceWindow;
   readonly depth: Depth;
   memory: NarratorState;
-  readonly storySteps: StoryStep[];
+  readonly storySteps: NarratedStep[];
 }
 
 /** A step stands in the middle of what is told, but never so late that what follows has to wait for it. */
@@ -234,7 +234,7 @@ function stepCaptionOf(
   { trace, depth }: NarrationContext,
   { cli }: StoryRun,
   said: Wording,
-): Pick<StoryStep, 'what' | 'why'> {
+): Pick<NarratedStep, 'what' | 'why'> {
   const event = depth > 1 && said.text === undefined ? trace.eventById(said.event) : undefined;
   const line = event && captionForEvent(trace, event, said.atUs);
   const name = line === undefined ? `story.${said.text ?? said.moment ?? ''}` : line.rule;
@@ -245,7 +245,7 @@ function stepCaptionOf(
 }
 
 /** The same sentence twice in a row says nothing. */
-function isSame(last: StoryStep, { what }: Pick<StoryStep, 'what'>): boolean {
+function isSame(last: NarratedStep, { what }: Pick<NarratedStep, 'what'>): boolean {
   const template = templateOf(what.code, 'en') ?? '';
   return (
     last.what.code === what.code &&
@@ -275,6 +275,7 @@ function add(
   run.narratedAtUs = atUs;
   run.chapter = Math.max(run.chapter, chapter);
   storySteps.push({
+    kind: 'narrated',
     atUs,
     // Even an instantaneous step needs some time to play its motion in.
     standUs: Math.max(atUs + 1, middle),

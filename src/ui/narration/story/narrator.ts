@@ -1,7 +1,7 @@
 import type { EventId } from '../../../protocol/ids.ts';
 import { isProgramPart, isProgramWrite } from '../../../protocol/external-program.ts';
 import type { HopEvent, LogEvent, NoteEvent, PhaseEvent, TraceEvent } from '../../../protocol/trace.ts';
-import type { StoryStep } from '../story-step.ts';
+import type { NarratedStep } from '../story-step.ts';
 import type { Depth } from '../depth.ts';
 import { isMachineNote } from '../../trace/machines.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -58,14 +58,14 @@ export class Narrator {
   readonly #marks: Mark[] = [];
   #count = 0;
   #cuts = -1;
-  #told: readonly StoryStep[] = [];
+  #told: readonly NarratedStep[] = [];
 
   constructor(trace: TraceWindow, depth: Depth) {
     this.#telling = { trace, depth, memory: newNarratorState(), storySteps: [] };
   }
 
   /** The beats up to the frontier; the same list while none is new. */
-  storySteps(): readonly StoryStep[] {
+  storySteps(): readonly NarratedStep[] {
     const { trace, storySteps } = this.#telling;
     if (trace.cuts !== this.#cuts) this.#goBack();
     const { events, frontierUs } = trace;

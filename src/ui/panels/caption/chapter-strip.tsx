@@ -84,10 +84,10 @@ export function SceneStrip({ children }: { readonly children: ReactNode }) {
 export function RunProgress({ caption }: { readonly caption: CaptionState }) {
   const hasActed = useSessionState((state) => state.hasActed);
   const isDecision = useSessionState((state) => state.canvas.kind === 'decision');
-  const position = caption.storyStep?.position;
+  const { storyStep } = caption;
   if (!hasActed) return null;
-  if (isDecision && position === undefined) return <DecisionMarks />;
-  return position === undefined ? <Milestones caption={caption} /> : <LessonProgress {...position} />;
+  if (storyStep?.kind === 'lesson') return <LessonProgress {...storyStep.position} />;
+  return isDecision ? <DecisionMarks /> : <Milestones caption={caption} />;
 }
 
 /** A step that has been played leads back to it. */

@@ -14,7 +14,7 @@ function decisionStepsAround(
   storySteps: readonly StoryStep[],
   storyStep: StoryStep | undefined,
 ): readonly StoryStep[] {
-  const isStep = (entry: StoryStep | undefined) => entry?.what.code.startsWith('scene.') === true;
+  const isStep = (entry: StoryStep | undefined) => entry?.kind === 'motion';
   const here = storyStep === undefined ? -1 : storySteps.indexOf(storyStep);
   let first = isStep(storySteps[here]) ? here : storySteps.findIndex((entry, i) => i > here && isStep(entry));
   if (first < 0) first = storySteps.findLastIndex(isStep);

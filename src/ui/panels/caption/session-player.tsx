@@ -1,7 +1,7 @@
 import { Play } from 'lucide-react';
 import { lazy, type ReactNode, Suspense } from 'react';
 import { useText } from '../../kit/i18n.ts';
-import { isPodMotion } from '../../narration/story-step.ts';
+import { motionSecondsOf } from '../../narration/story-step.ts';
 import { tourOf } from '../../session/canvas.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
@@ -48,7 +48,7 @@ interface SessionPlayerProps {
 function useBarText(step: CaptionState['storyStep'], opening: Opening | undefined): CaptionText {
   const t = useText();
   const text = useCaptionText(step);
-  const isComing = opening?.isAtStart === true && step?.motionInSeconds === undefined;
+  const isComing = opening?.isAtStart === true && motionSecondsOf(step) === undefined;
   return isComing ? { id: '', what: t('shell.firstPage.what'), why: t('shell.firstPage.why') } : text;
 }
 
@@ -60,7 +60,7 @@ export function SessionPlayer(props: SessionPlayerProps) {
   const { storyStep } = caption;
   const isFirst = !hasActed || storyStep === undefined;
   const text = useBarText(storyStep, opening);
-  const isScene = isPodMotion(storyStep) || opening !== undefined;
+  const isScene = storyStep?.kind === 'motion' || opening !== undefined;
   return (
     <Player
       look={look ?? 'slim'}
@@ -117,7 +117,7 @@ function Rows({ look, hasColumn, hasTransport, opening, caption }: PartProps) {
 
 /** What to try after a story's end. The scene ends in What if instead. */
 function suggestionsAfter(caption: CaptionState): ReactNode {
-  if (caption.storyStep?.ending === undefined || isPodMotion(caption.storyStep)) return false;
+  if (caption.storyStep?.ending === undefined || caption.storyStep.kind === 'motion') return false;
   return (
     <Suspense fallback={null}>
       <SuggestionRow caption={caption} />

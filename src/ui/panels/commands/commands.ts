@@ -1,4 +1,3 @@
-import { isPodMotion } from '../../narration/story-step.ts';
 import { ANY_TARGET } from '../../session/any-target.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import { CLOSE_UPS, openPartOf, tourOf, viewOf, without, withView } from '../../session/canvas.ts';
@@ -47,7 +46,7 @@ function command(
 /** While the Architecture view's tour is on screen, the step keys move through it instead of through time. */
 const step = (direction: 1 | -1, size: 'storyStep' | 'hop') => (session: Session) => {
   // The scene shows no single messages.
-  const isScene = isPodMotion(session.storySteps[0]);
+  const isScene = session.storySteps[0]?.kind === 'motion';
   const stepInTime = () => session.playhead.step(direction, isScene ? 'storyStep' : size);
   if (tourOf(session.state) === null) return stepInTime();
   void import('../../architecture/tour.ts').then(

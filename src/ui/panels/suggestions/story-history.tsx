@@ -14,7 +14,7 @@ export function StoryHistory({ caption }: { readonly caption: CaptionState }) {
   const { storyStep, run } = caption;
   const all = useStorySteps();
   // A lesson is one story, however many commands it runs.
-  const steps = storyStep?.position === undefined ? run.storySteps : all;
+  const steps = storyStep?.kind === 'lesson' ? all : run.storySteps;
   const told = storyStep === undefined ? [] : steps.filter(({ atUs }) => atUs <= storyStep.atUs);
   useEffect(() => {
     last.current?.scrollIntoView({ block: 'nearest' });

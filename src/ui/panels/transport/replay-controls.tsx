@@ -56,7 +56,8 @@ export function ReplayControls({ replay: { story, isFirstRun, returnView } }: { 
 
 function DetailButtons({ story }: { readonly story: ReplayStory }) {
   const t = useText();
-  const canExpand = useStoryStep()?.details !== undefined;
+  const step = useStoryStep();
+  const canExpand = step?.kind === 'replay' && step.details !== undefined;
   const isExpanded = useAtPlayhead(() => story.isExpanded);
   const button = (name: 'expand' | 'collapse', isEnabled: boolean) => (
     <Button
@@ -90,8 +91,9 @@ function Chapters() {
   const marked = steps.filter((_, i) => i % Math.ceil(steps.length / MARKS_MAX) === 0);
   const currentUs = storyStepAt(marked, useStoryStep()?.atUs ?? 0)?.atUs ?? 0;
   const groups: { readonly name: string; readonly marks: ProgressMark[] }[] = [];
-  for (const { title, what, atUs, standUs } of marked) {
-    const name = title ? t.say(title) : t('transport.replay.details');
+  for (const step of marked) {
+    const { what, atUs, standUs } = step;
+    const name = step.kind === 'replay' ? t.say(step.title) : t('transport.replay.details');
     if (groups.at(-1)?.name !== name) groups.push({ name, marks: [] });
     groups.at(-1)?.marks.push({
       label: t.say(what),

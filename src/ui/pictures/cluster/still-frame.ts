@@ -29,6 +29,7 @@ export function stillFrameOf(
   const topology = topologyOf(roster, []);
   const none = { code: '' };
   const step: StoryStep = {
+    kind: 'lesson',
     atUs: sinceUs,
     standUs: us,
     what: none,
@@ -39,6 +40,11 @@ export function stillFrameOf(
     subject: '',
     ...direction,
     position: { step: 1, of: 1 },
+    isInside: false,
+    hasEvidence: false,
+    asksForCard: false,
+    hops: [],
+    motionInSeconds: 0,
   };
   const focus = storyReader({ trace, topology })([step], us)?.current;
   const pose = clusterReader(trace, topology, t)(

@@ -1,7 +1,7 @@
 /** The story of a fault or a repair: what breaks, who notices and when, what takes over, and what waits. */
 import { endsOfFault } from '../../../protocol/fault.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import type { StoryStep } from '../../narration/story-step.ts';
+import type { ReplayStep } from '../../narration/story-step.ts';
 import type { DrawnStep } from '../../story/stage-step.ts';
 import { MOTION_IN_US } from '../../story/steps.ts';
 import { QUIET_IN_US } from '../ending/command-end.ts';
@@ -28,12 +28,13 @@ export function stepsOfShots(
   shots: readonly Shot[],
   afterUs: number,
   t: Translate,
-): readonly StoryStep[] {
+): readonly ReplayStep[] {
   let standUs = afterUs;
-  return shots.map(({ atUs, chapter, what, why, picture }): StoryStep | DrawnStep => {
+  return shots.map(({ atUs, chapter, what, why, picture }): ReplayStep | DrawnStep => {
     const freeUs = standUs + 1;
     standUs = Math.max(atUs, freeUs + MOTION_IN_US);
     const step = {
+      kind: 'replay',
       what,
       why,
       standUs,
@@ -91,12 +92,12 @@ function withHistory(incident: Incident, shots: readonly Shot[], t: Translate): 
   });
 }
 
-function ended(steps: readonly StoryStep[], waits: boolean): readonly StoryStep[] {
-  const last = steps.at(-1) as StoryStep;
+function ended(steps: readonly ReplayStep[], waits: boolean): readonly ReplayStep[] {
+  const last = steps.at(-1) as ReplayStep;
   return steps.with(-1, { ...last, chapter: 'end', ending: waits ? 'waits' : 'done', concerns: [] });
 }
 
-export function faultStory(given: Incident, t: Translate): readonly StoryStep[] {
+export function faultStory(given: Incident, t: Translate): readonly ReplayStep[] {
   const { trace, action, lostNode } = given;
   const incident = { ...given, endUs: Math.min(given.endUs, trace.frontierUs) };
   const own = planeShots(incident, t);

@@ -1,7 +1,7 @@
 /** The story of a fault on a worker node or the Pod network. Its last step carries the verdict. */
 import { isOnLink } from '../../../protocol/fault.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import type { StoryStep } from '../../narration/story-step.ts';
+import type { ReplayStep } from '../../narration/story-step.ts';
 import type { DrawnStep } from '../../story/stage-step.ts';
 import { MOTION_IN_US } from '../../story/steps.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
@@ -86,7 +86,7 @@ function withTakersFirst(site: Site): Site {
 }
 
 /** Undefined for the faults that the picture of the whole cluster shows. */
-export function nodeFaultStory(incident: Incident, t: Translate): readonly StoryStep[] | undefined {
+export function nodeFaultStory(incident: Incident, t: Translate): readonly ReplayStep[] | undefined {
   const found = siteOf(incident, t);
   if (found === undefined) return undefined;
   const site = withTakersFirst(withVictimOverRuntime(found));
@@ -105,6 +105,7 @@ export function nodeFaultStory(incident: Incident, t: Translate): readonly Story
     const kept = isLasting || (step.atUs === action.atUs && !isRepair) ? mark : undefined;
     standUs = Math.max(step.atUs, standUs + 1 + MOTION_IN_US);
     return {
+      kind: 'replay',
       what: step.what,
       why: step.why,
       atUs: standUs - MOTION_IN_US,

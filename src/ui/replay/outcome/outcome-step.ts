@@ -3,7 +3,7 @@ import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { isApiRequest, nearestCause, type Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { diagnosisAt } from '../../narration/diagnosis-at.ts';
-import type { StoryStep } from '../../narration/story-step.ts';
+import type { ReplayStep, StoryStep } from '../../narration/story-step.ts';
 import { keysOf } from '../../story/motions/sender.ts';
 import type { Episode } from '../../story/episode.ts';
 import type { DrawnStep } from '../../story/stage-step.ts';
@@ -109,7 +109,7 @@ function summaryOf({ verdict: { kind, concerns, diagnosed: key, trouble }, write
 export function outcomeStep(
   episode: Episode,
   command: Command | undefined,
-  previous: StoryStep,
+  previous: ReplayStep,
   t: Translate,
 ): OutcomeStep {
   const endUs = endOf(episode);
@@ -127,6 +127,7 @@ export function outcomeStep(
     return known ?? outcome;
   };
   return {
+    kind: 'replay',
     ...caption(what, outcome.path.isRolling ? 'outcome.rolling' : why, {
       ...params,
       hops: outcome.path.count,

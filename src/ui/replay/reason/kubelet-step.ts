@@ -7,7 +7,7 @@ import { bottomOf, centreOf, point } from '../../diagram/geometry.ts';
 import { elide, wrapText } from '../../diagram/measure-text.ts';
 import { nodePanel, panel, titleRow } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import type { StoryStep } from '../../narration/story-step.ts';
+import type { ReplayStep } from '../../narration/story-step.ts';
 import {
   centred,
   code,
@@ -151,7 +151,11 @@ const drawingOf =
   };
 
 /** Any other step stays as it is. */
-export function withKubeletReason(step: StoryStep, trace: TraceWindow, t: Translate): StoryStep | DrawnStep {
+export function withKubeletReason(
+  step: ReplayStep,
+  trace: TraceWindow,
+  t: Translate,
+): ReplayStep | DrawnStep {
   if (!isStageStep(step) || step.reason === undefined) return step;
   const { pose, poseBefore: _poseBefore, opening: _opening, reason, ...rest } = step;
   const cluster = clusterAt(trace, step.standUs);

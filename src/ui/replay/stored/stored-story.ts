@@ -10,7 +10,7 @@ import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { diagnosisAt } from '../../narration/diagnosis-at.ts';
-import type { StoryStep } from '../../narration/story-step.ts';
+import type { ReplayStep } from '../../narration/story-step.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import type { Episode } from '../../story/episode.ts';
 import { verbOf } from '../../story/motions/sender.ts';
@@ -40,9 +40,9 @@ import { drawWrite, writesSecrets } from './write-picture.ts';
 
 export interface StoredStory {
   /** Takes the place of the write's motion. */
-  readonly first: (motion: StageStep) => DrawnStep;
+  readonly first: (motion: StageStep<ReplayStep>) => DrawnStep;
   /** Redraws the Outcome. If the records have no links, it is the first step with a verdict. */
-  readonly finish: (steps: readonly StoryStep[]) => readonly StoryStep[];
+  readonly finish: (steps: readonly ReplayStep[]) => readonly ReplayStep[];
 }
 
 /** One write for each record, from its first version to the last that the command wrote. */
@@ -136,7 +136,7 @@ function groupOf(write: Write, scene: Scene): string {
   return alike.test(topic) ? `${write.object.kind} ${deedOf(write)} ${topic} ${isUsed}` : write.key;
 }
 
-interface Ending extends Pick<StoryStep, 'what' | 'why'> {
+interface Ending extends Pick<ReplayStep, 'what' | 'why'> {
   /** A broken reference, which the verdict must mention. */
   readonly problem?: string | undefined;
   readonly draw: (sketch: Sketch, bar: VerdictBar) => void;
@@ -205,7 +205,7 @@ function withFullNames(verdict: Verdict, [{ object }]: Writes): Verdict {
 function verdictBarOf(
   result: Result,
   verdict: Verdict,
-  steps: readonly StoryStep[],
+  steps: readonly ReplayStep[],
   problem: string | undefined,
 ): VerdictBar {
   const { cluster, t } = result;

@@ -2,6 +2,7 @@
 
 import { frameProblems } from '../../diagram/testing/frame-problems.ts';
 import { shapeIdsOf } from '../../narration/direction.ts';
+import { asLessonStep, playsInside } from '../../narration/story-step.ts';
 import { subjectEnds } from '../../widgets/subjects/subject-keys.ts';
 import type { StepCards } from '../../cluster-model/steps/story-frame.ts';
 import { TRACKS } from '../../cluster-model/steps/subjects.ts';
@@ -32,8 +33,8 @@ export function clusterProblems({ frame, canvas, routes, focus, pose }: DrawnClu
   const isChecked =
     focus !== undefined &&
     pose.form === undefined &&
-    !focus.step.hasEvidence &&
-    !focus.step.isInside &&
+    !asLessonStep(focus.step)?.hasEvidence &&
+    !playsInside(focus.step) &&
     arrangementOf(canvas) !== 'stacked';
   const missing = subjectEnds(isChecked ? shapeIdsOf(focus.step) : []).filter(
     (key) => key !== TRACKS && routes.find(key) === undefined,

@@ -8,7 +8,7 @@ export function transcriptOf(line: string, steps: readonly StoryStep[], t: Trans
     const trails = isStageStep(step)
       ? step.pose().trails.map(({ place, verb }) => ` [${place}: ${verb}]`)
       : [];
-    return `${step.title ? t.say(step.title) : ''}: ${t.say(step.what)} ${t.say(step.why)}${trails.join('')}\n`;
+    return `${step.kind === 'replay' ? t.say(step.title) : ''}: ${t.say(step.what)} ${t.say(step.why)}${trails.join('')}\n`;
   });
   return `$ ${line}\n${lines.join('')}`;
 }

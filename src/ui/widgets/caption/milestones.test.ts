@@ -6,7 +6,18 @@ import { groupDecisionStages } from './decision-stages.ts';
 function storyStep(atUs: number, chapter: Chapter, ending?: Ending, code = 'x'): StoryStep {
   const said = { what: { code }, why: { code } };
   const end = ending === undefined ? {} : { ending };
-  return { atUs, standUs: atUs + 1, ...said, event: atUs, lights: [], chapter, subject: '', ...end };
+  return {
+    kind: 'narrated',
+    root: 0,
+    atUs,
+    standUs: atUs + 1,
+    ...said,
+    event: atUs,
+    lights: [],
+    chapter,
+    subject: '',
+    ...end,
+  };
 }
 
 const FIRST_POD = [

@@ -5,7 +5,6 @@ import type { Decision } from '../../../../protocol/view-state.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { podDisplayName } from '../../../narration/decision/captions.ts';
-import { isPodMotion } from '../../../narration/story-step.ts';
 import { podPathsOf } from '../../../story/pod-path.ts';
 import { usePermits, useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
 import { openDecision } from '../../../session/open-decision.ts';
@@ -18,7 +17,7 @@ import css from './results.module.css';
 function useStepThrough(): (decision: Decision) => void {
   const session = useSession();
   const isStarting = useRef(false);
-  const isSceneOpen = isPodMotion(useStoryStep());
+  const isSceneOpen = useStoryStep()?.kind === 'motion';
   useEffect(() => {
     if (isSceneOpen && isStarting.current) session.playhead.step(1, 'storyStep');
     isStarting.current = false;

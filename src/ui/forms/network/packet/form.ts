@@ -1,4 +1,5 @@
 /** The nodes open, and a request is followed through their kernels. */
+import { asLessonStep } from '../../../narration/story-step.ts';
 import { QUIET } from '../../../shapes/basics.ts';
 import { defineForm } from '../../declare.ts';
 import type { FormReading } from '../../form.ts';
@@ -40,7 +41,7 @@ const previousStepOf = ({ trace, stepBefore: before }: FormReading) =>
 
 export const packetForm = defineForm(declaration, (reading) => {
   const { trace, cluster, subjects, sinceUs, us } = reading;
-  const { event = 0, standUs = us } = reading.step?.recalled ?? reading.step ?? {};
+  const { event = 0, standUs = us } = asLessonStep(reading.step)?.recalled ?? reading.step ?? {};
   const step = packetStepOf(trace, { event, standUs, views: reading.keys, subjects });
   if (step === undefined) return undefined;
   const [picture, { part, connection }] = [pictureOf(reading, step), step];

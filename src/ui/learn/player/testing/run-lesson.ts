@@ -115,7 +115,7 @@ export async function runLesson(
   const listen = () => {
     const storyStep = storyStepAt(played.reading.storySteps(session.wholeTrace), session.playhead.us);
     if (storyStep === undefined) return;
-    if (storyStep.position && storyStep.position.step > position) {
+    if (storyStep.position.step > position) {
       position = storyStep.position.step;
       onStep?.({ session, played }, position - 1);
     }

@@ -7,7 +7,7 @@ import type { RosterEntry } from '../../../../protocol/update.ts';
 import { type Locale, translatorFor } from '../../../kit/i18n.ts';
 import { diagnosedCaption, needsDiagnosis } from '../../diagnosed-caption.ts';
 import { diagnosisAt, loadDiagnosis } from '../../diagnosis-at.ts';
-import type { StoryStep } from '../../story-step.ts';
+import type { NarratedStep, StoryStep } from '../../story-step.ts';
 import type { Depth } from '../../depth.ts';
 import { storyOf } from '../../story.ts';
 import { TraceWindow } from '../../../trace/trace-window.ts';
@@ -32,7 +32,7 @@ export interface StoryHarness {
   /** Does something, at the frontier or at an earlier instant: then what was known behind it is dropped. */
   readonly act: (action: Action, atUs?: number) => void;
   /** Does something, and lets time pass until the story of it has ended and all is quiet. Answers the beats told for it. */
-  readonly tell: (action: Action, depth: Depth) => readonly StoryStep[];
+  readonly tell: (action: Action, depth: Depth) => readonly NarratedStep[];
   /** A step's caption with its diagnosis, as the page shows it just before the next step. */
   readonly read: (step: StoryStep, depth?: Depth, locale?: Locale) => string;
 }

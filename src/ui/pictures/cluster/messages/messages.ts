@@ -5,6 +5,7 @@ import type { HopEvent } from '../../../../protocol/trace.ts';
 import { glide, ramp } from '../../../diagram/easing.ts';
 import { lerp, type Point } from '../../../diagram/geometry.ts';
 import { routeThrough, withoutRepeats } from '../../../diagram/route.ts';
+import { asLessonStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { isHandshake, isTraffic } from '../../../trace/traffic/traffic-log.ts';
 import type { Link, Routes } from '../layout/routes.ts';
@@ -107,14 +108,16 @@ const SCALE_AT_GATES = 0.75;
 /** A step holds in the middle of its message's time. The message gets nearly all the way by then, unless a fault stops it. */
 function travelledOf(hop: HopEvent, hold: number, { trace, us, frame, isStill }: MessageMoment): number {
   if (hop.dueAtUs <= us) return 1;
-  if (isStill && !frame?.current.step.position) return 0.5;
+  if (isStill && frame?.current.step.kind !== 'lesson') return 0.5;
   const isStopped = trace
     .effectsOf(hop.id)
     .some((one) => one.kind === 'note' && one.code.startsWith('fault.'));
   if (frame === undefined || isStopped || hopOf(trace, frame.current.step) !== hop) return shareOf(hop, us);
 
-  const { standUs, keyframes } = frame.current.step;
-  const travelled = keyframes ? glide(us, hop.atUs, standUs) : glide(frame.progress, 0.2, 1);
+  const { standUs } = frame.current.step;
+  const travelled = asLessonStep(frame.current.step)?.keyframes
+    ? glide(us, hop.atUs, standUs)
+    : glide(frame.progress, 0.2, 1);
   return us <= standUs ? hold * travelled : lerp(hold, 1, ramp(us, standUs, hop.dueAtUs));
 }
 

@@ -1,7 +1,13 @@
 /** The numbered trails of the latest steps' messages, so that a still frame shows what happened. */
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { ease } from '../../../diagram/easing.ts';
-import { instantAtProgress, type StoryStep } from '../../../narration/story-step.ts';
+import {
+  asLessonStep,
+  instantAtProgress,
+  playsInside,
+  rootOf,
+  type StoryStep,
+} from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import type { Routes } from '../layout/routes.ts';
 import { isInsideCard, pathOf } from './messages.ts';
@@ -40,7 +46,7 @@ function lessonTrailsAt(
 ): readonly StepTrail[] {
   const wayOf = ({ from, to }: HopEvent) => [from, to].map(routes.topology.cardOf).join();
   const trailsOf = (one: StepCards | undefined, us: number, opacity: number) =>
-    (one?.hasOwnMessages ? [] : (one?.step.hops ?? []))
+    (one?.hasOwnMessages ? [] : (asLessonStep(one?.step)?.hops ?? []))
       .flatMap((id) => trace.hopById(id) ?? [])
       .filter((hop) => !isInsideCard(routes, hop) && pathOf(routes, hop).length > 1)
       // A response would cover its request's trail, so only the last one gets its own.
@@ -55,7 +61,7 @@ function lessonTrailsAt(
       .filter(({ hop }) => hop.atUs <= us && opacity > 0);
   return [
     ...trailsOf(
-      previous?.step.isInside ? undefined : previous,
+      playsInside(previous?.step) ? undefined : previous,
       Number.POSITIVE_INFINITY,
       1 - ease(progress, 0, 0.15),
     ),
@@ -75,11 +81,11 @@ export function trailsAt(
     progress,
   } = frame;
   if (hasOpenedInside(frame)) return [];
-  if (step.position) return lessonTrailsAt(trace, frame, routes);
+  if (step.kind === 'lesson') return lessonTrailsAt(trace, frame, routes);
   if (hasOwnMessages) return [];
   const pathKeyOf = (hop: HopEvent) => pathKeyIn(routes, hop);
   const hops = steps.flatMap((one) => {
-    const hop = one.root === step.root && one.atUs <= step.atUs ? hopOf(trace, one) : undefined;
+    const hop = rootOf(one) === rootOf(step) && one.atUs <= step.atUs ? hopOf(trace, one) : undefined;
     return hop && pathKeyOf(hop) !== '' ? [hop] : [];
   });
   const isMoving = hopOf(trace, step) === hops.at(-1);

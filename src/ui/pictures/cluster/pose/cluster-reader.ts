@@ -1,7 +1,7 @@
 /** Reads the pose of the whole cluster from the trace. */
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { isDirectedReplay } from '../../../narration/story-step.ts';
+import { asLessonStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { subjectEnds, subjectWires } from '../../../widgets/subjects/subject-keys.ts';
 import type { Flight } from '../../../cluster-model/messages/flights.ts';
@@ -61,7 +61,8 @@ function arrowsOf(moment: Moment): ClusterPose['arrows'] {
 function stripOf(moment: Moment): TimeStrip | undefined {
   const { focus, viewing } = moment;
   if (focus?.step.timeStrip) return timeStripOf(moment, focus.step.timeStrip, focus.step.standUs);
-  const strip = viewing.menu === '' || focus?.step.position ? undefined : timeStripOf(moment, viewing.menu);
+  const strip =
+    viewing.menu === '' || focus?.step.kind === 'lesson' ? undefined : timeStripOf(moment, viewing.menu);
   return strip?.lanes.some(({ spans }) => spans.some(({ kind }) => kind === 'wait')) ? strip : undefined;
 }
 
@@ -122,7 +123,7 @@ function objectReader(trace: TraceWindow) {
 
 /** Components open to show their messages, and a directed step has none. */
 const viewingFor = (viewing: Viewing, focus: StepCards | undefined): Viewing =>
-  isDirectedReplay(focus?.step) ? { ...viewing, isOpen: false } : viewing;
+  focus?.step.subjects && focus.step.kind !== 'lesson' ? { ...viewing, isOpen: false } : viewing;
 
 export function clusterReader(trace: TraceWindow, topology: Topology, t: Translate): ClusterReader {
   const [objectsAt, latestAt, formAt] = [objectReader(trace), latestCommandReader(trace), formReader()];
@@ -132,7 +133,7 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
     const isDirected = focus?.step.subjects !== undefined;
     const writes = flights.filter(({ to }) => to === ETCD);
     // A replay is about its own command, even if that writes nothing.
-    const latest = isDirected || focus?.step.title ? [] : latestAt(storedUpTo(writes, us));
+    const latest = isDirected || focus?.step.kind === 'replay' ? [] : latestAt(storedUpTo(writes, us));
     const { cluster, pods } = objectsAt(us, [...unfolded.records, ...latest], writes);
     const awaited = new Set(
       flights.flatMap(({ to, key, cargo }) =>
@@ -163,7 +164,7 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
     );
     return {
       isDirected,
-      hasBadges: focus?.step.asksForCard === true,
+      hasBadges: asLessonStep(focus?.step)?.asksForCard === true,
       premises: premisesOf(focus?.step.suppositions ?? [], t),
       hasSlots: viewing.controls === 'slots',
       planeTitle: t('scene.controlPlane'),

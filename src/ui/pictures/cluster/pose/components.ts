@@ -236,7 +236,11 @@ export function apiserverOf(moment: Moment): ApiserverView {
   const code = `canvas.stage.${stage}`;
   // A lesson's step names the gates instead.
   const activity =
-    stage === '' || focus?.step.position ? userRequestsOf(moment) : t.has(code) ? t.say({ code }) : stage;
+    stage === '' || focus?.step.kind === 'lesson'
+      ? userRequestsOf(moment)
+      : t.has(code)
+        ? t.say({ code })
+        : stage;
   const fault = faultNoteOf(moment, balancer);
   const label = fault ? t('canvas.api.balancerFault', { fault: fault.text }) : t('canvas.api.balancer');
   const card = cardOf(moment, component, {

@@ -6,6 +6,7 @@ import { endsOfFault } from '../../../../protocol/fault.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { SHAPE_IDS } from '../../../narration/direction.ts';
+import { asLessonStep, playsInside } from '../../../narration/story-step.ts';
 import { ownsPods } from '../../../shapes/control-plane/etcd-card.ts';
 import { objectStatus } from '../../../widgets/objects/object-status.ts';
 import {
@@ -106,7 +107,9 @@ function recordsOf(moment: Moment): readonly RecordView[] {
   const { unfolded, latest, cluster, t, focus } = moment;
   // A write to a Pod should arrive at its record.
   const written =
-    focus?.passed?.includes(ETCD) && !focus.step.hasEvidence && !focus.step.isInside ? unfolded.pods : [];
+    focus?.passed?.includes(ETCD) && !asLessonStep(focus.step)?.hasEvidence && !playsInside(focus.step)
+      ? unfolded.pods
+      : [];
   const subjects = unfolded.records.length > 0 ? unfolded.records : [...latest, ...written];
   const stored = subjects.flatMap((key) => {
     const object = cluster.index.get(key);

@@ -8,6 +8,7 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import { milliCpuToCores } from '../../../narration/decision/captions.ts';
 import type { DecidedNode } from '../../../narration/decision/checks.ts';
+import { asLessonStep } from '../../../narration/story-step.ts';
 import { appColoursOf } from '../../../widgets/objects/app-colour.ts';
 import { nodeFactText } from '../../../cluster-model/nodes/node-fact.ts';
 import { type NodeState, nodeStateAt } from '../../../cluster-model/nodes/node-state.ts';
@@ -61,7 +62,7 @@ function cpuOf(
     requested += requests.milliCpu;
   }
   // In a lesson, an empty gauge is beside the point.
-  if (requested === 0 && focus?.step.position) return undefined;
+  if (requested === 0 && focus?.step.kind === 'lesson') return undefined;
   return {
     text: t('clusterScene.cpu', {
       requested: Number(milliCpuToCores(requested).toFixed(1)),
@@ -122,14 +123,16 @@ function programsOf(
   const isOpen =
     viewing.isOpen || all.some(({ isSubject, note }, i) => isSubject || (i > 0 && note && !isOff));
   // A question must not single out its answer.
-  if (isOpen && moment.focus?.step.asksForCard)
+  if (isOpen && asLessonStep(moment.focus?.step)?.asksForCard)
     return all.map((program) => ({ ...program, isSubject: true }));
   return isOpen ? all : all.slice(0, 1);
 }
 
 /** In a lesson step, a volume that follows its Pod leaves an outline on its old node. */
 export const volumeMovesOf = ({ trace, us, focus }: Moment): readonly VolumeMove[] =>
-  focus?.step.position ? volumeMovesBetween(trace, focus.step.atUs, Math.min(us, focus.step.standUs)) : [];
+  focus?.step.kind === 'lesson'
+    ? volumeMovesBetween(trace, focus.step.atUs, Math.min(us, focus.step.standUs))
+    : [];
 
 function volumesOf(moment: Moment): ReadonlyMap<string, readonly VolumeView[]> {
   const { trace, us, t, cluster, subjects } = moment;

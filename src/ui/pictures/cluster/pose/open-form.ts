@@ -1,6 +1,6 @@
 /** Reads the form that a step or the user has opened. */
 import { SHAPE_IDS } from '../../../narration/direction.ts';
-import type { StoryStep } from '../../../narration/story-step.ts';
+import { asLessonStep, type StoryStep } from '../../../narration/story-step.ts';
 import type { FormReading } from '../../../forms/form.ts';
 import { drawingOf, noticeOf, RECENT_IN_US } from '../../../forms/read-form.ts';
 import type { ClusterPose } from '../../../shapes/poses/cluster-pose.ts';
@@ -14,8 +14,9 @@ const WHOLE_FORM = /^(?:entrance:.*|packet:(?!conntrack|stale).*|ingress|dropped
 
 function spanOf(step: StoryStep | undefined, nowUs: number): Pick<FormReading, 'sinceUs' | 'us'> {
   if (step === undefined) return { sinceUs: Math.floor(nowUs - RECENT_IN_US), us: nowUs };
-  const { atUs, standUs } = step.recalled ?? step;
-  return { sinceUs: Math.floor(atUs), us: step.recalled ? standUs : Math.max(nowUs, standUs) };
+  const recalled = asLessonStep(step)?.recalled;
+  const { atUs, standUs } = recalled ?? step;
+  return { sinceUs: Math.floor(atUs), us: recalled ? standUs : Math.max(nowUs, standUs) };
 }
 
 function shownStepOf({ viewing, focus }: Moment) {

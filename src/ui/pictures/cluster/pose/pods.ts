@@ -118,7 +118,7 @@ function countdownOf(
 
 /** The Pods that the caption is about. */
 const subjectsOf = ({ focus, unfolded }: Moment): readonly string[] =>
-  focus === undefined || focus.step.position
+  focus === undefined || focus.step.kind === 'lesson'
     ? unfolded.pods
     : [
         ...unfolded.pods,
@@ -149,12 +149,12 @@ export function podReader(
   // Colours cannot tell many apps apart, so in a large cluster a selection mutes the other Pods.
   const mutesOthers =
     unfolded.pods.length > 0 ||
-    (focus?.step.title !== undefined && focus.cards.size > 0) ||
-    (focus?.step.position !== undefined &&
+    (focus?.step.kind === 'replay' && focus.cards.size > 0) ||
+    (focus?.step.kind === 'lesson' &&
       focus.cards.size > 0 &&
       ![...focus.cards].some((card) => isNodeCard(card) || card === USERS)) ||
     (viewing.selected.length > 0 && moment.topology.machines.length > 12);
-  const opensSubjects = focus?.step.position === undefined && focus?.step.chapter === 'start';
+  const opensSubjects = focus?.step.kind !== 'lesson' && focus?.step.chapter === 'start';
   const revisions = new Map<string, PodRevision | null>();
   const revisionOf = (view: PrintedPod) => {
     const id = view.app.id + view.owner;

@@ -1,6 +1,7 @@
 /** The users, their load balancer and the Services at one instant. */
 
 import { isFailedOutcome } from '../../../../protocol/request-outcome.ts';
+import { asLessonStep, playsInside } from '../../../narration/story-step.ts';
 import { clientsAt, trafficHealthAt } from '../../../trace/traffic/responses.ts';
 import { appColoursOf } from '../../../widgets/objects/app-colour.ts';
 import { balancerTargetsAt } from '../../../cluster-model/traffic/cloud-balancer.ts';
@@ -129,8 +130,9 @@ export function trafficOf(
   const { t, viewing, subjects, latest, focus } = moment;
   // Beside a lesson's evidence or inside view, the room goes to the subjects.
   const isAside =
-    (focus?.step.isInside ||
-      (focus?.step.hasEvidence &&
+    focus !== undefined &&
+    (playsInside(focus.step) ||
+      (asLessonStep(focus.step)?.hasEvidence &&
         !moment.unfolded.records.some((key) => /^(?:ingresses|httproutes)\./.test(key)))) &&
     !focus.cards.has(USERS);
   if ((!hasUsers && services.length === 0) || isAside) return undefined;

@@ -71,7 +71,7 @@ describe('a controller for Websites', () => {
 
   /** Scales the Website, and goes back to hold up one message of the controller's write. */
   function scaleWithDelay(replicas: number, kind: 'request' | 'response', delayInUs: number) {
-    const hop = trace.hopById(run(scale(replicas), 1).find((step) => step.kind === kind)?.event ?? 0);
+    const hop = trace.hopById(run(scale(replicas), 1).find((step) => step.move.kind === kind)?.event ?? 0);
     act({ kind: 'fault', fault: { kind: 'delay-message', hop: hop?.id ?? 0, delayInUs } }, hop?.atUs);
     return hop?.atUs ?? 0;
   }
@@ -97,15 +97,15 @@ describe('a controller for Websites', () => {
       'Line 3 does not find Deployment blog in the cache.',
       'Line 7 creates Deployment blog.',
     ]);
-    expect(steps.slice(0, 6).some(({ isStale }) => isStale)).toBe(false);
+    expect(steps.slice(0, 6).some(({ move }) => move.isStale)).toBe(false);
     expect(said(steps)).toContain('It is the key of the owner of Deployment blog');
-    expect(steps.at(-1)).toMatchObject({ kind: 'done', ending: 'done' });
+    expect(steps.at(-1)).toMatchObject({ move: { kind: 'done' }, ending: 'done' });
     expect(stepsFrom(lastChangeUs(trace, 'sites', trace.frontierUs))).toEqual(steps);
   });
 
   test('shows a key in the queue and then in the worker, and the line that waits', () => {
     const steps = run(scale(3), 10);
-    const heldAt = (kind: string) => steps.find((step) => step.kind === kind)?.standUs ?? 0;
+    const heldAt = (kind: string) => steps.find((step) => step.move.kind === kind)?.standUs ?? 0;
     const stepAt = (us: number) => storyStepAt(steps, us) as ControllerStep | undefined;
     const loopAt = (us: number) => loopOfStep(trace, 'sites', stepAt(us));
     const shownAt = (us: number) => loopAt(us).detail;
@@ -123,16 +123,16 @@ describe('a controller for Websites', () => {
       { line: 4, note: 'wants 3', tone: 'own' },
     ]);
     // The echo of the write arrives while the worker still has the key, or just after.
-    for (const { standUs } of steps.filter((step) => step.kind === 'queue')) {
+    for (const { standUs } of steps.filter((step) => step.move.kind === 'queue')) {
       const { queueLength = 0, isQueuedAgain } = shownAt(standUs) ?? {};
       expect(queueLength > 0 || isQueuedAgain).toBe(true);
     }
-    const response = steps.find(({ kind }) => kind === 'response');
+    const response = steps.find(({ move }) => move.kind === 'response');
     expect(loopAt(heldAt('response')).kinds[1]?.stored).toMatchObject([
-      { metadata: { resourceVersion: response?.call?.resourceVersion } },
+      { metadata: { resourceVersion: response?.move.call?.resourceVersion } },
     ]);
     const liveKindAt = (afterInUs: number) =>
-      stepAt(liveInstantOf(steps, heldAt('watch') + afterInUs) ?? 0)?.kind;
+      stepAt(liveInstantOf(steps, heldAt('watch') + afterInUs) ?? 0)?.move.kind;
     expect([100_000, 400_000, 700_000, 60 * SECOND].map(liveKindAt)).toEqual([
       'watch',
       'queue',
@@ -165,14 +165,14 @@ describe('a controller for Websites', () => {
       event?.atUs,
     );
     wait(0.2);
-    const reads = run('kubectl label website blog touched=yes').filter(({ kind }) => kind === 'read');
-    expect(reads.map(({ isStale }) => isStale)).toEqual([false, true, false, false]);
+    const reads = run('kubectl label website blog touched=yes').filter(({ move }) => move.kind === 'read');
+    expect(reads.map(({ move }) => move.isStale)).toEqual([false, true, false, false]);
     expect(said(reads)).toContain('it has not yet seen the latest write to Deployment blog');
   });
 
   test('doubles the back-off after each exception', () => {
     const steps = run(scale(7), 1);
-    const failures = steps.filter(({ kind }) => kind === 'backoff');
+    const failures = steps.filter(({ move }) => move.kind === 'backoff');
     expect(failures.slice(0, 3).map(({ why }) => /in (.+?),/.exec(t.say(why))?.[1])).toEqual([
       '5 ms',
       '10 ms',
@@ -196,13 +196,16 @@ describe('a controller for Websites', () => {
     act({ kind: 'fault', fault: { kind: 'crash', part: controllerPartAt(trace, 'sites', fromUs) ?? '' } });
     wait(15);
     const steps = stepsFrom(fromUs);
-    expect(steps.slice(0, 4).map(({ kind }) => kind)).toEqual(['stop', 'start', 'watch', 'queue']);
+    expect(steps.slice(0, 4).map(({ move }) => move.kind)).toEqual(['stop', 'start', 'watch', 'queue']);
     expect(controllerStateOf(detailAt(steps[0]?.standUs)).state).toBe('down');
   });
 
   test('draws each kind of step beside the Code tab and on a phone', () => {
     const samples = new Map(
-      stepsFrom(0).map((step) => [[step.kind, step.label, step.isStale, step.call?.verb].join(), step]),
+      stepsFrom(0).map((step) => [
+        [step.move.kind, step.move.label, step.move.isStale, step.move.call?.verb].join(),
+        step,
+      ]),
     );
     const problems = [...samples].flatMap(([id, step]) =>
       [t, translatorFor('zh-CN')].flatMap((translate) =>

@@ -1,7 +1,7 @@
 /** A controller's story: one step for each watch event, queued key, API call, response and result. */
 import type { ApiCall, ControllerNotes } from '../../../../../protocol/addons/extension-controller.ts';
 import type { NoteEvent } from '../../../../../protocol/trace.ts';
-import type { StoryStep } from '../../../../narration/story-step.ts';
+import type { ReconcileStep, StoryStep } from '../../../../narration/story-step.ts';
 import { EVENT_TYPES, type LoopMove } from '../../../../forms/extensions/controller/controller-loop.ts';
 import { podOfProcess } from '../../../../trace/dynamic-components.ts';
 import { controllerDetailAt, podOfController } from '../../../../trace/js-controller.ts';
@@ -19,7 +19,9 @@ import { staleKeyOf } from './stale.ts';
 
 type Draft = Caption & LoopMove;
 
-export type ControllerStep = StoryStep & Draft;
+export interface ControllerStep extends ReconcileStep {
+  readonly move: LoopMove;
+}
 
 /** Without times, a step is the instant of its note. */
 type TimedDraft = Draft & Partial<Pick<StoryStep, 'atUs' | 'standUs' | 'event'>>;
@@ -148,17 +150,21 @@ function draftsOf(reading: Reading, note: NoteEvent): readonly TimedDraft[] {
 }
 
 function stepsOf(reading: Reading, note: NoteEvent): readonly ControllerStep[] {
-  return draftsOf(reading, note).map((draft) => ({
-    atUs: note.atUs - MARGIN_IN_US,
-    standUs: note.atUs,
-    event: 0,
-    lights: [note.part],
-    chapter: 'control',
-    subject: '',
-    isInside: true,
-    motionInSeconds: MOTION_IN_SECONDS,
-    ...draft,
-  }));
+  return draftsOf(reading, note).map(
+    ({ what, why, atUs = note.atUs - MARGIN_IN_US, standUs = note.atUs, event = 0, ...move }) => ({
+      kind: 'reconcile',
+      atUs,
+      standUs,
+      what,
+      why,
+      event,
+      lights: [note.part],
+      chapter: 'control',
+      subject: '',
+      motionInSeconds: MOTION_IN_SECONDS,
+      move,
+    }),
+  );
 }
 
 function inSequence(overlapping: readonly ControllerStep[]): readonly ControllerStep[] {
@@ -166,14 +172,14 @@ function inSequence(overlapping: readonly ControllerStep[]): readonly Controller
   for (const step of overlapping.toSorted((a, b) => a.standUs - b.standUs)) {
     // Of the keys that are queued in one instant, as after a list, the first stands for all.
     if (step.standUs === steps.at(-1)?.standUs) {
-      if (step.kind === 'watch' || step.kind === 'queue') continue;
+      if (step.move.kind === 'watch' || step.move.kind === 'queue') continue;
       steps.pop();
     }
     const freeUs = (steps.at(-1)?.standUs ?? 0) + MARGIN_IN_US;
     steps.push(step.atUs < freeUs ? { ...step, atUs: freeUs } : step);
   }
   const last = steps.at(-1);
-  return last?.kind === 'done' ? steps.with(-1, { ...last, ending: 'done' }) : steps;
+  return last?.move.kind === 'done' ? steps.with(-1, { ...last, ending: 'done' }) : steps;
 }
 
 const readings = new WeakMap<TraceWindow, Reading>();

@@ -23,11 +23,14 @@ export function setVerdict(session: Session, name: string, fault: TestedFault, f
     const steps = all
       .filter(({ standUs }) => standUs < endUs)
       .map((step) => ({ ...step, ending: undefined }));
-    const cut = steps.findIndex(({ kind, standUs }) => standUs >= extraAtUs && /done|backoff/.test(kind));
+    const cut = steps.findIndex(
+      ({ move, standUs }) => standUs >= extraAtUs && /done|backoff/.test(move.kind),
+    );
     const last = steps.at(cut);
     if (last === undefined) return all;
     const verdict: ControllerStep = {
-      kind: 'verdict',
+      kind: 'reconcile',
+      move: { kind: 'verdict' },
       atUs: last.standUs + 0.5,
       standUs: endUs,
       what: { ...finding, code: `faultTest.verdict.${finding.code}` },
@@ -36,7 +39,6 @@ export function setVerdict(session: Session, name: string, fault: TestedFault, f
       lights: last.lights,
       chapter: last.chapter,
       subject: '',
-      isInside: true,
       motionInSeconds: last.motionInSeconds,
       ending: 'refused',
     };

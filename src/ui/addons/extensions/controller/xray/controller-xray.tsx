@@ -48,7 +48,8 @@ function useInstant(name: string): Instant {
     session.narrateScene({ storySteps: () => playedSteps(session, name) });
     return () => session.narrateScene(null);
   }, [session, name, hasOwnSteps, isLive]);
-  if (!isLive) return { steps, us: inside?.position ? lessonInstantOf(steps, inside, about, us) : us };
+  if (!isLive)
+    return { steps, us: inside?.kind === 'lesson' ? lessonInstantOf(steps, inside, about, us) : us };
   const slowedUs = isMoving && isPlaying ? liveInstantOf(steps, us) : undefined;
   return slowedUs === undefined
     ? { steps: [], us: isPlaying ? us - (us % REFRESH_IN_US) : us }
@@ -96,15 +97,15 @@ export function ControllerXray({ part }: { readonly part: string }) {
   const { trace } = useSession();
   const name = part.split('/')[3] ?? '';
   const { steps, us } = useInstant(name);
-  const step = storyStepAt(steps, us) as ControllerStep | undefined;
+  const step = storyStepAt(steps, us);
   const heldUs = Math.max(us, step?.standUs ?? 0);
   const loop = useMemo(() => loopOfStep(trace, name, step, heldUs), [trace, name, step, heldUs]);
-  const stepBefore = step && (storyStepAt(steps, step.atUs - 0.25) as ControllerStep | undefined);
+  const stepBefore = step && storyStepAt(steps, step.atUs - 0.25);
   const configMap = useObject(`configmaps/${EXTENSIONS_NAMESPACE}/${name}`)?.object as KubeObject | undefined;
   const source = configMap && extensionOf(configMap)?.source;
   const isEditorShown = useSessionState(showsCode);
   return (
-    <div className={css.view} data-controller-step={step?.kind}>
+    <div className={css.view} data-controller-step={step?.move.kind}>
       {source !== undefined && !isEditorShown && <Listing source={source} detail={loop.detail} />}
       <LoopPicture {...{ loop, stepBefore }} progress={step ? progressAt(step, us) : 1} />
     </div>

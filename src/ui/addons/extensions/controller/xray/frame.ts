@@ -18,7 +18,7 @@ export const loopOfStep = (
   name: string,
   step: ControllerStep | undefined,
   us = 0,
-): Loop => loopAt(trace, name, { us: Math.max(us, step?.standUs ?? 0), moves: step ? [step] : [] });
+): Loop => loopAt(trace, name, { us: Math.max(us, step?.standUs ?? 0), moves: step ? [step.move] : [] });
 
 export const loopFrameOf = (view: LoopView, size: Size): Frame => drawingFrameOf(loopDrawing(view), size);
 
@@ -33,8 +33,8 @@ export function lessonInstantOf(
   us: number,
 ): number {
   const kinds = about.split(' ');
-  const last = steps.findLastIndex(({ kind, atUs }) => kind === kinds.at(-1) && atUs <= lesson.standUs);
-  const first = steps.findLastIndex(({ kind }, i) => kind === kinds[0] && i <= last);
+  const last = steps.findLastIndex(({ move, atUs }) => move.kind === kinds.at(-1) && atUs <= lesson.standUs);
+  const first = steps.findLastIndex(({ move }, i) => move.kind === kinds[0] && i <= last);
   if (first < 0) return us;
   const place = progressAt(lesson, us) * (last - first + 1);
   const index = Math.min(Math.floor(place), last - first);
