@@ -86,6 +86,14 @@ describe.each([
     expect(tooAlike(colours, apps, 6)).toEqual([]);
   });
 
+  it('has no app colour that looks like a warning', () => {
+    const warning = colours.get('st-warning') ?? '';
+    const alike = named(colours, 'app-').filter(
+      (app) => distance(colours.get(app) ?? '', warning, 'usual sight') < 14,
+    );
+    expect(alike).toEqual([]);
+  });
+
   // Shape, pattern and word come first; colour must not say that two things are the same.
   it('keeps statuses apart, and wires, whichever colours an eye lacks', () => {
     expect(tooAlike(colours, statuses, 4)).toEqual([]);
