@@ -10,6 +10,7 @@ import { localProvenance } from '../storage/link/run-fingerprint.ts';
 import type { SharedMoment } from '../storage/shared-moment.ts';
 import { sessionNameOf } from '../storage/storage-merge.ts';
 import { currentPresetOf, legacyPresetOf } from '../storage/worlds.ts';
+import { ColourLog } from '../trace/colour-log.ts';
 import {
   branchSwitchedBanner,
   dismissBanner,
@@ -25,7 +26,9 @@ import type { WorldLifecycle } from './world-lifecycle.ts';
 import { permits } from './permissions.ts';
 
 interface Deps
-  extends Core<'options' | 'store' | 'engine' | 'trace' | 'clusters' | 'playhead' | 'positions' | 'saver'> {
+  extends Core<
+    'options' | 'store' | 'engine' | 'trace' | 'beside' | 'clusters' | 'playhead' | 'positions' | 'saver'
+  > {
   readonly world: WorldLifecycle;
   readonly gate: InputGate;
   readonly applyLinkView: (view: SharedMoment['view']) => void;
@@ -48,6 +51,7 @@ export class SessionSwitcher {
 
   constructor(deps: Deps) {
     this.#deps = deps;
+    this.#shareColours(deps.trace.colourLog);
     deps.store.subscribe((state, before) => {
       if (state.branch !== before.branch) this.#updateGuest(deps.saver.steps);
     });
@@ -55,6 +59,11 @@ export class SessionSwitcher {
 
   get isLegacyGuest(): boolean {
     return this.#link.guest === this.#deps.store.getState().guest && this.#link.hasOwnDrafts !== true;
+  }
+
+  #shareColours(log: ColourLog): void {
+    const { trace, beside, clusters } = this.#deps;
+    for (const one of [trace, beside, clusters.trace]) one.colourLog = log;
   }
 
   #updateGuest(steps: SavedSession['steps']): void {
@@ -76,6 +85,7 @@ export class SessionSwitcher {
     // During a boot, the playhead is still at 0.
     const bootUs = isBooting ? (world.resumeAt?.us ?? BOOT_UNTIL_US) : undefined;
     const playheadUs = bootUs ?? replay?.returnUs ?? Math.floor(playhead.us);
+    const appColours = trace.colourLog.saved;
     return {
       ...this.#link,
       seed,
@@ -85,6 +95,7 @@ export class SessionSwitcher {
       bookmarks,
       pace: { mode, hopInSeconds, speed },
       ...(arrangement === DEFAULT_ARRANGEMENT ? {} : { arrangement }),
+      ...(appColours && { appColours }),
       // A run that is still being computed has no fingerprint yet.
       ...(isBooting ? {} : { made: localProvenance(clusters.wholeOf(trace), playheadUs) }),
     };
@@ -117,6 +128,7 @@ export class SessionSwitcher {
     };
     this.#updateGuest(steps);
     positions.load(position);
+    this.#shareColours(new ColourLog(position.appColours));
     const hasActions = steps.some((step) => step.kind === 'act');
     // The first release saved neither a fingerprint nor a turn.
     const isUnversioned = hasActions && [made, guest, position.turn].every((field) => field === undefined);

@@ -87,6 +87,7 @@ function joinPositions(
   return {
     ...(earlier.arrangement === undefined ? {} : { arrangement: afterEngineStep(earlier.arrangement) }),
     ...named,
+    ...(earlier.appColours && { appColours: { ...earlier.appColours, ...later.appColours } }),
     playedTo: { ...earlier.playedTo, ...named.playedTo },
     bookmarks: [...earlier.bookmarks, ...named.bookmarks],
     leftAt: { ...earlier.leftAt, ...named.leftAt, [left]: earlier.playheadUs },

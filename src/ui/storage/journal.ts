@@ -1,3 +1,4 @@
+import type { SavedColours } from '../trace/colour-log.ts';
 import type { CardArrangement } from './card-arrangement.ts';
 import type { UserBookmark } from './user-bookmark.ts';
 import type { SessionStep } from '../../protocol/action.ts';
@@ -15,6 +16,7 @@ export interface SessionPosition {
   readonly leftAt?: Readonly<Record<string, number>>;
   /** Where cards of the map were put. */
   readonly arrangement?: CardArrangement;
+  readonly appColours?: SavedColours;
   /** How fast it is played. */
   readonly pace?: {
     readonly mode: 'human' | 'ratio';

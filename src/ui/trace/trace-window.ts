@@ -11,6 +11,7 @@ import type {
   TraceUpdate,
   WindowStart,
 } from '../../protocol/update.ts';
+import { ColourLog } from './colour-log.ts';
 import { EventIndex } from './event-index.ts';
 import { ViewStateTrack } from './view-state-track.ts';
 import { isProgramJoining, MachineHistory } from './machines.ts';
@@ -52,6 +53,8 @@ export class TraceWindow {
   branch = '';
   /** Set if the objects are a real cluster's. Such a trace has one instant and no events. */
   imported: DiagnosedSnapshot | undefined;
+  /** Shared by a session's traces, and never cut. */
+  colourLog = new ColourLog();
 
   /** All events by time. */
   readonly events: TraceEvent[] = [];

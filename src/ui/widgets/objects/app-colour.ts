@@ -2,6 +2,7 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import { type App, appLabelOf, appOf, isSystemObject, isWorkload } from '../../../kube/relations/app.ts';
 import { EXTENSIONS_NAMESPACE } from '../../../protocol/addons/extensions.ts';
 import { useAtPlayhead } from '../../session/hooks.ts';
+import type { ColourLog } from '../../trace/colour-log.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
 /** An app's colour as a CSS value. System apps and apps without a workload are grey. */
@@ -18,53 +19,103 @@ function chosenColourOf({ metadata }: KubeObject): number | undefined {
   return Number.isInteger(colour) && colour >= 0 && colour < COLOUR_COUNT ? colour : undefined;
 }
 
-/** Gives out colours in the order in which apps appear in the trace, so that they never depend on the playhead. */
+/**
+ * Gives out colours in the order in which apps appear in the trace, so that they never depend on the playhead.
+ * Each choice goes into the log, from which a palette that is rebuilt after a cut or a reload repeats it.
+ */
 class Palette {
   colours = this.#lookup();
   readonly cuts: number;
+  readonly #log: ColourLog;
   #writesRead = 0;
   readonly #colourOfApp = new Map<string, number>();
   /** A Service knows its app only by a label, which may differ from the workload's name. */
   readonly #colourOfLabel = new Map<string, number>();
-  /** The colours of the workloads and Pods that exist, by object key. */
-  readonly #inUse = new Map<string, number>();
+  /** The app of each workload and Pod that exists, by object key. */
+  readonly #appOfKey = new Map<string, string>();
+  /** How many of those each existing app has. */
+  readonly #objectCounts = new Map<string, number>();
   /** By the name of the first workload or Pod that had it. */
   readonly colourOfName = new Map<string, number>();
 
-  constructor(cuts: number) {
+  constructor({ cuts, colourLog }: TraceWindow) {
     this.cuts = cuts;
+    this.#log = colourLog;
   }
 
-  read({ objectWrites }: TraceWindow): void {
+  read({ objectWrites, startUs }: TraceWindow): void {
     if (this.#writesRead === objectWrites.length) return;
-    const known = this.#colourOfApp.size + this.#colourOfLabel.size;
-    for (const { key, object } of objectWrites.slice(this.#writesRead)) {
-      if (object === null) this.#inUse.delete(key);
-      else if (!this.#inUse.has(key)) this.#add(key, object as KubeObject);
+    for (const { key, object, atUs } of objectWrites.slice(this.#writesRead)) {
+      if (object === null) this.#remove(key);
+      else if (!this.#appOfKey.has(key)) this.#add(key, object as KubeObject, atUs, startUs);
     }
     this.#writesRead = objectWrites.length;
-    if (this.#colourOfApp.size + this.#colourOfLabel.size > known) this.colours = this.#lookup();
   }
 
-  #add(key: string, object: KubeObject): void {
+  #remove(key: string): void {
+    const id = this.#appOfKey.get(key);
+    if (id === undefined) return;
+    this.#appOfKey.delete(key);
+    const count = (this.#objectCounts.get(id) ?? 1) - 1;
+    if (count === 0) this.#objectCounts.delete(id);
+    else this.#objectCounts.set(id, count);
+  }
+
+  #add(key: string, object: KubeObject, atUs: number, startUs: number): void {
     if (!isWorkload(object) || isSystemObject(object) || object.metadata.namespace === EXTENSIONS_NAMESPACE)
       return;
     const { id, namespace } = appOf(object);
-    const colour = this.#colourOfApp.get(id) ?? chosenColourOf(object) ?? this.nextColour();
-    this.#colourOfApp.set(id, colour);
-    this.#inUse.set(key, colour);
+    const known = this.#colourOfApp.get(id);
+    const count = this.#objectCounts.get(id) ?? 0;
+    const colour = count > 0 && known !== undefined ? known : this.#choose(id, object, atUs, startUs);
+    this.#appOfKey.set(key, id);
+    this.#objectCounts.set(id, count + 1);
+    this.#set(this.#colourOfApp, id, colour);
     const { name = '' } = object.metadata;
-    if (!this.colourOfName.has(name)) this.colourOfName.set(name, colour);
+    if ([undefined, known].includes(this.colourOfName.get(name))) this.colourOfName.set(name, colour);
     const label = appLabelOf(object.metadata.labels);
+    if (label === undefined) return;
     const labelId = `${namespace}/${label}`;
-    if (label !== undefined && !this.#colourOfLabel.has(labelId)) this.#colourOfLabel.set(labelId, colour);
+    const labelled = this.#colourOfLabel.get(labelId);
+    // A label follows its first workload, which may have left the trace.
+    if (labelled === undefined)
+      this.#label(labelId, atUs, this.#log.before(`label:${labelId}`, Math.min(atUs + 1, startUs)) ?? colour);
+    else if (labelled === known && known !== colour) this.#label(labelId, atUs, colour);
+  }
+
+  #label(id: string, atUs: number, colour: number): void {
+    this.#log.add(`label:${id}`, atUs, colour);
+    this.#set(this.#colourOfLabel, id, colour);
+  }
+
+  #set(colours: Map<string, number>, id: string, colour: number): void {
+    if (colours.get(id) === colour) return;
+    colours.set(id, colour);
+    this.colours = this.#lookup();
+  }
+
+  /** An app that is created again gets its old colour, unless another app has taken it and a different one is free. */
+  #choose(id: string, object: KubeObject, atUs: number, startUs: number): number {
+    const old =
+      this.#log.at(id, atUs) ?? this.#colourOfApp.get(id) ?? this.#log.before(id, Math.min(atUs, startUs));
+    // Before the window's start, the trace no longer says which colours were taken.
+    if (old !== undefined && atUs < startUs) return old;
+    const taken = this.#takenColours();
+    const isKept = old !== undefined && (!taken.has(old) || taken.size === COLOUR_COUNT);
+    const colour = isKept ? old : (chosenColourOf(object) ?? this.nextColour());
+    this.#log.add(id, atUs, colour);
+    return colour;
+  }
+
+  #takenColours(): ReadonlySet<number | undefined> {
+    return new Set([...this.#objectCounts.keys()].map((id) => this.#colourOfApp.get(id)));
   }
 
   /** A colour that was never used, or else the next in turn, skipping those of existing apps while any is free. */
   nextColour(): number {
     const used = new Set(this.#colourOfApp.values());
     for (let colour = 0; colour < COLOUR_COUNT; colour += 1) if (!used.has(colour)) return colour;
-    const taken = new Set(this.#inUse.values());
+    const taken = this.#takenColours();
     const turn = this.#colourOfApp.size;
     const inTurn = Array.from({ length: COLOUR_COUNT }, (_, i) => (turn + i) % COLOUR_COUNT);
     return inTurn.find((colour) => !taken.has(colour)) ?? turn % COLOUR_COUNT;
@@ -84,7 +135,7 @@ const palettes = new WeakMap<TraceWindow, Palette>();
 /** The same function until an app is added. */
 export function appColoursOf(trace: TraceWindow): AppColours {
   let palette = palettes.get(trace);
-  if (palette?.cuts !== trace.cuts) palettes.set(trace, (palette = new Palette(trace.cuts)));
+  if (palette?.cuts !== trace.cuts) palettes.set(trace, (palette = new Palette(trace)));
   palette.read(trace);
   return palette.colours;
 }
