@@ -50,6 +50,7 @@ test('a snapshot is read without blocking the page, and reaches no request', asy
     await page.evaluate((text) => navigator.clipboard.writeText(text), DUMP);
     await page.locator('.xterm-screen').click();
     await page.keyboard.press('Control+Shift+V');
+    await page.getByRole('button', { name: 'Open as a snapshot' }).click();
     await expect(snapshot).toContainText(PRIVATE);
   });
   expect(requests.join('\n')).not.toContain(PRIVATE);

@@ -8,6 +8,7 @@ import { Slot } from '../ui/kit/slot.tsx';
 import { TooltipLayer } from '../ui/kit/tooltip.tsx';
 import { SessionPlayer } from '../ui/panels/caption/session-player.tsx';
 import { keyNamesOf } from '../ui/panels/commands/keys.ts';
+import { SnapshotQuestionSheet } from '../ui/snapshot/question-sheet.tsx';
 import { useShortcuts } from './palette/shortcut-listener.ts';
 import { TopBar } from '../ui/panels/top-bar/top-bar.tsx';
 import { useTimeAttribute, useSessionState } from '../ui/session/hooks.ts';
@@ -84,6 +85,7 @@ export function Page() {
         <TooltipLayer>
           <ShellOrLabs />
           <SnapshotLayer />
+          <SnapshotQuestionSheet />
         </TooltipLayer>
       </KeyNames>
     </TextProvider>

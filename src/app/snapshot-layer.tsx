@@ -1,6 +1,7 @@
 import { lazy, Suspense } from 'react';
 import { useStore } from 'zustand';
-import { looksLikeSnapshot } from '../snapshot/detect.ts';
+import { holdSnapshotText } from '../ui/session/snapshot-paste.ts';
+import { answerSnapshotQuestion } from '../ui/session/snapshot-question.ts';
 import { isSnapshotOpen, openSnapshot, snapshotRequest } from '../ui/session/snapshot-request.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
 
@@ -24,19 +25,13 @@ export function SnapshotLayer() {
 
 /** Opens `#snapshot`, and takes a pasted or dragged snapshot before the terminal or an editor can save it. */
 export function listenForSnapshots(): void {
-  const take = (event: Event, data: DataTransfer | null) => {
-    const text = data?.getData('text/plain') ?? '';
-    const isAskedFor = event.type === 'paste' && document.querySelector('[data-takes-snapshot]') !== null;
-    if (text === '' || !(isAskedFor || looksLikeSnapshot(text))) return;
-    event.preventDefault();
-    event.stopImmediatePropagation();
-    openSnapshot([new File([text], '')]);
-  };
   const openFromUrl = () => {
     if (location.hash === '#snapshot' && !isSnapshotOpen()) openSnapshot();
   };
-  window.addEventListener('paste', (event) => take(event, event.clipboardData), { capture: true });
-  window.addEventListener('drop', (event) => take(event, event.dataTransfer), { capture: true });
+  window.addEventListener('paste', holdSnapshotText, { capture: true });
+  window.addEventListener('drop', holdSnapshotText, { capture: true });
+  // After Back or Forward, the text's destination is gone.
+  window.addEventListener('popstate', () => answerSnapshotQuestion('cancel'));
   window.addEventListener('hashchange', openFromUrl);
   openFromUrl();
 }

@@ -6,8 +6,12 @@ const LIST = /^items:|"items" *:\s*\[\s*\{\s*"(?!key|path|mode|fieldRef|resource
 const NODE_OR_POD_LIST = /\bkind"?: *"?(?:Node|Pod)List\b/;
 const NODE_STATUS = /\ballocatable"?:/;
 const POD_PHASE = /\bphase"?: *"?(?:Pending|Running|Succeeded|Failed)\b/g;
-const NAMESPACE = /\bnamespace"?: *"?[\w-]+/g;
+const NAMESPACE = /\bnamespace"?: *["']?([\w-]+)/g;
 const LESSON_OR_SCENARIO = /^(?:world|playlist|steps):/m;
+
+/** A list of objects from several namespaces. */
+export const spansNamespaces = (text: string): boolean =>
+  LIST.test(text) && new Set(Array.from(text.matchAll(NAMESPACE), ([, name]) => name)).size > 1;
 
 /** A stored Node, or a list of stored Pods or from several namespaces. One exported Pod is a manifest. `text` may be only a file's start. */
 export function looksLikeSnapshot(text: string): boolean {
@@ -17,7 +21,7 @@ export function looksLikeSnapshot(text: string): boolean {
 
   const podCount = /\bcontainers"?:/.test(text) ? (text.match(POD_PHASE)?.length ?? 0) : 0;
   if (!STORED.test(text)) return isList && (hasNode || podCount > 0);
-  if (isList && new Set(text.match(NAMESPACE)).size > 1) return true;
+  if (spansNamespaces(text)) return true;
   return hasNode || NODE_OR_POD_LIST.test(text) || podCount > (isList ? 0 : 1);
 }
 

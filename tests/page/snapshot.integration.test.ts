@@ -18,6 +18,9 @@ const DUMP = listText([node(`${PRIVATE}-1`, {}, { team: PRIVATE }), pod(PRIVATE,
 
 const snapshotOf = (page: TestPage) => page.getByRole('dialog', { name: 'Snapshot of a real cluster' });
 
+const questionOf = (page: TestPage) => page.getByRole('dialog', { name: /^Save data from a real cluster/ });
+const answer = (page: TestPage, name: string) => questionOf(page).getByRole('button', { name }).click();
+
 const resultOf = <T>(request: IDBRequest<T>): Promise<T> =>
   new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
 
@@ -75,12 +78,14 @@ test('a snapshot reaches no journal, storage, link or request, wherever it is dr
     await target.focus();
     await expect(target).toBeFocused();
     await page.keyboard.paste(DUMP);
+    await answer(page, 'Open as a snapshot');
     await expectOpenAndClose();
   };
   await dropOn(terminalOf(page), 'own.yaml', 'apiVersion: v1\nkind: Namespace\nmetadata: {name: own-work}\n');
   await page.eventually(() => actionCount(page)).toBe(1);
 
   await dropOn(terminalOf(page), 'cluster.json', Buffer.from(`\ufeffPS> kubectl get\r\n${DUMP}`, 'utf16le'));
+  await answer(page, 'Open as a snapshot');
   await snapshot.getByRole('radio', { name: 'Diagnosis' }).click();
   await snapshot.getByRole('button', { name: /is Pending/ }).click();
   await expect(snapshot).toContainText('PASSWORD');
@@ -92,6 +97,7 @@ test('a snapshot reaches no journal, storage, link or request, wherever it is dr
   expect(await runInTerminal(page, 'ls')).not.toContain('cluster.json');
   await page.getByRole('tab', { name: 'Editor' }).click();
   await dropOn(page.locator('.cm-content'), 'cluster.json.gz', gzipSync(DUMP));
+  await answer(page, 'Open as a snapshot');
   await expectOpenAndClose();
   await pasteInto(page.locator('.cm-content'));
 
@@ -109,6 +115,90 @@ test('a snapshot reaches no journal, storage, link or request, wherever it is dr
     document.body.innerHTML,
   ];
   expect(JSON.stringify([saved, rest, page.profile.requests])).not.toContain(PRIVATE);
+});
+
+const exportedList = (...namespaces: readonly string[]): string =>
+  `apiVersion: v1\nkind: List\nitems:\n${namespaces
+    .map(
+      (namespace, i) => `- apiVersion: v1
+  kind: ConfigMap
+  metadata:
+    annotations:
+      kubectl.kubernetes.io/last-applied-configuration: |
+        {"metadata":{"name":"settings-${i}","namespace":"${namespace}"}}
+    name: settings-${i}
+    namespace: ${namespace}
+    uid: a${i}
+`,
+    )
+    .join('')}`;
+
+const CODE = `export function reconcile(owner) {
+  const pod = { metadata: { uid: owner.uid }, spec: { containers: [] } };
+  return owner.isReady ? { pod, phase: "Running" } : { pod, phase: "Pending" };
+}
+`;
+
+test('text without Nodes or Pods never opens as a snapshot, and only a list from several namespaces needs consent', async () => {
+  const page = await openPage('/?mode=playground');
+  await page.drop(new File([exportedList('shop', 'shop')], 'one.yaml'));
+  await page.eventually(() => actionCount(page)).toBe(1);
+  await page.drop(new File([CODE], 'controller.js'));
+  await page.eventually(() => actionCount(page)).toBe(2);
+  await page.drop(new File([exportedList('shop', 'blog')], 'two.yaml'));
+  await expect(questionOf(page)).toContainText('saved with your work and can end up in the links');
+  await expect(questionOf(page)).not.toContainText('Open as a snapshot');
+  await answer(page, 'Use as a manifest');
+  await page.eventually(() => actionCount(page)).toBe(3);
+  expect(await runInTerminal(page, 'ls')).toMatch(/controller\.js\s+one\.yaml\s+two\.yaml/);
+
+  await page.getByRole('tab', { name: 'Editor' }).click();
+  await page.locator('.cm-content').focus();
+  await page.keyboard.paste(CODE);
+  await expect(page.locator('.cm-content')).toContainText('owner.isReady');
+});
+
+test('after one question, a dump goes where it was headed, and nothing is stored before', async () => {
+  const page = await openPage('/?mode=playground');
+  const dumpOf = (name: string) => JSON.stringify(JSON.parse(listText([pod(name, '1')])));
+  const stored = async () => {
+    await page.finish(page.session.saveNow());
+    return JSON.stringify([await indexedDbContents(page), page.window.localStorage]);
+  };
+  const agree = async (name: string) => {
+    await expect(questionOf(page)).toBeVisible();
+    await page.wait(2_000);
+    expect(await stored()).not.toContain(name);
+    await answer(page, 'Use as a manifest');
+    await expect(questionOf(page)).toHaveCount(0);
+  };
+
+  await page.drop(new File([dumpOf('declined')], 'declined.json'));
+  await answer(page, 'Cancel');
+  await page.drop(new File([dumpOf('dropped-pod')], 'all.json'));
+  await agree('dropped-pod');
+  await page.eventually(() => actionCount(page)).toBe(1);
+  expect(await stored()).toContain('dropped-pod');
+  expect(await runInTerminal(page, 'grep -c dropped-pod ~/all.json')).toMatch(/^1$/m);
+
+  await page.getByRole('textbox', { name: 'Type a kubectl command.' }).focus();
+  await page.keyboard.paste(`cat > pasted.json <<'EOF'\n${dumpOf('typed-pod')}\nEOF\n`);
+  await agree('typed-pod');
+  await page.keyboard.press('Enter');
+  await page.eventually(stored).toContain('typed-pod');
+
+  await page.getByRole('tab', { name: 'Editor' }).click();
+  const editor = page.locator('.cm-content');
+  await editor.focus();
+  await page.keyboard.paste(dumpOf('pasted-pod'));
+  await agree('pasted-pod');
+  await expect(editor).toContainText('pasted-pod');
+  await expect(editor).toBeFocused();
+  await page.drop(new File([dumpOf('inserted-pod')], 'more.json'), await editor.element());
+  await agree('inserted-pod');
+  await expect(editor).toContainText('inserted-pod');
+  expect(await stored()).not.toContain('declined');
+  await expect(snapshotOf(page)).toHaveCount(0);
 });
 
 test('a truncated file is reported with its line', async () => {

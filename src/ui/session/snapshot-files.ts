@@ -1,6 +1,7 @@
 /** Keeps the files of a snapshot out of the terminal and the editors, whose contents are saved and shared. */
 import { looksLikeLargeSnapshot, looksLikeSnapshot } from '../../snapshot/detect.ts';
 import { isDataFile, SNIFFED_LENGTH, startOf } from '../../snapshot/read/sniff.ts';
+import { askHowToUse, kindOfSuspect, type SnapshotAnswer, type TextKind } from './snapshot-question.ts';
 import { openSnapshot } from './snapshot-request.ts';
 
 const CHUNK_IN_BYTES = 2 ** 20;
@@ -22,18 +23,31 @@ export const dataFilesOf = (found: ReadonlyMap<string, File>): readonly File[] =
     !path.includes('/') || isDataFile(path) ? new File([file], path) : [],
   );
 
-export async function hasSnapshot(files: Iterable<Blob>): Promise<boolean> {
-  for (const file of files) {
-    const start = await startOf(chunksOf(file));
-    if (looksLikeSnapshot(start) || (start.length >= SNIFFED_LENGTH && looksLikeLargeSnapshot(start)))
-      return true;
-  }
-  return false;
+/** An editor checks a drop as a whole and then each file, but must ask only once. */
+const accepted = new WeakSet<Blob>();
+
+async function kindOfFile(file: Blob, hasAllFiles: boolean): Promise<TextKind> {
+  const start = await startOf(chunksOf(file));
+  if (start.length >= SNIFFED_LENGTH && looksLikeLargeSnapshot(start)) return 'snapshot';
+  if (!looksLikeSnapshot(start)) return 'manifest';
+  return hasAllFiles ? kindOfSuspect(start) : 'snapshot';
 }
 
-/** If any of the files is a snapshot, opens them all on the snapshot page and returns true. */
+/** Asks one question for all files, if any is from a real cluster. Without `hasAllFiles`, the Nodes and Pods may be in others. */
+export async function askAboutFiles(files: readonly Blob[], hasAllFiles = true): Promise<SnapshotAnswer> {
+  let kind: TextKind = 'manifest';
+  for (const file of files) {
+    const own = accepted.has(file) ? 'manifest' : await kindOfFile(file, hasAllFiles);
+    if (own !== 'manifest') kind = own;
+    if (kind === 'snapshot') break;
+  }
+  return askHowToUse(kind);
+}
+
+/** Returns false if the caller may use the files, and true if they have opened as a snapshot or the user has cancelled. */
 export async function divertSnapshot(files: readonly File[]): Promise<boolean> {
-  const isSnapshot = await hasSnapshot(files);
-  if (isSnapshot) openSnapshot(files);
-  return isSnapshot;
+  const answer = await askAboutFiles(files);
+  if (answer === 'snapshot') openSnapshot(files);
+  if (answer === 'manifest') for (const file of files) accepted.add(file);
+  return answer !== 'manifest';
 }

@@ -8,7 +8,7 @@ import type { Session } from '../../../session/session.ts';
 import { terminalContextAt } from '../../../widgets/terminal-input/terminal-context.ts';
 import '../texts.ts';
 import { sizesOf, uploadRefusal } from './plan-upload.ts';
-import { dataFilesOf, hasSnapshot } from '../../../session/snapshot-files.ts';
+import { askAboutFiles, dataFilesOf } from '../../../session/snapshot-files.ts';
 import { openSnapshot } from '../../../session/snapshot-request.ts';
 
 const NAMES_SHOWN_MAX = 3;
@@ -82,9 +82,10 @@ type Outcome = { readonly refusal: TranslatableText } | { readonly saved: Transl
 async function upload(
   session: Session,
   items: readonly (File | FileSystemEntry)[],
-): Promise<Outcome | 'snapshot'> {
+): Promise<Outcome | 'snapshot' | 'cancel'> {
   const found = await collectFiles(items);
-  if (await hasSnapshot(found.values())) return 'snapshot';
+  const answer = await askAboutFiles([...found.values()], found.size <= LIMITS.filesPerFileSystem);
+  if (answer !== 'manifest') return answer;
   const existing = terminalContextAt(session, UPLOAD).files;
   const early = uploadRefusal(new Map([...found].map(([name, { size }]) => [name, size])), existing);
   if (early !== null) return { refusal: early };
@@ -119,6 +120,7 @@ export async function uploadFiles(
     if (!(error instanceof DOMException)) throw error;
     return { refusal: { code: 'terminal.upload.unreadable', params: { error: error.message } } };
   });
+  if (outcome === 'cancel') return;
   if (outcome === 'snapshot') return openSnapshotFrom(items);
   session.unsay('refusal' in outcome ? 'uploaded' : 'upload');
   if ('refusal' in outcome) return session.say({ id: 'upload', tone: 'problem', text: outcome.refusal });
