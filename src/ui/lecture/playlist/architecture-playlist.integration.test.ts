@@ -8,7 +8,7 @@ import { COMPONENT_WORLDS } from './new-item.ts';
 import { readPlaylist } from './playlist-file.ts';
 import { encodePlaylistHash } from './playlist-link.ts';
 import { plannedMinutes, textIn } from './playlist.ts';
-import { findBrokenReferences, stepRangeOf } from './references.ts';
+import { findItemNotices, stepRangeOf } from './references.ts';
 import { showItem } from './show-item.ts';
 
 const read = readPlaylist('architecture', BUILT_IN_FILES.get('architecture') ?? '');
@@ -17,7 +17,7 @@ const playlist = read.playlist ?? { title: '', items: [] };
 test('the architecture lecture takes 90 minutes, and every reference resolves', async () => {
   expect(read.problems).toEqual([]);
   expect(plannedMinutes(playlist)).toBe(90);
-  expect((await findBrokenReferences(playlist)).filter((broken) => broken !== null)).toEqual([]);
+  expect((await findItemNotices(playlist)).filter((notice) => notice !== null)).toEqual([]);
 });
 
 test('every timed item has notes in both languages, and an edited copy fits in a link', async () => {

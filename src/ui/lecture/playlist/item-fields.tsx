@@ -102,19 +102,19 @@ function LessonFields({ item, onChange }: Props<ItemOf<'lesson'>>) {
         label={t('playlist.kind.lesson')}
         value={item.lesson}
         options={allLessonCards().map(({ id, title }) => [id, title[t.locale]] as const)}
-        onChange={(id) => onChange({ ...item, lesson: id, from: '', to: '' })}
+        onChange={(id) => onChange({ ...item, lesson: id, from: '', to: '', former: undefined })}
       />
       <SelectField
         label={t('playlist.field.from')}
         value={item.from}
         options={[['', t('playlist.field.from.first')], ...steps]}
-        onChange={(from) => onChange({ ...item, from })}
+        onChange={(from) => onChange({ ...item, from, former: undefined })}
       />
       <SelectField
         label={t('playlist.field.to')}
         value={item.to}
         options={[['', t('playlist.field.to.last')], ...steps]}
-        onChange={(to) => onChange({ ...item, to })}
+        onChange={(to) => onChange({ ...item, to, former: undefined })}
       />
     </>
   );

@@ -5,10 +5,15 @@ import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts
 import { BUILT_IN_FILES, library, type OpenProblem, savePlaylist } from './library.ts';
 import { PLAYLIST_FILE_MAX, readPlaylist, writePlaylist } from './playlist-file.ts';
 import { decodePlaylistHash } from './playlist-link.ts';
+import type { PlaylistItem } from './playlist.ts';
 import { findBrokenReferences } from './references.ts';
 import './texts.ts';
 
 const refuse = (problems: readonly OpenProblem[]): void => library.setState({ problems });
+
+/** A custom lesson can change or be missing without any mistake in the playlist, so the sheet flags the item instead. */
+const usesCustomLesson = (item: PlaylistItem | undefined): boolean =>
+  item?.kind === 'lesson' && item.lesson.startsWith('~');
 
 /** Opening the same playlist twice selects the entry that is there. */
 export async function importPlaylist(name: string, content: string): Promise<void> {
@@ -21,7 +26,9 @@ export async function importPlaylist(name: string, content: string): Promise<voi
       })),
     );
   const broken = (await findBrokenReferences(playlist)).flatMap((one, index) =>
-    one === null ? [] : [{ place: `${name}:${lineOf(index, one.field)}`, text: one.text }],
+    one === null || usesCustomLesson(playlist.items[index])
+      ? []
+      : [{ place: `${name}:${lineOf(index, one.field)}`, text: one.text }],
   );
   if (broken.length > 0) return refuse(broken);
   const file = writePlaylist(playlist);

@@ -6,18 +6,11 @@ import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import { TextAreaField } from '../../learn/editor/text-area-field.tsx';
 import { ItemFields } from './item-fields.tsx';
-import { itemTitle } from './item-title.ts';
+import { ItemRow } from './item-row.tsx';
 import { newItem } from './new-item.ts';
 import css from './playlist-sheet.module.css';
-import {
-  ITEM_KINDS,
-  type Playlist,
-  type PlaylistItem,
-  plannedMinutes,
-  textIn,
-  withText,
-} from './playlist.ts';
-import { type BrokenReference, findBrokenReferences } from './references.ts';
+import { ITEM_KINDS, type Playlist, type PlaylistItem, textIn, withText } from './playlist.ts';
+import { findItemNotices, type ItemNotice } from './references.ts';
 import { presentPlaylist } from './run.ts';
 
 interface Props {
@@ -28,20 +21,17 @@ interface Props {
   readonly children: ReactNode;
 }
 
-function useBrokenReferences(playlist: Playlist): readonly (BrokenReference | null)[] {
-  const [broken, setBroken] = useState<readonly (BrokenReference | null)[]>([]);
+function useItemNotices(playlist: Playlist): readonly (ItemNotice | null)[] {
+  const [notices, setNotices] = useState<readonly (ItemNotice | null)[]>([]);
   useEffect(() => {
     let isWanted = true;
-    void findBrokenReferences(playlist).then((found) => isWanted && setBroken(found));
+    void findItemNotices(playlist).then((found) => isWanted && setNotices(found));
     return () => {
       isWanted = false;
     };
   }, [playlist]);
-  return broken;
+  return notices;
 }
-
-const startTime = (minutes: number): string =>
-  `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}`;
 
 export function PlaylistEditor({ playlist, onChange, onItemDeleted, children }: Props) {
   const t = useText();
@@ -50,8 +40,9 @@ export function PlaylistEditor({ playlist, onChange, onItemDeleted, children }: 
   const [wanted, select] = useState(0);
   const index = Math.min(wanted, items.length - 1);
   const item = items[index];
-  const broken = useBrokenReferences(playlist);
-  const problem = broken[index];
+  const notices = useItemNotices(playlist);
+  const flagged = notices.flatMap((one, i) => (one === null ? [] : [i]));
+  const { text: problem, replacement } = notices[index] ?? {};
   const setItems = (next: readonly PlaylistItem[], selected: number) => {
     onChange({ ...playlist, items: next });
     select(selected);
@@ -69,23 +60,30 @@ export function PlaylistEditor({ playlist, onChange, onItemDeleted, children }: 
         onChange={(value) => onChange({ ...playlist, title: withText(title, t.locale, value) })}
       />
       {children}
+      {flagged.length > 0 && (
+        <div className={`${css.problem} ${css.row}`} role="status">
+          {t('playlist.check')}
+          {flagged.map((i) => (
+            <Button key={i} size="small" onClick={() => select(i)}>
+              {t('playlist.item', { at: i + 1 })}
+            </Button>
+          ))}
+        </div>
+      )}
       <div className={css.columns}>
         <section className={css.outline} aria-label={t('playlist.items')}>
           <ol>
             {items.map((one, i) => (
               // oxlint-disable-next-line react/no-array-index-key -- items have no identity, and rows no state
               <li key={i}>
-                <button
-                  type="button"
-                  aria-current={i === index}
-                  data-kind={one.kind}
-                  onClick={() => select(i)}
-                >
-                  <time>{startTime(plannedMinutes(playlist, i))}</time>
-                  <strong>{itemTitle(one, t)}</strong>
-                  <span>{t(broken[i] ? 'playlist.broken' : `playlist.kind.${one.kind}`)}</span>
-                  <span>{t('playlist.minutes', { minutes: one.minutes })}</span>
-                </button>
+                <ItemRow
+                  playlist={playlist}
+                  item={one}
+                  index={i}
+                  notice={notices[i]}
+                  isSelected={i === index}
+                  onSelect={() => select(i)}
+                />
               </li>
             ))}
           </ol>
@@ -124,7 +122,16 @@ export function PlaylistEditor({ playlist, onChange, onItemDeleted, children }: 
               />
               <IconButton icon={Trash2} label={t('playlist.remove')} onClick={remove} />
             </div>
-            {problem && <p className={css.problem}>{t.say(problem.text)}</p>}
+            {problem && (
+              <div className={`${css.problem} ${css.row}`}>
+                <p>{t.say(problem)}</p>
+                {replacement && (
+                  <Button size="small" onClick={() => setItems(items.with(index, replacement), index)}>
+                    {t('playlist.changed.accept')}
+                  </Button>
+                )}
+              </div>
+            )}
             <ItemFields item={item} onChange={(next) => setItems(items.with(index, next), index)} />
           </section>
         )}

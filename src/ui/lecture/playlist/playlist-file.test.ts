@@ -13,6 +13,7 @@ import {
   type PlaylistItem,
   withText,
 } from './playlist.ts';
+import { findItemNotices } from './references.ts';
 
 const FILE = `playlist: 1
 title: Week 1
@@ -95,6 +96,28 @@ test('opening a playlist twice adds it once, and editing the built-in one makes 
     PLAYLIST,
     { title: 'Mine', items: [] },
   ]);
+});
+
+test.each([
+  [
+    'a merged lesson',
+    'who-talks-to-whom, from: without-memory, to: write-succeeds',
+    /was merged.*only step \d+,/,
+    true,
+  ],
+  ['a whole merged lesson', 'who-talks-to-whom', /was merged.*steps 1–\d+,/, true],
+  ['a merged step', 'how-the-scheduler-chooses, to: chosen', /“chosen” no longer exists/, true],
+  ['a missing custom lesson', '"~gone"', /no lesson “~gone”/, false],
+])('an item of %s is imported and flagged, also after saving', async (_name, fields, message, plays) => {
+  await importPlaylist('old.yaml', `${FILE}  - { lesson: ${fields} }\n`);
+  const { entries, problems } = library.getState();
+  expect(problems).toEqual([]);
+  const reread = (playlist: Playlist) => readPlaylist('a', writePlaylist(playlist)).playlist as Playlist;
+  const [slide, lesson, notice] = await findItemNotices(reread(entries.at(-1)?.playlist as Playlist));
+  expect([slide, lesson]).toEqual([null, null]);
+  expect(notice && translatorFor('en').say(notice.text)).toMatch(message);
+  const items = notice?.replacement ? [notice.replacement] : [];
+  expect(await findItemNotices(reread({ title: '', items }))).toEqual(plays ? [null] : []);
 });
 
 function randomPlaylist(seed: number): Playlist {

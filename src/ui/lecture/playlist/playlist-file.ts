@@ -48,13 +48,19 @@ export function readPlaylist(name: string, content: string): ReadPlaylist {
   return { playlist, problems, lineOf: (index, field) => file.lineOf('items', index, field) };
 }
 
+function asSaved(item: PlaylistItem): PlaylistItem {
+  if (item.kind !== 'lesson') return item;
+  const { former, ...current } = item;
+  return { ...current, ...former };
+}
+
 export function writePlaylist({ title, items }: Playlist): string {
   const fieldsOf = ({ kind, minutes, notes, ...own }: PlaylistItem) =>
     Object.fromEntries(
       Object.entries({ ...own, minutes, notes }).filter(([name, value]) => name === kind || value !== ''),
     );
   const document = new Document(
-    { playlist: PLAYLIST_VERSION, title, items: items.map(fieldsOf) },
+    { playlist: PLAYLIST_VERSION, title, items: items.map(asSaved).map(fieldsOf) },
     { aliasDuplicateObjects: false },
   );
   visit(document, {

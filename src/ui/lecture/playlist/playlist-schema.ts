@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { Schema } from '../../../base/schema/issue.ts';
 import { byKey, isMapping, mapping } from '../../../base/schema/mappings.ts';
 import { convert, either, integer, list, oneOf, text, unchecked } from '../../../base/schema/values.ts';
-import { currentLessonId, currentStepId } from '../../../lessons/merged-lessons.ts';
+import { currentLessonId, currentStepId, MERGED_LESSONS } from '../../../lessons/merged-lessons.ts';
 import {
   ARCHITECTURE_CHOICES,
   MINUTES_MAX,
@@ -32,6 +32,9 @@ const item = byKey<PlaylistItem>({
     lesson: currentLessonId(fields.lesson),
     from: currentStepId(fields.lesson, fields.from),
     to: currentStepId(fields.lesson, fields.to),
+    ...(MERGED_LESSONS.has(fields.lesson) && {
+      former: { lesson: fields.lesson, from: fields.from, to: fields.to },
+    }),
   })),
   architecture: convert(mapping({ architecture: oneOf(ARCHITECTURE_CHOICES), ...COMMON }), (fields) => ({
     kind: 'architecture',

@@ -9,9 +9,19 @@ export const ARCHITECTURE_CHOICES = ['tour', ...ARCHITECTURE_LAYERS] as const;
 export const ITEM_KINDS = ['lesson', 'architecture', 'component', 'slide'] as const;
 export const MINUTES_MAX = 600;
 
+interface LessonRange {
+  readonly lesson: string;
+  readonly from: string;
+  readonly to: string;
+}
+
 /** An empty string stands for a field that is not set. */
 export type PlaylistItem = { readonly minutes: number; readonly notes: PlaylistText } & (
-  | { readonly kind: 'lesson'; readonly lesson: string; readonly from: string; readonly to: string }
+  | (LessonRange & {
+      readonly kind: 'lesson';
+      /** The range in a lesson that has since been merged. It is saved instead, until the teacher accepts or changes the new one. */
+      readonly former?: LessonRange | undefined;
+    })
   | { readonly kind: 'architecture'; readonly architecture: (typeof ARCHITECTURE_CHOICES)[number] }
   | {
       readonly kind: 'component';

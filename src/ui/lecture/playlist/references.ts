@@ -52,3 +52,36 @@ export async function findBrokenReference(item: PlaylistItem): Promise<BrokenRef
 /** One entry per item. */
 export const findBrokenReferences = ({ items }: Playlist): Promise<readonly (BrokenReference | null)[]> =>
   Promise.all(items.map(findBrokenReference));
+
+export interface ItemNotice {
+  readonly text: TranslatableText;
+  /** Set if the item still plays: the same item, with the steps that are shown instead. */
+  readonly replacement?: PlaylistItem;
+}
+
+async function findReplacedSteps(item: ItemOf<'lesson'>): Promise<ItemNotice | null> {
+  const lesson = await loadAnyLesson(item.lesson);
+  if (lesson === undefined) return null;
+  const [first, last] = stepRangeOf(item, lesson);
+  const currentId = (id: string, index: number) => id && (lesson.steps[index]?.text ?? id);
+  const [from, to] = [currentId(item.from, first), currentId(item.to, last)];
+  const replacement = { ...item, from, to, former: undefined };
+  const range = { first: first + 1, last: last + 1, n: last - first + 1 };
+  if (item.former !== undefined)
+    return {
+      replacement,
+      text: { code: 'playlist.changed.lesson', params: { lesson: item.former.lesson, ...range } },
+    };
+  if (from === item.from && to === item.to) return null;
+  const step = from === item.from ? item.to : item.from;
+  return { replacement, text: { code: 'playlist.changed.step', params: { step, ...range } } };
+}
+
+/** What the teacher should know before presenting. One entry per item. */
+export const findItemNotices = ({ items }: Playlist): Promise<readonly (ItemNotice | null)[]> =>
+  Promise.all(
+    items.map(
+      async (item) =>
+        (await findBrokenReference(item)) ?? (item.kind === 'lesson' ? findReplacedSteps(item) : null),
+    ),
+  );
