@@ -124,4 +124,12 @@ test('an app’s menu scales it with the keyboard, and opens its rollout in plac
   await buttonOf(page, 'Cluster').last().click();
   await expect(rollout).toHaveCount(0);
   await expect(podsOf(page, 'api')).toBeVisible();
+
+  await podsOf(page, 'api').click();
+  await expect(page.getByRole('group', { name: 'Show' }).getByRole('button')).toHaveCount(3);
+  await buttonOf(page, 'More views').press('ArrowDown');
+  await expect(page.locator('[data-actions-menu]').getByRole('button', { name: 'Details' })).toBeFocused();
+  await buttonOf(page, 'More views').click();
+  await page.getByRole('menuitem').last().click();
+  await page.eventually(() => page.session.state.form).not.toBeNull();
 });

@@ -1,17 +1,15 @@
 /** What the Playground adds around the cluster's picture. */
 import { useStore } from '@xyflow/react';
 import { useEffect, useMemo } from 'react';
-import { createPortal } from 'react-dom';
 import type { ActionOutcome } from '../../protocol/preview.ts';
 import type { Size } from '../diagram/geometry.ts';
-import { useSlot } from '../kit/slot.tsx';
 import { isOpenOnCanvas } from '../session/canvas.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import type { Viewing } from '../pictures/cluster/pose/moment.ts';
 import { FormBar } from './form-bar.tsx';
 import { SceneMenu } from './menus/actions-menu.tsx';
 import { isHandsOn } from '../canvas/input/open-menu.ts';
-import { SubmitBar, ToolbarSubmit } from './submit/scene-controls.tsx';
+import { SubmitBar } from './submit/scene-controls.tsx';
 
 const BAR_HEIGHT = 48;
 /** Above an open editor, the picture needs all the height that is left. */
@@ -36,15 +34,12 @@ export function useControlsPlacement(
 }
 
 interface LayerProps {
-  readonly screen: Size;
   readonly viewing: Viewing;
   readonly outcome: ActionOutcome | null;
 }
 
-export function HandsOnLayer({ screen, viewing: { controls, menu, form }, outcome }: LayerProps) {
+export function HandsOnLayer({ viewing: { controls, menu, form }, outcome }: LayerProps) {
   const session = useSession();
-  const toolbar = useSlot('canvas-tools');
-  const isReplay = useSessionState((state) => state.replay !== null && isHandsOn({ ...state, replay: null }));
   const element = useStore(({ domNode }) => domNode?.parentElement);
   /* Without its menu, the selection is shown in the inspector again. */
   useEffect(
@@ -53,10 +48,7 @@ export function HandsOnLayer({ screen, viewing: { controls, menu, form }, outcom
     },
     [session, menu, controls],
   );
-  if (controls === 'none')
-    return isReplay && toolbar && screen.width >= SLOTS_FROM.width
-      ? createPortal(<ToolbarSubmit />, toolbar)
-      : null;
+  if (controls === 'none') return null;
   return (
     <>
       {controls === 'bar' && (form === null ? <SubmitBar /> : <FormBar subject={form.form?.keys[0] ?? ''} />)}

@@ -169,7 +169,7 @@ function Flow({
       >
         <Picture {...{ shown, story, actions, visible, replaced, onSelectedAt }} />
       </FlowCanvas>
-      {canAct && <HandsOnLayer {...{ viewing, outcome, screen }} />}
+      {canAct && <HandsOnLayer {...{ viewing, outcome }} />}
       {camera.isMoved && shown.cards.cards.size > 0 && <Minimap layout={shown.cards} extent={extent} />}
       {!isStill && !isCompared && <Controls {...{ shown, camera, isFixed }} />}
     </>

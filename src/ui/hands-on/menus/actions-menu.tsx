@@ -30,6 +30,11 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   items.at(Math.max(-1, at + step) % items.length)?.focus();
 }
 
+/** Down would open a nested menu instead of moving on to the next action. */
+function passMenuButton(event: KeyboardEvent<HTMLElement>): void {
+  if (event.target instanceof Element && event.target.matches('[aria-haspopup="menu"]')) moveFocus(event);
+}
+
 function Content({
   subject,
   onDone,
@@ -59,6 +64,7 @@ function Content({
         collisionPadding={8}
         onOpenAutoFocus={focusItself}
         onKeyDown={moveFocus}
+        onKeyDownCapture={passMenuButton}
         {...placement}
       >
         <div className={css.scroller}>

@@ -124,14 +124,3 @@ export function SubmitBar() {
     </div>
   );
 }
-
-/** A replay needs the whole canvas, so Submit moves to the toolbar. */
-export function ToolbarSubmit() {
-  const submission = useSubmission();
-  return (
-    <div className={css.toolbar}>
-      <SlowMotionSwitch />
-      <SubmitButton submission={submission} />
-    </div>
-  );
-}

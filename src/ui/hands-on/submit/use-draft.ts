@@ -67,14 +67,11 @@ export function useSubmission(): Submission {
   const session = useSession();
   const { draft: wanted, submitted } = useStore(store);
   const canPack = useThrottledAtPlayhead(servesPacking);
-  // A replay shows the past, but Submit runs in the present.
   const name = useThrottledAtPlayhead((trace, us) =>
     freeName(
       (one) =>
         submitted.includes(one) ||
-        RESOURCES.some((resource) =>
-          trace.objectAt(`${resource}/default/${one}`, session.state.replay?.returnUs ?? us),
-        ),
+        RESOURCES.some((resource) => trace.objectAt(`${resource}/default/${one}`, us)),
     ),
   );
   const colour = useThrottledAtPlayhead(nextAppColour);

@@ -1,12 +1,5 @@
-import { Bookmark, Diamond, FastForward, TriangleAlert, UserRound, Zap } from 'lucide-react';
-import {
-  type KeyboardEvent,
-  memo,
-  type PointerEvent,
-  useLayoutEffect,
-  useRef,
-  useSyncExternalStore,
-} from 'react';
+import { Bookmark, FastForward } from 'lucide-react';
+import { type KeyboardEvent, type PointerEvent, useLayoutEffect, useRef, useSyncExternalStore } from 'react';
 import type { JournalEntry } from '../../../protocol/action.ts';
 import { useText } from '../../kit/i18n.ts';
 import { formatClock } from '../../kit/template.ts';
@@ -27,19 +20,13 @@ import {
 import css from './timeline.module.css';
 import { useSize } from '../../kit/resize.ts';
 
-const MARK_ICONS = {
-  own: Bookmark,
-  action: UserRound,
-  decision: Diamond,
-  fault: Zap,
-  warning: TriangleAlert,
-} as const;
 /** Generous width of a letter in a label, in pixels; Chinese ones are wider. */
 const LETTER_WIDTH = 7;
 const LAB_SPAN_MIN_IN_US = 30_000_000;
 /** About one for each pixel. A frame in which the head keeps its place needs no layout and no paint. */
 const HEAD_PLACES = 2_000;
 const percent = (place: number) => `${place * 100}%`;
+const ownMarksOf = ({ marks }: TimelineView) => marks.filter(({ mark }) => mark.kind === 'own');
 
 /** The view of the timeline. Renders again when the trace, the pace or the playhead changed, and only then. */
 function useTimelineView(journal: readonly JournalEntry[]): TimelineView {
@@ -122,10 +109,11 @@ export function Timeline() {
         onPointerMove={scrub}
         onKeyDown={find}
       >
+        <Ticks view={view} width={width} />
         <Track view={view} spans={spans} />
         <TimelineLabels view={view} spans={spans} current={current} width={width} />
       </div>
-      <Marks view={view} width={width} />
+      <UserBookmarks view={view} />
     </div>
   );
 }
@@ -196,7 +184,7 @@ function TimelineLabels({ view, spans, current, width }: TimelineLabelsProps) {
           {span.name}
         </span>
       ))}
-      {skipsThatFit(view.skips, marksThatFit(view.marks, width), width).map((skip) => {
+      {skipsThatFit(view.skips, ownMarksOf(view), width).map((skip) => {
         const span = skip.segment.toUs - skip.segment.fromUs;
         return (
           <span
@@ -214,20 +202,29 @@ function TimelineLabels({ view, spans, current, width }: TimelineLabelsProps) {
   );
 }
 
-const MarkIcon = memo(function MarkIcon({ kind }: { readonly kind: keyof typeof MARK_ICONS }) {
-  const Icon = MARK_ICONS[kind];
-  return <Icon size={14} strokeWidth={1.75} aria-hidden />;
-});
+/** Ticks on the line, not controls. Where they crowd, the most important one is drawn. */
+function Ticks({ view, width }: { readonly view: TimelineView; readonly width: number }) {
+  const t = useText();
+  const marks = view.marks.filter(({ mark }) => mark.kind !== 'own');
+  return marksThatFit(marks, width).map(({ mark, place }) => (
+    <span
+      key={`${mark.kind} ${mark.event} ${mark.atUs}`}
+      data-kind={mark.kind}
+      className={css.tick}
+      style={{ left: percent(place) }}
+      title={t(`transport.mark.${mark.kind}`, { clock: formatClock(mark.atUs) })}
+    />
+  ));
+}
 
-/** A mark a place: where they crowd, the weightiest stands for all. */
-function Marks({ view, width }: { readonly view: TimelineView; readonly width: number }) {
+function UserBookmarks({ view }: { readonly view: TimelineView }) {
   const t = useText();
   const { playhead } = useSession();
-  return marksThatFit(view.marks, width).map(({ mark, place }) => {
-    const label = t(`transport.mark.${mark.kind}`, { clock: formatClock(mark.atUs), name: mark.name ?? '' });
+  return ownMarksOf(view).map(({ mark, place }) => {
+    const label = t('transport.mark.own', { clock: formatClock(mark.atUs), name: mark.name ?? '' });
     return (
       <button
-        key={`${mark.kind} ${mark.event} ${mark.atUs}`}
+        key={mark.atUs}
         type="button"
         tabIndex={-1}
         data-kind={mark.kind}
@@ -235,10 +232,9 @@ function Marks({ view, width }: { readonly view: TimelineView; readonly width: n
         style={{ left: percent(Math.min(0.99, Math.max(0.01, place))) }}
         aria-label={label}
         title={label}
-        onPointerDown={(event) => event.stopPropagation()}
         onClick={() => playhead.seek(mark.atUs)}
       >
-        <MarkIcon kind={mark.kind} />
+        <Bookmark size={14} strokeWidth={1.75} aria-hidden />
       </button>
     );
   });
