@@ -136,6 +136,11 @@ test('captions, questions, dials and titles of lessons fit a small screen', asyn
       await page.setViewportSize({ width, height: 720 });
       const cutInPx = () => bar.locator('strong').evaluate((title) => title.scrollWidth - title.clientWidth);
       await expect.poll(cutInPx, `at ${width} px`).toBe(0);
+      // A long title wraps. Glyphs may overhang their line by a pixel.
+      const hiddenInPx = await bar
+        .locator('strong')
+        .evaluate((title) => title.scrollHeight - title.clientHeight);
+      expect(hiddenInPx, `at ${width} px`).toBeLessThanOrEqual(1);
     }
   });
 });

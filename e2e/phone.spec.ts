@@ -80,6 +80,6 @@ test('the first Pod can be followed on a phone', async ({ page }) => {
 
     await page.getByRole('banner').getByRole('button', { name: 'More' }).tap();
     await page.getByRole('menuitem', { name: 'All lessons' }).tap();
-    await expect(page.getByRole('dialog', { name: 'All lessons' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Kubernetes in 12 lessons' })).toBeVisible();
   });
 });

@@ -100,7 +100,11 @@ const STORY: readonly Shot[] = THEMES.flatMap((theme) => [
 /** What a class and its teacher see. */
 const CLASS: readonly Shot[] = [
   ...THEMES.flatMap((theme): readonly Shot[] => [
-    { name: `lessons-index-${theme}`, view: { depth: 1, theme, overlay: 'lessons' } },
+    {
+      name: `lessons-index-${theme}`,
+      view: { depth: 1, theme, mode: 'learn', isOnLearnHome: true },
+      size: LAPTOP,
+    },
     { name: `lesson-${theme}`, lesson: 'node-unplugged@6', view: { depth: 1, theme }, size: LAPTOP },
     {
       name: `presenter-${theme}`,

@@ -113,7 +113,7 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   'lesson-packet-namespaces': (page) => openLesson(page, 'name-of-another-namespace@3'),
   async 'lessons-index'(page) {
     await waitForWorld(page);
-    await show(page, { overlay: 'lessons' });
+    await show(page, { mode: 'learn', isOnLearnHome: true });
   },
   'playground-empty': (page) => openPlayground(page),
   async 'playground-presets'(page) {

@@ -36,9 +36,6 @@ const Blackout = lazy(async () => ({
 const ConnectSheet = lazy(async () => ({
   default: (await import('../ui/panels/terminal/connect-sheet.tsx')).ConnectSheet,
 }));
-const LessonsIndex = lazy(async () => ({
-  default: (await import('../ui/learn/index/lessons-index.tsx')).LessonsIndex,
-}));
 const PlaylistSheet = lazy(async () => ({
   default: (await import('../ui/lecture/playlist/playlist-sheet.tsx')).PlaylistSheet,
 }));
@@ -61,7 +58,6 @@ const sheets = {
   arrange: MovePad,
   black: Blackout,
   connect: ConnectSheet,
-  lessons: LessonsIndex,
   playlists: PlaylistSheet,
 } as const satisfies Record<NonNullable<SessionState['overlay']>, unknown>;
 

@@ -134,11 +134,12 @@ function HomeOrCluster({ layout }: { readonly layout: PageLayout }) {
   const isHome = useSessionState(
     (state) => state.isOnLearnHome && state.mode === 'learn' && state.lesson === null,
   );
+  const [selected, setSelected] = useState<string>();
   if (!isHome) return <OwnCluster layout={layout} />;
   return (
     <ErrorBoundary>
       <Suspense fallback={null}>
-        <LearnHome />
+        <LearnHome selected={selected} onSelect={setSelected} />
       </Suspense>
     </ErrorBoundary>
   );

@@ -35,7 +35,7 @@ export async function readMomentFromUrl(): Promise<SharedMoment | null> {
 export async function watchUrl(session: Session, opened: SharedMoment | null): Promise<void> {
   const openIndex = () => {
     const [hash, id] = /^#lessons(?:\/(.+))?$/.exec(location.hash) ?? [];
-    if (hash !== undefined) session.set({ overlay: 'lessons' });
+    if (hash !== undefined) session.set({ isOnLearnHome: true });
     if (id !== undefined)
       void import('./share/open-from-url.ts').then(({ checkLessonInUrl }) => checkLessonInUrl(session, id));
   };

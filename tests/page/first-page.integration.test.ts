@@ -86,7 +86,7 @@ test('Learn leads back to the first page, which does not replace the user’s wo
   await expect(promptOf(page)).toContainText('configmap/mine created');
 
   await page.getByRole('radio', { name: 'Learn' }).click();
-  await expect(button(page, 'Step through my own cluster')).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Kubernetes in 12 lessons' })).toBeVisible();
   await button(page, 'Your first Pod').click();
   await expect(sceneOf(page)).toBeVisible();
   await button(page, 'Skip to the Playground').click();

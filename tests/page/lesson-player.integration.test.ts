@@ -10,15 +10,11 @@ import { terminalOf, typeLine } from './support/terminal.ts';
 const WITHOUT_MOTION = { media: ['prefers-reduced-motion: reduce'] };
 
 test('a lesson is found by its question, answered on the map, left and resumed, also after a reload', async () => {
-  const page = await openPage();
+  const page = await openPage('/?mode=playground');
   const caption = page.getByRole('region', { name: 'What happens and why' });
-  await page.getByRole('button', { name: 'All lessons' }).click();
-  const index = page.getByRole('dialog', { name: 'All lessons' });
-  await index.getByRole('searchbox').fill('What happens after I press Enter on kubectl run?');
-  await index
-    .getByRole('complementary', { name: 'Your first Pod: from kubectl run to Running' })
-    .getByRole('button', { name: 'Start', exact: true })
-    .click();
+  await page.getByRole('radio', { name: 'Learn' }).click();
+  await page.getByRole('searchbox').fill('What happens after I press Enter on kubectl run?');
+  await page.getByRole('button', { name: /^Your first Pod: from kubectl run to Running/ }).click();
   await expect(caption).toContainText('What does the cluster do when you run this command?');
   page.session.playhead.setPace({ speed: 100 });
   const answers = page.getByRole('group', { name: /^Which component will start the container/ });

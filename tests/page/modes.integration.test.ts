@@ -17,12 +17,11 @@ test('the address opens and follows the mode and view, and switching loses nothi
 
   await radio(page, 'Learn').click();
   expect(page.url()).toMatch(/\/$/);
-  await page.getByRole('button', { name: 'Step through my own cluster' }).click();
-  await expect(radio(page, 'Story')).toBeChecked();
+  await expect(page.getByRole('heading', { name: 'Kubernetes in 12 lessons' })).toBeVisible();
   await expect(terminalOf(page)).toBeHidden();
   expect(page.session.state.pace).toBe('slow');
 
-  await page.getByRole('button', { name: 'Skip to the Playground' }).click();
+  await radio(page, 'Playground').click();
   await expect(radio(page, 'Objects')).toBeChecked();
   await expect(terminalOf(page)).toContainText('kubectl get no');
   await page.reload();
@@ -84,7 +83,7 @@ test('the menus open the other tabs, and a click on the clients sends requests',
 
   await radio(page, 'Learn').click();
   await expect(page.getByRole('main')).toContainText('Kubernetes in 12 lessons');
-  await page.getByRole('button', { name: 'Step through my own cluster' }).click();
+  await radio(page, 'Playground').click();
   await expect(page.getByRole('application', { name: 'Cluster' })).toBeVisible();
 });
 

@@ -96,7 +96,7 @@ function Player({ page }: { readonly page: Session }) {
   const t = useText();
   const start = useStart();
   const isAtEnd = useStoryStep()?.ending === 'done';
-  const openLessons = () => page.set({ overlay: 'lessons' });
+  const openLessons = () => page.set({ isOnLearnHome: true });
   const links = (
     <SessionProvider session={page}>
       <div className={css.links}>

@@ -26,7 +26,7 @@ test('a user who has chosen a deeper view keeps it', () => {
 test.each<[Partial<SessionState>, boolean]>([
   [{ world: DEFAULT_WORLD.preset }, false],
   [{ theme: 'light', locale: 'zh-CN' }, false],
-  [{ overlay: 'lessons' }, false],
+  [{ overlay: 'playlists' }, false],
   [{ hasActed: true }, true],
   [{ lesson: 'first-pod' }, true],
   [{ mode: 'playground' }, true],

@@ -2,6 +2,7 @@ import { Command } from 'cmdk';
 import { BookOpen, Boxes, ChevronRight, FlaskConical, GraduationCap, TriangleAlert } from 'lucide-react';
 import { useText } from '../../ui/kit/i18n.ts';
 import { PartIcon } from '../../ui/kit/part-icon.tsx';
+import { lessonNumberLabel } from '../../ui/lesson-state/lesson-label.ts';
 import { useSession } from '../../ui/session/hooks.ts';
 import { KindIcon } from '../../ui/widgets/objects/kind-icon.tsx';
 import { type Entry, entryKey } from './entry.ts';
@@ -29,6 +30,7 @@ export function EntryRow({ entry }: { readonly entry: Entry }) {
   const session = useSession();
   const { type, status, keys } = entry;
   const detail = [entry.detail?.(t), status?.word].filter(Boolean).join(' · ');
+  const number = type === 'lesson' ? lessonNumberLabel(t, entry.id) : undefined;
   const choose = () => {
     session.set({ overlay: null });
     entry.run(session);
@@ -39,7 +41,11 @@ export function EntryRow({ entry }: { readonly entry: Entry }) {
       <span className={css.text}>
         {entry.title(t)} {detail !== '' && <small>{detail}</small>}
       </span>
-      {type === 'command' ? <kbd>{keys}</kbd> : <span className={css.type}>{t(`search.type.${type}`)}</span>}
+      {type === 'command' ? (
+        <kbd>{keys}</kbd>
+      ) : (
+        <span className={css.type}>{number ?? t(`search.type.${type}`)}</span>
+      )}
     </Command.Item>
   );
 }

@@ -7,7 +7,7 @@ import {
   readLessonFolder,
 } from '../../../scripts/build/lesson-files.ts';
 import { readCounterexample, readLesson } from './read-lesson.ts';
-import { lessonCards, lessonLevels, openLesson } from '../catalog.ts';
+import { lessonCards, openLesson } from '../catalog.ts';
 
 const EN = `# Title
 
@@ -196,12 +196,9 @@ test('the page gets plain data: a card for the shelf, the whole lesson when it i
   expect(lessonCards.map((card) => card.id).toSorted()).toEqual(
     lessonFolders().map((folder) => folder.split('/').at(-1)),
   );
-  expect(lessonLevels.flatMap(({ cards }) => cards)).toEqual(lessonCards);
-  expect(lessonLevels.every(({ cards }) => cards.length > 0)).toBe(true);
-  expect(lessonLevels.map(({ id }) => id)).toEqual(['first', 'working', 'inside']);
   const numbers = lessonCards.map((card) => Number.parseInt(card.number, 10));
   expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
-  const [first] = lessonCards;
+  const first = lessonCards.find(({ id }) => id === 'first-pod');
   const required = Object.keys(first ?? {}).filter((key) => key !== 'picture');
   expect(required).toEqual(['id', 'number', 'minutes', 'title', 'line', 'scene', 'topic', 'keywords']);
   const lesson = await openLesson(first?.id ?? '');

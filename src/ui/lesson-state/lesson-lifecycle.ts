@@ -113,7 +113,7 @@ function playOnceNarrated(session: Session): void {
   });
 }
 
-/** After the last lesson of the course or the curriculum, and after a teacher's own, Learn's home page opens. */
+/** After the last lesson, and after a teacher's own, Learn's home page opens. */
 export async function startLessonAfter(session: Session, id: string): Promise<void> {
   const next = lessonAfter(id);
   if (next !== undefined) return startLesson(session, next.id);

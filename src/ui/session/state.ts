@@ -259,7 +259,6 @@ export interface SessionState {
     | 'lab-maker'
     | 'take-home'
     | 'connect'
-    | 'lessons'
     | 'playlists'
     | 'arrange'
     | 'black'

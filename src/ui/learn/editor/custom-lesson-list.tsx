@@ -4,25 +4,25 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
-import { startLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import { LessonFileButton } from './lesson-file-button.tsx';
 import css from './custom-lesson-list.module.css';
 import { customLessons } from '../../lesson-state/custom-lessons.ts';
 
-/** The first page shows this shelf, and needs nothing of what reads a lesson. */
+/** The lesson parser loads only when a file is opened. */
 const openFile = async (session: Session, name: string, content: string): Promise<void> => {
   const { openLessonFile } = await import('./open-lesson.ts');
   await openLessonFile(session, name, content);
 };
 
 /** Behind the built-in lessons: those that came as files, and the way to make one. */
-export function CustomLessonList() {
+export function CustomLessonList({ onOpen }: { readonly onOpen: (id: string) => void }) {
   const t = useText();
   const session = useSession();
   return (
     <section className={css.own} aria-label={t('lessons.custom')}>
+      <h3>{t('lessons.custom')}</h3>
       {customLessons().map(({ card }) => (
-        <Button key={card.id} look="quiet" onClick={() => void startLesson(session, card.id)}>
+        <Button key={card.id} onClick={() => onOpen(card.id)}>
           {card.title[t.locale]}
         </Button>
       ))}

@@ -30,6 +30,8 @@ export interface LessonFilter {
   readonly timeInMinutes: number;
 }
 
+export const NO_FILTER: LessonFilter = { domain: null, timeInMinutes: 0 };
+
 export const totalMinutes = (entries: readonly LessonIndexEntry[]): number =>
   entries.reduce((sum, { card }) => sum + card.minutes, 0);
 

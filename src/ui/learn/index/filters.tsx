@@ -1,80 +1,89 @@
-import { ListVideo, Search } from 'lucide-react';
+import { Search, SlidersHorizontal } from 'lucide-react';
+import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
-import { useSession } from '../../session/hooks.ts';
-import { type LessonFilter, type Exam, EXAMS, totalMinutes, TIMES_IN_MINUTES } from './filter-lessons.ts';
-import { lessonEntries, type LessonIndexEntry } from './entries.ts';
+import { lessonEntries } from './entries.ts';
+import { type Exam, EXAMS, type LessonFilter, TIMES_IN_MINUTES } from './filter-lessons.ts';
 import css from './filters.module.css';
 
-export interface FilterValues extends LessonFilter {
+interface SearchProps {
   readonly typed: string;
-  readonly exam: Exam;
+  readonly onType: (typed: string) => void;
+  readonly showsFilters: boolean;
+  readonly onToggleFilters: () => void;
 }
 
-interface Props {
-  readonly chosen: FilterValues;
-  readonly found: readonly LessonIndexEntry[];
-  readonly onChange: (chosen: FilterValues) => void;
-  /** Outside a dialog, a focused field would swallow the page's shortcuts. */
-}
-
-/** What one looks for: a word or a question, a part of an exam, as much as fits into an hour. */
-export function LessonFilters({ chosen, found, onChange }: Props) {
+/** The field does not take the focus by itself, because it would swallow the page's shortcuts. */
+export function LessonSearch({ typed, onType, showsFilters, onToggleFilters }: SearchProps) {
   const t = useText();
-  const session = useSession();
-  const { typed, exam, timeInMinutes } = chosen;
   return (
-    <search className={css.filters}>
+    <search className={css.bar}>
       <label className={css.search}>
         <Search size={16} strokeWidth={1.75} aria-hidden />
         <input
           type="search"
-          // oxlint-disable-next-line jsx-a11y/no-autofocus -- a dialog's first field; not where a keyboard would pop up
-          autoFocus={!matchMedia('(pointer: coarse)').matches}
           aria-label={t('index.search')}
           placeholder={t('index.search')}
           value={typed}
-          onChange={(event) => onChange({ ...chosen, typed: event.target.value })}
+          onChange={(event) => onType(event.target.value)}
         />
       </label>
-      <label className={css.time}>
-        <span className="unseen">{t('index.time')}</span>
-        <select
-          value={timeInMinutes}
-          onChange={(event) => onChange({ ...chosen, timeInMinutes: Number(event.target.value) })}
-        >
-          {TIMES_IN_MINUTES.map((n) => (
-            <option key={n} value={n}>
-              {n === 0 ? t('index.time.any') : t('index.time.fits', { n })}
-            </option>
-          ))}
-        </select>
-        <span role="status">{t('index.time.sum', { n: found.length, minutes: totalMinutes(found) })}</span>
-      </label>
-      <Button icon={ListVideo} onClick={() => session.set({ overlay: 'playlists' })}>
-        {t('lessons.playlists')}
+      <Button
+        look={showsFilters ? 'fill' : 'quiet'}
+        icon={SlidersHorizontal}
+        aria-expanded={showsFilters}
+        onClick={onToggleFilters}
+      >
+        {t('index.filters')}
       </Button>
-      <div className={css.exams}>
-        <SegmentedControl
-          label={t('index.exam')}
-          value={exam}
-          options={[
-            { id: 'cka', label: 'CKA' },
-            { id: 'ckad', label: 'CKAD' },
-          ]}
-          onChange={(other) => onChange({ ...chosen, exam: other, domain: null })}
-        />
-        <Domains chosen={chosen} onChange={onChange} />
-      </div>
     </search>
   );
 }
 
-/** The exam as a bar: each domain is as wide as its share of it. A second click shows all again. */
-function Domains({ chosen, onChange }: Pick<Props, 'chosen' | 'onChange'>) {
+interface FilterProps {
+  readonly filter: LessonFilter;
+  readonly onChange: (filter: LessonFilter) => void;
+}
+
+export function LessonFilters({ filter, onChange }: FilterProps) {
   const t = useText();
-  const { exam, domain } = chosen;
+  const [exam, setExam] = useState<Exam>('cka');
+  const chooseExam = (other: Exam) => {
+    setExam(other);
+    onChange({ ...filter, domain: null });
+  };
+  return (
+    <div className={css.filters} role="group" aria-label={t('index.filters')}>
+      <SegmentedControl
+        label={t('index.exam')}
+        value={exam}
+        options={[
+          { id: 'cka', label: 'CKA' },
+          { id: 'ckad', label: 'CKAD' },
+        ]}
+        onChange={chooseExam}
+      />
+      <Domains exam={exam} filter={filter} onChange={onChange} />
+      <select
+        aria-label={t('index.time')}
+        value={filter.timeInMinutes}
+        onChange={(event) => onChange({ ...filter, timeInMinutes: Number(event.target.value) })}
+      >
+        {TIMES_IN_MINUTES.map((n) => (
+          <option key={n} value={n}>
+            {n === 0 ? t('index.time.any') : t('index.time.fits', { n })}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
+/** The exam as a bar: each domain is as wide as its share of it. A second click shows all again. */
+function Domains({ exam, filter, onChange }: FilterProps & { readonly exam: Exam }) {
+  const t = useText();
+  const { domain } = filter;
   return (
     <div
       className={css.domains}
@@ -93,7 +102,7 @@ function Domains({ chosen, onChange }: Pick<Props, 'chosen' | 'onChange'>) {
             aria-label={t('index.exam.domain', { name, share, n })}
             title={t('index.exam.domain', { name, share, n })}
             disabled={n === 0}
-            onClick={() => onChange({ ...chosen, domain: id === domain ? null : id })}
+            onClick={() => onChange({ ...filter, domain: id === domain ? null : id })}
           >
             <span>{name}</span>
             <span>{share}%</span>

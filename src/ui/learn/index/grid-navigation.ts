@@ -1,4 +1,5 @@
-/** Finds the tile that an arrow key moves to in a grid. */
+/** Moves the focus between lessons with the arrow keys. */
+import type { KeyboardEvent } from 'react';
 
 interface TilePosition {
   readonly left: number;
@@ -6,7 +7,7 @@ interface TilePosition {
 }
 
 /** Which of some things in rows an arrow key leads to, as an index; -1 for other keys, and where there is nothing that way. */
-export function neighborIndex(places: readonly TilePosition[], from: number, key: string): number {
+function neighborIndex(places: readonly TilePosition[], from: number, key: string): number {
   const here = places[from];
   if (here === undefined) return -1;
   if (key === 'ArrowLeft') return from - 1;
@@ -22,4 +23,17 @@ export function neighborIndex(places: readonly TilePosition[], from: number, key
     (best, { top }, i) => (top === row && (best === -1 || distance(i) < distance(best)) ? i : best),
     -1,
   );
+}
+
+export function focusNeighbor(event: KeyboardEvent<HTMLElement>): void {
+  // Alt with an arrow is the browser's Back and Forward.
+  if (event.altKey || event.ctrlKey || event.metaKey) return;
+  const tiles = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-lesson]')];
+  const from = tiles.findIndex((tile) => tile === event.target);
+  if (from === -1) return;
+  const places = tiles.map((tile) => tile.getBoundingClientRect());
+  const next = tiles[neighborIndex(places, from, event.key)];
+  if (next === undefined) return;
+  event.preventDefault();
+  next.focus();
 }

@@ -1,84 +1,98 @@
-import { ArrowRight, ChevronRight, LayoutGrid } from 'lucide-react';
-import { useEffect } from 'react';
-import { lessonCards } from '../../../lessons/catalog.ts';
-import { COURSE, FIRST_PAGE } from '../../../lessons/course.ts';
+import { ChevronRight } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { COURSE } from '../../../lessons/course.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { isLessonInProgress, resumeLesson, startLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import { useSavedProgress } from '../../lesson-state/progress.ts';
-import { hasCanvasMoved } from '../../session/canvas.ts';
 import { useSession } from '../../session/hooks.ts';
-import type { SessionState } from '../../session/state.ts';
-import { CourseTiles } from './course-tiles.tsx';
+import { CustomLessonList } from '../editor/custom-lesson-list.tsx';
+import { COURSE_IN_MINUTES, CourseTiles } from './course-tiles.tsx';
+import { startOrContinue } from './enter-lesson.ts';
+import { lessonEntries } from './entries.ts';
+import { type LessonFilter, NO_FILTER } from './filter-lessons.ts';
+import { LessonFilters, LessonSearch } from './filters.tsx';
+import { focusNeighbor } from './grid-navigation.ts';
 import css from './learn-home.module.css';
+import { LessonDetails } from './lesson-details.tsx';
+import { nextLesson } from './next-lesson.ts';
+import { SavedProgress } from './saved-progress.tsx';
+import { SearchResults } from './search-results.tsx';
 import './texts.ts';
 import { TopicFolds } from './topic-folds.tsx';
 
-const FIRST_PAGE_IN_MINUTES = 3;
-const COURSE_IN_MINUTES = COURSE.reduce(
-  (sum, { id }) => sum + (lessonCards.find((card) => card.id === id)?.minutes ?? FIRST_PAGE_IN_MINUTES),
-  0,
-);
+interface LearnHomeProps {
+  /** The lesson whose details are open. An ID that is not a built-in lesson's opens nothing. */
+  readonly selected?: string | undefined;
+  readonly onSelect: (id: string | undefined) => void;
+}
 
-/** A change in any of these is a request to see the cluster, such as from the search or a key. */
-const CLUSTER_FIELDS = [
-  'mode',
-  'lesson',
-  'world',
-  'branch',
-  'guest',
-  'hasActed',
-  'replay',
-  'selection',
-  'drawerOpen',
-  'presenting',
-  'playing',
-] as const satisfies readonly (keyof SessionState)[];
-
-/** Learn without a lesson: the course, and the other lessons by topic. */
-export function LearnHome() {
+/** The list of all lessons: the course, the others by topic, and the user's own. */
+export function LearnHome({ selected, onSelect }: LearnHomeProps) {
   const t = useText();
   const session = useSession();
-  useEffect(
-    () =>
-      session.store.subscribe((now, before) => {
-        if (
-          now.isOnLearnHome &&
-          (hasCanvasMoved(now, before) || CLUSTER_FIELDS.some((field) => now[field] !== before[field]))
-        )
-          session.set({ isOnLearnHome: false });
-      }),
-    [session],
-  );
   const progress = useSavedProgress();
-  // Learn is reached through the first page, so that is never the next step.
-  const isDone = (id: string) => progress[id]?.isDone === true;
-  const next = COURSE.find(({ id }) => id !== FIRST_PAGE && !isDone(id));
-  const onOpen = (id: string) => {
-    if (id === FIRST_PAGE) session.set({ isOnFirstPage: true });
-    else void (isLessonInProgress(session, id) ? resumeLesson : startLesson)(session, id);
+  const [typed, setTyped] = useState('');
+  // Null while the filters are hidden.
+  const [filter, setFilter] = useState<LessonFilter | null>(null);
+  const home = useRef<HTMLElement>(null);
+  const entry = lessonEntries.find(({ card }) => card.id === selected);
+  const opener = useRef<HTMLElement>(null);
+  const hasDetails = entry !== undefined;
+  // The sheet has no trigger of its own to return the focus to.
+  useEffect(() => {
+    if (hasDetails) opener.current ??= home.current;
+    else {
+      opener.current?.focus();
+      opener.current = null;
+    }
+  }, [hasDetails]);
+
+  const onOpen = (id: string) => startOrContinue(session, id);
+  const onDetails = (id: string, button: HTMLElement) => {
+    opener.current = button;
+    onSelect(id);
   };
+  const clear = () => {
+    setTyped('');
+    setFilter(null);
+    home.current?.focus();
+  };
+  const next = nextLesson(progress);
+  const list = { progress, nextId: next?.id, onOpen, onDetails };
+  const query = typed.trim();
+  const active = filter ?? NO_FILTER;
+  const hasResults = query !== '' || active.domain !== null || active.timeInMinutes > 0;
   return (
-    <main id="map" className={css.home} tabIndex={-1}>
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrow keys move between the buttons in it
+    <main ref={home} id="map" className={css.home} tabIndex={-1} data-own-arrows onKeyDown={focusNeighbor}>
       <header>
         <h2>{t('course.title', { count: COURSE.length })}</h2>
         <p>{t('course.minutes', { minutes: Math.round(COURSE_IN_MINUTES / 5) * 5 })}</p>
-        <Button look="quiet" icon={LayoutGrid} onClick={() => session.set({ overlay: 'lessons' })}>
-          {t('index.title')}
-        </Button>
-        <Button look="quiet" onClick={() => session.set({ isOnLearnHome: false })}>
-          {t('index.ownCluster')}
-          <ArrowRight size={16} aria-hidden />
-        </Button>
+        <LessonSearch
+          typed={typed}
+          onType={setTyped}
+          showsFilters={filter !== null}
+          onToggleFilters={() => setFilter(filter === null ? NO_FILTER : null)}
+        />
         {next && (
-          <Button look="primary" size="large" onClick={() => onOpen(next.id)}>
-            {t('course.continue', { name: t(`course.${next.id}`) })}
+          <Button look="primary" className={css.next} onClick={() => onOpen(next.id)}>
+            {t('course.continue', { name: next.title[t.locale] })}
             <ChevronRight size={18} aria-hidden />
           </Button>
         )}
       </header>
-      <CourseTiles {...{ next, isDone, onOpen }} />
-      <TopicFolds {...{ isDone, onOpen }} />
+      {filter !== null && <LessonFilters filter={filter} onChange={setFilter} />}
+      {hasResults ? (
+        <SearchResults query={query} filter={active} list={list} onClear={clear} />
+      ) : (
+        <>
+          <CourseTiles list={list} />
+          <TopicFolds list={list} />
+          <CustomLessonList onOpen={onOpen} />
+        </>
+      )}
+      <SavedProgress progress={progress} />
+      {entry && <LessonDetails entry={entry} progress={progress} onSelect={onSelect} />}
     </main>
   );
 }

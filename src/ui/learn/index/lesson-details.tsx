@@ -3,102 +3,91 @@ import { Check, Play, RotateCcw } from 'lucide-react';
 import type { StepKind } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { useSession, useSessionState } from '../../session/hooks.ts';
-import { LessonThumbnail } from '../player/lesson-thumbnail.tsx';
-import { startLesson, resumeLesson, isLessonInProgress } from '../../lesson-state/lesson-lifecycle.ts';
+import { Sheet } from '../../kit/sheet.tsx';
+import { lessonLabel } from '../../lesson-state/lesson-label.ts';
+import { useSession } from '../../session/hooks.ts';
 import { type ProgressByLesson, type SavedLessonProgress, NO_PROGRESS } from '../../lesson-state/progress.ts';
+import { startFromBeginning, startOrContinue } from './enter-lesson.ts';
 import css from './lesson-details.module.css';
 import { lessonEntries, type LessonIndexEntry } from './entries.ts';
+import { LessonPicture } from './lesson-picture.tsx';
+import { isInProgress } from './next-lesson.ts';
 
 interface Props {
   readonly entry: LessonIndexEntry;
   readonly progress: ProgressByLesson;
-  readonly onChoose: (id: string) => void;
+  readonly onSelect: (id: string | undefined) => void;
 }
 
 /** One lesson: the way into it, what it answers, what is better known before. */
-export function LessonDetails({ entry: { card, outline }, progress, onChoose }: Props) {
+export function LessonDetails({ entry: { card, outline }, progress, onSelect }: Props) {
   const t = useText();
   const own = progress[card.id] ?? NO_PROGRESS;
   const before = lessonEntries.filter((other) => outline.after.includes(other.card.id));
   return (
-    <aside className={css.chosen} aria-label={card.title[t.locale]}>
-      <div className={css.picture}>
-        <LessonThumbnail card={card} />
+    <Sheet open place="right" title={card.title[t.locale]} onOpenChange={() => onSelect(undefined)}>
+      <div className={css.chosen}>
+        <div className={css.picture}>
+          <LessonPicture card={card} />
+        </div>
+        <p className={css.number}>
+          {t('lessons.number', { number: card.number })} · {t('index.minutes', { n: card.minutes })}
+        </p>
+        <p className={css.line}>{card.line[t.locale]}</p>
+        <StartButtons id={card.id} progress={own} />
+        <Steps steps={outline.steps} progress={own} />
+        <h3>{t('index.answers')}</h3>
+        <ul>
+          {outline.asks[t.locale].map((asked) => (
+            <li key={asked}>{asked}</li>
+          ))}
+        </ul>
+        {before.length > 0 && (
+          <>
+            <h3>{t('index.after')}</h3>
+            <ul className={css.before}>
+              {before.map((other) => (
+                <li key={other.card.id}>
+                  <button type="button" onClick={() => onSelect(other.card.id)}>
+                    {progress[other.card.id]?.isDone === true && (
+                      <Check size={16} strokeWidth={2} aria-label={t('index.isDone')} />
+                    )}
+                    {lessonLabel(t, other.card.id, other.card.title[t.locale])}
+                  </button>
+                </li>
+              ))}
+            </ul>
+          </>
+        )}
+        {outline.exams.length > 0 && (
+          <>
+            <h3>{t('index.exams')}</h3>
+            <ul>
+              {outline.exams.map((domain) => (
+                <li key={domain}>
+                  {domain.split('/')[0]?.toUpperCase()} · {t(`index.exam.${domain}`)}
+                </li>
+              ))}
+            </ul>
+          </>
+        )}
       </div>
-      <p className={css.number}>
-        {card.number !== '' && `${t('index.lesson', { number: card.number })} · `}
-        {t('index.minutes', { n: card.minutes })}
-      </p>
-      <h2>{card.title[t.locale]}</h2>
-      <p className={css.line}>{card.line[t.locale]}</p>
-      <StartButtons id={card.id} progress={own} />
-      <Steps steps={outline.steps} progress={own} />
-      <h3>{t('index.answers')}</h3>
-      <ul>
-        {outline.asks[t.locale].map((asked) => (
-          <li key={asked}>{asked}</li>
-        ))}
-      </ul>
-      {before.length > 0 && (
-        <>
-          <h3>{t('index.after')}</h3>
-          <ul className={css.before}>
-            {before.map((other) => (
-              <li key={other.card.id}>
-                <button type="button" onClick={() => onChoose(other.card.id)}>
-                  {progress[other.card.id]?.isDone === true && (
-                    <Check size={16} strokeWidth={2} aria-label={t('index.isDone')} />
-                  )}
-                  <span className="numbers">{other.card.number}</span> {other.card.title[t.locale]}
-                </button>
-              </li>
-            ))}
-          </ul>
-        </>
-      )}
-      {outline.exams.length > 0 && (
-        <>
-          <h3>{t('index.exams')}</h3>
-          <ul>
-            {outline.exams.map((domain) => (
-              <li key={domain}>
-                {domain.split('/')[0]?.toUpperCase()} · {t(`index.exam.${domain}`)}
-              </li>
-            ))}
-          </ul>
-        </>
-      )}
-    </aside>
+    </Sheet>
   );
 }
 
 function StartButtons({ id, progress }: { readonly id: string; readonly progress: SavedLessonProgress }) {
   const t = useText();
   const session = useSession();
-  const isStarting = useSessionState((state) => state.engine === 'starting' && state.frontierUs === 0);
-  // The branches say whether a lesson can be gone on with.
-  useSessionState((state) => state.branches);
-  const goesOn = isLessonInProgress(session, id);
+  const goesOn = isInProgress(progress);
   const { step } = progress;
-  const leave = (begin: () => Promise<void>) => () => {
-    session.set({ overlay: null });
-    void begin();
-  };
-  const begin = leave(() => startLesson(session, id));
   return (
     <div className={css.ways}>
-      <Button
-        look="primary"
-        size="large"
-        icon={Play}
-        disabled={isStarting}
-        onClick={goesOn ? leave(() => resumeLesson(session, id)) : begin}
-      >
+      <Button look="primary" size="large" icon={Play} onClick={() => startOrContinue(session, id)}>
         {goesOn ? (step === 0 ? t('lessons.goOn') : t('index.goOn', { n: step })) : t('index.begin')}
       </Button>
       {goesOn && (
-        <Button look="quiet" size="large" icon={RotateCcw} disabled={isStarting} onClick={begin}>
+        <Button look="quiet" size="large" icon={RotateCcw} onClick={() => startFromBeginning(session, id)}>
           {t('index.restart')}
         </Button>
       )}

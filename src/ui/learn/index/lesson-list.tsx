@@ -1,147 +1,92 @@
-import { Check } from 'lucide-react';
-import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
-import { lessonLevels } from '../../../lessons/catalog.ts';
-import { Button } from '../../kit/button.tsx';
+/** A lesson looks and works the same in the course, in a topic and in search results. */
+import { CircleCheck, Info } from 'lucide-react';
+import type { ReactNode } from 'react';
+import type { LessonCard } from '../../../lessons/format/lesson.ts';
+import { lessonOutlines } from '../../../lessons/outlines.ts';
+import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { LessonThumbnail } from '../player/lesson-thumbnail.tsx';
-import type { ProgressByLesson, SavedLessonProgress } from '../../lesson-state/progress.ts';
-import type { LessonIndexEntry } from './entries.ts';
+import { NO_PROGRESS, type ProgressByLesson } from '../../lesson-state/progress.ts';
 import css from './lesson-list.module.css';
-import { neighborIndex } from './grid-navigation.ts';
+import { LessonPicture } from './lesson-picture.tsx';
 
-interface Props {
-  readonly entries: readonly LessonIndexEntry[];
-  /** The best first, and not by level. */
-  readonly isRanked: boolean;
-  readonly isOnlyRelated: boolean;
-  readonly typed: string;
-  readonly chosen: string;
+/** What all lists on the page share. */
+export interface ListContext {
   readonly progress: ProgressByLesson;
-  readonly onChoose: (id: string) => void;
-  readonly onClear: () => void;
-  /** Stands behind the chosen lesson where there is no room beside the list. */
-  readonly children: ReactNode;
+  /** The lesson of the primary button. */
+  readonly nextId: string | undefined;
+  readonly onOpen: (id: string) => void;
+  readonly onDetails: (id: string, button: HTMLElement) => void;
 }
 
-/** The lessons as small pictures with names; arrow keys go from one to the next. */
-export function LessonList(props: Props) {
-  const { entries, isRanked, typed, onChoose, onClear } = props;
+interface LessonItemProps extends Pick<LessonCard, 'id' | 'number' | 'minutes'> {
+  readonly title: string;
+  readonly line?: string | undefined;
+  readonly picture: ReactNode;
+  readonly list: ListContext;
+}
+
+export function LessonItem({ id, number, minutes, title, line, picture, list }: LessonItemProps) {
   const t = useText();
-  const list = useRef<HTMLDivElement>(null);
-  // Whoever comes for one lesson by its address sees it at once.
-  useEffect(() => {
-    list.current?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' });
-  }, []);
-  const onKeyDown = (event: KeyboardEvent) => {
-    const tiles = [...(list.current?.querySelectorAll<HTMLElement>('[data-lesson]') ?? [])];
-    const from = tiles.findIndex((tile) => tile === event.target);
-    const next = from === -1 ? undefined : tiles[neighborIndex(tiles.map(tilePositionOf), from, event.key)];
-    if (next === undefined) return;
-    event.preventDefault();
-    next.focus();
-    onChoose(next.dataset['lesson'] ?? '');
-  };
-  if (entries.length === 0)
-    return (
-      <div className={css.none}>
-        <p role="status">{typed === '' ? t('index.none.chosen') : t('index.none', { text: typed })}</p>
-        <Button onClick={onClear}>{t('index.clear')}</Button>
-      </div>
-    );
-  const heading = t(props.isOnlyRelated ? 'index.related' : 'index.found', {
-    n: entries.length,
-    text: typed,
-  });
+  const { isDone, step } = list.progress[id] ?? NO_PROGRESS;
+  // The first page has no outline, and so no details.
+  const steps = lessonOutlines.get(id)?.steps.length;
+  const status =
+    steps !== undefined && step > 0 && !isDone
+      ? t('index.isAt', { n: Math.min(step, steps), of: steps })
+      : t('index.minutes', { n: minutes });
   return (
-    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the lessons in it are buttons, and the keys go from one to the next
-    <div ref={list} className={css.list} onKeyDown={onKeyDown}>
-      {isRanked ? (
-        <section aria-label={heading}>
-          <h3>
-            <span>{heading}</span>
-          </h3>
-          <Tiles {...props} />
-        </section>
-      ) : (
-        lessonLevels.map(({ id, cards }) => {
-          const ofLevel = entries.filter(({ card }) => cards.includes(card));
-          const done = ofLevel.filter(({ card }) => props.progress[card.id]?.isDone === true).length;
-          return ofLevel.length === 0 ? null : (
-            <section key={id} aria-label={t(`lessons.level.${id}`)}>
-              <h3>
-                {t(`lessons.level.${id}`)}
-                <span>{t(`index.level.${id}`)}</span>
-                <span className="numbers">
-                  {done} / {ofLevel.length}
-                </span>
-              </h3>
-              <Tiles {...props} entries={ofLevel} />
-            </section>
-          );
-        })
-      )}
-    </div>
-  );
-}
-
-const tilePositionOf = (tile: HTMLElement) => {
-  const { left, top } = tile.getBoundingClientRect();
-  return { left, top };
-};
-
-function Tiles({ entries, chosen, progress, onChoose, children }: Props) {
-  return (
-    <ul>
-      {entries.map((entry) => {
-        const { id } = entry.card;
-        const isChosen = id === chosen;
-        return (
-          <li key={id}>
-            <Tile entry={entry} progress={progress[id]} isChosen={isChosen} onChoose={() => onChoose(id)} />
-            {isChosen && children}
-          </li>
-        );
-      })}
-    </ul>
-  );
-}
-
-function Tile({
-  entry: { card, outline },
-  progress,
-  isChosen,
-  onChoose,
-}: {
-  readonly entry: LessonIndexEntry;
-  readonly progress: SavedLessonProgress | undefined;
-  readonly isChosen: boolean;
-  readonly onChoose: () => void;
-}) {
-  const t = useText();
-  const isDone = progress?.isDone === true;
-  const step = isDone ? 0 : Math.min(progress?.step ?? 0, outline.steps.length);
-  const minutes = t('index.minutes', { n: card.minutes });
-  return (
-    <button
-      type="button"
-      className={css.tile}
-      data-lesson={card.id}
-      data-done={isDone}
-      aria-current={isChosen}
-      tabIndex={isChosen ? 0 : -1}
-      onClick={onChoose}
-    >
-      <span className={css.picture}>
-        <LessonThumbnail card={card} />
-      </span>
-      <span className={css.words}>
-        <strong>{card.title[t.locale]}</strong>
-        <span className="numbers">
-          {card.number === '' ? minutes : `${card.number} · ${minutes}`}
-          {step > 0 && ` · ${t('index.isAt', { n: step, of: outline.steps.length })}`}
-          {isDone && <Check size={14} strokeWidth={2.25} aria-label={t('index.isDone')} />}
+    <li className={css.item} data-next={id === list.nextId}>
+      <button
+        type="button"
+        className={css.lesson}
+        data-lesson={id}
+        aria-current={id === list.nextId}
+        onClick={() => list.onOpen(id)}
+      >
+        <span className={css.picture}>{picture}</span>
+        <span className={css.words}>
+          <strong>{title}</strong> {line !== undefined && <span className={css.line}>{line} </span>}
+          <small className="numbers">
+            {isDone && <CircleCheck size={16} role="img" aria-label={t('index.isDone')} />}
+            {t('lessons.number', { number })} · {status}
+          </small>
         </span>
-      </span>
-    </button>
+      </button>
+      {steps !== undefined && (
+        <IconButton
+          icon={Info}
+          className={css.details}
+          label={t('index.details', { name: title })}
+          aria-haspopup="dialog"
+          onClick={(event) => list.onDetails(id, event.currentTarget)}
+        />
+      )}
+    </li>
+  );
+}
+
+interface LessonRowsProps {
+  readonly label: string;
+  readonly cards: readonly LessonCard[];
+  readonly list: ListContext;
+}
+
+export function LessonRows({ label, cards, list }: LessonRowsProps) {
+  const t = useText();
+  return (
+    <ul className={css.rows} aria-label={label}>
+      {cards.map((card) => (
+        <LessonItem
+          key={card.id}
+          id={card.id}
+          number={card.number}
+          minutes={card.minutes}
+          title={card.title[t.locale]}
+          line={card.line[t.locale]}
+          picture={<LessonPicture card={card} />}
+          list={list}
+        />
+      ))}
+    </ul>
   );
 }

@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
-import { lessonCards } from '../../../lessons/catalog.ts';
-import { EXAM_DOMAINS } from '../../../lessons/format/lesson.ts';
+import { lessonAfter, lessonCards } from '../../../lessons/catalog.ts';
+import { COURSE, FIRST_PAGE } from '../../../lessons/course.ts';
+import { EXAM_DOMAINS, LESSON_TOPICS } from '../../../lessons/format/lesson.ts';
 import { loadCatalog } from '../../kit/catalog.ts';
 import { knowledgeIndex } from '../../search/knowledge.ts';
 import { type ProgressByLesson, NO_PROGRESS } from '../../lesson-state/progress.ts';
 import { filterLessons, EXAMS, totalMinutes } from './filter-lessons.ts';
 import { lessonEntries } from './entries.ts';
 import { findLessons } from './find-lessons.ts';
+import { nextLesson } from './next-lesson.ts';
 import { serializeProgress, readProgressFile, mergeProgress, ProgressFileError } from './progress-file.ts';
 
 await loadCatalog('zh-CN');
@@ -48,10 +50,29 @@ test('a question without a lesson gets a glossary term, and no lesson is offered
 });
 
 test('lessons are numbered consecutively, and found by their numbers', () => {
-  expect(lessonCards.map(({ number }) => Number(number))).toEqual(lessonCards.map((_, i) => i + 1));
+  expect(lessonCards.map(({ number }) => Number(number))).toEqual(lessonCards.map((_, i) => i + 2));
   expect(['30', 'lesson 45', '第3课'].map(first)).toEqual(
-    [30, 45, 3].map((number) => lessonCards[number - 1]?.id),
+    [30, 45, 3].map((number) => lessonCards[number - 2]?.id),
   );
+});
+
+test('the course comes first, then each topic, and the next lesson has the next number', () => {
+  const ids = [FIRST_PAGE, ...lessonCards.map(({ id }) => id)];
+  expect(ids.slice(0, COURSE.length)).toEqual(COURSE.map(({ id }) => id));
+  const topics = lessonCards.slice(COURSE.length - 1).map(({ topic }) => topic);
+  expect(topics.filter((topic, i) => topic !== topics[i - 1])).toEqual(LESSON_TOPICS);
+  expect(ids.map((id) => lessonAfter(id)?.id)).toEqual([...ids.slice(1), undefined]);
+  expect(lessonAfter('~mine')).toBeUndefined();
+});
+
+test('the lesson to continue is the one that was left, or else the first unfinished one', () => {
+  const done = { ...NO_PROGRESS, isDone: true };
+  const begun = { ...NO_PROGRESS, step: 4 };
+  expect(nextLesson({})?.id).toBe('it-comes-back');
+  expect(nextLesson({ canary: { ...begun, isLeft: true } })?.id).toBe('canary');
+  expect(nextLesson({ canary: begun, 'it-comes-back': { ...done, isLeft: true } })?.number).toBe('3');
+  expect(nextLesson(Object.fromEntries(COURSE.map(({ id }) => [id, done])))?.number).toBe('13');
+  expect(nextLesson(Object.fromEntries(lessonCards.map(({ id }) => [id, done])))).toBeUndefined();
 });
 
 test('every question is found by its own words', () => {

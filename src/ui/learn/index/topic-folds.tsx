@@ -3,7 +3,6 @@ import {
   Activity,
   Boxes,
   ChevronDown,
-  CircleCheck,
   Database,
   KeyRound,
   type LucideIcon,
@@ -18,6 +17,7 @@ import { COURSE } from '../../../lessons/course.ts';
 import { LESSON_TOPICS, type LessonTopic } from '../../../lessons/format/lesson.ts';
 import { useText } from '../../kit/i18n.ts';
 import css from './learn-home.module.css';
+import { LessonRows, type ListContext } from './lesson-list.tsx';
 
 const ICONS: Readonly<Record<LessonTopic, LucideIcon>> = {
   workloads: Boxes,
@@ -33,16 +33,13 @@ const ICONS: Readonly<Record<LessonTopic, LucideIcon>> = {
 const cardsOf = (topic: LessonTopic) =>
   lessonCards.filter((card) => card.topic === topic && COURSE.every(({ id }) => id !== card.id));
 
-interface TopicFoldsProps {
-  readonly isDone: (id: string) => boolean;
-  readonly onOpen: (id: string) => void;
-}
-
-export function TopicFolds({ isDone, onOpen }: TopicFoldsProps) {
+export function TopicFolds({ list }: { readonly list: ListContext }) {
   const t = useText();
   const [open, setOpen] = useState<LessonTopic | null>(null);
-  const list = useRef<HTMLUListElement>(null);
-  useEffect(() => list.current?.scrollIntoView({ block: 'nearest' }), [open]);
+  const fold = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    fold.current?.scrollIntoView({ block: 'nearest' });
+  }, [open]);
   return (
     <section aria-label={t('course.more')}>
       <h3>{t('course.more')}</h3>
@@ -65,19 +62,9 @@ export function TopicFolds({ isDone, onOpen }: TopicFoldsProps) {
         })}
       </div>
       {open !== null && (
-        <ul ref={list} className={css.lessons} aria-label={t(`course.topic.${open}`)}>
-          {cardsOf(open).map(({ id, title, line, minutes }) => (
-            <li key={id}>
-              <button type="button" data-lesson={id} onClick={() => onOpen(id)}>
-                <strong>
-                  {title[t.locale]}
-                  {isDone(id) && <CircleCheck size={16} aria-label={t('index.isDone')} />}
-                </strong>
-                {t('index.minutes', { n: minutes })} · {line[t.locale]}
-              </button>
-            </li>
-          ))}
-        </ul>
+        <div ref={fold} className={css.fold}>
+          <LessonRows label={t(`course.topic.${open}`)} cards={cardsOf(open)} list={list} />
+        </div>
       )}
     </section>
   );

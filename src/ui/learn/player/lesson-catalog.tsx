@@ -1,8 +1,8 @@
 /** The built-in lessons by level, shown beside the map or in a sheet. */
 import { Check, ChevronRight, LayoutGrid, Search } from 'lucide-react';
-import { lazy, Suspense, useState } from 'react';
+import { useState } from 'react';
 import type { LessonCard } from '../../../lessons/format/lesson.ts';
-import { type Level, lessonLevels } from '../../../lessons/catalog.ts';
+import { lessonCards } from '../../../lessons/catalog.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
@@ -17,9 +17,8 @@ import {
   useSavedProgress,
 } from '../../lesson-state/progress.ts';
 
-const CustomLessonList = lazy(async () => ({
-  default: (await import('../editor/custom-lesson-list.tsx')).CustomLessonList,
-}));
+type Level = 'all';
+const lessonLevels = [{ id: 'all', cards: lessonCards }] as const;
 
 /** A level shows so many lessons at first: the next ones. */
 const ROWS = 6;
@@ -53,7 +52,7 @@ export function LessonCatalog() {
     <section className={css.catalog} aria-label={t('lessons.title')}>
       <header>
         <h2>{t('lessons.title')}</h2>
-        <Button look="quiet" icon={LayoutGrid} onClick={() => session.set({ overlay: 'lessons' })}>
+        <Button look="quiet" icon={LayoutGrid} onClick={() => session.set({ isOnLearnHome: true })}>
           {t('lessons.all')}
         </Button>
       </header>
@@ -78,9 +77,6 @@ export function LessonCatalog() {
         />
       ))}
       {groups.length === 0 && <p className={css.nothing}>{t('lessons.search.none', { text: typed })}</p>}
-      <Suspense fallback={null}>
-        <CustomLessonList />
-      </Suspense>
     </section>
   );
 }
@@ -118,7 +114,7 @@ function LevelGroup({ id, cards, isWhole, isOpen, onToggle }: GroupProps) {
         }}
       >
         <ChevronRight size={16} strokeWidth={1.75} aria-hidden />
-        <strong>{t(`lessons.level.${id}`)}</strong>
+        <strong>{t(`lessons.${id}`)}</strong>
         <span>
           {done === 0
             ? t('lessons.group.count', { n: cards.length })

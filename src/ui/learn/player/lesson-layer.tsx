@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { lessonCards } from '../../../lessons/catalog.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { lessonLabel } from '../../lesson-state/lesson-label.ts';
 import { asLessonStep } from '../../narration/story-step.ts';
 import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
 import { SubjectHighlight } from '../../widgets/subjects/subject-highlight.tsx';
@@ -93,7 +94,7 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
   }, [lesson, step]);
   return (
     <div ref={layer} className={css.layer} data-lesson-id={lesson.id} data-step={moment?.step.text}>
-      <LessonTitle title={lesson.texts[t.locale].title} />
+      <LessonTitle title={lessonLabel(t, lesson.id, lesson.texts[t.locale].title)} />
       <LessonExitSlot>
         <button type="button" onClick={() => void leaveLesson(session)}>
           <X size={16} strokeWidth={1.75} aria-hidden />

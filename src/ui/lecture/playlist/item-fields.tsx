@@ -4,6 +4,7 @@ import { SelectField } from '../../learn/editor/select-field.tsx';
 import { TextAreaField } from '../../learn/editor/text-area-field.tsx';
 import { useLesson } from '../../lesson-state/current-lesson.ts';
 import { allLessonCards } from '../../lesson-state/custom-lessons.ts';
+import { lessonLabel } from '../../lesson-state/lesson-label.ts';
 import { currentXrayView, xrayViewsOf } from '../../lesson-state/resolve-names.ts';
 import { COMPONENT_WORLDS } from './new-item.ts';
 import css from './playlist-sheet.module.css';
@@ -101,7 +102,7 @@ function LessonFields({ item, onChange }: Props<ItemOf<'lesson'>>) {
       <SelectField
         label={t('playlist.kind.lesson')}
         value={item.lesson}
-        options={allLessonCards().map(({ id, title }) => [id, title[t.locale]] as const)}
+        options={allLessonCards().map(({ id, title }) => [id, lessonLabel(t, id, title[t.locale])] as const)}
         onChange={(id) => onChange({ ...item, lesson: id, from: '', to: '', former: undefined })}
       />
       <SelectField

@@ -3,7 +3,7 @@ import { CornerDownRight, TriangleAlert } from 'lucide-react';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { useLesson } from '../../lesson-state/current-lesson.ts';
-import { itemTitle } from './item-title.ts';
+import { itemLabel } from './item-title.ts';
 import css from './playlist-sheet.module.css';
 import { type Playlist, type PlaylistItem, plannedMinutes } from './playlist.ts';
 import { type ItemNotice, stepRangeOf } from './references.ts';
@@ -18,7 +18,7 @@ function labelsOf(
   lesson: Lesson | null,
   continues: boolean,
 ): { readonly title: string; readonly detail: string } {
-  const whole = { title: itemTitle(item, t), detail: t(`playlist.kind.${item.kind}`) };
+  const whole = { title: itemLabel(item, t), detail: t(`playlist.kind.${item.kind}`) };
   if (item.kind !== 'lesson' || lesson === null) return whole;
   const [first, last] = stepRangeOf(item, lesson);
   if (first < 0 || last < first || last - first === lesson.steps.length - 1) return whole;

@@ -1,6 +1,7 @@
 /** What a playlist item is called in lists and on screen. */
 import type { Translate } from '../../kit/i18n.ts';
 import { allLessonCards } from '../../lesson-state/custom-lessons.ts';
+import { lessonLabel } from '../../lesson-state/lesson-label.ts';
 import { type PlaylistItem, textIn } from './playlist.ts';
 import './texts.ts';
 
@@ -16,3 +17,7 @@ export function itemTitle(item: PlaylistItem, t: Translate): string {
       return textIn(item.slide, t.locale);
   }
 }
+
+/** The editor adds a lesson's number. The audience sees only its title. */
+export const itemLabel = (item: PlaylistItem, t: Translate): string =>
+  item.kind === 'lesson' ? lessonLabel(t, item.lesson, itemTitle(item, t)) : itemTitle(item, t);

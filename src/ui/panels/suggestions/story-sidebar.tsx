@@ -60,7 +60,7 @@ function Ending({ caption }: { readonly caption: CaptionState }) {
         look="quiet"
         className={css.more}
         icon={LayoutGrid}
-        onClick={() => session.set({ overlay: 'lessons' })}
+        onClick={() => session.set({ isOnLearnHome: true })}
       >
         {t('story.allDemos')}
       </Button>

@@ -35,7 +35,7 @@ export function MoreMenu() {
     disabled,
   });
   const lines: readonly MenuEntry[] = [
-    item(t('lessons.all'), LayoutGrid, () => session.set({ overlay: 'lessons' })),
+    item(t('lessons.all'), LayoutGrid, () => session.set({ isOnLearnHome: true })),
     item(t('shell.mode.labs'), FlaskConical, () => session.set({ isInLabs: true })),
     item(t('lessons.playlists'), ListVideo, () => session.set({ overlay: 'playlists' })),
     item(t('story.share'), Share2, () => session.set({ overlay: 'share' })),
