@@ -1,8 +1,11 @@
-/** An init script for pages that should open on the user's own cluster, as after leaving the first page. */
+/** An init script: the bare address opens the Playground instead of the first page. */
 export function skipFirstPage(): void {
-  try {
-    sessionStorage.setItem('kube-orrery.left-first-page', 'true');
-  } catch {
-    // Sandboxed frames have no storage, and no first page.
-  }
+  if (
+    location.protocol === 'about:' ||
+    location.search !== '' ||
+    location.hash !== '' ||
+    history.state !== null
+  )
+    return;
+  history.replaceState(null, '', '?mode=playground');
 }

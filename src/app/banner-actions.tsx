@@ -38,7 +38,9 @@ export function WaitingInputBanner() {
   const { nameOf } = usePartNames();
   const waiting = useSessionState((state) => state.waitingInput);
   // Input also waits for a moment after an undo or a branch switch, which needs no notice.
-  const isNoticeable = useSessionState((state) => state.engine !== 'ready' || state.progress !== null);
+  const isNoticeable = useSessionState(
+    (state) => state.engine !== 'ready' || state.progress !== null || state.placeStatus.kind === 'failed',
+  );
   useLeaveWarning(waiting.length > 0);
   if (waiting.length === 0 || !isNoticeable) return null;
   const title = t('storage.input', { n: waiting.length });

@@ -1,10 +1,9 @@
 import { X } from 'lucide-react';
-import { useEffect, useRef } from 'react';
 import { Button, IconButton } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
-import { observeResize } from '../ui/kit/resize.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { useSession, useSessionState } from '../ui/session/hooks.ts';
+import { isClusterOnScreen } from '../ui/session/place.ts';
 import type { Banner, BannerAction } from '../ui/session/state.ts';
 import { ANY_TARGET } from '../ui/session/any-target.ts';
 import { ReplayProgressBar } from '../ui/widgets/replay-progress.tsx';
@@ -23,23 +22,15 @@ export function Banners({ inCorner }: { readonly inCorner: boolean }) {
   const busy = useSessionState((state) => state.engine === 'busy');
   // The map does not show the session yet, so the progress bar may cover it.
   const isLoading = useSessionState((state) => state.engine === 'starting' && state.progress !== null);
-  const ref = useRef<HTMLDivElement>(null);
-  // The story column ends above the banners, so that they cover none of its links.
-  useEffect(
-    () =>
-      observeResize([ref.current], ({ target, contentRect }) =>
-        target.parentElement?.style.setProperty('--banners-h', `${contentRect.height}px`),
-      ),
-    [],
-  );
+  const isOnScreen = useSessionState(isClusterOnScreen);
   return (
-    <div ref={ref} className={css.banners} role="status" data-corner={inCorner && !isLoading}>
+    <div className={css.banners} role="status" data-corner={inCorner && !isLoading}>
       {busy && (
         <div className={css.banner}>
           <p>{t('shell.banner.busy')}</p>
         </div>
       )}
-      <ReplayProgressBar className={css.banner} />
+      {isOnScreen && <ReplayProgressBar className={css.banner} />}
       {banners
         .filter(({ id }) => !(isPhone && DESKTOP_ONLY.has(id)))
         .map((banner) => (

@@ -6,7 +6,7 @@ import { ANY_TARGET } from '../ui/session/any-target.ts';
 import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
 import { ReplayLatestButton } from './replay-bar.tsx';
 import css from './stage.module.css';
-import { hasSampleApps } from './first-page/visit.ts';
+import { hasSampleApps } from './first-page/sample-apps-file.ts';
 
 /** The right end of the view switch's row. The scene puts its zoom buttons into the slot. */
 export function CanvasTools() {

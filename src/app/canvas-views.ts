@@ -21,3 +21,7 @@ export const Composer = lazyView(async () => ({
 export const PendingView = lazyView(async () => ({
   default: (await import('../ui/hands-on/pending/pending-view.tsx')).PendingView,
 }));
+
+export const LessonLayer = lazyView(async () => ({
+  default: (await import('../ui/learn/player/lesson-layer.tsx')).LessonLayer,
+}));

@@ -1,4 +1,5 @@
 /** A link to a lab gets the first worker. The hidden cluster of Learn and the Playground starts later. */
+import { isInLabs } from '../ui/session/place.ts';
 import type { Session } from '../ui/session/session.ts';
 
 let release: () => void;
@@ -7,10 +8,15 @@ export const mainEngineTurn = new Promise<void>((resolve) => {
   release = resolve;
 });
 
-/** Call it once the session has the mode that the URL names. */
 export function releaseAfterLab(session: Session): void {
-  if (!session.state.isInLabs) return release();
-  const stop = session.store.subscribe(({ isInLabs }) => isInLabs || release());
-  void mainEngineTurn.then(stop);
-  void import('./labs/labs-page.tsx').then(({ whenLabSettles }) => whenLabSettles()).then(release, release);
+  const look = () => {
+    const { state } = session;
+    if (isInLabs(state) && state.placeStatus.kind === 'loading') return;
+    stop();
+    if (!isInLabs(state)) return release();
+    session.store.subscribe((now) => isInLabs(now) || release());
+    void import('./labs/labs-page.tsx').then(({ whenLabSettles }) => whenLabSettles()).then(release, release);
+  };
+  const stop = session.store.subscribe(look);
+  look();
 }

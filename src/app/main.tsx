@@ -7,26 +7,21 @@ import type { EnginePort } from '../ui/session/engine-port.ts';
 import { showStorageNotice } from '../ui/session/banners.ts';
 import type { Session } from '../ui/session/session.ts';
 import { whenReady } from '../ui/session/when-ready.ts';
-import { watchUrl, readMomentFromUrl, repairPageUrl } from './url-state.ts';
-import { asksForFullCluster, followUrlMode } from './url-mode.ts';
-import { initialState } from '../ui/session/state.ts';
+import { followHistory } from './places/follow-history.ts';
+import { setUpPlaces } from './places/places.ts';
+import { readMomentFromUrl, repairPageUrl } from './url-state.ts';
 import { connectEngine } from './connect.ts';
-import { openClassLinks, openNamedLesson, openNamedPlaylist, listenForDroppedFiles } from './open-files.ts';
+import { listenForDroppedFiles } from './open-files.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
-import {
-  followFirstPage,
-  openFirstPageFromUrl,
-  whenFirstPageSettles,
-} from './first-page/follow-first-page.ts';
+import { whenFirstPageSettles } from './first-page/follow-first-page.ts';
 import { mainEngineTurn, releaseAfterLab } from './lab-first.ts';
 import { makeSession } from './make-session.ts';
-import { readPreferences, writePreferences } from './preferences.ts';
+import { followPreferences, readPreferences } from './preferences.ts';
 import { Page } from './shell.tsx';
 import { ADDONS } from '../ui/addons/addons.ts';
-import { showFullArchitecture } from '../ui/architecture/show-full-architecture.ts';
 import { registerAddons } from '../ui/widgets/addon-registry.ts';
 import { gestureHosts } from '../ui/session/gesture-host.ts';
-import { listenForSnapshots } from './snapshot-layer.tsx';
+import { listenForSnapshots } from './listen-for-snapshots.ts';
 
 /** In development `?sample` shows a fixed story without an engine. */
 async function choosePort(): Promise<EnginePort> {
@@ -42,7 +37,8 @@ async function choosePort(): Promise<EnginePort> {
 
 /** Nothing that may be slow stands before the first picture: not the storage, not the reader's language. */
 function boot(engine: EnginePort): void {
-  const { playgroundDepth, ...preferences } = readPreferences();
+  const saved = readPreferences();
+  const { playgroundDepth: _playgroundDepth, ...preferences } = saved;
   document.documentElement.dataset['theme'] = preferences.theme;
   document.documentElement.lang = preferences.locale;
   void loadCatalog(preferences.locale).catch(() => undefined);
@@ -54,16 +50,17 @@ function boot(engine: EnginePort): void {
     settings: {
       ...preferences,
       isMainSession: true,
-      otherMode: { ...initialState.otherMode, depth: playgroundDepth },
     },
   });
   gestureHosts.set(session, {
     loadReplay: async () => (await import('../ui/panels/transport/start-replay.ts')).startReplay,
   });
-  const opensFullCluster = asksForFullCluster(location.search);
-  followUrlMode(session);
+  // Before the history, which replaces the address.
+  const moment = readMomentFromUrl();
+  setUpPlaces(session, followPreferences(session, saved));
+  listenForSnapshots(session);
+  followHistory(session);
   releaseAfterLab(session);
-  followFirstPage(session);
 
   // Behind the first picture: what is kept for later must not delay it.
   if (import.meta.env.PROD)
@@ -71,10 +68,8 @@ function boot(engine: EnginePort): void {
       .then(whenFirstPageSettles)
       .then(() => import('./offline/register-service-worker.ts'))
       .then(({ registerServiceWorker }) => registerServiceWorker());
-  session.store.subscribe((state, before) => writePreferences(state, before, session.isLending));
   keepThroughVisits(session);
   enableKubectlBridge(session);
-  listenForSnapshots();
   listenForDroppedFiles(session);
   createRoot(document.querySelector('#root') as HTMLElement).render(
     <ErrorBoundary>
@@ -83,18 +78,10 @@ function boot(engine: EnginePort): void {
       </SessionProvider>
     </ErrorBoundary>,
   );
-  const address = readMomentFromUrl().catch(() => null);
-  void address.then((shared) => {
-    void session.start(shared).then(() => {
-      if (opensFullCluster && shared === null) showFullArchitecture(session);
-      openFirstPageFromUrl(session);
-      if (session.state.guest !== '')
-        void import('../ui/session/session-drafts.ts').then(({ offerOwnDrafts }) => offerOwnDrafts(session));
-    });
-    void openNamedLesson(session, shared);
-    openNamedPlaylist(session);
-    openClassLinks(session);
-    return watchUrl(session, shared);
+  void moment.then(async (shared) => {
+    await session.start(shared);
+    if (session.state.guest !== '')
+      await (await import('../ui/session/session-drafts.ts')).offerOwnDrafts(session);
   });
 }
 
@@ -120,8 +107,6 @@ function keepThroughVisits(session: Session): void {
 }
 
 repairPageUrl();
-// The first listener, so that all others see the repaired URL.
-window.addEventListener('hashchange', repairPageUrl);
 
 /** `?embed=1` is for other pages to show: only the map, its sentence and the steps. */
 const isEmbedded = new URLSearchParams(location.search).get('embed') === '1';

@@ -3,6 +3,7 @@ import { skimFile } from '../base/encoding/decode-text.ts';
 import { LIMITS } from '../base/limits.ts';
 import { isGrading } from '../ui/labs/assignments/store.ts';
 import { bridgeTarget } from '../ui/session/kubectl-bridge/terminal-state.ts';
+import { isPlaceReady } from '../ui/session/place.ts';
 import type { Session } from '../ui/session/session.ts';
 import { openSnapshotFrom, uploadFiles } from '../ui/panels/terminal/upload/upload-files.ts';
 import { isSnapshotOpen } from '../ui/session/snapshot-request.ts';
@@ -37,7 +38,7 @@ export async function openDropped(
   items: readonly (File | FileSystemEntry)[],
   first: File | undefined,
 ): Promise<void> {
-  if (isSnapshotOpen()) return openSnapshotFrom(items);
+  if (isSnapshotOpen() && isPlaceReady(session.state)) return openSnapshotFrom(items);
   const text = await skim(first);
   if (isGrading(session) || isAssignmentOrHandIn(text)) {
     const { openClassFiles } = await import('../ui/labs/assignments/open-inputs.ts');
@@ -50,7 +51,6 @@ export async function openDropped(
     const { openLabFile } = await import('../ui/labs/player/open-lab-file.ts');
     return openLabFile(session, first);
   }
-  session.set({ isInLabs: false });
   const { openFile } = await import('./share/open-file.ts');
   return openFile(session, first);
 }

@@ -1,6 +1,7 @@
-/** Decides what the page shows for a mode, depth and view. */
+/** Decides what a place with a cluster shows, for its depth and view. */
 import { isArchitectureAlone, tourOf, viewOf } from '../ui/session/canvas.ts';
 import { arePanelsOpen, usesDrawer, showsPrompt } from '../ui/session/open-terminal.ts';
+import { isPlaceReady } from '../ui/session/place.ts';
 import { isPresentationLayout } from '../ui/session/presenting.ts';
 import type { SessionState } from '../ui/session/state.ts';
 import { permits } from '../ui/session/permissions.ts';
@@ -26,11 +27,11 @@ export interface PageLayout {
   /** The lesson editor takes the right of the window, and only the canvas is beside it. */
   readonly isDocked?: true;
   /** What is to the right of the canvas, at full height. */
-  readonly side: 'story' | 'inspector' | 'xray-inspector' | null;
+  readonly side: 'inspector' | 'xray-inspector' | null;
 }
 
 export interface LayoutInput {
-  /** In a narrow window the inspector is a tab, and there is no story column. */
+  /** In a narrow window the inspector is a tab. */
   readonly isNarrow: boolean;
   /** On a phone, Learn has no room for the transport beside its caption. */
   readonly isPhone: boolean;
@@ -52,8 +53,14 @@ const BESIDE_EDITOR: PageLayout = {
   side: null,
 };
 
-export const pageLayoutOf = (state: SessionState, input: LayoutInput): PageLayout =>
-  state.overlay === 'lesson-maker' ? BESIDE_EDITOR : usualLayoutOf(state, input);
+export function pageLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
+  const layout = state.overlay === 'lesson-maker' ? BESIDE_EDITOR : usualLayoutOf(state, input);
+  if (isPlaceReady(state)) return layout;
+  // Until the place is ready, only a terminal whose commands will run there is shown.
+  const takesInput = state.place.kind === 'playground' || state.place.kind === 'what-if';
+  const terminal = takesInput ? {} : { panels: null, hasPrompt: false, isBeside: false };
+  return { ...layout, ...terminal, isWire: false, caption: null, hasTransport: false, side: null };
+}
 
 function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
   const isPresentation = isPresentationLayout(state);
@@ -95,7 +102,9 @@ const isBesideTerminal = (state: SessionState, { isNarrow }: LayoutInput): boole
   !isNarrow && !permits(state, 'story') && !isPresentationLayout(state);
 
 const hasBandCalloutOf = (state: SessionState, input: LayoutInput, caption: CaptionLook | null): boolean =>
-  state.lesson !== null && !input.isNarrow && (isPresentationLayout(state) || caption === 'story');
+  (state.place.kind === 'lesson' || state.place.kind === 'counterexample') &&
+  !input.isNarrow &&
+  (isPresentationLayout(state) || caption === 'story');
 
 const needsCaption = (state: SessionState, isWire: boolean): boolean =>
   state.replay !== null || !(isWire || isArchitectureAlone(state) || isPresentationLayout(state));
@@ -127,8 +136,5 @@ function sideOf(state: SessionState, { isNarrow, hasSelection }: LayoutInput): P
   if (state.canvas.kind === 'decision' || isArchitectureAlone(state)) return null;
   if (state.canvas.kind === 'inside') return 'xray-inspector';
   if (!usesDrawer(state)) return hasSelection && !isNarrow ? 'inspector' : null;
-  if (hasSelection && (viewOf(state) === 'objects' || !isNarrow)) return 'inspector';
-  // The picture of a lesson or a replay needs the column's space.
-  if (state.lesson !== null || state.replay !== null) return null;
-  return isNarrow || state.textSize === 'large' ? null : 'story';
+  return hasSelection && (viewOf(state) === 'objects' || !isNarrow) ? 'inspector' : null;
 }

@@ -125,16 +125,15 @@ function CollapseButton({ layout }: { readonly layout: PageLayout }) {
  */
 function useMaximized(isOpen: boolean, tab: BottomTab): readonly [boolean, (isMaximized: boolean) => void] {
   const isPhone = useIsPhone();
-  const isInLesson = useSessionState((state) => state.lesson !== null);
+  const isInLesson = useSessionState((state) => state.place.kind === 'lesson');
   const context = useSessionState((state) =>
     [
       isOpen,
       isPhone && tab,
-      state.mode,
+      state.place.kind,
       viewOf(state),
       state.depth,
       state.pace,
-      state.lesson,
       openPartOf(state),
     ].join(),
   );

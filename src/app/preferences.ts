@@ -1,5 +1,7 @@
 import type { Locale } from '../ui/kit/i18n.ts';
 import type { Depth } from '../ui/narration/depth.ts';
+import { isLivePlace, type Place } from '../ui/session/place.ts';
+import type { Session } from '../ui/session/session.ts';
 import type { DisplaySettings, CustomShortcuts, Presenting, SessionState } from '../ui/session/state.ts';
 
 const KEY = 'kube-orrery.preferences';
@@ -17,13 +19,8 @@ const NAMES = [
   'presenting',
 ] as const;
 
-/** `depth` is the depth of Learn. */
+/** `depth` is the depth of lessons. */
 type Preferences = Pick<SessionState & { readonly playgroundDepth: Depth }, (typeof NAMES)[number]>;
-
-function preferencesOf(state: SessionState): Preferences {
-  const [learn, playground] = state.mode === 'learn' ? [state, state.otherMode] : [state.otherMode, state];
-  return { ...state, depth: learn.depth, playgroundDepth: playground.depth };
-}
 
 const isDepth = (value: unknown): value is Depth => value === 1 || value === 2 || value === 3;
 
@@ -79,9 +76,27 @@ function displaySettingsOf({ theme, textSize, depth }: Saved, browser: DisplaySe
   };
 }
 
+const depthNameOf = (place: Place) => (isLivePlace(place) ? 'playgroundDepth' : 'depth');
+
+/** Saves what the user chooses from now on. Returns a function that gives their depth for a place. */
+export function followPreferences(session: Session, saved: Preferences): (place: Place) => Depth {
+  let known = saved;
+  session.store.subscribe((state, before) => {
+    // A new place and Present set the depth too, and neither is the user's choice.
+    const isChosen =
+      state.depth !== before.depth &&
+      state.place === before.place &&
+      (state.presenting ?? before.presenting) === null;
+    const { depth, playgroundDepth } = known;
+    const [previous, chosen] = [known, isChosen && { [depthNameOf(state.place)]: state.depth }];
+    known = { ...session.state, depth, playgroundDepth, ...chosen };
+    writePreferences(known, previous, session.isLending);
+  });
+  return (place) => known[depthNameOf(place)];
+}
+
 /** What a link asked for (`isLent`) holds for this tab, over reloads too; what the reader chooses, for every later visit. */
-export function writePreferences(next: SessionState, previous: SessionState, isLent: boolean): void {
-  const [state, before] = [preferencesOf(next), preferencesOf(previous)];
+function writePreferences(state: Preferences, before: Preferences, isLent: boolean): void {
   // Only changes are written, so that the other settings keep following the browser.
   const changed = NAMES.filter((name) => state[name] !== before[name]);
   if (changed.length === 0) return;

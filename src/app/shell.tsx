@@ -1,4 +1,14 @@
-import { lazy, type ReactNode, Suspense, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import {
+  lazy,
+  type MouseEvent,
+  type ReactNode,
+  Suspense,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { useStore } from 'zustand';
 
 import { BesideTerminal } from '../ui/kit/beside-terminal.ts';
@@ -8,12 +18,14 @@ import { Slot } from '../ui/kit/slot.tsx';
 import { TooltipLayer } from '../ui/kit/tooltip.tsx';
 import { SessionPlayer } from '../ui/panels/caption/session-player.tsx';
 import { keyNamesOf } from '../ui/panels/commands/keys.ts';
+import { isClusterOnScreen, isInLabs, isPlaceReady, showsCluster } from '../ui/session/place.ts';
+import type { Session } from '../ui/session/session.ts';
+import { PlaceCover } from '../ui/widgets/place-cover.tsx';
 import { SnapshotQuestionSheet } from '../ui/snapshot/question-sheet.tsx';
 import { useShortcuts } from './palette/shortcut-listener.ts';
 import { TopBar } from '../ui/panels/top-bar/top-bar.tsx';
 import { useTimeAttribute, useSessionState } from '../ui/session/hooks.ts';
 import { GlossaryTooltip } from '../ui/widgets/glossary/glossary-tooltip.tsx';
-import { LessonCatalogContext } from '../ui/widgets/lesson-catalog-context.ts';
 import { Banners } from './banners.tsx';
 import { connectEngine } from './connect.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
@@ -25,24 +37,19 @@ import { InspectorSheet } from './inspector-sheet.tsx';
 import type { PageLayout } from './page-layout.ts';
 import { Panels } from './panels.tsx';
 import { Pane } from './panes.tsx';
+import { viewOfPlace } from './places/places.ts';
+import { usePlaceEffects } from './places/use-place-effects.ts';
 import { Sheets } from './sheets.tsx';
 import { usePodHighlight } from '../ui/widgets/objects/use-pod-highlight.ts';
 import css from './shell.module.css';
 import { Stage } from './stage.tsx';
 import { useHasSelection, useIsNarrow, usePageLayout } from './use-page-layout.ts';
-import { SnapshotLayer } from './snapshot-layer.tsx';
 
 const RequestList = lazy(async () => ({
   default: (await import('../ui/panels/trace/request-list.tsx')).RequestList,
 }));
 const CompareView = lazy(async () => ({
   default: (await import('../ui/panels/compare/compare.tsx')).CompareView,
-}));
-const LessonCatalog = lazy(async () => ({
-  default: (await import('../ui/learn/player/lesson-catalog.tsx')).LessonCatalog,
-}));
-const StorySidebar = lazy(async () => ({
-  default: (await import('../ui/panels/suggestions/story-sidebar.tsx')).StorySidebar,
 }));
 
 const Presenter = lazy(async () => ({
@@ -51,10 +58,6 @@ const Presenter = lazy(async () => ({
 const PromptLine = lazy(async () => ({
   default: (await import('../ui/panels/terminal/prompt/prompt-line.tsx')).PromptLine,
 }));
-const LearnHome = lazy(async () => ({
-  default: (await import('../ui/learn/index/learn-home.tsx')).LearnHome,
-}));
-const LabsPage = lazy(async () => ({ default: (await import('./labs/labs-page.tsx')).LabsPage }));
 
 /** Writes theme, language, motion and size of text where CSS and assistive technology look for them. */
 function usePageAttributes(): void {
@@ -83,8 +86,7 @@ export function Page() {
     <TextProvider locale={locale}>
       <KeyNames value={keyNames}>
         <TooltipLayer>
-          <ShellOrLabs />
-          <SnapshotLayer />
+          <CurrentPlace />
           <SnapshotQuestionSheet />
         </TooltipLayer>
       </KeyNames>
@@ -92,14 +94,29 @@ export function Page() {
   );
 }
 
-function ShellOrLabs() {
+/** Labs and a snapshot have top bars of their own. Labs keeps its bar while one of its pages loads. */
+function CurrentPlace() {
   usePageAttributes();
-  const isInLabs = useSessionState((state) => state.isInLabs);
+  usePlaceEffects();
+  const View = useSessionState((state) => {
+    const isWhole = isInLabs(state) || (state.place.kind === 'snapshot' && isPlaceReady(state));
+    return isWhole ? viewOfPlace(state.place) : undefined;
+  });
+  const kind = useSessionState((state) => state.place.kind);
+  const status = useSessionState((state) => state.placeStatus.kind);
   return (
-    <LessonCatalogContext value={<LessonCatalog />}>
-      <Suspense fallback={null}>{isInLabs ? <LabsPage /> : <Shell />}</Suspense>
-    </LessonCatalogContext>
+    <div className={css.place} data-place={kind} data-place-status={status}>
+      <ErrorBoundary resetKey={kind}>
+        <Suspense fallback={null}>{View ? <View /> : <Shell />}</Suspense>
+      </ErrorBoundary>
+    </div>
   );
+}
+
+/** The link only moves the focus, because the fragment names the place. */
+function skipToContent(event: MouseEvent): void {
+  event.preventDefault();
+  document.querySelector<HTMLElement>('#map')?.focus();
 }
 
 function Shell() {
@@ -107,21 +124,21 @@ function Shell() {
   usePodHighlight();
   const layout = usePageLayout();
   const isNarrow = useIsNarrow();
-  const isRestoring = useSessionState((state) => state.isRestoring);
-
+  const isRestoring = useSessionState((state) => state.isRestoring && isClusterOnScreen(state));
+  const hasCluster = useSessionState(showsCluster);
   const firstPage = useStore(firstPageStore);
-  const { isPresentation, panels, side } = layout;
+  const { isPresentation, panels } = layout;
   useShortcuts(!isPresentation, firstPage);
 
   return (
-    <div className={css.page} data-stage={isPresentation} data-restoring={isRestoring && firstPage === null}>
-      <a className={css.skip} href="#map">
+    <div className={css.page} data-stage={isPresentation} data-restoring={isRestoring}>
+      <a className={css.skip} href="#map" onClick={skipToContent}>
         {t('shell.skip')}
       </a>
       {!isPresentation && <TopBar />}
-      <Banners inCorner={!isNarrow && !isPresentation && (side === 'story' || panels === 'open')} />
+      <Banners inCorner={!isNarrow && !isPresentation && hasCluster && panels === 'open'} />
       <div className={css.body} data-docked={layout.isDocked}>
-        {firstPage ? <FirstPage session={firstPage} /> : <HomeOrCluster layout={layout} />}
+        {hasCluster ? <OwnCluster layout={layout} /> : <PlainPlace firstPage={firstPage} />}
       </div>
       <FaultMenuLayer />
       <Sheets />
@@ -130,19 +147,10 @@ function Shell() {
   );
 }
 
-function HomeOrCluster({ layout }: { readonly layout: PageLayout }) {
-  const isHome = useSessionState(
-    (state) => state.isOnLearnHome && state.mode === 'learn' && state.lesson === null,
-  );
-  const [selected, setSelected] = useState<string>();
-  if (!isHome) return <OwnCluster layout={layout} />;
-  return (
-    <ErrorBoundary>
-      <Suspense fallback={null}>
-        <LearnHome selected={selected} onSelect={setSelected} />
-      </Suspense>
-    </ErrorBoundary>
-  );
+function PlainPlace({ firstPage }: { readonly firstPage: Session | null }) {
+  const View = useSessionState((state) => (isPlaceReady(state) ? viewOfPlace(state.place) : PlaceCover));
+  if (firstPage !== null) return <FirstPage session={firstPage} />;
+  return <ErrorBoundary>{View && <View />}</ErrorBoundary>;
 }
 
 /** An inside view gives the inspector a column, unless the terminal has taken the width. */
@@ -152,6 +160,7 @@ function OwnCluster({ layout }: { readonly layout: PageLayout }) {
   const isNarrow = useIsNarrow();
   // In a narrow window, the inspector is one of the panels.
   const hasSelection = useHasSelection();
+  const isReady = useSessionState(isPlaceReady);
   const isReplaying = useSessionState((state) => state.replay !== null);
   const { isPresentation, isComparison, isWire, isBeside, caption, panels, side, hasBandCallout } = layout;
   return (
@@ -161,7 +170,12 @@ function OwnCluster({ layout }: { readonly layout: PageLayout }) {
         data-beside={isBeside}
         data-replay={isReplaying && !(isNarrow && hasSelection)}
       >
-        {isComparison ? <Comparison /> : <CanvasRow layout={layout} />}
+        {!isReady && (
+          <div className={css.stage}>
+            <PlaceCover />
+          </div>
+        )}
+        {isReady && (isComparison ? <Comparison /> : <CanvasRow layout={layout} />)}
         {layout.hasPrompt && <Prompt />}
         {isPresentation && (
           <Suspense fallback={null}>
@@ -169,16 +183,10 @@ function OwnCluster({ layout }: { readonly layout: PageLayout }) {
           </Suspense>
         )}
         {(caption !== null || layout.hasTransport) && (
-          <SessionPlayer
-            look={caption}
-            hasColumn={side === 'story'}
-            hasTransport={layout.hasTransport}
-            hasCallout={hasBandCallout}
-          />
+          <SessionPlayer look={caption} hasTransport={layout.hasTransport} hasCallout={hasBandCallout} />
         )}
         {(panels !== null || layout.hasPrompt) && <Panels key={`${isWire} ${isNarrow}`} layout={layout} />}
       </div>
-      {side === 'story' && <StoryColumn />}
       {side === 'inspector' && !isBeside && <InspectorPane />}
       {side === 'xray-inspector' && !hasSheet(layout) && (
         <SelectedInside>
@@ -210,7 +218,7 @@ function CanvasRow({ layout }: { readonly layout: PageLayout }) {
       <div className={css.stage}>
         <div className={css.mapAndPlate}>
           <Stage />
-          {side !== 'story' && !hasBandCallout && <Slot name="plate" className={css.plate} />}
+          {!hasBandCallout && <Slot name="plate" className={css.plate} />}
         </div>
         {isWire && <Requests />}
         {isBeside && side === 'inspector' && <InspectorSheet />}
@@ -221,22 +229,6 @@ function CanvasRow({ layout }: { readonly layout: PageLayout }) {
         )}
       </div>
     </BesideTerminal>
-  );
-}
-
-/** The lessons on a first visit; after that, the steps so far and what to try next. A lesson's card is on top. */
-function StoryColumn() {
-  const t = useText();
-  const hasActed = useSessionState((state) => state.hasActed);
-  return (
-    <aside className={css.column} aria-label={t(hasActed ? 'shell.beside' : 'lessons.title')}>
-      <Slot name="plate" className={css.plate} />
-      <div className={css.columnContent}>
-        <ErrorBoundary>
-          <Suspense fallback={null}>{hasActed ? <StorySidebar /> : <LessonCatalog />}</Suspense>
-        </ErrorBoundary>
-      </div>
-    </aside>
   );
 }
 

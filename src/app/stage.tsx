@@ -21,6 +21,7 @@ import {
   Composer,
   PendingView,
   Exhibits,
+  LessonLayer,
   ObjectsView,
   OutageView,
   XRay,
@@ -32,9 +33,6 @@ import { RestoreCover } from './restore-cover.tsx';
 import css from './stage.module.css';
 import { ViewSwitch } from './view-switch.tsx';
 
-const LessonLayer = lazy(async () => ({
-  default: (await import('../ui/learn/player/lesson-layer.tsx')).LessonLayer,
-}));
 const LessonPreloader = lazy(async () => ({
   default: (await import('./lesson-preloader.ts')).LessonPreloader,
 }));
@@ -71,7 +69,7 @@ function subjectOf(state: SessionState): string | null {
  */
 function switchPlacementOf(state: SessionState, needsRow: boolean): 'row' | 'floating' | 'none' {
   if (subjectOf(state) !== null || isPresentationLayout(state)) return 'none';
-  if (viewOf(state) === 'architecture') return state.lesson === null ? 'floating' : 'row';
+  if (viewOf(state) === 'architecture') return state.place.kind !== 'lesson' ? 'floating' : 'row';
   if (state.overlay === 'lesson-maker') return 'none';
   const hasFreeCorner =
     state.depth !== 3 && state.clusters.length === 0 && state.replay === null && !needsRow;
@@ -137,7 +135,9 @@ const isEvidence = (state: SessionState): boolean =>
 
 function useShownCanvas(): Canvas {
   // The cluster stays until the story has loaded, so that the camera can move from one to the other.
-  const isWaiting = useSessionState(({ canvas, lesson }) => canvas.kind === 'decision' && lesson === null);
+  const isWaiting = useSessionState(
+    ({ canvas, place }) => canvas.kind === 'decision' && place.kind !== 'lesson',
+  );
   const isLoading = !useIsPodSceneSettled(isWaiting) && isWaiting;
   return useSessionState((state) =>
     isLoading && state.canvas.kind === 'decision' ? shownOf(state, state.canvas.under) : shownOf(state),
@@ -194,7 +194,7 @@ const offersSelectionBar = (state: SessionState): boolean =>
   permits(state, 'faults') &&
   isInspecting(state) &&
   !isOpenOnCanvas(state, 'inside') &&
-  !(isPresentationLayout(state) && state.lesson !== null);
+  !(isPresentationLayout(state) && state.place.kind === 'lesson');
 
 const isCovered = (state: SessionState): boolean =>
   isOpenOnCanvas(state, 'inside') || isOpenOnCanvas(state, 'exhibit') || state.replay !== null;
@@ -213,7 +213,7 @@ function ClusterView() {
   const isObservable = useSessionState(hasObservability);
   const isBeside = useIsBesideTerminal();
   const hasSelectionBar = useSessionState(offersSelectionBar) && !isBeside;
-  const isFree = useSessionState((state) => state.lesson === null && state.replay === null);
+  const isFree = useSessionState((state) => state.place.kind !== 'lesson' && state.replay === null);
   const canSendTraffic = usePermits('anyAction') && isFree;
   const hasAllViews = usePermits('allViews');
 

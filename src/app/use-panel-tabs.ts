@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { isInspecting } from '../ui/session/close-card.ts';
 import { useAtPlayhead, useFaults, useSession, useSessionState } from '../ui/session/hooks.ts';
 import { openPanel } from '../ui/session/open-terminal.ts';
-import type { BottomTab } from '../ui/session/state.ts';
+import { type BottomTab, isClusterPending } from '../ui/session/state.ts';
 import { forwardedPortsAt } from '../ui/trace/traffic/forwarded-ports.ts';
 import { addonPanels } from '../ui/widgets/addon-registry.ts';
 import { arrangeTabs, type PaneTabs, type TabOffer } from './panel-tabs.ts';
@@ -62,7 +62,7 @@ function useBrowserOnForward(isSplittable: boolean): void {
 export function useCounts(): Partial<Record<BottomTab, number>> {
   const faults = useFaults().length;
   const browser = useForwardCount();
-  const isRestoring = useSessionState((state) => state.isRestoring);
+  const isRestoring = useSessionState(isClusterPending);
   return isRestoring ? {} : { ...(browser > 0 ? { browser } : {}), ...(faults > 0 ? { faults } : {}) };
 }
 

@@ -6,9 +6,8 @@ import { observeResize } from '../ui/kit/resize.ts';
 import { SegmentedControl } from '../ui/kit/tabs.tsx';
 import { DepthControl } from '../ui/panels/transport/depth-control.tsx';
 import { viewOf } from '../ui/session/canvas.ts';
+import { setView } from '../ui/session/change-canvas.ts';
 import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
-import { permits } from '../ui/session/permissions.ts';
-import { chooseView } from './choose-view.ts';
 import css from './stage.module.css';
 
 export function ViewSwitch() {
@@ -16,11 +15,14 @@ export function ViewSwitch() {
   const session = useSession();
   const view = useSessionState(viewOf);
   const depth = useSessionState((state) => state.depth);
-  const isFirstScreen = useSessionState((state) => permits(state, 'story') && !state.hasActed);
-  const hasAllViews = usePermits('allViews');
+  // Elsewhere, Architecture is a place of its own, in the top bar.
+  const hasArchitecture =
+    useSessionState((state) => state.place.kind === 'lesson') || view === 'architecture';
   // The Playground has the level of detail in the player's menu.
   const hasDepths = usePermits('story');
-  const isCompact = useSessionState((state) => state.lesson !== null && view === 'cluster' && depth === 1);
+  const isCompact = useSessionState(
+    (state) => state.place.kind === 'lesson' && view === 'cluster' && depth === 1,
+  );
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = ref.current;
@@ -29,24 +31,18 @@ export function ViewSwitch() {
     return observeResize([element], () => publishBounds(element));
   }, []);
   return (
-    <div
-      ref={ref}
-      className={css.switches}
-      data-view-switch
-      data-compact={isCompact}
-      data-quiet={isFirstScreen && depth === 1}
-    >
+    <div ref={ref} className={css.switches} data-view-switch data-compact={isCompact}>
       <SegmentedControl
         label={t('shell.view')}
         options={[
           { id: 'cluster', label: t('shell.view.cluster'), icon: Server, keyName: 'V' },
           { id: 'objects', label: t('shell.view.objects'), icon: Workflow, keyName: 'V' },
-          ...(hasAllViews
+          ...(hasArchitecture
             ? [{ id: 'architecture', label: t('shell.view.architecture'), icon: Network } as const]
             : []),
         ]}
         value={view}
-        onChange={(id) => chooseView(session, id)}
+        onChange={(id) => setView(session, id)}
       />
       {view === 'cluster' && hasDepths && !isCompact && <DepthControl />}
     </div>

@@ -38,7 +38,7 @@ export function EmbedBar() {
         {hasActed ? <Steps isOver={storyStep?.ending === 'done'} /> : <FirstPod />}
         <FullPage />
       </div>
-      <ReplayProgressBar className={css.progress} canCancel={false} />
+      <ReplayProgressBar className={css.progress} />
       {banners
         // Here nobody can close them: an engine that runs again needs no word.
         .filter(({ id, tone }) => tone === 'problem' && !(id === 'engine' && isRunning))

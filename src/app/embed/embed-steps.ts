@@ -6,7 +6,7 @@ import type { Session } from '../../ui/session/session.ts';
 export function embedSteps({ storySteps, state }: Session): readonly StoryStep[] {
   // A replay ends with a copy of its last step.
   if (state.replay !== null) return storySteps.slice(0, -1);
-  return state.lesson === null && state.canvas.kind !== 'decision'
+  return state.place.kind !== 'lesson' && state.canvas.kind !== 'decision'
     ? storySteps.filter(({ event }) => event !== 0)
     : storySteps;
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FrameSource } from '../../ui/playback/frames.ts';
+import { lessonOf } from '../../ui/session/place.ts';
 import { memoryJournal } from '../../ui/storage/journal.ts';
 import { Session } from '../../ui/session/session.ts';
 import { realEngine } from '../../ui/session/testing/real-engine.ts';
@@ -70,7 +71,7 @@ test('an address with a lesson and a step stands there, with everything done tha
   const { session, ask, until } = await embedded('#lesson=first-pod&step=4');
   ask({ orrery: 'next' });
   expect(await until('step')).toMatchObject({ number: 5 });
-  expect(session.state.lesson).toBe('first-pod');
+  expect(lessonOf(session.state)).toBe('first-pod');
 });
 
 test('an unknown lesson is said, and the first Pod waits instead', async () => {

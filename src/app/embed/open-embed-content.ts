@@ -18,7 +18,8 @@ export async function openEmbedContent(
 ): Promise<void> {
   if (lesson !== null) {
     session.playhead.pause();
-    if (moment === null) session.set({ lesson: lesson.id, hasActed: true });
+    const title = { en: lesson.texts.en.title, 'zh-CN': lesson.texts['zh-CN'].title };
+    session.set({ place: { kind: 'lesson', id: lesson.id, title, step: 1 }, hasActed: true });
     await prepareOpening(session, lesson);
     playLesson(session, lesson);
   }

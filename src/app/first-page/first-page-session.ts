@@ -44,6 +44,7 @@ export function openFirstPageSession(page: Session): {
   const engine = connectEngine();
   const { session, stopWatching } = openWatchedSession(engine, {
     ...WORLD,
+    page,
     journal: memoryJournal(),
     settings: { ...preferencesOf(page.state), depth: 1 },
   });

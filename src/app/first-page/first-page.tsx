@@ -1,5 +1,5 @@
 /** The first page: the scene with a Pod that is ready to submit, and the ways on to the rest of the product. */
-import { LayoutGrid, Network } from 'lucide-react';
+import { LayoutGrid } from 'lucide-react';
 import { Suspense, useEffect, useRef, useState } from 'react';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
@@ -8,25 +8,21 @@ import { SessionPlayer, type Opening } from '../../ui/panels/caption/session-pla
 import { PlaygroundLink } from '../../ui/panels/caption/playground-link.tsx';
 import { FIRST_POD_KEY } from '../../ui/scene/first-pod.ts';
 import { SessionProvider, useSession, useSessionState, useStoryStep } from '../../ui/session/hooks.ts';
+import { openSection } from '../../ui/session/places/sections.ts';
 import type { Session } from '../../ui/session/session.ts';
-import { chooseView } from '../choose-view.ts';
 import { DecisionView } from '../decision-view.tsx';
 import { ErrorBoundary } from '../error-boundary.tsx';
 import shell from '../shell.module.css';
 import { SUBMIT_AT_US } from './first-page-session.ts';
 import { FirstPicture } from './first-picture.tsx';
 import css from './first-page.module.css';
-import { switchMode } from '../../ui/lesson-state/switch-mode.ts';
-import { useStore } from 'zustand';
-import { isCopyingStore } from './follow-first-page.ts';
 
 /** `session` is the first page's own. */
 export function FirstPage({ session }: { readonly session: Session }) {
   const page = useSession();
-  const isCopying = useStore(isCopyingStore);
   return (
     <SessionProvider session={session}>
-      <div className={`${shell.left} ${css.page}`} aria-busy={isCopying} inert={isCopying}>
+      <div className={`${shell.left} ${css.page}`}>
         <Scene />
         <Player page={page} />
       </div>
@@ -96,26 +92,16 @@ function Player({ page }: { readonly page: Session }) {
   const t = useText();
   const start = useStart();
   const isAtEnd = useStoryStep()?.ending === 'done';
-  const openLessons = () => page.set({ isOnLearnHome: true });
+  const openLessons = () => openSection(page, 'learn');
   const links = (
     <SessionProvider session={page}>
       <div className={css.links}>
         <Button look="quiet" icon={LayoutGrid} onClick={openLessons}>
           {t('lessons.all')}
         </Button>
-        <Button look="quiet" icon={Network} onClick={() => chooseView(page, 'architecture')}>
-          {t('shell.view.architecture')}
-        </Button>
-        {!isAtEnd && <PlaygroundLink label={t('shell.playground.skip')} />}
+        <PlaygroundLink label={t(isAtEnd ? 'shell.playground.continue' : 'shell.playground.skip')} />
       </div>
     </SessionProvider>
   );
-  return (
-    <SessionPlayer
-      look="story"
-      hasColumn={false}
-      hasTransport={false}
-      opening={{ ...start, links, onEnd: () => void switchMode(page, 'playground') }}
-    />
-  );
+  return <SessionPlayer look="story" hasTransport={false} opening={{ ...start, links }} />;
 }

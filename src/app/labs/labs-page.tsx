@@ -1,14 +1,17 @@
-/** The page in Labs mode. It replaces Learn and the Playground, whose session waits meanwhile. */
+/** The places of Labs. The page's own session waits meanwhile. */
 import { LabsMode } from '../../ui/labs/player/labs-mode.tsx';
+import { followLabs, prepareLabs } from '../../ui/labs/player/labs-url.ts';
+import type { PlaceOf } from '../../ui/session/place.ts';
+import type { PlaceDefinition } from '../../ui/session/places/navigator.ts';
+import type { Session } from '../../ui/session/session.ts';
 import { connectEngine } from '../connect.ts';
 import { Sheets } from '../sheets.tsx';
 import css from '../shell.module.css';
 import { Workspace } from './workspace.tsx';
 
-export { openLabsFromUrl } from '../../ui/labs/player/labs-url.ts';
 export { whenLabSettles } from '../../ui/labs/player/when-lab-settles.ts';
 
-export function LabsPage() {
+function LabsPage() {
   return (
     <div className={css.page}>
       <LabsMode connect={connectEngine} workspace={<Workspace />} />
@@ -16,3 +19,11 @@ export function LabsPage() {
     </div>
   );
 }
+
+export const labsPlace = (
+  session: Session,
+): PlaceDefinition<PlaceOf<'labs' | 'lab'>> & { readonly View: typeof LabsPage } => ({
+  View: LabsPage,
+  prepare: prepareLabs,
+  activate: ({ kind }) => followLabs(session, kind),
+});

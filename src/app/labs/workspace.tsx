@@ -141,7 +141,7 @@ function MapArea({ isStarting, isBeside }: { readonly isStarting: boolean; reado
               </aside>
             )}
           </div>
-          <SessionPlayer look={hasCaption ? 'slim' : null} hasColumn={false} hasTransport />
+          <SessionPlayer look={hasCaption ? 'slim' : null} hasTransport />
         </BesideTerminal>
       )}
     </div>

@@ -3,7 +3,9 @@ import { BookOpen, Boxes, ChevronRight, FlaskConical, GraduationCap, TriangleAle
 import { useText } from '../../ui/kit/i18n.ts';
 import { PartIcon } from '../../ui/kit/part-icon.tsx';
 import { lessonNumberLabel } from '../../ui/lesson-state/lesson-label.ts';
+import { needsCluster } from '../../ui/panels/commands/commands.ts';
 import { useSession } from '../../ui/session/hooks.ts';
+import { ensureCluster } from '../../ui/session/places/navigator.ts';
 import { KindIcon } from '../../ui/widgets/objects/kind-icon.tsx';
 import { type Entry, entryKey } from './entry.ts';
 import css from './palette.module.css';
@@ -25,6 +27,9 @@ function EntryIcon({ entry: { type, icon = '' } }: { readonly entry: Entry }) {
   return <Icon size={16} strokeWidth={1.75} aria-hidden />;
 }
 
+const worksOnCluster = ({ type, id }: Entry): boolean =>
+  type === 'command' ? needsCluster(id) : type !== 'lesson' && type !== 'lab' && type !== 'term';
+
 export function EntryRow({ entry }: { readonly entry: Entry }) {
   const t = useText();
   const session = useSession();
@@ -33,6 +38,7 @@ export function EntryRow({ entry }: { readonly entry: Entry }) {
   const number = type === 'lesson' ? lessonNumberLabel(t, entry.id) : undefined;
   const choose = () => {
     session.set({ overlay: null });
+    if (worksOnCluster(entry)) ensureCluster(session);
     entry.run(session);
   };
   return (

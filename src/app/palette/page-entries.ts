@@ -4,12 +4,14 @@ import { RUNTIMES } from '../../protocol/presets.ts';
 import type { RosterEntry } from '../../protocol/update.ts';
 import type { TextCode } from '../../ui/kit/i18n.ts';
 import { openArchitecture } from '../../ui/architecture/open-architecture.ts';
-import { switchMode } from '../../ui/lesson-state/switch-mode.ts';
+import { tryLessonByHand } from '../../ui/lesson-state/lesson-lifecycle.ts';
 import { setInside, setView } from '../../ui/session/change-canvas.ts';
 import { openPanel } from '../../ui/session/open-terminal.ts';
 import type { PageCommand } from '../../ui/panels/commands/commands.ts';
 import { presetVariantsOf } from '../../ui/panels/presets/choices.ts';
 import { addOnTextCode, installablesOf } from '../../ui/panels/presets/installable.ts';
+import { openPreset } from '../../ui/session/places/open-cluster.ts';
+import { openSection } from '../../ui/session/places/sections.ts';
 import { nextMachineName } from '../../ui/widgets/objects/node-machines.ts';
 import { type Localized, TRANSLATORS } from '../../ui/search/search-index.ts';
 import { runTypedCommand } from '../../ui/panels/terminal/run-typed-command.ts';
@@ -37,8 +39,9 @@ export function searchOnlyCommands(roster: readonly RosterEntry[]): readonly Ent
   const entry = (id: string, name: TextCode, run: Entry['run']) => commandEntry({ id, name, keys: '', run });
   const machine = nextMachineName(roster);
   return [
-    entry('playground', 'search.playground', (session) => void switchMode(session, 'playground')),
-    entry('learn', 'search.learn', (session) => void switchMode(session, 'learn')),
+    entry('playground', 'search.playground', (session) => openSection(session, 'playground')),
+    entry('learn', 'search.learn', (session) => openSection(session, 'learn')),
+    entry('copy-lesson', 'search.copyLesson', (session) => void tryLessonByHand(session)),
     entry('objects', 'search.objects', (session) => setView(session, 'objects')),
     entry('architecture', 'search.architecture', (session) => void openArchitecture(session)),
     entry(
@@ -117,7 +120,7 @@ export function presetEntries(world: string, hasObject: (key: string) => boolean
         title: (t) => t(title, { name: inLocale(t).name }),
         detail: (t) => inLocale(t).why,
         keywords: (t) => [...inLocale(t).also, canBeAdded ? t('search.preset.also') : ''].join(' '),
-        run: (session) => void session.changeWorld(variant.world),
+        run: (session) => void openPreset(session, variant.world),
       },
     ];
   });

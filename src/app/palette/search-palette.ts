@@ -4,6 +4,7 @@ import type { Resource } from '../../kube/kinds/kinds.ts';
 import type { KeyedObject } from '../../kube/relations/object-index.ts';
 import { translatorFor } from '../../ui/kit/i18n.ts';
 import { startLesson } from '../../ui/lesson-state/lesson-lifecycle.ts';
+import { isInLabs } from '../../ui/session/place.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { type Hit, rank, type Results, scoreDocuments } from '../../ui/search/ranking.ts';
 import { type DocumentType, type SearchDocument, SearchIndex } from '../../ui/search/search-index.ts';
@@ -46,7 +47,7 @@ function showTerm(session: Session, { id, title, keywords }: SearchDocument): vo
   const target = targetOfTerm(id, roster, session);
   if (target !== undefined) return session.select(target);
   const t = translatorFor(session.state.locale);
-  const lesson = session.state.isInLabs ? undefined : lessonAbout(title(t), keywords?.(t) ?? '');
+  const lesson = isInLabs(session.state) ? undefined : lessonAbout(title(t), keywords?.(t) ?? '');
   const back = lesson && {
     label: { code: 'search.termLesson', params: { title: lesson.title(t) } },
     go: () => {

@@ -1,10 +1,11 @@
 import { useEffect } from 'react';
 import { useSession } from '../../ui/session/hooks.ts';
+import { isClusterOnScreen } from '../../ui/session/place.ts';
+import { ensureCluster } from '../../ui/session/places/navigator.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { permits } from '../../ui/session/permissions.ts';
-import { pageCommands } from '../../ui/panels/commands/commands.ts';
+import { needsCluster, pageCommands } from '../../ui/panels/commands/commands.ts';
 import { commandOfKey, isClickerKey, isSingleKey, keyPressOf } from '../../ui/panels/commands/keys.ts';
-import { isSnapshotOpen } from '../../ui/session/snapshot-request.ts';
 
 const commandById = new Map(pageCommands.map((command) => [command.id, command]));
 
@@ -53,9 +54,16 @@ function leaveClicked(event: KeyboardEvent): void {
 
 const PLAYBACK = /^(?:play|(?:step|hop)-(?:forward|back))$/;
 
+/** Without a cluster on screen, the keys for time keep their usual meaning, such as scrolling. */
+function applies(id: string, session: Session, shown: Session): boolean {
+  const isAboutTime = commandById.get(id)?.group === 'time' || id === 'undo' || id === 'redo';
+  return !isAboutTime || isClusterOnScreen((PLAYBACK.test(id) ? shown : session).state);
+}
+
 /** Playback keys go to `shown`, the session on screen, and all others to the page's. */
 function run(id: string, session: Session, shown: Session): void {
   if (id === 'up' && shown !== session && session.state.overlay === null) shown.view('leave');
+  if (needsCluster(id) && !PLAYBACK.test(id)) ensureCluster(session);
   commandById.get(id)?.run(PLAYBACK.test(id) ? shown : session);
 }
 
@@ -64,7 +72,7 @@ function handle(event: KeyboardEvent, session: Session, shown: Session): void {
   if (event.defaultPrevented || event.isComposing || event.key === 'Process') return;
   const press = keyPressOf(event);
   const id = commandOfKey(press, session.state.ownKeys);
-  if (id === null || !isAvailable(id, session) || isTaken(event, id)) return;
+  if (id === null || !isAvailable(id, session) || !applies(id, session, shown) || isTaken(event, id)) return;
   if (isSingleKey(press) && !session.state.shortcutsOn) return;
   event.preventDefault();
   // Some clickers send B for their black key: before a class it must not heal what was broken.
@@ -78,6 +86,7 @@ function handleFirst(event: KeyboardEvent, session: Session, shown: Session): vo
   const press = keyPressOf(event);
   // Behind a black screen nothing goes on: the key only brings the page back.
   if (!isClickerKey(press) || event.isComposing || session.state.overlay === 'black') return;
+  if (!isClusterOnScreen(shown.state)) return;
   // In a lab, Page Up and Page Down scroll, unless captions are shown.
   if (!permits(session.state, 'allKeys') && (session.state.pace === 'live' || !press.key.startsWith('Page')))
     return;
@@ -92,8 +101,8 @@ export function useShortcuts(isOn: boolean, firstPage: Session | null = null): v
   const shown = firstPage ?? session;
   useEffect(() => {
     if (!isOn) return undefined;
-    const first = (event: KeyboardEvent) => isSnapshotOpen() || handleFirst(event, session, shown);
-    const listen = (event: KeyboardEvent) => isSnapshotOpen() || handle(event, session, shown);
+    const first = (event: KeyboardEvent) => handleFirst(event, session, shown);
+    const listen = (event: KeyboardEvent) => handle(event, session, shown);
     window.addEventListener('pointerdown', noteClick, true);
     window.addEventListener('keydown', first, true);
     window.addEventListener('keydown', listen);

@@ -6,6 +6,7 @@ import { type PresenterCommand, presenterCommands } from '../../ui/lecture/prese
 import { findPresenterController } from '../../ui/lecture/presenter/presenter-controller.ts';
 import { useKeyLabel } from '../../ui/lecture/presenter/presenter-keys.ts';
 import { useObjects, useSession } from '../../ui/session/hooks.ts';
+import { isInLabs } from '../../ui/session/place.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { useDiagnosis } from '../../ui/widgets/diagnosis/use-diagnosis.ts';
 import type { TextCode } from '../../ui/kit/i18n.ts';
@@ -119,6 +120,6 @@ export function usePaletteSources(groups: readonly EntryGroup[]): PaletteSources
   }, [session, groups, faultContext, listed, knowledge]);
   return useMemo(() => {
     const objects = [...own, ...podsOfOtherClusters(session)] as readonly KeyedObject[];
-    return { ...indexes, objects, chains, offersLabs: !session.state.isInLabs };
+    return { ...indexes, objects, chains, offersLabs: !isInLabs(session.state) };
   }, [session, indexes, own, chains]);
 }

@@ -1,6 +1,7 @@
 /** The session's current position in its lesson. */
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { followLesson } from '../../lessons/format/follow-lesson.ts';
+import { lessonOf } from '../../ui/session/place.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { loadAnyLesson, customLessons } from '../../ui/lesson-state/custom-lessons.ts';
 import type { StepReference } from './step-reference.ts';
@@ -17,7 +18,7 @@ interface InLesson {
 /** Where in a lesson the session stands, if it tells one. */
 export async function currentLessonPosition(session: Session): Promise<InLesson> {
   const page = location.href.replace(/#.*$/s, '');
-  const { lesson: id } = session.state;
+  const id = lessonOf(session.state);
   const lesson = id === null ? undefined : await loadAnyLesson(id);
   if (lesson === undefined) return { place: null, branch: '', page };
   const { moments } = followLesson(lesson, BOOT_UNTIL_US)(session.wholeTrace);

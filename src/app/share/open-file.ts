@@ -19,7 +19,7 @@ export async function openFile(session: Session, file: File): Promise<void> {
   const [{ readMomentFile }, { openAsBranch }, { showLinkError }, { UnreadableLinkError }] =
     await Promise.all([
       import('./read-moment-file.ts'),
-      import('./open-as-branch.ts'),
+      import('./open-moment.ts'),
       import('../../ui/session/open-moment.ts'),
       import('../../ui/storage/link/unreadable-link-error.ts'),
     ]);

@@ -17,7 +17,7 @@ import { useArchitectureClip, useWorld } from './use-clip.ts';
 
 export function ArchitectureView() {
   const t = useText();
-  const isInLesson = useSessionState((state) => state.lesson !== null);
+  const isInLesson = useSessionState((state) => state.place.kind === 'lesson');
   const isPresentation = useSessionState(isPresentationLayout);
   const isStarting = useSessionState((state) => state.engine === 'starting');
   const hasStoryline = useStoryline() !== undefined;

@@ -39,7 +39,7 @@ function placeBeside(popover: HTMLElement, anchor: Element): void {
 export function CardDetails({ card }: { readonly card: Card }) {
   const t = useText();
   const session = useSession();
-  const isInLesson = useSessionState((state) => state.lesson !== null);
+  const isInLesson = useSessionState((state) => state.place.kind === 'lesson');
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const anchor = elementOf(card.id);

@@ -59,7 +59,7 @@ function useLayout(pose: ArchitecturePose | null): Layout | undefined {
 
 function useLessonClip(world: World): PlayedClip | undefined {
   const t = useText();
-  const layer = useSessionState((state) => (state.lesson === null ? undefined : layerOf(state)));
+  const layer = useSessionState((state) => (state.place.kind !== 'lesson' ? undefined : layerOf(state)));
   const [step, subjects] = [useStoryStep(), useSubjects()];
   const pose = usePose(
     world,
@@ -95,7 +95,7 @@ function useFederationRun(isNear: boolean): SideRun | null | undefined {
 function useTourClip(world: World): (PlayedClip & { readonly isBusy: boolean }) | undefined {
   const t = useText();
   const { playhead } = useSession();
-  const index = useSessionState((state) => (state.lesson === null ? (tourOf(state) ?? -1) : -1));
+  const index = useSessionState((state) => (state.place.kind !== 'lesson' ? (tourOf(state) ?? -1) : -1));
   const step = TOUR[index];
   const located = useLayout(
     usePose(
@@ -134,7 +134,7 @@ function useLayerClip(world: World): PlayedClip | undefined {
   const t = useText();
   const { playhead, clusters } = useSession();
   const layer = useSessionState((state) =>
-    state.lesson === null && tourOf(state) === null ? layerOf(state) : undefined,
+    state.place.kind !== 'lesson' && tourOf(state) === null ? layerOf(state) : undefined,
   );
   const isReduced = useSessionState((state) => state.reducedMotion);
   const [storyline, affected] = [useStoryline(), useFaultStep()?.lights];

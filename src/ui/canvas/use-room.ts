@@ -5,6 +5,7 @@ import type { Size } from '../diagram/geometry.ts';
 import type { StoryStep } from '../narration/story-step.ts';
 import { openPartOf } from '../session/canvas.ts';
 import { useSessionState } from '../session/hooks.ts';
+import { lessonOf } from '../session/place.ts';
 import { evidenceRoom } from '../widgets/subjects/evidence-room.ts';
 import type { Canvas } from '../pictures/canvas-size.ts';
 import { useStable } from './use-stable.ts';
@@ -44,8 +45,8 @@ export function useRoom(
   const [measured, setMeasured] = useState<Size>({ width: 0, height: 0 });
   const page = useSessionState((state) =>
     [
-      state.mode,
-      state.lesson,
+      state.place.kind,
+      lessonOf(state),
       openPartOf(state),
       state.locale,
       state.presenting !== null,

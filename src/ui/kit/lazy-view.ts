@@ -18,9 +18,9 @@ export function lazyView<Props extends object>(
   return View;
 }
 
-/** A failure is reported when the view is opened. */
-export function preloadView(view: object): void {
-  loaders
-    .get(view)?.()
-    .catch(() => undefined);
+/** The caller may ignore a failure, which is then reported when the view is opened. */
+export function preloadView(view: object): Promise<unknown> {
+  const loaded = loaders.get(view)?.() ?? Promise.resolve();
+  loaded.catch(() => undefined);
+  return loaded;
 }

@@ -140,7 +140,7 @@ export function Tabs<Id extends string>({ tabs, value, onChange, label, panelId,
 
 interface SegmentsProps<Id extends string> {
   readonly options: readonly TabEntry<Id>[];
-  readonly value: Id;
+  readonly value: Id | null;
   readonly onChange: (id: Id) => void;
   readonly label: string;
   readonly small?: boolean;
@@ -176,7 +176,7 @@ export function SegmentedControl<Id extends string>({
           aria-checked={option.id === value}
           aria-keyshortcuts={option.keyName && keyInUse(option.keyName)}
           title={option.keyName && `${option.label} (${keyInUse(option.keyName)})`}
-          tabIndex={option.id === value ? 0 : -1}
+          tabIndex={option.id === (value ?? options[0]?.id) ? 0 : -1}
           className={small ? `${css.segment} ${css.small}` : css.segment}
           onClick={() => onChange(option.id)}
         >

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { useSession, useSessionState, useStoryStep } from '../session/hooks.ts';
+import { isPlaceReady, lessonOf } from '../session/place.ts';
 import type { Session } from '../session/session.ts';
 import { loadAnyLesson } from './custom-lessons.ts';
 import { lessonMomentAt, type LessonNarration, lessonNarrationOf } from './lesson-narration.ts';
@@ -21,7 +22,8 @@ export function useLesson(id: string | null): Lesson | null {
   return lesson?.id === id ? lesson : null;
 }
 
-export const useCurrentLesson = (): Lesson | null => useLesson(useSessionState((state) => state.lesson));
+export const useCurrentLesson = (): Lesson | null =>
+  useLesson(useSessionState((state) => (isPlaceReady(state) ? lessonOf(state) : null)));
 
 /** A narration caches its progress in one trace. */
 const narrations = new WeakMap<object, { readonly lesson: Lesson; readonly narration: LessonNarration }>();

@@ -1,40 +1,41 @@
-/** "What if…?" in Present: a live copy of the lesson's cluster, and the way back to the same step. */
-import { setView } from '../session/change-canvas.ts';
-import { useSession, useSessionState } from '../session/hooks.ts';
-import { setPace } from '../session/pace.ts';
+/** "What if…?" in Present: a live copy of the cluster of a lesson or the tour, and the way back to the same step. */
+import { translatorFor } from '../kit/i18n.ts';
+import { settingsFor } from '../playback/pace-settings.ts';
+import type { PlaceOf } from '../session/place.ts';
+import type { Loader } from '../session/places/loader.ts';
+import { goTo, updatePlace } from '../session/places/navigator.ts';
+import { showCluster } from '../session/places/open-cluster.ts';
+import { placeTitleOf } from '../session/places/sections.ts';
 import type { Session } from '../session/session.ts';
-import { isBranchOfLesson, leaveLesson, resumeLesson } from './lesson-lifecycle.ts';
-import { useSavedProgress } from './progress.ts';
-import { endReplay } from '../session/end-replay.ts';
+import { copyRun, resumeLesson } from './lesson-lifecycle.ts';
 
-function showCluster(session: Session): void {
-  setView(session, 'cluster');
-  session.set({ depth: 1, selection: null });
+export async function prepareDetour(loader: Loader, { returnTo, copy }: PlaceOf<'what-if'>): Promise<void> {
+  const { session } = loader;
+  if (copy === undefined) {
+    await copyRun(loader, placeTitleOf(returnTo, translatorFor(session.state.locale)));
+    updatePlace(session, 'what-if', { copy: { session: session.savedName, branch: session.state.branch } });
+  } else {
+    await loader.whenEngineSettles();
+    if (!(await showCluster(loader, copy))) return void endDetour(session);
+  }
+  session.set({ canvas: { kind: 'cluster' }, depth: 1 });
+  // The question is about this instant, so time starts with the first action.
+  session.playhead.setPace(settingsFor('live', session.playhead));
 }
 
 export async function startDetour(session: Session): Promise<void> {
-  session.playhead.finishMotion();
-  session.playhead.pause();
-  showCluster(session);
-  await leaveLesson(session);
-  setPace(session, 'live');
-  // The question is about this instant, so time starts with the first action.
-  session.playhead.pause();
+  const { place: returnTo } = session.state;
+  if (returnTo.kind !== 'lesson' && returnTo.kind !== 'architecture') return;
+  await goTo(session, { kind: 'what-if', returnTo }, async (loader) => {
+    const { place } = session.state;
+    if (place.kind === 'what-if') await prepareDetour(loader, place);
+  });
 }
 
-/** The copy stays as a branch. The lesson's step opens its own view again. */
-export async function endDetour(session: Session, lesson: string): Promise<void> {
-  endReplay(session);
-  showCluster(session);
-  session.set({ drawerOpen: false });
-  await resumeLesson(session, lesson);
-}
-
-/** The lesson that the current branch is a detour from. */
-export function useWaitingLesson(): string | undefined {
-  const session = useSession();
-  const left = Object.entries(useSavedProgress()).find(([, saved]) => saved?.isLeft)?.[0];
-  return useSessionState(({ branch }) =>
-    left !== undefined && isBranchOfLesson(session, branch, left) ? left : undefined,
-  );
+/** Returns from What if or a counterexample. A copy stays as a branch. */
+export async function endDetour(session: Session): Promise<void> {
+  const { place } = session.state;
+  if (!('returnTo' in place)) return;
+  const { returnTo } = place;
+  await (returnTo.kind === 'lesson' ? resumeLesson(session, returnTo.id) : goTo(session, returnTo));
 }

@@ -2,7 +2,8 @@
 import { lessonCardOf } from '../../lessons/catalog.ts';
 import { MERGED_LESSONS } from '../../lessons/merged-lessons.ts';
 import type { Session } from '../session/session.ts';
-import { isBranchOfLesson, resumeLesson } from './lesson-lifecycle.ts';
+import { isBranchOfLesson } from './lesson-branches.ts';
+import { resumeLesson } from './lesson-lifecycle.ts';
 import { savedProgressOf } from './progress.ts';
 
 const ID = 'merged-lesson';

@@ -44,7 +44,8 @@ const BARE_BELOW_IN_PX = 720;
 /** The form follows the room alone, so that it never changes during a rollout. */
 function formOf(state: SessionState, width: number): SceneOptions['form'] {
   // Lessons and Present zoom instead.
-  if (state.lesson !== null || isPresentationLayout(state) || width >= NARROW_BELOW_IN_PX) return 'wide';
+  if (state.place.kind === 'lesson' || isPresentationLayout(state) || width >= NARROW_BELOW_IN_PX)
+    return 'wide';
   return width < BARE_BELOW_IN_PX ? 'bare' : 'narrow';
 }
 
@@ -72,7 +73,7 @@ function useActivity(isLive: boolean): Activity | null {
 /** What is pointed at elsewhere on the page, or else the lights of a lesson step that has no subjects. */
 function useHighlight(): readonly string[] {
   const highlight = useSessionState((state) => state.highlight);
-  const isInLesson = useSessionState((state) => state.lesson !== null && state.subjects.length === 0);
+  const isInLesson = useSessionState((state) => state.place.kind === 'lesson' && state.subjects.length === 0);
   const session = useSession();
   // Outside a lesson the story is not needed, and it is costly for a large cluster.
   const step = useAtPlayhead((_, us) => (isInLesson ? storyStepAt(session.storySteps, us) : undefined));
@@ -115,10 +116,10 @@ export function ObjectsView() {
   const isPresentedStep = useSessionState((state) => state.presenting !== null) && isDirected;
   const textZoom = useSessionState((state) => (state.textSize === 'large' ? LARGE_TEXT_ZOOM : 1));
   const [baseZoom, leastZoom] = isPresentedStep ? [PRESENTED_STEP_ZOOM, PRESENTED_STEP_ZOOM] : [textZoom, 1];
-  const fills = useSessionState((state) => state.lesson !== null || state.textSize === 'large');
+  const fills = useSessionState((state) => state.place.kind === 'lesson' || state.textSize === 'large');
   // A root cause would give away the answer of a lesson or an unsolved lab.
   const chains = useDiagnosis(
-    useSessionState((state) => state.lesson === null && permits(state, 'solutions')),
+    useSessionState((state) => state.place.kind !== 'lesson' && permits(state, 'solutions')),
   );
   const chain = useShownChain(selected ?? '');
   const isLive = useSessionState((state) => state.pace === 'live' && state.playing);

@@ -5,7 +5,7 @@ import { fromAddons } from '../widgets/addon-registry.ts';
 
 const Stage = lazyView(async () => ({ default: (await import('./stage.tsx')).Stage }));
 
-export const preloadClusterPicture = (): void => preloadView(Stage);
+export const preloadClusterPicture = (): Promise<unknown> => preloadView(Stage);
 
 interface ClusterPictureProps {
   /** For an export. */

@@ -67,8 +67,8 @@ function nearScreen(
 function useHasButtons(isWanted: boolean): boolean {
   const hasToolbar = Boolean(useSlot('canvas-tools'));
   return useSessionState(
-    ({ lesson, replay, overlay }) =>
-      isWanted && !hasToolbar && lesson === null && replay === null && overlay !== 'lesson-maker',
+    ({ place, replay, overlay }) =>
+      isWanted && !hasToolbar && place.kind !== 'lesson' && replay === null && overlay !== 'lesson-maker',
   );
 }
 
@@ -184,7 +184,7 @@ export function Stage(props: StageProps) {
   const { clip } = props;
   const hasCluster = useSessionState(({ roster }) => roster.length > 0);
   const depth = useSessionState((state) => state.depth);
-  const isLesson = useSessionState(({ lesson }) => lesson !== null);
+  const isLesson = useSessionState(({ place }) => place.kind === 'lesson');
   const step = useStoryStep();
   const isReplayed = isStageStep(step) || isDrawnStep(step);
   useEffect(() => (ref.current ? listenForKeys(ref.current) : undefined), [ref]);

@@ -8,6 +8,7 @@ import { withFaultTarget } from '../trace/fault-target.ts';
 import { withMissingNames } from '../trace/missing-names.ts';
 import type { BranchHistory } from './branch-history.ts';
 import { returnToPresent } from './end-replay.ts';
+import { isClusterOnScreen } from './place.ts';
 import type { Core } from './session-core.ts';
 import type { Topology } from './topology.ts';
 
@@ -46,6 +47,7 @@ export class ActionRunner {
       playhead.playedToUs = Math.max(playhead.playedToUs, atUs);
       if (playhead.isStepping) return engine.request(step, () => this.#showFirstStep(atUs));
       const id = engine.send(step);
+      if (!isClusterOnScreen(state())) return id;
       // A real client's request arrives at any moment, and must not overrule Play or Pause.
       const isExternal = action.kind === 'http' || action.kind === 'http-cancel';
       if (playhead.pace === 'live' || isExternal) playhead.runAfterAction();

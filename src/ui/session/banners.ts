@@ -6,7 +6,7 @@ import type { StorageNotice } from '../storage/journal.ts';
 import type { UpdateOf } from './engine-port.ts';
 import type { Banner, SessionStore } from './state.ts';
 
-const AUTO_DISMISS_BANNERS = new Set(['branch', 'search', 'pause', 'world', 'uploaded']);
+const AUTO_DISMISS_BANNERS = new Set(['branch', 'search', 'pause', 'world', 'uploaded', 'discarded']);
 const AUTO_DISMISS_IN_MS = 8_000;
 
 /** Replaces any banner with the same id. */
@@ -112,6 +112,12 @@ export const otherTabBanner = (go: () => void): Banner => ({
   text: { code: 'storage.otherTab' },
   back: { label: { code: 'storage.otherTab.switch' }, go },
 });
+
+export const discardedInputBanner: Banner = {
+  id: 'discarded',
+  tone: 'note',
+  text: { code: 'place.discarded' },
+};
 
 /** A saved session exists, but storage has not returned it yet. */
 export const storageWaitingBanner: Banner = {

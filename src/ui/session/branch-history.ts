@@ -11,6 +11,7 @@ import { withUserBookmark } from '../storage/user-bookmark-list.ts';
 import { branchSwitchedBanner, dismissBanner, showBanner } from './banners.ts';
 import { endReplay } from './end-replay.ts';
 import type { UpdateOf } from './engine-port.ts';
+import { isClusterOnScreen } from './place.ts';
 import type { Core } from './session-core.ts';
 import { freshWorldState } from './state.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
@@ -113,7 +114,8 @@ export class BranchHistory {
       arrangement: afterEngineStep(store.getState().arrangement),
     });
     await this.commit({ kind: 'begin', atUs: BOOT_UNTIL_US, ...(name === undefined ? {} : { name }) });
-    if (permits(store.getState(), 'live') && playhead.pace === 'live') playhead.play();
+    const state = store.getState();
+    if (isClusterOnScreen(state) && permits(state, 'live') && playhead.pace === 'live') playhead.play();
   }
 
   async fork(name: string, atUs?: number, entries: readonly JournalEntry[] = []): Promise<void> {
@@ -125,10 +127,11 @@ export class BranchHistory {
     await Promise.all(entries.map((entry) => this.commit({ kind: 'act', ...entry, playedToUs: entry.atUs })));
   }
 
-  switchBranch(branch: string): void {
-    const { playhead, positions } = this.#deps;
+  switchBranch(branch: string, keepsPosition: boolean): void {
+    const { store, playhead, positions } = this.#deps;
     endReplay(this.#deps);
     playhead.pause();
+    if (keepsPosition) positions.markLeft(store.getState().branch);
     void this.commit({ kind: 'switch-branch', branch, untilUs: positions.resumeUs(branch) });
   }
 

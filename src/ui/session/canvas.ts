@@ -2,6 +2,7 @@
 import type { PartId } from '../../protocol/ids.ts';
 import type { ARCHITECTURE_LAYERS, Exhibit } from '../../protocol/step-view.ts';
 import type { Direction } from '../narration/direction.ts';
+import type { ArchitecturePlace, Place } from './place.ts';
 
 export interface Architecture {
   readonly layer: (typeof ARCHITECTURE_LAYERS)[number];
@@ -160,5 +161,12 @@ export const hasCanvasMoved = (now: State, before: State): boolean =>
   [viewOf, openPartOf, decisionPodOf].some((read) => read(now) !== read(before));
 
 /** Outside lessons, the Architecture view has its own caption and describes its selection in place. */
-export const isArchitectureAlone = (state: State & { readonly lesson: string | null }): boolean =>
-  state.lesson === null && viewOf(state) === 'architecture' && !isCloseUp(state);
+export const isArchitectureAlone = (state: State & { readonly place: Place }): boolean =>
+  state.place.kind !== 'lesson' && viewOf(state) === 'architecture' && !isCloseUp(state);
+
+/** The Architecture view with nothing over it. */
+export const architectureCanvasOf = ({ layer = 'control', tour }: ArchitecturePlace): Canvas => ({
+  kind: 'architecture',
+  layer,
+  tour: tour ?? null,
+});

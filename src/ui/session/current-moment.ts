@@ -4,6 +4,8 @@ import type { SessionRecord } from '../../protocol/action.ts';
 import { userBookmarksOnBranch } from '../storage/user-bookmark-list.ts';
 import { decisionPodOf, layerOf, viewOf } from './canvas.ts';
 import { showsCode } from './open-terminal.ts';
+import { permits } from './permissions.ts';
+import { lessonOf } from './place.ts';
 import type { Session } from './session.ts';
 import { sharedReplayOf } from './shared-replay.ts';
 import {
@@ -38,14 +40,14 @@ export async function currentMomentRecord(
     made: localProvenance(clusters.wholeOf(trace), atUs),
     depth: state.depth,
     locale: state.locale,
-    lesson: state.lesson,
+    lesson: lessonOf(state),
     // A replay opens the decision by itself.
     inside: replay === undefined ? decisionPodOf(state) : null,
     replay,
-    mode: state.mode,
+    mode: permits(state, 'live') ? ('playground' as const) : undefined,
     view: viewOf(state),
     layer: layerOf(state),
-    code: showsCode(state) && state.lesson === null ? state.codeFile : undefined,
+    code: showsCode(state) && state.place.kind !== 'lesson' ? state.codeFile : undefined,
     ...given,
   };
   const endUs = Math.max(atUs, record.journal.at(-1)?.atUs ?? 0);

@@ -111,6 +111,15 @@ export class EngineRecovery {
     return { reachedUs, untilUs: Math.max(this.#incident?.untilUs ?? 0, askedUs, reachedUs) };
   }
 
+  /** Tries once more after the page has given up. */
+  restart(): void {
+    const { store, world } = this.#deps;
+    this.#replaceEngine();
+    store.setState({ engine: 'restarting' });
+    this.#show('restarting');
+    world.start();
+  }
+
   /** Restarts the engine without the action that the banner names, and computes past the failure. */
   async undoSuspect(): Promise<void> {
     const { store, saver, world } = this.#deps;

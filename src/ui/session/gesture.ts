@@ -16,7 +16,7 @@ export type { Gesture } from './state.ts';
 
 export const offersGestures = (state: SessionState): boolean =>
   state.isMainSession &&
-  state.lesson === null &&
+  state.place.kind !== 'lesson' &&
   state.compare === null &&
   state.overlay !== 'lesson-maker' &&
   (permits(state, 'gestures') || state.presenting !== null);
@@ -44,16 +44,17 @@ export const isGestureAt = (session: Session, us: number): boolean => instants.g
 /** Resolves when the action has started and, in slow motion, its replay too. */
 export function runGesture(session: Session, gesture: Gesture): Promise<void> {
   session.set({ preview: null });
-  const start = () => run(session, withNamespace(session, gesture));
+  const signal = session.placeSignal;
+  const start = () => run(session, withNamespace(session, gesture), signal);
   const done = (pending.get(session) ?? Promise.resolve()).then(start, start);
   pending.set(session, done);
   return done;
 }
 
-async function run(session: Session, { action, isInstant }: Gesture): Promise<void> {
+async function run(session: Session, { action, isInstant }: Gesture, signal: AbortSignal): Promise<void> {
   const { playhead } = session;
   const host = gestureHosts.get(session);
-  // The inspector also has gestures in Learn, which has its own pace and no prompt.
+  // The inspector also has gestures in a lesson, which has its own pace and no prompt.
   const isOnScene = offersGestures(session.state);
   if (!isOnScene) openTerminal(session, { focus: false });
   // An open form shows the result itself. If Replay cannot be loaded, the action still runs.
@@ -61,6 +62,7 @@ async function run(session: Session, { action, isInstant }: Gesture): Promise<vo
     isOnScene && session.state.slowMotion && !isOpenOnCanvas(session.state, 'form') && !isInstant
       ? await host?.loadReplay().catch(() => undefined)
       : undefined;
+  if (signal.aborted) return;
   await session.whenCurrent(action, async () => {
     returnToPresent(session);
     const atUs = Math.floor(playhead.destinationUs);
@@ -71,6 +73,7 @@ async function run(session: Session, { action, isInstant }: Gesture): Promise<vo
     if (isHeld) playhead.pause();
     await whenEngineIdle(session);
     await lookAhead(session, atUs + 1, () => false);
+    if (signal.aborted) return;
     const prompt = promptsAt(session.wholeTrace, atUs).slice(earlierPrompts).at(-1);
     if (prompt !== undefined) await replay?.(session, prompt, { isFirstRun: true });
     if (isHeld && session.state.replay === null) playhead.play();

@@ -1,9 +1,10 @@
 /**
  * All input passes through here. While the engine replays a run, the playhead and the trace do not show the
- * session's real state, so input waits and then runs in order.
+ * session's real state, so input waits and then runs in order. It also waits while a place is loading.
  */
 import type { BranchHistory } from './branch-history.ts';
 import type { Input } from './input.ts';
+import { isClusterOnScreen } from './place.ts';
 import type { Core } from './session-core.ts';
 import { isEngineUp } from './state.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
@@ -20,6 +21,8 @@ interface Entry {
   readonly input: Input;
   readonly handle: InputHandler<Input>;
   readonly resolve: (result?: Promise<void>) => void;
+  /** It is part of loading a place, and not the user's. */
+  readonly isLoaders: boolean;
 }
 
 /** Waiting actions run this far apart, so that each finds the effects of the one before. */
@@ -31,6 +34,7 @@ export class InputGate {
   /** A handler is on the stack. Input that it passes on keeps its place at the front. */
   #isHandling = false;
   #isOpening = false;
+  #isLoading = false;
   #gap: { readonly untilUs: number; isRequested: boolean } | null = null;
 
   constructor(deps: Deps) {
@@ -40,15 +44,38 @@ export class InputGate {
 
   /** Calls `handle` at once, or when its turn comes. Also resolves if the input is discarded. */
   run<T extends Input>(input: T, handle: InputHandler<T>): Promise<void> {
-    if ((this.#isHandling || this.#queue.length === 0) && this.#mayRun(input))
+    const isLoaders = this.#isLoading;
+    const ahead = this.#queue.filter((entry) => entry.isLoaders || !isLoaders);
+    if ((this.#isHandling || ahead.length === 0) && this.#mayRun(input, isLoaders || this.#isHandling))
       return this.#start(input, handle);
     return new Promise((resolve) => {
-      this.#setQueue([...this.#queue, { input, handle: handle as InputHandler<Input>, resolve }]);
+      const entry = { input, handle: handle as InputHandler<Input>, resolve, isLoaders };
+      this.#setQueue(this.#queue.toSpliced(ahead.length, 0, entry));
     });
   }
 
+  /** Input that `work` passes in goes ahead of the user's, and does not wait for the place. */
+  asLoader<T>(work: () => T): T {
+    const wasLoading = this.#isLoading;
+    this.#isLoading = true;
+    try {
+      return work();
+    } finally {
+      this.#isLoading = wasLoading;
+    }
+  }
+
   discard(matches: (input: Input, index: number) => boolean = () => true): void {
-    const discarded = this.#queue.filter(({ input }, i) => matches(input, i));
+    this.#remove(
+      this.#queue.filter(({ isLoaders }) => !isLoaders).filter(({ input }, i) => matches(input, i)),
+    );
+  }
+
+  discardLoaders(): void {
+    this.#remove(this.#queue.filter(({ isLoaders }) => isLoaders));
+  }
+
+  #remove(discarded: readonly Entry[]): void {
     if (discarded.length > 0) this.#setQueue(this.#queue.filter((entry) => !discarded.includes(entry)));
     for (const { resolve } of discarded) resolve();
   }
@@ -64,12 +91,13 @@ export class InputGate {
     if (this.#queue.length > 0) queueMicrotask(() => this.#runWaiting());
   }
 
-  #mayRun({ kind }: Input): boolean {
+  #mayRun({ kind }: Input, ignoresPlace: boolean): boolean {
     const { store, world, history } = this.#deps;
     if (this.#isOpening) return false;
     // Opening another session cancels the replay, and is also a way out of a session that breaks the engine.
     if (kind === 'open-session') return world.hasStarted;
     if (kind === 'open-world' && store.getState().engine === 'broken') return true;
+    if (!ignoresPlace && !isClusterOnScreen(store.getState())) return false;
     return isEngineUp(store.getState()) && !history.isChanging;
   }
 
@@ -91,10 +119,11 @@ export class InputGate {
   #runWaiting(): void {
     const { playhead } = this.#deps;
     const [next, ...rest] = this.#queue;
-    if (next === undefined || !this.#mayRun(next.input) || !this.#passGap()) return;
+    if (next === undefined || !this.#mayRun(next.input, next.isLoaders)) return;
+    if (!next.isLoaders && !this.#passGap()) return;
     this.#setQueue(rest);
     next.resolve(this.#start(next.input, next.handle));
-    if (rest.length > 0 && playhead.isActing)
+    if (rest.length > 0 && !next.isLoaders && playhead.isActing)
       this.#gap = { untilUs: Math.floor(playhead.destinationUs) + GAP_IN_US, isRequested: false };
   }
 
@@ -118,6 +147,8 @@ export class InputGate {
   #setQueue(queue: readonly Entry[]): void {
     this.#queue = queue;
     if (queue.length === 0) this.#gap = null;
-    this.#deps.store.setState({ waitingInput: queue.map(({ input }) => input) });
+    this.#deps.store.setState({
+      waitingInput: queue.flatMap(({ input, isLoaders }) => (isLoaders ? [] : [input])),
+    });
   }
 }

@@ -8,11 +8,12 @@ import type { Session } from './session.ts';
 
 /** A cluster that was Live is Live again afterwards, so that the next command does not start a branch. */
 function returnToLiveWhenClosed(session: Session): void {
-  const { mode, branch } = session.state;
+  const { branch } = session.state;
+  const signal = session.placeSignal;
   const stop = session.store.subscribe((state) => {
     if (state.canvas.kind === 'decision') return;
     stop();
-    if (state.mode === mode && state.branch === branch && state.replay === null) setPace(session, 'live');
+    if (!signal.aborted && state.branch === branch && state.replay === null) setPace(session, 'live');
   });
 }
 
@@ -22,7 +23,7 @@ export function openDecision(session: Session, pod: string): void {
   const cycles = schedulingCyclesOf(trace, pod);
   const cycle = cycles.findLast(({ decision }) => decision.startedAtUs <= playhead.us) ?? cycles[0];
   // Lessons and replays decide themselves where the playhead is.
-  if (cycle === undefined || state.lesson !== null || state.replay !== null)
+  if (cycle === undefined || state.place.kind === 'lesson' || state.replay !== null)
     return openOnCanvas(session, { kind: 'decision', pod });
   const wasLive = playhead.pace === 'live';
   playhead.pause();

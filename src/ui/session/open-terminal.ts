@@ -11,7 +11,7 @@ export const showsOwnController = (state: SessionState): boolean =>
 
 /** Whether the view needs the whole height, so that the panels are a drawer that starts closed. */
 export const usesDrawer = (state: SessionState): boolean =>
-  (isOpenOnCanvas(state, 'inside') && !(showsOwnController(state) && state.lesson === null)) ||
+  (isOpenOnCanvas(state, 'inside') && !(showsOwnController(state) && state.place.kind !== 'lesson')) ||
   viewOf(state) === 'architecture' ||
   // A replay opens the decision by itself, and must not take the terminal away from the user.
   (state.canvas.kind === 'decision' && state.replay === null) ||
@@ -28,7 +28,7 @@ const needsRoom = (state: SessionState): boolean =>
 export const showsPrompt = (state: SessionState): boolean =>
   needsRoom(state) ||
   (isPresentationLayout(state)
-    ? !state.drawerOpen && (viewOf(state) !== 'architecture' || state.lesson !== null)
+    ? !state.drawerOpen && (viewOf(state) !== 'architecture' || state.place.kind === 'lesson')
     : state.isTerminalFolded && permits(state, 'gestures'));
 
 export const arePanelsOpen = (state: SessionState): boolean =>
@@ -67,8 +67,10 @@ export function openTable(session: Session, tableResource: string): void {
 /** Shows the terminal at any depth and, unless `focus` is false, puts the cursor in it. */
 export function openTerminal(session: Session, { focus = true } = {}): void {
   openPanel(session, 'terminal');
-  if (focus) focusWhenMounted('[data-session] .xterm-helper-textarea');
+  if (focus) focusTerminal();
 }
+
+export const focusTerminal = (): void => focusWhenMounted('[data-session] .xterm-helper-textarea');
 
 const MOUNT_TIMEOUT_IN_MS = 10_000;
 

@@ -9,7 +9,7 @@ export function setPace(session: Session, pace: Pace): void {
   const { playhead } = session;
   if (pace === 'live') endReplay(session);
   // An open decision would hide the running cluster. A lesson chooses its own view.
-  if (pace === 'live' && session.state.canvas.kind === 'decision' && session.state.lesson === null)
+  if (pace === 'live' && session.state.canvas.kind === 'decision' && session.state.place.kind !== 'lesson')
     closeOnCanvas(session, 'decision');
   playhead.setPace(settingsFor(pace, playhead));
   // Playback starts when the cluster has booted.

@@ -1,8 +1,8 @@
-/** What each mode permits and shows. Other files ask `permits` instead of testing which mode is on. */
-import type { Mode, SessionState } from './state.ts';
+/** What each place permits and shows. Other files ask `permits` instead of testing which place it is. */
+import { isLivePlace, labRulesOf, type Place } from './place.ts';
 
 /** A lab is played in `practice` or as an `exam`, and is under `review` once its task has ended. */
-export type ActiveMode = Mode | 'practice' | 'exam' | 'review';
+type ActiveMode = 'story' | 'playground' | 'practice' | 'exam' | 'review';
 
 export type Permission =
   /** Actions that a student cannot take, such as sending external traffic. */
@@ -58,17 +58,20 @@ const OWN_CLUSTER = [
 const LOOKING = ['map', 'rewind', 'diagnosis'] as const;
 
 const PERMISSIONS: Readonly<Record<ActiveMode, readonly Permission[]>> = {
-  learn: [...OWN_CLUSTER, ...LOOKING, 'solutions', 'story'],
+  story: [...OWN_CLUSTER, ...LOOKING, 'solutions', 'story'],
   playground: [...OWN_CLUSTER, ...LOOKING, 'solutions', 'live', 'gestures', 'firstCommands'],
   practice: [...LOOKING, 'live', 'largeTerminal'],
   exam: ['live', 'largeTerminal'],
   review: [...LOOKING, 'solutions', 'live', 'largeTerminal', 'debrief'],
 };
 
-type ModeState = Pick<SessionState, 'mode' | 'lab'>;
+interface ModeState {
+  readonly place: Place;
+}
 
-export function activeModeOf({ mode, lab }: ModeState): ActiveMode {
-  if (lab === null) return mode;
+function activeModeOf({ place }: ModeState): ActiveMode {
+  const lab = labRulesOf({ place });
+  if (lab === undefined) return isLivePlace(place) ? 'playground' : 'story';
   if (lab.isExam) return 'exam';
   return lab.startUs > 0 ? 'practice' : 'review';
 }

@@ -1,3 +1,4 @@
+import { showsCluster } from './place.ts';
 import type { Session } from './session.ts';
 import { cardsClosed, type SessionState } from './state.ts';
 
@@ -5,8 +6,11 @@ import { cardsClosed, type SessionState } from './state.ts';
  * Whether the page shows only the canvas, the caption and the steps. Going deeper while presenting brings back
  * the whole page, except for Components in a lesson, which a step may ask for.
  */
-export const isPresentationLayout = ({ presenting, depth, compare, lesson }: SessionState): boolean =>
-  presenting !== null && compare === null && (depth === 1 || (depth === 2 && lesson !== null));
+export const isPresentationLayout = ({ presenting, depth, compare, place }: SessionState): boolean =>
+  presenting !== null &&
+  showsCluster({ place }) &&
+  compare === null &&
+  (depth === 1 || (depth === 2 && place.kind === 'lesson'));
 
 /** For this tab, over reloads: the next visit begins as the reader likes it. */
 function setTemporarily(session: Session, change: Partial<SessionState>): void {

@@ -65,7 +65,7 @@ export function openReadOnlyView(
 export function importedSession(page: Session, snapshot: NonNullable<TraceWindow['imported']>): Session {
   const trace = new TraceWindow();
   trace.importObjects(snapshot);
-  const settings = { ...preferencesOf(page.state), mode: 'playground', engine: 'ready' } as const;
+  const settings = { ...preferencesOf(page.state), place: { kind: 'playground' }, engine: 'ready' } as const;
   return new Session({
     port: deaf,
     frames: noFrames,

@@ -1,8 +1,8 @@
 /** Opens another world and repeats the actions that created objects in this one. */
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import type { Action, JournalEntry } from '../../protocol/action.ts';
+import { openPreset } from './places/open-cluster.ts';
 import type { Session } from './session.ts';
-import { whenReady } from './when-ready.ts';
 import { withAddOnOf } from '../storage/worlds.ts';
 import { setPace } from './pace.ts';
 import { runningCommandsAt, skipToResult } from './skip.ts';
@@ -45,9 +45,8 @@ export async function replayInWorld(session: Session, world: string): Promise<vo
   const { branch, branches, pace } = session.state;
   const journal = branches.find(({ id }) => id === branch)?.journal ?? [];
   const acts = actionsToReplay(journal);
-  await session.changeWorld(withAddOnOf(session.state.world, world));
-  if (session.state.engine === 'starting') await whenReady(session.store);
-  await session.waitForFrontier(BOOT_UNTIL_US);
+  if (!(await openPreset(session, withAddOnOf(session.state.world, world)))) return;
+  const signal = session.placeSignal;
   const isFresh =
     (session.state.branches.find(({ id }) => id === session.state.branch)?.journal.length ?? 0) === 0;
   // A world that was visited before keeps its own history.
@@ -61,8 +60,9 @@ export async function replayInWorld(session: Session, world: string): Promise<vo
     if (next === undefined) break;
     const toUs = session.playhead.us + Math.min(PAUSE_MAX_IN_US, next.atUs - atUs);
     await session.waitForFrontier(toUs);
+    if (signal.aborted) return;
     session.playhead.seek(toUs);
   }
   await finishCommand(session);
-  setPace(session, pace);
+  if (!signal.aborted) setPace(session, pace);
 }

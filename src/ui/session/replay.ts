@@ -68,7 +68,7 @@ export async function replayAction(
 
 /** In a lesson, steps after the playhead could give away an answer. */
 const limitOf = ({ state, playhead }: Session, { returnsHere }: ReplayOptions): number | undefined =>
-  returnsHere && state.lesson !== null ? playhead.us : undefined;
+  returnsHere && state.place.kind === 'lesson' ? playhead.us : undefined;
 
 /** Gives the canvas to the replay. */
 function show(session: Session, replay: Replay): void {

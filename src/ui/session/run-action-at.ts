@@ -1,5 +1,6 @@
 /** Runs an action at a given time with playback paused, so that the result is the same everywhere. */
 import type { Action } from '../../protocol/action.ts';
+import { runDirectly, type RunStep } from './places/loader.ts';
 import type { Session } from './session.ts';
 
 /** Resolves when the engine has responded to everything that was sent before. */
@@ -13,11 +14,16 @@ export function whenEngineIdle(session: Session): Promise<void> {
 }
 
 /** Leaves the playhead paused at `us`. */
-export async function runActionAt(session: Session, us: number, action: Action): Promise<void> {
-  await session.waitForFrontier(us);
+export async function runActionAt(
+  session: Session,
+  us: number,
+  action: Action,
+  run: RunStep = runDirectly,
+): Promise<void> {
+  await run(() => session.waitForFrontier(us));
   session.playhead.pause();
   session.playhead.seek(us);
-  await session.actAsIs(action);
+  await run(() => session.actAsIs(action));
   session.playhead.pause();
-  await whenEngineIdle(session);
+  await run(() => whenEngineIdle(session));
 }

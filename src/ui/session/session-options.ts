@@ -6,7 +6,7 @@ import type { SessionState } from './state.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 
 /** What a session is made of. */
-export interface SessionOptions {
+export interface SessionOptions<Page = unknown> {
   readonly port: EnginePort;
   readonly frames: FrameSource;
   readonly journal: Journal;
@@ -14,6 +14,8 @@ export interface SessionOptions {
   readonly usesSnapshots?: boolean;
   /** Where unsaved text in the editors is stored. Without it, that text lasts as long as the session. */
   readonly draftScope?: string | undefined;
+  /** For a second session on the page, such as a lab's: the one whose place its links change. */
+  readonly page?: Page;
   readonly seed: number;
   readonly preset: string;
   readonly settings?: Partial<SessionState>;

@@ -3,6 +3,7 @@ import type { MergeEffect } from '../storage/storage-merge.ts';
 import { dismissBanner, restoreSessionBanner, showBanner, storageWaitingBanner } from './banners.ts';
 import { endReplay } from './end-replay.ts';
 import type { InputGate } from './input-gate.ts';
+import { isPlaceReady } from './place.ts';
 import type { Core } from './session-core.ts';
 import type { SessionSwitcher } from './session-switcher.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
@@ -12,6 +13,8 @@ interface Deps extends Core<'store' | 'playhead'> {
   readonly gate: InputGate;
   readonly switcher: SessionSwitcher;
   readonly switchBranch: (branch: string) => void;
+  /** The session that the page had begun to use has been replaced. */
+  readonly onReplaced: () => void;
 }
 
 export function restoreSession(deps: Deps, effect: MergeEffect): void {
@@ -27,6 +30,7 @@ export function restoreSession(deps: Deps, effect: MergeEffect): void {
     if (isReady) switcher.unload();
     switcher.load(effect.saved);
     world.start();
+    if (world.hasBeenReady) deps.onReplaced();
     return switcher.updateLinkBanner();
   }
   // The user has already acted, and continues where they are, on a new branch of the saved session.
@@ -35,6 +39,7 @@ export function restoreSession(deps: Deps, effect: MergeEffect): void {
   switcher.load(saved);
   if (isReady) world.resumeAt = { us: saved.place.playheadUs, plays };
   world.start();
+  if (world.hasBeenReady && !isPlaceReady(store.getState())) deps.onReplaced();
   const goBack = () => {
     dismissBanner(store, 'session');
     deps.switchBranch(left);

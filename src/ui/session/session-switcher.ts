@@ -7,6 +7,7 @@ import { guestIdOf, guestSessionOf } from '../storage/guest-session.ts';
 import { joinSessions } from '../storage/joined-sessions.ts';
 import type { SavedSession, SessionPosition } from '../storage/journal.ts';
 import { localProvenance } from '../storage/link/run-fingerprint.ts';
+import { FAILED_PREFIX, type SavedCluster, savedClustersOf } from '../storage/saved-clusters.ts';
 import type { SharedMoment } from '../storage/shared-moment.ts';
 import { sessionNameOf } from '../storage/storage-merge.ts';
 import { currentPresetOf, legacyPresetOf } from '../storage/worlds.ts';
@@ -48,6 +49,7 @@ export class SessionSwitcher {
   readonly #deps: Deps;
   /** In the stored format: `guest` identifies the link that was opened, `left` the session that it displaced. */
   #link: Pick<SessionPosition, 'guest' | 'left' | 'hasOwnDrafts'> = {};
+  #usedAt: SessionPosition['usedAt'];
 
   constructor(deps: Deps) {
     this.#deps = deps;
@@ -78,7 +80,7 @@ export class SessionSwitcher {
     const { branch, bookmarks, arrangement, replay } = store.getState();
     // A reload during a replay resumes at now.
     const current = replay?.returnPace ?? playhead;
-    // The saved pace is Learn's: the Playground always opens in Live.
+    // The saved pace is that of lessons: the Playground always opens in Live.
     const { mode, speed } = permits(store.getState(), 'live') ? settingsFor('slow', current) : current;
     const { hopInSeconds } = playhead;
     const { seed, preset, isBooting } = world;
@@ -88,6 +90,7 @@ export class SessionSwitcher {
     const appColours = trace.colourLog.saved;
     return {
       ...this.#link,
+      ...(this.#usedAt && { usedAt: this.#usedAt }),
       seed,
       preset,
       playheadUs,
@@ -104,6 +107,42 @@ export class SessionSwitcher {
   /** The name under which the current session would be saved when another one is opened. */
   currentName(): string {
     return sessionNameOf(this.position());
+  }
+
+  savedClusters(): readonly SavedCluster[] {
+    const { saver } = this.#deps;
+    const name = this.currentName();
+    return savedClustersOf(new Map([...saver.inactive, [name, saver.current]]), name);
+  }
+
+  markUsed(atMs: number): void {
+    const { store, saver } = this.#deps;
+    // A second tab's untouched cluster must not outrank the work in the first.
+    if (saver.steps.length === 0 && saver.inactive.size === 0) return;
+    this.#usedAt = { ...this.#usedAt, [store.getState().branch]: atMs };
+    saver.saveSoon(false);
+  }
+
+  /** Returns false if there is no such session. */
+  async openSaved(name: string): Promise<boolean> {
+    const { saver, options } = this.#deps;
+    if (name === this.currentName()) return true;
+    if (!saver.hasInactive(name)) return false;
+    await this.#switchTo(name, this.#freshPosition(options.preset));
+    return true;
+  }
+
+  async openOwn(preset: string): Promise<void> {
+    const fresh = { ...this.#freshPosition(preset), seed: this.#deps.options.seed };
+    if (sessionNameOf(fresh) !== this.currentName()) await this.#switchTo(sessionNameOf(fresh), fresh);
+  }
+
+  /** The Presets sheet does not offer the legacy cluster, so a banner says that its session is there. */
+  offerLegacySession(): boolean {
+    const { saver, world } = this.#deps;
+    const legacy = sessionNameOf({ seed: world.seed, preset: legacyPresetOf(world.preset) });
+    if (saver.hasInactive(legacy)) this.#offerReturn('legacy', legacy);
+    return saver.hasInactive(legacy);
   }
 
   /** Makes a session the current one. It appears with the next boot of the world. */
@@ -126,6 +165,7 @@ export class SessionSwitcher {
       ...(guest === undefined ? {} : { guest, hasOwnDrafts }),
       ...(left === undefined ? {} : { left }),
     };
+    this.#usedAt = position.usedAt;
     this.#updateGuest(steps);
     positions.load(position);
     this.#shareColours(new ColourLog(position.appColours));
@@ -214,13 +254,11 @@ export class SessionSwitcher {
   }
 
   async changeWorld(preset: string): Promise<void> {
-    const { store, saver, world } = this.#deps;
+    const { store, world } = this.#deps;
     if (preset === world.preset) return;
     const fresh = this.#freshPosition(preset);
     const saved = await this.#switchTo(sessionNameOf(fresh), fresh);
-    // The Presets sheet does not offer the legacy cluster, so this banner is the way to its session.
-    const legacy = sessionNameOf({ ...fresh, preset: legacyPresetOf(preset) });
-    if (saver.hasInactive(legacy)) return this.#offerReturn('legacy', legacy);
+    if (this.offerLegacySession()) return;
     showBanner(store, {
       id: 'world',
       tone: 'note',
@@ -238,14 +276,10 @@ export class SessionSwitcher {
 
   /** Starts an empty session. The one that broke the engine is kept, because a later release may run it. */
   async abandonFailed(): Promise<void> {
-    const saveAs = `failed ${this.currentName()}`;
-    await this.#switchTo('', this.#freshPosition(this.#deps.world.preset), { saveAs });
+    const saveAs = FAILED_PREFIX + this.currentName();
+    const fresh = { ...this.#freshPosition(this.#deps.world.preset), usedAt: { main: Date.now() } };
+    await this.#switchTo('', fresh, { saveAs });
     this.#offerReturn('failed', saveAs);
-  }
-
-  async closeLink(): Promise<void> {
-    const fresh = this.#freshPosition(this.#deps.options.preset);
-    await this.#switchTo(this.#link.left ?? sessionNameOf(fresh), fresh);
   }
 
   /** Storage holds a session of another world, or the user's own session while a link is open. */

@@ -9,9 +9,9 @@ import type { StorySource, StoryStep } from '../narration/story-step.ts';
 import { storyOf } from '../narration/story.ts';
 import { BranchPositions } from '../playback/branch-positions.ts';
 import { TrafficDetailLoader } from '../playback/detail-loader.ts';
-import { settingsFor } from '../playback/pace-settings.ts';
 import { Playhead } from '../playback/playhead.ts';
 import type { CardMoves } from '../storage/card-arrangement.ts';
+import type { SavedCluster } from '../storage/saved-clusters.ts';
 import { SessionSaver } from '../storage/session-saver.ts';
 import type { SharedMoment } from '../storage/shared-moment.ts';
 import { userBookmarksOnBranch } from '../storage/user-bookmark-list.ts';
@@ -40,18 +40,12 @@ import { followPlayhead } from './follow-playhead.ts';
 import { InputGate, type InputHandler } from './input-gate.ts';
 import type { Input } from './input.ts';
 import { Inspection, selectedEventId } from './inspection.ts';
+import { labRulesOf } from './place.ts';
 import type { SessionOptions } from './session-options.ts';
 import { restoreSession } from './session-restorer.ts';
 import { SessionSwitcher } from './session-switcher.ts';
 import { SnapshotRequests } from './snapshot-requests.ts';
-import {
-  type Banner,
-  initialState,
-  modeChange,
-  type Selection,
-  type SessionState,
-  type SessionStore,
-} from './state.ts';
+import { type Banner, initialState, type Selection, type SessionState, type SessionStore } from './state.ts';
 import { Topology } from './topology.ts';
 import { handleUpdate } from './updates.ts';
 import type { ViewCommand } from './view-command.ts';
@@ -62,6 +56,8 @@ export const FIRST_POD_COMMAND = 'kubectl run web --image=nginx:1.27';
 
 export class Session {
   readonly store: SessionStore;
+  /** The session whose place this one's links change. Usually it is this one. */
+  readonly page: Session;
   /** In a world with several clusters, the trace of the one in focus. */
   readonly trace: TraceWindow;
   /** The trace of the branch that is compared with the current one. */
@@ -87,9 +83,12 @@ export class Session {
   readonly #switcher: SessionSwitcher;
   readonly #recovery: EngineRecovery;
   readonly #snapshots: SnapshotRequests;
+  readonly #restoreListeners = new Set<() => void>();
+  #place = new AbortController();
   readonly #viewListeners = new Set<(command: ViewCommand) => void>();
 
-  constructor(options: SessionOptions) {
+  constructor(options: SessionOptions<Session>) {
+    this.page = options.page ?? this;
     this.store = createStore<SessionState>(() => ({ ...initialState, ...options.settings }));
     this.draftScope = options.draftScope;
     this.connectAnother = options.port.connectAnother;
@@ -106,7 +105,16 @@ export class Session {
       hasPosition: () => world.isReady,
       isOffered: (preset) => isKnownWorld(preset, options.preset),
       onOpened: (effect) =>
-        restoreSession({ ...all, gate, switcher, switchBranch: (id) => this.switchBranch(id) }, effect),
+        restoreSession(
+          {
+            ...all,
+            gate,
+            switcher,
+            switchBranch: (id) => this.switchBranch(id),
+            onReplaced: () => this.#restoreListeners.forEach((listen) => listen()),
+          },
+          effect,
+        ),
     });
     const core = {
       options,
@@ -187,7 +195,9 @@ export class Session {
 
   #earliestUs(): number {
     const { state } = this;
-    return permits(state, 'rewind') ? (state.lab?.startUs ?? 0) : Math.floor(this.playhead.playedToUs);
+    return permits(state, 'rewind')
+      ? (labRulesOf(state)?.startUs ?? 0)
+      : Math.floor(this.playhead.playedToUs);
   }
 
   /** Returns true, and says so, if the mode lacks the permission. Only labs lack those that are asked here. */
@@ -201,7 +211,7 @@ export class Session {
   #keepFromUs(): number {
     const { state, trace, playhead } = this;
     const isNeededWhole =
-      state.lesson !== null || state.overlay !== null || this.#story.activeSource(state) !== null;
+      state.place.kind === 'lesson' || state.overlay !== null || this.#story.activeSource(state) !== null;
     return isNeededWhole && trace.events.length < LIMITS.eventsOnPage ? 0 : Math.floor(playhead.us);
   }
 
@@ -215,20 +225,20 @@ export class Session {
   }
 
   #applyLinkView(view: SharedMoment['view']): void {
-    // A short code carries no view settings. A link without a mode is from Learn.
+    // A short code carries no view settings.
     const defaults = view.depth === undefined ? this.state : initialState;
     const {
       view: kind = viewOf(defaults),
       layer = layerOf(this.state),
       inside: pod = decisionPodOf(this.state),
+      mode: _mode,
+      lesson: _lesson,
       ...settings
     } = view;
-    const change = modeChange(this.state, view.mode ?? defaults.mode);
-    const under = withArchitecture(withView(change.canvas ?? this.state.canvas, kind), { layer });
+    const under = withArchitecture(withView(this.state.canvas, kind), { layer });
     const canvas = pod === null ? without(under, 'decision') : withOverlay(under, { kind: 'decision', pod });
     this.isLending = true;
-    this.set({ ...change, ...settings, canvas });
-    if (change.pace !== undefined) this.playhead.setPace(settingsFor(change.pace, this.playhead));
+    this.set({ ...settings, canvas });
     this.isLending = false;
   }
 
@@ -273,12 +283,6 @@ export class Session {
     await Promise.all([this.#saver.saveNow(), this.#snapshots.requestNow()]);
   }
 
-  /** True while the run of a link is replayed. */
-  get isOpeningLink(): boolean {
-    const { state } = this;
-    return state.engine === 'starting' && permits(state, 'reset') && this.#world.resumeAt?.isLink === true;
-  }
-
   /** True in a link's session that was saved before links had their own drafts. */
   get isLegacyGuest(): boolean {
     return this.#switcher.isLegacyGuest;
@@ -287,12 +291,6 @@ export class Session {
   /** While a link is open, shows the banner that leads to the user's own session, even if that has no steps. */
   offerOwnSession(): void {
     this.#switcher.offerOwnSession();
-  }
-
-  /** Gives up on a link and the input that waits for it, and returns to the user's own session. */
-  closeLink(): Promise<void> {
-    this.#gate.discard();
-    return this.#gate.run({ kind: 'open-session' }, () => this.#switcher.closeLink());
   }
 
   /**
@@ -330,6 +328,69 @@ export class Session {
       this.#gate.run({ kind: 'open-world' }, () => this.#switcher.leaveLegacyCluster()),
       this.whenCurrent({ kind: 'begin' }, () => (this.#saver.steps.length > 0 ? this.begin() : undefined)),
     ]);
+  }
+
+  // Places
+
+  /** Aborts when the current place is left. Whatever holds input for later must drop it then. */
+  get placeSignal(): AbortSignal {
+    return this.#place.signal;
+  }
+
+  leavePlace({ keepsInput }: { readonly keepsInput: boolean }): void {
+    this.#gate.discardLoaders();
+    if (keepsInput) return;
+    const left = this.#place;
+    this.#place = new AbortController();
+    left.abort();
+    this.#gate.discard();
+  }
+
+  asLoader<T>(work: () => T): T {
+    return this.#gate.asLoader(work);
+  }
+
+  /** Storage has responded late, and the saved session has replaced the one in use. */
+  onRestored(listener: () => void): void {
+    this.#restoreListeners.add(listener);
+  }
+
+  /** The user's clusters in all sessions, the most recently used first. */
+  savedClusters(): readonly SavedCluster[] {
+    return this.#switcher.savedClusters();
+  }
+
+  /** The name of this session in storage. */
+  get savedName(): string {
+    return this.#switcher.currentName();
+  }
+
+  /** Whether storage has responded, so that `savedClusters` is complete. */
+  get hasStorage(): boolean {
+    return this.#saver.isHere;
+  }
+
+  /** Records when the Playground showed the current branch. 0 keeps it from ever being opened as the latest. */
+  markUsed(atMs: number): void {
+    this.#switcher.markUsed(atMs);
+  }
+
+  /** Switches to a saved session, and cancels a replay. Resolves to false if there is none of this name. */
+  async openSaved(name: string): Promise<boolean> {
+    let exists = false;
+    await this.#gate.run({ kind: 'open-session' }, async () => {
+      exists = await this.#switcher.openSaved(name);
+    });
+    return exists;
+  }
+
+  /** Switches to the user's own session of a preset, also from a link that has the same preset. */
+  openOwn(preset: string): Promise<void> {
+    return this.#gate.run({ kind: 'open-session' }, () => this.#switcher.openOwn(preset));
+  }
+
+  offerLegacySession(): void {
+    this.#switcher.offerLegacySession();
   }
 
   // Actions
@@ -414,9 +475,10 @@ export class Session {
     return this.whenCurrent({ kind: 'fork' }, () => this.#history.fork(name, atUs, entries));
   }
 
-  switchBranch(branch: string): void {
+  /** With `keepsPosition`, a later switch back returns to the playhead's instant on the branch that is left. */
+  switchBranch(branch: string, { keepsPosition = false } = {}): void {
     void this.whenCurrent({ kind: 'switch-branch', branch }, (step) =>
-      this.#history.switchBranch(step.branch),
+      this.#history.switchBranch(step.branch, keepsPosition),
     );
   }
 
@@ -540,6 +602,10 @@ export class Session {
   /** For the watchdog: the engine has stopped responding, or responds again. */
   setBusy(isBusy: boolean): void {
     this.#world.setBusy(isBusy);
+  }
+
+  restartEngine(): void {
+    this.#recovery.restart();
   }
 
   /** Replaces a hung or crashed engine. */

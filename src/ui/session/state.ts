@@ -20,9 +20,10 @@ import type { LogEvent, NoteEvent } from '../../protocol/trace.ts';
 import type { StorySource } from '../narration/story-step.ts';
 import type { Pace, PaceMode, PaceSettings } from '../playback/pace-settings.ts';
 import type { Locale, TranslatableText } from '../kit/i18n.ts';
-import { baseOf, type Canvas, CARDS, viewOf, without, withView } from './canvas.ts';
+import { baseOf, type Canvas, CARDS, without } from './canvas.ts';
 import type { Input } from './input.ts';
 import type { Depth } from '../narration/depth.ts';
+import type { Place, PlaceStatus } from './place.ts';
 
 export type Theme = 'dark' | 'light';
 
@@ -49,9 +50,6 @@ export type BuiltInTab =
 
 /** A built-in tab, or the id of an add-on's panel. */
 export type BottomTab = BuiltInTab | (string & {});
-
-/** Learn tells a story in slow motion; the Playground is a cluster with a terminal. */
-export type Mode = 'learn' | 'playground';
 
 /** What the canvas draws: components and nodes, the API objects, or the whole architecture. */
 export type CanvasView = (typeof CANVAS_VIEWS)[number];
@@ -87,15 +85,6 @@ export interface Gesture {
   /** It is never replayed. */
   readonly isInstant?: boolean;
 }
-
-export interface LabRules {
-  /** The playhead cannot go back further. It is 0 once the task has ended. */
-  readonly startUs: number;
-  readonly isExam: boolean;
-}
-
-/** What each mode remembers while the other one is on. */
-export type ModeSettings = Pick<SessionState, 'depth' | 'pace'> & { readonly view: CanvasView };
 
 export type InspectorTab = 'diagnosis' | 'details' | 'yaml' | 'events';
 
@@ -176,19 +165,11 @@ export interface SessionState {
   /** Mirrors the playhead, like the fields above. Change it with `setPace`. */
   readonly pace: Pace;
   readonly replay: Replay | null;
-  readonly mode: Mode;
-  /** The page shows Labs. `mode` is the one that it returns to. */
-  readonly isInLabs: boolean;
-  /** The page shows the first Pod's scene, which has a session of its own, instead of this cluster. */
-  readonly isOnFirstPage: boolean;
-  /** Learn shows the lessons and the user's progress instead of the cluster. */
-  readonly isOnLearnHome: boolean;
-  /** Set in the session of a lab. `permissions.ts` says what each mode permits. */
-  readonly lab: LabRules | null;
+  /** In the page's session, only the navigator changes these two. */
+  readonly place: Place;
+  readonly placeStatus: PlaceStatus;
   /** Change it with the transitions in `canvas.ts`. */
   readonly canvas: Canvas;
-  /** The settings of the mode that is not on. */
-  readonly otherMode: ModeSettings;
   /** Whether the views show the cluster's own Pods and objects, such as those in `kube-system`. */
   readonly showSystem: boolean;
   readonly depth: Depth;
@@ -221,8 +202,6 @@ export interface SessionState {
   readonly subjects: readonly string[];
   /** The stretch of time that the timeline shows evenly, because a picture above it shares that axis; null = laid out by what takes a person's time. */
   readonly axis: { readonly fromUs: number; readonly toUs: number } | null;
-  /** Id of the demo that tells what is seen, or null for the free story. */
-  readonly lesson: string | null;
   /** False in embeds, exports, labs and other secondary sessions. */
   readonly isMainSession: boolean;
   /** A gesture plays its replay at once. */
@@ -280,6 +259,10 @@ export interface SessionState {
   readonly hasActed: boolean;
 }
 
+/** While it is true, the trace does not show the place's cluster, and views must not draw it. */
+export const isClusterPending = (state: SessionState): boolean =>
+  state.isRestoring || state.placeStatus.kind !== 'ready';
+
 export type SessionStore = StoreApi<SessionState>;
 
 /** Closes what the user has opened on the canvas. */
@@ -317,13 +300,9 @@ export const initialState: SessionState = {
   playedSeconds: 0,
   pace: 'slow',
   replay: null,
-  mode: 'learn',
-  isInLabs: false,
-  isOnFirstPage: false,
-  isOnLearnHome: false,
-  lab: null,
+  place: { kind: 'standalone' },
+  placeStatus: { kind: 'ready' },
   canvas: { kind: 'cluster' },
-  otherMode: { depth: 2, view: 'cluster', pace: 'live' },
   showSystem: false,
   depth: 2,
   theme: 'dark',
@@ -343,7 +322,6 @@ export const initialState: SessionState = {
   podFilter: null,
   subjects: [],
   axis: null,
-  lesson: null,
   isMainSession: false,
   slowMotion: true,
   preview: null,
@@ -375,21 +353,7 @@ export const freshWorldState = ({ canvas }: SessionState): Partial<SessionState>
   selection: null,
   pinned: false,
   subjects: [],
-  lesson: null,
   details: {},
   faultImpact: null,
   highlight: [],
 });
-
-/** The state change that swaps the two modes' settings; empty if `mode` is already on. */
-export function modeChange(state: SessionState, mode: Mode): Partial<SessionState> {
-  if (state.mode === mode) return {};
-  const { depth, pace, canvas } = state;
-  const { view, ...settings } = state.otherMode;
-  return {
-    mode,
-    ...settings,
-    ...cardsClosed(withView(canvas, view)),
-    otherMode: { depth, view: viewOf(state), pace },
-  };
-}

@@ -7,7 +7,7 @@ import { watchPort } from './watchdog.ts';
 /** A session in the browser whose engine is replaced if it hangs. Call `stopWatching` before ending the engine. */
 export function openWatchedSession(
   engine: EnginePort,
-  options: Omit<SessionOptions, 'port' | 'frames'>,
+  options: Omit<SessionOptions<Session>, 'port' | 'frames'>,
 ): { readonly session: Session; readonly stopWatching: () => void } {
   let timer: ReturnType<typeof setInterval> | undefined;
   const stopWatching = () => clearInterval(timer);

@@ -6,6 +6,7 @@ import type { RunProvenance } from '../storage/provenance.ts';
 import { earlierVersionBanner, showBanner, storageWaitingBanner } from './banners.ts';
 import { compareRun, reportRetargeted } from './compare-run.ts';
 import { type LiteralReplay, literalReplayOf, RELEASE_WITHOUT_MISSING_NAMES } from './literal-replay.ts';
+import { isClusterOnScreen } from './place.ts';
 import type { Core } from './session-core.ts';
 import { snapshotKeyOf } from './snapshot-requests.ts';
 import type { Banner } from './state.ts';
@@ -60,6 +61,8 @@ export class WorldLifecycle {
   resumeAt: ResumePoint | null = null;
   /** True from the start of a world until the playhead is placed in it. */
   isBooting = false;
+  /** True once any world has booted. */
+  hasBeenReady = false;
   readonly #deps: Deps;
   #startId = 0;
   /** True until the engine confirms the latest start. Updates before that belong to the previous world. */
@@ -148,6 +151,7 @@ export class WorldLifecycle {
     this.resumeAt = null;
     // Not ready any earlier: an action would reach a cluster that has no leader yet.
     this.isBooting = false;
+    this.hasBeenReady = true;
     playhead.place(us, Math.max(us, isFresh ? 0 : positions.playedToUs(trace.branch)));
     store.setState({ engine: 'ready', isRestoring: false, openedAtUs: us });
     this.#reportSlowStorage();
@@ -160,6 +164,7 @@ export class WorldLifecycle {
   #playsAfter(resumeAt: ResumePoint | null): boolean {
     const { store, playhead } = this.#deps;
     const state = store.getState();
+    if (!isClusterOnScreen(state)) return false;
     if (resumeAt?.plays !== undefined) return resumeAt.plays;
     if (permits(state, 'live') && playhead.pace === 'live')
       return !playhead.isInPast && resumeAt?.isLink !== true;

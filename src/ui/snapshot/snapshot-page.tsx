@@ -11,9 +11,10 @@ import { Logo } from '../panels/top-bar/logo.tsx';
 import { LanguageMenu } from '../panels/top-bar/top-bar.tsx';
 import { followPreferences } from '../session/follow-preferences.ts';
 import { SessionProvider, useSession } from '../session/hooks.ts';
+import { goTo, previousPlaceOf } from '../session/places/navigator.ts';
 import { importedSession } from '../session/read-only-view.ts';
-import { openSnapshot, snapshotRequest } from '../session/snapshot-request.ts';
-import { usePausedPage } from '../session/use-paused-page.ts';
+import type { Session } from '../session/session.ts';
+import { openSnapshot } from '../session/snapshot-request.ts';
 import { NewPod } from './new-pod.tsx';
 import { NodesView } from './nodes-view.tsx';
 import { ObjectPanel, Problems } from './problems.tsx';
@@ -27,14 +28,11 @@ const VIEWS = ['pending', 'cluster', 'objects', 'problems', 'new'] as const;
 
 const focus = (element: HTMLElement | null): void => element?.focus();
 
-function close(): void {
-  if (location.hash === '#snapshot')
-    history.replaceState(history.state, '', location.pathname + location.search);
-  snapshotRequest.setState({ files: null });
-}
+const close = (session: Session): void => void goTo(session, previousPlaceOf(session) ?? { kind: 'start' });
 
 function Bar({ name, children }: { readonly name?: string; readonly children?: ReactNode }) {
   const t = useText();
+  const session = useSession();
   return (
     <header className={css.bar}>
       <div>
@@ -53,7 +51,7 @@ function Bar({ name, children }: { readonly name?: string; readonly children?: R
       {children && <nav>{children}</nav>}
       <div>
         <LanguageMenu />
-        <Button look="quiet" icon={X} onClick={close}>
+        <Button look="quiet" icon={X} onClick={() => close(session)}>
           {t('shell.close')}
         </Button>
       </div>
@@ -113,7 +111,7 @@ function Opened({ files, Boundary, snapshot }: SnapshotPageProps & { readonly sn
 export function SnapshotPage(props: SnapshotPageProps) {
   const t = useText();
   const reading = useReading(props.files);
-  usePausedPage();
+  const session = useSession();
   return (
     // Escape must not discard a snapshot that took a while to read.
     <Sheet
@@ -121,7 +119,7 @@ export function SnapshotPage(props: SnapshotPageProps) {
       bare
       place="page"
       title={t('snapshot.title')}
-      onOpenChange={() => reading.state !== 'done' && close()}
+      onOpenChange={() => reading.state !== 'done' && close(session)}
     >
       <div ref={focus} tabIndex={-1} className={css.page}>
         {reading.state === 'done' ? (

@@ -2,12 +2,30 @@
 import type { ActionStep, SessionStep } from '../../protocol/action.ts';
 import { isBackgroundAction } from '../../protocol/external-program.ts';
 
-/** One branch: its actions, and what undo and redo lead to. */
-interface Line {
+export interface BranchSummary {
   readonly id: string;
-  acts: readonly ActionStep[];
+  readonly name?: string | undefined;
+  /** Undefined for a fresh cluster. It stays set after the parent has been deleted. */
+  readonly parent?: BranchSummary;
+  readonly isNamedFork?: boolean;
+  /** A lesson or a playlist began it under its own title, which the user has not changed. */
+  readonly isPrepared?: boolean;
+  readonly actions: readonly ActionStep[];
+  /** How many of the actions are the parent's. */
   readonly inherited: number;
+  readonly undone: readonly ActionStep[];
+  readonly guest?: string | undefined;
+  /** The number of the last step after which it was the current branch. */
+  readonly lastStep: number;
+}
+
+/** One branch: its actions, and what undo and redo lead to. */
+interface Line extends BranchSummary {
+  name?: string | undefined;
+  isPrepared?: boolean;
+  actions: readonly ActionStep[];
   undone: readonly ActionStep[];
+  lastStep: number;
   readonly left?: Line;
   begunHere?: Line | undefined;
   guest?: string | undefined;
@@ -18,6 +36,7 @@ export interface BranchRegistry {
   /** Branch that is current at the end. */
   readonly current: string;
   readonly branches: readonly string[];
+  readonly summaries: readonly BranchSummary[];
   /** The actions in effect on that branch, oldest first. */
   readonly actions: readonly ActionStep[];
   /** The shared moment that this branch or its ancestor was opened from. */
@@ -35,13 +54,17 @@ export interface BranchRegistry {
 export function branchRegistryOf(steps: readonly SessionStep[]): BranchRegistry {
   const book = new BranchRegistryBuilder();
   const taken: { readonly step: SessionStep; readonly current: string }[] = [];
-  for (const step of steps) if (book.take(step)) taken.push({ step, current: book.current.id });
+  for (const step of steps) {
+    if (book.take(step)) taken.push({ step, current: book.current.id });
+    book.current.lastStep = taken.length;
+  }
   const { current, lines, made } = book;
   return {
     current: current.id,
-    actions: current.acts,
+    actions: current.actions,
     guest: current.guest,
     branches: lines.map(({ id }) => id),
+    summaries: lines,
     made,
     taken,
   };
@@ -49,7 +72,7 @@ export function branchRegistryOf(steps: readonly SessionStep[]): BranchRegistry 
 
 class BranchRegistryBuilder {
   made = 1;
-  current: Line = { id: 'main', acts: [], inherited: 0, undone: [] };
+  current: Line = { id: 'main', actions: [], inherited: 0, undone: [], lastStep: 0 };
   lines: readonly Line[] = [this.current];
 
   /** Answers whether the step changes anything. */
@@ -59,10 +82,16 @@ class BranchRegistryBuilder {
         this.#act(step);
         return true;
       case 'begin':
-        this.#open({ acts: [], inherited: 0, left: this.current });
+        this.#open({
+          actions: [],
+          inherited: 0,
+          left: this.current,
+          name: step.name,
+          isPrepared: step.name !== undefined,
+        });
         return true;
       case 'fork':
-        this.#fork(step.atUs);
+        this.#fork(step.atUs, step.name);
         return true;
       case 'undo':
         return this.#undo();
@@ -73,22 +102,24 @@ class BranchRegistryBuilder {
     }
   }
 
-  #open(line: Pick<Line, 'acts' | 'inherited' | 'left' | 'guest'>): void {
+  #open(line: Omit<Line, 'id' | 'undone' | 'lastStep'>): void {
     this.made += 1;
-    this.current = { ...line, id: `branch-${this.made}`, undone: [] };
+    this.current = { ...line, id: `branch-${this.made}`, undone: [], lastStep: 0 };
     this.lines = [...this.lines, this.current];
   }
 
-  #fork(atUs: number): void {
-    const acts = this.current.acts.filter((act) => act.atUs <= atUs);
-    this.#open({ acts, inherited: acts.length, guest: this.current.guest });
+  #fork(atUs: number, name?: string): void {
+    const parent = this.current;
+    const actions = parent.actions.filter((act) => act.atUs <= atUs);
+    const isNamedFork = name !== undefined;
+    this.#open({ actions, inherited: actions.length, guest: parent.guest, parent, name, isNamedFork });
   }
 
   #act(step: ActionStep): void {
     const { atUs, playedToUs } = step;
-    const acts = this.current.acts.filter((act) => act.atUs <= atUs);
+    const actions = this.current.actions.filter((act) => act.atUs <= atUs);
     if (atUs < playedToUs) this.#fork(atUs);
-    this.current.acts = [...acts, step];
+    this.current.actions = [...actions, step];
     if (isBackgroundAction(step.action)) return;
     this.current.undone = [];
     this.current.begunHere = undefined;
@@ -96,10 +127,10 @@ class BranchRegistryBuilder {
 
   #undo(): boolean {
     const line = this.current;
-    const last = line.acts.findLastIndex(({ action }) => !isBackgroundAction(action));
+    const last = line.actions.findLastIndex(({ action }) => !isBackgroundAction(action));
     if (last >= line.inherited) {
-      line.undone = [...line.acts.slice(last), ...line.undone];
-      line.acts = line.acts.slice(0, last);
+      line.undone = [...line.actions.slice(last), ...line.undone];
+      line.actions = line.actions.slice(0, last);
       return true;
     }
     const { left } = line;
@@ -115,7 +146,7 @@ class BranchRegistryBuilder {
     const { undone } = line;
     for (const [i, next] of undone.entries()) {
       if (i > 0 && !isBackgroundAction(next.action)) break;
-      line.acts = [...line.acts.filter((act) => act.atUs <= next.atUs), next];
+      line.actions = [...line.actions.filter((act) => act.atUs <= next.atUs), next];
       line.undone = undone.slice(i + 1);
     }
     if (undone.length > 0) return true;
@@ -133,7 +164,8 @@ class BranchRegistryBuilder {
     const line = this.lines.find(({ id }) => id === step.branch);
     if (line === undefined) return false;
     if (step.kind === 'switch-branch') this.current = line;
-    if (step.kind === 'rename-branch') line.guest ??= step.guest;
+    if (step.kind === 'rename-branch')
+      Object.assign(line, { guest: line.guest ?? step.guest, name: step.name, isPrepared: false });
     if (step.kind !== 'delete-branch') return true;
     if (this.lines.length === 1) return false;
     this.lines = this.lines.filter((other) => other !== line);

@@ -23,6 +23,7 @@ export function guestSessionOf(moment: SharedMoment): SavedSession {
     ...saved.place,
     guest: guestIdOf(moment),
     hasOwnDrafts: true,
+    usedAt: { main: 0 },
     ...(made === undefined ? {} : { made }),
   };
   return { ...saved, place };

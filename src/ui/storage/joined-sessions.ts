@@ -41,11 +41,19 @@ export function joinOnLastUsed(stored: SavedSession, added: SavedSession): Saved
   const { saved, left } = joinSessions(stored, added);
   if ((added.place.usedAtMs ?? 0) > (stored.place.usedAtMs ?? 0)) return withOtherBranch(saved, left);
   const otherBranch = branchRegistryOf(saved.steps).current;
-  const { playedTo, bookmarks, arrangement } = saved.place;
+  const { playedTo, bookmarks, arrangement, usedAt } = saved.place;
   const { [left]: _current, ...leftAt } = { ...saved.place.leftAt, [otherBranch]: added.place.playheadUs };
   return {
     steps: [...saved.steps, { kind: 'switch-branch', branch: left, untilUs: stored.place.playheadUs }],
-    place: { ...(arrangement && { arrangement }), ...stored.place, playedTo, bookmarks, leftAt, otherBranch },
+    place: {
+      ...(arrangement && { arrangement }),
+      ...stored.place,
+      playedTo,
+      bookmarks,
+      leftAt,
+      otherBranch,
+      ...(usedAt && { usedAt }),
+    },
   };
 }
 
@@ -91,6 +99,7 @@ function joinPositions(
     playedTo: { ...earlier.playedTo, ...named.playedTo },
     bookmarks: [...earlier.bookmarks, ...named.bookmarks],
     leftAt: { ...earlier.leftAt, ...named.leftAt, [left]: earlier.playheadUs },
+    ...((earlier.usedAt ?? named.usedAt) && { usedAt: { ...earlier.usedAt, ...named.usedAt } }),
     ...(isUsual(later.pace) && earlier.pace !== undefined ? { pace: earlier.pace } : {}),
   };
 }
@@ -107,6 +116,7 @@ function renamedPosition(place: SessionPosition, rename: (branch: string) => str
     ...place,
     playedTo: renamed(place.playedTo),
     leftAt: renamed(place.leftAt),
+    ...(place.usedAt && { usedAt: renamed(place.usedAt) }),
     bookmarks: place.bookmarks.map((mark) => ({ ...mark, branch: rename(mark.branch) })),
   };
 }

@@ -14,6 +14,8 @@ export interface SessionPosition {
   readonly bookmarks: readonly UserBookmark[];
   /** Where the playhead stood on branches that were left. */
   readonly leftAt?: Readonly<Record<string, number>>;
+  /** By branch, the wall-clock time at which the Playground showed it last. 0 marks one that it has never shown. */
+  readonly usedAt?: Readonly<Record<string, number>>;
   /** Where cards of the map were put. */
   readonly arrangement?: CardArrangement;
   readonly appColours?: SavedColours;

@@ -9,7 +9,7 @@ const KUBECTL_READ =
   /^(?:kubectl|k) +(?:(?:-n|--namespace)[ =]\S+ +)?(?:get|describe|logs|top|events|explain|version|api-resources|api-versions|cluster-info$|auth can-i|config (?:view|get-contexts|current-context))(?: |$)/;
 const OTHER_READ = /^(?:ls|pwd|cat|grep|head|tail|wc|helm list|orrery list)(?: |$)/;
 
-function isReadOnlyStep(step: SessionStep): boolean {
+export function isReadOnlyStep(step: SessionStep): boolean {
   if (step.kind !== 'act') return false;
   const { action } = step;
   if (action.kind !== 'kubectl') return action.kind === 'interrupt';

@@ -92,6 +92,18 @@ export class SessionSaver {
     return sessionNameOf(this.#options.position());
   }
 
+  get current(): SavedSession {
+    return {
+      steps: this.#steps,
+      place: { ...this.#options.position(), usedAtMs: this.#lastPlace?.usedAtMs },
+    };
+  }
+
+  /** The sessions that are set aside, by name. */
+  get inactive(): ReadonlyMap<string, SavedSession> {
+    return this.#aside;
+  }
+
   hasInactive(name: string): boolean {
     return this.#aside.has(name);
   }

@@ -4,14 +4,14 @@ import type { Depth } from '../narration/depth.ts';
 import type { SavedSession } from './journal.ts';
 import type { RunProvenance } from './provenance.ts';
 
-/** The view settings that a link carries. They have the same names in the session state. */
+/** The view settings that a link carries. */
 export interface SharedView {
   readonly depth: Depth;
   readonly locale: Locale;
   readonly lesson: string | null;
   readonly inside: string | null;
-  /** Absent for Learn and the Cluster view, and so in all links from before there were modes. */
-  readonly mode?: 'learn' | 'playground';
+  /** Absent in links to a lesson, and in those of earlier releases to a story in slow motion. */
+  readonly mode?: 'learn' | 'playground' | undefined;
   readonly view?: 'cluster' | 'objects' | 'architecture';
   readonly layer?: (typeof ARCHITECTURE_LAYERS)[number];
 }

@@ -9,7 +9,9 @@ import { openDecision } from '../session/open-decision.ts';
 export function DecisionButton({ pod, size }: { readonly pod: string; readonly size: 'small' | 'medium' }) {
   const t = useText();
   const session = useSession();
-  const isFree = useSessionState(({ lab, lesson, compare }) => (lab ?? lesson ?? compare) === null);
+  const isFree = useSessionState(
+    ({ place, compare }) => place.kind !== 'lab' && place.kind !== 'lesson' && compare === null,
+  );
   // A replay cannot go back to before its command.
   const earliestUs = useSessionState(({ replay }) => replay?.prompt.atUs ?? 0);
   const firstUs = useAtPlayhead((trace, us) => {

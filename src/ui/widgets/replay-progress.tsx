@@ -1,11 +1,10 @@
-import { Button } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
-import { useSession, useSessionState } from '../session/hooks.ts';
+import { useSessionState } from '../session/hooks.ts';
 import css from './replay-progress.module.css';
 
 interface Props {
   readonly className: string | undefined;
-  readonly canCancel?: boolean;
+  readonly hasBar?: boolean;
 }
 
 /** `1:02:03` */
@@ -16,9 +15,8 @@ function formatHours(us: number): string {
 }
 
 /** Shown while the engine recomputes a long stretch of the run. */
-export function ReplayProgressBar({ className, canCancel = true }: Props) {
+export function ReplayProgressBar({ className, hasBar = true }: Props) {
   const t = useText();
-  const session = useSession();
   const progress = useSessionState((state) => state.progress);
   if (progress === null) return null;
   const [doneInUs, totalInUs] = [progress.atUs - progress.fromUs, progress.toUs - progress.fromUs];
@@ -27,17 +25,14 @@ export function ReplayProgressBar({ className, canCancel = true }: Props) {
     <div className={className}>
       <div className={css.progress}>
         {t('storage.replay')}
-        <progress max={totalInUs} value={doneInUs} aria-label={t('storage.replay')} aria-valuetext={done} />
+        {hasBar && (
+          <progress max={totalInUs} value={doneInUs} aria-label={t('storage.replay')} aria-valuetext={done} />
+        )}
         {/* Hidden, or the surrounding live region would announce every change. */}
         <span className="numbers" aria-hidden="true">
           {done}
         </span>
       </div>
-      {canCancel && session.isOpeningLink && (
-        <Button size="small" onClick={() => void session.closeLink()}>
-          {t('storage.replay.cancel')}
-        </Button>
-      )}
     </div>
   );
 }

@@ -6,6 +6,8 @@ import { TestPage } from './test-page.ts';
 
 addLocatorMatchers();
 
+export const PLAYGROUND = '/?mode=playground';
+
 export interface BrowserOptions {
   readonly width?: number;
   readonly height?: number;
@@ -13,8 +15,6 @@ export interface BrowserOptions {
   readonly media?: readonly string[];
   /** What a returning user has chosen, such as `{ depth: 2 }`. */
   readonly preferences?: object;
-  /** Otherwise each tab opens on the user's own cluster, as after leaving the first page. */
-  readonly hasFirstPage?: boolean;
 }
 
 export class TestBrowser extends Profile {
@@ -34,16 +34,15 @@ export class TestBrowser extends Profile {
   }
 
   /** Opens a tab. Unless a gate holds, the cluster has booted when this returns. */
-  async open(address = '/'): Promise<TestPage> {
-    const { width = 1440, height = 900, media = [], hasFirstPage = false } = this.#options;
+  async open(address = PLAYGROUND): Promise<TestPage> {
+    const { width = 1440, height = 900, media = [] } = this.#options;
     const page = new TestPage(this, { width, height, media });
     this.#pages.push(page);
-    if (!hasFirstPage) page.sessionStorage.setItem('kube-orrery.left-first-page', 'true');
     await page.goto(address);
     return page;
   }
 }
 
 /** Opens a tab in a new browser. */
-export const openPage = (address = '/', options?: BrowserOptions): Promise<TestPage> =>
+export const openPage = (address = PLAYGROUND, options?: BrowserOptions): Promise<TestPage> =>
   new TestBrowser(options).open(address);

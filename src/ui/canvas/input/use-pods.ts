@@ -7,7 +7,7 @@ import { isFoldable, podView } from '../../cluster-model/pods/pod-view.ts';
 
 /** A lesson has only the add-ons that it is about, and a filter searches all Pods. */
 export const useCanFoldSystem = (): boolean =>
-  useSessionState(({ lesson, podFilter: text }) => lesson === null && !text);
+  useSessionState(({ place, podFilter: text }) => place.kind !== 'lesson' && !text);
 
 export function useIsFoldingSystem(): boolean {
   const showSystem = useSessionState((state) => state.showSystem);

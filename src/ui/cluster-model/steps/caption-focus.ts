@@ -36,7 +36,7 @@ const known = new WeakMap<Session, Known>();
 export const hasCaption = (state: SessionState): boolean =>
   (permits(state, 'story') || state.pace !== 'live') &&
   state.depth !== 3 &&
-  (state.hasActed || state.lesson !== null);
+  (state.hasActed || state.place.kind === 'lesson');
 
 function findCaptionFocus(session: Session, us: number): string {
   const { subjects } = session.state;

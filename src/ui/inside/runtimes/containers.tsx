@@ -37,7 +37,7 @@ interface ContainersProps {
 export function Containers({ roads, picture }: ContainersProps) {
   const t = useText();
   const session = useSession();
-  const isInLesson = useSessionState((state) => state.lesson !== null);
+  const isInLesson = useSessionState((state) => state.place.kind === 'lesson');
   const found = picture.columns.map(({ container }) => container);
   const isSame =
     found.length > 1 &&

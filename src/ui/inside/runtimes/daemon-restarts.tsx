@@ -23,7 +23,7 @@ export function DaemonRestarts({ roads, picture }: DaemonRestartsProps) {
   const t = useText();
   const session = useSession();
   // A lesson offers its own restart.
-  const isLesson = useSessionState((state) => state.lesson !== null);
+  const isLesson = useSessionState((state) => state.place.kind === 'lesson');
   const { deed, columns } = picture;
   const restart = (program: string) => {
     const begin = roads

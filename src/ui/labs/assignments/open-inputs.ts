@@ -1,5 +1,6 @@
 /** Opens the assignments and hand-ins that arrive in the URL or are dropped on the page. */
 import { collectFiles } from '../../panels/terminal/upload/upload-files.ts';
+import type { Loader } from '../../session/places/loader.ts';
 import type { Session } from '../../session/session.ts';
 import { openLabsPage } from '../state/actions.ts';
 import { causeOf } from './envelope.ts';
@@ -18,8 +19,8 @@ function openInputs(session: Session, inputs: readonly Input[], isAssignment: bo
   }
 }
 
-export async function openClassLink(session: Session, hash: string): Promise<void> {
-  const inputs = await inputsInText(`#…${hash.slice(-6)}`, hash);
+export async function openClassLink({ session, wait }: Loader, hash: string): Promise<void> {
+  const inputs = await wait(() => inputsInText(`#…${hash.slice(-6)}`, hash));
   const isAssignment = hash.startsWith('#assignment=');
   // An assignment stays in the URL until the student starts it, so that a reload does not lose it.
   if (!isAssignment || isGrading(session))

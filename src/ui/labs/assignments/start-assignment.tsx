@@ -6,7 +6,7 @@ import { PASS_MARK_IN_PERCENT } from '../../../labs/exams.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
-import { leaveRun, startRun } from '../state/actions.ts';
+import { openLabsPage, startRun } from '../state/actions.ts';
 import { type SavedRun, useSavedRuns } from '../state/saved-runs.ts';
 import { runOf } from './assignment-run.ts';
 import css from './assignments.module.css';
@@ -16,6 +16,7 @@ import { termsText } from './terms-text.ts';
 
 export function StartAssignment({ opened }: { readonly opened: OpenedAssignment }) {
   const t = useText();
+  const session = useSession();
   const [openedInMs] = useState(Date.now);
   const runs = useSavedRuns();
   if (opened.kind === 'refused')
@@ -29,7 +30,7 @@ export function StartAssignment({ opened }: { readonly opened: OpenedAssignment 
   const { outline, labs } = opened.assignment;
   const grade = () => {
     sendToGrading([opened]);
-    leaveRun('grading');
+    openLabsPage(session, 'grading');
   };
   return (
     <div className={`${css.page} ${css.narrow}`}>

@@ -4,6 +4,7 @@ import type { Assignment } from '../../../labs/assignment.ts';
 import type { Exam } from '../../../labs/competencies.ts';
 import { type MockExam, parseMockExam } from '../../../labs/exams.ts';
 import type { LabCard, LabSource } from '../../../labs/format/lab.ts';
+import { isInLabs } from '../../session/place.ts';
 import type { Session } from '../../session/session.ts';
 import { labsStore } from '../state/store.ts';
 import type { Input } from './read-inputs.ts';
@@ -44,7 +45,7 @@ export const useDraft = create<Draft>(() => ({
 export const useOpened = create<{ readonly opened: OpenedAssignment | null }>(() => ({ opened: null }));
 
 export const isGrading = (session: Session): boolean =>
-  session.state.isInLabs && labsStore.getState().page === 'grading';
+  isInLabs(session.state) && labsStore.getState().page === 'grading';
 
 /** What was opened for grading, one list for each drop or paste. The grading page takes it from here. */
 export const useInbox = create<{ readonly batches: readonly (readonly Input[])[] }>(() => ({ batches: [] }));

@@ -2,12 +2,14 @@
 import { ClipboardList, ListChecks } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { leaveRun } from '../state/actions.ts';
+import { useSession } from '../../session/hooks.ts';
+import { openLabsPage } from '../state/actions.ts';
 import css from './assignments.module.css';
 import './texts.ts';
 
 export function TeacherHeader({ page }: { readonly page: 'assignments' | 'grading' }) {
   const t = useText();
+  const session = useSession();
   const isGrading = page === 'grading';
   return (
     <header className={css.header}>
@@ -17,7 +19,7 @@ export function TeacherHeader({ page }: { readonly page: 'assignments' | 'gradin
       </div>
       <Button
         icon={isGrading ? ClipboardList : ListChecks}
-        onClick={() => leaveRun(isGrading ? 'assignments' : 'grading')}
+        onClick={() => openLabsPage(session, isGrading ? 'assignments' : 'grading')}
       >
         {t(isGrading ? 'assignment.create' : 'assignment.grade')}
       </Button>

@@ -10,9 +10,9 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { ProgressFooter } from '../../learn/index/progress-footer.tsx';
-import { switchMode } from '../../lesson-state/switch-mode.ts';
 import { useIsNarrow } from '../../learn/index/use-is-narrow.ts';
 import { useSession } from '../../session/hooks.ts';
+import { ensureCluster } from '../../session/places/navigator.ts';
 import {
   LAB_PROGRESS_FILE_NAME,
   readLabProgressFile,
@@ -193,8 +193,8 @@ function ForTeachers() {
   const t = useText();
   const session = useSession();
   const makeLab = () => {
-    void switchMode(session, 'playground');
-    session.set({ isInLabs: false, overlay: 'lab-maker' });
+    ensureCluster(session);
+    session.set({ overlay: 'lab-maker' });
   };
   return (
     <nav className={css.teachers} aria-label={t('labs.teachers')}>

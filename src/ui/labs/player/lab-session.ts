@@ -44,14 +44,13 @@ export function openLabSession(
   };
   const { session, stopWatching } = openWatchedSession(port, {
     ...world,
+    page,
     journal: memoryJournal(),
     draftScope: run === null || review !== null ? undefined : `${runKeyOf(run)}.${lab.id}.${attempt.seed}`,
     settings: {
       ...preferencesOf(page.state),
-      mode: 'playground',
-      isInLabs: true,
       ...(hasStarterCode(lab) && { bottomTab: 'code' }),
-      lab: isRevealed ? UNRESTRICTED : { startUs, isExam },
+      place: { kind: 'lab', rules: isRevealed ? UNRESTRICTED : { startUs, isExam } },
     },
   });
   const stopFollowing = followPreferences(session, page);
@@ -71,7 +70,7 @@ export function openLabSession(
       // A restarted engine sends the whole trace anyway.
       else if (update.kind !== 'started') return false;
       session.playhead.told();
-      session.set({ lab: UNRESTRICTED });
+      session.set({ place: { kind: 'lab', rules: UNRESTRICTED } });
       return true;
     });
   };

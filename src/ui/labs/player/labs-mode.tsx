@@ -2,7 +2,9 @@
 import { type ReactNode, useEffect } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { CommandMarks } from '../../panels/terminal/command-marks.ts';
-import { SessionProvider } from '../../session/hooks.ts';
+import { SessionProvider, useSessionState } from '../../session/hooks.ts';
+import { isPlaceReady } from '../../session/place.ts';
+import { PlaceCover } from '../../widgets/place-cover.tsx';
 import { AssignmentsPage } from '../assignments/assignments-page.tsx';
 import { GradingPage } from '../grading/grading-page.tsx';
 import { LabIndex } from '../index/lab-index.tsx';
@@ -14,14 +16,12 @@ import { hidesChecks, type LabTask, labsStore, useLabs, useTask } from '../state
 import '../state/texts.ts';
 import { ErrorDialog } from './dialogs.tsx';
 import { LabsTopBar } from './labs-top-bar.tsx';
-import { followLabsUrl } from './labs-url.ts';
 import { OtherTab } from './other-tab.tsx';
 import { checksByCommand } from './passing-commands.ts';
 import css from './player.module.css';
 import { Results } from './results.tsx';
 import { TaskPanel } from './task-panel.tsx';
 import { useRun } from './use-run.ts';
-import { usePausedPage } from '../../session/use-paused-page.ts';
 
 declare global {
   interface Window {
@@ -37,12 +37,10 @@ interface LabsModeProps {
 }
 
 export function LabsMode({ connect, workspace }: LabsModeProps) {
-  usePausedPage();
   useEffect(() => {
     window.__orreryLabs = labsStore;
     // Now, so that a grade can be written at once.
     void labProgress.load();
-    return followLabsUrl();
   }, []);
   return (
     <ConnectEngineContext value={connect}>
@@ -58,12 +56,11 @@ export function LabsMode({ connect, workspace }: LabsModeProps) {
 
 function CurrentPage({ workspace }: Pick<LabsModeProps, 'workspace'>) {
   useRun();
-  const t = useText();
   const page = useLabs((state) => state.page);
+  if (!useSessionState(isPlaceReady)) return <PlaceCover />;
   if (page === 'run') return <Player workspace={workspace} />;
   return (
     <main id="map" className={css.overview} tabIndex={-1}>
-      {page === 'loading' && <p className={css.loading}>{t('shell.loading')}</p>}
       {(page === 'open-elsewhere' || page === 'taken-over') && <OtherTab page={page} />}
       {page === 'results' && <Results />}
       {page === 'index' && <LabIndex />}

@@ -8,7 +8,7 @@ import { LanguageMenu, ModeSwitch, SettingsButton } from '../../panels/top-bar/t
 import bar from '../../panels/top-bar/top-bar.module.css';
 import { useSession } from '../../session/hooks.ts';
 import { runTitleOf } from '../index/mock-exam.ts';
-import { leaveRun } from '../state/actions.ts';
+import { openLabsPage } from '../state/actions.ts';
 import { currentTask, isRunFinished, useLabs } from '../state/store.ts';
 import { ConfirmDialog } from './dialogs.tsx';
 import { formatTime } from './format-time.ts';
@@ -56,6 +56,7 @@ export function LabsTopBar() {
 
 function LeaveButton({ isTimed }: { readonly isTimed: boolean }) {
   const t = useText();
+  const session = useSession();
   const [isAsking, setAsking] = useState(false);
   const label = useLabs(({ review, page, run }) => {
     if (review !== null) return t('lab.review.leave');
@@ -67,7 +68,7 @@ function LeaveButton({ isTimed }: { readonly isTimed: boolean }) {
         look="quiet"
         icon={LogOut}
         aria-label={label}
-        onClick={() => (isTimed ? setAsking(true) : leaveRun())}
+        onClick={() => (isTimed ? setAsking(true) : openLabsPage(session))}
       >
         <span className={css.wideOnly}>{label}</span>
       </Button>
@@ -75,7 +76,7 @@ function LeaveButton({ isTimed }: { readonly isTimed: boolean }) {
         <ConfirmDialog
           title={label}
           text={t('lab.leave.timed')}
-          run={() => leaveRun()}
+          run={() => openLabsPage(session)}
           onClose={() => setAsking(false)}
         />
       )}

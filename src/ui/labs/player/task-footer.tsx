@@ -9,7 +9,7 @@ import { Menu, type MenuEntry } from '../../kit/menu.tsx';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
-import { leaveRun, restartTask, showTask, startLab } from '../state/actions.ts';
+import { openLabsPage, restartTask, showTask, startLab } from '../state/actions.ts';
 import { useConnectEngine } from '../state/check-lab.ts';
 import { LabLine } from '../state/lab-text.tsx';
 import { isSingleLab, type LabRun } from '../state/run.ts';
@@ -148,7 +148,7 @@ function EndedActions({ task, run }: FooterProps) {
         <Button icon={Shuffle} onClick={() => startNextVariant(session, task, run)}>
           {t('lab.variant')}
         </Button>
-        <Button look="primary" onClick={() => leaveRun()}>
+        <Button look="primary" onClick={() => openLabsPage(session)}>
           {t('lab.all')}
         </Button>
       </div>

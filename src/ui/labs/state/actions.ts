@@ -1,8 +1,11 @@
 /** Starts, changes and leaves runs. `session` can be any session: it is used to switch the page to Labs. */
 import { type Attempt, type Grade, HINT_COSTS, labAtRevision, type LabRef } from '../../../labs/attempt.ts';
-import { loadLabSource } from '../../../labs/catalog.ts';
+import { labCards, loadLabSource } from '../../../labs/catalog.ts';
 import { type Lab, LAB_REVISION } from '../../../labs/format/lab.ts';
+import { isInLabs, isPlaceReady } from '../../session/place.ts';
+import { goTo } from '../../session/places/navigator.ts';
 import type { Session } from '../../session/session.ts';
+import { placeOfLabs, searchOfLab, searchOfPage } from './labs-place.ts';
 import { isSingleLab, type LabMode, type LabRun, randomSeed, runKeyOf } from './run.ts';
 import { ownRun, type RunOwner } from './run-owner.ts';
 import { isUnfinished, type SavedRun } from './saved-runs.ts';
@@ -23,45 +26,40 @@ import './texts.ts';
 
 const SHOWN_ID_LENGTH_MAX = 60;
 
-/** Only the latest request to open something counts. */
-let latestRequest = 0;
 /** One request at a time asks for a run, so that it never finds the lock held by this tab. */
 let opening = Promise.resolve();
 let owner: RunOwner | null = null;
 
 async function loadLab({ id, seed, source }: LabRef): Promise<Lab | LabsError> {
   const params = { id: id.slice(0, SHOWN_ID_LENGTH_MAX) };
-  try {
-    const [files, { readLab }] = await Promise.all([
-      source ?? loadLabSource(id),
-      import('../../../labs/format/read-lab.ts'),
-    ]);
-    if (files === undefined) return { text: { code: 'lab.error.unknown', params }, problems: [] };
-    const { lab, problems } = readLab(files, seed);
-    return lab ?? { text: { code: 'lab.error.invalid', params }, problems };
-  } catch {
-    return { text: { code: 'lab.error.load', params }, problems: [] };
-  }
+  const [files, { readLab }] = await Promise.all([
+    source ?? loadLabSource(id),
+    import('../../../labs/format/read-lab.ts'),
+  ]);
+  if (files === undefined) return { text: { code: 'lab.error.unknown', params }, problems: [] };
+  const { lab, problems } = readLab(files, seed);
+  return lab ?? { text: { code: 'lab.error.invalid', params }, problems };
 }
 
-/** Loads labs, and then calls `show`. If one fails, the page stays as it was. */
+/** Loads labs, and then calls `show`. If one is invalid, Labs stays as it was and says why. */
 async function open(
   session: Session,
   refs: readonly LabRef[],
   show: (labs: readonly Lab[], isLatest: () => boolean) => Promise<void> | void,
+  search?: string,
 ): Promise<void> {
-  const request = (latestRequest += 1);
-  const isLatest = () => request === latestRequest;
-  if (!session.state.isInLabs) labsStore.setState({ page: 'loading' });
-  session.set({ isInLabs: true, overlay: null });
-  const loaded = await Promise.all(refs.map(loadLab));
-  if (!isLatest()) return;
-  const error = loaded.find((one): one is LabsError => !('id' in one));
-  if (error !== undefined) return showError(session, error);
-  const labs = loaded.filter((one): one is Lab => 'id' in one);
-  const shown = opening.then(() => (isLatest() ? show(labs, isLatest) : undefined));
-  opening = shown.catch(() => undefined);
-  await shown;
+  const title = refs.length === 1 ? labCards.find(({ id }) => id === refs[0]?.id)?.title : undefined;
+  session.page.set({ overlay: null });
+  await goTo(session, { kind: 'lab', ...(title && { title }), ...(search && { search }) }, async (loader) => {
+    const isLatest = () => !loader.isLeft;
+    const loaded = await loader.wait(() => Promise.all(refs.map(loadLab)));
+    const error = loaded.find((one): one is LabsError => !('id' in one));
+    if (error !== undefined) return showError(session, error);
+    const labs = loaded.filter((one): one is Lab => 'id' in one);
+    const shown = opening.then(() => (isLatest() ? show(labs, isLatest) : undefined));
+    opening = shown.catch(() => undefined);
+    await shown;
+  });
 }
 
 function releaseRun(): void {
@@ -75,9 +73,17 @@ function replaceRun(state: Partial<LabsState>): void {
   labsStore.setState({ ...NO_RUN, page: 'run', error: null, session: null, generation, ...state });
 }
 
+/** Shows Labs as it is in the store. */
+export function showLabs(session: Session): void {
+  if (labsStore.getState().page === 'loading') labsStore.setState({ page: 'index' });
+  void goTo(session, placeOfLabs(labsStore.getState()), () => undefined);
+}
+
 export function showError(session: Session, error: LabsError): void {
-  session.set({ isInLabs: true, overlay: null });
-  labsStore.setState(({ page }) => ({ error, page: page === 'loading' ? 'index' : page }));
+  const { page } = session;
+  page.set({ overlay: null });
+  labsStore.setState({ error });
+  if (!isInLabs(page.state) || !isPlaceReady(page.state)) showLabs(page);
 }
 
 function freshTask(lab: Lab, { id, seed, source }: LabRef): LabTask {
@@ -145,10 +151,15 @@ export function startLab(
   mode: LabMode = 'practice',
 ): Promise<void> {
   const refs = [{ ...rest, seed }];
-  return open(session, refs, (labs, isLatest) => {
-    const limitInSeconds = mode === 'exam' ? (labs[0]?.minutes ?? 0) * 60 : null;
-    return showRun({ title: '', mode, limitInSeconds, labs: refs }, labs, isLatest);
-  });
+  return open(
+    session,
+    refs,
+    (labs, isLatest) => {
+      const limitInSeconds = mode === 'exam' ? (labs[0]?.minutes ?? 0) * 60 : null;
+      return showRun({ title: '', mode, limitInSeconds, labs: refs }, labs, isLatest);
+    },
+    rest.source === undefined ? searchOfLab(rest.id, seed, mode) : undefined,
+  );
 }
 
 /** Shows somebody's attempt with its debrief. Without a `grade`, the player computes it. */
@@ -173,14 +184,16 @@ export function reviewAttempt(
 }
 
 /** Shows the index or one of the teacher's pages. A run in progress is saved. */
-export function openLabsPage(session: Session, page: OverviewPage): void {
-  session.set({ isInLabs: true, overlay: null });
-  leaveRun(page);
+export function openLabsPage(
+  session: Session,
+  page: OverviewPage = labsStore.getState().review?.returnTo ?? 'index',
+): void {
+  session.page.set({ overlay: null });
+  void goTo(session, { kind: 'labs', search: searchOfPage(page) }, () => leaveRun(page));
 }
 
 /** The run is saved, and `startRun` resumes it. Its clock keeps running. */
-export function leaveRun(page: OverviewPage = labsStore.getState().review?.returnTo ?? 'index'): void {
-  latestRequest += 1;
+export function leaveRun(page: OverviewPage): void {
   releaseRun();
   labsStore.setState({ ...NO_RUN, page });
 }

@@ -3,6 +3,7 @@ import { ListVideo, PencilLine } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
+import { ensureCluster } from '../../session/places/navigator.ts';
 import type { Session } from '../../session/session.ts';
 import { LessonFileButton } from './lesson-file-button.tsx';
 import css from './custom-lesson-list.module.css';
@@ -18,6 +19,10 @@ const openFile = async (session: Session, name: string, content: string): Promis
 export function CustomLessonList({ onOpen }: { readonly onOpen: (id: string) => void }) {
   const t = useText();
   const session = useSession();
+  const makeLesson = () => {
+    ensureCluster(session);
+    session.set({ overlay: 'lesson-maker' });
+  };
   return (
     <section className={css.own} aria-label={t('lessons.custom')}>
       <h3>{t('lessons.custom')}</h3>
@@ -26,7 +31,7 @@ export function CustomLessonList({ onOpen }: { readonly onOpen: (id: string) => 
           {card.title[t.locale]}
         </Button>
       ))}
-      <Button look="quiet" icon={PencilLine} onClick={() => session.set({ overlay: 'lesson-maker' })}>
+      <Button look="quiet" icon={PencilLine} onClick={makeLesson}>
         {t('lessons.make')}
       </Button>
       <Button look="quiet" icon={ListVideo} onClick={() => session.set({ overlay: 'playlists' })}>

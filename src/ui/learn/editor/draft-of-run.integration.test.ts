@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { writeDraft } from '../../../lessons/format/lesson-draft.ts';
 import type { Action } from '../../../protocol/action.ts';
 import { translatorFor } from '../../kit/i18n.ts';
+import { lessonOf } from '../../session/place.ts';
 import { memoryJournal } from '../../storage/journal.ts';
 import { currentMomentRecord } from '../../session/current-moment.ts';
 import { encodeShareCode } from '../../storage/link/share-code.ts';
@@ -91,6 +92,6 @@ test('what was done becomes a lesson that plays to its end, and a state that oth
   expect(importLessonFile(session, 'mine.lesson', writeDraft({ ...draft, texts }))?.id).toBe('~mine');
   await catchUpToStep(session, { lesson: 'mine', step: steps.length, isPermanent: true });
   expect(branches(session)).toEqual(['main 3', 'Shared state 3', 'Who counts? 3']);
-  expect(session.state.lesson).toBe('~mine');
+  expect(lessonOf(session.state)).toBe('~mine');
   await expect(openSharedState(session, 'mine@9')).rejects.toMatchObject({ text: { params: { most: 8 } } });
 });

@@ -4,6 +4,7 @@ import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { readLessonFile } from '../../../lessons/format/lesson-file.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { sceneOf } from '../../../lessons/format/scene.ts';
+import { ensureCluster } from '../../session/places/navigator.ts';
 import type { Session } from '../../session/session.ts';
 import { isPreset } from '../../storage/worlds.ts';
 import { startLesson } from '../../lesson-state/lesson-lifecycle.ts';
@@ -41,6 +42,7 @@ function wrongFileCode(content: string): string {
 
 export function showLessonLoadFailure(session: Session, bad: Partial<LessonLoadFailure>): null {
   failures.set(session, { text: null, problems: [], name: '', content: '', ...bad });
+  ensureCluster(session);
   session.set({ overlay: 'lesson-maker' });
   return null;
 }
@@ -141,12 +143,4 @@ export async function fetchLesson(session: Session, from: string): Promise<Lesso
     if (error instanceof EncodingError) return showLessonLoadFailure(session, { name, text: error.text });
     return missing(error instanceof Error ? error.message : String(error));
   }
-}
-
-/** Opens what `?lesson=` names. `shown` is the lesson that a moment in the same address tells: that goes on where the moment stands. */
-export async function openLessonFromUrl(session: Session, from: string, shown: string | null): Promise<void> {
-  const lesson = await fetchLesson(session, from);
-  if (lesson === null) return;
-  if (shown === null) await startLesson(session, lesson.id);
-  else if (shown === lesson.id) session.set({ lesson: shown });
 }

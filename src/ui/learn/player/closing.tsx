@@ -4,7 +4,7 @@ import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { leaveLesson } from '../../lesson-state/lesson-lifecycle.ts';
+import { tryLessonByHand } from '../../lesson-state/lesson-lifecycle.ts';
 import { asLessonStep } from '../../narration/story-step.ts';
 import { exhibitsOf } from '../../session/canvas.ts';
 import { useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
@@ -50,7 +50,7 @@ export function Closing({ lesson, moment, runs, isSolved }: ClosingProps) {
             {t(isSummary ? 'lessons.closing.picture' : 'lessons.closing.summary')}
           </Button>
         )}
-        <Button look="quiet" icon={Hand} onClick={() => void leaveLesson(session)}>
+        <Button look="quiet" icon={Hand} onClick={() => void tryLessonByHand(session)}>
           {t('lessons.closing.byHand')}
         </Button>
       </Callout>

@@ -60,9 +60,7 @@ export function AnswerFeedback({
         <CodeText text={{ code: `${code}.why`, params }} />
       </p>
       <div className={css.actions}>
-        {misconception !== undefined && (
-          <WhatIfButton lessonId={played.lesson.id} misconception={misconception} />
-        )}
+        {misconception !== undefined && <WhatIfButton misconception={misconception} />}
         <Button
           icon={ArrowRight}
           size="large"

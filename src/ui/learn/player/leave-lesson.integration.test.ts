@@ -3,6 +3,7 @@ import { lessonFolders, readLessonFolder } from '../../../../scripts/build/lesso
 import { resumeLesson, isLessonInProgress, leaveLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import { lessonMomentAt } from '../../lesson-state/lesson-narration.ts';
 import { NO_PROGRESS, savedProgressOf, saveProgress } from '../../lesson-state/progress.ts';
+import { lessonOf } from '../../session/place.ts';
 import { runLesson } from './testing/run-lesson.ts';
 
 const idle = async () => {
@@ -28,7 +29,7 @@ test('whoever leaves a lesson finds it as it was, whatever was done to the clust
 
   await leaveLesson(session);
   await idle();
-  expect(session.state.lesson).toBeNull();
+  expect(lessonOf(session.state)).toBeNull();
   expect(session.state.branch).not.toBe('main');
   expect(session.playhead.us).toBe(before.us);
   expect(session.wholeTrace.objectsAt(before.us, 'pods/default/shop-')).toHaveLength(2);

@@ -5,21 +5,22 @@ import { useStore } from 'zustand';
 import { lessonCards } from '../../../lessons/catalog.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { setResumableLesson } from '../../lesson-state/lesson-branches.ts';
 import { lessonLabel } from '../../lesson-state/lesson-label.ts';
 import { asLessonStep } from '../../narration/story-step.ts';
 import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
+import { goTo, updatePlace } from '../../session/places/navigator.ts';
 import { SubjectHighlight } from '../../widgets/subjects/subject-highlight.tsx';
 import { type DialRuns, useDialRuns } from '../dial/use-dial-runs.ts';
 import { Closing } from './closing.tsx';
 import { SetupNote } from './setup-note.tsx';
-import { useWhatIfRun } from './what-if-run.ts';
 import { WhatIfLayer } from './what-if-layer.tsx';
 import css from './player.module.css';
 import { pendingVerdict } from './pending-verdict.ts';
 import { AnswerFeedback } from './feedback.tsx';
 import { LessonTitle, LessonExitSlot } from './lesson-slots.tsx';
 import { LessonFaultButtons } from './fault-buttons.tsx';
-import { resumeLesson, leaveLesson, setResumableLesson } from '../../lesson-state/lesson-lifecycle.ts';
+import { resumeLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import { lessonMomentAt } from '../../lesson-state/lesson-narration.ts';
 import type { LessonPlayer } from './play-lesson.ts';
 import {
@@ -30,7 +31,7 @@ import {
 } from '../../lesson-state/progress.ts';
 import { QuestionOnMap } from './question-on-map.tsx';
 import './texts.ts';
-import { useLessonPlayer } from './use-lesson-player.ts';
+import { useLessonPlayer } from './running-lesson.ts';
 import { GoalReached, YourTurn } from './your-turn.tsx';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
@@ -49,10 +50,10 @@ export function LessonLayer() {
 
 function LessonControls() {
   const played = useLessonPlayer();
-  const whatIf = useWhatIfRun();
-  const branch = useSessionState((state) => state.branch);
-  if (played !== null) return <RunningLesson key={played.lesson.id} played={played} />;
-  return whatIf !== null && whatIf.branch === branch ? <WhatIfLayer whatIf={whatIf} /> : <ResumeButton />;
+  const kind = useSessionState((state) => state.place.kind);
+  if (played === null) return kind === 'playground' || kind === 'what-if' ? <ResumeButton /> : null;
+  if (kind === 'counterexample') return <WhatIfLayer scene={played.lesson} />;
+  return <RunningLesson key={played.lesson.id} played={played} />;
 }
 
 /** A lesson that was left can be taken up again from anywhere, until the reader wants no more of it. */
@@ -60,9 +61,8 @@ function ResumeButton() {
   const t = useText();
   const session = useSession();
   const progress = useSavedProgress();
-  const isFree = useSessionState((state) => state.lesson === null && state.branches.length > 0);
   const left = lessonCards.find(({ id }) => progress[id]?.isLeft === true && !progress[id].isDone);
-  if (!isFree || left === undefined) return null;
+  if (left === undefined) return null;
   return (
     <LessonExitSlot>
       <button type="button" title={left.title[t.locale]} onClick={() => void resumeLesson(session, left.id)}>
@@ -90,13 +90,14 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
   const runs = useDialRuns(lesson, step >= lesson.steps.length - DIAL_LEAD_IN_STEPS);
   useEffect(() => {
     if (step === 0) return;
+    updatePlace(session, 'lesson', { step });
     saveProgress(lesson.id, { step, ...(step === lesson.steps.length ? { isDone: true } : {}) });
-  }, [lesson, step]);
+  }, [session, lesson, step]);
   return (
     <div ref={layer} className={css.layer} data-lesson-id={lesson.id} data-step={moment?.step.text}>
       <LessonTitle title={lessonLabel(t, lesson.id, lesson.texts[t.locale].title)} />
       <LessonExitSlot>
-        <button type="button" onClick={() => void leaveLesson(session)}>
+        <button type="button" onClick={() => void goTo(session, { kind: 'learn' })}>
           <X size={16} strokeWidth={1.75} aria-hidden />
           {t('lessons.leave')}
         </button>

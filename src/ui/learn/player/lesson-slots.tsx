@@ -15,7 +15,7 @@ export function LessonTitle({ title }: { readonly title: string }) {
 export function LessonExitSlot({ children }: { readonly children: ReactNode }) {
   const inStrip = useSlot('way');
   const inTopBar = useSlot('title');
-  const isInLesson = useSessionState((state) => state.lesson !== null);
+  const isInLesson = useSessionState((state) => state.place.kind === 'lesson');
   const isBesideTitle = useIsPhone() && isInLesson;
   const slot = isBesideTitle ? (inTopBar ?? inStrip) : (inStrip ?? inTopBar);
   return slot && createPortal(<div className={css.bar}>{children}</div>, slot);

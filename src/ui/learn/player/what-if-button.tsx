@@ -10,13 +10,7 @@ import { openWhatIfRun } from './what-if-run.ts';
 import css from './player.module.css';
 
 /** Offers to see for oneself what would be if a misconception were true; nothing where it has no counter-world. */
-export function WhatIfButton({
-  lessonId,
-  misconception,
-}: {
-  readonly lessonId: string;
-  readonly misconception: string;
-}) {
+export function WhatIfButton({ misconception }: { readonly misconception: string }) {
   const t = useText();
   const session = useSession();
   const [scene, setScene] = useState<Lesson | null>(null);
@@ -31,11 +25,7 @@ export function WhatIfButton({
   }, [misconception]);
   if (scene === null) return null;
   return (
-    <Button
-      className={css.whatIf}
-      icon={Split}
-      onClick={() => void openWhatIfRun(session, lessonId, misconception)}
-    >
+    <Button className={css.whatIf} icon={Split} onClick={() => void openWhatIfRun(session, misconception)}>
       {scene.texts[t.locale].title}
     </Button>
   );

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { readLessonFolder } from '../../../../scripts/build/lesson-files.ts';
+import { lessonOf } from '../../session/place.ts';
 import { closeWhatIfRun, openWhatIfRun } from './what-if-run.ts';
 import { saveProgress } from '../../lesson-state/progress.ts';
 import { runLesson } from './testing/run-lesson.ts';
@@ -22,7 +23,7 @@ test('a what-if run has its own branch, and the lesson resumes where it was left
   await closeWhatIfRun(session, { demo: 'first-pod', misconception: 'M12', branch: session.state.branch });
   await expect.poll(() => session.state.branches.map(({ id }) => id)).toEqual([branch]);
   expect(Math.floor(session.playhead.us)).toBe(standUs);
-  expect(session.state.lesson).toBe('first-pod');
+  expect(lessonOf(session.state)).toBe('first-pod');
 });
 
 test('a misconception without a counter-world changes nothing', async () => {

@@ -6,6 +6,7 @@ import { translatorFor } from '../../kit/i18n.ts';
 import { lessonAnswers } from '../../panels/export/lesson-answers.ts';
 import { snapshotOf, waitForPaint } from '../../panels/export/offscreen-map.tsx';
 import { takeStoryStep } from '../../panels/export/take-story-step.ts';
+import { lessonOf } from '../../session/place.ts';
 import { togglePresenting } from '../../session/presenting.ts';
 import type { Session } from '../../session/session.ts';
 import { lessonPosition } from '../../lesson-state/current-lesson.ts';
@@ -57,7 +58,7 @@ async function lessonSlides(
   signal: AbortSignal,
 ): Promise<readonly Slide[]> {
   const t = translatorFor(session.state.locale);
-  const lesson = await loadAnyLesson(session.state.lesson ?? '');
+  const lesson = await loadAnyLesson(lessonOf(session.state) ?? '');
   if (lesson === undefined) return [];
   const pictures = new Map<
     string,

@@ -1,6 +1,7 @@
 /** The starting values of an item that the teacher adds. */
 import type { Translate } from '../../kit/i18n.ts';
 import { insideOf, layerOf, viewOf } from '../../session/canvas.ts';
+import { lessonOf } from '../../session/place.ts';
 import type { Session } from '../../session/session.ts';
 import { allLessonCards } from '../../lesson-state/custom-lessons.ts';
 import { partsAt, portableName } from '../../lesson-state/resolve-names.ts';
@@ -31,7 +32,7 @@ export function newItem(kind: PlaylistItem['kind'], session: Session, t: Transla
   const common = { minutes: 3, notes: '' };
   switch (kind) {
     case 'lesson':
-      return { kind, lesson: state.lesson ?? allLessonCards()[0]?.id ?? '', from: '', to: '', ...common };
+      return { kind, lesson: lessonOf(state) ?? allLessonCards()[0]?.id ?? '', from: '', to: '', ...common };
     case 'architecture':
       return { kind, architecture: viewOf(state) === 'architecture' ? layerOf(state) : 'tour', ...common };
     case 'component':

@@ -2,12 +2,11 @@
 import { useEffect } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { formatElapsed, useNowInMs } from '../../kit/wall-clock.ts';
-import { tourOf } from '../../session/canvas.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { itemTitle } from './item-title.ts';
 import css from './playlist-stage.module.css';
 import { plannedMinutes, textIn } from './playlist.ts';
-import { isCovered, type PlaylistRun, rememberTourStep, reopenAfterReload } from './run.ts';
+import { type PlaylistRun, reopenAfterReload } from './run.ts';
 
 interface PlaylistStageProps {
   readonly run: PlaylistRun;
@@ -21,29 +20,21 @@ export function PlaylistStage({ run, hasPosition }: PlaylistStageProps) {
   useEffect(() => {
     if (isReady) void reopenAfterReload(session);
   }, [session, isReady]);
-  const tour = useSessionState(tourOf);
-  const isShown = run.shown !== null;
-  useEffect(() => {
-    if (tour !== null && isShown) rememberTourStep(tour);
-  }, [tour, isShown]);
   return (
-    <>
-      {isCovered(run) && <Slide run={run} />}
-      {hasPosition && (
-        <p className={css.position}>
-          <PlaylistPosition run={run} />
-        </p>
-      )}
-    </>
+    hasPosition && (
+      <p className={css.position}>
+        <PlaylistPosition run={run} />
+      </p>
+    )
   );
 }
 
-function Slide({ run: { playlist, item, shown, problem } }: { readonly run: PlaylistRun }) {
+export function Slide({ run: { playlist, item, isShown, problem } }: { readonly run: PlaylistRun }) {
   const t = useText();
   const title = itemTitle(item, t);
   const lecture = textIn(playlist.title, t.locale);
   return (
-    <div className={css.slide} role="status" aria-busy={shown === null}>
+    <div className={css.slide} role="status" aria-busy={!isShown}>
       <div>
         <h1>{title}</h1>
         {item.kind === 'slide' && <p>{textIn(item.caption, t.locale)}</p>}

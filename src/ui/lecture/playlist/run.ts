@@ -1,14 +1,15 @@
 /** The playlist that is being presented, and the place in it. Both survive a reload of the tab. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { showTourStep } from '../../architecture/tour.ts';
 import type { TranslatableText } from '../../kit/i18n.ts';
 import { useSessionState } from '../../session/hooks.ts';
+import { showsCluster } from '../../session/place.ts';
+import { goTo } from '../../session/places/navigator.ts';
 import { togglePresenting } from '../../session/presenting.ts';
 import type { Session } from '../../session/session.ts';
 import type { SessionState } from '../../session/state.ts';
 import { type Playlist, type PlaylistItem, plannedMinutes } from './playlist.ts';
-import { type ItemEnd, openComponent, showItem } from './show-item.ts';
+import { isItemInPlace, type ItemEnd, openComponent, showItem } from './show-item.ts';
 
 const KEY = 'kube-orrery.playlist-run';
 
@@ -18,11 +19,9 @@ export interface PlaylistRun {
   readonly item: PlaylistItem;
   /** Wall-clock time at which the first item was due to start. */
   readonly sinceMs: number;
-  /** What the item put on the screen; null while it is loading. */
-  readonly shown: Pick<SessionState, 'world' | 'lesson'> | null;
+  /** False while the item is loading. */
+  readonly isShown: boolean;
   readonly problem: TranslatableText | null;
-  /** The step of the Architecture tour, which the session does not save. */
-  readonly tour?: number;
 }
 
 /** `isRestored`: the run was read after a reload, and its view has not been reopened yet. */
@@ -49,12 +48,22 @@ try {
 }
 
 /** A playlist pauses while the teacher is in another lesson or cluster, and continues when they return. */
-const isOnScreen = ({ shown }: PlaylistRun, { world, lesson }: SessionState): boolean =>
-  shown === null || (shown.world === world && shown.lesson === lesson);
+function isOnScreen(run: PlaylistRun, { place }: SessionState): boolean {
+  if (!run.isShown || run.problem !== null) return true;
+  return [run.item, itemBehindSlide(run)].some((item) => item !== undefined && isItemInPlace(item, place));
+}
+
+/** The next item loads while the class reads a title slide. */
+function itemBehindSlide({ playlist, index, item }: PlaylistRun): PlaylistItem | undefined {
+  const next = playlist.items[index + 1];
+  return item.kind === 'slide' && (next?.kind === 'lesson' || next?.kind === 'architecture')
+    ? next
+    : undefined;
+}
 
 /** Whether a slide hides the canvas: a title slide, or the title of an item that is loading or has failed. */
-export const isCovered = ({ item, shown, problem }: PlaylistRun): boolean =>
-  item.kind === 'slide' || shown === null || problem !== null;
+export const isCovered = ({ item, isShown, problem }: PlaylistRun): boolean =>
+  item.kind === 'slide' || !isShown || problem !== null;
 
 export function activeRun(session: Session): PlaylistRun | null {
   const { run } = store.getState();
@@ -64,7 +73,7 @@ export function activeRun(session: Session): PlaylistRun | null {
 /** Whether an item is loading, or its cluster is still being restored after a reload. */
 export function isPlaylistLoading(session: Session): boolean {
   const { run, isRestored } = store.getState();
-  return run?.shown === null || (isRestored && session.state.engine === 'starting');
+  return (run !== null && !run.isShown) || (isRestored && session.state.placeStatus.kind === 'loading');
 }
 
 /** The run, even while it is paused. */
@@ -75,30 +84,43 @@ export function useActiveRun(): PlaylistRun | null {
   return useSessionState((state) => run !== null && isOnScreen(run, state)) ? run : null;
 }
 
-/** Items load one after the other, because each may replace the cluster. */
-let loading: Promise<void> = Promise.resolve();
+/** The item behind the slide on screen. */
+let prepared: { readonly item: PlaylistItem; readonly problem: Promise<TranslatableText | null> } | undefined;
+
+const load = (session: Session, item: PlaylistItem, at: ItemEnd, isWanted: () => boolean) =>
+  showItem(session, item, at, isWanted).catch((error: unknown) => ({
+    code: 'playlist.bad.failed',
+    params: { reason: String(error) },
+  }));
+
+function showSlide(session: Session, run: PlaylistRun): void {
+  const item = itemBehindSlide(run);
+  // Until the next item's place opens, this one keeps the slide on screen.
+  void goTo(session, { kind: 'lecture' });
+  setRun({ ...run, isShown: true });
+  if (item === undefined) return;
+  const isWanted = () => prepared?.item === item || store.getState().run?.item === item;
+  prepared = { item, problem: load(session, item, 'start', isWanted) };
+}
 
 /** Shows an item of the run. Does nothing before the first and after the last one. */
-export function goToItem(
+export async function goToItem(
   session: Session,
   { playlist, sinceMs }: Pick<PlaylistRun, 'playlist' | 'sinceMs'>,
   index: number,
   at: ItemEnd = 'start',
 ): Promise<void> {
   const item = playlist.items[index];
-  if (item === undefined) return loading;
-  const run: PlaylistRun = { playlist, sinceMs, index, item, shown: null, problem: null };
+  if (item === undefined) return;
+  const ahead =
+    prepared?.item === item && at === 'start' && activeRun(session) !== null ? prepared : undefined;
+  prepared = undefined;
+  const run: PlaylistRun = { playlist, sinceMs, index, item, isShown: false, problem: null };
+  if (item.kind === 'slide') return showSlide(session, run);
   setRun(run);
-  loading = loading.then(async () => {
-    if (store.getState().run !== run) return;
-    const problem = await showItem(session, item, at).catch((error: unknown) => ({
-      code: 'playlist.bad.failed',
-      params: { reason: String(error) },
-    }));
-    const { world, lesson } = session.state;
-    if (store.getState().run === run) setRun({ ...run, shown: { world, lesson }, problem });
-  });
-  return loading;
+  const isWanted = () => store.getState().run === run;
+  const problem = await (ahead?.problem ?? load(session, item, at, isWanted));
+  if (isWanted()) setRun({ ...run, isShown: true, problem });
 }
 
 /** Presents a playlist from an item. Unless `sinceMs` is given, the clock starts at that item's planned time. */
@@ -109,23 +131,18 @@ export function presentPlaylist(
   sinceMs = Date.now() - plannedMinutes(playlist, index) * 60_000,
 ): Promise<void> {
   session.set({ overlay: null });
+  if (!showsCluster(session.state)) void goTo(session, { kind: 'lecture' });
   if (session.state.presenting === null) togglePresenting(session);
   return goToItem(session, { playlist, sinceMs }, index);
 }
 
 export const endPlaylist = (): void => setRun(null);
 
-export function rememberTourStep(tour: number): void {
-  const { run, isRestored } = store.getState();
-  if (run?.shown && !isRestored) setRun({ ...run, tour });
-}
-
-/** After a reload the session restores the cluster and the lesson, but not the other views. */
+/** After a reload the page returns to the item's place, but not to its inside view. */
 export async function reopenAfterReload(session: Session): Promise<void> {
   const run = activeRun(session);
   if (run === null || !store.getState().isRestored) return;
   store.setState({ isRestored: false });
-  if (run.shown === null || run.item.kind === 'architecture') await goToItem(session, run, run.index);
+  if (!run.isShown) await goToItem(session, run, run.index);
   else if (run.item.kind === 'component') openComponent(session, run.item);
-  if (run.tour !== undefined) showTourStep(session, run.tour);
 }

@@ -1,16 +1,18 @@
 /** Puts a playlist item on the screen, and tells where its steps begin and end. */
 import type { Lesson } from '../../../lessons/format/lesson.ts';
-import { showTourStep, TOUR } from '../../architecture/tour.ts';
+import { TOUR } from '../../architecture/tour.ts';
 import { type TranslatableText, translatorFor } from '../../kit/i18n.ts';
-import { tourOf, withArchitecture, withInside, without, withView } from '../../session/canvas.ts';
-import { setMode } from '../../session/mode.ts';
+import { tourOf, withInside, without, withView } from '../../session/canvas.ts';
+import { lessonOnBranch } from '../../lesson-state/lesson-branches.ts';
+import { settingsFor } from '../../playback/pace-settings.ts';
+import type { Place } from '../../session/place.ts';
+import { goTo } from '../../session/places/navigator.ts';
+import { beginCluster, showWorld } from '../../session/places/open-cluster.ts';
 import type { Session } from '../../session/session.ts';
-import { whenReady } from '../../session/when-ready.ts';
 import { currentXrayView, findPart } from '../../lesson-state/resolve-names.ts';
 import { lessonPosition } from '../../lesson-state/current-lesson.ts';
 import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
-import { fastForwardLesson } from '../../lesson-state/fast-forward.ts';
-import { leaveLesson, startCluster, startLesson } from '../../lesson-state/lesson-lifecycle.ts';
+import { copyRun, startLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import { itemTitle } from './item-title.ts';
 import type { ItemOf, PlaylistItem } from './playlist.ts';
 import { findBrokenReference, stepRangeOf } from './references.ts';
@@ -18,32 +20,35 @@ import { findBrokenReference, stepRangeOf } from './references.ts';
 /** An item is entered at its start, or at its end when the presenter goes back. */
 export type ItemEnd = 'start' | 'end';
 
-const ATTACH_POLL_IN_MS = 20;
-const ATTACH_POLLS_MAX = 500;
-
-async function showLesson(session: Session, item: ItemOf<'lesson'>, at: ItemEnd): Promise<void> {
-  const lesson = await loadAnyLesson(item.lesson);
-  if (lesson === undefined) return;
-  await startLesson(session, lesson.id);
-  const [first, last] = stepRangeOf(item, lesson);
-  await fastForwardLesson(session, lesson, (at === 'start' ? first : last) + 1);
-  // The player attaches on the next render. Until then, the clicker would step through the automatic narration.
-  for (let i = 0; i < ATTACH_POLLS_MAX && !session.storySteps.some(({ kind }) => kind === 'lesson'); i += 1)
-    await new Promise((done) => {
-      setTimeout(done, ATTACH_POLL_IN_MS);
-    });
+/** The place that shows an item. A slide has none of its own. */
+export function isItemInPlace(item: PlaylistItem, place: Place): boolean {
+  if (item.kind === 'lesson') return place.kind === 'lesson' && place.id === item.lesson;
+  return place.kind === (item.kind === 'architecture' ? 'architecture' : 'lecture');
 }
 
-async function showArchitecture(
+function showArchitecture(
   session: Session,
   { architecture }: ItemOf<'architecture'>,
   at: ItemEnd,
-): Promise<void> {
-  const { openArchitecture } = await import('../../architecture/open-architecture.ts');
-  // Otherwise the lesson is suspended through the Playground, which the class would see for a moment.
-  await leaveLesson(session);
-  await openArchitecture(session, architecture === 'tour' ? { tour: true } : { layer: architecture });
-  if (architecture === 'tour' && at === 'end') showTourStep(session, TOUR.length - 1);
+): Promise<boolean> {
+  const start =
+    architecture === 'tour' ? { tour: at === 'end' ? TOUR.length - 1 : 0 } : { layer: architecture };
+  const place = { kind: 'architecture', cluster: 'sample', ...start } as const;
+  return goTo(session, place, async (loader) => {
+    const { prepareSample } = await loader.wait(() => import('../../architecture/open-architecture.ts'));
+    await prepareSample(loader, place);
+  });
+}
+
+/** Without a world of its own, the item continues with the cluster on screen, or with a copy of a lesson's. */
+function showClusterOf(session: Session, item: ItemOf<'component'>): Promise<boolean> {
+  const title = itemTitle(item, translatorFor(session.state.locale));
+  return goTo(session, { kind: 'lecture' }, async (loader) => {
+    await showWorld(loader, item.world);
+    if (item.world !== '') await beginCluster(loader, title);
+    else if (lessonOnBranch(session) !== undefined) await copyRun(loader, title);
+    session.playhead.setPace(settingsFor('slow', session.playhead));
+  });
 }
 
 /** Opens the component in the cluster that is on screen. Returns false if the cluster has no such component. */
@@ -59,32 +64,25 @@ export function openComponent(session: Session, { component, view }: ItemOf<'com
   return true;
 }
 
-/** Returns why the item cannot be shown, or null once it is on screen. */
+/** Returns why the item cannot be shown, or else null. If its place fails to load, that place says so. */
 export async function showItem(
   session: Session,
   item: PlaylistItem,
   at: ItemEnd,
+  isWanted = (): boolean => true,
 ): Promise<TranslatableText | null> {
   session.playhead.pause();
   if (item.kind === 'slide') return null;
   const broken = await findBrokenReference(item);
-  if (broken !== null) return broken.text;
-  if (session.state.engine === 'starting') await whenReady(session.store);
-  // Each mode has its own depth, and any but Story would end the presentation layout while the item loads.
-  setMode(session, 'learn');
-  session.set({ depth: 1, canvas: withArchitecture(session.state.canvas, { tour: null }) });
-  session.playhead.pause();
-  if (item.kind === 'lesson') await showLesson(session, item, at);
-  else if (item.kind === 'architecture') await showArchitecture(session, item, at);
-  else {
-    if (item.world === '') await leaveLesson(session);
-    else await startCluster(session, item.world, itemTitle(item, translatorFor(session.state.locale)));
-    if (!openComponent(session, item))
-      return {
-        code: 'playlist.bad.component',
-        params: { component: item.component, world: session.state.world },
-      };
-  }
+  const lesson = item.kind === 'lesson' ? await loadAnyLesson(item.lesson) : undefined;
+  if (broken !== null || !isWanted()) return broken?.text ?? null;
+  if (item.kind === 'architecture') await showArchitecture(session, item, at);
+  else if (item.kind === 'component') {
+    const params = () => ({ component: item.component, world: session.state.world });
+    if ((await showClusterOf(session, item)) && !openComponent(session, item))
+      return { code: 'playlist.bad.component', params: params() };
+  } else if (lesson !== undefined)
+    await startLesson(session, lesson.id, stepRangeOf(item, lesson)[at === 'start' ? 0 : 1] + 1);
   return null;
 }
 

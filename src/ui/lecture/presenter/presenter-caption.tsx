@@ -1,8 +1,9 @@
 /** The caption below the map while presenting, with the steps and the touch buttons. */
-import { Ellipsis, Play, Radio } from 'lucide-react';
+import { Ellipsis, Play, Radio, Split } from 'lucide-react';
 import { StepList } from '../../architecture/step-list.tsx';
 import { useArchitectureCaption } from '../../architecture/use-architecture-caption.ts';
 import { useText } from '../../kit/i18n.ts';
+import { startDetour } from '../../lesson-state/detour.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
 import { useSessionState } from '../../session/hooks.ts';
 import { Player } from '../../panels/player/player.tsx';
@@ -47,10 +48,12 @@ export function PresenterCaption({
   const text = { ...usePresenterCaption(caption.storyStep), problem: undefined };
   const architecture = useArchitectureCaption();
   const hasSteps = architecture === null && (run === null || !hasOwnCaption(run));
-  const isLessonStep = useSessionState(({ lesson, canvas }) => lesson !== null && canvas.kind !== 'decision');
+  const isLessonStep = useSessionState(
+    ({ place, canvas }) => place.kind === 'lesson' && canvas.kind !== 'decision',
+  );
   const hasTools = usePresenterState(controller, (state) => state.hasTools);
   const isOwnCluster =
-    useSessionState((state) => state.lesson === null && state.canvas.kind !== 'decision') &&
+    useSessionState((state) => state.place.kind !== 'lesson' && state.canvas.kind !== 'decision') &&
     run === null &&
     architecture === null;
   const isLive = useSessionState((state) => state.pace === 'live');
@@ -89,8 +92,14 @@ function Buttons({
 }) {
   const t = useText();
   const run = useActiveRun();
-  const isFirst = useSessionState((state) => run === null && !state.hasActed && state.lesson === null);
+  const isFirst = useSessionState(
+    (state) => run === null && !state.hasActed && state.place.kind !== 'lesson',
+  );
   const hasTools = usePresenterState(controller, (state) => state.hasTools);
+  // A lesson has this button in its prompt.
+  const offersWhatIf = useSessionState(
+    ({ place }) => place.kind === 'architecture' && place.cluster === 'sample',
+  );
   const onStep = (direction: 1 | -1) => presenterCommands[direction === 1 ? 'next' : 'back'].run(controller);
   const first = { icon: Play, onClick: () => onStep(1), children: t('shell.runPod') };
   return (
@@ -100,6 +109,13 @@ function Buttons({
           icon={Radio}
           label={t('transport.backToLive')}
           onClick={() => setPace(controller.session, 'live')}
+        />
+      )}
+      {offersWhatIf && (
+        <PlayerIconButton
+          icon={Split}
+          label={t('terminal.line.whatIf')}
+          onClick={() => void startDetour(controller.session)}
         />
       )}
       <PlayerIconButton

@@ -20,6 +20,7 @@ import { stepArchitecture } from '../../architecture/tour.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import { findOverlay, isArchitectureAlone } from '../../session/canvas.ts';
 import { closeOnCanvas } from '../../session/change-canvas.ts';
+import { isPlaceReady } from '../../session/place.ts';
 import { activeRun, goToItem, isCovered, isPlaylistLoading } from '../playlist/run.ts';
 import { hasStep } from '../playlist/show-item.ts';
 import { restartPresentation } from './restart.ts';
@@ -56,7 +57,8 @@ function moveStep(controller: PresenterController, direction: 1 | -1): void {
   const lesson = presentedLesson(controller);
   if (stepArchitecture(session, direction)) return;
   // On the first screen, the clicker presses its only button.
-  if (direction === 1 && !session.state.hasActed && session.state.lesson === null) void session.runFirstPod();
+  if (direction === 1 && !session.state.hasActed && session.state.place.kind !== 'lesson')
+    void session.runFirstPod();
   else stepStory(session, direction);
   if (direction === -1 && lesson !== null) reopenQuestions(session, lesson);
 }
@@ -69,7 +71,9 @@ function step(controller: PresenterController, direction: 1 | -1): void {
   if (session.state.replay !== null) return stepStory(session, direction);
   if (isPlaylistLoading(session)) return;
   const run = activeRun(session);
-  const isHidden = run !== null && isCovered(run);
+  const isReady = isPlaceReady(session.state);
+  if (run === null && !isReady) return;
+  const isHidden = run !== null && (isCovered(run) || !isReady);
   if (!isHidden && toggleAnswer(controller, direction)) return;
   if (run === null || (!isHidden && hasStep(session, run.item, presentedLesson(controller), direction)))
     moveStep(controller, direction);
@@ -109,14 +113,14 @@ const toggleCode = ({ session }: PresenterController) =>
 /** Esc closes what lies over the map first. */
 function leave(controller: PresenterController): void {
   const { isPenOn, hasTools } = controller.store.getState();
-  const { overlay, faultMenu, replay, selection, lesson, canvas } = controller.session.state;
+  const { overlay, faultMenu, replay, selection, place, canvas } = controller.session.state;
   if (overlay !== null || faultMenu !== null) controller.session.set({ overlay: null, faultMenu: null });
   else if (hasTools || isPenOn) controller.store.setState({ hasTools: false, isPenOn: false });
   else if (replay !== null) endReplay(controller.session);
   else if (closeCard(controller.session)) return;
   else if (canvas.kind === 'decision' && findOverlay(canvas, 'pending'))
     closeOnCanvas(controller.session, 'decision');
-  else if (selection !== null && lesson === null) controller.session.select(null);
+  else if (selection !== null && place.kind !== 'lesson') controller.session.select(null);
   else togglePresenting(controller.session);
 }
 

@@ -4,6 +4,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import type { DisposableEngine } from '../../session/engine-port.ts';
+import { lessonOf } from '../../session/place.ts';
 import type { Session } from '../../session/session.ts';
 
 /** A key that was pressed a moment ago, and what it did. */
@@ -74,7 +75,7 @@ export const usePresenterState = <T>(
 /** The running lesson; null if there is none, or it is still loading. */
 export function presentedLesson({ store, session }: PresenterController): Lesson | null {
   const { lesson } = store.getState();
-  return lesson?.id === session.state.lesson ? lesson : null;
+  return lesson?.id === lessonOf(session.state) ? lesson : null;
 }
 
 export function eraseDrawing({ store }: PresenterController): void {

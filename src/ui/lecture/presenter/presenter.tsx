@@ -1,7 +1,9 @@
 import { useEffect, useState } from 'react';
 import type { DisposableEngine } from '../../session/engine-port.ts';
 import { useStoryStep, useSession, useSessionState } from '../../session/hooks.ts';
-import { useActiveRun } from '../playlist/run.ts';
+import { isPlaceReady } from '../../session/place.ts';
+import { Slide } from '../playlist/playlist-stage.tsx';
+import { isCovered as hasCover, useActiveRun } from '../playlist/run.ts';
 import { useCurrentLesson } from '../../lesson-state/current-lesson.ts';
 import { type PresenterController, presenterControllerOf, eraseDrawing } from './presenter-controller.ts';
 import { usePresenterKeys } from './presenter-keys.ts';
@@ -25,13 +27,19 @@ export function Presenter({
   const lesson = useCurrentLesson();
   useEffect(() => controller.store.setState({ lesson }), [controller, lesson]);
   const isCovered = useSessionState((state) => state.overlay === 'playlists');
+  const isReady = useSessionState(isPlaceReady);
+  const run = useActiveRun();
+  // A place that is loading shows its own title and progress.
+  const hasSlide =
+    run !== null && hasCover(run) && (isReady || run.item.kind === 'slide' || run.problem !== null);
   usePresenterKeys(controller);
   useEraseOnStep(controller);
   // After a reload, this reconnects the speaker view.
   useEffect(() => enableSpeakerView(controller), [controller]);
   return (
     <>
-      <PresenterCaption controller={controller} hasCallout={hasCallout} />
+      {isReady && <PresenterCaption controller={controller} hasCallout={hasCallout} />}
+      {hasSlide && <Slide run={run} />}
       <DrawingLayer controller={controller} />
       {!isCovered && <PointerHighlight />}
       <PressedKeys controller={controller} />

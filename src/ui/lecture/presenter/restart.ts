@@ -1,4 +1,5 @@
 /** Restarts the presented lesson in a fresh cluster, or rewinds the free story to its last action. */
+import { lessonOf } from '../../session/place.ts';
 import type { Session } from '../../session/session.ts';
 import { currentCaptionState } from '../../widgets/caption/caption-state.ts';
 import { startLesson } from '../../lesson-state/lesson-lifecycle.ts';
@@ -13,7 +14,7 @@ import { restartSpeakerTimer } from '../../session/presenting.ts';
 export async function restartPresentation(controller: PresenterController): Promise<void> {
   const { session } = controller;
   restartSpeakerTimer(session);
-  const { lesson, branch } = session.state;
+  const [lesson, { branch }] = [lessonOf(session.state), session.state];
   if (lesson === null) {
     const first = currentCaptionState(session).run.storySteps[0];
     session.playhead.pause();
@@ -21,10 +22,8 @@ export async function restartPresentation(controller: PresenterController): Prom
     return;
   }
   const left = savedProgressOf(lesson);
-  await startLesson(session, lesson);
   // The speaker says when it goes on.
-  session.playhead.pause();
-  followUndo(session, lesson, new Map([[branch, left]]));
+  if (await startLesson(session, lesson, 1)) followUndo(session, lesson, new Map([[branch, left]]));
 }
 
 /** Undo and redo go between two runs of the lesson: each has what was answered in it. */
@@ -33,15 +32,15 @@ function followUndo(
   lesson: string,
   runs: Map<string, ReturnType<typeof savedProgressOf>>,
 ): void {
+  const signal = session.placeSignal;
   let here = session.state.branch;
   runs.set(here, savedProgressOf(lesson));
   const stop = session.store.subscribe(({ branch }) => {
     if (branch === here) return;
     const run = runs.get(branch);
-    if (run === undefined) return stop();
+    if (run === undefined || signal.aborted) return stop();
     runs.set(here, savedProgressOf(lesson));
     here = branch;
     saveProgress(lesson, run);
-    session.set({ lesson });
   });
 }

@@ -1,6 +1,6 @@
 /** The strip below the caption that shows the chapters of the run and which of them have been reached. */
 import { Scale, Share2 } from 'lucide-react';
-import { lazy, type ReactNode, Suspense } from 'react';
+import type { ReactNode } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { Slot } from '../../kit/slot.tsx';
@@ -13,46 +13,24 @@ import { DecisionMarks, pauseAt } from './decision-marks.tsx';
 import { goToMilestone } from '../../widgets/caption/go-to-milestone.ts';
 import { createsPods, type Milestone } from '../../widgets/caption/milestones.ts';
 import { Progress, type ProgressGroup, type ProgressMark, ProgressRow } from '../player/progress.tsx';
-import { PlaygroundLink } from './playground-link.tsx';
 import { TerminalButton } from '../../widgets/terminal-button.tsx';
 import css from './chapter-strip.module.css';
 import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 import { isProgramPart } from '../../../protocol/external-program.ts';
 
-const LessonsButton = lazy(async () => ({
-  default: (await import('./lessons-button.tsx')).LessonsButton,
-}));
-
 interface ChapterStripProps {
   readonly caption: CaptionState;
   readonly story: boolean;
-  /** The lessons have a place beside the map. */
-  readonly hasColumn: boolean;
   /** What stands at the right instead of the ways to look closer and to share. */
   readonly children: ReactNode;
 }
 
 /** The chapters of the run below its sentence: what was reached and when, where one stands, what comes. */
-export function ChapterStrip({ caption, story, hasColumn, children }: ChapterStripProps) {
-  const t = useText();
-  const hasActed = useSessionState((state) => state.hasActed);
+export function ChapterStrip({ caption, story, children }: ChapterStripProps) {
   const inside = useSessionState(decisionPodOf);
   // On a phone, the terminal button is beside the view switch.
   const isOffMap = useSessionState((state) => isCloseUp(state) || viewOf(state) !== 'cluster');
   const terminal = (!useIsPhone() || isOffMap) && <TerminalButton className={css.terminal} />;
-  if (!hasActed)
-    return (
-      <ProgressRow>
-        {!hasColumn && (
-          <Suspense fallback={null}>
-            <LessonsButton />
-          </Suspense>
-        )}
-        {terminal}
-        <PlaygroundLink className={css.playground} label={t('shell.playground.skip')} />
-        <Slot name="way" className={css.way} />
-      </ProgressRow>
-    );
   return (
     <ProgressRow>
       <RunProgress caption={caption} />

@@ -1,7 +1,7 @@
 import { ArrowRight } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
-import { switchMode } from '../../lesson-state/switch-mode.ts';
 import { useSession } from '../../session/hooks.ts';
+import { goTo } from '../../session/places/navigator.ts';
 
 /** A quiet way from the story into the Playground. */
 export function PlaygroundLink({
@@ -13,7 +13,7 @@ export function PlaygroundLink({
 }) {
   const session = useSession();
   return (
-    <Button look="quiet" className={className} onClick={() => void switchMode(session, 'playground')}>
+    <Button look="quiet" className={className} onClick={() => void goTo(session, { kind: 'playground' })}>
       {label}
       <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
     </Button>

@@ -1,9 +1,12 @@
 import { Play } from 'lucide-react';
 import { lazy, type ReactNode, Suspense } from 'react';
+import { FIRST_PAGE } from '../../../lessons/course.ts';
 import { useText } from '../../kit/i18n.ts';
 import { motionSecondsOf } from '../../narration/story-step.ts';
 import { tourOf } from '../../session/canvas.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import { lessonOf } from '../../session/place.ts';
+import { goTo } from '../../session/places/navigator.ts';
 import type { Session } from '../../session/session.ts';
 import { stepStory } from '../../session/pace.ts';
 import { type CaptionState, useCaptionState } from '../../widgets/caption/caption-state.ts';
@@ -29,15 +32,12 @@ export interface Opening {
   /** That button was pressed before the story was ready. */
   readonly isWaiting: boolean;
   readonly onStart: () => void;
-  readonly onEnd: () => void;
   readonly links: ReactNode;
 }
 
 interface SessionPlayerProps {
   /** Null for no caption. `slim` has no chapters. */
   readonly look: CaptionLook | null;
-  /** The story column shows the suggestions at the end, so the bar does not. */
-  readonly hasColumn: boolean;
   /** The row with the clock, the timeline and the pace. */
   readonly hasTransport: boolean;
   readonly hasCallout?: boolean;
@@ -101,13 +101,13 @@ function AllButtons({
   );
 }
 
-function Rows({ look, hasColumn, hasTransport, opening, caption }: PartProps) {
+function Rows({ look, hasTransport, opening, caption }: PartProps) {
   if (opening) return <SceneStrip>{opening.links}</SceneStrip>;
   return (
     <>
       {(look === 'story' || look === 'line') && (
-        <ChapterStrip caption={caption} story={look === 'story'} hasColumn={hasColumn}>
-          {!hasColumn && suggestionsAfter(caption)}
+        <ChapterStrip caption={caption} story={look === 'story'}>
+          {suggestionsAfter(caption)}
         </ChapterStrip>
       )}
       {hasTransport && <Transport />}
@@ -129,7 +129,7 @@ function suggestionsAfter(caption: CaptionState): ReactNode {
 function EmptyClusterButtons({ canPlay }: { readonly canPlay: boolean }) {
   const t = useText();
   const session = useSession();
-  const open = () => session.set({ isOnFirstPage: true });
+  const open = () => void goTo(session, { kind: 'first-page' });
   return (
     <>
       {canPlay && <PlayButton />}
@@ -145,7 +145,7 @@ const canContinue = ({ storyStep, run }: CaptionState): boolean =>
   (run.storySteps.at(-1)?.atUs ?? 0) > storyStep.atUs;
 
 /** The catalog is not part of the first load. */
-const startNextLesson = async (session: Session, lesson: string): Promise<void> =>
+const startNextLesson = async (session: Session, lesson: string): Promise<boolean> =>
   (await import('../../lesson-state/lesson-lifecycle.ts')).startLessonAfter(session, lesson);
 
 interface ButtonsProps {
@@ -159,7 +159,7 @@ function Buttons({ caption, opening }: ButtonsProps) {
   const session = useSession();
   const isReplay = useSessionState((state) => state.replay !== null);
   const isTouring = useSessionState((state) => tourOf(state) !== null);
-  const lesson = useSessionState((state) => state.lesson);
+  const lesson = useSessionState(lessonOf);
   const skip = useSkipAhead();
   const onStep = (direction: 1 | -1) => stepStory(session, direction);
   // The guided tour has its own Back and Next.
@@ -191,7 +191,7 @@ function Buttons({ caption, opening }: ButtonsProps) {
       onStep={onStep}
       instead={
         opening
-          ? { onClick: opening.onEnd, children: t('shell.playground.continue') }
+          ? { onClick: () => void startNextLesson(session, FIRST_PAGE), children: t('story.nextLesson') }
           : { look: 'fill', onClick: playAgain, children: t('shell.playAgain') }
       }
     />

@@ -2,8 +2,9 @@ import { ANY_TARGET } from '../../session/any-target.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import { CLOSE_UPS, openPartOf, tourOf, viewOf, without, withView } from '../../session/canvas.ts';
 import { closeOnCanvas, setInside, setView } from '../../session/change-canvas.ts';
+import { goTo, previousPlaceOf } from '../../session/places/navigator.ts';
+import { openSection } from '../../session/places/sections.ts';
 import type { Session } from '../../session/session.ts';
-import { switchMode } from '../../lesson-state/switch-mode.ts';
 import type { Depth } from '../../narration/depth.ts';
 import {
   focusWhenMounted,
@@ -81,17 +82,36 @@ function goUp(session: Session): void {
   session.view('leave');
 }
 
+/** From the Playground, it returns to the lesson that the user came from. */
+function toggleLearn(session: Session): void {
+  const previous = previousPlaceOf(session);
+  if (session.state.place.kind !== 'playground') openSection(session, 'playground');
+  else void goTo(session, previous?.kind === 'lesson' ? previous : { kind: 'learn' });
+}
+
+/** All other commands work on a cluster. */
+const WITHOUT_CLUSTER =
+  /^(?:first-page|lessons|playlists|presets|mode|blackout|theme|language|settings|shortcuts|palette|up|learn|playground|architecture(?:-tour)?|snapshot)$/;
+
+export const needsCluster = (id: string): boolean => !WITHOUT_CLUSTER.test(id);
+
 /** Every command of the page, in the order of the palette. */
 export const pageCommands: readonly PageCommand[] = [
   command('first-pod', 'do', 'shell.runPod', '', (session) => void session.runFirstPod()),
-  command('first-page', 'do', 'shell.firstPage.open', '', (session) => session.set({ isOnFirstPage: true })),
+  command(
+    'first-page',
+    'do',
+    'shell.firstPage.open',
+    '',
+    (session) => void goTo(session, { kind: 'first-page' }),
+  ),
   command('undo', 'do', 'shell.undo', 'Ctrl Z', (session) => session.undo()),
   command('redo', 'do', 'shell.redo', 'Ctrl Y', (session) => session.redo()),
   command('break', 'do', 'shell.key.fault', 'X', breakSelected),
   command('heal', 'do', 'shell.healAll', 'B', (session) => void session.act({ kind: 'heal-all' })),
   command('reset', 'do', 'shell.reset', '', (session) => void session.reset()),
   command('presets', 'do', 'shell.presets', '', (session) => session.set({ overlay: 'presets' })),
-  command('lessons', 'do', 'lessons.all', 'I', (session) => session.set({ isOnLearnHome: true })),
+  command('lessons', 'do', 'lessons.all', 'I', (session) => openSection(session, 'learn')),
   command('playlists', 'do', 'lessons.playlists', '', (session) => session.set({ overlay: 'playlists' })),
   command('share', 'do', 'share.title', '', (session) => session.set({ overlay: 'share' })),
   command('code', 'do', 'share.large', 'Q', (session) => session.set({ overlay: 'code' })),
@@ -132,9 +152,7 @@ export const pageCommands: readonly PageCommand[] = [
   command('faster', 'time', 'transport.pace.faster', ']', (session) =>
     session.playhead.setPace({ speed: speedStep(session.playhead.speed, 1) }),
   ),
-  command('mode', 'view', 'shell.key.mode', 'S', (session) => {
-    void switchMode(session, session.state.mode === 'learn' ? 'playground' : 'learn');
-  }),
+  command('mode', 'view', 'shell.key.mode', 'S', toggleLearn),
   command('view', 'view', 'shell.key.view', 'V', (session) =>
     setView(session, viewOf(session.state) === 'cluster' ? 'objects' : 'cluster'),
   ),

@@ -1,6 +1,7 @@
 import type { Text } from '../../../protocol/text.ts';
 import { feedbackOf, verdictOf } from '../../../lessons/format/measure.ts';
 
+import { lessonOf } from '../../session/place.ts';
 import type { Session } from '../../session/session.ts';
 import { lessonTextCode, lessonNarrationOf } from '../../lesson-state/lesson-narration.ts';
 import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
@@ -15,7 +16,7 @@ export interface LessonAnswerText {
  * Empty where no lesson does.
  */
 export async function lessonAnswers(session: Session): Promise<ReadonlyMap<string, LessonAnswerText | null>> {
-  const { lesson: id } = session.state;
+  const id = lessonOf(session.state);
   const lesson = id === null ? undefined : await loadAnyLesson(id);
   if (lesson === undefined) return new Map();
   const { wholeTrace } = session;

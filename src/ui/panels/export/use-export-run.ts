@@ -1,6 +1,7 @@
 /** The run being exported, its actions and the selected time range. */
 import { useState } from 'react';
 import { describeEvent } from '../../narration/event-text.ts';
+import { lessonOf } from '../../session/place.ts';
 import { isMachineNote } from '../../trace/machines.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
 import { PROGRAM_NOTE } from '../../../protocol/external-program.ts';
@@ -88,7 +89,8 @@ export function useExportRun(): ExportRun {
     const first = marks[0]?.atUs ?? 0;
     return { fromUs: first, toUs: marks.at(-1)?.atUs ?? first };
   });
-  const { branches, branch, lesson } = session.state;
+  const { branches, branch } = session.state;
+  const lesson = lessonOf(session.state);
   const name = branches.find(({ id }) => id === branch)?.name ?? '';
   const first = acts.find(({ atUs }) => atUs >= span.fromUs && atUs <= span.toUs)?.line;
   return {

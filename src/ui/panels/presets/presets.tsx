@@ -6,6 +6,8 @@ import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import { showsCluster } from '../../session/place.ts';
+import { openPreset } from '../../session/places/open-cluster.ts';
 import { isLegacyPreset } from '../../storage/worlds.ts';
 import {
   baseLabel,
@@ -20,11 +22,13 @@ import {
 import css from './presets.module.css';
 import { RunningCluster } from './running-cluster.tsx';
 import { openSnapshot } from '../../session/snapshot-request.ts';
+import { SavedClusterList } from './saved-cluster-list.tsx';
 
-/** Changes the running cluster, or opens another one with a different size and add-ons. */
+/** Lists the user's clusters, changes the running one, or opens one with a different size and add-ons. */
 export function Presets() {
   const t = useText();
   const session = useSession();
+  const hasCluster = useSessionState(showsCluster);
   const open = useSessionState((state) => state.overlay === 'presets');
   return (
     <Sheet
@@ -32,6 +36,7 @@ export function Presets() {
       title={t('shell.presets')}
       onOpenChange={(now) => session.set({ overlay: now ? 'presets' : null })}
     >
+      <SavedClusterList />
       <Button
         icon={Camera}
         className={css.snapshot}
@@ -42,7 +47,7 @@ export function Presets() {
       >
         {t('shell.snapshot')}
       </Button>
-      <RunningCluster />
+      {hasCluster && <RunningCluster />}
       <PresetForm />
     </Sheet>
   );
@@ -55,10 +60,11 @@ function PresetForm() {
   const t = useText();
   const session = useSession();
   const world = useSessionState((state) => state.world);
+  const isOwn = useSessionState(({ place, guest }) => place.kind === 'playground' && guest === '');
   const isStarting = useSessionState((state) => state.engine === 'starting');
   const here = presetChoiceOf(world);
   const [chosen, setChosen] = useState<PresetChoice>(here);
-  const isHere = worldOfChoice(chosen) === worldOfChoice(here) && !isLegacyPreset(world);
+  const isHere = isOwn && worldOfChoice(chosen) === worldOfChoice(here) && !isLegacyPreset(world);
   const offered: readonly string[] = clusterSizes();
   const sizes = offered.includes(here.base) ? offered : [here.base, ...offered];
   const builtIn = builtInAddOnsOf(chosen.base);
@@ -66,7 +72,7 @@ function PresetForm() {
   const submit = (event: FormEvent) => {
     event.preventDefault();
     session.set({ overlay: null });
-    void session.changeWorld(worldOfChoice(chosen));
+    void openPreset(session, worldOfChoice(chosen));
   };
   return (
     <form className={css.form} onSubmit={submit}>

@@ -5,7 +5,7 @@ import { terminalInputOf } from '../../widgets/terminal-input/terminal-input.ts'
 
 /** Runs a command that was typed outside the terminal. In a lesson, it waits for the lesson's own command. */
 export function runTypedCommand(session: Session, line: string): void {
-  if (session.state.lesson === null) return void runInTerminal(session, line);
+  if (session.state.place.kind !== 'lesson') return void runInTerminal(session, line);
   openTerminal(session, { focus: false });
   terminalInputOf(session, 't1').submit(line);
 }

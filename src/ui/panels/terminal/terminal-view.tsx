@@ -12,6 +12,7 @@ import {
   useViewState,
 } from '../../session/hooks.ts';
 import { permits } from '../../session/permissions.ts';
+import { isClusterPending } from '../../session/state.ts';
 import { DownloadQuestion } from './download-question.tsx';
 import { EditorLayer } from './editor/editor-layer.tsx';
 import { FirstCommands } from './first-commands.tsx';
@@ -76,7 +77,7 @@ export function TerminalView({ id }: TerminalViewProps) {
     heldKeys,
   } = useStore(input.store);
   const queue = useQueue(id, typedAhead);
-  const isRestoring = useSessionState((state) => state.isRestoring);
+  const isRestoring = useSessionState(isClusterPending);
   const box = useRef<HTMLDivElement>(null);
   useTimeAttribute(box);
   const offersLessons = usePermits('lessons');

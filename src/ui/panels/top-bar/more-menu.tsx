@@ -3,6 +3,7 @@ import {
   FlaskConical,
   LayoutGrid,
   ListVideo,
+  Network,
   Presentation,
   Redo2,
   RotateCcw,
@@ -14,9 +15,10 @@ import {
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Menu, type MenuEntry } from '../../kit/menu.tsx';
-import { useFaults, useSession } from '../../session/hooks.ts';
+import { useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import { openPanel } from '../../session/open-terminal.ts';
-import { togglePresenting } from '../../session/presenting.ts';
+import { isClusterOnScreen } from '../../session/place.ts';
+import { openSection, present } from '../../session/places/sections.ts';
 import css from './top-bar.module.css';
 import { useUndoState } from './use-undo-state.ts';
 
@@ -25,7 +27,8 @@ export function MoreMenu() {
   const t = useText();
   const session = useSession();
   const { canUndo, canRedo } = useUndoState();
-  const faults = useFaults().length;
+  const hasCluster = useSessionState(isClusterOnScreen);
+  const faults = useFaults().length * Number(hasCluster);
   const item = (label: string, icon: typeof Zap, onSelect: () => void, disabled = false): MenuEntry => ({
     kind: 'item',
     id: label,
@@ -35,17 +38,18 @@ export function MoreMenu() {
     disabled,
   });
   const lines: readonly MenuEntry[] = [
-    item(t('lessons.all'), LayoutGrid, () => session.set({ isOnLearnHome: true })),
-    item(t('shell.mode.labs'), FlaskConical, () => session.set({ isInLabs: true })),
+    item(t('lessons.all'), LayoutGrid, () => openSection(session, 'learn')),
+    item(t('shell.view.architecture'), Network, () => openSection(session, 'architecture')),
+    item(t('shell.mode.labs'), FlaskConical, () => openSection(session, 'labs')),
     item(t('lessons.playlists'), ListVideo, () => session.set({ overlay: 'playlists' })),
     item(t('story.share'), Share2, () => session.set({ overlay: 'share' })),
     ...(faults > 0 ? [item(t('shell.faults', { n: faults }), Zap, () => openPanel(session, 'faults'))] : []),
     { kind: 'rule', id: 'history' },
-    item(t('shell.undo'), Undo2, () => session.undo(), !canUndo),
-    item(t('shell.redo'), Redo2, () => session.redo(), !canRedo),
-    item(t('shell.reset'), RotateCcw, () => void session.reset()),
+    item(t('shell.undo'), Undo2, () => session.undo(), !canUndo || !hasCluster),
+    item(t('shell.redo'), Redo2, () => session.redo(), !canRedo || !hasCluster),
+    item(t('shell.reset'), RotateCcw, () => void session.reset(), !hasCluster),
     { kind: 'rule', id: 'options' },
-    item(t('shell.present'), Presentation, () => togglePresenting(session)),
+    item(t('shell.present'), Presentation, () => present(session)),
     item(t('shell.settings'), Settings, () => session.set({ overlay: 'settings' })),
   ];
   return (

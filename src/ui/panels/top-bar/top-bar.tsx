@@ -2,6 +2,7 @@ import {
   BookOpen,
   FlaskConical,
   Languages,
+  Network,
   Presentation,
   Redo2,
   Search,
@@ -16,9 +17,9 @@ import { Slot } from '../../kit/slot.tsx';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useIsPhone } from '../../kit/use-is-phone.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { switchMode } from '../../lesson-state/switch-mode.ts';
+import { isClusterOnScreen } from '../../session/place.ts';
+import { openSection, present, type Section, sectionOf } from '../../session/places/sections.ts';
 import { FaultCount } from '../faults/fault-count.tsx';
-import { togglePresenting } from '../../session/presenting.ts';
 import { ClusterButton } from './cluster-button.tsx';
 import { Logo } from './logo.tsx';
 import { MoreMenu } from './more-menu.tsx';
@@ -32,18 +33,22 @@ export function TopBar() {
   const t = useText();
   const session = useSession();
   const isPhone = useIsPhone();
-  const isOnFirstPage = useSessionState((state) => state.isOnFirstPage);
+  const hasCluster = useSessionState(isClusterOnScreen);
+  // Another cluster is also a way out of one that does not load.
+  const offersClusters = useSessionState(({ place }) => place.kind === 'playground') || hasCluster;
+  const isOnFirstPage = useSessionState((state) => state.place.kind === 'first-page');
   return (
     <header className={css.bar}>
       <div className={css.brand}>
         <Logo />
         <h1>{t('shell.title')}</h1>
-        {isOnFirstPage ? <span className={css.page}>{t('shell.firstPage')}</span> : <ClusterButton />}
+        {isOnFirstPage && <span className={css.page}>{t('shell.firstPage')}</span>}
+        {offersClusters && <ClusterButton />}
         <Slot name="title" className={css.lesson} />
       </div>
       <ModeSwitch />
       <div className={css.right}>
-        {!isPhone && !isOnFirstPage && <UndoControls />}
+        {!isPhone && hasCluster && <UndoControls />}
         <button
           type="button"
           className={css.search}
@@ -72,23 +77,25 @@ export function TopBar() {
 export function ModeSwitch() {
   const t = useText();
   const session = useSession();
-  const mode = useSessionState((state) => (state.isInLabs ? 'labs' : state.mode));
-  // On a phone, Labs is in the menu.
-  const hasLabs = !useIsPhone() || mode === 'labs';
-  const choose = (id: typeof mode) => {
-    session.set({ isInLabs: id === 'labs', ...(id !== 'playground' && { isOnFirstPage: false }) });
-    if (id !== 'labs') void switchMode(session, id);
-  };
+  const section = useSessionState(({ place }) => sectionOf(place));
+  const isPhone = useIsPhone();
+  const options = [
+    { id: 'learn', label: t('shell.mode.learn'), icon: BookOpen, keyName: 'S' },
+    { id: 'playground', label: t('shell.mode.playground'), icon: Terminal, keyName: 'S' },
+    { id: 'architecture', label: t('shell.view.architecture'), icon: Network },
+    { id: 'labs', label: t('shell.mode.labs'), icon: FlaskConical },
+  ] as const;
+  // A phone has room for two, and the others are in its menu.
+  const second = section === 'architecture' || section === 'labs' ? section : 'learn';
   return (
-    <SegmentedControl
+    <SegmentedControl<Section>
       label={t('shell.mode')}
-      options={[
-        { id: 'learn', label: t('shell.mode.learn'), icon: BookOpen, keyName: 'S' },
-        { id: 'playground', label: t('shell.mode.playground'), icon: Terminal, keyName: 'S' },
-        ...(hasLabs ? [{ id: 'labs', label: t('shell.mode.labs'), icon: FlaskConical } as const] : []),
-      ]}
-      value={mode}
-      onChange={choose}
+      options={options.filter(
+        ({ id }) =>
+          !isPhone || id === 'playground' || id === second || (section === 'labs' && id === 'learn'),
+      )}
+      value={section}
+      onChange={(id) => openSection(session, id)}
     />
   );
 }
@@ -171,7 +178,7 @@ function PresentButton() {
       aria-pressed={isOn}
       aria-label={t('shell.present')}
       title={t('shell.present.hint')}
-      onClick={() => togglePresenting(session)}
+      onClick={() => present(session)}
     >
       <span>{t('shell.present')}</span>
     </Button>

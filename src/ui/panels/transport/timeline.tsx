@@ -3,6 +3,7 @@ import { type KeyboardEvent, type PointerEvent, useLayoutEffect, useRef, useSync
 import type { JournalEntry } from '../../../protocol/action.ts';
 import { useText } from '../../kit/i18n.ts';
 import { formatClock } from '../../kit/template.ts';
+import { labRulesOf } from '../../session/place.ts';
 import { userBookmarksOnBranch } from '../../storage/user-bookmark-list.ts';
 import { usePlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import {
@@ -46,8 +47,8 @@ function useTimelineView(journal: readonly JournalEntry[]): TimelineView {
   );
   const axis = useSessionState((state) => state.axis);
   if (axis !== null) return linearTimelineView(trace, axis, own);
-  const { lab } = session.state;
-  if (lab !== null) {
+  const lab = labRulesOf(session.state);
+  if (lab !== undefined) {
     const toUs = Math.max(lab.startUs + LAB_SPAN_MIN_IN_US, playhead.playedToUs);
     return linearTimelineView(trace, { fromUs: lab.startUs, toUs }, own);
   }
@@ -68,7 +69,7 @@ export function Timeline() {
   const view = useTimelineView(journal);
   const playheadUs = useSessionState((state) => state.playheadUs);
   // In a lab, the journal would give away the setup.
-  const spans = session.state.lab === null ? actionSpans(journal, view, t) : [];
+  const spans = session.state.place.kind !== 'lab' ? actionSpans(journal, view, t) : [];
   const current = spanAt(spans, playheadUs);
   const clock = formatClock(playheadUs);
 

@@ -57,7 +57,7 @@ export class TimedSession {
       journal,
       seed: DEFAULT_WORLD.seed,
       preset,
-      settings: { mode: 'playground' },
+      settings: { place: { kind: 'playground' } },
     });
   }
 

@@ -22,8 +22,8 @@ export function useCaptionText(step: StoryStep | undefined): CaptionText {
   const t = useText();
   const hasActed = useSessionState((state) => state.hasActed);
   // A lesson's captions cover all clusters.
-  const cluster = useSessionState((state) => (state.lesson === null ? state.cluster : ''));
-  const isLesson = useSessionState((state) => state.lesson !== null);
+  const cluster = useSessionState((state) => (state.place.kind !== 'lesson' ? state.cluster : ''));
+  const isLesson = useSessionState((state) => state.place.kind === 'lesson');
   const chains = useDiagnosis(hasActed && needsDiagnosis(step));
   // In a long run, the trace may begin after the last action.
   const isLate = useAtPlayhead((trace) => trace.startUs > 0);

@@ -3,6 +3,9 @@
  * manifest. Later actions are repeated at their original times. Uses only the session's public methods.
  */
 import type { Action, JournalEntry } from '../../../protocol/action.ts';
+import { goTo } from '../../session/places/navigator.ts';
+import { showBranch } from '../../session/places/open-cluster.ts';
+import { runActionAt } from '../../session/run-action-at.ts';
 import type { Session } from '../../session/session.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { keyOfOwner, lastVersionOf, type OwnerReference } from './difference.ts';
@@ -97,26 +100,6 @@ async function actionsWithPreStop({ keeper, made }: RerunPlan): Promise<readonly
   return [action, { kind: 'kubectl', session: 't1', line }];
 }
 
-/** Everything that was sent to the engine is done and told. */
-function answered(session: Session): Promise<void> {
-  return new Promise((done) => {
-    session.ask({ kind: 'get-object', key: '', atUs: 0 }, ({ kind }) => {
-      if (kind === 'object') done();
-      return kind === 'object';
-    });
-  });
-}
-
-/** Goes to an instant, does something there, and stays. */
-async function actAt(session: Session, atUs: number, action: Action): Promise<void> {
-  const { playhead } = session;
-  await session.waitForFrontier(atUs);
-  playhead.seek(atUs);
-  await session.act(action);
-  playhead.pause();
-  await answered(session);
-}
-
 /** So long after an object is stored the terminal takes the next line. */
 const PROMPT_IN_US = 500_000;
 /** After the pause a container still has to end, and the trace to tell of it. */
@@ -124,7 +107,6 @@ const AFTER_PAUSE_IN_US = 3_000_000;
 /** Pods that are replaced one after the other may be late. */
 const LATE_IN_US = 10_000_000;
 const LOOKS = 4;
-const BANNER = 'again';
 
 /**
  * Does it all again with a pause, and shows both branches beside each other, the first one as the current one. `name` is what the new branch is called. Answers false
@@ -132,46 +114,33 @@ const BANNER = 'again';
  */
 export async function rerunWithPreStop(session: Session, name: string): Promise<boolean> {
   const { playhead, trace } = session;
-  const { branch: first, lesson } = session.state;
+  const { branch: first, place } = session.state;
   const story = rerunPlanOf(session);
   if (story === undefined) return false;
   const backUs = playhead.us;
   const [act, ...more] = await actionsWithPreStop(story);
   if (act === undefined) return false;
-  session.say({ id: BANNER, tone: 'note', text: { code: 'compare.again.running' } });
-  // A lesson goes along to a branch that leaves its own; this one is to stay where it is told.
-  session.set({ lesson: null });
-  playhead.pause();
-  await actAt(session, story.made.atUs - 1, act);
-  session.unsay('branch');
-  const second = session.state.branch;
-  session.renameBranch(second, name);
-  for (const action of more) await actAt(session, story.keeper.madeAtUs + PROMPT_IN_US, action);
-  for (const { atUs, action } of story.after) await actAt(session, atUs, action);
-  let endUs = story.endedAtUs + PRE_STOP_IN_US + AFTER_PAUSE_IN_US;
-  for (let look = 0; look < LOOKS; look += 1, endUs += LATE_IN_US) {
-    await session.waitForFrontier(endUs);
-    const analysis = analyzeTermination(trace, 0);
-    if (analysis !== null && raceOutcomeAt(analysis.chains, trace.frontierUs).kind !== 'open') break;
-  }
-  await backTo(session, first);
-  endUs = Math.max(backUs, endUs);
-  await session.waitForFrontier(endUs);
-  playhead.seek(endUs);
-  session.set({ lesson });
-  session.compare(second);
-  session.unsay(BANNER);
-  return true;
-}
-
-function backTo(session: Session, branch: string): Promise<void> {
-  session.switchBranch(branch);
-  return new Promise((done) => {
-    const look = () => {
-      if (session.trace.branch !== branch) return;
-      stop();
-      done();
-    };
-    const stop = session.trace.subscribe(look);
+  let second = '';
+  // The place loads again, so that a lesson neither narrates the second run nor moves to its branch.
+  const isBack = await goTo(session, place, async (loader) => {
+    const actAt = (atUs: number, action: Action) =>
+      runActionAt(session, atUs, session.clusters.meant(action), loader.run);
+    loader.report('setup');
+    await actAt(story.made.atUs - 1, act);
+    second = session.state.branch;
+    await loader.run(() => session.renameBranch(second, name));
+    for (const action of more) await actAt(story.keeper.madeAtUs + PROMPT_IN_US, action);
+    for (const { atUs, action } of story.after) await actAt(atUs, action);
+    let endUs = story.endedAtUs + PRE_STOP_IN_US + AFTER_PAUSE_IN_US;
+    for (let look = 0; look < LOOKS; look += 1, endUs += LATE_IN_US) {
+      await loader.run(() => session.waitForFrontier(endUs));
+      const analysis = analyzeTermination(trace, 0);
+      if (analysis !== null && raceOutcomeAt(analysis.chains, trace.frontierUs).kind !== 'open') break;
+    }
+    await showBranch(loader, first);
+    await loader.run(() => session.waitForFrontier(Math.max(backUs, endUs)));
+    playhead.seek(Math.max(backUs, endUs));
   });
+  if (isBack) session.compare(second);
+  return isBack;
 }

@@ -4,6 +4,7 @@ import { sanitizeTerminalText } from '../../../base/encoding/terminal-text.ts';
 import { normalizeCommand } from '../../../base/encoding/user-text.ts';
 import { isYesOrNo } from '../../../protocol/terminal.ts';
 import { translatorFor } from '../../kit/i18n.ts';
+import { discardedInputBanner } from '../../session/banners.ts';
 import { permits } from '../../session/permissions.ts';
 import type { Session } from '../../session/session.ts';
 import { isEngineUp } from '../../session/state.ts';
@@ -120,6 +121,7 @@ export class TerminalInput {
 
   /** Runs commands as if they were typed: at once, or after a replay and the running command. */
   submit(...commands: readonly string[]): void {
+    this.session.placeSignal.addEventListener('abort', this.dropWaiting);
     for (const line of commands.map(normalizeCommand)) {
       const builtIn = builtInOf(line);
       // These two are the way out of a session that keeps breaking the engine.
@@ -135,6 +137,18 @@ export class TerminalInput {
     if (this.state.heldKeys !== null) this.set({ heldKeys: key === undefined ? null : rest });
     return key;
   }
+
+  /** Commands run only in the place where they were typed. The history keeps those that did not. */
+  private readonly dropWaiting = (): void => {
+    const { session, id } = this;
+    const held = session.state.waitingInput.flatMap((input) =>
+      input.kind === 'kubectl' && input.session === id ? [input.line] : [],
+    );
+    const { queue, typed } = this.state;
+    this.set({ queue: [], heldKeys: null, typed: [...typed, ...queue, ...held].slice(-TYPED_MAX) });
+    this.downloads.end();
+    if (queue.length > 0) session.say(discardedInputBanner);
+  };
 
   private holdKey(data: string): boolean {
     this.releaseKeys();
@@ -208,6 +222,9 @@ export class TerminalInput {
     if (isYesOrNo(line) && this.isAsking()) return this.send(line.trim());
     this.set({ queue: [...this.state.queue, line] });
     this.runQueue({ mayBranch: true });
+    const { playhead } = this.session;
+    // In Live, a command starts the clock. A queued one does too, or the one ahead of it would never end.
+    if (this.state.queue.length > 0 && playhead.pace === 'live' && !playhead.isInPast) playhead.play();
   }
 
   private interrupt(): void {

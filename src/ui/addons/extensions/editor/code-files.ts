@@ -11,6 +11,7 @@ import {
 } from '../../../../protocol/addons/extensions.ts';
 import { HOME, type SourceFile, UPLOAD } from '../../../../protocol/terminal.ts';
 import { returnToPresent } from '../../../session/end-replay.ts';
+import { lessonOf } from '../../../session/place.ts';
 import { draftsOf } from '../../../session/session-drafts.ts';
 import type { Session } from '../../../session/session.ts';
 import { terminalContextAt } from '../../../widgets/terminal-input/terminal-context.ts';
@@ -60,7 +61,7 @@ const hasUnseenEdit = (onDisk: SourceFile | undefined, ...seen: readonly (string
   onDisk !== undefined && !onDisk.isSupplied && !seen.includes(onDisk.text);
 
 export function readCodeFile(session: Session, name: string): CodeFile {
-  const draftName = `${codeScopeOf(session.state.lesson)}/${name}`;
+  const draftName = `${codeScopeOf(lessonOf(session.state))}/${name}`;
   const { onDisk, loaded, newest, isOpen } = versionsOf(session, name);
   const draft = draftsOf(session).read(draftName) ?? { base: '', text: '' };
   const hasEdits = draft.base !== draft.text;

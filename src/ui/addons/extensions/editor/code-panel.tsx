@@ -6,6 +6,7 @@ import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import { isInLabs } from '../../../session/place.ts';
 import { DraftNotice } from '../../../widgets/editor/draft-notice.tsx';
 import { CommandButton } from '../../../widgets/kubectl/command-button.tsx';
 import { clusterFactsAt } from '../cluster-facts.ts';
@@ -198,8 +199,8 @@ function Trials({ extension }: { readonly extension: Extension }) {
     title: t(trial.label, { kind: trial.kind ?? '' }),
   }));
   // In a lab, they would change the objects that its checks look at.
-  const isInLabs = useSessionState((state) => state.isInLabs);
-  if (trials.length === 0 || isInLabs) return null;
+  const isLab = useSessionState(isInLabs);
+  if (trials.length === 0 || isLab) return null;
   return (
     <div className={css.trials}>
       {t('code.try')}

@@ -3,6 +3,7 @@ import { useEffect, useMemo, useReducer } from 'react';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { type Extension, extensionOf } from '../../../../protocol/addons/extensions.ts';
 import { useObjects, useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import { lessonOf } from '../../../session/place.ts';
 import { useDrafts } from '../../../widgets/editor/use-drafts.ts';
 import {
   type CodeFile,
@@ -39,7 +40,7 @@ export function useFiles(): Files {
   const extensions = useExtensions();
   const { sourceFiles } = useThrottledAtPlayhead(terminalFilesAt);
   const [, refresh] = useReducer((count: number) => count + 1, 0);
-  const scope = useSessionState(({ lesson }) => codeScopeOf(lesson));
+  const scope = useSessionState((state) => codeScopeOf(lessonOf(state)));
   const [prefix, selection] = [`${scope}/`, `${scope}.selected`];
   const drafted = drafts
     .names()

@@ -51,7 +51,7 @@ const controlsOn = (frame: Frame): ReactNode => <Controls frame={frame} />;
 /** All clusters at once: Karmada at the top, and each member below its share of the replicas. */
 export function FederationMap() {
   const t = useText();
-  const isLesson = useSessionState((state) => state.lesson !== null);
+  const isLesson = useSessionState((state) => state.place.kind === 'lesson');
   const clip = {
     ...useFederationClip(true),
     controlsOn,

@@ -8,7 +8,7 @@ import css from './federation.module.css';
 import { type InFlightMessage, messagesInFlight } from './messages.ts';
 
 export function MessagePills({ karmada, member }: { readonly karmada: string; readonly member: string }) {
-  const isLesson = useSessionState((state) => state.lesson !== null);
+  const isLesson = useSessionState((state) => state.place.kind === 'lesson');
   const messages = useAllClusters(
     useCallback(
       (trace: TraceWindow, us: number) => messagesInFlight(trace, us, member, karmada),

@@ -6,6 +6,7 @@ import { useText } from '../../../kit/i18n.ts';
 import { isCloseUp } from '../../../session/canvas.ts';
 import { setInside } from '../../../session/change-canvas.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import { lessonOf } from '../../../session/place.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { useHasElasticsearch } from '../../../addons/logs/panel/use-has-elasticsearch.ts';
 import { useHasPrometheus } from '../../../addons/monitoring/panel/use-has-prometheus.ts';
@@ -32,7 +33,8 @@ function useOpensByItself(isBroken: boolean): void {
   useEffect(() => {
     const isNew = before.current === 0 && alerts > 0;
     before.current = alerts;
-    const { playing, lesson, depth } = session.state;
+    const { playing, depth } = session.state;
+    const lesson = lessonOf(session.state);
     if (
       isNew &&
       isBroken &&

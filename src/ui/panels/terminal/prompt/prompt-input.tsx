@@ -39,8 +39,8 @@ export function PromptInput({ input }: { readonly input: TerminalInput }) {
     isKeyByKey() ? input.press((nativeEvent as InputEvent).data ?? '\x7f') : copyLine(currentTarget);
   const submit = (sequence: string) => {
     // At a task, the command is the answer and belongs to the lesson.
-    if (lesson === null || lesson.steps[step]?.kind === 'try') input.press(sequence);
-    else void startDetour(session).then(() => input.press(sequence));
+    if (lesson !== null && lesson.steps[step]?.kind !== 'try') void startDetour(session);
+    input.press(sequence);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.nativeEvent.isComposing) return;

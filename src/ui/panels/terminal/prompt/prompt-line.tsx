@@ -3,9 +3,10 @@ import { PanelLeftOpen, Play, Split, Square, Undo2 } from 'lucide-react';
 import { useStore } from 'zustand';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
-import { endDetour, startDetour, useWaitingLesson } from '../../../lesson-state/detour.ts';
+import { endDetour, startDetour } from '../../../lesson-state/detour.ts';
 import { useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
 import { openTerminal } from '../../../session/open-terminal.ts';
+import { isClusterPending } from '../../../session/state.ts';
 import { terminalInputOf, type TerminalInput } from '../../../widgets/terminal-input/terminal-input.ts';
 import { Announcement } from './announcement.tsx';
 import { CommandText } from './command-text.tsx';
@@ -26,11 +27,12 @@ export function PromptLine() {
   const isTyping = useStore(input.store, ({ line }) => line.text !== '');
   const preview = useSessionState((state) => state.preview);
   const isPresenting = useSessionState((state) => state.presenting !== null);
+  const isPending = useSessionState(isClusterPending);
   const latest = useLatestAction();
   const hasTyped = useStore(input.store, ({ typed }) => typed.length > 0);
   const step = useStoryStep();
   const own = latest && step?.kind === 'lesson' && !hasTyped ? lessonActionOf(latest, step.position) : latest;
-  const shown = preview === null && !isTyping ? own : null;
+  const shown = preview === null && !isTyping && !isPending ? own : null;
   const unfold = () => {
     endReplay(session);
     openTerminal(session);
@@ -88,7 +90,7 @@ function Popup({ input, output }: { readonly input: TerminalInput; readonly outp
 function ActionButtons({ latest: { prompt, isRunning } }: { readonly latest: LatestAction }) {
   const t = useText();
   const session = useSession();
-  const isOffered = useSessionState(({ replay, lesson }) => replay === null && lesson === null);
+  const isOffered = useSessionState(({ replay, place }) => replay === null && place.kind !== 'lesson');
   if (!isOffered || prompt === undefined) return null;
   if (isRunning && prompt.kind === 'log')
     return (
@@ -113,18 +115,17 @@ function ActionButtons({ latest: { prompt, isRunning } }: { readonly latest: Lat
 function DetourButton() {
   const t = useText();
   const session = useSession();
-  const isInLesson = useSessionState((state) => state.lesson !== null);
-  const waiting = useWaitingLesson();
-  if (isInLesson)
+  const place = useSessionState((state) => state.place);
+  if (place.kind === 'lesson')
     return (
       <Button icon={Split} title={t('terminal.line.whatIf.hint')} onClick={() => void startDetour(session)}>
         {t('terminal.line.whatIf')}
       </Button>
     );
   return (
-    waiting !== undefined && (
-      <Button look="primary" icon={Undo2} onClick={() => void endDetour(session, waiting)}>
-        {t('lessons.back')}
+    place.kind === 'what-if' && (
+      <Button look="primary" icon={Undo2} onClick={() => void endDetour(session)}>
+        {t(place.returnTo.kind === 'lesson' ? 'lessons.back' : 'place.backToTour')}
       </Button>
     )
   );

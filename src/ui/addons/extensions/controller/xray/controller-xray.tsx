@@ -35,7 +35,7 @@ interface Instant {
 /** The playhead, a slowed-down step in Live, or a part of a lesson's step. */
 function useInstant(name: string): Instant {
   const session = useSession();
-  const hasOwnSteps = useSessionState(({ lesson, replay }) => lesson === null && replay === null);
+  const hasOwnSteps = useSessionState(({ place, replay }) => place.kind !== 'lesson' && replay === null);
   const isLive = useSessionState(({ pace }) => pace === 'live');
   const about = useSessionState(insideAboutOf);
   const inside = useInsideStep();

@@ -1,0 +1,83 @@
+/** The Playground opens the user's latest cluster. Architecture can draw the same one. */
+import { DEFAULT_WORLD } from '../../protocol/default-world.ts';
+import type { PaceSettings } from '../../ui/playback/pace-settings.ts';
+import { focusTerminal, showsPrompt } from '../../ui/session/open-terminal.ts';
+import { onClusterChange } from '../../ui/session/places/cluster-change.ts';
+import type { Loader } from '../../ui/session/places/loader.ts';
+import { playLive, showCluster, showEmptyCluster } from '../../ui/session/places/open-cluster.ts';
+import type { Session } from '../../ui/session/session.ts';
+import { canBeLatest } from '../../ui/storage/saved-clusters.ts';
+import { handOverFirstPage } from '../first-page/follow-first-page.ts';
+
+/** How the user left their cluster, so that it comes back the same way. */
+let left: { readonly key: string; readonly pace: PaceSettings; readonly wasPlaying: boolean } | undefined;
+
+const clusterKeyOf = (session: Session): string => `${session.savedName} ${session.state.branch}`;
+
+const hasNamedBranch = ({ state }: Session): boolean => state.branches.some(({ id, name }) => id !== name);
+
+/** A user without a cluster continues with the one that they were looking at, or else with an empty one. */
+async function showFirstCluster(loader: Loader): Promise<void> {
+  const { session, from } = loader;
+  const { guest, branches, world } = session.state;
+  if (from?.kind === 'architecture' || from?.kind === 'what-if') return loader.whenReady();
+  if (from?.kind === 'lesson') {
+    const { copyLessonRun } = await loader.wait(() => import('./lesson-place.ts'));
+    if (await copyLessonRun(loader)) return;
+  }
+  const isUntouched = guest === '' && branches.length <= 1 && !branches[0]?.journal.length;
+  // Only a preset that the user chose survives a reload without any work in it.
+  await showEmptyCluster(loader, isUntouched && from === undefined ? world : DEFAULT_WORLD.preset);
+  if (from?.kind === 'first-page' && session.state.waitingInput.length === 0) await handOverFirstPage(loader);
+}
+
+export async function showLatestCluster(loader: Loader): Promise<void> {
+  const { session } = loader;
+  if (!session.hasStorage) await loader.whenEngineSettles();
+  loader.report('cluster');
+  const latest = session.savedClusters().find(canBeLatest);
+  if (latest === undefined || !(await showCluster(loader, latest))) {
+    await loader.whenEngineSettles();
+    await showFirstCluster(loader);
+  }
+  if (left?.key !== clusterKeyOf(session)) return playLive(session);
+  session.playhead.setPace(left.pace);
+  if (left.wasPlaying) session.playhead.play();
+}
+
+export function preparePlayground(loader: Loader): Promise<void> {
+  const { state } = loader.session;
+  // Now, because commands can be typed while the cluster loads.
+  if (!showsPrompt(state) && state.bottomTab === 'terminal' && state.presenting === null) focusTerminal();
+  return showLatestCluster(loader);
+}
+
+/** Records the use of the cluster on screen, and resumes a lesson if the user switches to its branch. */
+export function followOwnCluster(session: Session): () => void {
+  let isActive = true;
+  const markUsed = () => session.markUsed(Date.now());
+  const check = async (mayResume: boolean) => {
+    const lessons = hasNamedBranch(session)
+      ? await import('./lesson-place.ts').catch(() => undefined)
+      : undefined;
+    if (!isActive) return;
+    lessons?.updateMergedLessonNotice(session);
+    if (!mayResume || lessons?.resumeLessonOnBranch(session) !== true) markUsed();
+  };
+  markUsed();
+  void check(false);
+  const stops = [
+    onClusterChange(session, ({ isFork }) => void check(!isFork)),
+    session.store.subscribe((state, before) => {
+      const hasActed = state.branches !== before.branches && state.branch === before.branch;
+      if (hasActed && state.engine === 'ready') markUsed();
+    }),
+  ];
+  return () => {
+    isActive = false;
+    for (const stop of stops) stop();
+    const { mode, speed, isStepping, playing } = session.playhead;
+    left = { key: clusterKeyOf(session), pace: { mode, speed, isStepping }, wasPlaying: playing };
+    session.unsay('merged-lesson');
+  };
+}

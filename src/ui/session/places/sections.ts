@@ -1,0 +1,72 @@
+/** The four sections of the top bar, and the names of places. */
+import { DEFAULT_WORLD } from '../../../protocol/default-world.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { Place } from '../place.ts';
+import { togglePresenting } from '../presenting.ts';
+import type { Session } from '../session.ts';
+import { ensureCluster, goTo } from './navigator.ts';
+
+export type Section = 'learn' | 'playground' | 'architecture' | 'labs';
+
+export function sectionOf(place: Place): Section | null {
+  switch (place.kind) {
+    case 'first-page':
+    case 'learn':
+    case 'lesson':
+    case 'counterexample':
+    case 'lecture':
+      return 'learn';
+    case 'what-if':
+      return sectionOf(place.returnTo);
+    case 'playground':
+    case 'architecture':
+    case 'labs':
+      return place.kind;
+    case 'lab':
+      return 'labs';
+    default:
+      return null;
+  }
+}
+
+/** From a Playground that the user has worked in, Architecture draws that cluster. Otherwise it has its own. */
+export function openSection(session: Session, section: Section): void {
+  const { place, placeStatus, hasActed, world } = session.page.state;
+  if (place.kind === section && placeStatus.kind !== 'failed') return;
+  const isOwn = place.kind === 'playground' && (hasActed || !['', DEFAULT_WORLD.preset].includes(world));
+  void goTo(
+    session,
+    section === 'architecture' ? { kind: section, cluster: isOwn ? 'own' : 'sample' } : { kind: section },
+  );
+}
+
+/** Starts or ends Present, which needs a cluster to show. */
+export function present(session: Session): void {
+  if (session.state.presenting === null) ensureCluster(session);
+  togglePresenting(session);
+}
+
+export function placeTitleOf(place: Place, t: Translate): string {
+  switch (place.kind) {
+    case 'lesson':
+      return place.title[t.locale];
+    case 'counterexample':
+    case 'what-if':
+      return t('place.whatIf', { title: placeTitleOf(place.returnTo, t) });
+    case 'lab':
+      return place.title?.[t.locale] ?? t('shell.mode.labs');
+    case 'learn':
+    case 'playground':
+    case 'labs':
+      return t(`shell.mode.${place.kind}`);
+    case 'architecture':
+      return t('shell.view.architecture');
+    case 'first-page':
+      return t('shell.firstPage');
+    case 'lecture':
+    case 'snapshot':
+      return t(`place.${place.kind}`);
+    default:
+      return t('shell.title');
+  }
+}
