@@ -69,12 +69,12 @@ async function beginLesson(loader: Loader, lesson: Lesson, step: number | undefi
 }
 
 /** Starts a lesson in a fresh cluster. It plays from its opening, or waits at `step`. */
-export async function startLesson(session: Session, id: string, step?: number): Promise<boolean> {
-  const isOpen = await goTo(session, lessonPlaceOf(id, step), async (loader) =>
-    beginLesson(loader, await loadLesson(loader, id), step),
-  );
-  if (isOpen && step === undefined && !session.page.state.reducedMotion) session.page.playhead.play();
-  return isOpen;
+export function startLesson(session: Session, id: string, step?: number): Promise<boolean> {
+  return goTo(session, lessonPlaceOf(id, step), async (loader) => {
+    await beginLesson(loader, await loadLesson(loader, id), step);
+    // Before the player attaches, because Play skips a caption that is already shown.
+    if (step === undefined && !loader.session.state.reducedMotion) loader.session.playhead.play();
+  });
 }
 
 /** After the last lesson, and after a teacher's own, Learn opens. */

@@ -28,6 +28,8 @@ export async function openWhatIfRun(session: Session, misconception: string): Pr
   const { place: returnTo, reducedMotion } = session.state;
   if (returnTo.kind !== 'lesson') return;
   const place = { kind: 'counterexample', returnTo, misconception } as const;
-  const isOpen = await goTo(session, place, (loader) => prepareCounterexample(loader, place));
-  if (isOpen && !reducedMotion) session.playhead.play();
+  await goTo(session, place, async (loader) => {
+    await prepareCounterexample(loader, place);
+    if (!reducedMotion) session.playhead.play();
+  });
 }
