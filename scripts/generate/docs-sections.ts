@@ -31,6 +31,7 @@ import { baseLabel, clusterSizes } from '../../src/ui/panels/presets/choices.ts'
 import { FORMS } from '../../src/ui/forms/catalog.ts';
 import { registerAddons } from '../../src/ui/widgets/addon-registry.ts';
 import { markdownFiles, readMarkdown } from './docs-markdown.ts';
+import { onePlaceDiagram, placesDiagram, presentDiagram } from './places-diagram.ts';
 
 registerAddons(ADDONS);
 await loadCatalog('en');
@@ -222,6 +223,9 @@ const SECTIONS: Readonly<Record<string, (page: string) => string>> = {
     supportTable('Prefix', [[INGRESS_NGINX_PREFIX, INGRESS_NGINX_ANNOTATIONS]], SUPPORT_LEVELS),
   'stored-only-kinds': () => `${codeList([...STORED_ONLY_KINDS])}.`,
   forms: formTable,
+  places: placesDiagram,
+  'one-place': onePlaceDiagram,
+  present: presentDiagram,
   'left-out': leftOutIndex,
 };
 
