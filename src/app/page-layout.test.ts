@@ -11,32 +11,36 @@ import { pageLayoutOf } from './page-layout.ts';
 const layoutOf = (change: Partial<SessionState>, hasSelection = false) =>
   pageLayoutOf({ ...initialState, ...change }, { isNarrow: false, isPhone: false, hasSelection });
 
+const PLAYGROUND = { place: { kind: 'playground' } } as const;
+const LESSON = {
+  place: { kind: 'lesson', id: 'first-pod', title: { en: '', 'zh-CN': '' }, step: 1 },
+} as const;
+
 const presenting = { before: { depth: 1, textSize: 'normal', theme: 'dark' }, sinceMs: 0 } as const;
 
-test('a first visit has the large caption and the lessons, and no panels or transport', () => {
-  expect(layoutOf({ depth: 1 })).toMatchObject({
+test('a lesson has the large caption, and no panels or transport', () => {
+  expect(layoutOf({ ...LESSON, depth: 1 })).toMatchObject({
     caption: 'story',
-    side: 'story',
+    side: null,
     panels: null,
     hasTransport: false,
   });
 });
 
 test('outside lessons, the Architecture view has the whole canvas, with the transport', () => {
-  for (const mode of ['learn', 'playground'] as const) {
-    const layout = layoutOf({ canvas: architectureCanvas(), mode, depth: 1 }, true);
-    expect(layout).toMatchObject({ caption: null, side: null, hasTransport: true, isDrawer: true });
-  }
-  expect(layoutOf({ canvas: architectureCanvas(), depth: 1, lesson: 'first-pod' }).caption).toBe('story');
+  const place = { kind: 'architecture', cluster: 'own' } as const;
+  const layout = layoutOf({ canvas: architectureCanvas(), place, depth: 1 }, true);
+  expect(layout).toMatchObject({ caption: null, side: null, hasTransport: true, isDrawer: true });
+  expect(layoutOf({ canvas: architectureCanvas(), depth: 1, ...LESSON }).caption).toBe('story');
 });
 
-test('on a phone, Learn drops the transport wherever it has a caption', () => {
+test('on a phone, a lesson drops the transport wherever it has a caption', () => {
   const hasTransport = (change: Partial<SessionState>) =>
     pageLayoutOf({ ...initialState, ...change }, { isNarrow: true, isPhone: true, hasSelection: false })
       .hasTransport;
   expect(hasTransport({ depth: 2 })).toBe(false);
   expect(hasTransport({ depth: 3 })).toBe(true);
-  expect(hasTransport({ depth: 2, mode: 'playground' })).toBe(true);
+  expect(hasTransport({ depth: 2, ...PLAYGROUND })).toBe(true);
 });
 
 test.each<Partial<SessionState>>([
@@ -44,7 +48,7 @@ test.each<Partial<SessionState>>([
   { depth: 2, canvas: insideCanvas('etcd-1') },
   { depth: 1, canvas: decisionCanvas('pods/default/web') },
   { depth: 1, presenting },
-  { depth: 1, presenting, mode: 'playground' },
+  { depth: 1, presenting, ...PLAYGROUND },
 ])('the drawer starts closed and can be opened: %o', (state) => {
   expect(layoutOf(state).panels).toBeNull();
   expect(layoutOf({ ...state, drawerOpen: true }).panels).toBe('open');
@@ -53,7 +57,7 @@ test.each<Partial<SessionState>>([
 test.each([1, 2, 3] as const)(
   'at depth %i the Playground has the transport, panels and inspector',
   (depth) => {
-    expect(layoutOf({ mode: 'playground', pace: 'live', depth }, true)).toMatchObject({
+    expect(layoutOf({ ...PLAYGROUND, pace: 'live', depth }, true)).toMatchObject({
       caption: null,
       hasTransport: true,
       panels: 'open',
@@ -64,7 +68,7 @@ test.each([1, 2, 3] as const)(
 
 test('in the Playground, the terminal keeps its side, and folds for the views that need the whole width', () => {
   const placeOf = (change: Partial<SessionState>) => {
-    const { isBeside, panels } = layoutOf({ mode: 'playground', ...change });
+    const { isBeside, panels } = layoutOf({ ...PLAYGROUND, ...change });
     return `${isBeside ? 'beside' : 'below'} ${panels}`;
   };
   for (const change of [{}, { depth: 3 }, { canvas: { kind: 'objects' } }] as const)
@@ -77,13 +81,13 @@ test('in the Playground, the terminal keeps its side, and folds for the views th
     expect(placeOf(change)).toBe('beside collapsed');
     expect(placeOf({ ...change, drawerOpen: true })).toBe('beside open');
   }
-  expect(placeOf({ mode: 'learn', depth: 2 })).toBe('below open');
+  expect(placeOf({ ...LESSON, depth: 2 })).toBe('below open');
   const narrow = { isNarrow: true, isPhone: false, hasSelection: false };
-  expect(pageLayoutOf({ ...initialState, mode: 'playground' }, narrow).isBeside).toBe(false);
+  expect(pageLayoutOf({ ...initialState, ...PLAYGROUND }, narrow).isBeside).toBe(false);
 });
 
 test('the Playground shows a caption in slow motion', () => {
-  expect(layoutOf({ mode: 'playground', pace: 'slow' }).caption).toBe('slim');
+  expect(layoutOf({ ...PLAYGROUND, pace: 'slow' }).caption).toBe('slim');
 });
 
 test('the Objects view has an inspector at Story depth, and no request list at Wire depth', () => {
@@ -92,7 +96,7 @@ test('the Objects view has an inspector at Story depth, and no request list at W
 });
 
 test('during the guided tour, panels below the canvas take the place of the transport', () => {
-  const touring = { ...initialState, canvas: architectureCanvas('control', 3), mode: 'playground' } as const;
+  const touring = { ...initialState, canvas: architectureCanvas('control', 3), ...PLAYGROUND } as const;
   const hasTransport = (drawerOpen: boolean, isNarrow: boolean) =>
     pageLayoutOf({ ...touring, drawerOpen }, { isNarrow, isPhone: false, hasSelection: false }).hasTransport;
   expect([hasTransport(false, true), hasTransport(true, true), hasTransport(true, false)]).toEqual([
@@ -110,7 +114,18 @@ test('one line replaces the panels when they are folded, when a card needs room,
     { canvas: { kind: 'pending', pod: 'pods/default/web', under: CLUSTER_CANVAS } },
     { presenting, depth: 1 },
   ] as const)
-    expect(layoutOf({ mode: 'playground', ...change })).toMatchObject({ hasPrompt: true, panels: null });
-  for (const change of [{ menu: 'nodes/node-1' }, { mode: 'learn', isTerminalFolded: true }] as const)
-    expect(layoutOf({ mode: 'playground', ...change })).toMatchObject({ hasPrompt: false, panels: 'open' });
+    expect(layoutOf({ ...PLAYGROUND, ...change })).toMatchObject({ hasPrompt: true, panels: null });
+  for (const change of [{ menu: 'nodes/node-1' }, { ...LESSON, isTerminalFolded: true }] as const)
+    expect(layoutOf({ ...PLAYGROUND, ...change })).toMatchObject({ hasPrompt: false, panels: 'open' });
+});
+
+test('while a place loads, only the Playground keeps its terminal, and nothing narrates', () => {
+  const loading = { placeStatus: { kind: 'loading', stage: 'cluster', done: 0 }, drawerOpen: true } as const;
+  const silent = { caption: null, hasTransport: false, side: null };
+  expect(layoutOf({ ...PLAYGROUND, ...loading }, true)).toMatchObject({ ...silent, panels: 'open' });
+  expect(layoutOf({ ...LESSON, ...loading }, true)).toMatchObject({
+    ...silent,
+    panels: null,
+    hasPrompt: false,
+  });
 });

@@ -5,7 +5,6 @@ import { streamSeed, WordStream } from '../base/hashing/random-stream.ts';
 import { testSize } from '../base/testing/test-size.ts';
 import type { SessionStep } from '../protocol/action.ts';
 import { BOOT_UNTIL_US } from '../protocol/default-world.ts';
-import { openAsBranch } from './share/open-as-branch.ts';
 import { terminalInputOf } from '../ui/widgets/terminal-input/terminal-input.ts';
 import { draftsOf, MANIFEST_DRAFT, offerOwnDrafts } from '../ui/session/session-drafts.ts';
 import { kubectlCommandsOf, openPage } from '../ui/session/testing/open-page.ts';
@@ -135,7 +134,7 @@ class User {
   #dropFile({ session }: Tab): void {
     const name = this.#name('file');
     this.files.push(name);
-    void openAsBranch(session, momentOf(name));
+    void session.openAsBranch(momentOf(name), name);
   }
 
   #openTab(link: SharedMoment | null): void {
@@ -310,11 +309,11 @@ test.each(seeds.slice(0, Math.ceil(seeds.length / 4)))(
       () => reload(null),
       () => reload(momentOf(pick(['link-1', 'link-2']))),
       () => page.session.openShared(momentOf(pick(['link-1', 'link-2']))),
-      () => openAsBranch(page.session, momentOf(pick(['file-1', 'file-2']))),
+      () => page.session.openAsBranch(momentOf(pick(['file-1', 'file-2'])), 'file'),
       () => page.session.switchBranch(pick(page.session.state.branches).id),
       () => page.session.fork('copy'),
       () => page.session.reset(),
-      () => page.session.closeLink(),
+      () => page.session.openOwn('standard'),
       () => leaveLink(page),
     ];
     for (let i = 0; i < 25; i += 1) {

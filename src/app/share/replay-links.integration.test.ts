@@ -22,8 +22,7 @@ import { resolveEmbedContent } from '../embed/embed-content.ts';
 import { embedSteps } from '../embed/embed-steps.ts';
 import { goToStep } from '../embed/go-to-step.ts';
 import { openEmbedContent } from '../embed/open-embed-content.ts';
-import { finishOpening } from './finish-opening.ts';
-import { openAsBranch } from './open-as-branch.ts';
+import { openAsBranch, openMoment } from './open-moment.ts';
 
 /** `REPLAY_LINKS=40 npx vitest run replay-links` shares more of them. */
 const SEEDS = Array.from({ length: testSize('REPLAY_LINKS', 2, 8) }, (_, i) => i + 1);
@@ -32,8 +31,7 @@ const t = translatorFor('en');
 const OPENERS = {
   link: async (session: Session, record: MomentRecord) => {
     const moment = (await decodeMomentHash(await encodeMomentHash(record))) as SharedMoment;
-    await session.openShared(moment);
-    await finishOpening(session, moment);
+    await openMoment(session, moment);
   },
   file: (session: Session, record: MomentRecord) =>
     openAsBranch(session, decodeMomentFile(encodeMomentFile(record))),

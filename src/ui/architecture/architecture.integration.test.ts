@@ -10,8 +10,10 @@ import { viewStateDetailOf } from '../cluster-model/components/view-state-detail
 import { type Architecture, tourOf } from '../session/canvas.ts';
 import { setArchitecture } from '../session/change-canvas.ts';
 import { setPace } from '../session/pace.ts';
+import { openSavedCluster } from '../session/places/open-cluster.ts';
 import type { Session } from '../session/session.ts';
 import { TimedSession } from '../session/testing/timed-session.ts';
+import { canBeLatest, type SavedCluster } from '../storage/saved-clusters.ts';
 import { clientsAt } from '../trace/traffic/responses.ts';
 import { faultOn, LESSONS } from './card-actions.ts';
 import { faultStepAt } from './fault-story.ts';
@@ -238,9 +240,9 @@ test('a node without power is narrated and marks only its cards, and the next re
   expect(outlineAt(us + 5e6, { layer: 'traffic' })).toEqual(['enter: users kernel', 'stuck: kernel']);
 });
 
-test("a banner leads back to the user's own cluster, with their work in it", async () => {
-  session.state.banners.find(({ id }) => id === 'session')?.back?.go();
-  await vi.waitFor(() => expect(session.state).toMatchObject({ world: 'standard', engine: 'ready' }), 60_000);
+test("the user's own cluster is still the latest, with their work in it", async () => {
+  await openSavedCluster(session, session.savedClusters().find(canBeLatest) as SavedCluster);
+  expect(session.state).toMatchObject({ world: 'standard', engine: 'ready' });
   await session.waitForFrontier(session.playhead.us + 1_000_000);
   expect(session.trace.objectHistory('pods/default/mine')).not.toEqual([]);
   expect(session.trace.objectHistory(SAMPLE_APP_KEY)).toEqual([]);

@@ -4,8 +4,10 @@ import { asLessonStep, storyStepAt } from '../narration/story-step.ts';
 import { importLessonFile } from '../learn/editor/open-lesson.ts';
 import { playLesson } from '../learn/player/play-lesson.ts';
 import { Frames, openSession, turn } from '../learn/player/testing/run-lesson.ts';
+import { definePlaces, goTo } from '../session/places/navigator.ts';
+import { beginCluster } from '../session/places/open-cluster.ts';
 import { lessonPosition } from './current-lesson.ts';
-import { resumeLesson, startCluster, startLesson } from './lesson-lifecycle.ts';
+import { resumeLesson, startLesson } from './lesson-lifecycle.ts';
 import { saveProgress } from './progress.ts';
 
 test('a new lesson drops a high speed and keeps a low one', async () => {
@@ -23,11 +25,12 @@ test('a new lesson drops a high speed and keeps a low one', async () => {
 test('a suspended lesson resumes on its branch after its session was moved to the legacy cluster', async () => {
   const [lesson, world] = ['static-pods', 'kubeadm+legacy'];
   const session = await openSession(1, world, new Frames());
-  await startCluster(session, world, (await openLesson(lesson))?.texts.en.title ?? '');
+  const title = (await openLesson(lesson))?.texts.en.title;
+  await goTo(session, { kind: 'lecture' }, (loader) => beginCluster(loader, title));
   const { branch } = session.trace;
   saveProgress(lesson, { branch, world: 'kubeadm' });
   await resumeLesson(session, lesson);
-  expect(session.state).toMatchObject({ lesson, world, branch });
+  expect(session.state).toMatchObject({ place: { id: lesson }, world, branch });
 });
 
 const CREATE = 'do: { kubectl: create configmap a }, until: { object: configmaps/default/a }';
@@ -39,7 +42,7 @@ test.each([
   ['at once', 'steps:\n  - question: intro'],
   ['after a setup', `setup: [{ ${CREATE} }]\nsteps:\n  - question: intro`],
   ['after its own action', `steps:\n  - { question: intro, ${CREATE} }`],
-])('an opening question that comes %s is shown, however late the player attaches', async (_, start) => {
+])('an opening question that comes %s is shown when the lesson starts', async (_, start) => {
   const frames = new Frames();
   const session = await openSession(1, 'standard', frames);
   const play = async (count: number) => {
@@ -61,9 +64,12 @@ ${start}
   const lesson = importLessonFile(session, 'mine.lesson', file);
   if (lesson === null) throw new Error('the lesson does not load');
   session.set({ reducedMotion: false });
+  const activate = () => {
+    const player = playLesson(session, lesson, { frames });
+    return () => player.close();
+  };
+  definePlaces(session, { lesson: { activate } });
   await startLesson(session, lesson.id);
-  await play(30);
-  playLesson(session, lesson, { frames });
   expect(await play(15)).toBe(1);
   await play(60);
   expect([lessonPosition(session, lesson).index, session.playhead.playing]).toEqual([1, false]);

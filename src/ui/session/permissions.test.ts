@@ -1,29 +1,20 @@
 import { expect, test } from 'vitest';
-import { type ActiveMode, activeModeOf, type Permission, permits } from './permissions.ts';
-import { initialState, type SessionState } from './state.ts';
+import { type Permission, permits } from './permissions.ts';
+import type { Place } from './place.ts';
 
-const playground: SessionState = { ...initialState, mode: 'playground' };
-
-const STATES: Readonly<Record<ActiveMode, SessionState>> = {
-  learn: initialState,
-  playground,
-  practice: { ...playground, lab: { startUs: 60_000_000, isExam: false } },
-  exam: { ...playground, lab: { startUs: 60_000_000, isExam: true } },
-  review: { ...playground, lab: { startUs: 0, isExam: false } },
+const PLACES: Readonly<Record<string, Place>> = {
+  lesson: { kind: 'lesson', id: 'first-pod', title: { en: '', 'zh-CN': '' }, step: 1 },
+  playground: { kind: 'playground' },
+  practice: { kind: 'lab', rules: { startUs: 60_000_000, isExam: false } },
+  exam: { kind: 'lab', rules: { startUs: 60_000_000, isExam: true } },
+  review: { kind: 'lab', rules: { startUs: 0, isExam: false } },
 };
 
 const modesWith = (permission: Permission): readonly string[] =>
-  Object.values(STATES)
-    .filter((state) => permits(state, permission))
-    .map(activeModeOf);
+  Object.entries(PLACES).flatMap(([name, place]) => (permits({ place }, permission) ? name : []));
 
-test.each(Object.entries(STATES))('recognizes %s', (mode, state) => {
-  expect(activeModeOf(state)).toBe(mode);
-});
-
-test("the page's own session keeps its mode while Labs is shown", () => {
-  const behindLabs: SessionState = { ...playground, isInLabs: true };
-  expect(activeModeOf(behindLabs)).toBe('playground');
+test("a lab's rules do not restrict the page's own session", () => {
+  expect(permits({ place: { kind: 'lab' } }, 'reset')).toBe(true);
 });
 
 test.each<Permission>([
@@ -36,19 +27,19 @@ test.each<Permission>([
   'lessons',
   'manifestEdit',
 ])('no lab permits %s, even after its task has ended', (permission) => {
-  expect(modesWith(permission)).toEqual(['learn', 'playground']);
+  expect(modesWith(permission)).toEqual(['lesson', 'playground']);
 });
 
 test.each<Permission>(['map', 'rewind', 'diagnosis'])('only an exam forbids %s', (permission) => {
-  expect(modesWith(permission)).toEqual(['learn', 'playground', 'practice', 'review']);
+  expect(modesWith(permission)).toEqual(['lesson', 'playground', 'practice', 'review']);
 });
 
 test('a lab hides its solution until the task has ended', () => {
-  expect(modesWith('solutions')).toEqual(['learn', 'playground', 'review']);
+  expect(modesWith('solutions')).toEqual(['lesson', 'playground', 'review']);
 });
 
-test.each<[Permission, readonly ActiveMode[]]>([
-  ['story', ['learn']],
+test.each<[Permission, readonly string[]]>([
+  ['story', ['lesson']],
   ['live', ['playground', 'practice', 'exam', 'review']],
   ['firstCommands', ['playground']],
   ['largeTerminal', ['practice', 'exam', 'review']],

@@ -47,6 +47,9 @@ test("what presenting changes is lent for this tab, and what it gives back is th
 test('a lesson step at Components depth keeps the presentation layout', () => {
   const session = open();
   togglePresenting(session);
-  session.set({ depth: 2, lesson: 'first-pod' });
+  session.set({
+    depth: 2,
+    place: { kind: 'lesson', id: 'first-pod', title: { en: '', 'zh-CN': '' }, step: 1 },
+  });
   expect(isPresentationLayout(session.state)).toBe(true);
 });

@@ -89,7 +89,7 @@ test('work in a link still belongs to that link, and leads back to the user’s 
   expect([session.state.world, actionCounts(session)]).toEqual([LEGACY, [8]]);
   const { guest } = guestSessionOf((await decodeMomentHash(OLD.link)) as SharedMoment).place;
   expect(OLD.databaseWithLink.session).toMatchObject({ current: { guest } });
-  await session.closeLink();
+  session.state.banners.find(({ id }) => id === 'session')?.back?.go();
   await settled(session);
   expect(transcriptOf(session)).toEqual(OLD.transcripts['branch-2']);
 });

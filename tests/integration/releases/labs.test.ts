@@ -1,5 +1,6 @@
 /** Labs, assignments, hand-ins, saved runs and progress of commits 43624241, 02c540e0 and b75ab29a. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { placeOfAddress } from '../../../src/app/places/address.ts';
 import type { Attempt, Grade } from '../../../src/labs/attempt.ts';
 import { RELEASE } from '../../../src/protocol/release.ts';
 import { readLabFile } from '../../../src/ui/labs/assignments/load-assignment.ts';
@@ -8,6 +9,7 @@ import { Gradebook } from '../../../src/ui/labs/grading/gradebook.ts';
 import { resultTables } from '../../../src/ui/labs/grading/results.ts';
 import { readLabProgressFile } from '../../../src/ui/labs/progress/progress-file.ts';
 import type { LabRun } from '../../../src/ui/labs/state/run.ts';
+import { isPlaceReady, type PlaceOf } from '../../../src/ui/session/place.ts';
 import { Session } from '../../../src/ui/session/session.ts';
 import { realEngine } from '../../../src/ui/session/testing/real-engine.ts';
 import { memoryJournal } from '../../../src/ui/storage/journal.ts';
@@ -120,11 +122,14 @@ async function loadLabs(search: string, stored = OLD.localStorage, records?: obj
   const frames = { nowInMs: () => 0, request: () => () => undefined };
   const port = { post: () => undefined, onUpdate: () => undefined, respawn: () => undefined };
   const page = new Session({ port, frames, journal: memoryJournal(), seed: 1, preset: 'standard' });
-  const { openLabsFromUrl } = await import('../../../src/ui/labs/player/labs-url.ts');
+  const { prepareLabs } = await import('../../../src/ui/labs/player/labs-url.ts');
   const { labsStore } = await import('../../../src/ui/labs/state/store.ts');
   const { leaveRun } = await import('../../../src/ui/labs/state/actions.ts');
-  onTestFinished(() => leaveRun());
-  await openLabsFromUrl(page, search);
+  onTestFinished(() => leaveRun('index'));
+  const { goTo } = await import('../../../src/ui/session/places/navigator.ts');
+  const place = placeOfAddress({ search, hash: '' }) as PlaceOf<'labs' | 'lab'>;
+  await goTo(page, place, (loader) => prepareLabs(loader, place));
+  await vi.waitUntil(() => isPlaceReady(page.state), 60_000);
   return labsStore;
 }
 

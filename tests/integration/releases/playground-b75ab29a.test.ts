@@ -1,6 +1,6 @@
 /** Links, saved work and lesson progress from the built page of commit b75ab29a. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { finishOpening } from '../../../src/app/share/finish-opening.ts';
+import { openMoment } from '../../../src/app/share/open-moment.ts';
 import { IS_FULL_RUN } from '../../../src/base/testing/test-size.ts';
 import { openSession } from '../../../src/host/testing/whole-session.ts';
 import type { Pod } from '../../../src/kube/types/pod.ts';
@@ -10,6 +10,7 @@ import { translatorFor } from '../../../src/ui/kit/i18n.ts';
 import { readProgressFile } from '../../../src/ui/learn/index/progress-file.ts';
 import { lessonMomentAt, lessonNarrationOf } from '../../../src/ui/lesson-state/lesson-narration.ts';
 import { storyStepAt } from '../../../src/ui/narration/story-step.ts';
+import { lessonOf } from '../../../src/ui/session/place.ts';
 import type { Session } from '../../../src/ui/session/session.ts';
 import { memoryJournal } from '../../../src/ui/storage/journal.ts';
 import { decodeShareCode } from '../../../src/ui/storage/link/share-code.ts';
@@ -76,7 +77,7 @@ async function open(moment: SharedMoment | null): Promise<Session> {
   if (moment === null) throw new Error('not a share link');
   const session = await openSession(memoryJournal(), moment);
   onTestFinished(() => session.leave());
-  await finishOpening(session, moment);
+  expect(await openMoment(session, moment)).toBe(true);
   await settled(session);
   return session;
 }
@@ -92,7 +93,7 @@ const IN_FULL_RUN = IS_FULL_RUN ? (['handsOn', 'firstPod'] as const) : [];
 
 test.each(['twoTerminals', ...IN_FULL_RUN] as const)('the %s link replays exactly', async (name) => {
   const { state } = await openLink(OLD.runs[name]);
-  expect(state).toMatchObject({ mode: 'playground', canvas: { kind: 'cluster' }, depth: 2 });
+  expect(state).toMatchObject({ place: { kind: 'playground' }, canvas: { kind: 'cluster' }, depth: 2 });
 });
 
 test('a link keeps its branch and bookmark, and its moment file holds the same', async () => {
@@ -125,7 +126,7 @@ test('a replay link opens the step inside two expansions', async () => {
 
 test('a lesson link opens at its step', async () => {
   const { state, wholeTrace, playhead } = await openLink(OLD.runs.lesson);
-  const lesson = await openLesson(state.lesson ?? '');
+  const lesson = await openLesson(lessonOf(state) ?? '');
   const moments = lesson ? lessonNarrationOf(lesson).progress(wholeTrace).moments : [];
   const { step } = lessonMomentAt(moments, playhead.us) ?? {};
   expect(step && hasStepId(step, OLD.runs.lesson.step), `it is at "${step?.text}"`).toBe(true);

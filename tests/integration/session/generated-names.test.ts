@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { recordCoarseViewStates } from '../../../src/host/testing/coarse-view-states.ts';
 import { engineIdle, openSession } from '../../../src/host/testing/whole-session.ts';
 import type { Pod } from '../../../src/kube/types/pod.ts';
-import { openAsBranch } from '../../../src/app/share/open-as-branch.ts';
+import { openAsBranch } from '../../../src/app/share/open-moment.ts';
 import { currentMomentRecord } from '../../../src/ui/session/current-moment.ts';
 import { compareRuns } from '../../../src/ui/session/open-moment.ts';
 import { runActionAt } from '../../../src/ui/session/run-action-at.ts';

@@ -98,17 +98,21 @@ describe('a moment of a whole session', () => {
     await engineIdle(session);
     await session.waitForFrontier(17_000_000);
     session.playhead.seek(16_123_456);
-    session.set({ depth: 3, locale: 'zh-CN', lesson: 'gone' });
+    session.set({
+      depth: 3,
+      locale: 'zh-CN',
+      place: { kind: 'lesson', id: 'gone', title: { en: '', 'zh-CN': '' }, step: 1 },
+    });
     const moment = await decodeMomentHash(await encodeMomentHash(await currentMomentRecord(session)));
     if (moment === null) throw new Error('what was shared is no moment');
 
+    expect(moment.view.lesson).toBe('gone');
     const there = await openSession(memoryJournal(), moment);
     await compareRuns(there, moment);
     expect(there.state).toMatchObject({
       playheadUs: 16_123_456,
       depth: 3,
       locale: 'zh-CN',
-      lesson: 'gone',
       banners: [],
     });
     expect(there.state.branches.map(({ name }) => name)).toEqual(['no web']);

@@ -139,7 +139,7 @@ class Model {
       'open the link again': () => this.#start(tab, run),
       'open a run': () => this.#start(tab, this.#pick([EXAM, PRACTICE])),
       'take over': () => this.#start(tab, run, { takesOver: true }),
-      leave: () => tab.labs.leaveRun(),
+      leave: () => tab.labs.leaveRun('index'),
       close: () => this.#close(tab),
       kill: () => {
         for (const one of this.#tabs) this.#close(one, { isKilled: true });

@@ -46,7 +46,7 @@ describe('a run', () => {
     expect([first.state().page, second.state().page]).toEqual(['run', 'open-elsewhere']);
     await second.start(EXAM, { takesOver: true });
     expect([first.state().page, second.state().page]).toEqual(['taken-over', 'run']);
-    second.labs.leaveRun();
+    second.labs.leaveRun('index');
     await first.start(EXAM);
     expect(first.state().page).toBe('run');
   });

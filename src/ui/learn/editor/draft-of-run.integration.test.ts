@@ -8,7 +8,6 @@ import { currentMomentRecord } from '../../session/current-moment.ts';
 import { encodeShareCode } from '../../storage/link/share-code.ts';
 import { Session } from '../../session/session.ts';
 import { realEngine } from '../../session/testing/real-engine.ts';
-import { catchUpToStep } from '../../../app/share/catch-up.ts';
 import { runActionAt } from '../../session/run-action-at.ts';
 import { openSharedState } from '../../../app/share/open-state.ts';
 import { recordedRunOf } from './recorded-run.ts';
@@ -90,7 +89,7 @@ test('what was done becomes a lesson that plays to its end, and a state that oth
   const said = { ...draft.texts.en?.said, end };
   const texts = { en: { title: 'Who counts?', line: 'a try', said } };
   expect(importLessonFile(session, 'mine.lesson', writeDraft({ ...draft, texts }))?.id).toBe('~mine');
-  await catchUpToStep(session, { lesson: 'mine', step: steps.length, isPermanent: true });
+  await openSharedState(session, `mine@${steps.length}`);
   expect(branches(session)).toEqual(['main 3', 'Shared state 3', 'Who counts? 3']);
   expect(lessonOf(session.state)).toBe('~mine');
   await expect(openSharedState(session, 'mine@9')).rejects.toMatchObject({ text: { params: { most: 8 } } });

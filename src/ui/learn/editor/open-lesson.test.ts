@@ -29,7 +29,7 @@ ${['q', 'p', 'p.after', 'run', 'b', 'off', 'c', 'c.after', 'e'].map((id) => `\n#
 /** As much of a session as opening a lesson asks for. */
 function page(): Session {
   const said: unknown[] = [];
-  const state = { locale: 'zh-CN', overlay: null as string | null };
+  const state = { place: { kind: 'playground' }, locale: 'zh-CN', overlay: null as string | null };
   const set = (change: object) => Object.assign(state, change);
   const say = (banner: unknown) => said.push(banner);
   return { state, set, say, unsay: vi.fn<() => void>(), said } as unknown as Session;

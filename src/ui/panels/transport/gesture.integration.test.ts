@@ -12,7 +12,7 @@ test('gestures replay at once, end at their result, and leave a busy terminal al
   gestureHosts.set(session, {
     loadReplay: () => Promise.resolve(startReplay),
   });
-  session.set({ isMainSession: true, mode: 'playground' });
+  session.set({ isMainSession: true, place: { kind: 'playground' } });
   const runPod = (name: string) =>
     runGesture(session, {
       action: { kind: 'kubectl', session: 't1', line: `kubectl run ${name} --image=nginx:1.27` },

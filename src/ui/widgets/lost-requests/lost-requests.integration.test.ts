@@ -1,4 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
+import { continueInPlayground } from '../../session/places/open-cluster.ts';
 import type { Session } from '../../session/session.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { rerunWithPreStop, canRerunWithPreStop } from './rerun-with-pre-stop.ts';
@@ -73,6 +74,7 @@ test('a crowd of Pods is drawn in few lanes, and no request gets lost by that', 
 
 test('the same again with a pause: another branch on which the slower chain is first, and nobody is lost', async () => {
   expect(canRerunWithPreStop(session)).toBe(true);
+  await continueInPlayground(session);
   expect(await rerunWithPreStop(session, 'with a pause')).toBe(true);
   const { branch, compare, branches } = session.state;
   expect([branch, branches.find(({ id }) => id === compare)?.name]).toEqual(['main', 'with a pause']);
@@ -96,6 +98,7 @@ test('the same again with a pause: another branch on which the slower chain is f
 
 test('Pods that came by a command get their pause by another one', async () => {
   const typed = await shopWithoutPreStop('command');
+  await continueInPlayground(typed);
   expect(await rerunWithPreStop(typed, 'with a pause')).toBe(true);
   const { branches, compare } = typed.state;
   const lines = branches.find(({ id }) => id === compare)?.journal.map(({ action }) => action) ?? [];
