@@ -16,7 +16,7 @@ const GROUPS = [
   { name: 'pod-scene', test: /[\\/]pod-scene\.tsx$/, priority: 2 },
   {
     name: 'beside-map',
-    test: /[\\/](lesson-layer|lesson-catalog|custom-lesson-list|traffic-button)\.tsx$/,
+    test: /[\\/](lesson-layer|traffic-button)\.tsx$/,
     priority: 1,
   },
 ];

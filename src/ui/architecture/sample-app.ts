@@ -99,8 +99,6 @@ export const SAMPLE_TRAFFIC: Traffic = {
   headers: [['Host', 'shop.example']],
 };
 
-export const FEDERATED_APP_KEY = 'karmada:deployments.apps/default/web';
-
 /** Karmada divides the replicas among the member clusters. */
 export const FEDERATED_APP = `apiVersion: policy.karmada.io/v1alpha1
 kind: PropagationPolicy

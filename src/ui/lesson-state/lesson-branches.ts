@@ -36,15 +36,6 @@ function rootName(session: Session, id: string): string | undefined {
   return branch?.name;
 }
 
-/**
- * Whether the reader is in the middle of a lesson: on its branch here, in another world, or by what a file
- * says of another browser.
- */
-export function isLessonInProgress(session: Session, id: string): boolean {
-  const { isDone, step } = savedProgressOf(id);
-  return !isDone && (step > 1 || canResumeLesson(session, id));
-}
-
 /** The lesson that runs on a branch, the current one if none is named; undefined if none does. */
 export function lessonOnBranch(session: Session, branch = session.state.branch): string | undefined {
   return allLessonCards().find(

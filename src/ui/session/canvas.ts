@@ -156,10 +156,6 @@ export const isOpenOnCanvas = ({ canvas }: State, kind: Overlay['kind']): boolea
 export const isCloseUp = ({ canvas }: State): boolean =>
   canvas.kind === 'inside' || canvas.kind === 'decision';
 
-/** Whether the view or a close-up differs. Cards, exhibits and settings within a view do not count. */
-export const hasCanvasMoved = (now: State, before: State): boolean =>
-  [viewOf, openPartOf, decisionPodOf].some((read) => read(now) !== read(before));
-
 /** Outside lessons, the Architecture view has its own caption and describes its selection in place. */
 export const isArchitectureAlone = (state: State & { readonly place: Place }): boolean =>
   state.place.kind !== 'lesson' && viewOf(state) === 'architecture' && !isCloseUp(state);

@@ -12,14 +12,14 @@ const SEEN_FOR_MS = 3_000;
 /** A follow-up action runs once its Pod is shown Running, unless the user does something else first. */
 export async function runSuggestion(
   session: Session,
-  { acts, then, isAgain, picture }: Suggestion,
+  { acts, then, isAgain, isRead }: Suggestion,
 ): Promise<void> {
   if (isAgain) {
     await rerunWithPreStop(session, translatorFor(session.state.locale)('compare.again.name'));
     return;
   }
   // A command that only looks is run for its output. The others tell their story on the map.
-  if (picture === 'look') openTerminal(session, { focus: false });
+  if (isRead) openTerminal(session, { focus: false });
   for (const action of acts) await session.act(action);
   if (then === undefined) return;
   const mine = JSON.stringify(acts.at(-1));
@@ -35,6 +35,7 @@ export async function runSuggestion(
     else if (isTaken) leave();
     if (isTaken && timer === undefined && runs(session, then.pod)) timer = setTimeout(goOn, SEEN_FOR_MS);
   });
+  session.placeSignal.addEventListener('abort', () => leave());
   const leave = () => {
     stop();
     clearTimeout(timer);

@@ -6,13 +6,11 @@ import type { StoryStep } from '../../narration/story-step.ts';
 import type { ObjectNow } from '../../trace/trace-window.ts';
 import { allocatableMilliCpu, type ObjectSummary, summarizeObject } from './object-summary.ts';
 
-/** Which small picture stands for it. */
-export type SuggestionIconKind = 'scale' | 'replace' | 'off' | 'heal' | 'one' | 'look' | 'gone';
-
 /** Something to do next, with one click. */
 export interface Suggestion {
   readonly id: string;
-  readonly picture: SuggestionIconKind;
+  /** It only reads, and is run for its output. */
+  readonly isRead?: true;
   readonly title: TranslatableText;
   readonly hint: TranslatableText;
   /** Real acts, done at once in this order. */
@@ -57,7 +55,7 @@ export function suggestionsFor(scene: SuggestionContext): readonly Suggestion[] 
   const stage: Stage = { ...scene, pods, deployments, about };
   const troubled = scene.ending !== 'done' || (about !== undefined && about.trouble !== '');
   const found = [
-    ...(scene.canPause ? [{ ...offer('pause', 'replace', {}, []), isAgain: true as const }] : []),
+    ...(scene.canPause ? [{ ...offer('pause', {}, []), isAgain: true as const }] : []),
     ...(scene.faults.length > 0 ? [heal(scene.faults.length)] : []),
     ...(troubled ? remedies(stage) : []),
     ...followUps(stage),
@@ -78,14 +76,13 @@ const within = (thing: ObjectSummary): string =>
 
 function offer(
   id: string,
-  picture: SuggestionIconKind,
   params: Readonly<Record<string, string | number>>,
   acts: readonly Action[],
   then?: Suggestion['then'],
 ): Suggestion {
   return {
     id,
-    picture,
+    ...(['why', 'logs', 'list'].includes(id) && { isRead: true }),
     title: { code: `story.try.${id}`, params },
     hint: { code: `story.try.${id}.hint`, params },
     acts,
@@ -93,7 +90,7 @@ function offer(
   };
 }
 
-const heal = (n: number): Suggestion => offer('heal', 'heal', { n }, [{ kind: 'heal-all' }]);
+const heal = (n: number): Suggestion => offer('heal', { n }, [{ kind: 'heal-all' }]);
 
 /** What gets a Pod going that waits, or an act through that was refused. */
 function remedies(stage: Stage): readonly Suggestion[] {
@@ -114,13 +111,13 @@ function remedies(stage: Stage): readonly Suggestion[] {
 
 function remediesFor(pod: ObjectSummary, stage: Stage): readonly Suggestion[] {
   const { name } = pod;
-  const away = offer('away', 'gone', { name: ownerName(pod) }, [kubectl(deletionOf(pod))]);
-  const why = offer('why', 'look', { name }, [kubectl(`describe pod ${name}${within(pod)}`)]);
+  const away = offer('away', { name: ownerName(pod) }, [kubectl(deletionOf(pod))]);
+  const why = offer('why', { name }, [kubectl(`describe pod ${name}${within(pod)}`)]);
   if (/Image|Pull/.test(pod.trouble)) return [rightImage(pod), why, away];
   if (pod.trouble === 'Unschedulable') return [...freeNode(pod, stage), smaller(pod, stage), away, why];
   const printer = pod.containers > 1 ? `${name} -c ${pod.troubled?.spec.name ?? ''}` : name;
   if (/CrashLoop|Error/.test(pod.trouble))
-    return [offer('logs', 'look', { name: printer }, [kubectl(`logs ${printer}${within(pod)}`)]), why, away];
+    return [offer('logs', { name: printer }, [kubectl(`logs ${printer}${within(pod)}`)]), why, away];
   return [why, away];
 }
 
@@ -139,7 +136,7 @@ const ENDING_IMAGE = 'busybox:1.36';
 function rightImage(pod: ObjectSummary): Suggestion {
   const image = pod.troubled?.role === 'init' ? ENDING_IMAGE : KNOWN_IMAGE;
   const owner = `${pod.deployment === '' ? 'pod' : 'deployment'}/${ownerName(pod)}`;
-  return offer('image', 'one', { name: ownerName(pod), image }, [
+  return offer('image', { name: ownerName(pod), image }, [
     kubectl(`set image ${owner} ${pod.troubled?.spec.name ?? ''}=${image}${within(pod)}`),
   ]);
 }
@@ -162,19 +159,19 @@ function freeNode(pod: ObjectSummary, { pods, nodes }: Stage): readonly Suggesti
 /** What a Pod asks for can't be changed: a second one asks for nothing. */
 function smaller(pod: ObjectSummary, stage: Stage): Suggestion {
   const name = freeName(`${pod.name}-small`, stage);
-  return offer('smaller', 'one', { name, waiting: pod.name }, [
+  return offer('smaller', { name, waiting: pod.name }, [
     kubectl(`run ${name} --image=${pod.image || KNOWN_IMAGE}${within(pod)}`),
   ]);
 }
 
 function afterRefusal(stage: Stage): readonly Suggestion[] {
-  const look = offer('list', 'look', {}, [kubectl('get pods')]);
+  const look = offer('list', {}, [kubectl('get pods')]);
   const made = /^\s*(?:kubectl\s+)?(run|create\s+deployment)\s+([a-z0-9.-]+)(.*)$/.exec(stage.line);
   const [, verb = '', name = '', rest = ''] = made ?? [];
   const isTaken = [...stage.pods, ...stage.deployments].some((thing) => thing.name === name);
   if (!isTaken) return [look];
   const other = freeName(name, stage);
-  return [offer('name', 'one', { name: other, taken: name }, [kubectl(`${verb} ${other}${rest}`)]), look];
+  return [offer('name', { name: other, taken: name }, [kubectl(`${verb} ${other}${rest}`)]), look];
 }
 
 /** `web`, or `web-2` if that is taken … */
@@ -202,8 +199,8 @@ function followUpsForPod(pod: ObjectSummary): readonly Suggestion[] {
   const { name } = pod;
   const create = `create deployment ${name} --image=${pod.image || KNOWN_IMAGE}${within(pod)}`;
   return [
-    offer('scaleNew', 'scale', { name }, [kubectl(`${create} --replicas=3`)]),
-    offer('replaceNew', 'replace', { name }, [kubectl(create)], {
+    offer('scaleNew', { name }, [kubectl(`${create} --replicas=3`)]),
+    offer('replaceNew', { name }, [kubectl(create)], {
       pod: `pods/${pod.namespace}/${name}-`,
       action: kubectl(`delete pod -l app=${name}${within(pod)}`),
     }),
@@ -220,16 +217,12 @@ function followUpsForDeployment(
   const one = own.find(({ key }) => key === about.key) ?? own[0];
   const wanted = replicas < 3 ? 3 : 1;
   return [
-    offer(wanted === 3 ? 'scaleUp' : 'scaleDown', 'scale', { name }, [
+    offer(wanted === 3 ? 'scaleUp' : 'scaleDown', { name }, [
       kubectl(`scale deployment ${name} --replicas=${wanted}${within(keeper)}`),
     ]),
     ...(one === undefined
       ? []
-      : [
-          offer('replace', 'replace', { name, pod: one.name }, [
-            kubectl(`delete pod ${one.name}${within(one)}`),
-          ]),
-        ]),
+      : [offer('replace', { name, pod: one.name }, [kubectl(`delete pod ${one.name}${within(one)}`)])]),
   ];
 }
 
@@ -243,8 +236,8 @@ function fromHere(stage: Stage): readonly Suggestion[] {
   const shop = freeName('shop', stage);
   const off = node === undefined ? [] : switchOff(node, stage);
   const start = [
-    offer('run', 'one', { name: first }, [kubectl(`run ${first} --image=${KNOWN_IMAGE}`)]),
-    offer('three', 'scale', { name: shop }, [
+    offer('run', { name: first }, [kubectl(`run ${first} --image=${KNOWN_IMAGE}`)]),
+    offer('three', { name: shop }, [
       kubectl(`create deployment ${shop} --image=${KNOWN_IMAGE} --replicas=3`),
     ]),
   ];
@@ -256,5 +249,5 @@ function switchOff(node: string, { faults, about }: Stage): readonly Suggestion[
   if (faults.some(({ fault }) => fault.kind === 'power-off' && fault.machine === node)) return [];
   const id = about === undefined ? 'off' : 'offOf';
   const act: Action = { kind: 'fault', fault: { kind: 'power-off', machine: node } };
-  return [offer(id, 'off', { node, name: about?.name ?? '' }, [act])];
+  return [offer(id, { node, name: about?.name ?? '' }, [act])];
 }
