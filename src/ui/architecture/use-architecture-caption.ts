@@ -86,7 +86,9 @@ export function useArchitectureCaption(): PlayedCaption | null {
   const step = storyline?.steps[Math.max(0, index)] ?? storyline?.steps.at(-1);
   if (faultStep !== undefined) return narrated;
   if (caption === null || storyline === undefined || step === undefined) return caption;
-  const why = t.say({ code: `architecture.step.${step.id}`, params: step.params });
+  const sentence = t.say({ code: `architecture.step.${step.id}`, params: step.params });
+  // In Live, the storyline is over before it is shown.
+  const why = storyline.startUs === null ? sentence : t('architecture.replayed', { sentence });
   const isStepCurrent = index < storyline.steps.length || step.isFailure === true;
   return { ...caption, why, storyline, isStepCurrent };
 }
