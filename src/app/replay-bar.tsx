@@ -3,8 +3,7 @@ import { Play } from 'lucide-react';
 import { Button } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useAtPlayhead, usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
-import { latestActionAt, promptOf } from '../ui/session/latest-action.ts';
-import type { TraceWindow } from '../ui/trace/trace-window.ts';
+import { latestPromptAt } from '../ui/session/latest-action.ts';
 import css from './stage.module.css';
 import { showsPrompt } from '../ui/session/open-terminal.ts';
 
@@ -21,11 +20,6 @@ export function ReplayedCommand() {
       </p>
     )
   );
-}
-
-function latestPromptAt(trace: TraceWindow, us: number) {
-  const action = latestActionAt(trace, us);
-  return action && promptOf(trace, action);
 }
 
 /** A fault and the editor's Apply have no visible row in the terminal, where commands have their button. */

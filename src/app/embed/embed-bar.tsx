@@ -1,10 +1,17 @@
+import { latestPromptAt } from '../../ui/session/latest-action.ts';
 import { FirstPodCommand } from '../../ui/widgets/kubectl/first-pod-button.tsx';
 import { ArrowUpRight, Play } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { Button } from '../../ui/kit/button.tsx';
 import { type TranslatableText, useText } from '../../ui/kit/i18n.ts';
 import { StepButtons } from '../../ui/panels/player/step-buttons.tsx';
-import { useStoryStep, useTimeAttribute, useSession, useSessionState } from '../../ui/session/hooks.ts';
+import {
+  useAtPlayhead,
+  useSession,
+  useSessionState,
+  useStoryStep,
+  useTimeAttribute,
+} from '../../ui/session/hooks.ts';
 import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { Announcer } from '../../ui/widgets/caption/announcer.tsx';
@@ -14,29 +21,32 @@ import { ReplayProgressBar } from '../../ui/widgets/replay-progress.tsx';
 import { fullPageUrl } from './full-page-url.ts';
 import css from './embed-bar.module.css';
 import { goToStep } from './go-to-step.ts';
+import { leaveLiveMoment, replayLatest, showsLiveMoment } from './live-moment.ts';
 
 /** What stands below the map of an embedded page: the sentence, play, step, and the way to the full page. */
-export function EmbedBar() {
+export function EmbedBar({ isLoading }: { readonly isLoading: boolean }) {
   const t = useText();
   const box = useRef<HTMLElement>(null);
   const text = useRef<HTMLDivElement>(null);
   useTimeAttribute(box);
   const hasActed = useSessionState((state) => state.hasActed);
   const storyStep = useStoryStep();
-  const { id, what, why } = useCaptionText(storyStep);
+  const caption = useCaptionText(storyStep);
+  const { id, what, why } = isLoading ? { id: 'loading', what: t('place.stage.cluster'), why: '' } : caption;
   const banners = useSessionState((state) => state.banners);
   const isRunning = useSessionState((state) => state.engine === 'ready' || state.engine === 'busy');
   useFitText(text, `${what} ${why}`);
   return (
     <section ref={box} className={css.bar} aria-label={t('shell.caption')}>
+      {!isLoading && <Command />}
       <div ref={text} className={css.text}>
         <p className={css.what}>{what}</p>
         <p className={css.why}>{why}</p>
       </div>
       <Announcer id={id} text={`${what} ${why}`} />
       <div className={css.buttons}>
-        {hasActed ? <Steps isOver={storyStep?.ending === 'done'} /> : <FirstPod />}
-        <FullPage />
+        {!isLoading && (hasActed ? <Steps isOver={storyStep?.ending === 'done'} /> : <FirstPod />)}
+        {!isLoading && <FullPage />}
       </div>
       <ReplayProgressBar className={css.progress} />
       {banners
@@ -48,6 +58,22 @@ export function EmbedBar() {
           </p>
         ))}
     </section>
+  );
+}
+
+/** An embed has no terminal, so it shows the command that its scene is about. */
+function Command() {
+  const latest = useAtPlayhead(latestPromptAt);
+  const prompt = useSessionState(
+    (state) => state.replay?.prompt ?? (showsLiveMoment(state) ? latest : undefined),
+  );
+  return (
+    prompt?.kind === 'log' && (
+      <p className={css.command} title={prompt.text} data-theme="dark">
+        <span aria-hidden>$ </span>
+        {prompt.text}
+      </p>
+    )
   );
 }
 
@@ -69,9 +95,20 @@ function Steps({ isOver }: { readonly isOver: boolean }) {
   const session = useSession();
   const { playhead } = session;
   const playAgain = () => void goToStep(session, 1).then(() => playhead.play());
+  const latest = useAtPlayhead(latestPromptAt);
+  if (useSessionState(showsLiveMoment) && latest !== undefined)
+    return (
+      <Button look="primary" size="large" icon={Play} onClick={() => void replayLatest(session, latest)}>
+        {t('transport.replay')}
+      </Button>
+    );
+  const onStep = (direction: 1 | -1) => {
+    leaveLiveMoment(session);
+    playhead.step(direction, 'storyStep');
+  };
   return (
     <StepButtons
-      onStep={(direction) => playhead.step(direction, 'storyStep')}
+      onStep={onStep}
       instead={isOver ? { look: 'fill', onClick: playAgain, children: t('shell.playAgain') } : undefined}
     />
   );

@@ -12,6 +12,8 @@ export interface EmbedContent {
   /** A moment as *Share* gives it, or null. */
   readonly moment: SharedMoment | null;
   readonly lesson: Lesson | null;
+  /** The moment was shared from the Playground's own scene. */
+  readonly isLive?: boolean;
   readonly place: EmbedParams;
   /** What the address asks for and cannot be had. */
   readonly problems: readonly TranslatableText[];
@@ -31,14 +33,19 @@ export async function resolveEmbedContent(hash: string): Promise<EmbedContent> {
     const moment = await decodeMomentHash(hash);
     if (moment !== null) {
       const told = moment.view.lesson ?? null;
-      // An embedded page has only the map, in slow motion.
-      const { mode: _mode, view: canvas, ...view } = moment.view;
+      // An embedded page has only the scene.
+      const { mode, view: canvas, ...view } = moment.view;
       // The Objects view replays the main steps at any depth.
       if (moment.replay !== undefined && canvas === 'objects') view.depth = 1;
       const lesson = told === null ? null : ((await openLesson(told)) ?? null);
       // The run of a merged lesson does not fit the lesson that replaces it.
       if (MERGED_LESSONS.has(told ?? '')) view.lesson = null;
-      return { ...nothing, moment: { ...moment, view }, lesson };
+      return {
+        ...nothing,
+        moment: { ...moment, view },
+        lesson,
+        isLive: mode === 'playground' && !view.inside,
+      };
     }
   } catch (error) {
     if (error instanceof UnreadableLinkError) return { ...nothing, problems: [error.text] };

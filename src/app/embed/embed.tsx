@@ -1,4 +1,6 @@
 import { Suspense, useRef } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 import { ClusterPicture } from '../../ui/scene/cluster-picture.tsx';
 import { createRoot } from 'react-dom/client';
 import { loadCatalog } from '../../ui/kit/catalog.ts';
@@ -23,6 +25,9 @@ import { readPreferences } from '../preferences.ts';
 import { RestoreCover } from '../restore-cover.tsx';
 import css from './embed.module.css';
 import { allowPageScroll } from './touch-scroll.ts';
+
+/** True until the session is at the place that the address names. The way there is not shown. */
+const isLoadingStore = createStore(() => true);
 
 /** Starts the page that other pages show. It keeps nothing: a visit to it is no session of the reader's. */
 export async function bootEmbedded(engine: EnginePort): Promise<void> {
@@ -61,7 +66,7 @@ export async function bootEmbedded(engine: EnginePort): Promise<void> {
   const ready = whenReady(session.store);
   void session.start(moment);
   await ready;
-  await openEmbedContent(session, shown);
+  await openEmbedContent(session, shown).finally(() => isLoadingStore.setState(false, true));
   connectToParent(session);
 }
 
@@ -76,10 +81,11 @@ function connectToParent(session: Session): void {
 }
 
 function Embedded() {
+  const isLoading = useStore(isLoadingStore);
   return (
-    <div className={css.page}>
+    <div className={css.page} data-loading={isLoading}>
       <Map />
-      <EmbedBar />
+      <EmbedBar isLoading={isLoading} />
     </div>
   );
 }

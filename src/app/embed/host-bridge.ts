@@ -6,6 +6,7 @@ import { goToStep } from './go-to-step.ts';
 import './texts.ts';
 import { embedSteps } from './embed-steps.ts';
 import { parseEmbedRequest, type EmbedRequest } from './embed-request.ts';
+import { leaveLiveMoment } from './live-moment.ts';
 
 /** What the surrounding page hears. Instants are seconds of the cluster's time. */
 export type EmbedNotification =
@@ -73,6 +74,7 @@ export function connectHostPage(
 
 async function grant(session: Session, request: EmbedRequest): Promise<void> {
   const { playhead } = session;
+  leaveLiveMoment(session);
   if (request.orrery === 'step') return goToStep(session, request.number);
   if (request.orrery === 'seek') {
     const us = Math.round(request.seconds * 1_000_000);

@@ -6,6 +6,7 @@ import { progressAt, storyStepAt } from '../../ui/narration/story-step.ts';
 import { startReplay } from '../../ui/panels/transport/start-replay.ts';
 import { decisionPodOf, withView } from '../../ui/session/canvas.ts';
 import { currentMomentRecord } from '../../ui/session/current-moment.ts';
+import { latestPromptAt } from '../../ui/session/latest-action.ts';
 import type { ReplayStory } from '../../ui/session/replay-story.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { TimedSession } from '../../ui/session/testing/timed-session.ts';
@@ -21,6 +22,7 @@ import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
 import { resolveEmbedContent } from '../embed/embed-content.ts';
 import { embedSteps } from '../embed/embed-steps.ts';
 import { goToStep } from '../embed/go-to-step.ts';
+import { replayLatest } from '../embed/live-moment.ts';
 import { openEmbedContent } from '../embed/open-embed-content.ts';
 import { openAsBranch, openMoment } from './open-moment.ts';
 
@@ -97,8 +99,10 @@ test.each(SEEDS)(
     const shown = screenOf(session);
     expect(shown.prompt).toBe(prompt);
     const record = await currentMomentRecord(session);
-    for (const form of ['link', 'file', 'embed'] as const)
+    for (const form of ['link', 'file'] as const)
       expect(screenOf(await opened(form, record)), form).toEqual(shown);
+    // An embed finishes the step's motion.
+    expect(screenOf(await opened('embed', record))).toEqual({ ...shown, position: [shown.position?.[0], 1] });
   },
 );
 
@@ -129,4 +133,23 @@ test('if the replayed action is missing, the link opens at its time and says so'
   });
   expect([state.replay, playhead.us]).toEqual([null, record['atUs']]);
   expect(state.banners.map(({ text }) => text.code)).toContain('transport.replay.missing');
+});
+
+test('an embed made in Live keeps that pace, and returns to it after its Replay', async () => {
+  const page = await TimedSession.open('live');
+  await page.type('kubectl run web --image=nginx:1.27');
+  await page.wait(10, 500);
+  const session = await opened('embed', await currentMomentRecord(page.session));
+  const place = () => ({
+    us: session.playhead.us,
+    pace: session.state.pace,
+    isPlaying: session.playhead.playing,
+  });
+  expect(place()).toEqual({ us: Math.floor(page.session.playhead.us), pace: 'live', isPlaying: false });
+  const before = place();
+  const prompt = latestPromptAt(session.trace, before.us);
+  if (prompt !== undefined) await replayLatest(session, prompt);
+  expect(session.state.replay?.prompt).toMatchObject({ text: 'kubectl run web --image=nginx:1.27' });
+  session.playhead.seek(session.storySteps.at(-1)?.atUs ?? 0);
+  expect(place()).toEqual(before);
 });

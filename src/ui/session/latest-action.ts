@@ -28,3 +28,8 @@ export const promptOf = (trace: TraceWindow, action: NoteEvent): Replay['prompt'
   action.code === 'root.fault' && action.cause === 0
     ? action
     : trace.effectsOf(action.id).find((event) => event.kind === 'log');
+
+export function latestPromptAt(trace: TraceWindow, us: number): Replay['prompt'] | undefined {
+  const action = latestActionAt(trace, us);
+  return action && promptOf(trace, action);
+}
