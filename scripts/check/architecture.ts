@@ -82,7 +82,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(
     SCENE_LAYERS.map((layer, i) => [layer, [...UI_DRAWING, ...SCENE_LAYERS.slice(0, i)]]),
   ),
-  'ui/objects': UI_DRAWING,
+  'ui/objects': [...UI_DRAWING, 'ui/cluster-model', 'ui/shapes', 'ui/canvas'],
   'ui/inside': [...UI_DRAWING, ...SCENE_LAYERS],
   'ui/lesson-state': [...UI_STATE, 'lessons', 'ui/cluster-model', 'ui/story', 'ui/forms'],
   'ui/search': [...UI_STATE, 'lessons', 'ui/widgets'],

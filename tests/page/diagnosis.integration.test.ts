@@ -107,7 +107,7 @@ test('the Objects view draws an app, explains a broken selector and rewinds', as
       .elements()
       .map(({ dataset }) => dataset['highlighted']);
   await page.eventually(podHighlights).toEqual(['true', 'true', 'true']);
-  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('ArrowRight');
   await expect(card(/^ReplicaSet shop-/)).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(card(/^ReplicaSet shop-/)).toHaveAttribute('aria-pressed', 'true');

@@ -38,7 +38,7 @@ const gridPath = ({ x, y, width, height }: Rect, division: number): string =>
     (_, i) => `M${x + (i + 1) * division * width} ${y}v${height}`,
   ).join('');
 
-function SurfaceView({ paint, rect }: { readonly paint: Surface; readonly rect: Rect }) {
+export function SurfaceView({ paint, rect }: { readonly paint: Surface; readonly rect: Rect }) {
   const { kind, fill, stroke, strokeWidth, isDashed, hatch } = paint;
   const { x, y, width, height } = rect;
   const look = { fill, stroke, strokeWidth, strokeDasharray: isDashed ? '5 4' : undefined };

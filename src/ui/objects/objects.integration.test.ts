@@ -91,6 +91,27 @@ describe('the graph', () => {
     expect(ingress.y + ingress.fullHeight).toBeLessThan(service.y);
   });
 
+  test.each([
+    ['wide', ['ConfigMap', 'Deployment', 'ReplicaSet', 'Pod', 'Service', 'Ingress']],
+    ['narrow', ['Deployment', 'Pod', 'Service']],
+    ['narrow', ['ReplicaSet', 'Pod', 'Ingress']],
+  ] as const)('reads from left to right in the %s form: %j', (form, kinds) => {
+    const { cards, layout } = sceneAt(49, { form });
+    const xs = kinds.map((kind) => {
+      const card = cards.find(({ content }) => content.kind === kind) ?? expect.fail(`no ${kind}`);
+      return Number(layout.cards.get(card.id)?.x);
+    });
+    expect(xs).toEqual([...new Set(xs)].sort((a, b) => a - b));
+  });
+
+  test('writes a selector left of its Service, towards the Pods', () => {
+    const { edges, layout } = sceneAt(49);
+    const service = 'services/default/web';
+    const label = layout.routes.get(edges.find(({ from }) => from === service)?.id ?? '')?.label;
+    expect(label?.anchor).toBe('end');
+    expect(label?.x).toBeLessThan(Number(layout.cards.get(service)?.x));
+  });
+
   test('explains a wrong selector in the lane of the Pods that it meant', () => {
     const card = sceneAt(49).cards.find(({ id }) => id === 'services/default/api');
     expect(card?.lane.id).toBe('default/api');

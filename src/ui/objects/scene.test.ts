@@ -24,7 +24,10 @@ function obstaclesOf({ cards, layout }: Scene): readonly (Rect & { readonly id: 
     const height = faultHeight(content.faults ?? [], width, (text) => text.length * 7) - 6;
     return height < 0
       ? [card]
-      : [card, { id: `note of ${id}`, x: card.x, y: card.y + card.height + 6, width, height }];
+      : [
+          card,
+          { id: `note of ${id}`, x: card.x - NOTE_OVERHANG, y: card.y + card.height + 6, width, height },
+        ];
   });
 }
 
@@ -111,6 +114,13 @@ describe('the layout of random clusters', () => {
 test('unused columns take no room', () => {
   const { layout } = sceneOf([objectOf('Pod', 'default', 'web', { spec: { containers: [] } })]);
   expect(layout.width).toBeLessThan(300);
+});
+
+test('objects without edges fill their grid from left to right', () => {
+  const objects = ['a', 'b', 'c'].map((name) => objectOf('ConfigMap', 'default', name));
+  const { cards } = sceneOf(objects).layout;
+  const xs = objects.map(({ key }) => Number(cards.get(key)?.x));
+  expect(xs).toEqual([...new Set(xs)].sort((a, b) => a - b));
 });
 
 test("the user's namespaces are above those of the system", () => {

@@ -12,7 +12,7 @@ import { condense, keepOnly, withNeighbors } from './graph/condense.ts';
 import { type Card, fold, type Folding, isSupport, peersOf } from './graph/fold.ts';
 import type { LaneInfo, Place, PlacedGraph } from './graph/places.ts';
 import { layOut } from './layout/layout.ts';
-import { type Box, COLUMN, type Group, type Layout, NOTE_OVERHANG } from './layout/types.ts';
+import { boundsWithNote, type Box, COLUMN, type Group, type Layout, NOTE_OVERHANG } from './layout/types.ts';
 import { type SceneCard, type SceneEdge, sceneEdgeOf } from './scene-edges.ts';
 
 export interface SceneLane extends LaneInfo {
@@ -41,7 +41,7 @@ export interface SceneOptions extends Omit<DescribeContext, 'isBrief'> {
   readonly problems: ReadonlySet<string>;
   /** The diagnosis of the selection is shown. */
   readonly hasChain: boolean;
-  /** `narrow` has three columns. `bare` also has cards without icons. The default is `wide`. */
+  /** `narrow` has three columns. `bare` also wraps names earlier, and has no kind label on Pods. The default is `wide`. */
   readonly form?: 'wide' | 'narrow' | 'bare';
   /** In a lesson step with subjects: the room at the smallest legible zoom. Other objects give way to fit it. */
   readonly stepRoom?: SceneOptions['room'] | undefined;
@@ -156,9 +156,7 @@ export function areaOf(
   keys: Iterable<string>,
 ): Rect | undefined {
   const cards = [...keys].flatMap((key) => layout.cards.get(cardOf.get(key) ?? '') ?? []);
-  return cards.length === 0
-    ? undefined
-    : boundsOf(cards.map((card) => ({ ...card, height: card.fullHeight })));
+  return cards.length === 0 ? undefined : boundsOf(cards.map(boundsWithNote));
 }
 
 export function buildScene(graph: PlacedGraph, options: SceneOptions): Scene {

@@ -1,6 +1,7 @@
 import type { Node } from '@xyflow/react';
 import { useMemo, useState } from 'react';
 import { jsonEqual } from '../../../kube/json/value.ts';
+import { isFailing } from '../../cluster-model/objects/effect.ts';
 import type { AppColours } from '../../widgets/objects/app-colour.ts';
 import type { CardData } from '../cards/object-card.tsx';
 import { HEADING_HEIGHT, MARGIN } from '../layout/layout.ts';
@@ -15,7 +16,7 @@ interface NodeOptions {
   readonly marks: Marks;
   readonly colours: AppColours;
   readonly focused: string | null;
-  /** Lanes reach to the right edge of the view, even if their cards do not. */
+  /** Lanes reach to the right edge of the view, unless entries or their edges are there. */
   readonly width: number;
 }
 
@@ -46,16 +47,21 @@ function cardData({ id, content, size, members, lane, column }: SceneCard, optio
     content,
     nameLines: size.nameLines,
     isNameSmall: size.isNameSmall,
-    isBare: size.isBare,
+    isKindInline: size.isKindInline,
     look: members.length > 1 ? 'stack' : object === undefined ? 'missing' : 'object',
     colour: app && object && options.colours(app),
+    isFailing: members.every((member) => member.object !== undefined && isFailing(member.object)),
+    isTerminating: members.every((member) => Boolean(member.object?.metadata.deletionTimestamp)),
     hasFocus: id === options.focused,
     ...options.marks.ofCard(id),
   };
 }
 
 function flowNodesOf({ cards, lanes, layout }: Scene, options: NodeOptions): readonly Node[] {
-  const right = Math.max(layout.width, options.width - MARGIN);
+  const right = Math.max(layout.width, options.width) - MARGIN;
+  const end = layout.width - MARGIN;
+  const stretched = (rect: Rect): Rect =>
+    rect.x + rect.width < end ? rect : { ...rect, width: rect.width + right - end };
   return [
     ...[...layout.headings].map(([namespace, y]) =>
       nodeOf(
@@ -67,14 +73,9 @@ function flowNodesOf({ cards, lanes, layout }: Scene, options: NodeOptions): rea
     ),
     ...lanes.flatMap(({ id, release }) => {
       const rect = layout.frames.get(id);
-      return rect && release
-        ? [nodeOf(id, 'release', { ...rect, width: rect.width + right - layout.width }, release)]
-        : [];
+      return rect && release ? [nodeOf(id, 'release', stretched(rect), release)] : [];
     }),
-    ...lanes.map((lane) => {
-      const rect = layout.lanes.get(lane.id) as Rect;
-      return nodeOf(lane.id, 'lane', { ...rect, width: right - rect.x }, lane);
-    }),
+    ...lanes.map((lane) => nodeOf(lane.id, 'lane', stretched(layout.lanes.get(lane.id) as Rect), lane)),
     ...cards.map((card) =>
       nodeOf(card.id, 'card', layout.cards.get(card.id) as Rect, cardData(card, options)),
     ),

@@ -1,6 +1,7 @@
 import { useStore } from '@xyflow/react';
 import type { PointerEvent } from 'react';
 import type { Point } from '../../diagram/geometry.ts';
+import { MARGIN } from '../layout/layout.ts';
 import type { Layout } from '../layout/types.ts';
 import css from './canvas.module.css';
 
@@ -17,7 +18,7 @@ export function Scrollbar({ axis, layout, scrollTo }: ScrollbarProps) {
   const start = useStore(({ transform }) => -transform[isX ? 0 : 1] / transform[2]);
   const length = useStore(({ width, height, transform }) => (isX ? width : height) / transform[2]);
   // The margin of the graph may be cut off.
-  if (length === 0 || length >= total - (isX ? 16 : 8)) return null;
+  if (length === 0 || length >= total - (isX ? MARGIN : 8)) return null;
   const drag = (event: PointerEvent<HTMLElement>) => {
     if (event.buttons !== 1) return;
     event.currentTarget.setPointerCapture(event.pointerId);

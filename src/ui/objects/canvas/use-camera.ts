@@ -4,7 +4,7 @@ import { visibleRectOf } from '../../diagram/camera.ts';
 import { clamp, type Point, type Size } from '../../diagram/geometry.ts';
 import { revealMost } from '../../diagram/reveal.ts';
 import { useSession } from '../../session/hooks.ts';
-import type { Layout } from '../layout/types.ts';
+import { boundsWithNote, type Layout } from '../layout/types.ts';
 
 export const ZOOM_MIN = 0.4;
 export const ZOOM_MAX = 2;
@@ -52,8 +52,7 @@ export function useCamera(layout: Layout, room: Size, baseZoom: number, isCentre
   }, [session, store, baseZoom]);
   const show = (ids: readonly string[]) => {
     const rects = ids.flatMap((id) => layout.cards.get(id) ?? []);
-    const withNotes = rects.map((rect) => ({ ...rect, height: rect.fullHeight }));
-    if (rects.length > 0) move(revealMost(viewNow(), withNotes));
+    if (rects.length > 0) move(revealMost(viewNow(), rects.map(boundsWithNote)));
   };
   return { show, scrollTo: move };
 }

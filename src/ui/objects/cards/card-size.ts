@@ -3,11 +3,13 @@ import type { CardContent, Line } from './content.ts';
 
 /** The width of a text in px, in a CSS font such as `600 13px`. */
 export type Measure = (text: string, font: Font) => number;
-export type Font = 'name' | 'slim-name' | 'body' | 'strong' | 'note' | 'status' | 'mono';
+export type Font = 'name' | 'slim-name' | 'kind' | 'body' | 'strong' | 'note' | 'status' | 'mono';
 
 const PADDING = 8;
-const TILE = 30;
-const STRIPE = 2;
+/** The first row keeps clear of the folded corner, which is smaller on a slim card. */
+const FOLD = 12;
+const SLIM_FOLD = 6;
+const KIND_GAP = 5;
 const HEADER_HEIGHT = 44;
 const SLIM_HEIGHT = 42;
 const LINE_HEIGHT = 18;
@@ -16,14 +18,14 @@ const PATH_HEIGHT = 26;
 const GLYPH = 18;
 const GAP = 8;
 /** A longer name gets a smaller font, and wraps. */
-const NAME_WIDTH_MAX = 228;
+const NAME_WIDTH_MAX = 240;
 /** A provisioned volume is named by a UID, which would make the workloads' column twice as wide. */
-const VOLUME_NAME_WIDTH_MAX = 160;
-const BARE_NAME_WIDTH_MAX = 148;
+const VOLUME_NAME_WIDTH_MAX = 172;
+const BARE_NAME_WIDTH_MAX = 168;
 /** Wide enough for the statuses that every Pod goes through, so that its column does not move meanwhile. */
-const POD_WIDTH = 204;
-const BRIEF_POD_WIDTH = 176;
-const WIDTH_MIN = 108;
+const POD_WIDTH = 174;
+const BRIEF_POD_WIDTH = 148;
+const WIDTH_MIN = 96;
 /** More replicas than this are drawn as one bar. */
 export const CELLS_MAX = 8;
 const FAULT_GAP = 6;
@@ -35,8 +37,8 @@ export interface CardSize {
   /** The name, broken into lines. */
   readonly nameLines: readonly string[];
   readonly isNameSmall: boolean;
-  /** It has a stripe in the app's colour instead of an icon. */
-  readonly isBare: boolean;
+  /** The kind is before the name, not above it. */
+  readonly isKindInline: boolean;
   /** The distance from the top to the middle of each path row. */
   readonly pathOffsets: readonly number[];
 }
@@ -82,22 +84,25 @@ export function cardSize(
 ): CardSize {
   const { kind, name, note, aside, lines = [], paths = [], isSlim = false } = content;
   const room = nameRoomOf(kind, isBare);
-  const tile = isBare ? STRIPE : TILE;
+  const isKindInline = isSlim && !isBare && !content.isStack;
   const isNameSmall = isSlim || measure(name, 'name') > room;
   const font = isNameSmall ? 'slim-name' : 'name';
   const nameLines = wrap(name, room, (text) => measure(text, font));
   const extra = (text: string | undefined) => (text ? GAP + measure(text, 'note') : 0);
+  const kindWidth = measure(kind, 'kind');
+  const nameWidth = Math.max(...nameLines.map((line) => measure(line, font))) + extra(aside);
   const widths = [
-    tile + Math.max(...nameLines.map((line) => measure(line, font))) + extra(aside),
-    isSlim ? 0 : tile + measure(kind, 'note') + extra(note),
-    ...lines.map((line) => (isSlim || isBare ? tile : 0) + lineWidth(line, isSlim, measure)),
+    ...(isSlim
+      ? [(isKindInline ? kindWidth + KIND_GAP : 0) + nameWidth + SLIM_FOLD]
+      : [kindWidth + extra(note) + FOLD, nameWidth]),
+    ...lines.map((line) => lineWidth(line, isSlim, measure)),
     ...paths.flatMap(({ host = '', path, status }) => [
       measure(host, 'mono'),
       12 + measure(path, 'mono') + GAP + GLYPH + measure(status.word, 'note'),
     ]),
   ];
   const needed = Math.ceil((Math.max(...widths) + 2 * PADDING) / 2) * 2;
-  const podWidth = (isBrief ? BRIEF_POD_WIDTH : POD_WIDTH) - TILE + tile;
+  const podWidth = isBrief ? BRIEF_POD_WIDTH : POD_WIDTH;
   let height =
     (nameLines.length - 1) * NAME_LINE_HEIGHT +
     (isSlim ? SLIM_HEIGHT : HEADER_HEIGHT + lines.length * LINE_HEIGHT);
@@ -106,11 +111,11 @@ export function cardSize(
     return height - 17;
   });
   return {
-    width: Math.max(needed, kind === 'Pod' ? podWidth : WIDTH_MIN - (TILE - tile) / 2),
+    width: Math.max(needed, kind === 'Pod' ? podWidth : WIDTH_MIN),
     height,
     nameLines,
     isNameSmall,
-    isBare,
+    isKindInline,
     pathOffsets,
   };
 }

@@ -39,6 +39,8 @@ export interface CardContent extends Details {
   readonly name: string;
   /** Pods and stacks have two lines: the name, then the first of `lines`. */
   readonly isSlim?: boolean;
+  /** The name of a stack already says its kind. */
+  readonly isStack?: boolean;
   /** Why edges of this card are broken, drawn under it. */
   readonly faults?: readonly string[];
 }

@@ -224,7 +224,7 @@ function withGaps(content: CardContent, object: KubeObject, t: Translate): CardC
 
 export function describeCard(card: Card, edges: readonly Relation[], context: DescribeContext): CardContent {
   const [node] = card.members;
-  if (card.members.length > 1) return describeStack(card, context);
+  if (card.members.length > 1) return { ...describeStack(card, context), isStack: true };
   if (node.object === undefined) return describeMissing(node, context);
   const content = withGaps(describeObject(node, node.object, edges, context), node.object, context.t);
   return withFinalizers(content, node.object, context.t);

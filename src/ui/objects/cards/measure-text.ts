@@ -1,8 +1,9 @@
 import type { Font, Measure } from './card-size.ts';
 
 const FONTS: Readonly<Record<Font, readonly [style: string, family: string]>> = {
-  name: ['600 13px', '--font-ui'],
-  'slim-name': ['500 12px', '--font-ui'],
+  name: ['650 13px', '--font-mono'],
+  'slim-name': ['650 12px', '--font-mono'],
+  kind: ['500 12px', '--font-ui'],
   strong: ['600 12px', '--font-ui'],
   status: ['500 12px', '--font-ui'],
   body: ['400 12px', '--font-ui'],
@@ -28,7 +29,7 @@ export function createMeasure(): Measure {
     if (known !== undefined || context === null) return known ?? text.length * 8;
     context.font = fonts.get(font) ?? '';
     // A canvas ignores font features, and the page's single-storey "a" is wider than the default one.
-    const extra = font === 'mono' ? 0 : (text.split('a').length - 1) * 0.7;
+    const extra = FONTS[font][1] === '--font-mono' ? 0 : (text.split('a').length - 1) * 0.7;
     const width = Math.ceil(context.measureText(text).width + extra) + (text === '' ? 0 : 1);
     if (widths.size > CACHE_SIZE_MAX) widths.clear();
     widths.set(id, width);

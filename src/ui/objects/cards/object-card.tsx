@@ -1,12 +1,19 @@
 import { type CSSProperties, Fragment, memo, useEffect, useRef } from 'react';
-import { Ellipsis } from 'lucide-react';
+import type { Surface } from '../../diagram/frame.ts';
+import type { Size } from '../../diagram/geometry.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { statusColour, StatusShape } from '../../kit/status-glyph.tsx';
-import { KindIcon } from '../../widgets/objects/kind-icon.tsx';
+import { inkOf } from '../../shapes/basics.ts';
+import { recordPaint, slotSurface } from '../../shapes/things/record.ts';
 import type { CardMarks } from '../marks.ts';
 import { CELLS_MAX } from './card-size.ts';
 import css from './card.module.css';
 import type { CardContent, Line, Status } from './content.ts';
+import { Paper } from './paper.tsx';
+
+/** The card's colour, which it sets on its root. */
+const APP = 'var(--app)';
+const NAME_STYLE = { color: inkOf(APP) };
 
 export interface CardData extends CardMarks {
   readonly id: string;
@@ -15,10 +22,12 @@ export interface CardData extends CardMarks {
   readonly content: CardContent;
   readonly nameLines: readonly string[];
   readonly isNameSmall: boolean;
-  readonly isBare: boolean;
+  readonly isKindInline: boolean;
   readonly look: 'object' | 'stack' | 'missing';
   /** The app's colour, as a CSS value. */
   readonly colour?: string;
+  readonly isFailing: boolean;
+  readonly isTerminating: boolean;
   /** The keyboard is on this card. */
   readonly hasFocus: boolean;
 }
@@ -39,7 +48,7 @@ function Cells({ ready, desired }: NonNullable<Line['cells']>) {
   return (
     <span className={css.cells}>
       {Array.from({ length: desired }, (_, i) => (
-        <i key={i} data-ready={i < ready} />
+        <Paper key={i} paint={slotSurface(APP, i < ready)} width={12} height={14} />
       ))}
     </span>
   );
@@ -107,15 +116,49 @@ function Annotations({ data }: { readonly data: CardData }) {
   );
 }
 
-export const ObjectCard = memo(function ObjectCard({ data }: { readonly data: CardData }) {
+function paintOf({ look, isFailing, isTerminating, isSelected, isHighlighted, isLit }: CardData): Surface {
+  return recordPaint({
+    colour: APP,
+    state: look === 'missing' ? 'missing' : isTerminating ? 'terminating' : 'stored',
+    role: isSelected || isHighlighted || isLit ? 'subject' : 'source',
+    isFailing,
+  });
+}
+
+function Title({ data: { content, nameLines, isNameSmall, isKindInline } }: { readonly data: CardData }) {
+  const { kind, note, aside, isSlim } = content;
+  return (
+    <>
+      {!isSlim && (
+        <span className={css.kindRow}>
+          <span className={css.kind}>{kind}</span>
+          <span className={css.end}>{note}</span>
+        </span>
+      )}
+      <span className={css.nameRow}>
+        {isKindInline && <span className={css.kind}>{kind}</span>}
+        <span className={css.name} style={NAME_STYLE} data-small={isNameSmall}>
+          {nameLines.join('\n')}
+        </span>
+        {aside !== undefined && <span className={css.end}>{aside}</span>}
+      </span>
+    </>
+  );
+}
+
+export const ObjectCard = memo(function ObjectCard({
+  data,
+  width,
+  height,
+}: Size & { readonly data: CardData }) {
   const t = useText();
-  const { content, nameLines, look, colour, hasFocus } = data;
-  const { kind, note, aside, lines = [], paths = [], isSlim = false } = content;
+  const { content, look, colour, hasFocus } = data;
+  const { lines = [], paths = [], isSlim = false } = content;
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     if (hasFocus) button.current?.focus({ preventScroll: true });
   }, [hasFocus]);
-  const lineElements = lines.map((line, i) => <CardLine key={i} line={line} />);
+  const paint = paintOf(data);
   return (
     <>
       <button
@@ -132,30 +175,14 @@ export const ObjectCard = memo(function ObjectCard({ data }: { readonly data: Ca
         data-subject={data.subject}
         data-look={look}
         data-slim={isSlim}
-        data-bare={data.isBare}
         data-highlighted={data.isHighlighted}
       >
-        <span className={css.header}>
-          <span className={css.tile}>
-            {kind === '' ? <Ellipsis size={16} aria-hidden /> : <KindIcon kind={kind} />}
-          </span>
-          <span className={css.titles}>
-            {!isSlim && (
-              <span className={css.kind}>
-                {kind}
-                <span className={css.end}>{note}</span>
-              </span>
-            )}
-            <span className={css.nameRow}>
-              <span className={css.name} data-small={data.isNameSmall}>
-                {nameLines.join('\n')}
-              </span>
-              {aside !== undefined && <span className={css.end}>{aside}</span>}
-            </span>
-            {isSlim && lineElements}
-          </span>
-        </span>
-        {!isSlim && lineElements}
+        {look === 'stack' && <Paper className={css.below} paint={paint} width={width - 10} height={height} />}
+        <Paper className={css.paper} paint={paint} width={width} height={height} />
+        <Title data={data} />
+        {lines.map((line, i) => (
+          <CardLine key={i} line={line} />
+        ))}
         {paths.map(({ host, path, field, status }) => (
           <Fragment key={field}>
             {host !== undefined && <span className={css.host}>{host}</span>}

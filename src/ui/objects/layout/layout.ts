@@ -1,4 +1,5 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { mirrored } from './mirror.ts';
 import { narrowed } from './narrow.ts';
 import { routeLinks } from './routes.ts';
 import { placeColumn, placeSection, type RowContext } from './rows.ts';
@@ -23,10 +24,11 @@ const TITLE_HEIGHT = 22;
 const LANE_GAP = 6;
 const LANE_PADDING = 8;
 const LANE_INSET = 8;
-/** Room for the lane's collapse button, right of the last column. */
+/** Room for the lane's collapse button, beyond the last column. */
 const LANE_END = 24;
 const SECTION_GAP = 24;
 const LOOSE_COLUMNS = { wide: 4, narrow: 3 } as const;
+const READING_ORDER = [COLUMN.config, COLUMN.workload, COLUMN.replicaSet, COLUMN.pod, COLUMN.service];
 
 interface Span {
   readonly id: string;
@@ -34,13 +36,15 @@ interface Span {
   readonly height: number;
 }
 
-/** Deals the loose cards of each lane out to the columns that are in use anyway, and to those on their right. */
+/** Deals the loose cards of each lane out to the columns that are in use anyway, and then to others, in reading order. */
 function dealLooseCards(groups: readonly Group[], count: number): readonly Group[] {
   const boxes = groups.flatMap(({ lanes }) => lanes.flatMap((lane) => lane.boxes));
   const used = boxes.filter(({ section }) => section !== 'loose').map(({ column }) => column);
-  const columns = [...new Set(used)].sort((a, b) => a - b);
-  for (let next = (columns.at(-1) ?? 0) + 1; next < COLUMN_COUNT && columns.length < count; next += 1)
-    columns.push(next);
+  const columns = [...new Set(used)].sort((a, b) => b - a);
+  // A column after those in use moves no card, unlike one before them.
+  const after = READING_ORDER.filter((column) => column < (columns.at(-1) ?? COLUMN_COUNT));
+  const before = READING_ORDER.filter((column) => column > (columns[0] ?? COLUMN_COUNT)).reverse();
+  columns.push(...[...after, ...before].slice(0, Math.max(0, count - columns.length)));
   const deal = (lane: Lane): Lane => {
     let dealt = 0;
     const move = (box: Box): Box => ({ ...box, column: columns[dealt++ % columns.length] ?? COLUMN.pod });
@@ -148,8 +152,8 @@ export function layOut(
     height: row.height,
     fullHeight: row.fullHeight,
   });
-  return {
-    width: right + LANE_END,
+  return mirrored({
+    width: right + LANE_END + MARGIN,
     height: y - LANE_GAP,
     cards: new Map([...rows].map(([id, row]) => [id, rectOf(row)])),
     lanes: new Map(spans.map(({ id, ...span }) => [id, { x: laneX, width: laneWidth, ...span }])),
@@ -161,5 +165,5 @@ export function layOut(
     ),
     headings,
     routes,
-  };
+  });
 }

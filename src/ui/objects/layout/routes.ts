@@ -175,14 +175,15 @@ export function routeLinks(
 
   const routeOf = (one: Connection, bends: readonly Turn[]): Route => {
     if (one.shape === 'vertical') {
-      const middle = edgeOf(one.from.column, 0.25);
+      // Once mirrored, the edge and its label are clear of the folded corner and the root cause's badge.
+      const middle = edgeOf(one.from.column, 0.75);
       const isDown = one.from.y < one.to.y;
       const start = { x: middle, y: one.from.y + (isDown ? one.from.height : 0) };
       const end = { x: middle, y: one.to.y + (isDown ? 0 : one.to.height) };
       const label = {
-        x: middle + 10,
-        y: start.y + (isDown ? 12 : -12),
-        anchor: 'start',
+        x: middle - 10,
+        y: start.y + (isDown ? 7 : -12),
+        anchor: 'end',
         isBeside: true,
       } as const;
       return { points: [start, end], joinsAtEnd: false, label };

@@ -1,6 +1,6 @@
 import type { Point, Rect } from '../../diagram/geometry.ts';
 
-/** Columns from left to right. One that holds no card takes no room. */
+/** Columns from left to right, until `mirror.ts` flips the finished layout. One that holds no card takes no room. */
 export const COLUMN = { entry: 0, service: 1, pod: 2, replicaSet: 3, workload: 4, config: 5 } as const;
 export const COLUMN_COUNT = 6;
 
@@ -92,5 +92,11 @@ export interface Layout {
   readonly routes: ReadonlyMap<string, Route>;
 }
 
-/** How far a note, and the edge that it explains, reach into the gap to the right of their card. */
+/** How far a note, and the edge that it explains, reach into the gap beside their card: on screen, to its left. */
 export const NOTE_OVERHANG = 72;
+
+/** The bounds of a card of a finished layout, with its note. */
+export function boundsWithNote({ x, y, width, height, fullHeight }: CardRect): Rect {
+  const overhang = fullHeight > height ? NOTE_OVERHANG : 0;
+  return { x: x - overhang, y, width: width + overhang, height: fullHeight };
+}

@@ -12,7 +12,14 @@ import {
 import type { Target } from '../../diagram/frame.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Field, RecordView } from '../poses/pose.ts';
-import { recordId, recordName, recordShape, recordTitle, sheetSurface } from '../things/record.ts';
+import {
+  recordId,
+  recordName,
+  recordShape,
+  recordTitle,
+  sheetSurface,
+  slotSurface,
+} from '../things/record.ts';
 import {
   bold,
   centred,
@@ -61,7 +68,7 @@ function slotsBox({ filled, total }: NonNullable<Field['slots']>, colour: string
     row({
       width: size * (total > 4 ? 0.65 : 1.05),
       height: size * 0.9,
-      paint: i < filled ? sheetSurface(colour, 0.5) : { ...sheetSurface(QUIET, 0), isDashed: true },
+      paint: slotSurface(colour, i < filled),
     });
   return row({ gap: 3 }, ...Array.from({ length: total }, (_, i) => slot(i)));
 }

@@ -15,6 +15,10 @@ export const sheetSurface = (colour: string, share = 0.1): Surface => ({
   radius: 2,
 });
 
+/** The place of one replica. */
+export const slotSurface = (colour: string, isFilled: boolean): Surface =>
+  isFilled ? sheetSurface(colour, 0.5) : { ...sheetSurface(QUIET, 0), isDashed: true };
+
 export interface RecordLook extends Partial<Pick<RecordView, 'state' | 'role' | 'isOutdated' | 'isFailing'>> {
   readonly colour: string;
   /** A watcher's copy. */

@@ -161,5 +161,5 @@ export function colourOfName(trace: TraceWindow, name: string): string | undefin
   return colour === undefined ? undefined : `var(--app-${colour + 1})`;
 }
 
-/** `useAppColours()(appOf(object))` is a CSS colour, for icon tiles and replica cells only. */
+/** `useAppColours()(appOf(object))` is a CSS colour. */
 export const useAppColours = (): AppColours => useAtPlayhead(appColoursOf);
