@@ -153,7 +153,7 @@ function freeNode(pod: ObjectSummary, { pods, nodes }: Stage): readonly Suggesti
   const least = enough.toSorted((a, b) => a.milliCpu - b.milliCpu)[0];
   if (least === undefined) return [];
   const params = { name: least.name, node: least.node, waiting: pod.name };
-  return [offer('free', 'gone', params, [kubectl(deletionOf(least))])];
+  return [offer('free', params, [kubectl(deletionOf(least))])];
 }
 
 /** What a Pod asks for can't be changed: a second one asks for nothing. */
