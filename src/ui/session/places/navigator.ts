@@ -86,9 +86,7 @@ class Navigator {
     this.#actor = createActor(chart).start();
     if (session.state.presenting !== null) this.send({ type: 'present' });
     session.store.subscribe((state, before) => this.#follow(state, before));
-    session.onRestored(() => {
-      if (showsCluster(session.state)) this.send({ type: 'restored' });
-    });
+    session.onRestored(() => this.send({ type: 'restored' }));
   }
 
   send(event: PlaceEvent<Request>): void {

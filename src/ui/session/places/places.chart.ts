@@ -34,7 +34,6 @@ const place = <const Ready extends object>(ready: Ready) =>
     entry: 'enter',
     exit: 'leave',
     initial: 'loading',
-    on: { restored: '.loading' },
     states: {
       loading: {
         entry: 'showLoading',
@@ -52,6 +51,10 @@ const WITH_REPLAY = {
     replay: { exit: 'endReplay', on: { 'end-replay': 'cluster' } },
   },
 } as const;
+
+/** A place that shows the session's cluster loads again when storage replaces that session. */
+const clusterPlace = <const On extends object>(on: On) =>
+  ({ ...place({ ...WITH_REPLAY, on }), on: { restored: '.loading' } }) as const;
 
 const TO_WHAT_IF = { 'open.what-if': '#page.place.what-if' } as const;
 
@@ -81,15 +84,12 @@ export const placesChart = chart.createMachine({
         start: place({}),
         'first-page': place({}),
         learn: place({}),
-        lesson: place({
-          ...WITH_REPLAY,
-          on: { ...TO_WHAT_IF, 'open.counterexample': '#page.place.counterexample' },
-        }),
-        counterexample: place(WITH_REPLAY),
-        'what-if': place(WITH_REPLAY),
-        lecture: place(WITH_REPLAY),
-        playground: place(WITH_REPLAY),
-        architecture: place({ ...WITH_REPLAY, on: TO_WHAT_IF }),
+        lesson: clusterPlace({ ...TO_WHAT_IF, 'open.counterexample': '#page.place.counterexample' }),
+        counterexample: clusterPlace({}),
+        'what-if': clusterPlace({}),
+        lecture: clusterPlace({}),
+        playground: clusterPlace({}),
+        architecture: clusterPlace(TO_WHAT_IF),
         labs: place({}),
         lab: place({}),
         snapshot: place({}),
