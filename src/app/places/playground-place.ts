@@ -2,11 +2,12 @@
 import { DEFAULT_WORLD } from '../../protocol/default-world.ts';
 import type { PaceSettings } from '../../ui/playback/pace-settings.ts';
 import { focusTerminal, showsPrompt } from '../../ui/session/open-terminal.ts';
+import type { Place } from '../../ui/session/place.ts';
 import { onClusterChange } from '../../ui/session/places/cluster-change.ts';
 import type { Loader } from '../../ui/session/places/loader.ts';
 import { playLive, showCluster, showEmptyCluster } from '../../ui/session/places/open-cluster.ts';
 import type { Session } from '../../ui/session/session.ts';
-import { canBeLatest } from '../../ui/storage/saved-clusters.ts';
+import { canBeLatest, type SavedCluster } from '../../ui/storage/saved-clusters.ts';
 import { handOverFirstPage } from '../first-page/follow-first-page.ts';
 
 /** How the user left their cluster, so that it comes back the same way. */
@@ -16,18 +17,30 @@ const clusterKeyOf = (session: Session): string => `${session.savedName} ${sessi
 
 const hasNamedBranch = ({ state }: Session): boolean => state.branches.some(({ id, name }) => id !== name);
 
+/** It may no longer be the session's current one, if another place has begun to load since. */
+function clusterSeenIn(
+  place: Place | undefined,
+  session: Session,
+): Pick<SavedCluster, 'session' | 'branch'> | undefined {
+  if (place?.kind === 'what-if') return place.copy;
+  if (place?.kind !== 'architecture') return undefined;
+  return session.savedClusters().find(({ origin }) => origin === 'sample');
+}
+
 /** A user without a cluster continues with the one that they were looking at, or else with an empty one. */
 async function showFirstCluster(loader: Loader): Promise<void> {
   const { session, from } = loader;
   const { guest, branches, world } = session.state;
-  if (from?.kind === 'architecture' || from?.kind === 'what-if') return loader.whenReady();
+  const seen = clusterSeenIn(from, session);
+  if (seen !== undefined && (await showCluster(loader, seen))) return;
   if (from?.kind === 'lesson') {
     const { copyLessonRun } = await loader.wait(() => import('./lesson-place.ts'));
     if (await copyLessonRun(loader)) return;
   }
   const isUntouched = guest === '' && branches.length <= 1 && !branches[0]?.journal.length;
-  // Only a preset that the user chose survives a reload without any work in it.
-  await showEmptyCluster(loader, isUntouched && from === undefined ? world : DEFAULT_WORLD.preset);
+  // Without any work in it, only a preset that the user chose is kept.
+  const isChosen = from === undefined || left?.key === clusterKeyOf(session);
+  await showEmptyCluster(loader, isUntouched && isChosen ? world : DEFAULT_WORLD.preset);
   if (from?.kind === 'first-page' && session.state.waitingInput.length === 0) await handOverFirstPage(loader);
 }
 
