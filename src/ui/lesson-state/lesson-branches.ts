@@ -1,4 +1,5 @@
 /** Recognizes the branches on which lessons run. */
+import type { Lesson } from '../../lessons/format/lesson.ts';
 import { formerTitlesOf } from '../../lessons/former-titles.ts';
 import type { Session } from '../session/session.ts';
 import { needsLegacyCluster } from '../storage/worlds.ts';
@@ -41,6 +42,12 @@ export function lessonOnBranch(session: Session, branch = session.state.branch):
   return allLessonCards().find(
     ({ id }) => savedProgressOf(id).branch === branch && canResumeLesson(session, id),
   )?.id;
+}
+
+/** Whether the branch is this counterexample's run. After a merge with saved work, its ID may be another's. */
+export function isRunOfCounterexample(session: Session, branch: string, { texts }: Lesson): boolean {
+  const name = session.state.branches.find(({ id }) => id === branch)?.name;
+  return Object.values(texts).some(({ line }) => line === name);
 }
 
 /** The lesson to which a way back is offered; null = none. */

@@ -1,12 +1,13 @@
 /** Starts, leaves and resumes lessons, each on its own branch. */
 import { lessonAfter } from '../../lessons/catalog.ts';
+import { openCounterexample } from '../../lessons/counterexamples.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { readPreset } from '../../protocol/presets.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import { settingsFor } from '../playback/pace-settings.ts';
 import { setInside } from '../session/change-canvas.ts';
 import { loadTrace } from '../session/load-trace.ts';
-import { type LessonPlace, lessonOf } from '../session/place.ts';
+import { lessonOf, type LessonPlace, type PlaceOf } from '../session/place.ts';
 import { LoadError, type Loader } from '../session/places/loader.ts';
 import { goTo } from '../session/places/navigator.ts';
 import {
@@ -20,7 +21,7 @@ import type { Session } from '../session/session.ts';
 import { legacyPresetOf, needsLegacyCluster } from '../storage/worlds.ts';
 import { allLessonCards, loadAnyLesson } from './custom-lessons.ts';
 import { fastForwardLesson, prepareOpening } from './fast-forward.ts';
-import { canResumeLesson } from './lesson-branches.ts';
+import { canResumeLesson, isRunOfCounterexample } from './lesson-branches.ts';
 import { savedProgressOf, saveProgress } from './progress.ts';
 
 export function lessonPlaceOf(id: string, step = 1): LessonPlace {
@@ -83,6 +84,14 @@ export function startLessonAfter(session: Session, id: string): Promise<boolean>
   return next === undefined ? goTo(session, { kind: 'learn' }) : startLesson(session, next.id);
 }
 
+async function deleteRunOf(loader: Loader, place: PlaceOf<'counterexample'>): Promise<void> {
+  const { branch = '', misconception } = place;
+  const scene = await loader.wait(() => openCounterexample(misconception));
+  if (scene === undefined || !isRunOfCounterexample(loader.session, branch, scene)) return;
+  await loader.run(() => loader.session.deleteBranch(branch));
+  await loader.whenReady();
+}
+
 /** Returns to the lesson's branch. If that is gone, or was never in this tab, a new one is brought to the step. */
 export async function prepareLesson(loader: Loader, { id, step }: LessonPlace): Promise<void> {
   const { session, from } = loader;
@@ -91,10 +100,7 @@ export async function prepareLesson(loader: Loader, { id, step }: LessonPlace): 
   await showWorld(loader, needsLegacyCluster(id, world) ? legacyPresetOf(world) : world || lesson.world);
   if (!canResumeLesson(session, id)) return beginLesson(loader, lesson, step);
   await showBranch(loader, branch);
-  if (from?.kind === 'counterexample' && from.returnTo.id === id && from.branch !== undefined) {
-    await loader.run(() => session.deleteBranch(from.branch ?? ''));
-    await loader.whenReady();
-  }
+  if (from?.kind === 'counterexample' && from.returnTo.id === id) await deleteRunOf(loader, from);
   slowDown(session);
   await loader.run(() => loadTrace(session));
   // The page may have been left during the setup.

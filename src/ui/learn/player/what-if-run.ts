@@ -1,5 +1,6 @@
 /** A counterexample tests a misconception on its own branch while the lesson waits. */
 import { openCounterexample } from '../../../lessons/counterexamples.ts';
+import { isRunOfCounterexample } from '../../lesson-state/lesson-branches.ts';
 import { loadLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import { savedProgressOf } from '../../lesson-state/progress.ts';
 import type { PlaceOf } from '../../session/place.ts';
@@ -14,13 +15,12 @@ export async function prepareCounterexample(loader: Loader, place: PlaceOf<'coun
   const { session } = loader;
   const scene = await loadLesson(loader, place.misconception, openCounterexample);
   await showWorld(loader, savedProgressOf(place.returnTo.id).world);
-  const names = Object.values(scene.texts).map(({ line }) => line);
-  const known = session.state.branches.find(({ id, name }) => id === place.branch && names.includes(name));
-  if (known === undefined) {
+  const { branch = '' } = place;
+  if (!isRunOfCounterexample(session, branch, scene)) {
     await beginCluster(loader, scene.texts[session.state.locale].line);
     updatePlace(session, 'counterexample', { branch: session.state.branch });
     await loader.run(() => runFirstAction(session, scene));
-  } else await showBranch(loader, known.id);
+  } else await showBranch(loader, branch);
   session.set({ depth: 1, hasActed: true });
 }
 
