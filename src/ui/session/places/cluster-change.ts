@@ -20,6 +20,8 @@ export function onClusterChange(session: Session, listener: (change: ClusterChan
     if (!isOtherSession && state.branch === before.branch) return;
     const isNew = isOtherSession || !before.branches.some(({ id }) => id === state.branch);
     const parent = state.branches.find(({ id }) => id === state.branch)?.parent;
-    listener({ isOtherSession, isNew, isFork: isNew && !isOtherSession && parent === before.branch });
+    // Late storage clears the list, and gives the branch on screen a new ID behind the saved ones.
+    const continues = parent === before.branch || before.branches.length === 0;
+    listener({ isOtherSession, isNew, isFork: isNew && !isOtherSession && continues });
   });
 }
