@@ -6,7 +6,7 @@ import {
   followToOtherCluster,
 } from '../../ui/learn/player/running-lesson.ts';
 import { prepareCounterexample } from '../../ui/learn/player/what-if-run.ts';
-import { prepareDetour } from '../../ui/lesson-state/detour.ts';
+import { prepareDetour, recordCopy } from '../../ui/lesson-state/detour.ts';
 import { lessonOnBranch } from '../../ui/lesson-state/lesson-branches.ts';
 import {
   copyRun,
@@ -20,7 +20,7 @@ import { preloadClusterPicture } from '../../ui/scene/cluster-picture.tsx';
 import type { LessonPlace, PlaceOf } from '../../ui/session/place.ts';
 import { onClusterChange } from '../../ui/session/places/cluster-change.ts';
 import type { Loader } from '../../ui/session/places/loader.ts';
-import { type PlaceDefinition, updatePlace } from '../../ui/session/places/navigator.ts';
+import type { PlaceDefinition } from '../../ui/session/places/navigator.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { LessonLayer } from '../canvas-views.ts';
 
@@ -51,7 +51,7 @@ export const whatIfPlace = (session: Session): PlaceDefinition<PlaceOf<'what-if'
   activate: () =>
     followForks(session, () => {
       session.markUsed(0);
-      updatePlace(session, 'what-if', { copy: { session: session.savedName, branch: session.state.branch } });
+      recordCopy(session);
     }),
 });
 

@@ -9,14 +9,21 @@ import { placeTitleOf } from '../session/places/sections.ts';
 import type { Session } from '../session/session.ts';
 import { copyRun, resumeLesson } from './lesson-lifecycle.ts';
 
+/** Makes the branch on screen the one that What if returns to. */
+export function recordCopy(session: Session): void {
+  const copy = { session: session.savedName, branch: session.state.branch, isSaved: session.hasStorage };
+  updatePlace(session, 'what-if', { copy });
+}
+
 export async function prepareDetour(loader: Loader, { returnTo, copy }: PlaceOf<'what-if'>): Promise<void> {
   const { session } = loader;
   if (copy === undefined) {
     await copyRun(loader, placeTitleOf(returnTo, translatorFor(session.state.locale)));
-    updatePlace(session, 'what-if', { copy: { session: session.savedName, branch: session.state.branch } });
+    recordCopy(session);
   } else {
     await loader.whenEngineSettles();
-    if (!(await showCluster(loader, copy))) return void endDetour(session);
+    // Without storage, the same ID names another branch. The list of clusters still leads to the copy.
+    if (!(copy.isSaved && session.hasStorage && (await showCluster(loader, copy)))) return void endDetour(session);
   }
   session.set({ canvas: { kind: 'cluster' }, depth: 1 });
   // The question is about this instant, so time starts with the first action.

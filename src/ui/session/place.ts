@@ -45,7 +45,7 @@ export type Place =
   | {
       readonly kind: 'what-if';
       readonly returnTo: LessonPlace | ArchitecturePlace;
-      readonly copy?: { readonly session: string; readonly branch: string };
+      readonly copy?: { readonly session: string; readonly branch: string; readonly isSaved: boolean };
     }
   /** A playlist's slide or inside view. Its cluster never becomes the Playground's. */
   | { readonly kind: 'lecture' }
