@@ -58,8 +58,11 @@ export function mergeWithStorage(
   const foundName = sessionNameOf(found.place);
   if (foundName === name) return { ...mergeOwnSession(found, mine), aside };
   const isUntouched = saved.steps.length === mine.known && saved.place.guest === undefined;
-  if (isUntouched && isOffered(found.place.preset))
-    return { arrival: { kind: 'appears', saved: found }, current: found, aside };
+  if (isUntouched && isOffered(found.place.preset)) {
+    const merged = withoutNamesake({ ...shelf, aside });
+    const current = merged.current ?? found;
+    return { arrival: { kind: 'appears', saved: current }, current, aside: merged.aside };
+  }
   if (!isEmptySession(found)) aside.set(foundName, both(aside.get(foundName), found));
   const before = aside.get(name);
   aside.delete(name);
