@@ -110,3 +110,8 @@ export const isPlaceReady = ({ placeStatus }: HasStatus): boolean => placeStatus
 
 /** Until it is true, input waits and the cluster stays paused. */
 export const isClusterOnScreen = (state: HasStatus): boolean => isPlaceReady(state) && showsCluster(state);
+
+/** Whether the cluster on screen is the one that the Playground opens. */
+export const showsOwnCluster = ({ place, placeStatus }: HasStatus): boolean =>
+  placeStatus.kind === 'ready' &&
+  (place.kind === 'playground' || (place.kind === 'architecture' && place.cluster === 'own'));

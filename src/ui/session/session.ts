@@ -40,7 +40,7 @@ import { followPlayhead } from './follow-playhead.ts';
 import { InputGate, type InputHandler } from './input-gate.ts';
 import type { Input } from './input.ts';
 import { Inspection, selectedEventId } from './inspection.ts';
-import { labRulesOf } from './place.ts';
+import { labRulesOf, showsOwnCluster } from './place.ts';
 import type { SessionOptions } from './session-options.ts';
 import { restoreSession } from './session-restorer.ts';
 import { SessionSwitcher } from './session-switcher.ts';
@@ -276,6 +276,7 @@ export class Session {
    * A tab that is on screen counts as used last, so that a reload returns to its branch.
    */
   leave({ isOnScreen = false } = {}): void {
+    if (isOnScreen && showsOwnCluster(this.state)) this.markUsed(Date.now());
     this.#saver.close(isOnScreen);
   }
 
