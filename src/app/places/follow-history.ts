@@ -47,11 +47,15 @@ function openPlaylistIn(session: Session, url: URL): void {
     );
 }
 
-async function openLink(loader: Loader, url: URL): Promise<void> {
+/** Runs a change of place that leaves the address as it is. */
+type KeepAddress = (go: () => unknown) => void;
+
+async function openLink(loader: Loader, url: URL, keepAddress: KeepAddress): Promise<void> {
   const code = await loader.wait(() => import('../share/open-from-url.ts'));
-  await code.openLink(loader, url);
-  // The link was invalid, and a sheet says why.
+  const open = await code.readLink(loader, url);
+  if (open !== null && !loader.isLeft) keepAddress(open);
   if (loader.isLeft) return;
+  // The link was invalid, and a sheet says why.
   if (loader.from === undefined) await prepareStart(loader);
   else void goTo(loader.session, loader.from);
 }
@@ -61,12 +65,12 @@ async function openClassLink(loader: Loader, hash: string): Promise<void> {
   await code.openClassLink(loader, hash);
 }
 
-function openAddress(session: Session): void {
+function openAddress(session: Session, keepAddress: KeepAddress): void {
   const url = new URL(location.href);
   const kept = keptPlace();
   for (const notice of noticesFor(url.search)) session.say(notice);
   if (kept !== undefined) void goTo(session, kept);
-  else if (isLink(url)) void goTo(session, { kind: 'start' }, (loader) => openLink(loader, url));
+  else if (isLink(url)) void goTo(session, { kind: 'start' }, (loader) => openLink(loader, url, keepAddress));
   else if (CLASS_HASH.test(url.hash))
     void goTo(session, placeOfAddress(url), (loader) => openClassLink(loader, url.hash));
   else void goTo(session, placeOfAddress(url));
@@ -86,12 +90,16 @@ export function followHistory(session: Session): void {
     handled = signature();
   };
 
+  const keepAddress: KeepAddress = (go) => {
+    isEntering = true;
+    go();
+    isEntering = false;
+  };
+
   const open = () => {
     handled = signature();
     isOpeningAddress = true;
-    isEntering = true;
-    openAddress(session);
-    isEntering = false;
+    keepAddress(() => openAddress(session, keepAddress));
   };
 
   // Subscribers run in the middle of other changes, so this one keeps its own idea of the previous state.
@@ -103,7 +111,7 @@ export function followHistory(session: Session): void {
     const isSame = state.place === before.place && state.isTerminalFolded === before.isTerminalFolded;
     if (isEntering || (isSame && isReady === isPlaceReady(before))) return;
     const isOther = keyOf(state.place) !== keyOf(before.place);
-    if (isReady || (isOther && before.place.kind !== 'start')) isOpeningAddress = false;
+    if (isReady || isOther) isOpeningAddress = false;
     // A place that never appeared leaves no entry.
     if (!isOpeningAddress) write(state, isOther && !isReady && isPlaceReady(before));
   });

@@ -1,4 +1,4 @@
-/** Opens the link in the page's address, or shows why it is invalid. */
+/** Reads the link in the page's address, or shows why it is invalid. */
 import { fetchLesson } from '../../ui/learn/editor/open-lesson.ts';
 import { startLesson } from '../../ui/lesson-state/lesson-lifecycle.ts';
 import { showLinkError } from '../../ui/session/open-moment.ts';
@@ -8,20 +8,23 @@ import { decodeMomentHash } from '../../ui/storage/link/url-hash.ts';
 import { openMoment } from './open-moment.ts';
 import { readSharedState } from './open-state.ts';
 
-/** `?lesson=` names a lesson file beside the page, which the fragment may then refer to. */
-export async function openLink(loader: Loader, { searchParams, hash }: URL): Promise<void> {
+/**
+ * Returns the function that opens the link, or null if it is invalid. `?lesson=` names a lesson file beside the
+ * page, which the fragment may then refer to.
+ */
+export async function readLink(loader: Loader, { searchParams, hash }: URL): Promise<(() => unknown) | null> {
   const { session } = loader;
   const from = searchParams.get('lesson');
   const lesson = from === null ? null : await loader.wait(() => fetchLesson(session, from));
-  if (from !== null && lesson === null) return;
-  if (lesson !== null && /^#?(?:map)?$/.test(hash)) return void startLesson(session, lesson.id);
+  if (from !== null && lesson === null) return null;
+  if (lesson !== null && /^#?(?:map)?$/.test(hash)) return () => startLesson(session, lesson.id);
   try {
     const moment = await loader.wait(() => (/^#v\d/.test(hash) ? decodeMomentHash(hash) : null));
-    if (moment !== null) return void openMoment(session, moment);
-    const open = await loader.wait(() => readSharedState(session, hash));
-    void open();
+    if (moment !== null) return () => openMoment(session, moment);
+    return await loader.wait(() => readSharedState(session, hash));
   } catch (error) {
     if (!(error instanceof UnreadableLinkError)) throw error;
     showLinkError(session, error);
+    return null;
   }
 }
