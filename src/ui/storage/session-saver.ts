@@ -161,7 +161,8 @@ export class SessionSaver {
     this.#lastPlace = current.place;
     for (const [name, session] of aside)
       if (shelf.aside.get(name) !== session) this.#unsure.set(name, session);
-    for (const name of shelf.aside.keys()) if (!aside.has(name)) this.#unsure.set(name, null);
+    for (const name of [...shelf.aside.keys(), ...this.#unsure.keys()])
+      if (!aside.has(name)) this.#unsure.set(name, null);
     this.#aside = aside;
     this.#taken = [
       ...shelf.taken,
