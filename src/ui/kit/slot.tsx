@@ -5,7 +5,8 @@ import { createStore } from 'zustand/vanilla';
 /** A lesson's title, callout and exit button, and the controls in an X-ray's header and the canvas's toolbar. */
 type SlotName = 'title' | 'plate' | 'way' | 'xray-controls' | 'canvas-tools';
 
-const slots = createStore<Partial<Record<SlotName, HTMLElement>>>(() => ({}));
+/** The one that was mounted last is used. In Present, a replay's player comes and goes beside the presenter's. */
+const slots = createStore<Partial<Record<SlotName, readonly HTMLElement[]>>>(() => ({}));
 
 /** An empty place on the page that another part of it fills, by a portal. */
 export function Slot({
@@ -17,12 +18,13 @@ export function Slot({
 }): ReactNode {
   const keep = useCallback(
     (element: HTMLElement | null) => {
-      slots.setState({ [name]: element ?? undefined });
-      return () => slots.setState((now) => (now[name] === element ? { [name]: undefined } : now));
+      if (element !== null) slots.setState((now) => ({ [name]: [...(now[name] ?? []), element] }));
+      return () => slots.setState((now) => ({ [name]: now[name]?.filter((one) => one !== element) }));
     },
     [name],
   );
   return <div ref={keep} className={className} data-slot={name} />;
 }
 
-export const useSlot = (name: SlotName): HTMLElement | undefined => useStore(slots, (now) => now[name]);
+export const useSlot = (name: SlotName): HTMLElement | undefined =>
+  useStore(slots, (now) => now[name]?.at(-1));
