@@ -90,7 +90,8 @@ export function followPreferences(session: Session, saved: Preferences): (place:
     const { depth, playgroundDepth } = known;
     const [previous, chosen] = [known, isChosen && { [depthNameOf(state.place)]: state.depth }];
     known = { ...session.state, depth, playgroundDepth, ...chosen };
-    writePreferences(known, previous, session.isLending);
+    // A new place updates what Present returns to, and Present must not outlive the tab.
+    writePreferences(known, previous, session.isLending || state.place !== before.place);
   });
   return (place) => known[depthNameOf(place)];
 }
