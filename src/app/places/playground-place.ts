@@ -83,7 +83,8 @@ export function followOwnCluster(session: Session): () => void {
     onClusterChange(session, ({ isFork }) => void check(!isFork)),
     session.store.subscribe((state, before) => {
       const hasActed = state.branches !== before.branches && state.branch === before.branch;
-      if (hasActed && state.engine === 'ready') markUsed();
+      // The list is empty while late storage replaces the session, whose branch of this ID is another one.
+      if (hasActed && state.engine === 'ready' && state.branches.length > 0) markUsed();
     }),
   ];
   return () => {
