@@ -23,7 +23,8 @@ export async function prepareDetour(loader: Loader, { returnTo, copy }: PlaceOf<
   } else {
     await loader.whenEngineSettles();
     // Without storage, the same ID names another branch. The list of clusters still leads to the copy.
-    if (!(copy.isSaved && session.hasStorage && (await showCluster(loader, copy)))) return void endDetour(session);
+    if (!(copy.isSaved && session.hasStorage && (await showCluster(loader, copy))))
+      return void endDetour(session);
   }
   session.set({ canvas: { kind: 'cluster' }, depth: 1 });
   // The question is about this instant, so time starts with the first action.
