@@ -54,9 +54,17 @@ export class WallClock {
       Number(clock.setTimeout(guarded(run), inMs));
     // The library warns about an ID that it has not issued, such as a placeholder of -1.
     const clear = (id = 0): void => (id > 0 ? clock.clearTimeout(id as never) : undefined);
+    // An interval would keep a closed page and its engines in memory.
+    const intervals: number[] = [];
+    closed.addEventListener('abort', () => intervals.forEach(clear));
+    const setInterval = (run: () => void, inMs?: number): number => {
+      const id = Number(clock.setInterval(guarded(run), inMs));
+      intervals.push(id);
+      return id;
+    };
     return {
       setTimeout,
-      setInterval: (run: () => void, inMs?: number): number => Number(clock.setInterval(guarded(run), inMs)),
+      setInterval,
       setImmediate: (run: () => void) => setImmediate(guarded(run)),
       requestAnimationFrame: (draw: FrameRequestCallback): number =>
         setTimeout(() => draw(now()), FRAME_IN_MS - (now() % FRAME_IN_MS)),

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { format } from 'node:util';
 import type { UserEvent } from '@testing-library/user-event';
 import { type DOMWindow, JSDOM, VirtualConsole } from 'jsdom';
+import { Chunks } from './chunks.ts';
 import { settle } from './clock.ts';
 import { COMPRESSION } from './compression.ts';
 import { EngineWorker } from './engine-worker.ts';
@@ -36,6 +37,7 @@ function define(target: object, values: object): void {
 export class PageLoad {
   readonly window: DOMWindow;
   readonly user: UserEvent;
+  readonly chunks: Chunks;
   /** The engines that the page has started, oldest first. */
   readonly workers: EngineWorker[] = [];
   /** The page has called `location.reload()`. */
@@ -58,7 +60,9 @@ export class PageLoad {
     this.user = createUser(this.window);
     // Replaces user-event's clipboard, which cannot read Node's blobs.
     define(this.window.navigator, { clipboard: tab.profile.clipboard });
-    runPageScript(this.window);
+    this.chunks = new Chunks(tab.profile, this.#closed.signal);
+    runPageScript(this.window, this.chunks.load);
+    tab.profile.onLoad(this.window);
   }
 
   /** Requests to IndexedDB that are under way still finish. */

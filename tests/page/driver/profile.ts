@@ -1,5 +1,6 @@
 /** What the tabs of one browser profile share, and what outlives a reload. */
 import * as idb from 'fake-indexeddb';
+import type { DOMWindow } from 'jsdom';
 import type { Command } from '../../../src/protocol/command.ts';
 import { emptyLocalStorage } from '../../../src/ui/storage/testing/local-storage.ts';
 import { WallClock } from './clock.ts';
@@ -30,6 +31,13 @@ export class Profile {
   readonly runGate = new RunGate();
   /** The engine reports an internal error instead of running these commands. */
   engineBreaksOn: (command: Command) => boolean = () => false;
+  /** These dynamic imports fail. `name` is that of the module's file, such as `learn-place`. */
+  chunkFails: (name: string) => boolean = () => false;
+  /** These wait until `chunkGate` is released. */
+  chunkWaits: (name: string) => boolean = () => false;
+  readonly chunkGate = new Gate();
+  /** Gets each new window before the page boots in it. */
+  onLoad: (window: DOMWindow) => void = () => undefined;
   /** Answers `fetch`. */
   network: (url: string) => Response = (url) => {
     throw new TypeError(`Failed to fetch ${url}`);

@@ -47,22 +47,35 @@ function buildIfStale(): string {
 const withSharedFiberClass = (script: string): string =>
   script.replace('new FiberNode(', 'new (sharedClasses.FiberNode ??= FiberNode)(');
 
+/** What the bundler leaves of `import()`. */
+const INLINED_IMPORT =
+  /Promise\.resolve\(\)(?=\.then\(\(\) => (?:\([\w$]+\(\), )?(\w+_exports(?:\$\d+)?)\))/g;
+
+function withChunks(script: string): string {
+  const changed = script.replaceAll(INLINED_IMPORT, 'loadChunk("$1")');
+  if (changed === script) throw new Error('The bundle has no dynamic imports in the expected form.');
+  return changed;
+}
+
+type RunScript = (window: DOMWindow, loadChunk: (variable: string) => Promise<void>) => void;
+
 /** The window's globals become parameters: that is faster than a VM context, and shares `Array` with the test. */
-function compile(window: DOMWindow): (window: DOMWindow) => void {
+function compile(window: DOMWindow): RunScript {
   const filename = buildIfStale();
   const own = Object.getOwnPropertyNames(window).filter(
     (name) => /^[a-z]\w*$/i.test(name) && window[name] !== Reflect.get(globalThis, name),
   );
   const names = [...new Set([...own, ...NODE_GLOBALS, 'addEventListener', 'removeEventListener'])];
-  const script = withSharedFiberClass(readFileSync(filename, 'utf8'));
-  const run = compileFunction(script, ['sharedClasses', ...names], { filename });
+  const script = withChunks(withSharedFiberClass(readFileSync(filename, 'utf8')));
+  const run = compileFunction(script, ['sharedClasses', 'loadChunk', ...names], { filename });
   const sharedClasses = {};
-  return (target) => void run.call(target, sharedClasses, ...names.map((name) => target[name]));
+  return (target, loadChunk) =>
+    void run.call(target, sharedClasses, loadChunk, ...names.map((name) => target[name]));
 }
 
-let compiled: ReturnType<typeof compile> | undefined;
+let compiled: RunScript | undefined;
 
-export function runPageScript(window: DOMWindow): void {
+export const runPageScript: RunScript = (window, loadChunk) => {
   compiled ??= compile(window);
-  compiled(window);
-}
+  compiled(window, loadChunk);
+};

@@ -12,6 +12,7 @@ import { Finder, Locator, type LocatorHost } from './locator.ts';
 import { PageLoad, type Tab } from './page-load.ts';
 import type { Profile } from './profile.ts';
 import type { Query } from './queries.ts';
+import { TabHistory } from './tab-history.ts';
 
 const ORIGIN = 'http://localhost/';
 /** On the test's clock, so a busy machine changes nothing. */
@@ -32,6 +33,7 @@ export class TestPage extends Finder implements Tab, LocatorHost {
   screen: Screen;
   readonly sessionStorage = emptyLocalStorage();
   readonly downloads: File[] = [];
+  readonly #history = new TabHistory();
   #load: PageLoad | undefined;
 
   readonly keyboard = {
@@ -69,6 +71,11 @@ export class TestPage extends Finder implements Tab, LocatorHost {
     return this.#loaded.workers;
   }
 
+  /** A dynamic import has failed since the page was loaded. */
+  get hasFailedChunk(): boolean {
+    return this.#loaded.chunks.hasFailed;
+  }
+
   url(): string {
     return this.window.location.href;
   }
@@ -79,17 +86,32 @@ export class TestPage extends Finder implements Tab, LocatorHost {
     const current = this.#load?.window.location;
     if (current?.pathname === url.pathname && current.search === url.search && url.hash !== '')
       return this.input(() => (current.hash = url.hash));
+    await this.close();
     await this.#open(url.href);
   }
 
   reload(): Promise<void> {
-    return this.#open(this.url(), this.window.history.state);
+    return this.#openEntry(0);
+  }
+
+  /** Whether `travel` would stay in the page that is loaded. */
+  isSamePage(distance: number): boolean {
+    return TabHistory.isSamePage(this.window, distance);
+  }
+
+  /** Goes back, or forward if `distance` is positive. An entry that another page made is loaded again. */
+  travel(distance: number): Promise<void> {
+    return this.isSamePage(distance)
+      ? this.input(() => this.window.history.go(distance))
+      : this.#openEntry(distance);
   }
 
   async close(): Promise<void> {
     const load = this.#load;
     this.#load = undefined;
-    await load?.unload();
+    if (load === undefined) return;
+    await load.unload();
+    this.#history.detach(load.window);
   }
 
   /** Drops a file on the page. */
@@ -171,11 +193,15 @@ export class TestPage extends Finder implements Tab, LocatorHost {
     if (this.#load?.wantsReload === true) await this.reload();
   }
 
-  async #open(url: string, historyState: unknown = null): Promise<void> {
+  async #openEntry(distance: number): Promise<void> {
     await this.close();
+    await this.#open(this.#history.urlAt(distance), distance);
+  }
+
+  async #open(url: string, distance?: number): Promise<void> {
     this.#load = new PageLoad(this, url);
     // The page boots in a later microtask, so it finds this.
-    this.window.history.replaceState(historyState, '');
+    this.#history.attach(this.window, distance);
     await this.#advance(FRAME_IN_MS);
   }
 }
