@@ -27,7 +27,7 @@ test('every transition of the chart has moves that take it', () => {
   expect(TRANSITIONS).toEqual(expect.arrayContaining([...UNREACHABLE]));
 });
 
-describe('faults of earlier releases', () => {
+describe('fixed walks', () => {
   test.each<[string, readonly Move[]]>([
     [
       'a command that is queued in What if never runs in the lesson',
@@ -59,6 +59,30 @@ describe('faults of earlier releases', () => {
     [
       'a lesson’s link shows only its title until the lesson is ready',
       [expectTrouble('a slow engine', 4), firstVisit(ADDRESSES.lessonWithSetup), browser.endTrouble],
+    ],
+    [
+      'a second tab does not inherit Present, and keeps its work when the first one closes',
+      [
+        firstVisit(ADDRESSES.playground),
+        page.typeCommand,
+        page.presentPlaylist,
+        browser.openSecondTab(ADDRESSES.playground),
+        page.typeCommand,
+        page.choosePreset,
+        browser.closeFirstTab,
+        page.chooseCluster,
+      ],
+    ],
+    [
+      'Playground opens the latest cluster when storage responds late',
+      [
+        firstVisit(ADDRESSES.playground),
+        page.typeCommand,
+        browser.reloadWithSlowStorage,
+        page.typeCommand,
+        browser.reload,
+        browser.storageResponds,
+      ],
     ],
   ])('%s', async (name, moves) => {
     expect(await new Walk(1, name).follow(moves), 'every move is possible').toBe(true);

@@ -143,20 +143,23 @@ export const storageResponds = move(
 const setHidden = (page: TestPage, value: boolean): unknown =>
   Object.defineProperty(page.window.document, 'hidden', { value, configurable: true });
 
-export const openSecondTab = move(
-  'open a second tab',
-  2,
-  (user) => mayLoseStorage(user) && !user.trouble.hasBegun && user.model.tab.isReady,
-  async (user) => {
-    const { model, random } = user;
-    const to = random.pick([ADDRESSES.bare, ADDRESSES.playground, ADDRESSES.lesson, await newLink(user)]);
-    user.trouble.end();
-    setHidden(user.page, true);
-    [model.background, model.tab] = [model.tab, new Tab()];
-    await openTab(user, to);
-    return `at /${to.text.slice(0, 20)}`;
-  },
-);
+/** Without an address, it picks one. */
+export const openSecondTab = (at?: Address): Move =>
+  move(
+    'open a second tab',
+    2,
+    (user) => mayLoseStorage(user) && !user.trouble.hasBegun && user.model.tab.isReady,
+    async (user) => {
+      const { model, random } = user;
+      const to =
+        at ?? random.pick([ADDRESSES.bare, ADDRESSES.playground, ADDRESSES.lesson, await newLink(user)]);
+      user.trouble.end();
+      setHidden(user.page, true);
+      [model.background, model.tab] = [model.tab, new Tab()];
+      await openTab(user, to);
+      return `at /${to.text.slice(0, 20)}`;
+    },
+  );
 
 export const closeSecondTab = move(
   'close the second tab',

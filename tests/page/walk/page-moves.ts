@@ -207,7 +207,7 @@ async function openClusterSheet(page: TestPage): Promise<Locator> {
   return page.getByRole('dialog');
 }
 
-const chooseCluster = move(
+export const chooseCluster = move(
   'choose in the list of clusters',
   8,
   when(
@@ -237,7 +237,7 @@ const chooseCluster = move(
 const otherPresetOf = ({ cluster }: Tab): string =>
   cluster?.preset === SMALL_PRESET ? DEFAULT_WORLD.preset : SMALL_PRESET;
 
-const choosePreset = move(
+export const choosePreset = move(
   'choose a preset',
   3,
   when(

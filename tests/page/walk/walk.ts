@@ -21,7 +21,7 @@ const MOVES: readonly Move[] = [
   browser.forward,
   browser.reloadWithSlowStorage,
   browser.storageResponds,
-  browser.openSecondTab,
+  browser.openSecondTab(),
   browser.closeSecondTab,
   browser.closeFirstTab,
   ...TROUBLES.map((kind) => browser.expectTrouble(kind)),
