@@ -8,6 +8,7 @@ import type { StoryStep } from '../../narration/story-step.ts';
 import { useSessionState } from '../../session/hooks.ts';
 import { Player } from '../../panels/player/player.tsx';
 import { PlayerIconButton, StepButtons } from '../../panels/player/step-buttons.tsx';
+import '../../panels/terminal/texts.ts';
 import { useCaptionState } from '../../widgets/caption/caption-state.ts';
 import { type CaptionText, useCaptionText } from '../../widgets/caption/use-caption-text.ts';
 import { itemTitle } from '../playlist/item-title.ts';
