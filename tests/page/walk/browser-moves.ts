@@ -11,7 +11,7 @@ import { type Move, move, type User } from './user.ts';
 /** The step of `first-pod` whose wrong answer offers a counterexample at once. */
 export const QUIZ_STEP = 11;
 
-interface Address {
+export interface Address {
   readonly text: string;
   readonly spot: Spot;
   readonly via: Via;

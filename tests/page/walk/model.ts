@@ -88,7 +88,7 @@ export class Model {
       return spot.kind === 'architecture'
         ? { known: samples, fresh: samples.some(isWork) ? [] : ['sample'] }
         : undefined;
-    if ('choice' in spot) return { known: [spot.choice], fresh: [] };
+    if ('choice' in spot && spot.choice !== undefined) return { known: [spot.choice], fresh: [] };
     if ('preset' in spot)
       return latestOf(
         all.filter(({ origin, preset }) => origin === 'own' && preset === spot.preset),

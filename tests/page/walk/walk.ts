@@ -32,7 +32,7 @@ const MOVES: readonly Move[] = [
 /** After more, the page would take a slow engine for a hung one. */
 const MOVES_IN_TROUBLE_MAX = 4;
 
-export const firstVisit = (to: (typeof ADDRESSES)[keyof typeof ADDRESSES]): Move =>
+export const firstVisit = (to: browser.Address): Move =>
   move(
     `open a tab at /${to.text}`,
     0,
