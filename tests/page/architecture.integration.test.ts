@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
+import { choose } from './support/places.ts';
 
 const pictureOf = (page: TestPage) => page.getByRole('application', { name: 'Cluster architecture' });
 const captionOf = (page: TestPage) => page.getByRole('region', { name: 'About this picture' });
@@ -18,7 +19,7 @@ function waitForTraffic(page: TestPage): Promise<void> {
 test('the Architecture view shows the traffic, explains and stops a component, and gives a tour', async () => {
   const page = await openPage();
   const picture = pictureOf(page);
-  await page.getByRole('radio', { name: 'Architecture' }).click();
+  await choose(page, 'Architecture');
   await waitForTraffic(page);
   expect(page.url()).toMatch(/\/\?view=architecture$/);
   await page.getByRole('radio', { name: 'Traffic' }).click();

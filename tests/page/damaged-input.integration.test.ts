@@ -7,7 +7,7 @@ const fileOf = (name: string, bytes: Uint8Array): File => new File([Uint8Array.f
 
 test('a lesson link opens after a chat program changed it, and a wrong one says why', async () => {
   const page = await openPage('/#first-pod%25402).');
-  await page.eventually(() => page.session.state.lesson).toBe('first-pod');
+  await page.eventually(() => page.session.state.place).toMatchObject({ kind: 'lesson', id: 'first-pod' });
   const alert = page.getByRole('dialog', { name: 'Cannot open this link or file' }).getByRole('alert');
   for (const [hash, message] of [
     ['first-pod@five', 'is not a Kube Orrery link'],

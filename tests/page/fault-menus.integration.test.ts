@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { openTab } from './support/controls.ts';
 import { nodeOfWeb, openWithFirstPod, phaseOfWeb, RUN_WEB, selectPost } from './support/first-pod.ts';
 import { buttonOf } from './support/regions.ts';
+import { openInSlowMotion } from './support/slow-motion.ts';
 import { runInTerminal } from './support/terminal.ts';
 import { actionCount, advanceBy, goToInstant, hashesAt, nowUs, runAndAdvance } from './support/time.ts';
 
@@ -17,16 +17,14 @@ async function undo(page: TestPage): Promise<void> {
 }
 
 test('a node is switched off from its card, healed from the list of faults, and both are undone', async () => {
-  const page = await openPage();
+  const page = await openInSlowMotion(1);
   await runAndAdvance(page, RUN_WEB, 12_000_000);
   expect(phaseOfWeb(page)).toBe('Running');
   const node = nodeOfWeb(page);
   const before = await hashesAt(page, nowUs(page));
+  await page.getByRole('switch', { name: 'Slow motion' }).click();
   await page.locator(`[data-focus="nodes/${node}"]`).click();
-  await page
-    .getByRole('region', { name: `Selected: ${node}` })
-    .getByRole('button', { name: `Switch off ${node}` })
-    .click();
+  await buttonOf(page, 'Power off').click();
   await page.eventually(() => actionCount(page)).toBe(2);
   await advanceBy(page, 2_000_000);
 
@@ -42,7 +40,6 @@ test('a node is switched off from its card, healed from the list of faults, and 
   await page.eventually(() => actionCount(page)).toBe(3);
   await expect(faultCount(page)).toHaveCount(0);
   await advanceBy(page, 15_000_000);
-  await page.getByRole('radio', { name: 'Components' }).click();
   expect(await runInTerminal(page, 'kubectl get pods')).toMatch(/\nweb +1\/1 +Running +1 /);
 
   while (actionCount(page) > 1) await undo(page);
@@ -51,8 +48,7 @@ test('a node is switched off from its card, healed from the list of faults, and 
 });
 
 test('at Story depth, the keyboard reaches a fault for each etcd member', async () => {
-  const page = await openPage();
-  page.session.playhead.pause();
+  const page = await openInSlowMotion(1);
   await buttonOf(page, 'etcd').press('Enter');
   const more = page.getByRole('region', { name: /^Selected: etcd-/ }).getByRole('button', { name: 'More …' });
   await more.press('Enter');
@@ -64,9 +60,7 @@ test('at Story depth, the keyboard reaches a fault for each etcd member', async 
 });
 
 test('Break something lists every fault, and can be searched', async () => {
-  const page = await openPage();
-  page.session.playhead.pause();
-  await page.getByRole('radio', { name: 'Components' }).click();
+  const page = await openInSlowMotion();
   await openTab(page, 'Faults');
   await page.getByRole('button', { name: 'Break something' }).click();
   const menu = menuOf(page);
@@ -85,7 +79,7 @@ test('Break something lists every fault, and can be searched', async () => {
 });
 
 test('a Pod’s menu is about the Pod, and leads to its node’s menu', async () => {
-  const page = await openPage();
+  const page = await openInSlowMotion(1);
   await runAndAdvance(page, RUN_WEB, 12_000_000);
   page.session.openFaultMenu({ kind: 'pod', id: 'pods/default/web' }, 400, 200);
   const item = (name: string | RegExp) => menuOf(page).getByRole('menuitem', { name });
@@ -123,8 +117,7 @@ test('a message in flight is dropped with the keyboard, and Undo brings it back'
 });
 
 test('a link is cut from its menu, which changes the trace’s hash', async () => {
-  const page = await openPage('/', { preferences: { depth: 2 } });
-  page.session.playhead.pause();
+  const page = await openInSlowMotion();
   const laterUs = nowUs(page) + 2_000_000;
   await page.getByRole('button', { name: 'Raft from etcd-1 to etcd-2' }).press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Cut etcd-1 ↔ etcd-2' }).click();

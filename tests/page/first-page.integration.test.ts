@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { openPage, TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
+import { expectPlace } from './support/places.ts';
 import { promptOf, typeInPrompt } from './support/terminal.ts';
 
-const FIRST_VISIT = { width: 1366, height: 768, hasFirstPage: true };
+const FIRST_VISIT = { width: 1366, height: 768 };
 const WITHOUT_MOTION = { ...FIRST_VISIT, media: ['prefers-reduced-motion: reduce'] };
 const TO_THE_END =
   'admission store enqueue filter score choose bind deliver sandbox pull start status summary whatIf';
@@ -14,7 +15,7 @@ const button = (page: TestPage, name: string) => page.getByRole('button', { name
 test('the first page plays a Pod to Running, and hands its cluster to the Playground', async () => {
   const browser = new TestBrowser(WITHOUT_MOTION);
   browser.engineGate.hold();
-  const page = await browser.open();
+  const page = await browser.open('/');
   // A click before the cluster has booted counts.
   await button(page, 'Run your first Pod').click();
   browser.engineGate.release();
@@ -54,12 +55,13 @@ test('the steps have distinct names and one tab stop', async () => {
 
 test('saved work opens instead of the first page, which #intro still shows', async () => {
   const browser = new TestBrowser(FIRST_VISIT);
-  const page = await browser.open();
+  const page = await browser.open('/');
+  await expectPlace(page, 'first-page');
   await page.finish(page.session.kubectl('kubectl run mine --image=nginx:1.27'));
   await page.finish(page.session.saveNow());
   await page.close();
 
-  const next = await browser.open();
+  const next = await browser.open('/');
   await expect(button(next, 'Undo')).toBeVisible();
   await expect(sceneOf(next)).toHaveCount(0);
   await next.goto('/?from=slides#intro');

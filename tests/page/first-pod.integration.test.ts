@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { openWithFirstPod } from './support/first-pod.ts';
 import { podRow, podsTable, showPods } from './support/pods.ts';
 import { buttonOf, captionOf, messagesInFlight } from './support/regions.ts';
+import { openInSlowMotion } from './support/slow-motion.ts';
 import { runInTerminal, terminalOf } from './support/terminal.ts';
 import { advanceBy, expectOneInstant, goToInstant, hashesAt, nowUs } from './support/time.ts';
 
@@ -11,7 +11,7 @@ const firstRequest = (page: TestPage) =>
   messagesInFlight(page).getByRole('button', { name: /^GET \/api.* from kubectl/ });
 
 async function openEmptyCluster(): Promise<TestPage> {
-  const page = await openPage('/', { preferences: { depth: 2 } });
+  const page = await openInSlowMotion();
   await showPods(page);
   return page;
 }

@@ -1,8 +1,9 @@
 /** The first Pod in the user's own cluster, with nothing chosen or saved. */
 import { expect, test } from 'vitest';
-import { openPage, TestBrowser } from './driver/test-browser.ts';
+import { TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { podOf } from './support/pods.ts';
+import { openInSlowMotion } from './support/slow-motion.ts';
 import { actionCount, advanceBy, goToInstant } from './support/time.ts';
 
 const LAPTOP = { width: 1366, height: 768 };
@@ -11,10 +12,8 @@ const captionOf = (page: TestPage) => page.getByRole('region', { name: 'What hap
 const nextOf = (page: TestPage) => captionOf(page).getByRole('button', { name: 'Next', exact: true });
 
 test('Next alone leads to Running', async () => {
-  const page = await openPage('/', LAPTOP);
+  const page = await openInSlowMotion(1, LAPTOP);
   const [caption, next] = [captionOf(page), nextOf(page)];
-  await expect(page.getByRole('complementary', { name: 'Or pick a lesson' })).toBeVisible();
-  await expect(page.locator('#transport')).toHaveCount(0);
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toHaveCount(0);
 
   await page.finish(page.session.runFirstPod());
@@ -31,21 +30,13 @@ test('Next alone leads to Running', async () => {
   expect(podOf(page, 'web')?.status?.phase).toBe('Running');
 });
 
-test('the last chapter skips to the end, where Try next scales the Pod to three', async () => {
-  const page = await openPage('/', LAPTOP);
+test('in Present, the last chapter skips to the end', async () => {
+  const page = await openInSlowMotion(1, LAPTOP);
   const running = page.getByRole('list', { name: 'Chapters' }).getByRole('button', { name: /^Running/ });
+  await page.keyboard.press('p');
   await page.finish(page.session.runFirstPod());
   await running.click();
   await expect(captionOf(page)).toContainText('Pod web is Running.');
-
-  const story = page.getByRole('complementary', { name: 'Story so far' });
-  await expect(story.getByRole('heading', { name: 'Try next' })).toBeVisible();
-  await expect(story.getByRole('button', { name: 'Switch its node off' })).toBeVisible();
-  await story.getByRole('button', { name: 'Scale it to three' }).click();
-  await expect(nextOf(page)).toBeVisible();
-  await running.click();
-  const { trace, playhead } = page.session;
-  await page.eventually(() => trace.objectsAt(playhead.us, 'pods/default/web-')).toHaveLength(3);
 });
 
 test('a command that comes before the cluster has booted still runs', async () => {

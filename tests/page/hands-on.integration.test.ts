@@ -12,7 +12,7 @@ const podsOf = (page: TestPage, app: string, status = /Running/) =>
 const headingOf = (page: TestPage, name: string) => page.getByRole('heading', { name });
 
 async function openSampleCluster(): Promise<TestPage> {
-  const page = await openPage('/', { hasFirstPage: true });
+  const page = await openPage('/');
   await expect(page.locator('[data-motion="submit"]')).toBeVisible();
   await page.getByRole('button', { name: 'Skip to the Playground' }).click();
   await expect(podsOf(page, 'api')).toBeVisible();
@@ -131,5 +131,5 @@ test('an app’s menu scales it with the keyboard, and opens its rollout in plac
   await expect(page.locator('[data-actions-menu]').getByRole('button', { name: 'Details' })).toBeFocused();
   await buttonOf(page, 'More views').click();
   await page.getByRole('menuitem').last().click();
-  await page.eventually(() => page.session.state.form).not.toBeNull();
+  await page.eventually(() => page.session.state.canvas.kind).toBe('form');
 });

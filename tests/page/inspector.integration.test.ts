@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { openPage } from './driver/test-browser.ts';
 import { goToPost, openWithFirstPod, phaseOfWeb, RUN_WEB, selectPost } from './support/first-pod.ts';
 import { podRow, showPods } from './support/pods.ts';
 import { buttonOf, captionOf, inspectorOf, messagesInFlight } from './support/regions.ts';
+import { openInSlowMotion } from './support/slow-motion.ts';
 import { advanceBy, expectOneInstant, goToEvent, goToInstant, runAndAdvance } from './support/time.ts';
 
 /** A text code without a translation is shown as it is. */
@@ -127,7 +127,7 @@ test('a deleted Pod and a delivered message stay selected', async () => {
 });
 
 test('a Pod lists its init containers', async () => {
-  const page = await openPage('/', { preferences: { depth: 2 } });
+  const page = await openInSlowMotion();
   const spec = { initContainers: [{ name: 'prep', image: 'busybox:1.36', command: ['sleep', '99'] }] };
   await runAndAdvance(page, `${RUN_WEB} --overrides='${JSON.stringify({ spec })}'`, 4_000_000);
   await showPods(page);

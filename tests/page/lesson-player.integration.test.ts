@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../scripts/build/lesson-files.ts';
 import { findOverlay } from '../../src/ui/session/canvas.ts';
-import { openPage } from './driver/test-browser.ts';
+import { openPage, PLAYGROUND } from './driver/test-browser.ts';
 import { builtInLesson, openLessonFromPalette, runningLesson, stepLessonTo } from './support/lessons.ts';
+import { choose, expectPlace } from './support/places.ts';
 import { terminalOf, typeLine } from './support/terminal.ts';
 
 const WITHOUT_MOTION = { media: ['prefers-reduced-motion: reduce'] };
@@ -25,6 +26,9 @@ test('a lesson is found by its question, answered on the map, left and resumed, 
   await expect(caption).toContainText('web is Running.');
 
   await page.getByRole('button', { name: 'Exit lesson' }).click();
+  await expectPlace(page, 'learn');
+  await choose(page, 'Playground');
+  await expectPlace(page, 'playground');
   await expect(runningLesson(page)).toHaveCount(0);
   await page.finish(page.session.kubectl('kubectl delete pod web'));
   await page.getByRole('button', { name: 'Back to the lesson' }).click();
@@ -43,7 +47,7 @@ test('a lesson is found by its question, answered on the map, left and resumed, 
 });
 
 test('a read-only command leaves a task open with its hints, and the right command solves it', async () => {
-  const page = await openPage('/', WITHOUT_MOTION);
+  const page = await openPage(PLAYGROUND, WITHOUT_MOTION);
   await openLessonFromPalette(page, builtInLesson('let-in-not-drawn-in'));
   await stepLessonTo(page, 'mark-it');
   await page.getByRole('button', { name: 'Hint 1 of 3' }).click();
@@ -101,7 +105,7 @@ test('a lesson with a misspelt option plays, and its warning leads to the editor
   const read = (name: string) => readFileSync(join(LESSONS, 'rolling-update', name), 'utf8');
   const plan = read('lesson.yaml').replace('hide:limits', 'hide:limit');
   const line = plan.split('\n').findIndex((text) => text.includes('hide:limit')) + 1;
-  const page = await openPage('/', WITHOUT_MOTION);
+  const page = await openPage(PLAYGROUND, WITHOUT_MOTION);
   await page.drop(new File([`${plan}\n--- en\n${read('en.md')}`], 'mine.lesson'));
   await expect(page.getByText(/^Step 1 of/)).toBeVisible();
   await page.getByRole('button', { name: 'Show warnings' }).click();

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { chooseInPanelMenu, openTab, shareLink } from './support/controls.ts';
+import { expectPlace } from './support/places.ts';
 import { runInTerminal, terminalOf } from './support/terminal.ts';
 
 const radio = (page: TestPage, name: string) => page.getByRole('radio', { name, exact: true });
@@ -16,10 +17,10 @@ test('the address opens and follows the mode and view, and switching loses nothi
   expect(page.url()).toMatch(/\?mode=playground&view=objects$/);
 
   await radio(page, 'Learn').click();
-  expect(page.url()).toMatch(/\/$/);
+  expect(page.url()).toMatch(/\/\?mode=learn$/);
   await expect(page.getByRole('heading', { name: 'Kubernetes in 12 lessons' })).toBeVisible();
   await expect(terminalOf(page)).toBeHidden();
-  expect(page.session.state.pace).toBe('slow');
+  expect(page.session.state.playing).toBe(false);
 
   await radio(page, 'Playground').click();
   await expect(radio(page, 'Objects')).toBeChecked();
@@ -43,6 +44,7 @@ test('a lesson and the Playground each come back as they were left', async () =>
   await page.goto('/?mode=playground#first-pod@1');
   await expect(radio(page, 'Learn')).toBeChecked();
   const lesson = page.locator('[data-lesson-id][data-step]');
+  const backToLesson = page.getByRole('button', { name: 'Back to the lesson' });
   const first = await lesson.getAttribute('data-step');
   await page.keyboard.press('PageDown');
   await expect(lesson).not.toHaveAttribute('data-step', first ?? '');
@@ -50,20 +52,20 @@ test('a lesson and the Playground each come back as they were left', async () =>
 
   await radio(page, 'Playground').click();
   await expect(terminalOf(page)).toContainText('configmap/mine created');
-  await radio(page, 'Learn').click();
+  await backToLesson.click();
   await expect(lesson).toHaveAttribute('data-step', step);
   expect(page.session.state.banners).toEqual([]);
   await radio(page, 'Labs').click();
-  await expect(lesson).toHaveCount(0);
-  await radio(page, 'Learn').click();
+  await expectPlace(page, 'labs');
+  await page.input(() => page.window.history.back());
   await expect(lesson).toHaveAttribute('data-step', step);
 
   // An address that asks for the Playground suspends the saved lesson too, and a reload remembers that.
   await page.goto('/?mode=playground');
-  await expect(page.getByRole('button', { name: 'Back to the lesson' })).toBeVisible();
+  await expect(backToLesson).toBeVisible();
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   await page.reload();
-  await radio(page, 'Learn').click();
+  await backToLesson.click();
   await expect(lesson).toHaveAttribute('data-step', step);
 });
 

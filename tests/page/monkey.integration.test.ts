@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { streamSeed, WordStream } from '../../src/base/hashing/random-stream.ts';
 import { testSize } from '../../src/base/testing/test-size.ts';
-import { withArchitecture, withView } from '../../src/ui/session/canvas.ts';
 import { isShown } from './driver/layout.ts';
-import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld, resetCluster } from './support/controls.ts';
+import { expectPlace } from './support/places.ts';
+import { openInSlowMotion } from './support/slow-motion.ts';
 import { actionCount, hashesAt } from './support/time.ts';
 
 const SEED = testSize('MONKEY_SEED', 1);
@@ -76,11 +76,7 @@ async function giveInput(page: TestPage, random: WordStream): Promise<string> {
 
 /** Escape closes one layer at a time, and ends Present. Labs and the first page have no cluster menu. */
 async function returnToPlayground(page: TestPage): Promise<void> {
-  // The Architecture view would open its own preset again.
-  page.session.set({
-    locale: 'en',
-    canvas: withArchitecture(withView(page.session.state.canvas, 'cluster'), { tour: null }),
-  });
+  page.session.set({ locale: 'en' });
   const playground = page.getByRole('banner').getByRole('radio', { name: 'Playground' });
   await page.until(async () => {
     await page.keyboard.press('Escape');
@@ -88,13 +84,13 @@ async function returnToPlayground(page: TestPage): Promise<void> {
     expect(playground.elements()).toHaveLength(1);
   });
   await playground.click();
-  await expect(playground).toBeChecked();
+  await expectPlace(page, 'playground');
 }
 
 test('random input causes no error, and Reset restores the first cluster', {
   timeout: TIMEOUT_IN_MS,
 }, async () => {
-  const page = await openPage('/', { preferences: { depth: 2 } });
+  const page = await openInSlowMotion();
   const booted = await hashesAt(page, BOOTED_US);
   const { world } = page.session.state;
   const random = new WordStream(new Int32Array(streamSeed(SEED, 'clicks')), 0);

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { IS_FULL_RUN } from '../../src/base/testing/test-size.ts';
-import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { goToPost, openWithFirstPod, phaseOfWeb, selectPost } from './support/first-pod.ts';
 import { podRow, showPods } from './support/pods.ts';
 import { buttonOf, inspectorOf, messagesInFlight } from './support/regions.ts';
+import { openInSlowMotion, reloadInSlowMotion } from './support/slow-motion.ts';
 import { terminalOf } from './support/terminal.ts';
 import { advanceBy, expectOneInstant, goToInstant, type Hashes, hashesAt, nowUs } from './support/time.ts';
 import { untranslatedCodes } from './support/untranslated.ts';
@@ -161,7 +161,7 @@ test('a bookmark is named, reached with J and L, kept after a reload, and delete
   expect(nowUs(page)).toBe(markedUs);
 
   await page.finish(page.session.saveNow());
-  await page.reload();
+  await reloadInSlowMotion(page);
   await expect(bookmark).toBeVisible();
   await goToInstant(page, markedUs + 1_000);
   await bookmark.click();
@@ -172,7 +172,7 @@ test('a bookmark is named, reached with J and L, kept after a reload, and delete
 });
 
 test('the speed changes during playback, which pauses exactly when a Pod becomes Running', async () => {
-  const page = await openPage('/', { preferences: { depth: 2 } });
+  const page = await openInSlowMotion();
   await buttonOf(page, /^Pace/).click();
   const menu = page.getByRole('dialog', { name: 'Pace' });
   await menu.getByRole('checkbox', { name: 'a Pod becomes Running' }).click();

@@ -2,9 +2,11 @@
 import { expect, test } from 'vitest';
 import { openPartOf } from '../../src/ui/session/canvas.ts';
 import { setInside } from '../../src/ui/session/change-canvas.ts';
+import { lessonOf } from '../../src/ui/session/place.ts';
 import { openPage, TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { runningLesson } from './support/lessons.ts';
+import { expectPlace } from './support/places.ts';
 import { promptOf, runInTerminal, terminalOf, typeInPrompt } from './support/terminal.ts';
 
 const PROJECTOR = { width: 1280, height: 720 };
@@ -59,9 +61,9 @@ test('a teacher runs a command, replays it, and acts on a Pod and a node without
 test('a teacher tries something in the middle of a lesson, and returns to the same step', async () => {
   const page = await openPage('/#how-the-scheduler-chooses@5', PROJECTOR);
   const place = () => {
-    const { lesson, branch, branches, playheadUs, playing, canvas, subjects } = page.session.state;
+    const { branch, branches, playheadUs, playing, canvas, subjects } = page.session.state;
     const { journal } = branches.find(({ id }) => id === branch) ?? {};
-    return { lesson, branch, journal, playheadUs, playing, canvas, subjects };
+    return { lesson: lessonOf(page.session.state), branch, journal, playheadUs, playing, canvas, subjects };
   };
   await page.keyboard.press('p');
   await expect(page.getByText(/^Step 5 of/)).toBeVisible();
@@ -80,6 +82,7 @@ test('a teacher tries something in the middle of a lesson, and returns to the sa
 
   await button(page, 'What if…?').click();
   await page.eventually(place).toMatchObject({ lesson: null, playing: false, canvas: { kind: 'cluster' } });
+  await expectPlace(page, 'what-if');
   await page.input(() => page.session.switchBranch(before.branch));
   await page.eventually(place).toEqual(before);
 });
@@ -133,7 +136,7 @@ test('the clicker runs through a playlist and reveals an answer, and a reload ke
   await expect(page.getByRole('heading', { name: 'Hello <i>class</i>' })).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(runningLesson(page)).toHaveAttribute('data-step', 'who-chose-the-node');
-  await expect(page.getByText('Preparing the cluster…')).toHaveCount(0);
+  await expectPlace(page, 'lesson');
   await page.keyboard.press('PageDown');
   await expect(page.locator('[data-lesson-card]')).toContainText('Answer:');
   await page.keyboard.press('PageDown');

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { openPage, TestBrowser } from './driver/test-browser.ts';
+import { TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { podRow, showPods } from './support/pods.ts';
+import { openInSlowMotion, reloadInSlowMotion } from './support/slow-motion.ts';
 import { advanceBy, computeFirstPodLifecycle, goToInstant, hashesAt, nowUs } from './support/time.ts';
 
-const OPTIONS = { preferences: { depth: 2 } };
 const FIRST = 'kubectl run first --image=nginx:1.27';
 const SECOND = 'kubectl run second --image=nginx:1.27';
 
@@ -21,13 +21,13 @@ const linesByBranch = (page: TestPage) =>
   );
 
 test('a reload restores the session at the same instant', async () => {
-  const page = await openPage('/', OPTIONS);
+  const page = await openInSlowMotion();
   await computeFirstPodLifecycle(page);
   await advanceBy(page, 3_333_333);
   const before = await hashesAt(page, nowUs(page));
   await page.finish(page.session.saveNow());
-  await page.reload();
-  await page.eventually(() => nowUs(page)).toBe(before.atUs);
+  await reloadInSlowMotion(page);
+  expect(nowUs(page)).toBe(before.atUs);
   expect(await hashesAt(page, before.atUs)).toEqual(before);
   await showPods(page);
   await expect(podRow(page, 'web')).toContainText('ContainerCreating');
@@ -35,7 +35,7 @@ test('a reload restores the session at the same instant', async () => {
 });
 
 test('while storage is slow the page says so, and then restores the session', async () => {
-  const page = await openPage('/', OPTIONS);
+  const page = await openInSlowMotion();
   await runAndPause(page, FIRST);
   await goToInstant(page, 14_000_000);
   page.profile.storageGate.hold();
@@ -46,7 +46,7 @@ test('while storage is slow the page says so, and then restores the session', as
 
   page.profile.storageGate.release();
   await page.eventually(() => linesByBranch(page)).toEqual([[FIRST]]);
-  await page.eventually(() => nowUs(page)).toBe(14_000_000);
+  await page.eventually(() => page.session.state.openedAtUs).toBe(14_000_000);
   await expect(banner(page, 'Loading your previous session')).toHaveCount(0);
   await showPods(page);
   await expect(podRow(page, 'first')).toBeVisible();
@@ -55,7 +55,7 @@ test('while storage is slow the page says so, and then restores the session', as
 test.each([1, 10])(
   'work done while storage takes %i s becomes a branch of the saved session',
   async (seconds) => {
-    const page = await openPage('/', OPTIONS);
+    const page = await openInSlowMotion();
     await runAndPause(page, FIRST);
     page.profile.storageGate.hold();
     await page.reload();
@@ -76,7 +76,7 @@ test.each([1, 10])(
 );
 
 test('a second tab says where the session is, and takes it over when the first closes', async () => {
-  const browser = new TestBrowser(OPTIONS);
+  const browser = new TestBrowser();
   const first = await browser.open();
   await runAndPause(first, FIRST);
   const second = await browser.open();
@@ -87,7 +87,7 @@ test('a second tab says where the session is, and takes it over when the first c
 });
 
 test('a page in the back/forward cache hands the session over, and gets it back', async () => {
-  const browser = new TestBrowser(OPTIONS);
+  const browser = new TestBrowser();
   const page = await browser.open();
   const { window } = page;
   const transition = (type: string) =>

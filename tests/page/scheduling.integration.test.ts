@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { FIRST_POD, FIRST_POD_KEY } from '../../src/ui/scene/first-pod.ts';
 import { openOnCanvas, setInside } from '../../src/ui/session/change-canvas.ts';
-import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld } from './support/controls.ts';
 import { buttonOf, insideViewOf } from './support/regions.ts';
+import { openInSlowMotion } from './support/slow-motion.ts';
 import { actionCount, goToInstant, goToStoryStep, runAndAdvance } from './support/time.ts';
 
 const apply = (page: TestPage, manifest: object, inUs: number) =>
@@ -21,7 +21,7 @@ const decisionOf = (page: TestPage) => page.getByRole('region', { name: 'Which n
 
 /** Schedules a Pod, and opens the table of that decision. */
 async function openDecision(cpu: string): Promise<TestPage> {
-  const page = await openPage();
+  const page = await openInSlowMotion(1);
   await apply(page, podRequesting({ cpu }), 1_000_000);
   openOnCanvas(page.session, { kind: 'decision', pod: FIRST_POD_KEY });
   await page.getByRole('button', { name: 'Details' }).click();
@@ -30,7 +30,7 @@ async function openDecision(cpu: string): Promise<TestPage> {
 }
 
 test('the scene checks a guess, and What if asks the scheduler again', async () => {
-  const page = await openPage();
+  const page = await openInSlowMotion(1);
   await changeWorld(page, FIRST_POD.preset);
   await runAndAdvance(page, FIRST_POD.setup, 30_000_000, FIRST_POD.files);
   await runAndAdvance(page, FIRST_POD.line, 10_000_000, FIRST_POD.files);
@@ -79,7 +79,7 @@ test('an unschedulable Pod has no scores, and each node has its reason', async (
 });
 
 test('the scheduler explains why each node was rejected, and what would have to change', async () => {
-  const page = await openPage('/', { preferences: { depth: 2 } });
+  const page = await openInSlowMotion();
   await runAndAdvance(page, 'kubectl taint node node-3 gpu=yes:NoSchedule', 2_000_000);
   await apply(page, podRequesting({ cpu: '2', memory: '24Gi' }), 2_000_000);
   setInside(page.session, { part: 'kube-scheduler/cp-1', view: 'details' });

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { openPage, TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
-import { shareLink } from './support/controls.ts';
+import { chooseInPaceMenu, shareLink } from './support/controls.ts';
+import { expectPlace } from './support/places.ts';
+import { openInSlowMotion } from './support/slow-motion.ts';
 import {
   actionCount,
   advanceBy,
@@ -18,7 +20,7 @@ async function runCommand(page: TestPage, line: string): Promise<void> {
 
 test('a shared moment opens in the same state in another browser, without changing its preferences', async () => {
   const view = { depth: 3, locale: 'zh-CN' } as const;
-  const page = await openPage();
+  const page = await openInSlowMotion(1);
   await computeFirstPodLifecycle(page);
   await advanceBy(page, 2_345_678);
   await performAndAdvance(page, { kind: 'fault', fault: { kind: 'crash', part: 'etcd-2' } }, 1_234_567);
@@ -27,7 +29,7 @@ test('a shared moment opens in the same state in another browser, without changi
   await expect(page.getByRole('dialog')).toContainText('共 2 步操作');
   const shared = await hashesAt(page, nowUs(page));
 
-  const browser = new TestBrowser({ hasFirstPage: true });
+  const browser = new TestBrowser();
   const other = await browser.open(link);
   await other.eventually(() => nowUs(other)).toBe(shared.atUs);
   expect(other.session.state).toMatchObject(view);
@@ -41,21 +43,22 @@ test('a shared moment opens in the same state in another browser, without changi
   expect(other.session.state).toMatchObject(view);
 
   const later = await browser.open();
-  expect(later.session.state).toMatchObject({ depth: 1, locale: 'en' });
+  expect(later.session.state).toMatchObject({ depth: 2, locale: 'en' });
 });
 
 test('the user’s own choice replaces a preference from a link, also after a reload', async () => {
-  const sender = await openPage();
+  const sender = await openInSlowMotion(1);
   sender.session.set({ depth: 3 });
   const page = await openPage(await shareLink(sender));
   await page.eventually(() => page.session.state.depth).toBe(3);
-  await page.getByRole('radio', { name: 'Story', exact: true }).click();
+  await chooseInPaceMenu(page, 'Story');
   await page.reload();
-  await expect(page.getByRole('radio', { name: 'Story', exact: true })).toBeChecked();
+  await expectPlace(page, 'playground');
+  expect(page.session.state.depth).toBe(1);
 });
 
 test('a link pasted into an open tab opens, and one click returns to the user’s session', async () => {
-  const page = await openPage();
+  const page = await openInSlowMotion(1);
   await computeFirstPodLifecycle(page);
   const sharedUs = nowUs(page);
   const link = await shareLink(page);
@@ -71,7 +74,7 @@ test('a link pasted into an open tab opens, and one click returns to the user’
 });
 
 test('a truncated link is reported with its readable part, and the session is unchanged', async () => {
-  const page = await openPage();
+  const page = await openInSlowMotion(1);
   await computeFirstPodLifecycle(page);
   await goToInstant(page, 15_000_000);
   const link = await shareLink(page);

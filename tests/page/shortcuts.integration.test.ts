@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { openPage } from './driver/test-browser.ts';
 import { openWithFirstPod, selectPost } from './support/first-pod.ts';
 import { buttonOf, insideViewOf } from './support/regions.ts';
+import { openInSlowMotion, reloadInSlowMotion } from './support/slow-motion.ts';
 import { goToEvent, nowUs } from './support/time.ts';
 
 test('Space plays, even right after a click on another button', async () => {
@@ -61,7 +61,7 @@ test('the command palette opens inside views, and Escape closes them', async () 
 });
 
 test('a reassigned key is saved and shown, and is ignored while composing or with shortcuts off', async () => {
-  const page = await openPage();
+  const page = await openInSlowMotion(1);
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
   await dialog.getByRole('button', { name: /^Trace ?: 3/ }).click();
@@ -70,9 +70,11 @@ test('a reassigned key is saved and shown, and is ignored while composing or wit
   await page.keyboard.press('u');
   await expect(dialog.getByRole('status')).toHaveText('“Trace” is now U.');
 
-  await page.reload();
+  await reloadInSlowMotion(page);
   const { session, window } = page;
+  await buttonOf(page, /^Pace/).click();
   await expect(page.getByRole('radio', { name: 'Trace' })).toHaveAttribute('title', 'Trace (U)');
+  await page.keyboard.press('Escape');
   await page.keyboard.press('3');
   const composed = new window.KeyboardEvent('keydown', { key: 'u', isComposing: true, bubbles: true });
   await page.input(() => window.document.body.dispatchEvent(composed));

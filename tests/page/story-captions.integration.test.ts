@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
+import { chooseInPaceMenu } from './support/controls.ts';
 import { nodeOfWeb, RUN_WEB } from './support/first-pod.ts';
 import { buttonOf, inspectorOf } from './support/regions.ts';
+import { openInSlowMotion } from './support/slow-motion.ts';
 import {
   advanceBy,
   computeFirstPodLifecycle,
@@ -15,7 +16,7 @@ import {
 const chaptersOf = (page: TestPage) => page.getByRole('list', { name: 'Chapters' });
 
 test('each step highlights one thing, and the cards stay in place', async () => {
-  const page = await openPage();
+  const page = await openInSlowMotion(1);
   const highlighted = page.getByRole('main').locator('[aria-current="step"]');
   const card = page.locator('[data-id="kube-apiserver"] rect').first();
   const position = async () => [await card.getAttribute('x'), await card.getAttribute('y')];
@@ -33,9 +34,10 @@ test('each step highlights one thing, and the cards stay in place', async () => 
   await expect(highlighted).toHaveAttribute('aria-label', 'Pod web, Running');
 });
 
-test('the chapters list only what has happened or can still happen', async () => {
-  const page = await openPage();
+test('in Present, the chapters list only what has happened or can still happen', async () => {
+  const page = await openInSlowMotion(1);
   await runAndAdvance(page, RUN_WEB, 12_000_000);
+  await page.keyboard.press('p');
   await expect(chaptersOf(page)).toContainText('Running');
   const fault = { kind: 'power-off', machine: nodeOfWeb(page) ?? '' } as const;
   await performAndAdvance(page, { kind: 'fault', fault }, 2_000_000);
@@ -46,7 +48,7 @@ test('the chapters list only what has happened or can still happen', async () =>
 });
 
 test('Next leads from a crashed kubelet to the eviction and the replacement Pod', async () => {
-  const page = await openPage();
+  const page = await openInSlowMotion(1);
   const { session } = page;
   await runAndAdvance(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3', 8_000_000);
   await page.finish(session.act({ kind: 'fault', fault: { kind: 'crash', part: 'kubelet/node-1' } }));
@@ -59,11 +61,12 @@ test('Next leads from a crashed kubelet to the eviction and the replacement Pod'
   }
   await advanceBy(page, 5_000_000);
   await expect(caption).toContainText('node-1 cannot confirm that it stopped');
+  await page.keyboard.press('p');
   await expect(chaptersOf(page).getByText('Scheduled')).toBeVisible();
 });
 
-test('the caption, the transcript and the Playground all name the root cause', async () => {
-  const page = await openPage();
+test('the caption, the transcript and the problem bar all name the root cause', async () => {
+  const page = await openInSlowMotion(1);
   await runAndAdvance(page, 'kubectl run web --image=nginx:nope', 8_000_000);
   const caption = page.locator('[data-caption]');
   await expect(caption).toContainText('the registry has no tag nope');
@@ -79,7 +82,7 @@ test('the caption, the transcript and the Playground all name the root cause', a
 
   page.session.select(null);
   await expect(inspector).toHaveCount(0);
-  await page.getByRole('banner').getByText('Playground').click();
+  await chooseInPaceMenu(page, 'Live');
   await page.getByRole('button', { name: '1 problem' }).click();
   await expect(inspector).toContainText('Root cause');
 });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { openPage } from './driver/test-browser.ts';
+import { openInSlowMotion } from './support/slow-motion.ts';
 import { terminalOf, typeLine } from './support/terminal.ts';
 
 test('a paused command is skipped, the queued one follows, and the first is replayed', async () => {
-  const page = await openPage('/', { preferences: { depth: 2 } });
+  const page = await openInSlowMotion();
   const terminal = terminalOf(page);
   await typeLine(page, 'create configmap a');
   await typeLine(page, 'get configmap a -o name');

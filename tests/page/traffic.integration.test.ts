@@ -3,16 +3,17 @@ import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld, chooseInPaceMenu } from './support/controls.ts';
 import { RUN_WEB } from './support/first-pod.ts';
-import { buttonOf, sceneOf } from './support/regions.ts';
+import { buttonOf, inspectorOf, sceneOf } from './support/regions.ts';
+import { openInSlowMotion } from './support/slow-motion.ts';
 import { runInTerminal } from './support/terminal.ts';
 import { advanceBy, goToInstant, nowUs, performAndAdvance, runAndAdvance } from './support/time.ts';
 import { untranslatedCodes } from './support/untranslated.ts';
 
-const panelOf = (page: TestPage) => page.getByRole('dialog', { name: 'External requests' });
+const sendButtonOf = (page: TestPage) => buttonOf(page, 'Clients, Send requests');
 
 test('external requests reach a Service through a NodePort, and every Pod serves some', async () => {
-  const page = await openPage('/', { preferences: { depth: 2 } });
-  const send = page.getByRole('button', { name: 'Send requests' });
+  const page = await openInSlowMotion();
+  const send = sendButtonOf(page);
   await expect(send).toHaveCount(0);
   expect(await runInTerminal(page, 'create deployment web --image=nginx:1.27 --replicas=3')).toBe(
     'deployment.apps/web created',
@@ -21,7 +22,7 @@ test('external requests reach a Service through a NodePort, and every Pod serves
   expect(await runInTerminal(page, 'expose deployment web --port=80')).toContain('service/web exposed');
 
   await send.click();
-  const panel = panelOf(page);
+  const panel = inspectorOf(page);
   await expect(panel).toContainText('Service web is not reachable from outside the cluster.');
   await panel.getByRole('button', { name: 'Expose as NodePort' }).click();
   await advanceBy(page, 1_000_000);
@@ -52,13 +53,13 @@ test('external requests reach a Service through a NodePort, and every Pod serves
 });
 
 test('failing requests are marked in the scene, and lead to their diagnosis', async () => {
-  const page = await openPage('/', { preferences: { depth: 2 } });
+  const page = await openInSlowMotion();
   await runAndAdvance(page, 'kubectl create deployment web --image=nginx:1.27', 15_000_000);
   for (const flags of ['--name=other', '--target-port=8080 --type=NodePort'])
     await runAndAdvance(page, `kubectl expose deployment web --port=80 ${flags}`, 1_000_000);
 
-  await page.getByRole('button', { name: 'Send requests' }).click();
-  const panel = panelOf(page);
+  await sendButtonOf(page).click();
+  const panel = inspectorOf(page);
   await panel.getByLabel('Target').selectOption('Service other');
   await expect(panel).toContainText('Service other is not reachable');
   await panel.getByLabel('Target').selectOption('Service web');

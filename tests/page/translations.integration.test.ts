@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { SessionState } from '../../src/ui/session/state.ts';
 import { insideCanvas } from '../../src/ui/session/testing/canvases.ts';
-import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
+import { openInSlowMotion } from './support/slow-motion.ts';
 import { computeFirstPodLifecycle, goToEvent } from './support/time.ts';
 import { untranslatedCodes } from './support/untranslated.ts';
 
@@ -27,9 +27,8 @@ async function expectTranslated(page: TestPage, view: string): Promise<void> {
 }
 
 test.each(['en', 'zh-CN'])('no view shows a translation code in %s', async (locale) => {
-  const page = await openPage('/', { preferences: { depth: 2, locale } });
+  const page = await openInSlowMotion(2, { preferences: { locale } });
   expect(page.root.lang).toBe(locale);
-  page.session.playhead.pause();
   await expectTranslated(page, 'first screen');
   await computeFirstPodLifecycle(page);
   const id = await goToEvent(page, { kind: 'hop', verb: 'POST', from: 'kubectl' }, 0.5);
@@ -41,7 +40,7 @@ test.each(['en', 'zh-CN'])('no view shows a translation code in %s', async (loca
 });
 
 test('every step of the first Pod has a Chinese caption', async () => {
-  const page = await openPage('/', { preferences: { depth: 2 } });
+  const page = await openInSlowMotion();
   const { playhead, trace } = page.session;
   await computeFirstPodLifecycle(page);
   playhead.step(1, 'storyStep');

@@ -1,14 +1,15 @@
 /** Moments in the life of Pod `web`. */
-import { type BrowserOptions, openPage } from '../driver/test-browser.ts';
+import type { BrowserOptions } from '../driver/test-browser.ts';
 import type { TestPage } from '../driver/test-page.ts';
 import { podOf } from './pods.ts';
+import { openInSlowMotion } from './slow-motion.ts';
 import { computeFirstPodLifecycle, goToEvent } from './time.ts';
 
 export const RUN_WEB = 'kubectl run web --image=nginx:1.27';
 
-/** Opens the page at Components depth, paused, with the Pod's start computed. */
+/** Opens the Playground at Components depth, paused, with the Pod's start computed. */
 export async function openWithFirstPod(options?: BrowserOptions): Promise<TestPage> {
-  const page = await openPage('/', { preferences: { depth: 2 }, ...options });
+  const page = await openInSlowMotion(2, options);
   await computeFirstPodLifecycle(page);
   return page;
 }
