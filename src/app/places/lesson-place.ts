@@ -7,7 +7,7 @@ import {
 } from '../../ui/learn/player/running-lesson.ts';
 import { prepareCounterexample } from '../../ui/learn/player/what-if-run.ts';
 import { prepareDetour, recordCopy } from '../../ui/lesson-state/detour.ts';
-import { lessonOnBranch } from '../../ui/lesson-state/lesson-branches.ts';
+import { lessonOnBranch, setResumableLesson } from '../../ui/lesson-state/lesson-branches.ts';
 import {
   copyRun,
   lessonPlaceOf,
@@ -60,6 +60,12 @@ export function lessonToContinue(session: Session): LessonPlace | undefined {
   const id = lessonOnBranch(session);
   const { isLeft, step } = savedProgressOf(id ?? '');
   return id === undefined || isLeft ? undefined : lessonPlaceOf(id, Math.max(1, step));
+}
+
+/** The page has loaded in another place, which then offers the way back to that lesson. */
+export function suspendOpenLesson(session: Session): void {
+  const lesson = lessonToContinue(session);
+  if (lesson !== undefined) setResumableLesson(lesson.id);
 }
 
 /** Returns true if the branch is a lesson's, which then resumes. */

@@ -44,9 +44,14 @@ async function showFirstCluster(loader: Loader): Promise<void> {
   if (from?.kind === 'first-page' && session.state.waitingInput.length === 0) await handOverFirstPage(loader);
 }
 
+/** Undefined if no lesson has run in this session, or if their code cannot be downloaded. */
+const loadLessons = async (session: Session) =>
+  hasNamedBranch(session) ? import('./lesson-place.ts').catch(() => undefined) : undefined;
+
 export async function showLatestCluster(loader: Loader): Promise<void> {
-  const { session } = loader;
+  const { session, from } = loader;
   if (!session.hasStorage) await loader.whenEngineSettles();
+  if (from === undefined) (await loader.wait(() => loadLessons(session)))?.suspendOpenLesson(session);
   loader.report('cluster');
   const latest = session.savedClusters().find(canBeLatest);
   if (latest === undefined || !(await showCluster(loader, latest))) {
@@ -70,9 +75,7 @@ export function followOwnCluster(session: Session): () => void {
   let isActive = true;
   const markUsed = () => session.markUsed(Date.now());
   const check = async (mayResume: boolean) => {
-    const lessons = hasNamedBranch(session)
-      ? await import('./lesson-place.ts').catch(() => undefined)
-      : undefined;
+    const lessons = await loadLessons(session);
     if (!isActive) return;
     lessons?.updateMergedLessonNotice(session);
     if (!mayResume || lessons?.resumeLessonOnBranch(session) !== true) markUsed();
