@@ -51,7 +51,7 @@ test('only the node without power has the note that the API still reports it as 
   await expect(page.locator('text').filter({ hasText: 'API says Ready' })).toHaveCount(1);
 });
 
-test('an unschedulable Pod is shown with its reason at every depth', async () => {
+test('an unschedulable Pod is shown with its reason at every depth, and opens Why Pending', async () => {
   const page = await openInSlowMotion(1);
   const manifest = {
     apiVersion: 'v1',
@@ -68,8 +68,7 @@ test('an unschedulable Pod is shown with its reason at every depth', async () =>
     await expect(pod).toBeVisible();
   }
   await pod.click();
-  await expect(pod).toHaveAttribute('aria-pressed', 'true');
-  expect(selectedId(page)).toBe('pods/default/giant');
+  expect(page.session.state.canvas).toMatchObject({ kind: 'pending', pod: 'pods/default/giant' });
 });
 
 test('etcd is one card while all its members are healthy', async () => {
@@ -157,7 +156,7 @@ test('a cluster of 50 nodes counts and filters its Pods, and the previous cluste
   const minimap = scene.locator('[role="img"][aria-label="Minimap"]');
   await expect(minimap).toHaveCount(0);
   page.session.set({ reducedMotion: true });
-  for (let i = 0; i < 4; i += 1) await scene.locator('[aria-label="Zoom in"]').click();
+  for (let i = 0; i < 4; i += 1) await buttonOf(page, 'Zoom in').click();
   await expect(minimap).toBeVisible();
 
   await openCluster(/^3 nodes, 3 API servers/);

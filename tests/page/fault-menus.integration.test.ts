@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TestPage } from './driver/test-page.ts';
-import { openTab } from './support/controls.ts';
+import { inspectOnScene, openTab } from './support/controls.ts';
 import { nodeOfWeb, openWithFirstPod, phaseOfWeb, RUN_WEB, selectPost } from './support/first-pod.ts';
 import { buttonOf } from './support/regions.ts';
 import { openInSlowMotion } from './support/slow-motion.ts';
@@ -22,9 +22,11 @@ test('a node is switched off from its card, healed from the list of faults, and 
   expect(phaseOfWeb(page)).toBe('Running');
   const node = nodeOfWeb(page);
   const before = await hashesAt(page, nowUs(page));
-  await page.getByRole('switch', { name: 'Slow motion' }).click();
-  await page.locator(`[data-focus="nodes/${node}"]`).click();
-  await buttonOf(page, 'Power off').click();
+  await inspectOnScene(page, page.locator(`[data-focus="nodes/${node}"]`));
+  await page
+    .getByRole('region', { name: `Selected: ${node}` })
+    .getByRole('button', { name: `Switch off ${node}` })
+    .click();
   await page.eventually(() => actionCount(page)).toBe(2);
   await advanceBy(page, 2_000_000);
 

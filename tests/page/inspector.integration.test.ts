@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { inspectOnScene } from './support/controls.ts';
 import { goToPost, openWithFirstPod, phaseOfWeb, RUN_WEB, selectPost } from './support/first-pod.ts';
 import { podRow, showPods } from './support/pods.ts';
 import { buttonOf, captionOf, inspectorOf, messagesInFlight } from './support/regions.ts';
@@ -59,7 +60,7 @@ test('a click inspects a message, a Pod, a link or a component', async () => {
     .getByRole('button', { name: /^PullImage/ })
     .click();
   await expect(inspector).toContainText('PullImage');
-  await buttonOf(page, /^Pod web, /).click();
+  await inspectOnScene(page, buttonOf(page, /^Pod web, /));
   await expect(inspector).toContainText('ContainerCreating');
   await page.getByRole('button', { name: 'HTTP request from kubectl to load-balancer' }).click();
   await expect(inspector.getByRole('heading', { name: 'Link' })).toBeVisible();
@@ -91,7 +92,7 @@ test('a Pod and its row highlight each other, and its logs can be searched', asy
   await captionOf(page).locator('[title="Show in the inspector"]').click();
   await expect(inspector.locator('[data-selection]')).toHaveAttribute('data-selection', /^(hop|event):/);
 
-  await pod.click();
+  await inspectOnScene(page, pod);
   const logs = inspector.getByRole('group', { name: 'Logs' });
   const search = inspector.getByRole('searchbox', { name: 'Search the logs' });
   await expect(logs).toContainText('nginx/1.27');
@@ -137,7 +138,7 @@ test('a Pod lists its init containers', async () => {
   );
 });
 
-test('the trace is paged, walked with keys and panned, and its requests are filtered', async () => {
+test('the trace is paged, walked with keys and panned', async () => {
   // In a short window, the tracks need more than one page.
   const page = await openWithFirstPod({ height: 500 });
   await goToEvent(page, { kind: 'hop', verb: '201', to: 'kubectl' }, 1);
@@ -160,8 +161,13 @@ test('the trace is paged, walked with keys and panned, and its requests are filt
   const before = await start();
   await overview.press('ArrowRight');
   expect(await start()).toBeGreaterThan(before);
+});
 
-  const requests = page.getByRole('region', { name: 'Requests' }).last();
+test('the requests above the trace are filtered', async () => {
+  const page = await openWithFirstPod();
+  await goToEvent(page, { kind: 'hop', verb: '201', to: 'kubectl' }, 1);
+  await page.keyboard.press('3');
+  const requests = page.getByRole('region', { name: 'Requests' });
   await requests.getByRole('combobox', { name: 'Wires' }).selectOption('http');
   await requests.getByRole('combobox', { name: 'Verbs' }).selectOption('POST');
   await expect(requests.getByRole('row', { name: /POST …\/default\/pods.* 201 / })).toHaveCount(1);

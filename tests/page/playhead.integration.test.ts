@@ -124,8 +124,7 @@ test('Go to finds a time, a message number, a resourceVersion and a word', async
 });
 
 test('changing the depth keeps the instant and the state', async () => {
-  // In a tall window, the Trace tab has a second list of requests.
-  const page = await openWithFirstPod({ height: 680 });
+  const page = await openWithFirstPod();
   await selectPost(page);
   await advanceBy(page, 60_000);
   const before = await hashesAt(page, nowUs(page));

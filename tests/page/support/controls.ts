@@ -1,5 +1,6 @@
 /** The controls that are behind a menu. */
 import { expect } from 'vitest';
+import type { Locator } from '../driver/locator.ts';
 import type { TestPage } from '../driver/test-page.ts';
 
 /** Chooses a pace or, in the Playground, a depth. */
@@ -17,6 +18,12 @@ export async function openTab(page: TestPage, name: string): Promise<void> {
 export async function chooseInPanelMenu(page: TestPage, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Panel options' }).click();
   await page.getByRole('menuitem', { name }).click();
+}
+
+/** A click on a Pod or a node opens its actions, which lead to the inspector. */
+export async function inspectOnScene(page: TestPage, shape: Locator): Promise<void> {
+  await shape.click();
+  await page.locator('[data-actions-menu]').getByRole('button', { name: 'Details' }).click();
 }
 
 export async function resetCluster(page: TestPage): Promise<void> {
