@@ -90,6 +90,12 @@ export const branchSwitchedBanner = (name: string, left: string | undefined): Ba
   ...(left === undefined ? {} : { action: { kind: 'compare', branch: left } }),
 });
 
+export const worldChangedBanner = (isRestored: boolean): Banner => ({
+  id: 'world',
+  tone: 'note',
+  text: { code: isRestored ? 'shell.banner.worldAgain' : 'shell.banner.world' },
+});
+
 /** A banner with a button that leads back to a session. */
 export interface RestoreSessionBanner extends Banner {
   readonly back: { readonly label: TranslatableText; readonly go: () => void };

@@ -18,6 +18,7 @@ import {
   otherTabBanner,
   restoreSessionBanner,
   showBanner,
+  worldChangedBanner,
 } from './banners.ts';
 import { endReplay } from './end-replay.ts';
 import type { InputGate } from './input-gate.ts';
@@ -258,12 +259,7 @@ export class SessionSwitcher {
     if (preset === world.preset) return;
     const fresh = this.#freshPosition(preset);
     const saved = await this.#switchTo(sessionNameOf(fresh), fresh);
-    if (this.offerLegacySession()) return;
-    showBanner(store, {
-      id: 'world',
-      tone: 'note',
-      text: { code: saved ? 'shell.banner.worldAgain' : 'shell.banner.world' },
-    });
+    if (!this.offerLegacySession()) showBanner(store, worldChangedBanner(saved !== null));
   }
 
   async leaveLegacyCluster(): Promise<void> {

@@ -390,8 +390,9 @@ export class Session {
     return this.#gate.run({ kind: 'open-session' }, () => this.#switcher.openOwn(preset));
   }
 
-  offerLegacySession(): void {
-    this.#switcher.offerLegacySession();
+  /** Returns false if this preset has no legacy session. */
+  offerLegacySession(): boolean {
+    return this.#switcher.offerLegacySession();
   }
 
   // Actions

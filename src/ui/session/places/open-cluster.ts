@@ -2,6 +2,7 @@
 import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
 import { settingsFor } from '../../playback/pace-settings.ts';
 import type { SavedCluster } from '../../storage/saved-clusters.ts';
+import { worldChangedBanner } from '../banners.ts';
 import type { Session } from '../session.ts';
 import type { Loader } from './loader.ts';
 import { goTo } from './navigator.ts';
@@ -104,8 +105,9 @@ export function openPreset(session: Session, preset: string): Promise<boolean> {
   return goTo(session, placeForCluster(session), async (loader) => {
     await loader.whenEngineSettles();
     const saved = session.savedClusters().find((one) => one.preset === preset && one.origin === 'own');
-    if (saved === undefined || !(await showCluster(loader, saved))) await showEmptyCluster(loader, preset);
-    session.offerLegacySession();
+    const isRestored = saved !== undefined && (await showCluster(loader, saved));
+    if (!isRestored) await showEmptyCluster(loader, preset);
+    if (!session.offerLegacySession()) session.say(worldChangedBanner(isRestored));
     playLive(session);
   });
 }
