@@ -7,6 +7,7 @@ import type { Locator } from './driver/locator.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { shareLink } from './support/controls.ts';
+import { expectPlace } from './support/places.ts';
 import { runInTerminal, terminalOf } from './support/terminal.ts';
 import { actionCount } from './support/time.ts';
 
@@ -73,6 +74,7 @@ test('a snapshot reaches no journal, storage, link or request, wherever it is dr
   const expectOpenAndClose = async () => {
     await expect(snapshot).toContainText(PRIVATE);
     await snapshot.getByRole('button', { name: 'Close', exact: true }).click();
+    await expectPlace(page, 'playground');
   };
   const pasteInto = async (target: Locator) => {
     await target.focus();
@@ -99,6 +101,7 @@ test('a snapshot reaches no journal, storage, link or request, wherever it is dr
   await dropOn(page.locator('.cm-content'), 'cluster.json.gz', gzipSync(DUMP));
   await answer(page, 'Open as a snapshot');
   await expectOpenAndClose();
+  await page.getByRole('tab', { name: 'Editor' }).click();
   await pasteInto(page.locator('.cm-content'));
 
   expect(actionCount(page)).toBe(2);
