@@ -4,6 +4,7 @@ import type { TestPage } from './driver/test-page.ts';
 import { chooseInPanelMenu, openTab, shareLink } from './support/controls.ts';
 import { expectPlace } from './support/places.ts';
 import { runInTerminal, terminalOf } from './support/terminal.ts';
+import { advanceBy } from './support/time.ts';
 
 const radio = (page: TestPage, name: string) => page.getByRole('radio', { name, exact: true });
 
@@ -41,6 +42,8 @@ test('a shared link carries the mode and the view', async () => {
 test('a lesson and the Playground each come back as they were left', async () => {
   const page = await openPage('/?mode=playground');
   await runInTerminal(page, 'kubectl create configmap mine');
+  // A cluster that is left in the past stays paused.
+  await advanceBy(page, 1_000_000);
   await page.goto('/?mode=playground#first-pod@1');
   await expect(radio(page, 'Learn')).toBeChecked();
   const lesson = page.locator('[data-lesson-id][data-step]');
