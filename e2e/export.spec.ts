@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { performAndAdvance } from '../scripts/browser/moments.ts';
+import { chooseInPaceMenu } from './support/controls.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 async function exportPicture(page: Page, format: 'SVG' | 'PNG') {
@@ -33,9 +34,9 @@ test('the scene is exported as a self-contained SVG and as a PNG', async ({ stag
     expect(content.length).toBeGreaterThan(50_000);
   });
 
-  await test.step('in the Playground, the components are closed as on the page', async () => {
+  await test.step('in Live, the components are closed as on the page', async () => {
     await page.keyboard.press('Escape');
-    await page.getByRole('banner').getByText('Playground').click();
+    await chooseInPaceMenu(page, 'Live');
     await page.evaluate(() => window.__orrery.playhead.pause());
     const svg = String((await exportPicture(page, 'SVG')).content);
     for (const text of ['kube-controller-manager', 'queue', 'node-3', 'web'])

@@ -1,8 +1,9 @@
 import type { Page, Route } from '@playwright/test';
-import { waitForArchitecture, waitForWorld } from '../scripts/browser/moments.ts';
+import { waitForArchitecture } from '../scripts/browser/moments.ts';
 import { waitForFirstPage } from '../scripts/browser/scene.ts';
 import { expectAccessible } from './support/axe.ts';
-import { playFirstPageIntoPlayground } from './support/first-page.ts';
+import { openSection } from './support/controls.ts';
+import { playFirstPageIntoPlayground, startEmpty } from './support/first-page.ts';
 import { promptOf } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { advanceBy } from './support/time.ts';
@@ -26,6 +27,9 @@ test('the first page plays a Pod to Running, and leads into the Playground', { t
   page,
 }) => {
   await page.goto('/');
+  await page.getByRole('button', { name: 'Run your first Pod' }).waitFor();
+  await page.keyboard.press('Tab');
+  await expect(page.getByRole('link', { name: 'Skip to the scene' })).toBeFocused();
   await playFirstPageIntoPlayground(page);
   await expect.poll(() => page.workers().length).toBe(1);
 });
@@ -79,7 +83,7 @@ test('a first visit starts with a small download, and nothing jumps from one vie
   });
 
   await test.step('the Playground opens with a folded terminal', async () => {
-    await radio(page, 'Playground').click();
+    await openSection(page, 'Playground');
     await expect(promptOf(page)).toContainText('pod/web created');
     await advanceBy(page, 0);
     await expectAccessible(page, 'the folded terminal');
@@ -88,9 +92,7 @@ test('a first visit starts with a small download, and nothing jumps from one vie
   await test.step('the terminal folds for the Architecture view, and opens in its usual place', async () => {
     await page.setViewportSize({ width: 1280, height: 720 });
     // Only an untouched cluster is replaced with the full architecture.
-    await page.getByRole('button', { name: 'Start empty' }).click();
-    await page.waitForFunction(() => !window.__orrery.state.hasActed);
-    await waitForWorld(page);
+    await startEmpty(page);
     await page.evaluate(() => window.__orrery.set({ isTerminalFolded: false }));
     const terminal = page.getByRole('tabpanel', { name: 'Terminal' });
     const place = await terminal.boundingBox();

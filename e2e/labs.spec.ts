@@ -6,6 +6,7 @@ import { splitLabFile } from '../src/labs/format/lab-file.ts';
 import { OWN_LAB } from '../src/ui/labs/assignments/testing/samples.ts';
 import { expectAccessible } from './support/axe.ts';
 import { startServer } from '../tests/integration/real-clients/server.ts';
+import { openSection } from './support/controls.ts';
 import { typeLine } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 
@@ -90,7 +91,8 @@ test('a teacher makes a lab, assigns a mock exam and grades it, on accessible pa
   });
 
   await test.step('the exam coverage and the lab index', async () => {
-    await page.evaluate(() => window.__orrery.set({ overlay: null, isInLabs: true }));
+    await page.evaluate(() => window.__orrery.set({ overlay: null }));
+    await openSection(page, 'Labs');
     await page.getByRole('radio', { name: 'Exam coverage' }).click();
     await expect(page.getByText('Exam number 42')).toBeVisible();
     await expectAccessible(page, 'the exam coverage');

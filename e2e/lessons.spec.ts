@@ -1,7 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { playLessonSteps } from '../scripts/browser/lesson-steps.ts';
-import { runPod } from '../scripts/browser/moments.ts';
+import { openLesson } from '../scripts/browser/moments.ts';
 import { motionProblems } from '../scripts/browser/motion-problems.ts';
+import { openFirstPage } from '../scripts/browser/scene.ts';
 import { subjectProblems } from '../scripts/browser/subject-problems.ts';
 import { lessonFolders, readLessonFolder } from '../scripts/build/lesson-files.ts';
 import { openLessonFromPalette } from './support/open-lesson.ts';
@@ -15,7 +16,6 @@ const LESSONS = lessonFolders().map((folder) => readLessonFolder(folder).lesson)
 const expectSoon = expect.configure({ soft: true, timeout: 15_000 });
 
 const caption = (page: Page) => page.getByRole('region', { name: 'What happens and why' });
-const running = (page: Page) => page.locator('[data-step]');
 
 /** The cards of the map that an element covers. */
 const coveredBy = (thing: Locator): Promise<readonly string[]> =>
@@ -62,32 +62,29 @@ for (const lesson of LESSONS) {
 }
 
 test('captions, questions, dials and titles of lessons fit a small screen', async ({ stage: page }) => {
-  const open = async (id: string, step: number) => {
-    await page.evaluate((hash) => location.assign(hash), `#${id}@${step}`);
-    await expect(running(page)).toHaveAttribute('data-lesson-id', id);
-  };
-
-  await test.step('the caption keeps its height from the first screen to Running', async () => {
+  await test.step('the first page’s caption keeps its height from the first screen to Running', async () => {
     await page.setViewportSize({ width: 1366, height: 768 });
+    await openFirstPage(page);
     const heightOf = async () => (await caption(page).boundingBox())?.height;
     const next = caption(page).getByRole('button', { name: 'Next', exact: true });
     const height = await heightOf();
-    await runPod(page);
+    await page.getByRole('button', { name: 'Run your first Pod' }).click();
     await expect(next).toBeVisible();
     while (await next.isVisible()) {
+      // A press during a motion would only finish it.
+      await page.evaluate(() => window.__orreryFirstPage?.playhead.finishMotion());
       const before = await caption(page).getAttribute('data-caption');
       await next.click();
       await expect.poll(() => caption(page).getAttribute('data-caption')).not.toBe(before);
-      // A press during a motion would only finish it.
-      await page.evaluate(() => window.__orrery.playhead.finishMotion());
       expect(await heightOf()).toBe(height);
     }
-    await expect(caption(page)).toContainText('Pod web is Running.');
+    await expect(page.getByRole('region', { name: 'The path of Pod web' })).toContainText('Running');
+    await expect(caption(page).getByRole('button', { name: 'Next lesson' })).toBeVisible();
   });
 
   await test.step('a question’s badges are in view, and its feedback covers no card', async () => {
     await page.setViewportSize({ width: 1440, height: 900 });
-    await open('first-pod', 4);
+    await openLesson(page, 'first-pod@4');
     const answers = page.getByRole('group', { name: /^Which component will start the container/ });
     await expect(answers.getByRole('button', { name: 'etcd' })).toBeVisible();
     for (const badge of await answers.getByText('?').all()) await expect(badge).toBeInViewport({ ratio: 1 });
@@ -106,7 +103,7 @@ test('captions, questions, dials and titles of lessons fit a small screen', asyn
     await page.setViewportSize({ width: 1280, height: 720 });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
-    await page.evaluate(() => location.assign('#four-are-no-safer@8'));
+    await openLesson(page, 'four-are-no-safer@8');
     const dial = page.getByRole('region', { name: 'Experiment' });
     const slider = dial.getByRole('slider', { name: 'etcd members' });
     await expect(dial).toBeInViewport({ ratio: 1 });
@@ -126,7 +123,7 @@ test('captions, questions, dials and titles of lessons fit a small screen', asyn
 
   await test.step('the longest title is whole beside the count of active faults', async () => {
     const [longest] = LESSONS.toSorted((a, b) => b.texts.en.title.length - a.texts.en.title.length);
-    await open(longest?.id ?? '', 1);
+    await openLesson(page, `${longest?.id}@1`);
     await page.evaluate(() =>
       window.__orrery.act({ kind: 'fault', fault: { kind: 'power-off', machine: 'node-3' } }),
     );

@@ -5,7 +5,8 @@ import type { Page } from '@playwright/test';
 import { NOTICES_FILE } from '../scripts/build/license-notices.ts';
 import { withUnpacked, writeOfflineZip } from '../scripts/build/offline.ts';
 import { waitForLab } from '../scripts/browser/labs.ts';
-import { waitForWorld } from '../scripts/browser/moments.ts';
+import { openSection } from './support/controls.ts';
+import { startEmpty } from './support/first-page.ts';
 import { playFirstPod, runAddOn } from './support/lazy-code.ts';
 import { expectCurrentRelease, shareLink } from './support/share.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -15,7 +16,8 @@ test.use({ serviceWorkers: 'allow' });
 /** Grading starts more workers, and loads a built-in lab. The score opens that lab's player. */
 async function gradeHandIn(page: Page): Promise<void> {
   const samples = join(import.meta.dirname, '../src/ui/labs/assignments/testing');
-  await page.evaluate(() => window.__orrery.set({ overlay: null, isInLabs: true }));
+  await page.evaluate(() => window.__orrery.set({ overlay: null }));
+  await openSection(page, 'Labs');
   await page.getByRole('button', { name: 'Grade hand-ins' }).click();
   for (const name of ['format-1.assignment.json', 'format-1.hand-in.json'])
     await page.locator('main input[type="file"]').setInputFiles(join(samples, name));
@@ -44,8 +46,8 @@ test('without a network the first Pod runs from a folder', async ({ page, contex
     await withUnpacked(zip, async (address) => {
       await page.goto(`${address}#intro`);
       await expect(page.locator('[data-motion="submit"]')).toBeVisible();
-      await waitForWorld(page);
-      await page.evaluate(() => window.__orrery.set({ isOnFirstPage: false }));
+      await openSection(page, 'Playground');
+      await startEmpty(page);
       await playFirstPod(page);
       await runAddOn(page);
       await expectCurrentRelease(await shareLink(page));

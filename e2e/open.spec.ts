@@ -1,6 +1,5 @@
 import type { Request } from '@playwright/test';
 import { computeFirstPodLifecycle, waitForWorld } from '../scripts/browser/moments.ts';
-import { skipFirstPage } from '../scripts/browser/skip-first-page.ts';
 import { openTab } from './support/controls.ts';
 import { terminalOf, typeLine } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -32,12 +31,12 @@ test('the page contacts no other host, except for a download that the user allow
   });
 
   await test.step('a first Pod, with the lazily loaded panels', async () => {
-    await page.evaluate(skipFirstPage);
-    await page.goto('/');
+    await page.goto('/?mode=playground');
     await computeFirstPodLifecycle(page);
-    await page.evaluate(() => window.__orrery.set({ depth: 2 }));
     await page.getByRole('tab', { name: 'Editor' }).click();
     for (const tab of ['Resources', 'Events', 'Trace', 'Faults']) await openTab(page, tab);
+    // Only a narrow window has the request list beside the scene.
+    await page.setViewportSize({ width: 1024, height: 768 });
     await page.evaluate(() => window.__orrery.set({ depth: 3 }));
     await expect(page.getByRole('region', { name: 'Requests', exact: true })).toBeVisible();
   });

@@ -4,6 +4,7 @@ import { showSceneFrame, waitForFirstPage } from '../scripts/browser/scene.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
 import { textProblems } from '../scripts/browser/text-problems.ts';
 import { waitForCamera } from './support/camera.ts';
+import { openSection } from './support/controls.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { advanceBy, expectActionCount } from './support/time.ts';
 
@@ -43,14 +44,19 @@ test('the first Pod can be followed on a phone', async ({ page }) => {
 
     await page.setViewportSize({ width: 844, height: 390 });
     await expect(scene.getByRole('button', { name: 'Taint node-2' })).toBeInViewport(WHOLLY);
-    await expect(page.getByRole('button', { name: 'Continue in the Playground' })).toBeInViewport(WHOLLY);
+    await expect(page.getByRole('button', { name: 'Next lesson' })).toBeInViewport(WHOLLY);
   });
 
   await test.step('a Pod in the user’s own cluster is readable up to Running', async () => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await openSection(page, 'Playground');
+    await page.evaluate(() => {
+      window.__orrery.set({ reducedMotion: false });
+      return window.__orrery.reset();
+    });
+    await page.waitForFunction(() => !window.__orrery.state.hasActed);
     await waitForWorld(page);
-    await page.evaluate(() => window.__orrery.set({ isOnFirstPage: false, reducedMotion: false }));
     const apiserver = page.getByRole('button', { name: /^kube-apiserver/ });
     await expect(apiserver).toBeInViewport({ ratio: 1 });
     await expectReadable(page);

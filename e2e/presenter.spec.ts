@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { computeFirstPodLifecycle, settle } from '../scripts/browser/moments.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
+import { chooseInPaceMenu } from './support/controls.ts';
 import { typeInPrompt } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 
@@ -65,7 +66,7 @@ test('a teacher presents in large type, and controls the page from the speaker v
   });
 
   await test.step('a replay’s player takes the place of the presenter’s', async () => {
-    await page.getByRole('radio', { name: 'Playground' }).click();
+    await chooseInPaceMenu(page, 'Live');
     await button(/^Present/).click();
     await typeInPrompt(page, 'kubectl create namespace notes');
     await button(/^Replay$/).click();

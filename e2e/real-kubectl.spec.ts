@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { waitForWorld } from '../scripts/browser/moments.ts';
+import { enterSlowMotion } from '../scripts/browser/moments.ts';
 import { checkPortForward, checkTokens, startPod } from '../tests/integration/real-clients/checks.ts';
 import { chooseInPanelMenu } from './support/controls.ts';
 import { podsTable } from './support/pods.ts';
@@ -30,7 +30,7 @@ test('the real kubectl works with the open page', async ({ page }) => {
   });
 
   await page.goto(server.address);
-  await waitForWorld(page);
+  await enterSlowMotion(page);
   await chooseInPanelMenu(page, 'Connect your terminal');
   await expect(page.getByRole('textbox', { name: 'Command for your terminal' })).toHaveValue(server.line);
   await expect(page.getByText('Connected to this tab.')).toBeVisible();

@@ -1,6 +1,6 @@
 /** The layout of the player: its buttons, the caption and the problem bar. */
 import type { Locator } from '@playwright/test';
-import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
+import { openLesson, performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
 import { expectPace } from './support/controls.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -55,21 +55,24 @@ test('the player’s controls stay in place and uncovered, and its caption keeps
     }
   });
 
-  await test.step('a long caption has the same size in every mode, and is not clipped', async () => {
+  await test.step('a long caption is not clipped, and has the same size as a lesson’s', async () => {
     const sizes = () =>
       caption.locator('p').evaluateAll((lines) => lines.slice(0, 2).map((p) => getComputedStyle(p).fontSize));
+    const clippedInPx = () =>
+      caption.locator('[data-problem]').evaluate((box) => box.scrollHeight - box.clientHeight);
     await advanceBy(page, 8_000_000);
     await expect(caption).toContainText('cannot pull');
     const inPlayground = await sizes();
     await page.setViewportSize({ width: 800, height: 720 });
+    await expect.poll(clippedInPx).toBe(0);
+    await expectAccessible(page, 'a caption with a root cause');
+    await openLesson(page, 'first-pod:2');
     for (const depth of [2, 1] as const) {
-      await page.evaluate((shown) => window.__orrery.set({ mode: 'learn', depth: shown }), depth);
+      await page.evaluate((shown) => window.__orrery.set({ depth: shown }), depth);
       await expect(caption).toHaveAttribute('data-look', depth === 1 ? 'story' : 'line');
       expect(await sizes()).toEqual(inPlayground);
-      const text = caption.locator('[data-problem]');
-      expect(await text.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
+      expect(await clippedInPx()).toBe(0);
     }
-    await expectAccessible(page, 'a caption with a root cause');
   });
 });
 

@@ -43,7 +43,8 @@ test('an app’s start, its traffic and its dashboard are accessible', async ({ 
   });
 
   await test.step('requests that succeed', async () => {
-    await page.evaluate(() => window.__orrery.set({ mode: 'learn', depth: 2 }));
+    // Only a narrow window has the button on the canvas.
+    await page.setViewportSize({ width: 1024, height: 900 });
     await page.getByRole('button', { name: 'Send requests' }).click();
     await panel.getByRole('button', { name: 'Send requests' }).click();
     await expectActionCount(page, 5);
@@ -63,6 +64,7 @@ test('an app’s start, its traffic and its dashboard are accessible', async ({ 
   });
 
   await test.step('the dashboard’s Scale form', async () => {
+    await page.setViewportSize({ width: 1440, height: 900 });
     await NETWORK_STATES['xray-dashboard']?.(page);
     await page.getByRole('radio', { name: 'Page' }).click();
     await page.getByRole('button', { name: 'Scale shop' }).click();

@@ -55,6 +55,6 @@ test('a scheduling decision is accessible as a scene, a table and a comparison',
       window.__orrery.compare('main');
     });
     await expect(page.getByRole('row', { name: /^web .* absent$/ })).toBeVisible();
-    await expectAccessible(page, 'a comparison in Learn');
+    await expectAccessible(page, 'a comparison in slow motion');
   });
 });

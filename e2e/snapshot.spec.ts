@@ -28,9 +28,9 @@ test('a snapshot is read without blocking the page, and reaches no request', asy
   const requests: string[] = [];
   context.on('request', (request) => requests.push(`${request.url()} ${request.postData()}`));
   const snapshot = page.getByRole('dialog', { name: 'Snapshot of a real cluster' });
-  await page.goto('/?mode=playground#snapshot');
+  await page.goto('/?mode=playground');
   await waitForWorld(page);
-  await page.evaluate(() => window.__orrery.playhead.pause());
+  await page.evaluate(() => location.assign('#snapshot'));
 
   await test.step('reading a large file shows progress, and can be cancelled', async () => {
     await dropOn(snapshot, 'large.json.gz', gzipSync(DUMP.repeat(1000)), 200);

@@ -1,4 +1,4 @@
-/** The controls that are behind a menu. */
+/** The top bar, and the controls that are behind a menu. */
 import { expect, type Page } from '@playwright/test';
 
 /** Chooses a pace or, in the Playground, a depth. */
@@ -12,6 +12,19 @@ export async function chooseInPaceMenu(page: Page, name: string): Promise<void> 
 
 export async function expectPace(page: Page, pace: 'live' | 'slow' | 'step'): Promise<void> {
   await expect.poll(() => page.evaluate(() => window.__orrery.state.pace)).toBe(pace);
+}
+
+/** Follows the top bar to another section, and waits until it is on screen. */
+export async function openSection(
+  page: Page,
+  name: 'Learn' | 'Playground' | 'Architecture' | 'Labs',
+): Promise<void> {
+  await page.getByRole('banner').getByRole('radio', { name, exact: true }).click();
+  await expectPlace(page, name.toLowerCase());
+}
+
+export async function expectPlace(page: Page, kind: string): Promise<void> {
+  await expect(page.locator(`[data-place="${kind}"]`)).toHaveAttribute('data-place-status', 'ready');
 }
 
 export async function openTab(page: Page, name: string): Promise<void> {

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { waitForWorld } from '../../scripts/browser/moments.ts';
 import { showSceneFrame } from '../../scripts/browser/scene.ts';
 import { promptOf } from './terminal.ts';
 import { expect } from './test-fixture.ts';
@@ -22,4 +23,11 @@ export async function playFirstPageIntoPlayground(page: Page): Promise<void> {
 
   await page.getByRole('button', { name: 'Continue in the Playground' }).click();
   await expect(promptOf(page)).toContainText('pod/web created');
+}
+
+/** Replaces the apps that came with the first page by an empty cluster. */
+export async function startEmpty(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Start empty' }).click();
+  await page.waitForFunction(() => !window.__orrery.state.hasActed);
+  await waitForWorld(page);
 }

@@ -1,11 +1,11 @@
 /** Operations whose code the page and its worker load on demand. */
 import type { Page } from '@playwright/test';
-import { performAndAdvance, runPod } from '../../scripts/browser/moments.ts';
+import { computeFirstPodLifecycle, goToStoryStep, performAndAdvance } from '../../scripts/browser/moments.ts';
 import { expect } from './test-fixture.ts';
 
 export async function playFirstPod(page: Page): Promise<void> {
-  await runPod(page);
-  await page.getByRole('list', { name: 'Chapters' }).getByRole('button', { name: 'Running' }).click();
+  await computeFirstPodLifecycle(page);
+  await goToStoryStep(page, 'story.end-pod');
   await expect(page.getByRole('region', { name: 'What happens and why' })).toContainText(
     'Pod web is Running.',
   );

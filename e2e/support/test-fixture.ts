@@ -1,6 +1,6 @@
 /** The Playwright fixture of the end-to-end tests. */
 import { test as base, expect as plainExpect, type Page } from '@playwright/test';
-import { waitForWorld } from '../../scripts/browser/moments.ts';
+import { enterSlowMotion } from '../../scripts/browser/moments.ts';
 import { skipFirstPage } from '../../scripts/browser/skip-first-page.ts';
 import { throttleFrames } from './throttle-frames.ts';
 
@@ -18,13 +18,13 @@ export const expect: typeof plainExpect = new Proxy(plainExpect, {
 interface Fixtures {
   /** What the browser's console said as an error, and what the page threw. Empty at the end, or the journey fails. */
   readonly complaints: string[];
-  /** The page with a booted cluster on it. */
+  /** The Playground in slow motion, with a booted cluster and no focus in the terminal. */
   readonly stage: Page;
-  /** The depth that a returning reader had chosen; without it the page is seen for the first time. */
+  /** The depth that a returning user has chosen, for lessons and for the Playground. */
   readonly depth: 1 | 2 | 3 | undefined;
   /** The page gets every frame that the browser has: for journeys about what moves. */
   readonly isSmooth: boolean;
-  /** Without it, the page opens on the user's own cluster. */
+  /** Without it, the bare address opens the Playground. */
   readonly hasFirstPage: boolean;
   /** The table of Pods is in the second pane. */
   readonly showsPods: boolean;
@@ -66,13 +66,14 @@ export const test = base.extend<Fixtures>({
     if (depth !== undefined)
       await context.addInitScript((chosen) => {
         const key = 'kube-orrery.preferences';
-        if (localStorage.getItem(key) === null) localStorage.setItem(key, JSON.stringify({ depth: chosen }));
+        if (localStorage.getItem(key) === null)
+          localStorage.setItem(key, JSON.stringify({ depth: chosen, playgroundDepth: chosen }));
       }, depth);
     await use(context);
   },
   stage: async ({ page }, use) => {
     await page.goto('/');
-    await waitForWorld(page);
+    await enterSlowMotion(page);
     await use(page);
   },
 });

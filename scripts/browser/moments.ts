@@ -29,27 +29,39 @@ const LIFE_IN_US = 60_000_000;
 const SERVICE_READY_IN_US = 20_000_000;
 const TRAFFIC_RUN_IN_US = 10_000_000;
 
-/** Waits until the world is booted, so that a person could begin. */
+/** Waits until the cluster has booted and the place is on screen. */
 export async function waitForWorld(page: Page): Promise<void> {
   await page.waitForFunction(
     () => {
       const session = window.__orrery as Session | undefined;
-      return session !== undefined && session.state.engine === 'ready' && session.playhead.us > 0;
+      const { engine, placeStatus } = session?.state ?? {};
+      return engine === 'ready' && placeStatus?.kind === 'ready' && (session?.playhead.us ?? 0) > 0;
     },
     undefined,
     { timeout: 90_000 },
   );
 }
 
-/** Runs Pod `web` in the user's own cluster and lets it play. */
-export async function runPod(page: Page): Promise<void> {
+/** Switches the Playground to slow motion, which has captions, and takes the focus out of the terminal. */
+export async function enterSlowMotion(page: Page): Promise<void> {
   await waitForWorld(page);
+  await page.evaluate(() => {
+    window.__orrery.playhead.setPace({ mode: 'human', speed: 1, isStepping: false });
+    // Without a press, a terminal that is still loading would take the focus later.
+    document.querySelector('#map')?.dispatchEvent(new PointerEvent('pointerdown'));
+    document.querySelector<HTMLElement>('[data-session] :focus')?.blur();
+  });
+}
+
+/** Runs Pod `web` in the user's own cluster and lets it play in slow motion. */
+export async function runPod(page: Page): Promise<void> {
+  await enterSlowMotion(page);
   await page.evaluate(() => window.__orrery.runFirstPod());
 }
 
 /** Runs the first Pod and waits until its whole life is computed; the playhead is paused, wherever it is. */
 export async function computeFirstPodLifecycle(page: Page): Promise<void> {
-  await waitForWorld(page);
+  await enterSlowMotion(page);
   await page.evaluate(async (lifeInUs) => {
     const session = window.__orrery;
     await session.runFirstPod();
@@ -83,7 +95,7 @@ export async function performAndAdvance(page: Page, action: Action, spanInUs: nu
 
 /** A Service of three Pods that people outside send forty requests a second; the playhead stands where one goes on to another node. */
 export async function runServiceTraffic(page: Page): Promise<void> {
-  await waitForWorld(page);
+  await enterSlowMotion(page);
   const lines = [
     'kubectl create deployment shop --image=nginx:1.27 --replicas=3',
     'kubectl expose deployment shop --port=80 --type=NodePort',
@@ -151,15 +163,10 @@ export async function settle(page: Page): Promise<void> {
 
 /** Opens a lesson step by its short address, such as `first-pod@4`. */
 export async function openLesson(page: Page, typed: string): Promise<void> {
-  await page.evaluate((hash) => {
-    location.hash = hash;
-    location.reload();
-  }, typed);
+  await page.evaluate((hash) => location.assign(hash), `#${typed}`);
+  // The new history entry gets its state when the place is ready.
   await page.waitForFunction(
-    () => {
-      const { lesson, banners } = window.__orrery?.state ?? { lesson: null, banners: [] };
-      return lesson !== null && banners.every(({ id }) => id !== 'moment');
-    },
+    () => history.state !== null && document.querySelector('[data-place-status="ready"] [data-lesson-id]'),
     undefined,
     { timeout: 120_000 },
   );
@@ -184,7 +191,7 @@ export async function waitForArchitecture(page: Page): Promise<void> {
     () => {
       const session = window.__orrery as Session | undefined;
       const clients = session?.trace.viewStateAt('clients', session.playhead.us)?.detail;
-      return clients?.kind === 'clients' && clients.sent > 1;
+      return session?.state.placeStatus.kind === 'ready' && clients?.kind === 'clients' && clients.sent > 1;
     },
     undefined,
     { timeout: 120_000 },

@@ -15,7 +15,7 @@ export interface PageHarness {
   close(): Promise<void>;
 }
 
-/** The path that opens on the first page. All others open on the user's own cluster. */
+/** The path that opens on the first page. The bare address opens the Playground. */
 export const FIRST_VISIT = '/?first-visit';
 
 /** Builds when stale, serves on a free port, starts the browser. */
