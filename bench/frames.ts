@@ -1,5 +1,6 @@
 import { chromium, type Page } from '@playwright/test';
 import { BROWSER_FLAGS, findBrowser } from '../scripts/browser/browser.ts';
+import { waitForWorld } from '../scripts/browser/moments.ts';
 import { buildIfStale, serve } from '../scripts/cli/serve.ts';
 import { FRAMES, type Frames, type FrameTimer, giveTimer, WARM_FRAMES, withWork } from './frame-timer.ts';
 
@@ -21,7 +22,6 @@ const SPEEDS = [1, 0.1, 0.01, 0.001] as const;
 interface BenchWindow {
   __timeFrames: FrameTimer;
   __orrery: {
-    state: { engine: string };
     trace: {
       frontierUs: number;
       objectAt: (key: string, us: number) => { object: unknown } | undefined;
@@ -57,11 +57,7 @@ export async function run(): Promise<void> {
     await page.goto('about:blank');
     const blank = await blankFrames(page);
     await page.goto(`${url}?mode=playground`);
-    await page.waitForFunction(
-      () => (globalThis as unknown as BenchWindow).__orrery?.state.engine === 'ready',
-      null,
-      { timeout: 60_000 },
-    );
+    await waitForWorld(page);
     process.stdout.write(`${JSON.stringify({ bench: 'frames', blank_p95_ms: blank.p95_ms })}\n`);
     const world = await withWork(page, addOnFrames);
     process.stdout.write(`${JSON.stringify({ bench: 'frames', world: EVERY_ADD_ON, ...world })}\n`);

@@ -106,8 +106,8 @@ async function timeReload(page: Page, atUs: number): Promise<number> {
   const shown = await page.waitForFunction(
     (us) => {
       const session = window.__orrery as typeof window.__orrery | undefined;
-      if (session?.state.engine !== 'ready' || Math.min(session.playhead.us, session.trace.frontierUs) < us)
-        return 0;
+      if (session?.state.engine !== 'ready' || session.state.placeStatus.kind !== 'ready') return 0;
+      if (Math.min(session.playhead.us, session.trace.frontierUs) < us) return 0;
       session.playhead.pause();
       return performance.now();
     },

@@ -7,19 +7,18 @@ import { basename, join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { parseScenario } from '../../src/engine/world/scenario-file/scenario.ts';
 import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
-import { toEngineAction } from '../../src/lessons/format/lesson-action.ts';
 import { readLessonFolder } from '../build/lesson-files.ts';
 import {
-  performAndAdvance,
+  computeFirstPodLifecycle,
+  enterSlowMotion,
+  type EventFilter,
   goTo,
   goToStoryStep,
+  type Moment,
   openLesson,
-  computeFirstPodLifecycle,
   runServiceTraffic,
   settle,
   waitForWorld,
-  type Moment,
-  type EventFilter,
 } from '../browser/moments.ts';
 import { openPageHarness, type PageHarness } from '../browser/page.ts';
 import { recordAnimation } from './animation.ts';
@@ -42,7 +41,7 @@ interface Shot {
   readonly moment?: Moment | string;
   /** People outside send requests to a Service. */
   readonly hasTraffic?: true;
-  /** The demo of lost requests was played, and its run again with a pause. */
+  /** The lesson on lost requests was played, and then rerun with a preStop delay. */
   readonly isLost?: true;
   /** A run of `src/engine/world/scenarios`, up to an instant in seconds. */
   readonly scenario?: readonly [name: string, untilInSeconds: number];
@@ -102,7 +101,8 @@ const CLASS: readonly Shot[] = [
   ...THEMES.flatMap((theme): readonly Shot[] => [
     {
       name: `lessons-index-${theme}`,
-      view: { depth: 1, theme, mode: 'learn', isOnLearnHome: true },
+      state: 'lessons-index',
+      view: { theme },
       size: LAPTOP,
     },
     { name: `lesson-${theme}`, lesson: 'node-unplugged@6', view: { depth: 1, theme }, size: LAPTOP },
@@ -158,16 +158,16 @@ const SHOTS: readonly Shot[] = [
   ...THEMES.map((theme) => ({
     name: `request-path-${theme}`,
     hasTraffic: true as const,
-    view: { theme, bottomOpen: false },
+    view: { theme, isTerminalFolded: true },
   })),
-  { name: 'lost-requests', isLost: true },
+  { name: 'lost-requests', isLost: true, view: { depth: 1 } },
   ...THEMES.flatMap((theme): readonly Shot[] => [
     {
       name: `runtimes-${theme}`,
       scenario: ['runtimes', 40],
-      view: { theme, bottomOpen: false, xray: 'runtimes' },
+      view: { theme, isTerminalFolded: true, xray: 'runtimes' },
     },
-    { name: `federation-${theme}`, scenario: ['cluster-lost', 76], view: { theme, bottomOpen: false } },
+    { name: `federation-${theme}`, scenario: ['cluster-lost', 76], view: { theme, isTerminalFolded: true } },
     { name: `outage-${theme}`, scenario: ['one-outage', 240], view: { theme, xray: 'outage' } },
   ]),
   ...THEMES.flatMap((theme): readonly Shot[] => [
@@ -192,13 +192,13 @@ const SHOTS: readonly Shot[] = [
       view: { theme },
     })),
   ),
-  { name: 'first-pod-dark', moment: { ...REPORTED, last: true, at: 0.4 }, panelsInPx: 120 },
+  { name: 'first-pod-dark', moment: { ...REPORTED, last: true, at: 0.4 }, panelsInPx: 480 },
   { name: 'xray-scheduler', moment: SCORED, view: { xray: 'kube-scheduler' } },
   { name: 'xray-etcd', moment: WRITING, view: { xray: 'etcd-1' } },
   {
     name: 'wire-trace',
     moment: REPORTED,
-    view: { depth: 3, bottomOpen: true, bottomTab: 'trace' },
+    view: { depth: 3, bottomTab: 'trace' },
     size: DESKTOP,
   },
   {
@@ -286,20 +286,12 @@ async function publish(page: Page): Promise<void> {
   await page.goto(PUBLISHED_AT);
 }
 
-/** Longer than three Pods take to be replaced one after the other. */
-const REPLACED_IN_US = 30_000_000;
-
-/** Does what the demo does, then what its ending offers first: both runs stand beside each other. */
+/** Takes the first suggestion at the lesson's end, which shows both runs side by side. */
 async function liveLostRequests(page: Page): Promise<void> {
-  await waitForWorld(page);
   const { lesson } = readLessonFolder(
     join(import.meta.dirname, '../../src/lessons/content/rolling-update-loses-requests'),
   );
-  const acts = [...lesson.setup, ...lesson.steps].flatMap(({ acts: [act] }) =>
-    act === undefined ? [] : [act],
-  );
-  for (const act of acts) await performAndAdvance(page, toEngineAction(act, []), REPLACED_IN_US);
-  await page.evaluate(() => window.__orrery.set({ depth: 1 }));
+  await openLesson(page, `${lesson.id}:${lesson.steps.length}`);
   await page.getByRole('button', { name: 'Rerun with a preStop delay' }).click();
   await page
     .getByText(/of \d+ lost/)
@@ -313,7 +305,7 @@ async function liveScenario(page: Page, name: string, untilInSeconds: number): P
   const path = join(import.meta.dirname, `../../src/engine/world/scenarios/${name}.yaml`);
   const { preset, steps } = parseScenario(readFileSync(path, 'utf8'));
   await page.evaluate((world) => window.__orrery.changeWorld(world), preset);
-  await waitForWorld(page);
+  await enterSlowMotion(page);
   const untilUs = untilInSeconds * 1_000_000;
   for (const { atUs, action } of [
     ...steps.filter((step) => step.atUs < untilUs),

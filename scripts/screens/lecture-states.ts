@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { performAndAdvance, waitForWorld } from '../browser/moments.ts';
 
 async function openPlaylist(page: Page): Promise<void> {
-  await page.goto('/?playlist=architecture');
+  await page.goto('/?mode=playground&playlist=architecture');
   await waitForWorld(page);
   await page.locator('[role="dialog"] [data-kind="lesson"]').first().click();
 }

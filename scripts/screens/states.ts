@@ -6,6 +6,7 @@ import type { CanvasView, SessionState } from '../../src/ui/session/state.ts';
 import { decisionCanvas } from '../../src/ui/session/testing/canvases.ts';
 import {
   computeFirstPodLifecycle,
+  enterSlowMotion,
   goToStoryStep,
   openLesson,
   performAndAdvance,
@@ -78,7 +79,7 @@ async function firstPodAt(page: Page, captionCode: string, view: Partial<Session
 }
 
 async function failToPull(page: Page, view: Partial<SessionState>): Promise<void> {
-  await waitForWorld(page);
+  await enterSlowMotion(page);
   await show(page, view);
   const line = 'kubectl run web --image=myapp:dev';
   await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 8_000_000);
@@ -87,11 +88,11 @@ async function failToPull(page: Page, view: Partial<SessionState>): Promise<void
 
 const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   'first-page': openFirstPage,
-  'first-visit': waitForWorld,
+  'first-visit': openFirstPage,
   ...CONTROL_PLANE_STATES,
   ...KUBELET_STATES,
   ...XRAY_STATES,
-  'first-pod-story': (page) => firstPodAt(page, 'captions.story.end-pod'),
+  'first-pod-story': (page) => firstPodAt(page, 'captions.story.end-pod', { depth: 1 }),
   'decision-scene': async (page) => {
     await openScene(page, SCENE_EXAMPLES['first-pod'] as SceneExample);
     await goToStoryStep(page, 'scene.schedule.choose');
@@ -103,8 +104,8 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
     await page.getByRole('table').waitFor();
   },
   'first-pod-components': (page) => firstPodAt(page, 'captions.bind', { depth: 2 }),
-  'caption-root-cause': (page) => failToPull(page, {}),
-  'caption-root-cause-playground': (page) => failToPull(page, { mode: 'playground', pace: 'slow', depth: 2 }),
+  'caption-root-cause': (page) => failToPull(page, { depth: 1 }),
+  'caption-root-cause-playground': (page) => failToPull(page, { depth: 2 }),
   'lesson-question': (page) => openLesson(page, 'node-unplugged@6'),
   'lesson-rollout': (page) => openLesson(page, 'it-comes-back@6'),
   'lesson-objects-rollout': (page) => openLesson(page, 'why-three-objects@7'),
@@ -112,8 +113,8 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   'lesson-storage': (page) => openLesson(page, 'what-stays-the-same@4'),
   'lesson-packet-namespaces': (page) => openLesson(page, 'name-of-another-namespace@3'),
   async 'lessons-index'(page) {
-    await waitForWorld(page);
-    await show(page, { mode: 'learn', isOnLearnHome: true });
+    await page.goto('/?mode=learn');
+    await page.locator('[data-place="learn"][data-place-status="ready"]').waitFor();
   },
   'playground-empty': (page) => openPlayground(page),
   async 'playground-presets'(page) {
@@ -145,7 +146,8 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   },
   async 'playground-replay-rollout'(page) {
     await runServiceTraffic(page);
-    await show(page, { mode: 'playground', depth: 2, selection: null });
+    await show(page, { selection: null });
+    await page.evaluate(() => window.__orrery.playhead.setPace({ mode: 'ratio', speed: 1 }));
     await run(page, 'kubectl set image deployment/shop nginx=nginx:1.28', 30 * SECOND_IN_US);
     await page.getByRole('button', { name: /^Replay: kubectl set image/ }).click();
     await page.getByRole('button', { name: /^Each time a new Pod/ }).waitFor();

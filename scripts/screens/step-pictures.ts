@@ -194,15 +194,14 @@ function pausedSession(
 ): Session {
   const state: Partial<SessionState> = {
     roster,
-    mode: 'playground',
+    place: { kind: 'playground' },
+    placeStatus: { kind: 'ready' },
     pace: 'step',
     depth: 1,
     hasActed: true,
     playheadUs: us,
     selection: null,
     canvas: { kind: 'cluster' },
-    lesson: null,
-    lab: null,
     details: {},
     presenting: null,
     replay: null,
