@@ -1,4 +1,5 @@
 /** Placing a Pod by hand, which needs real dragging and the browser's `:focus-visible`. */
+import { waitForWorld } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
 
@@ -8,7 +9,10 @@ test('a Pod is placed by dragging or with keys, and its controls are accessible'
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   const heading = (name: string) => page.getByRole('heading', { name });
   const apiPod = page.locator('[data-pod^="api"]').getByRole('button', { name: /Running/ });
-  await page.goto('/');
+  // A look at the empty Playground must not cost the first page's apps.
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+  await page.evaluate(() => location.assign('#intro'));
   await page.getByRole('button', { name: 'Skip to the Playground' }).click();
   await expect(apiPod).toBeVisible();
 

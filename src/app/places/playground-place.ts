@@ -7,6 +7,7 @@ import { onClusterChange } from '../../ui/session/places/cluster-change.ts';
 import type { Loader } from '../../ui/session/places/loader.ts';
 import { playLive, showCluster, showEmptyCluster } from '../../ui/session/places/open-cluster.ts';
 import type { Session } from '../../ui/session/session.ts';
+import type { SessionState } from '../../ui/session/state.ts';
 import { canBeLatest, type SavedCluster } from '../../ui/storage/saved-clusters.ts';
 import { handOverFirstPage } from '../first-page/follow-first-page.ts';
 
@@ -41,7 +42,17 @@ async function showFirstCluster(loader: Loader): Promise<void> {
   // Without any work in it, only a preset that the user chose is kept.
   const isChosen = from === undefined || left?.key === clusterKeyOf(session);
   await showEmptyCluster(loader, isUntouched && isChosen ? world : DEFAULT_WORLD.preset);
-  if (from?.kind === 'first-page' && session.state.waitingInput.length === 0) await handOverFirstPage(loader);
+}
+
+function isEmptyAndUnused({ world, guest, branches, branch, waitingInput }: SessionState): boolean {
+  const { journal, canRedo } = branches.find(({ id }) => id === branch) ?? {};
+  return (
+    world === DEFAULT_WORLD.preset &&
+    guest === '' &&
+    !journal?.length &&
+    !canRedo &&
+    waitingInput.length === 0
+  );
 }
 
 /** Undefined if no lesson has run in this session, or if their code cannot be downloaded. */
@@ -58,7 +69,9 @@ export async function showLatestCluster(loader: Loader): Promise<void> {
     await loader.whenEngineSettles();
     await showFirstCluster(loader);
   }
-  if (left?.key !== clusterKeyOf(session)) return playLive(session);
+  const handsOver = loader.from?.kind === 'first-page' && isEmptyAndUnused(session.state);
+  if (handsOver) await handOverFirstPage(loader);
+  if (handsOver || left?.key !== clusterKeyOf(session)) return playLive(session);
   session.playhead.setPace(left.pace);
   if (left.wasPlaying) session.playhead.play();
 }
