@@ -22,6 +22,7 @@ import { useEtcdClusterSummary } from './etcd/use-cluster-summary.ts';
 import { useIsPresenting, XrayBody, XrayFrame } from './frame/frame.tsx';
 import { xrayViewOf } from './views.ts';
 import css from './xray.module.css';
+import './frame/texts.ts';
 
 /** The inside of one part. */
 export function XRay({ part }: { readonly part: string }) {

@@ -8,7 +8,6 @@ import lessons from './i18n/zh-CN/lessons.json';
 import panels from './i18n/zh-CN/panels.json';
 import share from './i18n/zh-CN/share.json';
 import shell from './i18n/zh-CN/shell.json';
-import simplified from './i18n/zh-CN/simplified.json';
 import storage from './i18n/zh-CN/storage.json';
 import story from './i18n/zh-CN/story.json';
 import terminal from './i18n/zh-CN/terminal.json';
@@ -16,7 +15,6 @@ import terms from './i18n/zh-CN/terms.json';
 import traffic from './i18n/zh-CN/traffic.json';
 import transport from './i18n/zh-CN/transport.json';
 import glossaryEntries from './i18n/zh-CN/glossary-entries.json';
-import xray from './i18n/zh-CN/xray.json';
 
 /** Simplified Chinese, in a chunk of its own; the areas are those of English. */
 export const chinese: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -30,7 +28,6 @@ export const chinese: Readonly<Record<string, Readonly<Record<string, string>>>>
   panels,
   share,
   shell,
-  simplified,
   storage,
   story,
   terminal,
@@ -38,5 +35,4 @@ export const chinese: Readonly<Record<string, Readonly<Record<string, string>>>>
   traffic,
   transport,
   'glossary-entries': glossaryEntries,
-  xray,
 };

@@ -56,7 +56,7 @@ import type enWebhookScene from './i18n/en/webhook-scene.json';
 import type enSearch from './i18n/en/search.json';
 import enShare from './i18n/en/share.json';
 import enShell from './i18n/en/shell.json';
-import enSimplified from './i18n/en/simplified.json';
+import type enSimplified from './i18n/en/simplified.json';
 import type enSnapshot from './i18n/en/snapshot.json';
 import type enStage from './i18n/en/stage.json';
 import type enState from './i18n/en/state.json';
@@ -76,7 +76,7 @@ import type enXrayFrame from './i18n/en/xray-frame.json';
 import type enXrayKubelet from './i18n/en/xray-kubelet.json';
 import type enXrayApiserver from './i18n/en/xray-apiserver.json';
 import type enXrayControllers from './i18n/en/xray-controllers.json';
-import enXray from './i18n/en/xray.json';
+import type enXray from './i18n/en/xray.json';
 import type enXrayEtcd from './i18n/en/xray-etcd.json';
 
 export type Locale = 'en' | 'zh-CN';
@@ -185,7 +185,6 @@ export const english: Readonly<Record<string, Catalog>> = {
   panels: enPanels,
   share: enShare,
   shell: enShell,
-  simplified: enSimplified,
   storage: enStorage,
   story: enStory,
   terminal: enTerminal,
@@ -193,7 +192,6 @@ export const english: Readonly<Record<string, Catalog>> = {
   traffic: enTraffic,
   transport: enTransport,
   'glossary-entries': enGlossaryEntries,
-  xray: enXray,
 };
 
 /** All templates of a language. */

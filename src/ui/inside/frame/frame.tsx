@@ -4,6 +4,7 @@ import { insideOf } from '../../session/canvas.ts';
 import { useSessionState } from '../../session/hooks.ts';
 import css from './frame.module.css';
 import { xrayScale } from './scale.ts';
+import './texts.ts';
 
 /** In Present, an X-ray leaves out its debugging aids and must fit without scrolling. */
 export const useIsPresenting = (): boolean => useSessionState(({ presenting }) => presenting !== null);

@@ -1,5 +1,6 @@
 /** Types and a text helper for plain-language descriptions of packet rules. */
 import type { TranslatableText } from '../../kit/i18n.ts';
+import '../frame/texts.ts';
 
 /** Text that stands as it is in every language, or a sentence. */
 export type RuleText = string | TranslatableText;

@@ -5,6 +5,7 @@ import { useText } from '../../kit/i18n.ts';
 import { setInside } from '../../session/change-canvas.ts';
 import { useSession } from '../../session/hooks.ts';
 import css from './compare-runtimes-button.module.css';
+import '../frame/texts.ts';
 
 /** On the map of a world that shows them: leads to the ways from kubelets to containers. */
 export function CompareRuntimesButton() {

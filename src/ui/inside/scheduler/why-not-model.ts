@@ -4,6 +4,7 @@ import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Decision } from '../../../protocol/view-state.ts';
 import { taintText } from '../../../scheduling/nodes.ts';
+import '../frame/texts.ts';
 
 export type NodeRow = Decision['nodes'][number];
 

@@ -3,6 +3,7 @@ import type { PartKind } from '../../../protocol/ids.ts';
 import { useText } from '../../kit/i18n.ts';
 import { MODELLED_VERSION, simplificationsOf } from './simplifications.ts';
 import css from './simplified.module.css';
+import './texts.ts';
 
 /** A chip that says that the model is simpler than the real part; opened, it says how. */
 export function SimplifiedChip({ part }: { readonly part: PartKind }) {

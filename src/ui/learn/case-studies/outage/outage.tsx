@@ -23,6 +23,7 @@ import { type OutageData, useOutage } from './use-outage.ts';
 import { type AxisBounds, useAxisBounds } from './use-axis-bounds.ts';
 import { usePartNames } from '../../../session/use-part-names.ts';
 import '../../../addons/monitoring/texts.ts';
+import '../../../inside/frame/texts.ts';
 
 /** One outage as Kubernetes, Prometheus and the logs see it, below the delays that precede the notification. */
 export function OutageView() {
