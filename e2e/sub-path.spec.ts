@@ -51,7 +51,7 @@ test('the site works under a sub-path, also without a network after one visit', 
 
     await test.step('a share link opens in another profile', async () => {
       const link = await shareLink(page);
-      expect(link.split('#')[0]).toBe(site);
+      expect(link.split('#')[0]).toBe(`${site}?mode=playground`);
       await expectCurrentRelease(link);
       const other = await browser.newPage({ serviceWorkers: 'block' });
       await other.addInitScript(throttleFrames);
