@@ -3,6 +3,7 @@ import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState }
 import type { Frame } from '../diagram/frame.ts';
 import { CHANGE_SHARE, MOVED_AT, tween } from '../diagram/tween.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
+import { isPlaceReady, showsCluster } from '../session/place.ts';
 import type { Session } from '../session/session.ts';
 
 /** Everything changes at once, whatever its turn in a step would be. */
@@ -46,23 +47,39 @@ export function useBefore<T>(value: T, occasion: unknown = value, first?: T): T 
   return before;
 }
 
-const onScreen = new WeakMap<Session, RefObject<Frame>>();
+interface Offer {
+  readonly latest: RefObject<Frame>;
+  readonly cluster: RefObject<string>;
+}
 
-/** The frame of the stage that this one replaces, which is still mounted during the first render. */
+const onScreen = new WeakMap<Session, Offer>();
+
+const clusterOf = ({ state }: Session): string => `${state.world} ${state.guest} ${state.branch}`;
+
+/** The last frame of the same cluster on the stage that this one replaces. */
 export function useReplacedFrame(): Frame | undefined {
   const session = useSession();
-  const [frame] = useState(() => onScreen.get(session)?.current);
+  const [frame] = useState(() => {
+    const offer = onScreen.get(session);
+    return offer && offer.cluster.current === clusterOf(session) ? offer.latest.current : undefined;
+  });
   return frame;
 }
 
 export function useOfferedFrame(frame: Frame): void {
   const session = useSession();
   const latest = useRef(frame);
+  const cluster = useRef('');
   useLayoutEffect(() => {
     latest.current = frame;
+    cluster.current = clusterOf(session);
   });
   useEffect(() => {
-    onScreen.set(session, latest);
-    return () => void (onScreen.get(session) === latest && onScreen.delete(session));
+    onScreen.set(session, { latest, cluster });
+    return () => {
+      // A loading place's cover comes between the Cluster view and Architecture.
+      const isCovered = showsCluster(session.state) && !isPlaceReady(session.state);
+      if (onScreen.get(session)?.latest === latest && !isCovered) onScreen.delete(session);
+    };
   }, [session]);
 }
