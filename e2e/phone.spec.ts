@@ -17,7 +17,9 @@ const sceneOf = (page: Page): Locator => page.getByRole('region', { name: 'The p
 
 async function expectReadable(page: Page): Promise<void> {
   await settle(page);
-  expect([...(await textProblems(page)), ...(await smallTexts(page, 11))]).toEqual([]);
+  // The folded terminal ends a long command with an ellipsis, on purpose.
+  const problems = (await textProblems(page)).filter((text) => !/^clipped: .*\(_command_/.test(text));
+  expect([...problems, ...(await smallTexts(page, 11))]).toEqual([]);
 }
 
 test('the first Pod can be followed on a phone', async ({ page }) => {
