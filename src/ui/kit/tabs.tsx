@@ -144,6 +144,8 @@ interface SegmentsProps<Id extends string> {
   readonly onChange: (id: Id) => void;
   readonly label: string;
   readonly small?: boolean;
+  /** Arrow keys only move the focus, and Enter or Space chooses. For options that lead somewhere else. */
+  readonly isManual?: boolean;
 }
 
 /** A radio group that looks like a row of joined buttons. */
@@ -153,15 +155,18 @@ export function SegmentedControl<Id extends string>({
   onChange,
   label,
   small = false,
+  isManual = false,
 }: SegmentsProps<Id>) {
   const keyInUse = useKeyName();
   const bar = useRef<HTMLDivElement>(null);
+  const [focused, setFocused] = useState<Id | null>(null);
+  const current = (isManual ? focused : null) ?? value;
   const onKeyDown = (event: KeyboardEvent) => {
-    const next = moved(event, options, value);
+    const next = moved(event, options, current);
     if (next === null) return;
     event.preventDefault();
     event.stopPropagation();
-    onChange(next);
+    if (!isManual) onChange(next);
     bar.current?.querySelector<HTMLElement>(`[data-tab="${next}"]`)?.focus();
   };
   return (
@@ -176,9 +181,11 @@ export function SegmentedControl<Id extends string>({
           aria-checked={option.id === value}
           aria-keyshortcuts={option.keyName && keyInUse(option.keyName)}
           title={option.keyName && `${option.label} (${keyInUse(option.keyName)})`}
-          tabIndex={option.id === (value ?? options[0]?.id) ? 0 : -1}
+          tabIndex={option.id === (current ?? options[0]?.id) ? 0 : -1}
           className={small ? `${css.segment} ${css.small}` : css.segment}
           onClick={() => onChange(option.id)}
+          onFocus={() => setFocused(option.id)}
+          onBlur={() => setFocused(null)}
         >
           {option.icon !== undefined && <option.icon size={16} strokeWidth={1.75} aria-hidden />}
           {option.label}

@@ -3,7 +3,9 @@ import { useEffect, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { FileButton } from '../../kit/file-button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { useIsPhone } from '../../kit/use-is-phone.ts';
 import { Logo } from '../../panels/top-bar/logo.tsx';
+import { SectionMenu } from '../../panels/top-bar/more-menu.tsx';
 import { LanguageMenu, ModeSwitch, SettingsButton } from '../../panels/top-bar/top-bar.tsx';
 import bar from '../../panels/top-bar/top-bar.module.css';
 import { useSession } from '../../session/hooks.ts';
@@ -17,6 +19,7 @@ import css from './player.module.css';
 export function LabsTopBar() {
   const t = useText();
   const session = useSession();
+  const isPhone = useIsPhone();
   const run = useLabs((state) => state.run);
   const review = useLabs((state) => state.review);
   const isFinished = useLabs(isRunFinished);
@@ -48,7 +51,7 @@ export function LabsTopBar() {
         )}
         {!isIndex && <LeaveButton isTimed={limitInSeconds !== null} />}
         <LanguageMenu />
-        <SettingsButton />
+        {isPhone ? <SectionMenu /> : <SettingsButton />}
       </div>
     </header>
   );

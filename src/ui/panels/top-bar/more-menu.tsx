@@ -9,18 +9,55 @@ import {
   RotateCcw,
   Settings,
   Share2,
+  Terminal,
   Undo2,
   Zap,
 } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
-import { useText } from '../../kit/i18n.ts';
+import { type Translate, useText } from '../../kit/i18n.ts';
 import { Menu, type MenuEntry } from '../../kit/menu.tsx';
 import { useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import { openPanel } from '../../session/open-terminal.ts';
 import { isClusterOnScreen } from '../../session/place.ts';
 import { openSection, present } from '../../session/places/sections.ts';
+import type { Session } from '../../session/session.ts';
 import css from './top-bar.module.css';
 import { useUndoState } from './use-undo-state.ts';
+
+const item = (label: string, icon: typeof Zap, onSelect: () => void, disabled = false): MenuEntry => ({
+  kind: 'item',
+  id: label,
+  label,
+  icon,
+  onSelect,
+  disabled,
+});
+
+const sectionItems = (session: Session, t: Translate): readonly MenuEntry[] => [
+  item(t('lessons.all'), LayoutGrid, () => openSection(session, 'learn')),
+  item(t('shell.mode.playground'), Terminal, () => openSection(session, 'playground')),
+  item(t('shell.view.architecture'), Network, () => openSection(session, 'architecture')),
+  item(t('shell.mode.labs'), FlaskConical, () => openSection(session, 'labs')),
+];
+
+const settingsItem = (session: Session, t: Translate): MenuEntry =>
+  item(t('shell.settings'), Settings, () => session.set({ overlay: 'settings' }));
+
+/** The sections and the settings, for Labs on a phone. */
+export function SectionMenu() {
+  const t = useText();
+  const session = useSession();
+  const lines: readonly MenuEntry[] = [
+    ...sectionItems(session, t),
+    { kind: 'rule', id: 'options' },
+    settingsItem(session, t),
+  ];
+  return (
+    <Menu label={t('shell.menu')} lines={lines} align="end">
+      <Button look="quiet" icon={Ellipsis} aria-label={t('shell.menu')} />
+    </Menu>
+  );
+}
 
 /** What a phone's top bar has no room for. While faults are active, its button shows their icon. */
 export function MoreMenu() {
@@ -29,18 +66,8 @@ export function MoreMenu() {
   const { canUndo, canRedo } = useUndoState();
   const hasCluster = useSessionState(isClusterOnScreen);
   const faults = useFaults().length * Number(hasCluster);
-  const item = (label: string, icon: typeof Zap, onSelect: () => void, disabled = false): MenuEntry => ({
-    kind: 'item',
-    id: label,
-    label,
-    icon,
-    onSelect,
-    disabled,
-  });
   const lines: readonly MenuEntry[] = [
-    item(t('lessons.all'), LayoutGrid, () => openSection(session, 'learn')),
-    item(t('shell.view.architecture'), Network, () => openSection(session, 'architecture')),
-    item(t('shell.mode.labs'), FlaskConical, () => openSection(session, 'labs')),
+    ...sectionItems(session, t),
     item(t('lessons.playlists'), ListVideo, () => session.set({ overlay: 'playlists' })),
     item(t('story.share'), Share2, () => session.set({ overlay: 'share' })),
     ...(faults > 0 ? [item(t('shell.faults', { n: faults }), Zap, () => openPanel(session, 'faults'))] : []),
@@ -50,7 +77,7 @@ export function MoreMenu() {
     item(t('shell.reset'), RotateCcw, () => void session.reset(), !hasCluster),
     { kind: 'rule', id: 'options' },
     item(t('shell.present'), Presentation, () => present(session)),
-    item(t('shell.settings'), Settings, () => session.set({ overlay: 'settings' })),
+    settingsItem(session, t),
   ];
   return (
     <Menu label={t('shell.menu')} lines={lines} align="end">

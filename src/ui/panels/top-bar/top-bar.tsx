@@ -42,7 +42,11 @@ export function TopBar() {
       <div className={css.brand}>
         <Logo />
         <h1>{t('shell.title')}</h1>
-        {isOnFirstPage && <span className={css.page}>{t('shell.firstPage')}</span>}
+        {isOnFirstPage && (
+          <span className={css.page}>
+            {t('lessons.number', { number: 1 })} · {t('shell.firstPage')}
+          </span>
+        )}
         {offersClusters && <ClusterButton />}
         <Slot name="title" className={css.lesson} />
       </div>
@@ -52,7 +56,7 @@ export function TopBar() {
         <button
           type="button"
           className={css.search}
-          aria-label={t('shell.search')}
+          title={t('shell.search')}
           aria-keyshortcuts="Control+K"
           onClick={() => session.set({ overlay: 'palette' })}
         >
@@ -90,11 +94,9 @@ export function ModeSwitch() {
   return (
     <SegmentedControl<Section>
       label={t('shell.mode')}
-      options={options.filter(
-        ({ id }) =>
-          !isPhone || id === 'playground' || id === second || (section === 'labs' && id === 'learn'),
-      )}
+      options={options.filter(({ id }) => !isPhone || id === 'playground' || id === second)}
       value={section}
+      isManual
       onChange={(id) => openSection(session, id)}
     />
   );
