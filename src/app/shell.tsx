@@ -12,6 +12,7 @@ import {
 import { useStore } from 'zustand';
 
 import { BesideTerminal } from '../ui/kit/beside-terminal.ts';
+import { focusMain } from '../ui/kit/focus-region.ts';
 import { TextProvider, useText } from '../ui/kit/i18n.ts';
 import { KeyNames } from '../ui/kit/key-names.ts';
 import { Slot } from '../ui/kit/slot.tsx';
@@ -97,7 +98,7 @@ export function Page() {
 /** Labs and a snapshot have top bars of their own. Labs keeps its bar while one of its pages loads. */
 function CurrentPlace() {
   usePageAttributes();
-  usePlaceEffects();
+  const announcement = usePlaceEffects();
   const View = useSessionState((state) => {
     const isWhole = isInLabs(state) || (state.place.kind === 'snapshot' && isPlaceReady(state));
     return isWhole ? viewOfPlace(state.place) : undefined;
@@ -109,6 +110,9 @@ function CurrentPlace() {
       <ErrorBoundary resetKey={kind}>
         <Suspense fallback={null}>{View ? <View /> : <Shell />}</Suspense>
       </ErrorBoundary>
+      <div className={`unseen ${css.announcement}`} aria-live="polite" aria-atomic data-place-announcement>
+        {announcement}
+      </div>
     </div>
   );
 }
@@ -116,7 +120,7 @@ function CurrentPlace() {
 /** The link only moves the focus, because the fragment names the place. */
 function skipToContent(event: MouseEvent): void {
   event.preventDefault();
-  document.querySelector<HTMLElement>('#map')?.focus();
+  focusMain();
 }
 
 function Shell() {

@@ -1,7 +1,8 @@
 import { X } from 'lucide-react';
 import { Dialog } from 'radix-ui';
-import type { ReactNode } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { IconButton } from './button.tsx';
+import { focusMain } from './focus-region.ts';
 import { useText } from './i18n.ts';
 import css from './layer.module.css';
 
@@ -19,6 +20,7 @@ interface SheetProps {
 /** A modal sheet: palette, shortcuts, settings. Never opened by itself. */
 export function Sheet({ open, onOpenChange, title, place = 'center', bare = false, children }: SheetProps) {
   const t = useText();
+  const opener = useRef<HTMLElement>(null);
   return (
     <Dialog.Root open={open} onOpenChange={onOpenChange}>
       <Dialog.Portal>
@@ -27,7 +29,14 @@ export function Sheet({ open, onOpenChange, title, place = 'center', bare = fals
           className={`${css.sheet} ${css[place]}`}
           aria-describedby={undefined}
           onInteractOutside={(event) => place === 'dock' && event.preventDefault()}
+          onCloseAutoFocus={() => {
+            // Radix returns the focus only to a trigger of its own.
+            if (document.activeElement === document.body) opener.current?.focus();
+            if (document.activeElement === document.body) focusMain();
+          }}
           onOpenAutoFocus={(event) => {
+            // After a click, the returning focus would only open the button's tooltip.
+            opener.current = document.querySelector('button:focus-visible');
             // The first button would open its tooltip, and Esc would then close only that.
             if (bare || !(event.currentTarget instanceof HTMLElement)) return;
             event.preventDefault();

@@ -3,6 +3,7 @@ import { Camera, Laptop, X } from 'lucide-react';
 import { type ComponentType, type ReactNode, useEffect, useState } from 'react';
 import type { ClusterSnapshot } from '../../snapshot/snapshot.ts';
 import { Button } from '../kit/button.tsx';
+import { focusRegion } from '../kit/focus-region.ts';
 import { useText } from '../kit/i18n.ts';
 import { Sheet } from '../kit/sheet.tsx';
 import { SegmentedControl } from '../kit/tabs.tsx';
@@ -25,8 +26,6 @@ import { useReading } from './use-reading.ts';
 import { WhyPending } from './why-pending.tsx';
 
 const VIEWS = ['pending', 'cluster', 'objects', 'problems', 'new'] as const;
-
-const focus = (element: HTMLElement | null): void => element?.focus();
 
 const close = (session: Session): void => void goTo(session, previousPlaceOf(session) ?? { kind: 'start' });
 
@@ -121,7 +120,7 @@ export function SnapshotPage(props: SnapshotPageProps) {
       title={t('snapshot.title')}
       onOpenChange={() => reading.state !== 'done' && close(session)}
     >
-      <div ref={focus} tabIndex={-1} className={css.page}>
+      <div ref={focusRegion} tabIndex={-1} className={css.page}>
         {reading.state === 'done' ? (
           <Opened {...props} snapshot={reading.snapshot} />
         ) : (

@@ -4,6 +4,7 @@ import type { SchedulingCluster } from '../../../scheduling/cluster.ts';
 import type { Frame } from '../../diagram/frame.ts';
 import type { Size } from '../../diagram/geometry.ts';
 import { CHANGE_SHARE, MOVED_AT, tween } from '../../diagram/tween.ts';
+import { focusRegion } from '../../kit/focus-region.ts';
 import { useSize } from '../../kit/resize.ts';
 import { useSession, useSessionState, useAtPlayhead } from '../../session/hooks.ts';
 import { schedulingClusterAt } from '../../widgets/scheduling/cluster-at.ts';
@@ -104,7 +105,7 @@ export function FitSheet({ label, className, colour, children }: FitSheetProps) 
   /* The control that opened it is gone. */
   useEffect(() => {
     const main = ref.current?.closest('main');
-    ref.current?.focus({ preventScroll: true });
+    focusRegion(ref.current);
     return () => {
       if (document.activeElement === document.body) main?.focus();
     };

@@ -78,7 +78,7 @@ function isTaken({ key, target }: KeyboardEvent, isTabbed: boolean): boolean {
   if (isClicker(key) || !focused) return false;
   if (focused.closest(TYPED) !== null || focused.closest(OVER) !== null) return true;
   if (key.startsWith('Arrow') && focused.matches('main [role="slider"], [data-node]')) return true;
-  return isTabbed && (key === ' ' || key.startsWith('Arrow')) && focused !== focused.ownerDocument.body;
+  return isTabbed && (key === ' ' || key.startsWith('Arrow')) && !focused.matches('body, #map');
 }
 
 function leaveButton({ target }: KeyboardEvent): void {
