@@ -72,9 +72,7 @@ function Loading({ place, status }: { readonly place: Place; readonly status: St
       <ReplayProgressBar className={css.note} hasBar={false} />
       {place.kind === 'playground' && <p className={css.note}>{t('place.inputWaits')}</p>}
       <div className={css.buttons}>
-        <Button look="quiet" onClick={() => void goTo(session, wayOutOf(session))}>
-          {t('place.cancel')}
-        </Button>
+        <Button onClick={() => void goTo(session, wayOutOf(session))}>{t('place.cancel')}</Button>
       </div>
     </>
   );

@@ -1,5 +1,5 @@
 /** The user's clusters, the most recently used first. */
-import { Check, Pencil, Server } from 'lucide-react';
+import { Check, ChevronDown, Pencil, Server } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
@@ -53,7 +53,7 @@ export function SavedClusterList() {
         ))}
       </ul>
       {shown.length < clusters.length && (
-        <Button look="quiet" size="small" onClick={() => setShowsAll(true)}>
+        <Button look="quiet" size="small" icon={ChevronDown} onClick={() => setShowsAll(true)}>
           {t('clusters.all', { n: clusters.length })}
         </Button>
       )}
