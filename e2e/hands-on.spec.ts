@@ -27,14 +27,14 @@ test('a Pod is placed by dragging or with keys, and its controls are accessible'
   });
 
   await test.step('drag it onto node-1', async () => {
-    await button('Pick up web').dragTo(button('Bind to node-1'));
+    await button(/^Pick up web/).dragTo(button('Bind to node-1'));
     await expect(heading('The kubelet rejects it')).toBeVisible();
     await expectAccessible(page, 'a rejected Binding');
     await button('Undo and try again').click();
   });
 
   await test.step('pick it up and drop it on node-2 with keys', async () => {
-    await expect(button('Pick up web')).toBeEnabled();
+    await expect(button(/^Pick up web/)).toBeEnabled();
     await button('Details').press('Tab');
     await page.keyboard.press('Space');
     await expect(heading('1 filter refuses node-1')).toBeVisible();

@@ -84,7 +84,7 @@ test('a Pod is bound by hand, and the kubelet rejects it if it does not fit', as
   await buttonOf(page, /^By hand/).click();
   await buttonOf(page, 'Submit').click();
 
-  await buttonOf(page, 'Pick up web').click();
+  await buttonOf(page, /^Pick up web/).click();
   await buttonOf(page, 'Bind to node-1').hover();
   await expect(headingOf(page, '1 filter refuses node-1')).toBeVisible();
   await buttonOf(page, 'Bind to node-1').click();
@@ -92,7 +92,7 @@ test('a Pod is bound by hand, and the kubelet rejects it if it does not fit', as
   expect(untranslatedCodes(page)).toEqual([]);
   await buttonOf(page, 'Undo and try again').click();
 
-  await buttonOf(page, 'Pick up web').click();
+  await buttonOf(page, /^Pick up web/).click();
   await buttonOf(page, 'Bind to node-2').click();
   await expect(headingOf(page, 'You chose node-2. The scheduler would have chosen node-3.')).toBeVisible();
 });

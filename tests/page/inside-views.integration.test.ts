@@ -45,7 +45,11 @@ test('the scene beside an inside view shows messages, and leads to other compone
   await expect(inside.getByRole('heading', { name: 'containerd' })).toBeVisible();
   await expect(card(/^node-3/)).toHaveAttribute('aria-current', 'page');
 
-  await scene.locator('[data-focus^="hop:"][aria-label*="201"]').first().click();
+  await scene
+    .getByRole('group', { name: 'Messages in flight' })
+    .getByRole('button', { name: '201' })
+    .first()
+    .click();
   await expect(inspectorOf(page)).toContainText('201');
 });
 

@@ -83,7 +83,6 @@ function Button({ target, actions, ...shape }: ButtonProps) {
           role="button"
           tabIndex={-1}
           className={css.target}
-          aria-label={label}
           data-focus={kind === 'toggle' ? id : kind}
           onClick={kind === 'toggle' ? () => actions?.toggle(id) : diagnose}
         >

@@ -85,7 +85,6 @@ export function LinkWire({ wire, pairs, points }: LinkWireProps) {
       role="button"
       tabIndex={-1}
       className={css.wire}
-      aria-label={label}
       aria-pressed={isSelected}
       aria-current={isCurrent ? 'step' : undefined}
       data-focus={`edge:${selection.id}`}

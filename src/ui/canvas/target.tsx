@@ -56,7 +56,6 @@ export function Target({
       role="button"
       tabIndex={-1}
       className={css.target}
-      aria-label={label}
       aria-pressed={isSelected}
       aria-current={isOpen ? 'page' : isCurrent ? 'step' : undefined}
       data-lit={isLit || undefined}

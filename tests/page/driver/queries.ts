@@ -49,13 +49,21 @@ function candidatesIn(root: HTMLElement, role: string): HTMLElement {
   return { querySelector: () => null, querySelectorAll } as unknown as HTMLElement;
 }
 
+/** Browsers name any SVG element after its `title` child. Testing Library does so only for `svg`. */
+function titleOf(element: Element): string | undefined {
+  const first = element.firstElementChild;
+  return first?.localName === 'title' && !element.hasAttribute('aria-label') ? first.textContent : undefined;
+}
+
 export const byRole =
   (role: string, { name, exact, ...state }: RoleOptions): Query =>
   (root) =>
     queryAllByRole(candidatesIn(root, role), role, {
       ...state,
       hidden: true,
-      ...(name !== undefined && { name: (text: string) => matchesText(text, name, exact) }),
+      ...(name !== undefined && {
+        name: (text: string, element: Element) => matchesText(titleOf(element) ?? text, name, exact),
+      }),
     }).filter((element) => element !== root && isAccessible(element));
 
 export const byLabel =

@@ -118,7 +118,6 @@ function Message({
           role="button"
           tabIndex={-1}
           className={css.target}
-          aria-label={label}
           aria-pressed={isSelected}
           aria-current={isCurrent ? 'step' : undefined}
           data-hop={hop.id}

@@ -172,7 +172,6 @@ export function PodCard({
         type="button"
         className={css.pod}
         disabled={!placing}
-        aria-label={t('hands.pickUp', { name })}
         aria-pressed={placing?.isHeld}
         {...(placing && {
           onPointerDown: start,
@@ -182,6 +181,7 @@ export function PodCard({
         })}
         onClick={({ detail }) => (detail === 0 || !press.current.hasMoved) && placing?.hold(!placing.isHeld)}
       >
+        {placing && <span className="unseen">{t('hands.pickUp', { name })}</span>}
         <span>
           Pod <code title={name}>{elide(name, 12)}</code>
         </span>

@@ -51,9 +51,9 @@ function DraftButton({ submission: { draft, name, colour } }: SubmissionProps) {
       type="button"
       className={`${controls.paper} ${css.draft}`}
       style={appStyle(colour)}
-      aria-label={t('hands.change.label', { kind: draft.kind, name })}
       onClick={() => openCard(session)}
     >
+      <span className="unseen">{t('hands.change.label', { kind: draft.kind, name })}</span>
       <strong>{t('hands.new', { kind: draft.kind })}</strong>
       <span>
         <span className={controls.ghost}>{name}</span>

@@ -32,6 +32,8 @@ function nodeOf(id: string, type: string, { x, y, width, height }: Rect, data: o
     ...size,
     measured: size,
     handles: [],
+    // React Flow calls every wrapper a "node", which means something else here.
+    domAttributes: { 'aria-roledescription': undefined },
     data: { ...data },
     ...layer,
   };

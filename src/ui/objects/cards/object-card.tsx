@@ -56,7 +56,7 @@ function Cells({ ready, desired }: NonNullable<Line['cells']>) {
 
 function CardLine({ line: { cells, status, strong, text, end } }: { readonly line: Line }) {
   return (
-    <span className={css.line}>
+    <span className={css.line} aria-hidden>
       {cells !== undefined && cells.desired > 0 && <Cells {...cells} />}
       {status !== undefined && <StatusWord status={status} />}
       {strong !== undefined && <b>{strong}</b>}
@@ -130,12 +130,12 @@ function Title({ data: { content, nameLines, isNameSmall, isKindInline } }: { re
   return (
     <>
       {!isSlim && (
-        <span className={css.kindRow}>
+        <span className={css.kindRow} aria-hidden>
           <span className={css.kind}>{kind}</span>
           <span className={css.end}>{note}</span>
         </span>
       )}
-      <span className={css.nameRow}>
+      <span className={css.nameRow} aria-hidden>
         {isKindInline && <span className={css.kind}>{kind}</span>}
         <span className={css.name} style={NAME_STYLE} data-small={isNameSmall}>
           {nameLines.join('\n')}
@@ -167,7 +167,7 @@ export const ObjectCard = memo(function ObjectCard({
         tabIndex={-1}
         className={css.card}
         style={colour === undefined ? undefined : ({ '--app': colour } as CSSProperties)}
-        aria-label={accessibleName(data, t)}
+        title={accessibleName(data, t)}
         aria-pressed={look === 'stack' ? undefined : data.isSelected}
         aria-expanded={look === 'stack' ? false : undefined}
         aria-current={data.isLit ? 'step' : undefined}
@@ -185,8 +185,12 @@ export const ObjectCard = memo(function ObjectCard({
         ))}
         {paths.map(({ host, path, field, status }) => (
           <Fragment key={field}>
-            {host !== undefined && <span className={css.host}>{host}</span>}
-            <span className={css.path}>
+            {host !== undefined && (
+              <span className={css.host} aria-hidden>
+                {host}
+              </span>
+            )}
+            <span className={css.path} aria-hidden>
               <code>{path}</code>
               <StatusWord status={status} />
             </span>

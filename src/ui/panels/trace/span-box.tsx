@@ -42,7 +42,6 @@ export function SpanBox({ span, part, x, end, y, now, hatch, picked, lit, limit 
       className={css.span}
       role="button"
       tabIndex={0}
-      aria-label={name}
       data-span={span.key}
       data-picked={picked}
       data-lit={lit}

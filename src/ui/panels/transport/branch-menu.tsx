@@ -19,15 +19,13 @@ export function BranchMenu() {
   const at = branches.findIndex((branch) => branch.id === current);
   const known = branches[at];
   const name = known?.name ?? t('transport.branch');
+  const count = branches.length > 1 ? t('transport.branchOf', { at: at + 1, n: branches.length }) : '';
   const lines = useLines(() => setRenaming(true));
   return (
     <>
       <Menu label={t('transport.branch')} lines={lines} align="end" side="top">
-        <Button icon={GitBranch} aria-label={`${t('transport.branch')}: ${name}`}>
-          <b className={css.name}>{name}</b>{' '}
-          {branches.length > 1 && (
-            <span className={css.count}>{t('transport.branchOf', { at: at + 1, n: branches.length })}</span>
-          )}
+        <Button icon={GitBranch} aria-label={`${t('transport.branch')}: ${name} ${count}`.trim()}>
+          <b className={css.name}>{name}</b> {count && <span className={css.count}>{count}</span>}
         </Button>
       </Menu>
       <RenameSheet

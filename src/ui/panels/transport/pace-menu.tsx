@@ -29,11 +29,11 @@ export function PaceMenu() {
   const hopInSeconds = useSessionState((state) => state.hopInSeconds);
   const speed = useSessionState((state) => state.speed);
   const pauses = useSessionState((state) => state.pauseWhen.length);
-  const said =
-    mode === 'human'
-      ? t('transport.pace.hop', { seconds: formatSpeed(hopInSeconds / speed) })
-      : t('transport.pace.ratio', { speed: formatSpeed(speed) });
-  const name = pauses === 0 ? said : `${said}, ${t('transport.when')} (${pauses})`;
+  // The name includes what the button shows, for users who speak its label.
+  const name = [
+    `${formatSpeed(speed)}×${pauses === 0 ? '' : ` ${pauses} (${t('transport.when')})`}`,
+    ...(mode === 'human' ? [t('transport.pace.hop', { seconds: formatSpeed(hopInSeconds / speed) })] : []),
+  ].join(', ');
   return (
     <Popover
       label={t('transport.pace')}
@@ -47,7 +47,7 @@ export function PaceMenu() {
           aria-label={`${t('transport.pace.settings')}: ${name}`}
           title={`${t('transport.pace.settings')}: ${name}`}
         >
-          {formatSpeed(speed)}×
+          {formatSpeed(speed)}×{' '}
           {pauses > 0 && (
             <span className={css.pausing}>
               <CirclePause size={14} strokeWidth={1.75} aria-hidden />
