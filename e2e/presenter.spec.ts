@@ -54,7 +54,7 @@ test('a teacher presents in large type, and controls the page from the speaker v
 
   await test.step('the speaker view mirrors and controls the page, and closes with Present', async () => {
     const speaker = await openSpeakerView(page);
-    const sentence = page.getByRole('region', { name: 'What happens' }).getByRole('paragraph').first();
+    const sentence = page.getByRole('region', { name: 'What happens' }).getByRole('heading');
     const said = await sentence.innerText();
     await expect(speaker.getByRole('main')).toContainText(said);
     await expect(speaker.frameLocator('iframe').getByText(said).first()).toBeVisible();
@@ -85,7 +85,7 @@ test('a teacher presents in large type, and controls the page from the speaker v
     await dropPlaylist(page, Buffer.from(playlist, 'latin1'));
     await expect(page.getByText('Line 2 of the file is not UTF-8 text.')).toBeInViewport();
     await present.click();
-    await expect(page.getByRole('heading', { name: 'Hello' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Hello', level: 1 })).toBeVisible();
     const speaker = await openSpeakerView(page);
     await expect(speaker.getByRole('main')).toContainText('Take a vote.');
   });

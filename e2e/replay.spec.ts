@@ -57,7 +57,9 @@ test('the player’s controls stay in place and uncovered, and its caption keeps
 
   await test.step('a long caption is not clipped, and has the same size as a lesson’s', async () => {
     const sizes = () =>
-      caption.locator('p').evaluateAll((lines) => lines.slice(0, 2).map((p) => getComputedStyle(p).fontSize));
+      caption
+        .locator('h2, p')
+        .evaluateAll((lines) => lines.slice(0, 2).map((p) => getComputedStyle(p).fontSize));
     const clippedInPx = () =>
       caption.locator('[data-problem]').evaluate((box) => box.scrollHeight - box.clientHeight);
     await advanceBy(page, 8_000_000);

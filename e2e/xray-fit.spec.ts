@@ -31,7 +31,7 @@ test('inside views fit at 1280×720, grow on a projector, and are accessible', a
     await expect(page.getByRole('application', { name: 'Cluster' })).toBeFocused();
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('heading', { name: 'kube-apiserver' })).toBeVisible();
+    await expect(page.getByRole('main').getByRole('heading', { name: 'kube-apiserver' })).toBeVisible();
   });
 
   await test.step('in Present, the main parts of etcd and the scheduler are in view', async () => {

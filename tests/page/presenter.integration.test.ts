@@ -133,7 +133,7 @@ test('R replays the latest action of a lesson up to the current step, and return
 test('the clicker runs through a playlist and reveals an answer, and a reload keeps the place', async () => {
   const page = await openPlaylist();
   await page.getByRole('dialog').getByRole('button', { name: 'Present', exact: true }).click();
-  await expect(page.getByRole('heading', { name: 'Hello <i>class</i>' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Hello <i>class</i>', level: 1 })).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(runningLesson(page)).toHaveAttribute('data-step', 'who-chose-the-node');
   await expectPlace(page, 'lesson');

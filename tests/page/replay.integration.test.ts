@@ -140,7 +140,7 @@ test('a link and an embed open the scheduling step that was on screen', async ()
   await buttonOf(page, /^Score/)
     .first()
     .click();
-  const sentence = await captionOf(page).locator('p').first().text();
+  const sentence = await captionOf(page).locator('h2').text();
   const inReplay = new URL(await shareLink(page)).hash;
 
   // The same step, as Show scheduling opens it.
@@ -169,7 +169,7 @@ test('a link opens a failed Outcome, whose Diagnose button leads to the cause', 
   await page.eventually(() => page.session.playhead.isReplaying && page.session.playhead.playing).toBe(true);
   await captionOf(page).getByRole('button', { name: 'Pause' }).click();
   await barOf(page).getByRole('listitem').last().getByRole('button').last().click();
-  const sentence = await captionOf(page).locator('p').first().text();
+  const sentence = await captionOf(page).locator('h2').text();
   const { hash } = new URL(await shareLink(page));
   await page.close();
 

@@ -48,7 +48,7 @@ test('every step of the first Pod has a Chinese caption', async () => {
   await expect(page.locator('[data-caption]')).toContainText(CHINESE);
   expect(page.root.lang).toBe('zh-CN');
 
-  const lines = page.locator('[data-caption] p:not([role="log"] p)');
+  const lines = page.locator('[data-caption] h2, [data-caption] p:not([role="log"] p)');
   const runningUs = trace.objectHistory('pods/default/web').at(-1)?.atUs ?? 0;
   const captions = new Set<string>();
   for (let beforeUs = -1; playhead.us < runningUs && playhead.us !== beforeUs; ) {

@@ -119,7 +119,7 @@ export function Caption() {
   return (
     <section className={css.caption} aria-label={t('architecture.caption')} data-tour={tour !== null}>
       <div>
-        <p className={css.what}>{caption.isStepCurrent ? caption.why : caption.what}</p>
+        <h2 className={css.what}>{caption.isStepCurrent ? caption.why : caption.what}</h2>
         {caption.storyline ? (
           <StepList storyline={caption.storyline} />
         ) : (

@@ -25,7 +25,7 @@ export function Caption({ event, text: { what, why, problem, marked } }: Caption
   const reason = problem?.why ?? marked?.why;
   return (
     <div className={css.text} data-problem={problem !== undefined}>
-      <p className={css.what}>
+      <h2 className={css.what}>
         {event === 0 || problem !== undefined ? sentence : <Mention event={event} text={sentence} />}
         {problem !== undefined && (
           <button
@@ -37,7 +37,7 @@ export function Caption({ event, text: { what, why, problem, marked } }: Caption
             {t('story.diagnose')}
           </button>
         )}
-      </p>
+      </h2>
       <p className={css.why}>{reason === undefined ? why : <CodeText text={reason} colourOf={colourOf} />}</p>
     </div>
   );
