@@ -13,19 +13,31 @@ const codes = translationFiles('en').flatMap((file) =>
 const areas = [...new Set(codes.map((code) => code.slice(0, code.indexOf('.'))))];
 
 const AXE_SOURCE = readFileSync(join(ROOT, 'node_modules/axe-core/axe.min.js'), 'utf8');
-const GRAVE_IMPACTS = ['serious', 'critical'];
+/** WCAG 2.2 A and AA. axe has no rule for the A criteria that 2.2 has added. */
+const WCAG_TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
-interface AxeWindow {
-  readonly axe: { readonly _audit: { readonly rules: readonly { id: string; impact?: string }[] } };
+interface AxeRule {
+  readonly id: string;
+  readonly impact?: string;
+  readonly tags: readonly string[];
 }
 
-/** Loads axe once per document, and returns the rules whose findings are never serious. */
+interface AxeWindow {
+  readonly axe: { readonly _audit: { readonly rules: readonly AxeRule[] } };
+}
+
+const isChecked = ({ tags, impact }: AxeRule): boolean =>
+  tags.some((tag) => WCAG_TAGS.includes(tag)) ||
+  (tags.includes('best-practice') && (impact === 'serious' || impact === 'critical'));
+
+/** Loads axe once per document, and returns the rules to run. Only by name does axe run its experimental ones. */
 async function loadAxe(page: Page): Promise<string[]> {
   if (!(await page.evaluate(() => Object.hasOwn(window, 'axe')))) await page.evaluate(AXE_SOURCE);
-  return page.evaluate((grave) => {
+  const rules = await page.evaluate(() => {
     const { _audit: audit } = (window as unknown as AxeWindow).axe;
-    return audit.rules.flatMap(({ id, impact }) => (impact && !grave.includes(impact) ? [id] : []));
-  }, GRAVE_IMPACTS);
+    return audit.rules.map(({ id, impact = '', tags }) => ({ id, impact, tags }));
+  });
+  return rules.filter(isChecked).map(({ id }) => id);
 }
 
 /** A view that is still fading in has too little contrast. */
@@ -36,23 +48,21 @@ const finishAnimations = (page: Page): Promise<void> =>
         animation.finish();
   });
 
-/** No finding of axe that is serious or critical, by all rules or by those that are named. */
-export async function expectAccessible(page: Page, place: string, rules?: string[]): Promise<void> {
-  const minorRules = await loadAxe(page);
+/** axe finds nothing on the whole page, by any WCAG 2.2 A or AA rule or any serious best practice. */
+export async function expectAccessible(page: Page, place: string): Promise<void> {
+  const rules = await loadAxe(page);
   await finishAnimations(page);
   // With its own source, the builder would load axe twice for every scan.
-  const axe = new AxeBuilder({ page, axeSource: 'undefined' })
+  const { violations } = await new AxeBuilder({ page, axeSource: 'undefined' })
     // The other mode opens an extra page for every scan, to collect results from frames.
     .setLegacyMode()
-    .options({ resultTypes: ['violations'] });
-  const { violations } = await (rules ? axe.withRules(rules) : axe.disableRules(minorRules)).analyze();
-  const grave = violations
-    .filter(({ impact }) => GRAVE_IMPACTS.includes(impact ?? ''))
-    .map(
-      ({ id, nodes }) =>
-        `${id}: ${nodes.map((node) => `${node.target.join(' ')} ${node.failureSummary ?? ''}`).join('\n  ')}`,
-    );
-  expect.soft(grave, place).toEqual([]);
+    .options({ resultTypes: ['violations'] })
+    .withRules(rules)
+    .analyze();
+  const findings = violations.flatMap(({ id, nodes }) =>
+    nodes.map(({ target, html, failureSummary }) => `${id}: ${target.join(' ')} ${html} ${failureSummary}`),
+  );
+  expect.soft(findings, place).toEqual([]);
 }
 
 /** No text and no label on the screen is a code that has no template. */
