@@ -164,9 +164,8 @@ function OwnCluster({ layout }: { readonly layout: PageLayout }) {
   const isNarrow = useIsNarrow();
   // In a narrow window, the inspector is one of the panels.
   const hasSelection = useHasSelection();
-  const isReady = useSessionState(isPlaceReady);
   const isReplaying = useSessionState((state) => state.replay !== null);
-  const { isPresentation, isComparison, isWire, isBeside, caption, panels, side, hasBandCallout } = layout;
+  const { isPresentation, isWire, isBeside, caption, panels, side, hasBandCallout } = layout;
   return (
     <>
       <div
@@ -174,12 +173,7 @@ function OwnCluster({ layout }: { readonly layout: PageLayout }) {
         data-beside={isBeside}
         data-replay={isReplaying && !(isNarrow && hasSelection)}
       >
-        {!isReady && (
-          <div className={css.stage}>
-            <PlaceCover />
-          </div>
-        )}
-        {isReady && (isComparison ? <Comparison /> : <CanvasRow layout={layout} />)}
+        <Picture layout={layout} />
         {layout.hasPrompt && <Prompt />}
         {isPresentation && (
           <Suspense fallback={null}>
@@ -198,6 +192,16 @@ function OwnCluster({ layout }: { readonly layout: PageLayout }) {
         </SelectedInside>
       )}
     </>
+  );
+}
+
+function Picture({ layout }: { readonly layout: PageLayout }) {
+  const isReady = useSessionState(isPlaceReady);
+  if (isReady) return layout.isComparison ? <Comparison /> : <CanvasRow layout={layout} />;
+  return (
+    <div className={css.stage}>
+      <PlaceCover />
+    </div>
   );
 }
 

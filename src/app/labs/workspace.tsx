@@ -68,8 +68,8 @@ export function Workspace() {
   usePodHighlight();
   // These load while the worker runs the lab's setup.
   useEffect(() => {
-    preloadView(paneOf('terminal').View);
-    if (permitsMap) preloadClusterPicture();
+    void preloadView(paneOf('terminal').View);
+    if (permitsMap) void preloadClusterPicture();
   }, [permitsMap]);
   useEffect(() => {
     // A lab with starter code opens on the Code tab.

@@ -4,7 +4,13 @@ import type { Depth } from '../../ui/narration/depth.ts';
 import { architectureCanvasOf, layerOf, tourOf, viewOf } from '../../ui/session/canvas.ts';
 import type { ArchitecturePlace, Place } from '../../ui/session/place.ts';
 import { onClusterChange } from '../../ui/session/places/cluster-change.ts';
-import { definePlaces, goTo, type PlaceDefinition, updatePlace } from '../../ui/session/places/navigator.ts';
+import {
+  definePlaces,
+  goTo,
+  type PlaceDefinition,
+  previousPlaceOf,
+  updatePlace,
+} from '../../ui/session/places/navigator.ts';
 import { continueInPlayground } from '../../ui/session/places/open-cluster.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { isSnapshotOpen, openSnapshot } from '../../ui/session/snapshot-request.ts';
@@ -91,7 +97,7 @@ export function setUpPlaces(session: Session, depthOf: (place: Place) => Depth):
       settings: (place) => ({
         ...settings(place),
         canvas: { kind: place.view ?? playgroundView },
-        bottomTab: 'terminal',
+        ...(previousPlaceOf(session)?.kind !== 'snapshot' && { bottomTab: 'terminal' }),
       }),
       prepare: preparePlayground,
       activate: () => activatePlayground(session, (view) => (playgroundView = view)),

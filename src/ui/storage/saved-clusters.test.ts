@@ -73,7 +73,12 @@ test('the sample, a What if copy, an unopened link and a failed session are list
     link: sessionOf([WORK], { guest: 'abc', usedAt: { main: 0 } }),
     'failed a': sessionOf([WORK], { usedAt: { main: 5 } }),
   });
-  expect(labels.map((label) => label.split(' ').at(-1)).sort()).toEqual(['copy', 'failed', 'link', 'sample']);
+  expect(labels.map((label) => label.split(' ').at(-1) ?? '').sort()).toEqual([
+    'copy',
+    'failed',
+    'link',
+    'sample',
+  ]);
   expect(latest).toBeUndefined();
 });
 

@@ -78,8 +78,15 @@ function clustersIn(session: string, saved: SavedSession, isCurrent: boolean): r
     if (!usedAtMs && (origin === 'lesson' || own.length === 0)) return [];
     const actions = last.actions.map(({ action }) => action);
     const cluster = {
-      ...{ session, preset, origin, actions, usedAtMs, sessionUsedAtMs },
-      ...{ branch: last.id, branches: branches.map(({ id }) => id), name: branches[0]?.name ?? root.name },
+      session,
+      preset,
+      origin,
+      actions,
+      usedAtMs,
+      sessionUsedAtMs,
+      branch: last.id,
+      branches: branches.map(({ id }) => id),
+      name: branches[0]?.name ?? root.name,
     };
     // Earlier releases recorded no use. A copy in which the user only looked for their work must not hide that work.
     const flags = [canBeLatest(cluster), !own.every(isReadOnlyStep), isCurrent].map(Number);
