@@ -31,7 +31,10 @@ test('each step highlights one thing, and the cards stay in place', async () => 
     await expect(highlighted).toHaveCount(1);
     expect(await position()).toEqual(first);
   }
-  await expect(highlighted).toHaveAttribute('aria-label', 'Pod web, Running');
+  await expect(page.getByRole('button', { name: 'Pod web, Running' })).toHaveAttribute(
+    'aria-current',
+    'step',
+  );
 });
 
 test('in Present, the chapters list only what has happened or can still happen', async () => {

@@ -33,7 +33,7 @@ test('external requests reach a Service through a NodePort, and every Pod serves
   const clients = buttonOf(page, /^Clients, 10 requests\/s/);
   await expect(clients).toBeVisible();
   await advanceBy(page, 10_000_000);
-  await expect(clients).toHaveAttribute('aria-label', /, Requests succeed$/);
+  await expect(buttonOf(page, /^Clients, 10 requests\/s.*, Requests succeed$/)).toBeVisible();
   await expect(buttonOf(page, /^Service web, .*3 of 3 endpoints ready/)).toBeVisible();
   await expect(page.locator('[data-pod^="web-"]').filter({ hasText: /[1-9]\d* responses?/ })).toHaveCount(3);
   await expect(buttonOf(page, /^kube-apiserver, gets 0 of \d+ app requests/)).toBeVisible();
