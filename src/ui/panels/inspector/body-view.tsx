@@ -8,6 +8,7 @@ import { highlightHandlers } from '../../session/highlight.ts';
 import { type DiffRow, diffRows, shortUids } from './diff-rows.ts';
 import css from './inspector.module.css';
 import { Section } from './section.tsx';
+import './texts.ts';
 import { findYamlReferences } from './yaml-references.ts';
 
 type View = 'sent' | 'stored' | 'diff';

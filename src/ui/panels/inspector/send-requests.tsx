@@ -7,6 +7,7 @@ import type { ObjectNow } from '../../trace/trace-window.ts';
 import { RequestsPopover } from '../traffic/requests-popover.tsx';
 import css from './inspector.module.css';
 import { Section } from './section.tsx';
+import './texts.ts';
 
 /** People outside ask what is selected. */
 export function SendRequests() {
