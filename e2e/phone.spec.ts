@@ -17,8 +17,9 @@ const sceneOf = (page: Page): Locator => page.getByRole('region', { name: 'The p
 
 async function expectReadable(page: Page): Promise<void> {
   await settle(page);
-  // The folded terminal ends a long command with an ellipsis, on purpose.
-  const problems = (await textProblems(page)).filter((text) => !/^clipped: .*\(_command_/.test(text));
+  // The folded terminal has one line, and ends the command and its result with an ellipsis.
+  const isPrompt = (text: string) => /^clipped: (?:.*\(_command_|"pod\/web created")/.test(text);
+  const problems = (await textProblems(page)).filter((text) => !isPrompt(text));
   expect([...problems, ...(await smallTexts(page, 11))]).toEqual([]);
 }
 

@@ -166,7 +166,7 @@ function onlyOf(
   // Outside a lesson, a step that names what it draws shows no messages, at any depth.
   if (step.kind !== 'lesson' && step.subjects !== undefined) return [];
   // A story's last frame shows the result, not whatever is still on its way.
-  if (isStoryDepth && step.ending === 'done' && us <= step.standUs) return [];
+  if (step.ending === 'done' && (isStoryDepth ? us <= step.standUs : us === step.standUs)) return [];
   if (!isStoryDepth || step.kind !== 'lesson') return undefined;
   // One that has arrived has left its trail, even if it still waits for its response.
   return step.hops.filter((id) => (trace.hopById(id)?.dueAtUs ?? 0) > us);

@@ -51,10 +51,10 @@ export function Authentication({ model, facts }: StageProps): ReactNode {
   return (
     <>
       {credential}
-      <p className={css.user}>
+      <div className={css.user}>
         {prefix !== '' && <code>{prefix}</code>}
         <b>{name}</b>
-      </p>
+      </div>
       <p className={css.groups} title={facts.groups.join(', ')}>
         <span>{t('xray.api.groups')}</span> <code>{facts.groups.join(', ')}</code>
       </p>
