@@ -1,6 +1,7 @@
 import type { EtcdDetail, ViewStateDetail } from '../../../protocol/view-state.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { PropertyRow } from './section.tsx';
+import './texts.ts';
 
 /** What a part holds, in rows, from what feeds its picture: for parts that give no rows of their own. Names have templates `inspector.row.…`. */
 export function detailRows(detail: ViewStateDetail, t: Translate): readonly PropertyRow[] {
