@@ -18,7 +18,6 @@ interface Props {
   readonly wire?: Wire;
   readonly opacity?: number | string;
   readonly role?: string;
-  readonly 'aria-label'?: string;
   readonly 'aria-current'?: string;
 }
 
@@ -47,10 +46,14 @@ function addFrame(shapes: OverlayShapes, frame: Partial<Frame>, { parent, opacit
   shapes.wires.push(...wires.map(faded));
 }
 
-/** A button is a message. Its label names the verb and both ends. */
+/** A button is a message. Its title names the verb and both ends. */
 function addButton(shapes: OverlayShapes, props: Props, { parent, opacity }: Inherited): string {
   const id = `${props['aria-current'] ? 'current-' : ''}message:${shapes.items.filter(({ target }) => target).length + 1}`;
-  const target = { kind: 'group', id, label: props['aria-label'] ?? '' } as const;
+  const title = Children.toArray(props.children).find(
+    (child) => isValidElement(child) && child.type === 'title',
+  );
+  const label = isValidElement<{ readonly children: string }>(title) ? title.props.children : '';
+  const target = { kind: 'group', id, label } as const;
   shapes.items.push({
     id,
     parent,

@@ -2,6 +2,7 @@
 import type { RuleTraversal } from '../../../protocol/view-state.ts';
 import type { TranslatableText } from '../../kit/i18n.ts';
 import { chainPurposeOf, describeRule } from '../../inside/node-kernel/describe-rule.ts';
+import './texts.ts';
 
 const say = (code: string, params: TranslatableText['params']): TranslatableText => ({
   code: `inspector.road.why.${code}`,
