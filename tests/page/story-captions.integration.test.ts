@@ -37,6 +37,14 @@ test('each step highlights one thing, and the cards stay in place', async () => 
   );
 });
 
+test('at the end of a story, the Playground offers what to try next', async () => {
+  const page = await openInSlowMotion(1);
+  await runAndAdvance(page, RUN_WEB, 12_000_000);
+  await page.getByRole('button', { name: 'Try next' }).click();
+  await page.getByRole('menuitem', { name: 'Switch its node off' }).click();
+  await page.eventually(() => page.session.trace.faultsAt(nowUs(page)).length).toEqual(1);
+});
+
 test('in Present, the chapters list only what has happened or can still happen', async () => {
   const page = await openInSlowMotion(1);
   await runAndAdvance(page, RUN_WEB, 12_000_000);

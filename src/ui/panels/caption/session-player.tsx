@@ -19,6 +19,9 @@ import { Transport } from '../transport/transport.tsx';
 import { ChapterStrip, LookInsideButton, SceneStrip } from './chapter-strip.tsx';
 
 // What is tried at an end is worked out from the whole cluster: the first picture needs none of it.
+const SuggestionButton = lazy(async () => ({
+  default: (await import('../suggestions/suggestion-row.tsx')).SuggestionButton,
+}));
 const SuggestionRow = lazy(async () => ({
   default: (await import('../suggestions/suggestion-row.tsx')).SuggestionRow,
 }));
@@ -91,6 +94,7 @@ function AllButtons({
   return (
     <>
       {look === 'slim' && <LookInsideButton caption={caption} size="medium" />}
+      {look === 'slim' && !isReplay && suggestionsAfter(caption, SuggestionButton)}
       {hasTransport && !isReplay && <PaceMenu />}
       {hasSteps || look === null ? (
         <Buttons caption={look === null ? null : caption} opening={opening} />
@@ -116,11 +120,11 @@ function Rows({ look, hasTransport, opening, caption }: PartProps) {
 }
 
 /** What to try after a story's end. The scene ends in What if instead. */
-function suggestionsAfter(caption: CaptionState): ReactNode {
+function suggestionsAfter(caption: CaptionState, View = SuggestionRow): ReactNode {
   if (caption.storyStep?.ending === undefined || caption.storyStep.kind === 'motion') return false;
   return (
     <Suspense fallback={null}>
-      <SuggestionRow caption={caption} />
+      <View caption={caption} />
     </Suspense>
   );
 }

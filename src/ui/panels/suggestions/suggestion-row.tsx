@@ -7,7 +7,34 @@ import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 import css from './ending.module.css';
 import { SuggestionCommands } from './suggestion-commands.tsx';
 import { runSuggestion } from './run-suggestion.ts';
+import type { Suggestion } from './suggestions.ts';
 import { useSuggestions } from './use-suggestions.ts';
+
+function SuggestionMenu({ tries }: { readonly tries: readonly Suggestion[] }) {
+  const t = useText();
+  const session = useSession();
+  return (
+    <Menu
+      label={t('story.tryNext')}
+      align="end"
+      side="top"
+      lines={tries.map((entry) => ({
+        kind: 'item',
+        id: entry.id,
+        label: t.say(entry.title),
+        onSelect: () => void runSuggestion(session, entry),
+      }))}
+    >
+      <Button>{t('story.tryNext')}</Button>
+    </Menu>
+  );
+}
+
+/** For the Playground, whose player has room for one button. */
+export function SuggestionButton({ caption }: { readonly caption: CaptionState }) {
+  const tries = useSuggestions(caption);
+  return tries.length > 0 && <SuggestionMenu tries={tries} />;
+}
 
 /** The same three things where there is no column for them: side by side, or behind one button where the row is short. */
 export function SuggestionRow({ caption }: { readonly caption: CaptionState }) {
@@ -31,19 +58,7 @@ export function SuggestionRow({ caption }: { readonly caption: CaptionState }) {
         ))}
       </div>
       <div className={css.folded}>
-        <Menu
-          label={t('story.tryNext')}
-          align="end"
-          side="top"
-          lines={tries.map((entry) => ({
-            kind: 'item',
-            id: entry.id,
-            label: t.say(entry.title),
-            onSelect: () => void runSuggestion(session, entry),
-          }))}
-        >
-          <Button>{t('story.tryNext')}</Button>
-        </Menu>
+        <SuggestionMenu tries={tries} />
       </div>
       <SuggestionCommands size="small" tries={tries} />
     </div>
