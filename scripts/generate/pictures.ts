@@ -7,6 +7,7 @@ import { basename, join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { parseScenario } from '../../src/engine/world/scenario-file/scenario.ts';
 import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
+import { toEngineAction } from '../../src/lessons/format/lesson-action.ts';
 import { readLessonFolder } from '../build/lesson-files.ts';
 import {
   computeFirstPodLifecycle,
@@ -16,6 +17,7 @@ import {
   goToStoryStep,
   type Moment,
   openLesson,
+  performAndAdvance,
   runServiceTraffic,
   settle,
   waitForWorld,
@@ -270,6 +272,8 @@ async function take(stage: PageHarness, shot: Shot, path: string): Promise<void>
     .getByText(/^Loading/)
     .first()
     .waitFor({ state: 'hidden' });
+  // Without a pointer, the browser takes the script's navigation for the keyboard's.
+  await page.evaluate(() => document.querySelector<HTMLElement>('[data-focus-ring]')?.blur());
   await page.screenshot({ path, animations: 'disabled' });
   await page.context().close();
 }
@@ -286,13 +290,20 @@ async function publish(page: Page): Promise<void> {
   await page.goto(PUBLISHED_AT);
 }
 
-/** Takes the first suggestion at the lesson's end, which shows both runs side by side. */
+/** Longer than three Pods take to be replaced one after the other. */
+const REPLACED_IN_US = 30_000_000;
+
+/** Performs the lesson's actions in the Playground, and takes the first suggestion, which shows both runs side by side. */
 async function liveLostRequests(page: Page): Promise<void> {
+  await waitForWorld(page);
+  await enterSlowMotion(page);
   const { lesson } = readLessonFolder(
     join(import.meta.dirname, '../../src/lessons/content/rolling-update-loses-requests'),
   );
-  await openLesson(page, `${lesson.id}:${lesson.steps.length}`);
-  await page.getByRole('button', { name: 'Rerun with a preStop delay' }).click();
+  for (const act of [...lesson.setup, ...lesson.steps].flatMap(({ acts }) => acts.slice(0, 1)))
+    await performAndAdvance(page, toEngineAction(act, []), REPLACED_IN_US);
+  await page.getByRole('button', { name: 'Try next' }).click();
+  await page.getByRole('menuitem', { name: 'Rerun with a preStop delay' }).click();
   await page
     .getByText(/of \d+ lost/)
     .last()
