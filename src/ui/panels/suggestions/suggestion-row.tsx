@@ -33,7 +33,7 @@ function SuggestionMenu({ tries }: { readonly tries: readonly Suggestion[] }) {
 /** For the Playground, whose player has room for one button. */
 export function SuggestionButton({ caption }: { readonly caption: CaptionState }) {
   const tries = useSuggestions(caption);
-  return tries.length > 0 && <SuggestionMenu tries={tries} />;
+  return tries.length === 0 ? null : <SuggestionMenu tries={tries} />;
 }
 
 /** The same three things where there is no column for them: side by side, or behind one button where the row is short. */
