@@ -74,7 +74,7 @@ steps:
       - { value: "0", text: not-stored }
     answer: { count: pods/default/web, at: write-succeeds }
     wrong: { "0": quorum-is-enough }
-    subjects: ["raft:timers", "if:apiserver=kubectl run web"]
+    subjects: ["raft:timers", "if:apiserver=kubectl run web …"]
 
   - say: write-succeeds
     numbered: no

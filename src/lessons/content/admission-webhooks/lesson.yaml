@@ -29,11 +29,11 @@ setup:
 steps:
   - question: extra-container
     replaces: [server]
-    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "with:pod=web", "with:sidecar=proxy", "hide:configuration", "with:command=run web"]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "with:pod=web", "with:sidecar=proxy", "hide:configuration", "with:command=run web …"]
 
   - say: configuration
     chapter: store
-    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "hide:policy", "with:command=run web"]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "hide:policy", "with:command=run web …"]
 
   - say: review
     do: { kubectl: "run web --image=nginx:1.27" }
@@ -60,7 +60,7 @@ steps:
       - { value: "0", text: not-created }
     answer: { count: pods/default/api, at: rejected }
     wrong: { "1": fails-closed }
-    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "hide:policy", "with:command=run api"]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "hide:policy", "with:command=run api …"]
 
   - say: rejected
     do: { kubectl: "run api --image=nginx:1.27" }
@@ -76,7 +76,7 @@ steps:
     until: { prints: injector patched }
     choose: [0, 1, 2]
     answer: { running: default/api, at: admitted }
-    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "with:command=run api"]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "with:command=run api …"]
 
   - say: admitted
     replaces: [one-container]

@@ -75,8 +75,9 @@ steps:
   - say: pages-at-last
     replaces: [{ step: two-layers, numbered: no }]
     until: { requests: "200", count: 20 }
-    wait: 4s
-    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules", clients]
+    # The controller publishes the address once a minute. Unlike a condition, a wait lets older links go on sooner.
+    wait: 60s
+    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules", "with:ADDRESS", clients]
 
   - check: without-the-paper
     choose:

@@ -28,7 +28,7 @@ steps:
       - { value: "0", text: refuses-it }
     answer: { count: deployments.apps/default/shop, at: created }
     wrong: { "0": too-early }
-    subjects: ["quota:resourcequotas/default/small", "hide:request", "with:command=create deployment shop --replicas=4"]
+    subjects: ["quota:resourcequotas/default/small", "hide:request", "with:command=create deployment shop … --replicas=4"]
 
   - say: created
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=4" }

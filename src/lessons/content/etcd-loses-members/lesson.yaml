@@ -26,7 +26,7 @@ steps:
       - { value: "0", text: not-stored }
     answer: { count: "pods/default/{pod1}", at: one-is-stored }
     wrong: { "0": all-needed }
-    subjects: ["raft:members", etcd-3, "if:etcd-3=stopped", "if:apiserver=kubectl run {pod1}"]
+    subjects: ["raft:members", etcd-3, "if:etcd-3=stopped", "if:apiserver=kubectl run {pod1} …"]
 
   - break: one-goes
     offer:

@@ -15,7 +15,7 @@ goal:
   - { object: pods/default/web, has: { status.phase: Running, metadata.labels.tier: "*" } }
 steps:
   - question: who-told-them
-    subjects: ["watches:pods/default/web", "hide:watches", "hide:filters", "if:record:pods/default/web=kubectl run web"]
+    subjects: ["watches:pods/default/web", "hide:watches", "hide:filters", "if:record:pods/default/web=kubectl run web …"]
 
   - say: asked-once
     chapter: choose
@@ -30,7 +30,7 @@ steps:
     answer: { messages: { message: GET, from: kube-scheduler/cp-1, about: "/api/v1/pods?*" }, since: how-often, at: it-is-told }
     wrong: { 1+: M36 }
     hints: 1
-    subjects: ["watches:pods/default/web", "hide:filters", "if:scheduler", "if:record:pods/default/web=kubectl run web"]
+    subjects: ["watches:pods/default/web", "hide:filters", "if:scheduler", "if:record:pods/default/web=kubectl run web …"]
 
   - say: it-is-told
     do: { kubectl: "run web --image=nginx:1.27" }

@@ -17,7 +17,7 @@ goal:
 steps:
   - question: intro
     replaces: [kubeconfig]
-    subjects: ["connection:kubectl", "with:kubeconfig", "with:command=create deployment web"]
+    subjects: ["connection:kubectl", "with:kubeconfig", "with:command=create deployment web --image=nginx:1.27"]
 
   - say: discovery
     replaces: [resources]
@@ -31,7 +31,7 @@ steps:
       - { value: "3", text: three-posts }
     answer: { messages: { message: POST, from: kubectl }, since: discovery, at: controllers }
     wrong: { "3": only-the-deployment }
-    subjects: ["connection:kubectl", "with:kubeconfig", "with:command=create deployment web", "with:missing=Deployment,ReplicaSet,Pod"]
+    subjects: ["connection:kubectl", "with:kubeconfig", "with:command=create deployment web --image=nginx:1.27", "with:missing=Deployment,ReplicaSet,Pod"]
 
   - say: request
     replaces: [response]

@@ -70,7 +70,7 @@ steps:
   - break: cut-it
     offer:
       - { text: delete-them, kubectl: "delete pods -l app=shop" }
-    subjects: ["keepalive:services/default/shop", services/default/shop, clients, "with:conntrack", "if:backends=delete pods"]
+    subjects: ["keepalive:services/default/shop", services/default/shop, clients, "with:conntrack", "if:backends=delete pods …"]
 
   - say: torn
     until: { message: RST, to: clients }

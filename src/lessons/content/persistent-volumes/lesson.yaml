@@ -35,7 +35,7 @@ steps:
     choose: [Bound, Pending]
     answer: { field: status.phase, of: persistentvolumeclaims/default/db-data, at: waits-for-a-pod }
     wrong: { Bound: not-immediate }
-    subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:policy", "hide:states"]
+    subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:states"]
 
   - say: waits-for-a-pod
     do: { terminal: "sleep 10; kubectl get pvc" }

@@ -48,7 +48,7 @@ steps:
       - { value: "0", text: refused-again }
     answer: { count: deployments.apps/default/shop, at: still-refused }
     wrong: { "1": no-way-past }
-    subjects: ["components:cluster", "with:command=create deployment shop --replicas=2"]
+    subjects: ["components:cluster", "with:command=create deployment shop … --replicas=2"]
 
   - break: still-refused
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }

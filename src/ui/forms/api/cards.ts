@@ -76,11 +76,11 @@ export function shortResultOf(line: string): string {
   return result.indexOf(' ') > WORD_LETTERS_MAX ? result.replace(/^[^/ ]+[/ ]/, '') : result;
 }
 
-/** Without an image, or a namespace that would fill a line. Of a patch, only a field that it removes. */
+/** An ellipsis replaces an image, or a namespace that would fill a line. Of a patch, only a field that it removes is kept. */
 const shortCommandOf = (line: string): string =>
   line
     .replace(/ (?:-p|--patch|--type)\b.*/s, (patch) => ` … ${/"\w+":null/.exec(patch)?.[0] ?? ''}`.trimEnd())
-    .replaceAll(/ --image=\S+| -n \S{10,}/g, '')
+    .replaceAll(/ --image=\S+| -n \S{10,}/g, ' …')
     .replaceAll(/\S+/g, (part) => elide(part, WORD_LETTERS_MAX));
 
 /** Output that takes several lines is left out. */

@@ -385,7 +385,7 @@ export const componentsForm = defineForm(declaration, (reading) => {
   const next = reading.setting('with:command');
   const short = command && {
     ...command,
-    prompt: { ...command.prompt, text: command.prompt.text.replace(/ --image=\S+/, '') },
+    prompt: { ...command.prompt, text: command.prompt.text.replace(/ --image=\S+/, ' …') },
     output: command.output.map((line) =>
       line.stream === 'stderr' ? line : { ...line, text: shortResultOf(line.text) },
     ),

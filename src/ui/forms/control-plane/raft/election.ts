@@ -81,7 +81,7 @@ function drawIsolation(scene: Scene, { id, role }: Member, cell: Rect): void {
     .faultsAt(pose.us)
     .some(({ sinceUs }) => etcdDetailAt(trace, id, sinceUs - 1)?.role === 'Leader');
   const text = clipped(
-    t(hasLed ? 'raft.steppedDown' : 'raft.cutOff'),
+    t(hasLed ? 'raft.steppedDown' : 'raft.cannotVote'),
     sketch.scale.label,
     cell.width,
     TONES.bad,

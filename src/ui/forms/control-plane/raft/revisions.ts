@@ -12,6 +12,7 @@ import {
   centred,
   icon,
   INK,
+  inkOf,
   LINE,
   paragraph,
   QUIET,
@@ -164,6 +165,7 @@ function drawStore(chart: Chart, store: 'v2' | 'v3', top: number, height: number
   const name = (isNarrow ? row : column)(
     { gap: isNarrow ? 6 : 0 },
     bold(`etcd ${store}`, scale.subject),
+    bold(t(`raft.medium.${store}`), scale.label, inkOf(KEPT)),
     word(t(`raft.keeps.${store}`), scale.label, 'var(--t2)'),
   );
   sketch.place(`name:${store}`, name, point(area.x + scale.padding, isNarrow ? top : top + height / 2), [

@@ -51,7 +51,7 @@ import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 const BACKENDS_MAX = 2;
 const RULES_MAX = 2;
 const DOTS = { columns: 16, rows: 16 } as const;
-const WEIGHT = 'nginx.ingress.kubernetes.io/canary-weight';
+const PREFIX = 'nginx.ingress.kubernetes.io/';
 const NO_CONTROLLER: IngressDetail = { kind: 'ingress', rules: [], moreRules: 0, latest: null, counts: {} };
 
 interface Backend extends FormPod {
@@ -208,12 +208,11 @@ function controllerBox(reading: Reading, { rules, moreRules, latest }: IngressDe
   );
 }
 
-function addressField({ status }: Ingress, reading: Reading): Field {
+function addressField({ status }: Ingress, { t }: Reading): Field {
   const { ip, hostname = ip } = status?.loadBalancer?.ingress?.[0] ?? {};
-  if (hostname !== undefined) return plain('ADDRESS', hostname);
-  // A running controller takes up to a minute to publish it.
-  const state = addonsAt(reading, 'ingress').length > 0 ? 'pending' : 'empty';
-  return { ...plain('ADDRESS', reading.t(`form.routing.${state}`)), look: 'blank' };
+  return hostname === undefined
+    ? { ...plain('ADDRESS', t('form.routing.empty')), look: 'blank' }
+    : plain('ADDRESS', hostname);
 }
 
 /** The first rule of an Ingress, and the address that a controller has given it. */
@@ -232,17 +231,27 @@ const MARKABLE = ['host', 'Service', 'ADDRESS', 'canary-weight'] as const;
 
 const isRecord = (key: string): boolean => key.startsWith('ingresses.') || key.startsWith(ROUTES);
 
+/** An annotation has no effect without its prefix, so even a phone marks the omission. */
+function canaryFields(canary: string | undefined, weight: string, isNarrow: boolean): readonly Field[] {
+  const weighted: Field = { ...plain('…/canary-weight', weight), look: 'stamp' };
+  if (isNarrow) return [weighted];
+  return [plain(PREFIX, ''), ...(canary === undefined ? [] : [plain('…/canary', canary)]), weighted];
+}
+
 /** The Ingresses and HTTPRoutes among the subjects. One that has been deleted is dashed. */
-function recordsOf(reading: Reading, scale: Scale): readonly Box[] {
+function recordsOf(reading: Reading, { scale, isNarrow }: Sketch): readonly Box[] {
   const { trace, us, subjects, cluster, t } = reading;
   return subjects.filter(isRecord).flatMap((key) => {
     const object = lastVersionOf(trace, key, us);
     if (!object) return [];
-    const [isAbsent, weight] = [cluster.index.get(key) === undefined, object.metadata.annotations?.[WEIGHT]];
+    const isAbsent = cluster.index.get(key) === undefined;
+    const [canary, weight] = ['canary', 'canary-weight'].map(
+      (name) => object.metadata.annotations?.[PREFIX + name],
+    );
     const kind = key.startsWith(ROUTES) ? 'HTTPRoute' : 'Ingress';
     const fields = [
       ...(reading.has('with:rules') && kind === 'Ingress' ? ruleFields(object, reading) : []),
-      ...(weight ? [{ ...plain('canary-weight', weight), look: 'stamp' as const }] : []),
+      ...(weight ? canaryFields(canary, weight, isNarrow) : []),
     ];
     const small = { ...scale, subject: Math.min(20, scale.subject) };
     const record = paper(
@@ -250,7 +259,7 @@ function recordsOf(reading: Reading, scale: Scale): readonly Box[] {
       small,
       ...(isAbsent ? [plain('', t('stage.gone'))] : fields).map((field) => ({
         ...fieldRow(field, INK, small),
-        ...(MARKABLE.some((name) => name === field.name && reading.has(`with:${name}`)) && {
+        ...(MARKABLE.some((name) => field.name.endsWith(name) && reading.has(`with:${name}`)) && {
           paint: HIGHLIGHT,
         }),
       })),
@@ -260,7 +269,7 @@ function recordsOf(reading: Reading, scale: Scale): readonly Box[] {
 }
 
 /** The canary Ingress that a question supposes. */
-function plannedCanary(reading: Reading, scale: Scale): readonly Box[] {
+function plannedCanary(reading: Reading, { scale, isNarrow }: Sketch): readonly Box[] {
   const weight = reading.setting('with:weight');
   if (weight === undefined) return [];
   const small = { ...scale, subject: Math.min(20, scale.subject) };
@@ -268,7 +277,7 @@ function plannedCanary(reading: Reading, scale: Scale): readonly Box[] {
     paper(
       { key: 'planned', kind: 'Ingress', name: 'canary', colour: INK, isAbsent: true },
       small,
-      fieldRow({ ...plain('canary-weight', weight), look: 'stamp' }, INK, small),
+      ...canaryFields('true', weight, isNarrow).map((field) => fieldRow(field, INK, small)),
     ),
   ];
 }
@@ -300,7 +309,7 @@ function drawPipes(
     const to = sketch.rectOf(podId(pod.key));
     const y = centreOf(from).y + (i - (backends.length - 1) / 2) * full * 1.4;
     // Lower pipes turn earlier when they go down, and later when they go up, so that none merge.
-    const turn = backends.length > 2 ? 0.8 * (1 + (centreOf(to).y < y ? i : backends.length - 1 - i)) : 1.6;
+    const turn = (backends.length > 2 ? 0.8 : 1.3) * (1 + (centreOf(to).y < y ? i : backends.length - 1 - i));
     const [x, end] = [from.x - scale.subject * turn, point(rightOf(to), centreOf(to).y)];
     const points = isNarrow ? elbowBetween(from, to) : [point(from.x, y), point(x, y), point(x, end.y), end];
     const look =
@@ -371,9 +380,9 @@ export const routingForm = defineForm(declaration, (reading) => {
     );
     const result = request && { ...statusBox(resultOf(request, t), scale), cue: 0.7 };
     const clients = clientsPanel(sketch, t, ...requestBox(reading, detail, scale), result);
-    const records = [...recordsOf(reading, scale), ...plannedCanary(reading, scale)];
+    const records = [...recordsOf(reading, sketch), ...plannedCanary(reading, sketch)];
     const hasRules = reading.has('with:rules');
-    const drop = row({ height: scale.subject * Math.min(records.length, 1) * (hasRules ? 9 : 3) });
+    const drop = row({ height: scale.subject * Math.min(records.length, 1) * (hasRules ? 9 : 7) });
     const gap = (width: number) => lane(scale.subject * width);
     // Users are on the right, as in the whole cluster.
     sketch.fill(

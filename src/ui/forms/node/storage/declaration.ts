@@ -4,7 +4,7 @@ import { declareForm, type ReadingOf } from '../../declare.ts';
 export const declaration = declareForm({
   name: 'storage',
   place: 'kubelet',
-  summary: 'The Pod, its claim, the volume and its files',
+  summary: 'The Pod, its claim, the provisioner, the volume and its files',
   appliesTo: ['persistentvolumeclaims/*'],
   options: ['hide:policy', 'hide:states', 'hide:affinity', 'hide:verdicts', 'with:data'],
   conclusions: ['hide:verdicts'],

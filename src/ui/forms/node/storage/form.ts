@@ -1,4 +1,5 @@
 /** A Pod, its claim and its volume as records, above the node that has the disk. Data never passes through the records. */
+import { LOCAL_PATH } from '../../../../kube/api/storage-class.ts';
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import { PROVISIONED_BY } from '../../../../kube/pods/volumes.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
@@ -44,14 +45,15 @@ import type { FormReading } from '../../form.ts';
 import { connect } from '../../parts/connect.ts';
 import { keep, moreBox } from '../../parts/fold.ts';
 import { statusBox } from '../../parts/marks.ts';
-import { etcdPanel, panel } from '../../parts/panels.ts';
+import { etcdPanel, panel, titleRow } from '../../parts/panels.ts';
 import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
-import { fieldRow, type FormRecord, paper } from '../../parts/records.ts';
+import { fieldRow, type FormRecord, paper, stackedField } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const NODES_MAX = 3;
 const FILES_MAX = 2;
+const BINDING_MODE = 'volumeBindingMode';
 
 interface Card extends FormRecord {
   readonly fields: readonly Field[];
@@ -172,7 +174,7 @@ interface Storage {
 
 const classField = ({ volumeBindingMode, reclaimPolicy }: StorageClass, isBound: boolean): Field =>
   !isBound && volumeBindingMode === 'WaitForFirstConsumer'
-    ? { ...plain('', volumeBindingMode), look: 'stamp' }
+    ? { ...plain(BINDING_MODE, volumeBindingMode), look: 'stamp' }
     : plain('reclaimPolicy', reclaimPolicy ?? 'Delete');
 
 const sizeField = (label: string, amounts: Readonly<Record<string, unknown>> | undefined): Field =>
@@ -221,8 +223,8 @@ function cardsOf(reading: Reading, { claim, volume, pod }: Storage, colour: stri
             ...none,
             key: 'pod',
             fields: policy
-              .filter(({ value }) => value === 'WaitForFirstConsumer')
-              .map((field) => ({ ...field, value: t('form.storage.consumer') })),
+              .filter(({ value }) => value === 'WaitForFirstConsumer' && !reading.has('hide:states'))
+              .map((field) => ({ ...field, name: '', value: t('form.storage.consumer') })),
           }),
     },
     {
@@ -267,14 +269,14 @@ function isWaitingForConsumer(pod: Card, claim: Card): boolean {
 
 const bothExist = (left: Card, right: Card): boolean => !left.isAbsent && !right.isAbsent;
 
-function drawLinks(sketch: Sketch, cards: readonly Card[], isDynamic: boolean, t: Translate): void {
-  for (const [i, name] of (['uses', 'bound', 'creates'] as const).entries()) {
+function drawLinks(sketch: Sketch, cards: readonly Card[], t: Translate): void {
+  for (const [i, name] of (['uses', 'bound'] as const).entries()) {
     const [left, right] = [cards[i], cards[i + 1]];
     // On a phone, the claim and the volume are in different rows.
     if (left === undefined || right === undefined || (name === 'bound' && sketch.isNarrow)) continue;
     const isAwaited = name === 'uses' && isWaitingForConsumer(left, right);
-    const isLinked = bothExist(left, right) && (name !== 'creates' || isDynamic);
-    const [from, to] = name === 'creates' || isAwaited ? [right, left] : [left, right];
+    const isLinked = bothExist(left, right);
+    const [from, to] = isAwaited ? [right, left] : [left, right];
     const verb = sketch.isNarrow ? '' : t(`form.storage.${isAwaited ? 'waits' : name}`);
     connect(sketch, recordId(from.key), recordId(to.key), {
       id: `link:${i}`,
@@ -283,6 +285,47 @@ function drawLinks(sketch: Sketch, cards: readonly Card[], isDynamic: boolean, t
       ...((isLinked || isAwaited) && { colour: INK, verb, hasArrow: name !== 'bound' }),
     });
   }
+}
+
+/** The program that has created the volume, or will. A StorageClass only names it. */
+function provisionerOf({ cluster }: Reading, { claim, volume }: Storage): string | undefined {
+  if (volume) return volume.metadata.annotations?.[PROVISIONED_BY];
+  const key = `storageclasses.storage.k8s.io/${claim.spec.storageClassName}`;
+  // No other provisioner runs in the cluster.
+  return cluster.index.get<StorageClass>(key)?.provisioner === LOCAL_PATH ? LOCAL_PATH : undefined;
+}
+
+const provisionerBox = (name: string, { scale, isNarrow }: Sketch, t: Translate): Box =>
+  panel(
+    { id: 'provisioner', padding: [scale.gap / 2, scale.padding] },
+    scale,
+    titleRow(
+      'controllers',
+      t('form.storage.provisioner'),
+      { ...scale, subject: scale.label },
+      !isNarrow && code(elide(name, 22), scale.label, 'var(--t2)'),
+    ),
+  );
+
+/** The provisioner is above the class, or on a phone below it. */
+function drawProvisioning(
+  sketch: Sketch,
+  [, , volume, storageClass]: readonly Card[],
+  hasVolume: boolean,
+  t: Translate,
+): void {
+  if (volume === undefined) return;
+  const { isNarrow, scale } = sketch;
+  if (storageClass)
+    connect(sketch, recordId(storageClass.key), 'provisioner', { id: 'names', at: 0.7, isDotted: true });
+  const [from, to] = [sketch.rectOf('provisioner'), sketch.rectOf(recordId(volume.key))];
+  const [x, { y }] = [Math.min(to.x + to.width * (isNarrow ? 0.8 : 0.3), from.x - scale.gap), centreOf(from)];
+  const points = [point(from.x, y), point(x, y), point(x, isNarrow ? bottomOf(to) : to.y)];
+  if (!hasVolume) return sketch.wire('provisions', points, { colour: QUIET, width: 2.5, isDotted: true });
+  sketch.wire('provisions', points, { colour: INK, width: 2.5, hasArrow: true });
+  if (isNarrow) return;
+  const verb = bold(t(volume.isAbsent ? 'form.storage.deletes' : 'form.storage.creates'), scale.label);
+  sketch.label('provisions', verb, point(x - scale.gap, y), ANCHORS.right);
 }
 
 /** Until it has a volume, a claim points at its class. */
@@ -342,6 +385,7 @@ export const storageForm = defineForm(declaration, (reading) => {
   );
   const colour = cluster.colourOf(claim);
   const cards = cardsOf(reading, { claim, volume, pod }, colour);
+  const provisioner = provisionerOf(reading, { claim, volume, pod });
   const disk = volume && diskOf(reading, volume, cluster.index.get(volumeKey) === undefined, pod);
   const blockOf = (own: Pod): FormPod => ({ ...formPodOf(own, reading), colour });
   const mounted = pod?.spec.nodeName === disk?.node ? pod : undefined;
@@ -361,7 +405,11 @@ export const storageForm = defineForm(declaration, (reading) => {
         one,
         scale,
         ...one.fields.map((field) =>
-          fieldRow(field, colour, field.value.length > 13 ? { ...scale, subject: scale.label } : scale),
+          (field.name === BINDING_MODE ? stackedField : fieldRow)(
+            field,
+            colour,
+            field.value.length > 13 ? { ...scale, subject: scale.label } : scale,
+          ),
         ),
         one.kind === 'Pod' && morePods(others, scale, t),
       ),
@@ -420,14 +468,17 @@ export const storageForm = defineForm(declaration, (reading) => {
       (one) => one.name === disk?.node,
       ({ notes }) => notes.length === 0,
     );
+    const program =
+      provisioner !== undefined && row({ justify: 'end' }, provisionerBox(provisioner, sketch, t));
+    const records = etcdPanel(
+      { ...scale, subject: scale.label },
+      { ...etcdShape({ emphasis: 'normal' }), padding: [scale.gap, scale.padding] },
+      ...(isNarrow ? [cards.slice(0, 2), cards.slice(2)] : [cards]).map(line),
+    );
     sketch.fill(
       column(
         { gap: scale.subject * 1.3 },
-        etcdPanel(
-          { ...scale, subject: scale.label },
-          { ...etcdShape({ emphasis: 'normal' }), padding: [scale.gap, scale.padding] },
-          ...(isNarrow ? [cards.slice(0, 2), cards.slice(2)] : [cards]).map(line),
-        ),
+        column({ gap: scale.gap }, ...(isNarrow ? [records, program] : [program, records])),
         column(
           { grow: 1, gap: scale.gap },
           row({ gap: scale.padding, align: 'stretch', grow: 1 }, ...hosts.map(host)),
@@ -435,11 +486,12 @@ export const storageForm = defineForm(declaration, (reading) => {
         ),
       ),
     );
-    drawLinks(sketch, cards, isProvisioned(volume), t);
+    drawLinks(sketch, cards, t);
+    if (program) drawProvisioning(sketch, cards, volume !== undefined, t);
     if (volume === undefined && !isNarrow) drawRequest(sketch, cards, t);
     if (disk === undefined) return;
     const [from, to] = [sketch.rectOf(recordId(volumeKey)), sketch.rectOf('disk')];
-    const y = bottomOf(sketch.rectOf('etcd')) + scale.subject * 0.6;
+    const y = bottomOf(sketch.rectOf(isNarrow && program ? 'provisioner' : 'etcd')) + scale.subject * 0.6;
     if (!disk.isGone)
       sketch.wire(
         'describes',

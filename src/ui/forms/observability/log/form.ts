@@ -46,6 +46,7 @@ const PEERS_MAX = 2;
 const MEMBERS_MAX = 3;
 const VERBS = ['write', 'read', 'ship', 'store'] as const;
 const FILE_LINES = 3;
+const INDEX = '_index';
 const HEALTH_TONES = { green: 'good', yellow: 'warning', red: 'bad' } as const;
 
 /** A lane has room for its verb. */
@@ -264,7 +265,7 @@ function fieldsOf(
           ['kubernetes.namespace', pod.metadata.namespace ?? ''],
         ]
       : []),
-    ...(count > 4 && index ? [['_index', index]] : []),
+    ...(count > 4 && index ? [[INDEX, index]] : []),
   ];
 }
 
@@ -291,6 +292,24 @@ function drawDocument(sketch: Sketch, document: Box, at: Rect | undefined, colou
   sketch.place('line', document, point(left, top), ANCHORS.top);
   if (!isNarrow)
     sketch.wire('pointer', [point(x, bottomOf(at)), point(x, top)], { colour, isDotted: true, width: 3 });
+}
+
+/** Logstash's output names the index, which is the document's last field. */
+function drawIndexChoice(
+  sketch: Sketch,
+  reached: readonly Rect[],
+  fields: readonly (readonly string[])[],
+  t: Translate,
+): void {
+  if (sketch.isNarrow || LOG_STAGES[reached.length - 1] !== 'shard' || fields.at(-1)?.[0] !== INDEX) return;
+  const parser = reached[LOG_STAGES.indexOf('logstash')] as Rect;
+  const [document, { gap, label, padding }] = [sketch.rectOf('line'), sketch.scale];
+  const [{ x }, y, edge] = [centreOf(parser), bottomOf(document) - padding - label * 0.65, document.x];
+  if (edge < x + 2 * gap) return;
+  const points = [point(x, bottomOf(parser)), point(x, y), point(edge, y)];
+  arrow(sketch, 'index', points, { colour: COLOUR, span: [0.3, 0.6] });
+  const verb = bold(t('form.log.picksIndex'), label, inkOf(COLOUR));
+  sketch.label('index', { ...verb, cue: 0.3 }, point(x - gap, y), ANCHORS.right);
 }
 
 /** The file's lines from the followed one on, or up to one that the user has chosen. */
@@ -425,6 +444,7 @@ export const logForm = defineForm(declaration, (reading) => {
     const top = sketch.rectOf('below').y;
     if (!subjects.includes(KUBECTL) || drawTerminal(sketch, reading, top))
       drawDocument(sketch, document, stations[count - 1], own.colour);
+    drawIndexChoice(sketch, stations.slice(0, litCount), fields, t);
     drawMatch(sketch);
   };
 });

@@ -4,7 +4,7 @@ import { declareForm, type ReadingOf } from '../../declare.ts';
 export const declaration = declareForm({
   name: 'autoscaler',
   place: 'kube-controller-manager',
-  summary: "Each Pod's CPU usage against the target. Only for a CPU utilization target.",
+  summary: "Each Pod's CPU usage against the target and its tolerance. Only for a CPU utilization target.",
   appliesTo: ['horizontalpodautoscalers.*'],
   options: ['hide:formula', 'hide:before', 'with:growth'],
   conclusions: ['hide:formula'],

@@ -39,6 +39,7 @@ import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from 
 import { fieldRow, paper } from '../../parts/records.ts';
 import { earlierOf, recordOf } from '../history.ts';
 import { declaration, type Reading } from './declaration.ts';
+import { recommendationOf, toleratedRangeOf, type Usage, utilizationOf } from './recommendation.ts';
 import { drawGrowth, drawLevel, drawTank, drawThreshold } from '../../parts/gauge.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
@@ -49,43 +50,40 @@ const POD_PITCH_MIN = 16;
 const MEASUREMENTS_MAX = 20;
 
 interface Status {
+  readonly currentReplicas?: number;
   readonly desiredReplicas?: number;
   readonly conditions?: readonly { readonly type: string; readonly status: string }[];
 }
 
 /** What the autoscaler had from metrics-server when it wrote its status. */
-interface Measurement {
+interface Measurement extends Usage {
   /** In percent of each Pod's request, by the Pod's key. A new Pod has none yet. */
   readonly percents: ReadonlyMap<string, number>;
-  readonly total: number;
   readonly desired: number;
 }
 
 function measurementsOf({ trace, key, us }: Reading, pods: readonly Pod[]): readonly Measurement[] {
   const recent = trace.objectHistory(key).filter(({ atUs }) => atUs <= us);
   return recent.slice(-MEASUREMENTS_MAX).map(({ atUs, object }) => {
-    const { conditions = [], desiredReplicas: desired = 0 } =
-      (object as { status?: Status } | null)?.status ?? {};
+    const {
+      conditions = [],
+      currentReplicas: replicas = 0,
+      desiredReplicas: desired = 0,
+    } = (object as { status?: Status } | null)?.status ?? {};
     const isActive = conditions.some((one) => one.type === 'ScalingActive' && one.status === 'True');
     const server = trace.dynamicComponents.presentAt(atUs).find(({ kind }) => kind === 'metrics-server');
     const usage =
       viewStateDetailOf(trace.viewStateAt(server?.id ?? '', atUs), 'metrics-server')?.milliCpu ?? {};
-    const percents = new Map(
-      pods.flatMap((pod) => {
-        const [used, requested] = [usage[keyOf(pod)], heldMilliCpuOf(pod)];
-        return isActive && used !== undefined && requested > 0
-          ? [[podKeyOf(pod), Math.floor((100 * used) / requested)] as const]
-          : [];
-      }),
-    );
-    return { percents, desired, total: [...percents.values()].reduce((sum, one) => sum + one, 0) };
+    const samples = pods.flatMap((pod) => {
+      const [used, requested] = [usage[keyOf(pod)], heldMilliCpuOf(pod)];
+      return isActive && used !== undefined && requested > 0 ? [{ key: podKeyOf(pod), used, requested }] : [];
+    });
+    const percents = new Map(samples.map((sample) => [sample.key, utilizationOf([sample])]));
+    return { percents, desired, replicas, measured: samples.length, average: utilizationOf(samples) };
   });
 }
 
 const peakOf = ({ percents }: Measurement): number => Math.max(0, ...percents.values());
-
-const wantedOf = ({ total, desired }: Measurement, target: number): number =>
-  Math.abs(total / desired / target - 1) <= 0.1 ? desired : Math.max(1, Math.ceil(total / target));
 
 interface Load {
   readonly pods: readonly FormPod[];
@@ -206,6 +204,34 @@ function drawUsage(
     );
 }
 
+/** The band around the target in which the average changes nothing. */
+function drawTolerance(
+  sketch: Sketch,
+  { target, spec }: Load,
+  plot: Rect,
+  yOf: (percent: number) => number,
+  t: Translate,
+): void {
+  const [[low, high], { label, subject }] = [toleratedRangeOf(target, spec.behavior), sketch.scale];
+  const [top, ink] = [Math.max(plot.y, yOf(high)), inkOf(TONES.good)];
+  sketch.paint(
+    'tolerance',
+    surface(tint(TONES.good, 0.22), { radius: 0 }),
+    rect(plot.x - 8, top, plot.width + 16, yOf(low) - top),
+  );
+  const size = Math.max(13, label - 3);
+  sketch.place(
+    'tolerance:name',
+    column(
+      {},
+      !sketch.isNarrow && word(t('form.autoscaler.tolerance'), size, ink),
+      bold(`${Math.round(low)}–${Math.round(high)}%`, size, ink),
+    ),
+    point(rightOf(plot) + (sketch.isNarrow ? 8 : 14), yOf(target) + subject * 1.3),
+    [0, 0],
+  );
+}
+
 function drawLoad(sketch: Sketch, load: Load, plot: Rect, t: Translate): void {
   const { pods, target, top, missing } = load;
   const { scale } = sketch;
@@ -215,6 +241,7 @@ function drawLoad(sketch: Sketch, load: Load, plot: Rect, t: Translate): void {
     Math.max(4, pods.length + Number(missing > 0)),
     pods.length > 6 ? 4 : scale.gap * 1.5,
   );
+  if (load.isSliced && load.now?.measured) drawTolerance(sketch, load, plot, yOf, t);
   for (const [i, pod] of pods.entries()) {
     const slot = slots[i] as Rect;
     drawUsage(sketch, load, pod, slot, yOf);
@@ -270,7 +297,7 @@ const termBox = (value: string, name: string, scale: Scale, ink = INK): Box =>
   centred({}, bold(value, scale.subject * 1.1, ink), word(name, Math.max(13, scale.label - 2), 'var(--t2)'));
 
 function comparisonOf({ now, target }: Load, scale: Scale, t: Translate): Box {
-  const average = Math.round((now?.total ?? 0) / Math.max(1, now?.percents.size ?? 0));
+  const average = now?.average ?? 0;
   return row(
     { gap: scale.padding, align: 'start' },
     termBox(`${average}%`, t('form.autoscaler.average'), scale, average > target ? TONES.bad : INK),
@@ -287,25 +314,33 @@ function formulaOf({ now, target, colour, spec }: Load, scale: Scale, t: Transla
       icon('warning', scale.subject, TONES.warning),
       bold(t('form.autoscaler.unknown'), scale.subject, inkOf(TONES.warning)),
     );
-  const wanted = wantedOf(now, target);
+  const { exact, rounded, isTolerated, wanted } = recommendationOf(now, target, spec.behavior);
   const { minReplicas = 1, maxReplicas, metrics = [] } = spec;
   const count = now.desired;
   const delay =
     count < wanted ? (count === maxReplicas ? 'atMax' : 'first') : count === minReplicas ? 'atMin' : 'held';
   const notes = [
+    isTolerated && t('form.autoscaler.tolerated', { count: wanted }),
     count !== wanted && t(`form.autoscaler.${delay}`, { count }),
     metrics.length > 1 && t('form.autoscaler.others', { count: metrics.length - 1 }),
   ];
   const term = (value: string, name: string, ink = INK) => termBox(value, name, scale, ink);
   return column(
-    { gap: scale.gap },
+    { gap: 2 },
     row(
       { gap: scale.gap, align: 'start' },
-      term(`${now.total}%`, t('form.autoscaler.total')),
+      term(String(now.measured), t('form.autoscaler.pods', { count: now.measured })),
+      term('×', ''),
+      term(`${now.average}%`, t('form.autoscaler.average')),
       term('÷', ''),
       term(`${target}%`, t('form.autoscaler.target')),
-      term('≈', ''),
-      term(String(wanted), t('form.autoscaler.pods', { count: wanted }), inkOf(colour)),
+    ),
+    row(
+      { gap: scale.gap },
+      bold(`= ${exact}`, scale.subject * 1.1),
+      exact !== rounded && word(t('form.autoscaler.roundedUp'), Math.max(13, scale.label - 2), 'var(--t2)'),
+      exact !== rounded &&
+        bold(String(rounded), scale.subject * 1.1, wanted === rounded ? inkOf(colour) : QUIET),
     ),
     ...notes.map((note) => note !== false && paragraph(note, scale.label, scale.subject * 11, 'var(--t2)')),
   );
@@ -344,7 +379,10 @@ function loadOf(
   // A question shows the measurement without the Pods that it leads to.
   const isUndecided = reading.has('hide:formula');
   const shown = isUndecided ? pods.filter((pod) => now?.percents.has(podKeyOf(pod))) : pods;
-  const wanted = now && !isUndecided ? Math.min(spec.maxReplicas ?? Infinity, wantedOf(now, target)) : 0;
+  const wanted =
+    now && !isUndecided
+      ? Math.min(spec.maxReplicas ?? Infinity, recommendationOf(now, target, spec.behavior).wanted)
+      : 0;
   return {
     colour,
     target,
@@ -412,8 +450,12 @@ export const autoscalerForm = defineForm(declaration, (reading) => {
       statusBox(metrics, scale),
     );
     const side = isNarrow
-      ? column({ gap: scale.gap }, source, row({ gap: scale.gap, align: 'stretch' }, decision, record))
-      : column({ gap: scale.subject * 1.5, width: scale.subject * 12.6 }, source, decision, record);
+      ? column(
+          { gap: scale.gap },
+          row({ gap: scale.gap, align: 'stretch' }, { ...source, grow: 1 }, record),
+          decision,
+        )
+      : column({ gap: scale.subject * 1.1, width: scale.subject * 12.6 }, source, decision, record);
     sketch.fill(side, isNarrow ? { ...area, height: 0 } : { ...area, width: 0 });
     const link = (from: string, to: string, isLive: boolean) =>
       connect(sketch, from, to, {

@@ -1,12 +1,12 @@
 /** A Deployment's Pods since it was last updated or scaled, between its two limits. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
-import { isRollingUpdate, maxSurge, replicasOf, revisionOf } from '../../../../kube/pods/rolling-update.ts';
+import { isRollingUpdate, replicasOf, revisionOf } from '../../../../kube/pods/rolling-update.ts';
 import type { Deployment } from '../../../../kube/types/workload.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { limitsOf } from '../../../story/motions/rollout.ts';
-import type { Limits, StackedPod } from '../../../shapes/poses/pose.ts';
-import { bold, centred, code, icon, INK, QUIET, word } from '../../../shapes/basics.ts';
+import type { Limits } from '../../../shapes/poses/pose.ts';
+import { bold, centred, code, icon, INK, QUIET, type Scale, word } from '../../../shapes/basics.ts';
 import { limitsBox } from '../../../shapes/control-plane/limits.ts';
 import { blockLook } from '../../../shapes/things/pod.ts';
 import { imageOf, isOutdated, plain, specOf } from '../../../story/poses/fields.ts';
@@ -53,7 +53,17 @@ const withReadiness = ({ history }: Limits, { t }: Reading): Limits['history'] =
     ),
   );
 
-/** The present column also has the Pods that are stopping, as far as there is room below the ceiling. */
+/** Terminating Pods are drawn above the ceiling, because `maxSurge` does not count them. */
+function terminatingBox({ cluster, t }: Reading, deployment: Deployment, scale: Scale): Box {
+  const count = cluster.podsOf(deployment).filter(({ metadata }) => metadata.deletionTimestamp).length;
+  if (count === 0) return word(t('form.rollout.uncounted'), scale.label, 'var(--t2)');
+  const { paint, ink } = blockLook({ state: 'terminating', isOutdated: true }, cluster.colourOf(deployment));
+  return centred(
+    { id: 'terminating', paint, padding: [2, scale.padding], cue: 0.7 },
+    bold(t('form.rollout.terminating', { count }), scale.label, ink),
+  );
+}
+
 function readRollout(reading: Reading, deployment: Deployment) {
   const { cluster, t, us } = reading;
   const [updatedUs, scaledUs] = [changedAtUs(reading, 'template'), changedAtUs(reading, 'replicas')];
@@ -65,19 +75,7 @@ function readRollout(reading: Reading, deployment: Deployment) {
     i > 0 && pods.length === replicasOf(deployment) && pods.every((pod) => isReady(pod) && !pod.isOutdated);
   const done = isComplete(last) ? columns.find(isComplete) : undefined;
   const isRolling = isRollingUpdate(deployment);
-  const stopping = cluster
-    .podsOf(deployment)
-    .filter(({ metadata }) => isRolling && !done && metadata.deletionTimestamp);
-  const leaving = stopping
-    .slice(0, Math.max(0, replicasOf(deployment) + maxSurge(deployment) - last.pods.length))
-    .map(
-      (pod): StackedPod => ({
-        state: 'terminating',
-        isOutdated: true,
-        label: t('form.rollout.leaving', { image: imageOf(pod) ?? '' }),
-      }),
-    );
-  const history = columns.map(({ pods }) => pods).with(-1, [...last.pods, ...leaving]);
+  const history = columns.map(({ pods }) => pods);
   const isStuck = last.pods.some((pod) => pod.state === 'failing' && !pod.isOutdated);
   const axis = done
     ? t('form.rollout.done', { seconds: Math.ceil((done.atUs - (startUs ?? us)) / SECOND_IN_US) })
@@ -157,6 +155,9 @@ export const rolloutForm = defineForm(declaration, (reading) => {
       { gap: scale.gap },
       titleRow('container', t('form.rollout.pods'), scale, SPACER, isCounted && bold(count, scale.label)),
       outage !== '' && statusBox({ text: outage, tone: 'bad' }, scale),
+      isRollingUpdate(deployment) &&
+        !isBare &&
+        row({ justify: 'end', height: scale.label * 1.6 }, terminatingBox(reading, deployment, scale)),
     );
     const coming = next === undefined ? undefined : nextBox(reading, next, limits.colour, sketch);
     const room = {
