@@ -1,0 +1,60 @@
+/** A newcomer takes the course in order, so the first caption that uses a term must explain it. */
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { LESSONS, readLessonFolder } from '../../scripts/build/lesson-files.ts';
+import { COURSE, FIRST_PAGE } from './course.ts';
+
+type Wording = readonly [term: string, explanation: string];
+
+/** `step` is where the term first appears, in a caption or in the picture. */
+const TERMS: readonly (readonly [step: string, en: Wording, chinese: Wording])[] = [
+  [
+    'it-comes-back:who-brings-it-back',
+    ['Deployment', 'runs identical Pods'],
+    ['Deployment', '运行一组相同的 Pod'],
+  ],
+  [
+    'it-comes-back:who-brings-it-back',
+    ['ReplicaSet', 'maintains their number'],
+    ['ReplicaSet', '维持副本数量'],
+  ],
+  ['how-the-scheduler-chooses:your-guess', ['Txn', 'transaction'], ['Txn', '事务']],
+  ['which-pods-are-mine:how-does-it-know', ['selector', 'a query for labels'], ['选择算符', '按标签筛选']],
+  ['name-of-another-namespace:why-not-for-me', ['namespace', 'groups objects'], ['命名空间', '给对象分组']],
+  [
+    'readiness-takes-a-pod-out:with-a-livenessprobe',
+    ['template', 'creates its Pods'],
+    ['模板', '按它创建 Pod'],
+  ],
+  ['requests-limits-oomkilled:evicted', ['QoS', 'quality of service'], ['QoS', '服务质量']],
+  ['persistent-volumes:where-data-lives', ['provisioner', 'creates volumes'], ['制备器', '创建卷']],
+  ['persistent-volumes:another-node', ['cordon', 'no new Pods'], ['封锁', '不再接收新 Pod']],
+  ['persistent-volumes:tied-to-a-node', ['affinity', 'nodes that can use it'], ['亲和性', '哪些节点能用']],
+  ['persistent-volumes:tied-to-a-node', ['CSI', 'storage plugin'], ['CSI', '存储插件']],
+  ['more-people-more-pods:who-sees-the-load', ['200m', '0.2 CPUs'], ['200m', '0.2 个 CPU']],
+  ['node-unplugged:when-is-it-missed', ['Lease', 'object with a timestamp'], ['Lease', '记录时间戳']],
+  ['node-unplugged:given-up', ['taint', 'repels Pods'], ['污点', '排斥 Pod']],
+];
+
+const lessons = COURSE.filter(({ id }) => id !== FIRST_PAGE).map(
+  ({ id }) => readLessonFolder(join(LESSONS, id)).lesson,
+);
+
+describe.each(['en', 'zh-CN'] as const)('in %s', (locale) => {
+  // Each step's caption, then its hints and feedback. Only the teacher sees the notes.
+  const captions = lessons.flatMap(({ id, steps, texts }) =>
+    steps.flatMap(({ text: step }) =>
+      Object.entries(texts[locale].said)
+        .filter(([name]) => name.split('.')[0] === step && !name.endsWith('.notes'))
+        .map(([name, { what, why }]) => ({ at: `${id}:${name}`, text: `${what} ${why}` })),
+    ),
+  );
+
+  test.each(TERMS.map(([step, en, chinese]) => [...(locale === 'en' ? en : chinese), step] as const))(
+    '%s is explained where it is first used',
+    (term, explanation, step) => {
+      const first = captions.find(({ text }) => new RegExp(`(?<![a-z])${term}`, 'i').test(text));
+      expect(first).toEqual({ at: step, text: expect.stringContaining(explanation) });
+    },
+  );
+});
