@@ -7,15 +7,21 @@ import { isPlaceReady, showsCluster } from '../session/place.ts';
 import type { Session } from '../session/session.ts';
 
 /** Everything changes at once, whatever its turn in a step would be. */
-const withoutCues = ({ size, items, wires, labels }: Frame): Frame => ({
+const withoutCues = ({ size, items, wires, labels, zoom }: Frame): Frame => ({
   size,
+  zoom,
   items: items.map((item) => ({ ...item, cue: undefined, way: undefined })),
   labels: labels.map((item) => ({ ...item, cue: undefined, way: undefined })),
   wires: wires.map(({ span: _span, ...wire }) => wire),
 });
 
-/** Each new `from` starts a glide. */
-export function useWallGlide(from: Frame | undefined, to: Frame, durationInMs: number): Frame {
+/** Each new `from` starts a glide. With `hasCues`, it plays the frame's whole motion. */
+export function useWallGlide(
+  from: Frame | undefined,
+  to: Frame,
+  durationInMs: number,
+  hasCues = false,
+): Frame {
   const isStill = useSessionState(({ reducedMotion }) => reducedMotion);
   const [played, setPlayed] = useState({ from, share: 0 });
   // A glide that was skipped must not start later, when motion is turned on.
@@ -34,8 +40,8 @@ export function useWallGlide(from: Frame | undefined, to: Frame, durationInMs: n
   }, [from, isSkipped, durationInMs]);
   const share = played.from === from ? played.share : 0;
   const start = share < 1 && !isSkipped ? from : undefined;
-  const frameAt = useMemo(() => start && tween(start, withoutCues(to)), [start, to]);
-  return frameAt?.(share * (MOVED_AT + CHANGE_SHARE)) ?? to;
+  const frameAt = useMemo(() => start && tween(start, hasCues ? to : withoutCues(to)), [start, to, hasCues]);
+  return frameAt?.(hasCues ? share : share * (MOVED_AT + CHANGE_SHARE)) ?? to;
 }
 
 /** The value before the latest change of `occasion`. */

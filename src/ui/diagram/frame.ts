@@ -106,6 +106,8 @@ export interface Frame {
   readonly labels: readonly Item[];
   /** Items that exist only on their way into this frame. */
   readonly cargo?: readonly Item[];
+  /** For an overview: a picture of a higher level, or of none, unfolds from `place` and folds back into it. */
+  readonly zoom?: { readonly level: number; readonly place: Rect | undefined } | undefined;
   /** A chart with a motion of its own gives the frames that lead to this one. */
   readonly playedTo?: (progress: number) => Frame;
 }

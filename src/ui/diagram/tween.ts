@@ -3,6 +3,7 @@ import { ease, glide, ramp } from './easing.ts';
 import { type Frame, type Item, mix, type Paint, type Way, type Wire } from './frame.ts';
 import { lerp, lerpPoint, lerpRect, type Point, type Rect, scaled } from './geometry.ts';
 import { routeThrough, withoutRepeats } from './route.ts';
+import { zoomBetween } from './zoom.ts';
 
 export const LEFT_AT = 0.08;
 /** From this progress on, everything is in its place. */
@@ -177,6 +178,8 @@ function played(from: Frame, to: Frame, playedTo: (progress: number) => Frame): 
 
 /** Matches the two frames once. The returned function is cheap enough for every animation frame. */
 export function tween(from: Frame, to: Frame): (progress: number) => Frame {
+  const zoomed = zoomBetween(from, to, MOVED_AT + CHANGE_SHARE);
+  if (zoomed) return zoomed;
   if (to.playedTo) return played(from, to, to.playedTo);
   const items = itemTweens(from.items, to.items);
   const labels = itemTweens(from.labels, to.labels, to.cargo);

@@ -19,6 +19,8 @@ export interface PlayedClip extends Clip {
   readonly progressAt: (us: number) => number;
   /** When this changes, the picture glides from what it showed before. */
   readonly occasion: string;
+  /** That glide plays the frame's own motion, and takes this long whatever the playhead does. */
+  readonly motionInMs?: number | undefined;
   /** HTML in the picture's coordinates. */
   readonly controlsOn?: (frame: Frame) => ReactNode;
 }
@@ -31,7 +33,7 @@ interface ClipFlowProps {
 }
 
 export function ClipFlow({ root, screen, clip, replaced }: ClipFlowProps) {
-  const { frameOn, motionOn, progressAt, occasion, controlsOn } = clip;
+  const { frameOn, motionOn, progressAt, occasion, motionInMs, controlsOn } = clip;
   const room = useRoom(root, screen, true, false);
   const canvas = useStable(room.canvasOf(undefined));
   const held = frameOn(canvas);
@@ -41,7 +43,8 @@ export function ClipFlow({ root, screen, clip, replaced }: ClipFlowProps) {
     () => (motion && progress < 1 ? motion()(progress) : held),
     [motion, progress, held],
   );
-  const frame = useWallGlide(useBefore(held, occasion, replaced), played, HANDOVER_IN_MS);
+  const before = useBefore(held, occasion, replaced);
+  const frame = useWallGlide(before, played, motionInMs ?? HANDOVER_IN_MS, motionInMs !== undefined);
   useOfferedFrame(held);
   const fitted = useStable(viewportFor({ x: 0, y: 0, ...held.size }, screen));
   const camera = useCamera(fitted, screen);
