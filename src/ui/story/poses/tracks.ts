@@ -20,6 +20,8 @@ import { podStateOf } from './nodes.ts';
 
 /** A smaller share of the largest node is too narrow for a name. */
 const BLOCK_SHARE_MIN = 0.12;
+/** Add-ons that request less of a node do not decide its score. */
+const ADD_ON_SHARE_MIN = 0.1;
 const TILES_MAX = 3;
 /** How many letters a track of tiles holds in large and in small type. */
 const TRACK_LETTERS = { large: 34, small: 48 } as const;
@@ -92,7 +94,7 @@ export function resourceTrack(
 const lettersOf = (name: string, least = 8): number => clamp(name.length + 2, least, 26);
 
 /** One tile for each Pod while they fit, then one for each app. Failures and Pods that matter to the decision fold last. */
-export function tileTrack({ pods }: SceneNode, context: TrackContext): Track {
+export function tileTrack({ pods, allocatable }: SceneNode, context: TrackContext): Track {
   const { subject, t } = context;
   const isRelevant = relevanceTo(subject);
   const rankOf = (pod: ScenePod) => 2 * Number(isRelevant(pod)) + Number(isFailing(pod.object));
@@ -110,10 +112,28 @@ export function tileTrack({ pods }: SceneNode, context: TrackContext): Track {
     const block = trackBlockOf(group[0] as ScenePod, 0, context);
     return group.length > 1 ? { ...block, note: `×${group.length}` } : block;
   };
+  const hidden = pods.filter((pod) => pod.isSystem && pod.key !== subject.key && !shown.includes(pod));
+  // As in the scheduler's score, CPU and memory count equally.
+  const share = hidden.reduce(
+    (sum, { requests }) =>
+      sum +
+      (requests.milliCpu / allocatable.milliCpu + requests.memoryInBytes / allocatable.memoryInBytes) / 2,
+    0,
+  );
+  const addOns =
+    share > ADD_ON_SHARE_MIN
+      ? [
+          {
+            ...tileOf(hidden),
+            name: t('scene.addOns'),
+            colour: 'var(--t3)',
+          },
+        ]
+      : [];
   const tilesOf = (count: number): readonly TrackBlock[] => {
     const rest = groups.slice(count).flat();
     const others = rest.length > 0 ? [{ ...tileOf(rest), name: t('scene.others'), colour: 'var(--t3)' }] : [];
-    return [...groups.slice(0, count).map(tileOf), ...others];
+    return [...addOns, ...groups.slice(0, count).map(tileOf), ...others];
   };
   // The subject's tile also holds its status.
   const own = lettersOf(subject.app.name, 11);
