@@ -23,11 +23,14 @@ export async function run(): Promise<void> {
       '/?view=architecture',
     );
     const sinceNavigation = () => page.evaluate(() => Math.round(performance.now()));
-    await page.locator('[data-kind="prometheus"]').waitFor({ timeout: 90_000 });
+    await page
+      .getByRole('button', { name: /^Prometheus/ })
+      .first()
+      .waitFor({ timeout: 90_000 });
     const pictureInMs = await sinceNavigation();
     await waitForArchitecture(page);
     print({ picture_ms: pictureInMs, traffic_ms: await sinceNavigation() });
-    for (const layer of ['control', 'traffic', 'logs'] as const) {
+    for (const layer of ['overview', 'traffic', 'logs'] as const) {
       await page.evaluate(
         (name) => window.__orrery.set({ canvas: { kind: 'architecture', layer: name, tour: null } }),
         layer,

@@ -105,7 +105,7 @@ test('a first visit starts with a small download, and nothing jumps from one vie
     // The full cluster is expensive to simulate and to draw.
     await advanceBy(page, 0);
     const picture = page.getByRole('application', { name: 'Cluster architecture' });
-    for (const name of [/^kubectl/, /^node-3/, /^Web UI/])
+    for (const name of [/^kubectl/, /^node-3/, /^Users/])
       await expect(picture.getByRole('button', { name })).toBeInViewport({ ratio: 0.99 });
     await picture.getByRole('button', { name: 'Kibana' }).click();
     const openLogs = page.getByRole('button', { name: 'Open the Logs panel' });

@@ -12,7 +12,7 @@ items:
   - { component: etcd-1, view: stores, minutes: 2 }
   - { architecture: tour }
 `;
-const TOUR = { start: 3, length: 17 };
+const TOUR = { start: 3, length: 33 };
 
 test('a playlist prints as slides, with a picture of every step', { tag: '@full' }, async ({
   stage: page,
@@ -47,7 +47,7 @@ test('a playlist prints as slides, with a picture of every step', { tag: '@full'
       Number(await slides.nth(1).getByText(line, { exact: true }).getAttribute('x'));
     expect(await leftOf('containers:')).toBeGreaterThan((await leftOf('spec:')) + 10);
     await expect(slides.nth(2).getByRole('img', { name: 'Inside etcd-1' })).toContainText('etcd v2');
-    await expect(slides.nth(TOUR.start + 7)).toContainText(/10\.\d+\.\d+\.\d+/);
+    await expect(slides.nth(TOUR.start + 15)).toContainText(/10\.\d+\.\d+\.\d+/);
   });
 
   await test.step('notes are printed only on request', async () => {

@@ -1,6 +1,7 @@
 /** The states of the Architecture view that `npm run screens` renders. */
 import type { Page } from '@playwright/test';
-import type { SessionState } from '../../src/ui/session/state.ts';
+import { withArchitecture } from '../../src/ui/session/canvas.ts';
+import type { ArchitectureLayer, SessionState } from '../../src/ui/session/state.ts';
 import { architectureCanvas } from '../../src/ui/session/testing/canvases.ts';
 import { waitForArchitecture } from '../browser/moments.ts';
 
@@ -22,14 +23,16 @@ async function open(page: Page, change: Partial<SessionState>): Promise<void> {
   );
 }
 
+const wholePathOf = (layer: ArchitectureLayer) => withArchitecture(architectureCanvas(layer), { stop: 99 });
+
 export const ARCHITECTURE_STATES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
-  'architecture-control': (page) => open(page, { canvas: architectureCanvas('control') }),
-  'architecture-traffic': (page) => open(page, { canvas: architectureCanvas('traffic') }),
-  'architecture-metrics': (page) => open(page, { canvas: architectureCanvas('metrics') }),
-  'architecture-logs': (page) => open(page, { canvas: architectureCanvas('logs') }),
+  'architecture-overview': (page) => open(page, {}),
+  'architecture-control': (page) => open(page, { canvas: wholePathOf('control') }),
+  'architecture-traffic': (page) => open(page, { canvas: wholePathOf('traffic') }),
+  'architecture-metrics': (page) => open(page, { canvas: wholePathOf('metrics') }),
+  'architecture-logs': (page) => open(page, { canvas: wholePathOf('logs') }),
   async 'architecture-federation'(page) {
-    await open(page, { canvas: architectureCanvas('federation') });
-    await page.locator('[data-open-world]').click();
+    await open(page, { canvas: wholePathOf('federation') });
     await page
       .getByRole('img', { name: /^Pod web-/ })
       .first()
@@ -38,7 +41,7 @@ export const ARCHITECTURE_STATES: Readonly<Record<string, (page: Page) => Promis
   async 'architecture-tour'(page) {
     await open(page, {});
     await page.getByRole('button', { name: 'Guided tour' }).click();
-    await page.getByText('may create Pods').waitFor({ timeout: 90_000 });
+    await page.getByText('is the center of the cluster').first().waitFor({ timeout: 90_000 });
   },
   'architecture-selected': (page) => open(page, { selection: { kind: 'part', id: 'etcd-2' } }),
 };

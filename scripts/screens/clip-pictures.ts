@@ -1,18 +1,20 @@
 /** The clips that take the cluster's place, as the page would play them: in lessons, storylines and the tour. */
 import type { LessonStep } from '../../src/lessons/format/lesson.ts';
-import { ARCHITECTURE_LAYERS } from '../../src/protocol/step-view.ts';
+import { MAP_LAYERS } from '../../src/protocol/step-view.ts';
 import type { Text } from '../../src/protocol/text.ts';
-import { architectureLayoutOf, federationStepClipOf, formClipOf } from '../../src/ui/architecture/clips.ts';
+import { startAll, stop } from '../../src/ui/architecture/card-actions.ts';
+import { federationLayoutOf } from '../../src/ui/architecture/federation-layout.ts';
+import { federationSourceOf, startSideFederation } from '../../src/ui/architecture/federation-source.ts';
+import { inventoryAt, type World } from '../../src/ui/architecture/model/inventory.ts';
 import { openArchitecture } from '../../src/ui/architecture/open-architecture.ts';
-import { architecturePoseOf, type Direction, type World } from '../../src/ui/architecture/pose/pose.ts';
-import { storylineOf } from '../../src/ui/architecture/storylines/player.ts';
-import { openingClipOf, tourLayoutOf, tourObjectsAt } from '../../src/ui/architecture/tour-clips.ts';
-import { federationLayoutOf, runFederation } from '../../src/ui/architecture/tour-federation.ts';
+import { type Direction, mapLayoutOf, mapPoseOf } from '../../src/ui/architecture/pose/pose.ts';
+import { storylineOf } from '../../src/ui/architecture/storylines/storyline.ts';
+import { tourLayoutOf, tourObjectsAt } from '../../src/ui/architecture/tour-clips.ts';
 import { TOUR } from '../../src/ui/architecture/tour.ts';
 import type { Translate } from '../../src/ui/kit/i18n.ts';
 import { localEngine } from '../../src/ui/learn/player/testing/run-lesson.ts';
 import type { StoryStep } from '../../src/ui/narration/story-step.ts';
-import { type Clip, clipBetween } from '../../src/ui/pictures/clip.ts';
+import { type Clip, clipBetween, type Layout } from '../../src/ui/pictures/clip.ts';
 import { federationClipOf } from '../../src/ui/pictures/federation/drawing.ts';
 import { overviewAt } from '../../src/ui/pictures/federation/overview.ts';
 import { setArchitecture } from '../../src/ui/session/change-canvas.ts';
@@ -30,6 +32,9 @@ type Clips = (t: Translate) => readonly CaptionedClip[];
 
 /** Late enough for every target to have been scraped a few times. */
 const SHOWN_AT_IN_US = 55_000_000;
+const OUTAGE_IN_US = 5_000_000;
+const POINTED = ['kubelet', 'apiserver', 'etcd', 'logstash', 'ingress'];
+const STOPPED = ['scheduler', 'kubelet', 'coredns', 'apiserver'];
 
 const worldOf = ({ trace, state: { roster, links, clusters, cluster } }: Session): World => ({
   trace,
@@ -40,7 +45,7 @@ const worldOf = ({ trace, state: { roster, links, clusters, cluster } }: Session
 });
 
 const layoutOf = (session: Session, us: number, direction: Direction, t: Translate) =>
-  architectureLayoutOf(architecturePoseOf(worldOf(session), us, direction, t), t);
+  mapLayoutOf(mapPoseOf(worldOf(session), us, direction, t), t);
 
 /** Undefined for a step that shows one cluster in its usual picture. */
 export function lessonClipOf(
@@ -52,79 +57,109 @@ export function lessonClipOf(
   const { subjects = [], atUs, standUs } = step;
   const { clusters: names } = session.state;
   if (view === 'architecture')
-    return { frameOn: layoutOf(session, standUs, { layer, subjects, isLesson: true }, t) };
+    return { frameOn: layoutOf(session, standUs, { kind: 'subjects', layer, subjects }, t) };
   if (names.length === 0) return undefined;
   const read = (us: number) =>
     overviewAt(session.wholeTrace, us, { names, world: session.clusters.world }, subjectEnds(subjects));
   return federationClipOf({ now: read(standUs), before: read(atUs), subjects, hasButtons: true }, t);
 }
 
-async function sessionAt(layer: ArchitectureLayer, tour: boolean): Promise<Session> {
-  const { session } = await TimedSession.open('live');
-  await openArchitecture(session, { layer, tour });
-  session.playhead.pause();
-  await session.waitForFrontier(SHOWN_AT_IN_US);
-  session.playhead.seek(SHOWN_AT_IN_US);
-  return session;
-}
+/** Each picture follows the one before it. */
+const clipsOf = (
+  pictures: readonly (readonly [what: Text, why: Text, layout: Layout])[],
+): readonly CaptionedClip[] =>
+  pictures.map(([what, why, layout], i) => ({
+    step: { what, why },
+    clip: clipBetween(pictures[i - 1]?.[2], layout),
+  }));
 
-const caption = (id: string) => ({
-  what: { code: `architecture.${id}.what` },
-  why: { code: `architecture.${id}.why` },
+const textOf = (code: string, params: Text['params'] = {}): Text => ({
+  code: `architecture.${code}`,
+  params,
 });
 
-function storylineClips(session: Session, layer: ArchitectureLayer): Clips {
+function layerClips(session: Session, layer: ArchitectureLayer): Clips {
   setArchitecture(session, { layer, tour: null });
-  const [{ steps }, world, us] = [storylineOf(session), worldOf(session), SHOWN_AT_IN_US];
-  const clipAt = (current: number, t: Translate): Clip => {
-    const at = (index: number) => layoutOf(session, us, { layer, steps, current: index }, t);
-    if (layer === 'federation')
-      return federationStepClipOf(
-        session.wholeTrace,
-        us,
-        { names: world.clusters, world: session.clusters.world },
-        steps,
-        current,
-        t,
-      );
-    return (
-      formClipOf({ ...world, us }, steps, current, at(-1), t) ?? clipBetween(at(current - 1), at(current))
-    );
-  };
-  const summary = caption(`layer.${layer}`);
-  return (t) => [
-    ...steps.map(({ id, params }, i) => ({
-      step: { what: { code: `architecture.step.${id}`, params }, why: summary.what },
-      clip: clipAt(i, t),
-    })),
-    { step: summary, clip: clipAt(steps.length, t) },
-  ];
+  const [{ steps }, source, us] = [storylineOf(session), federationSourceOf(session), SHOWN_AT_IN_US];
+  const { cards } = inventoryAt(worldOf(session), us);
+  const pictureAt = (current: number, t: Translate) =>
+    source && layer === 'federation' && current > 0
+      ? federationLayoutOf(source, steps, current, '', t)
+      : layoutOf(
+          session,
+          us,
+          layer === 'overview' ? { kind: 'overview' } : { kind: 'path', layer, steps, stop: current },
+          t,
+        );
+  const pointed =
+    layer === 'overview' ? POINTED.flatMap((kind) => cards.find((card) => card.kind === kind) ?? []) : [];
+  return (t) =>
+    clipsOf([
+      ...steps.map(
+        ({ id, params }, i) =>
+          [textOf(`step.${id}`, params), textOf(`step.${id}.why`, params), pictureAt(i, t)] as const,
+      ),
+      [textOf(`layer.${layer}.what`), textOf(`layer.${layer}.why`), pictureAt(steps.length, t)],
+      ...pointed.map(
+        ({ id, kind }) =>
+          [
+            textOf(`about.${kind}`),
+            textOf(`breaks.${kind}`),
+            layoutOf(session, us, { kind: 'pointed', id }, t),
+          ] as const,
+      ),
+    ]);
 }
 
-/** By the name of the layer, or `tour`. */
+function tourClips(session: Session): Clips {
+  const [us, federation] = [SHOWN_AT_IN_US, federationSourceOf(session)];
+  const objects = tourObjectsAt(session.trace, us);
+  return (t) =>
+    clipsOf(
+      TOUR.map(({ id, isOpen, built, subject, what, why }) => [
+        { code: what },
+        { code: why },
+        (isOpen && objects && tourLayoutOf(id, { ...worldOf(session), ...objects, us, t, federation })) ||
+          layoutOf(session, us, { kind: 'tour', built, subject }, t),
+      ]),
+    );
+}
+
+async function advance(session: Session, us: number): Promise<void> {
+  session.playhead.pause();
+  await session.waitForFrontier(us);
+  session.playhead.seek(us);
+}
+
+/** Stops one component after the other, and starts it again. */
+async function stoppedClips(session: Session): Promise<Clips> {
+  const stops: (readonly [kind: string, us: number, node: string])[] = [];
+  for (const kind of STOPPED) {
+    const card = inventoryAt(worldOf(session), session.playhead.us).cards.find((one) => one.kind === kind);
+    await advance(session, session.playhead.us + 1);
+    if (card !== undefined) await stop(session, card);
+    await advance(session, session.playhead.us + OUTAGE_IN_US);
+    stops.push([kind, session.playhead.us, card?.node ?? '']);
+    await advance(session, session.playhead.us + 1);
+    await startAll(session);
+    await advance(session, session.playhead.us + OUTAGE_IN_US);
+  }
+  return (t) =>
+    clipsOf(
+      stops.map(([kind, us, node]) => [
+        textOf(`stopped.${kind}`, { node }),
+        textOf(`breaks.${kind}`),
+        layoutOf(session, us, { kind: 'overview' }, t),
+      ]),
+    );
+}
+
+/** By the name of the layer, `tour` or `stopped`. */
 export async function architectureClips(): Promise<ReadonlyMap<string, Clips>> {
-  const [full, federation, run] = [
-    await sessionAt('control', true),
-    await sessionAt('federation', false),
-    await runFederation(localEngine()),
-  ];
-  const objects = tourObjectsAt(full.trace, SHOWN_AT_IN_US);
-  const tour: Clips = (t) =>
-    TOUR.map(({ id, subjects }) => {
-      const located = layoutOf(full, SHOWN_AT_IN_US, { subjects }, t);
-      const opened =
-        id === 'karmada'
-          ? federationLayoutOf(run, t)
-          : objects && tourLayoutOf(id, { ...worldOf(full), ...objects, us: SHOWN_AT_IN_US, t });
-      return {
-        step: caption(`tour.${id}`),
-        clip: opened ? openingClipOf(located, opened) : { frameOn: located },
-      };
-    });
-  return new Map([
-    ...ARCHITECTURE_LAYERS.map(
-      (layer) => [layer, storylineClips(layer === 'federation' ? federation : full, layer)] as const,
-    ),
-    ['tour', tour],
-  ]);
+  const { session } = await TimedSession.open('live');
+  await openArchitecture(session, { tour: true });
+  await advance(session, SHOWN_AT_IN_US);
+  await startSideFederation(session, () => ({ ...localEngine(), end: () => undefined }));
+  const clips = new Map<string, Clips>(MAP_LAYERS.map((layer) => [layer, layerClips(session, layer)]));
+  return clips.set('tour', tourClips(session)).set('stopped', await stoppedClips(session));
 }

@@ -26,7 +26,7 @@ const SHEET_WIDTH_MAX = 2800;
 const COMMAND = {
   name: 'npm run frames --',
   operands:
-    "[case]... | 'command'... | lessons [id | file]... | forms [name]... | pods [example]... | architecture [layer | tour]... | sample seed folder...",
+    "[case]... | 'command'... | lessons [id | file]... | forms [name]... | pods [example]... | architecture [layer | tour | stopped]... | sample seed folder...",
   description:
     `Render the steps of a replay onto a contact sheet in ${FOLDER}. Of several commands, the last one is replayed. ` +
     '"sample" replays 40 random commands from the Markdown of the courses in the folders. ' +

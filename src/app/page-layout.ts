@@ -79,7 +79,10 @@ function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
     isComparison,
     isWire,
     caption,
-    hasTransport: hasTransportOf(state, isStory, input.isPhone && hasCaption, isBeside),
+    hasTransport: hasTransportOf(state, isStory, input.isPhone && hasCaption, {
+      isBeside,
+      isPhone: input.isPhone,
+    }),
     hasBandCallout: hasBandCalloutOf(state, input, caption),
     panels: panelsOf(state, isDrawer && hasStoryLayout),
     // The playlist page prints its slides from this one.
@@ -118,9 +121,11 @@ function hasTransportOf(
   state: SessionState,
   isStory: boolean,
   hasPhoneCaption: boolean,
-  isBeside: boolean,
+  { isBeside, isPhone }: { readonly isBeside: boolean; readonly isPhone: boolean },
 ): boolean {
   if (isBeside) return true;
+  // The map has its own Back and Next, and needs a phone's whole height.
+  if (isPhone && isArchitectureAlone(state)) return false;
   // The tour needs its caption, so the transport makes room for open panels.
   if (tourOf(state) !== null && isArchitectureAlone(state) && arePanelsOpen(state)) return false;
   return state.replay !== null || !(isStory || (hasPhoneCaption && permits(state, 'story')));

@@ -2,6 +2,8 @@
 
 export const CANVAS_VIEWS = ['cluster', 'objects', 'architecture'] as const;
 export const ARCHITECTURE_LAYERS = ['control', 'traffic', 'metrics', 'logs', 'federation'] as const;
+/** The overview lights no path. A lesson's step always has one of the others. */
+export const MAP_LAYERS = ['overview', ...ARCHITECTURE_LAYERS] as const;
 export const MAP_DEPTHS = ['story', 'components'] as const;
 
 /** Something that a step shows in place of the canvas. Each is computed from the run at the playhead. */

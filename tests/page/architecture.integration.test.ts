@@ -16,29 +16,39 @@ function waitForTraffic(page: TestPage): Promise<void> {
   }, 60_000);
 }
 
-test('the Architecture view shows the traffic, explains and stops a component, and gives a tour', async () => {
+test('the Architecture view follows a request, and explains and stops a component', async () => {
   const page = await openPage();
   const picture = pictureOf(page);
   await choose(page, 'Architecture');
   await waitForTraffic(page);
   expect(page.url()).toMatch(/\/\?view=architecture$/);
-  await page.getByRole('radio', { name: 'Traffic' }).click();
-  const steps = page.getByRole('list', { name: 'Steps of the storyline' });
-  await expect(steps.getByRole('listitem').nth(1)).toContainText('Ingress controller');
-  await expect(picture.getByText('2', { exact: true })).toBeVisible();
-  await page.getByRole('radio', { name: 'Control' }).click();
+  await page.getByRole('radio', { name: 'Request' }).click();
+  await expect(captionOf(page)).toContainText('reaches the Ingress controller');
+  await expect(picture).not.toContainText('shop.example');
+  await captionOf(page).getByRole('button', { name: /^Next/ }).click();
+  await expect(picture).toContainText('shop.example');
 
   await picture.getByRole('button', { name: /^kube-scheduler/ }).press('Enter');
-  const details = page.getByRole('dialog', { name: 'kube-scheduler' });
-  await expect(details).toContainText('filters and scores the nodes');
-  await details.getByRole('button', { name: 'Break…' }).click();
-  await page.getByRole('dialog').getByRole('menuitem', { name: /^Stop/ }).first().click();
+  const card = page.getByRole('dialog', { name: 'kube-scheduler' });
+  await expect(card).toContainText('Without it, new Pods stay Pending.');
+  await card.getByRole('button', { name: 'Stop it' }).click();
   await expect(picture.getByRole('button', { name: /^kube-scheduler, stopped/ })).toBeVisible();
-  await expect(details).toHaveCount(0);
-  await expect(captionOf(page)).toContainText('You stopped');
+  await expect(card).toHaveCount(0);
+  await expect(captionOf(page)).toContainText('2 Pods wait for a node.');
+  await button(page, 'Restore everything').click();
+  await expect(captionOf(page)).toContainText('The components coordinate');
+});
 
+test('the tour adds a component to the map, opens it, and goes on in Present', async () => {
+  const page = await openPage('/?view=architecture');
+  const picture = pictureOf(page);
+  await waitForTraffic(page);
   await button(page, 'Guided tour').click();
+  await expect(captionOf(page)).toContainText('kube-apiserver is the center');
+  await expect(picture).not.toContainText('kubelet');
+  await page.keyboard.press('PageDown');
   await expect(picture).toContainText('may create Pods');
+  await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');
   await expect(picture).toContainText('201 Created');
   await button(page, 'Present').click();
@@ -50,15 +60,17 @@ test('the Architecture view shows the traffic, explains and stops a component, a
 test('a node’s fault menu starts short, and a request to a dead node gets no response', async () => {
   const page = await openPage('/?view=architecture');
   await waitForTraffic(page);
-  await page.getByRole('radio', { name: 'Traffic' }).click();
+  await page.getByRole('radio', { name: 'Request' }).click();
   await page.getByRole('button', { name: /^node-1/ }).press('Enter');
-  await button(page, 'Break…').click();
+  await button(page, 'More faults and lessons').click();
+  await page.getByRole('menuitem', { name: 'More faults…' }).click();
   const items = page.getByRole('menuitem');
   await expect(items.first()).toBeFocused();
   expect(items.elements().length).toBeLessThan(16);
   await page.getByRole('menuitem', { name: 'Show more faults' }).click();
   await expect(page.locator('[role="menuitem"]:focus')).toContainText(/^(Crash|Stop) /);
   await page.getByRole('menuitem', { name: /^Switch off node-1/ }).click();
-  await expect(captionOf(page)).toContainText('You switched off node-1.');
-  await expect(captionOf(page)).toContainText('No response');
+  await expect(captionOf(page)).toContainText('request arrives at node-1');
+  await page.keyboard.press('PageDown');
+  await expect(captionOf(page)).toContainText('The request gets no response.');
 });

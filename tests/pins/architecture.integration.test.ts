@@ -1,6 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { architectureClips, clipPictures } from '../../scripts/screens/step-pictures.ts';
-import { ARCHITECTURE_LAYERS } from '../../src/protocol/step-view.ts';
+import { MAP_LAYERS } from '../../src/protocol/step-view.ts';
+import type { Wire } from '../../src/ui/diagram/frame.ts';
+import type { Point } from '../../src/ui/diagram/geometry.ts';
 import { frameProblems } from '../../src/ui/diagram/testing/frame-problems.ts';
 import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
@@ -14,16 +16,16 @@ let clips: Awaited<ReturnType<typeof architectureClips>>;
 beforeAll(async () => {
   await loadCatalog('zh-CN');
   clips = await architectureClips();
-}, 180_000);
+}, 240_000);
 
-test.each([...ARCHITECTURE_LAYERS, 'tour'])(
+test.each([...MAP_LAYERS, 'tour', 'stopped'])(
   'architecture/%s fits a laptop and a phone, and matches its pin',
   (name) => {
     const pictures = (clips.get(name)?.(PINNED.t) ?? []).flatMap((one) => clipPictures(one, PINNED));
     expectPin(`architecture/${name}`, pinOf(pictures.map(pinnedStepOf)));
     const problems = (['en', 'zh-CN'] as const).flatMap((locale) => {
       const steps = clips.get(name)?.(translatorFor(locale)) ?? [];
-      expect(steps.length).toBeGreaterThan(4);
+      expect(steps.length).toBeGreaterThan(3);
       return steps.flatMap(({ step, clip }) =>
         [LAPTOP, PHONE].flatMap((area) =>
           frameProblems(clip.frameOn(area), area).map(
@@ -36,9 +38,46 @@ test.each([...ARCHITECTURE_LAYERS, 'tour'])(
   },
 );
 
-test('the tour opens every component, and ends on the whole picture', () => {
-  const closed = clips
-    .get('tour')?.(translatorFor('en'))
-    .filter(({ clip }) => clip.motionOn === undefined);
-  expect(closed?.map(({ step }) => step.what.code)).toEqual(['architecture.tour.all.what']);
+const framesOf = (name: string) =>
+  (clips.get(name)?.(translatorFor('en')) ?? []).map(({ clip }) => clip.frameOn(LAPTOP));
+
+test('the tour opens every component, and returns to the map after each', () => {
+  const isMap = framesOf('tour').map(({ zoom }) => zoom?.level === 1);
+  expect(isMap).toEqual(isMap.map((_, i) => i % 2 === 0));
+});
+
+test('a layer moves no component', () => {
+  const placesOf = (name: string) =>
+    framesOf(name).map(({ items }) =>
+      items
+        .filter(({ id }) => ['etcd', 'kubelet', 'kernel', 'ingress', 'logstash'].includes(id))
+        .map(({ rect }) => rect),
+    );
+  const [atRest] = placesOf('overview');
+  expect(atRest).toHaveLength(5);
+  for (const places of ['control', 'traffic', 'metrics', 'logs'].flatMap(placesOf))
+    expect(places).toEqual(atRest);
+});
+
+type Segment = readonly [Point, Point];
+
+const segmentsOf = ({ points }: Wire): readonly Segment[] =>
+  points.slice(1).map((to, i) => [points[i] ?? to, to]);
+const isBetween = (value: number, a: number, b: number) =>
+  value > Math.min(a, b) + 1 && value < Math.max(a, b) - 1;
+/** The first is horizontal, and the second vertical. */
+const crosses = ([a, b]: Segment, [c, d]: Segment) =>
+  isBetween(c.x, a.x, b.x) && c.x === d.x && isBetween(a.y, c.y, d.y) && a.y === b.y;
+
+test('at rest, no lines cross', () => {
+  const wires = framesOf('overview')[0]?.wires ?? [];
+  const crossings = wires.flatMap((one) =>
+    wires.flatMap((other) =>
+      segmentsOf(one).some((a) => segmentsOf(other).some((b) => crosses(a, b)))
+        ? `${one.id}, ${other.id}`
+        : [],
+    ),
+  );
+  expect(wires.length).toBeGreaterThan(25);
+  expect(crossings).toEqual([]);
 });

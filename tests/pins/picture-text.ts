@@ -176,14 +176,14 @@ function withShortIds(lines: readonly Line[], items: readonly Item[]): readonly 
 const NO_OVERLAYS: OverlayShapes = { items: [], wires: [] };
 
 export function outlineOf(frame: Frame, overlays = NO_OVERLAYS): readonly Line[] {
-  const { items, labels, wires, cargo = [], playedTo, ...rest } = frame;
+  const { items, labels, wires, cargo = [], playedTo, zoom, ...rest } = frame;
   const [roots, floating]: [Shape[], Shape[]] = [[], []];
   const isOnWire = (item: Item) => wires.some((wire) => isLabelOf(wire, item));
   addShapes(roots, items, () => false);
   addShapes(roots, labels, isOnWire);
   addShapes(floating, [...cargo, ...overlays.items], () => true);
   const surroundings = { shapes: flattened(roots), wires };
-  const others = propertiesOf({ ...rest, hasOwnMotion: playedTo !== undefined });
+  const others = propertiesOf({ ...rest, zoomLevel: zoom?.level, hasOwnMotion: playedTo !== undefined });
   const lines = [
     ...others.map((content) => ({ name: '', content, style: '', target: '', children: [] })),
     ...shapeLines(roots, surroundings),

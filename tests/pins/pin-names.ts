@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { counterexampleFolders, lessonFolders, readLessonFolder } from '../../scripts/build/lesson-files.ts';
 import type { SceneDial } from '../../src/lessons/format/lesson.ts';
-import { ARCHITECTURE_LAYERS } from '../../src/protocol/step-view.ts';
+import { MAP_LAYERS } from '../../src/protocol/step-view.ts';
 import { CASES } from '../../src/ui/scene/testing/cases.ts';
 import { SCENE_EXAMPLES } from '../../src/ui/scene/testing/examples.ts';
 
@@ -19,7 +19,7 @@ export const expectedPins = (): readonly string[] =>
     ...sceneDials().map(([name]) => name),
     ...[...Object.keys(CASES), 'helm-release'].flatMap((name) => [`replays/${name}`, `transcripts/${name}`]),
     ...Object.keys(SCENE_EXAMPLES).map((name) => `pod-paths/${name}`),
-    ...[...ARCHITECTURE_LAYERS, 'tour'].map((name) => `architecture/${name}`),
+    ...[...MAP_LAYERS, 'tour', 'stopped'].map((name) => `architecture/${name}`),
     'forms/usage',
     'forms/autoscaler',
     'forms/balancer',

@@ -1,36 +1,33 @@
 /** The toolbar above the picture and the caption below it. */
-import { Footprints, ChartLine, ChevronLeft, FileText, Layers, Route, UsersRound, X } from 'lucide-react';
+import { ChevronLeft, Footprints, Split, X } from 'lucide-react';
 import { FULL_PRESET } from '../../protocol/default-world.ts';
-import { ARCHITECTURE_LAYERS } from '../../protocol/step-view.ts';
+import { MAP_LAYERS } from '../../protocol/step-view.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { SegmentedControl } from '../kit/tabs.tsx';
-import { layerOf, tourOf } from '../session/canvas.ts';
+import { startDetour } from '../lesson-state/detour.ts';
+import { layerOf, stopOf, tourOf } from '../session/canvas.ts';
 import { setArchitecture } from '../session/change-canvas.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../session/hooks.ts';
 import type { ArchitectureLayer } from '../session/state.ts';
 import { Announcer } from '../widgets/caption/announcer.tsx';
 import css from './architecture-view.module.css';
+import { useArchitectureCaption } from './caption.ts';
 import { openArchitecture } from './open-architecture.ts';
 import { SAMPLE_APP_KEY } from './sample-app.ts';
-import { StepList } from './step-list.tsx';
-import { stepTour, TOUR } from './tour.ts';
-import { useArchitectureCaption } from './use-architecture-caption.ts';
-
-const LAYER_ICONS = {
-  control: Route,
-  traffic: UsersRound,
-  metrics: ChartLine,
-  logs: FileText,
-  federation: Layers,
-};
+import { stepArchitecture } from './stepping.ts';
+import { TOUR } from './tour.ts';
+import { useStoryline } from './use-clip.ts';
 
 export function Toolbar() {
   const t = useText();
   const session = useSession();
   const layer = useSessionState(layerOf);
   const tour = useSessionState(tourOf);
-  const choose = (id: ArchitectureLayer) => setArchitecture(session, { layer: id, tour: null });
+  const choose = (id: ArchitectureLayer) => {
+    session.select(null);
+    setArchitecture(session, { layer: id, tour: null });
+  };
   return (
     <div className={css.toolbar}>
       {/* The tour's last step is about the layers. */}
@@ -39,10 +36,9 @@ export function Toolbar() {
       ) : (
         <SegmentedControl
           label={t('architecture.layers')}
-          options={ARCHITECTURE_LAYERS.map((id) => ({
+          options={MAP_LAYERS.map((id) => ({
             id,
             label: t(`architecture.layer.${id}`),
-            icon: LAYER_ICONS[id],
           }))}
           value={layer}
           onChange={choose}
@@ -50,12 +46,9 @@ export function Toolbar() {
       )}
       <span className={css.end}>
         {tour === null ? (
-          <>
-            <OpenWorldButton />
-            <Button icon={Footprints} onClick={() => void openArchitecture(session, { tour: true })}>
-              {t('architecture.tour.start')}
-            </Button>
-          </>
+          <Button icon={Footprints} onClick={() => void openArchitecture(session, { tour: true })}>
+            {t('architecture.tour.start')}
+          </Button>
         ) : (
           <>
             <span className="numbers">
@@ -86,28 +79,43 @@ function OpenWorldButton() {
   if (isComplete || !isReady) return null;
   const target = layer === 'federation' ? 'federation' : world === FULL_PRESET ? 'app' : 'full';
   return (
-    <Button
-      data-open-world
-      look={layer === 'federation' ? 'primary' : 'plain'}
-      onClick={() => void openArchitecture(session, { layer })}
-    >
+    <Button data-open-world onClick={() => void openArchitecture(session, { layer })}>
       {t(`architecture.open.${target}`)}
     </Button>
   );
 }
 
-function TourButtons({ tour }: { readonly tour: number }) {
+function StepButtons() {
   const t = useText();
   const session = useSession();
+  const [layer, stop, tour] = [useSessionState(layerOf), useSessionState(stopOf), useSessionState(tourOf)];
+  const count = useStoryline().steps.length;
+  const isFirst = tour === null ? layer === 'overview' : tour === 0;
+  const isLast = tour === null && layer === MAP_LAYERS.at(-1) && stop >= count;
   return (
-    <>
-      <Button icon={ChevronLeft} disabled={tour === 0} onClick={() => stepTour(session, -1)}>
-        {t('shell.back')}
-      </Button>
-      <Button look="primary" keyName="PgDn" onClick={() => stepTour(session, 1)}>
+    <div className={css.buttons}>
+      {tour === null ? (
+        <OpenWorldButton />
+      ) : (
+        <Button icon={Split} onClick={() => void startDetour(session)}>
+          {t('architecture.whatIf')}
+        </Button>
+      )}
+      {tour === null && stop < count && (
+        <span className={`${css.position} numbers`}>
+          {t('architecture.tour.position', { n: stop + 1, of: count })}
+        </span>
+      )}
+      <IconButton
+        icon={ChevronLeft}
+        label={t('shell.back')}
+        disabled={isFirst}
+        onClick={() => stepArchitecture(session, -1)}
+      />
+      <Button look="primary" keyName="PgDn" disabled={isLast} onClick={() => stepArchitecture(session, 1)}>
         {t(tour === TOUR.length - 1 ? 'architecture.tour.finish' : 'shell.next')}
       </Button>
-    </>
+    </div>
   );
 }
 
@@ -118,16 +126,12 @@ export function Caption() {
   if (caption === null) return null;
   return (
     <section className={css.caption} aria-label={t('architecture.caption')} data-tour={tour !== null}>
-      <div>
-        <h2 className={css.what}>{caption.isStepCurrent ? caption.why : caption.what}</h2>
-        {caption.storyline ? (
-          <StepList storyline={caption.storyline} />
-        ) : (
-          <p className={css.why}>{caption.why}</p>
-        )}
+      <div className={css.text}>
+        <h2 className={css.what}>{caption.what}</h2>
+        <p className={css.why}>{caption.why}</p>
       </div>
       <Announcer id={caption.id} text={`${caption.what} ${caption.why}`} />
-      {tour !== null && <TourButtons tour={tour} />}
+      <StepButtons />
     </section>
   );
 }

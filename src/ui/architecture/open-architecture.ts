@@ -15,6 +15,7 @@ import { SAMPLE_FILES } from '../storage/saved-clusters.ts';
 import {
   applyAction,
   TOUR_POD,
+  tourPodOf,
   FEDERATED_APP,
   SAMPLE_APP,
   SAMPLE_APP_KEY,
@@ -70,10 +71,14 @@ async function prepareTour(loader: Loader): Promise<void> {
   if (tourObjectsAt(trace, playhead.us)) return;
   const count = trace.objectsAt(playhead.us, `pods/default/${TOUR_POD}`).length;
   const app = trace.objectAt(SAMPLE_APP_KEY, playhead.us)?.object as Deployment | undefined;
-  const run = (line: string, durationInUs: number) =>
-    runFor(loader, { kind: 'kubectl', session: 't1', line }, durationInUs);
-  await run(`kubectl run ${TOUR_POD}${count > 0 ? `-${count + 1}` : ''} --image=nginx:1.27`, PULL_IN_US);
-  await run(`kubectl scale deployment web --replicas=${(app?.spec.replicas ?? 0) + 1}`, SETTLED_IN_US + 1);
+  const files = { 'hello.yaml': tourPodOf(count > 0 ? `${TOUR_POD}-${count + 1}` : TOUR_POD) };
+  const scale = `kubectl scale deployment web --replicas=${(app?.spec.replicas ?? 0) + 1}`;
+  await runFor(
+    loader,
+    { kind: 'kubectl', session: 't1', line: 'kubectl create -f hello.yaml', files },
+    PULL_IN_US,
+  );
+  await runFor(loader, { kind: 'kubectl', session: 't1', line: scale }, SETTLED_IN_US + 1);
 }
 
 /** Opens the sample cluster, and finishes its setup if the user left in the middle of it. */

@@ -11,6 +11,17 @@ export const applyAction = (file: string, manifest: string): Action => ({
 /** The name of the Pod that the tour follows. */
 export const TOUR_POD = 'hello';
 
+/** Its request is large enough for the scheduler's picture to draw CPU to scale. */
+export const tourPodOf = (name: string): string => `apiVersion: v1
+kind: Pod
+metadata: { name: ${name} }
+spec:
+  containers:
+    - name: hello
+      image: nginx:1.27
+      resources: { requests: { cpu: 1 } }
+`;
+
 export const SAMPLE_APP_KEY = 'deployments.apps/default/web';
 
 /** `web` looks up `api` by name for every request. The CronJob keeps the scheduler and the kubelets busy. */
@@ -18,7 +29,7 @@ export const SAMPLE_APP = `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: web }
 spec:
-  replicas: 2
+  replicas: 3
   selector: { matchLabels: { app: web } }
   template:
     metadata:
@@ -38,6 +49,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: { name: api }
 spec:
+  replicas: 2
   selector: { matchLabels: { app: api } }
   template:
     metadata:

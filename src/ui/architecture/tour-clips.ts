@@ -1,7 +1,7 @@
 /** The picture that each component of the tour opens into. All are read from the trace. */
 import type { Translate } from '../kit/i18n.ts';
-import { showForm } from '../narration/direction.ts';
-import { type Clip, clipBetween, type Layout } from '../pictures/clip.ts';
+import { type Direction, showForm } from '../narration/direction.ts';
+import { cachedLayout, type Layout } from '../pictures/clip.ts';
 import { replayFrameOf } from '../pictures/replay/layout.ts';
 import type { Motion } from '../story/poses/motion.ts';
 import type { PodMotionKind } from '../story/motions/pod-motion.ts';
@@ -9,7 +9,7 @@ import { proxyMotions } from '../story/motions/proxy.ts';
 import { raftMotions } from '../story/motions/raft.ts';
 import { slotsOf } from '../story/motions/reconcile.ts';
 import { writeMotion } from '../story/motions/write.ts';
-import type { Run } from '../pictures/cluster/still-frame.ts';
+import { type Run, stillFrameOf } from '../pictures/cluster/still-frame.ts';
 import type { Pose } from '../shapes/poses/step-pose.ts';
 import { PodStory } from '../story/pod-story.ts';
 import { Snapshot } from '../cluster-model/objects/snapshot.ts';
@@ -17,15 +17,17 @@ import { type Write, writesOf, writesTo } from '../cluster-model/objects/writes.
 import { poseOf } from '../story/poses/pose-of.ts';
 import { SECOND_IN_US } from '../trace/hop-search.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
-import { formLayoutOf } from './clips.ts';
+import { federationLayoutOf } from './federation-layout.ts';
+import type { FederationSource } from './federation-source.ts';
+import { federationStoryline } from './storylines/federation.ts';
 import { TOUR_POD } from './sample-app.ts';
 import { logStoryline, scrapeStoryline } from './storylines/observability.ts';
 import { requestStoryline } from './storylines/requests.ts';
-import type { TOUR } from './tour.ts';
+import type { TourComponent } from './tour.ts';
 
 /** What the tour's two commands have created. */
 export interface TourObjects {
-  /** The key of the Pod that `kubectl run` has created. */
+  /** The key of the Pod that the first command has created. */
   readonly pod: string;
   /** When the sample app was scaled up after that. */
   readonly scaledUs: number;
@@ -46,10 +48,14 @@ export function tourObjectsAt(trace: TraceWindow, us: number): TourObjects | und
 
 interface Source extends Run, TourObjects {
   readonly t: Translate;
+  readonly federation: FederationSource | undefined;
 }
 
+const formLayoutOf = (run: Run, direction: Direction, t: Translate): Layout =>
+  cachedLayout((canvas) => stillFrameOf(run, direction, canvas, t));
+
 const layoutOf = (pose: Pose | undefined): Layout | undefined =>
-  pose && ((canvas) => replayFrameOf(pose, canvas));
+  pose && cachedLayout((canvas) => replayFrameOf(pose, canvas));
 
 function podLayout({ trace, pod, t }: Source, ...kinds: readonly PodMotionKind[]): Layout | undefined {
   const step = new PodStory(pod, t).storySteps(trace).findLast(({ motion }) => kinds.includes(motion.kind));
@@ -100,7 +106,7 @@ function storylineLayout(source: Source, read: typeof logStoryline, id: string):
   return form && formLayoutOf(source, form, t);
 }
 
-const PICTURES: Partial<Record<(typeof TOUR)[number]['id'], (source: Source) => Layout | undefined>> = {
+const PICTURES: Readonly<Record<TourComponent, (source: Source) => Layout | undefined>> = {
   apiserver: (source) => podLayout(source, 'request', 'admission'),
   kubectl: (source) =>
     formLayoutOf({ ...source, us: source.scaledUs - 1 }, showForm('connection', 'kubectl'), source.t),
@@ -141,23 +147,12 @@ const PICTURES: Partial<Record<(typeof TOUR)[number]['id'], (source: Source) => 
   },
   filebeat: (source) => storylineLayout(source, logStoryline, 'read'),
   elasticsearch: (source) => storylineLayout(source, logStoryline, 'search'),
+  karmada({ federation: source, t }) {
+    if (source === undefined) return undefined;
+    const steps = federationStoryline(source.federation.names.slice(1))(source.trace, source.us, source.us);
+    return federationLayoutOf(source, steps, steps.length, '', t);
+  },
 };
 
-export const tourLayoutOf = (id: (typeof TOUR)[number]['id'], source: Source): Layout | undefined =>
-  PICTURES[id]?.(source);
-
-/** The share of a tour step in which the architecture shows where the component is. */
-const LOCATING_SHARE = 0.3;
-
-export function openingClipOf(located: Layout, opened: Layout): Clip {
-  const { motionOn } = clipBetween(located, opened);
-  return {
-    frameOn: opened,
-    motionOn:
-      motionOn &&
-      ((canvas) => {
-        const frameAt = motionOn(canvas);
-        return (progress) => frameAt((progress - LOCATING_SHARE) / (1 - LOCATING_SHARE));
-      }),
-  };
-}
+export const tourLayoutOf = (id: TourComponent | 'all', source: Source): Layout | undefined =>
+  id === 'all' ? undefined : PICTURES[id](source);

@@ -1,51 +1,60 @@
-/** The guided tour, which introduces one component at a time. */
-import { ARCHITECTURE_LAYERS } from '../../protocol/step-view.ts';
-import { isArchitectureAlone, layerOf, tourOf, withArchitecture } from '../session/canvas.ts';
-import { setArchitecture } from '../session/change-canvas.ts';
-import type { Session } from '../session/session.ts';
+/** The guided tour. It adds one component to the map, opens it, and returns to the map. */
+import type { StationId } from '../pictures/map/map-pose.ts';
 
-/** Each step's subjects show where its component is, before it opens. */
-export const TOUR = [
-  { id: 'apiserver', subjects: ['kube-apiserver'] },
-  { id: 'kubectl', subjects: ['kubectl'] },
-  { id: 'etcd', subjects: ['etcd'] },
-  { id: 'controller-manager', subjects: ['controller-manager'] },
-  { id: 'scheduler', subjects: ['scheduler'] },
-  { id: 'kubelet', subjects: ['kubelet'] },
-  { id: 'runtime', subjects: ['runtime'] },
-  { id: 'kube-proxy', subjects: ['kube-proxy', 'kernel'] },
-  { id: 'dashboard', subjects: ['dashboard', 'browser'] },
-  { id: 'coredns', subjects: ['coredns'] },
-  { id: 'ingress', subjects: ['ingress', 'users'] },
-  { id: 'metrics-server', subjects: ['metrics-server'] },
-  { id: 'prometheus', subjects: ['prometheus', 'alertmanager'] },
-  { id: 'filebeat', subjects: ['filebeat'] },
-  { id: 'elasticsearch', subjects: ['logstash', 'elasticsearch', 'kibana'] },
-  { id: 'karmada', subjects: ['karmada', 'member'] },
-  { id: 'all', subjects: [] },
-] as const;
+/** The first station is the one that opens. */
+const COMPONENTS = {
+  apiserver: ['apiserver', 'load-balancer'],
+  kubectl: ['kubectl'],
+  etcd: ['etcd'],
+  'controller-manager': ['controller-manager'],
+  scheduler: ['scheduler'],
+  kubelet: ['kubelet'],
+  runtime: ['runtime', 'front', 'back'],
+  'kube-proxy': ['kube-proxy', 'kernel'],
+  dashboard: ['dashboard'],
+  coredns: ['coredns'],
+  ingress: ['ingress', 'users', 'cloud-load-balancer'],
+  'metrics-server': ['metrics-server'],
+  prometheus: ['prometheus'],
+  filebeat: ['filebeat'],
+  elasticsearch: ['elasticsearch', 'logstash', 'kibana'],
+  karmada: ['karmada'],
+} as const satisfies Record<string, readonly StationId[]>;
 
-export function showTourStep(session: Session, step: number): void {
-  session.set({
-    canvas: withArchitecture(session.state.canvas, { tour: step, layer: 'control' }),
-    selection: null,
-  });
+export type TourComponent = keyof typeof COMPONENTS;
+
+export interface TourStep {
+  readonly id: TourComponent | 'all';
+  /** The component's own picture takes the map's place. */
+  readonly isOpen: boolean;
+  readonly built: readonly StationId[];
+  readonly subject: StationId | undefined;
+  /** The codes of its caption. */
+  readonly what: string;
+  readonly why: string;
 }
 
-/** Goes to the next or previous step. Returns false if no tour is on screen. */
-export function stepTour(session: Session, direction: 1 | -1): boolean {
-  const tour = tourOf(session.state);
-  if (tour === null || !isArchitectureAlone(session.state)) return false;
-  if (tour + direction < TOUR.length) showTourStep(session, Math.max(0, tour + direction));
-  else setArchitecture(session, { tour: null });
-  return true;
-}
+const IDS = Object.keys(COMPONENTS) as readonly TourComponent[];
 
-/** For the clicker: the tour's next step or, without a tour, the next layer. Returns false in other views. */
-export function stepArchitecture(session: Session, direction: 1 | -1): boolean {
-  if (!isArchitectureAlone(session.state)) return false;
-  if (stepTour(session, direction)) return true;
-  const layer = ARCHITECTURE_LAYERS[ARCHITECTURE_LAYERS.indexOf(layerOf(session.state)) + direction];
-  if (layer !== undefined) setArchitecture(session, { layer });
-  return true;
-}
+const builtBy = (count: number): readonly StationId[] => IDS.slice(0, count).flatMap((id) => COMPONENTS[id]);
+
+export const TOUR: readonly TourStep[] = [
+  ...IDS.flatMap((id, i) => {
+    const [step, code] = [
+      { id, built: builtBy(i + 1), subject: COMPONENTS[id][0] },
+      `architecture.tour.${id}`,
+    ];
+    return [
+      { ...step, isOpen: false, what: `${code}.what`, why: `${code}.map` },
+      { ...step, isOpen: true, what: `${code}.inside`, why: `${code}.why` },
+    ];
+  }),
+  {
+    id: 'all',
+    isOpen: false,
+    built: builtBy(IDS.length),
+    subject: undefined,
+    what: 'architecture.tour.all.what',
+    why: 'architecture.tour.all.why',
+  },
+];

@@ -1,28 +1,39 @@
-/** What the Architecture view puts on the stage: a lesson's step, the tour's, a storyline's, or the whole picture. */
-import { useCallback, useEffect, useMemo, useState } from 'react';
-import { ramp } from '../diagram/easing.ts';
+/** What the Architecture view puts on the stage: a lesson's step, the tour's, a stop of a path, or the map at rest. */
+import { useCallback, useEffect, useMemo } from 'react';
+import { useStore } from 'zustand';
 import { useText } from '../kit/i18n.ts';
-import { asLessonStep, progressAt } from '../narration/story-step.ts';
+import { asLessonStep } from '../narration/story-step.ts';
+import type { Layout } from '../pictures/clip.ts';
+import type { MapPose } from '../pictures/map/map-pose.ts';
 import type { PlayedClip } from '../scene/clip-flow.tsx';
-import { clipBetween, type Layout } from '../pictures/clip.ts';
-import { layerOf, tourOf } from '../session/canvas.ts';
-import { useSession, useSessionState, useStoryStep, useThrottledAtPlayhead } from '../session/hooks.ts';
-import type { SideRun } from '../session/side-run.ts';
+import { layerOf, stopOf, tourOf } from '../session/canvas.ts';
+import {
+  useAtPlayhead,
+  useSession,
+  useSessionState,
+  useStoryStep,
+  useThrottledAtPlayhead,
+} from '../session/hooks.ts';
+import type { Session } from '../session/session.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { useSubjects } from '../widgets/subjects/use-subjects.ts';
-import { architectureLayoutOf, federationStepClipOf, formClipOf } from './clips.ts';
-import { type ArchitecturePose, architecturePoseOf, type Direction, type World } from './pose/pose.ts';
-import { progressOf } from './storylines/player.ts';
-import { openingClipOf, tourLayoutOf, tourObjectsAt } from './tour-clips.ts';
-import { federationLayoutOf, runFederation } from './tour-federation.ts';
+import { federationLayoutOf } from './federation-layout.ts';
+import { federationSourceOf, sideFederationOf, startSideFederation } from './federation-source.ts';
+import type { World } from './model/inventory.ts';
+import { type Direction, mapLayoutOf, mapPoseOf, pinnedBy } from './pose/pose.ts';
+import { type Storyline, storylineOf } from './storylines/storyline.ts';
+import { tourLayoutOf, tourObjectsAt } from './tour-clips.ts';
 import { TOUR } from './tour.ts';
-import { useFaultStep, useStepIndex, useStoryline } from './use-architecture-caption.ts';
 
-const TOUR_STEP_IN_US = 4_500_000;
-/** The federation's run starts this many steps before it is needed. */
-const FEDERATION_LEAD = 4;
+const STOP_IN_MS = 1500;
+/** A picture unfolds in the first part of a motion. */
+const TOUR_STEP_IN_MS = 2400;
+const POINTING_IN_MS = 400;
+const READ_INTERVAL_IN_US = 500_000;
+/** The federation's run starts this many steps of the tour before it is needed. */
+const FEDERATION_LEAD = 8;
 
-/** Karmada's own cluster has no nodes, so the picture shows its first member instead. */
+/** Karmada's own cluster has no nodes, so the map shows its first member instead. */
 export function useWorld(): World {
   const session = useSession();
   const [roster, links] = [useSessionState((state) => state.roster), useSessionState((state) => state.links)];
@@ -40,152 +51,119 @@ export function useWorld(): World {
   );
 }
 
-/** A lesson's step shows the cluster at its hold. */
-function usePose(world: World, direction: Direction | undefined, holdUs = 0): ArchitecturePose | null {
-  const t = useText();
-  return useThrottledAtPlayhead(
-    useCallback(
-      (_: TraceWindow, us: number) =>
-        direction ? architecturePoseOf(world, Math.max(us, holdUs), direction, t) : null,
-      [world, direction, holdUs, t],
-    ),
-  );
+export function useStoryline(): Storyline {
+  const session = useSession();
+  // It depends on the layer, the open panel and the federation's run too.
+  const read = () => storylineOf(session);
+  useStore(sideFederationOf(session));
+  useSessionState(read);
+  return useAtPlayhead(read);
 }
 
-function useLayout(pose: ArchitecturePose | null): Layout | undefined {
-  const t = useText();
-  return useMemo(() => (pose ? architectureLayoutOf(pose, t) : undefined), [pose, t]);
+function useDirection({ steps }: Storyline, node: string | undefined): Direction {
+  const isLesson = useSessionState((state) => state.place.kind === 'lesson');
+  const [layer, stop, tour] = [useSessionState(layerOf), useSessionState(stopOf), useSessionState(tourOf)];
+  const subjects = useSubjects();
+  return useMemo((): Direction => {
+    if (isLesson) return { kind: 'subjects', layer, subjects };
+    const step = TOUR[tour ?? -1];
+    if (step !== undefined) return { kind: 'tour', built: step.built, subject: step.subject };
+    if (layer === 'overview') return { kind: 'overview', node };
+    if (steps.length === 0) return { kind: 'subjects', layer, subjects: [], node };
+    return { kind: 'path', layer, steps, stop: Math.min(stop, steps.length), node };
+  }, [isLesson, layer, subjects, tour, steps, stop, node]);
 }
 
-function useLessonClip(world: World): PlayedClip | undefined {
+/** The picture that takes the map's place: a component of the tour, or the federation. */
+function useOpenedLayout(
+  world: World,
+  direction: Direction,
+): { layout: Layout | undefined; isBusy: boolean } {
   const t = useText();
-  const layer = useSessionState((state) => (state.place.kind !== 'lesson' ? undefined : layerOf(state)));
-  const [step, subjects] = [useStoryStep(), useSubjects()];
-  const pose = usePose(
-    world,
-    useMemo(() => layer && { layer, subjects, isLesson: true }, [layer, subjects]),
-    step?.standUs,
-  );
-  return useMemo(
-    () =>
-      pose === null
-        ? undefined
-        : {
-            ...clipBetween(architectureLayoutOf({ ...pose, trails: [] }, t), architectureLayoutOf(pose, t)),
-            progressAt: (us) => (step ? progressAt(step, us) : 1),
-            occasion: `lesson ${asLessonStep(step)?.position.step}`,
-          },
-    [pose, step, t],
-  );
-}
-
-/** Undefined while it is computed, and null where no second engine can be started. */
-function useFederationRun(isNear: boolean): SideRun | null | undefined {
-  const { connectAnother } = useSession();
-  const [run, setRun] = useState<SideRun | null>();
-  const isWanted = isNear && run === undefined;
+  const session = useSession();
+  const index = useSessionState(tourOf);
+  const step = TOUR[(direction.kind === 'tour' ? index : null) ?? -1];
+  const isFederation = direction.kind !== 'tour' && 'layer' in direction && direction.layer === 'federation';
+  const isLesson = useSessionState((state) => state.place.kind === 'lesson');
+  const isNear =
+    step !== undefined &&
+    TOUR.slice(index ?? 0, (index ?? 0) + FEDERATION_LEAD).some(({ id }) => id === 'karmada');
+  const isWanted = isNear || (isFederation && !isLesson);
   useEffect(() => {
-    const engine = isWanted ? connectAnother?.() : undefined;
-    if (engine) runFederation(engine).then(setRun, () => setRun(null));
-    return engine?.end;
-  }, [isWanted, connectAnother]);
-  return connectAnother ? run : null;
-}
-
-function useTourClip(world: World): (PlayedClip & { readonly isBusy: boolean }) | undefined {
-  const t = useText();
-  const { playhead } = useSession();
-  const index = useSessionState((state) => (state.place.kind !== 'lesson' ? (tourOf(state) ?? -1) : -1));
-  const step = TOUR[index];
-  const located = useLayout(
-    usePose(
-      world,
-      useMemo(() => step && { subjects: step.subjects }, [step]),
-    ),
-  );
+    if (isWanted) void startSideFederation(session);
+  }, [session, isWanted]);
+  const { status } = useStore(sideFederationOf(session));
+  const opened = step?.isOpen ? step.id : undefined;
   const objects = useThrottledAtPlayhead(
-    useCallback((trace: TraceWindow, us: number) => (step && tourObjectsAt(trace, us)) ?? null, [step]),
+    useCallback((trace: TraceWindow, us: number) => (opened && tourObjectsAt(trace, us)) ?? null, [opened]),
   );
-  const run = useFederationRun(TOUR.slice(index, index + FEDERATION_LEAD).some(({ id }) => id === 'karmada'));
-  const federation = step?.id === 'karmada' ? run : null;
-  const [opened, startUs] = useMemo(() => {
-    const { us } = playhead;
-    if (federation) return [federationLayoutOf(federation, t), us] as const;
-    return [
-      step && objects ? tourLayoutOf(step.id, { ...world, ...objects, us, t }) : undefined,
-      us,
-    ] as const;
-  }, [step, objects, federation, world, playhead, t]);
-  const isMoving = useSessionState((state) => state.pace === 'live' && state.playing && !state.reducedMotion);
-  return useMemo(
-    () =>
-      located && {
-        ...(opened ? openingClipOf(located, opened) : { frameOn: located }),
-        progressAt: (us) =>
-          isMoving && us >= startUs ? ramp(us, startUs, startUs + TOUR_STEP_IN_US * playhead.speed) : 1,
-        occasion: `tour ${index}`,
-        isBusy: federation === undefined,
-      },
-    [located, opened, isMoving, startUs, playhead, index, federation],
-  );
+  const layout = useMemo(() => {
+    const federation = status === 'running' ? undefined : federationSourceOf(session);
+    if (direction.kind === 'path' && direction.layer === 'federation' && direction.stop > 0)
+      return federation && federationLayoutOf(federation, direction.steps, direction.stop, world.cluster, t);
+    if (opened === undefined || objects === null) return undefined;
+    return tourLayoutOf(opened, { ...world, ...objects, us: session.playhead.us, t, federation });
+  }, [session, status, direction, opened, objects, world, t]);
+  return { layout, isBusy: status === 'running' && (isFederation || opened === 'karmada') };
 }
 
-function useLayerClip(world: World): PlayedClip | undefined {
+/** A held pose is read once, and any other twice a second while time runs. */
+function poseReader(playhead: Session['playhead'], isHeld: boolean, read: (us: number) => MapPose) {
+  let last: { readonly us: number; readonly pose: MapPose } | undefined;
+  return (_: TraceWindow, us: number): MapPose => {
+    const isRecent =
+      playhead.playing && Math.abs(us - (last?.us ?? 0)) < READ_INTERVAL_IN_US * playhead.speed;
+    if (last === undefined || !(isHeld || isRecent)) last = { us, pose: read(us) };
+    return last.pose;
+  };
+}
+
+export interface MapClip extends PlayedClip {
+  readonly isBusy: boolean;
+  /** The cards that the picture must show. */
+  readonly pinned: readonly string[];
+}
+
+/** `pointed` is the ID of the card that the user points at, and `node` the name of the one that they have opened. */
+export function useMapClip(world: World, pointed: string | undefined, node: string | undefined): MapClip {
   const t = useText();
-  const { playhead, clusters } = useSession();
-  const layer = useSessionState((state) =>
-    state.place.kind !== 'lesson' && tourOf(state) === null ? layerOf(state) : undefined,
+  const storyline = useStoryline();
+  const own = useDirection(storyline, node);
+  const pinned = useMemo(() => pinnedBy(own), [own]);
+  const direction = useMemo(
+    (): Direction =>
+      pointed === undefined || own.kind === 'tour' ? own : { kind: 'pointed', id: pointed, pinned },
+    [own, pointed, pinned],
   );
-  const isReduced = useSessionState((state) => state.reducedMotion);
-  const [storyline, affected] = [useStoryline(), useFaultStep()?.lights];
-  const [steps, index] = [storyline?.steps, useStepIndex(storyline)];
-  const directionAt = useCallback(
-    (current: number): Direction | undefined =>
-      layer && { layer, current, ...(steps && { steps }), ...(affected && { affected }) },
-    [layer, steps, affected],
-  );
-  const isPlaying = steps?.[index] !== undefined;
-  const now = useLayout(
-    usePose(
-      world,
-      useMemo(() => directionAt(index), [directionAt, index]),
+  const step = useStoryStep();
+  const heldUs = own.kind === 'path' ? storyline.us : undefined;
+  const lessonStep = useSessionState((state) => state.place.kind === 'lesson')
+    ? asLessonStep(step)
+    : undefined;
+  const standUs = lessonStep?.standUs ?? 0;
+  const { playhead } = useSession();
+  const live = useThrottledAtPlayhead(
+    useMemo(
+      () =>
+        poseReader(playhead, heldUs !== undefined, (us) =>
+          mapPoseOf(world, heldUs ?? Math.max(us, standUs), direction, t),
+        ),
+      [playhead, heldUs, world, standUs, direction, t],
     ),
   );
-  const before = useLayout(
-    usePose(
-      world,
-      useMemo(() => (isPlaying ? directionAt(index - 1) : undefined), [directionAt, index, isPlaying]),
-    ),
-  );
-  const own = useMemo(() => {
-    if (steps === undefined || layer === undefined) return undefined;
-    if (layer === 'federation')
-      return federationStepClipOf(
-        clusters.trace,
-        playhead.us,
-        { names: world.clusters, world: clusters.world },
-        steps,
-        index,
-        t,
-      );
-    const opening = architectureLayoutOf(
-      architecturePoseOf(world, playhead.us, { layer, steps, current: -1 }, t),
-      t,
-    );
-    return formClipOf({ ...world, us: playhead.us }, steps, index, opening, t);
-  }, [steps, index, layer, world, clusters, playhead, t]);
-  return useMemo(
-    () =>
-      now && {
-        ...(own ?? clipBetween(before, now)),
-        progressAt: (us) => (storyline && !isReduced ? (progressOf(storyline, us)[index] ?? 1) : 1),
-        occasion: `${layer} ${isPlaying} ${affected?.join()}`,
-      },
-    [own, before, now, storyline, index, isReduced, layer, isPlaying, affected],
-  );
-}
-
-export function useArchitectureClip(world: World): (PlayedClip & { readonly isBusy?: boolean }) | undefined {
-  const [lesson, tour, layer] = [useLessonClip(world), useTourClip(world), useLayerClip(world)];
-  return lesson ?? tour ?? layer;
+  const map = useMemo(() => mapLayoutOf(live, t), [live, t]);
+  const { layout, isBusy } = useOpenedLayout(world, own);
+  const position = useSessionState((state) => [layerOf(state), stopOf(state), tourOf(state)].join());
+  // At rest, the map glides as the Cluster view does.
+  const stepInMs =
+    own.kind === 'tour' || layout ? TOUR_STEP_IN_MS : own.kind === 'overview' ? undefined : STOP_IN_MS;
+  const motionInMs = direction === own ? stepInMs : POINTING_IN_MS;
+  return {
+    isBusy,
+    pinned,
+    motionInMs,
+    frameOn: layout ?? map,
+    progressAt: () => 1,
+    occasion: [position, lessonStep?.position.step, pointed, node, layout === undefined, own.kind].join(),
+  };
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type RandomStream, streamSeed, WordStream } from '../../base/hashing/random-stream.ts';
-import { ARCHITECTURE_LAYERS, CANVAS_VIEWS } from '../../protocol/step-view.ts';
+import { CANVAS_VIEWS, MAP_LAYERS } from '../../protocol/step-view.ts';
 import {
   type Canvas,
   findOverlay,
@@ -32,7 +32,7 @@ const overlayKindsOf = (canvas: Canvas): readonly string[] =>
 /** The same state as independent values. */
 interface Model {
   view: (typeof CANVAS_VIEWS)[number];
-  layer: (typeof ARCHITECTURE_LAYERS)[number];
+  layer: (typeof MAP_LAYERS)[number];
   readonly open: Set<string>;
 }
 
@@ -52,14 +52,14 @@ function applyRandomTransition(canvas: Canvas, model: Model, random: RandomStrea
       if (model.view !== 'cluster') model.open.delete('form');
       return withView(canvas, model.view);
     case 'layer':
-      model.layer = random.pick(ARCHITECTURE_LAYERS);
+      model.layer = random.pick(MAP_LAYERS);
       return withArchitecture(canvas, { layer: model.layer });
   }
 }
 
 test.each([1, 2, 3])('random transitions keep the overlays in order and lose nothing (seed %i)', (seed) => {
   const random = new WordStream(Int32Array.from(streamSeed(seed, 'canvas')), 0);
-  const model: Model = { view: 'cluster', layer: 'control', open: new Set() };
+  const model: Model = { view: 'cluster', layer: 'overview', open: new Set() };
   let canvas = CLUSTER_CANVAS;
   for (let step = 0; step < 300; step += 1) {
     canvas = applyRandomTransition(canvas, model, random);

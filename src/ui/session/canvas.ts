@@ -1,13 +1,15 @@
 /** What the canvas shows: a view, and what is open over it. All transitions are pure. */
 import type { PartId } from '../../protocol/ids.ts';
-import type { ARCHITECTURE_LAYERS, Exhibit } from '../../protocol/step-view.ts';
+import type { MAP_LAYERS, Exhibit } from '../../protocol/step-view.ts';
 import type { Direction } from '../narration/direction.ts';
 import type { ArchitecturePlace, Place } from './place.ts';
 
 export interface Architecture {
-  readonly layer: (typeof ARCHITECTURE_LAYERS)[number];
+  readonly layer: (typeof MAP_LAYERS)[number];
   /** The step of the guided tour, or null. */
   readonly tour: number | null;
+  /** The stop of the layer's path, from 0. A number past the last stop shows the whole path. */
+  readonly stop?: number;
 }
 
 export interface Inside {
@@ -46,7 +48,7 @@ export const CARDS = ['composer', 'pending', 'form'] as const;
 
 export const CLOSE_UPS = ['decision', 'inside'] as const;
 
-const DEFAULT_ARCHITECTURE: Architecture = { layer: 'control', tour: null };
+const DEFAULT_ARCHITECTURE: Architecture = { layer: 'overview', tour: null };
 
 /** Finds an overlay, even if another one covers it. */
 export function findOverlay<Kind extends Overlay['kind']>(
@@ -66,11 +68,12 @@ export const baseOf = (canvas: Canvas): View => ('under' in canvas ? baseOf(canv
 function architectureOf(canvas: Canvas): Architecture {
   const base = baseOf(canvas);
   return base.kind === 'architecture'
-    ? { layer: base.layer, tour: base.tour }
+    ? { layer: base.layer, tour: base.tour, ...(base.stop !== undefined && { stop: base.stop }) }
     : (base.architecture ?? DEFAULT_ARCHITECTURE);
 }
 
-const isSame = (a: Architecture, b: Architecture): boolean => a.layer === b.layer && a.tour === b.tour;
+const isSame = (a: Architecture, b: Architecture): boolean =>
+  a.layer === b.layer && a.tour === b.tour && a.stop === b.stop;
 
 function withBase(canvas: Canvas, kind: View['kind'], architecture: Architecture): Canvas {
   if ('under' in canvas) return { ...canvas, under: withBase(canvas.under, kind, architecture) };
@@ -109,7 +112,12 @@ export const withView = (canvas: Canvas, view: View['kind']): Canvas =>
 /** Changes the layer or the tour, without opening the Architecture view. */
 export function withArchitecture(canvas: Canvas, change: Partial<Architecture>): Canvas {
   const before = architectureOf(canvas);
-  const after = { ...before, ...change };
+  // Another layer begins at its first stop.
+  const { stop: _stop, ...fresh } = before;
+  const after = {
+    ...(change.layer === undefined || change.layer === before.layer ? before : fresh),
+    ...change,
+  };
   return isSame(after, before) ? canvas : withBase(canvas, baseOf(canvas).kind, after);
 }
 
@@ -131,6 +139,8 @@ const NO_EXHIBITS: readonly Exhibit[] = [];
 export const viewOf = ({ canvas }: State): View['kind'] => baseOf(canvas).kind;
 
 export const layerOf = ({ canvas }: State): Architecture['layer'] => architectureOf(canvas).layer;
+
+export const stopOf = ({ canvas }: State): number => architectureOf(canvas).stop ?? 0;
 
 /** Null in the other views. */
 export function tourOf({ canvas }: State): number | null {
@@ -161,7 +171,7 @@ export const isArchitectureAlone = (state: State & { readonly place: Place }): b
   state.place.kind !== 'lesson' && viewOf(state) === 'architecture' && !isCloseUp(state);
 
 /** The Architecture view with nothing over it. */
-export const architectureCanvasOf = ({ layer = 'control', tour }: ArchitecturePlace): Canvas => ({
+export const architectureCanvasOf = ({ layer = 'overview', tour }: ArchitecturePlace): Canvas => ({
   kind: 'architecture',
   layer,
   tour: tour ?? null,

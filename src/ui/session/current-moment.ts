@@ -2,6 +2,7 @@
 import { LIMITS } from '../../base/limits.ts';
 import type { SessionRecord } from '../../protocol/action.ts';
 import { userBookmarksOnBranch } from '../storage/user-bookmark-list.ts';
+import { ARCHITECTURE_LAYERS } from '../../protocol/step-view.ts';
 import { decisionPodOf, layerOf, viewOf } from './canvas.ts';
 import { showsCode } from './open-terminal.ts';
 import { permits } from './permissions.ts';
@@ -46,7 +47,7 @@ export async function currentMomentRecord(
     replay,
     mode: permits(state, 'live') ? ('playground' as const) : undefined,
     view: viewOf(state),
-    layer: layerOf(state),
+    layer: ARCHITECTURE_LAYERS.find((layer) => layer === layerOf(state)),
     code: showsCode(state) && state.place.kind !== 'lesson' ? state.codeFile : undefined,
     ...given,
   };

@@ -1,5 +1,5 @@
 /** The places of the page. `places/places.chart.ts` has the transitions between them. */
-import type { ARCHITECTURE_LAYERS } from '../../protocol/step-view.ts';
+import type { MAP_LAYERS } from '../../protocol/step-view.ts';
 import type { Locale, TranslatableText } from '../kit/i18n.ts';
 
 type Title = Readonly<Record<Locale, string>>;
@@ -16,7 +16,7 @@ export interface ArchitecturePlace {
   readonly kind: 'architecture';
   /** `sample` has every add-on and an app that gets traffic. `own` is the Playground's cluster. */
   readonly cluster: 'sample' | 'own';
-  readonly layer?: (typeof ARCHITECTURE_LAYERS)[number] | undefined;
+  readonly layer?: (typeof MAP_LAYERS)[number] | undefined;
   /** The step of the guided tour, from 0. */
   readonly tour?: number | undefined;
 }

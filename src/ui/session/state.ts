@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Chain } from '../../diagnosis/chain.ts';
-import type { ARCHITECTURE_LAYERS, CANVAS_VIEWS } from '../../protocol/step-view.ts';
+import type { CANVAS_VIEWS, MAP_LAYERS } from '../../protocol/step-view.ts';
 import type { Action, JournalEntry } from '../../protocol/action.ts';
 import type { ChartPicture } from '../../protocol/view-state.ts';
 import type { FaultImpactRow } from '../../protocol/fault.ts';
@@ -55,7 +55,7 @@ export type BottomTab = BuiltInTab | (string & {});
 export type CanvasView = (typeof CANVAS_VIEWS)[number];
 
 /** The family of flows that the Architecture view lights. */
-export type ArchitectureLayer = (typeof ARCHITECTURE_LAYERS)[number];
+export type ArchitectureLayer = (typeof MAP_LAYERS)[number];
 
 /** A command or fault that is being replayed in slow motion (`replay.ts`). */
 export interface Replay {

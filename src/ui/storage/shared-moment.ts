@@ -13,7 +13,7 @@ export interface SharedView {
   /** Absent in links to a lesson, and in those of earlier releases to a story in slow motion. */
   readonly mode?: 'learn' | 'playground' | undefined;
   readonly view?: 'cluster' | 'objects' | 'architecture';
-  readonly layer?: (typeof ARCHITECTURE_LAYERS)[number];
+  readonly layer?: (typeof ARCHITECTURE_LAYERS)[number] | undefined;
 }
 
 export interface Expansion {

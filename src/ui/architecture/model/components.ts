@@ -36,11 +36,8 @@ export type ComponentKind =
   | 'kernel'
   | 'users'
   | 'cloud-load-balancer'
-  | 'browser'
   | 'kibana'
   | 'karmada'
-  | 'member'
-  | 'unscheduled'
   | 'more-nodes';
 
 export const isPodKind = (kind: ComponentKind): kind is PodKind => kind === 'app' || kind in ADD_ON_IMAGES;
@@ -53,11 +50,10 @@ export const PRODUCT_NAMES: Partial<Readonly<Record<ComponentKind, string>>> = {
   kubelet: 'kubelet',
   'kube-proxy': 'kube-proxy',
   filebeat: 'Filebeat',
-  ingress: 'Ingress controller',
   dashboard: 'Dashboard',
   coredns: 'CoreDNS',
   'metrics-server': 'metrics-server',
-  'prometheus-operator': 'Operator',
+  'prometheus-operator': 'Prometheus Operator',
   alertmanager: 'Alertmanager',
   prometheus: 'Prometheus',
   logstash: 'Logstash',

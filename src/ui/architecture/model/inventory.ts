@@ -1,170 +1,184 @@
-/** What the picture shows of a cluster: its components, nodes and Pods. */
+/** What the map can show of a cluster: its components, nodes and Pods. */
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import type { RosterEntry } from '../../../protocol/update.ts';
-import { type PodView, podView } from '../../cluster-model/pods/pod-view.ts';
+import type { LinkEntry, RosterEntry } from '../../../protocol/update.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
+import { type PodView, podView } from '../../cluster-model/pods/pod-view.ts';
+import { balancerAddressAt } from '../../cluster-model/traffic/cloud-balancer.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 import { type ComponentKind, PRODUCT_NAMES, podKindOf } from './components.ts';
 
+export interface World {
+  readonly trace: TraceWindow;
+  readonly roster: readonly RosterEntry[];
+  readonly links: readonly LinkEntry[];
+  /** A federation's clusters with Karmada first, and the one that is drawn. */
+  readonly clusters: readonly string[];
+  readonly cluster: string;
+}
+
 export interface Card {
-  /** A part ID, an object key, or a name of the view's own such as `kibana`. */
+  /** A part ID, an object key, or a name of the map's own such as `kibana`. */
   readonly id: string;
   readonly kind: ComponentKind;
   /** Empty if the name is a translation. */
   readonly name: string;
   /** Other IDs that this card stands for, such as standbys. */
   readonly aliases: readonly string[];
-  /** The ID of its node's card, or empty outside the nodes. */
+  /** The name of its node, or empty outside the nodes. */
   readonly node: string;
   readonly pod?: PodView;
-  /** Not part of this world; drawn as an outline. */
-  readonly isAbsent?: boolean;
-  /** One of several kube-apiservers. Its messages begin and end at their shared card. */
+  /** One of several kube-apiservers, or an etcd member. They share a card that stands for all. */
   readonly isReplica?: boolean;
 }
 
-export interface InventoryInput {
-  readonly roster: readonly RosterEntry[];
-  readonly pods: readonly { readonly key: string; readonly object: unknown }[];
-  /** The parts that hold their leader election Lease. */
-  readonly leaders: readonly string[];
-  /** The other member clusters; null outside a federation. */
-  readonly otherClusters: readonly string[] | null;
-  /** Users reach the nodes through a cloud load balancer. */
-  readonly hasCloudBalancer?: boolean;
-  /** IDs that must not be folded away, most important first. */
-  readonly pinned: readonly string[];
+export interface Inventory {
+  readonly cards: readonly Card[];
+  /** The names of the nodes that have cards. The first one is open. */
+  readonly shownNodes: readonly string[];
+  readonly nodeCount: number;
 }
 
-const NODES_MAX = 3;
+interface StoredPod {
+  readonly key: string;
+  readonly pod: Pod;
+}
+
+/** The most that any plan of the map has room for. */
+const NODES_MAX = 5;
 const RUNTIME_CHAIN: ReadonlySet<string> = new Set(['dockershim', 'cri-dockerd', 'containerd']);
+const AGENTS = [
+  ['kubelet', 'kubelet'],
+  ['runtime', 'runtime'],
+  ['kube-proxy', 'kube-proxy'],
+  ['node-kernel', 'kernel'],
+] as const;
 
 function component(kind: ComponentKind, id: string, more: Partial<Card> = {}): Card {
   return { id, kind, name: PRODUCT_NAMES[kind] ?? '', aliases: [], node: '', ...more };
 }
 
-function podComponent(key: string, pod: Pod): Card {
-  const view = podView(key, pod, undefined, true);
-  const kind = podKindOf(pod.spec.containers[0]?.image ?? '');
-  return component(kind, key, { pod: view, ...(kind === 'app' ? { name: view.name } : {}) });
+const kindOf = ({ spec }: Pod) => podKindOf(spec.containers[0]?.image ?? '');
+
+function podCard({ key, pod }: StoredPod): Card {
+  const [view, kind] = [podView(key, pod, undefined, true), kindOf(pod)];
+  const own = { pod: view, node: pod.spec.nodeName ?? '' };
+  if (kind === 'dashboard') return component(kind, key, { ...own, aliases: ['browser'] });
+  return component(kind, key, kind === 'app' ? { ...own, name: view.name } : own);
 }
 
-function agentsOf(parts: readonly RosterEntry[]): readonly Card[] {
+function agentsOf(parts: readonly RosterEntry[], node: string): readonly Card[] {
   const chain = parts.filter(({ kind }) => RUNTIME_CHAIN.has(kind)).map(({ id }) => id);
-  const agent = (partKind: string, kind: ComponentKind) =>
-    parts
-      .filter((part) => part.kind === partKind)
-      .slice(0, 1)
-      .map(({ id, title }) => component(kind, id, kind === 'runtime' ? { name: title, aliases: chain } : {}));
-  return [
-    ...agent('kubelet', 'kubelet'),
-    ...agent('runtime', 'runtime'),
-    ...agent('kube-proxy', 'kube-proxy'),
-    ...agent('node-kernel', 'kernel'),
-  ];
-}
-
-/** Oldest first, so that a new Pod does not move the others. Finished Pods of add-ons are left out. */
-function shownPods({ pods, pinned }: InventoryInput): readonly { key: string; pod: Pod }[] {
-  const createdAt = ({ pod }: { pod: Pod }) => Date.parse(pod.metadata.creationTimestamp ?? '') || 0;
-  return pods
-    .map(({ key, object }) => ({ key, pod: object as Pod }))
-    .filter(({ key, pod }) => !isPodTerminal(pod) || key.startsWith('pods/default/') || pinned.includes(key))
-    .toSorted((a, b) => createdAt(a) - createdAt(b));
-}
-
-/** Nodes with something pinned come first, then workers. They are drawn in the roster's order. */
-function chooseNodes(input: InventoryInput, machines: readonly string[]): readonly string[] {
-  const machineOf = (id: string): string => {
-    const pod = input.pods.find(({ key }) => key === id)?.object as Pod | undefined;
-    return pod === undefined ? (id.split('/').at(-1) ?? '') : (pod.spec.nodeName ?? '');
-  };
-  const wanted = input.pinned.filter((id) => !/^kube-(?:api|sched|contr)/.test(id)).map(machineOf);
-  const workers = machines.filter((name) => !name.startsWith('cp-'));
-  const ranked = new Set([...wanted.filter((name) => machines.includes(name)), ...workers]);
-  const chosen = [...ranked].slice(0, NODES_MAX);
-  return machines.filter((name) => chosen.includes(name));
-}
-
-function managersOf({ roster, leaders }: InventoryInput): readonly Card[] {
-  return (['scheduler', 'controller-manager'] as const).flatMap((kind) => {
-    const ids = roster.filter((part) => part.kind === `kube-${kind}`).map(({ id }) => id);
-    const id = ids.find((one) => leaders.includes(one)) ?? ids[0];
-    return id === undefined ? [] : [component(kind, id, { aliases: ids.filter((other) => other !== id) })];
+  return AGENTS.flatMap(([partKind, kind]) => {
+    const part = parts.find((one) => one.kind === partKind);
+    return part
+      ? component(kind, part.id, { node, ...(kind === 'runtime' && { name: part.title, aliases: chain }) })
+      : [];
   });
 }
 
-function apiserversOf({ roster }: InventoryInput): readonly Card[] {
-  const all = roster.filter(({ kind }) => kind === APISERVER);
-  const ids = all.map(({ id }) => id);
-  const replicas = all.length > 1 ? all : [];
+/** Nodes with something pinned come first, then the worker with the most apps, then the others in their order. */
+function chooseNodes(
+  machines: readonly string[],
+  pods: readonly StoredPod[],
+  pinned: readonly string[],
+): readonly string[] {
+  const machineOf = (id: string): string =>
+    pods.find(({ key }) => key === id)?.pod.spec.nodeName ?? id.split('/').at(-1) ?? '';
+  const workers = machines.filter((name) => !name.startsWith('cp-'));
+  // A Job's Pods come and go, and would open another node each time.
+  const steady = pods.filter(
+    ({ key, pod }) => key.startsWith('pods/default/') && pod.metadata.ownerReferences?.[0]?.kind !== 'Job',
+  );
+  const appsOn = (name: string) =>
+    new Set(
+      steady.flatMap(({ key, pod }) =>
+        pod.spec.nodeName === name ? podView(key, pod, undefined, true).app.id : [],
+      ),
+    );
+  const fullest = [2, 1].flatMap(
+    (least) => workers.slice(0, NODES_MAX).find((name) => appsOn(name).size >= least) ?? [],
+  );
+  const ranked = [...pinned.map(machineOf), ...fullest.slice(0, 1), ...workers, ...machines];
+  return [...new Set(ranked.filter((name) => machines.includes(name)))].slice(0, NODES_MAX);
+}
+
+export function isLeader(trace: TraceWindow, us: number, id: string): boolean {
+  const state = trace.viewStateAt(id, us);
+  if (state === undefined || state.status === 'stopped') return false;
+  const { detail } = state;
+  return detail.kind === 'etcd' ? detail.role === 'Leader' : 'leader' in detail && detail.leader === true;
+}
+
+function controlPlaneOf({ trace, roster }: World, us: number): readonly Card[] {
+  const idsOf = (kind: string) => roster.filter((part) => part.kind === kind).map(({ id }) => id);
+  const [apiservers, members] = [idsOf(APISERVER), idsOf('etcd')];
+  const replicas = (kind: ComponentKind, ids: readonly string[]) =>
+    ids.map((id) => component(kind, id, { name: id, isReplica: true }));
+  const managers = (['scheduler', 'controller-manager'] as const).flatMap((kind) => {
+    const ids = idsOf(`kube-${kind}`);
+    const id = ids.find((one) => isLeader(trace, us, one)) ?? ids[0];
+    return id === undefined ? [] : component(kind, id, { aliases: ids.filter((other) => other !== id) });
+  });
+  const shared = apiservers.length > 1 ? APISERVER : (apiservers[0] ?? APISERVER);
   return [
-    component('apiserver', replicas.length > 0 ? APISERVER : (ids[0] ?? ''), {
-      name: APISERVER,
-      aliases: [APISERVER, ...ids],
-    }),
-    ...replicas.map(({ id, machine }) => component('apiserver', id, { name: machine, isReplica: true })),
+    ...idsOf('load-balancer').map((id) => component('load-balancer', id)),
+    component('apiserver', shared, { name: APISERVER, aliases: [APISERVER, ...apiservers] }),
+    ...replicas('apiserver', apiservers.length > 1 ? apiservers : []),
+    component('etcd', 'etcd', { name: 'etcd', aliases: members }),
+    ...replicas('etcd', members),
+    ...managers,
   ];
 }
 
-export function inventoryOf(input: InventoryInput): readonly Card[] {
-  const { roster, otherClusters } = input;
-  const parts = (kind: string) => roster.filter((part) => part.kind === kind);
-  const pods = shownPods(input);
-  const machines = parts('kubelet').map(({ machine }) => machine);
-  const chosen = chooseNodes(input, machines);
-  const onNodes = chosen.flatMap((name) =>
-    [
-      component('node', `nodes/${name}`, { name }),
-      ...agentsOf(roster.filter(({ machine }) => machine === name)),
-      ...pods.filter(({ pod }) => pod.spec.nodeName === name).map((one) => podComponent(one.key, one.pod)),
-    ].map((card) => ({ ...card, node: `nodes/${name}` })),
-  );
-  const group = (kind: ComponentKind, aliases: readonly string[]) =>
-    aliases.length === 0 ? [] : [component(kind, kind, { aliases })];
-  const isAbsent = otherClusters === null;
-  return [
-    component('karmada', 'karmada', { isAbsent }),
-    ...(otherClusters ?? ['north', 'west']).map((name) =>
-      component('member', `cluster/${name}`, { name, isAbsent }),
-    ),
+/** `pinned` IDs get a card even if their node would be left out, the most important first. */
+export function inventoryAt(world: World, us: number, pinned: readonly string[] = []): Inventory {
+  const { trace, roster, clusters } = world;
+  const createdAt = ({ pod }: StoredPod) => pod.metadata.creationTimestamp ?? '';
+  // Oldest first, so that a new Pod does not move the others.
+  const pods = trace
+    .objectsAt(us, 'pods/')
+    .map(({ key, object }) => ({ key, pod: object as Pod }))
+    .filter(({ key, pod }) => pod.spec.nodeName && (!isPodTerminal(pod) || pinned.includes(key)))
+    .toSorted((a, b) => createdAt(a).localeCompare(createdAt(b)));
+  const machines = roster.filter(({ kind }) => kind === 'kubelet').map(({ machine }) => machine);
+  const onNodes = pinned.filter((id) => !/^kube-(?:api|sched|contr)/.test(id));
+  const shownNodes = chooseNodes(machines, pods, onNodes);
+  const podCards = pods
+    .filter(({ pod }) => shownNodes.includes(pod.spec.nodeName ?? '') || kindOf(pod) !== 'app')
+    .map(podCard);
+  const cards = [
+    component('karmada', 'karmada', { aliases: clusters.map((name) => `cluster/${name}`) }),
     component('kubectl', 'kubectl'),
-    ...parts('load-balancer').map(({ id }) => component('load-balancer', id)),
-    ...apiserversOf(input),
-    ...parts('etcd').map(({ id }) => component('etcd', id, { name: id })),
-    ...managersOf(input),
-    ...group(
-      'unscheduled',
-      pods.filter(({ pod }) => !pod.spec.nodeName).map(({ key }) => key),
-    ),
-    ...onNodes,
-    ...parts('browser').map(({ id }) => component('browser', id)),
+    ...controlPlaneOf(world, us),
+    ...shownNodes.flatMap((name) => [
+      component('node', `nodes/${name}`, { name, node: name }),
+      ...agentsOf(
+        roster.filter(({ machine }) => machine === name),
+        name,
+      ),
+    ]),
+    ...podCards,
     component('users', 'clients'),
-    ...(input.hasCloudBalancer ? [component('cloud-load-balancer', 'cloud-load-balancer')] : []),
-    ...(onNodes.some(({ kind }) => kind === 'elasticsearch') ? [component('kibana', 'kibana')] : []),
-    ...group(
-      'more-nodes',
-      machines.filter((name) => !chosen.includes(name)).map((name) => `nodes/${name}`),
-    ),
+    ...(balancerAddressAt(trace, us) === '' ? [] : [component('cloud-load-balancer', 'cloud-load-balancer')]),
+    ...(podCards.some(({ kind }) => kind === 'elasticsearch') ? [component('kibana', 'kibana')] : []),
+    component('more-nodes', 'more-nodes'),
   ];
+  return { cards, shownNodes, nodeCount: machines.length };
 }
 
 /** By its ID, or else by an alias. */
-export const findCard = <T extends Card>(cards: readonly T[], id: string): T | undefined =>
+export const findCard = (cards: readonly Card[], id: string): Card | undefined =>
   cards.find((card) => card.id === id) ?? cards.find(({ aliases }) => aliases.includes(id));
 
-/** The load balancer that each client goes through, if the picture has it. */
-const BALANCERS: Readonly<Record<string, string>> = {
-  kubectl: 'load-balancer',
-  clients: 'cloud-load-balancer',
-};
+const ETCD_LAYERS = ['server', 'raft', 'wal', 'store'] as const;
 
-/** The cards that a message passes, as far as they are drawn. */
-export function cardsAlong(cards: readonly Card[], stops: readonly string[]): readonly Card[] {
-  const [first = '', second = ''] = stops;
-  const isBalanced = /^(?:kube-apiserver|kernel\/)/.test(second);
-  return [first, ...(isBalanced ? [BALANCERS[first] ?? ''] : []), ...stops.slice(1)]
-    .flatMap((id) => findCard(cards, id) ?? [])
-    .flatMap((card) => (card.isReplica ? (findCard(cards, APISERVER) ?? []) : card))
-    .filter((card, i, all) => card !== all[i - 1]);
+/** What a lesson can call a card: its IDs and its kind, so that `coredns` names all of its Pods. */
+export function subjectsOfCard({ id, aliases, kind, name, isReplica }: Card): readonly string[] {
+  if (kind === 'etcd' && isReplica) return [id, ...ETCD_LAYERS.map((layer) => `${id}/${layer}`)];
+  if (isReplica) return [id];
+  if (kind === 'apiserver') return [...new Set([id, APISERVER]), 'request-pipeline', 'control-plane'];
+  if (kind === 'etcd') return [id, ...ETCD_LAYERS.map((layer) => `etcd-${layer}`), 'control-plane'];
+  const isManager = kind === 'scheduler' || kind === 'controller-manager';
+  return [id, ...aliases, kind, ...(kind === 'node' ? [name] : []), ...(isManager ? ['control-plane'] : [])];
 }

@@ -5,7 +5,7 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { isWrite, lastHop, lastSegmentOf, nextHop } from '../../trace/hop-search.ts';
+import { cardOfPart, isWrite, lastHop, lastSegmentOf, nextHop } from '../../trace/hop-search.ts';
 import { type StorylineReader, stepOf } from './step.ts';
 
 /** A command that is older than this did not cause the Pod. */
@@ -74,14 +74,11 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
         COMMAND_AGE_MAX_IN_SECONDS,
         (hop) => hop.subject === owner.key && isWrite(hop) && !hop.from.startsWith('kube-controller'),
       );
-  const seen = about(
-    owner.key,
-    command,
-    ({ role, to }) => role === 'event' && to.startsWith('kube-controller'),
-  );
-  const queued = about(pod.key, pod, ({ verb, to }) => verb === 'ADDED' && to.startsWith('kube-scheduler'));
-  const bound = about(pod.key, pod, (hop) => isWrite(hop) && hop.label.endsWith('/binding'));
-  const assigned = about(pod.key, pod, ({ verb, to }) => verb === 'ADDED' && to.startsWith('kubelet/'));
+  // A watcher of another kube-apiserver can see the Pod before the trace has its record.
+  const since = post ?? pod;
+  const queued = about(pod.key, since, ({ verb, to }) => verb === 'ADDED' && to.startsWith('kube-scheduler'));
+  const bound = about(pod.key, since, (hop) => isWrite(hop) && hop.label.endsWith('/binding'));
+  const assigned = about(pod.key, since, ({ verb, to }) => verb === 'ADDED' && to.startsWith('kubelet/'));
   const started = about(pod.key, assigned, ({ verb }) => verb === 'StartContainer');
   const { kind } = owner.object;
   const node = nodeNameAt(trace, pod.key, nowUs) ?? lastSegmentOf(assigned?.to ?? '');
@@ -90,17 +87,25 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
     heldUs: request && trace.answerOf(request.id)?.atUs,
   });
   const [owned, own] = [owner, pod].map(({ key }) => ({ params, record: key }));
+  // A controller and the scheduler each watch the API, and then write to it.
+  const turn = (write: HopEvent | undefined) => ({
+    ...own,
+    ...confirmed(write),
+    stops: [write?.to ?? '', write?.from ?? '', write?.to ?? ''],
+    at: write?.from ?? '',
+  });
+  const { from: kubelet = '', to: runtime = '' } = started ?? {};
   return [
-    ...stepOf(command, 'submit', `${command?.verb} ${kind}`, owned),
-    ...stepOf(txnOf(trace, command), 'store', `Txn ${kind}`, { ...owned, ...confirmed(command) }),
-    ...(isDirect ? [] : stepOf(seen, 'notice', `${seen?.verb} ${kind}`, owned)),
-    ...(isDirect ? [] : stepOf(post, 'create', 'POST Pod', { ...own, ...confirmed(post) })),
-    ...stepOf(queued, 'queue', 'ADDED Pod', own),
-    ...stepOf(bound, 'bind', 'Binding', { ...own, ...confirmed(bound) }),
-    ...stepOf(assigned, 'assign', 'ADDED Pod', own),
-    ...stepOf(started, 'start', 'StartContainer', {
-      params,
-      stops: [started?.from ?? '', started?.to ?? '', pod.key],
+    ...stepOf(command, 'submit', { ...owned, ...confirmed(command), at: cardOfPart(command?.from ?? '') }),
+    ...stepOf(txnOf(trace, command), 'store', { ...owned, ...confirmed(command) }),
+    ...(isDirect ? [] : stepOf(post, 'create', turn(post))),
+    ...(bound ? stepOf(bound, 'bind', turn(bound)) : stepOf(queued, 'queue', own)),
+    ...stepOf(assigned, 'assign', { ...own, ...confirmed(bound), pinned: [`nodes/${node}`, pod.key] }),
+    ...stepOf(started, 'start', {
+      ...own,
+      stops: [kubelet, runtime, pod.key],
+      at: runtime,
+      isLast: true,
     }),
   ];
 };

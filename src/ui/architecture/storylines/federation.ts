@@ -49,15 +49,18 @@ export const federationStoryline =
     );
     const own = { params, stops: ['karmada'] };
     return [
-      ...stepOf(command, 'template', `${name} ×${n}`, { ...own, heldUs: storedUs(command.subject) }),
-      ...stepOf(divided, 'divide', split || name, {
-        ...own,
-        heldUs: divided && trace.answerOf(divided.id)?.atUs,
+      ...stepOf(command, 'join', {
+        params,
+        stops: ['karmada', 'kube-apiserver'],
+        at: 'karmada',
+        heldUs: command.atUs,
       }),
-      ...stepOf(first, 'propagate', name, {
+      ...stepOf(command, 'template', { ...own, heldUs: storedUs(command.subject) }),
+      ...stepOf(divided, 'divide', { ...own, heldUs: divided && trace.answerOf(divided.id)?.atUs }),
+      ...stepOf(first, 'propagate', {
         ...own,
         heldUs: Math.max(...shares.map(({ write }) => storedUs(write.subject))),
       }),
-      ...stepOf(assigned, 'run', 'ADDED Pod', own),
+      ...stepOf(assigned, 'run', { ...own, isLast: true }),
     ];
   };

@@ -1,20 +1,29 @@
 /** Storylines of the monitoring and logging add-ons. Timers separate their stages, so each is the next of its kind. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { appOf } from '../../../kube/relations/app.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { showForm } from '../../narration/direction.ts';
-import { SCRAPE_TIMEOUT_IN_US } from '../../forms/observability/alert-history.ts';
+import { SCRAPE_TIMEOUT_IN_US, scrapesOf } from '../../forms/observability/alert-history.ts';
 import { logJourneyOf } from '../../forms/parts/log-journey.ts';
+import type { Corner } from '../../pictures/map/map-pose.ts';
+import { appColoursOf } from '../../widgets/objects/app-colour.ts';
+import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { appNameOf } from './requests.ts';
-import { cardOfPart, deliveryTo, responseTo, isProgram, lastHop } from '../../trace/hop-search.ts';
+import {
+  cardOfPart,
+  deliveryTo,
+  responseTo,
+  isProgram,
+  lastHop,
+  SECOND_IN_US,
+} from '../../trace/hop-search.ts';
 import { type Step, type StorylineReader, stepOf } from './step.ts';
 
 const SCRAPE_WINDOW_IN_SECONDS = 30;
 /** Prometheus sends a firing alert again every minute. */
 const ALERT_WINDOW_IN_SECONDS = 90;
-const LINE_LETTERS_MAX = 20;
-
-/** Work inside one card, which follows a hop. */
-const after = ({ dueAtUs }: HopEvent, card: string) => ({ stops: [card], atUs: dueAtUs, dueAtUs });
+const SAMPLES_IN_US = 90 * SECOND_IN_US;
 
 /** A failed scrape is the more telling one. Otherwise the user's own app is preferred. */
 function chooseScrape(trace: TraceWindow, beginUs: number, nowUs: number): HopEvent | undefined {
@@ -48,9 +57,23 @@ function alertStepOf(trace: TraceWindow, last: HopEvent, prometheus: string, us:
     ({ from, verb }) => from === prometheus && verb === 'POST',
   );
   const alert = firing > 0 ? deliveryTo(trace, sent, us) : undefined;
-  if (alert !== undefined) return stepOf(alert, 'alert', 'POST alerts', { params: { n: firing } });
-  const state = firing > 0 ? 'firing' : active > 0 ? 'pending' : 'inactive';
-  return stepOf(last, state, state, after(last, cardOfPart(prometheus)));
+  if (alert !== undefined) return stepOf(alert, 'alert', { params: { n: firing }, isLast: true });
+  const state = firing > 0 ? 'firing' : 'pending';
+  return active > 0 ? stepOf(last, state, { stops: [cardOfPart(prometheus)], isLast: true }) : [];
+}
+
+/** The samples of the target's first counter or, if it has none or is down, of `up`. */
+function seriesOf(trace: TraceWindow, prometheus: string, target: string, us: number): Corner {
+  const scrapes = scrapesOf(trace, prometheus, target, us - SAMPLES_IN_US, us);
+  const counterAt = (atUs: number) =>
+    viewStateDetailOf(trace.viewStateAt(prometheus, Math.min(us, atUs + SECOND_IN_US)), 'prometheus')
+      ?.counters[target];
+  const name = scrapes.every(({ code }) => code === '200') ? counterAt(us)?.name : undefined;
+  const samples = scrapes.flatMap(({ atUs, code }) => {
+    const value = name === undefined ? Number(code === '200') : counterAt(atUs)?.value;
+    return value === undefined ? [] : [[`${Math.round(atUs / SECOND_IN_US)} s`, value] as const];
+  });
+  return { kind: 'series', name: name ?? 'up', samples };
 }
 
 export const scrapeStoryline: StorylineReader = (trace, beginUs, nowUs) => {
@@ -58,33 +81,46 @@ export const scrapeStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const scrape = deliveryTo(trace, sent, nowUs);
   if (sent === undefined || scrape === undefined) return [];
   const [prometheus = '', target = ''] = [scrape.from, scrape.to].map(cardOfPart);
-  const params = { app: target.startsWith('pods/') ? appNameOf(trace, target, scrape.atUs) : target };
+  const node = scrape.to.split('/')[1];
+  const detail = viewStateDetailOf(trace.viewStateAt(sent.from, nowUs), 'prometheus');
+  const app = target.startsWith('pods/') ? appNameOf(trace, target, scrape.atUs) : target;
+  const own = { params: { app, n: detail?.targetCount ?? 0 }, form: showForm('alert', target) };
+  const scraped = (test: (id: string) => boolean) =>
+    lastHop(
+      trace,
+      nowUs,
+      SCRAPE_WINDOW_IN_SECONDS,
+      ({ from, to, verb }) => from === sent.from && verb === 'GET' && test(to),
+    )?.to ?? [];
+  const others = [
+    scraped((id) => id === `kubelet/${node}`),
+    scraped((id) => id.startsWith('kube-apiserver')),
+  ].flat();
   const response = responseTo(trace, sent, nowUs);
-  const at = (stage: string) => ({
-    params,
-    form: showForm('alert', target, { flags: [`reached:${stage}`] }),
-  });
-  const request = stepOf(scrape, 'scrape', 'GET /metrics', at('request'));
-  if (response === undefined && nowUs < sent.atUs + SCRAPE_TIMEOUT_IN_US) return request;
+  const requests = [
+    ...stepOf(sent, 'discover', { ...own, stops: ['kube-apiserver', prometheus] }),
+    ...stepOf(scrape, 'scrape', { ...own, pinned: [target], others: others.filter((id) => id !== target) }),
+  ];
+  if (response === undefined && nowUs < sent.atUs + SCRAPE_TIMEOUT_IN_US) return requests;
   const isUp = response?.verb === '200';
   const last = response ?? scrape;
+  const corner = seriesOf(trace, sent.from, target, nowUs);
   return [
-    ...request,
-    ...(isUp ? stepOf(response, 'expose', '200', { ...at('response'), stops: [target, prometheus] }) : []),
-    ...stepOf(last, isUp ? 'up' : 'down', `up = ${Number(isUp)}`, {
-      ...after(last, prometheus),
-      ...at('sample'),
+    ...requests,
+    ...stepOf(last, isUp ? 'up' : 'down', {
+      ...own,
+      corner,
+      stops: [],
+      at: 'corner',
       isFailure: !isUp,
+      isLast: true,
     }),
-    ...alertStepOf(trace, last, sent.from, nowUs).map((step) => ({ ...step, form: at('rule').form })),
+    ...alertStepOf(trace, last, sent.from, nowUs),
   ];
 };
 
 /** The kubelet links each log as `POD_NAMESPACE_CONTAINER-ID.log`. */
 const LOG_FILE = /^\/var\/log\/containers\/([^_]+)_([^_]+)_(.+)-[0-9a-f]+\.log/;
-
-const shortened = (text: string): string =>
-  text.length > LINE_LETTERS_MAX ? `${text.slice(0, LINE_LETTERS_MAX - 1)}…` : text;
 
 export const logStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const find = (part: string) =>
@@ -95,21 +131,32 @@ export const logStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const line = read && trace.logsOf(`${pod}/${container}`, read.atUs).at(-1);
   if (read === undefined || line === undefined) return [];
   const { read: first, received, indexed, searchableUs } = logJourneyOf(trace, line, nowUs);
-  const [label, params] = [shortened(line.text), { app: appNameOf(trace, pod, read.atUs) }];
-  const at = (stage: string) => ({
+  const params = { app: appNameOf(trace, pod, read.atUs) };
+  const object = trace.objectAt(pod, read.atUs)?.object as KubeObject | undefined;
+  const colour = object ? appColoursOf(trace)(appOf(object)) : 'var(--t2)';
+  const at = (stage: string, source: string) => ({
     params,
     form: showForm('log', pod, { flags: [`reached:${stage}`], following: String(line.id) }),
+    corner: {
+      kind: 'line',
+      source,
+      colour,
+      isFound: stage === 'search',
+      // Filebeat adds where the line came from.
+      pod: stage === 'file' ? '' : `${namespace}/${name}`,
+      text: line.text,
+    } as const,
   });
-  const instant = (us = 0) => ({ atUs: us, dueAtUs: us });
   return [
-    ...stepOf(first, 'print', label, { ...at('file'), ...instant(line.atUs), stops: [pod, read.to] }),
-    ...stepOf(first, 'read', label, { ...at('filebeat'), stops: [read.to, cardOfPart(read.from)] }),
-    ...stepOf(received, 'ship', label, at('logstash')),
-    ...stepOf(indexed, 'index', label, at('shard')),
-    ...stepOf(searchableUs === undefined ? undefined : indexed, 'search', label, {
-      ...at('search'),
-      ...instant(searchableUs),
+    ...stepOf(first, 'print', { ...at('file', 'stdout'), atUs: line.atUs, stops: [pod], pinned: [pod] }),
+    ...stepOf(first, 'file', { ...at('file', '/var/log/containers'), stops: [pod, read.to] }),
+    ...stepOf(first, 'read', { ...at('filebeat', 'Filebeat'), stops: [read.to, cardOfPart(read.from)] }),
+    ...stepOf(received, 'ship', at('logstash', 'Logstash')),
+    ...stepOf(indexed, 'index', at('shard', 'Elasticsearch')),
+    ...stepOf(searchableUs === undefined ? undefined : indexed, 'search', {
+      ...at('search', 'Kibana'),
       stops: [cardOfPart(indexed?.to ?? ''), 'kibana'],
+      isLast: true,
     }),
   ];
 };

@@ -17,9 +17,11 @@ import {
   lastSegmentOf,
   SECOND_IN_US,
 } from '../../trace/hop-search.ts';
+import { lastFaultUsOf } from '../fault-story.ts';
 import { type Step, type StorylineReader, stepOf } from './step.ts';
 
 const CALLS_MAX = 5;
+const CANDIDATES_MAX = 12;
 const PATIENCE_IN_US = 2 * SECOND_IN_US;
 
 export function appNameOf(trace: TraceWindow, key: string, us: number): string {
@@ -50,73 +52,72 @@ function serviceOf(
   return found ? { service: found.name } : undefined;
 }
 
-/** The Service's address, and the Pod's that the kernel has put in its place. */
-function translationOf(trace: TraceWindow, hop: HopEvent, service: string | undefined): string {
-  const from = servicesAt(trace, hop.atUs).find(({ name }) => name === service)?.clusterIP;
-  const to = (trace.objectAt(cardOfPart(hop.to), hop.atUs)?.object as Pod | undefined)?.status?.podIP;
-  return from && to ? `${from} → ${to}` : requestLineOf(hop);
+const podAt = (trace: TraceWindow, key: string, us: number): Pod | undefined =>
+  trace.objectAt(key, us)?.object as Pod | undefined;
+
+/** A call to a Service has two stops: the rules in the caller's kernel, and the Pod that they choose. */
+function serviceStepsOf(
+  trace: TraceWindow,
+  hop: HopEvent,
+  kernel: string,
+  params: Step['params'],
+): readonly Step[] {
+  const [from = '', to = ''] = [hop.from, hop.to].map(cardOfPart);
+  const address = podAt(trace, to, hop.atUs)?.status?.podIP;
+  const pinned = from === CLIENTS ? [kernel, to] : [from, to];
+  return [
+    ...stepOf(hop, from === CLIENTS ? 'enter' : 'callService', {
+      params,
+      pinned,
+      stops: [from, kernel],
+      facts: { podIp: address },
+    }),
+    ...stepOf(hop, 'deliver', { params, stops: [kernel, to] }),
+  ];
 }
 
-function callStepOf(trace: TraceWindow, hop: HopEvent, kernel: string): readonly Step[] {
-  const to = cardOfPart(hop.to);
+function callStepsOf(trace: TraceWindow, hop: HopEvent, entrance: string): readonly Step[] {
+  const [from = '', to = ''] = [hop.from, hop.to].map(cardOfPart);
   const params = {
-    from: appNameOf(trace, cardOfPart(hop.from), hop.atUs),
+    from: appNameOf(trace, from, hop.atUs),
     app: appNameOf(trace, to, hop.atUs),
+    node: lastSegmentOf(entrance),
+    request: requestLineOf(hop),
   };
   if (hop.verb === 'A?') {
     const [name = ''] = hop.label.split('.');
     const address = servicesAt(trace, hop.atUs).find((service) => service.name === name)?.clusterIP;
-    return stepOf(hop, 'lookup', `${name} = ${address ?? '?'}`, { params: { ...params, name } });
+    return stepOf(hop, 'lookup', {
+      params: { ...params, name },
+      facts: { name, serviceIp: address },
+    });
   }
-  if (hop.from === CLIENTS) {
-    const id = isProgram(hop.to, 'controller') ? 'ingress' : 'forward';
-    return stepOf(hop, id, requestLineOf(hop), { params, stops: [kernel, to], ...serviceOf(trace, hop) });
-  }
+  if (hop.from === CLIENTS)
+    return isProgram(hop.to, 'controller')
+      ? stepOf(hop, 'ingress', { params })
+      : serviceStepsOf(trace, hop, entrance, params);
   // The Ingress controller connects to a Pod's own address.
-  if (isProgram(hop.from, 'controller')) {
-    const host = viewStateDetailOf(trace.viewStateAt(hop.from, hop.dueAtUs), 'ingress')?.latest?.host ?? '';
-    return stepOf(hop, 'route', `${host}${hop.label.split(/[ ?]/)[0]} → ${params.app}`, { params });
-  }
+  if (isProgram(hop.from, 'controller')) return stepOf(hop, 'route', { params, pinned: [to] });
   const via = serviceOf(trace, hop);
-  const stops = [cardOfPart(hop.from), ...(via ? [`kernel/${hop.from.split('/')[1]}`] : []), to];
-  return stepOf(hop, via ? 'callService' : 'call', translationOf(trace, hop, via?.service), {
-    params: { ...params, ...via },
-    stops,
-    ...via,
-  });
+  return via
+    ? serviceStepsOf(trace, hop, `kernel/${hop.from.split('/')[1]}`, { ...params, ...via })
+    : stepOf(hop, 'call', { params, pinned: [from, to] });
 }
 
-/** The response, or the place where the request got stuck. */
-function endingOf(
-  trace: TraceWindow,
-  first: HopEvent,
-  steps: readonly Step[],
-  nowUs: number,
-): readonly Step[] {
+/** The response, or that none has come. */
+function endingOf(trace: TraceWindow, first: HopEvent, nowUs: number): readonly Step[] {
   const response = trace
     .byExchange(first.exchange)
     .find((hop) => hop.to === CLIENTS && !isHandshake(hop) && hop.atUs <= nowUs);
-  if (response !== undefined) {
-    const { verb: code } = response;
-    const isFailure = !/^[23]\d\d$/.test(code);
-    const stops = [steps[1]?.stops.at(-1) ?? first.to, CLIENTS];
-    return stepOf(response, isFailure ? 'error' : 'respond', code, { params: { code }, stops, isFailure });
-  }
-  const atUs = first.atUs + PATIENCE_IN_US;
-  const stops = steps.at(-1)?.stops.slice(-1) ?? [];
-  return nowUs < atUs
-    ? []
-    : stepOf(first, 'stuck', 'timeout', { stops, atUs, dueAtUs: atUs, isFailure: true });
+  const ending = { stops: [CLIENTS], isLast: true };
+  if (response === undefined)
+    return nowUs < first.atUs + PATIENCE_IN_US ? [] : stepOf(first, 'stuck', { ...ending, isFailure: true });
+  const { verb: code } = response;
+  const isFailure = !/^[23]\d\d$/.test(code);
+  return stepOf(response, isFailure ? 'error' : 'respond', { ...ending, params: { code }, isFailure });
 }
 
-export const requestStoryline: StorylineReader = (trace, beginUs, nowUs) => {
-  const first = lastHop(
-    trace.traffic,
-    beginUs,
-    60,
-    ({ from, role }) => from === CLIENTS && role === 'request',
-  );
-  if (first === undefined) return [];
+function requestStepsOf(trace: TraceWindow, first: HopEvent, nowUs: number): readonly Step[] {
   const calls = deliveriesAfter(trace, first, nowUs).filter(
     (hop) => hop.to.startsWith('process/') && /^(?:A\?|[A-Z]+)$/.test(hop.verb) && !isAnswer(hop),
   );
@@ -124,12 +125,28 @@ export const requestStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const distinct = calls.filter(
     (hop, i) => hop.verb !== calls[i + 1]?.verb || hop.from !== calls[i + 1]?.from,
   );
-  const label = distinct[0] === undefined ? first.verb : requestLineOf(distinct[0]);
-  const steps = [
-    ...stepOf(first, 'enter', label, { params: { node: lastSegmentOf(first.to) } }),
-    ...distinct.slice(0, CALLS_MAX).flatMap((hop) => callStepOf(trace, hop, first.to)),
-  ];
-  return [...steps, ...endingOf(trace, first, steps, nowUs)];
+  const steps = distinct.slice(0, CALLS_MAX).flatMap((hop) => callStepsOf(trace, hop, first.to));
+  const unanswered = stepOf(first, 'arrive', {
+    params: { node: lastSegmentOf(first.to) },
+    pinned: [first.to],
+  });
+  return [...(steps.length > 0 ? steps : unanswered), ...endingOf(trace, first, nowUs)];
+}
+
+/** The map opens one node, so it prefers a recent request whose Pods share one. A failure is never passed over. */
+export const requestStoryline: StorylineReader = (trace, beginUs, nowUs) => {
+  const nodeOf = (id: string) => podAt(trace, id, nowUs)?.spec.nodeName ?? lastSegmentOf(id);
+  const candidates: (readonly Step[])[] = [];
+  for (let us = beginUs; candidates.length < CANDIDATES_MAX && us > lastFaultUsOf(trace, nowUs); ) {
+    const first = lastHop(trace.traffic, us, 60, ({ from, role }) => from === CLIENTS && role === 'request');
+    if (first === undefined || first.atUs < lastFaultUsOf(trace, nowUs)) break;
+    const steps = requestStepsOf(trace, first, nowUs);
+    const nodes = new Set(steps.flatMap(({ pinned = [] }) => pinned.map(nodeOf)));
+    if (nodes.size <= 1 || steps.at(-1)?.isFailure) return steps;
+    candidates.push(steps);
+    us = first.atUs - 1;
+  }
+  return candidates[0] ?? [];
 };
 
 export const dashboardStoryline: StorylineReader = (trace, beginUs, nowUs) => {
@@ -144,11 +161,15 @@ export const dashboardStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const arrival = hops.find(({ from }) => from === 'browser');
   const request = hops.find(({ to }) => to.startsWith('kube-apiserver'));
   const response = request && trace.answerOf(request.exchange);
-  const label = `${click.verb} ${lastSegmentOf(requestLineOf(click))}`;
   const params = { request: request === undefined ? '' : requestLineOf(request), code: response?.verb ?? '' };
   return [
-    ...stepOf(arrival, 'click', label),
-    ...stepOf(request, 'proxy', label, { params }),
-    ...stepOf(response, 'answer', params.code, { params, isFailure: !params.code.startsWith('2') }),
+    ...stepOf(arrival, 'click'),
+    ...stepOf(request, 'proxy', { params }),
+    ...stepOf(response, 'answer', {
+      params,
+      stops: [response?.from ?? ''],
+      isFailure: !params.code.startsWith('2'),
+      isLast: true,
+    }),
   ];
 };

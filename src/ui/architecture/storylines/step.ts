@@ -1,7 +1,8 @@
-/** The steps of a storyline. */
+/** The steps of a storyline: the stops of a layer's path. */
 import type { Text } from '../../../protocol/text.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Direction } from '../../narration/direction.ts';
+import type { Corner } from '../../pictures/map/map-pose.ts';
 import { cardOfPart } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
@@ -11,47 +12,31 @@ export interface Step {
   readonly params: NonNullable<Text['params']>;
   /** The cards that it passes. A single one means work inside that card. */
   readonly stops: readonly string[];
-  /** Other cards that it is about, which are lit too. */
-  readonly about?: readonly string[];
-  /** The name on the moving message. */
-  readonly label: string;
+  /** The card that gets its number, if that is not the last one. */
+  readonly at?: string;
+  /** Further cards that the first one calls in the same step. */
+  readonly others?: readonly string[];
+  /** The cards on nodes that the map must show for it. */
+  readonly pinned?: readonly string[];
   /** The key of the API object that it carries. */
   readonly record?: string;
-  /** A Service whose rule it passes, in the kernel among its stops. */
-  readonly service?: string;
-  /** The form that plays the step. */
+  /** What it finds out, with the text `architecture.fact.<name>`. */
+  readonly facts?: Readonly<Record<string, string | undefined>>;
+  readonly corner?: Corner | undefined;
+  /** The form that shows the step from inside. */
   readonly form?: Direction;
   /** The instant that shows its result, if that is not the present. */
   readonly heldUs?: number | undefined;
   readonly atUs: number;
-  readonly dueAtUs: number;
-  readonly isWatch?: boolean;
   readonly isFailure?: boolean;
+  /** Nothing can follow it. */
+  readonly isLast?: boolean;
 }
 
 /** Reads the latest storyline that began by `beginUs`. It has only the steps that began by `nowUs`. */
 export type StorylineReader = (trace: TraceWindow, beginUs: number, nowUs: number) => readonly Step[];
 
 /** A list with the hop's step, or an empty one if there is no such hop yet. */
-export function stepOf(
-  hop: HopEvent | undefined,
-  id: string,
-  label: string,
-  more: Partial<Step> = {},
-): readonly Step[] {
-  if (hop === undefined) return [];
-  const { from, to, atUs, dueAtUs, wire, role } = hop;
-  const isWatch = wire === 'http' && role === 'event';
-  return [{ id, label, params: {}, stops: [from, to].map(cardOfPart), atUs, dueAtUs, isWatch, ...more }];
+export function stepOf(hop: HopEvent | undefined, id: string, more: Partial<Step> = {}): readonly Step[] {
+  return hop ? [{ id, params: {}, stops: [hop.from, hop.to].map(cardOfPart), atUs: hop.atUs, ...more }] : [];
 }
-
-const LAYER_COLOURS = {
-  control: 'var(--now)',
-  traffic: 'var(--w-packet)',
-  metrics: 'var(--w-cri)',
-  logs: 'var(--w-etcd)',
-  federation: 'var(--w-raft)',
-} as const;
-
-export const trailColourOf = (layer: keyof typeof LAYER_COLOURS, isFailure = false): string =>
-  isFailure ? 'var(--st-failed)' : LAYER_COLOURS[layer];

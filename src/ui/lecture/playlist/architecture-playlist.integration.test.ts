@@ -44,7 +44,7 @@ test('no range of steps ends between a prediction and its answer', async () => {
 /** reveal.integration.test.ts holds a lesson's scheduling decision to this. */
 const DECISION_CLICKS_MAX = 8;
 
-test('it takes at most 120 clicks, and every lesson ends with its summary', async () => {
+test('it takes at most 136 clicks, and every lesson ends with its summary', async () => {
   const lastSteps = new Map<string, string | undefined>();
   let clicks = 0;
   for (const item of playlist.items) {
@@ -60,7 +60,7 @@ test('it takes at most 120 clicks, and every lesson ends with its summary', asyn
       clicks += inside ? 1 + DECISION_CLICKS_MAX : kind === 'check' ? 2 : 1;
     lastSteps.set(lesson.id, steps.at(-1)?.kind);
   }
-  expect(clicks).toBeLessThanOrEqual(120);
+  expect(clicks).toBeLessThanOrEqual(136);
   expect(new Set(lastSteps.values())).toEqual(new Set(['end']));
 });
 

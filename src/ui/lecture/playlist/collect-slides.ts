@@ -1,7 +1,7 @@
 /** Plays a playlist on the page and takes a picture of every step, so that slides show what the class saw. */
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
-import { stepTour } from '../../architecture/tour.ts';
-import { architectureCaption } from '../../architecture/use-architecture-caption.ts';
+import { stepArchitecture } from '../../architecture/stepping.ts';
+import { architectureCaption } from '../../architecture/caption.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { lessonAnswers } from '../../panels/export/lesson-answers.ts';
 import { snapshotOf, waitForPaint } from '../../panels/export/offscreen-map.tsx';
@@ -99,11 +99,19 @@ async function architectureSlides(
 ): Promise<readonly Slide[]> {
   const t = translatorFor(session.state.locale);
   const slides: Slide[] = [];
+  const { reducedMotion } = session.state;
   session.playhead.pause();
-  do {
-    const { what = '', why = '' } = architectureCaption(session.state, t) ?? {};
-    slides.push({ heading: itemTitle(item, t), what, why, picture: await takePicture(), notes: [] });
-  } while (!signal.aborted && hasStep(session, item, null, 1) && stepTour(session, 1));
+  // A slide needs only the end of each motion.
+  session.set({ reducedMotion: true });
+  try {
+    do {
+      const picture = await takePicture();
+      const { what = '', why = '' } = architectureCaption(session, t) ?? {};
+      slides.push({ heading: itemTitle(item, t), what, why, picture, notes: [] });
+    } while (!signal.aborted && hasStep(session, item, null, 1) && stepArchitecture(session, 1));
+  } finally {
+    session.set({ reducedMotion });
+  }
   return slides;
 }
 

@@ -1,11 +1,11 @@
 /** A playlist as plain data. docs/reference/playlist-format.md describes its file. */
-import { ARCHITECTURE_LAYERS } from '../../../protocol/step-view.ts';
+import { MAP_LAYERS } from '../../../protocol/step-view.ts';
 import type { Locale } from '../../kit/i18n.ts';
 
 /** One text for all languages, or one per language. */
 export type PlaylistText = string | Readonly<Record<Locale, string>>;
 
-export const ARCHITECTURE_CHOICES = ['tour', ...ARCHITECTURE_LAYERS] as const;
+export const ARCHITECTURE_CHOICES = ['tour', ...MAP_LAYERS] as const;
 export const ITEM_KINDS = ['lesson', 'architecture', 'component', 'slide'] as const;
 export const MINUTES_MAX = 600;
 

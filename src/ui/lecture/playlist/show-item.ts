@@ -1,8 +1,10 @@
 /** Puts a playlist item on the screen, and tells where its steps begin and end. */
 import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { hasArchitectureStep, WHOLE_PATH } from '../../architecture/stepping.ts';
 import { TOUR } from '../../architecture/tour.ts';
 import { type TranslatableText, translatorFor } from '../../kit/i18n.ts';
-import { tourOf, withInside, without, withView } from '../../session/canvas.ts';
+import { withInside, without, withView } from '../../session/canvas.ts';
+import { setArchitecture } from '../../session/change-canvas.ts';
 import { lessonOnBranch } from '../../lesson-state/lesson-branches.ts';
 import { settingsFor } from '../../playback/pace-settings.ts';
 import type { Place } from '../../session/place.ts';
@@ -37,6 +39,7 @@ function showArchitecture(
   return goTo(session, place, async (loader) => {
     const { prepareSample } = await loader.wait(() => import('../../architecture/open-architecture.ts'));
     await prepareSample(loader, place);
+    if (at === 'end' && architecture !== 'tour') setArchitecture(session, { stop: WHOLE_PATH });
   });
 }
 
@@ -93,8 +96,7 @@ export function hasStep(
   lesson: Lesson | null,
   direction: 1 | -1,
 ): boolean {
-  const tour = tourOf(session.state);
-  if (item.kind === 'architecture') return tour !== null && TOUR[tour + direction] !== undefined;
+  if (item.kind === 'architecture') return hasArchitectureStep(session, direction);
   if (item.kind !== 'lesson') return false;
   if (lesson === null) return true;
   const { storySteps, playhead } = session;

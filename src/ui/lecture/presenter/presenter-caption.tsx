@@ -1,7 +1,6 @@
 /** The caption below the map while presenting, with the steps and the touch buttons. */
 import { Ellipsis, Play, Radio, Split } from 'lucide-react';
-import { StepList } from '../../architecture/step-list.tsx';
-import { useArchitectureCaption } from '../../architecture/use-architecture-caption.ts';
+import { useArchitectureCaption } from '../../architecture/caption.ts';
 import { useText } from '../../kit/i18n.ts';
 import { startDetour } from '../../lesson-state/detour.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
@@ -77,7 +76,6 @@ export function PresenterCaption({
       buttons={buttons}
     >
       {hasSteps && <PresenterSteps caption={caption} />}
-      {architecture?.storyline && <StepList storyline={architecture.storyline} />}
       {run !== null && <PlaylistStage run={run} hasPosition={!hasSteps || !isLessonStep} />}
       {tools}
     </Player>

@@ -3,7 +3,7 @@ import { lazy, type ReactNode, Suspense } from 'react';
 import { FIRST_PAGE } from '../../../lessons/course.ts';
 import { useText } from '../../kit/i18n.ts';
 import { motionSecondsOf } from '../../narration/story-step.ts';
-import { tourOf } from '../../session/canvas.ts';
+import { isArchitectureAlone } from '../../session/canvas.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { lessonOf } from '../../session/place.ts';
 import { goTo } from '../../session/places/navigator.ts';
@@ -162,13 +162,12 @@ function Buttons({ caption, opening }: ButtonsProps) {
   const t = useText();
   const session = useSession();
   const isReplay = useSessionState((state) => state.replay !== null);
-  const isTouring = useSessionState((state) => tourOf(state) !== null);
+  const isOnMap = useSessionState(isArchitectureAlone);
   const lesson = useSessionState(lessonOf);
   const skip = useSkipAhead();
   const onStep = (direction: 1 | -1) => stepStory(session, direction);
-  // The guided tour has its own Back and Next.
-  if (caption === null)
-    return isTouring ? <PlayButton /> : <StepButtons isQuiet onStep={onStep} skip={skip} />;
+  // The map has its own Back and Next.
+  if (caption === null) return isOnMap ? <PlayButton /> : <StepButtons isQuiet onStep={onStep} skip={skip} />;
   if (opening?.isAtStart) {
     const { isWaiting, onStart } = opening;
     const children = t(isWaiting ? 'shell.firstPodComes' : 'shell.runFirstPod');

@@ -1,6 +1,14 @@
 import { ANY_TARGET } from '../../session/any-target.ts';
 import type { TextCode } from '../../kit/i18n.ts';
-import { CLOSE_UPS, openPartOf, tourOf, viewOf, without, withView } from '../../session/canvas.ts';
+import {
+  CLOSE_UPS,
+  isArchitectureAlone,
+  openPartOf,
+  tourOf,
+  viewOf,
+  without,
+  withView,
+} from '../../session/canvas.ts';
 import { closeOnCanvas, setInside, setView } from '../../session/change-canvas.ts';
 import { goTo, previousPlaceOf } from '../../session/places/navigator.ts';
 import { openSection } from '../../session/places/sections.ts';
@@ -44,14 +52,15 @@ function command(
   return { id, group, name, keys, run };
 }
 
-/** While the Architecture view's tour is on screen, the step keys move through it instead of through time. */
+/** On the map, the step keys move through the tour or the layers instead of through time. */
 const step = (direction: 1 | -1, size: 'storyStep' | 'hop') => (session: Session) => {
   // The scene shows no single messages.
   const isScene = session.storySteps[0]?.kind === 'motion';
   const stepInTime = () => session.playhead.step(direction, isScene ? 'storyStep' : size);
-  if (tourOf(session.state) === null) return stepInTime();
-  void import('../../architecture/tour.ts').then(
-    ({ stepTour }) => stepTour(session, direction) || stepInTime(),
+  if (!isArchitectureAlone(session.state) || (size === 'hop' && tourOf(session.state) === null))
+    return stepInTime();
+  void import('../../architecture/stepping.ts').then(
+    ({ stepArchitecture }) => stepArchitecture(session, direction) || stepInTime(),
   );
 };
 

@@ -119,9 +119,9 @@ function Next({ lesson, at, rehearsal }: Omit<LessonProps, 'lesson'> & { readonl
   const known = storySteps.find(({ atUs }) => atUs > us);
   const step = lesson?.steps[at + 1];
   const tour = useSessionState(tourOf);
-  const nextInTour = tour === null ? undefined : TOUR[tour + 1]?.id;
+  const nextInTour = tour === null ? undefined : TOUR[tour + 1]?.what;
   if (lesson === null && nextInTour !== undefined)
-    return <p className={css.next}>{t.say({ code: `architecture.tour.${nextInTour}.what` })}</p>;
+    return <p className={css.next}>{t.say({ code: nextInTour })}</p>;
   if (known === undefined && (lesson === null || step === undefined))
     return <p className={css.why}>{t(lesson === null ? 'speaker.next.open' : 'speaker.next.end')}</p>;
   // A step that is still to be done is known from the rehearsal, and before that without its names.

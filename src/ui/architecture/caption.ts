@@ -1,0 +1,114 @@
+/** The caption below the map: the tour's step, a stop of the path, a fault's effect, or what the layer shows. */
+import { useCallback } from 'react';
+import { useStore } from 'zustand';
+import { type Translate, useText } from '../kit/i18n.ts';
+import { isArchitectureAlone, layerOf, stopOf, tourOf } from '../session/canvas.ts';
+import { useAtPlayhead, useSession, useSessionState, useThrottledAtPlayhead } from '../session/hooks.ts';
+import type { Session } from '../session/session.ts';
+import type { ArchitectureLayer, SessionState } from '../session/state.ts';
+import { useCaptionText } from '../widgets/caption/use-caption-text.ts';
+import { isStop, lastStoppedCard } from './card-actions.ts';
+import { faultStepAt } from './fault-story.ts';
+import { sideFederationOf } from './federation-source.ts';
+import { outageAt } from './outage.ts';
+import { nameOf } from './pose/cards.ts';
+import { storylineOf } from './storylines/storyline.ts';
+import './texts.ts';
+import { TOUR } from './tour.ts';
+
+export interface ArchitectureCaption {
+  readonly id: string;
+  readonly what: string;
+  readonly why: string;
+}
+
+const NEEDED = { metrics: /\+prometheus\b/, logs: /\+logs\b/ } as const;
+
+const captionOf = (id: string, t: Translate): ArchitectureCaption => ({
+  id,
+  what: t.say({ code: `architecture.${id}.what` }),
+  why: t.say({ code: `architecture.${id}.why` }),
+});
+
+/** Why a layer has no path: the cluster lacks its add-on, or nothing has taken the path yet. */
+function emptyCaptionOf(session: Session, layer: ArchitectureLayer, t: Translate): ArchitectureCaption {
+  const isMissing =
+    layer === 'federation'
+      ? sideFederationOf(session).getState().status === 'failed'
+      : (layer === 'metrics' || layer === 'logs') && !NEEDED[layer].test(session.state.world);
+  if (isMissing) return captionOf(`missing.${layer}`, t);
+  return { ...captionOf(`layer.${layer}`, t), why: t.say({ code: `architecture.empty.${layer}` }) };
+}
+
+function outageCaptionOf(session: Session, t: Translate): ArchitectureCaption | undefined {
+  const { trace, playhead } = session;
+  const outage = outageAt(trace, playhead.us);
+  if (outage === undefined) return undefined;
+  const { waits, command, users } = outage;
+  const card = lastStoppedCard(session);
+  const sentences = [
+    command && command !== 'succeeds' && t(`architecture.outage.${command}`),
+    waits[0] &&
+      t.say({
+        code: `architecture.outage.${waits[0].reason}`,
+        params: { n: waits.filter(({ reason }) => reason === waits[0]?.reason).length },
+      }),
+    users && t(`architecture.outage.${users}`),
+    card?.pod && t('architecture.outage.paused'),
+  ].filter(Boolean);
+  const isWhole = card !== undefined && !card.isReplica;
+  return {
+    id: `outage ${card?.id}`,
+    what: isWhole
+      ? t.say({
+          code: `architecture.stopped.${card.kind}`,
+          params: { name: nameOf(card, t), node: card.node },
+        })
+      : card
+        ? t('architecture.stopped.replica', { name: nameOf(card, t) })
+        : t('architecture.outage.what'),
+    why: sentences.join(t.locale === 'en' ? ' ' : '') || t('architecture.outage.none'),
+  };
+}
+
+/** Null unless the view is on screen outside a lesson. */
+export function architectureCaption(session: Session, t: Translate): ArchitectureCaption | null {
+  const { state } = session;
+  if (!isArchitectureAlone(state)) return null;
+  const [tour, layer] = [TOUR[tourOf(state) ?? -1], layerOf(state)];
+  if (tour !== undefined)
+    return { id: tour.what, what: t.say({ code: tour.what }), why: t.say({ code: tour.why }) };
+  const whole = captionOf(`layer.${layer}`, t);
+  if (layer === 'overview') return outageCaptionOf(session, t) ?? whole;
+  const { steps } = storylineOf(session);
+  if (steps.length === 0) return emptyCaptionOf(session, layer, t);
+  const [index, last] = [stopOf(state), steps.at(-1)];
+  const step = steps[index] ?? (last?.isFailure ? last : undefined);
+  if (step === undefined) return whole;
+  const say = (suffix: string) =>
+    t.say({ code: `architecture.step.${step.id}${suffix}`, params: step.params });
+  return { id: `${layer} ${index}`, what: say(''), why: say('.why') };
+}
+
+const isAtRest = (state: SessionState): boolean =>
+  isArchitectureAlone(state) && tourOf(state) === null && layerOf(state) === 'overview';
+
+export function useArchitectureCaption(): ArchitectureCaption | null {
+  const t = useText();
+  const session = useSession();
+  const shown = useSessionState((state) => isArchitectureAlone(state) && state.canvas);
+  const panel = useSessionState((state) => state.drawerOpen && state.bottomTab);
+  const { status } = useStore(sideFederationOf(session));
+  const caption = useThrottledAtPlayhead(
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the caption reads them from the session
+    useCallback(() => architectureCaption(session, t), [session, t, shown, panel, status]),
+  );
+  // The narrator explains the faults that Stop it does not cause.
+  const isFree = useSessionState(isAtRest);
+  const faultStep = useAtPlayhead((trace, us) => {
+    const fault = trace.faultsAt(us).at(-1)?.fault;
+    return isFree && fault && !isStop(fault) ? faultStepAt(trace, session.storySteps, us) : undefined;
+  });
+  const narrated = useCaptionText(faultStep);
+  return faultStep === undefined ? caption : narrated;
+}

@@ -1,0 +1,81 @@
+/** What waits because of a fault, and what still works. Both are read from the cluster. */
+import type { KubeObject } from '../../kube/json/value.ts';
+import { isSystemObject } from '../../kube/relations/app.ts';
+import type { Pod } from '../../kube/types/pod.ts';
+import type { Deployment } from '../../kube/types/workload.ts';
+import { SECOND_IN_US } from '../trace/hop-search.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+import { clientsAt, isSending, trafficHealthAt } from '../trace/traffic/responses.ts';
+import { lastFaultUsOf } from './fault-story.ts';
+
+export interface Wait {
+  readonly object: KubeObject;
+  /** Its texts are `architecture.wait.<reason>`. */
+  readonly reason: 'unscheduled' | 'unstarted' | 'unobserved';
+  readonly params: Readonly<Record<string, string | number>>;
+  readonly status: string;
+}
+
+export interface Outage {
+  readonly waits: readonly Wait[];
+  /** How the latest command since the fault has ended. */
+  readonly command: 'succeeds' | 'fails' | 'waits' | undefined;
+  /** Undefined without traffic, and until a request has been sent since the fault. */
+  readonly users: 'served' | 'failing' | undefined;
+}
+
+const FIRST_RESPONSE_IN_US = 1.5 * SECOND_IN_US;
+
+function waitsAt(trace: TraceWindow, us: number): readonly Wait[] {
+  const own = <T extends KubeObject>(prefix: string) =>
+    trace
+      .objectsAt(us, prefix)
+      .map(({ object }) => object as T)
+      .filter((object) => !isSystemObject(object));
+  const broken = trace
+    .faultsAt(us)
+    .map(({ fault }) =>
+      'machine' in fault ? fault.machine : 'part' in fault ? fault.part.split('/')[1] : '',
+    );
+  const pods = own<Pod>('pods/').flatMap((object): readonly Wait[] => {
+    const node = object.spec.nodeName ?? '';
+    if (object.status?.phase !== 'Pending' || (node !== '' && !broken.includes(node))) return [];
+    return [
+      { object, reason: node === '' ? 'unscheduled' : 'unstarted', params: { node }, status: 'Pending' },
+    ];
+  });
+  const deployments = own<Deployment>('deployments.apps/')
+    .filter(({ metadata, status }) => (status?.observedGeneration ?? 0) < (metadata.generation ?? 0))
+    .map(
+      (object): Wait => ({
+        object,
+        reason: 'unobserved',
+        params: {},
+        status: `${object.status?.replicas ?? 0} / ${object.spec.replicas}`,
+      }),
+    );
+  return [...deployments, ...pods];
+}
+
+function commandAt(trace: TraceWindow, sinceUs: number, us: number): Outage['command'] {
+  const lines = trace.logsOf('t1', us).filter(({ atUs }) => atUs >= sinceUs);
+  const prompt = lines.findLastIndex(({ stream }) => stream === 'prompt');
+  if (prompt < 0) return undefined;
+  const output = lines.slice(prompt + 1);
+  if (output.length === 0) return 'waits';
+  return output.some(({ stream }) => stream === 'stderr') ? 'fails' : 'succeeds';
+}
+
+/** Undefined while no fault is on. */
+export function outageAt(trace: TraceWindow, us: number): Outage | undefined {
+  if (trace.faultsAt(us).length === 0) return undefined;
+  const sinceUs = lastFaultUsOf(trace, us);
+  const health = trafficHealthAt(trace, us);
+  const isKnown =
+    isSending(clientsAt(trace, us)) && health !== 'waiting' && us > sinceUs + FIRST_RESPONSE_IN_US;
+  return {
+    waits: waitsAt(trace, us),
+    command: commandAt(trace, sinceUs, us),
+    users: isKnown ? (health === 'ok' ? 'served' : 'failing') : undefined,
+  };
+}

@@ -1,0 +1,60 @@
+/** The map's nodes, with a chip for everything on them that has no station. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { topologyOf } from '../../cluster-model/components/topology.ts';
+import { nodeStateAt } from '../../cluster-model/nodes/node-state.ts';
+import type { Chip, MapNode } from '../../pictures/map/map-pose.ts';
+import { ADD_ON_PURPOSES, COMPONENT_ICONS } from '../../pictures/map/stations.ts';
+import type { Note } from '../../shapes/poses/pose.ts';
+import type { Card } from '../model/inventory.ts';
+import { blockOf, targetOf, troubleOf } from './cards.ts';
+import { hasStation, isUsersPod, type Reading } from './reading.ts';
+
+function noteOf({ world: { trace, roster, links }, us, t }: Reading, name: string): Note | undefined {
+  const machine = topologyOf(roster, links).machines.find((one) => one.name === name);
+  if (machine === undefined) return undefined;
+  const { word, fault, isHeard, isCordoned } = nodeStateAt(t, trace, us, machine);
+  const text = [fault, word, isCordoned ? t('canvas.node.cordoned') : ''].filter(Boolean).join(' · ');
+  return text === 'Ready' ? undefined : { text, tone: fault !== '' || !isHeard ? 'bad' : 'warning' };
+}
+
+function chipOf(reading: Reading, card: Card, others: readonly Card[] = []): Chip {
+  const trouble = [card, ...others].map((one) => troubleOf(reading, one)).find(Boolean);
+  const station = hasStation(card.kind) ? card.kind : undefined;
+  const block = blockOf(reading, card);
+  return {
+    station,
+    title: `${block?.app ?? ''}${others.length > 0 ? `×${others.length + 1}` : ''}`,
+    target: targetOf(reading, [card, ...others], trouble),
+    icon: station && COMPONENT_ICONS[station],
+    purpose: station ? ADD_ON_PURPOSES[station] : card.kind === 'app' ? 'system' : 'metrics',
+    colour: block?.colour,
+    isDown: trouble !== undefined,
+  };
+}
+
+export function nodesOf(reading: Reading, pinned: readonly string[]): readonly MapNode[] {
+  return reading.inventory.shownNodes.flatMap((name) => {
+    const [node, ...cards] = reading.cards
+      .filter((card) => card.node === name)
+      .toSorted((a, b) => Number(b.kind === 'node') - Number(a.kind === 'node'));
+    if (node === undefined) return [];
+    const note = noteOf(reading, name);
+    // What is pinned or has a station is the last to be folded away.
+    const rankOf = (card: Card) => 2 * Number(pinned.includes(card.id)) + Number(hasStation(card.kind));
+    const pods = cards.filter(({ pod }) => pod !== undefined).toSorted((a, b) => rankOf(b) - rankOf(a));
+    const apps = groupBy(
+      pods.filter((card) => isUsersPod(card) && reading.stationOf(card) === undefined),
+      ({ pod }) => pod?.app.id,
+    );
+    return {
+      name,
+      note,
+      target: targetOf(reading, [node], note?.text),
+      agents: cards
+        .filter(({ pod, kind }) => pod === undefined && kind !== 'kernel')
+        .map((card) => chipOf(reading, card)),
+      addOns: pods.filter((card) => !isUsersPod(card)).map((card) => chipOf(reading, card)),
+      apps: [...apps.values()].flatMap(([first, ...others]) => (first ? chipOf(reading, first, others) : [])),
+    };
+  });
+}

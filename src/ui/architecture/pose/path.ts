@@ -1,0 +1,161 @@
+/** Lights a layer's path up to one of its stops. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { appOf } from '../../../kube/relations/app.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { type LineId, lineBetween } from '../../pictures/map/lines.ts';
+import { PURPOSES } from '../../pictures/map/look.ts';
+import type { Corner, Light, LitLine, MapPose, Stop } from '../../pictures/map/map-pose.ts';
+import type { ArchitectureLayer } from '../../session/state.ts';
+import { TONES } from '../../shapes/basics.ts';
+import { appColoursOf } from '../../widgets/objects/app-colour.ts';
+import type { Step } from '../storylines/step.ts';
+import type { Reading } from './reading.ts';
+
+export interface PathDirection {
+  readonly layer: ArchitectureLayer;
+  readonly steps: readonly Step[];
+  /** The index of the latest stop, or the number of steps for the whole path. */
+  readonly stop: number;
+}
+
+export const LAYER_PURPOSES = {
+  overview: 'api',
+  control: 'api',
+  traffic: 'traffic',
+  metrics: 'metrics',
+  logs: 'logs',
+  federation: 'api',
+} as const;
+
+/** The part of a click's motion in which its lines are drawn, one after the other. */
+const TRAVEL = [0.08, 0.86] as const;
+
+const spotOf = (reading: Reading, id: string): string => {
+  const card = reading.find(id);
+  return reading.stationOf(card) ?? card?.id ?? id;
+};
+
+function lineOf(reading: Reading, from: string, to: string): LineId | undefined {
+  const [start, end] = [from, to].map((id) => reading.stationOf(reading.find(id)));
+  if (start !== undefined && end !== undefined) return start === end ? undefined : lineBetween(start, end);
+  return start === 'kernel' && reading.find(to)?.node === reading.inventory.shownNodes[1]
+    ? 'remote'
+    : undefined;
+}
+
+function recordOf({ world: { trace }, us }: Reading, { record = '', heldUs = us }: Step): Corner {
+  const stored = trace.objectAt(record, Math.min(us, heldUs)) ?? trace.objectHistory(record)[0];
+  const object = stored?.object as (KubeObject & Pod & { spec?: { replicas?: number } }) | null | undefined;
+  if (!object) return { kind: 'none' };
+  const fields =
+    object.kind === 'Pod'
+      ? ([
+          ['nodeName', object.spec.nodeName || '""'],
+          ['phase', object.status?.phase ?? ''],
+        ] as const)
+      : ([['replicas', String(object.spec?.replicas ?? '')]] as const);
+  return {
+    kind: 'record',
+    sheet: {
+      kind: object.kind,
+      name: object.metadata.name ?? '',
+      colour: appColoursOf(trace)(appOf(object)),
+      fields: fields.filter(([, value]) => value !== ''),
+    },
+  };
+}
+
+function cornerOf(reading: Reading, played: readonly Step[]): Corner {
+  const rows = played.flatMap(({ facts = {} }, i) =>
+    Object.entries(facts).flatMap(([name, value]) =>
+      value ? [[String(i + 1), reading.t.say({ code: `architecture.fact.${name}` }), value] as const] : [],
+    ),
+  );
+  const last = played.findLast(({ record, corner }) => record ?? corner);
+  if (last !== undefined) return last.corner ?? recordOf(reading, last);
+  return rows.length > 0 ? { kind: 'facts', rows } : { kind: 'none' };
+}
+
+interface Lit {
+  readonly stops: Record<string, Stop>;
+  readonly lines: LitLine[];
+}
+
+/** Adds one step to what is lit. Only the latest step has a motion. */
+function lightStep(reading: Reading, { stops, lines }: Lit, step: Step, own: Stop, isLatest: boolean): void {
+  const { id, params, stops: walk, at = walk.at(-1) ?? '', others = [] } = step;
+  const timeOf = (leg: number) => TRAVEL[0] + ((TRAVEL[1] - TRAVEL[0]) * leg) / Math.max(1, walk.length - 1);
+  const actionOf = (suffix: string | undefined) => {
+    const code = `architecture.step.${id}.${suffix}`;
+    return reading.t.has(code) ? reading.t.say({ code, params }) : undefined;
+  };
+  const visit = (card: string, leg: number, stop: Stop = {}) => {
+    const spot = spotOf(reading, card);
+    const isNew = stops[spot] === undefined;
+    // An add-on's own Pod is lit on its node too.
+    stops[card] ??= {};
+    const number = [stops[spot]?.number, stop.number].filter(Boolean).join(', ') || undefined;
+    stops[spot] = {
+      ...stops[spot],
+      ...stop,
+      number,
+      ...(isLatest && (isNew || stop.number) && { cue: timeOf(leg) }),
+    };
+  };
+  const travel = (from: string | undefined, to: string, leg: number) => {
+    const line = from === undefined ? undefined : lineOf(reading, from, to);
+    if (line !== undefined && !lines.some((one) => one.id === line))
+      lines.push({ id: line, colour: own.colour, ...(isLatest && { span: [timeOf(leg), timeOf(leg + 1)] }) });
+  };
+  for (const [leg, card] of walk.entries()) {
+    if (stops[spotOf(reading, card)] === undefined || stops[card] === undefined) visit(card, leg);
+    travel(walk[leg - 1], card, leg - 1);
+  }
+  visit(at, Math.max(0, walk.indexOf(at)), { ...own, action: actionOf('action') });
+  for (const card of others) {
+    travel(walk[0], card, 0);
+    visit(card, 1, { ...own, action: actionOf(reading.find(card)?.kind) });
+  }
+}
+
+function lightOf(reading: Reading, { layer, steps, stop }: PathDirection): Light {
+  const { colour } = PURPOSES[LAYER_PURPOSES[layer]];
+  const { stops, lines }: Lit = { stops: {}, lines: [] };
+  for (const [i, step] of steps.slice(0, stop + 1).entries()) {
+    const own = { number: String(i + 1), colour: step.isFailure ? TONES.bad : colour };
+    lightStep(reading, { stops, lines }, step, own, i === stop);
+  }
+  const hasBalancer = lines.some(({ id }) => ['kubectl', 'dashboard', 'karmada'].includes(id));
+  return {
+    colour,
+    lines,
+    stops: {
+      ...stops,
+      ...(hasBalancer && { 'load-balancer': {} }),
+      ...(stops['users'] && { 'cloud-load-balancer': {} }),
+    },
+    cargo: layer === 'traffic' || layer === 'metrics' ? 'packet' : 'record',
+  };
+}
+
+/** A Pod that the path creates reaches its node only with the watch event, and runs only at the last stop. */
+function stationsAt(
+  { stations }: MapPose,
+  { steps, stop }: PathDirection,
+  t: Translate,
+): MapPose['stations'] {
+  const { back, ...others } = stations;
+  const arrival = steps.findIndex(({ id, record }) => id === 'assign' && record === back?.target.id);
+  if (back === undefined || arrival < 0) return stations;
+  if (stop < arrival) return others;
+  const role = stop === arrival ? 'Pending' : back.role || t('architecture.new');
+  return { ...others, back: { ...back, role, isDashed: stop === arrival || back.isDashed } };
+}
+
+export const pathPoseOf = (reading: Reading, base: MapPose, direction: PathDirection): MapPose => ({
+  ...base,
+  stations: stationsAt(base, direction, reading.t),
+  light: lightOf(reading, direction),
+  corner: cornerOf(reading, direction.steps.slice(0, direction.stop + 1)),
+});

@@ -1,0 +1,179 @@
+/** kube-apiserver with its gates and replicas, and etcd with its members. */
+import { type Box, column, row, SPACER } from '../../diagram/box.ts';
+import { mix } from '../../diagram/frame.ts';
+import { point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
+import { elide } from '../../diagram/measure-text.ts';
+import { bold, centred, icon, INK, QUIET, surface, TONES } from '../../shapes/basics.ts';
+import { recordPaint } from '../../shapes/things/record.ts';
+import { band, DIM_FILL, DIM_INK, DIM_LINE, mono, PAPER, plain, PURPOSES, strong } from './look.ts';
+import type { Chip, Sheet } from './map-pose.ts';
+import type { Painter } from './painter.ts';
+import { optionsOf, outlineOf, type Site } from './stations.ts';
+
+const HUB = 'var(--map-hub)';
+/** The hub is dark in both themes. */
+const ON_HUB = '#ffffff';
+const GATES = ['authentication', 'authorization', 'admission'] as const;
+const STORAGE = PURPOSES.storage.colour;
+/** Between more members than this, there is no room for Raft's arrows. */
+const SPACED_MEMBERS_MAX = 3;
+const NAME_LETTERS_MAX = 22;
+
+function replicaBox({ target, isDown }: Chip, ink: string): Box {
+  const colour = isDown ? ON_HUB : ink;
+  return centred(
+    {
+      id: `replica ${target.id}`,
+      target,
+      width: 20,
+      height: 20,
+      paint: surface(isDown ? TONES.bad : 'transparent', { radius: 5, stroke: colour, strokeWidth: 1 }),
+    },
+    isDown ? icon('cross', 14, 'var(--pill-ink)') : icon('node', 13, colour),
+  );
+}
+
+function gatesBox(site: Site, painter: Painter, isHub: boolean): Box {
+  const width = site.area.width / 3 - 4;
+  const rail = row({ height: 2.5, grow: 1, paint: surface(isHub ? mix(HUB, ON_HUB, 0.5) : DIM_LINE) });
+  const gate = (name: (typeof GATES)[number]) =>
+    centred(
+      {
+        width: 30,
+        height: 30,
+        paint: surface(isHub ? ON_HUB : PAPER, { radius: 15, stroke: isHub ? ON_HUB : DIM_LINE }),
+      },
+      icon(name, 17, isHub ? HUB : DIM_INK),
+    );
+  const names = GATES.map((name) => centred({ width }, plain(painter.say(name), width, ON_HUB)));
+  const foot = site.action === undefined ? (isHub ? names : []) : [band(site.action, 170, site.accent)];
+  return column(
+    { gap: 1 },
+    row({ padding: [0, 6] }, ...GATES.flatMap((name) => [rail, gate(name), rail])),
+    row({ justify: 'centre', height: 23 }, ...foot),
+  );
+}
+
+export function drawApiserver(site: Site, painter: Painter): void {
+  const { isCompact } = painter.plan;
+  const isHub = !site.isDim && site.fault === undefined;
+  const ink = isHub ? ON_HUB : site.isDim ? DIM_INK : INK;
+  const paint = { ...(isHub ? surface(HUB) : outlineOf(site)), radius: isCompact ? 16 : 22 };
+  const replicas = row({ gap: 4 }, ...painter.pose.replicas.slice(0, 3).map((chip) => replicaBox(chip, ink)));
+  const name = (content: string, size: number) =>
+    site.isDim ? plain(content, 170, ink, size - 1) : strong(content, 170, size, ink);
+  const box = isCompact
+    ? centred({ ...optionsOf(site, paint), gap: 2 }, name('kube-', 16), name('apiserver', 16), replicas)
+    : column(
+        { ...optionsOf(site, paint), justify: 'centre', gap: 3 },
+        row({ gap: 7, justify: 'centre' }, icon('apiserver', 21, ink), name('kube-apiserver', 20), replicas),
+        gatesBox(site, painter, isHub),
+      );
+  painter.put(box, site.area);
+}
+
+function memberBox(chip: Chip, { width, height }: Rect, site: Site, painter: Painter): Box {
+  const { title, target, isLeader, isDown } = chip;
+  const colour = isDown ? TONES.bad : STORAGE;
+  const options = { id: `member ${target.id}`, target, ...(site.cue !== undefined && { cue: site.cue }) };
+  const disk = (fill: string, stroke: string) => ({ kind: 'disk', fill, stroke, strokeWidth: 1.25 }) as const;
+  const fill = mix(PAPER, colour, isLeader || isDown ? 0.2 : 0.09);
+  if (site.isDim || painter.plan.isCompact) {
+    const paint = site.isDim ? disk(DIM_FILL, DIM_LINE) : disk(fill, colour);
+    return centred(options, row({ width: width * 0.8, height: height * 0.7, paint }));
+  }
+  const inner = width - (width > 56 ? 14 : 6);
+  const role = isLeader ? strong(title, width - 2, 14, colour) : plain(title, width - 2, colour);
+  const isNamed = width > 56;
+  const layer = (name: string) => (inner < 36 ? false : strong(painter.say(name), inner - 2, 14, INK));
+  return column(
+    { ...options, align: 'centre', justify: 'centre', paint: surface(fill, { radius: 8 }) },
+    centred(
+      { height: 21 },
+      isNamed ? role : (isLeader || isDown) && icon(isDown ? 'cross' : 'leader', 15, colour),
+    ),
+    centred(
+      { width: inner, height: 21, paint: surface(PAPER, { radius: 3, stroke: colour, strokeWidth: 1.25 }) },
+      layer('wal'),
+    ),
+    row({ width: 1.5, height: 8, paint: surface(colour) }),
+    column(
+      {
+        width: inner,
+        height: height * 0.36,
+        align: 'centre',
+        justify: 'end',
+        padding: [3, 0],
+        paint: disk(PAPER, colour),
+      },
+      layer('store'),
+    ),
+  );
+}
+
+function drawRaft(places: readonly Rect[], leader: number, painter: Painter): void {
+  for (const [i, place] of places.slice(0, -1).entries()) {
+    const y = place.y + place.height * 0.38;
+    const ends = [point(rightOf(place), y), point((places[i + 1] as Rect).x, y)];
+    const target = { kind: 'group', id: 'raft-wires', label: 'Raft' } as const;
+    const points = i < leader ? ends.toReversed() : ends;
+    painter.wires.push({ id: `raft ${i}`, points, colour: STORAGE, width: 2.5, hasArrow: true, target });
+    painter.label({ ...bold('Raft', 14, STORAGE), id: `raft ${i} word` }, point(rightOf(place) + 18, y - 17));
+  }
+}
+
+function drawMembers(area: Rect, site: Site, painter: Painter): void {
+  const { members } = painter.pose;
+  const isSpaced = members.length <= SPACED_MEMBERS_MAX && !painter.plan.isCompact;
+  const gap = isSpaced ? 36 : 4;
+  const width = Math.min(84, (area.width + gap) / members.length - gap);
+  const left = area.x + (area.width - members.length * (width + gap) + gap) / 2;
+  const places = members.map((_, i) => rect(left + i * (width + gap), area.y, width, area.height));
+  // The leader is in the middle, so that its arrows reach its neighbours.
+  const [leaders, others] = [members.filter((one) => one.isLeader), members.filter((one) => !one.isLeader)];
+  const middle = Math.floor((members.length - 1) / 2);
+  const ordered = leaders.length === 1 ? others.toSpliced(middle, 0, ...leaders) : members;
+  for (const [i, chip] of ordered.entries())
+    painter.put(memberBox(chip, places[i] as Rect, site, painter), places[i] as Rect);
+  if (isSpaced && !site.isDim && leaders.length === 1) drawRaft(places, middle, painter);
+}
+
+function waitingBox({ kind, name, colour, fields: [field] }: Sheet, width: number): Box {
+  const [reason = '', status = ''] = field ?? [];
+  return column(
+    { id: `waiting ${name}`, grow: 1, justify: 'centre', padding: [0, 10], paint: recordPaint({ colour }) },
+    row(
+      { gap: 6 },
+      plain(kind, 90, 'var(--t2)', 15),
+      mono(elide(name, NAME_LETTERS_MAX), width - kind.length * 9 - 44, 15, mix(colour, INK, 0.28)),
+    ),
+    row({}, plain(reason, width - 120, QUIET), SPACER, strong(status, 96, 17, 'var(--st-pending)')),
+  );
+}
+
+export function drawEtcd(site: Site, painter: Painter): void {
+  const { area, isDim, isLit, action, role } = site;
+  const { waiting = [] } = painter.pose;
+  const { isCompact } = painter.plan;
+  const paint = isDim || isLit ? outlineOf(site) : { ...outlineOf(site), stroke: STORAGE, strokeWidth: 1.8 };
+  const [size, room] = [isCompact ? 15 : 20, area.width - 104];
+  const name = isDim ? plain('etcd', 60, DIM_INK, size - 1) : bold('etcd', size);
+  const note =
+    action === undefined ? !isDim && plain(role, room, QUIET) : band(action, room, site.accent, false);
+  const title = isCompact
+    ? row({ justify: 'centre', height: 26 }, name)
+    : row(
+        { gap: 7, height: 38, padding: [0, 11] },
+        icon('etcd', 20, isDim ? DIM_INK : STORAGE),
+        name,
+        SPACER,
+        note,
+      );
+  painter.put(column(optionsOf(site, paint), title), area);
+  const inner = rect(area.x + 9, area.y + title.height, area.width - 18, area.height - title.height - 8);
+  if (waiting.length === 0 || isCompact) return drawMembers(inner, site, painter);
+  painter.put(
+    column({ id: 'waiting', gap: 5 }, ...waiting.slice(0, 2).map((one) => waitingBox(one, inner.width))),
+    inner,
+  );
+}

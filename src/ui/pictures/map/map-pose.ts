@@ -1,0 +1,148 @@
+/** What the map shows, as plain data with translated text and no sizes. */
+import type { Target } from '../../diagram/frame.ts';
+import type { IconName } from '../../shapes/icons.ts';
+import type { Note } from '../../shapes/poses/pose.ts';
+
+/** A fixed place on the map. `front` and `back` are the two Pod slots of the open node. */
+export type StationId =
+  | 'dashboard'
+  | 'kubectl'
+  | 'karmada'
+  | 'load-balancer'
+  | 'etcd'
+  | 'apiserver'
+  | 'controller-manager'
+  | 'scheduler'
+  | 'kubelet'
+  | 'runtime'
+  | 'kube-proxy'
+  | 'kernel'
+  | 'front'
+  | 'back'
+  | 'prometheus'
+  | 'metrics-server'
+  | 'filebeat'
+  | 'logstash'
+  | 'elasticsearch'
+  | 'kibana'
+  | 'ingress'
+  | 'coredns'
+  | 'cloud-load-balancer'
+  | 'users';
+
+export type Purpose = 'api' | 'storage' | 'traffic' | 'metrics' | 'logs' | 'system';
+
+export interface Station {
+  readonly title: string;
+  /** What it does, or a Pod's status. */
+  readonly role: string;
+  readonly target: Target;
+  /** Where an add-on runs. */
+  readonly tag?: string | undefined;
+  /** A Pod's app colour. */
+  readonly colour?: string | undefined;
+  /** A Pod that is not ready. */
+  readonly isDashed?: boolean | undefined;
+  readonly fault?: string | undefined;
+}
+
+/** Something too small for a station: a replica, an etcd member, or anything on a folded node. */
+export interface Chip {
+  readonly title: string;
+  readonly target: Target;
+  readonly icon?: IconName | undefined;
+  readonly purpose?: Purpose | undefined;
+  readonly colour?: string | undefined;
+  /** It is lit when this station is. */
+  readonly station?: StationId | undefined;
+  readonly isLeader?: boolean | undefined;
+  readonly isDown?: boolean | undefined;
+}
+
+export interface MapNode {
+  readonly name: string;
+  readonly target: Target;
+  readonly note: Note | undefined;
+  readonly agents: readonly Chip[];
+  readonly addOns: readonly Chip[];
+  /** One for each app. On the open node, only those without a slot. */
+  readonly apps: readonly Chip[];
+}
+
+export interface Stop {
+  readonly number?: string | undefined;
+  readonly action?: string | undefined;
+  readonly colour?: string | undefined;
+  /** The progress of the motion at which it lights up. */
+  readonly cue?: number | undefined;
+}
+
+export interface LitLine {
+  readonly id: string;
+  readonly colour?: string | undefined;
+  /** What a lesson calls it. */
+  readonly subject?: string | undefined;
+  /** The part of the motion in which it is drawn. */
+  readonly span?: readonly [from: number, to: number] | undefined;
+}
+
+export interface Sheet {
+  readonly kind: string;
+  readonly name: string;
+  readonly colour: string;
+  readonly fields: readonly (readonly [name: string, value: string])[];
+}
+
+/** What travels along a layer's path. At rest, the corner holds the key. */
+export type Corner =
+  | { readonly kind: 'key' | 'none' }
+  | { readonly kind: 'record'; readonly sheet: Sheet }
+  | {
+      readonly kind: 'facts';
+      readonly rows: readonly (readonly [number: string, name: string, value: string])[];
+    }
+  | {
+      readonly kind: 'series';
+      readonly name: string;
+      readonly samples: readonly (readonly [time: string, value: number])[];
+    }
+  | {
+      readonly kind: 'line';
+      readonly source: string;
+      readonly isFound: boolean;
+      readonly pod: string;
+      readonly colour: string;
+      readonly text: string;
+    };
+
+/** Whatever a light leaves out is dimmed. */
+export interface Light {
+  readonly colour: string;
+  /** By station, or by the ID of a chip or a node. */
+  readonly stops: Readonly<Record<string, Stop>>;
+  readonly lines: readonly LitLine[];
+  readonly cargo?: 'record' | 'packet' | undefined;
+}
+
+export interface MapPose {
+  readonly planeTitle: string;
+  readonly stations: Partial<Readonly<Record<StationId, Station>>>;
+  readonly members: readonly Chip[];
+  readonly replicas: readonly Chip[];
+  /** The first one is open. */
+  readonly nodes: readonly MapNode[];
+  /** The size of the cluster, and what stands for the nodes that are not drawn. */
+  readonly allNodes: { readonly count: number; readonly target: Target };
+  /** Lines between Pods are drawn at rest only if the cluster has used them. */
+  readonly usedLines: readonly string[];
+  readonly light: Light | undefined;
+  readonly corner: Corner;
+  /** Records that wait because of a fault. They take the place of etcd's members. */
+  readonly waiting?: readonly Sheet[] | undefined;
+  /** The station or chip that has a halo, and from which the next picture unfolds. */
+  readonly subject?: string | undefined;
+  /** Whether the map leaves room for the subject's card. */
+  readonly hasCard?: boolean | undefined;
+  /** While the map is built up, only these stations are drawn. */
+  readonly built?: readonly StationId[] | undefined;
+}

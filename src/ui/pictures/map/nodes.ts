@@ -1,0 +1,227 @@
+/** The open node, and the folded ones below it. */
+import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
+import { mix, type Surface } from '../../diagram/frame.ts';
+import { point, type Rect, rightOf } from '../../diagram/geometry.ts';
+import { centred, icon, INK, noteBox, QUIET, surface, TONES } from '../../shapes/basics.ts';
+import { nodeId } from '../../shapes/things/node.ts';
+import {
+  DIM_FILL,
+  DIM_INK,
+  DIM_LINE,
+  mono,
+  ON_FILL,
+  PAPER,
+  plain,
+  PURPOSES,
+  strong,
+  UNBUILT,
+  ZONE,
+} from './look.ts';
+import type { Chip, MapNode } from './map-pose.ts';
+import type { Painter } from './painter.ts';
+
+const GAP = 3;
+const ADD_ON_SIDE = 22;
+/** The lines to the kubelet pass just right of the open node's name. */
+const NAME_WIDTH_MAX = 62;
+
+function nodePaint({ target, note }: MapNode, painter: Painter): Surface {
+  const { isLit, isDim, colour = painter.colour } = painter.lightOn(target.id);
+  const stroke = note ? TONES[note.tone] : isLit ? colour : isDim ? 'var(--line2)' : 'var(--line3)';
+  return surface(isDim ? DIM_FILL : PAPER, { radius: 13, stroke, strokeWidth: note || isLit ? 2.2 : 1.4 });
+}
+
+function titleOf({ name }: MapNode, { plan }: Painter, width: number): Box {
+  return row(
+    { gap: 4 },
+    !plan.isCompact && icon('node', 17, 'var(--t2)'),
+    strong(name, width, plan.isCompact ? 14 : 16, INK),
+  );
+}
+
+function agentBox({ target, icon: name = 'program', isDown }: Chip, painter: Painter): Box {
+  const { isLit, isDim, colour = painter.colour } = painter.lightOnChip(target);
+  const stroke = isDown ? TONES.bad : isLit ? colour : isDim ? DIM_LINE : 'var(--line2)';
+  const paint = surface(PAPER, { radius: 7, stroke, strokeWidth: isDown || isLit ? 2 : 1.25 });
+  return centred(
+    { id: `chip ${target.id}`, target, width: 27, height: 27, paint },
+    icon(isDown ? 'fault' : name, 16, isDown ? TONES.bad : isDim ? 'var(--line2)' : PURPOSES.api.colour),
+  );
+}
+
+function addOnBox({ target, purpose = 'system', isDown }: Chip, painter: Painter): Box {
+  const own = painter.lightOnChip(target);
+  const { isLit } = own;
+  const look = PURPOSES[purpose];
+  const resting = own.isDim ? mix(PAPER, look.fill, 0.45) : look.fill;
+  const fill = isDown ? TONES.bad : isLit ? look.colour : resting;
+  const ink = isDown || isLit ? ON_FILL : own.isDim ? 'var(--line3)' : look.colour;
+  return centred(
+    {
+      id: `chip ${target.id}`,
+      target,
+      width: ADD_ON_SIDE,
+      height: ADD_ON_SIDE,
+      paint: surface(fill, { radius: 5 }),
+    },
+    icon(isDown ? 'cross' : look.icon, 14, ink),
+  );
+}
+
+function appBox({ title, target, colour = QUIET, isDown }: Chip, painter: Painter): Box {
+  const { isDim, number } = painter.lightOnChip(target);
+  const fill = isDown ? PAPER : isDim ? mix(ZONE, 'var(--line2)', 0.35) : colour;
+  const paint = surface(fill, isDown ? { stroke: TONES.bad, strokeWidth: 2 } : {});
+  const options = { id: `chip ${target.id}`, target, paint };
+  if (painter.plan.isCompact) return row({ ...options, width: 14, height: 14 });
+  const ink = isDown ? TONES.bad : isDim ? QUIET : ON_FILL;
+  const content = number === undefined ? title : `${number} ${title}`;
+  return centred({ ...options, height: 27, padding: [0, 6] }, mono(content, 80, 15, ink));
+}
+
+/** As many boxes as fit a width, and a count of the others. */
+function fitting(boxes: readonly Box[], width: number): Box {
+  const rowOf = (count: number) =>
+    row(
+      { gap: GAP },
+      ...boxes.slice(0, count),
+      count < boxes.length && plain(`+${boxes.length - count}`, 40, QUIET, 13),
+    );
+  let count = Math.min(boxes.length, Math.floor(width / 14));
+  while (count > 0 && rowOf(count).width > width) count -= 1;
+  return rowOf(count);
+}
+
+function drawNote({ name, note }: MapNode, area: Rect, painter: Painter): void {
+  if (note === undefined) return;
+  const box = { ...noteBox(note, 13, painter.plan.isCompact ? 16 : 22), id: `${name} note` };
+  painter.label(box, point(rightOf(area) - 10, area.y - 2), 1);
+}
+
+function drawOpenNode(node: MapNode, painter: Painter): void {
+  const { openNode, tray, isCompact } = painter.plan;
+  const title = row(
+    { height: isCompact ? 26 : 40, padding: [0, 10] },
+    titleOf(node, painter, NAME_WIDTH_MAX + 4),
+  );
+  painter.put(
+    column({ id: nodeId(node.name), target: node.target, paint: nodePaint(node, painter) }, title),
+    openNode,
+  );
+  drawNote(node, openNode, painter);
+  if (tray === undefined || !painter.isBuilt('front')) return;
+  const isDim = painter.lightOn('front').isDim && painter.lightOn('back').isDim;
+  const heading = painter.say('pods');
+  const name = isDim ? plain(heading, 44, DIM_INK, 15) : strong(heading, 44, 16, INK);
+  const others = [
+    ...node.apps.map((chip) =>
+      row({
+        id: `chip ${chip.target.id}`,
+        target: chip.target,
+        width: 16,
+        height: 16,
+        paint: surface(isDim ? DIM_LINE : (chip.colour ?? QUIET), { radius: 4 }),
+      }),
+    ),
+    ...addOnsOf(node, painter),
+  ];
+  painter.put(
+    column(
+      { id: 'tray', paint: surface('var(--map-well)', { radius: 11 }) },
+      row({ height: 34, padding: [0, 7] }, name, SPACER, fitting(others, tray.width - name.width - 18)),
+    ),
+    tray,
+  );
+}
+
+/** The Pod that acts comes first, so that it is never folded away. */
+const addOnsOf = ({ addOns }: MapNode, painter: Painter): readonly Box[] =>
+  addOns
+    .filter(({ station }) => painter.pose.built === undefined || (station && painter.isBuilt(station)))
+    .toSorted(
+      (a, b) => Number(painter.lightOnChip(b.target).isLit) - Number(painter.lightOnChip(a.target).isLit),
+    )
+    .map((chip) => addOnBox(chip, painter));
+
+function contentsOf(node: MapNode, width: number, painter: Painter): readonly Child[] {
+  const apps = painter.isBuilt('front') ? node.apps.map((chip) => appBox(chip, painter)) : [];
+  if (painter.plan.isCompact) return [SPACER, fitting(apps, width)];
+  const agents = node.agents.filter(({ station }) => station === undefined || painter.isBuilt(station));
+  const own = row({ gap: GAP }, ...agents.map((chip) => agentBox(chip, painter)));
+  const pods = fitting(apps, (width - own.width) * (node.addOns.length > 2 ? 0.55 : 0.75));
+  return [own, fitting(addOnsOf(node, painter), width - own.width - pods.width - 24), SPACER, pods];
+}
+
+function drawFoldedNode(node: MapNode, area: Rect, painter: Painter): void {
+  const title = titleOf(node, painter, NAME_WIDTH_MAX + 8);
+  const width = area.width - title.width - 28;
+  const note =
+    node.note &&
+    (painter.plan.isCompact ? icon('warning', 15, TONES[node.note.tone]) : noteBox(node.note, 13, 22));
+  painter.put(
+    row(
+      {
+        id: nodeId(node.name),
+        target: node.target,
+        paint: nodePaint(node, painter),
+        gap: painter.plan.isCompact ? 3 : 7,
+        padding: [0, 8],
+      },
+      title,
+      ...(note && !painter.plan.isCompact
+        ? [
+            note,
+            SPACER,
+            fitting(
+              node.apps.map((chip) => appBox(chip, painter)),
+              width - note.width - 14,
+            ),
+          ]
+        : [note, ...contentsOf(node, width - (note?.width ?? 0), painter)]),
+    ),
+    area,
+  );
+}
+
+function drawMoreNodes(count: number, area: Rect, painter: Painter): void {
+  const label = painter.t('map.moreNodes', { n: count });
+  const paint = surface(DIM_FILL, { radius: 13, stroke: 'var(--line3)', strokeWidth: 1.4, isDashed: true });
+  const target = { ...painter.pose.allNodes.target, label };
+  painter.put(
+    centred({ id: 'more nodes', target, paint }, strong(label, area.width - 12, 15, 'var(--t2)')),
+    area,
+  );
+}
+
+/** Returns how many rows below the open node are in use. */
+export function drawNodes(painter: Painter): number {
+  const { nodes, allNodes } = painter.pose;
+  const { foldedNodes, openNode, isCompact } = painter.plan;
+  const [open, ...others] = nodes;
+  if (open === undefined) return 0;
+  if (!painter.isBuilt('kubelet')) {
+    for (const [i, area] of [
+      openNode,
+      ...foldedNodes.slice(0, others.length).map(({ rect }) => rect),
+    ].entries())
+      painter.put(
+        column(
+          { id: `node outline ${i}`, padding: [4, 10], paint: UNBUILT },
+          plain(nodes[i]?.name ?? '', 100, DIM_INK),
+        ),
+        area,
+      );
+    return 0;
+  }
+  if (!isCompact || !painter.isCovered({ ...openNode, height: 30 })) drawOpenNode(open, painter);
+  const rows = foldedNodes.slice(0, allNodes.count - 1);
+  const isCounted = allNodes.count - 1 > rows.length;
+  for (const [i, { rect: area }] of rows.entries()) {
+    const node = others[i];
+    if (painter.isCovered(area)) return 0;
+    if (node === undefined || (isCounted && i === rows.length - 1))
+      drawMoreNodes(allNodes.count - 1 - i, area, painter);
+    else drawFoldedNode(node, area, painter);
+  }
+  return rows.length;
+}

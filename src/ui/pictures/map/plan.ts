@@ -1,0 +1,53 @@
+/** Where everything on the map is. It depends on the canvas and on what is installed, never on the light. */
+import type { Point, Rect, Size } from '../../diagram/geometry.ts';
+import type { LineId } from './lines.ts';
+import type { MapPose, Purpose, StationId } from './map-pose.ts';
+
+/** The text `map.<text>` beside a point. */
+export interface Word {
+  readonly text: string;
+  readonly at: Point;
+  /** The side of the point on which the text lies. A pill covers the point. */
+  readonly side: 'left' | 'right' | 'centre' | 'pill';
+}
+
+export interface Heading extends Word {
+  /** A group of add-ons, which has its heading only while one of them is lit. */
+  readonly group?: { readonly purpose: Purpose; readonly stations: readonly StationId[] };
+}
+
+export interface Plan {
+  readonly size: Size;
+  /** There is room only for names. */
+  readonly isCompact: boolean;
+  readonly zones: readonly Rect[];
+  readonly headings: readonly Heading[];
+  readonly stations: Readonly<Record<StationId, Rect>>;
+  readonly openNode: Rect;
+  readonly tray: Rect | undefined;
+  /** The kernel's table of rules. */
+  readonly rules: Rect | undefined;
+  readonly foldedNodes: readonly { readonly rect: Rect; readonly watch: readonly Point[] }[];
+  readonly paths: Readonly<Record<LineId, readonly Point[]>>;
+  readonly words: Partial<Readonly<Record<LineId, readonly Word[]>>>;
+  /** Where the watches to the nodes part. */
+  readonly fork: Point | undefined;
+  readonly corner: Rect;
+  /** The places for the subject's card, best first. */
+  readonly cards: readonly Rect[];
+}
+
+const TOP_ROW: readonly StationId[] = [
+  'prometheus',
+  'metrics-server',
+  'filebeat',
+  'logstash',
+  'elasticsearch',
+];
+
+/** Without these add-ons, their room goes to more nodes. */
+export const hasTopRow = ({ stations }: MapPose): boolean => TOP_ROW.some((id) => stations[id] !== undefined);
+
+/** A path from alternating x and y coordinates. */
+export const pathOf = (at: (x: number, y: number) => Point, values: readonly number[]): readonly Point[] =>
+  values.flatMap((x, i) => (i % 2 === 0 ? at(x, values[i + 1] ?? 0) : []));

@@ -1,0 +1,186 @@
+/** The map from left to right: API clients, the control plane, the nodes and the users. */
+import { point, rect, type Size } from '../../diagram/geometry.ts';
+import type { MapPose } from './map-pose.ts';
+import { type Heading, hasTopRow, pathOf, type Plan, type Word } from './plan.ts';
+
+/** The coordinates below are on this grid, which is stretched to the canvas. */
+const GRID = rect(0, 46, 1280, 552);
+/** The smallest size at which every name has 14 px. A smaller canvas shows the map reduced. */
+const SIZE_MIN: Size = { width: 1240, height: 470 };
+const SIZE_MAX: Size = { width: 1420, height: 620 };
+const TOP_ROW_HEIGHT = 116;
+const NODE_PITCH = 52;
+/** The x of the line that all watches to the nodes share. */
+const TRUNK = 502;
+
+function sizeOn({ width, height }: Size): Size {
+  const reduction = Math.max(1, SIZE_MIN.width / width, SIZE_MIN.height / height);
+  return {
+    width: Math.min(SIZE_MAX.width, width * reduction),
+    height: Math.min(SIZE_MAX.height, height * reduction),
+  };
+}
+
+export function widePlanOf(pose: MapPose, canvas: Size): Plan {
+  const size = sizeOn(canvas);
+  const [scaleX, scaleY] = [size.width / GRID.width, size.height / GRID.height];
+  const at = (x: number, y: number) => point(x * scaleX, (y - GRID.y) * scaleY);
+  const box = (x: number, y: number, width: number, height: number) =>
+    rect(at(x, y).x, at(x, y).y, width * scaleX, height * scaleY);
+  const square = (x: number, y: number, side: number) =>
+    rect(at(x, y).x - side / 2, at(x, y).y - side / 2, side, side);
+  const path = (...values: readonly number[]) => pathOf(at, values);
+  const word = (text: string, x: number, y: number, side: Word['side']): Word => ({
+    text,
+    at: at(x, y),
+    side,
+  });
+  const watch = (...values: readonly number[]) => path(472, 354, TRUNK, 354, TRUNK, ...values);
+  // The y of something on or beside the open node.
+  const n = (y: number) => (hasTopRow(pose) ? y : y - TOP_ROW_HEIGHT);
+  const hasIngress = pose.stations.ingress !== undefined;
+  const [dnsY, usersY] = hasIngress ? [n(380), n(292)] : [n(264), n(408)];
+  const hasBalancer = pose.stations['load-balancer'] !== undefined;
+  const [rules, usersEdge] = [square(928, n(408), 40), 1238 - 26 / scaleX];
+  const [rulesLeft, rulesRight] = [928 - 20 / scaleX, 928 + 20 / scaleX];
+  const group = (text: string, x: number, y: number, own: Heading['group'] & {}): Heading => ({
+    ...word(text, x, y, 'right'),
+    group: own,
+  });
+  return {
+    size,
+    isCompact: false,
+    zones: [box(156, 52, 324, 542), box(524, 52, 666, n(484) - 52), box(524, 52, 504, 542)],
+    headings: [
+      word('clients', 70, 71, 'centre'),
+      word('plane', 170, 71, 'right'),
+      word('nodes', 538, 71, 'right'),
+      word('addOns', 1178, 71, 'left'),
+      word('outside', 1236, 71, 'centre'),
+      group('metrics', 549, 97, { purpose: 'metrics', stations: ['prometheus', 'metrics-server'] }),
+      group('logs', 793, 97, { purpose: 'logs', stations: ['filebeat', 'logstash', 'elasticsearch'] }),
+      group('traffic', 1067, n(hasIngress ? 241 : 251), {
+        purpose: 'traffic',
+        stations: [hasIngress ? 'ingress' : 'coredns'],
+      }),
+    ],
+    stations: {
+      dashboard: box(10, 140, 118, 80),
+      kubectl: box(10, 314, 118, 80),
+      karmada: box(10, 490, 118, 80),
+      'load-balancer': box(146, 326, 22, 56),
+      etcd: box(168, 88, 300, 166),
+      apiserver: box(168, 296, 300, 108),
+      'controller-manager': box(168, 474, 150, 108),
+      scheduler: box(328, 474, 140, 108),
+      kubelet: box(546, n(260), 120, 80),
+      runtime: box(706, n(260), 120, 80),
+      'kube-proxy': box(546, n(368), 120, 80),
+      kernel: box(720, n(368), 286, 80),
+      back: box(855, n(262), 69, 70),
+      front: box(930, n(262), 69, 70),
+      prometheus: box(546, 110, 110, 56),
+      'metrics-server': box(662, 110, 120, 56),
+      filebeat: box(792, 110, 104, 56),
+      logstash: box(922, 110, 96, 56),
+      elasticsearch: box(1044, 110, 126, 56),
+      kibana: box(1198, 110, 76, 56),
+      ingress: box(1066, n(254), 112, 78),
+      coredns: box(1066, dnsY, 90, 56),
+      'cloud-load-balancer': square(1238, usersY - 54, 28),
+      users: square(1238, usersY, 52),
+    },
+    openNode: box(536, n(210), 480, 248),
+    tray: box(848, n(220), 158, 120),
+    rules,
+    foldedNodes: Array.from({ length: hasTopRow(pose) ? 2 : 4 }, (_, i) => {
+      const y = n(488) + i * NODE_PITCH;
+      return { rect: box(536, y, 480, 46), watch: watch(y + 23, 536, y + 23) };
+    }),
+    paths: {
+      kubectl: path(128, 354, hasBalancer ? 146 : 168, 354),
+      dashboard: path(
+        70,
+        220,
+        70,
+        280,
+        ...(hasBalancer ? [157, 280, 157, 326] : [142, 280, 142, 326, 168, 326]),
+      ),
+      karmada: path(
+        70,
+        490,
+        70,
+        428,
+        ...(hasBalancer ? [157, 428, 157, 382] : [142, 428, 142, 382, 168, 382]),
+      ),
+      etcd: path(318, 296, 318, 254),
+      controllersWatch: path(228, 406, 228, 474),
+      write: path(256, 474, 256, 404),
+      schedulerWatch: path(384, 406, 384, 474),
+      bind: path(412, 474, 412, 404),
+      kubeletWatch: watch(n(300), 546, n(300)),
+      proxyWatch: watch(n(408), 546, n(408)),
+      prometheusWatch: watch(146, 546, 146),
+      dnsWatch: watch(n(473), 1110, n(473), 1110, dnsY + 56),
+      ingressWatch: watch(n(473), 1168, n(473), 1168, n(332)),
+      status: path(546, n(276), 488, n(276), 488, 326, 468, 326),
+      cri: path(666, n(300), 706, n(300)),
+      run: path(826, n(300), 848, n(300)),
+      start: path(826, n(300), 855, n(300)),
+      rules: path(666, n(408), 720, n(408)),
+      user: path(usersEdge, usersY, 1178, usersY),
+      entry: hasIngress
+        ? path(usersEdge, usersY, 1196, usersY, 1196, n(452), 1034, n(452), 1034, n(428), 1006, n(428))
+        : path(usersEdge, usersY, 1006, usersY),
+      forward: path(rulesRight, n(400), 986, n(400), 986, n(332)),
+      route: path(1066, n(292), 999, n(292)),
+      dns: hasIngress
+        ? path(999, n(316), 1038, n(316), 1038, n(408), 1066, n(408))
+        : path(999, n(292), 1066, n(292)),
+      call: path(972, n(332), 972, n(408), rulesRight, n(408)),
+      deliver: path(rulesLeft, n(408), 884, n(408), 884, n(332)),
+      remote: path(rulesLeft, n(408), 884, n(408), 884, n(488)),
+      scrape: path(642, 166, 642, 260),
+      scrapeApi: path(546, 124, 488, 124, 488, 326, 468, 326),
+      scrapePod: path(642, 166, 642, 192, 1030, 192, 1030, 274, 999, 274),
+      usage: path(700, 166, 700, 232, 657, 232, 657, 260),
+      stdout: path(964, n(332), 964, n(356), 766, n(356), 766, n(340)),
+      read: path(808, 260, 808, 166),
+      ship: path(896, 138, 922, 138),
+      index: path(1018, 138, 1044, 138),
+      search: path(1170, 138, 1198, 138),
+    },
+    words: {
+      kubectl: hasBalancer ? [word('balancer', 150, 299, 'left')] : [],
+      dashboard: [word('https', 78, 250, 'right')],
+      karmada: [word('https', 78, 460, 'right')],
+      etcd: [word('onlyApiserver', 308, 276, 'left'), word('readsAndWrites', 329, 276, 'right')],
+      controllersWatch: [word('watch', 219, 438, 'left')],
+      write: [word('write', 265, 438, 'right')],
+      schedulerWatch: [word('watch', 375, 438, 'left')],
+      bind: [word('bind', 421, 438, 'right')],
+      kubeletWatch: [word('watch', TRUNK + 2, hasTopRow(pose) ? 382 : 236, 'pill')],
+      prometheusWatch: [word('watch', TRUNK + 2, 382, 'pill')],
+      ingressWatch: [word('watch', 776, n(473), 'pill')],
+      status: [word('status', 504, n(252), 'pill')],
+      cri: [word('cri', 685, n(282), 'centre')],
+      rules: [word('writes', 692, n(390), 'centre')],
+      route: [word('http', 1041, n(275), 'centre')],
+      entry: [word('http', 1100, hasIngress ? n(464) : usersY - 16, 'centre')],
+      dns: [hasIngress ? word('lookup', 1047, n(356), 'right') : word('dns', 1041, n(275), 'centre')],
+      call: [word('serviceIp', 928, n(354), 'centre')],
+      scrape: [word('scrapes', 633, 188, 'left')],
+      scrapePod: [word('getMetrics', 1040, 200, 'right')],
+      usage: [word('usage', 708, 188, 'right')],
+      stdout: [word('stdout', 862, n(356), 'pill')],
+      read: [word('logFiles', 817, 188, 'right')],
+    },
+    fork: at(TRUNK, 354),
+    corner: box(1038, 494, 236, 100),
+    cards: [
+      ...(hasTopRow(pose) ? [box(788, 54, 486, 148)] : []),
+      box(536, 484, 738, 110),
+      box(6, 54, 474, 204),
+    ],
+  };
+}

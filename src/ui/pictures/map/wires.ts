@@ -1,0 +1,139 @@
+/** Draws the lines, their words, and what travels along them. */
+import { type Box, carried, row } from '../../diagram/box.ts';
+import { mix, type Wire } from '../../diagram/frame.ts';
+import type { Point } from '../../diagram/geometry.ts';
+import { bold, centred, icon, surface, TONES } from '../../shapes/basics.ts';
+import { LINE_IDS, type LineId, LINES } from './lines.ts';
+import { DIM_LINE, ON_FILL, PAPER, PURPOSES } from './look.ts';
+import type { LitLine } from './map-pose.ts';
+import type { Painter } from './painter.ts';
+import type { Word } from './plan.ts';
+
+/** How much of a word's width lies left of its point. */
+export const SHARES = { left: 1, right: 0, centre: 0.5, pill: 0.5 } as const;
+
+function drawWord(
+  id: string,
+  { text, at, side }: Word,
+  colour: string,
+  painter: Painter,
+  cue?: number,
+): void {
+  const word = bold(painter.say(text), 14, colour);
+  const paint = surface(PAPER, { radius: 11, stroke: colour, strokeWidth: 1.25 });
+  const box = side === 'pill' ? row({ padding: [1, 5], paint }, { ...word, id: `word of ${id}` }) : word;
+  painter.label({ ...box, id, ...(cue !== undefined && { cue }) }, at, SHARES[side]);
+}
+
+function cargoBox(id: string, colour: string, isWatch: boolean, kind: 'record' | 'packet'): Box {
+  if (kind === 'packet')
+    return centred(
+      { id, width: 30, height: 22, paint: surface(colour, { radius: 4 }) },
+      icon('packet', 18, ON_FILL),
+    );
+  const fill = mix(PAPER, colour, 0.15);
+  return row({
+    id,
+    width: 30,
+    height: 23,
+    paint: { kind: 'paper', fill, stroke: colour, strokeWidth: 2, isDashed: isWatch },
+  });
+}
+
+const wireOf = (id: string, points: readonly Point[], colour: string, isWatch: boolean): Wire => ({
+  id,
+  points,
+  colour,
+  width: isWatch ? 3 : 2.5,
+  hasArrow: true,
+  isDotted: isWatch,
+});
+
+function drawLit(id: LineId, resting: Wire, lit: LitLine, painter: Painter): void {
+  const { colour = resting.colour, span, subject } = lit;
+  const { cargo } = painter.pose.light ?? {};
+  painter.wires.push({
+    ...resting,
+    id: `line lit ${id}`,
+    colour,
+    width: 4,
+    ...(span && { span }),
+    ...(subject && { target: { kind: 'group', id: subject, label: '' } }),
+  });
+  if (cargo !== undefined && span !== undefined) {
+    const box = cargoBox(`cargo ${id}`, colour, resting.isDotted === true, cargo);
+    painter.cargo.push(...carried(box, { points: resting.points, span }));
+  }
+}
+
+function restingWireOf(id: LineId, { plan, pose }: Painter): Wire {
+  const { purpose, flow } = LINES[id];
+  return {
+    ...wireOf(`line ${id}`, plan.paths[id], PURPOSES[purpose].colour, flow === 'watch'),
+    target: { kind: 'group', id: `${flow}-wires`, label: '' },
+    ...(id === 'etcd' && { width: 4 }),
+    ...(id === 'karmada' && pose.stations.karmada?.isDashed && { isDashed: true }),
+    ...(id === 'call' && plan.rules && { hasArrow: false }),
+  };
+}
+
+/** kube-apiserver has so many lines that its own mark says more, and the trunk also serves other components. */
+function isCut(id: LineId, { pose, plan }: Painter): boolean {
+  const { from, to, flow } = LINES[id];
+  const isOnTrunk = flow === 'watch' && plan.paths[id].length > 2;
+  return (
+    !isOnTrunk && [from, to].some((end) => end !== 'apiserver' && pose.stations[end]?.fault !== undefined)
+  );
+}
+
+function drawWords(id: LineId, colour: string, lit: LitLine | undefined, painter: Painter): void {
+  const { light } = painter.pose;
+  // The two share one pill on the trunk.
+  if (id === 'prometheusWatch' && (light?.lines.some((one) => one.id === 'kubeletWatch') ?? true)) return;
+  for (const word of painter.plan.words[id] ?? [])
+    drawWord(
+      `line${lit ? ' lit' : ''} ${id} ${word.text}`,
+      word,
+      lit?.colour ?? colour,
+      painter,
+      lit?.span?.[0],
+    );
+}
+
+function drawLine(id: LineId, lit: LitLine | undefined, painter: Painter): void {
+  const { pose, wires } = painter;
+  const { from, to, drawn } = LINES[id];
+  const isResting = drawn === 'always' || (drawn === 'used' && pose.usedLines.includes(id));
+  if (!painter.isDrawn(from) || !painter.isDrawn(to) || !(isResting || lit)) return;
+  const wire = restingWireOf(id, painter);
+  if (lit === undefined && isCut(id, painter))
+    return void wires.push({ ...wire, colour: TONES.bad, hasArrow: false, isDashed: true, isDotted: false });
+  if (lit === undefined && pose.light) return void wires.push({ ...wire, colour: DIM_LINE });
+  if (lit === undefined) wires.push(wire);
+  else drawLit(id, wire, lit, painter);
+  drawWords(id, wire.colour, lit, painter);
+}
+
+/** Lit lines are drawn last, because they share their beginnings with others. */
+export function drawLines(painter: Painter, foldedCount: number): void {
+  const { pose, plan } = painter;
+  const litOf = (id: string) => pose.light?.lines.find((line) => line.id === id);
+  const trunk = pose.light ? DIM_LINE : PURPOSES.api.colour;
+  if (painter.isDrawn('apiserver'))
+    for (const [i, { watch }] of plan.foldedNodes.slice(0, foldedCount).entries())
+      painter.wires.push(
+        wireOf(`line node ${i}`, watch, litOf('proxyWatch') ? PURPOSES.api.colour : trunk, true),
+      );
+  for (const id of LINE_IDS.toSorted(
+    (a, b) => Number(litOf(a) !== undefined) - Number(litOf(b) !== undefined),
+  ))
+    drawLine(id, litOf(id), painter);
+  if (plan.fork === undefined || !painter.isDrawn('kubelet') || !painter.isDrawn('apiserver')) return;
+  const lit =
+    litOf('kubeletWatch') ?? litOf('prometheusWatch') ?? litOf('proxyWatch') ?? litOf('ingressWatch');
+  const stroke = lit ? (lit.colour ?? PURPOSES.api.colour) : trunk;
+  painter.label(
+    row({ id: 'fork', width: 10, height: 10, paint: surface(PAPER, { stroke, strokeWidth: 2.5 }) }),
+    plan.fork,
+  );
+}
