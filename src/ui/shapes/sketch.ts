@@ -109,6 +109,18 @@ export class Sketch {
 /** It is called for one scale after another, until the result fits. */
 export type Drawing = (sketch: Sketch) => void;
 
+/** Where in the cluster a form's subject is, with the locator's texts. */
+export interface Location {
+  /** One of the places that a form can declare. */
+  readonly place: string;
+  readonly isAddOn: boolean;
+  readonly heading: string;
+  readonly name: string;
+  readonly planeTitle: string;
+  readonly nodesTitle: string;
+  readonly addOnsTitle: string;
+}
+
 export interface FormView {
   readonly subject: string;
   readonly label: string;
@@ -116,6 +128,6 @@ export interface FormView {
   readonly marks: FormChoice['marks'];
   /** A step has a motion. A form that the user has opened just follows the playhead. */
   readonly isOfStep: boolean;
-  /** It draws the folded components and nodes itself. */
-  readonly isWhole?: boolean;
+  /** Without one, it draws the folded components and nodes itself, and has no locator. */
+  readonly location?: Location | undefined;
 }

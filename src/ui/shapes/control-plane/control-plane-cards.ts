@@ -2,7 +2,6 @@
 
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { type Box, column, firstFitting, row, text, wrapped } from '../../diagram/box.ts';
-import type { Target } from '../../diagram/frame.ts';
 import { elide, LINE_HEIGHT_IN_EM, measureText } from '../../diagram/measure-text.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import {
@@ -20,11 +19,9 @@ import {
   centred,
   clipped,
   code,
-  failureMark,
   icon,
   INK,
   inkOf,
-  panelSurface,
   paragraph,
   QUIET,
   type Scale,
@@ -41,7 +38,6 @@ import {
   TRAY_SURFACE,
   wrappedNote,
 } from '../card.ts';
-import type { IconName } from '../icons.ts';
 import { podName, podNote } from '../pods/named-pod.ts';
 
 /** Wires cross kube-apiserver this far from its sides, so its text keeps clear of them. */
@@ -256,21 +252,5 @@ export function schedulerCard(view: SchedulerView, style: CardStyle & { readonly
             { grow: 1, height: hasSlot ? QUEUE_HEIGHT : 0, paint: TRAY_SURFACE },
             clipped(emptyText, scale.label, width, 'var(--t2)'),
           ),
-  );
-}
-
-/** Beside a form, a card is only its icon. */
-export function foldedCard(id: string, symbol: IconName, target: Target, isBroken: boolean): Box {
-  // It is too small to stand for a lesson's subject.
-  return centred(
-    {
-      id,
-      width: 32,
-      height: 32,
-      target: { ...target, keys: [] },
-      paint: { ...panelSurface(false, isBroken), radius: 9 },
-    },
-    icon(symbol, 16, isBroken ? TONES.bad : QUIET),
-    isBroken && failureMark(11),
   );
 }

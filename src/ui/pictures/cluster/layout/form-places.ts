@@ -1,6 +1,5 @@
-/** Gives a form the canvas. The control plane folds to icons on its left, and the nodes on its right. */
-import { arrange, type Box, column } from '../../../diagram/box.ts';
-import type { Frame, Item } from '../../../diagram/frame.ts';
+/** Gives a form the canvas. On a wide one, the rest of the cluster folds into a locator on its left. */
+import type { Frame } from '../../../diagram/frame.ts';
 import {
   bottomOf,
   boundsOf,
@@ -13,10 +12,9 @@ import {
 import type { ClusterPose } from '../../../shapes/poses/cluster-pose.ts';
 import { type Drawing, FORM_ID, type FormView, Sketch } from '../../../shapes/sketch.ts';
 import { LARGE, MEDIUM, type Scale, SMALL } from '../../../shapes/basics.ts';
-import { foldedCard } from '../../../shapes/control-plane/control-plane-cards.ts';
-import { nodeId } from '../../../shapes/things/node.ts';
 import { type Canvas, MARGIN } from '../../canvas-size.ts';
 import { arrangementOf, type Placed } from './cluster-places.ts';
+import { LOCATOR_WIDTH, locatorItems } from './locator.ts';
 import { markWires } from './premise-marks.ts';
 
 export interface PlacedForm extends Placed, Pick<Frame, 'wires' | 'labels' | 'cargo' | 'playedTo'> {}
@@ -29,9 +27,8 @@ const SCALES: readonly Scale[] = [
   SMALL,
   { ...SMALL, lettersMax: 16 },
 ];
-const RAILS_FROM = 1000;
-const RAIL_WIDTH = 56;
-const RAIL_PITCH = 40;
+const WIDE_FROM = 1000;
+const LOCATOR_MARGIN = 4;
 const NARROW_BELOW = 640;
 
 const reachOf = ({ items, labels, area }: Sketch) =>
@@ -56,7 +53,7 @@ function fittedSketch(draw: Drawing, area: Rect, canvasWidth: number, isWhole = 
   let smallest: Sketch | undefined;
   for (const isNarrow of canvasWidth < NARROW_BELOW
     ? [true]
-    : canvasWidth < RAILS_FROM
+    : canvasWidth < WIDE_FROM
       ? [false, true]
       : [false])
     for (const scale of SCALES.slice(Number(isWhole))) {
@@ -88,53 +85,29 @@ export function drawingFrameOf(draw: Drawing, { width, height, corner }: Canvas,
   };
 }
 
-/** What the form draws itself has no icon. */
-function railsOf(pose: ClusterPose, drawn: readonly Item[]): readonly [Box[], Box[]] {
-  const isFolded = (box: Box) => drawn.every(({ id }) => id !== box.id);
-  return [
-    (['etcd', 'apiserver', 'controllers', 'scheduler'] as const)
-      .map((id) => foldedCard(id, pose[id].icon, pose[id].target, pose[id].note?.tone === 'bad'))
-      .filter(isFolded),
-    pose.nodes
-      .map(({ name, target, notes }) =>
-        foldedCard(
-          nodeId(name),
-          'node',
-          target,
-          notes.some(({ tone }) => tone === 'bad'),
-        ),
-      )
-      .filter(isFolded),
-  ];
-}
-
 function placedOf(
   pose: ClusterPose,
-  { subject, label, marks = [], isWhole }: FormView,
+  { subject, label, marks = [], location }: FormView,
   canvas: Canvas,
   sketch: Sketch,
 ): PlacedForm {
-  const { width, height } = canvas;
-  const hasRails = width >= RAILS_FROM && !isWhole;
+  const { width, height, corner } = canvas;
   const reach = reachOf(sketch);
-  const rails = (hasRails ? railsOf(pose, sketch.items) : []).flatMap((cards, i) =>
-    arrange(
-      column({ gap: 8, justify: 'centre', align: 'centre' }, ...cards.slice(0, height / RAIL_PITCH - 2)),
-      rect(i === 0 ? 0 : rightOf(reach), 0, RAIL_WIDTH, height),
-    ),
-  );
+  const top = MARGIN + (corner?.height ?? 0);
+  const column = rect(LOCATOR_MARGIN, top, LOCATOR_WIDTH, height - top - MARGIN);
+  const locator = location && width >= WIDE_FROM ? locatorItems(pose, location, sketch.items, column) : [];
   const target = { kind: 'group', id: subject, label, region: label } as const;
   return {
     arrangement: arrangementOf(canvas),
-    size: { width: rightOf(reach) + (hasRails ? RAIL_WIDTH : MARGIN), height: bottomOf(reach) + MARGIN },
+    size: { width: rightOf(reach) + MARGIN, height: bottomOf(reach) + MARGIN },
     items: [
-      ...rails,
+      ...locator,
       { id: FORM_ID, parent: '', rect: reach, paint: undefined, cue: undefined, target },
       ...sketch.items,
     ],
     wires: [
       ...sketch.wires,
-      ...markWires([...rails, ...sketch.items, ...sketch.labels], sketch.wires, marks),
+      ...markWires([...locator, ...sketch.items, ...sketch.labels], sketch.wires, marks),
     ],
     labels: sketch.labels,
     cargo: sketch.cargo,
@@ -143,13 +116,11 @@ function placedOf(
 
 export function placeForm(pose: ClusterPose, form: FormView, canvas: Canvas): PlacedForm {
   const { width, height, corner = { width: 0, height: 0 } } = canvas;
-  const hasRails = width >= RAILS_FROM && !form.isWhole;
-  const [left, right] = hasRails
-    ? [Math.max(RAIL_WIDTH, corner.width + MARGIN), RAIL_WIDTH]
-    : [MARGIN, MARGIN];
-  const top = MARGIN + (hasRails ? 0 : corner.height);
-  const area = rect(left, top, width - left - right, height - top - MARGIN);
-  const sketch = fittedSketch(form.draw, area, width, form.isWhole);
+  const hasLocator = width >= WIDE_FROM && form.location !== undefined;
+  const left = MARGIN + (hasLocator ? Math.max(LOCATOR_MARGIN + LOCATOR_WIDTH, corner.width) : 0);
+  const top = MARGIN + (hasLocator ? 0 : corner.height);
+  const area = rect(left, top, width - left - MARGIN, height - top - MARGIN);
+  const sketch = fittedSketch(form.draw, area, width, form.location === undefined);
   const placed = placedOf(pose, form, canvas, sketch);
   if (!sketch.isPlayed || !form.isOfStep) return placed;
   const playedTo = (progress: number): Frame => {

@@ -2,6 +2,7 @@
 import { SHAPE_IDS } from '../../../narration/direction.ts';
 import { asLessonStep, type StoryStep } from '../../../narration/story-step.ts';
 import type { FormReading } from '../../../forms/form.ts';
+import { locationOf } from '../../../forms/location.ts';
 import { drawingOf, noticeOf, RECENT_IN_US } from '../../../forms/read-form.ts';
 import type { ClusterPose } from '../../../shapes/poses/cluster-pose.ts';
 import { isDrawnStep } from '../../../story/stage-step.ts';
@@ -30,7 +31,7 @@ export function formReader(): (moment: Moment) => OpenForm {
     const { trace, t, topology, focus, viewing } = moment;
     if (viewing.form === null && isDrawnStep(focus?.step)) {
       const { draw, what } = focus.step;
-      const whole = { subject: 'replay', label: t.say(what), draw, marks: [], isOfStep: true, isWhole: true };
+      const whole = { subject: 'replay', label: t.say(what), draw, marks: [], isOfStep: true };
       return { form: whole, notice: undefined };
     }
     const { form, subjects = [] } = viewing.form ?? focus?.step ?? {};
@@ -49,7 +50,15 @@ export function formReader(): (moment: Moment) => OpenForm {
         .filter((one, i) => i === 0 || WHOLE_FORM.test(one))
         .join(' ');
       const label = t.say({ code: `form.${form.name}` });
-      const view = draw && { subject, label, draw, marks: form.marks, isOfStep: step !== undefined };
+      const location = locationOf(form.name, t);
+      const view = draw && {
+        subject,
+        label,
+        draw,
+        location,
+        marks: form.marks,
+        isOfStep: step !== undefined,
+      };
       known = { id, view: { form: view, notice: view ? undefined : noticeOf({ trace, t, us }, form) } };
     }
     return known.view;
