@@ -1,5 +1,6 @@
 import type { FileProblem } from '../../base/schema/file-problem.ts';
 import { dialTextIds } from './dial.ts';
+import { hasBlanks } from './has-blanks.ts';
 import type { Lesson, LessonLocale, LessonStep } from './lesson.ts';
 import { shortNameOf } from './pattern.ts';
 
@@ -96,10 +97,11 @@ function spanProblem(until: readonly LessonStep[], { text, ask }: LessonStep): s
 }
 
 /** What is to be reached is a state of the cluster, and no passing event. */
-function stateProblem({ kind, text, until }: LessonStep, next: LessonStep | undefined): string {
+function stateProblem(step: LessonStep, next: LessonStep | undefined): string {
+  const { kind, text, until } = step;
   if (kind === 'end' && until !== null && until.kind !== 'object')
     return `"${text}" waits for the goal, and besides only for how things are: object or gone`;
-  return kind === 'try' && next?.until?.kind !== 'object' && next?.kind !== 'end'
+  return kind === 'try' && !hasBlanks(step) && next?.until?.kind !== 'object' && next?.kind !== 'end'
     ? `"${text}" can be reached in any way, so the step behind it waits for how things are: object or gone`
     : '';
 }
@@ -131,7 +133,7 @@ function textIdsOf({ steps, course, summary, dial }: Lesson): ReadonlySet<string
       const choices = Array.isArray(step.ask?.places) ? step.ask.places.map((choice) => choice.text) : [];
       const misconceptions = Object.values(step.ask?.wrong ?? {}).map((id) => `${step.text}.${id}`);
       const after = step.ask === null ? [] : [`${step.text}.after`];
-      const offers = step.acts.map((act) => act.text);
+      const offers = [...step.acts, ...(step.checks ?? [])].map(({ text }) => text);
       const hints = Array.from({ length: step.hints }, (_, i) => `${step.text}.hint-${i + 1}`);
       const stage = step.isStaged ? [`${step.text}.stage`] : [];
       return [step.text, ...choices, ...misconceptions, ...after, ...offers, ...hints, ...stage].filter(

@@ -8,6 +8,7 @@ import {
   matchingObjectKeys,
   requestsBefore,
 } from './condition.ts';
+import { hasBlanks } from './has-blanks.ts';
 import type { Condition, Lesson, LessonAction, LessonStep } from './lesson.ts';
 import { countBefore, type LessonTrace } from './lesson-trace.ts';
 import { evaluateMeasure } from './measure.ts';
@@ -109,7 +110,9 @@ function followWith(
         moments = withMoment(moments, momentOf(trace, step, NOTHING, { search, names, moments }));
         continue;
       }
-      const reached = isActionDue(acts, search) ? findAction(trace, search, acts, conditions()) : null;
+      // Only its checks decide a task with blanks: a wrong answer may meet the next step's condition too.
+      const ownWay = () => (hasBlanks(steps[moments.length - 1]) ? [] : conditions());
+      const reached = isActionDue(acts, search) ? findAction(trace, search, acts, ownWay()) : null;
       if (isActionDue(acts, search) && reached === null) return progressWith(acts, search.triedAtUs);
       const overtaker = overtakerOf(trace, steps, moments.length, names);
       search.met ??= reached ?? findStep(trace, search, conditions(), overtaker);

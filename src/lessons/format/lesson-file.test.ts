@@ -34,7 +34,9 @@ test.each(PASTES)('a lesson file with %s is the same lesson', (_name, change) =>
   const pasted = readLessonFile('x', 'my.lesson', change(whole));
   expect(pasted.problems).toEqual([]);
   expect(pasted.lesson).toEqual(readLessonFile('x', 'my.lesson', whole).lesson);
-  expect(readDraft('my.lesson', change(whole))).toEqual(readDraft('my.lesson', whole));
+  // A draft keeps the text of a block scalar as it was pasted.
+  const plain = whole.replace(/^ {6}text: \|\n(?: {8}.*\n)+/m, '');
+  expect(readDraft('my.lesson', change(plain))).toEqual(readDraft('my.lesson', plain));
 });
 
 test.each(['--- en', '--- zh-CN', '## replaced'])(

@@ -7,6 +7,7 @@ import { presetName, readPreset } from '../../protocol/presets.ts';
 import { conditionSchema } from './condition-schema.ts';
 import { dialSchema } from './dial-schema.ts';
 import { EXAM_DOMAINS, LESSON_TOPICS, type Lesson } from './lesson.ts';
+import { withManifests } from './step-manifests.ts';
 import { setupSchema, stepsSchema } from './step-schema.ts';
 import { fitting } from './step-view-schema.ts';
 
@@ -79,12 +80,13 @@ export const lessonSchema: Schema<Plan> = convert(lessonFields, (fields, report)
     report(complaint('is part of the summary, which also needs "terms"'), inSummary);
   return {
     ...plan,
+    steps: withManifests(plan.setup, plan.steps, report),
     course: { number, topic, exams, after, asks, keywords },
     summary: { terms: terms ?? [], commands: commands ?? [], docs: docs ?? '' },
   };
 });
 
-export const sceneSchema: Schema<Plan> = convert(mapping({ steps: stepsSchema }), ({ steps }) => ({
+export const sceneSchema: Schema<Plan> = convert(mapping({ steps: stepsSchema }), ({ steps }, report) => ({
   ...EMPTY_PLAN,
-  steps,
+  steps: withManifests([], steps, report),
 }));

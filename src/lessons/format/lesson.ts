@@ -2,6 +2,8 @@ import type { Traffic } from '../../protocol/action.ts';
 import type { DashboardClick } from '../../protocol/addons/dashboard.ts';
 import type { Counter } from '../../protocol/experiment.ts';
 import type { Fault } from '../../protocol/fault.ts';
+import type { LabCondition } from '../../protocol/lab.ts';
+import type { StepManifest } from '../../protocol/step-manifest.ts';
 import type { ARCHITECTURE_LAYERS, CANVAS_VIEWS, Exhibit, MAP_DEPTHS } from '../../protocol/step-view.ts';
 
 /** What is written in a lesson's folder, as plain data. README.md tells how to write one; `read-lesson.ts` makes this of it. */
@@ -277,6 +279,10 @@ export interface LessonStep {
   readonly recalls?: string | undefined;
   /** Shown in place of the canvas. */
   readonly show: readonly Exhibit[];
+  /** The YAML that it shows beside the stored record. */
+  readonly manifest?: StepManifest;
+  /** For a task with blanks: what an answer has to pass. */
+  readonly checks?: readonly TaskCheck[];
   readonly ask: Question | null;
   /** How many hints there are where the reader is waited for: texts `<text>.hint-1` and on, each tells more than the one before. */
   readonly hints: number;
@@ -290,6 +296,12 @@ export interface LessonStep {
   readonly replaces: readonly Pick<LessonStep, 'text' | 'isNumbered'>[];
   /** Its act is a stage direction: a fault that makes likely what is to be seen. The text `<text>.stage` says so. */
   readonly isStaged: boolean;
+}
+
+export interface TaskCheck {
+  /** The text ID of its name. */
+  readonly text: string;
+  readonly condition: LabCondition;
 }
 
 /** Something a person does: the same acts as those of the page. `text` names it on its button, where there is a choice. */

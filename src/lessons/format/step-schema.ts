@@ -15,6 +15,8 @@ import {
   type StepChapter,
   type StepKind,
 } from './lesson.ts';
+import { checksSchema, manifestSchema } from './manifest-schema.ts';
+import type { WrittenStep } from './step-manifests.ts';
 import { stepViewOf, VIEW_ENTRIES } from './step-view-schema.ts';
 
 /** `3`, or `{ value: 0, text: none }` where the value has a name. */
@@ -50,6 +52,7 @@ const COMMON = {
   stage: v.optional(actionSchema),
   chapter: v.optional(oneOf(STEP_CHAPTERS)),
   ...VIEW_ENTRIES,
+  manifest: v.optional(manifestSchema),
   numbered,
   number: v.optional(integer(1, NUMBER_MAX)),
   replaces: v.optional(list(replacedStep)),
@@ -66,13 +69,13 @@ const QUESTION = {
 };
 
 /** A step before it is related to the one before it. */
-interface ListedStep extends Omit<LessonStep, 'chapter'> {
+interface ListedStep extends Omit<WrittenStep, 'chapter'> {
   readonly chapter: StepChapter | undefined;
   /** What the reader may do. It becomes the action of the next step. */
   readonly offered: readonly LessonAction[];
 }
 
-type OwnPart = Partial<Pick<ListedStep, 'ask' | 'hints' | 'offered'>>;
+type OwnPart = Partial<Pick<ListedStep, 'ask' | 'hints' | 'offered' | 'checks'>>;
 
 const KINDS: readonly StepKind[] = ['question', 'say', 'predict', 'break', 'try', 'check', 'end'];
 
@@ -93,7 +96,7 @@ function step<Entries extends v.ObjectEntries>(
   return convert(
     mapping({ [kind]: text, ...COMMON, ...entries }, { ignored: KINDS }) as Schema<All>,
     (fields, report) => {
-      const { ask = null, hints: hintCount = 0, offered = [] } = ownPartOf(fields, report);
+      const { ask = null, hints: hintCount = 0, offered = [], checks } = ownPartOf(fields, report);
       return {
         kind,
         text: fields[kind],
@@ -103,6 +106,8 @@ function step<Entries extends v.ObjectEntries>(
         names: fields.names,
         chapter: fields.chapter,
         ...stepViewOf(fields, report),
+        ...(fields.manifest && { manifestChoice: fields.manifest }),
+        ...(checks && { checks }),
         ask,
         hints: hintCount,
         isNumbered: fields.numbered === 'yes',
@@ -133,11 +138,15 @@ const listedStep = byKey(
       hints: fields.hints,
       offered: fields.offer,
     })),
-    try: step('try', { hints, solution: actionSchema }, (fields, report) => {
-      if (fields.solution.kind !== 'kubectl')
-        report(complaint('must be a command: { kubectl: … }'), 'solution');
-      return { hints: fields.hints, offered: [fields.solution] };
-    }),
+    try: step(
+      'try',
+      { hints, solution: actionSchema, checks: v.optional(checksSchema) },
+      (fields, report) => {
+        if (fields.solution.kind !== 'kubectl')
+          report(complaint('must be a command: { kubectl: … }'), 'solution');
+        return { hints: fields.hints, offered: [fields.solution], checks: fields.checks };
+      },
+    ),
     check: step('check', QUESTION, questionPartOf),
     end: step('end', {}),
   },
@@ -174,9 +183,9 @@ export const setupSchema: Schema<readonly LessonStep[]> = convert(list(mapping(R
   })),
 );
 
-export const stepsSchema: Schema<readonly LessonStep[]> = convert(list(listedStep), (steps, report) => {
+export const stepsSchema: Schema<readonly WrittenStep[]> = convert(list(listedStep), (steps, report) => {
   let chapter: StepChapter = 'ask';
-  return steps.map(({ offered: _offered, ...own }, i): LessonStep => {
+  return steps.map(({ offered: _offered, ...own }, i): WrittenStep => {
     const offered = steps[i - 1]?.offered ?? [];
     if (offered.length > 0 && own.acts.length > 0)
       report(

@@ -7,6 +7,7 @@ export { dashboardForm } from './api/dashboard/form.ts';
 export { finalizersForm } from './api/finalizers/form.ts';
 export { gateForm } from './api/gate/form.ts';
 export { kindsForm } from './api/kinds/form.ts';
+export { manifestForm } from './api/manifest/form.ts';
 export { quotaForm } from './api/quota/form.ts';
 export { watchesForm } from './api/watches/form.ts';
 export { balancerForm } from './control-plane/balancer/form.ts';

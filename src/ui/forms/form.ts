@@ -1,5 +1,6 @@
 /** A form is a picture of one idea, such as a gauge or a boundary. It takes the cluster's place. */
 import type { Translate } from '../kit/i18n.ts';
+import type { FormChoice } from '../narration/direction.ts';
 import type { StoryStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import type { Topology } from '../cluster-model/components/topology.ts';
@@ -9,7 +10,7 @@ import type { Drawing } from '../shapes/sketch.ts';
 type SettingName<Option> = Option extends `${infer Name}=${string}` ? Name : never;
 
 /** `Option` is the options that the code asks for, as the form's declaration has them. */
-export interface FormReading<Option extends string = never> {
+export interface FormReading<Option extends string = never> extends Pick<FormChoice, 'manifest' | 'task'> {
   readonly trace: TraceWindow;
   readonly t: Translate;
   readonly topology: Topology;

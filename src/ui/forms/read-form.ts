@@ -14,7 +14,7 @@ export type FormContext = Pick<FormReading, 'trace' | 't' | 'topology' | 'us'> &
 
 export function readingOf(
   context: FormContext,
-  { keys, flags, settings, following }: Omit<FormChoice, 'name'>,
+  { keys, flags, settings, following, manifest, task }: Omit<FormChoice, 'name'>,
   subjects: readonly string[] = [],
 ): FormReading {
   const { trace, us, sinceUs = Math.floor(us - RECENT_IN_US) } = context;
@@ -26,6 +26,8 @@ export function readingOf(
     keys,
     subjects,
     following,
+    manifest,
+    task,
     has: (flag) => flags.includes(flag),
     setting: (name) => settings[name]?.[0],
     settings: (name) => settings[name] ?? [],

@@ -23,6 +23,8 @@ import enEntrance from '../kit/i18n/en/entrance.json';
 import zhCNEntrance from '../kit/i18n/zh-CN/entrance.json';
 import enPacket from '../kit/i18n/en/packet.json';
 import zhCNPacket from '../kit/i18n/zh-CN/packet.json';
+import enManifest from '../kit/i18n/en/manifest-step.json';
+import zhCNManifest from '../kit/i18n/zh-CN/manifest-step.json';
 import '../story/texts.ts';
 
 registerTranslations({ en, 'zh-CN': zhCN });
@@ -37,3 +39,4 @@ registerTranslations({ en: enNetwork, 'zh-CN': zhCNNetwork });
 registerTranslations({ en: enWorkloads, 'zh-CN': zhCNWorkloads });
 registerTranslations({ en: enExtensions, 'zh-CN': zhCNExtensions });
 registerTranslations({ en: enControlPlane, 'zh-CN': zhCNControlPlane });
+registerTranslations({ en: enManifest, 'zh-CN': zhCNManifest });

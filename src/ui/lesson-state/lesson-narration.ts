@@ -2,7 +2,9 @@
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { readPreset } from '../../protocol/presets.ts';
 import { followLesson, type LessonProgress } from '../../lessons/format/follow-lesson.ts';
-import type { Lesson } from '../../lessons/format/lesson.ts';
+import { hasBlanks } from '../../lessons/format/has-blanks.ts';
+import type { Lesson, LessonStep } from '../../lessons/format/lesson.ts';
+import { blanksOf, type TaskState } from '../../protocol/step-manifest.ts';
 import { markedCode, registerTexts } from '../kit/catalog.ts';
 import type { Direction } from '../narration/direction.ts';
 import type { LessonStoryStep } from '../narration/story-step.ts';
@@ -30,6 +32,15 @@ export function registerLessonTexts(lesson: Lesson): void {
   }
 }
 
+/** A task with blanks before the learner has typed anything. */
+export function openTaskOf(lesson: Lesson, { manifest, checks = [] }: LessonStep): TaskState {
+  return {
+    values: manifest ? blanksOf(manifest).map(() => '') : [],
+    phase: 'editing',
+    checks: checks.map(({ text }) => ({ code: lessonTextCode(lesson, text), isPassed: undefined })),
+  };
+}
+
 function storyStepOf(lesson: Lesson, moment: LessonMoment, direction: Direction): LessonStoryStep {
   const { step, names, atUs, standUs, event, lights } = moment;
   const code = lessonTextCode(lesson, step.text);
@@ -52,6 +63,7 @@ function storyStepOf(lesson: Lesson, moment: LessonMoment, direction: Direction)
     hops: [],
     motionInSeconds: 0,
     ...direction,
+    ...(direction.form && hasBlanks(step) && { form: { ...direction.form, task: openTaskOf(lesson, step) } }),
   };
 }
 

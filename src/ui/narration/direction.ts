@@ -1,4 +1,5 @@
 /** What a step asks the scene to draw. A lesson's subject strings are parsed into this once. */
+import type { StepManifest, TaskState } from '../../protocol/step-manifest.ts';
 
 /** A form with the options that a step has chosen. */
 export interface FormChoice {
@@ -13,6 +14,9 @@ export interface FormChoice {
   readonly following?: string | undefined;
   /** The shapes to outline, as patterns of their IDs. Each mark uses the first of its patterns that matches. */
   readonly marks?: readonly (readonly string[])[];
+  /** The file that the form `manifest` draws, and the state of its blanks. */
+  readonly manifest?: StepManifest | undefined;
+  readonly task?: TaskState | undefined;
 }
 
 /** What a question supposes about a subject, such as `stopped`. The change may be empty. */

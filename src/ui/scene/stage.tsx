@@ -30,6 +30,7 @@ import { useStable } from '../canvas/use-stable.ts';
 import { detailZoomOf, useViewing, zoomStepOf } from '../canvas/use-viewing.ts';
 import { useReplacedFrame } from '../canvas/use-wall-glide.ts';
 import { arrangementOf } from '../pictures/cluster/layout/cluster-places.ts';
+import { ControlSlots } from '../canvas/overlays/control-slots.tsx';
 import { MessageLegend } from '../canvas/overlays/message-legend.tsx';
 import { isDrawnStep, isStageStep } from '../story/stage-step.ts';
 import css from '../canvas/stage.module.css';
@@ -164,7 +165,12 @@ function Flow({
         {...{ fitted, camera }}
         size={shown.canvas}
         controls={
-          controls === 'slots' && shown.scene && <SlotControls frame={shown.scene.frame} zoom={zoom} />
+          shown.scene && (
+            <>
+              {controls === 'slots' && <SlotControls frame={shown.scene.frame} zoom={zoom} />}
+              {!isStill && !isCompared && <ControlSlots frame={shown.scene.frame} />}
+            </>
+          )
         }
       >
         <Picture {...{ shown, story, actions, visible, replaced, onSelectedAt }} />

@@ -23,7 +23,26 @@ setup:
 steps:
   - question: who-brings-it-back
     replaces: [three-asked, three-run]
-    subjects: ["reconcile:deployments.apps/default/shop"]
+    manifest:
+      file: shop.yaml
+      fields: [spec.replicas, spec.selector.matchLabels, spec.template.metadata.labels, spec.template.spec.containers.0.image]
+      text: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: shop
+          labels: {app: shop}
+        spec:
+          replicas: 3
+          selector:
+            matchLabels: {app: shop}
+          template:
+            metadata:
+              labels: {app: shop}
+            spec:
+              containers:
+              - image: nginx:1.27
+                name: nginx
 
   - predict: how-many-then
     choose: [2, 3]

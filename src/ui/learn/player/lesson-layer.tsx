@@ -1,8 +1,9 @@
 /** The overlay of a running lesson: its question, the answer markers and the exit button. */
 import { Undo2, X } from 'lucide-react';
-import { type RefObject, useEffect, useRef } from 'react';
+import { Fragment, type RefObject, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { lessonCards } from '../../../lessons/catalog.ts';
+import { hasBlanks } from '../../../lessons/format/has-blanks.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { setResumableLesson } from '../../lesson-state/lesson-branches.ts';
@@ -12,6 +13,8 @@ import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../../
 import { goTo, updatePlace } from '../../session/places/navigator.ts';
 import { SubjectHighlight } from '../../widgets/subjects/subject-highlight.tsx';
 import { type DialRuns, useDialRuns } from '../dial/use-dial-runs.ts';
+import { FillInCallout } from './fill-in-callout.tsx';
+import { ManifestControls } from './manifest-controls.tsx';
 import { Closing } from './closing.tsx';
 import { SetupNote } from './setup-note.tsx';
 import { WhatIfLayer } from './what-if-layer.tsx';
@@ -103,7 +106,10 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
         </button>
       </LessonExitSlot>
       {moment !== undefined && !isReplaying && (captioned ?? step) === step && (
-        <AtMoment key={moment.step.text} {...{ layer, played, moment, progress, runs }} />
+        <Fragment key={moment.step.text}>
+          {moment.step.manifest && <ManifestControls {...{ played, moment }} />}
+          <AtMoment {...{ layer, played, moment, progress, runs }} />
+        </Fragment>
       )}
     </div>
   );
@@ -111,9 +117,10 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
 
 /** Whether the step shows the result of a task that the learner solved, and did not skip. */
 function useIsSolved({ lesson: { steps }, store }: LessonPlayer, { step }: LessonMoment): boolean {
-  const before = steps[steps.indexOf(step) - 1]?.text ?? '';
-  const isDone = useStore(store, ({ isDoneByLearner }) => isDoneByLearner[before] === true);
-  return isDone && (step.kind === 'say' || step.kind === 'end');
+  const before = steps[steps.indexOf(step) - 1];
+  const isDone = useStore(store, ({ isDoneByLearner }) => isDoneByLearner[before?.text ?? ''] === true);
+  // After a task with blanks, the picture shows the checks instead.
+  return isDone && !hasBlanks(before) && (step.kind === 'say' || step.kind === 'end');
 }
 
 /** One thing at a time: what the run said to an answer, else what is asked or offered. */
@@ -147,6 +154,7 @@ function AtMoment({
     return <Closing lesson={played.lesson} {...{ moment, runs, isSolved }} />;
   if (isSolved) return <GoalReached {...{ moment }} />;
   if (step.kind === 'break') return <LessonFaultButtons {...{ played, moment }} />;
+  if (hasBlanks(step)) return <FillInCallout {...{ played, moment }} />;
   if (step.kind === 'try') return <YourTurn {...{ played, moment }} />;
   if (step.isStaged) return <SetupNote {...{ played, moment }} />;
   return step.ask !== null && said[step.text] === undefined ? (

@@ -1,9 +1,11 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { hasBlanks } from '../../../lessons/format/has-blanks.ts';
 import { toEngineAction } from '../../../lessons/format/lesson-action.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import type { Lesson, LessonAction } from '../../../lessons/format/lesson.ts';
 import { browserFrames, type FrameSource } from '../../playback/frames.ts';
 import type { Session } from '../../session/session.ts';
+import { FillInTasks } from '../fill-in/fill-in-tasks.ts';
 import { answerCommands, type CommandAnswers } from './answer-commands.ts';
 import { freeTerminalFor, startTimeOf } from '../../lesson-state/free-terminal.ts';
 import {
@@ -12,6 +14,7 @@ import {
   lessonNarrationOf,
   registerLessonTexts,
 } from '../../lesson-state/lesson-narration.ts';
+import { ANSWER_MAX_IN_US } from '../../lesson-state/learner-commands.ts';
 import { reportStall, watchForStall } from '../../lesson-state/stall.ts';
 import { continueAfterReading, followSteps } from './playback-hooks.ts';
 
@@ -49,6 +52,7 @@ export class LessonPlayer {
     skipRequestedAt: null,
     isDoneByLearner: {},
   }));
+  readonly fillIns: FillInTasks;
   readonly #session: Session;
   readonly #hasTerminal: boolean;
   readonly #answers: CommandAnswers;
@@ -65,6 +69,7 @@ export class LessonPlayer {
     const reading = lessonNarrationOf(lesson);
     this.lesson = lesson;
     this.reading = reading;
+    this.fillIns = new FillInTasks(session, lesson, reading);
     this.#session = session;
     this.#hasTerminal = hasTerminal;
     this.#answers = answerCommands(session, reading, {
@@ -73,6 +78,8 @@ export class LessonPlayer {
     });
     this.#stops = [
       this.#answers.stop,
+      () => this.fillIns.cancel(),
+      this.fillIns.store.subscribe(() => this.#tell()),
       session.playhead.subscribe(() => {
         if (!this.#isActing()) this.#isSending = false;
       }),
@@ -90,12 +97,7 @@ export class LessonPlayer {
         onRead: () => this.#continue('playback'),
       }),
     ];
-    session.tellBy({
-      storySteps: () => reading.storySteps(session.wholeTrace),
-      onward: () => this.#continue('step'),
-      awaits: () => this.#progress.next === 'time' || this.#isTrying(),
-      explainStall: () => reportStall(session, lesson, this.#progress),
-    });
+    this.#tell();
   }
 
   /** Runs the lesson's next action, or the one that the learner chose. */
@@ -106,9 +108,11 @@ export class LessonPlayer {
     const wasPlaying = playhead.playing;
     this.#cutsAtAction = session.trace.cuts;
     this.#isSending = true;
-    this.#noteCommand(this.#progress.moments.at(-1), false);
+    const moment = this.#progress.moments.at(-1);
+    this.#noteCommand(moment, false);
     // Acting in the past would start a new branch.
     if (playhead.us < playhead.playedToUs) playhead.seek(playhead.playedToUs);
+    if (moment && hasBlanks(moment.step)) this.fillIns.skip(moment);
     const action = freeTerminalFor(session, this, chosen) ?? chosen;
     const atUs = startTimeOf(session.wholeTrace, action, playhead.us);
     if (atUs > playhead.us) playhead.seek(atUs);
@@ -129,6 +133,17 @@ export class LessonPlayer {
 
   get #progress() {
     return this.reading.progress(this.#session.wholeTrace);
+  }
+
+  /** The session reads the steps again from each new source. */
+  #tell(): void {
+    const session = this.#session;
+    session.tellBy({
+      storySteps: () => this.fillIns.withAnswers(this.reading.storySteps(session.wholeTrace)),
+      onward: () => this.#continue('step'),
+      awaits: () => this.#progress.next === 'time' || this.#isTrying(),
+      explainStall: () => reportStall(session, this.lesson, this.#progress),
+    });
   }
 
   #noteCommand(moment: LessonMoment | undefined, isLearners: boolean): void {
@@ -185,6 +200,16 @@ export class LessonPlayer {
     return false;
   }
 
+  /** After a task with blanks, the lesson waits at the step that shows the passed checks. */
+  async #showResultOf({ step }: LessonMoment): Promise<void> {
+    const { trace, playhead } = this.#session;
+    playhead.pause();
+    const [{ us }, untilUs] = [playhead, trace.frontierUs + ATTEMPT_MAX_IN_US];
+    while (this.#progress.moments.at(-1)?.step === step && trace.frontierUs < untilUs)
+      await this.#session.waitForFrontier(trace.frontierUs + ANSWER_MAX_IN_US);
+    if (playhead.us === us) playhead.step(1, 'storyStep');
+  }
+
   /** An attempt at a task plays on to its outcome. After any other command, a paused lesson pauses again. */
   async #afterCommand(wasPlaying: boolean): Promise<void> {
     const session = this.#session;
@@ -199,7 +224,9 @@ export class LessonPlayer {
     this.#noteCommand(lessonMomentAt(moments, enteredAtUs), true);
     if (moment?.step.kind !== 'try' || (triedAtUs < enteredAtUs && !isSolved())) {
       if (!wasPlaying) playhead.pause();
-    } else if (!playhead.playing) {
+      if (moment && hasBlanks(moment.step)) await this.fillIns.showEffects(moment);
+    } else if (hasBlanks(moment.step)) await this.#showResultOf(moment);
+    else if (!playhead.playing) {
       // With reduced motion nothing plays, so the lesson steps to the outcome if there is one.
       const { us } = playhead;
       if (!isSolved()) await session.waitForFrontier(triedAtUs + ATTEMPT_MAX_IN_US);

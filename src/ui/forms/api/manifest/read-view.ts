@@ -1,0 +1,138 @@
+/** Everything that the picture of a manifest shows. */
+import type { KubeObject } from '../../../../kube/json/value.ts';
+import { isSystemObject, isWorkload } from '../../../../kube/relations/app.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { StepManifest, TaskState } from '../../../../protocol/step-manifest.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { shortImage, shortLabels } from '../../../story/poses/names.ts';
+import { listeningPortsAt } from '../../../trace/listening-ports.ts';
+import { type FormPod, formPodOf } from '../../parts/pods.ts';
+import type { Reading } from './declaration.ts';
+import { type FieldValue, fieldValuesOf } from './field-values.ts';
+import { type ManifestRecord, readRecord } from './read-record.ts';
+
+export interface ShownPod extends FormPod {
+  /** Empty while it has none. */
+  readonly node: string;
+  /** The label that the chosen fields are about, or empty. */
+  readonly label: string;
+  /** Its image or the ports that it listens on, if a chosen field is about that. */
+  readonly detail: string;
+  readonly isRelated: boolean;
+  /** The selector matches nothing, and this Pod's label comes closest. */
+  readonly isNearest: boolean;
+  /** The Service's target port reaches it. */
+  readonly isReached: boolean;
+}
+
+export interface ManifestView {
+  readonly t: Translate;
+  readonly manifest: StepManifest;
+  /** Empty if there is none. */
+  readonly command: string;
+  readonly task: TaskState | undefined;
+  readonly record: ManifestRecord;
+  readonly colour: string;
+  readonly fields: readonly FieldValue[];
+  /** How the record is joined to its Pods. */
+  readonly bond: 'selects' | 'owns' | 'uses';
+  readonly pods: readonly ShownPod[];
+  /** Empty if the object has nothing to do with Pods. */
+  readonly nodes: readonly string[];
+  /** The addresses in a Service's EndpointSlices. */
+  readonly endpointCount: number;
+}
+
+const SELECTING_KINDS = new Set(['Service', 'NetworkPolicy', 'PodDisruptionBudget']);
+const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
+
+function labelOf({ metadata: { labels = {} } }: Pod, keys: readonly string[]): string {
+  const all = Object.entries(labels).map(([key, value]) => shortLabels(`${key}=${value}`));
+  const own = keys.map((key) => all.find((label) => label.startsWith(`${key}=`))).find(Boolean);
+  return own ?? all.find((label) => !/hash=|uid=/.test(label)) ?? '';
+}
+
+function podsOf(reading: Reading, view: Omit<ManifestView, 'pods' | 'nodes' | 'endpointCount'>): ShownPod[] {
+  const { cluster, trace, us } = reading;
+  const { record, fields, bond, manifest } = view;
+  const tags = fields.filter(({ look }) => look === 'selector' || look === 'label');
+  const keys = tags.flatMap(({ text }) => text.split(',').map((label) => label.split('=')[0] ?? ''));
+  const miss = record.relations.map(({ broken }) => broken).find((one) => one?.reason === 'no-match');
+  const nearest = Object.entries(miss?.closestLabels ?? {});
+  const port = bond === 'selects' && fields.find(({ look }) => look === 'port');
+  const image = manifest.fields.find((_, i) => fields[i]?.look === 'image')?.path;
+  const detailOf = (key: string, { spec }: Pod): string => {
+    if (port) return listeningPortsAt(trace, us)(key)?.join(',') ?? '';
+    const containers = image?.at(-3) === 'initContainers' ? spec.initContainers : spec.containers;
+    return image ? shortImage(containers?.[Number(image.at(-2))]?.image ?? '') : '';
+  };
+  // The Pods that a selector could match give the learner its label.
+  const isCandidate = (key: string, pod: Pod) =>
+    bond === 'selects' && key.split('/')[1] === record.key.split('/')[1] && !isSystemObject(pod);
+  return cluster.index
+    .list<Pod>('pods')
+    .filter(({ key, object }) => record.pods.includes(key) || isCandidate(key, object))
+    .toSorted((a, b) => (a.object.spec.nodeName ?? '~').localeCompare(b.object.spec.nodeName ?? '~'))
+    .map(({ key, object: pod }) => ({
+      ...formPodOf(pod, reading),
+      node: pod.spec.nodeName ?? '',
+      label: tags.length > 0 || bond === 'selects' ? labelOf(pod, keys) : '',
+      detail: detailOf(key, pod),
+      isRelated: record.pods.includes(key),
+      isNearest:
+        nearest.length > 0 && nearest.every(([name, value]) => pod.metadata.labels?.[name] === value),
+      isReached: Boolean(
+        port && !port.isOpen && record.relations.some(({ to, broken }) => to === key && !broken),
+      ),
+    }));
+}
+
+function endpointCountOf({ cluster }: Reading, { object, state }: ManifestRecord): number {
+  if (object?.kind !== 'Service' || state !== 'stored') return 0;
+  return cluster
+    .dependentsOf(object)
+    .flatMap((slice) => (slice.object['endpoints'] as readonly unknown[] | null) ?? []).length;
+}
+
+/** For a manifest that the lesson only shows, because a command such as `kubectl create` made its object. */
+function creatingCommandOf({ trace, us }: Reading, key: string): string {
+  const write = trace.events.find(
+    (event) => event.kind === 'object' && event.key === key && event.atUs <= us,
+  );
+  const root = write && trace.causesOf(write.id).at(-1);
+  return root?.kind === 'note' && root.code === 'root.action' ? String(root.params['line'] ?? '') : '';
+}
+
+export function readView(reading: Reading): ManifestView | undefined {
+  const { manifest, task, trace, us, cluster, t } = reading;
+  if (manifest === undefined) return undefined;
+  const record = readRecord(trace, us, manifest, task);
+  const { apiVersion, kind, name } = manifest.object;
+  // The colour must not follow what the learner types into a selector.
+  const named = {
+    apiVersion,
+    kind,
+    metadata: { name, namespace: record.key.split('/').at(-2) },
+  } as KubeObject;
+  const colour = cluster.colourOf(task === undefined ? (record.object ?? named) : named);
+  const bond = SELECTING_KINDS.has(kind) ? 'selects' : isWorkload(named) ? 'owns' : 'uses';
+  const command = manifest.command || creatingCommandOf(reading, record.key);
+  const view = {
+    t,
+    manifest,
+    command,
+    task,
+    record,
+    colour,
+    bond,
+    fields: fieldValuesOf(manifest, record, t),
+  } as const;
+  const pods = podsOf(reading, view);
+  const workers = cluster.index
+    .list('nodes')
+    .flatMap(({ object: { metadata } }) =>
+      CONTROL_PLANE in (metadata.labels ?? {}) ? [] : (metadata.name ?? []),
+    );
+  const nodes = pods.length === 0 && bond === 'uses' ? [] : [...workers, ...pods.map(({ node }) => node)];
+  return { ...view, pods, nodes: [...new Set(nodes)], endpointCount: endpointCountOf(reading, record) };
+}
