@@ -17,6 +17,7 @@ import { FillInCallout } from './fill-in-callout.tsx';
 import { ManifestControls } from './manifest-controls.tsx';
 import { Closing } from './closing.tsx';
 import { SetupNote } from './setup-note.tsx';
+import { StepCommand } from './step-command.tsx';
 import { WhatIfLayer } from './what-if-layer.tsx';
 import css from './player.module.css';
 import { pendingVerdict } from './pending-verdict.ts';
@@ -105,6 +106,7 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
           {t('lessons.leave')}
         </button>
       </LessonExitSlot>
+      <StepCommand played={played} />
       {moment !== undefined && !isReplaying && (captioned ?? step) === step && (
         <Fragment key={moment.step.text}>
           {moment.step.manifest && <ManifestControls {...{ played, moment }} />}

@@ -2,6 +2,7 @@ import { CircleHelp } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { EventId } from '../../../protocol/ids.ts';
 import { useText } from '../../kit/i18n.ts';
+import { Slot } from '../../kit/slot.tsx';
 import { highlightHandlers, highlightKeysOf } from '../../session/highlight.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { CaptionText } from '../../widgets/caption/use-caption-text.ts';
@@ -39,6 +40,7 @@ export function Caption({ event, text: { what, why, problem, marked } }: Caption
         )}
       </h2>
       <p className={css.why}>{reason === undefined ? why : <CodeText text={reason} colourOf={colourOf} />}</p>
+      <Slot name="command" />
     </div>
   );
 }
