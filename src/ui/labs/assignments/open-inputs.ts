@@ -40,6 +40,8 @@ export async function openClassFiles(
     } catch (error) {
       inputs.push({ name: item.name, kind: 'refused', cause: causeOf(error) });
     }
+  // Opening the page again would replace its file input, and lose a file that is chosen meanwhile.
+  if (isGrading(session)) return sendToGrading(inputs);
   const [first] = inputs;
   const isAssignment =
     first?.kind === 'assignment' || (first?.kind === 'refused' && /assignment/.test(first.name));
