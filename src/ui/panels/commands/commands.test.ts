@@ -9,7 +9,11 @@ test.each([
   ['bookmark', 'toBookmark', []],
 ])('the %s commands move the playhead forward and back', (unit, method, size) => {
   const move = vi.fn<() => void>();
-  const session = { state: { canvas: { kind: 'cluster' } }, storySteps: [], playhead: { [method]: move } };
+  const session = {
+    state: { place: { kind: 'playground' }, canvas: { kind: 'cluster' } },
+    storySteps: [],
+    playhead: { [method]: move },
+  };
   for (const direction of ['forward', 'back'])
     pageCommands.find(({ id }) => id === `${unit}-${direction}`)?.run(session as unknown as Session);
   expect(move.mock.calls).toEqual([

@@ -11,8 +11,7 @@ import type { Painter } from './painter.ts';
 import { optionsOf, outlineOf, type Site } from './stations.ts';
 
 const HUB = 'var(--map-hub)';
-/** The hub is dark in both themes. */
-const ON_HUB = '#ffffff';
+const ON_HUB = 'var(--map-hub-ink)';
 const GATES = ['authentication', 'authorization', 'admission'] as const;
 const STORAGE = PURPOSES.storage.colour;
 /** Between more members than this, there is no room for Raft's arrows. */

@@ -1,9 +1,9 @@
 /** The open node, and the folded ones below it. */
-import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
-import { mix, type Surface } from '../../diagram/frame.ts';
+import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
+import { mix } from '../../diagram/frame.ts';
 import { point, type Rect, rightOf } from '../../diagram/geometry.ts';
 import { centred, icon, INK, noteBox, QUIET, surface, TONES } from '../../shapes/basics.ts';
-import { nodeId } from '../../shapes/things/node.ts';
+import { nodeShape } from '../../shapes/things/node.ts';
 import {
   DIM_FILL,
   DIM_INK,
@@ -25,10 +25,10 @@ const ADD_ON_SIDE = 22;
 /** The lines to the kubelet pass just right of the open node's name. */
 const NAME_WIDTH_MAX = 62;
 
-function nodePaint({ target, note }: MapNode, painter: Painter): Surface {
+function shapeOf({ name, target, note }: MapNode, painter: Painter): BoxOptions {
   const { isLit, isDim, colour = painter.colour } = painter.lightOn(target.id);
-  const stroke = note ? TONES[note.tone] : isLit ? colour : isDim ? 'var(--line2)' : 'var(--line3)';
-  return surface(isDim ? DIM_FILL : PAPER, { radius: 13, stroke, strokeWidth: note || isLit ? 2.2 : 1.4 });
+  const outline = note ? TONES[note.tone] : isLit && colour;
+  return { ...nodeShape(name, { emphasis: isDim ? 'muted' : 'normal', outline }), target };
 }
 
 function titleOf({ name }: MapNode, { plan }: Painter, width: number): Box {
@@ -104,10 +104,7 @@ function drawOpenNode(node: MapNode, painter: Painter): void {
     { height: isCompact ? 26 : 40, padding: [0, 10] },
     titleOf(node, painter, NAME_WIDTH_MAX + 4),
   );
-  painter.put(
-    column({ id: nodeId(node.name), target: node.target, paint: nodePaint(node, painter) }, title),
-    openNode,
-  );
+  painter.put(column(shapeOf(node, painter), title), openNode);
   drawNote(node, openNode, painter);
   if (tray === undefined || !painter.isBuilt('front')) return;
   const isDim = painter.lightOn('front').isDim && painter.lightOn('back').isDim;
@@ -161,9 +158,7 @@ function drawFoldedNode(node: MapNode, area: Rect, painter: Painter): void {
   painter.put(
     row(
       {
-        id: nodeId(node.name),
-        target: node.target,
-        paint: nodePaint(node, painter),
+        ...shapeOf(node, painter),
         gap: painter.plan.isCompact ? 3 : 7,
         padding: [0, 8],
       },

@@ -1,8 +1,9 @@
 /** Draws the lines, their words, and what travels along them. */
 import { type Box, carried, row } from '../../diagram/box.ts';
-import { mix, type Wire } from '../../diagram/frame.ts';
+import type { Wire } from '../../diagram/frame.ts';
 import type { Point } from '../../diagram/geometry.ts';
 import { bold, centred, icon, surface, TONES } from '../../shapes/basics.ts';
+import { recordPaint } from '../../shapes/things/record.ts';
 import { LINE_IDS, type LineId, LINES } from './lines.ts';
 import { DIM_LINE, ON_FILL, PAPER, PURPOSES } from './look.ts';
 import type { LitLine } from './map-pose.ts';
@@ -31,13 +32,7 @@ function cargoBox(id: string, colour: string, isWatch: boolean, kind: 'record' |
       { id, width: 30, height: 22, paint: surface(colour, { radius: 4 }) },
       icon('packet', 18, ON_FILL),
     );
-  const fill = mix(PAPER, colour, 0.15);
-  return row({
-    id,
-    width: 30,
-    height: 23,
-    paint: { kind: 'paper', fill, stroke: colour, strokeWidth: 2, isDashed: isWatch },
-  });
+  return row({ id, width: 30, height: 23, paint: recordPaint({ colour, isCopy: isWatch }) });
 }
 
 const wireOf = (id: string, points: readonly Point[], colour: string, isWatch: boolean): Wire => ({

@@ -6,6 +6,7 @@ import { wrapText } from '../../../diagram/measure-text.ts';
 import { bold, centred, GROUND, icon, INK, QUIET, surface, TONES, word } from '../../../shapes/basics.ts';
 import type { IconName } from '../../../shapes/icons.ts';
 import type { ClusterPose } from '../../../shapes/poses/cluster-pose.ts';
+import type { Note } from '../../../shapes/poses/pose.ts';
 import type { Location } from '../../../shapes/sketch.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
 
@@ -38,6 +39,12 @@ interface Stand {
   readonly target: Target;
   readonly isBroken: boolean;
 }
+
+const standOf = (id: string, target: Target, notes: readonly (Note | undefined)[]): Stand => ({
+  id,
+  target,
+  isBroken: notes.some((note) => note?.tone === 'bad'),
+});
 
 interface Context {
   readonly location: Location;
@@ -79,9 +86,9 @@ function planeBox(pose: ClusterPose, context: Context): Box {
   const { place, planeTitle } = context.location;
   const cellOf = (id: keyof typeof PLANE, name?: string) => {
     const { icon: symbol, target, note } = pose[id];
-    const [isLit, isBroken] = [place === PLANE[id] || place === 'control-plane', note?.tone === 'bad'];
+    const [isLit, stand] = [place === PLANE[id] || place === 'control-plane', standOf(id, target, [note])];
     const label = name !== undefined && bold(name, TEXT_IN_PX, inkOf(isLit));
-    return cell(context, { id, target, isBroken }, isLit, symbolOf(symbol, isLit, isBroken), label);
+    return cell(context, stand, isLit, symbolOf(symbol, isLit, stand.isBroken), label);
   };
   return zone(
     'plane',
@@ -95,11 +102,7 @@ function planeBox(pose: ClusterPose, context: Context): Box {
 /** The first node is open, as on the map. */
 function nodesBox({ nodes }: ClusterPose, context: Context, rowCount: number): Box {
   const { place, nodesTitle, addOnsTitle, isAddOn } = context.location;
-  const [first, ...others] = nodes.map(({ name, target, notes }) => ({
-    target,
-    id: nodeId(name),
-    isBroken: notes.some(({ tone }) => tone === 'bad'),
-  }));
+  const [first, ...others] = nodes.map(({ name, target, notes }) => standOf(nodeId(name), target, notes));
   const contents = ON_NODE.map(([own, name]) =>
     centred(
       { width: 19, height: 20, paint: surface(own === place ? LIT : 'none', { radius: 4 }) },
