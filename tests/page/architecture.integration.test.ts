@@ -24,9 +24,9 @@ test('the Architecture view follows a request, and explains and stops a componen
   expect(page.url()).toMatch(/\/\?view=architecture$/);
   await page.getByRole('radio', { name: 'Request' }).click();
   await expect(captionOf(page)).toContainText('reaches the Ingress controller');
-  await expect(picture).not.toContainText('shop.example');
+  await expect(picture).not.toContainText('HTTP');
   await captionOf(page).getByRole('button', { name: /^Next/ }).click();
-  await expect(picture).toContainText('shop.example');
+  await expect(picture).toContainText('HTTP');
 
   await picture.getByRole('button', { name: /^kube-scheduler/ }).press('Enter');
   const card = page.getByRole('dialog', { name: 'kube-scheduler' });
