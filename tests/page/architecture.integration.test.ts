@@ -74,3 +74,12 @@ test('a node’s fault menu starts short, and a request to a dead node gets no r
   await page.keyboard.press('PageDown');
   await expect(captionOf(page)).toContainText('The request gets no response.');
 });
+
+test('a double click on what stands for several parts stays on the map', async () => {
+  const page = await openPage('/?mode=playground&view=architecture');
+  await pictureOf(page)
+    .getByRole('button', { name: /^etcd$/ })
+    .dblclick();
+  await expect(page.getByRole('dialog', { name: 'etcd' })).toContainText('Look inside');
+  expect(page.session.state.canvas.kind).toBe('architecture');
+});

@@ -1,6 +1,6 @@
 /** Pointer handlers for map elements: select, highlight, fault menu and X-ray. */
 import type { MouseEvent } from 'react';
-import { insideOf, withInside } from '../../session/canvas.ts';
+import { insideOf, isArchitectureAlone, withInside } from '../../session/canvas.ts';
 import { setInside } from '../../session/change-canvas.ts';
 import { highlightHandlers } from '../../session/highlight.ts';
 import type { Session } from '../../session/session.ts';
@@ -37,7 +37,10 @@ export function pointerHandlers(session: Session, selection: Selection, menu: Se
     onDoubleClick: (event: MouseEvent) => {
       event.stopPropagation();
       const part = insidePartOf(session, selection);
-      if (part !== undefined) setInside(session, { part });
+      // The map also has shapes that are not one simulated part, such as all of etcd, and Kibana.
+      const isOnMap = isArchitectureAlone(session.state);
+      if (part === undefined || (isOnMap && !session.trace.viewStateAt(part, session.playhead.us))) return;
+      setInside(session, { part });
     },
     onContextMenu: (event: MouseEvent) => {
       if (!menu) return;
