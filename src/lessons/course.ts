@@ -20,3 +20,5 @@ export const COURSE = [
 ] as const;
 
 export type CourseEntry = (typeof COURSE)[number];
+
+export const endsCourse = (id: string): boolean => COURSE.at(-1)?.id === id;

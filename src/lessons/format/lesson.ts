@@ -3,6 +3,7 @@ import type { DashboardClick } from '../../protocol/addons/dashboard.ts';
 import type { Counter } from '../../protocol/experiment.ts';
 import type { Fault } from '../../protocol/fault.ts';
 import type { LabCondition } from '../../protocol/lab.ts';
+import type { StepApp } from '../../protocol/step-app.ts';
 import type { StepManifest } from '../../protocol/step-manifest.ts';
 import type { ARCHITECTURE_LAYERS, CANVAS_VIEWS, Exhibit, MAP_DEPTHS } from '../../protocol/step-view.ts';
 
@@ -281,6 +282,8 @@ export interface LessonStep {
   readonly show: readonly Exhibit[];
   /** The YAML that it shows beside the stored record. */
   readonly manifest?: StepManifest;
+  /** The file whose objects it draws on the map. */
+  readonly app?: StepApp;
   /** For a task with blanks: what an answer has to pass. */
   readonly checks?: readonly TaskCheck[];
   readonly ask: Question | null;

@@ -18,7 +18,7 @@ interface Entry {
 
 const nodeOf = (value: unknown): Node | undefined => (isNode(value) ? value : undefined);
 
-function entriesOf(node: Node | undefined): readonly Entry[] {
+export function entriesOf(node: Node | undefined): readonly Entry[] {
   if (isSeq(node))
     return node.items.map((item, step) => ({
       step,

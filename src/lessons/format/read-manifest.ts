@@ -15,11 +15,20 @@ export interface ManifestProblem {
 }
 
 /** They say which record the step is about. */
-const IDENTITY = ['apiVersion', 'kind', 'metadata.name', 'metadata.namespace'];
+export const IDENTITY = ['apiVersion', 'kind', 'metadata.name', 'metadata.namespace'];
 const WRITTEN_LENGTH_MAX = 200;
 
-function writtenAt(text: string, { source }: ManifestDocument, path: string): string {
-  const field = locateField(source.contents, path);
+/** Returns what is wrong, if the text is not valid YAML. */
+export function documentsOf(file: string, text: string): readonly ManifestDocument[] | string {
+  // YAML would take a variable such as `{pod}` for a mapping. The stand-in has the same length.
+  const parsed = parseManifest(text.replaceAll(/\{(\w+)\}/g, '_$1_'));
+  if (!('error' in parsed)) return parsed.documents;
+  const { message, position } = parsed.error;
+  return `line ${position.line} of ${file} is not valid YAML: ${message.split(': ').at(-1)}`;
+}
+
+export function writtenAt(text: string, root: unknown, path: string): string {
+  const field = locateField(root, path);
   return typeof field === 'string' ? '' : text.slice(...valueSpanOf(text, field));
 }
 
@@ -28,8 +37,8 @@ function chooseDocument(
   documents: readonly ManifestDocument[],
   { file, object, fields, blanks }: ManifestChoice,
 ): ManifestDocument | ManifestProblem {
-  const nameOf = (one: ManifestDocument) =>
-    `${writtenAt(text, one, 'kind')}/${writtenAt(text, one, 'metadata.name')}`;
+  const nameOf = ({ source: { contents } }: ManifestDocument) =>
+    `${writtenAt(text, contents, 'kind')}/${writtenAt(text, contents, 'metadata.name')}`;
   const named = documents.filter(
     (one) => object === undefined || `${nameOf(one)}/`.toLowerCase().startsWith(`${object.toLowerCase()}/`),
   );
@@ -100,14 +109,9 @@ export function readManifest(
 ): StepManifest | readonly ManifestProblem[] {
   const { file } = choice;
   const text = normalizeYaml(content);
-  // YAML would take a variable such as `{pod}` for a mapping. The stand-in has the same length.
-  const parsed = parseManifest(text.replaceAll(/\{(\w+)\}/g, '_$1_'));
-  if ('error' in parsed) {
-    const { message, position } = parsed.error;
-    const reason = message.split(': ').at(-1);
-    return [{ text: `line ${position.line} of ${file} is not valid YAML: ${reason}`, path: ['file'] }];
-  }
-  const document = chooseDocument(text, parsed.documents, choice);
+  const documents = documentsOf(file, text);
+  if (typeof documents === 'string') return [{ text: documents, path: ['file'] }];
+  const document = chooseDocument(text, documents, choice);
   if (!('source' in document)) return [document];
   const problems: ManifestProblem[] = [];
   const fields = chosenFields(text, document, choice, problems);
@@ -115,7 +119,7 @@ export function readManifest(
 
   const { contents, range } = document.source;
   const [apiVersion = '', kind = '', name = '', namespace = ''] = IDENTITY.map((path) =>
-    writtenAt(text, document, path),
+    writtenAt(text, contents, path),
   );
   const identity = ['kind', 'metadata.name']
     .map((path) => locateField(contents, path))

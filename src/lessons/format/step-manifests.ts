@@ -1,14 +1,16 @@
-/** Gives each step that has a `manifest` its file, which may come with any action of the lesson. */
+/** Gives each step that has a `manifest` or an `app` its file, which may come with any action of the lesson. */
 import { type Path, sentence } from '../../base/schema/issue.ts';
 import type { Report } from '../../base/schema/values.ts';
 import type { StepManifest } from '../../protocol/step-manifest.ts';
 import { hasBlanks } from './has-blanks.ts';
 import type { LessonAction, LessonStep } from './lesson.ts';
 import type { ManifestChoice } from './manifest-schema.ts';
+import { readApp } from './read-app.ts';
 import { readManifest } from './read-manifest.ts';
 
 export interface WrittenStep extends LessonStep {
   readonly manifestChoice?: ManifestChoice;
+  readonly appFile?: string;
 }
 
 type Command = Extract<LessonAction, { readonly kind: 'kubectl' }>;
@@ -38,18 +40,24 @@ function taskProblem(
       ];
 }
 
+const commandWith = (file: string, commands: readonly Command[]): Command | undefined =>
+  commands.find(({ files }) => Object.hasOwn(files, file));
+
+function unknownFileText(file: string, commands: readonly Command[]): string {
+  const known = [...new Set(commands.flatMap(({ files }) => Object.keys(files)))];
+  return `no action has ${file} in its "files"${known.length > 0 ? `; the files are ${known.join(', ')}` : ''}`;
+}
+
 function manifestOf(
   choice: ManifestChoice,
   commands: readonly Command[],
   complain: (text: string, ...path: Path) => void,
 ): StepManifest | undefined {
   const { file, text } = choice;
-  const command = text === undefined ? commands.find(({ files }) => Object.hasOwn(files, file)) : undefined;
+  const command = text === undefined ? commandWith(file, commands) : undefined;
   const content = text ?? command?.files[file];
   if (content === undefined) {
-    const known = [...new Set(commands.flatMap(({ files }) => Object.keys(files)))];
-    const others = known.length > 0 ? `; the files are ${known.join(', ')}` : '';
-    complain(`no action has ${file} in its "files"${others}`, 'manifest', 'file');
+    complain(unknownFileText(file, commands), 'manifest', 'file');
     return undefined;
   }
   const read = readManifest(choice, content, command?.line ?? '');
@@ -67,26 +75,47 @@ const showing = (step: LessonStep, manifest: StepManifest): LessonStep => ({
   subjects: [`manifest:${manifest.file}`, ...step.subjects],
 });
 
+function withApp(
+  step: LessonStep,
+  file: string,
+  commands: readonly Command[],
+  complain: (text: string, ...path: Path) => void,
+): LessonStep {
+  const command = commandWith(file, commands);
+  const app = command
+    ? readApp(file, command.files[file] ?? '', command.line)
+    : unknownFileText(file, commands);
+  if (typeof app !== 'string') return { ...step, app, subjects: [`app:${file}`] };
+  complain(app, 'app');
+  return step;
+}
+
 export function withManifests(
   setup: readonly LessonStep[],
   written: readonly WrittenStep[],
   report: Report,
 ): readonly LessonStep[] {
   const steps = written.map((own, i) => {
-    const { manifestChoice: choice, ...step } = own;
+    const { manifestChoice: choice, appFile, ...step } = own;
     const complain = (text: string, ...path: Path): void => report(sentence(text), 'steps', i, ...path);
     const solution = step.kind === 'try' ? commandsOf(written.slice(i + 1, i + 2)) : [];
     const problem = taskProblem(own, solution[0]);
     if (problem !== undefined) complain(...problem);
-    if (choice === undefined || problem !== undefined) return step;
-    if (hasOwnPicture({ ...step, subjects: [] }))
+    if ((choice ?? appFile) === undefined || problem !== undefined) return step;
+    if (appFile !== undefined && (choice !== undefined || hasOwnPicture(step)))
+      complain(
+        '"app" takes the whole picture, so the step cannot have "manifest", "subjects" or a view',
+        'app',
+      );
+    else if (hasOwnPicture({ ...step, subjects: [] }))
       complain('"manifest" takes the whole picture, so the step cannot have another view', 'manifest');
     // The version that was used last, or else the first one to come.
     const commands = [
-      ...(choice.blanks.length > 0 ? solution : []),
+      ...(choice?.blanks.length ? solution : []),
       ...commandsOf([...setup, ...written.slice(0, i + 1)]).toReversed(),
       ...commandsOf(written.slice(i + 1)),
     ];
+    if (choice === undefined) return withApp(step, appFile ?? '', commands, complain);
     const manifest = manifestOf(choice, commands, complain);
     return manifest === undefined ? step : showing(step, manifest);
   });

@@ -1,6 +1,7 @@
 /** One line for each form. */
 export { accessForm } from './api/access/form.ts';
 export { admissionForm } from './api/admission/form.ts';
+export { appForm } from './api/app/form.ts';
 export { conflictForm } from './api/conflict/form.ts';
 export { connectionForm } from './api/connection/form.ts';
 export { dashboardForm } from './api/dashboard/form.ts';

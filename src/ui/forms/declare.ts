@@ -56,6 +56,8 @@ export interface FormDeclaration {
   readonly keyFor?: (selection: Selection) => string | false | undefined;
   /** It needs a lesson's setup to make sense, so the eye menu leaves it out. */
   readonly isUnlisted?: boolean;
+  /** It draws the whole cluster, so it has no locator. */
+  readonly isMap?: boolean;
   /** Older spellings that open it, and the subjects that they stand for. */
   readonly formerNames?: readonly Rename[];
   /** The same for its other subjects and options. */

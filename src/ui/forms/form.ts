@@ -10,7 +10,8 @@ import type { Drawing } from '../shapes/sketch.ts';
 type SettingName<Option> = Option extends `${infer Name}=${string}` ? Name : never;
 
 /** `Option` is the options that the code asks for, as the form's declaration has them. */
-export interface FormReading<Option extends string = never> extends Pick<FormChoice, 'manifest' | 'task'> {
+export interface FormReading<Option extends string = never>
+  extends Pick<FormChoice, 'manifest' | 'task' | 'app'> {
   readonly trace: TraceWindow;
   readonly t: Translate;
   readonly topology: Topology;

@@ -8,7 +8,8 @@ import './texts.ts';
 const FIRST_ADD_ON = PLACES.indexOf('coredns');
 
 export function locationOf(name: string, t: Translate): Location | undefined {
-  const place = formNamed(name)?.place;
+  const form = formNamed(name);
+  const place = form?.isMap ? undefined : form?.place;
   return (
     place && {
       place,

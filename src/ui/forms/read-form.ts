@@ -14,7 +14,7 @@ export type FormContext = Pick<FormReading, 'trace' | 't' | 'topology' | 'us'> &
 
 export function readingOf(
   context: FormContext,
-  { keys, flags, settings, following, manifest, task }: Omit<FormChoice, 'name'>,
+  { keys, flags, settings, following, manifest, task, app }: Omit<FormChoice, 'name'>,
   subjects: readonly string[] = [],
 ): FormReading {
   const { trace, us, sinceUs = Math.floor(us - RECENT_IN_US) } = context;
@@ -28,6 +28,7 @@ export function readingOf(
     following,
     manifest,
     task,
+    app,
     has: (flag) => flags.includes(flag),
     setting: (name) => settings[name]?.[0],
     settings: (name) => settings[name] ?? [],

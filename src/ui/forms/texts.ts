@@ -25,6 +25,8 @@ import enPacket from '../kit/i18n/en/packet.json';
 import zhCNPacket from '../kit/i18n/zh-CN/packet.json';
 import enManifest from '../kit/i18n/en/manifest-step.json';
 import zhCNManifest from '../kit/i18n/zh-CN/manifest-step.json';
+import enApp from '../kit/i18n/en/app-step.json';
+import zhCNApp from '../kit/i18n/zh-CN/app-step.json';
 import '../story/texts.ts';
 
 registerTranslations({ en, 'zh-CN': zhCN });
@@ -40,3 +42,4 @@ registerTranslations({ en: enWorkloads, 'zh-CN': zhCNWorkloads });
 registerTranslations({ en: enExtensions, 'zh-CN': zhCNExtensions });
 registerTranslations({ en: enControlPlane, 'zh-CN': zhCNControlPlane });
 registerTranslations({ en: enManifest, 'zh-CN': zhCNManifest });
+registerTranslations({ en: enApp, 'zh-CN': zhCNApp });

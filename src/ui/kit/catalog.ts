@@ -30,6 +30,7 @@ import enLessons from './i18n/en/lessons.json';
 import type enLabMaker from './i18n/en/lab-maker.json';
 import type enLessonEditor from './i18n/en/lesson-editor.json';
 import type enManifestStep from './i18n/en/manifest-step.json';
+import type enAppStep from './i18n/en/app-step.json';
 import type enObjectInspector from './i18n/en/object-inspector.json';
 import type enObjects from './i18n/en/objects.json';
 import type enMistakes from './i18n/en/mistakes.json';
@@ -111,7 +112,7 @@ export type TextCode =
   | keyof typeof enFormsWorkloads
   | keyof typeof enFormsExtensions
   | keyof typeof enFormsControlPlane
-  | keyof typeof enManifestStep
+  | (keyof typeof enManifestStep | keyof typeof enAppStep)
   | keyof typeof enHandsOn
   | keyof typeof enInspector
   | keyof typeof enKeys

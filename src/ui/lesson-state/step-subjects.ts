@@ -25,14 +25,14 @@ function withoutConclusion(direction: Direction): Direction {
   return { ...direction, form: { ...form, flags: formNamed(form.name)?.conclusions ?? [] } };
 }
 
-const withManifest = (direction: Direction, { manifest }: LessonStep): Direction =>
-  direction.form && manifest ? { ...direction, form: { ...direction.form, manifest } } : direction;
+const withFile = (direction: Direction, { manifest, app }: LessonStep): Direction =>
+  direction.form ? { ...direction, form: { ...direction.form, manifest, app } } : direction;
 
 const parsed = new WeakMap<LessonStep, Direction>();
 
 /** What the step's subjects say, with its variables filled in. */
 export function directionOf({ step, names }: Pick<LessonMoment, 'step' | 'names'>): Direction {
-  const direction = parsed.get(step) ?? withManifest(parseSubjects(step.subjects, hasShorthands(step)), step);
+  const direction = parsed.get(step) ?? withFile(parseSubjects(step.subjects, hasShorthands(step)), step);
   parsed.set(step, direction);
   return JSON.parse(JSON.stringify(direction), (_, value: unknown) =>
     typeof value === 'string' ? interpolateVariables(value, names) : value,

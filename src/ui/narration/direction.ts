@@ -1,4 +1,5 @@
 /** What a step asks the scene to draw. A lesson's subject strings are parsed into this once. */
+import type { StepApp } from '../../protocol/step-app.ts';
 import type { StepManifest, TaskState } from '../../protocol/step-manifest.ts';
 
 /** A form with the options that a step has chosen. */
@@ -17,6 +18,8 @@ export interface FormChoice {
   /** The file that the form `manifest` draws, and the state of its blanks. */
   readonly manifest?: StepManifest | undefined;
   readonly task?: TaskState | undefined;
+  /** The file that the form `app` draws. */
+  readonly app?: StepApp | undefined;
 }
 
 /** What a question supposes about a subject, such as `stopped`. The change may be empty. */

@@ -20,6 +20,9 @@ import type { Note } from '../../shapes/poses/pose.ts';
 /** Behind what a step points at. */
 export const HIGHLIGHT = surface(tint('var(--barrier)', 0.35));
 
+/** Text on `--barrier`, which is the same in both themes. */
+export const ON_AMBER = '#2a1c00';
+
 /** A place for what does not exist yet, or what a question hides. */
 export const EMPTY = surface('none', { stroke: LINE, strokeWidth: 2, isDashed: true, radius: 10 });
 

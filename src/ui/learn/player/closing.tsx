@@ -1,10 +1,13 @@
-/** What a lesson offers beside its last picture: its dial, its summary, and its cluster to carry on with. */
-import { BookOpen, Hand, Image } from 'lucide-react';
+/** What a lesson offers beside its last picture: its dial, its summary, its app's file, and its cluster to carry on with. */
+import { BookOpen, Download, Hand, Image } from 'lucide-react';
+import { endsCourse } from '../../../lessons/course.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { saveFile } from '../../kit/save-file.ts';
 import { tryLessonByHand } from '../../lesson-state/lesson-lifecycle.ts';
+import { directionOf } from '../../lesson-state/step-subjects.ts';
 import { asLessonStep } from '../../narration/story-step.ts';
 import { exhibitsOf } from '../../session/canvas.ts';
 import { useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
@@ -21,6 +24,17 @@ interface ClosingProps {
   readonly runs: DialRuns | undefined;
   /** The learner solved the task before, which has no other place to be confirmed. */
   readonly isSolved: boolean;
+}
+
+function DownloadButton({ moment }: Pick<ClosingProps, 'moment'>) {
+  const t = useText();
+  const app = directionOf(moment).form?.app;
+  if (app === undefined) return null;
+  return (
+    <Button icon={Download} onClick={() => saveFile(app.file, app.text, 'application/yaml')}>
+      {t('lessons.closing.download', { file: app.file })}
+    </Button>
+  );
 }
 
 export function Closing({ lesson, moment, runs, isSolved }: ClosingProps) {
@@ -45,14 +59,17 @@ export function Closing({ lesson, moment, runs, isSolved }: ClosingProps) {
         {recalled > 0 && !isSummary && !lesson.dial && (
           <p className={css.recalled}>{t('lessons.closing.recalled', { step: recalled })}</p>
         )}
+        <DownloadButton moment={moment} />
         {lesson.summary.terms.length > 0 && (
           <Button look="quiet" icon={isSummary ? Image : BookOpen} onClick={toggle}>
             {t(isSummary ? 'lessons.closing.picture' : 'lessons.closing.summary')}
           </Button>
         )}
-        <Button look="quiet" icon={Hand} onClick={() => void tryLessonByHand(session)}>
-          {t('lessons.closing.byHand')}
-        </Button>
+        {!endsCourse(lesson.id) && (
+          <Button look="quiet" icon={Hand} onClick={() => void tryLessonByHand(session)}>
+            {t('lessons.closing.byHand')}
+          </Button>
+        )}
       </Callout>
     </>
   );

@@ -1,6 +1,6 @@
 import { Play } from 'lucide-react';
 import { lazy, type ReactNode, Suspense } from 'react';
-import { FIRST_PAGE } from '../../../lessons/course.ts';
+import { endsCourse, FIRST_PAGE } from '../../../lessons/course.ts';
 import { useText } from '../../kit/i18n.ts';
 import { motionSecondsOf } from '../../narration/story-step.ts';
 import { isArchitectureAlone } from '../../session/canvas.ts';
@@ -152,6 +152,9 @@ const canContinue = ({ storyStep, run }: CaptionState): boolean =>
 const startNextLesson = async (session: Session, lesson: string): Promise<boolean> =>
   (await import('../../lesson-state/lesson-lifecycle.ts')).startLessonAfter(session, lesson);
 
+const continueInPlayground = async (session: Session): Promise<void> =>
+  (await import('../../lesson-state/lesson-lifecycle.ts')).tryLessonByHand(session);
+
 interface ButtonsProps {
   /** Null if no caption is shown. */
   readonly caption: CaptionState | null;
@@ -181,7 +184,9 @@ function Buttons({ caption, opening }: ButtonsProps) {
   }
   if (isReplay || canContinue(caption) || skip) return <StepButtons onStep={onStep} skip={skip} />;
   if (lesson !== null) {
-    const instead = { onClick: () => void startNextLesson(session, lesson), children: t('story.nextLesson') };
+    const instead = endsCourse(lesson)
+      ? { onClick: () => void continueInPlayground(session), children: t('story.playground') }
+      : { onClick: () => void startNextLesson(session, lesson), children: t('story.nextLesson') };
     return <StepButtons onStep={onStep} instead={instead} />;
   }
   const playAgain = () => {

@@ -14,7 +14,7 @@ import { bold, surface, tint, TONES } from '../../../shapes/basics.ts';
 import { ANCHORS, FORM_ID, type Sketch } from '../../../shapes/sketch.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
 import { podId } from '../../../shapes/things/pod.ts';
-import { outcomeMark } from '../../parts/marks.ts';
+import { ON_AMBER, outcomeMark } from '../../parts/marks.ts';
 import type { Layout } from './layout.ts';
 import { smaller } from './pieces.ts';
 import type { ManifestView, ShownPod } from './read-view.ts';
@@ -22,8 +22,6 @@ import { spansOf } from './timing.ts';
 
 type PlacedPod = ShownPod & { readonly at: Rect };
 
-/** The amber behind this text is the same in both themes. */
-const ON_AMBER = '#2a1c00';
 const CURVE_POINTS = 16;
 
 /** The middle of a band. */

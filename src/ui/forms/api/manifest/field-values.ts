@@ -1,5 +1,5 @@
 /** What the record shows for each chosen field. */
-import { isObject, type LabelSelector } from '../../../../kube/json/value.ts';
+import { isObject, type KubeObject, type LabelSelector } from '../../../../kube/json/value.ts';
 import { formatLabelSelector } from '../../../../kube/notation/labels.ts';
 import type { FieldPath, ManifestField, StepManifest } from '../../../../protocol/step-manifest.ts';
 import type { Translate } from '../../../kit/i18n.ts';
@@ -26,7 +26,7 @@ const LOOKS: readonly (readonly [name: RegExp, look: FieldValue['look']])[] = [
 /** These need their parent's name to be understood. */
 const VAGUE = /^(?:name|key|value|kind|type|number|cpu|memory|path)$/;
 
-const valueAt = (object: unknown, path: FieldPath): unknown =>
+export const valueAt = (object: unknown, path: FieldPath): unknown =>
   path.reduce<unknown>(
     (owner, step) =>
       typeof owner === 'object' && owner !== null && Object.hasOwn(owner, step)
@@ -88,6 +88,20 @@ function appearanceOf(
     return { look: tag.look, text: shortLabels(isWritten ? writtenLabelsOf(text) : labelsOf(value)) };
   const look = LOOKS.find(([pattern]) => pattern.test(nameOf(path)))?.[1] ?? 'text';
   return { look, text: look === 'image' ? shortImage(text) : text };
+}
+
+/** A field of a stored object. */
+export function storedFieldOf(
+  object: KubeObject,
+  written: FieldPath,
+  t: Translate,
+): Pick<FieldValue, 'name' | 'text'> {
+  const path = storedPathOf(object.kind, written);
+  const value = valueAt(object, path) ?? undefined;
+  return {
+    name: tagOf(path)?.name ?? nameOf(path),
+    text: value === undefined ? t('manifest-step.unset') : appearanceOf(path, value, false).text,
+  };
 }
 
 function fieldValueOf(field: ManifestField, kind: string, record: ManifestRecord, t: Translate): FieldValue {

@@ -23,7 +23,11 @@ export interface ManifestRecord {
   readonly relations: readonly Relation[];
 }
 
-function keyOf(trace: TraceWindow, us: number, { object, command }: StepManifest): string {
+export function keyOfWritten(
+  trace: TraceWindow,
+  us: number,
+  { object, command }: Pick<StepManifest, 'object' | 'command'>,
+): string {
   const { group } = parseApiVersion(object.apiVersion);
   const [name, resource] =
     [...listedResources(trace.objectsAt(us, 'customresourcedefinitions.'))].find(
@@ -58,7 +62,7 @@ export function readRecord(
   manifest: StepManifest,
   task: TaskState | undefined,
 ): ManifestRecord {
-  const key = keyOf(trace, us, manifest);
+  const key = keyOfWritten(trace, us, manifest);
   const stored = trace.objectAt(key, us)?.object;
   const state = stateOf(task, stored !== undefined);
   const found = state === 'stored' ? stored : state === 'preview' ? task?.dryRun?.object : undefined;

@@ -1,5 +1,6 @@
 /** Everything that the picture of a manifest shows. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
+import type { Labels } from '../../../../kube/notation/labels.ts';
 import { isSystemObject, isWorkload } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { StepManifest, TaskState } from '../../../../protocol/step-manifest.ts';
@@ -46,8 +47,15 @@ export interface ManifestView {
 const SELECTING_KINDS = new Set(['Service', 'NetworkPolicy', 'PodDisruptionBudget']);
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
-function labelOf({ metadata: { labels = {} } }: Pod, keys: readonly string[]): string {
-  const all = Object.entries(labels).map(([key, value]) => shortLabels(`${key}=${value}`));
+export const workersOf = ({ cluster }: Reading): readonly string[] =>
+  cluster.index
+    .list('nodes')
+    .flatMap(({ object: { metadata } }) =>
+      CONTROL_PLANE in (metadata.labels ?? {}) ? [] : (metadata.name ?? []),
+    );
+
+export function labelOf(labels: Labels | undefined, keys: readonly string[]): string {
+  const all = Object.entries(labels ?? {}).map(([key, value]) => shortLabels(`${key}=${value}`));
   const own = keys.map((key) => all.find((label) => label.startsWith(`${key}=`))).find(Boolean);
   return own ?? all.find((label) => !/hash=|uid=/.test(label)) ?? '';
 }
@@ -76,7 +84,7 @@ function podsOf(reading: Reading, view: Omit<ManifestView, 'pods' | 'nodes' | 'e
     .map(({ key, object: pod }) => ({
       ...formPodOf(pod, reading),
       node: pod.spec.nodeName ?? '',
-      label: tags.length > 0 || bond === 'selects' ? labelOf(pod, keys) : '',
+      label: tags.length > 0 || bond === 'selects' ? labelOf(pod.metadata.labels, keys) : '',
       detail: detailOf(key, pod),
       isRelated: record.pods.includes(key),
       isNearest:
@@ -128,11 +136,7 @@ export function readView(reading: Reading): ManifestView | undefined {
     fields: fieldValuesOf(manifest, record, t),
   } as const;
   const pods = podsOf(reading, view);
-  const workers = cluster.index
-    .list('nodes')
-    .flatMap(({ object: { metadata } }) =>
-      CONTROL_PLANE in (metadata.labels ?? {}) ? [] : (metadata.name ?? []),
-    );
-  const nodes = pods.length === 0 && bond === 'uses' ? [] : [...workers, ...pods.map(({ node }) => node)];
+  const nodes =
+    pods.length === 0 && bond === 'uses' ? [] : [...workersOf(reading), ...pods.map(({ node }) => node)];
   return { ...view, pods, nodes: [...new Set(nodes)], endpointCount: endpointCountOf(reading, record) };
 }

@@ -1,0 +1,158 @@
+/** What reaches the nodes: the kubelets' watch, their probes, and the users' packets through the kernel's rules. */
+import { row } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { bold, centred, code, GROUND, icon, inkOf, QUIET, surface, word } from '../../../shapes/basics.ts';
+import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+import { nodeId } from '../../../shapes/things/node.ts';
+import { arrow } from '../../parts/connect.ts';
+import { outcomeMark } from '../../parts/marks.ts';
+import { HTTP, watchLaneOf } from './control-plane.ts';
+import type { Layout } from './layout.ts';
+import { kubeletId, PACKET, rulesId } from './node-cards.ts';
+import type { AppNode, Running } from './read-nodes.ts';
+import { SPANS } from './timing.ts';
+
+const WATCH = { colour: HTTP, width: 2.5, isDotted: true, span: SPANS.watch };
+const TRAFFIC = { colour: PACKET, width: 2.5, span: SPANS.traffic };
+
+function drawRowWires(sketch: Sketch, { name, rows }: AppNode, t: Translate): void {
+  const left = rightOf(sketch.rectOf(kubeletId(name)));
+  for (const { id, isProbeOk, isServed } of rows) {
+    const at = sketch.items.find((item) => item.id === id)?.rect;
+    if (at === undefined) continue;
+    const { y } = centreOf(at);
+    arrow(sketch, `${id}:kubelet`, [point(left, y), point(at.x, y)], { colour: QUIET, width: 1.6 });
+    if (isServed)
+      arrow(
+        sketch,
+        `${id}:packets`,
+        [point(sketch.rectOf(rulesId(name)).x, y), point(rightOf(at), y)],
+        TRAFFIC,
+      );
+    if (isProbeOk === undefined) continue;
+    const x = (left + at.x) / 2 - 2;
+    sketch.label(`${id}:probe`, outcomeMark(isProbeOk, 18), point(x, y));
+    if (at.height > 40)
+      sketch.label(
+        `${id}:word`,
+        word(t('app-step.probe'), 13, 'var(--t2)'),
+        point(x + 1, y + 9),
+        ANCHORS.top,
+      );
+  }
+}
+
+export function drawNodeWires(sketch: Sketch, layout: Layout, nodes: readonly AppNode[], t: Translate): void {
+  const { apiserver, zones, nodes: area } = layout;
+  for (const node of nodes.filter(({ isReady }) => isReady)) {
+    const id = `app:watch:${node.name}`;
+    if (zones === undefined) {
+      const [lane, level, { x }] = [
+        watchLaneOf(layout),
+        area.y - 12,
+        centreOf(sketch.rectOf(nodeId(node.name))),
+      ];
+      arrow(
+        sketch,
+        id,
+        [point(lane, bottomOf(apiserver)), point(lane, level), point(x, level), point(x, area.y)],
+        WATCH,
+      );
+      continue;
+    }
+    const kubelet = sketch.rectOf(kubeletId(node.name));
+    const [lane, from, to] = [
+      (rightOf(zones.plane) + zones.nodes.x) / 2,
+      centreOf(apiserver).y,
+      centreOf(kubelet).y,
+    ];
+    arrow(
+      sketch,
+      id,
+      [point(rightOf(apiserver), from), point(lane, from), point(lane, to), point(kubelet.x, to)],
+      WATCH,
+    );
+    drawRowWires(sketch, node, t);
+  }
+}
+
+type Entrance = NonNullable<Running['entrance']>;
+
+const OUTLINE = surface(GROUND, { stroke: PACKET, strokeWidth: 2, radius: 12 });
+
+function drawUsersBelow(
+  sketch: Sketch,
+  outside: Rect,
+  rules: readonly Rect[],
+  { hasBalancer, nodePort }: Entrance,
+  t: Translate,
+): void {
+  const way = hasBalancer
+    ? bold(t('app-step.balancer'), 13, inkOf(PACKET))
+    : code(`:${nodePort}`, 13, inkOf(PACKET));
+  const users = [icon('users', 15, PACKET), bold(t('app-step.users'), 14), word('→', 13), way];
+  sketch.fill(row({ id: 'users', gap: 6, justify: 'centre', paint: OUTLINE }, ...users), outside);
+  for (const [i, at] of rules.entries())
+    arrow(
+      sketch,
+      `app:traffic:${i}`,
+      [point(centreOf(at).x, outside.y), point(centreOf(at).x, bottomOf(at))],
+      TRAFFIC,
+    );
+}
+
+function drawUsersBeside(
+  sketch: Sketch,
+  outside: Rect,
+  rules: readonly Rect[],
+  { hasBalancer, nodePort }: Entrance,
+  t: Translate,
+): void {
+  const [lane, { y }] = [outside.x + 8, centreOf(outside)];
+  const names = hasBalancer
+    ? t('app-step.balancer')
+        .split(' ')
+        .map((one) => bold(one, 13))
+    : [word('NodePort', 13, 'var(--t2)'), code(nodePort, 15, inkOf(PACKET))];
+  const paint = hasBalancer ? OUTLINE : { ...OUTLINE, stroke: 'none', fill: 'none' };
+  const way = sketch.place(
+    'app:entrance',
+    centred({ width: 72, padding: [5, 0], paint }, ...names),
+    point(rightOf(outside), y),
+    ANCHORS.right,
+  );
+  const { x } = centreOf(way);
+  const circle = centred(
+    { width: 52, height: 52, paint: { ...OUTLINE, radius: 26 } },
+    icon('users', 26, PACKET),
+  );
+  const users = sketch.place(
+    'users',
+    centred({ gap: 2 }, bold(t('app-step.users'), 16), circle),
+    point(x, way.y - 30),
+    ANCHORS.bottom,
+  );
+  arrow(sketch, 'app:traffic', [point(x, bottomOf(users)), point(x, way.y)], TRAFFIC);
+  for (const [i, at] of rules.entries()) {
+    const to = centreOf(at).y;
+    arrow(
+      sketch,
+      `app:traffic:${i}`,
+      [point(way.x, y), point(lane, y), point(lane, to), point(rightOf(at), to)],
+      TRAFFIC,
+    );
+  }
+}
+
+export function drawUsers(
+  sketch: Sketch,
+  { outside, isStacked }: Layout,
+  nodes: readonly AppNode[],
+  { entrance }: Running,
+  t: Translate,
+): void {
+  if (outside === undefined || entrance === undefined) return;
+  const rules = nodes.flatMap(({ name, isReady }) => (isReady ? sketch.rectOf(rulesId(name)) : []));
+  (isStacked ? drawUsersBelow : drawUsersBeside)(sketch, outside, rules, entrance, t);
+}

@@ -1,0 +1,119 @@
+/** Where the app's Pods run, with their probes and volumes, and how users reach them. */
+import type { KubeObject } from '../../../../kube/json/value.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { relationsAt } from '../../../trace/relations-at.ts';
+import type { FormPod } from '../../parts/pods.ts';
+import { valueAt } from '../manifest/field-values.ts';
+import { workersOf } from '../manifest/read-view.ts';
+import { listAt, textAt } from './card-fields.ts';
+import type { Reading } from './declaration.ts';
+import type { Card } from './read-cards.ts';
+
+export interface Volume {
+  readonly key: string;
+  readonly claim: string;
+  readonly size: string;
+  readonly mountPath: string;
+  readonly colour: string;
+  /** Its data is on the Pod's node. */
+  readonly isLocal: boolean;
+}
+
+/** The Pods of one workload on one node. */
+export interface PodRow {
+  readonly id: string;
+  readonly app: string;
+  readonly pods: readonly FormPod[];
+  /** Undefined without a readiness probe, or while no container runs. */
+  readonly isProbeOk: boolean | undefined;
+  /** The kernel's rules send a Service's packets to one of them. */
+  readonly isServed: boolean;
+  readonly volumes: readonly Volume[];
+}
+
+export interface AppNode {
+  /** Empty for the Pods that have no node. */
+  readonly name: string;
+  readonly isReady: boolean;
+  readonly hasRules: boolean;
+  readonly rows: readonly PodRow[];
+}
+
+export interface Running {
+  readonly nodes: readonly AppNode[];
+  /** Undefined unless a Service exposes the app. */
+  readonly entrance: { readonly nodePort: string; readonly hasBalancer: boolean } | undefined;
+}
+
+function volumesOf({ cluster }: Reading, pod: Pod, colour: string): readonly Volume[] {
+  const mounts = pod.spec.containers.flatMap((container) => listAt(container, 'volumeMounts'));
+  return listAt(pod, 'spec.volumes').flatMap((own) => {
+    const claim = textAt(own, 'persistentVolumeClaim.claimName');
+    const bound = cluster.get(`persistentvolumeclaims/${pod.metadata.namespace}/${claim}`);
+    const key = `persistentvolumes/${textAt(bound, 'spec.volumeName')}`;
+    const volume = cluster.get(key);
+    const mount = mounts.find((one) => textAt(one, 'name') === textAt(own, 'name'));
+    if (volume === undefined || mount === undefined || !pod.spec.nodeName) return [];
+    const isLocal = ['hostPath', 'local'].some((name) => valueAt(volume, ['spec', name]) !== undefined);
+    const size = textAt(volume, 'spec.capacity.storage');
+    return { key, claim, size, colour, isLocal, mountPath: textAt(mount, 'mountPath') };
+  });
+}
+
+function probeResultsOf(pod: Pod): readonly boolean[] {
+  if (pod.metadata.deletionTimestamp) return [];
+  return pod.spec.containers.flatMap(({ name, readinessProbe }) => {
+    const status = pod.status?.containerStatuses?.find((one) => one.name === name);
+    return readinessProbe && status?.state?.running ? [status.ready === true] : [];
+  });
+}
+
+const isNodeReady = (node: KubeObject | undefined): boolean =>
+  listAt(node, 'status.conditions').some(
+    (one) => textAt(one, 'type') === 'Ready' && textAt(one, 'status') === 'True',
+  );
+
+function entranceOf(services: readonly Card[]): Running['entrance'] {
+  const entrances = services.map(({ object }) => ({
+    nodePort: textAt(object, 'spec.ports.0.nodePort'),
+    hasBalancer: listAt(object, 'status.loadBalancer.ingress').length > 0,
+  }));
+  return (
+    entrances.find(({ hasBalancer }) => hasBalancer) ?? entrances.find(({ nodePort }) => nodePort !== '')
+  );
+}
+
+export function readNodes(reading: Reading, cards: readonly Card[]): Running {
+  const { cluster, trace, us } = reading;
+  const services = cards.filter(
+    ({ kind, object }) => kind === 'Service' && /\d/.test(textAt(object, 'spec.clusterIP')),
+  );
+  const selected = new Set(
+    relationsAt(trace, us).relations.flatMap(({ from, to }) =>
+      services.some(({ key }) => key === from) ? to : [],
+    ),
+  );
+  const podOf = ({ key }: FormPod) => cluster.get(key) as Pod;
+  const nodeOf = (pod: FormPod) => podOf(pod).spec.nodeName ?? '';
+  const rowsOn = (node: string, isReady: boolean) =>
+    cards.flatMap(({ key, name, colour, pods: all }): PodRow | readonly [] => {
+      const pods = all.filter((pod) => nodeOf(pod) === node);
+      if (pods.length === 0) return [];
+      // The status of a Pod on an unreachable node is stale.
+      const results = isReady ? pods.map(podOf).flatMap(probeResultsOf) : [];
+      return {
+        id: `app:row:${node}:${key}`,
+        app: name,
+        pods,
+        isProbeOk: results.length === 0 ? undefined : results.every(Boolean),
+        isServed: pods.some((pod) => pod.state === 'ready' && selected.has(pod.key)),
+        volumes: pods.flatMap((pod) => volumesOf(reading, podOf(pod), colour)),
+      };
+    });
+  const names = new Set([...workersOf(reading), ...cards.flatMap(({ pods }) => pods.map(nodeOf))]);
+  const nodes = [...names].map((name) => {
+    const isReady = isNodeReady(cluster.get(`nodes/${name}`));
+    return { name, isReady, hasRules: name !== '' && services.length > 0, rows: rowsOn(name, isReady) };
+  });
+  return { nodes, entrance: entranceOf(services) };
+}
