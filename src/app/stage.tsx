@@ -27,6 +27,7 @@ import {
   XRay,
 } from './canvas-views.ts';
 import { SceneAndInside } from './inside-panel.tsx';
+import { LessonOpening } from './lesson-opening.tsx';
 import { useIsPodSceneSettled } from './load-pod-scene.ts';
 import { ReplayedCommand } from './replay-bar.tsx';
 import { RestoreCover } from './restore-cover.tsx';
@@ -106,7 +107,9 @@ export function Stage() {
       <div className={css.canvas}>
         <ErrorBoundary resetKey={shown}>
           <Suspense fallback={<Loading />}>
-            <CurrentView />
+            <LessonOpening>
+              <CurrentView />
+            </LessonOpening>
           </Suspense>
           <Suspense fallback={null}>
             <LessonLayer />

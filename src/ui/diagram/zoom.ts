@@ -3,8 +3,15 @@ import { glide, ramp } from './easing.ts';
 import type { Frame, Item, Wire } from './frame.ts';
 import { centreOf, lerp, lerpPoint, type Point, point, type Rect, rect, type Size } from './geometry.ts';
 
-/** A frame enlarged by `factor`, with its point `from` moved to `to`. */
-function moved(frame: Frame, from: Point, to: Point, factor: number, opacity: number, prefix: string): Frame {
+/** A picture is enlarged by `factor`, and its point `from` is moved to `to`. */
+export interface Placement {
+  readonly from: Point;
+  readonly to: Point;
+  readonly factor: number;
+  readonly opacity: number;
+}
+
+function moved(frame: Frame, { from, to, factor, opacity }: Placement, prefix: string): Frame {
   const at = ({ x, y }: Point) => point(to.x + (x - from.x) * factor, to.y + (y - from.y) * factor);
   const itemOf = ({ id, parent, rect: area, paint, ...item }: Item): Item => ({
     id: prefix + id,
@@ -37,25 +44,36 @@ function moved(frame: Frame, from: Point, to: Point, factor: number, opacity: nu
 
 const middleOf = ({ width, height }: Size): Point => point(width / 2, height / 2);
 
+const factorInto = (area: Size, { width, height }: Size): number =>
+  Math.min(area.width / width, area.height / height);
+
+/** The closer picture, while it unfolds from `place`. */
+export const unfoldedFrom = (place: Rect, inner: Size, share: number): Placement => ({
+  from: middleOf(inner),
+  to: lerpPoint(centreOf(place), middleOf(inner), share),
+  factor: lerp(factorInto(place, inner), 1, share),
+  opacity: ramp(share, 0, 0.25),
+});
+
+/** The overview, while the camera moves past it into `place`. */
+export const passedAt = (place: Rect, inner: Size, share: number): Placement => ({
+  from: centreOf(place),
+  to: unfoldedFrom(place, inner, share).to,
+  factor: lerp(1, 1.6, share),
+  opacity: 1 - ramp(share, 0.1, 0.6),
+});
+
+/** The overview, while it shrinks into `home`, where something smaller takes over. */
+export const shrunkInto = (home: Rect, outer: Size, share: number): Placement => ({
+  from: middleOf(outer),
+  to: lerpPoint(middleOf(outer), centreOf(home), share),
+  factor: lerp(1, factorInto(home, outer), share),
+  opacity: 1 - ramp(share, 0.85, 1),
+});
+
 function unfolded(outer: Frame, inner: Frame, place: Rect, share: number): Frame {
-  const smallest = Math.min(place.width / inner.size.width, place.height / inner.size.height);
-  const centre = lerpPoint(centreOf(place), middleOf(inner.size), share);
-  const behind = moved(
-    outer,
-    centreOf(place),
-    centre,
-    lerp(1, 1.6, share),
-    1 - ramp(share, 0.1, 0.6),
-    'outer ',
-  );
-  const front = moved(
-    inner,
-    middleOf(inner.size),
-    centre,
-    lerp(smallest, 1, share),
-    ramp(share, 0, 0.25),
-    'inner ',
-  );
+  const behind = moved(outer, passedAt(place, inner.size, share), 'outer ');
+  const front = moved(inner, unfoldedFrom(place, inner.size, share), 'inner ');
   return {
     size: {
       width: lerp(outer.size.width, inner.size.width, share),

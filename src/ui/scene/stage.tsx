@@ -1,6 +1,6 @@
 /** The canvas of the Cluster view in every mode, on React Flow. */
 import { ReactFlowProvider, type ReactFlowState, useStore } from '@xyflow/react';
-import { type RefObject, useCallback, useEffect, useMemo, useState } from 'react';
+import { type RefObject, use, useCallback, useEffect, useMemo, useState } from 'react';
 import { shallow } from 'zustand/shallow';
 import { viewportFor, visibleRectOf } from '../diagram/camera.ts';
 import type { Frame } from '../diagram/frame.ts';
@@ -23,6 +23,8 @@ import { ClipFlow, type PlayedClip } from './clip-flow.tsx';
 import { FlowCanvas } from '../canvas/flow-canvas.tsx';
 import type { FrameActions } from '../canvas/interactive-frame.tsx';
 import { Picture } from './picture.tsx';
+import { replayFrameOf } from '../pictures/replay/layout.ts';
+import { type CoveredScene, SceneCover } from './scene-cover.ts';
 import { type Camera, useCamera } from '../canvas/use-camera.ts';
 import { NO_SIZE, sizeOfRect, useRoom } from '../canvas/use-room.ts';
 import { type Shown, useScene } from './use-scene.ts';
@@ -97,6 +99,15 @@ function Controls({
       )}
     </>
   );
+}
+
+function Cover({
+  shown: { step, scene, canvas },
+  ...placement
+}: Pick<CoveredScene, 'viewport' | 'zoom'> & { readonly shown: Shown }) {
+  const cover = use(SceneCover);
+  const frame = cover && (step ? replayFrameOf(step.pose(), canvas) : scene?.frame);
+  return frame && cover({ frame, canvas, ...placement });
 }
 
 function Flow({
@@ -175,6 +186,7 @@ function Flow({
       >
         <Picture {...{ shown, story, actions, visible, replaced, onSelectedAt }} />
       </FlowCanvas>
+      <Cover shown={shown} viewport={fitted} zoom={room.zoom} />
       {canAct && <HandsOnLayer {...{ viewing, outcome }} />}
       {camera.isMoved && shown.cards.cards.size > 0 && <Minimap layout={shown.cards} extent={extent} />}
       {!isStill && !isCompared && <Controls {...{ shown, camera, isFixed }} />}

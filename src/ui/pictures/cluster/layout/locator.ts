@@ -10,6 +10,7 @@ import type { Note } from '../../../shapes/poses/pose.ts';
 import type { Location } from '../../../shapes/sketch.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
 
+export const LOCATOR_ID = 'locator';
 export const LOCATOR_WIDTH = 96;
 
 const LIT = 'var(--w-http)';
@@ -126,7 +127,7 @@ function locatorBox(pose: ClusterPose, context: Context, rowCount: number, hasHe
   const lines = wrapText(name, { size: TEXT_IN_PX, isBold: true }, LOCATOR_WIDTH + TEXT_IN_PX, 2);
   const isClient = place === 'kubectl';
   return column(
-    { id: 'locator', gap: GAP, width: LOCATOR_WIDTH },
+    { id: LOCATOR_ID, gap: GAP, width: LOCATOR_WIDTH },
     hasHeading &&
       column(
         { id: 'locator place', align: 'centre' },
