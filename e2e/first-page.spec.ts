@@ -118,10 +118,12 @@ test('a first visit starts with a small download, and nothing jumps from one vie
   });
 
   await test.step('the cluster’s cards move to their places in the architecture', async () => {
+    // Motion is still off, so the cards are at their places in the cluster before they have to leave them.
+    await radio(page, 'Cluster').click();
+    const cluster = page.getByRole('application', { name: 'Cluster', exact: true });
+    await cluster.locator('[data-id="nodes/node-1"]').waitFor();
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     await page.evaluate(() => window.__orrery.set({ reducedMotion: false }));
-    await radio(page, 'Cluster').click();
-    await page.getByRole('application', { name: 'Cluster', exact: true }).waitFor();
     const widths = await page.evaluateHandle(() => {
       const seen = new Set<string | null | undefined>();
       new MutationObserver(() =>
