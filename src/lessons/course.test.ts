@@ -18,23 +18,32 @@ const TERMS: readonly (readonly [step: string, en: Wording, chinese: Wording])[]
     ['ReplicaSet', 'maintains their number'],
     ['ReplicaSet', '维持副本数量'],
   ],
+  ['it-comes-back:really-gone', ['manifest', 'in a file'], ['清单', '写进文件']],
+  ['it-comes-back:write-a-deployment', ['image', 'packaged'], ['镜像', '打包好']],
+  [
+    'how-the-scheduler-chooses:request-cpu',
+    ['millicores', '`1000m` is one CPU'],
+    ['毫核', '`1000m` 就是 1 个 CPU'],
+  ],
   ['how-the-scheduler-chooses:your-guess', ['Txn', 'transaction'], ['Txn', '事务']],
   ['which-pods-are-mine:how-does-it-know', ['selector', 'a query for labels'], ['选择算符', '按标签筛选']],
   ['name-of-another-namespace:why-not-for-me', ['namespace', 'groups objects'], ['命名空间', '给对象分组']],
+  ['which-pods-are-mine:in-your-app', ['template', 'describes the Pods'], ['模板', '按它创建 Pod']],
   [
-    'readiness-takes-a-pod-out:with-a-livenessprobe',
-    ['template', 'creates its Pods'],
-    ['模板', '按它创建 Pod'],
+    'name-of-another-namespace:back-to-your-app',
+    ['environment variable', 'a setting'],
+    ['环境变量', '一项配置'],
   ],
   ['requests-limits-oomkilled:evicted', ['QoS', 'quality of service'], ['QoS', '服务质量']],
   ['persistent-volumes:where-data-lives', ['provisioner', 'creates volumes'], ['制备器', '创建卷']],
   ['persistent-volumes:another-node', ['cordon', 'no new Pods'], ['封锁', '不再接收新 Pod']],
   ['persistent-volumes:tied-to-a-node', ['affinity', 'nodes that can use it'], ['亲和性', '哪些节点能用']],
   ['persistent-volumes:tied-to-a-node', ['CSI', 'storage plugin'], ['CSI', '存储插件']],
-  ['more-people-more-pods:who-sees-the-load', ['200m', '0.2 CPUs'], ['200m', '0.2 个 CPU']],
   ['node-unplugged:when-is-it-missed', ['Lease', 'object with a timestamp'], ['Lease', '记录时间戳']],
   ['node-unplugged:given-up', ['taint', 'repels Pods'], ['污点', '排斥 Pod']],
 ];
+
+const FIRST_PAGE_IN_MINUTES = 3;
 
 const lessons = COURSE.filter(({ id }) => id !== FIRST_PAGE).map(
   ({ id }) => readLessonFolder(join(LESSONS, id)).lesson,
@@ -57,4 +66,11 @@ describe.each(['en', 'zh-CN'] as const)('in %s', (locale) => {
       expect(first).toEqual({ at: step, text: expect.stringContaining(explanation) });
     },
   );
+});
+
+test('the course takes less than an hour, and at least eight lessons have a task', () => {
+  expect(lessons.reduce((sum, { minutes }) => sum + minutes, FIRST_PAGE_IN_MINUTES)).toBeLessThan(60);
+  expect(
+    lessons.filter(({ steps }) => steps.some(({ kind }) => kind === 'try')).length,
+  ).toBeGreaterThanOrEqual(8);
 });

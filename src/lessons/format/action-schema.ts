@@ -14,6 +14,7 @@ import {
 import { convert, integer, oneOrMany, text } from '../../base/schema/values.ts';
 import { readClick } from '../../protocol/addons/dashboard.ts';
 import { type Fault, type FaultLink, SKEW_MAX_IN_SECONDS } from '../../protocol/fault.ts';
+import { withCourseApp } from '../course-app.ts';
 import type { LessonAction, UnlabeledAction } from './lesson.ts';
 
 /** An action other than a command may have any of these, and uses only its own. */
@@ -48,7 +49,10 @@ const atLeastOne = <T>(item: Schema<T>): Schema<readonly T[]> =>
 
 const names = atLeastOne(text);
 const amount = integer(1, 100_000);
-const COMMAND = { session: v.optional(text, 't1'), files: v.optional(dictionary(text), {}) };
+const COMMAND = {
+  session: v.optional(text, 't1'),
+  files: v.optional(dictionary(convert(text, withCourseApp)), {}),
+};
 
 const faults = (list: readonly Fault[]): UnlabeledAction => ({ kind: 'faults', faults: list });
 

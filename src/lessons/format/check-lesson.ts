@@ -38,7 +38,7 @@ export function checkCounterexample(scene: Lesson, lines: LinesOf): readonly Fil
 
 const inPlan = (text: string): FileProblem => ({ file: 'lesson.yaml', line: 1, text });
 
-function planProblems({ steps, goal }: Lesson): readonly FileProblem[] {
+function planProblems({ steps, goal, dial }: Lesson): readonly FileProblem[] {
   const count = (kind: LessonStep['kind']) => steps.filter((step) => step.kind === kind).length;
   const told = steps.flatMap((step) => [step, ...step.replaces]).map(({ text }) => text);
   const twice = told.find((text, i) => told.indexOf(text) !== i);
@@ -52,15 +52,26 @@ function planProblems({ steps, goal }: Lesson): readonly FileProblem[] {
     count('check') === 0 ? 'a lesson checks what was understood: add a step "check"' : '',
     goal.length === 0 ? 'a lesson has a goal: how the cluster is at its end' : '',
     twice === undefined ? '' : `two steps are called "${twice}"; each needs a text of its own`,
+    dialProblem(dial, steps),
     ...steps.map((_, i) => stepProblem(steps, i)),
     ...steps.map((step, i) => recallProblem(step, steps.slice(0, i))),
   ];
   return found.filter((text) => text !== '').map(inPlan);
 }
 
+const CAPTION_KINDS: readonly LessonStep['kind'][] = ['say', 'end'];
+
+function dialProblem(dial: Lesson['dial'], steps: readonly LessonStep[]): string {
+  const id = dial && 'subjects' in dial ? dial.step : undefined;
+  return id === undefined || steps.some(({ text, kind }) => text === id && CAPTION_KINDS.includes(kind))
+    ? ''
+    : `the dial is at "${id}", which is no "say" or "end" step`;
+}
+
 function recallProblem({ text, kind, recalls: id }: LessonStep, earlier: readonly LessonStep[]): string {
   if (id === undefined) return '';
-  if (kind !== 'end') return `"${text}" recalls a step, which only the last step can do`;
+  if (!CAPTION_KINDS.includes(kind))
+    return `"${text}" recalls a step, which only a "say" or "end" step can do`;
   return earlier.find((step) => step.text === id)?.subjects.some((subject) => subject.includes(':'))
     ? ''
     : `"${text}" recalls "${id}", which is no earlier step with a form`;

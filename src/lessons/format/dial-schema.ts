@@ -107,6 +107,7 @@ export function dialSchema(world: Schema<string>): Schema<Dial> {
       ...shared,
       run: list(byKey<DialStep>({ wait, ...ACTIONS }, 'first wins')),
       subjects: list(text),
+      step: v.optional(text),
       worlds: v.optional(list(world)),
     }),
     ({ start, ...fields }, report): Dial => {

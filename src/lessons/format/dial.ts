@@ -2,7 +2,7 @@
 import type { Counter, Experiment, Samples } from '../../protocol/experiment.ts';
 import type { LabStep } from '../../protocol/lab.ts';
 import { interpolateAction, toEngineAction } from './lesson-action.ts';
-import type { Dial, DialStep, PlotDial } from './lesson.ts';
+import type { Dial, DialStep, Lesson, LessonStep, PlotDial } from './lesson.ts';
 
 export const DIAL_TEXT = 'dial';
 export const dialTextId = (name: string): string => `${DIAL_TEXT}.${name}`;
@@ -67,3 +67,7 @@ export function figureOf({ figure, intervalInUs, run }: PlotDial, samples: Sampl
     }
   }
 }
+
+/** The step that has the slider of a dial with subjects. */
+export const dialStepOf = ({ dial, steps }: Lesson): LessonStep | undefined =>
+  dial && 'subjects' in dial ? (steps.find(({ text }) => text === dial.step) ?? steps.at(-1)) : undefined;

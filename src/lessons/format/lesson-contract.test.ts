@@ -137,7 +137,7 @@ test('both languages say the same things, shortly', () => {
   ]);
 });
 
-test('only the last step can recall a step, and only one with a form', () => {
+test('only a caption can recall a step, and only one with a form', () => {
   const recalling = (subject: string, id: string) =>
     problemsOf(
       YAML.replace(
@@ -150,7 +150,18 @@ test('only the last step can recall a step, and only one with a form', () => {
     '"e" recalls "typo", which is no earlier step with a form',
   );
   expect(recalling('kubectl', 'b')).toContain('"e" recalls "b"');
-  expect(recalling('recall:q', 'b')).toContain('"b" recalls a step, which only the last step can do');
+  expect(recalling('recall:q', 'b')).toContain('"b" recalls a step, which only a "say" or "end" step can do');
+});
+
+test('a dial can be at any caption', () => {
+  const dialAt = (step: string) =>
+    problemsOf(
+      `${YAML.replace('  - break: b', '  - say: s\n    wait: 1s\n  - break: b')}terms: [q]
+dial: { step: ${step}, values: [1, 2], run: [{ kubectl: "get pods {value}" }], subjects: [kubectl] }`,
+      `${EN}\n## s\n\nSo.\n\n## dial\n\nTry.\n\n## dial.setting\n\nName\n`,
+    );
+  expect([...dialAt('s'), ...dialAt('e')]).toEqual([]);
+  expect(dialAt('b')).toEqual(['x/lesson.yaml, line 1: the dial is at "b", which is no "say" or "end" step']);
 });
 
 test('where the reader is waited for there may be hints, and what they are to reach can be reached', () => {

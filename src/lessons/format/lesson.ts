@@ -72,6 +72,8 @@ interface DialRun {
 /** The scene shows these subjects at the end of the run. */
 export interface SceneDial extends DialRun {
   readonly subjects: readonly string[];
+  /** The ID of the step that has the slider, if that is not the last. */
+  readonly step?: string | undefined;
   /** One preset for each value, in place of `world`. */
   readonly worlds?: readonly string[] | undefined;
 }

@@ -60,7 +60,9 @@ function manifestOf(
     complain(unknownFileText(file, commands), 'manifest', 'file');
     return undefined;
   }
-  const read = readManifest(choice, content, command?.line ?? '');
+  // Of several commands on one line, the picture has room for the one that uses the file.
+  const line = command?.line.split('; ').findLast((part) => part.includes(file)) ?? command?.line;
+  const read = readManifest(choice, content, line ?? '');
   if ('file' in read) return read;
   for (const problem of read) complain(problem.text, 'manifest', ...problem.path);
   return undefined;

@@ -109,10 +109,16 @@ test.each(CHECKED.filter(({ lesson }) => MERGED_LESSONS.has(lesson)))(
 );
 
 test.each(CHECKED.filter(({ lesson }) => !MERGED_LESSONS.has(lesson)))(
-  'a released run of $lesson shows each step at about the same time, and reaches the end',
+  'a released run of $lesson shows each step at about the same time, and reaches its released end',
   async (run) => {
     const { lesson, moments } = await replay(run);
-    expect(moments.map(({ step }) => step.text)).toEqual(lesson.steps.map(({ text }) => text));
+    // A lesson of the course goes on with an exercise, which waits for its first action.
+    const lastReleased = lesson.steps.findLastIndex((step) =>
+      Object.keys(run.steps).some((id) => hasStepId(step, id)),
+    );
+    const added = lesson.steps.findIndex(({ isAdded }, i) => isAdded && i > lastReleased);
+    const reached = added < 0 ? lesson.steps : lesson.steps.slice(0, added);
+    expect(moments.map(({ step }) => step.text)).toEqual(reached.map(({ text }) => text));
     const slackInUs = (MOVED_BY_SECONDS[run.lesson] ?? 2) * 1_000_000;
     const isShownNear = (text: string, us: number) => {
       const i = moments.findIndex(({ step }) => hasStepId(step, text));

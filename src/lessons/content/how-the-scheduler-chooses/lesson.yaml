@@ -1,4 +1,4 @@
-minutes: 4
+minutes: 5
 number: 20
 topic: scheduling
 exams: [cka/workloads]
@@ -13,8 +13,7 @@ commands:
 docs: https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/
 renamed: { waiting: { now: cache, was: next } }
 goal:
-  - { object: pods/default/web, has: { status.phase: Running } }
-  - { object: "pods/default/{waiting}", has: { status.phase: Running } }
+  - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
 setup:
   - do:
       kubectl: apply -f first.yaml
@@ -114,7 +113,39 @@ steps:
     wrong: { node-1: less-room-now, node-3: full-now }
     subjects: [tracks, kube-scheduler, "pods/default/{waiting}", "field:spec.containers.0.resources.requests.cpu", "field:spec.nodeName"]
 
-  - end: that-is-how
+  - say: that-is-how
+    chapter: end
     replaces: [it-is-back]
     do: { heal: all }
+    until: { object: "pods/default/{waiting}", has: { status.phase: Running } }
     subjects: ["scheduling:choose", "pods/default/{waiting}"]
+
+  - say: back-to-your-app
+    added: yes
+    do:
+      kubectl: "delete pods --all; kubectl apply -f shop.yaml"
+      files: { shop.yaml: "@course-app before 3" }
+    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+    wait: 1s
+    app: shop.yaml
+
+  - try: request-cpu
+    hints: 1
+    manifest:
+      file: shop.yaml
+      object: Deployment/shop
+      fields: [spec.replicas]
+      blanks: [spec.template.spec.containers.0.resources.requests.cpu]
+    solution:
+      kubectl: apply -f shop.yaml
+      files: { shop.yaml: "@course-app after 3" }
+    checks:
+      - { text: a-fifth, object: deployments.apps/default/shop, has: { spec.template.spec.containers.0.resources.requests.cpu: 200m }, ready: yes }
+
+  - say: reserved
+    added: yes
+    until: { object: "pods/default/shop-*", has: { spec.containers.0.resources.requests.cpu: 200m, status.containerStatuses.0.ready: true }, count: 3 }
+    wait: 3s
+
+  - end: your-app
+    app: shop.yaml

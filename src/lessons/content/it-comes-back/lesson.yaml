@@ -1,4 +1,4 @@
-minutes: 2
+minutes: 4
 number: 3
 topic: workloads
 exams: [cka/workloads]
@@ -13,7 +13,7 @@ commands:
   - kubectl delete deployment shop
 docs: https://kubernetes.io/docs/concepts/architecture/controller/
 goal:
-  - { object: "pods/default/shop-*", has: { status.phase: Running }, count: 3 }
+  - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
 setup:
   - do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
     until: { object: deployments.apps/default/shop }
@@ -93,7 +93,37 @@ steps:
     wait: 5s
     subjects: ["reconcile:deployments.apps/default/shop"]
 
-  - end: it-counts-again
+  - say: it-counts-again
+    chapter: end
     replaces: [{ step: catches-up, numbered: no }]
     do: { heal: all }
+    until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 3 }
     subjects: ["reconcile:deployments.apps/default/shop"]
+
+  - say: really-gone
+    added: yes
+    do: { kubectl: delete deployment shop }
+    until: { gone: "pods/default/shop-*" }
+    wait: 1s
+    subjects: [kubectl, "nodes/node-*"]
+
+  - try: write-a-deployment
+    hints: 1
+    manifest:
+      file: shop.yaml
+      object: Deployment/shop
+      blanks: [spec.replicas, spec.template.spec.containers.0.image]
+    solution:
+      kubectl: apply -f shop.yaml
+      files: { shop.yaml: "@course-app after 2" }
+    checks:
+      - { text: three-replicas, object: deployments.apps/default/shop, has: { spec.replicas: 3 } }
+      - { text: right-image, object: deployments.apps/default/shop, has: { spec.template.spec.containers.0.image: "nginx:1.27" }, ready: yes }
+
+  - say: from-a-file
+    added: yes
+    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+    wait: 1s
+
+  - end: your-app
+    app: shop.yaml

@@ -1,4 +1,4 @@
-minutes: 3
+minutes: 5
 number: 27
 topic: workloads
 exams: [cka/workloads]
@@ -14,7 +14,9 @@ commands:
 docs: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
 world: standard+metrics
 goal:
-  - { object: deployments.apps/default/shop }
+  - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+  - { object: deployments.apps/default/db, has: { status.readyReplicas: 1 } }
+  - { object: horizontalpodautoscalers.autoscaling/default/shop }
 setup:
   - do:
       kubectl: apply -f shop.yaml
@@ -93,10 +95,45 @@ steps:
     until: { object: horizontalpodautoscalers.autoscaling/default/shop, has: { status.conditions.1.status: "False" } }
     subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop"]
 
-  - end: a-loop-over-numbers
+  - say: a-loop-over-numbers
+    chapter: end
     subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop"]
 
+  - say: back-to-your-app
+    added: yes
+    do:
+      kubectl: "delete hpa shop; kubectl scale -n kube-system deploy/metrics-server --replicas=1; kubectl apply -f shop.yaml"
+      files: { shop.yaml: "@course-app before 11" }
+    until: { object: "pods/default/shop-*", has: { spec.containers.0.name: nginx, status.containerStatuses.0.ready: true }, count: 3 }
+    wait: 30s
+    app: shop.yaml
+
+  - try: write-an-hpa
+    added: yes
+    do: { traffic: "http://192.0.2.10:30080/", per-second: 0 }
+    hints: 1
+    manifest:
+      file: shop.yaml
+      object: HorizontalPodAutoscaler
+      fields: [spec.minReplicas]
+      blanks: [spec.maxReplicas, spec.metrics.0.resource.target.averageUtilization]
+    solution:
+      kubectl: apply -f shop.yaml
+      files: { shop.yaml: "@course-app after 11" }
+    checks:
+      - { text: up-to-ten, object: horizontalpodautoscalers.autoscaling/default/shop, has: { spec.maxReplicas: 10 } }
+      - { text: half-used, object: horizontalpodautoscalers.autoscaling/default/shop, has: { spec.metrics.0.resource.target.averageUtilization: 50 } }
+
+  - say: in-charge
+    added: yes
+    until: { object: horizontalpodautoscalers.autoscaling/default/shop, has: { status.currentReplicas: 3 } }
+    wait: 45s
+
+  - end: your-app
+    app: shop.yaml
+
 dial:
+  step: a-loop-over-numbers
   values: [30, 50, 70, 100, 150]
   start: 50
   world: standard+fast-metrics

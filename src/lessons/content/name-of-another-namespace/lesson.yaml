@@ -1,4 +1,4 @@
-minutes: 2
+minutes: 4
 number: 31
 topic: networking
 exams: [cka/networking, ckad/networking]
@@ -13,7 +13,8 @@ commands:
   - kubectl exec POD -- nslookup kubernetes.default.svc.cluster.local
 docs: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
 goal:
-  - { object: pods/default/visitor, has: { status.phase: Running } }
+  - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+  - { object: deployments.apps/default/db, has: { status.readyReplicas: 1 } }
 setup:
   - do:
       kubectl: apply -f bakery.yaml
@@ -104,5 +105,37 @@ steps:
     until: { prints: "Welcome to nginx" }
     subjects: ["dns:pods/default/visitor", services/bakery/bread, pods/bakery/baker, pods/default/visitor]
 
-  - end: three-ends
+  - say: three-ends
+    chapter: end
     subjects: ["dns:pods/default/visitor", services/bakery/bread, pods/bakery/baker, pods/default/visitor]
+
+  - say: back-to-your-app
+    added: yes
+    do:
+      kubectl: apply -f shop.yaml
+      files: { shop.yaml: "@course-app before 6" }
+    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+    wait: 3s
+    app: shop.yaml
+
+  - try: name-the-db
+    hints: 1
+    manifest:
+      file: shop.yaml
+      object: Deployment/shop
+      fields: [spec.template.spec.containers.0.env.0.name]
+      blanks: [spec.template.spec.containers.0.env.0.value]
+    solution:
+      kubectl: apply -f shop.yaml
+      files: { shop.yaml: "@course-app after 6" }
+    checks:
+      - { text: from-default, run: "kubectl exec visitor -- nc -z -w 3 $(kubectl get deployment shop -o jsonpath='{.spec.template.spec.containers[0].env[0].value}') 6379" }
+      - { text: from-bakery, run: "kubectl exec -n bakery baker -- nc -z -w 3 $(kubectl get deployment shop -o jsonpath='{.spec.template.spec.containers[0].env[0].value}') 6379" }
+
+  - say: by-name
+    added: yes
+    until: { object: "pods/default/shop-*", has: { spec.containers.0.env.0.name: DB_HOST, status.containerStatuses.0.ready: true }, count: 3 }
+    wait: 3s
+
+  - end: your-app
+    app: shop.yaml

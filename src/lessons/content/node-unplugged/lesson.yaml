@@ -1,4 +1,4 @@
-minutes: 3
+minutes: 4
 number: 37
 topic: nodes
 exams: [cka/troubleshooting, cka/networking]
@@ -13,8 +13,8 @@ commands:
   - kubectl get pod POD -o jsonpath='{.spec.tolerations}'
 docs: https://kubernetes.io/docs/concepts/architecture/nodes/
 goal:
-  - { object: nodes/node-1, has: { status.conditions.3.status: "True" } }
-  - { object: "pods/default/shop-*", count: 3 }
+  - { object: "pods/default/shop-*", has: { spec.containers.0.image: "nginx:1.28", status.containerStatuses.0.ready: true }, count: 3 }
+  - { object: deployments.apps/default/db, has: { status.readyReplicas: 1 } }
 setup:
   - do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
@@ -84,11 +84,27 @@ steps:
     wait: 20s
     subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1", "with:command="]
 
-  - end: it-stays-there
+  - say: it-stays-there
+    chapter: end
     until: { gone: "pods/default/{pod}" }
     subjects: [deployments.apps/default/shop, nodes/node-1, "time:nodes/node-1", "with:command="]
 
+  - say: add-metrics
+    added: yes
+    do: { kubectl: "apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml" }
+    until: { object: deployments.apps/kube-system/metrics-server, has: { status.readyReplicas: 1 } }
+    subjects: [kubectl, "pods/kube-system/metrics-server-*"]
+
+  - end: your-app
+    added: yes
+    do:
+      kubectl: apply -f shop.yaml
+      files: { shop.yaml: "@course-app after 12" }
+    wait: 90s
+    app: shop.yaml
+
 dial:
+  step: it-stays-there
   values: [0, 30, 60, 120, 300]
   start: 300
   setup:

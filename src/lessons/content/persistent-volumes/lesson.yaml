@@ -1,4 +1,4 @@
-minutes: 4
+minutes: 5
 number: 24b
 topic: workloads
 exams: [cka/storage, ckad/design]
@@ -12,7 +12,9 @@ commands:
   - kubectl describe pvc NAME
 docs: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
 goal:
-  - { gone: persistentvolumeclaims/default/db-data }
+  - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+  - { object: deployments.apps/default/db, has: { status.readyReplicas: 1 } }
+  - { object: persistentvolumeclaims/default/db-data, has: { status.phase: Bound } }
 setup:
   - do:
       kubectl: apply -f data.yaml
@@ -105,10 +107,42 @@ steps:
     until: { gone: "persistentvolumes/*" }
     subjects: ["storage:persistentvolumeclaims/default/db-data"]
 
-  - end: claim-owns-the-data
+  - say: claim-owns-the-data
+    chapter: end
     subjects: ["storage:persistentvolumeclaims/default/db-data"]
 
+  - say: in-your-app
+    added: yes
+    do:
+      kubectl: "uncordon {node}; kubectl apply -f shop.yaml"
+      files: { shop.yaml: "@course-app before 9" }
+    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+    wait: 5s
+    manifest: { file: shop.yaml, object: PersistentVolumeClaim, fields: [spec.accessModes.0, spec.resources.requests.storage] }
+
+  - try: mount-the-claim
+    hints: 1
+    manifest:
+      file: shop.yaml
+      object: Deployment/db
+      blanks: [spec.template.spec.containers.0.volumeMounts.0.mountPath, spec.template.spec.volumes.0.persistentVolumeClaim.claimName]
+    solution:
+      kubectl: apply -f shop.yaml
+      files: { shop.yaml: "@course-app after 9" }
+    checks:
+      - { text: uses-the-claim, object: deployments.apps/default/db, has: { spec.template.spec.volumes.0.persistentVolumeClaim.claimName: db-data } }
+      - { text: at-data, object: deployments.apps/default/db, has: { spec.template.spec.containers.0.volumeMounts.0.mountPath: /data }, ready: yes }
+
+  - say: bound
+    added: yes
+    until: { object: "pods/default/db-*", has: { spec.volumes.0.name: data, status.containerStatuses.0.ready: true }, count: 1 }
+    wait: 1s
+
+  - end: your-app
+    app: shop.yaml
+
 dial:
+  step: claim-owns-the-data
   values: [Delete, Retain]
   start: Retain
   setup:

@@ -1,4 +1,4 @@
-minutes: 3
+minutes: 5
 number: 9b
 topic: workloads
 exams: [cka/workloads, ckad/observability, ckad/networking]
@@ -12,7 +12,8 @@ commands:
   - kubectl get events --field-selector reason=Unhealthy
 docs: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#define-readiness-probes
 goal:
-  - { object: "pods/default/shop-*", has: { status.containerStatuses.0.ready: true }, count: 3 }
+  - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+  - { object: deployments.apps/default/db, has: { status.readyReplicas: 1 } }
 setup:
   - do:
       kubectl: apply -f shop.yaml
@@ -126,8 +127,41 @@ steps:
     wait: 4s
     subjects: ["probes:services/default/shop", "hide:healthy"]
 
-  - end: out-or-anew
+  - say: out-or-anew
+    chapter: end
     replaces: [{ step: ready-again, numbered: no }]
-    until: { object: "pods/default/{next}", has: { status.containerStatuses.0.restartCount: 1 } }
+    until: { object: "pods/default/{next}", has: { status.containerStatuses.0.restartCount: 1, status.containerStatuses.0.ready: true } }
     wait: 6s
     subjects: ["probes:services/default/shop", "hide:healthy"]
+
+  - say: in-your-app
+    added: yes
+    do:
+      kubectl: apply -f shop.yaml
+      files: { shop.yaml: "@course-app before 7" }
+    until: { object: "pods/default/shop-*", has: { spec.containers.0.name: nginx, status.containerStatuses.0.ready: true }, count: 3 }
+    wait: 3s
+    manifest: { file: shop.yaml, object: Deployment/shop, fields: [spec.template.spec.containers.0.readinessProbe.httpGet.path, spec.template.spec.containers.0.readinessProbe.httpGet.port] }
+
+  - try: probe-the-db
+    added: yes
+    do: { traffic: "http://192.0.2.10:30080/", per-second: 0 }
+    hints: 1
+    manifest:
+      file: shop.yaml
+      object: Deployment/db
+      blanks: [spec.template.spec.containers.0.readinessProbe.tcpSocket.port, spec.template.spec.containers.0.readinessProbe.periodSeconds]
+    solution:
+      kubectl: apply -f shop.yaml
+      files: { shop.yaml: "@course-app after 7" }
+    checks:
+      - { text: right-port, object: deployments.apps/default/db, has: { spec.template.spec.containers.0.readinessProbe.tcpSocket.port: 6379 }, ready: yes }
+      - { text: every-five, object: deployments.apps/default/db, has: { spec.template.spec.containers.0.readinessProbe.periodSeconds: 5 } }
+
+  - say: probed
+    added: yes
+    until: { object: "pods/default/db-*", has: { spec.containers.0.readinessProbe.periodSeconds: 5, status.containerStatuses.0.ready: true }, count: 1 }
+    wait: 1s
+
+  - end: your-app
+    app: shop.yaml

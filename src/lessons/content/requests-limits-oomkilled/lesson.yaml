@@ -1,4 +1,4 @@
-minutes: 4
+minutes: 5
 number: 21b
 topic: nodes
 exams: [cka/workloads, cka/troubleshooting, ckad/configuration]
@@ -13,8 +13,8 @@ commands:
   - kubectl get pod POD -o jsonpath='{.status.qosClass}'
 docs: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
 goal:
-  - { object: pods/default/cache, has: { status.phase: Running } }
-  - { object: pods/default/no-limit, has: { status.reason: Evicted } }
+  - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+  - { object: deployments.apps/default/db, has: { status.readyReplicas: 1 } }
 setup:
   - do:
       kubectl: apply -f cache.yaml
@@ -117,10 +117,42 @@ steps:
     until: { prints: no-limit }
     subjects: ["memory:nodes/node-1"]
 
-  - end: summary
+  - say: summary
+    chapter: end
     subjects: ["memory:nodes/node-1"]
 
+  - say: back-to-your-app
+    added: yes
+    do:
+      kubectl: "delete pods --all --now; kubectl apply -f shop.yaml"
+      files: { shop.yaml: "@course-app before 8" }
+    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+    wait: 5s
+    app: shop.yaml
+
+  - try: limit-the-db
+    hints: 1
+    manifest:
+      file: shop.yaml
+      object: Deployment/db
+      blanks: [spec.template.spec.containers.0.resources.requests.memory, spec.template.spec.containers.0.resources.limits.memory]
+    solution:
+      kubectl: apply -f shop.yaml
+      files: { shop.yaml: "@course-app after 8" }
+    checks:
+      - { text: reserves, object: deployments.apps/default/db, has: { spec.template.spec.containers.0.resources.requests.memory: 64Mi } }
+      - { text: is-capped, object: deployments.apps/default/db, has: { spec.template.spec.containers.0.resources.limits.memory: 128Mi }, ready: yes }
+
+  - say: capped
+    added: yes
+    until: { object: "pods/default/db-*", has: { spec.containers.0.resources.limits.memory: 128Mi, status.containerStatuses.0.ready: true }, count: 1 }
+    wait: 1s
+
+  - end: your-app
+    app: shop.yaml
+
 dial:
+  step: summary
   values: [128Mi, 256Mi, 384Mi, 512Mi]
   start: 256Mi
   run:

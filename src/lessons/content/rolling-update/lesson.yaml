@@ -1,4 +1,4 @@
-minutes: 3
+minutes: 4
 number: 11
 topic: workloads
 exams: [cka/workloads, ckad/design, ckad/deployment]
@@ -13,8 +13,8 @@ commands:
   - kubectl rollout undo deployment/shop
 docs: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
 goal:
-  - { object: "pods/default/shop-*", has: { status.phase: Running, spec.containers.0.image: "nginx:1.28" }, count: 3 }
-  - { object: "pods/default/shop-*", has: { spec.containers.0.image: "ngnix:*" }, count: 0 }
+  - { object: "pods/default/shop-*", has: { spec.containers.0.name: nginx, status.containerStatuses.0.ready: true }, count: 3 }
+  - { object: deployments.apps/default/db, has: { status.readyReplicas: 1 } }
 setup:
   - do:
       kubectl: apply -f shop.yaml
@@ -121,10 +121,21 @@ steps:
       has: { spec.template.spec.containers.0.image: "nginx:1.28", status.updatedReplicas: 3, status.readyReplicas: 3, status.replicas: 3 }
     subjects: ["rollout:deployments.apps/default/shop"]
 
-  - end: back-again
+  - say: back-again
+    chapter: end
+    until: { object: "pods/default/shop-*", has: { spec.containers.0.image: "ngnix:*" }, count: 0 }
     subjects: ["rollout:deployments.apps/default/shop"]
 
+  - end: your-app
+    added: yes
+    do:
+      kubectl: apply -f shop.yaml
+      files: { shop.yaml: "@course-app after 10" }
+    wait: 3s
+    app: shop.yaml
+
 dial:
+  step: back-again
   values: [1, 2, 3, 6]
   setup:
     - kubectl: apply -f shop.yaml

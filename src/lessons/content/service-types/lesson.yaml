@@ -1,4 +1,4 @@
-minutes: 4
+minutes: 6
 world: standard+cloud
 number: 7c
 topic: networking
@@ -13,7 +13,9 @@ commands:
   - kubectl get nodes -o wide
 docs: https://kubernetes.io/docs/concepts/services-networking/service/
 goal:
-  - { object: services/default/shop, has: { spec.type: LoadBalancer } }
+  - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+  - { object: deployments.apps/default/db, has: { status.readyReplicas: 1 } }
+  - { object: services/default/db }
 setup:
   - do:
       kubectl: apply -f shop.yaml
@@ -113,6 +115,46 @@ steps:
     until: { requests: "200", count: 50 }
     subjects: ["entrance:types", "entrance:stream", nodes/node-1]
 
-  - end: summary
+  - say: summary
+    chapter: end
     wait: 3s
     subjects: ["recall:load-balancer"]
+
+  - say: power-on
+    added: yes
+    do: { heal: all }
+    wait: 8s
+    subjects: ["entrance:types", "entrance:stream", nodes/node-1]
+
+  - say: in-your-app
+    added: yes
+    do:
+      kubectl: "delete deployment/shop service/shop; kubectl apply -f shop.yaml"
+      files: { shop.yaml: "@course-app before 5" }
+    until: { object: deployments.apps/default/db, has: { status.readyReplicas: 1 } }
+    wait: 5s
+    manifest: { file: shop.yaml, object: Service/shop, fields: [spec.type, spec.selector.app, spec.ports.0.port, spec.ports.0.targetPort] }
+
+  - try: write-a-service
+    added: yes
+    do: { traffic: "http://{externalIp}/", per-second: 0 }
+    hints: 1
+    manifest:
+      file: shop.yaml
+      object: Service/db
+      fields: [spec.ports.0.port]
+      blanks: [spec.selector.app, spec.ports.0.targetPort]
+    solution:
+      kubectl: apply -f shop.yaml
+      files: { shop.yaml: "@course-app after 5" }
+    checks:
+      - { text: selects-db, object: services/default/db, has: { spec.selector.app: db }, endpoints: 1 }
+      - { text: db-answers, run: "kubectl exec client -- nc -z -w 3 $(kubectl get service db -o jsonpath='{.spec.clusterIP}') 6379" }
+
+  - say: it-answers
+    added: yes
+    until: { object: services/default/db }
+    wait: 3s
+
+  - end: your-app
+    app: shop.yaml

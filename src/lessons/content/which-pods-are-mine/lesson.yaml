@@ -1,4 +1,4 @@
-minutes: 3
+minutes: 5
 number: 5
 topic: workloads
 exams: [cka/workloads, ckad/design]
@@ -13,7 +13,8 @@ commands:
   - kubectl get replicasets -o wide
 docs: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
 goal:
-  - { object: "pods/default/*", has: { metadata.labels.app: shop, status.phase: Running }, count: 3 }
+  - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+  - { object: deployments.apps/default/db, has: { status.readyReplicas: 1 } }
 setup:
   - do:
       kubectl: apply -f shop.yaml
@@ -83,6 +84,37 @@ steps:
     wait: 3s
     subjects: ["selector:replicasets.apps/default/shop"]
 
-  - end: only-the-label
+  - say: only-the-label
+    chapter: end
     until: { gone: "pods/default/{manual}" }
     subjects: ["recall:taken-and-deleted"]
+
+  - say: in-your-app
+    added: yes
+    do:
+      kubectl: "delete replicaset shop; kubectl apply -f shop.yaml"
+      files: { shop.yaml: "@course-app before 4" }
+    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+    wait: 1s
+    manifest: { file: shop.yaml, fields: [spec.selector.matchLabels.app, spec.template.metadata.labels.app] }
+
+  - try: label-the-db
+    hints: 1
+    manifest:
+      file: shop.yaml
+      object: Deployment/db
+      fields: [spec.template.spec.containers.0.image]
+      blanks: [spec.selector.matchLabels.app, spec.template.metadata.labels.app]
+    solution:
+      kubectl: apply -f shop.yaml
+      files: { shop.yaml: "@course-app after 4" }
+    checks:
+      - { text: own-label, object: deployments.apps/default/db, has: { spec.template.metadata.labels.app: db }, ready: yes }
+
+  - say: told-apart
+    added: yes
+    until: { object: deployments.apps/default/db, has: { status.readyReplicas: 1 } }
+    wait: 1s
+
+  - end: your-app
+    app: shop.yaml

@@ -8,15 +8,15 @@ import { useText } from '../../kit/i18n.ts';
 import { saveFile } from '../../kit/save-file.ts';
 import { tryLessonByHand } from '../../lesson-state/lesson-lifecycle.ts';
 import { directionOf } from '../../lesson-state/step-subjects.ts';
-import { asLessonStep } from '../../narration/story-step.ts';
 import { exhibitsOf } from '../../session/canvas.ts';
-import { useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
-import { DialPicture, DialSlider } from '../dial/scene-dial.tsx';
+import { useSession, useSessionState } from '../../session/hooks.ts';
+import { DialPicture } from '../dial/scene-dial.tsx';
 import type { DialRuns } from '../dial/use-dial-runs.ts';
 import '../exhibits/texts.ts';
 import { Callout } from './callout.tsx';
 import css from './player.module.css';
 import { directView, summaryStateOf } from './direct-view.ts';
+import { RecapControls } from './recap.tsx';
 
 interface ClosingProps {
   readonly lesson: Lesson;
@@ -41,7 +41,6 @@ export function Closing({ lesson, moment, runs, isSolved }: ClosingProps) {
   const t = useText();
   const session = useSession();
   const isSummary = useSessionState((state) => exhibitsOf(state)[0]?.kind === 'summary');
-  const recalled = asLessonStep(useStoryStep())?.recalled?.position.step ?? 0;
   const toggle = () => {
     directView(session, lesson, isSummary ? moment : undefined, moment);
     if (!isSummary) session.set(summaryStateOf(session.state.canvas, lesson));
@@ -55,10 +54,7 @@ export function Closing({ lesson, moment, runs, isSolved }: ClosingProps) {
             {t('lesson-aids.reached', { n: moment.actsTaken })}
           </p>
         )}
-        {runs && !isSummary && <DialSlider {...{ lesson, runs }} />}
-        {recalled > 0 && !isSummary && !lesson.dial && (
-          <p className={css.recalled}>{t('lessons.closing.recalled', { step: recalled })}</p>
-        )}
+        {!isSummary && <RecapControls {...{ lesson, runs }} />}
         <DownloadButton moment={moment} />
         {lesson.summary.terms.length > 0 && (
           <Button look="quiet" icon={isSummary ? Image : BookOpen} onClick={toggle}>

@@ -3,6 +3,7 @@ import { Undo2, X } from 'lucide-react';
 import { Fragment, type RefObject, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { lessonCards } from '../../../lessons/catalog.ts';
+import { dialStepOf } from '../../../lessons/format/dial.ts';
 import { hasBlanks } from '../../../lessons/format/has-blanks.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -15,6 +16,7 @@ import { SubjectHighlight } from '../../widgets/subjects/subject-highlight.tsx';
 import { type DialRuns, useDialRuns } from '../dial/use-dial-runs.ts';
 import { FillInCallout } from './fill-in-callout.tsx';
 import { ManifestControls } from './manifest-controls.tsx';
+import { Recap } from './recap.tsx';
 import { Closing } from './closing.tsx';
 import { SetupNote } from './setup-note.tsx';
 import { StepCommand } from './step-command.tsx';
@@ -39,7 +41,7 @@ import { useLessonPlayer } from './running-lesson.ts';
 import { GoalReached, YourTurn } from './your-turn.tsx';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
-/** A dial's runs are computed during the last steps, so that it answers at once. */
+/** A dial's runs are computed during the steps before it, so that it answers at once. */
 const DIAL_LEAD_IN_STEPS = 3;
 
 /** What a running lesson lays over the map: its question, the places that answer it, the way out. */
@@ -91,7 +93,10 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
   const captioned = asLessonStep(useStoryStep())?.position.step;
   const isReplaying = useSessionState((state) => state.replay !== null);
   const step = moment === undefined ? 0 : lesson.steps.indexOf(moment.step) + 1;
-  const runs = useDialRuns(lesson, step >= lesson.steps.length - DIAL_LEAD_IN_STEPS);
+  const dialStep = dialStepOf(lesson);
+  const dialAt = lesson.steps.findIndex((one) => one === dialStep) + 1;
+  const dialRuns = useDialRuns(lesson, step >= dialAt - DIAL_LEAD_IN_STEPS && step <= dialAt);
+  const runs = step === dialAt ? dialRuns : undefined;
   useEffect(() => {
     if (step === 0) return;
     updatePlace(session, 'lesson', { step });
@@ -154,6 +159,7 @@ function AtMoment({
   }
   if (step.kind === 'end' && step.subjects.length > 0)
     return <Closing lesson={played.lesson} {...{ moment, runs, isSolved }} />;
+  if (runs !== undefined || step.recalls !== undefined) return <Recap lesson={played.lesson} runs={runs} />;
   if (isSolved) return <GoalReached {...{ moment }} />;
   if (step.kind === 'break') return <LessonFaultButtons {...{ played, moment }} />;
   if (hasBlanks(step)) return <FillInCallout {...{ played, moment }} />;

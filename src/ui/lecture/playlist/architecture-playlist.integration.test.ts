@@ -37,7 +37,7 @@ test('no range of steps ends between a prediction and its answer', async () => {
       steps.map(({ text }) => text),
       item.lesson,
     ).toEqual(expect.arrayContaining(answersAt));
-    expect(steps.at(-1)?.kind, item.lesson).not.toBe('predict');
+    expect(steps.at(-1)?.chapter, item.lesson).not.toBe('predict');
   }
 });
 

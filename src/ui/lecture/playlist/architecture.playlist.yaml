@@ -130,7 +130,7 @@ items:
         指出新 Pod 的名称：它和被删除的那个不同。
 
         常见误解：Kubernetes 会重启或迁移被删除的 Pod。其实是 ReplicaSet 控制器另建了一个。
-  - { lesson: it-comes-back, from: it-counts-again }
+  - { lesson: it-comes-back, from: it-counts-again, to: it-counts-again }
 
   - lesson: how-the-scheduler-chooses
     from: your-guess
@@ -153,7 +153,7 @@ items:
         提问：“如果没有节点通过过滤呢？”Pod 会保持 Pending，除非它能抢占优先级更低的 Pod。
 
         常见误解：调度器看的是 CPU 实际用量。它累加的是 requests，所以空闲的节点也可能已经排满。
-  - { lesson: how-the-scheduler-chooses, from: that-is-how }
+  - { lesson: how-the-scheduler-chooses, from: that-is-how, to: that-is-how }
 
   - lesson: when-a-write-is-safe
     from: sent-to-all
@@ -296,7 +296,7 @@ items:
         提问：为什么写短名称就够了？Pod 的搜索域会自动补上它所在的命名空间和 svc.cluster.local。
 
         常见误解：域名解析要经过 API 服务器。CoreDNS 监视 Service，直接用内存中的数据应答。
-  - { lesson: name-of-another-namespace, from: three-ends }
+  - { lesson: name-of-another-namespace, from: three-ends, to: three-ends }
 
   - lesson: kube-proxy-stopped
     from: rules-written

@@ -22,7 +22,7 @@ function labelsOf(
   if (item.kind !== 'lesson' || lesson === null) return whole;
   const [first, last] = stepRangeOf(item, lesson);
   if (first < 0 || last < first || last - first === lesson.steps.length - 1) return whole;
-  const isSummary = first === last && lesson.steps[first]?.kind === 'end';
+  const isSummary = first === last && lesson.steps[first]?.chapter === 'end';
   return {
     title: continues ? t(isSummary ? 'playlist.row.summary' : 'playlist.row.continued') : whole.title,
     detail:

@@ -1,0 +1,52 @@
+/** Each task of the course says why a typical mistake fails, and then accepts the right answer. */
+import { expect, test, vi } from 'vitest';
+import { openLesson } from '../../../src/lessons/catalog.ts';
+import { hasBlanks } from '../../../src/lessons/format/has-blanks.ts';
+import type { LessonMoment } from '../../../src/lessons/format/lesson-moment.ts';
+import type { Lesson } from '../../../src/lessons/format/lesson.ts';
+import { readRecord } from '../../../src/ui/forms/api/manifest/read-record.ts';
+import { loadCatalog } from '../../../src/ui/kit/catalog.ts';
+import { translatorFor } from '../../../src/ui/kit/i18n.ts';
+import { answerStatus } from '../../../src/ui/learn/fill-in/answer-status.ts';
+import { runLesson } from '../../../src/ui/learn/player/testing/run-lesson.ts';
+
+type Values = readonly string[];
+
+const TASKS: readonly (readonly [lesson: string, mistake: Values, reason: RegExp, answer: Values])[] = [
+  ['it-comes-back', ['3', 'nginx'], /image` is `nginx`/, ['3', 'nginx:1.27']],
+  ['how-the-scheduler-chooses', ['200'], /cpu` is `200`/, ['0.2']],
+  ['which-pods-are-mine', ['db', 'shop'], /`?selector'? does not match template/, ['db', 'db']],
+  ['service-types', ['db', '80'], /Nothing listens on port `80`/, ['db', '6379']],
+  ['name-of-another-namespace', ['db'], /from-bakery.*bad address/, ['db.default.svc.cluster.local']],
+  ['readiness-takes-a-pod-out', ['80', '5'], /port` is `80`/, ['6379', '5']],
+  ['requests-limits-oomkilled', ['128Mi', '64Mi'], /less than or equal to memory limit/, ['64Mi', '128Mi']],
+  ['persistent-volumes', ['/data', 'data'], /no PersistentVolumeClaim `data`/, ['/data', 'db-data']],
+  ['more-people-more-pods', ['10', '5'], /averageUtilization` is `5`/, ['10', '50']],
+];
+
+test.each(TASKS)('%s', async (id, mistake, reason, right) => {
+  await loadCatalog('en');
+  const t = translatorFor('en');
+  const lesson = (await openLesson(id)) as Lesson;
+  const until = lesson.steps.find(hasBlanks)?.text ?? '';
+  const { session, played } = await runLesson(lesson, 'step', { until });
+  const moments = () => played.reading.progress(session.wholeTrace).moments;
+  const moment = moments().at(-1) as LessonMoment;
+  const apply = async (values: Values) => {
+    for (const [i, value] of values.entries()) played.fillIns.type(moment, i, value);
+    await played.fillIns.apply(moment);
+    await played.fillIns.showEffects(moment);
+    const [answer, { manifest }] = [played.fillIns.store.getState()[until], moment.step];
+    if (answer === undefined || manifest === undefined) throw new Error('There is no task.');
+    const record = readRecord(session.trace, session.playhead.us, manifest, { ...answer, checks: [] });
+    return answerStatus(answer, record, (check) => check, t)
+      .map(t.say)
+      .join(' ');
+  };
+  const said = await apply(mistake);
+  expect(said).toMatch(reason);
+  expect(moments().at(-1)?.step.text).toBe(until);
+  expect(await apply(right)).toBe('All checks passed.');
+  await session.waitForFrontier(session.playhead.us + 60_000_000);
+  await vi.waitFor(() => expect(moments().at(-1)?.step.kind).toBe('end'));
+});
