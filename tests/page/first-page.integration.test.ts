@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { COURSE } from '../../src/lessons/course.ts';
 import { openPage, TestBrowser } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { expectPlace } from './support/places.ts';
@@ -41,6 +42,21 @@ test('the first page plays a Pod to Running, and hands its cluster to the Playgr
     ),
   );
   expect(page.workers.filter(({ isTerminated }) => !isTerminated)).toHaveLength(1);
+});
+
+test('the first page ends by explaining its switches, and leads to lesson 2', async () => {
+  const page = await new TestBrowser(WITHOUT_MOTION).open('/');
+  await button(page, 'Run your first Pod').click();
+  await expect(sceneOf(page)).toHaveAttribute('data-motion', 'request');
+  for (const motion of TO_THE_END.split(' ')) {
+    await page.keyboard.press('ArrowRight');
+    await expect(sceneOf(page)).toHaveAttribute('data-motion', motion);
+  }
+  await expect(page.getByRole('region', { name: 'What happens and why' })).toContainText(
+    /A taint keeps out .* a cordon keeps out/,
+  );
+  await button(page, 'Next lesson').click();
+  await expect(page.locator('[data-lesson-id][data-step]')).toHaveAttribute('data-lesson-id', COURSE[1].id);
 });
 
 test('the steps have distinct names and one tab stop', async () => {
