@@ -19,6 +19,8 @@ import {
 } from './edit-draft.ts';
 import css from './lesson-editor.module.css';
 import { previewStep, StepViewFields } from './step-view-fields.tsx';
+import { checkTextsOf } from './step-manifest.ts';
+import { StepManifestFields } from './step-manifest-fields.tsx';
 import { TextAreaField } from './text-area-field.tsx';
 
 interface Props {
@@ -84,10 +86,10 @@ export function StepCard(props: Props) {
         value={said.why}
         onChange={(why) => onChange(withStepText(draft, locale, id, { why }))}
       />
-      {buttonsOf(step).map((text) => (
+      {labelledTextsOf(step).map(([label, text]) => (
         <TextAreaField
           key={text}
-          label={t('maker.button')}
+          label={t(label)}
           value={draftTextsOf(draft, locale).said[text]?.what ?? ''}
           onChange={(what) => onChange(withStepText(draft, locale, text, { what }))}
         />
@@ -100,6 +102,7 @@ export function StepCard(props: Props) {
         />
       )}
       <StepViewFields step={step} forms={forms} onChange={(next) => onChange(withStep(draft, at, next))} />
+      <StepManifestFields step={step} onChange={(next) => onChange(withStep(draft, at, next))} />
       <div className={css.fields}>
         <OptionalText {...props} id={`${id}.notes`} label={t('maker.notes')} />
         <OptionalText {...props} id={`${id}.name`} label={t('maker.stepName')} />
@@ -150,6 +153,11 @@ function StepAction({ step }: { readonly step: DraftStep }) {
 function buttonsOf({ offer }: DraftStep): readonly string[] {
   return Array.isArray(offer) ? (offer as readonly DraftStep[]).map(({ text }) => String(text)) : [];
 }
+
+const labelledTextsOf = (step: DraftStep) => [
+  ...buttonsOf(step).map((text) => ['maker.button', text] as const),
+  ...checkTextsOf(step).map((text) => ['maker.checkLabel', text] as const),
+];
 
 interface OfStep extends Props {
   readonly step: DraftStep;
