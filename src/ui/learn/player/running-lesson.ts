@@ -8,6 +8,7 @@ import { type ClusterChange, onClusterChange } from '../../session/places/cluste
 import { goTo } from '../../session/places/navigator.ts';
 import { continueInPlayground } from '../../session/places/open-cluster.ts';
 import type { Session } from '../../session/session.ts';
+import { keepTypedAnswers } from '../fill-in/typed-answers.ts';
 import { pendingVerdict } from './pending-verdict.ts';
 import { type LessonPlayer, playLesson, type PlayLessonOptions } from './play-lesson.ts';
 
@@ -18,8 +19,10 @@ export const useLessonPlayer = (): LessonPlayer | null => useStore(playerStore);
 function attachPlayer(session: Session, options: PlayLessonOptions): () => void {
   const lesson = loadedLessonOf(session);
   const player = lesson === undefined ? null : playLesson(session, lesson, options);
+  const stopSaving = player && keepTypedAnswers(player.lesson, player.fillIns);
   playerStore.setState(player, true);
   return () => {
+    stopSaving?.();
     player?.close();
     playerStore.setState(null, true);
   };
