@@ -1,13 +1,12 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { type LessonDraft, readDraft, writeDraft } from '../../../lessons/format/lesson-draft.ts';
 import { readLessonFile } from '../../../lessons/format/lesson-file.ts';
 import { blanksOf } from '../../../protocol/step-manifest.ts';
+import CONTENT from '../fill-in/testing/write-a-service.lesson?raw';
 import { withStep, withStepText } from './edit-draft.ts';
 import { checkTextsOf, offeredFilesOf, withManifestFile, withManifestPaths } from './step-manifest.ts';
 import { withSubjects, withView } from './step-view.ts';
 
-const CONTENT = readFileSync('src/ui/learn/fill-in/testing/write-a-service.lesson', 'utf8');
 const draft = readDraft('a.lesson', CONTENT).draft as LessonDraft;
 const [SERVICE, TASK] = [2, 3];
 const [service = {}, task = {}] = [draft.plan.steps[SERVICE], draft.plan.steps[TASK]];
