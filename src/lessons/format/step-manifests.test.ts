@@ -105,6 +105,11 @@ line
     [task('fields: spec.ports, blanks: spec.ports.0.port'), 5, 'would show its answer'],
     [task('blanks: spec.ports.0.port', 'apply -f a.yaml; sleep 1'), 6, 'the solution must be one command'],
     [task('blanks: spec.ports.0.port', undefined, ''), 5, 'needs "checks"'],
+    ['  - say: s\n    app: b.yaml', 5, 'no action has b.yaml in its "files"; the files are a.yaml, bad.yaml'],
+    ['  - say: s\n    app: bad.yaml', 5, 'of bad.yaml is not valid YAML'],
+    ['  - say: s\n    subjects: [etcd]\n    app: a.yaml', 6, '"app" takes the whole picture'],
+    ['  - say: s\n    view: objects\n    app: a.yaml', 6, '"app" takes the whole picture'],
+    [`${say('file: a.yaml', 'fields: spec')}\n    app: a.yaml`, 8, '"app" takes the whole picture'],
     [task('fields: spec'), 7, '"checks" needs a "manifest" with "blanks"'],
   ])('%#', (step, line, text) => {
     expect(readLessonFile('a', 'a.lesson', plan(step)).problems).toEqual([

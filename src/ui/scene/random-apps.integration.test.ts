@@ -25,8 +25,8 @@ test.each(SEEDS)('every form is legible, and counts as the API does (seed %i)', 
 });
 
 test('the random apps have something for every form', () => {
-  // They need a lesson's file, and have their own tests: `manifest-pictures` and `app-pictures`.
-  drawnNames.add('manifest').add('app');
+  // It needs a lesson's file, and has its own test: `manifest-pictures`.
+  drawnNames.add('manifest');
   expect(FORMS.map(({ name }) => name).filter((name) => !drawnNames.has(name))).toEqual([]);
 });
 

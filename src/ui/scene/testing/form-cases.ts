@@ -1,7 +1,9 @@
 /** Every form that applies to an object of a random app, and what is wrong with its picture. */
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
+import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { StepApp } from '../../../protocol/step-app.ts';
 import { topologyOf } from '../../cluster-model/components/topology.ts';
 import type { Frame } from '../../diagram/frame.ts';
 import type { Size } from '../../diagram/geometry.ts';
@@ -69,6 +71,23 @@ function replicasOf(trace: TraceWindow, us: number, { namespace }: RandomApp, ap
     .map(({ key }) => key);
 }
 
+const APP_FILE = 'app.yaml';
+
+/** A file with all that the user created in a namespace. */
+function fileOf(trace: TraceWindow, us: number, namespace: string): StepApp {
+  const objects = trace
+    .objectsAt(us)
+    .map(({ object }) => object as KubeObject)
+    .filter((one) => one.metadata.namespace === namespace && !one.metadata.ownerReferences)
+    .filter((one) => !isSystemObject(one) && !/^(?:Event|Endpoints)$/.test(one.kind))
+    .map(({ apiVersion, kind, metadata: { name = '' } }, i) => ({
+      object: { apiVersion, kind, name, namespace },
+      lesson: i % 3 === 0 ? undefined : i,
+      fields: i % 2 === 0 ? [{ path: ['metadata', 'labels'], lesson: 2 }] : [],
+    }));
+  return { file: APP_FILE, command: '', text: '', objects };
+}
+
 export function formCasesOf(seed: number, t: Translate, names: readonly string[] = []): readonly FormCase[] {
   const { trace, roster, app, instantsUs } = playRandomApp(seed);
   const topology = topologyOf(roster, []);
@@ -91,12 +110,18 @@ export function formCasesOf(seed: number, t: Translate, names: readonly string[]
       const title = titleOf({ name, key });
       const isCounted = !UNCOUNTED.some(([pattern]) => pattern.test(title));
       const isAboutApp =
-        /^(?:deployments|horizontalpod|poddisruption|services\/)/.test(key) && key.endsWith(`/${app.name}`);
+        name === 'app' ||
+        (/^(?:deployments|horizontalpod|poddisruption|services\/)/.test(key) && key.endsWith(`/${app.name}`));
+      const shown = showForm(name, key);
+      const form = shown.form && {
+        ...shown.form,
+        app: name === 'app' ? fileOf(trace, us, app.namespace) : undefined,
+      };
       const draw: FormCase['draw'] = (area) => {
-        const frame = stillFrameOf(run, showForm(name, key), area, t);
+        const frame = stillFrameOf(run, { ...shown, form }, area, t);
         const problems = [
           ...frameProblems(frame, area),
-          ...textsOf(frame).filter((text) => /undefined|NaN|\{\w+\}|^form\./.test(text)),
+          ...textsOf(frame).filter((text) => /undefined|NaN|\{\w+\}|^(?:form|app-step)\./.test(text)),
           ...(isCounted ? countProblems(frame, pods, isAboutApp) : []),
           ...(isCounted ? countProblems(frame, stores, key.startsWith('statefulsets.')) : []),
           ...(isAboutApp && name !== 'budget' ? strangersIn(frame) : []),
@@ -107,6 +132,7 @@ export function formCasesOf(seed: number, t: Translate, names: readonly string[]
     };
     // Of several objects of a kind, the first stands for the others.
     return drawableForms({ trace, t, topology, us }, [...pods.slice(0, 1), 'nodes/node-1', ...keys])
+      .concat({ name: 'app', key: APP_FILE })
       .filter(({ name }) => names.length === 0 || names.includes(name))
       .filter(isFirst)
       .map(caseOf);

@@ -88,6 +88,19 @@ export function fieldsOf(
   return all.toSorted((a, b) => Number(b.name === 'image') - Number(a.name === 'image'));
 }
 
+const SERVICE_DETAILS = { IP: 'spec.clusterIP', targetPort: 'spec.ports.0.targetPort' };
+
+/** What a card shows if it has room to spare. */
+export const detailsOf = (object: KubeObject, { fields }: AppObject): readonly CardField[] =>
+  Object.entries(object.kind === 'Service' && fields.length === 0 ? SERVICE_DETAILS : {})
+    .map(([name, path]) => ({
+      name,
+      text: textAt(object, String(path)),
+      tag: undefined,
+      isInTemplate: false,
+    }))
+    .filter(({ text }) => text !== '');
+
 const plain = (text: string): Note => ({ text, tone: 'plain' });
 
 function autoscalerLines(object: KubeObject, t: Translate): readonly Note[] {

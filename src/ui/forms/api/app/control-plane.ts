@@ -9,7 +9,7 @@ import { fittedCode } from '../../../shapes/fitted-code.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { panelPaint, panelTitle } from '../../../shapes/things/panel.ts';
 import { arrow, connect } from '../../parts/connect.ts';
-import { FLOOR, standsFor } from '../../parts/panels.ts';
+import { standsFor } from '../../parts/panels.ts';
 import { type Layout, ZONE_TITLE_HEIGHT } from './layout.ts';
 import { SPANS } from './timing.ts';
 
@@ -18,7 +18,7 @@ export const HTTP = 'var(--w-http)';
 export function drawZones(sketch: Sketch, { zones, outside }: Layout, t: Translate): void {
   if (zones === undefined) return;
   const title = (id: string, name: string, zone: Rect, isFloor: boolean) => {
-    if (isFloor) sketch.paint(`app:zone:${id}`, FLOOR, zone);
+    if (isFloor) sketch.paint(`app:zone:${id}`, surface('var(--map-zone)', { radius: 16 }), zone);
     const at = point(isFloor ? zone.x + 14 : centreOf(zone).x, zone.y + ZONE_TITLE_HEIGHT / 2 + 1);
     sketch.place(`app:title:${id}`, bold(name, 14, 'var(--t2)'), at, ANCHORS[isFloor ? 'left' : 'centre']);
   };

@@ -6,6 +6,7 @@ import type { Translate } from '../../../kit/i18n.ts';
 import { bold, inkOf, tint } from '../../../shapes/basics.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { etcdShape, etcdTitle } from '../../../shapes/things/etcd.ts';
+import { panelPaint } from '../../../shapes/things/panel.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { arrow } from '../../parts/connect.ts';
 import { keepTop } from '../../parts/fold.ts';
@@ -18,8 +19,7 @@ import { SPANS } from './timing.ts';
 const SIZES = [
   { name: 30, text: 22, small: 17, isRoomy: true },
   { name: 26, text: 19, small: 15, isRoomy: true },
-  { name: 22, text: 17, small: 14, isRoomy: true },
-  { name: 20, text: 15, small: 13, isRoomy: true },
+  { name: 26, text: 20, small: 15, isRoomy: false },
   { name: 24, text: 18, small: 15, isRoomy: false },
   { name: 22, text: 17, small: 14, isRoomy: false },
   { name: 20, text: 16, small: 13, isRoomy: false },
@@ -45,7 +45,7 @@ function priorityOf({ isWorkload, tag, fields, lines, pods, link }: Card): numbe
 
 function columnsOf(width: number, cards: readonly Card[]) {
   if (!cards.some(({ link }) => link)) return { side: 0, lane: 0, main: width };
-  const [side, lane] = width < 480 ? [width * 0.37, 10] : [width * 0.335, 60];
+  const [side, lane] = width < 480 ? [width * 0.37, 10] : [width * 0.335, 64];
   return { side, lane, main: width - side - lane };
 }
 
@@ -59,8 +59,11 @@ function records(cards: readonly Card[], width: number, style: CardStyle): reado
       .toSorted((a, b) => VERB_ORDER.indexOf(a.link?.verb) - VERB_ORDER.indexOf(b.link?.verb));
     return row(
       { align: 'stretch', grow: 1, gap: beside.length > 0 ? lane : 0 },
-      column({ gap }, ...beside.map((card) => plainCard(card, side, style))),
-      workloadCard(workload, beside.length > 0 ? main : width, style),
+      column(
+        { gap },
+        ...beside.map((card) => plainCard(card, side, style, beside.length === 1 && style.text > 13)),
+      ),
+      workloadCard(workload, beside.length > 0 ? main : width, style, beside[0]?.link?.verb === 'selects'),
     );
   });
   const loose = cards.filter(
@@ -119,7 +122,13 @@ export function drawEtcd(
     const n = cards.length - shown.length;
     const more = n > 0 && bold(t('app-step.moreObjects', { n }), 14, 'var(--t2)');
     return column(
-      { ...etcdShape({}), target: standsFor(ETCD), padding: [padding - 3, padding], gap: 2 },
+      {
+        ...etcdShape({}),
+        paint: { ...panelPaint({}), stroke: 'var(--w-etcd)', strokeWidth: 2 },
+        target: standsFor(ETCD),
+        padding: [padding - 3, padding],
+        gap: 2,
+      },
       row({ padding: [0, 3] }, etcdTitle(size + 1), SPACER, more),
       column({ grow: 1, gap: isStacked ? 6 : 9, padding: [2, 0] }, ...records(shown, width, fit)),
     );

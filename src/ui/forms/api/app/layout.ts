@@ -29,8 +29,8 @@ function wideLayout(area: Rect, cards: readonly Card[], { entrance }: Running): 
   const isSparse = cards.every(({ isWorkload }) => isWorkload);
   const [padding, gap] = [8, width * 0.02];
   const size = clamp(Math.floor(Math.min(height / (isSparse ? 26 : 30), width / 70)), 14, 20);
-  const [bar, arrow] = [size * (isSparse ? 2.1 : 1.85), size * (isSparse ? 1.3 : 0.95)];
-  const clients = rect(x, y, width * (isSparse ? 0.115 : 0.088), height);
+  const [bar, arrow] = [size * (isSparse ? 2.1 : 1.85), size * (isSparse ? 1.3 : 1.1)];
+  const clients = rect(x, y, width * (isSparse ? 0.115 : 0.092), height);
   const plane = rect(rightOf(clients) + gap * 0.6, y, width * (isSparse ? 0.44 : 0.495), height);
   const [nodesX, outsideWidth] = [rightOf(plane) + gap, entrance ? Math.max(88, width * 0.072) : 0];
   const nodes = rect(nodesX, y, x + width - outsideWidth - nodesX, height);
@@ -53,7 +53,7 @@ function wideLayout(area: Rect, cards: readonly Card[], { entrance }: Running): 
 
 function stackedLayout(area: Rect, cards: readonly Card[], { entrance, nodes: all }: Running): Layout {
   const { x, y, width, height } = area;
-  const isCrowded = cards.length > 3 && height < 560;
+  const isCrowded = height < 400 + 30 * cards.length;
   const [arrow, bar] = [isCrowded ? 12 : 16, isCrowded ? 36 : 40];
   const outside = entrance && rect(x, y + height - 24, width, 24);
   const linesOf = ({ rows, hasRules }: Running['nodes'][number]) =>

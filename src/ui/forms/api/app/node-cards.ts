@@ -30,6 +30,8 @@ export const PACKET = 'var(--w-packet)';
 export const kubeletId = (node: string): string => `app:kubelet:${node}`;
 export const rulesId = (node: string): string => `app:rules:${node}`;
 
+const PROBE_LANE = 52;
+
 interface Fit {
   /** The font size of a Pod's name. */
   readonly size: number;
@@ -46,7 +48,9 @@ const urgencyOf = (pods: readonly FormPod[]): number =>
 
 function block(pod: FormPod, app: string, width: number, { size, isStacked }: Fit): Box {
   const ink = podInk(pod);
-  const hasSuffix = !isStacked && size >= 18 && pod.app !== '' && width > 50;
+  // In a narrow block, the Pod's own suffix says more than a stub of its app's name.
+  const name = width < 80 && app.length * 8 > width ? pod.name : app;
+  const hasSuffix = size >= 18 && pod.app !== '' && width > 50 && name === app;
   const isFailing = pod.state === 'failing';
   return closedPod(
     pod.key,
@@ -55,12 +59,12 @@ function block(pod: FormPod, app: string, width: number, { size, isStacked }: Fi
       target: podTarget(pod.key),
       width,
       height: size * (isStacked ? 1.45 : 1.7),
-      padding: [isStacked ? 0 : size * 0.15, 0],
+      padding: [isStacked && !hasSuffix ? 0 : size * 0.15, 0],
     },
     row(
       { gap: 2 },
       isFailing && outcomeMark(false, 14),
-      fittedCode(app, size, width - (isFailing ? 22 : 6), ink),
+      fittedCode(name, size, width - (isFailing ? 22 : 6), ink),
     ),
     hasSuffix && fittedCode(pod.name, Math.max(13, size * 0.6), width - 6, ink),
   );
@@ -80,7 +84,7 @@ function blocks({ id, app, pods }: PodRow, width: number, fit: Fit): Box {
   const places = Math.max(1, Math.floor((width + 4) / 44));
   const [shown, folded] = foldPods(pods, pods.length > places ? Math.max(1, places - 1) : places);
   const rest = more(folded);
-  const each = Math.min(fit.size * 6.5, (width - (rest ? rest.width + 4 : 0) + 4) / shown.length - 4);
+  const each = Math.min(fit.size * 9, (width - (rest ? rest.width + 4 : 0) + 4) / shown.length - 4);
   return row({ id, gap: 4, align: 'stretch' }, ...shown.map((pod) => block(pod, app, each, fit)), rest);
 }
 
@@ -136,13 +140,17 @@ function podColumn(node: AppNode, width: number, fit: Fit): Box {
   );
 }
 
+/** In Chinese, the space only marks where the name breaks. */
+export const oneLine = (name: string, t: Translate): string =>
+  t.locale === 'en' ? name : name.replace(' ', '');
+
 function rulesBox({ name }: AppNode, { t, isStacked }: Fit): Box {
   const words = t('app-step.rules').split(' ');
   const options = {
     id: rulesId(name),
     paint: surface(GROUND, { stroke: PACKET, strokeWidth: 1.5, radius: 7 }),
   };
-  const texts = (isStacked ? [words.join(t.locale === 'en' ? ' ' : '')] : words).map((one) =>
+  const texts = (isStacked ? [oneLine(words.join(' '), t)] : words).map((one) =>
     word(one, 13, inkOf(PACKET)),
   );
   return centred({ ...options, ...(!isStacked && { width: 48, padding: [2, 0] }) }, ...texts);
@@ -168,14 +176,14 @@ function nodeCard(node: AppNode, width: number, fit: Fit): Box {
     bold('kubelet', room > 400 ? 17 : 14, isReady ? INK : 'var(--t3)'),
   );
   const rules = hasRules && rulesBox(node, fit);
-  const podsWidth = room - kubelet.width - 44 - (rules ? rules.width + 18 : 0);
+  const podsWidth = room - kubelet.width - PROBE_LANE - (rules ? rules.width + 18 : 0);
   return column(
     shape,
     row({}, title, SPACER, state),
     row(
       { grow: 1, align: 'stretch', padding: [2, 0] },
       kubelet,
-      row({ width: 44 }),
+      row({ width: PROBE_LANE }),
       podColumn(node, podsWidth, fit),
       rules && row({ width: 18 }),
       rules,
@@ -227,7 +235,7 @@ export function drawNodes(
 ): readonly AppNode[] {
   const across = Math.floor(area.width / 112);
   const counts = isStacked ? [nodes.length > across ? across - 1 : across] : [4, 3, 2, 1];
-  const sizes = isStacked ? [20, 16, 13] : [26, 22, 20, 18, 16, 14];
+  const sizes = isStacked ? [20, 17, 15, 13] : [26, 22, 20, 18, 16, 14];
   const fits = counts.flatMap((nodesMax) => [
     ...sizes.map((size) => ({ size, nodesMax, rowsMax: 4, isStacked, t })),
     ...[3, 2, 1].map((rowsMax) => ({ size: 13, nodesMax, rowsMax, isStacked, t })),

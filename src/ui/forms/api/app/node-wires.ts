@@ -1,6 +1,6 @@
 /** What reaches the nodes: the kubelets' watch, their probes, and the users' packets through the kernel's rules. */
 import { row } from '../../../diagram/box.ts';
-import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { bottomOf, centreOf, clamp, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { bold, centred, code, GROUND, icon, inkOf, QUIET, surface, word } from '../../../shapes/basics.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
@@ -9,7 +9,7 @@ import { arrow } from '../../parts/connect.ts';
 import { outcomeMark } from '../../parts/marks.ts';
 import { HTTP, watchLaneOf } from './control-plane.ts';
 import type { Layout } from './layout.ts';
-import { kubeletId, PACKET, rulesId } from './node-cards.ts';
+import { kubeletId, oneLine, PACKET, rulesId } from './node-cards.ts';
 import type { AppNode, Running } from './read-nodes.ts';
 import { SPANS } from './timing.ts';
 
@@ -89,7 +89,7 @@ function drawUsersBelow(
   t: Translate,
 ): void {
   const way = hasBalancer
-    ? bold(t('app-step.balancer'), 13, inkOf(PACKET))
+    ? bold(oneLine(t('app-step.balancer'), t), 13, inkOf(PACKET))
     : code(`:${nodePort}`, 13, inkOf(PACKET));
   const users = [icon('users', 15, PACKET), bold(t('app-step.users'), 14), word('→', 13), way];
   sketch.fill(row({ id: 'users', gap: 6, justify: 'centre', paint: OUTLINE }, ...users), outside);
@@ -109,31 +109,31 @@ function drawUsersBeside(
   { hasBalancer, nodePort }: Entrance,
   t: Translate,
 ): void {
-  const [lane, { y }] = [outside.x + 8, centreOf(outside)];
-  const names = hasBalancer
-    ? t('app-step.balancer')
-        .split(' ')
-        .map((one) => bold(one, 13))
-    : [word('NodePort', 13, 'var(--t2)'), code(nodePort, 15, inkOf(PACKET))];
-  const paint = hasBalancer ? OUTLINE : { ...OUTLINE, stroke: 'none', fill: 'none' };
-  const way = sketch.place(
-    'app:entrance',
-    centred({ width: 72, padding: [5, 0], paint }, ...names),
-    point(rightOf(outside), y),
-    ANCHORS.right,
-  );
-  const { x } = centreOf(way);
+  const [lane, x] = [outside.x + 10, rightOf(outside) - 35];
+  // Level with a node's rules, so that one way is straight.
+  const middle = rules[Math.floor((rules.length - 1) / 2)] ?? outside;
+  const y = clamp(centreOf(middle).y, outside.y + 170, bottomOf(outside) - 70);
   const circle = centred(
     { width: 52, height: 52, paint: { ...OUTLINE, radius: 26 } },
     icon('users', 26, PACKET),
   );
-  const users = sketch.place(
-    'users',
-    centred({ gap: 2 }, bold(t('app-step.users'), 16), circle),
-    point(x, way.y - 30),
-    ANCHORS.bottom,
-  );
-  arrow(sketch, 'app:traffic', [point(x, bottomOf(users)), point(x, way.y)], TRAFFIC);
+  const users = sketch.place('users', circle, point(x, hasBalancer ? y - 80 : y));
+  sketch.place('app:users', bold(t('app-step.users'), 16), point(x, users.y - 2), ANCHORS.bottom);
+  let way = users;
+  if (hasBalancer) {
+    const names = t('app-step.balancer')
+      .split(' ')
+      .map((one) => bold(one, 13));
+    way = sketch.place(
+      'app:entrance',
+      centred({ width: 70, padding: [6, 0], paint: OUTLINE }, ...names),
+      point(x, y),
+    );
+    arrow(sketch, 'app:traffic', [point(x, bottomOf(users)), point(x, way.y)], TRAFFIC);
+  } else {
+    const port = centred({}, word('NodePort', 13, 'var(--t2)'), code(nodePort, 15, inkOf(PACKET)));
+    sketch.place('app:entrance', port, point(x, bottomOf(users) + 3), ANCHORS.top);
+  }
   for (const [i, at] of rules.entries()) {
     const to = centreOf(at).y;
     arrow(

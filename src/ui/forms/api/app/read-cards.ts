@@ -11,7 +11,7 @@ import { relationsAt } from '../../../trace/relations-at.ts';
 import { type FormPod, formPodOf } from '../../parts/pods.ts';
 import { keyOfWritten } from '../manifest/read-record.ts';
 import { labelOf } from '../manifest/read-view.ts';
-import { type CardField, fieldsOf, type LessonTag, summaryOf, textAt } from './card-fields.ts';
+import { type CardField, detailsOf, fieldsOf, type LessonTag, summaryOf, textAt } from './card-fields.ts';
 import type { Reading } from './declaration.ts';
 
 export interface Link {
@@ -31,6 +31,7 @@ export interface Card {
   readonly tag: LessonTag | undefined;
   readonly lines: readonly Note[];
   readonly fields: readonly CardField[];
+  readonly details: readonly CardField[];
   /** A workload's Pods, their label, and how many it wants. */
   readonly pods: readonly FormPod[];
   readonly label: string;
@@ -58,7 +59,7 @@ function ownCards(reading: Reading, { objects, command }: StepApp): readonly Car
     };
     if (object === undefined) {
       const lines = [{ text: t('manifest-step.absent'), tone: 'warning' } as const];
-      return { ...card, lines, fields: [], pods: [], label: '', replicas: undefined };
+      return { ...card, lines, fields: [], details: [], pods: [], label: '', replicas: undefined };
     }
     const pods = kind === 'Pod' ? [object as Pod] : cluster.podsOf(object);
     const replicas = textAt(object, 'spec.replicas');
@@ -66,6 +67,7 @@ function ownCards(reading: Reading, { objects, command }: StepApp): readonly Car
       ...card,
       lines: card.isWorkload ? [] : summaryOf(object, t),
       fields: fieldsOf({ key, object }, written, newest, t),
+      details: detailsOf(object, written),
       pods: pods.map((pod) => formPodOf(pod, reading)),
       label: labelOf(podLabelsOf({ key, object }), ['app']),
       replicas: replicas === '' ? undefined : Number(replicas),

@@ -132,12 +132,12 @@ const nameBox = ({ name, colour, object }: Card, width: number, style: CardStyle
   fittedCode(name, style.name, width, object ? inkOf(colour) : QUIET);
 
 function kindBox({ kind }: Card, width: number, { text, small }: CardStyle): Box {
-  const size = [text, small].find((one) => measureText(kind, { size: one }) <= width);
+  const size = [text, small, 13].find((one) => measureText(kind, { size: one }) <= width);
   return clipped(size ? kind : (SHORT_KINDS[kind] ?? kind), size ?? small, width, 'var(--t2)');
 }
 
-/** Any object but a workload. */
-export function plainCard(card: Card, width: number, style: CardStyle): Box {
+/** Any object but a workload. One that has a workload's height to itself also shows its details. */
+export function plainCard(card: Card, width: number, style: CardStyle, isTall = false): Box {
   const [room, mark] = [width - 2 * paddingOf(style), lessonTag(card.tag, style)];
   const [fields, more] = shownFields(card, style);
   return sheet(
@@ -145,9 +145,12 @@ export function plainCard(card: Card, width: number, style: CardStyle): Box {
     width,
     style,
     kindBox(card, room - CORNER, style),
-    row({}, nameBox(card, room - mark.width - 2, style), SPACER, mark),
+    row({}, nameBox(card, room - mark.width - 5, style), SPACER, mark),
     ...noteLines(card, room, style),
-    ...fields.map((field) => fieldLine(field, room, style)),
+    ...[...fields, ...(isTall ? card.details : [])].map((field) => ({
+      ...fieldLine(field, room, style),
+      grow: 0,
+    })),
     more,
   );
 }
@@ -163,7 +166,7 @@ function replicasBox(
   const slot = (i: number, isNamed: boolean) => {
     const pod = present[i];
     const size = isNamed
-      ? { height: text * 1.8, width: small * 3, padding: [0, 9] as const }
+      ? { height: text * (isRoomy ? 1.8 : 1.4), width: small * 3, padding: [0, 9] as const }
       : { width: text * 1.1, height: text * 1.1 };
     const paint = slotSurface(colour, pod !== undefined);
     return centred(
@@ -171,32 +174,33 @@ function replicasBox(
       isNamed && pod && code(pod.name, small, inkOf(colour)),
     );
   };
-  const forms = [...(isRoomy ? ['named'] : []), 'slots', 'digits', 'bare'];
+  const forms = [...((isRoomy || width > 340) && replicas > 0 ? ['named'] : []), 'slots', 'digits', 'bare'];
   return firstFitting(replicas > SLOTS_MAX ? forms.slice(-2) : forms, { width }, (form) =>
     row(
       { gap: text * 0.25, grow: isRoomy ? 1 : 0, padding: [0, 2] },
       form !== 'bare' && word('replicas', Math.max(small, text - 1), 'var(--t2)'),
+      code(form === 'bare' ? `×${replicas}` : String(replicas), text),
       SPACER,
       ...(form === 'named' || form === 'slots'
         ? Array.from({ length: replicas }, (_, i) => slot(i, form === 'named'))
         : []),
-      code(form === 'bare' ? `×${replicas}` : String(replicas), text),
     ),
   );
 }
 
-export function workloadCard(card: Card, width: number, style: CardStyle): Box {
+/** `isSelected`: a selector's beam comes from the left, and ends at the label. */
+export function workloadCard(card: Card, width: number, style: CardStyle, isSelected: boolean): Box {
   const { text, small, isRoomy, t } = style;
   const [room, mark] = [width - 2 * paddingOf(style), lessonTag(card.tag, style)];
   const kind = kindBox(card, room * 0.45, style);
-  const name = nameBox(card, room - kind.width - mark.width - CORNER - 16, style);
+  const name = nameBox(card, room - kind.width - mark.width - CORNER - 20, style);
   const title = row(
     { gap: text > 13 ? 5 : 3 },
     kind,
     row({}),
     name,
     SPACER,
-    row({}, mark, row({ width: CORNER - 4 })),
+    row({}, mark, row({ width: text > 13 ? CORNER : CORNER - 2 })),
   );
   const [fields, more] = shownFields(card, style);
   const linesOf = (own: readonly CardField[], within: number) =>
@@ -222,11 +226,12 @@ export function workloadCard(card: Card, width: number, style: CardStyle): Box {
       width,
       style,
       title,
-      row({ grow: 1, padding: [1, 0] }, label, SPACER, replicas),
+      row({ grow: label || replicas ? 1 : 0, padding: [1, 0] }, label, SPACER, replicas),
       ...linesOf(fields, room),
       more,
       ...notes,
     );
+  const heading = clipped(t('manifest-step.template'), small, room * 0.45 - text - 8, 'var(--t2)', true);
   const template = column(
     {
       grow: 3,
@@ -234,12 +239,7 @@ export function workloadCard(card: Card, width: number, style: CardStyle): Box {
       padding: [text * 0.35, text * 0.4],
       paint: surface(GROUND, { stroke: tint(card.colour, 0.6), strokeWidth: 1.3, radius: 8 }),
     },
-    row(
-      { grow: 1, gap: 4 },
-      label,
-      SPACER,
-      clipped(t('manifest-step.template'), small, room * 0.45 - text - 8, 'var(--t2)', true),
-    ),
+    row({ grow: 1, gap: 4 }, ...(isSelected ? [label, SPACER, heading] : [heading, SPACER, label])),
     ...linesOf(
       fields.filter(({ isInTemplate }) => isInTemplate),
       room - text * 0.8,

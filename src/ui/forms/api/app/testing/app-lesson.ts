@@ -51,3 +51,71 @@ export function appLesson(world: string, apps: Readonly<Record<string, AppStep>>
 
 export const shopLesson = (world: string, lessons: readonly number[]): string =>
   appLesson(world, Object.fromEntries(lessons.map((n) => [`stage-${n}`, { text: shopAfter(n) }])));
+
+const workload = (name: string, replicas: number, container: string, rest = '') => `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: ${name} }
+spec:
+  replicas: ${replicas} # lesson 1
+  selector: { matchLabels: { app: ${name} } }
+  template:
+    metadata: { labels: { app: ${name} } }
+    spec: { containers: [{ name: main, ${container} }], ${rest} }
+`;
+
+const object = (apiVersion: string, kind: string, name: string, rest: string) =>
+  `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: { name: ${name} }\n${rest}\n`;
+
+const service = (name: string, app: string, type = 'ClusterIP') =>
+  object('v1', 'Service', name, `spec: { type: ${type}, selector: { app: ${app} }, ports: [{ port: 80 }] }`);
+
+const file = (...documents: readonly string[]): AppStep => ({ text: documents.join('---\n') });
+const NGINX = 'image: "nginx:1.27"';
+
+/** Files that a teacher might bring. */
+export const ODD_APPS: Readonly<Record<string, AppStep>> = {
+  missing: {
+    text: '',
+    action: { kubectl: 'get pods', files: { 'shop.yaml': shopAfter(5) } },
+    wait: '1s',
+  },
+  'no-workload': file(
+    object('v1', 'ConfigMap', 'settings', 'data:\n  level: debug # lesson 3'),
+    object('scheduling.k8s.io/v1', 'PriorityClass', 'important', 'value: 1000'),
+    service('typo', 'nobody'),
+  ),
+  balanced: file(
+    workload(
+      'a-storefront-with-a-very-long-name',
+      14,
+      `${NGINX}, envFrom: [{ configMapRef: { name: settings } }]`,
+    ),
+    service('front', 'a-storefront-with-a-very-long-name', 'LoadBalancer'),
+    object('v1', 'ConfigMap', 'settings', 'data: { level: debug }'),
+    object(
+      'networking.k8s.io/v1',
+      'Ingress',
+      'web',
+      'spec: { defaultBackend: { service: { name: front, port: { number: 80 } } } }',
+    ),
+  ),
+  failing: file(
+    workload('typo', 2, 'image: "ngnix:1.27"'),
+    workload('too-big', 1, `${NGINX}, resources: { requests: { cpu: "900" } }`),
+    object(
+      'v1',
+      'Pod',
+      'bare',
+      `spec: { containers: [{ name: main, ${NGINX}, envFrom: [{ secretRef: { name: token } }] }] }`,
+    ),
+  ),
+  many: file(
+    ...Array.from({ length: 9 }, (_, i) => [
+      workload(`part-${i}`, 1, NGINX),
+      service(`part-${i}`, `part-${i}`),
+    ]).flat(),
+    workload('typo', 2, 'image: "ngnix:1.27"'),
+  ),
+  shop: { text: shopAfter(12), wait: '100s' },
+  unplugged: { text: '', action: { 'power-off': 'node-1' }, wait: '70s' },
+};
