@@ -56,7 +56,7 @@ export interface FormDeclaration {
   readonly keyFor?: (selection: Selection) => string | false | undefined;
   /** It needs a lesson's setup to make sense, so the eye menu leaves it out. */
   readonly isUnlisted?: boolean;
-  /** It draws the whole cluster, so it has no locator. */
+  /** It draws the whole cluster, so it has no locator, and leaves its top left corner to the page's controls. */
   readonly isMap?: boolean;
   /** Older spellings that open it, and the subjects that they stand for. */
   readonly formerNames?: readonly Rename[];

@@ -130,4 +130,6 @@ export interface FormView {
   readonly isOfStep: boolean;
   /** Without one, it draws the folded components and nodes itself, and has no locator. */
   readonly location?: Location | undefined;
+  /** It leaves its top left corner empty, as the map does. */
+  readonly isMap?: boolean | undefined;
 }

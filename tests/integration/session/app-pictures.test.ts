@@ -63,22 +63,19 @@ test('the shop shows every tag at each stage and size, and highlights the newest
   );
 });
 
-test.each(['nodes-1', 'nodes-10'])(
-  'any file fits, and its problems stay visible (%s)',
-  async (world) => {
-    const frames = await framesOf(appLesson(`${world}+cloud+fast-metrics`, ODD_APPS));
-    const expected = {
-      missing: ['Not stored'],
-      'no-workload': ['debug', 'PriorityClass', 'matches no Pod'],
-      balanced: ['uses', 'refers to front', 'balancer', '14'],
-      failing: ['No node yet', 'token not found'],
-      many: ['19 objects', 'typo', expect.stringMatching(/^\d+ more objects$/)],
-      shop: [expect.stringMatching(/^CPU \d+%, target 50%$/)],
-      unplugged: ['NotReady'],
-    };
-    for (const [id, texts] of Object.entries(expected))
-      expect(textsIn(frames.get(`${id} wide`)), id).toEqual(expect.arrayContaining(texts));
-    const pods = frames.get('many wide')?.items.filter(({ id }) => /^pod:pods\/default\/typo-\S+$/.test(id));
-    expect(pods?.length).toBeGreaterThan(0);
-  },
-);
+test.each(['nodes-1', 'nodes-10'])('any file fits, and its problems stay visible (%s)', async (world) => {
+  const frames = await framesOf(appLesson(`${world}+cloud+fast-metrics`, ODD_APPS));
+  const expected = {
+    missing: ['Not stored'],
+    'no-workload': ['debug', 'PriorityClass', 'matches no Pod'],
+    balanced: ['uses', 'refers to front', 'balancer', '14'],
+    failing: ['No node yet', 'token not found'],
+    many: ['19 objects', 'typo', expect.stringMatching(/^\d+ more objects$/)],
+    shop: [expect.stringMatching(/^CPU \d+%, target 50%$/)],
+    unplugged: ['NotReady'],
+  };
+  for (const [id, texts] of Object.entries(expected))
+    expect(textsIn(frames.get(`${id} wide`)), id).toEqual(expect.arrayContaining(texts));
+  const pods = frames.get('many wide')?.items.filter(({ id }) => /^pod:pods\/default\/typo-\S+$/.test(id));
+  expect(pods?.length).toBeGreaterThan(0);
+});

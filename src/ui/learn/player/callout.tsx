@@ -4,9 +4,16 @@ import { createPortal } from 'react-dom';
 import { useSlot } from '../../kit/slot.tsx';
 import css from './player.module.css';
 
-export function Callout({ label, children }: { readonly label: string; readonly children: ReactNode }) {
+interface CalloutProps {
+  readonly label: string;
+  /** It has only a few buttons, and leaves the rest of the band to the caption. */
+  readonly isCompact?: boolean;
+  readonly children: ReactNode;
+}
+
+export function Callout({ label, isCompact = false, children }: CalloutProps) {
   return createPortal(
-    <div className={css.plate} role="group" aria-label={label} data-lesson-card>
+    <div className={css.plate} role="group" aria-label={label} data-lesson-card data-compact={isCompact}>
       {children}
     </div>,
     useHolder(),

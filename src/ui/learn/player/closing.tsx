@@ -48,7 +48,7 @@ export function Closing({ lesson, moment, runs, isSolved }: ClosingProps) {
   return (
     <>
       {runs && !isSummary && <DialPicture runs={runs} />}
-      <Callout label={t('lessons.closing')}>
+      <Callout label={t('lessons.closing')} isCompact={moment.step.app !== undefined && !isSolved && !runs}>
         {isSolved && (
           <p className={css.recalled} role="status">
             {t('lesson-aids.reached', { n: moment.actsTaken })}

@@ -22,7 +22,6 @@ export function drawZones(sketch: Sketch, { zones, outside }: Layout, t: Transla
     const at = point(isFloor ? zone.x + 14 : centreOf(zone).x, zone.y + ZONE_TITLE_HEIGHT / 2 + 1);
     sketch.place(`app:title:${id}`, bold(name, 14, 'var(--t2)'), at, ANCHORS[isFloor ? 'left' : 'centre']);
   };
-  title('clients', t('app-step.clients'), zones.clients, false);
   title('plane', t('locator.place.control-plane'), zones.plane, true);
   title('nodes', t('app-step.nodes'), zones.nodes, true);
   if (outside) title('outside', t('app-step.outside'), outside, false);
@@ -65,7 +64,14 @@ export function drawClient(
     name,
     ...lines,
   );
-  sketch.fill(card, rect(client.x, at.y - size * 2.6 - card.height, client.width, card.height));
+  const { y } = sketch.fill(card, rect(client.x, at.y - size * 2.6 - card.height, client.width, card.height));
+  // The page's own controls are at the top of this column.
+  sketch.place(
+    'app:title:clients',
+    bold(t('app-step.clients'), 14, 'var(--t2)'),
+    point(centreOf(client).x, y - 8),
+    ANCHORS.bottom,
+  );
   connect(sketch, 'app:file', 'app:kubectl', { ...send, colour: own });
   connect(sketch, 'app:kubectl', 'apiserver', send);
 }

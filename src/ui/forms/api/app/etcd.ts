@@ -45,7 +45,7 @@ function priorityOf({ isWorkload, tag, fields, lines, pods, link }: Card): numbe
 
 function columnsOf(width: number, cards: readonly Card[]) {
   if (!cards.some(({ link }) => link)) return { side: 0, lane: 0, main: width };
-  const [side, lane] = width < 480 ? [width * 0.37, 10] : [width * 0.335, 64];
+  const [side, lane] = width < 480 ? [width * 0.385, 10] : [width * 0.335, 64];
   return { side, lane, main: width - side - lane };
 }
 

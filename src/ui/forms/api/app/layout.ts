@@ -8,7 +8,7 @@ export interface Layout {
   /** The font size of the components' names. */
   readonly size: number;
   /** The titled columns. A stacked picture has none. */
-  readonly zones?: Readonly<Record<'clients' | 'plane' | 'nodes', Rect>>;
+  readonly zones?: Readonly<Record<'plane' | 'nodes', Rect>>;
   readonly client: Rect;
   readonly etcd: Rect;
   readonly apiserver: Rect;
@@ -20,12 +20,12 @@ export interface Layout {
 
 const STACKED_BELOW = 940;
 /** Beyond this, the picture is centred instead of stretched. */
-const LARGEST = { width: 1640, height: 760 };
+const HEIGHT_MAX = 760;
 export const ZONE_TITLE_HEIGHT = 26;
 
 function wideLayout(area: Rect, cards: readonly Card[], { entrance }: Running): Layout {
-  const [width, height] = [Math.min(area.width, LARGEST.width), Math.min(area.height, LARGEST.height)];
-  const [x, y] = [area.x + (area.width - width) / 2, area.y + (area.height - height) / 2];
+  const [{ x, width }, height] = [area, Math.min(area.height, HEIGHT_MAX)];
+  const y = area.y + (area.height - height) / 2;
   const isSparse = cards.every(({ isWorkload }) => isWorkload);
   const [padding, gap] = [8, width * 0.02];
   const size = clamp(Math.floor(Math.min(height / (isSparse ? 26 : 30), width / 70)), 14, 20);
@@ -41,7 +41,7 @@ function wideLayout(area: Rect, cards: readonly Card[], { entrance }: Running): 
   return {
     isStacked: false,
     size,
-    zones: { clients, plane, nodes },
+    zones: { plane, nodes },
     client: clients,
     etcd: inPlane(top, apiserver.y - arrow - top),
     apiserver,

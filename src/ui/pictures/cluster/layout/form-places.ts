@@ -28,6 +28,8 @@ const SCALES: readonly Scale[] = [
   { ...SMALL, lettersMax: 16 },
 ];
 const WIDE_FROM = 1000;
+/** The share of a map's width that its column of clients has. */
+const MAP_CORNER_SHARE = 0.108;
 const LOCATOR_MARGIN = 4;
 const NARROW_BELOW = 640;
 
@@ -118,7 +120,9 @@ export function placeForm(pose: ClusterPose, form: FormView, canvas: Canvas): Pl
   const { width, height, corner = { width: 0, height: 0 } } = canvas;
   const hasLocator = width >= WIDE_FROM && form.location !== undefined;
   const left = MARGIN + (hasLocator ? Math.max(LOCATOR_MARGIN + LOCATOR_WIDTH, corner.width) : 0);
-  const top = MARGIN + (hasLocator ? 0 : corner.height);
+  const isBesideCorner =
+    hasLocator || (form.isMap && width >= WIDE_FROM && corner.width < width * MAP_CORNER_SHARE);
+  const top = MARGIN + (isBesideCorner ? 0 : corner.height);
   const area = rect(left, top, width - left - MARGIN, height - top - MARGIN);
   const sketch = fittedSketch(form.draw, area, width, form.location === undefined);
   const placed = placedOf(pose, form, canvas, sketch);
