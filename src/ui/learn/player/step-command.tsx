@@ -24,8 +24,10 @@ function commandOf(
     .map((one) => interpolateAction(one, (before ?? moment).names))
     .find((one) => one.kind === 'kubectl' && notes.some((note) => isEventOfAction(trace, note, one)));
   if (action?.kind !== 'kubectl') return '';
-  // The picture of a manifest has its own command.
-  return action.line.split(' # ')[0] === form?.manifest?.command ? '' : shownCommandOf(action.line);
+  // The picture of a file shows how it was applied.
+  return action.line.split(' # ')[0] === (form?.manifest ?? form?.app)?.command
+    ? ''
+    : shownCommandOf(action.line);
 }
 
 export function StepCommand({ played }: { readonly played: LessonPlayer }) {

@@ -30,8 +30,8 @@ function wideLayout(area: Rect, cards: readonly Card[], { entrance }: Running): 
   const [padding, gap] = [8, width * 0.02];
   const size = clamp(Math.floor(Math.min(height / (isSparse ? 26 : 30), width / 70)), 14, 20);
   const [bar, arrow] = [size * (isSparse ? 2.1 : 1.85), size * (isSparse ? 1.3 : 1.1)];
-  const clients = rect(x, y, width * (isSparse ? 0.115 : 0.092), height);
-  const plane = rect(rightOf(clients) + gap * 0.6, y, width * (isSparse ? 0.44 : 0.495), height);
+  const clients = rect(x, y, width * (isSparse ? 0.115 : 0.102), height);
+  const plane = rect(rightOf(clients) + gap * 0.85, y, width * (isSparse ? 0.44 : 0.49), height);
   const [nodesX, outsideWidth] = [rightOf(plane) + gap, entrance ? Math.max(88, width * 0.072) : 0];
   const nodes = rect(nodesX, y, x + width - outsideWidth - nodesX, height);
   const inPlane = (top: number, own: number) => rect(plane.x + padding, top, plane.width - 2 * padding, own);

@@ -29,7 +29,7 @@ const SCALES: readonly Scale[] = [
 ];
 const WIDE_FROM = 1000;
 /** The share of a map's width that its column of clients has. */
-const MAP_CORNER_SHARE = 0.108;
+const MAP_CORNER_SHARE = 0.121;
 const LOCATOR_MARGIN = 4;
 const NARROW_BELOW = 640;
 

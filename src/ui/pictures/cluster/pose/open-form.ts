@@ -1,7 +1,6 @@
 /** Reads the form that a step or the user has opened. */
 import { SHAPE_IDS } from '../../../narration/direction.ts';
 import { asLessonStep, type StoryStep } from '../../../narration/story-step.ts';
-import { formNamed } from '../../../forms/catalog.ts';
 import type { FormReading } from '../../../forms/form.ts';
 import { locationOf } from '../../../forms/location.ts';
 import { drawingOf, noticeOf, RECENT_IN_US } from '../../../forms/read-form.ts';
@@ -57,7 +56,7 @@ export function formReader(): (moment: Moment) => OpenForm {
         label,
         draw,
         location,
-        isMap: formNamed(form.name)?.isMap,
+        isMap: location === undefined,
         marks: form.marks,
         isOfStep: step !== undefined,
       };
