@@ -63,7 +63,7 @@ test('what is wrong is told once, with its line in the file', () => {
     `my.lesson, line ${lineOf(whole, '--- en')}: the text "replaced" is missing`,
     `my.lesson, line ${lineOf(whole, '## replaced')}: no step says "replacd"`,
   ]);
-  expect(problemsOf(whole.replace('minutes: 2', 'minutes: 20'))).toEqual([
+  expect(problemsOf(whole.replace(/minutes: \d/, 'minutes: 20'))).toEqual([
     'my.lesson, line 1: minutes is 20; expected a whole number from 1 to 10',
   ]);
   expect(problemsOf(whole.replace('--- zh-CN', '--- de'))).toEqual([
