@@ -8,8 +8,8 @@
  *     # until 5    removed by that lesson's task
  */
 export const COURSE_APP = `# The app from "Kubernetes in 12 lessons". To run it: kubectl apply -f shop.yaml
-# On minikube, "minikube service shop" opens it in a browser. # with 12
-# The autoscaler needs metrics-server: minikube addons enable metrics-server # with 12
+# On minikube, "minikube service shop" opens it in a browser. # with 5
+# The autoscaler needs metrics-server: minikube addons enable metrics-server # with 11
 apiVersion: apps/v1
 kind: Deployment # task 2
 metadata:
@@ -38,6 +38,11 @@ spec:
           httpGet:
             path: /
             port: 80
+      tolerations: # with 12
+      - key: node.kubernetes.io/unreachable
+        operator: Exists
+        effect: NoExecute
+        tolerationSeconds: 60 # task 12
 ---
 apiVersion: v1
 kind: Service # lesson 5

@@ -15,4 +15,6 @@ export interface StepApp {
   readonly command: string;
   readonly text: string;
   readonly objects: readonly AppObject[];
+  /** Highlights what the latest lesson added. */
+  readonly marksNew?: boolean;
 }

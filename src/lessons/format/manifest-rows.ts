@@ -5,6 +5,9 @@ import type { LocatedField } from './locate-field.ts';
 
 export type Span = readonly [from: number, to: number];
 
+/** It becomes a tag in the picture of an app, and takes no room beside a record. */
+export const LESSON_COMMENT = /\s#\s*lesson (\d{1,3})\s*$/i;
+
 /** In flow style, a field further to the right starts a row of its own. */
 const COLUMNS_MAX = 36;
 const RANKS = { field: 0, parent: 1, value: 2, ancestor: 3, identity: 4, context: 5 } as const;
@@ -47,7 +50,10 @@ function piecesOf(text: string, [from, to]: Span, fields: readonly LocatedField[
     .map((one) => valueSpanOf(text, one));
   const keyStarts = fields.map(({ starts }) => starts.at(-1) ?? 0);
   return [...text.matchAll(/(?<=^|\n)[^\n]*/g)].flatMap(({ 0: content, index: start }, i) => {
-    const [indent, end] = [content.search(/\S/), start + content.trimEnd().length];
+    const [indent, end] = [
+      content.search(/\S/),
+      start + content.replace(LESSON_COMMENT, '').trimEnd().length,
+    ];
     if (indent < 0 || end <= from || start >= to || /^(?:---|\.\.\.)(?:\s|$)/.test(content)) return [];
     const cuts = fields.flatMap((field, k) => {
       const key = keyStarts[k] ?? 0;
@@ -113,7 +119,7 @@ export function manifestRows(
   const kept = new Set(ranked.toSorted((a, b) => a.rank - b.rank).slice(0, MANIFEST_ROWS_MAX));
   // A key without its value would look empty.
   const isBare = ({ rank, parts, indent }: ManifestRow, next: ManifestRow | undefined) =>
-    rank >= RANKS.context &&
+    rank >= RANKS.identity &&
     parts[0].endsWith(':') &&
     next !== undefined &&
     next.indent >= indent &&

@@ -1,12 +1,11 @@
 /** Reads the file that a step's `app` names: its objects, and the lesson that added each object and field. */
+import { LESSON_COMMENT } from './manifest-rows.ts';
 import { isMap, type Node } from 'yaml';
 import { normalizeYaml } from '../../base/encoding/user-yaml.ts';
 import type { AppObject, StepApp } from '../../protocol/step-app.ts';
 import type { FieldPath } from '../../protocol/step-manifest.ts';
 import { entriesOf } from './locate-field.ts';
 import { documentsOf, IDENTITY, writtenAt } from './read-manifest.ts';
-
-const LESSON_COMMENT = /\s#\s*lesson (\d{1,3})\s*$/i;
 
 /** A comment belongs to the first field that starts on its line. */
 function commentedFields(text: string, root: Node | undefined): AppObject['fields'] {

@@ -21,6 +21,10 @@ const PLAIN_APPLY = /^kubectl (?:apply|create|replace) [\w ./=-]+$/;
 const commandsOf = (steps: readonly LessonStep[]): readonly Command[] =>
   steps.flatMap(({ acts }) => acts.filter((act) => act.kind === 'kubectl'));
 
+/** Of several commands on one line, the one that uses the file. */
+const partWith = (file: string, { line }: Command): string =>
+  line.split('; ').findLast((part) => part.includes(file)) ?? line;
+
 function taskProblem(
   { kind, checks = [], manifestChoice }: WrittenStep,
   solution: Command | undefined,
@@ -60,9 +64,7 @@ function manifestOf(
     complain(unknownFileText(file, commands), 'manifest', 'file');
     return undefined;
   }
-  // Of several commands on one line, the picture has room for the one that uses the file.
-  const line = command?.line.split('; ').findLast((part) => part.includes(file)) ?? command?.line;
-  const read = readManifest(choice, content, line ?? '');
+  const read = readManifest(choice, content, command ? partWith(file, command) : '');
   if ('file' in read) return read;
   for (const problem of read) complain(problem.text, 'manifest', ...problem.path);
   return undefined;
@@ -85,9 +87,10 @@ function withApp(
 ): LessonStep {
   const command = commandWith(file, commands);
   const app = command
-    ? readApp(file, command.files[file] ?? '', command.line)
+    ? readApp(file, command.files[file] ?? '', partWith(file, command))
     : unknownFileText(file, commands);
-  if (typeof app !== 'string') return { ...step, app, subjects: [`app:${file}`] };
+  if (typeof app !== 'string')
+    return { ...step, app: { ...app, marksNew: step.kind === 'end' }, subjects: [`app:${file}`] };
   complain(app, 'app');
   return step;
 }

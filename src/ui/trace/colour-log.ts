@@ -6,6 +6,8 @@ export type SavedColours = Readonly<Record<string, readonly ColourEntry[]>>;
 type ColourEntry = readonly [atUs: number, colour: number];
 
 export class ColourLog {
+  /** Apps that get the first colours, in this order, whenever they appear. It is not saved. */
+  reserved: readonly string[] = [];
   readonly #entries: Map<string, readonly ColourEntry[]>;
 
   constructor(saved: SavedColours = {}) {

@@ -20,8 +20,9 @@ const TASKS: readonly (readonly [lesson: string, mistake: Values, reason: RegExp
   ['name-of-another-namespace', ['db'], /from-bakery.*bad address/, ['db.default.svc.cluster.local']],
   ['readiness-takes-a-pod-out', ['80', '5'], /port` is `80`/, ['6379', '5']],
   ['requests-limits-oomkilled', ['128Mi', '64Mi'], /less than or equal to memory limit/, ['64Mi', '128Mi']],
-  ['persistent-volumes', ['/data', 'data'], /no PersistentVolumeClaim `data`/, ['/data', 'db-data']],
+  ['persistent-volumes', ['data'], /no PersistentVolumeClaim `data`/, ['db-data']],
   ['more-people-more-pods', ['10', '5'], /averageUtilization` is `5`/, ['10', '50']],
+  ['node-unplugged', ['1'], /tolerationSeconds` is `1`/, ['60']],
 ];
 
 test.each(TASKS)('%s', async (id, mistake, reason, right) => {

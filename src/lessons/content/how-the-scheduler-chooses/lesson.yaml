@@ -134,7 +134,6 @@ steps:
     manifest:
       file: shop.yaml
       object: Deployment/shop
-      fields: [spec.replicas]
       blanks: [spec.template.spec.containers.0.resources.requests.cpu]
     solution:
       kubectl: apply -f shop.yaml

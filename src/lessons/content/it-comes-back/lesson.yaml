@@ -105,7 +105,7 @@ steps:
     do: { kubectl: delete deployment shop }
     until: { gone: "pods/default/shop-*" }
     wait: 1s
-    subjects: [kubectl, "nodes/node-*"]
+    subjects: ["reconcile:deployments.apps/default/shop"]
 
   - try: write-a-deployment
     hints: 1

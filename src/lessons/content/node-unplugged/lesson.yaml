@@ -1,4 +1,4 @@
-minutes: 4
+minutes: 5
 number: 37
 topic: nodes
 exams: [cka/troubleshooting, cka/networking]
@@ -89,18 +89,33 @@ steps:
     until: { gone: "pods/default/{pod}" }
     subjects: [deployments.apps/default/shop, nodes/node-1, "time:nodes/node-1", "with:command="]
 
-  - say: add-metrics
-    added: yes
-    do: { kubectl: "apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml" }
-    until: { object: deployments.apps/kube-system/metrics-server, has: { status.readyReplicas: 1 } }
-    subjects: [kubectl, "pods/kube-system/metrics-server-*"]
-
-  - end: your-app
+  - say: back-to-your-app
     added: yes
     do:
+      kubectl: "apply -f shop.yaml; kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml"
+      files: { shop.yaml: "@course-app before 12" }
+    until: { object: horizontalpodautoscalers.autoscaling/default/shop, has: { status.conditions.1.status: "True" } }
+    app: shop.yaml
+
+  - try: shorten-the-wait
+    hints: 1
+    manifest:
+      file: shop.yaml
+      object: Deployment/shop
+      fields: [spec.template.spec.tolerations.0.key]
+      blanks: [spec.template.spec.tolerations.0.tolerationSeconds]
+    solution:
       kubectl: apply -f shop.yaml
       files: { shop.yaml: "@course-app after 12" }
-    wait: 90s
+    checks:
+      - { text: one-minute, object: deployments.apps/default/shop, has: { spec.template.spec.tolerations.0.tolerationSeconds: 60 } }
+
+  - say: shorter
+    added: yes
+    until: { object: "pods/default/shop-*", has: { spec.tolerations.0.tolerationSeconds: 60, status.containerStatuses.0.ready: true }, count: 3 }
+    wait: 45s
+
+  - end: your-app
     app: shop.yaml
 
 dial:

@@ -125,13 +125,12 @@ steps:
     manifest:
       file: shop.yaml
       object: Deployment/db
-      blanks: [spec.template.spec.containers.0.volumeMounts.0.mountPath, spec.template.spec.volumes.0.persistentVolumeClaim.claimName]
+      blanks: [spec.template.spec.volumes.0.persistentVolumeClaim.claimName]
     solution:
       kubectl: apply -f shop.yaml
       files: { shop.yaml: "@course-app after 9" }
     checks:
-      - { text: uses-the-claim, object: deployments.apps/default/db, has: { spec.template.spec.volumes.0.persistentVolumeClaim.claimName: db-data } }
-      - { text: at-data, object: deployments.apps/default/db, has: { spec.template.spec.containers.0.volumeMounts.0.mountPath: /data }, ready: yes }
+      - { text: uses-the-claim, object: deployments.apps/default/db, has: { spec.template.spec.volumes.0.persistentVolumeClaim.claimName: db-data }, ready: yes }
 
   - say: bound
     added: yes

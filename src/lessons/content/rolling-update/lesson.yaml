@@ -126,12 +126,16 @@ steps:
     until: { object: "pods/default/shop-*", has: { spec.containers.0.image: "ngnix:*" }, count: 0 }
     subjects: ["rollout:deployments.apps/default/shop"]
 
-  - end: your-app
+  - say: in-your-app
     added: yes
     do:
       kubectl: apply -f shop.yaml
       files: { shop.yaml: "@course-app after 10" }
+    until: { object: "pods/default/shop-*", has: { spec.containers.0.name: nginx, status.containerStatuses.0.ready: true }, count: 3 }
     wait: 3s
+    manifest: { file: shop.yaml, object: Deployment/shop, fields: [spec.template.spec.containers.0.image] }
+
+  - end: your-app
     app: shop.yaml
 
 dial:

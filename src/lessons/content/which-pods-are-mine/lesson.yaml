@@ -103,7 +103,6 @@ steps:
     manifest:
       file: shop.yaml
       object: Deployment/db
-      fields: [spec.template.spec.containers.0.image]
       blanks: [spec.selector.matchLabels.app, spec.template.metadata.labels.app]
     solution:
       kubectl: apply -f shop.yaml

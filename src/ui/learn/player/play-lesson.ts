@@ -17,6 +17,7 @@ import {
 import { ANSWER_MAX_IN_US } from '../../lesson-state/learner-commands.ts';
 import { reportStall, watchForStall } from '../../lesson-state/stall.ts';
 import { continueAfterReading, followSteps } from './playback-hooks.ts';
+import { reserveColours } from './reserve-colours.ts';
 
 /** What the player remembers besides the trace. */
 export interface PlayerState {
@@ -78,6 +79,7 @@ export class LessonPlayer {
     });
     this.#stops = [
       this.#answers.stop,
+      reserveColours(session.trace, lesson),
       () => this.fillIns.cancel(),
       this.fillIns.store.subscribe(() => this.#tell()),
       session.playhead.subscribe(() => {

@@ -119,3 +119,15 @@ test('an app that is created again takes a free colour if its old one is taken',
   moveWindow();
   expect(numbersOf('ninth', 'h')).toEqual([1, 2]);
 });
+
+test('reserved apps get the first colours, whatever came before them', () => {
+  const { trace, write, colourOf } = cluster();
+  write('web', {});
+  trace.colourLog.reserved = ['default/shop', 'default/db'];
+  write('db', {});
+  write('shop', {});
+  const colours = () => ['shop', 'db', 'web'].map((name) => colourOf(`default/${name}`));
+  expect(colours()).toEqual(['var(--app-1)', 'var(--app-2)', 'var(--app-3)']);
+  trace.colourLog.reserved = [];
+  expect(colours()).toEqual(['var(--app-1)', 'var(--app-2)', 'var(--app-3)']);
+});

@@ -26,6 +26,7 @@ function chosenColourOf({ metadata }: KubeObject): number | undefined {
 class Palette {
   colours = this.#lookup();
   readonly cuts: number;
+  readonly reserved: readonly string[];
   readonly #log: ColourLog;
   #writesRead = 0;
   readonly #colourOfApp = new Map<string, number>();
@@ -41,6 +42,8 @@ class Palette {
   constructor({ cuts, colourLog }: TraceWindow) {
     this.cuts = cuts;
     this.#log = colourLog;
+    this.reserved = colourLog.reserved;
+    for (const [colour, id] of this.reserved.entries()) this.#colourOfApp.set(id, colour % COLOUR_COUNT);
   }
 
   read({ objectWrites, startUs }: TraceWindow): void {
@@ -96,19 +99,20 @@ class Palette {
 
   /** An app that is created again gets its old colour, unless another app has taken it and a different one is free. */
   #choose(id: string, object: KubeObject, atUs: number, startUs: number): number {
-    const old =
-      this.#log.at(id, atUs) ?? this.#colourOfApp.get(id) ?? this.#log.before(id, Math.min(atUs, startUs));
+    const logged = this.reserved.includes(id) ? undefined : this.#log.at(id, atUs);
+    const old = logged ?? this.#colourOfApp.get(id) ?? this.#log.before(id, Math.min(atUs, startUs));
     // Before the window's start, the trace no longer says which colours were taken.
     if (old !== undefined && atUs < startUs) return old;
-    const taken = this.#takenColours();
+    const taken = this.#takenColours(id);
     const isKept = old !== undefined && (!taken.has(old) || taken.size === COLOUR_COUNT);
     const colour = isKept ? old : (chosenColourOf(object) ?? this.nextColour());
     this.#log.add(id, atUs, colour);
     return colour;
   }
 
-  #takenColours(): ReadonlySet<number | undefined> {
-    return new Set([...this.#objectCounts.keys()].map((id) => this.#colourOfApp.get(id)));
+  #takenColours(own = ''): ReadonlySet<number | undefined> {
+    const others = [...this.#objectCounts.keys(), ...this.reserved].filter((id) => id !== own);
+    return new Set(others.map((id) => this.#colourOfApp.get(id)));
   }
 
   /** A colour that was never used, or else the next in turn, skipping those of existing apps while any is free. */
@@ -135,7 +139,8 @@ const palettes = new WeakMap<TraceWindow, Palette>();
 /** The same function until an app is added. */
 export function appColoursOf(trace: TraceWindow): AppColours {
   let palette = palettes.get(trace);
-  if (palette?.cuts !== trace.cuts) palettes.set(trace, (palette = new Palette(trace)));
+  if (palette?.cuts !== trace.cuts || palette.reserved !== trace.colourLog.reserved)
+    palettes.set(trace, (palette = new Palette(trace)));
   palette.read(trace);
   return palette.colours;
 }

@@ -41,7 +41,7 @@ const variableText = (variable: unknown): string =>
   [textAt(variable, 'name'), textAt(variable, 'value')].filter(Boolean).join('=');
 
 /** Empty unless the field is a structure that has a usual short form. */
-function shortTextOf(name: string, value: unknown): string {
+export function shortTextOf(name: string, value: unknown): string {
   if (name.endsWith('Probe')) return probeText(value);
   if (!Array.isArray(value)) return '';
   const nameOf = (item: unknown) =>

@@ -39,9 +39,10 @@ export interface Card {
   readonly link?: Link | undefined;
 }
 
-function ownCards(reading: Reading, { objects, command }: StepApp): readonly Card[] {
+function ownCards(reading: Reading, { objects, command, marksNew }: StepApp): readonly Card[] {
   const { trace, us, cluster, t } = reading;
-  const newest = Math.max(...objects.flatMap((one) => [one, ...one.fields].map(({ lesson = 0 }) => lesson)));
+  const lessons = objects.flatMap((one) => [one, ...one.fields].map(({ lesson = 0 }) => lesson));
+  const newest = marksNew ? Math.max(...lessons) : -1;
   const byKey = new Map(objects.map((one) => [keyOfWritten(trace, us, { ...one, command }), one]));
   return [...byKey].map(([key, written]) => {
     const { lesson, object: identity } = written;

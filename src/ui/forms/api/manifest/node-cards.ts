@@ -58,7 +58,15 @@ function detailBox(pod: ShownPod, { bond, record }: ManifestView, size: number, 
 /** A Pod's label and its detail, side by side in `width` unless they are stacked. `free` is the label's share. */
 function factsOf(pod: ShownPod, view: ManifestView, { size, form }: Room, width: number) {
   const isStacked = form === 'stacked';
-  const share = isStacked ? 1 : pod.label === '' ? 0.6 : view.bond === 'selects' ? 0.3 : 0.47;
+  const share = isStacked
+    ? 1
+    : pod.label === ''
+      ? form === 'tall'
+        ? 1
+        : 0.6
+      : view.bond === 'selects'
+        ? 0.3
+        : 0.47;
   const detail = pod.detail !== '' && !isAside(pod, view) && detailBox(pod, view, size, width * share);
   const free = isStacked ? width : width - (detail ? detail.width + 18 : 12);
   const label = pod.label !== '' && tag(pod.label, { size, widthMax: free }, pod.colour, 'hollow');
@@ -140,13 +148,16 @@ function nodeBox(
       ? { id: 'manifest:unplaced', paint: { ...panelPaint({}), isDashed: true } }
       : { ...nodeShape(node), target: nodeTarget(node) };
   const isEmpty = view.pods.every((pod) => pod.node !== node);
+  const { name } = view.manifest.object;
+  const vacancy =
+    view.bond === 'selects' ? t('manifest-step.noPods') : t('manifest-step.noOwnPods', { name });
   return column(
     { ...shape, ...options },
     node === ''
       ? clipped(t('manifest-step.unplaced'), size, width, INK, true)
       : nodeTitle(node, size, { lettersMax: form === 'stacked' ? 10 : 16 }),
     ...pods.map((pod) => podBox(pod, view, room)),
-    isEmpty && centred({ grow: 1 }, clipped(t('manifest-step.noPods'), smaller(size), width)),
+    isEmpty && centred({ grow: 1 }, clipped(vacancy, smaller(size), width)),
   );
 }
 

@@ -1,5 +1,6 @@
 /** The record that a manifest becomes: stored, previewed, refused or not there yet. */
 import { isObject, type KubeObject, objectKey, parseApiVersion } from '../../../../kube/json/value.ts';
+import { isWorkload } from '../../../../kube/relations/app.ts';
 import { ObjectIndex } from '../../../../kube/relations/object-index.ts';
 import type { Relation } from '../../../../kube/relations/relation.ts';
 import { relationsOf } from '../../../../kube/relations/relations.ts';
@@ -68,7 +69,13 @@ export function readRecord(
   const found = state === 'stored' ? stored : state === 'preview' ? task?.dryRun?.object : undefined;
   const values =
     state === 'stored' ? task?.values : task && (task.dryRun?.values ?? task.values.map(() => ''));
-  if (!isObject(found)) return { key, state, values, object: undefined, pods: [], relations: [] };
+  if (!isObject(found)) {
+    // Until an answer is applied, a workload keeps the Pods that it has.
+    const now = relationsAt(trace, us);
+    const pods =
+      isObject(stored) && isWorkload(stored as KubeObject) ? podsOf(key, now.index, now.relations) : [];
+    return { key, state, values, object: undefined, pods, relations: [] };
+  }
   const object = found as KubeObject;
   const { index, relations: all } =
     state === 'stored' ? relationsAt(trace, us) : relationsWith(trace, us, key, object);

@@ -10,6 +10,7 @@ import { listeningPortsAt } from '../../../trace/listening-ports.ts';
 import { type FormPod, formPodOf } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
 import { type FieldValue, fieldValuesOf } from './field-values.ts';
+import { podSettingOf } from './pod-setting.ts';
 import { type ManifestRecord, readRecord } from './read-record.ts';
 
 export interface ShownPod extends FormPod {
@@ -17,7 +18,7 @@ export interface ShownPod extends FormPod {
   readonly node: string;
   /** The label that the chosen fields are about, or empty. */
   readonly label: string;
-  /** Its image or the ports that it listens on, if a chosen field is about that. */
+  /** Its own value of a chosen field, or the ports that it listens on. */
   readonly detail: string;
   readonly isRelated: boolean;
   /** The selector matches nothing, and this Pod's label comes closest. */
@@ -69,14 +70,22 @@ function podsOf(reading: Reading, view: Omit<ManifestView, 'pods' | 'nodes' | 'e
   const nearest = Object.entries(miss?.closestLabels ?? {});
   const port = bond === 'selects' && fields.find(({ look }) => look === 'port');
   const image = manifest.fields.find((_, i) => fields[i]?.look === 'image')?.path;
-  const detailOf = (key: string, { spec }: Pod): string => {
+  const setting = manifest.fields.findLast(({ path }) => path.join('.').includes('template.spec.'))?.path;
+  const detailOf = (key: string, pod: Pod): string => {
+    const { spec } = pod;
     if (port) return listeningPortsAt(trace, us)(key)?.join(',') ?? '';
     const containers = image?.at(-3) === 'initContainers' ? spec.initContainers : spec.containers;
-    return image ? shortImage(containers?.[Number(image.at(-2))]?.image ?? '') : '';
+    return image
+      ? shortImage(containers?.[Number(image.at(-2))]?.image ?? '')
+      : setting
+        ? podSettingOf(pod, setting, view.t)
+        : '';
   };
   // The Pods that a selector could match give the learner its label.
   const isCandidate = (key: string, pod: Pod) =>
-    bond === 'selects' && key.split('/')[1] === record.key.split('/')[1] && !isSystemObject(pod);
+    (bond === 'selects' || tags.some(({ look }) => look === 'selector')) &&
+    key.split('/')[1] === record.key.split('/')[1] &&
+    !isSystemObject(pod);
   return cluster.index
     .list<Pod>('pods')
     .filter(({ key, object }) => record.pods.includes(key) || isCandidate(key, object))

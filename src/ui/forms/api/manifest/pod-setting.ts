@@ -1,0 +1,17 @@
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { FieldPath } from '../../../../protocol/step-manifest.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { shortTextOf } from '../app/card-fields.ts';
+import { storedFieldOf, valueAt } from './field-values.ts';
+
+/** What a Pod has of a field of its template. Empty if it has no such field. */
+export function podSettingOf(pod: Pod, templatePath: FieldPath, t: Translate): string {
+  const path = templatePath.slice(templatePath.lastIndexOf('template') + 1);
+  if (valueAt(pod, path) === undefined) return '';
+  const at = path.findIndex((step) => /^env$|Probe$/.test(String(step)));
+  if (path[at] === 'env') return shortTextOf('env', [valueAt(pod, path.slice(0, at + 2))]);
+  if (at >= 0)
+    return `${t('manifest-step.probe')} ${shortTextOf('Probe', valueAt(pod, path.slice(0, at + 1)))}`;
+  const { name, text } = storedFieldOf(pod, path, t);
+  return `${name} ${text}`;
+}
