@@ -39,9 +39,9 @@ spec:
             path: /
             port: 80
       tolerations: # with 12
-      - key: node.kubernetes.io/unreachable
+      - effect: NoExecute
+        key: node.kubernetes.io/unreachable
         operator: Exists
-        effect: NoExecute
         tolerationSeconds: 60 # task 12
 ---
 apiVersion: v1

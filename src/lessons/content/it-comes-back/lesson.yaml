@@ -23,26 +23,7 @@ setup:
 steps:
   - question: who-brings-it-back
     replaces: [three-asked, three-run]
-    manifest:
-      file: shop.yaml
-      fields: [spec.replicas, spec.selector.matchLabels, spec.template.metadata.labels, spec.template.spec.containers.0.image]
-      text: |
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata:
-          name: shop
-          labels: {app: shop}
-        spec:
-          replicas: 3
-          selector:
-            matchLabels: {app: shop}
-          template:
-            metadata:
-              labels: {app: shop}
-            spec:
-              containers:
-              - image: nginx:1.27
-                name: nginx
+    subjects: ["reconcile:deployments.apps/default/shop"]
 
   - predict: how-many-then
     choose: [2, 3]
@@ -89,7 +70,7 @@ steps:
 
   - say: nobody-counts
     do: { kubectl: "delete pod {new} --wait=false" }
-    until: { gone: "pods/default/{new}" }
+    until: { object: "pods/default/{new}", has: { metadata.deletionTimestamp: "*" } }
     wait: 5s
     subjects: ["reconcile:deployments.apps/default/shop"]
 
@@ -103,11 +84,12 @@ steps:
   - say: really-gone
     added: yes
     do: { kubectl: delete deployment shop }
-    until: { gone: "pods/default/shop-*" }
-    wait: 1s
-    subjects: ["reconcile:deployments.apps/default/shop"]
+    until: { gone: deployments.apps/default/shop }
+    subjects: [motion, deployments.apps/default/shop]
 
   - try: write-a-deployment
+    until: { gone: "pods/default/shop-*" }
+    wait: 1s
     hints: 1
     manifest:
       file: shop.yaml

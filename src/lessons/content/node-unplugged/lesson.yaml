@@ -102,7 +102,6 @@ steps:
     manifest:
       file: shop.yaml
       object: Deployment/shop
-      fields: [spec.template.spec.tolerations.0.key]
       blanks: [spec.template.spec.tolerations.0.tolerationSeconds]
     solution:
       kubectl: apply -f shop.yaml
