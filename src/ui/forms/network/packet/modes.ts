@@ -1,7 +1,7 @@
 /** How each of kube-proxy's modes finds the request's Service among those of the cluster: by a scan, or in one lookup. */
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { ramp } from '../../../diagram/easing.ts';
-import { centreOf, point } from '../../../diagram/geometry.ts';
+import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Connection } from '../../../trace/traffic/connection.ts';
 import {
@@ -9,9 +9,11 @@ import {
   centred,
   code,
   GROUND,
+  icon,
   INK,
   inkOf,
   LINE,
+  paragraph,
   QUIET,
   surface,
   tint,
@@ -32,6 +34,7 @@ import { drawArrival } from './request.ts';
 import type { Scene } from './scene.ts';
 
 const NAMES = { iptables: 'iptables', ipvs: 'IPVS', nftables: 'nftables' } as const;
+const WRITER_ID = 'mode-writer';
 const CELLS_MAX = 40;
 /** With more entries, only the request's own has room for its name. */
 const NAMED_MAX = 4;
@@ -102,6 +105,30 @@ function laneBox(scene: Scene, mode: Mode, lookup: Lookup): Box {
   );
 }
 
+/** The mode is its setting. It stands beside the lanes, because no packet passes through it. */
+function writerBox({ scale, t }: Scene, node: string): Box {
+  const name = bold('kube-proxy', scale.subject, INK);
+  return panel(
+    {
+      id: WRITER_ID,
+      justify: 'centre',
+      align: 'centre',
+      target: { kind: 'part', id: `kube-proxy/${node}`, label: `kube-proxy, ${node}` },
+    },
+    scale,
+    icon('proxy', scale.subject * 1.5, INK),
+    name,
+    paragraph(t('packet.mode.writer'), scale.label, name.width, TONES.plain),
+  );
+}
+
+function drawWrite(scene: Scene, mode: Mode): void {
+  const [writer, lane] = [scene.sketch.rectOf(WRITER_ID), scene.sketch.rectOf(`mode:${mode}`)];
+  const { y } = centreOf(lane);
+  const path = [point(rightOf(writer), y), point(lane.x, y)];
+  drawTrail(scene, `write:${mode}`, path, { colour: scene.colour, hasArrow: true });
+}
+
 function drawSearch(scene: Scene, mode: Mode, { own }: Lookup): void {
   const [{ sketch }, drawn] = [scene, shareOf(scene, mode)];
   const [rail, goal] = [sketch.rectOf(`rail:${mode}`), sketch.rectOf(`cell:${mode}:own`)];
@@ -153,13 +180,23 @@ export function modesDrawing(
     const packet =
       !(isStacked && nodes.length > 1) &&
       row({ id: 'lookup' }, capsuleBox(requestCapsule([t('packet.to'), destination]), scale));
+    const lanes = MODES.map((mode) => laneBox(scene, mode, lookup));
+    const withWriter = () =>
+      row(
+        { grow: 1, gap: scale.subject * 1.5, align: 'stretch' },
+        writerBox(scene, node),
+        column({ grow: 1, gap: scale.gap * 1.5 }, ...lanes),
+      );
     sketch.fill(
       column(
         { gap: scale.gap * 1.5 },
         row({ gap: scale.gap }, ...nodes, SPACER, packet),
-        ...MODES.map((mode) => laneBox(scene, mode, lookup)),
+        ...(isStacked ? lanes : [withWriter()]),
       ),
     );
-    for (const mode of MODES) drawSearch(scene, mode, lookup);
+    for (const mode of MODES) {
+      drawSearch(scene, mode, lookup);
+      if (!isStacked && scene.step.views.includes(mode)) drawWrite(scene, mode);
+    }
   };
 }
