@@ -24,6 +24,7 @@ import { nodeId } from '../../../shapes/things/node.ts';
 import type { Routes } from './routes.ts';
 
 const LINED_SERVICES_MAX = 4;
+const BEAM_WIDTH = 5;
 
 export const linkWire = (id: string, kind: string, points: Path, pairs: readonly Pair[]): Wire => ({
   id: `wire:${id}`,
@@ -77,7 +78,7 @@ function straightBetween(from: Rect, to: Rect): Path {
     : [point(from.x, y), point(rightOf(to), y)];
 }
 
-/** In a grid of nodes they would cross cards, so it has none. */
+/** Pale beams, since a wire would look like traffic through the card. In a grid of nodes they would cross cards, so it has none. */
 function endpointLines(routes: Routes, { traffic, nodes }: ClusterPose): readonly Wire[] {
   const isColumn = nodes.every(
     ({ name }) => routes.rectOf(nodeId(name)).width > routes.rectOf('nodes').width - 1,
@@ -96,9 +97,8 @@ function endpointLines(routes: Routes, { traffic, nodes }: ClusterPose): readonl
       return {
         id: `endpoint:${target.id}:${name}`,
         points: [...start, point((start.at(-1) as Point).x, end.y), end],
-        colour: tint(colour, 0.75),
-        width: 2,
-        junction: end,
+        colour: tint(colour, 0.35),
+        width: BEAM_WIDTH,
       };
     });
   });
