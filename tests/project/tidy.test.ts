@@ -88,7 +88,7 @@ describe('sources', () => {
 
   test('name imported files with their extension', () => {
     const bare =
-      /\b(from|import)\s*\(?\s*'\.{1,2}\/(?![^']*\.(ts|tsx|mjs|js(?=\?raw)|jsonl?|css|yaml|md|txt|svg|png)(\?\w+)?')[^']*'/;
+      /\b(from|import)\s*\(?\s*'\.{1,2}\/(?![^']*\.(ts|tsx|mjs|js(?=\?raw)|jsonl?|css|yaml|lesson|md|txt|svg|png)(\?\w+)?')[^']*'/;
     expect(breaking(sources, (path) => bare.test(read(path)))).toEqual([]);
   });
 });
