@@ -2,12 +2,12 @@
 import type { LessonStep } from '../../src/lessons/format/lesson.ts';
 import { MAP_LAYERS } from '../../src/protocol/step-view.ts';
 import type { Text } from '../../src/protocol/text.ts';
-import { startAll, stop } from '../../src/ui/architecture/card-actions.ts';
 import { federationLayoutOf } from '../../src/ui/architecture/federation-layout.ts';
 import { federationSourceOf, startSideFederation } from '../../src/ui/architecture/federation-source.ts';
 import { inventoryAt, type World } from '../../src/ui/architecture/model/inventory.ts';
 import { openArchitecture } from '../../src/ui/architecture/open-architecture.ts';
 import { type Direction, mapLayoutOf, mapPoseOf } from '../../src/ui/architecture/pose/pose.ts';
+import { startAll, stop } from '../../src/ui/architecture/stop-card.ts';
 import { storylineOf } from '../../src/ui/architecture/storylines/storyline.ts';
 import { tourLayoutOf, tourObjectsAt } from '../../src/ui/architecture/tour-clips.ts';
 import { TOUR } from '../../src/ui/architecture/tour.ts';

@@ -14,9 +14,9 @@ import { isPresentationLayout } from '../session/presenting.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import css from './architecture-view.module.css';
 import { Caption, Toolbar } from './bars.tsx';
-import { startAll } from './card-actions.ts';
 import { findCard, inventoryAt } from './model/inventory.ts';
 import { PointingCard } from './pointing-card.tsx';
+import { startAll } from './stop-card.ts';
 import { useMapClip, useStoryline, useWorld } from './use-clip.ts';
 import { usePointed } from './use-pointed.ts';
 

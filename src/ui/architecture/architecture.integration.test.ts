@@ -14,13 +14,16 @@ import { TimedSession } from '../session/testing/timed-session.ts';
 import { canBeLatest, type SavedCluster } from '../storage/saved-clusters.ts';
 import { clientsAt } from '../trace/traffic/responses.ts';
 import { architectureCaption } from './caption.ts';
-import { LESSONS, lookInside, startAll, stop, stopFaultsOf } from './card-actions.ts';
+import { stopFaultsOf } from './card-faults.ts';
+import { LESSONS } from './card-lessons.ts';
 import { startSideFederation } from './federation-source.ts';
+import { lookInside } from './look-inside.ts';
 import { type Card, inventoryAt } from './model/inventory.ts';
 import { openArchitecture } from './open-architecture.ts';
 import { type Direction, mapPoseOf } from './pose/pose.ts';
 import { SAMPLE_APP_KEY } from './sample-app.ts';
 import { stepArchitecture } from './stepping.ts';
+import { startAll, stop } from './stop-card.ts';
 import { storylineOf } from './storylines/storyline.ts';
 import { TOUR } from './tour.ts';
 

@@ -7,7 +7,7 @@ import { useAtPlayhead, useSession, useSessionState, useThrottledAtPlayhead } fr
 import type { Session } from '../session/session.ts';
 import type { ArchitectureLayer, SessionState } from '../session/state.ts';
 import { useCaptionText } from '../widgets/caption/use-caption-text.ts';
-import { isStop, lastStoppedCard } from './card-actions.ts';
+import { isStop, lastStoppedCard } from './card-faults.ts';
 import { faultStepAt } from './fault-story.ts';
 import { sideFederationOf } from './federation-source.ts';
 import { outageAt } from './outage.ts';

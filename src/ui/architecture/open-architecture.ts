@@ -1,5 +1,4 @@
 /** Opens the Architecture view on a cluster that has everything installed. The user's cluster stays saved. */
-import type { Deployment } from '../../kube/types/workload.ts';
 import type { Action } from '../../protocol/action.ts';
 import { FULL_PRESET } from '../../protocol/default-world.ts';
 import { settingsFor } from '../playback/pace-settings.ts';
@@ -18,8 +17,8 @@ import {
   tourPodOf,
   FEDERATED_APP,
   SAMPLE_APP,
-  SAMPLE_APP_KEY,
   SAMPLE_TRAFFIC,
+  scaleUpAction,
 } from './sample-app.ts';
 
 export interface ArchitectureOptions {
@@ -70,15 +69,14 @@ async function prepareTour(loader: Loader): Promise<void> {
   const { trace, playhead } = loader.session;
   if (tourObjectsAt(trace, playhead.us)) return;
   const count = trace.objectsAt(playhead.us, `pods/default/${TOUR_POD}`).length;
-  const app = trace.objectAt(SAMPLE_APP_KEY, playhead.us)?.object as Deployment | undefined;
   const files = { 'hello.yaml': tourPodOf(count > 0 ? `${TOUR_POD}-${count + 1}` : TOUR_POD) };
-  const scale = `kubectl scale deployment web --replicas=${(app?.spec.replicas ?? 0) + 1}`;
   await runFor(
     loader,
     { kind: 'kubectl', session: 't1', line: 'kubectl create -f hello.yaml', files },
     PULL_IN_US,
   );
-  await runFor(loader, { kind: 'kubectl', session: 't1', line: scale }, SETTLED_IN_US + 1);
+  const scaleUp = scaleUpAction(trace, playhead.us, 1);
+  if (scaleUp !== undefined) await runFor(loader, scaleUp, SETTLED_IN_US + 1);
 }
 
 /** Opens the sample cluster, and finishes its setup if the user left in the middle of it. */

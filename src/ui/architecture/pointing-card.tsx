@@ -10,9 +10,12 @@ import { startLesson } from '../lesson-state/lesson-lifecycle.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
 import css from './architecture-view.module.css';
-import { canBreak, LESSONS, lookInside, selectionOf, stop, stopFaultsOf } from './card-actions.ts';
-import type { Card } from './model/inventory.ts';
+import { canBreak, stopFaultsOf } from './card-faults.ts';
+import { LESSONS } from './card-lessons.ts';
+import { lookInside } from './look-inside.ts';
+import { type Card, selectionOf } from './model/inventory.ts';
 import { nameOf } from './pose/cards.ts';
+import { stop } from './stop-card.ts';
 import type { Pointed } from './use-pointed.ts';
 
 interface PointingCardProps {

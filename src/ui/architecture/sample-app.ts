@@ -1,5 +1,7 @@
 /** The cluster that the Architecture view opens, and the application that runs in it. */
+import type { Deployment } from '../../kube/types/workload.ts';
 import type { Action, Traffic } from '../../protocol/action.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
 
 export const applyAction = (file: string, manifest: string): Action => ({
   kind: 'kubectl',
@@ -23,6 +25,14 @@ spec:
 `;
 
 export const SAMPLE_APP_KEY = 'deployments.apps/default/web';
+
+/** Undefined if the user has deleted the sample app. */
+export function scaleUpAction(trace: TraceWindow, us: number, added: number): Action | undefined {
+  const app = trace.objectAt(SAMPLE_APP_KEY, us)?.object as Deployment | undefined;
+  if (app === undefined) return undefined;
+  const line = `kubectl scale deployment ${app.metadata.name} --replicas=${(app.spec.replicas ?? 0) + added}`;
+  return { kind: 'kubectl', session: 't1', line };
+}
 
 /** `web` looks up `api` by name for every request. The CronJob keeps the scheduler and the kubelets busy. */
 export const SAMPLE_APP = `apiVersion: apps/v1

@@ -6,7 +6,7 @@ import { APISERVER } from '../../cluster-model/components/topology.ts';
 import { type PodView, podView } from '../../cluster-model/pods/pod-view.ts';
 import { balancerAddressAt } from '../../cluster-model/traffic/cloud-balancer.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { type ComponentKind, PRODUCT_NAMES, podKindOf } from './components.ts';
+import { type ComponentKind, isPodKind, PRODUCT_NAMES, podKindOf } from './components.ts';
 
 export interface World {
   readonly trace: TraceWindow;
@@ -170,6 +170,13 @@ export function inventoryAt(world: World, us: number, pinned: readonly string[] 
 /** By its ID, or else by an alias. */
 export const findCard = (cards: readonly Card[], id: string): Card | undefined =>
   cards.find((card) => card.id === id) ?? cards.find(({ aliases }) => aliases.includes(id));
+
+export function selectionOf({ id, kind }: Card): {
+  readonly kind: 'pod' | 'object' | 'part';
+  readonly id: string;
+} {
+  return { kind: isPodKind(kind) ? 'pod' : kind === 'node' ? 'object' : 'part', id };
+}
 
 const ETCD_LAYERS = ['server', 'raft', 'wal', 'store'] as const;
 

@@ -1,0 +1,31 @@
+import type { ComponentKind } from './model/components.ts';
+
+/** Lesson IDs, the best introduction first. */
+export const LESSONS: Partial<Readonly<Record<ComponentKind, readonly string[]>>> = {
+  kubectl: ['first-pod', 'power-on'],
+  'load-balancer': ['many-api-servers'],
+  apiserver: ['between-you-and-etcd', 'how-everyone-knows', 'api-server-dies'],
+  etcd: ['when-a-write-is-safe', 'etcd-loses-members', 'a-draw-in-etcd'],
+  scheduler: ['how-the-scheduler-chooses', 'fits-nowhere', 'more-important'],
+  'controller-manager': ['it-comes-back', 'why-three-objects', 'rolling-update'],
+  node: ['node-unplugged', 'drain-and-budget'],
+  kubelet: ['two-probes', 'restart-or-replace', 'static-pods'],
+  runtime: ['what-a-container-is', 'is-docker-gone', 'image-pull-back-off'],
+  'kube-proxy': ['kube-proxy-stopped', 'readiness-takes-a-pod-out'],
+  kernel: ['ping-a-service', 'one-long-connection', 'default-denied'],
+  users: ['api-server-dies', 'node-unplugged'],
+  'cloud-load-balancer': ['service-types'],
+  app: ['first-pod', 'it-comes-back'],
+  ingress: ['an-ingress-and-nobody', 'canary', 'gateway-api'],
+  coredns: ['name-of-another-namespace', 'an-outside-name'],
+  dashboard: ['just-a-client'],
+  'metrics-server': ['more-people-more-pods'],
+  prometheus: ['who-wakes-you', 'monitor-without-targets'],
+  'prometheus-operator': ['monitor-without-targets'],
+  alertmanager: ['who-wakes-you'],
+  filebeat: ['where-logs-live', 'one-on-every-node'],
+  logstash: ['where-logs-live'],
+  elasticsearch: ['where-logs-live'],
+  kibana: ['where-logs-live'],
+  karmada: ['one-deployment-three-clusters'],
+};
