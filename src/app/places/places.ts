@@ -1,7 +1,7 @@
 /** What the page does in each place of the chart. */
 import type { ComponentType } from 'react';
 import type { Depth } from '../../ui/narration/depth.ts';
-import { architectureCanvasOf, layerOf, tourOf, viewOf } from '../../ui/session/canvas.ts';
+import { architectureCanvasOf, layerOf, stopOf, tourOf, viewOf } from '../../ui/session/canvas.ts';
 import type { ArchitecturePlace, Place } from '../../ui/session/place.ts';
 import { onClusterChange } from '../../ui/session/places/cluster-change.ts';
 import {
@@ -51,7 +51,11 @@ function activateArchitecture(session: Session, { cluster }: ArchitecturePlace):
   const follow = (state: SessionState) => {
     const view = viewOf(state);
     if (view === 'architecture')
-      updatePlace(session, 'architecture', { layer: layerOf(state), tour: tourOf(state) ?? undefined });
+      updatePlace(session, 'architecture', {
+        layer: layerOf(state),
+        stop: stopOf(state) || undefined,
+        tour: tourOf(state) ?? undefined,
+      });
     else void continueInPlayground(session, view);
   };
   return all(

@@ -171,8 +171,9 @@ export const isArchitectureAlone = (state: State & { readonly place: Place }): b
   state.place.kind !== 'lesson' && viewOf(state) === 'architecture' && !isCloseUp(state);
 
 /** The Architecture view with nothing over it. */
-export const architectureCanvasOf = ({ layer = 'overview', tour }: ArchitecturePlace): Canvas => ({
+export const architectureCanvasOf = ({ layer = 'overview', stop, tour }: ArchitecturePlace): Canvas => ({
   kind: 'architecture',
   layer,
   tour: tour ?? null,
+  ...(stop !== undefined && { stop }),
 });

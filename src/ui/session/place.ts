@@ -17,6 +17,8 @@ export interface ArchitecturePlace {
   /** `sample` has every add-on and an app that gets traffic. `own` is the Playground's cluster. */
   readonly cluster: 'sample' | 'own';
   readonly layer?: (typeof MAP_LAYERS)[number] | undefined;
+  /** The stop of the layer's path, from 0. */
+  readonly stop?: number | undefined;
   /** The step of the guided tour, from 0. */
   readonly tour?: number | undefined;
 }
