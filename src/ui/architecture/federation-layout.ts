@@ -1,30 +1,17 @@
-/** The Federation layer's pictures. The map folds into one of their members. */
-import type { Frame } from '../diagram/frame.ts';
-import { encloses, inflate, overlaps, type Rect, rect, rightOf } from '../diagram/geometry.ts';
+/** Reads the Federation layer's picture at one stop of its path. */
 import type { Translate } from '../kit/i18n.ts';
 import { cachedLayout, type Layout } from '../pictures/clip.ts';
-import { federationClipOf } from '../pictures/federation/drawing.ts';
 import { overviewAt } from '../pictures/federation/overview.ts';
-import { clusterId } from '../pictures/federation/shapes.ts';
-import { THUMBNAIL_ASPECT, thumbnailItems } from '../pictures/map/thumbnail.ts';
+import { federationFrameOf } from '../pictures/map/federation-frame.ts';
+import {
+  FEDERATION_STAGES,
+  type FederationPose,
+  type FederationStage,
+} from '../pictures/map/federation-pose.ts';
 import type { FederationSource } from './federation-source.ts';
 import type { Step } from './storylines/step.ts';
 
-const MAP_WIDTHS = [180, 150, 120];
-const MAP_MARGIN = 8;
-
-/** The top right corner of a member's card, if its contents leave it free. */
-function mapPlaceIn({ items }: Frame, id: string): Rect | undefined {
-  const card = items.find((item) => item.id === id)?.rect;
-  const contents = items.filter((item) => card && item.paint && item.id !== id && encloses(card, item.rect));
-  return MAP_WIDTHS.flatMap((width) =>
-    card
-      ? rect(rightOf(card) - width - MAP_MARGIN, card.y + MAP_MARGIN, width, width / THUMBNAIL_ASPECT)
-      : [],
-  ).find((area) => !contents.some((item) => overlaps(item.rect, inflate(area, 4))));
-}
-
-/** After the last step, and without steps, all trails are shown together. `member` is the cluster on the map. */
+/** After the last step, the whole path is shown. `member` is the cluster on the map. */
 export function federationLayoutOf(
   { trace, us, federation }: FederationSource,
   steps: readonly Step[],
@@ -32,30 +19,41 @@ export function federationLayoutOf(
   member: string,
   t: Translate,
 ): Layout {
-  const startUs = steps[0]?.atUs ?? us;
-  const overviewOf = (i: number) =>
-    overviewAt(trace, i < 0 ? startUs : Math.min(us, steps[i]?.heldUs ?? us), federation, []);
-  const [before, now] = [overviewOf(index < steps.length ? index - 1 : -1), overviewOf(index)];
-  const [karmada = '', ...members] = federation.names;
-  const actors: Partial<Record<string, readonly string[]>> = {
-    divide: [`${karmada}:karmada-scheduler`],
-    propagate: [`${karmada}:karmada-controller-manager`],
-    run: members.map((name) => `${name}:kube-scheduler`),
+  const { inputs, placements, members } = overviewAt(
+    trace,
+    Math.min(us, steps[index]?.heldUs ?? us),
+    federation,
+    [],
+  );
+  const reached = FEDERATION_STAGES.filter((stage) =>
+    steps.slice(0, index + 1).some(({ id }) => id === stage),
+  );
+  const name = String(steps[0]?.params['name']);
+  const template = inputs.find((one) => one.isTemplate && one.name === name);
+  const policy = inputs.find(({ placement }) => placement !== undefined);
+  const shares = placements.find((one) => one.name === name)?.shares;
+  // The stages overlap in time, and a stop shows only its own.
+  const from = (stage: FederationStage, count: number | null | undefined) =>
+    reached.includes(stage) ? (count ?? undefined) : undefined;
+  const pose: FederationPose = {
+    reached,
+    latest: index < steps.length ? reached.at(-1) : undefined,
+    template: { name, kind: template?.kind ?? '', replicas: template?.replicas ?? 0 },
+    colour: template?.colour ?? 'var(--t2)',
+    policy: policy?.placement && { kind: policy.kind, placement: policy.placement },
+    members: members.map(({ name: own, objects, nodes }, i) => ({
+      name: own,
+      isOwn: member === '' ? i === 0 : own === member,
+      assigned: from('divide', shares?.[own]?.replicas),
+      inWork: from('work', shares?.[own]?.work === 'there' ? shares[own].replicas : undefined),
+      deployed: from('propagate', objects.find((one) => one.name === name)?.replicas),
+      nodes: nodes.map((node) => ({
+        name: node.name,
+        pods: node.pods
+          .filter(({ app }) => app === name && reached.includes('run'))
+          .map(({ key, status }) => ({ key, isReady: status === 'ready' })),
+      })),
+    })),
   };
-  const subjects = actors[steps[index]?.id ?? ''] ?? [];
-  const firstTrail = index < steps.length ? index : 0;
-  const { frameOn } = federationClipOf({ now, before, subjects, hasButtons: false, firstTrail }, t);
-  return cachedLayout((canvas) => {
-    const frame = frameOn(canvas);
-    const maps = members.flatMap((name) => {
-      const area = mapPlaceIn(frame, clusterId(name));
-      return area ? { name, area } : [];
-    });
-    const own = member || (members[0] ?? '');
-    const place =
-      maps.find(({ name }) => name === own)?.area ??
-      frame.items.find(({ id }) => id === clusterId(own))?.rect;
-    const thumbnails = maps.flatMap(({ name, area }) => thumbnailItems(`${name} map`, clusterId(name), area));
-    return { ...frame, items: [...frame.items, ...thumbnails], zoom: { level: 0, place } };
-  });
+  return cachedLayout((canvas) => federationFrameOf(pose, canvas, t));
 }

@@ -41,6 +41,15 @@ export const federationStoryline =
     const storedUs = (subject: string) =>
       trace.objectHistory(subject).find(({ atUs }) => atUs >= command.atUs)?.atUs ?? nowUs;
     const [first] = shares.map(({ write }) => write).sort((a, b) => a.atUs - b.atUs);
+    const works = shares.flatMap(
+      ({ member }) =>
+        nextHop(
+          trace,
+          divided,
+          nowUs,
+          (hop) => isWrite(hop) && hop.subject.includes(`works.work.karmada.io/karmada-es-${member}/`),
+        ) ?? [],
+    );
     const assigned = nextHop(
       trace,
       first,
@@ -57,6 +66,10 @@ export const federationStoryline =
       }),
       ...stepOf(command, 'template', { ...own, heldUs: storedUs(command.subject) }),
       ...stepOf(divided, 'divide', { ...own, heldUs: divided && trace.answerOf(divided.id)?.atUs }),
+      ...stepOf(works[0], 'work', {
+        ...own,
+        heldUs: Math.max(...works.map(({ subject }) => storedUs(subject))),
+      }),
       ...stepOf(first, 'propagate', {
         ...own,
         heldUs: Math.max(...shares.map(({ write }) => storedUs(write.subject))),

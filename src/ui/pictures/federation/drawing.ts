@@ -1,6 +1,6 @@
 /** All clusters at once: Karmada at the top, and each member below its share of the replicas. */
 import { column, row } from '../../diagram/box.ts';
-import { bottomOf, centreOf, point } from '../../diagram/geometry.ts';
+import { bottomOf, centreOf, type Point, point } from '../../diagram/geometry.ts';
 import { outcomeMark, statusBox } from '../../forms/parts/marks.ts';
 import { standsFor } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -8,9 +8,9 @@ import { cachedLayout, type Clip, clipBetween } from '../clip.ts';
 import { ANCHORS, cueOf, type Drawing, type Sketch, type Turn } from '../../shapes/sketch.ts';
 import { drawingFrameOf } from '../cluster/layout/form-places.ts';
 import { spanOf } from '../../shapes/timing.ts';
-import { code, QUIET, TONES } from '../../shapes/basics.ts';
+import { TONES } from '../../shapes/basics.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
-import { recordId, recordPaint } from '../../shapes/things/record.ts';
+import { recordId } from '../../shapes/things/record.ts';
 import { type Changes, changesOf, type Phase } from './changes.ts';
 import type { Member, Overview } from './overview.ts';
 import { clusterId, karmadaBox, memberBox, type Style } from './shapes.ts';
@@ -22,12 +22,12 @@ export interface FederationPose {
   readonly before: Overview;
   readonly subjects: readonly string[];
   readonly hasButtons: boolean;
-  /** The index of the first trail, if a caption has numbered earlier steps. */
-  readonly firstTrail?: number;
 }
 
 const COLOUR = 'var(--w-raft)';
 const GAP = 10;
+/** Above a narrower member, a trail has room only for its verb. */
+const KIND_WIDTH_MIN = 400;
 
 const turnOf = ({ phases }: Changes, phase: Phase): Turn => ({
   index: Math.max(0, phases.indexOf(phase)),
@@ -50,15 +50,39 @@ function statusOf({ status }: Member, { scale, subjects, isNarrow, t }: Style) {
   );
 }
 
+interface Verb {
+  readonly turn: Turn;
+  readonly colour: string;
+  readonly at: Point;
+  /** Undefined for a health check. */
+  readonly verb: string | undefined;
+  /** What is sent, if the right of the lane is free to name it. */
+  readonly kind: string | undefined;
+}
+
+function drawVerb(sketch: Sketch, id: string, { turn, colour, at, verb, kind }: Verb, style: Style): void {
+  const { scale, width, t } = style;
+  const hasKind = verb !== undefined && kind !== undefined && width >= KIND_WIDTH_MIN;
+  const text = hasKind ? `${verb} ${kind}` : (verb ?? t('canvas.clusters.probe'));
+  const size = hasKind ? Math.min(15, scale.label) : scale.label;
+  const label = trailLabel(turn.index, text, colour, { ...scale, subject: size, label: size });
+  sketch.label(
+    id,
+    { ...label, cue: spanOf(turn.index, turn.count)[0] },
+    point(at.x + (hasKind ? 12 : -18), at.y),
+    hasKind ? ANCHORS.left : ANCHORS.right,
+  );
+}
+
 function drawLane(
   sketch: Sketch,
-  { karmada, placements }: Overview,
+  { karmada, inputs }: Overview,
   member: Member,
   changes: Changes,
   style: Style,
 ): void {
   const { name } = member;
-  const { scale, isNarrow, t } = style;
+  const { scale, isNarrow } = style;
   const [above, card] = [sketch.rectOf(clusterId(karmada.name)), sketch.rectOf(clusterId(name))];
   const x = isNarrow ? card.x + 10 : centreOf(card).x;
   const [points, y] = [[point(x, bottomOf(above)), point(x, card.y)], (bottomOf(above) + card.y) / 2];
@@ -69,7 +93,6 @@ function drawLane(
   ];
   const target = standsFor(`${karmada.name}~${name} ${name}~${karmada.name}`);
   sketch.wire(id, points, { target, ...(isCut && { colour: TONES.bad, isDashed: true }) });
-  const works = placements.flatMap(({ shares }) => shares[name] ?? []).filter(({ work }) => work !== 'none');
   const status = statusOf(member, style);
   if (status)
     sketch.place(
@@ -78,40 +101,25 @@ function drawLane(
       point(x + (isNarrow ? 12 : 22), y),
       ANCHORS.left,
     );
-  else if (works.length > 0) {
-    const look = recordPaint({
-      colour: QUIET,
-      state: works.every(({ work }) => work === 'going') ? 'gone' : 'stored',
-    });
-    const work = row(
-      {
-        padding: [3, 10],
-        paint: look,
-        cue: style.cues.divide,
-        target: standsFor(works.map(({ workKey }) => workKey).join(' ')),
-      },
-      code('Work', scale.label),
-    );
-    sketch.place(`${id} work`, work, point(x + 16, y), ANCHORS.left);
-  }
   if (isCut) sketch.label(`${id} cut`, outcomeMark(false, Math.min(22, scale.subject * 1.2)), point(x, y));
   const phase = verb ? 'send' : changes.probed.includes(name) ? 'probe' : undefined;
   if (phase === undefined) return;
   const [turn, colour] = [turnOf(changes, phase), isCut ? TONES.bad : COLOUR];
   const span = spanOf(turn.index, turn.count);
   if (!isCut) sketch.wire(`${id} ${verb}`, points, { colour, width: 3.5, hasArrow: true, span });
+  const at = point(x, y);
   if (!isNarrow)
-    sketch.label(
+    drawVerb(
+      sketch,
       `${id} ${verb}`,
       {
-        ...trailLabel(style.firstTrail + turn.index, verb ?? t('canvas.clusters.probe'), colour, {
-          ...scale,
-          subject: scale.label,
-        }),
-        cue: span[0],
+        turn,
+        colour,
+        at,
+        verb,
+        kind: status ? undefined : inputs.find(({ isTemplate }) => isTemplate)?.kind,
       },
-      point(x - 18, y),
-      ANCHORS.right,
+      style,
     );
 }
 
@@ -128,7 +136,7 @@ function drawDivision(sketch: Sketch, { inputs }: Overview, changes: Changes, st
   ];
   if (assigned.length > 0 && !sketch.isNarrow) {
     const label = trailLabel(
-      style.firstTrail + turn.index,
+      turn.index,
       t(source ? 'canvas.clusters.reassign' : 'canvas.clusters.assign'),
       template.colour,
       { ...sketch.scale, subject: 15, label: 15 },
@@ -156,7 +164,7 @@ function drawDivision(sketch: Sketch, { inputs }: Overview, changes: Changes, st
 }
 
 const federationDrawing =
-  ({ now, before, subjects, hasButtons, firstTrail = 0 }: FederationPose, t: Translate): Drawing =>
+  ({ now, before, subjects, hasButtons }: FederationPose, t: Translate): Drawing =>
   (sketch) => {
     const { isNarrow, area } = sketch;
     const scale = sketch.scale.subject > 20 ? { ...sketch.scale, subject: 22, label: 17 } : sketch.scale;
@@ -168,7 +176,6 @@ const federationDrawing =
       isNarrow,
       subjects,
       hasButtons,
-      firstTrail,
       isDividing: changes.phases.includes('divide') || changes.phases.includes('probe'),
       width,
       t,
@@ -178,7 +185,7 @@ const federationDrawing =
       column(
         { justify: 'centre' },
         karmadaBox(now, style),
-        row({ id: 'lanes', height: scale.label * 2.5 + 20, grow: 1 }),
+        row({ id: 'lanes', height: scale.label * 2.5 + 8, grow: 1 }),
         row(
           { gap: GAP, align: 'stretch', grow: 1 },
           ...now.members.map((member) => memberBox(member, style)),

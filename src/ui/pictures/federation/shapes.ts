@@ -39,7 +39,6 @@ export interface Style {
   readonly width: number;
   /** The page puts a member's buttons beside its name. */
   readonly hasButtons: boolean;
-  readonly firstTrail: number;
   /** The shares have just changed, so they show their former counts too. */
   readonly isDividing: boolean;
   readonly cues: Readonly<Record<'divide' | 'send' | 'run', number>>;
@@ -164,7 +163,7 @@ function bindingBox({ karmada, placements, members }: Overview, style: Style): B
     const share = (shown: readonly Box[]) =>
       row(
         { id: clusterId(name, 'share'), gap: 4, cue: cues.divide },
-        !isNarrow && word(`${name} `, scale.label, SOFT),
+        word(isNarrow ? name : `${name} `, scale.label, SOFT),
         ...shown,
         bold(former === count ? ` ${count}` : ` ${former} → ${count}`, scale.subject),
       );
@@ -196,6 +195,28 @@ function bindingBox({ karmada, placements, members }: Overview, style: Style): B
     isNarrow && word('ResourceBinding', scale.label, SOFT),
     row({}, ...members.map(shareBox)),
   );
+}
+
+/** Each member's Work is stored in Karmada, above that member. */
+function worksBox({ placements, members }: Overview, { scale, cues }: Style): Box {
+  const workBox = ({ name }: Member) => {
+    const works = placements
+      .flatMap(({ shares }) => shares[name] ?? [])
+      .filter(({ work }) => work !== 'none');
+    const state = works.every(({ work }) => work === 'going') ? 'gone' : 'stored';
+    const own = {
+      id: clusterId(name, 'work'),
+      padding: [1, 12],
+      paint: recordPaint({ colour: QUIET, state }),
+      cue: cues.divide,
+      target: standsFor(works.map(({ workKey }) => workKey).join(' ')),
+    } as const;
+    return centred(
+      { grow: 1, width: scale.label * 5 },
+      works.length > 0 && row(own, code('Work', scale.label)),
+    );
+  };
+  return row({ height: scale.label * 1.25 + 7, align: 'end' }, ...members.map(workBox));
 }
 
 const nameBox = (cluster: string, symbol: IconName, title: string, scale: Scale): Box =>
@@ -255,6 +276,7 @@ export function karmadaBox(overview: Overview, style: Style): Box {
       : row({ gap: scale.padding, align: 'stretch', height: scale.subject * 3.9 }, head, ...sheets),
     row({ height: scale.subject * 1.7 }),
     bindingBox(overview, style),
+    worksBox(overview, style),
   );
 }
 

@@ -5,13 +5,23 @@ import { point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { bold, centred, icon, INK, QUIET, surface, TONES } from '../../shapes/basics.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
-import { band, DIM_FILL, DIM_INK, DIM_LINE, mono, PAPER, plain, PURPOSES, strong } from './look.ts';
+import {
+  band,
+  DIM_FILL,
+  DIM_INK,
+  DIM_LINE,
+  HUB,
+  mono,
+  ON_HUB,
+  PAPER,
+  plain,
+  PURPOSES,
+  strong,
+} from './look.ts';
 import type { Chip, Sheet } from './map-pose.ts';
 import type { Painter } from './painter.ts';
 import { optionsOf, outlineOf, type Site } from './stations.ts';
 
-const HUB = 'var(--map-hub)';
-const ON_HUB = 'var(--map-hub-ink)';
 const GATES = ['authentication', 'authorization', 'admission'] as const;
 const STORAGE = PURPOSES.storage.colour;
 /** Between more members than this, there is no room for Raft's arrows. */
@@ -150,6 +160,12 @@ function waitingBox({ kind, name, colour, fields: [field] }: Sheet, width: numbe
   );
 }
 
+const smallWaitingBox = ({ name, colour, fields: [field] }: Sheet, width: number): Box =>
+  centred(
+    { id: `waiting ${name}`, grow: 1, paint: recordPaint({ colour }) },
+    strong(field?.[1] ?? '', width - 20, 13, 'var(--st-pending)'),
+  );
+
 export function drawEtcd(site: Site, painter: Painter): void {
   const { area, isDim, isLit, action, role } = site;
   const { waiting = [] } = painter.pose;
@@ -170,9 +186,13 @@ export function drawEtcd(site: Site, painter: Painter): void {
       );
   painter.put(column(optionsOf(site, paint), title), area);
   const inner = rect(area.x + 9, area.y + title.height, area.width - 18, area.height - title.height - 8);
-  if (waiting.length === 0 || isCompact) return drawMembers(inner, site, painter);
+  if (waiting.length === 0) return drawMembers(inner, site, painter);
+  const boxOf = isCompact ? smallWaitingBox : waitingBox;
   painter.put(
-    column({ id: 'waiting', gap: 5 }, ...waiting.slice(0, 2).map((one) => waitingBox(one, inner.width))),
+    column(
+      { id: 'waiting', gap: isCompact ? 2 : 5 },
+      ...waiting.slice(0, 2).map((one) => boxOf(one, inner.width)),
+    ),
     inner,
   );
 }

@@ -12,6 +12,9 @@ export const ZONE = 'var(--map-zone)';
 export const DIM_FILL = mix(ZONE, PAPER, 0.6);
 export const DIM_LINE = mix(ZONE, 'var(--line2)', 0.6);
 export const DIM_INK = mix('var(--t3)', ZONE, 0.12);
+/** An API server, and its text. */
+export const HUB = 'var(--map-hub)';
+export const ON_HUB = 'var(--map-hub-ink)';
 /** Text on a filled shape. */
 export const ON_FILL = 'var(--pill-ink)';
 
@@ -21,6 +24,8 @@ export const UNBUILT = surface('none', {
   stroke: mix(ZONE, 'var(--line3)', 0.35),
   isDashed: true,
 });
+
+export const PANEL_PAINT = surface(PAPER, { radius: 13, stroke: 'var(--line2)', strokeWidth: 1.25 });
 
 const SMALLEST_IN_PX = 13;
 

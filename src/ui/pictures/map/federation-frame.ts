@@ -1,0 +1,79 @@
+/** The Federation layer: Karmada above its members. The map folds into one of them. */
+import { row } from '../../diagram/box.ts';
+import type { Frame } from '../../diagram/frame.ts';
+import {
+  bottomOf,
+  centreOf,
+  clamp,
+  type Point,
+  point,
+  type Rect,
+  rect,
+  rowOf,
+} from '../../diagram/geometry.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { bold } from '../../shapes/basics.ts';
+import type { Drawing } from '../../shapes/sketch.ts';
+import { recordPaint } from '../../shapes/things/record.ts';
+import type { Canvas } from '../canvas-size.ts';
+import { drawingFrameOf } from '../cluster/layout/form-places.ts';
+import '../federation/texts.ts';
+import { drawKarmada } from './federation-karmada.ts';
+import { drawMember } from './federation-member.ts';
+import { drawWire, numberBox, PATH_COLOUR, type Scene, TRAVEL } from './federation-parts.ts';
+import type { FederationPose } from './federation-pose.ts';
+import './texts.ts';
+
+const WIDE_MIN = { width: 1180, height: 456 };
+const NARROW_MIN = { width: 360, height: 524 };
+const HEIGHT_MAX = 620;
+const LANE_HEIGHT = 42;
+
+/** In push mode, a Work stays in Karmada. What travels is the object that it describes. */
+function drawPush(scene: Scene, member: string, manager: Rect, laneY: number, end: readonly Point[]): void {
+  const { sketch, template, colour, latest, t } = scene;
+  const [from, x] = [centreOf(manager).x, end[0]?.x ?? 0];
+  const points = [point(from, bottomOf(manager)), point(from, laneY), point(x, laneY), ...end];
+  drawWire(scene, `push ${member}`, 'propagate', points);
+  if (latest === 'propagate')
+    sketch.send(
+      row({ id: `cargo ${member}`, width: 30, height: 23, paint: recordPaint({ colour }) }),
+      points,
+      TRAVEL,
+    );
+  const number = numberBox(scene, 'propagate');
+  if (!number) return;
+  const verb = bold(
+    sketch.isNarrow ? t('map.federation.create.short') : t('map.federation.create', { kind: template.kind }),
+    sketch.isNarrow ? 13 : 15,
+    PATH_COLOUR,
+  );
+  const at = point(x + (sketch.isNarrow ? -7 : 10), laneY + 17);
+  sketch.label(`create ${member}`, row({ gap: 4 }, number, verb), at, [Number(sketch.isNarrow), 0.5]);
+}
+
+const drawingOf =
+  (pose: FederationPose, t: Translate): Drawing =>
+  (sketch) => {
+    const [scene, { area, isNarrow }] = [{ ...pose, sketch, t }, sketch];
+    const least = isNarrow ? NARROW_MIN : WIDE_MIN;
+    const [width, height] = [Math.max(least.width, area.width), clamp(area.height, least.height, HEIGHT_MAX)];
+    const karmada = rect(area.x, area.y, width, (height - LANE_HEIGHT) * (isNarrow ? 0.53 : 0.51));
+    const manager = drawKarmada(scene, karmada);
+    const below = rect(area.x, bottomOf(karmada) + LANE_HEIGHT, width, height - karmada.height - LANE_HEIGHT);
+    const zones = rowOf(below, pose.members.length, isNarrow ? 5 : 10);
+    for (const [i, member] of pose.members.entries())
+      drawPush(
+        scene,
+        member.name,
+        manager,
+        bottomOf(karmada) + 9,
+        drawMember(scene, member, zones[i] as Rect),
+      );
+  };
+
+export function federationFrameOf(pose: FederationPose, canvas: Canvas, t: Translate): Frame {
+  const frame = drawingFrameOf(drawingOf(pose, t), canvas);
+  const own = pose.members.find(({ isOwn }) => isOwn)?.name;
+  return { ...frame, zoom: { level: 0, place: frame.items.find(({ id }) => id === `${own} zone`)?.rect } };
+}
