@@ -31,12 +31,30 @@ test('the Architecture view follows a request, and explains and stops a componen
   await picture.getByRole('button', { name: /^kube-scheduler/ }).press('Enter');
   const card = page.getByRole('dialog', { name: 'kube-scheduler' });
   await expect(card).toContainText('Without it, new Pods stay Pending.');
+  await expect(captionOf(page)).toContainText('The scheduler talks only to kube-apiserver.');
   await card.getByRole('button', { name: 'Stop it' }).click();
   await expect(picture.getByRole('button', { name: /^kube-scheduler, stopped/ })).toBeVisible();
   await expect(card).toHaveCount(0);
   await expect(captionOf(page)).toContainText('2 Pods wait for a node.');
   await button(page, 'Restore everything').click();
   await expect(captionOf(page)).toContainText('The components coordinate');
+});
+
+test('a reload keeps the stop of a layer, and a card says why it has no Stop it', async () => {
+  const page = await openPage('/?view=architecture');
+  await waitForTraffic(page);
+  await page.getByRole('radio', { name: 'Control' }).click();
+  await captionOf(page).getByRole('button', { name: /^Next/ }).click();
+  await expect(captionOf(page)).toContainText('Step 2 of 6');
+  await page.reload();
+  await waitForTraffic(page);
+  await expect(captionOf(page)).toContainText('Step 2 of 6');
+  await pictureOf(page)
+    .getByRole('button', { name: /^Kibana/ })
+    .press('Enter');
+  await expect(page.getByRole('dialog', { name: 'Kibana' })).toContainText(
+    'not simulated, so you cannot stop it',
+  );
 });
 
 test('the tour adds a component to the map, opens it, and goes on in Present', async () => {

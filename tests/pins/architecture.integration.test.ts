@@ -3,7 +3,7 @@ import { architectureClips, clipPictures } from '../../scripts/screens/step-pict
 import { MAP_LAYERS } from '../../src/protocol/step-view.ts';
 import type { Wire } from '../../src/ui/diagram/frame.ts';
 import type { Point } from '../../src/ui/diagram/geometry.ts';
-import { frameProblems } from '../../src/ui/diagram/testing/frame-problems.ts';
+import { frameProblems, textsOf } from '../../src/ui/diagram/testing/frame-problems.ts';
 import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { expectPin, PINNED, pinnedStepOf, pinOf } from './pin-file.ts';
@@ -44,6 +44,14 @@ const framesOf = (name: string) =>
 test('the tour opens every component, and returns to the map after each', () => {
   const isMap = framesOf('tour').map(({ zoom }) => zoom?.level === 1);
   expect(isMap).toEqual(isMap.map((_, i) => i % 2 === 0));
+});
+
+test('the tour’s pictures show what their captions name', () => {
+  const texts = framesOf('tour').map(textsOf);
+  expect(texts[9]).toContain('memory');
+  expect(texts[15]?.filter((text) => text === 'new' || text === '+1 Pod')).toHaveLength(4);
+  expect(texts[19]).toContain('web');
+  expect(texts[25]?.join()).toMatch(/\b(\d+) of \1 targets up/);
 });
 
 test('a layer moves no component', () => {

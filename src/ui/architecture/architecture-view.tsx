@@ -4,7 +4,7 @@ import { useCallback, useEffect, useState } from 'react';
 import type { Frame } from '../diagram/frame.ts';
 import { Button } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
-import { CARD_ID, CORNER_ID } from '../pictures/map/map-frame.ts';
+import { CARD_ID, CORNER_ID, POINTED_ID } from '../pictures/map/map-frame.ts';
 import { Stage } from '../scene/stage.tsx';
 import { useFederationClip } from '../scene/use-federation-clip.ts';
 import { layerOf, stopOf, tourOf } from '../session/canvas.ts';
@@ -14,6 +14,7 @@ import { isPresentationLayout } from '../session/presenting.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import css from './architecture-view.module.css';
 import { Caption, Toolbar } from './bars.tsx';
+import type { ComponentKind } from './model/components.ts';
 import { findCard, inventoryAt } from './model/inventory.ts';
 import { PointingCard } from './pointing-card.tsx';
 import { startAll } from './stop-card.ts';
@@ -26,6 +27,7 @@ export function ArchitectureView() {
   const isPresentation = useSessionState(isPresentationLayout);
   const isStarting = useSessionState((state) => state.engine === 'starting');
   const { steps } = useStoryline();
+  const [pointedKind, setPointedKind] = useState<ComponentKind>();
   // After its path, the user's own federation is shown live.
   const showsAllClusters = useSessionState(
     (state) =>
@@ -45,10 +47,10 @@ export function ArchitectureView() {
         ) : showsAllClusters ? (
           <AllClusters />
         ) : (
-          <OneCluster />
+          <OneCluster onPoint={setPointedKind} />
         )}
       </div>
-      {!isPresentation && <Caption />}
+      {!isPresentation && <Caption pointed={pointedKind} />}
     </div>
   );
 }
@@ -59,7 +61,7 @@ function AllClusters() {
   return <Stage isStill={false} isFixed clip={clip} />;
 }
 
-function OneCluster() {
+function OneCluster({ onPoint }: { readonly onPoint: (kind: ComponentKind | undefined) => void }) {
   const t = useText();
   const session = useSession();
   const world = useWorld();
@@ -85,15 +87,22 @@ function OneCluster() {
       [world, pointed.id, pinned],
     ),
   );
+  const kind = card?.kind;
+  useEffect(() => {
+    onPoint(kind);
+    return () => onPoint(undefined);
+  }, [onPoint, kind]);
   const openNode = (name: string) => {
     setNode(name);
     session.select(null);
     setArchitecture(session, { layer: 'overview' });
   };
   const controlsOn = ({ items }: Frame) => {
-    const [area, corner] = [CARD_ID, CORNER_ID].map((id) => items.find((item) => item.id === id)?.rect);
+    const [area, corner, subject] = [CARD_ID, CORNER_ID, POINTED_ID].map(
+      (id) => items.find((item) => item.id === id)?.rect,
+    );
     if (area && card)
-      return <PointingCard key={card.id} {...{ card, area, pointed }} onOpenNode={openNode} />;
+      return <PointingCard key={card.id} {...{ card, area, pointed, subject }} onOpenNode={openNode} />;
     return (
       canStart &&
       corner && (

@@ -1,10 +1,11 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { lessonCards } from '../../lessons/catalog.ts';
 import { FULL_PRESET } from '../../protocol/default-world.ts';
+import { encloses, type Rect } from '../diagram/geometry.ts';
 import { textsOf } from '../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import { localEngine } from '../learn/player/testing/run-lesson.ts';
-import { mapFrameOf } from '../pictures/map/map-frame.ts';
+import { mapFrameOf, POINTED_ID } from '../pictures/map/map-frame.ts';
 import { layerOf, stopOf, tourOf } from '../session/canvas.ts';
 import { setArchitecture } from '../session/change-canvas.ts';
 import { openSavedCluster } from '../session/places/open-cluster.ts';
@@ -16,7 +17,8 @@ import { clientsAt } from '../trace/traffic/responses.ts';
 import { architectureCaption } from './caption.ts';
 import { stopFaultsOf } from './card-faults.ts';
 import { LESSONS } from './card-lessons.ts';
-import { startSideFederation } from './federation-source.ts';
+import { federationLayoutOf } from './federation-layout.ts';
+import { type FederationSource, federationSourceOf, startSideFederation } from './federation-source.ts';
 import { lookInside } from './look-inside.ts';
 import { type Card, inventoryAt } from './model/inventory.ts';
 import { openArchitecture } from './open-architecture.ts';
@@ -108,7 +110,7 @@ test('each layer reads its path from the trace, between the components that real
     lines: ['user', 'route', 'dns', 'call', 'deliver'],
   });
   expect(outlineOf('metrics')).toEqual({
-    stops: ['1 prometheus', '2 apiserver', '2 front', '2 kubelet', '3 corner'],
+    stops: ['1–3 prometheus', '2 apiserver', '2 front', '2 kubelet', '3 corner'],
     lines: ['prometheusWatch', 'scrapePod', 'scrape', 'scrapeApi'],
   });
   expect(outlineOf('logs')).toEqual({
@@ -133,6 +135,45 @@ test('the corner has the record as it was at each stop, and the Pod arrives only
   ]);
 });
 
+test('the response takes the request’s lines back, but only at the last stop', () => {
+  const responsesAt = (current: number) =>
+    mapFrameOf(pathPoseOf('traffic', current), LAPTOP, t).wires.filter(({ id }) => id.startsWith('response'));
+  expect(responsesAt(4)).toEqual([]);
+  const inOrder = responsesAt(5).toSorted((a, b) => (a.span?.[0] ?? 0) - (b.span?.[0] ?? 0));
+  expect(inOrder.map(({ id }) => id.split(' ')[1])).toEqual(['deliver', 'call', 'route', 'user']);
+});
+
+test('Prometheus does something else at each stop, and the chart has the scraped values', () => {
+  const poses = [0, 1, 2].map((current) => pathPoseOf('metrics', current));
+  expect(poses.map(({ light }) => light?.stops['prometheus']?.action)).toEqual([
+    'finds targets',
+    'pulls metrics',
+    'stores samples',
+  ]);
+  const last = pathPoseOf('metrics');
+  const values = last.corner.kind === 'series' ? last.corner.samples.map(([, value]) => `${value}`) : [];
+  expect(values.length).toBeGreaterThan(1);
+  expect(textsOf(mapFrameOf(last, LAPTOP, t))).toEqual(expect.arrayContaining(values));
+});
+
+test('each stage of the log pipeline adds to the line, and no name is cut', () => {
+  const poses = [0, 1, 2, 3, 4, 5].map((current) => pathPoseOf('logs', current));
+  const added = poses.map(({ corner }) =>
+    (corner.kind === 'listing' ? corner.fields : []).flatMap(({ name, isNew }) => (isNew ? name : [])).join(),
+  );
+  expect(added).toEqual(['message', 'time,stream,path', 'pod,namespace', 'from', '_index', 'query']);
+  expect(
+    poses.flatMap((pose) => textsOf(mapFrameOf(pose, LAPTOP, t))).filter((text) => text.includes('…')),
+  ).toEqual([]);
+});
+
+test('the card of every station has a tail', () => {
+  const hasTail = (id: string) =>
+    mapFrameOf(poseOf({ kind: 'pointed', id }), LAPTOP, t).items.some((item) => item.id === POINTED_ID);
+  const ids = Object.values(poseOf({ kind: 'overview' }).stations).map(({ target }) => target.id);
+  expect(ids.filter((id) => !hasTail(id))).toEqual([]);
+});
+
 test('any node can be the open one', () => {
   for (const node of ['node-1', 'node-2', 'node-3']) {
     const { nodes, stations } = poseOf({ kind: 'overview', node });
@@ -155,6 +196,7 @@ test('every component says what it does, and every simulated one can be opened a
   const kindsWithout = (has: (card: Card) => boolean) =>
     [...new Set(cards.filter((card) => !has(card)).map(({ kind }) => kind))].sort();
   expect(kindsWithout(({ kind }) => t.has(`architecture.about.${kind}`))).toEqual([]);
+  expect(kindsWithout(({ kind }) => t.has(`architecture.pointed.${kind}.why`))).toEqual([]);
   expect(kindsWithout((card) => stopFaultsOf(session, card).length > 0)).toEqual([
     'app',
     'karmada',
@@ -186,10 +228,31 @@ test('the Federation layer has a run of its own, in which Karmada divides a Depl
     'join',
     'template',
     'divide',
+    'work',
     'propagate',
     'run',
   ]);
   expect(architectureCaption(session, t)?.what).toBe('Karmada’s scheduler divides the replicas: 2 + 2 + 2.');
+});
+
+test('a Work stays in Karmada, and only then does each member get a Deployment and Pods', () => {
+  const [{ steps }, source] = [storylineOf(session), federationSourceOf(session) as FederationSource];
+  const frameAt = (index: number) => federationLayoutOf(source, steps, index, '', t)(LAPTOP);
+  const countsAt = (index: number) =>
+    [/^work \w+$/, /^\w+ deployment$/, /^pod:\S+$/].map(
+      (id) => frameAt(index).items.filter((item) => id.test(item.id)).length,
+    );
+  expect([2, 3, 4, 5].map(countsAt)).toEqual([
+    [0, 0, 0],
+    [3, 0, 0],
+    [3, 3, 0],
+    [3, 3, 6],
+  ]);
+  const { items, wires } = frameAt(steps.length);
+  const rectOf = (id: string) => items.find((item) => item.id === id)?.rect as Rect;
+  expect(encloses(rectOf('store'), rectOf('work west'))).toBe(true);
+  expect(wires.find(({ id }) => id === 'push west lit')?.points.at(-1)?.x).toBe(rectOf('west hub').x);
+  expect(textsOf(frameAt(steps.length))).toEqual(expect.arrayContaining(['1', '2', '3', '4', '5', '6']));
 });
 
 test('the tour adds one component at a time, and ends on the overview', async () => {

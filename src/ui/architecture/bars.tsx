@@ -11,8 +11,12 @@ import { setArchitecture } from '../session/change-canvas.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../session/hooks.ts';
 import type { ArchitectureLayer } from '../session/state.ts';
 import { Announcer } from '../widgets/caption/announcer.tsx';
+import { CodeText } from '../widgets/diagnosis/code-text.tsx';
+import { colourOfName } from '../widgets/objects/app-colour.ts';
 import css from './architecture-view.module.css';
 import { useArchitectureCaption } from './caption.ts';
+import { federationSourceOf } from './federation-source.ts';
+import type { ComponentKind } from './model/components.ts';
 import { openArchitecture } from './open-architecture.ts';
 import { SAMPLE_APP_KEY } from './sample-app.ts';
 import { stepArchitecture } from './stepping.ts';
@@ -119,16 +123,22 @@ function StepButtons() {
   );
 }
 
-export function Caption() {
+export function Caption({ pointed }: { readonly pointed: ComponentKind | undefined }) {
   const t = useText();
-  const caption = useArchitectureCaption();
+  const session = useSession();
+  const caption = useArchitectureCaption(pointed);
+  const isFederation = useSessionState((state) => layerOf(state) === 'federation');
   const tour = useSessionState(tourOf);
   if (caption === null) return null;
+  const colourOf = (name: string) =>
+    colourOfName((isFederation && federationSourceOf(session)?.trace) || session.trace, name);
+  const say = (part: 'what' | 'why') =>
+    caption.marked ? <CodeText text={caption.marked[part]} colourOf={colourOf} /> : caption[part];
   return (
     <section className={css.caption} aria-label={t('architecture.caption')} data-tour={tour !== null}>
       <div className={css.text}>
-        <h2 className={css.what}>{caption.what}</h2>
-        <p className={css.why}>{caption.why}</p>
+        <h2 className={css.what}>{say('what')}</h2>
+        <p className={css.why}>{say('why')}</p>
       </div>
       <Announcer id={caption.id} text={`${caption.what} ${caption.why}`} />
       <StepButtons />

@@ -1,34 +1,35 @@
 /** The caption below the map: the tour's step, a stop of the path, a fault's effect, or what the layer shows. */
 import { useCallback } from 'react';
 import { useStore } from 'zustand';
+import type { Text } from '../../protocol/text.ts';
 import { type Translate, useText } from '../kit/i18n.ts';
 import { isArchitectureAlone, layerOf, stopOf, tourOf } from '../session/canvas.ts';
 import { useAtPlayhead, useSession, useSessionState, useThrottledAtPlayhead } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
 import type { ArchitectureLayer, SessionState } from '../session/state.ts';
-import { useCaptionText } from '../widgets/caption/use-caption-text.ts';
+import { type CaptionText, useCaptionText } from '../widgets/caption/use-caption-text.ts';
 import { isStop, lastStoppedCard } from './card-faults.ts';
 import { faultStepAt } from './fault-story.ts';
 import { sideFederationOf } from './federation-source.ts';
+import type { ComponentKind } from './model/components.ts';
 import { outageAt } from './outage.ts';
 import { nameOf } from './pose/cards.ts';
 import { storylineOf } from './storylines/storyline.ts';
 import './texts.ts';
 import { TOUR } from './tour.ts';
 
-export interface ArchitectureCaption {
-  readonly id: string;
-  readonly what: string;
-  readonly why: string;
-}
+export type ArchitectureCaption = Pick<CaptionText, 'id' | 'what' | 'why' | 'marked'>;
 
 const NEEDED = { metrics: /\+prometheus\b/, logs: /\+logs\b/ } as const;
 
-const captionOf = (id: string, t: Translate): ArchitectureCaption => ({
-  id,
-  what: t.say({ code: `architecture.${id}.what` }),
-  why: t.say({ code: `architecture.${id}.why` }),
-});
+/** The texts mark the names of apps with backticks. */
+function markedCaptionOf(id: string, what: Text, why: Text, t: Translate): ArchitectureCaption {
+  const plain = (text: Text) => t.say(text).replaceAll('`', '');
+  return { id, what: plain(what), why: plain(why), marked: { what, why } };
+}
+
+const captionOf = (id: string, t: Translate, why = `${id}.why`): ArchitectureCaption =>
+  markedCaptionOf(id, { code: `architecture.${id}.what` }, { code: `architecture.${why}` }, t);
 
 /** Why a layer has no path: the cluster lacks its add-on, or nothing has taken the path yet. */
 function emptyCaptionOf(session: Session, layer: ArchitectureLayer, t: Translate): ArchitectureCaption {
@@ -37,7 +38,7 @@ function emptyCaptionOf(session: Session, layer: ArchitectureLayer, t: Translate
       ? sideFederationOf(session).getState().status === 'failed'
       : (layer === 'metrics' || layer === 'logs') && !NEEDED[layer].test(session.state.world);
   if (isMissing) return captionOf(`missing.${layer}`, t);
-  return { ...captionOf(`layer.${layer}`, t), why: t.say({ code: `architecture.empty.${layer}` }) };
+  return captionOf(`layer.${layer}`, t, `empty.${layer}`);
 }
 
 function outageCaptionOf(session: Session, t: Translate): ArchitectureCaption | undefined {
@@ -76,8 +77,7 @@ export function architectureCaption(session: Session, t: Translate): Architectur
   const { state } = session;
   if (!isArchitectureAlone(state)) return null;
   const [tour, layer] = [TOUR[tourOf(state) ?? -1], layerOf(state)];
-  if (tour !== undefined)
-    return { id: tour.what, what: t.say({ code: tour.what }), why: t.say({ code: tour.why }) };
+  if (tour !== undefined) return markedCaptionOf(tour.what, { code: tour.what }, { code: tour.why }, t);
   const whole = captionOf(`layer.${layer}`, t);
   if (layer === 'overview') return outageCaptionOf(session, t) ?? whole;
   const { steps } = storylineOf(session);
@@ -85,15 +85,15 @@ export function architectureCaption(session: Session, t: Translate): Architectur
   const [index, last] = [stopOf(state), steps.at(-1)];
   const step = steps[index] ?? (last?.isFailure ? last : undefined);
   if (step === undefined) return whole;
-  const say = (suffix: string) =>
-    t.say({ code: `architecture.step.${step.id}${suffix}`, params: step.params });
-  return { id: `${layer} ${index}`, what: say(''), why: say('.why') };
+  const textOf = (suffix: string) => ({ code: `architecture.step.${step.id}${suffix}`, params: step.params });
+  return markedCaptionOf(`${layer} ${index}`, textOf(''), textOf('.why'), t);
 }
 
 const isAtRest = (state: SessionState): boolean =>
   isArchitectureAlone(state) && tourOf(state) === null && layerOf(state) === 'overview';
 
-export function useArchitectureCaption(): ArchitectureCaption | null {
+/** `pointed` is the kind of component whose card is open. */
+export function useArchitectureCaption(pointed?: ComponentKind): ArchitectureCaption | null {
   const t = useText();
   const session = useSession();
   const shown = useSessionState((state) => isArchitectureAlone(state) && state.canvas);
@@ -110,5 +110,6 @@ export function useArchitectureCaption(): ArchitectureCaption | null {
     return isFree && fault && !isStop(fault) ? faultStepAt(trace, session.storySteps, us) : undefined;
   });
   const narrated = useCaptionText(faultStep);
+  if (caption !== null && pointed !== undefined) return captionOf(`pointed.${pointed}`, t);
   return faultStep === undefined ? caption : narrated;
 }

@@ -7,6 +7,7 @@ import { Button, IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { Menu, type MenuEntry } from '../kit/menu.tsx';
 import { startLesson } from '../lesson-state/lesson-lifecycle.ts';
+import { tailOf } from '../pictures/map/room.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
 import css from './architecture-view.module.css';
@@ -21,6 +22,8 @@ import type { Pointed } from './use-pointed.ts';
 interface PointingCardProps {
   readonly card: Card;
   readonly area: Rect;
+  /** The place of the component, if a tail can reach it. */
+  readonly subject: Rect | undefined;
   readonly pointed: Pointed;
   readonly onOpenNode: (name: string) => void;
 }
@@ -95,7 +98,35 @@ function MoreMenu({ card }: { readonly card: Card }) {
   );
 }
 
-export function PointingCard({ card, area, pointed: { isKept, hold }, onOpenNode }: PointingCardProps) {
+const TAIL_HALF_WIDTH = 11;
+
+/** It lies under the card, which hides its base. */
+function Tail({ area, subject }: { readonly area: Rect; readonly subject: Rect }) {
+  const [base, tip] = tailOf(area, subject);
+  const share = TAIL_HALF_WIDTH / Math.max(1, Math.hypot(tip.x - base.x, tip.y - base.y));
+  const [dx, dy] = [(tip.y - base.y) * share, (base.x - tip.x) * share];
+  return (
+    <svg className={css.tail} aria-hidden>
+      <path d={`M${base.x + dx} ${base.y + dy}L${tip.x} ${tip.y}L${base.x - dx} ${base.y - dy}`} />
+    </svg>
+  );
+}
+
+export function PointingCard({ subject, ...props }: PointingCardProps) {
+  return (
+    <>
+      {subject && <Tail area={props.area} subject={subject} />}
+      <Description {...props} />
+    </>
+  );
+}
+
+function Description({
+  card,
+  area,
+  pointed: { isKept, hold },
+  onOpenNode,
+}: Omit<PointingCardProps, 'subject'>) {
   const t = useText();
   const session = useSession();
   const ref = useRef<HTMLDivElement>(null);
@@ -118,6 +149,7 @@ export function PointingCard({ card, area, pointed: { isKept, hold }, onOpenNode
       element?.removeEventListener('pointerdown', keep);
     };
   }, [session, card]);
+  const unstoppable = `architecture.unstoppable.${card.kind}`;
   const [name, look, breaks] = [
     nameOf(card, t),
     lookInside(session, card),
@@ -156,6 +188,7 @@ export function PointingCard({ card, area, pointed: { isKept, hold }, onOpenNode
       <p>{t(`architecture.about.${card.kind}`)}</p>
       {t.has(breaks) && !card.isReplica && <p className={css.breaks}>{t.say({ code: breaks })}</p>}
       {card.isReplica && <p className={css.breaks}>{t.say({ code: `${breaks}.replica` })}</p>}
+      {t.has(unstoppable) && <p className={css.note}>{t.say({ code: unstoppable })}</p>}
     </div>
   );
 }

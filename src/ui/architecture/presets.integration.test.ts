@@ -17,6 +17,7 @@ beforeAll(() => loadCatalog('zh-CN'));
 test.each([
   ['nodes-1+single-cp', ['leader', 'node-1']],
   ['nodes-10+etcd-5+standbys', ['6 more nodes', 'WAL']],
+  ['nodes-100', ['96 more nodes']],
   ['standard+runtimes+dns', ['via dockershim', 'CoreDNS']],
   ['kubeadm', ['cp-1', 'CoreDNS']],
 ])(
@@ -51,3 +52,21 @@ test.each([
   },
   120_000,
 );
+
+test('users have a line only once a Service lets them in, and CoreDNS always has its watch', async () => {
+  const page = await TimedSession.open('live', memoryJournal(), 'standard+dns');
+  const linesNow = () => {
+    const [{ state, trace, playhead }, t] = [page.session, translatorFor('en')];
+    const { wires } = mapFrameOf(
+      mapPoseOf({ ...state, trace }, playhead.us, { kind: 'overview' }, t),
+      LAPTOP,
+      t,
+    );
+    return wires.map(({ id }) => id).filter((id) => ['line entry', 'line dnsWatch'].includes(id));
+  };
+  await page.wait(1, 500);
+  expect(linesNow()).toEqual(['line dnsWatch']);
+  await page.type('kubectl create service nodeport web --tcp=80');
+  await page.wait(1, 500);
+  expect(linesNow()).toEqual(['line dnsWatch', 'line entry']);
+}, 60_000);

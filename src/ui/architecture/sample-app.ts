@@ -13,7 +13,7 @@ export const applyAction = (file: string, manifest: string): Action => ({
 /** The name of the Pod that the tour follows. */
 export const TOUR_POD = 'hello';
 
-/** Its request is large enough for the scheduler's picture to draw CPU to scale. */
+/** Its requests are large enough for the scheduler's picture to draw CPU and memory to scale. */
 export const tourPodOf = (name: string): string => `apiVersion: v1
 kind: Pod
 metadata: { name: ${name} }
@@ -21,7 +21,7 @@ spec:
   containers:
     - name: hello
       image: nginx:1.27
-      resources: { requests: { cpu: 1 } }
+      resources: { requests: { cpu: 1, memory: 1Gi } }
 `;
 
 export const SAMPLE_APP_KEY = 'deployments.apps/default/web';
@@ -111,6 +111,7 @@ spec:
             - name: report
               image: busybox:1.37
               command: [sh, -c, "echo report started; sleep 15; echo report done"]
+              resources: { requests: { cpu: 100m, memory: 64Mi } }
 `;
 
 /** Users reach the Ingress controller through its NodePort on node-1. */

@@ -1,8 +1,19 @@
 /** The picture that each component of the tour opens into. All are read from the trace. */
+import type { KubeObject } from '../../kube/json/value.ts';
+import { appOf } from '../../kube/relations/app.ts';
+import { viewStateDetailOf } from '../cluster-model/components/view-state-detail.ts';
+import type { Item } from '../diagram/frame.ts';
 import type { Translate } from '../kit/i18n.ts';
 import { type Direction, showForm } from '../narration/direction.ts';
 import { cachedLayout, type Layout } from '../pictures/clip.ts';
+import { drawingFrameOf } from '../pictures/cluster/layout/form-places.ts';
 import { replayFrameOf } from '../pictures/replay/layout.ts';
+import { rulesDrawing } from '../replay/node/rules.ts';
+import { clusterAt } from '../replay/parts/places.ts';
+import type { Drawing } from '../shapes/sketch.ts';
+import { podId } from '../shapes/things/pod.ts';
+import { endpointsOf } from '../story/poses/fields.ts';
+import { nameOf } from '../story/poses/names.ts';
 import type { Motion } from '../story/poses/motion.ts';
 import type { PodMotionKind } from '../story/motions/pod-motion.ts';
 import { proxyMotions } from '../story/motions/proxy.ts';
@@ -21,8 +32,10 @@ import { federationLayoutOf } from './federation-layout.ts';
 import type { FederationSource } from './federation-source.ts';
 import { federationStoryline } from './storylines/federation.ts';
 import { TOUR_POD } from './sample-app.ts';
-import { logStoryline, scrapeStoryline } from './storylines/observability.ts';
+import { logStoryline } from './storylines/logs.ts';
+import { scrapeStoryline } from './storylines/metrics.ts';
 import { requestStoryline } from './storylines/requests.ts';
+import { withNames, withTags } from './tour-marks.ts';
 import type { TourComponent } from './tour.ts';
 
 /** What the tour's two commands have created. */
@@ -35,6 +48,8 @@ export interface TourObjects {
 
 /** By then, a command's Pods run and kube-proxy has written their rules. */
 export const SETTLED_IN_US = 4 * SECOND_IN_US;
+/** A new target has been scraped by then. */
+const FIRST_SCRAPE_IN_SECONDS = 25;
 
 /** Undefined until the tour's commands have had their effect, and once the trace has dropped them. */
 export function tourObjectsAt(trace: TraceWindow, us: number): TourObjects | undefined {
@@ -88,16 +103,71 @@ function motionLayout(
   return layoutOf(poseOf(cluster, { ...shot, ...(controllers && { controllers }) }, t));
 }
 
-function scalingLayout(
-  source: Source,
-  prefix: string,
-  motionOf: (write: Write) => Motion | undefined,
-): Layout | undefined {
-  const { trace, scaledUs } = source;
+function scalingWritesOf({ trace, scaledUs }: Source): readonly Write[] {
   const action = trace.notes.find(({ code, atUs }) => code === 'root.action' && atUs === scaledUs);
-  const writes = action ? writesOf(trace, action, scaledUs + SETTLED_IN_US) : [];
-  const own = writes.filter(({ key }) => key.startsWith(prefix));
-  return motionLayout(source, writes, prefix === 'pods/' ? own[0] : own.at(-1), motionOf);
+  return action ? writesOf(trace, action, scaledUs + SETTLED_IN_US) : [];
+}
+
+const isPodWrite = ({ key }: Write): boolean => key.startsWith('pods/');
+
+/** The rules on each node after the scale-up, with the new Pod marked. */
+function rulesLayout(source: Source): Layout | undefined {
+  const { trace, scaledUs, t } = source;
+  const writes = scalingWritesOf(source);
+  const [pod, write] = [
+    writes.find(isPodWrite),
+    writes.findLast(({ key }) => key.startsWith('endpointslices')),
+  ];
+  const { nodeWork: work, atUs = 0 } =
+    (write && proxyMotions(trace, write, scaledUs + SETTLED_IN_US)[0]) ?? {};
+  const added =
+    work?.kind === 'rules' &&
+    endpointsOf(work.slice).find(({ targetRef }) => targetRef?.name === pod?.object.metadata.name);
+  if (pod === undefined || !added) return undefined;
+  // A phone has room for one node and one Pod, which must be the new one.
+  const slice = {
+    ...work.slice,
+    endpoints: [added, ...endpointsOf(work.slice).filter((one) => one !== added)],
+  };
+  const draw: Drawing = (sketch) => {
+    const nodes = sketch.isNarrow ? [added.nodeName ?? ''] : work.nodes;
+    rulesDrawing({ ...work, slice, nodes }, clusterAt(trace, atUs), t)(sketch);
+  };
+  const tagOf = ({ id }: Item) =>
+    id === podId(pod.key)
+      ? t('architecture.new')
+      : /^kernel:\S+$/.test(id)
+        ? t('architecture.addedPod')
+        : undefined;
+  return cachedLayout((canvas) => withTags(drawingFrameOf(draw, canvas), tagOf));
+}
+
+/** The map calls a Pod by its app, so the picture does too. */
+function lookupLayout(source: Source): Layout | undefined {
+  const { trace, us, t } = source;
+  const lookup = requestStoryline(trace, us - SETTLED_IN_US, us).find(({ id }) => id === 'lookup');
+  if (lookup === undefined) return undefined;
+  const run = { ...source, sinceUs: lookup.atUs - 1, us: lookup.atUs + SECOND_IN_US / 2 };
+  const pods = trace.objectsAt(run.us, 'pods/default/').map(({ object }) => object as KubeObject);
+  const names = new Map(pods.map((pod) => [nameOf(pod), appOf(pod).name]));
+  return cachedLayout((canvas) =>
+    withNames(stillFrameOf(run, showForm('dns', lookup.stops[0] ?? ''), canvas, t), names),
+  );
+}
+
+/** A new target counts as not up until its first scrape, so the picture is from a moment when none is new. */
+function scrapeLayout(source: Source): Layout | undefined {
+  const { trace, t } = source;
+  const scrapeAt = (us: number) => scrapeStoryline(trace, us - SECOND_IN_US, us)[0];
+  const [part = ''] = trace.dynamicComponents.inPod(scrapeAt(source.us)?.stops[1] ?? '', source.us);
+  const isComplete = (us: number) => {
+    const detail = viewStateDetailOf(trace.viewStateAt(part, us), 'prometheus');
+    return detail !== undefined && detail.upCount === detail.targetCount && scrapeAt(us) !== undefined;
+  };
+  const moments = Array.from({ length: FIRST_SCRAPE_IN_SECONDS }, (_, i) => source.us - i * SECOND_IN_US);
+  const us = (trace.faultsAt(source.us).length === 0 && moments.find(isComplete)) || source.us;
+  const [target] = scrapeAt(us)?.form?.form?.keys ?? [];
+  return target === undefined ? undefined : formLayoutOf({ ...source, us }, showForm('alert', target), t);
 }
 
 function storylineLayout(source: Source, read: typeof logStoryline, id: string): Layout | undefined {
@@ -114,37 +184,19 @@ const PICTURES: Readonly<Record<TourComponent, (source: Source) => Layout | unde
     const writes = writesTo(source.trace, source.pod);
     return motionLayout(source, writes, writes[0], (write) => raftMotions(source.trace, write).at(-1));
   },
-  'controller-manager': (source) => scalingLayout(source, 'pods/', (write) => writeMotion([write])),
+  'controller-manager'(source) {
+    const writes = scalingWritesOf(source);
+    return motionLayout(source, writes, writes.find(isPodWrite), (write) => writeMotion([write]));
+  },
   scheduler: (source) => podLayout(source, 'choose'),
   kubelet: (source) => podLayout(source, 'deliver'),
   runtime: (source) => podLayout(source, 'start'),
-  'kube-proxy': (source) =>
-    scalingLayout(
-      source,
-      'endpointslices',
-      (write) => proxyMotions(source.trace, write, source.scaledUs + SETTLED_IN_US)[0],
-    ),
+  'kube-proxy': rulesLayout,
   dashboard: (source) => formLayoutOf(source, showForm('dashboard', 'browser'), source.t),
-  coredns(source) {
-    const lookup = requestStoryline(source.trace, source.us - SETTLED_IN_US, source.us).find(
-      ({ id }) => id === 'lookup',
-    );
-    return (
-      lookup &&
-      formLayoutOf(
-        { ...source, sinceUs: lookup.atUs - 1, us: lookup.atUs + SECOND_IN_US / 2 },
-        showForm('dns', lookup.stops[0] ?? ''),
-        source.t,
-      )
-    );
-  },
+  coredns: lookupLayout,
   ingress: (source) => formLayoutOf(source, showForm('routing', 'ingress'), source.t),
   'metrics-server': (source) => formLayoutOf(source, showForm('usage', 'nodes'), source.t),
-  prometheus(source) {
-    const [target] =
-      scrapeStoryline(source.trace, source.us - SECOND_IN_US, source.us)[0]?.form?.form?.keys ?? [];
-    return target === undefined ? undefined : formLayoutOf(source, showForm('alert', target), source.t);
-  },
+  prometheus: scrapeLayout,
   filebeat: (source) => storylineLayout(source, logStoryline, 'read'),
   elasticsearch: (source) => storylineLayout(source, logStoryline, 'search'),
   karmada({ federation: source, t }) {

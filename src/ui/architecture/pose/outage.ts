@@ -45,6 +45,7 @@ export function outagePoseOf(
   ]);
   if (command)
     stops['kubectl'] = { action: t(`architecture.command.${command}`), colour: COMMAND_COLOURS[command] };
+  if (command) stops['load-balancer'] = {};
   if (users)
     stops['users'] = {
       action: t(`architecture.users.${users}`),

@@ -31,6 +31,9 @@ export const LAYER_PURPOSES = {
 /** The part of a click's motion in which its lines are drawn, one after the other. */
 const TRAVEL = [0.08, 0.86] as const;
 
+const timeOf = (leg: number, count: number): number =>
+  TRAVEL[0] + ((TRAVEL[1] - TRAVEL[0]) * leg) / Math.max(1, count);
+
 const spotOf = (reading: Reading, id: string): string => {
   const card = reading.find(id);
   return reading.stationOf(card) ?? card?.id ?? id;
@@ -82,10 +85,26 @@ interface Lit {
   readonly lines: LitLine[];
 }
 
+/** Consecutive numbers become a range. */
+function joined(before: string | undefined, next: string | undefined): string | undefined {
+  if (before === undefined || next === undefined) return before ?? next;
+  const isNext = Number(/\d+$/.exec(before)?.[0]) + 1 === Number(next);
+  return isNext ? `${before.replace(/–\d+$/, '')}–${next}` : `${before}, ${next}`;
+}
+
+/** The response takes the lines back in the opposite order. A DNS lookup has had its own answer. */
+function lightResponse(lines: LitLine[], colour: string | undefined, isLatest: boolean): void {
+  const back = lines.filter(({ id }) => id !== 'dns').toReversed();
+  for (const [leg, line] of back.entries()) {
+    const span = [timeOf(leg, back.length), timeOf(leg + 1, back.length)] as const;
+    lines[lines.indexOf(line)] = { ...line, response: { colour, span: isLatest ? span : undefined } };
+  }
+}
+
 /** Adds one step to what is lit. Only the latest step has a motion. */
 function lightStep(reading: Reading, { stops, lines }: Lit, step: Step, own: Stop, isLatest: boolean): void {
   const { id, params, stops: walk, at = walk.at(-1) ?? '', others = [] } = step;
-  const timeOf = (leg: number) => TRAVEL[0] + ((TRAVEL[1] - TRAVEL[0]) * leg) / Math.max(1, walk.length - 1);
+  const arrivalOf = (leg: number) => (step.isResponse ? TRAVEL[1] : timeOf(leg, walk.length - 1));
   const actionOf = (suffix: string | undefined) => {
     const code = `architecture.step.${id}.${suffix}`;
     return reading.t.has(code) ? reading.t.say({ code, params }) : undefined;
@@ -95,24 +114,31 @@ function lightStep(reading: Reading, { stops, lines }: Lit, step: Step, own: Sto
     const isNew = stops[spot] === undefined;
     // An add-on's own Pod is lit on its node too.
     stops[card] ??= {};
-    const number = [stops[spot]?.number, stop.number].filter(Boolean).join(', ') || undefined;
+    const number = joined(stops[spot]?.number, stop.number);
     stops[spot] = {
       ...stops[spot],
       ...stop,
       number,
-      ...(isLatest && (isNew || stop.number) && { cue: timeOf(leg) }),
+      ...(isLatest && (isNew || stop.number) && { cue: arrivalOf(leg) }),
     };
   };
   const travel = (from: string | undefined, to: string, leg: number) => {
     const line = from === undefined ? undefined : lineOf(reading, from, to);
     if (line !== undefined && !lines.some((one) => one.id === line))
-      lines.push({ id: line, colour: own.colour, ...(isLatest && { span: [timeOf(leg), timeOf(leg + 1)] }) });
+      lines.push({
+        id: line,
+        colour: own.colour,
+        ...(isLatest && { span: [arrivalOf(leg), arrivalOf(leg + 1)] }),
+      });
   };
   for (const [leg, card] of walk.entries()) {
     if (stops[spotOf(reading, card)] === undefined || stops[card] === undefined) visit(card, leg);
     travel(walk[leg - 1], card, leg - 1);
   }
   visit(at, Math.max(0, walk.indexOf(at)), { ...own, action: actionOf('action') });
+  if (step.by !== undefined) visit(step.by, 0, { ...own, action: actionOf('by') });
+  if (step.isResponse) lightResponse(lines, own.colour, isLatest);
+  for (const card of reading.cards) if (card.kind === step.peers) stops[card.id] ??= {};
   for (const card of others) {
     travel(walk[0], card, 0);
     visit(card, 1, { ...own, action: actionOf(reading.find(card)?.kind) });

@@ -1,6 +1,7 @@
 /** A cluster at one instant, with each card assigned to its place on the map. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { Service } from '../../../kube/types/service.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { LineId } from '../../pictures/map/lines.ts';
@@ -64,6 +65,13 @@ export class Reading {
     return AGENTS.has(card.kind) && card.node !== this.openNode ? undefined : card.kind;
   }
 
+  /** Whether a Service lets users in. */
+  get isExposed(): boolean {
+    return this.world.trace
+      .objectsAt(this.us, 'services/')
+      .some(({ object }) => ['NodePort', 'LoadBalancer'].includes((object as Service).spec.type ?? ''));
+  }
+
   /** The lines between Pods that recent requests have taken, by any replica of their apps. */
   get usedLines(): readonly LineId[] {
     const [front, back] = [this.slots.front, this.slots.back].map(([card]) => card && appIdOf(card));
@@ -75,10 +83,8 @@ export class Reading {
       ['dns', has(front, 'coredns')],
       ['call', has(front, back)],
       ['deliver', has(front, back)],
-      ['entry', !hasIngress],
+      ['entry', !hasIngress && this.isExposed],
       ['forward', isEntered && !hasIngress],
-      // Without an Ingress controller, it would cross the users' line.
-      ['dnsWatch', hasIngress],
     ];
     return lines.flatMap(([id, isUsed]) => (isUsed ? id : []));
   }

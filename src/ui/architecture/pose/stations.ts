@@ -16,8 +16,14 @@ function tagOf({ t }: Reading, cards: Cards): string | undefined {
   return count === 1 ? node : t('architecture.someNodes', { n: count });
 }
 
-function roleOf({ world, t }: Reading, { kind, aliases }: Card): string {
-  if (kind === 'karmada' && world.clusters.length === 0) return t('architecture.role.absent');
+/** Karmada outside a federation, and users while nothing is exposed. */
+const isAbsent = (reading: Reading, { kind }: Card): boolean =>
+  kind === 'karmada' ? reading.world.clusters.length === 0 : kind === 'users' && !reading.isExposed;
+
+function roleOf(reading: Reading, card: Card): string {
+  const [{ t }, { kind, aliases }] = [reading, card];
+  if (isAbsent(reading, card))
+    return t(kind === 'users' ? 'architecture.role.noAccess' : 'architecture.role.absent');
   const shim = kind === 'runtime' && aliases.find((id) => !id.startsWith('containerd/'))?.split('/')[0];
   if (shim) return t('architecture.role.shim', { shim });
   const code = `architecture.role.${kind}`;
@@ -59,7 +65,7 @@ function stationOf(reading: Reading, cards: Cards): Station {
     title: nameOf(card, reading.t),
     role: roleOf(reading, card),
     tag: tagOf(reading, cards),
-    isDashed: card.kind === 'karmada' && reading.world.clusters.length === 0,
+    isDashed: isAbsent(reading, card),
     target: targetOf(reading, cards.some(({ isReplica }) => isReplica) ? [card] : cards, fault),
   };
 }

@@ -53,6 +53,10 @@ const txnOf = (trace: TraceWindow, request: HopEvent | undefined): HopEvent | un
 const nodeNameAt = (trace: TraceWindow, key: string, us: number): string | undefined =>
   (trace.objectAt(key, us)?.object as Pod | undefined)?.spec.nodeName;
 
+/** The Pod appears on its node with the watch event. */
+const arrivalOf = (event: HopEvent | undefined, pod: string) =>
+  event && { stops: [event.from, event.to, pod], at: event.to };
+
 export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const pod = latestPod(trace, beginUs);
   if (pod === undefined) return [];
@@ -100,7 +104,12 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
     ...stepOf(txnOf(trace, command), 'store', { ...owned, ...confirmed(command) }),
     ...(isDirect ? [] : stepOf(post, 'create', turn(post))),
     ...(bound ? stepOf(bound, 'bind', turn(bound)) : stepOf(queued, 'queue', own)),
-    ...stepOf(assigned, 'assign', { ...own, ...confirmed(bound), pinned: [`nodes/${node}`, pod.key] }),
+    ...stepOf(assigned, 'assign', {
+      ...own,
+      ...confirmed(bound),
+      ...arrivalOf(assigned, pod.key),
+      pinned: [`nodes/${node}`, pod.key],
+    }),
     ...stepOf(started, 'start', {
       ...own,
       stops: [kubelet, runtime, pod.key],

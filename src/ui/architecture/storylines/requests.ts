@@ -94,10 +94,15 @@ function callStepsOf(trace: TraceWindow, hop: HopEvent, entrance: string): reado
   }
   if (hop.from === CLIENTS)
     return isProgram(hop.to, 'controller')
-      ? stepOf(hop, 'ingress', { params })
+      ? stepOf(hop, 'ingress', { params, facts: { request: params.request } })
       : serviceStepsOf(trace, hop, entrance, params);
   // The Ingress controller connects to a Pod's own address.
-  if (isProgram(hop.from, 'controller')) return stepOf(hop, 'route', { params, pinned: [to] });
+  if (isProgram(hop.from, 'controller'))
+    return stepOf(hop, 'route', {
+      params,
+      pinned: [to],
+      facts: { podIp: podAt(trace, to, hop.atUs)?.status?.podIP },
+    });
   const via = serviceOf(trace, hop);
   return via
     ? serviceStepsOf(trace, hop, `kernel/${hop.from.split('/')[1]}`, { ...params, ...via })
@@ -114,7 +119,13 @@ function endingOf(trace: TraceWindow, first: HopEvent, nowUs: number): readonly 
     return nowUs < first.atUs + PATIENCE_IN_US ? [] : stepOf(first, 'stuck', { ...ending, isFailure: true });
   const { verb: code } = response;
   const isFailure = !/^[23]\d\d$/.test(code);
-  return stepOf(response, isFailure ? 'error' : 'respond', { ...ending, params: { code }, isFailure });
+  return stepOf(response, isFailure ? 'error' : 'respond', {
+    ...ending,
+    params: { code },
+    facts: { response: code },
+    isFailure,
+    isResponse: true,
+  });
 }
 
 function requestStepsOf(trace: TraceWindow, first: HopEvent, nowUs: number): readonly Step[] {

@@ -5,6 +5,7 @@ import type { Direction } from '../../narration/direction.ts';
 import type { Corner } from '../../pictures/map/map-pose.ts';
 import { cardOfPart } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import type { ComponentKind } from '../model/components.ts';
 
 export interface Step {
   /** Its texts are `architecture.step.<id>`. */
@@ -16,6 +17,12 @@ export interface Step {
   readonly at?: string;
   /** Further cards that the first one calls in the same step. */
   readonly others?: readonly string[];
+  /** A card that acts in several steps. It gets this one's number too, and the action `architecture.step.<id>.by`. */
+  readonly by?: string;
+  /** All cards of this kind take part. */
+  readonly peers?: ComponentKind;
+  /** It goes back along the path so far. */
+  readonly isResponse?: boolean;
   /** The cards on nodes that the map must show for it. */
   readonly pinned?: readonly string[];
   /** The key of the API object that it carries. */

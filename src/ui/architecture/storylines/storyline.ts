@@ -8,7 +8,8 @@ import { lastFaultUsOf } from '../fault-story.ts';
 import { federationSourceOf } from '../federation-source.ts';
 import { podStoryline } from './control.ts';
 import { federationStoryline } from './federation.ts';
-import { logStoryline, scrapeStoryline } from './observability.ts';
+import { logStoryline } from './logs.ts';
+import { scrapeStoryline } from './metrics.ts';
 import { dashboardStoryline, requestStoryline } from './requests.ts';
 import type { Step } from './step.ts';
 

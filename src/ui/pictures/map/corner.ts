@@ -1,13 +1,12 @@
 /** The corner: the key at rest, and what travels in a layer. */
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
-import { mix } from '../../diagram/frame.ts';
 import { point, type Rect } from '../../diagram/geometry.ts';
-import { wrapText } from '../../diagram/measure-text.ts';
-import { centred, icon, INK, inkOf, QUIET, surface, TONES } from '../../shapes/basics.ts';
+import { centred, INK, inkOf, QUIET, surface, TONES } from '../../shapes/basics.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
-import { badge, fitted, mono, PAPER, plain, PURPOSES, strong } from './look.ts';
+import { badge, fitted, mono, PANEL_PAINT, plain, PURPOSES } from './look.ts';
 import type { Corner } from './map-pose.ts';
 import type { Painter } from './painter.ts';
+import { drawSeries, listingBox } from './panels.ts';
 import { tagBox } from './stations.ts';
 
 type Of<Kind extends Corner['kind']> = Extract<Corner, { kind: Kind }>;
@@ -17,10 +16,10 @@ const PANEL = {
   gap: 3,
   padding: [4, 11],
   justify: 'centre',
-  paint: surface(PAPER, { radius: 13, stroke: 'var(--line2)', strokeWidth: 1.25 }),
+  paint: PANEL_PAINT,
 } as const;
-const SAMPLES_MAX = 5;
-const BAR_HEIGHT = 24;
+/** The latest stop's facts appear when its request arrives. */
+const FACT_CUE = 0.8;
 
 function drawKey(area: Rect, painter: Painter): void {
   const entry = (sample: Box, text: string) =>
@@ -78,7 +77,7 @@ const factsBox = ({ rows }: Of<'facts'>, width: number): Box =>
     ...rows.slice(-3).map(([number, name, value]) => {
       const label = plain(name, 76, QUIET);
       return row(
-        { gap: 5 },
+        { id: `fact ${number} ${name}`, gap: 5, ...(number === rows.at(-1)?.[0] && { cue: FACT_CUE }) },
         badge(number, 21),
         label,
         SPACER,
@@ -87,58 +86,29 @@ const factsBox = ({ rows }: Of<'facts'>, width: number): Box =>
     }),
   );
 
-function seriesBox({ name, samples }: Of<'series'>, width: number): Box {
-  const { colour } = PURPOSES.metrics;
-  const shown = samples.slice(-SAMPLES_MAX);
-  const highest = Math.max(1, ...shown.map(([, value]) => value));
-  const bar = ([time, value]: (typeof samples)[number]) =>
-    column(
-      { width: width / SAMPLES_MAX, align: 'centre', justify: 'end' },
-      strong(String(value), width / SAMPLES_MAX, 13, INK),
-      row({ width: 26, height: 2 + (BAR_HEIGHT * value) / highest, paint: surface(colour, { radius: 2 }) }),
-      plain(time, width / SAMPLES_MAX, QUIET, 13),
-    );
-  return column(
-    { ...PANEL, gap: 0 },
-    row({ justify: 'centre' }, mono(name, width - 20, 14, mix(colour, INK, 0.2))),
-    row({ align: 'end', justify: 'centre' }, ...shown.map(bar)),
-  );
+/** A phone has one line for them. */
+function factBox({ rows }: Of<'facts'>, width: number): Box {
+  return { ...factsBox({ kind: 'facts', rows: rows.slice(-1) }, width), padding: [2, 8] };
 }
 
-const lineBox = ({ source, isFound, pod, colour, text }: Of<'line'>, width: number): Box =>
-  column(
-    { ...PANEL, gap: 1 },
-    row(
-      { gap: 5, padding: [2, 6], paint: surface('var(--map-well)') },
-      icon(isFound ? 'search' : 'file', 14, QUIET),
-      plain(source, width - 34, 'var(--t2)'),
-    ),
-    pod !== '' && mono(pod, width, 14, inkOf(colour)),
-    ...wrapText(text, { size: 13, isMono: true }, width, 2).map((line) =>
-      fitted(line, width, { size: 13, colour: INK, isMono: true }),
-    ),
-  );
+export const needsPanel = ({ pose: { corner }, plan }: Painter): boolean =>
+  corner.kind === 'series' || corner.kind === 'listing' || (corner.kind === 'record' && plan.isCompact);
 
-function boxOf(corner: Corner, width: number): Box {
-  switch (corner.kind) {
-    case 'record':
-      return recordBox(corner, width);
-    case 'facts':
-      return factsBox(corner, width);
-    case 'series':
-      return seriesBox(corner, width);
-    case 'line':
-      return lineBox(corner, width);
-    case 'key':
-    case 'none':
-      return row({ id: 'corner' });
-  }
+/** Where the corner's contents are, unless they have no room. */
+export function cornerAreaOf(painter: Painter): Rect | undefined {
+  const { pose, plan, room } = painter;
+  if (needsPanel(painter)) return pose.hasCard ? undefined : room;
+  return painter.isCovered(plan.corner) ? undefined : plan.corner;
 }
 
 export function drawCorner(painter: Painter): void {
-  const { corner: area, isCompact } = painter.plan;
-  const { corner } = painter.pose;
-  if (painter.isCovered(area)) return;
-  if (corner.kind === 'key' && !isCompact) drawKey(area, painter);
-  else painter.put(boxOf(isCompact ? { kind: 'none' } : corner, area.width - 22), area);
+  const [area, { corner }, { isCompact }] = [cornerAreaOf(painter), painter.pose, painter.plan];
+  if (area === undefined) return;
+  const width = area.width - 22;
+  if (corner.kind === 'series') drawSeries(corner, area, painter);
+  else if (corner.kind === 'listing') painter.put(listingBox(corner, area, painter), area);
+  else if (corner.kind === 'record') painter.put(recordBox(corner, width), area);
+  else if (corner.kind === 'facts') painter.put((isCompact ? factBox : factsBox)(corner, width), area);
+  else if (corner.kind === 'key' && !isCompact) drawKey(area, painter);
+  else painter.put(row({ id: 'corner' }), area);
 }

@@ -31,7 +31,7 @@ export const LINES = {
   kubeletWatch: line('apiserver', 'kubelet', 'api', 'watch'),
   proxyWatch: line('apiserver', 'kube-proxy', 'api', 'watch'),
   prometheusWatch: line('apiserver', 'prometheus', 'api', 'watch'),
-  dnsWatch: line('apiserver', 'coredns', 'api', 'watch', 'used'),
+  dnsWatch: line('apiserver', 'coredns', 'api', 'watch'),
   ingressWatch: line('apiserver', 'ingress', 'api', 'watch'),
   status: line('kubelet', 'apiserver', 'api', 'status', 'lit'),
   cri: line('kubelet', 'runtime', 'api', 'cri'),

@@ -1,17 +1,18 @@
 /** The map of a cluster as a frame. A light changes colours and adds lines, but moves nothing. */
 import { row } from '../../diagram/box.ts';
 import { type Frame, mix } from '../../diagram/frame.ts';
-import { inflate, overlaps, type Rect, type Size } from '../../diagram/geometry.ts';
+import { inflate, point, type Rect, type Size } from '../../diagram/geometry.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { bold, icon, QUIET, surface, word } from '../../shapes/basics.ts';
 import { drawApiserver, drawEtcd } from './control-plane.ts';
-import { drawCorner } from './corner.ts';
+import { drawCorner, needsPanel } from './corner.ts';
 import { PURPOSES, UNBUILT, ZONE } from './look.ts';
 import type { MapPose, StationId } from './map-pose.ts';
 import { drawNodes } from './nodes.ts';
 import { drawNumbers } from './numbers.ts';
 import { Painter } from './painter.ts';
 import type { Heading, Plan } from './plan.ts';
+import { cardPlaceOf, hasFreeTail, panelPlaceOf } from './room.ts';
 import { stackedPlanOf } from './stacked-plan.ts';
 import { drawStation, siteOf } from './stations.ts';
 import './texts.ts';
@@ -20,6 +21,8 @@ import { drawLines, SHARES } from './wires.ts';
 
 /** The IDs of the items that keep room for the page's controls. */
 export const CARD_ID = 'card';
+/** What the card's tail points at. */
+export const POINTED_ID = 'pointed';
 export const CORNER_ID = 'corner';
 
 const WIDE_MIN = 700;
@@ -32,11 +35,19 @@ function drawHeading({ text, at, side, group }: Heading, painter: Painter): void
   if (group !== undefined) {
     if (!group.stations.some((one) => painter.isDrawn(one) && !painter.lightOn(one).isDim)) return;
     const { colour, icon: name } = PURPOSES[group.purpose];
+    const [usual = 0, drawn = 0] = [
+      group.stations[0],
+      group.stations.find((one) => painter.isDrawn(one)),
+    ].map((one) => one && plan.stations[one].x);
     return painter.label(
       row({ id, gap: 5 }, icon(name, 15, colour), bold(painter.say(text), 15, colour)),
-      at,
+      point(at.x + drawn - usual, at.y),
       0,
     );
+  }
+  if (text === 'balancer') {
+    if (!painter.isDrawn('load-balancer') || painter.lightOn('load-balancer').isDim) return;
+    return painter.label({ ...bold(painter.say(text), 14, PURPOSES.api.colour), id }, at, SHARES[side]);
   }
   const hasAddOns = pose.nodes.some(({ addOns }) => addOns.length > 0) && painter.isBuilt('dashboard');
   if (text === 'addOns' && (pose.light !== undefined || !hasAddOns)) return;
@@ -65,8 +76,8 @@ function drawStations(painter: Painter): void {
   }
 }
 
-function paint(pose: MapPose, plan: Plan, t: Translate, card?: Rect): Painter {
-  const painter = new Painter(pose, plan, t, card);
+function paint(pose: MapPose, plan: Plan, t: Translate, room?: Rect): Painter {
+  const painter = new Painter(pose, plan, t, room);
   for (const [i, zone] of plan.zones.entries())
     painter.put(row({ id: `zone ${i}`, paint: surface(ZONE, { radius: 17 }) }), zone);
   for (const heading of plan.headings) drawHeading(heading, painter);
@@ -75,7 +86,6 @@ function paint(pose: MapPose, plan: Plan, t: Translate, card?: Rect): Painter {
   drawLines(painter, foldedCount);
   drawCorner(painter);
   drawNumbers(painter);
-  if (card !== undefined) painter.put(row({ id: CARD_ID }), card);
   return painter;
 }
 
@@ -84,19 +94,16 @@ const placeOf = ({ items, pose: { subject } }: Painter): Rect | undefined =>
     ? undefined
     : items.find(({ id, target }) => id === subject || target?.id === subject)?.rect;
 
-/** The place that covers the fewest lit stations, and never the subject. */
-function cardPlaceOf(painter: Painter): Rect | undefined {
-  const { pose, plan } = painter;
-  const subject = placeOf(painter);
-  const lit = Object.entries(plan.stations).filter(([id]) => pose.light?.stops[id] && id in pose.stations);
-  const costOf = (card: Rect) =>
-    subject && overlaps(card, subject) ? Infinity : lit.filter(([, area]) => overlaps(card, area)).length;
-  return plan.cards.toSorted((a, b) => costOf(a) - costOf(b))[0];
-}
-
 export function mapFrameOf(pose: MapPose, canvas: Size, t: Translate): Frame {
   const plan = (canvas.width < WIDE_MIN ? stackedPlanOf : widePlanOf)(pose, canvas);
   const whole = paint(pose, plan, t);
-  const { items, wires, labels, cargo } = pose.hasCard ? paint(pose, plan, t, cardPlaceOf(whole)) : whole;
-  return { size: plan.size, items, wires, labels, cargo, zoom: { level: 1, place: placeOf(whole) } };
+  const place = placeOf(whole);
+  const room = pose.hasCard ? cardPlaceOf(whole, place) : needsPanel(whole) && panelPlaceOf(whole);
+  const painter = room ? paint(pose, plan, t, room) : whole;
+  if (room && pose.hasCard) {
+    painter.put(row({ id: CARD_ID }), room);
+    if (place && hasFreeTail(whole, room, place)) painter.put(row({ id: POINTED_ID }), place);
+  }
+  const { items, wires, labels, cargo } = painter;
+  return { size: plan.size, items, wires, labels, cargo, zoom: { level: 1, place } };
 }

@@ -41,7 +41,7 @@ export interface Station {
   readonly tag?: string | undefined;
   /** A Pod's app colour. */
   readonly colour?: string | undefined;
-  /** A Pod that is not ready. */
+  /** A Pod that is not ready, or a client that has no way into this cluster. */
   readonly isDashed?: boolean | undefined;
   readonly fault?: string | undefined;
 }
@@ -84,6 +84,8 @@ export interface LitLine {
   readonly subject?: string | undefined;
   /** The part of the motion in which it is drawn. */
   readonly span?: readonly [from: number, to: number] | undefined;
+  /** The response that has come back along it. */
+  readonly response?: Pick<LitLine, 'colour' | 'span'> | undefined;
 }
 
 export interface Sheet {
@@ -101,19 +103,32 @@ export type Corner =
       readonly kind: 'facts';
       readonly rows: readonly (readonly [number: string, name: string, value: string])[];
     }
-  | {
-      readonly kind: 'series';
-      readonly name: string;
-      readonly samples: readonly (readonly [time: string, value: number])[];
-    }
-  | {
-      readonly kind: 'line';
-      readonly source: string;
-      readonly isFound: boolean;
-      readonly pod: string;
-      readonly colour: string;
-      readonly text: string;
-    };
+  | Series
+  | Listing;
+
+export interface Series {
+  readonly kind: 'series';
+  readonly name: string;
+  readonly samples: readonly (readonly [time: string, value: number])[];
+}
+
+export interface Field {
+  readonly name: string;
+  readonly value: string;
+  readonly colour?: string | undefined;
+  /** The latest stop has added it. */
+  readonly isNew?: boolean | undefined;
+}
+
+/** Named values, such as a log line with what each stage has added to it. */
+export interface Listing {
+  readonly kind: 'listing';
+  /** Its text is `map.listing.<title>`. */
+  readonly title: string;
+  readonly params?: Readonly<Record<string, string | number>>;
+  readonly icon: IconName;
+  readonly fields: readonly Field[];
+}
 
 /** Whatever a light leaves out is dimmed. */
 export interface Light {

@@ -68,7 +68,7 @@ function addOnBox({ target, purpose = 'system', isDown }: Chip, painter: Painter
   );
 }
 
-function appBox({ title, target, colour = QUIET, isDown }: Chip, painter: Painter): Box {
+function appBox({ title, target, colour = QUIET, isDown }: Chip, painter: Painter, isSmall = false): Box {
   const { isDim, number } = painter.lightOnChip(target);
   const fill = isDown ? PAPER : isDim ? mix(ZONE, 'var(--line2)', 0.35) : colour;
   const paint = surface(fill, isDown ? { stroke: TONES.bad, strokeWidth: 2 } : {});
@@ -76,6 +76,8 @@ function appBox({ title, target, colour = QUIET, isDown }: Chip, painter: Painte
   if (painter.plan.isCompact) return row({ ...options, width: 14, height: 14 });
   const ink = isDown ? TONES.bad : isDim ? QUIET : ON_FILL;
   const content = number === undefined ? title : `${number} ${title}`;
+  if (isSmall)
+    return centred({ ...options, height: ADD_ON_SIDE, padding: [0, 4] }, mono(content, 64, 13, ink));
   return centred({ ...options, height: 27, padding: [0, 6] }, mono(content, 80, 15, ink));
 }
 
@@ -94,7 +96,9 @@ function fitting(boxes: readonly Box[], width: number): Box {
 
 function drawNote({ name, note }: MapNode, area: Rect, painter: Painter): void {
   if (note === undefined) return;
-  const box = { ...noteBox(note, 13, painter.plan.isCompact ? 16 : 22), id: `${name} note` };
+  const { isCompact } = painter.plan;
+  const text = isCompact ? (note.text.split(' · ')[0] ?? '') : note.text;
+  const box = { ...noteBox({ ...note, text }, 13, isCompact ? 16 : 36), id: `${name} note` };
   painter.label(box, point(rightOf(area) - 10, area.y - 2), 1);
 }
 
@@ -106,22 +110,13 @@ function drawOpenNode(node: MapNode, painter: Painter): void {
   );
   painter.put(column(shapeOf(node, painter), title), openNode);
   drawNote(node, openNode, painter);
-  if (tray === undefined || !painter.isBuilt('front')) return;
+  if (tray === undefined || !painter.isBuilt('front') || painter.isCovered(tray)) return;
   const isDim = painter.lightOn('front').isDim && painter.lightOn('back').isDim;
   const heading = painter.say('pods');
   const name = isDim ? plain(heading, 44, DIM_INK, 15) : strong(heading, 44, 16, INK);
-  const others = [
-    ...node.apps.map((chip) =>
-      row({
-        id: `chip ${chip.target.id}`,
-        target: chip.target,
-        width: 16,
-        height: 16,
-        paint: surface(isDim ? DIM_LINE : (chip.colour ?? QUIET), { radius: 4 }),
-      }),
-    ),
-    ...addOnsOf(node, painter),
-  ];
+  const addOns = addOnsOf(node, painter);
+  const litCount = node.addOns.filter(({ target }) => painter.lightOnChip(target).isLit).length;
+  const others = addOns.toSpliced(litCount, 0, ...node.apps.map((chip) => appBox(chip, painter, true)));
   painter.put(
     column(
       { id: 'tray', paint: surface('var(--map-well)', { radius: 11 }) },

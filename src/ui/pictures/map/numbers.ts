@@ -1,6 +1,7 @@
 /** Numbers the stops of a path. Each number takes a corner of its station that covers no text and no line. */
 import { encloses, type Point, point, type Rect, rect, rectAround } from '../../diagram/geometry.ts';
 import { cheapest, countHits, segmentsOf } from '../../diagram/wiring.ts';
+import { cornerAreaOf } from './corner.ts';
 import { badge } from './look.ts';
 import type { StationId } from './map-pose.ts';
 import type { Painter } from './painter.ts';
@@ -42,7 +43,8 @@ export function drawNumbers(painter: Painter): void {
   const { plan, items, labels, wires } = painter;
   const stations = Object.entries(plan.stations).filter(([id]) => painter.isDrawn(id as StationId));
   const whole = rect(0, 0, plan.size.width, plan.size.height);
-  for (const [id, area] of [...stations, ...(plan.isCompact ? [] : [['corner', plan.corner] as const])]) {
+  const corner = cornerAreaOf(painter);
+  for (const [id, area] of [...stations, ...(corner ? [['corner', corner] as const] : [])]) {
     const { number, cue } = painter.lightOn(id);
     if (number === undefined) continue;
     const box = badge(number, plan.isCompact ? 19 : 25);
@@ -54,6 +56,11 @@ export function drawNumbers(painter: Painter): void {
       const covered = rectAround(centre, box.width, box.height);
       return countHits([covered], obstacles) + (encloses(whole, covered) ? 0 : Infinity);
     });
-    painter.label({ ...box, id: `${id} number ${number}`, ...(cue !== undefined && { cue }) }, at);
+    painter.label(
+      { ...box, id: `${id} number ${number}`, ...(cue !== undefined && { cue }) },
+      at,
+      0.5,
+      id === 'corner',
+    );
   }
 }

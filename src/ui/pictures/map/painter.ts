@@ -20,14 +20,14 @@ export class Painter {
   readonly pose: MapPose;
   readonly plan: Plan;
   readonly t: Translate;
-  /** The room that is kept free for the subject's card. */
-  readonly card: Rect | undefined;
+  /** What is kept free for the subject's card, or for a panel. */
+  readonly room: Rect | undefined;
 
-  constructor(pose: MapPose, plan: Plan, t: Translate, card?: Rect) {
+  constructor(pose: MapPose, plan: Plan, t: Translate, room?: Rect) {
     this.pose = pose;
     this.plan = plan;
     this.t = t;
-    this.card = card;
+    this.room = room;
   }
 
   get colour(): string {
@@ -51,7 +51,7 @@ export class Painter {
   }
 
   isCovered(area: Rect): boolean {
-    return this.card !== undefined && overlaps(this.card, area);
+    return this.room !== undefined && overlaps(this.room, area);
   }
 
   isBuilt(id: StationId): boolean {
@@ -69,8 +69,8 @@ export class Painter {
   }
 
   /** Above the lines. `share` is how much of its width lies left of the point. */
-  label(box: Box, { x, y }: Point, share = 0.5): void {
+  label(box: Box, { x, y }: Point, share = 0.5, isInPanel = false): void {
     const area = rect(x - box.width * share, y - box.height / 2, box.width, box.height);
-    if (!this.isCovered(area)) this.labels.push(...arrange(box, area));
+    if (isInPanel || !this.isCovered(area)) this.labels.push(...arrange(box, area));
   }
 }

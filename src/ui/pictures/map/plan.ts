@@ -12,7 +12,7 @@ export interface Word {
 }
 
 export interface Heading extends Word {
-  /** A group of add-ons, which has its heading only while one of them is lit. */
+  /** A group of add-ons, which has its heading only while one of them is lit. It lies above the first that is drawn. */
   readonly group?: { readonly purpose: Purpose; readonly stations: readonly StationId[] };
 }
 
@@ -29,10 +29,14 @@ export interface Plan {
   readonly rules: Rect | undefined;
   readonly foldedNodes: readonly { readonly rect: Rect; readonly watch: readonly Point[] }[];
   readonly paths: Readonly<Record<LineId, readonly Point[]>>;
+  /** Beside the lines of a user's request, in the opposite direction. */
+  readonly responses: Partial<Readonly<Record<LineId, readonly Point[]>>>;
   readonly words: Partial<Readonly<Record<LineId, readonly Word[]>>>;
   /** Where the watches to the nodes part. */
   readonly fork: Point | undefined;
   readonly corner: Rect;
+  /** The places for what is too large for the corner, best first. */
+  readonly panels: readonly Rect[];
   /** The places for the subject's card, best first. */
   readonly cards: readonly Rect[];
 }

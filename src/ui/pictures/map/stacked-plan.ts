@@ -23,7 +23,7 @@ export function stackedPlanOf(pose: MapPose, canvas: Size): Plan {
   return {
     size: { width: GRID.width * scaleX, height: GRID.height * scaleY },
     isCompact: true,
-    zones: [box(4, 50, 382, 112), box(4, 174, 382, 342)],
+    zones: [box(4, 50, 382, 112), box(4, 174, 382, n(474) - 174), box(4, 174, 242, 342)],
     headings: [
       { text: 'plane', at: at(12, 63), side: 'right' },
       { text: 'nodes', at: at(26, 187), side: 'right' },
@@ -83,9 +83,9 @@ export function stackedPlanOf(pose: MapPose, canvas: Size): Plan {
       user: path(333, n(486), 333, n(466)),
       entry: path(296, n(486), 296, n(476), 276, n(476), 276, n(400)),
       forward: path(338, n(368), 338, n(348)),
-      route: path(368, n(424), 368, n(348)),
-      dns: path(354, n(348), 354, n(415), 224, n(415), 224, n(432)),
-      call: path(330, n(348), 330, n(368)),
+      route: path(365, n(424), 365, n(348)),
+      dns: path(353, n(348), 353, n(415), 224, n(415), 224, n(432)),
+      call: path(327, n(348), 327, n(368)),
       deliver: path(296, n(368), 296, n(348)),
       remote: path(178, n(400), 178, n(426), 172, n(426)),
       scrape: path(110, 272, 110, 312),
@@ -98,9 +98,18 @@ export function stackedPlanOf(pose: MapPose, canvas: Size): Plan {
       index: path(242, 215, 270, 215),
       search: path(325, 228, 325, 246),
     },
+    responses: {
+      deliver: path(276, n(348), 276, n(368)),
+      call: path(341, n(368), 341, n(348)),
+      route: path(376, n(340), 384, n(340), 384, n(414), 377, n(414), 377, n(424)),
+      user: path(352, n(466), 352, n(486)),
+      forward: path(326, n(348), 326, n(368)),
+      entry: path(322, n(400), 322, n(486)),
+    },
     words: {},
     fork: undefined,
     corner: box(26, 488, 216, 28),
-    cards: [box(4, n(411), 382, 108), box(4, 2, 382, 164)],
+    panels: [box(4, n(411), 382, 108), box(4, 2, 382, 164)],
+    cards: [box(4, n(411), 382, 108), box(4, 174, 382, 108), box(4, 2, 382, 164)],
   };
 }

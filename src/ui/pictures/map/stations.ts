@@ -102,7 +102,7 @@ function componentBox(site: Site, painter: Painter): Box {
   return centred(
     optionsOf(site, outline),
     !isCompact && iconOf(site, 18),
-    ...nameOf(site, painter, INK, site.isLit ? 18 : 17),
+    ...nameOf(site, painter, INK, site.isLit && site.id !== 'controller-manager' ? 18 : 17),
     !isCompact && footOf(site, site.area.width - 8),
   );
 }
@@ -143,16 +143,24 @@ function addOnBox(site: Site, painter: Painter, purpose: Purpose): Box {
   );
 }
 
+function podPaint({ colour = QUIET, isDim, isDashed, fault }: Site): Surface {
+  if (fault !== undefined) return surface(PAPER, { radius: 8, stroke: TONES.bad, strokeWidth: 2 });
+  if (isDashed !== true) return surface(isDim ? mix(ZONE, 'var(--line2)', 0.35) : colour, { radius: 8 });
+  return surface(isDim ? DIM_FILL : PAPER, {
+    radius: 8,
+    stroke: isDim ? DIM_LINE : colour,
+    strokeWidth: 2,
+    isDashed,
+  });
+}
+
 function podBox(site: Site, { plan }: Painter): Box {
-  const { title, role, colour = QUIET, isDim, isDashed, fault, area } = site;
+  const { title, role, isDim, isDashed, fault, area } = site;
   const isHollow = isDashed === true || fault !== undefined;
-  const paint = isHollow
-    ? surface(PAPER, { radius: 8, stroke: fault ? TONES.bad : colour, strokeWidth: 2, isDashed: !fault })
-    : surface(isDim ? mix(ZONE, 'var(--line2)', 0.35) : colour, { radius: 8 });
-  const ink = isHollow ? INK : isDim ? QUIET : ON_FILL;
+  const ink = isDim ? QUIET : isHollow ? INK : ON_FILL;
   const status = fault ?? (isDim ? '' : (site.action ?? role));
   return centred(
-    optionsOf(site, paint),
+    optionsOf(site, podPaint(site)),
     mono(title, area.width - 6, plan.isCompact ? 15 : 20, ink),
     !plan.isCompact && status !== '' && plain(status, area.width - 4, fault ? TONES.bad : ink, 13),
   );
@@ -165,7 +173,7 @@ function drawKernel(site: Site, painter: Painter): void {
   const roles = rules && !isDim ? wrapText(role, { size: 14 }, width * 0.8, 2) : [];
   const details =
     rules && action !== undefined
-      ? [footOf(site, width - 12)]
+      ? [footOf(site, width - 36)]
       : roles.map((line) => plain(line, width, QUIET));
   painter.put(
     row(
@@ -190,9 +198,9 @@ function drawKernel(site: Site, painter: Painter): void {
 }
 
 function drawUsers(site: Site, painter: Painter): void {
-  const { area, isDim, isLit, action, accent, cue } = site;
+  const { area, isDim, isLit, isDashed = false, action, role, accent, cue } = site;
   const colour = isLit && action !== undefined ? accent : PURPOSES.traffic.colour;
-  const paint = surface(PAPER, { radius: 30, stroke: isDim ? DIM_LINE : colour, strokeWidth: 2.5 });
+  const paint = surface(PAPER, { radius: 30, stroke: isDim ? DIM_LINE : colour, strokeWidth: 2.5, isDashed });
   if (painter.plan.isCompact)
     return painter.put(centred(optionsOf(site, paint), ...nameOf(site, painter, INK)), area);
   painter.put(centred(optionsOf(site, paint), icon('users', 26, isDim ? DIM_INK : colour)), area);
@@ -200,7 +208,7 @@ function drawUsers(site: Site, painter: Painter): void {
   const name = centred(
     { id: 'users name', ...(cue !== undefined && { cue }) },
     ...nameOf(wider, painter, INK, 18),
-    action !== undefined && strong(action, 76, 15, colour),
+    action === undefined ? role !== '' && !isDim && plain(role, 80, QUIET) : strong(action, 76, 15, colour),
   );
   painter.label(name, point(centreOf(area).x, bottomOf(area) + 3 + name.height / 2));
 }

@@ -12,6 +12,9 @@ const TOP_ROW_HEIGHT = 116;
 const NODE_PITCH = 52;
 /** The x of the line that all watches to the nodes share. */
 const TRUNK = 502;
+/** The top of the nodes' zone reaches to `right`, and the heading Outside makes way for it. */
+const TOP_WITH_KIBANA = { right: 1278, outsideY: 198 };
+const TOP_WITHOUT_KIBANA = { right: 1190, outsideY: 71 };
 
 function sizeOn({ width, height }: Size): Size {
   const reduction = Math.max(1, SIZE_MIN.width / width, SIZE_MIN.height / height);
@@ -41,6 +44,7 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
   const hasIngress = pose.stations.ingress !== undefined;
   const [dnsY, usersY] = hasIngress ? [n(380), n(292)] : [n(264), n(408)];
   const hasBalancer = pose.stations['load-balancer'] !== undefined;
+  const top = pose.stations.kibana ? TOP_WITH_KIBANA : TOP_WITHOUT_KIBANA;
   const [rules, usersEdge] = [square(928, n(408), 40), 1238 - 26 / scaleX];
   const [rulesLeft, rulesRight] = [928 - 20 / scaleX, 928 + 20 / scaleX];
   const group = (text: string, x: number, y: number, own: Heading['group'] & {}): Heading => ({
@@ -50,13 +54,19 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
   return {
     size,
     isCompact: false,
-    zones: [box(156, 52, 324, 542), box(524, 52, 666, n(484) - 52), box(524, 52, 504, 542)],
+    zones: [
+      box(156, 52, 324, 542),
+      box(524, 52, 666, n(484) - 52),
+      box(524, 52, 504, 542),
+      box(524, 52, top.right - 524, 124),
+    ],
     headings: [
       word('clients', 70, 71, 'centre'),
       word('plane', 170, 71, 'right'),
       word('nodes', 538, 71, 'right'),
-      word('addOns', 1178, 71, 'left'),
-      word('outside', 1236, 71, 'centre'),
+      word('addOns', top.right - 12, 71, 'left'),
+      word('outside', 1236, top.outsideY, 'centre'),
+      ...(hasBalancer ? [word('balancer', 150, 299, 'left')] : []),
       group('metrics', 549, 97, { purpose: 'metrics', stations: ['prometheus', 'metrics-server'] }),
       group('logs', 793, 97, { purpose: 'logs', stations: ['filebeat', 'logstash', 'elasticsearch'] }),
       group('traffic', 1067, n(hasIngress ? 241 : 251), {
@@ -83,8 +93,8 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
       'metrics-server': box(662, 110, 120, 56),
       filebeat: box(792, 110, 104, 56),
       logstash: box(922, 110, 96, 56),
-      elasticsearch: box(1044, 110, 126, 56),
-      kibana: box(1198, 110, 76, 56),
+      elasticsearch: box(1042, 110, 126, 56),
+      kibana: box(1192, 110, 78, 56),
       ingress: box(1066, n(254), 112, 78),
       coredns: box(1066, dnsY, 90, 56),
       'cloud-load-balancer': square(1238, usersY - 54, 28),
@@ -147,11 +157,18 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
       stdout: path(964, n(332), 964, n(356), 766, n(356), 766, n(340)),
       read: path(808, 260, 808, 166),
       ship: path(896, 138, 922, 138),
-      index: path(1018, 138, 1044, 138),
-      search: path(1170, 138, 1198, 138),
+      index: path(1018, 138, 1042, 138),
+      search: path(1168, 138, 1192, 138),
+    },
+    responses: {
+      deliver: path(868, n(332), 868, n(421), rulesLeft, n(421)),
+      call: path(rulesRight, n(421), 988, n(421), 988, n(332)),
+      route: path(999, n(272), 1066, n(272)),
+      user: path(1178, usersY - 18, usersEdge + 6, usersY - 18),
+      forward: path(996, n(332), 996, n(368)),
+      entry: path(1006, n(408) + 16, 1204, n(408) + 16, 1204, usersY + 16, usersEdge + 4, usersY + 16),
     },
     words: {
-      kubectl: hasBalancer ? [word('balancer', 150, 299, 'left')] : [],
       dashboard: [word('https', 78, 250, 'right')],
       karmada: [word('https', 78, 460, 'right')],
       etcd: [word('onlyApiserver', 308, 276, 'left'), word('readsAndWrites', 329, 276, 'right')],
@@ -177,10 +194,14 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
     },
     fork: at(TRUNK, 354),
     corner: box(1038, 494, 236, 100),
+    panels: [box(1038, 346, 236, 248), box(6, 412, 474, 182)],
     cards: [
-      ...(hasTopRow(pose) ? [box(788, 54, 486, 148)] : []),
+      ...(hasTopRow(pose) ? [box(788, 54, 486, 148), box(530, 54, 486, 148), box(838, 214, 436, 146)] : []),
       box(536, 484, 738, 110),
       box(6, 54, 474, 204),
+      box(134, 54, 386, 190),
+      box(134, 414, 386, 180),
+      box(326, 462, 700, 132),
     ],
   };
 }

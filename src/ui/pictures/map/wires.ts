@@ -2,6 +2,7 @@
 import { type Box, carried, row } from '../../diagram/box.ts';
 import type { Wire } from '../../diagram/frame.ts';
 import type { Point } from '../../diagram/geometry.ts';
+import { segmentsOf } from '../../diagram/wiring.ts';
 import { bold, centred, icon, surface, TONES } from '../../shapes/basics.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
 import { LINE_IDS, type LineId, LINES } from './lines.ts';
@@ -61,6 +62,17 @@ function drawLit(id: LineId, resting: Wire, lit: LitLine, painter: Painter): voi
   }
 }
 
+function drawResponse(id: LineId, { response }: LitLine, painter: Painter): void {
+  const points = painter.plan.responses[id];
+  if (response === undefined || points === undefined) return;
+  const { colour = painter.colour, span } = response;
+  const wire = { ...wireOf(`response ${id}`, points, colour, false), isDashed: true, ...(span && { span }) };
+  // It goes on through the table of rules.
+  painter.wires.push({ ...wire, hasArrow: id !== 'deliver' || painter.plan.rules === undefined });
+  if (span)
+    painter.cargo.push(...carried(cargoBox(`cargo ${wire.id}`, colour, false, 'packet'), { points, span }));
+}
+
 function restingWireOf(id: LineId, { plan, pose }: Painter): Wire {
   const { purpose, flow } = LINES[id];
   return {
@@ -95,18 +107,29 @@ function drawWords(id: LineId, colour: string, lit: LitLine | undefined, painter
     );
 }
 
-function drawLine(id: LineId, lit: LitLine | undefined, painter: Painter): void {
+function drawUnlit(id: LineId, wire: Wire, painter: Painter): void {
   const { pose, wires } = painter;
+  if (isCut(id, painter))
+    return void wires.push({ ...wire, colour: TONES.bad, hasArrow: false, isDashed: true, isDotted: false });
+  if (pose.light) return void wires.push({ ...wire, colour: DIM_LINE });
+  wires.push(wire);
+  drawWords(id, wire.colour, undefined, painter);
+}
+
+function drawLine(id: LineId, lit: LitLine | undefined, painter: Painter): void {
+  const { pose } = painter;
   const { from, to, drawn } = LINES[id];
   const isResting = drawn === 'always' || (drawn === 'used' && pose.usedLines.includes(id));
   if (!painter.isDrawn(from) || !painter.isDrawn(to) || !(isResting || lit)) return;
   const wire = restingWireOf(id, painter);
-  if (lit === undefined && isCut(id, painter))
-    return void wires.push({ ...wire, colour: TONES.bad, hasArrow: false, isDashed: true, isDotted: false });
-  if (lit === undefined && pose.light) return void wires.push({ ...wire, colour: DIM_LINE });
-  if (lit === undefined) wires.push(wire);
-  else drawLit(id, wire, lit, painter);
-  drawWords(id, wire.colour, lit, painter);
+  if (lit !== undefined) {
+    // It stays in view while the light travels along it.
+    if (isResting && lit.span) painter.wires.push({ ...wire, colour: DIM_LINE });
+    drawLit(id, wire, lit, painter);
+    drawResponse(id, lit, painter);
+    // The response runs where the word would be.
+    if (id !== 'route' || lit.response === undefined) drawWords(id, wire.colour, lit, painter);
+  } else if (!segmentsOf(wire.points).some((part) => painter.isCovered(part))) drawUnlit(id, wire, painter);
 }
 
 /** Lit lines are drawn last, because they share their beginnings with others. */

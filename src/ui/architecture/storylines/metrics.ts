@@ -1,12 +1,8 @@
-/** Storylines of the monitoring and logging add-ons. Timers separate their stages, so each is the next of its kind. */
-import type { KubeObject } from '../../../kube/json/value.ts';
-import { appOf } from '../../../kube/relations/app.ts';
+/** The storyline of Prometheus: a scrape, its samples, and an alert if there is one. */
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { showForm } from '../../narration/direction.ts';
 import { SCRAPE_TIMEOUT_IN_US, scrapesOf } from '../../forms/observability/alert-history.ts';
-import { logJourneyOf } from '../../forms/parts/log-journey.ts';
-import type { Corner } from '../../pictures/map/map-pose.ts';
-import { appColoursOf } from '../../widgets/objects/app-colour.ts';
+import type { Listing, Series } from '../../pictures/map/map-pose.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { appNameOf } from './requests.ts';
@@ -16,6 +12,7 @@ import {
   responseTo,
   isProgram,
   lastHop,
+  lastSegmentOf,
   SECOND_IN_US,
 } from '../../trace/hop-search.ts';
 import { type Step, type StorylineReader, stepOf } from './step.ts';
@@ -63,7 +60,7 @@ function alertStepOf(trace: TraceWindow, last: HopEvent, prometheus: string, us:
 }
 
 /** The samples of the target's first counter or, if it has none or is down, of `up`. */
-function seriesOf(trace: TraceWindow, prometheus: string, target: string, us: number): Corner {
+function seriesOf(trace: TraceWindow, prometheus: string, target: string, us: number): Series {
   const scrapes = scrapesOf(trace, prometheus, target, us - SAMPLES_IN_US, us);
   const counterAt = (atUs: number) =>
     viewStateDetailOf(trace.viewStateAt(prometheus, Math.min(us, atUs + SECOND_IN_US)), 'prometheus')
@@ -74,6 +71,25 @@ function seriesOf(trace: TraceWindow, prometheus: string, target: string, us: nu
     return value === undefined ? [] : [[`${Math.round(atUs / SECOND_IN_US)} s`, value] as const];
   });
   return { kind: 'series', name: name ?? 'up', samples };
+}
+
+/** The server has a row `up / all` for each job. */
+function targetsOf(trace: TraceWindow, prometheus: string, n: number, us: number): Listing {
+  const fields = (trace.viewStateAt(prometheus, us)?.rows ?? []).flatMap(({ name, value }) => {
+    const [, count = '0'] = /^\d+ \/ (\d+)$/.exec(value) ?? [];
+    return count === '0' || /^prometheus[A-Z]/.test(name) ? [] : { name, value: count };
+  });
+  return { kind: 'listing', title: 'targets', params: { n }, icon: 'search', fields };
+}
+
+function responseOf({ name, samples }: Series, pod: string, code: string): Listing {
+  const [, value] = (name !== 'up' && samples.at(-1)) || [];
+  const fields = [
+    { name: 'target', value: pod },
+    { name: 'status', value: code },
+    ...(value === undefined ? [] : [{ name, value: String(value), isNew: true }]),
+  ];
+  return { kind: 'listing', title: 'response', icon: 'packet', fields };
 }
 
 export const scrapeStoryline: StorylineReader = (trace, beginUs, nowUs) => {
@@ -97,14 +113,24 @@ export const scrapeStoryline: StorylineReader = (trace, beginUs, nowUs) => {
     scraped((id) => id.startsWith('kube-apiserver')),
   ].flat();
   const response = responseTo(trace, sent, nowUs);
+  const corner = seriesOf(trace, sent.from, target, nowUs);
   const requests = [
-    ...stepOf(sent, 'discover', { ...own, stops: ['kube-apiserver', prometheus] }),
-    ...stepOf(scrape, 'scrape', { ...own, pinned: [target], others: others.filter((id) => id !== target) }),
+    ...stepOf(sent, 'discover', {
+      ...own,
+      stops: ['kube-apiserver', prometheus],
+      corner: targetsOf(trace, sent.from, own.params.n, nowUs),
+    }),
+    ...stepOf(scrape, 'scrape', {
+      ...own,
+      by: prometheus,
+      corner: responseOf(corner, lastSegmentOf(target), response?.verb ?? '…'),
+      pinned: [target],
+      others: others.filter((id) => id !== target),
+    }),
   ];
   if (response === undefined && nowUs < sent.atUs + SCRAPE_TIMEOUT_IN_US) return requests;
   const isUp = response?.verb === '200';
   const last = response ?? scrape;
-  const corner = seriesOf(trace, sent.from, target, nowUs);
   return [
     ...requests,
     ...stepOf(last, isUp ? 'up' : 'down', {
@@ -112,51 +138,10 @@ export const scrapeStoryline: StorylineReader = (trace, beginUs, nowUs) => {
       corner,
       stops: [],
       at: 'corner',
+      by: prometheus,
       isFailure: !isUp,
       isLast: true,
     }),
     ...alertStepOf(trace, last, sent.from, nowUs),
-  ];
-};
-
-/** The kubelet links each log as `POD_NAMESPACE_CONTAINER-ID.log`. */
-const LOG_FILE = /^\/var\/log\/containers\/([^_]+)_([^_]+)_(.+)-[0-9a-f]+\.log/;
-
-export const logStoryline: StorylineReader = (trace, beginUs, nowUs) => {
-  const find = (part: string) =>
-    lastHop(trace, beginUs, 120, ({ verb, label }) => verb === 'read' && label.includes(part));
-  const read = find('_default_') ?? find('/var/log/containers/');
-  const [, name, namespace, container] = LOG_FILE.exec(read?.label ?? '') ?? [];
-  const pod = `pods/${namespace}/${name}`;
-  const line = read && trace.logsOf(`${pod}/${container}`, read.atUs).at(-1);
-  if (read === undefined || line === undefined) return [];
-  const { read: first, received, indexed, searchableUs } = logJourneyOf(trace, line, nowUs);
-  const params = { app: appNameOf(trace, pod, read.atUs) };
-  const object = trace.objectAt(pod, read.atUs)?.object as KubeObject | undefined;
-  const colour = object ? appColoursOf(trace)(appOf(object)) : 'var(--t2)';
-  const at = (stage: string, source: string) => ({
-    params,
-    form: showForm('log', pod, { flags: [`reached:${stage}`], following: String(line.id) }),
-    corner: {
-      kind: 'line',
-      source,
-      colour,
-      isFound: stage === 'search',
-      // Filebeat adds where the line came from.
-      pod: stage === 'file' ? '' : `${namespace}/${name}`,
-      text: line.text,
-    } as const,
-  });
-  return [
-    ...stepOf(first, 'print', { ...at('file', 'stdout'), atUs: line.atUs, stops: [pod], pinned: [pod] }),
-    ...stepOf(first, 'file', { ...at('file', '/var/log/containers'), stops: [pod, read.to] }),
-    ...stepOf(first, 'read', { ...at('filebeat', 'Filebeat'), stops: [read.to, cardOfPart(read.from)] }),
-    ...stepOf(received, 'ship', at('logstash', 'Logstash')),
-    ...stepOf(indexed, 'index', at('shard', 'Elasticsearch')),
-    ...stepOf(searchableUs === undefined ? undefined : indexed, 'search', {
-      ...at('search', 'Kibana'),
-      stops: [cardOfPart(indexed?.to ?? ''), 'kibana'],
-      isLast: true,
-    }),
   ];
 };

@@ -1,0 +1,71 @@
+/** Chooses the room for the subject's card or a panel, which takes the place of what is unlit. */
+import {
+  clamp,
+  bottomOf,
+  centreOf,
+  inflate,
+  lerpPoint,
+  overlaps,
+  type Point,
+  point,
+  type Rect,
+  rectAround,
+  rightOf,
+} from '../../diagram/geometry.ts';
+import { cheapest } from '../../diagram/wiring.ts';
+import type { StationId } from './map-pose.ts';
+import type { Painter } from './painter.ts';
+import { listingBox } from './panels.ts';
+
+/** A tail of this length is as bad as covering a lit station. */
+const TAIL_LENGTH_COST = 260;
+/** A tail starts this far inside its card. */
+const TAIL_INSET = 22;
+const TAIL_SAMPLES = [0.2, 0.35, 0.5, 0.65, 0.8];
+
+const nearestIn = (area: Rect, { x, y }: Point): Point =>
+  point(clamp(x, area.x, rightOf(area)), clamp(y, area.y, bottomOf(area)));
+
+/** From inside the card to the subject's edge. */
+export function tailOf(card: Rect, subject: Rect): readonly [base: Point, tip: Point] {
+  const base = nearestIn(inflate(card, -TAIL_INSET), centreOf(subject));
+  return [base, nearestIn(inflate(subject, -2), base)];
+}
+
+function stationsIn(painter: Painter, area: Rect): readonly StationId[] {
+  const ids = Object.keys(painter.plan.stations) as StationId[];
+  return ids.filter((id) => painter.isDrawn(id) && overlaps(area, painter.plan.stations[id]));
+}
+
+const litCountIn = (painter: Painter, area: Rect): number =>
+  stationsIn(painter, area).filter((id) => painter.lightOn(id).isLit).length;
+
+/** A listing takes only the height that it needs. */
+export function panelPlaceOf(painter: Painter): Rect {
+  const { plan, pose } = painter;
+  const area = cheapest(plan.panels, (one) => litCountIn(painter, one));
+  if (pose.corner.kind !== 'listing' || plan.isCompact) return area;
+  const height = clamp(listingBox(pose.corner, area, painter).height + 1, plan.corner.height, area.height);
+  return { ...area, y: bottomOf(area) - height, height };
+}
+
+/** The card has no tail if it would cross a station. */
+export function hasFreeTail(painter: Painter, card: Rect, subject: Rect): boolean {
+  const [base, tip] = tailOf(card, subject);
+  return TAIL_SAMPLES.map((share) => rectAround(lerpPoint(base, tip, share), 8, 8))
+    .filter((spot) => !overlaps(spot, card) && !overlaps(spot, subject))
+    .every((spot) => stationsIn(painter, spot).length === 0);
+}
+
+/** It never covers the subject, covers little that is lit, and has a short tail. */
+export function cardPlaceOf(painter: Painter, subject: Rect | undefined): Rect {
+  const words = painter.labels.filter(({ id, parent }) => parent === '' && id.startsWith('line lit'));
+  return cheapest(painter.plan.cards, (card) => {
+    const covered = litCountIn(painter, card) + words.filter(({ rect }) => overlaps(rect, card)).length;
+    if (subject === undefined) return covered;
+    if (overlaps(card, subject)) return Infinity;
+    const [base, tip] = tailOf(card, subject);
+    const length = Math.hypot(tip.x - base.x, tip.y - base.y);
+    return covered + Number(!hasFreeTail(painter, card, subject)) + length / TAIL_LENGTH_COST;
+  });
+}
