@@ -15,6 +15,7 @@ const SAMPLES: readonly (readonly [form: FormName, lesson: string, step: string]
   ['access', 'who-are-you-may-you', 'forbidden'],
   ['admission', 'admission-webhooks', 'configuration'],
   ['alert', 'who-wakes-you', 'it-asks'],
+  ['app', 'it-comes-back', 'your-app'],
   ['budget', 'drain-and-budget', 'closed'],
   ['components', 'power-on', 'refused'],
   ['config', 'when-changes-arrive', 'seven-is-stored'],

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { openPage } from './driver/test-browser.ts';
+import { builtInLesson, runningLesson } from './support/lessons.ts';
+import { expectPlace } from './support/places.ts';
+import { terminalOf, typeLine } from './support/terminal.ts';
+
+test('the course ends with its file to download, and continues in the Playground with the app running', async () => {
+  const page = await openPage('/#node-unplugged@14', { media: ['prefers-reduced-motion: reduce'] });
+  await expect(page.getByRole('region', { name: 'Your app' })).toContainText('6 objects');
+  await page.getByRole('button', { name: 'Download shop.yaml' }).click();
+  const applied = builtInLesson('node-unplugged')
+    .steps.flatMap(({ acts }) => acts)
+    .flatMap((action) => (action.kind === 'kubectl' ? (action.files['shop.yaml'] ?? []) : []));
+  await page.eventually(() => page.downloads[0]?.text()).toBe(applied.at(-1));
+  expect(page.downloads.map(({ name }) => name)).toEqual(['shop.yaml']);
+  await expect(page.getByRole('button', { name: /^(?:Next lesson|Open in Playground)$/ })).toHaveCount(0);
+
+  await page.getByRole('button', { name: 'Continue in the Playground' }).click();
+  await expectPlace(page, 'playground');
+  await expect(runningLesson(page)).toHaveCount(0);
+  await typeLine(page, 'get deployments');
+  await expect(terminalOf(page)).toContainText(/db\s+1\/1.*shop\s+3\/3/s);
+});
