@@ -36,11 +36,18 @@ interface Fit extends CardStyle {
   readonly cardsMax: number;
 }
 
-function priorityOf({ isWorkload, tag, fields, lines, pods, link }: Card): number {
+function urgencyOf({ tag, fields, lines, pods }: Card): number {
   const isNew = [tag, ...fields.map((field) => field.tag)].some((one) => one?.isNew);
   const hasProblem =
     lines.some(({ tone }) => tone !== 'plain') || pods.some(({ state }) => state === 'failing');
-  return 4 * Number(isNew) + 3 * Number(hasProblem) + 2 * Number(isWorkload) + Number(link !== undefined);
+  return 4 * Number(isNew) + 3 * Number(hasProblem);
+}
+
+/** A workload comes before the cards beside it, and those come before the cards that are linked to nothing. */
+function priorityOf(card: Card, cards: readonly Card[]): number {
+  const beside = cards.filter(({ link }) => link?.to === card.key);
+  const rank = beside.length > 0 ? 3 : card.link ? 2 : Number(card.isWorkload);
+  return Math.max(...[card, ...beside].map(urgencyOf)) + rank / 2;
 }
 
 function columnsOf(width: number, cards: readonly Card[]) {
@@ -117,8 +124,9 @@ export function drawEtcd(
 ): void {
   const padding = isStacked ? 5 : 9;
   const width = etcd.width - 2 * padding;
+  const priorities = new Map(cards.map((card) => [card, priorityOf(card, cards)]));
   const panel = firstFitting(fitsOf(cards, width, t), { height: etcd.height }, (fit) => {
-    const shown = keepTop(cards, fit.cardsMax, priorityOf);
+    const shown = keepTop(cards, fit.cardsMax, (card) => priorities.get(card) ?? 0);
     const n = cards.length - shown.length;
     const more = n > 0 && bold(t('app-step.moreObjects', { n }), 14, 'var(--t2)');
     return column(
