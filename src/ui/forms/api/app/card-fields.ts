@@ -7,6 +7,7 @@ import type { FieldPath } from '../../../../protocol/step-manifest.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { Note } from '../../../shapes/poses/pose.ts';
 import { storedFieldOf, valueAt } from '../manifest/field-values.ts';
+import { listAt, shortTextOf, textAt } from '../manifest/short-text.ts';
 
 export interface LessonTag {
   readonly lesson: number;
@@ -19,40 +20,6 @@ export interface CardField {
   readonly text: string;
   readonly tag: LessonTag | undefined;
   readonly isInTemplate: boolean;
-}
-
-export function textAt(owner: unknown, dotted: string): string {
-  const value = valueAt(owner, dotted.split('.'));
-  return typeof value === 'string' || typeof value === 'number' ? String(value) : '';
-}
-
-export function listAt(owner: unknown, dotted: string): readonly unknown[] {
-  const value = valueAt(owner, dotted.split('.'));
-  return Array.isArray(value) ? value : [];
-}
-
-function probeText(probe: unknown): string {
-  if (textAt(probe, 'httpGet.port')) return `GET ${textAt(probe, 'httpGet.path')}`;
-  const port = textAt(probe, 'tcpSocket.port') || textAt(probe, 'grpc.port');
-  return port ? `:${port}` : listAt(probe, 'exec.command').join(' ');
-}
-
-const variableText = (variable: unknown): string =>
-  [textAt(variable, 'name'), textAt(variable, 'value')].filter(Boolean).join('=');
-
-/** Empty unless the field is a structure that has a usual short form. */
-export function shortTextOf(name: string, value: unknown): string {
-  if (name.endsWith('Probe')) return probeText(value);
-  if (!Array.isArray(value)) return '';
-  const nameOf = (item: unknown) =>
-    textAt(item, 'mountPath') ||
-    textAt(item, 'containerPort') ||
-    textAt(item, 'port') ||
-    textAt(item, 'name');
-  return value
-    .map(name === 'env' ? variableText : nameOf)
-    .filter(Boolean)
-    .join(', ');
 }
 
 const CONTAINER_FIELDS = ['image', 'readinessProbe', 'livenessProbe', 'volumeMounts'];

@@ -11,7 +11,8 @@ import { relationsAt } from '../../../trace/relations-at.ts';
 import { type FormPod, formPodOf } from '../../parts/pods.ts';
 import { keyOfWritten } from '../manifest/read-record.ts';
 import { labelOf } from '../manifest/read-view.ts';
-import { type CardField, detailsOf, fieldsOf, type LessonTag, summaryOf, textAt } from './card-fields.ts';
+import { textAt } from '../manifest/short-text.ts';
+import { type CardField, detailsOf, fieldsOf, type LessonTag, summaryOf } from './card-fields.ts';
 import type { Reading } from './declaration.ts';
 
 export interface Link {

@@ -5,7 +5,7 @@ import { relationsAt } from '../../../trace/relations-at.ts';
 import type { FormPod } from '../../parts/pods.ts';
 import { valueAt } from '../manifest/field-values.ts';
 import { workersOf } from '../manifest/read-view.ts';
-import { listAt, textAt } from './card-fields.ts';
+import { listAt, textAt } from '../manifest/short-text.ts';
 import type { Reading } from './declaration.ts';
 import type { Card } from './read-cards.ts';
 

@@ -1,8 +1,8 @@
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { FieldPath } from '../../../../protocol/step-manifest.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { shortTextOf } from '../app/card-fields.ts';
 import { storedFieldOf, valueAt } from './field-values.ts';
+import { shortTextOf } from './short-text.ts';
 
 /** What a Pod has of a field of its template. Empty if it has no such field. */
 export function podSettingOf(pod: Pod, templatePath: FieldPath, t: Translate): string {
