@@ -20,9 +20,11 @@ const ACTS = 50;
 const ADDRESS_MAX = 2_000;
 /** This lesson's link also carries a whole controller and its CRD. */
 const FEWER_ACTS = new Map([['write-a-controller', 10]]);
+/** From its exercise on, a link to a lesson of the course also carries the whole app, and may get the page's warning. */
+const APP_MAX = 900;
 const MARK = 'https://orrery.example.org/#';
 
-test('every lesson with fifty more acts fits into an address of 2,000 characters', async () => {
+test('every lesson with fifty more acts fits into an address of 2,000 characters, besides its app', async () => {
   const tooLong: string[] = [];
   for (const { id } of lessonCards) {
     const lesson = await openLesson(id);
@@ -56,7 +58,7 @@ test('every lesson with fifty more acts fits into an address of 2,000 characters
       },
     );
     const { length } = `${MARK}${await encodeMomentHash(record)}`;
-    if (length > ADDRESS_MAX) tooLong.push(`${id}: ${length}`);
+    if (length > ADDRESS_MAX + (lesson.steps.at(-1)?.app ? APP_MAX : 0)) tooLong.push(`${id}: ${length}`);
   }
   expect(tooLong).toEqual([]);
 });

@@ -37,7 +37,7 @@ test('no range of steps ends between a prediction and its answer', async () => {
       steps.map(({ text }) => text),
       item.lesson,
     ).toEqual(expect.arrayContaining(answersAt));
-    expect(steps.at(-1)?.chapter, item.lesson).not.toBe('predict');
+    expect(steps.at(-1)?.kind, item.lesson).not.toBe('predict');
   }
 });
 
@@ -58,7 +58,7 @@ test('it takes at most 136 clicks, and every lesson ends with its summary', asyn
     // A check takes a second click for its answer.
     for (const { kind, inside } of steps)
       clicks += inside ? 1 + DECISION_CLICKS_MAX : kind === 'check' ? 2 : 1;
-    lastSteps.set(lesson.id, steps.at(-1)?.kind);
+    lastSteps.set(lesson.id, steps.at(-1)?.chapter);
   }
   expect(clicks).toBeLessThanOrEqual(136);
   expect(new Set(lastSteps.values())).toEqual(new Set(['end']));
