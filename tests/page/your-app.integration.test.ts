@@ -5,7 +5,7 @@ import { expectPlace } from './support/places.ts';
 import { terminalOf, typeLine } from './support/terminal.ts';
 
 test('the course ends with its file to download, and continues in the Playground with the app running', async () => {
-  const page = await openPage('/#node-unplugged@14', { media: ['prefers-reduced-motion: reduce'] });
+  const page = await openPage('/#node-unplugged@16', { media: ['prefers-reduced-motion: reduce'] });
   await expect(page.getByRole('region', { name: 'Your app' })).toContainText('6 objects');
   await page.getByRole('button', { name: 'Download shop.yaml' }).click();
   const applied = builtInLesson('node-unplugged')
