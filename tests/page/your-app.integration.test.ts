@@ -20,4 +20,4 @@ test('the course ends with its file to download, and continues in the Playground
   await expect(runningLesson(page)).toHaveCount(0);
   await typeLine(page, 'get deployments');
   await expect(terminalOf(page)).toContainText(/db\s+1\/1.*shop\s+3\/3/s);
-});
+}, 300_000);

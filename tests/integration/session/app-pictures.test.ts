@@ -4,6 +4,7 @@ import { readLessonFile } from '../../../src/lessons/format/lesson-file.ts';
 import type { Frame } from '../../../src/ui/diagram/frame.ts';
 import { frameProblems, textsOf } from '../../../src/ui/diagram/testing/frame-problems.ts';
 import { appLesson, ODD_APPS, shopLesson } from '../../../src/ui/forms/api/app/testing/app-lesson.ts';
+import { ON_AMBER } from '../../../src/ui/forms/parts/marks.ts';
 import { loadCatalog } from '../../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../../src/ui/kit/i18n.ts';
 import { runLesson } from '../../../src/ui/learn/player/testing/run-lesson.ts';
@@ -41,7 +42,13 @@ async function framesOf(content: string): Promise<ReadonlyMap<string, Frame>> {
 const textsIn = (frame: Frame | undefined): readonly string[] => (frame ? textsOf(frame) : []);
 
 const highlightedIn = (frame: Frame | undefined): readonly string[] =>
-  textsIn(frame && { ...frame, labels: [], items: frame.items.filter(({ cue }) => cue !== undefined) });
+  textsIn(
+    frame && {
+      ...frame,
+      labels: [],
+      items: frame.items.filter(({ paint }) => paint?.kind === 'text' && paint.colour === ON_AMBER),
+    },
+  );
 
 test('the shop shows every tag at each stage and size, and highlights the newest', async () => {
   const frames = await framesOf(shopLesson('standard', [2, 4, 5, 9, 12]));
