@@ -46,9 +46,9 @@ test.each([
     const t = translatorFor('en');
     expect([...new Set(problems)]).toEqual([]);
     expect(steps.map(({ id }) => id)).toEqual(['submit', 'store', 'create', 'bind', 'assign', 'start']);
-    expect(textsOf(mapFrameOf(mapPoseOf(world, us, { kind: 'overview' }, t), LAPTOP, t))).toEqual(
-      expect.arrayContaining(expected),
-    );
+    const overview = mapPoseOf(world, us, { kind: 'overview' }, t);
+    expect(overview.stations.front?.title).toMatch(/^a-name/);
+    expect(textsOf(mapFrameOf(overview, LAPTOP, t))).toEqual(expect.arrayContaining(expected));
   },
   120_000,
 );

@@ -85,11 +85,15 @@ function chooseNodes(
 ): readonly string[] {
   const machineOf = (id: string): string =>
     pods.find(({ key }) => key === id)?.pod.spec.nodeName ?? id.split('/').at(-1) ?? '';
-  const workers = machines.filter((name) => !name.startsWith('cp-'));
   // A Job's Pods come and go, and would open another node each time.
   const steady = pods.filter(
     ({ key, pod }) => key.startsWith('pods/default/') && pod.metadata.ownerReferences?.[0]?.kind !== 'Job',
   );
+  const used = new Set(steady.map(({ pod }) => pod.spec.nodeName));
+  const all = machines.filter((name) => !name.startsWith('cp-'));
+  // In a large cluster, the first nodes may have no app at all.
+  const workers =
+    all.length > NODES_MAX ? [...new Set([...all.filter((name) => used.has(name)), ...all])] : all;
   const appsOn = (name: string) =>
     new Set(
       steady.flatMap(({ key, pod }) =>
