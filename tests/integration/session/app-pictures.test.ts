@@ -50,7 +50,7 @@ const highlightedIn = (frame: Frame | undefined): readonly string[] =>
     },
   );
 
-test('the shop shows every tag at each stage and size, and highlights the newest', async () => {
+test('the shop shows every tag at each stage and size, and its end highlights the newest', async () => {
   const frames = await framesOf(shopLesson('standard', [2, 4, 5, 9, 12]));
   const all = [2, 3, 4, 5, 5, 6, 7, 7, 8, 9, 9, 10, 11];
   for (const stage of [2, 4, 5, 9, 12])
@@ -62,8 +62,9 @@ test('the shop shows every tag at each stage and size, and highlights the newest
           .map(Number)
           .toSorted((a, b) => a - b);
       expect(tagsOf(textsIn(frame)), `${stage} ${size}`).toEqual(all.filter((n) => n <= stage));
-      expect(tagsOf(highlightedIn(frame))).toEqual(all.filter((n) => n === Math.min(stage, 11)));
+      expect(highlightedIn(frame)).toEqual([]);
     }
+  expect(highlightedIn(frames.get('e wide'))).toEqual(['lesson 11']);
   expect(textsIn(frames.get('stage-4 wide'))).not.toContain('Users');
   expect(textsIn(frames.get('stage-12 wide'))).toEqual(
     expect.arrayContaining(['6 objects', 'no metrics', 'scales', 'mounts', 'DB_HOST=db', 'probe', 'Users']),
