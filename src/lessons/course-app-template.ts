@@ -10,6 +10,7 @@
 export const COURSE_APP = `# The app from "Kubernetes in 12 lessons". To run it: kubectl apply -f shop.yaml
 # On minikube, "minikube service shop" opens it in a browser. # with 5
 # The autoscaler needs metrics-server: minikube addons enable metrics-server # with 11
+# apiVersion names the API of each kind, and --- separates objects.
 apiVersion: apps/v1
 kind: Deployment # task 2
 metadata:
@@ -61,12 +62,14 @@ kind: HorizontalPodAutoscaler # task 11
 metadata:
   name: shop
 spec:
+  # What to scale.
   scaleTargetRef:
     apiVersion: apps/v1
     kind: Deployment
     name: shop
   minReplicas: 3
   maxReplicas: 10
+  # Aim for this CPU usage, in percent of the request.
   metrics:
   - type: Resource
     resource:
@@ -81,6 +84,7 @@ metadata:
   name: db
 spec:
   replicas: 1
+  # Stop the old Pod first, so that two databases never share the data.
   strategy:
     type: Recreate
   selector:

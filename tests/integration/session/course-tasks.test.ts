@@ -14,12 +14,22 @@ type Values = readonly string[];
 
 const TASKS: readonly (readonly [lesson: string, mistake: Values, reason: RegExp, answer: Values])[] = [
   ['it-comes-back', ['3', 'nginx'], /image` is `nginx`/, ['3', 'nginx:1.27']],
-  ['how-the-scheduler-chooses', ['200'], /cpu` is `200`/, ['0.2']],
-  ['which-pods-are-mine', ['db', 'shop'], /`?selector'? does not match template/, ['db', 'db']],
+  ['how-the-scheduler-chooses', ['200'], /cpu` is `200`\. Without `m`, that means whole CPUs/, ['0.2']],
+  [
+    'which-pods-are-mine',
+    ['db', 'shop'],
+    /^Rejected: `spec.*'selector' does not match template/,
+    ['db', 'db'],
+  ],
   ['service-types', ['db', '80'], /Nothing listens on port `80`/, ['db', '6379']],
   ['name-of-another-namespace', ['db'], /from-bakery.*bad address/, ['db.default.svc.cluster.local']],
-  ['readiness-takes-a-pod-out', ['80', '5'], /port` is `80`/, ['6379', '5']],
-  ['requests-limits-oomkilled', ['128Mi', '64Mi'], /less than or equal to memory limit/, ['64Mi', '128Mi']],
+  ['readiness-takes-a-pod-out', ['6379', '5s'], /`periodSeconds` must be a whole number/, ['6379', '5']],
+  [
+    'requests-limits-oomkilled',
+    ['64MiB', '128Mi'],
+    /a quantity is a number with a suffix/,
+    ['64Mi', '128Mi'],
+  ],
   ['persistent-volumes', ['data'], /no PersistentVolumeClaim `data`/, ['db-data']],
   ['more-people-more-pods', ['10', '5'], /averageUtilization` is `5`/, ['10', '50']],
   ['node-unplugged', ['1'], /tolerationSeconds` is `1`/, ['60']],
@@ -48,6 +58,7 @@ test.each(TASKS)('%s', async (id, mistake, reason, right) => {
   expect(said).toMatch(reason);
   expect(moments().at(-1)?.step.text).toBe(until);
   expect(await apply(right)).toBe('All checks passed.');
+  expect(session.state.banners).toEqual([]);
   await session.waitForFrontier(session.playhead.us + 60_000_000);
   await vi.waitFor(() => expect(moments().at(-1)?.step.kind).toBe('end'));
 });

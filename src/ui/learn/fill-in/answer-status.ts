@@ -5,13 +5,31 @@ import type { ManifestRecord } from '../../forms/api/manifest/read-record.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Answer } from './fill-in-tasks.ts';
 
-const ERROR_LENGTH_MAX = 260;
+const ERROR_LENGTH_MAX = 130;
 
 const say = (code: string, params: Text['params'] = {}): Text => ({ code: `manifest-step.${code}`, params });
 
 /** A backtick in the user's text would end its quotation. */
 const quoted = (text: string): string =>
   (text.length > ERROR_LENGTH_MAX ? `${text.slice(0, ERROR_LENGTH_MAX)}…` : text).replaceAll('`', "'");
+
+/** kube-apiserver's reason, without the object or patch that it quotes first. The terminal has the whole message. */
+function refusalOf(error: string): Text {
+  const field = /cannot unmarshal .* into Go struct field \S*?(\w+) of type int/.exec(error)?.[1];
+  if (field !== undefined) return say('status.refused.integer', { field });
+  if (/quantities must match|unable to parse quantity/.test(error)) return say('status.refused.quantity');
+  const reason = error
+    .replace(/^The .*? is invalid: +(?:\* )?/, '')
+    .replace(/^patch: Invalid value: ".*": /, '')
+    .replace(/ (?:\(e\.g\.|\* ).*/, '');
+  return say('status.refused', { error: quoted(reason) });
+}
+
+/** A number without a unit is valid, and far from what was meant. */
+function unitOf({ path = '', value = '' }: NonNullable<Text['params']>): readonly Text[] {
+  const resource = /\.(cpu|memory)$/.exec(String(path))?.[1];
+  return resource && /^\d+$/.test(String(value)) ? [say(`unit.${resource}`)] : [];
+}
 
 function causeOf(broken: BrokenReason | undefined): readonly Text[] {
   if (broken === undefined) return [];
@@ -35,12 +53,17 @@ export function answerStatus(
 ): readonly Text[] {
   if (phase === 'applying') return [say('status.checking')];
   if (isUnchecked) return [say('status.broken')];
-  if (dryRun?.error !== undefined) return [say('status.refused', { error: quoted(dryRun.error) })];
+  if (dryRun?.error !== undefined) return [refusalOf(dryRun.error)];
   const cause = causeOf(relations.find(({ broken }) => broken)?.broken);
   const failed = results?.find(({ passed }) => !passed);
   if (failed !== undefined) {
-    const found = say(`found.${failed.observed.code}`, failed.observed.params);
-    const reasons = cause.length === 0 && t.has(found.code) ? [found] : cause;
+    const { code, params = {} } = failed.observed;
+    const path = String(params['path'] ?? '')
+      .split('.')
+      .slice(-2)
+      .join('.');
+    const found = say(`found.${code}`, { ...params, path });
+    const reasons = cause.length === 0 && t.has(found.code) ? [found, ...unitOf(found.params ?? {})] : cause;
     return [say('status.failed', { check: nameOf(failed.id) }), ...reasons];
   }
   if (results !== undefined) return [say('status.passed')];

@@ -13,6 +13,7 @@ import { freeTerminalFor } from '../../lesson-state/free-terminal.ts';
 import { type LessonNarration, openTaskOf } from '../../lesson-state/lesson-narration.ts';
 import { directionOf } from '../../lesson-state/step-subjects.ts';
 import type { LessonStoryStep } from '../../narration/story-step.ts';
+import { dismissBanner } from '../../session/banners.ts';
 import type { Session } from '../../session/session.ts';
 import { type Command, dryRun, runChecks } from './ask-engine.ts';
 
@@ -103,6 +104,7 @@ export class FillInTasks {
     const own = { ...command, line };
     const action = freeTerminalFor(session, { lesson: this.#lesson, reading: this.#reading }, own) ?? own;
     await session.actAsIs(toEngineAction(action, []));
+    dismissBanner(session.store, 'branch');
   }
 
   /** Prepares for the lesson's own answer, which runs a microsecond after the playhead. */
@@ -166,7 +168,8 @@ export class FillInTasks {
     const { results, values, phase, dryRun: result } = this.#answerTo(step);
     const checks = openTaskOf(this.#lesson, step).checks.map(({ code }, i) => ({
       code,
-      isPassed: results?.[i]?.passed,
+      // A rejected file was not stored, so no check can tell which answer is wrong.
+      isPassed: result?.error === undefined ? results?.[i]?.passed : undefined,
     }));
     if (step === own) return { values, phase, dryRun: result, checks };
     return results?.every(({ passed }) => passed) ? { values, phase: 'solved', checks } : undefined;

@@ -39,7 +39,7 @@ export function AnswerFeedback({
   useEffect(() => session.playhead.pause(), [session]);
   return (
     <Callout label={t('lessons.answer')}>
-      {said === NO_ANSWER && moment.step !== question.step && (
+      {(said === NO_ANSWER || moment.step.ask !== null) && moment.step !== question.step && (
         <p className={css.why}>
           <CodeText
             text={{ code: lessonTextCode(played.lesson, question.step.text), params: question.names }}
@@ -53,6 +53,7 @@ export function AnswerFeedback({
             {t('lessons.right')}
           </span>
         )}
+        {!isRight && said !== NO_ANSWER && <span className={css.other}>{t('lessons.notRight')} </span>}
         {said === NO_ANSWER && <span className={css.right}>{t('lesson-aids.revealed')}</span>}
         <CodeText text={{ code, params }} />
       </p>
