@@ -112,11 +112,10 @@ steps:
   - say: back-to-your-app
     added: yes
     do:
-      kubectl: apply -f shop.yaml
+      kubectl: "apply -f shop.yaml; sleep 20; kubectl exec -n bakery baker -- nc -z db 6379"
       files: { shop.yaml: "@course-app before 6" }
-    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    wait: 3s
-    app: shop.yaml
+    until: { prints: "bad address 'db'" }
+    subjects: ["dns:pods/bakery/baker", services/default/db, pods/bakery/baker]
 
   - try: name-the-db
     hints: 1
@@ -136,6 +135,12 @@ steps:
     added: yes
     until: { object: "pods/default/shop-*", has: { spec.containers.0.env.0.name: DB_HOST, status.containerStatuses.0.ready: true }, count: 3 }
     wait: 3s
+
+  - say: from-anywhere
+    added: yes
+    do: { kubectl: "exec -n bakery baker -- nc -zv db.default 6379" }
+    until: { prints: open }
+    subjects: ["dns:pods/bakery/baker", services/default/db, pods/bakery/baker]
 
   - end: your-app
     app: shop.yaml

@@ -163,5 +163,9 @@ steps:
     until: { object: "pods/default/db-*", has: { spec.containers.0.readinessProbe.periodSeconds: 5, status.containerStatuses.0.ready: true }, count: 1 }
     wait: 1s
 
+  - say: every-time
+    wait: 25s
+    subjects: ["probes:services/default/db", "hide:restarts"]
+
   - end: your-app
     app: shop.yaml

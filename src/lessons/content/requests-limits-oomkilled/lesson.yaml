@@ -124,11 +124,12 @@ steps:
   - say: back-to-your-app
     added: yes
     do:
-      kubectl: "delete pods --all --now; kubectl apply -f shop.yaml"
+      kubectl: "delete pods --all --now; sleep 330; kubectl apply -f shop.yaml"
       files: { shop.yaml: "@course-app before 8" }
-    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    wait: 5s
-    app: shop.yaml
+    until: { object: "pods/default/db-*", has: { status.containerStatuses.0.ready: true } }
+    names: { before: spec.nodeName }
+    wait: 15s
+    subjects: ["memory:nodes/{before}"]
 
   - try: limit-the-db
     hints: 1
@@ -146,7 +147,12 @@ steps:
   - say: capped
     added: yes
     until: { object: "pods/default/db-*", has: { spec.containers.0.resources.limits.memory: 128Mi, status.containerStatuses.0.ready: true }, count: 1 }
+    names: { after: spec.nodeName }
     wait: 1s
+
+  - say: under-the-limit
+    wait: 15s
+    subjects: ["memory:nodes/{after}"]
 
   - end: your-app
     app: shop.yaml

@@ -144,17 +144,12 @@ function podColumn(node: AppNode, width: number, fit: Fit): Box {
 export const oneLine = (name: string, t: Translate): string =>
   t.locale === 'en' ? name : name.replace(' ', '');
 
-function rulesBox({ name }: AppNode, { t, isStacked }: Fit): Box {
-  const words = t('app-step.rules').split(' ');
-  const options = {
-    id: rulesId(name),
-    paint: surface(GROUND, { stroke: PACKET, strokeWidth: 1.5, radius: 7 }),
-  };
-  const texts = (isStacked ? [oneLine(words.join(' '), t)] : words).map((one) =>
-    word(one, 13, inkOf(PACKET)),
+/** On a phone, one box below the Pods stands for all rules of a node. */
+const rulesBar = ({ name }: AppNode, t: Translate): Box =>
+  centred(
+    { id: rulesId(name), paint: surface(GROUND, { stroke: PACKET, strokeWidth: 1.5, radius: 7 }) },
+    word(oneLine(t('app-step.rules'), t), 13, inkOf(PACKET)),
   );
-  return centred({ ...options, ...(!isStacked && { width: 48, padding: [2, 0] }) }, ...texts);
-}
 
 function nodeCard(node: AppNode, width: number, fit: Fit): Box {
   const { name, isReady, hasRules } = node;
@@ -170,12 +165,13 @@ function nodeCard(node: AppNode, width: number, fit: Fit): Box {
   const state = !isReady && bold('NotReady', 13, inkOf(TONES.bad));
   const title = nodeTitle(name, titleSize, { lettersMax: isStacked ? Math.floor(room / 10) : 16 });
   if (isStacked)
-    return column(shape, title, podColumn(node, room, fit), state || (hasRules && rulesBox(node, fit)));
+    return column(shape, title, podColumn(node, room, fit), state || (hasRules && rulesBar(node, t)));
   const kubelet = centred(
     { id: kubeletId(name), padding: [6, room > 400 ? 14 : 5], paint: { ...panelPaint({}), radius: 8 } },
     bold('kubelet', room > 400 ? 17 : 14, isReady ? INK : 'var(--t3)'),
   );
-  const rules = hasRules && rulesBox(node, fit);
+  // Each row of Pods gets its own rule here, once its place is known.
+  const rules = hasRules && row({ id: rulesId(name), width: 48 });
   const podsWidth = room - kubelet.width - PROBE_LANE - (rules ? rules.width + 18 : 0);
   return column(
     shape,

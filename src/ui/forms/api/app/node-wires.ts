@@ -10,26 +10,39 @@ import { outcomeMark } from '../../parts/marks.ts';
 import { HTTP, watchLaneOf } from './control-plane.ts';
 import type { Layout } from './layout.ts';
 import { kubeletId, oneLine, PACKET, rulesId } from './node-cards.ts';
-import type { AppNode, Running } from './read-nodes.ts';
+import type { AppNode, PodRow, Running } from './read-nodes.ts';
 import { SPANS } from './timing.ts';
 
 const WATCH = { colour: HTTP, width: 2.5, isDotted: true, span: SPANS.watch };
 const TRAFFIC = { colour: PACKET, width: 2.5, span: SPANS.traffic };
 
+const ruleId = ({ id }: PodRow): string => `${id}:rule`;
+
+/** A rule that only Pods can use has its app's colour, and no line from the users. */
+function drawRule(sketch: Sketch, pods: PodRow, at: Rect, lane: Rect, t: Translate): void {
+  const isOpen = pods.servedTo === 'users';
+  const colour = isOpen ? PACKET : pods.colour;
+  const words = t(isOpen ? 'app-step.rules' : 'app-step.podsOnly').split(' ');
+  const shown = at.height >= 34 ? words : words.slice(...(isOpen ? [-1] : [0, 1]));
+  const paint = surface(GROUND, { stroke: colour, strokeWidth: 1.5, radius: 7 });
+  const { y } = centreOf(at);
+  const box = centred(
+    { width: lane.width, height: at.height, paint },
+    ...shown.map((one) => word(one, 13, inkOf(colour))),
+  );
+  sketch.place(ruleId(pods), box, point(centreOf(lane).x, y));
+  arrow(sketch, `${pods.id}:packets`, [point(lane.x, y), point(rightOf(at), y)], { ...TRAFFIC, colour });
+}
+
 function drawRowWires(sketch: Sketch, { name, rows }: AppNode, t: Translate): void {
   const left = rightOf(sketch.rectOf(kubeletId(name)));
-  for (const { id, isProbeOk, isServed } of rows) {
+  for (const pods of rows) {
+    const { id, isProbeOk, servedTo } = pods;
     const at = sketch.items.find((item) => item.id === id)?.rect;
     if (at === undefined) continue;
     const { y } = centreOf(at);
     arrow(sketch, `${id}:kubelet`, [point(left, y), point(at.x, y)], { colour: QUIET, width: 1.6 });
-    if (isServed)
-      arrow(
-        sketch,
-        `${id}:packets`,
-        [point(sketch.rectOf(rulesId(name)).x, y), point(rightOf(at), y)],
-        TRAFFIC,
-      );
+    if (servedTo !== undefined) drawRule(sketch, pods, at, sketch.rectOf(rulesId(name)), t);
     if (isProbeOk === undefined) continue;
     const x = (left + at.x) / 2 - 2;
     sketch.label(`${id}:probe`, outcomeMark(isProbeOk, 18), point(x, y));
@@ -153,6 +166,11 @@ export function drawUsers(
   t: Translate,
 ): void {
   if (outside === undefined || entrance === undefined) return;
-  const rules = nodes.flatMap(({ name, isReady }) => (isReady ? sketch.rectOf(rulesId(name)) : []));
+  const ids = nodes
+    .filter(({ isReady }) => isReady)
+    .flatMap(({ name, rows }) =>
+      isStacked ? rulesId(name) : rows.filter(({ servedTo }) => servedTo === 'users').map(ruleId),
+    );
+  const rules = ids.flatMap((id) => sketch.items.find((item) => item.id === id)?.rect ?? []);
   (isStacked ? drawUsersBelow : drawUsersBeside)(sketch, outside, rules, entrance, t);
 }

@@ -26,8 +26,9 @@ export interface PodRow {
   readonly pods: readonly FormPod[];
   /** Undefined without a readiness probe, or while no container runs. */
   readonly isProbeOk: boolean | undefined;
-  /** The kernel's rules send a Service's packets to one of them. */
-  readonly isServed: boolean;
+  /** Whose packets the kernel's rules send to one of them. Undefined if no Service does. */
+  readonly servedTo: 'users' | 'pods' | undefined;
+  readonly colour: string;
   readonly volumes: readonly Volume[];
 }
 
@@ -88,11 +89,13 @@ export function readNodes(reading: Reading, cards: readonly Card[]): Running {
   const services = cards.filter(
     ({ kind, object }) => kind === 'Service' && /\d/.test(textAt(object, 'spec.clusterIP')),
   );
-  const selected = new Set(
-    relationsAt(trace, us).relations.flatMap(({ from, to }) =>
-      services.some(({ key }) => key === from) ? to : [],
-    ),
-  );
+  const selectedBy = (some: readonly Card[]) =>
+    new Set(
+      relationsAt(trace, us).relations.flatMap(({ from, to }) =>
+        some.some(({ key }) => key === from) ? to : [],
+      ),
+    );
+  const [selected, exposed] = [selectedBy(services), selectedBy(services.filter((one) => entranceOf([one])))];
   const podOf = ({ key }: FormPod) => cluster.get(key) as Pod;
   const nodeOf = (pod: FormPod) => podOf(pod).spec.nodeName ?? '';
   const rowsOn = (node: string, isReady: boolean) =>
@@ -101,12 +104,15 @@ export function readNodes(reading: Reading, cards: readonly Card[]): Running {
       if (pods.length === 0) return [];
       // The status of a Pod on an unreachable node is stale.
       const results = isReady ? pods.map(podOf).flatMap(probeResultsOf) : [];
+      const serves = (keys: ReadonlySet<string>) =>
+        pods.some((pod) => pod.state === 'ready' && keys.has(pod.key));
       return {
         id: `app:row:${node}:${key}`,
         app: name,
         pods,
         isProbeOk: results.length === 0 ? undefined : results.every(Boolean),
-        isServed: pods.some((pod) => pod.state === 'ready' && selected.has(pod.key)),
+        servedTo: serves(exposed) ? 'users' : serves(selected) ? 'pods' : undefined,
+        colour,
         volumes: pods.flatMap((pod) => volumesOf(reading, podOf(pod), colour)),
       };
     });

@@ -125,3 +125,20 @@ export const fieldValuesOf = (
   record: ManifestRecord,
   t: Translate,
 ): readonly FieldValue[] => fields.map((field) => fieldValueOf(field, object.kind, record, t));
+
+const CONTEXT: readonly FieldPath[] = [
+  ['spec', 'replicas'],
+  ['spec', 'selector'],
+];
+
+/** What else identifies a stored workload, for the lines that the chosen fields leave free. */
+export const contextOf = (stored: KubeObject, chosen: readonly FieldValue[]): readonly FieldValue[] =>
+  CONTEXT.filter((path) => valueAt(stored, path) !== undefined)
+    .map((path) => ({
+      name: nameOf(path),
+      isOpen: false,
+      isBroken: false,
+      isInTemplate: false,
+      ...appearanceOf(path, valueAt(stored, path), false),
+    }))
+    .filter(({ look }) => chosen.every((field) => field.look !== look));

@@ -1,3 +1,4 @@
+import { isPodReady } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { FieldPath } from '../../../../protocol/step-manifest.ts';
 import type { Translate } from '../../../kit/i18n.ts';
@@ -10,8 +11,10 @@ export function podSettingOf(pod: Pod, templatePath: FieldPath, t: Translate): s
   if (valueAt(pod, path) === undefined) return '';
   const at = path.findIndex((step) => /^env$|Probe$/.test(String(step)));
   if (path[at] === 'env') return shortTextOf('env', [valueAt(pod, path.slice(0, at + 2))]);
-  if (at >= 0)
-    return `${t('manifest-step.probe')} ${shortTextOf('Probe', valueAt(pod, path.slice(0, at + 1)))}`;
+  if (at >= 0) {
+    const probe = `${t('manifest-step.probe')} ${shortTextOf('Probe', valueAt(pod, path.slice(0, at + 1)))}`;
+    return path[at] === 'readinessProbe' && isPodReady(pod) ? `${probe} → Ready` : probe;
+  }
   const { name, text } = storedFieldOf(pod, path, t);
   return `${name} ${text}`;
 }

@@ -9,7 +9,7 @@ import { shortImage, shortLabels } from '../../../story/poses/names.ts';
 import { listeningPortsAt } from '../../../trace/listening-ports.ts';
 import { type FormPod, formPodOf } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
-import { type FieldValue, fieldValuesOf } from './field-values.ts';
+import { contextOf, type FieldValue, fieldValuesOf } from './field-values.ts';
 import { podSettingOf } from './pod-setting.ts';
 import { type ManifestRecord, readRecord } from './read-record.ts';
 
@@ -36,6 +36,7 @@ export interface ManifestView {
   readonly record: ManifestRecord;
   readonly colour: string;
   readonly fields: readonly FieldValue[];
+  readonly context: readonly FieldValue[];
   /** How the record is joined to its Pods. */
   readonly bond: 'selects' | 'owns' | 'uses';
   readonly pods: readonly ShownPod[];
@@ -134,6 +135,7 @@ export function readView(reading: Reading): ManifestView | undefined {
   const colour = cluster.colourOf(task === undefined ? (record.object ?? named) : named);
   const bond = SELECTING_KINDS.has(kind) ? 'selects' : isWorkload(named) ? 'owns' : 'uses';
   const command = manifest.command || creatingCommandOf(reading, record.key);
+  const [fields, stored] = [fieldValuesOf(manifest, record, t), cluster.get(record.key)];
   const view = {
     t,
     manifest,
@@ -142,9 +144,11 @@ export function readView(reading: Reading): ManifestView | undefined {
     record,
     colour,
     bond,
-    fields: fieldValuesOf(manifest, record, t),
+    fields,
+    context: stored && bond === 'owns' ? contextOf(stored, fields) : [],
   } as const;
-  const pods = podsOf(reading, view);
+  // An autoscaler acts on its workload's record, and has no line to any Pod.
+  const pods = kind === 'HorizontalPodAutoscaler' ? [] : podsOf(reading, view);
   const nodes =
     pods.length === 0 && bond === 'uses' ? [] : [...workersOf(reading), ...pods.map(({ node }) => node)];
   return { ...view, pods, nodes: [...new Set(nodes)], endpointCount: endpointCountOf(reading, record) };

@@ -115,6 +115,14 @@ function drawNotes(sketch: Sketch, view: ManifestView, layout: Layout, freeLines
   }
   const [line, next] = freeLines.filter((i) => i !== counted);
   const added = addedFieldOf(view);
+  for (const [i, field] of view.context.entries()) {
+    const y = lines[freeLines[i + 1] ?? -1]?.y;
+    if (y === undefined) break;
+    const label = fittedCode(field.name, small, right - left, 'var(--t2)', false);
+    const value = valueBox(field, view, { size, widthMax: right - left - label.width - 8 });
+    place(`manifest:context:${i}`, row({ cue: spans.store[1] }, label), point(left, y));
+    place(`manifest:context:${i}:value`, row({ cue: spans.store[1] }, value), point(right, y), ANCHORS.right);
+  }
   if (line === undefined || added === undefined) return;
   const [name, value, isSet] = added;
   const [y, label] = [lines[line]?.y ?? 0, fittedCode(name, small, right - left, 'var(--t2)', false)];
