@@ -87,7 +87,9 @@ steps:
 
   - say: oom-killed
     replaces: [crash-loop]
-    until: { object: pods/default/big-cache, has: { status.containerStatuses.0.state.waiting.reason: CrashLoopBackOff } }
+    until:
+      object: pods/default/big-cache
+      has: { status.containerStatuses.0.restartCount: 2, status.containerStatuses.0.state.waiting.reason: CrashLoopBackOff }
     subjects: ["memory:nodes/node-1"]
 
   - break: fill-node

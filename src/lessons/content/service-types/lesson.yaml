@@ -58,7 +58,7 @@ steps:
     do: { terminal: "kubectl expose deployment shop --port=80; sleep 2; kubectl get service shop" }
     until: { prints: ClusterIP }
     names: { clusterIp: { field: spec.clusterIP, of: services/default/shop } }
-    subjects: ["entrance:addresses", "pods/default/shop-*"]
+    subjects: ["entrance:addresses", "pods/default/shop-*", kube-proxy/node-1, kube-proxy/node-2, kube-proxy/node-3]
 
   - say: from-inside
     do: { kubectl: "exec client -- wget -qO- -T 3 http://{clusterIp}" }

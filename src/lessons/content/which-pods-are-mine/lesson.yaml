@@ -87,7 +87,7 @@ steps:
   - say: only-the-label
     chapter: end
     until: { gone: "pods/default/{manual}" }
-    subjects: ["recall:taken-and-deleted"]
+    subjects: ["selector:replicasets.apps/default/shop", "with:match"]
 
   - say: in-your-app
     added: yes

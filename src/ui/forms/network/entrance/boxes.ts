@@ -1,5 +1,6 @@
 /** The boxes that a request passes, from the clients to a Pod. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
+import type { Node } from '../../../../kube/types/node.ts';
 import { PENDING } from '../../../../protocol/request-outcome.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
@@ -70,16 +71,25 @@ function slotBox({ reading: { t } }: Picture, { id, pods, pod, address }: Slot, 
   return podBlock({ ...pod, name, isSubject: false }, scale, address, { padding: [3, scale.padding * 0.7] });
 }
 
-/** A node's name, its fault and its Pods. */
+const nodeAddressOf = ({ reading }: Picture, name: string): string =>
+  reading.cluster.index
+    .get<Node>(`nodes/${name}`)
+    ?.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';
+
+/** A node's name, its address, its fault and its Pods. */
 export function nodeContent(picture: Picture, { name, nodes, fault, slots }: NodeRow, sketch: Sketch): Box {
   const { scale, isNarrow } = sketch;
   const width = scale.subject * 5.4;
   const hasPiles = !picture.hasTypes && picture.stream.length > 0;
+  const address = picture.hasTypes && picture.nodePort > 0 ? nodeAddressOf(picture, name) : '';
   const title = column(
     { gap: 2, width },
     name === ''
       ? bold(picture.reading.t('entrance.moreNodes', { n: nodes.length }), scale.label)
       : nodeTitle(name, scale.subject, { lettersMax: 14 }),
+    address !== '' &&
+      (!isNarrow || picture.address.startsWith(`${address}:`)) &&
+      code(address, scale.label, 'var(--t2)'),
     fault !== '' && paragraph(fault, scale.label, width, TONES.bad),
   );
   const pods = column(

@@ -65,6 +65,18 @@ function callTrail({ picture, paths }: Stage, id: string, caller: Stop): Trail {
   return [id, path, picture.reading.t('entrance.call'), at];
 }
 
+/** The arrow is short, so a label with a verb goes above it. */
+function balancerTrail({ sketch, picture, paths }: Stage, id: string): Trail {
+  const path = paths.toBalancer();
+  const { x, y } = middleOf(path);
+  return [
+    id,
+    path,
+    picture.reading.t('entrance.call'),
+    point(x, y - (isStacked(sketch) ? 0 : sketch.scale.subject * 1.2)),
+  ];
+}
+
 function drawCross({ sketch }: Stage, id: string, { x, y }: Point, cue = 0.4): void {
   if (sketch.labels.every((label) => label.id !== id))
     sketch.label(id, { ...failureMark(sketch.scale.subject * 1.2), cue }, point(x + 2, y), ANCHORS.left);
@@ -188,7 +200,7 @@ function drawAddresses(stage: Stage): void {
     return drawTrails(stage, [
       callTrail(stage, 'way:cluster-ip', callerOf(picture) ?? { node: nodes[0], pod: '' }),
       ...(nodePort > 0 ? [['way:node-port', direct, verb, at] as const] : []),
-      ['way:balancer', paths.toBalancer(), ''],
+      balancerTrail(stage, 'way:balancer'),
     ]);
   }
   if (nodePort === 0) return;
@@ -212,10 +224,12 @@ function drawFollowed(stage: Stage, request: TracedRequest): void {
   else if (picture.balancer === '')
     trails.push(['request:connect', inbound, t('entrance.connect', { address: picture.address })]);
   else
-    trails.push(
-      ['request:connect', paths.toBalancer(), ''],
-      ['request:balance', inbound, '', inbound[2] as Point],
-    );
+    trails.push(balancerTrail(stage, 'request:connect'), [
+      'request:balance',
+      inbound,
+      '',
+      inbound[2] as Point,
+    ]);
   if (paths.isForwarded(request))
     trails.push([
       'request:forward',

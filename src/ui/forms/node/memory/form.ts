@@ -6,11 +6,12 @@ import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Container, Pod } from '../../../../kube/types/pod.ts';
 import type { KubeletDetail, ViewState } from '../../../../protocol/view-state.ts';
-import { type Box, row, SPACER } from '../../../diagram/box.ts';
+import { type Box, type Child, row, SPACER } from '../../../diagram/box.ts';
 import type { Surface } from '../../../diagram/frame.ts';
 import {
   bottomOf,
   centreOf,
+  clamp,
   overlaps,
   point,
   type Rect,
@@ -20,8 +21,20 @@ import {
 } from '../../../diagram/geometry.ts';
 import { elide, wrapText } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
-import { bold, centred, icon, INK, GROUND, surface, tint, TONES, word } from '../../../shapes/basics.ts';
+import {
+  bold,
+  centred,
+  countdownBox,
+  icon,
+  INK,
+  GROUND,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
 import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
 import { statusField } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
@@ -58,6 +71,10 @@ interface Gauge {
   readonly request: number;
   readonly limit: number;
   readonly restarts?: number;
+  /** The length of each CrashLoopBackOff so far, in seconds. */
+  readonly waits?: readonly number[];
+  /** The share of the last one that has passed. */
+  readonly waitShare?: number;
   readonly exit?: { readonly code: number } | undefined;
   readonly qosClass?: string | undefined;
   readonly end?: 'OOMKilled' | 'Evicted' | undefined;
@@ -78,6 +95,19 @@ function noteOf({ pod, main }: PodOnNode): string {
 
 function isOomKilled(container: ReturnType<typeof containerRowOf>): boolean {
   return container?.state !== 'Running' && container?.exit?.reason === 'OOMKilled';
+}
+
+function waitsOf({ samples, main }: PodOnNode, us: number): Pick<Gauge, 'waits' | 'waitShare'> {
+  const rows = samples.map(({ row: pod }) => pod.containers.find(({ name }) => name === main.name));
+  const { backoffInUs, backoffUntilUs = 0 } = rows.findLast((one) => one?.backoffInUs) ?? {};
+  if (!backoffInUs) return {};
+  const byRestart = new Map(
+    rows.flatMap((one) => (one?.backoffInUs ? [[one.restarts, one.backoffInUs] as const] : [])),
+  );
+  return {
+    waits: [...byRestart.values()].map((length) => Math.round(length / SECOND_IN_US)),
+    waitShare: clamp(1 - (backoffUntilUs - us) / backoffInUs, 0, 1),
+  };
 }
 
 function gaugeOf(reading: Reading, own: PodOnNode): Gauge {
@@ -111,6 +141,7 @@ function gaugeOf(reading: Reading, own: PodOnNode): Gauge {
     limit,
     restarts,
     exit,
+    ...waitsOf(own, us),
     qosClass: pod.status?.qosClass,
     end: isEvicted ? 'Evicted' : isKilled ? 'OOMKilled' : undefined,
   };
@@ -143,7 +174,7 @@ function plannedOf(reading: Reading): readonly Gauge[] {
     key: PLANNED,
     app: '',
     name,
-    colour: 'var(--barrier)',
+    colour: TONES.warning,
     state: 'starting',
     isOutdated: false,
     isSubject: false,
@@ -154,15 +185,59 @@ function plannedOf(reading: Reading): readonly Gauge[] {
 const ghostOf = (colour: string): Surface =>
   surface(tint(colour, 0.08), { stroke: colour, strokeWidth: 2, isDashed: true, radius: 7 });
 
-function drawKill(sketch: Sketch, { id, exit, restarts = 0 }: Gauge, tank: Rect, t: Translate): void {
+/** The restarts, and as many of the waits between them as the tank has room for. */
+function restartsBox(
+  { scale, isNarrow }: Sketch,
+  { restarts = 0, waits = [], waitShare = 0 }: Gauge,
+  tank: Rect,
+  t: Translate,
+): Box {
+  const count = row(
+    { gap: 4 },
+    !isNarrow && icon('controllers', scale.label, TONES.bad),
+    bold(t('form.restarts', { count: restarts }), scale.label, TONES.bad),
+  );
+  const [value, before] = waits.map((n) => `${n} ${t('form.restart.seconds')}`).toReversed();
+  const label = t('form.memory.waits');
+  const ring =
+    value !== undefined &&
+    countdownBox(
+      { kind: 'countdown', value, label, start: waitShare, share: waitShare },
+      { ...scale, subject: scale.label },
+    );
+  const earlier =
+    before !== undefined &&
+    centred(
+      {},
+      bold(before, scale.label, 'var(--t2)'),
+      word(t('form.memory.waited'), scale.label, 'var(--t2)'),
+    );
+  const card = (...content: readonly Child[]) =>
+    centred({ gap: 2, padding: [2, 6], paint: surface(GROUND, { stroke: TONES.bad }) }, ...content, count);
+  const cards = [
+    card(ring && row({ gap: 4 }, earlier, earlier && icon('plain', scale.label, INK), ring)),
+    card(
+      value !== undefined && word(label, scale.label, INK),
+      value !== undefined && bold(before ? `${before} → ${value}` : value, scale.label),
+    ),
+  ];
+  return (
+    cards.find(({ width, height }) => width <= tank.width && height <= tank.height - scale.subject * 1.5) ??
+    card()
+  );
+}
+
+function drawKill(sketch: Sketch, gauge: Gauge, tank: Rect, t: Translate): void {
+  const { id, exit, restarts = 0 } = gauge;
+  const card = restartsBox(sketch, gauge, tank, t);
   const { scale, isNarrow } = sketch;
   const { x } = centreOf(tank);
   // A low tank, or a label in it, leaves no room for the arrow.
-  const y = bottomOf(tank) - scale.subject * 2;
+  const y = bottomOf(tank) - Math.max(scale.subject * 2, card.height + 10);
   const tip = Math.min(y, tank.y + scale.subject * 0.7);
   drawLevel(sketch, id, tank, TONES.bad, true);
   const way = rect(x - 2, tip, 4, y - tip);
-  if (tip < y && sketch.labels.every((label) => !overlaps(label.rect, way)))
+  if (tip + scale.label < y && sketch.labels.every((label) => !overlaps(label.rect, way)))
     sketch.wire(`rise:${id}`, [point(x, y), point(x, tip)], {
       colour: TONES.bad,
       width: 4,
@@ -181,17 +256,7 @@ function drawKill(sketch: Sketch, { id, exit, restarts = 0 }: Gauge, tank: Rect,
     point(x, tip),
     ANCHORS.bottom,
   );
-  if (restarts === 0) return;
-  sketch.place(
-    `restarts:${id}`,
-    row(
-      { gap: 4, padding: [2, 6], paint: surface(GROUND, { stroke: TONES.bad }) },
-      !isNarrow && icon('controllers', scale.label, TONES.bad),
-      bold(t('form.restarts', { count: restarts }), scale.label, TONES.bad),
-    ),
-    point(x, bottomOf(tank) - 6),
-    ANCHORS.bottom,
-  );
+  if (restarts > 0) sketch.label(`restarts:${id}`, card, point(x, bottomOf(tank) - 6), ANCHORS.bottom);
 }
 
 /** A level that leaves the scale has a gap in it. */

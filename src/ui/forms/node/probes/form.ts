@@ -2,7 +2,7 @@
 import { isPodActive, isPodReady } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
-import { type Child, column, row, SPACER } from '../../../diagram/box.ts';
+import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
@@ -27,7 +27,7 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
-import { podId } from '../../../shapes/things/pod.ts';
+import { podId, podInk } from '../../../shapes/things/pod.ts';
 import { recordId, recordPaint } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
 import { selectedBy } from '../../network/service.ts';
@@ -46,6 +46,8 @@ const ROWS_MAX = 3;
 const KINDS = ['startup', 'readiness', 'liveness'] as const;
 /** The axis has room for this many runs of the slowest probe. */
 const RUNS = 7;
+/** In marks. A restart takes no time on the axis' scale, so the axis opens there to show what came before and after. */
+const RESTART_GAP = 2.4;
 const TRAFFIC_SPAN_IN_SECONDS = 3;
 
 interface Lane {
@@ -68,6 +70,7 @@ interface Row {
   readonly failure: string;
   /** Its lanes make way for those of a failing Pod. */
   readonly isFolded?: boolean;
+  readonly hasAddress?: boolean;
   /** The number of failures after which its first probe counts as failed. */
   readonly threshold: number;
   readonly unreadyAtUs: number | undefined;
@@ -204,7 +207,9 @@ const cueOn = ({ newFromUs, toUs }: Axis, us: number): { readonly cue?: number }
   us > newFromUs ? { cue: 0.28 + (0.55 * (us - newFromUs)) / (toUs - newFromUs) } : {};
 
 interface Marks {
+  readonly left: number;
   readonly size: number;
+  readonly restartX: number | undefined;
   readonly xOf: (us: number) => number;
   readonly cueAt: (us: number) => { readonly cue?: number };
 }
@@ -214,16 +219,21 @@ function drawUnready(
   sketch: Sketch,
   { pod, lanes, unreadyAtUs }: Row,
   at: Rect,
-  { size, xOf, cueAt }: Marks,
+  { left, size, restartX, xOf, cueAt }: Marks,
   t: Translate,
 ): void {
   const hasRoom = lanes.length === 1 || at.height / lanes.length > sketch.scale.subject * 3.2;
   if (unreadyAtUs === undefined || !hasRoom) return;
   const { scale } = sketch;
   const index = lanes.findIndex(({ kind }) => kind === 'readiness');
-  const [from, y] = [xOf(unreadyAtUs) - size * 0.7, at.y + (at.height * (index + 0.5)) / lanes.length];
+  const [from, y] = [
+    Math.max(left, xOf(unreadyAtUs)) - size * 0.7,
+    at.y + (at.height * (index + 0.5)) / lanes.length,
+  ];
   const readyUs = lanes[index]?.ticks.find(({ atUs, isOk }) => isOk && atUs > unreadyAtUs)?.atUs;
-  const to = readyUs === undefined ? rightOf(at) - 4 : xOf(readyUs) - size * 0.7;
+  const to = readyUs === undefined ? rightOf(at) - 4 : xOf(readyUs) - size * 0.8;
+  if (to <= from) return;
+  const labelEnd = restartX !== undefined && restartX > from ? Math.min(to, restartX) : to;
   const band = surface(tint(TONES.bad, 0.14), { isGrowing: true });
   const label = bold(t('form.probes.noTraffic'), scale.label, inkOf(TONES.bad));
   sketch.paint(
@@ -235,7 +245,7 @@ function drawUnready(
   sketch.place(
     `unready:${pod.key}`,
     { ...label, ...cueAt(unreadyAtUs) },
-    point(Math.min(from, to - 6 - label.width), y + size * 0.7),
+    point(Math.min(from, labelEnd - 6 - label.width), y + size * 0.7),
     [0, 0],
   );
 }
@@ -244,7 +254,7 @@ function drawTicks(
   sketch: Sketch,
   { pod, lanes, threshold }: Row,
   at: Rect,
-  { left, size, xOf, cueAt }: Marks & { readonly left: number },
+  { left, size, xOf, cueAt }: Marks,
   t: Translate,
 ): void {
   const { scale } = sketch;
@@ -264,6 +274,7 @@ function drawTicks(
     sketch.place(id, name, point(at.x, y), ANCHORS.left);
     sketch.paint(`${id}:line`, surface(LINE), rect(left - size / 2, y - 1, rightOf(at) - left + size / 2, 2));
     for (const [n, { atUs, isOk, streak }] of ticks.entries()) {
+      if (xOf(atUs) < left) continue;
       // A probe also runs out of turn after a restart.
       if (
         size >= 17 &&
@@ -283,14 +294,17 @@ function drawLanes(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate)
   const names =
     Math.max(...KINDS.map((kind) => bold(t(`form.probes.${kind}`), scale.label).width)) + scale.subject;
   const [left, width] = [at.x + names, at.width - names - scale.subject * 1.3];
-  const xOf = (us: number) => left + (width * (us - axis.fromUs)) / (axis.toUs - axis.fromUs);
-  const size = clamp(xOf(axis.fromUs + axis.pitchInUs) - left - 2, 6, scale.subject * 1.25);
+  const usPerPixel = (axis.toUs - axis.fromUs) / width;
+  const size = clamp(axis.pitchInUs / usPerPixel - 2, 6, scale.subject * 1.25);
+  const gapInUs = size * RESTART_GAP * usPerPixel;
   const cueAt = (us: number) => cueOn(axis, us);
   const restartUs = restartsAtUs.findLast((us) => us > axis.fromUs);
-  // A quick restart would hide behind the failure that caused it.
-  const failureUs = lanes.at(-1)?.ticks.findLast(({ atUs }) => atUs <= (restartUs ?? 0))?.atUs ?? axis.fromUs;
-  const restartX = Math.max(xOf(restartUs ?? 0), xOf(failureUs) + (lanes.length === 1 ? size * 0.9 : 0));
-  if (size >= 17) drawUnready(sketch, own, at, { size, xOf, cueAt }, t);
+  // The oldest results make way for the gap.
+  const fromUs = Math.min(axis.fromUs + gapInUs, restartUs ?? axis.fromUs);
+  const xOf = (us: number) => left + (us - (us < (restartUs ?? 0) ? fromUs : axis.fromUs)) / usPerPixel;
+  const restartX = Math.max(left - size * 0.6, xOf(restartUs ?? 0) - size * (RESTART_GAP - 0.75));
+  const marks = { left, size, xOf, cueAt, restartX: restartUs === undefined ? undefined : restartX };
+  if (size >= 17) drawUnready(sketch, own, at, marks, t);
   if (restartUs !== undefined)
     sketch.paint(
       `restarted:${pod.key}`,
@@ -298,9 +312,9 @@ function drawLanes(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate)
       rect(restartX - 1.5, at.y - 4, 3, at.height + 4),
       cueAt(restartUs).cue,
     );
-  drawTicks(sketch, own, at, { left, size, xOf, cueAt }, t);
+  drawTicks(sketch, own, at, marks, t);
   if (!sketch.isNarrow && lanes.length === 1 && at.height > scale.subject * 6.5) {
-    const ago = t('form.probes.ago', { n: Math.round((axis.toUs - axis.fromUs) / SECOND_IN_US) });
+    const ago = t('form.probes.ago', { n: Math.round((axis.toUs - fromUs) / SECOND_IN_US) });
     sketch.place(`from:${pod.key}`, word(ago, scale.label), point(left, bottomOf(at)), ANCHORS.bottom);
     sketch.place(
       `to:${pod.key}`,
@@ -324,13 +338,25 @@ function drawLanes(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate)
   );
 }
 
+function blockOf(own: Row, { scale }: Sketch): Box {
+  const look: FormPod = { ...own.pod, ...(own.isRunning && { state: 'ready' }) };
+  // The address links the Pod to its row in the EndpointSlice.
+  const address = own.hasAddress === true && own.ip !== '' && code(own.ip, scale.label, podInk(look));
+  const note = address && own.isFolded ? '' : own.note;
+  const named = podBlock(address ? { ...look, app: '' } : look, scale, note, { padding: [0, scale.gap] });
+  const [name, ...rest] = named.children;
+  return centred(
+    { ...named, width: scale.subject * 5.6, height: scale.subject * (address && note ? 3.6 : 2.6) },
+    name,
+    address,
+    ...rest,
+  );
+}
+
 function drawRow(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): void {
   const { scale, isNarrow } = sketch;
   const { pod, node, isReady } = own;
-  const block = podBlock({ ...pod, ...(own.isRunning && { state: 'ready' }) }, scale, own.note, {
-    padding: [0, scale.gap],
-    width: scale.subject * 5.6,
-  });
+  const block = blockOf(own, sketch);
   // The restart's label needs the room.
   const hasCheck = !isNarrow && own.check !== '' && (own.lanes.length === 1 || own.restartsAtUs.length === 0);
   const title = row(
@@ -548,7 +574,13 @@ export const probesForm = defineForm(declaration, (reading) => {
     for (const own of rows) {
       const isFolded = !open.includes(own);
       const share = isFolded ? folded : folded + ((height - folded) * rows.length) / open.length;
-      drawRow(sketch, { ...own, isFolded }, rect(area.x, next, width, share - scale.gap), axis, t);
+      drawRow(
+        sketch,
+        { ...own, isFolded, hasAddress: hasSide },
+        rect(area.x, next, width, share - scale.gap),
+        axis,
+        t,
+      );
       next += share;
     }
     if (bottom > 0) sketch.fill(footer, rect(area.x, bottomOf(area) - footer.height, width, 0));

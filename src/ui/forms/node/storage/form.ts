@@ -13,6 +13,7 @@ import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../diagram/
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
+import { APISERVER } from '../../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { claimNameOf, pinnedNodeOf } from '../../../cluster-model/pods/volumes.ts';
 import type { Field } from '../../../shapes/poses/pose.ts';
@@ -45,7 +46,7 @@ import type { FormReading } from '../../form.ts';
 import { connect } from '../../parts/connect.ts';
 import { keep, moreBox } from '../../parts/fold.ts';
 import { statusBox } from '../../parts/marks.ts';
-import { etcdPanel, panel, titleRow } from '../../parts/panels.ts';
+import { etcdPanel, panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { fieldRow, type FormRecord, paper, stackedField } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
@@ -187,7 +188,9 @@ function volumeFields(
 ): readonly Field[] {
   const [node, policy] = [pinnedNodeOf(volume), volume.spec.persistentVolumeReclaimPolicy];
   return [
-    sizeField(reading.t('form.storage.capacity'), volume.spec.capacity),
+    volume.status?.phase === 'Released'
+      ? phaseField(volume.status.phase)
+      : sizeField(reading.t('form.storage.capacity'), volume.spec.capacity),
     ...(node && !reading.has('hide:affinity') ? [plain(reading.t('form.storage.pinned'), node)] : []),
     // The volume's own policy is the one that applies.
     ...(policy && policy !== classPolicy && !reading.has('hide:policy')
@@ -295,6 +298,16 @@ function provisionerOf({ cluster }: Reading, { claim, volume }: Storage): string
   return cluster.index.get<StorageClass>(key)?.provisioner === LOCAL_PATH ? LOCAL_PATH : undefined;
 }
 
+type Action = 'creates' | 'deletes' | undefined;
+
+/** What the provisioner has just done. A volume that is merely in use, or retained, needs nothing from it. */
+function actionOn({ cluster, trace, sinceUs }: Reading, volume: PersistentVolume | undefined): Action {
+  if (volume === undefined) return undefined;
+  const key = `persistentvolumes/${volume.metadata.name}`;
+  if (cluster.index.get(key) === undefined) return 'deletes';
+  return trace.objectAt(key, sinceUs)?.object || volume.status?.phase === 'Released' ? undefined : 'creates';
+}
+
 const provisionerBox = (name: string, { scale, isNarrow }: Sketch, t: Translate): Box =>
   panel(
     { id: 'provisioner', padding: [scale.gap / 2, scale.padding] },
@@ -307,11 +320,11 @@ const provisionerBox = (name: string, { scale, isNarrow }: Sketch, t: Translate)
     ),
   );
 
-/** The provisioner is above the class, or on a phone below it. */
+/** The provisioner is above the class, or on a phone below it. It writes through kube-apiserver. */
 function drawProvisioning(
   sketch: Sketch,
   [, , volume, storageClass]: readonly Card[],
-  hasVolume: boolean,
+  action: Action,
   t: Translate,
 ): void {
   if (volume === undefined) return;
@@ -319,13 +332,38 @@ function drawProvisioning(
   if (storageClass)
     connect(sketch, recordId(storageClass.key), 'provisioner', { id: 'names', at: 0.7, isDotted: true });
   const [from, to] = [sketch.rectOf('provisioner'), sketch.rectOf(recordId(volume.key))];
-  const [x, { y }] = [Math.min(to.x + to.width * (isNarrow ? 0.8 : 0.3), from.x - scale.gap), centreOf(from)];
-  const points = [point(from.x, y), point(x, y), point(x, isNarrow ? bottomOf(to) : to.y)];
-  if (!hasVolume) return sketch.wire('provisions', points, { colour: QUIET, width: 2.5, isDotted: true });
-  sketch.wire('provisions', points, { colour: INK, width: 2.5, hasArrow: true });
-  if (isNarrow) return;
-  const verb = bold(t(volume.isAbsent ? 'form.storage.deletes' : 'form.storage.creates'), scale.label);
-  sketch.label('provisions', verb, point(x - scale.gap, y), ANCHORS.right);
+  const [x, { y }] = [
+    Math.min(to.x + to.width * (isNarrow ? 0.8 : 0.3), from.x - scale.label * 3),
+    centreOf(from),
+  ];
+  const server = panel(
+    { id: 'apiserver', padding: [scale.gap / 2, scale.gap], target: standsFor(APISERVER) },
+    scale,
+    titleRow('apiserver', isNarrow ? 'API' : APISERVER, { ...scale, subject: scale.label }),
+  );
+  const api = sketch.place(
+    'apiserver',
+    server,
+    point(Math.min(x + server.width / 2, from.x - scale.label * 2), y),
+    ANCHORS.right,
+  );
+  const look = {
+    width: 2.5,
+    ...(action ? { colour: INK, hasArrow: true } : { colour: QUIET, isDotted: true }),
+  };
+  sketch.wire('provisions', [point(from.x, y), point(rightOf(api), y)], look);
+  sketch.wire(
+    'stores',
+    isNarrow ? [point(x, api.y), point(x, bottomOf(to))] : [point(x, bottomOf(api)), point(x, to.y)],
+    look,
+  );
+  if (action && !isNarrow)
+    sketch.label(
+      'provisions',
+      bold(t(`form.storage.${action}`), scale.label),
+      point(api.x - scale.gap, y),
+      ANCHORS.right,
+    );
 }
 
 /** Until it has a volume, a claim points at its class. */
@@ -386,6 +424,7 @@ export const storageForm = defineForm(declaration, (reading) => {
   const colour = cluster.colourOf(claim);
   const cards = cardsOf(reading, { claim, volume, pod }, colour);
   const provisioner = provisionerOf(reading, { claim, volume, pod });
+  const action = actionOn(reading, volume);
   const disk = volume && diskOf(reading, volume, cluster.index.get(volumeKey) === undefined, pod);
   const blockOf = (own: Pod): FormPod => ({ ...formPodOf(own, reading), colour });
   const mounted = pod?.spec.nodeName === disk?.node ? pod : undefined;
@@ -487,7 +526,7 @@ export const storageForm = defineForm(declaration, (reading) => {
       ),
     );
     drawLinks(sketch, cards, t);
-    if (program) drawProvisioning(sketch, cards, volume !== undefined, t);
+    if (program) drawProvisioning(sketch, cards, action, t);
     if (volume === undefined && !isNarrow) drawRequest(sketch, cards, t);
     if (disk === undefined) return;
     const [from, to] = [sketch.rectOf(recordId(volumeKey)), sketch.rectOf('disk')];

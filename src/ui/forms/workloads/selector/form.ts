@@ -9,7 +9,6 @@ import {
   SPACER,
 } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point } from '../../../diagram/geometry.ts';
-import { elide } from '../../../diagram/measure-text.ts';
 import {
   bold,
   centred,
@@ -23,12 +22,12 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
-import { valueBox } from '../../../shapes/records/record.ts';
 import { ANCHORS, cueOf, type Sketch } from '../../../shapes/sketch.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { trailLabel } from '../../../shapes/trail-label.ts';
 import { plain } from '../../../story/poses/fields.ts';
+import { tag } from '../../api/manifest/pieces.ts';
 import { defineForm } from '../../declare.ts';
 import { flow } from '../../parts/layout.ts';
 import { figure, HIGHLIGHT } from '../../parts/marks.ts';
@@ -43,8 +42,11 @@ const INSIDE_MAX = 5;
 const OUTSIDE_MAX = 2;
 const MISSING_MAX = 2;
 
-const tagBox = (label: string, colour: string, scale: Scale): Box =>
-  valueBox({ ...plain('', label), look: 'label' }, colour, scale);
+const tagOf =
+  (look: 'filled' | 'hollow') =>
+  (content: string, colour: string, { subject, lettersMax }: Scale): Box =>
+    tag(content, { size: subject, widthMax: subject * (lettersMax * 0.6 + 1.5) }, colour, look);
+const [selectorTag, labelTag] = [tagOf('filled'), tagOf('hollow')];
 
 const podSizeOf = ({ scale, isNarrow }: Sketch) => ({
   width: scale.subject * (isNarrow ? 5.4 : 6.2),
@@ -71,7 +73,7 @@ function podCells(
     column(
       { gap: scale.gap, align: 'centre', ...(first?.verb === 'create' && { cue: cueOf(first) }) },
       podBlock(pod, scale, pod.note, podSizeOf(sketch)),
-      { ...tagBox(pod.label, colour, small), id: `tag:${pod.key}` },
+      { ...labelTag(pod.label, colour, small), id: `tag:${pod.key}` },
     ),
   );
   return [...cells, morePods(folded, scale, t, { height: podSizeOf(sketch).height })];
@@ -132,7 +134,12 @@ function groupsBox(sketch: Sketch, reading: Reading, selection: Selection, max: 
     sketch,
     { gap: isNarrow ? scale.subject * 2.2 : scale.padding },
     group(
-      { id: 'matching', paint, grow: Number(!isNarrow) },
+      {
+        id: 'matching',
+        paint,
+        grow: Number(!isNarrow),
+        ...(reading.has('with:match') && { gap: scale.subject * 2 }),
+      },
       [...podCells(sketch, reading, inside, colour, max), ...missingCells(sketch, reading, desired - count)],
       row(
         { gap: scale.gap, justify: 'centre' },
@@ -141,7 +148,7 @@ function groupsBox(sketch: Sketch, reading: Reading, selection: Selection, max: 
           scale.subject,
           inkOf(colour),
         ),
-        tagBox(text, colour, scale),
+        { ...selectorTag(text, colour, scale), id: 'selector' },
       ),
     ),
     name !== undefined &&
@@ -151,7 +158,7 @@ function groupsBox(sketch: Sketch, reading: Reading, selection: Selection, max: 
           centred(
             { gap: scale.gap },
             podBlock({ ...planned, name }, scale, '', podSizeOf(sketch)),
-            tagBox(text, colour, scale),
+            labelTag(text, colour, scale),
           ),
         ],
         remark(t('form.gateway.absent')),
@@ -166,7 +173,12 @@ function groupsBox(sketch: Sketch, reading: Reading, selection: Selection, max: 
 }
 
 function controllerPanel({ scale, isNarrow }: Sketch, { t }: Reading, selection: Selection): Box {
-  const { object, desired, count, was, changeCount } = selection;
+  const { object, desired, was, surplus, changeCount } = selection;
+  const count = selection.count + surplus;
+  const remark =
+    surplus > 0
+      ? t('form.selector.surplus', { count: surplus })
+      : was !== undefined && t('form.selector.was', { was, count });
   const tone = TONES[count === desired ? 'good' : 'warning'];
   const cue = changeCount > 0 && { cue: cueOf({ index: changeCount - 1, count: changeCount }) };
   return panel(
@@ -182,10 +194,11 @@ function controllerPanel({ scale, isNarrow }: Sketch, { t }: Reading, selection:
         figure(String(count), t('form.selector.matching'), tone, scale),
       ),
     ),
-    was !== undefined &&
-      centred({ paint: HIGHLIGHT, ...cue }, bold(t('form.selector.was', { was, count }), scale.subject)),
+    remark !== false && centred({ paint: HIGHLIGHT, ...cue }, bold(remark, scale.subject)),
   );
 }
+
+const isSurplus = ({ turns }: Candidate): boolean => turns.at(-1)?.verb === 'delete';
 
 function drawOwnership(
   sketch: Sketch,
@@ -195,11 +208,12 @@ function drawOwnership(
 ): void {
   const record = sketch.rectOf(recordId(key));
   const [x, y] = [centreOf(record).x, bottomOf(record) + sketch.scale.label * 1.8];
-  for (const pod of pods) {
+  // The red line to a surplus Pod lies beneath the others where they overlap.
+  for (const pod of pods.toSorted((a, b) => Number(isSurplus(b)) - Number(isSurplus(a)))) {
     const block = sketch.rectOf(podId(pod.key));
     const end = point(centreOf(block).x, block.y);
     sketch.wire(`owns:${pod.key}`, [point(x, bottomOf(record)), point(x, y), point(end.x, y), end], {
-      colour,
+      colour: isSurplus(pod) ? TONES.bad : colour,
     });
   }
   if (pods.length > 0)
@@ -209,6 +223,18 @@ function drawOwnership(
       point(x + 8, y - 4),
       [0, 1],
     );
+}
+
+/** From the selector to each label that it matches. */
+function drawMatches(sketch: Sketch, pods: readonly Candidate[], colour: string): void {
+  const selector = sketch.rectOf('selector');
+  const [{ x }, y] = [centreOf(selector), selector.y - sketch.scale.subject * 0.7];
+  for (const { key } of pods.filter(({ isMatch }) => isMatch)) {
+    const label = sketch.rectOf(`tag:${key}`);
+    const end = point(centreOf(label).x, bottomOf(label));
+    const points = [point(x, selector.y), point(x, y), point(end.x, y), end];
+    sketch.wire(`matches:${key}`, points, { colour, width: 3, hasArrow: true });
+  }
 }
 
 function drawVerbs(sketch: Sketch, { t }: Reading, { key, turns }: Candidate): void {
@@ -246,10 +272,11 @@ export const selectorForm = defineForm(declaration, (reading) => {
           paper(
             recordOf(reading.key, object, colour),
             scale,
-            fieldRow(
-              { ...plain('selector', isNarrow ? elide(text, 13) : text), look: 'label' },
-              colour,
-              scale,
+            row(
+              { gap: scale.gap * 2 },
+              word('selector', scale.label, 'var(--t2)'),
+              SPACER,
+              selectorTag(text, colour, isNarrow ? { ...scale, lettersMax: 12 } : scale),
             ),
             desired !== undefined && fieldRow(plain('replicas', desired), colour, scale),
           ),
@@ -266,6 +293,7 @@ export const selectorForm = defineForm(declaration, (reading) => {
       shown.filter(({ isOwned }) => isOwned),
       colour,
     );
+    if (reading.has('with:match')) drawMatches(sketch, shown, colour);
     for (const pod of shown) drawVerbs(sketch, reading, pod);
   };
 });

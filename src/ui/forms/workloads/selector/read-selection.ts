@@ -5,6 +5,7 @@ import { formatLabelSelector, matchesLabelSelector } from '../../../../kube/nota
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import { selectorAt } from '../../../../kube/relations/selectors.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { TONES } from '../../../shapes/basics.ts';
 import type { Turn } from '../../../shapes/sketch.ts';
 import { specOf } from '../../../story/poses/fields.ts';
 import { shortLabels } from '../../../story/poses/names.ts';
@@ -32,6 +33,8 @@ export interface Selection {
   readonly count: number;
   /** The last different count during the step. */
   readonly was: number | undefined;
+  /** The Pods that the step ended by deleting, because there were too many. The picture still counts them. */
+  readonly surplus: number;
   readonly changeCount: number;
 }
 
@@ -94,6 +97,9 @@ export function readSelection(reading: Reading): Selection | undefined {
   const selector = isService ? ({ matchLabels: given } as LabelSelector) : given;
   const { changes, counts, pods, gone, count } = changesOf(reading, object, selector);
   const colour = cluster.colourOf(object);
+  const desired = isService ? undefined : (specOf(object).replicas ?? 1);
+  const deleted = changes.slice(changes.findLastIndex(({ verb }) => verb !== 'delete') + 1);
+  const surplus = count === desired ? deleted.map((one) => one.key) : [];
   const candidateOf = ([own, pod]: readonly [string, Pod]): Candidate => {
     const { name = '', labels, deletionTimestamp } = pod.metadata;
     const isGone = gone.has(own) || deletionTimestamp !== undefined;
@@ -104,10 +110,11 @@ export function readSelection(reading: Reading): Selection | undefined {
       // A relabelled Pod is still the same Pod.
       ...(!isService && name.startsWith(object.metadata.name ?? '') && { colour }),
       ...(isGone && { state: 'off' }),
+      ...(surplus.includes(own) && { state: 'terminating', colour: TONES.bad }),
       app: '',
       note: isGone ? t('stage.gone') : isService || owner ? '' : t('form.selector.noOwner'),
       isMatch: matchesLabelSelector(selector, labels),
-      isOwned: !isGone && owner?.uid === object.metadata.uid,
+      isOwned: (!isGone || surplus.includes(own)) && owner?.uid === object.metadata.uid,
       label: value === undefined ? t('form.selector.noLabel') : shortLabels(`${labelKey}=${value}`),
       turns: changes.flatMap((one, index) =>
         one.key === own ? { verb: one.verb, index, count: changes.length } : [],
@@ -122,7 +129,8 @@ export function readSelection(reading: Reading): Selection | undefined {
     count,
     text: shortLabels(formatLabelSelector(selector)),
     candidates: [...pods].toSorted((a, b) => ageOf(a).localeCompare(ageOf(b))).map(candidateOf),
-    desired: isService ? undefined : (specOf(object).replicas ?? 1),
+    desired,
+    surplus: surplus.length,
     was: changes.length > 0 ? counts.findLast((one) => one !== count) : undefined,
     changeCount: changes.length,
   };
