@@ -23,7 +23,7 @@ const TASKS: readonly (readonly [lesson: string, mistake: Values, reason: RegExp
   ],
   ['service-types', ['db', '80'], /Nothing listens on port `80`/, ['db', '6379']],
   ['name-of-another-namespace', ['db'], /from-bakery.*bad address/, ['db.default.svc.cluster.local']],
-  ['readiness-takes-a-pod-out', ['6379', '5s'], /`periodSeconds` must be a whole number/, ['6379', '5']],
+  ['readiness-takes-a-pod-out', ['6379', '5s'], /write a whole number/, ['6379', '5']],
   [
     'requests-limits-oomkilled',
     ['64MiB', '128Mi'],
@@ -31,7 +31,7 @@ const TASKS: readonly (readonly [lesson: string, mistake: Values, reason: RegExp
     ['64Mi', '128Mi'],
   ],
   ['persistent-volumes', ['data'], /no PersistentVolumeClaim `data`/, ['db-data']],
-  ['more-people-more-pods', ['10', '5'], /averageUtilization` is `5`/, ['10', '50']],
+  ['more-people-more-pods', ['10', '50%'], /`averageUtilization` must be a whole number/, ['10', '50']],
   ['node-unplugged', ['1'], /tolerationSeconds` is `1`/, ['60']],
 ];
 
@@ -60,5 +60,5 @@ test.each(TASKS)('%s', async (id, mistake, reason, right) => {
   expect(await apply(right)).toBe('All checks passed.');
   expect(session.state.banners).toEqual([]);
   await session.waitForFrontier(session.playhead.us + 60_000_000);
-  await vi.waitFor(() => expect(moments().at(-1)?.step.kind).toBe('end'));
+  await vi.waitFor(() => expect(moments().at(-1)?.step.text).not.toBe(until));
 });

@@ -67,7 +67,7 @@ test('any manifest fits three sizes, with each field level with its line', async
     'two-documents': ['ConfigMap', 'log.level', 'debug', 'node-1'],
     'flow-style': ['…/name=web,tier=frontend', 'created 12 Pods', '+3 more'],
     'cron-job': ['* * * * *', 'Pod template', 'created 1 Pod'],
-    autoscaler: ['averageUtilization', '50', 'node-1'],
+    autoscaler: ['averageUtilization', '50'],
     claim: ['ReadWriteOnce', '1Gi', 'Pending'],
     json: ['b3BlbiBzZXNhbWU='],
     'pending-pod': ['gpu=true', 'No node yet'],

@@ -17,6 +17,7 @@ const quoted = (text: string): string =>
 function refusalOf(error: string): Text {
   const field = /cannot unmarshal .* into Go struct field \S*?(\w+) of type int/.exec(error)?.[1];
   if (field !== undefined) return say('status.refused.integer', { field });
+  if (/unrecognized type: int/.test(error)) return say('status.refused.number');
   if (/quantities must match|unable to parse quantity/.test(error)) return say('status.refused.quantity');
   const reason = error
     .replace(/^The .*? is invalid: +(?:\* )?/, '')
