@@ -4,6 +4,7 @@ import { quantityError, valueOf } from '../../../../kube/notation/quantity.ts';
 import { EVICTION_MEMORY_IN_BYTES } from '../../../../kube/pods/node-resources.ts';
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
+import { appOf } from '../../../../kube/relations/app.ts';
 import type { Container, Pod } from '../../../../kube/types/pod.ts';
 import type { KubeletDetail, ViewState } from '../../../../protocol/view-state.ts';
 import { type Box, type Child, row, SPACER } from '../../../diagram/box.ts';
@@ -90,7 +91,9 @@ function demandOf({ command = [], args = [] }: Container): number {
 
 function noteOf({ pod, main }: PodOnNode): string {
   if (containersOf(pod).length > 1) return main.name;
-  return pod.status?.reason === 'Evicted' ? 'Failed' : (statusField(pod)?.value ?? '');
+  const status = pod.status?.reason === 'Evicted' ? 'Failed' : (statusField(pod)?.value ?? '');
+  // A random suffix alone does not say which app a healthy Pod belongs to.
+  return status === 'Running' && pod.metadata.generateName !== undefined ? appOf(pod).name : status;
 }
 
 function isOomKilled(container: ReturnType<typeof containerRowOf>): boolean {

@@ -557,6 +557,7 @@ export const probesForm = defineForm(declaration, (reading) => {
         { gap: scale.padding, height: scale.subject * 1.3, cue: 0.7 },
         tally(total('ok'), true, scale.subject),
         tally(total('failed'), false, scale.subject),
+        total('ok') + total('failed') === 0 && word(t('form.probes.noRequests'), scale.label),
       ),
       word(t('form.probes.span', { seconds: TRAFFIC_SPAN_IN_SECONDS }), scale.label, 'var(--t2)'),
     );
