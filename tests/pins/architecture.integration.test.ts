@@ -48,7 +48,12 @@ test('the tour opens every component, and returns to the map after each', () => 
 
 test('the tour’s pictures show what their captions name', () => {
   const texts = framesOf('tour').map(textsOf);
-  expect(texts[9]).toContain('memory');
+  expect(texts[5]?.filter((text) => text === 'replicate')).toHaveLength(2);
+  expect(texts[9]).toEqual(expect.arrayContaining(['memory', 'Highest score', 'Free capacity']));
+  expect(texts[9]).not.toContain('Balanced use');
+  expect(texts[13]).toContain('not updated yet');
+  expect(texts[23]).toContain('kube-apiserver');
+  expect(texts[27]).toEqual(expect.arrayContaining(['containerd', 'write', 'read']));
   expect(texts[15]?.filter((text) => text === 'new' || text === '+1 Pod')).toHaveLength(4);
   expect(texts[19]).toContain('web');
   expect(texts[25]?.join()).toMatch(/\b(\d+) of \1 targets up/);

@@ -263,7 +263,11 @@ test('the tour adds one component at a time, and ends on the overview', async ()
   expect(TOUR.at(-1)?.built).toEqual(
     expect.arrayContaining(Object.keys(poseOf({ kind: 'overview' }).stations)),
   );
-  for (let i = 1; i < TOUR.length; i += 1) stepArchitecture(session, 1);
+  const reasons = TOUR.slice(1).map(() => {
+    stepArchitecture(session, 1);
+    return architectureCaption(session, t)?.why;
+  });
+  expect(reasons).toContain(t('scene.schedule.choose.NodeResourcesFit'));
   expect(tourOf(session.state)).toBe(TOUR.length - 1);
   stepArchitecture(session, 1);
   expect(session.state.canvas).toMatchObject({ tour: null, layer: 'overview' });

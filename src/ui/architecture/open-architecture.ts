@@ -13,6 +13,7 @@ import type { ArchitectureLayer } from '../session/state.ts';
 import { SAMPLE_FILES } from '../storage/saved-clusters.ts';
 import {
   applyAction,
+  TOUR_LOAD,
   TOUR_POD,
   tourPodOf,
   FEDERATED_APP,
@@ -68,6 +69,7 @@ async function prepareTour(loader: Loader): Promise<void> {
   const { SETTLED_IN_US, tourObjectsAt } = await loader.wait(() => import('./tour-clips.ts'));
   const { trace, playhead } = loader.session;
   if (tourObjectsAt(trace, playhead.us)) return;
+  await runFor(loader, applyAction('batch.yaml', TOUR_LOAD), APP_START_IN_US);
   const count = trace.objectsAt(playhead.us, `pods/default/${TOUR_POD}`).length;
   const files = { 'hello.yaml': tourPodOf(count > 0 ? `${TOUR_POD}-${count + 1}` : TOUR_POD) };
   await runFor(

@@ -13,7 +13,7 @@ export const applyAction = (file: string, manifest: string): Action => ({
 /** The name of the Pod that the tour follows. */
 export const TOUR_POD = 'hello';
 
-/** Its requests are large enough for the scheduler's picture to draw CPU and memory to scale. */
+/** It requests equal shares of a node's CPU and memory, so the balance scores are equal and free capacity decides. */
 export const tourPodOf = (name: string): string => `apiVersion: v1
 kind: Pod
 metadata: { name: ${name} }
@@ -21,7 +21,20 @@ spec:
   containers:
     - name: hello
       image: nginx:1.27
-      resources: { requests: { cpu: 1, memory: 1Gi } }
+      resources: { requests: { cpu: 1, memory: 2Gi } }
+`;
+
+/** The nodes are about equally full. With this Pod on one, the scheduler's scores differ visibly. */
+export const TOUR_LOAD = `apiVersion: v1
+kind: Pod
+metadata: { name: batch }
+spec:
+  nodeName: node-1
+  containers:
+    - name: batch
+      image: busybox:1.37
+      command: [sleep, "86400"]
+      resources: { requests: { cpu: 1, memory: 2Gi } }
 `;
 
 export const SAMPLE_APP_KEY = 'deployments.apps/default/web';

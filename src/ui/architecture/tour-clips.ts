@@ -1,8 +1,11 @@
 /** The picture that each component of the tour opens into. All are read from the trace. */
 import type { KubeObject } from '../../kube/json/value.ts';
 import { appOf } from '../../kube/relations/app.ts';
+import type { Text } from '../../protocol/text.ts';
 import { viewStateDetailOf } from '../cluster-model/components/view-state-detail.ts';
-import type { Item } from '../diagram/frame.ts';
+import { elbowBetween } from '../diagram/elbow.ts';
+import type { Frame, Item, Wire } from '../diagram/frame.ts';
+import { bottomOf, point, rightOf } from '../diagram/geometry.ts';
 import type { Translate } from '../kit/i18n.ts';
 import { type Direction, showForm } from '../narration/direction.ts';
 import { cachedLayout, type Layout } from '../pictures/clip.ts';
@@ -10,7 +13,9 @@ import { drawingFrameOf } from '../pictures/cluster/layout/form-places.ts';
 import { replayFrameOf } from '../pictures/replay/layout.ts';
 import { rulesDrawing } from '../replay/node/rules.ts';
 import { clusterAt } from '../replay/parts/places.ts';
+import { CALL } from '../shapes/nodes/open-node.ts';
 import type { Drawing } from '../shapes/sketch.ts';
+import { nodeId } from '../shapes/things/node.ts';
 import { podId } from '../shapes/things/pod.ts';
 import { endpointsOf } from '../story/poses/fields.ts';
 import { nameOf } from '../story/poses/names.ts';
@@ -35,12 +40,13 @@ import { TOUR_POD } from './sample-app.ts';
 import { logStoryline } from './storylines/logs.ts';
 import { scrapeStoryline } from './storylines/metrics.ts';
 import { requestStoryline } from './storylines/requests.ts';
-import { withNames, withTags } from './tour-marks.ts';
-import type { TourComponent } from './tour.ts';
+import { withNames, withRemark, withTags } from './tour-marks.ts';
+import { replicationDrawing } from './tour-raft.ts';
+import type { TourComponent, TourStep } from './tour.ts';
 
-/** What the tour's two commands have created. */
+/** What the tour's commands have created. */
 export interface TourObjects {
-  /** The key of the Pod that the first command has created. */
+  /** The key of the Pod that the tour follows. */
   readonly pod: string;
   /** When the sample app was scaled up after that. */
   readonly scaledUs: number;
@@ -72,9 +78,77 @@ const formLayoutOf = (run: Run, direction: Direction, t: Translate): Layout =>
 const layoutOf = (pose: Pose | undefined): Layout | undefined =>
   pose && cachedLayout((canvas) => replayFrameOf(pose, canvas));
 
-function podLayout({ trace, pod, t }: Source, ...kinds: readonly PodMotionKind[]): Layout | undefined {
-  const step = new PodStory(pod, t).storySteps(trace).findLast(({ motion }) => kinds.includes(motion.kind));
+const podStepOf = (
+  { trace, pod, t }: Pick<Source, 'trace' | 'pod' | 't'>,
+  ...kinds: readonly PodMotionKind[]
+) => new PodStory(pod, t).storySteps(trace).findLast(({ motion }) => kinds.includes(motion.kind));
+
+function podLayout(source: Source, ...kinds: readonly PodMotionKind[]): Layout | undefined {
+  const step = podStepOf(source, ...kinds);
   return layoutOf(step && { ...step.pose(), firstTrail: 0 });
+}
+
+/** The scheduler's caption gives the reason for the decision that is drawn. */
+export function tourCaptionOf(
+  { id, isOpen, what, why }: TourStep,
+  trace: TraceWindow,
+  us: number,
+  t: Translate,
+): Readonly<Record<'what' | 'why', Text>> {
+  const objects = id === 'scheduler' && isOpen ? tourObjectsAt(trace, us) : undefined;
+  const decided = objects && podStepOf({ trace, pod: objects.pod, t }, 'choose');
+  return decided?.motion.words ?? { what: { code: what }, why: { code: why } };
+}
+
+const marked = (layout: Layout | undefined, mark: (frame: Frame) => Frame): Layout | undefined =>
+  layout && cachedLayout((canvas) => mark(layout(canvas)));
+
+/** The map translates this verb, so the pictures do too. */
+const withMapVerb = (layout: Layout | undefined, t: Translate): Layout | undefined =>
+  marked(layout, (frame) => withNames(frame, new Map([['watch', t('map.watch')]])));
+
+/** The tour has no steps for the pull and for the status report, so this picture accounts for both. */
+const startLayout = (source: Source): Layout | undefined =>
+  marked(podLayout(source, 'start'), (frame) => {
+    const [registry, image] = ['registry', 'image'].map(
+      (id) => frame.items.find((one) => one.id === id)?.rect,
+    );
+    const status = frame.items.find(({ paint }) => paint?.kind === 'text' && paint.text === 'Pending')?.rect;
+    const pull: readonly Wire[] =
+      registry && image
+        ? [
+            {
+              id: 'pull',
+              points: elbowBetween(registry, image),
+              colour: CALL,
+              width: 4,
+              hasArrow: true,
+              span: [0.3, 0.44],
+            },
+          ]
+        : [];
+    const pulled = { ...frame, wires: [...frame.wires, ...pull] };
+    return status
+      ? withRemark(
+          pulled,
+          source.t('architecture.notReported'),
+          point(rightOf(status), bottomOf(status) + 4),
+          [1, 0],
+        )
+      : pulled;
+  });
+
+/** Followers may reach their disks before the leader does. A write in which they do not is easier to read. */
+function replicationLayout(source: Source): Layout | undefined {
+  const { trace, pod, t } = source;
+  const commits = [...writesTo(trace, pod), ...scalingWritesOf(source)].flatMap((write) => {
+    const commit = raftMotions(trace, write).at(-1);
+    return commit?.show(new Snapshot(trace, commit.atUs, [], new Set()), t).logs ?? [];
+  });
+  const logs =
+    commits.find(({ members }) => members.some(({ role, isOnDisk }) => role !== '' && isOnDisk)) ??
+    commits[0];
+  return logs && cachedLayout((canvas) => drawingFrameOf(replicationDrawing(logs, t), canvas));
 }
 
 /** The motion of one write, with the writes up to it. */
@@ -139,7 +213,14 @@ function rulesLayout(source: Source): Layout | undefined {
       : /^kernel:\S+$/.test(id)
         ? t('architecture.addedPod')
         : undefined;
-  return cachedLayout((canvas) => withTags(drawingFrameOf(draw, canvas), tagOf));
+  return cachedLayout((canvas) => {
+    const frame = withTags(drawingFrameOf(draw, canvas), tagOf);
+    const drawn = frame.items.filter(({ id }) => work.nodes.some((node) => id === nodeId(node)));
+    const [last, n] = [drawn.at(-1)?.rect, work.nodes.length - drawn.length];
+    return last && n > 0
+      ? withRemark(frame, t('architecture.sameRule', { n }), point(rightOf(last) - 14, last.y + 5), [1, 0])
+      : frame;
+  });
 }
 
 /** The map calls a Pod by its app, so the picture does too. */
@@ -180,18 +261,15 @@ const PICTURES: Readonly<Record<TourComponent, (source: Source) => Layout | unde
   apiserver: (source) => podLayout(source, 'request', 'admission'),
   kubectl: (source) =>
     formLayoutOf({ ...source, us: source.scaledUs - 1 }, showForm('connection', 'kubectl'), source.t),
-  etcd(source) {
-    const writes = writesTo(source.trace, source.pod);
-    return motionLayout(source, writes, writes[0], (write) => raftMotions(source.trace, write).at(-1));
-  },
+  etcd: replicationLayout,
   'controller-manager'(source) {
     const writes = scalingWritesOf(source);
     return motionLayout(source, writes, writes.find(isPodWrite), (write) => writeMotion([write]));
   },
   scheduler: (source) => podLayout(source, 'choose'),
-  kubelet: (source) => podLayout(source, 'deliver'),
-  runtime: (source) => podLayout(source, 'start'),
-  'kube-proxy': rulesLayout,
+  kubelet: (source) => withMapVerb(podLayout(source, 'deliver'), source.t),
+  runtime: startLayout,
+  'kube-proxy': (source) => withMapVerb(rulesLayout(source), source.t),
   dashboard: (source) => formLayoutOf(source, showForm('dashboard', 'browser'), source.t),
   coredns: lookupLayout,
   ingress: (source) => formLayoutOf(source, showForm('routing', 'ingress'), source.t),

@@ -66,7 +66,7 @@ function programsBox(
   const forms = [
     ...(received
       ? [label, label - 1, SMALL.label].map((size) =>
-          row({ gap: 6 }, kubelet, slipBox(received, label + 2), note(Math.max(SMALL.label, size))),
+          row({ gap: 6 }, kubelet, note(Math.max(SMALL.label, size)), slipBox(received, label + 2)),
         )
       : []),
     ...(remark.tone === 'plain' ? [] : [row({ gap: 10 }, both, note(label))]),

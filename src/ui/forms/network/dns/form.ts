@@ -37,7 +37,7 @@ import { servicePaper } from '../../parts/records.ts';
 import { forwardedBy, namespaceIn, selectedBy } from '../service.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawAsked, drawSource, hasClusterIp, kernelRule } from '../../parts/traffic.ts';
-import { cueOf, type Sketch } from '../../../shapes/sketch.ts';
+import { ANCHORS, cueOf, type Sketch } from '../../../shapes/sketch.ts';
 
 export const RUNGS_MAX = 4;
 const CLIENTS_MAX = 3;
@@ -150,14 +150,9 @@ function targetBox(target: Target, sketch: Sketch, t: Translate): Box {
   const { clusterIP, externalName = '' } = service.spec;
   return flow(
     sketch,
-    { gap: scale.subject * 1.2, padding: [scale.gap, 0], align: 'centre' },
+    { gap: sketch.isNarrow ? scale.gap : scale.subject * 1.8, align: 'end' },
     servicePaper(key, colour, scale, code(clusterIP || elide(externalName, scale.lettersMax), scale.label)),
-    row(
-      { gap: scale.subject * 1.2 },
-      hasClusterIp(service) &&
-        kernelRule({ service, count: target.endpointCount, colour, isAlone: true }, scale, t),
-      pod && column({ gap: 2 }, morePods(target.folded, scale, t), podBlock(pod, scale)),
-    ),
+    pod && column({ gap: 2 }, morePods(target.folded, scale, t), podBlock(pod, scale)),
   );
 }
 
@@ -195,7 +190,7 @@ function floorBox(
       own && SPACER,
       own && targetBox(own, sketch, t),
     ),
-    row({ height: scale.label * 1.2 }),
+    !(target && hasClusterIp(target.service)) && row({ height: scale.label * 1.2 }),
   );
 }
 
@@ -212,31 +207,38 @@ function recordBox({ key, colour }: Target, { label, gap }: Scale, t: Translate)
 function drawConnection(sketch: Sketch, client: FormPod, target: Target, index: number, verb: string): void {
   const end = hasClusterIp(target.service) ? 'rule' : podId(target.pod?.key ?? '');
   const [from, to] = [sketch.rectOf(podId(client.key)), sketch.rectOf(end)];
-  const y = bottomOf(sketch.rectOf(`namespace:${namespaceIn(target.key)}`)) - sketch.scale.label * 0.9;
-  const [startX, endX] = [rightOf(from) - sketch.scale.subject, centreOf(to).x];
-  sketch.trail(
-    'connect',
-    [point(startX, bottomOf(from)), point(startX, y), point(endX, y), point(endX, bottomOf(to))],
-    {
-      index,
-      count: index + 1,
-      verb,
-      colour: client.colour,
-      at: point(Math.min((startX + endX) / 2, startX + sketch.scale.subject * 4.5), y),
-    },
-  );
+  const floor = sketch.rectOf(`namespace:${namespaceIn(target.key)}`);
+  const y = end === 'rule' ? centreOf(to).y : bottomOf(floor) - sketch.scale.label * 0.9;
+  const startX = sketch.isNarrow ? from.x + sketch.scale.subject * 2 : rightOf(from) - sketch.scale.subject;
+  const endX = end === 'rule' ? to.x : centreOf(to).x;
+  const rise = end === 'rule' ? [] : [point(endX, bottomOf(to))];
+  sketch.trail('connect', [point(startX, bottomOf(from)), point(startX, y), point(endX, y), ...rise], {
+    index,
+    count: index + 1,
+    verb,
+    colour: client.colour,
+    at: point(Math.min((startX + endX) / 2, startX + sketch.scale.subject * 4.5), y),
+  });
 }
 
-function drawTarget(sketch: Sketch, { key, service, colour, pod, isConnected }: Target): void {
-  const hasRule = hasClusterIp(service);
-  if (hasRule) drawSource(sketch, recordId(key), 'rule', colour);
-  if (pod)
-    connect(sketch, hasRule ? 'rule' : recordId(key), podId(pod.key), {
-      id: 'endpoint',
-      colour,
-      width: 3,
-      hasArrow: hasRule && isConnected,
-    });
+/** The rule is in the nodes' kernels, so it lies outside every namespace. */
+function drawTarget(sketch: Sketch, { key, colour, pod, isConnected }: Target, rule: Box | undefined): void {
+  const look = { id: 'endpoint', colour, width: 3 };
+  if (rule === undefined) {
+    if (pod) connect(sketch, recordId(key), podId(pod.key), { ...look, hasArrow: false });
+    return;
+  }
+  const [service, block] = [sketch.rectOf(recordId(key)), pod && sketch.rectOf(podId(pod.key))];
+  const { y } = centreOf(sketch.rectOf('kernel'));
+  const right = Math.min(centreOf(service).x + rule.width / 2, block ? block.x - 4 : Infinity);
+  sketch.place('kernel-rule', rule, point(right, y), ANCHORS.right);
+  drawSource(sketch, recordId(key), 'rule', colour);
+  if (block === undefined) return;
+  const { x } = centreOf(block);
+  sketch.wire(look.id, [point(right, y), point(x, y), point(x, bottomOf(block))], {
+    ...look,
+    hasArrow: isConnected,
+  });
 }
 
 /** `next` is the name that a question asks about. */
@@ -304,17 +306,28 @@ export const dnsForm = defineForm(declaration, (reading) => {
       column(
         { gap: 2 },
         rungBox(lookup.name, rung, i, scale, isNarrow),
-        isNarrow && tried.includes(rung) && row({ justify: 'end' }, answer(rung, i)),
+        isNarrow &&
+          tried.includes(rung) &&
+          row(
+            { justify: 'end', gap: scale.gap },
+            titleRow('dns', 'CoreDNS', { ...scale, subject: scale.label }),
+            answer(rung, i),
+          ),
       ),
     );
+    const rule =
+      target && hasClusterIp(target.service)
+        ? kernelRule({ ...target, count: target.endpointCount, isAlone: true }, scale, t)
+        : undefined;
     sketch.fill(
       column(
-        { gap: scale.subject },
+        { gap: rule ? scale.gap : scale.subject },
         row(
           { gap: isNarrow ? 4 : scale.padding, align: 'stretch' },
           ...namespaces.map((namespace) => floorBox(namespace, clients, target, sketch, t)),
           morePods(named.slice(CLIENTS_MAX), scale, t),
         ),
+        rule && row({ id: 'kernel', height: rule.height + 2 * scale.gap }),
         row(
           { gap: scale.subject * 1.5, align: 'stretch', grow: 1 },
           panel(
@@ -363,7 +376,7 @@ export const dnsForm = defineForm(declaration, (reading) => {
       });
       sketch.label(`answer:${i}`, answer(rung, i), point(server.x + scale.gap, y), [0, 0.5]);
     }
-    if (target) drawTarget(sketch, target);
+    if (target) drawTarget(sketch, target, rule);
     if (next !== undefined && !isNarrow) {
       const name = sketch.rectOf('next');
       const { y } = centreOf(name);

@@ -218,12 +218,12 @@ function serverBox(
     t,
     word(t('form.alert.targets', { up: detail.upCount, n: detail.targetCount }), scale.label, 'var(--t2)'),
     row(
-      { height: scale.label * 1.6 },
+      { height: scale.label * (isNarrow ? 3.2 : 1.6) },
       history &&
         stageCount === STAGES.length &&
-        row(
-          { gap: scale.gap, cue: 0.8 },
-          !isNarrow && code(elide(history.rule.name, 12), scale.label),
+        (isNarrow ? column : row)(
+          { gap: isNarrow ? 2 : scale.gap, cue: 0.8, ...(isNarrow && { align: 'start' }) },
+          code(elide(history.rule.name, 12), scale.label),
           reading.has('hide:alert') ? bold('?', scale.label) : statusBox(alertStateOf(history), scale),
         ),
     ),

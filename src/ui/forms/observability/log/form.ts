@@ -25,6 +25,8 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
+import { partId } from '../../../shapes/card.ts';
+import { programBox } from '../../../shapes/nodes/tracked-node.ts';
 import { trailLabel } from '../../../shapes/trail-label.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
 import { closedPod, podId } from '../../../shapes/things/pod.ts';
@@ -57,10 +59,14 @@ function fileBox(
   lines: readonly string[],
   followed: number,
   isGone: boolean,
-  { t }: Reading,
-  scale: Scale,
+  { t, following }: Reading,
+  { scale, isNarrow }: Sketch,
 ): Box {
   const size = Math.max(13, scale.label - 2);
+  const isWide = following !== undefined && !isNarrow;
+  const letters = isWide ? 21 : 13;
+  const cut = (line: string) =>
+    isWide ? line.slice(0, letters - 1).replace(/ \S*$/, ' ') : line.slice(0, letters - 1);
   return column(
     {
       id: 'log-file',
@@ -70,13 +76,13 @@ function fileBox(
     },
     bold(t('form.log.file'), scale.label, isGone ? QUIET : INK),
     column(
-      { height: size * 1.25 * FILE_LINES, width: size * 7.8, justify: 'centre' },
+      { height: size * 1.25 * FILE_LINES, width: size * 0.6 * letters, justify: 'centre' },
       ...(isGone
         ? [bold(t('form.log.deleted'), size, TONES.bad)]
         : lines.map((line, i) =>
             row(
               i === followed ? { paint: HIGHLIGHT } : {},
-              code(line.length > 13 ? `${line.slice(0, 12)}…` : line, size, 'var(--t2)'),
+              code(line.length > letters ? `${cut(line)}…` : line, size, 'var(--t2)'),
             ),
           )),
     ),
@@ -219,11 +225,38 @@ function drawStages(
     if (isNumbered) {
       const number = trailLabel(i, '', COLOUR, { ...scale, label: 14 });
       sketch.label(`stage:${i}`, number, point((start.x + end.x) / 2, start.y - 10), ANCHORS.bottom);
-    } else if (verb) {
-      const name = bold(t(`form.log.${verb}`), Math.max(13, scale.label - 3), inkOf(COLOUR));
-      sketch.label(`verb:${i}`, name, point(end.x - laneWidthOf(scale) / 2, start.y - 8), ANCHORS.bottom);
     }
+    const name = bold(t(`form.log.${verb ?? 'show'}`), Math.max(13, scale.label - 3), inkOf(COLOUR));
+    const x = end.x - laneWidthOf(scale) / 2;
+    if (isNumbered)
+      sketch.label(
+        `verb:${i}`,
+        name,
+        point(Math.max(x - 4, (start.x + end.x) / 2), start.y + 8),
+        ANCHORS.top,
+      );
+    else if (verb) sketch.label(`verb:${i}`, name, point(x, start.y - 8), ANCHORS.bottom);
   }
+}
+
+/** Only a chosen line has its runtime drawn. */
+const runtimeOf = ({ following, topology }: Reading, node: string): string | undefined =>
+  following === undefined ? undefined : topology.machines.find(({ name }) => name === node)?.runtime;
+
+const runtimeRow = (runtime: string | undefined, { gap, label, subject }: Scale): Box =>
+  runtime === undefined
+    ? row({ height: subject * 1.25 })
+    : row({ padding: [gap, 0] }, programBox(runtime, 'container', label, true));
+
+/** The runtime is what writes the Pod's output to the file. */
+function drawWriter(sketch: Sketch, runtime: string | undefined, [pod, file]: readonly Rect[]): void {
+  if (runtime === undefined || sketch.isNarrow || pod === undefined || file === undefined) return;
+  const x = (rightOf(pod) + file.x) / 2;
+  const points = [
+    point(x, sketch.rectOf(partId(runtime)).y),
+    point(x, centreOf(pod).y + sketch.scale.label + 12),
+  ];
+  sketch.wire('writer', points, { colour: COLOUR, width: 2 });
 }
 
 /** The other nodes' agents ship to the same place. */
@@ -357,6 +390,7 @@ export const logForm = defineForm(declaration, (reading) => {
   const stored = count > 4 ? own.colour : undefined;
   const litCount = isDeleted || subjects.includes(KUBECTL) ? 0 : count;
   const isChosen = reading.following !== undefined;
+  const runtime = runtimeOf(reading, node);
   const written = count < 2 ? [] : excerptOf(lines, line, isChosen);
 
   return (sketch) => {
@@ -392,12 +426,12 @@ export const logForm = defineForm(declaration, (reading) => {
           written.indexOf(line as LogEvent),
           !hasFile,
           reading,
-          scale,
+          sketch,
         ),
         lane,
         shipper,
       ),
-      !isNarrow && row({ height: scale.subject * 1.25 }),
+      !isNarrow && runtimeRow(runtime, scale),
     );
     const parser = addonPanel(
       {
@@ -441,6 +475,7 @@ export const logForm = defineForm(declaration, (reading) => {
       ({ id = '' }) => sketch.rectOf(id),
     );
     drawStages(sketch, stations, litCount, isChosen, reading);
+    drawWriter(sketch, runtime, stations);
     const top = sketch.rectOf('below').y;
     if (!subjects.includes(KUBECTL) || drawTerminal(sketch, reading, top))
       drawDocument(sketch, document, stations[count - 1], own.colour);

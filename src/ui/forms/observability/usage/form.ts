@@ -13,11 +13,19 @@ import { defineForm } from '../../declare.ts';
 import { connect } from '../../parts/connect.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { crossFlow, flow, lane } from '../../parts/layout.ts';
-import { addonPanel, addonsAt, FLOOR, nodePanel, panel, titleRow } from '../../parts/panels.ts';
+import {
+  addonPanel,
+  addonsAt,
+  apiserverPanel,
+  FLOOR,
+  nodePanel,
+  panel,
+  titleRow,
+} from '../../parts/panels.ts';
 import { formPodOf, morePods } from '../../parts/pods.ts';
 import { declaration } from './declaration.ts';
 
-const COLOUR = 'var(--w-cri)';
+const COLOUR = 'var(--map-metrics)';
 const NODES_MAX = 3;
 const PODS_MAX = 6;
 
@@ -76,12 +84,15 @@ export const usageForm = defineForm(declaration, (reading) => {
       ),
       n > 0 && word(t('entrance.moreNodes', { n }), scale.label, 'var(--t2)'),
     );
-    const reader = panel(
-      { id: 'apiserver' },
-      scale,
-      titleRow('apiserver', 'Metrics API', scale),
-      code('kubectl top', scale.label),
-      code('HPA', scale.label),
+    const reader = column(
+      { align: 'stretch' },
+      panel(
+        { id: 'readers' },
+        scale,
+        row({ gap: scale.subject }, code('kubectl top', scale.label), code('HPA', scale.label)),
+      ),
+      row({ height: sketch.isNarrow ? 50 : scale.subject * 4 }),
+      apiserverPanel(scale, { id: 'apiserver' }, word('Metrics API', scale.label, 'var(--t2)')),
     );
     const room = lane(scale.subject * 6.5, 50);
     sketch.fill(
@@ -92,15 +103,20 @@ export const usageForm = defineForm(declaration, (reading) => {
         id: i === 0 ? 'poll' : `poll:${i}`,
         verb: i === 0 ? t('form.usage.poll') : '',
         colour: COLOUR,
-        turn: { index: 0, count: 2 },
+        turn: { index: 0, count: 3 },
         fails: isBroken,
       });
-    const turn = { index: 1, count: 2 };
-    connect(sketch, 'apiserver', server.id ?? '', {
-      id: 'serve',
+    connect(sketch, 'readers', 'apiserver', {
+      id: 'read',
       verb: t('form.usage.read'),
       colour: REQUEST_COLOUR,
-      turn,
+      turn: { index: 1, count: 3 },
+    });
+    connect(sketch, 'apiserver', server.id ?? '', {
+      id: 'serve',
+      verb: t('form.usage.proxy'),
+      colour: REQUEST_COLOUR,
+      turn: { index: 2, count: 3 },
     });
   };
 });
