@@ -135,6 +135,27 @@ test('the corner has the record as it was at each stop, and the Pod arrives only
   ]);
 });
 
+test('other Pods hold still while one is followed, and the scheduler’s stop marks its node', () => {
+  const poses = [0, 1, 2, 3, 4, 5].map((current) => pathPoseOf('control', current));
+  const others = poses.map(({ nodes, stations }) =>
+    JSON.stringify([stations.front, nodes.map(({ apps }) => apps)]),
+  );
+  expect(new Set(others).size).toBe(1);
+  const marked = poses.map(({ light, nodes }) => light?.stops[`nodes/${nodes[0]?.name}`] !== undefined);
+  expect(marked).toEqual([false, false, false, true, true, true]);
+});
+
+test('every job’s targets are marked, and no panel hides one', () => {
+  const ids = ['apiserver', 'scheduler', 'controller-manager', 'kubelet', 'kube-proxy', 'coredns', 'front'];
+  const { stops = {} } = pathPoseOf('metrics', 0).light ?? {};
+  expect(ids.filter((id) => stops[id]?.action !== 'target')).toEqual([]);
+  for (const layer of ['metrics', 'logs'] as const)
+    for (const current of [0, 1, 2])
+      expect(mapFrameOf(pathPoseOf(layer, current), LAPTOP, t).items.map(({ id }) => id)).toEqual(
+        expect.arrayContaining(ids),
+      );
+});
+
 test('the response takes the request’s lines back, but only at the last stop', () => {
   const responsesAt = (current: number) =>
     mapFrameOf(pathPoseOf('traffic', current), LAPTOP, t).wires.filter(({ id }) => id.startsWith('response'));
@@ -287,12 +308,18 @@ test.each([
     await stop(session, cardOf(kind));
     await vi.waitFor(() => expect(session.trace.faultsAt(session.playhead.us + 1)).not.toEqual([]));
     await advance(OUTAGE_IN_US);
-    const [caption, { stations }] = [architectureCaption(session, t), poseOf({ kind: 'overview' })];
+    const [caption, pose] = [architectureCaption(session, t), poseOf({ kind: 'overview' })];
+    const { stations, nodes } = pose;
     await startAll(session);
     await vi.waitFor(() => expect(session.trace.faultsAt(session.playhead.us + 1)).toEqual([]));
     await advance(OUTAGE_IN_US);
     expect(caption?.what).toMatch(/^Without /);
     expect(caption?.why).toContain(why);
+    const texts = textsOf(mapFrameOf(pose, LAPTOP, t)).join();
+    expect(/NotReady in about \d+ s/.test(texts)).toBe(kind === 'kubelet');
+    expect(/scales to \d+/.test(texts) && texts.includes('creates 2 Pods')).toBe(kind === 'scheduler');
+    const shapes = [stations.front, stations.back, ...(nodes[0]?.apps ?? [])];
+    expect(kind !== 'kubelet' || shapes.some((one) => one?.isDashed && one.title === 'web')).toBe(true);
     expect(Object.entries(stations).flatMap(([id, { fault }]) => (fault ? id : []))).toEqual([kind]);
   },
   60_000,

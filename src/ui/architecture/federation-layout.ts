@@ -11,6 +11,32 @@ import {
 import type { FederationSource } from './federation-source.ts';
 import type { Step } from './storylines/step.ts';
 
+interface Weights {
+  readonly dynamicWeight?: string;
+  readonly staticWeightList?: readonly {
+    readonly targetCluster: { readonly clusterNames?: readonly string[] };
+    readonly weight: number;
+  }[];
+}
+
+interface Policy {
+  readonly spec?: {
+    readonly placement?: { readonly replicaScheduling?: { readonly weightPreference?: Weights } };
+  };
+}
+
+/** The policy's weights in the order of the members, if it has any that name them. */
+function weightsOf(policy: Policy | undefined, members: readonly string[], t: Translate): string | undefined {
+  const { dynamicWeight, staticWeightList = [] } =
+    policy?.spec?.placement?.replicaScheduling?.weightPreference ?? {};
+  if (dynamicWeight !== undefined) return t('map.federation.capacity');
+  const weights = members.map(
+    (name) =>
+      staticWeightList.find(({ targetCluster }) => targetCluster.clusterNames?.includes(name))?.weight ?? 0,
+  );
+  return weights.some(Boolean) ? t('map.federation.weights', { weights: weights.join(' : ') }) : undefined;
+}
+
 /** After the last step, the whole path is shown. `member` is the cluster on the map. */
 export function federationLayoutOf(
   { trace, us, federation }: FederationSource,
@@ -40,7 +66,15 @@ export function federationLayoutOf(
     latest: index < steps.length ? reached.at(-1) : undefined,
     template: { name, kind: template?.kind ?? '', replicas: template?.replicas ?? 0 },
     colour: template?.colour ?? 'var(--t2)',
-    policy: policy?.placement && { kind: policy.kind, placement: policy.placement },
+    policy: policy?.placement && {
+      kind: policy.kind,
+      rule:
+        weightsOf(
+          trace.objectAt(policy.key, us)?.object as Policy | undefined,
+          members.map((one) => one.name),
+          t,
+        ) ?? t.say({ code: `canvas.clusters.policy.${policy.placement}` }),
+    },
     members: members.map(({ name: own, objects, nodes }, i) => ({
       name: own,
       isOwn: member === '' ? i === 0 : own === member,

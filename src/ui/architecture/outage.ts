@@ -20,6 +20,10 @@ export interface Outage {
   readonly waits: readonly Wait[];
   /** How the latest command since the fault has ended. */
   readonly command: 'succeeds' | 'fails' | 'waits' | undefined;
+  /** The replica count that it asked for, if it was `kubectl scale`. */
+  readonly replicas: number | undefined;
+  /** How many Pods the ReplicaSets have created since the fault. */
+  readonly createdCount: number;
   /** Undefined without traffic, and until a request has been sent since the fault. */
   readonly users: 'served' | 'failing' | undefined;
 }
@@ -66,6 +70,19 @@ function commandAt(trace: TraceWindow, sinceUs: number, us: number): Outage['com
   return output.some(({ stream }) => stream === 'stderr') ? 'fails' : 'succeeds';
 }
 
+function replicasAt(trace: TraceWindow, us: number): number | undefined {
+  const line = trace.logsOf('t1', us).findLast(({ stream }) => stream === 'prompt')?.text ?? '';
+  const [, count] = /\bscale .*--replicas[= ](\d+)/.exec(line) ?? [];
+  return count === undefined ? undefined : Number(count);
+}
+
+const createdCountAt = (trace: TraceWindow, sinceUs: number, us: number): number =>
+  trace.objectsAt(us, 'pods/').filter(({ key, object }) => {
+    const pod = object as Pod;
+    const isReplica = pod.metadata.ownerReferences?.[0]?.kind === 'ReplicaSet' && !isSystemObject(pod);
+    return isReplica && (trace.objectHistory(key)[0]?.atUs ?? 0) >= sinceUs;
+  }).length;
+
 /** Undefined while no fault is on. */
 export function outageAt(trace: TraceWindow, us: number): Outage | undefined {
   if (trace.faultsAt(us).length === 0) return undefined;
@@ -76,6 +93,8 @@ export function outageAt(trace: TraceWindow, us: number): Outage | undefined {
   return {
     waits: waitsAt(trace, us),
     command: commandAt(trace, sinceUs, us),
+    replicas: replicasAt(trace, us),
+    createdCount: createdCountAt(trace, sinceUs, us),
     users: isKnown ? (health === 'ok' ? 'served' : 'failing') : undefined,
   };
 }

@@ -145,7 +145,11 @@ spec:
     replicaScheduling:
       replicaSchedulingType: Divided
       replicaDivisionPreference: Weighted
-      weightPreference: { dynamicWeight: AvailableReplicas }
+      weightPreference:
+        staticWeightList:
+          - { targetCluster: { clusterNames: [east] }, weight: 1 }
+          - { targetCluster: { clusterNames: [north] }, weight: 1 }
+          - { targetCluster: { clusterNames: [west] }, weight: 1 }
 ---
 apiVersion: apps/v1
 kind: Deployment

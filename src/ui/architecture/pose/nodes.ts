@@ -1,19 +1,39 @@
 /** The map's nodes, with a chip for everything on them that has no station. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { NODE_MONITOR_GRACE_IN_US } from '../../../kube/pods/controller-delays.ts';
+import { faultTargetOf } from '../../../protocol/fault.ts';
 import { topologyOf } from '../../cluster-model/components/topology.ts';
 import { nodeStateAt } from '../../cluster-model/nodes/node-state.ts';
 import type { Chip, MapNode } from '../../pictures/map/map-pose.ts';
 import { ADD_ON_PURPOSES, COMPONENT_ICONS } from '../../pictures/map/stations.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
+import { lastSegmentOf, SECOND_IN_US } from '../../trace/hop-search.ts';
 import type { Card } from '../model/inventory.ts';
 import { blockOf, targetOf, troubleOf } from './cards.ts';
-import { hasStation, isUsersPod, type Reading } from './reading.ts';
+import { hasStation, isUnstarted, isUsersPod, type Reading, shapeKeyOf } from './reading.ts';
 
-function noteOf({ world: { trace, roster, links }, us, t }: Reading, name: string): Note | undefined {
+/** The grace period runs from the Lease's last renewal. A fault elsewhere may keep the controller from acting on it. */
+function countdownOf({ world: { trace }, us, t }: Reading, name: string): string | undefined {
+  const renewal = trace
+    .objectHistory(`leases.coordination.k8s.io/kube-node-lease/${name}`)
+    .findLast(({ atUs }) => atUs <= us);
+  const isAlone = trace.faultsAt(us).every(({ fault }) => lastSegmentOf(faultTargetOf(fault)) === name);
+  if (renewal === undefined || !isAlone) return undefined;
+  const n = Math.ceil((renewal.atUs + NODE_MONITOR_GRACE_IN_US - us) / SECOND_IN_US);
+  return t('architecture.notReadyIn', { n: Math.max(1, n) });
+}
+
+function noteOf(reading: Reading, name: string): Note | undefined {
+  const {
+    world: { trace, roster, links },
+    us,
+    t,
+  } = reading;
   const machine = topologyOf(roster, links).machines.find((one) => one.name === name);
   if (machine === undefined) return undefined;
-  const { word, fault, isHeard, isCordoned } = nodeStateAt(t, trace, us, machine);
-  const text = [fault, word, isCordoned ? t('canvas.node.cordoned') : ''].filter(Boolean).join(' · ');
+  const { word, fault, isHeard, isStale, isCordoned } = nodeStateAt(t, trace, us, machine);
+  const status = (isStale && countdownOf(reading, name)) || word;
+  const text = [fault, status, isCordoned ? t('canvas.node.cordoned') : ''].filter(Boolean).join(' · ');
   return text === 'Ready' ? undefined : { text, tone: fault !== '' || !isHeard ? 'bad' : 'warning' };
 }
 
@@ -29,6 +49,7 @@ function chipOf(reading: Reading, card: Card, others: readonly Card[] = []): Chi
     purpose: station ? ADD_ON_PURPOSES[station] : card.kind === 'app' ? 'system' : 'metrics',
     colour: block?.colour,
     isDown: trouble !== undefined,
+    isDashed: isUnstarted(card),
   };
 }
 
@@ -44,7 +65,7 @@ export function nodesOf(reading: Reading, pinned: readonly string[]): readonly M
     const pods = cards.filter(({ pod }) => pod !== undefined).toSorted((a, b) => rankOf(b) - rankOf(a));
     const apps = groupBy(
       pods.filter((card) => isUsersPod(card) && reading.stationOf(card) === undefined),
-      ({ pod }) => pod?.app.id,
+      shapeKeyOf,
     );
     return {
       name,

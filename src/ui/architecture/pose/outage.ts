@@ -11,11 +11,29 @@ import type { Reading } from './reading.ts';
 const COMMAND_COLOURS = { succeeds: PURPOSES.api.colour, waits: TONES.warning, fails: TONES.bad } as const;
 const USERS_LINES: readonly LineId[] = ['route', 'entry', 'forward', 'dns', 'call', 'deliver'];
 
-export function outagePoseOf(
-  { world, t, cards }: Reading,
-  base: MapPose,
-  { waits, command, users }: Outage,
-): MapPose {
+/** What the latest command has asked for, and what the controllers have made of it. */
+function commandStopsOf(
+  { command, replicas, createdCount }: Outage,
+  lines: readonly LineId[],
+  t: Reading['t'],
+): Record<string, Stop> {
+  if (command === undefined) return {};
+  const action =
+    command === 'succeeds' && replicas !== undefined
+      ? t('architecture.command.scales', { n: replicas })
+      : t(`architecture.command.${command}`);
+  return {
+    kubectl: { action, colour: COMMAND_COLOURS[command] },
+    'load-balancer': {},
+    ...(lines.includes('write') &&
+      createdCount > 0 && {
+        'controller-manager': { action: t('architecture.command.creates', { n: createdCount }) },
+      }),
+  };
+}
+
+export function outagePoseOf({ world, t, cards }: Reading, base: MapPose, outage: Outage): MapPose {
+  const { waits, command, users } = outage;
   const isUp = (id: LineId) =>
     [LINES[id].from, LINES[id].to].every((end) => base.stations[end] && !base.stations[end].fault);
   const reached = waits.map(({ reason }) => reason);
@@ -43,9 +61,7 @@ export function outagePoseOf(
       {},
     ]),
   ]);
-  if (command)
-    stops['kubectl'] = { action: t(`architecture.command.${command}`), colour: COMMAND_COLOURS[command] };
-  if (command) stops['load-balancer'] = {};
+  Object.assign(stops, commandStopsOf(outage, lines, t));
   if (users)
     stops['users'] = {
       action: t(`architecture.users.${users}`),

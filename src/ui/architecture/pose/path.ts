@@ -135,10 +135,12 @@ function lightStep(reading: Reading, { stops, lines }: Lit, step: Step, own: Sto
     if (stops[spotOf(reading, card)] === undefined || stops[card] === undefined) visit(card, leg);
     travel(walk[leg - 1], card, leg - 1);
   }
-  visit(at, Math.max(0, walk.indexOf(at)), { ...own, action: actionOf('action') });
+  const mark = actionOf('mark');
+  for (const card of step.marks ?? []) visit(card, walk.length - 1, { action: mark });
+  visit(at, Math.max(0, walk.indexOf(at)), { ...own, action: actionOf('action') ?? mark });
   if (step.by !== undefined) visit(step.by, 0, { ...own, action: actionOf('by') });
   if (step.isResponse) lightResponse(lines, own.colour, isLatest);
-  for (const card of reading.cards) if (card.kind === step.peers) stops[card.id] ??= {};
+  for (const card of reading.cards.filter(({ kind }) => kind === step.peers)) stops[card.id] ??= {};
   for (const card of others) {
     travel(walk[0], card, 0);
     visit(card, 1, { ...own, action: actionOf(reading.find(card)?.kind) });
@@ -175,8 +177,9 @@ function stationsAt(
   const arrival = steps.findIndex(({ id, record }) => id === 'assign' && record === back?.target.id);
   if (back === undefined || arrival < 0) return stations;
   if (stop < arrival) return others;
-  const role = stop === arrival ? 'Pending' : back.role || t('architecture.new');
-  return { ...others, back: { ...back, role, isDashed: stop === arrival || back.isDashed } };
+  if (stop === arrival)
+    return { ...others, back: { ...back, role: 'Pending', isDashed: true, fault: undefined } };
+  return { ...others, back: { ...back, role: back.role || t('architecture.new') } };
 }
 
 export const pathPoseOf = (reading: Reading, base: MapPose, direction: PathDirection): MapPose => ({

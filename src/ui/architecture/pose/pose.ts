@@ -45,10 +45,9 @@ export function pinnedBy(direction: Direction): readonly string[] {
 
 export function mapPoseOf(world: World, us: number, direction: Direction, t: Translate): MapPose {
   const pinned = [...pinnedBy(direction), ...world.trace.faultsAt(us).flatMap(faultTarget)];
-  // While a Pod is created, the cluster is drawn as it was at each stop.
   const isCreation = direction.kind === 'path' && direction.layer === 'control';
-  const heldUs = isCreation ? direction.steps[direction.stop]?.heldUs : undefined;
-  const reading = new Reading(world, Math.min(us, heldUs ?? us), t, pinned, isCreation ? 'back' : 'front');
+  const omitted = isCreation ? direction.steps[direction.stop]?.omitted : undefined;
+  const reading = new Reading(world, us, t, pinned, isCreation ? 'back' : 'front', omitted);
   const plane = t('scene.controlPlane');
   const base: MapPose = {
     ...stationsOf(reading),

@@ -20,6 +20,12 @@ export const hasStation = (kind: ComponentKind): kind is PlacedKind => !UNPLACED
 
 export const isUsersPod = ({ kind, pod }: Card): boolean => kind === 'app' && pod?.isSystem === false;
 
+export const isUnstarted = ({ pod }: Card): boolean =>
+  /^(?:Pending|ContainerCreating|PodInitializing|Init:\d)/.test(pod?.word ?? '');
+
+/** The replicas of an app share a shape, but those that have not started have their own. */
+export const shapeKeyOf = (card: Card): string => `${card.pod?.app.id} ${isUnstarted(card)}`;
+
 const appIdOf = ({ pod }: Card): string => pod?.app.id ?? '';
 
 export class Reading {
@@ -33,12 +39,20 @@ export class Reading {
   /** Recent requests as `from~to`, where a Pod is named by its app, and anything else by its kind. */
   readonly #calls: ReadonlySet<string>;
 
-  /** Pods among `pinned` get the slots, from `first` on, if they are on the open node. */
-  constructor(world: World, us: number, t: Translate, pinned: readonly string[], first: 'front' | 'back') {
+  /** Pods among `pinned` get the slots, from `first` on, if they are on the open node. `omitted` ones are not drawn. */
+  constructor(
+    world: World,
+    us: number,
+    t: Translate,
+    pinned: readonly string[],
+    first: 'front' | 'back',
+    omitted: readonly string[] = [],
+  ) {
     this.world = world;
     this.us = us;
     this.t = t;
-    this.inventory = inventoryAt(world, us, pinned);
+    const inventory = inventoryAt(world, us, pinned);
+    this.inventory = { ...inventory, cards: inventory.cards.filter(({ id }) => !omitted.includes(id)) };
     this.openNode = this.inventory.shownNodes[0] ?? '';
     const pairs = new Map(recentCallsAt(world.trace, us).map((pair) => [pair.join(), pair]));
     this.#calls = new Set(
@@ -111,8 +125,11 @@ export class Reading {
     const others = pods.filter((card) => !own.includes(card));
     const isSibling = ([card]: readonly Card[]) =>
       Number(own.some((one) => card && appIdOf(one) === appIdOf(card)));
-    const apps = [...groupBy(others, appIdOf).values()].toSorted(
-      (a, b) => isSibling(a) - isSibling(b) || rankOf(b) - rankOf(a),
+    const apps = [...groupBy(others, shapeKeyOf).values()].toSorted(
+      (a, b) =>
+        Number(a.some(isUnstarted)) - Number(b.some(isUnstarted)) ||
+        isSibling(a) - isSibling(b) ||
+        rankOf(b) - rankOf(a),
     );
     return [...own.map((card) => [card]), ...apps];
   }

@@ -90,7 +90,12 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const confirmed = (request: HopEvent | undefined) => ({
     heldUs: request && trace.answerOf(request.id)?.atUs,
   });
-  const [owned, own] = [owner, pod].map(({ key }) => ({ params, record: key }));
+  // The command's other Pods are at other stages, and would seem to be the one that is followed.
+  const omitted = trace
+    .objectsAt(nowUs, 'pods/')
+    .filter(({ key, object }) => key !== pod.key && appOf(object as KubeObject).id === appOf(pod.object).id)
+    .flatMap(({ key }) => ((trace.objectHistory(key)[0]?.atUs ?? 0) >= (command ?? pod).atUs ? key : []));
+  const [owned, own] = [owner, pod].map(({ key }) => ({ params, omitted, record: key }));
   // A controller and the scheduler each watch the API, and then write to it.
   const turn = (write: HopEvent | undefined) => ({
     ...own,
@@ -103,7 +108,9 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
     ...stepOf(command, 'submit', { ...owned, ...confirmed(command), at: cardOfPart(command?.from ?? '') }),
     ...stepOf(txnOf(trace, command), 'store', { ...owned, ...confirmed(command) }),
     ...(isDirect ? [] : stepOf(post, 'create', turn(post))),
-    ...(bound ? stepOf(bound, 'bind', turn(bound)) : stepOf(queued, 'queue', own)),
+    ...(bound
+      ? stepOf(bound, 'bind', { ...turn(bound), marks: [`nodes/${node}`] })
+      : stepOf(queued, 'queue', own)),
     ...stepOf(assigned, 'assign', {
       ...own,
       ...confirmed(bound),

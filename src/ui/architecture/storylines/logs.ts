@@ -50,7 +50,7 @@ export const logStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const file = [
     { name: 'time', value: timeText(line.atUs, EPOCH_SECONDS) },
     { name: 'stream', value: line.stream },
-    { name: 'path', value: '/var/log/containers' },
+    { name: 'path', value: '/var/log/pods' },
   ];
   const origin = [
     { name: 'pod', value: name, colour: colourOfName(trace, app) },

@@ -4,6 +4,7 @@ import { showForm } from '../../narration/direction.ts';
 import { SCRAPE_TIMEOUT_IN_US, scrapesOf } from '../../forms/observability/alert-history.ts';
 import type { Listing, Series } from '../../pictures/map/map-pose.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
+import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { appNameOf } from './requests.ts';
 import {
@@ -60,7 +61,7 @@ function alertStepOf(trace: TraceWindow, last: HopEvent, prometheus: string, us:
 }
 
 /** The samples of the target's first counter or, if it has none or is down, of `up`. */
-function seriesOf(trace: TraceWindow, prometheus: string, target: string, us: number): Series {
+function seriesOf(trace: TraceWindow, prometheus: string, target: string, app: string, us: number): Series {
   const scrapes = scrapesOf(trace, prometheus, target, us - SAMPLES_IN_US, us);
   const counterAt = (atUs: number) =>
     viewStateDetailOf(trace.viewStateAt(prometheus, Math.min(us, atUs + SECOND_IN_US)), 'prometheus')
@@ -70,16 +71,28 @@ function seriesOf(trace: TraceWindow, prometheus: string, target: string, us: nu
     const value = name === undefined ? Number(code === '200') : counterAt(atUs)?.value;
     return value === undefined ? [] : [[`${Math.round(atUs / SECOND_IN_US)} s`, value] as const];
   });
-  return { kind: 'series', name: name ?? 'up', samples };
+  return { kind: 'series', app, name: name ?? 'up', samples };
 }
 
 /** The server has a row `up / all` for each job. */
 function targetsOf(trace: TraceWindow, prometheus: string, n: number, us: number): Listing {
   const fields = (trace.viewStateAt(prometheus, us)?.rows ?? []).flatMap(({ name, value }) => {
     const [, count = '0'] = /^\d+ \/ (\d+)$/.exec(value) ?? [];
-    return count === '0' || /^prometheus[A-Z]/.test(name) ? [] : { name, value: count };
+    // One address stands for all replicas of kube-apiserver.
+    const isService = name === 'apiserver' && count === '1';
+    return count === '0' || /^prometheus[A-Z]/.test(name) ? [] : { name, value: count, isService };
   });
   return { kind: 'listing', title: 'targets', params: { n }, icon: 'search', fields };
+}
+
+/** The cards that Prometheus has scraped lately. */
+function scrapedCardsOf(trace: TraceWindow, prometheus: string, us: number): readonly string[] {
+  const indexAt = (at: number) => countUpTo(trace.hops, at, ({ atUs }) => atUs);
+  const ends = trace.hops
+    .slice(indexAt(us - SCRAPE_WINDOW_IN_SECONDS * SECOND_IN_US), indexAt(us))
+    .filter(({ from, verb, label }) => from === prometheus && verb === 'GET' && label.startsWith('/metrics'))
+    .map((hop) => cardOfPart((deliveryTo(trace, hop, us) ?? hop).to));
+  return [...new Set(ends)].filter((id) => !id.startsWith('kernel/') && id !== cardOfPart(prometheus));
 }
 
 function responseOf({ name, samples }: Series, pod: string, code: string): Listing {
@@ -113,15 +126,18 @@ export const scrapeStoryline: StorylineReader = (trace, beginUs, nowUs) => {
     scraped((id) => id.startsWith('kube-apiserver')),
   ].flat();
   const response = responseTo(trace, sent, nowUs);
-  const corner = seriesOf(trace, sent.from, target, nowUs);
+  const corner = seriesOf(trace, sent.from, target, app, nowUs);
+  const marks = scrapedCardsOf(trace, sent.from, nowUs);
   const requests = [
     ...stepOf(sent, 'discover', {
       ...own,
+      marks,
       stops: ['kube-apiserver', prometheus],
       corner: targetsOf(trace, sent.from, own.params.n, nowUs),
     }),
     ...stepOf(scrape, 'scrape', {
       ...own,
+      marks,
       by: prometheus,
       corner: responseOf(corner, lastSegmentOf(target), response?.verb ?? '…'),
       pinned: [target],

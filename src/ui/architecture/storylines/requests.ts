@@ -1,5 +1,6 @@
 /** Storylines of requests from outside: a user's, and a click in the Dashboard. */
 import type { KubeObject } from '../../../kube/json/value.ts';
+import { isReady } from '../../../kube/api/ready-condition.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
@@ -55,6 +56,15 @@ function serviceOf(
 const podAt = (trace: TraceWindow, key: string, us: number): Pod | undefined =>
   trace.objectAt(key, us)?.object as Pod | undefined;
 
+/** The ready replicas of a Pod's app, on all nodes. */
+function readyReplicasOf(trace: TraceWindow, key: string, us: number): readonly string[] {
+  const pod = podAt(trace, key, us);
+  return trace
+    .objectsAt(us, 'pods/')
+    .filter(({ object }) => pod && appOf(object as Pod).id === appOf(pod).id && isReady(object as Pod))
+    .map((one) => one.key);
+}
+
 /** A call to a Service has two stops: the rules in the caller's kernel, and the Pod that they choose. */
 function serviceStepsOf(
   trace: TraceWindow,
@@ -65,6 +75,7 @@ function serviceStepsOf(
   const [from = '', to = ''] = [hop.from, hop.to].map(cardOfPart);
   const address = podAt(trace, to, hop.atUs)?.status?.podIP;
   const pinned = from === CLIENTS ? [kernel, to] : [from, to];
+  const marks = readyReplicasOf(trace, to, hop.atUs);
   return [
     ...stepOf(hop, from === CLIENTS ? 'enter' : 'callService', {
       params,
@@ -72,7 +83,12 @@ function serviceStepsOf(
       stops: [from, kernel],
       facts: { podIp: address },
     }),
-    ...stepOf(hop, 'deliver', { params, stops: [kernel, to] }),
+    ...stepOf(hop, 'deliver', {
+      params,
+      marks,
+      stops: [kernel, to],
+      facts: { readyPods: String(marks.length) },
+    }),
   ];
 }
 
@@ -94,7 +110,10 @@ function callStepsOf(trace: TraceWindow, hop: HopEvent, entrance: string): reado
   }
   if (hop.from === CLIENTS)
     return isProgram(hop.to, 'controller')
-      ? stepOf(hop, 'ingress', { params, facts: { request: params.request } })
+      ? stepOf(hop, 'ingress', {
+          params,
+          facts: { host: clientsAt(trace, hop.atUs)?.host, request: params.request },
+        })
       : serviceStepsOf(trace, hop, entrance, params);
   // The Ingress controller connects to a Pod's own address.
   if (isProgram(hop.from, 'controller'))

@@ -21,6 +21,10 @@ export interface Step {
   readonly by?: string;
   /** All cards of this kind take part. */
   readonly peers?: ComponentKind;
+  /** Cards that it lights without a number, with the action `architecture.step.<id>.mark` if there is one. */
+  readonly marks?: readonly string[];
+  /** Pods that the map leaves out at this stop. */
+  readonly omitted?: readonly string[];
   /** It goes back along the path so far. */
   readonly isResponse?: boolean;
   /** The cards on nodes that the map must show for it. */

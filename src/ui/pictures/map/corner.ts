@@ -22,36 +22,36 @@ const PANEL = {
 const FACT_CUE = 0.8;
 
 function drawKey(area: Rect, painter: Painter): void {
+  const lines = [
+    { text: 'key.call', colour: 'var(--t2)', width: 2.5 },
+    { text: 'key.watch', colour: PURPOSES.api.colour, width: 3, isDotted: true },
+    ...(painter.pose.stations.karmada?.isDashed && painter.isDrawn('karmada')
+      ? [{ text: 'key.optional', colour: PURPOSES.api.colour, width: 2.5, isDashed: true }]
+      : []),
+  ];
+  const pitch = area.height / (lines.length + 1);
   const entry = (sample: Box, text: string) =>
     row(
-      { gap: 8, height: area.height / 3 },
+      { gap: 8, height: pitch },
       centred({ width: 54 }, sample),
       plain(painter.say(text), area.width - 66, 'var(--t2)'),
     );
   const pod = centred(
-    { width: 54, height: 25, paint: surface(PURPOSES.traffic.fill) },
+    { width: 54, height: Math.min(25, pitch), paint: surface(PURPOSES.traffic.fill) },
     tagBox(painter.say('node'), 50),
   );
   painter.put(
     column(
       { id: 'key', padding: [0, 4] },
-      entry(row({}), 'key.call'),
-      entry(row({}), 'key.watch'),
+      ...lines.map(({ text }) => entry(row({}), text)),
       entry(pod, 'key.pod'),
     ),
     area,
   );
-  for (const [i, colour] of ['var(--t2)', PURPOSES.api.colour].entries()) {
-    const y = area.y + (area.height * (i + 0.5)) / 3;
+  for (const [i, { text: _, ...look }] of lines.entries()) {
+    const y = area.y + pitch * (i + 0.5);
     const points = [point(area.x + 8, y), point(area.x + 54, y)];
-    painter.wires.push({
-      id: `key ${i}`,
-      points,
-      colour,
-      width: 2.5 + i / 2,
-      hasArrow: true,
-      isDotted: i > 0,
-    });
+    painter.wires.push({ ...look, id: `key ${i}`, points, hasArrow: true });
   }
 }
 

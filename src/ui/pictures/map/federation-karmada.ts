@@ -1,6 +1,6 @@
 /** Karmada's control plane: the objects in its API server, and the components that write them. */
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
-import { bottomOf, centreOf, point, type Rect, rect, rightOf, rowOf } from '../../diagram/geometry.ts';
+import { bottomOf, centreOf, point, type Rect, rect, rowOf } from '../../diagram/geometry.ts';
 import { bold, centred, code, icon, INK, inkOf, QUIET, surface, word } from '../../shapes/basics.ts';
 import { recordPaint, slotSurface } from '../../shapes/things/record.ts';
 import {
@@ -49,14 +49,18 @@ function sheetBox(
   } as const;
   return isNarrow
     ? column({ ...own, justify: 'centre' }, word(kind, 13, SOFT), row({ gap: 5 }, ...contents))
-    : row({ ...own, gap: 9 }, word(kind, 16, SOFT), ...contents);
+    : row(
+        { ...own, gap: 9, justify: stage === 'work' ? 'centre' : 'start' },
+        word(kind, 16, SOFT),
+        ...contents,
+      );
 }
 
 const outlineBox = (id: string, kind: string, size: number): Box =>
   centred({ id: `${id} outline`, paint: UNBUILT }, word(kind, size, DIM_INK));
 
 function drawRecords(scene: Scene, [inputs, binding, works]: readonly [Rect, Rect, Rect]): void {
-  const { sketch, template, policy, colour, members, t } = scene;
+  const { sketch, template, policy, colour, members } = scene;
   const size = sketch.isNarrow ? 14 : 18;
   const [left, right] = rowOf(inputs, 2, 8) as [Rect, Rect];
   const name = mono(template.name, left.width / 3, size, inkOf(colour));
@@ -73,12 +77,7 @@ function drawRecords(scene: Scene, [inputs, binding, works]: readonly [Rect, Rec
     left,
   );
   if (policy !== undefined) {
-    const rule = strong(
-      t.say({ code: `canvas.clusters.policy.${policy.placement}` }),
-      right.width - (sketch.isNarrow ? 14 : 200),
-      size,
-      INK,
-    );
+    const rule = strong(policy.rule, right.width - (sketch.isNarrow ? 14 : 200), size, INK);
     sketch.fill(sheetBox(scene, 'policy', policy.kind, 'template', QUIET, rule), right);
   }
   const shareOf = ({ name: member }: MemberPose, count: number) =>
@@ -109,8 +108,11 @@ function drawRecords(scene: Scene, [inputs, binding, works]: readonly [Rect, Rec
 /** Returns the places of its three rows of records. */
 function drawStore(scene: Scene, area: Rect): readonly [Rect, Rect, Rect] {
   const { sketch, t } = scene;
-  const head = sketch.isNarrow ? 26 : 34;
-  sketch.paint('store', surface(PAPER, { radius: 12, stroke: HUB, strokeWidth: 2 }), area);
+  const head = sketch.isNarrow ? 26 : 30;
+  // On a wide canvas, the name is a tab beside Karmada's title.
+  const [left, top] = sketch.isNarrow ? [0, 0] : [area.width / 3, head - 2];
+  const body = rect(area.x, area.y + top, area.width, area.height - top);
+  sketch.paint('store', surface(PAPER, { radius: 12, stroke: HUB, strokeWidth: 2 }), body);
   sketch.fill(
     hubBox(
       'karmada hub',
@@ -118,7 +120,7 @@ function drawStore(scene: Scene, area: Rect): readonly [Rect, Rect, Rect] {
       hubName('karmada-apiserver', 200, sketch.isNarrow ? 15 : 19),
       plain(t('map.federation.stores'), 170, ON_HUB, sketch.isNarrow ? 13 : 15),
     ),
-    { ...area, height: head },
+    rect(area.x + left, area.y, area.width - 2 * left, head),
   );
   const pitch = (area.height - head - 6) / 3;
   const rowAt = (i: number) => rect(area.x + 8, area.y + head + 6 + i * pitch, area.width - 16, pitch - 6);
@@ -142,10 +144,7 @@ function drawWriter(scene: Scene, stage: 'divide' | 'work', area: Rect): void {
   sketch.fill(
     sketch.isNarrow
       ? programBox({ ...own, size: 13 })
-      : programBox(
-          { ...own, symbol, size: 17 },
-          band(t(`map.federation.${stage}`), area.width - 16, PATH_COLOUR),
-        ),
+      : programBox({ ...own, symbol, size: 16 }, band(t(`map.federation.${stage}`), 230, PATH_COLOUR, false)),
     area,
   );
   drawNumber(scene, stage, area);
@@ -156,37 +155,35 @@ export function drawKarmada(scene: Scene, zone: Rect): Rect {
   const { sketch, t } = scene;
   const { isNarrow } = sketch;
   sketch.paint('karmada zone', surface(ZONE, { radius: 17 }), zone);
-  const title = row({ gap: 6 }, numberBox(scene, 'join'), bold('Karmada', isNarrow ? 16 : 22));
+  const title = row({ gap: 6 }, numberBox(scene, 'join'), bold('Karmada', isNarrow ? 16 : 20));
   const role = word(t('map.federation.role'), isNarrow ? 13 : 15, SOFT);
   sketch.place(
     'karmada name',
-    isNarrow ? row({ gap: 8 }, title, role, SPACER) : column({ gap: 2 }, title, role),
-    point(zone.x + 12, zone.y + (isNarrow ? 4 : 10)),
+    row({ gap: 8 }, title, role, SPACER),
+    point(zone.x + (isNarrow ? 12 : 28), zone.y + 4),
     [0, 0],
   );
   const store = isNarrow
     ? rect(zone.x + 6, zone.y + 28, zone.width - 12, zone.height - 84)
-    : rect(zone.x + 350, zone.y + 8, zone.width - 358, zone.height - 16);
-  const [inputs, binding, works] = drawStore(scene, store);
+    : rect(zone.x + 6, zone.y + 5, zone.width - 12, zone.height - 62);
+  const [inputs] = drawStore(scene, store);
   drawNumber(scene, 'template', inputs);
   const [scheduler, manager] = isNarrow
     ? [
         rect(store.x + 4, bottomOf(store) + 20, 140, 30),
         rect(store.x + 156, bottomOf(store) + 20, store.width - 156, 30),
       ]
-    : ([binding, works].map(({ y, height }) => rect(zone.x + 14, y + 1, 290, height - 2)) as [Rect, Rect]);
-  for (const [stage, from, to] of [
-    ['divide', scheduler, binding],
-    ['work', manager, works],
+    : [
+        rect(centreOf(store).x - 500, bottomOf(store) + 19, 420, 33),
+        rect(centreOf(store).x - 30, bottomOf(store) + 19, 530, 33),
+      ];
+  for (const [stage, from] of [
+    ['divide', scheduler],
+    ['work', manager],
   ] as const) {
-    const { x, y } = centreOf(from);
+    const { x } = centreOf(from);
     drawWriter(scene, stage, from);
-    drawWire(
-      scene,
-      `writes ${stage}`,
-      stage,
-      isNarrow ? [point(x, from.y), point(x, bottomOf(store))] : [point(rightOf(from), y), point(to.x, y)],
-    );
+    drawWire(scene, `writes ${stage}`, stage, [point(x, from.y), point(x, bottomOf(store))]);
   }
   return manager;
 }

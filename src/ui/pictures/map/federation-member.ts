@@ -29,8 +29,10 @@ import type { MemberNode, MemberPose } from './federation-pose.ts';
 import { band, mono, PAPER, PURPOSES, UNBUILT, ZONE } from './look.ts';
 
 const NODES_MAX = 2;
+/** As on the map's folded nodes. */
+const AGENT_ICONS = ['kubelet', 'container', 'proxy'] as const;
 /** Karmada's line comes down here, left of the control plane. */
-const GUTTER = 34;
+const GUTTER = 44;
 const STORAGE = PURPOSES.storage.colour;
 
 function etcdBox(scene: Scene, { name, deployed }: MemberPose, width: number): Box {
@@ -86,16 +88,17 @@ function nodeBox(scene: Scene, member: string, { name, pods }: MemberNode, width
     closedPod(
       pods[0].key,
       look,
-      { padding: [isNarrow ? 3 : 7, isNarrow ? 5 : 12], ...cueOf(scene, 'run') },
-      mono(label, isNarrow ? width - 72 : width - 40, isNarrow ? 14 : 19, podInk(look)),
+      { padding: [isNarrow ? 3 : 2, isNarrow ? 5 : 12], ...cueOf(scene, 'run') },
+      mono(label, isNarrow ? width - 72 : width - 40, isNarrow ? 14 : 17, podInk(look)),
     );
   const own = {
     ...nodeShape(name, { emphasis: 'normal', isSmall: true }),
     id: `${member} ${name}`,
-    padding: isNarrow ? 4 : 6,
+    padding: 4,
   };
   const title = nodeTitle(name, isNarrow ? 13 : 15, { hasIcon: !isNarrow });
-  return isNarrow ? row(own, title, SPACER, block) : column(own, title, centred({ grow: 1 }, block));
+  const agents = row({ gap: 9, justify: 'centre' }, ...AGENT_ICONS.map((one) => icon(one, 17, PATH_COLOUR)));
+  return isNarrow ? row(own, title, SPACER, block) : column(own, title, agents, centred({ grow: 1 }, block));
 }
 
 function drawNodes(scene: Scene, { name, nodes }: MemberPose, area: Rect): readonly Rect[] {
@@ -157,7 +160,7 @@ function drawWide(scene: Scene, member: MemberPose, zone: Rect): readonly Point[
       { isDotted: true, span: FOLLOW_UP },
     );
   }
-  return [point(zone.x + 12, y), point(x, y)];
+  return [point(zone.x + 22, y), point(x, y)];
 }
 
 function drawNarrow(scene: Scene, member: MemberPose, zone: Rect): readonly Point[] {
@@ -184,7 +187,7 @@ export function drawMember(scene: Scene, member: MemberPose, zone: Rect): readon
     { gap: 6 },
     !isNarrow && icon('cluster', 18, 'var(--t2)'),
     bold(name, isNarrow ? 15 : 18),
-    isOwn && !isNarrow && band(t('map.federation.own'), 130, PATH_COLOUR, false),
+    isOwn && !isNarrow && band(t('map.federation.own'), 180, PATH_COLOUR, false),
   );
   sketch.place(
     `${name} name`,

@@ -1,9 +1,9 @@
 /** What Karmada's half of the Federation layer and its members share. */
-import { type Box, type BoxOptions, type Child, column, row } from '../../diagram/box.ts';
+import { type Box, type BoxOptions, type Child, row } from '../../diagram/box.ts';
 import type { Wire } from '../../diagram/frame.ts';
 import type { Point } from '../../diagram/geometry.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { centred, icon, INK, surface } from '../../shapes/basics.ts';
+import { icon, INK, surface } from '../../shapes/basics.ts';
 import type { IconName } from '../../shapes/icons.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import type { FederationPose, FederationStage } from './federation-pose.ts';
@@ -56,7 +56,7 @@ interface Program {
   readonly size: number;
 }
 
-/** A component, with `foot` below its name while it is lit. */
+/** A component, with `foot` beside its name while it is lit. */
 export function programBox({ id, name, symbol, isLit, width, size }: Program, foot?: Child): Box {
   const paint = surface(isLit ? PAPER : DIM_FILL, {
     radius: 10,
@@ -64,13 +64,13 @@ export function programBox({ id, name, symbol, isLit, width, size }: Program, fo
     strokeWidth: isLit ? 2.5 : 1.4,
   });
   const room = width - (symbol ? 30 : 8);
-  return centred(
-    { id, gap: 1, paint },
+  return row(
+    { id, gap: 9, justify: 'centre', paint },
     row(
       { gap: 5 },
       symbol && icon(symbol, size, isLit ? PATH_COLOUR : DIM_INK),
       isLit ? strong(name, room, size, INK) : plain(name, room, DIM_INK, size),
     ),
-    isLit && foot && column({}, foot),
+    isLit && foot,
   );
 }

@@ -23,7 +23,7 @@ export interface MemberPose {
 export interface FederationPose {
   readonly template: { readonly kind: string; readonly name: string; readonly replicas: number };
   readonly colour: string;
-  readonly policy: { readonly kind: string; readonly placement: string } | undefined;
+  readonly policy: { readonly kind: string; readonly rule: string } | undefined;
   readonly members: readonly MemberPose[];
   /** The stages so far. Each has its position as its number. */
   readonly reached: readonly FederationStage[];

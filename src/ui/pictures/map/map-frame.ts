@@ -6,7 +6,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import { bold, icon, QUIET, surface, word } from '../../shapes/basics.ts';
 import { drawApiserver, drawEtcd } from './control-plane.ts';
 import { drawCorner, needsPanel } from './corner.ts';
-import { PURPOSES, UNBUILT, ZONE } from './look.ts';
+import { PAPER, PURPOSES, UNBUILT, ZONE } from './look.ts';
 import type { MapPose, StationId } from './map-pose.ts';
 import { drawNodes } from './nodes.ts';
 import { drawNumbers } from './numbers.ts';
@@ -47,7 +47,13 @@ function drawHeading({ text, at, side, group }: Heading, painter: Painter): void
   }
   if (text === 'balancer') {
     if (!painter.isDrawn('load-balancer') || painter.lightOn('load-balancer').isDim) return;
-    return painter.label({ ...bold(painter.say(text), 14, PURPOSES.api.colour), id }, at, SHARES[side]);
+    const { colour } = PURPOSES.api;
+    const tag = row(
+      { id, gap: 2, padding: [0, 4], paint: surface(PAPER, { radius: 11, stroke: 'var(--line3)' }) },
+      icon('balancer', 14, colour),
+      bold(painter.say(text), 13, colour),
+    );
+    return painter.label(tag, at, SHARES[side]);
   }
   const hasAddOns = pose.nodes.some(({ addOns }) => addOns.length > 0) && painter.isBuilt('dashboard');
   if (text === 'addOns' && (pose.light !== undefined || !hasAddOns)) return;

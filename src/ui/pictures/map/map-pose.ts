@@ -57,6 +57,8 @@ export interface Chip {
   readonly station?: StationId | undefined;
   readonly isLeader?: boolean | undefined;
   readonly isDown?: boolean | undefined;
+  /** Pods that have not started. */
+  readonly isDashed?: boolean | undefined;
 }
 
 export interface MapNode {
@@ -108,6 +110,7 @@ export type Corner =
 
 export interface Series {
   readonly kind: 'series';
+  readonly app: string;
   readonly name: string;
   readonly samples: readonly (readonly [time: string, value: number])[];
 }
@@ -116,6 +119,8 @@ export interface Field {
   readonly name: string;
   readonly value: string;
   readonly colour?: string | undefined;
+  /** A target that is scraped through its Service IP. */
+  readonly isService?: boolean | undefined;
   /** The latest stop has added it. */
   readonly isNew?: boolean | undefined;
 }

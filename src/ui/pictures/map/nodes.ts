@@ -5,6 +5,7 @@ import { point, type Rect, rightOf } from '../../diagram/geometry.ts';
 import { centred, icon, INK, noteBox, QUIET, surface, TONES } from '../../shapes/basics.ts';
 import { nodeShape } from '../../shapes/things/node.ts';
 import {
+  band,
   DIM_FILL,
   DIM_INK,
   DIM_LINE,
@@ -68,13 +69,18 @@ function addOnBox({ target, purpose = 'system', isDown }: Chip, painter: Painter
   );
 }
 
-function appBox({ title, target, colour = QUIET, isDown }: Chip, painter: Painter, isSmall = false): Box {
+function appBox(
+  { title, target, colour = QUIET, isDown, isDashed }: Chip,
+  painter: Painter,
+  isSmall = false,
+): Box {
   const { isDim, number } = painter.lightOnChip(target);
-  const fill = isDown ? PAPER : isDim ? mix(ZONE, 'var(--line2)', 0.35) : colour;
-  const paint = surface(fill, isDown ? { stroke: TONES.bad, strokeWidth: 2 } : {});
+  const fill = isDown || isDashed ? PAPER : isDim ? mix(ZONE, 'var(--line2)', 0.35) : colour;
+  const dashes = isDashed ? { stroke: isDim ? DIM_LINE : colour, strokeWidth: 2, isDashed } : {};
+  const paint = surface(fill, isDown ? { stroke: TONES.bad, strokeWidth: 2 } : dashes);
   const options = { id: `chip ${target.id}`, target, paint };
   if (painter.plan.isCompact) return row({ ...options, width: 14, height: 14 });
-  const ink = isDown ? TONES.bad : isDim ? QUIET : ON_FILL;
+  const ink = isDown ? TONES.bad : isDim ? QUIET : isDashed ? INK : ON_FILL;
   const content = number === undefined ? title : `${number} ${title}`;
   if (isSmall)
     return centred({ ...options, height: ADD_ON_SIDE, padding: [0, 4] }, mono(content, 64, 13, ink));
@@ -94,12 +100,19 @@ function fitting(boxes: readonly Box[], width: number): Box {
   return rowOf(count);
 }
 
-function drawNote({ name, note }: MapNode, area: Rect, painter: Painter): void {
+function drawNote({ name, note, target }: MapNode, area: Rect, painter: Painter): void {
+  const { action, cue } = painter.lightOn(target.id);
+  if (note === undefined && action !== undefined) {
+    const mark = { ...band(action, 160, painter.colour, false), id: `${name} mark`, ...(cue && { cue }) };
+    painter.label(mark, point(rightOf(area) - 10, area.y - 2), 1);
+  }
   if (note === undefined) return;
   const { isCompact } = painter.plan;
   const text = isCompact ? (note.text.split(' · ')[0] ?? '') : note.text;
-  const box = { ...noteBox({ ...note, text }, 13, isCompact ? 16 : 36), id: `${name} note` };
-  painter.label(box, point(rightOf(area) - 10, area.y - 2), 1);
+  const box = { ...noteBox({ ...note, text }, 13, isCompact ? 16 : 56), id: `${name} note` };
+  // A long note starts right of the line from the runtime to Filebeat.
+  const least = isCompact ? 0 : rightOf(painter.plan.stations.runtime) - 10;
+  painter.label(box, point(Math.max(least, rightOf(area) - 10 - box.width), area.y - 2), 0);
 }
 
 function drawOpenNode(node: MapNode, painter: Painter): void {
@@ -113,10 +126,11 @@ function drawOpenNode(node: MapNode, painter: Painter): void {
   if (tray === undefined || !painter.isBuilt('front') || painter.isCovered(tray)) return;
   const isDim = painter.lightOn('front').isDim && painter.lightOn('back').isDim;
   const heading = painter.say('pods');
-  const name = isDim ? plain(heading, 44, DIM_INK, 15) : strong(heading, 44, 16, INK);
+  const name = isDim ? plain(heading, 58, DIM_INK, 15) : strong(heading, 58, 16, INK);
   const addOns = addOnsOf(node, painter);
   const litCount = node.addOns.filter(({ target }) => painter.lightOnChip(target).isLit).length;
-  const others = addOns.toSpliced(litCount, 0, ...node.apps.map((chip) => appBox(chip, painter, true)));
+  const apps = node.apps.toSorted((a, b) => Number(b.isDashed === true) - Number(a.isDashed === true));
+  const others = addOns.toSpliced(litCount, 0, ...apps.map((chip) => appBox(chip, painter, true)));
   painter.put(
     column(
       { id: 'tray', paint: surface('var(--map-well)', { radius: 11 }) },

@@ -52,7 +52,9 @@ export function drawNumbers(painter: Painter): void {
       ...[...items.filter(({ paint }) => paint?.kind === 'text'), ...labels].map((item) => item.rect),
       ...wires.flatMap(({ points }) => segmentsOf(points)),
     ];
-    const at = cheapest(placesOn(id, area), (centre) => {
+    // On a phone, a panel's edge touches the stations above it.
+    const isInside = id === 'corner' && plan.isCompact;
+    const at = cheapest(isInside ? [point(area.x + 18, area.y + 40)] : placesOn(id, area), (centre) => {
       const covered = rectAround(centre, box.width, box.height);
       return countHits([covered], obstacles) + (encloses(whole, covered) ? 0 : Infinity);
     });

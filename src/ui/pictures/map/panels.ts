@@ -13,6 +13,8 @@ const PADDING = 6;
 const SAMPLES_MAX = 5;
 /** From this width on, a panel is wide and low. */
 const WIDE_MIN = 340;
+/** More fields than this are set in two columns. */
+const ROWS_MAX = 5;
 
 const titleBox = (name: IconName, title: string, width: number, colour: string): Box =>
   row({ gap: 5, padding: [0, 5] }, icon(name, 16, colour), strong(title, width - 31, 15, colour));
@@ -23,13 +25,13 @@ const panelBox = ({ colour }: Painter, ...children: readonly Box[]): Box =>
     ...children,
   );
 
-export function drawSeries({ name, samples }: Series, area: Rect, painter: Painter): void {
+export function drawSeries({ app, name, samples }: Series, area: Rect, painter: Painter): void {
   const [{ colour }, width, shown] = [painter, area.width - 2 * PADDING, samples.slice(-SAMPLES_MAX)];
   const [title, metric] = [
-    titleBox('metrics', painter.say('series'), width, colour),
-    row({ padding: [0, 5] }, mono(name, area.width < WIDE_MIN ? width - 10 : width / 2, 15, INK)),
+    titleBox('metrics', painter.t('map.series', { app }), width / 2, colour),
+    row({ padding: [0, 5] }, mono(name, width / 2 - 10, 15, INK)),
   ];
-  const head = area.width < WIDE_MIN ? column({}, title, metric) : row({}, title, SPACER, metric);
+  const head = row({}, title, SPACER, metric);
   painter.put(panelBox(painter, head), area);
   const [top, floor] = [area.y + head.height + PADDING + 28, bottomOf(area) - 26];
   const highest = Math.max(1, ...shown.map(([, value]) => value));
@@ -54,10 +56,15 @@ export function drawSeries({ name, samples }: Series, area: Rect, painter: Paint
 }
 
 /** The name is beside the value if both fit, or else above it. */
-function fieldBox({ name, value, colour, isNew }: Field, width: number, size: number, painter: Painter): Box {
+function fieldBox(
+  { name, value, colour, isNew, isService }: Field,
+  width: number,
+  size: number,
+  painter: Painter,
+): Box {
   const [inner, ink, isSmall] = [width - 10, colour ? inkOf(colour) : INK, size < 14];
   const [label, font] = [
-    plain(name, inner - 30, QUIET, isSmall ? 13 : 14),
+    plain(isService ? painter.t('map.field.service', { name }) : name, inner - 18, QUIET, isSmall ? 13 : 14),
     { size, isBold: true, isMono: true },
   ];
   const options = {
@@ -88,13 +95,17 @@ export function listingBox(
     width,
     painter.colour,
   );
-  const boxOf = ([shown, size]: readonly [readonly Field[], number]) =>
-    panelBox(
-      painter,
-      heading,
-      column({ gap: size - 13 }, ...shown.map((field) => fieldBox(field, width, size, painter))),
+  const boxOf = ([shown, size]: readonly [readonly Field[], number]) => {
+    const half = Math.ceil(shown.length / 2);
+    const parts = shown.length > ROWS_MAX ? [shown.slice(0, half), shown.slice(half)] : [shown];
+    const gap = painter.plan.isCompact ? 0 : 36;
+    const own = (width + gap) / parts.length - gap;
+    const columns = parts.map((part) =>
+      column({ width: own, gap: size - 13 }, ...part.map((field) => fieldBox(field, own, size, painter))),
     );
-  const sizes = [16, 15, 14].map((size) => [fields, size] as const);
+    return panelBox(painter, heading, row({ gap, align: 'start' }, ...columns));
+  };
+  const sizes = [17, 16, 15, 14].map((size) => [fields, size] as const);
   const shortened = fields.map((_, dropped) => [fields.toSpliced(1, dropped), 13] as const);
   return firstFitting([...sizes, ...shortened], { height: area.height }, boxOf);
 }

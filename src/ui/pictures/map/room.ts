@@ -15,7 +15,6 @@ import {
 import { cheapest } from '../../diagram/wiring.ts';
 import type { StationId } from './map-pose.ts';
 import type { Painter } from './painter.ts';
-import { listingBox } from './panels.ts';
 
 /** A tail of this length is as bad as covering a lit station. */
 const TAIL_LENGTH_COST = 260;
@@ -48,14 +47,8 @@ const litWordCountIn = ({ labels }: Painter, area: Rect): number =>
   labels.filter(({ id, parent, rect }) => parent === '' && id.startsWith('line lit') && overlaps(rect, area))
     .length;
 
-/** A listing takes only the height that it needs. */
-export function panelPlaceOf(painter: Painter): Rect {
-  const { plan, pose } = painter;
-  const area = cheapest(plan.panels, (one) => litCountIn(painter, one));
-  if (pose.corner.kind !== 'listing' || plan.isCompact) return area;
-  const height = clamp(listingBox(pose.corner, area, painter).height + 1, plan.corner.height, area.height);
-  return { ...area, y: bottomOf(area) - height, height };
-}
+export const panelPlaceOf = (painter: Painter): Rect =>
+  cheapest(painter.plan.panels, (one) => litCountIn(painter, one));
 
 function spotsOfTail(card: Rect, subject: Rect): readonly Rect[] {
   const [base, tip] = tailOf(card, subject);

@@ -1,9 +1,9 @@
 /** Draws the lines, their words, and what travels along them. */
 import { type Box, carried, row } from '../../diagram/box.ts';
 import type { Wire } from '../../diagram/frame.ts';
-import type { Point } from '../../diagram/geometry.ts';
+import { lerpPoint, type Point } from '../../diagram/geometry.ts';
 import { segmentsOf } from '../../diagram/wiring.ts';
-import { bold, centred, icon, surface, TONES } from '../../shapes/basics.ts';
+import { bold, centred, failureMark, icon, surface, TONES } from '../../shapes/basics.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
 import { LINE_IDS, type LineId, LINES } from './lines.ts';
 import { DIM_LINE, ON_FILL, PAPER, PURPOSES } from './look.ts';
@@ -67,8 +67,7 @@ function drawResponse(id: LineId, { response }: LitLine, painter: Painter): void
   if (response === undefined || points === undefined) return;
   const { colour = painter.colour, span } = response;
   const wire = { ...wireOf(`response ${id}`, points, colour, false), isDashed: true, ...(span && { span }) };
-  // It goes on through the table of rules.
-  painter.wires.push({ ...wire, hasArrow: id !== 'deliver' || painter.plan.rules === undefined });
+  painter.wires.push(wire);
   if (span)
     painter.cargo.push(...carried(cargoBox(`cargo ${wire.id}`, colour, false, 'packet'), { points, span }));
 }
@@ -84,13 +83,30 @@ function restingWireOf(id: LineId, { plan, pose }: Painter): Wire {
   };
 }
 
-/** kube-apiserver has so many lines that its own mark says more, and the trunk also serves other components. */
-function isCut(id: LineId, { pose, plan }: Painter): boolean {
-  const { from, to, flow } = LINES[id];
-  const isOnTrunk = flow === 'watch' && plan.paths[id].length > 2;
-  return (
-    !isOnTrunk && [from, to].some((end) => end !== 'apiserver' && pose.stations[end]?.fault !== undefined)
+/** kube-apiserver has so many lines that its own mark says more. */
+const isCut = (id: LineId, { pose }: Painter): boolean =>
+  [LINES[id].from, LINES[id].to].some(
+    (end) => end !== 'apiserver' && pose.stations[end]?.fault !== undefined,
   );
+
+/** The trunk also serves other components, so only the end of a watch is red. */
+function drawCut(id: LineId, wire: Wire, painter: Painter): void {
+  const isWatch = LINES[id].flow === 'watch';
+  const points = isWatch ? wire.points.slice(-3) : wire.points;
+  painter.wires.push({
+    ...wire,
+    points,
+    colour: TONES.bad,
+    hasArrow: false,
+    isDashed: true,
+    isDotted: false,
+  });
+  const [from, to] = points.slice(-2);
+  if (isWatch && from && to)
+    painter.label(
+      { ...failureMark(painter.plan.isCompact ? 13 : 20), id: `cut ${id}` },
+      lerpPoint(from, to, 0.5),
+    );
 }
 
 function drawWords(id: LineId, colour: string, lit: LitLine | undefined, painter: Painter): void {
@@ -109,8 +125,9 @@ function drawWords(id: LineId, colour: string, lit: LitLine | undefined, painter
 
 function drawUnlit(id: LineId, wire: Wire, painter: Painter): void {
   const { pose, wires } = painter;
-  if (isCut(id, painter))
-    return void wires.push({ ...wire, colour: TONES.bad, hasArrow: false, isDashed: true, isDotted: false });
+  // The two lie on each other.
+  if (id === 'run' && pose.light?.lines.some((one) => one.id === 'start')) return;
+  if (isCut(id, painter)) return drawCut(id, wire, painter);
   if (pose.light) return void wires.push({ ...wire, colour: DIM_LINE });
   wires.push(wire);
   drawWords(id, wire.colour, undefined, painter);
@@ -132,7 +149,7 @@ function drawLine(id: LineId, lit: LitLine | undefined, painter: Painter): void 
   } else if (!segmentsOf(wire.points).some((part) => painter.isCovered(part))) drawUnlit(id, wire, painter);
 }
 
-/** Lit lines are drawn last, because they share their beginnings with others. */
+/** Cut and lit lines are drawn last, because they share their beginnings with others. */
 export function drawLines(painter: Painter, foldedCount: number): void {
   const { pose, plan } = painter;
   const litOf = (id: string) => pose.light?.lines.find((line) => line.id === id);
@@ -142,10 +159,8 @@ export function drawLines(painter: Painter, foldedCount: number): void {
       painter.wires.push(
         wireOf(`line node ${i}`, watch, litOf('proxyWatch') ? PURPOSES.api.colour : trunk, true),
       );
-  for (const id of LINE_IDS.toSorted(
-    (a, b) => Number(litOf(a) !== undefined) - Number(litOf(b) !== undefined),
-  ))
-    drawLine(id, litOf(id), painter);
+  const rankOf = (id: LineId) => (litOf(id) ? 2 : Number(isCut(id, painter)));
+  for (const id of LINE_IDS.toSorted((a, b) => rankOf(a) - rankOf(b))) drawLine(id, litOf(id), painter);
   if (plan.fork === undefined || !painter.isDrawn('kubelet') || !painter.isDrawn('apiserver')) return;
   const lit =
     litOf('kubeletWatch') ?? litOf('prometheusWatch') ?? litOf('proxyWatch') ?? litOf('ingressWatch');
