@@ -86,12 +86,26 @@ function rowBox(view: ManifestView, one: ManifestRow, size: number, width: numbe
   return row({}, ...boxes);
 }
 
+/** The columns that the dashes of a row's list items take. They cannot shrink, or a key would start left of its siblings. */
+function dashColumnsOf({ rows }: Layout, index: number): number {
+  let [columns, indent] = [0, rows[index]?.indent ?? 0];
+  for (const above of rows.slice(0, index).toReversed()) {
+    if (above.indent >= indent) continue;
+    indent = above.indent;
+    if (above.parts[0].startsWith('- ')) columns += 2;
+  }
+  return Math.min(columns, rows[index]?.indent ?? 0);
+}
+
 /** The share of their indentation that the rows can keep. */
-function indentShareOf({ rows, size }: Layout, { manifest }: ManifestView, width: number): number {
-  const shares = rows.map((one) => {
+function indentShareOf(layout: Layout, { manifest }: ManifestView, width: number): number {
+  const { rows, size } = layout;
+  const shares = rows.map((one, i) => {
     const isBlank = manifest.fields[ownFieldOf(one) ?? -1]?.blank !== undefined;
     const length = one.parts[0].length + (isBlank ? BLANK_COLUMNS + 1 : one.parts[1].length);
-    return one.rank < 2 && one.indent > 0 ? (width / (size * MONO_ADVANCE_IN_EM) - length) / one.indent : 1;
+    const dashes = dashColumnsOf(layout, i);
+    const free = width / (size * MONO_ADVANCE_IN_EM) - length - dashes;
+    return one.rank < 2 && one.indent > dashes ? free / (one.indent - dashes) : 1;
   });
   return Math.max(0.4, Math.min(1, ...shares));
 }
@@ -100,10 +114,13 @@ function drawRows(sketch: Sketch, view: ManifestView, layout: Layout): void {
   const { file, rows, size, pitch } = layout;
   const place = placerIn(sketch, FILE_ID);
   const width = file.width - 2 * CARD_PADDING;
-  const advance = size * MONO_ADVANCE_IN_EM * indentShareOf(layout, view, width);
+  const share = indentShareOf(layout, view, width);
   const paint = surface(tint(view.colour, 0.13));
   for (const [i, one] of rows.entries()) {
-    const [id, indent] = [`manifest:${view.manifest.file}:${i}`, Math.min(one.indent * advance, width / 2)];
+    const dashes = dashColumnsOf(layout, i);
+    const columns = dashes + (one.indent - dashes) * share;
+    const indent = Math.min(columns * size * MONO_ADVANCE_IN_EM, width / 2);
+    const id = `manifest:${view.manifest.file}:${i}`;
     if (one.field !== undefined)
       place(
         `${id}:mark`,
