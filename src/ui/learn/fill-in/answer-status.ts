@@ -32,6 +32,16 @@ function unitOf({ path = '', value = '' }: NonNullable<Text['params']>): readonl
   return resource && /^\d+$/.test(String(value)) ? [say(`unit.${resource}`)] : [];
 }
 
+/** What a failed check found instead. The last two names of a field's path say enough. */
+function findingOf({ code, params = {} }: Text, t: Translate): readonly Text[] {
+  const path = String(params['path'] ?? '')
+    .split('.')
+    .slice(-2)
+    .join('.');
+  const found = say(`found.${code}`, { ...params, path });
+  return t.has(found.code) ? [found, ...unitOf(params)] : [];
+}
+
 function causeOf(broken: BrokenReason | undefined): readonly Text[] {
   if (broken === undefined) return [];
   const params = Object.fromEntries(
@@ -58,13 +68,7 @@ export function answerStatus(
   const cause = causeOf(relations.find(({ broken }) => broken)?.broken);
   const failed = results?.find(({ passed }) => !passed);
   if (failed !== undefined) {
-    const { code, params = {} } = failed.observed;
-    const path = String(params['path'] ?? '')
-      .split('.')
-      .slice(-2)
-      .join('.');
-    const found = say(`found.${code}`, { ...params, path });
-    const reasons = cause.length === 0 && t.has(found.code) ? [found, ...unitOf(found.params ?? {})] : cause;
+    const reasons = cause.length === 0 ? findingOf(failed.observed, t) : cause;
     return [say('status.failed', { check: nameOf(failed.id) }), ...reasons];
   }
   if (results !== undefined) return [say('status.passed')];

@@ -98,6 +98,24 @@ function addedFieldOf({
   return status && [status.name, status.value, true];
 }
 
+function drawContext(sketch: Sketch, view: ManifestView, layout: Layout, freeLines: readonly number[]): void {
+  const { record, lines, size } = layout;
+  const place = placerIn(sketch, recordId(view.record.key));
+  const [left, right, cue] = [
+    record.x + CARD_PADDING,
+    rightOf(record) - CARD_PADDING,
+    spansOf(view).store[1],
+  ];
+  for (const [i, field] of view.context.entries()) {
+    const y = lines[freeLines[i] ?? -1]?.y;
+    if (y === undefined) return;
+    const label = fittedCode(field.name, smaller(size), right - left, 'var(--t2)', false);
+    const value = valueBox(field, view, { size, widthMax: right - left - label.width - 8 });
+    place(`manifest:context:${i}`, row({ cue }, label), point(left, y));
+    place(`manifest:context:${i}:value`, row({ cue }, value), point(right, y), ANCHORS.right);
+  }
+}
+
 /** Uses the lines that have no field. */
 function drawNotes(sketch: Sketch, view: ManifestView, layout: Layout, freeLines: readonly number[]): void {
   const { record, lines, size } = layout;
@@ -115,14 +133,7 @@ function drawNotes(sketch: Sketch, view: ManifestView, layout: Layout, freeLines
   }
   const [line, next] = freeLines.filter((i) => i !== counted);
   const added = addedFieldOf(view);
-  for (const [i, field] of view.context.entries()) {
-    const y = lines[freeLines[i + 1] ?? -1]?.y;
-    if (y === undefined) break;
-    const label = fittedCode(field.name, small, right - left, 'var(--t2)', false);
-    const value = valueBox(field, view, { size, widthMax: right - left - label.width - 8 });
-    place(`manifest:context:${i}`, row({ cue: spans.store[1] }, label), point(left, y));
-    place(`manifest:context:${i}:value`, row({ cue: spans.store[1] }, value), point(right, y), ANCHORS.right);
-  }
+  drawContext(sketch, view, layout, freeLines.slice(1));
   if (line === undefined || added === undefined) return;
   const [name, value, isSet] = added;
   const [y, label] = [lines[line]?.y ?? 0, fittedCode(name, small, right - left, 'var(--t2)', false)];
