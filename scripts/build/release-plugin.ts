@@ -12,7 +12,7 @@ const ENGINE_FILE =
   /^src\/(base|kube|protocol|scheduling\/(config|framework)|engine|host\/(worker|experiment|preview))\/.*\.(ts|json)$/;
 /** The code that reads, checks and scores a lab. Labs share their action format with lessons, and one rule with the diagnosis. */
 const GRADING_FILE =
-  /^src\/((host\/(grader|fault-test)|labs|lessons\/format)\/.*|diagnosis\/rules\/network\/policy-verdict)\.ts$/;
+  /^src\/((host\/(grader|fault-test)|labs|lessons\/format)\/.*|lessons\/course-app(-template)?|diagnosis\/rules\/network\/policy-verdict)\.ts$/;
 /** A built-in lab's plan and the files that it uses. */
 const LAB_FILE = /^src\/labs\/content\//;
 /** Tests, prose, hidden files, compiler settings, and the files that are generated at install time. */

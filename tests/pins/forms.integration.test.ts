@@ -34,7 +34,7 @@ const SAMPLES: readonly (readonly [form: FormName, lesson: string, step: string]
   ['kinds', 'custom-resources', 'rejected'],
   ['leader', 'one-scheduler-works', 'why-not-placed-twice'],
   ['log', 'where-logs-live', 'also-sent'],
-  ['manifest', 'it-comes-back', 'who-brings-it-back'],
+  ['manifest', 'it-comes-back', 'from-a-file'],
   ['ordinals', 'what-stays-the-same', 'one-by-one'],
   ['owners', 'why-three-objects', 'they-run'],
   ['placement', 'let-in-not-drawn-in', 'closed-to-others'],
