@@ -121,7 +121,7 @@ test('a first visit starts with a small download, and nothing jumps from one vie
     // Motion is still off, so the cards are at their places in the cluster before they have to leave them.
     await radio(page, 'Cluster').click();
     const cluster = page.getByRole('application', { name: 'Cluster', exact: true });
-    await cluster.locator('[data-id="nodes/node-1"]').waitFor();
+    await cluster.locator('[data-card="stage"]').first().waitFor({ state: 'attached' });
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     await page.evaluate(() => window.__orrery.set({ reducedMotion: false }));
     const widths = await page.evaluateHandle(() => {
