@@ -43,6 +43,8 @@ export interface DryRun {
   readonly values: readonly string[];
   readonly object?: unknown;
   readonly error?: string;
+  /** The only blank whose value is rejected even if the others are right, and the end of its path. */
+  readonly culprit?: { readonly blank: number; readonly field: string } | undefined;
 }
 
 export interface TaskCheckState {

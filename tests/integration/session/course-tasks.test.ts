@@ -23,11 +23,11 @@ const TASKS: readonly (readonly [lesson: string, mistake: Values, reason: RegExp
   ],
   ['service-types', ['db', '80'], /Nothing listens on port `80`/, ['db', '6379']],
   ['name-of-another-namespace', ['db'], /from-bakery.*bad address/, ['db.default.svc.cluster.local']],
-  ['readiness-takes-a-pod-out', ['6379', '5s'], /write a whole number/, ['6379', '5']],
+  ['readiness-takes-a-pod-out', ['6379', '5s'], /periodSeconds` must be a whole number/, ['6379', '5']],
   [
     'requests-limits-oomkilled',
-    ['64MiB', '128Mi'],
-    /a quantity is a number with a suffix/,
+    ['64MiB', '100Mi'],
+    /`requests.memory` must be a number with a suffix/,
     ['64Mi', '128Mi'],
   ],
   ['persistent-volumes', ['data'], /no PersistentVolumeClaim `data`/, ['db-data']],
@@ -61,4 +61,11 @@ test.each(TASKS)('%s', async (id, mistake, reason, right) => {
   expect(session.state.banners).toEqual([]);
   await session.waitForFrontier(session.playhead.us + 60_000_000);
   await vi.waitFor(() => expect(moments().at(-1)?.step.text).not.toBe(until));
+});
+
+test('stepping on from the last step of a lesson shows no banner', async () => {
+  const { session } = await runLesson((await openLesson('it-comes-back')) as Lesson, 'step');
+  session.playhead.step(1, 'storyStep');
+  await vi.waitFor(() => expect(session.state.searching).toBeFalsy(), { timeout: 30_000 });
+  expect(session.state.banners).toEqual([]);
 });

@@ -131,7 +131,7 @@ steps:
     until: { object: "pods/default/db-*", has: { status.containerStatuses.0.ready: true } }
     names: { before: spec.nodeName }
     wait: 15s
-    subjects: ["memory:nodes/{before}"]
+    subjects: ["memory:nodes/{before}", "with:worst-case=db"]
 
   - try: limit-the-db
     hints: 1
@@ -154,7 +154,7 @@ steps:
 
   - say: under-the-limit
     wait: 15s
-    subjects: ["memory:nodes/{after}"]
+    subjects: ["memory:nodes/{after}", "with:worst-case=db"]
 
   - end: your-app
     app: shop.yaml

@@ -49,10 +49,13 @@ setup:
             nodeName: node-2
             containers: [{ name: client, image: "busybox:1.36", command: [sleep, 1d] }]
     until: { object: "pods/default/*", has: { status.containerStatuses.0.ready: true }, count: 3 }
+  - added: yes
+    do: { kubectl: "delete pod -l app=shop --field-selector spec.nodeName=node-3" }
+    wait: 6s
 steps:
   - question: intro
     replaces: [two-pods]
-    subjects: ["entrance:types", "pods/default/shop-*"]
+    subjects: ["entrance:types", "pods/default/shop-*", "with:replaced"]
 
   - say: cluster-ip
     do: { terminal: "kubectl expose deployment shop --port=80; sleep 2; kubectl get service shop" }
@@ -118,13 +121,21 @@ steps:
   - say: summary
     chapter: end
     wait: 3s
-    subjects: ["recall:load-balancer"]
+    subjects: ["entrance:addresses"]
 
   - say: power-on
     added: yes
     do: { heal: all }
+    until: { object: "pods/default/shop-*", has: { spec.nodeName: node-3 } }
+    names: { pod: metadata.name }
     wait: 8s
     subjects: ["entrance:types", "entrance:stream", nodes/node-1]
+
+  - say: pod-replaced
+    added: yes
+    do: { kubectl: "delete pod {pod}" }
+    wait: 10s
+    subjects: ["entrance:types", "entrance:stream", "with:replaced"]
 
   - say: in-your-app
     added: yes
@@ -154,7 +165,14 @@ steps:
   - say: it-answers
     added: yes
     until: { object: services/default/db }
+    names: { dbIp: spec.clusterIP }
     wait: 3s
+
+  - say: connect-to-db
+    added: yes
+    do: { kubectl: "exec client -- nc -z -w 3 {dbIp} 6379" }
+    wait: 2s
+    subjects: ["entrance:types", services/default/db]
 
   - end: your-app
     app: shop.yaml

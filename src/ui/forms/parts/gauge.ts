@@ -14,21 +14,28 @@ export function drawLevel(sketch: Sketch, id: string, at: Rect, colour: string, 
   sketch.paint(`level:${id}`, paint, { ...at, x: at.x + 3, width: at.width - 6 });
 }
 
-/** A question supposes that the level rises through this area. */
-export function drawGrowth(sketch: Sketch, at: Rect, question: string): void {
+/** A question supposes that the level rises through this area. The arrow can leave room for labels at its ends. */
+export function drawGrowth(
+  sketch: Sketch,
+  at: Rect,
+  question: string,
+  id = 'growth',
+  [above, below]: readonly [number, number] = [0, 0],
+): void {
   const [{ x }, { subject, gap }] = [centreOf(at), sketch.scale];
   const colour = 'var(--barrier)';
   sketch.paint(
-    'growth',
+    id,
     surface(tint(colour, 0.14), { stroke: colour, strokeWidth: 2, isDashed: true, radius: 7 }),
     at,
   );
-  sketch.wire('growth', [point(x, bottomOf(at) - gap), point(x, at.y + gap)], {
+  sketch.wire(id, [point(x, bottomOf(at) - gap - below), point(x, at.y + gap + above)], {
     colour,
     width: 5,
     hasArrow: true,
   });
-  sketch.label('growth:question', bold(question, subject), point(x, at.y - 2), ANCHORS.bottom);
+  if (question !== '')
+    sketch.label(`${id}:question`, bold(question, subject), point(x, at.y - 2), ANCHORS.bottom);
 }
 
 interface Threshold {

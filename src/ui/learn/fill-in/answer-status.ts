@@ -14,11 +14,16 @@ const quoted = (text: string): string =>
   (text.length > ERROR_LENGTH_MAX ? `${text.slice(0, ERROR_LENGTH_MAX)}…` : text).replaceAll('`', "'");
 
 /** kube-apiserver's reason, without the object or patch that it quotes first. The terminal has the whole message. */
-function refusalOf(error: string): Text {
-  const field = /cannot unmarshal .* into Go struct field \S*?(\w+) of type int/.exec(error)?.[1];
+function refusalOf(error: string, culprit: string | undefined): Text {
+  const field = /unrecognized type: int/.test(error)
+    ? culprit
+    : /cannot unmarshal .* into Go struct field \S*?(\w+) of type int/.exec(error)?.[1];
   if (field !== undefined) return say('status.refused.integer', { field });
   if (/unrecognized type: int/.test(error)) return say('status.refused.number');
-  if (/quantities must match|unable to parse quantity/.test(error)) return say('status.refused.quantity');
+  if (/quantities must match|unable to parse quantity/.test(error))
+    return culprit === undefined
+      ? say('status.refused.quantity')
+      : say('status.refused.quantityIn', { field: culprit });
   const reason = error
     .replace(/^The .*? is invalid: +(?:\* )?/, '')
     .replace(/^patch: Invalid value: ".*": /, '')
@@ -64,7 +69,7 @@ export function answerStatus(
 ): readonly Text[] {
   if (phase === 'applying') return [say('status.checking')];
   if (isUnchecked) return [say('status.broken')];
-  if (dryRun?.error !== undefined) return [refusalOf(dryRun.error)];
+  if (dryRun?.error !== undefined) return [refusalOf(dryRun.error, dryRun.culprit?.field)];
   const cause = causeOf(relations.find(({ broken }) => broken)?.broken);
   const failed = results?.find(({ passed }) => !passed);
   if (failed !== undefined) {

@@ -6,7 +6,13 @@ import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import type { Lesson, LessonStep, TaskCheck } from '../../../lessons/format/lesson.ts';
 import { interpolateVariables } from '../../../lessons/format/pattern.ts';
 import type { CheckResult } from '../../../protocol/lab.ts';
-import { blanksOf, filledIn, type StepManifest, type TaskState } from '../../../protocol/step-manifest.ts';
+import {
+  type DryRun,
+  blanksOf,
+  filledIn,
+  type StepManifest,
+  type TaskState,
+} from '../../../protocol/step-manifest.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import '../../forms/texts.ts';
 import { freeTerminalFor } from '../../lesson-state/free-terminal.ts';
@@ -188,7 +194,23 @@ export class FillInTasks {
     const whole = blanksOf(task.manifest).map(({ written }, i) => values[i]?.trim() || written);
     await this.#session.waitForFrontier(atUs);
     const result = await dryRun(this.#session, atUs, commandWith(task, whole), task.manifest.object);
-    return result && { ...result, values: values.map((value) => value.trim()) };
+    const culprit = result?.error === undefined ? undefined : await this.#culpritOf(task, atUs, whole);
+    return result && { ...result, culprit, values: values.map((value) => value.trim()) };
+  }
+
+  /** The error of a patch names no field, so each value is tried among the right ones. */
+  async #culpritOf(task: Task, atUs: number, values: readonly string[]): Promise<DryRun['culprit']> {
+    const blanks = blanksOf(task.manifest);
+    const right = blanks.map(({ written }) => written);
+    const differing = [...right.keys()].filter((i) => values[i] !== right[i]);
+    const isRejected = async (i: number) => {
+      const command = commandWith(task, right.with(i, values[i] ?? ''));
+      return (await dryRun(this.#session, atUs, command, task.manifest.object))?.error !== undefined;
+    };
+    const verdicts = differing.length === 1 ? [true] : await Promise.all(differing.map(isRejected));
+    const [blank, ...others] = differing.filter((_, i) => verdicts[i]);
+    if (blank === undefined || others.length > 0) return undefined;
+    return { blank, field: blanks[blank]?.path.slice(-2).join('.') ?? '' };
   }
 
   #taskAt(moment: LessonMoment): Task | undefined {

@@ -147,7 +147,8 @@ export class LessonPlayer {
       storySteps: () => this.fillIns.withAnswers(this.reading.storySteps(session.wholeTrace)),
       onward: () => this.#continue('step'),
       awaits: () => this.#progress.next === 'time' || this.#isTrying(),
-      explainStall: () => reportStall(session, this.lesson, this.#progress),
+      // That nothing follows a lesson's last step needs no banner.
+      explainStall: () => this.#progress.next === 'over' || reportStall(session, this.lesson, this.#progress),
     });
   }
 

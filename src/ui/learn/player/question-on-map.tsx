@@ -4,6 +4,8 @@ import type { Question } from '../../../lessons/format/lesson.ts';
 import { choicesAt } from '../../../lessons/format/measure.ts';
 import { Button } from '../../kit/button.tsx';
 import { type TranslatableText, useText } from '../../kit/i18n.ts';
+import { Slot } from '../../kit/slot.tsx';
+import { useMediaQuery } from '../../kit/use-media-query.ts';
 import { useSession } from '../../session/hooks.ts';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import css from './player.module.css';
@@ -81,8 +83,14 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
       <Hints played={played} moment={moment}>
         {skip}
       </Hints>
+      <CommandSlot />
     </Callout>
   );
+}
+
+/** A wide band has room for the step's command below the answers. */
+function CommandSlot() {
+  return useMediaQuery('(min-width: 1200px)') && <Slot name="command" className={css.commandSlot} />;
 }
 
 /** Once more above its answers, where those stand far from the caption. */

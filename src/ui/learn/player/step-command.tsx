@@ -30,6 +30,18 @@ function commandOf(
     : shownCommandOf(action.line);
 }
 
+const LENGTH_MAX = 110;
+
+/** A long line loses a last command that only prints the result. The terminal has all of it. */
+function shortened(command: string): string {
+  const line = command.replace(/\n.*/s, ' …');
+  return line.length > LENGTH_MAX ? line.replace(/; kubectl get [^;|]*$/, '') : line;
+}
+
+/** JSON has no spaces to wrap at. */
+const withBreaks = (line: string) =>
+  line.split(/(?<=,)/).flatMap((part, i) => (i === 0 ? [part] : [<wbr key={`${i}:${part}`} />, part]));
+
 export function StepCommand({ played }: { readonly played: LessonPlayer }) {
   const t = useText();
   const session = useSession();
@@ -42,7 +54,7 @@ export function StepCommand({ played }: { readonly played: LessonPlayer }) {
     <figure className={css.command} aria-label={t('lesson-aids.command')} data-theme="dark">
       <div>
         <span aria-hidden>$ </span>
-        <code title={command}>{command.replace(/\n.*/s, ' …')}</code>
+        <code title={command}>{withBreaks(shortened(command))}</code>
       </div>
     </figure>,
     slot,

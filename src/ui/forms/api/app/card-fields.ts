@@ -55,18 +55,15 @@ export function fieldsOf(
   return all.toSorted((a, b) => Number(b.name === 'image') - Number(a.name === 'image'));
 }
 
-const SERVICE_DETAILS = { IP: 'spec.clusterIP', targetPort: 'spec.ports.0.targetPort' };
-
-/** What a card shows if it has room to spare. */
-export const detailsOf = (object: KubeObject, { fields }: AppObject): readonly CardField[] =>
-  Object.entries(object.kind === 'Service' && fields.length === 0 ? SERVICE_DETAILS : {})
-    .map(([name, path]) => ({
-      name,
-      text: textAt(object, String(path)),
-      tag: undefined,
-      isInTemplate: false,
-    }))
-    .filter(({ text }) => text !== '');
+/** What a new card shows if it has room to spare. */
+export function detailsOf(
+  object: KubeObject,
+  { fields, lesson }: AppObject,
+  newest: number,
+): readonly CardField[] {
+  const text = object.kind === 'Service' && lesson === newest ? textAt(object, 'spec.clusterIP') : '';
+  return text === '' || fields.length > 0 ? [] : [{ name: 'IP', text, tag: undefined, isInTemplate: false }];
+}
 
 const plain = (text: string): Note => ({ text, tone: 'plain' });
 

@@ -13,7 +13,7 @@ import { keepTop } from '../../parts/fold.ts';
 import { standsFor } from '../../parts/panels.ts';
 import type { Layout } from './layout.ts';
 import type { Card, Link } from './read-cards.ts';
-import { type CardStyle, labelId, plainCard, workloadCard } from './record-cards.ts';
+import { type CardStyle, labelId, plainCard, selectedCard, workloadCard } from './record-cards.ts';
 import { SPANS } from './timing.ts';
 
 const SIZES = [
@@ -70,7 +70,11 @@ function records(cards: readonly Card[], width: number, style: CardStyle): reado
         { gap },
         ...beside.map((card) => plainCard(card, side, style, beside.length === 1 && style.text > 13)),
       ),
-      workloadCard(workload, beside.length > 0 ? main : width, style, beside[0]?.link?.verb === 'selects'),
+      (beside[0]?.link?.verb === 'selects' ? selectedCard : workloadCard)(
+        workload,
+        beside.length > 0 ? main : width,
+        style,
+      ),
     );
   });
   const loose = cards.filter(

@@ -32,6 +32,8 @@ export interface Card {
   readonly tag: LessonTag | undefined;
   readonly lines: readonly Note[];
   readonly fields: readonly CardField[];
+  /** The lesson has added none of its many fields, so they are only counted. */
+  readonly isFolded?: boolean;
   readonly details: readonly CardField[];
   /** A workload's Pods, their label, and how many it wants. */
   readonly pods: readonly FormPod[];
@@ -65,11 +67,13 @@ function ownCards(reading: Reading, { objects, command, marksNew }: StepApp): re
     }
     const pods = kind === 'Pod' ? [object as Pod] : cluster.podsOf(object);
     const replicas = textAt(object, 'spec.replicas');
+    const added = written.fields.map((field) => field.lesson);
     return {
       ...card,
+      isFolded: marksNew && added.length > 2 && ![lesson, ...added].includes(newest),
       lines: card.isWorkload ? [] : summaryOf(object, t),
       fields: fieldsOf({ key, object }, written, newest, t),
-      details: detailsOf(object, written),
+      details: detailsOf(object, written, newest),
       pods: pods.map((pod) => formPodOf(pod, reading)),
       label: labelOf(podLabelsOf({ key, object }), ['app']),
       replicas: replicas === '' ? undefined : Number(replicas),

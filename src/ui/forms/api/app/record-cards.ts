@@ -45,6 +45,7 @@ const SHORT_KINDS: Readonly<Record<string, string>> = {
 /** Kept free for the paper's folded corner. */
 const CORNER = 12;
 const SLOTS_MAX = 10;
+const FRAME_PADDING = 4;
 
 export const labelId = (key: string): string => `app:label:${key}`;
 
@@ -90,10 +91,14 @@ const priorityOf = ({ tag, name }: CardField): number =>
 
 /** Only the fields with a comment are counted if they have no room. */
 function shownFields(
-  { fields }: Card,
+  { fields, isFolded }: Card,
   { fieldsMax, small, t }: CardStyle,
 ): readonly [readonly CardField[], Child] {
-  const shown = keepTop(fields, fieldsMax, priorityOf);
+  const shown = keepTop(
+    isFolded ? fields.filter(({ name }) => name === 'image') : fields,
+    fieldsMax,
+    priorityOf,
+  );
   const n = fields.filter((field) => field.tag && !shown.includes(field)).length;
   return [shown, n > 0 && word(t('app-step.moreFields', { n }), small, 'var(--t2)')];
 }
@@ -155,14 +160,17 @@ export function plainCard(card: Card, width: number, style: CardStyle, isTall = 
   );
 }
 
+const presentPodsOf = ({ pods }: Card): Card['pods'] =>
+  pods.filter(({ state }) => state !== 'terminating' && state !== 'finished');
+
+const framePaintOf = ({ colour }: Card) =>
+  surface(GROUND, { stroke: tint(colour, 0.6), strokeWidth: 1.3, radius: 8 });
+
 /** One sheet for each wanted Pod, filled if that Pod exists. With room, it has the Pod's name. */
-function replicasBox(
-  { replicas, pods, colour }: Card,
-  width: number,
-  { text, small, isRoomy }: CardStyle,
-): Child {
+function replicasBox(card: Card, width: number, { text, small, isRoomy }: CardStyle): Child {
+  const { replicas, colour } = card;
   if (replicas === undefined) return undefined;
-  const present = pods.filter(({ state }) => state !== 'terminating' && state !== 'finished');
+  const present = presentPodsOf(card);
   const slot = (i: number, isNamed: boolean) => {
     const pod = present[i];
     const size = isNamed
@@ -188,13 +196,25 @@ function replicasBox(
   );
 }
 
-/** `isSelected`: a selector's beam comes from the left, and ends at the label. */
-export function workloadCard(card: Card, width: number, style: CardStyle, isSelected: boolean): Box {
-  const { text, small, isRoomy, t } = style;
-  const [room, mark] = [width - 2 * paddingOf(style), lessonTag(card.tag, style)];
+/** What a selector matches: the Pods, with their label and the template's fields. */
+function podsFrame(card: Card, label: Box, width: number, style: CardStyle, fields: readonly Child[]): Box {
+  const { text, t } = style;
+  const n = presentPodsOf(card).length;
+  const count = bold(t('app-step.pods', { n }), text, inkOf(card.colour));
+  const slots = Array.from({ length: Math.max(n, card.replicas ?? 0) }, (_, i) =>
+    row({ width: text * 0.9, height: text * 1.1, paint: slotSurface(card.colour, i < n) }),
+  );
+  const head = firstFitting([slots, []], { width: width - 2 * FRAME_PADDING }, (own) =>
+    row({ gap: 4, grow: 1 }, label, SPACER, count, row({}), ...own),
+  );
+  return column({ grow: 1, padding: [2, FRAME_PADDING], paint: framePaintOf(card) }, head, ...fields);
+}
+
+function workloadTitle(card: Card, room: number, style: CardStyle): Box {
+  const [{ text }, mark] = [style, lessonTag(card.tag, style)];
   const kind = kindBox(card, room * 0.45, style);
   const name = nameBox(card, room - kind.width - mark.width - CORNER - 20, style);
-  const title = row(
+  return row(
     { gap: text > 13 ? 5 : 3 },
     kind,
     row({}),
@@ -202,20 +222,52 @@ export function workloadCard(card: Card, width: number, style: CardStyle, isSele
     SPACER,
     row({}, mark, row({ width: text > 13 ? CORNER : CORNER - 2 })),
   );
+}
+
+const labelBox = ({ key, label, colour }: Card, room: number, { text, isRoomy }: CardStyle): Box =>
+  row(
+    { id: labelId(key) },
+    labelTag(
+      label,
+      { size: isRoomy ? text : Math.max(13, text - 1), widthMax: room * 0.55 },
+      colour,
+      'hollow',
+    ),
+  );
+
+/** A workload whose Pods a selector matches. The beam comes from the left, and ends at their label. */
+export function selectedCard(card: Card, width: number, style: CardStyle): Box {
+  // The smallest text has no room for a frame.
+  if (card.kind === 'Pod' || card.label === '' || style.text <= 13) return workloadCard(card, width, style);
+  const room = width - 2 * paddingOf(style);
+  const [fields, more] = shownFields(card, style);
+  const linesOf = (isInside: boolean, within: number) =>
+    fields
+      .filter(({ isInTemplate }) => isInTemplate === isInside)
+      .map((one) => fieldLine(one, within, style));
+  return sheet(
+    card,
+    width,
+    style,
+    workloadTitle(card, room, style),
+    ...linesOf(false, room),
+    podsFrame(card, labelBox(card, room * 0.8, style), room, style, [
+      ...linesOf(true, room - 2 * FRAME_PADDING),
+      more,
+    ]),
+    row({ height: 2 }),
+    ...noteLines(card, room, style),
+  );
+}
+
+export function workloadCard(card: Card, width: number, style: CardStyle): Box {
+  const { text, small, isRoomy, t } = style;
+  const room = width - 2 * paddingOf(style);
+  const title = workloadTitle(card, room, style);
   const [fields, more] = shownFields(card, style);
   const linesOf = (own: readonly CardField[], within: number) =>
     own.map((field) => fieldLine(field, within, style));
-  const label =
-    card.label !== '' &&
-    row(
-      { id: labelId(card.key) },
-      labelTag(
-        card.label,
-        { size: isRoomy ? text : Math.max(13, text - 1), widthMax: room * 0.55 },
-        card.colour,
-        'hollow',
-      ),
-    );
+  const label = card.label !== '' && labelBox(card, room, style);
   const hasReplicasRow = fields.some((field) => field.name === 'replicas');
   const replicas =
     !hasReplicasRow && replicasBox(card, room - (label && !isRoomy ? label.width + 4 : 0), style);
@@ -237,9 +289,9 @@ export function workloadCard(card: Card, width: number, style: CardStyle, isSele
       grow: 3,
       gap: 2,
       padding: [text * 0.35, text * 0.4],
-      paint: surface(GROUND, { stroke: tint(card.colour, 0.6), strokeWidth: 1.3, radius: 8 }),
+      paint: framePaintOf(card),
     },
-    row({ grow: 1, gap: 4 }, ...(isSelected ? [label, SPACER, heading] : [heading, SPACER, label])),
+    row({ grow: 1, gap: 4 }, heading, SPACER, label),
     ...linesOf(
       fields.filter(({ isInTemplate }) => isInTemplate),
       room - text * 0.8,

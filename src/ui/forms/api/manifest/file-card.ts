@@ -43,7 +43,8 @@ function blankBox(view: ManifestView, field: number, size: number, width: number
   const { manifest, task, fields, colour, record } = view;
   const blank = manifest.fields[field]?.blank ?? 0;
   const value = task?.values[blank] ?? '';
-  const isWrong = value !== '' && (fields[field]?.isBroken || record.state === 'refused');
+  const isRefused = record.state === 'refused' && (task?.dryRun?.culprit?.blank ?? blank) === blank;
+  const isWrong = value !== '' && (fields[field]?.isBroken || isRefused);
   const stroke = isWrong ? TONES.bad : colour;
   return row(
     { padding: 2, paint: surface(GROUND, { stroke, strokeWidth: isWrong ? 2.5 : 1.6 }) },
@@ -79,7 +80,8 @@ function rowBox(view: ManifestView, one: ManifestRow, size: number, width: numbe
   const ink = one.isContinued ? inkOf(colour) : field === undefined ? QUIET : INK;
   addText(before, ink, one.field !== undefined, advance * Math.min(isInput ? 7 : value.length, 7));
   if (isInput && field !== undefined) {
-    const columns = Math.max(BLANK_COLUMNS, Math.ceil((written.length + 2) / 6) * 6);
+    const columns =
+      written.length + 2 <= BLANK_COLUMNS ? BLANK_COLUMNS : Math.ceil((written.length + 2) / 6) * 6;
     add(blankBox(view, field, size, Math.min(free, columns * advance + 12)));
   } else addText(value, inkOf(colour), true);
   addText(after, QUIET, false);

@@ -18,6 +18,8 @@ export interface Layout {
   readonly apply: Rect | undefined;
   readonly etcd: Rect;
   readonly record: Rect;
+  /** For a Service's EndpointSlice, if there is room. */
+  readonly slice?: Rect | undefined;
   /** The middle of each line of the record, and the field that it has. The first is its title. */
   readonly lines: readonly { readonly y: number; readonly field: number | undefined }[];
   readonly apiserver: Rect;
@@ -67,15 +69,15 @@ function commandOf(view: ManifestView, size: number, width: number) {
   });
 }
 
-function belowHeightOf(
-  { task, pods, bond, endpointCount }: ManifestView,
-  size: number,
-  room: number,
-): number {
+function belowHeightOf({ task, pods, bond }: ManifestView, size: number, room: number): number {
   if (task?.checks.length) return task.checks.length * size * 1.3 + 20;
-  const hasActors = endpointCount > 0 || (bond === 'owns' && pods.length > 0);
+  const hasActors = bond === 'owns' && pods.length > 0;
   return hasActors && room > 400 ? size * 2.4 + 22 : 0;
 }
+
+/** A task's checks take its room. */
+const sliceHeightOf = ({ slice, task }: ManifestView, size: number, room: number): number =>
+  slice && !task?.checks.length && room > 400 ? size * 3.4 : 0;
 
 function columnsIn({ x, width }: Rect, { nodes, bond }: ManifestView) {
   const shares = nodes.length === 0 ? [0.43, 0.05, 0.43, 0] : [0.335, 0.03, 0.34, 0.04];
@@ -96,12 +98,13 @@ function wideLayout({ area }: Sketch, view: ManifestView): Layout {
   const commandHeight = commandAt(0, 0).command.height;
   const belowHeight = belowHeightOf(view, size, area.height);
   const footHeight = arrow + Math.max(serverHeight + belowHeight, (serverHeight + commandHeight) / 2 + 6);
-  const room = area.height - headHeight - footHeight - 22;
+  const sliceHeight = sliceHeightOf(view, size, area.height);
+  const room = area.height - headHeight - footHeight - sliceHeight - 22;
   const rows = rowsUpTo(view.manifest.rows, Math.floor(room / Math.max(PITCH.min, size * 1.5)));
   // The record's title needs a line above its first field.
   const lines = [...(rows[0] && ownFieldOf(rows[0]) !== undefined ? [undefined] : []), ...rows];
   const pitch = Math.max(PITCH.min, Math.min(PITCH.max, size * 2, room / lines.length));
-  const etcdHeight = headHeight + pitch * lines.length + 22;
+  const etcdHeight = headHeight + pitch * lines.length + sliceHeight + 22;
   const height = etcdHeight + footHeight;
   const top = area.y + Math.max(0, area.height - height) / 2;
   const yOf = (i: number) => top + headHeight + 4 + pitch * (i + 0.5);
@@ -119,6 +122,10 @@ function wideLayout({ area }: Sketch, view: ManifestView): Layout {
     ...placed,
     etcd,
     record: rect(etcd.x + 10, top + headHeight, etcd.width - 20, pitch * lines.length + 13),
+    slice:
+      sliceHeight > 0
+        ? rect(etcd.x + 10, bottomOf(etcd) - sliceHeight - 1, etcd.width - 20, sliceHeight - 8)
+        : undefined,
     lines: lines.map((one, i) => ({ y: yOf(i), field: one && ownFieldOf(one) })),
     apiserver,
     below: rect(etcd.x, bottomOf(apiserver), etcd.width + checksOverhang, belowHeight),

@@ -28,8 +28,11 @@ interface Room {
   readonly size: number;
   /** Inside a node. */
   readonly width: number;
-  /** `tall` has the Pod's name above its label and detail, `line` has no name, and `stacked` has one below the other. */
-  readonly form: 'tall' | 'line' | 'stacked';
+  /**
+   * `tall` has the Pod's name above its label and detail, and `listed` its address in the EndpointSlice.
+   * `line` has neither, and `stacked` has the label above the detail.
+   */
+  readonly form: 'tall' | 'listed' | 'line' | 'stacked';
   /** The extra height of each Pod. */
   readonly spare: number;
 }
@@ -79,6 +82,9 @@ function nameBox({ key }: ShownPod, kind: Box, size: number, width: number, ink:
   return row({ gap: 6 }, kind, fittedCode(elide(key.split('/').at(-1) ?? '', letters), size, room, ink));
 }
 
+const hasAddressLine = ({ address }: ShownPod, { slice }: ManifestView, { form }: Room): boolean =>
+  form === 'listed' && slice?.addresses.includes(address) === true;
+
 function podLines(
   pod: ShownPod,
   view: ManifestView,
@@ -93,12 +99,17 @@ function podLines(
   if (form === 'tall')
     return [
       nameBox(pod, kind, size, width, ink),
+      pod.request !== '' && row({}, detailBox({ ...pod, detail: pod.request }, view, size, width)),
       (label || detail) && row({ gap: 6 }, label, label && SPACER, detail),
     ];
   if (!label) return [row({ gap: 6 }, nameBox(pod, kind, size, free, ink), SPACER, detail)];
   const port = view.bond === 'selects' && detail && word(view.t('manifest-step.port'), smaller(size), ink);
   const rest = free - label.width - (port ? port.width + 6 : 0);
-  return [row({ gap: 6 }, label, rest >= kind.width && kind, SPACER, rest >= 0 && port, detail)];
+  const isListed = hasAddressLine(pod, view, room);
+  return [
+    isListed && row({ gap: 6 }, kind, fittedCode(pod.address, size, width - kind.width - 6, ink)),
+    row({ gap: 6 }, label, !isListed && rest >= kind.width && kind, SPACER, rest >= 0 && port, detail),
+  ];
 }
 
 function podBox(pod: ShownPod, view: ManifestView, room: Room): Box {
@@ -112,7 +123,7 @@ function podBox(pod: ShownPod, view: ManifestView, room: Room): Box {
     {
       target: podTarget(pod.key, [pod.label, pod.detail].filter(Boolean).join(', ')),
       padding: [(isStacked ? 3 : size * 0.3) + spare / 2, padding],
-      gap: isStacked ? 2 : size * 0.4,
+      gap: isStacked || form === 'listed' ? 2 : size * 0.4,
       align: isStacked ? 'centre' : 'stretch',
       ...(view.bond === 'owns' && { cue: spansOf(view).pods[1] }),
     },
@@ -213,6 +224,7 @@ export function drawNodes(sketch: Sketch, view: ManifestView, layout: Layout): v
     ? folding.flatMap((one) => [{ ...one, spare: layout.size }, one])
     : [
         ...(view.bond === 'selects' ? [] : roomy('tall', [2.8, 2.2, 1.6, 0.8, 0])),
+        ...(layout.slice ? roomy('listed', [0.6, 0.3, 0, -0.2]) : []),
         ...roomy('line', [1.2, 0.9, 0.6, 0.3]),
         ...folding,
       ];

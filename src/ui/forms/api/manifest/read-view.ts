@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Labels } from '../../../../kube/notation/labels.ts';
 import { isSystemObject, isWorkload } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import type { EndpointSlice } from '../../../../kube/types/service.ts';
 import type { StepManifest, TaskState } from '../../../../protocol/step-manifest.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { shortImage, shortLabels } from '../../../story/poses/names.ts';
@@ -20,6 +21,9 @@ export interface ShownPod extends FormPod {
   readonly label: string;
   /** Its own value of a chosen field, or the ports that it listens on. */
   readonly detail: string;
+  /** A request that goes with the limit in `detail`, or empty. */
+  readonly request: string;
+  readonly address: string;
   readonly isRelated: boolean;
   /** The selector matches nothing, and this Pod's label comes closest. */
   readonly isNearest: boolean;
@@ -42,8 +46,8 @@ export interface ManifestView {
   readonly pods: readonly ShownPod[];
   /** Empty if the object has nothing to do with Pods. */
   readonly nodes: readonly string[];
-  /** The addresses in a Service's EndpointSlices. */
-  readonly endpointCount: number;
+  /** A Service's first EndpointSlice, with the addresses in all of them. Undefined if there are none. */
+  readonly slice: { readonly key: string; readonly addresses: readonly string[] } | undefined;
 }
 
 const SELECTING_KINDS = new Set(['Service', 'NetworkPolicy', 'PodDisruptionBudget']);
@@ -62,7 +66,7 @@ export function labelOf(labels: Labels | undefined, keys: readonly string[]): st
   return own ?? all.find((label) => !/hash=|uid=/.test(label)) ?? '';
 }
 
-function podsOf(reading: Reading, view: Omit<ManifestView, 'pods' | 'nodes' | 'endpointCount'>): ShownPod[] {
+function podsOf(reading: Reading, view: Omit<ManifestView, 'pods' | 'nodes' | 'slice'>): ShownPod[] {
   const { cluster, trace, us } = reading;
   const { record, fields, bond, manifest } = view;
   const tags = fields.filter(({ look }) => look === 'selector' || look === 'label');
@@ -72,6 +76,7 @@ function podsOf(reading: Reading, view: Omit<ManifestView, 'pods' | 'nodes' | 'e
   const port = bond === 'selects' && fields.find(({ look }) => look === 'port');
   const image = manifest.fields.find((_, i) => fields[i]?.look === 'image')?.path;
   const setting = manifest.fields.findLast(({ path }) => path.join('.').includes('template.spec.'))?.path;
+  const request = manifest.fields.find(({ path }) => path !== setting && path.includes('requests'))?.path;
   const detailOf = (key: string, pod: Pod): string => {
     const { spec } = pod;
     if (port) return listeningPortsAt(trace, us)(key)?.join(',') ?? '';
@@ -96,6 +101,8 @@ function podsOf(reading: Reading, view: Omit<ManifestView, 'pods' | 'nodes' | 'e
       node: pod.spec.nodeName ?? '',
       label: tags.length > 0 || bond === 'selects' ? labelOf(pod.metadata.labels, keys) : '',
       detail: detailOf(key, pod),
+      request: request && setting?.includes('limits') ? podSettingOf(pod, request, view.t) : '',
+      address: pod.status?.podIP ?? '',
       isRelated: record.pods.includes(key),
       isNearest:
         nearest.length > 0 && nearest.every(([name, value]) => pod.metadata.labels?.[name] === value),
@@ -105,11 +112,15 @@ function podsOf(reading: Reading, view: Omit<ManifestView, 'pods' | 'nodes' | 'e
     }));
 }
 
-function endpointCountOf({ cluster }: Reading, { object, state }: ManifestRecord): number {
-  if (object?.kind !== 'Service' || state !== 'stored') return 0;
-  return cluster
-    .dependentsOf(object)
-    .flatMap((slice) => (slice.object['endpoints'] as readonly unknown[] | null) ?? []).length;
+function sliceOf({ cluster }: Reading, { object, state }: ManifestRecord): ManifestView['slice'] {
+  if (object?.kind !== 'Service' || state !== 'stored') return undefined;
+  const slices = cluster.dependentsOf(object).filter((one) => one.object.kind === 'EndpointSlice');
+  const addresses = slices
+    .flatMap((one) => (one.object as EndpointSlice).endpoints ?? [])
+    .flatMap((one) => one.addresses.slice(0, 1));
+  return slices[0] && addresses.length > 0
+    ? { key: slices[0].key, addresses: addresses.toSorted() }
+    : undefined;
 }
 
 /** For a manifest that the lesson only shows, because a command such as `kubectl create` made its object. */
@@ -151,5 +162,5 @@ export function readView(reading: Reading): ManifestView | undefined {
   const pods = kind === 'HorizontalPodAutoscaler' ? [] : podsOf(reading, view);
   const nodes =
     pods.length === 0 && bond === 'uses' ? [] : [...workersOf(reading), ...pods.map(({ node }) => node)];
-  return { ...view, pods, nodes: [...new Set(nodes)], endpointCount: endpointCountOf(reading, record) };
+  return { ...view, pods, nodes: [...new Set(nodes)], slice: sliceOf(reading, record) };
 }

@@ -27,6 +27,7 @@ import type { FieldValue } from './field-values.ts';
 import { CARD_PADDING, LANE_WIDTH, type Layout, ownFieldOf } from './layout.ts';
 import { chip, type ChipSize, fittedCode, placerIn, smaller, tag } from './pieces.ts';
 import type { ManifestView } from './read-view.ts';
+import { drawSlice } from './slice-card.ts';
 import { spansOf } from './timing.ts';
 
 const SLOTS_MAX = 6;
@@ -329,4 +330,5 @@ export function drawRecord(sketch: Sketch, view: ManifestView, layout: Layout): 
   );
   placerIn(sketch, recordId(key))('manifest:title', title, point(record.x + CARD_PADDING, lines[0]?.y ?? 0));
   drawFields(sketch, view, layout);
+  drawSlice(sketch, view, layout);
 }

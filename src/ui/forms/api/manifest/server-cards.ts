@@ -89,11 +89,7 @@ function drawChecks(sketch: Sketch, { task, t }: ManifestView, { below, size }: 
 
 type Actor = readonly [id: 'controllers' | 'scheduler', name: string, deed: string];
 
-function actorsOf({ pods, record, endpointCount, t }: ManifestView): readonly Actor[] {
-  if (endpointCount > 0)
-    return [
-      ['controllers', t('manifest-step.sliceController'), t('manifest-step.listed', { n: endpointCount })],
-    ];
+function actorsOf({ pods, record, t }: ManifestView): readonly Actor[] {
   const n = pods.filter(({ node }) => node !== '').length;
   const scheduler: Actor = ['scheduler', t('manifest-step.scheduler'), t('manifest-step.placed', { n })];
   if (record.key.startsWith('pods/')) return [];

@@ -2,7 +2,8 @@
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import { PENDING } from '../../../../protocol/request-outcome.ts';
-import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
+import { type Box, type Child, column, row, SPACER, text } from '../../../diagram/box.ts';
+import { elide } from '../../../diagram/measure-text.ts';
 import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
 import {
   bold,
@@ -21,6 +22,7 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { nodeTitle } from '../../../shapes/things/node.ts';
+import { blockLook } from '../../../shapes/things/pod.ts';
 import { outcomeMark } from '../../parts/marks.ts';
 import { panel, standsFor } from '../../parts/panels.ts';
 import { morePods, podBlock } from '../../parts/pods.ts';
@@ -29,6 +31,7 @@ import type { Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { readyEndpointsOf } from './entrance.ts';
 import type { Plan } from './plan.ts';
+import type { Replacement } from './replacement.ts';
 import type { NodeRow, Slot } from './rows.ts';
 
 export interface Picture extends Plan {
@@ -38,6 +41,7 @@ export interface Picture extends Plan {
   readonly colour: string;
   /** The address of the load balancer that is drawn, or empty. */
   readonly externalIp: string;
+  readonly replacement: Replacement | undefined;
 }
 
 /** The counts appear once the requests have arrived. */
@@ -65,10 +69,16 @@ function pileBox({ rows, colour }: Picture, { served }: Slot, { scale, isNarrow 
   );
 }
 
-function slotBox({ reading: { t } }: Picture, { id, pods, pod, address }: Slot, scale: Scale): Child {
+function slotBox({ reading: { t } }: Picture, { id, pods, pod, address, isGone }: Slot, scale: Scale): Child {
   if (pod === undefined) return morePods(pods, scale, t, { id });
   const name = pod.name.startsWith(pod.app) ? pod.name : `${pod.app}-${pod.name}`;
-  return podBlock({ ...pod, name, isSubject: false }, scale, address, { padding: [3, scale.padding * 0.7] });
+  const padding = [3, scale.padding * 0.7] as const;
+  if (!isGone) return podBlock({ ...pod, name, isSubject: false }, scale, address, { padding });
+  return centred(
+    { id, padding, height: scale.subject * 2.6, paint: blockLook(pod, QUIET).paint },
+    code(elide(name, scale.lettersMax / 2), scale.subject, 'var(--t2)'),
+    text(address, { size: scale.label, colour: inkOf(TONES.bad), isBold: true, isStruck: true }),
+  );
 }
 
 const nodeAddressOf = ({ reading }: Picture, name: string): string =>

@@ -6,7 +6,7 @@ export const declaration = declareForm({
   summary: "[The paths from the clients](lesson-topics.md#entrances) to a Service's Pods",
   appliesTo: ['stream', 'types', 'addresses'],
   alsoDraws: 'A Service, Pods, nodes',
-  options: ['hide:outcome'],
+  options: ['hide:outcome', 'with:replaced'],
   conclusions: ['hide:outcome'],
   isUnlisted: true,
 });

@@ -1,6 +1,6 @@
 /** How requests reach a Service's Pods: through its ClusterIP, a node port or a load balancer. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
-import { bottomOf, centreOf, lerpPoint, type Point, point } from '../../../diagram/geometry.ts';
+import { bottomOf, centreOf, lerpPoint, type Point, point, rightOf } from '../../../diagram/geometry.ts';
 import { balancerTargetsAt } from '../../../cluster-model/traffic/cloud-balancer.ts';
 import { spanOf } from '../../../shapes/timing.ts';
 import {
@@ -14,10 +14,11 @@ import {
   surface,
   TONES,
 } from '../../../shapes/basics.ts';
+import { podId } from '../../../shapes/things/pod.ts';
 import { specOf } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
 import { connect } from '../../parts/connect.ts';
-import { envelope, statusBox } from '../../parts/marks.ts';
+import { envelope, ON_AMBER, statusBox } from '../../parts/marks.ts';
 import { PACKET_COLOUR } from '../../parts/traffic.ts';
 import { declaration } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
@@ -27,7 +28,8 @@ import { isStacked, placeBoxes } from './layout.ts';
 import type { Stop, TracedRequest } from '../outcomes.ts';
 import { type Path, Paths } from './paths.ts';
 import { planOf } from './plan.ts';
-import { rowsOf } from './rows.ts';
+import { replacementOf } from './replacement.ts';
+import { GONE_ID, rowsOf, withReplaced } from './rows.ts';
 
 const PACKETS_MAX = 14;
 
@@ -111,7 +113,9 @@ function callerOf(
   isWanted: (key: string) => boolean = () => true,
 ): Stop | undefined {
   return rows
-    .flatMap(({ name, slots }) => slots.flatMap(({ pod }) => (pod ? { node: name, pod: pod.key } : [])))
+    .flatMap(({ name, slots }) =>
+      slots.flatMap(({ pod, isGone }) => (pod && !isGone ? { node: name, pod: pod.key } : [])),
+    )
     .find(({ pod }) => isWanted(pod) && endpoints.every((one) => one.pod !== pod));
 }
 
@@ -145,12 +149,57 @@ function drawFixedWires(stage: Stage): void {
 /** Without a Service, the clients would have to know each Pod's address. */
 function drawPodCalls(stage: Stage): void {
   const { rows, reading } = stage.picture;
-  for (const { pod } of rows.flatMap(({ slots }) => slots)) {
-    if (!pod || !reading.subjects.includes(pod.key)) continue;
+  for (const { pod, isGone } of rows.flatMap(({ slots }) => slots)) {
+    if (!pod || isGone || !reading.subjects.includes(pod.key)) continue;
     const end = stage.paths.podOf({ node: '', pod: pod.key });
-    const at = point(end.x + stage.sketch.scale.subject * 4, end.y);
+    const at = point(
+      end.x + stage.sketch.scale.subject * (stage.picture.replacement && !isStacked(stage.sketch) ? 8 : 4),
+      end.y,
+    );
     drawQuestion(stage, stage.paths.direct(end), `asks:${pod.key}`, at);
   }
+}
+
+/** The Pod's address has changed, and the Service's has not. */
+function drawReplacement({ sketch, picture, paths }: Stage): void {
+  const {
+    replacement,
+    service,
+    rows,
+    reading: { t },
+  } = picture;
+  const [old, next] = [GONE_ID, podId(replacement?.by ?? '')].map(
+    (id) => sketch.items.find((item) => item.id === id)?.rect,
+  );
+  if (!old || !next || isStacked(sketch)) return;
+  const { label, subject } = sketch.scale;
+  const tag = (content: string) =>
+    centred(
+      { padding: [1, 7], cue: 0.6, paint: surface('var(--barrier)', { radius: label }) },
+      bold(content, label, ON_AMBER),
+    );
+  const [from, to] = [centreOf(old).y, centreOf(next).y];
+  const deleted = statusBox({ text: t('entrance.deleted'), tone: 'bad' }, sketch.scale);
+  sketch.label('replaced:old', deleted, point(rightOf(old) + (service ? 4 : subject), from), ANCHORS.left);
+  sketch.label('replaced:new', tag(t('entrance.newIp')), point(rightOf(next) + subject, to + 6), [0, 0]);
+  if (service) {
+    const node = rows.find(({ slots }) => slots.some(({ pod }) => pod?.key === replacement?.by))?.name ?? '';
+    const rules = sketch.rectOf(`rules:${paths.rowOf(node)}`);
+    return sketch.label(
+      'replaced:same',
+      tag(t('entrance.sameIp')),
+      point(centreOf(rules).x, bottomOf(rules)),
+    );
+  }
+  const x = Math.min(old.x, next.x) - subject * 1.4;
+  const way = [point(old.x, from), point(x, from), point(x, to), point(next.x, to)];
+  sketch.wire('replaced', way, { colour: INK, width: 2.5, hasArrow: true });
+  sketch.label(
+    'replaced',
+    bold(t('entrance.replaced'), subject),
+    point(x - 8, (from + to) / 2),
+    ANCHORS.right,
+  );
 }
 
 /** Without a node port, the clients outside get nowhere. */
@@ -186,7 +235,9 @@ function drawAddresses(stage: Stage): void {
       });
   }
   if (externalIp !== '') {
-    const direct = paths.direct(paths.portOf(nodes[0]));
+    // The way to a node in the middle would have to bend around the load balancer.
+    const outer = rows[0]?.isOff ? (nodes.at(-1) ?? '') : nodes[0];
+    const direct = paths.direct(paths.portOf(outer));
     const at = isStacked(sketch) ? lerpPoint(direct[0] as Point, middleOf(direct), 0.3) : middleOf(direct);
     const verb = reading.t('entrance.nodePort');
     const balancer = sketch.rectOf('balancer');
@@ -212,13 +263,30 @@ function drawAddresses(stage: Stage): void {
     });
 }
 
+function drawReply({ sketch, picture }: Stage, { entry, outcome, failedAt }: TracedRequest): void {
+  if (failedAt || isStacked(sketch)) return;
+  const text =
+    outcome === '200' ? '200 OK' : /^\d+$/.test(outcome) ? outcome : picture.reading.t('entrance.connected');
+  const reply = { ...statusBox({ text, tone: 'good' }, sketch.scale), cue: 0.85 };
+  const caller = sketch.items.find(({ id }) => id === (entry.pod === '' ? 'users' : podId(entry.pod)))?.rect;
+  if (caller === undefined) return;
+  if (entry.pod === '')
+    sketch.label('reply', reply, point(centreOf(caller).x, bottomOf(caller) + 6), ANCHORS.top);
+  else sketch.label('reply', reply, point(caller.x - 6, caller.y), [1, 0]);
+}
+
 function drawFollowed(stage: Stage, request: TracedRequest): void {
   const { sketch, picture, paths } = stage;
   const { entry, end } = request;
   const { t } = picture.reading;
   const [from, to] = [paths.nodeOf(entry.node), paths.podOf(end)];
-  const edge = to.y < from.y ? from.y - sketch.scale.gap : bottomOf(from) + sketch.scale.gap;
+  const edge =
+    to.y < from.y
+      ? from.y - sketch.scale.gap * (entry.pod === '' ? 1 : 5)
+      : bottomOf(from) + sketch.scale.gap;
   const inbound = paths.inbound(entry.node);
+  // A long verb stays clear of the ClusterIP's outline.
+  const overhang = bold(t('entrance.forward'), sketch.scale.subject).width / 2 - sketch.scale.subject * 0.8;
   const trails: Trail[] = [];
   if (entry.pod !== '') trails.push(callTrail(stage, 'request:call', entry));
   else if (picture.balancer === '')
@@ -233,9 +301,9 @@ function drawFollowed(stage: Stage, request: TracedRequest): void {
   if (paths.isForwarded(request))
     trails.push([
       'request:forward',
-      paths.forward(entry.node, end),
+      paths.onward(request),
       t('entrance.forward'),
-      point(paths.laneX, edge),
+      point(paths.laneX - (isStacked(sketch) ? 0 : Math.max(0, overhang)), edge),
     ]);
   drawTrails(stage, trails);
   sketch.send(
@@ -244,14 +312,7 @@ function drawFollowed(stage: Stage, request: TracedRequest): void {
     spanOf(0, 1),
   );
   drawFailure(stage, request);
-  const caller = sketch.items.find(({ target }) => target?.id === entry.pod)?.rect;
-  if (caller && request.outcome === '200' && !isStacked(sketch))
-    sketch.label(
-      'reply',
-      { ...statusBox({ text: '200 OK', tone: 'good' }, sketch.scale), cue: 0.85 },
-      point(caller.x - 6, caller.y),
-      [1, 0],
-    );
+  drawReply(stage, request);
 }
 
 /** A path is as wide as its share of the requests. */
@@ -300,7 +361,12 @@ function drawAskedCall(stage: Stage): void {
 export const entranceForm = defineForm(declaration, (reading) => {
   const plan = planOf(reading);
   const { service, endpoints, hasTypes, hasAddresses, followed } = plan;
-  const rows = rowsOf(reading, plan);
+  const present = rowsOf(reading, plan);
+  const replacement = replacementOf(
+    reading,
+    present.flatMap(({ slots }) => slots.flatMap(({ pod }) => pod?.key ?? [])),
+  );
+  const rows = replacement ? withReplaced(reading, present, replacement) : present;
   if (rows.length === 0) return undefined;
   const coloured =
     reading.cluster.get(endpoints[0]?.pod ?? plan.stream[0]?.end.pod ?? '') ??
@@ -309,6 +375,7 @@ export const entranceForm = defineForm(declaration, (reading) => {
     ...plan,
     reading,
     rows,
+    replacement,
     colour: coloured ? reading.cluster.colourOf(coloured) : QUIET,
     externalIp: plan.balancer || ((hasTypes || hasAddresses ? service?.balancers[0] : '') ?? ''),
   };
@@ -321,5 +388,6 @@ export const entranceForm = defineForm(declaration, (reading) => {
     else if (hasAddresses) drawAddresses(stage);
     else if (followed) drawFollowed(stage, followed);
     else drawStream(stage);
+    drawReplacement(stage);
   };
 });

@@ -180,7 +180,8 @@ export function placeBoxes(sketch: Sketch, picture: Picture): void {
   const { scale } = sketch;
   const { rows, service, nodePort } = picture;
   const contents = rows.map((one) => nodeContent(picture, one, sketch));
-  const width = widest(contents) * (isBare(picture) && !sketch.isNarrow ? 1.4 : 1);
+  const width =
+    widest(contents) * (isBare(picture) && !sketch.isNarrow ? (picture.replacement ? 1.8 : 1.4) : 1);
   const height = Math.max(
     ...contents.map((one) => one.height),
     ...rows.map((one) => rulesBox(picture, one, scale).height),

@@ -109,7 +109,21 @@ export class Paths {
   }
 
   forward(node: string, to: Stop): Path {
-    return via(leftEnd(this.#sketch.rectOf(`rules:${this.rowOf(node)}`)), this.laneX, this.podOf(to));
+    const [start, end] = [leftEnd(this.#sketch.rectOf(`rules:${this.rowOf(node)}`)), this.podOf(to)];
+    // A step of a few pixels would look like a kink.
+    const levels = this.#picture.rows.flatMap(({ slots }) =>
+      slots.map(({ id }) => centreOf(this.#sketch.rectOf(id)).y),
+    );
+    const y = levels.find((level) => Math.abs(level - start.y) < 10) ?? start.y;
+    return via(point(start.x, y), this.laneX, end);
+  }
+
+  /** On its way up, a Pod's own request leaves the rules at their top, so that it does not cross the call. */
+  onward({ entry, end }: TracedRequest): Path {
+    const [rules, to] = [this.#sketch.rectOf(`rules:${this.rowOf(entry.node)}`), this.podOf(end)];
+    if (entry.pod === '' || to.y > this.nodeOf(entry.node).y) return this.forward(entry.node, end);
+    const start = point(rules.x + this.#sketch.scale.subject, rules.y);
+    return [start, ...via(point(start.x, rules.y - this.#sketch.scale.subject * 0.7), this.laneX, to)];
   }
 
   /** It has got past the rules of the node that it entered. */
@@ -118,14 +132,14 @@ export class Paths {
   }
 
   whole(request: TracedRequest): Path {
-    const { entry, end } = request;
+    const { entry } = request;
     const outside = () => [
       ...(this.#picture.balancer === '' ? [] : this.toBalancer()),
       ...this.inbound(entry.node),
     ];
     return [
       ...(entry.pod === '' ? outside() : this.call(entry)),
-      ...(this.isForwarded(request) ? this.forward(entry.node, end) : []),
+      ...(this.isForwarded(request) ? this.onward(request) : []),
     ];
   }
 }

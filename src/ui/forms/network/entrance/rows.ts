@@ -9,6 +9,7 @@ import { type FormPod, formPodOf } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
 import { isServed } from '../outcomes.ts';
 import type { Plan } from './plan.ts';
+import type { Replacement } from './replacement.ts';
 
 export interface Slot {
   readonly id: string;
@@ -17,6 +18,8 @@ export interface Slot {
   readonly pod: FormPod | undefined;
   readonly address: string;
   readonly served: number;
+  /** Its Pod has been deleted and replaced. */
+  readonly isGone?: boolean;
 }
 
 export interface NodeRow {
@@ -37,6 +40,31 @@ const PODS_MAX = 2;
 function split<T>(all: readonly T[], count: number, rankOf: (one: T) => number): readonly [T[], T[]] {
   const kept = new Set(all.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, count));
   return [all.filter((one) => kept.has(one)), all.filter((one) => !kept.has(one))];
+}
+
+export const GONE_ID = 'replaced-pod';
+
+/** The deleted Pod keeps a place on its node, above its replacement if that is there too. */
+export function withReplaced(
+  reading: Reading,
+  rows: readonly NodeRow[],
+  { old, by }: Replacement,
+): readonly NodeRow[] {
+  const pod: FormPod = { ...formPodOf(old, reading), state: 'off' };
+  const gone: Slot = {
+    id: GONE_ID,
+    pods: [],
+    pod,
+    address: old.status?.podIP ?? '',
+    served: 0,
+    isGone: true,
+  };
+  return rows.map((one) => {
+    if (one.name !== old.spec.nodeName) return one;
+    const slots = one.slots.filter((slot) => slot.pod?.key !== pod.key);
+    const at = slots.findIndex((slot) => slot.pod?.key === by);
+    return { ...one, slots: slots.toSpliced(Math.max(0, at), 0, gone) };
+  });
 }
 
 export function rowsOf(reading: Reading, plan: Plan): readonly NodeRow[] {

@@ -1,18 +1,11 @@
 /** A gauge for each container on a node, against its request and limit, and one for the node. */
-import { keyOf } from '../../../../kube/json/value.ts';
-import { quantityError, valueOf } from '../../../../kube/notation/quantity.ts';
 import { EVICTION_MEMORY_IN_BYTES } from '../../../../kube/pods/node-resources.ts';
-import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
-import { isSystemObject } from '../../../../kube/relations/app.ts';
-import { appOf } from '../../../../kube/relations/app.ts';
-import type { Container, Pod } from '../../../../kube/types/pod.ts';
-import type { KubeletDetail, ViewState } from '../../../../protocol/view-state.ts';
+import type { KubeletDetail } from '../../../../protocol/view-state.ts';
 import { type Box, type Child, row, SPACER } from '../../../diagram/box.ts';
 import type { Surface } from '../../../diagram/frame.ts';
 import {
   bottomOf,
   centreOf,
-  clamp,
   overlaps,
   point,
   type Rect,
@@ -22,7 +15,6 @@ import {
 } from '../../../diagram/geometry.ts';
 import { elide, wrapText } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import {
   bold,
@@ -37,153 +29,24 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
-import { statusField } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
 import { keep } from '../../parts/fold.ts';
 import { outcomeMark, statusBox } from '../../parts/marks.ts';
 import { panel, standsFor } from '../../parts/panels.ts';
-import {
-  activeContainersOf,
-  containerRowOf,
-  containersOf,
-  podOnNode,
-  type PodOnNode,
-} from '../../parts/pod-on-node.ts';
-import { type FormPod, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
-import { declaration, type Reading } from './declaration.ts';
+import { morePods, podBlock } from '../../parts/pods.ts';
+import { declaration } from './declaration.ts';
 import { drawGrowth, drawLevel, drawTank, drawThreshold } from '../../parts/gauge.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+import { type Gauge, gaugesOf, PLANNED, plannedOf } from './read-gauges.ts';
 
 const GAUGES_MAX = 4;
-const PEAK_SPAN_IN_US = 600_000_000;
 const LABEL_HEIGHT = 20;
 const MIB = 2 ** 20;
-const PLANNED = 'planned';
 
-/** Amounts are in bytes, and 0 if they are not set. */
-interface Gauge {
-  readonly id: string;
-  readonly pod: FormPod;
-  /** The container's name if the Pod has several, and otherwise the Pod's status. */
-  readonly note: string;
-  readonly used: number;
-  /** What it is going to allocate, if its command says so. For an evicted Pod, what it used at most. */
-  readonly demand: number;
-  readonly request: number;
-  readonly limit: number;
-  readonly restarts?: number;
-  /** The length of each CrashLoopBackOff so far, in seconds. */
-  readonly waits?: readonly number[];
-  /** The share of the last one that has passed. */
-  readonly waitShare?: number;
-  readonly exit?: { readonly code: number } | undefined;
-  readonly qosClass?: string | undefined;
-  readonly end?: 'OOMKilled' | 'Evicted' | undefined;
-}
-
-const amountText = (bytes: number): string =>
-  bytes >= 1024 * MIB ? `${Math.round(bytes / MIB / 102.4) / 10} GiB` : `${Math.round(bytes / MIB)} MiB`;
-
-function demandOf({ command = [], args = [] }: Container): number {
-  const [, amount, unit] = /--vm-bytes[ =](\d+)([KMG])/.exec([...command, ...args].join(' ')) ?? [];
-  return amount ? valueOf(`${amount}${unit}i`) : 0;
-}
-
-function noteOf({ pod, main }: PodOnNode): string {
-  if (containersOf(pod).length > 1) return main.name;
-  const status = pod.status?.reason === 'Evicted' ? 'Failed' : (statusField(pod)?.value ?? '');
-  // A random suffix alone does not say which app a healthy Pod belongs to.
-  return status === 'Running' && pod.metadata.generateName !== undefined ? appOf(pod).name : status;
-}
-
-function isOomKilled(container: ReturnType<typeof containerRowOf>): boolean {
-  return container?.state !== 'Running' && container?.exit?.reason === 'OOMKilled';
-}
-
-function waitsOf({ samples, main }: PodOnNode, us: number): Pick<Gauge, 'waits' | 'waitShare'> {
-  const rows = samples.map(({ row: pod }) => pod.containers.find(({ name }) => name === main.name));
-  const { backoffInUs, backoffUntilUs = 0 } = rows.findLast((one) => one?.backoffInUs) ?? {};
-  if (!backoffInUs) return {};
-  const byRestart = new Map(
-    rows.flatMap((one) => (one?.backoffInUs ? [[one.restarts, one.backoffInUs] as const] : [])),
-  );
-  return {
-    waits: [...byRestart.values()].map((length) => Math.round(length / SECOND_IN_US)),
-    waitShare: clamp(1 - (backoffUntilUs - us) / backoffInUs, 0, 1),
-  };
-}
-
-function gaugeOf(reading: Reading, own: PodOnNode): Gauge {
-  const [{ trace, us }, { pod, main, runtime }] = [reading, own];
-  const container = containerRowOf(own);
-  const { exit, restarts = 0 } = container ?? {};
-  const [request = 0, limit = 0] = [main.resources?.requests, main.resources?.limits].map((amounts) =>
-    valueOf(amounts?.['memory']),
-  );
-  const isEvicted = pod.status?.reason === 'Evicted';
-  const usageOf = (viewState: ViewState | undefined) =>
-    viewStateDetailOf(viewState, 'runtime')?.containers.find(
-      (one) => one.pod === keyOf(pod) && one.name === main.name && one.memoryInBytes > 0,
-    )?.memoryInBytes ?? 0;
-  const wanted = usageOf(trace.viewStateAt(runtime, us));
-  const peak = () =>
-    Math.max(
-      0,
-      ...[...trace.viewStatesFrom(runtime, us - PEAK_SPAN_IN_US)].map(({ atUs, viewState }) =>
-        atUs <= us ? usageOf(viewState) : 0,
-      ),
-    );
-  const isKilled = isOomKilled(container) || (limit > 0 && wanted > limit);
-  return {
-    id: `${keyOf(pod)}/${main.name}`,
-    pod: { ...formPodOf(pod, reading), ...(isKilled && { state: 'failing' }) },
-    note: noteOf(own),
-    used: Math.min(wanted, limit || wanted),
-    demand: isEvicted ? peak() : demandOf(main),
-    request,
-    limit,
-    restarts,
-    exit,
-    ...waitsOf(own, us),
-    qosClass: pod.status?.qosClass,
-    end: isEvicted ? 'Evicted' : isKilled ? 'OOMKilled' : undefined,
-  };
-}
-
-/** Oldest first. A Pod that has ended holds no memory, and is shown only if memory was the cause. */
-const gaugesOf = (reading: Reading, node: string): readonly Gauge[] =>
-  reading.cluster.index
-    .list<Pod>('pods')
-    .filter(({ object }) => object.spec.nodeName === node && !isSystemObject(object))
-    .flatMap(({ key }) => podOnNode(reading, key) ?? [])
-    .toSorted((a, b) =>
-      (a.pod.metadata.creationTimestamp ?? '').localeCompare(b.pod.metadata.creationTimestamp ?? ''),
-    )
-    .flatMap((own) =>
-      activeContainersOf(own)
-        .map((main) => gaugeOf(reading, { ...own, main }))
-        .filter(({ end }) => end !== undefined || !isPodTerminal(own.pod)),
-    );
-
-/** The Pod that a task is about to create, from `with:next=NAME,NEED,REQUEST,LIMIT`. */
-function plannedOf(reading: Reading): readonly Gauge[] {
-  const { t } = reading;
-  const [name, ...amounts] = reading.setting('with:next')?.split(',') ?? [];
-  if (name === undefined) return [];
-  const [demand = 0, request = 0, limit = 0] = amounts.map((amount) =>
-    quantityError(amount) ? 0 : valueOf(amount),
-  );
-  const pod: FormPod = {
-    key: PLANNED,
-    app: '',
-    name,
-    colour: TONES.warning,
-    state: 'starting',
-    isOutdated: false,
-    isSubject: false,
-  };
-  return [{ id: PLANNED, pod, note: t('form.memory.planned'), used: 0, demand, request, limit }];
-}
+const amountText = (bytes: number, digits = 1): string =>
+  bytes >= 1024 * MIB
+    ? `${Number((bytes / MIB / 1024).toFixed(digits))} GiB`
+    : `${Math.round(bytes / MIB)} MiB`;
 
 const ghostOf = (colour: string): Surface =>
   surface(tint(colour, 0.08), { stroke: colour, strokeWidth: 2, isDashed: true, radius: 7 });
@@ -216,7 +79,7 @@ function restartsBox(
       word(t('form.memory.waited'), scale.label, 'var(--t2)'),
     );
   const card = (...content: readonly Child[]) =>
-    centred({ gap: 2, padding: [2, 6], paint: surface(GROUND, { stroke: TONES.bad }) }, ...content, count);
+    centred({ padding: [4, 8], paint: surface(GROUND, { stroke: TONES.bad }) }, ...content, count);
   const cards = [
     card(ring && row({ gap: 4 }, earlier, earlier && icon('plain', scale.label, INK), ring)),
     card(
@@ -259,7 +122,7 @@ function drawKill(sketch: Sketch, gauge: Gauge, tank: Rect, t: Translate): void 
     point(x, tip),
     ANCHORS.bottom,
   );
-  if (restarts > 0) sketch.label(`restarts:${id}`, card, point(x, bottomOf(tank) - 6), ANCHORS.bottom);
+  if (restarts > 0) sketch.label(`restarts:${id}`, card, point(x, bottomOf(tank) - 4), ANCHORS.bottom);
 }
 
 /** A level that leaves the scale has a gap in it. */
@@ -279,13 +142,17 @@ const endBox = (end: string, { scale, isNarrow }: Sketch, t: Translate): Box =>
     end === 'Evicted' && !isNarrow && bold(t('form.memory.byKubelet'), scale.label, TONES.bad),
   );
 
+function tankOf({ limit }: Gauge, slot: Rect, top: number): Rect {
+  const height = slot.height * Math.min(1, (limit || top) / top);
+  return { ...slot, y: bottomOf(slot) - height, height };
+}
+
 function drawLevels(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Translate): void {
   const { id, pod, used, demand, limit, end } = gauge;
   const { scale } = sketch;
   const yOf = (bytes: number) => bottomOf(slot) - slot.height * Math.min(1, bytes / top);
   const upTo = (bytes: number) => rect(slot.x, yOf(bytes), slot.width, bottomOf(slot) - yOf(bytes));
   const { x } = centreOf(slot);
-  drawTank(sketch, id, limit > 0 ? upTo(limit) : slot);
   if (end === 'OOMKilled' && limit > 0) return drawKill(sketch, gauge, upTo(limit), t);
   const isGhost = end !== undefined || used === 0;
   const bytes = isGhost ? demand : used;
@@ -293,6 +160,8 @@ function drawLevels(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tr
   else if (bytes > 0) sketch.paint(`demand:${id}`, ghostOf(pod.colour), upTo(bytes));
   if (bytes > top) drawBreak(sketch, id, slot);
   const verb = t(end ? 'form.memory.used' : 'form.memory.willNeed');
+  // The edge of a low level would run through the amount.
+  const isLow = !isGhost && upTo(used).height < scale.subject * 1.7;
   sketch.place(
     `used:${id}`,
     centred(
@@ -301,7 +170,39 @@ function drawLevels(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tr
       bytes > 0 && isGhost && word(verb, scale.label, INK),
       bytes > 0 && bold(amountText(bytes), scale.subject),
     ),
-    point(x, bottomOf(slot) - 8),
+    point(x, isLow ? yOf(used) - 2 : bottomOf(slot) - 8),
+    ANCHORS.bottom,
+  );
+}
+
+/** How far the container could grow: to its limit, or off the scale. */
+function drawWorstCase(
+  sketch: Sketch,
+  { id, used, limit }: Gauge,
+  slot: Rect,
+  top: number,
+  t: Translate,
+): void {
+  const { subject, label } = sketch.scale;
+  const yOf = (bytes: number) => bottomOf(slot) - slot.height * Math.min(1, bytes / top);
+  const [y, { x }] = [yOf(limit || top), centreOf(slot)];
+  const area = { ...slot, y, height: Math.max(subject * 3, yOf(used) - y) };
+  const hasNote = limit === 0 && !sketch.isNarrow;
+  drawGrowth(sketch, area, '', 'growth', [hasNote ? label * 3 : 0, subject * 1.4]);
+  if (hasNote) {
+    const note = centred(
+      {},
+      word(t('form.memory.noLimit'), label, INK),
+      bold(t('form.memory.couldFill'), label),
+    );
+    sketch.label(`worst:${id}`, note, point(x, y + 8), ANCHORS.top);
+  }
+  if (limit === 0) return;
+  const verdict = !sketch.isNarrow && bold(t('form.memory.wouldKill'), label, TONES.bad);
+  sketch.label(
+    `worst:${id}`,
+    centred({ gap: 2 }, verdict, outcomeMark(false, subject)),
+    point(x, y + 4),
     ANCHORS.bottom,
   );
 }
@@ -309,23 +210,33 @@ function drawLevels(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tr
 function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Translate): void {
   const { id, pod, note } = gauge;
   const { scale, isNarrow } = sketch;
+  drawTank(sketch, id, tankOf(gauge, slot, top));
+  if (gauge.isSupposed) drawWorstCase(sketch, gauge, slot, top, t);
   drawLevels(sketch, gauge, slot, top, t);
-  if (gauge.request === 0 && gauge.limit === 0 && !isNarrow)
+  if (gauge.request === 0 && gauge.limit === 0 && !isNarrow && !gauge.isSupposed)
     sketch.place(
       `unset:${id}`,
       centred(
         {},
-        bold(gauge.qosClass ?? '', scale.label),
-        ...wrapText(t('form.memory.unset'), { size: scale.label }, slot.width, 2).map((line) =>
-          word(line, scale.label, INK),
-        ),
+        // Any other class comes from CPU settings, which are not shown.
+        gauge.qosClass === 'BestEffort' && bold(gauge.qosClass, scale.label),
+        ...wrapText(
+          t('form.memory.unset'),
+          { size: scale.label },
+          Math.min(slot.width, scale.label * 11.5),
+          2,
+        ).map((line) => word(line, scale.label, INK)),
       ),
       point(centreOf(slot).x, slot.y + scale.subject * 2.4),
       ANCHORS.top,
     );
   const letters = Math.floor(slot.width / (scale.label * 0.6));
+  // A random suffix alone does not say which app a Pod belongs to.
+  const whole = pod.name.startsWith(pod.app) ? pod.name : `${pod.app}-${pod.name}`;
+  const fits = whole.length <= Math.min(scale.lettersMax / 2, (slot.width - 4) / (scale.subject * 0.6));
+  const [name, second] = fits ? [whole, note] : [pod.name, (note === 'Running' && pod.app) || note];
   sketch.fill(
-    podBlock(pod, scale, elide(note, letters), {
+    podBlock({ ...pod, name }, scale, elide(second, letters), {
       id: `pod:${id}`,
       padding: [2, 2],
       ...(id === PLANNED && { target: standsFor(pod.name) }),
@@ -368,6 +279,18 @@ function drawLines(
     }
 }
 
+/** What is left while memory is short, and otherwise what the scheduler has reserved. */
+function nodeNote(gauges: readonly Gauge[], capacity: number, size: number, t: Translate): Box {
+  const sum = (of: (one: Gauge) => number) => gauges.reduce((total, one) => total + of(one), 0);
+  const free = Math.max(0, capacity - sum(({ end, used }) => (end ? 0 : used)));
+  if (free < EVICTION_MEMORY_IN_BYTES)
+    return bold(t('form.memory.free', { amount: amountText(free) }), size, TONES.bad);
+  const amount = amountText(
+    sum(({ id, end, request }) => (id === PLANNED || end === 'Evicted' ? 0 : request)),
+  );
+  return word(t('form.memory.requested', { amount }), size, 'var(--t2)');
+}
+
 function drawNode(
   sketch: Sketch,
   gauges: readonly Gauge[],
@@ -380,15 +303,24 @@ function drawNode(
   drawTank(sketch, 'node', tank);
   let y = bottomOf(tank);
   for (const { id, pod, used, demand, end } of gauges) {
-    const bytes = end === 'Evicted' && kubelet.hasMemoryPressure ? demand : end ? 0 : used;
+    const isGhost = id === PLANNED || (end === 'Evicted' && kubelet.hasMemoryPressure);
+    const bytes = isGhost ? demand : end ? 0 : used;
     const height = Math.min(y - tank.y, (tank.height * bytes) / capacity);
     y -= height;
     sketch.paint(
       `share:${id}`,
-      end ? ghostOf(pod.colour) : surface(tint(pod.colour, 0.55), { radius: 2 }),
+      isGhost ? ghostOf(pod.colour) : surface(tint(pod.colour, 0.55), { radius: 2 }),
       rect(tank.x + 3, y, tank.width - 6, height),
     );
+    if (isGhost && end && height > scale.label * 2)
+      sketch.label(
+        `freed:${id}`,
+        word(t('form.memory.freed'), scale.label, INK),
+        point(centreOf(tank).x, y + height / 2),
+      );
   }
+  if (gauges.some(({ isSupposed, limit }) => isSupposed && limit === 0))
+    drawGrowth(sketch, rect(tank.x + 3, tank.y + 4, tank.width - 6, y - tank.y - 4), '', 'growth:node');
   const thresholdY = tank.y + (tank.height * EVICTION_MEMORY_IN_BYTES) / capacity;
   const { x } = centreOf(tank);
   sketch.wire('eviction', [point(tank.x - 8, thresholdY), point(rightOf(tank) + 8, thresholdY)], {
@@ -408,10 +340,11 @@ function drawNode(
       {},
       bold(t('form.memory.node'), scale.label, INK),
       word(
-        t('form.memory.of', { used: amountText(used), capacity: amountText(capacity) }),
+        t('form.memory.of', { used: amountText(used, 2), capacity: amountText(capacity) }),
         Math.max(13, scale.label - 2),
         'var(--t2)',
       ),
+      nodeNote(gauges, capacity, Math.max(13, scale.label - 2), t),
     ),
     point(x, bottomOf(tank) + scale.gap),
     ANCHORS.top,
@@ -483,6 +416,12 @@ export const memoryForm = defineForm(declaration, (reading) => {
         t('form.memory.growth'),
       );
     if (!isNarrow)
-      drawNode(sketch, all, kubelet, rect(rightOf(area) - nodeWidth * 0.76, y, nodeWidth * 0.44, height), t);
+      drawNode(
+        sketch,
+        [...all, ...planned],
+        kubelet,
+        rect(rightOf(area) - nodeWidth * 0.76, y, nodeWidth * 0.44, height),
+        t,
+      );
   };
 });

@@ -9,7 +9,7 @@ import type { Translate } from '../../../kit/i18n.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { podHistories, pickPod } from '../../../trace/kubelet/pod-history.ts';
 import { type ProbeTick, probeTicks } from '../../../trace/kubelet/probe-ticks.ts';
-import { clientsAt, responsesOfPod } from '../../../trace/traffic/responses.ts';
+import { clientsAt, isSending, responsesOfPod } from '../../../trace/traffic/responses.ts';
 import { endpointsAt, serviceView } from '../../../trace/traffic/services.ts';
 import {
   bold,
@@ -423,11 +423,9 @@ function drawStream(sketch: Sketch, { pod, isEndpoint, ok, failed }: Row, t: Tra
   const points = [point(rule.x, centreOf(rule).y), point(bendX, centreOf(rule).y), point(bendX, end.y), end];
   const [id, colour] = [`stream:${pod.key}`, failed > ok && isEndpoint ? TONES.bad : pod.colour];
   const middle = point((end.x + bendX) / 2 + 8, end.y);
-  sketch.wire(
-    id,
-    points,
-    isEndpoint ? { colour, width: 5, hasArrow: true } : { colour: QUIET, width: 3, isDotted: true },
-  );
+  // Without requests, the path is open but nothing flows.
+  const open = ok + failed > 0 ? { colour, width: 5, hasArrow: true } : { colour, width: 2 };
+  sketch.wire(id, points, isEndpoint ? open : { colour: QUIET, width: 3, isDotted: true });
   if (!isEndpoint)
     sketch.label(
       `${id}:closed`,
@@ -545,7 +543,7 @@ export const probesForm = defineForm(declaration, (reading) => {
   const responses = [...rows, ...others.map((one) => responsesOf(reading, one.key))];
   const total = (kind: 'ok' | 'failed') => responses.reduce((sum, one) => sum + one[kind], 0);
   const failing = reading.has('hide:healthy') ? rows.filter(isFailing) : [];
-  const hasClients = clientsAt(trace, us) !== null;
+  const hasClients = isSending(clientsAt(trace, us)) || total('ok') + total('failed') > 0;
 
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;

@@ -321,16 +321,9 @@ const provisionerBox = (name: string, { scale, isNarrow }: Sketch, t: Translate)
   );
 
 /** The provisioner is above the class, or on a phone below it. It writes through kube-apiserver. */
-function drawProvisioning(
-  sketch: Sketch,
-  [, , volume, storageClass]: readonly Card[],
-  action: Action,
-  t: Translate,
-): void {
+function drawProvisioning(sketch: Sketch, [, , volume]: readonly Card[], action: Action, t: Translate): void {
   if (volume === undefined) return;
   const { isNarrow, scale } = sketch;
-  if (storageClass)
-    connect(sketch, recordId(storageClass.key), 'provisioner', { id: 'names', at: 0.7, isDotted: true });
   const [from, to] = [sketch.rectOf('provisioner'), sketch.rectOf(recordId(volume.key))];
   const [x, { y }] = [
     Math.min(to.x + to.width * (isNarrow ? 0.8 : 0.3), from.x - scale.label * 3),

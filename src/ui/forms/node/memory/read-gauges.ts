@@ -1,0 +1,170 @@
+/** Each container's memory on a node, and how it ended. */
+import { keyOf } from '../../../../kube/json/value.ts';
+import { quantityError, valueOf } from '../../../../kube/notation/quantity.ts';
+import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
+import { isSystemObject } from '../../../../kube/relations/app.ts';
+import type { Container, Pod } from '../../../../kube/types/pod.ts';
+import type { ViewState } from '../../../../protocol/view-state.ts';
+import { clamp } from '../../../diagram/geometry.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
+import { statusField } from '../../../story/poses/fields.ts';
+import { colourOfName, nextAppColour } from '../../../widgets/objects/app-colour.ts';
+import {
+  activeContainersOf,
+  containerRowOf,
+  containersOf,
+  podOnNode,
+  type PodOnNode,
+} from '../../parts/pod-on-node.ts';
+import { type FormPod, formPodOf } from '../../parts/pods.ts';
+import type { Reading } from './declaration.ts';
+
+const PEAK_SPAN_IN_US = 600_000_000;
+export const PLANNED = 'planned';
+
+/** Amounts are in bytes, and 0 if they are not set. */
+export interface Gauge {
+  readonly id: string;
+  readonly pod: FormPod;
+  /** The container's name if the Pod has several, and otherwise the Pod's status. */
+  readonly note: string;
+  readonly used: number;
+  /** What it is going to allocate, if its command says so. For an evicted Pod, what it used at most. */
+  readonly demand: number;
+  readonly request: number;
+  readonly limit: number;
+  readonly restarts?: number;
+  /** The length of each CrashLoopBackOff so far, in seconds. */
+  readonly waits?: readonly number[];
+  /** The share of the last one that has passed. */
+  readonly waitShare?: number;
+  readonly exit?: { readonly code: number } | undefined;
+  readonly qosClass?: string | undefined;
+  /** The step supposes that it grows as far as it can. */
+  readonly isSupposed?: boolean;
+  readonly end?: 'OOMKilled' | 'Evicted' | undefined;
+}
+
+function demandOf({ command = [], args = [] }: Container): number {
+  const [, amount, unit] = /--vm-bytes[ =](\d+)([KMG])/.exec([...command, ...args].join(' ')) ?? [];
+  return amount ? valueOf(`${amount}${unit}i`) : 0;
+}
+
+function noteOf({ pod, main }: PodOnNode): string {
+  if (containersOf(pod).length > 1) return main.name;
+  return pod.status?.reason === 'Evicted' ? 'Failed' : (statusField(pod)?.value ?? '');
+}
+
+const exceeds = (bytes: number, limit: number): boolean => limit > 0 && bytes > limit;
+
+/** A container that needs more than its limit is not cured by the moment for which it runs between two kills. */
+function killOf(own: PodOnNode, limit: number): Gauge['exit'] {
+  const container = containerRowOf(own);
+  const { samples, main } = own;
+  const exit =
+    container?.state === 'Running'
+      ? exceeds(demandOf(main), limit) &&
+        samples
+          .flatMap(({ row: pod }) => pod.containers)
+          .findLast((one) => one.name === main.name && one.exit)?.exit
+      : container?.exit;
+  return exit && exit.reason === 'OOMKilled' ? exit : undefined;
+}
+
+function waitsOf({ samples, main }: PodOnNode, us: number): Pick<Gauge, 'waits' | 'waitShare'> {
+  const rows = samples.map(({ row: pod }) => pod.containers.find(({ name }) => name === main.name));
+  const { backoffInUs, backoffUntilUs = 0 } = rows.findLast((one) => one?.backoffInUs) ?? {};
+  if (!backoffInUs) return {};
+  const byRestart = new Map(
+    rows.flatMap((one) => (one?.backoffInUs ? [[one.restarts, one.backoffInUs] as const] : [])),
+  );
+  return {
+    waits: [...byRestart.values()].map((length) => Math.round(length / SECOND_IN_US)),
+    waitShare: clamp(1 - (backoffUntilUs - us) / backoffInUs, 0, 1),
+  };
+}
+
+function blockOf(
+  reading: Reading,
+  own: PodOnNode,
+  isKilled: boolean,
+): Pick<Gauge, 'pod' | 'note' | 'isSupposed'> {
+  const [pod, note] = [formPodOf(own.pod, reading), noteOf(own)];
+  return {
+    pod: isKilled ? { ...pod, state: 'failing' } : pod,
+    note: isKilled && note === 'Running' ? reading.t('form.memory.restarted') : note,
+    isSupposed: reading.setting('with:worst-case') === (pod.app || pod.name),
+  };
+}
+
+function gaugeOf(reading: Reading, own: PodOnNode): Gauge {
+  const [{ trace, us }, { pod, main, runtime }] = [reading, own];
+  const { restarts = 0 } = containerRowOf(own) ?? {};
+  const [request = 0, limit = 0] = [main.resources?.requests, main.resources?.limits].map((amounts) =>
+    valueOf(amounts?.['memory']),
+  );
+  const isEvicted = pod.status?.reason === 'Evicted';
+  const usageOf = (viewState: ViewState | undefined) =>
+    viewStateDetailOf(viewState, 'runtime')?.containers.find(
+      (one) => one.pod === keyOf(pod) && one.name === main.name && one.memoryInBytes > 0,
+    )?.memoryInBytes ?? 0;
+  const wanted = usageOf(trace.viewStateAt(runtime, us));
+  const peak = () =>
+    Math.max(
+      0,
+      ...[...trace.viewStatesFrom(runtime, us - PEAK_SPAN_IN_US)].map(({ atUs, viewState }) =>
+        atUs <= us ? usageOf(viewState) : 0,
+      ),
+    );
+  const exit = killOf(own, limit);
+  const isKilled = exit !== undefined || exceeds(wanted, limit);
+  return {
+    id: `${keyOf(pod)}/${main.name}`,
+    ...blockOf(reading, own, isKilled),
+    used: Math.min(wanted, limit || wanted),
+    demand: isEvicted ? peak() : demandOf(main),
+    request,
+    limit,
+    restarts,
+    exit,
+    ...waitsOf(own, us),
+    qosClass: pod.status?.qosClass,
+    end: isEvicted ? 'Evicted' : isKilled ? 'OOMKilled' : undefined,
+  };
+}
+
+/** Oldest first. A Pod that has ended holds no memory, and is shown only if memory was the cause. */
+export const gaugesOf = (reading: Reading, node: string): readonly Gauge[] =>
+  reading.cluster.index
+    .list<Pod>('pods')
+    .filter(({ object }) => object.spec.nodeName === node && !isSystemObject(object))
+    .flatMap(({ key }) => podOnNode(reading, key) ?? [])
+    .toSorted((a, b) =>
+      (a.pod.metadata.creationTimestamp ?? '').localeCompare(b.pod.metadata.creationTimestamp ?? ''),
+    )
+    .flatMap((own) =>
+      activeContainersOf(own)
+        .map((main) => gaugeOf(reading, { ...own, main }))
+        .filter(({ end }) => end !== undefined || !isPodTerminal(own.pod)),
+    );
+
+/** The Pod that a task is about to create, from `with:next=NAME,NEED,REQUEST,LIMIT`. */
+export function plannedOf(reading: Reading): readonly Gauge[] {
+  const { t, trace } = reading;
+  const [name, ...amounts] = reading.setting('with:next')?.split(',') ?? [];
+  if (name === undefined) return [];
+  const [demand = 0, request = 0, limit = 0] = amounts.map((amount) =>
+    quantityError(amount) ? 0 : valueOf(amount),
+  );
+  const pod: FormPod = {
+    key: PLANNED,
+    app: '',
+    name,
+    colour: colourOfName(trace, name) ?? nextAppColour(trace),
+    state: 'starting',
+    isOutdated: false,
+    isSubject: false,
+  };
+  return [{ id: PLANNED, pod, note: t('form.memory.planned'), used: 0, demand, request, limit }];
+}
