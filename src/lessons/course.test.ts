@@ -45,7 +45,7 @@ const TERMS: readonly (readonly [step: string, en: Wording, chinese: Wording])[]
     ['environment variable', 'a setting'],
     ['环境变量', '一项配置'],
   ],
-  ['requests-limits-oomkilled:evicted', ['QoS', 'quality of service'], ['QoS', '服务质量']],
+  ['requests-limits-oomkilled:memory-pressure', ['QoS', 'quality of service'], ['QoS', '服务质量']],
   ['persistent-volumes:where-data-lives', ['provisioner', 'creates volumes'], ['制备器', '创建卷']],
   ['persistent-volumes:another-node', ['cordon', 'no new Pods'], ['封锁', '不再接收新 Pod']],
   ['persistent-volumes:tied-to-a-node', ['affinity', 'nodes that can use it'], ['亲和性', '哪些节点能用']],

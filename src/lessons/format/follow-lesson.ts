@@ -52,6 +52,8 @@ interface Search {
   triedAtUs: number;
   /** Whether it was looked if the condition holds already. */
   hasLooked: boolean;
+  /** The run has skipped an added action, so it was saved by an earlier release. */
+  isOlder?: boolean;
   /** Where the search for the current step's condition began. */
   began?: Pick<Search, 'at' | 'sinceUs' | 'cause'>;
 }
@@ -106,7 +108,8 @@ function followWith(
       const names = moments.at(-1)?.names ?? initial;
       const acts = step.acts.map((act) => interpolateAction(act, names));
       const conditions = () => conditionsOf(trace, search.sinceUs, { lesson, step, names });
-      if (predatesAction(trace, search, steps.slice(moments.length), names)) {
+      if (skipsAction(trace, search, steps, moments.length, names)) {
+        search.isOlder = true;
         moments = withMoment(moments, momentOf(trace, step, NOTHING, { search, names, moments }));
         continue;
       }
@@ -283,6 +286,20 @@ function predatesAction(
     if (isActionOf(event, released)) return true;
   }
   return false;
+}
+
+/** No released action follows the summary, which opens the last chapter, but an older run must still reach it. */
+function skipsAction(
+  trace: LessonTrace,
+  search: Search,
+  steps: readonly LessonStep[],
+  index: number,
+  names: LessonVariables,
+): boolean {
+  const step = steps[index];
+  const isSummary = index === steps.findIndex(({ chapter }) => chapter === 'end') && step?.kind === 'say';
+  if (isSummary && search.isOlder && step.isAdded && isActionDue(step.acts, search)) return true;
+  return predatesAction(trace, search, steps.slice(index), names);
 }
 
 /** Another release may meet a condition slightly after the instant at which the saved run acted on it. */

@@ -6,12 +6,13 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { IS_FULL_RUN } from '../../../src/base/testing/test-size.ts';
 import { openLesson } from '../../../src/lessons/catalog.ts';
+import { followLesson } from '../../../src/lessons/format/follow-lesson.ts';
 import { hasStepId } from '../../../src/lessons/format/step-ids.ts';
 import { RELEASED_ACTIONS } from '../../../src/lessons/format/testing/released-actions.ts';
 import { MERGED_LESSONS } from '../../../src/lessons/merged-lessons.ts';
 import { parseMomentRecord } from '../../../src/ui/storage/link/moment-record.ts';
 import { lessonNarrationOf } from '../../../src/ui/lesson-state/lesson-narration.ts';
-import { Frames, openSession } from '../../../src/ui/learn/player/testing/run-lesson.ts';
+import { Frames, openSession, runLesson } from '../../../src/ui/learn/player/testing/run-lesson.ts';
 
 interface ReleasedRun {
   readonly lesson: string;
@@ -134,3 +135,16 @@ test.each(CHECKED.filter(({ lesson }) => !MERGED_LESSONS.has(lesson)))(
     expect(Object.entries(run.steps).filter(([text, us]) => !isShownNear(text, us))).toEqual([]);
   },
 );
+
+test('an older run reaches a summary that has since got an action', async () => {
+  const lesson = await openLesson('service-types');
+  if (lesson === undefined) throw new Error('There is no lesson "service-types".');
+  const older = {
+    ...lesson,
+    setup: lesson.setup.filter(({ isAdded }) => !isAdded),
+    steps: lesson.steps.map((step) => (step.text === 'summary' ? { ...step, acts: [] } : step)),
+  };
+  const { session } = await runLesson(older, 'step', { until: 'summary' });
+  const { moments } = followLesson(lesson, 0)(session.wholeTrace);
+  expect(moments.at(-1)?.step.text).toBe('summary');
+});

@@ -81,7 +81,7 @@ steps:
       - { value: "0", text: pod-fails }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/big-cache, at: oom-killed }
     wrong: { "0": hard-limit }
-    subjects: ["memory:nodes/node-1", "if:demand:default/big-cache/app=OOMKilled"]
+    subjects: ["memory:nodes/node-1", "with:needs"]
     until: { object: pods/default/big-cache, has: { spec.nodeName: node-1 } }
     wait: 200ms
 
@@ -107,17 +107,17 @@ steps:
                 - name: app
                   image: polinux/stress
                   command: [stress, --vm, "1", --vm-bytes, 8000M]
-    subjects: ["memory:nodes/node-1", "with:next=no-limit,8000Mi"]
+    subjects: ["memory:nodes/node-1", "with:next=no-limit,8000Mi", "with:folded-crashes"]
 
   - say: memory-pressure
     until: { message: StopContainer, about: "*default/no-limit*" }
-    subjects: ["memory:nodes/node-1"]
+    subjects: ["memory:nodes/node-1", "with:folded-crashes"]
 
   - say: evicted
     replaces: [after-eviction]
     do: { terminal: "sleep 5; kubectl get pod no-limit" }
     until: { prints: no-limit }
-    subjects: ["memory:nodes/node-1"]
+    subjects: ["memory:nodes/node-1", "with:folded-crashes", "with:excess"]
 
   - say: summary
     chapter: end
@@ -200,4 +200,4 @@ dial:
                 command: [stress, --vm, "1", --vm-bytes, 400M]
                 resources: { requests: { memory: 60Mi }, limits: { memory: {value} } }
     - wait: 30s
-  subjects: ["memory:nodes/node-1"]
+  subjects: ["memory:nodes/node-1", "with:needs"]

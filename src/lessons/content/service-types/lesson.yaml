@@ -120,20 +120,14 @@ steps:
 
   - say: summary
     chapter: end
-    wait: 3s
-    subjects: ["entrance:addresses"]
-
-  - say: power-on
     added: yes
     do: { heal: all }
-    until: { object: "pods/default/shop-*", has: { spec.nodeName: node-3 } }
-    names: { pod: metadata.name }
     wait: 8s
-    subjects: ["entrance:types", "entrance:stream", nodes/node-1]
+    subjects: ["entrance:addresses"]
 
   - say: pod-replaced
     added: yes
-    do: { kubectl: "delete pod {pod}" }
+    do: { kubectl: "delete pod -l app=shop --field-selector spec.nodeName=node-3" }
     wait: 10s
     subjects: ["entrance:types", "entrance:stream", "with:replaced"]
 

@@ -1,11 +1,16 @@
 /** The pieces of a gauge: a tank, its level, and a line to compare it with. */
 import { column, row } from '../../diagram/box.ts';
+import type { Surface } from '../../diagram/frame.ts';
 import { bottomOf, centreOf, point, type Rect } from '../../diagram/geometry.ts';
 import { bold, INK, LINE, QUIET, surface, tint, TONES, word } from '../../shapes/basics.ts';
 import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
 
 export const drawTank = (sketch: Sketch, id: string, at: Rect): void =>
   sketch.paint(`tank:${id}`, surface(tint(QUIET, 0.07), { stroke: LINE, radius: 9 }), at);
+
+/** A level that is yet to come, or is gone. */
+export const ghostOf = (colour: string): Surface =>
+  surface(tint(colour, 0.08), { stroke: colour, strokeWidth: 2, isDashed: true, radius: 7 });
 
 export function drawLevel(sketch: Sketch, id: string, at: Rect, colour: string, isFailed = false): void {
   const paint = isFailed

@@ -22,7 +22,7 @@ const ruleId = ({ id }: PodRow): string => `${id}:rule`;
 function drawRule(sketch: Sketch, pods: PodRow, at: Rect, lane: Rect, t: Translate): void {
   const isOpen = pods.servedTo === 'users';
   const colour = isOpen ? PACKET : pods.colour;
-  const words = t(isOpen ? 'app-step.rules' : 'app-step.podsOnly').split(' ');
+  const words = t(isOpen || pods.calls ? 'app-step.rules' : 'app-step.podsOnly').split(' ');
   const shown = at.height >= 34 ? words : words.slice(...(isOpen ? [-1] : [0, 1]));
   const paint = surface(GROUND, { stroke: colour, strokeWidth: 1.5, radius: 7 });
   const { y } = centreOf(at);
@@ -31,10 +31,29 @@ function drawRule(sketch: Sketch, pods: PodRow, at: Rect, lane: Rect, t: Transla
     ...shown.map((one) => word(one, 13, inkOf(colour))),
   );
   sketch.place(ruleId(pods), box, point(centreOf(lane).x, y));
-  arrow(sketch, `${pods.id}:packets`, [point(lane.x, y), point(rightOf(at), y)], { ...TRAFFIC, colour });
+  const way = [point(lane.x, y), point(rightOf(at), y)];
+  arrow(sketch, `${pods.id}:packets`, pods.calls ? way.toReversed() : way, { ...TRAFFIC, colour });
 }
 
-function drawRowWires(sketch: Sketch, { name, rows }: AppNode, t: Translate): void {
+/** A call passes the rules of the caller's node, and goes from there to the called Pod. */
+function drawCall(sketch: Sketch, caller: PodRow, t: Translate): void {
+  const [rule, to] = [ruleId(caller), caller.calls].map(
+    (id) => sketch.items.find((one) => one.id === id)?.rect,
+  );
+  if (!rule || !to) return;
+  const [{ x }, { y }, { colour }] = [centreOf(rule), centreOf(to), caller];
+  const way = [point(x, y < rule.y ? rule.y : bottomOf(rule)), point(x, y), point(rightOf(to), y)];
+  arrow(sketch, 'app:call', way, { ...TRAFFIC, colour, width: 3.5 });
+  const text = bold(t('app-step.inside'), 18, inkOf(colour));
+  sketch.label('app:call', text, point(x - 9, rule.y - 3), [1, 1]);
+}
+
+function drawRowWires(
+  sketch: Sketch,
+  { name, rows }: AppNode,
+  caller: PodRow | undefined,
+  t: Translate,
+): void {
   const left = rightOf(sketch.rectOf(kubeletId(name)));
   for (const pods of rows) {
     const { id, isProbeOk, servedTo } = pods;
@@ -42,7 +61,8 @@ function drawRowWires(sketch: Sketch, { name, rows }: AppNode, t: Translate): vo
     if (at === undefined) continue;
     const { y } = centreOf(at);
     arrow(sketch, `${id}:kubelet`, [point(left, y), point(at.x, y)], { colour: QUIET, width: 1.6 });
-    if (servedTo !== undefined) drawRule(sketch, pods, at, sketch.rectOf(rulesId(name)), t);
+    if (pods === caller || (servedTo !== undefined && id !== caller?.calls))
+      drawRule(sketch, pods, at, sketch.rectOf(rulesId(name)), t);
     if (isProbeOk === undefined) continue;
     const x = (left + at.x) / 2 - 2;
     sketch.label(`${id}:probe`, outcomeMark(isProbeOk, 18), point(x, y));
@@ -58,6 +78,7 @@ function drawRowWires(sketch: Sketch, { name, rows }: AppNode, t: Translate): vo
 
 export function drawNodeWires(sketch: Sketch, layout: Layout, nodes: readonly AppNode[], t: Translate): void {
   const { apiserver, zones, nodes: area } = layout;
+  const caller = nodes.flatMap(({ rows }) => rows).find(({ calls }) => calls);
   for (const node of nodes.filter(({ isReady }) => isReady)) {
     const id = `app:watch:${node.name}`;
     if (zones === undefined) {
@@ -86,8 +107,9 @@ export function drawNodeWires(sketch: Sketch, layout: Layout, nodes: readonly Ap
       [point(rightOf(apiserver), from), point(lane, from), point(lane, to), point(kubelet.x, to)],
       WATCH,
     );
-    drawRowWires(sketch, node, t);
+    drawRowWires(sketch, node, caller, t);
   }
+  if (caller) drawCall(sketch, caller, t);
 }
 
 type Entrance = NonNullable<Running['entrance']>;

@@ -2,7 +2,8 @@
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { relationsAt } from '../../../trace/relations-at.ts';
-import type { FormPod } from '../../parts/pods.ts';
+import { tracedRequestsIn } from '../../network/outcomes.ts';
+import { type FormPod, formPodOf } from '../../parts/pods.ts';
 import { valueAt } from '../manifest/field-values.ts';
 import { workersOf } from '../manifest/read-view.ts';
 import { listAt, textAt } from '../manifest/short-text.ts';
@@ -30,6 +31,8 @@ export interface PodRow {
   readonly servedTo: 'users' | 'pods' | undefined;
   readonly colour: string;
   readonly volumes: readonly Volume[];
+  /** For a Pod that is not in the file: the ID of the row that it has called. */
+  readonly calls?: string;
 }
 
 export interface AppNode {
@@ -84,6 +87,37 @@ function entranceOf(services: readonly Card[]): Running['entrance'] {
   );
 }
 
+const CALL_SPAN_IN_US = 30_000_000;
+
+/** Adds the Pod from outside the file that last called a Service which users cannot reach. */
+function withCaller(reading: Reading, nodes: readonly AppNode[]): readonly AppNode[] {
+  const { trace, us, cluster } = reading;
+  const rowOf = (key: string) =>
+    nodes.flatMap(({ rows }) => rows).find(({ pods }) => pods.some((pod) => pod.key === key));
+  const span = { fromUs: Math.max(us - CALL_SPAN_IN_US, trace.traffic.sinceUs(us)), toUs: us };
+  const call = tracedRequestsIn(trace, span, (part) => part.startsWith('process/')).findLast(
+    ({ entry, end, failedAt }) => !failedAt && !rowOf(entry.pod) && rowOf(end.pod)?.servedTo === 'pods',
+  );
+  const [object, called] = [cluster.index.get<Pod>(call?.entry.pod ?? ''), rowOf(call?.end.pod ?? '')];
+  const above = nodes[nodes.findIndex(({ name }) => name === object?.spec.nodeName) - 1];
+  // From any other row, the call's line would cross the rules in between.
+  if (!object || !called || above?.rows.at(-1) !== called) return nodes;
+  const pod = formPodOf(object, reading);
+  const caller: PodRow = {
+    id: 'app:caller',
+    app: pod.app || pod.name,
+    pods: [pod],
+    isProbeOk: undefined,
+    servedTo: undefined,
+    colour: called.colour,
+    volumes: [],
+    calls: called.id,
+  };
+  return nodes.map((one) =>
+    one.name === object.spec.nodeName ? { ...one, rows: [caller, ...one.rows] } : one,
+  );
+}
+
 export function readNodes(reading: Reading, cards: readonly Card[]): Running {
   const { cluster, trace, us } = reading;
   const services = cards.filter(
@@ -121,5 +155,5 @@ export function readNodes(reading: Reading, cards: readonly Card[]): Running {
     const isReady = isNodeReady(cluster.get(`nodes/${name}`));
     return { name, isReady, hasRules: name !== '' && services.length > 0, rows: rowsOn(name, isReady) };
   });
-  return { nodes, entrance: entranceOf(services) };
+  return { nodes: withCaller(reading, nodes), entrance: entranceOf(services) };
 }

@@ -146,6 +146,20 @@ function shownPods(
     : keepTop(nodes.flatMap(onNode), max, rankOf);
 }
 
+function replacedBox(
+  node: string,
+  { replaced, t }: ManifestView,
+  { size, width, form }: Room,
+): Box | undefined {
+  const name = replaced.find(({ spec }) => spec.nodeName === node)?.metadata.name;
+  if (name === undefined || form === 'stacked') return undefined;
+  return centred(
+    { width, padding: 6, paint: { ...panelPaint({}), isDashed: true } },
+    fittedCode(name, smaller(size), width - 12, 'var(--t2)'),
+    clipped(t('manifest-step.replaced'), smaller(size), width - 12, INK, true),
+  );
+}
+
 function nodeBox(
   node: string,
   pods: readonly ShownPod[],
@@ -168,7 +182,7 @@ function nodeBox(
       ? clipped(t('manifest-step.unplaced'), size, width, INK, true)
       : nodeTitle(node, size, { lettersMax: form === 'stacked' ? 10 : 16 }),
     ...pods.map((pod) => podBox(pod, view, room)),
-    isEmpty && centred({ grow: 1 }, clipped(vacancy, smaller(size), width)),
+    isEmpty && centred({ grow: 1 }, replacedBox(node, view, room) ?? clipped(vacancy, smaller(size), width)),
   );
 }
 

@@ -1,5 +1,5 @@
 /** Everything that the picture of a manifest shows. */
-import type { KubeObject } from '../../../../kube/json/value.ts';
+import { keyOf, type KubeObject } from '../../../../kube/json/value.ts';
 import type { Labels } from '../../../../kube/notation/labels.ts';
 import { isSystemObject, isWorkload } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
@@ -46,6 +46,8 @@ export interface ManifestView {
   readonly pods: readonly ShownPod[];
   /** Empty if the object has nothing to do with Pods. */
   readonly nodes: readonly string[];
+  /** The Pods of the old template that the learner's change has replaced. */
+  readonly replaced: readonly Pod[];
   /** A Service's first EndpointSlice, with the addresses in all of them. Undefined if there are none. */
   readonly slice: { readonly key: string; readonly addresses: readonly string[] } | undefined;
 }
@@ -66,7 +68,10 @@ export function labelOf(labels: Labels | undefined, keys: readonly string[]): st
   return own ?? all.find((label) => !/hash=|uid=/.test(label)) ?? '';
 }
 
-function podsOf(reading: Reading, view: Omit<ManifestView, 'pods' | 'nodes' | 'slice'>): ShownPod[] {
+function podsOf(
+  reading: Reading,
+  view: Omit<ManifestView, 'pods' | 'nodes' | 'slice' | 'replaced'>,
+): ShownPod[] {
   const { cluster, trace, us } = reading;
   const { record, fields, bond, manifest } = view;
   const tags = fields.filter(({ look }) => look === 'selector' || look === 'label');
@@ -123,6 +128,16 @@ function sliceOf({ cluster }: Reading, { object, state }: ManifestRecord): Manif
     : undefined;
 }
 
+function replacedOf({ trace, cluster, task }: Reading, { object, pods }: ManifestRecord): readonly Pod[] {
+  const [key] = pods;
+  if (!task || task.phase === 'editing' || object?.kind !== 'Deployment' || key === undefined) return [];
+  const sets = new Set(cluster.dependentsOf(object).map((one) => one.object.metadata.uid));
+  return trace
+    .objectsAt(trace.objectHistory(key)[0]?.atUs ?? 0, 'pods/')
+    .map((one) => one.object as Pod)
+    .filter((pod) => sets.has(pod.metadata.ownerReferences?.[0]?.uid) && !cluster.get(keyOf(pod)));
+}
+
 /** For a manifest that the lesson only shows, because a command such as `kubectl create` made its object. */
 function creatingCommandOf({ trace, us }: Reading, key: string): string {
   const write = trace.events.find(
@@ -162,5 +177,11 @@ export function readView(reading: Reading): ManifestView | undefined {
   const pods = kind === 'HorizontalPodAutoscaler' ? [] : podsOf(reading, view);
   const nodes =
     pods.length === 0 && bond === 'uses' ? [] : [...workersOf(reading), ...pods.map(({ node }) => node)];
-  return { ...view, pods, nodes: [...new Set(nodes)], slice: sliceOf(reading, record) };
+  return {
+    ...view,
+    pods,
+    nodes: [...new Set(nodes)],
+    slice: sliceOf(reading, record),
+    replaced: replacedOf(reading, record),
+  };
 }

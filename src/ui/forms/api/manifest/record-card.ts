@@ -27,6 +27,7 @@ import type { FieldValue } from './field-values.ts';
 import { CARD_PADDING, LANE_WIDTH, type Layout, ownFieldOf } from './layout.ts';
 import { chip, type ChipSize, fittedCode, placerIn, smaller, tag } from './pieces.ts';
 import type { ManifestView } from './read-view.ts';
+import { textAt } from './short-text.ts';
 import { drawSlice } from './slice-card.ts';
 import { spansOf } from './timing.ts';
 
@@ -96,6 +97,10 @@ function addedFieldOf({
     return address ? ['clusterIP', address, true] : undefined;
   }
   const status = object && statusField(object);
+  if (object?.kind === 'Deployment' && status?.value === 'Ready') {
+    const [ready, wanted] = [textAt(object, 'status.readyReplicas') || '0', textAt(object, 'spec.replicas')];
+    return ['Pods', t('manifest-step.ready', { ready, wanted }), true];
+  }
   return status && [status.name, status.value, true];
 }
 
@@ -117,6 +122,20 @@ function drawContext(sketch: Sketch, view: ManifestView, layout: Layout, freeLin
   }
 }
 
+/** The port that kube-apiserver has allocated, if the file names none. */
+function drawNodePort(sketch: Sketch, view: ManifestView, layout: Layout, line: number | undefined): void {
+  const [{ record, lines, size }, { object, state, key }] = [layout, view.record];
+  const [port, y] = [textAt(object, 'spec.ports.0.nodePort'), lines[line ?? -1]?.y];
+  if (state !== 'stored' || port === '' || y === undefined) return;
+  if (view.fields.some(({ name }) => name === 'nodePort')) return;
+  const [place, cue, room] = [placerIn(sketch, recordId(key)), spansOf(view).store[1], record.width / 3];
+  const name = fittedCode('nodePort', smaller(size), room, 'var(--t2)', false);
+  const note = clipped(view.t('manifest-step.onNodes'), smaller(size, 0.7), room);
+  const value = row({ cue, gap: 8 }, note, fittedCode(port, size, room, INK));
+  place('manifest:node-port', row({ cue }, name), point(record.x + CARD_PADDING, y));
+  place('manifest:node-port:value', value, point(rightOf(record) - CARD_PADDING, y), ANCHORS.right);
+}
+
 /** Uses the lines that have no field. */
 function drawNotes(sketch: Sketch, view: ManifestView, layout: Layout, freeLines: readonly number[]): void {
   const { record, lines, size } = layout;
@@ -132,7 +151,8 @@ function drawNotes(sketch: Sketch, view: ManifestView, layout: Layout, freeLines
     const box = { ...clipped(selection, size, right - left, ink, true), cue: spans.pods[1] };
     place('manifest:selection', row({}, box), point(right, lines[counted]?.y ?? 0), ANCHORS.right);
   }
-  const [line, next] = freeLines.filter((i) => i !== counted);
+  const [line, next, ...rest] = freeLines.filter((i) => i !== counted);
+  drawNodePort(sketch, view, layout, rest.at(-1));
   const added = addedFieldOf(view);
   drawContext(sketch, view, layout, freeLines.slice(1));
   if (line === undefined || added === undefined) return;

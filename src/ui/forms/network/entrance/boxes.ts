@@ -2,6 +2,7 @@
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import { PENDING } from '../../../../protocol/request-outcome.ts';
+import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { type Box, type Child, column, row, SPACER, text } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
@@ -23,7 +24,7 @@ import {
 } from '../../../shapes/basics.ts';
 import { nodeTitle } from '../../../shapes/things/node.ts';
 import { blockLook } from '../../../shapes/things/pod.ts';
-import { outcomeMark } from '../../parts/marks.ts';
+import { outcomeMark, statusBox } from '../../parts/marks.ts';
 import { panel, standsFor } from '../../parts/panels.ts';
 import { morePods, podBlock } from '../../parts/pods.ts';
 import { pile, repeated } from '../../parts/traffic.ts';
@@ -86,6 +87,10 @@ const nodeAddressOf = ({ reading }: Picture, name: string): string =>
     .get<Node>(`nodes/${name}`)
     ?.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';
 
+const hasRecovered = ({ reading: { trace, sinceUs, us } }: Picture, name: string): boolean =>
+  partFaultOn(trace, sinceUs, `kubelet/${name}`) === 'power-off' &&
+  !partFaultOn(trace, us, `kubelet/${name}`);
+
 /** A node's name, its address, its fault and its Pods. */
 export function nodeContent(picture: Picture, { name, nodes, fault, slots }: NodeRow, sketch: Sketch): Box {
   const { scale, isNarrow } = sketch;
@@ -100,6 +105,8 @@ export function nodeContent(picture: Picture, { name, nodes, fault, slots }: Nod
     address !== '' &&
       (!isNarrow || picture.address.startsWith(`${address}:`)) &&
       code(address, scale.label, 'var(--t2)'),
+    hasRecovered(picture, name) &&
+      statusBox({ text: picture.reading.t('entrance.recovered'), tone: 'good' }, scale),
     fault !== '' && paragraph(fault, scale.label, width, TONES.bad),
   );
   const pods = column(

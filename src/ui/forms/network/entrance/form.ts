@@ -3,17 +3,7 @@ import { groupBy } from '../../../../base/collections/group-by.ts';
 import { bottomOf, centreOf, lerpPoint, type Point, point, rightOf } from '../../../diagram/geometry.ts';
 import { balancerTargetsAt } from '../../../cluster-model/traffic/cloud-balancer.ts';
 import { spanOf } from '../../../shapes/timing.ts';
-import {
-  bold,
-  centred,
-  failureMark,
-  GROUND,
-  INK,
-  inkOf,
-  QUIET,
-  surface,
-  TONES,
-} from '../../../shapes/basics.ts';
+import { bold, centred, failureMark, GROUND, INK, QUIET, surface, TONES } from '../../../shapes/basics.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { specOf } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
@@ -30,6 +20,7 @@ import { type Path, Paths } from './paths.ts';
 import { planOf } from './plan.ts';
 import { replacementOf } from './replacement.ts';
 import { GONE_ID, rowsOf, withReplaced } from './rows.ts';
+import { drawWaysIn } from './ways-in.ts';
 
 const PACKETS_MAX = 14;
 
@@ -124,6 +115,7 @@ function drawFixedWires(stage: Stage): void {
   const { sketch, picture, paths } = stage;
   const { rows, service, nodePort, externalIp, colour, reading } = picture;
   const targets = externalIp === '' ? [] : balancerTargetsAt(reading.trace, reading.us);
+  const healthy = picture.hasAddresses ? { colour: PACKET_COLOUR, width: 3, hasArrow: true } : { colour };
   for (const { name, nodes, isOff, proxyFault } of rows) {
     const [node = ''] = nodes;
     const own = targets.filter((target) => nodes.includes(target.node));
@@ -138,7 +130,7 @@ function drawFixedWires(stage: Stage): void {
       sketch.wire(
         `balances:${name}`,
         paths.fromBalancer(node),
-        isDown ? { colour: TONES.bad, isDotted: true, width: 3 } : { colour, span: [0.4, 0.55] },
+        isDown ? { colour: TONES.bad, isDotted: true, width: 3 } : { ...healthy, span: [0.4, 0.55] },
       );
     if (own.length > 0 && isDown) drawCross(stage, `unhealthy:${name}`, paths.portOf(node));
     if (service && proxyFault === '')
@@ -185,6 +177,11 @@ function drawReplacement({ sketch, picture, paths }: Stage): void {
   if (service) {
     const node = rows.find(({ slots }) => slots.some(({ pod }) => pod?.key === replacement?.by))?.name ?? '';
     const rules = sketch.rectOf(`rules:${paths.rowOf(node)}`);
+    const balancer = sketch.items.find(({ id }) => id === 'balancer')?.rect;
+    if (balancer) {
+      const at = point(centreOf(balancer).x, bottomOf(balancer) + 4);
+      sketch.label('replaced:external', tag(t('entrance.sameIp')), at, ANCHORS.top);
+    }
     return sketch.label(
       'replaced:same',
       tag(t('entrance.sameIp')),
@@ -205,6 +202,8 @@ function drawReplacement({ sketch, picture, paths }: Stage): void {
 /** Without a node port, the clients outside get nowhere. */
 function drawDeadEnd(stage: Stage): void {
   const { sketch, picture, paths } = stage;
+  // A step about the addresses shows only the paths that exist.
+  if (picture.reading.keys.includes('addresses')) return;
   const { rows, reading } = picture;
   const [node = ''] = rows[isStacked(sketch) ? 0 : Math.floor((rows.length - 1) / 2)]?.nodes ?? [];
   const path = paths.direct(paths.portOf(node));
@@ -215,7 +214,7 @@ function drawDeadEnd(stage: Stage): void {
   sketch.label('no-route:text', text, point(x, y + 8), ANCHORS.top);
 }
 
-/** From each node's rules to each ready Pod. With a load balancer, the three ways in are numbered. */
+/** From each node's rules to each ready Pod. */
 function drawAddresses(stage: Stage): void {
   const { sketch, picture, paths } = stage;
   const { rows, service, nodePort, externalIp, colour, reading } = picture;
@@ -230,30 +229,12 @@ function drawAddresses(stage: Stage): void {
     for (const [y, [end]] of groupBy(ends, (one) => paths.podOf(one).y))
       sketch.wire(`way:${node}:${y}`, paths.forward(node, end as Stop), {
         ...look,
-        colour,
+        colour: externalIp === '' ? colour : PACKET_COLOUR,
         span: spanOf(1, 2),
       });
   }
-  if (externalIp !== '') {
-    // The way to a node in the middle would have to bend around the load balancer.
-    const outer = rows[0]?.isOff ? (nodes.at(-1) ?? '') : nodes[0];
-    const direct = paths.direct(paths.portOf(outer));
-    const at = isStacked(sketch) ? lerpPoint(direct[0] as Point, middleOf(direct), 0.3) : middleOf(direct);
-    const verb = reading.t('entrance.nodePort');
-    const balancer = sketch.rectOf('balancer');
-    if (!isStacked(sketch))
-      sketch.label(
-        'external',
-        bold(reading.t('entrance.externalIp'), sketch.scale.subject, inkOf(PACKET_COLOUR)),
-        point(centreOf(balancer).x, bottomOf(balancer) + 4),
-        ANCHORS.top,
-      );
-    return drawTrails(stage, [
-      callTrail(stage, 'way:cluster-ip', callerOf(picture) ?? { node: nodes[0], pod: '' }),
-      ...(nodePort > 0 ? [['way:node-port', direct, verb, at] as const] : []),
-      balancerTrail(stage, 'way:balancer'),
-    ]);
-  }
+  if (externalIp !== '')
+    return drawWaysIn(sketch, picture, paths, callerOf(picture) ?? { node: nodes[0], pod: '' }, nodes[0]);
   if (nodePort === 0) return;
   for (const node of nodes)
     sketch.wire(`way:${node}`, paths.direct(paths.portOf(node)), {

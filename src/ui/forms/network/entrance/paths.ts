@@ -77,6 +77,16 @@ export class Paths {
     ];
   }
 
+  /** From the clients to the top of a node's port, so that it shares no line with the load balancer. */
+  besideBalancer(node: string): Path {
+    const sketch = this.#sketch;
+    if (isStacked(sketch)) return this.direct(this.portOf(node));
+    const [clients, port] = [sketch.rectOf('users'), sketch.rectOf(`port:${this.rowOf(node)}`)];
+    const [from, to] = [centreOf(clients).x, port.x + port.width * 0.75];
+    const y = Math.min(port.y, clients.y) - sketch.scale.subject * 1.2;
+    return [point(from, clients.y), point(from, y), point(to, y), point(to, port.y)];
+  }
+
   toBalancer(): Path {
     const [clients, balancer] = [this.#sketch.rectOf('users'), this.#sketch.rectOf('balancer')];
     return isStacked(this.#sketch)

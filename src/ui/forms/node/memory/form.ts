@@ -1,8 +1,6 @@
 /** A gauge for each container on a node, against its request and limit, and one for the node. */
-import { EVICTION_MEMORY_IN_BYTES } from '../../../../kube/pods/node-resources.ts';
 import type { KubeletDetail } from '../../../../protocol/view-state.ts';
 import { type Box, type Child, row, SPACER } from '../../../diagram/box.ts';
-import type { Surface } from '../../../diagram/frame.ts';
 import {
   bottomOf,
   centreOf,
@@ -24,32 +22,26 @@ import {
   INK,
   GROUND,
   surface,
-  tint,
   TONES,
   word,
 } from '../../../shapes/basics.ts';
+import { fittedCode } from '../../../shapes/fitted-code.ts';
 import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
+import { closedPod, podInk, podTarget } from '../../../shapes/things/pod.ts';
 import { defineForm } from '../../declare.ts';
 import { keep } from '../../parts/fold.ts';
 import { outcomeMark, statusBox } from '../../parts/marks.ts';
 import { panel, standsFor } from '../../parts/panels.ts';
 import { morePods, podBlock } from '../../parts/pods.ts';
 import { declaration } from './declaration.ts';
-import { drawGrowth, drawLevel, drawTank, drawThreshold } from '../../parts/gauge.ts';
+import { drawGrowth, drawLevel, drawTank, drawThreshold, ghostOf } from '../../parts/gauge.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
-import { type Gauge, gaugesOf, PLANNED, plannedOf } from './read-gauges.ts';
+import { drawExcess, drawUnmetNeed } from './comparisons.ts';
+import { drawNode, ENLARGED_WIDTH, isShort } from './node-gauge.ts';
+import { amountText, type Gauge, gaugesOf, MIB, PLANNED, plannedOf } from './read-gauges.ts';
 
 const GAUGES_MAX = 4;
 const LABEL_HEIGHT = 20;
-const MIB = 2 ** 20;
-
-const amountText = (bytes: number, digits = 1): string =>
-  bytes >= 1024 * MIB
-    ? `${Number((bytes / MIB / 1024).toFixed(digits))} GiB`
-    : `${Math.round(bytes / MIB)} MiB`;
-
-const ghostOf = (colour: string): Surface =>
-  surface(tint(colour, 0.08), { stroke: colour, strokeWidth: 2, isDashed: true, radius: 7 });
 
 /** The restarts, and as many of the waits between them as the tank has room for. */
 function restartsBox(
@@ -207,13 +199,19 @@ function drawWorstCase(
   );
 }
 
+const hasUnmetNeed = ({ compares, demand, limit }: Gauge): boolean =>
+  compares === 'need' && limit > 0 && demand > limit;
+
 function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Translate): void {
   const { id, pod, note } = gauge;
   const { scale, isNarrow } = sketch;
   drawTank(sketch, id, tankOf(gauge, slot, top));
   if (gauge.isSupposed) drawWorstCase(sketch, gauge, slot, top, t);
-  drawLevels(sketch, gauge, slot, top, t);
-  if (gauge.request === 0 && gauge.limit === 0 && !isNarrow && !gauge.isSupposed)
+  const upTo = (bytes: number) => tankOf({ ...gauge, limit: bytes }, slot, top);
+  if (hasUnmetNeed(gauge)) drawUnmetNeed(sketch, gauge, upTo, t);
+  else drawLevels(sketch, gauge, slot, top, t);
+  if (gauge.compares === 'excess') drawExcess(sketch, gauge, upTo, t);
+  else if (gauge.request + gauge.limit === 0 && !isNarrow && !gauge.isSupposed)
     sketch.place(
       `unset:${id}`,
       centred(
@@ -279,76 +277,20 @@ function drawLines(
     }
 }
 
-/** What is left while memory is short, and otherwise what the scheduler has reserved. */
-function nodeNote(gauges: readonly Gauge[], capacity: number, size: number, t: Translate): Box {
-  const sum = (of: (one: Gauge) => number) => gauges.reduce((total, one) => total + of(one), 0);
-  const free = Math.max(0, capacity - sum(({ end, used }) => (end ? 0 : used)));
-  if (free < EVICTION_MEMORY_IN_BYTES)
-    return bold(t('form.memory.free', { amount: amountText(free) }), size, TONES.bad);
-  const amount = amountText(
-    sum(({ id, end, request }) => (id === PLANNED || end === 'Evicted' ? 0 : request)),
-  );
-  return word(t('form.memory.requested', { amount }), size, 'var(--t2)');
-}
-
-function drawNode(
-  sketch: Sketch,
-  gauges: readonly Gauge[],
-  kubelet: KubeletDetail,
-  tank: Rect,
-  t: Translate,
-): void {
-  const { scale } = sketch;
-  const capacity = kubelet.memoryCapacityInBytes;
-  drawTank(sketch, 'node', tank);
-  let y = bottomOf(tank);
-  for (const { id, pod, used, demand, end } of gauges) {
-    const isGhost = id === PLANNED || (end === 'Evicted' && kubelet.hasMemoryPressure);
-    const bytes = isGhost ? demand : end ? 0 : used;
-    const height = Math.min(y - tank.y, (tank.height * bytes) / capacity);
-    y -= height;
-    sketch.paint(
-      `share:${id}`,
-      isGhost ? ghostOf(pod.colour) : surface(tint(pod.colour, 0.55), { radius: 2 }),
-      rect(tank.x + 3, y, tank.width - 6, height),
-    );
-    if (isGhost && end && height > scale.label * 2)
-      sketch.label(
-        `freed:${id}`,
-        word(t('form.memory.freed'), scale.label, INK),
-        point(centreOf(tank).x, y + height / 2),
-      );
-  }
-  if (gauges.some(({ isSupposed, limit }) => isSupposed && limit === 0))
-    drawGrowth(sketch, rect(tank.x + 3, tank.y + 4, tank.width - 6, y - tank.y - 4), '', 'growth:node');
-  const thresholdY = tank.y + (tank.height * EVICTION_MEMORY_IN_BYTES) / capacity;
-  const { x } = centreOf(tank);
-  sketch.wire('eviction', [point(tank.x - 8, thresholdY), point(rightOf(tank) + 8, thresholdY)], {
-    colour: TONES.bad,
-    width: 3,
-  });
-  sketch.place(
-    'eviction',
-    bold(t('form.memory.eviction'), scale.label, TONES.bad),
-    point(x, thresholdY - 5),
-    ANCHORS.bottom,
-  );
-  const used = gauges.reduce((sum, one) => sum + (one.end ? 0 : one.used), 0);
-  sketch.place(
-    'capacity',
-    centred(
-      {},
-      bold(t('form.memory.node'), scale.label, INK),
-      word(
-        t('form.memory.of', { used: amountText(used, 2), capacity: amountText(capacity) }),
-        Math.max(13, scale.label - 2),
-        'var(--t2)',
+/** Crash loops that the step is not about have a small block and no gauge. The first one is at `first`. */
+function drawCrashes(sketch: Sketch, crashes: readonly Gauge[], first: Rect, t: Translate): void {
+  const size = Math.max(13, sketch.scale.label - 3);
+  for (const [i, { id, pod }] of crashes.entries())
+    sketch.fill(
+      closedPod(
+        pod.key,
+        pod,
+        { id: `pod:${id}`, padding: 0, target: podTarget(pod.key) },
+        fittedCode(pod.name, size, first.width - 4, podInk(pod)),
+        sketch.isNarrow ? icon('cross', size, TONES.bad) : word(t('form.memory.crashing'), size, podInk(pod)),
       ),
-      nodeNote(gauges, capacity, Math.max(13, scale.label - 2), t),
-    ),
-    point(x, bottomOf(tank) + scale.gap),
-    ANCHORS.top,
-  );
+      { ...first, y: first.y - i * (first.height + 4) },
+    );
 }
 
 /** The kubelet keeps the condition for a while, so that it does not flap. */
@@ -367,8 +309,10 @@ export const memoryForm = defineForm(declaration, (reading) => {
     limit > 0
       ? 1 + Number(end === 'OOMKilled' && all.every((one) => one.id === id || one.limit !== limit))
       : 0;
+  const crashes = all.filter(({ end }) => end === 'OOMKilled' && reading.has('with:folded-crashes'));
+  const open = all.filter((one) => !crashes.includes(one));
   const gauges = keep(
-    [...all, ...planned].toReversed(),
+    [...open, ...planned].toReversed(),
     GAUGES_MAX,
     ({ id, pod }) => id === PLANNED || pod.isSubject,
     ({ end }) => end !== undefined,
@@ -376,8 +320,8 @@ export const memoryForm = defineForm(declaration, (reading) => {
   )
     .toReversed()
     .toSorted((a, b) => rankOf(b) - rankOf(a));
-  const folded = all.filter((one) => !gauges.includes(one)).map(({ pod }) => pod);
-  const marks = gauges.flatMap(({ limit, request }) => [limit, request]);
+  const folded = open.filter((one) => !gauges.includes(one)).map(({ pod }) => pod);
+  const marks = gauges.flatMap((one) => [one.limit, one.request, hasUnmetNeed(one) ? one.demand * 0.8 : 0]);
   const top = 1.35 * (Math.max(0, ...marks) || Math.max(64 * MIB, ...gauges.map(({ used }) => used)));
 
   return (sketch) => {
@@ -400,13 +344,21 @@ export const memoryForm = defineForm(declaration, (reading) => {
     const [labels, nodeWidth] = isNarrow ? [68, 0] : [scale.subject * 5.6, scale.subject * 8.5];
     const y = area.y + title.height + scale.padding * 2 + scale.label * 0.6;
     const height = bottomOf(area) - y - scale.subject * 2.8 - scale.gap - scale.padding;
-    const plot = rect(area.x + labels, y, area.width - labels - nodeWidth - scale.padding * 2, height);
+    const beside = nodeWidth + (!isNarrow && isShort(all, kubelet) ? scale.subject * ENLARGED_WIDTH : 0);
+    const plot = rect(area.x + labels, y, area.width - labels - beside - scale.padding * 2, height);
     const width = Math.min(plot.width, gauges.length * scale.subject * 12);
     const slots = rowOf(
       { ...plot, x: plot.x + (plot.width - width) / 2, width },
       gauges.length,
       isNarrow ? 6 : scale.subject * 1.4,
     );
+    const corner = rect(
+      area.x + scale.gap,
+      bottomOf(plot) + scale.gap,
+      labels - scale.gap * 1.5,
+      scale.subject * 2.8,
+    );
+    drawCrashes(sketch, crashes, corner, t);
     drawLines(sketch, gauges, slots, top, t);
     for (const [i, gauge] of gauges.entries()) drawGauge(sketch, gauge, slots[i] as Rect, top, t);
     if (reading.has('with:growth') && slots[0] && gauges[0])

@@ -23,6 +23,13 @@ import type { Reading } from './declaration.ts';
 const PEAK_SPAN_IN_US = 600_000_000;
 export const PLANNED = 'planned';
 
+export const MIB = 2 ** 20;
+
+export const amountText = (bytes: number, digits = 1): string =>
+  bytes >= 1024 * MIB
+    ? `${Number((bytes / MIB / 1024).toFixed(digits))} GiB`
+    : `${Math.round(bytes / MIB)} MiB`;
+
 /** Amounts are in bytes, and 0 if they are not set. */
 export interface Gauge {
   readonly id: string;
@@ -43,6 +50,8 @@ export interface Gauge {
   readonly qosClass?: string | undefined;
   /** The step supposes that it grows as far as it can. */
   readonly isSupposed?: boolean;
+  /** What the step compares: its need with its limit, or its usage with its request. */
+  readonly compares?: 'need' | 'excess' | undefined;
   readonly end?: 'OOMKilled' | 'Evicted' | undefined;
 }
 
@@ -89,12 +98,13 @@ function blockOf(
   reading: Reading,
   own: PodOnNode,
   isKilled: boolean,
-): Pick<Gauge, 'pod' | 'note' | 'isSupposed'> {
+): Pick<Gauge, 'pod' | 'note' | 'isSupposed' | 'compares'> {
   const [pod, note] = [formPodOf(own.pod, reading), noteOf(own)];
   return {
     pod: isKilled ? { ...pod, state: 'failing' } : pod,
     note: isKilled && note === 'Running' ? reading.t('form.memory.restarted') : note,
     isSupposed: reading.setting('with:worst-case') === (pod.app || pod.name),
+    compares: reading.has('with:needs') ? 'need' : reading.has('with:excess') ? 'excess' : undefined,
   };
 }
 
@@ -128,7 +138,8 @@ function gaugeOf(reading: Reading, own: PodOnNode): Gauge {
     limit,
     restarts,
     exit,
-    ...waitsOf(own, us),
+    // A container that runs again is no longer waiting.
+    ...(noteOf(own) !== 'Running' && waitsOf(own, us)),
     qosClass: pod.status?.qosClass,
     end: isEvicted ? 'Evicted' : isKilled ? 'OOMKilled' : undefined,
   };
@@ -140,8 +151,10 @@ export const gaugesOf = (reading: Reading, node: string): readonly Gauge[] =>
     .list<Pod>('pods')
     .filter(({ object }) => object.spec.nodeName === node && !isSystemObject(object))
     .flatMap(({ key }) => podOnNode(reading, key) ?? [])
-    .toSorted((a, b) =>
-      (a.pod.metadata.creationTimestamp ?? '').localeCompare(b.pod.metadata.creationTimestamp ?? ''),
+    .toSorted(
+      (a, b) =>
+        (a.pod.metadata.creationTimestamp ?? '').localeCompare(b.pod.metadata.creationTimestamp ?? '') ||
+        demandOf(a.main) - demandOf(b.main),
     )
     .flatMap((own) =>
       activeContainersOf(own)
