@@ -3,6 +3,7 @@
  * Models merge/update.go of sigs.k8s.io/structured-merge-diff and managedfields/internal of apimachinery.
  */
 import { jsonEqual, type JsonObject, type KubeObject } from '../../json/value.ts';
+import { conversionError, groupVersionKindText } from '../../schema/validation/from-unstructured.ts';
 import {
   difference,
   type FieldSet,
@@ -182,17 +183,20 @@ export type Applied =
   | { readonly is: 'conflict'; readonly conflicts: readonly Conflict[] }
   | { readonly is: 'mistake'; readonly text: string };
 
+function subjectOf(patch: KubeObject): string {
+  const { namespace = '', name = '' } = patch.metadata ?? {};
+  return `${namespace}/${name}; ${groupVersionKindText(patch)}`;
+}
+
 /** What the patch says that is of no type, in Go's words. */
 function mistakeIn(patch: KubeObject, shape: Shape): string | undefined {
   const problems = typeErrorsOf(patch, shape).map(({ path, message }) =>
     path === '' ? message : `${path}: ${message}`,
   );
   if (problems.length === 0) return undefined;
-  const { namespace = '', name = '' } = patch.metadata ?? {};
   const text =
     problems.length === 1 ? problems[0] : ['errors:', ...problems.map((one) => `  ${one}`)].join('\n');
-  const version = patch.apiVersion.includes('/') ? patch.apiVersion : `/${patch.apiVersion}`;
-  return `failed to create typed patch object (${namespace}/${name}; ${version}, Kind=${patch.kind}): ${text}`;
+  return `failed to create typed patch object (${subjectOf(patch)}): ${text}`;
 }
 
 /** Applies `patch` to `live`, which is undefined when the object is not there yet. What comes out has no defaults. */
@@ -237,6 +241,13 @@ export function apply(
     );
     return { is: 'conflict', conflicts };
   }
+  // The merge checks only JSON types. Quantities, times and base64 are parsed here.
+  const error = conversionError(object);
+  if (error !== undefined)
+    return {
+      is: 'mistake',
+      text: `failed to convert new object (${subjectOf(patch)}) to proper version: ${error}`,
+    };
   const after = withFields(taken(now, id, changes), id, own, difference(fields, NOBODYS));
   // Who changes nothing has not been there.
   const since = jsonEqual(object, old) ? managers.get(id)?.time : undefined;

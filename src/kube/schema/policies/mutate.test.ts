@@ -132,3 +132,10 @@ it('says what is wrong with such a policy', () => {
   expect(problems(jsonPatch('[JSONPatch{what: 1}]'))[0]).toContain("undefined field 'what'");
   expect(problems(apply('Thing{}'))[0]).toContain("undeclared reference to 'Thing'");
 });
+
+it.each([
+  jsonPatch('[JSONPatch{op: "add", path: "/spec/overhead", value: {"cpu": "lots"}}]'),
+  apply('Object{spec: Object.spec{overhead: {"cpu": "lots"}}}'),
+])('a $patchType mutation whose result does not decode is refused', (mutation) => {
+  expect(after(policy('overhead', [mutation]))).toEqual(expect.stringContaining('quantities must match'));
+});

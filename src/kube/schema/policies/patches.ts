@@ -7,6 +7,8 @@ import { EvaluationProblem, has, kindOf, type Value } from '../cel/values.ts';
 import { jsonPatch, type JsonPatchOperation } from '../../patch/json-patch.ts';
 import { PatchError } from '../../patch/patch-meta.ts';
 import { isObject, type KubeObject } from '../../json/value.ts';
+import { decodeReport } from '../validation/decode.ts';
+import { conversionError } from '../validation/from-unstructured.ts';
 import { checked, type Compiled } from './expressions.ts';
 import type { Mutation } from './types.ts';
 
@@ -135,5 +137,11 @@ export function withMutation(
   value: Value,
   shape: Shape,
 ): KubeObject {
-  return patchType === 'JSONPatch' ? patched(object, value) : applied(object, value, shape);
+  const isJsonPatch = patchType === 'JSONPatch';
+  const result = isJsonPatch ? patched(object, value) : applied(object, value, shape);
+  const error = isJsonPatch
+    ? decodeReport(result, object.apiVersion, object.kind).error
+    : conversionError(result);
+  if (error !== undefined) throw new EvaluationProblem(error);
+  return result;
 }

@@ -4,7 +4,8 @@
  */
 import { lookupTable } from '../../../base/lookup.ts';
 import { schemaOf, schemaOfKind, type Schema, type SchemaType } from '../../kinds/schema.ts';
-import { isObject, type JsonObject } from '../../json/value.ts';
+import { isObject, type JsonObject, type KubeObject } from '../../json/value.ts';
+import { decodeReport } from './decode.ts';
 
 /** Go's name for the kind of a value that came from JSON. */
 function kindOf(value: unknown): string {
@@ -66,3 +67,16 @@ export const fromUnstructuredError = (
   apiVersion: string,
   kind: string,
 ): string | undefined => objectProblem(object, schemaOfKind(apiVersion, kind));
+
+/** As Go prints a GroupVersionKind: `/v1, Kind=Pod`. */
+export const groupVersionKindText = ({ apiVersion, kind }: KubeObject): string =>
+  `${apiVersion.includes('/') ? '' : '/'}${apiVersion}, Kind=${kind}`;
+
+/** Why a merged object cannot become a typed one. Models runtime/scheme.go unstructuredToTyped. */
+export function conversionError(object: KubeObject): string | undefined {
+  const { apiVersion, kind } = object;
+  const { error } = decodeReport(object, apiVersion, kind);
+  if (error === undefined) return undefined;
+  const cause = fromUnstructuredError(object, apiVersion, kind) ?? error;
+  return `unable to convert unstructured object to ${groupVersionKindText(object)}: ${cause}`;
+}

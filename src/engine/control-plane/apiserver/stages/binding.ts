@@ -2,9 +2,11 @@ import { badRequest, conflict, notFound, plainError, type Status } from '../../.
 import { timeText } from '../../../../kube/notation/time.ts';
 import { bindPod as withNode } from '../../../../kube/schema/strategy/pod.ts';
 import type { Binding, Pod } from '../../../../kube/types/pod.ts';
-import type { KubeObject, ObjectMeta } from '../../../../kube/json/value.ts';
+import { isObject, type KubeObject, type ObjectMeta } from '../../../../kube/json/value.ts';
+import { cannotHandleText, decodeReport } from '../../../../kube/schema/validation/decode.ts';
 import type { Call, StageWorld } from '../types.ts';
 import { topologyLabelsOf } from './admission/topology-labels.ts';
+import { isTypedClient } from './decode-body.ts';
 
 /** Why a Pod takes no node, in the words of assignPod; undefined when it does. */
 function assignmentRefusal(pod: Pod, uid: string | undefined): string | undefined {
@@ -37,9 +39,19 @@ function bindingRefusal(name: string, metadata: ObjectMeta, target: Target): Sta
   return target.name ? undefined : plainError('target.name: Required value');
 }
 
+/** The Binding's labels and annotations are copied to the Pod, so they must decode like the Pod's own. */
+function decodeRefusal(call: Call): Status | undefined {
+  const { body } = call.request;
+  if (isTypedClient(call) || !isObject(body)) return undefined;
+  const { error } = decodeReport(body, 'v1', 'Binding');
+  return error === undefined ? undefined : badRequest(cannotHandleText('v1', 'Binding', error));
+}
+
 /** The Pod with its node. Models registry/core/pod/storage BindingREST.setPodNodeAndMetadata. */
 export function bindPod(call: Call, world: StageWorld): KubeObject | Status {
   const { name } = call.info;
+  const undecodable = decodeRefusal(call);
+  if (undecodable !== undefined) return undecodable;
   const { metadata, target } = bindingOf(call.request.body);
   const malformed = bindingRefusal(name, metadata, target);
   if (malformed !== undefined) return malformed;

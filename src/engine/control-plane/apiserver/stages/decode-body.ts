@@ -56,9 +56,14 @@ export function kindProblem(resource: Resource, apiVersion: string, kind: string
   );
 }
 
-/** Whether the body was made by a typed client of the cluster itself, which cannot send a wrong field. */
-export function isTypedClient(call: Call): boolean {
-  return call.user.name.startsWith('system:') && queryValue(call.request, 'fieldValidation') === '';
+const CORE_COMPONENT = /^system:(node:|kube-|apiserver$|serviceaccount:kube-system:)/;
+
+/**
+ * Core components write only what their types allow, so their bodies skip the checks, for speed. The credential
+ * decides and not the user, because anybody can act as a component with a token or `--as`.
+ */
+export function isTypedClient({ request }: Call): boolean {
+  return CORE_COMPONENT.test(request.credential) && queryValue(request, 'fieldValidation') === '';
 }
 
 const PATCH_MEMBERS = ['op', 'path', 'from', 'value'];
