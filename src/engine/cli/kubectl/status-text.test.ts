@@ -14,6 +14,9 @@ test('API errors are printed as kubectl prints them', () => {
   expect(statusText(invalid(kind, 'web', [requiredValue('a'), requiredValue('b'), requiredValue('a')]))).toBe(
     'The Pod "web" is invalid: \n* a: Required value\n* b: Required value',
   );
+  expect(statusText(invalid({ group: '', kind: '' }, '', [requiredValue('patch')]))).toBe(
+    'The request is invalid: patch: Required value',
+  );
   expect(statusText(badRequest('bad'), 'error when creating "STDIN"')).toBe(
     'Error from server (BadRequest): error when creating "STDIN": bad',
   );

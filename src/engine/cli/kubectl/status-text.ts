@@ -8,9 +8,10 @@ import type { Answer, CommandRequest, NoAnswer } from './types.ts';
 
 function invalidText(status: Status): string {
   const { details } = status;
-  if (!details || (!details.kind && !details.causes?.length))
+  if (!details || (!details.kind && !details.name && !details.causes?.length))
     return `The request is invalid: ${status.message ?? ''}`;
-  const subject = `The ${details.kind ?? ''} "${details.name ?? ''}" is invalid`;
+  const { kind = '', name = '' } = details;
+  const subject = kind === '' && name === '' ? 'The request is invalid' : `The ${kind} "${name}" is invalid`;
   const causes = [
     ...new Set(
       (details.causes ?? []).map((c) => (c.field ? `${c.field}: ${c.message ?? ''}` : (c.message ?? ''))),
