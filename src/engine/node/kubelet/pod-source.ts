@@ -2,7 +2,7 @@
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import { timeText } from '../../../kube/notation/time.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import type { KubeObject } from '../../../kube/json/value.ts';
+import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
 import type { Change } from '../../client-go/informer.ts';
 import type { CriContainer } from '../../wires/cri.ts';
 import { admit, countRequests, isCritical, type Rejection } from './admission.ts';
@@ -23,7 +23,7 @@ import { moveWorker, podWorkerChart } from './pod-worker.chart.ts';
 import { kwokPod } from './kwok.ts';
 import { enqueue, noteStatusOverwrite, setStatus } from './status-manager.ts';
 import type { ContainerView, Env, KubeletState, PodWorker } from './types.ts';
-import { onReferenceChange } from './volumes.ts';
+import { onReferenceChange, remount } from './volumes.ts';
 
 function newView(pod: Pod, name: string, kind: ContainerView['kind']): ContainerView {
   const all = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
@@ -223,8 +223,18 @@ function updatePod(state: KubeletState, pod: Pod, env: Env): KubeletState {
   if (shouldTerminate(now) && now.value.startsWith('TerminatingPod'))
     return shortenGracePeriod(next, now, env);
   if (shouldTerminate(now) && !now.value.startsWith('TerminatedPod')) return terminate(next, now, env);
-  const isNews = isChanged || now.resizing !== worker.resizing || gatesChanged(worker.pod, pod);
-  return isNews ? syncPod(next, worker.uid, env) : next;
+  return syncChanges(next, worker, now, env);
+}
+
+function syncChanges(state: KubeletState, old: PodWorker, now: PodWorker, env: Env): KubeletState {
+  const [before, after] = [old.pod.metadata, now.pod.metadata];
+  const isRelabelled =
+    !jsonEqual(before.labels, after.labels) || !jsonEqual(before.annotations, after.annotations);
+  // Upstream runs a whole sync for new labels or annotations, but only its remount has an effect.
+  const next = isRelabelled ? remount(state, now.uid, env) : state;
+  const isNews =
+    before.generation !== after.generation || now.resizing !== old.resizing || gatesChanged(old.pod, now.pod);
+  return isNews ? syncPod(next, now.uid, env) : next;
 }
 
 /** Somebody else decided on a condition that the Pod's readiness waits for. */

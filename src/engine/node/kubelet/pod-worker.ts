@@ -34,7 +34,7 @@ import { completeResize, onContainerUpdated, updateNextContainer } from './resiz
 import { sandboxConfigOf } from './sandbox-config.ts';
 import { setStatus } from './status-manager.ts';
 import type { ContainerView, CriPurpose, Env, KubeletState, PodWorker } from './types.ts';
-import { beginMounts, pollMounts } from './volumes.ts';
+import { beginMounts, pollMounts, remount } from './volumes.ts';
 
 type Answer = CriResponse | { readonly method: 'lost' };
 /** After StartContainer the kubelet looks at the container as soon as its worker comes round. */
@@ -76,7 +76,8 @@ function beginSync(state: KubeletState, uid: string, env: Env): KubeletState {
   const told = setStatus(state, fresh, status, env);
   const now = told.pods.get(uid) as PodWorker;
   if (isTerminal(phaseOf(now, false)) || mainsAreDone(now)) return terminate(told, now, env);
-  return proceed(told, now, env);
+  const remounted = remount(told, uid, env);
+  return proceed(remounted, remounted.pods.get(uid) as PodWorker, env);
 }
 
 /** The main containers have ended for good; only sidecars may be left. */

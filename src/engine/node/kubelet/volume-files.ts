@@ -97,7 +97,7 @@ interface Unmounted {
   readonly why: string;
 }
 
-/** All that is to be in the Pod's volumes now. */
+/** All that is to be in the Pod's volumes now. A volume that cannot be written keeps the files that it has. */
 export function filesOfVolumes(
   state: KubeletState,
   worker: PodWorker,
@@ -109,8 +109,11 @@ export function filesOfVolumes(
     const writing: Writing = { state, worker, env, files: [], missing: '' };
     const directory = ownDirectoryOf(worker.uid, volume);
     write(writing, volume as Source, directory);
-    files.push(...withPermissions(worker.pod, volume, directory, writing.files));
-    if (writing.missing !== '') unmounted.push({ volume: volume.name, why: writing.missing });
+    if (writing.missing === '') files.push(...withPermissions(worker.pod, volume, directory, writing.files));
+    else {
+      files.push(...worker.files.filter(([path]) => path === directory || path.startsWith(`${directory}/`)));
+      unmounted.push({ volume: volume.name, why: writing.missing });
+    }
   }
   return { files, unmounted };
 }

@@ -60,7 +60,7 @@ export function onTokenAnswer(
   if (response !== undefined && response.code < 300) {
     const token = (response.body as { readonly status?: { readonly token?: string } }).status?.token ?? '';
     const next = withPod(state, withToken(worker, source, token, env));
-    return worker.mounted ? remount(next, uid, env) : next;
+    return remount(next, uid, env);
   }
   const cause = (response?.body as { readonly message?: string } | null | undefined)?.message;
   const message = `MountVolume.SetUp failed for volume "${source.volume}" : failed to fetch token: ${cause}`;
@@ -138,12 +138,14 @@ export function onReferenceChange(state: KubeletState, change: Change, { context
   return state;
 }
 
-/** Writes what is new into mounted volumes. What is gone from the API stays as it was. */
+/**
+ * Writes what is new into mounted volumes, as every sync of a Pod does (ReprocessPod in volume_manager.go). A
+ * volume whose source is gone from the API keeps its files.
+ */
 export function remount(state: KubeletState, uid: string, env: Env): KubeletState {
   const worker = state.pods.get(uid);
-  if (!worker || worker.terminated) return state;
-  const { files, unmounted } = filesOfVolumes(state, worker, env);
-  if (unmounted.length > 0) return state;
+  if (!worker?.mounted || worker.terminated) return state;
+  const { files } = filesOfVolumes(state, worker, env);
   const before = new Map(worker.files);
   const now = new Map(files);
   const changed = [
