@@ -63,3 +63,5 @@ export type ServerToTabMessage =
 export type TabToServerMessage =
   | { readonly call: number; readonly message: ExternalMessage }
   | { readonly call: number; readonly gone: true };
+/** On `exec` and `attach`: send output in chunks while the command runs. The response then has only the rest. */
+export const STREAM_OUTPUT_HEADER = 'stream-output';

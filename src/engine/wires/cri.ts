@@ -221,6 +221,7 @@ export type CriRequest =
       readonly stdin: string;
       /** This is all of the input, so a script or a tool can read it too. */
       readonly closesStdin?: true;
+      readonly isStreamed?: true;
     }
   | {
       readonly method: 'ExecSync';
@@ -232,6 +233,8 @@ export type CriRequest =
       readonly timeoutInSeconds: number;
       /** Not CRI: a lifecycle hook, whose output nobody sees. */
       readonly isHook?: true;
+      /** The command runs in real time, and `ExecOutput` messages precede the answer. */
+      readonly isStreamed?: true;
     }
   | {
       readonly method: 'RunPodSandbox';
@@ -385,6 +388,8 @@ export type CriResponse =
       /** For Attach: the shell's working directory, unless it has exited. */
       readonly cwd?: string;
     }
+  /** Not CRI: what a streamed command has written since the last such message. */
+  | { readonly method: 'ExecOutput'; readonly id: number; readonly chunk: ExecChunk }
   | ({ readonly method: 'Probe'; readonly id: number } & ProbeResult)
   | {
       readonly method: 'Version';
@@ -411,3 +416,14 @@ export const CTRL_C = '\x03';
 
 /** Why `Attach` fails for a program whose standard input is not simulated. */
 export const NO_STDIN_READER = 'nothing in it reads what is typed';
+
+export interface ExecChunk {
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** Whether more messages follow this one on the same call. */
+export const keepsCallOpen = (response: CriResponse): boolean =>
+  response.method === 'Probe' ||
+  response.method === 'ExecOutput' ||
+  (response.method === 'ReadLog' && !response.ended);

@@ -1,6 +1,7 @@
 /**
- * A command in a container, through kube-apiserver and the kubelet. The real one talks over streams (client-go tools/remotecommand); here the request
- * brings all of standard input, and the answer all that the command wrote.
+ * A command in a container, through kube-apiserver and the kubelet. The real one talks over streams (client-go
+ * tools/remotecommand). Here the request brings all of standard input. If it sets `streams`, the terminal prints
+ * output as it arrives, and the outcome has only the rest.
  */
 import type { Status } from '../../../kube/api/status.ts';
 import { ask } from './script.ts';
@@ -33,6 +34,10 @@ function endOf(status: Status): { readonly code: number; readonly error: string 
   const code = Number(status.details?.causes?.[0]?.message ?? 1);
   return { code, error: `command terminated with exit code ${code}` };
 }
+
+/** A terminal merges the two streams, but `>/dev/null` must not hide a gap. */
+export const streamForErrors = ({ streams }: CommandRequest, stderr: string): 'stdout' | 'stderr' =>
+  streams === 'merged' && !/not simulated|Kube Orrery/.test(stderr) ? 'stdout' : 'stderr';
 
 export function* runRemotely(request: CommandRequest, stdin: string): Step<Outcome> {
   const first = yield* ask({ ...request, stdin });

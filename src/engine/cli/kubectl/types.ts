@@ -65,6 +65,8 @@ export interface CommandRequest {
   readonly stdin?: string;
   /** On `attach`: no more input follows. */
   readonly closesStdin?: true;
+  /** A command's output is printed as it arrives. A terminal gets stdout and stderr `merged`. */
+  readonly streams?: 'separate' | 'merged';
   /** The headers of `--as`, names in lower case. */
   readonly impersonation?: HttpRequest['headers'];
   /** As in `HttpRequest`; left out for the administrator's client certificate. */

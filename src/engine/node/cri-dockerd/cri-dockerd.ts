@@ -2,7 +2,7 @@
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { Context, Delivery, Part } from '../../sim/part.ts';
-import type { CriRequest, CriResponse } from '../../wires/cri.ts';
+import { type CriRequest, type CriResponse, keepsCallOpen } from '../../wires/cri.ts';
 import { createdId, type DockerRequest, type DockerResponse } from '../../wires/docker.ts';
 import { adapterViewState } from './view-state.ts';
 import { type DockerCall, type Checkpoint, dockerRequestOf, startContainerCall } from './translate.ts';
@@ -84,14 +84,13 @@ function answer(
   context: Context,
 ): void {
   const isError = body.method === 'error';
-  const goesOn = body.method === 'Probe' || (body.method === 'ReadLog' && !body.ended);
   context.send({
     to: others.get(String(exchange)) ?? kubelet,
     wire: 'cri',
     verb: isError ? 'error' : 'ok',
     label: isError ? body.message : '',
     body,
-    role: goesOn ? 'event' : 'answer',
+    role: keepsCallOpen(body) ? 'event' : 'answer',
     exchange,
     subject: subject === '' ? undefined : subject,
     afterInUs: context.work(WORK_IN_US),
@@ -108,7 +107,7 @@ function onAnswer(
   const creating = state.creating.get(String(id));
   if (creating === undefined) {
     if (result !== null) answer(state, config, id, result, '', context);
-    const goesOn = result?.method === 'Probe' || (result?.method === 'ReadLog' && !result.ended);
+    const goesOn = result !== null && keepsCallOpen(result);
     return goesOn || !state.others.has(String(id))
       ? state
       : { ...state, others: state.others.without(String(id)) };

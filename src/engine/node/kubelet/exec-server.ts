@@ -1,8 +1,9 @@
 /**
- * `GET /exec/…` and `/attach/…`: what kube-apiserver asks for `kubectl exec` and `attach`. The real one upgrades the connection to streams; here the request brings all of standard
- * input in a header, and the answer all that the streams would carry. Models pkg/kubelet/server and cri-streaming remotecommand/exec.go.
+ * `GET /exec/…` and `/attach/…`: what kube-apiserver asks for `kubectl exec` and `attach`. The real kubelet upgrades
+ * the connection to streams. Here the request brings all of standard input in a header, and output comes back in
+ * chunks and in the response. Models pkg/kubelet/server and cri-streaming remotecommand/exec.go.
  */
-import { STDIN_END_HEADER } from '../../../protocol/external-client.ts';
+import { STDIN_END_HEADER, STREAM_OUTPUT_HEADER } from '../../../protocol/external-client.ts';
 import type { CriResponse } from '../../wires/cri.ts';
 import { headerOf, type HttpRequest } from '../../wires/http.ts';
 import { call } from './cri-calls.ts';
@@ -33,16 +34,17 @@ export function serveExec(
   }
   const options = { pod: worker.key, label: `${worker.key}/${container}` };
   const stdin = headerOf(request, 'stdin');
+  const streams = headerOf(request, STREAM_OUTPUT_HEADER) === '' ? {} : { isStreamed: true as const };
   if (root === 'attach') {
     const isOnce = worker.pod.spec.containers.find(({ name }) => name === container)?.['stdinOnce'] === true;
     const closes = isOnce && headerOf(request, STDIN_END_HEADER) !== '' ? { closesStdin: true as const } : {};
-    const typed = { method: 'Attach' as const, container: live.id, stdin, ...closes };
+    const typed = { method: 'Attach' as const, container: live.id, stdin, ...closes, ...streams };
     return call(state, typed, { for: 'exec', reply, command: [] }, env, options);
   }
   const command = request.query.flatMap(([name, value]) => (name === 'command' ? [value] : []));
   return call(
     state,
-    { method: 'ExecSync', container: live.id, command, stdin, timeoutInSeconds: 0 },
+    { method: 'ExecSync', container: live.id, command, stdin, timeoutInSeconds: 0, ...streams },
     { for: 'exec', reply, command },
     env,
     options,

@@ -1,7 +1,7 @@
 /** `GET /containerLogs/…`: what kube-apiserver asks for `kubectl logs`. Models pkg/kubelet/server and kuberuntime/logs. */
 import { stateWith } from './draft.ts';
 import { timeText } from '../../../kube/notation/time.ts';
-import type { CriLogLine, CriResponse } from '../../wires/cri.ts';
+import type { CriLogLine, CriResponse, ExecChunk } from '../../wires/cri.ts';
 import { type HttpRequest, type HttpResponse, queryValue } from '../../wires/http.ts';
 import { runtimeIdOf } from './container-id.ts';
 import { call } from './cri-calls.ts';
@@ -128,14 +128,18 @@ function endStream(stream: LogStream, { context }: Env): void {
   });
 }
 
-function chunk(stream: LogStream, text: string, { context }: Env): void {
-  if (text === '') return;
+export function sendChunk(
+  stream: Pick<LogStream, 'id' | 'to' | 'exchange'>,
+  chunk: string | ExecChunk,
+  { context }: Env,
+): void {
+  if (chunk === '') return;
   context.send({
     to: stream.to,
     wire: 'http',
     verb: 'CHUNK',
     label: '',
-    body: { kind: 'stream', id: stream.id, type: 'CHUNK', object: text },
+    body: { kind: 'stream', id: stream.id, type: 'CHUNK', object: chunk },
     role: 'event',
     exchange: stream.exchange,
   });
@@ -162,7 +166,7 @@ export function onLogLines(
     return closed;
   }
   if (!stream.begun) respond(stream, 200, null, env, 'event');
-  chunk(stream, text, env);
+  sendChunk(stream, text, env);
   if (answer.ended) {
     endStream(stream, env);
     return closed;

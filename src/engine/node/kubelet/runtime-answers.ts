@@ -8,7 +8,7 @@ import { podEvent } from './events.ts';
 import { stateWith } from './draft.ts';
 import { onExecAnswer } from './exec-server.ts';
 import { logError } from './journal.ts';
-import { onLogLines } from './logs-server.ts';
+import { onLogLines, sendChunk } from './logs-server.ts';
 import { showMirrors } from './mirror-pods.ts';
 import { register, setReady } from './node-status.ts';
 import { onRelisted, recoverRunningPods } from './pleg.ts';
@@ -102,7 +102,7 @@ function onAnswer(state: KubeletState, purpose: CriPurpose, answer: CriResponse,
   }
 }
 
-/** A message on the CRI wire. Some calls stay open: followed logs, probes. */
+/** A message on the CRI wire. Some calls stay open: followed logs, probes, streamed commands. */
 export function onRuntimeAnswer(state: KubeletState, body: unknown, env: Env): KubeletState {
   const answer = body as CriResponse;
   if (answer.method === 'Status')
@@ -112,6 +112,10 @@ export function onRuntimeAnswer(state: KubeletState, body: unknown, env: Env): K
   if (purpose.for === 'log') {
     const { state: next, open } = onLogLines(state, purpose.stream, answer, env);
     return open ? next : forget(next, answer.id);
+  }
+  if (purpose.for === 'exec' && answer.method === 'ExecOutput') {
+    sendChunk(purpose.reply, answer.chunk, env);
+    return state;
   }
   // A probe's call stays open, too, unless it was refused.
   if (purpose.for === 'probe') {

@@ -14,6 +14,7 @@ export function outputTextOf(output: readonly Output[], stream?: Output['stream'
 
 export const commandKeyOf = ({ to, exchange, id }: Reply) => `${to}/${exchange}/${id}`;
 export const commandTimerOf = (key: string) => `command/${key}`;
+export const flushTimerOf = (key: string) => `flush/${key}`;
 
 export function withCommand(state: RuntimeState, key: string, command: RunningCommand | null): RuntimeState {
   const next = draftOf(state);
@@ -31,6 +32,7 @@ export function dropCommands(
   for (const [key, command] of state.commands) {
     if (!isMeant(command)) continue;
     context.cancel(commandTimerOf(key));
+    context.cancel(flushTimerOf(key));
     next = dropCallers(withCommand(next, key, null), (caller) => caller.command === key, context);
   }
   return next;

@@ -1,6 +1,7 @@
 /**
- * Commands that run beside a container's program: `kubectl exec`, hooks, and what is typed to a shell that waits in it. They are computed ahead of time up to their end or to
- * the next program that they call. Models container_execsync.go.
+ * Commands that run beside a container's program: `kubectl exec`, hooks, and what is typed to a shell that waits in
+ * it. A streamed command runs in real time. Any other is computed ahead, up to its end or its next network client.
+ * Models container_execsync.go.
  */
 import { LIMITS } from '../../../base/limits.ts';
 import type { Context } from '../../sim/part.ts';
@@ -11,13 +12,15 @@ import type { Output } from '../../shell/host.ts';
 import {
   cwdOf,
   type Shell,
+  withCallOutput,
   withCallResult,
   withCommand as withArgv,
   withScript,
   withStdinClosed,
 } from '../../shell/shell.ts';
 import { beginCall, dropCallers, noticesOf, programCallOf, resultOf } from './callers.ts';
-import { commandKeyOf, outputTextOf, commandTimerOf, withCommand } from './command-cancellation.ts';
+import { commandKeyOf, commandTimerOf, flushTimerOf, withCommand } from './command-cancellation.ts';
+import { scheduleFlush, unsentOutputOf, withOutput } from './command-output.ts';
 import { filesOf, imageOfContainer, startupEnvOf } from './container-env.ts';
 import { componentToolResultOf, isComponentTool } from './component-tools.ts';
 import {
@@ -25,7 +28,6 @@ import {
   endOf,
   interruptProgram,
   logNotices,
-  noticeText,
   outputLinesOf,
   runProgram,
   signal,
@@ -34,7 +36,7 @@ import {
   writeLog,
 } from './execution.ts';
 import { type Files, readScript } from './files.ts';
-import { truncateOutput } from './pacing.ts';
+import { busyTimeInUs, throttle, truncateOutput } from './pacing.ts';
 import { environmentOf } from './programs.ts';
 import { scriptOfInput } from './shell/client-input.ts';
 import { containerHostOf } from './shell/host.ts';
@@ -101,12 +103,12 @@ export function execSync(
   }
   const { timeoutInSeconds } = call;
   const deadlineUs = timeoutInSeconds === 0 ? 0 : context.nowUs + EXEC_IN_US + timeoutInSeconds * 1_000_000;
-  const command = begun(call.container, shell, reply, timeoutInSeconds, deadlineUs);
+  const command = begun(call, shell, reply, timeoutInSeconds, deadlineUs);
   return goOn(state, call.isHook ? { ...command, isHook: true } : command, EXEC_IN_US, context);
 }
 
 function begun(
-  container: string,
+  { container, isStreamed }: Call<'ExecSync'> | Call<'Attach'>,
   shell: Shell,
   reply: Reply,
   timeoutInSeconds = 0,
@@ -124,6 +126,7 @@ function begun(
     timeoutInSeconds,
     isAttached,
     reply,
+    ...(isStreamed && { sent: { length: 0, noticeCount: 0 } }),
   };
 }
 
@@ -154,26 +157,9 @@ export function attach(
     return state;
   }
   const typed = withScript(prompt, scriptOfInput(record.program, call.stdin));
-  const command = begun(call.container, typed, reply, ATTACHED);
+  const command = begun(call, typed, reply, ATTACHED);
   if (!call.closesStdin) return goOn(state, command, 0, context);
   return goOn(state, { ...command, shell: withScript(typed, 'exit'), isLastInput: true }, 0, context);
-}
-
-/** Joins consecutive writes to a stream, so that an endless loop does not pile them up. */
-function withOutput(
-  command: RunningCommand,
-  fresh: readonly Output[],
-): Pick<RunningCommand, 'output' | 'isOutputFull'> {
-  if (command.isOutputFull) return { output: command.output, isOutputFull: true };
-  const all = [...command.output];
-  for (const { stream, text } of fresh) {
-    // Only an attached shell's log shows how the two streams interleave.
-    const at = command.isAttached ? all.length - 1 : all.findIndex((earlier) => earlier.stream === stream);
-    if (all[at]?.stream === stream) all[at] = { stream, text: all[at].text + text };
-    else all.push({ stream, text });
-  }
-  const output = truncateOutput(all, LIMITS.shellTextInBytes);
-  return { output, isOutputFull: output !== all };
 }
 
 /** Nobody sees the output of a hook or a probe that succeeds. Only a probe has a time limit. */
@@ -199,12 +185,13 @@ function goOn(
     command.shell,
     host,
     deadlineUs === 0 ? FOR_EVER_IN_US : deadlineUs - context.nowUs - owedInUs,
+    command.sent !== undefined,
   );
   const { end } = done;
   const isForLog = ({ isForPid1 }: Output) => isForPid1 === true && !isAttached;
   const forLog = truncateOutput(done.output.filter(isForLog), LIMITS.logBurstInBytes);
   const isOver = (caller: Caller) =>
-    caller.command === key && (end.kind !== 'calling' || done.cancelledCalls.includes(caller.call.id));
+    caller.command === key && (end.kind !== 'waiting' || done.cancelledCalls.includes(caller.call.id));
   const notices = [...new Set([...command.notices, ...done.notices])];
   const written = writeLog(state, record, outputLinesOf(forLog), context);
   const logged = logNotices(state, written, noticesForLog(command, notices), context);
@@ -220,15 +207,10 @@ function goOn(
     signals: [...new Set([...command.signals, ...host.signals])],
   };
   const aheadInUs = owedInUs + done.tookInUs;
-  if (end.kind !== 'calling') return finish(next, now, end, aheadInUs, context);
+  if (end.kind !== 'waiting') return finish(next, now, end, aheadInUs, context);
   const dueUs = Math.min(deadlineUs || Number.POSITIVE_INFINITY, end.wakeAtUs + owedInUs);
-  if (dueUs < Number.POSITIVE_INFINITY)
-    context.timer({
-      name: commandTimerOf(key),
-      afterInUs: Math.max(0, dueUs - context.nowUs),
-      data: { step: 'cut', command: key },
-    });
-  next = withCommand(next, key, now);
+  if (dueUs < Number.POSITIVE_INFINITY) next = wakeAt(next, now, dueUs, done.steps, context);
+  next = withCommand(next, key, scheduleFlush(now, context));
   for (const call of done.calls)
     next = beginCall(
       next,
@@ -239,6 +221,42 @@ function goOn(
       context,
     );
   return next;
+}
+
+/** A command that runs in real time may loop forever, so it is paced like the container's own shell. */
+function wakeAt(
+  state: RuntimeState,
+  { container, reply, sent }: RunningCommand,
+  dueUs: number,
+  steps: number,
+  context: Context,
+): RuntimeState {
+  const key = commandKeyOf(reply);
+  const setTimer = (afterInUs: number) =>
+    context.timer({ name: commandTimerOf(key), afterInUs, data: { step: 'cut', command: key } });
+  const record = state.containers.get(container);
+  if (sent === undefined || record === undefined) {
+    setTimer(Math.max(0, dueUs - context.nowUs));
+    return state;
+  }
+  const inUs = Math.max(dueUs - context.nowUs, busyTimeInUs(steps, []), 1);
+  const paced = throttle(state, record, 'sleep', inUs, context);
+  setTimer(inUs + paced.delayInUs);
+  return withContainer(state, paced.record);
+}
+
+/** A program that a command called has printed something, and is still running. */
+export function commandCallPrinted(
+  state: RuntimeState,
+  { command: key, call }: Caller,
+  output: Output,
+  context: Context,
+): RuntimeState {
+  const command = state.commands.get(key);
+  if (command === undefined) return state;
+  context.cancel(commandTimerOf(key));
+  const shell = withCallOutput(command.shell, call.id, output);
+  return goOn(withCommand(state, key, null), { ...command, shell }, 0, context);
 }
 
 /** A program that a command called has ended. */
@@ -279,7 +297,7 @@ function signalMain(
 function finish(
   state: RuntimeState,
   command: RunningCommand,
-  end: Exclude<CommandProgress['end'], { kind: 'calling' }>,
+  end: Exclude<CommandProgress['end'], { kind: 'waiting' }>,
   afterInUs: number,
   context: Context,
 ): RuntimeState {
@@ -289,10 +307,8 @@ function finish(
     if (timeoutInSeconds > 0) answerError(context, reply, 'DeadlineExceeded', why, afterInUs);
     return state;
   }
-  const stdout = outputTextOf(output, 'stdout');
-  const stderr =
-    outputTextOf(output, 'stderr') + command.notices.map((what) => `${noticeText(what)}\n`).join('');
-  const body = { method: 'ExecSync' as const, id: reply.id, stdout, stderr, exitCode: end.code };
+  context.cancel(flushTimerOf(commandKeyOf(reply)));
+  const body = { method: 'ExecSync' as const, id: reply.id, ...unsentOutputOf(command), exitCode: end.code };
   answer(
     context,
     reply,
@@ -315,7 +331,7 @@ function finish(
   return endContainer(next, container, exitCode, reason, context, false);
 }
 
-/** While a command waits for a program, its time limit has passed or one of its sleeps has ended. */
+/** A command's time limit has passed or one of its sleeps has ended. */
 export function wakeCommand(state: RuntimeState, key: string, context: Context): RuntimeState {
   const command = state.commands.get(key);
   if (command === undefined) return state;

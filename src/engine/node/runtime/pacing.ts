@@ -39,10 +39,10 @@ export function busyTimeInUs(steps: number, logged: readonly Output[]): number {
   return Math.max(0, steps - FREE_STEPS) * STEP_IN_US + Math.max(0, loggingInUs - FREE_LOG_IN_US);
 }
 
-/** The start of the output, and a notice in place of the rest. */
-export function truncateOutput(output: readonly Output[], lengthMax: number): readonly Output[] {
-  if (lengthOf(output) <= lengthMax) return output;
-  let room = lengthMax;
+/** The start of the output, and a notice in place of the rest. Earlier output has taken `used` of the limit. */
+export function truncateOutput(output: readonly Output[], lengthMax: number, used = 0): readonly Output[] {
+  let room = lengthMax - used;
+  if (lengthOf(output) <= room) return output;
   const kept = output.flatMap(({ stream, text }) => {
     const piece = text.slice(0, Math.max(0, room));
     room -= text.length;

@@ -65,7 +65,7 @@ function predictCommand(
   if (host.signals.length > 0 || files.layer !== record.layer || files.disk !== state.disk)
     return mustRun('once');
   if (end.kind === 'cut-off') return { result: commandTimedOut(command, timeoutInSeconds), tookInUs };
-  if (end.kind === 'calling') return mustRun('once');
+  if (end.kind === 'waiting') return mustRun('once');
   return {
     result: { ok: end.code === 0, output: outputTextOf(output) },
     tookInUs: EXEC_IN_US + tookInUs,

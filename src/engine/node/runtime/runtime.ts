@@ -18,6 +18,7 @@ import * as containers from './containers.ts';
 import { saveVolumeData } from './volume-data.ts';
 import { dropCaller, launchCaller } from './callers.ts';
 import { dropCommands } from './command-cancellation.ts';
+import { flushOutput } from './command-output.ts';
 import * as commands from './commands.ts';
 import { appendToLogFile } from './server-logs.ts';
 import { noteChangedFile, reportNetworkChange } from './cni-status.ts';
@@ -279,6 +280,8 @@ function handleTimer(
       return usage.answerStats(state, timed.reply, context);
     case 'cut':
       return commands.wakeCommand(state, timed.command, context);
+    case 'flush':
+      return flushOutput(state, timed.command, context);
     default:
       return state;
   }
@@ -317,7 +320,9 @@ function onSaid(state: RuntimeState, data: string, context: Context): RuntimeSta
   if (logPath !== undefined) return appendToLogFile(state, record, logPath, text, context);
   if (caller === undefined || (caller.command === '' && caller.call.isShown))
     return withContainer(state, writeLog(state, record, outputLinesOf([{ stream, text }]), context));
-  return caller.command === '' ? shellCallPrinted(state, record, caller, { stream, text }, context) : state;
+  return caller.command === ''
+    ? shellCallPrinted(state, record, caller, { stream, text }, context)
+    : commands.commandCallPrinted(state, caller, { stream, text }, context);
 }
 
 /** A person paused a server's process, slowed it, or let it go on: its probes are looked at again. */

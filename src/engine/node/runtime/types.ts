@@ -85,7 +85,7 @@ export type Timed =
   | { readonly step: 'run' | 'kill' | 'oom'; readonly container: string }
   | { readonly step: 'pull'; readonly image: string }
   | { readonly step: 'call'; readonly caller: PartId }
-  | { readonly step: 'cut'; readonly command: string }
+  | { readonly step: 'cut' | 'flush'; readonly command: string }
   | { readonly step: 'stats'; readonly reply: Reply };
 
 /** Whom to answer when a step that takes time is done. */
@@ -140,7 +140,7 @@ export interface Caller {
   readonly isRunning: boolean;
 }
 
-/** A command beside a container's program that waits for a program which talks to others. */
+/** A command beside a container's program that waits for a network client or, if it is streamed, for a timer. */
 export interface RunningCommand {
   readonly container: string;
   readonly shell: Shell;
@@ -159,6 +159,8 @@ export interface RunningCommand {
   readonly isLastInput?: true;
   /** Its notices go to the container's log. */
   readonly isHook?: true;
+  /** Set for a streamed command: how much output and how many notices have left, and are not in the answer. */
+  readonly sent?: { readonly length: number; readonly noticeCount: number; readonly isFlushDue?: true };
   readonly reply: Reply;
 }
 

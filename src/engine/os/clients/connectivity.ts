@@ -136,38 +136,38 @@ function* pingOnce(
   return { tookInUs: heard?.heard === 'answer' && beat ? heard.atUs - (beat.atUs - restInUs) : null };
 }
 
-export const ping: Client = function* ping({ place, args }, sent, known) {
+function pingSummary(host: string, count: number, timesInUs: readonly number[]): string {
+  const lost = Math.round(((count - timesInUs.length) * 100) / count);
+  const totals = `\n--- ${host} ping statistics ---\n${count} packets transmitted, ${timesInUs.length} packets received, ${lost}% packet loss\n`;
+  if (timesInUs.length === 0) return totals;
+  const mean = timesInUs.reduce((sum, one) => sum + one, 0) / timesInUs.length;
+  const times = [Math.min(...timesInUs), mean, Math.max(...timesInUs)].map(inMilliseconds);
+  return `${totals}round-trip min/avg/max = ${times.join('/')} ms\n`;
+}
+
+/** One echo request a turn. It remembers the address and, for the summary, the round-trip times. */
+export const ping: Client = function* ping({ place, args }, sent, memory) {
   const flags = getopt(args, 'c:W:w:i:qs:4n');
   if (flags.unknown !== undefined) return notSimulated(`ping ${flags.unknown}`);
   const [host = ''] = flags.operands;
   const count = Math.min(1000, Number(flagValue(flags, 'c'))) || 0;
-  const waitInUs = durationFlagInUs(flags, 'W') ?? 10 * SECOND;
+  const [known, ...earlier] = memory.split(' ');
   const address = known || (yield* addressOfName(place, host)).address;
   if (address === '') return ended(1, '', `ping: bad address '${host}'\n`);
   const head = sent === 0 ? `PING ${host} (${address}): 56 data bytes\n` : '';
   if (place.user?.canPing === false) return ended(1, head, 'ping: permission denied (are you root?)\n');
-  const lineOf = (n: number, took: number) =>
-    `64 bytes from ${address}: seq=${n} ttl=${hopsTo(place.address, address)} time=${inMilliseconds(took)} ms\n`;
-  if (count === 0) {
-    const { tookInUs } = yield* pingOnce(address, sent, SECOND, false);
-    return { out: head + (tookInUs === null ? '' : lineOf(sent, tookInUs)), memory: address };
-  }
-  const times: number[] = [];
-  let out = head;
-  for (let n = 0; n < count; n += 1) {
-    const { tookInUs } = yield* pingOnce(address, n, n === count - 1 ? waitInUs : SECOND, n === count - 1);
-    if (tookInUs === null) continue;
-    out += lineOf(n, tookInUs);
-    times.push(tookInUs);
-  }
-  const lost = Math.round(((count - times.length) * 100) / count);
-  out += `\n--- ${host} ping statistics ---\n${count} packets transmitted, ${times.length} packets received, ${lost}% packet loss\n`;
-  if (times.length === 0) return ended(1, out);
-  const sum = times.reduce((all, one) => all + one, 0);
-  const [least, mean, most] = [Math.min(...times), sum / times.length, Math.max(...times)].map(
-    inMilliseconds,
+  const isLast = sent === count - 1;
+  const waitInUs = isLast ? (durationFlagInUs(flags, 'W') ?? 10 * SECOND) : SECOND;
+  const { tookInUs } = yield* pingOnce(address, sent, waitInUs, isLast);
+  const replies = tookInUs === null ? [] : [tookInUs];
+  const lines = replies.map(
+    (took) =>
+      `64 bytes from ${address}: seq=${sent} ttl=${hopsTo(place.address, address)} time=${inMilliseconds(took)} ms\n`,
   );
-  return ended(0, `${out}round-trip min/avg/max = ${least}/${mean}/${most} ms\n`);
+  const out = head + lines.join('');
+  const timesInUs = count > 0 ? [...earlier.map(Number), ...replies] : [];
+  if (!isLast) return { out, memory: [address, ...timesInUs].join(' ') };
+  return ended(timesInUs.length > 0 ? 0 : 1, out + pingSummary(host, count, timesInUs));
 };
 
 export const pgIsReady: Client = function* pgIsReady({ place, args }) {

@@ -1,6 +1,8 @@
-/** What `exec` and `attach` share. The engine takes all input in one request and returns all output at once. */
+/** What `exec` and `attach` share. The engine takes all input in one request, and streams the output. */
 import { describeLimit, LIMITS } from '../../../base/limits.ts';
+import type { ExecChunk } from '../../../engine/wires/cri.ts';
 import { badRequest } from '../../../kube/api/status.ts';
+import { STREAM_OUTPUT_HEADER } from '../../../protocol/external-client.ts';
 import type { Api, ApiRequest } from '../api.ts';
 import { textOf } from './bytes.ts';
 import type { CommandResult, ExecConnection } from './exec-connection.ts';
@@ -14,16 +16,24 @@ const STDIN_TOO_LARGE = badRequest(
   `standard input exceeds ${describeLimit(LIMITS.shellTextInBytes, 'bytes')}`,
 );
 
-/** Sends one request with this input. Returns a function that cancels it. */
+/** Sends one request with this input, and writes streamed output to the client. Returns a function that cancels it. */
 export type Run = (stdin: string, onResult: (result: CommandResult) => void) => () => void;
 
 export function runnerOf(api: Api, request: ApiRequest, client: ExecConnection): Run {
   return (stdin, onResult) =>
-    api.ask({ ...request, headers: [...request.headers, ['stdin', stdin]] }, (message) => {
-      const failure = failureOf(message);
-      if (failure !== undefined) client.fail(failure);
-      else if (message?.kind === 'response') onResult(message.body as CommandResult);
-    });
+    api.ask(
+      { ...request, headers: [...request.headers, ['stdin', stdin], [STREAM_OUTPUT_HEADER, 'true']] },
+      (message) => {
+        const failure = failureOf(message);
+        if (failure !== undefined) client.fail(failure);
+        else if (message?.kind === 'response') onResult(message.body as CommandResult);
+        else if (message?.kind === 'stream') {
+          const { stdout, stderr } = message.object as ExecChunk;
+          client.write('stdout', stdout);
+          client.write('stderr', stderr);
+        }
+      },
+    );
 }
 
 export function finishWith(client: ExecConnection, { stdout, stderr, status }: CommandResult): void {

@@ -13,7 +13,7 @@ export const EXEC_PROTOCOLS = ['v5.channel.k8s.io', V4];
 const STREAMS = ['stdin', 'stdout', 'stderr', 'error', 'resize'] as const;
 type StreamName = (typeof STREAMS)[number];
 
-/** What the engine returns for a command: all of its output, and the Status for the error stream. */
+/** What the engine returns for a command: the rest of its output, and the Status for the error stream. */
 export interface CommandResult {
   readonly stdout: string;
   readonly stderr: string;
@@ -54,6 +54,12 @@ export class ExecConnection {
       this.close = () => webSocket.close(1000);
       this.start();
     });
+  }
+
+  /** Waits for the streams without starting the handshake, so that a refusal can still be an HTTP response. */
+  onceOpen(action: () => void): void {
+    if (this.state === 'open') action();
+    else this.pending.push(action);
   }
 
   read(onData: (bytes: Buffer) => void, onEnd: () => void): void {

@@ -168,6 +168,17 @@ it('survives a syntax error, and interrupts a command with Ctrl+C', async () => 
   expect(streams.get(1)).toMatch(/syntax error.*\^C\r\n\/ # echo after\r\nafter\r\n/s);
 });
 
+it.each([
+  ['in a shell', `command=sh&${TTY}`, 'ping 127.0.0.1\r', /seq=0.*\^C\r\n\/ # \r\n$/s],
+  ['as the command', `command=ping&command=127.0.0.1&${TTY}`, '', /seq=0.*\^C$/s],
+])('streams the output of ping %s, until Ctrl+C', async (_, query, keys, screen) => {
+  const { streams } = await exec(`a/exec?${query}`, (socket) => {
+    socket.on('message', (message: Buffer) => message.includes('seq=0') && typing('\u0003\u0004')(socket));
+    typing(keys)(socket);
+  });
+  expect(streams.get(1)).toMatch(screen);
+});
+
 it('opens a shell for the command that k9s uses, and runs any other command at once', async () => {
   const script = (text: string) => `a/exec?command=sh&command=-c&command=${encodeURIComponent(text)}&${TTY}`;
   const shell = await exec(script('command -v bash >/dev/null && exec bash || exec sh'), typing('\u0004'));

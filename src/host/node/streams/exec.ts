@@ -1,5 +1,6 @@
 /** `exec`: one request for a command, and one for each line of an interactive shell. */
 import { afterLine, type LineSession, scriptAround } from '../../../engine/shell/line-session.ts';
+import { CTRL_C } from '../../../engine/wires/cri.ts';
 import type { Api, ApiRequest } from '../api.ts';
 import { finishWith, readAll, type Run, runnerOf } from './command.ts';
 import type { CommandResult, ExecConnection } from './exec-connection.ts';
@@ -43,6 +44,29 @@ function serveShell(run: Run, client: ExecConnection, isBash: boolean): void {
   });
 }
 
+const INTERRUPTED = {
+  metadata: {},
+  status: 'Failure',
+  message: 'command terminated with non-zero exit code: exit code 130',
+  reason: 'NonZeroExitCode',
+  details: { causes: [{ reason: 'ExitCode', message: '130' }] },
+};
+
+/** With a TTY, the client's terminal is in raw mode, so Ctrl+C arrives as a byte and does not end the client. */
+function endOnCtrlC(client: ExecConnection, cancel: () => void): void {
+  client.onceOpen(() =>
+    client.read(
+      (bytes) => {
+        if (!bytes.includes(CTRL_C)) return;
+        cancel();
+        client.write('stdout', '^C');
+        client.finish(INTERRUPTED);
+      },
+      () => {},
+    ),
+  );
+}
+
 export function serveExec(api: Api, request: ApiRequest, client: ExecConnection): void {
   const shell = client.hasTty && client.hasStdin && interactiveShellOf(client.query.getAll('command'));
   if (shell) {
@@ -55,5 +79,6 @@ export function serveExec(api: Api, request: ApiRequest, client: ExecConnection)
     runnerOf(api, request, client)(stdin, (result) => finishWith(client, result));
   if (client.hasStdin && !client.hasTty) return readAll(client, run);
   client.after(HANDSHAKE_DELAY_IN_MS, () => client.open());
-  run('');
+  const cancel = run('');
+  if (client.hasStdin) endOnCtrlC(client, cancel);
 }

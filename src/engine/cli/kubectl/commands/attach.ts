@@ -83,7 +83,10 @@ function* pipeInto(place: Place, attached: Attached, input: string): Script {
     tty: false,
   });
   const hasPrompt = (yield* runRemotely(request, '')).hasRun;
-  const { stdout, stderr, error, hasRun } = yield* runRemotely({ ...request, closesStdin: true }, input);
+  const { stdout, stderr, error, hasRun } = yield* runRemotely(
+    { ...request, closesStdin: true, streams: 'separate' },
+    input,
+  );
   const isUnread = error.includes(NO_STDIN_READER);
   const hasExited = /CONTAINER_EXITED|container not found/.test(error);
   if (isUnread ? input !== '' : !hasRun && !hasExited) {

@@ -6,7 +6,7 @@ import { isOn, type CommandLine } from '../command-line.ts';
 import { editInContainer } from '../terminal/container-editor.ts';
 import { openContainerShell } from '../terminal/container-shell.ts';
 import { enterClient } from '../terminal/client-prompt.ts';
-import { runRemotely } from '../remote-command.ts';
+import { runRemotely, streamForErrors } from '../remote-command.ts';
 import { discover, fail, print, printExact } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { CommandRequest, InnerShell, Script, Shell, Step } from '../types.ts';
@@ -90,11 +90,10 @@ function* runIn(line: CommandLine, shell: Shell, place: ExecTarget): Script {
   if (stdin && piped === undefined && hasPrompt(line.rest)) return yield* enterShell(line, request, place);
   const edited = yield* runEditor(line, shell, place);
   if (edited !== undefined) return edited;
-  const { stdout, stderr, code, error } = yield* runRemotely(request, stdin ? (piped ?? '') : '');
+  const streamed: CommandRequest = { ...request, streams: tty ? 'merged' : 'separate' };
+  const { stdout, stderr, code, error } = yield* runRemotely(streamed, stdin ? (piped ?? '') : '');
   yield* printExact(stdout);
-  // A terminal merges the two streams, but `>/dev/null` must not hide a gap.
-  const isMerged = tty && !/not simulated|Kube Orrery/.test(stderr);
-  yield* print(stderr, isMerged ? 'stdout' : 'stderr');
+  yield* print(stderr, streamForErrors(streamed, stderr));
   return error === '' ? code : yield* fail(error, code);
 }
 

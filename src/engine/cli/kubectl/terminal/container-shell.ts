@@ -44,7 +44,7 @@ function* typeAttached(line: string, inner: InnerShell, shell: Shell): Script {
     );
     if (edited !== undefined) return edited;
   }
-  const { stdout, stderr, error, hasRun } = yield* runRemotely(ask, line);
+  const { stdout, stderr, error, hasRun } = yield* runRemotely({ ...ask, streams: 'merged' }, line);
   if (!hasRun) return yield* lose(error, 1);
   yield* print(stderr + stdout);
   return EXIT.test(line) ? yield* leave(inner, 0) : 0;
@@ -71,7 +71,10 @@ export function* runContainerShellLine(line: string, inner: InnerShell, shell: S
     shell,
   );
   if (edited !== undefined) return edited;
-  const { stdout, stderr, code, error, hasRun } = yield* runRemotely(inner.ask, scriptAround(line, inner));
+  const { stdout, stderr, code, error, hasRun } = yield* runRemotely(
+    { ...inner.ask, streams: 'merged' },
+    scriptAround(line, inner),
+  );
   if (!hasRun) return yield* lose('command terminated with exit code 137', 137);
   const { output, next } = afterLine(inner, line, { stdout, code });
   yield* print(stderr + output);

@@ -1,5 +1,5 @@
 /** Sends and cancels a job's requests to the API server. */
-import { STDIN_END_HEADER } from '../../../../protocol/external-client.ts';
+import { STDIN_END_HEADER, STREAM_OUTPUT_HEADER } from '../../../../protocol/external-client.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import { type HttpMessage, type HttpRequest, uriOf } from '../../../wires/http.ts';
 import type { CommandRequest, KubectlConfig, Yield } from '../types.ts';
@@ -19,9 +19,16 @@ export function apiserverFor({ server }: CommandRequest, { apiserver, contexts }
   return contexts?.find((context) => context.server === server)?.apiserver ?? apiserver;
 }
 
-function headersOf({ impersonation = [], stdin, closesStdin }: CommandRequest): Pick<HttpRequest, 'headers'> {
-  const end = closesStdin ? [[STDIN_END_HEADER, 'true'] as const] : [];
-  const headers = stdin === undefined ? impersonation : [...impersonation, ['stdin', stdin] as const, ...end];
+function headersOf({
+  impersonation = [],
+  stdin,
+  closesStdin,
+  streams,
+}: CommandRequest): Pick<HttpRequest, 'headers'> {
+  const headers = [...impersonation];
+  if (stdin !== undefined) headers.push(['stdin', stdin]);
+  if (closesStdin) headers.push([STDIN_END_HEADER, 'true']);
+  if (streams) headers.push([STREAM_OUTPUT_HEADER, 'true']);
   return headers.length === 0 ? {} : { headers };
 }
 

@@ -1,15 +1,17 @@
 /** Handles what comes back from the API server: responses, streams, broken connections and timeouts. */
 import type { PartId } from '../../../../protocol/ids.ts';
+import type { ExecChunk } from '../../../wires/cri.ts';
 import type { HttpMessage, HttpResponse, HttpStreamEvent } from '../../../wires/http.ts';
 import type { ForwardedReply } from '../../../wires/port-forward.ts';
 import { followStep, prefixLines } from '../follow.ts';
+import { streamForErrors } from '../remote-command.ts';
 import { normalizeErrorResponse } from '../status-text.ts';
 import type { NoAnswer } from '../types.ts';
 import { responseLogLines } from '../verbose.ts';
 import { type Draft, findJob, putJob, type TerminalTimer } from './draft.ts';
 import { answerJob, guardJob } from './job.ts';
 import { listenLocally, onTunnelReply } from './local-connections.ts';
-import { emitLine } from './output.ts';
+import { emit, emitLine } from './output.ts';
 import { apiserverFor, cancelRequest, withdrawRequest } from './requests.ts';
 import type { Job, Pending } from './state.ts';
 
@@ -40,9 +42,15 @@ function onResponse(draft: Draft, job: WaitingJob, raw: HttpResponse): void {
   answerJob(draft, job, { kind: 'http', atUs: context.nowUs, response });
 }
 
+function onExecChunk(draft: Draft, job: WaitingJob, { stdout, stderr }: ExecChunk): void {
+  emit(draft, job, { stream: 'stdout', text: stdout });
+  emit(draft, job, { stream: streamForErrors(job.pending.ask, stderr), text: stderr });
+}
+
 function onStream(draft: Draft, job: WaitingJob, event: HttpStreamEvent): void {
   const { pending } = job;
   const { epochSeconds, nowUs } = draft.context;
+  if (pending.ask.streams !== undefined) return onExecChunk(draft, job, event.object as ExecChunk);
   if (pending.follow === null) return;
   if (pending.follow.kind === 'port-forward')
     return onTunnelReply(draft, job, event.object as ForwardedReply, answerJob);

@@ -1,4 +1,4 @@
-/** Runs a shell ahead of the clock, for `kubectl exec`, hooks and probes. */
+/** Runs the shell of a command: ahead of the clock for hooks and probes, and turn by turn for `kubectl exec`. */
 import { LIMITS } from '../../../../base/limits.ts';
 import type { ExternalCall, Output, ShellHost } from '../../../shell/host.ts';
 import { runShell, type Shell, statusOf } from '../../../shell/shell.ts';
@@ -10,18 +10,27 @@ export interface CommandProgress {
   readonly calls: readonly ExternalCall[];
   readonly cancelledCalls: readonly number[];
   readonly tookInUs: number;
+  readonly steps: number;
   readonly end:
     | { readonly kind: 'exit' | 'prompt'; readonly code: number }
-    /** Calls take real simulated time. The shell may also be due again at `wakeAtUs`. */
-    | { readonly kind: 'calling'; readonly wakeAtUs: number }
+    /** It waits in simulated time: for a call, or until `wakeAtUs`. */
+    | { readonly kind: 'waiting'; readonly wakeAtUs: number }
     | { readonly kind: 'cut-off' };
 }
 
 const TURNS_MAX = 1000;
 const WRITES_MAX = 1000;
 
-/** Runs until the shell ends or waits for a call, and cuts it off after `limitInUs`. */
-export function runAhead(from: Shell, host: ShellHost, limitInUs: number): CommandProgress {
+/**
+ * Runs until the shell ends or waits for a call, and cuts it off after `limitInUs`. With `isRealTime` it stops at
+ * its first pause instead, so that it sees what other processes do meanwhile.
+ */
+export function runAhead(
+  from: Shell,
+  host: ShellHost,
+  limitInUs: number,
+  isRealTime = false,
+): CommandProgress {
   const output: Output[] = [];
   const notices: string[] = [];
   const cancelledCalls: number[] = [];
@@ -38,7 +47,7 @@ export function runAhead(from: Shell, host: ShellHost, limitInUs: number): Comma
     for (const piece of turn.output) output.push(piece);
     notices.push(...turn.notices);
     cancelledCalls.push(...turn.cancelledCalls);
-    const progress = { shell, output, notices, calls, cancelledCalls, tookInUs };
+    const progress = { shell, output, notices, calls, cancelledCalls, tookInUs, steps };
     if (pause.kind === 'exit' && pause.endedJobs)
       notices.push('background jobs end with the command that started them');
     if (pause.kind === 'exit') return { ...progress, end: { kind: 'exit', code: pause.code } };
@@ -47,10 +56,20 @@ export function runAhead(from: Shell, host: ShellHost, limitInUs: number): Comma
         notices.push('background jobs run only while a command is running, and cannot use the network');
       return { ...progress, end: { kind: 'prompt', code: statusOf(shell) } };
     }
-    if (shell.calls.size > 0) return { ...progress, end: { kind: 'calling', wakeAtUs: pause.wakeAtUs } };
+    if (isRealTime || shell.calls.size > 0)
+      return { ...progress, end: { kind: 'waiting', wakeAtUs: pause.wakeAtUs } };
     tookInUs = pause.wakeAtUs - host.nowUs;
     if (tookInUs > limitInUs) break;
   }
   const end = { kind: 'cut-off' } as const;
-  return { shell, output, notices, calls: [], cancelledCalls, tookInUs: Math.min(tookInUs, limitInUs), end };
+  return {
+    shell,
+    output,
+    notices,
+    calls: [],
+    cancelledCalls,
+    steps,
+    tookInUs: Math.min(tookInUs, limitInUs),
+    end,
+  };
 }
