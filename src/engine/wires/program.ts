@@ -5,7 +5,7 @@ import type { Resolver } from '../../kube/resolver/lookup.ts';
 /** How a server answers what comes to one of its ports. */
 export type Site =
   /** Files below a root, in the way of a server: its pages for errors, its headers. */
-  | { readonly kind: 'files'; readonly root: string; readonly server: FileServer }
+  | { readonly kind: 'files'; readonly root: string; readonly server: FileServer; readonly version?: string }
   | {
       readonly kind: 'fixed';
       readonly code: number;

@@ -80,6 +80,11 @@ export function filesOf(state: RuntimeState, record: ContainerRecord): Files {
   return withFields(fixed, { layer: record.layer, disk: state.disk, logs: mountedLogsOf(state, record) });
 }
 
+export function imageVersionOf({ image }: CriContainerSpec): readonly number[] | undefined {
+  const reference = parseImageReference(image);
+  return typeof reference === 'string' ? undefined : versionOf(reference.tag);
+}
+
 /** What a program finds when it starts. It writes to `files`. */
 export function startupEnvOf(
   state: RuntimeState,
@@ -88,12 +93,11 @@ export function startupEnvOf(
   context: Context,
 ): StartupEnv {
   const sandbox = state.sandboxes.get(info.sandbox);
-  const reference = parseImageReference(spec.image);
   return {
     files,
     hostname: sandbox?.names.hostname ?? '',
     imageName: spec.image,
-    version: typeof reference === 'string' ? undefined : versionOf(reference.tag),
+    version: imageVersionOf(spec),
     firstUnprivilegedPort: firstUnprivilegedPortOf(spec, sandbox?.hostNetwork === true, runtimeOf(state)),
     memoryLimitInBytes: spec.memoryLimitInBytes ?? 0,
     nowEpochSeconds: context.epochSeconds + context.nowUs / 1_000_000,

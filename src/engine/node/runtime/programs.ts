@@ -12,6 +12,7 @@ import { withBindings } from './listeners.ts';
 import { ends, fails, finishedTask, isStandIn, type Program, server, standIn } from './program.ts';
 import type { Launch, StartupEnv } from './servers/launch.ts';
 import { startKnownProgram } from './servers/servers.ts';
+import { versionReplyOf } from './servers/versions.ts';
 import { holdsProgram } from './shell/image-programs.ts';
 import { createContainerShell, runsInShell } from './shell/start.ts';
 import { type Shell, withCommand } from '../../shell/shell.ts';
@@ -180,6 +181,7 @@ function chooseProgram(
 /** Undefined for a tool that the shell runs. */
 function application(catalogue: Catalogue, name: string, launch: Launch): Program | undefined {
   const { argv, env, image } = launch;
+  if (versionReplyOf(name, argv.slice(1), launch) !== undefined) return undefined;
   const addOn = addOnProgram(catalogue, name, image);
   const known = addOn ? catalogueProgram(addOn, addOn.start(argv, env)) : startKnownProgram(name, launch);
   if (known) return { ...known, steps: withBindings(known.steps, name, argv) };

@@ -7,10 +7,12 @@ import { type SiteRequest, siteAnswerOf, type Header, type SiteAnswer } from './
 
 type Files = Extract<Site, { kind: 'files' }>;
 
-const SERVERS: Readonly<Record<Files['server'], string>> = {
-  httpd: 'Apache/2.4.65 (Unix)',
-  busybox: '',
-  python: 'SimpleHTTP/0.6 Python/3.14.0',
+export const APACHE_VERSION = '2.4.65';
+
+const SERVERS: Readonly<Record<Files['server'], (version?: string) => string>> = {
+  httpd: (version = APACHE_VERSION) => `Apache/${version} (Unix)`,
+  busybox: () => '',
+  python: (version = '3.14.0') => `SimpleHTTP/0.6 Python/${version}`,
 };
 
 const TYPES = new Map([
@@ -67,7 +69,7 @@ function contentOf(
 export function answerFiles(site: Files, { request, clock, shelf }: SiteRequest): SiteAnswer {
   const path = request.path.split('?', 1)[0] || '/';
   const { code, body, type } = contentOf(site, path, shelf);
-  const server = SERVERS[site.server];
+  const server = SERVERS[site.server](site.version);
   const headers: Header[] = [
     ['Date', httpDate(clock)],
     ...(server === '' ? [] : [['Server', server] as const]),

@@ -1,5 +1,6 @@
 /** Apache httpd, and WordPress on top of it. */
 import { absolute } from '../../../os/files/paths.ts';
+import { APACHE_VERSION } from '../../../os/http-servers/file-servers.ts';
 import { listen, stderr } from '../../../os/program-steps.ts';
 import type { DatabaseTarget, Site } from '../../../wires/program.ts';
 import { fails, ignoredSettings, type Program, server, standIn } from '../program.ts';
@@ -14,9 +15,12 @@ import {
   type Server,
   userOf,
 } from './launch.ts';
+import { releaseOf } from './versions.ts';
 
 const SERVER_ROOT = '/usr/local/apache2';
 const CONFIGURATION = `${SERVER_ROOT}/conf/httpd.conf`;
+
+const versionOf = (launch: Launch) => releaseOf('httpd', launch, APACHE_VERSION) ?? APACHE_VERSION;
 
 function serve(launch: Launch, ports: readonly number[], pidPath: string, site: Site): Program {
   const worker = userOf(launch).uid === 0 ? accountNamed(launch, 'www-data') : undefined;
@@ -47,7 +51,7 @@ function serve(launch: Launch, ports: readonly number[], pidPath: string, site: 
   const failure = firstFailure(launch, requirements);
   if (failure !== undefined) return fails([...greeting, ...stderr(...failure.split('\n'))]);
   const ready = stderr(
-    '[mpm_event:notice] AH00489: Apache/2.4.65 (Unix) configured -- resuming normal operations',
+    `[mpm_event:notice] AH00489: Apache/${versionOf(launch)} (Unix) configured -- resuming normal operations`,
   );
   return {
     ...server([...greeting, ...ready, ...ports.map((port) => listen(port, site))]),
@@ -74,7 +78,12 @@ export const apache: Server = (launch) => {
     absolute(valuesOf(name).at(-1) ?? byDefault, SERVER_ROOT);
   const ports = valuesOf('listen').flatMap((value) => Number(value.split(':').pop()) || []);
   if (ports.length === 0) return fails(stderr('no listening sockets available, shutting down'));
-  const site = { kind: 'files', root: pathOf('documentroot', 'htdocs'), server: 'httpd' } as const;
+  const site = {
+    kind: 'files',
+    root: pathOf('documentroot', 'htdocs'),
+    server: 'httpd',
+    version: versionOf(launch),
+  } as const;
   const program = serve(launch, [...new Set(ports)], pathOf('pidfile', 'logs/httpd.pid'), site);
   const ignored = new Set(directives.flatMap(([name = '']) => IGNORED.exec(name)?.[1] ?? []));
   return { ...program, steps: [...ignoredSettings('Apache', [...ignored]), ...program.steps] };

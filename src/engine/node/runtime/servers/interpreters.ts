@@ -4,6 +4,7 @@ import { listen, stderr, stdout, valueOfFlag } from '../../../os/program-steps.t
 import { fails, type Program, server, standIn } from '../program.ts';
 import { fileSystemOf, firstFailure, type Launch, type Server } from './launch.ts';
 import { readOneLiner } from './one-liner.ts';
+import { releaseOf } from './versions.ts';
 
 function httpServer(launch: Launch): Program {
   const { argv, env, cwd } = launch;
@@ -19,7 +20,11 @@ function httpServer(launch: Launch): Program {
   const greeting = isUnbuffered
     ? stdout(`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...`)
     : [];
-  return server([...greeting, listen(port, { kind: 'files', root, server: 'python' })], null);
+  const version = releaseOf('python', launch);
+  return server(
+    [...greeting, listen(port, { kind: 'files', root, server: 'python', ...(version && { version }) })],
+    null,
+  );
 }
 
 function missingScript(launch: Launch): Program | undefined {

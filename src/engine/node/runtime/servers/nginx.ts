@@ -17,6 +17,7 @@ import {
   userOf,
 } from './launch.ts';
 import { MAIN_CONFIGURATION, type NginxConfiguration, readNginx } from './nginx-configuration.ts';
+import { releaseOf } from './versions.ts';
 
 const DEFAULT_SITE = '/etc/nginx/conf.d/default.conf';
 const TEMPLATES = '/etc/nginx/templates';
@@ -202,8 +203,8 @@ function serve(launch: Launch, configuration: NginxConfiguration, before: readon
   return run(launch, configuration, checked, worker);
 }
 
-function versionOf({ version = [] }: Launch): string {
-  return version.length < 2 ? NGINX_VERSION : [...version, version[1] === 27 ? 5 : 0].slice(0, 3).join('.');
+function versionOf(launch: Launch): string {
+  return releaseOf('nginx', launch, NGINX_VERSION) ?? NGINX_VERSION;
 }
 
 export const nginx: Server = (launch) => {

@@ -3,11 +3,18 @@ import type { Context } from '../../../sim/part.ts';
 import type { Program as ShellProgram, ProgramContext, ShellHost } from '../../../shell/host.ts';
 import { isStandardProgram } from '../../../shell/shell.ts';
 import { CLIENT_PROGRAMS } from '../../../wires/program.ts';
-import { addressOf, imageOfContainer, requestPodPort, startupEnvOf } from '../container-env.ts';
+import {
+  addressOf,
+  imageOfContainer,
+  imageVersionOf,
+  requestPodPort,
+  startupEnvOf,
+} from '../container-env.ts';
 import { isComponentTool } from '../component-tools.ts';
 import { type Files, isInstalled, openFiles } from '../files.ts';
 import { argvOf, programOfArguments } from '../programs.ts';
 import { INTERPRETERS } from '../servers/interpreter-names.ts';
+import { versionReplyOf } from '../servers/versions.ts';
 import { CATALOGUE, type ContainerRecord, type RuntimeState } from '../types.ts';
 import { assumeSuccess, CONTAINER_TOOLS, type ContainerView } from './container-tools.ts';
 import { hasProgram, isSystemProgram, shDialectOf } from './image-programs.ts';
@@ -99,6 +106,12 @@ function runToCompletion(
   return end.code;
 }
 
+function printVersion(tool: ProgramContext, text: string | undefined): number {
+  if (text === undefined) tool.notice(`the version of ${tool.name} in this image is not simulated`);
+  else tool.out(`${text}\n`);
+  return 0;
+}
+
 /** `isMain` is for the container's own shell, which can start servers. `files` is changed in place. */
 export function containerHostOf(
   state: RuntimeState,
@@ -108,10 +121,10 @@ export function containerHostOf(
   isMain: boolean,
 ): ContainerHost {
   const image = imageOfContainer(state, record);
+  const version = imageVersionOf(record.spec);
   const signals: string[] = [];
   const instant = (run: (tool: ProgramContext) => number): ShellProgram => ({ kind: 'instant', run });
-  const findProgram = (name: string, args: readonly string[]): ShellProgram | undefined => {
-    if (!hasProgram(name, image, files)) return undefined;
+  const programFor = (name: string, args: readonly string[]): ShellProgram => {
     const client = state.kernel === '' ? undefined : networkClientOf(record, name, args);
     if (client !== undefined) return client;
     if (name === 'tail' && args.includes('/dev/zero'))
@@ -132,6 +145,11 @@ export function containerHostOf(
     return isMain
       ? { kind: 'external', readsStdin: false }
       : instant((tool) => runToCompletion(state, record, files, context, tool));
+  };
+  const findProgram = (name: string, args: readonly string[]): ShellProgram | undefined => {
+    if (!hasProgram(name, image, files)) return undefined;
+    const reply = versionReplyOf(name, args, { image, version });
+    return reply === undefined ? programFor(name, args) : instant((tool) => printVersion(tool, reply.text));
   };
   return {
     files: openFiles(files, context.epochSeconds + context.nowUs / 1_000_000),
