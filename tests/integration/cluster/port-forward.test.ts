@@ -65,6 +65,15 @@ describe('kubectl port-forward in the terminal', () => {
     expect(type(`curl ${STATUS} ${field('clusterIP')}:8000`, 5)).toContain('curl: (28)');
     expect(type('curl web:8000')).toMatch(/Could not resolve host: web\n.*outside the cluster/);
   });
+
+  it('says at once that a request cannot arrive, and suggests one that does', () => {
+    const podIp = type("kubectl get pods -o jsonpath='{.items[0].status.podIP}'");
+    const hint = type(`wget -qO- ${podIp} 2>/dev/null`, 0.5);
+    expect(hint).toContain('outside the cluster');
+    expect(type(/try: (.*)/.exec(hint)?.[1] ?? '', 2)).toContain('Welcome to nginx');
+    expect(type('curl -s localhost:30080')).toContain("NodePort is open on the nodes' addresses");
+    expect(type('curl -s 192.0.2.10:30999')).toBe('');
+  });
 });
 
 it('forwards to every node when the API servers are behind a load balancer', () => {

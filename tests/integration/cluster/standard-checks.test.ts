@@ -55,7 +55,7 @@ describe('the standard network checks', () => {
     [`curl -s ${ip}`, 'Welcome to nginx'],
     [`wget -qO page ${podIp} && grep -c nginx page`, /^[1-9]$/],
     [`curl -sS ${podIp}:81`, "Couldn't connect to server"],
-    ['curl -sS web.default.svc.cluster.local', 'Could not resolve host'],
+    ['curl -sS web.default.svc.cluster.local', /Could not resolve host.*\n.*resolve only in Pods/],
     ['nslookup web.default.svc.cluster.local 10.96.0.10', `Address: ${ip}`],
     [`ping -c 2 ${podIp}`, '2 packets received'],
     [`ping -c 1 -W 1 ${ip}`, '100% packet loss'],

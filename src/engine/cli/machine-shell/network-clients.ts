@@ -6,7 +6,7 @@ import { orUndefined } from '../../os/files/open.ts';
 import { absolute } from '../../os/files/paths.ts';
 import { readOnlyView } from '../../os/machine-disk.ts';
 import { isLoopbackAddress } from '../../wires/packet.ts';
-import type { ClientProgramConfig } from '../../wires/program.ts';
+import type { ClientProgramConfig, ProgramResult } from '../../wires/program.ts';
 import type { SocketEvent, Syscall } from '../../wires/syscall.ts';
 import {
   fail,
@@ -131,6 +131,14 @@ function* gapIn(run: ProgramContext, requests: readonly IoRequest[]): Subroutine
   return undefined;
 }
 
+const NO_CLUSTER_DNS =
+  "a node does not use the cluster's DNS, so Service names resolve only in Pods. Use the Service's cluster IP.";
+
+function serviceNameNotices(args: readonly string[], { err }: ProgramResult): readonly string[] {
+  const isUnresolved = /Could not resolve host|bad address/.test(err);
+  return isUnresolved && args.some((word) => /\.svc\b/.test(word)) ? [NO_CLUSTER_DNS] : [];
+}
+
 export const networkClient = (name: string, client: Client): Program =>
   function* runClient(run) {
     const { machine, args, startedAtUs, epochSeconds, cwd } = run;
@@ -154,7 +162,11 @@ export const networkClient = (name: string, client: Client): Program =>
     }
     yield* print(result.err, 'stderr');
     if (result.out !== '') yield { do: 'print', stream: 'stdout', text: result.out };
-    for (const notice of [...(result.notices ?? []), ...nodePortNotices(args, result.status)])
+    for (const notice of [
+      ...(result.notices ?? []),
+      ...nodePortNotices(args, result.status),
+      ...serviceNameNotices(args, result),
+    ])
       yield* print(`kube-orrery: ${notice}`, 'stderr');
     yield* write(Object.fromEntries(result.files.map(([path, text]) => [absolute(path, cwd), text])));
     return result.status;

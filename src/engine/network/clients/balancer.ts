@@ -8,18 +8,23 @@ import type { Context } from '../../sim/part.ts';
 import type { Packet } from '../../wires/packet.ts';
 import type { ClientsConfig } from './types.ts';
 
+export function balancerAt(
+  { balancers }: ClientsConfig,
+  address: string,
+): ClientsConfig['balancers'][number] | undefined {
+  return balancers.find(({ cidr }) => {
+    const range = parseCidr(cidr);
+    return range !== undefined && contains(range, parseIp(address) ?? []);
+  });
+}
+
 /** The kernel that a packet for a balancer goes to; undefined when the address is none of theirs, or no node answers. All packets of a connection go the same way. */
 export function balancerTargetOf(
-  { balancers }: ClientsConfig,
+  config: ClientsConfig,
   { source, destination }: Packet,
   context: Context,
 ): PartId | undefined {
-  if (balancers.length === 0) return undefined;
-  const address = parseIp(destination.address) ?? [];
-  const meant = balancers.find(({ cidr }) => {
-    const range = parseCidr(cidr);
-    return range !== undefined && contains(range, address);
-  });
+  const meant = balancerAt(config, destination.address);
   if (meant === undefined) return undefined;
   const healthy = meant.kernels.filter(
     (kernel) => context.isThere(kernel) && context.silenceOf(kernel) === null,

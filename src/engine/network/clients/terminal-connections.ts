@@ -2,6 +2,7 @@
 import { SmallMap } from '../../../base/collections/small-map.ts';
 import { type IoResult, ioResultOf } from '../../os/clients/script.ts';
 import {
+  NO_ROUTE_TIMER,
   OUTBOUND_RESULT_TIMER,
   OUTBOUND_TIMER,
   type OutboundConnection,
@@ -13,6 +14,7 @@ import type { Context } from '../../sim/part.ts';
 import { endpointText } from '../../wires/packet.ts';
 import type { SocketEvent } from '../../wires/syscall.ts';
 import { isWebRequest } from '../../wires/web.ts';
+import { balancerAt } from './balancer.ts';
 import { sendAll } from './send-packets.ts';
 import type { ClientsConfig, ClientsState } from './types.ts';
 
@@ -72,7 +74,9 @@ export function onOutboundTimer(
     return finish(state, socket, result, config, context);
   }
   const connection = JSON.parse(data) as OutboundConnection;
-  const { to, payload, timeoutInUs } = connection;
+  const { id, from, to, payload, timeoutInUs } = connection;
+  if (config.routeTo(to.address) === undefined && balancerAt(config, to.address) === undefined)
+    context.stir(from, NO_ROUTE_TIMER + id, to.address);
   context.timer({ name: socket, afterInUs: timeoutInUs });
   const call = { call: 'connect', socket, protocol: 'tcp', address: config.address, to, payload } as const;
   const sockets = sendAll(callSocket(state.sockets, config.id, call, 0, context), config, context);

@@ -10,6 +10,8 @@ import type { IoResult } from './script.ts';
 export const OUTBOUND_TIMER = 'outbound/';
 /** Followed by the connection's id. The data is an `OutboundResult` as JSON. */
 export const OUTBOUND_RESULT_TIMER = 'outbound-result/';
+/** Followed by the connection's id. The data is the address, to which no route leads from outside. */
+export const NO_ROUTE_TIMER = 'outbound-no-route/';
 
 export interface OutboundConnection {
   readonly id: number;

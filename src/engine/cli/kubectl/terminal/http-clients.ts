@@ -24,10 +24,15 @@ export const HTTP_CLIENTS: ReadonlyMap<string, Client> = new Map([
 const NO_DNS =
   'kube-orrery: the terminal is outside the cluster, and resolves only localhost and the names in /etc/hosts. Use kubectl port-forward for a Service, and curl --resolve for an Ingress host.';
 
+const NOT_A_NODE =
+  "kube-orrery: localhost is the terminal's own machine. A NodePort is open on the nodes' addresses, which kubectl get nodes -o wide lists.";
+const LOCAL_NODE_PORT = /(?:^|\/\/)(?:localhost|127\.0\.0\.1):3[0-2]\d{3}(?:\/|$)/;
+
 const NOT_TYPED =
   'kube-orrery: public files are downloaded only for an https address that you type in the terminal, and not in labs or background jobs.';
 const ONLY_GET =
   'kube-orrery: only a plain GET request can leave the page. Other methods, bodies and headers are not simulated';
+const CURL_COULD_NOT_CONNECT = 7;
 const DEFAULT_HEADERS = new Set(['User-Agent', 'Accept', 'Connection']);
 /** Stands for the address of a public host, which the page cannot look up. */
 const PUBLIC_ADDRESS = '203.0.113.1';
@@ -87,6 +92,14 @@ function* carryOut(request: IoRequest, shell: Shell): Step<IoResult | string> {
   return ioResultOfAnswer(answer as Answer);
 }
 
+/** For a request that failed because of where the terminal is. */
+function hintFor(args: readonly string[], { err, status }: ProgramResult): string {
+  if (/Could not resolve host|bad address/.test(err))
+    return args.some((word) => downloadAddressOf(word) !== undefined) ? NOT_TYPED : NO_DNS;
+  const isRefused = status === CURL_COULD_NOT_CONNECT || err.includes('Connection refused');
+  return isRefused && args.some((word) => LOCAL_NODE_PORT.test(word)) ? NOT_A_NODE : '';
+}
+
 export function* httpClientProgram(name: string, client: Client, shell: Shell): Script {
   const { words: args, startedAtUs, epochSeconds, cwd } = shell;
   const script = client({ place: placeOf(name, shell), args, startedAtUs, epochSeconds }, 0, '');
@@ -104,8 +117,7 @@ export function* httpClientProgram(name: string, client: Client, shell: Shell): 
   yield* print(err, 'stderr');
   for (const notice of [...notices, ...nodePortNotices(args, status)])
     yield* print(`kube-orrery: ${notice}`, 'stderr');
-  if (/Could not resolve host|bad address/.test(err))
-    yield* print(args.some((word) => downloadAddressOf(word) !== undefined) ? NOT_TYPED : NO_DNS, 'stderr');
+  yield* print(hintFor(args, step.value as ProgramResult), 'stderr');
   if (out !== '') yield { do: 'print', stream: 'stdout', text: out, isExact: true };
   if (files.length === 0) return status;
   const writes = files.map(([path, text]) => ({ path: absolute(path, cwd), text }));

@@ -18,7 +18,7 @@ import { SERVER } from '../kubeconfig.ts';
 import type { Answer, CommandRequest, Yield } from '../types.ts';
 import { apiRequestOf, earlyReplyTo } from './api-connections.ts';
 import { type Draft, findJob, putJob } from './draft.ts';
-import { emitLine } from './output.ts';
+import { emitLine, log } from './output.ts';
 import { apiserverFor, cancelRequest, sendRequest } from './requests.ts';
 import { forwardedPortsOf, type Job } from './state.ts';
 
@@ -129,6 +129,19 @@ export function connect(draft: Draft, job: Job, todo: Connect): void {
     const connection: OutboundConnection = { id, from: context.self, to, payload, timeoutInUs };
     context.stir(CLIENTS, OUTBOUND_TIMER + id, JSON.stringify(connection));
   }
+}
+
+/** The connection will time out, as a real one would. Say why now, where no redirection hides it. */
+export function onNoRoute(draft: Draft, id: number, address: string): void {
+  const job = findJob(draft, ({ connection }) => connection?.id === id);
+  if (job?.connection === undefined) return;
+  const target = endpointText({ address, port: job.connection.localPort });
+  log(
+    draft,
+    job.session,
+    'stderr',
+    `kube-orrery: ${address} will not respond. The terminal is outside the cluster, and reaches only nodes and load balancers. For a Pod or Service address, use kubectl port-forward, or try: ssh node-1 curl ${target}`,
+  );
 }
 
 export function onConnectionResult(draft: Draft, { id, result }: OutboundResult, answerJob: AnswerJob): void {

@@ -1,6 +1,10 @@
 /** The terminal's entry point, which is loaded lazily: routes a delivery, then runs the shells that it woke. */
 import type { Action } from '../../../../protocol/action.ts';
-import { OUTBOUND_RESULT_TIMER, type OutboundResult } from '../../../os/clients/workstation.ts';
+import {
+  NO_ROUTE_TIMER,
+  OUTBOUND_RESULT_TIMER,
+  type OutboundResult,
+} from '../../../os/clients/workstation.ts';
 import type { Context, Delivery } from '../../../sim/part.ts';
 import type { HttpMessage } from '../../../wires/http.ts';
 import {
@@ -13,7 +17,7 @@ import type { KubectlConfig } from '../types.ts';
 import { writeFiles, writeLinks } from './disks.ts';
 import { changeSession, type Draft, findJob, notifyShell, sessionOf, type TerminalTimer } from './draft.ts';
 import { advanceJob, answerJob } from './job.ts';
-import { closeOrphanedConnections, onConnectionResult } from './local-connections.ts';
+import { closeOrphanedConnections, onConnectionResult, onNoRoute } from './local-connections.ts';
 import { serveCall } from './machine-calls.ts';
 import { emit, emitLine } from './output.ts';
 import { onBroken, onMessage, onRequestTimer, onReset } from './responses.ts';
@@ -107,6 +111,8 @@ function route(draft: Draft, delivery: Delivery): void {
     case 'timer':
       if (delivery.name.startsWith(OUTBOUND_RESULT_TIMER))
         return onConnectionResult(draft, JSON.parse(delivery.data as string) as OutboundResult, answerJob);
+      if (delivery.name.startsWith(NO_ROUTE_TIMER))
+        return onNoRoute(draft, Number(delivery.name.slice(NO_ROUTE_TIMER.length)), delivery.data as string);
       return delivery.name.startsWith(MACHINE_OUTPUT_TIMER)
         ? onPrinted(draft, JSON.parse(delivery.data as string) as MachinePrinted)
         : onTimer(draft, delivery.data as TerminalTimer);
