@@ -1,5 +1,5 @@
 /** Predicts a network probe whose result depends only on its own Pod, so that it need not be repeated. */
-import { answerListener } from '../../os/http-servers/site.ts';
+import { answerListener, logLineOf } from '../../os/http-servers/site.ts';
 import { documentRootOf } from '../../os/http-servers/types.ts';
 import {
   type ConnectionOutcome,
@@ -20,6 +20,12 @@ interface Server {
   readonly container: ContainerRecord;
 }
 
+/** What a server logs for a probe's request. */
+export interface AccessLogLine {
+  readonly container: string;
+  readonly text: string;
+}
+
 /** Whether a fault has paused or slowed the server too much. Its kernel still accepts connections. */
 function isTooSlow(state: RuntimeState, { listener, container }: Server, timeoutInSeconds: number): boolean {
   const { isPaused = false, slow = 1 } = state.troubles.get(container.process) ?? {};
@@ -33,13 +39,14 @@ function predictResponse(
   { listener, container }: Server,
   target: Extract<NetworkTarget, { by: 'http' }>,
   { nowUs, epochSeconds }: Context,
+  accessLog: AccessLogLine[],
 ): ConnectionOutcome | undefined {
   const { site, port } = listener;
   // Only a real connection tells what an add-on's program answers on its other ports.
   if (site.kind === 'other' && container.program?.whole !== undefined) return undefined;
   if (['other', 'redis', 'database'].includes(site.kind)) return { kind: 'failed', error: 'EOF' };
   const files = filesOf(state, container);
-  const answer = answerListener(listener, {
+  const asked = {
     request: probeRequestOf(target),
     client: { address: sandbox.names.nodeAddress, port: 0 },
     address: addressOf(sandbox),
@@ -47,9 +54,12 @@ function predictResponse(
     hostname: sandbox.names.hostname,
     clock: { nowUs, epochSeconds },
     shelf: documentRootOf(servedFiles(files, container)),
-  });
-  if (answer.kind === 'answer') return { kind: 'response', response: answer.response };
-  return answer.kind === 'close' ? { kind: 'closed' } : undefined;
+  };
+  const answer = answerListener(listener, asked);
+  if (answer.kind !== 'answer') return answer.kind === 'close' ? { kind: 'closed' } : undefined;
+  const text = logLineOf(site, asked, answer.response);
+  if (text !== undefined) accessLog.push({ container: container.info.id, text });
+  return { kind: 'response', response: answer.response };
 }
 
 function predictConnection(
@@ -57,6 +67,7 @@ function predictConnection(
   record: ContainerRecord,
   { target, timeoutInSeconds }: ProbeAttempt,
   context: Context,
+  accessLog: AccessLogLine[],
 ): ConnectionOutcome | undefined {
   const { host, port } = target;
   const sandbox = state.sandboxes.get(record.info.sandbox);
@@ -69,7 +80,7 @@ function predictConnection(
     return { kind: 'failed', error: `dial tcp ${host}:${port}: connect: connection refused` };
   if (target.by === 'tcp') return { kind: 'connected' };
   if (isTooSlow(state, server, timeoutInSeconds)) return { kind: 'timeout' };
-  if (target.by === 'http') return predictResponse(state, sandbox, server, target, context);
+  if (target.by === 'http') return predictResponse(state, sandbox, server, target, context, accessLog);
   return { kind: server.listener.speaks === 'grpc' || server.listener.port === 0 ? 'connected' : 'closed' };
 }
 
@@ -79,14 +90,15 @@ export function predictNetworkProbe(
   target: NetworkTarget,
   timeoutInSeconds: number,
   context: Context,
-): ProbeResult {
+): { readonly result: ProbeResult; readonly accessLog?: readonly AccessLogLine[] } {
+  const accessLog: AccessLogLine[] = [];
   let step: ProbeAttempt | ProbeResult = { target, timeoutInSeconds, redirects: 0 };
   while ('target' in step) {
-    const outcome = predictConnection(state, record, step, context);
-    if (outcome === undefined) return { ok: false, output: '', rerun: 'always' };
+    const outcome = predictConnection(state, record, step, context, accessLog);
+    if (outcome === undefined) return { result: { ok: false, output: '', rerun: 'always' } };
     step = judgeProbe(step, outcome);
   }
-  return step;
+  return { result: step, accessLog };
 }
 
 function callsOthers({ site }: Listener): boolean {

@@ -11,8 +11,9 @@ import { outputTextOf } from './command-cancellation.ts';
 import { commandIn, EXEC_IN_US, FOR_EVER_IN_US, missingProgram } from './commands.ts';
 import { draftOf, markProbesStale } from './draft.ts';
 import { type Files, mountsHostPath, readFile } from './files.ts';
-import { isSelfContained, predictNetworkProbe } from './probe-connections.ts';
+import { type AccessLogLine, isSelfContained, predictNetworkProbe } from './probe-connections.ts';
 import { refreshPrograms, servesFiles } from './program-parts.ts';
+import { logProbeRequests } from './server-logs.ts';
 import { containerHostOf } from './shell/host.ts';
 import { logNotices } from './execution.ts';
 import { runAhead } from './shell/run-ahead.ts';
@@ -27,6 +28,7 @@ interface Prediction {
   readonly tookInUs: number;
   /** The gaps that its command met. */
   readonly notices?: readonly string[];
+  readonly accessLog?: readonly AccessLogLine[];
 }
 
 const mustRun = (rerun: 'always' | 'once'): Prediction => ({
@@ -82,7 +84,7 @@ function predict(
 ): Prediction {
   if (target.by === 'exec') return predictCommand(state, record, target.command, timeoutInSeconds, context);
   return {
-    result: predictNetworkProbe(state, record, target, timeoutInSeconds, context),
+    ...predictNetworkProbe(state, record, target, timeoutInSeconds, context),
     tookInUs: CONNECT_IN_US,
   };
 }
@@ -100,7 +102,12 @@ export function probe(
     return state;
   }
   const { target, timeoutInSeconds, follow } = call;
-  const { result, tookInUs, notices = [] } = predict(state, record, target, timeoutInSeconds, context);
+  const {
+    result,
+    tookInUs,
+    notices = [],
+    accessLog,
+  } = predict(state, record, target, timeoutInSeconds, context);
   const body = { method: 'Probe' as const, id: reply.id, ...result };
   answer(context, reply, body, context.work(tookInUs), follow ? 'event' : 'answer');
   // Nobody sees the output of a probe that passes.
@@ -110,7 +117,7 @@ export function probe(
     notices.map((notice) => `in a probe, ${notice}`),
     context,
   );
-  const told = logged === record ? state : withContainer(state, logged);
+  const told = logProbeRequests(logged === record ? state : withContainer(state, logged), accessLog, context);
   if (!follow) return told;
   const next = draftOf(told);
   const watch: ProbeWatch = { container: call.container, target, timeoutInSeconds, reply, ...result };
@@ -160,17 +167,19 @@ export function probeAgain(state: RuntimeState, context: Context): RuntimeState 
   if (state.touched.length === 0) return state;
   const next = draftOf(state);
   next.touched = [];
+  const requests: AccessLogLine[] = [];
   for (const uid of state.touched) {
     for (const [key, watch] of state.probes.range(`${uid}/`, `${uid}/\uffff`)) {
       const record = state.containers.get(watch.container);
       if (!record) continue;
       const { container, target, timeoutInSeconds, reply } = watch;
-      const { result } = predict(state, record, target, timeoutInSeconds, context);
+      const { result, accessLog = [] } = predict(state, record, target, timeoutInSeconds, context);
       const isSame = result.ok === watch.ok && result.output === watch.output && result.rerun === watch.rerun;
       if (isSame && result.rerun !== 'once') continue;
       answer(context, reply, { method: 'Probe', id: reply.id, ...result }, 0, 'event');
       next.probes = next.probes.with(key, { container, target, timeoutInSeconds, reply, ...result });
+      requests.push(...accessLog);
     }
   }
-  return next;
+  return logProbeRequests(next, requests, context);
 }
