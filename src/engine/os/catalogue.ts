@@ -34,6 +34,8 @@ export interface CatalogueImage {
   readonly shell: 'busybox' | 'debian' | 'none';
   /** Programs beyond those of its base system, such as curl. */
   readonly tools?: readonly string[];
+  /** Debian's base system has no `ps`, `top` or `free`, and this image does not add them. */
+  readonly lacksProcps?: boolean;
   /** Built on Alpine, whatever its tag says. */
   readonly isMusl?: boolean;
   /** `USER`: a number, or the name of an account. */

@@ -5,6 +5,7 @@ import { NGINX_FILES } from './nginx-files.ts';
 
 const USUAL = ['latest', 'stable', 'alpine', 'slim'];
 const ENTRYPOINT = ['docker-entrypoint.sh'];
+const WITHOUT_PROCPS = new Set(['debian', 'httpd', 'memcached', 'mysql', 'nginx', 'postgres', 'redis']);
 
 function official(
   name: string,
@@ -21,6 +22,7 @@ function official(
     entrypoint: [],
     cmd,
     shell: 'debian',
+    lacksProcps: WITHOUT_PROCPS.has(name),
     ...more,
   };
 }

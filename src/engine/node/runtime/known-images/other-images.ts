@@ -17,6 +17,7 @@ export const OTHER_IMAGES: readonly CatalogueImage[] = [
     entrypoint: [],
     cmd: [BITNAMI_START],
     tools: ['nginx'],
+    lacksProcps: false,
     user: '1001',
     files: BITNAMI_NGINX_FILES,
   })),

@@ -2,6 +2,9 @@ import { expect, test } from 'vitest';
 import { type ImageReference, parseImageReference } from '../../../../kube/notation/image-reference.ts';
 import { EMPTY_CATALOGUE } from '../../../os/catalogue.ts';
 import { resolveImage } from '../images.ts';
+import { holdsProgram } from '../shell/image-programs.ts';
+import { OFFICIAL_IMAGES } from './official-images.ts';
+import { variantOf } from './tags.ts';
 
 const pulls = (name: string) => resolveImage(EMPTY_CATALOGUE, parseImageReference(name) as ImageReference).ok;
 
@@ -23,4 +26,15 @@ test.each(
   gcr.io/google-samples/kubernetes-bootcamp:v2 gcr.io/google-samples/hello-app:3.0`.split(/\s+/),
 )('%s is not found', (name) => {
   expect(pulls(name)).toBe(false);
+});
+
+test.each([
+  ['nginx', '1.27', false],
+  ['nginx', '1.27-alpine', true],
+  ['python', '3.13', true],
+  ['python', '3.13-slim', false],
+  ['ubuntu', '24.04', true],
+])('whether %s:%s has ps', (name, tag, hasPs) => {
+  const image = OFFICIAL_IMAGES.find(({ repository }) => repository.endsWith(`/${name}`));
+  expect(holdsProgram('ps', image && variantOf(image, tag))).toBe(hasPs);
 });

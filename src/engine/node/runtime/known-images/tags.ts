@@ -58,7 +58,7 @@ function toolsOf({ tools = [], repository }: CatalogueImage, isAlpine: boolean, 
 
 const variants = new Map<string, CatalogueImage>();
 
-/** An `alpine` tag has BusyBox in place of bash, and a `slim` tag has no download tools. */
+/** An `alpine` tag has BusyBox in place of bash, and a `slim` tag has no download tools and no `ps`. */
 export function variantOf(image: CatalogueImage, tag: string): CatalogueImage {
   const { since, shell, repository } = image;
   const isAlpine = shell === 'debian' && tag.includes('alpine');
@@ -73,6 +73,7 @@ export function variantOf(image: CatalogueImage, tag: string): CatalogueImage {
     variant = {
       ...release,
       ...(isAlpine && { shell: 'busybox', isMusl: true, ...image.onAlpine }),
+      ...(isSlim && { lacksProcps: true }),
       ...(isFpm && { cmd: ['php-fpm'] }),
       tools: toolsOf(release, isAlpine, isSlim),
     };

@@ -6,7 +6,9 @@ import { INTERPRETERS } from '../servers/interpreter-names.ts';
 
 const setOf = (...rows: readonly string[]): ReadonlySet<string> => new Set(rows.join(' ').split(' '));
 
-/** In both BusyBox and a minimal Debian. `ps`, `top` and `free` are assumed, although slim images lack them. */
+const PROCPS = setOf('free ps top');
+
+/** In both BusyBox and a minimal Debian with procps. */
 const COMMON = setOf(
   '[ arch awk base32 base64 basename cat chgrp chmod chown chroot cksum clear cmp comm cp cut date dd df diff',
   'dirname dmesg du echo egrep env expand expr factor fallocate false fgrep find flock fold free getent getopt',
@@ -68,13 +70,16 @@ export const DATABASE_CLIENTS: ReadonlyMap<string, DatabaseClient> = new Map([
 export const isSystemProgram = (name: string): boolean =>
   COMMON.has(name) || BUSYBOX.has(name) || DEBIAN.has(name);
 
+const lacksProcpsTool = (name: string, { shell, lacksProcps }: CatalogueImage): boolean =>
+  lacksProcps === true && shell === 'debian' && PROCPS.has(name);
+
 /** An unknown image is assumed to contain whatever its manifest calls. */
 export function holdsProgram(name: string, image: CatalogueImage | undefined): boolean {
   if (!image) return true;
   const own = [...image.entrypoint, ...image.cmd].map((word) => word.split('/').pop() ?? '');
   if (name.startsWith('-')) return false;
   if (own.includes(name) || image.tools?.includes(name)) return true;
-  if (image.shell === 'none') return false;
+  if (image.shell === 'none' || lacksProcpsTool(name, image)) return false;
   if (COMMON.has(name) || (image.shell === 'busybox' ? BUSYBOX : DEBIAN).has(name)) return true;
   if (name === 'apk') return image.shell === 'busybox' && image.isMusl === true;
   const client = DATABASE_CLIENTS.get(name);
