@@ -25,6 +25,8 @@ import schedulingEn from './rules/scheduling/en.json' with { type: 'json' };
 import schedulingZh from './rules/scheduling/zh-CN.json' with { type: 'json' };
 import storageEn from './rules/storage/en.json' with { type: 'json' };
 import storageZh from './rules/storage/zh-CN.json' with { type: 'json' };
+import valuesEn from './rules/values/en.json' with { type: 'json' };
+import valuesZh from './rules/values/zh-CN.json' with { type: 'json' };
 import workloadsEn from './rules/workloads/en.json' with { type: 'json' };
 import workloadsZh from './rules/workloads/zh-CN.json' with { type: 'json' };
 
@@ -41,6 +43,7 @@ const ENGLISH = {
   ...referencesEn,
   ...schedulingEn,
   ...storageEn,
+  ...valuesEn,
   ...workloadsEn,
 };
 
@@ -57,6 +60,7 @@ const CHINESE = {
   ...referencesZh,
   ...schedulingZh,
   ...storageZh,
+  ...valuesZh,
   ...workloadsZh,
 };
 

@@ -30,12 +30,15 @@ import { referenceRules } from './references/pods.ts';
 import { standInRules } from './references/stand-ins.ts';
 import { pendingRules } from './scheduling/pending.ts';
 import { claimRules } from './storage/claims.ts';
+import { loginRule } from './values/logins.ts';
+import { heldJobRule } from './workloads/held-jobs.ts';
 import { jobRules } from './workloads/jobs.ts';
 import { replicaRules } from './workloads/replicas.ts';
 
 /** Among chains of equal length to one root cause, the one that starts at an earlier rule is shown. */
 export const RULES: readonly Rule[] = [
   execRule,
+  loginRule,
   pingRule,
   portForwardRule,
   requestRule,
@@ -47,6 +50,7 @@ export const RULES: readonly Rule[] = [
   ...bindingRules,
   ...replicaRules,
   ...jobRules,
+  heldJobRule,
   ...autoscalerRules,
   ...refusalRules,
   ...pendingRules,

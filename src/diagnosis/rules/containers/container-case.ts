@@ -71,6 +71,9 @@ export function containerEvent({ pod, spec }: ContainerCase, reason: string, wor
 export const commandLineOf = ({ command = [], args = [] }: Container): string =>
   [...command, ...args].join(' ');
 
+export const isEndless = (commandLine: string): boolean =>
+  /sleep infinity|tail -f|while (true|:)(?!.*\b(break|exit)\b)/s.test(commandLine);
+
 /** The field that decides what the container runs, and its value. */
 export function programOf(spec: Container): readonly [field: string, value: string] {
   if (spec.command === undefined && spec.args === undefined) return ['image', spec.image ?? ''];

@@ -1,5 +1,5 @@
 import type { App, Draft } from '../../testing/app.ts';
-import { testBreakages } from '../../testing/breakage.ts';
+import { type Breakage, testBreakages } from '../../testing/breakage.ts';
 
 /** Adds a second container, so that the app's own server and probe stay as they are. */
 const addContainer = ({ podSpec }: App, fields: Draft) =>
@@ -191,4 +191,21 @@ testBreakages([
     },
     names: ({ name, word }) => [name, `www.${word}.invalid`],
   },
+  ...['livenessProbe', 'readinessProbe'].map(
+    (probe): Breakage => ({
+      name: `a page that a ${probe} has passed on is deleted`,
+      before: ({ container, deployment }) => {
+        deployment.spec['replicas'] = 1;
+        container['image'] = 'nginx:1.27';
+        container[probe] = { httpGet: { path: '/50x.html', port: 80 }, periodSeconds: 2 };
+      },
+      after: ({ name, namespace }, { type, wait }) => {
+        wait(10);
+        type(`kubectl exec deploy/${name} -n ${namespace} -- rm /usr/share/nginx/html/50x.html`);
+      },
+      waitInSeconds: 12,
+      names: () => [`${probe}.httpGet.path`, 'The path is right'],
+      omits: ['Suggested fix'],
+    }),
+  ),
 ]);

@@ -3,7 +3,7 @@ import { valueOf } from '../../../kube/notation/quantity.ts';
 import { restartsAfter } from '../../../kube/pods/pod-status.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { ContainerStateTerminated } from '../../../kube/types/pod.ts';
-import type { Evidence, Link } from '../../chain.ts';
+import type { Evidence, Link, RootCause } from '../../chain.ts';
 import { causeAt, excerpt, linkTo } from '../../findings.ts';
 import { namespaceFlag, pointerOf, quote, titleOf } from '../../objects.ts';
 import { templateFix } from '../../pod-rule.ts';
@@ -15,6 +15,7 @@ import { expiredCertificateOf } from '../kubeadm/certificates.ts';
 import { blameSpec } from '../kubelet/pod-fields.ts';
 import { explainRuncError } from '../kubelet/starts.ts';
 import { requestsOfPod } from '../network/attempts.ts';
+import { explainLoggedValue, explainProgramName } from '../values/container-values.ts';
 import { amountText } from '../../../scheduling/requests.ts';
 import {
   blame,
@@ -84,13 +85,14 @@ function faultyConfigMap(
 }
 
 /** The flag on the container's command line that an error message names. */
-function rejectedFlag({ spec }: ContainerCase, line: string): { field: string; value: string } | undefined {
+function explainFlag(container: ContainerCase, line: string): RootCause | undefined {
   const named = new Set(
     /unknown|invalid|unrecognized|not defined/i.test(line) ? line.match(/--?[a-z][\w-]+/gi) : [],
   );
-  return (['command', 'args'] as const)
-    .flatMap((list) => (spec[list] ?? []).map((value, i) => ({ field: `${list}[${i}]`, value })))
+  const flag = (['command', 'args'] as const)
+    .flatMap((list) => (container.spec[list] ?? []).map((value, i) => ({ field: `${list}[${i}]`, value })))
     .find(({ value }) => named.has(value.split('=')[0] ?? ''));
+  return flag && blame(container, 'cause.bad-flag', flag.field, excerpt(flag.value), { line: excerpt(line) });
 }
 
 function completed(container: ContainerCase): Omit<Finding, 'links'> {
@@ -108,11 +110,33 @@ function completed(container: ContainerCase): Omit<Finding, 'links'> {
   };
 }
 
+/** runc or a shell has not found a program. */
+function explainMissingProgram(
+  container: ContainerCase,
+  startError: string,
+  line: string,
+): Partial<Finding> | undefined {
+  const { command = [], args = [], image = '' } = container.spec;
+  const ofRunc = /exec: "([^"]+)"/.exec(startError)?.[1];
+  const program = ofRunc ?? /(?:^|: )([^:]+): (?:command )?not found/.exec(line)?.[1];
+  if (program === undefined) return undefined;
+  const [field, value] = programOf(container.spec);
+  // runc's message escapes invisible characters.
+  const name = ofRunc?.includes('\\') ? (command[0] ?? program) : program;
+  return (
+    explainProgramName(container, field, [...command, ...args], name) ?? {
+      rootCause:
+        explainLoggedValue(container, startError || line) ??
+        blame(container, 'cause.no-executable', field, value, { program, image }),
+    }
+  );
+}
+
 function explainFailedStart(
   container: ContainerCase,
   exit: ContainerStateTerminated,
   line: string,
-): Omit<Finding, 'links'> | undefined {
+): Partial<Finding> | undefined {
   if (containerEvent(container, 'FailedPostStartHook')) {
     const hook = container.spec.lifecycle?.postStart;
     return {
@@ -129,17 +153,10 @@ function explainFailedStart(
   if (permission) return { rootCause: permission };
   const script = explainScript(container, exit.exitCode, line);
   if (script) return script;
-  const program =
-    /exec: "([^"]+)"/.exec(startError)?.[1] ??
-    (exit.exitCode === 127 ? /([^\s:]+): (?:command )?not found/.exec(line)?.[1] : undefined);
-  if (program !== undefined)
-    return {
-      rootCause: blame(container, 'cause.no-executable', ...programOf(container.spec), {
-        program,
-        image: container.spec.image ?? '',
-      }),
-    };
-  return explainRuncError(container.pod, container.spec.name, startError);
+  return (
+    explainMissingProgram(container, startError, exit.exitCode === 127 ? line : '') ??
+    explainRuncError(container.pod, container.spec.name, startError)
+  );
 }
 
 function explainExit(
@@ -157,23 +174,21 @@ function explainExit(
   if (etcd !== undefined) return { rootCause: etcd };
   if (exitCode === 0) return completed(container);
   if (GAP.test(line)) return { rootCause: blame(container, 'cause.exit-gap', field, value) };
-  const permission = explainPermission(container, log);
-  if (permission !== undefined) return { rootCause: permission };
-  const flag = rejectedFlag(container, line);
-  if (flag !== undefined)
-    return {
-      rootCause: blame(container, 'cause.bad-flag', flag.field, excerpt(flag.value), { line: excerpt(line) }),
-    };
+  const known =
+    explainPermission(container, log) ?? explainLoggedValue(container, line) ?? explainFlag(container, line);
+  if (known !== undefined) return { rootCause: known };
   const variable = missingVariable(container, log);
   if (variable !== undefined) return { rootCause: blame(container, 'cause.missing-env', 'env', variable) };
   const rootCause = blame(container, line ? 'cause.exit-logged' : 'cause.exit', field, value, {
     exitCode,
     line: excerpt(line),
   });
-  const dependency = NETWORK_ERROR.test(line) ? explainDependency(container, log, line) : undefined;
-  if (dependency !== undefined) return { rootCause, ...dependency };
-  const requests = NETWORK_ERROR.test(line) ? requestsOfPod(container.pod.key, container.pod.snapshot) : [];
-  if (requests.length > 0) return { rootCause, next: requests };
+  if (NETWORK_ERROR.test(line)) {
+    const dependency = explainDependency(container, log, line);
+    if (dependency !== undefined) return { rootCause, ...dependency };
+    const requests = requestsOfPod(container.pod.key, container.pod.snapshot);
+    if (requests.length > 0) return { rootCause, next: requests };
+  }
   const config = faultyConfigMap(container, line);
   if (config === undefined) return { rootCause };
   const params = { ...container.names, object: config.title, field: 'data', line: excerpt(line, 200) };

@@ -1,15 +1,18 @@
 /** What is wrong with a probe that fails. */
 import { closestName } from '../../../base/edit-distance.ts';
+import { conditionOf } from '../../../kube/pods/pod-status.ts';
 import type { Event } from '../../../kube/types/event.ts';
 import type { ContainerStateTerminated, Probe } from '../../../kube/types/pod.ts';
+import type { RootCause } from '../../chain.ts';
 import { excerpt } from '../../findings.ts';
 import { ANY_PORT, isBoundToLoopback } from '../../listening-ports.ts';
-import { codeList, pointerOf, secondsSince } from '../../objects.ts';
+import { codeList, lastSeenOf, pointerOf, secondsSince } from '../../objects.ts';
 import { templateFix } from '../../pod-rule.ts';
 import type { Finding } from '../../rule.ts';
 import { servedPathsOf } from '../../served-paths.ts';
 import { text } from '../../texts.ts';
 import { requestsOfPod } from '../network/attempts.ts';
+import { explainLiteral, explainProbeCommand, explainProgramName } from '../values/container-values.ts';
 import { explainHostPath } from './host-paths.ts';
 import { blame, type ContainerCase, containerEvent } from './container-case.ts';
 import { explainUnreadableFile } from './unreadable-files.ts';
@@ -98,7 +101,9 @@ function explainHost(
   if (!isNode && !(host !== '' && message.includes('no such host'))) return undefined;
   const field = `${name}.${handler}.host`;
   return {
-    rootCause: blame(container, isNode ? 'cause.probe-localhost' : 'cause.probe-host-name', field, host),
+    rootCause:
+      explainLiteral(container, field, host) ??
+      blame(container, isNode ? 'cause.probe-localhost' : 'cause.probe-host-name', field, host),
     ...templateFix(pod, text('fix.remove-host'), { op: 'remove', path: pointerOf(`${path}.${field}`) }),
   };
 }
@@ -153,10 +158,55 @@ function pathFix(container: ContainerCase, name: `${ProbeKind}Probe`): Pick<Find
   });
 }
 
+/** The Pod has been ready since the container started. */
+export function wasReady({ pod: { object, snapshot }, status }: ContainerCase): boolean {
+  const unreadyInSeconds = secondsSince(conditionOf(object.status, 'Ready')?.lastTransitionTime, snapshot);
+  return unreadyInSeconds < secondsSince(status.state?.running?.startedAt, snapshot) - 1;
+}
+
+/** Whether the probe passed earlier in the run in which it failed. No Event records a success. */
+function hasPassed(
+  container: ContainerCase,
+  name: `${ProbeKind}Probe`,
+  run?: ContainerStateTerminated,
+): boolean {
+  const { pod, spec, status } = container;
+  if (name === 'readinessProbe') return pod.object.spec.containers.length === 1 && wasReady(container);
+  const killing = containerEvent(container, 'Killing', 'failed liveness probe');
+  if (killing === undefined || spec.startupProbe !== undefined) return false;
+  const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = spec[name] ?? {};
+  const killedInSeconds = secondsSince(lastSeenOf(killing), pod.snapshot);
+  const lastedInSeconds =
+    secondsSince((run ?? status.state?.running)?.startedAt, pod.snapshot) - killedInSeconds;
+  // A probe that never passes ends the run after `failureThreshold` periods.
+  return lastedInSeconds > initialDelaySeconds + periodSeconds * (failureThreshold + 1) + 1;
+}
+
+function explainMissingPage(
+  container: ContainerCase,
+  name: `${ProbeKind}Probe`,
+  status: string,
+  run?: ContainerStateTerminated,
+): Explanation {
+  const { pod, spec } = container;
+  const { path = '/' } = spec[name]?.httpGet ?? {};
+  const field = `${name}.httpGet.path`;
+  const isInImage =
+    ['/', '/index.html'].includes(path) && servedPathsOf(pod.object, spec, pod.snapshot).includes('/');
+  if (status === '404' && (isInImage || hasPassed(container, name, run)))
+    return { rootCause: blame(container, 'cause.probe-page-gone', field, path) };
+  return {
+    rootCause:
+      explainLiteral(container, field, path) ?? blame(container, 'cause.probe-path', field, path, { status }),
+    ...pathFix(container, name),
+  };
+}
+
 function explainResponse(
   container: ContainerCase,
   name: `${ProbeKind}Probe`,
   message: string,
+  run?: ContainerStateTerminated,
 ): Explanation | undefined {
   const { pod, spec } = container;
   const { path = '/', scheme } = spec[name]?.httpGet ?? {};
@@ -174,13 +224,24 @@ function explainResponse(
         rootCause: blame(container, 'cause.probe-forbidden', field, path),
       }
     );
-  if (status.startsWith('4'))
-    return {
-      rootCause: blame(container, 'cause.probe-path', field, path, { status }),
-      ...pathFix(container, name),
-    };
+  if (status.startsWith('4')) return explainMissingPage(container, name, status, run);
   const next = requestsOfPod(pod.key, pod.snapshot);
   return { rootCause: blame(container, 'cause.probe-status', field, path, { status }), next };
+}
+
+function explainCommand(
+  container: ContainerCase,
+  field: string,
+  words: readonly string[],
+  message: string,
+): RootCause {
+  const isMissing = message.includes('probe errored');
+  const code = isMissing ? 'cause.probe-no-executable' : 'cause.probe-command';
+  return (
+    (isMissing ? explainProgramName(container, field, words, words[0] ?? '')?.rootCause : undefined) ??
+    explainProbeCommand(container, field, words, message) ??
+    blame(container, code, field, excerpt(words.join(' ')))
+  );
 }
 
 /** `run` is the run that the probe ended, if it did. */
@@ -198,7 +259,7 @@ export function explainProbe(
   const known =
     exec === undefined
       ? (explainHost(container, name, message) ??
-        explainResponse(container, name, message) ??
+        explainResponse(container, name, message, run) ??
         explainOpenPort(container, kind, message, run))
       : undefined;
   if (known !== undefined) return known;
@@ -210,7 +271,5 @@ export function explainProbe(
     };
   if (exec === undefined)
     return explainWrongPort(container, kind, run) ?? explainClosedPort(container, kind, run);
-  const command = excerpt(exec.command?.join(' ') ?? '');
-  const code = message.includes('probe errored') ? 'cause.probe-no-executable' : 'cause.probe-command';
-  return { rootCause: blame(container, code, `${name}.exec.command`, command), next };
+  return { rootCause: explainCommand(container, `${name}.exec.command`, exec.command ?? [], message), next };
 }

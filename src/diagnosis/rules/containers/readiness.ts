@@ -11,12 +11,13 @@ import {
   type ContainerCase,
   containerEvent,
   containerRule,
+  isEndless,
   logOf,
   programOf,
 } from './container-case.ts';
 import { explainDependency, explainShortLookup } from './dependencies.ts';
 import { unrecoveredExit } from './exits.ts';
-import { explainProbe, explainWrongPort, probeFailureOf, type ProbeKind } from './probes.ts';
+import { explainProbe, explainWrongPort, probeFailureOf, type ProbeKind, wasReady } from './probes.ts';
 
 /** How long a program may take to start before a failing probe counts as a problem. */
 const STARTUP_IN_SECONDS = 15;
@@ -85,21 +86,16 @@ function isLasting(
   message: string,
   runningInSeconds: number,
 ): boolean {
-  const { pod, spec } = container;
+  const { spec } = container;
   const initialDelaySeconds = spec[`${kind}Probe`]?.initialDelaySeconds ?? 0;
   const delayInSeconds = plannedDelayInSeconds(container);
   const isMisconfigured =
     /statuscode: 404|HTTPS client|no such host|redirects|executable file not found/.test(message) ||
     explainWrongPort(container, kind) !== undefined;
-  const unreadyInSeconds = secondsSince(
-    conditionOf(pod.object.status, 'Ready')?.lastTransitionTime,
-    pod.snapshot,
-  );
-  const wasReady = unreadyInSeconds < runningInSeconds - 1;
   // Liveness and startup probes are allowed to fail until the kubelet restarts the container.
   const isOverdue =
     kind === 'readiness' &&
-    (wasReady || runningInSeconds > initialDelaySeconds + delayInSeconds + STARTUP_IN_SECONDS);
+    (wasReady(container) || runningInSeconds > initialDelaySeconds + delayInSeconds + STARTUP_IN_SECONDS);
   return isOverdue || (isMisconfigured && runningInSeconds > delayInSeconds + 2);
 }
 
@@ -111,9 +107,6 @@ function waitingInit(container: ContainerCase, runningInSeconds: number): Findin
   const command = commandLineOf(spec);
   const isLoop = /\b(until|while|for)\b/.test(command);
   const sleepInSeconds = Number(/\bsleep (\d+)/.exec(command)?.[1] ?? 0);
-  const isEndless =
-    /sleep infinity|tail -f|while (true|:)(?!.*\b(break|exit)\b)/s.test(command) ||
-    sleepInSeconds >= 2 * LONG_IN_SECONDS;
   if (runningInSeconds < 5) return undefined;
   const log = logOf(container, status.state?.running?.startedAt);
   const { name, namespace } = pod.object.metadata;
@@ -126,7 +119,8 @@ function waitingInit(container: ContainerCase, runningInSeconds: number): Findin
   );
   const dependency = isLoop ? explainWait(container, log) : undefined;
   const limitInSeconds = isLoop || command === '' ? 60 : LONG_IN_SECONDS + sleepInSeconds;
-  const isStuck = isEndless || runningInSeconds > limitInSeconds;
+  const isStuck =
+    isEndless(command) || sleepInSeconds >= 2 * LONG_IN_SECONDS || runningInSeconds > limitInSeconds;
   return {
     ...(isStuck && { rootCause: blame(container, 'cause.init-stuck', ...programOf(spec)) }),
     ...dependency,

@@ -177,4 +177,11 @@ testBreakages([
     names: () => ['`/health`', '404'],
     healsInSeconds: 60,
   },
+  wordpress(
+    'has a typo in its password',
+    { WORDPRESS_DB_PASSWORD: 'exampel' },
+    'env[2].value',
+    'data.token',
+    'typo',
+  ),
 ]);

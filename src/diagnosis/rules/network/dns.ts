@@ -10,6 +10,7 @@ import { podSourceOf } from '../../pod-source.ts';
 import type { Finding } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
+import { explainStrayCharacter } from '../values/environment.ts';
 import { type Attempt, podRequestsIn } from './attempts.ts';
 import { connectionFindings } from './connections.ts';
 import { corefileFindings } from './corefile.ts';
@@ -115,15 +116,13 @@ function meantService(service: string, namespace: string, snapshot: Snapshot): K
   return all.find((one) => nameOf(one) === service) ?? near.find((one) => nameOf(one) === closest);
 }
 
+const shortestNameOf = (service: KeyedService, pod: KeyedPod): string =>
+  namespaceOf(service) === namespaceOf(pod) ? nameOf(service) : `${nameOf(service)}.${namespaceOf(service)}`;
+
 function unknownName(name: string, pod: KeyedPod, attempt: Attempt, snapshot: Snapshot): Finding | undefined {
   const { service, namespace } = parseName(name, pod, snapshot);
   const meant = meantService(service, namespace, snapshot);
-  const better =
-    meant === undefined
-      ? ''
-      : namespaceOf(meant) === namespaceOf(pod)
-        ? nameOf(meant)
-        : `${nameOf(meant)}.${namespaceOf(meant)}`;
+  const better = meant === undefined ? '' : shortestNameOf(meant, pod);
   const written = fieldWith(name, pod, snapshot);
   if (
     meant !== undefined &&
@@ -155,7 +154,7 @@ function unknownName(name: string, pod: KeyedPod, attempt: Attempt, snapshot: Sn
     written.field.endsWith('.value');
   return {
     links: [{ ...missing, isMissing: true }],
-    rootCause: {
+    rootCause: explainStrayCharacter(pod, (value) => value.toLowerCase() === name.trim(), snapshot) ?? {
       subject: source.key,
       ...(written && { field: written.field }),
       value: name,

@@ -12,6 +12,7 @@ import { relationsFrom, servingPortsOf } from '../../relations.ts';
 import type { Finding } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
+import { endpointPortFinding } from './endpoint-ports.ts';
 import { type KeyedService, selectedBy } from './endpoints.ts';
 import { undeclaredPortFinding } from './undeclared-ports.ts';
 
@@ -170,7 +171,7 @@ export function portFinding(at: PortOfService, snapshot: Snapshot, isNeeded: boo
     open: snapshot.trace && servingPortsOf(entry.key, snapshot),
   }));
   const [first] = targets;
-  if (first === undefined) return undefined;
+  if (first === undefined) return endpointPortFinding(service, port, snapshot);
   if (targets.every(({ number }) => number === undefined)) return unknownPortName(at, first.entry, snapshot);
   const serving = targets.find(({ number = 0, open }) => open?.includes(number));
   if (protocolOf(at) !== 'TCP') {

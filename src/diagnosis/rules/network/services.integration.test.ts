@@ -1,5 +1,5 @@
 import type { Draft } from '../../testing/app.ts';
-import { testBreakages } from '../../testing/breakage.ts';
+import { type Breakage, testBreakages } from '../../testing/breakage.ts';
 import {
   exposeOnNodes,
   get,
@@ -125,4 +125,34 @@ testBreakages([
     names: ({ name, targetPort }) => [name, 'targetPort', `\`${targetPort}\``, '`3000` as `containerPort`'],
     ...HEALS,
   },
+  ...[
+    [
+      'v1',
+      'Endpoints',
+      { subsets: [{ addresses: [{ ip: '192.0.2.90' }], ports: [{ port: 5432 }] }] },
+    ] as const,
+    [
+      'discovery.k8s.io/v1',
+      'EndpointSlice',
+      {
+        addressType: 'IPv4',
+        endpoints: [{ addresses: ['192.0.2.90'] }],
+        ports: [{ name: 'pg', port: 5432 }],
+      },
+    ] as const,
+  ].map(
+    ([apiVersion, kind, fields]): Breakage => ({
+      name: `${kind} whose port has another name than the Service's`,
+      before: ({ manifests, object, namespace }) =>
+        void manifests.push(
+          object('v1', 'Service', 'db', { spec: { ports: [{ name: 'sql', port: 5432 }] } }),
+          {
+            ...object(apiVersion, kind, 'db', fields),
+            metadata: { name: 'db', namespace, labels: { 'kubernetes.io/service-name': 'db' } },
+          },
+        ),
+      names: () => [`ports[0].name\` of ${kind} `, '`sql`'],
+      ...HEALS,
+    }),
+  ),
 ]);

@@ -1,7 +1,6 @@
 /** Why WordPress answers "Error establishing a database connection". */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Container, Pod } from '../../../kube/types/pod.ts';
-import { decodeBase64 } from '../../../base/encoding/base64.ts';
 import { causeAt } from '../../findings.ts';
 import { namespaceOf } from '../../objects.ts';
 import { specField } from '../../pod-rule.ts';
@@ -10,37 +9,10 @@ import type { Finding } from '../../rule.ts';
 import { imageNameOf } from '../../served-paths.ts';
 import type { Snapshot } from '../../snapshot.ts';
 import { text, type TextCode } from '../../texts.ts';
+import { type Environment, environmentOf } from '../values/environment.ts';
+import { explainMismatch } from '../values/logins.ts';
 import { readyPodsOf, serviceAt } from './endpoints.ts';
 import { DNS_SERVICE } from './services.ts';
-
-type Reference = { readonly name?: string; readonly key?: string } | undefined;
-type Variables = (name: string) => string | undefined;
-
-/** A container's environment variables, including those from ConfigMaps and Secrets. */
-function variablesOf(pod: KeyedObject<Pod>, container: Container, { objects }: Snapshot): Variables {
-  const read = (resource: string, { name, key = '' }: NonNullable<Reference>) => {
-    const data = objects.get(`${resource}/${namespaceOf(pod)}/${name}`)?.['data'] as
-      | Record<string, string>
-      | undefined;
-    const value = data?.[key];
-    return resource === 'secrets' && value !== undefined ? decodeBase64(value) : value;
-  };
-  return (name) => {
-    const own = container.env?.findLast((one) => one.name === name);
-    const sources = (own ? [own.valueFrom ?? {}] : (container.envFrom ?? [])) as readonly Record<
-      string,
-      Reference
-    >[];
-    const values = sources.map((source) => {
-      const secret = source['secretKeyRef'] ?? source['secretRef'];
-      return read(secret ? 'secrets' : 'configmaps', {
-        key: name,
-        ...(secret ?? source['configMapKeyRef'] ?? source['configMapRef']),
-      });
-    });
-    return own?.value ?? values.findLast((value) => value !== undefined);
-  };
-}
 
 function serviceNamed(host: string, pod: KeyedObject<Pod>, snapshot: Snapshot) {
   const [name = '', namespace = namespaceOf(pod)] = host.split('.');
@@ -49,13 +21,18 @@ function serviceNamed(host: string, pod: KeyedObject<Pod>, snapshot: Snapshot) {
 
 const isDatabase = (container: Container) => ['mysql', 'mariadb'].includes(imageNameOf(container));
 
+/** MariaDB accepts its own names as well as MySQL's. */
+const serverSetting = (theirs: Environment, name: string) =>
+  theirs.get(name) ?? theirs.get(name.replace('MYSQL', 'MARIADB'));
+
 /** The first login setting that differs from the database's: WordPress's variable, and the database's. */
 function mismatchOf(
-  own: Variables,
-  theirs: Variables,
+  environment: Environment,
+  theirs: Environment,
   { image = '' }: Container,
 ): readonly [string, string] | undefined {
-  const setting = (name: string) => theirs(`MYSQL_${name}`) ?? theirs(`MARIADB_${name}`);
+  const own = (name: string) => environment.get(name)?.value;
+  const setting = (name: string) => serverSetting(theirs, `MYSQL_${name}`)?.value;
   // Until 5.7 the image logged in as root by default, and created the database itself.
   const isOld = /:(?:[1-4]\.|5\.[0-6]\b)/.test(image);
   const user = own('WORDPRESS_DB_USER') ?? (isOld ? 'root' : 'example username');
@@ -78,8 +55,8 @@ export function explainWordPress(
   const source = podSourceOf(pod, snapshot);
   const blame = (code: TextCode, value: string, more = {}) =>
     causeAt(source.key, text(code, { ...specField(source, `containers[${index}].env`, value), ...more }));
-  const own = variablesOf(pod, container, snapshot);
-  const host = (own('WORDPRESS_DB_HOST') ?? 'mysql').replace(/:\d+$/, '');
+  const own = environmentOf(pod, container, snapshot);
+  const host = (own.get('WORDPRESS_DB_HOST')?.value ?? 'mysql').replace(/:\d+$/, '');
   const isLocal = ['localhost', '127.0.0.1'].includes(host);
   if (isLocal && !containers.some(isDatabase)) return { rootCause: blame('wordpress.localhost.cause', host) };
   const service = serviceNamed(host, pod, snapshot);
@@ -90,7 +67,10 @@ export function explainWordPress(
   if (server === undefined || database === undefined)
     return { next, rootCause: blame('wordpress.down.cause', host) };
   const params = { database: podSourceOf(server, snapshot).title };
-  const mismatch = mismatchOf(own, variablesOf(server, database, snapshot), container);
+  const theirs = environmentOf(server, database, snapshot);
+  const mismatch = mismatchOf(own, theirs, container);
   if (mismatch === undefined) return { next, rootCause: blame('wordpress.refused.cause', host, params) };
-  return { next, rootCause: blame('wordpress.login.cause', mismatch[0], { ...params, other: mismatch[1] }) };
+  const [name, other] = mismatch;
+  const mistake = explainMismatch(own.get(name), serverSetting(theirs, other));
+  return { next, rootCause: mistake ?? blame('wordpress.login.cause', name, { ...params, other }) };
 }

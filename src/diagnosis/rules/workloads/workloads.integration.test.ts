@@ -95,4 +95,20 @@ testBreakages([
     names: ({ name, word }) => ['DaemonSet', name, `dedicated=${word}`],
     healsInSeconds: 30,
   },
+  {
+    name: 'a server keeps a Job running, while a slow second worker is no problem',
+    before: ({ manifests, object }) => {
+      const work = { name: 'work', image: 'busybox:1.36', command: ['true'] };
+      const job = (name: string, second: object) =>
+        object('batch/v1', 'Job', name, {
+          spec: { template: { spec: { restartPolicy: 'Never', containers: [work, second] } } },
+        });
+      manifests.push(
+        job('export', { name: 'cache', image: 'redis:7' }),
+        job('import', { ...work, name: 'slow', command: ['sleep', '200'] }),
+      );
+    },
+    waitInSeconds: 70,
+    names: () => ['export', '`cache`', 'containers[1]', 'initContainers'],
+  },
 ]);
