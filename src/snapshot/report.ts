@@ -1,6 +1,7 @@
 /** The result for a snapshot as plain data, which `--format json` prints. */
 import { groupBy } from '../base/collections/group-by.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
+import { codeList } from '../diagnosis/objects.ts';
 import { obstacleSentence } from '../diagnosis/rules/scheduling/evidence.ts';
 import { keyOf } from '../kube/json/value.ts';
 import type { Pod } from '../kube/types/pod.ts';
@@ -18,6 +19,7 @@ import {
   type Replicas,
   verdictKeyOf,
 } from './pending.ts';
+import { restartsIn } from './restarts.ts';
 import type { ClusterSnapshot } from './snapshot.ts';
 import { inEnglish, text } from './texts.ts';
 
@@ -155,10 +157,15 @@ function otherProblemsIn(snapshot: ClusterSnapshot): SnapshotReport['otherProble
   );
 }
 
-export const snapshotNotesOf = ({ gaps, ignoredKinds }: ClusterSnapshot): readonly Text[] => [
-  ...gaps,
-  ...(ignoredKinds.length > 0 ? [text('snapshot.gap.ignored', { kinds: ignoredKinds.join(', ') })] : []),
-];
+export function snapshotNotesOf(snapshot: ClusterSnapshot): readonly Text[] {
+  const { gaps, ignoredKinds } = snapshot;
+  const restarted = [...restartsIn(snapshot).keys()];
+  return [
+    ...gaps,
+    ...(ignoredKinds.length > 0 ? [text('snapshot.gap.ignored', { kinds: ignoredKinds.join(', ') })] : []),
+    ...(restarted.length > 0 ? [text('snapshot.restarted', { nodes: codeList(restarted) })] : []),
+  ];
+}
 
 /** `only` limits the report to these Pods. */
 export function reportOf(snapshot: ClusterSnapshot, only?: readonly Replicas[]): SnapshotReport {

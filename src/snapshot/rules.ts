@@ -1,7 +1,7 @@
 /** The diagnosis of a real cluster. Many rules rely on logs or on what the simulator runs, so their findings are vetted. */
 import type { Link } from '../diagnosis/chain.ts';
 import { excerpt, linkTo, unknownCauseAt } from '../diagnosis/findings.ts';
-import { eventsOf, quote, secondsSince, titleOf } from '../diagnosis/objects.ts';
+import { codeList, eventsOf, quote, secondsSince, titleOf } from '../diagnosis/objects.ts';
 import { podSourceOf } from '../diagnosis/pod-source.ts';
 import { type Finding, objectRule, type Rule } from '../diagnosis/rule.ts';
 import { refusalRules } from '../diagnosis/rules/admission/refused.ts';
@@ -11,19 +11,22 @@ import { imageRules } from '../diagnosis/rules/containers/images.ts';
 import { referenceRules } from '../diagnosis/rules/references/pods.ts';
 import { unscheduled } from '../diagnosis/rules/scheduling/pending.ts';
 import { claimRules } from '../diagnosis/rules/storage/claims.ts';
+import { heldJobRule } from '../diagnosis/rules/workloads/held-jobs.ts';
 import { replicaRules } from '../diagnosis/rules/workloads/replicas.ts';
 import type { Snapshot } from '../diagnosis/snapshot.ts';
+import { controllerOf } from '../kube/api/owner-references.ts';
 import { conditionOf, isPodActive, isPodReady } from '../kube/pods/pod-status.ts';
 import type { Pod } from '../kube/types/pod.ts';
 import { assess } from './pending.ts';
 import { recordedMessageOf } from './recorded-message.ts';
+import { containerStatusesOf, isBackAfterRestart } from './restarts.ts';
 import { text } from './texts.ts';
 
 /** A real Pod may take minutes to pull its image and start. */
 const STARTING_IN_SECONDS = 300;
 /** These causes follow from an object's own status. */
 const REPORTED_CAUSE =
-  /\.cause\.(?:oom-limit|image-(?:tag|invalid|pull)|never-pull|registry|paused|quota|unknown-node)$/;
+  /\.cause\.(?:oom-limit|image-(?:tag|invalid|pull)|never-pull|registry|paused|quota|job-sidecar|unknown-node)$/;
 const STORAGE_CAUSE = /\.cause\.(?:no-class|no-default-class|no-volume|no-such-volume|volume-released)$/;
 
 type Vet = (finding: Finding, subject: string, snapshot: Snapshot) => Finding | undefined;
@@ -75,6 +78,17 @@ const ifCountsHold: Vet = (finding, subject, snapshot) => {
   return ifReported(finding, subject, snapshot);
 };
 
+/** A restart of the node is one event, and no crash of each of its containers. */
+const ifCrashed: Vet = (finding, subject, snapshot) => {
+  const pod = snapshot.objects.get(subject) as Pod;
+  const [first, ...rest] = finding.links as [Link, ...Link[]];
+  const status = containerStatusesOf(pod).find(({ name }) => name === first.claim.params?.['container']);
+  if (status && isBackAfterRestart(pod, status, snapshot)) return undefined;
+  const n = status?.restartCount ?? 0;
+  const evidence = [...first.evidence, ...(n > 0 ? [{ text: text('snapshot.restartCount', { n }) }] : [])];
+  return ifReported({ ...finding, links: [{ ...first, evidence }, ...rest] }, subject, snapshot);
+};
+
 const ifListed: Vet = (finding, _, { objects }) => {
   const [resource = '', namespace] = finding.links.at(-1)?.subject.split('/') ?? [];
   return objects.covers(resource, namespace) ? finding : undefined;
@@ -109,7 +123,7 @@ const unexplained = objectRule<Pod>('pods', (subject, snapshot) => {
     };
   const ready = conditionOf(status, 'Ready');
   const report =
-    [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])]
+    containerStatusesOf(object)
       .map(({ state }) => state?.waiting)
       .find((one) => one?.message) ??
     eventsOf(object, snapshot).findLast(
@@ -121,12 +135,42 @@ const unexplained = objectRule<Pod>('pods', (subject, snapshot) => {
   return { links: [linkTo(subject, text('snapshot.pod.notReady', params), quote(report ?? ready))] };
 });
 
+/** The kubelet's reasons for the Pods that it ends when its node shuts down. */
+const SHUTDOWN = /^(?:Terminated|Shutdown|NodeShutdown)$/;
+
+/** A Pod that the kubelet has evicted or rejected. Its containers may never have had a status. */
+const failed = objectRule<Pod>('pods', (subject) => {
+  const { object } = subject;
+  const { phase, reason, message } = object.status ?? {};
+  if (phase !== 'Failed' || object.metadata.deletionTimestamp) return undefined;
+  if (controllerOf(object) !== undefined && (reason === undefined || SHUTDOWN.test(reason))) return undefined;
+  const claim = text('snapshot.pod.failed', { object: titleOf(object) });
+  return { links: [linkTo(subject, claim, quote({ reason, message: message ?? reason }))] };
+});
+
+/** `deletionTimestamp` is the end of the grace period. */
+const TERMINATING_IN_SECONDS = 300;
+
+const terminating = objectRule<Pod>('pods', (subject, snapshot) => {
+  const { deletionTimestamp, finalizers = [] } = subject.object.metadata;
+  if (secondsSince(deletionTimestamp, snapshot) < TERMINATING_IN_SECONDS) return undefined;
+  const evidence = [
+    ...quote(eventsOf(subject.object, snapshot).findLast(({ reason }) => reason === 'FailedKillPod')),
+    ...(finalizers.length > 0
+      ? [{ text: text('snapshot.finalizers', { names: codeList(finalizers) }) }]
+      : []),
+  ];
+  const claim = text('snapshot.pod.terminating', { object: titleOf(subject.object) });
+  return { links: [linkTo(subject, claim, evidence)] };
+});
+
 export const SNAPSHOT_RULES: readonly Rule[] = [
   ...replicaRules.filter(({ resource }) => resource !== 'pods').map(vetted(ifCountsHold)),
   vetted(ifReliable)(unscheduled),
-  ...[...refusalRules, ...imageRules, ...crashRules, ...nodeRules].map(vetted(ifReported)),
+  ...[...refusalRules, ...imageRules, heldJobRule].map(vetted(ifReported)),
+  ...crashRules.map(vetted(ifCrashed)),
+  ...nodeRules.map(vetted(ifReported)),
   ...referenceRules.map(vetted(ifListed)),
   ...claimRules.map(vetted(ifStorageIsListed)),
-
-  vetted(onlySymptom)({ ...unexplained, isFallback: true }),
+  ...[unexplained, failed, terminating].map((rule) => vetted(onlySymptom)({ ...rule, isFallback: true })),
 ];

@@ -43,6 +43,23 @@ function isFailure(container: ContainerCase, exit: Exit): boolean {
   return !isOneOff(container, exit);
 }
 
+const RECURRING_RESTARTS_MIN = 5;
+/** Rarer restarts may each have had their own reason, such as an upgrade of the node. */
+const RECURRING_INTERVAL_MAX_IN_SECONDS = 2 * 3600;
+
+/**
+ * How long a container with a history of restarts must run to count as recovered: three of its average intervals.
+ * A real cluster is seen only once, probably between two exits. A simulation shows the next exit when it comes.
+ */
+function recurrenceInSeconds({ pod: { object, snapshot }, status }: ContainerCase, exit: Exit): number {
+  const { restartCount = 0, state } = status;
+  if (!snapshot.cluster?.isReal || restartCount < RECURRING_RESTARTS_MIN) return 0;
+  const ageInSeconds = secondsSince(object.status?.startTime ?? object.metadata.creationTimestamp, snapshot);
+  const intervalInSeconds = (ageInSeconds - secondsSince(state?.running?.startedAt, snapshot)) / restartCount;
+  const isRecurring = exit.reason === 'OOMKilled' || intervalInSeconds < RECURRING_INTERVAL_MAX_IN_SECONDS;
+  return isRecurring ? 3 * intervalInSeconds : 0;
+}
+
 /** The exit that the container has not recovered from. */
 export function unrecoveredExit(container: ContainerCase): Exit | undefined {
   const { state = {}, lastState } = container.status;
@@ -51,6 +68,9 @@ export function unrecoveredExit(container: ContainerCase): Exit | undefined {
     return undefined;
   if (state.running === undefined) return exit;
   // A run that outlasts the previous one counts as a recovery.
-  const limitInSeconds = Math.min(STABLE_IN_SECONDS, lastedInSeconds(container, exit) + 15);
+  const limitInSeconds = Math.max(
+    Math.min(STABLE_IN_SECONDS, lastedInSeconds(container, exit) + 15),
+    recurrenceInSeconds(container, exit),
+  );
   return secondsSince(state.running.startedAt, container.pod.snapshot) < limitInSeconds ? exit : undefined;
 }
