@@ -1,4 +1,5 @@
 /** Facts that decide why a Pod fits nowhere, but that no single obstacle shows. */
+import { closestName, editDistance } from '../base/edit-distance.ts';
 import { matchesLabels, selectorText } from '../kube/notation/labels.ts';
 import { isRollingUpdate, replicasOf } from '../kube/pods/rolling-update.ts';
 import type { Pod } from '../kube/types/pod.ts';
@@ -10,7 +11,7 @@ import type { NodeObstacles, SpreadCounts } from './explanation.ts';
 import { termMatches } from './framework/affinity-terms.ts';
 import { ofKind, spreadOf } from './obstacles.ts';
 import { activeDeploymentOf, hasSameController, replicasAround } from './owners.ts';
-import { requestSourceOf } from './requests.ts';
+import { isOvercommittable, parseAmount, requestSourceOf } from './requests.ts';
 import { text } from './texts.ts';
 
 /** All new replicas would fit if the old ones were gone. */
@@ -76,11 +77,48 @@ function spreadNotes(counts: SpreadCounts, nodes: readonly NodeObstacles[]): rea
 function requestNotes({ objects }: SchedulingCluster, pod: Pod, resource: string): readonly Text[] {
   const { origin, value, container } = requestSourceOf(objects, pod, resource);
   const overhead = pod.spec.overhead?.[resource];
+  const isPlain =
+    origin === 'request' ||
+    origin === 'overhead' ||
+    (origin.endsWith('limit') && !isOvercommittable(resource));
   return [
-    ...(origin === 'request' || origin === 'overhead'
-      ? []
-      : [text(`note.request.${origin}`, { resource, value, container })]),
+    ...(isPlain ? [] : [text(`note.request.${origin}`, { resource, value, container })]),
     ...(overhead === undefined ? [] : [text('note.request.overhead', { resource, value: overhead })]),
+  ];
+}
+
+/** "At most 0 left" reads as if the devices were busy, also if there are none. */
+function offerNotes(resource: string, nodes: readonly NodeObstacles[]): readonly Text[] {
+  if (!resource.includes('/')) return [];
+  const offered = new Set(
+    nodes.flatMap(({ node }) =>
+      Object.entries(node.status?.allocatable ?? {}).flatMap(([name, amount]) =>
+        parseAmount(name, amount) > 0 ? name : [],
+      ),
+    ),
+  );
+  if (offered.has(resource)) return [];
+  // Another vendor's or another model's name is a few letters away too.
+  const closest = closestName(resource, offered);
+  const isTypo = closest !== undefined && editDistance(resource, closest) <= 2;
+  return [
+    isTypo
+      ? text('note.not-offered.misspelt', { resource, closest })
+      : text('note.not-offered', { resource }),
+  ];
+}
+
+/** Of a node that would take the Pod if it allowed more. */
+function podLimitNotes(nodes: readonly NodeObstacles[]): readonly Text[] {
+  const full = nodes.find(({ obstacles }) =>
+    obstacles.every((one) => one.kind === 'resource' && one.resource === 'pods'),
+  );
+  if (full === undefined) return [];
+  return [
+    text('note.pod-limit', {
+      node: full.name,
+      count: parseAmount('pods', full.node.status?.allocatable?.['pods']),
+    }),
   ];
 }
 
@@ -106,6 +144,8 @@ export function notesOn(
     ...(isBarredFromPreempting(cluster, pod) ? [text('note.no-preemption')] : []),
     ...(elsewhere ? [text('note.other-namespace', elsewhere)] : []),
     ...spreadOf(cluster, pod).flatMap((counts) => spreadNotes(counts, nodes)),
+    ...[...lacking].flatMap((resource) => offerNotes(resource, nodes)),
+    ...podLimitNotes(nodes),
     ...[...lacking].flatMap((resource) => requestNotes(cluster, pod, resource)),
     ...caveats,
   ];

@@ -12,6 +12,10 @@ export const parseAmount = (resource: string, quantity: string | undefined): num
 export const isInBytes = (resource: string): boolean =>
   /^(memory$|ephemeral-storage$|hugepages-)/.test(resource);
 
+/** For all other resources, the request must equal the limit. */
+export const isOvercommittable = (resource: string): boolean =>
+  ['cpu', 'memory', 'ephemeral-storage'].includes(resource);
+
 /** Rounded down, so that what is left never looks like enough. */
 export function amountText(resource: string, amount: number): string {
   if (resource === 'cpu') return amount % 1000 === 0 ? String(amount / 1000) : `${amount}m`;

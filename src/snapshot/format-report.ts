@@ -35,7 +35,7 @@ function remedyLines({ remedies, result, namespace, name }: PodReport): readonly
     'Remedies, tested on a copy of the snapshot:',
     ...remedies.flatMap(({ title, sideEffect, nodes, command }, i) => [
       `  ${i + 1}. ${title}. ${sideEffect}. It would fit on ${listed(nodes)}.`,
-      `     $ ${command}`,
+      ...(command ? [`     $ ${command}`] : []),
     ]),
   ];
 }

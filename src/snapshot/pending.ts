@@ -12,7 +12,7 @@ import type { Remedy } from '../scheduling/explanation.ts';
 import { signatureOf } from '../scheduling/obstacles.ts';
 import { decide } from '../scheduling/place.ts';
 import { findRemedies } from '../scheduling/remedies/search.ts';
-import { haveSameReasons, recordedMessageOf } from './recorded-message.ts';
+import { haveSameReasons, recordedByOthers, recordedMessageOf } from './recorded-message.ts';
 import { text } from './texts.ts';
 import { knowsNodes, limitsAbout, unknownsAbout } from './unknowns.ts';
 
@@ -34,7 +34,7 @@ export interface Assessment {
   readonly isReliable: boolean;
   /** It will not get a node unless something is changed. */
   readonly needsRemedy: boolean;
-  /** What was not checked, most important first. */
+  /** What other components recorded and what was not checked, most important first. */
   readonly caveats: readonly Text[];
 }
 
@@ -92,10 +92,16 @@ export function assess(snapshot: Snapshot, pod: Pod): Assessment {
     comparison,
     needsRemedy: message !== '' && waitsOf(pod, awaitsTermination).length === 0,
     isReliable: comparison === 'same' || (comparison !== 'different' && unknowns.length === 0),
-    caveats: [...waitsOf(pod, awaitsTermination), ...unknowns, ...limitsAbout(objects, pod, message !== '')],
+    caveats: [
+      ...waitsOf(pod, awaitsTermination),
+      ...recordedByOthers(pod, snapshot),
+      ...unknowns,
+      ...limitsAbout(objects, pod, message !== ''),
+    ],
   };
 }
 
+/** Empty for a new node, which kubectl cannot add. */
 export const commandOf = ({ action }: Remedy): string => (action.kind === 'kubectl' ? action.line : '');
 
 /** Quoting does not make control characters safe to paste into a terminal. */

@@ -201,3 +201,50 @@ test('Pods share a result unless a label or volume that matters sets them apart'
     1, 1, 1, 1, 1, 0, 0, 0, 2,
   ]);
 });
+
+test('the latest Events of other components are quoted, and are not taken for the scheduler’s', async () => {
+  const web = pod('web', '9');
+  const event = (component: string, reason: string, message: string, minute: number) => ({
+    apiVersion: 'v1',
+    kind: 'Event',
+    metadata: { name: `web.${9 - minute}`, namespace: 'default' },
+    involvedObject: { kind: 'Pod', name: 'web', uid: web.metadata.uid },
+    lastTimestamp: `2026-01-01T00:0${minute}:00Z`,
+    source: { component },
+    reason,
+    message,
+  });
+  const { notes, recordedMessage } = await firstOf(
+    node('a'),
+    web,
+    event('default-scheduler', 'FailedScheduling', '0/1 nodes are available: 1 Insufficient cpu.', 4),
+    event('karpenter', 'FailedScheduling', 'an older reason', 1),
+    event('karpenter', 'FailedScheduling', 'no instance type is large enough', 2),
+    event('cluster-autoscaler', 'NotTriggerScaleUp', 'max node group size reached', 3),
+  );
+  expect(recordedMessage).toContain('Insufficient cpu');
+  expect(notes).toEqual([
+    expect.stringMatching(/cluster-autoscaler.*max node group size reached/),
+    expect.stringMatching(/karpenter.*no instance type/),
+  ]);
+});
+
+test.each([
+  [{}, ['No node offers `example.com/fpga`. Check that its device plugin is installed and running.']],
+  [{ 'example.com/fpga': '0' }, [expect.stringContaining('device plugin')]],
+  [{ 'example.com/fgpa': '2' }, [expect.stringContaining('Did you mean `example.com/fgpa`?')]],
+  [{ 'example.com/fpga': '1' }, []],
+])('an extended resource is compared with the node’s allocatable %j', async (allocatable, notes) => {
+  const amounts = { 'example.com/fpga': '2' };
+  const containers = [{ name: 'main', resources: { requests: amounts, limits: amounts } }];
+  const offering = mergePatch(node('a'), { status: { allocatable } });
+  expect((await firstOf(offering, pod('encoder', '1', { containers }))).notes).toEqual(notes);
+});
+
+test('a node’s limit on Pods is named, and another such node comes before preemption', async () => {
+  const small = mergePatch(node('a'), { status: { allocatable: { pods: '1' } } });
+  const { notes, remedies } = await firstOf(small, pod('db', '1', { nodeName: 'a' }), pod('web', '1'));
+  expect(notes).toEqual([expect.stringContaining('`a` allows only 1 Pod')]);
+  expect(remedies?.[0]).toMatchObject({ title: 'Add a node like a', nodes: ['new-node'], command: '' });
+  expect(commandsOf(await firstOf(node('a'), pod('web', '9')))).not.toContain('');
+});

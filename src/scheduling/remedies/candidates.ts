@@ -151,6 +151,10 @@ const isOtherPlatform = ({ node, obstacles }: NodeObstacles, { spec }: Pod): boo
   (node.metadata.labels?.[OS] === 'windows' && spec.nodeSelector?.[OS] !== 'windows') ||
   obstacles.some((one) => PLATFORM.test(obstacleId(one)));
 
+/** Only its size or other Pods are in the way. */
+const isCrowded = ({ obstacles }: NodeObstacles): boolean =>
+  obstacles.every(({ kind }) => ['resource', 'spread', 'anti-affinity', 'host-port'].includes(kind));
+
 function nodeSteps(target: Target, plan: Plan, outcome: Outcome): readonly Plan[] {
   const all = obstaclesOf(outcome.cluster, outcome.pod);
   const hasWorkers = all.some(({ node }) => !isControlPlane(node));
@@ -162,9 +166,7 @@ function nodeSteps(target: Target, plan: Plan, outcome: Outcome): readonly Plan[
   const vacated = new Map(
     withoutPods(target.cluster, target.replaced).snapshot.nodes.map((node) => [node.name, node]),
   );
-  const crowded = nearestFirst.filter(({ obstacles }) =>
-    obstacles.every(({ kind }) => ['resource', 'spread', 'anti-affinity', 'host-port'].includes(kind)),
-  );
+  const crowded = nearestFirst.filter(isCrowded);
   const groups = groupBy(
     nearestFirst,
     ({ node, obstacles }) => `${isControlPlane(node)} ${obstacles.map(obstacleId).join()}`,
@@ -249,6 +251,30 @@ function addNode({ cluster: { spareNode } }: Target, plan: Plan): readonly Chang
   return [
     { kind: 'add-node', subject: '', field: 'nodes', title: text('change.add-node'), newNode: spareNode },
   ];
+}
+
+const NEW_NODE = 'new-node';
+const MAX_NODE_TYPES = 3;
+
+/** A real cluster has no spare machine, but it can get another node of a type that is only full. */
+export function copiesOfFullNodes({ cluster, pod }: Target): readonly Change[] {
+  const full = obstaclesOf(cluster, pod).filter(
+    (one) => isHealthy(one) && !isOtherPlatform(one, pod) && isCrowded(one),
+  );
+  const types = groupBy(full, ({ node }) => JSON.stringify(node.status?.allocatable));
+  return [...types.values()].slice(0, MAX_NODE_TYPES).map((alike) => {
+    const { name, node } = alike[0] as NodeObstacles;
+    return {
+      kind: 'add-node',
+      subject: '',
+      field: 'nodes',
+      title: text('change.add-node-like', { node: name }),
+      newNode: {
+        ...node,
+        metadata: { name: NEW_NODE, labels: { ...node.metadata.labels, [HOSTNAME]: NEW_NODE } },
+      },
+    };
+  });
 }
 
 /** What could be added to a plan that failed. */

@@ -9,7 +9,7 @@ import { explainPod } from '../explain.ts';
 import type { Remedy } from '../explanation.ts';
 import { inNewReplicaSet } from '../place.ts';
 import { text } from '../texts.ts';
-import { nextSteps } from './candidates.ts';
+import { copiesOfFullNodes, nextSteps } from './candidates.ts';
 import { type Change, COSTS, editedSpec, editsPod, type Plan, slotOf } from './change.ts';
 import { actionOf, isInPlace } from './commands.ts';
 import { removeGates, toDefaultScheduler } from './pod-changes.ts';
@@ -117,9 +117,22 @@ function search(target: Target): readonly Solution[] {
         found.push(solution);
     }
   }
-  const rankOf = ({ plan }: Solution) => Number(opensControlPlane(plan));
-  return found.sort((a, b) => rankOf(a) - rankOf(b) || costOf(a.plan) - costOf(b.plan));
+  return found;
 }
+
+/** It has no command, so it only fills a free place among the remedies. */
+function withNewRealNode(target: Target, found: readonly Solution[]): readonly Solution[] {
+  const { cluster, pod } = target;
+  if (!cluster.isReal || found.length === MAX_REMEDIES || holdOf(cluster, pod) !== null) return found;
+  for (const change of copiesOfFullNodes(target)) {
+    const outcome = tryPlan(target, [change]);
+    if (outcome.isSuccess) return [...found, { plan: [change], outcome }];
+  }
+  return found;
+}
+
+const byRank = ({ plan: a }: Solution, { plan: b }: Solution): number =>
+  Number(opensControlPlane(a)) - Number(opensControlPlane(b)) || costOf(a) - costOf(b);
 
 /** On a real cluster there is no Undo, so a deletion is always named. */
 function deletionOf(target: Target, { plan, outcome }: Solution): Text | undefined {
@@ -181,5 +194,7 @@ export function findRemedies(cluster: SchedulingCluster, pod: Pod): readonly Rem
   if (pod.spec.nodeName || pod.status?.nominatedNodeName) return [];
   if (holdOf(cluster, pod) === null && canBePlaced(cluster, pod)) return [];
   const target = targetOf(cluster, pod);
-  return search(target).map((solution) => remedyOf(target, solution));
+  return withNewRealNode(target, search(target))
+    .toSorted(byRank)
+    .map((solution) => remedyOf(target, solution));
 }

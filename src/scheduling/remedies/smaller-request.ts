@@ -4,7 +4,7 @@ import { infoOf } from '../cluster.ts';
 import { containersOf, limitRangesIn, mapContainers } from '../draft.ts';
 import type { NodeInfo } from '../framework/node-info.ts';
 import { amountOf } from '../framework/plugins/resource-shares.ts';
-import { amountText, isInBytes, parseAmount } from '../requests.ts';
+import { amountText, isInBytes, isOvercommittable, parseAmount } from '../requests.ts';
 import { text } from '../texts.ts';
 import type { Change } from './change.ts';
 import { withoutKeys } from './manifest.ts';
@@ -34,9 +34,6 @@ function quantityOf(resource: string, amount: number): string {
     : amountText(resource, amount);
 }
 
-/** For all other resources, the request must equal the limit. */
-const OVERCOMMITTABLE = ['cpu', 'memory', 'ephemeral-storage'];
-
 function withRequest(
   resources: ResourceRequirements | undefined,
   resource: string,
@@ -47,7 +44,7 @@ function withRequest(
     [resource]: quantityOf(resource, amount),
   });
   const { requests, limits } = resources ?? {};
-  if (OVERCOMMITTABLE.includes(resource)) return { ...resources, requests: set(requests) };
+  if (isOvercommittable(resource)) return { ...resources, requests: set(requests) };
   return amount === 0
     ? { ...resources, requests: withoutKeys(requests, [resource]), limits: withoutKeys(limits, [resource]) }
     : { ...resources, requests: set(requests), limits: set(limits) };
@@ -78,7 +75,7 @@ function minimumOf({ cluster, pod }: Target, resource: string): number {
     const milliRatio = parseAmount('cpu', maxLimitRequestRatio?.[resource]);
     return [parseAmount(resource, min?.[resource]), milliRatio === 0 ? 0 : (limit * 1000) / milliRatio];
   });
-  return Math.max(OVERCOMMITTABLE.includes(resource) ? 1 : 0, ...minimums);
+  return Math.max(isOvercommittable(resource) ? 1 : 0, ...minimums);
 }
 
 function titleOf(resource: string, amount: number): Change['title'] {

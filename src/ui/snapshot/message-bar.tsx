@@ -51,7 +51,7 @@ function Details({ explanation, remedies = [] }: MessageBarProps) {
           </ul>
         </section>
       ))}
-      {remedies.map((one) => (
+      {remedies.filter(commandOf).map((one) => (
         <section key={one.id}>
           <h3>{one.changes.map(({ title }) => t.say(title)).join(' + ')}</h3>
           <div className={css.command}>
@@ -101,7 +101,7 @@ export function MessageBar(props: MessageBarProps) {
       {recorded !== '' && comparison !== 'same' && (
         <Message label={t('snapshot.recorded')} message={fitErrorOf(recorded)} />
       )}
-      {remedy && <pre>$ {commandOf(remedy)}</pre>}
+      {remedy && commandOf(remedy) && <pre>$ {commandOf(remedy)}</pre>}
       <Sheet open={isOpen} onOpenChange={setOpen} place="right" title={keyOf(explanation.pod)}>
         <Details {...props} />
       </Sheet>

@@ -115,6 +115,10 @@ function Explained({ snapshot, pod, colour }: Props & { readonly colour: string 
   const [pointed, setPointed] = useState<string>();
   const [copied, setCopied] = useState<Remedy>();
   const remedy = remedies?.find(({ id }) => id === pointed);
+  const copyOrPreview = (one: Remedy) => {
+    if (!commandOf(one)) setPointed(one.id);
+    else void copyToClipboard(commandOf(one)).then((isDone) => isDone && setCopied(one));
+  };
   const headline = headlineOf(explanation, assessment);
   const options = {
     t,
@@ -141,8 +145,10 @@ function Explained({ snapshot, pod, colour }: Props & { readonly colour: string 
           <Remedies
             {...{ remedies, explanation, options }}
             onPoint={setPointed}
-            labelOf={(one) => t(one === copied ? 'snapshot.copied' : 'snapshot.copy')}
-            onApply={(one) => void copyToClipboard(commandOf(one)).then((isDone) => isDone && setCopied(one))}
+            labelOf={(one) =>
+              t(!commandOf(one) ? 'hands.preview' : one === copied ? 'snapshot.copied' : 'snapshot.copy')
+            }
+            onApply={copyOrPreview}
           />
         )}
       </div>

@@ -120,8 +120,9 @@ async function compareCluster(seed: number): Promise<void> {
     compared.fromClusterInfo += 1;
   }
 
-  const { name, remedies } = pending.find((one) => one.remedies?.length) ?? {};
-  const remedy = remedies?.[seed % remedies.length];
+  const { name, remedies } = pending.find((one) => one.remedies?.some(({ command }) => command)) ?? {};
+  const runnable = remedies?.filter(({ command }) => command);
+  const remedy = runnable?.[seed % runnable.length];
   // A Pod that preempts gets no node without a kubelet.
   if (name === undefined || remedy === undefined || remedy.sideEffect.startsWith('Evicts')) return;
   await shell(remedy.command);
