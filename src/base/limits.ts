@@ -57,6 +57,7 @@ export const LIMITS = {
   snapshotOnPageInBytes: 512 * 2 ** 20,
   snapshotObjectsOnPage: 50_000,
   snapshotObjectInBytes: 16 * 2 ** 20,
+  snapshotGapInBytes: 24 * 2 ** 20,
 } as const;
 
 /** `5,000`, whatever the host's locale. */

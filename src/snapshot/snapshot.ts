@@ -10,6 +10,7 @@ import { type SchedulingCluster, schedulingClusterOf } from '../scheduling/clust
 import type { PodInfo } from '../scheduling/framework/pod-info.ts';
 import { defaultProfile, type Profile } from '../scheduling/framework/profile.ts';
 import { SNAPSHOT_RULES } from './rules.ts';
+import { text } from './texts.ts';
 import { gapsIn, withoutUnknownVolumes } from './unknowns.ts';
 
 /** The objects of a real cluster, ready for the scheduler and the diagnosis. */
@@ -56,6 +57,7 @@ function latestTimeIn({ all }: ObjectIndex): string {
 export function clusterSnapshotOf(
   objects: ObjectIndex,
   ignoredKinds: readonly string[] = [],
+  isTruncated = false,
 ): ClusterSnapshot {
   const profile = profileWithin(objects);
   // Nothing says that another scheduler is not running, so its Pods get the default filters and a note.
@@ -67,6 +69,6 @@ export function clusterSnapshotOf(
     unixUs: parseTimeUs(latestTimeIn(objects)) ?? 0,
     cluster: schedulingClusterOf(objects, { profiles, isReal: true }),
     rules: SNAPSHOT_RULES,
-    gaps: gapsIn(objects),
+    gaps: [...(isTruncated ? [text('snapshot.gap.truncated')] : []), ...gapsIn(objects)],
   };
 }

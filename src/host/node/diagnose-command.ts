@@ -1,22 +1,28 @@
 /** The `diagnose` command. The engine loads only for a scenario. */
 import { statSync } from 'node:fs';
 import { looksLikeSnapshot } from '../../snapshot/detect.ts';
-import { startOf } from '../../snapshot/read/sniff.ts';
+import { SNIFFED_LENGTH, startOf } from '../../snapshot/read/sniff.ts';
 import { DIAGNOSE_COMMAND } from './cli-commands.ts';
-import { parseCommandLine, reportFailure } from './command-line.ts';
+import { FileError, parseCommandLine, reportFailure } from './command-line.ts';
 import { streamOf } from './text-file.ts';
 
 /** API objects, a table from kubectl, an error from kubectl, or an archive. */
 const FROM_A_CLUSTER = /^(?:items:|apiVersion:|NAME|Name:|[Ee]rror\b|PK)|"(?:items|apiVersion|metadata)" *:/m;
 
-/** A broken file that shows no sign of a dump gets a scenario's error messages. */
-async function isScenario(path: string): Promise<boolean> {
+/** A short, broken file that shows no sign of a dump gets a scenario's error messages. */
+async function isScenario(path: string, isOnlyFile: boolean): Promise<boolean> {
   if (path === '-') return false;
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined || stats.isDirectory()) return stats === undefined;
   const start = await startOf(streamOf(path));
-  if (start.trim() === '') return /\.ya?ml$/.test(path);
-  return !looksLikeSnapshot(start) && (/^steps:|"steps" *:/m.test(start) || !FROM_A_CLUSTER.test(start));
+  if (start.trim() === '' && isOnlyFile && /\.ya?ml$/.test(path))
+    throw new FileError(
+      `${path}:1: error: the file is empty. If it is a snapshot, check that kubectl succeeded. ` +
+        'A scenario has the keys preset, until and steps.',
+    );
+  if (start.trim() === '') return false;
+  if (/^steps:|"steps" *:/m.test(start)) return !looksLikeSnapshot(start);
+  return start.length < SNIFFED_LENGTH && !looksLikeSnapshot(start) && !FROM_A_CLUSTER.test(start);
 }
 
 /** `name` is how the user invoked it, for help and error messages. */
@@ -32,7 +38,7 @@ export async function runDiagnose(args: readonly string[], name: string): Promis
     if (first === undefined) throw new Error('name a scenario file or a snapshot, or - for standard input.');
     if (!['text', 'json'].includes(values.format))
       throw new Error(`--format is "${values.format}"; use text or json.`);
-    if (await isScenario(first)) {
+    if (await isScenario(first, positionals.length === 1)) {
       const { diagnoseScenario } = await import('./diagnose-scenario.ts');
       const report = diagnoseScenario(first, values);
       if (values.format !== 'text' || values.pod !== undefined)

@@ -71,6 +71,10 @@ export class Collector implements DocumentSink {
   /** Manifests that lie beside a dump are not in the cluster. They count only if everything was written by hand. */
   readonly #manifests: { readonly value: JsonObject; readonly line: number }[] = [];
   #hasStored = false;
+  /** Objects of any kind, kept or not. */
+  seenCount = 0;
+  /** Lists with nodes or Pods that were read to their end. */
+  completeListCount = 0;
 
   constructor(objectsMax: number) {
     this.#objectsMax = objectsMax;
@@ -88,10 +92,17 @@ export class Collector implements DocumentSink {
     this.#scopes.push({ resources: new Set(), namespaces: new Set(), isList: false });
   }
 
+  /** The current list has no end, so it does not show that an object is missing. */
+  abandonList(): void {
+    this.#scope.isList = false;
+    this.#untyped = [];
+  }
+
   item(value: unknown, line: number): void {
     if (!isObject(value)) return;
     if (Array.isArray(value['items'])) return this.document(value, line);
     if (!isObject(value['metadata'])) return;
+    this.seenCount += 1;
     this.#hasStored ||= isStored(value);
     const kind = value['kind'] || kindByShape(value);
     if (typeof kind === 'string') this.#add(value, value['apiVersion'], kind, line);
@@ -117,6 +128,7 @@ export class Collector implements DocumentSink {
     const resource = keptResource(apiVersion, kind);
     if (resource) this.#scope.resources.add(qualifiedResource(resource));
     if (kind !== '') for (const one of this.#untyped) this.#add(one.value, apiVersion, kind, one.line);
+    if (['nodes', 'pods'].some((one) => this.#scope.resources.has(one))) this.completeListCount += 1;
     this.startScope();
   }
 

@@ -1,6 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { streamSeed, WordStream } from '../../base/hashing/random-stream.ts';
+import { LIMITS } from '../../base/limits.ts';
 import { testSize } from '../../base/testing/test-size.ts';
 import type { JsonObject } from '../../kube/json/value.ts';
 import { mergePatch } from '../../kube/patch/merge-patch.ts';
@@ -22,6 +23,7 @@ const OBJECTS = [
     pod('web-2', '9'),
   ]),
 ];
+const LATER = ['a', 'b', 'c'].map((name) => mergePatch(pod(name, '1'), { metadata: { namespace: 'later' } }));
 const yaml = (value: object) => printYaml(value as JsonObject);
 const LIST = { apiVersion: 'v1', items: OBJECTS, kind: 'List' };
 const TYPED = OBJECTS.map(({ apiVersion, kind, ...item }) => ({
@@ -101,11 +103,27 @@ test.each([
     );
 });
 
+test.each([
+  ['a log', listText(OBJECTS) + LOG.slice(0, 70)],
+  ['a JSON list', listText(OBJECTS) + listText(LATER).slice(0, -60)],
+  ['a YAML list', yaml(LIST) + yaml({ ...LIST, items: LATER }).slice(0, -60)],
+])('a dump that breaks off in %s after a complete list opens with a note', async (_, text) => {
+  const { objects, gaps } = await open([text]);
+  expect(objects.list('pods', 'default')).toHaveLength(2);
+  expect(objects.covers('pods', 'later')).toBe(false);
+  expect(gaps[0]?.code).toBe('snapshot.gap.truncated');
+});
+
+test('a long stretch without objects is refused, unless it is a log', async () => {
+  const filler = `${'x'.repeat(1023)}\n`.repeat(LIMITS.snapshotGapInBytes / 1024 + 256);
+  expect(await failureOf(open([listText(OBJECTS) + filler]))).toBe('1 noObjects');
+  expect(await failureOf(open([listText(OBJECTS) + LOG.replace('kind: x', filler)]))).toBe('read');
+});
+
 test('an error has its cause and place', async () => {
   const text = listText(OBJECTS);
   expect(await failureOf(open([text, text.replace('"Node",', 'Node,')]))).toBe('2:6 json');
   expect(await failureOf(open([PROMPT + text.replace('"Node"', '"No\nde"')]))).toBe('1:9 brokenLine');
-  expect(await failureOf(open([text + LOG.slice(0, 70)]))).toMatch(/truncated/);
   expect(await failureOf(open(['kind: &a Pod\nspec: *a\n']))).toBe('1:2 alias');
   expect(await failureOf(open([listText([node('--server=x')])]))).toBe('1:4 field');
   expect(await failureOf(open([JSON.stringify({ ...LIST, metadata: { continue: 'x' } })]))).toBe('1:1 page');

@@ -26,6 +26,10 @@ export class Splitter {
     this.#sink = sink;
   }
 
+  get isInLog(): boolean {
+    return this.#isInLog;
+  }
+
   push(piece: string): void {
     // With `+`, Node 20's optimized code copies the whole piece for every line.
     const source = [this.#rest, piece].join('');
