@@ -8,6 +8,7 @@ import { startCluster, type TestCluster } from '../../diagnosis/testing/breakage
 import { keyOf } from '../../kube/json/value.ts';
 import { isPodActive } from '../../kube/pods/pod-status.ts';
 import type { Pod } from '../../kube/types/pod.ts';
+import type { StatefulSet } from '../../kube/types/workload.ts';
 import type { Action } from '../../protocol/action.ts';
 import { explainPod } from '../explain.ts';
 import type { Remedy } from '../explanation.ts';
@@ -28,8 +29,9 @@ function isCured(cluster: TestCluster, pod: Pod, kind: string, destinations: rea
     .filter((one) => isPodActive(one) && isSameApp(one, pod));
   if (kind === 'DaemonSet' || kind === 'Pod')
     return pods.some(({ spec }) => destinations.includes(spec.nodeName ?? ''));
-  const successors = pods.filter((one) => kind !== 'StatefulSet' || keyOf(one) === keyOf(pod));
-  return successors.length > 0 && successors.every(({ spec }) => spec.nodeName);
+  const set = ownerOf(cluster.snapshot().objects, pod) as StatefulSet;
+  const wanted = kind === 'StatefulSet' ? (set.spec.replicas ?? 1) : 1;
+  return pods.length >= wanted && pods.every(({ spec }) => spec.nodeName);
 }
 
 function checkRemedy(cluster: TestCluster, pod: Pod, kind: string, remedy: Remedy, action: Action): void {

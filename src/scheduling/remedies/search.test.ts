@@ -120,3 +120,18 @@ test('a Job is recreated, and its CronJob is patched', () => {
     /^kubectl patch cronjob web .*jobTemplate.*"4".* && kubectl replace --force -f web-1-fixed.yaml$/,
   );
 });
+
+test('a StatefulSet needs room for the replicas that it has not created yet', () => {
+  const first = pod('db-0', '6');
+  const withReplicas = (replicas: number) => {
+    const set = object('apps/v1', 'StatefulSet', 'db', { replicas, template: { spec: first.spec } });
+    return linesIn(node('a'), node('b'), set, ownedBy(set, first))[0];
+  };
+  expect(withReplicas(2)).toContain('--requests=cpu=4 ');
+  expect(withReplicas(3)).toContain('--requests=cpu=2 ');
+});
+
+test('a remedy’s title has the request without the overhead', () => {
+  const [remedy] = remediesIn(node('a'), pod('web', '6', { overhead: { cpu: '500m' } }));
+  expect(remedy?.changes[0]?.title.params).toEqual({ count: 3 });
+});

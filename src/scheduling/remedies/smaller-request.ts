@@ -118,14 +118,16 @@ export function smallerRequest(
     const edit = capped(pod.spec, resource, cap, Math.max(cap, ofContainers));
     const total = totalOf(edit(pod.spec));
     if (!hasRoom(total)) continue;
-    const kind = total === 0 ? 'drop-request' : 'request';
+    // The RuntimeClass adds its overhead to whatever is requested.
+    const requested = total - parseAmount(resource, pod.spec.overhead?.[resource]);
+    const kind = requested === 0 ? 'drop-request' : 'request';
     const extraCost = 1 - total / totalOf(pod.spec);
     return [
       {
         kind,
         subject: resource,
         field: `requests.${resource}`,
-        title: titleOf(resource, total),
+        title: titleOf(resource, requested),
         extraCost,
         edit,
       },

@@ -32,6 +32,8 @@ export interface Target {
   readonly deployment: Deployment | undefined;
   /** The Pod and its Pending siblings. Any of them may get a free place, so a remedy must place them all. */
   readonly waiting: readonly Pod[];
+  /** The replicas that a StatefulSet creates only once the earlier ones are ready. They need room too. */
+  readonly upcoming: readonly Pod[];
   /** The Pods that a change to the Pod spec deletes, and how many it creates. */
   readonly replaced: readonly Pod[];
   readonly replacementCount: number;
@@ -59,6 +61,38 @@ function methodOf(workload: KubeObject, pod: Pod): Target['method'] {
     : 'replace-pending';
 }
 
+/** More than fit on any cluster that the page simulates, and few enough to try. */
+const MAX_UPCOMING = 12_000;
+
+/** Copies of `pod` for the ordinals that have no Pod. A claim that does not exist yet will follow its Pod. */
+function upcomingReplicas({ objects }: SchedulingCluster, set: StatefulSet, pod: Pod): readonly Pod[] {
+  const { replicas = 1, ordinals, volumeClaimTemplates = [] } = set.spec;
+  const { namespace } = pod.metadata;
+  const existing = new Set(
+    replicasAround(objects, pod)
+      .filter(isPodActive)
+      .map(({ metadata }) => metadata.name),
+  );
+  const templates = new Set(volumeClaimTemplates.map(({ metadata }) => metadata?.name));
+  const volumesOf = (name: string) =>
+    pod.spec.volumes?.flatMap((volume) => {
+      if (!templates.has(volume.name)) return volume;
+      const claimName = `${volume.name}-${name}`;
+      const isKept = objects.get(`persistentvolumeclaims/${namespace}/${claimName}`) !== undefined;
+      return isKept ? { name: volume.name, persistentVolumeClaim: { claimName } } : [];
+    });
+  return Array.from(
+    { length: Math.min(replicas, MAX_UPCOMING) },
+    (_, i) => `${set.metadata.name}-${(ordinals?.start ?? 0) + i}`,
+  )
+    .filter((name) => !existing.has(name))
+    .map((name) => ({
+      ...pod,
+      metadata: { ...pod.metadata, name },
+      spec: { ...pod.spec, volumes: volumesOf(name) },
+    }));
+}
+
 export function targetOf(cluster: SchedulingCluster, pod: Pod): Target {
   const workload = workloadOf(cluster.objects, pod);
   const deployment = activeDeploymentOf(cluster.objects, pod);
@@ -73,7 +107,10 @@ export function targetOf(cluster: SchedulingCluster, pod: Pod): Target {
   const rivals = cluster.pending.filter(
     (other) => !own.has(keyOf(other)) && holdOf(cluster, other) === null && !other.status?.nominatedNodeName,
   );
-  const replacementCount = deployment === undefined ? replaced.length : replicasOf(deployment);
+  const upcoming =
+    workload.kind === 'StatefulSet' ? upcomingReplicas(cluster, workload as StatefulSet, pod) : [];
+  const replacementCount =
+    deployment === undefined ? replaced.length + upcoming.length : replicasOf(deployment);
   return {
     cluster,
     pod,
@@ -81,6 +118,7 @@ export function targetOf(cluster: SchedulingCluster, pod: Pod): Target {
     method,
     deployment,
     waiting,
+    upcoming,
     replaced,
     replacementCount,
     rivals: batchesOf(cluster, rivals),

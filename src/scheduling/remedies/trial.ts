@@ -219,7 +219,7 @@ export function tryPlan(target: Target, plan: Plan): Outcome {
   const batches =
     isEdited && target.method === 'recreate'
       ? [{ pod, count: target.replacementCount }]
-      : batchesOf(target.cluster, target.waiting).map((one) => ({
+      : batchesOf(target.cluster, [...target.waiting, ...target.upcoming]).map((one) => ({
           ...one,
           pod: replacementOf(target, plan, one.pod),
         }));
