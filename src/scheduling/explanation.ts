@@ -97,6 +97,13 @@ export interface Explanation {
   readonly notes: readonly Text[];
 }
 
+export interface KubectlCommand {
+  readonly args: readonly string[];
+  /** JSON for its standard input. */
+  readonly input?: string;
+  readonly outputFile?: string;
+}
+
 export interface Remedy {
   readonly id: string;
   /** `field` is the short name of what changes: `tolerations`, `requests.cpu`. */
@@ -106,6 +113,8 @@ export interface Remedy {
   readonly action: Action;
   /** The same, with long patches in files. */
   readonly shortAction: Action;
+  /** What `action` runs, for writing it in another shell. Empty if it adds a node. */
+  readonly commands: readonly KubectlCommand[];
   /** On the changed copy. `after.best` is the destination, also if the Pod gets there by preemption. */
   readonly after: Explanation;
 }

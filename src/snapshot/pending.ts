@@ -12,6 +12,7 @@ import type { Remedy } from '../scheduling/explanation.ts';
 import { signatureOf } from '../scheduling/obstacles.ts';
 import { decide } from '../scheduling/place.ts';
 import { findRemedies } from '../scheduling/remedies/search.ts';
+import { lineFor, type Shell } from '../scheduling/remedies/shells.ts';
 import { haveSameReasons, recordedByOthers, recordedMessageOf } from './recorded-message.ts';
 import { text } from './texts.ts';
 import { knowsNodes, limitsAbout, unknownsAbout } from './unknowns.ts';
@@ -102,8 +103,10 @@ export function assess(snapshot: Snapshot, pod: Pod): Assessment {
 }
 
 /** Empty for a new node, which kubectl cannot add. */
-export const commandOf = ({ action }: Remedy): string => (action.kind === 'kubectl' ? action.line : '');
+export const commandOf = ({ commands }: Remedy, shell: Shell): string => lineFor(shell, commands);
 
 /** Quoting does not make control characters safe to paste into a terminal. */
 export const remediesFor = (snapshot: Snapshot, pod: Pod): readonly Remedy[] =>
-  findRemedies(settledCluster(snapshot), pod).filter((remedy) => !/[\p{Cc}\p{Cf}]/u.test(commandOf(remedy)));
+  findRemedies(settledCluster(snapshot), pod).filter(
+    (remedy) => !/[\p{Cc}\p{Cf}]/u.test(commandOf(remedy, 'posix')),
+  );

@@ -10,6 +10,7 @@ import { explainPod } from '../scheduling/explain.ts';
 import type { Explanation, NodeObstacles, Obstacle } from '../scheduling/explanation.ts';
 import { notesOn } from '../scheduling/facts.ts';
 import { groupedByObstacles, possibleNodesOf } from '../scheduling/groups.ts';
+import type { Shell } from '../scheduling/remedies/shells.ts';
 import {
   type Assessment,
   assess,
@@ -99,12 +100,12 @@ export const notesOf = ({ notes }: Explanation, { caveats }: Assessment): readon
   ...notes.filter(({ code }) => !code.endsWith('resource-claims')),
 ];
 
-const remedyReportsOn = (snapshot: ClusterSnapshot, pod: Pod): PodReport['remedies'] =>
+const remedyReportsOn = (snapshot: ClusterSnapshot, pod: Pod, shell: Shell): PodReport['remedies'] =>
   remediesFor(snapshot, pod).map((remedy) => ({
     title: remedy.changes.map(({ title }) => inEnglish(title)).join(' + '),
     sideEffect: inEnglish(remedy.sideEffect),
     nodes: possibleNodesOf(remedy.after),
-    command: commandOf(remedy),
+    command: commandOf(remedy, shell),
   }));
 
 /** `alike` are workloads with the same verdicts. Hundreds of Jobs can be, so only the first few are spelled out. */
@@ -112,6 +113,7 @@ function reportsOn(
   snapshot: ClusterSnapshot,
   alike: readonly Replicas[],
   maySearch: () => boolean,
+  shell: Shell,
 ): readonly PodReport[] {
   const [model] = alike[0] as Replicas;
   const shared = explainPod(snapshot.cluster, model);
@@ -122,7 +124,7 @@ function reportsOn(
     const isSpelledOut = i < ALIKE_MAX;
     const notes = i === 0 ? shared.notes : isSpelledOut ? notesOn(snapshot.cluster, first, shared.nodes) : [];
     const details = isSpelledOut
-      ? { nearestMiss, groups, remedies: maySearch() ? remedyReportsOn(snapshot, first) : null }
+      ? { nearestMiss, groups, remedies: maySearch() ? remedyReportsOn(snapshot, first, shell) : null }
       : { sameAs: keyOf(model), remedies: null };
     return pods.map((pod) => {
       const assessment = assess(snapshot, pod);
@@ -168,7 +170,11 @@ export function snapshotNotesOf(snapshot: ClusterSnapshot): readonly Text[] {
 }
 
 /** `only` limits the report to these Pods. */
-export function reportOf(snapshot: ClusterSnapshot, only?: readonly Replicas[]): SnapshotReport {
+export function reportOf(
+  snapshot: ClusterSnapshot,
+  only?: readonly Replicas[],
+  shell: Shell = 'posix',
+): SnapshotReport {
   const nodeCount = snapshot.objects.list('nodes').length;
   let searchCount = 0;
   const maySearch = () => nodeCount * searchCount++ < SEARCHED_NODES_MAX;
@@ -178,7 +184,7 @@ export function reportOf(snapshot: ClusterSnapshot, only?: readonly Replicas[]):
     nodeCount,
     podCount: snapshot.objects.list('pods').length,
     notes: snapshotNotesOf(snapshot).map(inEnglish),
-    pending: [...alike.values()].flatMap((workloads) => reportsOn(snapshot, workloads, maySearch)),
+    pending: [...alike.values()].flatMap((workloads) => reportsOn(snapshot, workloads, maySearch, shell)),
     otherProblems: only ? [] : otherProblemsIn(snapshot),
   };
 }

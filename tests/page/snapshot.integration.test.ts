@@ -52,6 +52,13 @@ test('the sample is explained in every view, and a remedy can be copied', async 
   expect(await page.profile.clipboard.readText()).toBe(
     'kubectl set resources deployment checkout -n apps --requests=cpu=3',
   );
+  await show('PowerShell');
+  await snapshot
+    .getByRole('group', { name: 'Drop the node selector' })
+    .getByRole('button', { name: 'Copy' })
+    .click();
+  await expect(snapshot.getByRole('button', { name: 'Copied' })).toBeVisible();
+  expect(await page.profile.clipboard.readText()).toContain(String.raw`-p '{\"spec\":`);
   await show('New Pod');
   await snapshot.getByLabel('CPU (m)').fill('5000');
   await expect(snapshot).toContainText('there is room for 18 Pods');

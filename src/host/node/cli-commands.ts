@@ -71,6 +71,12 @@ export const DIAGNOSE_COMMAND = {
   flags: [
     { name: 'format', value: 'text|json', default: 'text', description: 'Output format for a snapshot.' },
     { name: 'pod', value: '[NAMESPACE/]NAME', description: 'Explain only this Pod of a snapshot.' },
+    {
+      name: 'shell',
+      value: 'posix|powershell',
+      default: 'posix',
+      description: "Write the commands of a snapshot's remedies for this shell.",
+    },
     SEED_FLAG,
     UNTIL_FLAG,
   ],

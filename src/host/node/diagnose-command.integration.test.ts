@@ -2,6 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { node, pod } from '../../scheduling/testing/objects.ts';
+import { listText } from '../../snapshot/sample.ts';
 import { runDiagnose } from './diagnose-command.ts';
 
 async function diagnose(name: string, content: string, ...flags: readonly string[]) {
@@ -28,4 +30,11 @@ test('an empty YAML file may be a failed dump or a scenario', async () => {
     exitCode: 2,
     stderr: expect.stringMatching(/cluster\.yaml:1: error: .*kubectl succeeded.*scenario/),
   });
+});
+
+test('--shell chooses how the commands are written', async () => {
+  const dump = listText([node('a'), pod('web', '9')]);
+  expect((await diagnose('cluster.json', dump, '--shell', 'powershell')).stdout).toContain(
+    'if ($?) { kubectl replace',
+  );
 });

@@ -1,5 +1,6 @@
 /** The `diagnose` command. The engine loads only for a scenario. */
 import { statSync } from 'node:fs';
+import { SHELLS } from '../../scheduling/remedies/shells.ts';
 import { looksLikeSnapshot } from '../../snapshot/detect.ts';
 import { SNIFFED_LENGTH, startOf } from '../../snapshot/read/sniff.ts';
 import { DIAGNOSE_COMMAND } from './cli-commands.ts';
@@ -38,17 +39,19 @@ export async function runDiagnose(args: readonly string[], name: string): Promis
     if (first === undefined) throw new Error('name a scenario file or a snapshot, or - for standard input.');
     if (!['text', 'json'].includes(values.format))
       throw new Error(`--format is "${values.format}"; use text or json.`);
+    const shell = SHELLS.find((one) => one === values.shell);
+    if (shell === undefined) throw new Error(`--shell is "${values.shell}"; use posix or powershell.`);
     if (await isScenario(first, positionals.length === 1)) {
       const { diagnoseScenario } = await import('./diagnose-scenario.ts');
       const report = diagnoseScenario(first, values);
-      if (values.format !== 'text' || values.pod !== undefined)
-        throw new Error('--format json and --pod need a snapshot, not a scenario.');
+      if (values.format !== 'text' || values.pod !== undefined || shell !== 'posix')
+        throw new Error('--format json, --pod and --shell need a snapshot, not a scenario.');
       process.stdout.write(report);
     } else {
       if (values.until !== undefined)
         throw new Error('--until needs a scenario. A snapshot is not simulated.');
       const { diagnoseSnapshot } = await import('./diagnose-snapshot.ts');
-      process.stdout.write(await diagnoseSnapshot(positionals, values));
+      process.stdout.write(await diagnoseSnapshot(positionals, { ...values, shell }));
     }
   } catch (error) {
     reportFailure(command, error);

@@ -5,6 +5,7 @@ import { getSystemErrorMap } from 'node:util';
 import { sanitizeTerminalText } from '../../base/encoding/terminal-text.ts';
 import { LIMITS } from '../../base/limits.ts';
 import { keyOf } from '../../kube/json/value.ts';
+import type { Shell } from '../../scheduling/remedies/shells.ts';
 import { formatReport } from '../../snapshot/format-report.ts';
 import type { Replicas } from '../../snapshot/pending.ts';
 import { SnapshotError } from '../../snapshot/read/error.ts';
@@ -51,9 +52,13 @@ function podsNamed({ cluster }: ClusterSnapshot, name: string): readonly Replica
 
 export async function diagnoseSnapshot(
   paths: readonly string[],
-  { format, pod }: { readonly format: string; readonly pod: string | undefined },
+  {
+    format,
+    pod,
+    shell,
+  }: { readonly format: string; readonly pod: string | undefined; readonly shell: Shell },
 ): Promise<string> {
   const snapshot = await read(paths);
-  const report = reportOf(snapshot, pod === undefined ? undefined : podsNamed(snapshot, pod));
+  const report = reportOf(snapshot, pod === undefined ? undefined : podsNamed(snapshot, pod), shell);
   return format === 'json' ? `${JSON.stringify(report, null, 2)}\n` : formatReport(report);
 }

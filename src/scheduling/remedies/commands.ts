@@ -1,18 +1,20 @@
 /** Turns a plan into one action. */
-import { shellWord } from '../../base/encoding/shell-word.ts';
 import { isObject, jsonEqual, type JsonObject, type KubeObject } from '../../kube/json/value.ts';
 import { createMergePatch, mergePatch } from '../../kube/patch/merge-patch.ts';
 import { printYaml } from '../../kube/printers/yaml-json.ts';
 import type { PodSpec } from '../../kube/types/pod.ts';
 import type { Action } from '../../protocol/action.ts';
+import type { KubectlCommand } from '../explanation.ts';
 import { ownerOf, templateOf } from '../owners.ts';
 import { editedSpec, editsPod, type Plan, settingOf } from './change.ts';
 import { manifestOf, recreatable } from './manifest.ts';
+import { lineFor } from './shells.ts';
 import type { Target } from './target.ts';
 import { withStrategyOf } from './trial.ts';
 
-const kubectl = (verb: string, ...words: readonly string[]): string =>
-  `kubectl ${verb} ${words.map(shellWord).join(' ')}`;
+const kubectl = (verb: string, ...words: readonly string[]): KubectlCommand => ({
+  args: [...verb.split(' '), ...words],
+});
 
 /** A real kubeconfig may select another namespace. */
 const namespaceFlag = ({
@@ -53,7 +55,7 @@ type Files = Record<string, string>;
 const INLINE_PATCH_MAX = 40;
 
 /** A merge patch is easier to read, but repeats whole lists. With `files`, a long patch is added to them. */
-function patch(target: Target, from: KubeObject, to: KubeObject, files: Files | undefined): string {
+function patch(target: Target, from: KubeObject, to: KubeObject, files: Files | undefined): KubectlCommand {
   const merge = JSON.stringify(createMergePatch(from as JsonObject, to as JsonObject));
   const json = JSON.stringify(jsonPatchBetween(from, to));
   const [type, body] =
@@ -66,7 +68,7 @@ function patch(target: Target, from: KubeObject, to: KubeObject, files: Files | 
 }
 
 /** `kubectl set resources`, if only the requests of one container change. */
-function setResources(target: Target, before: PodSpec, after: PodSpec): string | undefined {
+function setResources(target: Target, before: PodSpec, after: PodSpec): KubectlCommand | undefined {
   const i = after.containers.findIndex((one, at) => !jsonEqual(one, before.containers[at]));
   const container = before.containers[i];
   if (container === undefined) return undefined;
@@ -99,7 +101,7 @@ function withEditedTemplate(plan: Plan, workload: KubeObject): KubeObject {
 }
 
 /** So that the next run does not get stuck again. */
-function patchCronJob(target: Target, plan: Plan, files: Files | undefined): readonly string[] {
+function patchCronJob(target: Target, plan: Plan, files: Files | undefined): readonly KubectlCommand[] {
   const owner = ownerOf(target.cluster.objects, target.workload);
   if (owner?.kind !== 'CronJob') return [];
   const spec = owner['spec'] as { readonly jobTemplate: KubeObject };
@@ -108,9 +110,9 @@ function patchCronJob(target: Target, plan: Plan, files: Files | undefined): rea
 }
 
 /** Our copy of a real object lacks its environment and arguments, so kubectl must patch the live one into the file. */
-function exportPatched(target: Target, spec: PodSpec, file: string): string {
-  const command = patch(target, target.workload, plain(recreatable(target.workload, spec)), undefined);
-  return `${command} --dry-run=client -o yaml > ${shellWord(file)}`;
+function exportPatched(target: Target, spec: PodSpec, file: string): KubectlCommand {
+  const { args } = patch(target, target.workload, plain(recreatable(target.workload, spec)), undefined);
+  return { args: [...args, '--dry-run=client', '-o', 'yaml'], outputFile: file };
 }
 
 /** Only these changes are allowed on an existing Pod. */
@@ -123,7 +125,7 @@ function workloadCommands(
   plan: Plan,
   files: Files,
   patchFiles: Files | undefined,
-): readonly string[] {
+): readonly KubectlCommand[] {
   const { workload, pod, method, waiting } = target;
   const isStrategyKept = settingOf(plan, 'maxUnavailable') === undefined;
   if (!editsPod(plan) && isStrategyKept) return [];
@@ -149,10 +151,13 @@ function workloadCommands(
   return [update, kubectl('delete pod', ...names, ...namespaceFlag(target), '--ignore-not-found')];
 }
 
-export function actionOf(target: Target, plan: Plan, usesPatchFiles: boolean): Action {
-  const machine = settingOf(plan, 'newNode')?.metadata.name;
-  if (machine !== undefined) return { kind: 'add-machine', machine };
-  const files: Files = {};
+/** The files that the commands read are added to `files`. */
+export function commandsOf(
+  target: Target,
+  plan: Plan,
+  files: Files = {},
+  usesPatchFiles = false,
+): readonly KubectlCommand[] {
   const lines = workloadCommands(target, plan, files, usesPatchFiles ? files : undefined);
   const classes = plan.flatMap(({ priorityClass: one }) =>
     one && one.metadata.uid === undefined
@@ -161,8 +166,7 @@ export function actionOf(target: Target, plan: Plan, usesPatchFiles: boolean): A
   );
   const claims = plan.flatMap(({ newClaim }) => {
     if (newClaim === undefined) return [];
-    if (target.cluster.isReal)
-      return `echo ${shellWord(JSON.stringify(newClaim))} | ${kubectl('create', '-f', '-')}`;
+    if (target.cluster.isReal) return { ...kubectl('create', '-f', '-'), input: JSON.stringify(newClaim) };
     const file = `${newClaim.metadata.name}-claim.yaml`;
     files[file] = printYaml(newClaim as KubeObject as JsonObject);
     return kubectl('create', '-f', file);
@@ -171,10 +175,18 @@ export function actionOf(target: Target, plan: Plan, usesPatchFiles: boolean): A
   const onNodes = plan.flatMap(({ nodes }) =>
     nodes ? kubectl(nodes.verb, ...nodes.names, ...operands(nodes.args)) : [],
   );
+  return [...classes, ...lines, ...claims, ...onNodes];
+}
+
+export function actionOf(target: Target, plan: Plan, usesPatchFiles: boolean): Action {
+  const machine = settingOf(plan, 'newNode')?.metadata.name;
+  if (machine !== undefined) return { kind: 'add-machine', machine };
+  const files: Files = {};
+  const line = lineFor('posix', commandsOf(target, plan, files, usesPatchFiles));
   return {
     kind: 'kubectl',
     session: 't1',
-    line: [...classes, ...lines, ...claims, ...onNodes].join(' && '),
+    line,
     ...(Object.keys(files).length > 0 && { files }),
   };
 }

@@ -11,7 +11,7 @@ import { inNewReplicaSet } from '../place.ts';
 import { text } from '../texts.ts';
 import { copiesOfFullNodes, nextSteps } from './candidates.ts';
 import { type Change, COSTS, editedSpec, editsPod, type Plan, slotOf } from './change.ts';
-import { actionOf, isInPlace } from './commands.ts';
+import { actionOf, commandsOf, isInPlace } from './commands.ts';
 import { removeGates, toDefaultScheduler } from './pod-changes.ts';
 import { type Target, targetOf } from './target.ts';
 import { holdsForTemplate, type Outcome, tryPlan } from './trial.ts';
@@ -185,6 +185,7 @@ function remedyOf(target: Target, solution: Solution): Remedy {
     sideEffect: deletionOf(target, solution) ?? sideEffectOf(target, solution),
     action: actionOf(target, plan, false),
     shortAction: actionOf(target, plan, true),
+    commands: commandsOf(target, plan),
     after: { ...after, pod: outcome.pod, best: after.preemption ? [after.preemption.node] : after.best },
   };
 }

@@ -10,6 +10,7 @@ import { Button } from '../kit/button.tsx';
 import { CopyButton } from '../kit/copy-button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { Sheet } from '../kit/sheet.tsx';
+import { chosenShell, ShellChoice } from './shell-choice.tsx';
 import css from './snapshot.module.css';
 
 const ICONS = { same: CircleCheck, different: TriangleAlert, unrecorded: Info, none: Info } as const;
@@ -35,6 +36,7 @@ function Message({ label, message }: { readonly label: string; readonly message:
 
 function Details({ explanation, remedies = [] }: MessageBarProps) {
   const t = useText();
+  const shell = chosenShell.use();
   return (
     <div className={css.details}>
       {nodeGroupsOf(explanation.nodes, t.say).map(({ count, nodes, obstacles }) => (
@@ -51,15 +53,17 @@ function Details({ explanation, remedies = [] }: MessageBarProps) {
           </ul>
         </section>
       ))}
-      {remedies.filter(commandOf).map((one) => (
-        <section key={one.id}>
-          <h3>{one.changes.map(({ title }) => t.say(title)).join(' + ')}</h3>
-          <div className={css.command}>
-            <code>{commandOf(one)}</code>
-            <CopyButton text={commandOf(one)} label={t('panels.copy')} />
-          </div>
-        </section>
-      ))}
+      {remedies
+        .filter((one) => commandOf(one, shell))
+        .map((one) => (
+          <section key={one.id}>
+            <h3>{one.changes.map(({ title }) => t.say(title)).join(' + ')}</h3>
+            <div className={css.command}>
+              <code>{commandOf(one, shell)}</code>
+              <CopyButton text={commandOf(one, shell)} label={t('panels.copy')} />
+            </div>
+          </section>
+        ))}
     </div>
   );
 }
@@ -70,8 +74,11 @@ export function MessageBar(props: MessageBarProps) {
   const {
     assessment: { comparison, message, recorded },
     explanation,
+    remedies,
     remedy,
   } = props;
+  const shell = chosenShell.use();
+  const command = remedy && commandOf(remedy, shell);
   const Icon = ICONS[comparison];
   const hasSeveral =
     message !== '' &&
@@ -85,6 +92,7 @@ export function MessageBar(props: MessageBarProps) {
         <span>
           {comparison === 'different' ? t('snapshot.whyDifferent') : hasSeveral && t('snapshot.firstFilter')}
         </span>
+        {remedies?.some(({ commands }) => commands.length > 0) && <ShellChoice />}
         <Button icon={List} onClick={() => setOpen(true)}>
           {t('snapshot.details')}
         </Button>
@@ -101,7 +109,7 @@ export function MessageBar(props: MessageBarProps) {
       {recorded !== '' && comparison !== 'same' && (
         <Message label={t('snapshot.recorded')} message={fitErrorOf(recorded)} />
       )}
-      {remedy && commandOf(remedy) && <pre>$ {commandOf(remedy)}</pre>}
+      {command && <pre>{`${shell === 'posix' ? '$' : 'PS>'} ${command}`}</pre>}
       <Sheet open={isOpen} onOpenChange={setOpen} place="right" title={keyOf(explanation.pod)}>
         <Details {...props} />
       </Sheet>

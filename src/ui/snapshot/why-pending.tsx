@@ -29,6 +29,7 @@ import { CodeText } from '../widgets/diagnosis/code-text.tsx';
 import { useAppColours } from '../widgets/objects/app-colour.ts';
 import { MessageBar } from './message-bar.tsx';
 import { SnapshotNotes } from './notes.tsx';
+import { chosenShell } from './shell-choice.tsx';
 import css from './snapshot.module.css';
 
 interface Props {
@@ -113,11 +114,17 @@ function Explained({ snapshot, pod, colour }: Props & { readonly colour: string 
   const { held, preemption } = explanation;
   const remedies = useRemedies({ snapshot, pod }, held !== null || (assessment.needsRemedy && !preemption));
   const [pointed, setPointed] = useState<string>();
-  const [copied, setCopied] = useState<Remedy>();
+  const [copied, setCopied] = useState<string>();
+  const shell = chosenShell.use();
   const remedy = remedies?.find(({ id }) => id === pointed);
   const copyOrPreview = (one: Remedy) => {
-    if (!commandOf(one)) setPointed(one.id);
-    else void copyToClipboard(commandOf(one)).then((isDone) => isDone && setCopied(one));
+    const command = commandOf(one, shell);
+    if (command === '') setPointed(one.id);
+    else void copyToClipboard(command).then((isDone) => isDone && setCopied(command));
+  };
+  const labelOf = (one: Remedy) => {
+    const command = commandOf(one, shell);
+    return t(command === '' ? 'hands.preview' : command === copied ? 'snapshot.copied' : 'snapshot.copy');
   };
   const headline = headlineOf(explanation, assessment);
   const options = {
@@ -145,9 +152,7 @@ function Explained({ snapshot, pod, colour }: Props & { readonly colour: string 
           <Remedies
             {...{ remedies, explanation, options }}
             onPoint={setPointed}
-            labelOf={(one) =>
-              t(!commandOf(one) ? 'hands.preview' : one === copied ? 'snapshot.copied' : 'snapshot.copy')
-            }
+            labelOf={labelOf}
             onApply={copyOrPreview}
           />
         )}
