@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { node, pod } from '../../scheduling/testing/objects.ts';
+import { node, pod, tainted } from '../../scheduling/testing/objects.ts';
 import { listText } from '../../snapshot/sample.ts';
 import { runDiagnose } from './diagnose-command.ts';
 
@@ -37,4 +37,12 @@ test('--shell chooses how the commands are written', async () => {
   expect((await diagnose('cluster.json', dump, '--shell', 'powershell')).stdout).toContain(
     'if ($?) { kubectl replace',
   );
+});
+
+test('JSON output escapes the characters that control a terminal, and keeps their values', async () => {
+  const key = 'gpu\u009b2J\u202e\u{e0041}';
+  const dump = listText([node('a', tainted(key)), pod('web', '1')]);
+  const { stdout } = await diagnose('cluster.json', dump, '--format', 'json');
+  expect(stdout).not.toMatch(/[\u009b\u202e\u{e0041}]/u);
+  expect(JSON.stringify(JSON.parse(stdout))).toContain(key);
 });

@@ -2,6 +2,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { getSystemErrorMap } from 'node:util';
+import { escapeForJson } from '../../base/encoding/json-escape.ts';
 import { sanitizeTerminalText } from '../../base/encoding/terminal-text.ts';
 import { LIMITS } from '../../base/limits.ts';
 import { keyOf } from '../../kube/json/value.ts';
@@ -16,6 +17,9 @@ import type { ClusterSnapshot } from '../../snapshot/snapshot.ts';
 import { inEnglish } from '../../snapshot/texts.ts';
 import { FileError } from './command-line.ts';
 import { streamOf } from './text-file.ts';
+
+/** JSON.stringify escapes only the C0 controls, but a terminal also obeys C1 controls and bidirectional overrides. */
+const CONTROLS = /(?!\n)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
 
 function filesAt(name: string): readonly SnapshotFile[] {
   if (name === '-') return [{ name: 'standard input', sizeInBytes: 0, open: () => process.stdin }];
@@ -60,5 +64,7 @@ export async function diagnoseSnapshot(
 ): Promise<string> {
   const snapshot = await read(paths);
   const report = reportOf(snapshot, pod === undefined ? undefined : podsNamed(snapshot, pod), shell);
-  return format === 'json' ? `${JSON.stringify(report, null, 2)}\n` : formatReport(report);
+  return format === 'json'
+    ? `${escapeForJson(JSON.stringify(report, null, 2), CONTROLS)}\n`
+    : formatReport(report);
 }
