@@ -52,7 +52,7 @@ steps:
     replaces: [requests-add-up]
     do: { terminal: "sleep 15; kubectl get pod cache" }
     until: { prints: Running }
-    subjects: ["memory:nodes/node-1"]
+    subjects: ["memory:nodes/node-1", "with:excess"]
 
   - break: exceed-limit
     offer:
@@ -169,7 +169,7 @@ dial:
         pods.yaml: |
           apiVersion: v1
           kind: Pod
-          metadata: { name: small }
+          metadata: { name: small, annotations: { kube-orrery/colour: "6" } }
           spec:
             nodeName: node-1
             containers:
@@ -180,7 +180,7 @@ dial:
           ---
           apiVersion: v1
           kind: Pod
-          metadata: { name: medium }
+          metadata: { name: medium, annotations: { kube-orrery/colour: "7" } }
           spec:
             nodeName: node-1
             containers:
@@ -191,7 +191,7 @@ dial:
           ---
           apiVersion: v1
           kind: Pod
-          metadata: { name: large }
+          metadata: { name: large, annotations: { kube-orrery/colour: "8" } }
           spec:
             nodeName: node-1
             containers:

@@ -36,6 +36,16 @@ function usualPathsOf(entry: KeyedObject): readonly FieldPath[] {
   return [['spec', 'schedule'], ...own].filter((path) => valueAt(entry.object, path) !== undefined);
 }
 
+/** A new limit is shown with the request for the same resource. */
+function withRequests(object: KubeObject, fields: AppObject['fields'], newest: number): AppObject['fields'] {
+  return fields.flatMap((field) => {
+    if (field.lesson !== newest || field.path.at(-2) !== 'limits') return field;
+    const path = field.path.with(-2, 'requests');
+    const isListed = fields.some((one) => one.path.join() === path.join());
+    return isListed || valueAt(object, path) === undefined ? field : [{ ...field, path }, field];
+  });
+}
+
 export function fieldsOf(
   entry: KeyedObject,
   { fields }: AppObject,
@@ -43,7 +53,10 @@ export function fieldsOf(
   t: Translate,
 ): readonly CardField[] {
   const usual = usualPathsOf(entry).filter((one) => !fields.some(({ path }) => path.join() === one.join()));
-  const all = [...fields, ...usual.map((path) => ({ path, lesson: undefined }))].map(({ path, lesson }) => {
+  const all = [
+    ...withRequests(entry.object, fields, newest),
+    ...usual.map((path) => ({ path, lesson: undefined })),
+  ].map(({ path, lesson }) => {
     const { name, text } = storedFieldOf(entry.object, path, t);
     return {
       name,

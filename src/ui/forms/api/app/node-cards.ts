@@ -105,8 +105,24 @@ function disk(
     : centred({ id, target, padding: [4, 9], paint: { ...look, kind: 'disk' } }, row({ height: 14 }), texts);
 }
 
+const dataWarning = (width: number, t: Translate): Box =>
+  centred(
+    {
+      width,
+      padding: [5, 4],
+      paint: surface(tint(TONES.warning), { stroke: TONES.warning, isDashed: true }),
+    },
+    row(
+      { gap: 4 },
+      icon('volume', 14, inkOf(TONES.warning)),
+      clipped(t('app-step.noVolume'), 14, width - 26, inkOf(TONES.warning), true),
+    ),
+    clipped(t('app-step.losesData'), 14, width - 8, INK),
+  );
+
 /** Below the Pods that mount it. A volume that is elsewhere has only its path here. */
-function mount({ id, volumes }: PodRow, width: number, { isStacked, size }: Fit): Child {
+function mount({ id, volumes, losesData }: PodRow, width: number, { isStacked, size, t }: Fit): Child {
+  if (losesData && !isStacked) return column({ padding: [4, 0] }, dataWarning(width, t));
   const [volume] = volumes;
   if (volume === undefined) return undefined;
   const { colour, mountPath, isLocal } = volume;

@@ -31,6 +31,8 @@ export interface PodRow {
   readonly servedTo: 'users' | 'pods' | undefined;
   readonly colour: string;
   readonly volumes: readonly Volume[];
+  /** It has a new memory limit, at which it would be killed, and no volume to keep its data. */
+  readonly losesData?: boolean;
   /** For a Pod that is not in the file: the ID of the row that it has called. */
   readonly calls?: string;
 }
@@ -133,7 +135,7 @@ export function readNodes(reading: Reading, cards: readonly Card[]): Running {
   const podOf = ({ key }: FormPod) => cluster.get(key) as Pod;
   const nodeOf = (pod: FormPod) => podOf(pod).spec.nodeName ?? '';
   const rowsOn = (node: string, isReady: boolean) =>
-    cards.flatMap(({ key, name, colour, pods: all }): PodRow | readonly [] => {
+    cards.flatMap(({ key, name, colour, fields, pods: all }): PodRow | readonly [] => {
       const pods = all.filter((pod) => nodeOf(pod) === node);
       if (pods.length === 0) return [];
       // The status of a Pod on an unreachable node is stale.
@@ -148,6 +150,9 @@ export function readNodes(reading: Reading, cards: readonly Card[]): Running {
         servedTo: serves(exposed) ? 'users' : serves(selected) ? 'pods' : undefined,
         colour,
         volumes: pods.flatMap((pod) => volumesOf(reading, podOf(pod), colour)),
+        losesData:
+          fields.some((field) => field.name === 'limits.memory' && field.tag?.isNew) &&
+          pods.every((pod) => podOf(pod).spec.volumes?.every((one) => 'projected' in one) ?? true),
       };
     });
   const names = new Set([...workersOf(reading), ...cards.flatMap(({ pods }) => pods.map(nodeOf))]);

@@ -14,17 +14,7 @@ import {
 import { elide, wrapText } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
-import {
-  bold,
-  centred,
-  countdownBox,
-  icon,
-  INK,
-  GROUND,
-  surface,
-  TONES,
-  word,
-} from '../../../shapes/basics.ts';
+import { bold, centred, icon, INK, GROUND, LINE, surface, TONES, word } from '../../../shapes/basics.ts';
 import { fittedCode } from '../../../shapes/fitted-code.ts';
 import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
 import { closedPod, podInk, podTarget } from '../../../shapes/things/pod.ts';
@@ -39,56 +29,20 @@ import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { drawExcess, drawUnmetNeed } from './comparisons.ts';
 import { drawNode, ENLARGED_WIDTH, isShort } from './node-gauge.ts';
 import { amountText, type Gauge, gaugesOf, MIB, PLANNED, plannedOf } from './read-gauges.ts';
+import { drawKubelet, KUBELET_WIDTH, restartsBox } from './kubelet.ts';
 
 const GAUGES_MAX = 4;
 const LABEL_HEIGHT = 20;
 
-/** The restarts, and as many of the waits between them as the tank has room for. */
-function restartsBox(
-  { scale, isNarrow }: Sketch,
-  { restarts = 0, waits = [], waitShare = 0 }: Gauge,
-  tank: Rect,
-  t: Translate,
-): Box {
-  const count = row(
-    { gap: 4 },
-    !isNarrow && icon('controllers', scale.label, TONES.bad),
-    bold(t('form.restarts', { count: restarts }), scale.label, TONES.bad),
-  );
-  const [value, before] = waits.map((n) => `${n} ${t('form.restart.seconds')}`).toReversed();
-  const label = t('form.memory.waits');
-  const ring =
-    value !== undefined &&
-    countdownBox(
-      { kind: 'countdown', value, label, start: waitShare, share: waitShare },
-      { ...scale, subject: scale.label },
-    );
-  const earlier =
-    before !== undefined &&
-    centred(
-      {},
-      bold(before, scale.label, 'var(--t2)'),
-      word(t('form.memory.waited'), scale.label, 'var(--t2)'),
-    );
-  const card = (...content: readonly Child[]) =>
-    centred({ padding: [4, 8], paint: surface(GROUND, { stroke: TONES.bad }) }, ...content, count);
-  const cards = [
-    card(ring && row({ gap: 4 }, earlier, earlier && icon('plain', scale.label, INK), ring)),
-    card(
-      value !== undefined && word(label, scale.label, INK),
-      value !== undefined && bold(before ? `${before} → ${value}` : value, scale.label),
-    ),
-  ];
-  return (
-    cards.find(({ width, height }) => width <= tank.width && height <= tank.height - scale.subject * 1.5) ??
-    card()
-  );
-}
-
 function drawKill(sketch: Sketch, gauge: Gauge, tank: Rect, t: Translate): void {
   const { id, exit, restarts = 0 } = gauge;
-  const card = restartsBox(sketch, gauge, tank, t);
   const { scale, isNarrow } = sketch;
+  const card = gauge.hasKubelet
+    ? centred(
+        { padding: [2, 8], paint: surface(GROUND) },
+        bold(t('form.memory.grows'), scale.label, TONES.bad),
+      )
+    : restartsBox(sketch, gauge, tank, t);
   const { x } = centreOf(tank);
   // A low tank, or a label in it, leaves no room for the arrow.
   const y = bottomOf(tank) - Math.max(scale.subject * 2, card.height + 10);
@@ -117,26 +71,39 @@ function drawKill(sketch: Sketch, gauge: Gauge, tank: Rect, t: Translate): void 
   if (restarts > 0) sketch.label(`restarts:${id}`, card, point(x, bottomOf(tank) - 4), ANCHORS.bottom);
 }
 
-/** A level that leaves the scale has a gap in it. */
+/** A tank that leaves the scale has a gap in it. */
 function drawBreak(sketch: Sketch, id: string, slot: Rect): void {
   const { subject } = sketch.scale;
   const points = Array.from({ length: 9 }, (_, i) =>
     point(slot.x - 2 + ((slot.width + 4) * i) / 8, slot.y + subject * (i % 2 === 0 ? 1.1 : 1.6)),
   );
   sketch.wire(`break:${id}`, points, { colour: GROUND, width: subject * 0.5 });
+  for (const side of [-1, 1])
+    sketch.wire(
+      `break:${id}:${side}`,
+      points.map(({ x, y }) => point(x, y + side * subject * 0.25)),
+      { colour: LINE, width: 1.5 },
+    );
 }
 
-const endBox = (end: string, { scale, isNarrow }: Sketch, t: Translate): Box =>
+const endBox = (end: string, hasKubelet: boolean, { scale, isNarrow }: Sketch, t: Translate): Box =>
   centred(
     {},
     icon('eviction', scale.subject * 1.8, TONES.bad),
     bold(end, scale.subject, TONES.bad),
-    end === 'Evicted' && !isNarrow && bold(t('form.memory.byKubelet'), scale.label, TONES.bad),
+    end === 'Evicted' && !isNarrow && !hasKubelet && bold(t('form.memory.byKubelet'), scale.label, TONES.bad),
   );
 
 function tankOf({ limit }: Gauge, slot: Rect, top: number): Rect {
   const height = slot.height * Math.min(1, (limit || top) / top);
   return { ...slot, y: bottomOf(slot) - height, height };
+}
+
+function verbOf({ end, used, compares }: Gauge, t: Translate): string | undefined {
+  if (end) return t('form.memory.used');
+  if (used === 0) return t('form.memory.willNeed');
+  // Below an excess, a bare amount could be read as the rest.
+  return compares === 'excess' ? t('form.memory.uses') : undefined;
 }
 
 function drawLevels(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Translate): void {
@@ -150,16 +117,16 @@ function drawLevels(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tr
   const bytes = isGhost ? demand : used;
   if (!isGhost) drawLevel(sketch, id, upTo(used), pod.colour);
   else if (bytes > 0) sketch.paint(`demand:${id}`, ghostOf(pod.colour), upTo(bytes));
-  if (bytes > top) drawBreak(sketch, id, slot);
-  const verb = t(end ? 'form.memory.used' : 'form.memory.willNeed');
+  if (limit === 0 || bytes > top) drawBreak(sketch, id, slot);
   // The edge of a low level would run through the amount.
   const isLow = !isGhost && upTo(used).height < scale.subject * 1.7;
+  const verb = verbOf(gauge, t);
   sketch.place(
     `used:${id}`,
     centred(
       { cue: 0.3 },
-      end && endBox(end, sketch, t),
-      bytes > 0 && isGhost && word(verb, scale.label, INK),
+      end && endBox(end, gauge.hasKubelet === true, sketch, t),
+      bytes > 0 && verb !== undefined && word(verb, scale.label, INK),
       bytes > 0 && bold(amountText(bytes), scale.subject),
     ),
     point(x, isLow ? yOf(used) - 2 : bottomOf(slot) - 8),
@@ -180,14 +147,17 @@ function drawWorstCase(
   const [y, { x }] = [yOf(limit || top), centreOf(slot)];
   const area = { ...slot, y, height: Math.max(subject * 3, yOf(used) - y) };
   const hasNote = limit === 0 && !sketch.isNarrow;
-  drawGrowth(sketch, area, '', 'growth', [hasNote ? label * 3 : 0, subject * 1.4]);
+  drawGrowth(sketch, area, '', 'growth', [
+    limit === 0 ? subject * 2.2 + (hasNote ? label * 3 : 0) : 0,
+    subject * 1.4,
+  ]);
   if (hasNote) {
     const note = centred(
       {},
       word(t('form.memory.noLimit'), label, INK),
       bold(t('form.memory.couldFill'), label),
     );
-    sketch.label(`worst:${id}`, note, point(x, y + 8), ANCHORS.top);
+    sketch.label(`worst:${id}`, note, point(x, y + subject * 2.4), ANCHORS.top);
   }
   if (limit === 0) return;
   const verdict = !sketch.isNarrow && bold(t('form.memory.wouldKill'), label, TONES.bad);
@@ -217,7 +187,8 @@ function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tra
       centred(
         {},
         // Any other class comes from CPU settings, which are not shown.
-        gauge.qosClass === 'BestEffort' && bold(gauge.qosClass, scale.label),
+        gauge.qosClass === 'BestEffort' &&
+          row({ gap: 5 }, word('QoS', scale.label, INK), bold(gauge.qosClass, scale.label)),
         ...wrapText(
           t('form.memory.unset'),
           { size: scale.label },
@@ -297,6 +268,34 @@ function drawCrashes(sketch: Sketch, crashes: readonly Gauge[], first: Rect, t: 
 const isRelieved = (gauges: readonly Gauge[], { memoryCapacityInBytes }: KubeletDetail): boolean =>
   gauges.reduce((sum, { used }) => sum + used, 0) < memoryCapacityInBytes / 2;
 
+function pressureBoxes(
+  { scale, isNarrow }: Sketch,
+  gauges: readonly Gauge[],
+  kubelet: KubeletDetail,
+  t: Translate,
+): readonly Child[] {
+  if (!kubelet.hasMemoryPressure) return [];
+  return [
+    statusBox({ text: 'MemoryPressure', tone: 'bad' }, scale),
+    !isNarrow && isRelieved(gauges, kubelet) && word(t('form.memory.lingers'), scale.label, 'var(--t2)'),
+  ];
+}
+
+/** The kubelet is drawn to the right of the gauges, so it can only point at the last one. */
+function kubeletTargetOf(
+  gauges: readonly Gauge[],
+  { scale, isNarrow }: Sketch,
+  plot: Rect,
+): Gauge | undefined {
+  const last = gauges.at(-1);
+  const hasRoom =
+    !isNarrow &&
+    plot.width >= scale.subject * (KUBELET_WIDTH + gauges.length * 8.5) &&
+    plot.height >= scale.subject * 14;
+  if (!hasRoom || last === undefined || hasUnmetNeed(last)) return undefined;
+  return last.end === 'Evicted' || (last.end === 'OOMKilled' && last.restarts) ? last : undefined;
+}
+
 export const memoryForm = defineForm(declaration, (reading) => {
   const { key, trace, us, t } = reading;
   const node = key.slice('nodes/'.length);
@@ -326,16 +325,11 @@ export const memoryForm = defineForm(declaration, (reading) => {
 
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;
-    const pressure = kubelet.hasMemoryPressure && statusBox({ text: 'MemoryPressure', tone: 'bad' }, scale);
     const title = row(
       { gap: scale.gap },
       nodeTitle(node, scale.subject),
       word(t('form.memory'), scale.label),
-      pressure,
-      pressure &&
-        !isNarrow &&
-        isRelieved(all, kubelet) &&
-        word(t('form.memory.lingers'), scale.label, 'var(--t2)'),
+      ...pressureBoxes(sketch, all, kubelet, t),
       SPACER,
       morePods(folded, scale, t),
     );
@@ -346,21 +340,25 @@ export const memoryForm = defineForm(declaration, (reading) => {
     const height = bottomOf(area) - y - scale.subject * 2.8 - scale.gap - scale.padding;
     const beside = nodeWidth + (!isNarrow && isShort(all, kubelet) ? scale.subject * ENLARGED_WIDTH : 0);
     const plot = rect(area.x + labels, y, area.width - labels - beside - scale.padding * 2, height);
-    const width = Math.min(plot.width, gauges.length * scale.subject * 12);
-    const slots = rowOf(
-      { ...plot, x: plot.x + (plot.width - width) / 2, width },
-      gauges.length,
-      isNarrow ? 6 : scale.subject * 1.4,
-    );
+    const target = kubeletTargetOf(gauges, sketch, plot);
+    const aside = target ? scale.subject * KUBELET_WIDTH : 0;
+    const width = Math.min(plot.width - aside, gauges.length * scale.subject * 12);
+    const left = plot.x + (plot.width - aside - width) / 2;
+    const slots = rowOf({ ...plot, x: left, width }, gauges.length, isNarrow ? 6 : scale.subject * 1.4);
     const corner = rect(
       area.x + scale.gap,
       bottomOf(plot) + scale.gap,
-      labels - scale.gap * 1.5,
+      labels - scale.gap * (isNarrow ? 1.5 : 3.5),
       scale.subject * 2.8,
     );
     drawCrashes(sketch, crashes, corner, t);
     drawLines(sketch, gauges, slots, top, t);
-    for (const [i, gauge] of gauges.entries()) drawGauge(sketch, gauge, slots[i] as Rect, top, t);
+    for (const [i, gauge] of gauges.entries())
+      drawGauge(sketch, { ...gauge, hasKubelet: gauge === target }, slots[i] as Rect, top, t);
+    if (target) {
+      const room = rect(left + width + scale.subject * 1.6, y, aside - scale.subject * 1.2, height);
+      drawKubelet(sketch, target, room, sketch.rectOf(`pod:${target.id}`), t);
+    }
     if (reading.has('with:growth') && slots[0] && gauges[0])
       drawGrowth(
         sketch,

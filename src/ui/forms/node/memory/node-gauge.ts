@@ -1,15 +1,16 @@
 /** The gauge of the whole node, with its requests and its eviction threshold. */
 import { EVICTION_MEMORY_IN_BYTES } from '../../../../kube/pods/node-resources.ts';
 import type { KubeletDetail } from '../../../../protocol/view-state.ts';
+import { column } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { bold, centred, INK, QUIET, surface, tint, TONES, word } from '../../../shapes/basics.ts';
+import { bold, centred, GROUND, INK, QUIET, surface, tint, TONES, word } from '../../../shapes/basics.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { drawGrowth, drawLevel, drawTank, ghostOf } from '../../parts/gauge.ts';
 import { amountText, type Gauge, PLANNED } from './read-gauges.ts';
 
 /** In the size of the subject's text. */
-export const ENLARGED_WIDTH = 10;
+export const ENLARGED_WIDTH = 13;
 
 const sumOf = (gauges: readonly Gauge[], of: (one: Gauge) => number): number =>
   gauges.reduce((total, one) => total + of(one), 0);
@@ -30,33 +31,59 @@ function drawEnlarged(
   node: Rect,
   t: Translate,
 ): void {
-  const { subject, label } = sketch.scale;
-  const tank = rect(node.x - subject * (ENLARGED_WIDTH + 0.8), node.y, subject * 8.4, node.height * 0.8);
-  const [{ x, y }, free] = [centreOf(tank), Math.max(0, capacity - usedOf(gauges))];
-  const gap = (tank.height * free) / (2 * EVICTION_MEMORY_IN_BYTES);
+  const { subject, label, padding } = sketch.scale;
+  const lens = rect(
+    node.x - subject * (ENLARGED_WIDTH + 2),
+    node.y,
+    subject * (ENLARGED_WIDTH + 0.4),
+    node.height * 0.8,
+  );
+  const tank = rect(
+    rightOf(lens) - subject * 3.4,
+    lens.y + subject * 2.4,
+    subject * 2.6,
+    lens.height - subject * 3,
+  );
+  const [span, free] = [1.4 * EVICTION_MEMORY_IN_BYTES, Math.max(0, capacity - usedOf(gauges))];
+  const [level, line] = [free, EVICTION_MEMORY_IN_BYTES].map(
+    (bytes) => tank.y + (tank.height * bytes) / span,
+  ) as [number, number];
   const largest = gauges.toSorted((a, b) => b.used - a.used)[0];
+  sketch.paint('enlarged', surface(GROUND, { stroke: QUIET, strokeWidth: 1.5, radius: 14 }), lens);
+  const title = bold(t('form.memory.enlarged'), label, INK);
+  sketch.label('enlarged:title', title, point(centreOf(lens).x, lens.y + padding), ANCHORS.top);
   drawTank(sketch, 'enlarged', tank);
   drawLevel(
     sketch,
     'enlarged',
-    { ...tank, y: tank.y + gap, height: tank.height - gap },
+    { ...tank, y: level, height: bottomOf(tank) - level },
     largest?.pod.colour ?? QUIET,
   );
-  drawLine(sketch, 'enlarged:eviction', tank, y);
-  const end = node.y + (node.height * 2 * EVICTION_MEMORY_IN_BYTES) / capacity;
-  const look = { colour: QUIET, isDotted: true };
-  sketch.wire('enlarged:top', [point(rightOf(tank), tank.y), point(node.x, node.y)], look);
-  sketch.wire('enlarged:bottom', [point(rightOf(tank), bottomOf(tank)), point(node.x, end)], look);
-  const left = bold(t('form.memory.free', { amount: amountText(free) }), label * 1.1, TONES.bad);
-  sketch.label('enlarged:free', left, point(x, tank.y + Math.max(gap / 2, label * 0.7)));
-  const threshold = centred(
-    {},
-    word(t('form.memory.eviction'), label, INK),
-    bold(t('form.memory.margin', { amount: amountText(EVICTION_MEMORY_IN_BYTES) }), subject),
+  const inUse = word(t('form.memory.inUse'), label, INK);
+  sketch.label(
+    'enlarged:used',
+    inUse,
+    point(centreOf(tank).x, line - level > label * 2 ? (level + line) / 2 : (line + bottomOf(tank)) / 2),
   );
-  sketch.label('enlarged:eviction', threshold, point(x, y + 6), ANCHORS.top);
-  const title = word(t('form.memory.enlarged'), Math.max(13, label - 2), 'var(--t2)');
-  sketch.label('enlarged:title', title, point(x, bottomOf(tank) + 6), ANCHORS.top);
+  const look = { colour: QUIET, isDotted: true };
+  const end = node.y + (node.height * span) / capacity;
+  sketch.wire('enlarged:top', [point(rightOf(lens) - 8, lens.y), point(node.x, node.y)], look);
+  sketch.wire('enlarged:bottom', [point(rightOf(lens), bottomOf(lens) - 8), point(node.x, end)], look);
+  const [x, tick] = [tank.x - subject * 0.6, tank.x - 3];
+  sketch.wire('enlarged:free', [point(tick, tank.y), point(x, tank.y), point(x, level), point(tick, level)], {
+    colour: INK,
+    width: 3,
+  });
+  const left = bold(t('form.memory.free', { amount: amountText(free) }), label * 1.15);
+  sketch.label('enlarged:free', left, point(x - 8, (tank.y + level) / 2), ANCHORS.right);
+  drawLine(sketch, 'enlarged:eviction', tank, line);
+  const threshold = column(
+    { align: 'end' },
+    bold(t('form.memory.eviction'), label, TONES.bad),
+    word(t('form.memory.evicts'), label, TONES.bad),
+    word(t('form.memory.margin', { amount: amountText(EVICTION_MEMORY_IN_BYTES) }), label, TONES.bad),
+  );
+  sketch.label('enlarged:eviction', threshold, point(x - 2, line - label * 0.65), [1, 0]);
 }
 
 /** Returns the top of the stack. */
@@ -117,7 +144,7 @@ export function drawNode(
   );
   const [line, amount] = [yOf(requested), amountText(requested)];
   const isMarked =
-    requested > 0 &&
+    bottomOf(tank) - line > label * 2 &&
     !couldFill &&
     gauges.every(({ id }) => id !== PLANNED) &&
     Math.min(y, line) > centreOf(tank).y;
@@ -129,6 +156,14 @@ export function drawNode(
     });
     const mark = centred({}, word(t('form.memory.requests'), small, INK), bold(amount, small));
     sketch.label('requested', mark, point(x, Math.min(y, line) - 4), ANCHORS.bottom);
+  }
+  if (!couldFill && !isMarked && y > centreOf(tank).y) {
+    const free = centred(
+      {},
+      bold(amountText(capacity - usedOf(gauges), 2), label),
+      word(t('form.memory.unused'), label, INK),
+    );
+    sketch.label('node:free', free, point(x, (tank.y + y) / 2));
   }
   const usage = t('form.memory.of', { used: amountText(usedOf(gauges), 2), capacity: amountText(capacity) });
   sketch.place(

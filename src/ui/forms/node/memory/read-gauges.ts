@@ -5,7 +5,6 @@ import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Container, Pod } from '../../../../kube/types/pod.ts';
 import type { ViewState } from '../../../../protocol/view-state.ts';
-import { clamp } from '../../../diagram/geometry.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { statusField } from '../../../story/poses/fields.ts';
@@ -30,6 +29,12 @@ export const amountText = (bytes: number, digits = 1): string =>
     ? `${Number((bytes / MIB / 1024).toFixed(digits))} GiB`
     : `${Math.round(bytes / MIB)} MiB`;
 
+/** How long the kubelet waits before a restart, which counts from 1. */
+export interface Wait {
+  readonly restart: number;
+  readonly seconds: number;
+}
+
 /** Amounts are in bytes, and 0 if they are not set. */
 export interface Gauge {
   readonly id: string;
@@ -42,14 +47,13 @@ export interface Gauge {
   readonly request: number;
   readonly limit: number;
   readonly restarts?: number;
-  /** The length of each CrashLoopBackOff so far, in seconds. */
-  readonly waits?: readonly number[];
-  /** The share of the last one that has passed. */
-  readonly waitShare?: number;
+  readonly waits?: readonly Wait[];
   readonly exit?: { readonly code: number } | undefined;
   readonly qosClass?: string | undefined;
   /** The step supposes that it grows as far as it can. */
   readonly isSupposed?: boolean;
+  /** The kubelet is drawn beside it. */
+  readonly hasKubelet?: boolean;
   /** What the step compares: its need with its limit, or its usage with its request. */
   readonly compares?: 'need' | 'excess' | undefined;
   readonly end?: 'OOMKilled' | 'Evicted' | undefined;
@@ -81,17 +85,17 @@ function killOf(own: PodOnNode, limit: number): Gauge['exit'] {
   return exit && exit.reason === 'OOMKilled' ? exit : undefined;
 }
 
-function waitsOf({ samples, main }: PodOnNode, us: number): Pick<Gauge, 'waits' | 'waitShare'> {
+function waitsOf({ samples, main }: PodOnNode): readonly Wait[] {
   const rows = samples.map(({ row: pod }) => pod.containers.find(({ name }) => name === main.name));
-  const { backoffInUs, backoffUntilUs = 0 } = rows.findLast((one) => one?.backoffInUs) ?? {};
-  if (!backoffInUs) return {};
   const byRestart = new Map(
-    rows.flatMap((one) => (one?.backoffInUs ? [[one.restarts, one.backoffInUs] as const] : [])),
+    rows.flatMap((one) => (one?.backoffInUs ? [[one.restarts + 1, one.backoffInUs] as const] : [])),
   );
-  return {
-    waits: [...byRestart.values()].map((length) => Math.round(length / SECOND_IN_US)),
-    waitShare: clamp(1 - (backoffUntilUs - us) / backoffInUs, 0, 1),
-  };
+  // The back-off starts with the second restart.
+  const first = byRestart.has(2) && !byRestart.has(1) ? [[1, 0] as const] : [];
+  return [...first, ...byRestart].map(([restart, length]) => ({
+    restart,
+    seconds: Math.round(length / SECOND_IN_US),
+  }));
 }
 
 function blockOf(
@@ -138,8 +142,7 @@ function gaugeOf(reading: Reading, own: PodOnNode): Gauge {
     limit,
     restarts,
     exit,
-    // A container that runs again is no longer waiting.
-    ...(noteOf(own) !== 'Running' && waitsOf(own, us)),
+    waits: waitsOf(own),
     qosClass: pod.status?.qosClass,
     end: isEvicted ? 'Evicted' : isKilled ? 'OOMKilled' : undefined,
   };
