@@ -11,6 +11,7 @@ test.each([
   ['kubeadm-2+metrics', 'kubeadm', 2, ['metrics']],
   ['nodes-5000', 'nodes', 5000, []],
   ['federation+dns', 'federation', 2, ['dns']],
+  ['federation-3', 'federation', 3, []],
   // Names from before there were add-ons.
   ['add-ons', 'nodes', 3, ['dns']],
   ['ingress', 'nodes', 3, ['dns', 'ingress']],
