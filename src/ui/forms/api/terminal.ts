@@ -27,6 +27,9 @@ export function typedBox(command: string, { label }: Scale, width: number): Box 
   return column({ padding: 4, paint: HIGHLIGHT }, ...lines.map((line) => code(line, label)));
 }
 
+/** A narrower card leaves `kubectl` to its title. */
+const LETTERS_FOR_NAME = 24;
+
 export function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, width: number): Box {
   const size = Math.max(13, scale.label - 2);
   const letters = Math.floor(width / (size * MONO_ADVANCE_IN_EM));
@@ -37,6 +40,7 @@ export function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, w
       code(elide(line, lineLetters), size, colour),
     );
   const flag = / --namespace=\S+/.exec(prompt.text)?.[0] ?? '';
+  const typed = prompt.text.replace(flag, '');
   // Verbose output comes first.
   const last = output.findLast(({ text }) => text.trim() !== '');
   // Wrapped, a table is unreadable, so only its first column is shown.
@@ -48,7 +52,7 @@ export function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, w
     { gap: scale.gap },
     column(
       { align: 'start' },
-      ...lines(`$ ${prompt.text.replace(/^kubectl /, '').replace(flag, '')}`, 4, INK),
+      ...lines(`$ ${letters >= LETTERS_FOR_NAME ? typed : typed.replace(/^kubectl /, '')}`, 4, INK),
       flag !== '' && row({ paint: HIGHLIGHT }, column({}, ...lines(flag.trim(), 2, INK))),
     ),
     isTable &&

@@ -38,7 +38,10 @@ export interface FormPod {
   readonly isSubject: boolean;
 }
 
-export function formPodOf(pod: Pod, { cluster, subjects }: FormReading): FormPod {
+export function formPodOf(
+  pod: Pod,
+  { cluster, subjects }: Pick<FormReading, 'cluster' | 'subjects'>,
+): FormPod {
   const [name, app] = [nameOf(pod), appOf(pod).name];
   return {
     key: podKeyOf(pod),

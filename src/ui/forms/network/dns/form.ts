@@ -3,13 +3,14 @@ import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
-import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { connectionOf, isDnsQuery, requestsUpTo } from '../../../trace/traffic/connection.ts';
 import { type Lookup, lookupAt, type Rung } from '../../../trace/traffic/dns-lookup.ts';
 import { podOfProcess } from '../../../trace/dynamic-components.ts';
 import {
+  bold,
   code,
   GROUND,
   INK,
@@ -37,7 +38,7 @@ import { servicePaper } from '../../parts/records.ts';
 import { forwardedBy, namespaceIn, selectedBy } from '../service.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawAsked, drawSource, hasClusterIp, kernelRule } from '../../parts/traffic.ts';
-import { ANCHORS, cueOf, type Sketch } from '../../../shapes/sketch.ts';
+import { ANCHORS, cueOf, type Sketch, type Turn } from '../../../shapes/sketch.ts';
 
 export const RUNGS_MAX = 4;
 const CLIENTS_MAX = 3;
@@ -241,6 +242,29 @@ function drawTarget(sketch: Sketch, { key, colour, pod, isConnected }: Target, r
   });
 }
 
+/** The query that finds the name has its answer below it, and both are named if they have the room. */
+function drawQuery(
+  sketch: Sketch,
+  rung: Rung,
+  turn: Turn,
+  [from, to]: readonly [Rect, Rect],
+  t: Translate,
+): void {
+  const [{ label }, { index }, { y }] = [sketch.scale, turn, centreOf(from)];
+  const [start, end] = spanOf(index, turn.count);
+  const [left, middle] = [rightOf(from), (start + end) / 2];
+  const look = { colour: toneOf(rung), width: 3, hasArrow: true };
+  if (rung.outcome !== 'found')
+    return sketch.wire(`query:${index}`, [point(left, y), point(to.x, y)], { ...look, span: [start, end] });
+  const [up, down, x] = [y - label / 2, y + label / 2, (left + to.x) / 2];
+  sketch.wire(`query:${index}`, [point(left, up), point(to.x, up)], { ...look, span: [start, middle] });
+  sketch.wire(`reply:${index}`, [point(to.x, down), point(left, down)], { ...look, span: [middle, end] });
+  if (index > 0 || to.x - left < label * 7) return;
+  const name = (text: string, cue: number) => ({ ...bold(text, label, inkOf(look.colour)), cue });
+  sketch.label('query', name(t('form.dns.query'), start), point(x, up - 3), ANCHORS.bottom);
+  sketch.label('reply', name(t('form.dns.answer'), middle), point(x, down + 3), ANCHORS.top);
+}
+
 /** `next` is the name that a question asks about. */
 function headingBox(
   client: FormPod,
@@ -367,14 +391,8 @@ export const dnsForm = defineForm(declaration, (reading) => {
     });
     for (const [i, rung] of (isNarrow ? [] : tried).entries()) {
       const from = sketch.rectOf(`rung:${i}`);
-      const { y } = centreOf(from);
-      sketch.wire(`query:${i}`, [point(rightOf(from), y), point(server.x, y)], {
-        colour: toneOf(rung),
-        width: 3,
-        hasArrow: true,
-        span: spanOf(i, count),
-      });
-      sketch.label(`answer:${i}`, answer(rung, i), point(server.x + scale.gap, y), [0, 0.5]);
+      drawQuery(sketch, rung, { index: i, count }, [from, server], t);
+      sketch.label(`answer:${i}`, answer(rung, i), point(server.x + scale.gap, centreOf(from).y), [0, 0.5]);
     }
     if (target) drawTarget(sketch, target, rule);
     if (next !== undefined && !isNarrow) {

@@ -43,7 +43,8 @@ import { linesOfPod, LOG_STAGES, type LogJourney, logJourneyOf } from '../../par
 import { drawMatch, drawTerminal } from './log-query.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
-const COLOUR = 'var(--w-etcd)';
+const COLOUR = 'var(--map-logs)';
+const STAGE_LOOK = { colour: COLOUR, width: 3.5, span: [0.1, 0.45] } as const;
 const PEERS_MAX = 2;
 const MEMBERS_MAX = 3;
 const VERBS = ['write', 'read', 'ship', 'store'] as const;
@@ -206,11 +207,12 @@ function drawStages(
   sketch: Sketch,
   stations: readonly Rect[],
   count: number,
-  isNumbered: boolean,
+  hasRuntime: boolean,
   { t }: Reading,
 ): void {
   const { scale, isNarrow } = sketch;
   for (const [i, to] of stations.slice(1).entries()) {
+    if (hasRuntime && i === 0) continue;
     const from = stations[i] as Rect;
     // On a phone, the pipeline continues on a second row.
     const [a, b, y] = [centreOf(from).x, centreOf(to).x, (bottomOf(from) + to.y) / 2];
@@ -219,23 +221,16 @@ function drawStages(
         ? [point(a, bottomOf(from)), point(a, y), point(b, y), point(b, to.y)]
         : elbowBetween(from, to);
     const [[start = to], end = to, verb, isReached] = [points, points.at(-1), VERBS[i], i + 1 < count];
-    if (isReached) arrow(sketch, `stage:${i}`, points, { colour: COLOUR, width: 3.5, span: [0.1, 0.45] });
+    if (isReached) arrow(sketch, `stage:${i}`, points, STAGE_LOOK);
     else sketch.wire(`pipe:${i}`, points);
     if (!isReached || isNarrow) continue;
-    if (isNumbered) {
-      const number = trailLabel(i, '', COLOUR, { ...scale, label: 14 });
-      sketch.label(`stage:${i}`, number, point((start.x + end.x) / 2, start.y - 10), ANCHORS.bottom);
-    }
     const name = bold(t(`form.log.${verb ?? 'show'}`), Math.max(13, scale.label - 3), inkOf(COLOUR));
-    const x = end.x - laneWidthOf(scale) / 2;
-    if (isNumbered)
-      sketch.label(
-        `verb:${i}`,
-        name,
-        point(Math.max(x - 4, (start.x + end.x) / 2), start.y + 8),
-        ANCHORS.top,
-      );
-    else if (verb) sketch.label(`verb:${i}`, name, point(x, start.y - 8), ANCHORS.bottom);
+    const [middle, x] = [(start.x + end.x) / 2, end.x - laneWidthOf(scale) / 2];
+    if (hasRuntime) {
+      const number = trailLabel(i + 1, '', COLOUR, { ...scale, label: 14 });
+      sketch.label(`stage:${i}`, number, point(middle, start.y - 10), ANCHORS.bottom);
+      sketch.label(`verb:${i}`, name, point(Math.max(x - 4, middle), start.y + 8), ANCHORS.top);
+    } else if (verb) sketch.label(`verb:${i}`, name, point(x, start.y - 8), ANCHORS.bottom);
   }
 }
 
@@ -243,20 +238,38 @@ function drawStages(
 const runtimeOf = ({ following, topology }: Reading, node: string): string | undefined =>
   following === undefined ? undefined : topology.machines.find(({ name }) => name === node)?.runtime;
 
-const runtimeRow = (runtime: string | undefined, { gap, label, subject }: Scale): Box =>
+const runtimeRow = (runtime: string | undefined, { label, subject }: Scale): Box =>
   runtime === undefined
     ? row({ height: subject * 1.25 })
-    : row({ padding: [gap, 0] }, programBox(runtime, 'container', label, true));
+    : column({}, row({ height: subject * 2.2 }), row({}, programBox(runtime, 'container', label, true)));
 
-/** The runtime is what writes the Pod's output to the file. */
-function drawWriter(sketch: Sketch, runtime: string | undefined, [pod, file]: readonly Rect[]): void {
-  if (runtime === undefined || sketch.isNarrow || pod === undefined || file === undefined) return;
-  const x = (rightOf(pod) + file.x) / 2;
-  const points = [
-    point(x, sketch.rectOf(partId(runtime)).y),
-    point(x, centreOf(pod).y + sketch.scale.label + 12),
-  ];
-  sketch.wire('writer', points, { colour: COLOUR, width: 2 });
+/** The runtime takes the Pod's output, and writes it to the file. Returns whether it is drawn. */
+function drawRuntime(
+  sketch: Sketch,
+  name: string | undefined,
+  [pod, file]: readonly Rect[],
+  count: number,
+  t: Translate,
+): boolean {
+  if (name === undefined || sketch.isNarrow || !pod || !file) return false;
+  const runtime = sketch.rectOf(partId(name));
+  const [{ x }, { y }, end] = [centreOf(pod), centreOf(runtime), centreOf(file).x + file.width / 4];
+  const legs = [
+    ['stdout', [point(x, bottomOf(pod)), point(x, runtime.y)], point(x + 8, runtime.y - 24)],
+    [
+      'write',
+      [point(rightOf(runtime), y), point(end, y), point(end, bottomOf(file))],
+      point(end + 8, y - 16),
+    ],
+  ] as const;
+  for (const [i, [verb, points, at]] of legs.entries()) {
+    const label = trailLabel(i, t(`form.log.${verb}`), COLOUR, { ...sketch.scale, subject: 15, label: 14 });
+    if (i < count) {
+      arrow(sketch, `stage:${verb}`, points, STAGE_LOOK);
+      sketch.label(`stage:${verb}`, label, at, ANCHORS.left);
+    } else sketch.wire(`pipe:${verb}`, points);
+  }
+  return true;
 }
 
 /** The other nodes' agents ship to the same place. */
@@ -401,7 +414,7 @@ export const logForm = defineForm(declaration, (reading) => {
         id: agent ? podId(cardOfPart(agent)) : 'filebeat',
         padding: scale.gap,
         height: scale.subject * 2.6,
-        paint: surface(tint('var(--t2)', 0.16)),
+        paint: surface('var(--map-logs-fill)'),
         target: standsFor('filebeat'),
       },
       bold('Filebeat', scale.subject, agent ? INK : TONES.bad),
@@ -413,6 +426,7 @@ export const logForm = defineForm(declaration, (reading) => {
       isDeleted ? t('form.log.deleted') : 'Pod',
       isNarrow ? { height: scale.subject * 5.5 } : {},
     );
+    const foot = runtimeRow(runtime, scale);
     const onNode = nodePanel(
       node,
       scale,
@@ -431,7 +445,7 @@ export const logForm = defineForm(declaration, (reading) => {
         lane,
         shipper,
       ),
-      !isNarrow && runtimeRow(runtime, scale),
+      !isNarrow && foot,
     );
     const parser = addonPanel(
       {
@@ -458,6 +472,8 @@ export const logForm = defineForm(declaration, (reading) => {
         ),
       ),
     );
+    // It keeps the other stations level with the node's first row.
+    const level = row({ height: foot.height - scale.subject * 1.25 });
     const below = row({ id: 'below', height: scale.subject * 6.6 });
     sketch.fill(
       isNarrow
@@ -465,7 +481,7 @@ export const logForm = defineForm(declaration, (reading) => {
         : column(
             { justify: 'centre', gap: scale.padding },
             row({ id: 'peers', height: scale.label * 3.4 }),
-            row({ align: 'stretch' }, onNode, lane, row({ grow: 2 }, ...rest)),
+            row({ align: 'stretch' }, onNode, lane, column({ grow: 2 }, row({ grow: 1 }, ...rest), level)),
             row({ height: scale.gap }),
             below,
           ),
@@ -474,8 +490,7 @@ export const logForm = defineForm(declaration, (reading) => {
     const stations = [source, { id: 'log-file' }, shipper, parser, { id: 'elasticsearch' }, search].map(
       ({ id = '' }) => sketch.rectOf(id),
     );
-    drawStages(sketch, stations, litCount, isChosen, reading);
-    drawWriter(sketch, runtime, stations);
+    drawStages(sketch, stations, litCount, drawRuntime(sketch, runtime, stations, litCount, t), reading);
     const top = sketch.rectOf('below').y;
     if (!subjects.includes(KUBECTL) || drawTerminal(sketch, reading, top))
       drawDocument(sketch, document, stations[count - 1], own.colour);

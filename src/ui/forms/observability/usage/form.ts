@@ -1,6 +1,7 @@
 /** metrics-server polls each kubelet, and serves the Pods' current CPU usage. */
 import { keyOf } from '../../../../kube/json/value.ts';
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
+import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { column, row } from '../../../diagram/box.ts';
@@ -28,6 +29,7 @@ import { declaration } from './declaration.ts';
 const COLOUR = 'var(--map-metrics)';
 const NODES_MAX = 3;
 const PODS_MAX = 6;
+const READERS = ['kubectl top', 'HPA'];
 
 export const usageForm = defineForm(declaration, (reading) => {
   const { trace, us, t, cluster, topology } = reading;
@@ -42,9 +44,11 @@ export const usageForm = defineForm(declaration, (reading) => {
       pod,
       milliCpu: detail.milliCpu[keyOf(pod)] ?? -1,
     }))
-    .toSorted((a, b) => b.milliCpu - a.milliCpu);
+    .toSorted(
+      (a, b) => Number(isSystemObject(a.pod)) - Number(isSystemObject(b.pod)) || b.milliCpu - a.milliCpu,
+    );
   const pods = all.filter(({ milliCpu }) => milliCpu >= 0).slice(0, PODS_MAX);
-  const most = Math.max(1, pods[0]?.milliCpu ?? 0);
+  const most = Math.max(1, ...pods.map(({ milliCpu }) => milliCpu));
   const nodes = topology.machines
     .map(({ name }) => ({ name, isBroken: partFaultOn(trace, us, `kubelet/${name}`) !== null }))
     .toSorted((a, b) => Number(b.isBroken) - Number(a.isBroken))
@@ -53,10 +57,10 @@ export const usageForm = defineForm(declaration, (reading) => {
 
   return (sketch) => {
     const { scale } = sketch;
-    const bars = pods.map(({ key, pod, milliCpu }) =>
+    const bars = pods.map(({ key, app, name, milliCpu }) =>
       row(
         { id: `usage:${key}`, gap: scale.gap, cue: 0.62, target: podTarget(key, `${milliCpu}m`) },
-        row({ width: scale.label * 11 }, code(elide(pod.metadata.name ?? '', 18), scale.label)),
+        row({ width: scale.label * 11 }, code(elide(app ? `${app}-${name}` : name, 18), scale.label)),
         row({
           width: Math.max(3, (scale.subject * 5 * milliCpu) / most),
           height: scale.subject,
@@ -86,10 +90,11 @@ export const usageForm = defineForm(declaration, (reading) => {
     );
     const reader = column(
       { align: 'stretch' },
-      panel(
-        { id: 'readers' },
-        scale,
-        row({ gap: scale.subject }, code('kubectl top', scale.label), code('HPA', scale.label)),
+      row(
+        { gap: scale.gap },
+        ...READERS.map((name) =>
+          panel({ id: name, grow: 1, align: 'centre' }, scale, code(name, scale.label)),
+        ),
       ),
       row({ height: sketch.isNarrow ? 50 : scale.subject * 4 }),
       apiserverPanel(scale, { id: 'apiserver' }, word('Metrics API', scale.label, 'var(--t2)')),
@@ -106,12 +111,14 @@ export const usageForm = defineForm(declaration, (reading) => {
         turn: { index: 0, count: 3 },
         fails: isBroken,
       });
-    connect(sketch, 'readers', 'apiserver', {
-      id: 'read',
-      verb: t('form.usage.read'),
-      colour: REQUEST_COLOUR,
-      turn: { index: 1, count: 3 },
-    });
+    for (const [i, name] of READERS.entries())
+      connect(sketch, name, 'apiserver', {
+        id: i === 0 ? 'read' : `read:${i}`,
+        verb: i === 0 ? t('form.usage.read') : '',
+        at: i === 0 ? 0.35 : 0.6,
+        colour: REQUEST_COLOUR,
+        turn: { index: 1, count: 3 },
+      });
     connect(sketch, 'apiserver', server.id ?? '', {
       id: 'serve',
       verb: t('form.usage.proxy'),
