@@ -83,7 +83,7 @@ function layerClips(session: Session, layer: ArchitectureLayer): Clips {
   const [{ steps }, source, us] = [storylineOf(session), federationSourceOf(session), SHOWN_AT_IN_US];
   const { cards } = inventoryAt(worldOf(session), us);
   const pictureAt = (current: number, t: Translate) =>
-    source && layer === 'federation' && current > 0
+    source && layer === 'federation'
       ? federationLayoutOf(source, steps, current, '', t)
       : layoutOf(
           session,
@@ -116,11 +116,13 @@ function tourClips(session: Session): Clips {
   const objects = tourObjectsAt(session.trace, us);
   return (t) =>
     clipsOf(
-      TOUR.map(({ id, isOpen, built, subject, what, why }) => [
-        { code: what },
-        { code: why },
-        (isOpen && objects && tourLayoutOf(id, { ...worldOf(session), ...objects, us, t, federation })) ||
-          layoutOf(session, us, { kind: 'tour', built, subject }, t),
+      TOUR.map((step) => [
+        { code: step.what },
+        { code: step.why },
+        (step.isOpen &&
+          objects &&
+          tourLayoutOf(step, { ...worldOf(session), ...objects, us, t, federation })) ||
+          layoutOf(session, us, { kind: 'tour', built: step.built, added: step.added }, t),
       ]),
     );
 }

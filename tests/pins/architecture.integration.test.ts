@@ -49,14 +49,24 @@ test('the tour opens every component, and returns to the map after each', () => 
 test('the tour’s pictures show what their captions name', () => {
   const texts = framesOf('tour').map(textsOf);
   expect(texts[5]?.filter((text) => text === 'replicate')).toHaveLength(2);
-  expect(texts[9]).toEqual(expect.arrayContaining(['memory', 'Highest score', 'Free capacity']));
-  expect(texts[9]).not.toContain('Balanced use');
-  expect(texts[13]).toContain('not updated yet');
+  expect(texts[9]).toEqual(expect.arrayContaining(['Filter', 'no room', 'Score', 'Free capacity', 'Bind']));
+  expect(texts[11]?.filter((text) => text === 'no event')).toHaveLength(2);
+  expect(texts[13]).toEqual(expect.arrayContaining(['RunPodSandbox', 'StartContainer', 'containerd']));
+  expect(texts[31]).toContain('6 = 2 + 2 + 2');
+  expect(texts[29]).toContain('found on 2 nodes');
+  expect(texts[21]).toEqual(expect.arrayContaining(['/api', 'no match', 'match', 'proxy']));
   expect(texts[23]).toContain('kube-apiserver');
-  expect(texts[27]).toEqual(expect.arrayContaining(['containerd', 'write', 'read']));
-  expect(texts[15]?.filter((text) => text === 'new' || text === '+1 Pod')).toHaveLength(4);
-  expect(texts[19]).toContain('web');
-  expect(texts[25]?.join()).toMatch(/\b(\d+) of \1 targets up/);
+  expect(texts[27]).toEqual(expect.arrayContaining(['stdout', 'containerd', 'write', 'read']));
+  expect(texts[15]?.filter((text) => text === 'new')).toHaveLength(2);
+  expect(texts[19]).toEqual(expect.arrayContaining(['query: api', 'CoreDNS']));
+  expect(texts[25]?.join()).toMatch(/http_requests_total \d+/);
+  expect(texts[17]).toEqual(expect.arrayContaining(['GET /api/v1/pods', 'viewer', '200']));
+});
+
+test('from the controller to the runtime, the tour follows one Pod', () => {
+  const texts = framesOf('tour').map(textsOf);
+  const [, suffix = '?'] = /^api-(\w{5})$/m.exec(texts[13]?.join('\n') ?? '') ?? [];
+  for (const step of [7, 9, 11]) expect(texts[step]?.join()).toContain(suffix);
 });
 
 test('a layer moves no component', () => {

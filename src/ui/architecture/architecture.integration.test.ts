@@ -109,10 +109,13 @@ test('each layer reads its path from the trace, between the components that real
     stops: ['1 ingress', '2 front', '3 coredns', '4 kernel', '5 back', '6 users'],
     lines: ['user', 'route', 'dns', 'call', 'deliver'],
   });
-  expect(outlineOf('metrics')).toEqual({
-    stops: ['1–3 prometheus', '2 apiserver', '2 front', '2 kubelet', '3 corner'],
-    lines: ['prometheusWatch', 'scrapePod', 'scrape', 'scrapeApi'],
-  });
+  expect(outlineOf('metrics').stops).toEqual([
+    '1 prometheus',
+    '2 apiserver',
+    '2 front',
+    '2 kubelet',
+    '3 corner',
+  ]);
   expect(outlineOf('logs')).toEqual({
     stops: ['1 front', '2 runtime', '3 filebeat', '4 logstash', '5 elasticsearch', '6 kibana'],
     lines: ['stdout', 'read', 'ship', 'index', 'search'],
@@ -145,15 +148,33 @@ test('other Pods hold still while one is followed, and the scheduler’s stop ma
   expect(marked).toEqual([false, false, false, true, true, true]);
 });
 
-test('every job’s targets are marked, and no panel hides one', () => {
+test('every kind of target is marked, and the scrapes that are not drawn are counted', () => {
   const ids = ['apiserver', 'scheduler', 'controller-manager', 'kubelet', 'kube-proxy', 'coredns', 'front'];
   const { stops = {} } = pathPoseOf('metrics', 0).light ?? {};
   expect(ids.filter((id) => stops[id]?.action !== 'target')).toEqual([]);
-  for (const layer of ['metrics', 'logs'] as const)
-    for (const current of [0, 1, 2])
-      expect(mapFrameOf(pathPoseOf(layer, current), LAPTOP, t).items.map(({ id }) => id)).toEqual(
-        expect.arrayContaining(ids),
-      );
+  expect(pathPoseOf('metrics', 1).light).toMatchObject({
+    stops: { scheduler: { action: undefined } },
+    remark: expect.stringMatching(/^3 of \d\d shown$/) as string,
+  });
+});
+
+test('Prometheus does something else at each stop', () => {
+  expect([0, 1, 2].map((current) => pathPoseOf('metrics', current).light?.stops['prometheus'])).toMatchObject(
+    [
+      { number: '1', action: 'finds targets' },
+      { number: '2', action: 'scrapes' },
+      { number: '3', action: 'stores samples' },
+    ],
+  );
+});
+
+test('a request’s corner shows the Ingress rule, and ends with the name that became a Pod IP', () => {
+  const factsAt = (current?: number) => {
+    const { corner } = pathPoseOf('traffic', current);
+    return corner.kind === 'facts' ? corner.rows.slice(-3) : [];
+  };
+  expect(factsAt(1).at(-1)).toEqual(['2', 'rule', '/ → web']);
+  expect(factsAt().map(([, name]) => name)).toEqual(['name', 'Service IP', 'Pod IP']);
 });
 
 test('the response takes the request’s lines back, but only at the last stop', () => {
@@ -164,13 +185,11 @@ test('the response takes the request’s lines back, but only at the last stop',
   expect(inOrder.map(({ id }) => id.split(' ')[1])).toEqual(['deliver', 'call', 'route', 'user']);
 });
 
-test('Prometheus does something else at each stop, and the chart has the scraped values', () => {
-  const poses = [0, 1, 2].map((current) => pathPoseOf('metrics', current));
-  expect(poses.map(({ light }) => light?.stops['prometheus']?.action)).toEqual([
-    'finds targets',
-    'pulls metrics',
-    'stores samples',
-  ]);
+test('the corner counts every target, and its chart has the scraped values', () => {
+  const { corner } = pathPoseOf('metrics', 0);
+  const counts = corner.kind === 'listing' ? corner.fields.map(({ value }) => Number(value)) : [];
+  expect(counts.slice(0, 2)).toEqual([3, 6]);
+  expect(corner).toMatchObject({ params: { n: counts.reduce((sum, count) => sum + count) } });
   const last = pathPoseOf('metrics');
   const values = last.corner.kind === 'series' ? last.corner.samples.map(([, value]) => `${value}`) : [];
   expect(values.length).toBeGreaterThan(1);
@@ -182,10 +201,17 @@ test('each stage of the log pipeline adds to the line, and no name is cut', () =
   const added = poses.map(({ corner }) =>
     (corner.kind === 'listing' ? corner.fields : []).flatMap(({ name, isNew }) => (isNew ? name : [])).join(),
   );
-  expect(added).toEqual(['message', 'time,stream,path', 'pod,namespace', 'from', '_index', 'query']);
+  expect(added).toEqual(['', 'time,path', 'pod,namespace', 'from', '_index', 'query']);
   expect(
     poses.flatMap((pose) => textsOf(mapFrameOf(pose, LAPTOP, t))).filter((text) => text.includes('…')),
   ).toEqual([]);
+});
+
+test('the folded nodes ship their lines to Logstash too', () => {
+  const countAt = (current: number) =>
+    mapFrameOf(pathPoseOf('logs', current), LAPTOP, t).wires.filter(({ id }) => id.includes('branch ship'))
+      .length;
+  expect([2, 3].map(countAt)).toEqual([0, 2]);
 });
 
 test('the card of every station has a tail', () => {
@@ -273,7 +299,7 @@ test('a Work stays in Karmada, and only then does each member get a Deployment a
   const rectOf = (id: string) => items.find((item) => item.id === id)?.rect as Rect;
   expect(encloses(rectOf('store'), rectOf('work west'))).toBe(true);
   expect(wires.find(({ id }) => id === 'push west lit')?.points.at(-1)?.x).toBe(rectOf('west hub').x);
-  expect(textsOf(frameAt(steps.length))).toEqual(expect.arrayContaining(['1', '2', '3', '4', '5', '6']));
+  expect(textsOf(frameAt(steps.length))).toEqual(expect.arrayContaining(['1', '2', '3', '4', '5', 'api']));
 });
 
 test('the tour adds one component at a time, and ends on the overview', async () => {
@@ -288,7 +314,7 @@ test('the tour adds one component at a time, and ends on the overview', async ()
     stepArchitecture(session, 1);
     return architectureCaption(session, t)?.why;
   });
-  expect(reasons).toContain(t('scene.schedule.choose.NodeResourcesFit'));
+  expect(reasons).toContain(t('architecture.tour.scheduler.why'));
   expect(tourOf(session.state)).toBe(TOUR.length - 1);
   stepArchitecture(session, 1);
   expect(session.state.canvas).toMatchObject({ tour: null, layer: 'overview' });
@@ -316,7 +342,7 @@ test.each([
     expect(caption?.what).toMatch(/^Without /);
     expect(caption?.why).toContain(why);
     const texts = textsOf(mapFrameOf(pose, LAPTOP, t)).join();
-    expect(/NotReady in about \d+ s/.test(texts)).toBe(kind === 'kubelet');
+    expect(/NotReady in ~\d+ s/.test(texts)).toBe(kind === 'kubelet');
     expect(/scales to \d+/.test(texts) && texts.includes('creates 2 Pods')).toBe(kind === 'scheduler');
     const shapes = [stations.front, stations.back, ...(nodes[0]?.apps ?? [])];
     expect(kind !== 'kubelet' || shapes.some((one) => one?.isDashed && one.title === 'web')).toBe(true);

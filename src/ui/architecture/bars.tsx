@@ -93,7 +93,8 @@ function StepButtons() {
   const t = useText();
   const session = useSession();
   const [layer, stop, tour] = [useSessionState(layerOf), useSessionState(stopOf), useSessionState(tourOf)];
-  const count = useStoryline().steps.length;
+  const { steps } = useStoryline();
+  const [count, unnumbered] = [steps.length, Number(steps[0]?.isIntroduction === true)];
   const isFirst = tour === null ? layer === 'overview' : tour === 0;
   const isLast = tour === null && layer === MAP_LAYERS.at(-1) && stop >= count;
   return (
@@ -105,9 +106,9 @@ function StepButtons() {
           {t('architecture.whatIf')}
         </Button>
       )}
-      {tour === null && stop < count && (
+      {tour === null && stop >= unnumbered && stop < count && (
         <span className={`${css.position} numbers`}>
-          {t('architecture.tour.position', { n: stop + 1, of: count })}
+          {t('architecture.tour.position', { n: stop + 1 - unnumbered, of: count - unnumbered })}
         </span>
       )}
       <IconButton

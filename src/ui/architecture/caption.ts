@@ -16,7 +16,6 @@ import { outageAt } from './outage.ts';
 import { nameOf } from './pose/cards.ts';
 import { storylineOf } from './storylines/storyline.ts';
 import './texts.ts';
-import { tourCaptionOf } from './tour-clips.ts';
 import { TOUR } from './tour.ts';
 
 export type ArchitectureCaption = Pick<CaptionText, 'id' | 'what' | 'why' | 'marked'>;
@@ -78,10 +77,7 @@ export function architectureCaption(session: Session, t: Translate): Architectur
   const { state } = session;
   if (!isArchitectureAlone(state)) return null;
   const [tour, layer] = [TOUR[tourOf(state) ?? -1], layerOf(state)];
-  if (tour !== undefined) {
-    const { what, why } = tourCaptionOf(tour, session.trace, session.playhead.us, t);
-    return markedCaptionOf(tour.what, what, why, t);
-  }
+  if (tour !== undefined) return markedCaptionOf(tour.what, { code: tour.what }, { code: tour.why }, t);
   const whole = captionOf(`layer.${layer}`, t);
   if (layer === 'overview') return outageCaptionOf(session, t) ?? whole;
   const { steps } = storylineOf(session);

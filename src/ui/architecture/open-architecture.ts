@@ -13,10 +13,11 @@ import type { ArchitectureLayer } from '../session/state.ts';
 import { SAMPLE_FILES } from '../storage/saved-clusters.ts';
 import {
   applyAction,
+  TOUR_APP_KEY,
   TOUR_LOAD,
   TOUR_POD,
   tourPodOf,
-  FEDERATED_APP,
+  federatedAppOf,
   SAMPLE_APP,
   SAMPLE_TRAFFIC,
   scaleUpAction,
@@ -55,7 +56,7 @@ type Setup = readonly (readonly [action: Action, durationInUs: number])[];
 
 function setupOf(preset: string): Setup {
   const file = SAMPLE_FILES[preset] ?? '';
-  if (preset !== FULL_PRESET) return [[applyAction(file, FEDERATED_APP), 0]];
+  if (preset !== FULL_PRESET) return [[applyAction(file, federatedAppOf('web')), 0]];
   return [
     [applyAction(file, SAMPLE_APP), APP_START_IN_US],
     [CREATE_TOKEN, 100_000],
@@ -77,7 +78,7 @@ async function prepareTour(loader: Loader): Promise<void> {
     { kind: 'kubectl', session: 't1', line: 'kubectl create -f hello.yaml', files },
     PULL_IN_US,
   );
-  const scaleUp = scaleUpAction(trace, playhead.us, 1);
+  const scaleUp = scaleUpAction(trace, playhead.us, 1, TOUR_APP_KEY);
   if (scaleUp !== undefined) await runFor(loader, scaleUp, SETTLED_IN_US + 1);
 }
 

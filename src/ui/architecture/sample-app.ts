@@ -1,47 +1,56 @@
-/** The cluster that the Architecture view opens, and the application that runs in it. */
+/** The application that runs in the Architecture view's cluster. Its colours avoid those of the add-ons. */
 import type { Deployment } from '../../kube/types/workload.ts';
 import type { Action, Traffic } from '../../protocol/action.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
+import { COLOUR_ANNOTATION } from '../widgets/objects/app-colour.ts';
 
-export const applyAction = (file: string, manifest: string): Action => ({
+export const applyAction = (file: string, manifest: string, flags = ''): Action => ({
   kind: 'kubectl',
   session: 't1',
-  line: `kubectl apply -f ${file}`,
+  line: `kubectl apply -f ${file}${flags}`,
   files: { [file]: manifest },
 });
 
-/** The name of the Pod that the tour follows. */
+/** The name of the Pod whose creation the tour starts with. */
 export const TOUR_POD = 'hello';
 
-/** It requests equal shares of a node's CPU and memory, so the balance scores are equal and free capacity decides. */
 export const tourPodOf = (name: string): string => `apiVersion: v1
 kind: Pod
-metadata: { name: ${name} }
+metadata: { name: ${name}, annotations: { ${COLOUR_ANNOTATION}: "5" } }
 spec:
+  nodeName: node-3
   containers:
     - name: hello
       image: nginx:1.27
       resources: { requests: { cpu: 1, memory: 2Gi } }
 `;
 
-/** The nodes are about equally full. With this Pod on one, the scheduler's scores differ visibly. */
+/** It fills one node, which then fails the scheduler's filter. The Pod above makes another score lower. */
 export const TOUR_LOAD = `apiVersion: v1
 kind: Pod
-metadata: { name: batch }
+metadata: { name: batch, annotations: { ${COLOUR_ANNOTATION}: "6" } }
 spec:
-  nodeName: node-1
+  nodeName: node-2
   containers:
     - name: batch
       image: busybox:1.37
       command: [sleep, "86400"]
-      resources: { requests: { cpu: 1, memory: 2Gi } }
+      resources: { requests: { cpu: 3, memory: 2Gi } }
 `;
 
 export const SAMPLE_APP_KEY = 'deployments.apps/default/web';
 
+/** The tour scales the app whose Service `web` calls on the map. */
+export const TOUR_APP_KEY = 'deployments.apps/default/api';
+
 /** Undefined if the user has deleted the sample app. */
-export function scaleUpAction(trace: TraceWindow, us: number, added: number): Action | undefined {
-  const app = trace.objectAt(SAMPLE_APP_KEY, us)?.object as Deployment | undefined;
+export function scaleUpAction(
+  trace: TraceWindow,
+  us: number,
+  added: number,
+  key = SAMPLE_APP_KEY,
+): Action | undefined {
+  const app = trace.objectAt(key, us)?.object as Deployment | undefined;
   if (app === undefined) return undefined;
   const line = `kubectl scale deployment ${app.metadata.name} --replicas=${(app.spec.replicas ?? 0) + added}`;
   return { kind: 'kubectl', session: 't1', line };
@@ -84,7 +93,7 @@ spec:
           image: kubeorrery/shop:1.0
           args: [catalogue]
           ports: [{ containerPort: 8080 }]
-          resources: { requests: { cpu: 100m, memory: 64Mi } }
+          resources: { requests: { cpu: 500m, memory: 1Gi } }
 ---
 apiVersion: v1
 kind: Service
@@ -108,10 +117,13 @@ spec:
           - path: /
             pathType: Prefix
             backend: { service: { name: web, port: { number: 80 } } }
+          - path: /api
+            pathType: Prefix
+            backend: { service: { name: api, port: { number: 8080 } } }
 ---
 apiVersion: batch/v1
 kind: CronJob
-metadata: { name: report }
+metadata: { name: report, annotations: { ${COLOUR_ANNOTATION}: "8" } }
 spec:
   schedule: "* * * * *"
   jobTemplate:
@@ -136,11 +148,11 @@ export const SAMPLE_TRAFFIC: Traffic = {
 };
 
 /** Karmada divides the replicas among the member clusters. */
-export const FEDERATED_APP = `apiVersion: policy.karmada.io/v1alpha1
+export const federatedAppOf = (name: string): string => `apiVersion: policy.karmada.io/v1alpha1
 kind: PropagationPolicy
-metadata: { name: web }
+metadata: { name: ${name} }
 spec:
-  resourceSelectors: [{ apiVersion: apps/v1, kind: Deployment, name: web }]
+  resourceSelectors: [{ apiVersion: apps/v1, kind: Deployment, name: ${name} }]
   placement:
     replicaScheduling:
       replicaSchedulingType: Divided
@@ -153,11 +165,20 @@ spec:
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: { name: web }
+metadata: { name: ${name}, annotations: { ${COLOUR_ANNOTATION}: "4" } }
 spec:
   replicas: 6
-  selector: { matchLabels: { app: web } }
+  selector: { matchLabels: { app: ${name} } }
   template:
-    metadata: { labels: { app: web } }
-    spec: { containers: [{ name: web, image: "nginx:1.27" }] }
+    metadata: { labels: { app: ${name} } }
+    spec: { containers: [{ name: ${name}, image: "nginx:1.27" }] }
 `;
+
+/** It stands for an app's Pods on one node. */
+export const placedPodOf = (app: string, node: string): string => `apiVersion: v1
+kind: Pod
+metadata: { name: "${app}-${node}", labels: { app: "${app}" } }
+spec: { nodeName: ${node}, containers: [{ name: app, image: "nginx:1.27" }] }
+`;
+
+export const appOfPlaced = (pod: string): string => pod.replace(/-node-\d$/, '');

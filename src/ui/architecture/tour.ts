@@ -28,7 +28,7 @@ export interface TourStep {
   /** The component's own picture takes the map's place. */
   readonly isOpen: boolean;
   readonly built: readonly StationId[];
-  readonly subject: StationId | undefined;
+  readonly added: readonly StationId[];
   /** The codes of its caption. */
   readonly what: string;
   readonly why: string;
@@ -40,10 +40,7 @@ const builtBy = (count: number): readonly StationId[] => IDS.slice(0, count).fla
 
 export const TOUR: readonly TourStep[] = [
   ...IDS.flatMap((id, i) => {
-    const [step, code] = [
-      { id, built: builtBy(i + 1), subject: COMPONENTS[id][0] },
-      `architecture.tour.${id}`,
-    ];
+    const [step, code] = [{ id, built: builtBy(i + 1), added: COMPONENTS[id] }, `architecture.tour.${id}`];
     return [
       { ...step, isOpen: false, what: `${code}.what`, why: `${code}.map` },
       { ...step, isOpen: true, what: `${code}.inside`, why: `${code}.why` },
@@ -53,7 +50,7 @@ export const TOUR: readonly TourStep[] = [
     id: 'all',
     isOpen: false,
     built: builtBy(IDS.length),
-    subject: undefined,
+    added: [],
     what: 'architecture.tour.all.what',
     why: 'architecture.tour.all.why',
   },

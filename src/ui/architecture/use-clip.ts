@@ -67,7 +67,7 @@ function useDirection({ steps }: Storyline, node: string | undefined): Direction
   return useMemo((): Direction => {
     if (isLesson) return { kind: 'subjects', layer, subjects };
     const step = TOUR[tour ?? -1];
-    if (step !== undefined) return { kind: 'tour', built: step.built, subject: step.subject };
+    if (step !== undefined) return { kind: 'tour', built: step.built, added: step.added };
     if (layer === 'overview') return { kind: 'overview', node };
     if (steps.length === 0) return { kind: 'subjects', layer, subjects: [], node };
     return { kind: 'path', layer, steps, stop: Math.min(stop, steps.length), node };
@@ -99,11 +99,11 @@ function useOpenedLayout(
   );
   const layout = useMemo(() => {
     const federation = status === 'running' ? undefined : federationSourceOf(session);
-    if (direction.kind === 'path' && direction.layer === 'federation' && direction.stop > 0)
+    if (direction.kind === 'path' && direction.layer === 'federation')
       return federation && federationLayoutOf(federation, direction.steps, direction.stop, world.cluster, t);
-    if (opened === undefined || objects === null) return undefined;
-    return tourLayoutOf(opened, { ...world, ...objects, us: session.playhead.us, t, federation });
-  }, [session, status, direction, opened, objects, world, t]);
+    if (!step?.isOpen || objects === null) return undefined;
+    return tourLayoutOf(step, { ...world, ...objects, us: session.playhead.us, t, federation });
+  }, [session, status, direction, step, objects, world, t]);
   return { layout, isBusy: status === 'running' && (isFederation || opened === 'karmada') };
 }
 

@@ -1,4 +1,5 @@
 /** Which Pods have talked to each other lately. */
+import type { Pod } from '../../../kube/types/pod.ts';
 import { cardOfPart, deliveryOf, SECOND_IN_US } from '../../trace/hop-search.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -19,4 +20,12 @@ export function recentCallsAt(
     .flatMap((hop) => deliveryOf(trace, hop) ?? [])
     .filter(({ verb }) => /^(?:A\?|[A-Z]+)$/.test(verb))
     .map(({ from, to }) => [cardOfPart(from), cardOfPart(to)] as const);
+}
+
+/** The first node's Pod behind the Ingress. A layer prefers it, because it keeps its place on the map. */
+export function frontPodAt(trace: TraceWindow, us: number): string | undefined {
+  const nodeOf = (key: string) => (trace.objectAt(key, us)?.object as Pod | undefined)?.spec.nodeName ?? '';
+  return recentCallsAt(trace, us)
+    .flatMap(([from, to]) => (from.includes('ingress') && to.startsWith('pods/default/') ? to : []))
+    .toSorted((a, b) => nodeOf(a).localeCompare(nodeOf(b)))[0];
 }

@@ -1,5 +1,5 @@
 /** Lights what the user points at, or what a lesson's step names. */
-import { LINE_IDS, type LineId, LINES } from '../../pictures/map/lines.ts';
+import { CLIENT_LINES, LINE_IDS, type LineId, LINES } from '../../pictures/map/lines.ts';
 import { PURPOSES } from '../../pictures/map/look.ts';
 import type { Light, LitLine, MapPose, StationId } from '../../pictures/map/map-pose.ts';
 import { ADD_ON_PURPOSES } from '../../pictures/map/stations.ts';
@@ -7,6 +7,7 @@ import type { ArchitectureLayer } from '../../session/state.ts';
 import { type Card, subjectsOfCard } from '../model/inventory.ts';
 import { LAYER_PURPOSES } from './path.ts';
 import type { Reading } from './reading.ts';
+import { tourCornerOf } from './tour-corner.ts';
 
 const endsOf = (id: LineId): readonly StationId[] => [LINES[id].from, LINES[id].to];
 
@@ -25,8 +26,7 @@ function lightOf(
   lines: readonly (LitLine & { readonly id: LineId })[],
 ): Light {
   const all = [...spots, ...lines.flatMap(({ id }) => endsOf(id))];
-  const hasClient =
-    all.includes('apiserver') && ['kubectl', 'dashboard', 'karmada'].some((id) => all.includes(id));
+  const hasClient = all.includes('apiserver') && CLIENT_LINES.some((id) => all.includes(id));
   return {
     colour,
     lines,
@@ -34,14 +34,57 @@ function lightOf(
   };
 }
 
+/** Lines that a component has only while it is the subject. */
+const OWN_LINES: Partial<Readonly<Record<StationId, readonly LineId[]>>> = {
+  kubelet: ['status'],
+  prometheus: ['scrapePod'],
+  'metrics-server': ['metricsApi'],
+};
+
+const colourOf = (station: StationId | undefined): string =>
+  PURPOSES[station === 'etcd' ? 'storage' : ((station && ADD_ON_PURPOSES[station]) ?? 'api')].colour;
+
+/** A step of the tour lights what it adds: its stations, their lines, and their Pods on every node. */
+export function builtPoseOf(
+  reading: Reading,
+  base: MapPose,
+  built: readonly StationId[],
+  added: readonly StationId[],
+): MapPose {
+  const [subject] = added;
+  if (subject === undefined) return { ...base, built };
+  const lines = linesOf(base, OWN_LINES[subject]).filter(
+    (id) => endsOf(id).every((end) => built.includes(end)) && endsOf(id).some((end) => added.includes(end)),
+  );
+  const kinds: readonly string[] = [
+    ...added,
+    ...(lines.includes('usage') ? ['kubelet'] : []),
+    ...(added.includes('front') ? ['app'] : []),
+  ];
+  const own = reading.cards.flatMap(({ id, kind }) => (kinds.includes(kind) ? id : []));
+  const light = lightOf(
+    colourOf(subject),
+    [...added, ...own],
+    lines.map((id) => ({ id, span: [0.3, 0.7] })),
+  );
+  // The log pipeline's step names Elasticsearch on each node, and not the Filebeats.
+  const hasBranches = subject !== 'elasticsearch';
+  return {
+    ...base,
+    built,
+    subject,
+    corner: tourCornerOf(reading, subject),
+    light: { ...light, hasBranches },
+  };
+}
+
 export function pointedPoseOf(reading: Reading, base: MapPose, card: Card): MapPose {
   const station = reading.stationOf(card);
   const around =
     card.kind === 'load-balancer' ? 'kubectl' : card.kind === 'cloud-load-balancer' ? 'users' : station;
-  const lines = linesOf(base, station === 'kubelet' ? ['status'] : []).filter(
+  const lines = linesOf(base, station && OWN_LINES[station]).filter(
     (id) => around && endsOf(id).includes(around),
   );
-  const purpose = station === 'etcd' ? 'storage' : ((station && ADD_ON_PURPOSES[station]) ?? 'api');
   const runs = station === 'kubelet' || station === 'runtime' ? ['front', 'back'] : [];
   const contents = card.kind === 'node' ? reading.cards.filter(({ node }) => node === card.name) : [card];
   const spots = contents.flatMap((one) => [
@@ -53,7 +96,7 @@ export function pointedPoseOf(reading: Reading, base: MapPose, card: Card): MapP
     subject: station ?? card.id,
     hasCard: true,
     light: lightOf(
-      PURPOSES[purpose].colour,
+      colourOf(station),
       [...spots, ...runs],
       lines.map((id) => ({ id })),
     ),

@@ -6,35 +6,36 @@ import { topologyOf } from '../../cluster-model/components/topology.ts';
 import { nodeStateAt } from '../../cluster-model/nodes/node-state.ts';
 import type { Chip, MapNode } from '../../pictures/map/map-pose.ts';
 import { ADD_ON_PURPOSES, COMPONENT_ICONS } from '../../pictures/map/stations.ts';
-import type { Note } from '../../shapes/poses/pose.ts';
 import { lastSegmentOf, SECOND_IN_US } from '../../trace/hop-search.ts';
 import type { Card } from '../model/inventory.ts';
 import { blockOf, targetOf, troubleOf } from './cards.ts';
 import { hasStation, isUnstarted, isUsersPod, type Reading, shapeKeyOf } from './reading.ts';
 
 /** The grace period runs from the Lease's last renewal. A fault elsewhere may keep the controller from acting on it. */
-function countdownOf({ world: { trace }, us, t }: Reading, name: string): string | undefined {
+function graceInUsOf({ world: { trace }, us }: Reading, name: string): number | undefined {
   const renewal = trace
     .objectHistory(`leases.coordination.k8s.io/kube-node-lease/${name}`)
     .findLast(({ atUs }) => atUs <= us);
   const isAlone = trace.faultsAt(us).every(({ fault }) => lastSegmentOf(faultTargetOf(fault)) === name);
-  if (renewal === undefined || !isAlone) return undefined;
-  const n = Math.ceil((renewal.atUs + NODE_MONITOR_GRACE_IN_US - us) / SECOND_IN_US);
-  return t('architecture.notReadyIn', { n: Math.max(1, n) });
+  return renewal && isAlone ? Math.max(1, renewal.atUs + NODE_MONITOR_GRACE_IN_US - us) : undefined;
 }
 
-function noteOf(reading: Reading, name: string): Note | undefined {
+function statusOf(reading: Reading, name: string): Pick<MapNode, 'note' | 'graceShare'> {
   const {
     world: { trace, roster, links },
     us,
     t,
   } = reading;
   const machine = topologyOf(roster, links).machines.find((one) => one.name === name);
-  if (machine === undefined) return undefined;
+  if (machine === undefined) return { note: undefined };
   const { word, fault, isHeard, isStale, isCordoned } = nodeStateAt(t, trace, us, machine);
-  const status = (isStale && countdownOf(reading, name)) || word;
+  const leftInUs = isStale ? graceInUsOf(reading, name) : undefined;
+  const status = leftInUs ? t('architecture.notReadyIn', { n: Math.ceil(leftInUs / SECOND_IN_US) }) : word;
   const text = [fault, status, isCordoned ? t('canvas.node.cordoned') : ''].filter(Boolean).join(' · ');
-  return text === 'Ready' ? undefined : { text, tone: fault !== '' || !isHeard ? 'bad' : 'warning' };
+  return {
+    note: text === 'Ready' ? undefined : { text, tone: fault !== '' || !isHeard ? 'bad' : 'warning' },
+    graceShare: leftInUs && leftInUs / NODE_MONITOR_GRACE_IN_US,
+  };
 }
 
 function chipOf(reading: Reading, card: Card, others: readonly Card[] = []): Chip {
@@ -59,7 +60,7 @@ export function nodesOf(reading: Reading, pinned: readonly string[]): readonly M
       .filter((card) => card.node === name)
       .toSorted((a, b) => Number(b.kind === 'node') - Number(a.kind === 'node'));
     if (node === undefined) return [];
-    const note = noteOf(reading, name);
+    const { note, graceShare } = statusOf(reading, name);
     // What is pinned or has a station is the last to be folded away.
     const rankOf = (card: Card) => 2 * Number(pinned.includes(card.id)) + Number(hasStation(card.kind));
     const pods = cards.filter(({ pod }) => pod !== undefined).toSorted((a, b) => rankOf(b) - rankOf(a));
@@ -70,6 +71,8 @@ export function nodesOf(reading: Reading, pinned: readonly string[]): readonly M
     return {
       name,
       note,
+      graceShare,
+      podCount: pods.length,
       target: targetOf(reading, [node], note?.text),
       agents: cards
         .filter(({ pod, kind }) => pod === undefined && kind !== 'kernel')

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { type LineId, lineBetween } from '../../pictures/map/lines.ts';
+import { CLIENT_LINES, type LineId, lineBetween } from '../../pictures/map/lines.ts';
 import { PURPOSES } from '../../pictures/map/look.ts';
 import type { Corner, Light, LitLine, MapPose, Stop } from '../../pictures/map/map-pose.ts';
 import type { ArchitectureLayer } from '../../session/state.ts';
@@ -87,7 +87,7 @@ interface Lit {
 
 /** Consecutive numbers become a range. */
 function joined(before: string | undefined, next: string | undefined): string | undefined {
-  if (before === undefined || next === undefined) return before ?? next;
+  if (before === undefined || next === undefined || before === next) return before ?? next;
   const isNext = Number(/\d+$/.exec(before)?.[0]) + 1 === Number(next);
   return isNext ? `${before.replace(/–\d+$/, '')}–${next}` : `${before}, ${next}`;
 }
@@ -138,26 +138,48 @@ function lightStep(reading: Reading, { stops, lines }: Lit, step: Step, own: Sto
   const mark = actionOf('mark');
   for (const card of step.marks ?? []) visit(card, walk.length - 1, { action: mark });
   visit(at, Math.max(0, walk.indexOf(at)), { ...own, action: actionOf('action') ?? mark });
-  if (step.by !== undefined) visit(step.by, 0, { ...own, action: actionOf('by') });
   if (step.isResponse) lightResponse(lines, own.colour, isLatest);
   for (const card of reading.cards.filter(({ kind }) => kind === step.peers)) stops[card.id] ??= {};
-  for (const card of others) {
+  for (const card of others.filter((one) => lineOf(reading, walk[0] ?? '', one))) {
     travel(walk[0], card, 0);
     visit(card, 1, { ...own, action: actionOf(reading.find(card)?.kind) });
   }
 }
 
+/** Only at its own stop does a step light its passing marks, and take over the card that acts in it. */
+function withPassing(reading: Reading, step: Step | undefined, { stops }: Lit, own: Stop): Lit['stops'] {
+  const actionOf = (suffix: string) => reading.t.say({ code: `architecture.step.${step?.id}.${suffix}` });
+  const marks = (step?.passing ?? []).flatMap((card) => {
+    const spot = spotOf(reading, card);
+    return [
+      [card, {}],
+      [spot, { cue: TRAVEL[1], ...stops[spot], action: actionOf('passing') }],
+    ] as const;
+  });
+  const actor = step?.by && { [spotOf(reading, step.by)]: { ...own, action: actionOf('by') } };
+  return { ...stops, ...Object.fromEntries(marks), ...actor };
+}
+
+/** A step that calls many cards has lines only to some. */
+function remarkOf({ t }: Reading, played: readonly Step[], lines: readonly LitLine[]): string | undefined {
+  const of = played.find(({ others }) => others)?.params['n'];
+  const n = lines.filter(({ id }) => id.startsWith('scrape')).length;
+  return typeof of === 'number' && of > n ? t('architecture.linesShown', { n, of }) : undefined;
+}
+
 function lightOf(reading: Reading, { layer, steps, stop }: PathDirection): Light {
   const { colour } = PURPOSES[LAYER_PURPOSES[layer]];
-  const { stops, lines }: Lit = { stops: {}, lines: [] };
-  for (const [i, step] of steps.slice(0, stop + 1).entries()) {
-    const own = { number: String(i + 1), colour: step.isFailure ? TONES.bad : colour };
-    lightStep(reading, { stops, lines }, step, own, i === stop);
-  }
-  const hasBalancer = lines.some(({ id }) => ['kubectl', 'dashboard', 'karmada'].includes(id));
+  const lit: Lit = { stops: {}, lines: [] };
+  const ownOf = (i: number) => ({ number: String(i + 1), colour: steps[i]?.isFailure ? TONES.bad : colour });
+  for (const [i, step] of steps.slice(0, stop + 1).entries())
+    lightStep(reading, lit, step, ownOf(i), i === stop);
+  const [{ lines }, stops] = [lit, withPassing(reading, steps[stop], lit, ownOf(stop))];
+  const hasBalancer = lines.some(({ id }) => CLIENT_LINES.includes(id));
   return {
     colour,
     lines,
+    hasBranches: layer === 'logs',
+    remark: remarkOf(reading, steps.slice(0, stop + 1), lines),
     stops: {
       ...stops,
       ...(hasBalancer && { 'load-balancer': {} }),

@@ -8,7 +8,7 @@ import type { ArchitectureLayer } from '../../session/state.ts';
 import { cardOfPart } from '../../trace/hop-search.ts';
 import type { World } from '../model/inventory.ts';
 import { outageAt } from '../outage.ts';
-import { pointedPoseOf, subjectsPoseOf } from './focus.ts';
+import { builtPoseOf, pointedPoseOf, subjectsPoseOf } from './focus.ts';
 import { nodesOf } from './nodes.ts';
 import { outagePoseOf } from './outage.ts';
 import { type PathDirection, pathPoseOf } from './path.ts';
@@ -23,7 +23,7 @@ export type Direction = {
   | ({ readonly kind: 'path' } & PathDirection)
   | { readonly kind: 'pointed'; readonly id: string; readonly pinned?: readonly string[] | undefined }
   | { readonly kind: 'subjects'; readonly layer: ArchitectureLayer; readonly subjects: readonly string[] }
-  | { readonly kind: 'tour'; readonly built: readonly StationId[]; readonly subject: StationId | undefined }
+  | { readonly kind: 'tour'; readonly built: readonly StationId[]; readonly added: readonly StationId[] }
 );
 
 /** A stopped add-on has its station wherever it runs, so it opens no node. */
@@ -64,7 +64,7 @@ export function mapPoseOf(world: World, us: number, direction: Direction, t: Tra
     case 'subjects':
       return subjectsPoseOf(reading, base, direction.layer, direction.subjects);
     case 'tour':
-      return { ...base, built: direction.built, subject: direction.subject };
+      return builtPoseOf(reading, base, direction.built, direction.added);
     case 'pointed': {
       const card = reading.find(direction.id);
       return card ? pointedPoseOf(reading, base, card) : base;

@@ -22,12 +22,12 @@ const isAbsent = (reading: Reading, { kind }: Card): boolean =>
 
 function roleOf(reading: Reading, card: Card): string {
   const [{ t }, { kind, aliases }] = [reading, card];
-  if (isAbsent(reading, card))
-    return t(kind === 'users' ? 'architecture.role.noAccess' : 'architecture.role.absent');
+  if (kind === 'users' && isAbsent(reading, card)) return t('architecture.role.noAccess');
   const shim = kind === 'runtime' && aliases.find((id) => !id.startsWith('containerd/'))?.split('/')[0];
   if (shim) return t('architecture.role.shim', { shim });
   const code = `architecture.role.${kind}`;
-  return t.has(code) ? t.say({ code }) : '';
+  const n = reading.cards.filter((one) => one.kind === 'apiserver' && one.isReplica).length;
+  return t.has(code) ? t.say({ code, params: { n } }) : '';
 }
 
 /** A component with replicas is down only if all are, and etcd if half of its members are. */

@@ -62,6 +62,7 @@ export const federationStoryline =
         params,
         stops: ['karmada', 'kube-apiserver'],
         at: 'karmada',
+        isIntroduction: true,
         heldUs: command.atUs,
       }),
       ...stepOf(command, 'template', { ...own, heldUs: storedUs(command.subject) }),

@@ -1,6 +1,5 @@
 /** The storyline of the log pipeline: one line, and what each stage adds to it. */
 import { timeText } from '../../../kube/notation/time.ts';
-import type { Pod } from '../../../kube/types/pod.ts';
 import { EPOCH_SECONDS } from '../../../protocol/epoch.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
@@ -11,7 +10,7 @@ import type { IconName } from '../../shapes/icons.ts';
 import { cardOfPart, lastHop, lastSegmentOf } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { colourOfName } from '../../widgets/objects/app-colour.ts';
-import { recentCallsAt } from '../model/recent-calls.ts';
+import { frontPodAt } from '../model/recent-calls.ts';
 import { appNameOf } from './requests.ts';
 import { type StorylineReader, stepOf } from './step.ts';
 
@@ -19,12 +18,8 @@ import { type StorylineReader, stepOf } from './step.ts';
 const LOG_FILE = /^\/var\/log\/containers\/([^_]+)_([^_]+)_(.+)-[0-9a-f]+\.log/;
 const READ_WINDOW_IN_SECONDS = 120;
 
-/** A Pod behind the Ingress comes first, because it keeps its place on the map. */
 function chooseRead(trace: TraceWindow, us: number): HopEvent | undefined {
-  const nodeOf = (key: string) => (trace.objectAt(key, us)?.object as Pod | undefined)?.spec.nodeName ?? '';
-  const [front] = recentCallsAt(trace, us)
-    .flatMap(([from, to]) => (from.includes('ingress') && to.startsWith('pods/default/') ? to : []))
-    .toSorted((a, b) => nodeOf(a).localeCompare(nodeOf(b)));
+  const front = frontPodAt(trace, us);
   const find = (part: string) =>
     lastHop(trace, us, READ_WINDOW_IN_SECONDS, ({ verb, label }) => verb === 'read' && label.includes(part));
   return (
@@ -42,22 +37,13 @@ export const logStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const read = chooseRead(trace, beginUs);
   const [, name = '', namespace = '', container] = LOG_FILE.exec(read?.label ?? '') ?? [];
   const pod = `pods/${namespace}/${name}`;
-  const line = read && trace.logsOf(`${pod}/${container}`, read.atUs).at(-1);
+  const lines = read ? trace.logsOf(`${pod}/${container}`, read.atUs) : [];
+  // The line of a scrape would recall the Metrics layer.
+  const line = lines.findLast(({ text }) => !text.includes('/metrics')) ?? lines.at(-1);
   if (read === undefined || line === undefined) return [];
   const { read: first, received, indexed, searchableUs } = logJourneyOf(trace, line, nowUs);
   const app = appNameOf(trace, pod, read.atUs);
-  const message = { name: 'message', value: line.text };
-  const file = [
-    { name: 'time', value: timeText(line.atUs, EPOCH_SECONDS) },
-    { name: 'stream', value: line.stream },
-    { name: 'path', value: '/var/log/pods' },
-  ];
-  const origin = [
-    { name: 'pod', value: name, colour: colourOfName(trace, app) },
-    { name: 'namespace', value: namespace },
-  ];
-  const sender = [{ name: 'from', value: `Filebeat, ${lastSegmentOf(read.to)}` }];
-  const stored = indexFieldsOf(trace, indexed, nowUs);
+  const source = { name: 'pod', value: name, colour: colourOfName(trace, app) };
   const at = (title: string, icon: IconName, kept: readonly Field[], added: readonly Field[]) => ({
     params: { app },
     form: showForm('log', pod, {
@@ -68,30 +54,33 @@ export const logStoryline: StorylineReader = (trace, beginUs, nowUs) => {
       kind: 'listing',
       title,
       icon,
+      text: line.text,
       fields: [...kept, ...added.map((one) => ({ ...one, isNew: true }))],
     } as const,
   });
-  const [event, document] = [
-    [message, ...origin],
-    [message, ...origin, ...stored],
+  const file = [
+    { name: 'time', value: timeText(line.atUs, EPOCH_SECONDS) },
+    { name: 'path', value: '/var/log/pods' },
   ];
+  const sender = { name: 'from', value: `Filebeat, ${lastSegmentOf(read.to)}` };
   return [
     ...stepOf(first, 'print', {
-      ...at('stdout', 'client', [], [message]),
+      ...at('stdout', 'client', [], []),
       atUs: line.atUs,
-      stops: [pod],
+      stops: [pod, read.to],
+      at: pod,
       pinned: [pod],
     }),
-    ...stepOf(first, 'file', { ...at('file', 'file', [message], file), stops: [pod, read.to] }),
+    ...stepOf(first, 'file', { ...at('file', 'file', [], file), stops: [read.to] }),
     ...stepOf(first, 'read', {
-      ...at('filebeat', 'packet', [message], origin),
+      ...at('filebeat', 'packet', [], [source, { name: 'namespace', value: namespace }]),
       stops: [read.to, cardOfPart(read.from)],
       peers: 'filebeat',
     }),
-    ...stepOf(received, 'ship', at('logstash', 'filter', event, sender)),
-    ...stepOf(indexed, 'index', at('shard', 'etcd', event, stored)),
+    ...stepOf(received, 'ship', at('logstash', 'filter', [source], [sender])),
+    ...stepOf(indexed, 'index', at('shard', 'etcd', [source], indexFieldsOf(trace, indexed, nowUs))),
     ...stepOf(searchableUs === undefined ? undefined : indexed, 'search', {
-      ...at('search', 'search', document, [{ name: 'query', value: app }]),
+      ...at('search', 'search', [source], [{ name: 'query', value: app }]),
       stops: [cardOfPart(indexed?.to ?? ''), 'kibana'],
       isLast: true,
     }),

@@ -6,6 +6,7 @@ import type { Listing, Series } from '../../pictures/map/map-pose.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import { frontPodAt } from '../model/recent-calls.ts';
 import { appNameOf } from './requests.ts';
 import {
   cardOfPart,
@@ -13,7 +14,6 @@ import {
   responseTo,
   isProgram,
   lastHop,
-  lastSegmentOf,
   SECOND_IN_US,
 } from '../../trace/hop-search.ts';
 import { type Step, type StorylineReader, stepOf } from './step.ts';
@@ -38,8 +38,10 @@ function chooseScrape(trace: TraceWindow, beginUs: number, nowUs: number): HopEv
     return code === undefined ? hop.atUs + SCRAPE_TIMEOUT_IN_US <= beginUs : code !== '200';
   };
   const targetOf = (hop: HopEvent) => deliveryTo(trace, hop, nowUs)?.to;
+  const front = frontPodAt(trace, beginUs);
   return (
     find((hop) => hasFailed(hop) && targetOf(hop) !== undefined) ??
+    find((hop) => cardOfPart(targetOf(hop) ?? '') === front) ??
     find((hop) => targetOf(hop)?.includes('/default/') === true) ??
     find((hop) => targetOf(hop) !== undefined)
   );
@@ -74,14 +76,21 @@ function seriesOf(trace: TraceWindow, prometheus: string, target: string, app: s
   return { kind: 'series', app, name: name ?? 'up', samples };
 }
 
+const TARGET_GROUPS = {
+  plane: /^(?:apiserver|kube-scheduler|kube-controller-manager|etcd)$/,
+  nodes: /^(?:kubelet|kube-proxy)$/,
+  pods: /./,
+} as const;
+
 /** The server has a row `up / all` for each job. */
 function targetsOf(trace: TraceWindow, prometheus: string, n: number, us: number): Listing {
-  const fields = (trace.viewStateAt(prometheus, us)?.rows ?? []).flatMap(({ name, value }) => {
-    const [, count = '0'] = /^\d+ \/ (\d+)$/.exec(value) ?? [];
-    // One address stands for all replicas of kube-apiserver.
-    const isService = name === 'apiserver' && count === '1';
-    return count === '0' || /^prometheus[A-Z]/.test(name) ? [] : { name, value: count, isService };
-  });
+  const counts = new Map(Object.keys(TARGET_GROUPS).map((group) => [group, 0]));
+  for (const { name, value } of trace.viewStateAt(prometheus, us)?.rows ?? []) {
+    const [group = ''] = Object.entries(TARGET_GROUPS).find(([, jobs]) => jobs.test(name)) ?? [];
+    const [, count = 0] = (!/^prometheus[A-Z]/.test(name) && /^\d+ \/ (\d+)$/.exec(value)) || [];
+    counts.set(group, (counts.get(group) ?? 0) + Number(count));
+  }
+  const fields = [...counts].map(([name, count]) => ({ name: `group.${name}`, value: String(count) }));
   return { kind: 'listing', title: 'targets', params: { n }, icon: 'search', fields };
 }
 
@@ -95,14 +104,13 @@ function scrapedCardsOf(trace: TraceWindow, prometheus: string, us: number): rea
   return [...new Set(ends)].filter((id) => !id.startsWith('kernel/') && id !== cardOfPart(prometheus));
 }
 
-function responseOf({ name, samples }: Series, pod: string, code: string): Listing {
+function responseOf({ app, name, samples }: Series, code: string): Listing {
   const [, value] = (name !== 'up' && samples.at(-1)) || [];
   const fields = [
-    { name: 'target', value: pod },
-    { name: 'status', value: code },
+    { name: 'GET /metrics', value: code },
     ...(value === undefined ? [] : [{ name, value: String(value), isNew: true }]),
   ];
-  return { kind: 'listing', title: 'response', icon: 'packet', fields };
+  return { kind: 'listing', title: 'response', params: { app }, icon: 'packet', fields };
 }
 
 export const scrapeStoryline: StorylineReader = (trace, beginUs, nowUs) => {
@@ -110,38 +118,26 @@ export const scrapeStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const scrape = deliveryTo(trace, sent, nowUs);
   if (sent === undefined || scrape === undefined) return [];
   const [prometheus = '', target = ''] = [scrape.from, scrape.to].map(cardOfPart);
-  const node = scrape.to.split('/')[1];
   const detail = viewStateDetailOf(trace.viewStateAt(sent.from, nowUs), 'prometheus');
   const app = target.startsWith('pods/') ? appNameOf(trace, target, scrape.atUs) : target;
   const own = { params: { app, n: detail?.targetCount ?? 0 }, form: showForm('alert', target) };
-  const scraped = (test: (id: string) => boolean) =>
-    lastHop(
-      trace,
-      nowUs,
-      SCRAPE_WINDOW_IN_SECONDS,
-      ({ from, to, verb }) => from === sent.from && verb === 'GET' && test(to),
-    )?.to ?? [];
-  const others = [
-    scraped((id) => id === `kubelet/${node}`),
-    scraped((id) => id.startsWith('kube-apiserver')),
-  ].flat();
   const response = responseTo(trace, sent, nowUs);
   const corner = seriesOf(trace, sent.from, target, app, nowUs);
   const marks = scrapedCardsOf(trace, sent.from, nowUs);
   const requests = [
     ...stepOf(sent, 'discover', {
       ...own,
-      marks,
+      passing: marks,
       stops: ['kube-apiserver', prometheus],
       corner: targetsOf(trace, sent.from, own.params.n, nowUs),
     }),
     ...stepOf(scrape, 'scrape', {
       ...own,
+      corner: responseOf(corner, response?.verb ?? '…'),
+      pinned: [target],
       marks,
       by: prometheus,
-      corner: responseOf(corner, lastSegmentOf(target), response?.verb ?? '…'),
-      pinned: [target],
-      others: others.filter((id) => id !== target),
+      others: marks.filter((id) => id !== target),
     }),
   ];
   if (response === undefined && nowUs < sent.atUs + SCRAPE_TIMEOUT_IN_US) return requests;

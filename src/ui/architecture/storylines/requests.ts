@@ -87,9 +87,18 @@ function serviceStepsOf(
       params,
       marks,
       stops: [kernel, to],
-      facts: { readyPods: String(marks.length) },
     }),
   ];
+}
+
+/** The path and the Service of the Ingress rule that leads to a Pod's address. */
+function ruleOf(trace: TraceWindow, { from, atUs }: HopEvent, address: string): string | undefined {
+  const { rules = [] } = viewStateDetailOf(trace.viewStateAt(from, atUs), 'ingress') ?? {};
+  return rules.flatMap(({ path, backends }) =>
+    backends.flatMap(({ service, addresses }) =>
+      addresses.includes(address) ? `${path} → ${lastSegmentOf(service)}` : [],
+    ),
+  )[0];
 }
 
 function callStepsOf(trace: TraceWindow, hop: HopEvent, entrance: string): readonly Step[] {
@@ -120,7 +129,7 @@ function callStepsOf(trace: TraceWindow, hop: HopEvent, entrance: string): reado
     return stepOf(hop, 'route', {
       params,
       pinned: [to],
-      facts: { podIp: podAt(trace, to, hop.atUs)?.status?.podIP },
+      facts: { rule: ruleOf(trace, hop, podAt(trace, to, hop.atUs)?.status?.podIP ?? '') },
     });
   const via = serviceOf(trace, hop);
   return via
@@ -141,7 +150,6 @@ function endingOf(trace: TraceWindow, first: HopEvent, nowUs: number): readonly 
   return stepOf(response, isFailure ? 'error' : 'respond', {
     ...ending,
     params: { code },
-    facts: { response: code },
     isFailure,
     isResponse: true,
   });

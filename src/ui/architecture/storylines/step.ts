@@ -15,14 +15,16 @@ export interface Step {
   readonly stops: readonly string[];
   /** The card that gets its number, if that is not the last one. */
   readonly at?: string;
-  /** Further cards that the first one calls in the same step. */
+  /** Further cards that the first one calls in the same step. Only those with a line are lit. */
   readonly others?: readonly string[];
-  /** A card that acts in several steps. It gets this one's number too, and the action `architecture.step.<id>.by`. */
-  readonly by?: string;
   /** All cards of this kind take part. */
   readonly peers?: ComponentKind;
   /** Cards that it lights without a number, with the action `architecture.step.<id>.mark` if there is one. */
   readonly marks?: readonly string[];
+  /** Cards that are lit only at its own stop, with the action `architecture.step.<id>.passing`. */
+  readonly passing?: readonly string[];
+  /** A card with an earlier number. At this stop only, it has this one, and the action `architecture.step.<id>.by`. */
+  readonly by?: string;
   /** Pods that the map leaves out at this stop. */
   readonly omitted?: readonly string[];
   /** It goes back along the path so far. */
@@ -40,6 +42,8 @@ export interface Step {
   readonly heldUs?: number | undefined;
   readonly atUs: number;
   readonly isFailure?: boolean;
+  /** It comes before the numbered stops. */
+  readonly isIntroduction?: boolean;
   /** Nothing can follow it. */
   readonly isLast?: boolean;
 }

@@ -4,6 +4,7 @@ import type { Frame } from '../../diagram/frame.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Direction } from '../../narration/direction.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
+import type { ClusterPose } from '../../shapes/poses/cluster-pose.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { storyReader } from '../../cluster-model/steps/story-frame.ts';
 import { topologyOf } from '../../cluster-model/components/topology.ts';
@@ -20,12 +21,11 @@ export interface Run {
   readonly sinceUs?: number;
 }
 
-export function stillFrameOf(
+export function stillPoseOf(
   { trace, roster, us, sinceUs = us }: Run,
   direction: Direction,
-  canvas: Canvas,
   t: Translate,
-): Frame {
+): ClusterPose {
   const topology = topologyOf(roster, []);
   const none = { code: '' };
   const step: StoryStep = {
@@ -47,10 +47,14 @@ export function stillFrameOf(
     motionInSeconds: 0,
   };
   const focus = storyReader({ trace, topology })([step], us)?.current;
-  const pose = clusterReader(trace, topology, t)(
+  return clusterReader(trace, topology, t)(
     us,
     { ...DEFAULT_VIEWING, isLive: false, systemPods: 'always' },
     focus,
   );
-  return clusterFrameOf(pose, placesFor(pose, canvas), topology).frame;
+}
+
+export function stillFrameOf(run: Run, direction: Direction, canvas: Canvas, t: Translate): Frame {
+  const pose = stillPoseOf(run, direction, t);
+  return clusterFrameOf(pose, placesFor(pose, canvas), topologyOf(run.roster, [])).frame;
 }

@@ -38,7 +38,7 @@ function replicaBox({ target, isDown }: Chip, ink: string): Box {
       height: 20,
       paint: surface(isDown ? TONES.bad : 'transparent', { radius: 5, stroke: colour, strokeWidth: 1 }),
     },
-    isDown ? icon('cross', 14, 'var(--pill-ink)') : icon('node', 13, colour),
+    isDown ? icon('cross', 14, 'var(--pill-ink)') : icon('apiserver', 13, colour),
   );
 }
 

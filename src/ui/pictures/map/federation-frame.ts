@@ -20,36 +20,53 @@ import { drawingFrameOf } from '../cluster/layout/form-places.ts';
 import '../federation/texts.ts';
 import { drawKarmada } from './federation-karmada.ts';
 import { drawMember } from './federation-member.ts';
-import { drawWire, numberBox, PATH_COLOUR, type Scene, TRAVEL } from './federation-parts.ts';
-import type { FederationPose } from './federation-pose.ts';
+import {
+  drawHalf,
+  drawWire,
+  isFolded,
+  isStageLit,
+  numberBox,
+  PATH_COLOUR,
+  type Scene,
+  TRAVEL,
+} from './federation-parts.ts';
+import type { FederationPose, MemberPose } from './federation-pose.ts';
+import { DIM_INK } from './look.ts';
 import './texts.ts';
 
 const WIDE_MIN = { width: 1180, height: 456 };
 const NARROW_MIN = { width: 360, height: 524 };
 const HEIGHT_MAX = 620;
 const LANE_HEIGHT = 42;
+const FOLDED_HEIGHT = 190;
 
 /** In push mode, a Work stays in Karmada. What travels is the object that it describes. */
-function drawPush(scene: Scene, member: string, manager: Rect, laneY: number, end: readonly Point[]): void {
+function drawPush(
+  scene: Scene,
+  { name: member, deployed = 0 }: MemberPose,
+  manager: Rect,
+  laneY: number,
+  end: readonly Point[],
+): void {
   const { sketch, template, colour, latest, t } = scene;
   const [from, x] = [centreOf(manager).x, end[0]?.x ?? 0];
   const points = [point(from, bottomOf(manager)), point(from, laneY), point(x, laneY), ...end];
-  drawWire(scene, `push ${member}`, 'propagate', points);
+  const stage = latest === 'join' ? latest : 'propagate';
+  drawWire(scene, `push ${member}`, stage, points);
   if (latest === 'propagate')
     sketch.send(
       row({ id: `cargo ${member}`, width: 30, height: 23, paint: recordPaint({ colour }) }),
       points,
       TRAVEL,
     );
-  const number = numberBox(scene, 'propagate');
-  if (!number) return;
-  const verb = bold(
-    sketch.isNarrow ? t('map.federation.create.short') : t('map.federation.create', { kind: template.kind }),
-    sketch.isNarrow ? 13 : 15,
-    PATH_COLOUR,
-  );
+  const number = numberBox(scene, stage);
+  if (!scene.reached.includes(stage)) return;
+  const code = `map.federation.${stage}${sketch.isNarrow ? '.short' : latest === stage ? '' : '.past'}`;
+  const ink = isStageLit(scene, stage) ? PATH_COLOUR : DIM_INK;
+  const text = t.say({ code, params: { kind: template.kind, n: deployed } });
   const at = point(x + (sketch.isNarrow ? -7 : 10), laneY + 17);
-  sketch.label(`create ${member}`, row({ gap: 4 }, number, verb), at, [Number(sketch.isNarrow), 0.5]);
+  const label = row({ gap: 4 }, number, bold(text, sketch.isNarrow ? 13 : 15, ink));
+  sketch.label(`create ${member}`, label, at, [Number(sketch.isNarrow), 0.5]);
 }
 
 const drawingOf =
@@ -58,18 +75,16 @@ const drawingOf =
     const [scene, { area, isNarrow }] = [{ ...pose, sketch, t }, sketch];
     const least = isNarrow ? NARROW_MIN : WIDE_MIN;
     const [width, height] = [Math.max(least.width, area.width), clamp(area.height, least.height, HEIGHT_MAX)];
-    const karmada = rect(area.x, area.y, width, (height - LANE_HEIGHT) * (isNarrow ? 0.53 : 0.51));
-    const manager = drawKarmada(scene, karmada);
+    const whole = (height - LANE_HEIGHT) * (isNarrow ? 0.52 : 0.5);
+    const karmada = rect(area.x, area.y, width, isFolded(scene) ? FOLDED_HEIGHT : whole);
+    const manager = drawHalf(scene, pose.latest === 'run', () => drawKarmada(scene, karmada));
+    const isIdle = ['template', 'divide', 'work'].includes(pose.latest ?? '');
     const below = rect(area.x, bottomOf(karmada) + LANE_HEIGHT, width, height - karmada.height - LANE_HEIGHT);
     const zones = rowOf(below, pose.members.length, isNarrow ? 5 : 10);
-    for (const [i, member] of pose.members.entries())
-      drawPush(
-        scene,
-        member.name,
-        manager,
-        bottomOf(karmada) + 9,
-        drawMember(scene, member, zones[i] as Rect),
-      );
+    for (const [i, member] of pose.members.entries()) {
+      const end = drawHalf(scene, isIdle, () => drawMember(scene, member, zones[i] as Rect));
+      drawPush(scene, member, manager, bottomOf(karmada) + 9, end);
+    }
   };
 
 export function federationFrameOf(pose: FederationPose, canvas: Canvas, t: Translate): Frame {

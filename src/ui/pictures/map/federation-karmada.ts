@@ -1,37 +1,47 @@
 /** Karmada's control plane: the objects in its API server, and the components that write them. */
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
-import { bottomOf, centreOf, point, type Rect, rect, rowOf } from '../../diagram/geometry.ts';
+import {
+  bottomOf,
+  centreOf,
+  type Point,
+  point,
+  type Rect,
+  rect,
+  rightOf,
+  rowOf,
+} from '../../diagram/geometry.ts';
 import { bold, centred, code, icon, INK, inkOf, QUIET, surface, word } from '../../shapes/basics.ts';
-import { recordPaint, slotSurface } from '../../shapes/things/record.ts';
+import { recordPaint } from '../../shapes/things/record.ts';
 import {
   cueOf,
+  drawHalf,
   drawWire,
   hubBox,
   hubName,
+  isFolded,
+  isStageLit,
   numberBox,
   PATH_COLOUR,
   programBox,
+  replicasBox,
   type Scene,
 } from './federation-parts.ts';
-import type { FederationStage, MemberPose } from './federation-pose.ts';
-import { band, DIM_INK, HUB, mono, ON_HUB, PAPER, plain, strong, UNBUILT, ZONE } from './look.ts';
+import type { FederationStage } from './federation-pose.ts';
+import { band, DIM_INK, DIM_LINE, HUB, mono, ON_HUB, PAPER, plain, strong, UNBUILT, ZONE } from './look.ts';
 
-const SLOTS_MAX = 8;
+const GAP = 5;
+const GUTTER = 28;
 const SOFT = 'var(--t2)';
 
-/** One small sheet for each replica, and their count. */
-function replicasBox({ colour, sketch: { isNarrow } }: Scene, count: number): Box {
-  const slot = row({ width: 17, height: 21, paint: slotSurface(colour, true) });
-  const slots = Array.from({ length: isNarrow || count > SLOTS_MAX ? 0 : count }, () => slot);
-  return row(
-    { gap: 3 },
-    ...slots,
-    slots.length > 0 && row({ width: 2 }),
-    bold(slots.length > 0 ? String(count) : `×${count}`, isNarrow ? 15 : 19),
-  );
+/** The places of the records. On a wide canvas, each stage has a column. */
+interface Places {
+  readonly template: Rect;
+  readonly policy: Rect;
+  readonly binding: Rect;
+  readonly works: readonly Rect[];
 }
 
-/** Its kind is beside its contents, or above them on a phone. */
+/** Its kind is beside its contents, or above those that need the whole width. */
 function sheetBox(
   scene: Scene,
   id: string,
@@ -47,68 +57,146 @@ function sheetBox(
     paint: recordPaint({ colour }),
     ...cueOf(scene, stage),
   } as const;
-  return isNarrow
-    ? column({ ...own, justify: 'centre' }, word(kind, 13, SOFT), row({ gap: 5 }, ...contents))
+  return isNarrow || (isFolded(scene) ? stage === 'work' : id === 'policy')
+    ? column(
+        { ...own, justify: 'centre' },
+        word(kind, isNarrow ? 13 : id === 'policy' ? 17 : 15, SOFT),
+        row({ gap: 5 }, ...contents),
+      )
     : row(
-        { ...own, gap: 9, justify: stage === 'work' ? 'centre' : 'start' },
-        word(kind, 16, SOFT),
+        { ...own, gap: 9 },
+        word(kind, 17, SOFT),
+        id !== 'template' && SPACER,
         ...contents,
+        row({ width: 4 }),
       );
 }
 
 const outlineBox = (id: string, kind: string, size: number): Box =>
   centred({ id: `${id} outline`, paint: UNBUILT }, word(kind, size, DIM_INK));
 
-function drawRecords(scene: Scene, [inputs, binding, works]: readonly [Rect, Rect, Rect]): void {
-  const { sketch, template, policy, colour, members } = scene;
-  const size = sketch.isNarrow ? 14 : 18;
-  const [left, right] = rowOf(inputs, 2, 8) as [Rect, Rect];
-  const name = mono(template.name, left.width / 3, size, inkOf(colour));
+const shareBox = (scene: Scene, member: string, count: number): Box =>
+  row({ gap: 7 }, code(member, scene.sketch.isNarrow ? 14 : 20), replicasBox(scene, count));
+
+function drawInputs(scene: Scene, places: Places): void {
+  const { sketch, template, policy, colour } = scene;
+  const size = sketch.isNarrow ? 14 : 20;
+  const name = mono(template.name, places.template.width / 5, size, inkOf(colour));
+  const replicas = replicasBox(scene, template.replicas);
   sketch.fill(
-    sheetBox(
-      scene,
-      'template',
-      template.kind,
-      'template',
-      colour,
-      name,
-      replicasBox(scene, template.replicas),
-    ),
-    left,
+    sheetBox(scene, 'template', template.kind, 'template', colour, name, replicas),
+    places.template,
   );
-  if (policy !== undefined) {
-    const rule = strong(policy.rule, right.width - (sketch.isNarrow ? 14 : 200), size, INK);
-    sketch.fill(sheetBox(scene, 'policy', policy.kind, 'template', QUIET, rule), right);
-  }
-  const shareOf = ({ name: member }: MemberPose, count: number) =>
-    row({ gap: 7 }, code(member, size), replicasBox(scene, count));
-  const shares = members.flatMap((member) =>
-    member.assigned === undefined
-      ? []
-      : row({ grow: 1, justify: sketch.isNarrow ? 'start' : 'centre' }, shareOf(member, member.assigned)),
+  if (policy === undefined) return;
+  const rule = strong(
+    sketch.isNarrow || isFolded(scene) ? policy.short : policy.rule,
+    places.policy.width - (sketch.isNarrow ? 14 : 40),
+    size - 2,
+    INK,
   );
-  sketch.fill(
-    shares.length > 0
-      ? sheetBox(scene, 'binding', 'ResourceBinding', 'divide', QUIET, ...shares)
-      : outlineBox('binding', 'ResourceBinding', size - 1),
-    binding,
-  );
-  for (const [i, area] of rowOf(works, members.length, 8).entries()) {
-    const member = members[i] as MemberPose;
-    const id = `work ${member.name}`;
-    sketch.fill(
-      member.inWork === undefined
-        ? outlineBox(id, 'Work', size - 1)
-        : sheetBox(scene, id, 'Work', 'work', colour, shareOf(member, member.inWork)),
-      area,
-    );
-  }
+  const sheet = sheetBox(scene, 'policy', policy.kind, 'template', QUIET, rule);
+  sketch.fill(sheet, places.policy);
 }
 
-/** Returns the places of its three rows of records. */
-function drawStore(scene: Scene, area: Rect): readonly [Rect, Rect, Rect] {
+function drawBinding(scene: Scene, { binding, works }: Places): void {
+  const { sketch, members } = scene;
+  const shares = members.map(
+    ({ name, assigned }) => assigned !== undefined && shareBox(scene, name, assigned),
+  );
+  if (!shares.some(Boolean))
+    return void sketch.fill(outlineBox('binding', 'ResourceBinding', sketch.isNarrow ? 13 : 17), binding);
+  // Each share is level with its Work.
+  const contents = sketch.isNarrow
+    ? shares.map((share) => row({ grow: 1 }, share))
+    : [column({ gap: GAP }, ...shares.map((one, i) => row({ height: works[i]?.height ?? 0 }, SPACER, one)))];
+  sketch.fill(sheetBox(scene, 'binding', 'ResourceBinding', 'divide', QUIET, ...contents), binding);
+}
+
+function drawWorks(scene: Scene, { works }: Places): void {
+  const { sketch, members, colour, template } = scene;
+  const contentsOf = (name: string, count: number) =>
+    sketch.isNarrow
+      ? [shareBox(scene, name, count)]
+      : [
+          word(template.kind, 13, SOFT),
+          mono(template.name, 50, 17, inkOf(colour)),
+          replicasBox(scene, count),
+        ];
+  for (const [i, { name, inWork }] of members.entries())
+    sketch.fill(
+      inWork === undefined
+        ? outlineBox(`work ${name}`, 'Work', sketch.isNarrow ? 13 : 17)
+        : sheetBox(
+            scene,
+            `work ${name}`,
+            sketch.isNarrow ? 'Work' : scene.t('map.federation.workFor', { name }),
+            'work',
+            QUIET,
+            ...contentsOf(name, inWork),
+          ),
+      works[i],
+    );
+}
+
+function drawFolded(scene: Scene, { binding, works }: Places): void {
+  const { sketch, members, t } = scene;
+  const shares = bold(members.map(({ assigned = 0 }) => assigned).join(' + '), 20);
+  drawHalf(scene, !isStageLit(scene, 'divide'), () =>
+    sketch.fill(sheetBox(scene, 'binding', 'ResourceBinding', 'divide', QUIET, shares), binding),
+  );
+  for (const [i, { name, inWork = 0 }] of members.entries())
+    sketch.fill(
+      sheetBox(
+        scene,
+        `work ${name}`,
+        t('map.federation.workOf', { name }),
+        'work',
+        QUIET,
+        replicasBox(scene, inWork),
+      ),
+      works[i],
+    );
+}
+
+/** Each record is made from those on its left. */
+function drawSources(scene: Scene, places: Places): void {
+  const { sketch, policy } = scene;
+  const draw = (id: string, stage: FederationStage, from: Rect, to: Rect, { y }: Point) =>
+    sketch.wire(id, [point(rightOf(from), y), point(to.x, y)], {
+      colour: isStageLit(scene, stage) ? SOFT : DIM_LINE,
+      hasArrow: true,
+    });
+  for (const [i, from] of [places.template, ...(policy ? [places.policy] : [])].entries())
+    draw(`source ${i}`, 'divide', from, places.binding, centreOf(from));
+  for (const [i, to] of places.works.slice(0, isFolded(scene) ? 1 : undefined).entries())
+    draw(`share ${i}`, 'work', places.binding, to, centreOf(to));
+}
+
+function stackOf({ x, y, width, height }: Rect, count: number): readonly Rect[] {
+  const pitch = (height + GAP) / count;
+  return Array.from({ length: count }, (_, i) => rect(x, y + i * pitch, width, pitch - GAP));
+}
+
+/** It leaves room for a line on its left. */
+const indented = (area: Rect): Rect => ({ ...area, x: area.x + GUTTER, width: area.width - GUTTER });
+
+function placesIn(area: Rect, scene: Scene): Places {
+  const [{ isNarrow }, { members }] = [scene.sketch, scene];
+  const [inputs = area, binding = area, works = area] = isNarrow ? stackOf(area, 3) : rowOf(area, 3, 56);
+  const split = (whole: Rect, count: number) => (isNarrow ? rowOf(whole, count, 8) : stackOf(whole, count));
+  const [template = area, policy = area] = split(isNarrow ? inputs : indented(inputs), 2);
+  const beside = isNarrow ? indented(works) : works;
+  return {
+    template,
+    policy,
+    binding,
+    works: isFolded(scene) ? rowOf(works, members.length, 6) : split(beside, members.length),
+  };
+}
+
+function drawStore(scene: Scene, area: Rect): Places {
   const { sketch, t } = scene;
-  const head = sketch.isNarrow ? 26 : 30;
+  const [head, inset] = sketch.isNarrow ? [26, 6] : [30, 12];
   // On a wide canvas, the name is a tab beside Karmada's title.
   const [left, top] = sketch.isNarrow ? [0, 0] : [area.width / 3, head - 2];
   const body = rect(area.x, area.y + top, area.width, area.height - top);
@@ -122,11 +210,14 @@ function drawStore(scene: Scene, area: Rect): readonly [Rect, Rect, Rect] {
     ),
     rect(area.x + left, area.y, area.width - 2 * left, head),
   );
-  const pitch = (area.height - head - 6) / 3;
-  const rowAt = (i: number) => rect(area.x + 8, area.y + head + 6 + i * pitch, area.width - 16, pitch - 6);
-  const rows = [rowAt(0), rowAt(1), rowAt(2)] as const;
-  drawRecords(scene, rows);
-  return rows;
+  const places = placesIn(
+    rect(area.x + inset + 2, area.y + head + 8, area.width - 2 * inset - 4, area.height - head - 8 - inset),
+    scene,
+  );
+  drawHalf(scene, !isStageLit(scene, 'template'), () => drawInputs(scene, places));
+  for (const draw of isFolded(scene) ? [drawFolded] : [drawBinding, drawWorks]) draw(scene, places);
+  if (!sketch.isNarrow) drawSources(scene, places);
+  return places;
 }
 
 function drawNumber(scene: Scene, stage: FederationStage, { x, y }: Rect): void {
@@ -134,56 +225,99 @@ function drawNumber(scene: Scene, stage: FederationStage, { x, y }: Rect): void 
   if (box) scene.sketch.label(`number ${stage}`, box, point(x - (scene.sketch.isNarrow ? 3 : 0), y));
 }
 
-function drawWriter(scene: Scene, stage: 'divide' | 'work', area: Rect): void {
-  const { sketch, reached, t } = scene;
-  const [name, symbol] =
-    stage === 'divide'
-      ? (['karmada-scheduler', 'scheduler'] as const)
-      : (['karmada-controller-manager', 'controllers'] as const);
-  const own = { id: name, name, isLit: reached.includes(stage), width: area.width };
+const WRITERS = {
+  template: ['kubectl', 'client'],
+  divide: ['karmada-scheduler', 'scheduler'],
+  work: ['karmada-controller-manager', 'controllers'],
+} as const;
+
+/** A client of Karmada's API, with its lines to the records that it writes. */
+function drawWriter(
+  scene: Scene,
+  stage: keyof typeof WRITERS,
+  area: Rect,
+  ...ways: readonly (readonly Point[])[]
+): void {
+  const [{ sketch, t }, [name, symbol]] = [scene, WRITERS[stage]];
+  const own = { id: name, name, isLit: isStageLit(scene, stage), width: area.width };
+  const action = band(t(`map.federation.${stage}`), 230, PATH_COLOUR, false);
   sketch.fill(
-    sketch.isNarrow
-      ? programBox({ ...own, size: 13 })
-      : programBox({ ...own, symbol, size: 16 }, band(t(`map.federation.${stage}`), 230, PATH_COLOUR, false)),
+    sketch.isNarrow ? programBox({ ...own, size: 13 }) : programBox({ ...own, symbol, size: 17 }, action),
     area,
   );
-  drawNumber(scene, stage, area);
+  // kubectl's lines leave at its left end.
+  drawNumber(scene, stage, {
+    ...area,
+    x: stage === 'template' ? rightOf(area) : area.x - (sketch.isNarrow ? 0 : 6),
+  });
+  for (const [i, way] of ways.entries())
+    drawWire(scene, `writes ${stage} ${i}`, stage, [point(way[0]?.x ?? 0, area.y), ...way]);
 }
 
-/** Returns the place of karmada-controller-manager, which calls the members. */
-export function drawKarmada(scene: Scene, zone: Rect): Rect {
-  const { sketch, t } = scene;
-  const { isNarrow } = sketch;
-  sketch.paint('karmada zone', surface(ZONE, { radius: 17 }), zone);
-  const title = row({ gap: 6 }, numberBox(scene, 'join'), bold('Karmada', isNarrow ? 16 : 20));
-  const role = word(t('map.federation.role'), isNarrow ? 13 : 15, SOFT);
-  sketch.place(
-    'karmada name',
-    row({ gap: 8 }, title, role, SPACER),
-    point(zone.x + (isNarrow ? 12 : 28), zone.y + 4),
-    [0, 0],
+const footOf = (area: Rect): readonly Point[] => [point(centreOf(area).x, bottomOf(area))];
+
+/** It comes up left of the record. */
+function sideOf(area: Rect): readonly Point[] {
+  const { y } = centreOf(area);
+  return [point(area.x - GUTTER + 2, y), point(area.x, y)];
+}
+
+/** At the first stop, Karmada is only a client of its members. */
+function drawClosed({ sketch, t }: Scene, zone: Rect): Rect {
+  const [width, size] = sketch.isNarrow ? [zone.width - 40, 16] : [520, 20];
+  const box = centred(
+    {
+      id: 'karmada closed',
+      gap: 6,
+      paint: surface(PAPER, { radius: 17, stroke: PATH_COLOUR, strokeWidth: 2.5 }),
+    },
+    icon('system', size * 2, PATH_COLOUR),
+    bold('Karmada', size * 1.6),
+    word(t('map.federation.purpose'), size, SOFT),
   );
-  const store = isNarrow
-    ? rect(zone.x + 6, zone.y + 28, zone.width - 12, zone.height - 84)
-    : rect(zone.x + 6, zone.y + 5, zone.width - 12, zone.height - 62);
-  const [inputs] = drawStore(scene, store);
-  drawNumber(scene, 'template', inputs);
-  const [scheduler, manager] = isNarrow
-    ? [
-        rect(store.x + 4, bottomOf(store) + 20, 140, 30),
-        rect(store.x + 156, bottomOf(store) + 20, store.width - 156, 30),
-      ]
-    : [
-        rect(centreOf(store).x - 500, bottomOf(store) + 19, 420, 33),
-        rect(centreOf(store).x - 30, bottomOf(store) + 19, 530, 33),
-      ];
-  for (const [stage, from] of [
-    ['divide', scheduler],
-    ['work', manager],
-  ] as const) {
-    const { x } = centreOf(from);
-    drawWriter(scene, stage, from);
-    drawWire(scene, `writes ${stage}`, stage, [point(x, from.y), point(x, bottomOf(store))]);
+  return sketch.fill(box, rect(centreOf(zone).x - width / 2, zone.y + 40, width, zone.height - 64));
+}
+
+function drawTitles(scene: Scene, zone: Rect): void {
+  const { sketch, t, latest, isExample } = scene;
+  const { isNarrow } = sketch;
+  const title = bold('Karmada', isNarrow ? 16 : 20);
+  if (latest !== 'join')
+    sketch.place('karmada name', title, point(zone.x + (isNarrow ? 12 : 18), zone.y + 4), [0, 0]);
+  if (isExample && (!isNarrow || latest === 'join')) {
+    const note = word(t('map.federation.example'), isNarrow ? 13 : 15, SOFT);
+    sketch.place('example', note, point(rightOf(zone) - 16, zone.y + 7), [1, 0]);
   }
+}
+
+/** Returns where the calls to the members start: at karmada-controller-manager, if it is drawn. */
+export function drawKarmada(scene: Scene, zone: Rect): Rect {
+  const { sketch } = scene;
+  const { isNarrow } = sketch;
+  const [top, foot] = [isNarrow ? 28 : 5, isNarrow ? 56 : 61];
+  const store = rect(zone.x + 6, zone.y + top, zone.width - 12, zone.height - top - foot);
+  // kubectl is outside Karmada.
+  const left = isNarrow ? 0 : 268;
+  const ground = surface(ZONE, { radius: 17 });
+  if (scene.latest === 'join') {
+    drawTitles(scene, zone);
+    return drawClosed(scene, zone);
+  }
+  sketch.paint('karmada zone', ground, { ...zone, height: bottomOf(store) + 6 - zone.y });
+  sketch.paint('karmada components', ground, { ...zone, x: zone.x + left, width: zone.width - left });
+  drawTitles(scene, zone);
+  const { template, policy, binding, works } = drawStore(scene, store);
+  if (isNarrow) drawNumber(scene, 'template', template);
+  const [work = binding, y] = [
+    works.at(isFolded(scene) ? Math.floor(works.length / 2) : -1),
+    bottomOf(store) + 20,
+  ];
+  const [scheduler, manager] = isNarrow
+    ? [rect(store.x + 4, y, 140, 30), rect(store.x + 156, y, store.width - 156, 30)]
+    : [rect(centreOf(binding).x - 330, y, 390, 35), rect(rightOf(store) - 514, y, 500, 35)];
+  if (!isNarrow)
+    drawWriter(scene, 'template', rect(store.x + 4, y, 226, 35), sideOf(template), sideOf(policy));
+  drawWriter(scene, 'divide', scheduler, footOf(isNarrow ? { ...binding, width: GUTTER } : binding));
+  drawWriter(scene, 'work', manager, footOf(work));
   return manager;
 }

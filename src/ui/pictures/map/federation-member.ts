@@ -1,8 +1,10 @@
 /** A member cluster: the map in small, with its own Deployment and Pods. */
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
+import type { Surface } from '../../diagram/frame.ts';
 import {
   bottomOf,
   centreOf,
+  clamp,
   type Point,
   point,
   type Rect,
@@ -10,7 +12,7 @@ import {
   rightOf,
   rowOf,
 } from '../../diagram/geometry.ts';
-import { bold, centred, icon, inkOf, surface, word } from '../../shapes/basics.ts';
+import { bold, centred, icon, INK, inkOf, surface, word } from '../../shapes/basics.ts';
 import { nodeShape, nodeTitle } from '../../shapes/things/node.ts';
 import { closedPod, podInk } from '../../shapes/things/pod.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
@@ -23,59 +25,67 @@ import {
   numberBox,
   PATH_COLOUR,
   programBox,
+  replicasBox,
   type Scene,
 } from './federation-parts.ts';
 import type { MemberNode, MemberPose } from './federation-pose.ts';
-import { band, mono, PAPER, PURPOSES, UNBUILT, ZONE } from './look.ts';
+import { DIM_INK, mono, ON_FILL, PAPER, PURPOSES, strong, ZONE } from './look.ts';
 
-const NODES_MAX = 2;
-/** As on the map's folded nodes. */
-const AGENT_ICONS = ['kubelet', 'container', 'proxy'] as const;
+const NODES_MAX = 3;
+const OTHERS_MAX = 2;
 /** Karmada's line comes down here, left of the control plane. */
 const GUTTER = 44;
+const MANAGER_HEIGHT = 44;
 const STORAGE = PURPOSES.storage.colour;
 
-function etcdBox(scene: Scene, { name, deployed }: MemberPose, width: number): Box {
+function etcdBox(scene: Scene, { name, deployed }: MemberPose, { width, height }: Rect): Box {
   const {
     template,
     colour,
     sketch: { isNarrow },
   } = scene;
+  const disk = { kind: 'disk', fill: PAPER, stroke: STORAGE, strokeWidth: 1.25 } as const;
   const record =
     deployed === undefined
-      ? row({ id: `${name} deployment outline`, grow: 1, paint: UNBUILT })
-      : (isNarrow ? column : row)(
+      ? height > 56 &&
+        centred({ grow: 1 }, row({ width: 64, height: Math.min(70, height - 34), paint: disk }))
+      : column(
           {
             id: `${name} deployment`,
             grow: 1,
-            gap: isNarrow ? 0 : 6,
+            gap: isNarrow ? 0 : 4,
             align: 'centre',
             justify: 'centre',
             paint: recordPaint({ colour }),
             ...cueOf(scene, 'propagate'),
           },
-          word(template.kind, isNarrow ? 13 : 15, 'var(--t2)'),
-          mono(
-            `${template.name} ×${deployed}`,
-            isNarrow ? width - 20 : width - 124,
-            isNarrow ? 14 : 17,
-            inkOf(colour),
+          word(template.kind, isNarrow ? 13 : 17, 'var(--t2)'),
+          row(
+            { gap: isNarrow ? 4 : 9 },
+            mono(template.name, width - (isNarrow ? 50 : 100), isNarrow ? 14 : 22, inkOf(colour)),
+            replicasBox(scene, deployed),
           ),
         );
   return column(
     {
       id: `${name} etcd`,
       gap: 1,
-      padding: [4, 6],
+      padding: [3, 6],
+      ...(!record && { justify: 'centre', align: 'centre' }),
       paint: surface(PAPER, { radius: 10, stroke: STORAGE, strokeWidth: 1.8 }),
     },
-    row({ gap: 4 }, icon('etcd', 15, STORAGE), bold('etcd', isNarrow ? 13 : 15)),
+    row({ gap: 4 }, icon('etcd', isNarrow ? 15 : 18, STORAGE), bold('etcd', isNarrow ? 13 : 17)),
     record,
   );
 }
 
 /** More than one Pod is a count. */
-function nodeBox(scene: Scene, member: string, { name, pods }: MemberNode, width: number): Box {
+function nodeBox(
+  scene: Scene,
+  member: string,
+  { name, pods, otherApps }: MemberNode,
+  { width, height }: Rect,
+): Box {
   const {
     template,
     colour,
@@ -88,58 +98,82 @@ function nodeBox(scene: Scene, member: string, { name, pods }: MemberNode, width
     closedPod(
       pods[0].key,
       look,
-      { padding: [isNarrow ? 3 : 2, isNarrow ? 5 : 12], ...cueOf(scene, 'run') },
-      mono(label, isNarrow ? width - 72 : width - 40, isNarrow ? 14 : 17, podInk(look)),
+      {
+        padding: [2, isNarrow ? 5 : 7],
+        height: isNarrow ? 0 : Math.min(56, height - 12),
+        ...cueOf(scene, 'run'),
+      },
+      mono(label, width - (isNarrow ? 76 : 92), isNarrow ? 14 : 20, podInk(look)),
     );
   const own = {
     ...nodeShape(name, { emphasis: 'normal', isSmall: true }),
     id: `${member} ${name}`,
-    padding: 4,
+    padding: [1, 7] as const,
   };
-  const title = nodeTitle(name, isNarrow ? 13 : 15, { hasIcon: !isNarrow });
-  const agents = row({ gap: 9, justify: 'centre' }, ...AGENT_ICONS.map((one) => icon(one, 17, PATH_COLOUR)));
-  return isNarrow ? row(own, title, SPACER, block) : column(own, title, agents, centred({ grow: 1 }, block));
+  const title = nodeTitle(name, isNarrow ? 13 : 15, { hasIcon: false });
+  const others = otherApps
+    .slice(0, OTHERS_MAX)
+    .map((app) =>
+      row(
+        { padding: [1, 3], paint: surface(scene.reached.length > 1 ? DIM_INK : app.colour) },
+        mono(app.name, 26, 13, ON_FILL),
+      ),
+    );
+  return isNarrow
+    ? row(own, title, SPACER, block)
+    : row(own, column({ gap: 3 }, title, row({ gap: 3, height: 20 }, ...others)), SPACER, block);
 }
 
 function drawNodes(scene: Scene, { name, nodes }: MemberPose, area: Rect): readonly Rect[] {
-  const shown = nodes
+  const busiest = nodes
     .toSorted((a, b) => Math.sign(b.pods.length) - Math.sign(a.pods.length))
     .slice(0, NODES_MAX);
-  const pitch = (area.height + 6) / NODES_MAX;
-  return shown.map((node, i) =>
-    scene.sketch.fill(
-      nodeBox(scene, name, node, area.width),
-      rect(area.x, area.y + i * pitch, area.width, pitch - 6),
-    ),
+  const shown = nodes.filter((node) => busiest.includes(node));
+  const pitch = (area.height + 4) / shown.length;
+  return shown.map((node, i) => {
+    const place = rect(area.x, area.y + i * pitch, area.width, pitch - 4);
+    return scene.sketch.fill(nodeBox(scene, name, node, place), place);
+  });
+}
+
+function managerBox(
+  scene: Scene,
+  { name }: MemberPose,
+  kind: 'controllers' | 'scheduler',
+  { width }: Rect,
+): Box {
+  const [{ t }, isLit] = [scene, scene.reached.includes('run')];
+  const box = programBox({
+    id: `${name} ${kind}`,
+    name: t(`map.federation.${kind}`),
+    isLit,
+    width,
+    size: 14,
+  });
+  if (!isLit) return box;
+  return centred(
+    { id: box.id ?? '', paint: box.paint as Surface },
+    strong(t(`map.federation.${kind}`), width - 8, 15, INK),
+    strong(t(`map.federation.${kind}.action`), width - 6, 15, PATH_COLOUR),
   );
 }
 
 function drawWide(scene: Scene, member: MemberPose, zone: Rect): readonly Point[] {
-  const [{ sketch, reached, t }, { name }] = [scene, member];
+  const [{ sketch }, { name }] = [scene, member];
   const [x, top, bottom] = [zone.x + GUTTER, zone.y + 34, bottomOf(zone) - 8];
-  const width = (zone.width - GUTTER) * 0.58;
-  const gap = Math.min(24, (bottom - top - 126) / 2);
-  const managers = rect(x, bottom - 30, width, 30);
-  const hub = rect(x, managers.y - gap - 34, width, 34);
+  const width = (zone.width - GUTTER) * 0.55;
+  const [gap, height] = [clamp((bottom - top - 130) * 0.24, 14, 40), clamp((bottom - top) * 0.15, 24, 44)];
+  const managers = rect(x, bottom - MANAGER_HEIGHT, width, MANAGER_HEIGHT);
+  const hub = rect(x, managers.y - gap - height - 4, width, height + 4);
   const etcd = rect(x, top, width, hub.y - gap - top);
-  sketch.fill(etcdBox(scene, member, width), etcd);
+  sketch.fill(etcdBox(scene, member, etcd), etcd);
   sketch.fill(hubBox(`${name} hub`, hubName('kube-apiserver', width - 12, 17)), hub);
   const { x: middle, y } = centreOf(hub);
   drawWire(scene, `${name} stores`, 'propagate', [point(middle, hub.y), point(middle, bottomOf(etcd))], {
     span: FOLLOW_UP,
   });
   for (const [i, area] of rowOf(managers, 2, 6).entries()) {
-    const own = t(i === 0 ? 'map.federation.controllers' : 'map.federation.scheduler');
-    sketch.fill(
-      programBox({
-        id: `${name} manager ${i}`,
-        name: own,
-        isLit: reached.includes('run'),
-        width: area.width,
-        size: 14,
-      }),
-      area,
-    );
+    sketch.fill(managerBox(scene, member, i === 0 ? 'controllers' : 'scheduler', area), area);
     drawWire(scene, `${name} writes ${i}`, 'run', [
       point(centreOf(area).x, area.y),
       point(centreOf(area).x, bottomOf(hub)),
@@ -166,14 +200,14 @@ function drawWide(scene: Scene, member: MemberPose, zone: Rect): readonly Point[
 function drawNarrow(scene: Scene, member: MemberPose, zone: Rect): readonly Point[] {
   const [{ sketch }, { name }] = [scene, member];
   const hub = rect(zone.x + 4, zone.y + 28, zone.width - 8, 28);
-  const etcd = { ...hub, y: bottomOf(hub) + 16, height: 66 };
+  const etcd = { ...hub, y: bottomOf(hub) + 16, height: 62 };
   sketch.fill(hubBox(`${name} hub`, hubName('kube-apiserver', hub.width - 6, 13)), hub);
-  sketch.fill(etcdBox(scene, member, hub.width), etcd);
+  sketch.fill(etcdBox(scene, member, etcd), etcd);
   const { x } = centreOf(hub);
   drawWire(scene, `${name} stores`, 'propagate', [point(x, bottomOf(hub)), point(x, etcd.y)], {
     span: FOLLOW_UP,
   });
-  drawNodes(scene, member, { ...hub, y: bottomOf(etcd) + 12, height: bottomOf(zone) - bottomOf(etcd) - 18 });
+  drawNodes(scene, member, { ...hub, y: bottomOf(etcd) + 22, height: bottomOf(zone) - bottomOf(etcd) - 26 });
   return [point(rightOf(hub) - 16, hub.y)];
 }
 
@@ -181,13 +215,21 @@ function drawNarrow(scene: Scene, member: MemberPose, zone: Rect): readonly Poin
 export function drawMember(scene: Scene, member: MemberPose, zone: Rect): readonly Point[] {
   const [{ sketch, t }, { name, isOwn }] = [scene, member];
   const { isNarrow } = sketch;
-  const outline = isOwn && { stroke: PATH_COLOUR, strokeWidth: 2 };
-  sketch.paint(`${name} zone`, surface(ZONE, { radius: isNarrow ? 12 : 17, ...outline }), zone);
+  sketch.paint(
+    `${name} zone`,
+    surface(ZONE, {
+      radius: isNarrow ? 12 : 17,
+      stroke: isOwn ? INK : 'var(--line2)',
+      strokeWidth: isOwn ? 2 : 1,
+    }),
+    zone,
+  );
   const title = row(
     { gap: 6 },
     !isNarrow && icon('cluster', 18, 'var(--t2)'),
     bold(name, isNarrow ? 15 : 18),
-    isOwn && !isNarrow && band(t('map.federation.own'), 180, PATH_COLOUR, false),
+    !isNarrow &&
+      word(t(`map.federation.${isOwn ? (scene.isExample ? 'copy' : 'own') : 'member'}`), 15, 'var(--t2)'),
   );
   sketch.place(
     `${name} name`,
@@ -198,9 +240,18 @@ export function drawMember(scene: Scene, member: MemberPose, zone: Rect): readon
   const end = (isNarrow ? drawNarrow : drawWide)(scene, member, zone);
   const number = numberBox(scene, 'run');
   if (number) {
-    const action = !isNarrow && bold(t('map.federation.run'), 15, PATH_COLOUR);
-    const at = isNarrow ? point(rightOf(zone), zone.y + 144) : point(rightOf(zone) - 10, zone.y + 17);
-    sketch.label(`${name} number`, row({ gap: 5, ...cueOf(scene, 'run') }, number, action), at, [1, 0.5]);
+    const at = isNarrow
+      ? point(centreOf(zone).x, zone.y + 145)
+      : point(zone.x + GUTTER / 2, bottomOf(zone) - 8 - MANAGER_HEIGHT / 2);
+    sketch.label(
+      `${name} number`,
+      row(
+        { gap: 3, ...cueOf(scene, 'run') },
+        number,
+        isNarrow && bold(t('map.federation.run'), 13, PATH_COLOUR),
+      ),
+      at,
+    );
   }
   return end;
 }

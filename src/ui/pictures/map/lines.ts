@@ -23,6 +23,8 @@ export const LINES = {
   kubectl: line('kubectl', 'apiserver', 'api', 'api'),
   dashboard: line('dashboard', 'apiserver', 'api', 'api'),
   karmada: line('karmada', 'apiserver', 'api', 'propagate'),
+  /** It is lit with the line of any client outside the cluster. */
+  balance: line('load-balancer', 'apiserver', 'api', 'api'),
   etcd: line('apiserver', 'etcd', 'storage', 'etcd'),
   controllersWatch: line('apiserver', 'controller-manager', 'api', 'watch'),
   write: line('controller-manager', 'apiserver', 'api', 'api'),
@@ -51,6 +53,7 @@ export const LINES = {
   scrapeApi: line('prometheus', 'apiserver', 'metrics', 'scrape', 'lit'),
   scrapePod: line('prometheus', 'front', 'metrics', 'scrape', 'lit'),
   usage: line('metrics-server', 'kubelet', 'metrics', 'usage'),
+  metricsApi: line('apiserver', 'metrics-server', 'metrics', 'usage', 'lit'),
   stdout: line('front', 'runtime', 'logs', 'stdout', 'lit'),
   read: line('runtime', 'filebeat', 'logs', 'read'),
   ship: line('filebeat', 'logstash', 'logs', 'ship'),
@@ -61,6 +64,12 @@ export const LINES = {
 export type LineId = keyof typeof LINES;
 
 export const LINE_IDS = Object.keys(LINES) as readonly LineId[];
+
+/** The program on every node at which a line's branch ends. */
+export const BRANCH_ENDS: Readonly<Record<string, StationId>> = { ship: 'filebeat', usage: 'kubelet' };
+
+/** The clients outside the cluster, which pass the load balancer. */
+export const CLIENT_LINES: readonly string[] = ['kubectl', 'karmada'];
 
 export const lineBetween = (from: StationId, to: StationId): LineId | undefined =>
   LINE_IDS.find((id) => LINES[id].from === from && LINES[id].to === to);

@@ -1,9 +1,9 @@
 /** The map of a cluster as a frame. A light changes colours and adds lines, but moves nothing. */
 import { row } from '../../diagram/box.ts';
 import { type Frame, mix } from '../../diagram/frame.ts';
-import { inflate, point, type Rect, type Size } from '../../diagram/geometry.ts';
+import { bottomOf, centreOf, inflate, point, type Rect, type Size } from '../../diagram/geometry.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { bold, icon, QUIET, surface, word } from '../../shapes/basics.ts';
+import { bold, centred, icon, QUIET, surface, word } from '../../shapes/basics.ts';
 import { drawApiserver, drawEtcd } from './control-plane.ts';
 import { drawCorner, needsPanel } from './corner.ts';
 import { PAPER, PURPOSES, UNBUILT, ZONE } from './look.ts';
@@ -26,7 +26,7 @@ export const POINTED_ID = 'pointed';
 export const CORNER_ID = 'corner';
 
 const WIDE_MIN = 700;
-/** The load balancer lies on kube-apiserver's edge, so it is painted after it. */
+/** On a phone, the load balancer lies on kube-apiserver's edge, so it is painted after it. */
 const LAST: StationId = 'load-balancer';
 
 function drawHeading({ text, at, side, group }: Heading, painter: Painter): void {
@@ -45,16 +45,6 @@ function drawHeading({ text, at, side, group }: Heading, painter: Painter): void
       0,
     );
   }
-  if (text === 'balancer') {
-    if (!painter.isDrawn('load-balancer') || painter.lightOn('load-balancer').isDim) return;
-    const { colour } = PURPOSES.api;
-    const tag = row(
-      { id, gap: 2, padding: [0, 4], paint: surface(PAPER, { radius: 11, stroke: 'var(--line3)' }) },
-      icon('balancer', 14, colour),
-      bold(painter.say(text), 13, colour),
-    );
-    return painter.label(tag, at, SHARES[side]);
-  }
   const hasAddOns = pose.nodes.some(({ addOns }) => addOns.length > 0) && painter.isBuilt('dashboard');
   if (text === 'addOns' && (pose.light !== undefined || !hasAddOns)) return;
   const content = text === 'plane' ? pose.planeTitle : painter.say(text);
@@ -71,7 +61,7 @@ function drawStations(painter: Painter): void {
     if (station === undefined || painter.isCovered(plan.stations[id])) continue;
     const site = siteOf(painter, id, station);
     if (!painter.isBuilt(id)) {
-      if (!id.endsWith(LAST)) painter.put(row({ id: `${id} outline`, paint: UNBUILT }), site.area);
+      if (id !== 'cloud-load-balancer') painter.put(row({ id: `${id} outline`, paint: UNBUILT }), site.area);
       continue;
     }
     if (id === pose.subject) {
@@ -82,6 +72,22 @@ function drawStations(painter: Painter): void {
   }
 }
 
+/** When the tour adds Karmada, it also calls clusters that are not on the map. */
+function drawOtherClusters(painter: Painter): void {
+  const [{ pose, plan }, { colour }] = [painter, PURPOSES.api];
+  if (pose.built === undefined || pose.subject !== 'karmada' || plan.otherClusters === undefined) return;
+  const [area, { x }] = [plan.otherClusters, centreOf(plan.otherClusters)];
+  const globe = icon('cluster', 17, colour);
+  const names = painter
+    .say('otherClusters')
+    .split(' ')
+    .map((part) => bold(part, 13));
+  const paint = surface(PAPER, { radius: 10, stroke: colour, strokeWidth: 2 });
+  painter.put(centred({ id: 'other clusters', paint }, row({ gap: 4 }, globe, globe), ...names), area);
+  const points = [point(x, plan.stations.karmada.y), point(x, bottomOf(area))];
+  painter.wires.push({ id: 'to other clusters', points, colour, width: 4, hasArrow: true, isDashed: true });
+}
+
 function paint(pose: MapPose, plan: Plan, t: Translate, room?: Rect): Painter {
   const painter = new Painter(pose, plan, t, room);
   for (const [i, zone] of plan.zones.entries())
@@ -90,6 +96,7 @@ function paint(pose: MapPose, plan: Plan, t: Translate, room?: Rect): Painter {
   const foldedCount = drawNodes(painter);
   drawStations(painter);
   drawLines(painter, foldedCount);
+  drawOtherClusters(painter);
   drawCorner(painter);
   drawNumbers(painter);
   return painter;

@@ -65,6 +65,9 @@ export interface MapNode {
   readonly name: string;
   readonly target: Target;
   readonly note: Note | undefined;
+  /** What is left of its grace period, while its kubelet is silent. */
+  readonly graceShare?: number | undefined;
+  readonly podCount: number;
   readonly agents: readonly Chip[];
   readonly addOns: readonly Chip[];
   /** One for each app. On the open node, only those without a slot. */
@@ -116,22 +119,23 @@ export interface Series {
 }
 
 export interface Field {
+  /** It is shown as it is, unless it has the text `map.field.<name>`. */
   readonly name: string;
   readonly value: string;
   readonly colour?: string | undefined;
-  /** A target that is scraped through its Service IP. */
-  readonly isService?: boolean | undefined;
   /** The latest stop has added it. */
   readonly isNew?: boolean | undefined;
 }
 
-/** Named values, such as a log line with what each stage has added to it. */
+/** Named values, such as those that a stage adds to a log line. */
 export interface Listing {
   readonly kind: 'listing';
   /** Its text is `map.listing.<title>`. */
   readonly title: string;
   readonly params?: Readonly<Record<string, string | number>>;
   readonly icon: IconName;
+  readonly text?: string | undefined;
+  /** There is room for three, or for two below a text. */
   readonly fields: readonly Field[];
 }
 
@@ -142,6 +146,10 @@ export interface Light {
   readonly stops: Readonly<Record<string, Stop>>;
   readonly lines: readonly LitLine[];
   readonly cargo?: 'record' | 'packet' | undefined;
+  /** A line that every node has is lit to the folded nodes too. */
+  readonly hasBranches?: boolean | undefined;
+  /** It says how many lines are left out. */
+  readonly remark?: string | undefined;
 }
 
 export interface MapPose {

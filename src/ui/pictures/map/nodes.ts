@@ -1,9 +1,10 @@
 /** The open node, and the folded ones below it. */
 import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { mix } from '../../diagram/frame.ts';
-import { point, type Rect, rightOf } from '../../diagram/geometry.ts';
+import { bottomOf, type Point, point, type Rect, rightOf } from '../../diagram/geometry.ts';
 import { centred, icon, INK, noteBox, QUIET, surface, TONES } from '../../shapes/basics.ts';
 import { nodeShape } from '../../shapes/things/node.ts';
+import { BRANCH_ENDS } from './lines.ts';
 import {
   band,
   DIM_FILL,
@@ -22,6 +23,7 @@ import type { Chip, MapNode } from './map-pose.ts';
 import type { Painter } from './painter.ts';
 
 const GAP = 3;
+const BRANCH_GAP = 14;
 const ADD_ON_SIDE = 22;
 /** The lines to the kubelet pass just right of the open node's name. */
 const NAME_WIDTH_MAX = 62;
@@ -50,12 +52,13 @@ function agentBox({ target, icon: name = 'program', isDown }: Chip, painter: Pai
   );
 }
 
-function addOnBox({ target, purpose = 'system', isDown }: Chip, painter: Painter): Box {
+function addOnBox({ target, purpose = 'system', icon: symbol, isDown }: Chip, painter: Painter): Box {
   const own = painter.lightOnChip(target);
   const { isLit } = own;
   const look = PURPOSES[purpose];
   const resting = own.isDim ? mix(PAPER, look.fill, 0.45) : look.fill;
-  const fill = isDown ? TONES.bad : isLit ? look.colour : resting;
+  const lit = painter.pose.light?.cargo ? painter.colour : look.colour;
+  const fill = isDown ? TONES.bad : isLit ? lit : resting;
   const ink = isDown || isLit ? ON_FILL : own.isDim ? 'var(--line3)' : look.colour;
   return centred(
     {
@@ -65,7 +68,7 @@ function addOnBox({ target, purpose = 'system', isDown }: Chip, painter: Painter
       height: ADD_ON_SIDE,
       paint: surface(fill, { radius: 5 }),
     },
-    icon(isDown ? 'cross' : look.icon, 14, ink),
+    icon(isDown ? 'cross' : (symbol ?? look.icon), 14, ink),
   );
 }
 
@@ -88,19 +91,15 @@ function appBox(
 }
 
 /** As many boxes as fit a width, and a count of the others. */
-function fitting(boxes: readonly Box[], width: number): Box {
+function fitting(boxes: readonly Box[], width: number, total = boxes.length): Box {
   const rowOf = (count: number) =>
-    row(
-      { gap: GAP },
-      ...boxes.slice(0, count),
-      count < boxes.length && plain(`+${boxes.length - count}`, 40, QUIET, 13),
-    );
+    row({ gap: GAP }, ...boxes.slice(0, count), count < total && plain(`+${total - count}`, 40, QUIET, 13));
   let count = Math.min(boxes.length, Math.floor(width / 14));
   while (count > 0 && rowOf(count).width > width) count -= 1;
   return rowOf(count);
 }
 
-function drawNote({ name, note, target }: MapNode, area: Rect, painter: Painter): void {
+function drawNote({ name, note, target, graceShare }: MapNode, area: Rect, painter: Painter): void {
   const { action, cue } = painter.lightOn(target.id);
   if (note === undefined && action !== undefined) {
     const mark = { ...band(action, 160, painter.colour, false), id: `${name} mark`, ...(cue && { cue }) };
@@ -108,11 +107,45 @@ function drawNote({ name, note, target }: MapNode, area: Rect, painter: Painter)
   }
   if (note === undefined) return;
   const { isCompact } = painter.plan;
-  const text = isCompact ? (note.text.split(' · ')[0] ?? '') : note.text;
-  const box = { ...noteBox({ ...note, text }, 13, isCompact ? 16 : 56), id: `${name} note` };
-  // A long note starts right of the line from the runtime to Filebeat.
-  const least = isCompact ? 0 : rightOf(painter.plan.stations.runtime) - 10;
-  painter.label(box, point(Math.max(least, rightOf(area) - 10 - box.width), area.y - 2), 0);
+  const parts = note.text.split(' · ');
+  // The stopped component's own station says so, which leaves the node's status.
+  const isTold = Object.values(painter.pose.stations).some(({ fault }) => fault !== undefined);
+  const text = isCompact ? (parts[0] ?? '') : parts.slice(isTold && parts.length > 1 ? 1 : 0).join(' · ');
+  const box = { ...noteBox({ ...note, text }, 13, isCompact ? 16 : 40), id: `${name} note` };
+  if (isCompact) painter.label(box, point(rightOf(area) - 10, area.y - 2), 1);
+  else
+    painter.label(row({ id: `${name} status`, gap: 6 }, box, graceBar(graceShare)), belowKubelet(painter), 0);
+}
+
+const GRACE_BAR = { width: 70, height: 10 };
+
+/** What is left of the time until the node becomes NotReady. */
+const graceBar = (share: number | undefined): Child =>
+  share !== undefined &&
+  row(
+    { ...GRACE_BAR, paint: surface(DIM_LINE, { radius: 5 }) },
+    row({
+      ...GRACE_BAR,
+      width: Math.max(4, GRACE_BAR.width * share),
+      paint: surface(TONES.bad, { radius: 5 }),
+    }),
+  );
+
+/** No line runs there. */
+function belowKubelet({ plan: { stations } }: Painter): Point {
+  const { kubelet, 'kube-proxy': proxy } = stations;
+  return point(kubelet.x, (bottomOf(kubelet) + proxy.y) / 2);
+}
+
+/** A Pod that a fault keeps from starting. */
+function waitingBox({ title, target, colour = QUIET }: Chip, width: number): Box {
+  const paint = surface(PAPER, { stroke: colour, strokeWidth: 2, isDashed: true });
+  const status = strong('Pending', 56, 13, 'var(--st-pending)');
+  return row(
+    { id: `chip ${target.id}`, target, gap: 3, height: 26, padding: [0, 4], paint },
+    mono(title, Math.max(24, width - status.width - 11), 13, INK),
+    status,
+  );
 }
 
 function drawOpenNode(node: MapNode, painter: Painter): void {
@@ -123,19 +156,32 @@ function drawOpenNode(node: MapNode, painter: Painter): void {
   );
   painter.put(column(shapeOf(node, painter), title), openNode);
   drawNote(node, openNode, painter);
-  if (tray === undefined || !painter.isBuilt('front') || painter.isCovered(tray)) return;
+  if (tray && painter.isBuilt('front') && !painter.isCovered(tray)) drawTray(node, tray, painter);
+}
+
+/** Its heading has the Pods that have no slot. In the tour, it names the add-on that a step adds. */
+function drawTray(node: MapNode, tray: Rect, painter: Painter): void {
   const isDim = painter.lightOn('front').isDim && painter.lightOn('back').isDim;
-  const heading = painter.say('pods');
-  const name = isDim ? plain(heading, 58, DIM_INK, 15) : strong(heading, 58, 16, INK);
   const addOns = addOnsOf(node, painter);
+  const heading = painter.pose.built ? painter.say('podsAlone') : painter.t('map.pods', { n: node.podCount });
+  const waiting = painter.pose.waiting?.length ? node.apps.find(({ isDashed }) => isDashed) : undefined;
+  const name = isDim ? plain(heading, 56, DIM_INK, 15) : strong(heading, 56, 15, INK);
+  const room = tray.width - name.width - 14;
   const litCount = node.addOns.filter(({ target }) => painter.lightOnChip(target).isLit).length;
   const apps = node.apps.toSorted((a, b) => Number(b.isDashed === true) - Number(a.isDashed === true));
   const others = addOns.toSpliced(litCount, 0, ...apps.map((chip) => appBox(chip, painter, true)));
+  const added = node.addOns.find(({ station }) => station !== undefined && station === painter.pose.subject);
+  const head =
+    added && painter.pose.built
+      ? [strong(painter.say('podsAlone'), 34, 14, INK), SPACER, featuredBox(added, painter)]
+      : [
+          name,
+          SPACER,
+          waiting ? waitingBox(waiting, room) : fitting(others, room - 3, node.addOns.length + apps.length),
+        ];
+  const paint = surface('var(--map-well)', { radius: 11, stroke: DIM_LINE, strokeWidth: 1 });
   painter.put(
-    column(
-      { id: 'tray', paint: surface('var(--map-well)', { radius: 11 }) },
-      row({ height: 34, padding: [0, 7] }, name, SPACER, fitting(others, tray.width - name.width - 18)),
-    ),
+    column({ id: 'tray', paint }, row({ height: 36, padding: [0, waiting ? 5 : 7] }, ...head)),
     tray,
   );
 }
@@ -149,12 +195,57 @@ const addOnsOf = ({ addOns }: MapNode, painter: Painter): readonly Box[] =>
     )
     .map((chip) => addOnBox(chip, painter));
 
+/** The program that a step is about on a folded node: the end of a lit branch, or the add-on that the tour adds. */
+function featuredOn(
+  { agents, addOns }: MapNode,
+  { pose: { light, subject, built }, plan }: Painter,
+): Chip | undefined {
+  if (!(light?.hasBranches || built) || plan.isCompact) return undefined;
+  const [end] = light?.hasBranches ? light.lines.flatMap(({ id }) => BRANCH_ENDS[id] ?? []) : [];
+  const chip = end
+    ? [...agents, ...addOns].find(({ station }) => station === end)
+    : addOns.find(({ station }) => station !== undefined && station === subject);
+  return chip?.isDown ? undefined : chip;
+}
+
+/** An add-on is a solid block, like any Pod. A component is outlined. */
+function featuredBox({ target, station, purpose, icon: symbol = 'program' }: Chip, painter: Painter): Box {
+  const [{ colour }, title] = [
+    painter,
+    station === 'ingress'
+      ? painter.say('controller')
+      : ((station && painter.pose.stations[station]?.title) ?? ''),
+  ];
+  const own = { id: `chip ${target.id}`, target, gap: 4, height: 27, padding: [0, 5] } as const;
+  return purpose === undefined
+    ? row(
+        { ...own, paint: surface(PAPER, { radius: 7, stroke: colour, strokeWidth: 2 }) },
+        icon(symbol, 16, colour),
+        strong(title, 110, 14, INK),
+      )
+    : row({ ...own, paint: surface(colour) }, strong(title, 99, 14, ON_FILL));
+}
+
+/** The featured program has its name. An add-on is the last of the Pods, where a branch leaves the node. */
+function withFeatured(node: MapNode, width: number, painter: Painter): readonly Child[] {
+  const chip = featuredOn(node, painter);
+  if (chip === undefined) return contentsOf(node, width, painter);
+  const [box, without] = [
+    featuredBox(chip, painter),
+    (chips: readonly Chip[]) => chips.filter((one) => one !== chip),
+  ];
+  const rest = { ...node, agents: without(node.agents), addOns: without(node.addOns) };
+  if (chip.purpose !== undefined) return [...contentsOf(rest, width - box.width - 7, painter), box];
+  // The components keep their places. The branch comes down before the first.
+  return [row({ width: BRANCH_GAP }), box, ...contentsOf(rest, width - box.width - BRANCH_GAP - 14, painter)];
+}
+
 function contentsOf(node: MapNode, width: number, painter: Painter): readonly Child[] {
   const apps = painter.isBuilt('front') ? node.apps.map((chip) => appBox(chip, painter)) : [];
   if (painter.plan.isCompact) return [SPACER, fitting(apps, width)];
   const agents = node.agents.filter(({ station }) => station === undefined || painter.isBuilt(station));
   const own = row({ gap: GAP }, ...agents.map((chip) => agentBox(chip, painter)));
-  const pods = fitting(apps, (width - own.width) * (node.addOns.length > 2 ? 0.55 : 0.75));
+  const pods = fitting(apps, width - own.width - (node.addOns.length > 0 ? 46 : 14));
   return [own, fitting(addOnsOf(node, painter), width - own.width - pods.width - 24), SPACER, pods];
 }
 
@@ -181,7 +272,7 @@ function drawFoldedNode(node: MapNode, area: Rect, painter: Painter): void {
               width - note.width - 14,
             ),
           ]
-        : [note, ...contentsOf(node, width - (note?.width ?? 0), painter)]),
+        : [note, ...withFeatured(node, width - (note?.width ?? 0), painter)]),
     ),
     area,
   );
@@ -208,13 +299,14 @@ export function drawNodes(painter: Painter): number {
       openNode,
       ...foldedNodes.slice(0, others.length).map(({ rect }) => rect),
     ].entries())
-      painter.put(
-        column(
-          { id: `node outline ${i}`, padding: [4, 10], paint: UNBUILT },
-          plain(nodes[i]?.name ?? '', 100, DIM_INK),
-        ),
-        area,
-      );
+      if (!painter.isCovered(area))
+        painter.put(
+          column(
+            { id: `node outline ${i}`, padding: [4, 10], paint: UNBUILT },
+            plain(nodes[i]?.name ?? '', 100, DIM_INK),
+          ),
+          area,
+        );
     return 0;
   }
   if (!isCompact || !painter.isCovered({ ...openNode, height: 30 })) drawOpenNode(open, painter);

@@ -1,5 +1,5 @@
 /** Numbers the stops of a path. Each number takes a corner of its station that covers no text and no line. */
-import { encloses, type Point, point, type Rect, rect, rectAround } from '../../diagram/geometry.ts';
+import { encloses, type Point, point, type Rect, rect, rectAround, rightOf } from '../../diagram/geometry.ts';
 import { cheapest, countHits, segmentsOf } from '../../diagram/wiring.ts';
 import { cornerAreaOf } from './corner.ts';
 import { badge } from './look.ts';
@@ -52,9 +52,10 @@ export function drawNumbers(painter: Painter): void {
       ...[...items.filter(({ paint }) => paint?.kind === 'text'), ...labels].map((item) => item.rect),
       ...wires.flatMap(({ points }) => segmentsOf(points)),
     ];
-    // On a phone, a panel's edge touches the stations above it.
-    const isInside = id === 'corner' && plan.isCompact;
-    const at = cheapest(isInside ? [point(area.x + 18, area.y + 40)] : placesOn(id, area), (centre) => {
+    // The corner's edges touch the stations above it, and the canvas's edge.
+    const places =
+      id === 'corner' ? [point(rightOf(area) - 18, area.y + (plan.isCompact ? 15 : 4))] : placesOn(id, area);
+    const at = cheapest(places, (centre) => {
       const covered = rectAround(centre, box.width, box.height);
       return countHits([covered], obstacles) + (encloses(whole, covered) ? 0 : Infinity);
     });

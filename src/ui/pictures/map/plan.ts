@@ -27,15 +27,25 @@ export interface Plan {
   readonly tray: Rect | undefined;
   /** The kernel's table of rules. */
   readonly rules: Rect | undefined;
-  readonly foldedNodes: readonly { readonly rect: Rect; readonly watch: readonly Point[] }[];
+  readonly foldedNodes: readonly {
+    readonly rect: Rect;
+    readonly watch: readonly Point[];
+    /** Its own ends of the lines that every node has. */
+    readonly branches?: Partial<Readonly<Record<LineId, readonly Point[]>>>;
+  }[];
   readonly paths: Readonly<Record<LineId, readonly Point[]>>;
   /** Beside the lines of a user's request, in the opposite direction. */
   readonly responses: Partial<Readonly<Record<LineId, readonly Point[]>>>;
   readonly words: Partial<Readonly<Record<LineId, readonly Word[]>>>;
+  readonly responseWord?: Word;
+  readonly remarkAt?: Point;
+  /** Above Karmada. */
+  readonly otherClusters?: Rect;
+  readonly branchWords: Partial<Readonly<Record<LineId, Word>>>;
   /** Where the watches to the nodes part. */
   readonly fork: Point | undefined;
   readonly corner: Rect;
-  /** The places for what is too large for the corner, best first. */
+  /** The other places for the corner's contents, best first. */
   readonly panels: readonly Rect[];
   /** The places for the subject's card, best first. */
   readonly cards: readonly Rect[];

@@ -66,11 +66,12 @@ function nameLines({ id, title }: Site, isCompact: boolean): readonly string[] {
 }
 
 function nameOf(site: Site, { plan }: Painter, colour: string, size = 16): readonly Box[] {
-  const width = site.area.width - 8;
+  const width = site.area.width - (plan.isCompact ? 8 : 13);
+  const compact = site.id === 'load-balancer' ? 13 : 14;
   return nameLines(site, plan.isCompact).map((line) =>
     site.isDim
-      ? plain(line, width, DIM_INK, plan.isCompact ? 14 : 16)
-      : strong(line, width, plan.isCompact ? 14 : size, colour),
+      ? plain(line, width, DIM_INK, plan.isCompact ? compact : 16)
+      : strong(line, width, plan.isCompact ? compact : size, colour),
   );
 }
 
@@ -88,6 +89,11 @@ export const COMPONENT_ICONS: Partial<Readonly<Record<StationId, IconName>>> = {
   runtime: 'container',
   'kube-proxy': 'proxy',
   kibana: 'search',
+  coredns: 'dns',
+  ingress: 'balancer',
+  'metrics-server': 'gauge',
+  logstash: 'filter',
+  elasticsearch: 'etcd',
   'load-balancer': 'balancer',
   'cloud-load-balancer': 'balancer',
   users: 'users',
@@ -125,8 +131,7 @@ export const tagBox = (content: string, width: number): Box =>
 function addOnBox(site: Site, painter: Painter, purpose: Purpose): Box {
   const { isDim, isLit, action, role, tag, area, fault } = site;
   const look = PURPOSES[purpose];
-  const colour =
-    fault === undefined && action !== undefined && site.accent !== TONES.bad ? look.colour : site.accent;
+  const colour = fault === undefined && site.accent !== TONES.bad ? look.colour : site.accent;
   // One that is only a neighbour of the subject keeps its resting look.
   const isFilled = isLit && (action !== undefined || painter.pose.subject === site.id);
   const filling = action === undefined ? look.colour : colour;
@@ -143,6 +148,17 @@ function addOnBox(site: Site, painter: Painter, purpose: Purpose): Box {
   );
 }
 
+/** An add-on that another purpose's layer only calls looks like the components that it calls. */
+const isVisited = ({ isLit, fault }: Site, { pose: { light } }: Painter, purpose: Purpose): boolean =>
+  isLit && !fault && light?.cargo !== undefined && light.colour !== PURPOSES[purpose].colour;
+
+const visitedBox = (site: Site, painter: Painter): Box =>
+  centred(
+    optionsOf(site, outlineOf(site)),
+    ...nameOf(site, painter, INK),
+    !painter.plan.isCompact && footOf(site, site.area.width - 8),
+  );
+
 function podPaint({ colour = QUIET, isDim, isDashed, fault }: Site): Surface {
   if (fault !== undefined) return surface(PAPER, { radius: 8, stroke: TONES.bad, strokeWidth: 2 });
   if (isDashed !== true) return surface(isDim ? mix(ZONE, 'var(--line2)', 0.35) : colour, { radius: 8 });
@@ -158,7 +174,7 @@ function podBox(site: Site, { plan }: Painter): Box {
   const { title, role, isDim, isDashed, fault, area } = site;
   const isHollow = isDashed === true || fault !== undefined;
   const ink = isDim ? QUIET : isHollow ? INK : ON_FILL;
-  const status = fault ?? (isDim ? '' : (site.action ?? role));
+  const status = fault ?? (isDim && !role.startsWith('×') ? '' : (site.action ?? role));
   return centred(
     optionsOf(site, podPaint(site)),
     mono(title, area.width - 6, plan.isCompact ? 15 : 20, ink),
@@ -215,9 +231,10 @@ function drawUsers(site: Site, painter: Painter): void {
 
 function boxOf(site: Site, painter: Painter): Box {
   const purpose = ADD_ON_PURPOSES[site.id];
-  if (purpose !== undefined) return addOnBox(site, painter, purpose);
+  if (purpose !== undefined)
+    return isVisited(site, painter, purpose) ? visitedBox(site, painter) : addOnBox(site, painter, purpose);
   if (site.id === 'front' || site.id === 'back') return podBox(site, painter);
-  if (!site.id.endsWith('load-balancer')) return componentBox(site, painter);
+  if (site.id !== 'cloud-load-balancer') return componentBox(site, painter);
   return centred(optionsOf(site, outlineOf(site)), iconOf(site, 15));
 }
 

@@ -16,6 +16,24 @@ const TRUNK = 502;
 const TOP_WITH_KIBANA = { right: 1278, outsideY: 198 };
 const TOP_WITHOUT_KIBANA = { right: 1190, outsideY: 71 };
 
+/** The API clients' column. With a load balancer, the lines from outside the cluster end there. */
+const CLIENTS = {
+  direct: {
+    tops: { dashboard: 140, kubectl: 314 },
+    kubectl: [128, 354, 168, 354],
+    dashboard: [70, 220, 70, 280, 142, 280, 142, 326, 168, 326],
+    karmada: [70, 490, 70, 446, 142, 446, 142, 382, 168, 382],
+    https: { dashboard: 250, karmada: 469 },
+  },
+  balanced: {
+    tops: { dashboard: 88, kubectl: 182 },
+    kubectl: [70, 262, 70, 314],
+    dashboard: [128, 128, 145, 128, 145, 322, 168, 322],
+    karmada: [70, 490, 70, 394],
+    https: { kubectl: 286, karmada: 446 },
+  },
+} as const;
+
 function sizeOn({ width, height }: Size): Size {
   const reduction = Math.max(1, SIZE_MIN.width / width, SIZE_MIN.height / height);
   return {
@@ -43,7 +61,7 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
   const n = (y: number) => (hasTopRow(pose) ? y : y - TOP_ROW_HEIGHT);
   const hasIngress = pose.stations.ingress !== undefined;
   const [dnsY, usersY] = hasIngress ? [n(380), n(292)] : [n(264), n(408)];
-  const hasBalancer = pose.stations['load-balancer'] !== undefined;
+  const clients = CLIENTS[pose.stations['load-balancer'] ? 'balanced' : 'direct'];
   const top = pose.stations.kibana ? TOP_WITH_KIBANA : TOP_WITHOUT_KIBANA;
   const [rules, usersEdge] = [square(928, n(408), 40), 1238 - 26 / scaleX];
   const [rulesLeft, rulesRight] = [928 - 20 / scaleX, 928 + 20 / scaleX];
@@ -66,7 +84,6 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
       word('nodes', 538, 71, 'right'),
       word('addOns', top.right - 12, 71, 'left'),
       word('outside', 1236, top.outsideY, 'centre'),
-      ...(hasBalancer ? [word('balancer', 157, 418, 'right')] : []),
       group('metrics', 549, 97, { purpose: 'metrics', stations: ['prometheus', 'metrics-server'] }),
       group('logs', 793, 97, { purpose: 'logs', stations: ['filebeat', 'logstash', 'elasticsearch'] }),
       group('traffic', 1067, n(hasIngress ? 241 : 251), {
@@ -75,10 +92,10 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
       }),
     ],
     stations: {
-      dashboard: box(10, 140, 118, 80),
-      kubectl: box(10, 314, 118, 80),
+      dashboard: box(10, clients.tops.dashboard, 118, 80),
+      kubectl: box(10, clients.tops.kubectl, 118, 80),
       karmada: box(10, 490, 118, 80),
-      'load-balancer': box(146, 326, 22, 56),
+      'load-balancer': box(6, 314, 128, 80),
       etcd: box(168, 88, 300, 166),
       apiserver: box(168, 296, 300, 108),
       'controller-manager': box(168, 474, 150, 108),
@@ -94,7 +111,7 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
       filebeat: box(792, 110, 104, 56),
       logstash: box(922, 110, 96, 56),
       elasticsearch: box(1042, 110, 126, 56),
-      kibana: box(1192, 110, 78, 56),
+      kibana: box(1190, 110, 78, 56),
       ingress: box(1066, n(254), 112, 78),
       coredns: box(1066, dnsY, 90, 56),
       'cloud-load-balancer': square(1238, usersY - 54, 28),
@@ -105,24 +122,15 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
     rules,
     foldedNodes: Array.from({ length: hasTopRow(pose) ? 2 : 4 }, (_, i) => {
       const y = n(488) + i * NODE_PITCH;
-      return { rect: box(536, y, 480, 46), watch: watch(y + 23, 536, y + 23) };
+      const ship = path(1016, y + 23, 1031, y + 23, 1031, 198, 970, 198, 970, 166);
+      const branches = { ship, usage: path(700, 166, 700, 232, 687, 232, 687, 466) };
+      return { rect: box(536, y, 480, 46), watch: watch(y + 23, 536, y + 23), branches };
     }),
     paths: {
-      kubectl: path(128, 354, hasBalancer ? 146 : 168, 354),
-      dashboard: path(
-        70,
-        220,
-        70,
-        280,
-        ...(hasBalancer ? [157, 280, 157, 326] : [142, 280, 142, 326, 168, 326]),
-      ),
-      karmada: path(
-        70,
-        490,
-        70,
-        446,
-        ...(hasBalancer ? [152, 446, 152, 382] : [142, 446, 142, 382, 168, 382]),
-      ),
+      kubectl: path(...clients.kubectl),
+      dashboard: path(...clients.dashboard),
+      karmada: path(...clients.karmada),
+      balance: path(134, 354, 168, 354),
       etcd: path(318, 296, 318, 254),
       controllersWatch: path(279, 406, 279, 474),
       write: path(300, 474, 300, 404),
@@ -154,6 +162,7 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
       scrapeApi: path(546, 124, 488, 124, 488, 326, 468, 326),
       scrapePod: path(642, 166, 642, 192, 1030, 192, 1030, 274, 999, 274),
       usage: path(700, 166, 700, 232, 657, 232, 657, 260),
+      metricsApi: path(468, 326, 488, 326, 488, 196, 676, 196, 676, 166),
       stdout: path(964, n(332), 964, n(356), 766, n(356), 766, n(340)),
       read: path(808, 260, 808, 166),
       ship: path(896, 138, 922, 138),
@@ -169,8 +178,9 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
       entry: path(1006, n(408) + 16, 1204, n(408) + 16, 1204, usersY + 16, usersEdge + 4, usersY + 16),
     },
     words: {
-      dashboard: [word('https', 78, 250, 'right')],
-      karmada: [word('https', 78, 469, 'right')],
+      ...Object.fromEntries(
+        Object.entries(clients.https).map(([id, y]) => [id, [word('https', 63, y, 'left')]]),
+      ),
       etcd: [word('onlyApiserver', 308, 276, 'left'), word('readsAndWrites', 329, 276, 'right')],
       controllersWatch: [word('watch', 270, 446, 'left')],
       write: [word('write', 308, 446, 'right')],
@@ -191,13 +201,19 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
       usage: [word('usage', 708, 188, 'right')],
       stdout: [word('stdout', 862, n(356), 'pill')],
       read: [word('logFiles', 817, 188, 'right')],
+      metricsApi: [word('metricsApi', 666, 183, 'left')],
     },
+    branchWords: {
+      ship: word('fromOtherNodes', 1040, 206, 'right'),
+    },
+    responseWord: word('response', 1066, n(258), 'left'),
+    remarkAt: at(1040, 221),
+    otherClusters: box(82, 402, 68, 62),
     fork: at(TRUNK, 354),
-    corner: box(1038, 494, 236, 100),
-    // No layer with a panel lights etcd or the Dashboard.
-    panels: [box(6, 86, 468, 186)],
+    corner: box(1037, 489, 235, 104),
+    panels: [box(492, 478, 270, 104)],
     cards: [
-      ...(hasTopRow(pose) ? [box(792, 54, 482, 152), box(530, 54, 486, 148), box(838, 188, 436, 158)] : []),
+      ...(hasTopRow(pose) ? [box(792, 54, 482, 152), box(530, 84, 744, 118), box(838, 188, 436, 158)] : []),
       box(536, 484, 738, 110),
       box(6, 54, 474, 204),
       box(134, 54, 386, 190),

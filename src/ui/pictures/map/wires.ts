@@ -1,12 +1,12 @@
 /** Draws the lines, their words, and what travels along them. */
 import { type Box, carried, row } from '../../diagram/box.ts';
 import type { Wire } from '../../diagram/frame.ts';
-import { lerpPoint, type Point } from '../../diagram/geometry.ts';
+import { centreOf, lerpPoint, type Point, point, type Rect } from '../../diagram/geometry.ts';
 import { segmentsOf } from '../../diagram/wiring.ts';
 import { bold, centred, failureMark, icon, surface, TONES } from '../../shapes/basics.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
-import { LINE_IDS, type LineId, LINES } from './lines.ts';
-import { DIM_LINE, ON_FILL, PAPER, PURPOSES } from './look.ts';
+import { BRANCH_ENDS, CLIENT_LINES, LINE_IDS, type LineId, LINES } from './lines.ts';
+import { DIM_LINE, ON_FILL, PAPER, plain, PURPOSES } from './look.ts';
 import type { LitLine } from './map-pose.ts';
 import type { Painter } from './painter.ts';
 import type { Word } from './plan.ts';
@@ -144,26 +144,85 @@ function drawLine(id: LineId, lit: LitLine | undefined, painter: Painter): void 
     if (isResting && lit.span) painter.wires.push({ ...wire, colour: DIM_LINE });
     drawLit(id, wire, lit, painter);
     drawResponse(id, lit, painter);
-    // The response runs where the word would be.
+    // The response runs where the word would be, and has its own.
+    const { responseWord } = painter.plan;
     if (id !== 'route' || lit.response === undefined) drawWords(id, wire.colour, lit, painter);
+    else if (responseWord)
+      drawWord('line lit response', responseWord, painter.colour, painter, lit.response.span?.[0]);
   } else if (!segmentsOf(wire.points).some((part) => painter.isCovered(part))) drawUnlit(id, wire, painter);
+}
+
+/** From the height `y` down the left of a chip, and into it. */
+function wayInto(chip: Rect, y: number): readonly Point[] {
+  const [x, middle] = [chip.x - 19, centreOf(chip).y];
+  return [point(x, y), point(x, middle), point(chip.x, middle)];
+}
+
+/** Logstash and metrics-server have a line to every node, and not only to the open one. */
+function drawBranches(
+  id: LineId,
+  { colour: own, span }: LitLine,
+  foldedCount: number,
+  painter: Painter,
+): void {
+  const [{ pose, plan }, colour] = [painter, own ?? PURPOSES[LINES[id].purpose].colour];
+  const wires = plan.foldedNodes.slice(0, foldedCount).flatMap(({ branches }, i) => {
+    const [{ agents = [], addOns = [] } = {}, trunk] = [pose.nodes[i + 1], branches?.[id]];
+    const chip = [...agents, ...addOns].find(({ station, isDown }) => station === BRANCH_ENDS[id] && !isDown);
+    if (trunk === undefined || chip === undefined) return [];
+    const end = agents.includes(chip)
+      ? painter.items.find((item) => item.id === `chip ${chip.target.id}`)
+      : undefined;
+    const points = end ? [...trunk, ...wayInto(end.rect, trunk.at(-1)?.y ?? 0)] : trunk;
+    return { ...wireOf(`line lit branch ${id} ${i}`, points, colour, false), ...(span && { span }) };
+  });
+  const word = plan.branchWords[id];
+  painter.wires.push(...wires);
+  if (word && wires.length > 0) drawWord(`line lit branch ${id}`, word, colour, painter, span?.[0]);
+}
+
+/** A client's request goes on from the load balancer, in the second half of its time. */
+function litLinesOf(painter: Painter): readonly LitLine[] {
+  const lines = painter.pose.light?.lines ?? [];
+  if (!painter.isDrawn('load-balancer') || painter.plan.isCompact) return lines;
+  return lines.flatMap((line) => {
+    if (!CLIENT_LINES.includes(line.id)) return line;
+    if (line.span === undefined) return [line, { ...line, id: 'balance' }];
+    const [from, to] = line.span;
+    return [
+      { ...line, span: [from, (from + to) / 2] as const },
+      { ...line, id: 'balance', span: [(from + to) / 2, to] as const },
+    ];
+  });
 }
 
 /** Cut and lit lines are drawn last, because they share their beginnings with others. */
 export function drawLines(painter: Painter, foldedCount: number): void {
-  const { pose, plan } = painter;
-  const litOf = (id: string) => pose.light?.lines.find((line) => line.id === id);
+  const [{ pose, plan }, lines] = [painter, litLinesOf(painter)];
+  const litOf = (id: string) => lines.find((line) => line.id === id);
   const trunk = pose.light ? DIM_LINE : PURPOSES.api.colour;
+  const isWatched = litOf('proxyWatch') !== undefined || (pose.light?.hasBranches && litOf('kubeletWatch'));
   if (painter.isDrawn('apiserver'))
     for (const [i, { watch }] of plan.foldedNodes.slice(0, foldedCount).entries())
-      painter.wires.push(
-        wireOf(`line node ${i}`, watch, litOf('proxyWatch') ? PURPOSES.api.colour : trunk, true),
-      );
+      painter.wires.push(wireOf(`line node ${i}`, watch, isWatched ? PURPOSES.api.colour : trunk, true));
   const rankOf = (id: LineId) => (litOf(id) ? 2 : Number(isCut(id, painter)));
-  for (const id of LINE_IDS.toSorted((a, b) => rankOf(a) - rankOf(b))) drawLine(id, litOf(id), painter);
+  const ids = LINE_IDS.filter((id) => plan.paths[id].length > 0);
+  for (const id of ids.toSorted((a, b) => rankOf(a) - rankOf(b))) {
+    const lit = litOf(id);
+    drawLine(id, lit, painter);
+    if (lit && pose.light?.hasBranches) drawBranches(id, lit, foldedCount, painter);
+  }
+  drawFork(trunk, painter);
+  const { remark } = pose.light ?? {};
+  if (remark && plan.remarkAt)
+    painter.label({ ...plain(remark, 200, painter.colour), id: 'remark' }, plan.remarkAt, 0);
+}
+
+function drawFork(trunk: string, painter: Painter): void {
+  const { pose, plan } = painter;
   if (plan.fork === undefined || !painter.isDrawn('kubelet') || !painter.isDrawn('apiserver')) return;
-  const lit =
-    litOf('kubeletWatch') ?? litOf('prometheusWatch') ?? litOf('proxyWatch') ?? litOf('ingressWatch');
+  const watches = ['kubeletWatch', 'prometheusWatch', 'proxyWatch', 'ingressWatch'];
+  const lit = pose.light?.lines.find(({ id }) => watches.includes(id));
   const stroke = lit ? (lit.colour ?? PURPOSES.api.colour) : trunk;
   painter.label(
     row({ id: 'fork', width: 10, height: 10, paint: surface(PAPER, { stroke, strokeWidth: 2.5 }) }),

@@ -1,13 +1,14 @@
 /** etcd's leader replicates one entry to its followers. */
-import { type Box, column, row, SPACER } from '../diagram/box.ts';
-import { elide } from '../diagram/measure-text.ts';
-import { connect } from '../forms/parts/connect.ts';
-import { crossFlow, flow, lane } from '../forms/parts/layout.ts';
-import { etcdPanel, panel } from '../forms/parts/panels.ts';
-import type { Translate } from '../kit/i18n.ts';
-import { bold, centred, code, GROUND, inkOf, LINE, noteBox, surface, tint, word } from '../shapes/basics.ts';
-import type { RaftLogs } from '../shapes/poses/pose.ts';
-import type { Drawing, Sketch } from '../shapes/sketch.ts';
+import { type Box, column, row, SPACER } from '../../diagram/box.ts';
+import { elide } from '../../diagram/measure-text.ts';
+import { connect } from '../../forms/parts/connect.ts';
+import { crossFlow, flow, lane } from '../../forms/parts/layout.ts';
+import { etcdPanel, panel } from '../../forms/parts/panels.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { bold, centred, code, inkOf, LINE, noteBox, surface, word } from '../../shapes/basics.ts';
+import type { RaftLogs } from '../../shapes/poses/pose.ts';
+import type { Drawing, Sketch } from '../../shapes/sketch.ts';
+import { recordPaint } from '../../shapes/things/record.ts';
 
 type Member = RaftLogs['members'][number];
 
@@ -24,14 +25,13 @@ function memberBox(
   const earlier = (isNarrow ? [] : [index - 2, index - 1]).map((one) =>
     centred({ ...cell, paint: surface('var(--s3)', { stroke: LINE }) }, word(String(one), label)),
   );
-  const paint = isOnDisk
-    ? surface(inkOf(colour))
-    : surface(tint(colour), { stroke: colour, strokeWidth: 2, isDashed: true });
+  const paint = recordPaint({ colour, isCopy: !isOnDisk });
   const state = note && { ...noteBox(note, label), ...arrival };
   return panel(
     { id: `member:${name}`, grow: Number(isNarrow && !role) },
     scale,
     row({ gap }, bold(elide(name, 10), subject), word(role || t('architecture.follower'), label), SPACER),
+    !isNarrow && word(t('architecture.raftLog'), label, 'var(--t2)'),
     (isNarrow ? column : row)(
       { gap },
       row(
@@ -39,8 +39,8 @@ function memberBox(
         ...earlier,
         lastIndex >= index &&
           centred(
-            { ...cell, ...arrival, paint },
-            code(elide(entry, 14), label, isOnDisk ? GROUND : inkOf(colour)),
+            { ...cell, padding: [0, gap * 2], ...arrival, paint },
+            code(elide(entry, 14), label, inkOf(colour)),
           ),
       ),
       row({}, state),

@@ -1,0 +1,61 @@
+/** The API object that a step of the tour is about, for the map's corner. */
+import { appOf } from '../../../kube/relations/app.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { Service } from '../../../kube/types/service.ts';
+import type { Corner, Sheet, StationId } from '../../pictures/map/map-pose.ts';
+import { nameOf } from '../../story/poses/names.ts';
+import { appColoursOf } from '../../widgets/objects/app-colour.ts';
+import type { Reading } from './reading.ts';
+
+type SheetReader = (reading: Reading, pod: Pod, key: string) => Omit<Sheet, 'colour'> | undefined;
+
+interface Counted {
+  readonly spec: { readonly replicas?: number };
+  readonly status?: { readonly replicas?: number };
+}
+
+/** The count when the Pod was created, and now. */
+const replicaSetOf: SheetReader = ({ world: { trace }, us, t }, pod, key) => {
+  const owner = `replicasets.apps/${pod.metadata.namespace}/${pod.metadata.ownerReferences?.[0]?.name}`;
+  const [before, now] = [trace.objectHistory(key)[0]?.atUs ?? us, us].map(
+    (atUs) => trace.objectAt(owner, atUs)?.object as Counted | undefined,
+  );
+  if (before === undefined || now === undefined) return undefined;
+  const fields = [
+    [t('architecture.desired'), `${now.spec.replicas}`],
+    [t('architecture.actual'), `${before.status?.replicas ?? 0} → ${now.status?.replicas ?? 0}`],
+  ] as const;
+  return { kind: 'ReplicaSet', name: appOf(pod).name, fields };
+};
+
+const serviceOf: SheetReader = ({ world: { trace }, us }, pod) => {
+  const { name } = appOf(pod);
+  const service = trace.objectAt(`services/${pod.metadata.namespace}/${name}`, us)?.object as
+    | Service
+    | undefined;
+  const fields = [
+    ['Service IP', service?.spec.clusterIP ?? ''],
+    ['→ Pod IP', pod.status?.podIP ?? ''],
+  ] as const;
+  return service && { kind: 'Service', name, fields };
+};
+
+const SHEETS: Partial<Readonly<Record<StationId, SheetReader>>> = {
+  'controller-manager': replicaSetOf,
+  scheduler: (_, pod) => ({
+    kind: 'Pod',
+    name: `${appOf(pod).name}-${nameOf(pod)}`,
+    fields: [['nodeName', `"" → ${pod.spec.nodeName}`]],
+  }),
+  'kube-proxy': serviceOf,
+};
+
+/** The tour has scaled up the app in the back slot, so its newest Pod is the one that it follows. */
+export function tourCornerOf(reading: Reading, subject: StationId): Corner {
+  const [{ trace }, key] = [reading.world, reading.slots.back.at(-1)?.id ?? ''];
+  const pod = trace.objectAt(key, reading.us)?.object as Pod | undefined;
+  const sheet = pod && SHEETS[subject]?.(reading, pod, key);
+  return sheet
+    ? { kind: 'record', sheet: { ...sheet, colour: appColoursOf(trace)(appOf(pod)) } }
+    : { kind: 'key' };
+}
