@@ -99,7 +99,7 @@ const BASES: Readonly<Record<string, Pick<ParsedPreset, 'kind' | 'nodeCount'>>> 
 const quoted = (names: readonly string[]) => names.map((name) => `"${name}"`).join(', ');
 const ANY = ADD_ONS.filter((name) => !MODES.includes(name) && !RUNTIME_NAMES.includes(name));
 const joined = (names: readonly string[]) => names.map((name) => `"${name}"`).join(' and ');
-const THERE_IS = `use ${quoted(Object.keys(BASES))}, or "federation-N", "nodes-N" or "kubeadm-N" with N from 1 to ${LIMITS.nodesPerCluster}; behind it may stand, with a "+" each, any of ${quoted(ANY)}, one of ${joined(MODES)}, and one of ${joined(RUNTIME_NAMES)}`;
+const THERE_IS = `use ${quoted(Object.keys(BASES))}, or "nodes-N" or "kubeadm-N" with N from 1 to ${LIMITS.nodesPerCluster}, or likewise "federation-N"; behind it may stand, with a "+" each, any of ${quoted(ANY)}, one of ${joined(MODES)}, and one of ${joined(RUNTIME_NAMES)}`;
 
 const isAddOn = (word: string): word is AddOnName => ADD_ONS.some((name) => name === word);
 
