@@ -53,7 +53,7 @@ test('the tour’s pictures show what their captions name', () => {
   expect(texts[11]?.filter((text) => text === 'no event')).toHaveLength(2);
   expect(texts[13]).toEqual(expect.arrayContaining(['RunPodSandbox', 'StartContainer', 'containerd']));
   expect(texts[31]).toContain('6 = 2 + 2 + 2');
-  expect(texts[29]).toContain('found on 2 nodes');
+  expect(texts[29]).toContain('2 of these 3 match');
   expect(texts[21]).toEqual(expect.arrayContaining(['/api', 'no match', 'match', 'proxy']));
   expect(texts[23]).toContain('kube-apiserver');
   expect(texts[27]).toEqual(expect.arrayContaining(['stdout', 'containerd', 'write', 'read']));

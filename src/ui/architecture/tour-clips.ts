@@ -79,8 +79,8 @@ interface Source extends World, TourObjects {
 }
 
 const NODES_MAX = 3;
-/** A line has reached Elasticsearch by then. */
-const SHIPPED_IN_US = 4 * SECOND_IN_US;
+/** The latest lines may still be on their way to Elasticsearch. */
+const RECENT_LINES_MAX = 12;
 
 const drawn = (draw: Drawing | undefined | null): Layout | undefined =>
   draw ? cachedLayout((canvas) => drawingFrameOf(draw, canvas)) : undefined;
@@ -235,12 +235,13 @@ function storedLinesOf(
 ): readonly (PodLine & { readonly earlier: readonly Omit<PodLine, 'pod'>[] })[] {
   const [{ trace, us }, cluster] = [source, clusterAt(source.trace, source.us)];
   const found = cluster.index.list<Pod>('pods').flatMap(({ key, object }) => {
-    const lines = key.startsWith('pods/default/') ? linesOfPod(trace, key, us - SHIPPED_IN_US) : [];
+    const lines = key.startsWith('pods/default/') ? linesOfPod(trace, key, us) : [];
     // The lines of scrapes would recall Prometheus.
     const own = lines.filter(({ text }) => !text.includes('/metrics'));
-    const [line, earlier] = [own.at(-1), own.slice(-3, -1).map(timedOf)];
-    const isStored = line !== undefined && logJourneyOf(trace, line, us).searchableUs !== undefined;
-    return isStored ? { pod: tourPodOf(object, cluster), ...timedOf(line), earlier } : [];
+    const recent = own.slice(-RECENT_LINES_MAX);
+    const at = recent.findLastIndex((one) => logJourneyOf(trace, one, us).searchableUs !== undefined);
+    const [line, earlier] = [recent[at], recent.slice(Math.max(0, at - 2), at).map(timedOf)];
+    return line ? { pod: tourPodOf(object, cluster), ...timedOf(line), earlier } : [];
   });
   const nodes = [...new Set(found.map(({ pod }) => pod.node))].toSorted(compareNames).slice(0, NODES_MAX);
   const front = frontPodAt(trace, us);

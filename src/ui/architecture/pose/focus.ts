@@ -7,7 +7,7 @@ import type { ArchitectureLayer } from '../../session/state.ts';
 import { type Card, subjectsOfCard } from '../model/inventory.ts';
 import { LAYER_PURPOSES } from './path.ts';
 import type { Reading } from './reading.ts';
-import { tourCornerOf } from './tour-corner.ts';
+import { tourRecordOf } from './tour-record.ts';
 
 const endsOf = (id: LineId): readonly StationId[] => [LINES[id].from, LINES[id].to];
 
@@ -53,9 +53,14 @@ export function builtPoseOf(
 ): MapPose {
   const [subject] = added;
   if (subject === undefined) return { ...base, built };
+  // The step of the Ingress controller is about requests, which never reach the control plane.
   const lines = linesOf(base, OWN_LINES[subject]).filter(
-    (id) => endsOf(id).every((end) => built.includes(end)) && endsOf(id).some((end) => added.includes(end)),
+    (id) =>
+      id !== 'ingressWatch' &&
+      endsOf(id).every((end) => built.includes(end)) &&
+      endsOf(id).some((end) => added.includes(end)),
   );
+  const record = tourRecordOf(reading, subject);
   const kinds: readonly string[] = [
     ...added,
     ...(lines.includes('usage') ? ['kubelet'] : []),
@@ -64,7 +69,7 @@ export function builtPoseOf(
   const own = reading.cards.flatMap(({ id, kind }) => (kinds.includes(kind) ? id : []));
   const light = lightOf(
     colourOf(subject),
-    [...added, ...own],
+    [...added, ...own, ...(record ? ['etcd'] : [])],
     lines.map((id) => ({ id, span: [0.3, 0.7] })),
   );
   // The log pipeline's step names Elasticsearch on each node, and not the Filebeats.
@@ -73,7 +78,7 @@ export function builtPoseOf(
     ...base,
     built,
     subject,
-    corner: tourCornerOf(reading, subject),
+    waiting: record && [record],
     light: { ...light, hasBranches },
   };
 }

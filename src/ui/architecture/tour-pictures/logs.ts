@@ -126,7 +126,7 @@ export const storeDrawing =
         { gap: scale.gap, align: 'centre' },
         titleRow('search', 'Kibana', scale),
         row({ padding: [2, scale.padding], paint: HIGHLIGHT }, code(query, scale.subject)),
-        bold(t('architecture.found', { n: lines.filter(isFound).length }), scale.label),
+        bold(t('architecture.found', { n: lines.filter(isFound).length, of: lines.length }), scale.label),
       ),
     );
     const room = lane(scale.subject * 5.4, 36);

@@ -156,7 +156,12 @@ function waitingBox({ kind, name, colour, fields: [field] }: Sheet, width: numbe
       plain(kind, 90, 'var(--t2)', 15),
       mono(elide(name, NAME_LETTERS_MAX), width - kind.length * 9 - 44, 15, mix(colour, INK, 0.28)),
     ),
-    row({}, plain(reason, width - 120, QUIET), SPACER, strong(status, 96, 17, 'var(--st-pending)')),
+    row(
+      {},
+      plain(reason, width - 120, QUIET),
+      SPACER,
+      strong(status, status.length > 9 ? 140 : 96, 17, 'var(--st-pending)'),
+    ),
   );
 }
 

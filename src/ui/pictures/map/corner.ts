@@ -91,10 +91,9 @@ function factBox({ rows }: Of<'facts'>, width: number): Box {
   return { ...factsBox({ kind: 'facts', rows: rows.slice(-1) }, width), padding: [2, 8] };
 }
 
-/** A phone's corner has only one line. Before the tour has built the nodes, a record lies beside its writer. */
-export const needsPanel = ({ pose: { corner, built }, plan }: Painter): boolean =>
-  ['series', 'listing', 'record'].includes(corner.kind) &&
-  (plan.isCompact || built?.includes('kubelet') === false);
+/** A phone's corner has only one line. */
+export const needsPanel = ({ pose: { corner }, plan }: Painter): boolean =>
+  plan.isCompact && ['series', 'listing', 'record'].includes(corner.kind);
 
 /** Where the corner's contents are, unless they have no room. */
 export function cornerAreaOf(painter: Painter): Rect | undefined {

@@ -23,7 +23,6 @@ import { drawMember } from './federation-member.ts';
 import {
   drawHalf,
   drawWire,
-  isFolded,
   isStageLit,
   numberBox,
   PATH_COLOUR,
@@ -38,7 +37,6 @@ const WIDE_MIN = { width: 1180, height: 456 };
 const NARROW_MIN = { width: 360, height: 524 };
 const HEIGHT_MAX = 620;
 const LANE_HEIGHT = 42;
-const FOLDED_HEIGHT = 190;
 
 /** In push mode, a Work stays in Karmada. What travels is the object that it describes. */
 function drawPush(
@@ -76,7 +74,7 @@ const drawingOf =
     const least = isNarrow ? NARROW_MIN : WIDE_MIN;
     const [width, height] = [Math.max(least.width, area.width), clamp(area.height, least.height, HEIGHT_MAX)];
     const whole = (height - LANE_HEIGHT) * (isNarrow ? 0.52 : 0.5);
-    const karmada = rect(area.x, area.y, width, isFolded(scene) ? FOLDED_HEIGHT : whole);
+    const karmada = rect(area.x, area.y, width, whole);
     const manager = drawHalf(scene, pose.latest === 'run', () => drawKarmada(scene, karmada));
     const isIdle = ['template', 'divide', 'work'].includes(pose.latest ?? '');
     const below = rect(area.x, bottomOf(karmada) + LANE_HEIGHT, width, height - karmada.height - LANE_HEIGHT);

@@ -18,7 +18,6 @@ import {
   drawWire,
   hubBox,
   hubName,
-  isFolded,
   isStageLit,
   numberBox,
   PATH_COLOUR,
@@ -57,10 +56,10 @@ function sheetBox(
     paint: recordPaint({ colour }),
     ...cueOf(scene, stage),
   } as const;
-  return isNarrow || (isFolded(scene) ? stage === 'work' : id === 'policy')
+  return isNarrow || id === 'policy'
     ? column(
         { ...own, justify: 'centre' },
-        word(kind, isNarrow ? 13 : id === 'policy' ? 17 : 15, SOFT),
+        word(kind, isNarrow ? 13 : 17, SOFT),
         row({ gap: 5 }, ...contents),
       )
     : row(
@@ -89,7 +88,7 @@ function drawInputs(scene: Scene, places: Places): void {
   );
   if (policy === undefined) return;
   const rule = strong(
-    sketch.isNarrow || isFolded(scene) ? policy.short : policy.rule,
+    sketch.isNarrow ? policy.short : policy.rule,
     places.policy.width - (sketch.isNarrow ? 14 : 40),
     size - 2,
     INK,
@@ -138,26 +137,6 @@ function drawWorks(scene: Scene, { works }: Places): void {
     );
 }
 
-function drawFolded(scene: Scene, { binding, works }: Places): void {
-  const { sketch, members, t } = scene;
-  const shares = bold(members.map(({ assigned = 0 }) => assigned).join(' + '), 20);
-  drawHalf(scene, !isStageLit(scene, 'divide'), () =>
-    sketch.fill(sheetBox(scene, 'binding', 'ResourceBinding', 'divide', QUIET, shares), binding),
-  );
-  for (const [i, { name, inWork = 0 }] of members.entries())
-    sketch.fill(
-      sheetBox(
-        scene,
-        `work ${name}`,
-        t('map.federation.workOf', { name }),
-        'work',
-        QUIET,
-        replicasBox(scene, inWork),
-      ),
-      works[i],
-    );
-}
-
 /** Each record is made from those on its left. */
 function drawSources(scene: Scene, places: Places): void {
   const { sketch, policy } = scene;
@@ -168,8 +147,7 @@ function drawSources(scene: Scene, places: Places): void {
     });
   for (const [i, from] of [places.template, ...(policy ? [places.policy] : [])].entries())
     draw(`source ${i}`, 'divide', from, places.binding, centreOf(from));
-  for (const [i, to] of places.works.slice(0, isFolded(scene) ? 1 : undefined).entries())
-    draw(`share ${i}`, 'work', places.binding, to, centreOf(to));
+  for (const [i, to] of places.works.entries()) draw(`share ${i}`, 'work', places.binding, to, centreOf(to));
 }
 
 function stackOf({ x, y, width, height }: Rect, count: number): readonly Rect[] {
@@ -185,12 +163,14 @@ function placesIn(area: Rect, scene: Scene): Places {
   const [inputs = area, binding = area, works = area] = isNarrow ? stackOf(area, 3) : rowOf(area, 3, 56);
   const split = (whole: Rect, count: number) => (isNarrow ? rowOf(whole, count, 8) : stackOf(whole, count));
   const [template = area, policy = area] = split(isNarrow ? inputs : indented(inputs), 2);
-  const beside = isNarrow ? indented(works) : works;
+  const beside = isNarrow
+    ? indented(works)
+    : { ...works, x: works.x - GUTTER / 2, width: works.width - GUTTER / 2 };
   return {
     template,
     policy,
     binding,
-    works: isFolded(scene) ? rowOf(works, members.length, 6) : split(beside, members.length),
+    works: split(beside, members.length),
   };
 }
 
@@ -215,7 +195,8 @@ function drawStore(scene: Scene, area: Rect): Places {
     scene,
   );
   drawHalf(scene, !isStageLit(scene, 'template'), () => drawInputs(scene, places));
-  for (const draw of isFolded(scene) ? [drawFolded] : [drawBinding, drawWorks]) draw(scene, places);
+  drawHalf(scene, scene.latest === 'propagate', () => drawBinding(scene, places));
+  drawWorks(scene, places);
   if (!sketch.isNarrow) drawSources(scene, places);
   return places;
 }
@@ -240,7 +221,12 @@ function drawWriter(
 ): void {
   const [{ sketch, t }, [name, symbol]] = [scene, WRITERS[stage]];
   const own = { id: name, name, isLit: isStageLit(scene, stage), width: area.width };
-  const action = band(t(`map.federation.${stage}`), 230, PATH_COLOUR, false);
+  const action = band(
+    t(`map.federation.${stage === 'work' && scene.latest === 'propagate' ? 'pushes' : stage}`),
+    230,
+    PATH_COLOUR,
+    false,
+  );
   sketch.fill(
     sketch.isNarrow ? programBox({ ...own, size: 13 }) : programBox({ ...own, symbol, size: 17 }, action),
     area,
@@ -260,6 +246,11 @@ const footOf = (area: Rect): readonly Point[] => [point(centreOf(area).x, bottom
 function sideOf(area: Rect): readonly Point[] {
   const { y } = centreOf(area);
   return [point(area.x - GUTTER + 2, y), point(area.x, y)];
+}
+
+function rightSideOf(area: Rect): readonly Point[] {
+  const [x, { y }] = [rightOf(area), centreOf(area)];
+  return [point(x + GUTTER - 4, y), point(x, y)];
 }
 
 /** At the first stop, Karmada is only a client of its members. */
@@ -308,16 +299,13 @@ export function drawKarmada(scene: Scene, zone: Rect): Rect {
   drawTitles(scene, zone);
   const { template, policy, binding, works } = drawStore(scene, store);
   if (isNarrow) drawNumber(scene, 'template', template);
-  const [work = binding, y] = [
-    works.at(isFolded(scene) ? Math.floor(works.length / 2) : -1),
-    bottomOf(store) + 20,
-  ];
+  const [work = binding, y] = [works.at(-1), bottomOf(store) + 20];
   const [scheduler, manager] = isNarrow
     ? [rect(store.x + 4, y, 140, 30), rect(store.x + 156, y, store.width - 156, 30)]
-    : [rect(centreOf(binding).x - 330, y, 390, 35), rect(rightOf(store) - 514, y, 500, 35)];
+    : [rect(centreOf(binding).x - 330, y, 390, 35), rect(rightOf(store) - 500, y, 500, 35)];
   if (!isNarrow)
     drawWriter(scene, 'template', rect(store.x + 4, y, 226, 35), sideOf(template), sideOf(policy));
   drawWriter(scene, 'divide', scheduler, footOf(isNarrow ? { ...binding, width: GUTTER } : binding));
-  drawWriter(scene, 'work', manager, footOf(work));
+  drawWriter(scene, 'work', manager, ...(isNarrow ? [footOf(work)] : works.map(rightSideOf)));
   return manager;
 }

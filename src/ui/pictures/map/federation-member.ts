@@ -44,12 +44,13 @@ function etcdBox(scene: Scene, { name, deployed }: MemberPose, { width, height }
     colour,
     sketch: { isNarrow },
   } = scene;
+  const isTall = isNarrow || height > 84;
   const disk = { kind: 'disk', fill: PAPER, stroke: STORAGE, strokeWidth: 1.25 } as const;
   const record =
     deployed === undefined
       ? height > 56 &&
         centred({ grow: 1 }, row({ width: 64, height: Math.min(70, height - 34), paint: disk }))
-      : column(
+      : (isTall ? column : row)(
           {
             id: `${name} deployment`,
             grow: 1,
@@ -59,10 +60,10 @@ function etcdBox(scene: Scene, { name, deployed }: MemberPose, { width, height }
             paint: recordPaint({ colour }),
             ...cueOf(scene, 'propagate'),
           },
-          word(template.kind, isNarrow ? 13 : 17, 'var(--t2)'),
+          word(template.kind, isTall && !isNarrow ? 17 : 13, 'var(--t2)'),
           row(
-            { gap: isNarrow ? 4 : 9 },
-            mono(template.name, width - (isNarrow ? 50 : 100), isNarrow ? 14 : 22, inkOf(colour)),
+            { gap: 4 },
+            mono(template.name, isTall ? width - 50 : 36, isTall && !isNarrow ? 20 : 14, inkOf(colour)),
             replicasBox(scene, deployed),
           ),
         );
@@ -162,7 +163,7 @@ function drawWide(scene: Scene, member: MemberPose, zone: Rect): readonly Point[
   const [{ sketch }, { name }] = [scene, member];
   const [x, top, bottom] = [zone.x + GUTTER, zone.y + 34, bottomOf(zone) - 8];
   const width = (zone.width - GUTTER) * 0.55;
-  const [gap, height] = [clamp((bottom - top - 130) * 0.24, 14, 40), clamp((bottom - top) * 0.15, 24, 44)];
+  const [gap, height] = [clamp((bottom - top - 130) * 0.2, 14, 40), clamp((bottom - top) * 0.15, 24, 44)];
   const managers = rect(x, bottom - MANAGER_HEIGHT, width, MANAGER_HEIGHT);
   const hub = rect(x, managers.y - gap - height - 4, width, height + 4);
   const etcd = rect(x, top, width, hub.y - gap - top);

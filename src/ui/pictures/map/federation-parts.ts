@@ -34,10 +34,6 @@ export const PATH_COLOUR = PURPOSES.api.colour;
 export const TRAVEL = [0.2, 0.6] as const;
 export const FOLLOW_UP = [0.6, 0.8] as const;
 
-/** Once Karmada calls the members, its own records fold, and the members grow. */
-export const isFolded = ({ reached, sketch }: Scene): boolean =>
-  !sketch.isNarrow && reached.includes('propagate');
-
 /** The stages that stay lit at a later stop. At any other, all that are reached do. */
 const KEPT_LIT: Partial<Readonly<Record<FederationStage, readonly FederationStage[]>>> = {
   propagate: ['work', 'propagate'],

@@ -165,7 +165,7 @@ export interface MapPose {
   readonly usedLines: readonly string[];
   readonly light: Light | undefined;
   readonly corner: Corner;
-  /** Records that wait because of a fault. They take the place of etcd's members. */
+  /** Records that wait because of a fault, or that the tour is about. They take the place of etcd's members. */
   readonly waiting?: readonly Sheet[] | undefined;
   /** The station or chip that has a halo, and from which the next picture unfolds. */
   readonly subject?: string | undefined;

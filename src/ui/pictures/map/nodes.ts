@@ -213,7 +213,7 @@ function featuredBox({ target, station, purpose, icon: symbol = 'program' }: Chi
   const [{ colour }, title] = [
     painter,
     station === 'ingress'
-      ? painter.say('controller')
+      ? (target.id.split('/')[1] ?? '')
       : ((station && painter.pose.stations[station]?.title) ?? ''),
   ];
   const own = { id: `chip ${target.id}`, target, gap: 4, height: 27, padding: [0, 5] } as const;
@@ -299,14 +299,13 @@ export function drawNodes(painter: Painter): number {
       openNode,
       ...foldedNodes.slice(0, others.length).map(({ rect }) => rect),
     ].entries())
-      if (!painter.isCovered(area))
-        painter.put(
-          column(
-            { id: `node outline ${i}`, padding: [4, 10], paint: UNBUILT },
-            plain(nodes[i]?.name ?? '', 100, DIM_INK),
-          ),
-          area,
-        );
+      painter.put(
+        column(
+          { id: `node outline ${i}`, padding: [4, 10], paint: UNBUILT },
+          plain(nodes[i]?.name ?? '', 100, DIM_INK),
+        ),
+        area,
+      );
     return 0;
   }
   if (!isCompact || !painter.isCovered({ ...openNode, height: 30 })) drawOpenNode(open, painter);

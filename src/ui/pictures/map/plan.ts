@@ -45,7 +45,7 @@ export interface Plan {
   /** Where the watches to the nodes part. */
   readonly fork: Point | undefined;
   readonly corner: Rect;
-  /** The other places for the corner's contents, best first. */
+  /** On a phone, the places for what is too large for the corner, best first. */
   readonly panels: readonly Rect[];
   /** The places for the subject's card, best first. */
   readonly cards: readonly Rect[];

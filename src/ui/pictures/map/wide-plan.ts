@@ -195,7 +195,8 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
       route: [word('http', 1041, n(275), 'centre')],
       entry: [word('http', 1100, hasIngress ? n(464) : usersY - 16, 'centre')],
       dns: [hasIngress ? word('lookup', 1047, n(356), 'right') : word('dns', 1041, n(275), 'centre')],
-      call: [word('serviceIp', 928, n(354), 'centre')],
+      call: [word('serviceIp', 967, n(354), 'left')],
+      deliver: [word('podIp', 860, n(354), 'left')],
       scrape: [word('scrapes', 633, 188, 'left')],
       scrapePod: [word('getMetrics', 1040, 200, 'right')],
       usage: [word('usage', 708, 188, 'right')],
@@ -211,7 +212,7 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
     otherClusters: box(82, 402, 68, 62),
     fork: at(TRUNK, 354),
     corner: box(1037, 489, 235, 104),
-    panels: [box(492, 478, 270, 104)],
+    panels: [],
     cards: [
       ...(hasTopRow(pose) ? [box(792, 54, 482, 152), box(530, 84, 744, 118), box(838, 188, 436, 158)] : []),
       box(536, 484, 738, 110),

@@ -1,8 +1,8 @@
-/** The API object that a step of the tour is about, for the map's corner. */
+/** The API object that a step of the tour is about, which the map shows in etcd. */
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
-import type { Corner, Sheet, StationId } from '../../pictures/map/map-pose.ts';
+import type { Sheet, StationId } from '../../pictures/map/map-pose.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import { appColoursOf } from '../../widgets/objects/app-colour.ts';
 import type { Reading } from './reading.ts';
@@ -21,10 +21,8 @@ const replicaSetOf: SheetReader = ({ world: { trace }, us, t }, pod, key) => {
     (atUs) => trace.objectAt(owner, atUs)?.object as Counted | undefined,
   );
   if (before === undefined || now === undefined) return undefined;
-  const fields = [
-    [t('architecture.desired'), `${now.spec.replicas}`],
-    [t('architecture.actual'), `${before.status?.replicas ?? 0} → ${now.status?.replicas ?? 0}`],
-  ] as const;
+  const wanted = t('architecture.desiredAndActual', { n: now.spec.replicas ?? 0 });
+  const fields = [[wanted, `${before.status?.replicas ?? 0} → ${now.status?.replicas ?? 0}`]] as const;
   return { kind: 'ReplicaSet', name: appOf(pod).name, fields };
 };
 
@@ -33,11 +31,7 @@ const serviceOf: SheetReader = ({ world: { trace }, us }, pod) => {
   const service = trace.objectAt(`services/${pod.metadata.namespace}/${name}`, us)?.object as
     | Service
     | undefined;
-  const fields = [
-    ['Service IP', service?.spec.clusterIP ?? ''],
-    ['→ Pod IP', pod.status?.podIP ?? ''],
-  ] as const;
-  return service && { kind: 'Service', name, fields };
+  return service && { kind: 'Service', name, fields: [['Service IP', service.spec.clusterIP ?? '']] };
 };
 
 const SHEETS: Partial<Readonly<Record<StationId, SheetReader>>> = {
@@ -45,17 +39,15 @@ const SHEETS: Partial<Readonly<Record<StationId, SheetReader>>> = {
   scheduler: (_, pod) => ({
     kind: 'Pod',
     name: `${appOf(pod).name}-${nameOf(pod)}`,
-    fields: [['nodeName', `"" → ${pod.spec.nodeName}`]],
+    fields: [['nodeName', `→ ${pod.spec.nodeName}`]],
   }),
   'kube-proxy': serviceOf,
 };
 
 /** The tour has scaled up the app in the back slot, so its newest Pod is the one that it follows. */
-export function tourCornerOf(reading: Reading, subject: StationId): Corner {
+export function tourRecordOf(reading: Reading, subject: StationId): Sheet | undefined {
   const [{ trace }, key] = [reading.world, reading.slots.back.at(-1)?.id ?? ''];
   const pod = trace.objectAt(key, reading.us)?.object as Pod | undefined;
   const sheet = pod && SHEETS[subject]?.(reading, pod, key);
-  return sheet
-    ? { kind: 'record', sheet: { ...sheet, colour: appColoursOf(trace)(appOf(pod)) } }
-    : { kind: 'key' };
+  return sheet && { ...sheet, colour: appColoursOf(trace)(appOf(pod)) };
 }
