@@ -70,7 +70,10 @@ export function builtPoseOf(
   const light = lightOf(
     colourOf(subject),
     [...added, ...own, ...(record ? ['etcd'] : [])],
-    lines.map((id) => ({ id, span: [0.3, 0.7] })),
+    [...lines, ...(record && subject !== 'kube-proxy' ? (['etcd'] as const) : [])].map((id) => ({
+      id,
+      span: [0.3, 0.7],
+    })),
   );
   // The log pipeline's step names Elasticsearch on each node, and not the Filebeats.
   const hasBranches = subject !== 'elasticsearch';
@@ -79,6 +82,7 @@ export function builtPoseOf(
     built,
     subject,
     waiting: record && [record],
+    ...(subject === 'karmada' && { corner: { kind: 'federation' } }),
     light: { ...light, hasBranches },
   };
 }

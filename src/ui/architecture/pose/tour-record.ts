@@ -14,16 +14,14 @@ interface Counted {
   readonly status?: { readonly replicas?: number };
 }
 
-/** The count when the Pod was created, and now. */
+/** What the controller found just before it created the Pod. */
 const replicaSetOf: SheetReader = ({ world: { trace }, us, t }, pod, key) => {
   const owner = `replicasets.apps/${pod.metadata.namespace}/${pod.metadata.ownerReferences?.[0]?.name}`;
-  const [before, now] = [trace.objectHistory(key)[0]?.atUs ?? us, us].map(
-    (atUs) => trace.objectAt(owner, atUs)?.object as Counted | undefined,
-  );
-  if (before === undefined || now === undefined) return undefined;
-  const wanted = t('architecture.desiredAndActual', { n: now.spec.replicas ?? 0 });
-  const fields = [[wanted, `${before.status?.replicas ?? 0} → ${now.status?.replicas ?? 0}`]] as const;
-  return { kind: 'ReplicaSet', name: appOf(pod).name, fields };
+  const found = trace.objectAt(owner, trace.objectHistory(key)[0]?.atUs ?? us)?.object as Counted | undefined;
+  if (found === undefined) return undefined;
+  const slots = { count: found.spec.replicas ?? 0, filled: found.status?.replicas ?? 0 };
+  const fields = [['', t('architecture.desiredAndActual', slots)]] as const;
+  return { kind: 'ReplicaSet', name: appOf(pod).name, fields, slots };
 };
 
 const serviceOf: SheetReader = ({ world: { trace }, us }, pod) => {
@@ -31,7 +29,7 @@ const serviceOf: SheetReader = ({ world: { trace }, us }, pod) => {
   const service = trace.objectAt(`services/${pod.metadata.namespace}/${name}`, us)?.object as
     | Service
     | undefined;
-  return service && { kind: 'Service', name, fields: [['Service IP', service.spec.clusterIP ?? '']] };
+  return service && { kind: 'Service', name, fields: [['clusterIP', service.spec.clusterIP ?? '']] };
 };
 
 const SHEETS: Partial<Readonly<Record<StationId, SheetReader>>> = {
@@ -39,7 +37,7 @@ const SHEETS: Partial<Readonly<Record<StationId, SheetReader>>> = {
   scheduler: (_, pod) => ({
     kind: 'Pod',
     name: `${appOf(pod).name}-${nameOf(pod)}`,
-    fields: [['nodeName', `→ ${pod.spec.nodeName}`]],
+    fields: [['nodeName', pod.spec.nodeName ?? '']],
   }),
   'kube-proxy': serviceOf,
 };

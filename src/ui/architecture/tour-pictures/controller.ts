@@ -4,17 +4,15 @@ import { connect } from '../../forms/parts/connect.ts';
 import { moreLine } from '../../forms/parts/fold.ts';
 import { flow, lane } from '../../forms/parts/layout.ts';
 import { figure } from '../../forms/parts/marks.ts';
-import { apiserverPanel, FLOOR, panel, titleRow } from '../../forms/parts/panels.ts';
+import { FLOOR, panel, titleRow } from '../../forms/parts/panels.ts';
 import { fieldRow, paper } from '../../forms/parts/records.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { bold, centred, INK, inkOf, type Scale, surface, TONES } from '../../shapes/basics.ts';
 import type { Drawing } from '../../shapes/sketch.ts';
-import { recordId } from '../../shapes/things/record.ts';
 import { plain } from '../../story/poses/fields.ts';
-import { API_COLOUR, copyBox, middle, podRecord, type TourPod } from './parts.ts';
+import { API_COLOUR, servedBox, copyBox, middle, podRecord, type TourPod } from './parts.ts';
 
 const PODS_MAX = 3;
-const OWNER_KEY = 'ReplicaSet';
 
 export interface Shortfall {
   readonly desired: number;
@@ -33,7 +31,7 @@ export const reconcileDrawing =
   (sketch) => {
     const [{ scale, isNarrow }, { app, colour }] = [sketch, created];
     const owner = paper(
-      { key: OWNER_KEY, kind: 'ReplicaSet', name: app, colour },
+      { key: 'owner', kind: 'ReplicaSet', name: app, colour },
       scale,
       fieldRow(plain('replicas', desired), colour, scale),
     );
@@ -67,16 +65,16 @@ export const reconcileDrawing =
       loop,
     );
     sketch.fill(
-      middle(flow(sketch, {}, apiserverPanel(scale, {}, records), lane(scale.subject * 6, 46), controller)),
+      middle(flow(sketch, {}, servedBox(scale, t, records), lane(scale.subject * 6, 46), controller)),
     );
     const trail = (index: number, verb: string) => ({ verb, colour: API_COLOUR, turn: { index, count: 2 } });
-    connect(sketch, recordId(OWNER_KEY), 'controller', {
+    connect(sketch, 'apiserver', 'controller', {
       ...trail(0, t('map.watch')),
       isDotted: true,
-      at: 0.4,
+      at: isNarrow ? 0.1 : 0.38,
     });
-    connect(sketch, 'controller', recordId(created.key), {
+    connect(sketch, 'controller', 'apiserver', {
       ...trail(1, t('architecture.create')),
-      at: isNarrow ? 0.2 : 0.5,
+      at: isNarrow ? 0.55 : 0.78,
     });
   };

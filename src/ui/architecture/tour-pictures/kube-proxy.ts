@@ -5,14 +5,14 @@ import { connect } from '../../forms/parts/connect.ts';
 import { keepTop, moreLine } from '../../forms/parts/fold.ts';
 import { flow, lane } from '../../forms/parts/layout.ts';
 import { HIGHLIGHT } from '../../forms/parts/marks.ts';
-import { apiserverPanel, FLOOR, nodePanel, panel, titleRow } from '../../forms/parts/panels.ts';
+import { FLOOR, nodePanel, panel, titleRow } from '../../forms/parts/panels.ts';
 import { paper } from '../../forms/parts/records.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { bold, code, type Scale, word } from '../../shapes/basics.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
 import { nodeId } from '../../shapes/things/node.ts';
 import { endpointsOf } from '../../story/poses/fields.ts';
-import { API_COLOUR, middle, newTag, SOFT, type TourPod } from './parts.ts';
+import { API_COLOUR, servedBox, middle, newTag, SOFT, type TourPod } from './parts.ts';
 
 const ADDRESSES_MAX = 4;
 const FOLDED_MAX = 2;
@@ -81,9 +81,7 @@ export const rulesDrawing =
       ...folded.map((node) => nodePanel(node, scale, { padding: [scale.gap, scale.padding], note: same(0) })),
       others.length > folded.length && row({}, SPACER, same(others.length - folded.length)),
     );
-    sketch.fill(
-      middle(flow(sketch, {}, apiserverPanel(scale, {}, records), lane(scale.subject * 5.5, 36), right)),
-    );
+    sketch.fill(middle(flow(sketch, {}, servedBox(scale, t, records), lane(scale.subject * 5.5, 36), right)));
     const watch = { colour: API_COLOUR, isDotted: true, turn: { index: 0, count: 2 } };
     connect(sketch, 'apiserver', isNarrow ? nodeId(open) : 'kube-proxy', { ...watch, verb: t('map.watch') });
     for (const node of folded) connect(sketch, 'apiserver', nodeId(node), watch);

@@ -3,12 +3,12 @@ import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { connect } from '../../forms/parts/connect.ts';
 import { flow, lane } from '../../forms/parts/layout.ts';
 import { HIGHLIGHT } from '../../forms/parts/marks.ts';
-import { apiserverPanel, nodePanel, panel, titleRow } from '../../forms/parts/panels.ts';
+import { nodePanel, panel, titleRow } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { code, QUIET, type Scale, word } from '../../shapes/basics.ts';
 import type { Drawing } from '../../shapes/sketch.ts';
 import { nodeId } from '../../shapes/things/node.ts';
-import { API_COLOUR, copyBox, middle, newTag, podRecord, SOFT, type TourPod } from './parts.ts';
+import { API_COLOUR, servedBox, copyBox, middle, newTag, podRecord, SOFT, type TourPod } from './parts.ts';
 
 const OTHERS_MAX = 2;
 const KNOWN_MAX = 1;
@@ -42,12 +42,8 @@ export const watchDrawing =
       }),
     );
     const right = column({ gap: scale.gap, grow: 2 }, nodePanel(pod.node, scale, {}, kubelet), ...folded);
-    const server = apiserverPanel(scale, {}, middle(podRecord(pod, pod.node, scale)));
-    const tall = {
-      ...server,
-      children: server.children.map((one, i) => (i === 0 ? one : { ...one, grow: 1 })),
-    };
-    sketch.fill(middle(flow(sketch, {}, isNarrow ? server : tall, lane(scale.subject * 9, 44), right)));
+    const server = servedBox(scale, t, podRecord(pod, pod.node, scale));
+    sketch.fill(middle(flow(sketch, {}, server, lane(scale.subject * 9, 44), right)));
     connect(sketch, 'apiserver', isNarrow ? nodeId(pod.node) : 'kubelet', {
       verb: t('architecture.watch.added'),
       colour: API_COLOUR,

@@ -4,14 +4,17 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type BoxOptions, type Child, column, row } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
+import { apiserverPanel } from '../../forms/parts/panels.ts';
+import type { Translate } from '../../kit/i18n.ts';
 import { podKeyOf } from '../../forms/parts/pods.ts';
 import { fieldRow, paper } from '../../forms/parts/records.ts';
-import { bold, code, inkOf, type Scale, surface, word } from '../../shapes/basics.ts';
+import { bold, code, icon, inkOf, type Scale, surface, tint, word } from '../../shapes/basics.ts';
 import { closedPod, podInk } from '../../shapes/things/pod.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
 import { nameOf } from '../../story/poses/names.ts';
 
 export const SOFT = 'var(--t2)';
+const ETCD_COLOUR = 'var(--w-etcd)';
 export const API_COLOUR = 'var(--w-http)';
 
 export interface TourPod {
@@ -62,6 +65,28 @@ export const copyBox = ({ key, name, colour }: TourPod, scale: Scale, ...rest: r
     word('Pod', scale.label, SOFT),
     code(name, scale.subject, inkOf(colour)),
     ...rest,
+  );
+
+/** kube-apiserver with the records that it serves. It keeps none itself. */
+export const servedBox = (scale: Scale, t: Translate, ...records: readonly Child[]): Box =>
+  apiserverPanel(
+    scale,
+    {},
+    column(
+      {
+        gap: scale.gap,
+        grow: 1,
+        padding: scale.gap,
+        justify: 'centre',
+        paint: surface(tint(ETCD_COLOUR, 0.07), { stroke: ETCD_COLOUR, radius: 10 }),
+      },
+      row(
+        { gap: 5 },
+        icon('etcd', scale.label, ETCD_COLOUR),
+        bold(t('architecture.inEtcd'), scale.label, ETCD_COLOUR),
+      ),
+      ...records,
+    ),
   );
 
 export const newTag = (text: string, { label }: Scale): Box =>

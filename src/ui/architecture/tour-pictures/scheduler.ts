@@ -5,14 +5,14 @@ import { connect } from '../../forms/parts/connect.ts';
 import { keepTop, moreLine } from '../../forms/parts/fold.ts';
 import { flow, lane } from '../../forms/parts/layout.ts';
 import { statusBox } from '../../forms/parts/marks.ts';
-import { apiserverPanel, panel, titleRow } from '../../forms/parts/panels.ts';
+import { panel, titleRow } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { type DecidedNode, nodesInOrder, passesFilters } from '../../narration/decision/checks.ts';
 import { bold, GROUND, INK, LINE, type Scale, surface, tint, TONES, word } from '../../shapes/basics.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { decidingPluginOf, hasPluginText, rawScoreOf } from '../../story/poses/scores.ts';
-import { API_COLOUR, copyBox, middle, podRecord, SOFT, type TourPod } from './parts.ts';
+import { API_COLOUR, servedBox, copyBox, middle, podRecord, SOFT, type TourPod } from './parts.ts';
 
 const NODES_MAX = 3;
 const SCORE_MAX = 100;
@@ -133,7 +133,7 @@ export function schedulingDrawing(decision: Decision, pod: TourPod, t: Translate
       ...shown.map((node) => nodeRow(node, decision, plugin, pod.colour, sketch, t)),
       moreLine(all.length - shown.length, scale, t),
     );
-    const server = apiserverPanel(scale, {}, { ...podRecord(pod, decision.chosen, scale), cue: 0.9 });
+    const server = servedBox(scale, t, { ...podRecord(pod, decision.chosen, scale), cue: 0.9 });
     const beside = isNarrow ? server : column({}, row({ height: scale.subject * 4.5 }), server);
     sketch.fill(middle(flow(sketch, {}, scheduler, lane(scale.subject * 6, 40), beside)));
     connect(sketch, isNarrow ? 'scheduler' : `candidate:${decision.chosen}`, 'apiserver', {

@@ -4,7 +4,7 @@ import { mix } from '../../diagram/frame.ts';
 import { point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { bold, centred, icon, INK, QUIET, surface, TONES } from '../../shapes/basics.ts';
-import { recordPaint } from '../../shapes/things/record.ts';
+import { recordPaint, slotSurface } from '../../shapes/things/record.ts';
 import {
   band,
   DIM_FILL,
@@ -26,6 +26,7 @@ const GATES = ['authentication', 'authorization', 'admission'] as const;
 const STORAGE = PURPOSES.storage.colour;
 /** Between more members than this, there is no room for Raft's arrows. */
 const SPACED_MEMBERS_MAX = 3;
+const SLOTS_MAX = 8;
 const NAME_LETTERS_MAX = 22;
 
 function replicaBox({ target, isDown }: Chip, ink: string): Box {
@@ -156,11 +157,31 @@ function waitingBox({ kind, name, colour, fields: [field] }: Sheet, width: numbe
       plain(kind, 90, 'var(--t2)', 15),
       mono(elide(name, NAME_LETTERS_MAX), width - kind.length * 9 - 44, 15, mix(colour, INK, 0.28)),
     ),
-    row(
-      {},
-      plain(reason, width - 120, QUIET),
-      SPACER,
-      strong(status, status.length > 9 ? 140 : 96, 17, 'var(--st-pending)'),
+    row({}, plain(reason, width - 120, QUIET), SPACER, strong(status, 96, 17, 'var(--st-pending)')),
+  );
+}
+
+/** The one record that a step of the tour is about. */
+function subjectBox({ kind, name, colour, fields, slots }: Sheet, width: number): Box {
+  const slotOf = (_: unknown, i: number) =>
+    row({ width: 22, height: 27, paint: slotSurface(colour, i < (slots?.filled ?? 0)) });
+  return column(
+    {
+      id: `waiting ${name}`,
+      grow: 1,
+      gap: 2,
+      justify: 'centre',
+      padding: [0, 14],
+      paint: recordPaint({ colour }),
+    },
+    row({ gap: 7 }, plain(kind, 100, 'var(--t2)', 17), mono(name, width - 140, 20, mix(colour, INK, 0.28))),
+    slots && row({ gap: 4 }, ...Array.from({ length: Math.min(SLOTS_MAX, slots.count) }, slotOf)),
+    ...fields.map(([field, value]) =>
+      row(
+        { gap: 8 },
+        field !== '' && plain(field, 90, QUIET, 16),
+        strong(value, width - (field ? 122 : 30), 19, INK),
+      ),
     ),
   );
 }
@@ -192,7 +213,7 @@ export function drawEtcd(site: Site, painter: Painter): void {
   painter.put(column(optionsOf(site, paint), title), area);
   const inner = rect(area.x + 9, area.y + title.height, area.width - 18, area.height - title.height - 8);
   if (waiting.length === 0) return drawMembers(inner, site, painter);
-  const boxOf = isCompact ? smallWaitingBox : waitingBox;
+  const boxOf = isCompact ? smallWaitingBox : painter.pose.built ? subjectBox : waitingBox;
   painter.put(
     column(
       { id: 'waiting', gap: isCompact ? 2 : 5 },

@@ -3,6 +3,7 @@ import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { point, type Rect } from '../../diagram/geometry.ts';
 import { centred, INK, inkOf, QUIET, surface, TONES } from '../../shapes/basics.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
+import { drawFederationCard } from './federation-card.ts';
 import { badge, fitted, mono, PANEL_PAINT, plain, PURPOSES } from './look.ts';
 import type { Corner } from './map-pose.ts';
 import type { Painter } from './painter.ts';
@@ -110,6 +111,7 @@ export function drawCorner(painter: Painter): void {
   else if (corner.kind === 'listing') painter.put(listingBox(corner, area, painter), area);
   else if (corner.kind === 'record') painter.put(recordBox(corner, width), area);
   else if (corner.kind === 'facts') painter.put((isCompact ? factBox : factsBox)(corner, width), area);
+  else if (corner.kind === 'federation' && !isCompact) drawFederationCard(area, painter);
   else if (corner.kind === 'key' && !isCompact) drawKey(area, painter);
   else painter.put(row({ id: 'corner' }), area);
 }

@@ -19,6 +19,7 @@ import type { Canvas } from '../canvas-size.ts';
 import { drawingFrameOf } from '../cluster/layout/form-places.ts';
 import '../federation/texts.ts';
 import { drawKarmada } from './federation-karmada.ts';
+import { drawNeighbour } from './federation-neighbour.ts';
 import { drawMember } from './federation-member.ts';
 import {
   drawHalf,
@@ -37,6 +38,8 @@ const WIDE_MIN = { width: 1180, height: 456 };
 const NARROW_MIN = { width: 360, height: 524 };
 const HEIGHT_MAX = 620;
 const LANE_HEIGHT = 42;
+const OPEN_SHARE = 1.9;
+const ZONE_GAP = 10;
 
 /** In push mode, a Work stays in Karmada. What travels is the object that it describes. */
 function drawPush(
@@ -58,13 +61,23 @@ function drawPush(
       TRAVEL,
     );
   const number = numberBox(scene, stage);
-  if (!scene.reached.includes(stage)) return;
+  // One label is enough, on the line of the middle member, which is near its sender.
+  const isLabelled = sketch.isNarrow || member === scene.members[Math.floor(scene.members.length / 2)]?.name;
+  if (!scene.reached.includes(stage) || !isLabelled) return;
   const code = `map.federation.${stage}${sketch.isNarrow ? '.short' : latest === stage ? '' : '.past'}`;
   const ink = isStageLit(scene, stage) ? PATH_COLOUR : DIM_INK;
   const text = t.say({ code, params: { kind: template.kind, n: deployed } });
   const at = point(x + (sketch.isNarrow ? -7 : 10), laneY + 17);
   const label = row({ gap: 4 }, number, bold(text, sketch.isNarrow ? 13 : 15, ink));
   sketch.label(`create ${member}`, label, at, [Number(sketch.isNarrow), 0.5]);
+}
+
+/** The open member is wider than the folded ones. */
+function zonesOf({ members }: FederationPose, { x, y, width, height }: Rect): readonly Rect[] {
+  const shares = members.map(({ isOwn }) => (isOwn ? OPEN_SHARE : 1));
+  const unit = (width + ZONE_GAP) / shares.reduce((sum, share) => sum + share, 0);
+  const leftOf = (i: number) => x + unit * shares.slice(0, i).reduce((sum, share) => sum + share, 0);
+  return shares.map((share, i) => rect(leftOf(i), y, unit * share - ZONE_GAP, height));
 }
 
 const drawingOf =
@@ -78,9 +91,10 @@ const drawingOf =
     const manager = drawHalf(scene, pose.latest === 'run', () => drawKarmada(scene, karmada));
     const isIdle = ['template', 'divide', 'work'].includes(pose.latest ?? '');
     const below = rect(area.x, bottomOf(karmada) + LANE_HEIGHT, width, height - karmada.height - LANE_HEIGHT);
-    const zones = rowOf(below, pose.members.length, isNarrow ? 5 : 10);
+    const zones = isNarrow ? rowOf(below, pose.members.length, 5) : zonesOf(pose, below);
     for (const [i, member] of pose.members.entries()) {
-      const end = drawHalf(scene, isIdle, () => drawMember(scene, member, zones[i] as Rect));
+      const draw = isNarrow || member.isOwn ? drawMember : drawNeighbour;
+      const end = drawHalf(scene, isIdle, () => draw(scene, member, zones[i] as Rect));
       drawPush(scene, member, manager, bottomOf(karmada) + 9, end);
     }
   };

@@ -47,9 +47,11 @@ function sheetBox(
   kind: string,
   stage: FederationStage,
   colour: string,
-  ...contents: readonly Child[]
+  ...details: readonly Child[]
 ): Box {
   const { isNarrow } = scene.sketch;
+  // A dimmed record keeps only its name.
+  const contents = isStageLit(scene, stage) ? details : [];
   const own = {
     id,
     padding: [0, isNarrow ? 7 : 14],
@@ -220,13 +222,10 @@ function drawWriter(
   ...ways: readonly (readonly Point[])[]
 ): void {
   const [{ sketch, t }, [name, symbol]] = [scene, WRITERS[stage]];
+  // It then reads the Works that it has written.
+  const isPushing = stage === 'work' && scene.latest === 'propagate';
   const own = { id: name, name, isLit: isStageLit(scene, stage), width: area.width };
-  const action = band(
-    t(`map.federation.${stage === 'work' && scene.latest === 'propagate' ? 'pushes' : stage}`),
-    230,
-    PATH_COLOUR,
-    false,
-  );
+  const action = !isPushing && band(t(`map.federation.${stage}`), 230, PATH_COLOUR, false);
   sketch.fill(
     sketch.isNarrow ? programBox({ ...own, size: 13 }) : programBox({ ...own, symbol, size: 17 }, action),
     area,
@@ -236,8 +235,10 @@ function drawWriter(
     ...area,
     x: stage === 'template' ? rightOf(area) : area.x - (sketch.isNarrow ? 0 : 6),
   });
-  for (const [i, way] of ways.entries())
-    drawWire(scene, `writes ${stage} ${i}`, stage, [point(way[0]?.x ?? 0, area.y), ...way]);
+  for (const [i, way] of ways.entries()) {
+    const points = [point(way[0]?.x ?? 0, area.y), ...way];
+    drawWire(scene, `writes ${stage} ${i}`, stage, isPushing ? points.toReversed() : points);
+  }
 }
 
 const footOf = (area: Rect): readonly Point[] => [point(centreOf(area).x, bottomOf(area))];

@@ -29,10 +29,10 @@ import {
   type Scene,
 } from './federation-parts.ts';
 import type { MemberNode, MemberPose } from './federation-pose.ts';
-import { DIM_INK, mono, ON_FILL, PAPER, PURPOSES, strong, ZONE } from './look.ts';
+import { mono, ON_FILL, PAPER, PURPOSES, strong, ZONE } from './look.ts';
 
 const NODES_MAX = 3;
-const OTHERS_MAX = 2;
+const OTHERS_MAX = 3;
 /** Karmada's line comes down here, left of the control plane. */
 const GUTTER = 44;
 const MANAGER_HEIGHT = 44;
@@ -44,26 +44,25 @@ function etcdBox(scene: Scene, { name, deployed }: MemberPose, { width, height }
     colour,
     sketch: { isNarrow },
   } = scene;
-  const isTall = isNarrow || height > 84;
   const disk = { kind: 'disk', fill: PAPER, stroke: STORAGE, strokeWidth: 1.25 } as const;
   const record =
     deployed === undefined
       ? height > 56 &&
         centred({ grow: 1 }, row({ width: 64, height: Math.min(70, height - 34), paint: disk }))
-      : (isTall ? column : row)(
+      : (isNarrow ? column : row)(
           {
             id: `${name} deployment`,
             grow: 1,
-            gap: isNarrow ? 0 : 4,
+            gap: isNarrow ? 0 : 8,
             align: 'centre',
             justify: 'centre',
             paint: recordPaint({ colour }),
             ...cueOf(scene, 'propagate'),
           },
-          word(template.kind, isTall && !isNarrow ? 17 : 13, 'var(--t2)'),
+          word(template.kind, isNarrow ? 13 : 16, 'var(--t2)'),
           row(
             { gap: 4 },
-            mono(template.name, isTall ? width - 50 : 36, isTall && !isNarrow ? 20 : 14, inkOf(colour)),
+            mono(template.name, isNarrow ? width - 50 : 60, isNarrow ? 14 : 20, inkOf(colour)),
             replicasBox(scene, deployed),
           ),
         );
@@ -71,7 +70,7 @@ function etcdBox(scene: Scene, { name, deployed }: MemberPose, { width, height }
     {
       id: `${name} etcd`,
       gap: 1,
-      padding: [3, 6],
+      padding: isNarrow ? [3, 6] : [5, 10],
       ...(!record && { justify: 'centre', align: 'centre' }),
       paint: surface(PAPER, { radius: 10, stroke: STORAGE, strokeWidth: 1.8 }),
     },
@@ -104,7 +103,7 @@ function nodeBox(
         height: isNarrow ? 0 : Math.min(56, height - 12),
         ...cueOf(scene, 'run'),
       },
-      mono(label, width - (isNarrow ? 76 : 92), isNarrow ? 14 : 20, podInk(look)),
+      mono(label, width - (isNarrow ? 76 : 130), isNarrow ? 14 : 20, podInk(look)),
     );
   const own = {
     ...nodeShape(name, { emphasis: 'normal', isSmall: true }),
@@ -114,12 +113,7 @@ function nodeBox(
   const title = nodeTitle(name, isNarrow ? 13 : 15, { hasIcon: false });
   const others = otherApps
     .slice(0, OTHERS_MAX)
-    .map((app) =>
-      row(
-        { padding: [1, 3], paint: surface(scene.reached.length > 1 ? DIM_INK : app.colour) },
-        mono(app.name, 26, 13, ON_FILL),
-      ),
-    );
+    .map((app) => row({ padding: [1, 3], paint: surface(app.colour) }, mono(app.name, 40, 14, ON_FILL)));
   return isNarrow
     ? row(own, title, SPACER, block)
     : row(own, column({ gap: 3 }, title, row({ gap: 3, height: 20 }, ...others)), SPACER, block);
@@ -170,9 +164,15 @@ function drawWide(scene: Scene, member: MemberPose, zone: Rect): readonly Point[
   sketch.fill(etcdBox(scene, member, etcd), etcd);
   sketch.fill(hubBox(`${name} hub`, hubName('kube-apiserver', width - 12, 17)), hub);
   const { x: middle, y } = centreOf(hub);
-  drawWire(scene, `${name} stores`, 'propagate', [point(middle, hub.y), point(middle, bottomOf(etcd))], {
-    span: FOLLOW_UP,
-  });
+  drawWire(
+    scene,
+    `${name} stores`,
+    scene.latest === 'run' ? 'run' : 'propagate',
+    [point(middle, hub.y), point(middle, bottomOf(etcd))],
+    {
+      span: FOLLOW_UP,
+    },
+  );
   for (const [i, area] of rowOf(managers, 2, 6).entries()) {
     sketch.fill(managerBox(scene, member, i === 0 ? 'controllers' : 'scheduler', area), area);
     drawWire(scene, `${name} writes ${i}`, 'run', [
@@ -220,7 +220,7 @@ export function drawMember(scene: Scene, member: MemberPose, zone: Rect): readon
     `${name} zone`,
     surface(ZONE, {
       radius: isNarrow ? 12 : 17,
-      stroke: isOwn ? INK : 'var(--line2)',
+      stroke: isOwn ? 'var(--line3)' : 'var(--line2)',
       strokeWidth: isOwn ? 2 : 1,
     }),
     zone,
@@ -229,8 +229,7 @@ export function drawMember(scene: Scene, member: MemberPose, zone: Rect): readon
     { gap: 6 },
     !isNarrow && icon('cluster', 18, 'var(--t2)'),
     bold(name, isNarrow ? 15 : 18),
-    !isNarrow &&
-      word(t(`map.federation.${isOwn ? (scene.isExample ? 'copy' : 'own') : 'member'}`), 15, 'var(--t2)'),
+    !isNarrow && word(t('map.federation.copy'), 15, 'var(--t2)'),
   );
   sketch.place(
     `${name} name`,
@@ -249,7 +248,7 @@ export function drawMember(scene: Scene, member: MemberPose, zone: Rect): readon
       row(
         { gap: 3, ...cueOf(scene, 'run') },
         number,
-        isNarrow && bold(t('map.federation.run'), 13, PATH_COLOUR),
+        isNarrow && bold(t('map.federation.scheduler'), 13, PATH_COLOUR),
       ),
       at,
     );

@@ -1,12 +1,12 @@
 /** The map of a cluster as a frame. A light changes colours and adds lines, but moves nothing. */
 import { row } from '../../diagram/box.ts';
 import { type Frame, mix } from '../../diagram/frame.ts';
-import { bottomOf, centreOf, inflate, point, type Rect, type Size } from '../../diagram/geometry.ts';
+import { inflate, point, type Rect, type Size } from '../../diagram/geometry.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { bold, centred, icon, QUIET, surface, word } from '../../shapes/basics.ts';
+import { bold, icon, QUIET, surface, word } from '../../shapes/basics.ts';
 import { drawApiserver, drawEtcd } from './control-plane.ts';
 import { drawCorner, needsPanel } from './corner.ts';
-import { PAPER, PURPOSES, UNBUILT, ZONE } from './look.ts';
+import { PURPOSES, UNBUILT, ZONE } from './look.ts';
 import type { MapPose, StationId } from './map-pose.ts';
 import { drawNodes } from './nodes.ts';
 import { drawNumbers } from './numbers.ts';
@@ -72,22 +72,6 @@ function drawStations(painter: Painter): void {
   }
 }
 
-/** When the tour adds Karmada, it also calls clusters that are not on the map. */
-function drawOtherClusters(painter: Painter): void {
-  const [{ pose, plan }, { colour }] = [painter, PURPOSES.api];
-  if (pose.built === undefined || pose.subject !== 'karmada' || plan.otherClusters === undefined) return;
-  const [area, { x }] = [plan.otherClusters, centreOf(plan.otherClusters)];
-  const globe = icon('cluster', 17, colour);
-  const names = painter
-    .say('otherClusters')
-    .split(' ')
-    .map((part) => bold(part, 13));
-  const paint = surface(PAPER, { radius: 10, stroke: colour, strokeWidth: 2 });
-  painter.put(centred({ id: 'other clusters', paint }, row({ gap: 4 }, globe, globe), ...names), area);
-  const points = [point(x, plan.stations.karmada.y), point(x, bottomOf(area))];
-  painter.wires.push({ id: 'to other clusters', points, colour, width: 4, hasArrow: true, isDashed: true });
-}
-
 function paint(pose: MapPose, plan: Plan, t: Translate, room?: Rect): Painter {
   const painter = new Painter(pose, plan, t, room);
   for (const [i, zone] of plan.zones.entries())
@@ -96,7 +80,6 @@ function paint(pose: MapPose, plan: Plan, t: Translate, room?: Rect): Painter {
   const foldedCount = drawNodes(painter);
   drawStations(painter);
   drawLines(painter, foldedCount);
-  drawOtherClusters(painter);
   drawCorner(painter);
   drawNumbers(painter);
   return painter;

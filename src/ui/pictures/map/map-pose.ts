@@ -98,11 +98,13 @@ export interface Sheet {
   readonly name: string;
   readonly colour: string;
   readonly fields: readonly (readonly [name: string, value: string])[];
+  /** Its replicas, and how many of them exist. */
+  readonly slots?: { readonly count: number; readonly filled: number };
 }
 
 /** What travels along a layer's path. At rest, the corner holds the key. */
 export type Corner =
-  | { readonly kind: 'key' | 'none' }
+  | { readonly kind: 'key' | 'none' | 'federation' }
   | { readonly kind: 'record'; readonly sheet: Sheet }
   | {
       readonly kind: 'facts';

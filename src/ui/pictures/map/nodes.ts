@@ -159,7 +159,7 @@ function drawOpenNode(node: MapNode, painter: Painter): void {
   if (tray && painter.isBuilt('front') && !painter.isCovered(tray)) drawTray(node, tray, painter);
 }
 
-/** Its heading has the Pods that have no slot. In the tour, it names the add-on that a step adds. */
+/** Its heading has the Pods that have no slot. */
 function drawTray(node: MapNode, tray: Rect, painter: Painter): void {
   const isDim = painter.lightOn('front').isDim && painter.lightOn('back').isDim;
   const addOns = addOnsOf(node, painter);
@@ -170,15 +170,11 @@ function drawTray(node: MapNode, tray: Rect, painter: Painter): void {
   const litCount = node.addOns.filter(({ target }) => painter.lightOnChip(target).isLit).length;
   const apps = node.apps.toSorted((a, b) => Number(b.isDashed === true) - Number(a.isDashed === true));
   const others = addOns.toSpliced(litCount, 0, ...apps.map((chip) => appBox(chip, painter, true)));
-  const added = node.addOns.find(({ station }) => station !== undefined && station === painter.pose.subject);
-  const head =
-    added && painter.pose.built
-      ? [strong(painter.say('podsAlone'), 34, 14, INK), SPACER, featuredBox(added, painter)]
-      : [
-          name,
-          SPACER,
-          waiting ? waitingBox(waiting, room) : fitting(others, room - 3, node.addOns.length + apps.length),
-        ];
+  const head = [
+    name,
+    SPACER,
+    waiting ? waitingBox(waiting, room) : fitting(others, room - 3, node.addOns.length + apps.length),
+  ];
   const paint = surface('var(--map-well)', { radius: 11, stroke: DIM_LINE, strokeWidth: 1 });
   painter.put(
     column({ id: 'tray', paint }, row({ height: 36, padding: [0, waiting ? 5 : 7] }, ...head)),
@@ -195,7 +191,7 @@ const addOnsOf = ({ addOns }: MapNode, painter: Painter): readonly Box[] =>
     )
     .map((chip) => addOnBox(chip, painter));
 
-/** The program that a step is about on a folded node: the end of a lit branch, or the add-on that the tour adds. */
+/** The program that a step is about on a folded node: the end of a lit branch, or the tour's first add-on. */
 function featuredOn(
   { agents, addOns }: MapNode,
   { pose: { light, subject, built }, plan }: Painter,
@@ -204,26 +200,21 @@ function featuredOn(
   const [end] = light?.hasBranches ? light.lines.flatMap(({ id }) => BRANCH_ENDS[id] ?? []) : [];
   const chip = end
     ? [...agents, ...addOns].find(({ station }) => station === end)
-    : addOns.find(({ station }) => station !== undefined && station === subject);
+    : addOns.find(({ station }) => station === 'dashboard' && station === subject);
   return chip?.isDown ? undefined : chip;
 }
 
 /** An add-on is a solid block, like any Pod. A component is outlined. */
 function featuredBox({ target, station, purpose, icon: symbol = 'program' }: Chip, painter: Painter): Box {
-  const [{ colour }, title] = [
-    painter,
-    station === 'ingress'
-      ? (target.id.split('/')[1] ?? '')
-      : ((station && painter.pose.stations[station]?.title) ?? ''),
-  ];
+  const [{ colour }, title] = [painter, (station && painter.pose.stations[station]?.title) ?? ''];
   const own = { id: `chip ${target.id}`, target, gap: 4, height: 27, padding: [0, 5] } as const;
-  return purpose === undefined
-    ? row(
-        { ...own, paint: surface(PAPER, { radius: 7, stroke: colour, strokeWidth: 2 }) },
-        icon(symbol, 16, colour),
-        strong(title, 110, 14, INK),
-      )
-    : row({ ...own, paint: surface(colour) }, strong(title, 99, 14, ON_FILL));
+  if (purpose === undefined)
+    return row(
+      { ...own, paint: surface(PAPER, { radius: 7, stroke: colour, strokeWidth: 2 }) },
+      icon(symbol, 16, colour),
+      strong(title, 110, 14, INK),
+    );
+  return row({ ...own, paint: surface(colour) }, strong(title, 99, 14, ON_FILL));
 }
 
 /** The featured program has its name. An add-on is the last of the Pods, where a branch leaves the node. */

@@ -39,8 +39,10 @@ export interface Plan {
   readonly words: Partial<Readonly<Record<LineId, readonly Word[]>>>;
   readonly responseWord?: Word;
   readonly remarkAt?: Point;
-  /** Above Karmada. */
-  readonly otherClusters?: Rect;
+  /** From the Dashboard to the right of the folded nodes, where its Pod is. */
+  readonly podLink?: readonly Point[];
+  /** They replace a line's usual words while it is lit. */
+  readonly litWords?: Plan['words'];
   readonly branchWords: Partial<Readonly<Record<LineId, Word>>>;
   /** Where the watches to the nodes part. */
   readonly fork: Point | undefined;

@@ -209,7 +209,15 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
     },
     responseWord: word('response', 1066, n(258), 'left'),
     remarkAt: at(1040, 221),
-    otherClusters: box(82, 402, 68, 62),
+    podLink: path(128, clients.tops.dashboard + 12, 148, clients.tops.dashboard + 12, 148, 84, 1031, 84),
+    litWords: {
+      read: [word('logFile', 808, 234, 'pill'), word('reads', 817, 188, 'right')],
+      ...(pose.built && {
+        ship: [word('ships', 909, 184, 'centre')],
+        index: [word('indexes', 1030, 184, 'centre')],
+        search: [word('results', 1168, 184, 'centre')],
+      }),
+    },
     fork: at(TRUNK, 354),
     corner: box(1037, 489, 235, 104),
     panels: [],
