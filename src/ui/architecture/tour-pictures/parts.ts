@@ -8,13 +8,12 @@ import { apiserverPanel } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { podKeyOf } from '../../forms/parts/pods.ts';
 import { fieldRow, paper } from '../../forms/parts/records.ts';
-import { bold, code, icon, inkOf, type Scale, surface, tint, word } from '../../shapes/basics.ts';
+import { bold, code, inkOf, type Scale, surface, word } from '../../shapes/basics.ts';
 import { closedPod, podInk } from '../../shapes/things/pod.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
 import { nameOf } from '../../story/poses/names.ts';
 
 export const SOFT = 'var(--t2)';
-const ETCD_COLOUR = 'var(--w-etcd)';
 export const API_COLOUR = 'var(--w-http)';
 
 export interface TourPod {
@@ -72,21 +71,8 @@ export const servedBox = (scale: Scale, t: Translate, ...records: readonly Child
   apiserverPanel(
     scale,
     {},
-    column(
-      {
-        gap: scale.gap,
-        grow: 1,
-        padding: scale.gap,
-        justify: 'centre',
-        paint: surface(tint(ETCD_COLOUR, 0.07), { stroke: ETCD_COLOUR, radius: 10 }),
-      },
-      row(
-        { gap: 5 },
-        icon('etcd', scale.label, ETCD_COLOUR),
-        bold(t('architecture.inEtcd'), scale.label, ETCD_COLOUR),
-      ),
-      ...records,
-    ),
+    word(t('architecture.inEtcd'), scale.label, SOFT),
+    column({ gap: scale.gap, grow: 1, justify: 'centre' }, ...records),
   );
 
 export const newTag = (text: string, { label }: Scale): Box =>

@@ -160,14 +160,19 @@ function stackOf({ x, y, width, height }: Rect, count: number): readonly Rect[] 
 /** It leaves room for a line on its left. */
 const indented = (area: Rect): Rect => ({ ...area, x: area.x + GUTTER, width: area.width - GUTTER });
 
+/** The binding's column is narrower than the two beside it. */
+function columnsOf(area: Rect): readonly Rect[] {
+  const side = area.width * 0.33;
+  const middle = { ...area, x: area.x + side + 40, width: area.width - 2 * side - 84 };
+  return [{ ...area, width: side }, middle, { ...area, x: rightOf(area) - side, width: side }];
+}
+
 function placesIn(area: Rect, scene: Scene): Places {
   const [{ isNarrow }, { members }] = [scene.sketch, scene];
-  const [inputs = area, binding = area, works = area] = isNarrow ? stackOf(area, 3) : rowOf(area, 3, 56);
+  const [inputs = area, binding = area, works = area] = isNarrow ? stackOf(area, 3) : columnsOf(area);
   const split = (whole: Rect, count: number) => (isNarrow ? rowOf(whole, count, 8) : stackOf(whole, count));
   const [template = area, policy = area] = split(isNarrow ? inputs : indented(inputs), 2);
-  const beside = isNarrow
-    ? indented(works)
-    : { ...works, x: works.x - GUTTER / 2, width: works.width - GUTTER / 2 };
+  const beside = isNarrow ? indented(works) : { ...works, x: works.x - 8, width: works.width + 8 - GUTTER };
   return {
     template,
     policy,

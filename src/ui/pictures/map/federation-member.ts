@@ -248,7 +248,7 @@ export function drawMember(scene: Scene, member: MemberPose, zone: Rect): readon
       row(
         { gap: 3, ...cueOf(scene, 'run') },
         number,
-        isNarrow && bold(t('map.federation.scheduler'), 13, PATH_COLOUR),
+        isNarrow && bold(t('map.federation.scheduled'), 13, PATH_COLOUR),
       ),
       at,
     );

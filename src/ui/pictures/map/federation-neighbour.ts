@@ -1,6 +1,15 @@
-/** A member other than the one on the map. It is folded to its API server, its Deployment and its nodes. */
-import { column, row } from '../../diagram/box.ts';
-import { bottomOf, centreOf, type Point, point, type Rect, rect, rowOf } from '../../diagram/geometry.ts';
+/** A member other than the one on the map. It is folded, and has no controllers. */
+import { type Box, column, row } from '../../diagram/box.ts';
+import {
+  bottomOf,
+  centreOf,
+  type Point,
+  point,
+  type Rect,
+  rect,
+  rightOf,
+  rowOf,
+} from '../../diagram/geometry.ts';
 import { bold, icon, inkOf, surface, word } from '../../shapes/basics.ts';
 import { nodeShape, nodeTitle } from '../../shapes/things/node.ts';
 import { closedPod, podInk } from '../../shapes/things/pod.ts';
@@ -11,7 +20,6 @@ import {
   FOLLOW_UP,
   hubBox,
   hubName,
-  PATH_COLOUR,
   programBox,
   replicasBox,
   type Scene,
@@ -20,6 +28,7 @@ import type { MemberPose } from './federation-pose.ts';
 import { mono, PAPER, PURPOSES, ZONE } from './look.ts';
 
 const GUTTER = 44;
+const SCHEDULER_WIDTH = 82;
 const NODES_MAX = 3;
 const STORAGE = PURPOSES.storage.colour;
 const SOFT = 'var(--t2)';
@@ -45,10 +54,32 @@ function drawNodes(scene: Scene, { name, nodes }: MemberPose, area: Rect): void 
   }
 }
 
+function etcdBox(scene: Scene, { name, deployed }: MemberPose): Box {
+  const { template, colour } = scene;
+  const record =
+    deployed !== undefined &&
+    row(
+      {
+        id: `${name} deployment`,
+        gap: 6,
+        grow: 1,
+        justify: 'centre',
+        paint: recordPaint({ colour }),
+        ...cueOf(scene, 'propagate'),
+      },
+      word(template.kind, 14, SOFT),
+      mono(template.name, 44, 16, inkOf(colour)),
+      replicasBox(scene, deployed),
+    );
+  const paint = surface(PAPER, { radius: 10, stroke: STORAGE, strokeWidth: 1.8 });
+  const title = row({ gap: 4 }, icon('etcd', 16, STORAGE), bold('etcd', 15));
+  return column({ id: `${name} etcd`, padding: [3, 8], gap: 1, paint }, title, record);
+}
+
 /** Returns the end of the line from Karmada. */
 export function drawNeighbour(scene: Scene, member: MemberPose, zone: Rect): readonly Point[] {
-  const [{ sketch, template, colour, t }, { name, deployed }] = [scene, member];
-  const [x, width] = [zone.x + GUTTER, zone.width - GUTTER - 16];
+  const [{ sketch, reached, t }, { name }] = [scene, member];
+  const [x, width] = [zone.x + GUTTER, zone.width - GUTTER - 12];
   sketch.paint(`${name} zone`, surface(ZONE, { radius: 17, stroke: 'var(--line2)', strokeWidth: 1 }), zone);
   const title = row(
     { gap: 6 },
@@ -57,56 +88,31 @@ export function drawNeighbour(scene: Scene, member: MemberPose, zone: Rect): rea
     word(t('map.federation.member'), 15, SOFT),
   );
   sketch.place(`${name} name`, title, point(x, zone.y + 17), [0, 0.5]);
-  const hub = rect(x, zone.y + 34, width, 30);
-  const record = rect(x, bottomOf(hub) + 16, width, 36);
-  sketch.fill(hubBox(`${name} hub`, hubName('kube-apiserver', width - 12, 17)), hub);
-  sketch.fill(
-    deployed === undefined
-      ? row(
-          {
-            id: `${name} etcd`,
-            gap: 4,
-            justify: 'centre',
-            paint: surface(PAPER, { radius: 10, stroke: STORAGE, strokeWidth: 1.8 }),
-          },
-          icon('etcd', 18, STORAGE),
-          bold('etcd', 17),
-        )
-      : row(
-          {
-            id: `${name} deployment`,
-            gap: 6,
-            justify: 'centre',
-            paint: recordPaint({ colour }),
-            ...cueOf(scene, 'propagate'),
-          },
-          word(template.kind, 15, SOFT),
-          mono(template.name, 52, 18, inkOf(colour)),
-          replicasBox(scene, deployed),
-        ),
-    record,
-  );
-  const middle = centreOf(hub);
+  const etcd = rect(x, zone.y + 34, width, 60);
+  const hub = rect(x, bottomOf(etcd) + 15, width - SCHEDULER_WIDTH - 18, 30);
+  const scheduler = rect(x + width - SCHEDULER_WIDTH, hub.y, SCHEDULER_WIDTH, hub.height);
+  const nodes = rect(x, bottomOf(hub) + 15, width, bottomOf(zone) - bottomOf(hub) - 23);
+  const own = {
+    id: `${name} scheduler`,
+    name: t('map.federation.scheduler'),
+    isLit: reached.includes('run'),
+  };
+  sketch.fill(etcdBox(scene, member), etcd);
+  sketch.fill(hubBox(`${name} hub`, hubName('kube-apiserver', hub.width - 12, 17)), hub);
+  sketch.fill(programBox({ ...own, width: scheduler.width, size: 14 }), scheduler);
+  drawNodes(scene, member, nodes);
+  const [middle, later] = [centreOf(hub), { span: FOLLOW_UP }];
   drawWire(
     scene,
     `${name} stores`,
     'propagate',
-    [point(middle.x, bottomOf(hub)), point(middle.x, record.y)],
-    { span: FOLLOW_UP },
+    [point(middle.x, hub.y), point(middle.x, bottomOf(etcd))],
+    later,
   );
-  const scheduler = rect(x, bottomOf(record) + 7, width, 26);
-  const own = {
-    id: `${name} scheduler`,
-    name: t('map.federation.scheduler'),
-    isLit: scene.reached.includes('run'),
-    width,
-    size: 14,
-  };
-  sketch.fill(programBox(own, bold(t('map.federation.scheduler.action'), 14, PATH_COLOUR)), scheduler);
-  drawNodes(
-    scene,
-    member,
-    rect(x, bottomOf(scheduler) + 7, width, bottomOf(zone) - bottomOf(scheduler) - 15),
-  );
+  drawWire(scene, `${name} binds`, 'run', [point(scheduler.x, middle.y), point(rightOf(hub), middle.y)]);
+  drawWire(scene, `${name} watch`, 'run', [point(middle.x, bottomOf(hub)), point(middle.x, nodes.y)], {
+    ...later,
+    isDotted: true,
+  });
   return [point(zone.x + 22, middle.y), point(x, middle.y)];
 }

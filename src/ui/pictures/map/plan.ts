@@ -39,8 +39,6 @@ export interface Plan {
   readonly words: Partial<Readonly<Record<LineId, readonly Word[]>>>;
   readonly responseWord?: Word;
   readonly remarkAt?: Point;
-  /** From the Dashboard to the right of the folded nodes, where its Pod is. */
-  readonly podLink?: readonly Point[];
   /** They replace a line's usual words while it is lit. */
   readonly litWords?: Plan['words'];
   readonly branchWords: Partial<Readonly<Record<LineId, Word>>>;

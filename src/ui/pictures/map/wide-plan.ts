@@ -209,7 +209,6 @@ export function widePlanOf(pose: MapPose, canvas: Size): Plan {
     },
     responseWord: word('response', 1066, n(258), 'left'),
     remarkAt: at(1040, 221),
-    podLink: path(128, clients.tops.dashboard + 12, 148, clients.tops.dashboard + 12, 148, 84, 1031, 84),
     litWords: {
       read: [word('logFile', 808, 234, 'pill'), word('reads', 817, 188, 'right')],
       ...(pose.built && {

@@ -1,7 +1,7 @@
 /** Draws the lines, their words, and what travels along them. */
 import { type Box, carried, row } from '../../diagram/box.ts';
 import type { Wire } from '../../diagram/frame.ts';
-import { centreOf, lerpPoint, type Point, point, type Rect, rightOf } from '../../diagram/geometry.ts';
+import { centreOf, lerpPoint, type Point, point, type Rect } from '../../diagram/geometry.ts';
 import { segmentsOf } from '../../diagram/wiring.ts';
 import { bold, centred, failureMark, icon, surface, TONES } from '../../shapes/basics.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
@@ -214,30 +214,9 @@ export function drawLines(painter: Painter, foldedCount: number): void {
     if (lit && pose.light?.hasBranches) drawBranches(id, lit, foldedCount, painter);
   }
   drawFork(trunk, painter);
-  drawPodLink(painter);
   const { remark } = pose.light ?? {};
   if (remark && plan.remarkAt)
     painter.label({ ...plain(remark, 200, painter.colour), id: 'remark' }, plan.remarkAt, 0);
-}
-
-/** The tour's first add-on is joined to its Pod, to show that the two are the same thing. */
-function drawPodLink(painter: Painter): void {
-  const { pose, plan, items, colour } = painter;
-  const chip = pose.nodes
-    .slice(1)
-    .flatMap(({ addOns }) => addOns)
-    .find(({ station }) => station === 'dashboard');
-  const [pod, turn] = [items.find(({ id }) => id === `chip ${chip?.target.id}`)?.rect, plan.podLink?.at(-1)];
-  if (!pose.built || pose.subject !== 'dashboard' || !pod || !turn) return;
-  const { y } = centreOf(pod);
-  const points = [...(plan.podLink ?? []), point(turn.x, y), point(rightOf(pod), y)];
-  painter.wires.push({ id: 'pod link', points, colour, width: 1.6 });
-  drawWord(
-    'pod link',
-    { text: 'samePod', at: point(turn.x + 8, plan.corner.y - 30), side: 'right' },
-    colour,
-    painter,
-  );
 }
 
 function drawFork(trunk: string, painter: Painter): void {
