@@ -44,5 +44,7 @@ test('a container that keeps running out of memory shows its growing wait', () =
     resources: { limits: { memory: '200Mi' } },
   };
   const pod = apply('v1', 'Pod', 'big', { nodeName: 'node-1', containers: [container] });
-  expect(textsAfter(pod, 30, 'memory:nodes/node-1')).toEqual(expect.arrayContaining(['10 s', '20 s']));
+  expect(textsAfter(pod, 30, 'memory:nodes/node-1')).toEqual(
+    expect.arrayContaining(['waits 10 s', 'waits 20 s']),
+  );
 });
