@@ -229,7 +229,7 @@ export function drawMember(scene: Scene, member: MemberPose, zone: Rect): readon
     { gap: 6 },
     !isNarrow && icon('cluster', 18, 'var(--t2)'),
     bold(name, isNarrow ? 15 : 18),
-    !isNarrow && word(t('map.federation.copy'), 15, 'var(--t2)'),
+    !isNarrow && word(t(scene.isExample ? 'map.federation.copy' : 'map.federation.own'), 15, 'var(--t2)'),
   );
   sketch.place(
     `${name} name`,
