@@ -55,6 +55,23 @@ test('a part is there from its coming to its going, and can still be asked for a
   expect(dynamicComponents.inPod('pods/default/other', AT + 100)).toEqual([]);
 });
 
+test('the parts of an instant do not depend on which instant was read before', () => {
+  const other = `${ID}-2`;
+  const { dynamicComponents } = traceOf(
+    note('part.joined', AT),
+    note('part.joined', AT + 100, other),
+    note('part.left', AT + 200),
+  );
+  const lists = [0, 200, 100, 0, 100].map((us) => dynamicComponents.presentAt(AT + us));
+  expect(lists.map((list) => list.map(({ id }) => id))).toEqual([
+    [ID],
+    [other],
+    [ID, other],
+    [ID],
+    [ID, other],
+  ]);
+});
+
 test('a future that is dropped never came', () => {
   const trace = told();
   const base = sampleUpdates()[1];

@@ -22,6 +22,15 @@ interface Change {
 const timeOf = (entry: { readonly atUs: number }) => entry.atUs;
 const NOBODY: readonly never[] = [];
 
+/** The parts that are there after the first `epoch` changes. */
+interface Present {
+  readonly epoch: number;
+  readonly byId: Map<PartId, RosterEntry>;
+  readonly list: readonly RosterEntry[];
+}
+
+const nobodyPresent = (): Present => ({ epoch: 0, byId: new Map(), list: NOBODY });
+
 /** `process/node-1/default/web/nginx` runs in `pods/default/web`. */
 export const podOfProcess = (part: PartId): string => {
   const [kind, , namespace = '', pod = ''] = part.split('/');
@@ -36,10 +45,7 @@ export class DynamicComponents {
   readonly #stays = new Map<PartId, PartLifetime[]>();
   readonly #partsOfPod = new Map<string, PartId[]>();
   #changes: Change[] = [];
-  #present: { readonly epoch: number; readonly list: readonly RosterEntry[] } = {
-    epoch: 0,
-    list: NOBODY,
-  };
+  #present = nobodyPresent();
 
   /** Must be called in order of time. */
   add({ code, part, atUs, data }: NoteEvent): void {
@@ -101,12 +107,13 @@ export class DynamicComponents {
   presentAt(us: number): readonly RosterEntry[] {
     const epoch = this.epoch(us);
     if (this.#present.epoch !== epoch) {
-      const found = new Map<PartId, RosterEntry>();
-      for (const { stay, joins } of this.#changes.slice(0, epoch)) {
-        if (joins) found.set(stay.entry.id, stay.entry);
-        else found.delete(stay.entry.id);
+      // While time runs forward, only the new changes are read.
+      const { epoch: from, byId } = this.#present.epoch < epoch ? this.#present : nobodyPresent();
+      for (const { stay, joins } of this.#changes.slice(from, epoch)) {
+        if (joins) byId.set(stay.entry.id, stay.entry);
+        else byId.delete(stay.entry.id);
       }
-      this.#present = { epoch, list: [...found.values()] };
+      this.#present = { epoch, byId, list: [...byId.values()] };
     }
     return this.#present.list;
   }
@@ -121,7 +128,7 @@ export class DynamicComponents {
       this.#changes.pop();
       this.#takeBack(last);
     }
-    this.#present = { epoch: -1, list: NOBODY };
+    this.#present = nobodyPresent();
   }
 
   #takeBack({ stay, joins }: Change): void {

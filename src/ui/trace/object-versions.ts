@@ -1,7 +1,7 @@
 import { withStructuralSharing } from '../../base/encoding/json-change.ts';
 import type { ObjectAt } from '../../protocol/update.ts';
 import { cutLists, keptCount, listOf } from './timed-lists.ts';
-import { countUpTo, insertSorted, lastUpTo } from './sorted-index.ts';
+import { countUpTo, firstFrom, insertSorted, lastUpTo } from './sorted-index.ts';
 
 const timeOf = (entry: ObjectAt) => entry.atUs;
 const keyOf = (entry: ObjectAt) => entry.key;
@@ -102,16 +102,4 @@ export class ObjectVersions {
     }
     return found;
   }
-}
-
-/** The index of the first of the sorted `entries` whose key is not before `prefix`. */
-function firstFrom<T>(entries: readonly T[], prefix: string, toKey: (entry: T) => string): number {
-  let low = 0;
-  let high = entries.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (toKey(entries[middle] as T) < prefix) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -26,3 +26,15 @@ export function insertSorted<T>(list: T[], entry: T, at: (entry: T) => number): 
   list.splice(place, 0, entry);
   return place;
 }
+
+/** The index of the first of the sorted `entries` whose key is not before `prefix`. */
+export function firstFrom<T>(entries: readonly T[], prefix: string, toKey: (entry: T) => string): number {
+  let low = 0;
+  let high = entries.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (toKey(entries[middle] as T) < prefix) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

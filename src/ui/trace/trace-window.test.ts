@@ -42,6 +42,17 @@ describe('the trace window', () => {
       expect(trace.causesOf(event.id).at(-1)).toMatchObject({ kind: 'note', code: 'root.action' });
   });
 
+  test('keeps its parts sorted as they are added and dropped', () => {
+    const before = trace.parts();
+    const empty = { ...sampleUpdates()[1], rewindToUs: -1, events: [], viewStates: [], objects: [] };
+    const json = sampleUpdates()[1].viewStates[0]?.json ?? '';
+    const added = ['zone', 'addon', 'job'];
+    trace.apply({ ...empty, viewStates: added.map((part) => ({ atUs: 90_000_000, part, json })) });
+    expect(trace.parts()).toEqual([...before, ...added].sort());
+    trace.apply({ ...empty, rewindToUs: 80_000_000 });
+    expect(trace.parts()).toEqual(before);
+  });
+
   test('holds each version of an object', () => {
     expect(trace.objectAt('pods/default/web', AT)).toBeUndefined();
     expect(trace.objectAt('pods/default/web', AT + 7_000)?.object).toMatchObject({

@@ -20,7 +20,7 @@ import { ObjectVersions } from './object-versions.ts';
 import { addTo, cutLists, keptCount, listOf } from './timed-lists.ts';
 import { StringPool } from './string-pool.ts';
 import { Tempo } from './tempo.ts';
-import { countUpTo, insertSorted, lastUpTo } from './sorted-index.ts';
+import { countUpTo, firstFrom, insertSorted, lastUpTo } from './sorted-index.ts';
 import { TrafficLog } from './traffic/traffic-log.ts';
 import type { DiagnosedSnapshot } from '../../diagnosis/rule.ts';
 
@@ -82,6 +82,8 @@ export class TraceWindow {
   readonly #phases = new Map<PartId, PhaseEvent[]>();
   readonly #logs = new Map<string, LogEvent[]>();
   readonly #viewStates = new Map<PartId, ViewStateTrack>();
+  /** The keys of `#viewStates`, once `parts` has sorted them. */
+  #parts: readonly PartId[] | undefined;
   readonly #objects = new ObjectVersions();
   readonly #faults: FaultsAt[] = [];
   /** dueMaxUs[i] = latest arrival among hops[0..i]: lets hopsInFlight stop looking back early. */
@@ -145,6 +147,7 @@ export class TraceWindow {
       if ((lifetime?.leftAtUs ?? us) < us) this.#viewStates.delete(part);
       else track.dropBefore(us);
     }
+    this.#parts = undefined;
     while ((this.#sampled[0]?.toUs ?? us) < us) this.#sampled.shift();
     this.cuts += 1;
     this.cutAtUs = 0;
@@ -156,7 +159,10 @@ export class TraceWindow {
 
   #trackOf(part: PartId): ViewStateTrack {
     let track = this.#viewStates.get(part);
-    if (track === undefined) this.#viewStates.set(part, (track = new ViewStateTrack()));
+    if (track === undefined) {
+      this.#viewStates.set(part, (track = new ViewStateTrack()));
+      this.#parts = this.#parts?.toSpliced(firstFrom(this.#parts, part, String), 0, part);
+    }
     return track;
   }
 
@@ -273,7 +279,7 @@ export class TraceWindow {
 
   /** All parts that something was told of, by name. */
   parts(): readonly PartId[] {
-    return [...this.#viewStates.keys()].sort();
+    return (this.#parts ??= [...this.#viewStates.keys()].sort());
   }
 
   phasesOf(part: PartId): readonly PhaseEvent[] {
@@ -415,6 +421,7 @@ export class TraceWindow {
       track.cut(behind);
       if (track.isEmpty) this.#viewStates.delete(part);
     }
+    this.#parts = undefined;
     this.#objects.cut(behind);
     this.#faults.length = keptCount(this.#faults, behind);
     for (const event of stays) this.#add(event);

@@ -1,7 +1,7 @@
 import { ChevronDown, Server } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
+import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { clusterName } from '../presets/cluster-name.ts';
 import css from './top-bar.module.css';
 
@@ -12,7 +12,7 @@ export function ClusterButton() {
   const world = useSessionState((state) => state.world);
   const roster = useSessionState((state) => state.roster);
   const isBooted = useSessionState((state) => state.engine === 'ready' || state.engine === 'busy');
-  const name = useAtPlayhead((trace, us) =>
+  const name = useThrottledAtPlayhead((trace, us) =>
     clusterName(t, world, isBooted ? { roster, has: (key) => trace.objectAt(key, us) !== undefined } : null),
   );
   return (

@@ -49,7 +49,13 @@ test('an address, an Ingress, a name and a route are missed where nobody has the
   const { trace, missing } = await after('standard', ADDRESS);
   expect(missing).toMatchObject({ kind: 'balancer', name: 'shop', world: 'cloud' });
   // A cloud would need a moment, too.
-  expect(createMissingPartFinder()(trace, 13 * SECOND)).toBeNull();
+  const find = createMissingPartFinder();
+  expect([11, 13, 20, 11].map((at) => find(trace, at * SECOND)?.kind)).toEqual([
+    undefined,
+    undefined,
+    'balancer',
+    undefined,
+  ]);
   expect((await after('standard', ['kubectl apply -f a.yaml', INGRESS])).missing).toMatchObject({
     kind: 'ingress',
     name: 'shop',

@@ -46,13 +46,16 @@ function ingress(trace: TraceWindow, us: number): readonly MissingPart[] {
     .map(({ key, atUs }) => ({ kind: 'ingress', name: nameIn(key), atUs, world: 'ingress' }));
 }
 
+const SEARCHED = /^(?:services\/|ingress)/;
+
 /** What the stored objects say; looked up anew only when one has changed. */
 function objectSearch(): (trace: TraceWindow, us: number) => readonly MissingPart[] {
   let known = { epoch: -1, cuts: -1, found: [] as readonly MissingPart[] };
   return (trace, us) => {
     const epoch = trace.objectEpoch(us);
-    if (known.epoch !== epoch || known.cuts !== trace.cuts)
+    if (known.cuts !== trace.cuts || trace.hasWriteBetween(known.epoch, epoch, (key) => SEARCHED.test(key)))
       known = { epoch, cuts: trace.cuts, found: [...balancer(trace, us), ...ingress(trace, us)] };
+    known.epoch = epoch;
     return known.found.filter(({ atUs }) => atUs <= us);
   };
 }

@@ -3,5 +3,8 @@ import type { TraceWindow } from '../../trace/trace-window.ts';
 
 export const schedulersAt = (trace: TraceWindow, us: number): readonly string[] => [
   ...trace.parts().filter((part) => part.startsWith('kube-scheduler/')),
-  ...trace.dynamicComponents.presentAt(us).flatMap(({ id, kind }) => (kind === 'kube-scheduler' ? id : [])),
+  ...trace.dynamicComponents
+    .presentAt(us)
+    .filter(({ kind }) => kind === 'kube-scheduler')
+    .map(({ id }) => id),
 ];
