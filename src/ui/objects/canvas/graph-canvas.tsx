@@ -177,6 +177,8 @@ export function GraphCanvas({
         deleteKeyCode={null}
         selectionKeyCode={null}
         multiSelectionKeyCode={null}
+        onMoveStart={() => root.current?.toggleAttribute('data-moving', true)}
+        onMoveEnd={() => root.current?.toggleAttribute('data-moving', false)}
         onPaneClick={() => !session.state.pinned && session.select(null)}
       >
         <EdgeLayer scene={scene} lit={marks.litEdges} />
