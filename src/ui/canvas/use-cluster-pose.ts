@@ -8,8 +8,13 @@ import type { Session } from '../session/session.ts';
 import type { ClusterPose } from '../shapes/poses/cluster-pose.ts';
 
 /** While time runs, the pose is read this often. A large cluster takes longer to read. */
-const INTERVAL_IN_MS = { small: 100, large: 600 } as const;
+const INTERVAL_IN_MS = { small: 100, large: 600, perPod: 0.5 } as const;
 const SMALL_COUNT_MAX = 100;
+
+const intervalInMsFor = (count: number): number =>
+  count > SMALL_COUNT_MAX
+    ? Math.max(INTERVAL_IN_MS.large, count * INTERVAL_IN_MS.perPod)
+    : INTERVAL_IN_MS.small;
 
 /** Returns the same pose until it changes. */
 function poseSource(
@@ -32,7 +37,7 @@ function poseSource(
     }
     const pose = read(us);
     const count = pose.nodes.reduce((sum, { pods }) => sum + 2 + pods.length, pose.scheduler.queue.length);
-    const untilMs = performance.now() + INTERVAL_IN_MS[count > SMALL_COUNT_MAX ? 'large' : 'small'];
+    const untilMs = performance.now() + intervalInMsFor(count);
     known = {
       pose: known && jsonEqual(known.pose, pose) ? known.pose : pose,
       us,
