@@ -165,8 +165,8 @@ export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly Nod
       if (pod === undefined)
         return { key, object, colour, state: 'off', status: t('replay.outcome.stopped') };
       const { value, tone } = podStatusOf(key, pod, outcome);
-      const added = outcome.writes.some(addsEphemeral) && ephemeralOf(pod);
-      const status = added ? `+ ${added.name}` : value;
+      const added = ephemeralOf(pod);
+      const status = added && outcome.writes.some(addsEphemeral) ? `+ ${added.name}` : value;
       return { key, object: pod, colour, state: tone === 'bad' ? 'failing' : podStateOf(pod), status };
     })
     .toSorted((a, b) => rankOf(a) - rankOf(b));
