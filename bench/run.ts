@@ -9,6 +9,7 @@ type Bench = () => Promise<void> | void;
 
 const BENCHES: readonly (readonly [name: string, run: Bench])[] = [
   ['pods', () => runBundled('pods')],
+  ['webernetes', async () => (await import('./webernetes.ts')).run()],
   ['plugin', () => runBundled('plugin')],
   ['scheduling', () => runBundled('scheduling')],
   ['snapshot', async () => (await import('./snapshot.ts')).run()],
