@@ -107,7 +107,7 @@ export async function run(): Promise<void> {
       await page.evaluate(() =>
         window.__orrery.playhead.seek(window.__orrery.storySteps.at(-1)?.standUs ?? 0),
       );
-      await page.getByRole('slider').waitFor();
+      await page.getByRole('slider', { name: 'CPU request' }).waitFor();
       const answers: number[] = [];
       for (const milliCpu of REQUESTS_IN_MILLI_CPU) answers.push(await timeWhatIf(page, milliCpu));
       const result = { bench: 'scene', example: name, ...frames, what_if_ms: Math.round(medianOf(answers)) };
