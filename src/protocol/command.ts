@@ -15,6 +15,25 @@ export interface SnapshotKey {
   readonly release: string;
 }
 
+/** The URLs of runs that the build has computed. The engine simulates whatever they do not cover. */
+export interface PreparedFiles {
+  /** The booted cluster. */
+  readonly world: string;
+  /** The setup of a lesson or another entrance, on that cluster. */
+  readonly run?: string | undefined;
+}
+
+/** The worker keeps this many: the current cluster and run, and those that may come next. */
+export const PREPARED_FILES_MAX = 6;
+
+/** Asks the worker to load what a later `start` will need. It is no Command, because nothing waits for it. */
+export interface Prefetch {
+  readonly kind: 'prefetch';
+  readonly preset: string;
+  readonly seed: number;
+  readonly prepared: PreparedFiles | undefined;
+}
+
 /** Everything that goes down from the page to the engine. An answer is an Update with the Command's id. */
 export type Command =
   /** Creates the record's world and replays the steps that the snapshot does not cover; answers `started`. */
@@ -24,6 +43,7 @@ export type Command =
       readonly record: SessionRecord;
       readonly untilUs: number;
       readonly snapshot?: SnapshotKey | undefined;
+      readonly prepared?: PreparedFiles | undefined;
     }
   /** Writes a snapshot for a playhead at `atUs`, if that is worthwhile; answers `snapshot-saved`. */
   | { readonly kind: 'save-snapshot'; readonly id: number; readonly key: SnapshotKey; readonly atUs: number }

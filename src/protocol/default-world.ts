@@ -1,6 +1,6 @@
 /** The cluster of a first visit, and how long it boots before it is shown. */
 
-/** The cluster of a first visit. The worker begins with it before the page has asked. */
+/** The cluster of a first visit. */
 export const DEFAULT_WORLD = { preset: 'ha+dns+fast-metrics', seed: 1 } as const;
 
 /** Virtual time that passes before the first picture: elections are over, Nodes are Ready. */

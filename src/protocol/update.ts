@@ -188,6 +188,10 @@ export type Update =
   /** It has no id, because it may arrive after the responses to later commands. */
   | { readonly kind: 'snapshot-saved'; readonly isWritten: boolean }
   | TraceUpdate
+  /** The whole trace of a prefetched run, by its URL. */
+  | { readonly kind: 'trace-ahead'; readonly run: string; readonly trace: TraceUpdate }
+  /** A start has opened that run on this branch. The `trace` that follows goes on from its end. */
+  | { readonly kind: 'trace-reached'; readonly run: string; readonly branch: string }
   /** All of the current branch up to its frontier: `trace` goes on from there. */
   | { readonly kind: 'told-again'; readonly id: number; readonly trace: TraceUpdate }
   /** What happened on the branch that is shown beside the current one. */

@@ -30,13 +30,14 @@ function namedValue(name: string): unknown {
 
 class Decoder {
   private readonly bytes: Uint8Array;
-  private readonly strings: readonly string[];
-  private readonly nodes: unknown[] = [];
+  readonly strings: readonly string[];
+  readonly nodes: unknown[];
   private at = 0;
 
-  constructor({ bytes, strings }: format.EncodedGraph) {
+  constructor({ bytes, strings }: format.EncodedGraph, base: format.DecodedGraph) {
     this.bytes = bytes;
-    this.strings = JSON.parse(strings) as string[];
+    this.strings = base.strings.concat(JSON.parse(strings) as string[]);
+    this.nodes = base.nodes.slice();
   }
 
   decode(): unknown {
@@ -122,9 +123,15 @@ class Decoder {
   }
 }
 
+/** The caller must know that the graph is intact, and was encoded on this base. */
+export function decodeLayer(graph: format.EncodedGraph, base = format.NO_BASE): format.DecodedGraph {
+  const decoder = new Decoder(graph, base);
+  return { root: decoder.decode(), nodes: decoder.nodes, strings: decoder.strings };
+}
+
 /** The inverse of `encodeGraph`. Throws GraphError if the graph is damaged or uses an unknown name. */
 export function decodeGraph(graph: format.EncodedGraph): unknown {
   if (format.checksumOf(graph.bytes, graph.strings) !== graph.checksum)
     throw new GraphError('the checksum does not match');
-  return new Decoder(graph).decode();
+  return decodeLayer(graph).root;
 }

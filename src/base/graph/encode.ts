@@ -27,15 +27,21 @@ class Encoder {
   private readonly strings = new Map<string, number>();
   private readonly references = new Map<object | symbol, number>();
   private readonly shapes = newShape();
+  private readonly base: format.DecodedGraph;
 
-  constructor(nodesMax: number) {
+  constructor(nodesMax: number, base: format.DecodedGraph) {
     this.nodesMax = nodesMax;
+    this.base = base;
+    this.nodes = base.nodes.length;
+    for (const text of base.strings) this.string(text);
+    for (const [i, node] of base.nodes.entries())
+      if (typeof node === 'object' && node !== null) this.references.set(node, i * TAGS + format.NODE_TAG);
   }
 
   encode(root: unknown): format.EncodedGraph {
     this.node(format.ROOT, [this.reference(root)]);
     const bytes = this.bytes.slice(0, this.length);
-    const strings = JSON.stringify([...this.strings.keys()]);
+    const strings = JSON.stringify([...this.strings.keys()].slice(this.base.strings.length));
     return { bytes, strings, checksum: format.checksumOf(bytes, strings) };
   }
 
@@ -143,11 +149,15 @@ class Encoder {
 /**
  * Encodes plain data, Maps, Sets, SortedMaps, typed arrays and `named` values. An object that is reachable
  * along several paths is stored once, and is one object again after decoding. Throws GraphError for anything
- * else, for a cycle, and for more than `nodesMax` objects.
+ * else, for a cycle, and for more than `nodesMax` objects. The nodes of `base` are only referred to, so they must be unchanged.
  */
-export function encodeGraph(root: unknown, nodesMax = Number.POSITIVE_INFINITY): format.EncodedGraph {
+export function encodeGraph(
+  root: unknown,
+  nodesMax = Number.POSITIVE_INFINITY,
+  base = format.NO_BASE,
+): format.EncodedGraph {
   try {
-    return new Encoder(nodesMax).encode(root);
+    return new Encoder(nodesMax, base).encode(root);
   } catch (error) {
     if (error instanceof GraphError) throw error;
     // A cycle overflows the stack, and each browser has its own error for that.

@@ -11,6 +11,15 @@ export interface EncodedGraph {
   readonly checksum: string;
 }
 
+/** A graph that has been read. A later one can be a layer on it, and then stores only what is new. */
+export interface DecodedGraph {
+  readonly root: unknown;
+  readonly nodes: readonly unknown[];
+  readonly strings: readonly string[];
+}
+
+export const NO_BASE: DecodedGraph = { root: undefined, nodes: [], strings: [] };
+
 /** A node is its kind, a count, and that many references (or raw bytes, for `BINARY` and `NUMBER`). */
 export const ARRAY = 0;
 export const MAP = 1;

@@ -194,6 +194,13 @@ export class TraceLog {
     return copy;
   }
 
+  /** A fork that holds no code, so that it can be encoded. */
+  toPortable(): TraceLog {
+    const copy = this.fork();
+    copy.pages = copy.pages.map((page) => page.withLabelTexts());
+    return copy;
+  }
+
   /** The full pages, and a copy of the one that is still being written. */
   private pagesUpToNow(): TracePage[] {
     const pages = this.pages.slice(0, this.pageIndexOf(this.count));

@@ -113,6 +113,16 @@ export class TracePage {
     this.numbers[3 * row + 1] = cause;
   }
 
+  /** A page whose labels are all texts, so that it can be encoded. */
+  withLabelTexts(): TracePage {
+    const isLazy = (thing: unknown, at: number) => at % THINGS === 4 && typeof thing === 'function';
+    if (!this.things.some(isLazy)) return this;
+    const copy = new TracePage(this, PAGE_SIZE);
+    for (const [at, thing] of this.things.entries())
+      if (isLazy(thing, at)) copy.things[at] = labelText(thing as Label, this.things[at - 4]);
+    return copy;
+  }
+
   payloadAt(row: number): unknown {
     return this.things[THINGS * row];
   }

@@ -1,4 +1,5 @@
 import { type Action, type JournalEntry, NO_ACTION, type SessionStep } from '../../protocol/action.ts';
+import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { isBackgroundAction } from '../../protocol/external-program.ts';
 import type { BranchInfo } from '../../protocol/update.ts';
 import type { World } from '../../engine/world/world.ts';
@@ -44,6 +45,8 @@ export class Branches {
   /** How many branches were ever created. */
   count = 1;
   private missed: readonly Action[] = [];
+  /** A cluster that has just booted. It never runs itself: new branches start from a copy of it. */
+  booted: RecordedTimeline | undefined;
 
   constructor(world: World, limits = TRACE_LIMITS, main = startRecorded(world, limits)) {
     this.world = world;
@@ -81,6 +84,11 @@ export class Branches {
         this.changeBranches(step);
         return -1;
     }
+  }
+
+  /** Gives the current branch, on which nothing has been done, a run that was computed elsewhere. */
+  adopt(run: RecordedTimeline): void {
+    Object.assign(this.current, run, { redo: [], begunHere: undefined });
   }
 
   /** Acts that were left out, because what they were aimed at is not in this run, since this was asked last. */
@@ -159,12 +167,13 @@ export class Branches {
 
   private begin(atUs: number, name: string | undefined): void {
     const id = `branch-${this.count + 1}`;
+    const booted = atUs >= BOOT_UNTIL_US ? this.booted : undefined;
     const branch: Branch = {
       id,
       name: name ?? id,
       parent: '',
       forkAtUs: 0,
-      ...startRecorded(this.world, this.limits),
+      ...(booted ? forkRecorded(booted, BOOT_UNTIL_US) : startRecorded(this.world, this.limits)),
       inherited: 0,
       redo: [],
       left: this.current,

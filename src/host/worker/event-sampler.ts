@@ -1,4 +1,5 @@
 /** Samples the events that are sent to the page when there are too many requests to show. */
+import { named } from '../../base/graph/named-values.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
 import type { NoteEvent, TraceEvent } from '../../protocol/trace.ts';
 import type { TraceUpdate } from '../../protocol/update.ts';
@@ -110,3 +111,5 @@ export class EventSampler {
     return step > 1 && (Math.imul(id, SPREAD) >>> 0) % step !== 0;
   }
 }
+
+named('EventSampler', EventSampler.prototype);

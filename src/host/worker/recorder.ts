@@ -27,6 +27,9 @@ interface Window {
   sent: { readonly events: number; readonly faults: number } | null;
 }
 
+/** What a window has recorded since its start. */
+export type Recording = Pick<Window, 'viewStates' | 'faults'>;
+
 /** Records the view states of one branch's window, and batches what the page does not have yet. */
 export class Recorder {
   /** Null while the branch is not recorded. `Branches` then recomputes a window when it needs one. */
@@ -62,11 +65,18 @@ export class Recorder {
     return { ...after, events: after.events.map(forPage) };
   };
 
-  /** Begins a window. The simulator must stand at this checkpoint. */
-  open(start: SavedCheckpoint): void {
-    const faults = [...start.summary.faults];
-    this.window = { start, nextStart: start, viewStates: new ViewStateLogs(), faults, sent: null };
+  /** Begins a window. The simulator must stand at this checkpoint, or else at the end of `recording`. */
+  open(start: SavedCheckpoint, recording?: Recording): void {
+    const faults = [...(recording ?? start.summary).faults];
+    const viewStates = recording?.viewStates.fork() ?? new ViewStateLogs();
+    this.window = { start, nextStart: start, viewStates, faults, sent: null };
     this.busy.clear();
+  }
+
+  /** Undefined without a window. */
+  get recording(): Recording | undefined {
+    const { window } = this;
+    return window === null ? undefined : { viewStates: window.viewStates.fork(), faults: window.faults };
   }
 
   close(): void {

@@ -1,4 +1,3 @@
-import { BOOT_UNTIL_US, DEFAULT_WORLD } from '../../protocol/default-world.ts';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Timeline } from '../../engine/sim/timeline.ts';
 import type { Action, SessionRecord, SessionStep } from '../../protocol/action.ts';
@@ -44,21 +43,6 @@ describe('a session behind commands and updates', () => {
     expect(started?.kind === 'started' && started.roster.map((r) => r.kind)).toContain('kube-apiserver');
     const viewStates = new Set(traces(posted).flatMap((t) => t.viewStates.map((f) => f.part)));
     expect(started?.kind === 'started' && started.roster.every((r) => viewStates.has(r.id))).toBe(true);
-  });
-
-  test('what it boots before it is asked is told as if it was booted then, and is no part of another world', () => {
-    const told = (record: SessionRecord, pieces: number) => {
-      const posted: Update[] = [];
-      const host = new SessionHost((update) => posted.push(update));
-      for (let i = 0; i < pieces; i += 1) expect(host.bootAhead()).toBe(true);
-      expect(posted).toEqual([]);
-      host.handle({ kind: 'start', id: 1, record, untilUs: BOOT_UNTIL_US });
-      expect(host.bootAhead()).toBe(false);
-      return traces(posted).map(({ hash, events, frontierUs }) => [hash, events.length, frontierUs]);
-    };
-    const first = { version: 1, ...DEFAULT_WORLD, journal: [] } as const;
-    for (const record of [first, { ...first, seed: 2 }, { ...first, journal: [{ atUs: 1, action: CRASH }] }])
-      expect(told(record, 3)).toEqual(told(record, 0));
   });
 
   test('everything it posts can be cloned into another thread', () => {

@@ -1,6 +1,7 @@
-import { BOOT_UNTIL_US, DEFAULT_WORLD } from '../../protocol/default-world.ts';
+import { jsonEqual } from '../../kube/json/value.ts';
+import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { type Action, type SessionRecord, type SessionStep, stepsOf } from '../../protocol/action.ts';
-import type { Command } from '../../protocol/command.ts';
+import type { Command, Prefetch } from '../../protocol/command.ts';
 import type { Text } from '../../protocol/text.ts';
 import type { TraceUpdate, Update } from '../../protocol/update.ts';
 import { describeEvent } from '../../engine/inspect/event-detail.ts';
@@ -21,6 +22,7 @@ import { externalResponsesIn } from './external-bridge.ts';
 import { unsampledSpanOf } from './unsampled-span.ts';
 import {
   advance,
+  forkRecorded,
   reach,
   takeBatch,
   timelineOfEvent,
@@ -28,6 +30,7 @@ import {
   type TraceLimits,
 } from './branch-window.ts';
 import { type Branch, Branches, CommandRefusal } from './branches.ts';
+import { type FetchFile, PreparedRuns } from './prepared/prepared-runs.ts';
 import { ProgressReporter } from './progress-reporter.ts';
 import { SnapshotCache, type SnapshotStore } from './snapshot/snapshot-cache.ts';
 import { NotLoadedError } from '../../base/not-loaded.ts';
@@ -35,14 +38,21 @@ import { NotLoadedError } from '../../base/not-loaded.ts';
 /** Queue entries between two looks at the inbox while the engine runs ahead. */
 const EVENTS_PER_RUN = 20_000;
 
-/** The same while nobody has asked for anything yet. */
-const EVENTS_AHEAD = 200;
-
 type Start = Extract<Command, { kind: 'start' }>;
+
+/** The start that is under way. */
+interface Starting {
+  readonly command: Start;
+  /** How many steps of its record are taken. */
+  taken: number;
+  /** The prepared run that it ends with, if the page has that run's trace. */
+  sentAs?: string | undefined;
+}
 
 /** What a browser or a test adds. Without a clock, no progress is reported. */
 interface Platform {
   readonly snapshots?: SnapshotStore;
+  readonly fetchFile?: FetchFile;
   readonly nowInMs?: () => number;
   /** Provides a world that has run until `BOOT_UNTIL_US`, so that a session need not boot it. */
   readonly booted?: (preset: string, seed: number) => Branches;
@@ -50,15 +60,13 @@ interface Platform {
 
 /** The engine's side of one session: takes Commands, gives Updates. Knows neither a worker nor Node. */
 export class SessionHost {
+  readonly prepared: PreparedRuns;
   private readonly post: (update: Update) => void;
   private branches: Branches | undefined;
   private world: Pick<SessionRecord, 'seed' | 'preset'> = { seed: 0, preset: '' };
   /** Branch that is shown beside the current one; empty if none. */
   private beside = '';
-  /** The start that is under way, and how many steps of its record are taken. */
-  private starting: { readonly command: Start; taken: number } | undefined;
-  /** The first world as far as it was booted before anybody asked. */
-  private ahead: Branches | undefined;
+  private starting: Starting | undefined;
   /** The session's steps, including refused ones. */
   private steps: SessionStep[] = [];
   /** Reaching a past decision takes a replay, so it is kept while the user drags the slider of What if. */
@@ -71,12 +79,13 @@ export class SessionHost {
   constructor(
     post: (update: Update) => void,
     limits = TRACE_LIMITS,
-    { snapshots, nowInMs = () => 0, booted }: Platform = {},
+    { snapshots, fetchFile, nowInMs = () => 0, booted }: Platform = {},
   ) {
     this.post = post;
     this.limits = limits;
     this.booted = booted;
     this.snapshots = new SnapshotCache(snapshots);
+    this.prepared = new PreparedRuns(limits, (world) => this.worldOf(world), fetchFile);
     this.progress = new ProgressReporter((progress) => post({ kind: 'progress', progress }), nowInMs);
   }
 
@@ -100,13 +109,11 @@ export class SessionHost {
     this.progress.end();
   }
 
-  /** Boots the cluster of a first visit a little further, and tells nothing. False when that is done, or a world was asked for. */
-  bootAhead(): boolean {
-    if (this.branches !== undefined) return false;
-    this.ahead ??= this.newBranches(DEFAULT_WORLD);
-    const { current } = this.ahead;
-    advance(current, BOOT_UNTIL_US, EVENTS_AHEAD);
-    return current.timeline.frontierUs < BOOT_UNTIL_US;
+  /** `code` resolves when the run's lazy modules have loaded. Rejects if a part needs others. */
+  async prefetch({ prepared, preset, seed }: Prefetch, code?: Promise<void>): Promise<void> {
+    await Promise.all([this.prepared.load(prepared), code]);
+    const update = this.prepared.readAhead(prepared, { preset, seed });
+    if (update !== undefined) this.post(update);
   }
 
   private carryOut(command: Command): void {
@@ -265,49 +272,86 @@ export class SessionHost {
 
   private start(command: Start): void {
     if (this.starting?.command !== command) this.starting = { command, taken: this.beginWorld(command) };
+    const { starting } = this;
     const branches = this.running();
-    for (const step of stepsOf(command.record).slice(this.starting.taken)) {
-      // A failure on the way to an action is not that action's fault.
-      if (step.kind === 'act') reach(branches.current, step.atUs);
-      this.post({ kind: 'step-begun', count: this.starting.taken + 1 });
-      branches.takeAgain(step);
-      branches.freeHiddenBranches('');
-      this.starting.taken += 1;
-    }
-    this.steps = [...stepsOf(command.record)];
+    const steps = stepsOf(command.record);
+    while (starting.taken < steps.length) starting.taken += this.takeAgain(starting);
+    this.steps = [...steps];
     this.post({ kind: 'step-begun', count: this.steps.length });
     reach(branches.current, command.untilUs);
     this.starting = undefined;
     this.postBranches(command.id);
+    if (starting.sentAs === undefined) branches.current.recorder.again();
+    else this.post({ kind: 'trace-reached', run: starting.sentAs, branch: branches.current.id });
     this.post(takeBatch(branches.current, -1, command.untilUs));
     this.postMissed(command.id);
   }
 
-  /** Returns how many of the record's steps were restored from a snapshot. */
-  private beginWorld({ id, record, untilUs, snapshot }: Start): number {
-    this.snapshots.prefetch(snapshot);
-    const isFirst = record.preset === DEFAULT_WORLD.preset && record.seed === DEFAULT_WORLD.seed;
-    const [step] = stepsOf(record);
-    const bootsUntouched =
-      step === undefined ? untilUs >= BOOT_UNTIL_US : step.kind === 'act' && step.atUs >= BOOT_UNTIL_US;
-    const ahead = isFirst && step === undefined ? this.ahead : undefined;
-    this.ahead = undefined;
-    const booted = bootsUntouched ? (ahead ?? this.booted?.(record.preset, record.seed)) : undefined;
-    this.branches = booted ?? this.newBranches(record);
-    const restored = this.snapshots.restore(snapshot, record, this.branches);
-    this.world = { seed: record.seed, preset: record.preset };
-    this.beside = '';
-    const { roster, links, charts, epochSeconds } = this.branches.world;
-    this.post({ kind: 'started', id, roster, links, charts, epochSeconds, branch: 'main' });
-    return restored;
+  /** Takes the record's next step, or a whole prepared run that begins there. Returns how many it took. */
+  private takeAgain(starting: Starting): number {
+    const { command, taken } = starting;
+    const { record, prepared } = command;
+    const branches = this.running();
+    const steps = stepsOf(record).slice(taken);
+    const [step] = steps as [SessionStep];
+    const isUntouched = step.kind === 'act' && branches.current.timeline.journal.length === 0;
+    const { run, sentAs } = (isUntouched ? this.prepared.runOf(prepared, record, steps) : undefined) ?? {};
+    starting.sentAs = sentAs;
+    // A failure on the way to an action is not that action's fault.
+    if (run === undefined && step.kind === 'act') reach(branches.current, step.atUs);
+    this.post({ kind: 'step-begun', count: taken + 1 });
+    if (run === undefined) branches.takeAgain(step);
+    else branches.adopt(run);
+    branches.freeHiddenBranches('');
+    return run?.timeline.journal.length ?? 1;
   }
 
-  private newBranches({ preset, seed }: Pick<SessionRecord, 'seed' | 'preset'>): Branches {
+  /** Returns how many of the record's steps are taken already, in this worker or in a snapshot. */
+  private beginWorld(command: Start): number {
+    const { id, record, prepared } = command;
+    this.prepared.waitFor(prepared);
+    const taken = this.isContinuedBy(command) ? this.steps.length : this.replaceBranches(command);
+    const branches = this.running();
+    branches.booted ??= this.prepared.bootOf(prepared, record)?.main;
+    this.world = { seed: record.seed, preset: record.preset };
+    this.beside = '';
+    const { roster, links, charts, epochSeconds } = branches.world;
+    this.post({ kind: 'started', id, roster, links, charts, epochSeconds, branch: 'main' });
+    return taken;
+  }
+
+  /** A prepared run is added to the session, whose earlier steps need no replay. */
+  private isContinuedBy({ record, prepared }: Start): boolean {
+    const { seed, preset } = this.world;
+    if (prepared?.run === undefined || this.starting !== undefined) return false;
+    if (record.seed !== seed || record.preset !== preset) return false;
+    const steps = stepsOf(record);
+    // A step that arrived as a command has an id, and the saved step has none.
+    return this.steps.every((step, i) => jsonEqual({ ...step, id: 0 }, { ...steps[i], id: 0 }));
+  }
+
+  /** Returns how many of the record's steps were restored from a snapshot. */
+  private replaceBranches({ record, untilUs, snapshot, prepared }: Start): number {
+    this.snapshots.prefetch(snapshot);
+    const [step] = stepsOf(record);
+    const isAfterBoot =
+      step === undefined ? untilUs >= BOOT_UNTIL_US : 'atUs' in step && step.atUs >= BOOT_UNTIL_US;
+    const boot = isAfterBoot ? this.prepared.bootOf(prepared, record) : undefined;
+    const isUntouched = isAfterBoot && (step === undefined || step.kind === 'act');
+    this.branches =
+      (boot && new Branches(boot.world, this.limits, forkRecorded(boot.main, BOOT_UNTIL_US))) ??
+      (isUntouched ? this.booted?.(record.preset, record.seed) : undefined) ??
+      this.newBranches(record);
+    return this.snapshots.restore(snapshot, record, this.branches);
+  }
+
+  private newBranches(record: Pick<SessionRecord, 'seed' | 'preset'>): Branches {
+    return new Branches(this.worldOf(record), this.limits);
+  }
+
+  private worldOf({ preset, seed }: Pick<SessionRecord, 'seed' | 'preset'>): World {
     const world = worldOf(preset, seed);
-    return new Branches(
-      { ...world, config: { ...world.config, onProgress: this.progress.report } },
-      this.limits,
-    );
+    return { ...world, config: { ...world.config, onProgress: this.progress.report } };
   }
 
   private take(step: SessionStep & { readonly id: number }): void {

@@ -1,11 +1,12 @@
 import { DEFAULT_WORLD } from '../../protocol/default-world.ts';
-import type { Command } from '../../protocol/command.ts';
+import type { Command, Prefetch } from '../../protocol/command.ts';
 import type { Update } from '../../protocol/update.ts';
 import { TRACE_LIMITS } from './branch-window.ts';
 import { Inbox } from './inbox.ts';
 import { loadLazyModules } from './lazy-modules.ts';
 import { setBugHandler } from '../../base/bug.ts';
 import { NotLoadedError } from '../../base/not-loaded.ts';
+import { fetchGzipped } from './prepared/fetch-gzipped.ts';
 import { setDescriptionsUrl } from './request-descriptions.ts';
 import { SessionHost } from './session-host.ts';
 import { indexedDbSnapshots } from './snapshot/indexed-db-snapshots.ts';
@@ -34,6 +35,7 @@ setBugHandler((error) => console.error('kube-orrery: internal error:', error));
 
 const host = new SessionHost(post, TRACE_LIMITS, {
   snapshots: indexedDbSnapshots,
+  fetchFile: fetchGzipped,
   nowInMs: () => performance.now(),
 });
 const inbox = new Inbox((command) => {
@@ -44,24 +46,22 @@ const inbox = new Inbox((command) => {
     broken(error);
   }
 }, loadLazyModules);
-let hasCommand = false;
-scope.addEventListener('message', ({ data }: MessageEvent<Command | string>) => {
+
+/** A later start asks for the same, and reports what fails. */
+function prefetch(request: Prefetch): void {
+  host.prefetch(request, loadLazyModules(request.preset, 'soon')).catch(() => undefined);
+}
+
+scope.addEventListener('message', ({ data }: MessageEvent<Command | Prefetch | string>) => {
   // Before its first command the page sends a plain address.
   if (typeof data === 'string') setDescriptionsUrl(data);
+  else if (data.kind === 'prefetch') prefetch(data);
   else {
-    hasCommand = true;
+    // The files load beside the code that the inbox waits for.
+    if (data.kind === 'start') void host.prepared.load(data.prepared);
     inbox.take(data);
   }
 });
 
-/** In short pieces, so that the page's first command is heard at once. A message to oneself waits for no timer. */
-function bootAhead(): void {
-  const { port1, port2 } = new MessageChannel();
-  port1.addEventListener('message', () =>
-    !hasCommand && host.bootAhead() ? port2.postMessage(null) : port1.close(),
-  );
-  port1.start();
-  port2.postMessage(null);
-}
-
-void Promise.resolve(loadLazyModules(DEFAULT_WORLD.preset, 'first')).then(bootAhead);
+// Nearly every start needs this code, and the page may still be loading its own.
+loadLazyModules(DEFAULT_WORLD.preset, 'soon')?.catch(() => undefined);

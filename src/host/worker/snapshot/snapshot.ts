@@ -2,7 +2,6 @@
 import { decodeGraph } from '../../../base/graph/decode.ts';
 import { encodeGraph } from '../../../base/graph/encode.ts';
 import type { EncodedGraph } from '../../../base/graph/format.ts';
-import { named } from '../../../base/graph/named-values.ts';
 import type { JournalEntry } from '../../../protocol/action.ts';
 import { Checkpoints, type SavedCheckpoint } from '../../../engine/sim/checkpoints.ts';
 import { CheckpointConverter, type PortableCheckpoint } from '../../../engine/sim/portable-checkpoint.ts';
@@ -10,10 +9,8 @@ import { Simulator } from '../../../engine/sim/simulator.ts';
 import { Timeline } from '../../../engine/world/world.ts';
 import { isShort, type RecordedTimeline, startFor } from '../branch-window.ts';
 import type { Branch, Branches } from '../branches.ts';
-import { EventSampler } from '../event-sampler.ts';
+import type { EventSampler } from '../event-sampler.ts';
 import { Recorder } from '../recorder.ts';
-
-named('EventSampler', EventSampler.prototype);
 
 /** Evenly spread checkpoints of the current branch, for going back. Each one makes a reload a little slower. */
 const SPREAD_COUNT = 12;
@@ -22,7 +19,7 @@ const LARGE_WEIGHT = 2_000;
 /** Encoding more would block the worker for seconds, and double its memory. */
 const OBJECTS_MAX = 1_000_000;
 
-interface StoredTimeline {
+export interface StoredTimeline {
   readonly journal: readonly JournalEntry[];
   readonly reachedUs: number;
   readonly sampler: EventSampler;
