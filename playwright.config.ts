@@ -5,6 +5,12 @@ import { workerCount } from './scripts/check/worker-count.ts';
 /** Set JOURNEYS_PORT to run the tests in two checkouts at the same time. */
 const PORT = Number(process.env.JOURNEYS_PORT ?? 4191);
 
+const TSX = 'node node_modules/tsx/dist/cli.mjs';
+/** The quick tests have no time to prepare the lessons, and so cover the page that simulates them. */
+const PREPARE = process.argv.includes('--grep=@quick')
+  ? ''
+  : `${TSX} scripts/build/prepared/build-page.ts && `;
+
 /** The tests run against the built page. The server rebuilds it first if it is out of date. */
 export default defineConfig({
   testDir: 'e2e',
@@ -32,9 +38,9 @@ export default defineConfig({
   projects: [{ name: 'chromium' }],
   webServer: {
     // Some tests wait for an idle network, and a page that accepts kubectl polls all the time.
-    command: `node node_modules/tsx/dist/cli.mjs scripts/cli/serve.ts --port ${PORT} --no-kubectl`,
+    command: `${PREPARE}${TSX} scripts/cli/serve.ts --port ${PORT} --no-kubectl`,
     url: `http://localhost:${PORT}/`,
     reuseExistingServer: false,
-    timeout: 180_000,
+    timeout: 600_000,
   },
 });

@@ -8,6 +8,7 @@ import { initialChunksPlugin } from './scripts/build/initial-chunks.ts';
 import { labPlugin } from './scripts/build/lab-files.ts';
 import { lessonPlugin } from './scripts/build/lesson-files.ts';
 import { LicenseNotices } from './scripts/build/license-notices.ts';
+import { preparedPlugin } from './scripts/build/prepared/plugin.ts';
 import { releasePlugin } from './scripts/build/release-plugin.ts';
 import { textWeightsPlugin } from './scripts/build/text-weights.ts';
 import { serviceWorker } from './scripts/build/service-worker.ts';
@@ -52,6 +53,7 @@ export default defineConfig({
     releasePlugin(),
     notices.emit(),
     serviceWorker,
+    preparedPlugin(),
   ],
   worker: {
     format: 'es',

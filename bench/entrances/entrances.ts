@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { type Browser, chromium } from '@playwright/test';
 import { BROWSER_FLAGS, findBrowser } from '../../scripts/browser/browser.ts';
-import { buildIfStale, serve } from '../../scripts/cli/serve.ts';
+import { buildPrepared, serve } from '../../scripts/cli/serve.ts';
 import { ROOT } from '../bundled.ts';
 import { buildPage } from '../other-commit.ts';
 import { medianOf, ratioOf } from '../statistics.ts';
@@ -86,7 +86,7 @@ async function measure(
 }
 
 export async function run(against: string | undefined): Promise<void> {
-  buildIfStale();
+  await buildPrepared();
   const roots = [join(ROOT, 'dist'), ...(against === undefined ? [] : [buildPage(against)])];
   const servers = await Promise.all(roots.map((root) => serve(0, undefined, '', root)));
   try {

@@ -4,6 +4,8 @@ import type { Browser } from '@playwright/test';
 /** A moment of a visit. It is over when every selector matches. */
 interface Stage {
   readonly shown: readonly string[];
+  /** It is also over when this matches, though the place is still loading. */
+  readonly early?: string;
   /** The text of a control that is clicked as soon as it exists. */
   readonly click?: string;
   /** The address's new fragment. */
@@ -18,33 +20,44 @@ export interface Entrance {
 }
 
 const PICTURE = '#map svg text';
+const POSTER = '[data-poster] svg text';
+const MAP = '[data-architecture] [data-subject~="etcd"]';
+const EMBED = '/?embed=1#lesson=canary&step=1';
 const TERMINAL = '.xterm-helper-textarea';
 const TIMEOUT_IN_MS = 90_000;
 /** A user looks at the page before going on, so it may prepare what comes next. */
 const READING_IN_MS = 5000;
+
+const LESSONS = ['readiness-takes-a-pod-out', 'canary', 'where-logs-live'];
 
 const lessonOf = (id: string): readonly string[] => [`[data-lesson-id="${id}"][data-step]`, PICTURE];
 
 /** The other waits are measured against the first. The selectors also hold for b75ab29a. */
 export const ENTRANCES: readonly Entrance[] = [
   { name: 'first-picture', path: '/', stages: [{ shown: [PICTURE] }] },
-  ...['readiness-takes-a-pod-out', 'canary', 'where-logs-live'].map((id) => ({
+  ...LESSONS.map((id) => ({
     name: `lesson:${id}`,
     path: `/#${id}:1`,
-    stages: [{ shown: lessonOf(id) }],
+    stages: [{ shown: lessonOf(id), early: POSTER }],
   })),
-  {
-    name: 'map',
-    path: '/?view=architecture',
-    stages: [{ shown: ['[data-architecture] [data-subject~="etcd"]'] }],
-  },
-  { name: 'embed', path: '/?embed=1#lesson=canary&step=1', stages: [{ shown: [PICTURE] }] },
+  { name: 'map', path: '/?view=architecture', stages: [{ shown: [MAP], early: POSTER }] },
+  { name: 'embed', path: EMBED, stages: [{ shown: [PICTURE], early: POSTER }] },
+  ...LESSONS.map((id) => ({ name: `ready:${id}`, path: `/#${id}:1`, stages: [{ shown: lessonOf(id) }] })),
+  { name: 'ready:map', path: '/?view=architecture', stages: [{ shown: [MAP] }] },
+  { name: 'ready:embed', path: EMBED, stages: [{ shown: [PICTURE] }] },
   {
     name: 'first-motion',
     path: '/',
-    stages: [{ click: 'Run your first Pod', shown: ['section[data-motion] svg text'] }],
+    stages: [
+      {
+        click: 'Run your first Pod',
+        shown: ['section[data-motion] svg text'],
+        early: '[data-motion="recorded"] text',
+      },
+    ],
   },
-  { name: 'prompt', path: '/?mode=playground', stages: [{ shown: [TERMINAL, PICTURE] }] },
+  { name: 'prompt', path: '/?mode=playground', stages: [{ shown: [TERMINAL], early: TERMINAL }] },
+  { name: 'ready:playground', path: '/?mode=playground', stages: [{ shown: [TERMINAL, PICTURE] }] },
   {
     name: 'lab',
     path: '/?lab=service-unreachable&seed=1',
@@ -76,15 +89,16 @@ async function timeStages([stages, readingInMs]: readonly [readonly Stage[], num
       textContent.includes(text),
     );
   let startMs = 0;
-  for (const [i, { shown, click, hash }] of stages.entries()) {
+  for (const [i, { shown, early, click, hash }] of stages.entries()) {
     if (i > 0) await sleep(readingInMs).then(() => (startMs = performance.now()));
     if (hash !== undefined) location.assign(hash);
     if (click !== undefined)
       await until(() => controlOf(click) !== undefined).then(() => controlOf(click)?.click());
     await until(
       () =>
-        shown.every((one) => document.querySelector(one)) &&
-        !document.querySelector('[data-place-status="loading"], [data-loading="true"]'),
+        (early !== undefined && document.querySelector(early) !== null) ||
+        (shown.every((one) => document.querySelector(one)) &&
+          !document.querySelector('[data-place-status="loading"], [data-loading="true"]')),
     );
   }
   await new Promise(requestAnimationFrame);

@@ -47,7 +47,9 @@ export const test = base.extend<Fixtures>({
       page.on('console', (message) => {
         // A browser asks for this by itself where a document names no icon.
         const own = message.location().url.endsWith('/favicon.ico');
-        if (message.type() === 'error' && !own) complaints.push(message.text());
+        // The page simulates whatever has not been prepared.
+        const isOptional = /\/prepared-[\da-f]+\//.test(message.location().url);
+        if (message.type() === 'error' && !own && !isOptional) complaints.push(message.text());
       });
       await use(complaints);
       plainExpect(complaints, 'the page complained').toEqual([]);

@@ -1,10 +1,12 @@
 /** Builds the contents of the npm package: the page in dist/ and the bundled command in bin/cli/. */
 import { join } from 'node:path';
 import { build } from 'vite';
-import { buildIfStale } from '../cli/serve.ts';
+import { buildIfStale, buildPrepared } from '../cli/serve.ts';
 import { LicenseNotices } from './license-notices.ts';
 
-buildIfStale();
+// An install from Git runs this on the user's machine, where preparing the lessons would add minutes.
+if (['pack', 'publish'].includes(process.env['npm_command'] ?? '')) await buildPrepared();
+else buildIfStale();
 await build({
   root: join(import.meta.dirname, '../..'),
   configFile: false,

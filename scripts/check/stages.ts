@@ -149,7 +149,8 @@ export const WANTS_EVERY_LESSON = process.env['LESSONS_OF_DAY'] === 'all';
 
 async function runEndToEnd({ scope, shard }: TestPlan): Promise<Tally> {
   console.log(`End-to-end tests in ${findBrowser()}`);
-  const built = await runAndCount([{ name: 'build', command: ['vite', 'build'] }]);
+  const mode = scope === 'quick' ? 'production' : 'prepared';
+  const built = await runAndCount([{ name: 'build', command: ['vite', 'build', '--mode', mode] }]);
   if (built.failed > 0) return built;
   const filter = {
     quick: ['--grep=@quick'],

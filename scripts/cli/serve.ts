@@ -19,6 +19,7 @@ import { TAB_PATH, type TabEndpoint } from '../../src/host/node/tab/tab-endpoint
 import { RELEASE } from '../../src/protocol/release.ts';
 import { repairLink } from '../../src/ui/storage/link/repair-link.ts';
 import { contentSecurityPolicy } from '../build/content-security-policy.ts';
+import { type BuildMode, prepare, preparedFolderIn } from '../build/prepared/prepare.ts';
 import { gzippedFor } from './gzipped-files.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -38,7 +39,7 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** Builds `dist` when it is missing or older than its sources. */
-export function buildIfStale(): void {
+export function buildIfStale(mode: BuildMode = 'production'): void {
   const builtAtMs = existsSync(INDEX) ? statSync(INDEX).mtimeMs : 0;
   const sources = [
     'src',
@@ -50,9 +51,28 @@ export function buildIfStale(): void {
     'package-lock.json',
   ];
   if (builtAtMs > Math.max(...sources.map((name) => newestMs(join(ROOT, name))))) return;
+  build(mode);
+}
+
+/** Builds `dist` with all its prepared files, unless it has them. */
+export async function buildPrepared(): Promise<void> {
+  if (preparedFolderIn(DIST) === undefined) build('prepared-later');
+  else buildIfStale('prepared-later');
+  await prepare(DIST);
+}
+
+/** The page works meanwhile, and simulates what is not there yet. */
+function buildAndPrepareLater(): void {
+  buildIfStale('prepared-later');
+  prepare(DIST, { isBackground: true }).catch(() =>
+    process.stderr.write('The lessons could not be prepared, so they will open more slowly.\n'),
+  );
+}
+
+function build(mode: BuildMode): void {
   execFileSync(
     process.execPath,
-    [join(ROOT, 'node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'warn'],
+    [join(ROOT, 'node_modules/vite/bin/vite.js'), 'build', '--mode', mode, '--logLevel', 'warn'],
     {
       cwd: ROOT,
       stdio: 'inherit',
@@ -188,17 +208,17 @@ function fileAt(path: string, root: string): string | undefined {
 
 type PageCommand = Omit<CommandSpec, 'flags'> & Pick<typeof ROOT_COMMAND, 'flags'>;
 
-/** Runs `kube-orrery` or `npm start`. `prepare` is called once the arguments are known to be valid. */
+/** Runs `kube-orrery` or `npm start`. `beforeServing` is called once the arguments are known to be valid. */
 export async function startPage(
   command: PageCommand,
   args: readonly string[],
-  prepare = () => {},
+  beforeServing = () => {},
 ): Promise<void> {
   const { values } = parseCommandLine(command, args);
   if (values.version) return void process.stdout.write(`${RELEASE}\n`);
   try {
     const port = parsePort(values.port);
-    prepare();
+    beforeServing();
     process.stdout.write(await servePage(port, values));
   } catch (error) {
     exitWithUsage(command, error);
@@ -210,5 +230,9 @@ if (process.argv[1] === import.meta.filename) {
   const args = process.argv.slice(2);
   // `npm start -- --lessons` without a folder means the current one.
   if (args.at(-1) === '--lessons') args.push('.');
-  await startPage({ name: 'npm start --', description, flags: ROOT_COMMAND.flags }, args, buildIfStale);
+  await startPage(
+    { name: 'npm start --', description, flags: ROOT_COMMAND.flags },
+    args,
+    buildAndPrepareLater,
+  );
 }

@@ -10,9 +10,10 @@ import { makeWorker } from './engine-worker.ts';
 export function connectEngine(turn?: Promise<void>): DisposableEngine {
   let listen: (update: Update) => void = () => undefined;
   let worker: Promise<Worker> | null = null;
+  let waiting: Command[] = [];
 
   function spawn(): Promise<Worker> {
-    const made = turn?.then(makeWorker) ?? makeWorker();
+    const made = makeWorker();
     const tell = (update: Update) => {
       if (made === worker) listen(update);
     };
@@ -30,19 +31,39 @@ export function connectEngine(turn?: Promise<void>): DisposableEngine {
   /** What is asked of a worker that could not be made is lost: the page has heard that it broke. */
   const withWorker = (work: (engine: Worker) => void) => void worker?.then(work, () => undefined);
 
+  function flush(): void {
+    if (waiting.length === 0) return;
+    const current = (worker ??= spawn());
+    withWorker((engine) => {
+      if (current === worker) for (const command of waiting.splice(0)) engine.postMessage(command);
+    });
+  }
+
+  function end(): void {
+    waiting = [];
+    withWorker((engine) => engine.terminate());
+  }
+
   return {
     post: (command: Command) => {
+      // A start replaces the world, so whatever still waits for the one before it would be wasted work.
+      if (command.kind === 'start') waiting = [];
+      waiting.push(command);
+      if (turn === undefined) flush();
+      else void turn.then(flush);
+    },
+    prefetch: (request) => {
       worker ??= spawn();
-      withWorker((engine) => engine.postMessage(command));
+      withWorker((engine) => engine.postMessage(request));
     },
     onUpdate: (fn) => {
       listen = fn;
     },
     respawn: () => {
-      withWorker((engine) => engine.terminate());
+      end();
       worker = spawn();
     },
     connectAnother: connectEngine,
-    end: () => withWorker((engine) => engine.terminate()),
+    end,
   };
 }

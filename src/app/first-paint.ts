@@ -1,17 +1,28 @@
-/** On a first visit, the engine and other lazy code wait for the first picture, which then has the network to itself. */
+/** The engine and other lazy code wait for what the user sees first, which then has the network to itself. */
 import { isFirstVisit } from './first-page/first-visit.ts';
+import { expectsPoster } from './prepared/entrance-address.ts';
+
+function firstSightOf(): 'page' | 'poster' | 'prompt' | undefined {
+  if (expectsPoster) return 'poster';
+  if (location.search === '?mode=playground' && location.hash === '') return 'prompt';
+  return isFirstVisit() ? 'page' : undefined;
+}
+
+export const firstSight = firstSightOf();
 
 let release: (() => void) | undefined;
 
-/** Undefined if nothing has to wait. */
-export const firstPaint: Promise<void> | undefined = isFirstVisit()
-  ? new Promise((resolve) => {
-      release = resolve;
-    })
-  : undefined;
+/** Undefined if nothing has to wait. A hidden tab paints nothing. */
+export const firstPaint: Promise<void> | undefined =
+  firstSight !== undefined && !document.hidden
+    ? new Promise((resolve) => {
+        release = resolve;
+      })
+    : undefined;
 
-/** Call it once the page has rendered. */
-export function releaseAfterPaint(): void {
+/** Call it once `sight` has rendered, or has failed to. */
+export function releaseAfterPaint(sight: typeof firstSight): void {
+  if (sight !== firstSight) return;
   if (document.hidden) release?.();
   else requestAnimationFrame(() => setTimeout(() => release?.()));
 }

@@ -8,6 +8,7 @@ import { useAtPlayhead, useSessionState, useStoryStep } from '../ui/session/hook
 import { isPlaceReady } from '../ui/session/place.ts';
 import type { SessionState } from '../ui/session/state.ts';
 import css from './lesson-opening.module.css';
+import { isPosterShown } from './prepared/show-poster.ts';
 
 interface MotionProps extends CoveredScene {
   readonly onEnd: () => void;
@@ -42,7 +43,8 @@ function useOpening(): readonly [isPlaying: boolean, end: () => void] {
   const [run, setRun] = useState<{ readonly lesson: string; readonly isOver: boolean }>();
   const end = useCallback(() => setRun((now) => now && { ...now, isOver: true }), []);
   if (run === undefined) {
-    if (lesson !== undefined && isAtFirst) setRun({ lesson, isOver: isSkipped });
+    // The user has already seen the picture that the motion would lead to.
+    if (lesson !== undefined && isAtFirst) setRun({ lesson, isOver: isSkipped || isPosterShown() });
   } else if (run.lesson !== lesson) setRun(undefined);
   else if (!run.isOver && (isSkipped || (step?.position.step ?? 1) > 1)) end();
   return [run?.isOver === false, end];

@@ -1,9 +1,13 @@
-/** Fetches the views of a lesson's steps when it starts, so that no step waits for one. */
+/** Fetches the views of a lesson's steps when it starts, so that no step waits for one, and then the next lesson. */
 import { useEffect } from 'react';
+import { lessonAfter } from '../lessons/catalog.ts';
 import type { LessonStep } from '../lessons/format/lesson.ts';
 import { preloadView } from '../ui/kit/lazy-view.ts';
 import { useCurrentLesson } from '../ui/lesson-state/current-lesson.ts';
+import { prefetchLesson } from '../ui/lesson-state/lesson-lifecycle.ts';
 import { detailsOf } from '../ui/lesson-state/old-views/convert.ts';
+import { useSession } from '../ui/session/hooks.ts';
+import { PREFETCH_AFTER_MS } from '../ui/session/prepared.ts';
 import { ArchitectureView, Exhibits, ObjectsView, OutageView, XRay } from './canvas-views.ts';
 
 async function viewsOf(step: LessonStep): Promise<readonly object[]> {
@@ -26,5 +30,12 @@ export function LessonPreloader(): null {
         () => undefined,
       );
   }, [lesson]);
+  const session = useSession();
+  useEffect(() => {
+    const next = lesson && session.prepared && lessonAfter(lesson.id);
+    if (!next) return undefined;
+    const timer = setTimeout(() => void prefetchLesson(session, next.id), PREFETCH_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, [session, lesson]);
   return null;
 }

@@ -14,9 +14,16 @@ import { connectEngine } from './connect.ts';
 import { listenForDroppedFiles } from './open-files.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
 import { whenFirstPageSettles } from './first-page/follow-first-page.ts';
-import { mainEngineTurn, releaseAfterLab } from './lab-first.ts';
+import { mainEngineTurn, startEngineInTurn, startMainEngine } from './engine-turn.ts';
 import { makeSession } from './make-session.ts';
 import { followPreferences, readPreferences } from './preferences.ts';
+import { addressedEntrance } from './prepared/entrance-address.ts';
+import { keepPosterWhileLoading, showPoster } from './prepared/show-poster.ts';
+import { firstPaint, firstSight, releaseAfterPaint } from './first-paint.ts';
+import { paneOf } from './panes.tsx';
+import { preloadView } from '../ui/kit/lazy-view.ts';
+import { preparedBuild } from './prepared/prepared-build.ts';
+import { prefetchRun } from '../ui/session/prefetch-run.ts';
 import { Page } from './shell.tsx';
 import { ADDONS } from '../ui/addons/addons.ts';
 import { registerAddons } from '../ui/widgets/addon-registry.ts';
@@ -42,6 +49,9 @@ function boot(engine: EnginePort): void {
   document.documentElement.dataset['theme'] = preferences.theme;
   document.documentElement.lang = preferences.locale;
   void loadCatalog(preferences.locale).catch(() => undefined);
+  void showPoster(preferences.locale, false);
+  if (firstSight === 'prompt')
+    void Promise.allSettled([preloadView(paneOf('terminal').View)]).then(() => releaseAfterPaint('prompt'));
   const session: Session = makeSession(engine, {
     journal: new IndexedDbJournal((notice) => showStorageNotice(session.store, notice)),
     // In development, the engine's code can change without its fingerprint.
@@ -60,7 +70,9 @@ function boot(engine: EnginePort): void {
   setUpPlaces(session, followPreferences(session, saved));
   listenForSnapshots(session);
   followHistory(session);
-  releaseAfterLab(session);
+  startEngineInTurn(session);
+  keepPosterWhileLoading(session);
+  if (addressedEntrance) void session.prefetch(addressedEntrance.name, addressedEntrance.step);
 
   // Behind the first picture: what is kept for later must not delay it.
   if (import.meta.env.PROD)
@@ -79,10 +91,22 @@ function boot(engine: EnginePort): void {
     </ErrorBoundary>,
   );
   void moment.then(async (shared) => {
+    if (shared !== null) startMainEngine();
     await session.start(shared);
     if (session.state.guest !== '')
       await (await import('../ui/session/session-drafts.ts')).offerOwnDrafts(session);
   });
+}
+
+/** The poster comes first, because an embed's own code is not part of the first load. */
+async function bootEmbedded(engine: EnginePort): Promise<void> {
+  const { theme, locale } = readPreferences();
+  const lang = new URLSearchParams(location.hash.slice(1)).get('lang');
+  document.documentElement.dataset['theme'] = theme;
+  await showPoster(lang === 'en' || lang === 'zh-CN' ? lang : locale, true);
+  await firstPaint;
+  if (addressedEntrance) void prefetchRun({ port: engine, prepared: preparedBuild }, addressedEntrance.name);
+  await (await import('./embed/embed.tsx')).bootEmbedded(engine);
 }
 
 /** Connects to the kubectl bridge if the server announces one in a meta tag. Embedded pages never connect. */
@@ -112,6 +136,4 @@ repairPageUrl();
 const isEmbedded = new URLSearchParams(location.search).get('embed') === '1';
 
 registerAddons(ADDONS);
-void choosePort().then(async (engine) =>
-  isEmbedded ? (await import('./embed/embed.tsx')).bootEmbedded(engine) : boot(engine),
-);
+void choosePort().then((engine) => (isEmbedded ? bootEmbedded(engine) : boot(engine)));

@@ -3,6 +3,7 @@ import type { EnginePort } from '../ui/session/engine-port.ts';
 import type { SessionOptions } from '../ui/session/session-options.ts';
 import type { Session } from '../ui/session/session.ts';
 import { openWatchedSession } from '../ui/session/watched-session.ts';
+import { preparedBuild } from './prepared/prepared-build.ts';
 
 declare global {
   interface Window {
@@ -16,7 +17,7 @@ type Wanted = Pick<SessionOptions, 'journal' | 'settings' | 'usesSnapshots' | 'd
 
 /** The session of Learn and the Playground. */
 export function makeSession(engine: EnginePort, wanted: Wanted): Session {
-  const { session } = openWatchedSession(engine, { ...DEFAULT_WORLD, ...wanted });
+  const { session } = openWatchedSession(engine, { ...DEFAULT_WORLD, prepared: preparedBuild, ...wanted });
   window.__orrery = session;
   return session;
 }

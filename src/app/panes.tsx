@@ -1,6 +1,6 @@
-import { lazy, Suspense } from 'react';
+import { lazy, Suspense, useEffect, useReducer } from 'react';
 import { useText } from '../ui/kit/i18n.ts';
-import { lazyView } from '../ui/kit/lazy-view.ts';
+import { lazyView, preloadView } from '../ui/kit/lazy-view.ts';
 import type { BottomTab, BuiltInTab } from '../ui/session/state.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
 import { RestoreCover } from './restore-cover.tsx';
@@ -77,6 +77,9 @@ const USABLE_DURING_RESTORE: ReadonlySet<BottomTab> = new Set([
 export function Pane({ tab }: { readonly tab: BottomTab }) {
   const t = useText();
   const { View } = paneOf(tab);
+  // Left to itself, React keeps a fallback on screen for at least 300 ms.
+  const [, renderAgain] = useReducer((count: number) => count + 1, 0);
+  useEffect(() => void preloadView(View).then(renderAgain, () => undefined), [View]);
   return (
     <ErrorBoundary resetKey={tab}>
       {!USABLE_DURING_RESTORE.has(tab) && <RestoreCover isSmall />}

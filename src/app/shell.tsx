@@ -82,7 +82,7 @@ export function Page() {
   const locale = useSessionState((state) => state.locale);
   const ownKeys = useSessionState((state) => state.ownKeys);
   const keyNames = useMemo(() => keyNamesOf(ownKeys), [ownKeys]);
-  useEffect(releaseAfterPaint, []);
+  useEffect(() => releaseAfterPaint('page'), []);
   return (
     <TextProvider locale={locale}>
       <KeyNames value={keyNames}>

@@ -1,7 +1,7 @@
 import { Suspense, useRef } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { ClusterPicture } from '../../ui/scene/cluster-picture.tsx';
+import { ClusterPicture, preloadClusterPicture } from '../../ui/scene/cluster-picture.tsx';
 import { createRoot } from 'react-dom/client';
 import { loadCatalog } from '../../ui/kit/catalog.ts';
 import { TextProvider, useText } from '../../ui/kit/i18n.ts';
@@ -15,6 +15,8 @@ import { resolveEmbedContent } from './embed-content.ts';
 import { SessionProvider, useTimeAttribute, useSessionState } from '../../ui/session/hooks.ts';
 import { memoryJournal } from '../../ui/storage/journal.ts';
 import type { EnginePort } from '../../ui/session/engine-port.ts';
+import type { PreparedRun } from '../../ui/session/prepared.ts';
+import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { whenReady } from '../../ui/session/when-ready.ts';
 import { DecisionView } from '../decision-view.tsx';
@@ -22,6 +24,7 @@ import { ErrorBoundary } from '../error-boundary.tsx';
 import { loadPodScene } from '../load-pod-scene.ts';
 import { makeSession } from '../make-session.ts';
 import { readPreferences } from '../preferences.ts';
+import { removePoster } from '../prepared/show-poster.ts';
 import { RestoreCover } from '../restore-cover.tsx';
 import css from './embed.module.css';
 import { allowPageScroll } from './touch-scroll.ts';
@@ -31,6 +34,8 @@ const isLoadingStore = createStore(() => true);
 
 /** Starts the page that other pages show. It keeps nothing: a visit to it is no session of the reader's. */
 export async function bootEmbedded(engine: EnginePort): Promise<void> {
+  // A view that suspends shows its fallback for 300 ms.
+  const picture = preloadClusterPicture().catch(() => undefined);
   const shown = await resolveEmbedContent(location.hash);
   const { theme, locale: ownLocale, reducedMotion } = readPreferences();
   const { moment, lesson, place, problems } = shown;
@@ -41,6 +46,7 @@ export async function bootEmbedded(engine: EnginePort): Promise<void> {
   await loadCatalog(locale).catch(() => undefined);
   // The scene supplies the steps, which the host may ask for as soon as the frame is ready.
   if (moment?.view.inside) await loadPodScene().catch(() => undefined);
+  await picture;
   const session = makeSession(engine, {
     journal: memoryJournal(),
     // As on a projector nothing stands beside the map, and its letters must be read from small pictures, too.
@@ -63,12 +69,21 @@ export async function bootEmbedded(engine: EnginePort): Promise<void> {
   );
   // The surrounding page wants another place.
   window.addEventListener('hashchange', () => location.reload());
+  const run = lesson && moment === null ? await session.prepared?.runOf(lesson.id) : undefined;
   const ready = whenReady(session.store);
-  void session.start(moment);
+  void session.start(run ? momentOf(run) : moment, run?.name);
   await ready;
-  await openEmbedContent(session, shown).finally(() => isLoadingStore.setState(false, true));
+  await openEmbedContent(session, shown).finally(() => {
+    isLoadingStore.setState(false, true);
+    removePoster(() => session.playhead.step(1, 'storyStep'));
+  });
   connectToParent(session);
 }
+
+const momentOf = ({ steps, preset, seed, atUs }: PreparedRun): SharedMoment => ({
+  saved: { steps, place: { preset, seed, playheadUs: atUs, playedTo: {}, bookmarks: [] } },
+  view: {},
+});
 
 /** Nobody but the page that shows this one has a say in it; what it hears is no secret. */
 function connectToParent(session: Session): void {

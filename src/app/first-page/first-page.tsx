@@ -1,6 +1,6 @@
 /** The first page: the scene with a Pod that is ready to submit, and the ways on to the rest of the product. */
 import { LayoutGrid } from 'lucide-react';
-import { Suspense, useEffect, useRef, useState } from 'react';
+import { Suspense, useEffect, useState } from 'react';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
 import { motionSecondsOf } from '../../ui/narration/story-step.ts';
@@ -13,7 +13,8 @@ import type { Session } from '../../ui/session/session.ts';
 import { DecisionView } from '../decision-view.tsx';
 import { ErrorBoundary } from '../error-boundary.tsx';
 import shell from '../shell.module.css';
-import { SUBMIT_AT_US } from './first-page-session.ts';
+import { type EarlyStart, useEarlyStart } from './early-start.ts';
+import { SUBMIT_AT_US } from './first-moment.ts';
 import { FirstPicture } from './first-picture.tsx';
 import css from './first-page.module.css';
 
@@ -22,11 +23,18 @@ export function FirstPage({ session }: { readonly session: Session }) {
   const page = useSession();
   return (
     <SessionProvider session={session}>
-      <div className={`${shell.left} ${css.page}`}>
-        <Scene />
-        <Player page={page} />
-      </div>
+      <Content page={page} />
     </SessionProvider>
+  );
+}
+
+function Content({ page }: { readonly page: Session }) {
+  const early = useEarlyStart(useIsReady());
+  return (
+    <div className={`${shell.left} ${css.page}`}>
+      <Scene early={early} />
+      <Player page={page} early={early} />
+    </div>
   );
 }
 
@@ -35,7 +43,7 @@ function useIsReady(): boolean {
   return useSessionState((state) => !state.isRestoring) && motionSecondsOf(step) !== undefined;
 }
 
-function Scene() {
+function Scene({ early }: { readonly early: EarlyStart }) {
   const t = useText();
   const engine = useSessionState((state) => state.engine);
   const [guess, setGuess] = useState('');
@@ -64,33 +72,27 @@ function Scene() {
             <DecisionView pod={FIRST_POD_KEY} loading={loading} earlyGuess={guess} />
           )}
         </Suspense>
-        {!hasBeenReady && engine !== 'broken' && <FirstPicture guess={guess} onGuess={setGuess} />}
+        {(!hasBeenReady || early.Motion) && engine !== 'broken' && (
+          <FirstPicture start={early} guess={guess} onGuess={setGuess} />
+        )}
       </ErrorBoundary>
     </main>
   );
 }
 
-/** The first button takes a click before the scene is there, and plays the first motion once it is. */
-function useStart(): Pick<Opening, 'isAtStart' | 'isWaiting' | 'onStart'> {
+function useStart({ isPressed, press }: EarlyStart): Pick<Opening, 'isAtStart' | 'isWaiting' | 'onStart'> {
   const session = useSession();
   const step = useStoryStep();
   const isReady = useIsReady();
-  const [wasEarly, setEarly] = useState(false);
-  const hasStarted = useRef(false);
-  useEffect(() => {
-    if (!wasEarly || !isReady || hasStarted.current) return;
-    hasStarted.current = true;
-    session.playhead.step(1, 'storyStep');
-  }, [session, wasEarly, isReady]);
   const isInTable = useSessionState((state) => state.playheadUs > SUBMIT_AT_US) && !isReady;
   const isAtStart = isReady ? step?.atUs === session.storySteps[0]?.atUs : !isInTable;
-  const onStart = () => (isReady ? session.playhead.step(1, 'storyStep') : setEarly(true));
-  return { isAtStart, isWaiting: wasEarly && !isReady, onStart };
+  const onStart = () => (isReady ? session.playhead.step(1, 'storyStep') : press());
+  return { isAtStart, isWaiting: isPressed && !isReady, onStart };
 }
 
-function Player({ page }: { readonly page: Session }) {
+function Player({ page, early }: { readonly page: Session; readonly early: EarlyStart }) {
   const t = useText();
-  const start = useStart();
+  const start = useStart(early);
   const isAtEnd = useStoryStep()?.ending === 'done';
   const openLessons = () => openSection(page, 'learn');
   const links = (

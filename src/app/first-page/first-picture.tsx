@@ -6,9 +6,11 @@ import { useSize } from '../../ui/kit/resize.ts';
 import { viewportFor } from '../../ui/diagram/camera.ts';
 import { GuessControls } from '../../ui/scene/guess-controls.tsx';
 import { NO_SIZE, sizeOfRect, useRoom } from '../../ui/canvas/use-room.ts';
+import { useStable } from '../../ui/canvas/use-stable.ts';
 import { FrameView } from '../../ui/canvas/frame-view.tsx';
 import { replayFrameOf } from '../../ui/pictures/replay/layout.ts';
 import stage from '../../ui/canvas/stage.module.css';
+import type { EarlyStart } from './early-start.ts';
 import css from './first-page.module.css';
 import recorded from './first-pose.json';
 import { type RecordedPose, withGuess } from './first-pose.ts';
@@ -16,15 +18,16 @@ import { type RecordedPose, withGuess } from './first-pose.ts';
 const RECORDED = recorded as unknown as Readonly<Record<Locale, RecordedPose>>;
 
 interface FirstPictureProps {
+  readonly start: EarlyStart;
   readonly guess: string;
   readonly onGuess: (node: string) => void;
 }
 
-export function FirstPicture({ guess, onGuess }: FirstPictureProps) {
+export function FirstPicture({ start: { Motion, onMotionEnd }, guess, onGuess }: FirstPictureProps) {
   const first = RECORDED[useText().locale];
   const pose = useMemo(() => withGuess(first, guess), [first, guess]);
   const { ref, size } = useSize<HTMLDivElement, Size>(NO_SIZE, sizeOfRect, true);
-  const canvas = useRoom(ref, size, true, false).canvasOf(undefined);
+  const canvas = useStable(useRoom(ref, size, true, false).canvasOf(undefined));
   if (size.width === 0 || size.height === 0) return <div ref={ref} className={css.firstPicture} />;
 
   const frame = replayFrameOf(pose, canvas);
@@ -33,9 +36,13 @@ export function FirstPicture({ guess, onGuess }: FirstPictureProps) {
     <div ref={ref} className={css.firstPicture} data-first-picture>
       <div style={{ transform: `translate(${x}px, ${y}px) scale(${zoom})`, transformOrigin: '0 0' }}>
         <svg className={stage.picture} {...frame.size} role="img" aria-label={first.label}>
-          <FrameView frame={frame} />
+          {Motion ? (
+            <Motion {...{ first, guess, canvas }} onEnd={onMotionEnd} />
+          ) : (
+            <FrameView frame={frame} />
+          )}
         </svg>
-        <GuessControls nodes={pose.nodes} {...{ frame, guess, onGuess }} />
+        {!Motion && <GuessControls nodes={pose.nodes} {...{ frame, guess, onGuess }} />}
       </div>
     </div>
   );

@@ -4,5 +4,4 @@ import { hasCanary } from '../../ui/storage/pending-writes.ts';
 const isBareAddress = (): boolean =>
   location.hash === '' && !/[?&](?:(?:mode|view|lab|lesson|sample)\b|embed=1\b)/.test(location.search);
 
-/** A hidden tab paints nothing, so it does not count. */
-export const isFirstVisit = (): boolean => !document.hidden && !hasCanary() && isBareAddress();
+export const isFirstVisit = (): boolean => !hasCanary() && isBareAddress();

@@ -5,13 +5,19 @@ import { goTo } from '../../ui/session/places/navigator.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { whenReady } from '../../ui/session/when-ready.ts';
 import { hasCanary } from '../../ui/storage/pending-writes.ts';
-import { openFirstPageSession, SUBMIT_AT_US } from './first-page-session.ts';
+import { SUBMIT_AT_US } from './first-moment.ts';
+import { openFirstPageSession } from './first-page-session.ts';
 
 /** The first page's session while that page is shown. */
 export const firstPageStore = createStore<Session | null>(() => null);
 
 /** Whether the user had submitted the Pod when they left. */
 let hasWeb = false;
+
+/** Each place reports a failure of its own when it is opened. */
+async function prefetchWhatFollows(page: Session): Promise<void> {
+  await import('./prefetch.ts').then(({ prefetchPlaces }) => prefetchPlaces(page)).catch(() => undefined);
+}
 
 export function activateFirstPage(page: Session): () => void {
   const { session, close } = openFirstPageSession(page);
@@ -26,7 +32,11 @@ export function activateFirstPage(page: Session): () => void {
   const stopGuessing = page.store.subscribe((state, before) => {
     if (isGuess && state.hasActed && !before.hasActed) void goTo(page, { kind: 'playground' });
   });
+  let isLeft = false;
+  if (page.prepared !== undefined)
+    void whenReady(page.store).then(() => (isLeft ? undefined : prefetchWhatFollows(page)));
   return () => {
+    isLeft = true;
     stopGuessing();
     // Until the scene supplies its steps, the first one belongs to the setup.
     hasWeb = session.playhead.playedToUs > Math.max(session.storySteps[0]?.standUs ?? 0, SUBMIT_AT_US);

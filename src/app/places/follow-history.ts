@@ -4,6 +4,7 @@ import type { Loader } from '../../ui/session/places/loader.ts';
 import { goTo } from '../../ui/session/places/navigator.ts';
 import type { Session } from '../../ui/session/session.ts';
 import type { SessionState } from '../../ui/session/state.ts';
+import { firstPaint } from '../first-paint.ts';
 import { repairPageUrl } from '../url-state.ts';
 import { addressOfPlace, CLASS_HASH, isLink, NEUTRAL_HASH, noticesFor, placeOfAddress } from './address.ts';
 import { prepareStart } from './start-place.ts';
@@ -51,6 +52,7 @@ function openPlaylistIn(session: Session, url: URL): void {
 type KeepAddress = (go: () => unknown) => void;
 
 async function openLink(loader: Loader, url: URL, keepAddress: KeepAddress): Promise<void> {
+  await loader.wait(() => firstPaint);
   const code = await loader.wait(() => import('../share/open-from-url.ts'));
   const open = await code.readLink(loader, url);
   if (open !== null && !loader.isLeft) keepAddress(open);

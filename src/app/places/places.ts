@@ -17,6 +17,7 @@ import { isSnapshotOpen, openSnapshot } from '../../ui/session/snapshot-request.
 import type { SessionState } from '../../ui/session/state.ts';
 import { preloadView } from '../../ui/kit/lazy-view.ts';
 import { ArchitectureView } from '../canvas-views.ts';
+import { firstPaint } from '../first-paint.ts';
 import { activateFirstPage } from '../first-page/follow-first-page.ts';
 import { followOwnCluster, preparePlayground, showLatestCluster } from './playground-place.ts';
 import { prepareStart } from './start-place.ts';
@@ -111,7 +112,10 @@ export function setUpPlaces(session: Session, depthOf: (place: Place) => Depth):
         ...settings(place),
         canvas: architectureCanvasOf(place),
       }),
-      download: () => preloadView(ArchitectureView),
+      download: async () => {
+        await firstPaint;
+        await preloadView(ArchitectureView);
+      },
       prepare: async (loader, place) => {
         if (place.cluster === 'own') return showLatestCluster(loader);
         const { prepareSample } = await loader.wait(

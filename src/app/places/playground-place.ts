@@ -1,6 +1,7 @@
 /** The Playground opens the user's latest cluster. Architecture can draw the same one. */
 import { DEFAULT_WORLD } from '../../protocol/default-world.ts';
 import type { PaceSettings } from '../../ui/playback/pace-settings.ts';
+import { preloadClusterPicture } from '../../ui/scene/cluster-picture.tsx';
 import { focusTerminal, showsPrompt } from '../../ui/session/open-terminal.ts';
 import type { Place } from '../../ui/session/place.ts';
 import { onClusterChange } from '../../ui/session/places/cluster-change.ts';
@@ -9,6 +10,7 @@ import { playLive, showCluster, showEmptyCluster } from '../../ui/session/places
 import type { Session } from '../../ui/session/session.ts';
 import type { SessionState } from '../../ui/session/state.ts';
 import { canBeLatest, type SavedCluster } from '../../ui/storage/saved-clusters.ts';
+import { firstPaint } from '../first-paint.ts';
 import { handOverFirstPage } from '../first-page/follow-first-page.ts';
 
 /** How the user left their cluster, so that it comes back the same way. */
@@ -80,6 +82,7 @@ export function preparePlayground(loader: Loader): Promise<void> {
   const { state } = loader.session;
   // Now, because commands can be typed while the cluster loads.
   if (!showsPrompt(state) && state.bottomTab === 'terminal' && state.presenting === null) focusTerminal();
+  void Promise.resolve(firstPaint).then(() => void preloadClusterPicture());
   return showLatestCluster(loader);
 }
 

@@ -1,5 +1,4 @@
 /** Reads the link in the page's address, or shows why it is invalid. */
-import { fetchLesson } from '../../ui/learn/editor/open-lesson.ts';
 import { startLesson } from '../../ui/lesson-state/lesson-lifecycle.ts';
 import { showLinkError } from '../../ui/session/open-moment.ts';
 import type { Loader } from '../../ui/session/places/loader.ts';
@@ -15,7 +14,12 @@ import { readSharedState } from './open-state.ts';
 export async function readLink(loader: Loader, { searchParams, hash }: URL): Promise<(() => unknown) | null> {
   const { session } = loader;
   const from = searchParams.get('lesson');
-  const lesson = from === null ? null : await loader.wait(() => fetchLesson(session, from));
+  const lesson =
+    from === null
+      ? null
+      : await loader.wait(async () =>
+          (await import('../../ui/learn/editor/open-lesson.ts')).fetchLesson(session, from),
+        );
   if (from !== null && lesson === null) return null;
   if (lesson !== null && /^#?(?:map)?$/.test(hash)) return () => startLesson(session, lesson.id);
   try {

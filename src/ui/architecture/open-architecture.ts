@@ -8,6 +8,8 @@ import type { ArchitecturePlace } from '../session/place.ts';
 import type { Loader } from '../session/places/loader.ts';
 import { goTo } from '../session/places/navigator.ts';
 import { showCluster, showEmptyCluster } from '../session/places/open-cluster.ts';
+import { openPrepared } from '../session/places/open-prepared.ts';
+import { ENTRANCES } from '../session/prepared.ts';
 import type { Session } from '../session/session.ts';
 import type { ArchitectureLayer } from '../session/state.ts';
 import { SAMPLE_FILES } from '../storage/saved-clusters.ts';
@@ -82,15 +84,33 @@ async function prepareTour(loader: Loader): Promise<void> {
   if (scaleUp !== undefined) await runFor(loader, scaleUp, SETTLED_IN_US + 1);
 }
 
+type Start = Pick<ArchitecturePlace, 'layer' | 'tour'>;
+
+const isFederation = ({ layer, tour }: Start): boolean => layer === 'federation' && tour === undefined;
+
+const entranceOf = (start: Start): readonly [name: string, step: number] =>
+  isFederation(start) ? [ENTRANCES.federation, 1] : [ENTRANCES.map, start.tour === undefined ? 1 : 2];
+
+export const prefetchSample = (session: Session, start: Start): Promise<void> =>
+  session.prefetch(...entranceOf(start));
+
+async function showSample(loader: Loader, place: Start, preset: string): Promise<void> {
+  const { session } = loader;
+  const find = () => session.savedClusters().find((one) => one.origin === 'sample' && one.preset === preset);
+  const [entrance, step] = entranceOf(place);
+  if (find() === undefined && (await openPrepared(loader, entrance, { step }))) return;
+  await loader.whenEngineSettles();
+  const saved = find();
+  if (saved === undefined || !(await showCluster(loader, saved))) await showEmptyCluster(loader, preset);
+}
+
 /** Opens the sample cluster, and finishes its setup if the user left in the middle of it. */
 export async function prepareSample(loader: Loader, place: ArchitecturePlace): Promise<void> {
-  const { layer, tour } = place;
+  const { tour } = place;
   const { session } = loader;
   const { playhead } = session;
-  const preset = layer === 'federation' && tour === undefined ? 'federation' : FULL_PRESET;
-  await loader.whenEngineSettles();
-  const saved = session.savedClusters().find((one) => one.origin === 'sample' && one.preset === preset);
-  if (saved === undefined || !(await showCluster(loader, saved))) await showEmptyCluster(loader, preset);
+  const preset = isFederation(place) ? 'federation' : FULL_PRESET;
+  await showSample(loader, place, preset);
   playhead.setPace(settingsFor('live', playhead));
   await loader.run(() => session.waitForFrontier(Math.floor(playhead.playedToUs)));
   playhead.seek(playhead.playedToUs);

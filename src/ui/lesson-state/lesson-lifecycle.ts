@@ -1,5 +1,5 @@
 /** Starts, leaves and resumes lessons, each on its own branch. */
-import { lessonAfter } from '../../lessons/catalog.ts';
+import { lessonAfter, lessonCardOf } from '../../lessons/catalog.ts';
 import { openCounterexample } from '../../lessons/counterexamples.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { readPreset } from '../../protocol/presets.ts';
@@ -17,6 +17,7 @@ import {
   showBranch,
   showWorld,
 } from '../session/places/open-cluster.ts';
+import { openPrepared } from '../session/places/open-prepared.ts';
 import type { Session } from '../session/session.ts';
 import { legacyPresetOf, needsLegacyCluster } from '../storage/worlds.ts';
 import { allLessonCards, loadAnyLesson } from './custom-lessons.ts';
@@ -53,10 +54,20 @@ function slowDown({ playhead }: Session): void {
   if (playhead.speed > 1) playhead.setPace({ mode: 'human', speed: 1 });
 }
 
+const isBuiltIn = (id: string): boolean => lessonCardOf(id) !== undefined;
+
+/** Loads what `startLesson` will need, while the user reads something else. */
+export async function prefetchLesson(session: Session, id: string, step?: number): Promise<void> {
+  if (isBuiltIn(id)) await Promise.allSettled([loadAnyLesson(id), session.prefetch(id, step)]);
+}
+
 async function beginLesson(loader: Loader, lesson: Lesson, step: number | undefined): Promise<void> {
   const { session } = loader;
-  await showWorld(loader, lesson.world);
-  await beginCluster(loader, lesson.texts[session.state.locale].title);
+  const name = lesson.texts[session.state.locale].title;
+  if (!isBuiltIn(lesson.id) || !(await openPrepared(loader, lesson.id, { step, name }))) {
+    await showWorld(loader, lesson.world);
+    await beginCluster(loader, name);
+  }
   // The session of another world brings its own pace.
   slowDown(session);
   if (step === undefined) await prepareOpening(session, lesson, loader);

@@ -1,5 +1,5 @@
 /** The message interface between the page and the engine. */
-import type { Command } from '../../protocol/command.ts';
+import type { Command, Prefetch } from '../../protocol/command.ts';
 import type { Update } from '../../protocol/update.ts';
 
 export type UpdateOf<Kind extends Update['kind']> = Extract<Update, { kind: Kind }>;
@@ -7,6 +7,7 @@ export type UpdateOf<Kind extends Update['kind']> = Extract<Update, { kind: Kind
 /** Commands go to the engine and updates come back, as one-way messages. */
 export interface EnginePort {
   readonly post: (command: Command) => void;
+  readonly prefetch?: (request: Prefetch) => void;
   /** Only one listener: the session. */
   readonly onUpdate: (listen: (update: Update) => void) => void;
   /** Ends the engine, however stuck it is, and makes an empty one; what it was doing is lost. */

@@ -2,6 +2,7 @@ import type { FrameSource } from '../playback/frames.ts';
 import type { Journal } from '../storage/journal.ts';
 import type { Playhead } from '../playback/playhead.ts';
 import type { EnginePort } from './engine-port.ts';
+import type { PreparedBuild } from './prepared.ts';
 import type { SessionState } from './state.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 
@@ -12,6 +13,8 @@ export interface SessionOptions<Page = unknown> {
   readonly journal: Journal;
   /** Whether the engine stores checkpoints of long runs, so that a reload does not replay them. */
   readonly usesSnapshots?: boolean;
+  /** Without it, every cluster boots and every setup is simulated. */
+  readonly prepared?: PreparedBuild | undefined;
   /** Where unsaved text in the editors is stored. Without it, that text lasts as long as the session. */
   readonly draftScope?: string | undefined;
   /** For a second session on the page, such as a lab's: the one whose place its links change. */

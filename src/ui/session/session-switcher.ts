@@ -1,6 +1,8 @@
 /** Loads a saved session into the page, and switches between sessions: shared links, other worlds, and back. */
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
+import { RELEASE } from '../../protocol/release.ts';
 import { settingsFor } from '../playback/pace-settings.ts';
+import { withAppendedRun } from '../storage/appended-run.ts';
 import { branchRegistryOf } from '../storage/branch-registry.ts';
 import { DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
 import { guestIdOf, guestSessionOf } from '../storage/guest-session.ts';
@@ -22,6 +24,7 @@ import {
 } from './banners.ts';
 import { endReplay } from './end-replay.ts';
 import type { InputGate } from './input-gate.ts';
+import type { PreparedRun } from './prepared.ts';
 import type { Core } from './session-core.ts';
 import { freshWorldState } from './state.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
@@ -44,6 +47,8 @@ interface SwitchOptions {
   readonly returnTo?: string;
   /** Saves the current session under this name instead of its own. */
   readonly saveAs?: string;
+  /** A run to add to the session, and the name of its branch. */
+  readonly added?: readonly [PreparedRun, string | undefined];
 }
 
 export class SessionSwitcher {
@@ -204,9 +209,10 @@ export class SessionSwitcher {
   }
 
   /** Loads a shared moment before the first start, without waiting for storage. */
-  loadShared(shared: SharedMoment): void {
-    const { saver, applyLinkView } = this.#deps;
+  loadShared(shared: SharedMoment, run: string | undefined): void {
+    const { saver, world, applyLinkView } = this.#deps;
     this.load(guestSessionOf(shared));
+    world.resumeAt &&= { ...world.resumeAt, run };
     saver.beginWith(shared.saved.steps);
     applyLinkView(shared.view);
   }
@@ -250,6 +256,42 @@ export class SessionSwitcher {
         this.load(saved);
         world.resumeAt = { us: playheadUs, plays: false, banner };
         this.#restart();
+      },
+    );
+  }
+
+  /** A session of another release must be opened by itself first, because that checks and migrates its runs. */
+  canOpenRun(run: PreparedRun): boolean {
+    const { store, saver, world } = this.#deps;
+    const { engine } = store.getState();
+    if (!saver.isHere || engine === 'broken' || engine === 'restarting') return false;
+    // A link's session, and one with another seed, keep their lessons.
+    if (world.seed !== run.seed || (this.#link.guest !== undefined && world.preset === run.preset))
+      return false;
+    const name = sessionNameOf(run);
+    if (name === this.currentName())
+      return world.isReady || saver.steps.length === 0 || world.resumeAt?.made?.release === RELEASE;
+    const saved = saver.inactive.get(name);
+    return saved === undefined || saved.place.made?.release === RELEASE;
+  }
+
+  /** Adds a run to the user's session of its world, and starts the engine only once for both. */
+  async openRun(run: PreparedRun, name: string | undefined): Promise<void> {
+    const { store, playhead, saver } = this.#deps;
+    if (sessionNameOf(run) !== this.currentName())
+      return void (await this.#switchTo(sessionNameOf(run), this.#freshPosition(run.preset), {
+        added: [run, name],
+      }));
+    endReplay(this.#deps);
+    playhead.pause();
+    const place = this.position();
+    store.setState({ engine: 'starting' });
+    await saver.extend(
+      (steps) => withAppendedRun({ steps, place }, run, name),
+      (saved) => {
+        this.unload();
+        this.load(saved);
+        this.#restart(run);
       },
     );
   }
@@ -312,7 +354,7 @@ export class SessionSwitcher {
   #switchTo(
     name: string,
     fresh: SessionPosition,
-    { fallback, returnTo, saveAs }: SwitchOptions = {},
+    { fallback, returnTo, saveAs, added }: SwitchOptions = {},
   ): Promise<SavedSession | null> {
     const { store, playhead, saver, world } = this.#deps;
     endReplay(this.#deps);
@@ -322,17 +364,19 @@ export class SessionSwitcher {
       this.load(next ?? { steps: [], place: fresh });
       if (returnTo !== undefined) this.#link = { ...this.#link, left: returnTo };
       if (next === null) world.resumeAt = null;
-      this.#restart();
+      this.#restart(added?.[0]);
       this.updateLinkBanner();
     };
-    const exchanged = saver.exchange(name, fresh, { fallback, saveAs, onExchanged });
+    const extended = added && ((next: SavedSession) => withAppendedRun(next, ...added));
+    const exchanged = saver.exchange(name, fresh, { fallback, saveAs, extended, onExchanged });
     store.setState({ engine: 'starting' });
     return exchanged;
   }
 
   /** The engine may have failed since the switch began. This start is not a recovery from that. */
-  #restart(): void {
+  #restart(run?: PreparedRun): void {
     const { store, world } = this.#deps;
+    if (run !== undefined) world.resumeAt = { us: run.atUs, plays: false, run: run.name };
     store.setState({ engine: 'starting' });
     world.start();
   }

@@ -41,18 +41,23 @@ import { InputGate, type InputHandler } from './input-gate.ts';
 import type { Input } from './input.ts';
 import { Inspection, selectedEventId } from './inspection.ts';
 import { labRulesOf, showsOwnCluster } from './place.ts';
+import { prefetchRun } from './prefetch-run.ts';
+import type { PreparedRun } from './prepared.ts';
 import type { SessionOptions } from './session-options.ts';
 import { restoreSession } from './session-restorer.ts';
 import { SessionSwitcher } from './session-switcher.ts';
 import { SnapshotRequests } from './snapshot-requests.ts';
 import { type Banner, initialState, type Selection, type SessionState, type SessionStore } from './state.ts';
 import { Topology } from './topology.ts';
+import { TracesAhead } from './traces-ahead.ts';
 import { handleUpdate } from './updates.ts';
 import type { ViewCommand } from './view-command.ts';
 import { WorldLifecycle } from './world-lifecycle.ts';
 import { type Permission, permits } from './permissions.ts';
 
 export const FIRST_POD_COMMAND = 'kubectl run web --image=nginx:1.27';
+
+const NO_STEPS: readonly StoryStep[] = [];
 
 export class Session {
   readonly store: SessionStore;
@@ -66,6 +71,8 @@ export class Session {
   readonly playhead: Playhead;
   readonly draftScope: string | undefined;
   readonly connectAnother: SessionOptions['port']['connectAnother'];
+  readonly prepared: SessionOptions['prepared'];
+  readonly prefetch: (entrance: string, step?: number) => Promise<void>;
   /** True while a link or presenter mode changes settings, which must not be saved as preferences. */
   isLending = false;
   /** Unsubscribes from the playhead. Call it on a view that is no longer shown. */
@@ -92,6 +99,8 @@ export class Session {
     this.store = createStore<SessionState>(() => ({ ...initialState, ...options.settings }));
     this.draftScope = options.draftScope;
     this.connectAnother = options.port.connectAnother;
+    this.prepared = options.prepared;
+    this.prefetch = (entrance, step) => prefetchRun(options, entrance, step);
     this.trace = options.trace ?? new TraceWindow();
     this.playhead = options.playhead ?? this.#createPlayhead(options);
     const { store, trace, beside, clusters, playhead } = this;
@@ -158,7 +167,10 @@ export class Session {
     this.#recovery = recovery;
     this.#snapshots = snapshots;
     this.close = followPlayhead(all);
-    options.port.onUpdate((update) => {
+    const tracesAhead = new TracesAhead();
+    options.port.onUpdate((received) => {
+      const update = tracesAhead.resolve(received);
+      if (update === undefined) return;
       handleUpdate(all, update);
       engine.notifyListeners(update);
       gate.wake();
@@ -254,12 +266,12 @@ export class Session {
 
   /**
    * Starts a shared moment or a fresh cluster without waiting for storage. The saved session is restored when
-   * storage responds. Resolves once it has responded or refused.
+   * storage responds. Resolves once it has responded or refused. `run` names the moment's prepared run.
    */
-  async start(shared: SharedMoment | null = null): Promise<void> {
+  async start(shared: SharedMoment | null = null, run?: string): Promise<void> {
     if (shared !== null) {
       if (this.#world.hasStarted) return this.openShared(shared);
-      this.#switcher.loadShared(shared);
+      this.#switcher.loadShared(shared, run);
     }
     this.#world.start();
     await this.comeBack();
@@ -305,6 +317,15 @@ export class Session {
   /** Adds a moment as a branch with this name, or opens it like a link if it is from another world. */
   openAsBranch(moment: SharedMoment, name: string): Promise<void> {
     return this.whenCurrent({ kind: 'open-branch' }, () => this.#switcher.openAsBranch(moment, name));
+  }
+
+  canOpenRun(run: PreparedRun): boolean {
+    return this.#switcher.canOpenRun(run);
+  }
+
+  /** Continues with a prepared run, on a new branch of the user's session of its world. Ask `canOpenRun` first. */
+  openRun(run: PreparedRun, name?: string): Promise<void> {
+    return this.#gate.run({ kind: 'open-session' }, () => this.#switcher.openRun(run, name));
   }
 
   /** Resumes the session that was saved for this preset, or starts a fresh one. */
@@ -542,7 +563,11 @@ export class Session {
   }
 
   get storySteps(): readonly StoryStep[] {
-    return this.#story.steps(this.state);
+    const { state } = this;
+    // The lesson's own steps replace the narrator's, which would read the whole setup in vain.
+    const isInVain =
+      state.place.kind === 'lesson' && state.placeStatus.kind === 'loading' && this.#story.source === null;
+    return isInVain ? NO_STEPS : this.#story.steps(state);
   }
 
   // Selection, map and banners

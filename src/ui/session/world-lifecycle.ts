@@ -48,6 +48,8 @@ interface ResumePoint {
   readonly isJustShared?: boolean;
   /** Whether playback continues from there. By default, it does only in Live. */
   readonly plays?: boolean;
+  /** The name of a prepared run that the session has. */
+  readonly run?: string | undefined;
   /** Shown once the run has been replayed. */
   readonly banner?: Banner;
   /** Set during the second replay, and null once that has not matched either. */
@@ -104,11 +106,18 @@ export class WorldLifecycle {
   }
 
   #replay(untilUs: number, skipsSnapshot: boolean): number {
-    const { engine, saver } = this.#deps;
+    const { engine, saver, options } = this.#deps;
     const record = saver.recordOf(this.seed, this.preset, this.resumeAt?.literal?.after);
     const isFresh = saver.steps.length === 0 && untilUs <= BOOT_UNTIL_US;
     const snapshot = isFresh || skipsSnapshot ? undefined : snapshotKeyOf(this.#deps);
-    return engine.send({ kind: 'start', record, untilUs, ...(snapshot === undefined ? {} : { snapshot }) });
+    const prepared = skipsSnapshot ? undefined : options.prepared?.filesOf(record, this.resumeAt?.run);
+    return engine.send({
+      kind: 'start',
+      record,
+      untilUs,
+      ...(snapshot && { snapshot }),
+      ...(prepared && { prepared }),
+    });
   }
 
   replaceEngine(): void {

@@ -28,6 +28,8 @@ interface ExchangeOptions {
   readonly fallback?: SavedSession | undefined;
   /** Saves the current session under this name instead of its own. */
   readonly saveAs?: string | undefined;
+  /** Returns the next session with further steps, which are written with it. */
+  readonly extended?: ((next: SavedSession) => SavedSession) | undefined;
   /** Called as soon as `steps` belong to the next session, before that is written. */
   readonly onExchanged?: (next: SavedSession | null) => void;
 }
@@ -248,13 +250,14 @@ export class SessionSaver {
   exchange(
     name: string,
     fresh: SessionPosition,
-    { fallback, saveAs, onExchanged }: ExchangeOptions = {},
+    { fallback, saveAs, extended, onExchanged }: ExchangeOptions = {},
   ): Promise<SavedSession | null> {
     // The page has no position any more once the switch has begun.
     this.#place();
     return this.#inOrder(async () => {
       const left = { steps: this.#steps, place: this.#place() };
-      const next = this.#aside.get(name) ?? fallback ?? null;
+      const found = this.#aside.get(name) ?? fallback ?? null;
+      const next = extended?.(found ?? { steps: [], place: fresh }) ?? found;
       const aside = new Map(this.#aside);
       if (aside.delete(name)) this.#unsure.set(name, null);
       if (!isEmptySession(left)) {

@@ -4,7 +4,6 @@ import { SETUP_SESSION } from '../../../protocol/terminal.ts';
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { diagnosisAt, loadDiagnosis } from '../../narration/diagnosis-at.ts';
 import { loadTrace } from '../../session/load-trace.ts';
-import { startReplay } from '../../panels/transport/start-replay.ts';
 import type { Session } from '../../session/session.ts';
 import { rankChains, solutionLines } from '../hints/findings.ts';
 import { terminalCommands, rootOf, writesByRoot } from './commands.ts';
@@ -48,6 +47,7 @@ async function playToEnd(session: Session, prompt: LogEvent): Promise<boolean> {
     const last = session.state.replay === null ? undefined : session.storySteps.at(-1);
     if (last !== undefined && session.playhead.isReplaying) isFinished = session.playhead.us >= last.atUs;
   });
+  const { startReplay } = await import('../../panels/transport/start-replay.ts');
   await startReplay(session, prompt);
   const hasStarted = session.state.replay !== null;
   if (hasStarted)

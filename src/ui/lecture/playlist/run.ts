@@ -6,10 +6,11 @@ import { useSessionState } from '../../session/hooks.ts';
 import { showsCluster } from '../../session/place.ts';
 import { goTo } from '../../session/places/navigator.ts';
 import { togglePresenting } from '../../session/presenting.ts';
+import { PREFETCH_AFTER_MS } from '../../session/prepared.ts';
 import type { Session } from '../../session/session.ts';
 import type { SessionState } from '../../session/state.ts';
 import { type Playlist, type PlaylistItem, plannedMinutes } from './playlist.ts';
-import { isItemInPlace, type ItemEnd, openComponent, showItem } from './show-item.ts';
+import { isItemInPlace, type ItemEnd, openComponent, prefetchItem, showItem } from './show-item.ts';
 
 const KEY = 'kube-orrery.playlist-run';
 
@@ -120,7 +121,12 @@ export async function goToItem(
   setRun(run);
   const isWanted = () => store.getState().run === run;
   const problem = await (ahead?.problem ?? load(session, item, at, isWanted));
-  if (isWanted()) setRun({ ...run, isShown: true, problem });
+  if (!isWanted()) return;
+  setRun({ ...run, isShown: true, problem });
+  const next = playlist.items.slice(index + 1).find(({ kind }) => kind !== 'slide');
+  // The item reports a failure when it is shown.
+  if (next !== undefined && session.prepared !== undefined)
+    setTimeout(() => void prefetchItem(session, next).catch(() => undefined), PREFETCH_AFTER_MS);
 }
 
 /** Presents a playlist from an item. Unless `sinceMs` is given, the clock starts at that item's planned time. */

@@ -14,7 +14,7 @@ import type { Session } from '../../session/session.ts';
 import { currentXrayView, findPart } from '../../lesson-state/resolve-names.ts';
 import { lessonPosition } from '../../lesson-state/current-lesson.ts';
 import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
-import { copyRun, startLesson } from '../../lesson-state/lesson-lifecycle.ts';
+import { copyRun, prefetchLesson, startLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import { itemTitle } from './item-title.ts';
 import type { ItemOf, PlaylistItem } from './playlist.ts';
 import { findBrokenReference, stepRangeOf } from './references.ts';
@@ -87,6 +87,18 @@ export async function showItem(
   } else if (lesson !== undefined)
     await startLesson(session, lesson.id, stepRangeOf(item, lesson)[at === 'start' ? 0 : 1] + 1);
   return null;
+}
+
+/** Loads what `showItem` will need for the item's start. */
+export async function prefetchItem(session: Session, item: PlaylistItem): Promise<void> {
+  if (item.kind === 'architecture') {
+    const { prefetchSample } = await import('../../architecture/open-architecture.ts');
+    const { architecture } = item;
+    return prefetchSample(session, architecture === 'tour' ? { tour: 0 } : { layer: architecture });
+  }
+  if (item.kind !== 'lesson') return;
+  const lesson = await loadAnyLesson(item.lesson);
+  if (lesson !== undefined) await prefetchLesson(session, lesson.id, stepRangeOf(item, lesson)[0] + 1);
 }
 
 /** Whether the item has a further step in this direction. `lesson` is the running lesson, once it has loaded. */

@@ -1,6 +1,6 @@
 /** The buttons over the terminal's rows. Only the visible rows have any, however long the scrollback is. */
 import { FastForward, MousePointerClick, Play } from 'lucide-react';
-import { useContext, useMemo } from 'react';
+import { useContext, useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
@@ -8,7 +8,6 @@ import { StatusShape } from '../../kit/status-glyph.tsx';
 import { formatDuration } from '../../kit/template.ts';
 import { isGestureAt } from '../../session/gesture.ts';
 import { usePermits, useSession } from '../../session/hooks.ts';
-import { startReplay } from '../transport/start-replay.ts';
 import { skipToResult } from '../../session/skip.ts';
 import type { TerminalCommand } from '../../trace/terminal-commands.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -123,6 +122,9 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
   );
 }
 
+/** Replay's pictures are most of a megabyte, which the prompt must not wait for. */
+const loadReplay = () => import('../transport/start-replay.ts');
+
 interface ReplayButtonProps {
   readonly command: TerminalCommand;
   readonly isIconOnly: boolean;
@@ -132,13 +134,14 @@ function ReplayButton({ command: { prompt }, isIconOnly }: ReplayButtonProps) {
   const t = useText();
   const session = useSession();
   const label = t('terminal.replay');
+  useEffect(() => void loadReplay().catch(() => undefined), []);
   return (
     <button
       type="button"
       className={css.rowButton}
       aria-label={`${label}: ${prompt.text.split('\n', 1).join('')}`}
       title={isIconOnly ? label : undefined}
-      onClick={() => void startReplay(session, prompt)}
+      onClick={() => void loadReplay().then(({ startReplay }) => startReplay(session, prompt))}
     >
       <Play size={12} strokeWidth={1.75} aria-hidden />
       {!isIconOnly && label}

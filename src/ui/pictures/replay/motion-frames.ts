@@ -9,7 +9,7 @@ const OPENING_SHARE = 0.2;
 const OPENED_AT = 0.45;
 
 export function motionFrames(
-  step: StageStep,
+  step: Pick<StageStep, 'poseBefore' | 'opening' | 'pose'>,
   frameOf: (pose: Pose) => Frame,
   from = frameOf(step.poseBefore()),
 ): (progress: number) => Frame {

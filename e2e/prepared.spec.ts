@@ -1,0 +1,54 @@
+/** Links open with what the build has prepared (docs/develop/prepared-runs.md). */
+import type { Page } from '@playwright/test';
+import { expectAccessible } from './support/axe.ts';
+import { expect, test } from './support/test-fixture.ts';
+
+test.use({ hasFirstPage: true });
+
+const posterOf = (page: Page) => page.locator('[data-poster]');
+
+/** Holds the engine back until the returned function is called. */
+async function holdEngine(page: Page): Promise<() => void> {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.context().route(/\/worker-[^/]*\.js$/, (route) => released.then(() => route.continue()));
+  return release;
+}
+
+test('a lesson shows its picture before the engine, keeps an early click, and is restored', async ({
+  page,
+}) => {
+  const warnings: string[] = [];
+  page.on('console', (message) => message.text().startsWith('kube-orrery:') && warnings.push(message.text()));
+  const release = await holdEngine(page);
+  const run = page.context().waitForEvent('response', (response) => response.url().endsWith('/canary.1.bin'));
+  await page.goto('/#canary:1', { waitUntil: 'commit' });
+  await expect(posterOf(page)).toContainText('How do you test a new version');
+  await expect(posterOf(page).locator('svg').first()).toContainText('shop-v2');
+  await expectAccessible(page, 'the poster');
+  await posterOf(page).getByRole('button', { name: 'Next' }).click();
+  release();
+  await expect(page).toHaveURL(/#canary:2$/);
+  await expect(posterOf(page)).toHaveCount(0);
+  expect([(await run).status(), warnings, page.workers().length]).toEqual([200, [], 1]);
+});
+
+test('the map and an embed have posters, and leaving removes them', async ({ page }) => {
+  const release = await holdEngine(page);
+  await page.goto('/?embed=1#lesson=canary&lang=zh-CN', { waitUntil: 'commit' });
+  await expect(posterOf(page).getByRole('button', { name: '下一步' })).toBeVisible();
+  await page.goto('/?view=architecture', { waitUntil: 'commit' });
+  await expect(posterOf(page)).toContainText('The components coordinate through kube-apiserver.');
+  await page.getByRole('navigation').getByText('Labs').click();
+  await expect(posterOf(page)).toHaveCount(0);
+  release();
+});
+
+test('without its files, a lesson is simulated', async ({ page }) => {
+  await page
+    .context()
+    .route(/\/prepared-/, (route) => route.fulfill({ contentType: 'text/html', body: '<p>' }));
+  await page.goto('/#it-comes-back:1');
+  await expect(page.locator('[data-lesson-id="it-comes-back"][data-step]')).toBeAttached();
+  await expect(page.locator('#map svg text').first()).toBeVisible();
+});

@@ -1,0 +1,65 @@
+/** Writes one share of the prepared files: `generate.ts FOLDER INDEX COUNT`. prepare.ts starts it. */
+import { renameSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { posterFileOf, runFileOf, runsFileOf, worldFileOf } from '../../../src/app/prepared/file-names.ts';
+import { loadCatalog } from '../../../src/ui/kit/catalog.ts';
+import { translatorFor } from '../../../src/ui/kit/i18n.ts';
+import { loadStepPictures } from '../../screens/load-step-pictures.ts';
+import { preparedFolder } from './build-info.ts';
+import type { ComputedRun } from './entrances.ts';
+import { runFileFor, worldFileFor } from './run-files.ts';
+
+/** The worker would not wait for a larger download at 10 Mbit/s. */
+const RUN_MAX_IN_BYTES = 4_000_000;
+
+const [folder = '', index, count] = process.argv.slice(2);
+const parent = process.ppid;
+
+/** A server may be reading the folder, and must never find half a file. */
+function write(name: string, content: Uint8Array | string): void {
+  const path = join(folder, name);
+  writeFileSync(`${path}.${process.pid}`, content);
+  renameSync(`${path}.${process.pid}`, path);
+}
+
+const rounded = (_key: string, value: unknown): unknown =>
+  typeof value === 'number' ? Math.round(value * 100) / 100 : value;
+
+/** Returns whether it has written the run. */
+function writeRun({ run, untilUs }: ComputedRun): boolean {
+  const file = runFileFor(run, untilUs);
+  const packed = file && gzipSync(file);
+  if (packed === undefined || packed.length > RUN_MAX_IN_BYTES) return false;
+  write(runFileOf(run.name), packed);
+  return true;
+}
+
+function writePosters(entrance: string, { poster }: ComputedRun): void {
+  for (const locale of ['en', 'zh-CN'] as const) {
+    const drawn = poster?.(translatorFor(locale));
+    if (drawn !== undefined) write(posterFileOf(entrance, locale), JSON.stringify(drawn, rounded));
+  }
+}
+
+await Promise.all([loadStepPictures(), loadCatalog('zh-CN')]);
+const { builtInEntrances } = await import('./entrances.ts');
+if (!process.env.V && basename(folder) !== basename(preparedFolder()))
+  throw new Error('The sources have changed since the build.');
+const own = builtInEntrances().filter((e, i) =>
+  process.env.ONLY ? new RegExp(process.env.ONLY).test(e.name) : i % Number(count) === Number(index),
+);
+for (const [i, { name, preset, compute }] of own.entries()) {
+  // The server that asked for the files has been stopped.
+  if (process.ppid !== parent) process.exit(1);
+  const t0 = Date.now();
+  if (own.findIndex((other) => other.preset === preset) === i)
+    write(worldFileOf(preset), gzipSync(worldFileFor(preset)));
+  // oxlint-disable-next-line no-await-in-loop -- one simulation at a time
+  const computed = await compute();
+  const t1 = Date.now();
+  for (const one of computed) writePosters(name, one);
+  const t2 = Date.now();
+  write(runsFileOf(name), JSON.stringify(computed.filter(writeRun).map(({ run }) => run)));
+  if (process.env.V) console.log(name, t1 - t0, t2 - t1, Date.now() - t2);
+}

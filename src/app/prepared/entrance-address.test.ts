@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { ENTRANCES } from '../../ui/session/prepared.ts';
+import { entranceOf } from './entrance-address.ts';
+
+test.each([
+  ['#canary:1', { name: 'canary', step: 1 }],
+  ['#etcd-v2-and-v3:12', { name: 'etcd-v2-and-v3', step: 12 }],
+  ['?embed=1#lesson=canary', { name: 'canary', step: 1 }],
+  ['?embed=1#lang=zh-CN&step=3&lesson=canary', { name: 'canary', step: 3 }],
+  ['?view=architecture', { name: ENTRANCES.map, step: 1 }],
+  ['', undefined],
+  ['#canary@1', undefined],
+  ['#~mine:1', undefined],
+  ['#../../index:1', undefined],
+  ['?lesson=canary.lesson#canary:1', undefined],
+  ['?mode=playground&view=architecture', undefined],
+  ['?embed=1#step=2', undefined],
+])('the address "%s" names the entrance %o', (address, entrance) => {
+  expect(entranceOf(new URL(`http://localhost/${address}`))).toEqual(entrance);
+});
