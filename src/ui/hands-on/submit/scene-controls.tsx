@@ -1,6 +1,6 @@
 /** Submit and Add node: in the slots that the layout keeps free, or in a bar below it. */
 import { ArrowLeft, Plus, SendHorizontal, SlidersHorizontal } from 'lucide-react';
-import type { CSSProperties } from 'react';
+import { type CSSProperties, useLayoutEffect } from 'react';
 import type { Frame } from '../../diagram/frame.ts';
 import { useText } from '../../kit/i18n.ts';
 import { milliCpuToCores } from '../../narration/decision/captions.ts';
@@ -115,6 +115,11 @@ export function SlotControls({ frame, zoom }: { readonly frame: Frame; readonly 
 
 export function SubmitBar() {
   const submission = useSubmission();
+  // For the banners. A `:has()` on the page would restyle it whenever an element is added anywhere.
+  useLayoutEffect(() => {
+    document.body.toggleAttribute('data-has-submit-bar', true);
+    return () => void document.body.removeAttribute('data-has-submit-bar');
+  }, []);
   return (
     <div className={css.bar} data-submit-bar>
       <DraftButton submission={submission} />
