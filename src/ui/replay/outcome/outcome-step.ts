@@ -16,7 +16,7 @@ import { clusterAt } from '../parts/places.ts';
 import { caption } from '../parts/texts.ts';
 import { drawAcross } from './across.ts';
 import { drawDownward } from './downward.ts';
-import { pathOf } from './path.ts';
+import { type Path, pathOf } from './path.ts';
 import type { Outcome } from './pieces.ts';
 import { distinct, isDeletion, isSlice } from './result.ts';
 import { sentences, type Verdict, verdictOf } from './verdict.ts';
@@ -31,11 +31,16 @@ export interface StoryVerdict {
 
 interface OutcomeStep extends DrawnStep {
   readonly verdict: () => StoryVerdict;
+  readonly path: Path;
 }
 
 /** The verdict that a story's Outcome shows. Undefined if it has none, because its command writes nothing. */
 export const verdictOfStory = (steps: readonly StoryStep[]): StoryVerdict | undefined =>
   (steps.at(-1) as Partial<OutcomeStep> | undefined)?.verdict?.();
+
+/** The numbered trails of a story's Outcome, if it has one. */
+export const pathOfStory = (steps: readonly StoryStep[]): Path | undefined =>
+  (steps.at(-1) as Partial<OutcomeStep> | undefined)?.path;
 
 /** The story ends early if another command changes one of its objects. */
 function endOf({ trace, writes, untilUs }: Episode): number {
@@ -145,6 +150,7 @@ export function outcomeStep(
     ending: verdict.refusal ? 'refused' : shown().verdict.kind === 'succeeded' ? 'done' : 'waits',
     concerns: [...new Set([...verdict.concerns, ...(previous.concerns ?? [])])],
     verdict: () => summaryOf(shown()),
+    path: outcome.path,
     draw: (sketch) => (sketch.isNarrow ? drawDownward : drawAcross)(sketch, shown()),
   };
 }

@@ -110,7 +110,7 @@ const verbsOf = (writes: readonly Write[]): readonly string[] =>
   );
 
 /** One write for each record. A component that updates a record and then deletes it has deleted it. */
-const recordsOf = (writes: readonly Write[]): readonly Write[] =>
+export const recordsOf = (writes: readonly Write[]): readonly Write[] =>
   distinct(writes).map(
     (first) =>
       (first.before && writes.find((one) => uidOf(one) === uidOf(first) && isDeletion(one))) ?? first,
@@ -177,7 +177,7 @@ function noteOf(writes: Writes, t: Translate): string {
     .join(t('replay.outcome.comma'));
 }
 
-function actorOf(write: Write, t: Translate): readonly [place: Stage['place'], name: string] {
+export function actorOf(write: Write, t: Translate): readonly [place: Stage['place'], name: string] {
   const { client, controllers } = senderOf(write, t).opens;
   const place = placeOf(write.request.from);
   // In a real cluster, a provisioner is a Pod.
