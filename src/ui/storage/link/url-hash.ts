@@ -23,10 +23,11 @@ function checksumOf(data: string): string {
   return hashToHex(hasher.value()).slice(-CHECK_LENGTH);
 }
 
+export const hashOfDeflated = (data: string): string => `v${VERSION}.${data}.${checksumOf(data)}`;
+
 /** A text for the part of a URL after `#`: `v1.`, the compressed text, a dot and a checksum. */
 export async function encodeHashText(text: string): Promise<string> {
-  const data = await deflateText(text);
-  return `v${VERSION}.${data}.${checksumOf(data)}`;
+  return hashOfDeflated(await deflateText(text));
 }
 
 /** Null if the hash is not in this format. Throws UnreadableLinkError if it is, but is damaged. */
