@@ -38,7 +38,7 @@ const SCENE_LAYERS = [
   'hands-on',
   'scene',
 ].map((name) => `ui/${name}`);
-const UI_VIEWS = [...UI_DRAWING, ...SCENE_LAYERS, 'ui/objects', 'ui/inside'];
+const UI_VIEWS = [...UI_DRAWING, ...SCENE_LAYERS, 'ui/figure', 'ui/objects', 'ui/inside'];
 const UI_SHARED = [...UI_VIEWS, 'lessons', 'ui/lesson-state', 'ui/search', 'ui/architecture'];
 const UI_FEATURES = [...UI_SHARED, 'ui/panels', 'ui/addons', 'ui/learn', 'ui/lecture'];
 
@@ -82,6 +82,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(
     SCENE_LAYERS.map((layer, i) => [layer, [...UI_DRAWING, ...SCENE_LAYERS.slice(0, i)]]),
   ),
+  'ui/figure': [...UI_DRAWING, ...SCENE_LAYERS],
   'ui/objects': [...UI_DRAWING, 'ui/cluster-model', 'ui/shapes', 'ui/canvas'],
   'ui/inside': [...UI_DRAWING, ...SCENE_LAYERS],
   'ui/lesson-state': [...UI_STATE, 'lessons', 'ui/cluster-model', 'ui/story', 'ui/forms'],

@@ -8,27 +8,21 @@ import type { Frame } from '../../src/ui/diagram/frame.ts';
 import type { Size } from '../../src/ui/diagram/geometry.ts';
 import { frameProblems } from '../../src/ui/diagram/testing/frame-problems.ts';
 import { tween } from '../../src/ui/diagram/tween.ts';
+import { stepSceneOf, type TracedRun } from '../../src/ui/figure/step-scene.ts';
 import { TextProvider, type Translate } from '../../src/ui/kit/i18n.ts';
 import { type PlayedLesson, runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
 import { isInScene } from '../../src/ui/lesson-state/step-subjects.ts';
-import { asLessonStep, instantAtProgress, type StoryStep } from '../../src/ui/narration/story-step.ts';
-import type { StoryHarness } from '../../src/ui/narration/story/testing/story-harness.ts';
-import { type StepCards, storyReader } from '../../src/ui/cluster-model/steps/story-frame.ts';
-import { topologyOf } from '../../src/ui/cluster-model/components/topology.ts';
+import { instantAtProgress, type StoryStep } from '../../src/ui/narration/story-step.ts';
 import type { Clip } from '../../src/ui/pictures/clip.ts';
 import { FrameView } from '../../src/ui/canvas/frame-view.tsx';
-import { arrangementOf } from '../../src/ui/pictures/cluster/layout/cluster-places.ts';
 import { replayFrameOf } from '../../src/ui/pictures/replay/layout.ts';
 import { motionFrames } from '../../src/ui/pictures/replay/motion-frames.ts';
 import { lazy } from '../../src/base/lazy.ts';
 import { Messages } from '../../src/ui/canvas/overlays/messages.tsx';
 import { Trails } from '../../src/ui/canvas/overlays/trails.tsx';
-import { clusterReader } from '../../src/ui/pictures/cluster/pose/cluster-reader.ts';
-import { DEFAULT_VIEWING, type Viewing } from '../../src/ui/pictures/cluster/pose/moment.ts';
 import { formCasesOf } from '../../src/ui/scene/testing/form-cases.ts';
 import type { Pose } from '../../src/ui/shapes/poses/step-pose.ts';
-import { stagedStep } from '../../src/ui/story/lesson-close-ups.ts';
-import { clusterProblems, drawCluster } from '../../src/ui/scene/testing/cluster-frames.ts';
+import { clusterProblems } from '../../src/ui/scene/testing/cluster-frames.ts';
 import { SessionProvider } from '../../src/ui/session/hooks.ts';
 import type { Session } from '../../src/ui/session/session.ts';
 import type { SessionState } from '../../src/ui/session/state.ts';
@@ -59,9 +53,6 @@ export interface PictureSettings {
   readonly shares: readonly number[];
 }
 
-/** About what a lesson's evidence leaves of a wide canvas. */
-const BESIDE_EVIDENCE = 0.52;
-
 function pictureOf<Step>(
   drawn: Pick<StepPicture<Step>, 'step' | 'frame' | 'overlays'>,
   size: Size,
@@ -85,43 +76,14 @@ function pictureOf<Step>(
   };
 }
 
-type Run = Pick<StoryHarness, 'trace' | 'roster'>;
-
-/** The card of a user's controller stays while it is down. */
-function rosterAt({ trace, roster }: Run, steps: readonly StoryStep[]): readonly RosterEntry[] {
-  const controllers = steps
-    .flatMap(({ standUs }) => trace.dynamicComponents.presentAt(standUs))
-    .filter(({ kind }) => kind === 'js-controller');
-  return [...roster, ...new Map(controllers.map((entry) => [entry.id, entry])).values()];
-}
-
 function picturesOfStep(
-  run: Run,
+  run: TracedRun,
   steps: readonly StoryStep[],
   step: StoryStep,
   { t, area, shares }: PictureSettings,
 ): readonly StepPicture[] {
   const { trace, roster } = run;
-  const isNarrow = arrangementOf(area) === 'stacked';
-  const topology = topologyOf(rosterAt(run, steps.slice(0, steps.indexOf(step) + 1)), []);
-  const [read, poseAt] = [storyReader({ trace, topology }), clusterReader(trace, topology, t)];
-  const viewing: Viewing = {
-    ...DEFAULT_VIEWING,
-    isLive: false,
-    systemPods: step.kind === 'lesson' ? 'always' : 'folded',
-  };
-  const draw = (focus: StepCards | undefined, us: number) =>
-    drawCluster(
-      poseAt(us, viewing, focus),
-      topology,
-      {
-        ...area,
-        width: area.width * (asLessonStep(focus?.step)?.hasEvidence && !isNarrow ? BESIDE_EVIDENCE : 1),
-      },
-      focus,
-    );
-  const { current, previous } = read(steps, step.standUs) ?? {};
-  const staged = stagedStep(trace, t, current, previous?.step);
+  const { staged, clusterAt, frameBefore, storyAt } = stepSceneOf(run, steps, step, t);
   if (staged) {
     const frameOf = (pose: Pose) => replayFrameOf(pose, area);
     const motion = lazy(() => motionFrames(staged, frameOf));
@@ -133,10 +95,10 @@ function picturesOfStep(
       ),
     );
   }
-  const before = lazy(() => draw(previous, step.atUs).frame);
+  const before = lazy(() => frameBefore(area));
   return shares.map((progress) => {
     const us = instantAtProgress(step, progress);
-    const [scene, story] = [draw(current, us), () => read(steps, us)];
+    const [scene, story] = [clusterAt(us, area), () => storyAt(us)];
     const frame = progress === 1 ? scene.frame : tween(before(), scene.frame)(progress);
     const overlays: Overlays = {
       elements: [
@@ -156,7 +118,7 @@ function picturesOfStep(
 }
 
 export const stepPictures = (
-  run: Run,
+  run: TracedRun,
   steps: readonly StoryStep[],
   settings: PictureSettings,
 ): readonly StepPicture[] => steps.flatMap((step) => picturesOfStep(run, steps, step, settings));

@@ -8,6 +8,7 @@ import type enLessonsIndex from './i18n/en/lessons-index.json';
 import enDecision from './i18n/en/decision.json';
 import type enEmbed from './i18n/en/embed.json';
 import enFaults from './i18n/en/faults.json';
+import type enFigure from './i18n/en/figure.json';
 import type enGrading from './i18n/en/grading.json';
 import type enForms from './i18n/en/forms.json';
 import type enFormsScheduling from './i18n/en/forms-scheduling.json';
@@ -103,6 +104,7 @@ export type TextCode =
   | keyof typeof enEmbed
   | keyof typeof enEntrance
   | keyof typeof enFaults
+  | keyof typeof enFigure
   | keyof typeof enGrading
   | keyof typeof enForms
   | keyof typeof enFormsScheduling

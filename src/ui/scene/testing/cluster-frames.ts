@@ -4,29 +4,11 @@ import { frameProblems } from '../../diagram/testing/frame-problems.ts';
 import { shapeIdsOf } from '../../narration/direction.ts';
 import { asLessonStep, playsInside } from '../../narration/story-step.ts';
 import { subjectEnds } from '../../widgets/subjects/subject-keys.ts';
-import type { StepCards } from '../../cluster-model/steps/story-frame.ts';
 import { TRACKS } from '../../cluster-model/steps/subjects.ts';
-import type { Topology } from '../../cluster-model/components/topology.ts';
-import type { Scene } from '../use-scene.ts';
-import type { ClusterPose } from '../../shapes/poses/cluster-pose.ts';
-import type { Canvas } from '../../pictures/canvas-size.ts';
-import { clusterFrameOf, placesFor } from '../../pictures/cluster/layout/cluster-layout.ts';
 import { arrangementOf } from '../../pictures/cluster/layout/cluster-places.ts';
+import { type DrawnCluster, drawCluster } from '../../figure/drawn-cluster.ts';
 
-export interface DrawnCluster extends Scene {
-  readonly pose: ClusterPose;
-  readonly canvas: Canvas;
-}
-
-export function drawCluster(
-  pose: ClusterPose,
-  topology: Topology,
-  canvas: Canvas,
-  focus?: StepCards,
-): DrawnCluster {
-  const placed = placesFor(pose, canvas);
-  return { ...clusterFrameOf(pose, placed, topology), placed, pose, canvas, focus };
-}
+export { type DrawnCluster, drawCluster };
 
 /** A form draws its own subjects, and a wire between replicas has several names, so only a browser finds those. */
 export function clusterProblems({ frame, canvas, routes, focus, pose }: DrawnCluster): readonly string[] {

@@ -1,7 +1,6 @@
 /** Test harness: a cluster and its trace, without a page. */
 import { cachedHost } from '../../../../host/testing/cached-host.ts';
 import type { Action } from '../../../../protocol/action.ts';
-import type { Command } from '../../../../protocol/command.ts';
 import { ANYONE, type Fault, type FaultKind } from '../../../../protocol/fault.ts';
 import type { RosterEntry } from '../../../../protocol/update.ts';
 import { type Locale, translatorFor } from '../../../kit/i18n.ts';
@@ -10,27 +9,16 @@ import { diagnosisAt, loadDiagnosis } from '../../diagnosis-at.ts';
 import type { NarratedStep, StoryStep } from '../../story-step.ts';
 import type { Depth } from '../../depth.ts';
 import { storyOf } from '../../story.ts';
-import { TraceWindow } from '../../../trace/trace-window.ts';
+import { type HeadlessRun, openHeadlessRun } from '../../../figure/headless-run.ts';
 
 await loadDiagnosis();
 
-type Bare<T> = T extends { readonly id: number } ? Omit<T, 'id'> : never;
-
-const EVENTS_MAX = 20_000;
-/** The page begins here, too: the cluster has booted, and nobody has asked for anything. */
-const BOOTED_AT_US = 12_000_000;
 const STEP_IN_US = 1_000_000;
 /** A run that has not ended after so long never will. */
 const RUN_MAX_IN_US = 90_000_000;
 
 /** A cluster and what the page knows of it, without a page. */
-export interface StoryHarness {
-  readonly trace: TraceWindow;
-  readonly roster: readonly RosterEntry[];
-  /** Computes up to an instant. */
-  readonly runTo: (us: number) => void;
-  /** Does something, at the frontier or at an earlier instant: then what was known behind it is dropped. */
-  readonly act: (action: Action, atUs?: number) => void;
+export interface StoryHarness extends HeadlessRun {
   /** Does something, and lets time pass until the story of it has ended and all is quiet. Answers the beats told for it. */
   readonly tell: (action: Action, depth: Depth) => readonly NarratedStep[];
   /** A step's caption with its diagnosis, as the page shows it just before the next step. */
@@ -38,27 +26,7 @@ export interface StoryHarness {
 }
 
 export function openStoryHarness(seed = 42, preset = 'standard'): StoryHarness {
-  const trace = new TraceWindow();
-  let roster: readonly RosterEntry[] = [];
-  const refusals: string[] = [];
-  const host = cachedHost((update) => {
-    if (update.kind === 'trace') trace.apply(update);
-    else if (update.kind === 'started') roster = update.roster;
-    else if (update.kind === 'refused') refusals.push(update.message);
-  });
-  let id = 0;
-  const send = (command: Bare<Command>) => {
-    id += 1;
-    host.handle({ ...command, id } as Command);
-    const refusal = refusals.pop();
-    if (refusal !== undefined) throw new Error(refusal);
-  };
-  const runTo = (us: number) => {
-    while (trace.frontierUs < us) send({ kind: 'run', untilUs: us, eventsMax: EVENTS_MAX });
-  };
-  const act = (action: Action, atUs = trace.frontierUs) => {
-    send({ kind: 'act', atUs, playedToUs: atUs, action });
-  };
+  const { trace, roster, runTo, act } = openHeadlessRun(cachedHost, preset, seed);
   const tell = (action: Action, depth: Depth) => {
     const fromUs = trace.frontierUs;
     const told = storyOf(trace, depth).length;
@@ -79,7 +47,6 @@ export function openStoryHarness(seed = 42, preset = 'standard'): StoryHarness {
     const ending = step.ending === undefined ? '' : ` [${step.ending}]`;
     return `${what}${locale === 'en' ? ' ' : ''}${t.say(why)}${ending}`;
   };
-  send({ kind: 'start', record: { version: 2, seed, preset, steps: [] }, untilUs: BOOTED_AT_US });
   return { trace, roster, runTo, act, tell, read };
 }
 
