@@ -14,11 +14,17 @@ await build({
   publicDir: false,
   plugins: [new LicenseNotices().emit()],
   ssr: { noExternal: true },
+  // Otherwise React, which paints figures, would choose its slower development build when the command runs.
+  define: { 'process.env.NODE_ENV': JSON.stringify('production') },
   build: {
     ssr: 'scripts/cli/command.ts',
     // As deep as scripts/cli, so that serve.ts finds dist/ by the same relative path.
     outDir: 'bin/cli',
     target: 'node20',
-    rolldownOptions: { output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' } },
+    rolldownOptions: {
+      output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' },
+      // The "use client" of lucide-react means nothing here.
+      onLog: (level, log, report) => log.code !== 'MODULE_LEVEL_DIRECTIVE' && report(level, log),
+    },
   },
 });

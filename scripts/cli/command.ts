@@ -1,6 +1,7 @@
 /** Entry point of the installed `kube-orrery` command. The engine loads only for subcommands that need it. */
 import {
   DIAGNOSE_COMMAND,
+  FIGURE_COMMAND,
   ROOT_COMMAND,
   SERVE_COMMAND,
   SIM_COMMAND,
@@ -8,9 +9,7 @@ import {
 import { parseCommandLine } from '../../src/host/node/command-line.ts';
 
 const args = process.argv.slice(2);
-const subcommand = [SIM_COMMAND, DIAGNOSE_COMMAND, SERVE_COMMAND].find(({ name }) =>
-  name.endsWith(` ${args[0]}`),
-);
+const subcommand = ROOT_COMMAND.subcommands.find(({ name }) => name.endsWith(` ${args[0]}`));
 // Answers --help and a mistyped flag before the engine loads.
 if (subcommand !== undefined) parseCommandLine(subcommand, args.slice(1));
 
@@ -23,6 +22,9 @@ if (args[0] === 'sim') {
 } else if (args[0] === 'serve') {
   const { serveCluster } = await import('../../src/host/node/serve.ts');
   await serveCluster(args.slice(1), SERVE_COMMAND.name);
+} else if (args[0] === 'figure') {
+  const { runFigure } = await import('./figure/figure-command.ts');
+  process.exitCode = await runFigure(parseCommandLine(FIGURE_COMMAND, args.slice(1)), process.cwd(), console);
 } else {
   // The dynamic import also keeps serve.ts out of the entry chunk, where it would act as `npm start`.
   const { startPage } = await import('./serve.ts');

@@ -7,6 +7,7 @@ import { UNSUPPORTED_COMMANDS } from '../../src/engine/cli/kubectl/kubectl-unsup
 import {
   type CommandSpec,
   DIAGNOSE_COMMAND,
+  FIGURE_COMMAND,
   type Flag,
   ROOT_COMMAND,
   SERVE_COMMAND,
@@ -204,6 +205,7 @@ const SECTIONS: Readonly<Record<string, (page: string) => string>> = {
   'cli-sim': () => commandSection(SIM_COMMAND),
   'cli-diagnose': () => commandSection(DIAGNOSE_COMMAND),
   'cli-serve': () => commandSection(SERVE_COMMAND),
+  'cli-figure': () => commandSection(FIGURE_COMMAND),
   'preset-bases': () =>
     table(
       ['Base', 'Label on the page'],

@@ -9,6 +9,8 @@ export interface Flag {
   readonly short?: string;
   /** The placeholder for its value, such as `FILE`. A flag without one is a switch. */
   readonly value?: string;
+  /** It may be given several times. */
+  readonly isRepeated?: true;
   /** The value that the parser uses when the flag is absent. */
   readonly default?: string;
   /** An environment variable that overrides `default`. */
@@ -120,6 +122,61 @@ export const SERVE_COMMAND = {
   ],
 } as const satisfies CommandSpec;
 
+export const FIGURE_COMMAND = {
+  name: 'kube-orrery figure',
+  operands: "<'command'... | document.md...>",
+  description:
+    'Draw what a command does in a cluster, and print Markdown with the picture and a link that plays it. Earlier ' +
+    'commands are the setup, and the last one is drawn. Given Markdown files, update the figures of their marked ' +
+    'shell blocks instead.',
+  flags: [
+    {
+      name: 'out',
+      short: 'o',
+      value: 'FILE',
+      description: 'The file to write. An SVG is named after the command by default.',
+    },
+    {
+      name: 'format',
+      value: 'path|step|animation|mermaid',
+      description:
+        'The last step with the whole path, one step, all steps in a loop, or a sequence diagram. The default ' +
+        'is path, or step with --step.',
+    },
+    { name: 'step', value: 'N', description: 'The step to draw, counted from 1.' },
+    {
+      name: 'file',
+      value: 'PATH',
+      isRepeated: true,
+      description: 'A file or folder that the commands can read. Repeat the flag for more.',
+    },
+    {
+      name: 'preset',
+      value: 'NAME',
+      default: 'ha+dns+fast-metrics',
+      description: 'The cluster in which the commands run.',
+    },
+    SEED_FLAG,
+    {
+      name: 'theme',
+      value: 'auto|light|dark',
+      default: 'auto',
+      description: "The colours. auto follows the reader's preference.",
+    },
+    { name: 'lang', value: 'en|zh-CN', default: 'en', description: 'The language of the figure.' },
+    {
+      name: 'site',
+      value: 'URL|none',
+      default: 'http://localhost:4173/',
+      description: 'The copy of Kube Orrery that the link opens. none leaves out the link.',
+    },
+    {
+      name: 'check',
+      description: 'Write nothing, and exit with 1 if a figure of the Markdown files is out of date.',
+    },
+  ],
+} as const satisfies CommandSpec;
+
 export const ROOT_COMMAND = {
   name: 'kube-orrery',
   description:
@@ -138,5 +195,5 @@ export const ROOT_COMMAND = {
     { name: 'lessons', value: 'FOLDER', description: 'Also serve the .lesson files in this folder.' },
     { name: 'version', short: 'v', description: 'Print the version.' },
   ],
-  subcommands: [SIM_COMMAND, DIAGNOSE_COMMAND, SERVE_COMMAND],
+  subcommands: [SIM_COMMAND, DIAGNOSE_COMMAND, SERVE_COMMAND, FIGURE_COMMAND],
 } as const satisfies CommandSpec;

@@ -7,9 +7,11 @@ const COLUMNS = 100;
 
 type FlagValue<F> = F extends { readonly default: string }
   ? string
-  : F extends { readonly value: string }
-    ? string | undefined
-    : boolean;
+  : F extends { readonly isRepeated: true }
+    ? readonly string[] | undefined
+    : F extends { readonly value: string }
+      ? string | undefined
+      : boolean;
 
 export interface CommandLine<C extends CommandSpec> {
   readonly values: { readonly [F in C['flags'][number] as F['name']]: FlagValue<F> };
@@ -37,9 +39,10 @@ export function parseCommandLine<const C extends CommandSpec>(
   }
 }
 
-function optionOf({ short, value, default: fallback, env }: Flag) {
+function optionOf({ short, value, default: fallback, env, isRepeated }: Flag) {
   const alias = short === undefined ? {} : { short };
   if (value === undefined) return { type: 'boolean', default: false, ...alias } as const;
+  if (isRepeated) return { type: 'string', multiple: true, ...alias } as const;
   const initial = (env === undefined ? undefined : process.env[env]) ?? fallback;
   return { type: 'string', ...(initial === undefined ? {} : { default: initial }), ...alias } as const;
 }

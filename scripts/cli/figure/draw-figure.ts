@@ -1,0 +1,58 @@
+/** Runs a request's commands in a new simulated cluster, and draws the last one. */
+import { sep } from 'node:path';
+import { SessionHost } from '../../../src/host/worker/session-host.ts';
+import { animatedSvg } from '../../../src/ui/figure/animated-svg.ts';
+import { type Figure, figureStepsOf } from '../../../src/ui/figure/figure.ts';
+import { openHeadlessRun } from '../../../src/ui/figure/headless-run.ts';
+import { altTextOf, imageMarkdown, mermaidMarkdown } from '../../../src/ui/figure/markdown.ts';
+import { mermaidOf } from '../../../src/ui/figure/mermaid.ts';
+import { plainText } from '../../../src/ui/figure/plain-text.ts';
+import { playRun } from '../../../src/ui/figure/play-run.ts';
+import { sequenceOf } from '../../../src/ui/figure/sequence.ts';
+import { stillSvg } from '../../../src/ui/figure/still-svg.ts';
+import { loadCatalog } from '../../../src/ui/kit/catalog.ts';
+import { translatorFor } from '../../../src/ui/kit/i18n.ts';
+import { loadDiagnosis } from '../../../src/ui/narration/diagnosis-at.ts';
+import { actionStory } from '../../../src/ui/replay/action-story.ts';
+import { holdsSecret } from '../../../src/ui/storage/link/run-link.ts';
+import { InputError } from './failure.ts';
+import type { FigureRequest } from './request.ts';
+
+export interface DrawnFigure {
+  /** An SVG, or a Mermaid diagram. */
+  readonly content: string;
+  readonly markdown: string;
+  readonly warnings: readonly string[];
+}
+
+function indexOf(step: number | undefined, { steps }: Figure): number | undefined {
+  if (step === undefined || step <= steps.length) return step && step - 1;
+  const list = steps.map(({ what }, i) => `\n  ${i + 1}. ${plainText(what)}`).join('');
+  throw new InputError(`There is no step ${step}. The steps are:${list}`);
+}
+
+export async function drawFigure(request: FigureRequest): Promise<DrawnFigure> {
+  const { run, format, out = '', link } = request;
+  const { locale = 'en' } = run;
+  await Promise.all([loadCatalog(locale), loadDiagnosis()]);
+  const t = translatorFor(locale);
+  const cluster = openHeadlessRun((post) => new SessionHost(post), run.preset, run.seed);
+  const action = playRun(cluster, run);
+  const story = actionStory(cluster.trace, action, t);
+  const warnings = holdsSecret(run)
+    ? [
+        `The commands or files contain a Secret. Its values may be readable in the figure${link ? ' and its link' : ''}.`,
+      ]
+    : [];
+  if (format === 'mermaid') {
+    const content = mermaidOf(sequenceOf(cluster.trace, action, story, t));
+    return { content, markdown: mermaidMarkdown(content, link, t), warnings };
+  }
+  const figure = { command: run.commands.at(-1) ?? '', locale, steps: figureStepsOf(cluster, story, t) };
+  const index = indexOf(run.step, figure);
+  return {
+    content: format === 'animation' ? animatedSvg(figure, request) : stillSvg(figure, request, index),
+    markdown: imageMarkdown(altTextOf(figure, index), out.replaceAll(sep, '/'), link),
+    warnings,
+  };
+}

@@ -1,0 +1,202 @@
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { FIGURE_COMMAND } from '../../../src/host/node/cli-commands.ts';
+import { parseCommandLine } from '../../../src/host/node/command-line.ts';
+import { parseRunLink, RUN_DEFAULTS } from '../../../src/ui/storage/link/run-link.ts';
+import { runFigure } from './figure-command.ts';
+
+const NAMESPACE = '{apiVersion: v1, kind: Namespace, metadata: {name: shop}}\r\n';
+/** It boots faster than the default. */
+const SMALL = ['--preset', 'nodes-1'];
+
+/** A folder with these files, inside one that has a file of its own. */
+function folderWith(files: Readonly<Record<string, string | Buffer>> = {}) {
+  const outer = mkdtempSync(join(tmpdir(), 'figure-'));
+  onTestFinished(() => rmSync(outer, { recursive: true }));
+  const folder = join(outer, 'docs');
+  mkdirSync(folder);
+  for (const [name, content] of Object.entries({ '../outside.yaml': NAMESPACE, ...files })) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+  async function run(...args: readonly string[]) {
+    const [stdout, stderr] = [[] as string[], [] as string[]];
+    const output = { log: (text: string) => stdout.push(text), error: (text: string) => stderr.push(text) };
+    const status = await runFigure(parseCommandLine(FIGURE_COMMAND, args), folder, output);
+    return { status, stdout: stdout.join('\n'), stderr: stderr.join('\n') };
+  }
+  return {
+    folder,
+    run,
+    read: (name: string) => readFileSync(join(folder, name), 'utf8'),
+    list: () => readdirSync(folder).toSorted(),
+  };
+}
+
+const block = (options: string, ...lines: readonly string[]): string =>
+  [`\`\`\`sh orrery ${options}`, ...lines, '```', ''].join('\n');
+
+describe('commands', () => {
+  test('give a figure, and Markdown with a link to the same run', async () => {
+    const { run, read } = folderWith({ 'k8s/ns.yaml': NAMESPACE });
+    const commands = ['kubectl apply -f k8s/', 'kubectl create deploy web --image=nginx -n shop'];
+    const { status, stdout } = await run(
+      '--file',
+      'k8s',
+      '--step',
+      '1',
+      '--lang',
+      'zh-CN',
+      '-o',
+      'img/web.svg',
+      '--site',
+      'https://example.org/orrery/#old',
+      ...commands,
+    );
+    const [, alt = '', hash = ''] =
+      /^\[!\[(.*)\]\(img\/web\.svg\)\]\(https:\/\/example\.org\/orrery\/(#.*)\)$/.exec(stdout) ?? [];
+    expect([status, alt]).toEqual([0, expect.stringMatching(/创建 Deployment web/)]);
+    expect(read('img/web.svg')).toContain(`<title>${alt}</title>`);
+    const files = { 'k8s/ns.yaml': NAMESPACE.replace('\r', '') };
+    expect(await parseRunLink(hash)).toEqual({ commands, files, ...RUN_DEFAULTS, step: 1, locale: 'zh-CN' });
+  });
+
+  test('that are refused are drawn, but fail as setup', async () => {
+    const { run, read, list } = folderWith();
+    const refused = 'kubectl get pods --as=bob';
+    expect(await run(...SMALL, refused, 'ls')).toMatchObject({
+      status: 1,
+      stdout: '',
+      stderr: expect.stringContaining(refused),
+    });
+    expect(list()).toEqual([]);
+    expect(await run(...SMALL, '--site=none', refused)).toMatchObject({
+      status: 0,
+      stdout: expect.stringMatching(/^!\[.*\]\(get-pods\.svg\)$/),
+    });
+    expect(read('get-pods.svg')).toContain('403');
+  });
+
+  test('with a Secret get a warning', async () => {
+    const { stdout, stderr } = await folderWith().run(
+      ...SMALL,
+      '--format=mermaid',
+      'kubectl create secret generic db --from-literal=a=b',
+    );
+    expect([stdout, stderr]).toEqual([
+      expect.stringContaining('create Secret db'),
+      expect.stringContaining('contain a Secret'),
+    ]);
+  });
+
+  test.each([
+    [[], 'Give each command in quotes'],
+    [['kubectl', 'get', 'pods'], 'Give each command in quotes'],
+    [['--format=png', 'ls'], 'The format is "png"'],
+    [['--format=step', 'ls'], 'needs a step number'],
+    [['--format=animation', '--step=1', 'ls'], 'takes no step number'],
+    [[...SMALL, '--step=9', 'kubectl get ns'], 'There is no step 9. The steps are:\n  1. '],
+    [['-o', 'a.png', 'ls'], 'a .svg file'],
+    [['--site=javascript:a', 'ls'], 'The site is "javascript:a"'],
+    [['--file=none.yaml', 'ls'], 'There is no file "none.yaml"'],
+    [['--preset=nodes-101', 'ls'], 'the limit is 100'],
+    [Array.from({ length: 21 }, () => 'ls'), 'set the site to none'],
+    [['--check', 'ls'], '--check takes Markdown files'],
+    [['a.md', 'ls'], 'not both'],
+    [['--step=1', 'a.md'], 'write step=… in the block'],
+    [['a.md'], 'a.md: ENOENT'],
+    [['logo'], 'logo.svg exists and is not a figure'],
+  ])('%j exits with 2', async (args, message) => {
+    const { run, list } = folderWith({ 'logo.svg': '<svg/>' });
+    expect(await run(...args)).toEqual({ status: 2, stdout: '', stderr: expect.stringContaining(message) });
+    expect(list()).toEqual(['logo.svg']);
+  });
+});
+
+describe('a document', () => {
+  test('gets its figures, and --check finds each that is out of date', async () => {
+    const text =
+      `\ufeff# Shop\n${block('file="my ns.yaml" out=img/ns.svg', '# Create it', '$ kubectl apply \\', "  -f 'my ns.yaml'")}End`.replaceAll(
+        '\n',
+        '\r\n',
+      );
+    const { folder, run, read, list } = folderWith({ 'README.md': text, 'my ns.yaml': NAMESPACE });
+    const check = () => run(...SMALL, '--check', 'README.md');
+    const stale = { status: 1, stdout: '', stderr: 'README.md:2: The figure is out of date.' };
+    expect([await check(), list()]).toEqual([stale, ['README.md', 'my ns.yaml']]);
+    expect(await run(...SMALL, 'README.md')).toEqual({
+      status: 0,
+      stdout: 'README.md: 1 updated, 0 up to date',
+      stderr: '',
+    });
+    expect(
+      read('README.md').replace(
+        /\r\n<!-- kube-orrery figure -->[^]*\(img\/ns\.svg\)[^]*<!-- end figure -->\r\n/,
+        '',
+      ),
+    ).toBe(text);
+    writeFileSync(join(folder, 'img/ns.svg'), read('img/ns.svg').replaceAll('\n', '\r\n'));
+    expect((await check()).status).toBe(0);
+    writeFileSync(join(folder, 'img/ns.svg'), read('img/ns.svg').replace('shop', 'shed'));
+    expect(await check()).toEqual(stale);
+  });
+
+  test('keeps its encoding, or is refused', async () => {
+    const utf16 = (text: string) => Buffer.from(text, 'utf16le').swap16();
+    const text = `\ufeff节点\n${block('format=mermaid', 'ls')}`;
+    const { folder, run } = folderWith({ 'a.md': utf16(text), 'b.md': Buffer.from('caf\u00e9', 'latin1') });
+    expect(await run(...SMALL, 'a.md', 'b.md')).toMatchObject({
+      status: 2,
+      stderr: expect.stringMatching(/^b\.md: .*not UTF-8/),
+    });
+    expect(
+      readFileSync(join(folder, 'a.md')).indexOf(
+        utf16(`${text}\n<!-- kube-orrery figure -->\n\n\`\`\`mermaid`),
+      ),
+    ).toBe(0);
+  });
+
+  test('stays as it is if a block fails', async () => {
+    const text = block('out=a.svg', 'ls') + block('out=b.svg', 'false', 'ls');
+    const { run, read, list } = folderWith({ 'a.md': text });
+    expect(await run(...SMALL, 'a.md')).toMatchObject({
+      status: 1,
+      stderr: 'a.md:4: A setup command failed with exit code 1: false',
+    });
+    expect([read('a.md'), list()]).toEqual([text, ['a.md']]);
+  });
+
+  test.each([
+    [block('file=../outside.yaml', 'ls'), 'outside the document'],
+    [block('file=up/outside.yaml', 'ls'), 'outside the document'],
+    [block('out=../a.svg', 'ls'), 'outside the document'],
+    [block('out=up/new/a.svg', 'ls'), 'outside the document'],
+    [block('out=dangling.svg', 'ls'), 'outside the document'],
+    [block('out=a.md', 'ls'), 'a .svg file'],
+    [block('out=logo.svg', 'ls'), 'is not a figure'],
+    [block('stpe=2', 'ls'), '"stpe=2" is not an option'],
+    [block('', "echo 'a"), 'unfinished'],
+    [block(''), 'There is no command'],
+    [block('out=a.svg', 'ls') + block('out=a.svg', 'pwd'), 'a.md:4: a.md:1 writes another figure to a.svg'],
+  ])('refuses %j', async (text, message) => {
+    const { folder, run, read, list } = folderWith({ 'a.md': text, 'logo.svg': '<svg/>' });
+    symlinkSync(dirname(folder), join(folder, 'up'), 'junction');
+    symlinkSync(join(dirname(folder), 'new.svg'), join(folder, 'dangling.svg'), 'junction');
+    expect(await run(...SMALL, 'a.md')).toEqual({
+      status: 2,
+      stdout: '',
+      stderr: expect.stringContaining(message),
+    });
+    expect([read('a.md'), list().length, readdirSync(dirname(folder)).length]).toEqual([text, 4, 2]);
+  });
+});

@@ -1,0 +1,85 @@
+/** The files that a figure reads and writes on the user's disk. */
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { LIMITS } from '../../../src/base/limits.ts';
+import { readTextFile } from '../../../src/host/node/text-file.ts';
+import { SVG_START } from '../../../src/ui/figure/svg-document.ts';
+import type { RunParameters } from '../../../src/ui/storage/link/run-link.ts';
+import { InputError } from './failure.ts';
+
+function isWithin(folder: string, path: string): boolean {
+  const way = relative(folder, path);
+  return way.split(sep)[0] !== '..' && !isAbsolute(way);
+}
+
+/** Follows symbolic links. What does not exist yet is judged by the folder that it would be in. */
+export function confined(folder: string, path: string): string {
+  const whole = resolve(folder, path);
+  let present = whole;
+  while (!lstatSync(present, { throwIfNoEntry: false }) && present !== dirname(present))
+    present = dirname(present);
+  if (!existsSync(present) || !isWithin(realpathSync(folder), realpathSync(present)))
+    throw new InputError(`"${path}" is outside the document's folder.`);
+  return whole;
+}
+
+/** In a folder, hidden entries and symbolic links are left out. */
+function pathsIn(folder: string): readonly string[] {
+  return readdirSync(folder, { withFileTypes: true })
+    .filter(({ name }) => !name.startsWith('.'))
+    .flatMap((entry) => {
+      const path = join(folder, entry.name);
+      return entry.isDirectory() ? pathsIn(path) : entry.isFile() ? path : [];
+    })
+    .toSorted();
+}
+
+function textOf(path: string, name: string): string {
+  if (statSync(path).size > LIMITS.fileSizeInBytes)
+    throw new InputError(`"${name}" is larger than ${LIMITS.fileSizeInBytes} bytes.`);
+  try {
+    return readTextFile(path);
+  } catch (error) {
+    throw new InputError((error as Error).message);
+  }
+}
+
+/** The commands find a file by its path from `folder`. One from elsewhere has only its own name. */
+export function readFiles(folder: string, paths: readonly string[]): RunParameters['files'] {
+  return paths.flatMap((given) => {
+    const path = resolve(folder, given);
+    if (!existsSync(path)) throw new InputError(`There is no file "${given}".`);
+    const all = statSync(path).isDirectory() ? pathsIn(path) : [path];
+    if (all.length > LIMITS.filesPerFileSystem)
+      throw new InputError(`"${given}" has more than ${LIMITS.filesPerFileSystem} files.`);
+    const base = isWithin(folder, path) ? folder : dirname(path);
+    return all.map((one) => {
+      const name = relative(base, one).replaceAll(sep, '/');
+      return [name, textOf(one, name)] as const;
+    });
+  });
+}
+
+/** Undefined if there is none. Git may have changed its line endings. */
+export const readFigure = (path: string): string | undefined =>
+  existsSync(path) ? readFileSync(path, 'utf8').replaceAll('\r\n', '\n') : undefined;
+
+/** For a path that the user has not typed on the command line, such as a logo that has the same name. */
+export function checkReplaceable(path: string): void {
+  if (readFigure(path)?.startsWith(SVG_START) === false)
+    throw new InputError(`${basename(path)} exists and is not a figure of Kube Orrery. Choose another name.`);
+}
+
+export function writeFigure(path: string, content: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, content);
+}

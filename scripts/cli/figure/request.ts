@@ -1,0 +1,81 @@
+/** Reads what to draw from the flags of the command, or from the options of a marked block. */
+import { figureFileName } from '../../../src/ui/figure/markdown.ts';
+import { type Look, THEMES } from '../../../src/ui/figure/svg-document.ts';
+import { translatorFor } from '../../../src/ui/kit/i18n.ts';
+import {
+  formatRunLink,
+  readRunParameters,
+  type RunLink,
+  type RunParameters,
+} from '../../../src/ui/storage/link/run-link.ts';
+import { UnreadableLinkError } from '../../../src/ui/storage/link/unreadable-link-error.ts';
+import { InputError } from './failure.ts';
+
+const FORMATS = ['path', 'step', 'animation', 'mermaid'] as const;
+
+export const OPTION_NAMES = ['out', 'format', 'step', 'preset', 'seed', 'theme', 'lang', 'site'] as const;
+
+export type Options = { readonly [Name in (typeof OPTION_NAMES)[number]]?: string | undefined };
+
+export interface FigureRequest extends Look {
+  readonly run: RunLink;
+  readonly format: (typeof FORMATS)[number];
+  /** A Mermaid diagram needs no file. */
+  readonly out: string | undefined;
+  readonly link: string | undefined;
+}
+
+function oneOf<const T extends string>(name: string, value: string, choices: readonly T[]): T {
+  const choice = choices.find((one) => one === value);
+  if (choice === undefined) throw new InputError(`The ${name} is "${value}". Use ${choices.join(', ')}.`);
+  return choice;
+}
+
+function linkOf(site: string, run: RunLink): string {
+  const url = URL.canParse(site) ? new URL(site) : undefined;
+  if (url === undefined || !/^https?:$/.test(url.protocol))
+    throw new InputError(
+      `The site is "${site}". Give an address that starts with https:// or http://, or none.`,
+    );
+  url.hash = '';
+  try {
+    // A link to an English figure opens in the reader's language.
+    return `${url.href}#${formatRunLink({ ...run, locale: run.locale === 'en' ? undefined : run.locale })}`;
+  } catch (error) {
+    if (!(error instanceof UnreadableLinkError)) throw error;
+    throw new InputError(
+      `${translatorFor('en').say(error.text)} To draw it without a link, set the site to none.`,
+    );
+  }
+}
+
+function formatOf(given: string | undefined, step: number | undefined): FigureRequest['format'] {
+  const format = oneOf('format', given ?? (step === undefined ? 'path' : 'step'), FORMATS);
+  if (format === 'step' && step === undefined) throw new InputError('The format step needs a step number.');
+  if (format !== 'step' && step !== undefined)
+    throw new InputError(`The format ${format} takes no step number.`);
+  return format;
+}
+
+export function requestOf(
+  options: Options,
+  commands: RunParameters['commands'],
+  files: RunParameters['files'],
+): FigureRequest {
+  const { theme = 'auto', site = 'none' } = options;
+  const run = readRunParameters({ ...options, commands, files });
+  const format = formatOf(options.format, run.step);
+  const suffix = format === 'animation' ? 'animated' : String(run.step ?? '');
+  const out =
+    options.out ?? (format === 'mermaid' ? undefined : figureFileName(run.commands.at(-1) ?? '', suffix));
+  const extension = format === 'mermaid' ? '.mmd' : '.svg';
+  if (out?.toLowerCase().endsWith(extension) === false)
+    throw new InputError(`The format ${format} is written to a ${extension} file, not to "${out}".`);
+  return {
+    run,
+    format,
+    out,
+    theme: oneOf('theme', theme, THEMES),
+    link: site === 'none' ? undefined : linkOf(site, run),
+  };
+}
