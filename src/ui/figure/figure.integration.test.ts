@@ -125,6 +125,14 @@ test('a failure is explained once, and has no button', () => {
   expect([svg.match(/registry has no tag/g)?.length, svg.includes('>Diagnose<')]).toEqual([1, false]);
 });
 
+test('a stacked Outcome gets a narrow sheet, so that its text is legible', () => {
+  const run = play(['helm install web orrery/nginx --set replicaCount=2']);
+  const steps = figureStepsOf(run, run.story, t);
+  const { size, canvas } = sheetOf({ command: '', locale: 'en', steps }, steps.slice(-1), false);
+  expect(size.width).toBeLessThan(800);
+  expect(steps.slice(-1).flatMap(({ clip }) => frameProblems(clip.frameOn(canvas), canvas))).toEqual([]);
+});
+
 describe('a sequence', () => {
   test('follows a write through every component, and always through kube-apiserver', () => {
     expect(arrowsOf(WEB)).toEqual([
@@ -141,6 +149,12 @@ describe('a sequence', () => {
       'kubelet ×3 > kubelet ×3: start: 3 Pods',
       'kubelet ×3 > kube-apiserver: update the status of 3 Pods',
     ]);
+  });
+
+  test('says which Pod a kubelet stops, and which it starts', () => {
+    expect(arrowsOf(WEB, 'kubectl delete $(kubectl get pods -o name | head -1)')).toContainEqual(
+      expect.stringMatching(/: (?:stop|start): Pod \S+, (?:start|stop): Pod \S+$/),
+    );
   });
 
   test('takes a list from the cache, logs from a kubelet, and a refusal nowhere', () => {

@@ -10,8 +10,16 @@ import type { StoryStep } from '../narration/story-step.ts';
 import type { Command, Exchange } from '../replay/command/command.ts';
 import { readCommand } from '../replay/command/exchanges.ts';
 import { pathOfStory } from '../replay/outcome/outcome-step.ts';
-import { actorOf, type Hop, type Path, recordsOf, type Stage, times } from '../replay/outcome/path.ts';
-import { distinct, pluralOf } from '../replay/outcome/result.ts';
+import {
+  actorOf,
+  type Hop,
+  type Path,
+  recordsOf,
+  type Stage,
+  times,
+  workOf,
+} from '../replay/outcome/path.ts';
+import { distinct, isDeletion, pluralOf } from '../replay/outcome/result.ts';
 import { clusterAt } from '../replay/parts/places.ts';
 import { clientOf } from '../replay/parts/shot.ts';
 import { originOf } from '../replay/read/reading.ts';
@@ -76,6 +84,16 @@ const writeLines = (from: string, writes: readonly Write[], t: Translate): reado
     );
   });
 
+/** A kubelet may stop some Pods and start others in one hop. */
+function workText({ verb, writes }: Hop, t: Translate): string {
+  if (writes.length === 0) return t('figure.work', { verb, target: t('figure.rules') });
+  const isBoth = verb === t('replay.outcome.startStop');
+  const parts = [...groupBy(writes, (write) => isBoth && isDeletion(write)).values()].map((some) =>
+    t('figure.work', { verb: isBoth ? workOf(some, t) : verb, target: recordsText(some, t) }),
+  );
+  return listed(parts, t);
+}
+
 function hopLines(
   hop: Hop,
   { names, nodes = [], place, hops }: Stage,
@@ -87,10 +105,7 @@ function hopLines(
     const actor =
       place !== 'nodes' ? name : nodes.length === 1 ? `${name} (${nodes[0]})` : times(name, nodes.length);
     if (hop.kind === 'write') return writeLines(actor, writesBy(name, hop), t);
-    if (hop.kind === 'local') {
-      const target = hop.writes.length > 0 ? recordsText(hop.writes, t) : t('figure.rules');
-      return line('request', actor, actor, t('figure.work', { verb: hop.verb, target }));
-    }
+    if (hop.kind === 'local') return line('request', actor, actor, workText(hop, t));
     // Components that share a stage may watch different records.
     const triggers = hops.flatMap((one) => (one.kind === 'write' ? writesBy(name, one) : []));
     const watched = hop.writes.filter(
@@ -116,6 +131,10 @@ function pathLines(
   const reactions = rest.flatMap((stage) =>
     stage.hops.flatMap((hop) => (isShown(hop, stage) ? hopLines(hop, stage, t) : [])),
   );
+  const remarks = [
+    ...(loop === undefined ? [] : [t('figure.rounds')]),
+    ...(others ? [t('figure.others', { names: listed(others.names, t) })] : []),
+  ];
   const hasMoreWrites = reactions.some(({ to }) => to === APISERVER);
   return [
     ...writeLines(name, own, t),
@@ -123,12 +142,7 @@ function pathLines(
     ...(call ? [line('response', APISERVER, name, statusText(String(call.code)))] : []),
     ...(hasMoreWrites ? [line('note', APISERVER, ETCD, t('figure.everyWrite'))] : []),
     ...reactions,
-    ...(loop === undefined
-      ? []
-      : [line('note', APISERVER, reactions.at(-1)?.from ?? ETCD, t('figure.rounds'))]),
-    ...(others
-      ? [line('note', APISERVER, ETCD, t('figure.others', { names: listed(others.names, t) }))]
-      : []),
+    ...remarks.map((text) => line('note', name, reactions.at(-1)?.from ?? ETCD, text)),
   ];
 }
 

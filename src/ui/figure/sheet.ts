@@ -18,6 +18,12 @@ const CANVASES: readonly [Size, ...Size[]] = [
   { width: 1120, height: 620 },
 ];
 
+/** An Outcome that is too wide even there is stacked. It then needs little width, and its text can be larger. */
+const STACKED_CANVASES: readonly Size[] = [
+  { width: 780, height: 560 },
+  { width: 780, height: 680 },
+];
+
 const PADDING = 18;
 const INSET = 8;
 const COUNTER_WIDTH = 64;
@@ -77,12 +83,16 @@ function captionItems(
   ];
 }
 
+const isStacked = ({ items }: Frame): boolean => items.some(({ id }) => id === 'apiserver-name');
+
 function canvasFor(steps: readonly FigureStep[]): Size {
   const holds = (canvas: Size, { clip }: FigureStep) => {
     const { width, height } = clip.frameOn(canvas).size;
     return width < canvas.width + 1 && height < canvas.height + 1;
   };
-  return CANVASES.find((canvas) => steps.every((step) => holds(canvas, step))) ?? CANVASES[0];
+  const isNarrow = steps.every(({ clip }) => isStacked(clip.frameOn(CANVASES[0])));
+  const canvases = isNarrow ? [...STACKED_CANVASES, ...CANVASES] : CANVASES;
+  return canvases.find((canvas) => steps.every((step) => holds(canvas, step))) ?? CANVASES[0];
 }
 
 /** From the top to the bottom of what is painted. A small picture leaves most of its canvas empty. */
