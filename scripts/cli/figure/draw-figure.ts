@@ -13,6 +13,7 @@ import { stillSvg } from '../../../src/ui/figure/still-svg.ts';
 import { loadCatalog } from '../../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../../src/ui/kit/i18n.ts';
 import { loadDiagnosis } from '../../../src/ui/narration/diagnosis-at.ts';
+import type { StoryStep } from '../../../src/ui/narration/story-step.ts';
 import { actionStory } from '../../../src/ui/replay/action-story.ts';
 import { holdsSecret } from '../../../src/ui/storage/link/run-link.ts';
 import { InputError } from './failure.ts';
@@ -31,6 +32,17 @@ function indexOf(step: number | undefined, { steps }: Figure): number | undefine
   throw new InputError(`There is no step ${step}. The steps are:${list}`);
 }
 
+function warningsOf({ run, link }: FigureRequest, story: readonly StoryStep[]): readonly string[] {
+  const exposed = link === undefined ? 'the figure' : 'the figure and its link';
+  return [
+    // The author may have forgotten a file or a setup command.
+    ...(story.at(-1)?.ending === 'refused' ? ['The last command fails, and the figure shows that.'] : []),
+    ...(holdsSecret(run)
+      ? [`The commands or files contain a Secret. Its values may be readable in ${exposed}.`]
+      : []),
+  ];
+}
+
 export async function drawFigure(request: FigureRequest): Promise<DrawnFigure> {
   const { run, format, out = '', link } = request;
   const { locale = 'en' } = run;
@@ -39,11 +51,7 @@ export async function drawFigure(request: FigureRequest): Promise<DrawnFigure> {
   const cluster = openHeadlessRun((post) => new SessionHost(post), run.preset, run.seed);
   const action = playRun(cluster, run);
   const story = actionStory(cluster.trace, action, t);
-  const warnings = holdsSecret(run)
-    ? [
-        `The commands or files contain a Secret. Its values may be readable in the figure${link ? ' and its link' : ''}.`,
-      ]
-    : [];
+  const warnings = warningsOf(request, story);
   if (format === 'mermaid') {
     const content = mermaidOf(sequenceOf(cluster.trace, action, story, t));
     return { content, markdown: mermaidMarkdown(content, link, t), warnings };

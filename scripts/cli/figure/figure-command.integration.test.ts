@@ -83,6 +83,7 @@ describe('commands', () => {
     expect(await run(...SMALL, '--site=none', refused)).toMatchObject({
       status: 0,
       stdout: expect.stringMatching(/^!\[.*\]\(get-pods\.svg\)$/),
+      stderr: 'warning: The last command fails, and the figure shows that.',
     });
     expect(read('get-pods.svg')).toContain('403');
   });
