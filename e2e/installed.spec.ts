@@ -88,6 +88,11 @@ async function checkInstall(page: Page, source: string, scope: 'local' | 'global
   expect(hash).toMatch(/^hash [0-9a-f]{16}$/);
   expect(hash).toBe(await expectedHash());
 
+  const figure = join(modules, 'web.svg');
+  const markdown = await run(command, ['figure', 'kubectl run web --image=nginx', '-o', figure]);
+  expect(markdown).toContain('#run=kubectl+run+web+--image=nginx');
+  expect(readFileSync(figure, 'utf8')).toContain('Pod web is Running and Ready.');
+
   const server = spawn(command, ['--port', '0'], { cwd: temp, stdio: ['ignore', 'pipe', 'inherit'] });
   try {
     const [output] = (await server.stdout.take(1).toArray()) as Buffer[];

@@ -8,7 +8,7 @@ import { ROOT } from '../bundled.ts';
 import { buildPage } from '../other-commit.ts';
 import { medianOf, ratioOf } from '../statistics.ts';
 import { openSlowLink } from './slow-link.ts';
-import { type Entrance, ENTRANCES, timeVisit } from './visit.ts';
+import { type Entrance, ENTRANCES, timeVisit, type Waits } from './visit.ts';
 
 interface Condition {
   readonly name: string;
@@ -46,12 +46,15 @@ async function waitsOf(
   urls: readonly string[],
   entrance: Entrance,
   visits: number,
-): Promise<readonly number[]> {
-  const sides = urls.map((url) => ({ url, waitsInMs: [] as number[] }));
+): Promise<readonly Waits[]> {
+  const sides = urls.map((url) => ({ url, waits: [] as Waits[] }));
   for (let visit = 0; visit < visits; visit += 1)
-    for (const { url, waitsInMs } of visit % 2 === 0 ? sides : sides.toReversed())
-      waitsInMs.push(await timeVisit(browser, url, entrance));
-  return sides.map(({ waitsInMs }) => medianOf(waitsInMs));
+    for (const { url, waits } of visit % 2 === 0 ? sides : sides.toReversed())
+      waits.push(await timeVisit(browser, url, entrance));
+  return sides.map(({ waits }) => ({
+    firstInMs: medianOf(waits.map(({ firstInMs }) => firstInMs)),
+    readyInMs: medianOf(waits.map(({ readyInMs }) => readyInMs)),
+  }));
 }
 
 async function measure(
@@ -69,14 +72,19 @@ async function measure(
   try {
     let firstPictureInMs: number | undefined;
     for (const entrance of ENTRANCES) {
-      const [ownInMs = 0, theirsInMs] = await waitsOf(browser, urls, entrance, visits);
-      firstPictureInMs ??= ownInMs;
+      const [own, theirs] = (await waitsOf(browser, urls, entrance, visits)) as readonly [Waits, Waits?];
+      firstPictureInMs ??= own.firstInMs;
       print({
         condition: name,
         entrance: entrance.name,
-        wait_ms: ownInMs,
-        of_first_picture: ratioOf(ownInMs, firstPictureInMs),
-        ...(theirsInMs !== undefined && { against_wait_ms: theirsInMs, ratio: ratioOf(ownInMs, theirsInMs) }),
+        wait_ms: own.firstInMs,
+        of_first_picture: ratioOf(own.firstInMs, firstPictureInMs),
+        ready_ms: own.readyInMs,
+        ...(theirs && {
+          against_wait_ms: theirs.firstInMs,
+          against_ready_ms: theirs.readyInMs,
+          ratio: ratioOf(own.firstInMs, theirs.firstInMs),
+        }),
       });
     }
   } finally {

@@ -4,8 +4,10 @@ import type { Browser } from '@playwright/test';
 /** A moment of a visit. It is over when every selector matches. */
 interface Stage {
   readonly shown: readonly string[];
-  /** It is also over when this matches, though the place is still loading. */
+  /** What the user gets while the place is still loading: a poster, the prompt or a recorded motion. */
   readonly early?: string;
+  /** The page must also have this text. */
+  readonly text?: string;
   /** The text of a control that is clicked as soon as it exists. */
   readonly click?: string;
   /** The address's new fragment. */
@@ -19,6 +21,12 @@ export interface Entrance {
   readonly stages: readonly Stage[];
 }
 
+export interface Waits {
+  readonly firstInMs: number;
+  /** Until the place has its cluster, and draws it. */
+  readonly readyInMs: number;
+}
+
 const PICTURE = '#map svg text';
 const POSTER = '[data-poster] svg text';
 const MAP = '[data-architecture] [data-subject~="etcd"]';
@@ -29,6 +37,11 @@ const TIMEOUT_IN_MS = 90_000;
 const READING_IN_MS = 5000;
 
 const LESSONS = ['readiness-takes-a-pod-out', 'canary', 'where-logs-live'];
+/** The second pair changes the cluster. */
+const NEXT_LESSONS = [
+  ['it-comes-back', 'how-the-scheduler-chooses'],
+  ['service-types', 'name-of-another-namespace'],
+] as const;
 
 const lessonOf = (id: string): readonly string[] => [`[data-lesson-id="${id}"][data-step]`, PICTURE];
 
@@ -42,9 +55,6 @@ export const ENTRANCES: readonly Entrance[] = [
   })),
   { name: 'map', path: '/?view=architecture', stages: [{ shown: [MAP], early: POSTER }] },
   { name: 'embed', path: EMBED, stages: [{ shown: [PICTURE], early: POSTER }] },
-  ...LESSONS.map((id) => ({ name: `ready:${id}`, path: `/#${id}:1`, stages: [{ shown: lessonOf(id) }] })),
-  { name: 'ready:map', path: '/?view=architecture', stages: [{ shown: [MAP] }] },
-  { name: 'ready:embed', path: EMBED, stages: [{ shown: [PICTURE] }] },
   {
     name: 'first-motion',
     path: '/',
@@ -56,8 +66,12 @@ export const ENTRANCES: readonly Entrance[] = [
       },
     ],
   },
-  { name: 'prompt', path: '/?mode=playground', stages: [{ shown: [TERMINAL], early: TERMINAL }] },
-  { name: 'ready:playground', path: '/?mode=playground', stages: [{ shown: [TERMINAL, PICTURE] }] },
+  {
+    name: 'lesson-motion',
+    path: '/#canary:1',
+    stages: [{ click: 'Next', shown: [], text: 'Step 2 of' }],
+  },
+  { name: 'prompt', path: '/?mode=playground', stages: [{ shown: [TERMINAL, PICTURE], early: TERMINAL }] },
   {
     name: 'lab',
     path: '/?lab=service-unreachable&seed=1',
@@ -68,14 +82,11 @@ export const ENTRANCES: readonly Entrance[] = [
     path: '/',
     stages: [{ shown: [PICTURE] }, { click: 'Skip to the Playground', shown: ['[data-prompt]', PICTURE] }],
   },
-  {
-    name: 'next-lesson',
-    path: '/#it-comes-back:1',
-    stages: [
-      { shown: lessonOf('it-comes-back') },
-      { hash: '#why-three-objects:1', shown: lessonOf('why-three-objects') },
-    ],
-  },
+  ...NEXT_LESSONS.map(([from, to]) => ({
+    name: `next-lesson:${to}`,
+    path: `/#${from}:1`,
+    stages: [{ shown: lessonOf(from) }, { hash: `#${to}:1`, shown: lessonOf(to) }],
+  })),
 ];
 
 /** Runs in the page, because polling from outside would add load and delay. */
@@ -88,25 +99,29 @@ async function timeStages([stages, readingInMs]: readonly [readonly Stage[], num
     [...document.querySelectorAll<HTMLElement>('button:enabled, a')].find(({ textContent }) =>
       textContent.includes(text),
     );
+  const has = (selector: string) => document.querySelector(selector) !== null;
+  const paintedInMs = () =>
+    new Promise(requestAnimationFrame).then(() => Math.round(performance.now() - startMs));
   let startMs = 0;
-  for (const [i, { shown, early, click, hash }] of stages.entries()) {
+  let waits: Waits | undefined;
+  for (const [i, { shown, early, text, click, hash }] of stages.entries()) {
     if (i > 0) await sleep(readingInMs).then(() => (startMs = performance.now()));
     if (hash !== undefined) location.assign(hash);
     if (click !== undefined)
       await until(() => controlOf(click) !== undefined).then(() => controlOf(click)?.click());
-    await until(
-      () =>
-        (early !== undefined && document.querySelector(early) !== null) ||
-        (shown.every((one) => document.querySelector(one)) &&
-          !document.querySelector('[data-place-status="loading"], [data-loading="true"]')),
-    );
+    const isReady = () =>
+      shown.every(has) &&
+      !has('[data-place-status="loading"], [data-loading="true"]') &&
+      (text === undefined || document.body.textContent.includes(text));
+    await until(() => isReady() || (early !== undefined && has(early)));
+    const wasReady = isReady();
+    const firstInMs = await paintedInMs();
+    waits = { firstInMs, readyInMs: wasReady ? firstInMs : await until(isReady).then(paintedInMs) };
   }
-  await new Promise(requestAnimationFrame);
-  console.info(`entrance ${Math.round(performance.now() - startMs)}`);
+  console.info(`entrance ${JSON.stringify(waits)}`);
 }
 
-/** In milliseconds. */
-export async function timeVisit(browser: Browser, url: string, { path, stages }: Entrance): Promise<number> {
+export async function timeVisit(browser: Browser, url: string, { path, stages }: Entrance): Promise<Waits> {
   const context = await browser.newContext({
     viewport: { width: 1366, height: 768 },
     serviceWorkers: 'block',
@@ -124,7 +139,7 @@ export async function timeVisit(browser: Browser, url: string, { path, stages }:
       report,
       page.goto(new URL(path, url).href, { waitUntil: 'commit' }),
     ]);
-    return Number(message.text().split(' ')[1]);
+    return JSON.parse(message.text().split(' ')[1] ?? '') as Waits;
   } finally {
     await context.close();
   }

@@ -44,22 +44,16 @@ function writePosters(entrance: string, { poster }: ComputedRun): void {
 
 await Promise.all([loadStepPictures(), loadCatalog('zh-CN')]);
 const { builtInEntrances } = await import('./entrances.ts');
-if (!process.env.V && basename(folder) !== basename(preparedFolder()))
+if (basename(folder) !== basename(preparedFolder()))
   throw new Error('The sources have changed since the build.');
-const own = builtInEntrances().filter((e, i) =>
-  process.env.ONLY ? new RegExp(process.env.ONLY).test(e.name) : i % Number(count) === Number(index),
-);
+const own = builtInEntrances().filter((_, i) => i % Number(count) === Number(index));
 for (const [i, { name, preset, compute }] of own.entries()) {
   // The server that asked for the files has been stopped.
   if (process.ppid !== parent) process.exit(1);
-  const t0 = Date.now();
   if (own.findIndex((other) => other.preset === preset) === i)
     write(worldFileOf(preset), gzipSync(worldFileFor(preset)));
   // oxlint-disable-next-line no-await-in-loop -- one simulation at a time
   const computed = await compute();
-  const t1 = Date.now();
   for (const one of computed) writePosters(name, one);
-  const t2 = Date.now();
   write(runsFileOf(name), JSON.stringify(computed.filter(writeRun).map(({ run }) => run)));
-  if (process.env.V) console.log(name, t1 - t0, t2 - t1, Date.now() - t2);
 }
