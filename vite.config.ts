@@ -36,6 +36,19 @@ const descriptionsLater: Plugin = {
       : undefined,
 };
 
+const NO_TEXTS = '\0no-texts';
+
+/** src/app/later-texts.ts loads these after the first picture. */
+const textsLater: Plugin = {
+  name: 'texts-later',
+  enforce: 'pre',
+  resolveId: (id, importer) =>
+    /\/en\/(?:captions|faults|glossary-entries)\.json$/.test(id) && importer?.endsWith('/kit/catalog.ts')
+      ? NO_TEXTS
+      : undefined,
+  load: (id) => (id === NO_TEXTS ? 'export default {};' : undefined),
+};
+
 const notices = new LicenseNotices();
 
 writeDerivedFiles();
@@ -46,6 +59,7 @@ export default defineConfig({
   plugins: [
     react(),
     policyTag,
+    textsLater,
     initialChunksPlugin,
     lessonPlugin,
     labPlugin,

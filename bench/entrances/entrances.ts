@@ -72,7 +72,12 @@ async function measure(
   try {
     let firstPictureInMs: number | undefined;
     for (const entrance of ENTRANCES) {
-      const [own, theirs] = (await waitsOf(browser, urls, entrance, visits)) as readonly [Waits, Waits?];
+      const [own, theirs] = (await waitsOf(
+        browser,
+        urls.slice(0, entrance.isNotCompared ? 1 : 2),
+        entrance,
+        visits,
+      )) as readonly [Waits, Waits?];
       firstPictureInMs ??= own.firstInMs;
       print({
         condition: name,

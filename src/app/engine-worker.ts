@@ -15,6 +15,11 @@ class AddressOfWorker {
 export const descriptionsUrl: string | null = new URL('../kube/kinds/descriptions.json', import.meta.url)
   .href;
 
+const loadLaterTexts = (): Promise<unknown> =>
+  Promise.resolve(firstPaint).then(() => import('./later-texts.ts'));
+// The glossary needs them in places without an engine too.
+loadLaterTexts().catch(() => undefined);
+
 /** Started as soon as this file runs, which is before the rest of the page is there (scripts/build/initial-chunks.ts). */
 let first: Promise<Worker> | undefined = spawn();
 // Nobody listens to it yet: if it fails, the page makes another and hears why.
@@ -25,7 +30,8 @@ first.then((worker) => worker.addEventListener('error', forget), forget);
 export async function makeWorker(): Promise<Worker> {
   const made = first ?? spawn();
   forget();
-  const worker = await made;
+  // No caption is shown before an engine has responded.
+  const [worker] = await Promise.all([made, loadLaterTexts()]);
   worker.postMessage(descriptionsUrl);
   return worker;
 }

@@ -42,6 +42,8 @@ export function openFirstPageSession(page: Session): {
     stopFollowing();
     stopWatching();
     session.playhead.pause();
+    // Otherwise the narrator would read the whole run when the scene unmounts.
+    session.tellBy({ storySteps: () => [] });
     session.close();
     engine.end();
   };
