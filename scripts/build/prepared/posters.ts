@@ -8,6 +8,7 @@ import type { Translate } from '../../../src/ui/kit/i18n.ts';
 import { playLesson } from '../../../src/ui/learn/player/play-lesson.ts';
 import { Frames } from '../../../src/ui/learn/player/testing/run-lesson.ts';
 import type { Canvas } from '../../../src/ui/pictures/canvas-size.ts';
+import { placeTitleOf } from '../../../src/ui/session/places/sections.ts';
 import type { Session } from '../../../src/ui/session/session.ts';
 import { playedPictures } from '../../screens/step-pictures.ts';
 
@@ -47,7 +48,7 @@ export function lessonPoster(session: Session, lesson: Lesson, t: Translate): Po
   const step = pictures[0]?.step;
   return (
     step && {
-      what: t.say(step.what),
+      title: lesson.texts[t.locale].title, what: t.say(step.what),
       why: t.say(step.why),
       frames: pictures.map(({ frame }) => still(frame)),
     }
@@ -57,6 +58,7 @@ export function lessonPoster(session: Session, lesson: Lesson, t: Translate): Po
 export function mapPoster({ trace, playhead, state }: Session, t: Translate): Poster {
   const layout = mapLayoutOf(mapPoseOf({ ...state, trace }, playhead.us, { kind: 'overview' }, t), t);
   return {
+    title: placeTitleOf({ kind: 'architecture', cluster: 'sample' }, t),
     what: t('architecture.layer.overview.what'),
     why: t('architecture.layer.overview.why'),
     frames: MAP_CANVASES.map((canvas) => still(layout(canvas))),

@@ -19,7 +19,7 @@ interface PosterProps {
   readonly onNext: () => void;
 }
 
-function PosterView({ poster: { what, why, frames }, locale, isEmbedded, onNext }: PosterProps) {
+function PosterView({ poster: { title, what, why, frames }, locale, isEmbedded, onNext }: PosterProps) {
   const t = translatorFor(locale);
   const frame = frames[Number(useIsPhone())];
   const [isPressed, setPressed] = useState(false);
@@ -54,7 +54,7 @@ function PosterView({ poster: { what, why, frames }, locale, isEmbedded, onNext 
             <ChevronRight aria-hidden />
           </Button>
         </div>
-        <p className={`${player.rows} ${css.status}`}>{t('shell.poster.status')}</p>
+        <p className={`${player.rows} ${css.status}`}>{t('shell.poster.status', { title })}</p>
       </div>
     </main>
   );
