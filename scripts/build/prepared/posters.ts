@@ -48,7 +48,8 @@ export function lessonPoster(session: Session, lesson: Lesson, t: Translate): Po
   const step = pictures[0]?.step;
   return (
     step && {
-      title: lesson.texts[t.locale].title, what: t.say(step.what),
+      title: lesson.texts[t.locale].title,
+      what: t.say(step.what),
       why: t.say(step.why),
       frames: pictures.map(({ frame }) => still(frame)),
     }

@@ -10,7 +10,7 @@ import { spanOf } from '../../shapes/timing.ts';
 import type { OutputLine } from '../parts/output.ts';
 import { INSET } from '../parts/places.ts';
 import { codeLine, lettersIn, textSizeOf } from './boxes.ts';
-import { foldOutline, type OutlineLine } from './outline.ts';
+import { foldOutline, type OutlineLine, withIndentUpTo } from './outline.ts';
 
 const COLOUR = 'var(--w-http)';
 export const COPIED_ID = 'copied';
@@ -126,15 +126,16 @@ export function argumentsBox(
   const pitch = clamp((usable * 0.85) / lines.length - 2, size * 1.5, size * 2.2);
   const count = Math.floor(usable / (pitch + 2));
   // A chart may have more objects than there are lines.
-  const shown = foldOutline(lines, count, rankOf).slice(0, count);
+  const kept = foldOutline(lines, count, rankOf).slice(0, count);
   const share = Math.max(0.45, Math.min(0.6, longest / (longest + widest)));
   const left = clamp(longest * size * MONO_ADVANCE_IN_EM, free * 0.3, free * share) + 4 * padding + 1;
   const [right, paint] = [width - lane - left, surface(tint(COLOUR, 0.16), { radius: 5 })];
+  const shown = withIndentUpTo(kept, lettersIn(right / 4, size));
   const cell = { height: pitch, padding: [0, padding] } as const;
   const options = { gap: 2, padding, paint: INSET };
   const [from, to] = spanOf(0, 1);
   const printed = (line: PrintedLine, i: number) => {
-    const margin = Math.min(right / 4, (line.indent - (line.isItem ? 2 : 0)) * size * MONO_ADVANCE_IN_EM);
+    const margin = Math.min(right / 2, (line.indent - (line.isItem ? 2 : 0)) * size * MONO_ADVANCE_IN_EM);
     const isJoined = line.argument !== undefined;
     const colour = isJoined ? COLOUR : line.origin;
     const content = codeLine(

@@ -28,6 +28,7 @@ import type { IconName } from '../../shapes/icons.ts';
 import { cueOf } from '../../shapes/sketch.ts';
 import { type RecordLook, recordName, recordShape } from '../../shapes/things/record.ts';
 import { type DocumentLine, excerptOf } from './document.ts';
+import { withIndentUpTo } from './outline.ts';
 
 export const MARKED_ID = 'marked';
 /** When the second of two trails arrives. */
@@ -79,7 +80,7 @@ export function filledSheet(
 
 function documentLine(line: DocumentLine, isFirstMark: boolean, size: number, width: number): Box {
   const { indent, isItem, isMarked, isChanged, note = '' } = line;
-  const margin = Math.min(width / 3, (indent - (isItem ? 2 : 0)) * size * MONO_ADVANCE_IN_EM);
+  const margin = Math.min(width / 2, (indent - (isItem ? 2 : 0)) * size * MONO_ADVANCE_IN_EM);
   const room = width - margin - 8 - (isFirstMark ? size : 0);
   const content = codeLine(`${isItem ? '- ' : ''}${line.text}`, size, room, INK, isMarked);
   const remark = word(note, Math.max(13, size - 3), 'var(--t2)');
@@ -110,7 +111,8 @@ export function documentBox(
 ): Box {
   const size = textSizeOf(scale);
   const room = height - sheetBox('file', title, scale, width).height;
-  const shown = excerptOf(lines, Math.max(3, Math.floor(room / (size * LINE_HEIGHT_IN_EM + 2))));
+  const excerpt = excerptOf(lines, Math.max(3, Math.floor(room / (size * LINE_HEIGHT_IN_EM + 2))));
+  const shown = withIndentUpTo(excerpt, lettersIn(width / 3, size));
   const first = shown.find(({ isMarked }) => isMarked);
   return sheetBox(
     'file',

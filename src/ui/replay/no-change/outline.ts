@@ -41,3 +41,21 @@ export function foldOutline<Line extends OutlineLine>(
     return kept.has(i) ? { ...line, text: isCut ? `${line.text} …` : line.text } : [];
   });
 }
+
+/** If a line is indented by more than `columnsMax`, each level gets one column. The YAML keeps its meaning. */
+export function withIndentUpTo<Line extends OutlineLine>(
+  lines: readonly Line[],
+  columnsMax: number,
+): readonly Line[] {
+  if (lines.every(({ indent, isItem }) => indent - (isItem ? 2 : 0) <= columnsMax)) return lines;
+  const levels = [{ before: 0, after: 0 }];
+  return lines.map((line) => {
+    while ((levels.at(-1)?.before ?? 0) > line.indent) levels.pop();
+    const { before = 0, after = 0 } = levels.at(-1) ?? {};
+    if (before === line.indent) return { ...line, indent: after };
+    // An item's dash needs its two columns.
+    const indent = after + (line.isItem ? 2 : 1);
+    levels.push({ before: line.indent, after: indent });
+    return { ...line, indent };
+  });
+}
