@@ -32,6 +32,7 @@ test('a scheduling decision is accessible as a scene, a table and a comparison',
     await page.getByRole('button', { name: 'Next', exact: true }).click();
     await expect(scene).toHaveAttribute('data-motion', 'choose');
     await page.evaluate(() => window.__orrery.set({ overlay: 'take-home' }));
+    await page.getByRole('button', { name: 'Video, transcript, trace…' }).click();
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Picture of the scene, SVG' }).click();
     expect(readFileSync(await (await download).path(), 'utf8')).toContain('>131</text>');

@@ -28,7 +28,7 @@ const LessonEditor = lazy(async () => ({
 }));
 const LabMaker = lazy(async () => ({ default: (await import('../ui/labs/maker/lab-maker.tsx')).LabMaker }));
 const ExportSheet = lazy(async () => ({
-  default: (await import('../ui/panels/export/export-sheet.tsx')).ExportSheet,
+  default: (await import('./share/export-sheet.tsx')).ExportSheet,
 }));
 const Blackout = lazy(async () => ({
   default: (await import('./palette/blackout.tsx')).Blackout,

@@ -91,6 +91,7 @@ test('an exported trace opens again as a branch with the same state', async () =
   // The export covers everything that was played, wherever the playhead is.
   await advanceBy(page, -1_000_000);
   session.set({ overlay: 'take-home' });
+  await page.getByRole('button', { name: 'Video, transcript, trace…' }).click();
   await page.getByRole('button', { name: 'Trace, JSON' }).click();
   await page.eventually(() => page.downloads).toHaveLength(1);
   const trace = (await page.downloads[0]?.text()) ?? '';

@@ -87,6 +87,7 @@ test('the caption, the transcript and the problem bar all name the root cause', 
   await expect(inspector).toContainText('Root cause');
 
   page.session.set({ overlay: 'take-home' });
+  await buttonOf(page, 'Video, transcript, trace…').click();
   await buttonOf(page, /Markdown/).click();
   await page.eventually(() => page.downloads[0]?.text()).toContain('the registry has no tag nope');
   await page.keyboard.press('Escape');

@@ -14,7 +14,7 @@ import { sideFederationOf } from './federation-source.ts';
 import type { ComponentKind } from './model/components.ts';
 import { outageAt } from './outage.ts';
 import { nameOf } from './pose/cards.ts';
-import { storylineOf } from './storylines/storyline.ts';
+import { type Storyline, storylineOf } from './storylines/storyline.ts';
 import './texts.ts';
 import { TOUR } from './tour.ts';
 
@@ -78,13 +78,23 @@ export function architectureCaption(session: Session, t: Translate): Architectur
   if (!isArchitectureAlone(state)) return null;
   const [tour, layer] = [TOUR[tourOf(state) ?? -1], layerOf(state)];
   if (tour !== undefined) return markedCaptionOf(tour.what, { code: tour.what }, { code: tour.why }, t);
-  const whole = captionOf(`layer.${layer}`, t);
-  if (layer === 'overview') return outageCaptionOf(session, t) ?? whole;
+  if (layer === 'overview') return outageCaptionOf(session, t) ?? captionOf('layer.overview', t);
   const { steps } = storylineOf(session);
-  if (steps.length === 0) return emptyCaptionOf(session, layer, t);
-  const [index, last] = [stopOf(state), steps.at(-1)];
+  return steps.length === 0
+    ? emptyCaptionOf(session, layer, t)
+    : stopCaptionOf(layer, steps, stopOf(state), t);
+}
+
+/** An `index` past the last stop is the whole path. */
+export function stopCaptionOf(
+  layer: ArchitectureLayer,
+  steps: Storyline['steps'],
+  index: number,
+  t: Translate,
+): ArchitectureCaption {
+  const last = steps.at(-1);
   const step = steps[index] ?? (last?.isFailure ? last : undefined);
-  if (step === undefined) return whole;
+  if (step === undefined) return captionOf(`layer.${layer}`, t);
   const textOf = (suffix: string) => ({ code: `architecture.step.${step.id}${suffix}`, params: step.params });
   return markedCaptionOf(`${layer} ${index}`, textOf(''), textOf('.why'), t);
 }

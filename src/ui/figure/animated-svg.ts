@@ -19,6 +19,9 @@ const secondsOf = ({ what, why, motionInSeconds }: FigureStep): number =>
   motionInSeconds +
   clamp(readingSeconds(`${what} ${why}`) - motionInSeconds, HOLD_IN_SECONDS.min, HOLD_IN_SECONDS.max);
 
+export const loopSecondsOf = ({ steps }: Figure): number =>
+  steps.reduce((sum, step) => sum + secondsOf(step), Number(HOLD_IN_SECONDS.last));
+
 /** Every step repeats the same icons, so each is defined once. */
 function withSharedIcons(one: SvgNode, symbols: Map<string, SvgNode>): SvgNode {
   const [paths, ...animations] = one.children;
@@ -36,12 +39,13 @@ function withSharedIcons(one: SvgNode, symbols: Map<string, SvgNode>): SvgNode {
   return node('use', { href: `#${symbol.attributes['id']}`, ...own }, ...animations);
 }
 
-/** A reader who prefers reduced motion, and a program that plays no SMIL, get the last step. */
-export function animatedSvg(figure: Figure, look: Look): string {
+/** Yields after each step, so that a page can respond in between. */
+export function* drawAnimation(figure: Figure, look: Look): Generator<void, string> {
   const { steps, locale } = figure;
   const { size, canvas, base, page } = sheetOf(figure, steps, true);
   const last = steps.at(-1) as FigureStep;
-  const played = steps.map((step, i) => {
+  const played: SvgNode[] = [];
+  for (const [i, step] of steps.entries()) {
     const { clip, motionInSeconds: seconds } = step;
     const [held, frameAt] = [clip.frameOn(canvas), clip.motionOn?.(canvas)];
     const timing = { begin: `s${i}.begin`, seconds, last: Math.ceil(seconds * SAMPLES_PER_SECOND) };
@@ -53,8 +57,9 @@ export function animatedSvg(figure: Figure, look: Look): string {
       dur: `${(secondsOf(step) + (step === last ? HOLD_IN_SECONDS.last : 0)).toFixed(1)}s`,
     });
     const picture = frameAt && timing.last > 0 ? motionNodes(frameAt, held, timing) : frameNodes(held);
-    return node('g', { display: 'none' }, turn, ...page(step, picture));
-  });
+    played.push(node('g', { display: 'none' }, turn, ...page(step, picture)));
+    yield;
+  }
   const still = node(
     'g',
     { class: 'still' },
@@ -69,4 +74,13 @@ export function animatedSvg(figure: Figure, look: Look): string {
     { size, locale, title: altTextOf(figure), description, css: REDUCED_MOTION_CSS, nodes },
     look,
   );
+}
+
+/** A reader who prefers reduced motion, and a program that plays no SMIL, get the last step. */
+export function animatedSvg(figure: Figure, look: Look): string {
+  const drawing = drawAnimation(figure, look);
+  for (;;) {
+    const { done, value } = drawing.next();
+    if (done) return value;
+  }
 }

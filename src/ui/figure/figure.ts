@@ -28,6 +28,8 @@ export interface FigureStep extends Caption {
 export interface Figure {
   /** The command that it shows. */
   readonly command: string;
+  /** Heads a figure that has no command, such as a lesson's. */
+  readonly title?: string;
   readonly locale: Locale;
   /** At least one. */
   readonly steps: readonly FigureStep[];

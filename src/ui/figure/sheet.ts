@@ -28,6 +28,7 @@ const PADDING = 18;
 const INSET = 8;
 const COUNTER_WIDTH = 64;
 const COMMAND: TextStyle = { size: 18, isMono: true, isBold: true, colour: INK };
+const TITLE: TextStyle = { ...COMMAND, isMono: false };
 const WHAT: TextStyle = { size: 23, isBold: true, colour: INK };
 const WHY: TextStyle = { size: 18, colour: 'var(--t2)' };
 const ASIDE: TextStyle = { size: 15, colour: QUIET };
@@ -109,7 +110,8 @@ function extentOf(frames: readonly Frame[]): readonly [top: number, bottom: numb
 }
 
 /** One sheet holds each of the `shown` steps in turn. With `isCounted`, a page says which step it is. */
-export function sheetOf({ command, steps }: Figure, shown: readonly FigureStep[], isCounted: boolean): Sheet {
+export function sheetOf(figure: Figure, shown: readonly FigureStep[], isCounted: boolean): Sheet {
+  const { command, title = '', steps } = figure;
   const canvas = canvasFor(shown);
   const frames = shown.map(({ clip }) => clip.frameOn(canvas));
   const [top, bottom] = extentOf(frames);
@@ -117,7 +119,8 @@ export function sheetOf({ command, steps }: Figure, shown: readonly FigureStep[]
   const aside = (text: string, y: number) =>
     textItems([text], ASIDE, width - PADDING - measureText(text, ASIDE), y);
   const indent = PADDING + measureText('$ ', COMMAND);
-  const lines = commandLines(command, width - indent - 2 * PADDING - measureText(PRODUCT, ASIDE));
+  const headWidth = width - indent - 2 * PADDING - measureText(PRODUCT, ASIDE);
+  const lines = commandLines(command, headWidth);
   const band = rect(
     1,
     Math.max(1, lines.length) * lineHeightOf(COMMAND) + 22,
@@ -136,6 +139,7 @@ export function sheetOf({ command, steps }: Figure, shown: readonly FigureStep[]
       item(surface('var(--bg)', { radius: 0 }), band),
       ...textItems(lines.length > 0 ? ['$'] : [], { ...COMMAND, colour: QUIET }, PADDING, 11),
       ...textItems(lines, COMMAND, indent, 11),
+      ...textItems(wrapLines(title, TITLE, headWidth, 1), TITLE, PADDING, 11),
       ...aside(PRODUCT, 13),
     ]),
     page(step, picture) {

@@ -9,10 +9,8 @@ import { storyOf } from '../../narration/story.ts';
 import { TraceWindow } from '../../trace/trace-window.ts';
 import { chromeTrace, type TraceFile, type TraceRecord } from './chrome-trace.ts';
 import { exportFileName } from './file-name.ts';
-import { sequenceOf } from './sequence.ts';
-import { sequenceSvg } from './sequence-svg.ts';
 import { transcriptOf } from './transcript.ts';
-import { estimateTextWidth, wrapText } from './wrap.ts';
+import { wrapText } from './wrap.ts';
 
 const [started, told] = sampleUpdates();
 const trace = new TraceWindow();
@@ -116,33 +114,6 @@ describe('the trace for Perfetto', () => {
   });
 });
 
-describe('the sequence diagram', () => {
-  const made = (depth: 1 | 2 | 3) =>
-    sequenceOf({ trace, storySteps: storyOf(trace, depth), roster, depth, span });
-
-  test('has one line for etcd in a Story, and one for each member that took part at Wire', () => {
-    const ids = (depth: 1 | 3) => made(depth).lifelines.map(({ id }) => id);
-    expect(ids(1)).toContain('etcd');
-    expect(ids(3)).toEqual(expect.arrayContaining(['etcd-1', 'etcd-2', 'etcd-3']));
-  });
-
-  test('has a row for each sentence, and at Wire for each message', () => {
-    expect(made(1).rows).toHaveLength(storySteps.length);
-    expect(made(3).rows).toHaveLength(trace.hops.filter((hop) => !hop.background).length);
-  });
-
-  test('is drawn with the sentences that the page says', () => {
-    const title = 'a < b & "c"';
-    const svg = sequenceSvg(made(1), { title, t: en, nameOf: (id) => id });
-    expect(svg).toContain('<title>a &lt; b &amp; &quot;c&quot;</title>');
-    const words = svg.replaceAll(/<[^>]+>/g, ' ').replaceAll(/\s+/g, ' ');
-    for (const { what } of storySteps)
-      expect(words).toContain(
-        en.say(what).replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll(/\s+/g, ' '),
-      );
-  });
-});
-
 test('a file name says what is in the file, in every script, and has no sign that a file system refuses', () => {
   const name = exportFileName('kubectl run web --image=nginx:1.27', 'film', span, 'webm');
   expect(name).toBe('kube-orrery kubectl-run-web-image-nginx-1-27 film 12.000s-60.000s.webm');
@@ -157,9 +128,8 @@ test('wrapped lines hold the whole text and stay within their width where words 
   const signs = ['a', 'web', ' ', ' ', '容器', '。', 'nginx:1.27', '-'];
   for (let i = 0; i < 200; i += 1) {
     const text = Array.from({ length: 30 }, () => random.pick(signs)).join('');
-    const lines = wrapText(text, 120, (line) => estimateTextWidth(line, 13));
+    const lines = wrapText(text, 16, (line) => line.length);
     expect(lines.join('').replaceAll(' ', '')).toBe(text.replaceAll(' ', ''));
-    for (const line of lines)
-      if (line.includes(' ')) expect(estimateTextWidth(line, 13)).toBeLessThanOrEqual(120);
+    for (const line of lines) if (line.includes(' ')) expect(line.length).toBeLessThanOrEqual(16);
   }
 });

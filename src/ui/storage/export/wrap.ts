@@ -15,14 +15,3 @@ export function wrapText(text: string, width: number, widthOf: (text: string) =>
   if (line.trim() !== '') lines.push(line.trimEnd());
   return lines;
 }
-
-const WIDE = /[\p{Script=Han}\u3000-\u303f\uff00-\uffef]/u;
-const THIN = /[ilj.,:;'|!()[\] ]/;
-
-/** About how wide a text is in Inter or the like, in px: for drawings that are made where no font can be measured. Rather too wide than too narrow. */
-export function estimateTextWidth(text: string, sizeInPx: number): number {
-  let ems = 0;
-  for (const sign of text)
-    ems += WIDE.test(sign) ? 1 : THIN.test(sign) ? 0.32 : /[A-ZmwMW@]/.test(sign) ? 0.74 : 0.58;
-  return ems * sizeInPx;
-}

@@ -1,9 +1,7 @@
-/**
- * The export sheet: images, printable documents, video and data files of a run, all created in the browser.
- */
+/** The exports of a time range: the scene's picture, a storyboard, a video and data files. */
 import '../../storage/export/texts.ts';
-import { ArrowRightLeft, LayoutList } from 'lucide-react';
-import { lazy, Suspense, useEffect, useState } from 'react';
+import { ArrowLeft, LayoutList } from 'lucide-react';
+import { lazy, Suspense, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
@@ -17,44 +15,40 @@ import css from './export.module.css';
 import { TraceRow, TranscriptRow } from './text-rows.tsx';
 import { markLabel, type ExportRun, useExportRun } from './use-export-run.ts';
 
-/** Papers are looked at before they are printed: each has the whole window. */
-type PrintableKind = 'storyboard' | 'sequence';
-
 const Storyboard = lazy(async () => ({ default: (await import('./storyboard.tsx')).Storyboard }));
-const SequenceView = lazy(async () => ({ default: (await import('./sequence-view.tsx')).SequenceView }));
 // What writes films is heavier than all the rest.
 const VideoRow = lazy(async () => ({ default: (await import('./video-row.tsx')).VideoRow }));
 
-/** What people take home of a run: pictures, papers, a film and files. All of it is made here, of what the page has told. */
-export function ExportSheet() {
+export function OtherExports({
+  onBack,
+  onClose,
+}: {
+  readonly onBack: () => void;
+  readonly onClose: () => void;
+}) {
   const t = useText();
-  const session = useSession();
   const run = useExportRun();
-  const [paper, setPaper] = useState<PrintableKind | null>(null);
-  // A film that is being made would miss what plays behind the sheet.
-  useEffect(() => session.playhead.pause(), [session]);
-  if (paper !== null) {
-    const View = paper === 'storyboard' ? Storyboard : SequenceView;
+  const [isStoryboard, setIsStoryboard] = useState(false);
+  if (isStoryboard)
     return (
       <Suspense fallback={null}>
-        <View run={run} onClose={() => setPaper(null)} />
+        <Storyboard run={run} onClose={() => setIsStoryboard(false)} />
       </Suspense>
     );
-  }
   return (
-    <Sheet open title={t('takeHome.title')} onOpenChange={(open) => !open && session.set({ overlay: null })}>
-      <ExportRows run={run} onPaper={setPaper} />
+    <Sheet open title={t('takeHome.title')} onOpenChange={(open) => !open && onClose()}>
+      <ExportRows run={run} onStoryboard={() => setIsStoryboard(true)} />
+      <div className={css.foot}>
+        <Button look="quiet" icon={ArrowLeft} onClick={onBack}>
+          {t('takeHome.back')}
+        </Button>
+        <p>{t('takeHome.private')}</p>
+      </div>
     </Sheet>
   );
 }
 
-function ExportRows({
-  run,
-  onPaper,
-}: {
-  readonly run: ExportRun;
-  readonly onPaper: (paper: PrintableKind) => void;
-}) {
+function ExportRows({ run, onStoryboard }: { readonly run: ExportRun; readonly onStoryboard: () => void }) {
   const t = useText();
   const session = useSession();
   const [problem, setProblem] = useState('');
@@ -77,10 +71,9 @@ function ExportRows({
           title={t('takeHome.storyboard')}
           line={t('takeHome.storyboard.line', { n: steps })}
         >
-          <Open title={t('takeHome.storyboard')} onOpen={() => onPaper('storyboard')} />
-        </ExportRow>
-        <ExportRow icon={ArrowRightLeft} title={t('takeHome.sequence')} line={t('takeHome.sequence.line')}>
-          <Open title={t('takeHome.sequence')} onOpen={() => onPaper('sequence')} />
+          <Button onClick={onStoryboard} aria-label={t('takeHome.open', { what: t('takeHome.storyboard') })}>
+            {t('takeHome.storyboard.open')}
+          </Button>
         </ExportRow>
         <Suspense fallback={null}>
           <VideoRow {...rows} />
@@ -88,17 +81,7 @@ function ExportRows({
         <TranscriptRow {...rows} />
         <TraceRow {...rows} />
       </ul>
-      <p className={css.note}>{t('takeHome.private')}</p>
     </>
-  );
-}
-
-function Open({ title, onOpen }: { readonly title: string; readonly onOpen: () => void }) {
-  const t = useText();
-  return (
-    <Button onClick={onOpen} aria-label={t('takeHome.open', { what: title })}>
-      {t('takeHome.storyboard.open')}
-    </Button>
   );
 }
 

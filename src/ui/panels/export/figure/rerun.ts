@@ -1,0 +1,103 @@
+/** Plays a session's commands as a `#run=` link would, in a second engine, to see if the link gives the same figure. */
+import { BOOT_UNTIL_US } from '../../../../protocol/default-world.ts';
+import type { Command } from '../../../../protocol/command.ts';
+import type { RosterEntry } from '../../../../protocol/update.ts';
+import { mermaidOf } from '../../../figure/mermaid.ts';
+import { ordersOf } from '../../../figure/play-run.ts';
+import { stillSvg } from '../../../figure/still-svg.ts';
+import { translatorFor } from '../../../kit/i18n.ts';
+import { branchRecord } from '../../../session/current-moment.ts';
+import type { NewCommand } from '../../../session/engine-connection.ts';
+import type { EnginePort } from '../../../session/engine-port.ts';
+import type { Session } from '../../../session/session.ts';
+import { formatRunLink, readRunParameters, type Run } from '../../../storage/link/run-link.ts';
+import { TraceWindow } from '../../../trace/trace-window.ts';
+import { type Choice, indexOf, pause } from './draw.ts';
+import { commandsUpTo } from './journal-run.ts';
+import { actionSubject, type Subject } from './subject.ts';
+
+const EVENTS_MAX = 20_000;
+
+export interface Rerun {
+  readonly run: Run;
+  readonly subject: Subject;
+}
+
+async function play(engine: Pick<EnginePort, 'post' | 'onUpdate'>, run: Run): Promise<Subject> {
+  const trace = new TraceWindow();
+  let [id, roster] = [0, [] as readonly RosterEntry[]];
+  const send = (command: NewCommand) =>
+    new Promise<void>((resolve, reject) => {
+      id += 1;
+      engine.onUpdate((update) => {
+        if (update.kind === 'trace') return trace.apply(update);
+        if (update.kind === 'started') roster = update.roster;
+        if (update.kind === 'refused' || update.kind === 'broken') reject(new Error(update.message));
+        else if ('id' in update && update.id === id) resolve();
+      });
+      engine.post({ ...command, id } as Command);
+    });
+  const { seed, preset, commands } = run;
+  await send({ kind: 'start', record: { version: 2, seed, preset, steps: [] }, untilUs: BOOT_UNTIL_US });
+  for (const orders = ordersOf(trace, run); ; ) {
+    const { done, value } = orders.next();
+    if (done) return actionSubject({ trace, roster }, value, commands.at(-1) ?? '', 0, translatorFor('en'));
+    const { atUs, action, untilUs } = value;
+    if (action) await send({ kind: 'act', atUs, playedToUs: atUs, action });
+    while (trace.frontierUs < untilUs) await send({ kind: 'run', untilUs, eventsMax: EVENTS_MAX });
+  }
+}
+
+/** Rejects if the commands do not fit into a link, or one of the setup fails. */
+export async function rerunOf(
+  session: Session,
+  atUs: number,
+  signal: AbortSignal,
+): Promise<Rerun | undefined> {
+  const { journal, preset, seed } = await branchRecord(session);
+  const typed = commandsUpTo(journal, atUs);
+  if (typed === undefined) return undefined;
+  const run = readRunParameters({ ...typed, files: Object.entries(typed.files), preset, seed: String(seed) });
+  // It throws for a run that is too large, which is then not worth playing.
+  formatRunLink(run);
+  signal.throwIfAborted();
+  const engine = session.connectAnother?.();
+  if (engine === undefined) return undefined;
+  signal.addEventListener('abort', () => engine.end());
+  try {
+    return { run, subject: await play(engine, run) };
+  } finally {
+    engine.end();
+  }
+}
+
+/** The link types each command at another time than the user did, so names, nodes and durations may differ. */
+export async function runLinkFor(
+  { run, subject }: Rerun,
+  choice: Choice,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const { format, locale } = choice;
+  const [t, index, both] = [translatorFor(locale), indexOf(choice), [choice.subject, subject]];
+  const isSame = (read: (one: Subject) => unknown) => new Set(both.map(read)).size === 1;
+  if (!isSame((one) => one.figureIn(t).steps.length)) return undefined;
+  if (format === 'mermaid' && !isSame((one) => mermaidOf(one.sequenceIn?.(t) ?? []))) return undefined;
+  const shown = {
+    step: [index],
+    path: [undefined],
+    animation: subject.figureIn(t).steps.keys(),
+    mermaid: [],
+  };
+  for (const step of shown[format]) {
+    await pause(signal);
+    if (!isSame((one) => stillSvg(one.figureIn(t), { theme: 'light', isInline: true }, step)))
+      return undefined;
+  }
+  // A link to an English figure opens in the reader's language.
+  const link = {
+    ...run,
+    step: index === undefined ? undefined : index + 1,
+    locale: locale === 'en' ? undefined : locale,
+  };
+  return `${location.href.replace(/[?#].*$/s, '')}#${formatRunLink(link)}`;
+}
