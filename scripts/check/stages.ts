@@ -54,6 +54,12 @@ const STATIC_STEPS: readonly (Step & { readonly inCi: Scope })[] = [
     inCi: 'rest',
   },
   { name: 'unused', command: ['knip', '--no-progress'], inCi: 'rest' },
+  // Each figure boots a cluster.
+  {
+    name: 'figures',
+    command: ['tsx', '--tsconfig', 'src/ui/tsconfig.json', 'scripts/generate/figures.ts', '--check'],
+    inCi: 'rest',
+  },
 ];
 
 /** Prints one line for a step, after its output if it failed. */

@@ -23,7 +23,6 @@ import {
   waitForWorld,
 } from '../browser/moments.ts';
 import { openPageHarness, type PageHarness } from '../browser/page.ts';
-import { recordAnimation } from './animation.ts';
 import { STATES } from '../screens/states.ts';
 import type { SessionState } from '../../src/ui/session/state.ts';
 
@@ -47,8 +46,6 @@ interface Shot {
   readonly isLost?: true;
   /** A run of `src/engine/world/scenarios`, up to an instant in seconds. */
   readonly scenario?: readonly [name: string, untilInSeconds: number];
-  /** The README's animation in this language, instead of a screenshot. */
-  readonly animation?: SessionState['locale'];
   /** A state of `npm run screens`. */
   readonly state?: string;
   /** A lesson at one of its steps, as people type it: `first-pod@4`. */
@@ -134,8 +131,6 @@ const CLASS: readonly Shot[] = [
 ];
 
 const SHOTS: readonly Shot[] = [
-  { name: 'animation-en', animation: 'en' },
-  { name: 'animation-zh', animation: 'zh-CN' },
   { name: 'playground-dark', state: 'playground-traffic', panelsInPx: 480 },
   {
     name: 'playground-light',
@@ -230,6 +225,7 @@ async function live(page: Page, shot: Shot): Promise<void> {
 }
 
 async function press(page: Page, what: string | RegExp, overlay: SessionState['overlay']): Promise<void> {
+  if (overlay === 'take-home') await page.getByRole('button', { name: /^Video, transcript/ }).click();
   if (typeof what === 'string') await page.keyboard.press(what);
   else await page.getByRole('button', { name: what }).click();
   // A storyboard draws one step after the other, and can be printed when all are there.
@@ -393,8 +389,7 @@ const stage = await openPageHarness();
 try {
   for (const shot of chosen) {
     const file = `${manualNames.includes(shot.name) ? MANUAL_FOLDER : OTHER_FOLDER}/${shot.name}.png`;
-    if (shot.animation === undefined) await take(stage, shot, join(ROOT, file));
-    else await recordAnimation(stage, shot.animation, join(ROOT, file));
+    await take(stage, shot, join(ROOT, file));
     console.log(file);
   }
 } finally {
