@@ -53,7 +53,7 @@ test('a replay is exported as its step, its Outcome, an animation and a sequence
   expect(await savedSvg(page)).toContain('<animate');
 
   await radio(page, /^Whole path/).click();
-  await radio(page, '中文').click();
+  await radio(page, '简体中文').click();
   await radio(page, 'Dark').click();
   const outcome = await savedSvg(page);
   expect(outcome).toContain('3 个 Pod 正在运行');

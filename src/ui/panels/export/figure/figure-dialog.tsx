@@ -17,11 +17,7 @@ import { type Format, offersOf } from './offers.ts';
 import { useLink } from './use-link.ts';
 import { useResult } from './use-result.ts';
 
-/** Each language is named in itself. */
-const LANGUAGES: readonly TabEntry<Locale>[] = [
-  { id: 'en', label: 'English' },
-  { id: 'zh-CN', label: '中文' },
-];
+const LANGUAGES: readonly Locale[] = ['en', 'zh-CN'];
 
 /** The close button would open its tooltip, and Esc would then close only that. */
 const takeFocus = (element: HTMLElement | null): void => element?.focus();
@@ -90,8 +86,8 @@ export function FigureDialog({ shareLink, onOthers, onClose }: FigureDialogProps
             onChange={setTheme}
           />
           <Setting
-            label={t('takeHome.figure.language')}
-            options={LANGUAGES}
+            label={t('shell.language')}
+            options={LANGUAGES.map((id) => ({ id, label: t(`shell.language.${id}`) }))}
             value={locale}
             isDisabled={subject?.locale !== undefined}
             onChange={setLanguage}

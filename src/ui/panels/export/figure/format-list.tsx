@@ -19,7 +19,12 @@ function wordsOf(format: Format, offers: Offers | undefined, t: Translate): read
         ? [name, t('takeHome.figure.step.line', { n: subject.index + 1, of: n })]
         : [t('takeHome.figure.view'), t('takeHome.figure.view.line')];
     case 'path':
-      return [name, subject.hasPath ? t('takeHome.figure.path.line', { n }) : t('takeHome.figure.path.last')];
+      return [
+        name,
+        subject.hasPath && subject === offers?.step
+          ? t('takeHome.figure.path.line', { n })
+          : t('takeHome.figure.path.last'),
+      ];
     case 'animation':
       return [name, t('takeHome.figure.animation.line', { n: Math.round(loopSecondsOf(figure)) })];
     case 'mermaid':
