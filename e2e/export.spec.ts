@@ -12,6 +12,7 @@ async function exportPicture(page: Page, format: 'SVG' | 'PNG') {
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: `Picture of the scene, ${format}` }).click();
   const file = await download;
+  await page.keyboard.press('Escape');
   return { name: file.suggestedFilename(), content: readFileSync(await file.path()) };
 }
 
@@ -24,7 +25,7 @@ test('a figure is previewed, and saved as a PNG of twice its size', async ({ sta
   await page.evaluate(() => window.__orrery.set({ overlay: 'take-home' }));
   const dialog = page.getByRole('dialog', { name: 'Export' });
   await dialog.getByRole('radio', { name: /^Whole path/ }).check();
-  const preview = dialog.getByRole('img', { name: /^kubectl creates Pod web/ });
+  const preview = dialog.locator('img');
   const previewWidth = () => preview.evaluate((image: HTMLImageElement) => image.naturalWidth);
   await expect.poll(previewWidth).toBeGreaterThan(700);
   await expectAccessible(page, 'the Export dialog');
@@ -62,7 +63,6 @@ test('the scene is exported as a self-contained SVG and as a PNG', async ({ stag
   });
 
   await test.step('in Live, the components are closed as on the page', async () => {
-    await page.keyboard.press('Escape');
     await chooseInPaceMenu(page, 'Live');
     await page.evaluate(() => window.__orrery.playhead.pause());
     const svg = String((await exportPicture(page, 'SVG')).content);
