@@ -40,6 +40,7 @@ import { Panels } from './panels.tsx';
 import { Pane } from './panes.tsx';
 import { viewOfPlace } from './places/places.ts';
 import { usePlaceEffects } from './places/use-place-effects.ts';
+import { runSessionStore } from './run-link/run-session-store.ts';
 import { Sheets } from './sheets.tsx';
 import { usePodHighlight } from '../ui/widgets/objects/use-pod-highlight.ts';
 import css from './shell.module.css';
@@ -131,8 +132,9 @@ function Shell() {
   const isRestoring = useSessionState((state) => state.isRestoring && isClusterOnScreen(state));
   const hasCluster = useSessionState(showsCluster);
   const firstPage = useStore(firstPageStore);
+  const runSession = useStore(runSessionStore);
   const { isPresentation, panels } = layout;
-  useShortcuts(!isPresentation, firstPage);
+  useShortcuts(!isPresentation, firstPage ?? runSession);
 
   return (
     <div className={css.page} data-stage={isPresentation} data-restoring={isRestoring}>

@@ -9,7 +9,10 @@ export function repairPageUrl(): void {
   if (repaired !== given) history.replaceState(history.state, '', location.pathname + repaired);
 }
 
-/** The moment in the address, so that the engine can start with its run. The place reports one that is invalid. */
+/**
+ * The moment in the address, so that the engine can start with its run. Null for one that is invalid, which its
+ * place reports, and for a compressed `#run=` link, which does not decode as a moment.
+ */
 export async function readMomentFromUrl(): Promise<SharedMoment | null> {
   const { hash } = location;
   if (!/^#v\d/.test(hash)) return null;

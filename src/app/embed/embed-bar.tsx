@@ -23,8 +23,14 @@ import css from './embed-bar.module.css';
 import { goToStep } from './go-to-step.ts';
 import { leaveLiveMoment, replayLatest, showsLiveMoment } from './live-moment.ts';
 
+interface EmbedBarProps {
+  readonly isLoading: boolean;
+  /** The address of a `#run=` link in the full page. Its commands are shown elsewhere. */
+  readonly runUrl?: string;
+}
+
 /** What stands below the map of an embedded page: the sentence, play, step, and the way to the full page. */
-export function EmbedBar({ isLoading }: { readonly isLoading: boolean }) {
+export function EmbedBar({ isLoading, runUrl }: EmbedBarProps) {
   const t = useText();
   const box = useRef<HTMLElement>(null);
   const text = useRef<HTMLDivElement>(null);
@@ -38,7 +44,7 @@ export function EmbedBar({ isLoading }: { readonly isLoading: boolean }) {
   useFitText(text, `${what} ${why}`);
   return (
     <section ref={box} className={css.bar} aria-label={t('shell.caption')}>
-      {!isLoading && <Command />}
+      {!isLoading && runUrl === undefined && <Command />}
       <div ref={text} className={css.text}>
         <p className={css.what}>{what}</p>
         <p className={css.why}>{why}</p>
@@ -46,7 +52,7 @@ export function EmbedBar({ isLoading }: { readonly isLoading: boolean }) {
       <Announcer id={id} text={`${what} ${why}`} />
       <div className={css.buttons}>
         {!isLoading && (hasActed ? <Steps isOver={storyStep?.ending === 'done'} /> : <FirstPod />)}
-        {!isLoading && <FullPage />}
+        {!isLoading && <FullPage url={runUrl} />}
       </div>
       <ReplayProgressBar className={css.progress} />
       {banners
@@ -115,12 +121,13 @@ function Steps({ isOver }: { readonly isOver: boolean }) {
 }
 
 /** A frame with `sandbox` may not open pages unless it is told so: then the address is shown instead. */
-function FullPage() {
+function FullPage({ url }: { readonly url: string | undefined }) {
   const t = useText();
   const session = useSession();
   const [address, setAddress] = useState('');
   const open = async () => {
-    const wanted = await urlOrError(session);
+    session.playhead.pause();
+    const wanted = url ?? (await urlOrError(session));
     if (typeof wanted !== 'string') return session.say({ id: 'full', tone: 'problem', text: wanted });
     const page = window.open(wanted, '_blank');
     if (page === null) setAddress(wanted);
@@ -143,7 +150,6 @@ function FullPage() {
 }
 
 async function urlOrError(session: Session): Promise<string | TranslatableText> {
-  session.playhead.pause();
   try {
     return await fullPageUrl(session);
   } catch (error) {

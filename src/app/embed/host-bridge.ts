@@ -77,7 +77,9 @@ async function grant(session: Session, request: EmbedRequest): Promise<void> {
   leaveLiveMoment(session);
   if (request.orrery === 'step') return goToStep(session, request.number);
   if (request.orrery === 'seek') {
-    const us = Math.round(request.seconds * 1_000_000);
+    // A replay ends at its last step, so nothing later is computed.
+    const lastUs = session.state.replay === null ? undefined : embedSteps(session).at(-1)?.standUs;
+    const us = Math.min(Math.round(request.seconds * 1_000_000), lastUs ?? Number.POSITIVE_INFINITY);
     playhead.pause();
     await session.waitForFrontier(us);
     playhead.seek(us);

@@ -96,9 +96,9 @@ function handleFirst(event: KeyboardEvent, session: Session, shown: Session): vo
 }
 
 /** Listens to the keys of the whole page, unless somebody else does (`isOn`). */
-export function useShortcuts(isOn: boolean, firstPage: Session | null = null): void {
+export function useShortcuts(isOn: boolean, other: Session | null = null): void {
   const session = useSession();
-  const shown = firstPage ?? session;
+  const shown = other ?? session;
   useEffect(() => {
     if (!isOn) return undefined;
     const first = (event: KeyboardEvent) => handleFirst(event, session, shown);

@@ -2,6 +2,7 @@
 import { CANVAS_VIEWS } from '../../protocol/step-view.ts';
 import type { Place } from '../../ui/session/place.ts';
 import type { Banner } from '../../ui/session/state.ts';
+import { RUN_FRAGMENT } from '../../ui/storage/link/repair-link.ts';
 
 export interface Address {
   readonly search: string;
@@ -57,13 +58,16 @@ function placeOfQuery(search: string): Place {
 /** Whether the address holds something that has to be fetched or decoded first: a lesson, a moment or a code. */
 export const isLink = ({ search, hash }: Address): boolean =>
   new URLSearchParams(search).has('lesson') ||
-  !(NEUTRAL_HASH.test(hash) || CLASS_HASH.test(hash) || /^#(?:intro$|snapshot$|lessons(?:\/|$))/.test(hash));
+  ![NEUTRAL_HASH, CLASS_HASH, RUN_FRAGMENT, /^#(?:intro$|snapshot$|lessons(?:\/|$))/].some((one) =>
+    one.test(hash),
+  );
 
 /** A link and the bare address both give `start`. */
 export function placeOfAddress(address: Address): Place {
   const { search, hash } = address;
   if (isLink(address)) return { kind: 'start' };
   if (CLASS_HASH.test(hash)) return { kind: 'labs' };
+  if (RUN_FRAGMENT.test(hash)) return { kind: 'run', hash };
   if (hash === '#intro') return { kind: 'first-page' };
   if (hash === '#snapshot') return { kind: 'snapshot' };
   if (hash.startsWith('#lessons'))
@@ -94,6 +98,8 @@ function ownPartsOf(place: Place, current: Address | undefined): Address {
       return labsPartsOf(place.search, current);
     case 'snapshot':
       return only({ hash: '#snapshot' });
+    case 'run':
+      return only({ hash: place.hash });
     case 'playground':
       return only({ search: `mode=playground${place.view === 'objects' ? '&view=objects' : ''}` });
     default:

@@ -23,6 +23,7 @@ const KEPT: ReadonlySet<string> = new Set([
   'what-if',
   'lecture',
   'architecture',
+  'run',
 ]);
 
 const currentEntry = (): Entry => (history.state as Entry | null) ?? {};
@@ -38,6 +39,7 @@ function keptPlace(): Place | undefined {
 function keyOf(place: Place): string {
   if (place.kind === 'lesson') return `lesson ${place.id}`;
   if (place.kind === 'architecture') return `architecture ${place.cluster}`;
+  if (place.kind === 'run') return place.hash;
   return place.kind === 'labs' ? `labs ${place.search}` : place.kind;
 }
 

@@ -127,6 +127,7 @@ export function setUpPlaces(session: Session, depthOf: (place: Place) => Depth):
     },
     labs,
     lab: labs,
+    run: lazyPlace(async () => (await import('../run-link/run-place.tsx')).runPlace(session)),
     snapshot: lazyPlace(async () => ({
       View: (await import('./snapshot-place.tsx')).SnapshotView,
       prepare: () => (isSnapshotOpen() ? undefined : openSnapshot()),

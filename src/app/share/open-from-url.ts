@@ -2,6 +2,8 @@
 import { startLesson } from '../../ui/lesson-state/lesson-lifecycle.ts';
 import { showLinkError } from '../../ui/session/open-moment.ts';
 import type { Loader } from '../../ui/session/places/loader.ts';
+import { goTo } from '../../ui/session/places/navigator.ts';
+import { isRunLink } from '../../ui/storage/link/run-query.ts';
 import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error.ts';
 import { decodeMomentHash } from '../../ui/storage/link/url-hash.ts';
 import { openMoment } from './open-moment.ts';
@@ -13,6 +15,7 @@ import { readSharedState } from './open-state.ts';
  */
 export async function readLink(loader: Loader, { searchParams, hash }: URL): Promise<(() => unknown) | null> {
   const { session } = loader;
+  if (await loader.wait(() => isRunLink(hash))) return () => goTo(session, { kind: 'run', hash });
   const from = searchParams.get('lesson');
   const lesson =
     from === null

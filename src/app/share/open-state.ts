@@ -1,8 +1,10 @@
 import { startLesson } from '../../ui/lesson-state/lesson-lifecycle.ts';
 import { decodeMomentHash } from '../../ui/storage/link/url-hash.ts';
 import { repairFragment, repairLink } from '../../ui/storage/link/repair-link.ts';
+import { isRunLink } from '../../ui/storage/link/run-query.ts';
 import { decodeShareCode } from '../../ui/storage/link/share-code.ts';
 import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error.ts';
+import { goTo } from '../../ui/session/places/navigator.ts';
 import type { Session } from '../../ui/session/session.ts';
 import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
 import { findStep } from './catch-up.ts';
@@ -15,7 +17,13 @@ const SHOWN_MAX = 40;
 export async function readSharedState(session: Session, typed: string): Promise<() => Promise<unknown>> {
   const asBranch = (moment: SharedMoment) => () => openAsBranch(session, moment);
   const text = typed.trim();
-  const behind = repairLink(text).split('#')[1] ?? repairFragment(text);
+  const link = repairLink(text.startsWith('run=') ? `#${text}` : text);
+  const behind = /#(.*)/s.exec(link)?.[1] ?? repairFragment(text);
+  if (await isRunLink(`#${behind}`))
+    return () => {
+      session.set({ overlay: null });
+      return goTo(session, { kind: 'run', hash: `#${behind}` });
+    };
   if (behind.startsWith('playlist=')) {
     const { openPlaylistFromUrl } = await import('../../ui/lecture/playlist/open-playlist.ts');
     return () => openPlaylistFromUrl(session, new URL(`#${behind}`, location.href));

@@ -1,5 +1,8 @@
 /** Types a run's commands, each when the story of the one before has ended. */
 import type { Action } from '../../protocol/action.ts';
+import { CONTROLLER_IMAGE } from '../../protocol/addons/extension-controller.ts';
+import { EXTENSIONS_NAMESPACE } from '../../protocol/addons/extensions.ts';
+import { WEBHOOK_IMAGE } from '../../protocol/addons/webhooks.ts';
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { UPLOAD } from '../../protocol/terminal.ts';
 import type { Text } from '../../protocol/text.ts';
@@ -21,7 +24,7 @@ export interface RunOrder {
   readonly untilUs: number;
 }
 
-/** A setup command has failed, or the run has reached its time limit. */
+/** A setup command has failed, or the run has reached its time limit or loads an extension. */
 export class RunError extends Error {
   readonly text: Text;
   /** The end of what the command printed. */
@@ -32,6 +35,10 @@ export class RunError extends Error {
     this.text = text;
     this.output = output;
   }
+}
+
+interface PodImages {
+  readonly spec: Partial<Record<'containers' | 'initContainers', readonly { readonly image?: string }[]>>;
 }
 
 const [TERMINAL] = TERMINALS;
@@ -47,17 +54,41 @@ function failure(code: string, { prompt, output, exit }: TerminalCommand): RunEr
   return new RunError({ code, params }, lines.map(plainText));
 }
 
+/** Extension code gets into a cluster only with one of these. */
+const EXTENSION_NAMES = [EXTENSIONS_NAMESPACE, CONTROLLER_IMAGE, WEBHOOK_IMAGE];
+
+const namesExtension = (text: string): boolean =>
+  /\borrery\s+(?:load|manifest)\b/.test(text) || EXTENSION_NAMES.some((name) => text.includes(name));
+
+function refuseExtensions({ commands, files }: Run): void {
+  const n = commands.findIndex(namesExtension) + 1;
+  if (n > 0) throw new RunError({ code: 'runLink.extension.command', params: { n } }, []);
+  const [name] = Object.entries(files).find(([, text]) => namesExtension(text)) ?? [];
+  if (name !== undefined) throw new RunError({ code: 'runLink.extension.file', params: { name } }, []);
+}
+
+/** The shell can put a name together, so the run's text does not show every extension. */
+const hasExtension = (trace: TraceWindow, us: number): boolean =>
+  trace.objectsAt(us, 'namespaces/').some(({ key }) => key.endsWith(`/${EXTENSIONS_NAMESPACE}`)) ||
+  trace.objectsAt(us, 'pods/').some(({ object }) => {
+    const { containers = [], initContainers = [] } = (object as PodImages).spec;
+    return [...containers, ...initContainers].some(({ image = '' }) => namesExtension(image));
+  });
+
 /**
  * Returns the action of the last command, or throws a RunError. The orders depend only on the run, not on how
  * far the engine has computed ahead, so the page and the command line reach the same steps.
  */
-export function* ordersOf(trace: TraceWindow, { commands, files }: Run): Generator<RunOrder, NoteEvent> {
+export function* ordersOf(trace: TraceWindow, run: Run): Generator<RunOrder, NoteEvent> {
+  const { commands, files } = run;
+  refuseExtensions(run);
   let us = BOOT_UNTIL_US;
   const latest = (session: string = TERMINAL) =>
     commandsIn(trace.logsOf(session, us)).at(-1) as TerminalCommand;
   function tick(action?: Action): RunOrder {
     if (us - BOOT_UNTIL_US >= RUN_LIMITS.minutes * 60 * SECOND_IN_US)
       throw failure('figure.tooLong', latest());
+    if (hasExtension(trace, us)) throw failure('runLink.extension.found', latest());
     us += SECOND_IN_US;
     return { atUs: us - SECOND_IN_US, action, untilUs: us };
   }

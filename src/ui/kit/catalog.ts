@@ -52,6 +52,7 @@ import type enReplayStream from './i18n/en/replay-stream.json';
 import type enReplayNoChange from './i18n/en/replay-no-change.json';
 import type enReplayOutcome from './i18n/en/replay-outcome.json';
 import type enReplayStored from './i18n/en/replay-stored.json';
+import type enRunLink from './i18n/en/run-link.json';
 import type enScene from './i18n/en/scene.json';
 import type enReason from './i18n/en/reason.json';
 import type enRaft from './i18n/en/raft.json';
@@ -147,6 +148,7 @@ export type TextCode =
   | keyof typeof enReplayNoChange
   | keyof typeof enReplayOutcome
   | keyof typeof enReplayStored
+  | keyof typeof enRunLink
   | keyof typeof enScene
   | keyof typeof enReason
   | keyof typeof enRaft

@@ -58,6 +58,8 @@ export type Place =
   /** Only the task's own session has `rules`. */
   | { readonly kind: 'lab'; readonly search?: string; readonly title?: Title; readonly rules?: LabRules }
   | { readonly kind: 'snapshot' }
+  /** A `#run=` link, which plays in a session of its own. `hash` starts with `#`. */
+  | { readonly kind: 'run'; readonly hash: string }
   /** A session outside the chart that narrates one run, as in an embed. */
   | { readonly kind: 'standalone' };
 
@@ -102,9 +104,10 @@ const WITHOUT_CLUSTER: ReadonlySet<Place['kind']> = new Set([
   'learn',
   'labs',
   'snapshot',
+  'run',
 ]);
 
-/** Whether the place shows this session's cluster. The first page and a lab show another session's. */
+/** Whether the place shows this session's cluster. The first page, a lab and a run link show another session's. */
 export const showsCluster = ({ place }: HasPlace): boolean =>
   place.kind === 'lab' ? place.rules !== undefined : !WITHOUT_CLUSTER.has(place.kind);
 

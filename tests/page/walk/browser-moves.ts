@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { RELEASE } from '../../../src/protocol/release.ts';
 import { encodeMomentHash } from '../../../src/ui/storage/link/url-hash.ts';
 import type { TestPage } from '../driver/test-page.ts';
-import { hasCluster, keyOf, LAB_SEARCH, type Spot } from './spot.ts';
+import { hasCluster, keyOf, LAB_SEARCH, RUN_HASH, type Spot } from './spot.ts';
 import { Tab, type Via } from './tab.ts';
 import type { TroubleKind } from './trouble.ts';
 import { type Move, move, type User } from './user.ts';
@@ -33,6 +33,7 @@ export const ADDRESSES = {
   labs: address('?mode=labs', { kind: 'labs' }),
   lab: address(LAB_SEARCH, { kind: 'lab' }),
   snapshot: address('#snapshot', { kind: 'snapshot' }),
+  run: address(RUN_HASH, { kind: 'run' }),
 } as const;
 
 /** A moment with one marker, in the world of the lessons, so that these also run in a link's session. */

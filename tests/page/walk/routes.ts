@@ -61,6 +61,7 @@ const WAYS_IN: Readonly<Record<ChartPlace, readonly Move[]>> = {
   labs: [visit(ADDRESSES.labs)],
   lab: [visit(ADDRESSES.lab)],
   snapshot: [visit(ADDRESSES.snapshot)],
+  run: [visit(ADDRESSES.run)],
 };
 
 function* reach(user: User, kind: ChartPlace): Iterable<Move> {

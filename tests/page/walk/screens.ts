@@ -5,7 +5,7 @@ import { LESSONS as LESSON_FOLDER } from '../../../scripts/build/lesson-files.ts
 import { normalize } from '../driver/queries.ts';
 import { hasCluster, LESSONS, type Spot, titleOf } from './spot.ts';
 
-type Part = 'canvas' | 'player' | 'first page' | 'lesson list' | 'lab list' | 'lab' | 'snapshot';
+type Part = 'canvas' | 'player' | 'first page' | 'lesson list' | 'lab list' | 'lab' | 'snapshot' | 'run';
 
 export interface Screen {
   place?: string | undefined;
@@ -22,6 +22,7 @@ export interface Screen {
 
 function partOfMain(main: Element): Part {
   if (main.hasAttribute('data-switch')) return 'canvas';
+  if (main.hasAttribute('data-run')) return 'run';
   if (main.hasAttribute('data-own-arrows')) return 'lesson list';
   return main.hasAttribute('aria-label') ? 'first page' : 'lab list';
 }
@@ -66,6 +67,7 @@ export function partsOf({ kind }: Spot): readonly Part[] {
     // The list's frame says so if the lab is open in another tab.
     lab: ['lab', 'lab list'],
     snapshot: ['snapshot'],
+    run: ['run', 'player'],
   };
   return parts[kind] ?? [];
 }

@@ -29,7 +29,7 @@ export interface ArchitectureSpot {
 }
 
 export type Spot =
-  | { readonly kind: 'start' | 'first-page' | 'learn' | 'lecture' | 'labs' | 'lab' | 'snapshot' }
+  | { readonly kind: 'start' | 'first-page' | 'learn' | 'lecture' | 'labs' | 'lab' | 'snapshot' | 'run' }
   /** Without a choice or a preset, it opens the latest cluster. */
   | { readonly kind: 'playground'; readonly choice?: Cluster; readonly preset?: string }
   | ArchitectureSpot
@@ -39,6 +39,7 @@ export type Spot =
 
 export const PRODUCT = 'Kube Orrery';
 export const LAB_SEARCH = '?lab=service-unreachable&seed=1';
+export const RUN_HASH = '#run=true&preset=nodes-1';
 
 /** Both are cheap. The second has a setup, whose narration must never be shown. */
 export const LESSONS = new Map(['first-pod', 'it-comes-back'].map((id) => [id, builtInLesson(id)]));
@@ -53,6 +54,7 @@ const TITLES = {
   labs: 'Labs',
   lab: 'Restore a Service that refuses connections',
   snapshot: 'Snapshot of a real cluster',
+  run: 'Commands from a link',
 } as const;
 
 export function titleOf(spot: Spot): string {
@@ -69,6 +71,7 @@ const ADDRESSES = {
   labs: /^\?mode=labs$/,
   lab: new RegExp(`^\\${LAB_SEARCH}$`),
   snapshot: /^#snapshot$/,
+  run: new RegExp(`^${RUN_HASH}$`),
 } as const;
 
 export function addressOf(spot: Spot): RegExp {

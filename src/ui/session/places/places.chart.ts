@@ -75,6 +75,7 @@ export const placesChart = chart.createMachine({
         'open.labs': '.labs',
         'open.lab': '.lab',
         'open.snapshot': '.snapshot',
+        'open.run': '.run',
         // From elsewhere, only the browser's history leads to these two.
         'open.what-if': { guard: 'hasCopy', target: '.what-if' },
         'open.counterexample': { guard: 'hasCopy', target: '.counterexample' },
@@ -93,6 +94,7 @@ export const placesChart = chart.createMachine({
         labs: place({}),
         lab: place({}),
         snapshot: place({}),
+        run: place({}),
       },
     },
     display: {

@@ -65,6 +65,7 @@ export function placeTitleOf(place: Place, t: Translate): string {
       return t('shell.firstPage');
     case 'lecture':
     case 'snapshot':
+    case 'run':
       return t(`place.${place.kind}`);
     default:
       return t('shell.title');

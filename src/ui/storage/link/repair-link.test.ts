@@ -46,6 +46,18 @@ test.each([
   ['#%E4%', '#%E4%'],
 ])('repairs %j to %j', (link, wanted) => expect(repairLink(PAGE + link)).toBe(PAGE + wanted));
 
+const RUN = '#run=echo+%2541+%26amp;%0A%20%20ls%3F&file=a.txt:%3E+%23%0Ab.&step=2';
+
+test.each([
+  [RUN, RUN],
+  ['#preset=ha&run=curl+web/?from=a#b', '#preset=ha&run=curl+web/?from=a#b'],
+  [`?embed=1&amp;utm_source=chat${RUN}`, `?embed=1&utm_source=chat${RUN}`],
+  [RUN.replace('#', '%23'), RUN],
+  [`${RUN}&utm_source=chat&amp;fbclid=1`, RUN],
+])('keeps the commands and files of %j', (link, wanted) =>
+  expect(repairLink(PAGE + link)).toBe(PAGE + wanted),
+);
+
 type Pick = <T>(items: readonly T[]) => T;
 
 /** In the order in which a link meets them: a tracker, a text, a mail program, a redirector. */

@@ -14,6 +14,11 @@ const FRAGMENTS = [
 ];
 const LESSON_STEP = /^~?[\p{L}\p{N}\s-]+@\s*\d+/u;
 
+/** A plain `#run=` link, from its `#` on. */
+export const RUN_FRAGMENT = /^#(?:.*?&(?:amp;)?)?run=/s;
+/** A command can hold any text, so only what cannot be part of one is removed. */
+const AFTER_RUN = /(?:&(?:amp;)?(?:utm_\w+|\w{1,3}clid)=[^&]*)+$/;
+
 const undoDoubleEncoding = (text: string): string => text.replaceAll(/%(?:25)+(?=[\da-f]{2})/gi, '%');
 
 const unwrap = (text: string): string =>
@@ -33,6 +38,9 @@ function decode(text: string): string {
 
 /** Takes an absolute URL, or one that starts at its path. */
 export function repairLink(link: string): string {
+  const [, before = '', run = ''] = /^([^#]*?)(?:#|%23(?=run=))(.*)$/s.exec(link) ?? [];
+  // In these, line breaks, spaces and percent codes are content.
+  if (RUN_FRAGMENT.test(`#${run}`)) return `${repairLink(before)}#${run.replace(AFTER_RUN, '')}`;
   const [, path = '', query = '', fragment = ''] =
     /^(.*?)(?:(?:\?|%3F)(.*?))?(?:(?:#|%23)(.*))?$/is.exec(unwrap(link)) ?? [];
   const [search, hash] = [repairQuery(query), repairFragment(fragment)];

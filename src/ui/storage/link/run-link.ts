@@ -8,8 +8,9 @@ import { type Locale, registerTranslations } from '../../kit/catalog.ts';
 import en from '../../kit/i18n/en/run-link.json';
 import zhCN from '../../kit/i18n/zh-CN/run-link.json';
 import { isPreset } from '../worlds.ts';
+import { runQueryOf } from './run-query.ts';
 import { UnreadableLinkError } from './unreadable-link-error.ts';
-import { decodeHashText, hashOfDeflated, URL_LENGTH_MAX } from './url-hash.ts';
+import { hashOfDeflated, URL_LENGTH_MAX } from './url-hash.ts';
 
 registerTranslations({ en, 'zh-CN': zhCN });
 
@@ -178,13 +179,9 @@ function fileOf(value: string): readonly [name: string, text: string] {
  * `decodeMomentHash`, which takes any `v1.` link for a moment.
  */
 export async function parseRunLink(hash: string): Promise<RunLink | null> {
-  const unpacked = await decodeHashText(hash);
-  if (unpacked !== null && !unpacked.startsWith('run=')) return null;
-  // HTML that was copied as text has `&amp;`.
-  const query = (unpacked ?? hash.replace(/^#/, '')).replaceAll('&amp;', '&');
-  const commandCount = query.match(/(?:^|&)run=/g)?.length ?? 0;
-  if (commandCount === 0) return null;
-  checkSize(commandCount, query.length);
+  const query = await runQueryOf(hash);
+  if (query === null) return null;
+  checkSize(query.match(/(?:^|&)run=/g)?.length ?? 0, query.length);
   const entries = entriesOf(query);
   const all = (name: string) => entries.flatMap(([key, value]) => (key === name ? value : []));
   const single = SINGLE.map(
