@@ -69,6 +69,16 @@ test('a link shows all its commands, and has the steps of its figure in the page
   await expect(embed.getByRole('textbox')).toHaveValue(`http://localhost/${hash}`);
 });
 
+test('a link without a step plays from the start, and stays at the last step', async () => {
+  const link = { ...SMALL, commands: ['kubectl create configmap a'] };
+  const captions = await figureCaptionsOf(link);
+  const page = await openPage(`/#${formatRunLink(link)}`);
+  await expect(captionOf(page).locator('h2')).toHaveText(captions[0] ?? '');
+  await expect(buttonOf(page, 'Pause')).toBeVisible();
+  await page.until(() => expect(buttonOf(page, 'Play').elements()).toHaveLength(1), 60_000);
+  await expect(captionOf(page).locator('h2')).toHaveText(captions.at(-1) ?? '');
+});
+
 test('a link neither sees nor changes the reader’s work, and a reload plays it again', async () => {
   const page = await openPage();
   await runInTerminal(page, 'echo private > notes.txt; kubectl create configmap mine');
