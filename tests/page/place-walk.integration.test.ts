@@ -53,6 +53,19 @@ describe('fixed walks', () => {
       ],
     ],
     [
+      'a run link survives a failed download and a reload, and leads on to the user’s work',
+      [
+        firstVisit(ADDRESSES.playground),
+        page.typeCommand,
+        expectTrouble('a failing download', 0),
+        visit(ADDRESSES.run, { loads: true }),
+        page.tryAgain,
+        browser.reload,
+        page.clickPlayground,
+        browser.back,
+      ],
+    ],
+    [
       'the end of the boot does not take a newcomer out of Learn',
       [expectTrouble('a slow engine', 0), firstVisit(ADDRESSES.bare), page.clickLearn, browser.endTrouble],
     ],
