@@ -15,7 +15,7 @@ export type TroubleKind = (typeof TROUBLES)[number];
 
 /** What places download. The views inside a place that is ready have error boundaries of their own. */
 const PLACE_CHUNK =
-  /^(?:(?:learn|lesson|snapshot)-place|labs-page|open-(?:from-url|architecture)|architecture-view|copy-cluster|lesson)$/;
+  /^(?:(?:learn|lesson|run|snapshot)-place|labs-page|open-(?:from-url|architecture)|architecture-view|copy-cluster|lesson)$/;
 
 export class Trouble {
   kind: TroubleKind | undefined;
