@@ -39,7 +39,7 @@ test('the map and an embed have posters, and leaving removes them', async ({ pag
   await expect(posterOf(page).getByRole('button', { name: '下一步' })).toBeVisible();
   await page.goto('/?view=architecture', { waitUntil: 'commit' });
   await expect(posterOf(page)).toContainText('The components coordinate through kube-apiserver.');
-  await page.getByRole('navigation').getByText('Labs').click();
+  await page.getByRole('radio', { name: 'Labs' }).click();
   await expect(posterOf(page)).toHaveCount(0);
   release();
 });

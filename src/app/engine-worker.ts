@@ -28,10 +28,11 @@ first.then((worker) => worker.addEventListener('error', forget), forget);
 
 /** A worker with the engine in it. In the page that opens from a folder `offline/engine-worker.ts` takes the place of this file. */
 export async function makeWorker(): Promise<Worker> {
+  // No caption is shown before an engine has responded. Waiting later would miss the worker's error event.
+  await loadLaterTexts();
   const made = first ?? spawn();
   forget();
-  // No caption is shown before an engine has responded.
-  const [worker] = await Promise.all([made, loadLaterTexts()]);
+  const worker = await made;
   worker.postMessage(descriptionsUrl);
   return worker;
 }
