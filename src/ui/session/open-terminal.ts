@@ -73,23 +73,24 @@ export function openTerminal(session: Session, { focus = true } = {}): void {
 export const focusTerminal = (): void => focusWhenMounted('[data-session] .xterm-helper-textarea');
 
 const MOUNT_TIMEOUT_IN_MS = 10_000;
+const INPUTS = ['pointerdown', 'keydown'] as const;
 
-/** Panels load lazily, so this waits for the element. A click or an open dialog cancels it. */
+/** Panels load lazily, so this waits for the element. A click, Tab or an open dialog cancels it. */
 export function focusWhenMounted(selector: string): void {
   // Sessions also run in Node, in tests.
   if (typeof document === 'undefined') return;
   let deadlineInMs = performance.now() + MOUNT_TIMEOUT_IN_MS;
-  const cancel = () => {
-    deadlineInMs = 0;
+  const cancel = (event: PointerEvent | KeyboardEvent) => {
+    if (!('key' in event) || event.key === 'Tab') deadlineInMs = 0;
   };
   const poll = () => {
     const element = document.querySelector<HTMLElement>(selector);
     const isWanted = performance.now() < deadlineInMs;
     if (isWanted && element === null) return void requestAnimationFrame(poll);
-    window.removeEventListener('pointerdown', cancel, true);
+    for (const type of INPUTS) window.removeEventListener(type, cancel, true);
     if (isWanted && !document.activeElement?.closest('[role="dialog"]')) element?.focus();
   };
-  window.addEventListener('pointerdown', cancel, true);
+  for (const type of INPUTS) window.addEventListener(type, cancel, true);
   // Wait a frame, or the letter of the shortcut would be typed into the element.
   requestAnimationFrame(poll);
 }
