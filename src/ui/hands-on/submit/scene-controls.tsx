@@ -118,7 +118,7 @@ export function SubmitBar() {
   // For the banners. A `:has()` on the page would restyle it whenever an element is added anywhere.
   useLayoutEffect(() => {
     document.body.toggleAttribute('data-has-submit-bar', true);
-    return () => void document.body.removeAttribute('data-has-submit-bar');
+    return () => document.body.removeAttribute('data-has-submit-bar');
   }, []);
   return (
     <div className={css.bar} data-submit-bar>
