@@ -1,14 +1,14 @@
 /** Writes one share of the prepared files: `generate.ts FOLDER INDEX COUNT`. prepare.ts starts it. */
-import { renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { posterFileOf, runFileOf, runsFileOf, worldFileOf } from '../../../src/app/prepared/file-names.ts';
 import { loadCatalog } from '../../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../../src/ui/kit/i18n.ts';
 import { loadStepPictures } from '../../screens/load-step-pictures.ts';
 import { preparedFolder } from './build-info.ts';
 import type { ComputedRun } from './entrances.ts';
-import { runFileFor, worldFileFor } from './run-files.ts';
+import { runFileFor, worldFileFor, worldFiles } from './run-files.ts';
 
 /** The worker would not wait for a larger download at 10 Mbit/s. */
 const RUN_MAX_IN_BYTES = 4_000_000;
@@ -25,6 +25,16 @@ function write(name: string, content: Uint8Array | string): void {
 
 const rounded = (_key: string, value: unknown): unknown =>
   typeof value === 'number' ? Math.round(value * 100) / 100 : value;
+
+/** Which objects a boot shares depends on what its process ran before, so all processes use the first one's file. */
+function shareWorld(preset: string): void {
+  const name = worldFileOf(preset);
+  const path = join(folder, name);
+  const packed = existsSync(path) ? undefined : gzipSync(worldFileFor(preset));
+  // Another process may have written it during the boot.
+  if (packed !== undefined && !existsSync(path)) write(name, packed);
+  worldFiles.set(preset, gunzipSync(readFileSync(path)));
+}
 
 /** Returns whether it has written the run. */
 function writeRun({ run, untilUs }: ComputedRun): boolean {
@@ -47,11 +57,10 @@ const { builtInEntrances } = await import('./entrances.ts');
 if (basename(folder) !== basename(preparedFolder()))
   throw new Error('The sources have changed since the build.');
 const own = builtInEntrances().filter((_, i) => i % Number(count) === Number(index));
-for (const [i, { name, preset, compute }] of own.entries()) {
+for (const { name, preset, compute } of own) {
   // The server that asked for the files has been stopped.
   if (process.ppid !== parent) process.exit(1);
-  if (own.findIndex((other) => other.preset === preset) === i)
-    write(worldFileOf(preset), gzipSync(worldFileFor(preset)));
+  if (!worldFiles.has(preset)) shareWorld(preset);
   // oxlint-disable-next-line no-await-in-loop -- one simulation at a time
   const computed = await compute();
   for (const one of computed) writePosters(name, one);

@@ -1,5 +1,4 @@
 /** Simulates a cluster's boot or a run on it, and encodes the result. */
-import { memoizeRecent } from '../../../src/base/collections/memo.ts';
 import { createWorld } from '../../../src/engine/world/world.ts';
 import { advance, isShort, startRecorded, TRACE_LIMITS } from '../../../src/host/worker/branch-window.ts';
 import { Branches } from '../../../src/host/worker/branches.ts';
@@ -15,12 +14,19 @@ import { unchangedPartOf } from './unchanged-nodes.ts';
 
 const { seed } = DEFAULT_WORLD;
 
-/** Boots a cluster once in this process. */
-export const worldFileFor = memoizeRecent(Number.MAX_SAFE_INTEGER, (preset: string): Uint8Array => {
+/** By preset, the file on which this process encodes its runs. */
+export const worldFiles = new Map<string, Uint8Array>();
+
+/** Boots a cluster unless `worldFiles` has it. */
+export function worldFileFor(preset: string): Uint8Array {
+  const known = worldFiles.get(preset);
+  if (known !== undefined) return known;
   const main = startRecorded(createWorld(preset, seed), TRACE_LIMITS);
   advance(main, BOOT_UNTIL_US);
-  return encodeRun(main, { preset, seed, steps: [] });
-});
+  const file = encodeRun(main, { preset, seed, steps: [] });
+  worldFiles.set(preset, file);
+  return file;
+}
 
 function restoreBoot(preset: string): readonly [Branches, RunFile] {
   const [world, file] = [createWorld(preset, seed), decodeRun(worldFileFor(preset))];
