@@ -49,7 +49,7 @@ function boot(engine: EnginePort): void {
   document.documentElement.dataset['theme'] = preferences.theme;
   document.documentElement.lang = preferences.locale;
   void loadCatalog(preferences.locale).catch(() => undefined);
-  void showPoster(preferences.locale, false);
+  void showPoster({ ...preferences, isEmbedded: false });
   if (firstSight === 'prompt')
     void Promise.allSettled([preloadView(paneOf('terminal').View)]).then(() => releaseAfterPaint('prompt'));
   const session: Session = makeSession(engine, {
@@ -100,10 +100,11 @@ function boot(engine: EnginePort): void {
 
 /** The poster comes first, because an embed's own code is not part of the first load. */
 async function bootEmbedded(engine: EnginePort): Promise<void> {
-  const { theme, locale } = readPreferences();
+  const { theme, locale: ownLocale, reducedMotion } = readPreferences();
   const lang = new URLSearchParams(location.hash.slice(1)).get('lang');
+  const locale = lang === 'en' || lang === 'zh-CN' ? lang : ownLocale;
   document.documentElement.dataset['theme'] = theme;
-  await showPoster(lang === 'en' || lang === 'zh-CN' ? lang : locale, true);
+  await showPoster({ locale, reducedMotion, isEmbedded: true });
   await firstPaint;
   if (addressedEntrance) void prefetchRun({ port: engine, prepared: preparedBuild }, addressedEntrance.name);
   await (await import('./embed/embed.tsx')).bootEmbedded(engine);

@@ -74,16 +74,24 @@ async function open(preset: string): Promise<Session> {
 
 const loaderOf = (session: Session): Loader => new Loader(session, undefined, new AbortController().signal);
 
-async function runIn(session: Session, entrance: string, step: number): Promise<ComputedRun> {
+async function finish(session: Session): Promise<void> {
   finished.add(session);
   session.playhead.pause();
   await whenEngineIdle(session);
+}
+
+function runSoFar(session: Session, entrance: string, step: number): ComputedRun {
   const { branches, branch, world: preset } = session.state;
   const { journal = [] } = branches.find(({ id }) => id === branch) ?? {};
   const steps = journal.map((entry): ActionStep => ({ kind: 'act', ...entry, playedToUs: entry.atUs }));
   const atUs = Math.floor(session.playhead.us);
   const run = { name: runNameOf(entrance, step), preset, seed: DEFAULT_WORLD.seed, step, steps, atUs };
   return { run, untilUs: atUs + AHEAD_IN_US };
+}
+
+async function runIn(session: Session, entrance: string, step: number): Promise<ComputedRun> {
+  await finish(session);
+  return runSoFar(session, entrance, step);
 }
 
 /** The first step, and those at which the built-in lecture enters the lesson. */
@@ -97,8 +105,11 @@ function entryStepsOf({ id, steps }: Lesson): readonly number[] {
 async function lessonRun(lesson: Lesson, step: number): Promise<ComputedRun> {
   const session = await open(lesson.world);
   await fastForwardLesson(session, lesson, step);
-  const poster = step === 1 ? (t: Translate) => lessonPoster(session, lesson, t) : undefined;
-  return { ...(await runIn(session, lesson.id, step)), poster };
+  if (step > 1) return runIn(session, lesson.id, step);
+  const run = runSoFar(session, lesson.id, step);
+  await fastForwardLesson(session, lesson, 2);
+  await finish(session);
+  return { ...run, poster: (t) => lessonPoster(session, lesson, t) };
 }
 
 function lessonEntrance(folder: string): Entrance {

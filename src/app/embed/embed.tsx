@@ -16,7 +16,7 @@ import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
 import { whenReady } from '../../ui/session/when-ready.ts';
 import { loadPodScene } from '../load-pod-scene.ts';
 import { makeSession } from '../make-session.ts';
-import { removePoster } from '../prepared/show-poster.ts';
+import { handOverPoster } from '../prepared/show-poster.ts';
 import css from './embed.module.css';
 
 /** True until the session is at the place that the address names. The way there is not shown. */
@@ -53,7 +53,7 @@ export async function bootEmbedded(engine: EnginePort): Promise<void> {
   await ready;
   await openEmbedContent(session, shown).finally(() => {
     isLoadingStore.setState(false, true);
-    removePoster(() => session.playhead.step(1, 'storyStep'));
+    void handOverPoster(session, () => session.playhead.step(1, 'storyStep'));
   });
   connectToParent(session);
 }

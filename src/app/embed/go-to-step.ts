@@ -6,10 +6,10 @@ const latest = new WeakMap<Session, symbol>();
 
 /** Goes to the n-th thing that is told. What has not happened yet is done and computed on the way; a story that is shorter ends at its end. */
 export async function goToStep(session: Session, number: number): Promise<void> {
-  const { playhead } = session;
+  const { playhead, placeSignal } = session;
   const mine = Symbol(String(number));
   latest.set(session, mine);
-  while (latest.get(session) === mine) {
+  while (latest.get(session) === mine && !placeSignal.aborted) {
     const storySteps = embedSteps(session);
     const goal = storySteps[number - 1] ?? storySteps.at(-1);
     playhead.pause();

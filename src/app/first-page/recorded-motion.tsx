@@ -1,10 +1,11 @@
 /** The first motion, from recorded poses, for a click that comes before the engine has computed the story. */
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { FrameView } from '../../ui/canvas/frame-view.tsx';
 import { type Locale, useText } from '../../ui/kit/i18n.ts';
 import type { Canvas } from '../../ui/pictures/canvas-size.ts';
 import { replayFrameOf } from '../../ui/pictures/replay/layout.ts';
 import { motionFrames } from '../../ui/pictures/replay/motion-frames.ts';
+import { useWallProgress } from '../prepared/use-wall-progress.ts';
 import recorded from './first-motion.json';
 import { type RecordedMotion, type RecordedPose, withGuess } from './first-pose.ts';
 
@@ -19,17 +20,7 @@ export interface RecordedMotionProps {
 
 export function RecordedMotionView({ first, guess, canvas, onEnd }: RecordedMotionProps) {
   const motion = RECORDED[useText().locale];
-  const [progress, setProgress] = useState(0);
-  useEffect(() => {
-    const startMs = performance.now();
-    let request = requestAnimationFrame(function tick(nowMs) {
-      const share = Math.max(0, nowMs - startMs) / (motion.seconds * 1000);
-      setProgress(Math.min(1, share));
-      if (share < 1) request = requestAnimationFrame(tick);
-      else onEnd();
-    });
-    return () => cancelAnimationFrame(request);
-  }, [motion.seconds, onEnd]);
+  const progress = useWallProgress(motion.seconds, onEnd);
   const frameAt = useMemo(() => {
     const { pose, opening } = motion;
     return motionFrames(

@@ -1,5 +1,5 @@
 /** Covers a link's lesson or map with its poster, until the page draws that picture itself. */
-import { type Locale, loadCatalog } from '../../ui/kit/catalog.ts';
+import { loadCatalog } from '../../ui/kit/catalog.ts';
 import { pageCommands } from '../../ui/panels/commands/commands.ts';
 import type { Place } from '../../ui/session/place.ts';
 import { ENTRANCES } from '../../ui/session/prepared.ts';
@@ -7,43 +7,35 @@ import type { Session } from '../../ui/session/session.ts';
 import { releaseAfterPaint } from '../first-paint.ts';
 import { addressedEntrance, expectsPoster } from './entrance-address.ts';
 import { posterFileOf } from './file-names.ts';
+import type { MountedPoster } from './mounted-poster.tsx';
 import type { Poster } from './poster-file.ts';
+import type { PosterSettings } from './poster.tsx';
 import { fetchPrepared } from './prepared-build.ts';
 
 let isWanted = expectsPoster;
-let isNextPressed = false;
-let unmount: (() => void) | undefined;
+let mounted: MountedPoster | undefined;
 
-export const isPosterShown = (): boolean => unmount !== undefined;
+export const isPosterShown = (): boolean => mounted?.isShown === true;
 
-export async function showPoster(locale: Locale, isEmbedded: boolean): Promise<void> {
+export async function showPoster(settings: PosterSettings): Promise<void> {
   if (!isWanted || addressedEntrance === undefined) return;
   try {
-    const [poster, { mountPoster }] = await Promise.all([
-      fetchPrepared<Poster>(posterFileOf(addressedEntrance.name, locale)),
-      import('./poster.tsx'),
-      loadCatalog(locale),
+    const [poster, code] = await Promise.all([
+      fetchPrepared<Poster>(posterFileOf(addressedEntrance.name, settings.locale)),
+      import('./mounted-poster.tsx'),
+      loadCatalog(settings.locale),
     ]);
-    const onNext = () => void (isNextPressed = true);
-    if (isWanted && poster !== undefined) unmount = mountPoster({ poster, locale, isEmbedded, onNext });
+    if (isWanted && poster !== undefined) mounted = new code.MountedPoster(poster, settings);
   } catch {
     // The place reports a network that has failed.
   }
   releaseAfterPaint('poster');
 }
 
-/** Calls `next` if the user has pressed Next meanwhile. */
-export function removePoster(next?: () => void): void {
+/** Call it once the session shows the entrance. `next` takes a step. */
+export async function handOverPoster(session: Session, next: () => void): Promise<void> {
   isWanted = false;
-  const remove = () => {
-    unmount?.();
-    unmount = undefined;
-    if (isNextPressed) next?.();
-    isNextPressed = false;
-  };
-  // The canvas is measured in one frame, and drawn in the next.
-  if (next === undefined || document.hidden) remove();
-  else requestAnimationFrame(() => requestAnimationFrame(remove));
+  await mounted?.handOver(session, next);
 }
 
 function isAddressed(place: Place): boolean {
@@ -55,8 +47,10 @@ function isAddressed(place: Place): boolean {
 export function keepPosterWhileLoading(session: Session): void {
   const stepForward = () => pageCommands.find(({ id }) => id === 'step-forward')?.run(session);
   const stop = session.store.subscribe(({ place, placeStatus }) => {
-    if (placeStatus.kind === 'loading' && isAddressed(place)) return;
-    stop();
-    removePoster(placeStatus.kind === 'ready' && isAddressed(place) ? stepForward : undefined);
+    if (!isAddressed(place) || placeStatus.kind === 'failed') {
+      stop();
+      isWanted = false;
+      mounted?.remove();
+    } else if (isWanted && placeStatus.kind === 'ready') void handOverPoster(session, stepForward).then(stop);
   });
 }
