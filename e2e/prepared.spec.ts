@@ -15,7 +15,7 @@ async function holdEngine(page: Page): Promise<() => void> {
   return release;
 }
 
-test('a lesson shows its picture before the engine, keeps an early click, and is restored', async ({
+test('a lesson plays its first motion before the engine, keeps a second click, and is restored', async ({
   page,
 }) => {
   const warnings: string[] = [];
@@ -27,8 +27,12 @@ test('a lesson shows its picture before the engine, keeps an early click, and is
   await expect(posterOf(page).locator('svg').first()).toContainText('shop-v2');
   await expectAccessible(page, 'the poster');
   await posterOf(page).getByRole('button', { name: 'Next' }).click();
+  await expect(posterOf(page).locator('[data-motion="recorded"]')).toContainText('shop-v2');
+  await expect(posterOf(page)).toContainText("The Ingress controller reads each request's host and path");
+  await page.keyboard.press('PageDown');
+  await expect(posterOf(page).getByRole('button', { name: 'One moment' })).toBeVisible();
   release();
-  await expect(page).toHaveURL(/#canary:2$/);
+  await expect(page).toHaveURL(/#canary:3$/);
   await expect(posterOf(page)).toHaveCount(0);
   expect([(await run).status(), warnings, page.workers().length]).toEqual([200, [], 1]);
 });
@@ -51,4 +55,17 @@ test('without its files, a lesson is simulated', async ({ page }) => {
   await page.goto('/#it-comes-back:1');
   await expect(page.locator('[data-lesson-id="it-comes-back"][data-step]')).toBeAttached();
   await expect(page.locator('#map svg text').first()).toBeVisible();
+});
+
+test('a lab shows its task and takes a command before the engine', async ({ page }) => {
+  const release = await holdEngine(page);
+  await page.goto('/?lab=service-unreachable&seed=1', { waitUntil: 'commit' });
+  const terminal = page.locator('[data-lab-workspace] [data-session="t1"]');
+  await expect(terminal).toContainText('The cluster is loading');
+  await expect(page.locator('#lab-title')).toBeVisible();
+  await expect(terminal.locator('.xterm-helper-textarea')).toBeFocused();
+  await page.keyboard.type('kubectl get nodes\n');
+  release();
+  await expect(terminal).toContainText(/node-1\s+Ready/);
+  await expect(page.locator('[data-check][data-state="passing"]').first()).toContainText('since the start');
 });

@@ -31,9 +31,11 @@ export interface Waits {
 
 const PICTURE = '#map svg text';
 const POSTER = '[data-poster] svg text';
+const RECORDED_MOTION = '[data-motion="recorded"] text';
 const MAP = '[data-architecture] [data-subject~="etcd"]';
 const EMBED = '/?embed=1#lesson=canary&step=1';
 const TERMINAL = '.xterm-helper-textarea';
+const LAB_TERMINAL = `[data-lab-workspace] ${TERMINAL}`;
 const TIMEOUT_IN_MS = 90_000;
 /** A user looks at the page before going on, so it may prepare what comes next. */
 const READING_IN_MS = 5000;
@@ -64,7 +66,7 @@ export const ENTRANCES: readonly Entrance[] = [
       {
         click: 'Run your first Pod',
         shown: ['section[data-motion] svg text'],
-        early: '[data-motion="recorded"] text',
+        early: RECORDED_MOTION,
       },
     ],
   },
@@ -72,13 +74,13 @@ export const ENTRANCES: readonly Entrance[] = [
     name: 'lesson-motion',
     isNotCompared: true,
     path: '/#canary:1',
-    stages: [{ click: 'Next', shown: [], text: 'Step 2 of' }],
+    stages: [{ click: 'Next', shown: [], text: 'Step 2 of', early: RECORDED_MOTION }],
   },
   { name: 'prompt', path: '/?mode=playground', stages: [{ shown: [TERMINAL, PICTURE], early: TERMINAL }] },
   {
     name: 'lab',
     path: '/?lab=service-unreachable&seed=1',
-    stages: [{ shown: [`[data-lab-workspace] ${TERMINAL}`, '[data-check]:not([data-state="checking"])'] }],
+    stages: [{ shown: [LAB_TERMINAL, '[data-check][data-state="pending"]'], early: LAB_TERMINAL }],
   },
   {
     name: 'first-page-to-playground',

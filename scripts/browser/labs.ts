@@ -13,7 +13,9 @@ declare global {
 /** Resolves when the terminal or the starter code is ready and the live checks have their first results. */
 export async function waitForLab(page: Page): Promise<void> {
   await page
-    .locator('[data-lab-workspace] :is(.xterm-helper-textarea, .cm-content[data-language="javascript"])')
+    .locator(
+      '[data-lab-workspace][aria-busy="false"] :is(.xterm-helper-textarea, .cm-content[data-language="javascript"])',
+    )
     .waitFor({ state: 'attached', timeout: 120_000 });
   await page.waitForFunction(() => document.querySelector('[data-check][data-state="checking"]') === null);
 }

@@ -18,7 +18,8 @@ export const descriptionsUrl: string | null = new URL('../kube/kinds/description
 const loadLaterTexts = (): Promise<unknown> =>
   Promise.resolve(firstPaint).then(() => import('./later-texts.ts'));
 // The glossary needs them in places without an engine too.
-loadLaterTexts().catch(() => undefined);
+const laterTexts = loadLaterTexts();
+laterTexts.catch(() => undefined);
 
 /** Started as soon as this file runs, which is before the rest of the page is there (scripts/build/initial-chunks.ts). */
 let first: Promise<Worker> | undefined = spawn();
@@ -29,7 +30,7 @@ first.then((worker) => worker.addEventListener('error', forget), forget);
 /** A worker with the engine in it. In the page that opens from a folder `offline/engine-worker.ts` takes the place of this file. */
 export async function makeWorker(): Promise<Worker> {
   // No caption is shown before an engine has responded. Waiting later would miss the worker's error event.
-  await loadLaterTexts();
+  await laterTexts.catch(loadLaterTexts);
   const made = first ?? spawn();
   forget();
   const worker = await made;

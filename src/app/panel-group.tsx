@@ -19,7 +19,7 @@ interface PanelGroupProps {
   readonly isSplittable: boolean;
   /** Further entries of the panels' menu. */
   readonly entries?: readonly MenuEntry[];
-  /** Shown instead of the tabs' content. */
+  /** Shown instead of the content of every tab but the terminal. */
   readonly placeholder?: ReactNode;
   /** Buttons at the end of the tab row. */
   readonly children?: ReactNode;
@@ -92,7 +92,7 @@ function TabbedPane({ id, tabs, shown, isOpen, placeholder, afterTabs, children 
       </div>
       {isOpen && (
         <div className={css.content} id={id} role="tabpanel" aria-labelledby={`${id}-${shown}`} tabIndex={-1}>
-          {placeholder ?? <Pane tab={shown} />}
+          {(shown === 'terminal' ? undefined : placeholder) ?? <Pane tab={shown} />}
         </div>
       )}
     </div>

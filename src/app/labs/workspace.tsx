@@ -40,6 +40,9 @@ const needsMap = (state: SessionState): boolean =>
 /** From this window width on, the Objects view fits beside the task and the terminal. */
 const OBJECTS_BESIDE_FROM_IN_PX = 1680;
 
+const preloadAfterPaint = (): void =>
+  void requestAnimationFrame(() => setTimeout(() => void preloadClusterPicture()));
+
 export function Workspace() {
   const t = useText();
   const session = useSession();
@@ -66,16 +69,14 @@ export function Workspace() {
   const isBeside = hasMap && fitsBeside && !isNarrow && !hasEnded;
   useShortcuts(true);
   usePodHighlight();
-  // These load while the worker runs the lab's setup.
+  // The scene loads while the worker runs the setup. The terminal goes first, because it takes commands at once.
   useEffect(() => {
-    void preloadView(paneOf('terminal').View);
-    if (permitsMap) void preloadClusterPicture();
+    if (permitsMap) void Promise.allSettled([preloadView(paneOf('terminal').View)]).then(preloadAfterPaint);
   }, [permitsMap]);
   useEffect(() => {
     // A lab with starter code opens on the Code tab.
-    if (!isStarting && !permits(session.state, 'debrief') && session.state.bottomTab !== 'code')
-      openTerminal(session);
-  }, [session, isStarting]);
+    if (!permits(session.state, 'debrief') && session.state.bottomTab !== 'code') openTerminal(session);
+  }, [session]);
   return (
     // A role, because another tag would remount the terminal and the debrief whenever the map opens.
     <div
@@ -130,6 +131,7 @@ function MapArea({ isStarting, isBeside }: { readonly isStarting: boolean; reado
   const hasCaption = useSessionState((state) => state.pace !== 'live');
   return (
     <div className={css.map} data-restoring={isRestoring}>
+      {isStarting && <p className={css.preparing}>{t('lab.preparing')}</p>}
       {!isStarting && (
         <BesideTerminal value={isBeside}>
           <div className={css.canvas}>

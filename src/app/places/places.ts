@@ -19,6 +19,7 @@ import { preloadView } from '../../ui/kit/lazy-view.ts';
 import { ArchitectureView } from '../canvas-views.ts';
 import { firstPaint } from '../first-paint.ts';
 import { activateFirstPage } from '../first-page/follow-first-page.ts';
+import { paneOf } from '../panes.tsx';
 import { followOwnCluster, preparePlayground, showLatestCluster } from './playground-place.ts';
 import { prepareStart } from './start-place.ts';
 
@@ -126,7 +127,13 @@ export function setUpPlaces(session: Session, depthOf: (place: Place) => Depth):
       activate: (place) => activateArchitecture(session, place),
     },
     labs,
-    lab: labs,
+    lab: {
+      ...labs,
+      download: async (place) => {
+        void preloadView(paneOf('terminal').View);
+        await labs.download?.(place);
+      },
+    },
     run: lazyPlace(async () => (await import('../run-link/run-place.tsx')).runPlace(session)),
     snapshot: lazyPlace(async () => ({
       View: (await import('./snapshot-place.tsx')).SnapshotView,

@@ -4,7 +4,7 @@ import type { JournalEntry } from '../../../protocol/action.ts';
 import type { CheckResult } from '../../../protocol/lab.ts';
 import type { Session } from '../../session/session.ts';
 import { checkLab } from '../state/check-lab.ts';
-import { type LabTask, labsStore, updateAttempt, updateTask } from '../state/store.ts';
+import { currentTask, type LabTask, labsStore, updateAttempt, updateTask } from '../state/store.ts';
 import { measureTime } from './time-spent.ts';
 
 const CHECK_EVERY_IN_MS = 1_000;
@@ -51,9 +51,11 @@ export function followTask(session: Session, lab: Lab): () => void {
   let checked = '';
   // A mock exam has neither checks nor hints until it ends.
   const isMockExam = labsStore.getState().run?.mockExam !== undefined;
+  const isFresh = currentTask()?.attempt.actions.length === 0;
   const check = async () => {
     const startedAtInMs = performance.now();
-    const atUs = Math.min(nowUsOf(session), session.trace.frontierUs);
+    // A command that was typed while the cluster loaded has run by now, and must not get credit for the setup.
+    const atUs = isFresh && checked === '' ? startUs : Math.min(nowUsOf(session), session.trace.frontierUs);
     const moment = `${session.state.branch} ${session.trace.cuts} ${atUs}`;
     const isIdle = !session.playhead.isActing && !labsStore.getState().isSubmitting;
     if (isUp(session) && isIdle && moment !== checked) {

@@ -1,6 +1,7 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal as XTerm } from '@xterm/xterm';
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { jsonEqual } from '../../../kube/json/value.ts';
 import { observeResize } from '../../kit/resize.ts';
 import { colourAt } from '../../kit/theme-colours.ts';
 import { displayWidth } from '../../widgets/terminal-input/line-editor.ts';
@@ -52,10 +53,10 @@ export class TerminalScreen {
   private cell = { width: 0, height: 0 };
   private readonly stopResize: () => void;
 
-  constructor(host: HTMLElement, label: string) {
+  constructor(host: HTMLElement, label: string, fontSize: number) {
     this.xterm = new XTerm({
       fontFamily: getComputedStyle(document.documentElement).getPropertyValue('--font-mono').trim(),
-      fontSize: 12,
+      fontSize,
       lineHeight: 1.35,
       cursorBlink: false,
       cursorStyle: 'block',
@@ -82,7 +83,9 @@ export class TerminalScreen {
 
   /** Applies the page's theme and text size. */
   recolour(fontSize: number): void {
-    this.xterm.options.theme = themeOf();
+    const theme = themeOf();
+    // Even the same theme would make xterm lay out every row again.
+    if (!jsonEqual(theme, this.xterm.options.theme)) this.xterm.options.theme = theme;
     if (this.xterm.options.fontSize === fontSize) return;
     this.xterm.options.fontSize = fontSize;
     this.refit();

@@ -146,13 +146,13 @@ function useScreen(onData: (data: string) => void, label: string, isEmpty: () =>
   const fontSize = useSessionState((state) =>
     state.textSize === 'large' ? 16 : permits(state, 'largeTerminal') ? 13 : 12,
   );
-  const latest = useRef({ onData, isEmpty, label });
+  const latest = useRef({ onData, isEmpty, label, fontSize });
   useEffect(() => {
-    latest.current = { onData, isEmpty, label };
+    latest.current = { onData, isEmpty, label, fontSize };
   });
   useEffect(() => {
     if (host.current === null) return;
-    const made = new TerminalScreen(host.current, latest.current.label);
+    const made = new TerminalScreen(host.current, latest.current.label, latest.current.fontSize);
     made.xterm.onData((data) => latest.current.onData(data));
     made.xterm.attachCustomKeyEventHandler((event) => isForTerminal(event, made, latest.current.isEmpty()));
     setScreen(made);
