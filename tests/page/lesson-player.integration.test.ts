@@ -7,6 +7,7 @@ import { openPage, PLAYGROUND } from './driver/test-browser.ts';
 import { builtInLesson, openLessonFromPalette, runningLesson, stepLessonTo } from './support/lessons.ts';
 import { choose, expectPlace } from './support/places.ts';
 import { terminalOf, typeLine } from './support/terminal.ts';
+import { runAndAdvance } from './support/time.ts';
 
 const WITHOUT_MOTION = { media: ['prefers-reduced-motion: reduce'] };
 
@@ -125,4 +126,17 @@ test('a lesson with a misspelt option plays, and its warning leads to the editor
 test('the step number on screen opens that step', async () => {
   const page = await openPage('/#how-the-scheduler-chooses:5');
   await expect(page.getByText(/^Step 5 of/)).toBeVisible();
+});
+
+test("Make a lesson waits for the user's cluster, when a lesson's cluster was the last one open", async () => {
+  const page = await openPage('/?mode=playground');
+  await runAndAdvance(page, 'kubectl run mine --image=nginx:1.27', 5_000_000);
+  await openLessonFromPalette(page, builtInLesson('api-server-dies'));
+  await page.getByRole('button', { name: 'Exit lesson' }).click();
+  page.profile.engineGate.hold();
+  await page.getByRole('button', { name: 'Make a lesson' }).click();
+  await expect(page.getByRole('dialog', { name: 'Make a lesson' })).toContainText('Loading');
+  page.profile.engineGate.release();
+  await page.getByRole('button', { name: 'Create from this session' }).click();
+  await expect(page.getByRole('dialog', { name: 'Make a lesson' })).toContainText('kubectl run mine');
 });

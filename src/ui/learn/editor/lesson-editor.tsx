@@ -16,7 +16,8 @@ import { SegmentedControl } from '../../kit/tabs.tsx';
 import { lessonWarnings } from '../../lesson-state/lesson-warnings.ts';
 import { useTopology } from '../../canvas/input/use-topology.ts';
 import type { RelatedForm } from '../../forms/related-forms.ts';
-import { useSession } from '../../session/hooks.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
+import { isClusterPending } from '../../session/state.ts';
 import { offeredForms } from './offered-forms.ts';
 import { recordedRunOf } from './recorded-run.ts';
 import { draftOfRun } from './draft-of-run.ts';
@@ -39,6 +40,8 @@ export function LessonEditor() {
   const session = useSession();
   const [bad, setBad] = useState(() => lessonLoadFailureOf(session));
   const draft = useStore(draftStore, (state) => state.draft);
+  // The editor reads the run once, when it opens.
+  const isPending = useSessionState(isClusterPending);
   useEffect(() => () => void clearLessonLoadFailure(session), [session]);
   const edit = (name: string, content: string) => {
     const read = readDraft(name, content);
@@ -52,10 +55,12 @@ export function LessonEditor() {
       title={t(bad === null ? 'lessons.make' : bad.warnings ? 'maker.warnings' : 'maker.unread')}
       onOpenChange={(open) => !open && session.set({ overlay: null })}
     >
-      {bad === null ? (
-        <Editor draft={draft} onChange={saveDraft} onFile={edit} />
-      ) : (
+      {bad !== null ? (
         <LessonLoadErrorView bad={bad} onMend={() => edit(bad.name, bad.content)} onFile={edit} />
+      ) : isPending ? (
+        <p aria-busy>{t('shell.loading')}</p>
+      ) : (
+        <Editor draft={draft} onChange={saveDraft} onFile={edit} />
       )}
     </Sheet>
   );
