@@ -38,7 +38,11 @@ test('a replay is exported as its step, its Outcome, an animation and a sequence
   await page.getByRole('button', { name: CREATE }).click();
   await page.eventually(() => page.session.state.replay !== null && page.session.state.playing).toBe(true);
   await goToInstant(page, page.session.storySteps[4]?.standUs ?? 0);
-  await openExport(page);
+  await page.getByRole('banner').getByRole('button', { name: 'Share this moment' }).click();
+  await dialogOf(page)
+    .getByRole('button', { name: /^Export/ })
+    .click();
+  await whenDrawn(page);
   await expect(dialogOf(page)).toContainText('Exported pictures are free to reuse.');
   expect(await savedSvg(page)).toContain('<title>kube-scheduler binds 3 Pods to nodes.</title>');
   // A link that types the command at another time would give the Pods other names.

@@ -7,6 +7,7 @@ import {
   Redo2,
   Search,
   Settings,
+  Share2,
   Terminal,
   Undo2,
 } from 'lucide-react';
@@ -53,6 +54,7 @@ export function TopBar() {
       <ModeSwitch />
       <div className={css.right}>
         {!isPhone && hasCluster && <UndoControls />}
+        {!isPhone && hasCluster && <ShareButton />}
         <button
           type="button"
           className={css.search}
@@ -111,6 +113,17 @@ export function SettingsButton() {
       label={t('shell.settings')}
       onClick={() => session.set({ overlay: 'settings' })}
     />
+  );
+}
+
+/** It leads to the exports too. A lesson has this button in its player. */
+function ShareButton() {
+  const t = useText();
+  const session = useSession();
+  if (useSessionState(({ place }) => place.kind !== 'playground' && place.kind !== 'architecture'))
+    return null;
+  return (
+    <IconButton icon={Share2} label={t('story.share')} onClick={() => session.set({ overlay: 'share' })} />
   );
 }
 
