@@ -64,7 +64,7 @@ export function PromptInput({ input }: { readonly input: TerminalInput }) {
     <input
       className={css.input}
       aria-label={t('terminal.open')}
-      placeholder={t('terminal.open')}
+      placeholder={t('terminal.clickToType')}
       value={text}
       autoCapitalize="none"
       autoComplete="off"
