@@ -1,6 +1,6 @@
 /**
  * The page's own engine starts when a place first needs it. The first page and a lab have their own, which go
- * first, and a prepared entrance never needs the default cluster.
+ * first. A `#run=` link and a prepared entrance never need the default cluster.
  */
 import { isInLabs } from '../ui/session/place.ts';
 import type { Session } from '../ui/session/session.ts';
@@ -15,7 +15,7 @@ export const mainEngineTurn = new Promise<void>((resolve) => {
 
 function needsEngine(state: SessionState): boolean {
   const { place, placeStatus } = state;
-  if (isInLabs(state) || place.kind === 'first-page') return false;
+  if (isInLabs(state) || place.kind === 'first-page' || place.kind === 'run') return false;
   return placeStatus.kind !== 'loading' || placeStatus.stage !== 'download';
 }
 
@@ -26,7 +26,7 @@ export function startEngineInTurn(session: Session): void {
   const look = () => {
     const { state } = session;
     if (needsEngine(state)) return startMainEngine();
-    if (isWaiting || state.placeStatus.kind === 'loading') return;
+    if (isWaiting || state.placeStatus.kind === 'loading' || state.place.kind === 'run') return;
     isWaiting = true;
     (isInLabs(state) ? whenLabSettles() : whenFirstPageSettles()).then(startMainEngine, startMainEngine);
   };
