@@ -187,16 +187,19 @@ function optionList(options: readonly string[]): string {
   return groups.flatMap((group) => codeList(group) || []).join('; ');
 }
 
+const sentences = (...parts: readonly string[]): string =>
+  parts.flatMap((part) => (part === '' ? [] : part.replace(/\.?$/, '.'))).join(' ');
+
 const formTable = (): string =>
   table(
-    ['Form', 'Keys', 'Drawn as', 'Also draws', 'Options', 'Conclusion'],
+    ['Form', 'Drawn as', 'Options'],
     FORMS.map(({ name, appliesTo, summary, alsoDraws = '', options, conclusions = [] }) => [
       code(name),
-      codeList(appliesTo),
-      summary,
-      alsoDraws,
-      optionList(options),
-      optionList(conclusions),
+      sentences(summary, `Keys: ${codeList(appliesTo)}`, alsoDraws && `Also draws: ${alsoDraws}`),
+      sentences(
+        optionList(options),
+        conclusions.length > 0 ? `For a prediction: ${optionList(conclusions)}` : '',
+      ),
     ]),
   );
 

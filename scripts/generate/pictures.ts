@@ -48,6 +48,8 @@ interface Shot {
   readonly scenario?: readonly [name: string, untilInSeconds: number];
   /** A state of `npm run screens`. */
   readonly state?: string;
+  /** How long a live cluster keeps running before the screenshot. */
+  readonly runsOnInUs?: number;
   /** A lesson at one of its steps, as people type it: `first-pod@4`. */
   readonly lesson?: string;
   /** The page has an address that others could open: on `localhost` it offers no QR code. */
@@ -88,6 +90,11 @@ const LAPTOP = { width: 1366, height: 768 } as const;
 const DESKTOP = { width: 1680, height: 1050 } as const;
 const PROJECTOR = { width: 1280, height: 720 } as const;
 
+const CHINESE = { theme: 'light', locale: 'zh-CN' } as const;
+const PRESENTED = { lesson: 'service-types:9', press: 'p', size: { width: 1920, height: 1080 } } as const;
+/** The Pods that do fit need time to start. */
+const FULL_CLUSTER = { state: 'hands-on-full', runsOnInUs: 8_000_000, size: LAPTOP } as const;
+
 /** What a newcomer sees, in both themes. */
 const STORY: readonly Shot[] = THEMES.flatMap((theme) => [
   { name: `first-visit-${theme}`, state: 'first-page', view: { depth: 1, theme }, size: LAPTOP },
@@ -105,13 +112,7 @@ const CLASS: readonly Shot[] = [
       size: LAPTOP,
     },
     { name: `lesson-${theme}`, lesson: 'node-unplugged@6', view: { depth: 1, theme }, size: LAPTOP },
-    {
-      name: `presenter-${theme}`,
-      lesson: 'service-types:9',
-      view: { depth: 1, theme },
-      press: 'p',
-      size: { width: 1920, height: 1080 },
-    },
+    { name: `presenter-${theme}`, ...PRESENTED, view: { depth: 1, theme } },
     {
       name: `storyboard-${theme}`,
       moment: 'captions.story.end-pod',
@@ -131,7 +132,6 @@ const CLASS: readonly Shot[] = [
 ];
 
 const SHOTS: readonly Shot[] = [
-  { name: 'playground-dark', state: 'playground-traffic', panelsInPx: 480 },
   {
     name: 'playground-light',
     state: 'objects-diagnosis',
@@ -139,17 +139,15 @@ const SHOTS: readonly Shot[] = [
     size: DESKTOP,
     panelsInPx: 480,
   },
-  {
-    name: 'playground-zh',
-    state: 'playground-traffic',
-    view: { theme: 'light', locale: 'zh-CN' },
-    panelsInPx: 480,
-  },
-  ...['hands-on-drain', 'hands-on-full', 'hands-on-pending'].map(
+  ...['hands-on-drain', 'hands-on-pending'].map(
     (name): Shot => ({ name, state: name, view: { theme: 'light' }, size: LAPTOP }),
   ),
+  { name: 'hands-on-full', ...FULL_CLUSTER, view: { theme: 'light' } },
+  { name: 'hands-on-full-zh', ...FULL_CLUSTER, view: CHINESE },
+  { name: 'lessons-index-zh', state: 'lessons-index', view: CHINESE, size: LAPTOP },
+  { name: 'presenter-zh', ...PRESENTED, view: { ...CHINESE, depth: 1 } },
   { name: 'snapshot', state: 'snapshot-pending', view: { theme: 'light' }, size: LAPTOP },
-  { name: 'snapshot-zh', state: 'snapshot-pending', view: { theme: 'light', locale: 'zh-CN' }, size: LAPTOP },
+  { name: 'snapshot-zh', state: 'snapshot-pending', view: CHINESE, size: LAPTOP },
   ...STORY,
   ...CLASS,
   ...THEMES.map((theme) => ({
@@ -194,7 +192,7 @@ const SHOTS: readonly Shot[] = [
   { name: 'xray-etcd', moment: WRITING, view: { xray: 'etcd-1' } },
   {
     name: 'wire-trace',
-    moment: REPORTED,
+    moment: { where: REPORTED.where, at: 0.5 },
     view: { depth: 3, bottomTab: 'trace' },
     size: DESKTOP,
   },
@@ -224,6 +222,11 @@ async function live(page: Page, shot: Shot): Promise<void> {
   else await computeFirstPodLifecycle(page);
 }
 
+async function runOn(page: Page, forInUs: number): Promise<void> {
+  const startUs = await page.evaluate(() => window.__orrery.playhead.us);
+  await page.waitForFunction((us) => window.__orrery.playhead.us >= us, startUs + forInUs);
+}
+
 async function press(page: Page, what: string | RegExp, overlay: SessionState['overlay']): Promise<void> {
   if (overlay === 'take-home') await page.getByRole('button', { name: /^Video, transcript/ }).click();
   if (typeof what === 'string') await page.keyboard.press(what);
@@ -243,9 +246,10 @@ async function shrinkPanels(page: Page, sizeInPx: number): Promise<void> {
 }
 
 async function take(stage: PageHarness, shot: Shot, path: string): Promise<void> {
-  const page = await stage.open(shot.size === undefined ? {} : { viewport: shot.size });
-  if (shot.isPublished) await publish(page);
+  const options = shot.size === undefined ? {} : { viewport: shot.size };
+  const page = await (shot.isPublished ? stage.open(options, publish, PUBLISHED_AT) : stage.open(options));
   await live(page, shot);
+  if (shot.runsOnInUs !== undefined) await runOn(page, shot.runsOnInUs);
   const { overlay = null, ...view } = shot.view ?? {};
   await dress(page, { theme: 'dark', locale: 'en', depth: 2, ...view });
   if (shot.panelsInPx !== undefined) await shrinkPanels(page, shot.panelsInPx);
@@ -276,14 +280,12 @@ async function take(stage: PageHarness, shot: Shot, path: string): Promise<void>
 
 const PUBLISHED_AT = 'https://orrery.example/';
 
-/** Opens the page anew under a name; its files still come from the stage, and nothing leaves this machine. */
+/** Answers requests for the public address from the local server, so nothing leaves this machine. */
 async function publish(page: Page): Promise<void> {
-  const own = new URL('/', page.url()).href;
   await page.context().route(`${PUBLISHED_AT}**`, async (route) => {
-    const url = route.request().url().replace(PUBLISHED_AT, own);
-    await route.fulfill({ response: await route.fetch({ url }) });
+    const path = route.request().url().replace(PUBLISHED_AT, '/');
+    await route.fulfill({ response: await page.request.get(path) });
   });
-  await page.goto(PUBLISHED_AT);
 }
 
 /** Longer than three Pods take to be replaced one after the other. */
