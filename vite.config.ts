@@ -12,6 +12,7 @@ import { preparedPlugin } from './scripts/build/prepared/plugin.ts';
 import { releasePlugin } from './scripts/build/release-plugin.ts';
 import { textWeightsPlugin } from './scripts/build/text-weights.ts';
 import { serviceWorker } from './scripts/build/service-worker.ts';
+import { sitePagesPlugin } from './scripts/build/site-pages-tag.ts';
 
 /** The policy as the head's first element, for hosts that cannot set headers. Not in dev: there Vite writes inline scripts. */
 const policyTag: Plugin = {
@@ -59,6 +60,7 @@ export default defineConfig({
   plugins: [
     react(),
     policyTag,
+    sitePagesPlugin,
     textsLater,
     initialChunksPlugin,
     lessonPlugin,

@@ -1,11 +1,11 @@
 /** Builds the contents of the npm package: the page in dist/ and the bundled command in bin/cli/. */
 import { join } from 'node:path';
 import { build } from 'vite';
-import { buildIfStale, buildPrepared } from '../cli/serve.ts';
+import { buildForPackage, buildIfStale } from '../cli/serve.ts';
 import { LicenseNotices } from './license-notices.ts';
 
-// An install from Git runs this on the user's machine, where preparing the lessons would add minutes.
-if (['pack', 'publish'].includes(process.env['npm_command'] ?? '')) await buildPrepared();
+// An install from Git runs this on the user's machine, where the lessons and the manual would add minutes.
+if (['pack', 'publish'].includes(process.env['npm_command'] ?? '')) await buildForPackage();
 else buildIfStale();
 await build({
   root: join(import.meta.dirname, '../..'),

@@ -121,6 +121,7 @@ const SLOW_SCRIPTS = [
   'serve',
   'lessons',
   'captions',
+  'manual',
   'offline',
   'hashes',
   'conformance',

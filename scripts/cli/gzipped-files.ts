@@ -3,7 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { gzipSync } from 'node:zlib';
 
-const COMPRESSIBLE = /\.(?:js|css|json|svg|txt)$/;
+const COMPRESSIBLE = /\.(?:html|js|css|json|svg|txt)$/;
 const ACCEPTS_GZIP = /\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))/i;
 
 const cache = new Map<string, { readonly modifiedAtMs: number; readonly bytes: Buffer }>();

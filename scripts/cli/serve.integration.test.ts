@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import { TabBridge } from '../../src/host/node/tab/tab-bridge.ts';
 import { TabEndpoint } from '../../src/host/node/tab/tab-endpoint.ts';
 import { sendRandom, sendRaw } from '../../src/host/node/testing/raw-requests.ts';
+import { buildOnRequest } from '../build/manual/on-request.ts';
 import { serve } from './serve.ts';
 
 describe.each([
@@ -20,6 +21,8 @@ describe.each([
     const root = join(folder, 'dist');
     mkdirSync(root);
     writeFileSync(join(root, 'index.html'), '<head></head>');
+    mkdirSync(join(root, 'lessons'));
+    writeFileSync(join(root, 'lessons/index.html'), 'lessons');
     writeFileSync(join(root, 'large.js'), Buffer.alloc(4_000_000));
     writeFileSync(join(folder, 'my.lesson'), 'lesson');
     writeFileSync(join(folder, 'outside.txt'), 'not served');
@@ -46,6 +49,9 @@ describe.each([
     ['/..%2foutside.txt', 404],
     ['/..%5coutside.txt', 404],
     ['/index.html/x', 404],
+    ['/lessons/', 200],
+    ['/lessons', 302],
+    ['/manual/', 404],
     ['/%', 400],
     ['/%E4%B8', 400],
     ['/index.html%00', 400],
@@ -67,6 +73,15 @@ describe.each([
     expect((await response.arrayBuffer()).byteLength).toBe(4_000_000);
   });
 
+  test('adds the slash to the address of a folder, and keeps the query', async () => {
+    const response = await fetch(`${url}lessons?from=chat`);
+    expect([response.url, await response.text()]).toEqual([`${url}lessons/?from=chat`, 'lessons']);
+  });
+
+  test('tells the app which static pages it has', async () => {
+    expect(await (await fetch(url)).text()).toContain('<meta name="site-pages" content="lessons">');
+  });
+
   test('survives random requests', async () => {
     const logged = vi.spyOn(console, 'error');
     onTestFinished(() => logged.mockRestore());
@@ -85,4 +100,40 @@ describe.each([
     expect(await sendRaw(server, { target: '/' })).toBe(200);
     expect(logged.mock.calls).toEqual([]);
   });
+});
+
+test('the manual is built on its first request, once, and again after a failure', async () => {
+  const root = mkdtempSync(join(tmpdir(), 'orrery-serve-'));
+  writeFileSync(join(root, 'index.html'), '<head><meta name="site-pages" content="manual lessons"></head>');
+  const builds: { resolve: () => void; reject: (error: Error) => void }[] = [];
+  const gate = buildOnRequest(() => new Promise((resolve, reject) => builds.push({ resolve, reject })));
+  const { server, url } = await serve(0, undefined, '', root, gate);
+  const logged = vi.spyOn(console, 'error').mockReturnValue();
+  onTestFinished(() => {
+    logged.mockRestore();
+    server.closeAllConnections();
+    server.close();
+    rmSync(root, { recursive: true, force: true });
+  });
+  const open = async () => {
+    const response = await fetch(`${url}manual`);
+    return [response.status, response.headers.get('refresh'), await response.text()];
+  };
+
+  expect(await (await fetch(url)).text()).toBe('<head><meta name="site-pages" content="manual"></head>');
+  expect(builds).toHaveLength(0);
+  const waiting = [503, '1', expect.stringContaining('Building the manual')];
+  expect(await Promise.all([open(), open()])).toEqual([waiting, waiting]);
+  expect(builds).toHaveLength(1);
+
+  builds[0]?.reject(new Error('no network'));
+  expect(await open()).toEqual([500, null, expect.stringContaining('could not be built')]);
+  expect(logged.mock.calls).toEqual([['no network']]);
+
+  expect(await open()).toEqual(waiting);
+  mkdirSync(join(root, 'manual'));
+  writeFileSync(join(root, 'manual/index.html'), 'the manual');
+  builds[1]?.resolve();
+  expect(await open()).toEqual([200, null, 'the manual']);
+  expect(builds).toHaveLength(2);
 });

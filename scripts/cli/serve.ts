@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { createReadStream, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import type { Server, ServerResponse } from 'node:http';
-import { extname, join, normalize, resolve, sep } from 'node:path';
+import { basename, extname, join, normalize, resolve, sep } from 'node:path';
 import { pipeline } from 'node:stream';
 import { PLAIN_HTTP_WARNING } from '../../src/host/node/api-server.ts';
 import { type CommandSpec, ROOT_COMMAND } from '../../src/host/node/cli-commands.ts';
@@ -19,7 +19,11 @@ import { TAB_PATH, type TabEndpoint } from '../../src/host/node/tab/tab-endpoint
 import { RELEASE } from '../../src/protocol/release.ts';
 import { repairLink } from '../../src/ui/storage/link/repair-link.ts';
 import { contentSecurityPolicy } from '../build/content-security-policy.ts';
+import { buildManualIfStale } from '../build/manual/build-manual.ts';
+import { buildOnRequest, type ManualGate } from '../build/manual/on-request.ts';
+import { newestMs } from '../build/newest-file.ts';
 import { type BuildMode, prepare, preparedFolderIn } from '../build/prepared/prepare.ts';
+import { SITE_PAGES, withSitePages } from '../build/site-pages-tag.ts';
 import { gzippedFor } from './gzipped-files.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -32,6 +36,9 @@ const TYPES: Readonly<Record<string, string>> = {
   '.json': 'application/json',
   '.lesson': 'text/plain; charset=utf-8',
   '.txt': 'text/plain; charset=utf-8',
+  '.yaml': 'text/plain; charset=utf-8',
+  '.mjs': 'text/javascript; charset=utf-8',
+  '.xml': 'application/xml',
   '.svg': 'image/svg+xml',
   '.png': 'image/png',
   '.woff2': 'font/woff2',
@@ -61,6 +68,12 @@ export async function buildPrepared(): Promise<void> {
   await prepare(DIST);
 }
 
+/** Builds what a packed copy has: the page, its prepared files and the manual. */
+export async function buildForPackage(): Promise<void> {
+  await buildPrepared();
+  await buildManualIfStale(DIST);
+}
+
 /** The page works meanwhile, and simulates what is not there yet. */
 function buildAndPrepareLater(): void {
   buildIfStale('prepared-later');
@@ -80,28 +93,24 @@ function build(mode: BuildMode): void {
   );
 }
 
-function newestMs(path: string): number {
-  if (!existsSync(path)) return 0;
-  const stat = statSync(path);
-  if (!stat.isDirectory()) return stat.mtimeMs;
-  return Math.max(0, ...readdirSync(path).map((name) => newestMs(join(path, name))));
-}
-
 /**
  * Serves the files in `root` and the .lesson files in `lessons`. If the port is in use, tries the next ten.
- * With a `door`, the page can also accept requests from kubectl.
+ * With a `door`, the page can also accept requests from kubectl. With a `manual`, it need not be built yet.
  */
 export async function serve(
   port: number,
   door?: TabEndpoint,
   lessons = '',
   root = DIST,
+  manual?: ManualGate,
 ): Promise<{ server: Server; url: string }> {
+  const served = { isOpenToKubectl: door !== undefined, buildsManual: manual !== undefined, lessons, root };
   const server = createGuardedServer(async (request, response) => {
     const target = parseTarget(request);
-    if (target === undefined) sendText(response, 400, 'malformed URL');
-    else if ((await door?.receive(request, response)) !== true)
-      sendFile(target.path, response, { isOpenToKubectl: door !== undefined, lessons, root });
+    if (target === undefined) return sendText(response, 400, 'malformed URL');
+    if ((await door?.receive(request, response)) === true) return;
+    if (/^\/manual(?:\/|$)/.test(target.path) && (await manual?.(response)) === false) return;
+    sendFile(target.path, response, served);
   });
   for (let tries = 0; ; tries += 1) {
     const taken = await listen(server, port === 0 ? 0 : port + tries);
@@ -125,13 +134,17 @@ function listen(server: Server, port: number): Promise<NodeJS.ErrnoException | u
 }
 
 /** Starts the page server and, if asked, the kubectl bridge. Returns the text to print. */
-async function servePage(port: number, flags: CommandLine<PageCommand>['values']): Promise<string> {
+async function servePage(
+  port: number,
+  flags: CommandLine<PageCommand>['values'],
+  manual?: ManualGate,
+): Promise<string> {
   const { lessons = '', 'plain-http': isPlainHttp } = flags;
   const files = lessons === '' ? [] : lessonsIn(lessons);
   if (lessons !== '' && files.length === 0)
     throw new Error(`--lessons takes a folder with files that end in .lesson; ${resolve(lessons)} has none.`);
   const terminal = flags['no-kubectl'] ? undefined : await openKubectlPort(isPlainHttp);
-  const { url } = await serve(port, terminal?.door, lessons);
+  const { url } = await serve(port, terminal?.door, lessons, DIST, manual);
   const own = files.map((name) => `\n  ${url}?lesson=${encodeURIComponent(name)}`).join('');
   const page = `Kube Orrery is at ${url}   (Ctrl+C stops it)${own}`;
   if (terminal === undefined) return `${page}\n`;
@@ -152,13 +165,18 @@ function lessonsIn(folder: string): readonly string[] {
 
 interface Served {
   readonly isOpenToKubectl: boolean;
+  readonly buildsManual: boolean;
   readonly lessons: string;
   readonly root: string;
 }
 
-function sendFile(path: string, response: ServerResponse, { isOpenToKubectl, lessons, root }: Served): void {
+function sendFile(path: string, response: ServerResponse, served: Served): void {
+  const { lessons, root } = served;
   const file = lessonAt(path, lessons) ?? fileAt(path, root);
-  if (file === undefined) return redirectOrRefuse(response);
+  if (file === undefined)
+    return fileAt(`${path}/`, root) === undefined
+      ? redirectOrRefuse(response)
+      : redirectToFolder(path, response);
   const isPage = file === join(root, 'index.html');
   const gzipped = isPage ? undefined : gzippedFor(response.req, file);
   response.writeHead(200, {
@@ -174,9 +192,15 @@ function sendFile(path: string, response: ServerResponse, { isOpenToKubectl, les
     'x-content-type-options': 'nosniff',
   });
   if (gzipped !== undefined) response.end(gzipped);
-  else if (isOpenToKubectl && isPage) response.end(withTabEndpoint(readFileSync(file, 'utf8')));
+  else if (isPage) response.end(pageFor(readFileSync(file, 'utf8'), served));
   // On a read error or a disconnect, `pipeline` closes both streams; nothing else needs to be done.
   else pipeline(createReadStream(file), response, () => {});
+}
+
+/** A page's relative links need the slash. The address is relative too, so it cannot name another host. */
+function redirectToFolder(path: string, response: ServerResponse): void {
+  const query = /\?.*/.exec(response.req.url ?? '')?.[0] ?? '';
+  response.writeHead(302, { location: `./${encodeURIComponent(basename(path))}/${query}` }).end();
 }
 
 /** A chat program may turn the `#` or `?` of a link into an escape, or add punctuation to the bare address. */
@@ -187,6 +211,13 @@ function redirectOrRefuse(response: ServerResponse): void {
   if (isPage === undefined || `/${rest}` === response.req.url) return sendText(response, 404, 'not found');
   const { search, hash } = new URL(`http://localhost/${rest}`);
   response.writeHead(302, { location: `/${search}${hash}` }).end();
+}
+
+function pageFor(html: string, { isOpenToKubectl, buildsManual, root }: Served): string {
+  const pages = SITE_PAGES.filter(
+    (name) => (name === 'manual' && buildsManual) || fileAt(`/${name}/`, root) !== undefined,
+  );
+  return withSitePages(isOpenToKubectl ? withTabEndpoint(html) : html, pages);
 }
 
 /** Tells the page where its door is. Served by anybody else, it has none and looks for none. */
@@ -213,13 +244,14 @@ export async function startPage(
   command: PageCommand,
   args: readonly string[],
   beforeServing = () => {},
+  manual?: ManualGate,
 ): Promise<void> {
   const { values } = parseCommandLine(command, args);
   if (values.version) return void process.stdout.write(`${RELEASE}\n`);
   try {
     const port = parsePort(values.port);
     beforeServing();
-    process.stdout.write(await servePage(port, values));
+    process.stdout.write(await servePage(port, values, manual));
   } catch (error) {
     exitWithUsage(command, error);
   }
@@ -234,5 +266,6 @@ if (process.argv[1] === import.meta.filename) {
     { name: 'npm start --', description, flags: ROOT_COMMAND.flags },
     args,
     buildAndPrepareLater,
+    buildOnRequest(() => buildManualIfStale(DIST)),
   );
 }

@@ -20,7 +20,7 @@ export function markdownFiles(folder = ''): string[] {
     .sort();
 }
 
-const isRelative = (target: string): boolean => !/^([a-z][a-z0-9+.-]*:|\/\/)/i.test(target);
+export const isRelative = (target: string): boolean => !/^([a-z][a-z0-9+.-]*:|\/\/)/i.test(target);
 
 /** The file and the fragment that a relative link in `file` points to. */
 export function resolveLink(file: string, target: string): { path: string; fragment: string } {
@@ -38,13 +38,14 @@ export function inlineCodeIn(markdown: string): string[] {
   return (markdown.match(CODE) ?? []).filter((code) => !code.includes('\n')).map((code) => code.slice(1, -1));
 }
 
-/** The fragments that GitHub derives from the headings. */
+/** The fragment that GitHub derives from a heading. */
+export const anchorOf = (heading: string): string =>
+  heading
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-');
+
 export function anchorsIn(markdown: string): string[] {
   const prose = markdown.replaceAll(CODE, (code) => (code.includes('\n') ? '' : code));
-  return (prose.match(/(?<=^#+ ).*/gm) ?? []).map((heading) =>
-    heading
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
-      .replaceAll(' ', '-'),
-  );
+  return (prose.match(/(?<=^#+ ).*/gm) ?? []).map(anchorOf);
 }

@@ -1,4 +1,4 @@
-/** Builds the page with its prepared files, unless it is up to date. The end-to-end tests run this first. */
-import { buildPrepared } from '../../cli/serve.ts';
+/** Builds the page with its prepared files and the manual, unless they are up to date. The end-to-end tests run this first. */
+import { buildForPackage } from '../../cli/serve.ts';
 
-await buildPrepared();
+await buildForPackage();
