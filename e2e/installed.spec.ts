@@ -98,6 +98,8 @@ async function checkInstall(page: Page, source: string, scope: 'local' | 'global
     const [output] = (await server.stdout.take(1).toArray()) as Buffer[];
     await page.goto(/http:\S+/.exec(String(output))?.[0] ?? '');
     await playFirstPageIntoPlayground(page);
+    // An install from Git does not build the manual.
+    await expect(page.getByRole('link', { name: 'Manual' })).toHaveCount(source.startsWith('git+') ? 0 : 1);
     await expectCurrentRelease(await shareLink(page));
     // An open page would log an error when its server stops.
     await page.goto('about:blank');

@@ -2,7 +2,8 @@
 import type { Resource } from '../../kube/kinds/kinds.ts';
 import { RUNTIMES } from '../../protocol/presets.ts';
 import type { RosterEntry } from '../../protocol/update.ts';
-import type { TextCode } from '../../ui/kit/i18n.ts';
+import type { Locale, TextCode } from '../../ui/kit/i18n.ts';
+import { lessonPageUrl, manualUrl, openSitePage } from '../../ui/kit/site-pages.ts';
 import { openArchitecture } from '../../ui/architecture/open-architecture.ts';
 import { tryLessonByHand } from '../../ui/lesson-state/lesson-lifecycle.ts';
 import { setInside, setView } from '../../ui/session/change-canvas.ts';
@@ -60,6 +61,16 @@ export function searchOnlyCommands(roster: readonly RosterEntry[]): readonly Ent
             (session) => void session.act({ kind: 'add-machine', machine }),
           ),
         ]),
+  ];
+}
+
+/** The manual and the lessons' pages, if this copy has them. */
+export function sitePageEntries(locale: Locale): readonly Entry[] {
+  const entry = (id: string, name: TextCode, url: string | undefined) =>
+    url === undefined ? [] : [commandEntry({ id, name, keys: '', run: () => openSitePage(url) })];
+  return [
+    ...entry('manual', 'search.manual', manualUrl(locale)),
+    ...entry('lesson-pages', 'search.lesson-pages', lessonPageUrl(locale)),
   ];
 }
 

@@ -26,6 +26,7 @@ import {
   kindEntries,
   presetEntries,
   searchOnlyCommands,
+  sitePageEntries,
 } from './page-entries.ts';
 import type { PaletteSources } from './search-palette.ts';
 
@@ -111,6 +112,7 @@ export function usePaletteSources(groups: readonly EntryGroup[]): PaletteSources
     const { state, trace, playhead } = session;
     const page = new SearchIndex([
       ...searchOnlyCommands(state.roster),
+      ...sitePageEntries(state.locale),
       ...groups.flatMap(({ entries }) => entries),
       ...componentEntries(faultContext.roster),
       ...kindEntries(listed),

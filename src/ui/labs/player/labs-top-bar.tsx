@@ -6,7 +6,7 @@ import { useText } from '../../kit/i18n.ts';
 import { useIsPhone } from '../../kit/use-is-phone.ts';
 import { Logo } from '../../panels/top-bar/logo.tsx';
 import { SectionMenu } from '../../panels/top-bar/more-menu.tsx';
-import { LanguageMenu, ModeSwitch, SettingsButton } from '../../panels/top-bar/top-bar.tsx';
+import { LanguageMenu, ManualButton, ModeSwitch, SettingsButton } from '../../panels/top-bar/top-bar.tsx';
 import bar from '../../panels/top-bar/top-bar.module.css';
 import { useSession } from '../../session/hooks.ts';
 import { runTitleOf } from '../index/mock-exam.ts';
@@ -51,6 +51,7 @@ export function LabsTopBar() {
         )}
         {!isIndex && <LeaveButton isTimed={limitInSeconds !== null} />}
         <LanguageMenu />
+        {!isPhone && <ManualButton />}
         {isPhone ? <SectionMenu /> : <SettingsButton />}
       </div>
     </header>

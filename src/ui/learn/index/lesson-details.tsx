@@ -1,9 +1,10 @@
 /** The details of the selected lesson: its start button, the questions it answers and its prerequisites. */
-import { Check, Play, RotateCcw } from 'lucide-react';
+import { Check, FileText, Play, RotateCcw } from 'lucide-react';
 import type { StepKind } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
+import { lessonPageUrl, openSitePage } from '../../kit/site-pages.ts';
 import { lessonLabel } from '../../lesson-state/lesson-label.ts';
 import { useSession } from '../../session/hooks.ts';
 import { type ProgressByLesson, type SavedLessonProgress, NO_PROGRESS } from '../../lesson-state/progress.ts';
@@ -81,6 +82,7 @@ function StartButtons({ id, progress }: { readonly id: string; readonly progress
   const session = useSession();
   const goesOn = isInProgress(progress);
   const { step } = progress;
+  const pageUrl = lessonPageUrl(t.locale, id);
   return (
     <div className={css.ways}>
       <Button look="primary" size="large" icon={Play} onClick={() => startOrContinue(session, id)}>
@@ -89,6 +91,11 @@ function StartButtons({ id, progress }: { readonly id: string; readonly progress
       {goesOn && (
         <Button look="quiet" size="large" icon={RotateCcw} onClick={() => startFromBeginning(session, id)}>
           {t('index.restart')}
+        </Button>
+      )}
+      {pageUrl !== undefined && (
+        <Button look="quiet" size="large" role="link" icon={FileText} onClick={() => openSitePage(pageUrl)}>
+          {t('index.read')}
         </Button>
       )}
     </div>

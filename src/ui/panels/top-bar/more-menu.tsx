@@ -1,4 +1,5 @@
 import {
+  CircleHelp,
   Ellipsis,
   FlaskConical,
   LayoutGrid,
@@ -16,6 +17,7 @@ import {
 import { Button } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { Menu, type MenuEntry } from '../../kit/menu.tsx';
+import { manualUrl, openSitePage } from '../../kit/site-pages.ts';
 import { useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import { openPanel } from '../../session/open-terminal.ts';
 import { isClusterOnScreen } from '../../session/place.ts';
@@ -43,6 +45,11 @@ const sectionItems = (session: Session, t: Translate): readonly MenuEntry[] => [
 const settingsItem = (session: Session, t: Translate): MenuEntry =>
   item(t('shell.settings'), Settings, () => session.set({ overlay: 'settings' }));
 
+function manualItems(t: Translate): readonly MenuEntry[] {
+  const url = manualUrl(t.locale);
+  return url === undefined ? [] : [item(t('shell.manual'), CircleHelp, () => openSitePage(url))];
+}
+
 /** The sections and the settings, for Labs on a phone. */
 export function SectionMenu() {
   const t = useText();
@@ -50,6 +57,7 @@ export function SectionMenu() {
   const lines: readonly MenuEntry[] = [
     ...sectionItems(session, t),
     { kind: 'rule', id: 'options' },
+    ...manualItems(t),
     settingsItem(session, t),
   ];
   return (
@@ -77,6 +85,7 @@ export function MoreMenu() {
     item(t('shell.reset'), RotateCcw, () => void session.reset(), !hasCluster),
     { kind: 'rule', id: 'options' },
     item(t('shell.present'), Presentation, () => present(session)),
+    ...manualItems(t),
     settingsItem(session, t),
   ];
   return (

@@ -1,5 +1,6 @@
 import {
   BookOpen,
+  CircleHelp,
   FlaskConical,
   Languages,
   Network,
@@ -13,6 +14,7 @@ import {
 import { Button, IconButton } from '../../kit/button.tsx';
 import { type Locale, useText } from '../../kit/i18n.ts';
 import { Menu } from '../../kit/menu.tsx';
+import { manualUrl, openSitePage } from '../../kit/site-pages.ts';
 import { Slot } from '../../kit/slot.tsx';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useIsPhone } from '../../kit/use-is-phone.ts';
@@ -70,6 +72,7 @@ export function TopBar() {
         ) : (
           <>
             <PresentButton />
+            <ManualButton />
             <SettingsButton />
           </>
         )}
@@ -98,6 +101,21 @@ export function ModeSwitch() {
       value={section}
       isManual
       onChange={(id) => openSection(session, id)}
+    />
+  );
+}
+
+export function ManualButton() {
+  const t = useText();
+  const url = manualUrl(t.locale);
+  if (url === undefined) return null;
+  return (
+    <IconButton
+      icon={CircleHelp}
+      role="link"
+      className={css.manual}
+      label={t('shell.manual')}
+      onClick={() => openSitePage(url)}
     />
   );
 }
