@@ -149,20 +149,22 @@ export function trafficBox(
   const more = (label: string) => row({}, toggleBox('services', toggle, bold(label, SMALL.label)));
   if (toggle.isOn) return wrapped(length, GAP, [...entry, ...cards, more('−')]);
   const least = Math.max(Math.min(1, cards.length), services.filter(({ isSubject }) => isSubject).length);
-  const boxesOf = (count: number) => [
+  // The reason follows the clients, whose failure it explains. After the last Service, it would seem to be that one's.
+  const boxesOf = (count: number, hasReason = false) => [
     ...entry,
+    ...(hasReason && reason ? [reason] : []),
     ...cards.slice(0, count),
     ...(count < cards.length ? [more(`+${cards.length - count}`)] : []),
   ];
   const counts = Array.from({ length: cards.length - least + 1 }, (_, i) => cards.length - i);
   if (!isRow)
     return firstFitting(counts, { height: length }, (count) =>
-      column({ gap: GAP, justify: 'centre' }, ...boxesOf(count), reason),
+      column({ gap: GAP, justify: 'centre' }, ...boxesOf(count, true)),
     );
-  const line = firstFitting(counts, { width: length }, (count) =>
-    row({ gap: GAP, align: 'stretch', justify: 'end' }, ...boxesOf(count).toReversed()),
-  );
-  if (reason && line.width + GAP + reason.width <= length && reason.height <= line.height)
-    return row({ gap: GAP, justify: 'end' }, reason, line);
+  const lineOf = (count: number, hasReason?: boolean) =>
+    row({ gap: GAP, align: 'stretch', justify: 'end' }, ...boxesOf(count, hasReason).toReversed());
+  const count = counts.find((one) => lineOf(one).width <= length) ?? least;
+  const [line, explained] = [lineOf(count), lineOf(count, true)];
+  if (explained.width <= length && explained.height <= line.height) return explained;
   return line.width <= length ? line : wrapped(length, GAP, line.children);
 }

@@ -1,5 +1,6 @@
 /** Live in an untidy cluster, beside the terminal. */
 import { expect, test } from 'vitest';
+import { must } from '../../../base/assert.ts';
 import { SETUP_SESSION } from '../../../protocol/terminal.ts';
 import { rightOf, type Size } from '../../diagram/geometry.ts';
 import { textsOf } from '../../diagram/testing/frame-problems.ts';
@@ -38,6 +39,22 @@ test('the count of further Services expands', () => {
   expect(draw().routes.find('toggle:services')).toBeDefined();
   const expanded = draw({ expanded: ['services'] });
   expect([named(expanded), clusterProblems(expanded)]).toEqual([NAMES, []]);
+});
+
+test('the reason why requests fail is next to the clients, and not beyond the other Services', () => {
+  const pose = read(trace.frontierUs, { ...DEFAULT_VIEWING, canSend: true });
+  const traffic = must(pose.traffic, 'the cluster has Services');
+  const failing = { ...traffic, services: traffic.services.slice(0, 2), problem: 'Refused' };
+  for (const area of [AREAS.beside, AREAS.wide]) {
+    const texts = textsOf(drawCluster({ ...pose, traffic: failing }, topology, area).frame);
+    const drawn = texts.filter((text) => ['Clients', 'Refused', 'Service'].includes(text));
+    expect(drawn[0] === 'Clients' ? drawn : drawn.toReversed()).toEqual([
+      'Clients',
+      'Refused',
+      'Service',
+      'Service',
+    ]);
+  }
 });
 
 test('namespaces, taints and cordons are visible', () => {
