@@ -111,7 +111,7 @@ test('every view is accessible in both themes and languages, with reduced motion
     await page.evaluate(() => window.__orrery.changeWorld('federation'));
     await waitForWorld(page);
     const overview = page.getByRole('application', { name: 'All clusters' });
-    for (const [i, name] of [/^Isolate north/, /^Switch west off/].entries()) {
+    for (const [i, name] of [/^Isolate north/, /^Power off all machines of west/].entries()) {
       await overview.getByRole('button', { name }).click();
       await expectActionCount(page, i + 1);
       await advanceBy(page, 1_000_000);

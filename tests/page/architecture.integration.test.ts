@@ -87,7 +87,7 @@ test('a node’s fault menu starts short, and a request to a dead node gets no r
   expect(items.elements().length).toBeLessThan(16);
   await page.getByRole('menuitem', { name: 'Show more faults' }).click();
   await expect(page.locator('[role="menuitem"]:focus')).toContainText(/^(Crash|Stop) /);
-  await page.getByRole('menuitem', { name: /^Switch off node-1/ }).click();
+  await page.getByRole('menuitem', { name: /^Power off node-1/ }).click();
   await expect(captionOf(page)).toContainText('request arrives at node-1');
   await page.keyboard.press('PageDown');
   await expect(captionOf(page)).toContainText('The request gets no response.');

@@ -22,7 +22,7 @@ test('a Pod moves to its node in Live, and is shown as dead when the node loses 
 
   const node = scene.getByRole('region', { name: /^node-\d, Ready, 1 Pod/ });
   await node.getByRole('button', { name: /^node-\d/ }).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: /^Switch off node-/ }).click();
+  await page.getByRole('menuitem', { name: /^Power off node-/ }).click();
   await expect(node).toContainText('no power · API says Ready');
   await expect(buttonOf(page, /^Pod web, not running, but the API says Running/)).toBeVisible();
 });

@@ -25,7 +25,7 @@ test('a node is switched off from its card, healed from the list of faults, and 
   await inspectOnScene(page, page.locator(`[data-focus="nodes/${node}"]`));
   await page
     .getByRole('region', { name: `Selected: ${node}` })
-    .getByRole('button', { name: `Switch off ${node}` })
+    .getByRole('button', { name: `Power off ${node}` })
     .click();
   await page.eventually(() => actionCount(page)).toBe(2);
   await advanceBy(page, 2_000_000);
@@ -66,7 +66,7 @@ test('Break something lists every fault, and can be searched', async () => {
   await openTab(page, 'Faults');
   await page.getByRole('button', { name: 'Break something' }).click();
   const menu = menuOf(page);
-  await expect(menu.getByRole('menuitem').first()).toHaveText(/^Switch off node-\d/);
+  await expect(menu.getByRole('menuitem').first()).toHaveText(/^Power off node-\d/);
   const search = menu.getByRole('searchbox');
   await expect(search).toBeFocused();
   await search.fill('no such thing');
@@ -88,7 +88,7 @@ test('a Pod’s menu is about the Pod, and leads to its node’s menu', async ()
   await expect(item('Delete web')).toBeVisible();
   await expect(item(/^Crash /)).toHaveCount(0);
   await item(/^Break its node node-\d/).click();
-  await expect(item(/^Switch off node-\d/)).toBeVisible();
+  await expect(item(/^Power off node-\d/)).toBeVisible();
 });
 
 test('a message in flight is dropped with the keyboard, and Undo brings it back', async () => {

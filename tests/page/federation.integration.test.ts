@@ -18,7 +18,7 @@ test('a member is selected, isolated, powered off and opened from the overview',
   await page.eventually(() => actionCount(page)).toBe(1);
   await advanceBy(page, 1_000_000);
   await expect(overview).toContainText('Unreachable');
-  await overview.getByRole('button', { name: /^Switch west off/ }).click();
+  await overview.getByRole('button', { name: /^Power off all machines of west/ }).click();
   await page.eventually(() => actionCount(page)).toBe(2);
   await advanceBy(page, 1_000_000);
   await expect(overview).toContainText('No power');

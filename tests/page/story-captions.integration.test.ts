@@ -41,7 +41,7 @@ test('at the end of a story, the Playground offers what to try next', async () =
   const page = await openInSlowMotion(1);
   await runAndAdvance(page, RUN_WEB, 12_000_000);
   await page.getByRole('button', { name: 'Try next' }).click();
-  await page.getByRole('menuitem', { name: 'Switch its node off' }).click();
+  await page.getByRole('menuitem', { name: 'Power off its node' }).click();
   await page.eventually(() => page.session.trace.faultsAt(nowUs(page)).length).toEqual(1);
 });
 

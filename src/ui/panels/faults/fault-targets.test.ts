@@ -265,7 +265,7 @@ describe('the menu of everything', () => {
 
   it('begins with what teaches most, and leaves out what is broken already', () => {
     const first = recommendedFaults(scene(39_000_000)).map((option) => t.say(option.label));
-    expect(first[0]).toMatch(/^Switch off node-\d$/);
+    expect(first[0]).toMatch(/^Power off node-\d$/);
     expect(first).toContain('Crash kube-scheduler/cp-1');
     expect(first).toContain('Isolate etcd-1');
     const later = recommendedFaults(scene(0, [{ kind: 'crash', part: 'kube-scheduler/cp-1' }]));
@@ -291,7 +291,7 @@ describe('the menu of everything', () => {
   });
 
   it('finds by any words of target and fault, and counts what it does not show', () => {
-    expect(search('switch node-2').found.map(({ option }) => option.kind)).toEqual(['power-off']);
+    expect(search('power node-2').found.map(({ option }) => option.kind)).toEqual(['power-off']);
     // In both directions, and in each of them.
     expect(search('cut apiserver scheduler').total).toBe(3);
     expect(search('etcd cut').found).toHaveLength(5);
