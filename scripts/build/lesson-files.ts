@@ -108,7 +108,7 @@ export function lessonPathsAt(path: string): readonly string[] {
 
 export const problemLine = ({ file, line, text }: FileProblem): string => `${file}, line ${line}: ${text}`;
 
-function cardOf(lesson: Lesson, folder: string): BuiltInCard {
+export function cardOf(lesson: Lesson, folder: string): BuiltInCard {
   const { shapes } = readPictureIn(folder);
   const { id, minutes, course, texts } = lesson;
   const { en, 'zh-CN': chinese } = texts;

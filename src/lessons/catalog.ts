@@ -1,7 +1,8 @@
 /** The lesson catalog: cards, numbers and search terms of all lessons, and the loader for a single lesson. */
-import { COURSE, FIRST_PAGE } from './course.ts';
-import { type BuiltInCard, LESSON_TOPICS, type Lesson, type LessonCard } from './format/lesson.ts';
+import { FIRST_PAGE } from './course.ts';
+import type { BuiltInCard, Lesson } from './format/lesson.ts';
 import { currentLessonId, mergedStepsOf } from './merged-lessons.ts';
+import { numberLessons } from './number-lessons.ts';
 
 const cards = import.meta.glob<BuiltInCard>('./content/*/lesson.yaml', {
   query: '?card',
@@ -10,26 +11,8 @@ const cards = import.meta.glob<BuiltInCard>('./content/*/lesson.yaml', {
 });
 const lessons = import.meta.glob<Lesson>('./content/*/lesson.yaml', { import: 'default' });
 
-/** `9` before `9b` before `10`; who has no number comes last, by name. */
-function byNumber(a: LessonCard, b: LessonCard): number {
-  const place = ({ number }: LessonCard) =>
-    number === '' ? Number.POSITIVE_INFINITY : Number.parseInt(number, 10);
-  if (place(a) !== place(b)) return place(a) - place(b);
-  return `${a.number} ${a.id}` < `${b.number} ${b.id}` ? -1 : 1;
-}
-
-function sectionOf({ id, topic }: BuiltInCard): number {
-  const inCourse = COURSE.findIndex((entry) => entry.id === id);
-  return inCourse >= 0 ? inCourse : COURSE.length + LESSON_TOPICS.findIndex((known) => known === topic);
-}
-
-/**
- * Every lesson file in the order of its number on the page: the course, then the others by topic. Lesson 1 is the
- * first page. The `number` in a file only orders the lessons of a topic.
- */
-export const lessonCards: readonly BuiltInCard[] = Object.values(cards)
-  .toSorted((a, b) => sectionOf(a) - sectionOf(b) || byNumber(a, b))
-  .map((card, i) => ({ ...card, number: String(i + 2) }));
+/** Every lesson file, in the order of its number on the page. */
+export const lessonCards: readonly BuiltInCard[] = numberLessons(Object.values(cards));
 
 /** The lesson with the next number. */
 export const lessonAfter = (id: string): BuiltInCard | undefined =>

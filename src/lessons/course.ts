@@ -3,6 +3,8 @@
 /** It stands for the first page, which is no lesson file. */
 export const FIRST_PAGE = 'first-page';
 
+export const FIRST_PAGE_IN_MINUTES = 3;
+
 /** `keyStep` is the step whose frame is the lesson's thumbnail. */
 export const COURSE = [
   { id: FIRST_PAGE, part: 'run', keyStep: '' },

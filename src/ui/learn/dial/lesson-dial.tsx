@@ -5,13 +5,14 @@ import { useStore } from 'zustand';
 import { DIAL_TEXT, dialTextId, experimentOf, figureOf, totalsOf } from '../../../lessons/format/dial.ts';
 import type { PlotDial, Lesson } from '../../../lessons/format/lesson.ts';
 import { exhibitSubject } from '../../../protocol/step-view.ts';
-import { type Translate, useText } from '../../kit/i18n.ts';
+import { useText } from '../../kit/i18n.ts';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import type { DisposableEngine } from '../../session/engine-port.ts';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import { DialPlot } from './dial-plot.tsx';
 import { createDialStore, type DialStore, runDial } from './dial-runs.ts';
 import css from './dial.module.css';
+import { figureText } from './figure-text.ts';
 
 /** Results outlast the step, so coming back to it runs nothing again. */
 const stores = new WeakMap<PlotDial, DialStore>();
@@ -20,13 +21,6 @@ function storeOf(dial: PlotDial): DialStore {
   const store = stores.get(dial) ?? createDialStore(dial.values.length, dial.values.indexOf(dial.start));
   stores.set(dial, store);
   return store;
-}
-
-function figureText(t: Translate, { figure: { measure } }: PlotDial, n: number | null | undefined): string {
-  if (n === undefined) return '…';
-  if (n === null) return t('exhibit.dial.never');
-  if (measure === 'seconds-until') return t('exhibit.dial.seconds', { n });
-  return measure === 'percent' ? `${n}%` : String(n);
 }
 
 interface LessonDialProps {

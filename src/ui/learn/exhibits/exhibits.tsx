@@ -1,6 +1,5 @@
 /** A lesson step's YAML, output or summary: a card of evidence beside the scene, or the whole canvas. */
 import { type CSSProperties, useRef } from 'react';
-import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { exhibitSubject } from '../../../protocol/step-view.ts';
 import { useText } from '../../kit/i18n.ts';
 import { exhibitsOf } from '../../session/canvas.ts';
@@ -10,6 +9,7 @@ import { progressAt } from '../../narration/story-step.ts';
 import { useEvidenceRoom } from '../../widgets/subjects/evidence-room.ts';
 import css from './exhibits.module.css';
 import { FieldGraph } from './field-graph.tsx';
+import { filesOf } from './lesson-files.ts';
 import { LessonSummary } from './lesson-summary.tsx';
 import { type Listing, listingAt } from './listing.ts';
 import { columnsMaxIn, layOutPanels, type Place } from './panel-layout.ts';
@@ -26,13 +26,6 @@ function arrange(listings: readonly (Listing | null)[], place: Place): CSSProper
   const { direction, columns, rows } = layOutPanels(listings, place);
   return { flexDirection: direction, '--columns': columns, '--rows': rows } as CSSProperties;
 }
-
-const filesOf = (lesson: Lesson | null): ReadonlyMap<string, string> =>
-  new Map(
-    [...(lesson?.setup ?? []), ...(lesson?.steps ?? [])]
-      .flatMap(({ acts }) => acts)
-      .flatMap((action) => (action.kind === 'kubectl' ? Object.entries(action.files) : [])),
-  );
 
 export function Exhibits({ isEvidence = false }: { readonly isEvidence?: boolean }) {
   const t = useText();

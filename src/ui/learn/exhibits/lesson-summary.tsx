@@ -1,18 +1,13 @@
 /** The last picture of a lesson: its dial, key terms, commands to try on a real cluster and the official docs. */
 import { BookOpen, ExternalLink, Terminal } from 'lucide-react';
 import { type Exhibit, exhibitSubject } from '../../../protocol/step-view.ts';
-import { type Locale, useText } from '../../kit/i18n.ts';
+import { useText } from '../../kit/i18n.ts';
 import { useLesson } from '../../lesson-state/current-lesson.ts';
 import { useSession } from '../../session/hooks.ts';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import { LessonDial } from '../dial/lesson-dial.tsx';
+import { localUrl } from './docs-url.ts';
 import css from './lesson-summary.module.css';
-
-/** kubernetes.io has the same paths in Chinese. */
-const localUrl = (url: string, locale: Locale): string =>
-  locale === 'zh-CN'
-    ? url.replace(/^https:\/\/kubernetes\.io\/docs\//, 'https://kubernetes.io/zh-cn/docs/')
-    : url;
 
 export function LessonSummary({ summary }: { readonly summary: Extract<Exhibit, { kind: 'summary' }> }) {
   const t = useText();

@@ -1,13 +1,13 @@
 /** The course in four parts, with each lesson's key frame. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { lessonCardOf } from '../../../lessons/catalog.ts';
-import { COURSE } from '../../../lessons/course.ts';
+import { COURSE, FIRST_PAGE_IN_MINUTES } from '../../../lessons/course.ts';
 import { useText } from '../../kit/i18n.ts';
 import css from './lesson-list.module.css';
 import { LessonItem, type ListContext } from './lesson-list.tsx';
 import { KeyFrame } from './lesson-picture.tsx';
 
-const FIRST_PAGE_CARD = { number: '1', minutes: 3, title: undefined };
+const FIRST_PAGE_CARD = { number: '1', minutes: FIRST_PAGE_IN_MINUTES, title: undefined };
 
 const TILES = COURSE.map(({ id, part }) => {
   const { number, minutes, title } = lessonCardOf(id) ?? FIRST_PAGE_CARD;

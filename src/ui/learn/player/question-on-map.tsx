@@ -12,10 +12,11 @@ import css from './player.module.css';
 import { continuePlayback } from './continue-playback.ts';
 import { Hints } from './hints.tsx';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
+import { answerOfCard } from './card-answer.ts';
 import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
 import { savedProgressOf, saveProgress } from '../../lesson-state/progress.ts';
-import { type CardBox, useCardBoxes } from './use-cards.ts';
+import { useCardBoxes } from './use-cards.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 interface Props {
@@ -102,10 +103,6 @@ function Asked({ question }: { readonly question: TranslatableText }) {
   );
 }
 
-/** What a click on a card says: a node's name, or the part that stands there; a node's own part is its kubelet. */
-const valueOf = (card: CardBox, kind: 'node' | 'part'): string =>
-  card.id.startsWith('machine/') ? (kind === 'node' ? card.id.slice('machine/'.length) : 'kubelet') : card.id;
-
 /** A badge sticks out above its card, as far as the canvas has room. */
 const BADGE_RISE_IN_PX = 12;
 
@@ -129,9 +126,9 @@ function AnswerMarkers({
           type="button"
           className={css.place}
           aria-label={card.id.replace('machine/', '')}
-          data-place={valueOf(card, kind)}
+          data-place={answerOfCard(card.id, kind)}
           style={{ left: card.x, top: card.y, width: card.width, height: card.height }}
-          onClick={() => onChoose(valueOf(card, kind))}
+          onClick={() => onChoose(answerOfCard(card.id, kind))}
         >
           <span aria-hidden style={{ top: -Math.min(BADGE_RISE_IN_PX, card.y) }}>
             ?
