@@ -16,7 +16,7 @@ import { ErrorBoundary } from './error-boundary.tsx';
 import { whenFirstPageSettles } from './first-page/follow-first-page.ts';
 import { mainEngineTurn, startEngineInTurn, startMainEngine } from './engine-turn.ts';
 import { makeSession } from './make-session.ts';
-import { followPreferences, readPreferences } from './preferences.ts';
+import { followPreferences, readPreferences, takeLanguageFromUrl } from './preferences.ts';
 import { addressedEntrance } from './prepared/entrance-address.ts';
 import { keepPosterWhileLoading, showPoster } from './prepared/show-poster.ts';
 import { firstPaint, firstSight, releaseAfterPaint } from './first-paint.ts';
@@ -131,6 +131,7 @@ function keepThroughVisits(session: Session): void {
 }
 
 repairPageUrl();
+takeLanguageFromUrl();
 
 /** `?embed=1` is for other pages to show: only the map, its sentence and the steps. */
 const isEmbedded = new URLSearchParams(location.search).get('embed') === '1';

@@ -52,6 +52,16 @@ export function readPreferences(): Preferences {
   };
 }
 
+/** `?lang=zh-CN` sets the language for this tab, and leaves the address. */
+export function takeLanguageFromUrl(): void {
+  const pairs = location.search.slice(1).split('&');
+  const pair = pairs.find((one) => /^lang=(?:en|zh-CN)$/.test(one));
+  if (pair === undefined) return;
+  write(lent, { ...read(lent), locale: pair.slice('lang='.length) });
+  const rest = pairs.filter((one) => one !== pair).join('&');
+  history.replaceState(history.state, '', `${location.pathname}${rest && `?${rest}`}${location.hash}`);
+}
+
 function customShortcutsOf(saved: unknown): CustomShortcuts {
   const isKey = (entry: [string, unknown]): entry is [string, string] =>
     typeof entry[1] === 'string' && /^\S$/.test(entry[1]);
