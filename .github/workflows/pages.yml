@@ -15,7 +15,10 @@ concurrency:
 jobs:
   build:
     runs-on: ubuntu-24.04
-    timeout-minutes: 20
+    timeout-minutes: 40
+    permissions:
+      contents: read
+      pages: read
     steps:
       - uses: actions/checkout@v5
         with:
@@ -25,8 +28,15 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      # All URLs in the build are relative, so it needs no setting for the /REPOSITORY/ sub-path.
+      - id: pages
+        uses: actions/configure-pages@v5
+      # All links are relative. Only link previews, canonical links and the sitemap need the address.
       - run: npm run build
+        env:
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
+      - run: npm run site:check
+        env:
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
       - name: Test the site under a sub-path
         run: npx playwright test e2e/sub-path.spec.ts
       - uses: actions/upload-pages-artifact@v5

@@ -127,6 +127,8 @@ const SLOW_SCRIPTS = [
   'vectors',
   'bench',
   'pictures',
+  'site',
+  'site:check',
 ];
 
 test.each([...QUICK_SCRIPTS, ...(IS_FULL_RUN ? SLOW_SCRIPTS : [])])('npm run %s answers --help', (name) => {

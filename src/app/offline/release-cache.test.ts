@@ -125,6 +125,8 @@ test('the worker has no say in what is not of the page: the door for kubectl, ot
   const worker = await keptRelease('a');
   for (const request of [
     get('terminal/orders'),
+    get('lessons/canary/', 'navigate'),
+    get('manual/index.html', 'navigate'),
     { ...get(''), url: 'https://example.test/other/', mode: 'navigate' as const },
     { ...get('icon.svg'), method: 'POST' },
   ])

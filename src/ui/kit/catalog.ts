@@ -61,6 +61,7 @@ import type enSearch from './i18n/en/search.json';
 import enShare from './i18n/en/share.json';
 import enShell from './i18n/en/shell.json';
 import type enSimplified from './i18n/en/simplified.json';
+import type enSite from './i18n/en/site.json';
 import type enSnapshot from './i18n/en/snapshot.json';
 import type enStage from './i18n/en/stage.json';
 import type enState from './i18n/en/state.json';
@@ -157,6 +158,7 @@ export type TextCode =
   | keyof typeof enShare
   | keyof typeof enShell
   | keyof typeof enSimplified
+  | keyof typeof enSite
   | keyof typeof enSnapshot
   | keyof typeof enStage
   | keyof typeof enState

@@ -1,0 +1,32 @@
+/** A session that computes only what is waited for. */
+import { DEFAULT_WORLD } from '../../../../src/protocol/default-world.ts';
+import { Frames, localEngine } from '../../../../src/ui/learn/player/testing/run-lesson.ts';
+import type { EnginePort } from '../../../../src/ui/session/engine-port.ts';
+import { Session } from '../../../../src/ui/session/session.ts';
+import { whenReady } from '../../../../src/ui/session/when-ready.ts';
+import { memoryJournal } from '../../../../src/ui/storage/journal.ts';
+
+/** A playhead has the engine compute up to two minutes ahead, which the lesson's next action would discard. */
+export async function openSession(preset: string): Promise<Session> {
+  let wantedUs = Number.POSITIVE_INFINITY;
+  class WaitingSession extends Session {
+    override waitForFrontier(us: number): Promise<void> {
+      wantedUs = us;
+      return super.waitForFrontier(us);
+    }
+  }
+  const engine = localEngine();
+  const port: EnginePort = {
+    ...engine,
+    post: (command) => void ((command.kind === 'run' && command.untilUs > wantedUs) || engine.post(command)),
+  };
+  const session = new WaitingSession({
+    ...DEFAULT_WORLD,
+    preset,
+    port,
+    frames: new Frames(),
+    journal: memoryJournal(),
+  });
+  await Promise.all([whenReady(session.store), session.start()]);
+  return session;
+}

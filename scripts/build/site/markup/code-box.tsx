@@ -1,0 +1,183 @@
+/** Files, commands with their output, and other actions, in one box. */
+import { Copy, Globe, HeartPulse, MousePointerClick, Zap } from 'lucide-react';
+import { Fragment, type ReactNode } from 'react';
+import { useText } from '../../../../src/ui/kit/i18n.ts';
+import { CodeText } from '../../../../src/ui/widgets/diagnosis/code-text.tsx';
+import { linesOf } from '../content/file-change.ts';
+import type { CommandRow, FileChange, FileRow, Row } from '../content/page-step.ts';
+import { Fold } from './prose.tsx';
+
+/** A longer file is folded. */
+const OPEN_LINES_MAX = 26;
+/** A longer word may break anywhere. */
+const WORD_LENGTH_MAX = 30;
+const ICONS = { fault: Zap, heal: HeartPulse, traffic: Globe, click: MousePointerClick } as const;
+const KEY_OR_COMMENT = /((?<=^\s*(?:- )?|[{,] )[\w./-]+:(?= |$)|(?<=^|\s)(?:#|\/\/) .*)/;
+
+function Pre({
+  className,
+  children,
+}: {
+  readonly className?: string | undefined;
+  readonly children: ReactNode;
+}) {
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll
+    <pre className={className} tabIndex={0}>
+      {children}
+    </pre>
+  );
+}
+
+/** Keys and comments are paler than values. */
+const highlighted = (line: string): readonly ReactNode[] =>
+  line.split(KEY_OR_COMMENT).map((piece, i) => (i % 2 === 0 ? piece : <i key={i}>{piece}</i>));
+
+function FileText({ text }: { readonly text: string }) {
+  return (
+    <Pre className="source">
+      {linesOf(text).map((line, i) => (
+        <Fragment key={i}>{[...highlighted(line), '\n']}</Fragment>
+      ))}
+    </Pre>
+  );
+}
+
+const DIFF_TAGS = { same: 'span', gap: 'span', removed: 'del', added: 'ins' } as const;
+
+function Diff({ lines }: Pick<FileChange, 'lines'>) {
+  const texts = lines.flatMap(({ kind, text }) => (kind === 'gap' || text === '' ? [] : text));
+  const indent = Math.min(...texts.map((text) => text.search(/\S|$/)));
+  return (
+    <Pre className="diff">
+      <code>
+        {lines.map(({ kind, text }, i) => {
+          const Tag = DIFF_TAGS[kind];
+          return <Tag key={i}>{kind === 'gap' ? <i>{text}</i> : highlighted(text.slice(indent))}</Tag>;
+        })}
+      </code>
+    </Pre>
+  );
+}
+
+/** copy.js shows it. It copies the row's file or command. */
+function CopyButton({ name }: { readonly name: string }) {
+  const t = useText();
+  return (
+    <button
+      type="button"
+      className="copy"
+      hidden
+      aria-label={t('site.copy.label', { name })}
+      data-done={t('site.copied')}
+    >
+      <Copy aria-hidden />
+      <span>{t('site.copy')}</span>
+    </button>
+  );
+}
+
+function File({
+  row: { name, text, change },
+  isFolded,
+}: {
+  readonly row: FileRow;
+  readonly isFolded: boolean;
+}) {
+  const t = useText();
+  const n = linesOf(text).length;
+  const whole = <FileText text={text} />;
+  if (isFolded || (change?.lines.length ?? n) > OPEN_LINES_MAX) {
+    const label = (
+      <>
+        <b>{name}</b>
+        <small>{t('site.file.lines', { n })}</small>
+      </>
+    );
+    return (
+      <div className="file">
+        <CopyButton name={name} />
+        <Fold className="folded" label={label}>
+          {whole}
+        </Fold>
+      </div>
+    );
+  }
+  const code = change?.from === name ? 'site.file.changed' : 'site.file.differs';
+  return (
+    <div className="file">
+      <CopyButton name={name} />
+      <div className="name">
+        <b>{name}</b>
+        {change && <small>{t(code, { n: change.count, file: change.from })}</small>}
+      </div>
+      {change ? <Diff lines={change.lines} /> : whole}
+      {change && (
+        <Fold className="whole" label={t('site.file.whole')}>
+          {whole}
+        </Fold>
+      )}
+    </div>
+  );
+}
+
+function Command({ row: { line, terminal, isEarlier, output } }: { readonly row: CommandRow }) {
+  const t = useText();
+  const labels = [terminal && t('site.terminal', { n: terminal }), isEarlier && t('site.output')].filter(
+    Boolean,
+  );
+  // Columns and indented text are hard to read once they wrap.
+  const isAligned = output.some(({ lines }) => lines.some((one) => /\S {2,}\S.* {2,}\S/.test(one)));
+  return (
+    <div className="command">
+      {!isEarlier && <CopyButton name={line} />}
+      {labels.length > 0 && <small>{labels.join(' · ')}</small>}
+      <code className="source">
+        {/* A line must not break after the dashes of a flag. */}
+        {line
+          .split(/(\s+)/)
+          .map((word, i) =>
+            word.includes('-') && word.length <= WORD_LENGTH_MAX ? <span key={i}>{word}</span> : word,
+          )}
+      </code>
+      {output.length > 0 && (
+        <Pre className={isAligned ? 'output' : 'output wrapped'}>
+          <samp>
+            {output.map(({ lines, marks }, i) => {
+              const Tag = marks.length > 0 ? 'mark' : 'span';
+              return <Tag key={i}>{lines.join('\n')}</Tag>;
+            })}
+          </samp>
+        </Pre>
+      )}
+    </div>
+  );
+}
+
+interface CodeBoxProps {
+  readonly rows: readonly Row[] | undefined;
+  readonly foldsFiles?: boolean;
+}
+
+export function CodeBox({ rows = [], foldsFiles = false }: CodeBoxProps) {
+  const rowOf = (row: Row, key: number): ReactNode => {
+    switch (row.kind) {
+      case 'file':
+        return <File key={key} row={row} isFolded={foldsFiles} />;
+      case 'command':
+        return <Command key={key} row={row} />;
+      case 'action': {
+        const Icon = ICONS[row.icon];
+        return (
+          <p key={key} className={`action ${row.icon}`}>
+            <Icon aria-hidden />
+            <span>
+              <CodeText text={row.text} />
+            </span>
+          </p>
+        );
+      }
+    }
+  };
+  return rows.length > 0 && <div className="code">{rows.map(rowOf)}</div>;
+}
