@@ -25,12 +25,13 @@ export async function previewPng(frame: Frame): Promise<Uint8Array> {
   // The renderer knows only weights in hundreds, and the fonts by their own names.
   const picture = frameSvg(frame, '', 'en', { theme: 'light', isInline: true })
     .replaceAll('font-weight="650"', 'font-weight="700"')
-    .replace(/<style>.*?<\/style>/s, '<style>text{font-family:sans-serif}.m{font-family:monospace}</style>');
+    .replaceAll('class="m"', 'font-family="JetBrains Mono"')
+    .replace(/<style>.*?<\/style>/s, '');
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}"><g transform="translate(${x} ${y}) scale(${scale})">${picture}</g></svg>`;
   const fontBuffers = await loadRenderer();
   return new Resvg(svg, {
     background: resolveColour('var(--bg)', 'light').hex,
-    font: { fontBuffers, sansSerifFamily: 'Inter', monospaceFamily: 'JetBrains Mono' },
+    font: { fontBuffers, defaultFontFamily: 'Inter' },
   })
     .render()
     .asPng();

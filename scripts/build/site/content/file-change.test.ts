@@ -18,5 +18,7 @@ test('a change is shown against the most similar file, with two lines around it'
 
 test('a file that is new, or changed all over, is shown whole', () => {
   expect(fileChangeOf(fileOf(), new Map())).toBeUndefined();
-  expect(fileChangeOf(fileOf(), new Map([['a.yaml', fileOf({ 2: 'a', 9: 'b', 16: 'c' })]]))).toBeUndefined();
+  expect(
+    fileChangeOf(fileOf(), new Map([['a.yaml', fileOf().replaceAll('line 1', 'row 1')]])),
+  ).toBeUndefined();
 });

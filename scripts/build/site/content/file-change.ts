@@ -3,6 +3,7 @@ import { diffArrays } from 'diff';
 import type { FileChange } from './page-step.ts';
 
 const CONTEXT_LINES = 2;
+const CHANGED_SHARE_MAX = 0.25;
 
 export const linesOf = (text: string): readonly string[] => text.trimEnd().split('\n');
 
@@ -20,11 +21,11 @@ function changeFrom(from: string, before: string, after: string): FileChange {
   return { from, count: Math.max(countOf('added'), countOf('removed')), lines };
 }
 
-/** The change to the most similar of the earlier files. Undefined if it is not clearly shorter than the file. */
+/** The change to the most similar of the earlier files. Undefined if the file is easier to read whole. */
 export function fileChangeOf(text: string, earlier: ReadonlyMap<string, string>): FileChange | undefined {
   const [best] = [...earlier]
     .toReversed()
     .map(([from, before]) => changeFrom(from, before, text))
     .toSorted((a, b) => a.count - b.count);
-  return best && best.count > 0 && best.lines.length < linesOf(text).length * 0.7 ? best : undefined;
+  return best && best.count > 0 && best.count <= linesOf(text).length * CHANGED_SHARE_MAX ? best : undefined;
 }

@@ -5,7 +5,7 @@ import { TOUR, TOUR_CHAPTERS, type TourComponent } from '../../../../src/ui/arch
 import type { Translate } from '../../../../src/ui/kit/i18n.ts';
 import { architectureClips, type CaptionedClip } from '../../../screens/clip-pictures.ts';
 import type { Caption, Picture } from './page-step.ts';
-import { stillOf } from './picture.ts';
+import { cropped } from './picture.ts';
 
 export interface MapLayer extends Caption {
   readonly id: (typeof ARCHITECTURE_LAYERS)[number];
@@ -32,8 +32,8 @@ export interface MapContent {
 const PHONE_CANVAS = { width: 400, height: 620 };
 
 const drawn = ({ clip }: CaptionedClip): Picture => ({
-  wide: stillOf(clip.frameOn(MAP_CANVAS)),
-  narrow: stillOf(clip.frameOn(PHONE_CANVAS)),
+  wide: cropped(clip.frameOn(MAP_CANVAS)),
+  narrow: cropped(clip.frameOn(PHONE_CANVAS)),
 });
 
 export async function readMap(): Promise<(t: Translate) => MapContent> {

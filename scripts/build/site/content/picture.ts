@@ -1,9 +1,11 @@
 /** Lays out a picture for a wide page and for a phone. */
 import type { Frame, Item } from '../../../../src/ui/diagram/frame.ts';
-import { bottomOf, type Point, type Size } from '../../../../src/ui/diagram/geometry.ts';
-import { textsOf } from '../../../../src/ui/diagram/testing/frame-problems.ts';
+import { bottomOf, inflate, type Point, rightOf, type Size } from '../../../../src/ui/diagram/geometry.ts';
+import { frameProblems, textsOf } from '../../../../src/ui/diagram/testing/frame-problems.ts';
+import { countHits, segmentsOf } from '../../../../src/ui/diagram/wiring.ts';
 import { CONTROL_IDS } from '../../../../src/ui/forms/api/manifest/controls.ts';
 import { MARGIN } from '../../../../src/ui/pictures/canvas-size.ts';
+import { LOCATOR_ID } from '../../../../src/ui/pictures/cluster/layout/locator.ts';
 import type { Picture } from './page-step.ts';
 
 type Layout = (canvas: Size) => Frame;
@@ -19,36 +21,45 @@ const CANVASES = {
     { width: 400, height: 600 },
   ],
 } as const;
-/** Nearly the player's canvas, for which the lessons were written. */
-const WIDEST: Size = { width: 1120, height: 520 };
+/** The player's canvas, for which the lessons were written. */
+const WIDEST: Size = { width: 1280, height: 514 };
+/** Fewer labels are not worth a picture that is much wider than the text. */
+const EXTRA_LABELS_MIN = 4;
 
-const isButton = ({ id, target }: Item): boolean =>
-  id === CONTROL_IDS.apply || id === CONTROL_IDS.showAll || target?.kind === 'diagnosis';
+/** Nothing in a picture can be clicked, and a locator would appear only in the widest ones. */
+const isForPlayer = ({ id, target }: Item): boolean =>
+  [CONTROL_IDS.apply, CONTROL_IDS.showAll, LOCATOR_ID].includes(id) || target?.kind === 'diagnosis';
 
-/** Nothing in a picture can be clicked. */
-function withoutButtons(frame: Frame): Frame {
+function withoutControls(frame: Frame): Frame {
   const dropped = new Set<string>();
-  const isKept = (item: Item) => !((isButton(item) || dropped.has(item.parent)) && dropped.add(item.id));
-  return { ...frame, items: frame.items.filter(isKept), labels: frame.labels.filter(isKept) };
+  const isKept = (item: Item) => !((isForPlayer(item) || dropped.has(item.parent)) && dropped.add(item.id));
+  const locator = frame.items.find(({ id }) => id === LOCATOR_ID)?.rect;
+  return {
+    ...frame,
+    items: frame.items.filter(isKept),
+    labels: frame.labels.filter(isKept),
+    // A subject in the locator has an outline.
+    wires: frame.wires.filter(({ points }) => !locator || points.every(({ x }) => x > rightOf(locator))),
+  };
 }
 
-/** Without the empty space above and below what is painted. */
-function cropped({ size, items, wires, labels }: Frame): Frame {
-  const ys = [
-    ...[...items, ...labels].flatMap(({ paint, rect }) => (paint ? [rect.y, bottomOf(rect)] : [])),
-    ...wires.flatMap(({ points }) => points.map(({ y }) => y)),
-  ];
-  const top = Math.floor(Math.min(size.height, ...ys)) - MARGIN;
-  const raised = <P extends Point>(point: P): P => ({ ...point, y: point.y - top });
-  const raisedItem = (item: Item): Item => ({ ...item, rect: raised(item.rect) });
+/** Without the empty space above and below what is painted, and with `isTight` also to its left. */
+export function cropped({ size, items, wires, labels }: Frame, isTight = false): Frame {
+  const rects = [...items, ...labels].flatMap(({ paint, rect }) => (paint ? rect : []));
+  const points = [...rects, ...wires.flatMap((wire) => wire.points)];
+  const left = isTight ? Math.floor(Math.min(size.width, ...points.map(({ x }) => x))) - MARGIN : 0;
+  const top = Math.floor(Math.min(size.height, ...points.map(({ y }) => y))) - MARGIN;
+  const bottom = Math.ceil(Math.max(top, ...points.map(({ y }) => y), ...rects.map(bottomOf))) + MARGIN;
+  const moved = <P extends Point>(point: P): P => ({ ...point, x: point.x - left, y: point.y - top });
+  const movedItem = (item: Item): Item => ({ ...item, rect: moved(item.rect) });
   return {
-    size: { width: size.width, height: Math.ceil(Math.max(top, ...ys)) + MARGIN - top },
-    items: items.map(raisedItem),
-    labels: labels.map(raisedItem),
+    size: { width: size.width - left, height: bottom - top },
+    items: items.map(movedItem),
+    labels: labels.map(movedItem),
     wires: wires.map((wire) => ({
       ...wire,
-      points: wire.points.map(raised),
-      junction: wire.junction && raised(wire.junction),
+      points: wire.points.map(moved),
+      junction: wire.junction && moved(wire.junction),
     })),
   };
 }
@@ -56,12 +67,24 @@ function cropped({ size, items, wires, labels }: Frame): Frame {
 const wordsOf = (frame: Frame): ReadonlySet<string> =>
   new Set(textsOf(frame).flatMap((text) => text.split(/\s+|(?=\p{Script=Han})/u)));
 
-/** A layout folds or shortens what has no room, so the usual canvas is used only if it loses nothing. */
+/** Counts the labels that are cut, covered or crossed by a line. */
+function crowdingOf(frame: Frame): number {
+  const rectsOf = (kind: 'text' | 'icon') =>
+    [...frame.items, ...frame.labels].flatMap(({ paint, rect }) =>
+      paint?.kind === kind ? inflate(rect, -2) : [],
+    );
+  const lines = frame.wires.flatMap(({ points }) => segmentsOf(points));
+  return frameProblems(frame, frame.size).length + countHits([...lines, ...rectsOf('icon')], rectsOf('text'));
+}
+
+/** A layout folds, shortens or crowds what has no room, so the usual canvas is used only if it is as good. */
 function fitted(layout: Layout, [usual, taller]: readonly [Size, Size]): Frame {
   const [small, large] = [layout(usual), layout(taller)];
   const words = wordsOf(small);
   const isComplete = [...wordsOf(large)].every((word) => words.has(word) || word.includes('…'));
-  return isComplete && small.size.height < usual.height + 1 ? small : large;
+  const isAsGood =
+    isComplete && small.size.height < usual.height + 1 && crowdingOf(small) <= crowdingOf(large);
+  return isAsGood ? small : large;
 }
 
 /** Counts the names that a frame lacks, and its labels that have lost their end. */
@@ -72,19 +95,24 @@ function lossOf(frame: Frame, names: readonly string[]): number {
 }
 
 function wideFrameOf(layout: Layout, names: readonly string[]): Frame {
-  const frame = fitted(layout, CANVASES.wide);
-  const loss = lossOf(frame, names);
-  const widest = loss > 0 ? layout(WIDEST) : frame;
-  return lossOf(widest, names) < loss ? widest : frame;
+  const [frame, widest] = [fitted(layout, CANVASES.wide), layout(WIDEST)];
+  const shown = textsOf(frame).join(' ');
+  const isExtra = (text: string) =>
+    text.split(' ').some((word) => !word.includes('…') && !shown.includes(word));
+  const hasMore = new Set(textsOf(widest).filter(isExtra)).size >= EXTRA_LABELS_MIN;
+  if (!hasMore && lossOf(widest, names) >= lossOf(frame, names)) return cropped(frame);
+  return cropped(widest, true);
 }
 
-export const stillOf = (frame: Frame): Frame => cropped(withoutButtons(frame));
-
 /** `names` are what the caption mentions. The picture gets wider if it can show them only then. */
-export const pictureOf = (layout: Layout, names: readonly string[] = []): Picture => ({
-  wide: stillOf(wideFrameOf(layout, names)),
-  narrow: stillOf(fitted(layout, CANVASES.narrow)),
-});
+export function pictureOf(draw: Layout, names: readonly string[] = []): Picture {
+  const layout: Layout = (canvas) => withoutControls(draw(canvas));
+  return { wide: wideFrameOf(layout, names), narrow: cropped(fitted(layout, CANVASES.narrow)) };
+}
+
+/** Whether both layouts have all words of the text. */
+export const hasText = ({ wide, narrow }: Picture, text: string): boolean =>
+  [wide, narrow].every((frame) => text.split(' ').every((word) => textsOf(frame).join('').includes(word)));
 
 const paintOf = ({ items, labels, wires }: Frame): string =>
   JSON.stringify([

@@ -18,7 +18,7 @@ import type { Session } from '../../../../src/ui/session/session.ts';
 import { lessonClipOf } from '../../../screens/clip-pictures.ts';
 import { evidenceOf } from './evidence.ts';
 import type { PageDial, PageStep, Picture, Row, Turn } from './page-step.ts';
-import { addsNothing, isSamePicture, pictureOf } from './picture.ts';
+import { addsNothing, hasText, isSamePicture, pictureOf } from './picture.ts';
 import { captionOf, choicesOf } from './question.ts';
 import { Transcript } from './transcript.ts';
 
@@ -43,6 +43,14 @@ function codeIn({ texts }: Lesson, { step, names }: LessonMoment): readonly stri
   return interpolateVariables(`${what} ${why}`, names)
     .split('`')
     .filter((_, i) => i % 2 === 1);
+}
+
+/** The command that a caption asks about. The whole cluster has room for it only on the widest canvas. */
+function comingCommandOf(moment: LessonMoment, picture: Picture): readonly Row[] {
+  const { command = '', form } = directionOf(moment);
+  return form || hasText(picture, command)
+    ? []
+    : [{ kind: 'command', line: `kubectl ${command}`, output: [] }];
 }
 
 /** A view that has no frame is drawn as the scene, with the step's subjects. */
@@ -81,15 +89,16 @@ export class StepReader {
     const setup = number === 1 ? this.#setupAt(moment) : [];
     const actions = number === 1 ? [] : this.#actionsAt(moment, hold.moments.at(-2));
     const [files, app] = [filesOf(lesson), directionOf(moment).form?.app];
+    const picture = pictureOf(this.#clipOf(step, hold).frameOn, codeIn(lesson, moment));
     this.steps.push({
       ...textOf(''),
       id: step.text,
       place: `#${lesson.id}:${number}`,
       moment,
       setup,
-      actions,
+      actions: actions.length > 0 || offersAction(step) ? actions : comingCommandOf(moment, picture),
       drawsFile: step.manifest !== undefined || step.app !== undefined,
-      picture: pictureOf(this.#clipOf(step, hold).frameOn, codeIn(lesson, moment)),
+      picture,
       remarks: [...viewRemarksOf(moment), ...(step.isStaged ? [textOf('.stage').what] : [])],
       evidence: [
         ...evidenceOf(moment, { trace, files, epochSeconds: state.epochSeconds, t: this.t }),

@@ -12,8 +12,8 @@ import { fileChangeOf, linesOf } from './file-change.ts';
 import type { CommandRow, Row } from './page-step.ts';
 
 export const OUTPUT_LIMITS = { linesMax: 12, columnsMax: 200 } as const;
-/** A token would fill a screen. */
-const LINE_LENGTH_MAX = 500;
+/** Such as a token, or a patch in an error message. */
+const LONG_WORD = /(\S{60})\S{60,}/g;
 /** Such as `deployment.apps/shop created`, which says nothing that the caption does not. */
 const CONFIRMATION = /^(?:[\w.-]+\/[\w.:-]+|[\w.-]+ "[^"]+") [a-z][a-z -]*\.?$/;
 
@@ -28,8 +28,7 @@ const isTelling = ({ output }: CommandRow): boolean =>
 
 const isAwaited = ({ output }: CommandRow): boolean => output.some(({ marks }) => marks.length > 0);
 
-const clipped = (line: string): string =>
-  line.length > LINE_LENGTH_MAX ? `${line.slice(0, LINE_LENGTH_MAX)} …` : line;
+const clipped = (line: string): string => line.replaceAll(LONG_WORD, '$1…');
 
 export class Transcript {
   #files: ReadonlyMap<string, string> = new Map();

@@ -1,6 +1,6 @@
 /** Files, commands with their output, and other actions, in one box. */
 import { Copy, Globe, HeartPulse, MousePointerClick, Zap } from 'lucide-react';
-import { Fragment, type ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { useText } from '../../../../src/ui/kit/i18n.ts';
 import { CodeText } from '../../../../src/ui/widgets/diagnosis/code-text.tsx';
 import { linesOf } from '../content/file-change.ts';
@@ -11,35 +11,35 @@ import { Fold } from './prose.tsx';
 const OPEN_LINES_MAX = 26;
 /** A longer word may break anywhere. */
 const WORD_LENGTH_MAX = 30;
+/** A shorter line never wraps. */
+const SHORT_LINE_MAX = 30;
 const ICONS = { fault: Zap, heal: HeartPulse, traffic: Globe, click: MousePointerClick } as const;
 const KEY_OR_COMMENT = /((?<=^\s*(?:- )?|[{,] )[\w./-]+:(?= |$)|(?<=^|\s)(?:#|\/\/) .*)/;
 
-function Pre({
-  className,
-  children,
-}: {
-  readonly className?: string | undefined;
-  readonly children: ReactNode;
-}) {
+interface LineProps {
+  readonly text: string;
+  readonly Tag?: 'span' | 'del' | 'ins';
+}
+
+/** Keys and comments are paler than values. A line that wraps keeps its indentation. */
+function Line({ text, Tag = 'span' }: LineProps) {
+  const pieces = text.split(KEY_OR_COMMENT).map((piece, i) => (i % 2 === 0 ? piece : <i key={i}>{piece}</i>));
+  const style = { '--indent': text.search(/[^ -]|$/) } as CSSProperties;
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll
-    <pre className={className} tabIndex={0}>
-      {children}
-    </pre>
+    <Tag style={text.length > SHORT_LINE_MAX ? style : undefined}>
+      {pieces}
+      {'\n'}
+    </Tag>
   );
 }
 
-/** Keys and comments are paler than values. */
-const highlighted = (line: string): readonly ReactNode[] =>
-  line.split(KEY_OR_COMMENT).map((piece, i) => (i % 2 === 0 ? piece : <i key={i}>{piece}</i>));
-
 function FileText({ text }: { readonly text: string }) {
   return (
-    <Pre className="source">
+    <pre className="source lines">
       {linesOf(text).map((line, i) => (
-        <Fragment key={i}>{[...highlighted(line), '\n']}</Fragment>
+        <Line key={i} text={line} />
       ))}
-    </Pre>
+    </pre>
   );
 }
 
@@ -49,14 +49,11 @@ function Diff({ lines }: Pick<FileChange, 'lines'>) {
   const texts = lines.flatMap(({ kind, text }) => (kind === 'gap' || text === '' ? [] : text));
   const indent = Math.min(...texts.map((text) => text.search(/\S|$/)));
   return (
-    <Pre className="diff">
-      <code>
-        {lines.map(({ kind, text }, i) => {
-          const Tag = DIFF_TAGS[kind];
-          return <Tag key={i}>{kind === 'gap' ? <i>{text}</i> : highlighted(text.slice(indent))}</Tag>;
-        })}
-      </code>
-    </Pre>
+    <pre className="diff lines">
+      {lines.map(({ kind, text }, i) => (
+        <Line key={i} Tag={DIFF_TAGS[kind]} text={kind === 'gap' ? text : text.slice(indent)} />
+      ))}
+    </pre>
   );
 }
 
@@ -126,7 +123,7 @@ function Command({ row: { line, terminal, isEarlier, output } }: { readonly row:
   const labels = [terminal && t('site.terminal', { n: terminal }), isEarlier && t('site.output')].filter(
     Boolean,
   );
-  // Columns and indented text are hard to read once they wrap.
+  // Columns are hard to read once they wrap.
   const isAligned = output.some(({ lines }) => lines.some((one) => /\S {2,}\S.* {2,}\S/.test(one)));
   return (
     <div className="command">
@@ -141,14 +138,15 @@ function Command({ row: { line, terminal, isEarlier, output } }: { readonly row:
           )}
       </code>
       {output.length > 0 && (
-        <Pre className={isAligned ? 'output' : 'output wrapped'}>
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll
+        <pre className={isAligned ? 'output' : 'output wrapped'} tabIndex={isAligned ? 0 : undefined}>
           <samp>
             {output.map(({ lines, marks }, i) => {
               const Tag = marks.length > 0 ? 'mark' : 'span';
               return <Tag key={i}>{lines.join('\n')}</Tag>;
             })}
           </samp>
-        </Pre>
+        </pre>
       )}
     </div>
   );

@@ -115,12 +115,12 @@ export function Step({ step, number }: { readonly step: PageStep; readonly numbe
       )}
       <CodeBox rows={step.actions} foldsFiles={step.drawsFile} />
       {picture && <Figure picture={picture} />}
-      {dial && <Dial dial={dial} />}
       {step.remarks?.map((remark) => (
         <p key={remark.code} className="remark">
           <CodeText text={remark} />
         </p>
       ))}
+      {dial && <Dial dial={dial} />}
       <CodeBox rows={step.evidence} foldsFiles={step.drawsFile} />
       <Setup rows={step.setup} />
       {turn && <TurnView id={id} turn={turn} hints={step.hints} />}
