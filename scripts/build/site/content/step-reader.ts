@@ -125,8 +125,8 @@ export class StepReader {
       const choices = verdict && choicesOf(lesson, moment, verdict, picture.wide);
       const turn = choices ? ({ kind: 'question', choices } as const) : rest.turn;
       const isRepeated = shown && (turn ? addsNothing : isSamePicture)(shown, picture);
-      if (!isRepeated || step === sceneDialStep) shown = step === sceneDialStep ? undefined : picture;
-      const own = isRepeated ? undefined : shown;
+      const own = isRepeated || step === sceneDialStep ? undefined : picture;
+      shown = step === sceneDialStep ? undefined : (own ?? shown);
       const recalled = lesson.steps.findIndex(({ text }) => text === step.recalls) + 1;
       const recall =
         own && recalled > 0 ? [{ code: 'lessons.closing.recalled', params: { step: recalled } }] : [];
