@@ -33,10 +33,13 @@ function Line({ text, Tag = 'span' }: LineProps) {
   );
 }
 
-function FileText({ text }: { readonly text: string }) {
+/** Captions refer to a program's lines by number. */
+export const isProgram = (row: Row): boolean => row.kind === 'file' && row.name.endsWith('.js');
+
+function FileText({ row }: { readonly row: FileRow }) {
   return (
-    <pre className="source lines">
-      {linesOf(text).map((line, i) => (
+    <pre className={isProgram(row) ? 'source lines numbered' : 'source lines'}>
+      {linesOf(row.text).map((line, i) => (
         <Line key={i} text={line} />
       ))}
     </pre>
@@ -74,16 +77,11 @@ function CopyButton({ name }: { readonly name: string }) {
   );
 }
 
-function File({
-  row: { name, text, change },
-  isFolded,
-}: {
-  readonly row: FileRow;
-  readonly isFolded: boolean;
-}) {
+function File({ row, isFolded }: { readonly row: FileRow; readonly isFolded: boolean }) {
   const t = useText();
+  const { name, text, change } = row;
   const n = linesOf(text).length;
-  const whole = <FileText text={text} />;
+  const whole = <FileText row={row} />;
   if (isFolded || (change?.lines.length ?? n) > OPEN_LINES_MAX) {
     const label = (
       <>

@@ -24,7 +24,7 @@ const variablesOf = (tokens: Readonly<Record<string, string>>): string =>
     .join(';')}}`;
 
 const STYLE =
-  `${variablesOf(colours.light)}@media (prefers-color-scheme:dark){${variablesOf(colours.dark)}}` +
+  `${variablesOf(colours.light)}@media screen and (prefers-color-scheme:dark){${variablesOf(colours.dark)}}` +
   readFileSync(join(import.meta.dirname, 'site.css'), 'utf8')
     .replaceAll(/\/\*.*?\*\//gs, '')
     .replaceAll(/\s*\n\s*/g, ' ');

@@ -12,8 +12,10 @@ const LARGE_FROM_PX = 1000;
 
 function Layout({ frame, className }: { readonly frame: Frame; readonly className: string }) {
   const svg = frameSvg(frame, '', useText().locale, { theme: 'auto', isInline: true });
+  // Paper is always light.
+  const html = svg.replace('@media (prefers', '@media screen and (prefers');
   // `frameSvg` escapes every text.
-  return <div className={className} aria-hidden dangerouslySetInnerHTML={{ __html: svg }} />;
+  return <div className={className} aria-hidden dangerouslySetInnerHTML={{ __html: html }} />;
 }
 
 export function Figure({ picture, value }: { readonly picture: Picture; readonly value?: string }) {

@@ -27,6 +27,7 @@ function Summary({ lesson }: { readonly lesson: Lesson }) {
   const t = useText();
   const { terms, commands, docs } = lesson.summary;
   const url = localUrl(docs, t.locale);
+  const parts = url.replaceAll(/^https?:\/\/|\/?(?:#.*)?$/g, '').split(/(?<=\/)/);
   return (
     <>
       {terms.length > 0 && (
@@ -55,7 +56,7 @@ function Summary({ lesson }: { readonly lesson: Lesson }) {
       {url !== '' && (
         <p className="related">
           <span>{t('exhibit.docs')}</span>
-          <a href={url}>{url.replace(/^https?:\/\//, '').replace(/\/?(?:#.*)?$/, '')}</a>
+          <a href={url}>{parts.flatMap((part, i) => [part, <wbr key={i} />])}</a>
         </p>
       )}
     </>

@@ -4,7 +4,7 @@ import { useText } from '../../../../src/ui/kit/i18n.ts';
 import { CodeText } from '../../../../src/ui/widgets/diagnosis/code-text.tsx';
 import { linesOf } from '../content/file-change.ts';
 import type { Choice, Offer, PageStep, Row, Turn } from '../content/page-step.ts';
-import { CodeBox } from './code-box.tsx';
+import { CodeBox, isProgram } from './code-box.tsx';
 import { Dial, Figure } from './figure.tsx';
 import { useLinks } from './links.ts';
 import { CaptionText, Fold, sentenceGapOf } from './prose.tsx';
@@ -122,7 +122,9 @@ export function Step({ step, number }: { readonly step: PageStep; readonly numbe
       ))}
       {dial && <Dial dial={dial} />}
       <CodeBox rows={step.evidence} foldsFiles={step.drawsFile} />
-      <Setup rows={step.setup} />
+      {/* A program is what its lesson is about, so it is not folded away with the setup. */}
+      <CodeBox rows={step.setup?.filter(isProgram)} />
+      <Setup rows={step.setup?.filter((row) => !isProgram(row))} />
       {turn && <TurnView id={id} turn={turn} hints={step.hints} />}
       <div className="foot">
         {notes && (
