@@ -1,10 +1,10 @@
 /** The engine and other lazy code wait for what the user sees first, which then has the network to itself. */
 import { isFirstVisit } from './first-page/first-visit.ts';
-import { expectsPoster } from './prepared/entrance-address.ts';
+import { expectsPoster, withoutLanguage } from './prepared/entrance-address.ts';
 
 function firstSightOf(): 'page' | 'poster' | 'prompt' | undefined {
   if (expectsPoster) return 'poster';
-  if (location.search === '?mode=playground' && location.hash === '') return 'prompt';
+  if (withoutLanguage(location.search) === '?mode=playground' && location.hash === '') return 'prompt';
   return isFirstVisit() ? 'page' : undefined;
 }
 

@@ -8,6 +8,7 @@ import { exitWithUsage, parseCommandLine } from '../../../src/host/node/command-
 import { FIRST_PAGE } from '../../../src/lessons/course.ts';
 import { NODE_FLAGS } from '../../check/node-flags.ts';
 import { lessonFolders } from '../lesson-files.ts';
+import { buildManual } from '../manual/build-manual.ts';
 import { FILES_PATH } from './addresses.ts';
 import { DIST_FLAG, siteUrlFor } from './command.ts';
 import { writeFonts } from './fonts.ts';
@@ -21,7 +22,7 @@ const COMMAND = {
   name: 'npm run site --',
   operands: '[page]...',
   description:
-    'Write the static pages beside the built app: all of them, or those named by a lesson ID, "index" or "architecture". ' +
+    'Write the static pages beside the built app: all of them with the manual, or those named by a lesson ID, "index" or "architecture". ' +
     'Set SITE_URL to the public address for canonical links, preview images and a sitemap.',
   flags: [DIST_FLAG],
 } as const;
@@ -58,6 +59,7 @@ mkdirSync(join(dist, FILES_PATH), { recursive: true });
 copyFileSync(join(import.meta.dirname, 'markup/copy.js'), join(dist, FILES_PATH, 'copy.js'));
 const processCount = Math.min(PROCESSES_MAX, availableParallelism(), Math.ceil(waiting.length / 4));
 await Promise.all([...Array.from({ length: processCount }, runWorker), writeFonts(join(dist, FILES_PATH))]);
+if (positionals.length === 0) await buildManual({ dist, siteUrl });
 
 const [files, sitemap] = [htmlFilesIn(dist), join(dist, 'sitemap.xml')];
 if (siteUrl === undefined) rmSync(sitemap, { force: true });

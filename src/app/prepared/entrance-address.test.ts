@@ -8,6 +8,8 @@ test.each([
   ['?embed=1#lesson=canary', { name: 'canary', step: 1 }],
   ['?embed=1#lang=zh-CN&step=3&lesson=canary', { name: 'canary', step: 3 }],
   ['?view=architecture', { name: ENTRANCES.map, step: 1 }],
+  ['?lang=zh-CN#canary:1', { name: 'canary', step: 1 }],
+  ['?view=architecture&lang=en', { name: ENTRANCES.map, step: 1 }],
   ['', undefined],
   ['#canary@1', undefined],
   ['#~mine:1', undefined],

@@ -7,8 +7,12 @@ export interface AddressedEntrance {
   readonly step: number;
 }
 
+/** The static pages add the language to their links. */
+export const withoutLanguage = (search: string): string => search.replace(/[?&]lang=[\w-]+$/, '');
+
 /** It knows only the usual forms of each address. Any other opens as well, without a head start. */
-export function entranceOf({ search, hash }: Pick<URL, 'search' | 'hash'>): AddressedEntrance | undefined {
+export function entranceOf(address: Pick<URL, 'search' | 'hash'>): AddressedEntrance | undefined {
+  const [search, hash] = [withoutLanguage(address.search), address.hash];
   if (search === '?view=architecture' && hash === '') return { name: ENTRANCES.map, step: 1 };
   const params = new URLSearchParams(hash.slice(1));
   const embedded = `#${params.get('lesson') ?? ''}:${params.get('step') ?? 1}`;
