@@ -128,3 +128,8 @@ test('the terminal stays folded after a reload, and a file opens from it without
   await button(page, 'Use that text').click();
   await expect(editor).toHaveText('# my draft');
 });
+
+test('a link opens the first page at a step', async () => {
+  const page = await new TestBrowser(FIRST_VISIT).open('/#intro/6');
+  await expect(sceneOf(page)).toHaveAttribute('data-motion', 'filter');
+});

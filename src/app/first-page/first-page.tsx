@@ -15,6 +15,7 @@ import { ErrorBoundary } from '../error-boundary.tsx';
 import shell from '../shell.module.css';
 import { type EarlyStart, useEarlyStart } from './early-start.ts';
 import { SUBMIT_AT_US } from './first-moment.ts';
+import { useLinkedStep } from './linked-step.ts';
 import { FirstPicture } from './first-picture.tsx';
 import css from './first-page.module.css';
 
@@ -29,7 +30,9 @@ export function FirstPage({ session }: { readonly session: Session }) {
 }
 
 function Content({ page }: { readonly page: Session }) {
-  const early = useEarlyStart(useIsReady());
+  const isReady = useIsReady();
+  const early = useEarlyStart(isReady);
+  useLinkedStep(page, isReady);
   return (
     <div className={`${shell.left} ${css.page}`}>
       <Scene early={early} />

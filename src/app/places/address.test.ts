@@ -36,6 +36,10 @@ test.each<[string, Place]>([
   expect([placeOfAddress(parse(address)), isLink(parse(address))]).toEqual([place, false]);
 });
 
+test('the first page opens at a step', () => {
+  expect(placeOfAddress(parse('#intro/6'))).toEqual({ kind: 'first-page', step: 6 });
+});
+
 test.each(['#canary:5', '?mode=labs#canary@5', '#v1.abc.def', '#ABCD-EFGH-IJ', '?lesson=a.lesson', '#what'])(
   '%s has to be read before its place is known',
   (address) => expect(isLink(parse(address))).toBe(true),

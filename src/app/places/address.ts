@@ -20,6 +20,7 @@ const LABS_QUERY = /[?&](?:lab=|mode=labs(?:&|$))/;
 /** Fragments that choose no place: none, the skip link's, and a playlist, which opens over the place. */
 export const NEUTRAL_HASH = /^(?:#?$|#map$|#playlist=)/;
 export const CLASS_HASH = /^#(?:assignment|hand-in)=/;
+const INTRO_HASH = /^#intro(?:\/([1-9]\d?))?$/;
 
 const pairsOf = (search: string): readonly string[] => search.replace(/^\?/, '').split('&');
 
@@ -58,7 +59,7 @@ function placeOfQuery(search: string): Place {
 /** Whether the address holds something that has to be fetched or decoded first: a lesson, a moment or a code. */
 export const isLink = ({ search, hash }: Address): boolean =>
   new URLSearchParams(search).has('lesson') ||
-  ![NEUTRAL_HASH, CLASS_HASH, RUN_FRAGMENT, /^#(?:intro$|snapshot$|lessons(?:\/|$))/].some((one) =>
+  ![NEUTRAL_HASH, CLASS_HASH, RUN_FRAGMENT, INTRO_HASH, /^#(?:snapshot$|lessons(?:\/|$))/].some((one) =>
     one.test(hash),
   );
 
@@ -68,7 +69,8 @@ export function placeOfAddress(address: Address): Place {
   if (isLink(address)) return { kind: 'start' };
   if (CLASS_HASH.test(hash)) return { kind: 'labs' };
   if (RUN_FRAGMENT.test(hash)) return { kind: 'run', hash };
-  if (hash === '#intro') return { kind: 'first-page' };
+  const [intro, step] = INTRO_HASH.exec(hash) ?? [];
+  if (intro !== undefined) return { kind: 'first-page', ...(step && { step: Number(step) }) };
   if (hash === '#snapshot') return { kind: 'snapshot' };
   if (hash.startsWith('#lessons'))
     return { kind: 'learn', selected: hash.slice('#lessons/'.length) || undefined };

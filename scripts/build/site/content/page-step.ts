@@ -78,8 +78,8 @@ export interface PageDial {
 
 export interface PageStep extends Caption {
   readonly id: string;
-  /** Its address in the app, if it has one. */
-  readonly place?: string;
+  /** Its address in the app. */
+  readonly place: string;
   /** What leads to the step, and what has been printed since the previous one. */
   readonly actions?: readonly Row[];
   /** The picture has the file's important lines. */

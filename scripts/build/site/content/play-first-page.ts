@@ -35,6 +35,7 @@ function stepsIn(run: HeadlessRun, locale: Locale): readonly PageStep[] {
   const figures = figureStepsOf(run, story, t);
   return story.map(({ what, why }, i) => ({
     id: `step-${i + 1}`,
+    place: i === 0 ? '#intro' : `#intro/${i + 1}`,
     what,
     why,
     picture: figures[i] && pictureOf(figures[i].clip.frameOn),

@@ -24,7 +24,7 @@ const PAGE_LINES_MAX = 3;
 const TABLE_HEADING = /^[A-Z][A-Z()/ -]+ {3}[A-Z]/;
 
 const isTelling = ({ output }: CommandRow): boolean =>
-  output.some(({ lines }) => lines.some((line) => line !== '' && !CONFIRMATION.test(line)));
+  output.some(({ lines }) => lines.some((line) => !/^…?$/.test(line) && !CONFIRMATION.test(line)));
 
 const isAwaited = ({ output }: CommandRow): boolean => output.some(({ marks }) => marks.length > 0);
 

@@ -9,6 +9,8 @@ import { Fold } from './prose.tsx';
 
 /** A longer file is folded. */
 const OPEN_LINES_MAX = 26;
+/** About what fits on a wide page. */
+const COLUMNS = 72;
 /** A longer word may break anywhere. */
 const WORD_LENGTH_MAX = 30;
 /** A shorter line never wraps. */
@@ -82,7 +84,8 @@ function File({ row, isFolded }: { readonly row: FileRow; readonly isFolded: boo
   const { name, text, change } = row;
   const n = linesOf(text).length;
   const whole = <FileText row={row} />;
-  if (isFolded || (change?.lines.length ?? n) > OPEN_LINES_MAX) {
+  const wrapped = linesOf(text).reduce((sum, line) => sum + Math.ceil((line.length + 1) / COLUMNS), 0);
+  if (isFolded || (change?.lines.length ?? wrapped) > OPEN_LINES_MAX) {
     const label = (
       <>
         <b>{name}</b>

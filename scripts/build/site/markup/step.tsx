@@ -134,13 +134,11 @@ export function Step({ step, number }: { readonly step: PageStep; readonly numbe
             </p>
           </Fold>
         )}
-        {place !== undefined && (
-          <a className="open" href={app(place)}>
-            <Play aria-hidden />
-            {t(turn?.kind === 'task' ? 'site.open.task' : 'site.open')}
-            <span className="unseen"> ({label})</span>
-          </a>
-        )}
+        <a className="open" href={app(place)}>
+          <Play aria-hidden />
+          {t(turn?.kind === 'task' ? 'site.open.task' : 'site.open')}
+          <span className="unseen"> ({label})</span>
+        </a>
       </div>
     </section>
   );
