@@ -34,6 +34,8 @@ export interface Prefetch {
   readonly prepared: PreparedFiles | undefined;
 }
 
+export const NO_SANDBOX = 'This engine does not run extension code.';
+
 /** Everything that goes down from the page to the engine. An answer is an Update with the Command's id. */
 export type Command =
   /** Creates the record's world and replays the steps that the snapshot does not cover; answers `started`. */
@@ -44,6 +46,8 @@ export type Command =
       readonly untilUs: number;
       readonly snapshot?: SnapshotKey | undefined;
       readonly prepared?: PreparedFiles | undefined;
+      /** From now on the worker cannot start the sandbox. A command that needs it is refused with `NO_SANDBOX`. */
+      readonly refusesExtensions?: boolean;
     }
   /** Writes a snapshot for a playhead at `atUs`, if that is worthwhile; answers `snapshot-saved`. */
   | { readonly kind: 'save-snapshot'; readonly id: number; readonly key: SnapshotKey; readonly atUs: number }

@@ -1,5 +1,6 @@
 /** Runs a request's commands in a new simulated cluster, and draws the last one. */
 import { sep } from 'node:path';
+import { forbidSandbox } from '../../../src/host/worker/forbid-sandbox.ts';
 import { SessionHost } from '../../../src/host/worker/session-host.ts';
 import { animatedSvg } from '../../../src/ui/figure/animated-svg.ts';
 import { type Figure, figureStepsOf } from '../../../src/ui/figure/figure.ts';
@@ -15,6 +16,7 @@ import { translatorFor } from '../../../src/ui/kit/i18n.ts';
 import { loadDiagnosis } from '../../../src/ui/narration/diagnosis-at.ts';
 import type { StoryStep } from '../../../src/ui/narration/story-step.ts';
 import { actionStory } from '../../../src/ui/replay/action-story.ts';
+import { readCommand } from '../../../src/ui/replay/command/exchanges.ts';
 import { holdsSecret } from '../../../src/ui/storage/link/run-link.ts';
 import { InputError } from './failure.ts';
 import type { FigureRequest } from './request.ts';
@@ -43,20 +45,31 @@ function warningsOf({ run, link }: FigureRequest, story: readonly StoryStep[]): 
   ];
 }
 
+function playWithoutSandbox(...args: Parameters<typeof playRun>): ReturnType<typeof playRun> {
+  const allow = forbidSandbox();
+  try {
+    return playRun(...args);
+  } finally {
+    allow();
+  }
+}
+
 export async function drawFigure(request: FigureRequest): Promise<DrawnFigure> {
   const { run, format, out = '', link } = request;
   const { locale = 'en' } = run;
   await Promise.all([loadCatalog(locale), loadDiagnosis()]);
   const t = translatorFor(locale);
   const cluster = openHeadlessRun((post) => new SessionHost(post), run.preset, run.seed);
-  const action = playRun(cluster, run);
+  const action = playWithoutSandbox(cluster, run);
   const story = actionStory(cluster.trace, action, t);
   const warnings = warningsOf(request, story);
   if (format === 'mermaid') {
     const content = mermaidOf(sequenceOf(cluster.trace, action, story, t));
     return { content, markdown: mermaidMarkdown(content, link, t), warnings };
   }
-  const figure = { command: run.commands.at(-1) ?? '', locale, steps: figureStepsOf(cluster, story, t) };
+  // A generated name in the command is replaced by that of the simulated object.
+  const command = readCommand(cluster.trace, action)?.prompt.text ?? '';
+  const figure = { command, locale, steps: figureStepsOf(cluster, story, t) };
   const index = indexOf(run.step, figure);
   return {
     content: format === 'animation' ? animatedSvg(figure, request) : stillSvg(figure, request, index),

@@ -88,6 +88,16 @@ describe('commands', () => {
     expect(read('get-pods.svg')).toContain('403');
   });
 
+  test('cannot start an extension, however they spell it', async () => {
+    const { run, list } = folderWith({ 'p.js': 'for (;;);' });
+    const { status, stderr } = await run(...SMALL, '--file=p.js', 'V=load; orrery $V p.js');
+    expect([status > 0, stderr, list()]).toEqual([
+      true,
+      expect.stringContaining('do not run extension code'),
+      ['p.js'],
+    ]);
+  });
+
   test('with a Secret get a warning', async () => {
     const { stdout, stderr } = await folderWith().run(
       ...SMALL,

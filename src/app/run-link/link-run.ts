@@ -1,7 +1,7 @@
 /** A `#run=` link has its own session and worker, so it can neither see nor change the user's work. */
 import { createStore } from 'zustand/vanilla';
 import type { Text } from '../../protocol/text.ts';
-import { RunError } from '../../ui/figure/play-run.ts';
+import { extensionError, RunError } from '../../ui/figure/play-run.ts';
 import { followPreferences, preferencesOf } from '../../ui/session/follow-preferences.ts';
 import type { Session } from '../../ui/session/session.ts';
 import type { SessionState } from '../../ui/session/state.ts';
@@ -13,6 +13,7 @@ import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error
 import { connectEngine } from '../connect.ts';
 import { preparedBuild } from '../prepared/prepared-build.ts';
 import { playLink } from './play-link.ts';
+import { withoutExtensions } from './without-extensions.ts';
 
 /** `begun` counts the commands that have been started. */
 export type RunStatus =
@@ -93,7 +94,9 @@ export class LinkRun {
   #openSession(signal: AbortSignal): Session {
     const host = this.#host;
     const page = 'page' in host ? host.page : undefined;
-    const engine = connectEngine();
+    const engine = withoutExtensions(connectEngine(), () =>
+      this.#fail(extensionError(this.link.commands[this.#begun - 1] ?? '')),
+    );
     const { session, stopWatching } = openWatchedSession(engine, {
       preset: this.link.preset,
       seed: this.link.seed,

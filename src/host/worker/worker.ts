@@ -2,6 +2,7 @@ import { DEFAULT_WORLD } from '../../protocol/default-world.ts';
 import type { Command, Prefetch } from '../../protocol/command.ts';
 import type { Update } from '../../protocol/update.ts';
 import { TRACE_LIMITS } from './branch-window.ts';
+import { forbidSandbox, SandboxRefusal } from './forbid-sandbox.ts';
 import { Inbox } from './inbox.ts';
 import { loadLazyModules } from './lazy-modules.ts';
 import { setBugHandler } from '../../base/bug.ts';
@@ -42,8 +43,9 @@ const inbox = new Inbox((command) => {
   try {
     host.handle(command);
   } catch (error) {
-    if (error instanceof NotLoadedError) throw error;
-    broken(error);
+    if (error instanceof SandboxRefusal) post({ kind: 'refused', id: command.id, message: error.message });
+    else if (error instanceof NotLoadedError) throw error;
+    else broken(error);
   }
 }, loadLazyModules);
 
@@ -57,6 +59,7 @@ scope.addEventListener('message', ({ data }: MessageEvent<Command | Prefetch | s
   if (typeof data === 'string') setDescriptionsUrl(data);
   else if (data.kind === 'prefetch') prefetch(data);
   else {
+    if (data.kind === 'start' && data.refusesExtensions) forbidSandbox();
     // The files load beside the code that the inbox waits for.
     if (data.kind === 'start') void host.prepared.load(data.prepared);
     inbox.take(data);

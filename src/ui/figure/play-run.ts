@@ -3,6 +3,7 @@ import type { Action } from '../../protocol/action.ts';
 import { CONTROLLER_IMAGE } from '../../protocol/addons/extension-controller.ts';
 import { EXTENSIONS_NAMESPACE } from '../../protocol/addons/extensions.ts';
 import { WEBHOOK_IMAGE } from '../../protocol/addons/webhooks.ts';
+import { NO_SANDBOX } from '../../protocol/command.ts';
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { UPLOAD } from '../../protocol/terminal.ts';
 import type { Text } from '../../protocol/text.ts';
@@ -24,7 +25,7 @@ export interface RunOrder {
   readonly untilUs: number;
 }
 
-/** A setup command has failed, or the run has reached its time limit or loads an extension. */
+/** A setup command has failed, or the run has reached a limit or loads an extension. */
 export class RunError extends Error {
   readonly text: Text;
   /** The end of what the command printed. */
@@ -50,9 +51,17 @@ function failure(code: string, { prompt, output, exit }: TerminalCommand): RunEr
     command: plainText(prompt.text.split('\n')[0] ?? ''),
     code: exit?.text ?? '',
     minutes: RUN_LIMITS.minutes,
+    nodes: RUN_LIMITS.nodes,
   };
   return new RunError({ code, params }, lines.map(plainText));
 }
+
+/** The engine has refused to run the extension code that this line leads to. */
+export const extensionError = (line: string): RunError =>
+  new RunError(
+    { code: 'runLink.extension.found', params: { command: plainText(line.split('\n')[0] ?? '') } },
+    [],
+  );
 
 /** Extension code gets into a cluster only with one of these. */
 const EXTENSION_NAMES = [EXTENSIONS_NAMESPACE, CONTROLLER_IMAGE, WEBHOOK_IMAGE];
@@ -85,10 +94,16 @@ export function* ordersOf(trace: TraceWindow, run: Run): Generator<RunOrder, Not
   let us = BOOT_UNTIL_US;
   const latest = (session: string = TERMINAL) =>
     commandsIn(trace.logsOf(session, us)).at(-1) as TerminalCommand;
+  // A preset may have Nodes for its control plane beside its workers.
+  const nodesMax = Math.max(RUN_LIMITS.nodes, trace.objectsAt(us, 'nodes/').length);
+  function check(): void {
+    if (hasExtension(trace, us)) throw failure('runLink.extension.found', latest());
+    if (trace.objectsAt(us, 'nodes/').length > nodesMax) throw failure('figure.tooManyNodes', latest());
+  }
   function tick(action?: Action): RunOrder {
     if (us - BOOT_UNTIL_US >= RUN_LIMITS.minutes * 60 * SECOND_IN_US)
       throw failure('figure.tooLong', latest());
-    if (hasExtension(trace, us)) throw failure('runLink.extension.found', latest());
+    check();
     us += SECOND_IN_US;
     return { atUs: us - SECOND_IN_US, action, untilUs: us };
   }
@@ -100,6 +115,7 @@ export function* ordersOf(trace: TraceWindow, run: Run): Generator<RunOrder, Not
       (note) => note.code === 'root.action' && note.atUs >= atUs,
     ) as NoteEvent;
     while (us <= storyEndOf(trace, action)) yield tick();
+    check();
     return action;
   }
   if (Object.keys(files).length > 0) {
@@ -119,10 +135,15 @@ export function* ordersOf(trace: TraceWindow, run: Run): Generator<RunOrder, Not
 /** In a cluster that has just booted. */
 export function playRun({ trace, act, runTo }: HeadlessRun, run: Run): NoteEvent {
   const orders = ordersOf(trace, run);
-  for (;;) {
+  for (let line = ''; ; ) {
     const { done, value } = orders.next();
     if (done) return value;
-    if (value.action) act(value.action, value.atUs);
-    runTo(value.untilUs);
+    if (value.action?.kind === 'kubectl') line = value.action.line;
+    try {
+      if (value.action) act(value.action, value.atUs);
+      runTo(value.untilUs);
+    } catch (error) {
+      throw error instanceof Error && error.message === NO_SANDBOX ? extensionError(line) : error;
+    }
   }
 }
