@@ -41,9 +41,9 @@ test('a replay is exported as its step, its Outcome, an animation and a sequence
   await openExport(page);
   await expect(dialogOf(page)).toContainText('Exported pictures are free to reuse.');
   expect(await savedSvg(page)).toContain('<title>kube-scheduler binds 3 Pods to nodes.</title>');
-  // A link that types the command at another time would give the Pods other names.
+  // The link types the command at another time, which changes only the Pods' names and nodes.
   expect(await copied(page)).toMatch(
-    /^\[!\[kube-scheduler binds.*\(create-deployment-web-5\.svg\)\]\(.*#v1\./,
+    /^\[!\[kube-scheduler binds.*\(create-deployment-web-5\.svg\)\]\(.*#run=kubectl\+create.*&step=5\)$/,
   );
 
   await radio(page, /^Sequence diagram/).click();
@@ -69,6 +69,7 @@ test('Live offers the latest command, with a warning only for a link that has a 
   await page.keyboard.press('Escape');
 
   await runAndAdvance(page, 'kubectl get pods', 2_000_000);
+  await runAndAdvance(page, 'kubectl create confgmap settings', 2_000_000);
   await runAndAdvance(page, 'kubectl create configmap settings', 2_000_000);
   await openExport(page);
   expect(await copied(page)).toMatch(/#run=kubectl\+create\+configmap\+settings&seed=1\)$/);
@@ -80,6 +81,15 @@ test('Live offers the latest command, with a warning only for a link that has a 
   await expect(dialogOf(page).getByRole('alert')).toContainText('The link contains a Secret.');
   await radio(page, /^This view/).click();
   expect(await copied(page, 'Copy anyway')).toContain('#v1.');
+});
+
+test('a read keeps the share link if a link would find the cluster in another state', async () => {
+  const page = await openInSlowMotion(1);
+  await runAndAdvance(page, `${CREATE} &`, 200_000);
+  await runAndAdvance(page, 'kubectl get pods', 2_000_000);
+  await openExport(page);
+  await radio(page, /^Whole path/).click();
+  expect(await copied(page)).toContain('#v1.');
 });
 
 test('the map is exported with the stops of its layer', async () => {

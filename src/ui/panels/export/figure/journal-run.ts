@@ -2,21 +2,40 @@
 import type { JournalEntry } from '../../../../protocol/action.ts';
 import { UPLOAD } from '../../../../protocol/terminal.ts';
 import { holdsSecret, type Run, RUN_DEFAULTS } from '../../../storage/link/run-link.ts';
+import { commandsIn } from '../../../trace/terminal-commands.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
 
-const ONLY_READS = /^kubectl (?:get|describe|logs|events|explain|top) [^|>;&\n]*$/;
+const ONLY_READS =
+  /^k(?:ubectl)? (?:get|describe|logs|events|explain|top) [^|>;&\n]*(?:\| *(?:grep|head|tail|wc)\b[^|>;&\n]*)*$/;
 
-/** The actions up to the command at `atUs`. Undefined if one of them is not a command. */
+/** Ctrl-C is no failure. */
+function hasFailed(trace: TraceWindow, session: string, atUs: number): boolean {
+  const { exit } =
+    commandsIn(trace.logsOf(session, trace.frontierUs)).find(({ prompt }) => prompt.atUs === atUs) ?? {};
+  return !/^(?:0|130)$/.test(exit?.text ?? '0');
+}
+
+/**
+ * The actions up to the command at `atUs`, without the earlier ones that only read or that failed. Undefined if one of
+ * them is neither a command nor a Ctrl-C, which a link presses by itself.
+ */
 export function commandsUpTo(
   journal: readonly JournalEntry[],
+  trace: TraceWindow,
   atUs: number,
 ): Pick<Run, 'commands' | 'files'> | undefined {
-  const [lines, files] = [[] as string[], {} as Record<string, string>];
-  for (const { action } of journal.filter((entry) => entry.atUs <= atUs)) {
+  const [commands, files] = [[] as string[], {} as Record<string, string>];
+  const entries = journal.filter((entry) => entry.atUs <= atUs && entry.action.kind !== 'interrupt');
+  for (const entry of entries) {
+    const { action } = entry;
     if (action.kind !== 'kubectl') return undefined;
+    const { session, line } = action;
     Object.assign(files, action.files);
-    if (action.session !== UPLOAD) lines.push(action.line);
+    const isNeeded =
+      entry === entries.at(-1) || !(ONLY_READS.test(line) || hasFailed(trace, session, entry.atUs));
+    if (session !== UPLOAD && isNeeded) commands.push(line);
   }
-  return { commands: lines.filter((line, i) => i === lines.length - 1 || !ONLY_READS.test(line)), files };
+  return { commands, files };
 }
 
 const textsIn = (value: unknown): readonly string[] =>

@@ -1,10 +1,9 @@
-/** Plays a session's commands as a `#run=` link would, in a second engine, to see if the link gives the same figure. */
+/** Plays a session's commands as a `#run=` link would, in a second engine, to see if the link tells the same story. */
 import { BOOT_UNTIL_US } from '../../../../protocol/default-world.ts';
 import type { Command } from '../../../../protocol/command.ts';
 import type { RosterEntry } from '../../../../protocol/update.ts';
-import { mermaidOf } from '../../../figure/mermaid.ts';
+import type { FigureStep } from '../../../figure/figure.ts';
 import { ordersOf } from '../../../figure/play-run.ts';
-import { stillSvg } from '../../../figure/still-svg.ts';
 import { translatorFor } from '../../../kit/i18n.ts';
 import { branchRecord } from '../../../session/current-moment.ts';
 import type { NewCommand } from '../../../session/engine-connection.ts';
@@ -14,6 +13,7 @@ import { formatRunLink, readRunParameters, type Run } from '../../../storage/lin
 import { TraceWindow } from '../../../trace/trace-window.ts';
 import { type Choice, indexOf, pause } from './draw.ts';
 import { commandsUpTo } from './journal-run.ts';
+import { captionsOf, wordsOf } from './same-story.ts';
 import { actionSubject, type Subject } from './subject.ts';
 
 const EVENTS_MAX = 20_000;
@@ -55,7 +55,7 @@ export async function rerunOf(
   signal: AbortSignal,
 ): Promise<Rerun | undefined> {
   const { journal, preset, seed } = await branchRecord(session);
-  const typed = commandsUpTo(journal, atUs);
+  const typed = commandsUpTo(journal, session.wholeTrace, atUs);
   if (typed === undefined) return undefined;
   const run = readRunParameters({ ...typed, files: Object.entries(typed.files), preset, seed: String(seed) });
   // It throws for a run that is too large, which is then not worth playing.
@@ -71,27 +71,20 @@ export async function rerunOf(
   }
 }
 
-/** The link types each command at another time than the user did, so names, nodes and durations may differ. */
+/** Undefined unless the link has the same steps, and the drawn ones have the same words. */
 export async function runLinkFor(
   { run, subject }: Rerun,
   choice: Choice,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const { format, locale } = choice;
-  const [t, index, both] = [translatorFor(locale), indexOf(choice), [choice.subject, subject]];
-  const isSame = (read: (one: Subject) => unknown) => new Set(both.map(read)).size === 1;
-  if (!isSame((one) => one.figureIn(t).steps.length)) return undefined;
-  if (format === 'mermaid' && !isSame((one) => mermaidOf(one.sequenceIn?.(t) ?? []))) return undefined;
-  const shown = {
-    step: [index],
-    path: [undefined],
-    animation: subject.figureIn(t).steps.keys(),
-    mermaid: [],
-  };
-  for (const step of shown[format]) {
+  const [t, index] = [translatorFor(locale), indexOf(choice)];
+  const both = [choice.subject, subject].map((one) => one.figureIn(t).steps);
+  const isSame = (read: (steps: readonly FigureStep[]) => string) => new Set(both.map(read)).size === 1;
+  if (!isSame(captionsOf)) return undefined;
+  for (const step of format === 'animation' ? subject.figureIn(t).steps.keys() : [index ?? -1]) {
     await pause(signal);
-    if (!isSame((one) => stillSvg(one.figureIn(t), { theme: 'light', isInline: true }, step)))
-      return undefined;
+    if (!isSame((steps) => wordsOf(steps.at(step) as FigureStep))) return undefined;
   }
   // A link to an English figure opens in the reader's language.
   const link = {

@@ -1,4 +1,4 @@
-/** The link of a figure: a `#run=` link once that is known to give the same figure, and else the share link. */
+/** The link of a figure: a `#run=` link once that is known to tell the same story, and else the share link. */
 import { useCallback, useMemo } from 'react';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
 import { holdsSecret } from '../../../storage/link/run-link.ts';
