@@ -71,6 +71,19 @@ export function isRestart({
   });
 }
 
+/** The kubelet has replaced a container with one that runs another image. */
+export function hasNewImage({
+  before,
+  after,
+}: Readonly<Record<'before' | 'after', KubeObject | undefined>>): boolean {
+  if (before?.kind !== 'Pod' || after === undefined) return false;
+  const earlier = containerStatusesOf(before as Pod);
+  return containerStatusesOf(after as Pod).some(({ name, restartCount = 0, state, image }) => {
+    const old = earlier.find((one) => one.name === name);
+    return state?.running !== undefined && restartCount > (old?.restartCount ?? 0) && image !== old?.image;
+  });
+}
+
 function movesEphemeral(before: Pod, after: Pod): boolean {
   const [was, now] = [ephemeralOf(before), ephemeralOf(after)];
   return now !== undefined && now.phase !== 'starting' && now.phase !== was?.phase;
@@ -85,7 +98,7 @@ function podEffect(before: Pod, after: Pod): Effect | undefined {
   if (movesEphemeral(before, after)) return 'ephemeral';
   if (isRestart({ before, after })) return 'fail';
   if (isFailing(after)) return objectStatus(before)?.word === objectStatus(after)?.word ? undefined : 'fail';
-  if (turns(isPodReady)) return 'ready';
+  if (turns(isPodReady) || (isPodReady(after) && hasNewImage({ before, after }))) return 'ready';
   return turns((pod) => objectStatus(pod)?.word.endsWith(' Running')) ? 'unready' : undefined;
 }
 

@@ -9,6 +9,10 @@ const UNKNOWN_KIND = /doesn't have a resource type|no matches for kind/;
 /** With a wrong kubeconfig, the connection fails before the simulated network. */
 const NO_CONNECTION = /Unable to connect to the server|The connection to the server|cluster unreachable/;
 
+/** With --list, `label` and `annotate` only print. */
+const isWriter = (program: string, line: string): boolean =>
+  WRITERS.test(program) && !/\s--list(?:\s|$)/.test(line);
+
 /** Every request has succeeded, and yet an error is all that the client prints. */
 const isOwnError = ({ program, allCalls, output }: Exchange): boolean =>
   /^kubectl (?:logs|exec|attach|cp|port-forward|debug|rollout history)/.test(program) &&
@@ -17,7 +21,7 @@ const isOwnError = ({ program, allCalls, output }: Exchange): boolean =>
   output.at(-1)?.text.startsWith('error: ') === true;
 
 const NO_CHART =
-  /cannot be fetched|repo \S+ not found|path ".*" not found|not found in \S+ index|no such file or directory|non-absolute URLs/;
+  /cannot be fetched|repo \S+ not found|path ".*" not found|not found in \S+ index|no such file or directory|non-absolute URLs|[Rr]elease name.* invalid/;
 
 /** Helm looks for earlier revisions, and then finds no chart, or only prints what it has rendered. */
 const isHelmLocal = ({ kind, program, output }: Exchange, line: string): boolean =>
@@ -36,7 +40,7 @@ export function withUnsentKind(exchange: Exchange, line: string): Exchange {
   if (kind === 'local') return says(NO_CONNECTION) ? { ...exchange, kind: 'unanswered' } : exchange;
   if (isHelmLocal(exchange, line) || (kind === 'read' && isOwnError(exchange)))
     return { ...exchange, kind: 'local' };
-  if ((kind !== 'read' && kind !== 'catalog') || !WRITERS.test(program) || says(UNKNOWN_KIND))
+  if ((kind !== 'read' && kind !== 'catalog') || !isWriter(program, line) || says(UNKNOWN_KIND))
     return exchange;
   if (says(/NotFound|not found/) && allCalls.some(({ code }) => code === 404)) return exchange;
   if (errors.length > 0 || kind === 'catalog' || CLIENT_DRY_RUN.test(line))

@@ -65,6 +65,14 @@ const isSyncDue: Rule = ({ writes: [write] }, moment) =>
   isAhead(moment, write.event.atUs + POD_SYNC_IN_US) &&
   isFileStale(moment.trace, write, moment.us);
 
+/** Karmada's binding stands for its workload, whose status follows the Pods in the member clusters. */
+const isTemplateDue: Rule = (touched, moment, isBlocked) => {
+  const { ownerReferences: [owner] = [], namespace } = touched.object.metadata;
+  const key = `${owner?.kind.toLowerCase()}s.apps/${namespace}/${owner?.name}`;
+  const object = moment.trace.objectAt(key, moment.us)?.object as KubeObject | undefined;
+  return object !== undefined && isWorkloadDue({ ...touched, object }, moment, isBlocked);
+};
+
 const isPending: Rule = ({ object }, moment) => objectStatus(object)?.glyph === 'pending' && isMoving(moment);
 
 const RULES: Readonly<Record<string, Rule>> = lookupTable({
@@ -77,6 +85,7 @@ const RULES: Readonly<Record<string, Rule>> = lookupTable({
   CronJob: isFirstRunDue,
   HorizontalPodAutoscaler: isReadingDue,
   ConfigMap: isSyncDue,
+  ResourceBinding: isTemplateDue,
 });
 
 /** A label or an annotation does not make the story responsible for what its object was doing anyway. */

@@ -11,6 +11,7 @@ import { EPOCH_SECONDS } from '../../../protocol/epoch.ts';
 import type { ContainerRow, ProbeRow } from '../../../protocol/view-state.ts';
 import { isFailing, isRestart, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import { ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
+import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import { containersAt, probedContainersOf } from '../../story/motions/probe.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { isAhead, isMoving, lastWriteUs, type Moment, type Touched } from './moment.ts';
@@ -64,6 +65,16 @@ function isKubeletBusy(touched: Touched<Pod>, moment: Moment): boolean {
   });
 }
 
+/** The Pod stays Ready while its kubelet pulls the new image, so only its next report ends the wait. */
+function awaitsImage({ writes }: Touched<Pod>): boolean {
+  const { isOwn, effect, before, after } = writes.at(-1) ?? writes[0];
+  return (
+    isOwn &&
+    effect === 'update' &&
+    fieldChanges(before, after).some(({ path }) => /^spec\.containers.*\.image$/.test(path))
+  );
+}
+
 export function isPodDue(touched: Touched<Pod>, moment: Moment): boolean {
   const { object: pod, writes } = touched;
   const { deletionTimestamp } = pod.metadata;
@@ -75,6 +86,7 @@ export function isPodDue(touched: Touched<Pod>, moment: Moment): boolean {
   if (ephemeralOf(pod)?.phase === 'starting' && isMoving(moment)) return true;
   if (isPodTerminal(pod) || hasPodFailed(touched)) return false;
   // A container that has crashed once may do so again.
-  const isUnsteady = !isPodReady(pod) || writes.some(({ effect }) => effect === 'fail');
+  const isUnsteady =
+    !isPodReady(pod) || awaitsImage(touched) || writes.some(({ effect }) => effect === 'fail');
   return (isUnsteady && isMoving(moment)) || isKubeletBusy(touched, moment);
 }

@@ -20,6 +20,7 @@ const CAUSES = [
   ['exists', /^\S+ 409 .*already exists/],
   ['owned', /^\S+ 409 Apply failed/],
   ['conflict', /^\S+ 409 .*has been modified/],
+  ['replaced', /^\S+ 409 .*UID in precondition/],
   ['expired', /^\S+ 410/],
   ['unsupported', /^\S+ 4(?:05|06|15)/],
   ['quota', /^\S+admission .*(?:exceeded|failed) quota/],
@@ -44,11 +45,14 @@ const FIELDS: Readonly<Partial<Record<Cause, readonly string[]>>> = {
   exists: ['metadata.name'],
   noNamespace: ['metadata.namespace'],
   conflict: ['metadata.resourceVersion'],
+  replaced: ['metadata.uid'],
   quota: ['spec.containers.0.resources'],
   selector: ['spec.selector.matchLabels', 'spec.template.metadata.labels'],
 };
 
-const dotted = (path: string): string => path.replaceAll(/\[([^\]]*)\]/g, '.$1');
+/** kube-apiserver copies `clusterIP` into the list that it validates. */
+const dotted = (path: string): string =>
+  path.replaceAll(/\[([^\]]*)\]/g, '.$1').replace(/^spec\.clusterIPs(?:\.0)?$/, 'spec.clusterIP');
 
 export function fieldsOf(cause: Cause, message: string): readonly NamedField[] {
   const known =

@@ -72,7 +72,7 @@ function sideBox(
     fields.length > 0
       ? fields.map(({ name, value }) => fieldBox(name, value, scale, inner))
       : records.map((record) => {
-          const sample = records.length <= STORED_MAX && scale.subject >= 20 && samples.get(record.key);
+          const sample = records.length <= STORED_MAX && scale.subject >= 16 && samples.get(record.key);
           return column(
             {},
             recordHeading(record, scale, inner),

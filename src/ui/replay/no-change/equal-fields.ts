@@ -1,6 +1,8 @@
 /** The fields on which a document and a stored object agree, the most informative first. */
 import type { KubeObject } from '../../../kube/json/value.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { revisionIn } from '../read/lines.ts';
 import { type DocumentLine, documentOf } from './document.ts';
 
 export interface EqualField {
@@ -40,20 +42,33 @@ export function equalFieldsOf(
 
 /** By the client's error: the name and the path of the field that it has checked. */
 const CHECKED = [
-  [/rollout history|specified revision/, 'revision', /kubernetes\.io\/revision$/],
+  [/rollout history/, 'revision', /kubernetes\.io\/revision$/],
   [/find port/, 'containerPort', /\.containerPort$/],
   [/container .*not (?:valid|found)|find container|container name/, 'containers', /\.containers\.\d+\.name$/],
   [/paused/, 'paused', /^spec\.paused$/],
 ] as const;
 
+/** The revisions that a rollback can choose from. */
+function revisionsOf(owner: KubeObject, cluster: Snapshot): string {
+  const numbers = cluster.dependentsOf(owner).map(({ object }) => revisionIn(object));
+  return numbers
+    .filter(Boolean)
+    .toSorted((a, b) => a - b)
+    .join(', ');
+}
+
 /** The stored field because of which the client stops. */
 export function checkedFieldOf(
   error: string,
-  stored: KubeObject | undefined,
+  key: string,
+  cluster: Snapshot,
   t: Translate,
 ): EqualField | undefined {
-  const [, key, old = ''] = /'(\S+)' already has a value \((.*?)\)/.exec(error) ?? [];
-  if (key !== undefined) return { name: key, value: old };
+  const stored = cluster.get(key);
+  if (stored && /specified revision/.test(error))
+    return { name: t('replay.local.revisions'), value: revisionsOf(stored, cluster) };
+  const [, label, old = ''] = /'(\S+)' already has a value \((.*?)\)/.exec(error) ?? [];
+  if (label !== undefined) return { name: label, value: old };
   const [, name, pattern] = CHECKED.find(([said]) => said.test(error)) ?? [];
   const values = documentOf(stored, stored?.kind).flatMap(({ path, value }) =>
     pattern?.test(path) ? String(value) : [],

@@ -93,15 +93,15 @@ function typedBox(local: Local, scale: Scale, width: number): Box {
     (one) => culprit !== '' && [...one.split('='), ...one.split('/'), one].includes(culprit),
   );
   const paint = surface(tint(colour, 0.16), { stroke: colour, strokeWidth: 2 });
+  // A line that leads to a view ends there, unless all of it fits in a smaller font.
+  const isWhole = (size: number) => typed.join(' ').length + 3 <= lettersIn(width, size);
+  const size = (view && at >= 0 && [scale.subject, scale.label].find(isWhole)) || scale.subject;
   const words = typed.map((one, i) =>
     i === at
-      ? row(
-          { id: CULPRIT_ID, padding: [0, 4], paint },
-          codeLine(one, scale.subject, width - 8, inkOf(colour), true),
-        )
-      : codeLine(one, scale.subject, width - 32, INK, true),
+      ? row({ id: CULPRIT_ID, padding: [0, 4], paint }, codeLine(one, size, width - 8, inkOf(colour), true))
+      : codeLine(one, size, width - 32, INK, true),
   );
-  const gap = scale.subject * 0.6;
+  const gap = size * 0.6;
   const { children: rows } = wrapped(width - 2 * gap, gap, words);
   const last = view ? rows.findIndex(({ children }) => children.some(({ id }) => id === CULPRIT_ID)) : -1;
   const end = last < 0 ? COMMAND_LINES_MAX : last + 1;
@@ -318,7 +318,7 @@ function readBoxes(
     row({ gap: 4 }, flag !== undefined && codeLine(flag, 13, 130, 'var(--t2)', true), SPACER, pill),
   );
   const width = apiserver.width - 2 * scale.padding;
-  const field = view?.copied ?? checkedFieldOf(error, cluster.get(record.key), t);
+  const field = view?.copied ?? checkedFieldOf(error, record.key, cluster, t);
   const card = recordBox(
     record,
     scale,

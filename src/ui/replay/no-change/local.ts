@@ -1,5 +1,6 @@
 /** A command that does its work, or fails, without asking the cluster to change anything. */
 import type { EventId } from '../../../protocol/ids.ts';
+import type { Text } from '../../../protocol/text.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { isApiRequest } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -12,6 +13,7 @@ import { answeredAtUs, hasSucceeded, type Picture } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { firstOf } from '../parts/typed.ts';
 import { wordsOf } from './arguments.ts';
+import { checkedFieldOf } from './equal-fields.ts';
 import {
   filesView,
   generatedView,
@@ -169,6 +171,19 @@ function captionOf(local: Local): Pick<View, 'what' | 'why'> {
   return { what, why: why === 'local.dryRun' && reads.length > 0 ? 'local.dryRead' : why };
 }
 
+/** The stored field that the client has checked. */
+function mismatchOf({ reads: [read], error, cluster, t }: Local): Text['params'] {
+  const key = read?.request.subject ?? '';
+  const [object, field] = [cluster.get(key), checkedFieldOf(error, key, cluster, t)];
+  return (
+    object &&
+    field && { kind: object.kind, name: object.metadata.name ?? '', field: field.name, value: field.value }
+  );
+}
+
+const clientNameOf = ({ program }: Exchange, { error, line }: LocalRun): string =>
+  program.split(' ')[0] || (error.startsWith('bash: ') ? 'bash' : programOf(line).replace(/^k$/, 'kubectl'));
+
 export const localPicture: Picture = (exchange, command, t) => {
   const { allCalls } = exchange;
   const [atUs, run] = [answeredAtUs(exchange, command), runOf(exchange, command, t)];
@@ -181,8 +196,7 @@ export const localPicture: Picture = (exchange, command, t) => {
   const view = VIEWS.reduce<View | undefined>((found, find) => found ?? find(run), undefined);
   const hasWritten = run.sent === 'writes';
   const onward = allCalls.length > 0 ? [] : onwardOf(command);
-  const typed = error.startsWith('bash: ') ? 'bash' : programOf(line).replace(/^k$/, 'kubectl');
-  const program = exchange.program.split(' ')[0] || typed;
+  const program = clientNameOf(exchange, run);
   const effects = localEffectsOf(command);
   const local: Local = {
     cluster: clusterAt(command.trace, atUs),
@@ -203,12 +217,21 @@ export const localPicture: Picture = (exchange, command, t) => {
     isPiped: exchange.isFollowed,
   };
   const { what, why } = captionOf(local);
+  const mismatch = what === 'local.checked' && mismatchOf(local);
   const params = {
+    ...mismatch,
     program,
     machine: effects.machine,
     peer: local.peer,
     service: effects.services[0]?.name ?? '',
     ...view?.params,
   };
-  return [{ atUs, chapter: 'local', ...caption(what, why, params), draw: localDrawing(local) }];
+  return [
+    {
+      atUs,
+      chapter: 'local',
+      ...caption(mismatch ? 'local.mismatch' : what, why, params),
+      draw: localDrawing(local),
+    },
+  ];
 };

@@ -213,8 +213,8 @@ const COMMANDS: readonly (readonly [string, string, ...string[]])[] = [
   ['kubectl config view --raw > copy', 'local.configSaved', '~/copy'],
   ['kubectl delete pod/one service/two', 'rejected.allMissing', 'one', 'Service', 'services "two" not found'],
   ['kubectl apply -f broken.yaml', 'local.syntax', 'broken.yaml'],
-  ['kubectl expose deploy web', 'local.checked', 'containerPort', '(not set)', 'fails here'],
-  ['kubectl logs deploy/web -c other', 'local.checked'],
+  ['kubectl expose deploy web', 'local.mismatch', 'containerPort', '(not set)', 'fails here'],
+  ['kubectl logs deploy/web -c other', 'local.mismatch'],
   ['kubectl config get-contexts', 'local.config', 'kubeconfig: ~/.kube/config'],
   [
     'kubectl config view',

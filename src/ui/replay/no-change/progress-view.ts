@@ -63,7 +63,9 @@ export const progressOf =
 
 /** For a client that fails by itself, or makes a dry run, when no other view has more to show. */
 export const progressView: ViewFinder = ({ fact: { command }, line, error, sent, t }) => {
-  const wouldSend = /^kubectl (?!config|kustomize)|^helm (?:install|upgrade)/.test(command);
+  const wouldSend = /^kubectl (?!config|kustomize)|^helm (?:install|upgrade|uninstall|rollback)/.test(
+    command,
+  );
   if (!wouldSend || sent === 'writes' || error.startsWith('bash: ') || /[|;&]/.test(line)) return undefined;
   const first: readonly Stage[] = sent === 'reads' ? ['read'] : [];
   if (error !== '') {

@@ -16,6 +16,7 @@ import { bold, clipped, code, INK, inkOf, noteBox, type Scale, TONES, word } fro
 import type { Note } from '../../shapes/poses/pose.ts';
 import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
 import { recordShape } from '../../shapes/things/record.ts';
+import { shortKindOf } from '../outcome/result.ts';
 import { gridBox } from '../parts/grid.ts';
 import { fieldBox, lettersIn, recordBox } from './boxes.ts';
 import { type Cause, fieldsOf } from './causes.ts';
@@ -109,7 +110,8 @@ function findingOf(call: Call, cause: Cause, cluster: Snapshot, t: Translate): F
   if (cause === 'podSecurity')
     return [namespace, 'enforce', cluster.get(namespace)?.metadata.labels?.[ENFORCE] ?? ''];
   if (cause === 'noNode') return [key, 'nodeName', t('stage.noNode')];
-  if (cause === 'conflict') return [key, 'resourceVersion', cluster.get(key)?.metadata.resourceVersion ?? ''];
+  const field = cause === 'conflict' ? 'resourceVersion' : cause === 'replaced' && 'uid';
+  if (field) return [key, field, cluster.get(key)?.metadata[field] ?? ''];
   return [cause === 'exists' || cause === 'owned' ? key : ''];
 }
 
@@ -141,7 +143,7 @@ export const absentOf =
         kind: call.facts?.kind ?? '',
         name: missingNameOf(call),
       };
-      const kind = clipped(record.kind, scale.label, width * 0.3, 'var(--t2)');
+      const kind = clipped(shortKindOf(record.kind), scale.label, width * 0.42, 'var(--t2)');
       const room = width - kind.width - note.width - 44;
       const size = record.name.length > lettersIn(room, scale.label) ? 13 : scale.label;
       const name = code(elide(record.name, lettersIn(room, size)), size, inkOf(TONES.bad));
@@ -159,7 +161,11 @@ function othersOf(call: Call, kind: string, { index }: Snapshot, t: Translate): 
   const nearest = nearestTo(missingNameOf(call), names.slice(0, 200)).map(({ text }) => elide(text, 28));
   const shown = nearest.filter((_, i) => nearest.slice(0, i + 1).join(', ').length <= 28);
   const rest = names.length > shown.length ? [`+${names.length - shown.length}`] : [];
-  return t('replay.rejected.others', { n: names.length, kind, names: [...shown, ...rest].join(', ') });
+  return t('replay.rejected.others', {
+    n: names.length,
+    kind: shortKindOf(kind),
+    names: [...shown, ...rest].join(', '),
+  });
 }
 
 export function storedOf(

@@ -1,6 +1,7 @@
 /** A command that finds the cluster already as it wants it. */
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { effectOf } from '../../cluster-model/objects/effect.ts';
+import type { Translate } from '../../kit/i18n.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
@@ -29,7 +30,11 @@ function namedIn(line: string, object: KubeObject): readonly DocumentLine[] {
   return documentOf(object, object.kind).filter(({ value }) => values.has(String(value)));
 }
 
-function fieldsOf(program: string, line: string, object: KubeObject): readonly EqualField[] {
+function fieldsOf(program: string, line: string, object: KubeObject, t: Translate): readonly EqualField[] {
+  const removed = /^kubectl (?:label|annotate)$/.test(program)
+    ? line.match(/(?<= )\w[\w./-]*(?=-(?:\s|$))/g)
+    : null;
+  if (removed) return removed.map((name) => ({ name, value: t('replay.watch.unset') }));
   // A schedulable node does not have the field at all.
   if (program.endsWith('cordon'))
     return [{ name: 'unschedulable', value: String(program === 'kubectl cordon') }];
@@ -68,11 +73,11 @@ export const unchangedPicture: Picture = (exchange, command, t) => {
       ? (fileOf(command.prompt.text) ?? t('replay.unchanged.file'))
       : t('replay.unchanged.arguments'),
     records,
-    fields: only ? fieldsOf(program, command.prompt.text, only) : [],
+    fields: only ? fieldsOf(program, command.prompt.text, only, t) : [],
     samples: new Map(
       records.slice(0, 3).map(({ key }) => {
         const object = cluster.get(key);
-        const fields = object && fieldsOf(program, command.prompt.text, object);
+        const fields = object && fieldsOf(program, command.prompt.text, object, t);
         return [key, fields?.find(({ value }) => value.length < 20)];
       }),
     ),

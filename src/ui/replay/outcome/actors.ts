@@ -20,9 +20,10 @@ import {
 import { valueBox } from '../../shapes/records/record.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
+import { linesBox } from '../parts/lines-box.ts';
 import { nodeNamesOf } from './nodes.ts';
 import { nodeOf, type Stage } from './path.ts';
-import { linesBox, noteColourOf, type Outcome, spanOfHop, stagePaint, stopMark } from './pieces.ts';
+import { noteColourOf, type Outcome, spanOfHop, stagePaint, stopMark } from './pieces.ts';
 
 const CONTROLLERS = 'kube-controller-manager';
 export const ACTORS_HEIGHT = 86;

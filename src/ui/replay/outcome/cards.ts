@@ -20,8 +20,9 @@ import type { Field } from '../../shapes/poses/pose.ts';
 import { valueBox } from '../../shapes/records/record.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
 import { nameOf } from '../../story/poses/names.ts';
-import { linesBox } from './pieces.ts';
-import { isPod, titleOf } from './result.ts';
+import { linesBox } from '../parts/lines-box.ts';
+import { titleOf } from '../parts/title.ts';
+import { isPod } from './result.ts';
 import {
   fieldsOf,
   hasState,

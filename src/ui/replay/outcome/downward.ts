@@ -1,11 +1,12 @@
 /** The Outcome on a narrow canvas: time runs downward, and kube-apiserver is the column that every trail passes. */
-import { type Box, column, row } from '../../diagram/box.ts';
+import { type Box, type Child, column, row } from '../../diagram/box.ts';
 import { bottomOf, point, rect, rightOf } from '../../diagram/geometry.ts';
 import { measureText } from '../../diagram/measure-text.ts';
 import { bold, centred, type Scale } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
 import { panelPaint } from '../../shapes/things/panel.ts';
+import { linesBox } from '../parts/lines-box.ts';
 import { narrowSlotBox } from './cards.ts';
 import { outputPanel } from './output.ts';
 import { type Stage, times } from './path.ts';
@@ -14,7 +15,6 @@ import {
   drawLine,
   hopId,
   hopLabel,
-  linesBox,
   noteColourOf,
   type Outcome,
   overflow,
@@ -36,6 +36,8 @@ const SERVER_WIDTH = 18;
 const SMALLEST = 13;
 /** A path of at most this many stages has room for notes. */
 const SHORT_PATH = 3;
+/** So has a column of components of this width. */
+const ROOMY_FROM = 215;
 /** How many cards a stack shows. Only the smallest text size tries the later ones. */
 const STACK_SIZES = [6, 5, 3, 2];
 
@@ -45,12 +47,36 @@ interface Columns {
   readonly scale: Scale;
 }
 
-function actorBox(stage: Stage, id: string, { actor: width, scale }: Columns, outcome: Outcome): Box {
+/** What a kubelet fails at, if there is room. */
+function causeBox(stage: Stage, { actor: width, scale }: Columns, outcome: Outcome): Child {
+  const { registry, finding } = outcome.verdict.cause ?? {};
+  const cause = registry ? `${registry.image}: ${registry.answer}` : finding;
+  const style = { size: scale.label, colour: noteColourOf(stage, outcome), isBold: true };
+  const isShown = width >= ROOMY_FROM && stage.isStop && stage.place === 'nodes';
+  return isShown && cause !== undefined && linesBox(cause, width - 6, style);
+}
+
+function noteBox(stage: Stage, { actor: width, scale: { label } }: Columns, outcome: Outcome): Child {
+  const { hops, isStop, place, note } = stage;
+  const isRoomy = width >= ROOMY_FROM;
+  const hasNote = isRoomy || hops.length === 0 || isStop === true || outcome.path.stages.length <= SHORT_PATH;
+  const style = {
+    size: isRoomy ? Math.max(SMALLEST, label - 2) : SMALLEST,
+    colour: noteColourOf(stage, outcome),
+  };
+  return (
+    hasNote &&
+    place !== 'client' &&
+    note !== '' &&
+    linesBox(note, width - (isStop ? label + 12 : 6), style, { max: 5 })
+  );
+}
+
+function actorBox(stage: Stage, id: string, columns: Columns, outcome: Outcome): Box {
+  const { actor: width, scale } = columns;
   const size = scale.label;
   const works = stage.hops.filter(({ kind }) => kind === 'local');
   const pods = stage.pods && works.length < 2 && blocksBox(podsOf(stage, outcome), size, width - size - 14);
-  const hasNote =
-    stage.hops.length === 0 || stage.isStop === true || outcome.path.stages.length <= SHORT_PATH;
   const [name = '', ...others] = stage.names;
   const title = others.length > 0 ? `${name} +${others.length}` : times(name, stage.nodes?.length ?? 0);
   const fits = title.split(' ').every((part) => measureText(part, { size, isBold: true }) <= width - 6);
@@ -58,20 +84,8 @@ function actorBox(stage: Stage, id: string, { actor: width, scale }: Columns, ou
     { id, paint: stagePaint(stage, outcome), padding: 3, gap: 2 },
     linesBox(title, width - 6, { size: fits ? size : SMALLEST, isBold: true }, { max: 3 }),
     ...works.map((work) => workLabel(work, width - 6, outcome, scale)),
-    row(
-      { gap: 4 },
-      stopMark(stage, outcome, size + 2),
-      pods ||
-        (hasNote &&
-          stage.place !== 'client' &&
-          stage.note !== '' &&
-          linesBox(
-            stage.note,
-            width - (stage.isStop ? size + 12 : 6),
-            { size: SMALLEST, colour: noteColourOf(stage, outcome) },
-            { max: 5 },
-          )),
-    ),
+    causeBox(stage, columns, outcome),
+    row({ gap: 4 }, stopMark(stage, outcome, size + 2), pods || noteBox(stage, columns, outcome)),
   );
 }
 

@@ -8,6 +8,7 @@ import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { aliasOf } from '../../story/poses/fields.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
+import { titleOf } from '../parts/title.ts';
 import {
   accountOf,
   distinct,
@@ -22,7 +23,6 @@ import {
   pluralOf,
   remainingClaimsOf,
   type Result,
-  titleOf,
   uidOf,
   WORKLOAD,
 } from './result.ts';

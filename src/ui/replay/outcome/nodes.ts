@@ -26,12 +26,13 @@ import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { closedPod, podInk, podTarget } from '../../shapes/things/pod.ts';
 import { wrapCode } from '../parts/output.ts';
+import { linesBox } from '../parts/lines-box.ts';
+import { titleOf } from '../parts/title.ts';
 import { isCordoned } from './facts.ts';
 import { type Hop, nodeOf, type Rules, type Stage, workOf } from './path.ts';
 import {
   drawLine,
   hopId,
-  linesBox,
   type NodePod,
   type Outcome,
   overflow,
@@ -40,7 +41,7 @@ import {
   stopMark,
   workLabel,
 } from './pieces.ts';
-import { isDeletion, isPod, titleOf, uidOf, unregisteredOf } from './result.ts';
+import { isDeletion, isPod, uidOf, unregisteredOf } from './result.ts';
 import { lettersIn } from './siblings.ts';
 
 const NODES_MAX = 3;

@@ -4,6 +4,7 @@ import { isApiRequest, nearestCause, type Write } from '../../cluster-model/obje
 import type { Translate } from '../../kit/i18n.ts';
 import { diagnosisAt } from '../../narration/diagnosis-at.ts';
 import type { ReplayStep, StoryStep } from '../../narration/story-step.ts';
+import type { Sketch } from '../../shapes/sketch.ts';
 import { keysOf } from '../../story/motions/sender.ts';
 import type { Episode } from '../../story/episode.ts';
 import type { DrawnStep } from '../../story/stage-step.ts';
@@ -14,10 +15,14 @@ import { stopgapsOf } from '../../story/writes/passing.ts';
 import type { Command } from '../command/command.ts';
 import { clusterAt } from '../parts/places.ts';
 import { caption } from '../parts/texts.ts';
+import { drawPodRun } from '../stream/pod-run-picture.ts';
+import { newPodRunOf, type PodRun, podRunCaptionOf } from '../stream/pod-run.ts';
 import { drawAcross } from './across.ts';
+import { culpritOf } from '../parts/culprit.ts';
+import { chainTextOf } from './chain-text.ts';
 import { drawDownward } from './downward.ts';
 import { type Path, pathOf } from './path.ts';
-import type { Outcome } from './pieces.ts';
+import { type Outcome, verdictBox } from './pieces.ts';
 import { distinct, isDeletion, isSlice } from './result.ts';
 import { sentences, type Verdict, verdictOf } from './verdict.ts';
 
@@ -102,7 +107,29 @@ function diagnosed(outcome: Outcome): Outcome | undefined {
   const isQuoted = cause.isUnknown && verdict.kind !== 'succeeded' && verdict.message !== '';
   const message = isQuoted ? verdict.message : t.say(cause.text).replaceAll('`', '');
   const kind = verdict.kind === 'failed' ? 'failed' : 'waiting';
-  return { ...outcome, verdict: { ...verdict, message, kind, diagnosed: key } };
+  return {
+    ...outcome,
+    verdict: { ...verdict, message, kind, diagnosed: key, culprit: culpritOf(cause, outcome) },
+  };
+}
+
+function captionOf({ verdict, path, t }: Outcome): ReturnType<typeof caption> {
+  const [what, why, params] = verdict.caption;
+  const chain = why === 'outcome.path' || why === 'outcome.alone' ? chainTextOf(path, t) : '';
+  const client = path.stages[0]?.names[0] ?? '';
+  const own = chain === '' ? why : 'outcome.chain';
+  return path.isRolling
+    ? caption(what, 'outcome.rolling', { ...params, client, result: t('replay.outcome.result.rolling') })
+    : caption(what, own, { ...params, client, chain });
+}
+
+/** Below a program's picture, a diagnosis takes the place of the headline. */
+function drawOutcome(sketch: Sketch, outcome: Outcome, run: PodRun | undefined): void {
+  if (sketch.isNarrow) return drawDownward(sketch, outcome);
+  if (run === undefined) return drawAcross(sketch, outcome);
+  const { verdict } = outcome;
+  const bar = verdict.diagnosed ? { ...outcome, verdict: { ...verdict, headline: '' } } : outcome;
+  return drawPodRun(sketch, run, verdictBox(bar, sketch.area.width, sketch));
 }
 
 function summaryOf({ verdict: { kind, concerns, diagnosed: key, trouble }, writes }: Outcome): StoryVerdict {
@@ -123,7 +150,7 @@ export function outcomeStep(
   const result = { cluster, writes, command, t };
   const verdict = withHooks(verdictOf(result), episode, t);
   const outcome = { ...result, verdict, path: pathOf(result, verdict) };
-  const [what, why, params] = verdict.caption;
+  const run = command && newPodRunOf(command, writes, endUs, t);
   const standUs = Math.max(endUs, previous.standUs + MOTION_IN_US + 2);
   const subject = (verdict.trouble ?? result.writes[0]).key;
   let known: Outcome | undefined;
@@ -133,10 +160,7 @@ export function outcomeStep(
   };
   return {
     kind: 'replay',
-    ...caption(what, outcome.path.isRolling ? 'outcome.rolling' : why, {
-      ...params,
-      hops: outcome.path.count,
-    }),
+    ...(run ? podRunCaptionOf(run) : captionOf(outcome)),
     atUs: standUs - MOTION_IN_US,
     standUs,
     event: 0,
@@ -151,6 +175,6 @@ export function outcomeStep(
     concerns: [...new Set([...verdict.concerns, ...(previous.concerns ?? [])])],
     verdict: () => summaryOf(shown()),
     path: outcome.path,
-    draw: (sketch) => (sketch.isNarrow ? drawDownward : drawAcross)(sketch, shown()),
+    draw: (sketch) => drawOutcome(sketch, shown(), run),
   };
 }

@@ -451,7 +451,10 @@ test('a Deployment takes ten hops, and a later command does not change its verdi
     id.startsWith('hop:9:'),
   );
   expect(reports.map(({ id }) => id.split(':').at(-1))).toEqual(['node-1']);
-  expect(en.say(outcome.what)).toBe('From one command to 3 running Pods, in 10 hops.');
+  expect(en.say(outcome.what)).toBe('kubectl creates Deployment shop, and 3 Pods are running.');
+  expect(en.say(outcome.why)).toMatch(
+    /^The Deployment controller creates 1 ReplicaSet\..* start the Pods\.$/,
+  );
   const verbs = drawingFrameOf(outcome.draw, AREAS.phone, true).labels.flatMap(({ paint }) =>
     paint?.kind === 'text' ? paint.text : [],
   );

@@ -11,7 +11,7 @@ import { lettersIn } from './siblings.ts';
 /** The icon, its gap and the padding. */
 const CHROME = 42;
 /** These are the first to be left out. */
-const ROUTINE = /^(?:Warning|LAST DEPLOYED|NAMESPACE:|All commands and output|If you don't see)/;
+const ROUTINE = /^(?:Warning|Flag --|LAST DEPLOYED|NAMESPACE:|All commands and output|If you don't see)/;
 
 /** Undefined if it printed nothing. Lines that do not fit into `rowsMax` are counted. */
 export function outputPanel({ command, t }: Result, widthMax: number, rowsMax: number): Box | undefined {

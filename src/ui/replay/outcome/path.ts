@@ -3,7 +3,7 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
+import { hasNewImage, readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
@@ -201,6 +201,7 @@ function mainOf(writes: Writes): readonly Write[] {
 /** What a kubelet does before it sends these writes. */
 export function workOf(writes: readonly Write[], t: Translate): string {
   const [stops, starts] = [writes.some(isDeletion), !writes.every(isDeletion)];
+  if (writes.length > 0 && writes.every(hasNewImage)) return t('replay.outcome.restart');
   return t(`replay.outcome.${starts && stops ? 'startStop' : stops ? 'stop' : 'start'}`);
 }
 
@@ -245,7 +246,9 @@ function withUnreported(stages: readonly Stage[], { slots }: Chain, result: Resu
 function rulesOf(services: readonly Write[], slices: readonly Write[], result: Result): Rules {
   const [{ t }, { object, after }] = [result, services[0] as Write];
   const { clusterIP = '', ports: [port] = [] } = specOf(object);
-  const n = new Set(slices.flatMap((slice) => readyAddressesOf(slice.object))).size;
+  const n = after
+    ? services.reduce((sum, one) => sum + endpointCountOf(one.object, result.cluster), 0)
+    : new Set(slices.flatMap((slice) => readyAddressesOf(slice.object))).size;
   const addresses = [
     port ? `${clusterIP}:${port.port}` : clusterIP,
     ...(port?.nodePort ? [t('replay.outcome.nodePort', { port: String(port.nodePort) })] : []),
@@ -263,13 +266,18 @@ function proxyStageOf({ slots }: Chain, result: Result): Stage | undefined {
   const { writes, cluster, t } = result;
   const latest = distinct(writes.toReversed());
   const slices = latest.filter((one) => isSlice(one) && readyAddressesOf(one.object).length > 0);
+  // A new type or port changes the rules without changing an EndpointSlice.
+  const isEdited = writes.every(({ isOwn, effect }) => isOwn && effect === 'update');
   const services = latest.filter(
     ({ isOwn, object }) =>
       isOwn &&
       specOf(object).clusterIP !== 'None' &&
-      slices.some((slice) => slice.object.metadata.ownerReferences?.[0]?.uid === object.metadata.uid),
+      (isEdited
+        ? object.kind === 'Service' && endpointCountOf(object, cluster) > 0
+        : slices.some((slice) => slice.object.metadata.ownerReferences?.[0]?.uid === object.metadata.uid)),
   );
-  const events = services.length > 0 ? deliveriesOf(cluster, [slices[0] as Write], 'kube-proxy') : [];
+  const [sent] = isEdited ? services : slices;
+  const events = sent && services.length > 0 ? deliveriesOf(cluster, [sent], 'kube-proxy') : [];
   if (events.length === 0) return undefined;
   const rules = rulesOf(services, slices, result);
   return {
@@ -278,7 +286,11 @@ function proxyStageOf({ slots }: Chain, result: Result): Stage | undefined {
     note: rules.isRemoved ? '' : `${rules.from[0]} → ${rules.to}`,
     rules,
     nodes: unique(events.map(({ to }) => nodeNameOfPart(to))),
-    hops: watchHops((slots.at(-1) ?? []).filter(isSlice), slots.length - 1, result).flatMap((hop) => [
+    hops: watchHops(
+      isEdited ? services : (slots.at(-1) ?? []).filter(isSlice),
+      slots.length - 1,
+      result,
+    ).flatMap((hop) => [
       hop,
       {
         ...hop,
@@ -337,12 +349,14 @@ function withStopOnNode(stages: readonly Stage[], pod: Trouble): readonly Stage[
 }
 
 const stopNoteOf = ({ name }: Trouble, t: Translate): Partial<Stage> =>
-  name === 'unadmitted' || name === 'unbound' ? { note: t(`replay.outcome.does.${name}`) } : {};
+  name === 'unadmitted' || name === 'unbound' || name === 'unmeasured'
+    ? { note: t(`replay.outcome.does.${name}`) }
+    : {};
 
 /** Marks the responsible component's stage, or adds one if it has written nothing. */
 function withStop(stages: readonly Stage[], trouble: Trouble, result: Result): readonly Stage[] {
   const { cluster, t } = result;
-  if (trouble.name === 'finalizer') return stages;
+  if (/^(?:finalizer|propagating|unpropagated)$/.test(trouble.name)) return stages;
   if (isPod(trouble) && nodeOf(trouble) !== '') return withStopOnNode(stages, trouble);
   const kind = controllerFor(trouble);
   if (kind === undefined && !isPod(trouble)) return stages;

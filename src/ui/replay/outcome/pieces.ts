@@ -7,24 +7,14 @@ import type { Surface } from '../../diagram/frame.ts';
 import type { Point } from '../../diagram/geometry.ts';
 import { measureText } from '../../diagram/measure-text.ts';
 import { outcomeMark } from '../../forms/parts/marks.ts';
-import {
-  bold,
-  clipped,
-  GROUND,
-  icon,
-  INK,
-  inkOf,
-  type Scale,
-  surface,
-  tint,
-  TONES,
-} from '../../shapes/basics.ts';
+import { bold, GROUND, icon, INK, inkOf, type Scale, surface, tint, TONES } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { panelPaint } from '../../shapes/things/panel.ts';
 import { blockLook, type PodLook } from '../../shapes/things/pod.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
+import { linesBox } from '../parts/lines-box.ts';
 import type { Hop, Path, Stage } from './path.ts';
 import { distinct, latestOf, type Result } from './result.ts';
 import { podStatusOf, type Slot } from './slots.ts';
@@ -48,6 +38,8 @@ const COLOURS: Readonly<Record<VerdictKind, string>> = {
 };
 
 const VERDICT_CUE = 0.89;
+/** From this width on, a stacked Outcome has room for a button beside the verdict. */
+const BESIDE_FROM = 760;
 
 export const spanOfHop = ({ index }: Hop, { path }: Outcome): readonly [number, number] =>
   spanOf(index, path.count);
@@ -125,33 +117,6 @@ export function stagePaint({ isStop }: Stage, { verdict: { kind } }: Outcome): S
     radius: 10,
     ...(isStop && { stroke: COLOURS[kind], strokeWidth: 2.5, fill: tint(COLOURS[kind], 0.06) }),
   };
-}
-
-/** A name such as CreateContainerConfigError, or a field's path, breaks between its parts only if no line holds it. */
-function wrapWords(content: string, fits: (line: string) => boolean): readonly string[] {
-  const words =
-    content.replaceAll(/\s+/g, ' ').match(/\p{sc=Han}[，。、：；？！）]? ?|[^ \p{sc=Han}]+ ?/gu) ?? [];
-  const lines = [''];
-  for (const part of words.flatMap((one) => (fits(one) ? one : one.split(/(?<=[./:-])|(?=[A-Z][a-z])/)))) {
-    const line = lines.pop() ?? '';
-    lines.push(...(line === '' || fits(line + part) ? [line + part] : [line, part]));
-  }
-  return lines;
-}
-
-export function linesBox(
-  content: string,
-  width: number,
-  { size, colour = INK, isBold = false }: Readonly<{ size: number; colour?: string; isBold?: boolean }>,
-  { max = 2, align = 'centre' }: Readonly<{ max?: number; align?: 'start' | 'centre' }> = {},
-): Box {
-  const fits = (text: string) => measureText(text.trimEnd(), { size, isBold }) <= width;
-  // Two clauses break at their comma, and a name and its role at their space, also in Chinese.
-  const halves = content.split(content.includes(', ') ? /(?<=,) / : ' ');
-  const isPair = halves.length === 2 && halves.every(fits);
-  const all = isPair && !fits(content) ? halves : wrapWords(content, fits);
-  const lines = all.length > max ? [...all.slice(0, max - 1), all.slice(max - 1).join('')] : all;
-  return column({ align }, ...lines.map((line) => clipped(line.trimEnd(), size, width, colour, isBold)));
 }
 
 /** The Pods that a kubelet's turn is about and those that were left alone, as they end up. The troubled one is first. */
@@ -232,7 +197,8 @@ export function verdictBox(outcome: Outcome, width: number, { scale, isNarrow }:
   const colour = COLOURS[look];
   const [size, small] = isNarrow ? [Math.min(16, scale.subject), 13] : [scale.subject, scale.label];
   const end = diagnoseButton(outcome, small) || loopBox(outcome, small);
-  const room = width - size * 1.2 - 32 - (end && !isNarrow ? end.width + 16 : 0);
+  const isBeside = !isNarrow || width >= BESIDE_FROM;
+  const room = width - size * 1.2 - 32 - (end && isBeside ? end.width + 16 : 0);
   const lines = (content: string, style: Parameters<typeof linesBox>[2], max: number) =>
     content !== '' && linesBox(content, room, style, { align: 'start', max });
   const isLong = measureText(verdict.headline, { size, isBold: true }) > room;
@@ -260,9 +226,9 @@ export function verdictBox(outcome: Outcome, width: number, { scale, isNarrow }:
       { align: 'start' },
       ...(inline.width <= room ? [inline] : texts),
       isNarrow && lines(othersOf(outcome), { size: small, colour: 'var(--t2)' }, 2),
-      isNarrow && end,
+      !isBeside && end,
     ),
-    ...(end && !isNarrow ? [SPACER, end] : []),
+    ...(end && isBeside ? [SPACER, end] : []),
   );
 }
 

@@ -8,11 +8,9 @@ import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
-import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import { endpointsOf, specOf } from '../../story/poses/fields.ts';
-import { nameOf } from '../../story/poses/names.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
@@ -36,12 +34,6 @@ export const shortKindOf = (kind: string): string =>
 /** The plural of a kind, or "objects" if adding an s would misspell it. */
 export const pluralOf = (kind: string | undefined, t: Translate): string =>
   kind === undefined || /[sy]$/.test(kind) ? t('stage.kinds.mixed') : t('stage.kinds', { kind });
-
-/** The whole name, unless it is generated and says nothing. */
-export const titleOf = (object: KubeObject): string =>
-  object.kind === 'Pod' && object.metadata.generateName
-    ? nameOf(object)
-    : elide(object.metadata.name ?? '', 44);
 
 export const uidOf = ({ object }: KeyedObject): string => object.metadata.uid ?? '';
 export const isPod = ({ object }: KeyedObject): boolean => object.kind === 'Pod';
@@ -139,7 +131,9 @@ export function subjectsOf({ cluster, writes }: Result): readonly KeyedObject[] 
   });
   return distinct(touched).flatMap((one) => {
     const isDone = objectStatus(one.object)?.word === 'Complete';
-    const pods = WORKLOAD.test(one.object.kind) && !isDone ? cluster.podsOf(one.object) : [];
+    // The Pods of a paused Deployment are as they were.
+    const isPaused = objectStatus(one.object)?.word === 'Paused' && writes.every(({ isOwn }) => isOwn);
+    const pods = WORKLOAD.test(one.object.kind) && !isDone && !isPaused ? cluster.podsOf(one.object) : [];
     return [
       ...pods.map((object) => ({ key: `pods/${object.metadata.namespace}/${object.metadata.name}`, object })),
       one,

@@ -94,11 +94,24 @@ export const endpointsField = (n: number, t: Translate): Field => ({
 });
 
 /** `place` is its node, or its address if it is there as an endpoint. */
+/** What the flags of `kubectl run` have put into its Pod. */
+function flaggedFields({ metadata, spec: { containers } }: Pod, { command }: Result): readonly Field[] {
+  const [line = ''] = metadata.ownerReferences ? [] : (command?.prompt.text.split(' -- ') ?? []);
+  const labels = Object.entries(metadata.labels ?? {}).map((pair) => pair.join('='));
+  const { env = [], ports = [] } = containers[0] ?? {};
+  const fields: readonly (readonly [RegExp, Field])[] = [
+    [/ run .* (?:--labels|-l)[= ]/, { name: 'labels', value: labels.join(','), look: 'label' }],
+    [/ run .* --env[= ]/, plain('env', env.map(({ name, value }) => `${name}=${value ?? ''}`).join(','))],
+    [/ run .* --port[= ]/, plain('containerPort', String(ports[0]?.containerPort ?? ''))],
+  ];
+  return fields.flatMap(([flag, field]) => (flag.test(line) && field.value !== '' ? field : []));
+}
+
 function podFields(key: string, pod: Pod, place: Field, result: Result): readonly Field[] {
   const usual = usualFields(pod, result.cluster, result.t).filter(({ name }) =>
     /^(?:image|requests)/.test(name),
   );
-  return [podStatusOf(key, pod, result), place, ...usual];
+  return [podStatusOf(key, pod, result), place, ...flaggedFields(pod, result), ...usual];
 }
 
 const nodeField = ({ spec: { nodeName } }: Pod, look: Field['look'], t: Translate): Field =>
@@ -108,6 +121,7 @@ const nodeField = ({ spec: { nodeName } }: Pod, look: Field['look'], t: Translat
 
 /** A Service has no phase. Only its external IP can be pending. */
 function pendingMarked(status: Field, { kind }: KubeObject, t: Translate): Field {
+  if (status.value.startsWith('FailedGet')) return { ...status, tone: 'warning' };
   if (status.value !== 'Pending') return status;
   const field = kind === 'Service' ? plain(t('replay.outcome.externalIp'), '<pending>') : status;
   return { ...field, tone: 'warning' };
@@ -387,8 +401,37 @@ function openSlotsOf(path: Path, verdict: Verdict, result: Result): readonly Slo
 export const isTroubled = ({ fields: [first] }: Entry): boolean =>
   first?.tone === 'bad' || first?.tone === 'warning';
 
+/** The blamed field follows a record's problem, or else comes first. A record that is not on the path ends it. */
+function withCulprit(
+  slots: readonly Slot[],
+  { culprit, cause }: Verdict,
+  path: Path,
+  result: Result,
+): readonly Slot[] {
+  // The registry's answer is drawn beside the node.
+  if (culprit === undefined || cause?.registry) return slots;
+  const { key, field } = culprit;
+  const marked = (entry: Entry): Entry => {
+    const others = entry.fields.filter(({ name }) => name !== field.name);
+    return { ...entry, fields: others.toSpliced(Number(isTroubled(entry)), 0, field) };
+  };
+  if (slots.some(({ entries }) => entries.some((entry) => entry.key === key)))
+    return slots.map((slot) => ({
+      ...slot,
+      entries: slot.entries.map((one) => (one.key === key ? marked(one) : one)),
+    }));
+  const entries = [unwrittenEntry(culprit, [field], result)];
+  if (path.count > SHORT_PATH) return withSide(entries, slots);
+  // A path has room for only one slot after its last line.
+  const last = slots.at(-1) as Slot;
+  return last.hops.length === 0
+    ? slots.with(-1, { ...last, entries: [...last.entries, ...entries] })
+    : [...slots, { hops: [], entries, isSide: false }];
+}
+
 export function slotsOf(path: Path, verdict: Verdict, result: Result): readonly Slot[] {
-  const [open, refused] = [openSlotsOf(path, verdict, result), refusedOf(verdict, result)];
+  const open = withCulprit(openSlotsOf(path, verdict, result), verdict, path, result);
+  const refused = refusedOf(verdict, result);
   const slots = refused.length > 0 ? withSide(refused, open) : open;
   const { trouble } = verdict;
   const named = trouble ? [trouble, ...result.cluster.ownersOf(trouble.object)].map(uidOf) : [];

@@ -11,11 +11,14 @@ import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { standInsOf } from '../../cluster-model/pods/stand-ins.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { isKarmadaControlPlane, isPropagated } from '../../narration/story/karmada.ts';
 import { endpointsOf, specOf } from '../../story/poses/fields.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Command } from '../command/command.ts';
 import type { Named } from '../parts/texts.ts';
+import { titleOf } from '../parts/title.ts';
 import { type Cause, causeOf, eventsOf } from './cause.ts';
+import type { Culprit } from '../parts/culprit.ts';
 import { type Fact, factsOf } from './facts.ts';
 import { type Refusal, refusalOf } from './refusal.ts';
 import {
@@ -27,9 +30,9 @@ import {
   newRestartsOf,
   type Result,
   subjectsOf,
-  titleOf,
   WORKLOAD,
 } from './result.ts';
+import { deedOf } from './deed.ts';
 
 export type VerdictKind = 'succeeded' | 'failed' | 'waiting' | 'ongoing';
 
@@ -46,6 +49,8 @@ export interface Verdict {
   readonly concerns: readonly string[];
   /** The one of them that has a diagnosis. */
   readonly diagnosed?: string;
+  /** What that diagnosis blames. */
+  readonly culprit?: Culprit | undefined;
   readonly trouble?: Trouble;
   /** Of a Pod's trouble on its node. */
   readonly cause?: Cause;
@@ -69,7 +74,10 @@ const TROUBLES = {
   unschedulable: 'waiting',
   unready: 'waiting',
   finalizer: 'waiting',
+  unmeasured: 'waiting',
   pending: 'waiting',
+  unpropagated: 'waiting',
+  propagating: 'ongoing',
   ongoing: 'ongoing',
   endpoints: 'waiting',
   external: 'waiting',
@@ -93,6 +101,11 @@ const EXPLAINED = [
   'granted',
   'orphaned',
 ] as const;
+
+const RESULTS = ['ready', 'running', 'empty', 'complete', 'exited', 'serving', 'bound'] as const;
+
+const isResult = (name: Fact['name']): name is (typeof RESULTS)[number] =>
+  RESULTS.some((one) => one === name);
 
 /** An error that comes later than this after the last write is one that the client waited for. */
 const PROMPT_IN_US = 500_000;
@@ -120,6 +133,18 @@ const isUnserved = ({ key, object }: KeyedObject, { index }: Snapshot): boolean 
   !JSON.stringify(object['status'] ?? {}).includes('"ingress"') &&
   index.list('ingressclasses.networking.k8s.io').length === 0;
 
+function waitOf(
+  { key, object: { kind } }: KeyedObject,
+  word: string,
+  { cluster: { trace, us } }: Result,
+): Trouble['name'] {
+  if (kind === 'Service') return 'external';
+  if (kind === 'HorizontalPodAutoscaler' && word.startsWith('FailedGet')) return 'unmeasured';
+  if (!WORKLOAD.test(kind)) return 'pending';
+  if (!isKarmadaControlPlane(trace, us)) return 'ongoing';
+  return isPropagated(trace, key, us) ? 'propagating' : 'unpropagated';
+}
+
 function troubleNameOf(entry: KeyedObject, result: Result): Trouble['name'] | undefined {
   const { object } = entry;
   if (object.kind === 'Pod') return podTroubleOf(entry, result);
@@ -130,8 +155,7 @@ function troubleNameOf(entry: KeyedObject, result: Result): Trouble['name'] | un
   // A custom resource may have a phase whose meaning we do not know.
   if (glyph === 'ready' || glyph === 'unknown' || INTENDED.test(word)) return undefined;
   if (glyph === 'failed') return word === 'ReplicaFailure' ? 'unadmitted' : 'broken';
-  if (object.kind === 'Service') return 'external';
-  return WORKLOAD.test(object.kind) ? 'ongoing' : 'pending';
+  return waitOf(entry, word, result);
 }
 
 function troublesOf(subjects: readonly KeyedObject[], result: Result): readonly Trouble[] {
@@ -160,7 +184,7 @@ function mismatchOf(service: KeyedObject, { cluster, t }: Result): string {
 
 function messageOf(trouble: Trouble, result: Result): string {
   const [{ object, name }, { cluster }] = [trouble, result];
-  if (name === 'ongoing' || name === 'restarted') return '';
+  if (/^(?:ongoing|restarted|propagating|unpropagated)$/.test(name)) return '';
   if (name === 'endpoints') return mismatchOf(trouble, result);
   if (name === 'finalizer')
     return `finalizers: ${[object.metadata.finalizers ?? [], specOf(object).finalizers ?? []].flat().join(', ')}`;
@@ -192,6 +216,8 @@ function extentOf(troubles: readonly Trouble[], subjects: readonly KeyedObject[]
     .map(({ object }) => objectStatus(object));
   const sum = (field: 'ready' | 'desired') => counts.reduce((n, one) => n + (one?.[field] ?? 0), 0);
   const [ready, desired] = [sum('ready'), sum('desired')];
+  // A hub has no Pods, and its counts lag behind those of its members.
+  if (isKarmadaControlPlane(cluster.trace, cluster.us)) return [];
   const isCounted = ready < desired || (desired > 0 && !WORKLOAD.test(tops[0]?.object.kind ?? ''));
   return [
     ...(isCounted ? [t(`replay.outcome.is.${isJob ? 'completions' : 'count'}`, { ready, desired })] : []),
@@ -253,10 +279,12 @@ const isForced = ({ effect, object }: Write): boolean =>
   (object as Pod).spec.nodeName !== undefined &&
   !isPodTerminal(object as Pod);
 
-function explanationOf(facts: readonly Fact[], { writes }: Result): Named<'why'> {
+function explanationOf(facts: readonly Fact[], { writes, cluster }: Result): Named<'why'> {
   const own = EXPLAINED.find((one) => facts.some(({ name }) => name === one));
   if (own) return `outcome.${own}`;
   if (facts[0]?.name === 'deleted' && writes.some(isForced)) return 'outcome.forced';
+  if (facts[0]?.name === 'ready' && isKarmadaControlPlane(cluster.trace, cluster.us))
+    return 'outcome.members';
   if (writes.every(({ isOwn }) => isOwn)) return 'outcome.alone';
   if (facts[0]?.name !== 'deleted') return 'outcome.path';
   const isStopped = writes.some(
@@ -276,31 +304,29 @@ function standInNotesOf(
     .map(({ image = '' }) => t('replay.outcome.standInPasses', { image }));
 }
 
+/** A fact about health is the result of what the command did. Any other fact is a sentence of its own. */
+function titleOfFacts(facts: readonly Fact[], result: Result): readonly [Named<'what'>, Text['params']] {
+  const [{ t }, { name = 'stored', params = {} }] = [result, facts[0] ?? {}];
+  const [what, own] = deedOf(result);
+  if (name === 'stored' || name === 'updated' || name === 'remaining' || name === 'derived')
+    return [what, { ...own, result: '' }];
+  if (!isResult(name)) return [`outcome.${name}`, params];
+  const services = facts.find((one) => one.name === 'serving')?.about.length ?? 0;
+  return [what, { ...own, result: t(`replay.outcome.result.${name}`, { ...params, services }) }];
+}
+
 function succeeded(subjects: readonly KeyedObject[], result: Result): Verdict {
   const { writes, t } = result;
   const [facts, notes] = [factsOf(subjects, result), standInNotesOf(subjects, result)];
   const [headline = '', ...rest] = facts.map(({ name, params }) => t(`replay.outcome.is.${name}`, params));
   const own = distinct(writes.filter(({ isOwn }) => isOwn));
-  const { name = 'stored', params = {} } = facts[0] ?? {};
-  const isPlain = name === 'stored' || name === 'updated' || name === 'remaining' || name === 'derived';
-  const n = facts.reduce(
-    (sum, one) => sum + (/^(?:remaining|emptied|orphaned)$/.test(one.name) ? 0 : one.about.length),
-    0,
-  );
+  const [what, params] = titleOfFacts(facts, result);
   return {
     kind: 'succeeded',
     headline,
     message: sentences([...notes, ...rest], t),
     ...(notes.length > 0 && { isAssumed: true }),
-    caption: [
-      isPlain ? `outcome.${name === 'updated' ? name : 'stored'}` : `outcome.${name}`,
-      explanationOf(facts, result),
-      {
-        ...params,
-        services: facts.find((one) => one.name === 'serving')?.about.length ?? 0,
-        ...(isPlain && { n }),
-      },
-    ],
+    caption: [what, explanationOf(facts, result), params],
     // An object can be stored and still be useless, like an Ingress without a controller.
     concerns: own.flatMap(({ effect, key }) => (effect === 'create' ? key : [])),
   };

@@ -348,7 +348,7 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
       terminal.name,
       scale,
       { width },
-      commandBox(terminal, scale, inner),
+      commandBox(terminal, scale, inner, answer.pipeline && !isNarrow ? 4 : 2),
       row({ id: 'output-place', grow: 1, height }),
       below,
     );

@@ -7,6 +7,8 @@ import { outputLettersOf, outputWidthOf } from './terminal.ts';
 const SERVER_WIDTH_MIN = 360;
 /** They give up this much, with shorter names, before a table of several rows loses a column. */
 const SPARE_WIDTH = 60;
+/** From this width on, short output gets a larger font. */
+const SIZED_FROM = 950;
 const LETTERS_MIN = 36;
 const LARGE_LINES_MAX = 10;
 
@@ -47,7 +49,8 @@ export function clientSizeOf(
   const brief: Form = { size: scale.label, letters: lettersOf(lines), depth: 1 };
   const isWide = lines.filter(({ isRow }) => isRow).length > 1 && widthOf(brief) > free - serverMin;
   const max = isNarrow ? area.width : isRoomy ? free - serverMin + Number(isWide) * SPARE_WIDTH : free * 0.52;
-  const forms = isRoomy ? formsOf(lines, sketch, max - 2 * scale.padding - 1) : [brief];
+  const all = area.width >= SIZED_FROM ? formsOf(lines, sketch, max - 2 * scale.padding - 1) : [brief];
+  const forms = all.filter(({ depth }) => isRoomy || depth === 1);
   const form = forms.find((one) => widthOf(one) <= max) ?? {
     ...brief,
     size: isRoomy ? scale.label : Math.max(13, scale.label - 2),

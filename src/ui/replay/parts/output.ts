@@ -56,7 +56,8 @@ const ROUTINE_COLUMNS = [
 /** Lines from this rank on are not worth their room, once anything is left out. */
 export const NOISE = 15;
 
-const NOTICE = /^(?:Warning|level=(?:WARN|INFO|DEBUG)|No resources|Found \d|Defaulted|\[\d+\] )/;
+const NOTICE =
+  /^(?:Warning|Flag --\S+ has been deprecated|level=(?:WARN|INFO|DEBUG)|No resources|Found \d|Defaulted|\[\d+\] )/;
 
 export function linesOf(output: readonly LogEvent[]): readonly OutputLine[] {
   // With -v, kubectl logs its requests on stderr.

@@ -10,7 +10,7 @@ import { INSET, sheetsBox } from './places.ts';
 import { lineId, OUTPUT_ID } from './terminal.ts';
 
 const ARROW = 28;
-const [SHEETS_MAX, LINES_MAX] = [3, 4];
+const [SHEETS_MAX, LINES_MAX] = [3, 8];
 
 /** The key of the box where the response arrives. */
 export const INPUT = 'pipeline:input';

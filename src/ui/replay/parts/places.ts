@@ -58,6 +58,8 @@ const [NODE_WIDTH, NODE_WIDTH_MAX] = [104, 146];
 const NODE_PADDING = 18;
 /** Below this width, folded nodes are only icons. */
 const ROOMY_FROM = 1000;
+/** And below this, the folded components. */
+const NAMED_FROM = 950;
 
 /** Behind a part of an open component, such as its cache. */
 export const INSET = surface(tint(QUIET, 0.08), { radius: 10 });
@@ -316,9 +318,10 @@ function planeBox(places: Places, sketch: Sketch): Box {
     apiserver ?? foldedBox('apiserver', APISERVER, { id: 'apiserver', isBroken: isDown(cluster, APISERVER) });
   const options = { id: 'plane', paint: FLOOR, padding: 6, grow: apiserver?.grow ?? etcd.grow ?? 0 };
   if (sketch.isNarrow) return column(options, server, row({ height: rise }), etcd);
-  const isWide = isRoomy(sketch) && options.grow > 0;
+  const isWide = sketch.area.width >= NAMED_FROM && options.grow > 0;
+  const isTight = places.isTight === true || !isRoomy(sketch);
   const folded = (id: 'controllers' | 'scheduler', name: string) =>
-    foldedBox(id, isWide ? name.replace(places.isTight ? 'kube-' : '', '') : '', {
+    foldedBox(id, isWide ? name.replace(isTight ? 'kube-' : '', '') : '', {
       id,
       grow: 1,
       justify: isWide ? 'start' : 'centre',

@@ -13,7 +13,20 @@ import type { TextStyle } from '../../diagram/frame.ts';
 import { clipText, LINE_HEIGHT_IN_EM, measureText, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
 import { panel, standsFor, titleRow } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { clipped, INK, inkOf, QUIET, type Scale, surface, tint, TONES, word } from '../../shapes/basics.ts';
+import {
+  clipped,
+  code,
+  GROUND,
+  icon,
+  INK,
+  inkOf,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { foldLines } from './fold.ts';
 import { fitColumns, isHeader, type OutputLine, wrapCode } from './output.ts';
@@ -37,6 +50,8 @@ export interface Terminal {
   readonly lines: readonly OutputLine[];
   /** In place of output that the user did not get. */
   readonly note?: string;
+  /** The rest of a pipeline, which the output has passed. */
+  readonly filter?: string;
   readonly t: Translate;
 }
 
@@ -239,20 +254,38 @@ export function outputBox(
   return firstFitting(forms, { height }, ([count, depth, wrap]) => boxOf(count, depth, wrap));
 }
 
+function filterBox({ filter, t }: Terminal, { label, gap }: Scale, width: number): Child {
+  const [font, room] = [{ size: label, isMono: true, isBold: true }, width - 2 * gap];
+  return (
+    filter !== undefined &&
+    column(
+      { id: 'pipeline', padding: [3, gap], paint: surface(GROUND, { stroke: INK, strokeWidth: 2 }) },
+      row(
+        { gap: 5 },
+        icon('filter', label, INK),
+        clipped(t('replay.read.local'), label, room - 22, 'var(--t2)'),
+      ),
+      ...wrapCode(`| ${filter}`, font, room, 3).map((line) => code(clipText(line, font, room + 0.02), label)),
+    )
+  );
+}
+
 export function terminalPanel(
   terminal: Terminal,
-  { scale, area }: Sketch,
+  { scale, area, isNarrow }: Sketch,
   room: TerminalRoom,
   ...more: readonly Child[]
 ): Box {
   const width = room.width - 2 * scale.padding;
-  const command = commandBox(terminal, scale, width, area.width < 1000 ? 2 : 4);
-  const used = clientPanel(terminal.name, scale, {}, command, ...more).height + scale.gap;
+  const command = commandBox(terminal, scale, width, area.width < 900 ? 2 : 5);
+  const filter = !isNarrow && filterBox(terminal, scale, width);
+  const used = clientPanel(terminal.name, scale, {}, command, filter, ...more).height + scale.gap;
   return clientPanel(
     terminal.name,
     scale,
     { width: room.width },
     command,
+    filter,
     outputBox(terminal, scale, { ...room, width, height: room.height - used }),
     ...more,
   );

@@ -18,20 +18,50 @@ export interface Typed {
   readonly file: string;
 }
 
+const unquoted = (text: string): string =>
+  text.replaceAll(/'[^']*'|"[^"]*"/g, (quoted) => '"'.repeat(quoted.length));
+
+/** The commands after the first pipe that follows the word, or empty. */
+function afterPipe(text: string, word: string): string {
+  const start = Math.max(0, unquoted(text).indexOf(word));
+  const pipe = unquoted(text)
+    .slice(start)
+    .search(/(?<!\|)\|[^|]/);
+  return pipe < 0 ? '' : text.slice(start + pipe + 1).trim();
+}
+
+/** What a line that is one pipeline does to the output of its kubectl. */
+export function filterOf(line: string): string {
+  const filter = /^k(?:ubectl)? /.test(line) && !/[;&\n]/.test(unquoted(line)) ? afterPipe(line, '') : '';
+  return filter.includes('kubectl') ? '' : filter;
+}
+
+/** The plain words that a filter's grep or jq searches for, or empty. */
+export function searchOf(filter: string): string {
+  if (filter.startsWith('jq ') && !/\bnot\b/.test(filter))
+    return /select\([^()]*(?:contains|test)\("([\w :=/-]+)"\)/.exec(filter)?.[1] ?? '';
+  const [, flags = '', , word = ''] =
+    /^e?grep((?: +-(?:[ABC] *\d+|[a-zA-Z]+))*) +(["']?)([\w][\w :=/-]*?)\2(?: +-(?:[ABC] *\d+|i))* *$/.exec(
+      filter,
+    ) ?? [];
+  return /[vcqlL]/.test(flags) ? '' : word;
+}
+
+/** The file that the output is redirected to, or empty. */
+export const fileOf = (text: string): string => /[^2>]>+\s*([\w./~-]+)/.exec(unquoted(text))?.[1] ?? '';
+
 export function typedOf({ program }: Exchange, { prompt }: Command): Typed {
   const verb = program.split(' ')[1] ?? program;
   const commands = prompt.text.split(/; |&&/).filter((one) => one.includes(verb));
   const text = commands.join('; ') || prompt.text;
-  const unquoted = text.replaceAll(/'[^']*'|"[^"]*"/g, (quoted) => '"'.repeat(quoted.length));
-  const start = Math.max(0, unquoted.indexOf(verb));
-  const pipe = unquoted.slice(start).search(/(?<!\|)\|[^|]/);
+  const filter = afterPipe(text, verb);
   return {
     text,
     format: [...text.matchAll(/\s(?:-o|--output)[= ]?\s*['"]?([a-z][\w-]*)/g)].at(-1)?.[1] ?? '',
-    isPiped: pipe >= 0,
-    filter: pipe < 0 ? '' : text.slice(start + pipe + 1).trim(),
+    isPiped: filter !== '',
+    filter,
     isSubstituted: /\$\(|`/.test(text),
-    file: /[^2>]>+\s*([\w./~-]+)/.exec(unquoted)?.[1] ?? '',
+    file: fileOf(text),
   };
 }
 

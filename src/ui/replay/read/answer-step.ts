@@ -10,6 +10,7 @@ import { code, noteBox, type Scale, TONES } from '../../shapes/basics.ts';
 import type { Drawing } from '../../shapes/sketch.ts';
 import { nodeId } from '../../shapes/things/node.ts';
 import { closedPod, podInk } from '../../shapes/things/pod.ts';
+import { HIDDEN } from '../../story/poses/fields.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import { type Answer, commonColourOf, drawAnswer } from '../parts/answer.ts';
@@ -17,6 +18,7 @@ import type { OutputLine } from '../parts/output.ts';
 import type { Pipeline } from '../parts/pipeline.ts';
 import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
 import { firstOf } from '../parts/typed.ts';
+import { withBlame } from './blame.ts';
 import { documentContents } from './document.ts';
 import { kindsContents, reportContents } from './groups.ts';
 import { SECTION } from './lines.ts';
@@ -119,10 +121,15 @@ function pipelineOf(read: Reading): Pipeline | undefined {
     : undefined;
 }
 
+const isDecoded = ({ typed, terminal: { lines } }: Reading): boolean =>
+  /\bbase64 +(?:-d|--decode)\s*$/.test(typed.filter) && lines.length === 1 && lines[0]?.text === HIDDEN;
+
 /** The few values that a command picks from the records are the subject. */
 function shownLinesOf(read: Reading): readonly OutputLine[] {
   const { lines } = read.terminal;
   if (read.form === 'kinds') return kindLinesOf(read);
+  if (isDecoded(read))
+    return lines.map((line) => ({ ...line, colour: REQUEST_COLOUR, note: read.t('replay.read.decoded') }));
   const sheets = lines.length <= VALUES_MAX && lines.every(({ isRow }) => !isRow) && pipelineOf(read)?.sheets;
   return sheets ? lines.map((line) => ({ ...line, isFaint: false, colour: commonColourOf(sheets) })) : lines;
 }
@@ -157,7 +164,7 @@ export function answerDrawing(read: Reading): Drawing {
     gates: 2,
     isFromEtcd: origins.size === 1 && origins.has('direct'),
     title: [t(`replay.read.${title}`), form === 'list' && kindsOf(read.focus)].filter(Boolean).join(' · '),
-    contents: (room) => (isSectioned ? documentContents : CONTENTS[form])(read, room),
+    contents: (room) => withBlame(read, room, isSectioned ? documentContents : CONTENTS[form]),
   };
   return (sketch) => {
     if (stale.length === 0 || sketch.area.width < 1000) {

@@ -23,8 +23,8 @@ import { HIDDEN, imageOf, plain } from '../../story/poses/fields.ts';
 import { type Contents, fullest, type Room } from '../parts/answer.ts';
 import { isHeader } from '../parts/output.ts';
 import { isHistory, revisionIn } from './lines.ts';
-import { cellFieldsOf, keptFieldsOf, reportedFieldsOf } from './printed-fields.ts';
-import { lacksNamespace, missingReleaseOf, type Reading } from './reading.ts';
+import { cellFieldsOf, keptFieldsOf, reportedFieldsOf, unsetFieldOf } from './printed-fields.ts';
+import { findsNoLine, lacksNamespace, missingReleaseOf, type Reading } from './reading.ts';
 import {
   absentRecord,
   copyKeyOf,
@@ -50,6 +50,8 @@ import { kindsOf } from './sources.ts';
 const ROWS_MAX = 8;
 const FIELDS_MIN = 3;
 const UNMATCHED_MAX = 2;
+/** A row has room to repeat a search word of this length. */
+const SEARCH_LETTERS_MAX = 10;
 const ROW_GAP = 4;
 const FRAME_PADDING = 7;
 const ROW_HEIGHT_MAX = 66;
@@ -87,12 +89,33 @@ function taintsField({ object }: KeyedObject, { typed, terminal, t }: Reading): 
   return plain('taints', rest.length > 0 ? `${taint} +${rest.length}` : taint);
 }
 
+/** Why a grep finds nothing in a record: the field is not set, or no field has the word. */
+function searchedField({ object }: KeyedObject, read: Reading): Field | undefined {
+  const { search, form, t } = read;
+  if (!findsNoLine(read)) return undefined;
+  const name = unsetFieldOf(object, search);
+  if (name !== undefined) return { name, value: t('replay.watch.unset'), look: 'stamp', tone: 'warning' };
+  // The output does not have every field, so a record may mention the word all the same.
+  const isMentioned = form === 'list' || JSON.stringify(object).toLowerCase().includes(search.toLowerCase());
+  const value = t(`replay.read.${isMentioned ? 'notPrinted' : 'notMentioned'}`, {
+    search: elide(search, 24),
+  });
+  return form === 'list'
+    ? {
+        name: '',
+        value: search.length > SEARCH_LETTERS_MAX ? t('replay.read.unfound') : value,
+        look: 'blank',
+      }
+    : { name: '', value, look: 'stamp', tone: 'warning' };
+}
+
 /** What the command asks about: a revision, a label or a field. */
 function askedOf(one: KeyedObject, read: Reading): Field | undefined {
   const { t, typed, terminal, stale, focus } = read;
   const { key, object } = one;
   if (stale.includes(key)) return { ...plain('', t('replay.read.stale')), tone: 'warning' };
-  if (isHistory(terminal.lines) && revisionIn(object) > 0)
+  if (findsNoLine(read)) return searchedField(one, read);
+  if ((isHistory(terminal.lines) || read.revision > 0) && revisionIn(object) > 0)
     return plain('revision', t('stage.revision', { n: String(revisionIn(object)) }));
   const fields = (focus.calls[0].query.get('fieldSelector') ?? '').split(',').map((term) => `.${term}`);
   const wide = typed.format === 'wide' ? '.spec.nodeName' : '';
@@ -118,11 +141,16 @@ const distinct = (all: readonly Field[]): readonly Field[] =>
 /** The fields that the output shows. If they are few, others say what else the record holds. */
 function printedFieldsOf(
   one: KeyedObject,
-  { terminal: { lines }, typed, cluster, t }: Reading,
+  { terminal: { lines }, typed, isPreparing, cluster, t }: Reading,
 ): readonly Field[] {
   const usual = fieldsOf(one.object, cluster, t);
-  const [cells, kept] = [cellFieldsOf(one, lines), typed.isPiped ? keptFieldsOf(one, lines) : []];
-  if (cells.length === 0 && kept.length > 0) return distinct(kept);
+  const [cells, kept] = [
+    cellFieldsOf(one, lines),
+    typed.isPiped || isPreparing ? keptFieldsOf(one, lines) : [],
+  ];
+  const marked = kept.map((field): Field => ({ ...field, tone: 'good' }));
+  if (cells.length === 0 && kept.length > 0)
+    return distinct([...marked, ...usual]).slice(0, Math.max(FIELDS_MIN, kept.length));
   if (pickedFields(one.object, typed.text).length > 0) return cells.length > 0 ? cells : usual.slice(0, 2);
   const reported = cells.length > 0 ? [] : reportedFieldsOf(one, lines);
   // A report prints a Pod's phase as its status. The word of kubectl get is then only a reason.

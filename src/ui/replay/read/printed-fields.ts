@@ -83,6 +83,17 @@ export function keptFieldsOf({ object }: KeyedObject, lines: readonly OutputLine
     .toSorted((a, b) => a.name.length + a.value.length - b.name.length - b.value.length);
 }
 
+/** Optional fields of a Pod that a report prints only if they are set. */
+const OPTIONAL = ['livenessProbe', 'readinessProbe', 'startupProbe', 'limits', 'requests', 'initContainers'];
+
+/** The field that a search word stands for, if the record lacks it. */
+export function unsetFieldOf(object: KubeObject, search: string): string | undefined {
+  const word = lettersOf(search);
+  const name = OPTIONAL.find((one) => word.length > 3 && lettersOf(one).startsWith(word));
+  const keys = new Set(leavesOf(object).flatMap(({ path }) => path));
+  return name !== undefined && keys.has('containers') && !keys.has(name) ? name : undefined;
+}
+
 /** The fields behind the lines of a report that have a name and a short value. */
 export const reportedFieldsOf = (
   { key, object }: KeyedObject,

@@ -81,12 +81,12 @@ const CASES: readonly Case[] = [
   },
   {
     line: 'kubectl get nodes -o jsonpath={..allocatable.cpu}',
-    what: 'read.fields',
+    what: 'read.picked',
     shows: /\.\.allocatable\.cpu\n4/,
   },
   {
     line: 'kubectl get pods -l app=web',
-    what: 'read.rows',
+    what: 'read.selected',
     asks: /3 of 4 match/,
     shows: /app=web[^]*db[^]*no app/,
   },
@@ -114,13 +114,13 @@ const CASES: readonly Case[] = [
   },
   {
     line: 'kubectl get pod db -o jsonpath={.metadata.uid}',
-    what: 'read.fields',
+    what: 'read.picked',
     shows: /uid\n[\da-f-]{36}\n/,
   },
   { line: 'kubectl get pods -n kube-system', what: 'read.rows', shows: /^node-\d\ncoredns\n\+\d Pods?$/m },
   {
     line: 'kubectl describe node node-1 | grep os=',
-    what: 'read.combined',
+    what: 'read.grep',
     shows: /^kubernetes.io\/os\nlinux/m,
   },
   { line: 'kubectl get pod db -v6', what: 'read.rows', shows: /1\/1 +Running/ },
@@ -215,7 +215,7 @@ const CASES: readonly Case[] = [
   {
     before: 'kubectl taint node node-3 gpu=true:PreferNoSchedule',
     line: 'kubectl describe nodes | grep Taints',
-    what: 'read.combined',
+    what: 'read.grep',
     shows: /node-1\nno taints[^]*node-3\ngpu=true:PreferNoSchedule/,
   },
   {

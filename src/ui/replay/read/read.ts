@@ -1,4 +1,5 @@
 /** A read, in two clicks: the request, and the records that become the output. */
+import type { Text } from '../../../protocol/text.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { isHeader } from '../parts/output.ts';
 import { answeredAtUs, type Picture, type Shot } from '../parts/shot.ts';
@@ -10,6 +11,7 @@ import { isAnswer, isHistory, isSize } from './lines.ts';
 import { changeCauseOf, LABEL_FLAG } from './list.ts';
 import {
   emptySourceOf,
+  findsNoLine,
   hasError,
   lacksNamespace,
   missingReleaseOf,
@@ -18,6 +20,8 @@ import {
   type Reading,
   readingOf,
 } from './reading.ts';
+import { unsetFieldOf } from './printed-fields.ts';
+import { pathsIn } from './records.ts';
 import { requestShot } from './request-step.ts';
 import { nameIn, kindsOf } from './sources.ts';
 
@@ -28,6 +32,9 @@ const rowCountOf = ({ terminal }: Reading): number =>
 
 const namesakeOf = ({ focus: { elsewhere, missing } }: Reading) =>
   elsewhere.find((one) => nameIn(one) === missing[0]);
+
+const unsetOf = ({ focus: { returned }, search }: Reading): string =>
+  (returned.length === 1 && returned[0] && unsetFieldOf(returned[0].object, search)) || '';
 
 function nothingFound(read: Reading): Names {
   const { focus, client, form } = read;
@@ -80,6 +87,9 @@ function whatOf(read: Reading): Named<'what'> {
       [stale.length > 0, 'read.stale'],
       [lines.length === 0 && typed.file !== '', 'read.saved'],
       [lines.length === 0 && typed.isSubstituted, 'read.substituted'],
+      [findsNoLine(read), unsetOf(read) === '' ? 'read.noLine' : 'read.unset'],
+      [read.search !== '' && rows === 0, 'read.grep'],
+      [read.revision > 0, 'read.revision'],
       [form === 'kinds', 'read.kinds'],
       [
         form === 'report' && read.sources.slice(1).every(({ returned }) => returned.length === 0),
@@ -88,9 +98,11 @@ function whatOf(read: Reading): Named<'what'> {
       [form === 'report', client === 'helm' ? 'read.release' : 'read.combined'],
       [isHistory(lines) && rows > 0, 'read.history'],
       [client === 'helm', 'read.helm'],
+      [rows > 0 && focus.selector !== '' && focus.others.length > 0 && !typed.isPiped, 'read.selected'],
       [rows > 0, rowCountOf(read) < focus.returned.length ? 'read.someRows' : 'read.rows'],
       [typed.isPiped, 'read.piped'],
       [isWhole, 'read.document'],
+      [pathsIn(typed.text).length === 1, 'read.picked'],
     ],
     'read.fields',
   );
@@ -109,7 +121,9 @@ function whyOf(read: Reading): Named<'why'> {
       [terminal.lines.some(({ text }) => text.includes('•••••')), 'read.secret'],
       [terminal.lines.some(isSize), 'read.sizes'],
       [typed.isSubstituted, 'read.substituted'],
+      [read.search !== '', 'read.grep'],
       [typed.isPiped, 'read.piped'],
+      [read.revision > 0, 'read.history'],
       [typed.file !== '' && terminal.lines.length === 0, 'read.saved'],
       [isHistory(terminal.lines), focus.returned.some(changeCauseOf) ? 'read.changeCause' : 'read.history'],
       [form === 'kinds', omittedKindsOf(read).length === 3 ? 'read.all' : 'read.kinds'],
@@ -139,6 +153,16 @@ function namesOf(read: Reading): Names {
 /** The shell may print an error before this. */
 const respondedAtUs = ({ calls }: Reading): number => calls[0]?.response?.dueAtUs ?? 0;
 
+const askedParamsOf = (read: Reading): Text['params'] => ({
+  first: elide(read.focus.returned[0]?.object.metadata.name ?? '', 40),
+  total: read.focus.returned.length + read.focus.others.length,
+  selector: elide(read.focus.selector, 40),
+  search: read.search,
+  tool: read.typed.filter.split(' ')[0] ?? '',
+  field: unsetOf(read) || elide(pathsIn(read.typed.text)[0] ?? '', 40),
+  revision: read.revision,
+});
+
 export const readPicture: Picture = (exchange, command, t) => {
   const read = readingOf(exchange, command, t);
   const { client, focus, sources, cluster, stale, typed, form } = read;
@@ -161,6 +185,7 @@ export const readPicture: Picture = (exchange, command, t) => {
       file: elide(typed.file, 30),
       n: form === 'kinds' ? sources.flatMap(({ returned }) => returned).length : focus.returned.length,
       shown: rowCountOf(read),
+      ...askedParamsOf(read),
     }),
     subjects: focus.returned.slice(0, 1).map(({ key }) => key),
     draw: answerDrawing(read),

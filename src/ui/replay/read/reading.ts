@@ -15,13 +15,14 @@ import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { answeredAtUs, hasSucceeded } from '../parts/shot.ts';
 import type { Terminal } from '../parts/terminal.ts';
-import { terminalOf, type Typed, typedOf } from '../parts/typed.ts';
+import { searchOf, terminalOf, type Typed, typedOf } from '../parts/typed.ts';
 import {
   isDocument,
   isHistory,
   keyedDocument,
   keyedRows,
   keyedSections,
+  revisionIn,
   withoutSecrets,
   wordsOf,
 } from './lines.ts';
@@ -48,6 +49,10 @@ export interface Reading extends ReadRequest {
   /** The source that the answer is mainly about. */
   readonly focus: Source;
   readonly typed: Typed;
+  /** The word that a grep in the pipeline looks for, or empty. */
+  readonly search: string;
+  /** The one revision of a workload that is printed, or 0. */
+  readonly revision: number;
   /** The program is meant for something other than reading, and has sent no write. */
   readonly isPreparing: boolean;
   /** The subcommand whose own request was not sent, because the object is missing. Otherwise empty. */
@@ -81,6 +86,10 @@ export const isCutOff = ({ trace, us }: Snapshot, node: string): boolean =>
   node !== '' && isKubeletUnreachable(trace, us, `kubelet/${node}`);
 
 export const hasError = ({ terminal }: Reading): boolean => terminal.lines.some(({ isError }) => isError);
+
+/** Its grep has printed nothing. */
+export const findsNoLine = ({ search, terminal }: Reading): boolean =>
+  search !== '' && terminal.lines.length === 0;
 
 export const lacksNamespace = ({ focus: { namespace }, cluster }: Reading): boolean =>
   namespace !== '' && cluster.get(`namespaces/${namespace}`) === undefined;
@@ -192,6 +201,16 @@ function unsentOf({ program, calls }: Exchange, { missing, returned }: Source): 
   return isLookup && missing.length > 0 && returned.length === 0 ? verb : '';
 }
 
+/** The details of a revision come from its own record, and not from the workload's. */
+function withRevision(sources: Sources, revision: number): Sources {
+  for (const source of revision > 0 ? sources.slice(1) : []) {
+    const returned = source.returned.filter(({ object }) => revisionIn(object) === revision);
+    if (returned.length === 1)
+      return [{ ...source, returned, unused: source.returned.filter((one) => one !== returned[0]) }];
+  }
+  return sources;
+}
+
 export function readingOf(exchange: Exchange, command: Command, t: Translate): Reading {
   const cluster = clusterAt(
     command.trace,
@@ -201,10 +220,16 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
   const printed = linesOf(exchange.output).map((line) =>
     hasSucceeded(command) ? { ...line, isError: false } : line,
   );
-  const sources = sourcesOf(exchange.calls, cluster, new Set(printed.flatMap(wordsOf)));
-  const lines = keyedLines(printed, sources, typed);
-  const revision = isHistory(lines) && lines.find(({ isRow }) => isRow)?.key;
-  const history = sources.find(({ returned }) => returned.some(({ key }) => key === revision));
+  const revision = Number(/ with revision #(\d+)$/.exec(printed[0]?.text ?? '')?.[1] ?? 0);
+  const sources = withRevision(
+    sourcesOf(exchange.calls, cluster, new Set(printed.flatMap(wordsOf))),
+    revision,
+  );
+  const lines = keyedLines(printed, sources, typed).map((line) =>
+    revision > 0 ? { ...line, isWrapped: true } : line,
+  );
+  const first = isHistory(lines) && lines.find(({ isRow }) => isRow)?.key;
+  const history = sources.find(({ returned }) => returned.some(({ key }) => key === first));
   const focus = history ?? sources[0];
   const stale = new Map(
     focus.returned.flatMap((one) => {
@@ -219,7 +244,7 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     return text ? { ...line, stamp: { text, tone } } : line;
   });
   const terminal = terminalOf(exchange, command, stamped, t);
-  const form = history ? 'list' : formOf(exchange, sources);
+  const form = history ? 'list' : revision > 0 && sources.length === 1 ? 'record' : formOf(exchange, sources);
   return {
     client: terminal.name,
     command: terminal.command,
@@ -231,6 +256,8 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     form,
     focus,
     typed,
+    search: searchOf(typed.filter),
+    revision,
     isPreparing: /^kubectl (?!get|logs|describe|events|rollout history|cluster-info)/.test(exchange.program),
     unsent: lines.some(({ isError }) => isError) ? unsentOf(exchange, focus) : '',
     terminal,

@@ -174,7 +174,7 @@ export const endWidthOf = (
   width -
   2 * ROW_PADDING -
   16 -
-  Math.min(nameLetters, object.metadata.name?.length ?? 0) * size * MONO_ADVANCE_IN_EM;
+  Math.min(nameLetters, shownNameOf(object).length) * size * MONO_ADVANCE_IN_EM;
 
 /** A row of this height has a line for its name, and one for what follows. */
 export const isTall = ({ size }: RowRoom, height: number): boolean => height >= size * 2.5 + 4;
@@ -216,9 +216,9 @@ export function recordRow(
 /** A long value gets a line of its own. If it would still be cut, it is left out, unless it is marked. */
 function fieldRow(field: Field, colour: string, { width, size, scale }: RowRoom): Child {
   const small = Math.min(size, scale.label);
-  const name = clipped(elide(field.name, 36), small, width * 0.7, 'var(--t2)');
-  const valueAt = (own: number) => fittedValue(field, colour, Number.MAX_SAFE_INTEGER, own, scale);
   const isPicked = field.name.startsWith('.');
+  const name = clipped(elide(field.name, 44), small, isPicked ? width : width * 0.7, 'var(--t2)');
+  const valueAt = (own: number) => fittedValue(field, colour, Number.MAX_SAFE_INTEGER, own, scale);
   const beside = (isPicked ? [size] : [size, small])
     .map(valueAt)
     .find((box) => box.width <= width - name.width - 8);

@@ -10,12 +10,14 @@ import { type DocumentLine, documentOf, LAST_APPLIED } from '../no-change/docume
 import { foldOutline } from '../no-change/outline.ts';
 import { linesOf, wrapCode } from '../parts/output.ts';
 import { clientPanel, commandBox, outputBox } from '../parts/terminal.ts';
+import { fileOf } from '../parts/typed.ts';
 import { sentOf } from '../no-change/request.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { HIDDEN } from '../../story/poses/fields.ts';
 import { labelChangesOf, linesOfWrite } from './lines.ts';
 import type { Scene } from './links.ts';
 
+const OUTPUT_LETTERS_MAX = 80;
 const MARKED_MAX = 5;
 const ARGUMENTS_MAX = 5;
 const FILE = /\s(?:-f|-k|--filename)[ =]?\s*(\S*)/;
@@ -144,6 +146,10 @@ function argumentBox(argument: string, colour: string, scale: Scale, width: numb
   );
 }
 
+/** A long line loses its API group, and not the verb at its end. */
+const withoutGroup = (text: string): string =>
+  text.length > OUTPUT_LETTERS_MAX ? text.replace(/^(\w+)\.[\w.]+\//, '$1…/') : text;
+
 export interface ClientRoom extends Size {
   /** When the output appears. */
   readonly cue: number;
@@ -156,21 +162,28 @@ export function clientBox(command: Command, scene: Scene, scale: Scale, room: Cl
   const width = room.width - 2 * scale.padding;
   const lines = linesOf(output)
     .filter(({ text }) => room.isOpen || !text.startsWith('Warning'))
-    .map((one) => ({ ...one, isWrapped: true }));
+    .map((one) => ({ ...one, text: room.isOpen ? one.text : withoutGroup(one.text), isWrapped: true }));
   const isSecret = writes.some(({ object }) => object.kind === 'Secret');
   const line = isSecret ? prompt.text.replaceAll(SECRET_VALUE, `$1${HIDDEN}`) : prompt.text;
   const file = FILE.exec(line)?.[1];
-  const sheet = sheetOf(file, command, scene);
+  const [sheet, saved] = [
+    sheetOf(file, command, scene),
+    line.includes('<<') ? '' : fileOf(line.split(/[;&|\n]/).at(-1) ?? ''),
+  ];
   const share = Math.max(
     room.height * (writes.length > 1 ? 0.42 : 0.26),
     sheet ? 0 : room.height - scale.subject * 9,
   );
-  const answer = outputBox({ lines, t }, scale, {
-    width,
-    height: room.isOpen ? share : room.height - scale.subject * 2.6,
-    cue: room.cue,
-    size: scale.label,
-  });
+  const answer = outputBox(
+    { lines, t, ...(saved && { note: t('replay.read.saved', { file: saved }) }) },
+    scale,
+    {
+      width,
+      height: room.isOpen ? share : room.height - scale.subject * 2.6,
+      cue: room.cue,
+      size: scale.label,
+    },
+  );
   const panel = (...content: readonly Child[]) =>
     clientPanel('kubectl', scale, { width: room.width }, ...content, answer);
   if (!room.isOpen) return panel();

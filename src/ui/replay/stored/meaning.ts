@@ -49,6 +49,7 @@ function detailsOf(write: Write, { t }: Scene) {
   const { namespace } = metadata;
   return {
     label: label ? `${label.name}=${label.value}` : '',
+    added: Number(label?.mark === 'set'),
     scope: namespace ? t('replay.stored.scope.one', { namespace }) : t('replay.stored.scope.all'),
     defined: stringIn(at(write.object, 'spec.names')[0], 'kind') ?? kind,
   };
@@ -80,6 +81,8 @@ function configWhyOf({ before }: Write, left: readonly Link[]): Named<'why'> {
   return before && left.some(({ card }) => card.kind === 'Pod') ? 'stored.edited' : 'stored.config';
 }
 
+const isPaused = ({ object }: Write): boolean => objectStatus(object)?.word === 'Paused';
+
 function wordingOf(topic: Topic | undefined, { write, left, right }: Focus, hasMissing: boolean): Wording {
   if (!write.after) return wordingOfDeletion(topic, left);
   if (topic === undefined) return ['stored.linked', 'stored.linked'];
@@ -91,6 +94,7 @@ function wordingOf(topic: Topic | undefined, { write, left, right }: Focus, hasM
       topic === 'config' ? configWhyOf(write, left) : `stored.${topic}`,
     ];
   if (topic === 'label') return [left.every(isReal) ? 'stored.selectors' : 'stored.label', `stored.${topic}`];
+  if (topic === 'workload' && isPaused(write)) return ['stored.paused', 'stored.paused'];
   if (topic === 'binding' && !left.some(isReal)) return ['stored.unbound', 'stored.role'];
   return [`stored.${topic}`, `stored.${topic}`];
 }
@@ -124,7 +128,10 @@ function subjectOf(group: readonly Write[], topic: Topic | undefined, scope: str
   const volume =
     card.kind === 'PersistentVolume' && group.length === 1 && scene.cluster.index.get(card.key ?? '');
   const status = volume ? [{ name: 'status', value: objectStatus(volume)?.word ?? '' }] : [];
-  return { ...(topic === 'binding' && { note: scope }), ...card, lines: [...status, ...lines] };
+  const isHeld =
+    topic === 'workload' && group.every(isPaused) && lines.every(({ name }) => name !== 'paused');
+  const paused = isHeld ? [{ name: 'paused', value: 'true' }] : [];
+  return { ...(topic === 'binding' && { note: scope }), ...card, lines: [...status, ...lines, ...paused] };
 }
 
 /** The first broken reference, in words. */

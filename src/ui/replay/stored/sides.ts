@@ -5,6 +5,7 @@ import { stringIn } from '../../../kube/relations/fields.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
+import { imageOf } from '../../story/poses/fields.ts';
 import { labelChangesOf, linesOfObject } from './lines.ts';
 import {
   absent,
@@ -184,6 +185,20 @@ function roleSides({ left, scene, count }: Focus): Sides {
   };
 }
 
+/** Beside a new image, the Pods show the one that they keep. */
+function workloadSides({ write, scene }: Focus): Sides {
+  const pods = scene.cluster.podsOf(write.object);
+  const images = [...new Set(pods.map(imageOf))].join(', ');
+  const lines = images === imageOf(write.object) ? [] : [{ name: 'image', value: images }];
+  return {
+    left: [],
+    right: podLinks(labelled('unchanged', scene), pods, scene).map(({ label, card }) => ({
+      label,
+      card: { ...card, lines: [...card.lines.filter(({ name }) => name !== 'image'), ...lines] },
+    })),
+  };
+}
+
 export const SIDES: Readonly<Partial<Record<Topic, (focus: Focus, topic: Topic) => Sides>>> = {
   config: configSides,
   token: tokenSides,
@@ -207,8 +222,5 @@ export const SIDES: Readonly<Partial<Record<Topic, (focus: Focus, topic: Topic) 
   signing: signingSides,
   label: labelSides,
   security: namespaceSides,
-  workload: ({ write, scene }) => ({
-    left: [],
-    right: podLinks(labelled('unchanged', scene), scene.cluster.podsOf(write.object), scene),
-  }),
+  workload: workloadSides,
 };

@@ -1,5 +1,6 @@
 /** exec, attach and cp, and the lines typed in their shells: a tunnel to a process in a container. */
 import type { Container } from '../../../kube/types/pod.ts';
+import { abbreviateHome } from '../../../protocol/terminal.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { programOf } from '../../forms/parts/pod-on-node.ts';
@@ -8,12 +9,16 @@ import { centred, clipped, code, GROUND, inkOf, surface, tint, TONES } from '../
 import type { Sketch } from '../../shapes/sketch.ts';
 import { podId, podTarget } from '../../shapes/things/pod.ts';
 import { spanOf } from '../../shapes/timing.ts';
+import { titleOf } from '../parts/title.ts';
+import { drawPodRun } from './pod-run-picture.ts';
+import { podRequestOf } from './pod-request.ts';
+import { type PodRun, podRunCaptionOf } from './pod-run.ts';
 import type { Shot } from '../parts/shot.ts';
 import type { Terminal } from '../parts/terminal.ts';
 import { caption, type Named } from '../parts/texts.ts';
-import { isBeyondModel, staysOpen, terminalBox, terminalOf } from './output.ts';
+import { isBeyondModel, shellPromptOf, terminalBox, terminalOf, withPrompt } from './output.ts';
 import { legsOf } from './path.ts';
-import { fittedName, lettersIn } from './pieces.ts';
+import { fittedName, lettersIn, type ShownRecord } from './pieces.ts';
 import { kubeletOf, podAt, podRecordOf, runtimeOf } from './relay.ts';
 import { endedAtUs, failureShot, routeShots, type Stream } from './route-shots.ts';
 import { drawStage, roomsOf } from './stage.ts';
@@ -47,13 +52,6 @@ interface Session extends Stream {
 const baseName = (path = ''): string =>
   elide(path.trim().split(/\s/)[0]?.split('/').at(-1) ?? '', NAME_LETTERS_MAX);
 
-function promptOf({ command: { trace, prompt } }: Stream): string {
-  const next = trace
-    .logsOf(prompt.source, trace.frontierUs)
-    .find(({ id, stream }) => id > prompt.id && (stream === 'shell' || stream === 'prompt'));
-  return next?.stream === 'shell' ? next.text.trim() : '';
-}
-
 function purposeOf({ exchange, call }: Stream, argv: readonly string[], prompt: string): Use {
   // The simulator sends a shell's line as a request of its own, without a subcommand.
   if (exchange.program.trim() === 'kubectl' && call.query.has('stdin')) return 'typed';
@@ -82,7 +80,7 @@ function hasContainerStopped(stream: Stream): boolean {
 
 function sessionOf(stream: Stream): Session {
   const { call, pod, exchange, command, outcome } = stream;
-  const [argv, prompt] = [call.query.getAll('command'), promptOf(stream)];
+  const [argv, prompt] = [call.query.getAll('command'), shellPromptOf(command)];
   const [use, output] = [purposeOf(stream, argv, prompt), exchange.output.map(({ text }) => text).join('\n')];
   const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec;
   return {
@@ -231,6 +229,54 @@ function verbsOf(session: Session, isStart: boolean): readonly (string | false)[
   return [use === 'exec' ? 'exec' : 'stdin', t('replay.stream.run'), !isStart && reply];
 }
 
+/** The variable that a shell's script prints, or empty. */
+const echoedOf = (argv: readonly string[]): string =>
+  /^echo "?\$\{?(\w+)\}?"?$/.exec(argv.at(-1) ?? '')?.[1] ?? '';
+
+/** A program that prints the environment, or a variable that is empty, shows what the record sets. */
+function recordOf(session: Session, terminal: Terminal): ShownRecord {
+  const { program, container, argv, t } = session;
+  const [record, env, unset] = [podRecordOf(session), container?.env ?? [], t('replay.watch.unset')];
+  if (container?.envFrom?.length) return record;
+  const name = echoedOf(argv);
+  const variable = env.find((one) => one.name === name);
+  if (variable?.value !== undefined) return { ...record, field: `env ${name}`, value: variable.value };
+  const isWarning = terminal.lines.length === 0;
+  if (name !== '' && !variable && isWarning)
+    return { ...record, field: `env ${name}`, value: unset, isWarning };
+  if (!/^(?:print)?env$/.test(program)) return record;
+  return { ...record, field: 'env', value: env.map((one) => one.name).join(', ') || unset, isWarning };
+}
+
+/** The files that kubectl cp has saved follow its output. */
+function withCopies(terminal: Terminal, { use, command: { exit }, colour, t }: Session): Terminal {
+  const files = use === 'copyOut' ? (exit?.local?.files ?? []) : [];
+  const saved = files.map(({ path }) => ({
+    text: abbreviateHome(path),
+    colour,
+    note: t('replay.stream.saved'),
+  }));
+  return { ...terminal, lines: [...terminal.lines, ...saved] };
+}
+
+function runOf(session: Session, terminal: Terminal): PodRun | undefined {
+  const { command, call, key, use, argv, exitCode } = session;
+  const { trace, action, prompt, exit } = command;
+  const request = podRequestOf(trace, key, [call.request.atUs, endedAtUs(session)], ({ id }) =>
+    trace.causesOf(id).some((cause) => cause.id === action.id),
+  );
+  return (
+    request && {
+      ...session,
+      terminal,
+      argv: use === 'typed' ? [prompt.text] : argv,
+      exitCode: exit ? Number(exitCode) : undefined,
+      life: 'existing',
+      request,
+    }
+  );
+}
+
 function drawing(session: Session, terminal: Terminal, isStart: boolean): Shot['draw'] {
   const { cluster, node, key, colour, outcome, t } = session;
   return (sketch) => {
@@ -242,7 +288,7 @@ function drawing(session: Session, terminal: Terminal, isStart: boolean): Shot['
       node,
       client: terminalBox(terminal, sketch, rooms),
       through: 3,
-      records: [podRecordOf(session)],
+      records: [isStart ? podRecordOf(session) : recordOf(session, terminal)],
       content: containerBox(session, sketch, rooms.content),
       stations: [kubeletOf(session), runtimeOf(session)],
       path: {
@@ -259,13 +305,19 @@ export function execShots(stream: Stream): readonly Shot[] {
   const { exchange, command, call, outcome, colour, key, t } = stream;
   if (outcome === 'unreachable' || outcome === 'refused') return [...routeShots(stream), failureShot(stream)];
   const session = sessionOf(stream);
-  const { use, program, exitCode, prompt, runtime } = session;
-  const printed = terminalOf(exchange, command, t, colour);
-  const own = use === 'attach' && !command.exit ? staysOpen(printed) : printed;
-  const terminal =
-    prompt === '' ? own : staysOpen({ ...own, lines: [...own.lines, { text: `${prompt} _`, colour }] });
-  const params = { program, runtime, code: exitCode };
-  const [what, why] = captionOf(session);
+  const { use, program, exitCode, runtime } = session;
+  const printed = withCopies(terminalOf(exchange, command, t, colour), session);
+  const terminal = withPrompt(printed, command, colour, use === 'attach' && !command.exit);
+  const variable = echoedOf(session.argv);
+  const params = { program, runtime, variable, code: exitCode, name: titleOf(session.pod) };
+  const [own, why] = captionOf(session);
+  const isFiltered = own === 'stream.exec' && terminal.filter !== undefined;
+  const isUnset = own === 'stream.exec' && variable !== '' && recordOf(session, terminal).isWarning;
+  const what = isFiltered
+    ? (`stream.${terminal.lines.length > 0 ? 'filtered' : 'filteredOut'}` as const)
+    : isUnset
+      ? 'stream.unset'
+      : own;
   const last = {
     atUs: endedAtUs(stream),
     chapter: 'stream',
@@ -276,18 +328,20 @@ export function execShots(stream: Stream): readonly Shot[] {
     return [...(use === 'typed' ? [] : routeShots(stream)), { ...last, ...caption(what, why, params) }];
   // The steps of the packets that the process sends come between these two.
   const running = { ...session, exitCode: '', hasStopped: false };
+  const run = runOf(session, terminal);
   return [
     {
       ...last,
       atUs: call.request.dueAtUs,
       ...caption(captionOf(running)[0], 'stream.sends', params),
-      draw: drawing(running, { ...own, lines: [], note: t('replay.stream.waiting') }, true),
+      draw: drawing(running, { ...printed, lines: [], note: t('replay.stream.waiting') }, true),
     },
-    {
-      ...last,
-      ...(exitCode === '' && own.lines.length > 0
-        ? caption('stream.output', 'stream.output', params)
-        : caption(what, why, params)),
-    },
+    run
+      ? {
+          ...last,
+          ...podRunCaptionOf(run),
+          draw: (sketch) => (sketch.isNarrow ? last.draw(sketch) : drawPodRun(sketch, run)),
+        }
+      : { ...last, ...caption(what, why, params) },
   ];
 }

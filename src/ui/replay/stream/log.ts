@@ -11,10 +11,11 @@ import { nodeId, nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/no
 import { podId } from '../../shapes/things/pod.ts';
 import { sheetSurface } from '../../shapes/things/record.ts';
 import { spanOf } from '../../shapes/timing.ts';
-import type { OutputLine } from '../parts/output.ts';
+import { type OutputLine, wrapCode } from '../parts/output.ts';
 import { answeredAtUs, type Shot } from '../parts/shot.ts';
 import type { Terminal } from '../parts/terminal.ts';
 import { caption, type Named } from '../parts/texts.ts';
+import { titleOf } from '../parts/title.ts';
 import { staysOpen, terminalBox, terminalOf } from './output.ts';
 import { legsOf } from './path.ts';
 import { podBox, SECONDARY, stationBox } from './pieces.ts';
@@ -64,9 +65,16 @@ function fileNameOf({ pod: { status }, call: { query } }: Stream): string {
 
 function fileBox(stream: Stream, { lines }: Terminal, { scale, isNarrow }: Sketch, width: number): Box {
   const style = { size: scale.label, colour: inkOf(stream.colour), isMono: true, isBold: true };
-  const last = lines
+  const [room, rowsMax] = [
+    width - 2 * scale.padding,
+    (isNarrow ? 2 : 3) - Number(stream.call.query.has('previous')),
+  ];
+  const tail = lines
     .filter(({ colour }) => colour)
-    .slice((isNarrow ? -2 : -3) + Number(stream.call.query.has('previous')));
+    .slice(-rowsMax)
+    .map((line) => wrapCode(line.text.trim(), style, room, isNarrow ? 1 : rowsMax));
+  // Fewer whole lines say more than several that are cut.
+  const last = tail.filter((_, i) => tail.slice(i).flat().length <= rowsMax + Number(!isNarrow)).flat();
   return column(
     {
       id: FILE_ID,
@@ -82,7 +90,7 @@ function fileBox(stream: Stream, { lines }: Terminal, { scale, isNarrow }: Sketc
     ),
     stream.call.query.has('previous') &&
       row({}, noteBox({ text: stream.t('replay.stream.previousRun'), tone: 'plain' }, scale.label)),
-    ...last.map((line) => text(clipText(line.text.trim(), style, width - 2 * scale.padding), style)),
+    ...last.map((line) => text(clipText(line, style, room + 0.02), style)),
     last.length === 0 && word(stream.t('replay.stream.noLines'), scale.label),
   );
 }
@@ -107,7 +115,7 @@ function fileShot(stream: Stream): Shot {
   return {
     atUs: endedAtUs(stream),
     chapter: 'stream',
-    ...caption(...captionOf(stream, terminal), { runtime: runtime.name }),
+    ...caption(...captionOf(stream, terminal), { runtime: runtime.name, name: titleOf(pod) }),
     subjects: [key],
     draw(sketch) {
       const [rooms, { scale, isNarrow }] = [roomsOf(sketch), sketch];

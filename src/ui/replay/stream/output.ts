@@ -4,9 +4,10 @@ import type { Translate } from '../../kit/i18n.ts';
 import { noteBox } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import type { Command, Exchange } from '../command/command.ts';
-import { linesOf, type OutputLine } from '../parts/output.ts';
+import { linesOf, NOISE, type OutputLine } from '../parts/output.ts';
 import { clientOf } from '../parts/shot.ts';
 import { type Terminal, terminalPanel } from '../parts/terminal.ts';
+import { filterOf } from '../parts/typed.ts';
 import type { Rooms } from './stage.ts';
 
 const ERROR_LETTERS_MAX = 140;
@@ -14,8 +15,13 @@ const ERROR_START_LETTERS = 36;
 /** The kubelet adds several for each Service. They fold before the container's own variables. */
 const SERVICE_VARIABLE = /^\w+_(?:SERVICE_PORT\w*=|PORT_\d+_\w+=|PORT=\w+:)/;
 const JOB_NUMBER = /^\[\d+\] \d+$/;
-const CLIENT_NOTICE =
-  /^(?:Found \d|Default(?:ed|ing)|All commands and output|If you don't see|Handling connection|pod ".*" deleted|warning:)/;
+const CLIENT_NOTICE = /^(?:Found \d|Default(?:ed|ing)|Handling connection|pod ".*" deleted|warning:)/;
+
+/** These only repeat that the terminal is attached, or qualify the output of `env`. */
+const BOILERPLATE =
+  /^(?:All commands and output|If you don't see|Session ended, resume|\(Kube Orrery: the real image may set)/;
+/** Of a web page, and of the end of `kubectl run --rm`. */
+const TELLING = /^\s*<(?:title|h1)>|^Connecting to |^HTTP\/|^pod ".*" deleted/;
 
 /** Go wraps its errors, so the cause is at the end. */
 const shortError = (text: string): string =>
@@ -25,16 +31,21 @@ const shortError = (text: string): string =>
 
 export function terminalOf(exchange: Exchange, command: Command, t: Translate, colour: string): Terminal {
   const hasSucceeded = command.exit?.text === '0';
+  const isPage = exchange.output.some(({ text }) => text.includes('<title>'));
   const lines = linesOf(exchange.output)
-    .filter(({ text }) => !JOB_NUMBER.test(text))
+    .filter(({ text }) => !JOB_NUMBER.test(text) && !BOILERPLATE.test(text))
     .map(({ text, isError }): OutputLine => {
-      if (CLIENT_NOTICE.test(text)) return { text };
+      const rank = TELLING.test(text) ? { rank: -1.5 } : isPage && { rank: NOISE };
+      if (CLIENT_NOTICE.test(text)) return { text, ...rank };
       // Many programs report their progress on stderr.
       return isError && (!hasSucceeded || /error/i.test(text))
         ? { text: shortError(text), isError }
-        : { text, colour, ...(SERVICE_VARIABLE.test(text) && { rank: 0 }) };
+        : { text, colour, ...rank, ...(SERVICE_VARIABLE.test(text) && { rank: 0 }) };
     });
+  const filter = exchange.isFollowed ? '' : filterOf(command.prompt.text);
   return {
+    ...(filter !== '' && { filter }),
+    ...(/^e?grep /.test(filter) && { note: t('replay.read.noLine') }),
     name: clientOf(exchange, command),
     command: command.prompt.text,
     lines,
@@ -50,15 +61,35 @@ export interface StreamTerminal extends Terminal {
 
 export const staysOpen = (terminal: Terminal): StreamTerminal => ({ ...terminal, isOpen: true });
 
+/** The prompt of the shell that a command has opened in a container, or empty. */
+export function shellPromptOf({ trace, prompt }: Command): string {
+  const next = trace
+    .logsOf(prompt.source, trace.frontierUs)
+    .find(({ id, stream }) => id > prompt.id && (stream === 'shell' || stream === 'prompt'));
+  return next?.stream === 'shell' ? next.text.trim() : '';
+}
+
+/** A shell's prompt keeps the connection open too. */
+export function withPrompt(
+  terminal: Terminal,
+  command: Command,
+  colour: string,
+  isOpen: boolean,
+): StreamTerminal {
+  const prompt = shellPromptOf(command);
+  if (prompt === '') return isOpen ? staysOpen(terminal) : terminal;
+  return staysOpen({ ...terminal, lines: [...terminal.lines, { text: `${prompt} _`, colour }] });
+}
+
 /** The simulator said that it cannot do this. */
 export const isBeyondModel = ({ output }: Exchange): boolean =>
-  output.some(({ text }) => /kube-orrery:|\(Kube Orrery\b/.test(text));
+  output.some(({ text }) => /kube-orrery:|\(Kube Orrery\b(?!: the real image may set)/.test(text));
 
 /** Beside the other places, long lines wrap. Columns would not survive that. */
 export function terminalBox(
   terminal: StreamTerminal,
   sketch: Sketch,
-  { client: width, clientHeight: height }: Rooms,
+  { client: width, clientHeight: height }: Pick<Rooms, 'client' | 'clientHeight'>,
 ): Box {
   const lines = terminal.lines.map((line) => ({
     ...line,

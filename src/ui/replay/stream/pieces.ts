@@ -13,6 +13,7 @@ import {
   GROUND,
   icon,
   INK,
+  inkOf,
   QUIET,
   type Scale,
   surface,
@@ -25,6 +26,7 @@ import { closedPod, podInk, podTarget } from '../../shapes/things/pod.ts';
 import { recordName, recordShape } from '../../shapes/things/record.ts';
 import { statusField } from '../../story/poses/fields.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
+import { wrapCode } from '../parts/output.ts';
 
 const GENERATED_LETTERS = 5;
 
@@ -85,10 +87,12 @@ export interface ShownRecord {
   /** The field that was read, or else what the record was read for. */
   readonly field: string;
   readonly value?: string;
+  /** The value is why the output is empty. */
+  readonly isWarning?: boolean;
 }
 
 export function smallRecord(
-  { key, object, field, value }: ShownRecord,
+  { key, object, field, value, isWarning }: ShownRecord,
   cluster: Snapshot,
   { label, gap }: Scale,
   width: number,
@@ -98,7 +102,12 @@ export function smallRecord(
   const isInline = kind.width < room * 0.3;
   const free = isInline ? room - kind.width - 16 : room;
   const nameSize = (object.metadata.name ?? '').length <= lettersIn(free, label) ? label : 13;
-  const name = fittedName(object, free, nameSize);
+  const { name = '', generateName } = object.metadata;
+  const lines = generateName
+    ? [fittedName(object, free, nameSize)]
+    : wrapCode(name, { size: nameSize, isMono: true }, free, 2).map((line) =>
+        elide(line, lettersIn(free, nameSize)),
+      );
   const start = clipped(field, size, room, SECONDARY);
   return column(
     {
@@ -107,12 +116,23 @@ export function smallRecord(
       padding: [gap, gap + 2],
       gap: 2,
     },
-    (isInline ? row : column)({ gap: isInline ? 5 : 0 }, kind, recordName({ name, colour }, nameSize)),
+    (isInline ? row : column)(
+      { gap: isInline ? 5 : 0 },
+      kind,
+      column({}, ...lines.map((line) => recordName({ name: line, colour }, nameSize))),
+    ),
     row(
-      {},
+      isWarning
+        ? { paint: surface(tint(TONES.warning), { stroke: TONES.warning, radius: 4 }), padding: [0, 2] }
+        : {},
       start,
       SPACER,
-      value !== undefined && code(elide(value, lettersIn(room - start.width - 4, size)), size),
+      value !== undefined &&
+        code(
+          elide(value, lettersIn(room - start.width - 8, size)),
+          size,
+          isWarning ? inkOf(TONES.warning) : INK,
+        ),
     ),
   );
 }

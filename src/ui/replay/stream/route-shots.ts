@@ -222,6 +222,8 @@ export function failureShot(stream: Stream): Shot {
         content: column(
           { gap: scale.padding, justify: 'centre' },
           podBox(pod, cluster, scale, { width: rooms.content, height: scale.subject * (isNarrow ? 3 : 4.5) }),
+          what === 'stream.notRunning' &&
+            row({ justify: 'centre' }, absencePill(t('replay.stream.noContainer'), scale)),
           hasNoFile && row({ justify: 'centre' }, absencePill(absent, scale)),
         ),
         stations: [{ ...kubeletOf(stream), isBroken: true }],

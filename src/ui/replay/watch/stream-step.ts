@@ -1,4 +1,5 @@
 /** An open watch: a write reaches etcd, and its change flows through the connection to the client. */
+import type { KubeObject } from '../../../kube/json/value.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
@@ -28,8 +29,10 @@ import { nodeId } from '../../shapes/things/node.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { placeOf, verbOf } from '../../story/motions/sender.ts';
+import { imageOf, plain, statusField } from '../../story/poses/fields.ts';
 import { clientSizeOf } from '../parts/client-size.ts';
 import { gridBox } from '../parts/grid.ts';
+import { linesBox } from '../parts/lines-box.ts';
 import { drawPlaces, foldedHeightOf, foldedNodesWidthOf, INSET, nodeWidthFor } from '../parts/places.ts';
 import { type Terminal, terminalPanel } from '../parts/terminal.ts';
 import { absencePill, passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
@@ -92,6 +95,21 @@ function changeRow(
   return recordRow(change, { colour, role }, room, height, row({ gap: 8 }, name, end));
 }
 
+/** A failing Pod of the one workload that the client waits for in vain. */
+function obstacleBox({ changes: [only, other], comparisons, cluster }: Watch, room: RowRoom): Child {
+  if (only === undefined || other || comparisons.every(isMet)) return false;
+  const isOwned = (pod: KubeObject): boolean => {
+    const owner = cluster.ownerOf(pod);
+    return owner !== undefined && [owner, cluster.ownerOf(owner.object)].some((one) => one?.key === only.key);
+  };
+  const pod = cluster.index
+    .list('pods', only.object.metadata.namespace)
+    .find(({ object }) => statusField(object)?.tone === 'bad' && isOwned(object));
+  if (pod === undefined) return false;
+  const fields = [statusField(pod.object) ?? [], plain('image', imageOf(pod.object) ?? '')].flat();
+  return recordCard(pod, { colour: cluster.colourOf(pod.object) }, room, fields);
+}
+
 function recordsBox(watch: Watch, room: RowRoom, height: number): Box {
   const {
     changes,
@@ -112,6 +130,9 @@ function recordsBox(watch: Watch, room: RowRoom, height: number): Box {
     return { ...shelvesOf(shelves, { ...room, cluster, t, height, isCopy: false }).box, grow: 1 };
   }
   const look = { colour: cluster.colourOf(first.object) };
+  const found = obstacleBox(watch, room);
+  const obstacle = found && found.height < height * 0.4 && found;
+  const rest = height - (obstacle ? obstacle.height + 4 : 0);
   return firstFitting(COUNTS, { height }, (count) => {
     const n = changes.length - count;
     const pitch = clamp(height / changes.length - 4, room.size * 1.6, room.size * 3.2);
@@ -120,7 +141,8 @@ function recordsBox(watch: Watch, room: RowRoom, height: number): Box {
       second && n > 0 && word(t('replay.read.more', { n }), room.scale.label, 'var(--t2)'),
       ...(second
         ? changes.slice(-count).map((change) => changeRow(change, watch, room, pitch))
-        : [recordCard(first, look, room, changedFieldsOf(first, typed, cluster, t).slice(0, count), height)]),
+        : [recordCard(first, look, room, changedFieldsOf(first, typed, cluster, t).slice(0, count), rest)]),
+      obstacle,
     );
   });
 }
@@ -260,7 +282,7 @@ function comparisonBox(
       ),
     ];
     const rest = values.reduce((sum, box) => sum - Math.max(box.width, label * 3) - padding, room);
-    return [clipped(one.name, label, rest, INK), ...values];
+    return [linesBox(one.name, rest, { size: label }, { align: 'start' }), ...values];
   });
   const heading = ['', t('replay.watch.wanted'), '', t('replay.watch.actual')].map((text) =>
     text ? word(text, label, 'var(--t2)') : row({}),

@@ -3,6 +3,12 @@ import { memoryJournal } from '../../storage/journal.ts';
 import { Session } from '../../session/session.ts';
 import { realEngine } from '../../session/testing/real-engine.ts';
 import { whenReady } from '../../session/when-ready.ts';
+import { textsOf } from '../../diagram/testing/frame-problems.ts';
+import { translatorFor } from '../../kit/i18n.ts';
+import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
+import { actionStory } from '../../replay/action-story.ts';
+import { AREAS } from '../../scene/testing/story-problems.ts';
+import type { DrawnStep } from '../../story/stage-step.ts';
 import { commandForCluster } from './cluster-lens.ts';
 
 const SECOND = 1_000_000;
@@ -75,13 +81,21 @@ test('the story of what is asked of Karmada knows that Pods run in its members',
     await session.act({ kind: 'kubectl', session: 't1', line, files: { 'p.yaml': policy } });
     await pass(seconds);
   };
-  await after('kubectl create deployment web --image=nginx:1.27 --replicas=2', 21);
+  await after('kubectl create deployment web --image=nginx:1.27 --replicas=2', 24);
   await after('kubectl apply -f p.yaml', 10);
   await after('kubectl delete deployment web', 3);
   const endings = session.storySteps.flatMap(({ ending, what }) =>
     ending === undefined ? [] : [what.code.split('.')[2]],
   );
   expect(endings).toEqual(['wait-policy', 'end-policy', 'end-in-members', 'end-deleted']);
+  const t = translatorFor('en');
+  const [created, propagated] = session.trace.notes
+    .filter(({ code }) => code === 'root.action')
+    .slice(-3, -1)
+    .map((action) => actionStory(session.trace, action, t).at(-1) as DrawnStep)
+    .map(({ draw }) => textsOf(drawingFrameOf(draw, AREAS.wide, true)).join(' '));
+  expect(created).not.toMatch(/0 of 2|Deployment controller/);
+  expect(propagated).toContain('2 of 2 Pods are ready');
 });
 
 test.each([

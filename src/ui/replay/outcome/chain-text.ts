@@ -1,0 +1,35 @@
+/** Who acted on a command's write, for the second line of its Outcome's caption. */
+import type { Translate } from '../../kit/i18n.ts';
+import type { Path, Stage } from './path.ts';
+import { isPod } from './result.ts';
+
+/** A caption has room for this many sentences. */
+const STAGES_MAX = 4;
+
+/** Unlike a kind, these words have a capital only on a panel. */
+const inSentence = (name: string): string =>
+  name.replace(/^(?:Garbage|Root|Token|Taint)\b/, (word) => word.toLowerCase());
+
+function sentenceOf({ place, names, note, hops, pods = [], rules, nodes = [] }: Stage, t: Translate): string {
+  const [name = '', other] = names;
+  if (rules) return t(`replay.outcome.chain.${rules.isRemoved ? 'remove' : 'sync'}`);
+  if (place !== 'nodes')
+    return other || name === 'CoreDNS'
+      ? ''
+      : t(`replay.outcome.chain.${place === 'controllers' ? 'controller' : 'program'}`, {
+          name: place === 'controllers' ? inSentence(name) : name,
+          note,
+        });
+  const writes = hops.flatMap((hop) => (hop.kind === 'local' ? hop.writes : [])).filter(isPod);
+  const verb = hops.find(({ kind }) => kind === 'local')?.verb;
+  const work = (['start', 'stop', 'restart'] as const).find((one) => t(`replay.outcome.${one}`) === verb);
+  return writes.length > 0
+    ? t(`replay.outcome.chain.${work ?? 'startStop'}`, { by: nodes.length, n: pods.length })
+    : '';
+}
+
+/** One sentence for each component on the path. Empty if there are too many, or one has no sentence. */
+export function chainTextOf({ stages: [, ...stages] }: Path, t: Translate): string {
+  const all = stages.map((stage) => sentenceOf(stage, t));
+  return all.length > STAGES_MAX || all.includes('') ? '' : all.join(t.locale === 'en' ? ' ' : '');
+}

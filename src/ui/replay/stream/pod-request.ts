@@ -1,0 +1,110 @@
+/** The first request that a program in a Pod sends: its DNS lookup, and where its connection ends. */
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { policiesOf, servicePortFor } from '../../forms/network/kernel-tables.ts';
+import { cardOfPart } from '../../trace/hop-search.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import {
+  addressOf,
+  type Connection,
+  connectionOf,
+  isDnsQuery,
+  opensRequest,
+} from '../../trace/traffic/connection.ts';
+import { dnsAnswerOf } from '../../trace/traffic/dns-answer.ts';
+import { nodeEntryPointsAt } from '../../trace/traffic/services.ts';
+import { clusterAt } from '../parts/places.ts';
+import { podAt } from './relay.ts';
+
+export interface Lookup {
+  readonly name: string;
+  /** An address or a response code. Empty without a response. */
+  readonly answer: string;
+  readonly isFound: boolean;
+  /** The Service that the name stands for, if it does not exist. */
+  readonly missing: Readonly<{ name: string; namespace: string }> | undefined;
+}
+
+export interface Delivery extends Connection {
+  readonly service: KeyedObject | undefined;
+  readonly pod: Pod | undefined;
+  /** The names of the NetworkPolicies that isolate either end, if the packet was dropped. */
+  readonly policies: readonly string[];
+}
+
+/** It has a lookup, a delivery or both. */
+export interface PodRequest {
+  readonly cluster: Snapshot;
+  readonly lookup: Lookup | undefined;
+  readonly delivery: Delivery | undefined;
+}
+
+/** A resolver tries each search domain, and a loop repeats itself. */
+const REQUESTS_MAX = 24;
+const SERVICE_NAME = /^([^.]+)\.([^.]+)\.svc\.cluster\.local$/;
+
+function lookupOf(query: HopEvent, cluster: Snapshot): Lookup {
+  const name = query.label.replace(/\.$/, '');
+  const answer = dnsAnswerOf(cluster.trace, connectionOf(cluster.trace, query));
+  const [, service = '', namespace = ''] = SERVICE_NAME.exec(name) ?? [];
+  const isMissing =
+    answer === 'NXDOMAIN' &&
+    cluster.get(`namespaces/${namespace}`) !== undefined &&
+    cluster.get(`services/${namespace}/${service}`) === undefined;
+  return {
+    name,
+    answer,
+    isFound: /^(?:\d|NOERROR)/.test(answer),
+    missing: isMissing ? { name: service, namespace } : undefined,
+  };
+}
+
+function deliveryOf(first: HopEvent, cluster: Snapshot): Delivery {
+  const [{ trace }, { atUs }] = [cluster, first];
+  const connection = connectionOf(trace, first);
+  const { destination, client, server, outcome } = connection;
+  const isNode = nodeEntryPointsAt(trace, atUs).some(({ address }) => address === addressOf(destination));
+  const { key = '' } = servicePortFor(trace, destination, isNode, atUs) ?? {};
+  const object = cluster.get(key);
+  const policies = [
+    ...policiesOf(trace, server, 'Ingress', atUs),
+    ...policiesOf(trace, client, 'Egress', atUs),
+  ];
+  return {
+    ...connection,
+    service: object && { key, object },
+    pod: podAt(trace, server, atUs),
+    policies: outcome === 'dropped' ? [...new Set(policies.map(({ name }) => name))] : [],
+  };
+}
+
+/** `isOwn` tells the program's messages from those of the Pod's other processes. */
+export function podRequestOf(
+  trace: TraceWindow,
+  key: string,
+  [fromUs, toUs]: readonly [number, number],
+  isOwn: (hop: HopEvent) => boolean = () => true,
+): PodRequest | undefined {
+  const hops = trace.traffic.hops
+    .filter((hop) => hop.atUs >= fromUs && hop.atUs <= toUs && opensRequest(hop))
+    .filter(({ from }) => cardOfPart(from) === key)
+    .slice(0, REQUESTS_MAX)
+    .filter(isOwn);
+  const sent = hops.find((hop) => !isDnsQuery(hop));
+  const queries = hops.filter(({ verb, id }) => verb === 'A?' && id < (sent?.id ?? Infinity));
+  const first = sent ?? queries[0];
+  if (first === undefined) return undefined;
+  const cluster = clusterAt(trace, first.atUs);
+  const lookups = queries.map((query) => lookupOf(query, cluster));
+  return {
+    cluster,
+    // The shortest name is the one that was typed.
+    lookup:
+      lookups.find(({ isFound }) => isFound) ??
+      lookups.find(({ missing }) => missing) ??
+      lookups.toSorted((a, b) => a.name.length - b.name.length)[0],
+    delivery: sent && deliveryOf(sent, cluster),
+  };
+}

@@ -1,0 +1,119 @@
+/** A program that runs in a Pod for the user's terminal, and what its picture says. */
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { Text } from '../../../protocol/text.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { fullNameOf } from '../../story/poses/names.ts';
+import type { Command } from '../command/command.ts';
+import { caption, type Named } from '../parts/texts.ts';
+import { type StreamTerminal, terminalOf, withPrompt } from './output.ts';
+import { podAt, type Relay, relayOf } from './relay.ts';
+import { type Delivery, type Lookup, type PodRequest, podRequestOf } from './pod-request.ts';
+
+export interface PodRun extends Relay {
+  readonly t: Translate;
+  readonly terminal: StreamTerminal;
+  /** Empty if the image decides. */
+  readonly argv: readonly string[];
+  /** Undefined while it runs. */
+  readonly exitCode: number | undefined;
+  /** The command has created the Pod, and may have deleted it again. */
+  readonly life: 'existing' | 'created' | 'deleted';
+  readonly request: PodRequest | undefined;
+}
+
+function exitCodeOf({ status }: Pod): number | undefined {
+  const { state, lastState } = status?.containerStatuses?.[0] ?? {};
+  return (state?.terminated ?? lastState?.terminated)?.exitCode;
+}
+
+/** Undefined unless the command writes nothing but new Pods, and then reads the output of one. */
+export function newPodRunOf(
+  command: Command,
+  writes: readonly Write[],
+  endUs: number,
+  t: Translate,
+): PodRun | undefined {
+  const { trace, exchanges, output } = command;
+  const own = writes
+    .filter(({ isOwn }) => isOwn)
+    .filter(({ key }, i, all) => all.findIndex((other) => other.key === key) === i);
+  if (!own.every(({ object, before }) => object.kind === 'Pod' && !before)) return undefined;
+  const created = own.at(-1);
+  const streams = exchanges.filter(
+    ({ kind, program }) => /^(?:exec|log)$/.test(kind) && /run|debug/.test(program),
+  );
+  const [exchange] = streams;
+  const relay = streams
+    .flatMap(({ calls }) => calls.flatMap(({ onward }) => relayOf(trace, onward) ?? []))
+    .findLast(({ key, outcome }) => key === created?.key && outcome === 'reached');
+  if (!created || !exchange || !relay) return undefined;
+  const { key, colour } = relay;
+  // A loop may create several Pods of one name. The last is drawn.
+  const startUs = (writes.findLast((one) => one.key === key && !one.before) ?? created).event.atUs;
+  const pod = podAt(trace, key, endUs) as Pod;
+  const { command: program = [], args = [] } = pod.spec.containers[0] ?? {};
+  const printed = terminalOf({ ...exchange, output, isFollowed: false }, command, t, colour);
+  return {
+    ...relay,
+    pod,
+    t,
+    terminal: withPrompt(printed, command, colour, command.exit === null),
+    argv: [...program, ...args],
+    exitCode: exitCodeOf(pod),
+    life: trace.objectAt(key, endUs)?.object ? 'created' : 'deleted',
+    request: podRequestOf(trace, key, [startUs, endUs]),
+  };
+}
+
+const NAME_LETTERS_MAX = 24;
+
+type Wording = readonly [what: Named<'what'>, why: Named<'why'>];
+
+function requestWordingOf({ lookup, delivery }: PodRequest): Wording {
+  if (delivery === undefined) {
+    if (lookup?.missing) return ['podRun.noService', 'podRun.lookup'];
+    return [lookup?.isFound ? 'podRun.resolved' : 'podRun.unresolved', 'podRun.lookup'];
+  }
+  const { outcome, service, pod, policies } = delivery;
+  if (policies.length > 0) return ['podRun.blocked', 'podRun.blocked'];
+  if (outcome === 'rejected' && service) return ['podRun.noEndpoints', 'podRun.service'];
+  if (outcome !== 'answered' && outcome !== 'waiting') return ['podRun.failed', 'podRun.network'];
+  if (!pod) return ['podRun.sent', 'podRun.network'];
+  return service ? ['podRun.service', 'podRun.service'] : ['podRun.direct', 'podRun.network'];
+}
+
+function wordingOf({ request, life, exitCode }: PodRun): Wording {
+  if (request) return requestWordingOf(request);
+  if (life === 'deleted') return ['podRun.deleted', 'podRun.deleted'];
+  return exitCode === undefined ? ['podRun.attached', 'podRun.attached'] : ['podRun.exited', 'podRun.exited'];
+}
+
+const shownNameOf = (pod: Pod): string => {
+  const { name = '' } = pod.metadata;
+  return name.length <= NAME_LETTERS_MAX ? name : fullNameOf(pod);
+};
+
+const lookupParamsOf = ({ name, answer, missing }: Lookup): Text['params'] => ({
+  host: name,
+  answer,
+  ...(missing && { service: missing.name }),
+});
+
+const deliveryParamsOf = ({ service, pod, destination, policies }: Delivery): Text['params'] => ({
+  service: service?.object.metadata.name ?? '',
+  server: pod ? shownNameOf(pod) : '',
+  address: destination,
+  policy: policies[0] ?? '',
+  n: policies.length,
+});
+
+export function podRunCaptionOf(run: PodRun): ReturnType<typeof caption> {
+  const { lookup, delivery } = run.request ?? {};
+  return caption(...wordingOf(run), {
+    name: shownNameOf(run.pod),
+    code: String(run.exitCode ?? 0),
+    ...(lookup && lookupParamsOf(lookup)),
+    ...(delivery && deliveryParamsOf(delivery)),
+  });
+}
