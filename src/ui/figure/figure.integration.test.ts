@@ -76,6 +76,16 @@ describe('a run', () => {
     );
   });
 
+  test('stops when its commands add more nodes than the limit', () => {
+    const limit = vi.spyOn(RUN_LIMITS as { nodes: number }, 'nodes', 'get').mockReturnValue(4);
+    onTestFinished(() => limit.mockRestore());
+    const add = (name: string) =>
+      `echo '{apiVersion: v1, kind: Node, metadata: {name: ${name}}}' | kubectl apply -f -`;
+    expect(failureOf(add('a'), add('b'))).toBe(
+      `The run exceeded its limit of 4 nodes at this command: ${add('b')}\nnode/b created`,
+    );
+  });
+
   test('has the same steps if the engine computes ahead, as in the page', () => {
     const commands = [WEB, 'kubectl scale deploy/web --replicas=1'];
     const { trace, act, runTo } = open();
@@ -111,7 +121,7 @@ describe.each(['en', 'zh-CN'] as const)("a Deployment's figure in %s", (locale) 
   test('is small, and the same for the same run', () => {
     const still = stillSvg(figure, { theme: 'auto' });
     expect(stillSvg(figureOf(), { theme: 'auto' })).toBe(still);
-    expect(still.length).toBeLessThan(55_000);
+    expect(still.length).toBeLessThan(50_000);
     if (locale === 'en') expect(animatedSvg(figure, { theme: 'auto' }).length).toBeLessThan(400_000);
   });
 });

@@ -36,12 +36,15 @@ export interface Figure {
 }
 
 const NARRATED_IN_SECONDS = 1.5;
+/** A longer one quotes an error that the picture has anyway. */
+const DIAGNOSIS_LETTERS_MAX = 260;
 
 /** As on the page, the diagnosis explains a problem, once `loadDiagnosis` has finished. */
 export function captionOf({ trace }: Pick<TracedRun, 'trace'>, step: StoryStep, t: Translate): Caption {
   const chains = needsDiagnosis(step) ? diagnosisAt(trace, step.standUs)?.chains : undefined;
   const { what, why, problem } = diagnosedCaption(step, chains ?? [], t);
-  return { what, why: problem === undefined ? t.say(why) : t.say(why).replaceAll('`', '') };
+  const diagnosis = problem === undefined ? undefined : t.say(why).replaceAll('`', '');
+  return { what, why: diagnosis && diagnosis.length <= DIAGNOSIS_LETTERS_MAX ? diagnosis : t.say(step.why) };
 }
 
 /** A figure has nothing to click, so an Outcome loses its Diagnose button. */

@@ -111,7 +111,7 @@ describe('a still', () => {
       const text = document.querySelector('text');
       const rule = document
         .querySelector('style')
-        ?.textContent.split(`.${text?.getAttribute('class')}{fill:`)[1];
+        ?.textContent.split(`[fill="${text?.getAttribute('fill')}"]{fill:`)[1];
       return [text?.getAttribute('fill'), rule?.slice(0, 7)];
     };
     expect([inkOf('light'), inkOf('dark'), inkOf('auto')]).toEqual([
@@ -119,6 +119,23 @@ describe('a still', () => {
       [dark, undefined],
       [light, dark],
     ]);
+  });
+
+  test('tells apart two colours that are equal only in the light theme', () => {
+    const colours = ['var(--s1)', 'var(--nowink)'];
+    const items = colours.map((fill, i) => ({
+      ...(FIRST.items[0] as Frame['items'][number]),
+      id: String(i),
+      paint: { kind: 'rect', fill, radius: 0 } as const,
+    }));
+    const document = parse(frameSvg({ ...FIRST, items, wires: [], labels: [] }, '', 'en', { theme: 'auto' }));
+    const rules = [
+      ...(document.querySelector('style')?.textContent ?? '').matchAll(/([^{}]+)\{fill:(#\w+)\}/g),
+    ];
+    const fills = [...document.querySelectorAll('rect')].map(
+      (rect) => rules.findLast(([, selector = '']) => rect.matches(selector))?.[2],
+    );
+    expect(fills).toEqual(colours.map((colour) => resolveColour(colour, 'dark').hex));
   });
 
   test('embeds fonts unless it is inline', () => {

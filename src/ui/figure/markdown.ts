@@ -4,13 +4,16 @@ import type { Figure } from './figure.ts';
 import { plainText } from './plain-text.ts';
 import './texts.ts';
 
+const OPENING_LETTERS = 10;
 const NAME_WORDS_MAX = 4;
 const NAME_LENGTH_MAX = 48;
 
 /** The caption of the step at `index`, or else how the story begins and ends. */
 export function altTextOf({ steps, locale }: Figure, index?: number): string {
-  const shown = index === undefined ? [steps[0], steps.at(-1)] : [steps[index]];
-  return plainText([...new Set(shown.map((step) => step?.what))].join(locale === 'en' ? ' ' : ''));
+  const [first = '', last = ''] = [steps[index ?? 0]?.what, steps.at(index ?? -1)?.what];
+  // An Outcome's caption may begin with the command's own write.
+  const isRepeated = first.slice(0, OPENING_LETTERS) === last.slice(0, OPENING_LETTERS);
+  return plainText(isRepeated ? last : [first, last].join(locale === 'en' ? ' ' : ''));
 }
 
 /** `kubectl scale deploy/web --replicas=5` gives `scale-deploy-web.svg`, with `suffix` before the dot. */

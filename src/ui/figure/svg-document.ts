@@ -41,10 +41,14 @@ const INHERITED: Attributes = {
   fill: 'none',
   'stroke-linecap': 'butt',
   'stroke-linejoin': 'round',
-  'font-weight': '500',
+  'font-weight': '650',
+  'font-size': '14',
 };
 const INITIAL: Attributes = { x: '0', y: '0', rx: '0', opacity: '1', transform: 'translate(0 0)' };
 const COLOURED = new Set(['fill', 'stroke', 'color']);
+
+const shortened = (name: string, value: string): string =>
+  name === 'd' ? value.replaceAll(' -', '-') : value;
 
 const attributesText = (attributes: Attributes): string =>
   Object.entries(attributes)
@@ -52,26 +56,40 @@ const attributesText = (attributes: Attributes): string =>
     .join('');
 
 /**
- * Colours are plain attributes, which any program reads. For `auto`, a class gives the dark one. It is named
- * after that colour, so that several figures can share a page.
+ * Colours are plain attributes, which any program reads. For `auto`, a rule replaces each with its first dark
+ * counterpart, and a class gives any other. An inline figure has only classes, named after their colours, so that
+ * several can share a page.
  */
 class Writer {
-  readonly darkRules = new Set<string>();
-  readonly #theme: Look['theme'];
+  readonly #classRules = new Set<string>();
+  /** By the selector of a light colour. */
+  readonly #counterparts = new Map<string, string>();
+  readonly #look: Look;
 
-  constructor(theme: Look['theme']) {
-    this.#theme = theme;
+  constructor(look: Look) {
+    this.#look = look;
+  }
+
+  /** The classes come last, so that they win. */
+  get darkCss(): string {
+    const rules = [...this.#counterparts].map(([selector, rule]) => selector + rule);
+    const scope = this.#look.isInline ? '' : '.kube-orrery ';
+    return [...rules, ...this.#classRules].map((rule) => scope + rule).join('');
+  }
+
+  #darken(name: string, light: string, dark: string, classes: string[]): void {
+    const [selector, rule] = [`[${name}="${light}"]`, `{${name}:${dark}}`];
+    if (!this.#look.isInline && !this.#counterparts.has(selector)) this.#counterparts.set(selector, rule);
+    if (this.#counterparts.get(selector) === rule) return;
+    const className = `${name[0]}${dark.slice(1)}`;
+    classes.push(className);
+    this.#classRules.add(`.${className}${rule}`);
   }
 
   #paint(name: string, css: string, classes: string[]): Attributes {
-    const scheme: Scheme = this.#theme === 'dark' ? 'dark' : 'light';
+    const scheme: Scheme = this.#look.theme === 'dark' ? 'dark' : 'light';
     const { hex, opacity } = resolveColour(css, scheme);
-    if (this.#theme === 'auto') {
-      const dark = resolveColour(css, 'dark').hex;
-      const className = `${name[0]}${dark.slice(1)}`;
-      classes.push(className);
-      this.darkRules.add(`.${className}{${name}:${dark}}`);
-    }
+    if (this.#look.theme === 'auto') this.#darken(name, hex, resolveColour(css, 'dark').hex, classes);
     return { [name]: hex, ...(opacity < 1 && { [`${name}-opacity`]: opacity }) };
   }
 
@@ -85,7 +103,7 @@ class Writer {
       if (name === 'font-family') classes.push(...(value.includes('mono') ? ['m'] : []));
       else if (name === 'class') classes.push(value);
       else if (COLOURED.has(name) && value !== 'none') Object.assign(own, this.#paint(name, value, classes));
-      else own[name] = value;
+      else own[name] = shortened(name, value);
     }
     const attributes = attributesText({ ...own, ...(classes.length > 0 && { class: classes.join(' ') }) });
     const inner = one.children.map((child) => this.write(child, passed)).join('');
@@ -98,13 +116,12 @@ class Writer {
 export function svgDocument(content: SvgContent, { theme, isInline }: Look): string {
   const { size, locale, title, description, css = '', nodes } = content;
   const [width, height] = [Math.ceil(size.width), Math.ceil(size.height)];
-  const writer = new Writer(theme);
+  const writer = new Writer({ theme, isInline: isInline === true });
   const body = nodes.map((one) => writer.write(one, INHERITED)).join('');
   const fonts = isInline
     ? ''
     : fontFace('Orrery Sans', style.fonts.sans) + fontFace('Orrery Mono', style.fonts.mono);
-  const dark =
-    theme === 'auto' ? `@media (prefers-color-scheme:dark){${[...writer.darkRules].join('')}}` : '';
+  const dark = theme === 'auto' ? `@media (prefers-color-scheme:dark){${writer.darkCss}}` : '';
   const root = {
     width,
     height,
