@@ -41,7 +41,7 @@ test('a replay shows the scheduling decision and the running Pod, and returns to
 
   const lastStep = bar.getByRole('listitem').last().getByRole('button').last();
   await lastStep.click();
-  await expect(caption).toContainText('1 running Pod');
+  await expect(caption).toContainText('1 Pod is running');
   await page
     .locator('#map')
     .getByRole('button', { name: /^Pod web-[^,]*, Running/ })
