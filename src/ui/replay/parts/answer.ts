@@ -397,6 +397,6 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
   const place = sketch.rectOf('output-place');
   const y = clamp(levelOf(sketch, output, joined), place.y, bottomOf(place) - output.height);
   sketch.fill(output, rect(place.x, y, place.width, output.height));
-  if (pipeline && answer.pipeline) drawPipes(sketch, RETURN);
+  if (pipeline && answer.pipeline) drawPipes(sketch, answer.pipeline, RETURN);
   drawTrails(sketch, answer, joined.links);
 }

@@ -9,7 +9,7 @@ import { wrapCode } from './output.ts';
 import { INSET, sheetsBox } from './places.ts';
 import { lineId, OUTPUT_ID } from './terminal.ts';
 
-const ARROW = 28;
+const [ARROW, STAGE_ARROW, STAGE_PADDING] = [28, 24, 5];
 const [SHEETS_MAX, LINES_MAX] = [3, 8];
 
 /** The key of the box where the response arrives. */
@@ -21,6 +21,8 @@ export interface Pipeline {
   /** Says in which form they enter it. */
   readonly input: string;
   readonly commands: readonly string[];
+  /** What the last command gets from the one before it. */
+  readonly lastInput?: string;
 }
 
 /** The response enters on the right, and the result leaves at the bottom. */
@@ -32,7 +34,7 @@ export function pipelineBox(
   cue: number,
 ): Box | undefined {
   if (pipeline === undefined) return undefined;
-  const { sheets, input, commands } = pipeline;
+  const { sheets, input, commands, lastInput } = pipeline;
   const more = sheets.length - SHEETS_MAX;
   const entry = centred(
     { id: lineId(INPUT), gap: 3, padding: [scale.gap, 8], paint: INSET },
@@ -43,10 +45,27 @@ export function pipelineBox(
     ),
     word(input, scale.label, 'var(--t2)'),
   );
-  const room = width - entry.width - ARROW - 18;
+  const isStaged = commands.length > 1;
+  const room = width - entry.width - ARROW - 18 - (isStaged ? 2 * STAGE_PADDING : 0);
   const fontOf = (size: number) => ({ size, isMono: true, isBold: true });
   const isShort = commands.every((one) => measureText(one, fontOf(scale.subject)) <= room);
   const font = fontOf(isShort ? scale.subject : scale.label);
+  const linesMax = Math.max(1, Math.floor(LINES_MAX / commands.length));
+  const commandBox = (command: string, i: number) =>
+    column(
+      isStaged ? { id: `pipeline:${i}`, padding: [2, STAGE_PADDING], paint: INSET } : {},
+      ...wrapCode(command, font, room, linesMax).map((line) =>
+        code(clipText(line, font, room + 0.02), font.size),
+      ),
+    );
+  const gapBefore = (i: number) =>
+    row(
+      { height: STAGE_ARROW },
+      row({ width: STAGE_ARROW }),
+      i === commands.length - 1 &&
+        lastInput !== undefined &&
+        code(clipText(lastInput, fontOf(scale.label), room - STAGE_ARROW), scale.label, 'var(--t2)'),
+    );
   const stage = column(
     {
       id: 'pipeline',
@@ -60,9 +79,7 @@ export function pipelineBox(
       icon('filter', scale.label, INK),
       clipped(t('replay.read.local'), scale.label, room - 22, 'var(--t2)'),
     ),
-    ...commands
-      .flatMap((one) => wrapCode(one, font, room, Math.max(1, Math.floor(LINES_MAX / commands.length))))
-      .map((line) => code(clipText(line, font, room + 0.02), font.size)),
+    ...commands.flatMap((one, i) => [i > 0 && gapBefore(i), commandBox(one, i)]),
   );
   return column(
     { id: 'pipeline-place', cue },
@@ -72,10 +89,14 @@ export function pipelineBox(
   );
 }
 
-export function drawPipes(sketch: Sketch, span: readonly [number, number]): void {
+export function drawPipes(sketch: Sketch, { commands }: Pipeline, span: readonly [number, number]): void {
   const [entry, stage] = [sketch.rectOf(lineId(INPUT)), sketch.rectOf('pipeline')];
   const [{ y }, x] = [centreOf(stage), stage.x + 40];
   const look = { colour: INK, width: 2.5, hasArrow: true, span };
   sketch.wire('pipe:in', [point(entry.x, y), point(rightOf(stage), y)], look);
+  for (const i of commands.slice(1).keys()) {
+    const [from, to] = [sketch.rectOf(`pipeline:${i}`), sketch.rectOf(`pipeline:${i + 1}`)];
+    sketch.wire(`pipe:${i}`, [point(from.x + 12, bottomOf(from)), point(from.x + 12, to.y)], look);
+  }
   sketch.wire('pipe:out', [point(x, bottomOf(stage)), point(x, sketch.rectOf(OUTPUT_ID).y - 1)], look);
 }

@@ -30,6 +30,13 @@ function afterPipe(text: string, word: string): string {
   return pipe < 0 ? '' : text.slice(start + pipe + 1).trim();
 }
 
+/** The first command of a filter, and the last. Any between them stay with the first. */
+export function stagesOf(filter: string): readonly string[] {
+  const text = unquoted(filter);
+  const pipe = /[;&(]/.test(text) ? -1 : text.search(/(?<!\|)\|[^|]+$/);
+  return pipe < 0 ? [filter] : [filter.slice(0, pipe).trim(), filter.slice(pipe + 1).trim()];
+}
+
 /** What a line that is one pipeline does to the output of its kubectl. */
 export function filterOf(line: string): string {
   const filter = /^k(?:ubectl)? /.test(line) && !/[;&\n]/.test(unquoted(line)) ? afterPipe(line, '') : '';

@@ -10,21 +10,20 @@ import { code, noteBox, type Scale, TONES } from '../../shapes/basics.ts';
 import type { Drawing } from '../../shapes/sketch.ts';
 import { nodeId } from '../../shapes/things/node.ts';
 import { closedPod, podInk } from '../../shapes/things/pod.ts';
-import { HIDDEN } from '../../story/poses/fields.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import { type Answer, commonColourOf, drawAnswer } from '../parts/answer.ts';
 import type { OutputLine } from '../parts/output.ts';
 import type { Pipeline } from '../parts/pipeline.ts';
 import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
-import { firstOf } from '../parts/typed.ts';
+import { firstOf, stagesOf } from '../parts/typed.ts';
 import { withBlame } from './blame.ts';
 import { documentContents } from './document.ts';
 import { kindsContents, reportContents } from './groups.ts';
 import { SECTION } from './lines.ts';
 import { listContents } from './list.ts';
-import { hasError, isCutOff, nodeOf, originOf, type Reading, sheetsOf } from './reading.ts';
-import { isUnhealthy } from './records.ts';
+import { hasError, isCutOff, isDecoded, nodeOf, originOf, type Reading, sheetsOf } from './reading.ts';
+import { ENCODED, isUnhealthy } from './records.ts';
 import { verbOf } from './request-step.ts';
 import { kindsOf } from './sources.ts';
 
@@ -112,17 +111,21 @@ const TEMPLATE =
 function pipelineOf(read: Reading): Pipeline | undefined {
   const { typed, sources, cluster, t } = read;
   const template = TEMPLATE.exec(typed.text)?.[0] ?? '';
-  const shell = typed.isPiped ? `| ${typed.filter}` : typed.file && `> ${typed.file}`;
-  const commands = [template, shell].filter(Boolean).map((one) => one.replaceAll(/\s+/g, ' '));
+  const shell = typed.isPiped
+    ? stagesOf(typed.filter).map((one) => `| ${one}`)
+    : [typed.file && `> ${typed.file}`];
+  const commands = [template, ...shell].filter(Boolean).map((one) => one.replaceAll(/\s+/g, ' '));
   const sheets = sources.flatMap(({ returned }) => returned).map(({ object }) => cluster.colourOf(object));
   const input = template ? t('replay.read.wholeRecords', { n: sheets.length }) : t('replay.read.whole');
   return commands.length > 0 && sheets.length > 0 && !hasError(read)
-    ? { sheets, input, commands }
+    ? {
+        sheets,
+        input,
+        commands,
+        ...(isDecoded(read) && { lastInput: ENCODED }),
+      }
     : undefined;
 }
-
-const isDecoded = ({ typed, terminal: { lines } }: Reading): boolean =>
-  /\bbase64 +(?:-d|--decode)\s*$/.test(typed.filter) && lines.length === 1 && lines[0]?.text === HIDDEN;
 
 /** The few values that a command picks from the records are the subject. */
 function shownLinesOf(read: Reading): readonly OutputLine[] {

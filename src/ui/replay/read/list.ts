@@ -22,6 +22,7 @@ import { recordId } from '../../shapes/things/record.ts';
 import { HIDDEN, imageOf, plain } from '../../story/poses/fields.ts';
 import { type Contents, fullest, type Room } from '../parts/answer.ts';
 import { isHeader } from '../parts/output.ts';
+import { addressFieldsOf } from './addresses.ts';
 import { isHistory, revisionIn } from './lines.ts';
 import { cellFieldsOf, keptFieldsOf, reportedFieldsOf, unsetFieldOf } from './printed-fields.ts';
 import { findsNoLine, lacksNamespace, missingReleaseOf, type Reading } from './reading.ts';
@@ -143,7 +144,9 @@ function printedFieldsOf(
   one: KeyedObject,
   { terminal: { lines }, typed, isPreparing, cluster, t }: Reading,
 ): readonly Field[] {
-  const usual = fieldsOf(one.object, cluster, t);
+  const [usual, addresses] = [fieldsOf(one.object, cluster, t), addressFieldsOf(one.object, t)];
+  // The count comes first, because a card may not have room for every address.
+  if (addresses.length > 0) return [...usual.slice(0, 1), ...addresses];
   const [cells, kept] = [
     cellFieldsOf(one, lines),
     typed.isPiped || isPreparing ? keptFieldsOf(one, lines) : [],
@@ -189,8 +192,8 @@ export function cardFieldsOf(one: KeyedObject, read: Reading): readonly Field[] 
       : []),
   ];
   const asked = fields.filter(({ value }, i) => fields.findIndex((other) => other.value === value) === i);
-  const rest = printedFieldsOf(one, read).filter(({ value }) =>
-    asked.every((other) => other.value !== value),
+  const rest = printedFieldsOf(one, read).filter(({ name, value }) =>
+    asked.every((other) => other.value !== value && other.name !== `.${name}`),
   );
   return [...asked, ...rest];
 }

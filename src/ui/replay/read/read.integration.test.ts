@@ -162,6 +162,16 @@ const CASES: readonly Case[] = [
     shows: /no external IP[^]*CLUSTER-IP +EXTERNAL-IP +PORT[^]*^<pending>$/m,
   },
   { line: 'kubectl get endpoints', what: 'read.rows', shows: /no addresses[^]*3 addresses[^]*^<none>$/m },
+  {
+    line: 'kubectl get endpoints web',
+    what: 'read.rows',
+    shows: /3 addresses\n(?:Pod on node-\d\n10\.244\.\d\.\d+:80\n){3}/,
+  },
+  {
+    line: 'kubectl get secret login -o json | jq -r .data.password | base64 -d',
+    what: 'read.decodes',
+    shows: /\.data\.password\nbase64\(•+\)[^]*\nbase64\(•+\)\n\| base64 -d[^]*plain text/,
+  },
   { line: 'kubectl get events', what: 'read.rows', asks: /^(?![^]*Watch cache)/, shows: /Read from etcd/ },
   { line: 'kubectl get daemonset web', what: 'read.missing', shows: /other kind:\nDeployment\nweb/ },
   { line: 'kubectl describe rolebinding bob-reads', what: 'read.fields', shows: /User\nbob\nUser\neve/ },

@@ -13,6 +13,7 @@ import {
   emptySourceOf,
   findsNoLine,
   hasError,
+  isDecoded,
   lacksNamespace,
   missingReleaseOf,
   namesakesOf,
@@ -89,6 +90,7 @@ function whatOf(read: Reading): Named<'what'> {
       [lines.length === 0 && typed.isSubstituted, 'read.substituted'],
       [findsNoLine(read), unsetOf(read) === '' ? 'read.noLine' : 'read.unset'],
       [read.search !== '' && rows === 0, 'read.grep'],
+      [isDecoded(read) && focus.returned.length === 1, 'read.decodes'],
       [read.revision > 0, 'read.revision'],
       [form === 'kinds', 'read.kinds'],
       [

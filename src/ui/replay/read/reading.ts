@@ -6,7 +6,7 @@ import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { QUIET } from '../../shapes/basics.ts';
-import { statusField } from '../../story/poses/fields.ts';
+import { HIDDEN, statusField } from '../../story/poses/fields.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command, Exchange } from '../command/command.ts';
@@ -90,6 +90,10 @@ export const hasError = ({ terminal }: Reading): boolean => terminal.lines.some(
 /** Its grep has printed nothing. */
 export const findsNoLine = ({ search, terminal }: Reading): boolean =>
   search !== '' && terminal.lines.length === 0;
+
+/** It prints one value of a Secret, in plain text. */
+export const isDecoded = ({ typed, terminal: { lines } }: Reading): boolean =>
+  /\bbase64 +(?:-d|--decode)\s*$/.test(typed.filter) && lines.length === 1 && lines[0]?.text === HIDDEN;
 
 export const lacksNamespace = ({ focus: { namespace }, cluster }: Reading): boolean =>
   namespace !== '' && cluster.get(`namespaces/${namespace}`) === undefined;

@@ -20,6 +20,8 @@ const NAME_LETTERS_MIN = 10;
 const ROW_PADDING = 9;
 export const FIELDS_MAX = 6;
 export const SIZE_MIN = 14;
+/** A Secret's value as it is stored. */
+export const ENCODED = `base64(${HIDDEN})`;
 
 export type RowRoom = Pick<Room, 'width' | 'size' | 'scale'>;
 
@@ -126,7 +128,8 @@ export function pickedFields(object: KubeObject, typed: string): readonly Field[
     // An annotation may hold a copy of the data.
     const isSecret = object.kind === 'Secret' && !/^\.metadata\.(?:name|labels|creation)/.test(path);
     const texts = values.map((value) => (isObject(value) ? JSON.stringify(value) : String(value)));
-    return values.length > 0 ? plain(path, isSecret ? HIDDEN : texts.join(' ')) : [];
+    const hidden = path.startsWith('.data.') ? ENCODED : HIDDEN;
+    return values.length > 0 ? plain(path, isSecret ? hidden : texts.join(' ')) : [];
   });
 }
 
