@@ -26,7 +26,8 @@ import {
 import { CARD_MARGIN, cardRoomsOf, drawRecords, isBelowHeading } from './records.ts';
 import { drawGates, rejectedBox } from './rejected.ts';
 import { unregisteredOf } from './result.ts';
-import { type Slot, slotsOf } from './slots.ts';
+import type { Slot } from './entry.ts';
+import { slotsOf } from './slots.ts';
 import { type Axis, packed, stretched } from './spread.ts';
 
 interface Plan {

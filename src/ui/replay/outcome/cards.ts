@@ -7,6 +7,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import {
   bold,
   clipped,
+  icon,
   inkOf,
   LINE,
   QUIET,
@@ -35,7 +36,8 @@ import {
   shapeOf,
   type Siblings,
 } from './siblings.ts';
-import type { Entry, Slot } from './slots.ts';
+import { stepsBox } from './steps-box.ts';
+import type { Entry, Slot } from './entry.ts';
 
 /** What a card asks room for. */
 export interface Detail {
@@ -71,6 +73,7 @@ interface Card {
 export const FIELDS_MAX = 4;
 const [GAP, PADDING, CORNER] = [4, 10, 11];
 const SMALLEST = 13;
+const STEPS_HEIGHT_MIN = 18;
 /** The least height of a card: in general, and among folded records. */
 const [LINE_MIN, FOLDED_LINE_MIN] = [20, 26];
 /** How many records get a card each: if they are deleted or beside the chain, in general, and if all are Pods. */
@@ -154,6 +157,7 @@ function fieldForms(field: Field, { siblings: [{ colour, state }], scale, lines 
   const title = word(elide(field.name, scale.lettersMax), scale.label, 'var(--t2)');
   return [
     row({ gap: 4 }, title, SPACER, full),
+    ...(lines > 4 && /^(?:true|false)$/.test(was) ? [column({ align: 'start' }, title, full)] : []),
     row({ gap: 4 }, title, SPACER, value),
     ...(lines > 3 ? [column({ align: 'start' }, title, value)] : []),
     ...(isEvident ? [row({}, value)] : []),
@@ -325,6 +329,36 @@ export const cardCountOf = (slot: Slot, height: number): number => stackOf(slot,
 export const slotWidthOf = (slot: Slot, detail: Detail, room: CardRoom): number =>
   Math.max(...cardsOf(slot, detail, room).map((card) => leastWidthOf(card, detail)));
 
+/** Undefined if the card is too small for it. */
+function historyOf(card: Card, width: number, t: Translate): Box | undefined {
+  const { siblings, kind, fields, scale, height } = card;
+  const [{ steps, colour, state }] = siblings;
+  const beside = { width: width - kind.width - CORNER - 8, height };
+  const value = fittedField(
+    fields[0],
+    { ...card, lines: 2, scale: { ...scale, subject: scale.label } },
+    beside,
+  );
+  const axis = row(
+    { gap: 3 },
+    word(t('replay.outcome.overTime'), SMALLEST, 'var(--t2)'),
+    icon('plain', SMALLEST, QUIET),
+  );
+  if (!steps || !value) return undefined;
+  const head = row(
+    { gap: 8 },
+    kind,
+    axis.width + value.width + 24 <= beside.width && axis,
+    SPACER,
+    value,
+    row({ width: CORNER - 8 }),
+  );
+  const room = { width, height: height - head.height - 10 };
+  return room.height < STEPS_HEIGHT_MIN
+    ? undefined
+    : column({ gap: 2 }, head, stepsBox(steps, state === 'gone' ? QUIET : colour, room));
+}
+
 function contentOf(card: Card, detail: Detail, width: number): Box {
   if (isCounted(card.siblings, card.isSide)) {
     const head = countBox({ ...card, height: 0 });
@@ -350,7 +384,7 @@ export function slotBox(slot: Slot, width: number, room: CardRoom): Box {
       (card) => card.siblings.length === 1 && leastWidthOf(card, detail) <= width && detail !== DETAILS.terse,
     );
   const boxes = (isTable ? lines : cards).map((card) => {
-    const content = contentOf(card, detail, inner);
+    const content = historyOf(card, inner, room.t) ?? contentOf(card, detail, inner);
     const height = clamp(
       Math.max(content.height + 18, cards.length > 2 ? 0 : 84),
       content.height,

@@ -28,7 +28,8 @@ import {
   workLabel,
 } from './pieces.ts';
 import { rejectedBox } from './rejected.ts';
-import { type Slot, slotsOf } from './slots.ts';
+import type { Slot } from './entry.ts';
+import { slotsOf } from './slots.ts';
 import { type Axis, packed, type Span, stretched } from './spread.ts';
 
 const HEADER = 26;

@@ -41,7 +41,7 @@ import {
   stopMark,
   workLabel,
 } from './pieces.ts';
-import { isDeletion, isPod, uidOf, unregisteredOf } from './result.ts';
+import { isDeletion, isPod, pluralOf, uidOf, unregisteredOf } from './result.ts';
 import { lettersIn } from './siblings.ts';
 
 const NODES_MAX = 3;
@@ -143,6 +143,15 @@ function podsBox(named: readonly NodePod[], room: Size, size: number, finding?: 
     room,
     (box) => box,
   );
+}
+
+/** Beside the Pods that have started, the stopped ones are only counted. */
+function stoppedBox(pods: readonly NodePod[], { t }: Outcome): Child {
+  const [first, second] = pods;
+  if (!first || !second || pods.some(({ state }) => state !== 'off')) return false;
+  const count = t('replay.outcome.counted', { n: pods.length, kind: 'Pod', kinds: pluralOf('Pod', t) });
+  const lines = [count, first.status].map((line) => bold(line, 14, podInk(first)));
+  return closedPod(first.key, first, { padding: [2, NAME_PADDING], grow: 1 }, ...lines);
 }
 
 function rulesBox({ from, to, colour, isRemoved }: Rules, width: number, size: number): Box {
@@ -247,7 +256,7 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
     const size = { width: own - indent, height: room.height - head.height - drop - 10 };
     const content = rules
       ? { ...rulesBox(rules, width, scale.label), id: `rules:${name}` }
-      : podsBox(lane, size, scale.subject, finding);
+      : (i > 0 && stoppedBox(lane, outcome)) || podsBox(lane, size, scale.subject, finding);
     const hop = lane[0]?.state === 'off' ? stopOf(stage, outcome) : work;
     return column(
       { width: own },

@@ -24,6 +24,7 @@ import { drawDownward } from './downward.ts';
 import { type Path, pathOf } from './path.ts';
 import { type Outcome, verdictBox } from './pieces.ts';
 import { distinct, isDeletion, isSlice } from './result.ts';
+import { isStepwise } from './revisions.ts';
 import { sentences, type Verdict, verdictOf } from './verdict.ts';
 
 const MOTION_MAX_IN_SECONDS = 3;
@@ -113,11 +114,13 @@ function diagnosed(outcome: Outcome): Outcome | undefined {
   };
 }
 
-function captionOf({ verdict, path, t }: Outcome): ReturnType<typeof caption> {
+function captionOf(outcome: Outcome): ReturnType<typeof caption> {
+  const { verdict, path, t } = outcome;
   const [what, why, params] = verdict.caption;
   const chain = why === 'outcome.path' || why === 'outcome.alone' ? chainTextOf(path, t) : '';
   const client = path.stages[0]?.names[0] ?? '';
-  const own = chain === '' ? why : 'outcome.chain';
+  const told = chain === '' ? why : 'outcome.chain';
+  const own = why === 'outcome.path' && isStepwise(outcome) ? 'outcome.stepwise' : told;
   return path.isRolling
     ? caption(what, 'outcome.rolling', { ...params, client, result: t('replay.outcome.result.rolling') })
     : caption(what, own, { ...params, client, chain });

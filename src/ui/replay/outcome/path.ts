@@ -149,6 +149,16 @@ function countedOf(records: readonly Write[], t: Translate): string {
   return second === undefined ? first : t('replay.outcome.and', { first, second });
 }
 
+/** Such as "deletes 2 Pods and creates 1 Pod". `by` counts the components. */
+function deedsOf(records: readonly Write[], by: number, t: Translate): string {
+  const deeds = groupBy(records, (one) => (isDeletion(one) ? 'delete' : one.before ? 'update' : 'create'));
+  const all = [...deeds].map(([deed, some]) =>
+    t(`replay.outcome.does.${deed}`, { by, records: countedOf(some, t) }),
+  );
+  const [first, second] = [all.slice(0, -1).join(t('replay.outcome.comma')), all.at(-1) ?? ''];
+  return first === '' ? second : t('replay.outcome.both', { first, second });
+}
+
 function noteOf(writes: Writes, t: Translate): string {
   const [{ effect, trigger, request }] = writes;
   const [records, by] = [recordsOf(writes), unique(writes.map((one) => actorOf(one, t)[1])).length];
@@ -171,10 +181,7 @@ function noteOf(writes: Writes, t: Translate): string {
   const waitInUs = request.atUs - (trigger ?? request).atUs;
   if (records.length === 1 && effect === 'create' && waitInUs > NOTICEABLE_IN_US)
     return t('replay.outcome.does.later', { records: counted, seconds: Math.round(waitInUs / 1_000_000) });
-  const deeds = groupBy(records, (one) => (isDeletion(one) ? 'delete' : one.before ? 'update' : 'create'));
-  return [...deeds]
-    .map(([deed, some]) => t(`replay.outcome.does.${deed}`, { by, records: countedOf(some, t) }))
-    .join(t('replay.outcome.comma'));
+  return deedsOf(records, by, t);
 }
 
 export function actorOf(write: Write, t: Translate): readonly [place: Stage['place'], name: string] {

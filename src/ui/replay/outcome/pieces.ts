@@ -17,7 +17,8 @@ import { podStateOf } from '../../story/poses/nodes.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import type { Hop, Path, Stage } from './path.ts';
 import { distinct, latestOf, type Result } from './result.ts';
-import { podStatusOf, type Slot } from './slots.ts';
+import type { Slot } from './entry.ts';
+import { podStatusOf } from './slots.ts';
 import type { Verdict, VerdictKind } from './verdict.ts';
 
 export interface Outcome extends Result {

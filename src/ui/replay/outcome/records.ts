@@ -7,7 +7,7 @@ import { clipped, inkOf, QUIET, surface, tint } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { cardCountOf, type CardRoom, slotBox } from './cards.ts';
 import { cueOfSlot, type Outcome } from './pieces.ts';
-import type { Entry, Slot } from './slots.ts';
+import type { Entry, Slot } from './entry.ts';
 import type { Span } from './spread.ts';
 
 /** Between the cards and the edge of etcd. */

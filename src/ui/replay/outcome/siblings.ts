@@ -9,7 +9,8 @@ import type { Field } from '../../shapes/poses/pose.ts';
 import { recordName, recordPaint } from '../../shapes/things/record.ts';
 import { times } from './path.ts';
 import { isPod, shortKindOf } from './result.ts';
-import { type Entry, endpointsField, isTroubled } from './slots.ts';
+import type { Entry } from './entry.ts';
+import { endpointsField, isTroubled } from './slots.ts';
 
 export type Siblings = readonly [Entry, ...Entry[]];
 
@@ -17,7 +18,8 @@ export type Siblings = readonly [Entry, ...Entry[]];
 export const isCounted = (siblings: Siblings, isSide: boolean): boolean =>
   siblings.every(({ isFolded }) => isFolded) && (siblings.length > 1 || isSide);
 
-const kindIn = ({ key, object }: Entry): string => (isReleaseSecretKey(key) ? 'Release Secret' : object.kind);
+const kindIn = ({ key, kind, object }: Entry): string =>
+  kind ?? (isReleaseSecretKey(key) ? 'Release Secret' : object.kind);
 
 export const hasState = ({ fields: [first] }: Entry): boolean => /^(?:status|)$/.test(first?.name ?? '-');
 

@@ -18,7 +18,8 @@ import { stampedFields } from '../../story/motions/write.ts';
 import { ephemeralFields } from '../../story/poses/ephemeral.ts';
 import { notesOf, plain, specOf, statusField, usualFields } from '../../story/poses/fields.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
-import type { Hop, Path } from './path.ts';
+import { type Entry, type Slot, unwrittenEntry } from './entry.ts';
+import type { Path } from './path.ts';
 import {
   accountOf,
   distinct,
@@ -38,34 +39,8 @@ import {
   uidOf,
   WORKLOAD,
 } from './result.ts';
+import { withRevisions } from './revisions.ts';
 import type { Trouble, Verdict } from './verdict.ts';
-
-export interface Entry {
-  readonly id: string;
-  readonly key: string;
-  readonly object: KubeObject;
-  readonly colour: string;
-  readonly state: 'stored' | 'gone' | 'missing';
-  /** The most important comes first. */
-  readonly fields: readonly Field[];
-  /** Its ready endpoints, which add up when cards merge. */
-  readonly endpoints?: number;
-  /** What owns it or refers to it, if that is in an earlier slot. */
-  readonly owner?: Entry;
-  /** With its namespace, if another record has the same name. */
-  readonly title?: string;
-  /** The story has left it alone. */
-  readonly isUnwritten?: boolean;
-  /** It is one of many and has no problem, so it needs no name. */
-  readonly isFolded?: boolean;
-}
-
-export interface Slot {
-  readonly hops: readonly Hop[];
-  readonly entries: readonly Entry[];
-  /** It is beside the chain, and drawn smaller. */
-  readonly isSide: boolean;
-}
 
 /** The status of these kinds says less than their Pods do. */
 const COUNTED = /^(?:Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|CronJob)$/;
@@ -93,7 +68,6 @@ export const endpointsField = (n: number, t: Translate): Field => ({
   tone: n > 0 ? 'good' : 'warning',
 });
 
-/** `place` is its node, or its address if it is there as an endpoint. */
 /** What the flags of `kubectl run` have put into its Pod. */
 function flaggedFields({ metadata, spec: { containers } }: Pod, { command }: Result): readonly Field[] {
   const [line = ''] = metadata.ownerReferences ? [] : (command?.prompt.text.split(' -- ') ?? []);
@@ -107,6 +81,7 @@ function flaggedFields({ metadata, spec: { containers } }: Pod, { command }: Res
   return fields.flatMap(([flag, field]) => (flag.test(line) && field.value !== '' ? field : []));
 }
 
+/** `place` is its node, or its address if it is there as an endpoint. */
 function podFields(key: string, pod: Pod, place: Field, result: Result): readonly Field[] {
   const usual = usualFields(pod, result.cluster, result.t).filter(({ name }) =>
     /^(?:image|requests)/.test(name),
@@ -175,20 +150,6 @@ function entryOf(writes: Writes, isSide: boolean, result: Result): Entry {
   if (!isCounted) return { ...entry, state: 'stored', fields };
   return { ...entry, state: 'stored', endpoints, fields: [endpointsField(endpoints, t), ...fields] };
 }
-
-const unwrittenEntry = (
-  { key, object }: KeyedObject,
-  fields: readonly Field[],
-  { cluster }: Result,
-): Entry => ({
-  id: `context:${key}`,
-  key,
-  object,
-  colour: cluster.colourOf(object),
-  state: 'stored',
-  fields,
-  isUnwritten: true,
-});
 
 const absentEntry = (
   key: string,
@@ -430,7 +391,8 @@ function withCulprit(
 }
 
 export function slotsOf(path: Path, verdict: Verdict, result: Result): readonly Slot[] {
-  const open = withCulprit(openSlotsOf(path, verdict, result), verdict, path, result);
+  const revised = withRevisions(openSlotsOf(path, verdict, result), verdict.kind === 'succeeded', result);
+  const open = withCulprit(revised, verdict, path, result);
   const refused = refusedOf(verdict, result);
   const slots = refused.length > 0 ? withSide(refused, open) : open;
   const { trouble } = verdict;

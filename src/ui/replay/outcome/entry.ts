@@ -1,0 +1,57 @@
+/** A record on an Outcome's path, and the column that it is in. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { Field } from '../../shapes/poses/pose.ts';
+import type { Hop } from './path.ts';
+import type { Result } from './result.ts';
+
+/** A ReplicaSet's replicas over a rollout, and the most that any of its ReplicaSets has. */
+export interface Steps {
+  readonly counts: readonly number[];
+  readonly max: number;
+}
+
+export interface Entry {
+  readonly id: string;
+  readonly key: string;
+  readonly object: KubeObject;
+  readonly colour: string;
+  readonly state: 'stored' | 'gone' | 'missing';
+  /** The most important comes first. */
+  readonly fields: readonly Field[];
+  /** Its ready endpoints, which add up when cards merge. */
+  readonly endpoints?: number;
+  /** What owns it or refers to it, if that is in an earlier slot. */
+  readonly owner?: Entry;
+  /** Replaces its object's kind. */
+  readonly kind?: string;
+  /** With its namespace, if another record has the same name. */
+  readonly title?: string;
+  /** Those of a Pod's ReplicaSet. They take the place of its name. */
+  readonly steps?: Steps;
+  /** The story has left it alone. */
+  readonly isUnwritten?: boolean;
+  /** It is one of many and has no problem, so it needs no name. */
+  readonly isFolded?: boolean;
+}
+
+export interface Slot {
+  readonly hops: readonly Hop[];
+  readonly entries: readonly Entry[];
+  /** It is beside the chain, and drawn smaller. */
+  readonly isSide: boolean;
+}
+
+export const unwrittenEntry = (
+  { key, object }: KeyedObject,
+  fields: readonly Field[],
+  { cluster }: Result,
+): Entry => ({
+  id: `context:${key}`,
+  key,
+  object,
+  colour: cluster.colourOf(object),
+  state: 'stored',
+  fields,
+  isUnwritten: true,
+});
