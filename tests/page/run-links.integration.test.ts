@@ -54,6 +54,8 @@ test('a link shows all its commands, and has the steps of its figure in the page
   expect(marks.elements().map((mark) => mark.getAttribute('aria-label'))).toEqual(captions);
   await page.locator('#map').press('PageDown');
   await expect(captionOf(page).locator('h2')).toHaveText(captions[2] ?? '');
+  await page.locator('#map').press('ArrowLeft');
+  await expect(captionOf(page).locator('h2')).toHaveText(captions[1] ?? '');
   await marks.last().click();
   await buttonOf(page, 'Play again').click();
   await expect(captionOf(page).locator('h2')).toHaveText(captions[0] ?? '');

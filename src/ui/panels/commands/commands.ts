@@ -55,7 +55,8 @@ function command(
 /** On the map, the step keys move through the tour or the layers instead of through time. */
 const step = (direction: 1 | -1, size: 'storyStep' | 'hop') => (session: Session) => {
   // The scene shows no single messages.
-  const isScene = session.storySteps[0]?.kind === 'motion';
+  const kind = session.storySteps[0]?.kind;
+  const isScene = kind === 'motion' || kind === 'replay';
   const stepInTime = () => session.playhead.step(direction, isScene ? 'storyStep' : size);
   if (!isArchitectureAlone(session.state) || (size === 'hop' && tourOf(session.state) === null))
     return stepInTime();
