@@ -472,12 +472,12 @@ test('a resumed rollout has a row for each revision, and a stuck one shows the o
   };
   perform(harness, 'kubectl create deployment held --image=nginx:1.26 --replicas=2');
   expect(wordsOf('kubectl set image deployment/held nginx=nginx:nope')).toMatch(
-    /old ReplicaSet nginx:1.26 replicas 2 new ReplicaSet .*nginx:nope Pod ×2/,
+    /old ReplicaSet .*nginx:1.26 .*new ReplicaSet .*nginx:nope .*Pod ×2 Running/,
   );
   expect(wordsOf('kubectl rollout pause deployment/held')).toMatch(/^kubectl pauses the rollout/);
   perform(harness, 'kubectl set image deployment/held nginx=nginx:1.27');
   expect(wordsOf('kubectl rollout resume deployment/held')).toMatch(
-    /^kubectl resumes the rollout(?:.* old ReplicaSet){2}.* new ReplicaSet nginx:1.27.* Pod ×2 over time Running/,
+    /^kubectl resumes the rollout(?:.* old ReplicaSet){2}.* new ReplicaSet .*nginx:1.27.* Pod ×2 over time Running/,
   );
   perform(harness, 'kubectl delete deployment held');
 });
