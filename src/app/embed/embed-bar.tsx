@@ -20,7 +20,7 @@ import { useFitText } from '../../ui/widgets/caption/use-fit-text.ts';
 import { ReplayProgressBar } from '../../ui/widgets/replay-progress.tsx';
 import { fullPageUrl } from './full-page-url.ts';
 import css from './embed-bar.module.css';
-import { goToStep } from './go-to-step.ts';
+import { goToStep } from '../steps/go-to-step.ts';
 import { leaveLiveMoment, replayLatest, showsLiveMoment } from './live-moment.ts';
 
 interface EmbedBarProps {

@@ -2,9 +2,9 @@
 import { translatorFor } from '../../ui/kit/i18n.ts';
 import { storyStepAt } from '../../ui/narration/story-step.ts';
 import type { Session } from '../../ui/session/session.ts';
-import { goToStep } from './go-to-step.ts';
+import { goToStep } from '../steps/go-to-step.ts';
 import './texts.ts';
-import { embedSteps } from './embed-steps.ts';
+import { embedSteps } from '../steps/embed-steps.ts';
 import { parseEmbedRequest, type EmbedRequest } from './embed-request.ts';
 import { leaveLiveMoment } from './live-moment.ts';
 

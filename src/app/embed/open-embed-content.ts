@@ -6,7 +6,7 @@ import { storyStepAt } from '../../ui/narration/story-step.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { playLesson } from '../../ui/learn/player/play-lesson.ts';
 import { prepareOpening } from '../../ui/lesson-state/fast-forward.ts';
-import { goToStep } from './go-to-step.ts';
+import { goToStep } from '../steps/go-to-step.ts';
 import type { EmbedContent } from './embed-content.ts';
 import { showLiveMoment } from './live-moment.ts';
 

@@ -2,7 +2,7 @@
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import type { Session } from '../../ui/session/session.ts';
-import { goToStep } from '../embed/go-to-step.ts';
+import { goToStep } from '../steps/go-to-step.ts';
 import type { Poster } from './poster-file.ts';
 import { type PosterSettings, PosterView } from './poster.tsx';
 

@@ -20,8 +20,8 @@ import {
 } from '../../ui/storage/link/url-hash.ts';
 import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
 import { resolveEmbedContent } from '../embed/embed-content.ts';
-import { embedSteps } from '../embed/embed-steps.ts';
-import { goToStep } from '../embed/go-to-step.ts';
+import { embedSteps } from '../steps/embed-steps.ts';
+import { goToStep } from '../steps/go-to-step.ts';
 import { replayLatest } from '../embed/live-moment.ts';
 import { openEmbedContent } from '../embed/open-embed-content.ts';
 import { openAsBranch, openMoment } from './open-moment.ts';
