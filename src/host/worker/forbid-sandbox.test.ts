@@ -1,10 +1,12 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
+import type * as Sandbox from '../../engine/sandbox/sandbox.ts';
+import { forbidSandbox, SandboxRefusal } from './forbid-sandbox.ts';
+
+/** Test files share their modules, and another may have started the sandbox. The query loads a new copy. */
+const UNSTARTED = '../../engine/sandbox/sandbox.ts?unstarted';
 
 test('the sandbox runs no code while it is forbidden', async () => {
-  // An earlier test may have started the sandbox.
-  vi.resetModules();
-  const { forbidSandbox, SandboxRefusal } = await import('./forbid-sandbox.ts');
-  const { runInSandbox } = await import('../../engine/sandbox/sandbox.ts');
+  const { runInSandbox } = (await import(UNSTARTED)) as typeof Sandbox;
   const call = { source: 'export const n = 7;', driver: '({ n }) => n', input: null, nowInMs: 0, seed: 1 };
   const allow = forbidSandbox();
   try {
