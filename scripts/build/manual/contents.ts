@@ -13,7 +13,7 @@ export interface Page {
   readonly description: string;
 }
 
-interface SidebarGroup {
+export interface SidebarGroup {
   readonly text?: string;
   readonly collapsed?: boolean;
   readonly items: readonly { readonly text: string; readonly link: string }[];
