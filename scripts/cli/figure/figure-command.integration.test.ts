@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import {
   mkdirSync,
   mkdtempSync,
@@ -15,6 +16,7 @@ import { parseCommandLine } from '../../../src/host/node/command-line.ts';
 import { parseRunLink, RUN_DEFAULTS } from '../../../src/ui/storage/link/run-link.ts';
 import { runFigure } from './figure-command.ts';
 
+const ROOT = join(import.meta.dirname, '../../..');
 const NAMESPACE = '{apiVersion: v1, kind: Namespace, metadata: {name: shop}}\r\n';
 /** It boots faster than the default. */
 const SMALL = ['--preset', 'nodes-1'];
@@ -88,10 +90,21 @@ describe('commands', () => {
     expect(read('get-pods.svg')).toContain('403');
   });
 
-  test('cannot start an extension, however they spell it', async () => {
-    const { run, list } = folderWith({ 'p.js': 'for (;;);' });
-    const { status, stderr } = await run(...SMALL, '--file=p.js', 'V=load; orrery $V p.js');
-    expect([status > 0, stderr, list()]).toEqual([
+  test('cannot start an extension, however they spell it', () => {
+    const { folder, list } = folderWith({ 'p.js': 'for (;;);' });
+    // The guard needs a thread that has not started the sandbox, and test files share theirs.
+    const tsx = [
+      join(ROOT, 'node_modules/tsx/dist/cli.mjs'),
+      '--tsconfig',
+      join(ROOT, 'src/ui/tsconfig.json'),
+    ];
+    const args = ['figure', ...SMALL, '--file=p.js', 'V=load; orrery $V p.js'];
+    const { status, stderr } = spawnSync(
+      process.execPath,
+      [...tsx, join(ROOT, 'scripts/cli/command.ts'), ...args],
+      { cwd: folder, encoding: 'utf8' },
+    );
+    expect([Number(status) > 0, stderr, list()]).toEqual([
       true,
       expect.stringContaining('do not run extension code'),
       ['p.js'],

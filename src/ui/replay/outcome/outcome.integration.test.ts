@@ -463,25 +463,6 @@ test('a Deployment takes ten hops, and a later command does not change its verdi
   );
 });
 
-test('a resumed rollout has a row for each revision, and a stuck one shows the old ReplicaSet', () => {
-  const wordsOf = (line: string) => {
-    const outcome = outcomeUntilNow(perform(harness, line));
-    const { items } = drawingFrameOf(outcome.draw, AREAS.wide, true);
-    const words = items.flatMap(({ paint }) => (paint?.kind === 'text' ? paint.text : []));
-    return `${en.say(outcome.what)} ${words.join(' ')}`;
-  };
-  perform(harness, 'kubectl create deployment held --image=nginx:1.26 --replicas=2');
-  expect(wordsOf('kubectl set image deployment/held nginx=nginx:nope')).toMatch(
-    /old ReplicaSet .*nginx:1.26 .*new ReplicaSet .*nginx:nope .*Pod ×2 Running/,
-  );
-  expect(wordsOf('kubectl rollout pause deployment/held')).toMatch(/^kubectl pauses the rollout/);
-  perform(harness, 'kubectl set image deployment/held nginx=nginx:1.27');
-  expect(wordsOf('kubectl rollout resume deployment/held')).toMatch(
-    /^kubectl resumes the rollout(?:.* old ReplicaSet){2}.* new ReplicaSet .*nginx:1.27.* Pod ×2 over time Running/,
-  );
-  perform(harness, 'kubectl delete deployment held');
-});
-
 test('a rollout reports from the node of its new Pod', () => {
   perform(harness, 'kubectl create deployment moved --image=nginx:1.27');
   for (const node of ['node-1', 'node-3']) {
@@ -555,4 +536,23 @@ test('deleting a Node leaves its machine in every step', () => {
       .nodes.map(({ name }) => name),
   ).toContain('node-3');
   expect(storyProblems(trace, steps, en)).toEqual([]);
+});
+
+test('a resumed rollout has a row for each revision, and a stuck one shows the old ReplicaSet', () => {
+  const wordsOf = (line: string) => {
+    const outcome = outcomeUntilNow(perform(harness, line));
+    const { items } = drawingFrameOf(outcome.draw, AREAS.wide, true);
+    const words = items.flatMap(({ paint }) => (paint?.kind === 'text' ? paint.text : []));
+    return `${en.say(outcome.what)} ${words.join(' ')}`;
+  };
+  perform(harness, 'kubectl create deployment held --image=nginx:1.26 --replicas=2');
+  expect(wordsOf('kubectl set image deployment/held nginx=nginx:nope')).toMatch(
+    /old ReplicaSet .*nginx:1.26 .*new ReplicaSet .*nginx:nope .*Pod ×2 Running/,
+  );
+  expect(wordsOf('kubectl rollout pause deployment/held')).toMatch(/^kubectl pauses the rollout/);
+  perform(harness, 'kubectl set image deployment/held nginx=nginx:1.27');
+  expect(wordsOf('kubectl rollout resume deployment/held')).toMatch(
+    /^kubectl resumes the rollout(?:.* old ReplicaSet){2}.* new ReplicaSet .*nginx:1.27.* Pod ×2 over time Running/,
+  );
+  perform(harness, 'kubectl delete deployment held');
 });
