@@ -69,8 +69,8 @@ test('a page in the browser pane can neither run scripts nor open a connection',
       'index.html': activePage(new URL('/leak', baseURL).href),
       'misnested.html': misnestedPage(listener.url),
     };
-    const files = { 'site.yaml': manifestOf(pages) };
-    const line = 'kubectl apply -f site.yaml';
+    const files = { 'nginx.yaml': manifestOf(pages) };
+    const line = 'kubectl apply -f nginx.yaml';
     await performAndAdvance(page, { kind: 'kubectl', session: 't1', line, files }, 20_000_000);
     await typeLine(page, 'kubectl port-forward pod/web 8080:80');
     await page.getByRole('tab', { name: /^Browser/ }).click();
