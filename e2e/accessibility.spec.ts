@@ -312,7 +312,14 @@ test.describe('by keyboard alone', () => {
       await page.setViewportSize({ width: 390, height: 844 });
       await pressByKeyboard(page.getByRole('banner').getByRole('button', { name: 'More' }));
       const items = page.getByRole('menuitem');
-      await expect(items).toHaveText(['All lessons', 'Playground', 'Architecture', 'Labs', 'Settings']);
+      await expect(items).toHaveText([
+        'All lessons',
+        'Playground',
+        'Architecture',
+        'Labs',
+        'Manual',
+        'Settings',
+      ]);
       await page.keyboard.press('Escape');
       await page.setViewportSize({ width: 1280, height: 720 });
     });
