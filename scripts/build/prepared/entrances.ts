@@ -17,7 +17,6 @@ import { DEFAULT_WORLD, FULL_PRESET } from '../../../src/protocol/default-world.
 import type { Update } from '../../../src/protocol/update.ts';
 import { prepareSample } from '../../../src/ui/architecture/open-architecture.ts';
 import type { Translate } from '../../../src/ui/kit/i18n.ts';
-import { Frames } from '../../../src/ui/learn/player/testing/run-lesson.ts';
 import { readPlaylist } from '../../../src/ui/lecture/playlist/playlist-file.ts';
 import { hasStepId } from '../../../src/lessons/format/step-ids.ts';
 import { fastForwardLesson } from '../../../src/ui/lesson-state/fast-forward.ts';
@@ -25,10 +24,9 @@ import { Loader } from '../../../src/ui/session/places/loader.ts';
 import { ENTRANCES, type PreparedRun, runNameOf } from '../../../src/ui/session/prepared.ts';
 import { whenEngineIdle } from '../../../src/ui/session/run-action-at.ts';
 import type { EnginePort } from '../../../src/ui/session/engine-port.ts';
-import { Session } from '../../../src/ui/session/session.ts';
-import { whenReady } from '../../../src/ui/session/when-ready.ts';
-import { memoryJournal } from '../../../src/ui/storage/journal.ts';
+import type { Session } from '../../../src/ui/session/session.ts';
 import { lessonFolders, readLessonFolder } from '../lesson-files.ts';
+import { startSession } from '../start-session.ts';
 import { lessonPoster, mapPoster } from './posters.ts';
 import { bootedBranches } from './run-files.ts';
 
@@ -55,20 +53,14 @@ const finished = new WeakSet<Session>();
 async function open(preset: string): Promise<Session> {
   let listen: (update: Update) => void = () => undefined;
   const host = new SessionHost((update) => listen(update), TRACE_LIMITS, { booted: bootedBranches });
+  let isFinished = () => false;
   const port: EnginePort = {
-    post: (command) =>
-      queueMicrotask(() => (finished.has(session) && command.kind === 'run') || host.handle(command)),
+    post: (command) => queueMicrotask(() => (isFinished() && command.kind === 'run') || host.handle(command)),
     onUpdate: (listener) => void (listen = listener),
     respawn: () => undefined,
   };
-  const session = new Session({
-    ...DEFAULT_WORLD,
-    preset,
-    port,
-    frames: new Frames(),
-    journal: memoryJournal(),
-  });
-  await Promise.all([whenReady(session.store), session.start()]);
+  const session = await startSession(preset, port);
+  isFinished = () => finished.has(session);
   return session;
 }
 

@@ -1,13 +1,11 @@
 /** A session that computes only what is waited for. */
-import { DEFAULT_WORLD } from '../../../../src/protocol/default-world.ts';
-import { Frames, localEngine } from '../../../../src/ui/learn/player/testing/run-lesson.ts';
+import { localEngine } from '../../../../src/ui/learn/player/testing/run-lesson.ts';
 import type { EnginePort } from '../../../../src/ui/session/engine-port.ts';
 import { Session } from '../../../../src/ui/session/session.ts';
-import { whenReady } from '../../../../src/ui/session/when-ready.ts';
-import { memoryJournal } from '../../../../src/ui/storage/journal.ts';
+import { startSession } from '../../start-session.ts';
 
 /** A playhead has the engine compute up to two minutes ahead, which the lesson's next action would discard. */
-export async function openSession(preset: string): Promise<Session> {
+export function openSession(preset: string): Promise<Session> {
   let wantedUs = Number.POSITIVE_INFINITY;
   class WaitingSession extends Session {
     override waitForFrontier(us: number): Promise<void> {
@@ -20,13 +18,5 @@ export async function openSession(preset: string): Promise<Session> {
     ...engine,
     post: (command) => void ((command.kind === 'run' && command.untilUs > wantedUs) || engine.post(command)),
   };
-  const session = new WaitingSession({
-    ...DEFAULT_WORLD,
-    preset,
-    port,
-    frames: new Frames(),
-    journal: memoryJournal(),
-  });
-  await Promise.all([whenReady(session.store), session.start()]);
-  return session;
+  return startSession(preset, port, WaitingSession);
 }
