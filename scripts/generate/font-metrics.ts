@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { openBlankPage } from '../browser/blank-page.ts';
 
 const TARGET = join(import.meta.dirname, '../../src/ui/diagram/font-metrics.json');
-const CHARACTERS = `${String.fromCodePoint(...Array.from({ length: 95 }, (_, i) => 32 + i))}×·…’“”−`;
+const CHARACTERS = `${String.fromCodePoint(...Array.from({ length: 95 }, (_, i) => 32 + i))}×·•…’“”−`;
 
 const { page, close } = await openBlankPage();
 const advances = await page.evaluate((characters) => {
