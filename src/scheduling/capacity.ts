@@ -18,8 +18,13 @@ export const copyOn = (node: NodeInfo, pod: PodInfo): PodInfo => ({
   key: `${pod.key}#${node.name}-${node.pods.length}`,
 });
 
-/** Places up to `count` copies, with preemption if the Pod may preempt. */
-export function fill(cluster: SchedulingCluster, pod: Pod, count: number): Filled {
+/** Places up to `count` copies, with preemption if the Pod may preempt. `alike` are real Pods that take their places. */
+export function fill(
+  cluster: SchedulingCluster,
+  pod: Pod,
+  count: number,
+  alike: readonly Pod[] = [],
+): Filled {
   const nothing = { cluster, placed: 0, hasPreempted: false };
   if (count <= 0) return nothing;
   const info = infoOf(pod);
@@ -67,7 +72,8 @@ export function fill(cluster: SchedulingCluster, pod: Pod, count: number): Fille
     if (victims === undefined) break;
     hasPreempted ||= victims.length > 0;
     for (const victim of victims) change(victim, -1);
-    change(copyOn(nodes[turn] as NodeInfo, info), 1);
+    const real = alike[placed];
+    change(copyOn(nodes[turn] as NodeInfo, real ? infoOf(real) : info), 1);
   }
   return placed === 0 ? nothing : { cluster: withNodes(cluster, nodes), placed, hasPreempted };
 }

@@ -82,6 +82,16 @@ test('a node is not opened if another Pending Pod could take it', () => {
   ]);
 });
 
+test('other Pending Pods keep their own names in a remedy', () => {
+  const [remedy] = remediesIn(
+    node('a', tainted('gpu')),
+    pod('docs', '1'),
+    pod('wiki', '1'),
+    pod('web', '1'),
+  ).filter(({ changes }) => changes[0]?.kind === 'untaint');
+  expect(remedy?.after.nodes[0]?.pods.map((one) => one.pod.metadata.name)).toEqual(['docs', 'wiki']);
+});
+
 test('the Pod of an unknown controller is not edited', () => {
   const web = ownedBy(object('example.com/v1', 'Site', 'web', {}), pod('web', '1'));
   expect(linesIn(node('a', tainted("it's")), web)).toEqual(["kubectl taint node a 'it'\\''s:NoSchedule-'"]);

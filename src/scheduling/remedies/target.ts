@@ -16,6 +16,9 @@ import {
   workloadOf,
 } from '../owners.ts';
 
+/** Other apps' Pending Pods that differ only in their names. */
+export type Rivals = readonly Pod[];
+
 /** Pods that the scheduler cannot tell apart. */
 export interface Batch {
   readonly pod: Pod;
@@ -38,14 +41,15 @@ export interface Target {
   readonly replaced: readonly Pod[];
   readonly replacementCount: number;
   /** Other Pending Pods, which may take the room that a remedy makes. */
-  readonly rivals: readonly Batch[];
+  readonly rivals: readonly Rivals[];
 }
 
+const groupsOf = (cluster: SchedulingCluster, pods: readonly Pod[]): readonly (readonly Pod[])[] => [
+  ...groupBy(pods, (pod) => signatureOf(cluster, pod)).values(),
+];
+
 export const batchesOf = (cluster: SchedulingCluster, pods: readonly Pod[]): readonly Batch[] =>
-  [...groupBy(pods, (pod) => signatureOf(cluster, pod)).values()].map((group) => ({
-    pod: group[0] as Pod,
-    count: group.length,
-  }));
+  groupsOf(cluster, pods).map((group) => ({ pod: group[0] as Pod, count: group.length }));
 
 function isBelowPartition({ spec }: StatefulSet, { metadata }: Pod): boolean {
   return Number(metadata.name?.split('-').at(-1)) < (spec.updateStrategy?.rollingUpdate?.partition ?? 0);
@@ -121,6 +125,6 @@ export function targetOf(cluster: SchedulingCluster, pod: Pod): Target {
     upcoming,
     replaced,
     replacementCount,
-    rivals: batchesOf(cluster, rivals),
+    rivals: groupsOf(cluster, rivals),
   };
 }

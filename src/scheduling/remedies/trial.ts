@@ -28,7 +28,7 @@ import { priorityOf } from '../framework/pod-info.ts';
 import { hasSameController, templateOf } from '../owners.ts';
 import { editedSpec, editsPod, type Plan, settingOf } from './change.ts';
 import { withoutLabelKeyRequirements } from './manifest.ts';
-import { type Batch, batchesOf, type Target } from './target.ts';
+import { type Batch, type Rivals, batchesOf, type Target } from './target.ts';
 
 /** On success, the first Pod just before it is placed. Otherwise the Pod that stays Pending. */
 export interface Outcome {
@@ -94,21 +94,21 @@ function replacementOf({ method }: Target, plan: Plan, pod: Pod): Pod {
 /** The copy of the cluster while Pods come and go. */
 class Placement {
   cluster: SchedulingCluster;
-  #rivals: readonly Batch[];
+  #rivals: readonly Rivals[];
   #first: Outcome | undefined;
   #hasPreempted = false;
 
-  constructor(cluster: SchedulingCluster, rivals: readonly Batch[]) {
+  constructor(cluster: SchedulingCluster, rivals: readonly Rivals[]) {
     this.cluster = cluster;
     this.#rivals = rivals;
   }
 
   /** The order of the queue is unknown, so the rivals go first. */
   admitRivals(): void {
-    this.#rivals = this.#rivals.map(({ pod, count }) => {
-      const { cluster, placed } = fill(this.cluster, pod, count);
+    this.#rivals = this.#rivals.flatMap((pods) => {
+      const { cluster, placed } = fill(this.cluster, pods[0] as Pod, pods.length, pods);
       this.cluster = cluster;
-      return { pod, count: count - placed };
+      return placed < pods.length ? [pods.slice(placed)] : [];
     });
   }
 
@@ -205,7 +205,7 @@ export function tryPlan(target: Target, plan: Plan): Outcome {
   const { deployment, replaced } = target;
   const pod = replacementOf(target, plan, target.pod);
   const rivals = target.rivals.filter(
-    (one) => pod.spec.preemptionPolicy === 'Never' || priorityOf(one.pod) >= priorityOf(pod),
+    ([one]) => pod.spec.preemptionPolicy === 'Never' || priorityOf(one as Pod) >= priorityOf(pod),
   );
   const placement = new Placement(withNewClaims(withNodeChanges(target.cluster, plan), plan), rivals);
   if (plan.some(({ nodes, newNode }) => nodes ?? newNode)) placement.admitRivals();
