@@ -109,7 +109,7 @@ function PaintView({ paint, rect }: { readonly paint: Paint; readonly rect: Rect
       <>
         <BoxText text={paint.text} style={paint} rect={rect} />
         {paint.isStruck && (
-          <path d={`M${rect.x - 2} ${y}h${rect.width + 4}`} stroke={paint.colour} strokeWidth={1.4} />
+          <path d={`M${rect.x - 2} ${y}h${rect.width + 4}`} stroke={paint.colour} opacity={0.6} />
         )}
       </>
     );

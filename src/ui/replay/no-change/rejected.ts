@@ -21,7 +21,7 @@ import { type NamedField, withMark } from './document.ts';
 import { producedOf } from './produced.ts';
 import { attributesOf, isWholeObject, resourceOf, type Sent, sentOf, shortUser, verbOf } from './request.ts';
 import { STAGES, stagesDrawing, type StagesStep } from './stages-step.ts';
-import { absentOf, definitionOf, missingNameOf, storedOf } from './stored.ts';
+import { absentOf, definitionOf, missingKindOf, missingNameOf, storedOf } from './stored.ts';
 
 /** A command may be rejected many times, or retry for minutes. */
 const CALLS_MAX = 40;
@@ -159,6 +159,7 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
     code,
     user: shortUser(facts?.user ?? ''),
     name: cause === 'exists' ? (/"(.*)" already/.exec(call.message)?.[1] ?? '') : missingNameOf(call),
+    kind: missingKindOf(call) || t('replay.rejected.record'),
     n: group.length,
   };
   const several = severalOf(group, t);

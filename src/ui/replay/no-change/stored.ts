@@ -34,6 +34,9 @@ type Finding = readonly [key: string, field?: string, value?: string];
 
 export const missingNameOf = ({ message }: Call): string => /"([^"]+)" not found/.exec(message)?.[1] ?? '';
 
+export const missingKindOf = ({ message, facts }: Call): string =>
+  message.startsWith('namespaces ') ? 'Namespace' : (facts?.kind ?? '');
+
 /** As many as etcd has room for, with a line that counts the others. */
 function fewOf<Item>(
   items: readonly Item[],
@@ -178,7 +181,7 @@ export function storedOf(
   if (cause === 'timeout') return membersOf(cluster);
   if (cause === 'quota') return quotaOf(call, cluster, t);
   if (cause === 'missing' || cause === 'noNamespace') {
-    const kind = call.message.startsWith('namespaces ') ? 'Namespace' : (call.facts?.kind ?? '');
+    const kind = missingKindOf(call);
     const absent = { ...MISSING, key: 'absent', kind, name: missingNameOf(call) };
     return (scale, width) =>
       column(

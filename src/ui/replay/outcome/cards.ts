@@ -1,4 +1,6 @@
 /** Draws a slot as a stack of cards. Each card says as much as fits into its room. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { appOf } from '../../../kube/relations/app.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { clamp, type Size } from '../../diagram/geometry.ts';
@@ -23,6 +25,7 @@ import { recordPaint } from '../../shapes/things/record.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { titleOf } from '../parts/title.ts';
+import { times } from './path.ts';
 import { isPod } from './result.ts';
 import {
   fieldsOf,
@@ -74,6 +77,7 @@ export const FIELDS_MAX = 4;
 const [GAP, PADDING, CORNER] = [4, 10, 11];
 const SMALLEST = 13;
 const STEPS_HEIGHT_MIN = 18;
+const STAGES_WIDTH_MIN = 100;
 /** The least height of a card: in general, and among folded records. */
 const [LINE_MIN, FOLDED_LINE_MIN] = [20, 26];
 /** How many records get a card each: if they are deleted or beside the chain, in general, and if all are Pods. */
@@ -101,7 +105,7 @@ const moreBox = (n: number, size: number, t: Translate): Child =>
 function shortNameOf(entry: Entry, isListed: boolean): string {
   const { name = '', ownerReferences: [owner] = [] } = entry.object.metadata;
   if (isReleaseSecretKey(entry.key)) return name.replace(/^sh\.helm\.release\.v1\./, '…');
-  if (owner === undefined) return entry.title ?? titleOf(entry.object);
+  if (owner === undefined || entry.isApp) return entry.title ?? titleOf(entry.object);
   return isListed &&
     !isPod(entry) &&
     owner.name.length <= OWNER_LETTERS_MAX &&
@@ -110,8 +114,21 @@ function shortNameOf(entry: Entry, isListed: boolean): string {
     : nameOf(entry.object);
 }
 
+/** The deleted dependents of several apps are counted by app. Their suffixes would not say whose they were. */
+function listedOf(siblings: Siblings): Siblings {
+  if (!siblings.every((one) => one.state === 'gone' && one.owner)) return siblings;
+  const apps = [...groupBy(siblings, ({ object }) => appOf(object).name)];
+  const entries = apps.map(([name, own]) => ({
+    ...(own[0] as Entry),
+    title: times(name, own.length),
+    isApp: true,
+  }));
+  return apps.length > 1 ? (entries as unknown as Siblings) : siblings;
+}
+
 /** Whole names come before large ones. Then a list loses whole items, and only at last do names lose their middle. */
-function namesBox(siblings: Siblings, size: number, room: Size, isOptional = false): Child {
+function namesBox(all: Siblings, size: number, room: Size, isOptional = false): Child {
+  const siblings = listedOf(all);
   const { length } = siblings;
   const listOf = (name: (entry: Entry) => string, at: number, count = length) =>
     wrapped(room.width, 0, [
@@ -195,7 +212,7 @@ function countBox(card: Card): Box {
 
 function leastWidthOf(card: Card, detail: Detail): number {
   if (isCounted(card.siblings, card.isSide)) return countBox(card).width + 2 * PADDING;
-  const { siblings, kind, scale, lines } = card;
+  const [{ kind, scale, lines }, siblings] = [card, listedOf(card.siblings)];
   const lengths = siblings.map((one) => shortNameOf(one, siblings.length > 1).length);
   const letters =
     lengths.reduce((sum, length) => sum + length + 1, -1) /
@@ -258,7 +275,7 @@ function blockOf(card: Card, width: number): Box {
   const first = fittedField(fields[lead], flat, beside);
   const head = row({}, kind, SPACER, first, row({ width: CORNER }));
   const room = { width, height: Math.max(height - head.height - 4, SMALLEST * LINE_HEIGHT_IN_EM) };
-  const name = namesBox(siblings, scale.subject, room);
+  const name = namesBox(siblings, Math.max(scale.subject, siblings[0].state === 'gone' ? 16 : 0), room);
   const second = fittedField(fields[lead + 1], flat, { ...room, width: width - (name ? name.width : 0) - 8 });
   return column({}, head, row({}, name, SPACER, second));
 }
@@ -372,6 +389,15 @@ function contentOf(card: Card, detail: Detail, width: number): Box {
   return card.lines === 2 || card.siblings.length > 1 ? blockOf(card, width) : sheetOf(card, width);
 }
 
+/** Adds the two stages of a Pod's deletion, if the card has room. */
+function withStages(content: Box, { siblings, height, scale }: Card, width: number, t: Translate): Box {
+  if (!siblings.every(({ wasTerminating }) => wasTerminating)) return content;
+  const style = { size: Math.min(14, scale.label), colour: 'var(--t2)' };
+  const stages = linesBox(t('replay.outcome.markedThenRemoved'), width, style, { align: 'start' });
+  const box = column({ gap: 2 }, content, stages);
+  return box.height + 6 <= height && width >= STAGES_WIDTH_MIN ? box : content;
+}
+
 export function slotBox(slot: Slot, width: number, room: CardRoom): Box {
   const detail =
     Object.values(DETAILS).find((one) => slotWidthOf(slot, one, room) <= width + 0.01) ?? DETAILS.terse;
@@ -384,7 +410,8 @@ export function slotBox(slot: Slot, width: number, room: CardRoom): Box {
       (card) => card.siblings.length === 1 && leastWidthOf(card, detail) <= width && detail !== DETAILS.terse,
     );
   const boxes = (isTable ? lines : cards).map((card) => {
-    const content = historyOf(card, inner, room.t) ?? contentOf(card, detail, inner);
+    const content =
+      historyOf(card, inner, room.t) ?? withStages(contentOf(card, detail, inner), card, inner, room.t);
     const height = clamp(
       Math.max(content.height + 18, cards.length > 2 ? 0 : 84),
       content.height,

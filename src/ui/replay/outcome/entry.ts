@@ -27,8 +27,12 @@ export interface Entry {
   readonly kind?: string;
   /** With its namespace, if another record has the same name. */
   readonly title?: string;
+  /** It stands for all of its app's records on a card, and `title` counts them. */
+  readonly isApp?: boolean;
   /** Those of a Pod's ReplicaSet. They take the place of its name. */
   readonly steps?: Steps;
+  /** A Pod that was Terminating until its kubelet removed it. */
+  readonly wasTerminating?: boolean;
   /** The story has left it alone. */
   readonly isUnwritten?: boolean;
   /** It is one of many and has no problem, so it needs no name. */

@@ -524,6 +524,28 @@ test('a success that a stand-in decides says so, in both languages', () => {
   }
 });
 
+/** The words of a command's last picture, which must have no layout problems in either language. */
+function lastPictureOf(line: string): string {
+  const action = perform(harness, line);
+  const lastIn = (t: typeof en) => actionStory(trace, action, t).at(-1) as DrawnStep;
+  for (const t of [en, zhCN]) expect(storyProblems(trace, [lastIn(t)], t)).toEqual([]);
+  return textsOf(drawingFrameOf(lastIn(en).draw, AREAS.wide, true)).join(' ');
+}
+
+test('a finished watch is closed, and shows a warning without its advice', () => {
+  const words = lastPictureOf('kubectl rollout status deployment own');
+  expect(words).toMatch(/is\s+not\s+simulated.*1 watch.*2 current state 3 close/);
+  expect(words).not.toMatch(/orrery images/);
+});
+
+test('the dependents of several deleted apps are counted by app', () => {
+  perform(harness, 'kubectl create deployment back --image=nginx:1.26 --replicas=3');
+  perform(harness, 'kubectl create deployment front --image=nginx:1.26');
+  expect(lastPictureOf('kubectl delete deployment back front')).toMatch(
+    /Pod ×4 deleted back ×3 front Terminating, then removed.*delete ×4.*remove ×4/,
+  );
+});
+
 test('deleting a Node leaves its machine in every step', () => {
   const steps = actionStory(trace, perform(harness, 'kubectl delete node node-3'), en);
   const frame = drawingFrameOf((steps.at(-1) as DrawnStep).draw, AREAS.wide, true);

@@ -120,6 +120,8 @@ export const recordsOf = (writes: readonly Write[]): readonly Write[] =>
 function writeHop(writes: readonly Write[], slot: number, result: Result): Hop {
   const records = recordsOf(writes);
   const [verb = '', other] = verbsOf(records);
+  // A kubelet's request is a Pod's second DELETE, which must not look like the first.
+  const isRemoval = records.every((one) => isKubelet(one) && isDeletion(one));
   const effects = new Set(distinct(writes.toReversed()).map(({ effect }) => effect));
   const colour = records.every(({ before }) => before === undefined)
     ? colourOf(records, result)
@@ -127,7 +129,7 @@ function writeHop(writes: readonly Write[], slot: number, result: Result): Hop {
   return {
     kind: 'write',
     index: 0,
-    verb: times(other ? 'write' : verb, records.length),
+    verb: times(other ? 'write' : isRemoval ? result.t('replay.outcome.remove') : verb, records.length),
     colour,
     slot,
     writes,

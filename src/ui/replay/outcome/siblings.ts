@@ -4,7 +4,7 @@ import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { type Box, type BoxOptions, text } from '../../diagram/box.ts';
 import { elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { TONES } from '../../shapes/basics.ts';
+import { inkOf, TONES } from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { recordName, recordPaint } from '../../shapes/things/record.ts';
 import { times } from './path.ts';
@@ -39,7 +39,8 @@ export function merged(entries: readonly Entry[], max: number): readonly Sibling
   // Among many objects, only the owner's kind counts.
   const isFolded = entries.some((entry) => entry.isFolded);
   const all = by(
-    (one) => `${kindIn(one)} ${isPod(one) && (isFolded ? one.owner?.object.kind : one.owner?.id)}`,
+    (one) =>
+      `${kindIn(one)} ${isPod(one) && one.state !== 'gone' && (isFolded ? one.owner?.object.kind : one.owner?.id)}`,
   );
   return all.length <= max ? all : by((entry) => (isRbac(entry) ? 'RBAC' : kindIn(entry)));
 }
@@ -95,5 +96,5 @@ export const lettersIn = (width: number, size: number): number =>
 
 export const nameBox = ({ colour, state }: Entry, name: string, size: number): Box =>
   state === 'gone'
-    ? text(name, { size, colour: 'var(--t2)', isMono: true, isStruck: true })
+    ? text(name, { size, colour: inkOf(colour), isMono: true, isStruck: true })
     : recordName({ name, colour, state }, size);

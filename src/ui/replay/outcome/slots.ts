@@ -143,7 +143,9 @@ function entryOf(writes: Writes, isSide: boolean, result: Result): Entry {
   const isLastOfKey = uidOf(result.writes.findLast((one) => one.key === key) as Write) === uidOf(writes[0]);
   const id = isLastOfKey ? recordId(key) : `earlier:${uidOf(writes[0])}`;
   const entry = { id, key, object, colour: cluster.colourOf(object) };
-  if (latest === undefined) return { ...entry, state: 'gone', fields: [plain('', t('stage.gone'))] };
+  const wasTerminating = isPod(entry) && writes.some(({ effect }) => effect === 'mark');
+  if (latest === undefined)
+    return { ...entry, state: 'gone', fields: [plain('', t('stage.gone'))], wasTerminating };
   const fields = fieldsOf(writes, latest, result);
   const endpoints = isSlice(entry) ? readyAddressesOf(latest).length : endpointCountOf(latest, cluster);
   const isCounted = isSlice(entry) || (hasSelector(latest) && (isSide || endpoints === 0));

@@ -59,6 +59,9 @@ export const NOISE = 15;
 const NOTICE =
   /^(?:Warning|Flag --\S+ has been deprecated|level=(?:WARN|INFO|DEBUG)|No resources|Found \d|Defaulted|\[\d+\] )/;
 
+/** The terminal has the advice that follows. In a picture, it would bury the command's result. */
+const GAP_ADVICE = /(?<=^Warning: .* not simulated by Kube Orrery); .*/;
+
 export function linesOf(output: readonly LogEvent[]): readonly OutputLine[] {
   // With -v, kubectl logs its requests on stderr.
   const isVerbose = output.some(({ text, stream }) => stream === 'stderr' && /^I\d{4} /.test(text));
@@ -66,7 +69,7 @@ export function linesOf(output: readonly LogEvent[]): readonly OutputLine[] {
     .flatMap(({ text, stream }) => {
       const isLogged = isVerbose && stream === 'stderr' && !/^(?:error|The )/i.test(text);
       return text.split('\n').map((line) => ({
-        text: line.replaceAll('\t', '   ').trimEnd(),
+        text: line.replaceAll('\t', '   ').replace(GAP_ADVICE, ' …').trimEnd(),
         isError: stream === 'stderr' && !isLogged && !NOTICE.test(text),
         ...(isLogged && { rank: NOISE }),
       }));

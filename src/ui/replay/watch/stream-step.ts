@@ -75,6 +75,9 @@ interface Watch {
   readonly verdict: Note;
 }
 
+/** It has room for the comparison, and for labels below the connection. */
+const isRoomy = ({ area }: Sketch): boolean => area.width >= 950;
+
 function changeRow(
   change: Change,
   { cluster, terminal: { t }, typed, isWaiting }: Watch,
@@ -199,12 +202,14 @@ function drawTube(
     rect(rightOf(client), y - TUBE_WIDTH / 2, x + TUBE_WIDTH / 2 - rightOf(client), TUBE_WIDTH),
     cue,
   );
-  sketch.label(
-    'request',
-    label,
-    point((rightOf(client) + server.x) / 2 - 2, y - TUBE_WIDTH / 2 - 4),
-    [0.5, 1],
-  );
+  const top = y - TUBE_WIDTH / 2 - 9;
+  sketch.wire('request', [point(rightOf(client), top), point(server.x, top)], {
+    colour: REQUEST_COLOUR,
+    width: 3,
+    hasArrow: true,
+    span: spanOf(turn.index, turn.count),
+  });
+  sketch.label('request', label, point((rightOf(client) + server.x) / 2 - 2, top - 8), [0.5, 1]);
   sketch.label('gates', passedGates(2, scale), point(lane.x + 8, y), [0, 0.5]);
   if (!isCached(source)) return [point(x, y - TUBE_WIDTH / 2), point(x, y), point(rightOf(client), y)];
   const cache = row(
@@ -248,9 +253,24 @@ function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
   const label = { ...trailLabel(index, text, colour, scale), cue: spanOf(index, count)[0] };
   const [from, to] = spanOf(index, count);
   const [look, half] = [{ colour, width: 3, isDotted: true }, (from + to) / 2];
-  sketch.wire('change', [source, corner], { ...look, hasArrow: !isNarrow, span: [from, half] });
+  const isFromCache = n === 0 && !watch.isOpen && isCached(watch.source) && isRoomy(sketch);
+  sketch.wire('change', [source, corner], {
+    ...(isFromCache ? { colour: QUIET, width: 2.5, isDotted: true } : look),
+    hasArrow: !isNarrow,
+    span: [from, half],
+  });
   sketch.wire('change:sent', [start, end], { ...look, hasArrow: true, span: [half, to] });
-  sketch.label('change', label, point(corner.x - 10, y), [1, 0.5]);
+  if (isFromCache)
+    sketch.label('change', absencePill(t('replay.watch.listed'), scale), point(corner.x - 10, y), [1, 0.5]);
+  else sketch.label('change', label, point(corner.x - 10, y), [1, 0.5]);
+  if (watch.isOpen || !isRoomy(sketch)) return;
+  const close = { ...trailLabel(count, t('replay.watch.close'), REQUEST_COLOUR, scale), cue: to };
+  sketch.label(
+    'response',
+    column({ gap: 4, align: 'centre' }, isFromCache && label, close),
+    point((end.x + server.x) / 2, end.y + TUBE_WIDTH / 2 + 4),
+    [0.5, 0],
+  );
 }
 
 /** Wanted beside actual, and the time that has run out. */
@@ -281,7 +301,10 @@ function comparisonBox(
         valueOf(one.actual, inkOf(colour)),
       ),
     ];
-    const rest = values.reduce((sum, box) => sum - Math.max(box.width, label * 3) - padding, room);
+    const rest = values.reduce(
+      (sum, box, i) => sum - Math.max(box.width, i === 1 ? 0 : label * 3) - padding,
+      room,
+    );
     return [linesBox(one.name, rest, { size: label }, { align: 'start' }), ...values];
   });
   const heading = ['', t('replay.watch.wanted'), '', t('replay.watch.actual')].map((text) =>
@@ -291,12 +314,11 @@ function comparisonBox(
 }
 
 function verdictBox(watch: Watch, sketch: Sketch, width: number, cue: number): Child {
-  const [{ verdict, condition, isOpen, timeout }, { t }, { scale, isNarrow, area }] = [
+  const [{ verdict, condition, isOpen, timeout }, { t }, { scale, isNarrow }] = [
     watch,
     watch.terminal,
     sketch,
   ];
-  const isRoomy = area.width >= 1000;
   const inner = width - 2 * scale.gap;
   const note = row(
     { cue },
@@ -319,8 +341,8 @@ function verdictBox(watch: Watch, sketch: Sketch, width: number, cue: number): C
   return column(
     { gap: scale.gap, padding: scale.gap, paint: INSET },
     isNarrow ? clipped(text, scale.label, inner, INK) : paragraph(text, scale.subject, inner, INK),
-    isRoomy && { ...comparisonBox(watch, sketch, inner), cue },
-    (!isRoomy || timeout === '') && note,
+    isRoomy(sketch) && { ...comparisonBox(watch, sketch, inner), cue },
+    (!isRoomy(sketch) || timeout === '') && note,
   );
 }
 
@@ -330,7 +352,9 @@ export const streamDrawing =
     const { scale, area, isNarrow } = sketch;
     const { cluster, terminal, isOpen } = watch;
     const verb = isOpen && area.width >= 1000 ? terminal.t('replay.watch.open') : 'watch';
-    const inlet = roomFor(sketch, verb) - (isNarrow ? 10 : 22);
+    const hasState = watch.isWaiting && watch.count === 0 && !isOpen && isRoomy(sketch);
+    const inlet =
+      roomFor(sketch, verb, hasState ? terminal.t('replay.watch.state') : '') - (isNarrow ? 10 : 22);
     const subjects = watch.changes.map(({ object }) => object);
     const nodeWidth = nodeWidthFor({ cluster, subjects });
     const free = area.width - 12 - (isNarrow ? 0 : inlet + foldedNodesWidthOf(sketch, nodeWidth));

@@ -60,6 +60,8 @@ function stateOf(
 const earlierLine = (line: OutputLine, isRow: boolean, colour: string | undefined): OutputLine =>
   isRow && colour ? { ...line, isRow, isFaint: true, colour } : { ...line, isWrapped: !isRow };
 
+const isWarning = ({ text }: OutputLine): boolean => text.startsWith('Warning: ');
+
 /** The latest lines that arrived over the watch are highlighted, and stay when older ones are left out. */
 function streamedLines(
   lines: readonly OutputLine[],
@@ -69,15 +71,17 @@ function streamedLines(
   t: Translate,
 ): readonly OutputLine[] {
   const from = Math.max(start, lines.length - NEW_LINES_MAX);
+  const last = lines.findLastIndex((line) => !isWarning(line));
   return lines.map((line, i) => {
     const isRow = / {2}/.test(line.text);
     if (isHeader(line) || line.isError) return line;
+    if (isWarning(line)) return { ...line, isWrapped: true };
     const words = wordsOf(line);
     const own = changes.find((one) => words.includes(nameIn(one)));
     if (i < from) return earlierLine(line, isRow, own && cluster.colourOf(own.object));
     const { object } = own ?? changes.at(-1) ?? {};
-    const isLatest = i === lines.length - 1 || line.text.endsWith('condition met');
-    const text = object && i === lines.length - 1 && summaryOf(object, cluster, t)?.value;
+    const isLatest = i === last || line.text.endsWith('condition met');
+    const text = object && i === last && summaryOf(object, cluster, t)?.value;
     return {
       ...line,
       isRow,
