@@ -154,5 +154,10 @@ test('a teacher makes a lab, assigns a mock exam and grades it, on accessible pa
     await expect(page.getByText('Grading finished')).toBeAttached();
     await expect(page.getByRole('row', { name: /^Ada/ })).toContainText('Not passed');
     await expectAccessible(page, 'the table of hand-ins');
+    const field = page.getByRole('textbox', { name: 'Paste links' });
+    await field.fill(link);
+    await field.press('Enter');
+    await expect(field).toHaveValue('');
+    await expect(page.getByText('Also add your assignment')).toBeHidden();
   });
 });

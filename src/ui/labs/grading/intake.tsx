@@ -55,6 +55,11 @@ export function Intake({ isLarge, onClear, children }: IntakeProps) {
           placeholder={t('grading.paste.example')}
           spellCheck={false}
           onChange={(event) => setLinks(event.target.value)}
+          onKeyDown={(event) => {
+            if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) return;
+            event.preventDefault();
+            if (links.trim() !== '') addLinks();
+          }}
         />
         <Button disabled={links.trim() === ''} onClick={addLinks}>
           {t('grading.paste.add')}
