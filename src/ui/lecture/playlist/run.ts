@@ -49,7 +49,7 @@ try {
 }
 
 /** A playlist pauses while the teacher is in another lesson or cluster, and continues when they return. */
-function isOnScreen(run: PlaylistRun, { place }: SessionState): boolean {
+function isOnScreen(run: PlaylistRun, { place }: Pick<SessionState, 'place'>): boolean {
   if (!run.isShown || run.problem !== null) return true;
   return [run.item, itemBehindSlide(run)].some((item) => item !== undefined && isItemInPlace(item, place));
 }
@@ -83,6 +83,15 @@ export const useRun = (): PlaylistRun | null => useStore(store, ({ run }) => run
 export function useActiveRun(): PlaylistRun | null {
   const run = useRun();
   return useSessionState((state) => run !== null && isOnScreen(run, state)) ? run : null;
+}
+
+/** The run whose clock counts: the active one, or the one that What if returns to. */
+export function useTimedRun(): PlaylistRun | null {
+  const run = useRun();
+  const isTimed = useSessionState(
+    ({ place }) => run !== null && isOnScreen(run, { place: 'returnTo' in place ? place.returnTo : place }),
+  );
+  return isTimed ? run : null;
 }
 
 /** The item behind the slide on screen. */

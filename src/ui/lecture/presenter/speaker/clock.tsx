@@ -3,12 +3,13 @@ import { useText } from '../../../kit/i18n.ts';
 import { formatElapsed, useNowInMs } from '../../../kit/wall-clock.ts';
 import { useSessionState } from '../../../session/hooks.ts';
 import { minutesBehind, plannedMinutes } from '../../playlist/playlist.ts';
-import type { PlaylistRun } from '../../playlist/run.ts';
+import { type PlaylistRun, useTimedRun } from '../../playlist/run.ts';
 import css from './speaker.module.css';
 
 /** `minutes` is the length of the running lesson, or 0. A playlist's plan takes precedence. */
-export function Clock({ minutes, run }: { readonly minutes: number; readonly run: PlaylistRun | null }) {
+export function Clock({ minutes }: { readonly minutes: number }) {
   const t = useText();
+  const run = useTimedRun();
   const sinceMs = useSessionState((state) => run?.sinceMs ?? state.presenting?.sinceMs ?? 0);
   const nowMs = useNowInMs();
   const elapsedInMs = Math.max(0, nowMs - sinceMs);

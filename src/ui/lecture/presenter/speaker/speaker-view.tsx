@@ -38,7 +38,7 @@ export function SpeakerView({ controller }: { readonly controller: PresenterCont
         <Presentation aria-hidden />
         <h1>{t('presenter.window')}</h1>
         <p>{t('speaker.hidden')}</p>
-        <Clock minutes={lesson?.minutes ?? 0} run={run} />
+        <Clock minutes={lesson?.minutes ?? 0} />
       </header>
       <main className={css.columns}>
         <section>
