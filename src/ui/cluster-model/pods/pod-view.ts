@@ -70,25 +70,6 @@ export function podView(key: string, object: unknown, row: PodRow | undefined, h
 export const isFoldable = ({ isSystem, status, owner }: PodView): boolean =>
   isSystem && status !== 'warning' && status !== 'failed' && !owner.startsWith('Node/');
 
-/** Printed STATUS in the few letters that a chip has room for; its tooltip and name say it in full. */
-const SHORT_WORDS: ReadonlyMap<string, string> = new Map([
-  ['ContainerCreating', 'Creating'],
-  ['PodInitializing', 'Initializing'],
-  ['CrashLoopBackOff', 'Back-off'],
-  ['ImagePullBackOff', 'Back-off'],
-  ['ErrImagePull', 'Pull failed'],
-  ['CreateContainerConfigError', 'Config error'],
-  ['CreateContainerError', 'Create error'],
-  ['RunContainerError', 'Run error'],
-  ['InvalidImageName', 'Bad image'],
-  ['ErrImageNeverPull', 'No image'],
-  ['ContainerStatusUnknown', 'Unknown'],
-  ['SchedulingGated', 'Gated'],
-]);
-
-export const shortStatus = (printed: string): string =>
-  printed.replace(/\w+$/, (reason) => SHORT_WORDS.get(reason) ?? reason);
-
 export interface NodeView {
   readonly status: Status;
   /** As `kubectl get nodes` prints it; empty before the node has registered. */

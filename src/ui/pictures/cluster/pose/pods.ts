@@ -19,7 +19,7 @@ import { tileNameOf } from '../../../cluster-model/pods/pod-names.ts';
 import { type PodRevision, podRevisionIn } from '../../../cluster-model/pods/pod-revision.ts';
 import { standInsOf } from '../../../cluster-model/pods/stand-ins.ts';
 import { podStatusLabel } from '../../../cluster-model/pods/pod-status-label.ts';
-import { isFoldable, type PodView as PrintedPod, shortStatus } from '../../../cluster-model/pods/pod-view.ts';
+import { isFoldable, type PodView as PrintedPod } from '../../../cluster-model/pods/pod-view.ts';
 import { isNodeCard, type Machine, USERS } from '../../../cluster-model/components/topology.ts';
 import { unscheduledReasons } from '../../../cluster-model/pods/unscheduled-pods.ts';
 import type { NamedPod, SandboxView } from '../../../shapes/poses/cluster-pose.ts';
@@ -32,15 +32,36 @@ const BACK_OFFS: Readonly<Record<string, string>> = {
   CrashLoopBackOff: 'CrashLoop',
   ImagePullBackOff: 'PullBackOff',
 };
+/** For a block that has no room for the printed STATUS. Its tooltip has that in full. */
+const SHORT_WORDS: ReadonlyMap<string, TextCode> = new Map([
+  ['ContainerCreating', 'clusterScene.short.creating'],
+  ['PodInitializing', 'clusterScene.short.initializing'],
+  ['CrashLoopBackOff', 'clusterScene.short.backOff'],
+  ['ImagePullBackOff', 'clusterScene.short.backOff'],
+  ['ErrImagePull', 'clusterScene.short.pullFailed'],
+  ['CreateContainerConfigError', 'clusterScene.short.configError'],
+  ['CreateContainerError', 'clusterScene.short.createError'],
+  ['RunContainerError', 'clusterScene.short.runError'],
+  ['InvalidImageName', 'clusterScene.short.badImage'],
+  ['ErrImageNeverPull', 'clusterScene.short.noImage'],
+  ['ContainerStatusUnknown', 'clusterScene.short.unknown'],
+  ['SchedulingGated', 'clusterScene.short.gated'],
+]);
 const OWN_SCHEDULERS = new Set([undefined, 'default-scheduler', PACKING_SCHEDULER, BY_HAND_SCHEDULER]);
 const NOT_YET = new Set(['ContainerCreating', 'PodInitializing']);
+
+const shortStatusOf = (t: Translate, printed: string): string =>
+  printed.replace(/\w+$/, (reason) => {
+    const code = SHORT_WORDS.get(reason);
+    return code ? t(code) : reason;
+  });
 
 /** None for a Pod that simply runs. */
 function statusWordsOf(t: Translate, pod: PrintedPod): readonly string[] {
   if (!pod.heard) return [podStatusLabel(pod, t), t('canvas.pod.unheardShort')];
   if (pod.word === 'Running')
     return pod.restarts > 0 ? [podStatusLabel(pod, t), t('clusterScene.restarts', { n: pod.restarts })] : [];
-  return [pod.word, BACK_OFFS[pod.word] ?? shortStatus(pod.word)];
+  return [pod.word, BACK_OFFS[pod.word] ?? shortStatusOf(t, pod.word)];
 }
 
 function stateOf({ status, word }: PrintedPod): PodState {
