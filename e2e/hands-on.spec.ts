@@ -54,4 +54,11 @@ test('a Pod is placed by dragging or with keys, and its controls are accessible'
     await expect(page.locator('[data-subject~="rollout:deployments.apps/default/api"]')).toBeVisible();
     await expectAccessible(page, 'a rollout in the Playground');
   });
+
+  await test.step('the first fault unfolds the panels with its impact', async () => {
+    await page.keyboard.press('Escape');
+    await button('Add fault').click();
+    await page.getByText('Power off node-2').click();
+    await expect(page.getByText('Fault impact')).toBeVisible();
+  });
 });

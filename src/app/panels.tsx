@@ -25,7 +25,7 @@ import css from './panels.module.css';
 import { type PanelSize, ResizeHandle } from './resize-handle.tsx';
 import { useIsNarrow, useWindowHeight, useWindowWidth } from './use-page-layout.ts';
 import { usePanelSize } from './use-panel-size.ts';
-import { useInspectorTab, useOptionalTabs, useTraceTab } from './use-panel-tabs.ts';
+import { useFaultsPane, useInspectorTab, useOptionalTabs, useTraceTab } from './use-panel-tabs.ts';
 
 const PreviewOverlay = lazy(async () => ({
   default: (await import('../ui/panels/terminal/prompt/preview.tsx')).PreviewOverlay,
@@ -51,6 +51,7 @@ export function Panels({ layout }: { readonly layout: PageLayout }) {
   };
   useTraceTab(useSessionState((state) => (isBeside ? state.depth === 3 : isWire && permits(state, 'story'))));
   useInspectorTab(hasInspectorTab);
+  useFaultsPane();
   // The hooks above also run while the panels are folded, because they may unfold them.
   if (layout.panels === null) return null;
   const entries = isMaximized

@@ -35,9 +35,6 @@ export function usePaneTabs(offer: TabOffer, isSplittable: boolean): PaneTabs {
   useEffect(() => {
     if (isNew) session.set({ openTabs: [...session.state.openTabs, bottomTab] });
   }, [session, isNew, bottomTab]);
-  useEffect(() => {
-    if (!hasFaults && session.state.splitTab === 'faults') session.set({ splitTab: null });
-  }, [session, hasFaults]);
   useBrowserOnForward(isSplittable);
   const inUse = addonPanels().flatMap((panel) => (panel.useIsInUse?.() === true ? panel.id : []));
   return arrangeTabs(offer, {
@@ -64,6 +61,15 @@ export function useCounts(): Partial<Record<BottomTab, number>> {
   const browser = useForwardCount();
   const isRestoring = useSessionState(isClusterPending);
   return isRestoring ? {} : { ...(browser > 0 ? { browser } : {}), ...(faults > 0 ? { faults } : {}) };
+}
+
+/** The Faults pane closes with the last fault. This must run before a fault unfolds the panels, or it would close at once. */
+export function useFaultsPane(): void {
+  const session = useSession();
+  const hasFaults = useFaults().length > 0;
+  useEffect(() => {
+    if (!hasFaults && session.state.splitTab === 'faults') session.set({ splitTab: null });
+  }, [session, hasFaults]);
 }
 
 /** The Trace level of detail opens the Trace tab, and leaving it shows the terminal again. */
