@@ -2,7 +2,7 @@ import { mergedStepNumber } from '../../lessons/catalog.ts';
 import { currentLessonId, MERGED_LESSONS, mergedStepsOf } from '../../lessons/merged-lessons.ts';
 import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error.ts';
 import { loadAnyLesson, customLessonId } from '../../ui/lesson-state/custom-lessons.ts';
-import { type StepReference, resolveStep } from './step-reference.ts';
+import { parseStepReference, type StepReference, resolveStep } from './step-reference.ts';
 import './texts.ts';
 
 /** A reference to a merged lesson leads to the step that now covers its own. */
@@ -13,6 +13,12 @@ function currentStepReference(reference: StepReference): StepReference {
   if (number > 0) return { lesson: currentLessonId(lesson), step: number, isPermanent: false };
   const most = mergedStepsOf(lesson, isPermanent).length;
   throw new UnreadableLinkError({ code: 'state.bad.step', params: { lesson, most } });
+}
+
+/** A lesson's ID alone stands for its first step. Null if no lesson has this ID. */
+export async function firstStepOf(text: string): Promise<StepReference | null> {
+  const reference = parseStepReference(`${text}:1`);
+  return reference && (await loadAnyLesson(reference.lesson)) ? reference : null;
 }
 
 /** The lesson and the step on screen that a reference names. Throws UnreadableLinkError if there is none. */

@@ -7,7 +7,7 @@ import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error
 import { goTo } from '../../ui/session/places/navigator.ts';
 import type { Session } from '../../ui/session/session.ts';
 import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
-import { findStep } from './catch-up.ts';
+import { findStep, firstStepOf } from './catch-up.ts';
 import { openAsBranch } from './open-moment.ts';
 import { parseStepReference } from './step-reference.ts';
 
@@ -28,7 +28,7 @@ export async function readSharedState(session: Session, typed: string): Promise<
     const { openPlaylistFromUrl } = await import('../../ui/lecture/playlist/open-playlist.ts');
     return () => openPlaylistFromUrl(session, new URL(`#${behind}`, location.href));
   }
-  const step = parseStepReference(behind);
+  const step = parseStepReference(behind) ?? (await firstStepOf(behind));
   if (step !== null) {
     const found = await findStep(step);
     return () => {

@@ -92,5 +92,10 @@ test('what was done becomes a lesson that plays to its end, and a state that oth
   await openSharedState(session, `mine@${steps.length}`);
   expect(branches(session)).toEqual(['main 3', 'Shared state 3', 'Who counts? 3']);
   expect(lessonOf(session.state)).toBe('~mine');
+  await openSharedState(session, 'https://example.org/#first-pod');
+  expect(session.state.place).toMatchObject({ kind: 'lesson', id: 'first-pod' });
+  await expect(openSharedState(session, '#constructor')).rejects.toMatchObject({
+    text: { code: 'state.bad.none' },
+  });
   await expect(openSharedState(session, 'mine@9')).rejects.toMatchObject({ text: { params: { most: 8 } } });
 });
