@@ -36,7 +36,12 @@ test('the palette offers the Logs panel between Trace and Faults', () => {
     paletteCommands()
       .map(({ id }) => id)
       .join(' '),
-  ).toMatch(/trace logs .*faults/);
+  ).toMatch(/trace panel:logs .*faults/);
+});
+
+test('no panel shares its ID with a command in the palette', () => {
+  const ids = paletteCommands().map(({ id }) => id);
+  expect(ids.filter((id, i) => ids.indexOf(id) < i)).toEqual([]);
 });
 
 test('the icon of an add-on part replaces the question mark', () => {
