@@ -21,3 +21,14 @@ test.each([
     [-1, ...size],
   ]);
 });
+
+test('the arrow keys move through a lesson by steps', () => {
+  const step = vi.fn<() => void>();
+  const session = {
+    state: { place: { kind: 'lesson' }, canvas: { kind: 'cluster' }, depth: 1 },
+    storySteps: [{ kind: 'lesson' }],
+    playhead: { step },
+  };
+  pageCommands.find(({ id }) => id === 'hop-forward')?.run(session as unknown as Session);
+  expect(step.mock.calls).toEqual([[1, 'storyStep']]);
+});

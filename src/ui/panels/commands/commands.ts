@@ -56,7 +56,7 @@ function command(
 const step = (direction: 1 | -1, size: 'storyStep' | 'hop') => (session: Session) => {
   // The scene shows no single messages.
   const kind = session.storySteps[0]?.kind;
-  const isScene = kind === 'motion' || kind === 'replay';
+  const isScene = kind === 'motion' || kind === 'replay' || (kind === 'lesson' && session.state.depth === 1);
   const stepInTime = () => session.playhead.step(direction, isScene ? 'storyStep' : size);
   if (!isArchitectureAlone(session.state) || (size === 'hop' && tourOf(session.state) === null))
     return stepInTime();
