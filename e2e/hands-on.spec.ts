@@ -61,4 +61,11 @@ test('a Pod is placed by dragging or with keys, and its controls are accessible'
     await page.getByText('Power off node-2').click();
     await expect(page.getByText('Fault impact')).toBeVisible();
   });
+
+  await test.step('the palette keeps no fault from a shorter query', async () => {
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox').pressSequentially('scheduler plugin');
+    await expect(page.getByRole('option', { name: 'Code', exact: true })).toBeVisible();
+    await expect(page.getByRole('option', { name: /Inject fault|QR/ })).toHaveCount(0);
+  });
 });

@@ -13,7 +13,7 @@ import type { TextCode } from '../../ui/kit/i18n.ts';
 import { paletteCommands } from '../../ui/panels/commands/commands.ts';
 import type { FaultContext, FaultOption } from '../../ui/panels/faults/fault-option.ts';
 import { applyFaultOption } from '../../ui/panels/faults/fault-options.tsx';
-import { faultSearchText, searchFaults } from '../../ui/panels/faults/fault-search.ts';
+import { faultOptionKey, faultSearchText, searchFaults } from '../../ui/panels/faults/fault-search.ts';
 import { useFaultContext } from '../../ui/panels/faults/use-fault-context.ts';
 import { SearchIndex, TRANSLATORS } from '../../ui/search/search-index.ts';
 import { useKnowledge } from '../../ui/search/use-knowledge.ts';
@@ -76,9 +76,9 @@ export function useCommandGroups(): readonly EntryGroup[] {
 function faultEntries(context: FaultContext, query: string): readonly Entry[] {
   if (query.length < MIN_FAULT_QUERY_LENGTH) return [];
   const textOf = (option: FaultOption) => TRANSLATORS.map((t) => faultSearchText(option, t)).join(' ');
-  return searchFaults(context, query, textOf, MAX_FAULTS).found.map(({ target, option }) => ({
+  return searchFaults(context, query, textOf, MAX_FAULTS).found.map(({ option }) => ({
     type: 'fault',
-    id: `${target.name} ${option.id}`,
+    id: faultOptionKey(option),
     title: (t) => t.say(option.label),
     run: (session) => applyFaultOption(session, option),
   }));

@@ -36,7 +36,7 @@ test('the palette offers the Logs panel between Trace and Faults', () => {
     paletteCommands()
       .map(({ id }) => id)
       .join(' '),
-  ).toMatch(/trace panel:logs .*faults/);
+  ).toMatch(/trace panel-logs .*faults/);
 });
 
 test('no panel shares its ID with a command in the palette', () => {

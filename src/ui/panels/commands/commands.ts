@@ -219,6 +219,6 @@ export const pageCommands: readonly PageCommand[] = [
 export function paletteCommands(): readonly PageCommand[] {
   const ofAddons = addonPanels()
     .filter(({ opensWhenMissing }) => opensWhenMissing === true)
-    .map(({ id, label }) => command(`panel:${id}`, 'view', label, '', showTab(id)));
+    .map(({ id, label }) => command(`panel-${id}`, 'view', label, '', showTab(id)));
   return pageCommands.flatMap((each) => (each.id === 'faults' ? [...ofAddons, each] : [each]));
 }

@@ -112,7 +112,7 @@ function busyNode({ trace, us, roster }: FaultContext): string {
 }
 
 /** What an option does, in a word that is the same from both ends of a wire. */
-function faultOptionKey({ action }: FaultOption): string {
+export function faultOptionKey({ action }: FaultOption): string {
   if (action?.kind !== 'fault' || !('a' in action.fault)) return JSON.stringify(action);
   const { a, b, ...rest } = action.fault;
   return JSON.stringify([rest, [a, b].sort()]);
