@@ -220,6 +220,23 @@ function drawTube(
   return [point(x, y - cache.height / 2 - 2), point(x - cache.width * 0.7 - 2, y), point(rightOf(client), y)];
 }
 
+/** The watch cache alone has answered, so the response is labelled below the connection. */
+const isAnsweredAtOnce = ({ isWaiting, count, isOpen, source }: Watch, sketch: Sketch): boolean =>
+  isWaiting && count === 0 && !isOpen && isCached(source) && isRoomy(sketch);
+
+/** The last step of a finished watch, below the connection and after the `response`. */
+function drawClose(sketch: Sketch, { isOpen, terminal: { t } }: Watch, index: number, response: Child): void {
+  if (isOpen || !isRoomy(sketch)) return;
+  const [client, server, lane] = [sketch.rectOf('client'), sketch.rectOf('apiserver'), sketch.rectOf('lane')];
+  const close = trailLabel(index, t('replay.watch.close'), REQUEST_COLOUR, sketch.scale);
+  sketch.label(
+    'response',
+    column({ gap: 4, align: 'centre' }, response, { ...close, cue: spanOf(index - 1, index)[1] }),
+    point((rightOf(client) + server.x) / 2, centreOf(lane).y + TUBE_WIDTH / 2 + 4),
+    [0.5, 0],
+  );
+}
+
 function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
   const {
     changes,
@@ -240,12 +257,13 @@ function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
   }
   const last = changes.at(-1);
   const source = point(corner.x, isNarrow ? etcd.y : bottomOf(etcd));
+  // The way that a change would take.
+  const idle = { colour: QUIET, width: 2.5, isDotted: true, span: spanOf(1, 2) };
+  const noChange = absencePill(t('replay.watch.listed'), scale);
   if (last === undefined || (n === 0 && !isWaiting)) {
-    // The way that a change would take.
-    const idle = { colour: QUIET, width: 2.5, isDotted: true, span: spanOf(1, 2) };
     sketch.wire('change', [source, corner], { ...idle, hasArrow: !isNarrow });
     sketch.wire('change:sent', [start, end], { ...idle, hasArrow: true });
-    sketch.label('change', absencePill(t('replay.watch.listed'), scale), point(corner.x - 10, y), [1, 0.5]);
+    sketch.label('change', noChange, point(corner.x - 10, y), [1, 0.5]);
     return;
   }
   const [colour, index] = [cluster.colourOf(last.object), count - 1];
@@ -253,24 +271,15 @@ function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
   const label = { ...trailLabel(index, text, colour, scale), cue: spanOf(index, count)[0] };
   const [from, to] = spanOf(index, count);
   const [look, half] = [{ colour, width: 3, isDotted: true }, (from + to) / 2];
-  const isFromCache = n === 0 && !watch.isOpen && isCached(watch.source) && isRoomy(sketch);
+  const isAtOnce = isAnsweredAtOnce(watch, sketch);
   sketch.wire('change', [source, corner], {
-    ...(isFromCache ? { colour: QUIET, width: 2.5, isDotted: true } : look),
+    ...(isAtOnce ? idle : look),
     hasArrow: !isNarrow,
     span: [from, half],
   });
   sketch.wire('change:sent', [start, end], { ...look, hasArrow: true, span: [half, to] });
-  if (isFromCache)
-    sketch.label('change', absencePill(t('replay.watch.listed'), scale), point(corner.x - 10, y), [1, 0.5]);
-  else sketch.label('change', label, point(corner.x - 10, y), [1, 0.5]);
-  if (watch.isOpen || !isRoomy(sketch)) return;
-  const close = { ...trailLabel(count, t('replay.watch.close'), REQUEST_COLOUR, scale), cue: to };
-  sketch.label(
-    'response',
-    column({ gap: 4, align: 'centre' }, isFromCache && label, close),
-    point((end.x + server.x) / 2, end.y + TUBE_WIDTH / 2 + 4),
-    [0.5, 0],
-  );
+  sketch.label('change', isAtOnce ? noChange : label, point(corner.x - 10, y), [1, 0.5]);
+  drawClose(sketch, watch, count, isAtOnce && label);
 }
 
 /** Wanted beside actual, and the time that has run out. */
@@ -352,9 +361,8 @@ export const streamDrawing =
     const { scale, area, isNarrow } = sketch;
     const { cluster, terminal, isOpen } = watch;
     const verb = isOpen && area.width >= 1000 ? terminal.t('replay.watch.open') : 'watch';
-    const hasState = watch.isWaiting && watch.count === 0 && !isOpen && isRoomy(sketch);
-    const inlet =
-      roomFor(sketch, verb, hasState ? terminal.t('replay.watch.state') : '') - (isNarrow ? 10 : 22);
+    const response = isAnsweredAtOnce(watch, sketch) ? terminal.t('replay.watch.state') : '';
+    const inlet = roomFor(sketch, verb, response) - (isNarrow ? 10 : 22);
     const subjects = watch.changes.map(({ object }) => object);
     const nodeWidth = nodeWidthFor({ cluster, subjects });
     const free = area.width - 12 - (isNarrow ? 0 : inlet + foldedNodesWidthOf(sketch, nodeWidth));

@@ -72,10 +72,9 @@ function streamedLines(
 ): readonly OutputLine[] {
   const from = Math.max(start, lines.length - NEW_LINES_MAX);
   const last = lines.findLastIndex((line) => !isWarning(line));
-  return lines.map((line, i) => {
+  const streamed = (line: OutputLine, i: number): OutputLine => {
     const isRow = / {2}/.test(line.text);
     if (isHeader(line) || line.isError) return line;
-    if (isWarning(line)) return { ...line, isWrapped: true };
     const words = wordsOf(line);
     const own = changes.find((one) => words.includes(nameIn(one)));
     if (i < from) return earlierLine(line, isRow, own && cluster.colourOf(own.object));
@@ -90,7 +89,8 @@ function streamedLines(
       ...(object && (isRow || isLatest) && { colour: cluster.colourOf(object) }),
       ...(isRow && text && { stamp: { text, tone: 'plain' } }),
     };
-  });
+  };
+  return lines.map((line, i) => (isWarning(line) ? { ...line, isWrapped: true } : streamed(line, i)));
 }
 
 /** The client checks its condition itself, so only the command line has it. */
