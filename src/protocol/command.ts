@@ -67,7 +67,7 @@ export type Command =
   /** Carries out one step of the session; answers `branches`, and `trace` where the shown branch changed. */
   | (SessionStep & { readonly id: number })
   /**
-   * Shows a second branch beside the current one: it is told whole in `compared`, computed up to `untilUs`, and from then on it keeps up with every
+   * Shows a second branch beside the current one: its window is sent in one or more `compared`, computed up to `untilUs`, and from then on it keeps up with every
    * `run`. Empty: no longer.
    */
   | {

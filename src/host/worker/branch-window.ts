@@ -60,6 +60,20 @@ export function reach(branch: RecordedTimeline, atUs: number, isSeek = false): v
   else advance(branch, atUs);
 }
 
+/**
+ * Reopens the window about half its length before an instant, unless the next batch goes back that far. Returns
+ * whether it did. The branch then has to be advanced again.
+ */
+export function reachBack(branch: RecordedTimeline, atUs: number): boolean {
+  const { timeline, recorder } = branch;
+  const { checkpoints, storedMax, windowShare } = timeline;
+  const wanted = checkpoints.at(atUs).checkpoint.traceLength - (storedMax * windowShare) / 2;
+  const from = checkpoints.latest(({ checkpoint }) => checkpoint.traceLength <= wanted);
+  if (recorder.canTake(timeline.simulator) && recorder.startUs <= from.summary.startUs) return false;
+  reopen(branch, from, from.checkpoint.nowUs);
+  return true;
+}
+
 /** Whether the branch up to a checkpoint is short enough to be recomputed from its beginning. */
 export const isShort = ({ storedMax, windowShare }: Timeline, { checkpoint }: SavedCheckpoint): boolean =>
   checkpoint.traceLength < (storedMax * windowShare) / 2;

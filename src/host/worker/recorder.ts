@@ -142,11 +142,16 @@ export class Recorder {
     this.window.sent = null;
   }
 
+  /** Whether the events of the next batch are all still stored. */
+  canTake({ trace }: Simulator): boolean {
+    return this.window !== null && trace.first <= unsentPlaceOf(this.window);
+  }
+
   /** What the page does not have yet, with a sample of heavy traffic. Null if events that it needs are gone. */
   take(simulator: Simulator): Batch | null {
     const { window, sampler } = this;
     const { trace } = simulator;
-    if (window === null || trace.first > unsentPlaceOf(window)) return null;
+    if (window === null || !this.canTake(simulator)) return null;
     const from = unsentPlaceOf(window);
     const events = sampler
       .places(simulator, from, trace.size)

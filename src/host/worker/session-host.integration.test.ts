@@ -3,6 +3,7 @@ import { Timeline } from '../../engine/sim/timeline.ts';
 import type { Action, SessionRecord, SessionStep } from '../../protocol/action.ts';
 import type { Command } from '../../protocol/command.ts';
 import type { TraceUpdate, Update } from '../../protocol/update.ts';
+import type { TraceLimits } from './branch-window.ts';
 import { SessionHost } from './session-host.ts';
 
 const RUN: Action = { kind: 'kubectl', session: 't1', line: 'kubectl run web --image=nginx:1.27' };
@@ -14,9 +15,9 @@ function open(journal: readonly { atUs: number; action: Action }[] = [], untilUs
   return begin({ version: 1, seed: 7, preset: 'standard', journal }, untilUs);
 }
 
-function begin(record: SessionRecord, untilUs: number) {
+function begin(record: SessionRecord, untilUs: number, limits?: TraceLimits) {
   const posted: Update[] = [];
-  const host = new SessionHost((update) => posted.push(update));
+  const host = new SessionHost((update) => posted.push(update), limits);
   let id = 0;
   const send = (command: Bare<Command>): Update[] => {
     const from = posted.length;
@@ -149,6 +150,19 @@ describe('a session behind commands and updates', () => {
       for (const atUs of [4_500_000, 6_500_000, 8_000_000])
         expect(again.hashAt(atUs)).toBe(lived.hashAt(atUs));
     }
+  });
+
+  test('a compared branch goes back half a window, even if its earliest events are gone', () => {
+    const [atUs, storedMax] = [150_000_000, 4_000];
+    const record = { version: 1, seed: 7, preset: 'standard', journal: [] } as const;
+    const { send } = begin(record, atUs, { storedMax, windowMax: storedMax });
+    send({ kind: 'act', atUs: atUs - 1_000_000, playedToUs: atUs, action: CRASH });
+    const ids = send({ kind: 'compare', branch: 'main', untilUs: atUs, atUs }).flatMap((update) =>
+      update.kind === 'compared' ? update.trace.events.map(({ id }) => id) : [],
+    );
+    const gapAt = ids.findLastIndex((id, i) => id !== (ids[i - 1] ?? 0) + 1);
+    expect(gapAt, 'the window begins after the boot').toBeGreaterThanOrEqual(0);
+    expect(ids.length - gapAt).toBeGreaterThan(storedMax / 2);
   });
 
   test('a branch beside the current one is told whole, then keeps up with every run', () => {

@@ -24,6 +24,7 @@ import {
   advance,
   forkRecorded,
   reach,
+  reachBack,
   takeBatch,
   timelineOfEvent,
   TRACE_LIMITS,
@@ -399,7 +400,7 @@ export class SessionHost {
   private openAt(atUs: number): void {
     const { current } = this.running();
     reach(current, atUs, true);
-    this.compare(this.beside, atUs, atUs);
+    this.compare(this.beside, atUs, atUs, true);
     this.post({ ...takeBatch(current, -1, atUs), openedAtUs: atUs });
   }
 
@@ -409,7 +410,8 @@ export class SessionHost {
     this.post({ kind: 'told-again', id, trace: takeBatch(current, 0) });
   }
 
-  private compare(id: string, untilUs: number, atUs: number): void {
+  /** A comparison is about what led to the instant, so it looks back, unless a seek has to be quick. */
+  private compare(id: string, untilUs: number, atUs: number, isSeek = false): void {
     const branches = this.running();
     this.beside = '';
     if (id === '' || id === branches.current.id) return;
@@ -417,8 +419,15 @@ export class SessionHost {
     this.beside = id;
     branch.recorder.again();
     reach(branch, atUs);
+    let rewindToUs = 0;
+    // In parts, so that no event is dropped before it is sent.
+    if (!isSeek && reachBack(branch, atUs))
+      for (; branch.timeline.frontierUs < atUs; rewindToUs = -1) {
+        advance(branch, atUs, Math.min(EVENTS_PER_RUN, Math.ceil(this.limits.storedMax / 8)));
+        this.post({ kind: 'compared', trace: takeBatch(branch, rewindToUs) });
+      }
     advance(branch, untilUs);
-    this.tellBeside(0);
+    this.tellBeside(rewindToUs);
   }
 
   /** The branch beside the current one keeps up with it, so that both can be drawn at one instant. */

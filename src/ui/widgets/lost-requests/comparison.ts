@@ -50,10 +50,13 @@ export function lastActionAtUs([a, b]: BranchPair): number {
 /** True where people asked while a Pod ended, or since the last act. */
 export function hasRequests(sides: BranchPair): boolean {
   const fromUs = lastActionAtUs(sides);
-  return sides.some(
-    ({ trace }) =>
-      analyzeTermination(trace, 0) !== null || requestsBetween(trace, fromUs, trace.frontierUs).length > 0,
-  );
+  // Before its window, a branch would seem to have lost none of no requests.
+  const isKnown = (us: number) => sides.every(({ trace }) => trace.startUs <= us);
+  return sides.some(({ trace }) => {
+    const latest = analyzeTermination(trace, Number.POSITIVE_INFINITY);
+    if (latest !== null) return isKnown(latest.zeroUs);
+    return isKnown(fromUs) && requestsBetween(trace, fromUs, trace.frontierUs).length > 0;
+  });
 }
 
 /** The requests that fall on the axis, by Pod. */
