@@ -13,6 +13,7 @@ import { releasePlugin } from './scripts/build/release-plugin.ts';
 import { textWeightsPlugin } from './scripts/build/text-weights.ts';
 import { serviceWorker } from './scripts/build/service-worker.ts';
 import { sitePagesPlugin } from './scripts/build/site-pages-tag.ts';
+import { WORKER_CORE, workerEntryPlugin } from './scripts/build/worker-entry-plugin.ts';
 
 /** The policy as the head's first element, for hosts that cannot set headers. Not in dev: there Vite writes inline scripts. */
 const policyTag: Plugin = {
@@ -73,11 +74,11 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [notices.collect(), descriptionsLater, lazyModulesPlugin()],
+    plugins: () => [notices.collect(), descriptionsLater, lazyModulesPlugin(), workerEntryPlugin],
     rolldownOptions: {
       output: {
         chunkFileNames: 'assets/engine-[name]-[hash].js',
-        codeSplitting: { groups: [{ name: 'core', tags: ['$initial'] }] },
+        codeSplitting: { groups: [WORKER_CORE] },
       },
     },
   },

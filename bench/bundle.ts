@@ -30,8 +30,8 @@ export function run(): void {
   const line = {
     bench: 'bundle',
     initial_gzip_kb: sum(initial),
-    worker_gzip_kb: sum(named(/worker-[^/]*\.js$/)),
-    worker_later_gzip_kb: sum(named(/engine-[^/]*\.js$/)),
+    worker_gzip_kb: sum(named(/[\\/](?:worker|engine-core)-[^/]*\.js$/)),
+    worker_later_gzip_kb: sum(named(/[\\/]engine-(?!core-)[^/]*\.js$/)),
     total_gzip_kb: sum(scripts),
   };
   process.stdout.write(`${JSON.stringify(line)}\n`);
