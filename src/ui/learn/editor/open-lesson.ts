@@ -10,6 +10,7 @@ import { isPreset } from '../../storage/worlds.ts';
 import { startLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import { saveCustomLesson, customLessonId } from '../../lesson-state/custom-lessons.ts';
 import { type LessonWarning, lessonWarnings } from '../../lesson-state/lesson-warnings.ts';
+import { parseUrl } from '../../kit/parse-url.ts';
 import './texts.ts';
 
 /** A file or an address that is no lesson yet: why, and what may be mended. */
@@ -115,13 +116,13 @@ export async function openLessonFile(
 
 /** Fetches the lesson that `?lesson=` names from beside the page. Other hosts are not asked. */
 export async function fetchLesson(session: Session, from: string): Promise<Lesson | null> {
-  const address = URL.canParse(from, location.href) ? new URL(from, location.href) : null;
+  const address = parseUrl(from, location.href);
   const name =
     from
       .replace(/[?#].*$/s, '')
       .split('/')
       .at(-1) || from;
-  if (address === null || address.origin !== location.origin)
+  if (address === undefined || address.origin !== location.origin)
     return showLessonLoadFailure(session, {
       name,
       text: { code: 'maker.unread.elsewhere', params: { host: address?.host || from } },

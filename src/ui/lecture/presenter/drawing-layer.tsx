@@ -38,7 +38,8 @@ function draw(glass: SVGSVGElement, controller: PresenterController): () => void
     const add = lines.get(event.pointerId);
     if (add === undefined) return;
     // A quick hand leaves several places between two frames.
-    const places = event.getCoalescedEvents();
+    // Safari before 18.2 lacks the method, and so does a page on plain HTTP.
+    const places = event.getCoalescedEvents?.() ?? [];
     for (const place of places.length > 0 ? places : [event]) add(place);
   };
   const up = ({ pointerId }: PointerEvent): void => void lines.delete(pointerId);

@@ -97,7 +97,9 @@ async function toggleReplay(session: Session): Promise<void> {
   await startReplay(session, promptOf(trace, action) ?? action, { returnsHere: true });
 }
 
-function toggleFullScreen(): void {
+function toggleFullScreen({ session }: PresenterController): void {
+  if (!document.fullscreenEnabled)
+    return session.say({ id: 'full-screen', tone: 'problem', text: { code: 'presenter.full.none' } });
   // A browser that refuses has told why in its own words.
   if (document.fullscreenElement === null)
     void document.documentElement.requestFullscreen().catch(() => undefined);

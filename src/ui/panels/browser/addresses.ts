@@ -6,6 +6,7 @@ import type { TraceWindow } from '../../trace/trace-window.ts';
 import { forwardedPortsAt } from '../../trace/traffic/forwarded-ports.ts';
 import { nodeEntryPointsAt } from '../../trace/traffic/services.ts';
 import { externalAccessTo, trafficTargetsAt } from '../../cluster-model/traffic/external-access.ts';
+import { parseUrl } from '../../kit/parse-url.ts';
 
 export interface BrowserAddress {
   readonly url: string;
@@ -49,8 +50,9 @@ export function browserAddressesAt(trace: TraceWindow, us: number): readonly Bro
 export function loadCommandOf(typed: string, known: readonly BrowserAddress[]): string | undefined {
   const text = typed.trim();
   const full = text.includes('://') ? text : `http://${text}`;
-  if (!URL.canParse(full)) return undefined;
-  const { protocol, host, hostname, port, pathname, search } = new URL(full);
+  const address = parseUrl(full);
+  if (address === undefined) return undefined;
+  const { protocol, host, hostname, port, pathname, search } = address;
   if (!/^https?:$/.test(protocol) || !/^[\w.:[\]-]+$/.test(host)) return undefined;
   const isTls = protocol === 'https:';
   // An Ingress host is not in any DNS. This does what an entry in /etc/hosts would.
