@@ -7,6 +7,8 @@ import { storyStepsIn } from '../../storage/export/run-span.ts';
 import { exportFileName } from '../../storage/export/file-name.ts';
 import { useSession } from '../../session/hooks.ts';
 import {
+  hasVideoEncoder,
+  VIDEO_CONTAINERS,
   VIDEO_MAX_IN_SECONDS,
   type VideoContainer,
   supportedVideoContainers,
@@ -17,6 +19,8 @@ import { ExportRow, type ExportRowProps } from './export-row.tsx';
 import { saveFile } from '../../kit/save-file.ts';
 import css from './export.module.css';
 
+const NAMES = { webm: 'WebM', mp4: 'MP4' } as const;
+
 /** `1:05`. */
 const clockOf = (seconds: number): string =>
   `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`;
@@ -24,14 +28,11 @@ const clockOf = (seconds: number): string =>
 export function VideoRow({ run: { title, span }, onProblem }: ExportRowProps) {
   const t = useText();
   const session = useSession();
-  const [kinds, setKinds] = useState<readonly VideoContainer[] | null>(null);
+  const [kinds, setKinds] = useState<readonly VideoContainer[]>(hasVideoEncoder() ? VIDEO_CONTAINERS : []);
   const [done, setDone] = useState<number | null>(null);
   const stop = useRef<AbortController | null>(null);
   const seconds = useMemo(() => estimateVideoSeconds(session, span), [session, span]);
-  useEffect(() => {
-    void supportedVideoContainers().then(setKinds);
-    return () => stop.current?.abort();
-  }, []);
+  useEffect(() => () => stop.current?.abort(), []);
   const make = async (kind: VideoContainer): Promise<void> => {
     if (storyStepsIn(session.storySteps, span).length === 0) return onProblem(t('takeHome.empty'));
     if (seconds > VIDEO_MAX_IN_SECONDS)
@@ -40,6 +41,12 @@ export function VideoRow({ run: { title, span }, onProblem }: ExportRowProps) {
     onProblem('');
     setDone(0);
     try {
+      const supported = await supportedVideoContainers();
+      setKinds(supported);
+      // Without any format, the row says so itself.
+      if (supported.length === 0) return;
+      if (!supported.includes(kind))
+        return onProblem(t('takeHome.film.otherFormat', { format: NAMES[kind] }));
       const video = await renderVideo(session, { kind, span, signal, onProgress: setDone });
       if (video !== null) saveFile(exportFileName(title, 'film', span, kind), video);
     } catch (error) {
@@ -50,7 +57,7 @@ export function VideoRow({ run: { title, span }, onProblem }: ExportRowProps) {
   };
   const length = clockOf(seconds);
   const line =
-    kinds?.length === 0
+    kinds.length === 0
       ? t('takeHome.film.none')
       : done === null
         ? t('takeHome.film.line', { length })
@@ -58,13 +65,13 @@ export function VideoRow({ run: { title, span }, onProblem }: ExportRowProps) {
   return (
     <ExportRow icon={Clapperboard} title={t('takeHome.film')} line={line}>
       {done === null ? (
-        kinds?.map((kind) => (
+        kinds.map((kind) => (
           <Button
             key={kind}
             onClick={() => void make(kind)}
             aria-label={`${t('takeHome.film.make')}, ${kind}`}
           >
-            {kind === 'webm' ? 'WebM' : 'MP4'}
+            {NAMES[kind]}
           </Button>
         ))
       ) : (

@@ -17,7 +17,10 @@ import { CAPTION_HEIGHT, VIDEO_FORMAT, paintFrame } from './video-frame.ts';
 import { type OffscreenMap, openOffscreenMap } from './offscreen-map.tsx';
 import { loadSvgImage, svgFile } from './image-files.ts';
 
-export type VideoContainer = 'webm' | 'mp4';
+export const VIDEO_CONTAINERS = ['webm', 'mp4'] as const;
+export type VideoContainer = (typeof VIDEO_CONTAINERS)[number];
+
+export const hasVideoEncoder = (): boolean => typeof VideoEncoder !== 'undefined';
 
 const { width, height, framesPerSecond } = VIDEO_FORMAT;
 const CODECS = { webm: ['vp9', 'vp8', 'av1'], mp4: ['avc'] } as const;
@@ -28,11 +31,10 @@ async function codecFor(kind: VideoContainer) {
   return null;
 }
 
-/** Which films this browser can make, the most widely played last. */
+/** Which films this browser can make. Ask only on demand: the question loads codecs, which can crash WebKitGTK. */
 export async function supportedVideoContainers(): Promise<readonly VideoContainer[]> {
-  if (typeof VideoEncoder === 'undefined') return [];
   const found: VideoContainer[] = [];
-  for (const kind of ['webm', 'mp4'] as const) if ((await codecFor(kind)) !== null) found.push(kind);
+  for (const kind of VIDEO_CONTAINERS) if ((await codecFor(kind)) !== null) found.push(kind);
   return found;
 }
 
