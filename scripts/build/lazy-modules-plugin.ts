@@ -38,9 +38,14 @@ function standIn(path: string, names: readonly string[]): string {
   return `
 import { NotLoadedError } from ${JSON.stringify(NOT_LOADED)};
 let arrived;
+const load = async () => {
+  await import(${JSON.stringify(path + ARRIVAL)});
+  // It has arrived in another copy of this module, and asking again would never end.
+  if (arrived === undefined) throw new Error('the engine was loaded twice');
+};
 const standFor = (name) => {
   const real = () => {
-    if (arrived === undefined) throw new NotLoadedError(name, () => import(${JSON.stringify(path + ARRIVAL)}));
+    if (arrived === undefined) throw new NotLoadedError(name, load);
     return arrived[name];
   };
   const trap = (key) => [key, (_, ...words) => Reflect[key](real(), ...words)];

@@ -11,16 +11,23 @@ export function connectEngine(turn?: Promise<void>): DisposableEngine {
   let listen: (update: Update) => void = () => undefined;
   let worker: Promise<Worker> | null = null;
   let waiting: Command[] = [];
+  let isHeld = turn !== undefined;
+  void turn?.then(() => (isHeld = false));
 
   function spawn(): Promise<Worker> {
     const made = makeWorker();
     const tell = (update: Update) => {
       if (made === worker) listen(update);
     };
-    const broke = (message: string) => tell({ kind: 'broken', message, stack: '' });
+    let hasSpoken = false;
+    const broke = (message: string) =>
+      tell({ kind: 'broken', message, stack: '', isLoadFailure: !hasSpoken });
     made.then(
       (engine) => {
-        engine.addEventListener('message', (event: MessageEvent<Update>) => tell(event.data));
+        engine.addEventListener('message', (event: MessageEvent<Update>) => {
+          hasSpoken = true;
+          tell(event.data);
+        });
         engine.addEventListener('error', (event) => broke(event.message));
       },
       (error: unknown) => broke(String(error)),
@@ -63,6 +70,7 @@ export function connectEngine(turn?: Promise<void>): DisposableEngine {
       end();
       worker = spawn();
     },
+    isHeld: () => isHeld,
     connectAnother: connectEngine,
     end,
   };

@@ -235,4 +235,10 @@ export type Update =
    */
   | { readonly kind: 'refused'; readonly id: number; readonly message: string; readonly text?: Text }
   /** The worker broke: what it said, and where. */
-  | { readonly kind: 'broken'; readonly message: string; readonly stack: string };
+  | {
+      readonly kind: 'broken';
+      readonly message: string;
+      readonly stack: string;
+      /** The worker could not be made, or some of its code could not be loaded. */
+      readonly isLoadFailure?: boolean;
+    };

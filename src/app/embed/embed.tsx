@@ -16,7 +16,7 @@ import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
 import { whenReady } from '../../ui/session/when-ready.ts';
 import { loadPodScene } from '../load-pod-scene.ts';
 import { makeSession } from '../make-session.ts';
-import { handOverPoster } from '../prepared/show-poster.ts';
+import { handOverPoster, removePoster } from '../prepared/show-poster.ts';
 import css from './embed.module.css';
 
 /** True until the session is at the place that the address names. The way there is not shown. */
@@ -39,6 +39,8 @@ export async function bootEmbedded(engine: EnginePort): Promise<void> {
     // Published embeds refer to steps of the first Pod's story in this cluster.
     preset: lesson?.world ?? 'ha',
   });
+  // The poster would cover the message.
+  session.store.subscribe(({ engine: status }) => status === 'broken' && removePoster());
   const [problem] = problems;
   if (problem !== undefined) session.say({ id: 'address', tone: 'problem', text: problem });
   renderEmbed(

@@ -69,7 +69,7 @@ function Scene({ early }: { readonly early: EarlyStart }) {
         <Suspense fallback={loading}>
           {engine === 'broken' ? (
             <p className={css.note} role="alert">
-              {t('shell.firstPage.broken')}
+              {t('storage.engine.noStart')}
             </p>
           ) : (
             <DecisionView pod={FIRST_POD_KEY} loading={loading} earlyGuess={guess} />

@@ -8,4 +8,4 @@ const address = URL.createObjectURL(new Blob([program], { type: 'text/javascript
 /** This page cannot fetch files. */
 export const descriptionsUrl: string | null = null;
 
-export const makeWorker = (): Promise<Worker> => Promise.resolve(new Worker(address, { name: 'engine' }));
+export const makeWorker = async (): Promise<Worker> => new Worker(address, { name: 'engine' });

@@ -32,6 +32,11 @@ export async function showPoster(settings: PosterSettings): Promise<void> {
   releaseAfterPaint('poster');
 }
 
+export function removePoster(): void {
+  isWanted = false;
+  mounted?.remove();
+}
+
 /** Call it once the session shows the entrance. `next` takes a step. */
 export async function handOverPoster(session: Session, next: () => void): Promise<void> {
   isWanted = false;
@@ -49,8 +54,7 @@ export function keepPosterWhileLoading(session: Session): void {
   const stop = session.store.subscribe(({ place, placeStatus }) => {
     if (!isAddressed(place) || placeStatus.kind === 'failed') {
       stop();
-      isWanted = false;
-      mounted?.remove();
+      removePoster();
     } else if (isWanted && placeStatus.kind === 'ready') void handOverPoster(session, stepForward).then(stop);
   });
 }

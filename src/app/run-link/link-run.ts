@@ -109,7 +109,12 @@ export class LinkRun {
     // The same commands would stop a new engine again.
     const stopListening = session.store.subscribe((state) => {
       if (state.engine === 'restarting' || state.engine === 'broken')
-        this.#fail(new RunError({ code: 'runLink.engine', params: {} }, []));
+        this.#fail(
+          new RunError(
+            { code: this.#begun === 0 ? 'storage.engine.noStart' : 'runLink.engine', params: {} },
+            [],
+          ),
+        );
     });
     signal.addEventListener('abort', () => {
       stopListening();

@@ -5,6 +5,9 @@ import { NotLoadedError } from '../../base/not-loaded.ts';
 /** Loads code that a world of this preset needs, `first` to begin or `soon` for what people do in it; undefined if all of it is there. */
 type LoadCode = (preset: string, by: 'first' | 'soon') => Promise<void> | undefined;
 
+/** Code that a command needs did not arrive. */
+export class CodeLoadError extends Error {}
+
 /**
  * Hands commands on in their order, each when the code is there that most need, and once more whenever it has asked for other code: the engine itself has no way
  * to wait.
@@ -30,7 +33,10 @@ export class Inbox {
       const code = this.codeFor(command) ?? this.handOn(command);
       if (code !== undefined) {
         // What cannot be loaded breaks the worker, which its shell tells the page.
-        void code.then(() => this.goOn());
+        void code.then(
+          () => this.goOn(),
+          (error: unknown) => Promise.reject(new CodeLoadError(String(error))),
+        );
         return;
       }
       this.waiting.shift();

@@ -3,7 +3,7 @@ import type { Command, Prefetch } from '../../protocol/command.ts';
 import type { Update } from '../../protocol/update.ts';
 import { TRACE_LIMITS } from './branch-window.ts';
 import { forbidSandbox, SandboxRefusal } from './forbid-sandbox.ts';
-import { Inbox } from './inbox.ts';
+import { CodeLoadError, Inbox } from './inbox.ts';
 import { loadLazyModules } from './lazy-modules.ts';
 import { setBugHandler } from '../../base/bug.ts';
 import { NotLoadedError } from '../../base/not-loaded.ts';
@@ -25,6 +25,7 @@ function broken(error: unknown): void {
     kind: 'broken',
     message: known ? error.message : String(error),
     stack: known ? (error.stack ?? '') : '',
+    isLoadFailure: error instanceof CodeLoadError,
   });
 }
 

@@ -28,12 +28,15 @@ export const commandRefusedBanner = ({ message, text }: UpdateOf<'refused'>): Ba
   text: text ?? { code: 'shell.banner.refused', params: { message } },
 });
 
-export type EngineFailure = 'hang' | 'broken';
+/** `startup`: the engine never ran, so none of the user's actions is the cause. */
+export type EngineFailure = 'hang' | 'broken' | 'startup';
 /** `stopped`: the page has given up restarting. `putBack`: undoing the previous suspect did not help. */
 export type RecoveryStage = 'restarting' | 'restarted' | 'stopped' | 'undoing' | 'putBack';
 
 /** `suspect` is the action that most likely caused the failure. */
 export function engineBanner(stage: RecoveryStage, reason: EngineFailure, suspect?: JournalEntry): Banner {
+  if (reason === 'startup')
+    return { id: 'engine', tone: 'problem', text: { code: 'storage.engine.noStart' } };
   const params = { isHang: Number(reason === 'hang'), suspects: Number(suspect !== undefined) };
   const banner = {
     id: 'engine',
@@ -48,6 +51,12 @@ export function engineBanner(stage: RecoveryStage, reason: EngineFailure, suspec
     ...(stage === 'undoing' ? {} : { action: { kind: 'undo-failed' } }),
   };
 }
+
+export const slowStartBanner: Banner = {
+  id: 'slow-start',
+  tone: 'problem',
+  text: { code: 'storage.engine.slowStart' },
+};
 
 export const actionUndoneBanner = (entry: JournalEntry): Banner => ({
   id: 'engine',

@@ -12,6 +12,8 @@ export interface EnginePort {
   readonly onUpdate: (listen: (update: Update) => void) => void;
   /** Ends the engine, however stuck it is, and makes an empty one; what it was doing is lost. */
   readonly respawn: () => void;
+  /** True while commands are held back on purpose, so that silence says nothing about the engine. */
+  readonly isHeld?: () => boolean;
   /** Starts a second engine, for work that must not delay this one. */
   readonly connectAnother?: () => DisposableEngine;
 }

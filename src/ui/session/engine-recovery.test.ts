@@ -54,6 +54,7 @@ async function openPage(
       return () => clearInterval(timer);
     },
     onBusy: (isBusy) => session.setBusy(isBusy),
+    onSlowStart: () => undefined,
     onHang: () => session.recover('hang'),
   });
   const frames = { nowInMs: () => 0, request: () => () => undefined };

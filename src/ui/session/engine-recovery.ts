@@ -2,6 +2,7 @@
 import type { ActionStep, SessionStep } from '../../protocol/action.ts';
 import {
   actionUndoneBanner,
+  dismissBanner,
   engineBanner,
   type EngineFailure,
   type RecoveryStage,
@@ -179,6 +180,9 @@ export class EngineRecovery {
   #show(stage: RecoveryStage): void {
     if (this.#incident === null) return;
     this.#stage = stage;
+    // Nothing was lost, so only the last failed try is worth a word.
+    if (this.#incident.reason === 'startup' && stage !== 'stopped')
+      return dismissBanner(this.#deps.store, 'engine');
     showBanner(this.#deps.store, engineBanner(stage, this.#incident.reason, this.#incident.suspects[0]));
   }
 }

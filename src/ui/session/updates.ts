@@ -54,7 +54,9 @@ export function handleUpdate(deps: Deps, update: Update): void {
     case 'progress':
       return onProgress(deps, update);
     case 'broken':
-      return deps.recovery.onFailure('broken');
+      return deps.recovery.onFailure(
+        update.isLoadFailure && deps.recovery.stepsBegun === 0 ? 'startup' : 'broken',
+      );
     default:
       return;
   }

@@ -2,13 +2,14 @@ import { expect, test } from 'vitest';
 import type { Update } from '../../protocol/update.ts';
 import { watchPort } from './watchdog.ts';
 
-function watched() {
+function watched(isHeld = () => false) {
   let nowMs = 0;
   let look: () => void = () => undefined;
   let speak: (update: Update) => void = () => undefined;
   const heard: string[] = [];
+  const slowStarts: boolean[] = [];
   const port = watchPort(
-    { post: () => undefined, respawn: () => undefined, onUpdate: (listen) => (speak = listen) },
+    { post: () => undefined, respawn: () => undefined, onUpdate: (listen) => (speak = listen), isHeld },
     {
       nowInMs: () => nowMs,
       every: (fn) => {
@@ -16,6 +17,7 @@ function watched() {
         return () => undefined;
       },
       onBusy: (busy) => heard.push(busy ? 'busy' : 'free'),
+      onSlowStart: (isSlow) => slowStarts.push(isSlow),
       onHang: () => heard.push('hang'),
     },
   );
@@ -33,6 +35,7 @@ function watched() {
   return {
     port,
     heard,
+    slowStarts,
     wait,
     sleep,
     say: (update: Update = { kind: 'frontier', id: 1, branch: '', frontierUs: 0 }) => speak(update),
@@ -51,6 +54,24 @@ test('after two seconds without an answer it is busy, and free as soon as it spe
   wait(2_500);
   say();
   expect(heard).toEqual(['busy', 'free']);
+});
+
+test('an engine that has never spoken is reported as slow within seconds, until it speaks', () => {
+  const { port, slowStarts, wait, say } = watched();
+  port.post({ kind: 'undo', id: 1 });
+  wait(9_000);
+  expect(slowStarts).toEqual([true]);
+  say();
+  port.post({ kind: 'undo', id: 2 });
+  wait(9_000);
+  expect(slowStarts).toEqual([true, false]);
+});
+
+test('an engine whose commands are held back is neither slow nor hung', () => {
+  const { port, heard, slowStarts, wait } = watched(() => true);
+  port.post({ kind: 'undo', id: 1 });
+  wait(200_000);
+  expect([...heard, ...slowStarts]).toEqual([]);
 });
 
 test('after ten seconds it counts as hung, once', () => {

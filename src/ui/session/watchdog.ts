@@ -6,11 +6,14 @@ export interface WatchdogOptions {
   /** Calls back again and again, about four times a second; returns the way to stop it. */
   readonly every: (look: () => void) => () => void;
   readonly onBusy: (busy: boolean) => void;
-  readonly onHang: () => void;
+  /** The engine has not said a word since it was started, or at last it has. */
+  readonly onSlowStart: (isSlow: boolean) => void;
+  readonly onHang: (hasAnswered: boolean) => void;
 }
 
 const BUSY_AFTER_MS = 2_000;
 const HANG_AFTER_MS = 10_000;
+const SLOW_START_AFTER_MS = 8_000;
 /** A start is silent while the engine's code loads, which takes long on a slow network. */
 const START_HANG_AFTER_MS = 120_000;
 /** A replay reports its progress, but a step may still have to load a small module. */
@@ -34,6 +37,8 @@ export function watchPort(port: EnginePort, options: WatchdogOptions): EnginePor
   let hasStarted = false;
   let startLimitInMs = START_HANG_AFTER_MS;
   let busy = false;
+  let hasAnswered = false;
+  let isSlow = false;
   /** The latest `run` without a response, or 0. An update for an earlier command must not end the wait for it. */
   let openRunId = 0;
   const setBusy = (now: boolean) => {
@@ -41,17 +46,26 @@ export function watchPort(port: EnginePort, options: WatchdogOptions): EnginePor
     busy = now;
     options.onBusy(now);
   };
+  const setSlow = (now: boolean) => {
+    if (now === isSlow) return;
+    isSlow = now;
+    options.onSlowStart(now);
+  };
   options.every(() => {
     const now = options.nowInMs();
     const sinceInMs = Math.min(LOOK_MAX_IN_MS, now - lastLookMs);
     lastLookMs = now;
-    if (waitedInMs < 0) return;
+    if (waitedInMs < 0 || port.isHeld?.()) return;
     waitedInMs += sinceInMs;
     if (waitedInMs > (starting ? startLimitInMs : HANG_AFTER_MS)) {
       waitedInMs = -1;
       setBusy(false);
-      options.onHang();
-    } else if (waitedInMs > BUSY_AFTER_MS) setBusy(true);
+      setSlow(false);
+      options.onHang(hasAnswered);
+      return;
+    }
+    if (waitedInMs > BUSY_AFTER_MS) setBusy(true);
+    if (waitedInMs > SLOW_START_AFTER_MS && !hasAnswered) setSlow(true);
   });
   return {
     respawn: () => {
@@ -78,7 +92,9 @@ export function watchPort(port: EnginePort, options: WatchdogOptions): EnginePor
         if (update.kind === 'broken' || (hasStarted && update.kind === 'trace')) starting = false;
         if (update.kind === 'broken' || ('id' in update && update.id >= openRunId)) openRunId = 0;
         waitedInMs = starting || openRunId > 0 || isInterim(update) ? 0 : -1;
+        hasAnswered ||= update.kind !== 'broken';
         setBusy(false);
+        setSlow(false);
         listen(update);
       }),
   };

@@ -1,4 +1,5 @@
 import { browserFrames } from '../playback/frames.ts';
+import { slowStartBanner } from './banners.ts';
 import type { EnginePort } from './engine-port.ts';
 import type { SessionOptions } from './session-options.ts';
 import { Session } from './session.ts';
@@ -18,7 +19,13 @@ export function openWatchedSession(
       return stopWatching;
     },
     onBusy: (busy) => session.setBusy(busy),
-    onHang: () => session.recover('hang'),
+    onSlowStart: (isSlow) => {
+      // The first page and a `#run=` link show the banners of the page's session.
+      for (const shown of [session, session.page])
+        if (isSlow) shown.say(slowStartBanner);
+        else shown.unsay(slowStartBanner.id);
+    },
+    onHang: (hasAnswered) => session.recover(hasAnswered ? 'hang' : 'startup'),
   });
   const session = new Session({ port: { ...engine, ...port }, frames: browserFrames, ...options });
   return { session, stopWatching };

@@ -116,6 +116,7 @@ export class PageLoad {
       Worker: class extends EngineWorker {
         constructor() {
           super(profile, (run, inMs) => window.setTimeout(run, inMs));
+          if (profile.blocksWorkers) throw new Error('Workers are blocked.');
           workers.push(this);
         }
       },

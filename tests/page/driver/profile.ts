@@ -31,6 +31,8 @@ export class Profile {
   readonly runGate = new RunGate();
   /** The engine reports an internal error instead of running these commands. */
   engineBreaksOn: (command: Command) => boolean = () => false;
+  /** `new Worker` throws. */
+  blocksWorkers = false;
   /** These dynamic imports fail. `name` is that of the module's file, such as `learn-place`. */
   chunkFails: (name: string) => boolean = () => false;
   /** These wait until `chunkGate` is released. */
