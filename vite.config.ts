@@ -1,6 +1,8 @@
 import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { defineConfig, normalizePath, type Plugin } from 'vite';
+import { BROWSER_TARGETS } from './scripts/build/browser-targets.ts';
+import { earlyScriptPlugin } from './scripts/build/early-script.ts';
 import { lazyModulesPlugin } from './scripts/build/lazy-modules-plugin.ts';
 import { contentSecurityPolicy } from './scripts/build/content-security-policy.ts';
 import { writeDerivedFiles } from './scripts/generate/on-install.ts';
@@ -61,6 +63,7 @@ export default defineConfig({
   plugins: [
     react(),
     policyTag,
+    earlyScriptPlugin(),
     sitePagesPlugin,
     textsLater,
     initialChunksPlugin,
@@ -83,7 +86,7 @@ export default defineConfig({
     },
   },
   build: {
-    target: 'es2023',
+    target: BROWSER_TARGETS,
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 900,
   },

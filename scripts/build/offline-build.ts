@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { build, normalizePath, type Plugin, type Rolldown } from 'vite';
+import { BROWSER_TARGETS } from './browser-targets.ts';
+import { buildEarlyScript } from './early-script.ts';
 import { labPlugin } from './lab-files.ts';
 import { lessonPlugin } from './lesson-files.ts';
 import { LicenseNotices } from './license-notices.ts';
@@ -47,7 +49,7 @@ async function bundle(entry: string, notices: LicenseNotices, minify = true): Pr
     build: {
       write: false,
       minify,
-      target: 'es2023',
+      target: BROWSER_TARGETS,
       modulePreload: false,
       cssCodeSplit: false,
       assetsInlineLimit: () => true,
@@ -80,6 +82,7 @@ export async function buildOfflinePage(notices: LicenseNotices): Promise<string>
   const { script, style } = await bundle('src/app/main.tsx', notices);
   return offlinePage({
     html: read('index.html'),
+    early: await buildEarlyScript(),
     page: script,
     engine,
     style,

@@ -7,6 +7,7 @@ import { offlinePage } from './offline-page.ts';
 
 const parts = {
   html: readFileSync(join(import.meta.dirname, '../../index.html'), 'utf8'),
+  early: 'early()',
   page: 'const found = "</script><!--$&";',
   engine: 'postMessage("</SCRIPT>")',
   style: 'p { content: "</style>$`" }',
@@ -27,7 +28,7 @@ test('the page that opens from a folder asks for no other file', () => {
 
 test('programs and styles stand in it as they were, whatever signs they hold', () => {
   const html = offlinePage(parts);
-  const [engine = '', page = ''] = textsOf(html, 'script');
+  const [, engine = '', page = ''] = textsOf(html, 'script');
   const saidBy = (script: string): unknown => {
     let said: unknown;
     runInNewContext(script, { postMessage: (word: unknown) => (said = word) });
@@ -38,12 +39,12 @@ test('programs and styles stand in it as they were, whatever signs they hold', (
   expect(textsOf(html, 'style').at(-1)).toContain('$`');
 });
 
-test('its policy lets it run the one script that it carries', () => {
+test('its policy lets it run the two scripts that it carries', () => {
   const html = offlinePage(parts);
-  const hash = createHash('sha256')
-    .update(textsOf(html, 'script')[1] ?? '')
-    .digest('base64');
-  expect(html).toContain(`script-src 'sha256-${hash}' 'wasm-unsafe-eval';`);
+  const [early, , page] = textsOf(html, 'script').map((text) =>
+    createHash('sha256').update(text).digest('base64'),
+  );
+  expect(html).toContain(`script-src 'sha256-${early}' 'sha256-${page}' 'wasm-unsafe-eval';`);
 });
 
 test('an index.html without one of the places is refused by name', () => {

@@ -4,7 +4,8 @@ import { createHash } from 'node:crypto';
 export interface OfflineParts {
   /** The project's index.html. */
   readonly html: string;
-  /** The page's program and the engine's, each one classic script. */
+  /** The early script, the page's program and the engine's, each one classic script. */
+  readonly early: string;
   readonly page: string;
   readonly engine: string;
   readonly style: string;
@@ -12,20 +13,21 @@ export interface OfflineParts {
   readonly icon: string;
 }
 
-/** Seen while the page is loading, and where a browser cannot run it. */
-const STILL = `<p>Kube Orrery is loading. If nothing comes, this browser is too old, or it is only showing a preview: unpack the zip, then open index.html in a
+/** Seen where not even the early script runs. */
+const STILL = `<p>Kube Orrery has not started. This browser is too old, or it is only showing a preview: unpack the zip, then open index.html in a
           current Chrome, Edge, Firefox or Safari.</p>
-        <p lang="zh-CN">Kube Orrery 正在加载。如果一直没有出现，说明浏览器版本太旧，或者这里只是文件预览：请先解压 zip，再用新版 Chrome、Edge、Firefox 或 Safari 打开 index.html。</p>`;
+        <p lang="zh-CN">Kube Orrery 未能启动。可能是浏览器版本太旧，或者这里只是文件预览：请先解压 zip，再用新版 Chrome、Edge、Firefox 或 Safari 打开 index.html。</p>`;
 
 /**
  * One file that holds everything: browsers open a file by a double click, but let it load modules, workers and fonts from beside it only here and there.
- * It may run its own script and nothing else, and ask nobody for anything. Throws when index.html has changed so that a place is not found in it.
+ * It may run its own scripts and nothing else, and ask nobody for anything. Throws when index.html has changed so that a place is not found in it.
  */
-export function offlinePage({ html, page, engine, style, icon }: OfflineParts): string {
+export function offlinePage({ html, early, page, engine, style, icon }: OfflineParts): string {
+  const earlyScript = asElement(early);
   const script = asElement(page);
   const policy = [
     "default-src 'none'",
-    `script-src 'sha256-${createHash('sha256').update(script).digest('base64')}' 'wasm-unsafe-eval'`,
+    `script-src ${hashSourceOf(earlyScript)} ${hashSourceOf(script)} 'wasm-unsafe-eval'`,
     "style-src 'unsafe-inline'",
     'img-src data: blob:',
     'font-src data:',
@@ -41,7 +43,8 @@ export function offlinePage({ html, page, engine, style, icon }: OfflineParts): 
     [/(?<=<link rel="icon" href=")[^"]+/, `data:image/svg+xml,${encodeURIComponent(icon)}`],
     [/ *<link rel="apple-touch-icon"[^>]*>\n/, ''],
     [/ *<link rel="manifest"[^>]*>\n/, ''],
-    [/(?<=<div class="still">\s*)<p>.*?(?=\s*<noscript>)/s, STILL],
+    [/(?<=<div id="start-notice">).*?(?=<\/div>)/s, STILL],
+    [/(?<=<\/title>)/, `\n    <script>${earlyScript}</script>`],
     [/(?=<\/head>)/, `<style>${style.replaceAll('</style', String.raw`\3C/style`)}</style>\n  `],
     [
       /<script type="module" src="[^"]+"><\/script>/,
@@ -53,6 +56,9 @@ export function offlinePage({ html, page, engine, style, icon }: OfflineParts): 
     return text.replace(place, () => part);
   }, html);
 }
+
+const hashSourceOf = (script: string): string =>
+  `'sha256-${createHash('sha256').update(script).digest('base64')}'`;
 
 /** A program as the text of an element. Only strings hold what would end that or begin a comment, and there the sign has another name. */
 function asElement(program: string): string {

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
 import type { Release } from '../../src/app/offline/release-cache.ts';
+import { BROWSER_TARGETS } from './browser-targets.ts';
 
 const ENTRY = join(import.meta.dirname, '../../src/app/offline/service-worker.ts');
 const NAME = 'service-worker.js';
@@ -35,7 +36,11 @@ async function workerFor(release: Release): Promise<string> {
     logLevel: 'error',
     publicDir: false,
     define: { KEPT_RELEASE: JSON.stringify(release) },
-    build: { write: false, target: 'es2023', rolldownOptions: { input: ENTRY, output: { format: 'iife' } } },
+    build: {
+      write: false,
+      target: BROWSER_TARGETS,
+      rolldownOptions: { input: ENTRY, output: { format: 'iife' } },
+    },
   });
   const [file] = (result as Rolldown.RolldownOutput).output;
   return file.code;

@@ -6,6 +6,7 @@ const ENTRY_POINTS: readonly string[] = [
   'src/app/main.tsx',
   'src/app/offline/engine-worker.ts',
   'src/app/offline/service-worker.ts',
+  'src/app/startup/early-script.ts',
   'src/host/worker/worker.ts',
   'src/host/worker/request-descriptions.ts',
   'src/host/node/diagnose.ts',

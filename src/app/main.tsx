@@ -138,4 +138,6 @@ takeLanguageFromUrl();
 const isEmbedded = new URLSearchParams(location.search).get('embed') === '1';
 
 registerAddons(ADDONS);
-void choosePort().then((engine) => (isEmbedded ? bootEmbedded(engine) : boot(engine)));
+// The early script has told the user of an old browser why nothing follows.
+if (document.documentElement.dataset['browser'] !== 'too-old')
+  void choosePort().then((engine) => (isEmbedded ? bootEmbedded(engine) : boot(engine)));
