@@ -10,7 +10,7 @@ export interface BrowserKind {
   /** Throws with what to install. */
   readonly find: () => unknown;
   readonly launch: () => Promise<DrivenBrowser>;
-  /** Its network is switched off; WebKitGTK has no such switch. */
+  /** Its network is switched off for a page from a folder; WebKitGTK has no such switch. */
   readonly isOffline: boolean;
 }
 
@@ -47,9 +47,17 @@ export function browserProblems(name: string): readonly string[] {
 
 async function openChromium(): Promise<DrivenBrowser> {
   const browser = await chromium.launch({ executablePath: findBrowser(), args: BROWSER_FLAGS });
-  const page = await browser.newPage({ offline: true, viewport: { width: 1440, height: 900 } });
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   return {
-    open: async (address) => void (await page.goto(address)),
+    open: async (address) => {
+      await page.context().setOffline(address.startsWith('file:'));
+      await page.goto(address);
+    },
+    click: (x, y) => page.mouse.click(x, y),
+    press: async (keys) => {
+      for (const key of keys) await page.keyboard.press(key);
+    },
+    screenshot: () => page.screenshot(),
     run: (body) => page.evaluate(`(() => { ${body} })()`),
     close: () => browser.close(),
   };

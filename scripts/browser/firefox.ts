@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DrivenBrowser } from './driven-browser.ts';
 import { findProgram } from './programs.ts';
+import { inputOver } from './webdriver-input.ts';
 
 const NAMES = ['firefox-esr', 'firefox'];
 const HELP = `No Firefox here. One of these helps:
@@ -55,6 +56,9 @@ export async function openFirefox(): Promise<DrivenBrowser> {
     return {
       open: async (url) => void (await call('WebDriver:Navigate', { url })),
       run: (script) => call('WebDriver:ExecuteScript', { script, args: [] }),
+      ...inputOver((actions) => call('WebDriver:PerformActions', { actions })),
+      screenshot: async () =>
+        Buffer.from(String(await call('WebDriver:TakeScreenshot', { full: false })), 'base64'),
       close: async () => {
         wire.destroy();
         await close();

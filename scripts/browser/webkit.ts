@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { DrivenBrowser } from './driven-browser.ts';
 import { freePort } from './free-port.ts';
 import { findProgram } from './programs.ts';
+import { inputOver } from './webdriver-input.ts';
 
 const HELP = `No WebKit here: WebKitWebDriver and Xvfb must be on the PATH. This helps:
   apt-get install webkit2gtk-driver xvfb   (Debian)`;
@@ -49,9 +50,12 @@ export async function openWebKit(): Promise<DrivenBrowser> {
       sessionId: string;
     };
     const session = `${root}/session/${sessionId}`;
+    await call('POST', `${session}/window/rect`, { x: 0, y: 0, width: 1440, height: 900 });
     return {
       open: async (url) => void (await call('POST', `${session}/url`, { url })),
       run: (script) => call('POST', `${session}/execute/sync`, { script, args: [] }),
+      ...inputOver((actions) => call('POST', `${session}/actions`, { actions })),
+      screenshot: async () => Buffer.from(String(await call('GET', `${session}/screenshot`)), 'base64'),
       close: async () => {
         // A browser that has crashed has no session left to end.
         await call('DELETE', session).catch(() => undefined);

@@ -107,6 +107,7 @@ export const STAGE_ENTRIES = {
   conformance: ['src/host/node/serve-main.ts', 'tests/conformance'],
   labs: ['scripts/check/labs.ts'],
   e2e: ['.'],
+  browsers: ['.'],
 } as const;
 
 /** Makes a stage one unit, which is skipped or run as a whole. */
@@ -238,6 +239,14 @@ const runHashes = (): Promise<Tally> =>
     loud: true,
   }));
 
+// The end-to-end tests cover Chromium.
+const runMainJob = ({ scope }: TestPlan): Promise<Tally> =>
+  runInBrowsers(['firefox', 'webkit'], (list) => ({
+    name: 'browsers',
+    command: ['tsx', 'scripts/check/browsers.ts', '--in', list, ...(scope === 'full' ? ['--all'] : [])],
+    loud: true,
+  }));
+
 // The end-to-end tests cover the zip in Chromium.
 const runOfflineZip = (): Promise<Tally> =>
   runInBrowsers(['firefox', 'webkit'], (list) => ({
@@ -294,6 +303,7 @@ export const STAGE_GROUPS: readonly (readonly Stage[])[] = [
     },
   ],
   [{ name: 'e2e', run: asUnit('e2e', runEndToEnd), inCi: ['rest'], isSharded: true }],
+  [{ name: 'browsers', run: asUnit('browsers', runMainJob), inCi: ['rest'] }],
   [{ name: 'lessons', run: runLessons, inCi: [], isSharded: true }],
   [
     { name: 'hashes', run: runHashes, inCi: [] },
@@ -327,6 +337,6 @@ export function leftOutOf(scope: Scope): readonly string[] {
       rest: ['  npm test            lint, types, formatting and the quick tests'],
       standard: [],
     }[scope],
-    '  npm run test:full   more seeds, the browser tests tagged @full, lessons at every speed, Firefox and WebKit',
+    '  npm run test:full   more seeds, the browser tests tagged @full, lessons at every speed, more in Firefox and WebKit',
   ];
 }

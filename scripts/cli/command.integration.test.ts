@@ -124,6 +124,7 @@ const SLOW_SCRIPTS = [
   'manual',
   'offline',
   'hashes',
+  'browsers',
   'conformance',
   'vectors',
   'bench',
