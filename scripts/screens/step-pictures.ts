@@ -191,7 +191,7 @@ export function clipPictures<Step>(
 }
 
 /** The summary takes the canvas at a last step without subjects. */
-const isStaged = ({ summary }: Lesson, step: LessonStep): boolean =>
+export const isStaged = ({ summary }: Lesson, step: LessonStep): boolean =>
   (isInScene(step) || step.view === 'architecture') &&
   (step.kind !== 'end' || step.subjects.length > 0 || summary.terms.length === 0);
 

@@ -72,7 +72,8 @@ function boot(engine: EnginePort): void {
   followHistory(session);
   startEngineInTurn(session);
   keepPosterWhileLoading(session);
-  if (addressedEntrance) void session.prefetch(addressedEntrance.name, addressedEntrance.step);
+  if (addressedEntrance)
+    void session.prefetch(addressedEntrance.name, addressedEntrance.isPermanent ? 1 : addressedEntrance.step);
 
   // Behind the first picture: what is kept for later must not delay it.
   if (import.meta.env.PROD)

@@ -23,9 +23,6 @@ function write(name: string, content: Uint8Array | string): void {
   renameSync(`${path}.${process.pid}`, path);
 }
 
-const rounded = (_key: string, value: unknown): unknown =>
-  typeof value === 'number' ? Math.round(value * 100) / 100 : value;
-
 /** Which objects a boot shares depends on what its process ran before, so all processes use the first one's file. */
 function shareWorld(preset: string): void {
   const name = worldFileOf(preset);
@@ -48,12 +45,13 @@ function writeRun({ run, untilUs }: ComputedRun): boolean {
 function writePosters(entrance: string, { poster }: ComputedRun): void {
   for (const locale of ['en', 'zh-CN'] as const) {
     const drawn = poster?.(translatorFor(locale));
-    if (drawn !== undefined) write(posterFileOf(entrance, locale), JSON.stringify(drawn, rounded));
+    if (drawn !== undefined) write(posterFileOf(entrance, locale), posterJson(drawn));
   }
 }
 
 await Promise.all([loadStepPictures(), loadCatalog('zh-CN')]);
 const { builtInEntrances } = await import('./entrances.ts');
+const { posterJson } = await import('./posters.ts');
 if (basename(folder) !== basename(preparedFolder()))
   throw new Error('The sources have changed since the build.');
 const own = builtInEntrances().filter((_, i) => i % Number(count) === Number(index));

@@ -16,6 +16,7 @@ import { LessonPage } from './markup/lesson-page.tsx';
 import { type PageAddress, PageContext } from './markup/links.ts';
 import { MapPage } from './markup/map-page.tsx';
 import { previewPng } from './preview.ts';
+import { writeStepPosters } from './step-posters.ts';
 import './texts.ts';
 
 export interface Site {
@@ -46,7 +47,8 @@ async function writeBoth(site: Site, path: string, pageIn: (locale: Locale) => R
 export async function writePage(name: string, site: Site): Promise<void> {
   const entry = catalog().find(({ id }) => id === name);
   if (entry) {
-    const { steps, keyFrame } = entry.lesson ? await playLesson(entry.lesson) : playFirstPage();
+    const { steps, posters, keyFrame } = entry.lesson ? await playLesson(entry.lesson) : playFirstPage();
+    if (entry.lesson && posters) writeStepPosters(site.dist, entry.lesson, posters);
     await writeBoth(
       site,
       lessonPath(name),

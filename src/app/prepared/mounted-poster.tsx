@@ -3,6 +3,7 @@ import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import type { Session } from '../../ui/session/session.ts';
 import { goToStep } from '../steps/go-to-step.ts';
+import { type Landing, pictureOnPage } from './landing.ts';
 import type { Poster } from './poster-file.ts';
 import { type PosterSettings, PosterView } from './poster.tsx';
 
@@ -23,12 +24,13 @@ export class MountedPoster {
   #motion: Promise<void> | undefined;
   #endMotion = (): void => undefined;
   #isWaiting = false;
+  #landing: Landing | undefined;
+  #endLanding = (): void => undefined;
 
   constructor(poster: Poster, settings: PosterSettings) {
     this.#poster = poster;
     this.#settings = settings;
     flushSync(() => this.#render());
-    document.documentElement.dataset['hasPoster'] = '';
   }
 
   #render(): void {
@@ -39,7 +41,9 @@ export class MountedPoster {
         poster={this.#poster}
         isAtNext={this.#motion !== undefined}
         isWaiting={this.#isWaiting}
+        landing={this.#landing}
         onNext={this.#press}
+        onLanded={this.#endLanding}
         onMotionEnd={this.#endMotion}
       />,
     );
@@ -56,16 +60,27 @@ export class MountedPoster {
     await whenDrawn();
     if (this.#motion !== undefined && this.isShown)
       await Promise.all([goToStep(session, 2).then(whenDrawn), this.#motion]);
+    if (this.isShown && !this.#settings.reducedMotion && !document.hidden) await this.#land(session);
     if (!this.isShown) return;
     this.remove();
     if (this.#isWaiting) next();
+  }
+
+  #land(session: Session): Promise<void> {
+    const fromBox = this.#element.querySelector('svg')?.getBoundingClientRect();
+    if (fromBox === undefined) return Promise.resolve();
+    return new Promise((resolve) => {
+      this.#endLanding = resolve;
+      this.#landing = { fromBox, to: pictureOnPage(session) };
+      this.#render();
+    });
   }
 
   remove(): void {
     if (!this.isShown) return;
     this.isShown = false;
     this.#endMotion();
-    delete document.documentElement.dataset['hasPoster'];
+    this.#endLanding();
     this.#root.unmount();
     this.#element.remove();
   }

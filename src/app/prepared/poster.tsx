@@ -7,8 +7,10 @@ import { tween } from '../../ui/diagram/tween.ts';
 import { Button } from '../../ui/kit/button.tsx';
 import { type Locale, translatorFor } from '../../ui/kit/i18n.ts';
 import { useIsPhone } from '../../ui/kit/use-is-phone.ts';
+import { useMediaQuery } from '../../ui/kit/use-media-query.ts';
 import player from '../../ui/panels/player/player.module.css';
-import type { Poster } from './poster-file.ts';
+import { glideOf, type Landing, LANDING_IN_SECONDS, opacityAt } from './landing.ts';
+import type { Poster, WindowShape } from './poster-file.ts';
 import css from './poster.module.css';
 import { useWallProgress } from './use-wall-progress.ts';
 
@@ -23,36 +25,53 @@ interface PosterProps extends PosterSettings {
   /** The user has gone on to the second step. */
   readonly isAtNext: boolean;
   readonly isWaiting: boolean;
+  /** Set once the page is ready below the poster, and takes all input. */
+  readonly landing: Landing | undefined;
   readonly onNext: () => void;
+  readonly onLanded: () => void;
   readonly onMotionEnd: () => void;
 }
 
-function Picture({ poster, isAtNext, reducedMotion, onMotionEnd }: PosterProps) {
-  const size = Number(useIsPhone());
+function useWindowShape(): WindowShape {
+  const isTall = useMediaQuery('(orientation: portrait)');
+  return useIsPhone() ? 'phone' : isTall ? 'tall' : 'wide';
+}
+
+function Picture(props: PosterProps & { readonly landingProgress: number }) {
+  const { poster, isAtNext, reducedMotion, landing, landingProgress, onMotionEnd } = props;
+  const shape = useWindowShape();
   const next = isAtNext ? poster.next : undefined;
-  const [from, to] = [poster.frames[size], next?.frames[size]];
-  const frameAt = useMemo(() => from && to && tween(from, to), [from, to]);
+  const from = poster.frames[shape];
+  const to = next?.frames[shape];
+  const frameAt = useMemo(() => to && tween(from, to), [from, to]);
   const progress = useWallProgress(next && (reducedMotion ? 0 : next.motionInSeconds), onMotionEnd);
-  const frame = frameAt?.(progress) ?? from;
+  const glideAt = useMemo(
+    () => landing?.to && glideOf({ frame: to ?? from, box: landing.fromBox }, landing.to),
+    [landing, from, to],
+  );
+  const { frame = frameAt?.(progress) ?? from, box } = glideAt?.(landingProgress) ?? {};
   return (
-    frame && (
-      <svg
-        className={stage.picture}
-        viewBox={`0 0 ${frame.size.width} ${frame.size.height}`}
-        data-motion={progress > 0 ? 'recorded' : undefined}
-        aria-hidden
-      >
+    <svg
+      className={stage.picture}
+      style={box && { position: 'fixed', left: box.x, top: box.y, width: box.width, height: box.height }}
+      viewBox={`0 0 ${frame.size.width} ${frame.size.height}`}
+      data-motion={progress > 0 ? 'recorded' : undefined}
+      aria-hidden
+    >
+      <g fill="none" strokeLinecap="round" strokeLinejoin="round">
         <FrameView frame={frame} />
-      </svg>
-    )
+      </g>
+    </svg>
   );
 }
 
 export function PosterView(props: PosterProps) {
-  const { poster, locale, isEmbedded, isAtNext, isWaiting, onNext } = props;
+  const { poster, locale, isEmbedded, isAtNext, isWaiting, landing, onNext, onLanded } = props;
   const t = translatorFor(locale);
   const { what, why } = (isAtNext ? poster.next : undefined) ?? poster;
+  const landingProgress = useWallProgress(landing && LANDING_IN_SECONDS, onLanded);
   useEffect(() => {
+    if (landing !== undefined) return undefined;
     const listen = (event: KeyboardEvent) => {
       if (event.key !== 'PageDown') return;
       // The page below may be ready, and would take the same step.
@@ -61,13 +80,21 @@ export function PosterView(props: PosterProps) {
     };
     window.addEventListener('keydown', listen, true);
     return () => window.removeEventListener('keydown', listen, true);
-  }, [onNext]);
+  }, [landing, onNext]);
   return (
-    <main className={css.poster} aria-label={t('shell.map')} aria-busy data-poster data-embedded={isEmbedded}>
+    <main
+      className={css.poster}
+      aria-label={t('shell.map')}
+      aria-busy
+      inert={landing !== undefined}
+      style={{ opacity: opacityAt(landingProgress) }}
+      data-poster={poster.kind}
+      data-embedded={isEmbedded}
+    >
       <div className={css.canvas}>
-        <Picture {...props} />
+        <Picture {...props} landingProgress={landingProgress} />
       </div>
-      <div className={player.player} data-look="story">
+      <div className={`${player.player} ${css.player}`} data-look="story">
         <div className={player.text}>
           <h2 className={player.what}>{what}</h2>
           <p className={player.why}>{why}</p>

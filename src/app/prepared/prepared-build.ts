@@ -9,11 +9,15 @@ const WAIT_MAX_IN_MS = 3_000;
 
 const urlOf = ({ folder }: BuildInfo, file: string): string => new URL(folder + file, document.baseURI).href;
 
-export async function fetchPrepared<T>(file: string): Promise<T | undefined> {
+export async function fetchPrepared<T>(file: string, compression?: 'gzip'): Promise<T | undefined> {
   if (BUILD_INFO === undefined) return undefined;
   try {
     const response = await fetch(urlOf(BUILD_INFO, file), { signal: AbortSignal.timeout(WAIT_MAX_IN_MS) });
-    return response.ok ? ((await response.json()) as T) : undefined;
+    if (!response.ok) return undefined;
+    const body = compression
+      ? response.body?.pipeThrough(new DecompressionStream(compression))
+      : response.body;
+    return (await new Response(body).json()) as T;
   } catch {
     return undefined;
   }

@@ -6,22 +6,25 @@ import { ENTRANCES } from '../../ui/session/prepared.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { releaseAfterPaint } from '../first-paint.ts';
 import { addressedEntrance, expectsPoster } from './entrance-address.ts';
-import { posterFileOf } from './file-names.ts';
+import { fetchPoster } from './fetch-poster.ts';
 import type { MountedPoster } from './mounted-poster.tsx';
-import type { Poster } from './poster-file.ts';
 import type { PosterSettings } from './poster.tsx';
-import { fetchPrepared } from './prepared-build.ts';
 
 let isWanted = expectsPoster;
 let mounted: MountedPoster | undefined;
 
 export const isPosterShown = (): boolean => mounted?.isShown === true;
 
+const hideCovered = (isHidden: boolean): void =>
+  void document.documentElement.toggleAttribute('data-has-poster', isHidden);
+
 export async function showPoster(settings: PosterSettings): Promise<void> {
   if (!isWanted || addressedEntrance === undefined) return;
+  // The progress card would only flash.
+  hideCovered(true);
   try {
     const [poster, code] = await Promise.all([
-      fetchPrepared<Poster>(posterFileOf(addressedEntrance.name, settings.locale)),
+      fetchPoster(addressedEntrance, settings.locale),
       import('./mounted-poster.tsx'),
       loadCatalog(settings.locale),
     ]);
@@ -29,17 +32,20 @@ export async function showPoster(settings: PosterSettings): Promise<void> {
   } catch {
     // The place reports a network that has failed.
   }
+  if (mounted === undefined) hideCovered(false);
   releaseAfterPaint('poster');
 }
 
 export function removePoster(): void {
   isWanted = false;
+  hideCovered(false);
   mounted?.remove();
 }
 
 /** Call it once the session shows the entrance. `next` takes a step. */
 export async function handOverPoster(session: Session, next: () => void): Promise<void> {
   isWanted = false;
+  hideCovered(false);
   await mounted?.handOver(session, next);
 }
 

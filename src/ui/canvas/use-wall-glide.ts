@@ -7,7 +7,7 @@ import { isPlaceReady, showsCluster } from '../session/place.ts';
 import type { Session } from '../session/session.ts';
 
 /** Everything changes at once, whatever its turn in a step would be. */
-const withoutCues = ({ size, items, wires, labels, zoom }: Frame): Frame => ({
+export const withoutCues = ({ size, items, wires, labels, zoom }: Frame): Frame => ({
   size,
   zoom,
   items: items.map((item) => ({ ...item, cue: undefined, way: undefined })),
@@ -61,6 +61,8 @@ interface Offer {
 const onScreen = new WeakMap<Session, Offer>();
 
 const clusterOf = ({ state }: Session): string => `${state.world} ${state.guest} ${state.branch}`;
+
+export const frameOnScreen = (session: Session): Frame | undefined => onScreen.get(session)?.latest.current;
 
 /** The last frame of the same cluster on the stage that this one replaces. */
 export function useReplacedFrame(): Frame | undefined {

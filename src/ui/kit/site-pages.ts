@@ -6,6 +6,8 @@ const has = (pages: 'manual' | 'lessons'): boolean =>
   document.querySelector(`meta[name="site-pages"][content~="${pages}"]`) !== null &&
   (navigator.onLine || location.hostname === 'localhost');
 
+export const hasLessonPages = (): boolean => has('lessons');
+
 const folderOf = (locale: Locale): string => (locale === 'en' ? '' : `${locale}/`);
 
 export const manualUrl = (locale: Locale): string | undefined =>

@@ -1,4 +1,5 @@
 /** What a page shows of a played step, in one language. */
+import type { StepPosters } from '../../../../src/app/prepared/poster-file.ts';
 import type { Frame } from '../../../../src/ui/diagram/frame.ts';
 import type { Locale, TranslatableText } from '../../../../src/ui/kit/i18n.ts';
 import type { TextBlock } from '../../../../src/ui/learn/exhibits/blocks.ts';
@@ -99,6 +100,8 @@ export interface PageStep extends Caption {
 
 export interface PlayedSteps {
   readonly steps: Readonly<Record<Locale, readonly PageStep[]>>;
+  /** The first page has none. */
+  readonly posters?: Readonly<Record<Locale, StepPosters['posters']>>;
   /** In English, for the link preview. */
   readonly keyFrame: Frame | undefined;
 }

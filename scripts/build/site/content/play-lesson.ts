@@ -56,6 +56,7 @@ export async function playLesson(lesson: Lesson): Promise<PlayedSteps> {
   const stepsOf = (reader: StepReader) => reader.finish(verdicts, dialIn?.(reader.t));
   return {
     steps: { en: stepsOf(en), 'zh-CN': stepsOf(chinese) },
+    posters: { en: en.posters, 'zh-CN': chinese.posters },
     keyFrame: en.steps.find(({ id }) => id === keyStepOf(lesson))?.picture.wide,
   };
 }

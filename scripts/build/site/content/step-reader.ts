@@ -1,4 +1,5 @@
 /** Reads the steps of one lesson in one language, each while the playhead is at it. */
+import type { Poster } from '../../../../src/app/prepared/poster-file.ts';
 import { dialStepOf } from '../../../../src/lessons/format/dial.ts';
 import { initialNames } from '../../../../src/lessons/format/follow-lesson.ts';
 import { interpolateAction } from '../../../../src/lessons/format/lesson-action.ts';
@@ -16,6 +17,8 @@ import type { LessonStoryStep } from '../../../../src/ui/narration/story-step.ts
 import type { Clip } from '../../../../src/ui/pictures/clip.ts';
 import type { Session } from '../../../../src/ui/session/session.ts';
 import { lessonClipOf } from '../../../screens/clip-pictures.ts';
+import { isStaged } from '../../../screens/step-pictures.ts';
+import { lessonStepPoster } from '../../prepared/posters.ts';
 import { evidenceOf } from './evidence.ts';
 import type { PageDial, PageStep, Picture, Row, Turn } from './page-step.ts';
 import { addsNothing, hasText, isSamePicture, pictureOf } from './picture.ts';
@@ -69,6 +72,8 @@ function viewRemarksOf({ step, names }: LessonMoment): readonly TranslatableText
 
 export class StepReader {
   readonly steps: ReadStep[] = [];
+  /** What the app shows for a link to each step while its cluster starts. */
+  readonly posters: (Poster | null)[] = [];
   readonly #session: Session;
   readonly #lesson: Lesson;
   readonly #transcript: Transcript;
@@ -89,7 +94,9 @@ export class StepReader {
     const setup = number === 1 ? this.#setupAt(moment) : [];
     const actions = number === 1 ? [] : this.#actionsAt(moment, hold.moments.at(-2));
     const [files, app] = [filesOf(lesson), directionOf(moment).form?.app];
-    const picture = pictureOf(this.#clipOf(step, hold).frameOn, codeIn(lesson, moment));
+    const { frameOn } = this.#clipOf(step, hold);
+    const picture = pictureOf(frameOn, codeIn(lesson, moment));
+    this.posters.push(isStaged(lesson, step) ? this.#posterOf(hold, frameOn) : null);
     this.steps.push({
       ...textOf(''),
       id: step.text,
@@ -138,6 +145,11 @@ export class StepReader {
         dial: step === (sceneDialStep ?? lesson.steps.at(-1)) ? dial : undefined,
       };
     });
+  }
+
+  #posterOf({ storySteps }: Hold, layout: Clip['frameOn']): Poster {
+    const drawn = lessonStepPoster(storySteps.at(-1) as LessonStoryStep, layout, this.t);
+    return { ...drawn, kind: 'lesson', title: this.#lesson.texts[this.t.locale].title };
   }
 
   #clipOf(step: LessonStep, { storySteps }: Hold): Clip {
