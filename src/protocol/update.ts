@@ -234,6 +234,8 @@ export type Update =
    * same for the reader's language where there is one.
    */
   | { readonly kind: 'refused'; readonly id: number; readonly message: string; readonly text?: Text }
+  /** A command waits for code that is still downloading. It is repeated until the code is there. */
+  | { readonly kind: 'downloading' }
   /** The worker broke: what it said, and where. */
   | {
       readonly kind: 'broken';

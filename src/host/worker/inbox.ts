@@ -23,6 +23,11 @@ export class Inbox {
     this.load = load;
   }
 
+  /** Between tasks, commands wait only for code. */
+  get isWaiting(): boolean {
+    return this.waiting.length > 0;
+  }
+
   take(command: Command): void {
     this.waiting.push(command);
     if (this.waiting.length === 1) this.goOn();

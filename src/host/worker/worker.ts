@@ -15,6 +15,8 @@ import { indexedDbSnapshots } from './snapshot/indexed-db-snapshots.ts';
 /** The browser's shell around the engine: Commands come in by message, Updates go out by message, and whatever breaks is said. */
 const scope = globalThis as unknown as DedicatedWorkerGlobalScope;
 
+const DOWNLOAD_NOTICE_EVERY_IN_MS = 2_000;
+
 function post(update: Update): void {
   scope.postMessage(update);
 }
@@ -49,6 +51,9 @@ const inbox = new Inbox((command) => {
     else broken(error);
   }
 }, loadLazyModules);
+
+// On a slow network, the page would take the silence for a hang.
+setInterval(() => inbox.isWaiting && post({ kind: 'downloading' }), DOWNLOAD_NOTICE_EVERY_IN_MS);
 
 /** A later start asks for the same, and reports what fails. */
 function prefetch(request: Prefetch): void {

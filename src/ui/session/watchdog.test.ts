@@ -67,6 +67,17 @@ test('an engine that has never spoken is reported as slow within seconds, until 
   expect(slowStarts).toEqual([true, false]);
 });
 
+test('an engine that waits for a slow download is busy, but not hung', () => {
+  const { port, heard, wait, say } = watched();
+  say();
+  port.post({ kind: 'undo', id: 1 });
+  for (let i = 0; i < 30; i += 1) {
+    wait(2_000);
+    say({ kind: 'downloading' });
+  }
+  expect(heard).toEqual(['busy']);
+});
+
 test('an engine whose commands are held back is neither slow nor hung', () => {
   const { port, heard, slowStarts, wait } = watched(() => true);
   port.post({ kind: 'undo', id: 1 });

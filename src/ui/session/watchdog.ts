@@ -87,6 +87,10 @@ export function watchPort(port: EnginePort, options: WatchdogOptions): EnginePor
     },
     onUpdate: (listen) =>
       port.onUpdate((update: Update) => {
+        if (update.kind === 'downloading') {
+          if (hasAnswered) waitedInMs = Math.min(waitedInMs, BUSY_AFTER_MS);
+          return;
+        }
         if (update.kind === 'started') hasStarted = true;
         if (update.kind === 'step-begun' && hasStarted) startLimitInMs = REPLAY_HANG_AFTER_MS;
         if (update.kind === 'broken' || (hasStarted && update.kind === 'trace')) starting = false;
