@@ -17,7 +17,11 @@ export const useIsNarrow = (): boolean =>
 
 export const useWindowWidth = (): number => useSyncExternalStore(onResize, () => window.innerWidth);
 
-export const useWindowHeight = (): number => useSyncExternalStore(onResize, () => window.innerHeight);
+/** A lower window scrolls, so its panels need not shrink any further. */
+const HEIGHT_MIN_IN_PX = 600;
+
+export const useWindowHeight = (): number =>
+  useSyncExternalStore(onResize, () => Math.max(HEIGHT_MIN_IN_PX, window.innerHeight));
 
 export function usePageLayout(): PageLayout {
   const input = { isNarrow: useIsNarrow(), isPhone: useIsPhone(), hasSelection: useHasSelection() };

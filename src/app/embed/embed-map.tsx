@@ -7,7 +7,6 @@ import { DecisionView } from '../decision-view.tsx';
 import { ErrorBoundary } from '../error-boundary.tsx';
 import { RestoreCover } from '../restore-cover.tsx';
 import css from './embed.module.css';
-import { allowPageScroll } from './touch-scroll.ts';
 
 /** The cluster, or what a lesson shows from inside. */
 export function EmbedMap() {
@@ -17,10 +16,7 @@ export function EmbedMap() {
   useTimeAttribute(box);
   return (
     <main
-      ref={(element) => {
-        box.current = element;
-        return element === null ? undefined : allowPageScroll(element);
-      }}
+      ref={box}
       id="map"
       className={css.map}
       aria-label={t('shell.map')}

@@ -4,14 +4,15 @@ import type { ReactNode } from 'react';
 import type { Viewport } from '../diagram/camera.ts';
 import type { Size } from '../diagram/geometry.ts';
 import { useSession } from '../session/hooks.ts';
+import { allowPageScroll } from './input/page-scroll.ts';
 import { type Camera, ZOOM } from './use-camera.ts';
 import '@xyflow/react/dist/base.css';
 import css from './stage.module.css';
 
 const OPTIONS = { hideAttribution: true } as const;
 
-/** Inside another page the wheel belongs to that page, and zooms only with Ctrl or Cmd. */
-const IS_EMBEDDED = globalThis.window !== undefined && window.self !== window.top;
+const listenForScrolling = (element: HTMLDivElement | null) =>
+  element === null ? undefined : allowPageScroll(element);
 
 interface FlowCanvasProps {
   readonly fitted: Viewport;
@@ -26,15 +27,14 @@ export function FlowCanvas({ fitted, camera, size, controls, children }: FlowCan
   const session = useSession();
   return (
     <ReactFlow
+      ref={listenForScrolling}
       proOptions={OPTIONS}
       defaultViewport={fitted}
       minZoom={ZOOM.min}
       maxZoom={ZOOM.max}
       disableKeyboardA11y
       zoomOnDoubleClick={false}
-      zoomOnScroll={!IS_EMBEDDED}
-      preventScrolling={!IS_EMBEDDED}
-      zoomActivationKeyCode={IS_EMBEDDED ? ['Control', 'Meta'] : null}
+      zoomActivationKeyCode={null}
       panActivationKeyCode={null}
       deleteKeyCode={null}
       selectionKeyCode={null}
