@@ -1,11 +1,18 @@
 import type { Page } from '@playwright/test';
 
+export interface DrawnText {
+  readonly text: string;
+  readonly sizeInPx: number;
+  /** The class of the nearest element that has one. */
+  readonly box: string;
+}
+
 /**
- * Texts in sight that are drawn smaller than `leastInPx`: the size their style gives them times every scale above them, the map's
+ * The texts in sight, as large as they are drawn: the size their style gives them times every scale above them, the map's
  * zoom and a picture's viewBox included. What is scrolled out of sight counts, too, since it can be scrolled to.
  */
-export function smallTexts(page: Page, leastInPx: number): Promise<readonly string[]> {
-  return page.evaluate((least) => {
+export function drawnTexts(page: Page): Promise<readonly DrawnText[]> {
+  return page.evaluate(() => {
     /** How many px on the screen a px of this element is, upwards from it. */
     const scaleOf = (element: Element): number => {
       const inPicture = element instanceof SVGGraphicsElement ? (element.getCTM()?.a ?? 1) : 1;
@@ -18,7 +25,7 @@ export function smallTexts(page: Page, leastInPx: number): Promise<readonly stri
       }
       return scale;
     };
-    const found = new Set<string>();
+    const found: DrawnText[] = [];
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const parent = node.parentElement;
@@ -26,13 +33,20 @@ export function smallTexts(page: Page, leastInPx: number): Promise<readonly stri
       if (parent === null || text === '' || parent.closest('.unseen, script, style, title, option') !== null)
         continue;
       if (!parent.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
-      const size = Number.parseFloat(getComputedStyle(parent).fontSize) * scaleOf(parent);
-      // Browsers round what a zoom makes of a size.
-      if (size > 0 && size < least - 0.05) {
-        const box = parent.closest('[class]')?.getAttribute('class') ?? '';
-        found.add(`${size.toFixed(1)} px: ${text.slice(0, 60)} (${box})`);
-      }
+      const sizeInPx = Number.parseFloat(getComputedStyle(parent).fontSize) * scaleOf(parent);
+      const box = parent.closest('[class]')?.getAttribute('class') ?? '';
+      if (sizeInPx > 0) found.push({ text, sizeInPx, box });
     }
-    return [...found];
-  }, leastInPx);
+    return found;
+  });
+}
+
+export async function smallTexts(page: Page, leastInPx: number): Promise<readonly string[]> {
+  // Browsers round what a zoom makes of a size.
+  const small = (await drawnTexts(page)).filter(({ sizeInPx }) => sizeInPx < leastInPx - 0.05);
+  return [
+    ...new Set(
+      small.map(({ text, sizeInPx, box }) => `${sizeInPx.toFixed(1)} px: ${text.slice(0, 60)} (${box})`),
+    ),
+  ];
 }

@@ -8,7 +8,7 @@ import {
   X,
   PanelBottomClose,
 } from 'lucide-react';
-import { type CSSProperties, useState, lazy, Suspense } from 'react';
+import { type CSSProperties, type RefObject, useEffect, useRef, useState, lazy, Suspense } from 'react';
 import { IconButton, Button } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
@@ -52,6 +52,7 @@ export function Panels({ layout }: { readonly layout: PageLayout }) {
   useTraceTab(useSessionState((state) => (isBeside ? state.depth === 3 : isWire && permits(state, 'story'))));
   useInspectorTab(hasInspectorTab);
   useFaultsPane();
+  const section = useScrollToOpened(isOpen, isDrawer);
   // The hooks above also run while the panels are folded, because they may unfold them.
   if (layout.panels === null) return null;
   const entries = isMaximized
@@ -60,6 +61,7 @@ export function Panels({ layout }: { readonly layout: PageLayout }) {
   const style = { '--size': `${size.value}px` };
   return (
     <section
+      ref={section}
       className={isNarrow ? `${css.panels} ${css.sheet}` : css.panels}
       style={style as CSSProperties}
       aria-label={t('shell.panels')}
@@ -82,6 +84,17 @@ export function Panels({ layout }: { readonly layout: PageLayout }) {
       <Suspense fallback={null}>{hasGestures && isOpen && <PreviewOverlay />}</Suspense>
     </section>
   );
+}
+
+/** In a low window, the panels open below what is in view. A drawer is only rendered once it is open. */
+function useScrollToOpened(isOpen: boolean, isDrawer: boolean): RefObject<HTMLElement | null> {
+  const section = useRef<HTMLElement>(null);
+  const wasOpen = useRef(isOpen && !isDrawer);
+  useEffect(() => {
+    if (isOpen && !wasOpen.current) section.current?.scrollIntoView({ block: 'nearest' });
+    wasOpen.current = isOpen;
+  }, [isOpen]);
+  return section;
 }
 
 /** In Learn a closed drawer leaves no tab row, so there the button closes it and returns the focus to the map. */

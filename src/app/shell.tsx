@@ -15,6 +15,7 @@ import { BesideTerminal } from '../ui/kit/beside-terminal.ts';
 import { focusMain } from '../ui/kit/focus-region.ts';
 import { TextProvider, useText } from '../ui/kit/i18n.ts';
 import { KeyNames } from '../ui/kit/key-names.ts';
+import { ScreenScaleContext } from '../ui/kit/screen-scale.ts';
 import { Slot } from '../ui/kit/slot.tsx';
 import { TooltipLayer } from '../ui/kit/tooltip.tsx';
 import { SessionPlayer } from '../ui/panels/caption/session-player.tsx';
@@ -45,7 +46,7 @@ import { Sheets } from './sheets.tsx';
 import { usePodHighlight } from '../ui/widgets/objects/use-pod-highlight.ts';
 import css from './shell.module.css';
 import { Stage } from './stage.tsx';
-import { useHasSelection, useIsNarrow, usePageLayout } from './use-page-layout.ts';
+import { useHasSelection, useIsNarrow, usePageLayout, useWindowScale } from './use-page-layout.ts';
 
 const RequestList = lazy(async () => ({
   default: (await import('../ui/panels/trace/request-list.tsx')).RequestList,
@@ -83,14 +84,17 @@ export function Page() {
   const locale = useSessionState((state) => state.locale);
   const ownKeys = useSessionState((state) => state.ownKeys);
   const keyNames = useMemo(() => keyNamesOf(ownKeys), [ownKeys]);
+  const scale = useWindowScale();
   useEffect(() => releaseAfterPaint('page'), []);
   return (
     <TextProvider locale={locale}>
       <KeyNames value={keyNames}>
-        <TooltipLayer>
-          <CurrentPlace />
-          <SnapshotQuestionSheet />
-        </TooltipLayer>
+        <ScreenScaleContext value={scale}>
+          <TooltipLayer>
+            <CurrentPlace />
+            <SnapshotQuestionSheet />
+          </TooltipLayer>
+        </ScreenScaleContext>
       </KeyNames>
     </TextProvider>
   );

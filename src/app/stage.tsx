@@ -3,8 +3,10 @@ import { lazy, Suspense, useMemo, useRef } from 'react';
 import { ClusterPicture } from '../ui/scene/cluster-picture.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsBesideTerminal } from '../ui/kit/beside-terminal.ts';
+import { useScreenScale } from '../ui/kit/screen-scale.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
+import { ROOMY_FROM_WIDTH } from '../ui/pictures/canvas-size.ts';
 import { type Canvas, exhibitsOf, isOpenOnCanvas, viewOf } from '../ui/session/canvas.ts';
 import { isInspecting } from '../ui/session/close-card.ts';
 import { offersGestures } from '../ui/session/gesture.ts';
@@ -32,6 +34,7 @@ import { useIsPodSceneSettled } from './load-pod-scene.ts';
 import { ReplayedCommand } from './replay-bar.tsx';
 import { RestoreCover } from './restore-cover.tsx';
 import css from './stage.module.css';
+import { useWindowWidth } from './use-page-layout.ts';
 import { ViewSwitch } from './view-switch.tsx';
 
 const LessonPreloader = lazy(async () => ({
@@ -81,7 +84,11 @@ export function Stage() {
   const t = useText();
   const hasToolbar = useIsBesideTerminal();
   const isPhone = useIsPhone();
-  const placement = useSessionState((state) => switchPlacementOf(state, isPhone || hasToolbar));
+  const isRoomy = useWindowWidth() / useScreenScale().pictureMin >= ROOMY_FROM_WIDTH;
+  // In a narrower picture of a lesson's step, etcd's title is in the corner.
+  const placement = useSessionState((state) =>
+    switchPlacementOf(state, isPhone || hasToolbar || (!isRoomy && state.place.kind === 'lesson')),
+  );
   const shown = useSessionState((state) => subjectOf(state) ?? viewOf(state));
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);

@@ -1,6 +1,7 @@
 /** Hooks for the window size and the state that decide the layout. */
-import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { type ScreenScale, screenScaleOf } from '../ui/kit/screen-scale.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { isInspecting } from '../ui/session/close-card.ts';
 import { useSessionState } from '../ui/session/hooks.ts';
@@ -17,11 +18,18 @@ export const useIsNarrow = (): boolean =>
 
 export const useWindowWidth = (): number => useSyncExternalStore(onResize, () => window.innerWidth);
 
+const useInnerHeight = (): number => useSyncExternalStore(onResize, () => window.innerHeight);
+
 /** A lower window scrolls, so its panels need not shrink any further. */
 const HEIGHT_MIN_IN_PX = 600;
 
-export const useWindowHeight = (): number =>
-  useSyncExternalStore(onResize, () => Math.max(HEIGHT_MIN_IN_PX, window.innerHeight));
+export const useWindowHeight = (): number => Math.max(HEIGHT_MIN_IN_PX, useInnerHeight());
+
+export function useWindowScale(): ScreenScale {
+  const width = useWindowWidth();
+  const height = useInnerHeight();
+  return useMemo(() => screenScaleOf(width, height), [width, height]);
+}
 
 export function usePageLayout(): PageLayout {
   const input = { isNarrow: useIsNarrow(), isPhone: useIsPhone(), hasSelection: useHasSelection() };

@@ -15,13 +15,7 @@ export function EmbedMap() {
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
   return (
-    <main
-      ref={box}
-      id="map"
-      className={css.map}
-      aria-label={t('shell.map')}
-      tabIndex={-1}
-    >
+    <main ref={box} id="map" className={css.map} aria-label={t('shell.map')} tabIndex={-1}>
       <RestoreCover isSmall />
       <ErrorBoundary resetKey={inside ?? 'map'}>
         <Suspense fallback={null}>

@@ -5,6 +5,7 @@ import { BesideTerminal } from '../../ui/kit/beside-terminal.ts';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
 import { preloadView } from '../../ui/kit/lazy-view.ts';
+import { useScreenScale } from '../../ui/kit/screen-scale.ts';
 import { useIsPhone } from '../../ui/kit/use-is-phone.ts';
 import { Debrief } from '../../ui/labs/debrief/debrief.tsx';
 import { WaitButton } from '../../ui/labs/player/wait-button.tsx';
@@ -170,7 +171,8 @@ function Panels({ hasMap, isBeside, children }: PanelsProps) {
   const isSubmitting = useLabs((state) => state.isSubmitting);
   const hasDebrief = usePermits('debrief');
   const [windowWidth, windowHeight] = [useWindowWidth(), useWindowHeight()];
-  const width = Math.min(defaultPanelWidth(windowWidth) + 50, windowWidth - TASK_AND_SCENE_WIDTH_IN_PX);
+  const taskAndSceneWidth = Math.round(TASK_AND_SCENE_WIDTH_IN_PX * useScreenScale().pictureMin);
+  const width = Math.min(defaultPanelWidth(windowWidth) + 50, windowWidth - taskAndSceneWidth);
   const height = hasDebrief ? 0 : Math.round(windowHeight * TERMINAL_HEIGHT_SHARE);
   const size = usePanelSize(isBeside ? 'width' : 'height', isBeside ? width : height, false);
   return (

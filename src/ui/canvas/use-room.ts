@@ -1,7 +1,8 @@
 /** The part of the screen that the picture may use. */
 import { type RefObject, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Size } from '../diagram/geometry.ts';
+import { clamp, type Size } from '../diagram/geometry.ts';
+import { type ScreenScale, useScreenScale } from '../kit/screen-scale.ts';
 import type { StoryStep } from '../narration/story-step.ts';
 import { openPartOf } from '../session/canvas.ts';
 import { useSessionState } from '../session/hooks.ts';
@@ -17,6 +18,12 @@ const LARGE_TEXT_ZOOM = 1.1;
 export const NO_SIZE: Size = { width: 0, height: 0 };
 export const sizeOfRect = ({ width, height }: DOMRectReadOnly): Size => ({ width, height });
 
+/** A canvas's size in the units of its picture, at the least zoom. */
+export const unscaled = ({ width, height }: Size, { pictureMin }: ScreenScale): Size => ({
+  width: width / pictureMin,
+  height: height / pictureMin,
+});
+
 /** How far the view switch reaches into the top left corner. */
 function cornerOf(root: Element | null): Size {
   const { left = 0, top = 0 } = root?.getBoundingClientRect() ?? {};
@@ -25,6 +32,11 @@ function cornerOf(root: Element | null): Size {
   return bottom > top && right > left
     ? { width: Math.ceil(right - left), height: Math.ceil(bottom - top) }
     : { width: 0, height: 0 };
+}
+
+/** The zoom at which a picture is shown on a canvas of this size. */
+export function pictureZoomOf({ width, height }: Size, { pictureMin, pictureMax }: ScreenScale): number {
+  return clamp(Math.min(width / AREA_MAX.width, height / AREA_MAX.height), pictureMin, pictureMax);
 }
 
 export interface Room {
@@ -41,6 +53,7 @@ export function useRoom(
   hasButtons: boolean,
 ): Room {
   const evidence = useStore(evidenceRoom);
+  const scale = useScreenScale();
   const isLarge = useSessionState(({ textSize, replay }) => textSize === 'large' && replay === null);
   const [measured, setMeasured] = useState<Size>({ width: 0, height: 0 });
   const page = useSessionState((state) =>
@@ -58,19 +71,17 @@ export function useRoom(
   useLayoutEffect(() => setMeasured(cornerOf(root.current)), [root, page]);
   const corner = useStable(measured);
   return useMemo(() => {
-    const zoom = Math.max(
-      isLarge ? LARGE_TEXT_ZOOM : 1,
-      Math.min(screen.width / AREA_MAX.width, screen.height / AREA_MAX.height),
-    );
+    const zoom = Math.max(isLarge ? LARGE_TEXT_ZOOM : 1, pictureZoomOf(screen, scale));
     const canvasOf = (step: StoryStep | undefined): Canvas => {
       const { right = 0, bottom = 0 } = (isStill ? undefined : evidence[step?.what.code ?? '']) ?? {};
       return {
         hasButtons,
+        prefersLargeText: scale.prefersLargeText,
         width: Math.max(1, screen.width - right) / zoom,
         height: Math.max(1, screen.height - bottom) / zoom,
         corner: { width: corner.width / zoom, height: corner.height / zoom },
       };
     };
     return { zoom, canvasOf };
-  }, [screen, isLarge, isStill, hasButtons, evidence, corner]);
+  }, [screen, scale, isLarge, isStill, hasButtons, evidence, corner]);
 }

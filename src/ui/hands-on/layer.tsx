@@ -3,12 +3,14 @@ import { useStore } from '@xyflow/react';
 import { useEffect, useMemo } from 'react';
 import type { ActionOutcome } from '../../protocol/preview.ts';
 import type { Size } from '../diagram/geometry.ts';
+import { useScreenScale } from '../kit/screen-scale.ts';
 import { isOpenOnCanvas } from '../session/canvas.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import type { Viewing } from '../pictures/cluster/pose/moment.ts';
 import { FormBar } from './form-bar.tsx';
 import { SceneMenu } from './menus/actions-menu.tsx';
 import { isHandsOn } from '../canvas/input/open-menu.ts';
+import { unscaled } from '../canvas/use-room.ts';
 import { SubmitBar } from './submit/scene-controls.tsx';
 
 const BAR_HEIGHT = 48;
@@ -24,13 +26,15 @@ export function useControlsPlacement(
 ): { readonly controls: Viewing['controls']; readonly area: Size } {
   const isOn = useSessionState(isHandsOn) && canAct;
   const hasForm = useSessionState((state) => isOpenOnCanvas(state, 'form'));
+  const scale = useScreenScale();
   return useMemo(() => {
     if (!isOn || (screen.height < BAR_FROM_HEIGHT && !hasForm)) return { controls: 'none', area: screen };
-    const hasSlots = !hasForm && screen.width >= SLOTS_FROM.width && screen.height >= SLOTS_FROM.height;
+    const { width, height } = unscaled(screen, scale);
+    const hasSlots = !hasForm && width >= SLOTS_FROM.width && height >= SLOTS_FROM.height;
     return hasSlots
       ? { controls: 'slots', area: screen }
-      : { controls: 'bar', area: { ...screen, height: screen.height - BAR_HEIGHT } };
-  }, [isOn, hasForm, screen]);
+      : { controls: 'bar', area: { ...screen, height: screen.height - BAR_HEIGHT * scale.chrome } };
+  }, [isOn, hasForm, screen, scale]);
 }
 
 interface LayerProps {

@@ -106,7 +106,7 @@ export function Tabs<Id extends string>({ tabs, value, onChange, label, panelId,
             className={css.tab}
             onClick={() => onChange(tab.id)}
           >
-            {tab.label}
+            <span>{tab.label}</span>
             {tab.count !== undefined && <span className={css.count}>{tab.count}</span>}
           </button>
         ))}

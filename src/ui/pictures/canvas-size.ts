@@ -2,6 +2,8 @@
 import type { Size } from '../diagram/geometry.ts';
 
 export const MARGIN = 6;
+/** In a narrower area, a step's requests come in from the left edge, where the terminal is. */
+export const ROOMY_FROM_WIDTH = 1000;
 
 export interface Canvas extends Size {
   /** How far the page's controls reach into the top left corner. */
@@ -10,4 +12,6 @@ export interface Canvas extends Size {
   readonly zoom?: number;
   /** The zoom buttons float over its left edge. */
   readonly hasButtons?: boolean;
+  /** The largest text is tried even if the canvas is narrow. */
+  readonly prefersLargeText?: boolean;
 }

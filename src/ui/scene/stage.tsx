@@ -7,6 +7,7 @@ import type { Frame } from '../diagram/frame.ts';
 import { inflate, type Point, point, type Rect, rect, scaled, type Size } from '../diagram/geometry.ts';
 import { useText } from '../kit/i18n.ts';
 import { useSize } from '../kit/resize.ts';
+import { useScreenScale } from '../kit/screen-scale.ts';
 import { useSlot } from '../kit/slot.tsx';
 import { useSession, useSessionState, useStoryStep } from '../session/hooks.ts';
 import { listenForKeys } from '../canvas/input/keyboard.ts';
@@ -26,7 +27,7 @@ import { Picture } from './picture.tsx';
 import { replayFrameOf } from '../pictures/replay/layout.ts';
 import { type CoveredScene, SceneCover } from './scene-cover.ts';
 import { type Camera, useCamera } from '../canvas/use-camera.ts';
-import { NO_SIZE, sizeOfRect, useRoom } from '../canvas/use-room.ts';
+import { NO_SIZE, sizeOfRect, unscaled, useRoom } from '../canvas/use-room.ts';
 import { type Shown, useScene } from './use-scene.ts';
 import { useStable } from '../canvas/use-stable.ts';
 import { detailZoomOf, useViewing, zoomStepOf } from '../canvas/use-viewing.ts';
@@ -92,6 +93,7 @@ function Controls({
       {cards.cards.size > 0 && <MessageLegend layout={cards} />}
       {hasZoom && (
         <ZoomControls
+          isRow={canvas.hasButtons === true && arrangementOf(canvas) === 'wide'}
           following={camera.isFollowing}
           isMoved={camera.isMoved}
           canPutBack={hasMoves && !isFixed}
@@ -124,7 +126,7 @@ function Flow({
 }) {
   const session = useSession();
   const topology = useTopology();
-  const isNarrow = arrangementOf(screen) === 'stacked';
+  const isNarrow = arrangementOf(unscaled(screen, useScreenScale())) === 'stacked';
   const story = useStory(topology);
   const canAct = !isStill && !isFixed;
   const { controls, area } = useControlsPlacement(screen, canAct);
@@ -200,6 +202,7 @@ export function Stage(props: StageProps) {
   // By the time this canvas has been measured, the previous one is gone.
   const replaced = useReplacedFrame();
   const { clip } = props;
+  const scale = useScreenScale();
   const hasCluster = useSessionState(({ roster }) => roster.length > 0);
   const depth = useSessionState((state) => state.depth);
   const isLesson = useSessionState(({ place }) => place.kind === 'lesson');
@@ -218,7 +221,7 @@ export function Stage(props: StageProps) {
       tabIndex={0}
       data-canvas
       data-depth={DEPTH_NAMES[depth]}
-      data-form={clip?.form ?? (isReplayed ? 'stage' : `scene-${arrangementOf(size)}`)}
+      data-form={clip?.form ?? (isReplayed ? 'stage' : `scene-${arrangementOf(unscaled(size, scale))}`)}
       data-lesson={isLesson || clip !== undefined}
       data-compared={props.isCompared}
     >

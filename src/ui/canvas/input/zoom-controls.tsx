@@ -8,6 +8,8 @@ import type { ViewCommand } from '../../session/view-command.ts';
 import css from './zoom-controls.module.css';
 
 interface ZoomControlsProps {
+  /** They are above the clients' column, and not beside the cards. */
+  readonly isRow: boolean;
   readonly following: boolean;
   /** The user has panned or zoomed. */
   readonly isMoved: boolean;
@@ -16,7 +18,7 @@ interface ZoomControlsProps {
 }
 
 /** They join the canvas's toolbar where it has one, and otherwise float over the scene. */
-export function ZoomControls({ following, isMoved, canPutBack }: ZoomControlsProps) {
+export function ZoomControls({ isRow, following, isMoved, canPutBack }: ZoomControlsProps) {
   const t = useText();
   const session = useSession();
   const toolbar = useSlot('canvas-tools');
@@ -26,7 +28,12 @@ export function ZoomControls({ following, isMoved, canPutBack }: ZoomControlsPro
     <Control icon={icon} label={t(label)} keyName={keyName} onClick={() => session.view(command)} />
   );
   const controls = (
-    <div className={toolbar ? css.toolbar : css.controls} role="group" aria-label={t('canvas.zoom')}>
+    <div
+      className={toolbar ? css.toolbar : css.controls}
+      data-row={isRow}
+      role="group"
+      aria-label={t('canvas.zoom')}
+    >
       <div className={css.pair}>
         {control(Plus, 'canvas.zoom.in', 'zoom-in', '+')}
         {control(Minus, 'canvas.zoom.out', 'zoom-out', '−')}

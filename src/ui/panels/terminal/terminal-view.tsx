@@ -3,6 +3,7 @@ import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { abbreviateHome, HOME } from '../../../protocol/terminal.ts';
 import { useText } from '../../kit/i18n.ts';
+import { useScreenScale } from '../../kit/screen-scale.ts';
 import { onSystemColoursChange } from '../../kit/theme-colours.ts';
 import {
   usePermits,
@@ -143,9 +144,10 @@ function useScreen(onData: (data: string) => void, label: string, isEmpty: () =>
   const host = useRef<HTMLDivElement>(null);
   const [screen, setScreen] = useState<TerminalScreen | null>(null);
   const theme = useSessionState((state) => state.theme);
-  const fontSize = useSessionState((state) =>
+  const baseSize = useSessionState((state) =>
     state.textSize === 'large' ? 16 : permits(state, 'largeTerminal') ? 13 : 12,
   );
+  const fontSize = Math.round(baseSize * useScreenScale().chrome);
   const latest = useRef({ onData, isEmpty, label, fontSize });
   useEffect(() => {
     latest.current = { onData, isEmpty, label, fontSize };

@@ -20,6 +20,7 @@ import {
 } from './timeline-view.ts';
 import css from './timeline.module.css';
 import { useSize } from '../../kit/resize.ts';
+import { useScreenScale } from '../../kit/screen-scale.ts';
 
 /** Generous width of a letter in a label, in pixels; Chinese ones are wider. */
 const LETTER_WIDTH = 7;
@@ -173,7 +174,7 @@ const roundedWidth = (box: DOMRectReadOnly): number => Math.round(box.width);
 /** Names of the actions, lengths of what is skipped, and the marks; a name that does not fit is left out. */
 function TimelineLabels({ view, spans, current, width }: TimelineLabelsProps) {
   const t = useText();
-  const letter = t.locale === 'zh-CN' ? 12 : LETTER_WIDTH;
+  const letter = (t.locale === 'zh-CN' ? 12 : LETTER_WIDTH) * useScreenScale().chrome;
   return (
     <>
       {labelsThatFit(spans, current, width, (span) => span.name.length * letter).map(({ span, left }) => (

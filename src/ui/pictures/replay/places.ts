@@ -16,21 +16,16 @@ import { ghostBox } from '../../shapes/nodes/track.ts';
 import { trackInsetOf } from '../../shapes/nodes/tracked-node.ts';
 import type { Pose } from '../../shapes/poses/step-pose.ts';
 import { needsBoard } from '../../shapes/records/record-board.ts';
-import { MARGIN } from '../canvas-size.ts';
+import { type Canvas, MARGIN, ROOMY_FROM_WIDTH } from '../canvas-size.ts';
 import { nodesColumn } from './nodes.ts';
 import { openedOf } from './opened.ts';
 import { cuesOf } from '../../shapes/timing.ts';
 
 /** In a narrower area, the nodes go below the control plane. */
 const BESIDE_FROM_WIDTH = 640;
-/** In a narrower area, requests come in from the left edge, where the terminal is. */
-export const ROOMY_FROM_WIDTH = 1000;
 /** The page's buttons lie above the folded control plane. */
 const CORNER_HEIGHT_MIN = 44;
 const FOLDED_PLANE_WIDTH = 250;
-
-/** `corner` is how far the page's controls reach into the top left corner. */
-type Area = Size & { readonly corner?: Size | undefined };
 
 export interface Places {
   readonly root: Box;
@@ -190,17 +185,18 @@ const CLOSE_UP_FITS = [
 ] as const;
 
 /** The fits to try, best first. */
-function fitsOf({ closeUp }: Pose, { width, height }: Size): readonly Fit[] {
+function fitsOf({ closeUp }: Pose, { width, height, prefersLargeText = false }: Canvas): readonly Fit[] {
   const isRoomy = width >= ROOMY_FROM_WIDTH;
   if (!closeUp) {
     const isStacked = width < BESIDE_FROM_WIDTH;
     return [LARGE, MEDIUM, SMALL]
-      .slice(Number(!isRoomy) + Number(isStacked))
+      .slice(prefersLargeText ? 0 : Number(!isRoomy) + Number(isStacked))
       .map((scale) => ({ scale, fold: 0, isRoomy, isStacked }));
   }
   const isStacked =
     !isRoomy && (height > width * 0.9 || width < (closeUp.draft?.to === 'sender' ? BESIDE_FROM_WIDTH : 480));
-  const isLarge = isRoomy || (width > BESIDE_FROM_WIDTH && (isStacked || closeUp.decision));
+  const isLarge =
+    isRoomy || prefersLargeText || (width > BESIDE_FROM_WIDTH && (isStacked || closeUp.decision));
   return CLOSE_UP_FITS.slice(isLarge ? 0 : 2).map(([scale, fold]) => ({ scale, fold, isRoomy, isStacked }));
 }
 
@@ -211,7 +207,7 @@ const closeUpFor = ({ closeUp }: Pose, { isRoomy }: Fit): Pose['closeUp'] =>
     : closeUp;
 
 /** If nothing fits, the result is larger than the area, and the canvas zooms out. */
-export function placesOf(pose: Pose, area: Area): Places {
+export function placesOf(pose: Pose, area: Canvas): Places {
   const { width, height, corner = { width: 0, height: 0 } } = area;
   const excessOf = ({ root }: Places) => Math.max(root.width / width, root.height / height);
   const tried: Places[] = [];

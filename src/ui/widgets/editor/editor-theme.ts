@@ -2,9 +2,9 @@ import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 
 export const editorTheme: Extension = EditorView.theme({
-  '&': { height: '100%', color: 'var(--t1)', backgroundColor: 'var(--s1)', fontSize: 'var(--fs-row)' },
+  '&': { height: '100%', color: 'var(--t1)', backgroundColor: 'var(--s1)', fontSize: 'var(--fs-editor)' },
   '&.cm-focused': { outline: 'none' },
-  '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '18px' },
+  '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: 'calc(18 * var(--screen-px))' },
   '.cm-content': { caretColor: 'var(--now)', padding: '4px 0' },
   '.cm-cursor': { borderLeftColor: 'var(--now)', borderLeftWidth: '2px' },
   '&.cm-focused .cm-selectionBackground, .cm-selectionBackground': {

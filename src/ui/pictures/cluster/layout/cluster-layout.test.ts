@@ -93,7 +93,7 @@ const overlapping = (boxes: readonly Rect[]): readonly Rect[] =>
 
 test('on a low canvas, kubectl is below the zoom buttons', () => {
   const canvas = { width: 1366, height: 400, corner: { width: 246, height: 72 }, hasButtons: true };
-  const buttons = { x: 16, y: 82, width: 34, height: 114 };
+  const buttons = { x: 16, y: 82, width: 144, height: 46 };
   const { cards } = clusterOf(3)(canvas).routes;
   expect([...cards.keys()]).toContain('kubectl');
   expect([...cards.values()].filter((card) => overlaps(card, buttons))).toEqual([]);

@@ -32,8 +32,8 @@ export interface Placed {
 
 const GUTTER = { wide: 52, compact: 38, stacked: 26 } as const;
 const BUTTONS_WIDTH = 52;
-/** From the view switch to below the zoom buttons. */
-const BUTTONS_HEIGHT = 132;
+/** From the view switch to below the zoom buttons, which are a row in the wide arrangement. */
+const BUTTONS_HEIGHT = 72;
 /** Its three rows of low cards, without the gaps. */
 const PLANE_HEIGHT_MIN = 114;
 const CLIENTS_WIDTH = { usual: 140, subject: 210, submit: 200 } as const;
