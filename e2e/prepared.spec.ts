@@ -1,19 +1,12 @@
 /** Links open with what the build has prepared (docs/develop/prepared-runs.md). */
 import type { Page } from '@playwright/test';
 import { expectAccessible } from './support/axe.ts';
+import { holdEngine } from './support/hold-engine.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test.use({ hasFirstPage: true });
 
 const posterOf = (page: Page) => page.locator('[data-poster]');
-
-/** Holds the engine back until the returned function is called. */
-async function holdEngine(page: Page): Promise<() => void> {
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.context().route(/\/worker-[^/]*\.js$/, (route) => released.then(() => route.continue()));
-  return release;
-}
 
 test('a lesson plays its first motion before the engine, keeps a second click, and is restored', async ({
   page,
@@ -22,7 +15,7 @@ test('a lesson plays its first motion before the engine, keeps a second click, a
   page.on('console', (message) => message.text().startsWith('kube-orrery:') && warnings.push(message.text()));
   const release = await holdEngine(page);
   const run = page.context().waitForEvent('response', (response) => response.url().endsWith('/canary.1.bin'));
-  await page.goto('/#canary:1', { waitUntil: 'commit' });
+  await page.goto('/#canary', { waitUntil: 'commit' });
   await expect(posterOf(page)).toContainText('How do you test a new version');
   await expect(posterOf(page).locator('svg').first()).toContainText('shop-v2');
   await expectAccessible(page, 'the poster');

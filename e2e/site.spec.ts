@@ -4,6 +4,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pageProblemsOf, serveUnderSubPath } from '../scripts/build/site/page-problems.ts';
+import { holdEngine } from './support/hold-engine.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 const ROOT = join(import.meta.dirname, '..');
@@ -57,7 +58,10 @@ test('a lesson page works without JavaScript, and leads to its step in the playe
     });
 
     await test.step("a step's link opens the player at that step, in the page's language", async () => {
+      const release = await holdEngine(page);
       await page.locator('#who-starts-it').getByRole('link', { name: '打开这一步' }).click();
+      await expect(page.locator('[data-poster] svg').first()).toContainText('kubelet');
+      release();
       await expect(page.locator('[data-lesson-id="first-pod"]')).toHaveAttribute(
         'data-step',
         'who-starts-it',
