@@ -82,7 +82,7 @@ export const MAIN_JOB: readonly JobStep[] = [
     name: 'a lab',
     async run(user, address) {
       await user.visit(`${address}?lab=service-unreachable&seed=1`);
-      await user.see('[data-check="request"][data-state="failing"]');
+      await user.see('[data-check="request"][data-state="pending"]');
       const solution = await user.browser.run(
         'return window.__orreryLabs.getState().tasks[0].lab.problems[0].solutions[0][0].line.trim();',
       );
