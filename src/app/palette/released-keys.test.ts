@@ -1,4 +1,4 @@
-/** The keys of releases 0.2.0 and 0.3.0. Add rows for new keys, and never change or remove one. */
+/** The keys of releases 0.2.0 to 0.4.0. Add rows for new keys, and never change or remove one. */
 import { expect, test } from 'vitest';
 import { presenterCommandOf } from '../../ui/lecture/presenter/presenter-keys.ts';
 import { commandOfKey, type KeyPress } from '../../ui/panels/commands/keys.ts';

@@ -1,4 +1,4 @@
-/** What `sim` and `diagnose` printed at commit b75ab29a. A later release may add to it, but not change it. */
+/** What `sim` and `diagnose` printed at commits b75ab29a and f1f124c66. A later release may add to it, but not change it. */
 import { readdirSync } from 'node:fs';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { IS_FULL_RUN } from '../../../src/base/testing/test-size.ts';
@@ -8,12 +8,16 @@ import { reportOn } from '../../../src/host/node/diagnose-scenario.ts';
 import { runScenarioFile } from '../../../src/host/node/run-scenario.ts';
 import { simulate } from '../../../src/host/node/simulate.ts';
 import type { TraceEvent } from '../../../src/protocol/trace.ts';
-import { releasedData, releasedPath } from './released-data.ts';
+import { type Release, releasedData, releasedPath } from './released-data.ts';
 import { outcomeOf, type ScenarioOutcome } from './scenario-outcome.ts';
 
-const pathOf = (name: string): string => releasedPath('b75ab29a', name);
+/** `sample` names the scenarios that every run plays. Some of the others take several seconds each. */
+const RELEASES: readonly { readonly commit: Release; readonly sample: readonly string[] }[] = [
+  { commit: 'b75ab29a', sample: ['deployment', 'member-cut', 'node-off', 'scheduler-stopped'] },
+  { commit: 'f1f124c66', sample: ['own-images'] },
+];
 
-const OLD = releasedData('b75ab29a', 'command-line') as {
+interface Output {
   readonly exits: readonly {
     readonly command: 'sim' | 'diagnose';
     readonly file: string;
@@ -22,13 +26,13 @@ const OLD = releasedData('b75ab29a', 'command-line') as {
   }[];
   /** One line of each kind from `sim first-pod.yaml --format jsonl`. */
   readonly events: readonly Readonly<Record<string, unknown>>[];
-};
+}
 
-const REPORTS = releasedData('b75ab29a', 'diagnose') as readonly {
+interface Report {
   readonly file: string;
   readonly flags: readonly string[];
   readonly report: unknown;
-}[];
+}
 
 /** Runs a command in this process, which saves loading the engine again. */
 async function run(command: 'sim' | 'diagnose', ...args: readonly string[]) {
@@ -53,17 +57,17 @@ async function run(command: 'sim' | 'diagnose', ...args: readonly string[]) {
   }
 }
 
-describe('a scenario file', () => {
-  /** Some of the others take several seconds each. */
-  const IN_EVERY_RUN = ['deployment', 'member-cut', 'node-off', 'scheduler-stopped'];
+describe.each(RELEASES)('a scenario file of $commit', ({ commit, sample }) => {
+  const pathOf = (name: string): string => releasedPath(commit, name);
+  const released = releasedData(commit, 'command-line') as Output;
   const names = readdirSync(pathOf('scenarios'))
     .flatMap((name) => /^(.*)\.yaml$/.exec(name)?.[1] ?? [])
-    .filter((name) => IS_FULL_RUN || IN_EVERY_RUN.includes(name));
+    .filter((name) => IS_FULL_RUN || sample.includes(name));
 
   test.each(names)('%s has the same output, objects and root causes, and no warning', (name) => {
     const warn = vi.spyOn(console, 'error');
     onTestFinished(() => warn.mockRestore());
-    const old = releasedData('b75ab29a', `scenarios/${name}`) as ScenarioOutcome & {
+    const old = releasedData(commit, `scenarios/${name}`) as ScenarioOutcome & {
       readonly diagnosis: readonly string[];
     };
 
@@ -90,13 +94,16 @@ describe('a scenario file', () => {
     expect(warn).not.toHaveBeenCalled();
   });
 
-  test.each(OLD.exits)('$command $file exits with $exitCode', async ({ command, file, exitCode, stderr }) => {
-    const result = await run(command, pathOf(file));
-    // The file, the line and the severity. The wording may improve.
-    const place = /^.*?: (?:error|warning):/.exec(stderr)?.[0] ?? stderr;
-    expect(result.stderr).toContain(pathOf(place));
-    expect(result.exitCode).toBe(exitCode);
-  });
+  test.each(released.exits)(
+    '$command $file exits with $exitCode',
+    async ({ command, file, exitCode, stderr }) => {
+      const result = await run(command, pathOf(file));
+      // The file, the line and the severity. The wording may improve.
+      const place = /^.*?: (?:error|warning):/.exec(stderr)?.[0] ?? stderr;
+      expect(result.stderr).toContain(pathOf(place));
+      expect(result.exitCode).toBe(exitCode);
+    },
+  );
 
   test('sim --format jsonl keeps the fields of each kind of event, and ends with the hash', async () => {
     const { stdout, ...rest } = await run('sim', pathOf('scenarios/first-pod.yaml'), '--format', 'jsonl');
@@ -106,7 +113,7 @@ describe('a scenario file', () => {
     const events = lines.map((line) => JSON.parse(line) as Readonly<Record<string, unknown>>);
     const fieldsOf = (event: object = {}) =>
       Object.entries(event).map(([name, value]) => `${name}: ${typeof value}`);
-    for (const old of OLD.events) {
+    for (const old of released.events) {
       const event = events.find(({ kind }) => kind === old['kind']);
       expect(fieldsOf(event)).toEqual(expect.arrayContaining(fieldsOf(old)));
     }
@@ -128,8 +135,21 @@ function including(released: unknown, field = ''): unknown {
   );
 }
 
-test.each(REPORTS)('diagnose $file $flags --format json keeps its fields and findings', async (old) => {
-  const { stdout, ...rest } = await run('diagnose', pathOf(old.file), ...old.flags, '--format', 'json');
-  expect(rest).toEqual({ stderr: '', exitCode: 0 });
-  expect(JSON.parse(stdout)).toEqual(including(old.report));
-});
+const REPORTS = RELEASES.flatMap(({ commit }) =>
+  (releasedData(commit, 'diagnose') as readonly Report[]).map((report) => ({ commit, ...report })),
+);
+
+test.each(REPORTS)(
+  'diagnose of $commit: $file $flags --format json keeps its fields and findings',
+  async (old) => {
+    const { stdout, ...rest } = await run(
+      'diagnose',
+      releasedPath(old.commit, old.file),
+      ...old.flags,
+      '--format',
+      'json',
+    );
+    expect(rest).toEqual({ stderr: '', exitCode: 0 });
+    expect(JSON.parse(stdout)).toEqual(including(old.report));
+  },
+);

@@ -1,4 +1,4 @@
-/** Labs, assignments, hand-ins, saved runs and progress of commits 43624241, 02c540e0 and b75ab29a. */
+/** Labs, assignments, hand-ins, saved runs and progress of commits 43624241, 02c540e0, b75ab29a and f1f124c66. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { placeOfAddress } from '../../../src/app/places/address.ts';
 import type { Attempt, Grade } from '../../../src/labs/attempt.ts';
@@ -47,6 +47,9 @@ const REVISION_2 = releasedData('02c540e0', 'labs') as Pick<typeof OLD, 'assignm
 /** Its assignment is a CKA mock exam, with one task solved and one partly solved. */
 const MOCK_EXAM = releasedData('b75ab29a', 'labs') as typeof REVISION_2;
 
+/** Its assignment has two practice labs, one of them solved with a hint. A third lab is unfinished. */
+const PRACTICE = releasedData('f1f124c66', 'labs') as typeof REVISION_2 & Pick<typeof OLD, 'progressFile'>;
+
 const OLD_PROGRESS: unknown = JSON.parse(OLD.localStorage['kube-orrery.lab-progress'] ?? '');
 const OLD_RUNS = Object.entries(OLD.localStorage)
   .filter(([key]) => key.startsWith('kube-orrery.lab-run.'))
@@ -78,39 +81,42 @@ test('an assigned mock exam keeps its exam and number', async () => {
   ]);
 });
 
-describe.each([...OLD.assignments, ...REVISION_2.assignments, ...MOCK_EXAM.assignments])(
-  'the work of $handIn.student',
-  (assignment) => {
-    const { handIn } = assignment;
+describe.each([
+  ...OLD.assignments,
+  ...REVISION_2.assignments,
+  ...MOCK_EXAM.assignments,
+  ...PRACTICE.assignments,
+])('the work of $handIn.student', (assignment) => {
+  const { handIn } = assignment;
 
-    test('is the same as a link and as a file', async () => {
-      for (const { link, file } of [assignment, handIn])
-        expect(await inputsInText('input', `https://example.com/${link}`)).toEqual(await inputsIn(file));
-    });
+  test('is the same as a link and as a file', async () => {
+    for (const { link, file } of [assignment, handIn])
+      expect(await inputsInText('input', `https://example.com/${link}`)).toEqual(await inputsIn(file));
+  });
 
-    test('gets the same grade by replay, check by check', async () => {
-      const book = new Gradebook(() => ({ ...realEngine(), end: () => undefined }), 1);
-      for (const { file } of [assignment, handIn]) await book.add(await inputsIn(file));
-      await expect.poll(() => book.store.getState().isRunning, { timeout: 110_000 }).toBe(false);
-      const [row] = resultTables(book.store.getState(), RELEASE)[0]?.rows ?? [];
-      const grades = row?.cells.map((cell) => {
-        // A task without actions is not replayed.
-        if (cell.kind === 'absent') return { score: 0, passed: false, checks: {} };
-        if (cell.kind !== 'graded') return cell;
-        const { score, passed, results } = cell.grade;
-        return { score, passed, checks: Object.fromEntries(results.map((one) => [one.id, one.passed])) };
-      });
-      expect(grades).toEqual(handIn.grades);
-      expect(row?.entry.handIn.student).toBe(handIn.student);
-      // A later release may edit a built-in lab, but the student did nothing irregular.
-      const flags = row?.flags.filter(({ code }) => !/\.(otherRelease|earlierRevision)$/.test(code));
-      expect(flags).toEqual([]);
+  test('gets the same grade by replay, check by check', async () => {
+    const book = new Gradebook(() => ({ ...realEngine(), end: () => undefined }), 1);
+    for (const { file } of [assignment, handIn]) await book.add(await inputsIn(file));
+    await expect.poll(() => book.store.getState().isRunning, { timeout: 110_000 }).toBe(false);
+    const [row] = resultTables(book.store.getState(), RELEASE)[0]?.rows ?? [];
+    const grades = row?.cells.map((cell) => {
+      // A task without actions is not replayed.
+      if (cell.kind === 'absent') return { score: 0, passed: false, checks: {} };
+      if (cell.kind !== 'graded') return cell;
+      const { score, passed, results } = cell.grade;
+      return { score, passed, checks: Object.fromEntries(results.map((one) => [one.id, one.passed])) };
     });
-  },
-);
+    expect(grades).toEqual(handIn.grades);
+    expect(row?.entry.handIn.student).toBe(handIn.student);
+    // A later release may edit a built-in lab, but the student did nothing irregular.
+    const flags = row?.flags.filter(({ code }) => !/\.(otherRelease|earlierRevision)$/.test(code));
+    expect(flags).toEqual([]);
+  });
+});
 
 test('a progress file is read in full', () => {
   expect(readLabProgressFile(OLD.progressFile)).toEqual(OLD_PROGRESS);
+  expect(readLabProgressFile(PRACTICE.progressFile)).toEqual(PRACTICE.records['lab-progress']?.value);
 });
 
 /** Loads Labs mode as a new page does. Its stores read storage only once. */
@@ -158,6 +164,7 @@ describe('in a browser with the localStorage of 43624241', () => {
 describe.each([
   ['02c540e0', REVISION_2],
   ['b75ab29a', MOCK_EXAM],
+  ['f1f124c66', PRACTICE],
 ])('in a browser with the records of %s', (_commit, { records }) => {
   const runs = Object.entries(records).flatMap(([key, { value }]) =>
     key.startsWith('lab-run.') ? [value as OldRun] : [],

@@ -43,6 +43,7 @@ const SETS: readonly LessonSet[] = [
       'fits-nowhere': hasSubject('with:'),
     },
   },
+  { commit: 'f1f124c66', count: 72, sample: { 'it-comes-back': ({ manifest }) => manifest !== undefined } },
 ];
 
 let page: Session;

@@ -1,36 +1,22 @@
 /** Links, saved work and lesson progress from the built page of commit b75ab29a. */
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { openMoment } from '../../../src/app/share/open-moment.ts';
+import { expect, test, vi } from 'vitest';
 import { IS_FULL_RUN } from '../../../src/base/testing/test-size.ts';
-import { openSession } from '../../../src/host/testing/whole-session.ts';
-import type { Pod } from '../../../src/kube/types/pod.ts';
-import { openLesson } from '../../../src/lessons/catalog.ts';
-import { hasStepId } from '../../../src/lessons/format/step-ids.ts';
 import { translatorFor } from '../../../src/ui/kit/i18n.ts';
 import { readProgressFile } from '../../../src/ui/learn/index/progress-file.ts';
-import { lessonMomentAt, lessonNarrationOf } from '../../../src/ui/lesson-state/lesson-narration.ts';
 import { storyStepAt } from '../../../src/ui/narration/story-step.ts';
-import { lessonOf } from '../../../src/ui/session/place.ts';
-import type { Session } from '../../../src/ui/session/session.ts';
-import { memoryJournal } from '../../../src/ui/storage/journal.ts';
 import { decodeShareCode } from '../../../src/ui/storage/link/share-code.ts';
-import { decodeMomentFile, decodeMomentHash } from '../../../src/ui/storage/link/url-hash.ts';
-import type { SharedMoment } from '../../../src/ui/storage/shared-moment.ts';
-import { type Database, openSaved, settled, transcriptOf } from './open-session.ts';
+import { decodeMomentFile } from '../../../src/ui/storage/link/url-hash.ts';
+import { type Database, openSaved, settled } from './open-session.ts';
+import {
+  expectLessonStep,
+  expectOutcome,
+  momentOf,
+  open,
+  openLink,
+  type Outcome,
+  type Run,
+} from './recorded-runs.ts';
 import { releasedData, type StorageItems, stubBrowser } from './released-data.ts';
-
-interface Outcome {
-  readonly world: string;
-  readonly playheadUs: number;
-  readonly transcript: readonly string[];
-  /** The nodes and the objects of the default namespace. A Pod also has its phase and its node. */
-  readonly objects: readonly string[];
-}
-
-interface Run {
-  readonly link: string;
-  readonly outcome: Outcome;
-}
 
 const OLD = releasedData('b75ab29a', 'session') as {
   readonly runs: Record<'handsOn' | 'schedulers' | 'plugin' | 'twoTerminals', Run> & {
@@ -48,45 +34,6 @@ const OLD = releasedData('b75ab29a', 'session') as {
   /** `handsOn`, opened from a moment file as a branch, and one more command. */
   readonly fromFile: Outcome;
 };
-
-function describeObject({ key, object }: { readonly key: string; readonly object: unknown }): string {
-  if (!key.startsWith('pods/')) return key;
-  const { status, spec } = object as Pod;
-  return [key, status?.phase, spec.nodeName].filter(Boolean).join(' ');
-}
-
-function expectOutcome(session: Session, outcome: Outcome): void {
-  const objects = session.trace
-    .objectsAt(session.playhead.us)
-    .filter(
-      ({ key }) => key.startsWith('nodes/') || (key.includes('/default/') && !key.startsWith('events')),
-    );
-  expect({
-    world: session.state.world,
-    playheadUs: Math.floor(session.playhead.us),
-    transcript: transcriptOf(session),
-    objects: objects.map(describeObject).sort(),
-  }).toEqual(outcome);
-  // A run that differs from the recorded one gets a banner. Those for a switch are no warnings.
-  expect(session.state.banners.filter(({ id }) => id !== 'branch' && id !== 'world')).toEqual([]);
-}
-
-const momentOf = ({ link }: Run) => decodeMomentHash(link.slice(link.indexOf('#')));
-
-async function open(moment: SharedMoment | null): Promise<Session> {
-  if (moment === null) throw new Error('not a share link');
-  const session = await openSession(memoryJournal(), moment);
-  onTestFinished(() => session.leave());
-  expect(await openMoment(session, moment)).toBe(true);
-  await settled(session);
-  return session;
-}
-
-async function openLink(run: Run): Promise<Session> {
-  const session = await open(await momentOf(run));
-  expectOutcome(session, run.outcome);
-  return session;
-}
 
 /** Other tests replay the same actions as these two. */
 const IN_FULL_RUN = IS_FULL_RUN ? (['handsOn', 'firstPod'] as const) : [];
@@ -125,11 +72,7 @@ test('a replay link opens the step inside two expansions', async () => {
 });
 
 test('a lesson link opens at its step', async () => {
-  const { state, wholeTrace, playhead } = await openLink(OLD.runs.lesson);
-  const lesson = await openLesson(lessonOf(state) ?? '');
-  const moments = lesson ? lessonNarrationOf(lesson).progress(wholeTrace).moments : [];
-  const { step } = lessonMomentAt(moments, playhead.us) ?? {};
-  expect(step && hasStepId(step, OLD.runs.lesson.step), `it is at "${step?.text}"`).toBe(true);
+  await expectLessonStep(await openLink(OLD.runs.lesson), OLD.runs.lesson.step);
 });
 
 test('a share code replays exactly', async () => {
