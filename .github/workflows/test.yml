@@ -33,7 +33,10 @@ jobs:
           node-version: 20
           cache: npm
       - run: npm ci
-      # The runner image already has Chrome.
+      # The runner image already has Chrome and Firefox.
+      - name: Install WebKit
+        if: matrix.shard == 1
+        run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb
       - run: npm test -- --shard ${{ matrix.shard }}/3
       - run: npm run test:rest -- --shard ${{ matrix.shard }}/3
       - name: Upload Playwright traces
@@ -44,6 +47,31 @@ jobs:
           path: test-results
           if-no-files-found: ignore
           retention-days: 7
+
+  # The README's two commands, each in a fresh clone.
+  readme:
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+        command: [start, test]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm install
+      - name: npm start
+        if: matrix.command == 'start'
+        run: npx tsx scripts/check/start.ts
+      - if: matrix.command == 'test'
+        run: npm test
 
   full:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

@@ -9,7 +9,7 @@ import { isFingerprinted, releaseFingerprint, releasePlugin } from './release-pl
 const SOURCES = { 'src/engine/sim/clock.ts': 'one\ntwo\n', 'src/kube/kinds/resources.json': '{}\n' };
 
 function checkout(files: Readonly<Record<string, string>>): string {
-  const root = realpathSync(mkdtempSync(join(tmpdir(), 'orrery-release-')));
+  const root = realpathSync.native(mkdtempSync(join(tmpdir(), 'orrery-release-')));
   onTestFinished(() => rmSync(root, { recursive: true, force: true }));
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });

@@ -19,6 +19,7 @@ import {
 } from './known-differences.ts';
 import { findKubectl } from './kubectl.ts';
 import { V8_FLAGS } from './node-flags.ts';
+import { requirePosix } from './posix-programs.ts';
 import type { Tally } from './tally.ts';
 import { itemsOf, splitShard } from './test-plan.ts';
 import { workerCount } from './worker-count.ts';
@@ -111,6 +112,7 @@ export async function conformance(
   const caseIds = wanted('http');
   const unknown = only.filter((id) => !storyIds.includes(id) && !caseIds.includes(id));
   if (unknown.length > 0) throw new Error(`${set} has no story or HTTP file named ${unknown.join(', ')}.`);
+  requirePosix('Conformance', 'bash and process groups');
   const kubectl = storyIds.length === 0 ? [] : ['--kubectl', workingKubectl()];
   mkdirSync(CACHE, { recursive: true });
   const words = ['--cluster', await bundleServer(), ...(diff ? ['--diff'] : [])];

@@ -1,7 +1,7 @@
 /** Compares the simulated `helm template` with the real one, on every chart in a folder. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { parse, parseAllDocuments } from 'yaml';
 import { utf8Text } from '../../src/base/encoding/utf8.ts';
 import { offlineHelm } from '../../src/engine/cli/kubectl/helm/testing/offline.ts';
@@ -101,7 +101,7 @@ function filesIn(directory: string): Record<string, string> {
     .map((entry) => join(entry.parentPath, entry.name));
   return Object.fromEntries(
     paths.map((path) => [
-      `chart/${relative(directory, path)}`,
+      `chart/${relative(directory, path).replaceAll(sep, '/')}`,
       utf8Text(readFileSync(path), (byte) => 0xdc00 + byte),
     ]),
   );

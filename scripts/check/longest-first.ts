@@ -1,6 +1,6 @@
 /** Starts the longest test files first, so that no worker is left alone with a long one at the end. */
 import { readFileSync } from 'node:fs';
-import { relative } from 'node:path';
+import { relative, sep } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { cacheFolder, recordedDurations } from './test-cache.ts';
 
@@ -23,7 +23,8 @@ export class LongestFirst extends BaseSequencer {
     const timed = files.map((file) => ({
       file,
       seconds:
-        durations.get(relative(this.ctx.config.root, file.moduleId)) ?? estimatedSeconds(file.moduleId),
+        durations.get(relative(this.ctx.config.root, file.moduleId).replaceAll(sep, '/')) ??
+        estimatedSeconds(file.moduleId),
     }));
     // A worker is restarted when the project changes.
     timed.sort((a, b) => a.file.project.name.localeCompare(b.file.project.name) || b.seconds - a.seconds);

@@ -13,6 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isProgram, onPath } from '../browser/programs.ts';
+import { requirePosix } from './posix-programs.ts';
 
 export type RealShell = 'bash' | 'busybox' | 'dash';
 
@@ -51,6 +52,7 @@ export function ensureJq(): void {
 
 /** Returns REAL_BASH, REAL_BUSYBOX or REAL_DASH if it is set, else the program on the PATH, else a download. */
 export function findShell(name: RealShell): string {
+  requirePosix('The comparison with a real shell', name);
   const variable = `REAL_${name.toUpperCase()}`;
   const path =
     process.env[variable] || onPath([name]).find(isProgram) || (name === 'busybox' && download(name));

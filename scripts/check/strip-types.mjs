@@ -3,7 +3,7 @@
  * every closure to preserve its name. Results are cached by content in node_modules/.cache/strip-types.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire, register } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -28,7 +28,13 @@ async function compile(path) {
   const compiled = `${code}\n//# sourceMappingURL=data:application/json;base64,${inline}`;
   // Renaming is atomic, so another process never reads half a file.
   writeFileSync(`${cached}.${process.pid}`, compiled);
-  renameSync(`${cached}.${process.pid}`, cached);
+  try {
+    renameSync(`${cached}.${process.pid}`, cached);
+  } catch (error) {
+    // Windows cannot replace a file that another process has just written and is reading. It has the same content.
+    if (!existsSync(cached)) throw error;
+    rmSync(`${cached}.${process.pid}`);
+  }
   return compiled;
 }
 

@@ -1,5 +1,5 @@
 /** The results of a test run, as read from the reports of vitest, Playwright and `npm run labs`. */
-import { relative } from 'node:path';
+import { relative, sep } from 'node:path';
 
 export interface Tally {
   readonly passed: number;
@@ -43,7 +43,7 @@ const VITEST_SKIPS =
 
 export function vitestTally({ testResults }: VitestReport, root: string): Tally {
   const files = testResults.map(({ name, status, startTime, endTime, assertionResults }): Tally => {
-    const file = relative(root, name);
+    const file = relative(root, name).replaceAll(sep, '/');
     const testsThat = (wanted: string) => assertionResults.filter((test) => test.status === wanted);
     const failures = testsThat('failed').map(({ title }) => `${file}: ${title}`);
     // A file fails as a whole if it does not load, or if a hook throws. Its tests then look skipped.

@@ -205,7 +205,7 @@ test.each(lessonFolders().map((folder) => [basename(folder), folder]))('%s is so
 
 test('the page gets plain data: a card for the shelf, the whole lesson when it is opened', async () => {
   expect(lessonCards.map((card) => card.id).toSorted()).toEqual(
-    lessonFolders().map((folder) => folder.split('/').at(-1)),
+    lessonFolders().map((folder) => basename(folder)),
   );
   const numbers = lessonCards.map((card) => Number.parseInt(card.number, 10));
   expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findKubectl } from '../../../scripts/check/kubectl.ts';
 import { NODE_FLAGS } from '../../../scripts/check/node-flags.ts';
+import { requirePosix } from '../../../scripts/check/posix-programs.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 
@@ -62,6 +63,7 @@ function watch(child: ChildProcess): Running {
 
 /** `script` is the file behind `npm start` or `npm run serve`. */
 export async function startServer(script: string, ...args: readonly string[]): Promise<KubectlServer> {
+  requirePosix('The test with a real kubectl', 'sh');
   const words = [...NODE_FLAGS, join(ROOT, script), '--port', '0', ...args];
   const server = watch(spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'inherit'] }));
   const line = await server.printed(/^export KUBECONFIG=.+(?=\n)/m);

@@ -1,6 +1,7 @@
 import 'reflect-metadata';
 import { KeyObject, webcrypto, X509Certificate } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import type { AddressInfo } from 'node:net';
 import { connect } from 'node:tls';
 import { Pkcs10CertificateRequestGenerator } from '@peculiar/x509';
@@ -159,7 +160,9 @@ test('the endpoint is on loopback, and its certificate gives away no secret', as
 
 test('only its owner can read the kubeconfig', () => {
   const path = writeKubeconfig(api.access);
-  expect(statSync(path).mode & 0o777).toBe(0o600);
+  // Windows has no file modes. There, only its owner can read a user's temporary folder.
+  if (process.platform === 'win32') expect(path.startsWith(tmpdir())).toBe(true);
+  else expect(statSync(path).mode & 0o777).toBe(0o600);
   expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({
     clusters: [{ cluster: { server: api.access.url, 'tls-server-name': api.access.tls?.serverName } }],
     users: [{ user: { token: api.access.tls?.adminToken } }],

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { printYaml } from '../../../../kube/printers/yaml-json.ts';
 import { buildKustomization } from './build.ts';
@@ -10,7 +10,7 @@ const BUILT = join(import.meta.dirname, 'testing/built');
 const files = Object.fromEntries(
   readdirSync(CASES, { recursive: true, withFileTypes: true }).flatMap((entry) => {
     const path = join(entry.parentPath, entry.name);
-    return entry.isFile() ? [[path.slice(CASES.length + 1), readFileSync(path, 'utf8')]] : [];
+    return entry.isFile() ? [[relative(CASES, path).replaceAll(sep, '/'), readFileSync(path, 'utf8')]] : [];
   }),
 );
 
