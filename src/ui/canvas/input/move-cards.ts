@@ -41,6 +41,8 @@ function cardUnder(root: HTMLElement, event: PointerEvent, mover: CardMover): st
 export function listenForMoves(root: HTMLElement, mover: CardMover): () => void {
   let taken: { readonly id: string; readonly at: Point; isDragged: boolean } | null = null;
   let wasDragged = false;
+  /** A Pod cannot be moved, and neither its card nor the camera moves in its place. */
+  let isOnPod = false;
   const wayOf = (event: PointerEvent, { x, y }: Point): Point => ({
     x: event.clientX - x,
     y: event.clientY - y,
@@ -54,10 +56,11 @@ export function listenForMoves(root: HTMLElement, mover: CardMover): () => void 
     letGo();
     wasDragged = false;
     const id = event.isPrimary && event.button === 0 ? cardUnder(root, event, mover) : undefined;
+    isOnPod = id !== undefined && (event.target as Element).closest('[data-pod]') !== null;
     if (id !== undefined) taken = { id, at: { x: event.clientX, y: event.clientY }, isDragged: false };
   };
   const drag = (event: PointerEvent): void => {
-    if (taken === null) return;
+    if (taken === null || isOnPod) return;
     const by = wayOf(event, taken.at);
     taken.isDragged ||=
       Math.hypot(by.x, by.y) > SLIP_IN_PX[event.pointerType === 'mouse' ? 'mouse' : 'other'];
