@@ -45,7 +45,7 @@ export function FaultMenuLayer() {
     <div
       ref={box}
       className={css.faultMenu}
-      style={{ left, top }}
+      style={{ left, top, maxHeight: `min(70vh, ${window.innerHeight - top - 8}px)` }}
       role="dialog"
       aria-label={t('shell.key.fault')}
       tabIndex={-1}
