@@ -5,8 +5,10 @@ import { smallTexts } from '../scripts/browser/small-texts.ts';
 import { textProblems } from '../scripts/browser/text-problems.ts';
 import { waitForCamera } from './support/camera.ts';
 import { openSection } from './support/controls.ts';
+import { runInTerminal, terminalOf } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { advanceBy, expectActionCount } from './support/time.ts';
+import { changeViewport, compose, fakeVisualViewport, touch } from './support/touch.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, hasFirstPage: true });
 
@@ -90,5 +92,95 @@ test('the first Pod can be followed on a phone', async ({ page }) => {
     await page.getByRole('banner').getByRole('button', { name: 'More' }).tap();
     await page.getByRole('menuitem', { name: 'All lessons' }).tap();
     await expect(page.getByRole('heading', { name: 'Kubernetes in 12 lessons' })).toBeVisible();
+  });
+});
+
+const KEYBOARD_IN_PX = 380;
+
+test('a finger and a screen keyboard are enough', async ({ page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const bottomOf = (target: Locator) => target.evaluate((one) => one.getBoundingClientRect().bottom);
+  const expectAboveKeyboard = (target: Locator) =>
+    expect.poll(() => bottomOf(target)).toBeLessThanOrEqual(844 - KEYBOARD_IN_PX);
+  const expectNoZoom = async (field: Locator) =>
+    expect(await field.evaluate((one) => parseFloat(getComputedStyle(one).fontSize))).toBeGreaterThanOrEqual(
+      16,
+    );
+  const shell = page.getByRole('textbox', { name: 'Type a kubectl command.' });
+  const screen = page.locator('.xterm-screen');
+  await page.addInitScript(fakeVisualViewport);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  // Cards can be moved only on a larger screen.
+  await page.setViewportSize({ width: 1180, height: 820 });
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+  await runInTerminal(page, 'kubectl run web --image=nginx; seq 1001 1060');
+  await advanceBy(page, 10_000_000);
+
+  await test.step('dragging a Pod moves nothing, and holding a button explains it', async () => {
+    const pod = page.locator('[data-pod="web"]');
+    await expect(pod).toBeInViewport(WHOLLY);
+    await waitForCamera(page);
+    const bottom = await bottomOf(pod);
+    const drag = await touch(pod);
+    await drag.moveDown(90);
+    await settle(page);
+    expect(await bottomOf(pod)).toBe(bottom);
+    await drag.lift();
+
+    const hold = await touch(page.getByRole('button', { name: /^Search/ }));
+    await expect(page.getByRole('tooltip')).toContainText('Search');
+    await hold.lift();
+    await settle(page);
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+  });
+
+  await test.step('the terminal ignores pinch zoom, and stays above the keyboard', async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await screen.tap();
+    await expectNoZoom(shell);
+    await changeViewport(page, { scale: 2 });
+    expect(await bottomOf(button('Tab'))).toBe(844);
+    await changeViewport(page, { scale: 1, coveredInPx: KEYBOARD_IN_PX });
+    await page.setViewportSize({ width: 320, height: 844 });
+    for (const key of await page.getByRole('group', { name: 'Terminal keys' }).getByRole('button').all()) {
+      await expectAboveKeyboard(key);
+      await expect(key).toBeInViewport(WHOLLY);
+      const { width = 0, height = 0 } = (await key.boundingBox()) ?? {};
+      expect(Math.min(width, height)).toBeGreaterThanOrEqual(44);
+    }
+  });
+
+  await test.step('it scrolls by dragging, and its keys follow a composed word', async () => {
+    await expect(terminalOf(page)).toContainText('1060');
+    const drag = await touch(screen);
+    await drag.moveDown(120);
+    await expect(terminalOf(page)).not.toContainText('1060');
+    await drag.lift();
+
+    await page.keyboard.insertText('kubectl get ');
+    await compose(page, 'namesp');
+    await settle(page);
+    await button('Tab').tap();
+    await expect(terminalOf(page)).toContainText('$ kubectl get namespaces');
+    await button('Ctrl').tap();
+    await compose(page, 'w');
+    await expect(terminalOf(page)).not.toContainText('namespaces');
+    await expect(shell).toBeFocused();
+  });
+
+  await test.step('the folded terminal and the palette stay above the keyboard', async () => {
+    await changeViewport(page, { coveredInPx: 0 });
+    await button('Fold').tap();
+    const line = page.getByRole('textbox', { name: 'Type a command' });
+    await line.tap();
+    await changeViewport(page, { coveredInPx: KEYBOARD_IN_PX });
+    await expectAboveKeyboard(line);
+
+    await changeViewport(page, { coveredInPx: 0 });
+    await page.getByRole('button', { name: /^Search/ }).tap();
+    await expectNoZoom(page.getByRole('combobox'));
+    await changeViewport(page, { coveredInPx: KEYBOARD_IN_PX });
+    await expectAboveKeyboard(page.getByRole('dialog'));
   });
 });

@@ -91,7 +91,14 @@ function TabbedPane({ id, tabs, shown, isOpen, placeholder, afterTabs, children 
         <div className={css.controls}>{children}</div>
       </div>
       {isOpen && (
-        <div className={css.content} id={id} role="tabpanel" aria-labelledby={`${id}-${shown}`} tabIndex={-1}>
+        <div
+          className={css.content}
+          id={id}
+          role="tabpanel"
+          aria-labelledby={`${id}-${shown}`}
+          tabIndex={-1}
+          data-fits-keyboard
+        >
           {(shown === 'terminal' ? undefined : placeholder) ?? <Pane tab={shown} />}
         </div>
       )}

@@ -15,6 +15,7 @@ import { BesideTerminal } from '../ui/kit/beside-terminal.ts';
 import { focusMain } from '../ui/kit/focus-region.ts';
 import { TextProvider, useText } from '../ui/kit/i18n.ts';
 import { KeyNames } from '../ui/kit/key-names.ts';
+import { LongPressLayer } from '../ui/kit/long-press-layer.tsx';
 import { ScreenScaleContext } from '../ui/kit/screen-scale.ts';
 import { Slot } from '../ui/kit/slot.tsx';
 import { TooltipLayer } from '../ui/kit/tooltip.tsx';
@@ -42,6 +43,7 @@ import { Pane } from './panes.tsx';
 import { viewOfPlace } from './places/places.ts';
 import { usePlaceEffects } from './places/use-place-effects.ts';
 import { runSessionStore } from './run-link/run-session-store.ts';
+import { followScreenKeyboard } from './screen-keyboard.ts';
 import { Sheets } from './sheets.tsx';
 import { usePodHighlight } from '../ui/widgets/objects/use-pod-highlight.ts';
 import css from './shell.module.css';
@@ -86,6 +88,7 @@ export function Page() {
   const keyNames = useMemo(() => keyNamesOf(ownKeys), [ownKeys]);
   const scale = useWindowScale();
   useEffect(() => releaseAfterPaint('page'), []);
+  useEffect(followScreenKeyboard, []);
   return (
     <TextProvider locale={locale}>
       <KeyNames value={keyNames}>
@@ -93,6 +96,7 @@ export function Page() {
           <TooltipLayer>
             <CurrentPlace />
             <SnapshotQuestionSheet />
+            <LongPressLayer />
           </TooltipLayer>
         </ScreenScaleContext>
       </KeyNames>

@@ -4,6 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { loadCatalog } from '../../ui/kit/catalog.ts';
 import { type Locale, TextProvider } from '../../ui/kit/i18n.ts';
 import { TooltipLayer } from '../../ui/kit/tooltip.tsx';
+import { LongPressLayer } from '../../ui/kit/long-press-layer.tsx';
 import type { Session } from '../../ui/session/session.ts';
 import type { SessionState } from '../../ui/session/state.ts';
 import { ErrorBoundary } from '../error-boundary.tsx';
@@ -28,7 +29,10 @@ export function renderEmbed(locale: Locale, content: ReactNode): void {
   createRoot(document.querySelector('#root') as HTMLElement).render(
     <ErrorBoundary>
       <TextProvider locale={locale}>
-        <TooltipLayer>{content}</TooltipLayer>
+        <TooltipLayer>
+          {content}
+          <LongPressLayer />
+        </TooltipLayer>
       </TextProvider>
     </ErrorBoundary>,
   );

@@ -1,6 +1,7 @@
 import { type FormEvent, useState } from 'react';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
+import { LITERAL_INPUT } from '../../ui/kit/literal-input.ts';
 import { useSession } from '../../ui/session/hooks.ts';
 import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error.ts';
 import { openSharedState } from './open-state.ts';
@@ -28,9 +29,7 @@ export function OpenField() {
         <input
           value={text}
           placeholder={t('state.open.hint')}
-          autoCapitalize="off"
-          autoCorrect="off"
-          spellCheck={false}
+          {...LITERAL_INPUT}
           onChange={(event) => {
             setText(event.currentTarget.value);
             setProblem(null);

@@ -13,20 +13,23 @@ export function TooltipLayer({ children }: { readonly children: ReactNode }) {
 }
 
 interface TooltipProps {
-  readonly text: ReactNode;
+  readonly text: string;
+  readonly isCode?: boolean;
   readonly keyName?: string;
   /** One focusable element. */
   readonly children: ReactElement;
 }
 
-export function Tooltip({ text, keyName, children }: TooltipProps) {
+export function Tooltip({ text, isCode = false, keyName, children }: TooltipProps) {
   const inForce = useKeyName();
   return (
     <Radix.Root>
-      <Radix.Trigger asChild>{children}</Radix.Trigger>
+      <Radix.Trigger asChild data-tooltip={text}>
+        {children}
+      </Radix.Trigger>
       <Radix.Portal>
         <Radix.Content className={css.tip} sideOffset={6} collisionPadding={8}>
-          {text}
+          {isCode ? <span className="mono">{text}</span> : text}
           {keyName !== undefined && <kbd>{inForce(keyName)}</kbd>}
         </Radix.Content>
       </Radix.Portal>

@@ -11,7 +11,6 @@ import { useScreenScale } from '../kit/screen-scale.ts';
 import { useSlot } from '../kit/slot.tsx';
 import { useSession, useSessionState, useStoryStep } from '../session/hooks.ts';
 import { listenForKeys } from '../canvas/input/keyboard.ts';
-import { listenForLongPress } from '../canvas/input/long-press.ts';
 import { Minimap } from '../canvas/input/minimap.tsx';
 import { PodFilterBar } from '../canvas/input/pod-filter-bar.tsx';
 import { useStory } from '../canvas/input/use-story.ts';
@@ -209,7 +208,6 @@ export function Stage(props: StageProps) {
   const step = useStoryStep();
   const isReplayed = isStageStep(step) || isDrawnStep(step);
   useEffect(() => (ref.current ? listenForKeys(ref.current) : undefined), [ref]);
-  useEffect(() => (ref.current ? listenForLongPress(ref.current) : undefined), [ref]);
   return (
     <div
       ref={ref}

@@ -8,6 +8,7 @@ import { clamp, rect, type Size } from '../diagram/geometry.ts';
 import { IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { useSize } from '../kit/resize.ts';
+import { LITERAL_INPUT } from '../kit/literal-input.ts';
 import { topologyOf } from '../cluster-model/components/topology.ts';
 import { NO_SIZE, sizeOfRect } from '../canvas/use-room.ts';
 import { FrameView } from '../canvas/frame-view.tsx';
@@ -117,6 +118,7 @@ export function NodesView({ snapshot }: { readonly snapshot: ClusterSnapshot }) 
         <h2>{t('hands.nodes', { n: count })}</h2>
         <input
           type="search"
+          {...LITERAL_INPUT}
           value={query}
           placeholder={t('snapshot.nodes.filter')}
           aria-label={t('snapshot.nodes.filter')}

@@ -2,6 +2,7 @@ import { ListFilter, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { LITERAL_INPUT } from '../../kit/literal-input.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import css from './pod-filter-bar.module.css';
 import { usePodFilter, useUnfoldedPods } from './use-pods.ts';
@@ -33,7 +34,7 @@ function Bar() {
         className={css.field}
         aria-label={t('canvas.filter')}
         placeholder={t('canvas.filter.hint')}
-        spellCheck={false}
+        {...LITERAL_INPUT}
         value={text}
         onChange={(event) => session.set({ podFilter: event.currentTarget.value })}
         onKeyDown={(event) => {

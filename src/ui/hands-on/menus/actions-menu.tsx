@@ -7,6 +7,7 @@ import type { ActionOutcome } from '../../../protocol/preview.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { focusItself } from '../../kit/popover.tsx';
+import { isTouchScreen } from '../../kit/use-is-touch.ts';
 import { closeCard } from '../../session/close-card.ts';
 import { useSession, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { ARROW_KEY_DIRECTIONS } from '../../canvas/input/keyboard.ts';
@@ -73,12 +74,7 @@ function Content({
           </Actions>
         </div>
         <p className={css.outcome} aria-live="polite" data-tone={note?.tone}>
-          {note?.text ??
-            t(
-              globalThis.matchMedia?.('(pointer: coarse)').matches
-                ? 'hands.holdToPreview'
-                : 'hands.pointToPreview',
-            )}
+          {note?.text ?? t(isTouchScreen() ? 'hands.holdToPreview' : 'hands.pointToPreview')}
         </p>
         <Radix.Arrow className={css.arrow} width={16} height={9} />
       </Radix.Content>

@@ -3,6 +3,7 @@ import { ChevronLeft, CircleCheck, CircleMinus, Fence, LogOut, Plus, Power, Tag,
 import { useEffect, useRef, useState } from 'react';
 import type { Node } from '../../../kube/types/node.ts';
 import { useText } from '../../kit/i18n.ts';
+import { LITERAL_INPUT } from '../../kit/literal-input.ts';
 import { useFaults, useObject, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { markBox } from '../../shapes/nodes/marks.ts';
 import { BoxView } from '../controls/box-view.tsx';
@@ -38,8 +39,7 @@ function MarkForm({
         value={typed}
         aria-label={t('hands.pair')}
         aria-invalid={error !== undefined}
-        spellCheck={false}
-        autoCapitalize="none"
+        {...LITERAL_INPUT}
         onChange={({ target }) => setTyped(target.value)}
         onKeyDown={({ key, nativeEvent }) =>
           key === 'Enter' &&

@@ -3,6 +3,7 @@ import { FolderOpen, Upload } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { LITERAL_INPUT } from '../../kit/literal-input.ts';
 import { useSession } from '../../session/hooks.ts';
 import shared from '../assignments/assignments.module.css';
 import { openClassFiles } from '../assignments/open-inputs.ts';
@@ -53,7 +54,7 @@ export function Intake({ isLarge, onClear, children }: IntakeProps) {
           value={links}
           aria-label={t('grading.paste')}
           placeholder={t('grading.paste.example')}
-          spellCheck={false}
+          {...LITERAL_INPUT}
           onChange={(event) => setLinks(event.target.value)}
           onKeyDown={(event) => {
             if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) return;

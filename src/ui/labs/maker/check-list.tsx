@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { LITERAL_INPUT } from '../../kit/literal-input.ts';
 import { changeDraft, include } from './draft-store.ts';
 import css from './lab-maker.module.css';
 import type { CheckRole } from './recording.ts';
@@ -60,7 +61,7 @@ function CommandForm() {
           {t(`lab-maker.command.${name}`)}
           <input
             className="mono"
-            spellCheck={false}
+            {...LITERAL_INPUT}
             placeholder={name === 'line' ? 'kubectl exec client -- curl -s web' : ''}
             value={command[name]}
             onChange={({ currentTarget }) => setCommand({ ...command, [name]: currentTarget.value })}

@@ -3,6 +3,7 @@ import type { DraftStep, LessonDraft } from '../../../lessons/format/lesson-draf
 import type { LessonLocale, StepCaption } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { LITERAL_INPUT } from '../../kit/literal-input.ts';
 import type { RelatedForm } from '../../forms/related-forms.ts';
 import { useSession } from '../../session/hooks.ts';
 import { type DraftProblem, draftStepKind, textIdOf } from './draft-problems.ts';
@@ -221,6 +222,7 @@ function StepQuestion({ draft, at, step, offers, locale, onChange }: OfStep) {
           {t('maker.choices')}
           <input
             key={choices.join()}
+            {...LITERAL_INPUT}
             defaultValue={choices.join(', ')}
             onBlur={({ currentTarget }) =>
               onChange(withStep(draft, at, { ...step, choose: choicesIn(currentTarget.value) }))

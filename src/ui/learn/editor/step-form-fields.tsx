@@ -1,6 +1,7 @@
 /** The fields that choose a step's form, what it draws, and its options. */
 import type { DraftStep } from '../../../lessons/format/lesson-draft.ts';
 import { useText } from '../../kit/i18n.ts';
+import { LITERAL_INPUT } from '../../kit/literal-input.ts';
 import { splitSetting } from '../../lesson-state/parse-subjects.ts';
 import type { FormChoice } from '../../narration/direction.ts';
 import { formNamed } from '../../forms/catalog.ts';
@@ -70,6 +71,7 @@ function FormOptions({ step, form, onChange }: Props & { readonly form: FormChoi
             <code>{name}=</code>
             <input
               type="text"
+              {...LITERAL_INPUT}
               placeholder={placeholder}
               value={form.settings[name]?.[0] ?? ''}
               onChange={({ currentTarget }) => onChange(withOption(step, option, currentTarget.value))}

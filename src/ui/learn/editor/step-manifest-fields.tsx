@@ -1,6 +1,7 @@
 /** The fields that put a step's YAML beside its record. A step without a file has none. */
 import type { DraftStep } from '../../../lessons/format/lesson-draft.ts';
 import { useText } from '../../kit/i18n.ts';
+import { LITERAL_INPUT } from '../../kit/literal-input.ts';
 import { draftStepKind } from './draft-problems.ts';
 import css from './lesson-editor.module.css';
 import { SelectField } from './select-field.tsx';
@@ -27,7 +28,7 @@ function Paths({ step, list, onChange }: Props & { readonly list: PathList }) {
       <textarea
         key={written}
         rows={1}
-        spellCheck={false}
+        {...LITERAL_INPUT}
         defaultValue={written}
         onBlur={({ currentTarget: { value } }) =>
           value !== written && onChange(withManifestPaths(step, list, value))

@@ -9,6 +9,7 @@ import { CONTROL_IDS } from '../../forms/api/manifest/controls.ts';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { useSlot } from '../../kit/slot.tsx';
+import { LITERAL_INPUT } from '../../kit/literal-input.ts';
 import { openTaskOf } from '../../lesson-state/lesson-narration.ts';
 import { directionOf } from '../../lesson-state/step-subjects.ts';
 import { asLessonStep } from '../../narration/story-step.ts';
@@ -54,10 +55,7 @@ function Blanks({ played, moment, manifest }: ControlsProps & { readonly manifes
             placeholder="?"
             value={values[i] ?? ''}
             maxLength={VALUE_LENGTH_MAX}
-            autoCapitalize="none"
-            autoComplete="off"
-            autoCorrect="off"
-            spellCheck={false}
+            {...LITERAL_INPUT}
             onChange={({ currentTarget }) => type(i, currentTarget.value)}
             onKeyDown={({ key, nativeEvent }) => key === 'Enter' && !nativeEvent.isComposing && apply()}
           />

@@ -5,6 +5,7 @@ import { BROWSER_SESSION } from '../../../protocol/port-forward.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
+import { LITERAL_INPUT } from '../../kit/literal-input.ts';
 import { useLogs, useSession, useThrottledAtPlayhead, useTimeAttribute } from '../../session/hooks.ts';
 import { type BrowserAddress, browserAddressesAt, loadAddress } from './addresses.ts';
 import css from './browser.module.css';
@@ -58,8 +59,7 @@ export function BrowserPane() {
           aria-label={t('browser.address')}
           aria-invalid={isInvalid}
           placeholder={addresses[0]?.url ?? 'http://localhost:8080/'}
-          autoCapitalize="off"
-          spellCheck={false}
+          {...LITERAL_INPUT}
           value={text}
           onChange={(event) => setTyped(event.target.value)}
         />

@@ -65,7 +65,7 @@ export function ActionBar({ id, object }: ObjectProps) {
       <WhyPendingButton pod={id} />
       <DecisionButton pod={id} size="small" />
       {actions.map(({ id: action, line, title }) => (
-        <Tooltip key={action} text={<span className="mono">{line}</span>}>
+        <Tooltip key={action} text={line} isCode>
           <Button
             size="small"
             icon={ICONS[action]}

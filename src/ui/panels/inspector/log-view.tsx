@@ -3,6 +3,7 @@ import { timeText } from '../../../kube/notation/time.ts';
 import { CONTAINER_LINES_KEPT } from '../../../protocol/trace-summary.ts';
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
+import { LITERAL_INPUT } from '../../kit/literal-input.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import { highlightHandlers } from '../../session/highlight.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -50,6 +51,7 @@ export function LogView({ sources, named }: LogViewProps) {
       <input
         id={searchId}
         type="search"
+        {...LITERAL_INPUT}
         className={css.search}
         placeholder={t('inspector.logs.search')}
         value={search}

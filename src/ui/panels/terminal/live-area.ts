@@ -25,6 +25,12 @@ const echoOf = (keys: readonly string[]): string =>
     keys.join('').replaceAll(/\p{Cc}/gu, (key) => `^${String.fromCharCode(key.charCodeAt(0) ^ 64)}`),
   );
 
+/** A status that names Ctrl+C has a variant that names the Stop button. */
+function statusText(t: Translate, { text }: CommandStatus, isTouch: boolean): string {
+  const code = `${text.code}.touch`;
+  return t.say(isTouch && t.has(code) ? { ...text, code } : text);
+}
+
 /** `sign` is the prompt, or null while a command runs. */
 export function liveAreaOf(
   t: Translate,
@@ -37,6 +43,7 @@ export function liveAreaOf(
   }: Pick<InputState, 'line' | 'earlierLines' | 'queue' | 'search' | 'heldKeys'>,
   sign: string | null,
   status: CommandStatus | null,
+  isTouch = false,
 ): LiveArea {
   const format = (text: string, index: number) => {
     if (index > 0) return formatInput(CONTINUATION_SIGN, text);
@@ -48,7 +55,7 @@ export function liveAreaOf(
   };
   return {
     status: status && {
-      text: dim(t.say(status.text)),
+      text: dim(statusText(t, status, isTouch)),
       room: (status.canSkip ? SKIP_COLUMNS : 0) + (status.isStuck ? WHY_COLUMNS : 0),
     },
     above: [...queuedLines(t, queue), ...earlierLines.map(format)],

@@ -9,6 +9,7 @@ import { onKeylessInput } from './keyless-input.ts';
 import { commandRows, endOf, roomForCommand, type VisibleRow, withRoom } from './screen-layout.ts';
 import type { TranscriptLine } from '../../widgets/terminal-input/transcript.ts';
 import { withWrappedTables } from './table-wrap.ts';
+import { listenForTouchScroll } from './touch/touch-scroll.ts';
 
 /** What follows the scrollback and is redrawn in place. The texts have our own colours. */
 export interface LiveArea {
@@ -51,7 +52,10 @@ export class TerminalScreen {
   /** What xterm has parsed so far, since it writes asynchronously. */
   private parsed = { lines: this.lines, count: 0, hasStatus: false, rowsBelowCursor: 0 };
   private cell = { width: 0, height: 0 };
+  /** The part of a drag that is less than a row. */
+  private draggedInPx = 0;
   private readonly stopResize: () => void;
+  private readonly stopTouchScroll: () => void;
 
   constructor(host: HTMLElement, label: string, fontSize: number) {
     this.xterm = new XTerm({
@@ -75,6 +79,17 @@ export class TerminalScreen {
     host.querySelector('.live-region')?.setAttribute('aria-live', 'off');
     this.xterm.onRender(() => this.placeAnchors());
     this.stopResize = observeResize([host], () => this.refit());
+    this.stopTouchScroll = listenForTouchScroll(host, (distanceInPx) => this.scrollBy(distanceInPx));
+  }
+
+  /** Does what xterm does before a real key, for a key that is not on the keyboard. */
+  prepareForKey(): void {
+    const textarea = this.xterm.textarea as HTMLTextAreaElement;
+    this.xterm.focus();
+    this.xterm.scrollToBottom();
+    // Android composes every word. Any key makes xterm send it, and a new value makes the keyboard forget it.
+    textarea.dispatchEvent(new KeyboardEvent('keydown'));
+    textarea.value = '';
   }
 
   relabel(label: string): void {
@@ -126,7 +141,15 @@ export class TerminalScreen {
 
   dispose(): void {
     this.stopResize();
+    this.stopTouchScroll();
     this.xterm.dispose();
+  }
+
+  private scrollBy(distanceInPx: number): void {
+    this.draggedInPx += distanceInPx;
+    const rows = Math.trunc(this.draggedInPx / this.cell.height);
+    this.draggedInPx -= rows * this.cell.height;
+    if (rows !== 0) this.xterm.scrollLines(rows);
   }
 
   /** Wrapping and the room for buttons depend on the width, so a new width rewrites everything. */

@@ -5,6 +5,7 @@ import { abbreviateHome, HOME } from '../../../protocol/terminal.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useScreenScale } from '../../kit/screen-scale.ts';
 import { onSystemColoursChange } from '../../kit/theme-colours.ts';
+import { useIsTouch } from '../../kit/use-is-touch.ts';
 import {
   usePermits,
   useSession,
@@ -26,6 +27,7 @@ import css from './terminal.module.css';
 import { terminalInputOf } from '../../widgets/terminal-input/terminal-input.ts';
 import './texts.ts';
 import { dim, type TranscriptLine, withoutColours } from '../../widgets/terminal-input/transcript.ts';
+import { TerminalKeys } from './touch/terminal-keys.tsx';
 import { useCommandStatus, useTranscript } from './use-transcript.ts';
 
 const MistakesNotice = lazy(async () => ({
@@ -91,9 +93,10 @@ export function TerminalView({ id }: TerminalViewProps) {
   const refused = useMemo(() => (explains ? refusedManifest(logs) : undefined), [logs, explains]);
   const status = useCommandStatus(running);
   const prompt = running === null ? sign || ownPrompt : null;
+  const isTouch = useIsTouch();
   const live = useMemo(
-    () => liveAreaOf(t, { line, earlierLines, queue, search, heldKeys }, prompt, status),
-    [t, line, earlierLines, queue, search, heldKeys, prompt, status],
+    () => liveAreaOf(t, { line, earlierLines, queue, search, heldKeys }, prompt, status, isTouch),
+    [t, line, earlierLines, queue, search, heldKeys, prompt, status, isTouch],
   );
   const shown = useMemo(() => {
     if (isRestoring) return [{ text: dim(t('terminal.restoring')) }];
@@ -115,26 +118,33 @@ export function TerminalView({ id }: TerminalViewProps) {
   };
   return (
     <div ref={box} className={css.session} data-session={id} data-running={running !== null}>
-      <EditorLayer terminal={id} file={editor} onClosed={() => screen?.xterm.focus()} />
-      <div className={css.screen}>
-        <div ref={host} className={css.host} />
-        {screen !== null && <RowButtons screen={screen} running={running} status={status} />}
+      <div className={css.body}>
+        <EditorLayer terminal={id} file={editor} onClosed={() => screen?.xterm.focus()} />
+        <div className={css.screen}>
+          <div ref={host} className={css.host} />
+          {screen !== null && <RowButtons screen={screen} running={running} status={status} />}
+        </div>
+        <DownloadQuestion downloads={input.downloads} onAnswered={() => screen?.xterm.focus()} />
+        <Candidates candidates={candidates} onTake={take} />
+        {suggests &&
+          id === 't1' &&
+          logs.length + lines.length + local.length + earlierLines.length + candidates.length === 0 && (
+            <FirstCommands onRun={run} />
+          )}
+        <Suspense fallback={null}>{lesson !== null && <LessonSuggestion id={lesson} />}</Suspense>
+        <Suspense fallback={null}>
+          {refused && <MistakesNotice key={refused.prompt.id} {...refused} />}
+        </Suspense>
+        <NewLines lines={lines} />
+        <div className="unseen" aria-live="polite">
+          {status?.text.code === 'terminal.status.paused' && t.say(status.text)}
+        </div>
       </div>
-      <DownloadQuestion downloads={input.downloads} onAnswered={() => screen?.xterm.focus()} />
-      <Candidates candidates={candidates} onTake={take} />
-      {suggests &&
-        id === 't1' &&
-        logs.length + lines.length + local.length + earlierLines.length + candidates.length === 0 && (
-          <FirstCommands onRun={run} />
-        )}
-      <Suspense fallback={null}>{lesson !== null && <LessonSuggestion id={lesson} />}</Suspense>
-      <Suspense fallback={null}>
-        {refused && <MistakesNotice key={refused.prompt.id} {...refused} />}
-      </Suspense>
-      <NewLines lines={lines} />
-      <div className="unseen" aria-live="polite">
-        {status?.text.code === 'terminal.status.paused' && t.say(status.text)}
-      </div>
+      <TerminalKeys
+        {...{ input, screen, lines }}
+        isRunning={running !== null}
+        isEditing={editor !== undefined}
+      />
     </div>
   );
 }

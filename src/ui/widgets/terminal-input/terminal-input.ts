@@ -131,6 +131,11 @@ export class TerminalInput {
     }
   }
 
+  /** Gives a key to the open editor. Unlike with `press`, Ctrl+C does not end the editor's command. */
+  holdForEditor(data: string): void {
+    this.set({ heldKeys: [...(this.state.heldKeys ?? []), data] });
+  }
+
   /** The editor takes the held keys one at a time, because those after `:wq` are the shell's. */
   takeHeldKey(): string | undefined {
     const [key, ...rest] = this.state.heldKeys ?? [];
@@ -156,7 +161,7 @@ export class TerminalInput {
     const isEditing =
       this.session.state.replay === null && terminalContextAt(this.session, this.id).isEditing;
     if (data === '\x03' || (heldKeys === null && !isEditing)) return false;
-    this.set({ heldKeys: [...(heldKeys ?? []), data] });
+    this.holdForEditor(data);
     return true;
   }
 

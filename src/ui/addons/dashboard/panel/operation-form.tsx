@@ -3,6 +3,7 @@ import { type FormEvent, useState } from 'react';
 import type { DashboardView } from '../../../../protocol/addons/dashboard.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
+import { LITERAL_INPUT } from '../../../kit/literal-input.ts';
 import css from './dashboard.module.css';
 import { ForbiddenNotice } from './forbidden.tsx';
 import { KubectlCommand } from './kubectl-command.tsx';
@@ -79,7 +80,7 @@ export function OperationForm({ deed, view, onDone }: OperationFormProps) {
             className={css.input}
             aria-label={t('dashboard.line')}
             value={line}
-            spellCheck={false}
+            {...LITERAL_INPUT}
             required
             onChange={(event) => setLine(event.target.value)}
           />

@@ -3,6 +3,7 @@ import { useId, useState } from 'react';
 import type { DashboardPage } from '../../../../protocol/addons/dashboard.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
+import { LITERAL_INPUT } from '../../../kit/literal-input.ts';
 import { CommandButton } from '../../../widgets/kubectl/command-button.tsx';
 import { useSession } from '../../../session/hooks.ts';
 import css from './dashboard.module.css';
@@ -73,8 +74,7 @@ export function SignIn({ page }: { readonly page: DashboardPage }) {
               id={tokenId}
               className={css.input}
               value={token}
-              autoComplete="off"
-              spellCheck={false}
+              {...LITERAL_INPUT}
               onChange={(event) => setToken(event.target.value)}
             />
             <Button type="submit">{t('dashboard.token.use')}</Button>

@@ -9,6 +9,7 @@ import {
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { Menu, type MenuEntry } from '../../../kit/menu.tsx';
+import { LITERAL_INPUT } from '../../../kit/literal-input.ts';
 import css from './code-panel.module.css';
 import type { CodeFile } from './code-files.ts';
 import type { Files } from './use-files.ts';
@@ -91,7 +92,7 @@ export function FileForm({ files, file, question, onClose }: FileFormProps) {
       {asksName ? (
         <label>
           {t('code.files.name')}
-          <input value={typed} spellCheck={false} onChange={(event) => setTyped(event.target.value)} />
+          <input value={typed} {...LITERAL_INPUT} onChange={(event) => setTyped(event.target.value)} />
         </label>
       ) : (
         t('code.files.deleteQuestion', { file: fileNameOf(file.name) })

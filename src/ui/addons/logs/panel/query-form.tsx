@@ -4,6 +4,7 @@ import type { LogsAnswer } from '../../../../protocol/addons/logs.ts';
 import { IconButton } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { SegmentedControl } from '../../../kit/tabs.tsx';
+import { LITERAL_INPUT } from '../../../kit/literal-input.ts';
 import css from './logs.module.css';
 import { KQL_EXAMPLES } from './examples.ts';
 import type { LogSearch } from './use-logs.ts';
@@ -41,9 +42,7 @@ export function LogQueryForm({ search, problem, onSearch }: QueryFormProps) {
           aria-describedby={problem === null ? undefined : hint}
           placeholder={t('discover.query')}
           value={query}
-          spellCheck={false}
-          autoCapitalize="off"
-          autoComplete="off"
+          {...LITERAL_INPUT}
           onChange={(event) => setQuery(event.currentTarget.value)}
         />
         {problem !== null && query === search.query && (

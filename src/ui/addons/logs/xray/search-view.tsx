@@ -3,6 +3,7 @@ import type { FormEvent } from 'react';
 import type { LogLine, LogsAnswer } from '../../../../protocol/addons/logs.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useSize } from '../../../kit/resize.ts';
+import { LITERAL_INPUT } from '../../../kit/literal-input.ts';
 import { setInside } from '../../../session/change-canvas.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
 import { Note, Status } from '../../../widgets/stages/stages.tsx';
@@ -41,7 +42,7 @@ export function SearchView({ query }: { readonly query: string }) {
           defaultValue={query}
           aria-label={t('discover.query')}
           placeholder={t('discover.query')}
-          spellCheck={false}
+          {...LITERAL_INPUT}
         />
       </form>
       <div className={css.summary} data-subject="hit-count" role="status">

@@ -7,6 +7,7 @@ import { Button } from '../../../kit/button.tsx';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import { saveFile } from '../../../kit/save-file.ts';
 import { useLeaveWarning } from '../../../kit/use-leave-warning.ts';
+import { useIsTouch } from '../../../kit/use-is-touch.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { useDrafts } from '../../../widgets/editor/use-drafts.ts';
 import { terminalInputOf } from '../../../widgets/terminal-input/terminal-input.ts';
@@ -46,6 +47,7 @@ export function FileEditor({ terminal, file, keysFor = nanoKeys }: FileEditorPro
   const session = useSession();
   const { drafts, isFailing } = useDrafts();
   const hintId = useId();
+  const isTouch = useIsTouch();
   const [buffer] = useState(
     () =>
       new FileBuffer(
@@ -126,7 +128,7 @@ export function FileEditor({ terminal, file, keysFor = nanoKeys }: FileEditorPro
       )}
       {state.question !== null && <QuestionBar buffer={buffer} question={state.question} />}
       <p id={hintId} className={css.hint} hidden={state.question !== null}>
-        {t(`terminal.editor.hint.${file.keys}`)}
+        {t(`terminal.editor.hint.${file.keys}${isTouch ? '.touch' : ''}`)}
       </p>
     </section>
   );

@@ -1,7 +1,8 @@
-/** Types into the editor the keys that the terminal received before the editor was ready. */
-import type { EditorView } from '@codemirror/view';
+/** Types into the editor the keys of the touch row, and those that the terminal received before the editor was ready. */
+import { EditorView } from '@codemirror/view';
 import { type RefObject, useEffect } from 'react';
 import { flushSync } from 'react-dom';
+import { applyInput } from '../../../widgets/terminal-input/line-editor.ts';
 import type { TerminalInput } from '../../../widgets/terminal-input/terminal-input.ts';
 import type { FileBuffer } from './file-buffer.ts';
 
@@ -26,21 +27,29 @@ function keyOf(data: string): KeyboardEventInit | undefined {
   return data < ' ' ? { key: String.fromCharCode(data.charCodeAt(0) + 96), ctrlKey: true } : { key: data };
 }
 
+/** On iOS and Android, CodeMirror waits for the default action of some keys, unless they are marked as synthetic. */
+const keyDownOf = (key: KeyboardEventInit): KeyboardEvent =>
+  Object.assign(new KeyboardEvent('keydown', { ...key, bubbles: true, cancelable: true }), {
+    synthetic: true,
+  });
+
 function typeKey(view: EditorView, data: string): void {
   if (!view.dom.closest('[data-file-editor]')?.contains(document.activeElement)) view.focus();
   const target = document.activeElement;
   const key = keyOf(data);
-  if (
-    key &&
-    !target?.dispatchEvent(new KeyboardEvent('keydown', { ...key, bubbles: true, cancelable: true }))
-  )
-    return;
+  if (key && !target?.dispatchEvent(keyDownOf(key))) return;
   // A synthetic event has no default action.
   const text = /^\p{Cc}$/u.test(data) || data.startsWith('\x1b') ? '' : data;
-  if (target instanceof HTMLInputElement)
-    target.value = data === '\x7f' ? target.value.slice(0, -1) : target.value + text;
-  else if (target === view.contentDOM && text !== '')
-    view.dispatch(view.state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true });
+  if (target instanceof HTMLInputElement) {
+    const result = applyInput({ text: target.value, cursor: target.selectionStart ?? 0 }, data);
+    if (result.kind !== 'line') return;
+    target.value = result.line.text;
+    target.setSelectionRange(result.line.cursor, result.line.cursor);
+  } else if (target === view.contentDOM && text !== '') {
+    const filters = key ? [] : view.state.facet(EditorView.clipboardInputFilter);
+    const inserted = filters.reduce((pasted, filter) => filter(pasted, view.state), text);
+    view.dispatch(view.state.replaceSelection(inserted), { userEvent: 'input.type', scrollIntoView: true });
+  }
 }
 
 export function useHeldKeys(

@@ -2,6 +2,7 @@ import { type KeyboardEvent, useEffect, useRef } from 'react';
 import { abbreviateHome } from '../../../../protocol/terminal.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
+import { LITERAL_INPUT } from '../../../kit/literal-input.ts';
 import type { FileBuffer, Question } from './file-buffer.ts';
 import css from './file-editor.module.css';
 
@@ -73,8 +74,7 @@ function FileName({ buffer, closes }: { readonly buffer: FileBuffer; readonly cl
         <input
           ref={input}
           defaultValue={abbreviateHome(buffer.state.file.path)}
-          spellCheck={false}
-          autoCapitalize="off"
+          {...LITERAL_INPUT}
           onKeyDown={onKeyDown}
         />
       </label>

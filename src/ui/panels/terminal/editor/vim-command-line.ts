@@ -1,6 +1,7 @@
 /** The `:` prompt of one editor. It runs `ex/` and carries out what the commands ask for. */
 import { type CodeMirror, Vim } from '@replit/codemirror-vim';
 import type { Translate } from '../../../kit/i18n.ts';
+import { isTouchScreen } from '../../../kit/use-is-touch.ts';
 import { DEFAULT_OPTIONS } from './ex/options.ts';
 import { runEx } from './ex/run.ts';
 import { type Effect, type ExState, joinLines, type Memory } from './ex/state.ts';
@@ -146,7 +147,16 @@ export class CommandLine {
       event.stopPropagation();
       return true;
     };
-    this.#cm.openDialog(row, onEnter, { value, selectValueOnOpen: false, onKeyDown });
+    // Android's keyboards send text without its key, and a question waits for one key.
+    if (onEnter === undefined)
+      input.addEventListener('input', () => {
+        const key = input.value.slice(-1);
+        input.value = '';
+        input.dispatchEvent(new KeyboardEvent('keydown', { key }));
+      });
+    // The Ctrl of the touch row borrows the focus.
+    const closeOnBlur = !isTouchScreen();
+    this.#cm.openDialog(row, onEnter, { value, selectValueOnOpen: false, closeOnBlur, onKeyDown });
   }
 
   #say(message: string): void {

@@ -1,11 +1,17 @@
-import { type ChangeEvent, type ClipboardEvent, type KeyboardEvent, useEffect } from 'react';
+import { type ChangeEvent, type ClipboardEvent, type KeyboardEvent, useEffect, useRef } from 'react';
+import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { useText } from '../../../kit/i18n.ts';
+import { useIsTouch } from '../../../kit/use-is-touch.ts';
+import { LITERAL_INPUT } from '../../../kit/literal-input.ts';
 import { useCurrentLesson, useStepIndex } from '../../../lesson-state/current-lesson.ts';
 import { startDetour } from '../../../lesson-state/detour.ts';
 import { useSession, useViewState, useAtPlayhead } from '../../../session/hooks.ts';
 import { openTerminal } from '../../../session/open-terminal.ts';
 import type { TerminalInput } from '../../../widgets/terminal-input/terminal-input.ts';
+import { KeyRow } from '../touch/key-row.tsx';
+import { PasteButton } from '../touch/paste-button.tsx';
+import touchCss from '../touch/touch.module.css';
 import css from './prompt.module.css';
 import { isInShell } from '../../../widgets/kubectl/run-in-terminal.ts';
 import { CTRL_R } from '../../../widgets/terminal-input/history-search.ts';
@@ -23,6 +29,8 @@ function sequenceOf({
   return { Enter: '\r', ArrowUp: '\x1b[A', ArrowDown: '\x1b[B' }[key];
 }
 
+const isMultiline = (text: string): boolean => text.trimEnd().includes('\n');
+
 /** Edits the same line as the open terminal, with its history and completion. */
 export function PromptInput({ input }: { readonly input: TerminalInput }) {
   const t = useText();
@@ -30,6 +38,8 @@ export function PromptInput({ input }: { readonly input: TerminalInput }) {
   const text = useStore(input.store, ({ line }) => line.text);
   const lesson = useCurrentLesson();
   const step = useStepIndex(lesson);
+  const field = useRef<HTMLInputElement>(null);
+  const isTouch = useIsTouch();
   useUnfoldWhenNeeded(input);
   const copyLine = ({ value, selectionStart }: HTMLInputElement) =>
     input.store.setState({ line: { text: value, cursor: selectionStart ?? value.length }, candidates: [] });
@@ -55,25 +65,45 @@ export function PromptInput({ input }: { readonly input: TerminalInput }) {
   };
   const onPaste = (event: ClipboardEvent<HTMLInputElement>) => {
     const pasted = event.clipboardData.getData('text');
-    if (!pasted.trimEnd().includes('\n')) return;
+    if (!isMultiline(pasted)) return;
     event.preventDefault();
     copyLine(event.currentTarget);
     submit(pasted);
   };
+  const press = (sequence: string) => {
+    if (field.current === null) return;
+    copyLine(field.current);
+    flushSync(() => input.press(sequence));
+    const { cursor } = input.state.line;
+    field.current?.setSelectionRange(cursor, cursor);
+  };
+  const focus = () => field.current?.focus();
+  const paste = (pasted: string) => {
+    focus();
+    if (isMultiline(pasted)) submit(pasted);
+    else press(pasted);
+  };
   return (
-    <input
-      className={css.input}
-      aria-label={t('terminal.open')}
-      placeholder={t('terminal.clickToType')}
-      value={text}
-      autoCapitalize="none"
-      autoComplete="off"
-      autoCorrect="off"
-      spellCheck={false}
-      onChange={onChange}
-      onKeyDown={onKeyDown}
-      onPaste={onPaste}
-    />
+    <>
+      <input
+        ref={field}
+        className={css.input}
+        aria-label={t('terminal.open')}
+        placeholder={t(isTouch ? 'terminal.tapToType' : 'terminal.clickToType')}
+        value={text}
+        {...LITERAL_INPUT}
+        onChange={onChange}
+        onKeyDown={onKeyDown}
+        onPaste={onPaste}
+      />
+      {isTouch && (
+        <div className={`${touchCss.abovePrompt} ${css.keys}`}>
+          <KeyRow onKey={press} prepare={focus}>
+            <PasteButton onPaste={paste} />
+          </KeyRow>
+        </div>
+      )}
+    </>
   );
 }
 

@@ -3,6 +3,7 @@ import { PanelLeftOpen, Play, Split, Square, Undo2 } from 'lucide-react';
 import { useStore } from 'zustand';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
+import { useIsTouch } from '../../../kit/use-is-touch.ts';
 import { endDetour, startDetour } from '../../../lesson-state/detour.ts';
 import { useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
 import { openTerminal } from '../../../session/open-terminal.ts';
@@ -51,7 +52,7 @@ export function PromptLine() {
           output={latest && (latest.output.length > 1 || latest.error) ? latest.output : []}
         />
       </div>
-      {shown !== null && <ActionButtons latest={shown} />}
+      {shown !== null && <ActionButtons latest={shown} hasTyped={hasTyped} />}
       {isPresenting && <DetourButton />}
       <Button look="quiet" icon={PanelLeftOpen} data-unfold onClick={unfold}>
         <span>{t('shell.tab.terminal')}</span>
@@ -87,12 +88,20 @@ function Popup({ input, output }: { readonly input: TerminalInput; readonly outp
   return <pre className={css.popup}>{[...lines.slice(0, POPUP_LINES_MAX), ...more].join('\n')}</pre>;
 }
 
-function ActionButtons({ latest: { prompt, isRunning } }: { readonly latest: LatestAction }) {
+interface ActionButtonsProps {
+  readonly latest: LatestAction;
+  readonly hasTyped: boolean;
+}
+
+function ActionButtons({ latest: { prompt, isRunning }, hasTyped }: ActionButtonsProps) {
   const t = useText();
   const session = useSession();
-  const isOffered = useSessionState(({ replay, place }) => replay === null && place.kind !== 'lesson');
-  if (!isOffered || prompt === undefined) return null;
-  if (isRunning && prompt.kind === 'log')
+  const isReplaying = useSessionState(({ replay }) => replay !== null);
+  const isLesson = useSessionState(({ place }) => place.kind === 'lesson');
+  const isTouch = useIsTouch();
+  if (isReplaying || prompt === undefined) return null;
+  // A lesson's own commands are not for stopping.
+  if (isRunning && prompt.kind === 'log' && (!isLesson || (isTouch && hasTyped)))
     return (
       <Button
         key="stop"
@@ -104,6 +113,7 @@ function ActionButtons({ latest: { prompt, isRunning } }: { readonly latest: Lat
         <span>{t('terminal.line.stop')}</span>
       </Button>
     );
+  if (isLesson) return null;
   const replay = async () => (await import('../../transport/start-replay.ts')).startReplay(session, prompt);
   return (
     <Button look="quiet" icon={Play} onClick={() => void replay()}>

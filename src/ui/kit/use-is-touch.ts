@@ -1,0 +1,9 @@
+import { useMediaQuery } from './use-media-query.ts';
+
+/** The style sheets use the same query. */
+const QUERY = '(pointer: coarse)';
+
+export const isTouchScreen = (): boolean => matchMedia(QUERY).matches;
+
+/** Whether the main pointer is a finger. */
+export const useIsTouch = (): boolean => useMediaQuery(QUERY);
