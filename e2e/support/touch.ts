@@ -3,7 +3,12 @@ import type { Locator, Page } from '@playwright/test';
 
 /** Runs in the page, before its scripts. */
 export function fakeVisualViewport(): void {
-  const viewport = Object.assign(new EventTarget(), { coveredInPx: 0, scale: 1, offsetTop: 0, offsetLeft: 0 });
+  const viewport = Object.assign(new EventTarget(), {
+    coveredInPx: 0,
+    scale: 1,
+    offsetTop: 0,
+    offsetLeft: 0,
+  });
   Object.defineProperties(viewport, {
     width: { get: () => innerWidth / viewport.scale },
     height: { get: () => (innerHeight - viewport.coveredInPx) / viewport.scale },
