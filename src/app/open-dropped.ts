@@ -45,9 +45,10 @@ export async function openDropped(
     return openClassFiles(session, items);
   }
   const isOneFile = items.length === 1 && !items.some((item) => 'isDirectory' in item && item.isDirectory);
-  if (first === undefined || !isOneFile || !isPageFile(first.name, text))
+  const isLabRun = text.includes('"kubeOrreryLabRun":');
+  if (first === undefined || !isOneFile || !(isLabRun || isPageFile(first.name, text)))
     return uploadFiles(bridgeTarget.getState().session ?? session, items);
-  if (/\.lab\b/.test(first.name)) {
+  if (isLabRun || /\.lab\b/.test(first.name)) {
     const { openLabFile } = await import('../ui/labs/player/open-lab-file.ts');
     return openLabFile(session, first);
   }

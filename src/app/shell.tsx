@@ -42,6 +42,7 @@ import { Panels } from './panels.tsx';
 import { Pane } from './panes.tsx';
 import { viewOfPlace } from './places/places.ts';
 import { usePlaceEffects } from './places/use-place-effects.ts';
+import { PlaygroundStorageNotice } from './playground-storage-notice.tsx';
 import { runSessionStore } from './run-link/run-session-store.ts';
 import { followScreenKeyboard } from './screen-keyboard.ts';
 import { Sheets } from './sheets.tsx';
@@ -150,6 +151,7 @@ function Shell() {
         {t('shell.skip')}
       </a>
       {!isPresentation && <TopBar />}
+      <PlaygroundStorageNotice />
       <Banners inCorner={!isNarrow && !isPresentation && hasCluster && panels === 'open'} />
       <div className={css.body} data-docked={layout.isDocked}>
         {hasCluster ? <OwnCluster layout={layout} /> : <PlainPlace firstPage={firstPage} />}

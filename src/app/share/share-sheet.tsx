@@ -11,6 +11,7 @@ import { copyText } from '../../ui/kit/copy-text.ts';
 import { OpenFileButton } from './open-file-button.tsx';
 import { OpenField } from './open-field.tsx';
 import qrCss from '../../ui/widgets/qr-code/qr-code.module.css';
+import { MOMENT_FILE_NAME } from './save-moment-file.ts';
 import css from './share.module.css';
 import './texts.ts';
 import { isLocalhost } from '../../ui/widgets/qr-code/is-localhost.ts';
@@ -19,7 +20,6 @@ import { ExportButton } from './export-button.tsx';
 import { MomentLoadErrorView } from './moment-load-error.tsx';
 import { type ShareData, useSharedMoment } from './use-shared-moment.ts';
 
-const FILE_NAME = 'kube-orrery-moment.json';
 const QrCode = lazy(async () => ({ default: (await import('../../ui/widgets/qr-code/qr-code.tsx')).QrCode }));
 const EmbedSnippet = lazy(async () => ({ default: (await import('./embed-snippet.tsx')).EmbedSnippet }));
 
@@ -72,7 +72,7 @@ function ThisMoment({ onProblem }: { readonly onProblem: () => void }) {
         </label>
         <div className={css.files}>
           {shared.file !== '' && (
-            <Button look="quiet" onClick={() => saveFile(FILE_NAME, shared.file, 'application/json')}>
+            <Button look="quiet" onClick={() => saveFile(MOMENT_FILE_NAME, shared.file, 'application/json')}>
               <Download size={16} strokeWidth={1.75} aria-hidden />
               {t('share.save')}
             </Button>

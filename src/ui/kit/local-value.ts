@@ -5,6 +5,8 @@ export interface LocalValue<T> {
   readonly get: () => T;
   readonly set: (value: T) => void;
   readonly use: () => T;
+  /** Whether the latest write failed. */
+  readonly useIsUnsaved: () => boolean;
 }
 
 function storedAt(key: string): unknown {
@@ -18,6 +20,7 @@ function storedAt(key: string): unknown {
 /** `read` must turn anything that is stored, or null, into a valid value. */
 export function localValue<T>(key: string, read: (stored: unknown) => T): LocalValue<T> {
   let cached: T | undefined;
+  let isUnsaved = false;
   const listeners = new Set<() => void>();
   const replace = (value: T | undefined) => {
     cached = value;
@@ -37,13 +40,22 @@ export function localValue<T>(key: string, read: (stored: unknown) => T): LocalV
     set: (value) => {
       try {
         localStorage.setItem(key, JSON.stringify(value));
+        isUnsaved = false;
       } catch {
-        // Storage is blocked, so the value lasts only until the page closes.
+        // Storage is blocked or full, so the value lasts only until the page closes.
+        isUnsaved = true;
       }
       replace(value);
     },
     use: function useLocalValue() {
       return useSyncExternalStore(subscribe, get, get);
+    },
+    useIsUnsaved: function useIsUnsaved() {
+      return useSyncExternalStore(
+        subscribe,
+        () => isUnsaved,
+        () => false,
+      );
     },
   };
 }

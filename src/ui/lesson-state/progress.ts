@@ -82,6 +82,7 @@ function progressOf(value: unknown): SavedLessonProgress {
 export const allProgress = stored.get;
 export const replaceAllProgress = stored.set;
 export const useSavedProgress = stored.use;
+export const useIsProgressUnsaved = stored.useIsUnsaved;
 
 export const savedProgressOf = (id: string): SavedLessonProgress => allProgress()[id] ?? NO_PROGRESS;
 

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { SessionStep } from '../../protocol/action.ts';
 import { IndexedDbJournal } from './indexed-db-journal.ts';
 import type { SessionPosition, StorageNotice } from './journal.ts';
+import { persistence } from './persistent-storage.ts';
 import { SessionSaver } from './session-saver.ts';
 import { emptyLocalStorage } from './testing/local-storage.ts';
 
@@ -22,6 +23,7 @@ beforeEach(() => {
   vi.stubGlobal('localStorage', emptyLocalStorage());
   vi.stubGlobal('navigator', { storage: { persisted: () => Promise.resolve(false), persist } });
   persist.mockClear();
+  persistence.setState(persistence.getInitialState());
 });
 
 afterEach(() => {

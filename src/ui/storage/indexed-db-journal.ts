@@ -22,15 +22,13 @@ import {
   savePendingWrite,
 } from './pending-writes.ts';
 import { LocalStorageBackup } from './local-storage-backup.ts';
-import { requestPersistentStorage } from './persistent-storage.ts';
+import { PERSIST_FROM_ACTIONS, requestPersistentStorage } from './persistent-storage.ts';
 import { type StepLogEntry, checksummedEntry } from './step-log.ts';
 import { SessionLock } from './session-lock.ts';
 
 const DATABASE = 'kube-orrery';
 const STORE = 'session';
 const STEPS = 'steps';
-/** Firefox asks the user about persistent storage, so the page waits until there is some work to lose. */
-const PERSIST_FROM_STEPS = 5;
 const RETRIES_MAX = 4;
 const RETRY_DELAY_IN_MS = 200;
 
@@ -188,7 +186,7 @@ export class IndexedDbJournal implements Journal {
 
   /** Opening a link writes many steps at once, but they are not the user's work yet. */
   #askToPersist({ behind, steps }: JournalChange): void {
-    const isDue = behind > 0 && steps.length > 0 && this.#entries.length >= PERSIST_FROM_STEPS;
+    const isDue = behind > 0 && steps.length > 0 && this.#entries.length >= PERSIST_FROM_ACTIONS;
     if (!isDue || this.#hasAskedToPersist) return;
     this.#hasAskedToPersist = true;
     void requestPersistentStorage();

@@ -92,7 +92,11 @@ export class PageLoad {
     const closed = this.#closed.signal;
     // Every lock and channel listens, and Node would warn about more than ten.
     setMaxListeners(Infinity, closed);
-    define(window.navigator, { locks: profile.locks.managerFor(closed) });
+    const isGranted = () => Promise.resolve(profile.grantsPersistence);
+    define(window.navigator, {
+      locks: profile.locks.managerFor(closed),
+      storage: { persisted: isGranted, persist: isGranted },
+    });
     define(window, {
       ...profile.storageFor(closed, (key) =>
         window.dispatchEvent(new window.StorageEvent('storage', { key })),

@@ -48,6 +48,10 @@ export class Profile {
   readonly requests: string[] = [];
   /** Uncaught exceptions and console errors. Any that remain at the end fail the test. */
   readonly errors: string[] = [];
+  /** Whether the browser grants persistent storage when it is asked. */
+  grantsPersistence = false;
+  /** Makes every write to localStorage throw. */
+  isLocalStorageFull = false;
   readonly clock = new WallClock();
   readonly locks = new Locks();
   readonly #storageListeners = new Set<(key: string) => void>();
@@ -73,6 +77,7 @@ export class Profile {
     closed.addEventListener('abort', () => listeners.delete(onChange));
     const write = (key: string, value: string | null): void => {
       if (shared.getItem(key) === value) return;
+      if (value !== null && this.isLocalStorageFull) throw new DOMException('full', 'QuotaExceededError');
       if (value === null) shared.removeItem(key);
       else shared.setItem(key, value);
       for (const other of listeners)

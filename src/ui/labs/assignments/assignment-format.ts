@@ -61,7 +61,7 @@ export const termsRecord = ({
   ...(mockExam && { mockExam: mockExamId(mockExam) }),
 });
 
-const TERMS = {
+export const TERMS = {
   title: lineUpTo(TITLE_LENGTH_MAX),
   mode: oneOf(['practice', 'exam']),
   limitInSeconds: v.nullish(integer(60, LIMIT_MAX_IN_MINUTES * 60)),

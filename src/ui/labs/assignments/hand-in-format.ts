@@ -5,7 +5,7 @@ import { message, type Schema } from '../../../base/schema/issue.ts';
 import { openMapping, type PlainObject } from '../../../base/schema/mappings.ts';
 import { convert, integer, listUpTo, tuple } from '../../../base/schema/values.ts';
 import { type AssignmentOutline, NAME_LENGTH_MAX, nameKey } from '../../../labs/assignment.ts';
-import { HINT_COSTS } from '../../../labs/attempt.ts';
+import { type Attempt, HINT_COSTS } from '../../../labs/attempt.ts';
 import type { HandIn } from '../../../labs/hand-in.ts';
 import type { Action, JournalEntry } from '../../../protocol/action.ts';
 import { isStudentAction } from '../../../protocol/lab.ts';
@@ -41,24 +41,35 @@ function compactAction({ retargeted: _retargeted, ...action }: Action): unknown 
   return isTyped && action.files === undefined && action.missing === undefined ? action.line : action;
 }
 
+export const attemptRecord = ({
+  id,
+  seed,
+  endUs,
+  hints,
+  spentInSeconds,
+  isSubmitted,
+  revision,
+  actions,
+}: Attempt): PlainObject => ({
+  id,
+  seed,
+  revision,
+  endUs: Math.floor(endUs),
+  hints,
+  spentInSeconds: Math.round(spentInSeconds),
+  isSubmitted,
+  actions: actions
+    .filter(({ atUs, action }) => atUs <= endUs && isStudentAction(action))
+    .map(({ atUs, action }) => [atUs, compactAction(action)]),
+});
+
 export function handInEnvelope({ release, student, madeInMs, assignment, attempts }: HandIn): Envelope {
   const record = {
     release,
     student,
     made: new Date(madeInMs).toISOString(),
     assignment: outlineRecord(assignment),
-    attempts: attempts.map(({ id, seed, endUs, hints, spentInSeconds, isSubmitted, revision, actions }) => ({
-      id,
-      seed,
-      revision,
-      endUs: Math.floor(endUs),
-      hints,
-      spentInSeconds: Math.round(spentInSeconds),
-      isSubmitted,
-      actions: actions
-        .filter(({ atUs, action }) => atUs <= endUs && isStudentAction(action))
-        .map(({ atUs, action }) => [atUs, compactAction(action)]),
-    })),
+    attempts: attempts.map(attemptRecord),
   };
   return { kind: 'hand-in', record };
 }
@@ -103,7 +114,7 @@ const attemptFields = openMapping({
   revision: v.optional(integer(1, Number.MAX_SAFE_INTEGER)),
 });
 
-const attempt = convert(attemptFields, (fields, report) => {
+export const attempt = convert(attemptFields, (fields, report) => {
   const { id, actions, endUs } = fields;
   if (endUs > END_MAX_IN_US)
     return report(message('assignment.bad.long', { id, most: LIMITS.handInLabInHours }));

@@ -19,9 +19,10 @@ import {
   serializeLabProgress,
 } from '../progress/progress-file.ts';
 import { isPassed, type LabProgress } from '../progress/progress.ts';
-import { addLabProgress, clearLabProgress, labProgress } from '../progress/store.ts';
+import { addLabProgress, clearLabProgress, labProgress, PROGRESS_KEY } from '../progress/store.ts';
 import { openLabsPage, showError } from '../state/actions.ts';
 import { type SavedRun, useSavedRuns } from '../state/saved-runs.ts';
+import { useStorageFailure } from '../state/storage-warning.tsx';
 import { Coverage } from './coverage.tsx';
 import { ExamDetails } from './exam-details.tsx';
 import { Featured } from './featured.tsx';
@@ -56,14 +57,19 @@ function useSelection(progress: LabProgress) {
   return [selection, choose] as const;
 }
 
-/** Waits for storage, because the saved work decides what is selected and offered. */
-export function LabIndex() {
-  const runs = useSavedRuns();
-  const isLoaded = labProgress.useIsLoaded();
-  return runs !== undefined && isLoaded ? <LoadedIndex runs={runs} /> : null;
+interface Props {
+  /** Gets the text of a chosen file first, and returns whether it was a run in progress. */
+  readonly openIfRun: (text: string) => boolean;
 }
 
-function LoadedIndex({ runs }: { readonly runs: readonly SavedRun[] }) {
+/** Waits for storage, because the saved work decides what is selected and offered. */
+export function LabIndex({ openIfRun }: Props) {
+  const runs = useSavedRuns();
+  const isLoaded = labProgress.useIsLoaded();
+  return runs !== undefined && isLoaded ? <LoadedIndex openIfRun={openIfRun} runs={runs} /> : null;
+}
+
+function LoadedIndex({ runs, openIfRun }: Props & { readonly runs: readonly SavedRun[] }) {
   const t = useText();
   const progress = labProgress.use();
   const isNarrow = useIsNarrow();
@@ -103,7 +109,7 @@ function LoadedIndex({ runs }: { readonly runs: readonly SavedRun[] }) {
           <Coverage {...choice} exam={exam} />
         )}
         {isNarrow && <ForTeachers />}
-        <SavedLabProgress progress={progress} />
+        <SavedLabProgress openIfRun={openIfRun} progress={progress} />
       </div>
       {!isNarrow && (
         <div className={css.side}>
@@ -212,9 +218,11 @@ function ForTeachers() {
   );
 }
 
-function SavedLabProgress({ progress }: { readonly progress: LabProgress }) {
+function SavedLabProgress({ progress, openIfRun }: Props & { readonly progress: LabProgress }) {
   const t = useText();
+  const isUnsaved = useStorageFailure([PROGRESS_KEY]) !== undefined;
   const importText = (text: string) => {
+    if (openIfRun(text)) return null;
     const imported = readLabProgressFile(text);
     addLabProgress(imported);
     return { code: 'labs.imported', params: { n: Object.keys(imported.labs).length } };
@@ -225,6 +233,7 @@ function SavedLabProgress({ progress }: { readonly progress: LabProgress }) {
       progress={progress}
       summary={t('labs.passedCount', { n, total: listedLabs.length })}
       isEmpty={Object.keys(progress.labs).length + progress.exams.length === 0}
+      isUnsaved={isUnsaved}
       fileName={LAB_PROGRESS_FILE_NAME}
       serialize={serializeLabProgress}
       onImport={importText}

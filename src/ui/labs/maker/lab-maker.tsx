@@ -5,7 +5,8 @@ import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { openLabFile } from '../player/open-lab-file.ts';
-import { StorageWarning } from '../state/storage-warning.tsx';
+import { StorageWarning, useStorageFailure } from '../state/storage-warning.tsx';
+import { StorageNote } from '../../widgets/storage-notice/storage-note.tsx';
 import { CheckList, type OfferedCheck } from './check-list.tsx';
 import { changeDraft, DRAFT_KEY, savedDraft, useDraft } from './draft-store.ts';
 import css from './lab-maker.module.css';
@@ -92,6 +93,7 @@ function useOfferedChecks(
 }
 
 function Maker({ recording: { world, steps, endUs } }: { readonly recording: Recording }) {
+  const isUnsaved = useStorageFailure([DRAFT_KEY]) !== undefined;
   const t = useText();
   const session = useSession();
   const choices = useDraft();
@@ -140,7 +142,7 @@ function Maker({ recording: { world, steps, endUs } }: { readonly recording: Rec
         ))}
       </section>
       <div className={css.bottom}>
-        <StorageWarning prefixes={[DRAFT_KEY]} />
+        {isUnsaved ? <StorageWarning prefixes={[DRAFT_KEY]} /> : <StorageNote />}
         <MakerFooter draft={draft} onTry={tryLab} />
       </div>
     </div>

@@ -2,16 +2,16 @@
 import { type ReactNode, useEffect } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { CommandMarks } from '../../panels/terminal/command-marks.ts';
-import { SessionProvider, useSessionState } from '../../session/hooks.ts';
+import { SessionProvider, useSession, useSessionState } from '../../session/hooks.ts';
 import { isPlaceReady } from '../../session/place.ts';
 import { PlaceCover } from '../../widgets/place-cover.tsx';
 import { AssignmentsPage } from '../assignments/assignments-page.tsx';
+import { openRunFile } from '../assignments/open-run-file.ts';
+import { isRunFile } from '../assignments/run-file.ts';
 import { GradingPage } from '../grading/grading-page.tsx';
 import { LabIndex } from '../index/lab-index.tsx';
-import { labProgress, PROGRESS_KEY } from '../progress/store.ts';
+import { labProgress } from '../progress/store.ts';
 import { type ConnectEngine, ConnectEngineContext } from '../state/check-lab.ts';
-import { RUN_KEY_PREFIX } from '../state/saved-runs.ts';
-import { StorageWarning } from '../state/storage-warning.tsx';
 import { hidesChecks, type LabTask, labsStore, useLabs, useTask } from '../state/store.ts';
 import '../state/texts.ts';
 import { ErrorDialog } from './dialogs.tsx';
@@ -20,6 +20,7 @@ import { OtherTab } from './other-tab.tsx';
 import { checksByCommand } from './passing-commands.ts';
 import css from './player.module.css';
 import { Results } from './results.tsx';
+import { RunStorage } from './run-storage.tsx';
 import { TaskPanel } from './task-panel.tsx';
 import { useRun } from './use-run.ts';
 
@@ -46,7 +47,7 @@ export function LabsMode({ connect, workspace }: LabsModeProps) {
     <ConnectEngineContext value={connect}>
       <div className={css.top}>
         <LabsTopBar />
-        <StorageWarning prefixes={[RUN_KEY_PREFIX, PROGRESS_KEY]} />
+        <RunStorage />
       </div>
       <CurrentPage workspace={workspace} />
       <ErrorDialog />
@@ -56,6 +57,12 @@ export function LabsMode({ connect, workspace }: LabsModeProps) {
 
 function CurrentPage({ workspace }: Pick<LabsModeProps, 'workspace'>) {
   useRun();
+  const session = useSession();
+  const openIfRun = (text: string) => {
+    const isRun = isRunFile(text);
+    if (isRun) void openRunFile(session, text);
+    return isRun;
+  };
   const page = useLabs((state) => state.page);
   if (!useSessionState(isPlaceReady)) return <PlaceCover />;
   if (page === 'run') return <Player workspace={workspace} />;
@@ -63,7 +70,7 @@ function CurrentPage({ workspace }: Pick<LabsModeProps, 'workspace'>) {
     <main id="map" className={css.overview} tabIndex={-1}>
       {(page === 'open-elsewhere' || page === 'taken-over') && <OtherTab page={page} />}
       {page === 'results' && <Results />}
-      {page === 'index' && <LabIndex />}
+      {page === 'index' && <LabIndex openIfRun={openIfRun} />}
       {page === 'assignments' && <AssignmentsPage />}
       {page === 'grading' && <GradingPage />}
     </main>

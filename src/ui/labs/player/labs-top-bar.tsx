@@ -11,6 +11,8 @@ import bar from '../../panels/top-bar/top-bar.module.css';
 import { useSession } from '../../session/hooks.ts';
 import { runTitleOf } from '../index/mock-exam.ts';
 import { openLabsPage } from '../state/actions.ts';
+import { RUN_KEY_PREFIX } from '../state/saved-runs.ts';
+import { useStorageFailure } from '../state/storage-warning.tsx';
 import { currentTask, isRunFinished, useLabs } from '../state/store.ts';
 import { ConfirmDialog } from './dialogs.tsx';
 import { formatTime } from './format-time.ts';
@@ -46,7 +48,7 @@ export function LabsTopBar() {
         {limitInSeconds !== null && <Clock limitInSeconds={limitInSeconds} />}
         {isIndex && (
           <span className={css.wideOnly}>
-            <FileButton label={t('lab.openFile')} accept=".lab" onFile={openFile} />
+            <FileButton label={t('lab.openFile')} accept=".lab,.json" onFile={openFile} />
           </span>
         )}
         {!isIndex && <LeaveButton isTimed={limitInSeconds !== null} />}
@@ -62,6 +64,7 @@ function LeaveButton({ isTimed }: { readonly isTimed: boolean }) {
   const t = useText();
   const session = useSession();
   const [isAsking, setAsking] = useState(false);
+  const isUnsaved = useStorageFailure([RUN_KEY_PREFIX]) !== undefined;
   const label = useLabs(({ review, page, run }) => {
     if (review !== null) return t('lab.review.leave');
     return t(page !== 'run' ? 'lab.all' : run?.mockExam === undefined ? 'lab.leave' : 'lab.mock.leave');
@@ -79,7 +82,7 @@ function LeaveButton({ isTimed }: { readonly isTimed: boolean }) {
       {isAsking && (
         <ConfirmDialog
           title={label}
-          text={t('lab.leave.timed')}
+          text={t(isUnsaved ? 'lab.leave.timed.unsaved' : 'lab.leave.timed')}
           run={() => openLabsPage(session)}
           onClose={() => setAsking(false)}
         />

@@ -7,6 +7,7 @@ import { Menu, type MenuEntry } from '../../kit/menu.tsx';
 import { restartTask, showTask, toggleFlag } from '../state/actions.ts';
 import { type LabTask, labsStore, useLabs } from '../state/store.ts';
 import { type Confirmation, ConfirmDialog } from './dialogs.tsx';
+import { saveRunEntry } from './save-run-file.ts';
 import { finishRun } from './submit.ts';
 import css from './task-panel.module.css';
 import { taskStatusOf } from './task-status.ts';
@@ -29,6 +30,7 @@ export function MockExamActions({ task: { isFlagged = false } }: { readonly task
     });
   };
   const menu: readonly MenuEntry[] = [
+    saveRunEntry(t('share.save')),
     { kind: 'item', id: 'restart', icon: RotateCcw, label: t('lab.restart'), onSelect: askToRestart },
     { kind: 'item', id: 'end', icon: ClipboardCheck, label: t('lab.mock.end'), onSelect: askToEnd },
   ];

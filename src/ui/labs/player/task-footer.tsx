@@ -16,6 +16,7 @@ import { isSingleLab, type LabRun } from '../state/run.ts';
 import { type LabTask, labsStore, useLabs } from '../state/store.ts';
 import { type Confirmation, ConfirmDialog } from './dialogs.tsx';
 import { MockExamActions } from './mock-exam-actions.tsx';
+import { saveRunEntry } from './save-run-file.ts';
 import { finishRun, nextOpenTask, submitTask } from './submit.ts';
 import css from './task-panel.module.css';
 import { STATUS_GLYPHS, taskStatusOf } from './task-status.ts';
@@ -107,6 +108,7 @@ function OpenActions({ task, run }: FooterProps) {
     onSelect: () => setQuestion({ title: t(`lab.${id}`), text: t(`lab.${id}.confirm`), run: go }),
   });
   const menu = [
+    saveRunEntry(t('share.save')),
     item('restart', RotateCcw, restartTask),
     ...(isSingle ? [item('variant', Shuffle, () => startNextVariant(session, task, run))] : []),
     ...(isExam ? [] : [item('giveUp', Eye, () => void submitTask(connect, { givesUp: true }))]),

@@ -8,7 +8,7 @@ import type { Session } from '../../session/session.ts';
 import { placeOfLabs, searchOfLab, searchOfPage } from './labs-place.ts';
 import { isSingleLab, type LabMode, type LabRun, randomSeed, runKeyOf } from './run.ts';
 import { ownRun, type RunOwner } from './run-owner.ts';
-import { isUnfinished, type SavedRun } from './saved-runs.ts';
+import { actionCountOf, isUnfinished, type SavedWork } from './saved-runs.ts';
 import {
   currentTask,
   isRunFinished,
@@ -100,7 +100,7 @@ function freshTask(lab: Lab, { id, seed, source }: LabRef): LabTask {
   return { lab, attempt, live: [], passingSinceUs: {}, grade: null };
 }
 
-function runState(run: LabRun, labs: readonly Lab[], saved: SavedRun | undefined): Partial<LabsState> {
+function runState(run: LabRun, labs: readonly Lab[], saved: SavedWork | undefined): Partial<LabsState> {
   const tasks = labs.map((lab, i) => {
     const [task, kept] = [freshTask(lab, run.labs[i] ?? lab), saved?.tasks[i]];
     if (kept === undefined) return task;
@@ -116,13 +116,15 @@ export interface StartOptions {
   readonly isRetake?: boolean;
   /** Stops the tab in which the run is open. */
   readonly takesOver?: boolean;
+  /** The run as a file has it. The browser's own copy wins unless it has fewer actions. */
+  readonly imported?: SavedWork;
 }
 
 async function showRun(
   run: LabRun,
   labs: readonly Lab[],
   isLatest: () => boolean,
-  { isRetake = false, takesOver = false }: StartOptions = {},
+  { isRetake = false, takesOver = false, imported }: StartOptions = {},
 ): Promise<void> {
   const key = runKeyOf(run);
   // The link was opened again in the tab that plays it, which saves and reopens it like any other tab.
@@ -134,7 +136,9 @@ async function showRun(
   if (!isLatest()) return next?.release();
   if (next === null) return replaceRun({ page: 'open-elsewhere', run });
   const { saved } = next;
-  replaceRun(runState(run, labs, isRetake && saved && !isUnfinished(saved) ? undefined : saved));
+  const own = isRetake && saved && !isUnfinished(saved) ? undefined : saved;
+  const isAhead = imported && (own === undefined || actionCountOf(imported) > actionCountOf(own));
+  replaceRun(runState(run, labs, isAhead ? imported : own));
   owner = next;
   owner.startSaving();
 }

@@ -1,15 +1,13 @@
 /** Makes this tab the only one that saves a run, and saves every change until another tab takes over. */
-import { requestPersistentStorage } from '../../storage/persistent-storage.ts';
+import { PERSIST_FROM_ACTIONS, requestPersistentStorage } from '../../storage/persistent-storage.ts';
 import { records, type StoredRecord } from '../../storage/record-store.ts';
 import { removeLegacyValue } from './legacy-storage.ts';
 import { lockRun } from './run-lock.ts';
-import { recordKeyOf, type SavedRun, savedRunIn, savedRunOf } from './saved-runs.ts';
+import { actionCountOf, recordKeyOf, type SavedRun, savedRunIn, savedRunOf } from './saved-runs.ts';
 import { type LabsState, labsStore, NO_RUN } from './store.ts';
 
 /** For the time spent and the simulated time, which change all the time. */
 const SAVE_TIME_EVERY_IN_MS = 3_000;
-/** As for the journal: Firefox asks the user, so the page waits until there is some work to lose. */
-const PERSIST_AT_ACTIONS = 5;
 
 export interface RunOwner {
   readonly key: string;
@@ -33,13 +31,11 @@ const workIn = ({ tasks, current, deadlineInMs }: LabsState): readonly unknown[]
   ]),
 ];
 
-const actionCount = ({ tasks }: LabsState): number =>
-  tasks.reduce((sum, { attempt }) => sum + attempt.actions.length, 0);
-
 /** Returns a function that saves a last time if asked to, and stops. */
 function keepSaving(key: string, { revision }: StoredRecord, onConflict: () => void) {
   const recordKey = recordKeyOf(key);
   let savedTasks: LabsState['tasks'] | undefined;
+  let hasAskedToPersist = false;
   const save = async () => {
     const state = labsStore.getState();
     savedTasks = state.tasks;
@@ -51,8 +47,9 @@ function keepSaving(key: string, { revision }: StoredRecord, onConflict: () => v
   const unsubscribe = labsStore.subscribe((state, before) => {
     const work = workIn(before);
     if (workIn(state).some((value, i) => value !== work[i])) void save();
-    if (actionCount(before) < PERSIST_AT_ACTIONS && actionCount(state) >= PERSIST_AT_ACTIONS)
-      void requestPersistentStorage();
+    if (hasAskedToPersist || actionCountOf(state) < PERSIST_FROM_ACTIONS) return;
+    hasAskedToPersist = true;
+    void requestPersistentStorage();
   });
   // The message may be a late one from the former owner. Only a conflict proves a take-over.
   const stopListening = records.subscribe((written) => void (written === recordKey && save()));

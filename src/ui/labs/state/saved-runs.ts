@@ -12,14 +12,20 @@ export interface SavedTask extends Pick<LabTask, 'grade' | 'passingSinceUs' | 'i
   readonly attempt: Omit<Attempt, 'source'>;
 }
 
-export interface SavedRun {
-  readonly key: string;
+export interface SavedWork {
   readonly run: LabRun;
   readonly tasks: readonly SavedTask[];
   readonly current: number;
   readonly deadlineInMs: number | null;
+}
+
+export interface SavedRun extends SavedWork {
+  readonly key: string;
   readonly savedAtInMs: number;
 }
+
+export const actionCountOf = ({ tasks }: Pick<SavedWork, 'tasks'>): number =>
+  tasks.reduce((sum, { attempt }) => sum + attempt.actions.length, 0);
 
 export const recordKeyOf = (key: string): string => RUN_KEY_PREFIX + key;
 

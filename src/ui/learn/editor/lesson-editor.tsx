@@ -16,6 +16,7 @@ import { SegmentedControl } from '../../kit/tabs.tsx';
 import { lessonWarnings } from '../../lesson-state/lesson-warnings.ts';
 import { useTopology } from '../../canvas/input/use-topology.ts';
 import type { RelatedForm } from '../../forms/related-forms.ts';
+import { StorageNote } from '../../widgets/storage-notice/storage-note.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { isClusterPending } from '../../session/state.ts';
 import { offeredForms } from './offered-forms.ts';
@@ -228,6 +229,7 @@ function Footer({
       : t('maker.sound', { address: `?lesson=${name}` });
   return (
     <div className={css.foot}>
+      {!isUnsaved && <StorageNote />}
       {isUnsaved && (
         <p className={css.problem} role="alert">
           {t('maker.unsaved')}

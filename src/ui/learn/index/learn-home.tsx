@@ -15,6 +15,7 @@ import { focusNeighbor } from './grid-navigation.ts';
 import css from './learn-home.module.css';
 import { LessonDetails } from './lesson-details.tsx';
 import { nextLesson } from './next-lesson.ts';
+import { ProgressNotice } from './progress-notice.tsx';
 import { SavedProgress } from './saved-progress.tsx';
 import { SearchResults } from './search-results.tsx';
 import './texts.ts';
@@ -65,6 +66,7 @@ export function LearnHome({ selected, onSelect }: LearnHomeProps) {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrow keys move between the buttons in it
     <main ref={home} id="map" className={css.home} tabIndex={-1} data-own-arrows onKeyDown={focusNeighbor}>
+      <ProgressNotice progress={progress} />
       <header>
         <h2>{t('course.title', { count: COURSE.length })}</h2>
         <p>{t('course.minutes', { minutes: Math.round(COURSE_IN_MINUTES / 5) * 5 })}</p>

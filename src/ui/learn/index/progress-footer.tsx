@@ -7,6 +7,7 @@ import { Button } from '../../kit/button.tsx';
 import { FileButton } from '../../kit/file-button.tsx';
 import { type TranslatableText, useText } from '../../kit/i18n.ts';
 import { saveFile } from '../../kit/save-file.ts';
+import { useIsStorageTemporary } from '../../widgets/storage-notice/use-is-storage-temporary.ts';
 import { PROGRESS_FILE_BYTES_MAX, ProgressFileError } from './progress-file.ts';
 import css from './progress-footer.module.css';
 
@@ -16,19 +17,25 @@ interface Props<Progress> {
   readonly progress: Progress;
   readonly summary: string;
   readonly isEmpty: boolean;
+  /** The browser could not store the latest change. */
+  readonly isUnsaved: boolean;
   readonly fileName: string;
   readonly serialize: (progress: Progress) => string;
-  /** Merges a file into the progress and returns a confirmation, or throws a `ProgressFileError`. */
-  readonly onImport: (text: string) => TranslatableText;
+  /** Merges a file into the progress and returns any confirmation, or throws a `ProgressFileError`. */
+  readonly onImport: (text: string) => TranslatableText | null;
   readonly onClear: () => void;
   readonly onRestore: (cleared: Progress) => void;
 }
 
 export function ProgressFooter<Progress>(props: Props<Progress>) {
-  const { progress, summary, isEmpty, fileName, serialize, onImport, onClear, onRestore } = props;
+  const { progress, summary, isEmpty, isUnsaved, fileName, serialize, onImport, onClear, onRestore } = props;
   const t = useText();
   const [message, setMessage] = useState<TranslatableText | null>(null);
   const [cleared, setCleared] = useState<Progress | null>(null);
+  const isTemporary = useIsStorageTemporary();
+  const storage = isUnsaved ? 'index.kept.failed' : isTemporary ? 'index.kept.temporary' : 'index.kept';
+  const status = message === null ? summary : t.say(message);
+  const separator = message === null ? ' · ' : ' ';
   const importFile = async (file: File) => {
     setCleared(null);
     try {
@@ -51,7 +58,7 @@ export function ProgressFooter<Progress>(props: Props<Progress>) {
   return (
     <footer className={css.kept}>
       <p role="status">
-        {message === null ? `${summary} · ${t('index.kept')}` : t.say(message)}
+        {isEmpty ? status : status + separator + t(storage)}
         {cleared !== null && <Button onClick={() => restore(cleared)}>{t('index.bringBack')}</Button>}
       </p>
       <Button

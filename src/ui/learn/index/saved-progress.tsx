@@ -1,11 +1,16 @@
 import { useText } from '../../kit/i18n.ts';
-import { type ProgressByLesson, replaceAllProgress } from '../../lesson-state/progress.ts';
+import {
+  type ProgressByLesson,
+  replaceAllProgress,
+  useIsProgressUnsaved,
+} from '../../lesson-state/progress.ts';
 import { lessonEntries } from './entries.ts';
 import { mergeProgress, PROGRESS_FILE_NAME, readProgressFile, serializeProgress } from './progress-file.ts';
 import { ProgressFooter } from './progress-footer.tsx';
 
 export function SavedProgress({ progress }: { readonly progress: ProgressByLesson }) {
   const t = useText();
+  const isUnsaved = useIsProgressUnsaved();
   const importText = (text: string) => {
     const imported = readProgressFile(text);
     replaceAllProgress(mergeProgress(progress, imported));
@@ -17,6 +22,7 @@ export function SavedProgress({ progress }: { readonly progress: ProgressByLesso
       progress={progress}
       summary={t('index.done', { n: done, of: lessonEntries.length })}
       isEmpty={Object.keys(progress).length === 0}
+      isUnsaved={isUnsaved}
       fileName={PROGRESS_FILE_NAME}
       serialize={serializeProgress}
       onImport={importText}

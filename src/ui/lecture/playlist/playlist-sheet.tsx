@@ -8,6 +8,7 @@ import { useText } from '../../kit/i18n.ts';
 import { fileNameOf, saveFile } from '../../kit/save-file.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { useSession } from '../../session/hooks.ts';
+import { StorageNote } from '../../widgets/storage-notice/storage-note.tsx';
 import { itemTitle } from './item-title.ts';
 import { BUILT_IN_FILES, deletePlaylist, library, type LibraryEntry, savePlaylist } from './library.ts';
 import { openPlaylistFile } from './open-playlist.ts';
@@ -91,6 +92,7 @@ export function PlaylistSheet() {
                 onPrint={() => setPrinting(true)}
                 onDeleted={() => setBeforeDelete(entry)}
               />
+              {!isUnsaved && !BUILT_IN_FILES.has(entry.id) && <StorageNote />}
             </PlaylistEditor>
           )}
         </div>
