@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 
-export interface DrawnText {
+interface DrawnText {
   readonly text: string;
   readonly sizeInPx: number;
   /** The class of the nearest element that has one. */

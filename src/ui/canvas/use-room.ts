@@ -35,7 +35,7 @@ function cornerOf(root: Element | null): Size {
 }
 
 /** The zoom at which a picture is shown on a canvas of this size. */
-export function pictureZoomOf({ width, height }: Size, { pictureMin, pictureMax }: ScreenScale): number {
+function pictureZoomOf({ width, height }: Size, { pictureMin, pictureMax }: ScreenScale): number {
   return clamp(Math.min(width / AREA_MAX.width, height / AREA_MAX.height), pictureMin, pictureMax);
 }
 

@@ -1,8 +1,10 @@
 /** Lets the wheel and one finger scroll the page around a picture. */
 
 function pageScrolls(): boolean {
-  const { scrollHeight, clientHeight } = document.documentElement;
-  return window.self !== window.top || scrollHeight > clientHeight;
+  if (window.self !== window.top) return true;
+  const root = document.documentElement;
+  const isLowWindow = getComputedStyle(root).getPropertyValue('--canvas-min-h') !== '';
+  return isLowWindow && root.scrollHeight > root.clientHeight;
 }
 
 /**
