@@ -35,6 +35,10 @@ export async function openPageHarness(): Promise<PageHarness> {
       });
       // tsx wraps named functions in `__name`, also those that `page.evaluate` sends to the browser.
       await context.addInitScript('window.__name = (fn) => fn');
+      // The notice would be in every picture that takes five actions.
+      await context.addInitScript(
+        `try { localStorage.setItem('kube-orrery.storage-notices', '["playground","lessons","lab"]') } catch {}`,
+      );
       if (path !== FIRST_VISIT) await context.addInitScript(skipFirstPage);
       const page = await context.newPage();
       page.on('pageerror', (error) => errors.push(error.message));

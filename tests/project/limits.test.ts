@@ -19,6 +19,7 @@ test('docs/reference/limits.md has each limit with its value', () => {
 
 /** Files that call `RegExp`, with the number of calls. None passes it a pattern from a user. */
 const REGEXP_CALLS = {
+  'app/startup/browser-support.ts': 1,
   'base/encoding/user-text.ts': 4,
   'base/pattern/syntax.ts': 1,
   'diagnosis/rules/network/dns.ts': 1,
