@@ -17,12 +17,12 @@ type Canvases = Readonly<Record<WindowShape, Canvas>>;
 /** The canvas in a window of 1366×768, with the view switch in its corner, on an upright tablet, and on a phone. */
 const LESSON_CANVASES: Canvases = {
   wide: { width: 1366, height: 561, corner: { width: 150, height: 42 } },
-  tall: { width: 820, height: 860, corner: { width: 150, height: 54 } },
+  tall: { width: 630, height: 640 },
   phone: { width: 390, height: 540 },
 };
 const MAP_CANVASES: Canvases = {
   wide: { width: 1329, height: 558 },
-  tall: { width: 820, height: 820 },
+  tall: { width: 630, height: 620 },
   phone: { width: 390, height: 600 },
 };
 
