@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Menu } from '../../kit/menu.tsx';
+import { useIsPhone } from '../../kit/use-is-phone.ts';
 import { useSession } from '../../session/hooks.ts';
 import { lookAhead } from '../../session/look-ahead.ts';
 import { setPace } from '../../session/pace.ts';
@@ -29,6 +30,9 @@ export function WaitButton({ isDisabled }: { readonly isDisabled: boolean }) {
   const t = useText();
   const session = useSession();
   const [isSkipping, setSkipping] = useState(false);
+  // A phone's tab row has room only for the icon.
+  const isPhone = useIsPhone();
+  const label = t(isSkipping ? 'lab.wait.running' : 'lab.wait');
   const lines = WAITS_IN_SECONDS.map((seconds) => ({
     kind: 'item' as const,
     id: String(seconds),
@@ -45,8 +49,15 @@ export function WaitButton({ isDisabled }: { readonly isDisabled: boolean }) {
       lines={[{ kind: 'label', id: 'hint', label: t('lab.wait.hint') }, ...lines]}
       align="end"
     >
-      <Button size="small" look="quiet" icon={FastForward} disabled={isDisabled} aria-busy={isSkipping}>
-        {t(isSkipping ? 'lab.wait.running' : 'lab.wait')}
+      <Button
+        size="small"
+        look="quiet"
+        icon={FastForward}
+        disabled={isDisabled}
+        aria-busy={isSkipping}
+        aria-label={label}
+      >
+        {!isPhone && label}
       </Button>
     </Menu>
   );
