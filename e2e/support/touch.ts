@@ -27,8 +27,13 @@ export const changeViewport = (
     change,
   );
 
+interface Finger {
+  readonly moveDown: (distanceInPx: number) => Promise<void>;
+  readonly lift: () => Promise<unknown>;
+}
+
 /** Puts a finger on an element, and returns the ways to move it down and to lift it. */
-export async function touch(target: Locator) {
+export async function touch(target: Locator): Promise<Finger> {
   const devtools = await target.page().context().newCDPSession(target.page());
   const { x = 0, y = 0, width = 0, height = 0 } = (await target.boundingBox()) ?? {};
   const at = (downInPx: number) => [{ x: x + width / 2, y: y + height / 2 + downInPx }];
