@@ -40,7 +40,7 @@ test('a first visit starts with a small download, and nothing jumps from one vie
 }) => {
   await test.step('the first picture needs no engine, and is replaced by an identical one', async () => {
     const held: Route[] = [];
-    const later = /assets\/(?!index-|start-|rolldown-runtime-).*\.js$/;
+    const later = /assets\/(?!early-|index-|start-|rolldown-runtime-).*\.js$/;
     await context.route(later, (route) => void held.push(route));
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto('/');
