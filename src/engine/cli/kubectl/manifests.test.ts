@@ -126,6 +126,23 @@ describe('what kubectl sees in a file before it asks anyone', () => {
     expect(cluster().type(`kubectl ${line}`).err).toContain(error);
   });
 
+  it('drops the namespace of cluster-scoped objects, built-in and custom', () => {
+    const { type } = cluster();
+    type('kubectl apply -f f.yaml', { 'f.yaml': DEFINITION.replace('Namespaced', 'Cluster') });
+    const files = {
+      'f.yaml': ['v1\nkind: Namespace', 'example.com/v1\nkind: Gadget']
+        .map((kind) => `apiVersion: ${kind}\nmetadata: {name: a, namespace: shop}\n`)
+        .join('---\n'),
+    };
+    expect(type('kubectl apply -f f.yaml', files).out).toBe(
+      'namespace/a created\ngadget.example.com/a created',
+    );
+    expect(type('kubectl apply -f f.yaml', files).out).toBe(
+      'namespace/a unchanged\ngadget.example.com/a unchanged',
+    );
+    expect(type('kubectl get -f f.yaml -o yaml', files).out).not.toContain('shop');
+  });
+
   it('reads every manifest of a folder', () => {
     const files = {
       'all/a.yaml': settings('{name: a}'),

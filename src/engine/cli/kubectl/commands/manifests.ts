@@ -132,6 +132,13 @@ function namespaceError(item: ManifestItem, named: string): string | undefined {
     : `error: the namespace from the provided object "${own}" does not match the namespace "${named}". You must pass '--namespace=${own}' to perform this operation.`;
 }
 
+/** A cluster-scoped object has no namespace. Models cli-runtime's FilterNamespace. */
+function withoutStrayNamespace(item: ManifestItem): ManifestItem {
+  if (item.resource.namespaced || item.object.metadata.namespace === undefined) return item;
+  const { namespace: _, ...metadata } = item.object.metadata;
+  return { ...item, object: { ...item.object, metadata } };
+}
+
 /** Kustomizations built lately, for the files that they were built from. */
 const built = new WeakMap<Shell['files'], Map<string, ReturnType<typeof buildKustomization>>>();
 
@@ -206,7 +213,7 @@ function inNamespace(all: Manifests, line: CommandLine): Manifests {
   for (const item of all.items) {
     if (!matchesLabels(selector, item.object.metadata.labels)) continue;
     const error = namespaceError(item, namedNamespaceOf(line));
-    if (error === undefined) items.push(item);
+    if (error === undefined) items.push(withoutStrayNamespace(item));
     else errors.push(error);
   }
   if (items.length === 0 && errors.length === 0)

@@ -11,6 +11,7 @@ import { actorOf, shapeOf } from '../field-managers.ts';
 import { type StageOutput, type Call, isRefusal, type StageWorld } from '../types.ts';
 import { fromVersion, toVersion } from '../versions.ts';
 import { checkFields, withSkeleton } from './decode-body.ts';
+import { inRequestNamespace, nameRefusal, namespaceRefusal } from './object-identity.ts';
 
 /** The patch as an object, or why it is none. */
 function patchIn({ request, info }: Call): KubeObject | Status {
@@ -35,12 +36,6 @@ function patchIn({ request, info }: Call): KubeObject | Status {
   return { ...body, metadata } as unknown as KubeObject;
 }
 
-function otherName({ info }: Call, name: string | undefined): Status | undefined {
-  return name === undefined || name === info.name
-    ? undefined
-    : badRequest(`the name of the object (${name}) does not match the name on the URL (${info.name})`);
-}
-
 /** The object that the apply makes, with all defaults. */
 function wholeObject(call: Call, object: KubeObject): StageOutput | Status {
   const resource = call.info.resource as Resource;
@@ -54,7 +49,7 @@ function wholeObject(call: Call, object: KubeObject): StageOutput | Status {
 
 export function decodeApply(call: Call, world: StageWorld): StageOutput | Status {
   const resource = call.info.resource as Resource;
-  const { name, namespace } = call.info;
+  const { name } = call.info;
   const patch = patchIn(call);
   if (isRefusal(patch)) return patch;
   const stored = call.current?.object;
@@ -67,18 +62,20 @@ export function decodeApply(call: Call, world: StageWorld): StageOutput | Status
     const { details: _, ...status } = conflict(resource, name);
     return { ...status, message, details: { causes } };
   }
-  const { metadata } = applied.object;
-  const misnamed = otherName(call, metadata.name);
-  if (misnamed !== undefined) return misnamed;
-  if (stored !== undefined) return wholeObject(call, applied.object);
+  const mismatch =
+    namespaceRefusal(call.info, applied.object) ??
+    nameRefusal(call.info, applied.object.metadata.name ?? name);
+  if (mismatch !== undefined) return mismatch;
+  const object = inRequestNamespace(call.info, applied.object);
+  const { metadata } = object;
+  if (stored !== undefined) return wholeObject(call, object);
   if (metadata.uid)
     return conflict(
       resource,
       name,
       `uid mismatch: the provided object specified uid ${metadata.uid}, and no existing object was found`,
     );
-  const home = resource.namespaced ? { namespace } : {};
-  const made = wholeObject(call, { ...applied.object, metadata: { ...metadata, name, ...home } });
+  const made = wholeObject(call, { ...object, metadata: { ...metadata, name } });
   // From here on it is like any other object that comes to be.
   return isRefusal(made) ? made : { ...made, info: { ...call.info, verb: 'create' } };
 }

@@ -25,6 +25,7 @@ import { bodyProblem } from '../body-text.ts';
 import { type StageOutput, type Call, isRefusal } from '../types.ts';
 import { fromVersion, toVersion } from '../versions.ts';
 import { checkFields, kindProblem, mediaTypeOf, withSkeleton } from './decode-body.ts';
+import { inRequestNamespace, nameRefusal, namespaceRefusal } from './object-identity.ts';
 
 const JSON_PATCH = 'application/json-patch+json';
 const MERGE_PATCH = 'application/merge-patch+json';
@@ -124,11 +125,7 @@ function resultRefusal(call: Call, object: KubeObject): Status | undefined {
     const { message = '' } = problem;
     return fieldRefusal(call, object, message.split(': ').slice(1).join(': ') || message);
   }
-  if (!isObject(object.metadata)) return invalid({ group: '', kind: '' }, '', []);
-  const { name = '' } = object.metadata;
-  return name === call.info.name
-    ? undefined
-    : badRequest(`the name of the object (${name}) does not match the name on the URL (${call.info.name})`);
+  return isObject(object.metadata) ? undefined : invalid({ group: '', kind: '' }, '', []);
 }
 
 /** Applies the patch to the stored object and defaults the result. Models handlers/patch.go applyPatchToCurrentObject. */
@@ -148,10 +145,12 @@ export function decodePatch(call: Call): StageOutput | Status {
     fieldRefusal(call, object, (isStrategic(call) ? restoreProblemOf(object) : undefined) ?? problem),
   );
   if (isRefusal(checked)) return checked;
+  const mismatch =
+    namespaceRefusal(call.info, checked.object) ?? nameRefusal(call.info, checked.object.metadata.name);
+  if (mismatch !== undefined) return mismatch;
+  const placed = inRequestNamespace(call.info, checked.object);
   const whole =
-    resource.custom === undefined
-      ? applyDefaults(fromVersion(resource, withSkeleton(checked.object)))
-      : checked.object;
+    resource.custom === undefined ? applyDefaults(fromVersion(resource, withSkeleton(placed))) : placed;
   return {
     object: whole,
     defaulted: whole,

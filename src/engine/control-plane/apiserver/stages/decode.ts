@@ -12,7 +12,7 @@ import {
 } from '../../../../kube/api/field-error.ts';
 import { etcdKeyOf, type Resource } from '../../../../kube/kinds/kinds.ts';
 import { generateName } from '../../../../kube/notation/names.ts';
-import { badRequest, invalid, type Status } from '../../../../kube/api/status.ts';
+import { invalid, type Status } from '../../../../kube/api/status.ts';
 import type { KubeObject, ObjectMeta } from '../../../../kube/json/value.ts';
 import { type HttpRequest, queryValue } from '../../../wires/http.ts';
 import { isApply } from '../field-managers.ts';
@@ -28,6 +28,7 @@ import {
 import { decodeApply } from './decode-apply.ts';
 import { readBody } from './decode-body.ts';
 import { decodePatch } from './decode-patch.ts';
+import { inRequestNamespace, nameRefusal, namespaceRefusal } from './object-identity.ts';
 import { routingRefusal } from './routing.ts';
 
 /** Key of the request's object in the watch cache. */
@@ -137,9 +138,10 @@ function applyErrors(request: HttpRequest): readonly FieldError[] {
 function decodeNew(call: Call, world: StageWorld): StageOutput | Status {
   const decoded = readBody(call);
   if (isRefusal(decoded)) return decoded;
-  const metadata = namedMeta(call, decoded.object.metadata, world);
-  if (isRefusal(metadata)) return metadata;
-  return defaulted(call, put(decoded.object, 'metadata', metadata), decoded.warnings);
+  const refusal = namespaceRefusal(call.info, decoded.object);
+  if (refusal !== undefined) return refusal;
+  const object = inRequestNamespace(call.info, decoded.object);
+  return defaulted(call, put(object, 'metadata', namedMeta(object.metadata, world)), decoded.warnings);
 }
 
 function defaulted(call: Call, object: KubeObject, warnings: readonly string[]): StageOutput {
@@ -149,46 +151,20 @@ function defaulted(call: Call, object: KubeObject, warnings: readonly string[]):
     : { object: whole, defaulted: whole, warnings: [...call.warnings, ...warnings] };
 }
 
-export const OTHER_NAMESPACE =
-  'the namespace of the provided object does not match the namespace sent on the request';
-
-/** Namespace and name: those of the URL, of the body, or drawn. Models rest.EnsureObjectNamespaceMatchesRequestNamespace and names.go. */
-function namedMeta(call: Call, metadata: ObjectMeta, world: StageWorld): ObjectMeta | Status {
-  const { resource, namespace } = call.info;
-  let next = metadata;
-  if (resource?.namespaced) {
-    if (!metadata.namespace) next = withFields(next, { namespace });
-    else if (metadata.namespace !== namespace) return badRequest(OTHER_NAMESPACE);
-  } else if (metadata.namespace !== undefined) {
-    const { namespace: stray, ...rest } = next;
-    if (stray !== '') return badRequest('namespace must not be provided for cluster-scoped objects');
-    next = rest;
-  }
-  return !next.name && next.generateName
-    ? withFields(next, { name: generateName(next.generateName, () => world.next()) })
-    : next;
+/** Models names.go. */
+function namedMeta(metadata: ObjectMeta, world: StageWorld): ObjectMeta {
+  return !metadata.name && metadata.generateName
+    ? withFields(metadata, { name: generateName(metadata.generateName, () => world.next()) })
+    : metadata;
 }
 
 function decodeReplacement(call: Call): StageOutput | Status {
-  const resource = call.info.resource as Resource;
   const decoded = readBody(call);
   if (isRefusal(decoded)) return decoded;
-  const { object } = decoded;
-  const { name, namespace } = object.metadata;
-  if (!name)
-    return badRequest(
-      `the name of the object (${call.info.name} based on URL) was undeterminable: name must be provided`,
-    );
-  if (name !== call.info.name)
-    return badRequest(
-      `the name of the object (${name}) does not match the name on the URL (${call.info.name})`,
-    );
-  if (!resource.namespaced || namespace === call.info.namespace)
-    return defaulted(call, object, decoded.warnings);
-  if (namespace) return badRequest(OTHER_NAMESPACE);
-  return defaulted(
-    call,
-    { ...object, metadata: { ...object.metadata, namespace: call.info.namespace } },
-    decoded.warnings,
+  const { object, warnings } = decoded;
+  return (
+    namespaceRefusal(call.info, object) ??
+    nameRefusal(call.info, object.metadata.name) ??
+    defaulted(call, inRequestNamespace(call.info, object), warnings)
   );
 }

@@ -1,14 +1,14 @@
 /** What a webhook's reply does to the request. Models apiserver webhook/{mutating,validating,errors}. */
 import { textOfBase64 } from '../../../../base/encoding/base64.ts';
-import { badRequest, internalError, plainError, type Status } from '../../../../kube/api/status.ts';
+import { internalError, plainError, type Status } from '../../../../kube/api/status.ts';
 import { isObject, type KubeObject } from '../../../../kube/json/value.ts';
 import { jsonPatch, type JsonPatchOperation } from '../../../../kube/patch/json-patch.ts';
 import { PatchError } from '../../../../kube/patch/patch-meta.ts';
 import { applyDefaults } from '../../../../kube/schema/defaults/defaults.ts';
 import type { AdmissionResponse } from '../../../../kube/types/webhook.ts';
 import type { WebhookOutcome } from '../../../../protocol/addons/webhooks.ts';
-import { OTHER_NAMESPACE } from '../stages/decode.ts';
 import { checkFields, withSkeleton } from '../stages/decode-body.ts';
+import { inRequestNamespace, nameRefusal, namespaceRefusal } from '../stages/object-identity.ts';
 import { type Call, callWith, isRefusal, type WebhookCall, type WebhookReply } from '../types.ts';
 import { fromVersion } from '../versions.ts';
 import { TIMED_OUT } from './client.ts';
@@ -35,16 +35,13 @@ function withPatched(call: Call, { resource }: WebhookCall, patched: KubeObject)
   const lenient = callWith(call, { info: { ...info, resource }, request: { ...request, query } });
   const decoded = checkFields(lenient, patched, internalError);
   if (isRefusal(decoded)) return decoded;
-  const whole = applyDefaults(fromVersion(resource, withSkeleton(decoded.object)));
-  const { name, namespace } = object?.metadata ?? {};
-  if ((whole.metadata.namespace || namespace) !== namespace) return badRequest(OTHER_NAMESPACE);
-  const isNew = info.name === '';
-  if (!isNew && whole.metadata.name !== name)
-    return badRequest(
-      `the name of the object (${whole.metadata.name ?? ''}) does not match the name on the URL (${name})`,
-    );
-  const generated = hidesName(call) && !whole.metadata.name && { name };
-  const next = { ...whole, metadata: { ...whole.metadata, ...generated, ...(namespace && { namespace }) } };
+  const mismatch =
+    namespaceRefusal(info, decoded.object) ??
+    (info.name === '' ? undefined : nameRefusal(info, decoded.object.metadata.name));
+  if (mismatch !== undefined) return mismatch;
+  const whole = inRequestNamespace(info, applyDefaults(fromVersion(resource, withSkeleton(decoded.object))));
+  const generated = hidesName(call) && !whole.metadata.name && { name: object?.metadata.name };
+  const next = { ...whole, metadata: { ...whole.metadata, ...generated } };
   return { object: next, mutated: next };
 }
 

@@ -7,6 +7,7 @@ import type { MutatingPolicy, PolicyBinding } from '../../../../../kube/schema/p
 import { forbidden } from '../../../../../kube/api/status.ts';
 import type { KubeObject } from '../../../../../kube/json/value.ts';
 import { shapeOf } from '../../field-managers.ts';
+import { inRequestNamespace, namespaceRefusal } from '../object-identity.ts';
 import { isReview } from '../reviews.ts';
 import type { AdmissionPlugin } from './plugin.ts';
 import { admissionRequestOf, byName, MUTATING_BINDINGS, MUTATING_POLICIES, paramsIn } from './policies.ts';
@@ -36,7 +37,8 @@ export const mutatingPolicies: AdmissionPlugin = {
         whole: (one: KubeObject) => (resource.custom === undefined ? applyDefaults(goRoundTrip(one)) : one),
       },
     );
-    if (typeof result !== 'string') return result;
+    if (typeof result !== 'string')
+      return namespaceRefusal(call.info, result) ?? inRequestNamespace(call.info, result);
     const status = forbidden(resource, asked.name, result, [{ message: result }]);
     return { ...status, message: result, reason: 'Invalid' };
   },
