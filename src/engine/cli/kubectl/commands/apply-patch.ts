@@ -1,7 +1,9 @@
 /** What `kubectl apply` wants, and the patch that leads there. Models kubectl pkg/cmd/apply/patcher.go. */
 import { goJson } from '../../../../kube/json/go-json.ts';
 import { schemaOfKind } from '../../../../kube/kinds/schema.ts';
+import { mergePatch } from '../../../../kube/patch/merge-patch.ts';
 import { PatchError } from '../../../../kube/patch/patch-meta.ts';
+import { strategicMergePatch } from '../../../../kube/patch/strategic-merge-patch.ts';
 import { createThreeWayPatch } from '../../../../kube/patch/three-way.ts';
 import { isObject, type JsonObject, type KubeObject } from '../../../../kube/json/value.ts';
 import { LAST_APPLIED, withLastApplied } from '../last-applied.ts';
@@ -52,6 +54,25 @@ function makePatch(live: KubeObject, wanted: KubeObject): JsonObject | string {
   } catch (error) {
     return `error: creating patch with:\n${error instanceof PatchError ? error.message : 'the last-applied-configuration annotation is not valid JSON'}`;
   }
+}
+
+/** The patched object for `--dry-run=client`, or why the patch does not apply. Models PatchLocal. */
+export function patchLocally(live: KubeObject, patch: JsonObject): KubeObject | string {
+  const schema = schemaOfKind(live.apiVersion, live.kind);
+  try {
+    return schema === undefined ? mergePatch(live, patch) : strategicMergePatch(live, patch, schema);
+  } catch (error) {
+    if (!(error instanceof PatchError)) throw error;
+    return `error: applying patch locally: ${error.message}`;
+  }
+}
+
+/** Drops the fields that are null, at any depth. Models pruneNulls. */
+export function withoutNulls<T>(value: T): T {
+  if (Array.isArray(value)) return value.map(withoutNulls) as T;
+  if (!isObject(value)) return value;
+  const fields = Object.entries(value).filter(([, field]) => field !== null);
+  return Object.fromEntries(fields.map(([key, field]) => [key, withoutNulls(field)])) as T;
 }
 
 /** Whether a patch would change nothing. */

@@ -14,8 +14,10 @@ import {
   itemText,
   patchErrorText,
   patchFor,
+  patchLocally,
   patchTypeOf,
   modifiedConfigurationOf,
+  withoutNulls,
 } from './apply-patch.ts';
 import { type ManifestItem, targetNamespaceOf, readKnownManifests } from './manifests.ts';
 import { fieldValidationOf, withoutResourceVersion } from './post.ts';
@@ -43,7 +45,7 @@ function* createOne(
   wanted: KubeObject,
   namespace: string,
 ): Step<Result> {
-  if (dryRunOf(line) === 'client') return { object: wanted, done: 'created' };
+  if (dryRunOf(line) === 'client') return { object: withoutNulls(wanted), done: 'created' };
   const answer = yield* ask({
     method: 'POST',
     path: pathOf({ resource: item.resource, name: '' }, namespace),
@@ -89,7 +91,10 @@ function* updateOne(
   const patch = patchFor(live, wanted);
   if (typeof patch === 'string') return { problem: patch };
   if (isEmptyPatch(patch)) return { object: live, done: 'unchanged' };
-  if (dryRunOf(line) === 'client') return { object: live, done: 'configured' };
+  if (dryRunOf(line) === 'client') {
+    const patched = patchLocally(live, patch);
+    return typeof patched === 'string' ? { problem: patched } : { object: patched, done: 'configured' };
+  }
   const answer = yield* patchOne(line, item, patch, namespace);
   const problem = problemOf(answer, patchErrorText(item, namespace, patch));
   if (problem !== undefined) return { problem };
@@ -165,8 +170,15 @@ export function* apply(line: CommandLine, shell: Shell): Script {
       continue;
     }
     objects.push(applied.object);
+    const { name, deletionTimestamp } = applied.object.metadata;
+    if (applied.done !== 'created' && deletionTimestamp)
+      yield* print(
+        `Warning: Detected changes to resource ${name} which is currently being deleted.`,
+        'stderr',
+      );
     if (tells) yield* printResult(line, item.resource, applied.object, applied.done);
   }
-  yield* printApplied(line, objects);
-  return yield* endWithErrors([...errors, ...failed]);
+  const problems = [...errors, ...failed];
+  if (problems.length === 0) yield* printApplied(line, objects);
+  return yield* endWithErrors(problems);
 }

@@ -62,11 +62,15 @@ function wantedOf(line: CommandLine, shell: Shell): Wanted | string {
 
 /** What `--dry-run=client` makes of it, without the server. */
 function patchedHere(object: KubeObject, { type, body }: Wanted): KubeObject | string {
+  const { apiVersion, kind } = object;
+  const schema = schemaOfKind(apiVersion, kind);
+  if (type === 'strategic' && schema === undefined)
+    return `error: strategic merge patch is not supported for ${apiVersion}, Kind=${kind} locally, try --type merge`;
   try {
     if (type === 'json') return jsonPatch(object, body as readonly JsonPatchOperation[]) as KubeObject;
     return type === 'merge'
       ? mergePatch(object, body)
-      : strategicMergePatch(object, body as JsonObject, schemaOfKind(object.apiVersion, object.kind));
+      : strategicMergePatch(object, body as JsonObject, schema);
   } catch (error) {
     return `error: ${error instanceof PatchError ? error.message : 'the patch cannot be applied'}`;
   }

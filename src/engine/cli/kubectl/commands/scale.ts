@@ -15,25 +15,29 @@ function scaled(object: KubeObject, replicas: number): KubeObject {
 function* scaleOne(line: CommandLine, found: Found, replicas: number): Step<readonly string[]> {
   const { resource, namespace, object } = found;
   const name = object.metadata.name ?? '';
+  const dry = dryRunOf(line);
+  if (dry === 'client') {
+    // kubectl checks nothing here, and knows where the replicas are only in these two groups.
+    const isKnown = resource.group === 'apps' || resource.group === '';
+    yield* printResult(line, resource, isKnown ? scaled(object, replicas) : object, 'scaled');
+    return [];
+  }
   if (!resource.subresources?.some((sub) => sub.name === 'scale'))
     return ['error: could not find the requested resource'];
   const current = Number(valueOfFlag(line, 'current-replicas') || '-1');
   const has = (object['spec'] as { readonly replicas?: number } | undefined)?.replicas ?? 0;
   if (current !== -1 && current !== has) return [`error: Expected replicas to be ${current}, was ${has}`];
-  const dry = dryRunOf(line);
-  if (dry !== 'client') {
-    const answer = yield* ask({
-      method: 'PATCH',
-      path: pathOf({ resource, name }, namespace, 'scale'),
-      ...(dry === 'server' ? { query: [['dryRun', 'All']] } : {}),
-      accept: JSON_OR_ANY,
-      contentType: MERGE_PATCH,
-      body: { spec: { replicas } },
-      subject: subjectOf(resource, namespace, name),
-    });
-    const failure = failureOf(answer);
-    if (failure !== undefined) return [failure];
-  }
+  const answer = yield* ask({
+    method: 'PATCH',
+    path: pathOf({ resource, name }, namespace, 'scale'),
+    ...(dry === 'server' ? { query: [['dryRun', 'All']] } : {}),
+    accept: JSON_OR_ANY,
+    contentType: MERGE_PATCH,
+    body: { spec: { replicas } },
+    subject: subjectOf(resource, namespace, name),
+  });
+  const failure = failureOf(answer);
+  if (failure !== undefined) return [failure];
   yield* printResult(line, resource, scaled(object, replicas), 'scaled');
   return [];
 }
