@@ -55,9 +55,8 @@ describe('a shell in a container', () => {
     const t = terminal();
     const run = (name: string, script: string) =>
       t.type(`kubectl run ${name} --rm -i -q --restart=Never --image=busybox -- sh -c '${script}'`, 15);
-    expect(run('a', 'echo 1; sleep 3; echo 2')).toBe('1\n2\npod "a" deleted from default namespace');
-    expect(run('b', 'exit 4')).toBe(
-      'pod "b" deleted from default namespace\npod default/b terminated (Error)',
-    );
+    expect(run('a', 'echo 1; sleep 3; echo 2')).toBe('1\n2');
+    expect(run('b', 'exit 4')).toBe('pod default/b terminated (Error)');
+    expect(t.type('kubectl get pods')).toBe('No resources found in default namespace.');
   });
 });

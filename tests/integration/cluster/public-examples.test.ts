@@ -7,16 +7,18 @@ const SMALL = 'nodes-1+single-cp';
 describe('piped input', () => {
   const RUN = 'kubectl run once -i -q --rm --restart=Never';
   test.each([
-    [`echo 'echo sum=$((2+3))' | ${RUN} --image=busybox -- sh`, /^sum=5\npod "once" deleted.*\ncode=0$/],
-    [`echo false | ${RUN} --image=busybox`, /deleted[^]*terminated \(Error\)\ncode=1$/],
-    [`echo 'if' | ${RUN} --image=busybox`, /syntax error[^]*deleted[^]*code=2$/],
-    [`printf 'b\\na\\n' | ${RUN} --image=busybox -- sort`, /^a\nb\npod "once" deleted.*\ncode=0$/],
-    [`echo unused | ${RUN} --image=busybox -- echo hi`, /^hi\npod "once" deleted.*\ncode=0$/],
-    [`${RUN} --image=busybox -- cat </dev/null`, /^pod "once" deleted.*\ncode=0$/],
-    [`echo hi | kubectl run once -i -q --rm --image=busybox -- cat`, /^hi\npod "once" deleted.*\ncode=0$/],
-    [`echo 1 | ${RUN} --image=python:3.12-alpine`, /deleted[^]*piped input .* is not simulated.*\ncode=1$/],
+    [`echo 'echo sum=$((2+3))' | ${RUN} --image=busybox -- sh`, /^sum=5\ncode=0$/],
+    [`echo false | ${RUN} --image=busybox`, /^pod default\/once terminated \(Error\)\ncode=1$/],
+    [`echo 'if' | ${RUN} --image=busybox`, /syntax error[^]*code=2$/],
+    [`printf 'b\\na\\n' | ${RUN} --image=busybox -- sort`, /^a\nb\ncode=0$/],
+    [`echo unused | ${RUN} --image=busybox -- echo hi`, /^hi\ncode=0$/],
+    [`${RUN} --image=busybox -- cat </dev/null`, /^code=0$/],
+    [`echo hi | kubectl run once -i -q --rm --image=busybox -- cat`, /^hi\ncode=0$/],
+    [`echo 1 | ${RUN} --image=python:3.12-alpine`, /piped input .* is not simulated.*\ncode=1$/],
   ])('%s', (line, output) => {
-    expect(terminal(SMALL).type(`${line}; echo code=$?`, 20)).toMatch(output);
+    const { type, list } = terminal(SMALL);
+    expect(type(`${line}; echo code=$?`, 20)).toMatch(output);
+    expect(list('pods').filter(({ metadata }) => !metadata.deletionTimestamp)).toEqual([]);
   });
 });
 

@@ -46,7 +46,7 @@ function* waitForEnd({ namespace, pod }: Attached): Step<Ending> {
   return { code: 1, error: failureOf(answer) ?? '' };
 }
 
-function* remove({ namespace, pod }: Attached): Step<void> {
+function* remove({ namespace, pod, afterwards }: Attached): Step<void> {
   const answer = yield* ask({
     method: 'DELETE',
     path: pathOf({ resource: PODS, name: pod }, namespace),
@@ -55,8 +55,9 @@ function* remove({ namespace, pod }: Attached): Step<void> {
     subject: subjectOf(PODS, namespace, pod),
   });
   const failure = failureOf(answer);
-  if (failure === undefined) yield* print(`pod "${pod}" deleted from ${namespace} namespace`);
-  else if (!failure.startsWith('Error from server (NotFound)')) yield* print(failure, 'stderr');
+  if (failure === undefined) {
+    if (!afterwards.isQuiet) yield* print(`pod "${pod}" deleted from ${namespace} namespace`);
+  } else if (!failure.startsWith('Error from server (NotFound)')) yield* print(failure, 'stderr');
 }
 
 /** The session is over: says how to come back, waits for the Pod's end, and takes it away, as far as the line wants it. */
