@@ -1,7 +1,7 @@
 /** ConfigMaps, Secrets, keys and claims that a Pod needs and that do not exist. */
 import { closestName } from '../../../base/edit-distance.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
-import { isPodActive, isPodReady } from '../../../kube/pods/pod-status.ts';
+import { conditionOf, isPodActive, isPodReady } from '../../../kube/pods/pod-status.ts';
 import { type Reference, referencesOf } from '../../../kube/relations/references.ts';
 import type { Link } from '../../chain.ts';
 import { causeAt, linkAt, linkTo, missingLink } from '../../findings.ts';
@@ -102,8 +102,11 @@ const missingReferences = podRule(
       lastEvent(object, snapshot, 'FailedMount'),
       lastEvent(object, snapshot, 'FailedScheduling'),
     ];
+    // The sandbox is created after the volumes are mounted, and a mounted volume keeps its files.
+    const isMounted = conditionOf(object.status, 'PodReadyToStartContainers')?.status === 'True';
+    const needed = referencesOf(pod.source).filter(({ label }) => !isMounted || label !== 'volume');
     const seen = new Set<string>();
-    return referencesOf(pod.source).flatMap((reference) => {
+    return needed.flatMap((reference) => {
       const { kind, resource, namespace, name, label, isOptional } = reference;
       const key = `${resource}/${namespace}/${name}`;
       if (isOptional || !NEEDED_KINDS.includes(kind) || label === 'imagePullSecrets' || seen.has(key))

@@ -89,3 +89,19 @@ test('no selector is suggested if none can exclude a stray Pod', () => {
   expect(text).toMatch(/^Root cause: .*Pod `batch`.*change its labels/m);
   expect(text).not.toContain('Suggested fix');
 });
+
+test('a ConfigMap that is deleted after it was mounted is not why a Pod cannot start', () => {
+  const { apply, type, wait, report } = start();
+  const pod = (name: string, container: string, spec = '') => `{apiVersion: v1, kind: Pod,
+    metadata: {name: ${name}}, spec: {volumes: [{name: theme, configMap: {name: theme}}], ${spec}
+    containers: [{name: web, image: nginx, volumeMounts: [{name: theme, mountPath: /theme}], ${container}}]}}`;
+  type('kubectl create configmap theme --from-literal=colour=blue');
+  apply(pod('ready', ''));
+  apply(pod('unready', 'readinessProbe: {tcpSocket: {port: 81}}'));
+  apply(pod('initializing', '', 'initContainers: [{name: wait, image: busybox, command: [sleep, 1h]}],'));
+  wait(15);
+  type('kubectl delete configmap theme; kubectl label pods --all sync=1');
+  expect(report()).not.toMatch(/cannot start|ConfigMap `theme`/);
+  apply(pod('late', ''));
+  expect(report()).toMatch(/`late` cannot start[^]*ConfigMap `theme`/);
+});

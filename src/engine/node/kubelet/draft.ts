@@ -61,6 +61,8 @@ export function draftOfWorker(w: PodWorker): Draft<PodWorker> {
     files: w.files,
     mountsSinceUs: w.mountsSinceUs,
     mountRetryInUs: w.mountRetryInUs,
+    remountBackoffsInUs: w.remountBackoffsInUs,
+    deletedImmutables: w.deletedImmutables,
     lookups: w.lookups,
     diskUsage: w.diskUsage,
     pendingResize: w.pendingResize,

@@ -67,7 +67,7 @@ import { asksForStats, serveStats } from './stats-server.ts';
 import { onStatusAnswer, reconcileStatuses, retryStatuses } from './status-manager.ts';
 import { refreshToken } from './tokens.ts';
 import type { Env, KubeletConfig, KubeletSettings, KubeletState } from './types.ts';
-import { onTokenAnswer, remount } from './volumes.ts';
+import { onTokenAnswer, remount, retryRemount } from './volumes.ts';
 
 function clientConfig(
   config: KubeletConfig,
@@ -276,6 +276,7 @@ const TIMERS = new Map<string, TimerHandler>([
   ['rotate-log', rotateLog],
   ['mount', onMountPoll],
   ['remount', remount],
+  ['remount-retry', retryRemount],
   ['token', refreshToken],
   ['hook', onHook],
   ['probe', (state, key, env) => onProbeTick(state, key, env, syncPod)],

@@ -77,6 +77,8 @@ function newWorker(pod: Pod, { context }: Env): PodWorker {
     files: [],
     mountsSinceUs: 0,
     mountRetryInUs: 0,
+    remountBackoffsInUs: new Map(),
+    deletedImmutables: [],
     lookups: {},
     diskUsage: null,
     pendingResize: null,

@@ -213,6 +213,10 @@ export interface PodWorker {
   /** When its first sync began. */
   readonly mountsSinceUs: number;
   readonly mountRetryInUs: number;
+  /** The current backoff of each volume whose remount fails, by its name. */
+  readonly remountBackoffsInUs: ReadonlyMap<string, number>;
+  /** `configmaps/NAME` of deleted immutable objects. Upstream has stopped watching them, and keeps them cached. */
+  readonly deletedImmutables: readonly string[];
   /** What its volumes depend on (volume-lookups.ts); null while an answer is outstanding. */
   readonly lookups: Readonly<Record<string, LookupResult | null>>;
   /** Bytes written, by container name and by emptyDir path. Only tracked for Pods with storage limits. */

@@ -47,33 +47,43 @@ interface Writing {
   readonly worker: PodWorker;
   readonly env: Env;
   readonly files: CriFile[];
-  /** The first thing that is missing. */
-  missing: string;
+  /** The first error of each source. */
+  readonly errors: Set<string>;
+  /** A source is immutable and was deleted, so the volume stays as it is. */
+  isFrozen: boolean;
 }
 
 function writeKeyed(writing: Writing, kind: ReferenceKind, source: Keyed, directory: string): void {
   const name = source.secretName ?? source.name ?? '';
   const found = lookUp(writing.state, writing.worker.pod.metadata.namespace ?? 'default', { kind, name });
   if ('missing' in found) {
-    if (!source.optional) writing.missing ||= found.missing;
+    if (writing.worker.deletedImmutables.includes(`${kind}/${name}`)) writing.isFrozen = true;
+    else if (!source.optional) writing.errors.add(found.missing);
     return;
   }
   const items = source.items ?? [...found.data.keys()].map((key) => ({ key, path: key }));
   for (const { key, path } of items) {
     const text = found.data.get(key);
     if (text !== undefined) writing.files.push([`${directory}/${path}`, text]);
-    else if (!source.optional)
-      writing.missing ||=
+    else if (!source.optional) {
+      writing.errors.add(
         kind === 'secrets'
           ? `references non-existent secret key: ${key}`
-          : `configmap references non-existent config key: ${key}`;
+          : `configmap references non-existent config key: ${key}`,
+      );
+      return;
+    }
   }
 }
 
 function writeDownward(writing: Writing, source: Source, directory: string): void {
   const { worker, env, files } = writing;
   for (const { path, fieldRef, resourceFieldRef } of source.downwardAPI?.items ?? []) {
-    writing.missing ||= resourceRefError(worker, [resourceFieldRef]);
+    const error = resourceRefError(worker, [resourceFieldRef]);
+    if (error !== '') {
+      writing.errors.add(error);
+      return;
+    }
     const own = worker.containers[0]?.name ?? '';
     const text = fieldRef
       ? fieldValue(worker, fieldRef, env)
@@ -98,7 +108,7 @@ function write(writing: Writing, source: Source, directory: string): void {
 }
 
 /** A volume whose content cannot be had yet. */
-interface Unmounted {
+export interface Unmounted {
   readonly volume: string;
   readonly why: string;
 }
@@ -112,14 +122,16 @@ export function filesOfVolumes(
   const files: CriFile[] = [];
   const unmounted: Unmounted[] = [];
   for (const volume of usedVolumes(worker.pod)) {
-    const writing: Writing = { state, worker, env, files: [], missing: '' };
+    const writing: Writing = { state, worker, env, files: [], errors: new Set(), isFrozen: false };
     const directory = ownDirectoryOf(worker.uid, volume);
     write(writing, volume as Source, directory);
-    if (writing.missing === '') files.push(...withPermissions(worker.pod, volume, directory, writing.files));
-    else {
+    const { errors, isFrozen } = writing;
+    if (errors.size === 0 && !isFrozen)
+      files.push(...withPermissions(worker.pod, volume, directory, writing.files));
+    else
       files.push(...worker.files.filter(([path]) => path === directory || path.startsWith(`${directory}/`)));
-      unmounted.push({ volume: volume.name, why: writing.missing });
-    }
+    const why = [...errors].join(', ');
+    if (errors.size > 0) unmounted.push({ volume: volume.name, why: errors.size > 1 ? `[${why}]` : why });
   }
   return { files, unmounted };
 }

@@ -5,10 +5,11 @@ import { entriesOf, listReason } from '../../client-go/reasons.ts';
 import { call, withPod } from './cri-calls.ts';
 import { draftOfWorker } from './draft.ts';
 import { podEvent } from './events.ts';
+import { mustEnd } from './pod-kill.ts';
 import { areReferencesSynced, referencesOf, watchReferences } from './references.ts';
 import { requestToken, tokenKeyOf, wantedTokensOf, withToken } from './tokens.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
-import { filesOfVolumes } from './volume-files.ts';
+import { filesOfVolumes, type Unmounted } from './volume-files.ts';
 import { startLookups } from './volume-lookups.ts';
 import { resolveVolume, usedVolumes } from './volume-plugins.ts';
 import { textOf } from './volume-permissions.ts';
@@ -21,6 +22,9 @@ const RETRY_IN_US = 500_000;
 const RETRY_MAX_IN_US = 122_000_000;
 /** A mounted volume is looked at again when its Pod is synced: every 60 to 90 s. */
 const REMOUNT_IN_US = 75_000_000;
+
+const setUpError = ({ volume, why }: Unmounted): string =>
+  `MountVolume.SetUp failed for volume "${volume}" : ${why}`;
 
 /** Starts to set up the volumes. True in `worker.mounted` when there is nothing to wait for. */
 export function beginMounts(state: KubeletState, worker: PodWorker, env: Env): KubeletState {
@@ -92,7 +96,7 @@ export function pollMounts(state: KubeletState, worker: PodWorker, env: Env): Ku
   const { files, unmounted } = filesOfVolumes(state, worker, env);
   const errors = [
     ...resolved.flatMap((one) => ('error' in one ? [one.error] : [])),
-    ...unmounted.map(({ volume, why }) => `MountVolume.SetUp failed for volume "${volume}" : ${why}`),
+    ...unmounted.map(setUpError),
   ];
   if (errors.length > 0) {
     const told = errors.reduce(
@@ -128,24 +132,86 @@ function armMountPoll(worker: PodWorker, { context }: Env, afterInUs = POLL_IN_U
 export function onReferenceChange(state: KubeletState, change: Change, { context }: Env): KubeletState {
   if (change.type === 'synced') return state;
   const [kind, namespace, name] = change.informer.split('/');
+  const isImmutableDeleted = change.type === 'delete' && change.object['immutable'] === true;
+  let next = state;
   for (const worker of state.pods.values()) {
     if (!worker.mounted || worker.terminated || worker.pod.metadata.namespace !== namespace) continue;
     if (!referencesOf(worker.pod).some((reference) => reference.kind === kind && reference.name === name))
       continue;
     const afterInUs = context.random.between(1, REMOUNT_IN_US);
     context.timer({ name: `remount/${worker.uid}`, afterInUs, data: worker.uid });
+    if (isImmutableDeleted)
+      next = withPod(next, {
+        ...worker,
+        deletedImmutables: [...worker.deletedImmutables, `${kind}/${name}`],
+      });
   }
-  return state;
+  return next;
+}
+
+const retryTimerOf = (uid: string, volume: string): string => `remount-retry/${uid}/${volume}`;
+
+/** Reports a failed remount and schedules the next attempt. Each volume has its own backoff. */
+function failRemount(state: KubeletState, uid: string, failure: Unmounted, env: Env): KubeletState {
+  const worker = state.pods.get(uid) as PodWorker;
+  const { volume } = failure;
+  const lastInUs = worker.remountBackoffsInUs.get(volume);
+  const afterInUs = lastInUs === undefined ? RETRY_IN_US : Math.min(RETRY_MAX_IN_US, lastInUs * 2);
+  env.context.timer({ name: retryTimerOf(uid, volume), afterInUs, data: `${uid}/${volume}` });
+  const next = draftOfWorker(worker);
+  next.remountBackoffsInUs = new Map(worker.remountBackoffsInUs).set(volume, afterInUs);
+  return podEvent(withPod(state, next), next, 'Warning', 'FailedMount', setUpError(failure), env);
+}
+
+/** Ends the backoff of the volumes that work again, and starts it for those that have begun to fail. */
+function updateBackoffs(
+  state: KubeletState,
+  worker: PodWorker,
+  unmounted: readonly Unmounted[],
+  env: Env,
+): KubeletState {
+  const { uid, pod, remountBackoffsInUs } = worker;
+  if (unmounted.length === 0 && remountBackoffsInUs.size === 0) return state;
+  const failing = new Map<string, number>();
+  for (const [name, backoffInUs] of remountBackoffsInUs) {
+    if (unmounted.some(({ volume }) => volume === name)) failing.set(name, backoffInUs);
+    else env.context.cancel(retryTimerOf(uid, name));
+  }
+  const next = withPod(state, { ...worker, remountBackoffsInUs: failing });
+  // Upstream starts no remount for a terminating Pod, and waits for a cache that is still filling.
+  if (mustEnd(worker) || !areReferencesSynced(state, pod)) return next;
+  return unmounted
+    .filter(({ volume }) => !failing.has(volume))
+    .reduce((now, failure) => failRemount(now, uid, failure, env), next);
+}
+
+/** A volume's backoff is over. `data` is `POD-UID/VOLUME-NAME`. */
+export function retryRemount(state: KubeletState, data: string, env: Env): KubeletState {
+  const [uid = '', name] = data.split('/');
+  const worker = state.pods.get(uid);
+  if (!worker?.mounted || worker.terminated) return state;
+  const failure = filesOfVolumes(state, worker, env).unmounted.find(({ volume }) => volume === name);
+  return failure ? failRemount(state, uid, failure, env) : remount(state, uid, env);
 }
 
 /**
  * Writes what is new into mounted volumes, as every sync of a Pod does (ReprocessPod in volume_manager.go). A
- * volume whose source is gone from the API keeps its files.
+ * volume whose source is gone from the API keeps its files, and its containers keep running.
  */
 export function remount(state: KubeletState, uid: string, env: Env): KubeletState {
   const worker = state.pods.get(uid);
   if (!worker?.mounted || worker.terminated) return state;
-  const { files } = filesOfVolumes(state, worker, env);
+  const { files, unmounted } = filesOfVolumes(state, worker, env);
+  const next = updateBackoffs(state, worker, unmounted, env);
+  return writeChanges(next, next.pods.get(uid) as PodWorker, files, env);
+}
+
+function writeChanges(
+  state: KubeletState,
+  worker: PodWorker,
+  files: PodWorker['files'],
+  env: Env,
+): KubeletState {
   const before = new Map(worker.files);
   const now = new Map(files);
   const changed = [

@@ -20,6 +20,8 @@ const FILES = {
     '{apiVersion: v1, kind: Pod, metadata: {name: win}, spec: {os: {name: windows}, containers: [{name: c, image: nginx}]}}',
   'host-path.yaml':
     '{apiVersion: v1, kind: Pod, metadata: {name: site}, spec: {volumes: [{name: v, hostPath: {path: /srv/site, type: Directory}}], containers: [{name: c, image: nginx, volumeMounts: [{name: v, mountPath: /v}]}]}}',
+  'warming.yaml':
+    '{apiVersion: v1, kind: Pod, metadata: {name: warming}, spec: {volumes: [{name: v, configMap: {name: theme}}], containers: [{name: c, image: nginx, volumeMounts: [{name: v, mountPath: /v}], readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 12, periodSeconds: 1}}]}}',
   'stress.yaml':
     '{apiVersion: v1, kind: Pod, metadata: {name: stress}, spec: {containers: [{name: c, image: polinux/stress, command: [stress, --vm, "1", --vm-bytes, 250M], resources: {limits: {memory: 100Mi}}}]}}',
 };
@@ -118,4 +120,17 @@ test('the story follows the replacement of a Pod that is evicted together with C
   );
   expect(steps.filter(({ subject }) => subject.includes('kube-system'))).toEqual([]);
   expect(read(steps.at(-1) as StoryStep)).toMatch(/stays Terminating: node-1 cannot confirm/);
+});
+
+test('a failed remount does not end the wait for a Pod that runs and becomes ready', () => {
+  const play = openCluster(['kubectl create configmap theme']);
+  const line = [
+    'kubectl apply -f warming.yaml',
+    'kubectl wait pod/warming --for=jsonpath={.status.phase}=Running',
+    'kubectl delete configmap theme',
+    'kubectl label pod warming sync=1',
+  ].join('; ');
+  const captions = play.tell(actionFromLine(line, play.roster, FILES), 1).map((step) => play.read(step));
+  expect(captions.join('\n')).not.toMatch(/no progress|cannot/);
+  expect(captions.at(-1)).toMatch(/\[done\]$/);
 });

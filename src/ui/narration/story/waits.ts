@@ -197,6 +197,10 @@ const SETUP_FAILURES = new Map([
   ['FailedCreatePodSandBox', 2],
 ]);
 
+/** A failed remount does not hold up a Pod that is already running. */
+const isFailedRemount = (reason: string, { phase }: PodSnapshot): boolean =>
+  reason === 'FailedMount' && phase !== 'Pending';
+
 /** A volume or a sandbox that keeps failing shows only in Events, and its retries look like progress. */
 export function narrateSetupFailure(telling: NarrationContext, event: ObjectEvent): void {
   if (event.verb !== 'MODIFIED') return;
@@ -210,6 +214,7 @@ export function narrateSetupFailure(telling: NarrationContext, event: ObjectEven
   const pod = memory.cluster.pod(`pods/${involvedObject?.namespace}/${involvedObject?.name}`);
   const run = pod && memory.runs.get(pod.run);
   if (pod === undefined || run?.kind !== 'line' || run.ending !== '') return;
+  if (isFailedRemount(reason, pod)) return;
   const params = { object: objectName(pod.key) };
   endWaiting(
     telling,
