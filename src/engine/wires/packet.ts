@@ -18,6 +18,14 @@ export interface Payload {
   readonly body: unknown;
 }
 
+/** The TTL that Linux gives a new packet: net.ipv4.ip_default_ttl. */
+export const DEFAULT_TTL = 64;
+
+/** The payload body that a ping socket receives. */
+export interface EchoReply {
+  readonly ttl: number;
+}
+
 export interface Packet {
   readonly protocol: TransportProtocol;
   readonly source: Endpoint;
@@ -44,6 +52,8 @@ export interface Packet {
   readonly translation?: Translation;
   /** The first packet of a connection to 127.0.0.1. Both addresses are those of its network namespace. */
   readonly isLoopback?: true;
+  /** Only an echo reply has it, because only ping shows it. */
+  readonly ttl?: number;
   /** What TCP needs to notice that something is missing. Left out while the network loses nothing: nobody would look at it. */
   readonly numbered?: SegmentSequence;
 }

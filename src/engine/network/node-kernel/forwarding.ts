@@ -206,6 +206,21 @@ function accepted(state: NodeKernelState, packet: Packet, known: Tracked): NodeK
 const staysInPod = ({ isLoopback }: Packet, origin: Origin): boolean =>
   isLoopback === true && origin === 'pod';
 
+/** A node lowers the TTL of what it routes. It does not route its own packets, or those between Pods on its bridge. */
+export function withTtlAfterNode(
+  state: NodeKernelState,
+  config: NodeKernelConfig,
+  packet: Packet,
+  origin: Origin,
+): Packet {
+  const { ttl, destination } = packet;
+  if (ttl === undefined || origin === 'host') return packet;
+  const isBridged = origin === 'pod' && state.pods.has(destination.address);
+  return isBridged || isLocalAddress(state, config, destination.address)
+    ? packet
+    : { ...packet, ttl: ttl - 1 };
+}
+
 export interface ForwardStep {
   readonly state: NodeKernelState;
   readonly forwarded: Forwarded;

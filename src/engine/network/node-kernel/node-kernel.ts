@@ -27,7 +27,13 @@ import { dumpOf } from './dump.ts';
 import { withHostPortRules } from './host-ports.ts';
 import { expireTracks } from './conntrack.ts';
 import { nodeKernelViewState } from './view-state.ts';
-import { forwardPacket, isLocalAddress, type Origin, type NodeRoutes } from './forwarding.ts';
+import {
+  forwardPacket,
+  isLocalAddress,
+  type Origin,
+  type NodeRoutes,
+  withTtlAfterNode,
+} from './forwarding.ts';
 import { answerRules, boundAddresses, createRules, enforcesPolicies, type Rules } from './rules.ts';
 import type { NodeKernelConfig, NodeKernelState } from './types.ts';
 import { withOutcome, withRequest } from './request-log.ts';
@@ -97,12 +103,13 @@ function settle(
     now = step.state;
     const { forwarded } = step;
     if (forwarded.to === 'nowhere') continue;
-    const apiserver = apiserverOf(config, forwarded.packet);
+    const sent = withTtlAfterNode(now, config, forwarded.packet, next[1]);
+    const apiserver = apiserverOf(config, sent);
     if (apiserver === undefined && forwarded.to === 'wire') {
-      sendOn(forwarded.packet, forwarded.peer, context);
+      sendOn(sent, forwarded.peer, context);
       continue;
     }
-    const received = receive(now, forwarded.packet, apiserver, context);
+    const received = receive(now, sent, apiserver, context);
     now = received.state;
     for (const packet of received.packets) waiting.push([packet, originOf(now, packet)]);
   }

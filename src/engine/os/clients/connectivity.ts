@@ -4,6 +4,7 @@
  */
 import { type Flags, flagValue, getopt } from '../../../base/getopt.ts';
 import { textOfRequest } from '../http-servers/message-text.ts';
+import type { EchoReply } from '../../wires/packet.ts';
 import type { ClientProgramConfig, ProgramEnvironment, ProgramResult } from '../../wires/program.ts';
 import { isWebRequest } from '../../wires/web.ts';
 import { addressOfName } from './lookup.ts';
@@ -115,25 +116,23 @@ export const telnet: Client = function* telnet({ place, args }) {
 
 const inMilliseconds = (us: number) => (us / 1000).toFixed(3);
 
-/** Hops on the way: Pods of one node hang on one bridge, others are behind the kernels of two nodes. */
-const hopsTo = (own: string, other: string) =>
-  own.replace(/\d+$/, '') === other.replace(/\d+$/, '') ? 64 : 62;
-
 /** One ping and the second behind it, which the last one does not wait for. */
 function* pingOnce(
   address: string,
   sequence: number,
   waitInUs: number,
   isLast: boolean,
-): Script<{ readonly tookInUs: number | null }> {
+): Script<(EchoReply & { readonly tookInUs: number }) | null> {
   const restInUs = isLast ? 0 : SECOND;
   const payload = { verb: 'ping', label: address, body: sequence };
   const [heard, beat] = yield [
     { do: 'talk', protocol: 'icmp', to: { address, port: 0 }, payload, withinUs: waitInUs },
     { do: 'rest', inUs: restInUs },
   ];
+  if (heard?.heard !== 'answer' || !beat) return null;
+  const { ttl } = heard.payload.body as EchoReply;
   // The rest began with the ping, and so tells when that was.
-  return { tookInUs: heard?.heard === 'answer' && beat ? heard.atUs - (beat.atUs - restInUs) : null };
+  return { ttl, tookInUs: heard.atUs - (beat.atUs - restInUs) };
 }
 
 function pingSummary(host: string, count: number, timesInUs: readonly number[]): string {
@@ -158,14 +157,14 @@ export const ping: Client = function* ping({ place, args }, sent, memory) {
   if (place.user?.canPing === false) return ended(1, head, 'ping: permission denied (are you root?)\n');
   const isLast = sent === count - 1;
   const waitInUs = isLast ? (durationFlagInUs(flags, 'W') ?? 10 * SECOND) : SECOND;
-  const { tookInUs } = yield* pingOnce(address, sent, waitInUs, isLast);
-  const replies = tookInUs === null ? [] : [tookInUs];
+  const reply = yield* pingOnce(address, sent, waitInUs, isLast);
+  const replies = reply === null ? [] : [reply];
   const lines = replies.map(
-    (took) =>
-      `64 bytes from ${address}: seq=${sent} ttl=${hopsTo(place.address, address)} time=${inMilliseconds(took)} ms\n`,
+    ({ ttl, tookInUs }) =>
+      `64 bytes from ${address}: seq=${sent} ttl=${ttl} time=${inMilliseconds(tookInUs)} ms\n`,
   );
   const out = head + lines.join('');
-  const timesInUs = count > 0 ? [...earlier.map(Number), ...replies] : [];
+  const timesInUs = count > 0 ? [...earlier.map(Number), ...replies.map(({ tookInUs }) => tookInUs)] : [];
   if (!isLast) return { out, memory: [address, ...timesInUs].join(' ') };
   return ended(timesInUs.length > 0 ? 0 : 1, out + pingSummary(host, count, timesInUs));
 };

@@ -4,7 +4,14 @@
  */
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
-import type { Endpoint, Packet, Payload, TransportProtocol } from '../../wires/packet.ts';
+import {
+  DEFAULT_TTL,
+  type EchoReply,
+  type Endpoint,
+  type Packet,
+  type Payload,
+  type TransportProtocol,
+} from '../../wires/packet.ts';
 import { CONNECTED, type SocketError, type SocketEvent, type Syscall } from '../../wires/syscall.ts';
 import {
   handleAcknowledgement,
@@ -322,6 +329,12 @@ function established(
   return { table: withSocket(table, key, open), packets: [], heard: [hear(open, OPEN, false)] };
 }
 
+/** What a program reads from a packet. A ping socket also gets the TTL from the IP header. */
+function receivedData({ payload, ttl }: Packet): Packet['payload'] {
+  if (payload === null || ttl === undefined) return payload;
+  return { ...payload, body: { ttl } satisfies EchoReply };
+}
+
 /** A segment or datagram on a connection that there is, in its turn; `socket` knows that it has come. */
 function take(
   table: SocketTable,
@@ -330,7 +343,7 @@ function take(
   socket: Socket,
   line: NetworkConditions,
 ): SocketStep {
-  const { protocol, segment, payload, endsStream, flow } = packet;
+  const { protocol, segment, endsStream, flow } = packet;
   switch (segment) {
     case 'SYN-ACK':
       // A second copy says nothing new.
@@ -343,7 +356,8 @@ function take(
       const now = socket.isAccepted ? { ...socket, flow } : socket;
       const isChanged = socket.isAccepted || packet.numbered !== undefined;
       const next = endsStream ? withoutSocket(table, key) : isChanged ? withSocket(table, key, now) : table;
-      return { table: next, packets: [], heard: payload === null ? [] : [hear(now, payload, endsStream)] };
+      const data = receivedData(packet);
+      return { table: next, packets: [], heard: data === null ? [] : [hear(now, data, endsStream)] };
     }
     case 'RST':
     case 'unreachable': {
@@ -363,7 +377,8 @@ function take(
 /** A packet for one of the table's addresses has arrived. */
 export function receivePacket(table: SocketTable, packet: Packet, line: NetworkConditions): SocketStep {
   const { protocol, source, destination, segment, numbered } = packet;
-  if (segment === 'echo') return { table, packets: [replyPacket(packet, 'echo-reply')], heard: [] };
+  if (segment === 'echo')
+    return { table, packets: [{ ...replyPacket(packet, 'echo-reply'), ttl: DEFAULT_TTL }], heard: [] };
   const key = connectionKey(protocol, destination, source);
   const socket = table.sockets.get(key);
   if (segment === 'SYN')
