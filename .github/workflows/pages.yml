@@ -29,7 +29,7 @@ jobs:
           cache: npm
       - run: npm ci
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       # All links are relative. Only link previews, canonical links and the sitemap need the address.
       - run: npm run build
         env:
