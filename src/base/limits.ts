@@ -20,6 +20,7 @@ export const LIMITS = {
   shellSyntaxDepth: 100,
   seqLines: 10_000,
   toolNesting: 1000,
+  fileNesting: 100,
   logBurstInBytes: 2 ** 18,
   terminalNesting: 20,
   terminalPrograms: 100,

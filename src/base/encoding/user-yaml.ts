@@ -1,6 +1,7 @@
 /** `normalizeText` for YAML. It is a file of its own so that other text does not need the YAML library. */
 import { CST, Lexer, parseAllDocuments } from 'yaml';
 import { hasLookalikes, normalizeLines, normalizeText, shellLiterals, type Span } from './user-text.ts';
+import { tooDeepLineOf } from './yaml-nesting.ts';
 
 /**
  * Repairs YAML that a web page indented or separated with no-break spaces. Quoted values and the text of block
@@ -9,20 +10,15 @@ import { hasLookalikes, normalizeLines, normalizeText, shellLiterals, type Span 
 export function normalizeYaml(raw: string): string {
   const text = normalizeLines(raw);
   if (!hasLookalikes(text)) return text;
-  try {
-    const repaired = normalizeText(text, literals);
-    if (!isValid(text)) return repaired;
-    // `name:<no-break space>web` is valid, too: it is one string.
-    const isSyntaxAffected = normalizeText(text, valuesAndComments) !== text;
-    return isSyntaxAffected && isValid(repaired) ? repaired : text;
-  } catch (error) {
-    // Nesting that overflows the stack is reported by the parser that reads the text.
-    if (error instanceof RangeError) return text;
-    throw error;
-  }
+  const repaired = normalizeText(text, literals);
+  if (!isValid(text)) return repaired;
+  // `name:<no-break space>web` is valid, too: it is one string.
+  const isSyntaxAffected = normalizeText(text, valuesAndComments) !== text;
+  return isSyntaxAffected && isValid(repaired) ? repaired : text;
 }
 
 const isValid = (text: string): boolean =>
+  tooDeepLineOf(text) === undefined &&
   parseAllDocuments(text, { uniqueKeys: false, prettyErrors: false, logLevel: 'silent' }).every(
     ({ errors }) => errors.length === 0,
   );

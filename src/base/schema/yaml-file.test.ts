@@ -46,3 +46,24 @@ test.each([
 ])('%j is refused with its lines', (yaml, problems) => {
   expect(read(yaml)).toEqual({ output: undefined, problems });
 });
+
+test.each([
+  ['open brackets', '['.repeat(20_000)],
+  ['closed brackets', '['.repeat(101) + ']'.repeat(101)],
+  ['dashes', `${'- '.repeat(20_000)}x\nmode: exam`],
+  ['keys', `${'? '.repeat(20_000)}x\nmode: exam`],
+  ['a no-break space', `${'- '.repeat(20_000)}\u00a0x\nmode: exam`],
+])('deep nesting with %s gives one problem', (_, nested) => {
+  expect(read(`steps:\n ${nested}`).problems).toEqual([
+    "2: the file is nested too deeply, past Kube Orrery's limit of 100 levels",
+  ]);
+});
+
+test('brackets in a text are not nesting', () => {
+  const brackets = '['.repeat(500);
+  expect(read(`names:\n  a: "${brackets}"\n  b: |\n    ${brackets}`).problems).toEqual([]);
+});
+
+test('several unclosed brackets give one problem', () => {
+  expect(read('steps: [[[[').problems).toEqual([expect.stringContaining('1: invalid YAML')]);
+});

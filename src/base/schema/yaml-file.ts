@@ -11,6 +11,7 @@ import {
   type Tags,
 } from 'yaml';
 import { normalizeYaml } from '../encoding/user-yaml.ts';
+import { TOO_DEEP, tooDeepLineOf } from '../encoding/yaml-nesting.ts';
 import { inEnglish } from './english.ts';
 import type { FileProblem } from './file-problem.ts';
 import { type Path, type Schema, validate } from './issue.ts';
@@ -93,8 +94,14 @@ export function openYaml(
   subject: string,
   { keepsNumbersAsWritten = false } = {},
 ): YamlFile | undefined {
+  const source = normalizeYaml(text);
+  const tooDeepLine = tooDeepLineOf(source);
+  if (tooDeepLine !== undefined) {
+    problems.push({ file: name, line: tooDeepLine, text: TOO_DEEP });
+    return undefined;
+  }
   const lines = new LineCounter();
-  const document = parseDocument(normalizeYaml(text), {
+  const document = parseDocument(source, {
     lineCounter: lines,
     prettyErrors: false,
     ...(keepsNumbersAsWritten && { customTags: withPlainIntegers }),
@@ -107,7 +114,9 @@ export function openYaml(
   const errors = document.errors.map(({ pos, message }) => problemAt(pos[0], `invalid YAML: ${message}`));
   const value =
     errors.length > 0 ? null : dataOf(document, (offset, cause) => errors.push(problemAt(offset, cause)));
-  for (const error of errors) problems.push(error);
+  // Each unclosed bracket gives the same error.
+  const distinct = new Map(errors.map((error) => [`${error.line} ${error.text}`, error]));
+  for (const error of distinct.values()) problems.push(error);
   if (errors.length > 0) return undefined;
   return {
     value,

@@ -1,6 +1,9 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createWorld } from '../../engine/world/world.ts';
 import { servedWorld, type WorldFlags } from './served-world.ts';
+import { temporaryFolder } from './testing/temporary-folder.ts';
 
 const EPOCH = 1_800_000_000;
 
@@ -23,4 +26,10 @@ test('what cannot be meant is refused in a sentence', () => {
   expect(() => nodes({ preset: 'kubeadm', nodes: '5' })).toThrow('give one of them');
   expect(() => nodes({ preset: 'minikube' })).toThrow('there is no preset "minikube"');
   expect(() => nodes({ nodes: 'many' })).toThrow('give a number from 1 to 5000');
+});
+
+test('a nodes file that is nested too deeply is refused with its line', () => {
+  const file = join(temporaryFolder(), 'nodes.json');
+  writeFileSync(file, `\n${'['.repeat(20_000)}${']'.repeat(20_000)}`);
+  expect(() => nodes({ 'nodes-file': file })).toThrow('nodes.json:2: the file is nested too deeply');
 });

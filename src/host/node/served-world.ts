@@ -1,4 +1,5 @@
 /** Which world the flags of `npm run serve` mean, as a record names one of one's own. */
+import { TOO_DEEP, tooDeepLineOf } from '../../base/encoding/yaml-nesting.ts';
 import type { CustomWorld } from '../../engine/world/presets.ts';
 import { readTextFile } from './text-file.ts';
 
@@ -17,6 +18,9 @@ function nodesOf(text: string): CustomWorld['nodes'] {
 
 function nodesIn(file: string): CustomWorld['nodes'] {
   const text = readTextFile(file);
+  // JSON is YAML, too.
+  const line = tooDeepLineOf(text);
+  if (line !== undefined) throw new Error(`${file}:${line}: ${TOO_DEEP}`);
   try {
     return JSON.parse(text) as CustomWorld['nodes'];
   } catch (error) {

@@ -82,6 +82,7 @@ describe('manifests', () => {
   it('are refused when they are hostile', () => {
     expect(errorOf('['.repeat(20_000))).toContain('max depth');
     expect(errorOf(`a: ${'- '.repeat(5000)}`)).toContain('max depth');
+    expect(errorOf(`${'- ? '.repeat(1000)}x`)).toContain('max depth');
     const stairs = Array.from({ length: 1000 }, (_, i) => `${' '.repeat(i)}a:`).join('\n');
     expect(errorOf(stairs)).toContain('max depth');
     const bomb = [
@@ -147,6 +148,11 @@ describe("what people's files are refused for, in the words of kubectl's reader"
       'a template',
       'a:\n  name: {{ .Values.name }}\n',
       'yaml: invalid map key: map[interface {}]interface {}{".Values.name":interface {}(nil)}',
+    ],
+    [
+      'keys within keys',
+      `a: ${'{'.repeat(12)}[x]${'}'.repeat(12)}`,
+      'yaml: invalid map key: []interface {}{"x"}',
     ],
     ['a list as a key', '? [a, 1]\n: b\n', 'yaml: invalid map key: []interface {}{"a", 1}'],
     ['infinity', 'a: .inf\n', 'JSON: json: unsupported value: +Inf'],

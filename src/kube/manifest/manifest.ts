@@ -15,6 +15,7 @@ import {
   type Node,
   type ScalarTag,
   type Tags,
+  visit,
 } from 'yaml';
 import { normalizeYaml } from '../../base/encoding/user-yaml.ts';
 import { isAllDigits } from '../../base/go/digits.ts';
@@ -144,7 +145,7 @@ function nestsTooDeep(text: string): boolean {
       depth += 1;
       if (depth > DEPTH_MAX) return true;
     } else if ((c === 93 || c === 125) && depth > 0) depth -= 1;
-    else if (c === 45 && isDashRun(text, i)) return true;
+    else if (isIndicator(c) && isIndicatorRun(text, i)) return true;
   }
   return false;
 }
@@ -167,11 +168,13 @@ function indentsTooDeep(text: string): boolean {
   return false;
 }
 
-/** `- - - …`: compact sequences nest without brackets. */
-function isDashRun(text: string, from: number): boolean {
-  if (text.charCodeAt(from + 1) !== 32 || text.charCodeAt(from + 2) !== 45) return false;
+/** `-`, `:` or `?`. */
+const isIndicator = (code: number): boolean => code === 45 || code === 58 || code === 63;
+
+/** `- - - …` and `? ? ? …`: compact collections nest without brackets. */
+function isIndicatorRun(text: string, from: number): boolean {
   let count = 0;
-  for (let i = from; text.charCodeAt(i) === 45 && text.charCodeAt(i + 1) === 32; i += 2) count += 1;
+  for (let i = from; isIndicator(text.charCodeAt(i)) && text.charCodeAt(i + 1) === 32; i += 2) count += 1;
   return count > DEPTH_MAX;
 }
 
@@ -193,12 +196,23 @@ function goSyntax(value: unknown): string {
   return typeof value === 'string' ? goQuote(value) : String(value);
 }
 
+/** Go fails at an innermost key, too. The text of keys within keys would double with each level. */
+function innermostKeyOf(outer: Node): Node {
+  let innermost = outer;
+  visit(outer, {
+    Pair: (_, { key }) => {
+      if (isMap(key) || isSeq(key)) innermost = key;
+    },
+  });
+  return innermost;
+}
+
 /** What YAML can say and JSON cannot: infinity, and keys that are no scalars. */
 function refusalOf(node: unknown): string | undefined {
   if (isScalar(node) && typeof node.value === 'number' && !Number.isFinite(node.value))
     return `json: unsupported value: ${Number.isNaN(node.value) ? 'NaN' : node.value > 0 ? '+Inf' : '-Inf'}`;
   const key = isMap(node) ? node.items.map((pair) => pair.key).find((k) => isMap(k) || isSeq(k)) : undefined;
-  return isNode(key) ? `yaml: invalid map key: ${goSyntax(key.toJSON())}` : undefined;
+  return isNode(key) ? `yaml: invalid map key: ${goSyntax(innermostKeyOf(key).toJSON())}` : undefined;
 }
 
 function scanNode(node: unknown, depth: number, lines: LineCounter, scan: Scan): void {

@@ -1,4 +1,5 @@
 import { Document, isMap, isNode, isSeq, type Node, parse, visit } from 'yaml';
+import { TOO_DEEP, tooDeepLineOf } from '../../base/encoding/yaml-nesting.ts';
 import type { FileProblem } from '../../base/schema/file-problem.ts';
 import type { LessonLocale, LessonTexts, StepCaption } from './lesson.ts';
 import { splitLessonFile, UNWRITTEN_TEXT } from './lesson-file.ts';
@@ -25,7 +26,9 @@ export function readDraft(
 ): { readonly draft: LessonDraft | null; readonly problems: readonly FileProblem[] } {
   const parts = splitLessonFile(name, content);
   if (parts.problems.length > 0) return { draft: null, problems: parts.problems };
-  const refuse = (text: string) => ({ draft: null, problems: [{ file: name, line: 1, text }] });
+  const refuse = (text: string, line = 1) => ({ draft: null, problems: [{ file: name, line, text }] });
+  const tooDeepLine = tooDeepLineOf(parts.plan);
+  if (tooDeepLine !== undefined) return refuse(TOO_DEEP, tooDeepLine);
   let plan: unknown;
   try {
     plan = parse(parts.plan);

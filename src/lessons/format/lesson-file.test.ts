@@ -99,3 +99,10 @@ test('a draft keeps what nobody has written yet, and text that looks like a mark
   for (const bad of ['steps: 1\n--- en', 'steps: [\n--- en', '- 1\n--- en', '\n--- en'])
     expect(readDraft('my.lesson', bad).problems).toHaveLength(1);
 });
+
+test('the maker refuses a file that is nested too deeply', () => {
+  const { problems } = readDraft('my.lesson', `steps:\n  - ${'['.repeat(20_000)}\n--- en\n# Title\n`);
+  expect(problems.map(problemLine)).toEqual([
+    expect.stringContaining('line 2: the file is nested too deeply'),
+  ]);
+});

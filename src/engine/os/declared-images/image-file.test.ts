@@ -53,7 +53,7 @@ test.each([
     imageWith(`ports: 80\n    responses: { /a: [${changesFrom(1)}], /b: [${changesFrom(21)}] }`),
     /^3: .*30 times/,
   ],
-  ['['.repeat(20_000), /^1: invalid YAML/],
+  ['['.repeat(20_000), /^1: the file is nested too deeply/],
   [`images:\n${Array.from({ length: 51 }, (_, i) => `  a/b${i}:\n`).join('')}`, /^1: .*limit of 50 declared/],
 ])('mistake %# is reported with its line', (source, expected) => {
   expect(problemsIn(source)[0]).toMatch(expected);

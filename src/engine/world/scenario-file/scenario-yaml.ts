@@ -1,6 +1,7 @@
 /** Opens a scenario file as YAML, and rejects files that are something else. */
 import { type Document, isMap, isNode, isScalar, LineCounter, parseAllDocuments, visit } from 'yaml';
 import { normalizeYaml } from '../../../base/encoding/user-yaml.ts';
+import { TOO_DEEP, tooDeepLineOf } from '../../../base/encoding/yaml-nesting.ts';
 import { quoted } from '../../../base/schema/english.ts';
 import type { Path } from '../../../base/schema/issue.ts';
 import { offsetOf } from '../../../base/schema/yaml-file.ts';
@@ -43,20 +44,16 @@ export function openScenarioYaml(text: string): ScenarioYaml {
 
 type Refuse = (offset: number, message: string) => never;
 
-const TOO_DEEP = 'the file is nested too deeply';
 const startOf = (node: unknown): number => (isNode(node) ? (node.range?.[0] ?? 0) : 0);
 
 function documentsIn(text: string, lineCounter: LineCounter, refuse: Refuse): readonly Document[] {
-  let documents: readonly Document[];
-  try {
-    const options = { lineCounter, uniqueKeys: false, prettyErrors: false, logLevel: 'error' } as const;
-    documents = parseAllDocuments(normalizeYaml(text), options);
-  } catch {
-    return refuse(0, TOO_DEEP);
-  }
+  const source = normalizeYaml(text);
+  const line = tooDeepLineOf(source);
+  if (line !== undefined) throw new ScenarioError([{ line, message: TOO_DEEP }]);
+  const options = { lineCounter, uniqueKeys: false, prettyErrors: false, logLevel: 'error' } as const;
+  const documents: readonly Document[] = parseAllDocuments(source, options);
   const [error] = documents.flatMap(({ errors }) => errors);
-  if (error !== undefined)
-    refuse(error.pos[0], error.code === 'RESOURCE_EXHAUSTION' ? TOO_DEEP : `invalid YAML: ${error.message}`);
+  if (error !== undefined) refuse(error.pos[0], `invalid YAML: ${error.message}`);
   return documents.filter(
     ({ contents }) => contents !== null && !(isScalar(contents) && contents.value === null),
   );

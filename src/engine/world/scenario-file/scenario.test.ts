@@ -30,7 +30,7 @@ describe('a scenario file', () => {
     ['until: 1s\n---\nuntil: 2s\n', 'line 2: a scenario is one YAML document'],
     ['steps:\n  - at: 1s\n   kubectl: x', 'line 3: invalid YAML'],
     ['until: 1s\nsteps: *all\n', 'line 2: there is no anchor for the alias "*all"'],
-    [`steps: ${'['.repeat(20_000)}`, /^line 1: (the file is nested too deeply|invalid YAML: Flow)/],
+    [`steps: ${'['.repeat(20_000)}`, 'line 1: the file is nested too deeply'],
     ['untill: 5m\nstep: []\n', /line 1: unknown key "untill". Did you mean "until"\?\nline 2: .*"steps"\?/],
     ['seed: 7\n', 'line 1: unknown key "seed"; expected preset, until, steps'],
     ['until: 1s\npreset: hq\n', 'line 2: there is no preset "hq"'],

@@ -1,5 +1,6 @@
 /** Computes what a text exhibit shows at one instant: the kubectl command, and what it would print. */
 import { parseAllDocuments } from 'yaml';
+import { tooDeepLineOf } from '../../../base/encoding/yaml-nesting.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { resourceOfKey } from '../../../kube/relations/object-index.ts';
 import { alignColumns } from '../../../kube/printers/print-table.ts';
@@ -151,6 +152,7 @@ function logsOf(
 
 /** Null unless the text starts with a valid YAML document. */
 function manifestIn(text: string): unknown {
+  if (tooDeepLineOf(text) !== undefined) return null;
   const [first] = parseAllDocuments(text, { logLevel: 'silent' });
   try {
     return first?.errors.length === 0 ? first.toJS() : null;

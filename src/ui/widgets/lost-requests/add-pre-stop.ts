@@ -3,6 +3,7 @@
  * unchanged.
  */
 import { isMap, isSeq, parseAllDocuments } from 'yaml';
+import { tooDeepLineOf } from '../../../base/encoding/yaml-nesting.ts';
 import { PRE_STOP_LIFECYCLE } from './pre-stop.ts';
 
 /**
@@ -10,6 +11,7 @@ import { PRE_STOP_LIFECYCLE } from './pre-stop.ts';
  * of its own already.
  */
 export function addPreStop(text: string, kind: string, name: string): string | undefined {
+  if (tooDeepLineOf(text) !== undefined) return undefined;
   const documents = parseAllDocuments(text);
   if (!Array.isArray(documents)) return undefined;
   let isChanged = false;
