@@ -2,12 +2,13 @@
  * Makes one zip with the whole product: unpacked, its index.html opens by a double click, without a server and without a network. Run: `npm run offline`
  * (writes `kube-orrery-<release>.zip`), or `npm run offline -- --out FILE`. With `--try firefox,webkit` it then plays the first Pod from there in these browsers.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { unzipSync, zipSync } from 'fflate';
 import { parseCommandLine } from '../../src/host/node/command-line.ts';
+import { writeFiles } from '../../src/host/node/write-files.ts';
 import { RELEASE } from '../../src/protocol/release.ts';
 import { ALL_BROWSERS, browsersNamed } from '../browser/browser-kinds.ts';
 import { LicenseNotices, NOTICES_FILE } from './license-notices.ts';
@@ -41,7 +42,7 @@ export async function writeOfflineZip(file: string): Promise<number> {
     'LICENSE.txt': read('LICENSE'),
     [NOTICES_FILE]: Buffer.from(notices.text()),
   });
-  writeFileSync(file, zip);
+  writeFiles([{ path: file, content: zip }]);
   return zip.length;
 }
 
@@ -50,7 +51,7 @@ export async function withUnpacked<T>(file: string, use: (address: string) => Pr
   const folder = mkdtempSync(join(tmpdir(), 'kube-orrery-'));
   try {
     for (const [name, content] of Object.entries(unzipSync(readFileSync(file))))
-      writeFileSync(join(folder, name), content);
+      writeFiles([{ path: join(folder, name), content }]);
     return await use(pathToFileURL(join(folder, 'index.html')).href);
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -1,7 +1,8 @@
 /** `npm run docs` rewrites the generated sections of the manual from the code. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseCommandLine } from '../../src/host/node/command-line.ts';
+import { writeFiles } from '../../src/host/node/write-files.ts';
 import { markdownFiles, ROOT } from './docs-markdown.ts';
 import { regenerate } from './docs-sections.ts';
 
@@ -14,9 +15,11 @@ parseCommandLine({
 });
 
 for (const file of markdownFiles('docs')) {
-  const before = readFileSync(join(ROOT, file), 'utf8');
+  const path = join(ROOT, file);
+  const expected = readFileSync(path);
+  const before = expected.toString();
   const after = regenerate(file, before);
   if (after === before) continue;
-  writeFileSync(join(ROOT, file), after);
+  writeFiles([{ path, content: after, expected }]);
   console.log(`updated ${file}`);
 }

@@ -1,8 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ShellLine } from '../../protocol/external-client.ts';
 import type { Access } from './access/guard.ts';
+import { writeFiles } from './write-files.ts';
 
 /** Writes a temporary kubeconfig that only its owner can read. It is deleted when the process exits. */
 export function writeKubeconfig({ url, tls }: Access): string {
@@ -21,8 +22,8 @@ export function writeKubeconfig({ url, tls }: Access): string {
     users: [{ name: 'kubernetes-admin', user: tls ? { token: tls.adminToken } : {} }],
     contexts: [{ name, context: { cluster: name, user: 'kubernetes-admin' } }],
   };
-  writeFileSync(path, `${JSON.stringify(config, null, 2)}\n`, { mode: 0o600 });
   process.on('exit', () => rmSync(directory, { recursive: true, force: true }));
+  writeFiles([{ path, content: `${JSON.stringify(config, null, 2)}\n`, mode: 0o600 }]);
   // Node does not emit `exit` when a signal ends the process.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.once(signal, () => process.exit(128 + constants.signals[signal]));
