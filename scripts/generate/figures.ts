@@ -2,7 +2,7 @@
 import { FIGURE_COMMAND } from '../../src/host/node/cli-commands.ts';
 import { parseCommandLine } from '../../src/host/node/command-line.ts';
 import { runFigure } from '../cli/figure/figure-command.ts';
-import { markedBlocksIn } from '../cli/figure/marked-blocks.ts';
+import { readMarkup } from '../cli/figure/marked-blocks.ts';
 import { markdownFiles, readMarkdown, ROOT } from './docs-markdown.ts';
 
 const COMMAND = {
@@ -12,5 +12,8 @@ const COMMAND = {
 } as const;
 
 const flags = parseCommandLine(COMMAND).values.check ? ['--check'] : [];
-const documents = markdownFiles().filter((file) => markedBlocksIn(readMarkdown(file)).length > 0);
+const documents = markdownFiles().filter((file) => {
+  const { blocks, warnings } = readMarkup(readMarkdown(file));
+  return blocks.length + warnings.length > 0;
+});
 process.exitCode = await runFigure(parseCommandLine(FIGURE_COMMAND, [...flags, ...documents]), ROOT, console);

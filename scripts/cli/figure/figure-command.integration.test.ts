@@ -11,6 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { gbk } from '../../../src/base/testing/encodings.ts';
 import { FIGURE_COMMAND } from '../../../src/host/node/cli-commands.ts';
 import { parseCommandLine } from '../../../src/host/node/command-line.ts';
 import { parseRunLink, RUN_DEFAULTS } from '../../../src/ui/storage/link/run-link.ts';
@@ -52,7 +53,7 @@ describe('commands', () => {
   test('give a figure, and Markdown with a link to the same run', async () => {
     const { run, read } = folderWith({ 'k8s/ns.yaml': NAMESPACE });
     const commands = ['kubectl apply -f k8s/', 'kubectl create deploy web --image=nginx -n shop'];
-    const { status, stdout } = await run(
+    const { status, stdout, stderr } = await run(
       '--file',
       'k8s',
       '--step',
@@ -67,6 +68,7 @@ describe('commands', () => {
     );
     const [, alt = '', hash = ''] =
       /^\[!\[(.*)\]\(img\/web\.svg\)\]\(https:\/\/example\.org\/orrery\/(#.*)\)$/.exec(stdout) ?? [];
+    expect(stderr).toBe('');
     expect([status, alt]).toEqual([0, expect.stringMatching(/创建 Deployment web/)]);
     expect(read('img/web.svg')).toContain(`<title>${alt}</title>`);
     const files = { 'k8s/ns.yaml': NAMESPACE.replace('\r', '') };
@@ -108,6 +110,14 @@ describe('commands', () => {
       true,
       expect.stringContaining('do not run extension code'),
       ['p.js'],
+    ]);
+  });
+
+  test('get a note if their link leads to localhost', async () => {
+    const { stdout, stderr } = await folderWith().run(...SMALL, 'ls');
+    expect([stdout, stderr]).toEqual([
+      expect.stringMatching(/^\[!\[.*\)$/),
+      expect.stringMatching(/^note: Links lead to http:\/\/localhost:4173, /),
     ]);
   });
 
@@ -160,7 +170,9 @@ describe('a document', () => {
     expect([await check(), list()]).toEqual([stale, ['README.md', 'my ns.yaml']]);
     expect(await run(...SMALL, 'README.md')).toEqual({
       status: 0,
-      stdout: 'README.md: 1 updated, 0 up to date',
+      stdout: expect.stringMatching(
+        /^README\.md: 1 updated, 0 up to date\n.*Links lead to http:\/\/localhost:4173/,
+      ),
       stderr: '',
     });
     expect(
@@ -188,6 +200,70 @@ describe('a document', () => {
         utf16(`${text}\n<!-- kube-orrery figure -->\n\n\`\`\`mermaid`),
       ),
     ).toBe(0);
+  });
+
+  test('is read in UTF-16 without a mark, and in GBK', async () => {
+    const text = `# 第一周的作业\n${block('format=mermaid lang=zh-CN', 'ls')}`;
+    const { run } = folderWith({ 'a.md': Buffer.from(text, 'utf16le'), 'b.md': Buffer.from(gbk(text)) });
+    expect((await run(...SMALL, '--site=none', 'a.md', 'b.md', 'a.md', 'b.md')).stdout.split('\n')).toEqual([
+      'a.md: 1 updated, 0 up to date',
+      'b.md: 1 updated, 0 up to date',
+      'a.md: 0 updated, 1 up to date',
+      'b.md: 0 updated, 1 up to date',
+    ]);
+  });
+
+  test('may show the output of its commands', async () => {
+    const text = block('', '$ ls', 'kubectl get ns', '$ kubectl create ns a', 'namespace/a created');
+    const { run, list } = folderWith({ 'a.md': text });
+    expect(await run(...SMALL, 'a.md')).toMatchObject({
+      status: 0,
+      stderr: 'a.md:1: warning: This line has no prompt, so it is skipped as output: kubectl get ns',
+    });
+    expect(list()).toEqual(['a.md', 'create-ns-a.svg']);
+  });
+
+  test('with a misplaced mark gets a warning, and fails --check', async () => {
+    const { run } = folderWith({ 'a.md': '```sh title="x" orrery\nls\n```\n' });
+    const stderr = expect.stringContaining('a.md:1: warning: This block is skipped.');
+    expect([await run('a.md'), await run('--check', 'a.md')]).toMatchObject([
+      { status: 0, stderr },
+      { status: 1, stderr },
+    ]);
+  });
+
+  describe('that is edited during the run', () => {
+    const figure = '\n<!-- kube-orrery figure -->\n![old](a.svg)\n<!-- end figure -->\n';
+    const text = block('out=a.svg', 'ls') + figure;
+
+    /** The command has read its files by the time it first waits. */
+    async function runWhileSaving(name: string, content: string) {
+      const { folder, run, read, list } = folderWith({ 'a.md': text });
+      const running = run(...SMALL, 'a.md');
+      writeFileSync(join(folder, name), content);
+      return { ...(await running), document: read('a.md'), saved: read(name), files: list() };
+    }
+
+    test('gets its figures in the new text', async () => {
+      const { status, document, files } = await runWhileSaving('a.md', `# Title\n\n${text}\nThe end\n`);
+      expect([status, files]).toEqual([0, ['a.md', 'a.svg']]);
+      expect(document).toMatch(/^# Title\n\n```sh orrery.*#run=ls.*<!-- end figure -->\n\nThe end\n$/s);
+    });
+
+    test.each([
+      ['a command', 'a.md', text.replace('ls', 'pwd')],
+      ['an alt text', 'a.md', text.replace('old', 'mine')],
+      ['a new block', 'a.md', text + block('', 'pwd')],
+      ['the picture', 'a.svg', '<svg/>'],
+    ])('stays as it was saved if the edit is to %s', async (_, name, content) => {
+      expect(await runWhileSaving(name, content)).toMatchObject({
+        status: 2,
+        stderr: expect.stringContaining('while the command ran, so nothing was written'),
+        document: name === 'a.md' ? content : text,
+        saved: content,
+        files: [...new Set(['a.md', name])],
+      });
+    });
   });
 
   test('stays as it is if a block fails', async () => {

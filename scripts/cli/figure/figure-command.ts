@@ -3,10 +3,11 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { FIGURE_COMMAND } from '../../../src/host/node/cli-commands.ts';
 import type { CommandLine } from '../../../src/host/node/command-line.ts';
+import { currentBytes } from '../../../src/host/node/write-files.ts';
 import { drawFigure } from './draw-figure.ts';
 import { failureOf, InputError } from './failure.ts';
-import { checkReplaceable, readFiles, writeFigure } from './files.ts';
-import { requestOf } from './request.ts';
+import { checkReplaceable, readFiles, writeWithFolders } from './files.ts';
+import { localLinkNote, requestOf } from './request.ts';
 import { type Output, updateDocument } from './update-document.ts';
 
 type Line = CommandLine<typeof FIGURE_COMMAND>;
@@ -20,10 +21,13 @@ async function drawCommands({ values, positionals }: Line, cwd: string, output: 
     throw new InputError("Give each command in quotes, as in: kube-orrery figure 'kubectl get pods'");
   const request = requestOf(values, positionals, readFiles(cwd, values.file ?? []));
   const path = request.out === undefined ? undefined : resolve(cwd, request.out);
-  if (path !== undefined && values.out === undefined) checkReplaceable(path);
+  const expected = path === undefined ? null : currentBytes(path);
+  if (path !== undefined && values.out === undefined) checkReplaceable(path, expected);
   const { content, markdown, warnings } = await drawFigure(request);
-  if (path !== undefined) writeFigure(path, content);
+  if (path !== undefined) writeWithFolders([{ path, content, expected }]);
   for (const warning of warnings) output.error(`warning: ${warning}`);
+  const note = localLinkNote([request]);
+  if (note !== undefined) output.error(`note: ${note}`);
   output.log(markdown);
   return 0;
 }

@@ -1,17 +1,9 @@
 /** The files that a figure reads and writes on the user's disk. */
-import {
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, lstatSync, mkdirSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { LIMITS } from '../../../src/base/limits.ts';
 import { readTextFile } from '../../../src/host/node/text-file.ts';
+import { type FileWrite, targetOf, writeFiles } from '../../../src/host/node/write-files.ts';
 import { SVG_START } from '../../../src/ui/figure/svg-document.ts';
 import type { RunParameters } from '../../../src/ui/storage/link/run-link.ts';
 import { InputError } from './failure.ts';
@@ -27,7 +19,10 @@ export function confined(folder: string, path: string): string {
   let present = whole;
   while (!lstatSync(present, { throwIfNoEntry: false }) && present !== dirname(present))
     present = dirname(present);
-  if (!existsSync(present) || !isWithin(realpathSync(folder), realpathSync(present)))
+  const target = statSync(present, { throwIfNoEntry: false })
+    ? realpathSync.native(present)
+    : targetOf(present);
+  if (!isWithin(realpathSync.native(folder), target))
     throw new InputError(`"${path}" is outside the document's folder.`);
   return whole;
 }
@@ -69,17 +64,17 @@ export function readFiles(folder: string, paths: readonly string[]): RunParamete
   });
 }
 
-/** Undefined if there is none. Git may have changed its line endings. */
-export const readFigure = (path: string): string | undefined =>
-  existsSync(path) ? readFileSync(path, 'utf8').replaceAll('\r\n', '\n') : undefined;
+/** Git may have changed the line endings of a figure. */
+export const holdsFigure = (bytes: Buffer | null, content: string): boolean =>
+  bytes?.toString().replaceAll('\r\n', '\n') === content;
 
 /** For a path that the user has not typed on the command line, such as a logo that has the same name. */
-export function checkReplaceable(path: string): void {
-  if (readFigure(path)?.startsWith(SVG_START) === false)
+export function checkReplaceable(path: string, bytes: Buffer | null): void {
+  if (existsSync(path) && !bytes?.toString().startsWith(SVG_START))
     throw new InputError(`${basename(path)} exists and is not a figure of Kube Orrery. Choose another name.`);
 }
 
-export function writeFigure(path: string, content: string): void {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, content);
+export function writeWithFolders(files: readonly FileWrite[]): void {
+  for (const { path } of files) mkdirSync(dirname(path), { recursive: true });
+  writeFiles(files);
 }

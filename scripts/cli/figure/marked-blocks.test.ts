@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { hasFigure, markedBlocksIn, withFigures } from './marked-blocks.ts';
+import { hasFigure, readMarkup, withFigures } from './marked-blocks.ts';
+
+const markedBlocksIn = (text: string) => readMarkup(text).blocks;
 
 const IMAGE = '[![alt](a.svg)](https://example.org/#run=ls)';
 const DIAGRAM = '```mermaid\nsequenceDiagram\n  P1->>P2: list\n```\n\n[Play](https://example.org/#run=ls)';
@@ -71,4 +73,35 @@ test("never takes the author's text for a figure", () => {
   expect(() => markedBlocksIn(text.replace('<!-- end figure -->', ''))).toThrow('both are needed');
   expect(() => markedBlocksIn(text.replace(IMAGE, `${IMAGE}\nMy note`))).toThrow('Only the figure');
   expect(() => markedBlocksIn('> ```sh orrery\n> ls\n\n```')).toThrow('no closing fence');
+});
+
+test.each([
+  ['```orrery', true],
+  ['```sh title="x" orrery', true],
+  ['```sh Orrery', true],
+  ['``` {.sh .orrery}', true],
+  ['```sh,orrery', true],
+  ['```yaml title="my orrery file"', false],
+  ['```yaml file=orrery.yaml', false],
+  ['    ```sh orrery', false],
+])('warns of the fence %s', (fence, isMissedBlock) => {
+  expect(readMarkup(`Text\n\n${fence}\nls\n\`\`\``)).toMatchObject({
+    blocks: [],
+    warnings: [{ line: 3, isMissedBlock }],
+  });
+});
+
+test('warns of a marked block that an open block swallows', () => {
+  expect(readMarkup('```yaml\na: b\n\n```sh orrery\nls\n```').warnings).toMatchObject([
+    { line: 4, message: expect.stringContaining('line 1 is still open') },
+  ]);
+});
+
+test('warns of a figure only if it has lost its block', () => {
+  const text = updated('```sh orrery\nls\n```\n', DIAGRAM);
+  for (const quiet of [text, `\`\`\`\`md\n${text}\`\`\`\``, '<!--\n```orrery\n```\n-->'])
+    expect(readMarkup(quiet).warnings).toEqual([]);
+  expect(readMarkup(text.replace('```\n', '```\nA sentence.\n')).warnings).toMatchObject([
+    { line: 6, message: expect.stringContaining('no marked block is directly above it') },
+  ]);
 });

@@ -7,6 +7,7 @@ const END = '<!-- end figure -->';
 export interface MarkedBlock {
   /** Of its opening fence, counted from 1. */
   readonly line: number;
+  readonly language: string;
   /** What follows the word `orrery`. */
   readonly options: string;
   readonly code: readonly string[];
@@ -16,6 +17,18 @@ export interface MarkedBlock {
   readonly prefix: string;
   /** The index of its closing fence's line, and that of its figure's last line or else the same. */
   readonly span: readonly [closing: number, last: number];
+}
+
+export interface Warning {
+  readonly line: number;
+  readonly message: string;
+  /** The block was surely meant to have a figure, so `--check` fails. */
+  readonly isMissedBlock: boolean;
+}
+
+export interface Markup {
+  readonly blocks: readonly MarkedBlock[];
+  readonly warnings: readonly Warning[];
 }
 
 /** A mistake in the document's structure. */
@@ -36,7 +49,9 @@ const LIST_MARKER = /^ {0,3}(?:[-+*]|\d{1,9}[.)])(?: {1,4}(?! )|\t| )/;
 /** MkDocs indents what follows such a line. */
 const ADMONITION = /^(?:!!!|\?\?\?\+?|===) +["\w]/;
 const FENCE = /^( {0,3})(`{3,}(?=[^`]*$)|~{3,})(.*)$/s;
-const MARK = /^\s*\S+\s+orrery(?:\s+(.*))?$/s;
+const MARK = /^\s*(\S+)\s+orrery(?:\s+(.*))?$/s;
+/** A word of its own, unlike in `title=orrery.yaml` or `kube-orrery`. */
+const MISPLACED_MARK = /(?:^|[\s,:]|[{\s]\.|\{)orrery(?![\w./-])/i;
 const TAB_WIDTH = 4;
 
 /** Each line with its ending. */
@@ -120,32 +135,77 @@ function figureOf(content: Iterable<string>, closing: number): Pick<MarkedBlock,
   return { figure: undefined, span: [closing, closing] };
 }
 
+const skipped = (index: number, reason: string, isMissedBlock: boolean): Warning => ({
+  line: index + 1,
+  message: `This block is skipped. ${reason}`,
+  isMissedBlock,
+});
+
+const hasMark = (fenceLine: string): boolean => MARK.test(FENCE.exec(fenceLine.trim())?.[3] ?? '');
+
+/** For a line outside code blocks, comments and the figures of marked blocks. */
+function warningsOfText(text: string, index: number): readonly Warning[] {
+  if (hasMark(text))
+    return [skipped(index, 'Markdown reads a fence that is indented this far as text.', false)];
+  if (text.trimEnd().replace(/^ {0,3}/, '') !== START) return [];
+  const message =
+    'This figure is not updated, because no marked block is directly above it. Delete it, or move it below its block.';
+  return [{ line: index + 1, message, isMissedBlock: false }];
+}
+
+/** For a code block that is not marked. */
+function warningsOfFence(
+  fence: string,
+  info: string,
+  code: readonly string[],
+  index: number,
+): readonly Warning[] {
+  if (/orrery/i.test(info)) {
+    const reason = 'To get a figure, put "orrery" directly after the language, as in ```sh orrery step=2';
+    return [skipped(index, reason, MISPLACED_MARK.test(info.replaceAll(/"[^"]*"|'[^']*'/g, '')))];
+  }
+  // An example would be inside a longer fence.
+  const inner = code.findIndex((text) => text.startsWith(fence) && hasMark(text));
+  return inner < 0
+    ? []
+    : [skipped(index + 1 + inner, `The block at line ${index + 1} is still open.`, false)];
+}
+
 /** Blocks in an HTML comment, or in the example that a longer fence holds, are not marked. */
-export function markedBlocksIn(document: string): readonly MarkedBlock[] {
+export function readMarkup(document: string): Markup {
   const lines = linesOf(document.replace(/^\ufeff/, '')).map((line) => line.replace(/[\r\n]+$/, ''));
   const blocks: MarkedBlock[] = [];
+  const warnings: Warning[] = [];
   let [containers, isInComment] = [[] as readonly Container[], false];
   for (let index = 0; index < lines.length; index += 1) {
     const line = lines[index] ?? '';
     const [own, text] = open(line, containers);
     const [, indent = '', fence, info = ''] = (isInComment ? null : FENCE.exec(text)) ?? [];
+    if (fence === undefined && !isInComment) warnings.push(...warningsOfText(text, index));
     containers = own;
     isInComment = (isInComment || /^ {0,3}<!--/.test(text)) && !line.includes('-->');
     if (fence === undefined) continue;
     const { code, isClosed } = codeOf(contentFrom(lines, index + 1, own), fence);
     const [opening, mark] = [index, MARK.exec(info)];
     index += code.length + Number(isClosed);
-    if (mark === null) continue;
+    if (mark === null) {
+      warnings.push(...warningsOfFence(fence, info, code, opening));
+      continue;
+    }
     if (!isClosed) throw new DocumentError(opening, 'The block has no closing fence.');
+    const { figure, span } = figureOf(contentFrom(lines, index + 1, own), index);
     blocks.push({
       line: opening + 1,
-      options: mark[1] ?? '',
+      language: mark[1] as string,
+      options: mark[2] ?? '',
       code: code.map((one) => one.slice(Math.min(indent.length, one.search(/[^ ]|$/)))),
       prefix: line.slice(0, line.length - text.length).replaceAll(/[^>\s]/g, ' ') + indent,
-      ...figureOf(contentFrom(lines, index + 1, own), index),
+      figure,
+      span,
     });
+    index = span[1];
   }
-  return blocks;
+  return { blocks, warnings };
 }
 
 /** A formatter may have changed its blank lines and its indentation. */
@@ -153,12 +213,16 @@ export const hasFigure = ({ figure }: MarkedBlock, markdown: string): boolean =>
   figure?.join('\n') === markdown.split(/\s*\n\s*/).join('\n');
 
 /** Everything else stays as it is. New lines end as the block's own do. */
-export function withFigures(document: string, figures: ReadonlyMap<MarkedBlock, string>): string {
+export function withFigures(
+  document: string,
+  figures: ReadonlyMap<MarkedBlock, string>,
+  encode = (added: string): string => added,
+): string {
   const lines = [...linesOf(document)];
   for (const [{ line, prefix, span }, markdown] of [...figures].toSorted(([a], [b]) => b.line - a.line)) {
     const [closing, last] = span;
     const added = ['', START, '', ...markdown.split('\n'), '', END].map((text) =>
-      `${prefix}${text}`.trimEnd(),
+      encode(`${prefix}${text}`.trimEnd()),
     );
     const fence = (lines[closing] ?? '').replace(/[\r\n]+$/, '');
     const ending = endingOf(lines[closing]) || endingOf(lines[line - 1]);

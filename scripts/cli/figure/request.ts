@@ -49,6 +49,20 @@ function linkOf(site: string, run: RunLink): string {
   }
 }
 
+const LOCAL_HOST = /^(?:(?:.+\.)?localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;
+
+/** Undefined unless a link works only on a computer that serves the page itself. */
+export function localLinkNote(requests: readonly FigureRequest[]): string | undefined {
+  const local = requests
+    .flatMap(({ link }) => (link === undefined ? [] : new URL(link)))
+    .find(({ hostname }) => LOCAL_HOST.test(hostname));
+  return (
+    local &&
+    `Links lead to ${local.origin}, so they work only for readers who run kube-orrery themselves. ` +
+      'Set --site to the address of a published copy, or to none.'
+  );
+}
+
 function formatOf(given: string | undefined, step: number | undefined): FigureRequest['format'] {
   const format = oneOf('format', given ?? (step === undefined ? 'path' : 'step'), FORMATS);
   if (format === 'step' && step === undefined) throw new InputError('The format step needs a step number.');

@@ -1,41 +1,30 @@
 /** Brings the figures of one Markdown document up to date, or reports those that are not. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { currentBytes, type FileWrite } from '../../../src/host/node/write-files.ts';
 import { splitCommands } from '../../../src/ui/widgets/terminal-input/split-commands.ts';
+import { bytesWithFigures, type Document, documentOf } from './document.ts';
 import { drawFigure } from './draw-figure.ts';
 import { failureOf, InputError } from './failure.ts';
-import { checkReplaceable, confined, readFigure, readFiles, writeFigure } from './files.ts';
-import { DocumentError, hasFigure, type MarkedBlock, markedBlocksIn, withFigures } from './marked-blocks.ts';
-import { type FigureRequest, OPTION_NAMES, type Options, requestOf } from './request.ts';
+import { checkReplaceable, confined, holdsFigure, readFiles, writeWithFolders } from './files.ts';
+import { DocumentError, hasFigure, type MarkedBlock, readMarkup } from './marked-blocks.ts';
+import { type FigureRequest, localLinkNote, OPTION_NAMES, type Options, requestOf } from './request.ts';
+import { readTranscript } from './transcript.ts';
 
 export type Output = Pick<Console, 'log' | 'error'>;
 
-interface Document {
-  readonly text: string;
-  readonly encode: (text: string) => Buffer;
-}
-
-/** What differs from the document or from the disk. */
-interface Update {
-  readonly markdown: string | undefined;
-  readonly file: { readonly path: string; readonly content: string } | undefined;
-}
-
-/** A byte order mark stays in the text, so that it is written back. */
-function readDocument(path: string): Document {
-  const bytes = readFileSync(path);
-  const mark = bytes.toString('hex', 0, 2);
-  const encoding = mark === 'fffe' || mark === 'feff' ? 'utf16le' : 'utf8';
-  const ordered = (given: Buffer) =>
-    mark === 'feff' && given.length % 2 === 0 ? Buffer.from(given).swap16() : given;
-  const encode = (text: string) => ordered(Buffer.from(text, encoding));
-  const text = ordered(bytes).toString(encoding);
-  if (!encode(text).equals(bytes)) throw new InputError('The file is not UTF-8 text. Save it as UTF-8.');
-  return { text, encode };
+interface Drawing {
+  readonly block: MarkedBlock;
+  readonly request: FigureRequest;
+  readonly markdown: string;
+  /** Undefined if the figure needs no file, or its file is up to date. */
+  readonly file: FileWrite | undefined;
 }
 
 function requestOfBlock(
-  { options: written, code }: MarkedBlock,
+  written: string,
+  code: readonly string[],
   defaults: Options,
   folder: string,
 ): FigureRequest {
@@ -72,34 +61,71 @@ export interface UpdateSettings {
   readonly owners: Map<string, { readonly place: string; readonly content: string }>;
 }
 
-async function updateOf(
+async function drawBlock(
   block: MarkedBlock,
   place: string,
   folder: string,
   { defaults, output, owners }: UpdateSettings,
-): Promise<Update> {
-  const request = requestOfBlock(block, defaults, folder);
+): Promise<Drawing> {
+  const { input, doubtful } = readTranscript(block.code, block.language);
+  for (const line of doubtful)
+    output.error(`${place}: warning: This line has no prompt, so it is skipped as output: ${line}`);
+  const request = requestOfBlock(block.options, input, defaults, folder);
   const path = request.out === undefined ? undefined : confined(folder, request.out);
-  if (path !== undefined) checkReplaceable(path);
+  const expected = path === undefined ? null : currentBytes(path);
+  if (path !== undefined) checkReplaceable(path, expected);
   const { content, markdown, warnings } = await drawFigure(request);
   for (const warning of warnings) output.error(`${place}: warning: ${warning}`);
-  const owner = path === undefined ? undefined : owners.get(path);
+  if (path === undefined) return { block, request, markdown, file: undefined };
+  const owner = owners.get(path);
   if (owner && owner.content !== content)
     throw new InputError(`${owner.place} writes another figure to ${request.out}. Choose a name with out=.`);
-  if (path !== undefined) owners.set(path, { place, content });
-  return {
-    markdown: hasFigure(block, markdown) ? undefined : markdown,
-    file: path === undefined || readFigure(path) === content ? undefined : { path, content },
-  };
+  owners.set(path, { place, content });
+  const file = holdsFigure(expected, content) ? undefined : { path, content, expected };
+  return { block, request, markdown, file };
 }
 
-function write(path: string, { text, encode }: Document, stale: ReadonlyMap<MarkedBlock, Update>): void {
+const isStale = ({ block, markdown, file }: Drawing): boolean =>
+  file !== undefined || !hasFigure(block, markdown);
+
+/** The block may have moved, and another run may have updated its figure. */
+const isDrawingOf = ({ block: old, markdown }: Drawing, block: MarkedBlock): boolean =>
+  isDeepStrictEqual([old.language, old.options, old.code], [block.language, block.options, block.code]) &&
+  (isDeepStrictEqual(old.figure, block.figure) || hasFigure(block, markdown));
+
+/** The figures that are missing or outdated in a document that may have been edited since they were drawn. */
+function figuresFor({ text }: Document, drawings: readonly Drawing[]): ReadonlyMap<MarkedBlock, string> {
+  const { blocks } = readMarkup(text);
   const figures = new Map<MarkedBlock, string>();
-  for (const [block, { file, markdown }] of stale) {
-    if (file) writeFigure(file.path, file.content);
-    if (markdown) figures.set(block, markdown);
+  const edited = new InputError(
+    'A marked block or its figure was edited while the command ran, so nothing was written. Run it again.',
+  );
+  if (blocks.length !== drawings.length) throw edited;
+  for (const block of blocks) {
+    const drawing = drawings.find((one) => isDrawingOf(one, block));
+    if (drawing === undefined) throw edited;
+    if (!hasFigure(block, drawing.markdown)) figures.set(block, drawing.markdown);
   }
-  if (figures.size > 0) writeFileSync(path, encode(withFigures(text, figures)));
+  return figures;
+}
+
+function write(path: string, drawings: readonly Drawing[]): void {
+  // Drawing takes seconds, in which the author may have saved the document.
+  const document = documentOf(readFileSync(path));
+  const figures = figuresFor(document, drawings);
+  const files = drawings.flatMap(({ file }) => file ?? []);
+  // The document goes first, so that it is replaced right after the last check for edits.
+  if (figures.size > 0)
+    files.unshift({ path, content: bytesWithFigures(document, figures), expected: document.bytes });
+  writeWithFolders(files);
+}
+
+function summaryOf(drawings: readonly Drawing[]): readonly string[] {
+  if (drawings.length === 0) return ['no block starts with ```sh orrery'];
+  const staleCount = drawings.filter(isStale).length;
+  const counts = `${staleCount} updated, ${drawings.length - staleCount} up to date`;
+  const note = localLinkNote(drawings.map(({ request }) => request));
+  return note === undefined ? [counts] : [counts, `note: ${note}`];
 }
 
 /** Returns the exit status. If any block fails, nothing is written. */
@@ -113,21 +139,23 @@ export async function updateDocument(name: string, cwd: string, settings: Update
     return status;
   }
   try {
-    const document = readDocument(path);
-    const [blocks, stale] = [markedBlocksIn(document.text), new Map<MarkedBlock, Update>()];
+    const { blocks, warnings } = readMarkup(documentOf(readFileSync(path)).text);
+    for (const { line, message } of warnings) output.error(`${name}:${line}: warning: ${message}`);
+    const drawings: Drawing[] = [];
     for (const block of blocks) {
       const place = `${name}:${block.line}`;
-      const update = await updateOf(block, place, dirname(path), settings).catch(
-        (error: unknown) => void report(place, error),
+      await drawBlock(block, place, dirname(path), settings).then(
+        (drawing) => drawings.push(drawing),
+        (error: unknown) => report(place, error),
       );
-      if (update?.markdown ?? update?.file) stale.set(block, update);
     }
+    const stale = drawings.filter(isStale);
     if (isCheck)
-      for (const { line } of stale.keys()) output.error(`${name}:${line}: The figure is out of date.`);
-    if (status > 0 || (isCheck && stale.size > 0)) return status || 1;
-    write(path, document, stale);
-    const summary = `${stale.size} updated, ${blocks.length - stale.size} up to date`;
-    output.log(`${name}: ${blocks.length > 0 ? summary : 'no block starts with ```sh orrery'}`);
+      for (const { block } of stale) output.error(`${name}:${block.line}: The figure is out of date.`);
+    if (status > 0) return status;
+    if (isCheck && (stale.length > 0 || warnings.some(({ isMissedBlock }) => isMissedBlock))) return 1;
+    if (stale.length > 0) write(path, drawings);
+    for (const line of summaryOf(drawings)) output.log(`${name}: ${line}`);
     return 0;
   } catch (error) {
     return report(error instanceof DocumentError ? `${name}:${error.line}` : name, error);

@@ -34,21 +34,32 @@ export class EncodingError extends Error {
 const INVALID = 0xdc00;
 const withoutBom = (text: string): string => text.replace(/^\ufeff/, '');
 
+export type TextEncoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'gb18030';
+
+export interface DecodedText {
+  /** Without its byte order mark. */
+  readonly text: string;
+  readonly encoding: TextEncoding;
+}
+
 /**
  * Decodes UTF-8, UTF-16 in either byte order, or Chinese text in GBK or GB18030. Throws an EncodingError for
  * anything else. With `isCut`, the bytes may end in the middle of a character.
  */
-export function decodeText(bytes: Uint8Array, isCut = false): string {
+export function decodeWithEncoding(bytes: Uint8Array, isCut = false): DecodedText {
   const utf16 = utf16Text(bytes);
-  if (utf16 !== undefined) return withoutBom(utf16);
+  if (utf16 !== undefined)
+    return { text: withoutBom(utf16), encoding: lowByteOfUtf16(bytes) === 0 ? 'utf-16le' : 'utf-16be' };
   const decoded = utf8Text(bytes, () => INVALID);
   const text = isCut ? decoded.slice(0, -3) + decoded.slice(-3).replace(/\p{Cs}+$/u, '') : decoded;
   const invalidAt = text.search(/\p{Cs}/u);
-  if (invalidAt < 0) return withoutBom(text);
+  if (invalidAt < 0) return { text: withoutBom(text), encoding: 'utf-8' };
   const chinese = text.startsWith('\ufeff') ? undefined : gb18030Text(bytes, isCut);
-  if (chinese !== undefined) return withoutBom(chinese);
+  if (chinese !== undefined) return { text: withoutBom(chinese), encoding: 'gb18030' };
   throw new EncodingError(text.slice(0, invalidAt).split(/\r\n?|\n/).length);
 }
+
+export const decodeText = (bytes: Uint8Array, isCut = false): string => decodeWithEncoding(bytes, isCut).text;
 
 /** Only for finding ASCII text, such as a marker or a link: other characters may be wrong. */
 export const skimText = (bytes: Uint8Array): string => withoutBom(utf16Text(bytes) ?? utf8Text(bytes));

@@ -78,7 +78,7 @@ class Scanner {
 }
 
 /** Takes the lines of one command from `lines`. Null if they end too early. */
-function takeCommand(lines: string[]): string | null {
+export function takeCommand(lines: string[]): string | null {
   const scanner = new Scanner();
   let [command, joins] = ['', false];
   for (let line = lines.shift(); line !== undefined; line = lines.shift()) {
