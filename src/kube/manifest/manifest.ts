@@ -19,6 +19,7 @@ import {
 } from 'yaml';
 import { normalizeYaml } from '../../base/encoding/user-yaml.ts';
 import { isAllDigits } from '../../base/go/digits.ts';
+import { describeLimit } from '../../base/limits.ts';
 import { goQuote } from '../api/field-error.ts';
 import { yamlProblem } from './go-yaml/grammar.ts';
 import { isObject, type JsonObject } from '../json/value.ts';
@@ -349,7 +350,10 @@ function readAll(text: string, name: string): Manifest {
 /** Reads a manifest; `name` is what errors call the file (`-` for standard input is `STDIN`). */
 export function parseManifest(raw: string, name = 'STDIN'): Manifest {
   if (raw.length > MANIFEST_BYTES_MAX)
-    return problem(`error parsing ${name}: the manifest is larger than ${MANIFEST_BYTES_MAX} bytes`, START);
+    return problem(
+      `error parsing ${name}: the manifest is larger than ${describeLimit(MANIFEST_BYTES_MAX, 'bytes')}`,
+      START,
+    );
   const text = normalizeYaml(raw);
   if (nestsTooDeep(text) || indentsTooDeep(text))
     return problem(

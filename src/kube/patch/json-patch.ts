@@ -70,9 +70,12 @@ function applyOne(doc: unknown, operation: JsonPatchOperation): unknown {
 }
 
 function pathOf(operation: JsonPatchOperation, op: string): string {
-  if (typeof operation.path !== 'string')
-    throw new PatchError(`${op} operation failed to decode path: missing value`);
-  return operation.path;
+  if (typeof operation.path === 'string') return operation.path;
+  throw new PatchError(
+    ['add', 'remove', 'copy'].includes(op)
+      ? `${op} operation failed to decode path: missing value`
+      : `${op} operation failed to decode path: operation missing path field: missing value`,
+  );
 }
 
 function fromOf(operation: JsonPatchOperation, op: string): string {
@@ -203,7 +206,8 @@ function removeAt(doc: unknown, path: string): unknown {
 function replaceAt(doc: unknown, path: string, value: unknown): unknown {
   if (path === '') {
     if (isContainer(value)) return value;
-    throw new PatchError('replace operation hit unexpected case');
+    // The library wraps a nil error here.
+    throw new PatchError('replace operation value must be object or array: %!w(<nil>)');
   }
   const place = locate(doc, path);
   if (place === undefined)

@@ -46,7 +46,15 @@ export function patchMetaOf(schema: Schema | undefined, name: string): PatchMeta
 }
 
 /** A patch that cannot be applied; the message is upstream's. */
-export class PatchError extends Error {}
+export class PatchError extends Error {
+  /** The status of a strategic merge patch. Models interpretStrategicMergePatchError in handlers/patch.go. */
+  readonly code: 400 | 422 | 500;
+
+  constructor(message: string, code: PatchError['code'] = 500) {
+    super(message);
+    this.code = code;
+  }
+}
 
 export const DIRECTIVE = '$patch';
 export const RETAIN_KEYS = '$retainKeys';

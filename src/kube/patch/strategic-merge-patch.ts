@@ -120,7 +120,7 @@ function retainKeys(draft: Draft, patch: JsonObject, mode: Mode): void {
       throw new PatchError('invalid patch format of retainKeys');
     return draft.set(RETAIN_KEYS, list);
   }
-  if (!Array.isArray(list)) throw new PatchError('invalid patch format of retainKeys');
+  if (!Array.isArray(list)) throw new PatchError('invalid patch format of retainKeys', 400);
   for (const key in patch) {
     if (
       key === RETAIN_KEYS ||
@@ -129,7 +129,7 @@ function retainKeys(draft: Draft, patch: JsonObject, mode: Mode): void {
       key.startsWith(SET_ORDER)
     )
       continue;
-    if (!list.includes(key)) throw new PatchError('invalid patch format of retainKeys');
+    if (!list.includes(key)) throw new PatchError('invalid patch format of retainKeys', 400);
   }
   for (const key of draft.keys()) if (!list.includes(key)) draft.delete(key);
 }
@@ -180,6 +180,13 @@ function mergePresent(
   } else if (!isDeleteList) draft.set(key, withoutNulls(patchValue));
 }
 
+function goTypeOf(value: unknown): string {
+  if (typeof value === 'number') return Number.isInteger(value) ? 'int64' : 'float64';
+  if (value === null) return '%!s(<nil>)';
+  if (isObject(value)) return 'map[string]interface {}';
+  return typeof value === 'boolean' ? 'bool' : 'string';
+}
+
 /** A list that comes with its order: merged, then put into that order. Models mergePatchIntoOriginal. */
 function mergeOrdered(
   draft: Draft,
@@ -189,7 +196,8 @@ function mergeOrdered(
   mode: Mode,
 ): void {
   const order = patch[SET_ORDER + key];
-  if (!Array.isArray(order)) throw new PatchError('invalid argument type');
+  if (!Array.isArray(order))
+    throw new PatchError(`expected a []interface {}, but received a ${goTypeOf(order)}`);
   if (mode === 'combine') draft.set(SET_ORDER + key, order);
   const meta = patchMetaOf(schema, key);
   const current = draft.get(key);
@@ -271,8 +279,7 @@ function kindOfElement(item: unknown): string {
 
 function checkElements(original: readonly unknown[], patch: readonly unknown[]): void {
   const first = kindOfElement(original.length > 0 ? original[0] : patch[0]);
-  if (first === 'list')
-    throw new PatchError('list element types are not identical, lists of lists are not supported');
+  if (first === 'list') throw new PatchError('lists of lists are not supported', 422);
   const odd = (item: unknown) => kindOfElement(item) !== first;
   if (original.some(odd) || patch.some(odd))
     throw new PatchError(`list element types are not identical: ${goText([original, patch])}`);

@@ -1,7 +1,9 @@
 /** Bodies that came over a real wire: their text becomes the value that the stages work on. Models runtime/serializer/{json,yaml}. */
 import { utf8Bytes } from '../../../base/encoding/utf8.ts';
+import { badRequest, type Status } from '../../../kube/api/status.ts';
 import { readJson } from '../../../kube/json/json-text.ts';
 import { parseManifest } from '../../../kube/manifest/manifest.ts';
+import { jsonTypeOf } from '../../../kube/schema/validation/decode.ts';
 import type { HttpRequest } from '../../wires/http.ts';
 
 function valueOf(text: string, media: string): unknown {
@@ -53,4 +55,28 @@ export function bodySummary(text: string): string {
 export function bodyProblem(request: HttpRequest): string {
   const read = readJson(request.text ?? '');
   return 'problem' in read ? read.problem : '';
+}
+
+const KIND_STRUCT =
+  'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }';
+
+/** The decoder's error for a body that is not an object. Models runtime/serializer/json SimpleMetaFactory. */
+export function notAnObjectProblem(request: HttpRequest): string {
+  const { body } = request;
+  const problem =
+    body === undefined || body === null || body === ''
+      ? bodyProblem(request) || 'unexpected end of JSON input'
+      : `json: cannot unmarshal ${jsonTypeOf(body)} into Go value of type ${KIND_STRUCT}`;
+  return yamlProblem(request) ?? `couldn't get version/kind; json parse error: ${problem}`;
+}
+
+/** Models handlers/rest.go transformDecodeError for a body whose kind is unknown. */
+export function unrecognizedBody(
+  request: HttpRequest,
+  kind: string,
+  problem = notAnObjectProblem(request),
+): Status {
+  const text = request.text ?? (request.body === '' ? '' : undefined);
+  const summary = text === undefined ? '' : ` (${bodySummary(text)})`;
+  return badRequest(`the object provided is unrecognized (must be of type ${kind}): ${problem}${summary}`);
 }

@@ -5,7 +5,6 @@ import { readJson } from '../../../kube/json/json-text.ts';
 import { badRequest, invalid, type Status } from '../../../kube/api/status.ts';
 import { isObject } from '../../../kube/json/value.ts';
 import { queryValue } from '../../wires/http.ts';
-import { queryFlag } from './route.ts';
 import type { Call, ListRevision } from './types.ts';
 
 const TOKEN_VERSION = 'meta.k8s.io/v1';
@@ -24,13 +23,20 @@ export function continueToken(revision: number, key: string): string {
 
 export function parseToken(text: string): ContinueToken | Status {
   const bytes = fromBase64Url(text);
-  if (bytes === undefined) return badRequest(`${INVALID_TOKEN}illegal base64 data`);
+  if (bytes === undefined)
+    return badRequest(`${INVALID_TOKEN}illegal base64 data at input byte ${text.search(/[^\w-]/)}`);
   const read = readJson(String.fromCharCode(...bytes));
   if ('problem' in read) return badRequest(`${INVALID_TOKEN}${read.problem}`);
   const { v, rv, start } = (isObject(read.value) ? read.value : {}) as Partial<Record<string, unknown>>;
-  return v !== TOKEN_VERSION || typeof rv !== 'number' || typeof start !== 'string'
-    ? badRequest(`${INVALID_TOKEN}server does not recognize this encoded version`)
-    : { revision: rv, after: start };
+  if (v !== TOKEN_VERSION)
+    return badRequest(
+      `${INVALID_TOKEN}server does not recognize this encoded version ${typeof v === 'string' ? v : ''}`,
+    );
+  if (typeof rv !== 'number' || rv === 0)
+    return badRequest(`${INVALID_TOKEN}incorrect encoded start resourceVersion (version ${TOKEN_VERSION})`);
+  if (typeof start !== 'string' || start === '')
+    return badRequest(`${INVALID_TOKEN}encoded start key empty (version ${TOKEN_VERSION})`);
+  return { revision: rv, after: start };
 }
 
 const MATCHES = ['Exact', 'NotOlderThan', ''];
@@ -42,7 +48,7 @@ function optionErrors(call: Call): readonly FieldError[] {
   const revision = queryValue(call.request, 'resourceVersion');
   const initial = call.request.query.some(([key]) => key === 'sendInitialEvents');
   const watches = call.info.verb === 'watch';
-  if (watches) return initial || match !== '' ? watchErrors(call, match) : [];
+  if (watches) return watchErrors(call, match, initial);
   if (match !== '') {
     if (revision === '')
       errors.push(
@@ -68,28 +74,17 @@ function optionErrors(call: Call): readonly FieldError[] {
   return errors;
 }
 
-function watchErrors(call: Call, match: string): readonly FieldError[] {
+function watchErrors(call: Call, match: string, initial: boolean): readonly FieldError[] {
   const errors: FieldError[] = [];
-  const initial = call.request.query.some(([key]) => key === 'sendInitialEvents');
-  if (!initial)
-    return [
-      forbiddenValue(
-        'resourceVersionMatch',
-        'resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided',
-      ),
-    ];
-  if (match !== 'NotOlderThan') {
-    const why = 'sendInitialEvents requires setting resourceVersionMatch to NotOlderThan';
-    errors.push(
-      match === ''
-        ? forbiddenValue('resourceVersionMatch', why)
-        : unsupportedValue('resourceVersionMatch', match, ['NotOlderThan']),
-    );
-  }
-  if (queryFlag(call.request, 'sendInitialEvents') && !queryFlag(call.request, 'allowWatchBookmarks'))
-    errors.push(
-      forbiddenValue('allowWatchBookmarks', 'sendInitialEvents requires setting allowWatchBookmarks to true'),
-    );
+  const forbid = (detail: string) => errors.push(forbiddenValue('resourceVersionMatch', detail));
+  if (initial && match !== 'NotOlderThan')
+    forbid('sendInitialEvents requires setting resourceVersionMatch to NotOlderThan');
+  if (match === '') return errors;
+  if (!initial) forbid('resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided');
+  if (match !== 'NotOlderThan')
+    errors.push(unsupportedValue('resourceVersionMatch', match, ['NotOlderThan']));
+  if (queryValue(call.request, 'continue') !== '')
+    forbid('resourceVersionMatch is forbidden when continue is provided');
   return errors;
 }
 

@@ -33,7 +33,7 @@ export function proxyToPod(
     return refuse(
       call,
       env,
-      serviceUnavailable('the model has no network that a proxy could use'),
+      serviceUnavailable('kube-orrery: the proxy is not simulated for a node without a network stack'),
       afterInUs,
     );
   const { method, query, userAgent, contentType, text, body } = call.request;

@@ -1,4 +1,5 @@
 /** Requests on their way in: the walk through the stages, and what is done with the plan it ends in. */
+import { BUG_NOTICE } from '../../../base/bug.ts';
 import { appended } from '../../../base/collections/appended.ts';
 import { type Resource, resourceOf } from '../../../kube/kinds/kinds.ts';
 import { plainError, type Status, tooManyRequests } from '../../../kube/api/status.ts';
@@ -187,7 +188,7 @@ export function executePlan(env: Env, call: Call, afterInUs: number, fromState: 
       return admitted && advance(env, admitted);
     }
     case 'none':
-      return refuse(call, env, plainError('the request led to nothing'), afterInUs);
+      return refuse(call, env, plainError(`Kube Orrery: ${BUG_NOTICE}`), afterInUs);
     default:
       return sendToEtcd(env, call, rangeOf(storeKeyOf(call)), afterInUs, fromState);
   }

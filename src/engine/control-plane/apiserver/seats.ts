@@ -54,7 +54,7 @@ export function takeOverdue(draft: Draft, nowUs: number): readonly Call[] {
   });
 }
 
-export const noSeat = (): Status => tooManyRequests('too many requests, please try again later', 1);
+export const noSeat = (): Status => tooManyRequests('Too many requests, please try again later.', 1);
 
 function seatedOn(draft: Draft, level: string): number {
   return draft.seats.get(level) ?? 0;

@@ -30,13 +30,7 @@ export function selectionOf(call: Call): Selection | Status {
   const resource = call.info.resource as Resource;
   const labelText = queryValue(call.request, 'labelSelector');
   const labels = labelText === '' ? EVERYTHING : parseSelector(labelText);
-  if (typeof labels === 'string')
-    return badRequest(
-      `unable to parse requirement: ${labels}`.replace(
-        'unable to parse requirement: unable to parse requirement: ',
-        'unable to parse requirement: ',
-      ),
-    );
+  if (typeof labels === 'string') return badRequest(labels);
   const fieldText = queryValue(call.request, 'fieldSelector');
   const fields = fieldText === '' ? [] : parseFieldSelector(fieldText);
   if (typeof fields === 'string') return badRequest(fields);

@@ -8,6 +8,7 @@ import { cannotHandleText, decodeReport } from '../../../kube/schema/validation/
 import { isObject, type JsonObject, type KubeObject } from '../../../kube/json/value.ts';
 import { TOKEN_ID_HEADER } from '../../../protocol/external-client.ts';
 import { headerOf } from '../../wires/http.ts';
+import { unrecognizedBody } from './body-text.ts';
 import { BOUND, nowInSeconds, SERVER_AUDIENCES, signingKeyOf } from './token-authentication.ts';
 import type { Call, StageWorld } from './types.ts';
 
@@ -119,7 +120,7 @@ function requestRefusal({ metadata: given, spec }: TokenRequest, account: KubeOb
 
 /** Why a body is no TokenRequest. */
 export function tokenBodyRefusal({ request }: Call): Status | undefined {
-  if (!isObject(request.body)) return badRequest('the body of the request is no TokenRequest');
+  if (!isObject(request.body)) return unrecognizedBody(request, KIND.kind);
   const apiVersion = `${KIND.group}/v1`;
   const { error } = decodeReport(request.body, apiVersion, KIND.kind);
   return error === undefined ? undefined : badRequest(cannotHandleText(apiVersion, KIND.kind, error));

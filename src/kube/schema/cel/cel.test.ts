@@ -128,3 +128,25 @@ it('finds the types of literals and macros', () => {
   expect(typeOf('{"a": [1.5]}')).toBe('map(string, list(double))');
   expect(typeOf('self.?name.orValue("")')).toBe('string');
 });
+
+describe('errors of the Kubernetes library', () => {
+  const CONVERSION = 'parse error during conversion from string:';
+  const PREFIX = `network address ${CONVERSION} network address ${CONVERSION} netip.ParsePrefix`;
+
+  it.each([
+    ["ip('10.0.0')", `IP Address "10.0.0" ${CONVERSION} ParseAddr("10.0.0"): IPv4 address too short`],
+    [
+      "ip('1.2.3.256')",
+      `IP Address "1.2.3.256" ${CONVERSION} ParseAddr("1.2.3.256"): IPv4 field has value >255`,
+    ],
+    ["cidr('10.0.0.0')", `${PREFIX}("10.0.0.0"): no '/'`],
+    ["cidr('10.0.0.0/33')", `${PREFIX}("10.0.0.0/33"): prefix length out of range`],
+    ["cidr('a.b/8')", `${PREFIX}("a.b/8"): ParseAddr("a.b"): unexpected character (at "a.b")`],
+    ["semver('1.2')", 'No Major.Minor.Patch elements found'],
+    ["semver('v1.2.3')", 'Invalid character(s) found in major number "v1"'],
+    ["semver('1.02.3')", 'Minor number must not contain leading zeroes "02"'],
+    ["semver('1.2.3-a_b')", 'Invalid character(s) found in prerelease "a_b"'],
+  ])('%s', (text, error) => {
+    expect(result(text)).toBe(`! ${error}`);
+  });
+});

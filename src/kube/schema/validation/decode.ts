@@ -1,7 +1,6 @@
 /** What Go's decoder says of a body: wrong types stop it at once, unknown fields are collected for strict validation. */
 import { base64Error } from '../../../base/encoding/base64.ts';
 import { lookupTable } from '../../../base/lookup.ts';
-import { isAllDigits } from '../../../base/go/digits.ts';
 import {
   schemaOf,
   schemaOfKind,
@@ -9,7 +8,7 @@ import {
   type SchemaField,
   type SchemaType,
 } from '../../kinds/schema.ts';
-import { goQuote } from '../../api/field-error.ts';
+import { RFC_3339, RFC_3339_MICRO, timeParseError } from './time-error.ts';
 import { quantityError } from '../../notation/quantity.ts';
 import { parseTimeUs } from '../../notation/time.ts';
 import { isObject, type JsonObject } from '../../json/value.ts';
@@ -57,7 +56,7 @@ function goTypeOf(type: SchemaType): string {
   }
 }
 
-function jsonTypeOf(value: unknown): string {
+export function jsonTypeOf(value: unknown): string {
   if (Array.isArray(value)) return 'array';
   if (typeof value === 'boolean') return 'bool';
   return typeof value;
@@ -75,25 +74,13 @@ function mismatch(value: unknown, type: SchemaType, owner: Schema, goPath: strin
 }
 
 function timeError(value: string): string | undefined {
-  return parseTimeUs(value) === undefined
-    ? `parsing time ${goQuote(value)} as "2006-01-02T15:04:05Z07:00": cannot parse ${goQuote(value)} as "2006"`
-    : undefined;
+  return parseTimeUs(value) === undefined ? timeParseError(value, RFC_3339) : undefined;
 }
-
-const MICRO_LAYOUT = '2006-01-02T15:04:05.000000Z07:00';
 
 /** MicroTime wants exactly six digits behind the point. */
 function microTimeError(value: string): string | undefined {
-  const plain = timeError(value);
-  if (plain !== undefined) return plain.replace('2006-01-02T15:04:05Z07:00', MICRO_LAYOUT);
-  const rest = value.slice('2006-01-02T15:04:05'.length);
-  const sixDigits =
-    rest.startsWith('.') &&
-    isAllDigits(rest.slice(1, 7)) &&
-    !(rest[7] !== undefined && rest[7] >= '0' && rest[7] <= '9');
-  return sixDigits && rest.length > 7
-    ? undefined
-    : `parsing time ${goQuote(value)} as "${MICRO_LAYOUT}": cannot parse ${goQuote(rest)} as ".000000"`;
+  const isValid = parseTimeUs(value) !== undefined && /:\d\d\.\d{6}\D/.test(value);
+  return isValid ? undefined : timeParseError(value, RFC_3339_MICRO);
 }
 
 function scalarError(value: unknown, type: SchemaType, owner: Schema, goPath: string): string | undefined {

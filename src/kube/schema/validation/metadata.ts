@@ -57,7 +57,7 @@ function validateOwner(owner: OwnerReference, field: string, out: FieldError[]):
     out.push(invalidValue(`${field}.apiVersion`, owner.apiVersion ?? '', 'version must not be empty'));
   for (const key of ['kind', 'name', 'uid'] as const)
     if (!owner[key]) out.push(invalidValue(`${field}.${key}`, owner[key] ?? '', 'must not be empty'));
-  if (owner.kind === 'Event' && version === 'v1' && (group === '' || group === 'events.k8s.io'))
+  if (owner.kind === 'Event' && version === 'v1' && group === '')
     out.push(invalidValue(field, owner, `${group}/${version}, Kind=Event is disallowed from being an owner`));
 }
 
@@ -75,10 +75,10 @@ function validateOwners(
         invalidValue(
           field,
           owners,
-          `Only one reference can have Controller set to true. Found "true" in references for ${controller.name} and ${owner.name}`,
+          `Only one reference can have Controller set to true. Found "true" in references for ${controller.kind}/${controller.name} and ${owner.kind}/${owner.name}`,
         ),
       );
-    controller = owner;
+    controller ??= owner;
   }
 }
 

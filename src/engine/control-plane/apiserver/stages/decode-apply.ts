@@ -15,12 +15,10 @@ import { inRequestNamespace, nameRefusal, namespaceRefusal } from './object-iden
 
 /** The patch as an object, or why it is none. */
 function patchIn({ request, info }: Call): KubeObject | Status {
-  const { body, text = '' } = request;
-  if (!isObject(body)) {
-    const read = parseManifest(text, 'body');
-    const why = 'error' in read ? read.error.message.replace('error parsing body: ', '') : 'not an object';
-    return badRequest(`error decoding YAML: ${why}`);
-  }
+  const read = isObject(request.body) ? undefined : parseManifest(request.text ?? '', 'body');
+  if (read !== undefined && 'error' in read)
+    return badRequest(`error decoding YAML: ${read.error.message.replace('error parsing body: ', '')}`);
+  const body = isObject(request.body) ? request.body : {};
   const { group, version, kind } = info.resource as Resource;
   const { apiVersion = '', kind: given = '' } = body as {
     readonly apiVersion?: string;

@@ -7,7 +7,7 @@ import { apiVersionOf, isObject, type JsonObject, type KubeObject } from '../../
 import { cannotHandleText, decodeReport } from '../../../../kube/schema/validation/decode.ts';
 import { decodedObject } from '../../../../kube/schema/validation/decoded.ts';
 import { type HttpRequest, queryValue } from '../../../wires/http.ts';
-import { bodyProblem, bodySummary, yamlDuplicates, yamlProblem } from '../body-text.ts';
+import { unrecognizedBody, yamlDuplicates } from '../body-text.ts';
 import { customTypeProblem, readCustomObject } from '../custom-resources/bodies.ts';
 import type { Call } from '../types.ts';
 import { fromVersion } from '../versions.ts';
@@ -138,19 +138,11 @@ export function readBody(call: Call): Decoded | Status {
   const { contentType } = call.request;
   const media = mediaTypeOf(contentType);
   if (media !== '' && !MEDIA_TYPES.includes(media)) return unsupportedMediaType(MEDIA_TYPES);
-  const { text } = call.request;
-  const unrecognized = (problem: string) =>
-    badRequest(
-      `the object provided is unrecognized (must be of type ${resource.kind}): ${problem}${text === undefined ? '' : ` (${bodySummary(text)})`}`,
-    );
-  const unreadableBody = (problem: string) =>
-    unrecognized(yamlProblem(call.request) ?? `couldn't get version/kind; json parse error: ${problem}`);
-  if (call.request.body === undefined || text === '') return unreadableBody(bodyProblem(call.request));
-  const body = call.request.body ?? {};
-  if (!isObject(body)) return unreadableBody(unreadable(body));
+  const body = call.request.body === null && call.request.text !== '' ? {} : call.request.body;
+  if (!isObject(body)) return unrecognizedBody(call.request, resource.kind);
   return resource.custom === undefined
     ? readBuiltInBody(call, resource, body)
-    : readCustomBody(call, resource, body, unrecognized);
+    : readCustomBody(call, resource, body);
 }
 
 function readBuiltInBody(call: Call, resource: Resource, body: JsonObject): Decoded | Status {
@@ -171,13 +163,10 @@ function readBuiltInBody(call: Call, resource: Resource, body: JsonObject): Deco
 }
 
 /** Bodies of custom kinds have to say what they are. */
-function readCustomBody(
-  call: Call,
-  resource: Resource,
-  body: JsonObject,
-  unrecognized: (problem: string) => Status,
-): Decoded | Status {
-  const problem = customTypeProblem(body, resource, unrecognized);
+function readCustomBody(call: Call, resource: Resource, body: JsonObject): Decoded | Status {
+  const problem = customTypeProblem(body, resource, (text) =>
+    unrecognizedBody(call.request, resource.kind, text),
+  );
   if (problem !== undefined) return problem;
   return checkFields(call, body as unknown as KubeObject, (text) =>
     badRequest(cannotHandleText(resource.version, String(body['kind']), text)),
@@ -202,13 +191,4 @@ export function withSkeleton(object: KubeObject): KubeObject {
   if (next.kind !== 'PodTemplate') return next;
   const template = next['template'] as JsonObject;
   return put(next, 'template', put(template, 'spec', withContainers(template['spec'])));
-}
-
-const GO_STRUCT =
-  'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }';
-
-function unreadable(body: unknown): string {
-  if (body === '') return 'unexpected end of JSON input (<empty>)';
-  const type = Array.isArray(body) ? 'array' : typeof body === 'boolean' ? 'bool' : typeof body;
-  return `json: cannot unmarshal ${type} into Go value of type ${GO_STRUCT}`;
 }

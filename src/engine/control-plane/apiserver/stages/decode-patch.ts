@@ -61,7 +61,8 @@ export function applyPatchOfType(call: Call, document: KubeObject): KubeObject |
     if (type === JSON_PATCH) return withJsonPatch(document, body);
   } catch (error) {
     if (!(error instanceof PatchError)) throw error;
-    return type === JSON_PATCH ? unprocessable() : plainError(error.message);
+    if (type === JSON_PATCH || error.code === 422) return unprocessable();
+    return error.code === 400 ? badRequest(error.message) : plainError(error.message);
   }
   return unsupportedPatch();
 }

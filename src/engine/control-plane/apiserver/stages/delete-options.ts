@@ -1,8 +1,8 @@
 import { type FieldError, invalidValue, unsupportedValue } from '../../../../kube/api/field-error.ts';
 import { badRequest, invalid, type Status } from '../../../../kube/api/status.ts';
 import { isObject, type JsonObject } from '../../../../kube/json/value.ts';
-import { queryValue } from '../../../wires/http.ts';
-import { bodyProblem } from '../body-text.ts';
+import { type HttpRequest, queryValue } from '../../../wires/http.ts';
+import { notAnObjectProblem } from '../body-text.ts';
 import type { Call } from '../types.ts';
 
 /** What a delete may say: in its body or, where it has none, in the query. */
@@ -14,10 +14,10 @@ export interface DeleteOptions {
 
 const POLICIES = ['Foreground', 'Background', 'Orphan', 'nil'];
 
-function bodyRefusal(body: unknown): Status | undefined {
-  if (typeof body === 'string' && body !== '')
-    return badRequest("couldn't get version/kind; json parse error: unexpected end of JSON input");
-  if (!isObject(body)) return undefined;
+function bodyRefusal(request: HttpRequest): Status | undefined {
+  const { body } = request;
+  if (body === null || body === '') return undefined;
+  if (!isObject(body)) return badRequest(notAnObjectProblem(request));
   const { kind, apiVersion } = body;
   if (kind === undefined || kind === 'DeleteOptions') return undefined;
   return badRequest(
@@ -54,9 +54,7 @@ function optionErrors(call: Call, given: JsonObject): readonly FieldError[] {
 /** Reads the options, or refuses them. Models handlers/delete.go and meta/v1 ValidateDeleteOptions. */
 export function deleteOptionsOf(call: Call): DeleteOptions | Status {
   const { body } = call.request;
-  if (body === undefined)
-    return badRequest(`couldn't get version/kind; json parse error: ${bodyProblem(call.request)}`);
-  const refusal = bodyRefusal(body);
+  const refusal = bodyRefusal(call.request);
   if (refusal !== undefined) return refusal;
   const given: JsonObject = isObject(body) ? body : {};
   const text = queryValue(call.request, 'gracePeriodSeconds');

@@ -3,6 +3,7 @@ import { formatLabelSelector } from '../../../../kube/notation/labels.ts';
 import { badRequest, conflict, invalid, type Status } from '../../../../kube/api/status.ts';
 import { invalidValue } from '../../../../kube/api/field-error.ts';
 import { isObject, type KubeObject, type LabelSelector } from '../../../../kube/json/value.ts';
+import { unrecognizedBody } from '../body-text.ts';
 import { customScale, withCustomReplicas } from '../custom-resources/scale.ts';
 import type { Call } from '../types.ts';
 import { applyPatchOfType } from './decode-patch.ts';
@@ -43,7 +44,7 @@ export function applyScale(call: Call, old: KubeObject): KubeObject | Status {
   const resource = call.info.resource as Resource;
   const before = writtenScale(old, resource);
   const body = call.info.verb === 'patch' ? applyPatchOfType(call, before) : call.request.body;
-  if (!isObject(body)) return badRequest('the body of the request is no Scale');
+  if (!isObject(body)) return unrecognizedBody({ ...call.request, body }, 'Scale');
   if (body['kind'] === 'Status') return body as unknown as Status;
   const next = body as unknown as Scalable;
   const { resourceVersion } = next.metadata ?? {};

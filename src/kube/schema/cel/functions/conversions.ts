@@ -15,7 +15,10 @@ function cannot(value: Value, type: string): never {
 /** Bytes from a text in base64. */
 export function base64Bytes(text: string): Value {
   const bytes = fromBase64Url(text.replace(/=+$/, ''));
-  if (bytes === undefined) throw new EvaluationProblem('illegal base64 data');
+  if (bytes === undefined)
+    throw new EvaluationProblem(
+      `Invalid byte formatted string ${text}: illegal base64 data at input byte ${text.search(/[^\w+/-]/)}`,
+    );
   return { is: 'bytes', bytes };
 }
 

@@ -1,5 +1,6 @@
 /** What Kubernetes adds: quantities, addresses, URLs, versions and the formats of names. Models apiserver pkg/cel/library. */
 import { lookupTable } from '../../../../base/lookup.ts';
+import { parseAddrError, parsePrefixError } from '../../../../base/go/netip.ts';
 import { parseQuery } from '../../../../base/go/url.ts';
 import {
   contains,
@@ -23,6 +24,7 @@ import {
 import { isNamedFormat } from '../../../notation/schema-formats.ts';
 import { EvaluationProblem, has, type SemverParts, type UrlParts, type Value } from '../values.ts';
 import type { CelFunction, Library } from './library.ts';
+import { semverError } from './semver-error.ts';
 
 function quantityOf(value: Value | undefined): Quantity {
   if (typeof value === 'bigint') return quantityOf(String(value));
@@ -72,7 +74,7 @@ function ipProblem(text: string): string | undefined {
   const bytes = parseIp(text);
   if (text.includes('%')) return `IP address ${JSON.stringify(text)} with zone value is not allowed`;
   if (bytes === undefined || /(^|\.)0\d/.test(text))
-    return `IP Address ${JSON.stringify(text)} parse error during conversion from string: ParseAddr(${JSON.stringify(text)}): unable to parse IP`;
+    return `IP Address ${JSON.stringify(text)} parse error during conversion from string: ${parseAddrError(text)}`;
   return isMappedV4(bytes) ? `IPv4-mapped IPv6 address ${JSON.stringify(text)} is not allowed` : undefined;
 }
 
@@ -87,9 +89,10 @@ function cidrOf(value: Value | undefined): IpRange {
   if (typeof value !== 'string') return has(value ?? null, 'CIDR').range;
   const range = parseCidr(value);
   if (range !== undefined) return range;
-  throw new EvaluationProblem(
-    `network address parse error during conversion from string: netip.ParsePrefix(${JSON.stringify(value)}): no '/'`,
-  );
+  const cause = parsePrefixError(value, (address) => ipProblem(address) === undefined);
+  // Upstream adds this prefix twice.
+  const prefix = 'network address parse error during conversion from string: ';
+  throw new EvaluationProblem(prefix + prefix + cause);
 }
 
 const within = (outer: IpRange, inner: IpRange) =>
@@ -115,11 +118,13 @@ const ADDRESSES: Readonly<Record<string, (bytes: readonly number[]) => boolean>>
 
 const SEMVER = /^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)(?:-([0-9A-Za-z.-]+))?(?:\+[0-9A-Za-z.-]+)?$/;
 
-function semverOf(value: Value | undefined, normalized: Value | undefined): SemverParts | undefined {
+function semverText(value: Value | undefined, normalized: Value | undefined): string {
   const text = String(value);
-  const parts = SEMVER.exec(
-    normalized === true ? text.replace(/^v/, '').replace(/^(\d+)(\.\d+)?$/, '$1$2.0') : text,
-  );
+  return normalized === true ? text.replace(/^v/, '').replace(/^(\d+)(\.\d+)?$/, '$1$2.0') : text;
+}
+
+function semverOf(value: Value | undefined, normalized: Value | undefined): SemverParts | undefined {
+  const parts = SEMVER.exec(semverText(value, normalized));
   if (parts === null) return undefined;
   const numbers = [BigInt(parts[1] ?? 0), BigInt(parts[2] ?? 0), BigInt(parts[3] ?? 0)] as const;
   return { numbers, pre: parts[4]?.split('.') ?? [] };
@@ -280,7 +285,7 @@ export const kubernetes: Library = {
     },
     semver: (value, normalized) => {
       const parts = semverOf(value, normalized);
-      if (parts === undefined) throw new EvaluationProblem('No Major.Minor.Patch elements found');
+      if (parts === undefined) throw new EvaluationProblem(semverError(semverText(value, normalized)));
       return { is: 'Semver', parts };
     },
     isSemver: (value, normalized) => semverOf(value, normalized) !== undefined,
