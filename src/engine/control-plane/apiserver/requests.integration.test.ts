@@ -36,7 +36,7 @@ spec:
     const claim = (name: string) =>
       `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: ${name}}, spec: {storageClassName: standard, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`;
     expect(cluster.apply(claim('first'))).toMatch(
-      /^Warning: this cluster has no StorageClass "standard".*"local-path"/,
+      /^Warning: Kube Orrery: this cluster has no StorageClass "standard".*"local-path"/,
     );
     cluster.apply(
       '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: standard}, provisioner: rancher.io/local-path}',
@@ -51,7 +51,7 @@ spec:
     const claim = (name: string, storage: string, more = '') =>
       `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: ${name}}, spec: {${more} accessModes: [ReadWriteOnce], resources: {requests: {storage: ${storage}}}}}`;
     expect(apply(`${volume('small', '1Gi')}\n---\n${claim('logs', '1Gi')}`)).toMatch(
-      /Warning: claim "logs" has .* "local-path", so it will not bind to PersistentVolume "small"/,
+      /Warning: Kube Orrery: claim "logs" has .* "local-path", so it will not bind to PersistentVolume "small"/,
     );
     expect(apply(claim('static', '1Gi', 'storageClassName: "",'))).not.toContain('Warning');
     expect(apply(claim('backups', '5Gi'))).not.toContain('Warning');

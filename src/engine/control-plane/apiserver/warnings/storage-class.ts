@@ -29,7 +29,7 @@ function missingClassWarnings(
   if (world.objectsOf('storageclasses').has(NAME) || volumesOf(world).some(isStandard)) return [];
   const other = defaultClassOf(world);
   return [
-    `this cluster has no StorageClass "${NAME}" (the default in kind and minikube), so no volume will be provisioned; create it${other ? `, or omit storageClassName to use "${other}"` : ''}`,
+    `Kube Orrery: this cluster has no StorageClass "${NAME}" (the default in kind and minikube), so no volume will be provisioned; create it${other ? `, or omit storageClassName to use "${other}"` : ''}`,
   ];
 }
 
@@ -53,7 +53,7 @@ function defaultClassWarnings(
       const volume = match(name) === undefined ? match('') : undefined;
       return volume === undefined
         ? []
-        : `claim "${claim.metadata.name}" has this cluster's default StorageClass "${name}", so it will not bind to PersistentVolume "${volume.metadata.name}", which has no class; to use that volume, recreate the claim with storageClassName: ""`;
+        : `Kube Orrery: claim "${claim.metadata.name}" has this cluster's default StorageClass "${name}", so it will not bind to PersistentVolume "${volume.metadata.name}", which has no class; to use that volume, recreate the claim with storageClassName: ""`;
     })
     .slice(0, 1);
 }
