@@ -55,7 +55,7 @@ spec:
     );
     expect(apply(claim('static', '1Gi', 'storageClassName: "",'))).not.toContain('Warning');
     expect(apply(claim('backups', '5Gi'))).not.toContain('Warning');
-    expect(apply(volume('large', '5Gi'))).toMatch(/^Warning: claim .* PersistentVolume "large"/);
+    expect(apply(volume('large', '5Gi'))).toMatch(/^Warning: Kube Orrery: claim .* PersistentVolume "large"/);
   });
 
   test('the log of a container that has not started gives the reason in its status', () => {

@@ -224,7 +224,7 @@ describe('a proxy to a Service', () => {
     });
     const targetRef = { kind: 'Pod', name: 'p', namespace: 'default' };
     ask('PUT', `${path}/web`, { ...endpoints, subsets: [place('10.1.1.1', targetRef)] });
-    expect(message(ask('GET', `${SERVICES}/web:80/proxy/`))).toContain('the model has no network');
+    expect(message(ask('GET', `${SERVICES}/web:80/proxy/`))).toContain('the proxy is not simulated');
   });
 });
 
