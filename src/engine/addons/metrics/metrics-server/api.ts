@@ -79,7 +79,7 @@ function chosen(
 ): readonly KubeObject[] | Status {
   const labels = parseSelector(queryValue(request, 'labelSelector'));
   const fields = parseFieldSelector(queryValue(request, 'fieldSelector'));
-  if (typeof labels === 'string') return badRequest(`unable to parse requirement: ${labels}`);
+  if (typeof labels === 'string') return badRequest(labels);
   if (typeof fields === 'string') return badRequest(fields);
   return [...storeOf(state.informers, resource).values()].filter(
     (object) =>
