@@ -14,6 +14,8 @@ test.each([
   ['commands before the first prompt', 'sh', 'ls\n$ pwd\n/', 'ls\npwd'],
   ['a host name', 'sh', '[root@cp-1 ~]# ls\na\n[root@cp-1 tmp]# pwd', 'ls\npwd'],
   ['a user name', 'sh', 'me@box:~/a$ echo $ b\n$ b', 'echo $ b'],
+  ['a host without a folder', 'sh', 'me@box$ ls\na', 'ls'],
+  ['an arrow', 'sh', '➜  ~ ls\n$ a\n➜  shop git:(main) ✗ pwd', 'ls\npwd'],
   ["root's prompt", 'console', '# kubectl get ns\nNAME', 'kubectl get ns'],
   ['an unfinished command', 'sh', "$ echo 'a\nb", "echo 'a\nb"],
 ])('finds the input of a block with %s', (_, language, code, input) => {

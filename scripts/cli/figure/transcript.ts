@@ -2,11 +2,12 @@
 import { takeCommand } from '../../../src/ui/widgets/terminal-input/split-commands.ts';
 
 const CONSOLE_LANGUAGE = /^(?:console|terminal|(?:ba)?sh-?session|shell-?session)$/i;
-/** `$`, `%` or `❯`, and those with a host, such as `me@host:~$` or `[root@host ~]#`. */
+/** `$`, `%` or `❯`, Oh My Zsh's `➜ folder`, and those with a host, such as `me@host:~$` or `[root@host ~]#`. */
 const PROMPTS = [
   /^(\s*)\$\s+(?=\S)/,
   /^(\s*)[%❯]\s+(?=\S)/,
-  /^(\s*)\[?[\w.-]+@[\w.-]+[: ][^$#%]*[$#%]\s+(?=\S)/,
+  /^(\s*)➜ +\S+(?: git:\(\S+\)(?: ✗)?)?\s+(?=\S)/,
+  /^(\s*)\[?[\w.-]+@[\w.-]+(?:[: ][^$#%]*)?[$#%]\s+(?=\S)/,
 ];
 const ROOT_PROMPT = /^(\s*)#\s+(?=\S)/;
 /** What the shell shows before the later lines of a command. */
