@@ -137,6 +137,7 @@ export const EXCEPTIONS: readonly Exception[] = [
       'rules: CONNECT requests are not sent to webhooks',
       'matchConditions: a condition that uses authorizer counts as true',
       'error parsing {}: the manifest is larger than {}',
+      'the file is nested too deeply, past {}',
     ],
   },
   {
