@@ -1,11 +1,16 @@
-import type { JournalEntry } from '../protocol/action.ts';
+import type { JournalEntry, RetargetedName } from '../protocol/action.ts';
 import { Button } from '../ui/kit/button.tsx';
-import { useText } from '../ui/kit/i18n.ts';
+import { type TextCode, useText } from '../ui/kit/i18n.ts';
 import { useLeaveWarning } from '../ui/kit/use-leave-warning.ts';
 import { useSession, useSessionState } from '../ui/session/hooks.ts';
 import { usePartNames } from '../ui/session/use-part-names.ts';
 import css from './shell.module.css';
 import { actionLabel } from '../ui/widgets/action-label.ts';
+
+function textCodeOf({ to, isGuess }: RetargetedName): TextCode {
+  if (to === null) return 'storage.unmatched';
+  return isGuess ? 'storage.guessed' : 'storage.was';
+}
 
 /** The actions that a banner is about. The list scrolls, so it takes the keyboard focus. */
 export function BannerActions({ actions }: { readonly actions: readonly JournalEntry[] }) {
@@ -20,9 +25,7 @@ export function BannerActions({ actions }: { readonly actions: readonly JournalE
           <span>
             {[
               t('storage.at', { atUs }),
-              ...(action.retargeted ?? []).map(({ from, to }) =>
-                t(to === null ? 'storage.unmatched' : 'storage.was', { from }),
-              ),
+              ...(action.retargeted ?? []).map((change) => t(textCodeOf(change), { from: change.from })),
             ].join(' · ')}
           </span>
         </li>

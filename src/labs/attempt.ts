@@ -1,7 +1,9 @@
 /** A student's work on one lab, and its score. */
 import type { JournalEntry, SessionRecord } from '../protocol/action.ts';
+import { markEarlierRelease } from '../protocol/earlier-release.ts';
 import { type CheckRequest, type CheckResult, isStudentAction } from '../protocol/lab.ts';
 import { LEGACY_SUFFIX } from '../protocol/presets.ts';
+import { RELEASE } from '../protocol/release.ts';
 import type { GradedCheck, Lab, LabSource } from './format/lab.ts';
 
 /** Names a variant. `source` is set for a lab that is not built in. */
@@ -11,7 +13,7 @@ export interface LabRef {
   readonly source?: LabSource;
 }
 
-/** Everything needed to resume a lab, or to grade it again. It holds no score. */
+/** Everything needed to resume a lab, or to grade it again. It holds no score that counts. */
 export interface Attempt extends LabRef {
   /** The student's actions, without the setup. */
   readonly actions: readonly JournalEntry[];
@@ -24,6 +26,13 @@ export interface Attempt extends LabRef {
   readonly isSubmitted: boolean;
   /** The `LAB_REVISION` at which it was started. Absent for revision 1. */
   readonly revision?: number | undefined;
+  /** In a hand-in: the score that the student's page showed. It is a claim, and is only compared. */
+  readonly seenScore?: number | undefined;
+}
+
+/** A stored attempt, whose actions replay as they did in the release that stored it. */
+export function attemptFrom<T extends Pick<Attempt, 'actions'>>(release: string, attempt: T): T {
+  return { ...attempt, actions: markEarlierRelease(attempt.actions, release, RELEASE) };
 }
 
 /** The lab as it was when the attempt was started: without later checks, and on the cluster of that time. */
@@ -82,7 +91,16 @@ export function gradeOf(lab: Lab, results: readonly CheckResult[], hints: number
 /** The session of a lab: its setup, then what the student did. Actions that students cannot take are left out. */
 export function recordOf(lab: Lab, actions: readonly JournalEntry[] = []): SessionRecord {
   const own = actions.filter(({ atUs, action }) => atUs >= lab.startUs && isStudentAction(action));
-  return { version: 1, ...lab.world, journal: [...lab.setup, ...own] };
+  const release = own[0]?.action.release;
+  // The student's names come from the setup as that release ran it.
+  const setup =
+    release === undefined
+      ? lab.setup
+      : lab.setup.map(({ atUs, action }) => ({
+          atUs,
+          action: { ...action, release, isScripted: true } as const,
+        }));
+  return { version: 1, ...lab.world, journal: [...setup, ...own] };
 }
 
 /** The request that grades an attempt by replay. */

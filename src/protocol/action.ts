@@ -20,10 +20,28 @@ export interface Traffic {
 export interface RetargetedName {
   readonly from: string;
   readonly to: string | null;
+  /** Another object might have been meant. */
+  readonly isGuess?: true;
 }
 
-/** How the generated names in an action, such as `shop-64f4789bd-7fll5`, relate to the run. */
-export interface NameNotes {
+/** Identifies an object without the random part of its name. Its siblings have the same kind, namespace and owner. */
+export interface ObjectIdentity {
+  /** The key that it had, with its name. */
+  readonly key: string;
+  /** Its place in the order of creation, from 0, among the `of` siblings that existed. */
+  readonly nth: number;
+  readonly of: number;
+  readonly createdAtUs: number;
+}
+
+/** What a later replay needs to know about an action, and about its generated names, such as `shop-64f4789bd-7fll5`. */
+export interface ReplayNotes {
+  /** The version of the earlier release that recorded the action. It is set when that work is opened. */
+  readonly release?: string;
+  /** It comes from a lab's file, and has `release` only to run as it did for the student. */
+  readonly isScripted?: true;
+  /** The objects that the names stood for when the action first ran. Absent before 0.5.0. */
+  readonly targets?: readonly ObjectIdentity[];
   /** Names that belonged to no object when the action first ran. They are never retargeted. */
   readonly missing?: readonly string[];
   /** Set by the host in a branch's journal. It is neither saved nor shared. */
@@ -31,7 +49,7 @@ export interface NameNotes {
 }
 
 /** What the user does. A branch's journal lists these with their virtual times. */
-export type Action = PlainAction & NameNotes;
+export type Action = PlainAction & ReplayNotes;
 
 type PlainAction =
   /** A line for a terminal's shell. kubectl reads `files` before those on the disk. */
@@ -76,6 +94,21 @@ type PlainAction =
 
 /** Takes the place of a skipped or removed action, so that later undo steps keep their meaning. No fault has id 0. */
 export const NO_ACTION: Action = { kind: 'heal', fault: 0 };
+
+export function withoutReplayNotes(action: Action): Action {
+  const {
+    release: _release,
+    targets: _targets,
+    missing: _missing,
+    retargeted: _retargeted,
+    ...plain
+  } = action;
+  return plain;
+}
+
+/** Whether a replay may have applied the action to another object than its user did, or to none. */
+export const isUncertain = ({ retargeted = [] }: Action): boolean =>
+  retargeted.some(({ to, isGuess }) => to === null || isGuess === true);
 
 export interface JournalEntry {
   readonly atUs: number;

@@ -37,5 +37,9 @@ export function generatedNamesIn(action: Action): readonly string[] {
   return [...words].filter((word) => RANDOM_SUFFIX.test(word) || TEMPLATE_HASH.test(word));
 }
 
+/** What the names or keys of a workload's Pods, or of its ReplicaSets, have in common in every release. */
+export const familyOf = (name: string): string =>
+  name.replace(RANDOM_SUFFIX, '').replace(TEMPLATE_HASH, '-HASH') + (RANDOM_SUFFIX.test(name) ? '-*' : '');
+
 /** The last segment of an object key. */
 export const nameInKey = (key: string): string => key.slice(key.lastIndexOf('/') + 1);

@@ -226,7 +226,13 @@ export type Update =
   | { readonly kind: 'what-if'; readonly id: number; readonly decision: Decision | null }
   | { readonly kind: 'plugin-comparison'; readonly id: number; readonly answer: Comparison | null }
   | { readonly kind: 'experiment'; readonly id: number; readonly samples: Samples }
-  | { readonly kind: 'lab-checked'; readonly id: number; readonly results: readonly CheckResult[] }
+  | {
+      readonly kind: 'lab-checked';
+      readonly id: number;
+      readonly results: readonly CheckResult[];
+      /** The student's actions that may have hit another object than they meant. */
+      readonly uncertain: readonly JournalEntry[];
+    }
   | { readonly kind: 'fault-test'; readonly id: number; readonly result: FaultTestResult }
   | (AddOnAnswer & { readonly id: number })
   /**

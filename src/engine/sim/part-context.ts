@@ -1,4 +1,5 @@
 import type { RandomStream } from '../../base/hashing/random-stream.ts';
+import { isReleaseBefore } from '../../protocol/earlier-release.ts';
 import type { Fault, FaultKind } from '../../protocol/fault.ts';
 import type { EventId, PartId, PartKind } from '../../protocol/ids.ts';
 import type { LocalFact } from '../../protocol/local-fact.ts';
@@ -11,6 +12,7 @@ import {
   closeBalancedConnection,
 } from './balanced-connections.ts';
 import { affectsLink } from './fault-state.ts';
+import { IDLE_WAIT_MAX_IN_US } from './isolation.ts';
 import type { SimulatorCore } from './simulator-core.ts';
 import { hasFullDisk, skewInSeconds } from './machine-faults.ts';
 import { sendReset, transmitMessage, withdrawHeldMessages } from './network.ts';
@@ -73,7 +75,15 @@ export class PartContext implements Context {
   }
 
   get random(): RandomStream {
-    return this.streams[this.part] as RandomStream;
+    return this.simulator.isolatedRandom ?? (this.streams[this.part] as RandomStream);
+  }
+
+  get isIsolated(): boolean {
+    return this.simulator.isolatedRandom !== undefined;
+  }
+
+  isRunBefore(release: string): boolean {
+    return isReleaseBefore(this.simulator.release, release);
   }
 
   get epochSeconds(): number {
@@ -237,7 +247,9 @@ export class PartContext implements Context {
   }
 
   timer(request: TimerRequest): void {
-    this.simulator.setTimer({
+    const { addedIn } = request;
+    if (addedIn !== undefined && this.isRunBefore(addedIn)) return;
+    const item: TimerItem = {
       kind: 'timer',
       dueUs: this.nowUs + Math.max(0, Math.round(request.afterInUs)),
       sequence: this.simulator.nextSequence(),
@@ -247,7 +259,10 @@ export class PartContext implements Context {
       cause: request.periodic ? 0 : this.cause,
       background: request.background ?? this.background,
       periodic: request.periodic ?? false,
-    });
+    };
+    if (addedIn === undefined) return this.simulator.setTimer(item);
+    const waiting = { ...item, isIsolated: true, waitsUntilUs: item.dueUs + IDLE_WAIT_MAX_IN_US };
+    this.simulator.setTimer(waiting);
   }
 
   stir(peer: PartId, timer: string, data: string, lasts = false): void {

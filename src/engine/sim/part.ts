@@ -102,6 +102,11 @@ export interface TimerRequest {
   /** A timer that comes again and again is a root of causes; what it leads to is not blamed on whoever armed it. */
   readonly periodic?: boolean;
   readonly background?: boolean;
+  /**
+   * The release that added this timer. It is isolated: it waits for an idle moment, and what follows from it draws
+   * from no other stream. A run of an earlier release does not set it at all.
+   */
+  readonly addedIn?: string;
 }
 
 export interface Silence {
@@ -135,6 +140,10 @@ export interface Context {
   readonly nowUs: number;
   readonly self: PartId;
   readonly random: RandomStream;
+  /** Whether the event being handled follows from a timer with `addedIn`. */
+  readonly isIsolated: boolean;
+  /** Whether the run is replaying what a release before this one recorded. */
+  isRunBefore(release: string): boolean;
   /** The event being handled: default cause of everything done now. */
   readonly cause: EventId;
   readonly background: boolean;

@@ -45,6 +45,8 @@ export interface TimerItem extends Due {
   readonly cause: EventId;
   readonly background: boolean;
   readonly periodic: boolean;
+  /** It waits for an idle moment, at most until then. */
+  readonly waitsUntilUs?: number;
 }
 
 export interface ActionItem extends Due {
@@ -107,7 +109,7 @@ export interface EndedItem extends Due {
   readonly cause: EventId;
 }
 
-export type QueueItem =
+export type QueueItem = { readonly isIsolated?: true } & (
   | DeliverItem
   | DepartItem
   | TimerItem
@@ -117,4 +119,5 @@ export type QueueItem =
   | GiveUpItem
   | KillItem
   | ExitItem
-  | EndedItem;
+  | EndedItem
+);

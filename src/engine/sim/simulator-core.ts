@@ -2,6 +2,7 @@
  * The interface that the network, faults and a part's context need from the simulator. They depend on this
  * file, and simulator.ts assembles them.
  */
+import type { RandomStream } from '../../base/hashing/random-stream.ts';
 import type { Action } from '../../protocol/action.ts';
 import type { EventId, PartId, PartKind, Wire } from '../../protocol/ids.ts';
 import type { LinkEntry } from '../../protocol/update.ts';
@@ -83,6 +84,10 @@ export interface SimulatorCore {
   readonly trace: TraceLog;
   nowUs: number;
   faults: FaultState;
+  /** The earlier release that recorded the latest action, if any. */
+  readonly release: string | undefined;
+  /** Replaces all random streams while an isolated entry is handled. */
+  readonly isolatedRandom: RandomStream | undefined;
   /** Indices of parts whose state may have changed since the host last looked. */
   readonly touched: Set<number>;
   readonly states: unknown[];

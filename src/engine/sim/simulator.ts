@@ -10,7 +10,7 @@ import { LinkArrivals } from './link-arrivals.ts';
 import { fail, must } from '../../base/assert.ts';
 import { type Hash64, Hasher, hashData, hashToHex } from '../../base/hashing/hash.ts';
 import { DueQueue } from '../../base/collections/heap.ts';
-import { STREAM_WORDS, streamSeed, WordStream } from '../../base/hashing/random-stream.ts';
+import { type RandomStream, STREAM_WORDS, streamSeed, WordStream } from '../../base/hashing/random-stream.ts';
 import type { Action } from '../../protocol/action.ts';
 import type { EventId, PartId, PartKind, Wire } from '../../protocol/ids.ts';
 import type { LinkEntry } from '../../protocol/update.ts';
@@ -28,6 +28,7 @@ import {
   reboot,
 } from './fault-action.ts';
 import { apparentSenderOf } from './balanced-connections.ts';
+import { busyUntilUs, isolated, isolatedStreamOf } from './isolation.ts';
 import { deliver, transmitMessage, handleAtBalancer, SILENT_RESET } from './network.ts';
 import type { Delivery, DynamicComponent, Part } from './part.ts';
 import { PartContext } from './part-context.ts';
@@ -47,6 +48,7 @@ export interface Checkpoint {
   readonly words: Int32Array;
   readonly lastDue: Float64Array;
   readonly faults: FaultState;
+  readonly release?: string | undefined;
   readonly traceLength: number;
   readonly traceHash: Hash64;
   readonly pendingReasons?: readonly RecordedReason[] | undefined;
@@ -60,6 +62,8 @@ export class Simulator implements SimulatorCore {
   readonly trace: TraceLog;
   nowUs = 0;
   faults: FaultState = NO_FAULTS;
+  release: string | undefined;
+  isolatedRandom: RandomStream | undefined;
   /** Indices of parts whose state may have changed since the host last looked. */
   readonly touched = new Set<number>();
   readonly states: unknown[];
@@ -211,7 +215,7 @@ export class Simulator implements SimulatorCore {
     this.present().flatMap(([, part]) => (part.machine === machine ? [part.id] : []));
 
   networkChance(from: number): number {
-    return (this.network[from] ?? fail(IN_ROSTER)).next();
+    return (this.isolatedRandom ?? this.network[from] ?? fail(IN_ROSTER)).next();
   }
 
   inOrder(from: number, to: number, wire: Wire, dueUs: number): number {
@@ -229,6 +233,7 @@ export class Simulator implements SimulatorCore {
 
   /** Queues what a person does, for now. */
   inject(action: Action): void {
+    this.release = action.release;
     this.push({ kind: 'action', dueUs: this.nowUs, sequence: this.nextSequence(), action });
   }
 
@@ -244,7 +249,7 @@ export class Simulator implements SimulatorCore {
   }
 
   pushAt(dueUs: number, sequence: number, item: QueueItem): void {
-    this.queue.push(item, dueUs, sequence);
+    this.queue.push(this.isolatedRandom === undefined ? item : isolated(item), dueUs, sequence);
   }
 
   /** Everything that is still to come, in no order. */
@@ -289,6 +294,7 @@ export class Simulator implements SimulatorCore {
     if (!item) return false;
     // Changes no value. A whole number that V8 holds as a fraction would cost an object of its own in all that is made at this instant.
     this.nowUs = Math.floor(this.queue.nowUs);
+    if (item.isIsolated) this.isolatedRandom = isolatedStreamOf(this.config.seed, item);
     switch (item.kind) {
       case 'deliver':
         deliver(this, item);
@@ -325,6 +331,7 @@ export class Simulator implements SimulatorCore {
         this.tellKeeper(item);
         break;
     }
+    this.isolatedRandom = undefined;
     if (this.faults.retiring.size > 0) endRetiredProcesses(this);
     return true;
   }
@@ -453,6 +460,7 @@ export class Simulator implements SimulatorCore {
       words: this.words.slice(0, 2 * this.states.length * STREAM_WORDS),
       lastDue: this.lanes.save(),
       faults: this.faults,
+      release: this.release,
       traceLength: this.trace.length,
       traceHash: this.trace.hash(),
       pendingReasons: this.trace.pendingReasons,
@@ -484,6 +492,8 @@ export class Simulator implements SimulatorCore {
     });
     this.lanes.load(from.lastDue);
     this.faults = from.faults;
+    this.release = from.release;
+    this.isolatedRandom = undefined;
     this.trace.goTo(from.traceLength, from.traceHash);
     this.trace.pendingReasons = from.pendingReasons;
   }
@@ -508,6 +518,7 @@ export class Simulator implements SimulatorCore {
       traceHash: _hash,
       pendingReasons: _reasons,
       dead: _dead,
+      release: _release,
       members,
       ...rest
     } = this.checkpoint();
@@ -538,6 +549,8 @@ export class Simulator implements SimulatorCore {
     if (this.dead.delete(item.sequence)) return;
     this.timersOf(item.part).unset(item.name);
     if (this.holdIfPaused(item.part, item)) return;
+    const dueUs = item.waitsUntilUs === undefined ? undefined : busyUntilUs(item, this.queued());
+    if (dueUs !== undefined) return this.setTimer({ ...item, dueUs, sequence: this.nextSequence() });
     this.context.enterTimer(item);
     const before = this.states[item.part];
     const after = this.partAt(item.part).handle(

@@ -44,6 +44,8 @@ export class Branches {
   private readonly limits: TraceLimits;
   /** How many branches were ever created. */
   count = 1;
+  /** The names in the record that the session started from. An old action is never retargeted to one of them. */
+  namedInRecord: ReadonlySet<string> = new Set();
   private missed: readonly Action[] = [];
   /** A cluster that has just booted. It never runs itself: new branches start from a copy of it. */
   booted: RecordedTimeline | undefined;
@@ -120,6 +122,7 @@ export class Branches {
       action,
       () => branch.timeline.simulator.trace.objectWrites(),
       branch.timeline.journal,
+      this.namedInRecord,
     );
     const here = resolveActionTarget(branch.timeline.simulator, renamed);
     try {

@@ -1,21 +1,20 @@
 /** Matches a name that another release generated to the corresponding object of this run. */
 import { editDistance } from '../../base/edit-distance.ts';
 import type { KubeObject } from '../../kube/json/value.ts';
-import type { JournalEntry } from '../../protocol/action.ts';
-import { clusterOf, localName } from '../../protocol/cluster-id.ts';
-import { generatedNamesIn, nameInKey, RANDOM_SUFFIX, TEMPLATE_HASH } from '../../protocol/generated-names.ts';
-import type { ObjectAt } from '../../protocol/update.ts';
+import type { JournalEntry, ObjectIdentity, RetargetedName } from '../../protocol/action.ts';
+import {
+  familyOf,
+  generatedNamesIn,
+  nameInKey,
+  RANDOM_SUFFIX,
+  TEMPLATE_HASH,
+} from '../../protocol/generated-names.ts';
+import { hasGeneratedName, type KnownObject, siblingsOf } from '../../protocol/object-identity.ts';
 
-/** An object of this run, in its latest version. */
-interface Candidate {
-  readonly name: string;
-  readonly resource: string;
-  readonly cluster: string;
-  readonly createdAtUs: number;
-  readonly isDeleted: boolean;
-  readonly object: KubeObject;
-}
+export type Match = Omit<RetargetedName, 'from'>;
 
+/** Other random draws move the creation of an object by milliseconds, or by a Pod's start during a rollout. */
+const DRIFT_MAX_IN_US = 2_000_000;
 /** Two random suffixes are this similar about once in 2,000 pairs, so a closer name is a typing error. */
 const TYPO_DISTANCE_MAX = 2;
 const SUFFIX_LENGTH = 5;
@@ -40,44 +39,36 @@ const templateOwnerOf = (name: string): string | null => {
   return TEMPLATE_HASH.test(owner) ? owner : null;
 };
 
-/** What all Pods, or all ReplicaSets, of one workload have in common, whichever release named them. */
-const familyOf = (name: string): string =>
-  name.replace(RANDOM_SUFFIX, '').replace(TEMPLATE_HASH, '-HASH') + (RANDOM_SUFFIX.test(name) ? '-*' : '');
-
-function latestVersions(writes: readonly ObjectAt[]): readonly Candidate[] {
-  const byKey = new Map<string, Candidate>();
-  for (const { key, atUs, object } of writes) {
-    const before = byKey.get(key);
-    const latest = (object as KubeObject | null) ?? before?.object;
-    if (latest === undefined) continue;
-    byKey.set(key, {
-      name: nameInKey(key),
-      resource: localName(key).split(/[./]/, 1)[0] ?? '',
-      cluster: clusterOf(key),
-      createdAtUs: before?.createdAtUs ?? atUs,
-      isDeleted: object === null,
-      object: latest,
-    });
-  }
-  return [...byKey.values()];
-}
-
 export class NameMatcher {
   /** In order of creation, including deleted objects. */
-  readonly #objects: readonly Candidate[];
+  readonly #objects: readonly KnownObject[];
   /** Recorded name → name in this run. A name keeps its match, so a deleted Pod stays deleted. */
   readonly #matches = new Map<string, string>();
-  /** Names that earlier actions used as they are. */
-  readonly #confirmed = new Set<string>();
+  /** Names that other actions use as they are. */
+  readonly #confirmed: Set<string>;
 
-  /** `writes` and `journal` are the branch's history up to the action. */
-  constructor(writes: readonly ObjectAt[], journal: readonly JournalEntry[]) {
-    this.#objects = latestVersions(writes);
+  /** `objects` and `journal` are the branch's history up to the action. `namedElsewhere` includes later actions. */
+  constructor(
+    objects: readonly KnownObject[],
+    journal: readonly JournalEntry[],
+    namedElsewhere: Iterable<string>,
+  ) {
+    this.#objects = objects;
+    this.#confirmed = new Set(namedElsewhere);
     for (const { action } of journal) {
       for (const { from, to } of action.retargeted ?? []) if (to !== null) this.#remember(from, to);
       const other = new Set([...this.#matches.values(), ...(action.missing ?? [])]);
       for (const name of generatedNamesIn(action)) if (!other.has(name)) this.#confirmed.add(name);
     }
+  }
+
+  exists(name: string | null | undefined): boolean {
+    return this.#objects.some((candidate) => candidate.name === name && !candidate.isDeleted);
+  }
+
+  /** Whether this run has generated a name like this one. `words` are the other words of the action. */
+  hasWorkloadOf(name: string, words: ReadonlySet<string>): boolean {
+    return this.#family(name, words).length > 0;
   }
 
   /** Whether an object of this run has, or had, this name. */
@@ -91,13 +82,35 @@ export class NameMatcher {
     return pod === undefined ? '' : nodeOf(pod.object);
   }
 
+  /** The object that has the recorded place among its siblings. Failing that, the one created closest in time. */
+  identify({ key, nth, of, createdAtUs }: ObjectIdentity): Match {
+    const name = nameInKey(key);
+    const { siblings, count } = siblingsOf(this.#objects, key);
+    const driftOf = (one: KnownObject) => Math.abs(one.createdAtUs - createdAtUs);
+    const namesake = siblings.find((one) => one.key === key);
+    if (namesake !== undefined && driftOf(namesake) === 0) return { to: name };
+    const known = this.#matches.get(name) ?? (this.#confirmed.has(name) ? name : undefined);
+    if (known !== undefined) return { to: this.exists(known) ? known : null };
+    const taken = new Set([...this.#matches.values(), ...this.#confirmed]);
+    const free = siblings.filter((one) => !taken.has(one.name));
+    const placed = free.find(
+      (one) => one === siblings[nth] && count === of && driftOf(one) <= DRIFT_MAX_IN_US,
+    );
+    // Draws that move by exactly one Pod give its name to the next, so the place counts for more than the name.
+    const sure = placed ?? free.find((one) => one === namesake);
+    const best = sure ?? free.toSorted((a, b) => driftOf(a) - driftOf(b))[0];
+    if (best === undefined) return { to: null };
+    this.#matches.set(name, best.name);
+    return { to: best.name, ...(sure === undefined && { isGuess: true }) };
+  }
+
   /**
-   * The name in this run. Null if the workload exists but has no object left to match, and undefined if the name
-   * was probably wrong in the recorded run too. `words` are the other words of the action.
+   * For a name without an identity. The match is null if the workload has no object left, and there is none if the name
+   * was probably wrong in the recorded run too. `mayAgreeAtFirst` says that the two runs began with the same names.
    */
-  match(name: string, words: ReadonlySet<string>): string | null | undefined {
+  guess(name: string, words: ReadonlySet<string>, mayAgreeAtFirst: boolean): Match | undefined {
     const known = this.#matches.get(name);
-    if (known !== undefined) return known;
+    if (known !== undefined) return { to: known };
     const family = this.#family(name, words);
     if (family.length === 0 || this.#isMistake(name, family)) return undefined;
     const agreedUs = this.#agreedUntilUs();
@@ -106,10 +119,11 @@ export class NameMatcher {
     const taken = new Set([...this.#matches.values(), ...this.#confirmed, ...words]);
     const isOfOwner = this.#ownerTest(name);
     const free = unconfirmed.filter((one) => !one.isDeleted && !taken.has(one.name) && isOfOwner(one));
-    const [best] = this.#ranked(free, words);
-    if (best === undefined) return null;
+    // Once two runs diverge, all later names differ. So the newest object is sure to have had another name.
+    const [best] = this.#ranked(mayAgreeAtFirst ? free.toReversed() : free, words);
+    if (best === undefined) return { to: null };
     this.#remember(name, best.name);
-    return best.name;
+    return { to: best.name, ...(free.length > 1 && { isGuess: true }) };
   }
 
   #remember(from: string, to: string): void {
@@ -119,20 +133,17 @@ export class NameMatcher {
   }
 
   /** Objects with generated names of the same workload. Other kinds count only if the action names them. */
-  #family(name: string, words: ReadonlySet<string>): readonly Candidate[] {
+  #family(name: string, words: ReadonlySet<string>): readonly KnownObject[] {
     const family = familyOf(name);
     const isNamed = (resource: string) => words.has(resource) || words.has(resource.slice(0, -1));
-    const members = this.#objects.filter(({ name: own, resource, object }) => {
-      if (familyOf(own) !== family) return false;
-      return resource === 'replicasets' || object.metadata.generateName !== undefined;
-    });
+    const members = this.#objects.filter((one) => familyOf(one.name) === family && hasGeneratedName(one));
     const named = members.filter(({ resource }) => isNamed(resource));
     return named.length > 0
       ? named
       : members.filter(({ resource }) => resource === 'pods' || resource === 'replicasets');
   }
 
-  #isMistake(name: string, family: readonly Candidate[]): boolean {
+  #isMistake(name: string, family: readonly KnownObject[]): boolean {
     const similar = [...family.map((member) => member.name), ...this.#matches.keys()];
     return PLACEHOLDER.test(name) || similar.some((other) => isTypoOf(name, other));
   }
@@ -146,7 +157,7 @@ export class NameMatcher {
   }
 
   /** Pods that shared a ReplicaSet in the recorded run share one here, and the others do not. */
-  #ownerTest(name: string): (candidate: Candidate) => boolean {
+  #ownerTest(name: string): (candidate: KnownObject) => boolean {
     const recorded = templateOwnerOf(name);
     if (recorded === null) return () => true;
     const owner = this.#matches.get(recorded) ?? (this.knows(recorded) ? recorded : undefined);
@@ -157,8 +168,8 @@ export class NameMatcher {
     };
   }
 
-  /** Prefers what the action mentions, then objects that are not terminating, the newest ReplicaSet, the oldest Pod. */
-  #ranked(candidates: readonly Candidate[], words: ReadonlySet<string>): readonly Candidate[] {
+  /** Prefers what the action mentions, then objects that are not terminating, the newest ReplicaSet, the given order. */
+  #ranked(candidates: readonly KnownObject[], words: ReadonlySet<string>): readonly KnownObject[] {
     const places = new Map(this.#objects.map(({ name }, i) => [name, i]));
     const scored = candidates.map((candidate) => {
       const { namespace = '', deletionTimestamp } = candidate.object.metadata;

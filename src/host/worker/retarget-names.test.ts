@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Action, JournalEntry } from '../../protocol/action.ts';
+import { type Action, isUncertain, type JournalEntry, type ObjectIdentity } from '../../protocol/action.ts';
 import type { ObjectAt } from '../../protocol/update.ts';
 import { retargetNames } from './retarget-names.ts';
 
@@ -122,4 +122,60 @@ test('dashboard clicks and requests of a real kubectl are retargeted', () => {
     },
   ];
   expect(journalOf(actions(`${OLD}-7fll5`))).toMatchObject(actions(`${NEW}-lpmkt`));
+});
+
+const at = (atUs: number, suffix: string): ObjectAt => ({
+  ...created(`pods/default/${NEW}-${suffix}`),
+  atUs,
+});
+const SCALED = [at(1, 'lpmkt'), at(2, '8cb5l'), at(30_000_000, 'v5kxd')];
+
+function retargetOf(action: Action, writes = SCALED, namedElsewhere: readonly string[] = []) {
+  const result = retargetNames(action, () => writes, [], new Set(namedElsewhere));
+  return [result.retargeted?.[0]?.to?.slice(-5), isUncertain(result) ? 'uncertain' : 'sure'];
+}
+
+function identified(suffix: string, identity: Omit<ObjectIdentity, 'key'>): Action {
+  const targets = [{ key: `pods/default/${NEW}-${suffix}`, ...identity }];
+  return { ...kubectl(`delete pod ${NEW}-${suffix}`), targets };
+}
+
+test('an identity finds the object at its place, even if another one now has its name', () => {
+  expect(retargetOf(identified('7fll5', { nth: 1, of: 3, createdAtUs: 900 }))).toEqual(['8cb5l', 'sure']);
+  expect(retargetOf(identified('lpmkt', { nth: 1, of: 3, createdAtUs: 900 }))).toEqual(['8cb5l', 'sure']);
+});
+
+test('a terminating Pod that is still there changes no place', () => {
+  const key = `pods/default/${NEW}-pqb4v`;
+  const metadata = { name: `${NEW}-pqb4v`, generateName: `${NEW}-`, deletionTimestamp: 'soon' };
+  const writes = [{ atUs: 0, key, object: { metadata } }, ...SCALED];
+  expect(retargetOf(identified('7fll5', { nth: 1, of: 3, createdAtUs: 900 }), writes)).toEqual([
+    '8cb5l',
+    'sure',
+  ]);
+});
+
+test('among other siblings, the object closest in time is a guess, and none is reported', () => {
+  const action = identified('7fll5', { nth: 1, of: 2, createdAtUs: 29_000_000 });
+  expect(retargetOf(action)).toEqual(['v5kxd', 'uncertain']);
+  expect(retargetOf(action, [])).toEqual([undefined, 'uncertain']);
+});
+
+const recorded = (line: string): Action => ({ ...kubectl(line), release: '0.4.0' });
+
+test('an old action gets the newest Pod, and never one that another action names', () => {
+  const action = recorded(`delete pod ${NEW}-7fll5`);
+  expect(retargetOf(action)).toEqual(['v5kxd', 'uncertain']);
+  expect(retargetOf(action, SCALED, [`${NEW}-8cb5l`])).toEqual(['v5kxd', 'sure']);
+  expect(retargetOf(action, SCALED, [`${NEW}-v5kxd`])).toEqual([undefined, 'uncertain']);
+});
+
+test('an old action whose Pod is gone in this run is uncertain', () => {
+  const writes = [...SCALED, { ...at(31_000_000, 'v5kxd'), object: null }];
+  expect(retargetOf(recorded(`logs ${NEW}-v5kxd`), writes)).toEqual([undefined, 'uncertain']);
+});
+
+test("a lab's setup keeps the Pod that it got in earlier releases", () => {
+  const action: Action = { ...recorded(`delete pod ${NEW}-7fll5`), isScripted: true };
+  expect(retargetOf(action, SCALED, [`${NEW}-lpmkt`])[0]).toBe('lpmkt');
 });

@@ -1,7 +1,14 @@
 import { jsonEqual } from '../../kube/json/value.ts';
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
-import { type Action, type SessionRecord, type SessionStep, stepsOf } from '../../protocol/action.ts';
+import {
+  type Action,
+  isUncertain,
+  type SessionRecord,
+  type SessionStep,
+  stepsOf,
+} from '../../protocol/action.ts';
 import type { Command, Prefetch } from '../../protocol/command.ts';
+import { isStudentAction } from '../../protocol/lab.ts';
 import type { Text } from '../../protocol/text.ts';
 import type { TraceUpdate, Update } from '../../protocol/update.ts';
 import { describeEvent } from '../../engine/inspect/event-detail.ts';
@@ -33,6 +40,7 @@ import {
 import { type Branch, Branches, CommandRefusal } from './branches.ts';
 import { type FetchFile, PreparedRuns } from './prepared/prepared-runs.ts';
 import { ProgressReporter } from './progress-reporter.ts';
+import { unidentifiedNamesIn } from './retarget-names.ts';
 import { SnapshotCache, type SnapshotStore } from './snapshot/snapshot-cache.ts';
 import { NotLoadedError } from '../../base/not-loaded.ts';
 
@@ -261,14 +269,15 @@ export class SessionHost {
   private checkLab({ id, record, ...request }: Extract<Command, { kind: 'check-lab' }>): void {
     const branches = record === undefined ? this.running() : this.newBranches(record);
     if (record !== undefined) {
+      branches.namedInRecord = unidentifiedNamesIn(stepsOf(record));
       for (const step of stepsOf(record)) branches.takeAgain(step);
       reach(branches.current, request.atUs);
     }
-    this.post({
-      kind: 'lab-checked',
-      id,
-      results: checkLab(branches.world, branches.current.timeline, request),
-    });
+    const { timeline } = branches.current;
+    const uncertain = timeline.journal.filter(
+      ({ atUs, action }) => atUs >= request.startUs && isStudentAction(action) && isUncertain(action),
+    );
+    this.post({ kind: 'lab-checked', id, results: checkLab(branches.world, timeline, request), uncertain });
   }
 
   private start(command: Start): void {
@@ -276,6 +285,7 @@ export class SessionHost {
     const { starting } = this;
     const branches = this.running();
     const steps = stepsOf(command.record);
+    branches.namedInRecord = unidentifiedNamesIn(steps);
     while (starting.taken < steps.length) starting.taken += this.takeAgain(starting);
     this.steps = [...steps];
     this.post({ kind: 'step-begun', count: this.steps.length });

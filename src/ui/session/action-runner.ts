@@ -5,7 +5,7 @@ import type { CurrentStory } from '../narration/current-story.ts';
 import { rootOf } from '../narration/story-step.ts';
 import { afterEngineStep } from '../storage/card-arrangement.ts';
 import { withFaultTarget } from '../trace/fault-target.ts';
-import { withMissingNames } from '../trace/missing-names.ts';
+import { withReplayNotes } from '../trace/replay-notes.ts';
 import type { BranchHistory } from './branch-history.ts';
 import { returnToPresent } from './end-replay.ts';
 import { isClusterOnScreen } from './place.ts';
@@ -37,7 +37,7 @@ export class ActionRunner {
     const playedToUs = Math.max(Math.floor(playhead.playedToUs), history.lastActionUs);
     if (!isBackgroundAction(action))
       store.setState({ hasActed: true, arrangement: afterEngineStep(state().arrangement) });
-    const noted = withMissingNames(clusters.wholeOf(trace), action, atUs);
+    const noted = withReplayNotes(clusters.wholeOf(trace), action, atUs);
     const step = { kind: 'act', atUs, playedToUs, action: withFaultTarget(trace, noted, atUs) } as const;
     const release = playhead.hold();
     const sent = history.commit(step, () => {

@@ -1,5 +1,5 @@
 /** Shows and dismisses banners, and defines those of the session. */
-import type { JournalEntry } from '../../protocol/action.ts';
+import { isUncertain, type JournalEntry } from '../../protocol/action.ts';
 import { RELEASE } from '../../protocol/release.ts';
 import type { TranslatableText } from '../kit/i18n.ts';
 import type { StorageNotice } from '../storage/journal.ts';
@@ -78,7 +78,7 @@ export const earlierVersionBanner: Banner = { id: 'moment', tone: 'note', text: 
 
 export const retargetedBanner = (entries: readonly JournalEntry[]): Banner => ({
   id: 'retargeted',
-  tone: 'note',
+  tone: entries.some(({ action }) => isUncertain(action)) ? 'problem' : 'note',
   text: { code: 'storage.retargeted', params: { n: entries.length } },
   entries,
 });

@@ -1,5 +1,5 @@
 /** Tells the user when saved or shared work replays differently here. */
-import type { JournalEntry } from '../../protocol/action.ts';
+import { isUncertain, type JournalEntry } from '../../protocol/action.ts';
 import { RELEASE } from '../../protocol/release.ts';
 import type { BranchInfo } from '../../protocol/update.ts';
 import { runFingerprint } from '../storage/link/run-fingerprint.ts';
@@ -31,5 +31,7 @@ export function reportRetargeted(store: SessionStore): boolean {
 /** A branch inherits the actions of its parent: each is listed once. */
 function retargetedActionsOf(branches: readonly BranchInfo[]): readonly JournalEntry[] {
   const entries = branches.flatMap(({ journal }) => journal).filter(({ action }) => action.retargeted);
-  return [...new Map(entries.map((entry) => [JSON.stringify(entry), entry])).values()];
+  const distinct = [...new Map(entries.map((entry) => [JSON.stringify(entry), entry])).values()];
+  // The list scrolls, and a doubt must not be out of sight.
+  return distinct.toSorted((a, b) => Number(isUncertain(b.action)) - Number(isUncertain(a.action)));
 }

@@ -7,12 +7,15 @@ import { currentPresetOf, needsLegacyCluster, replayPresetOf } from './worlds.ts
 /** A moment has the same ID whenever it is opened. */
 export function guestIdOf({ saved, made, view }: SharedMoment): string {
   const { seed, preset, playheadUs, arrangement } = saved.place;
-  // Work in a link is saved under this hash, so it uses the preset on which earlier releases opened the link.
+  // Work in a link is saved under this hash, so it uses the preset and the steps that earlier releases read from it.
   const recorded = currentPresetOf(preset);
   const isMigrated =
     replayPresetOf(recorded, made) === preset && !needsLegacyCluster(view.lesson ?? undefined, recorded);
   const hasher = new Hasher();
-  hasher.text(JSON.stringify([seed, isMigrated ? recorded : preset, playheadUs, saved.steps]));
+  const steps = saved.steps.map((step) =>
+    step.kind === 'act' ? { ...step, action: { ...step.action, release: undefined } } : step,
+  );
+  hasher.text(JSON.stringify([seed, isMigrated ? recorded : preset, playheadUs, steps]));
   if (arrangement !== undefined) hasher.text(JSON.stringify(arrangement.moves));
   return hashToHex(hasher.value());
 }

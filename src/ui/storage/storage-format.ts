@@ -1,5 +1,7 @@
 /** The format of saved sessions in IndexedDB, including that of earlier releases. */
 import { type SessionRecord, type SessionStep, stepsOf } from '../../protocol/action.ts';
+import { markEarlierRelease } from '../../protocol/earlier-release.ts';
+import { RELEASE } from '../../protocol/release.ts';
 import type { SessionPosition, SavedSession, StorageNotice } from './journal.ts';
 import { type StepLogEntry, intactEntries } from './step-log.ts';
 import { replayPresetOf } from './worlds.ts';
@@ -43,11 +45,12 @@ export function parseDatabaseContents(
   const steps = whole.map((entry) => entry.step);
   const total = Math.max(entries.length, stepCount);
   if (whole.length === total) return { current: { steps, place: position }, aside, taken, whole, news: null };
-  // The fingerprint is that of all the steps. The release goes with it, so the preset has to be migrated now.
+  // The fingerprint is that of all the steps. The release goes with it, so the migrations have to run now.
   const { made, ...rest } = position;
   const place = { ...rest, preset: replayPresetOf(rest.preset, made) };
   const news = { kind: 'torn', restored: whole.length, total } as const;
-  return { current: { steps, place }, aside, taken, whole, news };
+  const marked = markEarlierRelease(steps, made?.release, RELEASE);
+  return { current: { steps: marked, place }, aside, taken, whole, news };
 }
 
 /** `stepCount` reveals steps that are missing at the end, which the checksums cannot. */

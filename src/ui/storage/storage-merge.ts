@@ -1,6 +1,7 @@
 /** Merges the saved sessions with what the page did before storage responded. */
 import { hasMoves } from './card-arrangement.ts';
 import type { SessionStep } from '../../protocol/action.ts';
+import { markEarlierSessions } from './earlier-sessions.ts';
 import type { PendingWrite, SessionPosition, SavedSession, StoredSessions } from './journal.ts';
 import { migrateLegacySessions } from './legacy-sessions.ts';
 import { type JoinedSessions, joinOnLastUsed, joinSessions, withOtherBranch } from './joined-sessions.ts';
@@ -45,7 +46,7 @@ export function mergeWithStorage(
   mine: LocalSessions,
   isOffered: (preset: string) => boolean,
 ): MergeResult {
-  const kept = migrateLegacySessions(stored, sessionNameOf);
+  const kept = migrateLegacySessions(markEarlierSessions(stored), sessionNameOf);
   // First what belongs right behind the kept steps, then what was done in clusters of their own.
   const notes = [...kept.notes.filter((note) => note.hasMet), ...kept.notes.filter((note) => !note.hasMet)];
   const shelf = withoutNamesake(notes.reduce(withPendingWrite, kept));
@@ -143,9 +144,9 @@ function both(found: SavedSession | undefined, later: SavedSession): SavedSessio
   return startsWith(found.steps, later.steps) ? found : joinOnLastUsed(found, later);
 }
 
-/** The page may have added `missing` to the saved copy of a link's action. */
+/** The page may have added `missing` or `release` to one copy of an action. */
 const comparable = (step: SessionStep | undefined): string =>
-  JSON.stringify(step, (key, value: unknown) => (key === 'missing' ? undefined : value));
+  JSON.stringify(step, (key, value: unknown) => (key === 'missing' || key === 'release' ? undefined : value));
 
 function startsWith(steps: readonly SessionStep[], first: readonly SessionStep[]): boolean {
   return (

@@ -108,16 +108,16 @@ describe('saved work from commit 17f9e6c, whose names this engine no longer gene
     );
   });
 
-  test('a banner names the actions of both branches, with their old names', async () => {
+  test('a banner names the actions of both branches, with their old names and the guesses first', async () => {
     expect(
       retargetedOf(await opened).map(({ action }) => action.retargeted?.map(({ from }) => from)),
     ).toEqual([
       ['shop-64f4789bd-fj65c'],
-      ['shop-64f4789bd-fj65c'],
-      ['shop-64f4789bd-fj65c'],
       ['shop-64f4789bd-mk2cs'],
-      ['cart-8569c595f4'],
       ['cart-8569c595f4-2pmvz', 'cart-8569c595f4-vrms9'],
+      ['shop-64f4789bd-fj65c'],
+      ['shop-64f4789bd-fj65c'],
+      ['cart-8569c595f4'],
     ]);
   });
 

@@ -87,7 +87,7 @@ export function onEtcdResponse(
     refuse(call, env, etcdError(call, answer.message), 0);
     releaseSeat(env, call);
   } else if (answer.kind === 'lease') {
-    noteLease(env.draft, answer, env.context.nowUs);
+    noteLease(env.draft, answer, env.context);
     executePlan(env, call, 0, 'etcd');
   } else onResult(env, flight, answer);
   if (flight.etcd?.kind === 'lease-grant') resumeLeased(env);

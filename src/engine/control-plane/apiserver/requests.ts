@@ -196,7 +196,7 @@ export function executePlan(env: Env, call: Call, afterInUs: number, fromState: 
 
 /** Writes an Event with the lease that there is; without one the first who needs it asks for it, and the others wait. */
 function writeLeased(env: Env, call: Call, plan: WritePlan, afterInUs: number, fromState: string): void {
-  const lease = takeLease(env.draft, env.context.nowUs);
+  const lease = takeLease(env.draft, env.context);
   if (lease > 0) return sendToEtcd(env, call, writeTxnOf(call, plan, lease), afterInUs, fromState);
   if (isGranting(env.draft)) return addInFlight(env, { id: 0, call, waitsFor: 'lease' });
   sendToEtcd(env, call, LEASE_GRANT, afterInUs, fromState);

@@ -397,6 +397,8 @@ export interface EventLease {
   readonly lease: number;
   readonly untilUs: number;
   readonly objects: number;
+  /** Isolated Events share a lease of their own, so that they do not change when the others need a new one. */
+  readonly isolated?: EventLease;
 }
 
 /** How far this server is with having etcd forget the past. */

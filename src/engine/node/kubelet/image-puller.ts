@@ -221,7 +221,7 @@ export function onPullFailed(
     request.container,
   );
   const refused = refuse(told, worker, request.container, 'ErrImagePull', why, env).state;
-  return isLocalBuild && before === undefined
+  return isLocalBuild && before === undefined && !env.context.isRunBefore('0.4.0')
     ? podEvent(
         refused,
         worker,

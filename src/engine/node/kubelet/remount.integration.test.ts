@@ -103,7 +103,7 @@ test('a failed remount is retried with backoff until its source is back', () => 
   expect(count()).toBe(5);
   wait(5);
   expect(count()).toBe(6);
-  type('kubectl create configmap theme --from-literal=colour=green', 15);
+  type('kubectl create configmap theme --from-literal=colour=green', 76);
   expect(type('kubectl exec box -- cat /data/colour')).toBe('green');
   expect(count()).toBe(6);
   // The backoff starts again after a success, and ends with the Pod.

@@ -151,13 +151,17 @@ export function onReferenceChange(state: KubeletState, change: Change, { context
 
 const retryTimerOf = (uid: string, volume: string): string => `remount-retry/${uid}/${volume}`;
 
+function armRetry(uid: string, volume: string, afterInUs: number, { context }: Env): void {
+  context.timer({ name: retryTimerOf(uid, volume), afterInUs, data: `${uid}/${volume}`, addedIn: '0.5.0' });
+}
+
 /** Reports a failed remount and schedules the next attempt. Each volume has its own backoff. */
 function failRemount(state: KubeletState, uid: string, failure: Unmounted, env: Env): KubeletState {
   const worker = state.pods.get(uid) as PodWorker;
   const { volume } = failure;
   const lastInUs = worker.remountBackoffsInUs.get(volume);
   const afterInUs = lastInUs === undefined ? RETRY_IN_US : Math.min(RETRY_MAX_IN_US, lastInUs * 2);
-  env.context.timer({ name: retryTimerOf(uid, volume), afterInUs, data: `${uid}/${volume}` });
+  armRetry(uid, volume, afterInUs, env);
   const next = draftOfWorker(worker);
   next.remountBackoffsInUs = new Map(worker.remountBackoffsInUs).set(volume, afterInUs);
   return podEvent(withPod(state, next), next, 'Warning', 'FailedMount', setUpError(failure), env);
@@ -180,9 +184,8 @@ function updateBackoffs(
   const next = withPod(state, { ...worker, remountBackoffsInUs: failing });
   // Upstream starts no remount for a terminating Pod, and waits for a cache that is still filling.
   if (mustEnd(worker) || !areReferencesSynced(state, pod)) return next;
-  return unmounted
-    .filter(({ volume }) => !failing.has(volume))
-    .reduce((now, failure) => failRemount(now, uid, failure, env), next);
+  for (const { volume } of unmounted) if (!failing.has(volume)) armRetry(uid, volume, 0, env);
+  return next;
 }
 
 /** A volume's backoff is over. `data` is `POD-UID/VOLUME-NAME`. */
@@ -190,8 +193,10 @@ export function retryRemount(state: KubeletState, data: string, env: Env): Kubel
   const [uid = '', name] = data.split('/');
   const worker = state.pods.get(uid);
   if (!worker?.mounted || worker.terminated) return state;
-  const failure = filesOfVolumes(state, worker, env).unmounted.find(({ volume }) => volume === name);
-  return failure ? failRemount(state, uid, failure, env) : remount(state, uid, env);
+  const { unmounted } = filesOfVolumes(state, worker, env);
+  const failure = unmounted.find(({ volume }) => volume === name);
+  // The Pod's next sync writes the files. Writing them now would change the rest of a released scenario.
+  return failure ? failRemount(state, uid, failure, env) : updateBackoffs(state, worker, unmounted, env);
 }
 
 /**

@@ -33,6 +33,8 @@ export function reportStandIn(
   context: Context,
 ): void {
   if (servesAsStandIn(before) || !servesAsStandIn(record)) return;
+  // Earlier releases had no such Event, and it would change the names in their runs.
+  if (context.isRunBefore('0.4.0')) return;
   const { id, podUid, name } = record.info;
   for (const kubelet of state.pollers)
     context.stir(kubelet, `${RELIST_TIMERS.standIn}/${id}`, `${podUid}/${name}`);

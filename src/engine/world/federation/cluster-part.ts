@@ -46,6 +46,12 @@ class ClusterContext implements Context {
   get random(): RandomStream {
     return this.world.random;
   }
+  get isIsolated(): boolean {
+    return this.world.isIsolated;
+  }
+  isRunBefore(release: string): boolean {
+    return this.world.isRunBefore(release);
+  }
   get cause(): EventId {
     return this.world.cause;
   }

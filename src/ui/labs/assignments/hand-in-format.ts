@@ -5,11 +5,11 @@ import { message, type Schema } from '../../../base/schema/issue.ts';
 import { openMapping, type PlainObject } from '../../../base/schema/mappings.ts';
 import { convert, integer, listUpTo, tuple } from '../../../base/schema/values.ts';
 import { type AssignmentOutline, NAME_LENGTH_MAX, nameKey } from '../../../labs/assignment.ts';
-import { type Attempt, HINT_COSTS } from '../../../labs/attempt.ts';
+import { type Attempt, attemptFrom, FULL_SCORE, HINT_COSTS } from '../../../labs/attempt.ts';
 import type { HandIn } from '../../../labs/hand-in.ts';
 import type { Action, JournalEntry } from '../../../protocol/action.ts';
 import { isStudentAction } from '../../../protocol/lab.ts';
-import { actionOrLine, flag } from '../../storage/link/action-schema.ts';
+import { actionOrLine, flag, hasReplayNotes } from '../../storage/link/action-schema.ts';
 import { deflateText, inflateText } from '../../storage/link/compress.ts';
 import { readRecord } from '../../storage/link/read-record.ts';
 import { assignmentWith, labId, labList, lineUpTo, termsRecord, time } from './assignment-format.ts';
@@ -38,7 +38,7 @@ const typedAction = (line: string): Action => ({ kind: 'kubectl', session: 't1',
 
 function compactAction({ retargeted: _retargeted, ...action }: Action): unknown {
   const isTyped = action.kind === 'kubectl' && action.session === 't1' && action.hasEditor;
-  return isTyped && action.files === undefined && action.missing === undefined ? action.line : action;
+  return isTyped && action.files === undefined && !hasReplayNotes(action) ? action.line : action;
 }
 
 export const attemptRecord = ({
@@ -49,6 +49,7 @@ export const attemptRecord = ({
   spentInSeconds,
   isSubmitted,
   revision,
+  seenScore,
   actions,
 }: Attempt): PlainObject => ({
   id,
@@ -58,6 +59,7 @@ export const attemptRecord = ({
   hints,
   spentInSeconds: Math.round(spentInSeconds),
   isSubmitted,
+  seenScore,
   actions: actions
     .filter(({ atUs, action }) => atUs <= endUs && isStudentAction(action))
     .map(({ atUs, action }) => [atUs, compactAction(action)]),
@@ -111,6 +113,7 @@ const attemptFields = openMapping({
   hints: integer(0, HINT_COSTS.length),
   spentInSeconds: integer(0, SPENT_MAX_IN_SECONDS),
   isSubmitted: flag,
+  seenScore: v.optional(integer(0, FULL_SCORE)),
   revision: v.optional(integer(1, Number.MAX_SAFE_INTEGER)),
 });
 
@@ -132,10 +135,14 @@ const handIn: Schema<HandIn> = convert(
     assignment: outline,
     attempts: labList(attempt),
   }),
-  ({ made, ...fields }) => ({ ...fields, madeInMs: made }),
+  ({ made, attempts, ...fields }) => ({
+    ...fields,
+    madeInMs: made,
+    attempts: attempts.map((one) => attemptFrom(fields.release, one)),
+  }),
 );
 
-/** Throws UnreadableLinkError at the first field that is wrong. Unknown fields, such as a score, are ignored. */
+/** Throws UnreadableLinkError at the first field that is wrong. Unknown fields are ignored. */
 export async function parseHandIn(record: PlainObject, source?: string): Promise<HandIn> {
   const attempts = await unpack(record['attempts']);
   return readRecord(handIn, { ...record, attempts }, { name: 'hand-in', source });

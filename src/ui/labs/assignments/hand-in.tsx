@@ -22,7 +22,7 @@ export function HandIn() {
     if (run?.handIn === undefined) return null;
     const handIn = handInOfRun(
       run.handIn,
-      tasks.map(({ attempt }) => attempt),
+      tasks.map(({ attempt, grade }) => ({ ...attempt, seenScore: grade?.score })),
       { release: RELEASE, madeInMs },
     );
     const envelope = handInEnvelope(handIn);

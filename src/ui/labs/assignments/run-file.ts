@@ -6,10 +6,11 @@ import { parseJson } from '../../../base/schema/json-file.ts';
 import { dictionary, entriesOf, openMapping } from '../../../base/schema/mappings.ts';
 import { convert, integer, listUpTo, oneOf, string, versionOf } from '../../../base/schema/values.ts';
 import { mockExamId } from '../../../labs/exams.ts';
+import { RELEASE } from '../../../protocol/release.ts';
 import { flag } from '../../storage/link/action-schema.ts';
 import { readRecord } from '../../storage/link/read-record.ts';
 import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
-import type { SavedWork } from '../state/saved-runs.ts';
+import { type SavedWork, savedWorkFrom } from '../state/saved-runs.ts';
 import { labId, TERMS, time } from './assignment-format.ts';
 import { refusal } from './envelope.ts';
 import { attempt, attemptRecord } from './hand-in-format.ts';
@@ -24,6 +25,7 @@ export function encodeRunFile({ run, tasks, current, deadlineInMs }: SavedWork):
   const { title, mode, limitInSeconds, handIn, mockExam, labs } = run;
   const record = {
     [MARKER]: VERSION,
+    release: RELEASE,
     title,
     mode,
     limitInSeconds,
@@ -41,6 +43,7 @@ export function encodeRunFile({ run, tasks, current, deadlineInMs }: SavedWork):
 }
 
 const runFields = openMapping({
+  release: v.optional(string, '0.5.0'),
   title: string,
   mode: oneOf(['practice', 'exam']),
   limitInSeconds: v.nullish(integer(1, Number.MAX_SAFE_INTEGER), null),
@@ -59,10 +62,10 @@ const runFields = openMapping({
 });
 
 const savedWork = convert(runFields, (fields, report): SavedWork => {
-  const { title, mode, limitInSeconds, handIn, mockExam, deadline, current, tasks } = fields;
+  const { release, title, mode, limitInSeconds, handIn, mockExam, deadline, current, tasks } = fields;
   if (tasks.length === 0) return report(message('assignment.bad.empty'));
   const labs = tasks.map(({ attempt: { id, seed }, source }) => ({ id, seed, ...(source && { source }) }));
-  return {
+  return savedWorkFrom(release, {
     run: { title, mode, limitInSeconds, labs, ...(handIn && { handIn }), ...(mockExam && { mockExam }) },
     tasks: tasks.map((task) => ({
       attempt: task.attempt,
@@ -72,7 +75,7 @@ const savedWork = convert(runFields, (fields, report): SavedWork => {
     })),
     current: Math.min(current, tasks.length - 1),
     deadlineInMs: deadline ?? null,
-  };
+  });
 });
 
 /** Throws UnreadableLinkError at the first field that is wrong. */

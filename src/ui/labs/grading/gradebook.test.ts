@@ -37,7 +37,7 @@ function scriptedEngine(): DisposableEngine {
       }));
       const update: Update = words.includes('crash')
         ? { kind: 'broken', message: 'out of memory', stack: '' }
-        : { kind: 'lab-checked', id: command.id, results };
+        : { kind: 'lab-checked', id: command.id, results, uncertain: [] };
       if (!words.includes('hang')) setTimeout(() => listen(update), 1_000);
     },
     onUpdate: (listener) => {

@@ -157,7 +157,8 @@ export class Gradebook {
       const result = await worker.replay(regradeRequest(lab, attempt), limitInSeconds);
       if (result === null) return null;
       if ('cause' in result) return { kind: 'failed', cause: result.cause };
-      return { kind: 'graded', lab, attempt, grade: gradeOf(lab, result.results, attempt.hints) };
+      const grade = gradeOf(lab, result.results, attempt.hints);
+      return { kind: 'graded', lab, attempt, grade, uncertain: result.uncertain };
     } catch (error) {
       return { kind: 'failed', cause: causeOf(error) };
     }

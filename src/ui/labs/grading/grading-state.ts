@@ -3,6 +3,7 @@ import { type AssignmentOutline, type OutlinedLab, seedFor } from '../../../labs
 import type { Attempt, Grade } from '../../../labs/attempt.ts';
 import type { Lab, LabSource } from '../../../labs/format/lab.ts';
 import type { HandIn } from '../../../labs/hand-in.ts';
+import type { JournalEntry } from '../../../protocol/action.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { LoadedAssignment, LoadedLab } from '../assignments/load-assignment.ts';
 
@@ -19,7 +20,14 @@ export interface Refusal {
 }
 
 export type Outcome =
-  | { readonly kind: 'graded'; readonly lab: Lab; readonly attempt: Attempt; readonly grade: Grade }
+  | {
+      readonly kind: 'graded';
+      readonly lab: Lab;
+      readonly attempt: Attempt;
+      readonly grade: Grade;
+      /** The actions whose target the replay could not be sure of. */
+      readonly uncertain: readonly JournalEntry[];
+    }
   | { readonly kind: 'failed'; readonly cause: Text };
 
 export interface GradingState {

@@ -1,10 +1,13 @@
 /** An engine of its own that grades one attempt at a time. It is replaced when it fails or hangs. */
+import type { JournalEntry } from '../../../protocol/action.ts';
 import type { CheckRequest, CheckResult } from '../../../protocol/lab.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Update } from '../../../protocol/update.ts';
 import type { DisposableEngine } from '../../session/engine-port.ts';
 
-export type ReplayResult = { readonly results: readonly CheckResult[] } | { readonly cause: Text };
+export type ReplayResult =
+  | { readonly results: readonly CheckResult[]; readonly uncertain: readonly JournalEntry[] }
+  | { readonly cause: Text };
 
 export class ReplayWorker {
   private readonly connect: () => DisposableEngine;
@@ -44,7 +47,8 @@ export class ReplayWorker {
   }
 
   private receive(update: Update): void {
-    if (update.kind === 'lab-checked') this.finish?.({ results: update.results });
+    if (update.kind === 'lab-checked')
+      this.finish?.({ results: update.results, uncertain: update.uncertain });
     else if (update.kind === 'broken' || update.kind === 'refused')
       this.fail({ code: 'grading.bad.broken', params: { error: update.message } });
   }

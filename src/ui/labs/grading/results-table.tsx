@@ -26,6 +26,7 @@ import {
   type SortOrder,
   sortRows,
 } from './results.ts';
+import { uncertaintyFlagsOf } from './uncertainty.ts';
 
 const FAILED_CHECKS_SHOWN = 6;
 
@@ -186,9 +187,11 @@ function StudentRow({
       <td data-column="flags">
         {row.flags.length > 0 && (
           <details>
-            <summary className={shared.warning}>{row.flags.map((flag) => t.say(flag)).join(' · ')}</summary>
-            {row.flags.map((flag) => (
-              <p key={flag.code}>{t.say({ ...flag, code: `${flag.code}.detail` })}</p>
+            <summary className={shared.warning}>
+              {[...new Set(row.flags.map((flag) => t.say(flag)))].join(' · ')}
+            </summary>
+            {row.flags.map((flag, i) => (
+              <p key={i}>{t.say({ ...flag, code: `${flag.code}.detail` })}</p>
             ))}
             <p className={shared.hint}>{name}</p>
           </details>
@@ -226,7 +229,8 @@ function Score({
     openedCell = '';
     button.focus();
   };
-  return (
+  const isUncertain = uncertaintyFlagsOf(cell).length > 0;
+  const button = (
     <button
       type="button"
       ref={restoreFocus}
@@ -239,8 +243,23 @@ function Score({
       }
     >
       {grade.score}
-      <StatusShape status={grade.passed ? 'ready' : partial} />
+      {isUncertain ? (
+        <b className={shared.warning}>?</b>
+      ) : (
+        <StatusShape status={grade.passed ? 'ready' : partial} />
+      )}
     </button>
+  );
+  if (!isUncertain) return button;
+  const { seenScore } = attempt;
+  return (
+    <>
+      {button}
+      <small className={`${css.uncertain} ${shared.warning}`}>
+        <span>{t('grading.cell.uncertain')}</span>
+        {seenScore !== undefined && <span>{t('grading.cell.seen', { seen: seenScore })}</span>}
+      </small>
+    </>
   );
 }
 

@@ -19,6 +19,7 @@ import {
   type Outcome,
   replayOf,
 } from './grading-state.ts';
+import { uncertaintyFlagsOf } from './uncertainty.ts';
 
 /** `absent`: the student did nothing in the lab. `unknown`: its files are missing. */
 export type Cell = Outcome | { readonly kind: 'absent' | 'unknown' | 'waiting' };
@@ -93,7 +94,11 @@ export function resultTables(state: GradingState, release: string): readonly Res
         total: scores.length < cells.length ? null : scores.reduce((sum, score) => sum + score, 0),
         spentInSeconds: timeSpentInSeconds(handIn),
         hints: hintsOpened(handIn),
-        flags: [...flagsOf(handIn, outline, release), ...(similarities[state.entries.indexOf(entry)] ?? [])],
+        flags: [
+          ...cells.flatMap((cell) => (cell.kind === 'graded' ? uncertaintyFlagsOf(cell) : [])),
+          ...flagsOf(handIn, outline, release),
+          ...(similarities[state.entries.indexOf(entry)] ?? []),
+        ],
       };
     });
     return { key, outline, columns, rows };

@@ -23,7 +23,7 @@ const grader =
       onUpdate: (listener) => {
         listen = listener;
       },
-      post: ({ id }) => listen({ kind: 'lab-checked', id, results }),
+      post: ({ id }) => listen({ kind: 'lab-checked', id, results, uncertain: [] }),
       end: () => undefined,
     };
   };

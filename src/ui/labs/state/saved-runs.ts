@@ -1,6 +1,7 @@
 /** The stored form of a run: one record each. `run-owner.ts` writes them. */
 import { useEffect, useState } from 'react';
-import type { Attempt } from '../../../labs/attempt.ts';
+import { type Attempt, attemptFrom } from '../../../labs/attempt.ts';
+import { RELEASE } from '../../../protocol/release.ts';
 import { records, type StoredRecord } from '../../storage/record-store.ts';
 import { legacyKeys, readLegacyValue } from './legacy-storage.ts';
 import type { LabRun } from './run.ts';
@@ -22,10 +23,21 @@ export interface SavedWork {
 export interface SavedRun extends SavedWork {
   readonly key: string;
   readonly savedAtInMs: number;
+  /** Absent before 0.5.0. */
+  readonly release?: string;
 }
 
 export const actionCountOf = ({ tasks }: Pick<SavedWork, 'tasks'>): number =>
   tasks.reduce((sum, { attempt }) => sum + attempt.actions.length, 0);
+
+/** Runs were stored without their release up to 0.4.0. */
+export function savedWorkFrom<T extends SavedWork>(release: string | undefined, work: T): T {
+  const tasks = work.tasks.map((task) => ({
+    ...task,
+    attempt: attemptFrom(release ?? '0.4.0', task.attempt),
+  }));
+  return { ...work, tasks };
+}
 
 export const recordKeyOf = (key: string): string => RUN_KEY_PREFIX + key;
 
@@ -40,7 +52,7 @@ export function savedRunOf(key: string, { run, tasks, current, deadlineInMs }: L
       ...(isFlagged && { isFlagged }),
     }),
   );
-  return { key, run, tasks: saved, current, deadlineInMs, savedAtInMs: Date.now() };
+  return { key, run, tasks: saved, current, deadlineInMs, savedAtInMs: Date.now(), release: RELEASE };
 }
 
 /** Undefined if there is none, or it cannot be read. An earlier release's copy counts until there is a record. */
@@ -51,7 +63,7 @@ export function savedRunIn(recordKey: string, record: StoredRecord | undefined):
       saved.tasks.length === saved.run.labs.length &&
       saved.tasks[saved.current] !== undefined &&
       saved.tasks.every(({ attempt }) => Array.isArray(attempt.actions) && Number.isFinite(attempt.endUs));
-    return isWhole ? saved : undefined;
+    return isWhole ? savedWorkFrom(saved.release, saved) : undefined;
   } catch {
     return undefined;
   }

@@ -25,7 +25,10 @@ export function labEngine(): DisposableEngine & { readonly crash: () => void } {
     post: (command) => {
       if (command.kind !== 'check-lab') return engine.post(command);
       const results = command.checks.map(({ id }) => ({ id, passed: true, observed: { code: 'exists' } }));
-      setTimeout(() => listen({ kind: 'lab-checked', id: command.id, results } as Update), ANSWER_IN_MS);
+      setTimeout(
+        () => listen({ kind: 'lab-checked', id: command.id, results, uncertain: [] } as Update),
+        ANSWER_IN_MS,
+      );
     },
     respawn: () => {
       engine.end();

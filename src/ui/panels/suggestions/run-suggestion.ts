@@ -4,6 +4,7 @@ import { openTerminal } from '../../session/open-terminal.ts';
 import type { Session } from '../../session/session.ts';
 import { rerunWithPreStop } from '../../widgets/lost-requests/rerun-with-pre-stop.ts';
 import type { Suggestion } from './suggestions.ts';
+import { withoutReplayNotes } from '../../../protocol/action.ts';
 import { isBackgroundAction } from '../../../protocol/external-program.ts';
 
 /** So long a Pod is seen Running before what was asked for goes on. */
@@ -26,7 +27,8 @@ export async function runSuggestion(
   const isLast = () => {
     const { branch, branches } = session.state;
     const journal = branches.find(({ id }) => id === branch)?.journal;
-    return JSON.stringify(journal?.findLast(({ action }) => !isBackgroundAction(action))?.action) === mine;
+    const last = journal?.findLast(({ action }) => !isBackgroundAction(action));
+    return JSON.stringify(last && withoutReplayNotes(last.action)) === mine;
   };
   let isTaken = false;
   let timer: ReturnType<typeof setTimeout> | undefined;

@@ -13,7 +13,7 @@ import {
   string,
   tuple,
 } from '../../../base/schema/values.ts';
-import type { Action, NameNotes } from '../../../protocol/action.ts';
+import type { Action, ReplayNotes } from '../../../protocol/action.ts';
 import { PROGRAM_NAME } from '../../../protocol/external-program.ts';
 import { DASHBOARD_OPERATIONS } from '../../../protocol/addons/dashboard.ts';
 import { DOWNLOAD_FAILURES } from '../../../protocol/download.ts';
@@ -40,7 +40,7 @@ const aim = v.optional(openMapping({ from: string, to: string, verb: string, sub
 type OfKind<T, Kind> = T extends { readonly kind: infer Own } ? (Kind extends Own ? T : never) : never;
 /** Every field needs a schema, even an optional one, so that a link never drops a new field. */
 type EntriesFor<T, Kind> = v.ObjectEntries &
-  Record<Exclude<keyof OfKind<T, Kind>, 'kind' | keyof NameNotes>, Schema<unknown>>;
+  Record<Exclude<keyof OfKind<T, Kind>, 'kind' | keyof ReplayNotes>, Schema<unknown>>;
 
 const faultOf = <Kind extends FaultKind, Entries extends EntriesFor<Fault, Kind>>(
   kind: Kind,
@@ -81,10 +81,16 @@ const FAULTS: Readonly<Record<FaultKind, Schema<Fault>>> = {
 
 const fault = byKind(FAULTS, { unknownKind: UNKNOWN_NAME });
 
+const NOTES = {
+  missing: v.optional(listUpTo(NAMES_MAX, string)),
+  targets: v.optional(listUpTo(NAMES_MAX, openMapping({ key: string, nth: id, of: id, createdAtUs: id }))),
+  release: v.optional(string),
+};
+
 const actionOf = <Kind extends Action['kind'], Entries extends EntriesFor<Action, Kind>>(
   kind: Kind,
   entries: Entries,
-) => openMapping({ kind: v.literal(kind), ...entries, missing: v.optional(listUpTo(NAMES_MAX, string)) });
+) => openMapping({ kind: v.literal(kind), ...entries, ...NOTES });
 
 const program = v.optional(v.pipe(string, v.regex(PROGRAM_NAME, UNKNOWN_NAME)));
 
@@ -98,12 +104,14 @@ const ACTIONS: Readonly<Record<Action['kind'], Schema<Action>>> = {
       hasEditor: flag,
       downloadKey: v.optional(id),
     }),
-    ({ overwrites, hasEditor, downloadKey, missing, ...action }) => ({
+    ({ overwrites, hasEditor, downloadKey, missing, targets, release, ...action }) => ({
       ...action,
       ...(overwrites && { overwrites }),
       ...(hasEditor && { hasEditor }),
       ...(downloadKey !== undefined && { downloadKey }),
       ...(missing && { missing }),
+      ...(targets && { targets }),
+      ...(release !== undefined && { release }),
     }),
   ),
   editor: actionOf('editor', {
@@ -150,5 +158,9 @@ const action = byKind(ACTIONS, { unknownKind: UNKNOWN_NAME });
 /** An action, or just the command line of the most common one. */
 export const actionOrLine = (actionOfLine: (line: string) => Action): Schema<Action> =>
   either((value) => typeof value === 'string', convert(string, actionOfLine), action);
+
+/** Whether a command line alone would lose what a later replay needs. */
+export const hasReplayNotes = ({ missing, targets, release }: Action): boolean =>
+  missing !== undefined || targets !== undefined || release !== undefined;
 
 export const parseAction = (value: unknown, name: string): Action => readRecord(action, value, { name });

@@ -5,12 +5,14 @@ import { openMapping, type PlainObject } from '../../../base/schema/mappings.ts'
 import { convert, either, integer, listUpTo, oneOf, string, tuple } from '../../../base/schema/values.ts';
 import { ARCHITECTURE_LAYERS } from '../../../protocol/step-view.ts';
 import type { Action, JournalEntry, SessionRecord, SessionStep } from '../../../protocol/action.ts';
+import { markEarlierRelease } from '../../../protocol/earlier-release.ts';
+import { RELEASE } from '../../../protocol/release.ts';
 import { DEFAULT_ARRANGEMENT, type CardMoves } from '../card-arrangement.ts';
 import type { UserBookmark } from '../user-bookmark.ts';
 import type { SharedMoment, SharedReplay, SharedView } from '../shared-moment.ts';
 import type { RunProvenance } from '../provenance.ts';
 import type { Depth } from '../../narration/depth.ts';
-import { actionOrLine, UNKNOWN_NAME } from './action-schema.ts';
+import { actionOrLine, hasReplayNotes, UNKNOWN_NAME } from './action-schema.ts';
 import { readRecord } from './read-record.ts';
 import { isPreset, legacyPresetOf, needsLegacyCluster, replayPresetOf } from '../worlds.ts';
 
@@ -80,9 +82,9 @@ const openViewsOf = ({ replay, code }: MomentView) => ({
   ...(code !== undefined && { code }),
 });
 
-function compactAction({ retargeted: _retargeted, ...action }: Action): unknown {
+export function compactAction({ retargeted: _retargeted, ...action }: Action): unknown {
   const usual = action.kind === 'kubectl' && action.session === TERMINAL && action.files === undefined;
-  return usual && action.missing === undefined && !action.hasEditor && action.downloadKey === undefined
+  return usual && !hasReplayNotes(action) && !action.hasEditor && action.downloadKey === undefined
     ? action.line
     : action;
 }
@@ -158,7 +160,11 @@ export function parseMomentRecord(value: unknown, source?: string): SharedMoment
     code,
     ...view
   } = record;
-  const steps: SessionStep[] = acts.map((act) => ({ kind: 'act', playedToUs: act.atUs, ...act }));
+  const steps: SessionStep[] = markEarlierRelease(acts, release, RELEASE).map((act) => ({
+    kind: 'act',
+    playedToUs: act.atUs,
+    ...act,
+  }));
   if (branch !== BRANCH) steps.push({ kind: 'rename-branch', branch: BRANCH, name: branch });
   const made = { release, run };
   const place = {

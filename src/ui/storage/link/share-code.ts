@@ -2,11 +2,12 @@
  * Encodes the actions of a branch as a code short enough to type, using a dictionary of the most common
  * words.
  */
+import type { Action } from '../../../protocol/action.ts';
 import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
 import { deflateSync, inflateSync } from 'fflate';
 import type { SharedMoment } from '../shared-moment.ts';
 import { decodeBase32, encodeBase32 } from './base32.ts';
-import { type MomentRecord, parseMomentRecord } from './moment-record.ts';
+import { compactAction, type MomentRecord, parseMomentRecord } from './moment-record.ts';
 import { UnreadableLinkError } from './unreadable-link-error.ts';
 
 /** First byte. The words below belong to it: they are never changed, a better list is a new version. */
@@ -45,7 +46,7 @@ export function encodeShareCode(record: MomentRecord): string {
   ];
   let beforeUs = BOOT_UNTIL_US;
   for (const [us, act] of acts) {
-    const line = typeof act === 'string' ? act : JSON.stringify(act);
+    const line = typeof act === 'string' ? act : shortTextOf(act as Action);
     bytes.push(...signed(us - beforeUs), ...encoder.encode(`${line.replaceAll('\0', '')}\0`));
     beforeUs = us;
   }
@@ -53,6 +54,12 @@ export function encodeShareCode(record: MomentRecord): string {
   return encodeBase32(
     Uint8Array.of(VERSION, ...deflateSync(Uint8Array.from(bytes), { level: 9, dictionary })),
   );
+}
+
+/** A code is typed during one class, on one release. It leaves out the targets, to stay short. */
+function shortTextOf({ targets: _targets, ...action }: Action): string {
+  const compact = compactAction(action);
+  return typeof compact === 'string' ? compact : JSON.stringify(compact);
 }
 
 /** The moment that a person has typed; throws Unreadable where it is none. How it is looked at stays the reader's own. */
