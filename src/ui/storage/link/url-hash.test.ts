@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { JournalEntry } from '../../../protocol/action.ts';
+import { RELEASE } from '../../../protocol/release.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { encodeMomentFile, encodeMomentHash, decodeMomentFile, decodeMomentHash } from './url-hash.ts';
 import { type MomentView, toMomentRecord } from './moment-record.ts';
@@ -11,7 +12,7 @@ const VIEW: MomentView = {
   playedToUs: 20_000_000,
   branch: 'main',
   marks: [],
-  made: { release: '0.1.0', run: '0123abcd' },
+  made: { release: RELEASE, run: '0123abcd' },
   depth: 1,
   locale: 'en',
   lesson: null,
@@ -64,7 +65,7 @@ describe('a moment through an address', () => {
         },
       },
       view: { depth: 1, locale: 'zh-CN', lesson: 'first-pod', inside: 'pods/default/web' },
-      made: { release: '0.1.0', run: '0123abcd' },
+      made: { release: RELEASE, run: '0123abcd' },
     };
     expect(await decodeMomentHash(`#${await encodeMomentHash(record)}`)).toEqual(moment);
     expect(decodeMomentFile(encodeMomentFile(record))).toEqual(moment);
