@@ -30,6 +30,7 @@ const UI_DRAWING = [...UI_STATE, 'ui/diagram', 'ui/widgets'];
 const SCENE_LAYERS = [
   'cluster-model',
   'shapes',
+  'floor-plan',
   'story',
   'forms',
   'replay',

@@ -27,7 +27,6 @@ import { MOTION_IN_US, stepsOf } from '../story/steps.ts';
 import { writesOf } from '../cluster-model/objects/writes.ts';
 import { faultStory } from './fault/fault-story.ts';
 import { incidentOf } from './fault/incident.ts';
-import { nodeFaultStory } from './node-fault/story.ts';
 import { plainSteps, untypedCommand } from './other-actions.ts';
 import { SETTLE_IN_US, storyEndOf } from './story-end.ts';
 
@@ -139,10 +138,7 @@ const hasAftermath = ({ writes }: Episode, motions: readonly Motion[]): boolean 
 
 /** Writes become motions, and every other exchange gets the picture of its kind. */
 export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate): readonly ReplayStep[] {
-  if (action.code === 'root.fault') {
-    const incident = incidentOf(trace, action);
-    return nodeFaultStory(incident, t) ?? faultStory(incident, t);
-  }
+  if (action.code === 'root.fault') return faultStory(incidentOf(trace, action), t);
   const episode = episodeOf(trace, action);
   const typed = readCommand(trace, action);
   const command = typed ?? untypedCommand(trace, action, episode.untilUs);

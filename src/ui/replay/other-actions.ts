@@ -1,17 +1,19 @@
 /** The stories of actions that were not typed in a terminal, and that write nothing. */
 import type { HopEvent, LogEvent, NoteEvent, PhaseEvent } from '../../protocol/trace.ts';
+import { KUBECTL } from '../cluster-model/components/topology.ts';
 import { isApiRequest, isWatchEvent, nearestCause } from '../cluster-model/objects/writes.ts';
 import type { Translate } from '../kit/i18n.ts';
 import type { ReplayStep } from '../narration/story-step.ts';
-import { nodeId } from '../shapes/things/node.ts';
 import { isMachineNote } from '../trace/machines.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { CLIENTS } from '../trace/traffic/traffic-log.ts';
 import { callOf } from '../cluster-model/messages/calls.ts';
 import type { Command } from './command/command.ts';
 import { stepsOfShots } from './fault/fault-story.ts';
+import { shownNodesOf } from './fault/incident.ts';
+import { writeFlows, writesOf } from './fault/observed.ts';
 import { caption } from './fault/texts.ts';
-import { NETWORK, type Shot } from './fault/view.ts';
+import { type Shot, USERS } from './fault/view.ts';
 
 /** The first request that the action itself led to. */
 function requestOf(trace: TraceWindow, action: NoteEvent, untilUs: number): HopEvent | undefined {
@@ -46,35 +48,42 @@ export function untypedCommand(trace: TraceWindow, action: NoteEvent, untilUs: n
   return { trace, action, prompt, output: [], exit: null, exchanges: [exchange] };
 }
 
-type Picture = Omit<Shot, 'atUs' | 'chapter'>;
+type Picture = Omit<Shot, 'chapter'>;
 
-function machinePicture({ code, params }: NoteEvent, t: Translate): Picture {
-  const [name, isAdded] = [String(params['machine']), code.endsWith('added')];
-  const change = isAdded ? 'added' : 'taken';
-  const note = { text: t(`replay.fault.${change}.label`), tone: isAdded ? 'good' : 'bad' } as const;
-  const trails = [
-    { card: nodeId(name), verb: 'create', isInbound: true },
-    { card: 'etcd', verb: t('replay.fault.store') },
-  ];
-  const registration = isAdded && { trails, stored: { kind: 'Node', name, note } };
-  const picture = { sender: name, marks: new Map([[`nodes/${name}`, note]]), ...registration };
-  return { ...caption(change, change, { name }), picture };
+function machinePicture(trace: TraceWindow, action: NoteEvent, untilUs: number, t: Translate): Picture {
+  const name = String(action.params['machine']);
+  const change = action.code.endsWith('added') ? 'added' : 'taken';
+  const note = {
+    text: t(`replay.fault.${change}.label`),
+    tone: change === 'added' ? 'good' : 'bad',
+  } as const;
+  const keys = [`nodes/${name}`];
+  const writes = writesOf({ trace, action }, keys, untilUs).filter(({ verb }) => verb === 'create');
+  const picture = {
+    marks: new Map([[`nodes/${name}`, note]]),
+    flows: writeFlows(writes, keys, t),
+    records: keys,
+    written: keys,
+  };
+  return { ...caption(change, change, { name }), atUs: writes[0]?.atUs ?? action.atUs, picture };
 }
 
 function shotOf(trace: TraceWindow, action: NoteEvent, untilUs: number, t: Translate): Picture {
-  const { code, part, params } = action;
-  if (isMachineNote(code)) return machinePicture(action, t);
+  const { code, part, params, atUs } = action;
+  if (isMachineNote(code)) return machinePicture(trace, action, untilUs, t);
   if (part === CLIENTS) {
     const n = Number.parseInt(String(params['line']));
-    const trails = n > 0 ? [{ card: NETWORK, verb: t('replay.fault.request') }] : [];
-    return { ...caption('traffic', 'traffic', { n }), picture: { trails } };
+    const [node] = shownNodesOf({ trace, nodes: [] }, atUs);
+    const flows = n > 0 ? [{ stops: [USERS, `kernel/${node}`], verb: t('replay.fault.request') }] : [];
+    return { ...caption('traffic', 'traffic', { n }), atUs, picture: { flows } };
   }
   const request = requestOf(trace, action, untilUs);
-  if (request === undefined) return { ...caption('unsent', 'unsent'), picture: {} };
-  const { verb, id } = request;
+  if (request === undefined) return { ...caption('unsent', 'unsent'), atUs, picture: {} };
+  const { verb, id, to } = request;
   return {
     ...caption('sent', 'sent', { verb, code: trace.answerOf(id)?.verb ?? '…' }),
-    picture: { trails: [{ card: 'client', verb, isInbound: true }] },
+    atUs,
+    picture: { flows: [{ stops: [KUBECTL, to], verb, events: [id] }] },
   };
 }
 
@@ -85,6 +94,7 @@ export function plainSteps(
   untilUs: number,
   t: Translate,
 ): readonly ReplayStep[] {
-  const shot: Shot = { ...shotOf(trace, action, untilUs, t), atUs: action.atUs, chapter: 'action' };
-  return stepsOfShots({ trace, action, parts: [], nodes: [] }, [shot], action.atUs - 1, t);
+  const shot: Shot = { ...shotOf(trace, action, untilUs, t), chapter: 'action' };
+  const nodes = isMachineNote(action.code) ? [String(action.params['machine'])] : [];
+  return stepsOfShots({ trace, action, parts: [], nodes }, [shot], t);
 }

@@ -65,6 +65,9 @@ export const surface = (fill: string, more: Partial<Surface> = {}): Surface => (
   ...more,
 });
 
+/** The ground of a namespace or of the control plane. */
+export const FLOOR = surface(mix('var(--bg)', QUIET, 0.11), { radius: 16 });
+
 export const centred = (options: BoxOptions, ...children: readonly Child[]): Box =>
   column({ align: 'centre', justify: 'centre', ...options }, ...children);
 

@@ -1,10 +1,10 @@
 /** The panels of components and nodes. */
 import { APISERVER, ETCD } from '../../cluster-model/components/topology.ts';
 import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
-import { mix, type Target } from '../../diagram/frame.ts';
+import type { Target } from '../../diagram/frame.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { bold, code, QUIET, type Scale, surface, TONES, word } from '../../shapes/basics.ts';
+import { bold, code, type Scale, TONES, word } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
 import type { IconName } from '../../shapes/icons.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
@@ -142,9 +142,6 @@ export function addonPanel(
 
 export const addonsAt = ({ trace, us }: FormReading, kind: string): readonly string[] =>
   trace.dynamicComponents.presentAt(us).flatMap((entry) => (entry.kind === kind ? [entry.id] : []));
-
-/** The ground of a namespace or of the control plane. */
-export const FLOOR = surface(mix('var(--bg)', QUIET, 0.11), { radius: 16 });
 
 export const floorTitle = (namespace: string, scale: Scale, t: Translate): Box =>
   (scale.subject > 16 ? row : column)(

@@ -10,6 +10,7 @@ import {
   bold,
   centred,
   code,
+  FLOOR,
   GROUND,
   icon,
   inkOf,
@@ -27,7 +28,6 @@ import type { Sketch } from '../../shapes/sketch.ts';
 import { connect } from './connect.ts';
 import { moreLine } from './fold.ts';
 import { envelope, HIGHLIGHT, outcomeMark, statusBox } from './marks.ts';
-import { FLOOR } from './panels.ts';
 import { paper } from './records.ts';
 import { isRefused, SAMPLE_SIZE } from './requests.ts';
 

@@ -2,10 +2,9 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
-import { bold, code, icon, INK, inkOf, paragraph, surface, TONES, word } from '../../shapes/basics.ts';
+import { bold, code, FLOOR, icon, INK, inkOf, paragraph, surface, TONES, word } from '../../shapes/basics.ts';
 import { OVERFLOW_SURFACE, WELL_SURFACE } from '../../shapes/nodes/track.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
-import { FLOOR } from '../parts/panels.ts';
 import { podKeyOf } from '../parts/pods.ts';
 import { nodeRowBox, type RowStyle } from './node-rows.ts';
 import type { NodeRow, Spread } from './read-nodes.ts';

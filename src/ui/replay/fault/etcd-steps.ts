@@ -8,6 +8,7 @@ import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { Health } from './health.ts';
 import type { Incident } from './incident.ts';
 import { latencyOf } from './latency.ts';
+import { observed } from './observed.ts';
 import { nameOf } from './opening.ts';
 import {
   afterOf,
@@ -15,15 +16,13 @@ import {
   isFaultyLink,
   isHindrance,
   isWithin,
-  type PlaneShot,
   resentFlows,
   turnOf,
   withResponse,
 } from './plane-shots.ts';
-import { type Flow, type Lane, type PlaneView, timingOf } from './plane-view.ts';
 import { machineOf, partsWith, roleOf } from './roles.ts';
 import { caption } from './texts.ts';
-import { shotAbout } from './view.ts';
+import { type Flow, type Lane, type Shot, shotAbout, timingOf, type View } from './view.ts';
 
 /** Long enough for a few Lease renewals to reach etcd's log. */
 const LOG_IN_US = 3 * SECOND_IN_US;
@@ -62,7 +61,7 @@ function blockedFlows(incident: Incident, us: number, t: Translate): readonly Fl
   return server === undefined ? [] : [stuckFlow(incident, us, server, t)];
 }
 
-function electionShots(incident: Incident, t: Translate): readonly PlaneShot[] {
+function electionShots(incident: Incident, t: Translate): readonly Shot[] {
   const { trace, action, fault, link, isRepair } = incident;
   const roles = partsWith(trace, 'etcd')
     .flatMap((member) => trace.phasesOf(member))
@@ -80,7 +79,7 @@ function electionShots(incident: Incident, t: Translate): readonly PlaneShot[] {
     end: { afterInUs, text: t('replay.fault.leads', params) },
   };
   const subjects = link ? [[link.a, link.b].toSorted().join('~')] : [];
-  const elected: PlaneShot = {
+  const elected: Shot = {
     ...caption('elected', timeout || isRepair ? 'elected' : 'handover', params),
     atUs: won.atUs,
     chapter: 'takeover',
@@ -96,11 +95,13 @@ function electionShots(incident: Incident, t: Translate): readonly PlaneShot[] {
       flows: blockedFlows(incident, atUs, t),
       lanes: [lane],
     } as const;
-    return [{ ...caption('timeout', 'timeout'), atUs, chapter: 'detection', picture: { plane } }, elected];
+    return [{ ...caption('timeout', 'timeout'), atUs, chapter: 'detection', picture: plane }, elected];
   }
   if (!('part' in fault)) return [elected];
-  const flows = [{ stops: [fault.part, won.part], verb: t('replay.fault.transfer.label'), turn: 0 }];
-  const picture = { plane: { open: ['etcd'], flows } } as const;
+  const flows = observed(incident, won.atUs, [
+    { stops: [fault.part, won.part], verb: t('replay.fault.transfer.label'), turn: 0 },
+  ]);
+  const picture = { open: ['etcd'], flows } as const;
   return [
     { ...caption('transfer', 'transfer', params), atUs: action.atUs, chapter: 'takeover', picture },
     elected,
@@ -108,7 +109,7 @@ function electionShots(incident: Incident, t: Translate): readonly PlaneShot[] {
 }
 
 /** A kube-apiserver gives up its member for another. */
-function endpointShots(incident: Incident, t: Translate): readonly PlaneShot[] {
+function endpointShots(incident: Incident, t: Translate): readonly Shot[] {
   const { trace, action, parts, endUs, isRepair } = incident;
   const health = new Health(trace, endUs);
   const endpointAt = (server: PartId, us: number) => new Health(trace, us).memberOf(server);
@@ -133,20 +134,22 @@ function endpointShots(incident: Incident, t: Translate): readonly PlaneShot[] {
   const view = { open: ['etcd', 'apiserver'], lanes: isSilent ? lanes : [] } as const;
   const stuckUs = afterOf(incident, Math.min(Math.round(afterInUs / 2), 3 * LOG_IN_US));
   const blocked = stuckFlow(incident, stuckUs, server, t);
-  const stuck: PlaneShot = {
+  const stuck: Shot = {
     ...caption('stuck', blocked.fate === 'late' ? 'cut-off' : 'stuck', params),
     atUs: stuckUs,
     chapter: 'impact',
-    picture: { plane: { ...view, flows: [blocked] } },
+    picture: { ...view, flows: [blocked] },
   };
-  const flows = [{ stops: [server, member], verb: t('replay.fault.connect'), turn: 0 }];
+  const flows = observed(incident, endUs, [
+    { stops: [server, member], verb: t('replay.fault.connect'), turn: 0 },
+  ]);
   return [
     ...(isSilent && !isHindrance(incident) ? [stuck] : []),
     {
       ...caption('endpoint', isSilent ? 'timed-out' : 'closed', params),
       atUs,
       chapter: 'takeover',
-      picture: { plane: { ...view, flows, former: [server, old] } },
+      picture: { ...view, flows, former: [server, old] },
       lanes,
     },
   ];
@@ -182,7 +185,11 @@ function replicationOf(incident: Incident, us: number, leader: PartId, turn: num
         fate: isLate(one) ? 'late' : undefined,
       }),
     );
-  return { flows, entries: new Map(members.map((one) => [one, entryOf(one)])), late: members.find(isLate) };
+  return {
+    flows: observed(incident, incident.endUs, flows),
+    entries: new Map(members.map((one) => [one, entryOf(one)])),
+    late: members.find(isLate),
+  };
 }
 
 /** From kubectl to the leader. A follower forwards a write. */
@@ -204,13 +211,21 @@ function voteFlows(incident: Incident, us: number, t: Translate): readonly Flow[
     (one) => health.works(one) && memberAt(incident.trace, one, us).role.endsWith('Candidate'),
   );
   if (candidate === undefined) return [];
-  return members
+  const votes = members
     .filter((one) => !health.works(one))
     .slice(0, 2)
-    .map((one) => ({ stops: [candidate, one], verb: t('replay.fault.vote'), fate: 'lost', isSecond: true }));
+    .map(
+      (one): Flow => ({
+        stops: [candidate, one],
+        verb: t('replay.fault.vote'),
+        fate: 'lost',
+        isSecond: true,
+      }),
+    );
+  return observed(incident, us, votes, ({ verb }) => verb === 'MsgPreVote' || verb === 'MsgVote');
 }
 
-function commitShot(incident: Incident, atUs: number, t: Translate): PlaneShot {
+function commitShot(incident: Incident, atUs: number, t: Translate): Shot {
   const { trace, link, fault } = incident;
   const all = partsWith(trace, 'etcd').length;
   const [leader, params] = [leaderAt(incident, atUs), { all, needed: quorumSizeOf(all) }];
@@ -220,16 +235,11 @@ function commitShot(incident: Incident, atUs: number, t: Translate): PlaneShot {
       open: ['etcd'],
       flows: [...blockedFlows(incident, atUs, t), ...voteFlows(incident, atUs, t)],
     } as const;
-    return { ...caption(name, name, params), atUs, chapter: 'impact', picture: { plane } };
+    return { ...caption(name, name, params), atUs, chapter: 'impact', picture: plane };
   }
   const entrance = entranceTo(incident, atUs, leader);
   const write = entrance ? writeFlows(entrance, leader, t) : [];
   const { flows, entries } = replicationOf(incident, atUs, leader, write.length, t);
-  const isShared = ({ stops }: Flow) =>
-    write.length > 1 && stops.length === 2 && stops.includes(entrance?.[1] ?? '');
-  const sided = [...write, ...flows].map(
-    (flow): Flow => (isShared(flow) ? { ...flow, side: flow.turn === 1 ? -1 : 1 } : flow),
-  );
   const isIdle = link !== undefined && !incident.isRepair && ![link.a, link.b].includes(leader);
   const count = [...entries.values()].filter(({ tone }) => tone === 'good').length;
   const why = fault.kind === 'clock-skew' ? 'raft-clock' : isIdle ? 'idle-link' : 'quorum';
@@ -238,12 +248,15 @@ function commitShot(incident: Incident, atUs: number, t: Translate): PlaneShot {
     atUs,
     chapter: 'impact',
     picture: {
-      plane: { open: ['etcd'], flows: sided, entries, gauge: why === 'raft-clock' ? 'clocks' : undefined },
+      open: ['etcd'],
+      flows: [...write, ...flows],
+      entries,
+      gauge: why === 'raft-clock' ? 'clocks' : undefined,
     },
   };
 }
 
-function catchUpShot(incident: Incident, atUs: number, t: Translate): PlaneShot | undefined {
+function catchUpShot(incident: Incident, atUs: number, t: Translate): Shot | undefined {
   const { trace, action, parts } = incident;
   const [leader, members] = [leaderAt(incident, atUs), partsWith(trace, 'etcd')];
   const missedOf = (one: PartId) => behindOf(incident, action.atUs - 1, one);
@@ -263,12 +276,12 @@ function catchUpShot(incident: Incident, atUs: number, t: Translate): PlaneShot 
     ...caption('rejoined', 'rejoined', { name, n: missedOf(name) }),
     atUs,
     chapter: 'recovery',
-    picture: { plane: { open: ['etcd'], flows, entries } },
+    picture: { open: ['etcd'], flows: observed(incident, atUs, flows), entries },
   };
 }
 
 /** A slow member, or a slow or lossy link between two. */
-function hindranceShots(incident: Incident, t: Translate): readonly PlaneShot[] {
+function hindranceShots(incident: Incident, t: Translate): readonly Shot[] {
   const { fault, link } = incident;
   const atUs = afterOf(incident, SECOND_IN_US / 2);
   const leader = leaderAt(incident, atUs);
@@ -276,11 +289,14 @@ function hindranceShots(incident: Incident, t: Translate): readonly PlaneShot[] 
     return [commitShot(incident, atUs, t)];
   const { flows, entries, late } = replicationOf(incident, atUs, leader, 0, t);
   const latency = latencyOf(incident);
-  const shots: PlaneShot[] = [];
-  const add = (said: ReturnType<typeof caption>, view: Partial<PlaneView>) =>
-    shots.push({ ...said, atUs, chapter: 'impact', picture: { plane: { open: ['etcd'], ...view } } });
+  const shots: Shot[] = [];
+  const add = (said: ReturnType<typeof caption>, view: Partial<View>) =>
+    shots.push({ ...said, atUs, chapter: 'impact', picture: { open: ['etcd'], ...view } });
   if (late && fault.kind === 'loss')
-    add(caption('resent', 'resent.raft'), { flows: resentFlows(leader, late, t), gauge: 'messages' });
+    add(caption('resent', 'resent.raft'), {
+      flows: resentFlows(incident, leader, late, t),
+      gauge: 'messages',
+    });
   if (late) add(caption('majority', 'majority', { name: late }), { flows, entries });
   const entrance = entranceTo(incident, atUs, late ?? leader);
   if (latency?.isNoticeable && entrance && (!late || entrance[1] === late)) {
@@ -313,7 +329,7 @@ export function hitsRaft({ trace, fault, link, parts, endUs }: Incident): boolea
   return isHit && hasApi && !isServerClock && partsWith(trace, 'etcd').length > 1;
 }
 
-export function etcdShots(incident: Incident, t: Translate): readonly PlaneShot[] {
+export function etcdShots(incident: Incident, t: Translate): readonly Shot[] {
   const endpoint = endpointShots(incident, t);
   if (!hitsRaft(incident)) return endpoint;
   const { action, endUs, isRepair } = incident;

@@ -1,35 +1,38 @@
 /** The story of a fault or a repair: what breaks, who notices and when, what takes over, and what waits. */
-import { endsOfFault } from '../../../protocol/fault.ts';
+import { drawStory } from '../../floor-plan/draw-story.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { ReplayStep } from '../../narration/story-step.ts';
+import type { Drawing } from '../../shapes/sketch.ts';
 import type { DrawnStep } from '../../story/stage-step.ts';
 import { MOTION_IN_US } from '../../story/steps.ts';
+import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { QUIET_IN_US } from '../ending/command-end.ts';
-import { closingShot, impactOf, trialShot } from './impact.ts';
-import type { Focus, Incident } from './incident.ts';
+import { closingShot } from './closing.ts';
+import { type FaultSubject, faultPictures } from './drawing/picture.ts';
+import { impactOf } from './impact.ts';
+import type { Incident } from './incident.ts';
 import { metersOf } from './latency.ts';
 import { nodeReactions } from './node-reactions.ts';
-import { noteOf, openingOf } from './opening.ts';
-import { clusterDrawing } from './picture.ts';
-import { planeDrawing } from './plane-picture.ts';
+import { siteOf } from './node/site.ts';
+import { nodeShots, withTakersFirst } from './node/story.ts';
+import { openingOf } from './opening.ts';
 import { planeReactions } from './plane-reactions.ts';
-import { withMilestone } from './plane-shots.ts';
-import { planeShots } from './plane-story.ts';
-import { cardOf, nodeOf } from './roles.ts';
-import { type Milestone, type Scene, type Shot, shotAbout, type View } from './view.ts';
+import { trialShots } from './trial.ts';
+import { type Shot, type View } from './view.ts';
 
 const MOTION_IN_SECONDS = 3;
-/** A shorter story has no wait to show. */
-const TIMELINE_MIN_IN_US = 100_000;
 
-/** A form plays all the time since the previous step. */
+/** A form plays all the time since the previous step. The other steps share one floor plan. */
 export function stepsOfShots(
-  focus: Focus & Pick<View, 'linkNote'>,
+  subject: FaultSubject,
   shots: readonly Shot[],
-  afterUs: number,
   t: Translate,
 ): readonly ReplayStep[] {
-  let standUs = afterUs;
+  const drawn = shots.flatMap(({ atUs, picture }) =>
+    'subjects' in picture ? [] : { us: atUs, view: picture },
+  );
+  const drawings = [...drawStory(faultPictures(subject, drawn, t))];
+  let standUs = subject.action.atUs - 1;
   return shots.map(({ atUs, chapter, what, why, picture }): ReplayStep | DrawnStep => {
     const freeUs = standUs + 1;
     standUs = Math.max(atUs, freeUs + MOTION_IN_US);
@@ -43,81 +46,48 @@ export function stepsOfShots(
       subject: '',
       chapter: 'control',
       title: { code: `replay.fault.${chapter}.chapter` },
-      root: focus.action.id,
+      root: subject.action.id,
       motionInSeconds: MOTION_IN_SECONDS,
     } as const;
     if ('subjects' in picture) return { ...step, ...picture, atUs: freeUs };
-    const scene = { ...focus, ...picture, us: standUs, t };
-    const draw = picture.plane ? planeDrawing(scene, picture.plane) : clusterDrawing(scene);
-    return { ...step, subjects: [], atUs: standUs - MOTION_IN_US, draw };
+    return { ...step, subjects: [], atUs: standUs - MOTION_IN_US, draw: drawings.shift() as Drawing };
   });
 }
 
-/** The fault's own link while it is faulty, or else an earlier cut outside the Pod network. */
-function shownLinkOf(incident: Incident, t: Translate): Pick<Scene, 'link' | 'linkNote'> {
-  const { trace, action, link, fault, isRepair } = incident;
-  if (link) return { link, linkNote: isRepair || 'hop' in fault ? undefined : noteOf(incident, t) };
-  const cut = trace
-    .faultsAt(action.atUs)
-    .map((active) => active.fault.kind === 'cut' && endsOfFault(active.fault))
-    .findLast((ends) => ends && nodeOf(ends.a) === '' && nodeOf(ends.b) === '' && cardOf(ends.a) !== 'users');
-  return cut ? { link: cut, linkNote: { text: t('replay.fault.cut.label'), tone: 'bad', icon: 'cut' } } : {};
-}
+const byTime = (shots: readonly Shot[]): readonly Shot[] => shots.toSorted((a, b) => a.atUs - b.atUs);
 
-/** A wait that overlaps earlier ones has no stretch of its own, so it has no name. */
-function milestonesOf({ action }: Incident, shots: readonly Shot[]): readonly Milestone[] {
-  const marked = shots.filter(({ milestone }) => milestone !== undefined);
-  return marked.map((shot, i) => {
-    const [afterInUs, previousInUs] = [shot.atUs - action.atUs, (marked[i - 1] ?? shot).atUs - action.atUs];
-    const hasStretch = previousInUs < afterInUs / 10 || shotAbout([shot], 'deleted') !== undefined;
-    return { afterInUs, text: shot.milestone ?? '', wait: hasStretch ? shot.wait : undefined };
-  });
-}
-
-/** Gives each picture of the cluster what earlier steps have left, and the strip below it. */
-function withHistory(incident: Incident, shots: readonly Shot[], t: Translate): readonly Shot[] {
-  const totalInUs = milestonesOf(incident, shots).at(-1)?.afterInUs ?? 0;
-  let kept: View = { meters: metersOf(incident, t) };
-  return shots.map((shot, i) => {
-    const { picture, keeps, settleInUs = 0 } = shot;
-    kept = { ...kept, ...keeps };
-    if ('subjects' in picture) return shot;
-    const milestones = milestonesOf(incident, shots.slice(0, i + 1));
-    const timeline = totalInUs > TIMELINE_MIN_IN_US ? { milestones, totalInUs } : undefined;
-    const atUs = Math.max(
-      shot.atUs,
-      Math.min(shot.atUs + settleInUs, (shots[i + 1]?.atUs ?? 0) - MOTION_IN_US - 1),
-    );
-    return { ...shot, atUs, picture: { ...kept, timeline, ...picture } };
-  });
-}
-
-function ended(steps: readonly ReplayStep[], waits: boolean): readonly ReplayStep[] {
-  const last = steps.at(-1) as ReplayStep;
-  return steps.with(-1, { ...last, chapter: 'end', ending: waits ? 'waits' : 'done', concerns: [] });
-}
-
-export function faultStory(given: Incident, t: Translate): readonly ReplayStep[] {
-  const { trace, action, lostNode } = given;
-  const incident = { ...given, endUs: Math.min(given.endUs, trace.frontierUs) };
-  const own = planeShots(incident, t);
-  if (own) return ended(stepsOfShots(incident, own.shots, action.atUs - 1, t), own.waits);
-  const opening = openingOf(incident, t);
-  const reactions = [
-    ...planeReactions(incident, t).map(withMilestone),
-    ...nodeReactions(incident, t),
-  ].toSorted((a, b) => a.atUs - b.atUs);
-  const lastUs = reactions.at(-1)?.atUs ?? action.atUs;
+/** The fault, the reactions that the trace has, what a new request would meet, and the verdict. */
+function clusterShots(incident: Incident, t: Translate): readonly Shot[] {
+  const reactions = byTime([...planeReactions(incident, t), ...nodeReactions(incident, t)]);
+  const lastUs = Math.max(incident.action.atUs + SECOND_IN_US, reactions.at(-1)?.atUs ?? 0);
   const impact = impactOf(incident, Math.min(incident.endUs, lastUs + QUIET_IN_US));
-  const isTold = shotAbout(reactions, 'replaced') ?? (lostNode && shotAbout(reactions, 'unknown'));
-  const hasTrial = !isTold && (impact.outage !== undefined || reactions.length === 0);
-  const shots = [
-    opening,
-    ...reactions,
-    ...(hasTrial ? [trialShot(incident, impact, t)] : []),
-    closingShot(impact, milestonesOf(incident, reactions), reactions, t),
-  ];
-  const focus = { ...incident, ...shownLinkOf(incident, t) };
-  const steps = stepsOfShots(focus, withHistory(incident, shots, t), action.atUs - 1, t);
-  return ended(steps, impact.outage !== undefined);
+  const middle = byTime([...reactions, ...trialShots(incident, impact, reactions, t)]);
+  const meters = metersOf(incident, t);
+  return [openingOf(incident, t), ...middle, closingShot(incident, impact, middle, t)].map((shot) =>
+    'subjects' in shot.picture ? shot : { ...shot, picture: { ...shot.picture, meters } },
+  );
+}
+
+/** A single fault on a worker has steps about the inside of its node. */
+export function faultShots(
+  given: Incident,
+  t: Translate,
+): { readonly subject: FaultSubject; readonly shots: readonly Shot[] } {
+  const incident = { ...given, endUs: Math.min(given.endUs, given.trace.frontierUs) };
+  const found = siteOf(incident, t);
+  const site = found && withTakersFirst(found);
+  return { subject: { ...incident, site }, shots: site ? nodeShots(site) : clusterShots(incident, t) };
+}
+
+export function faultStory(incident: Incident, t: Translate): readonly ReplayStep[] {
+  const { subject, shots } = faultShots(incident, t);
+  const steps = stepsOfShots(subject, shots, t);
+  const { verdict, outages } = (shots.at(-1) as Shot).picture as View;
+  const waits = outages ? outages.length > 0 : verdict?.tone !== 'good';
+  return steps.with(-1, {
+    ...(steps.at(-1) as ReplayStep),
+    chapter: 'end',
+    ending: waits ? 'waits' : 'done',
+    concerns: [],
+  });
 }

@@ -15,6 +15,7 @@ import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
 import { isDrawnStep } from '../../story/stage-step.ts';
 import { actionStory } from '../action-story.ts';
 import { storyEndOf } from '../story-end.ts';
+import { faultProblems } from './testing/fault-problems.ts';
 
 await loadCatalog('zh-CN');
 
@@ -36,7 +37,7 @@ const STANDARD: readonly Row[] = [
     '1 of 3 up',
     'steps down',
     'vote?',
-    'response',
+    'request',
   ],
   ['heal', /^repairs elected rejoined observed lease-won recovered.end$/],
   ['slow kube-proxy/node-1', /./],
@@ -70,6 +71,7 @@ function storyOf({ trace, roster }: StoryHarness, action: NoteEvent, t: Translat
     problems: [
       ...storyProblems(trace, steps, t),
       ...framesOn(AREAS.phone).flatMap((frame) => frameProblems(frame, AREAS.phone)),
+      ...(action.code === 'root.fault' && t === en ? faultProblems(trace, action, t) : []),
       ...(steps.at(-1)?.ending ? [] : ['it has no ending']),
     ],
   };

@@ -17,6 +17,10 @@ const NODE_NEEDS = ['power', 'pods', 'network', 'start', 'routes', 'policy'] as 
 
 export type Need = (typeof CLUSTER_NEEDS | typeof NODE_NEEDS)[number];
 
+/** Without it, the control plane itself does not work. */
+export const isPlaneNeed = (need: string | undefined): need is 'api' | 'store' | 'control' | 'schedule' =>
+  need !== 'client' && CLUSTER_NEEDS.some((one) => one === need);
+
 /** A need that is not met. `node` is empty if that holds for the whole cluster. */
 export interface Outage {
   readonly need: Need;
@@ -72,6 +76,19 @@ export class Health {
     return viewStateDetailOf(this.#trace.viewStateAt(balancer, this.#us), 'load-balancer')?.servers.find(
       ({ clients }) => clients.includes(part),
     )?.id;
+  }
+
+  /** The kube-apiserver that a part's next request would go to. */
+  serverFor(part: PartId): PartId {
+    const servers = partsWith(this.#trace, 'apiserver');
+    const working = servers.filter((one) => this.works(one));
+    return this.serverOf(part) ?? working.find((one) => this.hasStore(one)) ?? working[0] ?? servers[0] ?? '';
+  }
+
+  /** The replica that leads, or else the first. */
+  leaderOf(role: Role): PartId {
+    const parts = partsWith(this.#trace, role);
+    return parts.find((part) => this.leads(part)) ?? parts[0] ?? '';
   }
 
   /** The member of etcd that a kube-apiserver is connected to. */

@@ -12,9 +12,11 @@ import {
 import type { PartId } from '../../../protocol/ids.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
 import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
+import { compareNames } from '../../narration/decision/checks.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { machineOf, nodeOf, podKeyOf, type Role, roleOf, ROLES } from './roles.ts';
+import { cardOf, machineOf, nodeOf, podKeyOf, type Role, roleOf, ROLES } from './roles.ts';
+import { TIERS } from './view.ts';
 
 /** What a picture of the cluster is about. */
 export interface Focus {
@@ -23,13 +25,22 @@ export interface Focus {
   readonly parts: readonly PartId[];
   readonly nodes: readonly string[];
   readonly link?: FaultEnds | undefined;
-  readonly role?: Role;
+  readonly fault?: Fault;
 }
 
-/** The fault lies on a node or on its link, so the node opens and the control plane folds. */
-export const isOnNode = ({ nodes, parts }: Focus): boolean =>
-  nodes.length > 0 &&
-  parts.every((part) => nodeOf(part) !== '' || /^(?:apiserver|balancer|users)$/.test(roleOf(part)));
+const NODES_MAX = 3;
+
+/** The nodes that a picture has room for: its own, and then workers before the control plane's. */
+export function shownNodesOf(
+  { trace, nodes }: Pick<Focus, 'trace' | 'nodes'>,
+  us: number,
+): readonly string[] {
+  const known = trace
+    .objectsAt(us, 'nodes/')
+    .map(({ key }) => key.slice('nodes/'.length))
+    .toSorted((a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b));
+  return [...new Set([...nodes, ...known])].slice(0, NODES_MAX);
+}
 
 export interface Incident extends Focus {
   readonly fault: Fault;
@@ -42,9 +53,14 @@ export interface Incident extends Focus {
   readonly endUs: number;
 }
 
+export const isInPlane = ({ parts }: Focus): boolean =>
+  parts.length > 0 && parts.every((part) => TIERS.some((tier) => tier === cardOf(part)));
+
 const HORIZONS_IN_SECONDS = {
   /** Nothing watches these roles. */
   unnoticed: 2,
+  /** Every kubelet has sent a heartbeat by then. */
+  heartbeat: 11,
   /** A Lease lasts 15 s, and a standby tries every few seconds. */
   lease: 25,
   /** A kubelet reports a dead runtime after 30 s. */
@@ -69,7 +85,7 @@ const HORIZONS: Readonly<Record<Role, keyof typeof HORIZONS_IN_SECONDS>> = {
   proxy: 'unnoticed',
   policy: 'unnoticed',
   client: 'unnoticed',
-  network: 'unnoticed',
+  network: 'heartbeat',
   users: 'unnoticed',
 };
 

@@ -1,6 +1,6 @@
 /** How much a slow component or link delays things. */
 import { isOnLink } from '../../../protocol/fault.ts';
-import type { HopEvent } from '../../../protocol/trace.ts';
+import type { HopEvent, TraceEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { Health } from './health.ts';
@@ -55,20 +55,26 @@ export function latencyOf({ trace, action, endUs, fault, role, parts }: Incident
   return usual > 0 && now > 0 ? { usual: Math.round(usual), now: Math.round(now), isNoticeable } : undefined;
 }
 
-/** What became of a typical run of messages on a lossy link. TCP sends a lost one again, so that is only late. */
-export function messagesOf({ trace, action, link }: Focus): readonly ('arrived' | 'lost' | 'late')[] {
-  const events = trace.eventsBetween(action.atUs, action.atUs + USUAL_IN_US);
+type HopFate = 'arrived' | 'lost' | 'late';
+
+/** What became of each hop among these events. TCP sends a lost one again, so that is only late. */
+export function hopFatesOf(events: readonly TraceEvent[]): (hop: HopEvent) => HopFate {
   const lost = new Set(
     events.flatMap((event) => (event.kind === 'note' && event.code === 'fault.lost' ? event.of : [])),
   );
+  return ({ id, atUs, dueAtUs }) =>
+    lost.has(id) ? 'lost' : dueAtUs - atUs >= RETRANSMIT_IN_US ? 'late' : 'arrived';
+}
+
+/** A typical run of messages on a lossy link. */
+export function messagesOf({ trace, action, link }: Focus): readonly HopFate[] {
+  const events = trace.eventsBetween(action.atUs, action.atUs + USUAL_IN_US);
   const isOnIt = ({ from, to }: HopEvent) =>
     (from === link?.a && to === link.b) || (from === link?.b && to === link.a && !link.isOneWay);
   const fates = events
     .filter((event) => event.kind === 'hop')
     .filter(isOnIt)
-    .map(({ id, atUs, dueAtUs }) =>
-      lost.has(id) ? 'lost' : dueAtUs - atUs >= RETRANSMIT_IN_US ? 'late' : 'arrived',
-    );
+    .map(hopFatesOf(events));
   const [share = 0] = trace
     .faultsAt(action.atUs)
     .flatMap(({ fault }) => (fault.kind === 'loss' ? fault.share : []))

@@ -1,12 +1,13 @@
 /** How the scheduler and the controller manager react to a fault: a Lease runs out, and another process acquires it. */
 import type { PartId } from '../../../protocol/ids.ts';
-import type { NoteEvent } from '../../../protocol/trace.ts';
+import type { HopEvent, NoteEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { Health } from './health.ts';
 import type { Incident } from './incident.ts';
 import { latencyOf } from './latency.ts';
 import { leaseAt } from './lease.ts';
+import { latestHop } from './observed.ts';
 import { nameOf } from './opening.ts';
 import {
   afterOf,
@@ -14,14 +15,12 @@ import {
   isFaultyLink,
   isHindrance,
   isWithin,
-  type PlaneShot,
   resentFlows,
   trialRecord,
   TRIALS,
   withResponse,
 } from './plane-shots.ts';
-import { ELECTED, type Elected, type Flow, type Lane, type LeaseRecord, timingOf } from './plane-view.ts';
-import { serverOf } from './plane-wires.ts';
+import { ELECTED, type Elected, type Flow, type Lane, leaseRecord, type Shot, timingOf } from './view.ts';
 import { machineOf, partsWith, roleOf, shortNameOf } from './roles.ts';
 import { caption } from './texts.ts';
 
@@ -32,24 +31,41 @@ const OBSERVED_IN_US = 16 * SECOND_IN_US;
 
 const ACQUIRING_IN_US = 50_000;
 
-const tierOf = ({ part }: NoteEvent): Elected => (roleOf(part) === 'scheduler' ? 'scheduler' : 'controllers');
-
-export const leaseRecord = (tier: Elected, seenUs?: number): LeaseRecord => ({
-  id: `record:lease:${tier}`,
-  tier,
-  seenUs,
-});
+const tierOf = ({ part }: Pick<NoteEvent, 'part'>): Elected =>
+  roleOf(part) === 'scheduler' ? 'scheduler' : 'controllers';
 
 const serverAt = ({ trace }: Incident, us: number, part: PartId): PartId =>
-  serverOf({ trace, health: new Health(trace, us) }, part);
+  new Health(trace, us).serverFor(part);
 
 const lastUsOf = (notes: readonly NoteEvent[]): number => Math.max(...notes.map(({ atUs }) => atUs));
+
+/** A part's latest request for its Lease. */
+const requestOf = (
+  incident: Incident,
+  us: number,
+  part: PartId,
+  method?: 'GET' | 'PUT',
+): HopEvent | undefined =>
+  latestHop(
+    incident,
+    us,
+    ({ from, verb, role, subject }) =>
+      from === part && role === 'request' && subject.startsWith('leases.') && verb === (method ?? verb),
+  );
+
+/** A part's latest write of its Lease. */
+function writeFlow(incident: Incident, us: number, part: PartId, flow: Omit<Flow, 'stops'>): readonly Flow[] {
+  const hop = requestOf(incident, us, part, 'PUT');
+  const { id } = leaseRecord(tierOf({ part }));
+  return hop ? [{ turn: 0, ...flow, stops: [part, hop.to, id], events: [hop.id] }] : [];
+}
 
 function readFlows(incident: Incident, us: number, tier: Elected, t: Translate): readonly Flow[] {
   const health = new Health(incident.trace, us);
   return partsWith(incident.trace, tier)
     .filter((part) => health.reaches(part) && !health.leads(part))
-    .map((part) => ({ stops: [serverAt(incident, us, part), part], verb: t('replay.fault.readLease') }));
+    .flatMap((part) => requestOf(incident, us, part, 'GET') ?? [])
+    .map(({ id, from, to }) => ({ stops: [to, from], verb: t('replay.fault.readLease'), events: [id] }));
 }
 
 function laneOf(incident: Incident, note: NoteEvent, t: Translate): Lane {
@@ -71,7 +87,7 @@ function waitShots(
   won: readonly NoteEvent[],
   lanes: readonly Lane[],
   t: Translate,
-): readonly PlaneShot[] {
+): readonly Shot[] {
   const { trace, action, fault, isRepair } = incident;
   const firstUs = Math.min(...won.map(({ atUs }) => atUs));
   const isNew =
@@ -82,17 +98,7 @@ function waitShots(
   const sinceUs = isNew ? Math.max(action.atUs, firstUs - OBSERVED_IN_US) : action.atUs;
   const [atUs, tiers] = [sinceUs + RUNNING_OUT_IN_US, won.map(tierOf)];
   if (won.length === 0 || atUs >= firstUs) return [];
-  const flows = tiers.flatMap((tier): readonly Flow[] => {
-    const holder = partsWith(trace, tier).find((part) =>
-      part.endsWith(`/${leaseAt(trace, tier, atUs).holder}`),
-    );
-    const reads = readFlows(incident, atUs, tier, t);
-    if (isNew || holder === undefined || reads.some(({ stops }) => stops.includes(holder))) return reads;
-    return [
-      { stops: [holder, serverAt(incident, atUs, holder)], verb: t('replay.fault.noRenewal'), fate: 'lost' },
-      ...reads,
-    ];
-  });
+  const flows = tiers.flatMap((tier) => readFlows(incident, atUs, tier, t));
   const records = tiers.flatMap((tier) => [
     leaseRecord(tier, isNew ? sinceUs : undefined),
     trialRecord(tier, false, t),
@@ -107,7 +113,7 @@ function waitShots(
       ...caption(name, fault.kind === 'stop' && !isNew ? 'unreleased' : name, params),
       atUs,
       chapter: 'detection',
-      picture: { plane: { open: tiers, flows, records, lanes } },
+      picture: { open: tiers, flows, records, lanes },
     },
   ];
 }
@@ -117,17 +123,18 @@ function lostShots(
   lost: readonly NoteEvent[],
   lanes: readonly Lane[],
   t: Translate,
-): readonly PlaneShot[] {
+): readonly Shot[] {
   const [{ trace, action, parts }, [first]] = [incident, lost];
   if (first === undefined) return [];
   const [atUs, tiers] = [lastUsOf(lost), lost.map(tierOf)];
   const isDeposed = leaseAt(trace, tierOf(first), atUs).holder !== machineOf(trace, atUs, first.part);
-  const flows = lost.map((note): Flow => {
-    const [{ part }, health] = [note, new Health(trace, note.atUs - 1)];
-    const server = serverAt(incident, note.atUs - 1, part);
-    const arrives = health.reaches(part) && !isCut(incident, atUs, part, server);
-    const stops = [part, server, ...(arrives ? [leaseRecord(tierOf(note)).id] : [])];
-    return { stops, verb: t('replay.fault.renew'), turn: 0, fate: 'lost' };
+  const flows = lost.flatMap((note): readonly Flow[] => {
+    const hop = requestOf(incident, note.atUs, note.part);
+    if (hop === undefined) return [];
+    const arrives =
+      new Health(trace, hop.atUs).reaches(hop.from) && !isCut(incident, hop.atUs, hop.from, hop.to);
+    const stops = [hop.from, hop.to, ...(arrives ? [leaseRecord(tierOf(note)).id] : [])];
+    return [{ stops, verb: t('replay.fault.renew'), turn: 0, fate: 'lost', events: [hop.id] }];
   });
   const isOwn = (tier: Elected) => !isDeposed && parts.some((part) => roleOf(part) === tier);
   const records = tiers.flatMap((tier) => [
@@ -148,13 +155,11 @@ function lostShots(
       atUs,
       chapter: 'detection',
       picture: {
-        plane: {
-          open: tiers,
-          flows,
-          records,
-          lanes: [...lanes, ...own],
-          duties: new Map(lost.map(({ part }) => [part, mark])),
-        },
+        open: tiers,
+        flows,
+        records,
+        lanes: [...lanes, ...own],
+        duties: new Map(lost.map(({ part }) => [part, mark])),
       },
       ...(own.length > 0 && { lanes: own }),
     },
@@ -166,19 +171,13 @@ function releaseShots(
   won: NoteEvent,
   lanes: readonly Lane[],
   t: Translate,
-): readonly PlaneShot[] {
+): readonly Shot[] {
   const [tier, atUs] = [tierOf(won), won.atUs - ACQUIRING_IN_US];
   const [old, lease] = [incident.parts.find((part) => roleOf(part) === tier), leaseRecord(tier)];
   if (old === undefined) return [];
-  const flows = [
-    {
-      stops: [old, serverAt(incident, incident.action.atUs - 1, old), lease.id],
-      verb: t('replay.fault.release'),
-      turn: 0,
-    },
-  ];
+  const flows = writeFlow(incident, atUs, old, { verb: t('replay.fault.release') });
   const plane = { open: [tier], flows, records: [lease, trialRecord(tier, false, t)], lanes };
-  return [{ ...caption('release', 'release'), atUs, chapter: 'detection', picture: { plane } }];
+  return [{ ...caption('release', 'release'), atUs, chapter: 'detection', picture: plane }];
 }
 
 function wonShots(
@@ -186,19 +185,16 @@ function wonShots(
   won: readonly NoteEvent[],
   lanes: readonly Lane[],
   t: Translate,
-): readonly PlaneShot[] {
+): readonly Shot[] {
   const [{ trace, action }, [first]] = [incident, won];
   if (first === undefined) return [];
   const [atUs, tiers] = [lastUsOf(won), won.map(tierOf)];
   const flows = won.flatMap((note): readonly Flow[] => {
-    const [tier, way] = [tierOf(note), [note.part, serverAt(incident, atUs, note.part)]];
-    const acquire = { stops: [...way, leaseRecord(tier).id], verb: t('replay.fault.acquire'), turn: 0 };
-    if (won.length > 1) return [acquire];
-    const stops = [...way, trialRecord(tier, true, t).id];
-    return [
-      { ...acquire, side: -1 },
-      { stops, verb: TRIALS[tier].verb, turn: 1, side: 1, isSecond: true },
-    ];
+    const tier = tierOf(note);
+    const acquire = writeFlow(incident, note.atUs, note.part, { verb: t('replay.fault.acquire') });
+    if (won.length > 1) return acquire;
+    const stops = [note.part, serverAt(incident, atUs, note.part), trialRecord(tier, true, t).id];
+    return [...acquire, { stops, verb: TRIALS[tier].verb, turn: 1, isSecond: true }];
   });
   const records = tiers.flatMap((tier) => [leaseRecord(tier), trialRecord(tier, true, t)]);
   const isReleased = leaseAt(trace, tierOf(first), first.atUs - ACQUIRING_IN_US).holder === '';
@@ -209,7 +205,7 @@ function wonShots(
       ...caption('lease-won', isReleased ? 'released' : 'expired', params),
       atUs,
       chapter: 'takeover',
-      picture: { plane: { open: tiers, flows, records, lanes } },
+      picture: { open: tiers, flows, records, lanes },
       lanes,
     },
   ];
@@ -228,7 +224,7 @@ function steadyCaption(incident: Incident, part: PartId, leader: PartId, server:
 }
 
 /** The leader keeps its Lease, although the fault lies on one of the replicas or on its link. */
-function steadyShots(incident: Incident, tier: Elected, t: Translate): readonly PlaneShot[] {
+function steadyShots(incident: Incident, tier: Elected, t: Translate): readonly Shot[] {
   const { trace, parts, fault, link } = incident;
   const atUs = afterOf(incident, 3 * SECOND_IN_US);
   const health = new Health(trace, atUs);
@@ -237,38 +233,42 @@ function steadyShots(incident: Incident, tier: Elected, t: Translate): readonly 
   if (leader === undefined || part === undefined) return [];
   const [server, lease] = [serverAt(incident, atUs, leader), leaseRecord(tier)];
   const isHit = isHindrance(incident) && part === leader && (!link || isFaultyLink(incident, leader, server));
-  const renewal: Flow = {
-    stops: [leader, server, lease.id],
+  const renewal = writeFlow(incident, atUs, leader, {
     verb: t('replay.fault.renew'),
-    turn: 0,
     fate: isHit ? 'late' : undefined,
-  };
+  });
   const isAside = link !== undefined && !isHit && part === leader && partsWith(trace, 'apiserver').length > 1;
   const plane = isAside
-    ? ({ open: ['apiserver', tier], flows: [{ ...renewal, stops: [leader, server] }] } as const)
+    ? ({
+        open: ['apiserver', tier],
+        flows: renewal.map((flow) => ({ ...flow, stops: flow.stops.slice(0, 2) })),
+      } as const)
     : ({
         open: [tier],
         flows: isHit
-          ? withResponse(incident, [renewal], t)
-          : [renewal, ...readFlows(incident, atUs, tier, t)],
+          ? withResponse(incident, renewal, t)
+          : [...renewal, ...readFlows(incident, atUs, tier, t)],
         records: [lease, trialRecord(tier, true, t)],
         gauge: isHit ? 'latency' : undefined,
       } as const);
-  const resent: PlaneShot = {
+  const resent: Shot = {
     ...caption('resent', 'resent'),
     atUs,
     chapter: 'impact',
     picture: {
-      plane: { open: [tier], records: [lease], flows: resentFlows(leader, server, t), gauge: 'messages' },
+      open: [tier],
+      records: [lease],
+      flows: resentFlows(incident, leader, server, t),
+      gauge: 'messages',
     },
   };
   return [
     ...(isHit && fault.kind === 'loss' ? [resent] : []),
-    { ...steadyCaption(incident, part, leader, server), atUs, chapter: 'impact', picture: { plane } },
+    { ...steadyCaption(incident, part, leader, server), atUs, chapter: 'impact', picture: plane },
   ];
 }
 
-export function leaseShots(incident: Incident, t: Translate): readonly PlaneShot[] {
+export function leaseShots(incident: Incident, t: Translate): readonly Shot[] {
   const { trace, role } = incident;
   const notes = trace.notes.filter((note) => note.code.startsWith('leader.') && isWithin(incident, note));
   const [lost = [], won = []] = ['leader.lost', 'leader.won'].map((wanted) =>

@@ -1,6 +1,6 @@
 /** The Lease of the scheduler or the controller manager. */
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import type { Elected } from './plane-view.ts';
+import type { Elected } from './view.ts';
 import { partsWith, shortNameOf } from './roles.ts';
 
 interface Lease {

@@ -4,19 +4,19 @@ import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import type { Note, Tone } from '../../shapes/poses/pose.ts';
-import { nodeId } from '../../shapes/things/node.ts';
+import type { Tone } from '../../shapes/poses/pose.ts';
 import { countOf } from '../../../protocol/reason.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { isRejected, restartsOf, wasSound } from './pods.ts';
-import type { Incident } from './incident.ts';
-import { nodeOf, partsWith, podKeyOf } from './roles.ts';
+import type { Focus, Incident } from './incident.ts';
+import { inTurns, writeFlows, writesOf } from './observed.ts';
+import { podKeyOf } from './roles.ts';
 import { caption, type Named } from './texts.ts';
-import { type Shot, shotAbout, type Trail, type View } from './view.ts';
+import { type Shot, shotAbout, timingOf, type View } from './view.ts';
 
 const HEARTBEAT_IN_US = 10 * SECOND_IN_US;
 /** By then, controllers have reacted to a status with taints and endpoints. */
-const SETTLE_IN_US = SECOND_IN_US / 2;
+const SETTLE_IN_US = SECOND_IN_US / 20;
 
 export interface Change<T> {
   readonly key: string;
@@ -27,7 +27,7 @@ export interface Change<T> {
 
 /** A change that is worth a step. */
 interface Rule<T> {
-  readonly name: Named<'milestone'> & Named<'what'> & Named<'why'> & Named<'label'>;
+  readonly name: Named<'what'> & Named<'why'>;
   readonly tone: Tone;
   readonly holds: (object: T | undefined) => boolean;
   /** The rule of the controller's Reason. */
@@ -72,113 +72,89 @@ export const matching = <T>(changes: readonly Change<T>[], holds: Rule<T>['holds
   changes.filter(({ before, after }) => holds(after) && !holds(before));
 
 /** The limit in the Reason that the controller recorded with its write. */
-function countdownOf(
-  { trace, action }: Incident,
+export function limitOf(
+  { trace, action }: Focus,
+  rule: 'heartbeat' | 'toleration',
+  atUs: number,
+): number | undefined {
+  const hop = trace.hops.findLast(
+    (one) => one.reason?.rule === rule && one.atUs > action.atUs && one.atUs <= atUs,
+  );
+  return hop?.reason && countOf(hop.reason.wanted);
+}
+
+export const leaseKeyOf = (node: string): string => `leases.coordination.k8s.io/kube-node-lease/${node}`;
+
+/** The time since the node's last heartbeat. */
+export const silenceInUsOf = ({ trace }: Focus, node: string, us: number): number =>
+  us - (trace.objectHistory(leaseKeyOf(node)).findLast(({ atUs }) => atUs <= us)?.atUs ?? us);
+
+function waitOf(
+  incident: Incident,
   rule: Rule<Node>['waitsFor'],
+  node: string,
   atUs: number,
   t: Translate,
-): View['countdown'] {
-  if (rule === undefined) return undefined;
-  const { reason } =
-    trace.hops.findLast((hop) => hop.reason?.rule === rule && hop.atUs > action.atUs && hop.atUs <= atUs) ??
-    {};
-  return reason && { seconds: countOf(reason.wanted), label: t(`replay.fault.${rule}.wait`) };
-}
-
-function trailsOf(name: Rule<Node>['name'], node: string, t: Translate): readonly Trail[] {
-  const store = { card: 'etcd', verb: t('replay.fault.store') };
-  const from = (card: string, verb: string) => ({ card, verb, isInbound: true });
-  const own = nodeId(node);
-  switch (name) {
-    case 'unknown':
-      return [from('controllers', 'status'), store];
-    case 'deleted':
-      return [from('controllers', 'delete'), store];
-    case 'removed':
-      return [from(own, 'delete'), store];
-    case 'pressure':
-      return [from(own, 'status'), store, from('controllers', 'taint')];
-    case 'replaced':
-    case 'rejected':
-      return [from('controllers', 'create'), from('scheduler', 'bind'), { card: own, verb: 'watch' }];
-    default:
-      return [from(own, 'status'), store];
-  }
-}
-
-/** What a step adds to the picture, beside its trails and its record. */
-function extrasOf(
-  { trace }: Incident,
-  name: Rule<Node>['name'],
-  node: string,
-  keys: readonly string[],
-  note: Note,
-  t: Translate,
-): Pick<Shot, 'keeps'> & { readonly view?: View } {
-  const marks = new Map(keys.map((key) => [key, note]));
-  if (name === 'rejected') return { keeps: { rejected: keys.length } };
-  if (name === 'replaced') return { keeps: { marks } };
-  if (name === 'resumed') return { view: { marks } };
-  if (name !== 'restarted') return {};
-  const runtime = partsWith(trace, 'runtime').find((part) => nodeOf(part) === node) ?? '';
-  const link = { a: `kubelet/${node}`, b: runtime, isOneWay: true };
+): View {
+  const seconds = rule && limitOf(incident, rule, atUs);
+  if (rule === undefined || seconds === undefined) return {};
+  const isHeartbeat = rule === 'heartbeat';
   return {
-    keeps: { marks },
-    view: { link, linkNote: { text: t('replay.fault.startContainer'), tone: 'plain' } },
+    controller: { name: t(`replay.node.${isHeartbeat ? 'node-controller' : 'evictor'}.label`) },
+    wait: {
+      label: t(`replay.node.${isHeartbeat ? 'grace' : 'toleration'}.label`, { seconds }),
+      inUs: seconds * SECOND_IN_US,
+      result: t(`replay.fault.${rule}.wait`),
+      ...(isHeartbeat &&
+        incident.fault.kind !== 'clock-skew' && { passedInUs: silenceInUsOf(incident, node, atUs) }),
+    },
   };
 }
 
-/** The step shows the last of `changes`. */
+/** The step shows the last of `changes`, and the requests that made them. */
 function shotOf<T extends Node | Pod>(
   incident: Incident,
-  { name, tone, waitsFor, settleInUs }: Omit<Rule<T>, 'holds'>,
+  { name, tone, waitsFor, settleInUs = 0 }: Omit<Rule<T>, 'holds'>,
   changes: readonly Change<T>[],
   t: Translate,
 ): readonly Shot[] {
   const last = changes.at(-1);
   const object: Node | Pod | undefined = last?.after ?? last?.before;
   if (last === undefined || object === undefined) return [];
-  const isPod = last.key.startsWith('pods/');
-  const node = (isPod ? (object as Pod).spec.nodeName : object.metadata.name) ?? '';
+  const node = (last.key.startsWith('pods/') ? (object as Pod).spec.nodeName : object.metadata.name) ?? '';
   const keys = [...new Set(changes.map(({ key }) => key))];
-  const note: Note = { text: t(`replay.fault.${name}.label`), tone };
-  const params = { node, n: keys.length, after: last.atUs - incident.action.atUs };
-  const countdown = countdownOf(incident, waitsFor, last.atUs, t);
-  const { view, ...kept } = extrasOf(incident, name, node, keys, note, t);
-  const stored = isPod
-    ? { kind: t('replay.fault.podCount', params), name: '', note }
-    : { kind: 'Node', name: node, note };
+  const params = { node, n: keys.length, ...timingOf(last.atUs - incident.action.atUs) };
+  const writes = writesOf(incident, keys, last.atUs).filter(
+    ({ key, atUs }) =>
+      name === 'replaced' || changes.some((change) => change.key === key && change.atUs === atUs),
+  );
+  const why = name === 'unknown' && incident.fault.kind === 'clock-skew' ? 'clock-back' : name;
   return [
     {
-      ...caption(
-        name,
-        name === 'unknown' && incident.fault.kind === 'clock-skew' ? 'clock-back' : name,
-        params,
-      ),
-      ...kept,
-      atUs: last.atUs,
-      settleInUs,
+      ...caption(name, why, params),
+      atUs: last.atUs + settleInUs,
       chapter: tone === 'good' ? 'recovery' : 'detection',
-      picture: { trails: trailsOf(name, node, t), stored, countdown, sender: node, ...view },
-      milestone: t(`replay.fault.${name}.milestone`, params),
-      wait: waitsFor && t(`replay.fault.${waitsFor}.wait`),
+      picture: {
+        flows: inTurns(writeFlows(writes, keys, t).slice(0, 3)),
+        records: [...new Set([`nodes/${node}`, ...keys])],
+        written: keys,
+        ...waitOf(incident, waitsFor, node, last.atUs, t),
+      },
     },
   ];
 }
 
 /** The first heartbeat that is missing. */
-function silenceShots({ trace, action, endUs, lostNode: node }: Incident, t: Translate): readonly Shot[] {
+function silenceShots({ trace, action, endUs, lostNode: node }: Incident): readonly Shot[] {
   const atUs = action.atUs + HEARTBEAT_IN_US;
   const record = trace.objectAt(`nodes/${node}`, atUs)?.object as Node | undefined;
   if (node === undefined || atUs > endUs || readinessOf(record) !== 'True') return [];
-  const trails = [{ card: nodeId(node), verb: t('replay.fault.heartbeat'), isInbound: true, fails: true }];
-  const stored = { kind: 'Node', name: node, note: { text: 'Ready', tone: 'good' } } as const;
   return [
     {
       ...caption('silence', 'silence', { node }),
       atUs,
       chapter: 'impact',
-      picture: { trails, stored, sender: node },
+      picture: { records: [`nodes/${node}`, leaseKeyOf(node)] },
     },
   ];
 }
@@ -234,7 +210,7 @@ export function nodeReactions(incident: Incident, t: Translate): readonly Shot[]
       before !== undefined && (nodes.length === 0 || nodes.includes(key.slice('nodes/'.length))),
   );
   const shots = [
-    ...silenceShots(incident, t),
+    ...silenceShots(incident),
     ...NODE_RULES.flatMap((rule) => shotOf(incident, rule, matching(changes, rule.holds).slice(0, 1), t)),
     ...podShots(incident, t),
   ];

@@ -6,10 +6,10 @@ import type { PartId } from '../../../protocol/ids.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Note, Tone } from '../../shapes/poses/pose.ts';
 import { Health } from './health.ts';
-import type { Incident } from './incident.ts';
+import { type Incident, isInPlane } from './incident.ts';
 import { cardOf, nodeOf, partsWith, podKeyOf, roleOf, shortNameOf } from './roles.ts';
 import { caption, type Params } from './texts.ts';
-import type { Shot } from './view.ts';
+import { ELECTED, type Gauge, leaseRecord, type Shot, TIERS, type View } from './view.ts';
 
 type Repair = 'start' | 'resume' | 'speed' | 'reconnect' | 'link' | 'power-on' | 'disk-free' | 'clock-right';
 
@@ -98,28 +98,44 @@ function captionOf(incident: Incident, t: Translate): Pick<Shot, 'what' | 'why'>
   return caption(fault.kind, isRaft && isLost ? 'loss.raft' : fault.kind, params);
 }
 
-/** Short enough for the timeline. */
-function subjectOf({ fault, link }: Incident, t: Translate): string {
-  if ('machine' in fault) return fault.machine;
-  return 'part' in fault && !link ? shortNameOf(fault.part) : t('replay.fault.link');
-}
-
 /** A kernel is drawn as its node. */
 const keyOf = (part: PartId): string => (roleOf(part) === 'network' ? `nodes/${nodeOf(part)}` : part);
+
+/** What the fault lies on is open. */
+export function subjectViewOf(incident: Incident): View {
+  const { trace, parts } = incident;
+  if (!isInPlane(incident)) return {};
+  const open = TIERS.filter((tier) => parts.some((part) => cardOf(part) === tier));
+  const elected = ELECTED.filter((tier) => open.includes(tier) && partsWith(trace, tier).length > 1);
+  return { open, records: open.includes('apiserver') ? [] : elected.map((tier) => leaseRecord(tier)) };
+}
+
+const GAUGES: Readonly<Partial<Record<string, Gauge>>> = {
+  slow: 'cause',
+  delay: 'cause',
+  loss: 'cause',
+  'clock-skew': 'clocks',
+  'disk-full': 'disk',
+};
 
 export function openingOf(incident: Incident, t: Translate): Shot {
   const { action, fault, isRepair, link, parts, nodes, count } = incident;
   const [note, said] = [noteOf(incident, t), captionOf(incident, t)];
   const ofMachine = nodes.length > 0 ? nodes.map((node) => `nodes/${node}`) : parts;
   const hit = 'machine' in fault ? ofMachine : parts;
-  // Several faults that begin together show their own states.
-  const marked = count > 1 ? (isRepair ? parts.map(keyOf) : []) : link ? [] : hit;
+  // Any other fault is active, and shows by itself.
+  const isMarked = isRepair || fault.kind === 'restart' || fault.kind === 'disk-full';
+  const marked = count > 1 ? (isRepair ? parts.map(keyOf) : []) : link || !isMarked ? [] : hit;
   const mark: Note = count > 1 ? { text: t('replay.fault.link.label'), tone: 'good' } : note;
   return {
     ...said,
     atUs: action.atUs,
     chapter: isRepair ? 'repair' : 'fault',
-    picture: { marks: new Map(marked.map((key) => [key, mark])), ...(link && { linkNote: note }) },
-    milestone: count > 1 ? t.say(said.what) : `${subjectOf(incident, t)}: ${note.text}`,
+    picture: {
+      ...subjectViewOf(incident),
+      marks: new Map(marked.map((key) => [key, mark])),
+      linkNote: link && note,
+      gauge: isRepair ? undefined : GAUGES[fault.kind],
+    },
   };
 }

@@ -6,9 +6,10 @@ import { etcdShots } from './etcd-steps.ts';
 import { Health } from './health.ts';
 import type { Incident } from './incident.ts';
 import { leaseShots } from './lease-steps.ts';
+import { observed } from './observed.ts';
 import { nameOf } from './opening.ts';
-import { afterOf, isHindrance, type PlaneShot, turnOf } from './plane-shots.ts';
-import { type Flow, type Lane, timingOf } from './plane-view.ts';
+import { afterOf, isHindrance, turnOf } from './plane-shots.ts';
+import { type Flow, type Lane, type Shot, timingOf } from './view.ts';
 import { machineOf, partsWith, roleOf } from './roles.ts';
 import { caption } from './texts.ts';
 
@@ -33,7 +34,7 @@ function failoverShots(
   lost: PartId,
   atUs: number | undefined,
   t: Translate,
-): readonly PlaneShot[] {
+): readonly Shot[] {
   const { trace, action, endUs, fault } = incident;
   const [server, afterInUs] = [
     new Health(trace, atUs ?? endUs).serverOf(client) ?? lost,
@@ -57,10 +58,15 @@ function failoverShots(
     turn: 0,
     fate: fault.kind === 'pause' ? 'late' : 'lost',
   };
-  const hung = { chapter: 'impact', picture: { plane: { ...view, flows: [waiting] } } } as const;
+  const hung = {
+    chapter: 'impact',
+    picture: { ...view, flows: observed(incident, atUs ?? endUs, [waiting]) },
+  } as const;
   if (atUs === undefined)
     return [{ ...hung, ...caption('hung', 'hung', params), atUs: afterOf(incident, RECONNECT_IN_US), lanes }];
-  const flows = [{ stops: [client, server], verb: t('replay.fault.reconnect'), turn: 0 }];
+  const flows = observed(incident, endUs, [
+    { stops: [client, server], verb: t('replay.fault.reconnect'), turn: 0 },
+  ]);
   return [
     ...(isSilent
       ? [{ ...hung, ...caption('stalled', 'hung', params), atUs: atUs - Math.round(afterInUs / 3) }]
@@ -69,13 +75,13 @@ function failoverShots(
       ...caption('balanced', isSilent ? 'silent' : 'balanced', params),
       atUs: afterOf(incident, afterInUs + SECOND_IN_US / 2),
       chapter: 'takeover',
-      picture: { plane: { ...view, flows, former: [client, lost] } },
+      picture: { ...view, flows, former: [client, lost] },
       lanes,
     },
   ];
 }
 
-function balancerShots(incident: Incident, t: Translate): readonly PlaneShot[] {
+function balancerShots(incident: Incident, t: Translate): readonly Shot[] {
   const { trace, action, endUs, link } = incident;
   const [client, health] = [clientOf(incident), new Health(trace, endUs)];
   if (client === undefined || !partsWith(trace, 'apiserver').some((one) => health.works(one))) return [];
@@ -85,5 +91,5 @@ function balancerShots(incident: Incident, t: Translate): readonly PlaneShot[] {
   return isSpared ? [] : failoverShots(incident, client, lost, atUs, t);
 }
 
-export const planeReactions = (incident: Incident, t: Translate): readonly PlaneShot[] =>
+export const planeReactions = (incident: Incident, t: Translate): readonly Shot[] =>
   [etcdShots, balancerShots, leaseShots].flatMap((read) => read(incident, t));

@@ -9,6 +9,7 @@ import { perform } from '../../scene/testing/cases.ts';
 import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
 import { isDrawnStep } from '../../story/stage-step.ts';
 import { actionStory } from '../action-story.ts';
+import { faultProblems } from './testing/fault-problems.ts';
 
 await loadCatalog('zh-CN');
 
@@ -28,7 +29,7 @@ const STANDARD: readonly Row[] = [
   ['heal', { quorum: ['3 of 3, needs 2'] }],
   [
     'crash etcd-2',
-    { crash: ['was leader', 'on cp-2'], timeout: ['no leader', 'write waits'], quorum: ['new leader'] },
+    { crash: ['was leader', 'crashed'], timeout: ['no leader', 'write waits'], quorum: ['new leader'] },
   ],
   ['heal', { rejoined: ['up to date'] }],
   [
@@ -42,7 +43,7 @@ const STANDARD: readonly Row[] = [
   ['heal', {}],
   [
     'crash kube-controller-manager',
-    { crash: ['ReplicaSet', 'idle'], 'control.end': ['not replaced', 'Scale up'] },
+    { crash: ['ReplicaSet', 'crashed'], 'control.end': ['not replaced', 'Scale up'] },
   ],
 ];
 
@@ -53,7 +54,7 @@ const HIGHLY_AVAILABLE: readonly Row[] = [
   ],
   ['heal', { resume: ['thinks it leads'], 'lease-lost': ['steps down'] }],
   ['stop kube-scheduler/cp-2', { release: ['nobody', 'Pending'], 'lease-won': ['new leader'] }],
-  ['crash kube-apiserver/cp-1', { balanced: ['Load balancer', 'fails health check', '0 clients'] }],
+  ['crash kube-apiserver/cp-1', { balanced: ['Load balancer', 'crashed', '0 clients'] }],
   [
     'delay etcd-3 etcd-2 800',
     {
@@ -90,6 +91,7 @@ describe.each([
     }
     expect([
       ...storyProblems(trace, steps, en),
+      ...faultProblems(trace, action, en),
       ...storyProblems(trace, actionStory(trace, action, zh), zh),
     ]).toEqual([]);
   });

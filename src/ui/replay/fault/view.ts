@@ -1,88 +1,129 @@
-/** What one picture of a fault's story shows. */
-import type { FaultEnds } from '../../../protocol/fault.ts';
-import type { PartId } from '../../../protocol/ids.ts';
+/** What one step of a fault's story shows. */
+import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { Text } from '../../../protocol/text.ts';
-import type { Translate } from '../../kit/i18n.ts';
 import type { Direction } from '../../narration/direction.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
+import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import type { Outage } from './health.ts';
-import type { Focus } from './incident.ts';
-import type { PlaneView } from './plane-view.ts';
 import type { Named } from './texts.ts';
 
-/** The wire of the Pod network, which does not pass kube-apiserver. */
+/** From the top of the picture to its bottom. */
+export const TIERS = ['etcd', 'apiserver', 'controllers', 'scheduler'] as const;
+/** Their replicas elect a leader through a Lease. */
+export const ELECTED = ['controllers', 'scheduler'] as const;
+
+export type Tier = (typeof TIERS)[number];
+export type Elected = (typeof ELECTED)[number];
+
+/** The stops of a flow that are neither parts, records nor Pods. */
+export const USERS = 'caller';
+export const SERVICE = 'service';
 export const NETWORK = 'network';
 
-/** A message between a card and kube-apiserver, or on the Pod network. */
-export interface Trail {
-  readonly card: string;
+/** A message. The load balancer is added to its way where it is drawn. */
+export interface Flow {
+  /** Parts, or the IDs of records, Pods and the stops above. */
+  readonly stops: readonly string[];
   readonly verb: string;
-  /** The replica or daemon within the card. By default, the leader or the kubelet. */
-  readonly part?: PartId;
-  /** It runs toward kube-apiserver. */
-  readonly isInbound?: boolean;
-  readonly fails?: boolean;
-  readonly isSlow?: boolean;
+  /** Its place in the step's sequence. Without one, it is routine. */
+  readonly turn?: number;
+  readonly fate?: 'lost' | 'late' | 'confirmed' | undefined;
+  /** It only adds to another flow, so a small canvas leaves it out. */
+  readonly isSecond?: boolean;
+  /** The hops that it stands for. */
+  readonly events?: readonly EventId[];
 }
 
-/** The object in etcd that the step is about. */
-export interface Stored {
+export interface LeaseRecord {
+  readonly id: string;
+  readonly tier: Elected;
+  /** A new process counts the Lease's duration from its own start. */
+  readonly seenUs?: number | undefined;
+}
+
+export const leaseRecord = (tier: Elected, seenUs?: number): LeaseRecord => ({
+  id: `record:lease:${tier}`,
+  tier,
+  seenUs,
+});
+
+/** An object that nobody has really created, and what would become of it. */
+export interface TrialRecord {
+  readonly id: string;
   readonly kind: string;
-  readonly name: string;
   readonly note: Note;
 }
 
-export interface Milestone {
-  readonly afterInUs: number;
-  readonly text: string;
-  /** Names the wait that ends here. */
-  readonly wait?: string | undefined;
+/** One activity over time: how it was before the action, how long it waited, and how it went on. */
+export interface Lane {
+  readonly name: string;
+  readonly before: string;
+  readonly wait: string;
+  /** Without it, the wait lasts until a repair. */
+  readonly end?: { readonly afterInUs: number; readonly text: string; readonly isBad?: boolean };
 }
 
-export interface Timeline {
-  /** Those that the story has reached. */
-  readonly milestones: readonly Milestone[];
-  readonly totalInUs: number;
+/** Time that counts toward a limit. */
+export interface Wait {
+  /** Names the limit. */
+  readonly label: string;
+  readonly inUs: number;
+  /** What happens at its end. */
+  readonly result: string;
+  /** By default, all of it. */
+  readonly passedInUs?: number;
 }
 
 /** An amount under the fault, beside the usual one. */
 export interface Meter {
   readonly title: string;
+  /** Instead of "usual" and "now". */
+  readonly names?: { readonly usual: string; readonly now: string };
   readonly usual: readonly [amount: number, text: string];
   readonly now: readonly [amount: number, text: string];
   readonly max?: number;
-  /** `usual` is a limit instead. */
-  readonly isLimit?: boolean;
   /** The names of the equal parts that `now` consists of. */
   readonly parts?: readonly string[];
 }
 
+/** `cause` is the first of a view's meters, and `latency` the last. */
+export type Gauge = 'cause' | 'latency' | 'messages' | 'clocks' | 'disk';
+
 export interface View {
+  /** They show their replicas, from the story's first step to its last. */
+  readonly open?: readonly Tier[];
+  readonly flows?: readonly Flow[];
+  /** The label of the fault's link, if the trace does not have it. */
+  readonly linkNote?: Note | undefined;
+  /** A connection that has been given up. */
+  readonly former?: readonly [PartId, PartId];
+  /** In etcd: the keys of objects, and records that are no single object. */
+  readonly records?: readonly (string | LeaseRecord | TrialRecord)[];
+  /** The keys that the step changes. */
+  readonly written?: readonly string[];
   /** By part, or by the key of a node or a Pod. They replace the states that these have. */
   readonly marks?: ReadonlyMap<string, Note>;
-  readonly link?: FaultEnds | undefined;
-  readonly linkNote?: Note | undefined;
-  readonly trails?: readonly Trail[];
-  /** With it, the control plane has the picture to itself. */
-  readonly plane?: PlaneView;
-  /** The limit that a controller has waited for. */
-  readonly countdown?: { readonly seconds: number; readonly label: string } | undefined;
-  /** How many Pods the kubelet has refused to admit. */
-  readonly rejected?: number;
-  /** A node that must be drawn, even on a phone. */
-  readonly sender?: string;
-  readonly stored?: Stored | undefined;
-  /** With these, every node says what it still does. */
+  /** What these parts do or have found. */
+  readonly duties?: ReadonlyMap<PartId, Note>;
+  /** Whether each member of etcd has the step's entry. */
+  readonly entries?: ReadonlyMap<PartId, Note>;
+  readonly hasTimers?: boolean;
+  /** The controller that acts. A wait is drawn inside it. */
+  readonly controller?: { readonly name: string; readonly note?: Note; readonly detail?: string };
+  readonly wait?: Wait | undefined;
+  /** How many probes have failed in a row. */
+  readonly failures?: number | undefined;
+  /** The kubelet's two lists, by the keys of their Pods. */
+  readonly lists?: { readonly desired: readonly string[]; readonly running: readonly string[] };
+  /** What would become of a new object on the open node. */
+  readonly trial?: Note;
+  readonly lanes?: readonly Lane[];
+  readonly gauge?: Gauge | undefined;
+  readonly meters?: readonly Meter[];
+  /** With these, every node says what it cannot do. */
   readonly outages?: readonly Outage[];
   /** With a verdict, so does every component. */
   readonly verdict?: Note;
-  readonly timeline?: Timeline | undefined;
-  readonly meters?: readonly Meter[];
-}
-
-export interface Scene extends View, Focus {
-  readonly us: number;
-  readonly t: Translate;
 }
 
 /** One click. It shows the cluster or a form. */
@@ -92,14 +133,17 @@ export interface Shot {
   readonly what: Text;
   readonly why: Text;
   readonly picture: View | Direction;
-  /** What stays in the later pictures. */
-  readonly keeps?: View;
-  /** Its entry on the timeline. */
-  readonly milestone?: string;
-  readonly wait?: string | undefined;
-  /** The picture is taken this much later, so that it has the writes that follow at once. */
-  readonly settleInUs?: number | undefined;
+  /** The waits that end with it. The Outcome has all of them. */
+  readonly lanes?: readonly Lane[];
 }
 
 export const shotAbout = (shots: readonly Shot[], name: Named<'what'>): Shot | undefined =>
   shots.find(({ what }) => what.code === `replay.fault.${name}.what`);
+
+const SOON_IN_US = 50_000;
+
+/** Rounded once, so that every caption and lane has the same digits for one wait. */
+export function timingOf(us: number): { readonly after: number; readonly isSoon: number } {
+  const step = us < 3 * SECOND_IN_US ? SECOND_IN_US / 10 : SECOND_IN_US;
+  return { after: Math.round(us / step) * step, isSoon: Number(us < SOON_IN_US) };
+}

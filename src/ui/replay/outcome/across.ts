@@ -1,8 +1,8 @@
 /** The Outcome from left to right: records above kube-apiserver, the components that act below it, and then the nodes. */
 import { type Box, column } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
-import { FLOOR, standsFor } from '../../forms/parts/panels.ts';
-import { bold, centred, icon, INK, QUIET, type Scale, word } from '../../shapes/basics.ts';
+import { standsFor } from '../../forms/parts/panels.ts';
+import { bold, centred, FLOOR, icon, INK, QUIET, type Scale, word } from '../../shapes/basics.ts';
 import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
 import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';

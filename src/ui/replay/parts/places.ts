@@ -18,13 +18,13 @@ import {
 } from '../../diagram/box.ts';
 import { elbowBetween } from '../../diagram/elbow.ts';
 import { bottomOf, centreOf, clamp, point, rect, type Rect, rightOf } from '../../diagram/geometry.ts';
-import { FLOOR } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import {
   bold,
   clipped,
   failureMark,
+  FLOOR,
   icon,
   INK,
   inkOf,

@@ -11,10 +11,10 @@ import {
   rightOf,
   type Size,
 } from '../../diagram/geometry.ts';
-import { FLOOR } from '../../forms/parts/panels.ts';
 import {
   bold,
   centred,
+  FLOOR,
   GROUND,
   icon,
   INK,

@@ -3,9 +3,21 @@ import { type Box, column, firstFitting, row, wrapped } from '../../diagram/box.
 import { centreOf, point, rightOf } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { outcomeMark } from '../../forms/parts/marks.ts';
-import { FLOOR, nodePanel } from '../../forms/parts/panels.ts';
+import { nodePanel } from '../../forms/parts/panels.ts';
 import { podKeyOf } from '../../forms/parts/pods.ts';
-import { bold, centred, code, icon, INK, inkOf, paragraph, SMALL, TONES, word } from '../../shapes/basics.ts';
+import {
+  bold,
+  centred,
+  code,
+  FLOOR,
+  icon,
+  INK,
+  inkOf,
+  paragraph,
+  SMALL,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
 import { postBox } from '../../shapes/nodes/marks.ts';
 import { ANCHORS, cueOf, type Sketch } from '../../shapes/sketch.ts';
 import { blockLook, closedPod, podInk, podTarget } from '../../shapes/things/pod.ts';

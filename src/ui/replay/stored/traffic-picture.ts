@@ -4,11 +4,12 @@ import { type Box, column, firstFitting, row, SPACER } from '../../diagram/box.t
 import { bottomOf, centreOf, point, rect, rightOf } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { envelope, outcomeMark } from '../../forms/parts/marks.ts';
-import { FLOOR, nodePanel } from '../../forms/parts/panels.ts';
+import { nodePanel } from '../../forms/parts/panels.ts';
 import { podKeyOf } from '../../forms/parts/pods.ts';
 import {
   bold,
   code,
+  FLOOR,
   GROUND,
   inkOf,
   LINE,

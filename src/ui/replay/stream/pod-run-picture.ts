@@ -4,9 +4,9 @@
  */
 import { type Box, column, row } from '../../diagram/box.ts';
 import { bottomOf, centreOf, type Point, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
-import { apiserverPanel, etcdPanel, FLOOR, nodePanel } from '../../forms/parts/panels.ts';
+import { apiserverPanel, etcdPanel, nodePanel } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { clipped, code, INK, inkOf, noteBox, type Scale, TONES, word } from '../../shapes/basics.ts';
+import { clipped, code, FLOOR, INK, inkOf, noteBox, type Scale, TONES, word } from '../../shapes/basics.ts';
 import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
 import { openPodShape } from '../../shapes/things/pod.ts';
 import { recordName, recordShape } from '../../shapes/things/record.ts';

@@ -7,6 +7,7 @@ import {
   bold,
   centred,
   code,
+  FLOOR,
   GROUND,
   icon,
   inkOf,
@@ -19,7 +20,6 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { figure, HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
-import { FLOOR } from '../../parts/panels.ts';
 import type { Scope } from '../request-scope.ts';
 import type { Reading } from './declaration.ts';
 import { type Access, VERBS } from './account-access.ts';

@@ -12,6 +12,7 @@ import {
   bold,
   centred,
   code,
+  FLOOR,
   GROUND,
   icon,
   INK,
@@ -25,7 +26,7 @@ import { defineForm } from '../../declare.ts';
 import { bounded } from '../../parts/fold.ts';
 import { flow } from '../../parts/layout.ts';
 import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
-import { FLOOR, floorTitle, panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { floorTitle, panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { formPodOf, podBlock } from '../../parts/pods.ts';
 import { paper } from '../../parts/records.ts';
 import { subjectsBox } from '../../parts/subjects.ts';

@@ -14,6 +14,7 @@ import {
   bold,
   centred,
   code,
+  FLOOR,
   icon,
   INK,
   QUIET,
@@ -23,7 +24,7 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { envelope, HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
-import { FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { subjectPodsOf } from '../../parts/subjects.ts';
 import { responsesOf } from '../client-responses.ts';

@@ -22,6 +22,7 @@ import {
   bold,
   centred,
   code,
+  FLOOR,
   GROUND,
   icon,
   INK,
@@ -35,15 +36,7 @@ import {
 } from '../../../shapes/basics.ts';
 import { bounded } from '../../parts/fold.ts';
 import { outcomeMark, statusBox } from '../../parts/marks.ts';
-import {
-  addonPanel,
-  addonsAt,
-  apiserverPanel,
-  FLOOR,
-  panel,
-  standsFor,
-  titleRow,
-} from '../../parts/panels.ts';
+import { addonPanel, addonsAt, apiserverPanel, panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { formPodOf, podBlock } from '../../parts/pods.ts';
 import { subjectPodsOf, subjectsBox } from '../../parts/subjects.ts';
 import { defineForm } from '../../declare.ts';

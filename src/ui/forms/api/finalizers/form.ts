@@ -12,6 +12,7 @@ import {
   bold,
   centred,
   code,
+  FLOOR,
   GROUND,
   icon,
   INK,
@@ -30,7 +31,7 @@ import { defineForm } from '../../declare.ts';
 import { bounded } from '../../parts/fold.ts';
 import { crossFlow } from '../../parts/layout.ts';
 import { figure } from '../../parts/marks.ts';
-import { apiserverPanel, etcdPanel, FLOOR, floorTitle } from '../../parts/panels.ts';
+import { apiserverPanel, etcdPanel, floorTitle } from '../../parts/panels.ts';
 import { formPodOf, morePods, podBlock } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';

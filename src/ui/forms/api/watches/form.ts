@@ -11,6 +11,7 @@ import {
   bold,
   centred,
   code,
+  FLOOR,
   GROUND,
   icon,
   INK,
@@ -27,7 +28,7 @@ import { wayBetween } from '../../parts/connect.ts';
 import { keepTop, moreLine } from '../../parts/fold.ts';
 import { flow } from '../../parts/layout.ts';
 import { envelope, HIGHLIGHT } from '../../parts/marks.ts';
-import { etcdPanel, FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { etcdPanel, panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';

@@ -12,6 +12,7 @@ import {
   centred,
   code,
   faultBox,
+  FLOOR,
   icon,
   INK,
   LINE,
@@ -33,7 +34,7 @@ import { defineForm } from '../../declare.ts';
 import { connect, wayBetween } from '../../parts/connect.ts';
 import { moreLine } from '../../parts/fold.ts';
 import { envelope, HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
-import { FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';

@@ -12,6 +12,7 @@ import { podOfProcess } from '../../../trace/dynamic-components.ts';
 import {
   bold,
   code,
+  FLOOR,
   GROUND,
   INK,
   inkOf,
@@ -32,7 +33,7 @@ import { connect } from '../../parts/connect.ts';
 import { moreLine } from '../../parts/fold.ts';
 import { flow } from '../../parts/layout.ts';
 import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
-import { FLOOR, floorTitle, panel, titleRow } from '../../parts/panels.ts';
+import { floorTitle, panel, titleRow } from '../../parts/panels.ts';
 import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { servicePaper } from '../../parts/records.ts';
 import { forwardedBy, namespaceIn, selectedBy } from '../service.ts';

@@ -19,6 +19,7 @@ import {
   bold,
   centred,
   code,
+  FLOOR,
   GROUND,
   LINE,
   QUIET,
@@ -35,7 +36,7 @@ import { connect } from '../../parts/connect.ts';
 import { moreLine } from '../../parts/fold.ts';
 import { crossFlow, flow, lane } from '../../parts/layout.ts';
 import { HIGHLIGHT, outcomeMark, statusBox } from '../../parts/marks.ts';
-import { addonPanel, addonsAt, clientsPanel, FLOOR, floorTitle, standsFor } from '../../parts/panels.ts';
+import { addonPanel, addonsAt, clientsPanel, floorTitle, standsFor } from '../../parts/panels.ts';
 import { emptyBlock, formPodOf, podBlock } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
 import { namespaceIn, selectedBy } from '../service.ts';

@@ -22,6 +22,7 @@ import {
   bold,
   centred,
   code,
+  FLOOR,
   INK,
   inkOf,
   LINE,
@@ -38,7 +39,7 @@ import { defineForm } from '../../declare.ts';
 import { moreLine } from '../../parts/fold.ts';
 import { crossFlow, lane } from '../../parts/layout.ts';
 import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
-import { addonPanel, addonsAt, clientsPanel, FLOOR, standsFor } from '../../parts/panels.ts';
+import { addonPanel, addonsAt, clientsPanel, standsFor } from '../../parts/panels.ts';
 import { type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
 import { fitPods, selectedBy } from '../service.ts';

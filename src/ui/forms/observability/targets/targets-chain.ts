@@ -7,13 +7,12 @@ import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.
 import { bottomOf, centreOf, lerpPoint, type Point, point, rightOf } from '../../../diagram/geometry.ts';
 import { spanOf } from '../../../shapes/timing.ts';
 import type { Field } from '../../../shapes/poses/pose.ts';
-import { INK, QUIET, TONES, word } from '../../../shapes/basics.ts';
+import { FLOOR, INK, QUIET, TONES, word } from '../../../shapes/basics.ts';
 import { valueBox } from '../../../shapes/records/record.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { shortLabels } from '../../../story/poses/names.ts';
 import { HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
-import { FLOOR } from '../../parts/panels.ts';
 import { foldPods, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
 import { paper, servicePaper } from '../../parts/records.ts';
 import type { Reading } from './declaration.ts';

@@ -7,22 +7,14 @@ import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { column, row } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
-import { code, surface, word } from '../../../shapes/basics.ts';
+import { code, FLOOR, surface, word } from '../../../shapes/basics.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
 import { podTarget } from '../../../shapes/things/pod.ts';
 import { defineForm } from '../../declare.ts';
 import { connect } from '../../parts/connect.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { crossFlow, flow, lane } from '../../parts/layout.ts';
-import {
-  addonPanel,
-  addonsAt,
-  apiserverPanel,
-  FLOOR,
-  nodePanel,
-  panel,
-  titleRow,
-} from '../../parts/panels.ts';
+import { addonPanel, addonsAt, apiserverPanel, nodePanel, panel, titleRow } from '../../parts/panels.ts';
 import { formPodOf, morePods } from '../../parts/pods.ts';
 import { declaration } from './declaration.ts';
 

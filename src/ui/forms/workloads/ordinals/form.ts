@@ -8,6 +8,7 @@ import {
   bold,
   centred,
   code,
+  FLOOR,
   GROUND,
   icon,
   inkOf,
@@ -27,7 +28,7 @@ import { podStateOf } from '../../../story/poses/nodes.ts';
 import { defineForm } from '../../declare.ts';
 import { arrow } from '../../parts/connect.ts';
 import { statusBox } from '../../parts/marks.ts';
-import { FLOOR, panel } from '../../parts/panels.ts';
+import { panel } from '../../parts/panels.ts';
 import { emptyBlock, foldPods, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
 import { paper, stackedField, stampedIf, widePaper } from '../../parts/records.ts';
 import { drawStrip, stripRoom } from '../../parts/strip.ts';

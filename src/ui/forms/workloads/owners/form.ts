@@ -10,6 +10,7 @@ import {
   bold,
   centred,
   code,
+  FLOOR,
   INK,
   paragraph,
   QUIET,
@@ -23,7 +24,6 @@ import { countField, imageOf, isOutdated, plain, specOf } from '../../../story/p
 import { defineForm } from '../../declare.ts';
 import { arrow } from '../../parts/connect.ts';
 import { outlinedIf, pill, statusBox } from '../../parts/marks.ts';
-import { FLOOR } from '../../parts/panels.ts';
 import {
   emptyBlock,
   foldPods,

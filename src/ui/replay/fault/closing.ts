@@ -1,0 +1,152 @@
+/** The last step: the verdict, and what waits. */
+import { isPodReady } from '../../../kube/pods/pod-status.ts';
+import { isSystemObject } from '../../../kube/relations/app.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { Note } from '../../shapes/poses/pose.ts';
+import { podId } from '../../shapes/things/pod.ts';
+import { Health, isPlaneNeed } from './health.ts';
+import type { Impact } from './impact.ts';
+import { type Incident, isInPlane, shownNodesOf } from './incident.ts';
+import { podsAt } from './node/site.ts';
+import { subjectViewOf } from './opening.ts';
+import { isHindrance } from './plane-shots.ts';
+import { partsWith } from './roles.ts';
+import { caption, type Named } from './texts.ts';
+import {
+  type Flow,
+  type Gauge,
+  type Lane,
+  type Shot,
+  shotAbout,
+  timingOf,
+  type TrialRecord,
+  USERS,
+  type View,
+} from './view.ts';
+
+/** Something was written or took over, as opposed to a step that only shows how things stand. */
+const isChange = ({ lanes = [], picture }: Shot): boolean =>
+  lanes[0]?.end !== undefined || 'written' in picture;
+
+function verdictOf({ outage, harmless }: Impact, reactions: readonly Shot[]): Named<'verdict'> {
+  if (shotAbout(reactions, 'hung') && outage?.node !== '') return 'hung';
+  if (outage?.node && shotAbout(reactions, 'replaced'))
+    return shotAbout(reactions, 'deleted') && outage.need !== 'power' ? 'twice' : 'moved';
+  if (outage) return outage.need;
+  if (harmless === 'absorbed' && shotAbout(reactions, 'unknown')) return 'flapped';
+  if (shotAbout(reactions, 'unready') && !shotAbout(reactions, 'resumed')) return 'unready';
+  return harmless === 'absorbed' && reactions.some(isChange) ? 'failover' : harmless;
+}
+
+function verdictShot(
+  impact: Impact,
+  own: Named<'verdict'>,
+  timing: ReturnType<typeof timingOf>,
+  reactions: readonly Shot[],
+  t: Translate,
+): Shot {
+  const { us, outages, node } = impact;
+  const name = own === 'recovered' && impact.faultCount > 0 ? 'partly' : own;
+  const flapped = shotAbout(reactions, 'unknown')?.what.params?.['node'];
+  const params = {
+    node: name === 'flapped' ? String(flapped) : node,
+    ...timing,
+    n: impact.faultCount,
+  };
+  const isGood = name === 'recovered' || name === 'absorbed' || name === 'failover' || name === 'detour';
+  const isBad = name === 'api' || name === 'store' || name === 'power';
+  const verdict: Note = {
+    text: t(`replay.fault.${name}.verdict`, params),
+    tone: isGood ? 'good' : isBad ? 'bad' : 'warning',
+  };
+  return {
+    ...caption(`${name}.end`, `${name}.end`, params),
+    atUs: us,
+    chapter: 'outcome',
+    picture: { outages, verdict },
+  };
+}
+
+function closingLanesOf({ outage }: Impact, shots: readonly Shot[], t: Translate): readonly Lane[] {
+  const need = outage?.need;
+  if (!isPlaneNeed(need)) return shots.flatMap((shot) => shot.lanes ?? []);
+  return [
+    {
+      name: t(`replay.fault.${need}.lane`),
+      before: t('replay.fault.works'),
+      wait: t(`replay.fault.${need}.out`),
+    },
+  ];
+}
+
+const CLOSING_GAUGES: Readonly<Partial<Record<Impact['harmless'], Gauge>>> = {
+  slower: 'latency',
+  clock: 'clocks',
+};
+
+/** Examples of a change to a Deployment, and what would become of each during an outage. */
+function waitingRecords({ outage }: Impact, t: Translate): readonly TrialRecord[] {
+  return (['scaling', 'rollout', 'replacement'] as const).map((name) => ({
+    id: `record:${name}`,
+    kind: t(`replay.fault.${name}.change`),
+    // The controllers still create Pods while only the scheduler is missing.
+    note: {
+      text: outage?.need === 'schedule' ? 'Pending' : t(`replay.fault.${name}.missing`),
+      tone: 'warning',
+    },
+  }));
+}
+
+/** A request that a running Pod would still answer. */
+function servedFlows(incident: Incident, { us, outages }: Impact, t: Translate): readonly Flow[] {
+  const health = new Health(incident.trace, us);
+  const nodes = shownNodesOf(incident, us).filter((node) => outages.every((one) => one.node !== node));
+  const pod = podsAt(incident.trace, us).find(
+    ({ key, object }) =>
+      nodes.includes(object.spec.nodeName ?? '') &&
+      !isSystemObject(object) &&
+      isPodReady(object) &&
+      health.runs(key, object),
+  );
+  return pod
+    ? [{ stops: [USERS, podId(pod.key)], verb: t('replay.fault.request'), fate: 'confirmed', isSecond: true }]
+    : [];
+}
+
+/** Nothing took over: the same process only found another way. */
+function isDetour(incident: Incident, shots: readonly Shot[]): boolean {
+  const hasStandby = shotAbout(shots, 'lease-won') && partsWith(incident.trace, 'scheduler').length > 1;
+  const isRerouted = incident.link !== undefined || isHindrance(incident);
+  return isInPlane(incident) && isRerouted && !hasStandby && !shotAbout(shots, 'elected');
+}
+
+function outageView(incident: Incident, impact: Impact, t: Translate): View {
+  const isStored = impact.outage?.need === 'control' || impact.outage?.need === 'schedule';
+  return { records: isStored ? waitingRecords(impact, t) : [], flows: servedFlows(incident, impact, t) };
+}
+
+export function closingShot(incident: Incident, given: Impact, shots: readonly Shot[], t: Translate): Shot {
+  const lanes = closingLanesOf(given, shots, t);
+  const slow = shots.map(({ picture }) => picture as View).find(({ gauge }) => gauge === 'latency');
+  const isAbsorbed = given.harmless === 'slower' && (lanes.length > 0 || !slow);
+  const impact = isAbsorbed ? ({ ...given, harmless: 'absorbed' } as const) : given;
+  const waits =
+    lanes.length > 0
+      ? lanes.map(({ end }) => end?.afterInUs ?? 0)
+      : shots.map(({ atUs }) => atUs - incident.action.atUs);
+  const timing = timingOf(Math.max(0, ...waits));
+  const own = verdictOf(impact, shots);
+  const name = own === 'failover' && isDetour(incident, shots) ? 'detour' : own;
+  const shot = verdictShot(impact, name, timing, shots, t);
+  if (isPlaneNeed(name))
+    return { ...shot, picture: { ...shot.picture, ...outageView(incident, impact, t), lanes } };
+  const picture = {
+    ...subjectViewOf(incident),
+    // The gauge measures a path, so that stays.
+    ...(impact.harmless === 'slower' && slow),
+    ...shot.picture,
+    lanes: lanes.every(({ end }) => end && timingOf(end.afterInUs).isSoon) ? [] : lanes,
+    gauge: given.outage ? undefined : CLOSING_GAUGES[impact.harmless],
+  };
+  return { ...shot, picture };
+}

@@ -1,0 +1,328 @@
+/** The nodes with their Pods as the runtime has them, and whoever sends requests to those. */
+import { isPodReady } from '../../../../kube/pods/pod-status.ts';
+import { appOf, isSystemObject } from '../../../../kube/relations/app.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { PartId } from '../../../../protocol/ids.ts';
+import {
+  isKubeletUnreachable,
+  machineFaultOn,
+  partFaultOn,
+} from '../../../cluster-model/components/part-fault.ts';
+import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from '../../../diagram/box.ts';
+import type { PlaceContents } from '../../../floor-plan/picture.ts';
+import {
+  bold,
+  centred,
+  clipped,
+  GROUND,
+  INK,
+  LINE,
+  noteBox,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { partId, TRAY_SURFACE, wrappedNote } from '../../../shapes/card.ts';
+import type { Note } from '../../../shapes/poses/pose.ts';
+import { nodeId, nodeShape, nodeTarget, nodeTitle } from '../../../shapes/things/node.ts';
+import { panelPaint, panelTitle } from '../../../shapes/things/panel.ts';
+import { blockLook, closedPod, podId, podInk, type PodLook, podTarget } from '../../../shapes/things/pod.ts';
+import { type Entry, isAggregated, podsAt } from '../node/site.ts';
+import { neverRuns, podNameOf, wasSound } from '../pods.ts';
+import { nodeOf, podKeyOf, roleOf, shortNameOf } from '../roles.ts';
+import { NETWORK, SERVICE, USERS } from '../view.ts';
+import { type Context, WORK_CUE } from './context.ts';
+import { listsBox, probesBox, rulesBox } from './mechanisms.ts';
+import { cardPaint, faultNote, troubleOf } from './states.ts';
+
+const isNew = ({ trace, action }: Context, key: string): boolean =>
+  trace.objectAt(key, action.atUs) === undefined;
+
+const processOf = ({ parts }: Context, key: string): PartId | undefined =>
+  parts.find((part) => podKeyOf(part) === key);
+
+/** The story's own Pods, whose containers may outlive their records. Elsewhere, those that it names come first. */
+function podsOn(context: Context, node: string): readonly Entry[] {
+  const { trace, us, site, cluster, health, written = [], visited } = context;
+  if (site?.node === node)
+    return site.pods
+      .map(({ key, object }) => ({ key, object: cluster.index.get<Pod>(key) ?? object }))
+      .filter(
+        ({ key, object }) => cluster.index.get(key) ?? (written.includes(key) || health.runs(key, object)),
+      );
+  const isNamed = ({ key }: Entry) => visited.has(podId(key)) || processOf(context, key) !== undefined;
+  const rankOf = (entry: Entry) => Number(isNamed(entry)) * 2 + Number(isNew(context, entry.key));
+  return podsAt(trace, us)
+    .filter((entry) => entry.object.spec.nodeName === node && !neverRuns(trace, entry))
+    .filter((entry) => isNamed(entry) || (!isSystemObject(entry.object) && wasSound(context, entry.key)))
+    .toSorted((a, b) => rankOf(b) - rankOf(a));
+}
+
+function podNoteOf(context: Context, key: string): Note | undefined {
+  const process = processOf(context, key);
+  const own =
+    process === undefined
+      ? undefined
+      : (context.marks?.get(process) ??
+        (partFaultOn(context.trace, context.us, process) && troubleOf(context, process)));
+  return context.marks?.get(key) ?? own ?? undefined;
+}
+
+function lookOf(context: Context, { key, object }: Entry): PodLook {
+  const { cluster, health, trace, us } = context;
+  const colour = cluster.colourOf(object);
+  const fault = partFaultOn(trace, us, processOf(context, key) ?? '');
+  // A process that hangs still exists.
+  if (health.runs(key, object) || fault === 'pause' || fault === 'isolate') return { colour, state: 'ready' };
+  if (object.status?.phase === 'Pending' && !health.isDead(key, object)) return { colour, state: 'starting' };
+  return { colour, state: podNoteOf(context, key)?.tone === 'bad' ? 'failing' : 'off' };
+}
+
+/** With its suffix, if there is room for it. */
+const podNameBox = (pod: Pod, look: PodLook, size: number, width: number): Box =>
+  firstFitting([true, false], { width }, (isWhole) =>
+    isWhole
+      ? bold(podNameOf(pod), size, podInk(look))
+      : clipped(appOf(pod).name, size, width, podInk(look), true),
+  );
+
+function openPod(context: Context, entry: Entry, width: number): Box {
+  const { scale, t, fold } = context;
+  const look = lookOf(context, entry);
+  const note = podNoteOf(context, entry.key);
+  const state = t(`replay.node.${look.state === 'ready' ? 'running' : 'down'}.label`);
+  const status = note ? noteBox(note, scale.label) : word(state, scale.label, podInk(look));
+  const options = {
+    width,
+    height: fold > 0 ? 0 : scale.label * 3.4,
+    gap: 1,
+    padding: 4,
+    target: podTarget(entry.key),
+  };
+  const isLine = fold > 1 && width > scale.label * 20;
+  const size = width > scale.subject * 10 ? scale.subject : scale.label;
+  const name = podNameBox(entry.object, look, size, width - (isLine ? status.width + 16 : 8));
+  return closedPod(
+    entry.key,
+    look,
+    options,
+    isLine ? row({ gap: 8 }, name, status) : centred({ gap: 1 }, name, status),
+  );
+}
+
+function foldedPod(context: Context, entry: Entry, width: number): Box {
+  const { scale, t, visited } = context;
+  const look = lookOf(context, entry);
+  const size = scale.label;
+  const isFresh = isNew(context, entry.key) && isPodReady(entry.object);
+  const tag = isFresh && noteBox({ text: t('replay.node.new.label'), tone: 'good' }, 13);
+  const room = width - 18 - (tag ? tag.width : 0);
+  const name =
+    isFresh || visited.has(podId(entry.key))
+      ? podNameBox(entry.object, look, size, room)
+      : clipped(appOf(entry.object).name, size, room, podInk(look), true);
+  const options = {
+    padding: [tag ? 3 : 5, 6],
+    target: podTarget(entry.key),
+    ...(isFresh && { cue: WORK_CUE }),
+  } as const;
+  return closedPod(entry.key, look, options, row({ gap: 6 }, name, tag));
+}
+
+function openTray(context: Context, pods: readonly Entry[], width: number): Box {
+  const { scale, trial, site, t } = context;
+  const unborn = site?.subject === 'node' && trial;
+  const shown = pods.slice(0, (width < scale.label * 25 ? 2 : 3) - Number(Boolean(unborn)));
+  const more = pods.length > shown.length && centred({}, word(`+${pods.length - shown.length}`, scale.label));
+  const each =
+    (width - 8 - (more ? more.width + 4 : 0)) / Math.max(1, shown.length + Number(Boolean(unborn))) - 4;
+  return row(
+    {
+      id: partId(`process/${site?.node}`),
+      grow: 1,
+      gap: 4,
+      padding: 4,
+      paint: TRAY_SURFACE,
+    },
+    ...shown.map((entry) => openPod(context, entry, each)),
+    more,
+    unborn &&
+      centred(
+        { grow: 1, padding: 4, paint: blockLook({ state: 'starting' }, TONES.plain).paint, cue: WORK_CUE },
+        bold(t('replay.node.trial.label', { kind: 'Pod' }), scale.label),
+        noteBox(unborn, scale.label),
+      ),
+    pods.length === 0 &&
+      !unborn &&
+      centred({ grow: 1, padding: 6 }, word(t('replay.fault.noPods'), scale.label, 'var(--t2)')),
+  );
+}
+
+function daemonCard(context: Context, part: PartId, width: number): Box {
+  const { scale, isNarrow, duties, site } = context;
+  const role = roleOf(part);
+  const isOff = partFaultOn(context.trace, context.us, part) === 'power-off';
+  const trouble =
+    isOff || machineFaultOn(context.trace, context.us, nodeOf(part)) === 'clock-skew'
+      ? undefined
+      : troubleOf(context, part);
+  const finding = duties?.get(part);
+  const symbol =
+    role === 'kubelet'
+      ? 'kubelet'
+      : role === 'runtime'
+        ? 'container'
+        : role === 'network'
+          ? 'kernel'
+          : 'proxy';
+  const paint = isOff ? blockLook({ state: 'off' }, INK).paint : cardPaint(trouble);
+  return centred(
+    { id: partId(part), width, grow: 1, gap: 3, padding: [scale.gap, 5], paint },
+    panelTitle(symbol, shortNameOf(part), width < scale.subject * 8 ? scale.label : scale.subject, {
+      hasIcon: !isNarrow,
+      lettersMax: 14,
+    }),
+    trouble && wrappedNote(trouble, scale.label, width - 10),
+    finding && { ...wrappedNote(finding, scale.label, width - 10), cue: 0.6 },
+    ...(part === site?.agent ? [probesBox(context), listsBox(context)] : []),
+    role === 'network' && site && rulesBox(context, site, width - 10),
+  );
+}
+
+/** The daemons that the story is about. A node that only fails as a whole shows none. */
+function daemonsOn({ site, visited, parts, fault }: Context, node: string): readonly PartId[] {
+  if (site?.node !== node)
+    return fault && 'machine' in fault
+      ? []
+      : parts
+          .filter((part) => nodeOf(part) === node && !/^(?:network|program)$/.test(roleOf(part)))
+          .slice(0, 2);
+  const isWhole = 'machine' in site.fault || site.subject === 'network';
+  return isWhole && !visited.has(site.engine) ? [] : [site.agent, site.engine];
+}
+
+function machineNoteOf(context: Context, node: string): Note | undefined {
+  const { trace, us, marks, t } = context;
+  const active = trace.faultsAt(us).findLast(({ fault }) => 'machine' in fault && fault.machine === node);
+  return marks?.get(`nodes/${node}`) ?? (active && faultNote(active.fault, t));
+}
+
+function openBody(context: Context, node: string, width: number): readonly Child[] {
+  const { scale, fold, isNarrow } = context;
+  const daemons = daemonsOn(context, node);
+  const wanted = scale.label * (isNarrow ? 5.5 : 6.6);
+  const each = (width - wanted * (daemons.length - 1)) / daemons.length;
+  const cards = daemons.map((part) => daemonCard(context, part, each));
+  // The gap for their messages gives way to a card that needs more.
+  const left = cards.reduce((room, card) => room - card.width, width);
+  const gap = Math.max(scale.label * 2, Math.min(wanted, left));
+  return [
+    cards.length > 0 && row({ gap, grow: 2, align: 'stretch' }, ...cards),
+    cards.length > 1 && row({ height: scale.label * (fold > 0 ? 1.7 : 2.3) }),
+    openTray(context, podsOn(context, node), width),
+  ];
+}
+
+/** A Pod that a message goes to has the row to itself. */
+function foldedBody(context: Context, node: string, width: number): readonly Child[] {
+  const { scale, fold, visited, site } = context;
+  const pods = podsOn(context, node);
+  const target = pods.find(({ key }) => visited.has(podId(key)));
+  const shown = target ? [target] : pods.slice(0, Math.max(1, (site ? 2 : 3) - fold));
+  const more =
+    pods.length > shown.length ? [centred({}, word(`+${pods.length - shown.length}`, scale.label))] : [];
+  if (target) {
+    const room = more.reduce((left, box) => left - box.width - 4, width);
+    return [row({ gap: 4 }, { ...foldedPod(context, target, room), grow: 1 }, ...more)];
+  }
+  return [wrapped(width, 4, [...shown.map((entry) => foldedPod(context, entry, width)), ...more])];
+}
+
+function nodeBox(context: Context, node: string, isOpen: boolean, width: number): Box {
+  const { scale, outages, verdict, t, isNarrow } = context;
+  const note = machineNoteOf(context, node);
+  const outage = verdict && !note && outages?.find((one) => one.node === node);
+  const size = isOpen ? scale.subject : scale.label;
+  const title = nodeTitle(node, size, { hasIcon: !isNarrow });
+  const inner = Math.max(title.width, width - scale.padding * 1.6);
+  const look = {
+    emphasis: isOpen ? 'normal' : 'muted',
+    isBroken: note?.tone === 'bad',
+    outline: note !== undefined && TONES[note.tone],
+  } as const;
+  return column(
+    {
+      ...nodeShape(node, look),
+      target: nodeTarget(node),
+      gap: scale.gap - 1,
+      padding: [scale.gap + 1, scale.padding * 0.8],
+    },
+    row({ gap: scale.gap }, title, SPACER, note && wrappedNote(note, size, inner - title.width - 12)),
+    outage &&
+      wrappedNote({ text: t(`replay.fault.${outage.need}.out`), tone: 'warning' }, scale.label, inner),
+    ...(isOpen ? openBody : foldedBody)(context, node, inner),
+  );
+}
+
+export function nodePlace(context: Context, node: string): PlaceContents {
+  const { trace, us, site, nodes, visited } = context;
+  const isOpen = node === (site?.node ?? (nodes.length === 1 ? nodes[0] : undefined));
+  const isUsed =
+    nodes.includes(node) ||
+    [...visited].some((stop) => nodeOf(stop) === node) ||
+    podsAt(trace, us).some(({ key, object }) => object.spec.nodeName === node && visited.has(podId(key)));
+  return {
+    id: nodeId(node),
+    role: isOpen ? 'open' : isUsed ? 'used' : 'idle',
+    widthInEm: isOpen ? (daemonsOn(context, node).length > 1 ? 29 : 22) : 15,
+    isCutOff: isKubeletUnreachable(trace, us, `kubelet/${node}`),
+    draw: (width) => nodeBox(context, node, isOpen, width),
+  };
+}
+
+function usersBox({ site, visited, scale, isNarrow, t }: Context, width: number): Box {
+  if (visited.has(NETWORK)) {
+    const paint = surface(tint(TONES.plain, 0.1), { stroke: LINE, isDashed: true, radius: 13 });
+    return column(
+      { id: NETWORK, width, grow: 1, align: 'centre', padding: scale.gap + 2, paint },
+      bold(t('replay.node.network.label'), scale.label),
+    );
+  }
+  const name = site ? (isAggregated(site) ? 'API' : t('replay.node.client.label')) : t('replay.fault.users');
+  const padding = [scale.gap * 2, 8] as const;
+  const service = site?.service && visited.has(SERVICE) ? site.service : undefined;
+  const caller = centred(
+    { id: USERS, grow: isNarrow ? 1 : 0, padding, paint: panelPaint({ emphasis: 'normal' }) },
+    panelTitle('users', name, scale.label),
+  );
+  if (service === undefined) return caller;
+  const paint = surface(GROUND, { stroke: LINE, strokeWidth: 2, isDashed: true, radius: scale.subject });
+  const room = isNarrow ? width / 3 : width - 16;
+  const title = [
+    word('Service', scale.label, 'var(--t2)'),
+    clipped(service.name, scale.label, room, INK, true),
+  ];
+  // Requests turn toward their Pods inside it, above its title.
+  const options = {
+    id: SERVICE,
+    grow: 2,
+    justify: 'end',
+    padding: [scale.gap, 8],
+    paint,
+  } as const;
+  const card = isNarrow ? row({ ...options, gap: 5 }, ...title) : centred(options, ...title);
+  return (isNarrow ? row : column)({ gap: scale.label * 2, align: 'stretch' }, caller, card);
+}
+
+export function usersPlace(context: Context): PlaceContents | undefined {
+  const { visited, parts, isNarrow } = context;
+  // On a phone, packets go straight from one node to the next.
+  const isPassed = visited.has(SERVICE) || (visited.has(NETWORK) && !isNarrow);
+  if (!isPassed && !visited.has(USERS) && parts.every((part) => roleOf(part) !== 'users')) return undefined;
+  return {
+    id: 'users',
+    role: isPassed ? 'open' : 'used',
+    draw: (width) => column({ id: 'users' }, { ...usersBox(context, width), grow: 1 }),
+  };
+}

@@ -1,0 +1,130 @@
+/** Says what is in each place of a fault's pictures, and which messages pass between them. */
+import { lazy } from '../../../../base/lazy.ts';
+import { ANYONE, endsOfFault } from '../../../../protocol/fault.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { End, FloorPicture, Message, NotedLink, PictureSource } from '../../../floor-plan/picture.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { compareNames } from '../../../narration/decision/checks.ts';
+import { partId } from '../../../shapes/card.ts';
+import { nodeId } from '../../../shapes/things/node.ts';
+import { podId } from '../../../shapes/things/pod.ts';
+import { recordId } from '../../../shapes/things/record.ts';
+import { clusterAt } from '../../parts/places.ts';
+import { Health } from '../health.ts';
+import { shownNodesOf } from '../incident.ts';
+import { cardOf, nodeOf, partsWith, roleOf } from '../roles.ts';
+import { type Flow, NETWORK, SERVICE, TIERS, USERS, type View } from '../view.ts';
+import { BALANCER, clientPlace, componentPlace, hasReplicaCards } from './components.ts';
+import type { Context, FaultSubject } from './context.ts';
+import { footerBox } from './gauges.ts';
+import { nodePlace, usersPlace } from './nodes.ts';
+import { linkStateOf } from './states.ts';
+
+export type { FaultSubject } from './context.ts';
+
+const RECORD = recordId('');
+const POD = podId('');
+
+/** A stop's own box, and the place that stands in for it while that is folded. */
+function endOf({ trace }: Context, stop: string): End {
+  if (stop.startsWith(RECORD)) return [stop, 'etcd'];
+  if (stop === USERS || stop === SERVICE || stop === NETWORK) return [stop];
+  if (!stop.startsWith(POD)) return [partId(stop), cardOf(stop)];
+  const pod = trace.objectHistory(stop.slice(POD.length)).findLast(({ object }) => object)?.object as
+    | Pod
+    | undefined;
+  return [stop, nodeId(pod?.spec.nodeName ?? '')];
+}
+
+/** A flow passes through a folded kube-apiserver, and stops at an open replica. */
+function messagesOf(context: Context, { stops, verb, fate, turn, events = [] }: Flow): readonly Message[] {
+  const ends = stops.map((stop) => endOf(context, stop));
+  const [from = [], second = [], third] = ends;
+  const whole = { verb, turn, events, outcome: fate ?? 'arrives' } as const;
+  const server = stops.findIndex((stop) => roleOf(stop) === 'apiserver');
+  if (server < 0 || !hasReplicaCards(context, 'apiserver'))
+    return [third ? { ...whole, from, via: second, to: third } : { ...whole, from, to: second }];
+  const isClient = (stop = '') => !stop.startsWith(RECORD) && roleOf(stop) !== 'etcd';
+  const via = isClient(stops[server === 0 ? 1 : 0]) ? [BALANCER] : undefined;
+  if (third === undefined) return [{ ...whole, from, via, to: second }];
+  return [
+    { ...whole, from, via, to: second, ...(fate && { verb: '', outcome: 'arrives' }) },
+    { ...whole, from: second, to: third, ...(!fate && { verb: '' }) },
+  ];
+}
+
+/** The fault's own link, an earlier cut in the control plane, and a connection that has been given up. */
+function linksOf(context: Context): readonly NotedLink[] {
+  const { trace, us, link, former, t } = context;
+  const cuts = trace
+    .faultsAt(us)
+    .flatMap(({ fault }) => (fault.kind === 'cut' ? (endsOfFault(fault) ?? []) : []));
+  const shown = link ?? cuts.findLast(({ a, b }) => nodeOf(a) === '' && nodeOf(b) === '');
+  const isPacket = shown !== undefined && [shown.a, shown.b].every((end) => roleOf(end) === 'network');
+  // The packets show what the fault does to them.
+  const isShown = shown !== undefined && context.flows?.some(({ stops }) => stops.includes(NETWORK)) !== true;
+  const note = isShown ? (context.linkNote ?? linkStateOf(context, shown.a, shown.b)) : undefined;
+  const via = isPacket ? [NETWORK] : undefined;
+  const other = (end: string, own: string) =>
+    end !== ANYONE
+      ? endOf(context, end)
+      : roleOf(own) === 'network'
+        ? endOf(context, NETWORK)
+        : ['apiserver'];
+  const given = { text: t('replay.fault.former'), tone: 'plain' } as const;
+  return [
+    ...(shown && note ? [{ a: other(shown.a, shown.b), via, b: other(shown.b, shown.a), note }] : []),
+    ...(former && !link && cardOf(former[0]) !== cardOf(former[1])
+      ? [{ a: endOf(context, former[0]), b: endOf(context, former[1]), note: given }]
+      : []),
+  ];
+}
+
+function pictureOf(context: Context, nodes: readonly string[]): FloorPicture {
+  const { flows = [], isNarrow } = context;
+  return {
+    client: clientPlace(context),
+    etcd: componentPlace(context, 'etcd'),
+    apiserver: componentPlace(context, 'apiserver'),
+    controllers: componentPlace(context, 'controllers'),
+    scheduler: componentPlace(context, 'scheduler'),
+    nodes: nodes.map((node) => nodePlace(context, node)),
+    users: usersPlace(context),
+    footer: (width) => footerBox(context, width),
+    links: linksOf(context),
+    messages: flows
+      .filter(({ isSecond }) => !(isSecond && isNarrow))
+      .flatMap((flow) => messagesOf(context, flow)),
+  };
+}
+
+export function faultPictures(
+  subject: FaultSubject,
+  steps: readonly { readonly us: number; readonly view: View }[],
+  t: Translate,
+): readonly PictureSource[] {
+  const { trace, parts, site } = subject;
+  const views = steps.map(({ view }) => view);
+  const visited = new Set([
+    ...(subject.fault && 'machine' in subject.fault ? [] : parts),
+    ...views.flatMap(({ flows = [] }) => flows.flatMap(({ stops }) => stops)),
+  ]);
+  const isHit = (tier: string) => subject.nodes.length === 0 && parts.some((part) => cardOf(part) === tier);
+  const opened = TIERS.filter(
+    (tier) =>
+      partsWith(trace, tier).length > 0 && (isHit(tier) || views.some(({ open }) => open?.includes(tier))),
+  );
+  const named = [
+    ...(site ? [site.node, ...site.peers] : []),
+    ...[...visited].filter((stop) => roleOf(stop) === 'kubelet').map(nodeOf),
+  ];
+  const nodes = shownNodesOf(
+    { ...subject, nodes: [...subject.nodes, ...named] },
+    steps.at(-1)?.us ?? 0,
+  ).toSorted(compareNames);
+  return steps.map(({ us, view }) => {
+    const state = lazy(() => ({ cluster: clusterAt(trace, us), health: new Health(trace, us) }));
+    return (density) =>
+      pictureOf({ ...subject, ...view, ...density, ...state(), us, t, opened, visited }, nodes);
+  });
+}

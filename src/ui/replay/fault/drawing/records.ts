@@ -1,0 +1,251 @@
+/** The records in etcd. Pods are rows, and the others are cards beside them. */
+import { conditionOf, isConditionTrue, isPodReady } from '../../../../kube/pods/pod-status.ts';
+import type { KubeObject } from '../../../../kube/json/value.ts';
+import { isSystemObject } from '../../../../kube/relations/app.ts';
+import type { Node } from '../../../../kube/types/node.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from '../../../diagram/box.ts';
+import { clipText } from '../../../diagram/measure-text.ts';
+import { bold, centred, code, inkOf, QUIET, TONES, word } from '../../../shapes/basics.ts';
+import { wrappedNote } from '../../../shapes/card.ts';
+import type { Note } from '../../../shapes/poses/pose.ts';
+import { recordId, recordPaint } from '../../../shapes/things/record.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { sheetsBox } from '../../parts/places.ts';
+import { clockOf, renewTimeOf, taintOf } from '../node/changes.ts';
+import { servicesAt } from '../node/site.ts';
+import { podNameOf, restartsOf } from '../pods.ts';
+import type { TrialRecord } from '../view.ts';
+import { type Context, WORK_CUE } from './context.ts';
+import { leaseBox } from './lease-card.ts';
+
+/** A kubelet renews its Lease every 10 s. */
+const LATE_IN_SECONDS = 15;
+/** Arrows reach a row from its right. */
+const LANE = 16;
+const SHEETS_MAX = 7;
+const PODS_MAX = [4, 3, 2, 1] as const;
+
+function nodeNotes({ t, fault }: Context, node: Node): readonly Note[] {
+  const taint = taintOf(node);
+  const hasPressure = isConditionTrue(node.status, 'DiskPressure');
+  const notes: Note[] = [
+    isConditionTrue(node.status, 'Ready')
+      ? { text: 'Ready', tone: 'good' }
+      : { text: 'NotReady', tone: 'bad' },
+  ];
+  if (hasPressure) notes.push({ text: 'DiskPressure: True', tone: 'warning' });
+  else if (fault?.kind === 'disk-full') notes.push({ text: 'DiskPressure: False', tone: 'plain' });
+  if (taint) notes.push({ text: t('replay.node.taint.label', { taint }), tone: 'warning', icon: 'barrier' });
+  return notes;
+}
+
+function leaseNotes({ trace, us, t, fault }: Context, key: string, lease: KubeObject): readonly Note[] {
+  if (fault?.kind === 'clock-skew')
+    return [{ text: `renewTime ${clockOf(renewTimeOf(lease))}`, tone: 'plain' }];
+  const renewedUs = trace.objectHistory(key).findLast(({ atUs }) => atUs <= us)?.atUs ?? us;
+  const seconds = Math.round((us - renewedUs) / SECOND_IN_US);
+  const isLate = seconds > LATE_IN_SECONDS;
+  return [{ text: t(`replay.node.${isLate ? 'stale' : 'fresh'}.label`), tone: isLate ? 'warning' : 'good' }];
+}
+
+function podStatusOf({ t }: Context, pod: Pod): Note {
+  if (pod.metadata.deletionTimestamp) return { text: 'Terminating', tone: 'bad' };
+  if (pod.status?.reason === 'Evicted') return { text: 'Evicted', tone: 'bad' };
+  if (isPodReady(pod)) return { text: 'Ready', tone: 'good' };
+  return {
+    text: pod.status?.phase === 'Pending' ? 'Pending' : t('replay.node.unready.label'),
+    tone: 'warning',
+  };
+}
+
+function podNotes(context: Context, key: string, pod: Pod): readonly Note[] {
+  const { site, lists, t } = context;
+  const status = podStatusOf(context, pod);
+  if (site?.subject === 'pod' || (lists && status.tone === 'good'))
+    return [{ text: t('replay.node.restarts.label', { n: restartsOf(pod) }), tone: 'plain' }, status];
+  const isOwn = site?.pods.some((one) => one.key === key) === true;
+  return isOwn ? [status] : [{ text: pod.spec.nodeName ?? '', tone: 'plain' }, status];
+}
+
+function notesOf(context: Context, key: string, object: KubeObject): readonly Note[] {
+  const { trace, us, t } = context;
+  if (key.startsWith('nodes/')) return nodeNotes(context, object as Node);
+  if (key.startsWith('pods/')) return podNotes(context, key, object as Pod);
+  if (key.startsWith('leases.')) return leaseNotes(context, key, object);
+  if (key.startsWith('apiservices.')) {
+    const isAvailable = conditionOf((object as Node).status, 'Available')?.status === 'True';
+    return [
+      {
+        text: t(`replay.node.${isAvailable ? 'available' : 'unavailable'}.label`),
+        tone: isAvailable ? 'good' : 'bad',
+      },
+    ];
+  }
+  const service = servicesAt(trace, us).find((one) => one.key === key);
+  const n = service?.ready.length ?? 0;
+  const all = service?.all.length ?? 0;
+  return service
+    ? [{ text: t('replay.node.ready-of.label', { n, all }), tone: n < all ? 'warning' : 'good' }]
+    : [];
+}
+
+interface Paper {
+  readonly id: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly colour: string;
+  readonly notes: readonly Note[];
+  readonly isWritten: boolean;
+  readonly isGone?: boolean;
+}
+
+/** A Pod keeps its suffix, which tells it from its replacement. */
+function nameBox({ name, colour }: Paper, size: number, width: number): Box {
+  const letters = Math.floor(width / code('m', size).width);
+  const [start = '', suffix] = name.split('-…');
+  const shown =
+    suffix !== undefined && name.length > letters
+      ? `${start.slice(0, Math.max(0, letters - suffix.length - 1))}…${suffix}`
+      : clipText(name, { size, isBold: true, isMono: true }, width);
+  return code(shown, size, inkOf(colour));
+}
+
+/** A row is one line if that fits. A card has its states below its name, and fills its room. */
+function paperBox({ scale }: Context, paper: Paper, width: number, isRow: boolean): Box {
+  const { id, kind, name, colour, notes, isWritten, isGone } = paper;
+  const middle = (scale.subject + scale.label) / 2;
+  const size = isRow
+    ? width < scale.label * 22
+      ? scale.label
+      : middle
+    : width < scale.label * 16
+      ? middle
+      : scale.subject;
+  const cue = isWritten ? { cue: WORK_CUE } : {};
+  const stamps = notes.map((note) =>
+    note.tone === 'plain' ? row({}, bold(note.text, size, 'var(--t2)')) : wrappedNote(note, size, width - 16),
+  );
+  const title = name === '' ? bold(kind, size) : word(kind, scale.label, 'var(--t2)');
+  const room = width - title.width - 36;
+  const beside = row({ gap: 5, ...cue }, ...stamps);
+  const isInline = isRow && beside.width + Math.min(code(name, size).width, size * 5.5) <= room;
+  const paint = recordPaint({
+    colour,
+    role: isWritten ? 'subject' : 'context',
+    ...(isGone && { state: 'gone' }),
+  });
+  return column(
+    {
+      id,
+      width,
+      grow: isRow ? 0 : 1,
+      justify: 'centre',
+      padding: [isRow ? 3 : scale.gap - 1, 8],
+      gap: 3,
+      paint,
+    },
+    row(
+      { gap: 5 },
+      title,
+      name !== '' && nameBox(paper, size, room - (isInline ? beside.width : 0)),
+      SPACER,
+      isInline && beside,
+      row({ width: 0 }),
+    ),
+    !isInline && { ...wrapped(width - 16, 4, stamps), ...cue },
+  );
+}
+
+function paperOf(context: Context, key: string): readonly Paper[] {
+  const { trace, us, action, cluster, t, written = [] } = context;
+  const objectAt = (at: number) => trace.objectAt(key, at)?.object as KubeObject | undefined;
+  const now = objectAt(us);
+  const object = now ?? (written.includes(key) ? objectAt(action.atUs) : undefined);
+  if (!object) return [];
+  const name =
+    object.kind === 'Pod' ? podNameOf(object) : (object.metadata.name ?? '').replace(/^v\w+\./, '');
+  return [
+    {
+      id: recordId(key),
+      kind: object.kind ?? '',
+      name: object.metadata.labels?.['kubernetes.io/service-name'] ?? name,
+      colour: object.kind === 'Pod' ? cluster.colourOf(object) : TONES.plain,
+      notes: now ? notesOf(context, key, now) : [{ text: t('replay.node.gone.label'), tone: 'plain' }],
+      isWritten: written.includes(key),
+      isGone: !now,
+    },
+  ];
+}
+
+const trialPaper = ({ id, kind, note }: TrialRecord): Paper => ({
+  id,
+  kind,
+  name: '',
+  colour: TONES[note.tone],
+  notes: [note],
+  isWritten: true,
+});
+
+/** Where not all fit, the changed ones stay. The order does not depend on that. */
+function atMost(papers: readonly Paper[], count: number): readonly Paper[] {
+  const kept = papers.toSorted((a, b) => Number(b.isWritten) - Number(a.isWritten)).slice(0, count);
+  return papers.filter((paper) => kept.includes(paper));
+}
+
+/** Blank sheets in the colours of the apps, while the step is about no record. */
+function storeBox({ cluster, scale }: Context): Box {
+  const pods = cluster.index.list<Pod>('pods').filter(({ object }) => !isSystemObject(object));
+  const colours = [...new Set(pods.map(({ object }) => cluster.colourOf(object))), QUIET, QUIET, QUIET];
+  return centred({ grow: 1 }, sheetsBox(colours.slice(0, SHEETS_MAX), scale.subject * 2));
+}
+
+function papersBox(context: Context, papers: readonly Paper[], width: number): Box {
+  const { scale, fold, isNarrow } = context;
+  const pods = papers.filter(({ kind }) => kind === 'Pod');
+  // The Node comes first, so that it stays where it is when its Lease is no longer shown.
+  const others = papers
+    .filter(({ kind }) => kind !== 'Pod')
+    .toSorted((a, b) => Number(b.kind === 'Node') - Number(a.kind === 'Node'));
+  const inner = width - LANE;
+  const stack = (some: readonly Paper[], count: number, own: number, isRow: boolean) =>
+    column(
+      { gap: 4, width: own },
+      ...atMost(some, count).map((paper) => paperBox(context, paper, own, isRow)),
+      isRow && !isNarrow && some.length > count && word(`+${some.length - count}`, scale.label),
+    );
+  const each = (inner - scale.padding * (papers.length - 1)) / papers.length;
+  if (pods.length < 2 && each >= scale.label * 11 && fold === 0) {
+    const cards = [...others, ...pods].map((paper) => ({
+      ...paperBox(context, paper, Math.min(each, scale.label * 19), false),
+      grow: 0,
+    }));
+    return row({ gap: scale.padding, grow: 1, align: 'stretch', justify: 'centre' }, ...cards);
+  }
+  if (isNarrow || inner < scale.label * 24 || pods.length === 0 || others.length === 0)
+    return row({}, stack([...others, ...pods], PODS_MAX[fold] + Number(!isNarrow), inner, true));
+  const left = Math.min(scale.label * 15, inner * 0.42);
+  return row(
+    { gap: scale.padding, grow: 1, align: 'stretch' },
+    stack(others, fold > 0 ? 1 : 2, left, false),
+    stack(pods, PODS_MAX[fold], inner - left - scale.padding, true),
+  );
+}
+
+export function recordsBox(context: Context, width: number): Child {
+  const { records = [], scale, fold } = context;
+  const leases = records.flatMap((record) => (typeof record !== 'string' && 'tier' in record ? record : []));
+  const papers = records.flatMap((record) =>
+    typeof record === 'string' ? paperOf(context, record) : 'tier' in record ? [] : trialPaper(record),
+  );
+  if (leases.length === 0)
+    return papers.length > 0 ? papersBox(context, papers, width) : fold === 0 && storeBox(context);
+  const cards = [
+    ...leases.map((lease) => leaseBox(context, lease)),
+    ...papers.map((paper) => ({ ...paperBox(context, paper, scale.label * 10, false), grow: 0 })),
+  ];
+  // What would wait is left out before a second row is begun.
+  return firstFitting([cards.length, leases.length, 1], { width }, (count) =>
+    row({ gap: scale.padding, grow: 1, align: 'stretch', justify: 'centre' }, ...cards.slice(0, count)),
+  );
+}

@@ -1,0 +1,152 @@
+import { describe, expect, test } from 'vitest';
+import { lazy } from '../../../base/lazy.ts';
+import { textsOf } from '../../diagram/testing/frame-problems.ts';
+import { loadCatalog } from '../../kit/catalog.ts';
+import { translatorFor } from '../../kit/i18n.ts';
+import { openStoryHarness } from '../../narration/story/testing/story-harness.ts';
+import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
+import { perform } from '../../scene/testing/cases.ts';
+import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
+import { isDrawnStep } from '../../story/stage-step.ts';
+import { actionStory } from '../action-story.ts';
+import { faultProblems } from './testing/fault-problems.ts';
+
+await loadCatalog('zh-CN');
+
+const [en, zh] = [translatorFor('en'), translatorFor('zh-CN')];
+
+/** A line, and for each step its name and texts that its picture must have. */
+type Row = readonly [line: string, steps: Readonly<Record<string, readonly string[]>>];
+
+const TRAFFIC: readonly Row[] = [
+  [
+    'stop kube-proxy/node-1',
+    { stop: ['stopped'], 'rules-work': ['3 Pods', 'forward'], 'no-rule': ['new Service', 'no rule'] },
+  ],
+  ['heal', { start: [], resync: ['list', 'write'] }],
+  [
+    'cut kernel/node-1 kernel/node-2',
+    {
+      cut: ['cut'],
+      'packet-dropped': ['Pod network', 'dropped', 'arrives'],
+      unnoticed: ['cut', 'heartbeat'],
+    },
+  ],
+  ['heal', { link: ['restored'], 'packet-arrives': ['arrives'] }],
+  ['pause web', { pause: ['paused'], 'pod-fails': ['timeout', 'request'], unseen: ['running', 'Ready'] }],
+  ['heal', { resume: [], 'pod-answers': ['request'] }],
+  [
+    'slow coredns',
+    {
+      slow: ['Response time'],
+      'pod-late': ['lookup', 'answered late', 'lookup 1', 'lookup 2'],
+      'probe-passes': ['probe', 'probe passes'],
+    },
+  ],
+  ['heal', { speed: [], 'pod-answers': [] }],
+  [
+    'isolate kernel/node-2',
+    { 'off-network': ['Pod network'], 'packet-dropped': ['dropped', 'arrives'], unnoticed: [] },
+  ],
+  ['heal', { reconnect: [], 'packet-arrives': [] }],
+  [
+    'crash coredns',
+    {
+      crash: ['restarts: 0'],
+      'pod-fails': ['lookup', 'refused'],
+      unready: ['crashed', '1 of 2 ready'],
+      'pod-restarted': ['restarts: 1'],
+    },
+  ],
+];
+
+const NODES: readonly Row[] = [
+  ['restart kubelet/node-2', { restart: ['restarting'], lists: ['Pod list', 'containers', '='] }],
+  [
+    'cut kubelet/node-2 kube-apiserver',
+    {
+      cut: ['cut', 'running'],
+      silence: ['cut', 'not renewed', 'Ready'],
+      unknown: ['cut', '50 s grace period', 'NotReady', 'unreachable'],
+      deleted: ['cut', '300 s', 'Terminating', 'running'],
+      twice: ['cut', 'new', 'Terminating'],
+    },
+  ],
+  ['heal', { link: ['restored'], removed: ['deleted'], ready: ['Ready'] }],
+  [
+    'clock-skew node-1 -300',
+    {
+      'clock-skew': ['true time'],
+      older: ['Lease'],
+      'unknown-clock': ['NotReady', 'running'],
+      flapped: ['clock −300 s', 'Ready'],
+    },
+  ],
+  [
+    'disk-full node-3',
+    {
+      'disk-full': ['Disk of node-3: 100% used'],
+      evicted: ['Evicted'],
+      pressure: ['Ready', 'DiskPressure: True', 'taint: disk-pressure'],
+      replaced: ['new'],
+    },
+  ],
+];
+
+const RUNTIME: readonly Row[] = [
+  [
+    'stop containerd/node-1',
+    {
+      stop: ['running'],
+      'runtime-fails': ['no response', 'heartbeat'],
+      'runtime-down': ['taint: not-ready'],
+      deleted: ['stop', 'Terminating'],
+      twice: ['new'],
+    },
+  ],
+];
+
+const HUNG_RUNTIME: readonly Row[] = [
+  [
+    'pause containerd/node-1',
+    {
+      pause: ['paused'],
+      'runtime-fails': ['no response', 'heartbeat'],
+      'runtime-down': ['taint: not-ready'],
+      deleted: ['stop', 'Terminating'],
+      twice: ['new'],
+    },
+  ],
+];
+
+describe.each([
+  ['traffic', TRAFFIC],
+  ['nodes', NODES],
+  ['the runtime', RUNTIME],
+  ['a hung runtime', HUNG_RUNTIME],
+])('faults of %s', (_name, rows) => {
+  const cluster = lazy(() => {
+    const harness = openStoryHarness(42, 'standard+dns');
+    perform(
+      harness,
+      'kubectl create deployment web --image=nginx:1.27 --replicas=3; kubectl expose deployment web --port=80',
+    );
+    return harness;
+  });
+
+  test.each(rows)('%s', (line, expected) => {
+    const [{ trace }, action] = [cluster(), perform(cluster(), line)];
+    const steps = actionStory(trace, action, en);
+    const pictures = steps.filter(isDrawnStep).map(({ what, draw }) => {
+      const [name = '', texts] = [what.code.split('.')[2], textsOf(drawingFrameOf(draw, AREAS.wide, true))];
+      return [name, (expected[name] ?? []).filter((text) => texts.includes(text))];
+    });
+    expect(pictures).toEqual(Object.entries(expected));
+    expect(steps.at(-1)?.ending).toBeDefined();
+    expect([
+      ...storyProblems(trace, steps, en),
+      ...faultProblems(trace, action, en),
+      ...storyProblems(trace, actionStory(trace, action, zh), zh),
+    ]).toEqual([]);
+  });
+});

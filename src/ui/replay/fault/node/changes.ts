@@ -1,0 +1,61 @@
+/** What has happened to the open node and its Pods, read from their records. */
+import { conditionOf, isConditionTrue, isPodReady } from '../../../../kube/pods/pod-status.ts';
+import { appOf } from '../../../../kube/relations/app.ts';
+import type { Lease, Node } from '../../../../kube/types/node.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { type Change, changesOf, matching } from '../node-reactions.ts';
+import { restartsOf } from '../pods.ts';
+import type { Site } from './site.ts';
+import { nodeKeyOf } from './stage.ts';
+
+/** By then, controllers have reacted to a status with taints and endpoints. */
+export const SETTLE_IN_US = SECOND_IN_US / 20;
+
+type NodeChange = 'unknown' | 'notReady' | 'ready' | 'untainted' | 'pressure';
+type PodChange = 'deleted' | 'removed' | 'evicted' | 'restarted' | 'unready' | 'resumed' | 'replaced';
+
+const LIFECYCLE_TAINT = /^node\.kubernetes\.io\/(?!unschedulable)/;
+
+export const taintOf = (node: Node | undefined): string | undefined =>
+  node?.spec?.taints?.find(({ key }) => LIFECYCLE_TAINT.test(key))?.key.replace(LIFECYCLE_TAINT, '');
+
+/** When the Node first changed in each way. */
+export function nodeChangesOf(site: Site): Readonly<Record<NodeChange, number | undefined>> {
+  const changes = changesOf<Node>(site, 'nodes/').filter(({ key }) => key === nodeKeyOf(site.node));
+  const firstOf = (holds: (node: Node | undefined) => boolean) => matching(changes, holds)[0]?.atUs;
+  const becomes = (status: string) =>
+    firstOf((node) => conditionOf(node?.status, 'Ready')?.status === status);
+  return {
+    unknown: becomes('Unknown'),
+    notReady: becomes('False'),
+    ready: becomes('True'),
+    untainted: firstOf((node) => taintOf(node) === undefined),
+    pressure: firstOf((node) => isConditionTrue(node?.status, 'DiskPressure')),
+  };
+}
+
+export function podChangesOf(site: Site): Readonly<Record<PodChange, readonly Change<Pod>[]>> {
+  const { trace, action, pods, node } = site;
+  const apps = pods.map(({ object }) => appOf(object).id);
+  const all = changesOf<Pod>(site, 'pods/');
+  const own = all.filter(({ key }) => pods.some((pod) => pod.key === key));
+  const created = all.filter(
+    ({ key, after }) => after && apps.includes(appOf(after).id) && !trace.objectAt(key, action.atUs),
+  );
+  const isReady = (pod: Pod | undefined) => pod !== undefined && isPodReady(pod);
+  const staying = own.filter(({ after }) => after && !after.metadata.deletionTimestamp);
+  return {
+    deleted: matching(own, (pod) => pod?.metadata.deletionTimestamp !== undefined),
+    removed: matching(own, (pod) => pod === undefined),
+    evicted: matching(own, (pod) => pod?.status?.reason === 'Evicted' && pod.status.phase === 'Failed'),
+    restarted: staying.filter(({ before, after }) => restartsOf(after) > restartsOf(before)),
+    unready: matching(staying, (pod) => !isReady(pod)),
+    resumed: matching(staying, isReady),
+    replaced: matching(created, isReady).filter(({ after }) => after?.spec.nodeName !== node),
+  };
+}
+
+export const renewTimeOf = (lease: unknown): string => (lease as Lease | undefined)?.spec?.renewTime ?? '';
+
+export const clockOf = (timestamp: string): string => timestamp.slice(11, 19);

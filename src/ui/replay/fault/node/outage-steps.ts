@@ -1,0 +1,194 @@
+/** A node goes out of service: its heartbeats stop, its runtime is down, or its disk is full. */
+import { NODE_MONITOR_GRACE_IN_US } from '../../../../kube/pods/controller-delays.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { Health } from '../health.ts';
+import { leaseKeyOf, limitOf, silenceInUsOf } from '../node-reactions.ts';
+import type { Wait } from '../view.ts';
+import { nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
+import type { Site } from './site.ts';
+import { keysOf, nodeKeyOf, Script, type Stage, type Step } from './stage.ts';
+
+/** Two heartbeats have been missed by then. */
+const SILENCE_IN_US = 20 * SECOND_IN_US;
+/** By then, a kubelet has checked its runtime and sent a heartbeat. */
+const RUNTIME_CHECK_IN_US = 11 * SECOND_IN_US;
+
+const graceOf = (script: Script, passedInUs = NODE_MONITOR_GRACE_IN_US): Wait => ({
+  label: script.label('grace', { seconds: NODE_MONITOR_GRACE_IN_US / SECOND_IN_US }),
+  inUs: NODE_MONITOR_GRACE_IN_US,
+  result: 'NotReady',
+  passedInUs,
+});
+
+export function unknownStep(site: Site, atUs: number, name: 'unknown' | 'unknown-clock'): Step {
+  const [script, seconds] = [new Script(site), NODE_MONITOR_GRACE_IN_US / SECOND_IN_US];
+  const written = [nodeKeyOf(site.node), ...keysOf(site.pods)];
+  return script.step(
+    name,
+    ['detection', atUs + SETTLE_IN_US],
+    {
+      calls: [
+        ...(name === 'unknown' ? [] : [script.call('agent', 'apiserver', 'heartbeat')]),
+        script.call('controllers', 'apiserver', 'mark'),
+      ],
+      records: [leaseKeyOf(site.node), ...written],
+      written,
+      controller: { name: script.label('node-controller'), detail: script.label(name) },
+      wait: graceOf(script),
+      ...(name === 'unknown' && silenceOf(site, atUs)),
+    },
+    ['not-ready', 'warning'],
+    { seconds },
+  );
+}
+
+function replacedSteps(site: Site, taintedUs = 0): readonly Step[] {
+  const { trace, pods } = site;
+  const [script, { replaced }] = [new Script(site), podChangesOf(site)];
+  if (replaced.length === 0) return [];
+  const atUs = Math.max(taintedUs, ...replaced.map((one) => one.atUs));
+  const [written, health] = [keysOf(replaced), new Health(trace, atUs)];
+  const isTwice = pods.some(({ key, object }) => health.runs(key, object));
+  const records = [nodeKeyOf(site.node), ...keysOf(pods).slice(0, 2), ...written.slice(0, 2)];
+  const kind = replaced[0]?.after?.metadata.ownerReferences?.[0]?.kind ?? '';
+  const stage = {
+    calls: [
+      script.call('controllers', 'apiserver', 'create'),
+      script.call('scheduler', 'apiserver', 'bind'),
+      script.call('apiserver', 'peers', 'watch'),
+    ],
+    records,
+    written,
+    controller: {
+      name: script.label('owner', { kind }),
+      note: script.note('replaces', 'plain', { n: written.length }),
+    },
+    scheduler: script.note('avoids', 'warning'),
+  };
+  const name = isTwice ? 'twice' : 'replaced';
+  return [script.step(name, ['takeover', atUs], stage, [name, 'warning'], { n: written.length })];
+}
+
+function evictionSteps(site: Site): readonly Step[] {
+  const { trace, agent, pods } = site;
+  const [script, { deleted }] = [new Script(site), podChangesOf(site)];
+  const atUs = deleted.at(-1)?.atUs;
+  const seconds = atUs && limitOf(site, 'toleration', atUs);
+  if (atUs === undefined || seconds === undefined) return [];
+  const wait = {
+    label: script.label('toleration', { seconds }),
+    inUs: seconds * SECOND_IN_US,
+    result: script.label('eviction'),
+  };
+  const hears = new Health(trace, atUs).reaches(agent);
+  const stage = {
+    calls: [
+      script.call('controllers', 'apiserver', 'delete'),
+      script.call('apiserver', 'agent', 'watch', hears ? 'plain' : 'bad'),
+      ...(hears ? [script.call('agent', 'engine', 'stop', 'bad')] : []),
+    ],
+    records: [nodeKeyOf(site.node), ...keysOf(pods)],
+    written: keysOf(deleted),
+    controller: { name: script.label('evictor'), detail: script.label('expired') },
+    wait,
+  };
+  const params = { seconds, n: keysOf(deleted).length, hears: Number(hears) };
+  return [
+    script.step('deleted', ['detection', atUs], stage, ['deleted', 'warning'], params),
+    ...replacedSteps(site),
+  ];
+}
+
+/** The node controller, with the time since the node's last heartbeat. */
+export function silenceOf(site: Site, atUs: number): Pick<Stage, 'controller' | 'wait'> {
+  const script = new Script(site);
+  return {
+    controller: { name: script.label('node-controller'), detail: script.label('since-heartbeat') },
+    wait: graceOf(script, silenceInUsOf(site, site.node, atUs)),
+  };
+}
+
+export function silenceSteps(site: Site): readonly Step[] {
+  const { action, endUs, node, pods } = site;
+  const script = new Script(site);
+  const { unknown } = nodeChangesOf(site);
+  const atUs = Math.min(endUs, action.atUs + SILENCE_IN_US);
+  const stage = {
+    calls: [
+      script.call('agent', 'apiserver', 'heartbeat', 'bad'),
+      script.call('peers', 'apiserver', 'heartbeat', 'good'),
+    ],
+    records: [leaseKeyOf(node), nodeKeyOf(node), ...keysOf(pods)],
+    ...silenceOf(site, atUs),
+  };
+  return [
+    script.step('silence', ['impact', atUs], stage, ['silence', 'warning']),
+    ...(unknown ? [unknownStep(site, unknown, 'unknown'), ...evictionSteps(site)] : []),
+  ];
+}
+
+export function runtimeSteps(site: Site): readonly Step[] {
+  const { trace, action, endUs, node, pods, agent, engine } = site;
+  const [script, { notReady }] = [new Script(site), nodeChangesOf(site)];
+  const [failure, records] = [
+    script.call('agent', 'engine', 'check', 'bad'),
+    [nodeKeyOf(node), ...keysOf(pods)],
+  ];
+  const calls = [failure, script.call('agent', 'apiserver', 'heartbeat', 'good')];
+  const call = trace.hops.find((hop) => hop.atUs > action.atUs && hop.from === agent && hop.to === engine);
+  const calledUs = call && call.atUs < (notReady ?? endUs) ? call.atUs : 0;
+  const atUs = Math.min(endUs, Math.max(calledUs, action.atUs + RUNTIME_CHECK_IN_US));
+  const first = { calls, records: [leaseKeyOf(node), ...records] };
+  const steps = [script.step('runtime-fails', ['impact', atUs], first, ['runtime-fails', 'warning'])];
+  if (notReady === undefined) return steps;
+  const seconds = Math.round((notReady - action.atUs) / SECOND_IN_US);
+  const stage = {
+    calls: [
+      failure,
+      script.call('agent', 'apiserver', 'status'),
+      script.call('controllers', 'apiserver', 'taint'),
+    ],
+    records,
+    written: [nodeKeyOf(node)],
+    finding: script.note('runtime-down', 'bad'),
+    controller: { name: script.label('node-controller'), detail: script.label('taints') },
+    scheduler: script.note('avoids', 'warning'),
+  };
+  return [
+    ...steps,
+    script.step('runtime-down', ['detection', notReady + SETTLE_IN_US], stage, ['not-ready', 'warning'], {
+      seconds,
+    }),
+    ...evictionSteps(site),
+  ];
+}
+
+/** Until the taint is set, the kubelet may reject replacements. That race is left out. */
+export function diskSteps(site: Site): readonly Step[] {
+  const [script, { pressure }, { evicted }] = [new Script(site), nodeChangesOf(site), podChangesOf(site)];
+  const [own, evictedUs, taintedUs] = [
+    nodeKeyOf(site.node),
+    evicted.at(-1)?.atUs,
+    pressure && pressure + SETTLE_IN_US,
+  ];
+  const [report, verdict] = [script.call('agent', 'apiserver', 'status'), ['pressure', 'warning'] as const];
+  const common = { records: [own, ...keysOf(site.pods)], finding: script.note('low-disk', 'warning') };
+  const eviction = {
+    ...common,
+    calls: [script.call('agent', 'engine', 'stop'), script.call('engine', 'pods', 'kill'), report],
+    written: keysOf(evicted),
+  };
+  const taint = {
+    ...common,
+    calls: [report, script.call('controllers', 'apiserver', 'taint')],
+    written: [own],
+    controller: { name: script.label('node-controller'), detail: script.label('taints') },
+    scheduler: script.note('avoids', 'warning'),
+  };
+  const params = { n: eviction.written.length, isEarly: Number((evictedUs ?? 0) < (pressure ?? site.endUs)) };
+  return [
+    ...(evictedUs ? [script.step('evicted', ['impact', evictedUs], eviction, verdict, params)] : []),
+    ...(taintedUs ? [script.step('pressure', ['detection', taintedUs], taint, verdict)] : []),
+    ...replacedSteps(site, taintedUs),
+  ].toSorted((a, b) => a.atUs - b.atUs);
+}

@@ -1,0 +1,174 @@
+/** A kubelet or a runtime is back, or is only slow. */
+import { isConditionTrue } from '../../../../kube/pods/pod-status.ts';
+import type { Node } from '../../../../kube/types/node.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { Health } from '../health.ts';
+import { leaseKeyOf } from '../node-reactions.ts';
+import { nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
+import type { Site } from './site.ts';
+import { keysOf, nodeKeyOf, Script, type Step } from './stage.ts';
+
+/** A kubelet keeps reporting a pressure for this long after it has ended. */
+const PRESSURE_HOLD_IN_SECONDS = 300;
+
+/** When the Node and its Pods are Ready again, and its taints are gone. */
+export function readyUsOf(site: Site): number | undefined {
+  const { ready, untainted = 0 } = nodeChangesOf(site);
+  return ready && Math.max(ready, untainted, podChangesOf(site).resumed.at(-1)?.atUs ?? 0);
+}
+
+/** After a new start of either, the kubelet lists the runtime's containers. */
+function listSteps(site: Site, evenIfEmpty: boolean): readonly Step[] {
+  const { trace, action, endUs, agent, pods, role, fault } = site;
+  const script = new Script(site);
+  const isListing = /^(?:stop|crash|restart|power-off)$/.test(fault.kind);
+  const atUs = trace.hops.find(
+    (hop) =>
+      hop.atUs >= action.atUs &&
+      hop.from === agent &&
+      hop.verb === 'ListContainers' &&
+      trace.answerOf(hop.id)?.verb === 'ok',
+  )?.dueAtUs;
+  if (!isListing || atUs === undefined || atUs > endUs) return [];
+  const health = new Health(trace, atUs);
+  const isWanted = (key: string) =>
+    (trace.objectAt(key, atUs)?.object as Pod | undefined)?.metadata.deletionTimestamp === undefined;
+  const lists = {
+    desired: keysOf(pods).filter(isWanted),
+    running: keysOf(pods.filter(({ key, object }) => health.runs(key, object))),
+  };
+  if (lists.desired.length + lists.running.length === 0 && !evenIfEmpty) return [];
+  const calls = [
+    ...(role === 'runtime' && 'part' in fault ? [] : [script.call('apiserver', 'agent', 'pods')]),
+    script.call('engine', 'agent', 'containers'),
+  ];
+  const difference = Math.sign(lists.desired.length - lists.running.length) + 1;
+  const params = { difference, isFresh: Number(calls.length > 1) };
+  return [
+    script.step(
+      'lists',
+      ['recovery', atUs + SETTLE_IN_US],
+      { calls, lists, records: [nodeKeyOf(site.node), ...keysOf(pods)] },
+      ['undisturbed', 'good'],
+      params,
+    ),
+  ];
+}
+
+function podSteps(site: Site): readonly Step[] {
+  const { trace, action, pods } = site;
+  const [script, { removed, restarted }] = [new Script(site), podChangesOf(site)];
+  const health = new Health(trace, action.atUs - 1);
+  const ran = pods.some(({ key, object }) => health.runs(key, object));
+  const stepOf = (
+    name: 'removed' | 'restarted',
+    changes: typeof removed,
+    verbs: readonly ['stop' | 'start', 'kill' | 'run', 'delete' | 'status'],
+  ) => {
+    const atUs = changes.at(-1)?.atUs;
+    const local = [script.call('agent', 'engine', verbs[0]), script.call('engine', 'pods', verbs[1])];
+    const calls = [
+      ...(ran || name === 'restarted' ? local : []),
+      script.call('agent', 'apiserver', verbs[2]),
+    ];
+    const [written, verdict] = [keysOf(changes), ['recovered', 'good'] as const];
+    const params = { n: written.length, ran: Number(ran) };
+    return atUs
+      ? [
+          script.step(
+            name,
+            ['recovery', atUs],
+            { calls, records: [leaseKeyOf(site.node), ...keysOf(pods)], written },
+            verdict,
+            params,
+          ),
+        ]
+      : [];
+  };
+  return [
+    ...stepOf('removed', removed, ['stop', 'kill', 'delete']),
+    ...stepOf('restarted', restarted, ['start', 'run', 'status']),
+  ];
+}
+
+function heartbeatStep(site: Site, isSlow: boolean): Step {
+  const { trace, action, endUs, node, pods } = site;
+  const [script, lease] = [new Script(site), leaseKeyOf(node)];
+  const atUs =
+    trace.objectHistory(lease).find((one) => one.atUs > action.atUs && one.atUs <= endUs)?.atUs ?? endUs;
+  const stage = {
+    calls: [script.call('agent', 'apiserver', 'heartbeat', isSlow && site.link ? 'warning' : 'good')],
+    records: [lease, nodeKeyOf(node), ...keysOf(pods)],
+    written: [lease],
+    controller: { name: script.label('node-controller'), note: script.note('in-time', 'good') },
+  };
+  return script.step(
+    'heartbeat',
+    ['impact', atUs],
+    stage,
+    isSlow ? ['slower', 'warning'] : ['recovered', 'good'],
+  );
+}
+
+function holdSteps(site: Site): readonly Step[] {
+  const { trace, action, endUs, node } = site;
+  const record = trace.objectAt(nodeKeyOf(node), endUs)?.object as Node | undefined;
+  if (!isConditionTrue(record?.status, 'DiskPressure')) return [];
+  const [script, seconds] = [new Script(site), PRESSURE_HOLD_IN_SECONDS];
+  const inUs = seconds * SECOND_IN_US;
+  const stage = {
+    calls: [script.call('agent', 'apiserver', 'status')],
+    records: [leaseKeyOf(node), nodeKeyOf(node)],
+    written: [nodeKeyOf(node)],
+    finding: script.note('holds', 'warning'),
+    scheduler: script.note('avoids', 'warning'),
+    wait: {
+      label: script.label('transition', { seconds }),
+      inUs,
+      result: script.label('holds'),
+      passedInUs: endUs - action.atUs,
+    },
+  };
+  return [script.step('holds', ['recovery', endUs], stage, ['holds', 'warning'], { seconds })];
+}
+
+export function recoverySteps(site: Site): readonly Step[] {
+  const [script, readyUs] = [new Script(site), readyUsOf(site)];
+  const written = [nodeKeyOf(site.node), ...keysOf(podChangesOf(site).resumed)];
+  const stage = {
+    calls: [script.call('agent', 'apiserver', 'status'), script.call('controllers', 'apiserver', 'untaint')],
+    records: [leaseKeyOf(site.node), ...written],
+    written,
+    controller: { name: script.label('node-controller'), note: script.note('cleared', 'good') },
+    scheduler: script.note('may-use', 'good'),
+  };
+  const steps = [
+    ...listSteps(site, readyUs === undefined),
+    ...podSteps(site),
+    ...(readyUs ? [script.step('ready', ['recovery', readyUs], stage, ['back', 'good'])] : []),
+    ...holdSteps(site),
+  ];
+  return steps.length > 0 ? steps.toSorted((a, b) => a.atUs - b.atUs) : [heartbeatStep(site, false)];
+}
+
+/** Nothing in the trace shows a slow start, so the first step is about a Pod that nobody has created. */
+export function slowSteps(site: Site): readonly Step[] {
+  const { action, role, link, pods } = site;
+  const script = new Script(site);
+  const slowIf = (isSlow: boolean) => (isSlow ? 'warning' : 'plain');
+  const stage = {
+    calls: [
+      script.call('apiserver', 'agent', 'watch', slowIf(role === 'kubelet' && link !== undefined)),
+      script.call('agent', 'engine', 'start', slowIf((role === 'kubelet') === (link === undefined))),
+      script.call('engine', 'pods', 'run', slowIf(role === 'runtime' && link === undefined)),
+    ],
+    records: keysOf(pods),
+    written: ['trial'],
+    trial: script.note('late', 'warning'),
+  };
+  return [
+    script.step('slow-start', ['impact', action.atUs], stage, ['slower', 'warning']),
+    heartbeatStep(site, true),
+  ];
+}

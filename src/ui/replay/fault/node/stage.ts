@@ -1,0 +1,103 @@
+/** What one step of a node's fault shows. */
+import type { Text } from '../../../../protocol/text.ts';
+import type { Note, Tone } from '../../../shapes/poses/pose.ts';
+import type { Named as FaultNamed, Params } from '../texts.ts';
+import type { Meter, View } from '../view.ts';
+import type { Site } from './site.ts';
+import { type Named, textOf } from './texts.ts';
+
+/** `first` and `last` are Pods on the two other nodes that are drawn. */
+export type End =
+  | 'apiserver'
+  | 'controllers'
+  | 'scheduler'
+  | 'agent'
+  | 'engine'
+  | 'pods'
+  | 'peers'
+  | 'first'
+  | 'last'
+  | 'caller';
+
+export interface Call {
+  readonly from: End;
+  readonly to: End;
+  readonly name: Named<'verb'>;
+  readonly verb: string;
+  /** `good` and `bad` get a mark. A `bad` call ends at it. */
+  readonly tone: Tone;
+}
+
+/** What a step is about, in the terms of its site. `flows.ts` looks its calls up in the trace. */
+export interface Stage
+  extends Pick<View, 'written' | 'controller' | 'wait' | 'failures' | 'lists' | 'trial'> {
+  readonly calls?: readonly Call[];
+  /** The keys of the records in etcd. */
+  readonly records: readonly string[];
+  readonly scheduler?: Note;
+  /** What the agent has found. */
+  readonly finding?: Note;
+  /** What the runtime says of the container. */
+  readonly report?: Note;
+  /** The label of the fault or the repair, if the trace does not have it. */
+  readonly mark?: Note | undefined;
+  /** On the node's Pod. */
+  readonly podNote?: Note;
+  readonly meter?: Meter | undefined;
+}
+
+export interface Step {
+  readonly atUs: number;
+  readonly chapter: FaultNamed<'chapter'>;
+  readonly what: Text;
+  readonly why: Text;
+  readonly stage: Stage;
+  /** Its verdict, if the story ends with it. */
+  readonly verdict?: Note;
+}
+
+/** Builds the steps of one site, with its node's name in every text. */
+export class Script {
+  readonly #site: Site;
+
+  constructor(site: Site) {
+    this.#site = site;
+  }
+
+  call(from: End, to: End, verb: Named<'verb'>, tone: Tone = 'plain'): Call {
+    return { from, to, name: verb, verb: this.#site.t(`replay.node.${verb}.verb`), tone };
+  }
+
+  label(name: Named<'label'>, params: Params = {}): string {
+    return this.#site.t(`replay.node.${name}.label`, { node: this.#site.node, ...params });
+  }
+
+  note(name: Named<'label'>, tone: Tone, params: Params = {}): Note {
+    return { text: this.label(name, params), tone };
+  }
+
+  step(
+    name: Named<'what'> & Named<'why'>,
+    [chapter, atUs]: readonly [Step['chapter'], number],
+    stage: Stage,
+    [verdict, tone]: readonly [Named<'verdict'>, Tone],
+    given: Params = {},
+  ): Step {
+    const { node, action, t } = this.#site;
+    const params = { node, after: atUs - action.atUs, ...given };
+    return {
+      atUs,
+      chapter,
+      what: textOf(name, 'what', params),
+      why: textOf(name, 'why', params),
+      stage,
+      verdict: { text: t(`replay.node.${verdict}.verdict`, params), tone },
+    };
+  }
+}
+
+export const nodeKeyOf = (node: string): string => `nodes/${node}`;
+
+export const keysOf = (entries: readonly { readonly key: string }[]): readonly string[] => [
+  ...new Set(entries.map(({ key }) => key)),
+];

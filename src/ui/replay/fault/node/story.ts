@@ -1,0 +1,151 @@
+/** The steps of a fault on a worker node or the Pod network. The last one carries the verdict. */
+import { isOnLink } from '../../../../protocol/fault.ts';
+import type { Note } from '../../../shapes/poses/pose.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { Health } from '../health.ts';
+import { noteOf, openingOf } from '../opening.ts';
+import type { Gauge, Meter, Shot, TrialRecord, View } from '../view.ts';
+import { podChangesOf } from './changes.ts';
+import { clockSteps } from './clock-steps.ts';
+import { flowsOf } from './flows.ts';
+import { diskSteps, runtimeSteps, silenceOf, silenceSteps } from './outage-steps.ts';
+import { recoverySteps, slowSteps } from './recovery-steps.ts';
+import { type Site, trialKindOf } from './site.ts';
+import { nodeKeyOf, Script, type Stage, type Step } from './stage.ts';
+import { type Named, textOf } from './texts.ts';
+import { isSlowing, networkSteps, podSteps, recordsOf, rulesSteps, slowMeterOf } from './traffic-steps.ts';
+
+const USUAL_IN_US = 30 * SECOND_IN_US;
+
+function reactionsOf(site: Site): readonly Step[] {
+  const { subject, fault, isRepair, role, lostNode } = site;
+  if (subject !== 'node') return { network: networkSteps, rules: rulesSteps, pod: podSteps }[subject](site);
+  if (fault.kind === 'clock-skew') return clockSteps(site);
+  if (isRepair || fault.kind === 'restart') return recoverySteps(site);
+  if (fault.kind === 'disk-full') return diskSteps(site);
+  if (isSlowing(site)) return slowSteps(site);
+  return lostNode === undefined && role === 'runtime' ? runtimeSteps(site) : silenceSteps(site);
+}
+
+/** The second line says what the first picture shows. Faults of machines and links have their own. */
+function openingWhyOf({ subject, role, fault, isRepair, link }: Site): Named<'why'> | undefined {
+  if (subject === 'network') return 'network-opening';
+  if (!isRepair && (fault.kind === 'clock-skew' || fault.kind === 'disk-full')) return fault.kind;
+  if (isRepair) return subject === 'pod' ? 'pod-repair' : undefined;
+  if (link || !('part' in fault)) return undefined;
+  if (fault.kind === 'slow') return 'slow-opening';
+  if (subject === 'node') return role === 'runtime' ? 'runtime-opening' : 'kubelet-opening';
+  return `${subject}-opening`;
+}
+
+/** The mean round trip of the Lease renewals on the faulty link. */
+function roundTripOf({ trace, fault }: Site, fromUs: number, toUs: number): number {
+  const times = trace
+    .eventsBetween(fromUs, toUs)
+    .filter((event) => event.kind === 'hop')
+    .filter(
+      ({ verb, label, from, to }) =>
+        verb === 'PUT' && label.includes('/leases/') && isOnLink(fault, from, to),
+    )
+    .map(({ id, atUs }) => (trace.answerOf(id)?.dueAtUs ?? atUs) - atUs)
+    .filter((time) => time > 0);
+  return Math.round(times.reduce((sum, time) => sum + time, 0) / times.length);
+}
+
+/** The measured effect of a slow link, or else the fault's own amount. */
+function meterOf(site: Site): Meter | undefined {
+  const { fault, action, endUs } = site;
+  if (!isSlowing(site)) return undefined;
+  const script = new Script(site);
+  const timeOf = (after: number) => [after, script.label('time', { after })] as const;
+  if (fault.kind === 'slow') return slowMeterOf(script, fault.factor);
+  const [usual, now] = [
+    roundTripOf(site, action.atUs - USUAL_IN_US, action.atUs),
+    roundTripOf(site, action.atUs, endUs),
+  ];
+  if (now > usual) return { title: script.label('round-trip'), usual: timeOf(usual), now: timeOf(now) };
+  return fault.kind === 'delay'
+    ? { title: script.label('delay'), usual: [0, '0'], now: timeOf(fault.delayInUs) }
+    : undefined;
+}
+
+function gaugeOf({ fault, isRepair }: Site, meter: Meter | undefined): Gauge | undefined {
+  if (fault.kind === 'clock-skew') return 'clocks';
+  if (isRepair) return undefined;
+  if (fault.kind === 'disk-full') return 'disk';
+  return fault.kind === 'loss' ? 'messages' : meter && 'latency';
+}
+
+function trialRecordOf(site: Site): TrialRecord {
+  const script = new Script(site);
+  return {
+    id: 'record:trial',
+    kind: script.label('trial', { kind: trialKindOf(site) }),
+    note: script.note('stored', 'good'),
+  };
+}
+
+function viewOf(site: Site, stage: Stage, us: number, mark: Note | undefined): View {
+  const { fault, link, agent, node, pods, trace } = site;
+  const {
+    calls: _calls,
+    mark: own = mark,
+    records,
+    finding,
+    report,
+    scheduler,
+    podNote,
+    meter = meterOf(site),
+    ...rest
+  } = stage;
+  const marked = 'part' in fault ? fault.part : nodeKeyOf(node);
+  const notes = (...entries: readonly (readonly [string, Note | undefined | false])[]) =>
+    new Map(entries.flatMap(([key, note]) => (note ? [[key, note] as const] : [])));
+  return {
+    ...rest,
+    flows: flowsOf(site, stage, us),
+    records: [...(stage.trial ? [trialRecordOf(site)] : []), ...records],
+    marks: notes([marked, !link && own], [pods[0]?.key ?? '', podNote]),
+    linkNote: link && own,
+    duties: notes(
+      [agent, finding],
+      [site.engine, report],
+      [new Health(trace, us).leaderOf('scheduler'), scheduler],
+    ),
+    gauge: gaugeOf(site, meter),
+    ...(meter && { meters: [meter] }),
+  };
+}
+
+/** Only the first nodes are drawn. */
+export function withTakersFirst(site: Site): Site {
+  const takers = podChangesOf(site).replaced.flatMap(({ after }) => after?.spec.nodeName ?? []);
+  return site.subject === 'node' ? { ...site, peers: [...new Set([...takers, ...site.peers])] } : site;
+}
+
+export function nodeShots(site: Site): readonly Shot[] {
+  const { action, isRepair, fault, t } = site;
+  const { what, why, chapter } = openingOf(site, t);
+  const own = openingWhyOf(site);
+  const mark = noteOf(site, t);
+  const steps: readonly Step[] = [
+    {
+      atUs: action.atUs,
+      chapter,
+      what,
+      why: own ? textOf(own, 'why', {}) : why,
+      stage: {
+        records: recordsOf(site),
+        ...(site.lostNode !== undefined && silenceOf(site, action.atUs)),
+      },
+    },
+    ...reactionsOf(site),
+  ];
+  return steps.map(({ stage, verdict, ...step }, i) => {
+    // Any other fault is active, and shows by itself.
+    const isMarked = step.atUs === action.atUs && (isRepair ? i === 0 : fault.kind === 'restart');
+    const kept = isMarked || (site.link && !isRepair) ? mark : undefined;
+    const view = viewOf(site, stage, step.atUs, kept);
+    return { ...step, picture: verdict && i === steps.length - 1 ? { ...view, verdict } : view };
+  });
+}
