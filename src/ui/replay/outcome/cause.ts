@@ -26,12 +26,16 @@ interface EventFields {
   readonly involvedObject?: { readonly uid?: string; readonly fieldPath?: string };
 }
 
-/** Without the model's notes about itself, which are never why an object is stuck. */
-export const eventsOf = ({ metadata }: KubeObject, cluster: Snapshot): readonly EventFields[] =>
+export const allEventsOf = ({ metadata }: KubeObject, cluster: Snapshot): readonly EventFields[] =>
   cluster.index
     .list<KubeObject & EventFields>('events')
-    .flatMap(({ object }) => (object.involvedObject?.uid === metadata.uid ? [object] : []))
-    .filter(({ reason }) => reason !== 'NotSimulated' && reason !== 'SimulationLimit');
+    .flatMap(({ object }) => (object.involvedObject?.uid === metadata.uid ? [object] : []));
+
+/** Without the model's notes about itself, which are never why an object is stuck. */
+export const eventsOf = (object: KubeObject, cluster: Snapshot): readonly EventFields[] =>
+  allEventsOf(object, cluster).filter(
+    ({ reason }) => reason !== 'NotSimulated' && reason !== 'SimulationLimit',
+  );
 
 function startCauseOf(pod: Pod, events: readonly EventFields[], { t }: Result): Cause | undefined {
   const waitingFor = (reason: RegExp) =>

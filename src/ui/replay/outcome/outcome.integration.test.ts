@@ -508,18 +508,19 @@ test('a Pod that is Ready again after a restart is no success', () => {
   expect(storyProblems(trace, [outcome], en)).toEqual([]);
 });
 
-test('a success that a stand-in decides says so, in both languages', () => {
+test('a success on a stand-in is green and has a tag, in both languages', () => {
   const action = perform(harness, 'kubectl create deployment own --image=ghcr.io/acme-school/api:1.0');
-  for (const [t, note] of [
-    [en, /api:1.0 is not simulated.*orrery images/],
-    [zhCN, /api:1.0 未被模拟.*orrery\s+images/],
+  for (const [t, tag] of [
+    [en, 'stand-in image'],
+    [zhCN, '替身镜像'],
   ] as const) {
     const outcome = actionStory(trace, action, t).at(-1) as DrawnStep;
-    const frame = drawingFrameOf(outcome.draw, AREAS.wide, true);
-    expect(textsOf(frame).join(' ')).toMatch(note);
-    expect(frame.items.find(({ id }) => id === 'verdict')?.paint).toMatchObject({
-      stroke: 'var(--st-warning)',
-    });
+    for (const area of Object.values(AREAS)) {
+      const frame = drawingFrameOf(outcome.draw, area, true);
+      expect(textsOf(frame)).toContain(tag);
+      expect(textsOf(frame).join(' ')).not.toMatch(/orrery\s+images|was not run/);
+      expect(frame.items.find(({ id }) => id === 'verdict')?.paint).toMatchObject({ stroke: TONES.good });
+    }
     expect(storyProblems(trace, [outcome], t)).toEqual([]);
   }
 });
@@ -531,6 +532,13 @@ function lastPictureOf(line: string): string {
   for (const t of [en, zhCN]) expect(storyProblems(trace, [lastIn(t)], t)).toEqual([]);
   return textsOf(drawingFrameOf(lastIn(en).draw, AREAS.wide, true)).join(' ');
 }
+
+test.each([
+  'kubectl create job migrate --image=ghcr.io/acme-school/api:1.0 -- /app/migrate',
+  'kubectl create deployment served --image=ghcr.io/acme-school/api:1.0 -- /app/serve',
+])('a success says that a command was not run: %s', (line) => {
+  expect(lastPictureOf(line)).toMatch(/A command in container \w+ was not run/);
+});
 
 test('a finished watch is closed, and shows a warning without its advice', () => {
   const words = lastPictureOf('kubectl rollout status deployment own');

@@ -5,7 +5,7 @@ import { icon, INK, inkOf, TONES, word } from '../../shapes/basics.ts';
 import { panelPaint } from '../../shapes/things/panel.ts';
 import { linesOf, type OutputLine, wrapCode } from '../parts/output.ts';
 import { OUTPUT_ID } from '../parts/terminal.ts';
-import type { Result } from './result.ts';
+import type { Outcome } from './pieces.ts';
 import { lettersIn } from './siblings.ts';
 
 /** The icon, its gap and the padding. */
@@ -14,7 +14,11 @@ const CHROME = 42;
 const ROUTINE = /^(?:Warning|Flag --|LAST DEPLOYED|NAMESPACE:|All commands and output|If you don't see)/;
 
 /** Undefined if it printed nothing. Lines that do not fit into `rowsMax` are counted. */
-export function outputPanel({ command, t }: Result, widthMax: number, rowsMax: number): Box | undefined {
+export function outputPanel(
+  { command, verdict, t }: Outcome,
+  widthMax: number,
+  rowsMax: number,
+): Box | undefined {
   const [lines, width] = [linesOf(command?.output ?? []), widthMax - CHROME];
   if (lines.length === 0) return undefined;
   const fits = (size: number) =>
@@ -25,7 +29,8 @@ export function outputPanel({ command, t }: Result, widthMax: number, rowsMax: n
     return wrapCode(content, style, width, 2).map((part) => text(clipText(part, style, width + 0.02), style));
   };
   const isShort = lines.every((line) => line.text.length <= 2 * lettersIn(width, size));
-  const isWhole = isShort && lines.flatMap(rowsOf).length <= rowsMax;
+  // The verdict's tag says what the warning about a stand-in does.
+  const isWhole = !verdict.hasStandIn && isShort && lines.flatMap(rowsOf).length <= rowsMax;
   const all = lines.filter((line) => !ROUTINE.test(line.text));
   const telling = all.some(({ isError }) => isError) ? all.filter(({ isError }) => isError) : all;
   const shown = isWhole

@@ -7,7 +7,20 @@ import type { Surface } from '../../diagram/frame.ts';
 import type { Point } from '../../diagram/geometry.ts';
 import { measureText } from '../../diagram/measure-text.ts';
 import { outcomeMark } from '../../forms/parts/marks.ts';
-import { bold, GROUND, icon, INK, inkOf, type Scale, surface, tint, TONES } from '../../shapes/basics.ts';
+import {
+  bold,
+  GROUND,
+  icon,
+  INK,
+  inkOf,
+  LINE,
+  type Scale,
+  SMALL,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { panelPaint } from '../../shapes/things/panel.ts';
 import { blockLook, type PodLook } from '../../shapes/things/pod.ts';
@@ -191,13 +204,30 @@ function loopBox({ path: { loop, count }, t }: Outcome, size: number): Child {
   );
 }
 
+function standInTag({ verdict: { hasStandIn }, t }: Outcome): Child {
+  return (
+    hasStandIn === true &&
+    row(
+      { padding: [1, 8], paint: surface(GROUND, { stroke: LINE, radius: 10 }) },
+      word(t('replay.outcome.standInImage'), SMALL.label, 'var(--t2)'),
+    )
+  );
+}
+
+/** Beside the headline, they are stacked to leave it more room. */
+function asidesBox(outcome: Outcome, size: number, isNarrow: boolean): Child {
+  const tag = standInTag(outcome);
+  const loop = loopBox(outcome, size);
+  if (!tag || !loop) return tag || loop;
+  return isNarrow ? row({ gap: 10 }, tag, loop) : column({ gap: 2, align: 'end' }, tag, loop);
+}
+
 /** On a narrow canvas, everything is below the headline, and it also names the components that have no panel. */
 export function verdictBox(outcome: Outcome, width: number, { scale, isNarrow }: Sketch): Box {
   const { verdict } = outcome;
-  const look = verdict.isAssumed ? 'waiting' : verdict.kind;
-  const colour = COLOURS[look];
+  const colour = COLOURS[verdict.kind];
   const [size, small] = isNarrow ? [Math.min(16, scale.subject), 13] : [scale.subject, scale.label];
-  const end = diagnoseButton(outcome, small) || loopBox(outcome, small);
+  const end = diagnoseButton(outcome, small) || asidesBox(outcome, small, isNarrow);
   const isBeside = !isNarrow || width >= BESIDE_FROM;
   const room = width - size * 1.2 - 32 - (end && isBeside ? end.width + 16 : 0);
   const lines = (content: string, style: Parameters<typeof linesBox>[2], max: number) =>
@@ -222,7 +252,7 @@ export function verdictBox(outcome: Outcome, width: number, { scale, isNarrow }:
       cue: VERDICT_CUE,
       paint: surface(tint(colour, 0.12), { stroke: colour, strokeWidth: 1.6, radius: 12 }),
     },
-    verdictMark(look, size * 1.2),
+    verdictMark(verdict.kind, size * 1.2),
     column(
       { align: 'start' },
       ...(inline.width <= room ? [inline] : texts),

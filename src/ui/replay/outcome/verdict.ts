@@ -9,7 +9,6 @@ import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.t
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
-import { standInsOf } from '../../cluster-model/pods/stand-ins.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { isKarmadaControlPlane, isPropagated } from '../../narration/story/karmada.ts';
 import { endpointsOf, specOf } from '../../story/poses/fields.ts';
@@ -20,6 +19,7 @@ import { titleOf } from '../parts/title.ts';
 import { type Cause, causeOf, eventsOf } from './cause.ts';
 import type { Culprit } from '../parts/culprit.ts';
 import { type Fact, factsOf } from './facts.ts';
+import { gapsOf } from './gaps.ts';
 import { type Refusal, refusalOf } from './refusal.ts';
 import {
   containersOf,
@@ -38,8 +38,8 @@ export type VerdictKind = 'succeeded' | 'failed' | 'waiting' | 'ongoing';
 
 export interface Verdict {
   readonly kind: VerdictKind;
-  /** A stand-in decided the success, so it is not drawn as one. */
-  readonly isAssumed?: boolean;
+  /** A Pod of the success runs a stand-in. */
+  readonly hasStandIn?: boolean;
   /** The deciding fact. */
   readonly headline: string;
   /** Further facts, or what the API says about the cause. The diagnosis takes its place. */
@@ -293,17 +293,6 @@ function explanationOf(facts: readonly Fact[], { writes, cluster }: Result): Nam
   return isStopped ? 'outcome.stopped' : 'outcome.path';
 }
 
-/** A stand-in always becomes ready, so the success says nothing about its image. */
-function standInNotesOf(
-  subjects: readonly KeyedObject[],
-  { cluster: { trace, us }, t }: Result,
-): readonly string[] {
-  return subjects
-    .flatMap(({ object }) => (object.kind === 'Pod' ? standInsOf(trace, us, object as Pod) : []))
-    .slice(0, 1)
-    .map(({ image = '' }) => t('replay.outcome.standInPasses', { image }));
-}
-
 /** A fact about health is the result of what the command did. Any other fact is a sentence of its own. */
 function titleOfFacts(facts: readonly Fact[], result: Result): readonly [Named<'what'>, Text['params']] {
   const [{ t }, { name = 'stored', params = {} }] = [result, facts[0] ?? {}];
@@ -317,7 +306,9 @@ function titleOfFacts(facts: readonly Fact[], result: Result): readonly [Named<'
 
 function succeeded(subjects: readonly KeyedObject[], result: Result): Verdict {
   const { writes, t } = result;
-  const [facts, notes] = [factsOf(subjects, result), standInNotesOf(subjects, result)];
+  const facts = factsOf(subjects, result);
+  const { hasStandIn, skipped } = gapsOf(subjects, result);
+  const notes = skipped ? [t('replay.outcome.notRun', { container: skipped.name })] : [];
   const [headline = '', ...rest] = facts.map(({ name, params }) => t(`replay.outcome.is.${name}`, params));
   const own = distinct(writes.filter(({ isOwn }) => isOwn));
   const [what, params] = titleOfFacts(facts, result);
@@ -325,7 +316,7 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Verdict {
     kind: 'succeeded',
     headline,
     message: sentences([...notes, ...rest], t),
-    ...(notes.length > 0 && { isAssumed: true }),
+    hasStandIn,
     caption: [what, explanationOf(facts, result), params],
     // An object can be stored and still be useless, like an Ingress without a controller.
     concerns: own.flatMap(({ effect, key }) => (effect === 'create' ? key : [])),
