@@ -33,7 +33,8 @@ function groupsOf(sources: readonly Source[], read: Reading, room: Room): Conten
   const { t, terminal, cluster, form } = read;
   const placeOf = (source: Source) => {
     const keys = new Set<string | undefined>(linkOf(source, read).keys);
-    const index = terminal.lines.findIndex(({ key }) => keys.has(key));
+    // A routine line is rarely shown.
+    const index = terminal.lines.findIndex(({ key, rank = 0 }) => keys.has(key) && rank <= 0);
     return index < 0 ? terminal.lines.length : index;
   };
   const ordered = sources.toSorted((a, b) => placeOf(a) - placeOf(b));

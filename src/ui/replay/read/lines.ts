@@ -11,6 +11,9 @@ import { nameIn, type Sources } from './sources.ts';
 /** Begins the key of a record's top-level field. */
 export const SECTION = 'section:';
 
+const LEASES = 'leases.coordination.k8s.io';
+/** The ranks of a line that names one more related record, and of a Lease's routine renewal. */
+const RANKS = { named: -0.75, lease: 1 } as const;
 const EVENT_LINES_MAX = 3;
 const RELATED_LINES_MAX = 2;
 const WRAPPED_LINES_MAX = 5;
@@ -23,7 +26,8 @@ const SECTIONS: Readonly<Record<string, RegExp>> = {
   pods: /^Used By:/,
   resourcequotas: /^(?:Resource Quotas|No resource quota)/,
   limitranges: /^(?:Resource Limits|No LimitRange)/,
-  'leases.coordination.k8s.io': /^ {2}RenewTime:/,
+  'replicasets.apps': /^NewReplicaSet:/,
+  [LEASES]: /^ {2}RenewTime:/,
 };
 
 export const wordsOf = ({ text, isError }: OutputLine): readonly string[] =>
@@ -128,11 +132,13 @@ function eventLinesOf(lines: readonly OutputLine[]): ReadonlyMap<OutputLine, Out
 /** The lines of a document that come from a related record, or name one of several, get its key. */
 export function keyedDocument(lines: readonly OutputLine[], sources: Sources): readonly OutputLine[] {
   const keyed = new Map(eventLinesOf(lines));
-  const claim = (key: string, test: (line: OutputLine) => boolean) => {
-    const line = lines.find((one) => !keyed.has(one) && test(one));
+  const [events] = keyed.keys();
+  const body = events ? lines.slice(0, lines.indexOf(events)) : lines;
+  const claim = (key: string, test: (line: OutputLine) => boolean, rank?: number) => {
+    const line = body.find((one) => !keyed.has(one) && test(one));
     // A row of an indented table has no header here, so only its namespace and name are of use.
     const text = line?.text.replace(/^( +[\w-]+ {2,}[\w.-]+) {2,}\S.* {2}.*/, '$1') ?? '';
-    if (line) keyed.set(line, { ...line, text, key, isWrapped: true });
+    if (line) keyed.set(line, { ...line, text, key, isWrapped: true, ...(rank && { rank }) });
   };
   const [{ returned }, ...related] = sources;
   const isName = (name: string) => (line: OutputLine) =>
@@ -141,16 +147,22 @@ export function keyedDocument(lines: readonly OutputLine[], sources: Sources): r
   const own = new Set(returned.map(nameIn));
   for (const { resource, returned: records } of related) {
     const section = Object.hasOwn(SECTIONS, resource) ? SECTIONS[resource] : undefined;
-    if (section) claim(resource, ({ text }) => section.test(text));
+    if (section)
+      claim(resource, ({ text }) => section.test(text), resource === LEASES ? RANKS.lease : undefined);
     for (const name of records
       .map(nameIn)
       .filter((one) => !own.has(one))
       .slice(0, RELATED_LINES_MAX))
-      claim(resource, (line) => !/^name(?:space)?:/i.test(line.text) && wordsOf(line).includes(name));
+      claim(
+        resource,
+        (line) => !/^name(?:space)?:/i.test(line.text) && wordsOf(line).includes(name),
+        section && RANKS.named,
+      );
   }
-  // What comes before them is from the only record.
+  // What comes before them is from the only record. A Node's own sections go on after its Lease.
   const key = returned.length === 1 ? returned[0]?.key : undefined;
-  const end = keyed.size > 0 ? lines.findIndex((line) => keyed.has(line)) : lines.length;
+  const first = lines.findIndex((line) => keyed.has(line) && keyed.get(line)?.key !== LEASES);
+  const end = first < 0 ? lines.length : first;
   let section: string | undefined;
   return lines.flatMap((line, i) => {
     // An indented line continues the related record above it.

@@ -27,6 +27,7 @@ import {
   wordsOf,
 } from './lines.ts';
 import { isUnhealthy } from './records.ts';
+import { rankedReport } from './report.ts';
 import { isCached, nameIn, type Source, type Sources, sourcesOf } from './sources.ts';
 
 /** Where kube-apiserver gets the answer. A watch uses the cache too, without checking its revision first. */
@@ -64,6 +65,8 @@ export interface Reading extends ReadRequest {
 }
 
 const SHEETS_MAX = 6;
+/** Before every line but an error. */
+const SEARCHED_RANK = -1.6;
 /** The kinds that people confuse, the likeliest first. */
 const NAMED_RESOURCES = [
   ...['deployments', 'statefulsets', 'daemonsets', 'replicasets'].map((name) => `${name}.apps`),
@@ -198,6 +201,23 @@ function keyedLines(printed: readonly OutputLine[], sources: Sources, typed: Typ
   return isDocument(lines) ? keyedDocument(lines, sources) : keyedRows(lines, sources);
 }
 
+/** What the user has searched for stays longest. Without a filter, a report keeps its telling sections. */
+function ranked(
+  lines: readonly OutputLine[],
+  { program }: Exchange,
+  [{ returned }]: Sources,
+  typed: Typed,
+): readonly OutputLine[] {
+  const search = searchOf(typed.filter).toLowerCase();
+  const isFound = ({ text }: OutputLine) => text.toLowerCase().includes(search);
+  if (!lines.every(isFound))
+    return lines.map((line) => (isFound(line) ? { ...line, rank: SEARCHED_RANK } : line));
+  const [only, other] = returned;
+  return program === 'kubectl describe' && !typed.isPiped && only && !other
+    ? rankedReport(lines, only.object)
+    : lines;
+}
+
 function unsentOf({ program, calls }: Exchange, { missing, returned }: Source): string {
   const isLookup = calls.every(({ attributes }) => attributes.subresource === '');
   const [, verb = ''] =
@@ -229,7 +249,7 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     sourcesOf(exchange.calls, cluster, new Set(printed.flatMap(wordsOf))),
     revision,
   );
-  const lines = keyedLines(printed, sources, typed).map((line) =>
+  const lines = ranked(keyedLines(printed, sources, typed), exchange, sources, typed).map((line) =>
     revision > 0 ? { ...line, isWrapped: true } : line,
   );
   const first = isHistory(lines) && lines.find(({ isRow }) => isRow)?.key;
