@@ -6,7 +6,6 @@ import type { CloseUp } from './poses/close-up-pose.ts';
 import type { CardView, Emphasis } from './poses/cluster-pose.ts';
 import type { Component, Cues, Note } from './poses/pose.ts';
 import type { Pose } from './poses/step-pose.ts';
-import { choiceBox } from './scheduling/choice.ts';
 import { panelPaint, panelTitle } from './things/panel.ts';
 import { centred, countdownBox, type Fit, INK, QUIET, type Scale, SMALL, word } from './basics.ts';
 import { cardOptions, cardTitle, wrappedNote } from './card.ts';
@@ -61,8 +60,6 @@ function insideBox(
       return slotsBox(inside, scale);
     case 'limits':
       return limitsBox(inside, scale);
-    case 'choice':
-      return choiceBox(inside, scale, reasonWidth);
     case 'countdown':
       return countdownBox(inside, scale, true);
   }

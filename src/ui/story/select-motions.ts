@@ -12,6 +12,7 @@ import { gateMotions } from './motions/gates.ts';
 import { isolationMotions } from './motions/isolation.ts';
 import { firstInputsOf } from './motions/inputs.ts';
 import type { Motion } from './poses/motion.ts';
+import { runFlagFields } from './poses/run-flags.ts';
 import { probeFailureMotions } from './motions/probe-failure.ts';
 import { serviceMotions } from './motions/proxy.ts';
 import { comparison, countedOwnerOf, notification } from './motions/reconcile.ts';
@@ -104,6 +105,7 @@ const closely =
             followed: {
               ...followed,
               isUndelivered: true,
+              typedFields: runFlagFields(creation),
               draft: { place: 'client', from: 'exit', to: 'etcd' },
             },
           }

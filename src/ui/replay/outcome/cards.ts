@@ -146,6 +146,7 @@ function namesBox(all: Siblings, size: number, room: Size, isOptional = false): 
   const complete = [
     ...sizes.filter((at) => at >= size * 0.8).map((at) => listOf(whole, at)),
     ...sizes.map((at) => listOf(short, at)),
+    ...(isOptional ? sizes : []).map((at) => listOf((one) => one.brief ?? short(one), at)),
   ].find((box) => fits(box, room));
   if (complete || isOptional) return complete;
   const counts = Array.from({ length: Math.min(length, 12) }, (_, i) => i + 1).toReversed();
@@ -223,10 +224,12 @@ function leastWidthOf(card: Card, detail: Detail): number {
     return (forms[detail.fields > 1 ? 3 - detail.fields : -1] ?? (forms.at(-1) as Box)).width + 8;
   });
   const [first = 0, second = 0] = values;
-  const isNameless = detail === DETAILS.terse || (card.isSide && detail === DETAILS.short);
+  const [entry, other] = siblings;
+  const brief = other ? 0 : widthOfLetters((entry.brief ?? shortNameOf(entry, false)).length, SMALLEST);
+  const inline = card.isSide && detail === DETAILS.short ? Math.min(brief, name) : name;
   const width =
     lines === 1
-      ? kind.width + 8 + (isNameless ? 0 : name) + first + second + CORNER
+      ? kind.width + 8 + (detail === DETAILS.terse ? 0 : inline) + first + second + CORNER
       : lines === 2 || siblings.length > 1
         ? Math.max(kind.width + first + CORNER, name + second)
         : Math.max(kind.width + CORNER, name, ...values);
@@ -472,6 +475,15 @@ export function narrowSlotBox(
     const isShown =
       field && (hasState(entry) || field.was !== undefined || (isAlone && siblings.length === 1));
     const kind = kindOf(siblings, 14, 18);
+    const title = linesBox(
+      kind,
+      inner,
+      { size: kind.length > lettersIn(inner, size) ? 13 : size, colour: 'var(--t2)' },
+      { align: 'start' },
+    );
+    const isNamed = !isCounted(siblings, isSide);
+    const isTall = isAlone || max > 5;
+    const beside = { width: inner - title.width - 6 - CORNER, height: title.height };
     return column(
       {
         ...shapeOf(siblings),
@@ -480,14 +492,9 @@ export function narrowSlotBox(
         justify: 'centre',
         align: 'start',
       },
-      linesBox(
-        kind,
-        inner,
-        { size: kind.length > lettersIn(inner, size) ? 13 : size, colour: 'var(--t2)' },
-        { align: 'start' },
-      ),
-      (isAlone || max > 5) &&
-        !isCounted(siblings, isSide) &&
+      isTall ? title : row({ gap: 6 }, title, isNamed && namesBox(siblings, size, beside, true)),
+      isTall &&
+        isNamed &&
         namesBox(siblings, size, {
           width: inner,
           height: size * LINE_HEIGHT_IN_EM * (isAlone && max > 5 ? 2 : 1),

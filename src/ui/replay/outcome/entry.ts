@@ -27,6 +27,8 @@ export interface Entry {
   readonly kind?: string;
   /** With its namespace, if another record has the same name. */
   readonly title?: string;
+  /** The short form of a long name, for a card beside the chain. */
+  readonly brief?: string | undefined;
   /** It stands for all of its app's records on a card, and `title` counts them. */
   readonly isApp?: boolean;
   /** Those of a Pod's ReplicaSet. They take the place of its name. */

@@ -13,10 +13,12 @@ import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import { TONES } from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
+import { briefNamesOf } from '../../shapes/records/brief-names.ts';
 import { recordId } from '../../shapes/things/record.ts';
 import { stampedFields } from '../../story/motions/write.ts';
 import { ephemeralFields } from '../../story/poses/ephemeral.ts';
 import { notesOf, plain, specOf, statusField, usualFields } from '../../story/poses/fields.ts';
+import { runFlagFields } from '../../story/poses/run-flags.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { type Entry, type Slot, unwrittenEntry } from './entry.ts';
 import type { Path } from './path.ts';
@@ -50,6 +52,7 @@ const TEMPLATE_NAME = /^(?:metadata|containers)\.name$/;
 /** A longer path has no room for another slot at its end. */
 const SHORT_PATH = 8;
 const REJECTED_MAX = 100;
+const BRIEF_LETTERS_MAX = 12;
 
 /** A Pod's status as a verdict reads it: Running alone is no success. */
 export function podStatusOf(key: string, pod: Pod, result: Result): Field {
@@ -68,25 +71,15 @@ export const endpointsField = (n: number, t: Translate): Field => ({
   tone: n > 0 ? 'good' : 'warning',
 });
 
-/** What the flags of `kubectl run` have put into its Pod. */
-function flaggedFields({ metadata, spec: { containers } }: Pod, { command }: Result): readonly Field[] {
-  const [line = ''] = metadata.ownerReferences ? [] : (command?.prompt.text.split(' -- ') ?? []);
-  const labels = Object.entries(metadata.labels ?? {}).map((pair) => pair.join('='));
-  const { env = [], ports = [] } = containers[0] ?? {};
-  const fields: readonly (readonly [RegExp, Field])[] = [
-    [/ run .* (?:--labels|-l)[= ]/, { name: 'labels', value: labels.join(','), look: 'label' }],
-    [/ run .* --env[= ]/, plain('env', env.map(({ name, value }) => `${name}=${value ?? ''}`).join(','))],
-    [/ run .* --port[= ]/, plain('containerPort', String(ports[0]?.containerPort ?? ''))],
-  ];
-  return fields.flatMap(([flag, field]) => (flag.test(line) && field.value !== '' ? field : []));
-}
-
 /** `place` is its node, or its address if it is there as an endpoint. */
 function podFields(key: string, pod: Pod, place: Field, result: Result): readonly Field[] {
   const usual = usualFields(pod, result.cluster, result.t).filter(({ name }) =>
     /^(?:image|requests)/.test(name),
   );
-  return [podStatusOf(key, pod, result), place, ...flaggedFields(pod, result), ...usual];
+  const creation = result.writes.find(
+    ({ object, before }) => !before && object.metadata.uid === pod.metadata.uid,
+  );
+  return [podStatusOf(key, pod, result), place, ...(creation ? runFlagFields(creation) : []), ...usual];
 }
 
 const nodeField = ({ spec: { nodeName } }: Pod, look: Field['look'], t: Translate): Field =>
@@ -392,11 +385,23 @@ function withCulprit(
     : [...slots, { hops: [], entries, isSide: false }];
 }
 
+function withBriefNames(slots: readonly Slot[]): readonly Slot[] {
+  const nameOf = ({ title, object }: Entry) => title ?? object.metadata.name ?? '';
+  const named = slots
+    .flatMap(({ entries }) => entries)
+    .filter(({ object }) => !object.metadata.ownerReferences);
+  const briefs = briefNamesOf(named.map(nameOf), BRIEF_LETTERS_MAX);
+  return slots.map((slot) => ({
+    ...slot,
+    entries: slot.entries.map((entry) => ({ ...entry, brief: briefs.get(nameOf(entry)) })),
+  }));
+}
+
 export function slotsOf(path: Path, verdict: Verdict, result: Result): readonly Slot[] {
   const revised = withRevisions(openSlotsOf(path, verdict, result), verdict.kind === 'succeeded', result);
   const open = withCulprit(revised, verdict, path, result);
   const refused = refusedOf(verdict, result);
-  const slots = refused.length > 0 ? withSide(refused, open) : open;
+  const slots = withBriefNames(refused.length > 0 ? withSide(refused, open) : open);
   const { trouble } = verdict;
   const named = trouble ? [trouble, ...result.cluster.ownersOf(trouble.object)].map(uidOf) : [];
   const folded = (one: Entry): Entry => ({

@@ -128,7 +128,7 @@ function compactRows(style: StepStyle): readonly [middle: Box, lower: Box] {
   const isActive = (id: 'controllers' | 'scheduler') => cardOf(id, pose).emphasis === 'subject';
   const isIcon = (own: 'controllers' | 'scheduler', other: typeof own): boolean =>
     isRoomy
-      ? !isActive(own) && ['limits', 'reason', 'choice'].includes(pose[other].inside?.kind ?? '')
+      ? !isActive(own) && ['limits', 'reason'].includes(pose[other].inside?.kind ?? '')
       : pose[other].inside !== undefined || (!isActive(own) && isActive(other));
   const [hidesControllers, hidesScheduler] = [
     isIcon('controllers', 'scheduler'),

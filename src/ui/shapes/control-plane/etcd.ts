@@ -4,7 +4,7 @@ import { type Box, column, firstFitting, row, SPACER, wrapped } from '../../diag
 import { elide } from '../../diagram/measure-text.ts';
 import { type AppView, flatten, type RecordView } from '../poses/pose.ts';
 import type { Pose } from '../poses/step-pose.ts';
-import { FLAT_FOLDS, LINKED_FOLDS, needsBoard, recordBoard } from '../records/record-board.ts';
+import { BRIEF_FOLDS, FLAT_FOLDS, LINKED_FOLDS, needsBoard, recordBoard } from '../records/record-board.ts';
 import { PILE_FOLDS, recordPiles } from '../records/record-piles.ts';
 import { sheetSurface } from '../things/record.ts';
 import {
@@ -292,7 +292,9 @@ function* boardCards(style: StepStyle): Generator<Box> {
   for (const [namesMax, zoom] of isPiled ? PILE_FOLDS : [])
     yield treeCard(style, {}, recordPiles(records, namesMax, roomy(scale, zoom), cues.records, width));
   const columnsMax = isOneColumn(records) ? 1 : records.length + 1;
-  const linked = LINKED_FOLDS.filter(({ columns }) => columns <= columnsMax);
+  const hasLinks = records.some(({ children }) => children.length > 0);
+  const brief = hasLinks && scale !== LARGE ? BRIEF_FOLDS : [];
+  const linked = [...LINKED_FOLDS, ...brief].filter(({ columns }) => columns <= columnsMax);
   const folds = [...(isPiled ? [] : linked), ...(scale === LARGE ? [] : FLAT_FOLDS)];
   for (const fold of folds.filter(({ isWhole }) => !(isWhole && scale === SMALL)))
     yield treeCard(style, {}, recordBoard(records, fold, scale, cues.records));

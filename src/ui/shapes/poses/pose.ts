@@ -184,27 +184,6 @@ export interface Standing {
   readonly isRandom: boolean;
 }
 
-/** The scheduler's decisions for some Pods, as a table. */
-export interface Choice {
-  readonly kind: 'choice';
-  readonly title: string;
-  readonly nodes: readonly string[];
-  readonly podCount: number;
-  readonly pods: readonly {
-    readonly name: string;
-    readonly colour: string;
-    /** One for each node: its score, or why it has none. */
-    readonly cells: readonly (
-      | Note
-      | {
-          readonly score: number | undefined;
-          readonly isChosen: boolean;
-          readonly standing: Standing | undefined;
-        }
-    )[];
-  }[];
-}
-
 export interface RaftLogs {
   readonly members: readonly {
     readonly name: string;
@@ -260,7 +239,7 @@ export interface Component {
   readonly fault?: string | undefined;
   /** The controller in it that acts. */
   readonly title?: string | undefined;
-  readonly inside?: Slots | Limits | Countdown | Choice | ReasonView | undefined;
+  readonly inside?: Slots | Limits | Countdown | ReasonView | undefined;
   readonly terminal?: ClientTerminal | undefined;
 }
 

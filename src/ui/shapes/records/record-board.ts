@@ -2,6 +2,7 @@
 import { type Box, column, row } from '../../diagram/box.ts';
 import { flatten, type RecordView } from '../poses/pose.ts';
 import { type Scale, SMALL } from '../basics.ts';
+import { withBriefNames } from './brief-names.ts';
 import { enlarged, recordBox, renamed, roomy, sheetsBox, tileBox } from './record.ts';
 
 /** The ID of an empty box, which is present if the records' places do not show their links. */
@@ -22,6 +23,8 @@ export interface BoardFold {
   /** No name or value is shortened. */
   readonly isWhole?: boolean;
   readonly zoom?: number;
+  /** Longer names get a short form. */
+  readonly lettersMax?: number;
 }
 
 const foldsOf = (
@@ -44,6 +47,13 @@ export const LINKED_FOLDS: readonly BoardFold[] = [
   ...foldsOf(['all', 'near', 'none'], [3, 1, 'line'], [true, false]),
   ...foldsOf(['near', 'none'], ['name']),
 ];
+
+/** Names are shortened before links are dropped. */
+export const BRIEF_FOLDS: readonly BoardFold[] = [16, 12].flatMap((lettersMax) =>
+  foldsOf(['near', 'none'], [3, 1, 'name'])
+    .filter(({ podsMax }) => podsMax === 1)
+    .map((fold) => ({ ...fold, lettersMax })),
+);
 
 export const FLAT_FOLDS: readonly BoardFold[] = [
   ...foldsOf(['flat'], ['line'], [true]).map((fold) => ({ ...fold, zoom: 1.25 })),
@@ -155,7 +165,8 @@ export function recordBoard(records: readonly RecordView[], fold: BoardFold, usu
   const scale = fold.isEnlarged
     ? { ...enlarged(given), subject: given.subject * 1.25, label: given.subject }
     : given;
-  const all = pruned(renamed(records, fold.isWhole === true), fold.context);
+  const named = pruned(renamed(records, fold.isWhole === true), fold.context);
+  const all = fold.lettersMax ? withBriefNames(named, fold.lettersMax) : named;
   const [roots, rest] = split(all, fold.rootsMax ?? all.length);
   return column(
     { gap: scale.gap },

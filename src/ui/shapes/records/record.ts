@@ -74,12 +74,21 @@ function slotsBox({ filled, total }: NonNullable<Field['slots']>, colour: string
 }
 
 /** A list keeps whole items, and counts the others. */
-function shortened(value: string, lettersMax: number): string {
+export function shortened(value: string, lettersMax: number): string {
   const items = value.split(',');
   if (value.length <= lettersMax || items.length === 1 || value.includes(' '))
     return elide(value, lettersMax);
   const count = items.findLastIndex((_, i) => items.slice(0, i + 1).join().length <= lettersMax - 3) + 1 || 1;
   return `${elide(items.slice(0, count).join(), lettersMax - 3)} +${items.length - count}`;
+}
+
+/** A name that has lost its middle gets no second ellipsis. */
+function shortName(name: string, lettersMax: number): string {
+  const [start = '', end] = name.split('…');
+  const room = lettersMax - (end?.length ?? 0) - 1;
+  return start !== '' && end !== undefined && room > 0
+    ? `${start.slice(0, room)}…${end}`
+    : elide(name, lettersMax);
 }
 
 /** Breaks after commas, slashes and spaces. Only the last line can lose anything. */
@@ -417,7 +426,7 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
   if (form === 'sheet') return sheetBox(record, subject, own);
   const shown = {
     ...record,
-    name: elide(record.name, scale.lettersMax),
+    name: shortName(record.name, scale.lettersMax),
     kind: kindLineOf(record, form, given),
   };
   const name = recordName(shown, subject);

@@ -1,96 +1,13 @@
-/** Adds to a write what its sender did first: the scheduler chose among the nodes, or a kubelet started containers. */
+/** Adds to a Pod's write what led to it: its sender's work, or why its record goes at once. */
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
-import { claimKeysOf } from '../../../kube/pods/volumes.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import type { Decision } from '../../../protocol/view-state.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { type Write, writesTo } from '../../cluster-model/objects/writes.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { compareNames, scoresOf } from '../../narration/decision/checks.ts';
-import { schedulingCyclesOf } from '../../narration/decision/cycles.ts';
-import type { Choice, Field } from '../../shapes/poses/pose.ts';
+import type { Field } from '../../shapes/poses/pose.ts';
 import type { Followed, Motion, Shot } from '../poses/motion.ts';
 import { statusField } from '../poses/fields.ts';
-import { nameOf } from '../poses/names.ts';
-import { rejectionOf } from '../poses/rejection.ts';
-import { standingOf } from '../poses/scores.ts';
 import { deliveriesOf, isAbandoned, placeOf, watchTrail } from './sender.ts';
-
-const PODS_MAX = 4;
-const NODES_MAX = 3;
-
-function cellOf(
-  decision: Decision,
-  pod: Pod,
-  node: string,
-  t: Translate,
-): Choice['pods'][number]['cells'][number] {
-  const decided = decision.nodes.find(({ name }) => name === node);
-  if (decided === undefined) return { text: t('scene.notChecked'), tone: 'plain' };
-  const rejection = rejectionOf(t, decided, pod);
-  if (rejection) return { text: rejection.title, tone: 'bad' };
-  return {
-    score: decided.scores.length > 0 ? decided.total : undefined,
-    isChosen: node === decision.chosen,
-    standing: standingOf(t, decision, node),
-  };
-}
-
-const isScheduler = ({ request }: Write): boolean => placeOf(request.from) === 'scheduler';
-
-const claimsOf = (pod: Pod): readonly string[] =>
-  claimKeysOf(pod).map((key) => `persistentvolumeclaims/${key}`);
-
-/** A decision belongs to its first write. For a Pod whose volume waits for it, that is the one to the claim. */
-function decisionsOf(
-  write: Write,
-  { trace, index }: Snapshot,
-): readonly { readonly pod: Pod; readonly decision: Decision }[] {
-  const isClaim = write.object.kind === 'PersistentVolumeClaim';
-  const pods = isClaim
-    ? index.list<Pod>('pods').filter(({ object }) => claimsOf(object).includes(write.key))
-    : [{ key: write.key, object: write.object as Pod }];
-  return pods.flatMap(({ key, object: pod }) => {
-    const { decision } =
-      schedulingCyclesOf(trace, key).findLast((one) => one.decision.startedAtUs <= write.request.atUs) ?? {};
-    if (decision === undefined) return [];
-    const first = claimsOf(pod)
-      .flatMap((claim) => writesTo(trace, claim))
-      .find((one) => isScheduler(one) && one.request.atUs >= decision.startedAtUs);
-    const isShownEarlier = write.effect === 'bind' && first !== undefined;
-    return (isClaim ? first?.event === write.event : !isShownEarlier) ? { pod, decision } : [];
-  });
-}
-
-/** The chosen nodes get a row first, and a Pod gets a column only if its node has one. */
-function choiceOf(writes: readonly Write[], cluster: Snapshot, t: Translate): Choice | undefined {
-  const own = writes.filter(
-    (write) =>
-      isScheduler(write) &&
-      (write.object.kind === 'PersistentVolumeClaim' || /^(?:bind|unschedulable)$/.test(write.effect)),
-  );
-  const decided = own.slice(0, PODS_MAX).flatMap((write) => decisionsOf(write, cluster));
-  const names = [
-    ...decided.map(({ decision }) => decision.chosen).filter(Boolean),
-    ...decided.flatMap(({ decision }) => decision.nodes.map(({ name }) => name)).toSorted(compareNames),
-  ];
-  const nodes = [...new Set(names)].slice(0, NODES_MAX).toSorted(compareNames);
-  if (nodes.length === 0) return undefined;
-  const isScored = decided.some(({ decision }) => scoresOf(decision).length > 0);
-  return {
-    kind: 'choice',
-    title: t(isScored ? 'scene.choice.scores' : 'scene.choice.filters'),
-    nodes,
-    podCount: Math.max(decided.length, own.filter(({ object }) => object.kind === 'Pod').length),
-    pods: decided
-      .filter(({ decision }) => ['', ...nodes].includes(decision.chosen))
-      .map(({ pod, decision }) => ({
-        name: nameOf(pod),
-        colour: cluster.colourOf(pod),
-        cells: nodes.map((node) => cellOf(decision, pod, node, t)),
-      })),
-  };
-}
 
 /** A close-up has shown the details in earlier steps. */
 export function notesOf({ effect, object, request }: Write, t: Translate): NonNullable<Followed['notes']> {
@@ -156,17 +73,15 @@ function withPromptness(writes: readonly Write[], shot: Shot, cluster: Snapshot,
 
 export function withAgentWork(motion: Motion): Motion {
   const [first] = motion.writes;
-  if (!first || motion.writes.every((write) => write.object.kind !== 'Pod' && !isScheduler(write)))
-    return motion;
+  if (!first || motion.writes.every(({ object }) => object.kind !== 'Pod')) return motion;
   return {
     ...motion,
     show(cluster, t) {
       const shot = withPromptness(motion.writes, motion.show(cluster, t), cluster, t);
       if (shot.followed) return { ...shot, followed: { notes: notesOf(first, t), ...shot.followed } };
-      if (shot.why.code === 'stage.stopped.bare.why')
-        return { ...shot, fields: withoutOwners(shot, cluster, t) };
-      const inside = shot.trails?.[0]?.place === 'scheduler' && choiceOf(motion.writes, cluster, t);
-      return inside ? { ...shot, scheduler: { ...shot.scheduler, inside } } : shot;
+      return shot.why.code === 'stage.stopped.bare.why'
+        ? { ...shot, fields: withoutOwners(shot, cluster, t) }
+        : shot;
     },
   };
 }

@@ -4,13 +4,13 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { TraceEvent } from '../../../protocol/trace.ts';
-import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { DecisionStage, RuntimeView } from '../../shapes/poses/close-up-pose.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { plain } from '../poses/fields.ts';
 import type { Attempt, Followed, Motion, Shot, Staging } from '../poses/motion.ts';
+import { closeUpNameOf } from '../poses/names.ts';
 import '../texts.ts';
 
 export type PodMotionKind =
@@ -71,7 +71,7 @@ export function podMotion(
   stage: (cluster: Snapshot, t: Translate) => PodStaging,
 ): PodMotion {
   const params = {
-    pod: elide(pod.metadata.name ?? '', NAME_LETTERS_MAX),
+    pod: closeUpNameOf(pod, NAME_LETTERS_MAX),
     node: pod.spec.nodeName ?? '',
     ...own,
   };

@@ -2,7 +2,6 @@
 
 import { podLimits, podRequests, resourceListOf } from '../../../kube/pods/pod-requests.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { nodeNameOfPart, partRoleOf } from '../../narration/captions/caption-names.ts';
 import { milliCpuToCores } from '../../narration/decision/captions.ts';
@@ -14,6 +13,7 @@ import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { relevanceTo } from './constraints.ts';
 import { decisionViewOf } from './decision.ts';
 import { amountsText, imageField, plain } from './fields.ts';
+import { closeUpNameOf } from './names.ts';
 import { largestOf, nodesAt, scenePodOf } from './node-usage.ts';
 import { resourceTrack, showsCpu, tileTrack, trackBlockOf, type TrackContext, unsizedOn } from './tracks.ts';
 
@@ -106,8 +106,8 @@ export function closeUpOf(
     pod: {
       key,
       kind: 'Pod',
-      name: elide(pod.metadata.name ?? '', NAME_LETTERS_MAX),
-      fullName: pod.metadata.name ?? '',
+      name: closeUpNameOf(pod, NAME_LETTERS_MAX),
+      fullName: closeUpNameOf(pod, Number.POSITIVE_INFINITY),
       app: app.name,
       colour: cluster.colourOf(pod),
     },
@@ -127,8 +127,16 @@ export function closeUpOf(
   };
 }
 
+/** Empty if it asks for no more than CPU. */
+function amountFields(pod: Pod): readonly Field[] {
+  const requests = amountsText(resourceListOf(podRequests(pod)));
+  const limits = amountsText(resourceListOf(podLimits(pod)));
+  if (limits) return [plain('requests', requests), plain('limits', limits)];
+  return requests.includes('memory') ? [plain('requests', requests)] : [];
+}
+
 /** The record keeps the fields that change on the Pod's way. What it asks for shows when it is stored, and when that fails. */
-export function followedRecord(record: RecordView, { draft, pod }: Followed): RecordView {
+export function followedRecord(record: RecordView, { draft, pod, typedFields = [] }: Followed): RecordView {
   const { milliCpu } = scenePodOf(pod).requests;
   const asked =
     milliCpu > 0 && !record.isFailing
@@ -145,12 +153,11 @@ export function followedRecord(record: RecordView, { draft, pod }: Followed): Re
             ? { ...field, tone: 'good' }
             : field,
     );
-  const [requests = '', limits] = [podRequests(pod), podLimits(pod)].map((one) =>
-    amountsText(resourceListOf(one)),
-  );
-  if (draft && (limits || requests.includes('memory'))) {
-    const amounts = [plain('requests', requests), ...(limits ? [plain('limits', limits)] : [])];
-    const all = [...fields.slice(0, 3 - amounts.length), ...amounts];
+  const amounts = amountFields(pod);
+  const own = [...amounts, ...typedFields].slice(0, 3);
+  if (draft && own.length > 0) {
+    const usual = amounts.length > 0 ? fields : [asked, ...fields];
+    const all = [...usual.slice(0, 3 - own.length), ...own];
     return { ...record, name: record.fullName, fields: all.map((field) => ({ ...field, isPinned: true })) };
   }
   return {

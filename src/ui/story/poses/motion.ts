@@ -47,6 +47,8 @@ export interface Followed
     Partial<Pick<CloseUp, 'draft' | 'command' | 'isQueued' | 'notes' | 'runtime'>> {
   readonly pod: Pod;
   readonly deciding?: Deciding;
+  /** What the user typed, which its new record shows first. */
+  readonly typedFields?: readonly Field[];
   /** Its kubelet has not heard of it yet. */
   readonly isUndelivered?: boolean;
   /** Each kubelet says what it watches. */

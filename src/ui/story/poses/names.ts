@@ -4,6 +4,7 @@ import { elide } from '../../diagram/measure-text.ts';
 
 const GENERATED_LETTERS = 5;
 const NAME_LETTERS_MAX = 26;
+const GENERATED_NAME_LETTERS_MAX = 20;
 const WHOLE_LETTERS_MAX = 44;
 const RELEASE_PREFIX = 'sh.helm.release.v1.';
 const PREFIXED_LETTERS_MAX = 16;
@@ -36,6 +37,15 @@ export function fullNameOf(object: KubeObject): string {
   if (!object.metadata.ownerReferences) return elide(name, NAME_LETTERS_MAX);
   const elided = `${`${appOf(object).name}-`.slice(0, 15)}…${short.slice(-GENERATED_LETTERS)}`;
   return name.length <= elided.length ? name : elided;
+}
+
+/** A long generated name keeps its app and its suffix, as on its record. Any other loses its middle. */
+export function closeUpNameOf(pod: KubeObject, lettersMax: number): string {
+  const { name = '', generateName } = pod.metadata;
+  if (!generateName || name.length <= GENERATED_NAME_LETTERS_MAX) return elide(name, lettersMax);
+  const full = fullNameOf(pod);
+  if (full.length <= lettersMax) return full;
+  return `${full.slice(0, lettersMax - GENERATED_LETTERS - 1)}…${name.slice(-GENERATED_LETTERS)}`;
 }
 
 /** An ellipsis replaces the domain of each key. */
