@@ -41,6 +41,15 @@ test('a group shows all its Pods without a node, and each of its writes expands 
   }
 });
 
+test('a bind is one step, and expands into the decision of its first Pod', () => {
+  const { replay, trace } = openCluster();
+  const bind = replay(WEB)[4];
+  expect(bind?.what.code).toBe('stage.bind.what');
+  const details = (bind?.details?.() ?? []).filter(isStageStep);
+  expect(details.findIndex((step) => textsIn(step).includes('Highest score'))).toBe(details.length - 4);
+  expect(storyProblems(trace, details, t)).toEqual([]);
+});
+
 test('a record is shown with its old value until the request arrives', () => {
   const { replay } = openCluster();
   replay('kubectl run web --image=nginx:1.27');

@@ -36,7 +36,7 @@ const writePathOf = (trace: TraceWindow, write: Write): readonly Motion[] => [
   { ...writeMotion([write]), isFinal: true },
 ];
 
-/** A group expands into its writes in their exact order, and a single write into its way through etcd. */
+/** A group expands into its writes in their exact order, and a single write into its way through etcd. A bind begins with its decision. */
 function detailsOf(
   episode: Episode,
   { writes: given, scheduled, isFinal }: Motion,
@@ -47,13 +47,22 @@ function detailsOf(
   if (isFinal) return undefined;
   if (scheduled !== undefined) return () => decisionSteps(episode.trace, scheduled, t);
   if (first === undefined) return undefined;
-  if (writes.length === 1) return () => stepsOf(episode, writePathOf(episode.trace, first), t, true);
   const [next, ...rest] = writes.slice(DETAILS_MAX);
-  const motions = [
-    ...writes.slice(0, DETAILS_MAX).map((write) => writeMotion([write])),
-    ...(next ? [remainder([next, ...rest])] : []),
-  ];
-  return () => stepsOf(episode, motions, t, true);
+  return () => {
+    const motions =
+      writes.length === 1
+        ? writePathOf(episode.trace, first)
+        : [
+            ...writes.slice(0, DETAILS_MAX).map((write) => writeMotion([write])),
+            ...(next ? [remainder([next, ...rest])] : []),
+          ];
+    const steps = stepsOf(episode, motions, t, true);
+    const isBefore = ({ atUs, standUs }: StoryStep) =>
+      atUs > episode.action.atUs && standUs < (steps[0]?.atUs ?? 0);
+    const decision =
+      first.effect === 'bind' ? decisionSteps(episode.trace, first.key, t).filter(isBefore) : [];
+    return [...decision, ...steps];
+  };
 }
 
 /** Without it, a record that only changes would seem to be created. */

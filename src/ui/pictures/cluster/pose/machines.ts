@@ -20,6 +20,7 @@ import { cardOfNode, type Machine } from '../../../cluster-model/components/topo
 import { type VolumeMove, volumeMovesBetween, volumesAt } from '../../../cluster-model/pods/volumes.ts';
 import { scenePodOf } from '../../../story/poses/node-usage.ts';
 import { rejectionOf } from '../../../story/poses/rejection.ts';
+import { scoreTableOf } from '../../../story/poses/scores.ts';
 import type { Fact, MachineView, PartView, VolumeView } from '../../../shapes/poses/cluster-pose.ts';
 import type { Note } from '../../../shapes/poses/pose.ts';
 import type { IconName } from '../../../shapes/icons.ts';
@@ -80,18 +81,20 @@ function verdictsOf({ trace, t, focus }: Moment): ReadonlyMap<string, readonly F
     (trace.objectAt(`pods/${made.decision.pod}`, made.decision.startedAtUs)?.object as Pod | undefined);
   if (!made || !pod) return new Map();
   const { decision, stage } = made;
-  const best = Math.max(...decision.nodes.map(({ total }) => total));
+  const totals = new Map(scoreTableOf(decision).rows.map(({ node, total }) => [node, total]));
+  const best = Math.max(1, ...totals.values());
   const verdictOf = (node: DecidedNode): Omit<Fact, 'subject'> => {
     const reason = rejectionOf(t, node, pod)?.title;
     if (reason !== undefined) return { text: reason, tone: 'bad' };
     // With a single feasible node, the scheduler skips scoring.
     if (stage === 'filter' || node.scores.length === 0) return { text: t('scene.fits'), tone: 'good' };
     const isChosen = stage === 'choice' && node.name === decision.chosen;
+    const total = totals.get(node.name) ?? 0;
     const tie = isChosen && decision.tied.length > 1 ? ` · ${t('scene.tie')}` : '';
     return {
-      text: `${t('clusterScene.score')} ${node.total}${tie}`,
+      text: `${t('clusterScene.score')} ${total}${tie}`,
       tone: isChosen ? 'good' : 'plain',
-      share: node.total / best,
+      share: total / best,
     };
   };
   return new Map(decision.nodes.map((node) => [node.name, [{ ...verdictOf(node), subject: VERDICTS }]]));
