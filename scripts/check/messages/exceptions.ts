@@ -21,8 +21,9 @@ export const EXCEPTIONS: readonly Exception[] = [
   },
   {
     reason: 'standard library',
-    why: 'encoding/json, encoding/base64, encoding/asn1, crypto/tls and crypto/x509',
+    why: 'encoding/json, encoding/base64, encoding/asn1, strconv, crypto/tls and crypto/x509',
     texts: [
+      /^strconv\.\w+: parsing "\{\}": invalid syntax$/,
       /^json: cannot unmarshal \S+ (\{\} )?into Go (struct field \S+ of type \S+|value of type struct .*)$/,
       /illegal base64 data at input byte \{\}$/,
       'asn1: syntax error: data truncated',
@@ -42,27 +43,14 @@ export const EXCEPTIONS: readonly Exception[] = [
   },
   {
     reason: 'dependency',
-    why: 'These files model robfig/cron, blang/semver and distribution/reference.',
-    paths: [
-      'src/kube/notation/cron.ts',
-      `${CEL}/functions/semver-error.ts`,
-      'src/kube/notation/image-reference.ts',
-    ],
+    why: 'These files model robfig/cron and blang/semver.',
+    paths: ['src/kube/notation/cron.ts', `${CEL}/functions/semver-error.ts`],
   },
   {
     reason: 'dependency',
     why: "ANTLR, which generates cel-go's parser",
-    paths: [`${CEL}/parser.ts`, `${CEL}/lexer.ts`],
+    paths: [`${CEL}/parser.ts`],
     texts: [/^Syntax error: (mismatched input|extraneous input|token recognition error)/, /^expecting \{/],
-  },
-  {
-    reason: 'dependency',
-    why: 'go-restful and gRPC',
-    texts: [
-      '406: Not Acceptable\n\nAvailable representations: {}',
-      '415: Unsupported Media Type',
-      /^rpc error: code = Unavailable desc = error reading from server: /,
-    ],
   },
   {
     reason: 'assembled upstream',
@@ -89,7 +77,6 @@ export const EXCEPTIONS: readonly Exception[] = [
       /^v1 (Endpoints|ComponentStatus) is deprecated in v1\.\d+\+/,
       'annotation service.kubernetes.io/topology-aware-hints is deprecated, please use service.kubernetes.io/topology-mode instead',
       'invalid continue token: continue key is not valid: server does not recognize this encoded version {}',
-      'duplicate field "{}"',
       'target.kind: Unsupported value: "{}": supported values: "Node", "<empty>"',
       'json patch unknown field "[{}].{}"',
       'valid values: "OnFailure", "Never"',
@@ -131,6 +118,7 @@ export const EXCEPTIONS: readonly Exception[] = [
     why: 'Parts of notices that name Kube Orrery',
     texts: [
       "the webhook's program in Pod {} is not simulated",
+      '{} is shorter than {}',
       /, and is never called$/,
       ', or omit storageClassName to use "{}"',
       'clientConfig.url is never called, and its requests are admitted',
@@ -196,8 +184,9 @@ export const EXCEPTIONS: readonly Exception[] = [
   },
   {
     reason: 'not a refusal',
-    why: 'Media types, and the pages /statusz, /flagz and /metrics/slis',
+    why: 'Media types, OpenAPI descriptions, and the pages /statusz, /flagz and /metrics/slis',
     texts: [
+      'List of {}.',
       /^(text\/plain;|application\/json,) /,
       /^kube-apiserver (status|flag)z$/,
       /^Paths: /,
