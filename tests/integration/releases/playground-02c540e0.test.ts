@@ -1,5 +1,7 @@
 /** Links, saved work and drafts from the built page of commit 02c540e0. */
 import { expect, test } from 'vitest';
+import { markEarlierRelease } from '../../../src/protocol/earlier-release.ts';
+import { RELEASE } from '../../../src/protocol/release.ts';
 import { recordCoarseViewStates } from '../../../src/host/testing/coarse-view-states.ts';
 import type { Session } from '../../../src/ui/session/session.ts';
 import { Drafts } from '../../../src/ui/storage/drafts.ts';
@@ -53,7 +55,10 @@ test.each(['download', 'kubeadm'] as const)(
     expect(decodeMomentFile(file)).toEqual(moment);
     const { steps, place } = decodeShareCode(code).saved;
     const { seed, preset, playheadUs } = place;
-    expect(steps).toEqual(moment?.saved.steps.filter(({ kind }) => kind === 'act'));
+    // A share code does not say which release wrote it.
+    expect(markEarlierRelease(steps, moment?.made.release, RELEASE)).toEqual(
+      moment?.saved.steps.filter(({ kind }) => kind === 'act'),
+    );
     expect(moment?.saved.place).toMatchObject({ seed, preset, playheadUs });
   },
 );
