@@ -1,4 +1,5 @@
 /** The frames between two frames. Items leave, then the others move, and then new ones arrive at their cues. */
+import { crossingItems } from './crossing.ts';
 import { ease, glide, ramp } from './easing.ts';
 import { type Frame, type Item, mix, type Paint, type Way, type Wire } from './frame.ts';
 import { lerp, lerpPoint, lerpRect, type Point, type Rect, scaled } from './geometry.ts';
@@ -127,7 +128,8 @@ function itemTweens(
   cargo: readonly Item[] = [],
 ): readonly Tween<Item>[] {
   const after = [...staying, ...cargo];
-  const [from, to] = [byId(before), byId(after)];
+  const crossing = crossingItems(before, staying);
+  const [from, to] = [byId(before), byId(after.filter(({ id }) => !crossing.has(id)))];
   const gone = before.filter(({ id }) => !to.has(id));
   // A panel that leaves must not cover the contents that stay.
   const parents = new Set(before.filter(({ id }) => to.has(id)).map(({ parent }) => parent));
@@ -136,7 +138,9 @@ function itemTweens(
     ...after.map((item, i) =>
       item.way
         ? travelling(item, from.get(item.id), item.way, i >= staying.length)
-        : arriving(item, from.get(item.id)),
+        : crossing.has(item.id)
+          ? arriving({ ...item, cue: MOVED_AT - CHANGE_SHARE / 2 }, undefined)
+          : arriving(item, from.get(item.id)),
     ),
     ...gone.filter(({ id }) => !parents.has(id)).map((item) => leaving(item, from, to)),
   ];
