@@ -16,7 +16,25 @@ import { spanOf } from './timing.ts';
 
 type CardId = 'client' | 'etcd' | 'apiserver' | 'controllers' | 'scheduler';
 
+/** The least room that a step gives to each place: the most that any step of its story needs. */
+export interface StoryPlan {
+  /** On either side of kube-apiserver. */
+  readonly inlet: number;
+  readonly outlet: number;
+  readonly gapBelow: number;
+  /** Of the controller manager and the scheduler. */
+  readonly lowerHeight: number;
+  /** If it is 0, the scheduler folds for a controller. */
+  readonly schedulerWidth: number;
+  readonly nodesWidth: number;
+  /** By the ID of a node's card. */
+  readonly nodeHeights: ReadonlyMap<string, number>;
+  /** The first records leave room for their dependents. */
+  readonly isTreeDeep: boolean;
+}
+
 export interface StepStyle extends Fit {
+  readonly plan?: StoryPlan | undefined;
   readonly pose: Pose;
   readonly closeUp: CloseUp | undefined;
   readonly cues: Cues;

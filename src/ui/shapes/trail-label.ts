@@ -14,3 +14,10 @@ export function trailLabel(index: number, verb: string, colour: string, { subjec
     verb !== '' && row({ width: 1 }),
   );
 }
+
+/** For a trail without a number. */
+export const verbLabel = (verb: string, colour: string, size: number): Box =>
+  row(
+    { padding: [3, 9], paint: surface(GROUND, { stroke: colour, strokeWidth: 1.4, radius: size }) },
+    bold(verb, size, inkOf(colour)),
+  );

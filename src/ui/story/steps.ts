@@ -72,7 +72,9 @@ function openingOf(cluster: Snapshot, shot: Shot, previous: Pose, t: Translate):
   const isNeeded =
     subjects.some((key) => !drawn.has(key) && cluster.index.get(key) !== undefined) &&
     !shot.controllers?.inside;
-  return isNeeded ? poseOf(cluster, { subjects, aspect, client }, t) : undefined;
+  return isNeeded
+    ? { ...poseOf(cluster, { subjects, aspect, client }, t), story: previous.story }
+    : undefined;
 }
 
 /** With `isExact`, each step shows a true instant, including the writes that have no motion here. */
@@ -91,8 +93,13 @@ export function stepsOf(
   const reached = new Set<Write>(upTo(standUs));
   const client = writes[0]?.isOwn && senderOf(writes[0], t).opens;
   const startUs = standUs - 1;
-  let pose = lazy(() => poseOf(new Snapshot(trace, startUs, writes, new Set(upTo(startUs))), undefined, t));
-  return motions.map((motion): StageStep<ReplayStep> => {
+  // A node's work has a picture of its own.
+  const story = lazy(() => steps.flatMap((step): Pose | [] => (step.nodeWork ? [] : step.pose())));
+  const inStory = (own: Pose): Pose => ({ ...own, story });
+  let pose = lazy(() =>
+    inStory(poseOf(new Snapshot(trace, startUs, writes, new Set(upTo(startUs))), undefined, t)),
+  );
+  const steps: readonly StageStep<ReplayStep>[] = motions.map((motion): StageStep<ReplayStep> => {
     const earlier = new Set(reached);
     for (const write of isExact ? upTo(motion.atUs) : motion.writes) reached.add(write);
     standUs = Math.max(motion.atUs, standUs + MOTION_IN_US + 2);
@@ -112,7 +119,11 @@ export function stepsOf(
       const posed = poseOf(cluster, { ...client, ...shot }, t);
       const isSending = !isExact && shot.trails?.[0]?.place === 'client';
       const terminal = isSending ? terminalOf(episode, motion.writes, cluster, t) : undefined;
-      return { ...posed, client: { ...posed.client, terminal }, impact: failures && t.say(failures) };
+      return inStory({
+        ...posed,
+        client: { ...posed.client, terminal },
+        impact: failures && t.say(failures),
+      });
     });
     const { what, why, subjects, trails = [] } = shot;
     return {
@@ -148,4 +159,5 @@ export function stepsOf(
       pose,
     };
   });
+  return steps;
 }

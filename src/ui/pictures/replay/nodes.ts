@@ -3,9 +3,12 @@ import { type Box, type BoxOptions, column, firstFitting, row, wrapped } from '.
 import type { Size } from '../../diagram/geometry.ts';
 import { actingNodeBox, hasActingKubelet } from '../../shapes/nodes/acting-node.ts';
 import type { TrackedNode } from '../../shapes/poses/close-up-pose.ts';
+import type { Pose } from '../../shapes/poses/step-pose.ts';
+import { needsBoard } from '../../shapes/records/record-board.ts';
 import type { NodeView } from '../../shapes/poses/pose.ts';
 import { icon, INK, paragraph, surface, tint, TONES } from '../../shapes/basics.ts';
 import { type CloseUpStyle, isCloseUp, type StepStyle } from '../../shapes/component.ts';
+import { FOLDED_NODE_WIDTH } from '../../shapes/nodes/folded-node.ts';
 import { cellsBox, nodeBox, type NodeForm, type NodeStyle } from '../../shapes/nodes/node.ts';
 import { type TrackedForm, trackedNodeBox, trackInsetOf } from '../../shapes/nodes/tracked-node.ts';
 
@@ -50,6 +53,20 @@ const TRACKED: readonly TrackedFold[] = [
 
 /** No form but the cell is lower. */
 const STRIP_HEIGHT = 20;
+
+/** Nodes that take no part leave their room to a step's many records. */
+const hasIdleNodes = ({ records, nodes, impact }: Pose): boolean =>
+  impact === undefined &&
+  needsBoard(records, false) &&
+  nodes.every(
+    ({ isSubject, notes, pods }) =>
+      !isSubject && notes.length < 2 && pods.every(({ role }) => role === 'other'),
+  );
+
+export function nodesWidthOf({ pose, scale, isRoomy, plan }: StepStyle): number {
+  const own = scale.subject * 5 + (isRoomy && pose.nodes.some(hasActingKubelet) ? 172 : 122);
+  return Math.max(isRoomy && hasIdleNodes(pose) ? FOLDED_NODE_WIDTH : own, plan?.nodesWidth ?? 0);
+}
 
 function rankOf({ isSubject, pods }: NodeView): 0 | 1 | 2 {
   return isSubject ? 0 : pods.some(({ role }) => role !== 'other') ? 1 : 2;
@@ -108,6 +125,20 @@ function nodesWithPods({ pose: { nodes }, scale, cues, isStacked }: StepStyle, r
     if (box.height <= room.height && (!isStacked || box.width <= room.width)) return box;
   }
   return build(LAST);
+}
+
+export const nodeHeightsOf = (
+  style: StepStyle,
+  room: Size,
+): readonly (readonly [id: string, height: number])[] =>
+  nodesWithPods(style, room).children.map(({ id = '', height }) => [id, height]);
+
+/** Each node gets the height that it needs at most in its story, if all of those fit. */
+function plannedNodes(style: StepStyle, room: Size): Box {
+  const own = nodesWithPods(style, room);
+  const heightOf = ({ id = '', height }: Box) => Math.max(height, style.plan?.nodeHeights.get(id) ?? 0);
+  const planned = column(own, ...own.children.map((card) => ({ ...card, height: heightOf(card) })));
+  return planned.height <= room.height ? planned : own;
 }
 
 function nodesWithTracks(
@@ -176,7 +207,7 @@ export function nodesColumn(style: StepStyle, room: Size, request: readonly Box[
   return column(
     { gap: 4, width: room.width },
     above,
-    isCloseUp(style) ? nodesWithTracks(style, rest) : nodesWithPods(style, rest),
+    isCloseUp(style) ? nodesWithTracks(style, rest) : plannedNodes(style, rest),
     below,
   );
 }

@@ -11,14 +11,13 @@ import {
   foldedPlane,
   longestWordOf,
 } from '../../shapes/control-plane/control-plane.ts';
-import { hasActingKubelet } from '../../shapes/nodes/acting-node.ts';
 import { ghostBox } from '../../shapes/nodes/track.ts';
 import { trackInsetOf } from '../../shapes/nodes/tracked-node.ts';
 import type { Pose } from '../../shapes/poses/step-pose.ts';
-import { needsBoard } from '../../shapes/records/record-board.ts';
 import { type Canvas, MARGIN, ROOMY_FROM_WIDTH } from '../canvas-size.ts';
-import { nodesColumn } from './nodes.ts';
+import { nodesColumn, nodesWidthOf } from './nodes.ts';
 import { openedOf } from './opened.ts';
+import { plansFor, showsAsMuch } from './story-plan.ts';
 import { cuesOf } from '../../shapes/timing.ts';
 
 /** In a narrower area, the nodes go below the control plane. */
@@ -65,28 +64,10 @@ function hasClient({ pose, closeUp, fold, isRoomy }: StepStyle): boolean {
     : fold < 2 && pose.trails.some(({ place }) => place === 'client');
 }
 
-/** Nodes that take no part leave their room to a step's many records. */
-const hasIdleNodes = ({ records, nodes, impact }: Pose): boolean =>
-  impact === undefined &&
-  needsBoard(records, false) &&
-  nodes.every(
-    ({ isSubject, notes, pods }) =>
-      !isSubject && notes.length < 2 && pods.every(({ role }) => role === 'other'),
-  );
-
 /** The nodes' width, and the gutters on either side of the control plane. */
-function columnsOf(
-  { pose, closeUp, scale, isRoomy }: StepStyle,
-  room: Size,
-): readonly [nodes: number, left: number, right: number] {
-  if (!closeUp)
-    return [
-      isRoomy && hasIdleNodes(pose)
-        ? 124
-        : scale.subject * 5 + (isRoomy && pose.nodes.some(hasActingKubelet) ? 172 : 122),
-      isRoomy ? 16 : 0,
-      isRoomy ? 50 : 36,
-    ];
+function columnsOf(style: StepStyle, room: Size): readonly [nodes: number, left: number, right: number] {
+  const { pose, closeUp, isRoomy } = style;
+  if (!closeUp) return [nodesWidthOf(style), isRoomy ? 16 : 0, isRoomy ? 50 : 36];
   const widthOf = (share: number) => Math.floor(room.width * share);
   if (closeUp.draft && closeUp.draft.to !== 'sender')
     return isRoomy ? [widthOf(0.12), 100, 30] : [widthOf(0.17), 18, 30];
@@ -206,6 +187,10 @@ const closeUpFor = ({ closeUp }: Pose, { isRoomy }: Fit): Pose['closeUp'] =>
     ? { ...closeUp, pod: { ...closeUp.pod, name: elide(closeUp.pod.fullName, 24) } }
     : closeUp;
 
+/** The least width of the control plane in any step. */
+const planeWidthOf = ({ isStacked, isRoomy, scale }: StepStyle, { width }: Size): number =>
+  isStacked ? width : width - scale.subject * 5 - (isRoomy ? 336 : 158);
+
 /** If nothing fits, the result is larger than the area, and the canvas zooms out. */
 export function placesOf(pose: Pose, area: Canvas): Places {
   const { width, height, corner = { width: 0, height: 0 } } = area;
@@ -221,12 +206,27 @@ export function placesOf(pose: Pose, area: Canvas): Places {
       cues: cuesOf(pose),
       width: room.width,
     };
-    const opened = isCloseUp(style) && aroundOpened(style, room, corner);
-    for (const sections of opened ? [opened] : (fit.isStacked ? stacked : beside)(style, room, corner)) {
-      const places = { ...sections, style, margin, root: column({ padding: margin }, rootOf(sections)) };
-      if (excessOf(places) <= 1.0001) return places;
-      tried.push(places);
+    const firstFittingOf = (own: StepStyle): Places | undefined => {
+      const opened = isCloseUp(own) && aroundOpened(own, room, corner);
+      for (const sections of opened ? [opened] : (fit.isStacked ? stacked : beside)(own, room, corner)) {
+        const places = {
+          ...sections,
+          style: own,
+          margin,
+          root: column({ padding: margin }, rootOf(sections)),
+        };
+        if (excessOf(places) <= 1.0001) return places;
+        tried.push(places);
+      }
+      return undefined;
+    };
+    const alone = firstFittingOf(style);
+    if (alone === undefined) continue;
+    for (const plan of plansFor({ ...style, width: planeWidthOf(style, room) }, room)) {
+      const planned = firstFittingOf({ ...style, plan });
+      if (planned && showsAsMuch(planned.root, alone.root, style)) return planned;
     }
+    return alone;
   }
   return cheapest(tried, excessOf);
 }

@@ -20,7 +20,15 @@ import {
 } from '../basics.ts';
 import { cardTitle, TRAY_SURFACE } from '../card.ts';
 import { CARGO, copyTarget, paperBox } from '../cargo.ts';
-import { card, cardOf, type CloseUpStyle, isCloseUp, panelOptions, type StepStyle } from '../component.ts';
+import {
+  card,
+  cardOf,
+  type CloseUpStyle,
+  isCloseUp,
+  panelOptions,
+  type StepStyle,
+  type StoryPlan,
+} from '../component.ts';
 import { slotWidthOf, TERMINAL_SLOT, terminalBox } from './client-terminal.ts';
 import { commandBox, loopsBox } from './control-plane-cards.ts';
 import { etcdBoxes } from './etcd.ts';
@@ -90,10 +98,13 @@ export function clientBox(style: StepStyle): Box {
 }
 
 /** The room beside kube-apiserver for the labels of trails. */
-function insetFor(place: Place, { pose: { trails, passage, client }, scale, isRoomy }: StepStyle): number {
+function insetFor(place: Place, style: StepStyle): number {
+  const { pose, scale, isRoomy, plan } = style;
+  const { trails, passage, client } = pose;
   const verbs = trails.filter((trail) => trail.place === place).map(({ verb }) => verb);
   if (passage && place === 'client' && scale !== SMALL) verbs.push(passage.request);
   return Math.max(
+    (place === 'client' ? plan?.inlet : plan?.outlet) ?? 0,
     isRoomy && !passage && (place === 'client' || !client.terminal) ? 124 : 14,
     ...verbs.map((verb) => trailLabel(0, verb, INK, scale).width + (passage ? 24 : isRoomy ? 4 : 14)),
   );
@@ -124,11 +135,13 @@ function middleRow(style: StepStyle): Box {
 
 /** Either component below kube-apiserver folds for the other. */
 function compactRows(style: StepStyle): readonly [middle: Box, lower: Box] {
-  const { pose, scale, isRoomy } = style;
+  const { pose, scale, isRoomy, plan } = style;
   const isActive = (id: 'controllers' | 'scheduler') => cardOf(id, pose).emphasis === 'subject';
   const isIcon = (own: 'controllers' | 'scheduler', other: typeof own): boolean =>
     isRoomy
-      ? !isActive(own) && ['limits', 'reason'].includes(pose[other].inside?.kind ?? '')
+      ? !isActive(own) &&
+        !plan?.schedulerWidth &&
+        ['limits', 'reason'].includes(pose[other].inside?.kind ?? '')
       : pose[other].inside !== undefined || (!isActive(own) && isActive(other));
   const [hidesControllers, hidesScheduler] = [
     isIcon('controllers', 'scheduler'),
@@ -140,9 +153,19 @@ function compactRows(style: StepStyle): readonly [middle: Box, lower: Box] {
   return [
     middleRow(style),
     row(
-      { id: 'lower', grow: pose.passage ? 0 : 1, gap: scale.gap + 2, align: 'stretch' },
+      {
+        id: 'lower',
+        grow: pose.passage || plan ? 0 : 1,
+        height: plan?.lowerHeight ?? 0,
+        gap: scale.gap + 2,
+        align: 'stretch',
+      },
       compactCard('controllers', style, hidesControllers),
-      { ...scheduler, width: Math.max(scheduler.width, reach), grow: Number(hidesControllers) },
+      {
+        ...scheduler,
+        width: Math.max(scheduler.width, reach, plan?.schedulerWidth ?? 0),
+        grow: Number(hidesControllers),
+      },
     ),
   ];
 }
@@ -187,21 +210,55 @@ function queueRow(style: CloseUpStyle): Box {
 }
 
 /** The heights above and below kube-apiserver, which hold the labels of trails. */
-function gapsOf({ pose: { trails }, closeUp, scale, fold, isRoomy }: StepStyle): readonly [number, number] {
+function gapsOf({
+  pose: { trails },
+  closeUp,
+  scale,
+  fold,
+  isRoomy,
+  plan,
+}: StepStyle): readonly [number, number] {
   const isBelow = ({ place }: Trail) => place === 'scheduler' || place === 'controllers';
-  if (!closeUp) return [scale.label + 2, trails.some(isBelow) ? scale.subject * 1.4 + 22 : scale.label];
+  const below = trails.some(isBelow) ? scale.subject * 1.4 + 22 : scale.label;
+  if (!closeUp) return [scale.label + 2, Math.max(below, plan?.gapBelow ?? 0)];
   const gapOf = (hasLabel: boolean) =>
     hasLabel || (fold === 0 && isRoomy) ? scale.label + (fold === 2 ? 16 : 28) : 22 - fold * 7;
   return [gapOf(!trails.every(isBelow)), gapOf(trails.some(isBelow))];
 }
 
+/** The width that a Reason may fill, in a control plane of `width`. */
+const reasonWidthOf = ({ width, scale, plan }: StepStyle): number =>
+  width -
+  2 * scale.padding -
+  scale.gap -
+  12 -
+  Math.max(2 * scale.padding + scale.label, plan?.schedulerWidth ?? 0);
+
+/** What a step needs below etcd. */
+export function rowNeedsOf(
+  outer: StepStyle,
+): Pick<StoryPlan, 'inlet' | 'outlet' | 'gapBelow' | 'lowerHeight' | 'schedulerWidth'> {
+  const style = { ...outer, reasonWidth: reasonWidthOf(outer), width: 0 };
+  const [, lower] = compactRows(style);
+  return {
+    inlet: insetFor('client', style),
+    outlet: insetFor('nodes', style),
+    gapBelow: gapsOf(style)[1],
+    lowerHeight: lower.height,
+    schedulerWidth: style.isRoomy ? (lower.children[1]?.width ?? 0) : 0,
+  };
+}
+
 /** The control plane for each folding of etcd. The other cards are built only once. */
 export function* controlPlanes(outer: StepStyle): Generator<Box> {
-  const { closeUp, scale, fold, isRoomy } = outer;
+  const { closeUp, scale, fold, isRoomy, plan } = outer;
   const padding = closeUp ? (isRoomy ? scale.padding : 4) : 0;
   // The cards of a close-up fill its width. Otherwise the records decide how wide they are.
-  const reasonWidth = outer.width - 4 * scale.padding - scale.label - scale.gap - 12;
-  const style = { ...outer, reasonWidth, width: closeUp ? outer.width - 2 * padding : 0 };
+  const style = {
+    ...outer,
+    reasonWidth: reasonWidthOf(outer),
+    width: closeUp ? outer.width - 2 * padding : 0,
+  };
   const paint = { ...TRAY_SURFACE, ...(closeUp ? { radius: 18, stroke: 'var(--line)' } : { radius: 13 }) };
   const [above, below] = gapsOf(style);
   const [middle, lower] = isCloseUp(style) ? [apiserverBox(style), queueRow(style)] : compactRows(style);
@@ -212,14 +269,16 @@ export function* controlPlanes(outer: StepStyle): Generator<Box> {
   const beside =
     width > 0 &&
     row(
-      { grow: 0.5, gap: 14, align: 'stretch' },
+      { grow: plan ? 0 : 0.5, gap: 14, align: 'stretch' },
       row({ id: TERMINAL_SLOT, width, height: terminalBox(outer, width).height }),
       column(tray, ...rows),
     );
-  for (const etcd of etcdBoxes(style))
+  for (const own of etcdBoxes({ ...style, reasonWidth: reasonWidthOf({ ...outer, plan: undefined }) })) {
+    const etcd = plan ? { ...own, grow: 1 } : own;
     yield beside
-      ? column({ grow: 1, gap: above + 6 }, etcd, beside)
+      ? column({ grow: 1, gap: above + (plan ? 0 : 6) }, etcd, beside)
       : column(tray, etcd, row({ height: above, padding: [0, 4] }, name), ...rows);
+  }
 }
 
 /** Beside the scheduler's view or an open node. The record stays in sight. */

@@ -1,6 +1,6 @@
 /** etcd holds the records of the subject. The other apps are a list at rest, and otherwise a shelf of sheets. */
 import { groupBy } from '../../../base/collections/group-by.ts';
-import { type Box, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { type Box, type BoxOptions, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { type AppView, flatten, type RecordView } from '../poses/pose.ts';
 import type { Pose } from '../poses/step-pose.ts';
@@ -134,10 +134,27 @@ function within(boundary: RecordView | undefined, tree: Box, scale: Scale, cue: 
   );
 }
 
-function treeCard(style: StepStyle, { drops, isIndented }: Partial<TreeFold>, tree: Box): Box {
+/** It stands where it will stand once it has grown. */
+const isGrowing = (
+  { plan, pose: { records } }: StepStyle,
+  { opens, drops, cards }: Partial<TreeFold>,
+): boolean =>
+  plan?.isTreeDeep === true &&
+  cards !== undefined &&
+  !drops &&
+  !(opens && flatten(records).length === 1) &&
+  records.length > 0;
+
+const treeOptions = (style: StepStyle, fold: Partial<TreeFold>): BoxOptions => ({
+  grow: 1,
+  padding: [3, fold.isIndented || fold.drops === 'all' ? 12 : 0],
+  align: isGrowing(style, fold) ? 'start' : 'centre',
+});
+
+function treeCard(style: StepStyle, fold: Partial<TreeFold>, tree: Box): Box {
   const { pose, scale, cues } = style;
   const { records, apps, appsLabel, passage, logs, boundary } = pose;
-  const isListed = records.length === 0 && !passage && !logs && drops === undefined;
+  const isListed = records.length === 0 && !passage && !logs && fold.drops === undefined;
   const isOpen = records.length > 0 || isListed || logs !== undefined;
   const [emphasis, subject] = isOpen
     ? (['subject', scale.subject] as const)
@@ -153,7 +170,7 @@ function treeCard(style: StepStyle, { drops, isIndented }: Partial<TreeFold>, tr
     ),
     isOpen &&
       centred(
-        { grow: 1, padding: [3, isIndented || drops === 'all' ? 12 : 0] },
+        treeOptions(style, fold),
         logs
           ? raftLogsBox(logs, scale, cues.records)
           : isListed
@@ -268,7 +285,8 @@ function* treeCards(style: StepStyle): Generator<Box> {
   const long = isSteady ? undefined : longRootOf(short);
   for (const fold of folds.filter((one) => suits(one, pose))) {
     // A record that opens is enlarged anyway.
-    const zooms = scale === LARGE && !(fold.opens && flatten(whole).length === 1) ? ZOOMS : [1];
+    const isOpen = fold.opens && flatten(whole).length === 1;
+    const zooms = scale === LARGE && !isOpen && !isGrowing(style, fold) ? ZOOMS : [1];
     for (const zoom of isSteady ? [] : zooms)
       yield treeCard(style, fold, recordTree(whole, fold, roomy(scale, zoom), cues.records));
     // One long name stays whole if its dependents can spare the room.

@@ -4,6 +4,7 @@ import {
   type BoxOptions,
   type Child,
   column,
+  firstFitting,
   row,
   SPACER,
   text,
@@ -48,7 +49,10 @@ export interface NodeStyle {
 /** Leaves room for the kubelet, which sits on the left edge. */
 const INSET = 16;
 const TRAY = 4;
-const CHIPS_MAX = 3;
+const CHIPS_MAX = 5;
+const TILES_MAX = 3;
+/** In a narrower node, their names would break into pieces. */
+const CHIPS_FROM_WIDTH = 120;
 
 const relevanceOf = ({ role, state, inside }: PodView): number =>
   (inside ? 8 : 0) + { subject: 4, related: 1, other: 0 }[role] + (state === 'failing' ? 2 : 0);
@@ -115,13 +119,17 @@ function cellBox({ pods, notes, isSubject }: NodeView, size: number, own: BoxOpt
 /** A taint first loses its value, and the effect that its icon stands for. */
 export function fittedNote(note: Note, width: number): Box {
   const whole = noteBox(note, SMALL.label);
-  return whole.width <= width
-    ? whole
-    : noteBox(
-        { ...note, text: note.text.replace(/=[^:]*|:(?:Prefer)?NoSchedule$/g, '') },
-        SMALL.label,
-        Math.floor((width - 30) / 7.5),
-      );
+  if (whole.width <= width) return whole;
+  const short = { ...note, text: note.text.replace(/=[^:]*|:(?:Prefer)?NoSchedule$/g, '') };
+  const marked = noteBox(short, SMALL.label);
+  // Then it loses its icon, before its middle.
+  const bare = row({ ...marked, width: 0 }, marked.children[1]);
+  const fitting = [marked, bare].find((box) => box.width <= width);
+  if (fitting) return fitting;
+  const letters = Math.floor((width - 30) / 7.5);
+  return firstFitting([letters, letters - 1, letters - 2], { width }, (max) =>
+    noteBox(short, SMALL.label, max),
+  );
 }
 
 /** Their names if they are few and short, or else a count. */
@@ -138,20 +146,26 @@ export function otherPods(
       : pods.map((pod) => podChip(pod, style.cue, countMax > 1 ? width : Number.POSITIVE_INFINITY));
   if (chips.length > 0 && chips.every((chip) => chip.width <= width)) return wrapped(width, 3, chips);
   const count = word(`${othersLabel} ×${pods.length}`, SMALL.label);
+  // Three dots beside "×4" would look like a mistake.
+  if (pods.length * 15 <= width + 3 && pods.length * 15 > width - count.width)
+    return smallPods(pods, 'dot', width, style);
   const dots = mostRelevant(pods, Math.max(1, Math.floor((width - count.width) / 15)));
   return row({ gap: 3 }, ...dots.map((pod) => podBox(pod, 'dot', style.scale, style.cue)), count);
 }
 
-const restBox = (
+function restBox(
   node: NodeView,
   pods: readonly PodView[],
   form: NodeForm,
   width: number,
   style: NodeStyle,
-): Box =>
-  form === 'card' && pods.every(({ role }) => role !== 'subject')
-    ? smallPods(pods, 'dot', width, style)
-    : otherPods(node, pods, width, style, form === 'open' || form === 'card' ? 1 : CHIPS_MAX);
+): Box {
+  if (form === 'card' && pods.every(({ role }) => role !== 'subject'))
+    return smallPods(pods, 'dot', width, style);
+  if (form === 'tiles') return otherPods(node, pods, width, style, TILES_MAX);
+  const countMax = form === 'full' ? CHIPS_MAX : 1;
+  return otherPods(node, pods, width, style, width < CHIPS_FROM_WIDTH ? 0 : countMax);
+}
 
 export const notesOf = (
   { notes }: NodeView,
@@ -163,19 +177,35 @@ export const notesOf = (
     .slice(0, 3)
     .map((note) => column({ cue }, isLarge ? noteBox(note, scale.label, 26) : fittedNote(note, width)));
 
-function cardBox(node: NodeView, form: NodeForm, style: NodeStyle, own: BoxOptions): Box {
-  const { name, pods, isSubject, agent, rules, barrier } = node;
+/** A node's Pods, in `outer` pixels. */
+export function podsTray(node: NodeView, form: NodeForm, outer: number, style: NodeStyle): Box {
+  const { pods, rules } = node;
   const { scale, cue } = style;
-  const inset = scale === SMALL ? 8 : INSET;
   const isOpen = form === 'full' || form === 'open';
   const hasTray = isOpen && !rules;
-  const width = style.width - 2 * (inset + (hasTray ? TRAY : 0));
+  const width = outer - (hasTray ? 2 * TRAY : 0);
   const isNamed = ({ role, inside }: PodView) =>
     form !== 'tiles' &&
     !rules &&
     (role === 'subject' || inside !== undefined || (isOpen && role === 'related'));
   const named = mostRelevant(pods.filter(isNamed), isOpen ? 4 : 2);
   const others = pods.filter((pod) => !named.includes(pod));
+  const blocks = named.map((pod) => podBox(pod, 'block', scale, cue, form === 'full' ? width : undefined));
+  return column(
+    {
+      grow: 1,
+      gap: scale.gap - 1,
+      ...(hasTray && { padding: TRAY, paint: surface(mix('transparent', QUIET, 0.07), { radius: 8 }) }),
+    },
+    named.length > 0 && wrapped(width, 4, blocks),
+    others.length > 0 && restBox(node, others, form, width, style),
+  );
+}
+
+function cardBox(node: NodeView, form: NodeForm, style: NodeStyle, own: BoxOptions): Box {
+  const { name, pods, isSubject, agent, rules, barrier } = node;
+  const { scale } = style;
+  const inset = scale === SMALL ? 8 : INSET;
   const isAboutNode = isSubject && agent === undefined && pods.every(({ role }) => role !== 'subject');
   const colour = isSubject ? INK : QUIET;
   return column(
@@ -189,20 +219,7 @@ function cardBox(node: NodeView, form: NodeForm, style: NodeStyle, own: BoxOptio
     ...notesOf(node, style, style.width - 2 * inset, isAboutNode),
     rules && rulesBox(rules, style),
     barrierBox(barrier, style),
-    column(
-      {
-        grow: 1,
-        gap: scale.gap - 1,
-        ...(hasTray && { padding: TRAY, paint: surface(mix('transparent', QUIET, 0.07), { radius: 8 }) }),
-      },
-      named.length > 0 &&
-        wrapped(
-          width,
-          4,
-          named.map((pod) => podBox(pod, 'block', scale, cue, form === 'full' ? width : undefined)),
-        ),
-      others.length > 0 && restBox(node, others, form, width, style),
-    ),
+    podsTray(node, form, style.width - 2 * inset, style),
   );
 }
 

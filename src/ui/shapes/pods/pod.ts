@@ -179,13 +179,16 @@ export function podBox(pod: PodView, form: PodForm, scale: Scale, cue: number, w
   const own = optionsOf(pod, cue);
   if (form === 'dot' || form === 'tile') return smallPod(pod, form === 'tile', own);
   const ink = podInk(pod);
+  const tag = pod.tag !== undefined && noteBox({ text: pod.tag, tone: 'good' }, SMALL.label);
+  const marks = (state === 'ready' ? 0 : scale.label + 5) + (tag ? tag.width + 5 : 0);
   const name = row(
     { gap: 5, justify: 'centre' },
     state === 'finished' && icon('good', scale.label, TONES.good),
     state === 'failing' && icon('bad', scale.label, ink),
     width === undefined
       ? code(elide(pod.name, scale === SMALL ? 10 : 14), scale.subject, ink)
-      : podLabel(pod, scale, width - 2 * scale.gap - (state === 'ready' ? 0 : scale.label + 5), ink),
+      : podLabel(pod, scale, width - 2 * scale.gap - marks, ink),
+    tag,
   );
   const inPod = (content: Box) =>
     closedPod(

@@ -116,6 +116,8 @@ export interface PodView {
   readonly inside?: PodInside | undefined;
   /** What is left of a terminating Pod's grace period. */
   readonly grace?: string | undefined;
+  /** A word beside its name, such as "new". */
+  readonly tag?: string | undefined;
   /** The names of its claims. */
   readonly disks?: readonly string[];
   /** Its app, if its name is only a generated suffix. */

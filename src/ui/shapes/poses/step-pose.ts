@@ -24,4 +24,6 @@ export interface Pose
   readonly closeUp?: CloseUp | undefined;
   /** The number of trails in earlier steps, if their numbers run on. */
   readonly firstTrail?: number;
+  /** The poses of all steps that share their places with this one. */
+  readonly story?: (() => readonly Pose[]) | undefined;
 }

@@ -195,6 +195,8 @@ function notesOf({ notes }: RecordView, scale: Scale, countMax: number): readonl
     .toSorted((a, b) => Number(a.tone === 'good') - Number(b.tone === 'good'))
     .slice(0, count);
   return [
+    // A padlock alone does not say what it is.
+    notes[0]?.icon === 'lock' && scale !== SMALL && word('finalizers', scale.label, 'var(--t2)'),
     ...notes
       .filter((note) => kept.includes(note))
       .map((note) => noteBox(note, scale.label, scale.lettersMax + 8)),

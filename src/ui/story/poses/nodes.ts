@@ -34,6 +34,22 @@ export const podNameOf = (pod: Pod): Pick<PodView, 'name' | 'prefix'> => ({
   prefix: fullNameOf(pod) === nameOf(pod) ? undefined : appOf(pod).name,
 });
 
+/** A Pod as the API reports it. */
+export const podViewOf = (
+  { key, object }: KeyedObject<Pod>,
+  role: PodView['role'],
+  cluster: Snapshot,
+): PodView => ({
+  key,
+  role,
+  ...podNameOf(object),
+  app: appOf(object).name,
+  status: statusField(object)?.value ?? '',
+  colour: cluster.colourOf(object),
+  state: podStateOf(object),
+  isOutdated: false,
+});
+
 /** Its cordon and its taints. */
 export const barriersOf = (node: KubeObject, t: Translate): readonly Note[] =>
   [
@@ -137,26 +153,20 @@ export function nodeViews(
   const isReport = trails.some(({ kind, place }) => kind === 'write' && place === 'nodes');
   const goneState = isReport ? 'off' : 'terminating';
   const isActedOn = (key: string, { spec }: Pod) => subjects.has(key) && reached.has(spec.nodeName ?? '');
+  const roleOf = (key: string, object: Pod): PodView['role'] => {
+    if (subjects.has(key)) return 'subject';
+    const isOwn = !isNarrowed && apps.has(appOf(object).id);
+    return written.has(key) || isOwn || subjects.has(`nodes/${object.spec.nodeName}`) ? 'related' : 'other';
+  };
   const podView = ({ key, object }: KeyedObject<Pod>): PodView => ({
-    key,
-    ...podNameOf(object),
+    ...podViewOf({ key, object }, roleOf(key, object), cluster),
     grace: graceOf(object, cluster, t),
     disks: claimKeysOf(object).map((claim) => claim.slice(claim.indexOf('/') + 1)),
-    app: appOf(object).name,
-    status: statusField(object)?.value ?? '',
-    colour: cluster.colourOf(object),
-    state: cluster.isGone(key) ? goneState : podStateOf(object),
+    ...(cluster.isGone(key) && { state: goneState }),
     containers: isActedOn(key, object)
       ? containersOf(object, cluster.isGone(key) && !isReport, t)
       : undefined,
     isOutdated: shot?.aspect === 'template' && apps.has(appOf(object).id) && isOutdated(object, cluster),
-    role: subjects.has(key)
-      ? 'subject'
-      : written.has(key) ||
-          (!isNarrowed && apps.has(appOf(object).id)) ||
-          subjects.has(`nodes/${object.spec.nodeName}`)
-        ? 'related'
-        : 'other',
     inside: openPod?.key === key ? openPod.inside : undefined,
   });
   const shown = cluster.index
@@ -203,4 +213,33 @@ export function nodeViews(
     };
   });
   return nodes.toSorted((a, b) => compareNames(a.name, b.name));
+}
+
+/** A node that takes no part in a step. `isRelated` says which of its Pods belong to the story. */
+export function foldedNodeView(
+  cluster: Snapshot,
+  name: string,
+  isRelated: (pod: KeyedObject<Pod>) => boolean,
+  t: Translate,
+): NodeView {
+  const node = cluster.get(`nodes/${name}`);
+  const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${name}`) === 'power-off';
+  const pods = cluster.index
+    .list<Pod>('pods')
+    .filter(({ object }) => object.spec.nodeName === name)
+    .filter((pod) => isRelated(pod) || isFailing(pod.object) || !isSystemObject(pod.object))
+    .map(
+      (pod): PodView => ({
+        ...podViewOf(pod, isRelated(pod) ? 'related' : 'other', cluster),
+        ...(isOff && { state: 'off' }),
+      }),
+    );
+  return {
+    name,
+    pods,
+    isSubject: false,
+    order: 0,
+    othersLabel: 'Pod',
+    notes: node ? notesOf(node, cluster, t) : [],
+  };
 }

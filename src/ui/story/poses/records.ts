@@ -339,15 +339,9 @@ export class RecordTrees {
   }
 
   #tree(key: string, link: RecordView['link']): readonly RecordView[] {
-    // The last row is nearest to kube-apiserver.
-    const rowOf = (entry: KeyedObject) =>
-      Number(entry.object.kind === 'Pod' && this.#subjects.has(entry.key));
     return this.#leaf(key, link).map((record) => {
       const object = this.#cluster.get(key) as KubeObject;
-      const owned = this.#cluster
-        .dependentsOf(object)
-        .filter((entry) => this.#isWorthDrawing(entry))
-        .toSorted((a, b) => rowOf(a) - rowOf(b));
+      const owned = this.#cluster.dependentsOf(object).filter((entry) => this.#isWorthDrawing(entry));
       return {
         ...record,
         children: [
