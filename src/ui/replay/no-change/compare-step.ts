@@ -273,9 +273,10 @@ export const compareDrawing =
     const etcd = etcdPanel(scale, { note }, ...storedBoxes(comparison, scale, scale.subject * 13.5));
     const pitch = scale.label + 18;
     const apiserver = apiserverPanel(scale, {}, row({ id: 'lanes', height: pitch * (verbs.length - 0.2) }));
+    const subjects = records.flatMap(({ key }) => cluster.get(key) ?? []);
     const width = Math.max(
       scale.subject * 24,
-      area.width - inlet - foldedNodesWidthOf(sketch) - etcd.width - 12,
+      area.width - inlet - foldedNodesWidthOf(sketch, { cluster, subjects }) - etcd.width - 12,
     );
     drawPlaces(sketch, {
       cluster,
@@ -283,7 +284,7 @@ export const compareDrawing =
       client: clientBox(comparison, sketch, width, area.height),
       apiserver,
       etcd,
-      subjects: records.flatMap(({ key }) => cluster.get(key) ?? []),
+      subjects,
       inlet,
       rise: 20,
     });

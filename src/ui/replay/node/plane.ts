@@ -49,13 +49,18 @@ interface Opened {
   readonly t: Translate;
   readonly records: readonly Box[];
   readonly nodes: ReadonlyMap<string, Box>;
+  /** Whoever connects to the nodes from outside the cluster. */
+  readonly callers?: Box;
   /** The first of two trails, which ends at this program on each open node. */
   readonly delivery?:
     | { readonly program: string; readonly verb: string; readonly colour: string }
     | undefined;
 }
 
-export function drawOpenNodes(sketch: Sketch, { cluster, t, records, nodes, delivery }: Opened): void {
+export function drawOpenNodes(
+  sketch: Sketch,
+  { cluster, t, records, nodes, callers, delivery }: Opened,
+): void {
   const { scale, isNarrow } = sketch;
   const etcd = etcdPanel(
     { ...scale, subject: scale.label },
@@ -70,6 +75,7 @@ export function drawOpenNodes(sketch: Sketch, { cluster, t, records, nodes, deli
     client,
     etcd,
     nodes,
+    callers,
     inlet: 8,
     rise: isNarrow ? 14 : gap,
     outlet: isNarrow ? gap : 36,

@@ -2,7 +2,7 @@
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { type Box, type Child, column, row, SPACER, text } from '../../diagram/box.ts';
+import { type Box, column, row, SPACER, text } from '../../diagram/box.ts';
 import { bottomOf, centreOf, lerpPoint, type Point, point, rightOf } from '../../diagram/geometry.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
 import { podKeyOf } from '../../forms/parts/pods.ts';
@@ -25,8 +25,8 @@ import { partId } from '../../shapes/card.ts';
 import { packetBox } from '../../shapes/cargo.ts';
 import { programBox } from '../../shapes/nodes/tracked-node.ts';
 import { podLabel } from '../../shapes/pods/pod.ts';
-import { ANCHORS, cueOf, type Drawing, type Sketch } from '../../shapes/sketch.ts';
-import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
+import { cueOf, type Drawing, type Sketch } from '../../shapes/sketch.ts';
+import { nodeId, nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { closedPod, podId, podInk, podTarget } from '../../shapes/things/pod.ts';
 import { spanOf } from '../../shapes/timing.ts';
@@ -50,7 +50,7 @@ interface Scene extends RulesWork {
   readonly t: Translate;
   readonly colour: string;
   readonly backends: readonly Backend[];
-  /** Clients come from the right, so each node is mirrored. */
+  /** Clients connect to the node port. */
   readonly isEntered: boolean;
 }
 
@@ -86,6 +86,7 @@ function kernelBox(
       }),
     );
   const own = isRemoved ? QUIET : colour;
+  const address = line(packetBox(isRemoved), `${clusterIP}:${port?.port}`, INK);
   return column(
     {
       id: kernelId(node),
@@ -96,6 +97,7 @@ function kernelBox(
     panelTitle('kernel', t('scene.rules.kernel'), scale.label),
     column(
       {
+        width: address.width + 2 * scale.gap,
         padding: [3, scale.gap],
         ...(!isEntered && { cue: cueOf(SECOND) }),
         paint: surface(tint(own), { stroke: own, strokeWidth: 1.6, isDashed: isRemoved }),
@@ -141,12 +143,12 @@ function portBox({ cluster, service, colour }: Scene, node: string, { scale }: S
   return centred(
     {
       id: portId(node),
-      padding: [scale.gap, scale.padding],
+      padding: [2, scale.padding],
       paint: surface(GROUND, { stroke: colour, strokeWidth: 2 }),
     },
     word('NodePort', scale.label, 'var(--t2)'),
     address && code(address.address, scale.label),
-    code(`:${service.spec.ports?.[0]?.nodePort}`, scale.subject * 1.2, inkOf(colour)),
+    code(`:${service.spec.ports?.[0]?.nodePort}`, scale.subject, inkOf(colour)),
   );
 }
 
@@ -157,9 +159,9 @@ function nodeBox(scene: Scene, node: string, sketch: Sketch): Box {
     kernelBox(scene, node, sketch),
     podsBox(scene, node, sketch),
   ];
-  const entry = scene.isEntered
-    ? portBox(scene, node, sketch)
-    : programBox(`kube-proxy/${node}`, 'proxy', (scale.subject + scale.label) / 2, true);
+  const port = portBox(scene, node, sketch);
+  const proxy = programBox(`kube-proxy/${node}`, 'proxy', (scale.subject + scale.label) / 2, true);
+  const entry = scene.isEntered ? port : proxy;
   const own = {
     ...nodeShape(node),
     target: nodeTarget(node),
@@ -178,21 +180,22 @@ function nodeBox(scene: Scene, node: string, sketch: Sketch): Box {
     );
   const gap = (width: number) => row({ width, grow: 1 });
   const middle = (box: Box) => column({ justify: 'centre' }, box);
-  const parts = scene.isEntered
-    ? [
-        column({}, title, { ...pods, grow: 1 }, pods.children.length < 2 && row({ height: title.height })),
-        gap(scale.label * 9.5),
-        middle(kernel),
-        gap(30),
-        middle(entry),
-      ]
-    : [
-        column({}, title, SPACER, entry, SPACER, row({ height: title.height })),
-        gap(scale.label * 7.5),
-        middle(kernel),
-        gap(50),
-        pods,
-      ];
+  // The rule and the Pods keep their places when the port takes that of kube-proxy.
+  const width = Math.max(proxy.width, port.width);
+  const parts = [
+    column(
+      { width },
+      title,
+      SPACER,
+      row({ height: port.height }, entry),
+      SPACER,
+      row({ height: title.height }),
+    ),
+    gap(scale.label * 8.5),
+    middle(kernel),
+    gap(50),
+    pods,
+  ];
   return row({ ...own, align: 'stretch' }, ...parts);
 }
 
@@ -205,8 +208,7 @@ function drawForwarding(scene: Scene, nodes: readonly string[], sketch: Sketch):
       const id = podId(podKeyOf(pod as Pod));
       const [kernel, block] = [sketch.rectOf(kernelId(from)), sketch.rectOf(id)];
       const [start, end] = [centreOf(kernel), centreOf(block)];
-      const [x, endX] = isEntered ? [kernel.x, rightOf(block)] : [rightOf(kernel), block.x];
-      const trunk = endX + (isEntered ? 28 : -28);
+      const trunk = block.x - 28;
       const points = sketch.isNarrow
         ? [
             point(start.x, bottomOf(kernel)),
@@ -214,7 +216,12 @@ function drawForwarding(scene: Scene, nodes: readonly string[], sketch: Sketch):
             point(end.x, block.y - 16),
             point(end.x, block.y),
           ]
-        : [point(x, start.y), point(trunk, start.y), point(trunk, end.y), point(endX, end.y)];
+        : [
+            point(rightOf(kernel), start.y),
+            point(trunk, start.y),
+            point(trunk, end.y),
+            point(block.x, end.y),
+          ];
       sketch.wire(`forward:${from}:${scene.kind}:${id}`, points, { colour, width: 3, hasArrow: true, span });
     }
 }
@@ -224,7 +231,7 @@ function recordsOf(scene: Scene, sketch: Sketch): readonly Box[] {
   const [{ scale, isNarrow }, { namespace }] = [sketch, service.metadata];
   const look = { colour, width: scale.subject * 11, state: kind === 'removal' ? 'gone' : 'stored' } as const;
   const field = (name: string, value: unknown) => fieldRow(name, code(String(value), scale.label), sketch);
-  const own = recordCard(
+  const card = recordCard(
     `services/${namespace}/${service.metadata.name}`,
     service,
     look,
@@ -235,6 +242,8 @@ function recordsOf(scene: Scene, sketch: Sketch): readonly Box[] {
     kind === 'pendingBalancer' && field('external IP', '<pending>'),
     kind === 'removal' && bold(scene.t('stage.gone'), scale.label),
   );
+  // The control plane is equally wide with and without the clients below it.
+  const own = { ...card, width: Math.max(card.width, isRoomy(sketch) ? scale.subject * 12.5 : 0) };
   if (isEntered || isNarrow || kind === 'removal') return [own];
   const count = backends.length > ADDRESSES_MAX ? ADDRESSES_MAX - 1 : ADDRESSES_MAX;
   const addresses = backends.slice(0, count).map(({ address }) => code(address, scale.label));
@@ -270,46 +279,36 @@ function drawOnEach(
   }
 }
 
-/** The control plane takes no part in a connection, so it is left out. */
-function drawEntered(scene: Scene, nodes: ReadonlyMap<string, Box>, more: Child, sketch: Sketch): void {
-  const [{ t, colour }, { scale, isNarrow }, names] = [scene, sketch, [...nodes.keys()]];
+/** The control plane takes no part in a connection, so no trail touches it. */
+function drawEntered(scene: Scene, nodes: ReadonlyMap<string, Box>, sketch: Sketch): void {
+  const { cluster, t, colour } = scene;
+  const { scale, isNarrow } = sketch;
+  const names = [...nodes.keys()];
   const clients = centred(
-    { id: 'users', padding: [scale.gap * 2, scale.padding], paint: panelPaint({}) },
+    { id: 'users', padding: [scale.gap, scale.padding], paint: panelPaint({}) },
     panelTitle('users', t('scene.rules.clients'), scale.subject),
     word(t('scene.rules.outside'), scale.label, 'var(--t2)'),
   );
-  const [record = SPACER] = recordsOf(scene, sketch);
-  const cards = column({ grow: 1, gap: scale.gap }, ...nodes.values(), more);
-  sketch.fill(
-    isNarrow
-      ? column({}, record, row({ height: 8 }), clients, row({ height: scale.label + 30 }), cards)
-      : row(
-          { align: 'stretch' },
-          cards,
-          row({ width: scale.label * 9.5 }),
-          column({}, record, SPACER, clients, SPACER, row({ height: record.height })),
-        ),
-  );
+  drawOpenNodes(sketch, { cluster, t, records: recordsOf(scene, sketch), nodes, callers: clients });
   const users = sketch.rectOf('users');
-  const paths = names.map((node) => {
+  const inlets = names.map((node) => {
     const port = sketch.rectOf(portId(node));
-    const [from, to, x] = [centreOf(users), centreOf(port), users.x - 14];
-    sketch.wire(portId(node), wayBetween(port, sketch.rectOf(kernelId(node))), {
-      colour,
-      width: 3,
-      hasArrow: true,
-      span: spanOf(1, 2),
-    });
-    const across = [point(users.x, from.y), point(x, from.y), point(x, to.y), point(rightOf(port), to.y)];
-    return [node, isNarrow ? wayBetween(users, port) : across] as const;
+    const [from, to] = [centreOf(users), centreOf(port)];
+    const x = sketch.rectOf(nodeId(node)).x - 18;
+    const across = [point(rightOf(users), from.y), point(x, from.y), point(x, to.y), point(port.x, to.y)];
+    return isNarrow ? wayBetween(users, port) : across;
   });
-  drawOnEach(sketch, new Map(paths), { index: 0, verb: t('scene.rules.connect'), colour: INK });
+  const span = spanOf(0, 2);
+  for (const [i, points] of inlets.entries())
+    sketch.wire(`connect:${names[i]}`, points, { colour: INK, width: 3, hasArrow: true, span });
+  const label = { ...trailLabel(0, t('scene.rules.connect'), INK, scale), cue: span[0] };
+  const [start, end] = inlets[0] as readonly [Point, Point];
+  sketch.label('connect', label, lerpPoint(start, end, isNarrow ? 0.3 : 0.5));
+  const paths = names.map(
+    (node) => [node, wayBetween(sketch.rectOf(portId(node)), sketch.rectOf(kernelId(node)))] as const,
+  );
+  drawOnEach(sketch, new Map(paths), { index: 1, verb: t('scene.rules.forward'), colour });
   drawForwarding(scene, names, sketch);
-  const label = { ...trailLabel(1, t('scene.rules.forward'), colour, scale), cue: spanOf(1, 2)[0] };
-  for (const node of isNarrow ? [] : names) {
-    const kernel = sketch.rectOf(kernelId(node));
-    sketch.label(`forward:${node}`, label, point(kernel.x - 8, centreOf(kernel).y), ANCHORS.right);
-  }
 }
 
 function drawWritten(scene: Scene, nodes: ReadonlyMap<string, Box>, sketch: Sketch): void {
@@ -340,9 +339,7 @@ export function rulesDrawing(work: RulesWork, cluster: Snapshot, t: Translate): 
   return (sketch) => {
     const shown = ranked.slice(0, sketch.isNarrow ? 1 : NODES_MAX).toSorted(compareNames);
     const nodes = new Map(shown.map((node) => [node, nodeBox(scene, node, sketch)]));
-    const n = ranked.length - shown.length;
-    if (isEntered)
-      drawEntered(scene, nodes, n > 0 && word(t('replay.moreNodes', { n }), sketch.scale.label), sketch);
+    if (isEntered) drawEntered(scene, nodes, sketch);
     else drawWritten(scene, nodes, sketch);
   };
 }

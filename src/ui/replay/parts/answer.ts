@@ -22,14 +22,7 @@ import { trailLabel } from '../../shapes/trail-label.ts';
 import { clientSizeOf } from './client-size.ts';
 import { isHeader, type OutputLine } from './output.ts';
 import { drawPipes, INPUT, type Pipeline, pipelineBox } from './pipeline.ts';
-import {
-  drawPlaces,
-  foldedHeightOf,
-  foldedNodesWidthOf,
-  INSET,
-  nodeWidthFor,
-  type Places,
-} from './places.ts';
+import { drawPlaces, foldedHeightOf, foldedNodesWidthOf, INSET, type Places } from './places.ts';
 import {
   clientPanel,
   commandBox,
@@ -268,10 +261,10 @@ function serverBox({ gates, title }: Answer, { width, scale, isNarrow }: Room, b
 }
 
 /** The width of the nodes, with the gap before them. */
-const nodesWidthOf = ({ nodes, outlet = 0 }: Answer, sketch: Sketch, folded: number): number =>
+const nodesWidthOf = ({ nodes, outlet = 0, cluster, subjects = [] }: Answer, sketch: Sketch): number =>
   nodes
     ? outlet + Math.max(...[...nodes.values()].map(({ width }) => width))
-    : foldedNodesWidthOf(sketch, folded);
+    : foldedNodesWidthOf(sketch, { cluster, subjects });
 
 /** Its record has room for the largest font, however wide the table is. */
 const isOneRow = (lines: readonly OutputLine[]): boolean => lines.length === 2 && lines.some(isHeader);
@@ -335,10 +328,9 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
     ...answer.terminal,
     lines: answer.terminal.lines.filter((line) => !errors.includes(line)),
   };
-  const { request, response, cluster, subjects = [] } = answer;
+  const { request, response, subjects = [] } = answer;
   const inlet = roomFor(sketch, request, response.verb) - (isNarrow ? 6 : 14);
-  const nodeWidth = nodeWidthFor({ cluster, subjects });
-  const free = area.width - FLOOR_PADDING - (isNarrow ? 0 : inlet + nodesWidthOf(answer, sketch, nodeWidth));
+  const free = area.width - FLOOR_PADDING - (isNarrow ? 0 : inlet + nodesWidthOf(answer, sketch));
   const { size, depth, ...own } = clientSizeOf(terminal.lines, sketch, free);
   const width = Math.max(own.width, pipelineWidthOf(answer, free));
   const inner = width - 2 * scale.padding;
@@ -386,7 +378,6 @@ export function drawAnswer(sketch: Sketch, answer: Answer): void {
   drawPlaces(sketch, {
     ...answer,
     subjects,
-    nodeWidth,
     isTight: own.isTight,
     t: terminal.t,
     client,

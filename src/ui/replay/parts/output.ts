@@ -257,7 +257,7 @@ function squeezed(lines: readonly OutputLine[], lettersMax: number): readonly Ou
   const label = /^[^:]{1,20}: {2}(?=\S)/;
   // The rows of an indented table keep their columns, if they fit.
   const tight = lines.map((line) =>
-    isLoose(line) || /: {2}/.test(line.text)
+    line.text.length > lettersMax || /\S {24}|: {2}/.test(line.text)
       ? { ...line, text: line.text.replaceAll(/(?<=\S) {3,}/g, '  ') }
       : line,
   );

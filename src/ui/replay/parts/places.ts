@@ -1,61 +1,38 @@
 /** The places of a replay's picture: the client, the control plane and the nodes. Those that do not open are folded. */
-import { groupBy } from '../../../base/collections/group-by.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { isKubeletUnreachable, partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
-import { isFailing } from '../../cluster-model/objects/effect.ts';
 import { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import {
-  type Box,
-  type BoxOptions,
-  type Child,
-  column,
-  firstFitting,
-  row,
-  SPACER,
-} from '../../diagram/box.ts';
+import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { elbowBetween } from '../../diagram/elbow.ts';
 import { bottomOf, centreOf, clamp, point, rect, type Rect, rightOf } from '../../diagram/geometry.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
-import {
-  bold,
-  clipped,
-  failureMark,
-  FLOOR,
-  icon,
-  INK,
-  inkOf,
-  QUIET,
-  surface,
-  tint,
-  TONES,
-  word,
-} from '../../shapes/basics.ts';
+import { failureMark, FLOOR, INK, QUIET, SMALL, surface, tint, word } from '../../shapes/basics.ts';
 import type { IconName } from '../../shapes/icons.ts';
+import { foldedNodeBoxes } from '../../shapes/nodes/folded-node.ts';
+import { smallPods } from '../../shapes/nodes/node.ts';
+import { podBox } from '../../shapes/pods/pod.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { nodeId, nodeTarget } from '../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
-import { blockLook } from '../../shapes/things/pod.ts';
 import { sheetSurface } from '../../shapes/things/record.ts';
-import { podStateOf } from '../../story/poses/nodes.ts';
+import { foldedNodeView, podViewOf } from '../../story/poses/nodes.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { wrapCode } from './output.ts';
 import { absencePill } from './trails.ts';
 
 const NODES_MAX = 3;
 const SHEETS_MAX = 5;
-const APPS_MAX = 4;
 const UNASKED_HEIGHT = 88;
-const NAME_LINES_MAX = 3;
-/** Of a Pod's block with one line, and the gap after it. */
-const BLOCK_HEIGHT = 23.3;
+/** Room for the label of a connection from outside. */
+const CALL_GAP = 40;
 const FOLDED_SIZE = 14;
-const [NODE_WIDTH, NODE_WIDTH_MAX] = [104, 146];
-/** Beside a name in a folded node. */
-const NODE_PADDING = 18;
+/** Of a folded node, by the names of the Pods that stand out in it. */
+const NODE_WIDTHS = { short: 104, long: 140 } as const;
+const SHORT_NAME_LETTERS_MAX = 8;
 /** Below this width, folded nodes are only icons. */
 const ROOMY_FROM = 1000;
 /** And below this, the folded components. */
@@ -77,16 +54,16 @@ export interface Places {
   readonly etcdNote?: Child;
   /** The colours of the records in the folded etcd. By default, those of the apps. */
   readonly sheets?: readonly string[];
-  /** If given, folded nodes name only the Pods that belong to these objects or fail, and count the others. */
+  /** In the folded nodes, the Pods of these objects stand out. */
   readonly subjects?: readonly KubeObject[];
   /** The nodes that open, by name. */
   readonly nodes?: ReadonlyMap<string, Box>;
+  /** Between the control plane and the open nodes on a phone, and otherwise below the control plane. */
+  readonly callers?: Box | undefined;
   /** Room for trails: from the client to kube-apiserver, from there to etcd, and to the nodes. */
   readonly inlet: number;
   readonly rise?: number;
   readonly outlet?: number;
-  /** Of the folded nodes, from `nodeWidthFor`. */
-  readonly nodeWidth?: number;
   /** A pill says that no request goes to the folded nodes. */
   readonly isUnasked?: boolean;
   /** Moves the client up or down, once the other places are laid out. It is not used on a phone. */
@@ -100,8 +77,8 @@ export interface Places {
 const isRoomy = ({ area, isNarrow }: Sketch): boolean => area.width >= ROOMY_FROM && !isNarrow;
 
 /** The width that the folded nodes take, with the gap before them. */
-export const foldedNodesWidthOf = (sketch: Sketch, nodeWidth = NODE_WIDTH): number =>
-  sketch.isNarrow ? 0 : isRoomy(sketch) ? nodeWidth + 22 : 48;
+export const foldedNodesWidthOf = (sketch: Sketch, occupants?: Occupants): number =>
+  sketch.isNarrow ? 0 : isRoomy(sketch) ? nodeWidthOf(occupants) + 22 : 48;
 
 /** The height that the folded components take from the control plane. */
 export const foldedHeightOf = ({ isNarrow }: Sketch): number => (isNarrow ? 50 : 106);
@@ -159,88 +136,16 @@ const appKeyOf = (object: KubeObject): string =>
 
 type Occupants = Pick<Places, 'cluster' | 'subjects'>;
 
-function namedPodsOf({ cluster, subjects }: Occupants): readonly Pod[] {
-  if (subjects === undefined) return userPodsOf(cluster);
+function relationOf({ subjects = [] }: Occupants): (pod: KeyedObject<Pod>) => boolean {
   const keys = new Set(subjects.map(appKeyOf));
-  return cluster.index
-    .list<Pod>('pods')
-    .map(({ object }) => object)
-    .filter((pod) => keys.has(appKeyOf(pod)) || keys.has(`${pod.metadata.namespace}/${appOf(pod).name}`));
+  return ({ object }) =>
+    keys.has(appKeyOf(object)) || keys.has(`${object.metadata.namespace}/${appOf(object).name}`);
 }
 
-/** The Pods that a node names, by app and state: those that fail, and then those of the subjects. */
-function podGroupsOf(places: Occupants, node: string | undefined): readonly (readonly Pod[])[] {
-  const { cluster } = places;
-  const named = namedPodsOf(places);
-  const pods = new Set([...[...named, ...(node ? userPodsOf(cluster) : [])].filter(isFailing), ...named]);
-  const groups = groupBy(
-    [...pods].filter(({ spec }) => spec.nodeName === node),
-    (pod) => `${appOf(pod).name} ${cluster.colourOf(pod)} ${podStateOf(pod)}`,
-  );
-  return [...groups.values()];
-}
-
-/** Some Pods of the subjects have no node yet. */
-const hasUnbound = (places: Occupants): boolean =>
-  places.subjects !== undefined && podGroupsOf(places, undefined).length > 0;
-
-const FAILURE = row({ padding: [0, 2] }, icon('bad', 13, TONES.bad));
-
-/** After the name of a group: its size, and whether it fails. */
-const countBox = (pods: readonly Pod[], ink: string): Box =>
-  row(
-    {},
-    pods.length > 1 && row({}, row({ width: 3 }), bold(`×${pods.length}`, 13, ink)),
-    pods.some(isFailing) && FAILURE,
-  );
-
-/** The width in which the folded nodes have the names of their apps on one line. */
-export function nodeWidthFor(places: Occupants): number {
-  const widths = [...nodeNamesOf(places.cluster).slice(0, NODES_MAX), undefined]
-    .flatMap((node) => podGroupsOf(places, node).slice(0, APPS_MAX))
-    .map((pods) => bold(appOf(pods[0] as Pod).name, 13).width + countBox(pods, INK).width);
-  return clamp(Math.ceil(Math.max(0, ...widths)) + NODE_PADDING, NODE_WIDTH, NODE_WIDTH_MAX);
-}
-
-/** One block for each group whose whole name has room. The Pods beyond them are counted. */
-function podBlocks(places: Places, node: string | undefined, lines: number): readonly Box[] {
-  const { cluster, nodeWidth, t } = places;
-  const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${node}`) === 'power-off';
-  const muted = { paint: INSET, ink: 'var(--t2)' };
-  const block = ({ paint }: Pick<typeof muted, 'paint'>, ...content: readonly Child[]) =>
-    row({ padding: [2, 4], paint: { ...paint, radius: 4 } }, ...content);
-  const [groups, named] = [podGroupsOf(places, node), new Set(namedPodsOf(places))];
-  const blocks = groups.slice(0, APPS_MAX).map((pods) => {
-    const pod = pods[0] as Pod;
-    const state = isOff ? 'off' : podStateOf(pod);
-    // Dashed red stands for what is missing here, and the failures of other apps stay quiet.
-    const failing = named.has(pod) ? { paint: surface(tint(TONES.bad, 0.16)), ink: inkOf(TONES.bad) } : muted;
-    const look = state === 'failing' ? failing : blockLook({ state }, cluster.colourOf(pod));
-    const count = countBox(pods, look.ink);
-    const width = (nodeWidth ?? NODE_WIDTH) - NODE_PADDING - count.width;
-    const parts = wrapCode(appOf(pod).name, { size: 13, isBold: true }, width, NAME_LINES_MAX);
-    return block(
-      look,
-      column({}, ...parts.map((line) => clipped(line, 13, width + 0.02, look.ink, true))),
-      count,
-    );
-  });
-  const all = new Set([
-    ...groups.flat(),
-    ...userPodsOf(cluster).filter(({ spec }) => node && spec.nodeName === node),
-  ]);
-  const firstOnes = (count: number) => {
-    const n = all.size - groups.slice(0, count).flat().length;
-    const hidesFailure = groups.slice(count).flat().some(isFailing);
-    const rest = word(`${count > 0 ? '+' : ''}${t('replay.podCount', { n })}`, 13, muted.ink);
-    return column(
-      { gap: 3 },
-      ...blocks.slice(0, count),
-      n > 0 && block(muted, rest, hidesFailure && FAILURE),
-    );
-  };
-  const counts = [...blocks.map((_, i) => blocks.length - i), 0];
-  return firstFitting(counts, { height: lines * BLOCK_HEIGHT }, firstOnes).children;
+function nodeWidthOf(occupants: Occupants | undefined): number {
+  const pods = occupants?.cluster.index.list<Pod>('pods').filter(relationOf(occupants)) ?? [];
+  const isLong = pods.some(({ object }) => appOf(object).name.length > SHORT_NAME_LETTERS_MAX);
+  return isLong ? NODE_WIDTHS.long : NODE_WIDTHS.short;
 }
 
 const nodeOptionsOf = ({ trace, us }: Snapshot, name: string) => ({
@@ -260,36 +165,39 @@ export const nodeNamesOf = ({ index }: Snapshot): readonly string[] =>
     .map(({ key }) => key.slice('nodes/'.length))
     .toSorted((a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b));
 
-function foldedNode(places: Places, name: string, sketch: Sketch, lines: number): Box {
-  const { cluster, nodes } = places;
-  const options = nodeOptionsOf(cluster, name);
-  const { isBroken } = options;
-  if (nodes?.size) return nodeLine(cluster, name);
-  if (!isRoomy(sketch)) return foldedBox('node', '', { ...options, grow: 1, gap: 0, padding: 6 });
-  return column(
-    {
-      ...options,
-      grow: 1,
-      width: places.nodeWidth ?? NODE_WIDTH,
-      gap: 4,
-      padding: [6, 5],
-      paint: panelPaint({ emphasis: 'muted', isBroken }),
-    },
-    row(
-      { gap: 4, padding: [0, 3] },
-      panelTitle('node', name, FOLDED_SIZE, { colour: QUIET, lettersMax: 9 }),
-      isBroken && failureMark(FOLDED_SIZE),
-    ),
-    column({ gap: 3 }, ...podBlocks(places, name, lines)),
+/** Beside open nodes, the others are lines. Without room, they are icons. */
+function nodeCards(places: Places, names: readonly string[], sketch: Sketch, height: number): readonly Box[] {
+  const { cluster, nodes, t } = places;
+  if (nodes?.size) return names.map((name) => nodes.get(name) ?? nodeLine(cluster, name));
+  if (!isRoomy(sketch))
+    return names.map((name) =>
+      foldedBox('node', '', { ...nodeOptionsOf(cluster, name), grow: 1, gap: 0, padding: 6 }),
+    );
+  return foldedNodeBoxes(
+    names.map((name) => foldedNodeView(cluster, name, relationOf(places), t)),
+    { width: nodeWidthOf(places), height },
   );
 }
 
-const unboundBox = (places: Places): Box =>
-  column(
+/** The Pods of the subjects that have no node yet. */
+function unboundBox(places: Places): Box | undefined {
+  const { cluster, t } = places;
+  const pods = cluster.index
+    .list<Pod>('pods')
+    .filter(({ object }) => object.spec.nodeName === undefined)
+    .filter(relationOf(places))
+    .map((pod) => podViewOf(pod, 'related', cluster));
+  const [first, second] = pods;
+  if (first === undefined) return undefined;
+  const width = nodeWidthOf(places) - 10;
+  return column(
     { gap: 3, padding: 5, paint: surface('none', { stroke: QUIET, isDashed: true, radius: 10 }) },
-    word(places.t('stage.noNode'), FOLDED_SIZE, 'var(--t2)'),
-    ...podBlocks(places, undefined, 2),
+    word(t('stage.noNode'), FOLDED_SIZE, 'var(--t2)'),
+    second
+      ? smallPods(pods, 'dot', width, { scale: SMALL, cue: 0 })
+      : podBox(first, 'block', SMALL, 0, width),
   );
+}
 
 /** Open nodes first get a place, and they keep their order. */
 function nodeBoxes(places: Places, sketch: Sketch): readonly Box[] {
@@ -300,16 +208,10 @@ function nodeBoxes(places: Places, sketch: Sketch): readonly Box[] {
   const more = all.length - shown.length;
   const rest =
     more > 0 && word(isRoomy(sketch) ? t('replay.moreNodes', { n: more }) : `+${more}`, FOLDED_SIZE);
-  const unbound = isRoomy(sketch) && nodes.size === 0 && hasUnbound(places) && unboundBox(places);
-  const boxOf = (lines: number) =>
-    column(
-      { gap: 6 },
-      ...shown.map((name) => nodes.get(name) ?? foldedNode(places, name, sketch, lines)),
-      rest,
-      unbound,
-    );
+  const unbound = isRoomy(sketch) && nodes.size === 0 && unboundBox(places);
   // Every step leaves room for the pill, so that the nodes look the same in all of them.
-  return firstFitting([6, 5, 4, 3, 2], { height: sketch.area.height - UNASKED_HEIGHT - 6 }, boxOf).children;
+  const free = sketch.area.height - UNASKED_HEIGHT - column({ gap: 6 }, row({}), rest, unbound).height;
+  return column({}, ...nodeCards(places, shown, sketch, free - 6), rest, unbound).children;
 }
 
 function planeBox(places: Places, sketch: Sketch): Box {
@@ -388,34 +290,47 @@ function placeClient(sketch: Sketch, { client, clientAt, apiserver }: Places): v
   );
 }
 
+function drawStacked(sketch: Sketch, places: Places, plane: Box, nodes: Box): void {
+  const { client, callers, inlet, outlet = 12 } = places;
+  sketch.fill(
+    column(
+      { justify: 'centre' },
+      client,
+      row({ height: inlet }),
+      plane,
+      nodes.children.length > 0 && row({ height: outlet }),
+      callers && column({}, callers, row({ height: CALL_GAP - 8 })),
+      nodes,
+    ),
+  );
+}
+
+const aboveCallers = (plane: Box, { callers }: Places): Box =>
+  column(
+    { justify: 'centre', grow: plane.grow ?? 0 },
+    { ...plane, grow: 0 },
+    callers && row({ padding: [CALL_GAP / 2, 0] }, callers, row({ width: CALL_GAP * 2.5 })),
+  );
+
 /** Whatever has a `grow` shares the free room: the client, the control plane or the open nodes. */
 export function drawPlaces(sketch: Sketch, places: Places): void {
-  const { isNarrow } = sketch;
-  const { client, inlet, outlet = isRoomy(sketch) ? 22 : 12, nodes: open = new Map<string, Box>() } = places;
+  const {
+    client,
+    callers,
+    inlet,
+    outlet = isRoomy(sketch) ? 22 : 12,
+    nodes: open = new Map<string, Box>(),
+  } = places;
   const [plane, nodes] = [planeBox(places, sketch), nodeBoxes(places, sketch)];
   const grow = Math.max(0, ...[...open.values()].map((box) => box.grow ?? 0));
-  if (isNarrow) {
-    sketch.fill(
-      column(
-        { justify: 'centre' },
-        client,
-        row({ height: inlet }),
-        plane,
-        nodes.length > 0 && row({ height: outlet }),
-        column({ gap: 6, grow }, ...nodes),
-      ),
-    );
-    return;
-  }
+  if (sketch.isNarrow) return drawStacked(sketch, places, plane, column({ gap: 6, grow }, ...nodes));
   const isUnasked = places.isUnasked && isRoomy(sketch) && open.size === 0;
   sketch.fill(
     row(
       { align: 'stretch' },
       row({ id: 'client-place', width: client.width, height: client.height, grow: client.grow ?? 0 }),
       row({ width: inlet }),
-      plane.grow && !places.isLow
-        ? plane
-        : column({ justify: 'centre', grow: plane.grow ?? 0 }, { ...plane, grow: 0 }),
+      plane.grow && !places.isLow ? plane : aboveCallers(plane, places),
       row({ width: outlet }),
       column(
         { gap: 6, grow, justify: 'centre' },
@@ -426,5 +341,6 @@ export function drawPlaces(sketch: Sketch, places: Places): void {
   );
   placeClient(sketch, places);
   if (isUnasked) drawUnasked(sketch, nodes, places.t);
-  else drawIdleWires(sketch, nodes);
+  // A caller's trail would join them, and seem to pass through kube-apiserver.
+  else if (!callers) drawIdleWires(sketch, nodes);
 }

@@ -8,7 +8,7 @@ import { plain } from '../../story/poses/fields.ts';
 import { commonColourOf, type Contents, fullest, type Link, type Room } from '../parts/answer.ts';
 import { absencePill } from '../parts/trails.ts';
 import { cardFieldsOf, elsewhereBox, returnedRow, scopeFrame } from './list.ts';
-import { emptySourceOf, hasError, lacksNamespace, namesakesOf, type Reading } from './reading.ts';
+import { emptySourceOf, hasError, namesakesOf, type Reading } from './reading.ts';
 import { absentRecord, copyKeyOf, FIELDS_MAX, MISSING, recordCard } from './records.ts';
 import { cardsBox, groupId, kindShelf, namespaceShelves, shelvesOf } from './shelves.ts';
 import { hasScopes, nameIn, type Source } from './sources.ts';
@@ -68,8 +68,7 @@ export function kindsContents(read: Reading, room: Room): Contents {
 function missingContents(read: Reading, room: Room): Contents {
   const { focus, cluster, t } = read;
   const absent = absentRecord(focus.resource, focus.kind, focus.missing[0] ?? '');
-  const text = t(lacksNamespace(read) ? 'replay.read.noSuchNamespace' : 'replay.read.missing');
-  const field: Field = { ...plain(lacksNamespace(read) ? focus.namespace : '', text), tone: 'bad' };
+  const field: Field = { ...plain('', t('replay.read.missing')), tone: 'bad' };
   const [own] = namespaceShelves(focus, cluster, t);
   const namesakes = namesakesOf(read);
   // A record with the same name says more than the absence of one.

@@ -1,7 +1,7 @@
 /** The records of one resource: those that are returned, and those that the selector or the namespace leaves out. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Node } from '../../../kube/types/node.ts';
-import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
+import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { elide, LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
 import {
   centred,
@@ -309,11 +309,13 @@ function scopeBox(read: Reading, { width, scale }: RowRoom): Box {
     );
   const title = word(t('replay.read.namespace'), scale.label, 'var(--t2)');
   const colour = lacksNamespace(read) ? inkOf(TONES.bad) : INK;
-  return row(
-    { gap: 6 },
-    title,
-    code(elide(namespace, lettersIn(width - title.width - 6, scale.label)), scale.label, colour),
-  );
+  const name = code(elide(namespace, lettersIn(width - title.width - 6, scale.label)), scale.label, colour);
+  const line = row({ gap: 6 }, title, name);
+  if (!lacksNamespace(read) || read.focus.missing.length === 0) return line;
+  return wrapped(width, 6, [
+    line,
+    noteBox({ text: t('replay.read.noSuchNamespace'), tone: 'bad' }, scale.label),
+  ]);
 }
 
 function nothingBox(read: Reading, room: RowRoom, height: number): Box {

@@ -49,6 +49,8 @@ function sourceOf(heading: string, value: string, leaves: readonly Leaf[]): Fiel
   if (best === undefined) return leaves.find((leaf) => leaf.path.length < 3 && isNamesake(leaf));
   const { path, name } = best;
   const names = path.filter((one, i) => i === path.length - 1 || !WRAPPER.test(one));
+  // A count of restarts is printed with the time of the last one.
+  if (value.startsWith(`${best.value} (`)) return plain(name, best.value);
   if (best.value !== value && names.length > 1) return plain(names[0] ?? name, value);
   return plain(GENERIC.test(name) ? names.slice(-2).join('.') : name, best.value);
 }

@@ -117,7 +117,11 @@ const CASES: readonly Case[] = [
     what: 'read.picked',
     shows: /uid\n[\da-f-]{36}\n/,
   },
-  { line: 'kubectl get pods -n kube-system', what: 'read.rows', shows: /^node-\d\ncoredns\n\+\d Pods?$/m },
+  {
+    line: 'kubectl get pods -n kube-system',
+    what: 'read.rows',
+    shows: /^node-\d\ncoredns\n\w{5}\nPod ×\d$/m,
+  },
   {
     line: 'kubectl describe node node-1 | grep os=',
     what: 'read.grep',
@@ -179,7 +183,7 @@ const CASES: readonly Case[] = [
   {
     line: 'kubectl describe pod -n kube-public a-job-with-a-very-long-name',
     what: 'read.combined',
-    shows: /phase\nSucceeded\n(?!status)[^]*^a-job-with-a-[\w-]*\n[\w-]*name$/m,
+    shows: /phase\nSucceeded\n(?!status)[^]*^node-\d\na-job[\w-]*…[\w-]*name$/m,
   },
   {
     line: 'kubectl get pods -n kube-public -o wide',
@@ -192,7 +196,7 @@ const CASES: readonly Case[] = [
     line: 'sleep 4; kubectl get secrets',
     seconds: 4.5,
     what: 'read.rows',
-    shows: /1 key[^]*^node-\d\ntypo$/m,
+    shows: /1 key[^]*^node-\d\nPod ×\d$/m,
   },
   { line: 'kubectl logs stuck -n kube-public', what: 'read.noNode', shows: /nodeName\nno node/ },
   {

@@ -37,6 +37,8 @@ const namesakeOf = ({ focus: { elsewhere, missing } }: Reading) =>
 const unsetOf = ({ focus: { returned }, search }: Reading): string =>
   (returned.length === 1 && returned[0] && unsetFieldOf(returned[0].object, search)) || '';
 
+const missingCountOf = ({ sources }: Reading): number => sources.flatMap(({ missing }) => missing).length;
+
 function nothingFound(read: Reading): Names {
   const { focus, client, form } = read;
   const isMissing = focus.missing.length > 0;
@@ -55,6 +57,8 @@ function nothingFound(read: Reading): Names {
   );
   const what = firstOf<Named<'what'>>(
     [
+      [isMissing && lacksNamespace(read), 'read.missingNamespace'],
+      [missingCountOf(read) > 1, 'read.missingAll'],
       [isMissing, 'read.missing'],
       [form === 'kinds', 'read.noKinds'],
       [missingReleaseOf(read) !== '', 'read.missingRelease'],
@@ -163,6 +167,7 @@ const askedParamsOf = (read: Reading): Text['params'] => ({
   tool: read.typed.filter.split(' ')[0] ?? '',
   field: unsetOf(read) || elide(pathsIn(read.typed.text)[0] ?? '', 40),
   revision: read.revision,
+  asked: missingCountOf(read),
 });
 
 export const readPicture: Picture = (exchange, command, t) => {

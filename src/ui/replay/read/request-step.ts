@@ -24,7 +24,7 @@ import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
-import { drawPlaces, foldedNodesWidthOf, INSET, nodeWidthFor, sheetsBox } from '../parts/places.ts';
+import { drawPlaces, foldedNodesWidthOf, INSET, sheetsBox } from '../parts/places.ts';
 import type { Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { clientPanel, commandBox } from '../parts/terminal.ts';
@@ -337,8 +337,7 @@ function requestDrawing(read: ReadRequest): Drawing {
     const { scale, area, isNarrow } = sketch;
     const verb = origin === 'watched' && area.width >= 1000 ? t('replay.watch.open') : verbOf(read.calls);
     const [client, inlet, rise] = [clientBox(read, sketch), roomFor(sketch, verb) - 12, scale.label + 24];
-    const nodeWidth = nodeWidthFor({ cluster, subjects });
-    const beside = isNarrow ? 0 : client.width + inlet + foldedNodesWidthOf(sketch, nodeWidth);
+    const beside = isNarrow ? 0 : client.width + inlet + foldedNodesWidthOf(sketch, { cluster, subjects });
     const width = area.width - beside - 12 - 2 * scale.padding;
     const inner = width - 2 * scale.padding;
     const serverOf = (records: Box) =>
@@ -359,7 +358,6 @@ function requestDrawing(read: ReadRequest): Drawing {
       cluster,
       t,
       subjects,
-      nodeWidth,
       client,
       clientAt: () => ({
         y: centreOf(sketch.rectOf('place:authentication')).y - client.height / 2,

@@ -144,7 +144,8 @@ function cardBox(
     mark,
     column(
       {},
-      isLarge && clipped(isMissing ? t('replay.read.missing') : one.object.kind, SIZE_MIN, room, 'var(--t2)'),
+      (isLarge || isMissing) &&
+        clipped(isMissing ? t('replay.read.missing') : one.object.kind, SIZE_MIN, room, 'var(--t2)'),
       title,
     ),
     row({ width: isLarge ? 4 : 1 }),

@@ -33,7 +33,7 @@ import { imageOf, plain, statusField } from '../../story/poses/fields.ts';
 import { clientSizeOf } from '../parts/client-size.ts';
 import { gridBox } from '../parts/grid.ts';
 import { linesBox } from '../parts/lines-box.ts';
-import { drawPlaces, foldedHeightOf, foldedNodesWidthOf, INSET, nodeWidthFor } from '../parts/places.ts';
+import { drawPlaces, foldedHeightOf, foldedNodesWidthOf, INSET } from '../parts/places.ts';
 import { type Terminal, terminalPanel } from '../parts/terminal.ts';
 import { absencePill, passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
 import {
@@ -364,8 +364,7 @@ export const streamDrawing =
     const response = isAnsweredAtOnce(watch, sketch) ? terminal.t('replay.watch.state') : '';
     const inlet = roomFor(sketch, verb, response) - (isNarrow ? 10 : 22);
     const subjects = watch.changes.map(({ object }) => object);
-    const nodeWidth = nodeWidthFor({ cluster, subjects });
-    const free = area.width - 12 - (isNarrow ? 0 : inlet + foldedNodesWidthOf(sketch, nodeWidth));
+    const free = area.width - 12 - (isNarrow ? 0 : inlet + foldedNodesWidthOf(sketch, { cluster, subjects }));
     const { size, width, isTight } = clientSizeOf(terminal.lines, sketch, free, SERVER_WIDTH_MIN);
     const cue = cueOf({ index: 2, count: 3 }) - 0.05;
     const panel = terminalPanel(
@@ -389,7 +388,6 @@ export const streamDrawing =
       cluster,
       t: terminal.t,
       subjects,
-      nodeWidth,
       isTight,
       client: panel,
       // The connection ends beside the latest line.
