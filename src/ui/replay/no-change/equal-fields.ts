@@ -44,6 +44,7 @@ export function equalFieldsOf(
 const CHECKED = [
   [/rollout history/, 'revision', /kubernetes\.io\/revision$/],
   [/find port/, 'containerPort', /\.containerPort$/],
+  [/service port/, 'port', /^spec\.ports\.\d+\.port$/],
   [/container .*not (?:valid|found)|find container|container name/, 'containers', /\.containers\.\d+\.name$/],
   [/paused/, 'paused', /^spec\.paused$/],
 ] as const;

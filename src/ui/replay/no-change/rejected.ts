@@ -2,6 +2,7 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { wrappedNote } from '../../shapes/card.ts';
 import { limitsBox } from '../../shapes/control-plane/limits.ts';
 import type { ChainLink } from '../../shapes/poses/pose.ts';
 import { budgetOf } from '../../story/motions/budget.ts';
@@ -11,7 +12,7 @@ import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
-import { outputBox } from '../parts/terminal.ts';
+import { commandBox, outputBox, type Terminal } from '../parts/terminal.ts';
 import { clientOf, type Picture, type Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { chainBox } from './access-chain.ts';
@@ -100,6 +101,32 @@ const contentOf =
     return [sent, error].map((box) => ({ ...box, grow: 1 }));
   };
 
+/** A deletion begins with its command, which says where the name came from, and whether a 404 counts as an error. */
+function deletionContentOf(
+  content: StagesStep['content'],
+  sent: Sent,
+  typed: Pick<Terminal, 'name' | 'command'>,
+  isTolerated: boolean,
+  t: Translate,
+): StagesStep['content'] {
+  return (scale, width, height) => {
+    const line = commandBox(typed, scale, width);
+    const rest = height - line.height - scale.gap;
+    if (!isTolerated)
+      return rest < scale.subject * 12
+        ? content(scale, width, height)
+        : [line, ...content(scale, width, rest)];
+    const note = {
+      ...wrappedNote({ text: t('replay.rejected.tolerated'), tone: 'good' }, scale.label, width),
+      cue: ANSWERED_AT,
+    };
+    const request = attributesBox(sent.title, sent.lines, scale, width);
+    return request.height + note.height + scale.gap > rest
+      ? [line, note]
+      : [line, { ...request, grow: 1 }, note];
+  };
+}
+
 function absenceOf({ call, cause }: Rejection, t: Translate): string | undefined {
   if (call.request.verb === 'GET') return cause.startsWith('auth') ? t('replay.rejected.notRead') : undefined;
   if (cause === 'exists') return t('replay.noWrite');
@@ -142,6 +169,12 @@ function severalOf(
   };
 }
 
+const namesOf = ({ call, cause }: Rejection, t: Translate) => ({
+  user: shortUser(call.facts?.user ?? ''),
+  name: cause === 'exists' ? (/"(.*)" already/.exec(call.message)?.[1] ?? '') : missingNameOf(call),
+  kind: missingKindOf(call) || t('replay.rejected.record'),
+});
+
 function shotOf(group: readonly Rejection[], exchange: Exchange, command: Command, t: Translate): Shot {
   const [rejection] = group as [Rejection];
   const { call, states, stage, cause } = rejection;
@@ -152,21 +185,20 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
   const sent = markedOf(rejection, cluster, command.prompt.text, t);
   const field = fieldNameOf(rejection, sent);
   const client = clientOf(exchange, command);
-  const params = {
-    client,
-    field,
-    wanted,
-    code,
-    user: shortUser(facts?.user ?? ''),
-    name: cause === 'exists' ? (/"(.*)" already/.exec(call.message)?.[1] ?? '') : missingNameOf(call),
-    kind: missingKindOf(call) || t('replay.rejected.record'),
-    n: group.length,
-  };
+  const params = { ...namesOf(rejection, t), client, field, wanted, code, n: group.length };
   const several = severalOf(group, t);
+  const isDeletion = request.verb === 'DELETE' && cause === 'missing';
+  const isTolerated = isDeletion && !linesOf(exchange.output).some(({ isError }) => isError);
+  const { content, stored } = several ?? {
+    content: contentOf(sent, messageOf(call, linesOf(exchange.output))),
+    stored: storedOf(call, cause, sent, cluster, t),
+  };
+  const typed = { name: client, command: command.prompt.text };
+  const why = isTolerated ? 'rejected.tolerated' : whyOf(cause, chain, sent);
   return {
     atUs: response?.dueAtUs ?? request.dueAtUs,
     chapter: 'answer',
-    ...caption(several ? 'rejected.allMissing' : whatOf(rejection, field), whyOf(cause, chain, sent), params),
+    ...caption(several ? 'rejected.allMissing' : whatOf(rejection, field), why, params),
     draw: stagesDrawing({
       cluster,
       t,
@@ -181,10 +213,9 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
       request: verbOf(group.map((one) => one.call)),
       response: t('replay.rejected.error', { code: String(code) }),
       absence: absenceOf(rejection, t),
-      content: contentOf(sent, messageOf(call, linesOf(exchange.output))),
+      content: isDeletion ? deletionContentOf(content, sent, typed, isTolerated, t) : content,
       evidence: evidenceOf(rejection, chain, cluster, t),
-      stored: storedOf(call, cause, sent, cluster, t),
-      ...several,
+      stored,
     }),
   };
 }

@@ -166,6 +166,7 @@ function othersOf(call: Call, kind: string, { index }: Snapshot, t: Translate): 
   const rest = names.length > shown.length ? [`+${names.length - shown.length}`] : [];
   return t('replay.rejected.others', {
     n: names.length,
+    isScoped: Number(namespace !== ''),
     kind: shortKindOf(kind),
     names: [...shown, ...rest].join(', '),
   });

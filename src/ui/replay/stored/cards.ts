@@ -117,6 +117,17 @@ function differing(value: string, other: string): string {
   return value.includes('\n') && own.length > 0 ? own.join('\n').trim() : value;
 }
 
+function shareBox(share: number, value: string, { label }: Scale): Box {
+  const size = { width: label * 4, height: label * 0.8 };
+  const used = row({
+    ...size,
+    width: size.width * share,
+    paint: surface(share < 1 ? INK : TONES.bad, { radius: 2 }),
+  });
+  const bar = row({ ...size, paint: surface(GROUND, { stroke: LINE, radius: 2 }) }, share > 0 && used);
+  return row({ gap: 6 }, bar, word(value, label, INK));
+}
+
 /** A line's name and its value. */
 function cellsOf(line: Line, colour: string, { scale, rows, t }: CardRoom, width: number, depth: number) {
   const { name, was, mark } = line;
@@ -125,7 +136,7 @@ function cellsOf(line: Line, colour: string, { scale, rows, t }: CardRoom, width
   const box = (one: Line) => valueBox(one, colour, size, width, depth);
   const values =
     was === undefined
-      ? [box(line)]
+      ? [line.share === undefined ? box(line) : shareBox(line.share, line.value, scale)]
       : [
           box({ name, value: differing(was, line.value), mark: 'removed' }),
           row({}, icon('plain', scale.label, SOFT)),

@@ -124,6 +124,9 @@ function excerptBox(
   return sheetBox('file', title, scale, width, ...shown.map(lineBox));
 }
 
+/** These flags take no value. */
+const SWITCH = /^--(?:overwrite|force|all|now|wait|record|ignore-not-found|save-config)$/;
+
 /** The words up to the object's name, and then each argument that carries a value. */
 function argumentsOf(line: string): readonly [head: string, rest: readonly string[]] {
   const words = line.match(/(?:[^\s'"]|"[^"]*"|'[^']*')+/g) ?? [];
@@ -132,7 +135,11 @@ function argumentsOf(line: string): readonly [head: string, rest: readonly strin
   const rest: string[] = [];
   for (const one of words.slice(start).filter((word) => word !== '\\'))
     rest.push(
-      /^-(?:[a-z]|-[a-z-]+)$/.test(rest.at(-1) ?? '') && !one.startsWith('-') ? `${rest.pop()} ${one}` : one,
+      /^-(?:[a-z]|-[a-z-]+)$/.test(rest.at(-1) ?? '') &&
+        !SWITCH.test(rest.at(-1) ?? '') &&
+        !one.startsWith('-')
+        ? `${rest.pop()} ${one}`
+        : one,
     );
   return rest.length > ARGUMENTS_MAX ? [line, []] : [words.slice(0, start).join(' '), rest];
 }

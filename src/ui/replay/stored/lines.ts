@@ -15,6 +15,8 @@ export interface Line {
   readonly name: string;
   readonly value: string;
   readonly was?: string | undefined;
+  /** How much of a limit is used, from 0 to 1. */
+  readonly share?: number;
   /** `chosen` marks a label that the command's selector has matched. */
   readonly mark?: 'set' | 'removed' | 'chosen' | undefined;
 }

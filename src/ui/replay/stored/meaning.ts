@@ -67,11 +67,17 @@ const isPassive = (topic: Topic | undefined): topic is (typeof PASSIVE)[number] 
 
 type Wording = readonly [what: Named<'what'>, why: Named<'why'>];
 
-function wordingOfDeletion(topic: Topic | undefined, left: readonly Link[]): Wording {
-  if (topic === undefined || topic === 'account' || isPassive(topic))
-    return left.some(remains)
-      ? ['stored.dangling', 'stored.dangling']
-      : ['stored.unneeded', 'stored.unneeded'];
+/** What a deleted record referred to, and is still there. */
+const keptOf = (right: readonly Link[]): Card | undefined =>
+  right.find((link) => remains(link) && link.card.look !== 'missing')?.card;
+
+const keptParamsOf = (card: Card | undefined) => ({ keptKind: card?.kind ?? '', kept: card?.names[0] ?? '' });
+
+function wordingOfDeletion(topic: Topic | undefined, { left, right }: Focus): Wording {
+  if (topic === undefined || topic === 'account' || isPassive(topic)) {
+    const name = left.some(remains) ? 'stored.dangling' : keptOf(right) ? 'stored.left' : 'stored.unneeded';
+    return [name, name];
+  }
   if (topic === 'policy' || topic === 'budget') return ['stored.unselected', 'stored.gone'];
   return [topic === 'ingress' || topic === 'binding' ? `stored.${topic}.gone` : 'stored.gone', 'stored.gone'];
 }
@@ -83,8 +89,9 @@ function configWhyOf({ before }: Write, left: readonly Link[]): Named<'why'> {
 
 const isPaused = ({ object }: Write): boolean => objectStatus(object)?.word === 'Paused';
 
-function wordingOf(topic: Topic | undefined, { write, left, right }: Focus, hasMissing: boolean): Wording {
-  if (!write.after) return wordingOfDeletion(topic, left);
+function wordingOf(topic: Topic | undefined, focus: Focus, hasMissing: boolean): Wording {
+  const { write, left, right } = focus;
+  if (!write.after) return wordingOfDeletion(topic, focus);
   if (topic === undefined) return ['stored.linked', 'stored.linked'];
   if (hasMissing) return ['stored.broken', topic === 'binding' ? 'stored.unchecked' : `stored.${topic}`];
   if (topic === 'signing' && right.some(isReal)) return ['stored.issued', 'stored.signing'];
@@ -144,6 +151,9 @@ export function problemOf({ subject, left, right }: Meaning, { t }: Scene): stri
   return t(`replay.stored.problem.${name}`, { kind: card.kind, name: card.names[0] ?? '' });
 }
 
+const hasReader = (what: Named<'what'>, left: readonly Link[]): boolean =>
+  what !== 'stored.unneeded' && what !== 'stored.left' && !left.some(({ label }) => label === 'tls');
+
 /** `group` has the same kind and topic. Undefined if it has no links. */
 export function meaningOf(group: readonly Write[], given: Scene): Meaning | undefined {
   const [write, scene] = [group[0] as Write, { ...given, chosen: [] }];
@@ -168,6 +178,7 @@ export function meaningOf(group: readonly Write[], given: Scene): Meaning | unde
     ...detailsOf(write, scene),
     users: left.filter(remains).flatMap(({ card }) => card.names).length,
     user: left.find(remains)?.card.kind ?? '',
+    ...keptParamsOf(keptOf(right)),
     targetKind: missing?.kind ?? '',
     target: missing?.names[0] ?? '',
   };
@@ -183,10 +194,7 @@ export function meaningOf(group: readonly Write[], given: Scene): Meaning | unde
     subject: subjectOf(group, topic, scene.t('replay.stored.applies', params), scene),
     left: left.map(cut),
     right: right.map(cut),
-    reader:
-      topic && what !== 'stored.unneeded' && !left.some(({ label }) => label === 'tls')
-        ? readerOf(topic, focus, params)
-        : undefined,
+    reader: topic && hasReader(what, left) ? readerOf(topic, focus, params) : undefined,
     ...caption(what, why, params),
   };
 }

@@ -1,4 +1,5 @@
 /** The links that a topic adds to a record, or shows as missing. */
+import { milliValueOf } from '../../../kube/notation/quantity.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import { stringIn } from '../../../kube/relations/fields.ts';
@@ -94,17 +95,26 @@ function accountSides({ scene, left, right }: Focus, topic: Topic): Sides {
 function namespaceSides({ write: { key, object }, scene }: Focus): Sides {
   const { name = '', namespace = name } = object.metadata;
   const [status] = at(scene.cluster.index.get(key) ?? object, 'status');
-  const lines = Object.entries(status?.value['used'] ?? {}).map(([one, used]) => ({
-    name: one,
-    value: scene.t('replay.stored.used', { used: String(used) }),
-  }));
+  const limits = (status?.value['hard'] ?? {}) as Readonly<Record<string, string>>;
+  const lines = Object.entries(status?.value['used'] ?? {}).map(([one, amount]) => {
+    const [used, hard = '0'] = [String(amount), limits[one]];
+    const share = Math.min(1, milliValueOf(used) / Math.max(1, milliValueOf(hard)));
+    return { name: one, value: scene.t('replay.stored.used', { used, hard }), share };
+  });
   const usage = {
     label: labelled('appliesTo', scene),
-    card: { ...plainCard('context', 'Namespace', namespace), lines },
+    card: { ...plainCard('outside', scene.t('replay.stored.usage'), namespace), lines },
   };
   const pods = podLinks(labelled('leaves', scene), userPodsOf(scene, namespace), scene);
   return {
-    left: [absent(labelled('checked', scene), namespace, 'inNamespace', scene)],
+    left: [
+      absent(
+        labelled('checked', scene),
+        namespace,
+        object.kind === 'Namespace' ? 'newPods' : 'inNamespace',
+        scene,
+      ),
+    ],
     right: object.kind === 'ResourceQuota' ? [usage] : pods.map((link) => ({ ...link, state: 'cut' })),
   };
 }

@@ -133,7 +133,8 @@ function groupOf(write: Write, scene: Scene): string {
   const isUsed =
     /^(?:config|role|priority|storage)$/.test(topic) && referrersOf([write.key], scene).length > 0;
   const alike = isUsed ? /^config$/ : /^(?:config|role|priority|storage|label|security|custom)$/;
-  return alike.test(topic) ? `${write.object.kind} ${deedOf(write)} ${topic} ${isUsed}` : write.key;
+  const labels = topic === 'label' || topic === 'security' ? JSON.stringify(labelChangesOf(write)) : '';
+  return alike.test(topic) ? `${write.object.kind} ${deedOf(write)} ${topic} ${isUsed} ${labels}` : write.key;
 }
 
 interface Ending extends Pick<ReplayStep, 'what' | 'why'> {

@@ -284,7 +284,7 @@ const CASES: readonly Case[] = [
     'kubectl create quota team --hard=pods=90,services=80,secrets=70,configmaps=60',
     'create quota',
     /pods 90/,
-    /pods 3 used/,
+    /Used in namespace default pods 3 of 90/,
   ],
   ['kubectl create priorityclass high --value=1000', 'create unused', /value 1000/, /No Pod uses it/],
   [

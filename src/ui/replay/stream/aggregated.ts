@@ -6,7 +6,18 @@ import { elide } from '../../diagram/measure-text.ts';
 import { connect } from '../../forms/parts/connect.ts';
 import { panel } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { clipped, code, GROUND, INK, inkOf, QUIET, surface, TONES, word } from '../../shapes/basics.ts';
+import {
+  clipped,
+  code,
+  GROUND,
+  INK,
+  inkOf,
+  noteBox,
+  QUIET,
+  surface,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { nodeId, nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
 import { podId, podTarget } from '../../shapes/things/pod.ts';
@@ -41,6 +52,8 @@ interface Server {
   readonly group: string;
   readonly isMetrics: boolean;
   readonly samples: readonly Sample[];
+  /** The name or the namespace that it has no sample for. */
+  readonly unknown: string | undefined;
   readonly t: Translate;
 }
 
@@ -122,7 +135,7 @@ function samplesBox({ samples, t }: Server, { scale: { label, gap }, isNarrow }:
 }
 
 function serverBox(server: Server, sketch: Sketch, width: number): Box {
-  const { key, name, group, samples, t } = server;
+  const { key, name, group, samples, unknown, t } = server;
   const { scale } = sketch;
   const room = width - 2 * scale.gap;
   return column(
@@ -151,7 +164,12 @@ function serverBox(server: Server, sketch: Sketch, width: number): Box {
             height: scale.subject * 2.6,
             paint: surface(GROUND),
           },
-          clipped(t('replay.stream.serves', { group }), scale.label, room - 8, INK),
+          unknown !== undefined &&
+            unknown !== '' &&
+            code(elide(unknown, lettersIn(room - 8, scale.subject)), scale.subject),
+          unknown === undefined
+            ? clipped(t('replay.stream.serves', { group }), scale.label, room - 8, INK)
+            : noteBox({ text: t('replay.stream.noSample'), tone: 'bad' }, scale.label),
         ),
   );
 }
@@ -201,9 +219,24 @@ function drawScrapes(sketch: Sketch, { key, t }: Server, node: string, others: r
   );
 }
 
-function captionOf({ code: status }: Call, isMetrics: boolean): readonly [Named<'what'>, Named<'why'>] {
+function captionOf(
+  { code: status }: Call,
+  { isMetrics, unknown }: Server,
+): readonly [Named<'what'>, Named<'why'>] {
+  if (unknown !== undefined)
+    return [status === 404 ? 'stream.noSamples' : 'stream.noUsage', 'stream.noSamples'];
   const why = isMetrics ? 'stream.metrics' : 'stream.aggregated';
   return [status >= 400 || status === 0 ? 'stream.aggregatedFailed' : 'stream.aggregated', why];
+}
+
+function unknownOf({ code: status, attributes, response }: Call): string | undefined {
+  if (status === 404) return attributes.name;
+  return status === 200 && response?.items?.length === 0 ? attributes.namespace : undefined;
+}
+
+function replyOf({ code: status }: Call, { isMetrics, unknown, t }: Server): string {
+  if (!isMetrics || status >= 400) return String(status);
+  return t(unknown === undefined ? 'replay.stream.usage' : 'replay.stream.emptyList');
 }
 
 export const aggregatedPicture: Picture = (exchange, command, t) => {
@@ -221,6 +254,7 @@ export const aggregatedPicture: Picture = (exchange, command, t) => {
     group,
     isMetrics: group === 'metrics.k8s.io',
     samples,
+    unknown: group === 'metrics.k8s.io' ? unknownOf(call) : undefined,
     t,
   };
   const colours = new Map(samples.map(({ line, colour }) => [line, colour]));
@@ -236,7 +270,7 @@ export const aggregatedPicture: Picture = (exchange, command, t) => {
     {
       atUs: answeredAtUs(exchange, command),
       chapter: 'stream',
-      ...caption(...captionOf(call, isMetrics), { server: server.name }),
+      ...caption(...captionOf(call, server), { server: server.name, name: server.unknown ?? '' }),
       subjects: [server.key],
       draw(sketch) {
         const [rooms, { scale }] = [roomsOf(sketch), sketch];
@@ -263,7 +297,7 @@ export const aggregatedPicture: Picture = (exchange, command, t) => {
             target: podId(server.key),
             request: { verb: call.request.verb, index: count - 2, count },
             response: {
-              verb: isMetrics && !hasFailed ? t('replay.stream.usage') : String(call.code),
+              verb: replyOf(call, server),
               index: count - 1,
               count,
             },

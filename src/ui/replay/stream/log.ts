@@ -110,8 +110,9 @@ function fileShot(stream: Stream): Shot {
   const { exchange, cluster, pod, node, colour, key, t } = stream;
   const [terminal, runtime] = [logTerminalOf(stream), runtimeOf(stream)];
   const containers = [...new Set(exchange.calls.flatMap(({ query }) => query.get('container') ?? []))];
-  const hasSeveral = pod.spec.containers.length + (pod.spec.initContainers?.length ?? 0) > 1;
-  const note = hasSeveral ? t('replay.stream.container', { name: containers.join(', ') }) : undefined;
+  const all = pod.spec.containers.length + (pod.spec.initContainers?.length ?? 0);
+  const params = { name: containers.join(', '), n: containers.length, all };
+  const note = all > 1 ? t('replay.stream.container', params) : undefined;
   return {
     atUs: endedAtUs(stream),
     chapter: 'stream',
