@@ -97,6 +97,17 @@ describe.each([
     );
   });
 
+  test('a faulty link that a message takes lies along that message', () => {
+    const link = { a: ['node-1'], b: ['apiserver'], note: { text: 'lossy', tone: 'warning' } } as const;
+    const { wires } = frameOf(pictureOf({ etcd, messages: [WRITE], links: [link] }), area);
+    const [band, message] = ['link:', 'message:'].map((start) =>
+      wires.find(({ id }) => id.startsWith(start)),
+    );
+    const pieces = segmentsOf(message?.points ?? []);
+    expect(band?.points.length).toBeGreaterThan(1);
+    expect(band?.points.filter((at) => !pieces.some((piece) => touches(piece, at)))).toEqual([]);
+  });
+
   test('a lost message stops short of its receiver, and has no arrowhead', () => {
     const frame = frameOf(
       pictureOf({ messages: [{ ...WRITE, via: undefined, to: ['apiserver'], outcome: 'lost' }] }),

@@ -55,7 +55,10 @@ function drawIdleWires(
     const at = rects.get(place.id);
     if (at === undefined || used.some((ends) => ends.some((end) => isIn(at, end)))) continue;
     const isBeside = !sketch.isNarrow && (place === client || nodes.includes(place));
-    const look = place.isCutOff ? { colour: TONES.bad, width: 2.4, isDotted: true } : { width: 1.4 };
+    const look =
+      place.isCutOff || apiserver.isCutOff
+        ? { colour: TONES.bad, width: 2.4, isDotted: true }
+        : { width: 1.4 };
     const x = Math.max(server.x + 18, centreOf(at).x);
     const [near, far] = at.y < server.y ? [bottomOf(at), server.y] : [at.y, bottomOf(server)];
     sketch.wire(

@@ -167,8 +167,13 @@ function layOutWide(planner: Planner, body: Rect): number {
   const nodesWidth = Math.min(room / 2, label * Math.max(0, ...wanted));
   const width = room - nodesWidth;
   // The label of the client's request goes before kube-apiserver.
+  const isCalled = planner.pictures.some(({ messages }) =>
+    messages.some(({ from }) => from.includes(client.id)),
+  );
   const indent =
-    planner.weightOf((one) => one.apiserver) === WEIGHTS.open ? label * 2 : Math.min(label * 6, width * 0.14);
+    planner.weightOf((one) => one.apiserver) === WEIGHTS.open && !isCalled
+      ? label * 2
+      : Math.min(label * 7, width * 0.16);
   const server = planner.slot((one) => one.apiserver, width - indent, 0.4);
   const etcd = planner.slot(
     (one) => one.etcd,

@@ -23,10 +23,12 @@ const COSTS = {
   beside: 1,
   crossing: 12,
   offCentre: 0.12,
+  bypass: 1.5,
 } as const;
 /** An arrowhead needs a straight piece, and so does a rounded corner. */
 const STRAIGHT = 16;
 const CORNER = 11;
+const BYPASS_HEIGHT = 56;
 /** Right, down, left and up. */
 const STEPS = [point(1, 0), point(0, 1), point(-1, 0), point(0, -1)] as const;
 
@@ -157,6 +159,15 @@ function pathOf(grid: Grid, last: Visit, from: Rect, to: Rect): Path {
 const bendCost = (from: Rect, to: Rect, at: Point): number =>
   COSTS.bend * (distanceTo(to, at) < STRAIGHT || distanceTo(from, at) < CORNER ? 8 : 1);
 
+/** A wire that runs beside `via` and only dips into it would seem to bypass it. */
+function gridAround(via: Rect | undefined, obstacles: Obstacles, area: Rect): Grid {
+  const grid = new Grid(area, obstacles);
+  if (via === undefined) return grid;
+  for (const y of [via.y - BYPASS_HEIGHT, bottomOf(via)])
+    grid.add({ ...via, y, height: BYPASS_HEIGHT }, COSTS.bypass, 0);
+  return grid;
+}
+
 /** From the outline of `from` to that of `to`, through the middle of `via`. Undefined if one lies inside the other. */
 export function routeBetween(
   from: Rect,
@@ -166,7 +177,7 @@ export function routeBetween(
   area: Rect,
 ): Path | undefined {
   if (overlaps(from, to)) return undefined;
-  const grid = new Grid(area, obstacles);
+  const grid = gridAround(via, obstacles, area);
   const core = via && inflate(via, -Math.min(14, via.height / 2 - PITCH));
   const queue = new DueQueue<Visit>(() => true);
   const best = new Float32Array(grid.columns * grid.rows * 8).fill(Number.POSITIVE_INFINITY);

@@ -1,23 +1,12 @@
 /** Draws a picture's messages and noted links between the boxes that they name. */
-import { type Box, row } from '../diagram/box.ts';
+import type { Box } from '../diagram/box.ts';
 import { centreOf, encloses, inflate, lerp, type Point, type Rect, rectAround } from '../diagram/geometry.ts';
 import { routeThrough } from '../diagram/route.ts';
 import { cheapest, countHits, type Path, simplified } from '../diagram/wiring.ts';
-import {
-  bold,
-  centred,
-  failureMark,
-  GROUND,
-  INK,
-  inkOf,
-  noteBox,
-  type Scale,
-  surface,
-  TONES,
-} from '../shapes/basics.ts';
+import { centred, failureMark, INK, noteBox, type Scale, tint, TONES } from '../shapes/basics.ts';
 import type { Sketch } from '../shapes/sketch.ts';
 import { spanOf } from '../shapes/timing.ts';
-import { trailLabel } from '../shapes/trail-label.ts';
+import { trailLabel, verbLabel } from '../shapes/trail-label.ts';
 import { placeLabel } from './labels.ts';
 import type { End, Message, NotedLink } from './picture.ts';
 import { type Obstacles, routeBetween } from './router.ts';
@@ -34,17 +23,11 @@ interface Routed {
   readonly passed: number | undefined;
 }
 
-const verbPill = (verb: string, colour: string, { label }: Scale): Box =>
-  row(
-    { padding: [3, 9], paint: surface(GROUND, { stroke: colour, strokeWidth: 1.4, radius: label }) },
-    bold(verb, label, inkOf(colour)),
-  );
-
 /** From the whole label to its number alone. A step's only message has no number. */
 function labelsOf({ verb, outcome, turn }: Message, turns: number, scale: Scale): readonly Box[] {
   const colour = COLOURS[outcome];
   if (turn === undefined || turns === 1)
-    return [scale.label, 13].map((label) => verbPill(verb, colour, { ...scale, label }));
+    return [scale.label, 13].map((label) => verbLabel(verb, colour, label));
   const small = { ...scale, subject: 13, label: 13 };
   return [
     trailLabel(turn, verb, colour, { ...scale, subject: scale.label }),
@@ -68,6 +51,20 @@ function pathUpTo(path: Path, share: number): Path {
     return left > 0;
   });
   return simplified([...corners, routeThrough(path, 0).at(share)]);
+}
+
+/** From where the path leaves one of the two boxes to where it enters the other. Undefined if it does not join them. */
+function legOf(path: Path, ends: readonly Rect[]): Path | undefined {
+  const route = routeThrough(path, 0);
+  const points = Array.from({ length: SAMPLES + 1 }, (_, i) => route.at(i / SAMPLES));
+  const sides = points.map((one) =>
+    ends.findIndex((end) => encloses(inflate(end, 1), rectAround(one, 0, 0))),
+  );
+  const first = sides.find((side) => side >= 0);
+  const to = sides.findIndex((side) => side >= 0 && side !== first);
+  if (first === undefined || to < 0) return undefined;
+  const from = sides.slice(0, to).lastIndexOf(first);
+  return pathUpTo(pathUpTo(path, to / SAMPLES).toReversed(), 1 - from / to).toReversed();
 }
 
 /** Each wire and its label avoid those before them. */
@@ -126,11 +123,26 @@ export class WireDrawer {
     return path && { path, obstacles, passed: via && shareIn(path, via) };
   }
 
+  /** The part of an earlier message's path that lies between two boxes. */
+  #legBetween(a: End, b: End): Routed | undefined {
+    const ends = [a, b].flatMap((end) => this.rectOf(end) ?? []);
+    const path = ends.length === 2 && this.#paths.map((one) => legOf(one, ends)).find(Boolean);
+    return path ? { path, obstacles: this.#obstaclesFor(ends), passed: undefined } : undefined;
+  }
+
+  /** A link that a message takes is a band along that message, which would otherwise seem to bypass it. */
   link({ a, via, b, note }: NotedLink, id: string): void {
-    const routed = this.#route(a, via, b);
+    const taken = via === undefined ? this.#legBetween(a, b) : undefined;
+    const routed = taken ?? this.#route(a, via, b);
     if (routed === undefined) return;
     const { path, obstacles, passed = 0.5 } = routed;
-    this.#sketch.wire(id, path, { colour: TONES[note.tone], width: 3, isDotted: note.tone !== 'good' });
+    const colour = TONES[note.tone];
+    const look = taken
+      ? { colour: tint(colour, 0.25), width: 14 }
+      : { colour, width: 3, isDotted: note.tone !== 'good' };
+    this.#sketch.wire(id, path, look);
+    // Wires are painted in their order.
+    if (taken) this.#sketch.wires.unshift(...this.#sketch.wires.splice(-1));
     if (note.text !== '')
       this.#label(
         id,

@@ -9,13 +9,16 @@ import type { Impact } from './impact.ts';
 import { type Incident, isInPlane, shownNodesOf } from './incident.ts';
 import { podsAt } from './node/site.ts';
 import { subjectViewOf } from './opening.ts';
-import { isHindrance } from './plane-shots.ts';
+import { isHindrance, trialRecord, TRIALS } from './plane-shots.ts';
 import { partsWith } from './roles.ts';
 import { caption, type Named } from './texts.ts';
 import {
+  type Elected,
+  ELECTED,
   type Flow,
   type Gauge,
   type Lane,
+  leaseRecord,
   type Shot,
   shotAbout,
   timingOf,
@@ -91,7 +94,7 @@ function waitingRecords({ outage }: Impact, t: Translate): readonly TrialRecord[
     kind: t(`replay.fault.${name}.change`),
     // The controllers still create Pods while only the scheduler is missing.
     note: {
-      text: outage?.need === 'schedule' ? 'Pending' : t(`replay.fault.${name}.missing`),
+      text: outage?.need === 'schedule' ? 'Pending' : t('replay.fault.notCreated'),
       tone: 'warning',
     },
   }));
@@ -120,9 +123,32 @@ function isDetour(incident: Incident, shots: readonly Shot[]): boolean {
   return isInPlane(incident) && isRerouted && !hasStandby && !shotAbout(shots, 'elected');
 }
 
+/** What a leader would write. */
+function trialFlow({ trace }: Incident, us: number, tier: Elected, { id }: TrialRecord, verb: string): Flow {
+  const health = new Health(trace, us);
+  const leader = health.leaderOf(tier);
+  return { stops: [leader, health.serverFor(leader), id], verb };
+}
+
 function outageView(incident: Incident, impact: Impact, t: Translate): View {
   const isStored = impact.outage?.need === 'control' || impact.outage?.need === 'schedule';
-  return { records: isStored ? waitingRecords(impact, t) : [], flows: servedFlows(incident, impact, t) };
+  const records = isStored ? waitingRecords(impact, t) : [];
+  const [first] = impact.outage?.need === 'schedule' ? records : [];
+  const created = first
+    ? [trialFlow(incident, impact.us, 'controllers', first, t('replay.node.create.verb'))]
+    : [];
+  return { records, flows: [...created, ...servedFlows(incident, impact, t)] };
+}
+
+/** While only a standby is hit, the leader would handle a new object as usual. */
+function leaderView(incident: Incident, { us }: Impact, t: Translate): View {
+  const tier = ELECTED.find((one) => one === incident.role);
+  if (tier === undefined || partsWith(incident.trace, tier).length < 2) return {};
+  const record = trialRecord(tier, true, t);
+  return {
+    records: [leaseRecord(tier), record],
+    flows: [trialFlow(incident, us, tier, record, t(`replay.node.${TRIALS[tier].verb}.verb`))],
+  };
 }
 
 export function closingShot(incident: Incident, given: Impact, shots: readonly Shot[], t: Translate): Shot {
@@ -142,6 +168,7 @@ export function closingShot(incident: Incident, given: Impact, shots: readonly S
     return { ...shot, picture: { ...shot.picture, ...outageView(incident, impact, t), lanes } };
   const picture = {
     ...subjectViewOf(incident),
+    ...(name === 'absorbed' && leaderView(incident, impact, t)),
     // The gauge measures a path, so that stays.
     ...(impact.harmless === 'slower' && slow),
     ...shot.picture,

@@ -194,7 +194,7 @@ function wonShots(
     const acquire = writeFlow(incident, note.atUs, note.part, { verb: t('replay.fault.acquire') });
     if (won.length > 1) return acquire;
     const stops = [note.part, serverAt(incident, atUs, note.part), trialRecord(tier, true, t).id];
-    return [...acquire, { stops, verb: TRIALS[tier].verb, turn: 1, isSecond: true }];
+    return [...acquire, { stops, verb: t(`replay.node.${TRIALS[tier].verb}.verb`), turn: 1, isSecond: true }];
   });
   const records = tiers.flatMap((tier) => [leaseRecord(tier), trialRecord(tier, true, t)]);
   const isReleased = leaseAt(trace, tierOf(first), first.atUs - ACQUIRING_IN_US).holder === '';
@@ -248,7 +248,7 @@ function steadyShots(incident: Incident, tier: Elected, t: Translate): readonly 
         flows: isHit
           ? withResponse(incident, renewal, t)
           : [...renewal, ...readFlows(incident, atUs, tier, t)],
-        records: [lease, trialRecord(tier, true, t)],
+        records: [lease],
         gauge: isHit ? 'latency' : undefined,
       } as const);
   const resent: Shot = {

@@ -40,7 +40,7 @@ const TRAFFIC: readonly Row[] = [
     {
       slow: ['Response time'],
       'pod-late': ['lookup', 'answered late', 'lookup 1', 'lookup 2'],
-      'probe-passes': ['probe', 'probe passes'],
+      'probe-passes': ['probe', 'passes'],
     },
   ],
   ['heal', { speed: [], 'pod-answers': [] }],

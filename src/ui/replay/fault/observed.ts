@@ -72,7 +72,8 @@ export function writeFlows(
   const groups = groupBy(writes, ({ verb, key }) => `${verb} ${key.split('/', 1)[0]}`);
   return [...groups.values()].map((group) => {
     const written = keys.filter((one) => group.some((write) => write.key === one));
-    const key = written.at(group[0]?.verb === 'bind' ? -1 : 0);
+    // The last row is nearest to kube-apiserver.
+    const key = written.at(-1);
     const { verb, request } = group.findLast((write) => write.key === key) as ObservedWrite;
     return {
       stops: [request.from, request.to, recordId(key ?? '')],

@@ -69,7 +69,7 @@ export function withResponse(
 }
 
 export const TRIALS = {
-  controllers: { need: 'control', kind: 'Deployment', verb: 'create' },
+  controllers: { need: 'control', kind: 'Deployment', verb: 'reconcile' },
   scheduler: { need: 'schedule', kind: 'Pod', verb: 'bind' },
   store: { need: 'store', kind: 'Pod' },
 } as const;

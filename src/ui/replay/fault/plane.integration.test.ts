@@ -34,7 +34,7 @@ const STANDARD: readonly Row[] = [
   ['heal', { rejoined: ['up to date'] }],
   [
     'loss kube-scheduler kube-apiserver 50',
-    { resent: ['50% lost', 'resend'], 'slow-renewal': ['usual', 'has a node'] },
+    { resent: ['50% lost', 'resend'], 'slow-renewal': ['usual', 'renew'] },
   ],
   [
     'restart kube-controller-manager',
@@ -43,7 +43,7 @@ const STANDARD: readonly Row[] = [
   ['heal', {}],
   [
     'crash kube-controller-manager',
-    { crash: ['ReplicaSet', 'crashed'], 'control.end': ['not replaced', 'Scale up'] },
+    { crash: ['ReplicaSet', 'crashed'], 'control.end': ['not created', 'Replacement Pod'] },
   ],
 ];
 

@@ -19,6 +19,8 @@ export type Elected = (typeof ELECTED)[number];
 export const USERS = 'caller';
 export const SERVICE = 'service';
 export const NETWORK = 'network';
+/** On its node, a Pod that nobody has really created. */
+export const NEW_POD = 'new-pod';
 
 /** A message. The load balancer is added to its way where it is drawn. */
 export interface Flow {
@@ -99,6 +101,8 @@ export interface View {
   readonly former?: readonly [PartId, PartId];
   /** In etcd: the keys of objects, and records that are no single object. */
   readonly records?: readonly (string | LeaseRecord | TrialRecord)[];
+  /** How many further Pods the step is about. */
+  readonly morePods?: number;
   /** The keys that the step changes. */
   readonly written?: readonly string[];
   /** By part, or by the key of a node or a Pod. They replace the states that these have. */

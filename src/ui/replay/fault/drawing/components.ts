@@ -1,5 +1,6 @@
 /** kubectl and the components of the control plane: open with their replicas, or folded. */
 import type { PartId } from '../../../../protocol/ids.ts';
+import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { type Box, type BoxOptions, type Child, column, row, wrapped } from '../../../diagram/box.ts';
@@ -308,10 +309,12 @@ export function componentPlace(context: Context, tier: Tier): PlaceContents {
     (tier === 'controllers' && controller !== undefined) ||
     (tier === 'etcd' && records.length > 0);
   const isUsed = isAlwaysUsed(tier) || parts.some((part) => visited.has(part) || duties?.has(part));
+  // A paused process keeps its connections.
+  const isPaused = (part: PartId) => partFaultOn(context.trace, context.us, part) === 'pause';
   return {
     id: tier,
     role: isOpen ? 'open' : isUsed ? 'used' : 'idle',
-    isCutOff: parts.length > 0 && parts.every((part) => !health.works(part)),
+    isCutOff: parts.length > 0 && parts.every((part) => !health.works(part) && !isPaused(part)),
     draw: (width) => componentBox(context, tier, isOpen, width),
   };
 }

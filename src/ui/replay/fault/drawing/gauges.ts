@@ -86,7 +86,8 @@ function laneBox(context: Context, lane: Lane, longestInUs: number, width: numbe
   const { isNarrow, scale } = context;
   const { label } = scale;
   const lead = leadBox(context, lane.before, width);
-  const nameWidth = isNarrow ? 0 : Math.min(label * 13, width * 0.25);
+  const names = (context.lanes ?? []).map(({ name }) => bold(name, label).width + 10);
+  const nameWidth = isNarrow ? 0 : Math.min(Math.max(...names), width * 0.4);
   const room = width - nameWidth - lead.width - 1;
   return (isNarrow ? column : row)(
     { id: `lane:${lane.name}` },
@@ -120,7 +121,10 @@ function messagesBox(context: Context, width: number): Child {
           icon('cross', subject, colour),
         ),
   );
-  const count = t('replay.fault.lostCount', { n: hit.length, all: fates.length });
+  const count = t(`replay.fault.${hit[0] === 'late' ? 'resentCount' : 'lostCount'}`, {
+    n: hit.length,
+    all: fates.length,
+  });
   return wrapped(width, 6, [
     centred({}, bold(t('replay.fault.messages'), label)),
     ...marks,
@@ -292,7 +296,7 @@ export function footerBox(context: Context, width: number): Box | undefined {
   const { verdict, scale, fold } = context;
   const own = verdict && verdictBox(context, verdict, width);
   const room = own ? width - own.width - scale.padding : width;
-  const gauge = (!own || room > scale.label * 30) && (fold < 2 || !own) && gaugeBox(context, room);
+  const gauge = (!own || room > scale.label * 34) && (fold < 2 || !own) && gaugeBox(context, room);
   if (!gauge) return own && column({ justify: 'centre' }, own);
   return row({ gap: scale.padding }, own, { ...column({ justify: 'centre' }, gauge), grow: 1 });
 }

@@ -8,7 +8,7 @@ import {
   machineFaultOn,
   partFaultOn,
 } from '../../../cluster-model/components/part-fault.ts';
-import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from '../../../diagram/box.ts';
+import { type Box, type Child, column, firstFitting, row, SPACER } from '../../../diagram/box.ts';
 import type { PlaceContents } from '../../../floor-plan/picture.ts';
 import {
   bold,
@@ -18,20 +18,24 @@ import {
   INK,
   LINE,
   noteBox,
+  QUIET,
   surface,
   tint,
   TONES,
   word,
 } from '../../../shapes/basics.ts';
 import { partId, TRAY_SURFACE, wrappedNote } from '../../../shapes/card.ts';
-import type { Note } from '../../../shapes/poses/pose.ts';
+import { podsTray } from '../../../shapes/nodes/node.ts';
+import type { Note, PodView } from '../../../shapes/poses/pose.ts';
 import { nodeId, nodeShape, nodeTarget, nodeTitle } from '../../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../../shapes/things/panel.ts';
 import { blockLook, closedPod, podId, podInk, type PodLook, podTarget } from '../../../shapes/things/pod.ts';
+import { podViewOf } from '../../../story/poses/nodes.ts';
+import { linesBox } from '../../parts/lines-box.ts';
 import { type Entry, isAggregated, podsAt } from '../node/site.ts';
 import { neverRuns, podNameOf, wasSound } from '../pods.ts';
 import { nodeOf, podKeyOf, roleOf, shortNameOf } from '../roles.ts';
-import { NETWORK, SERVICE, USERS } from '../view.ts';
+import { NETWORK, NEW_POD, SERVICE, USERS } from '../view.ts';
 import { type Context, WORK_CUE } from './context.ts';
 import { listsBox, probesBox, rulesBox } from './mechanisms.ts';
 import { cardPaint, faultNote, troubleOf } from './states.ts';
@@ -111,25 +115,6 @@ function openPod(context: Context, entry: Entry, width: number): Box {
   );
 }
 
-function foldedPod(context: Context, entry: Entry, width: number): Box {
-  const { scale, t, visited } = context;
-  const look = lookOf(context, entry);
-  const size = scale.label;
-  const isFresh = isNew(context, entry.key) && isPodReady(entry.object);
-  const tag = isFresh && noteBox({ text: t('replay.node.new.label'), tone: 'good' }, 13);
-  const room = width - 18 - (tag ? tag.width : 0);
-  const name =
-    isFresh || visited.has(podId(entry.key))
-      ? podNameBox(entry.object, look, size, room)
-      : clipped(appOf(entry.object).name, size, room, podInk(look), true);
-  const options = {
-    padding: [tag ? 3 : 5, 6],
-    target: podTarget(entry.key),
-    ...(isFresh && { cue: WORK_CUE }),
-  } as const;
-  return closedPod(entry.key, look, options, row({ gap: 6 }, name, tag));
-}
-
 function openTray(context: Context, pods: readonly Entry[], width: number): Box {
   const { scale, trial, site, t } = context;
   const unborn = site?.subject === 'node' && trial;
@@ -149,7 +134,13 @@ function openTray(context: Context, pods: readonly Entry[], width: number): Box 
     more,
     unborn &&
       centred(
-        { grow: 1, padding: 4, paint: blockLook({ state: 'starting' }, TONES.plain).paint, cue: WORK_CUE },
+        {
+          id: NEW_POD,
+          grow: 1,
+          padding: 4,
+          paint: blockLook({ state: 'starting' }, TONES.plain).paint,
+          cue: WORK_CUE,
+        },
         bold(t('replay.node.trial.label', { kind: 'Pod' }), scale.label),
         noteBox(unborn, scale.label),
       ),
@@ -158,6 +149,11 @@ function openTray(context: Context, pods: readonly Entry[], width: number): Box 
       centred({ grow: 1, padding: 6 }, word(t('replay.fault.noPods'), scale.label, 'var(--t2)')),
   );
 }
+
+const findingBox = (note: Note, size: number, width: number): Box =>
+  note.tone === 'plain'
+    ? linesBox(note.text, width, { size, colour: QUIET })
+    : wrappedNote(note, size, width);
 
 function daemonCard(context: Context, part: PartId, width: number): Box {
   const { scale, isNarrow, duties, site } = context;
@@ -184,7 +180,7 @@ function daemonCard(context: Context, part: PartId, width: number): Box {
       lettersMax: 14,
     }),
     trouble && wrappedNote(trouble, scale.label, width - 10),
-    finding && { ...wrappedNote(finding, scale.label, width - 10), cue: 0.6 },
+    finding && { ...findingBox(finding, scale.label, width - 10), cue: 0.6 },
     ...(part === site?.agent ? [probesBox(context), listsBox(context)] : []),
     role === 'network' && site && rulesBox(context, site, width - 10),
   );
@@ -211,7 +207,7 @@ function machineNoteOf(context: Context, node: string): Note | undefined {
 function openBody(context: Context, node: string, width: number): readonly Child[] {
   const { scale, fold, isNarrow } = context;
   const daemons = daemonsOn(context, node);
-  const wanted = scale.label * (isNarrow ? 5.5 : 6.6);
+  const wanted = scale.label * (isNarrow ? 5.5 : 8);
   const each = (width - wanted * (daemons.length - 1)) / daemons.length;
   const cards = daemons.map((part) => daemonCard(context, part, each));
   // The gap for their messages gives way to a card that needs more.
@@ -224,19 +220,18 @@ function openBody(context: Context, node: string, width: number): readonly Child
   ];
 }
 
-/** A Pod that a message goes to has the row to itself. */
+/** The Pods that a message goes to, and the new ones, stand out. */
 function foldedBody(context: Context, node: string, width: number): readonly Child[] {
-  const { scale, fold, visited, site } = context;
-  const pods = podsOn(context, node);
-  const target = pods.find(({ key }) => visited.has(podId(key)));
-  const shown = target ? [target] : pods.slice(0, Math.max(1, (site ? 2 : 3) - fold));
-  const more =
-    pods.length > shown.length ? [centred({}, word(`+${pods.length - shown.length}`, scale.label))] : [];
-  if (target) {
-    const room = more.reduce((left, box) => left - box.width - 4, width);
-    return [row({ gap: 4 }, { ...foldedPod(context, target, room), grow: 1 }, ...more)];
-  }
-  return [wrapped(width, 4, [...shown.map((entry) => foldedPod(context, entry, width)), ...more])];
+  const { cluster, scale, fold, visited, t } = context;
+  const pods = podsOn(context, node).map((entry): PodView => {
+    const isFresh = isNew(context, entry.key) && isPodReady(entry.object);
+    const role = isFresh ? 'subject' : visited.has(podId(entry.key)) ? 'related' : 'other';
+    const tag = isFresh ? t('replay.node.new.label') : undefined;
+    return { ...podViewOf(entry, role, cluster), ...lookOf(context, entry), status: '', tag };
+  });
+  const view = { name: node, pods, notes: [], isSubject: false, order: 0, othersLabel: 'Pod' };
+  const style = { scale: { ...scale, subject: scale.label }, width, cellSize: 0, cue: WORK_CUE };
+  return [podsTray(view, fold > 2 ? 'card' : fold > 0 ? 'open' : 'full', width, style)];
 }
 
 function nodeBox(context: Context, node: string, isOpen: boolean, width: number): Box {

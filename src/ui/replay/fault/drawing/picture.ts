@@ -13,7 +13,7 @@ import { clusterAt } from '../../parts/places.ts';
 import { Health } from '../health.ts';
 import { shownNodesOf } from '../incident.ts';
 import { cardOf, nodeOf, partsWith, roleOf } from '../roles.ts';
-import { type Flow, NETWORK, SERVICE, TIERS, USERS, type View } from '../view.ts';
+import { type Flow, NETWORK, NEW_POD, SERVICE, TIERS, USERS, type View } from '../view.ts';
 import { BALANCER, clientPlace, componentPlace, hasReplicaCards } from './components.ts';
 import type { Context, FaultSubject } from './context.ts';
 import { footerBox } from './gauges.ts';
@@ -28,7 +28,7 @@ const POD = podId('');
 /** A stop's own box, and the place that stands in for it while that is folded. */
 function endOf({ trace }: Context, stop: string): End {
   if (stop.startsWith(RECORD)) return [stop, 'etcd'];
-  if (stop === USERS || stop === SERVICE || stop === NETWORK) return [stop];
+  if ([USERS, SERVICE, NETWORK, NEW_POD].includes(stop)) return [stop];
   if (!stop.startsWith(POD)) return [partId(stop), cardOf(stop)];
   const pod = trace.objectHistory(stop.slice(POD.length)).findLast(({ object }) => object)?.object as
     | Pod
@@ -36,8 +36,17 @@ function endOf({ trace }: Context, stop: string): End {
   return [stop, nodeId(pod?.spec.nodeName ?? '')];
 }
 
+/** Beside other records, a write to one that is not shown ends at kube-apiserver. */
+function stopsOf({ records = [] }: Context, { stops }: Flow): readonly string[] {
+  const shown = records.map((record) => (typeof record === 'string' ? recordId(record) : record.id));
+  const last = stops[2];
+  return last?.startsWith(RECORD) && shown.length > 0 && !shown.includes(last) ? stops.slice(0, 2) : stops;
+}
+
 /** A flow passes through a folded kube-apiserver, and stops at an open replica. */
-function messagesOf(context: Context, { stops, verb, fate, turn, events = [] }: Flow): readonly Message[] {
+function messagesOf(context: Context, flow: Flow): readonly Message[] {
+  const { verb, fate, turn, events = [] } = flow;
+  const stops = stopsOf(context, flow);
   const ends = stops.map((stop) => endOf(context, stop));
   const [from = [], second = [], third] = ends;
   const whole = { verb, turn, events, outcome: fate ?? 'arrives' } as const;

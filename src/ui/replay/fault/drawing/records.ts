@@ -6,7 +6,7 @@ import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from '../../../diagram/box.ts';
 import { clipText } from '../../../diagram/measure-text.ts';
-import { bold, centred, code, inkOf, QUIET, TONES, word } from '../../../shapes/basics.ts';
+import { bold, code, inkOf, QUIET, TONES, word } from '../../../shapes/basics.ts';
 import { wrappedNote } from '../../../shapes/card.ts';
 import type { Note } from '../../../shapes/poses/pose.ts';
 import { recordId, recordPaint } from '../../../shapes/things/record.ts';
@@ -98,6 +98,8 @@ interface Paper {
   readonly notes: readonly Note[];
   readonly isWritten: boolean;
   readonly isGone?: boolean;
+  /** Nobody has created it. */
+  readonly isImagined?: boolean;
 }
 
 /** A Pod keeps its suffix, which tells it from its replacement. */
@@ -111,17 +113,24 @@ function nameBox({ name, colour }: Paper, size: number, width: number): Box {
   return code(shown, size, inkOf(colour));
 }
 
+function textSizeOf({ subject, label }: Context['scale'], width: number, isRow: boolean): number {
+  const middle = (subject + label) / 2;
+  if (isRow) return width < label * 22 ? label : middle;
+  return width < label * 16 ? middle : subject;
+}
+
+const paintOf = ({ colour, isWritten, isGone, isImagined = false }: Paper) =>
+  recordPaint({
+    colour,
+    role: isWritten ? 'subject' : 'context',
+    isCopy: isImagined,
+    ...(isGone && { state: 'gone' }),
+  });
+
 /** A row is one line if that fits. A card has its states below its name, and fills its room. */
 function paperBox({ scale }: Context, paper: Paper, width: number, isRow: boolean): Box {
-  const { id, kind, name, colour, notes, isWritten, isGone } = paper;
-  const middle = (scale.subject + scale.label) / 2;
-  const size = isRow
-    ? width < scale.label * 22
-      ? scale.label
-      : middle
-    : width < scale.label * 16
-      ? middle
-      : scale.subject;
+  const { id, kind, name, notes, isWritten } = paper;
+  const size = textSizeOf(scale, width, isRow);
   const cue = isWritten ? { cue: WORK_CUE } : {};
   const stamps = notes.map((note) =>
     note.tone === 'plain' ? row({}, bold(note.text, size, 'var(--t2)')) : wrappedNote(note, size, width - 16),
@@ -130,11 +139,7 @@ function paperBox({ scale }: Context, paper: Paper, width: number, isRow: boolea
   const room = width - title.width - 36;
   const beside = row({ gap: 5, ...cue }, ...stamps);
   const isInline = isRow && beside.width + Math.min(code(name, size).width, size * 5.5) <= room;
-  const paint = recordPaint({
-    colour,
-    role: isWritten ? 'subject' : 'context',
-    ...(isGone && { state: 'gone' }),
-  });
+  const isBelow = !isRow && name !== '' && code(name, size).width > room;
   return column(
     {
       id,
@@ -143,16 +148,17 @@ function paperBox({ scale }: Context, paper: Paper, width: number, isRow: boolea
       justify: 'centre',
       padding: [isRow ? 3 : scale.gap - 1, 8],
       gap: 3,
-      paint,
+      paint: paintOf(paper),
     },
     row(
       { gap: 5 },
       title,
-      name !== '' && nameBox(paper, size, room - (isInline ? beside.width : 0)),
+      name !== '' && !isBelow && nameBox(paper, size, room - (isInline ? beside.width : 0)),
       SPACER,
       isInline && beside,
       row({ width: 0 }),
     ),
+    isBelow && nameBox(paper, size, width - 16),
     !isInline && { ...wrapped(width - 16, 4, stamps), ...cue },
   );
 }
@@ -184,6 +190,7 @@ const trialPaper = ({ id, kind, note }: TrialRecord): Paper => ({
   name: '',
   colour: TONES[note.tone],
   notes: [note],
+  isImagined: true,
   isWritten: true,
 });
 
@@ -194,25 +201,32 @@ function atMost(papers: readonly Paper[], count: number): readonly Paper[] {
 }
 
 /** Blank sheets in the colours of the apps, while the step is about no record. */
-function storeBox({ cluster, scale }: Context): Box {
+function storeBox({ cluster, scale, t }: Context, width: number): Box {
   const pods = cluster.index.list<Pod>('pods').filter(({ object }) => !isSystemObject(object));
   const colours = [...new Set(pods.map(({ object }) => cluster.colourOf(object))), QUIET, QUIET, QUIET];
-  return centred({ grow: 1 }, sheetsBox(colours.slice(0, SHEETS_MAX), scale.subject * 2));
+  return row(
+    { grow: 1, gap: scale.label, justify: 'centre' },
+    sheetsBox(colours.slice(0, SHEETS_MAX), scale.subject * 2),
+    width > scale.subject * 24 && word(t('replay.fault.records'), scale.label, 'var(--t2)'),
+  );
 }
 
 function papersBox(context: Context, papers: readonly Paper[], width: number): Box {
   const { scale, fold, isNarrow } = context;
-  const pods = papers.filter(({ kind }) => kind === 'Pod');
+  const hasPods = papers.some(({ kind }) => kind === 'Pod');
+  const pods = papers.filter(({ kind, isImagined }) => kind === 'Pod' || (hasPods && isImagined));
   // The Node comes first, so that it stays where it is when its Lease is no longer shown.
   const others = papers
-    .filter(({ kind }) => kind !== 'Pod')
+    .filter((paper) => !pods.includes(paper))
     .toSorted((a, b) => Number(b.kind === 'Node') - Number(a.kind === 'Node'));
   const inner = width - LANE;
+  const moreBox = (n: number) =>
+    n > 0 && word(context.t('replay.fault.moreRecords', { n }), scale.label, 'var(--t2)');
   const stack = (some: readonly Paper[], count: number, own: number, isRow: boolean) =>
     column(
       { gap: 4, width: own },
       ...atMost(some, count).map((paper) => paperBox(context, paper, own, isRow)),
-      isRow && !isNarrow && some.length > count && word(`+${some.length - count}`, scale.label),
+      isRow && !isNarrow && moreBox(Math.max(0, some.length - count) + (context.morePods ?? 0)),
     );
   const each = (inner - scale.padding * (papers.length - 1)) / papers.length;
   if (pods.length < 2 && each >= scale.label * 11 && fold === 0) {
@@ -239,7 +253,7 @@ export function recordsBox(context: Context, width: number): Child {
     typeof record === 'string' ? paperOf(context, record) : 'tier' in record ? [] : trialPaper(record),
   );
   if (leases.length === 0)
-    return papers.length > 0 ? papersBox(context, papers, width) : fold === 0 && storeBox(context);
+    return papers.length > 0 ? papersBox(context, papers, width) : fold === 0 && storeBox(context, width);
   const cards = [
     ...leases.map((lease) => leaseBox(context, lease)),
     ...papers.map((paper) => ({ ...paperBox(context, paper, scale.label * 10, false), grow: 0 })),

@@ -5,7 +5,7 @@ import { podId } from '../../../shapes/things/pod.ts';
 import { Health } from '../health.ts';
 import { inTurns, latestHop, writeFlows, writesOf, type WriteVerb } from '../observed.ts';
 import { nodeOf, roleOf } from '../roles.ts';
-import { type Flow, NETWORK, SERVICE, USERS } from '../view.ts';
+import { type Flow, NETWORK, NEW_POD, SERVICE, USERS } from '../view.ts';
 import { leaseKeyOf } from '../node-reactions.ts';
 import { podsAt, type Site } from './site.ts';
 import { type Call, type End, type Stage } from './stage.ts';
@@ -122,7 +122,9 @@ export function flowsOf(site: Site, stage: Stage, us: number): readonly Flow[] {
   const { calls = [], trial } = stage;
   const flows = calls.flatMap((call): readonly Flow[] => {
     if (trial === undefined && !isInferred(call)) return observedFlows(site, call, stage, us);
-    const [from = '', to = ''] = [call.from, call.to].map((end) => stopOf(site, end, us));
+    const isNew = trial !== undefined && site.subject === 'node' && call.to === 'pods';
+    const from = stopOf(site, call.from, us);
+    const to = isNew ? NEW_POD : stopOf(site, call.to, us);
     const via =
       site.subject === 'network' || call.name === 'forward'
         ? [NETWORK]

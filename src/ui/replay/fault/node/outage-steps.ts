@@ -1,4 +1,5 @@
 /** A node goes out of service: its heartbeats stop, its runtime is down, or its disk is full. */
+import type { KubeObject } from '../../../../kube/json/value.ts';
 import { NODE_MONITOR_GRACE_IN_US } from '../../../../kube/pods/controller-delays.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
@@ -49,7 +50,17 @@ function replacedSteps(site: Site, taintedUs = 0): readonly Step[] {
   const atUs = Math.max(taintedUs, ...replaced.map((one) => one.atUs));
   const [written, health] = [keysOf(replaced), new Health(trace, atUs)];
   const isTwice = pods.some(({ key, object }) => health.runs(key, object));
-  const records = [nodeKeyOf(site.node), ...keysOf(pods).slice(0, 2), ...written.slice(0, 2)];
+  // Two old Pods, and one replacement for each.
+  const old = pods.slice(0, 2);
+  const ownerOf = (pod: KubeObject | undefined) => pod?.metadata.ownerReferences?.[0]?.uid;
+  const successors = new Set<string>();
+  for (const { object } of old) {
+    const next = replaced.find(
+      ({ key, after }) => !successors.has(key) && ownerOf(after) === ownerOf(object),
+    );
+    if (next) successors.add(next.key);
+  }
+  const shown = [...keysOf(old), ...(successors.size > 0 ? successors : written.slice(0, 2))];
   const kind = replaced[0]?.after?.metadata.ownerReferences?.[0]?.kind ?? '';
   const stage = {
     calls: [
@@ -57,7 +68,8 @@ function replacedSteps(site: Site, taintedUs = 0): readonly Step[] {
       script.call('scheduler', 'apiserver', 'bind'),
       script.call('apiserver', 'peers', 'watch'),
     ],
-    records,
+    records: [nodeKeyOf(site.node), ...shown],
+    morePods: pods.length + written.length - shown.length,
     written,
     controller: {
       name: script.label('owner', { kind }),

@@ -163,7 +163,7 @@ export function slowSteps(site: Site): readonly Step[] {
       script.call('agent', 'engine', 'start', slowIf((role === 'kubelet') === (link === undefined))),
       script.call('engine', 'pods', 'run', slowIf(role === 'runtime' && link === undefined)),
     ],
-    records: keysOf(pods),
+    records: [leaseKeyOf(site.node), nodeKeyOf(site.node), ...keysOf(pods)],
     written: ['trial'],
     trial: script.note('late', 'warning'),
   };

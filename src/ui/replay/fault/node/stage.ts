@@ -30,7 +30,7 @@ export interface Call {
 
 /** What a step is about, in the terms of its site. `flows.ts` looks its calls up in the trace. */
 export interface Stage
-  extends Pick<View, 'written' | 'controller' | 'wait' | 'failures' | 'lists' | 'trial'> {
+  extends Pick<View, 'written' | 'morePods' | 'controller' | 'wait' | 'failures' | 'lists' | 'trial'> {
   readonly calls?: readonly Call[];
   /** The keys of the records in etcd. */
   readonly records: readonly string[];

@@ -104,7 +104,7 @@ function viewOf(site: Site, stage: Stage, us: number, mark: Note | undefined): V
   return {
     ...rest,
     flows: flowsOf(site, stage, us),
-    records: [...(stage.trial ? [trialRecordOf(site)] : []), ...records],
+    records: [...records, ...(stage.trial ? [trialRecordOf(site)] : [])],
     marks: notes([marked, !link && own], [pods[0]?.key ?? '', podNote]),
     linkNote: link && own,
     duties: notes(
