@@ -135,11 +135,14 @@ test('a failure is explained once, and has no button', () => {
   expect([svg.match(/registry has no tag/g)?.length, svg.includes('>Diagnose<')]).toEqual([1, false]);
 });
 
-test('a stacked Outcome gets a narrow sheet, so that its text is legible', () => {
+test('a still of a Deployment and its Service is the Outcome with its nodes, on a sheet for a README', () => {
   const run = play(['helm install web orrery/nginx --set replicaCount=2']);
   const steps = figureStepsOf(run, run.story, t);
   const { size, canvas } = sheetOf({ command: '', locale: 'en', steps }, steps.slice(-1), false);
-  expect(size.width).toBeLessThan(800);
+  expect(size.width).toBeLessThan(1060);
+  expect(steps.slice(-1).flatMap(({ clip }) => textsOf(clip.frameOn(canvas)))).toEqual(
+    expect.arrayContaining(['Service', 'node-1', 'node-2', 'node-3', 'kubelet']),
+  );
   expect(steps.slice(-1).flatMap(({ clip }) => frameProblems(clip.frameOn(canvas), canvas))).toEqual([]);
 });
 

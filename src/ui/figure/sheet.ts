@@ -17,17 +17,12 @@ const CANVASES: readonly [Size, ...Size[]] = [
   { width: 1000, height: 640 },
   { width: 1040, height: 600 },
   { width: 1120, height: 620 },
-];
-
-/** An Outcome that is too wide even there is stacked. It then needs little width, and its text can be larger. */
-const STACKED_CANVASES: readonly Size[] = [
-  { width: 780, height: 560 },
-  { width: 780, height: 680 },
+  { width: 1280, height: 620 },
 ];
 
 const README_WIDTH = 800;
-/** Sizes of text in a README: one that needs no better canvas, and the least before an Outcome is stacked. */
-const [GOOD_SIZE, LEGIBLE_SIZE] = [12, 9.9];
+/** In a README, text of this size needs no better canvas. */
+const GOOD_SIZE = 12;
 /** A larger canvas is worth it if its text is larger by this factor. */
 const GAIN_MIN = 1.06;
 const PADDING = 18;
@@ -90,6 +85,7 @@ function captionItems(
   ];
 }
 
+/** The arrangement for phones, which has no nodes. */
 const isStacked = ({ items }: Frame): boolean => items.some(({ id }) => id === 'apiserver-name');
 
 /** In a README, the size that a quarter of its letters do not exceed. */
@@ -100,25 +96,20 @@ function textSizeOf({ items, labels, size }: Frame): number {
   return ((sizes[Math.floor(sizes.length / 4)] ?? 0) * README_WIDTH) / size.width;
 }
 
-/** A still gets a taller canvas, or the stacked Outcome, if its text would otherwise be small. */
+/** A still gets a taller canvas if its text would otherwise be small. */
 function canvasFor(steps: readonly FigureStep[]): Size {
   const holds = (canvas: Size, { clip }: FigureStep) => {
-    const { width, height } = clip.frameOn(canvas).size;
-    return width < canvas.width + 1 && height < canvas.height + 1;
+    const frame = clip.frameOn(canvas);
+    return frame.size.width < canvas.width + 1 && frame.size.height < canvas.height + 1 && !isStacked(frame);
   };
   const first = CANVASES.find((canvas) => steps.every((step) => holds(canvas, step))) ?? CANVASES[0];
   const [only, other] = steps;
   if (only === undefined || other) return first;
   const sizeOn = (canvas: Size) => (holds(canvas, only) ? textSizeOf(only.clip.frameOn(canvas)) : 0);
-  const bestOf = (start: Size, others: readonly Size[]) =>
-    others.reduce(
-      (best, one) => (sizeOn(best) < GOOD_SIZE && sizeOn(one) > sizeOn(best) * GAIN_MIN ? one : best),
-      start,
-    );
-  const wide = bestOf(first, CANVASES);
-  if (sizeOn(wide) >= LEGIBLE_SIZE && !isStacked(only.clip.frameOn(wide))) return wide;
-  const stacked = STACKED_CANVASES.filter((one) => isStacked(only.clip.frameOn(one)));
-  return stacked.toSorted((a, b) => sizeOn(b) - sizeOn(a)).find((one) => holds(one, only)) ?? wide;
+  return CANVASES.reduce(
+    (best, one) => (sizeOn(best) < GOOD_SIZE && sizeOn(one) > sizeOn(best) * GAIN_MIN ? one : best),
+    first,
+  );
 }
 
 /** From the top to the bottom of what is painted. A small picture leaves most of its canvas empty. */

@@ -47,7 +47,7 @@ const CASES: readonly (readonly [lines: readonly string[], caption: RegExp, pict
   [
     ['kubectl set image pod/web web=nginx:1.27'],
     /image of Pod web to nginx:1.27.*restarts the container/,
-    /3 restart/,
+    /2 restart/,
   ],
   [
     [`kubectl patch service web -p '{"spec":{"type":"NodePort"}}'`],

@@ -160,7 +160,7 @@ const EXAMPLES: readonly Example[] = [
   {
     line: 'kubectl set resources deployment/shop --requests=cpu=1',
     shows: {
-      update: ['requests.cpu', 'stage.none', 'role/log'],
+      update: ['requests.cpu', 'stage.none', 'role/log:PreferNoSchedule'],
       'rollout.new': ['requests.cpu', 'stage.none'],
       'rollout.down': ['Terminating'],
     },

@@ -2,13 +2,13 @@
 import { type Box, column } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
 import { standsFor } from '../../forms/parts/panels.ts';
-import { bold, centred, FLOOR, icon, INK, QUIET, type Scale, word } from '../../shapes/basics.ts';
-import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
+import { bold, centred, FLOOR, icon, INK, type Scale } from '../../shapes/basics.ts';
+import { FOLDED_NODE_WIDTH } from '../../shapes/nodes/folded-node.ts';
+import type { Sketch } from '../../shapes/sketch.ts';
 import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { ACTORS_HEIGHT, actorWidthOf, drawActors, drawIdle, drawStopMark } from './actors.ts';
 import { type CardRoom, DETAILS, slotWidthOf } from './cards.ts';
-import { drawDownward } from './downward.ts';
 import { drawNodes, nodeWidthsOf, type OpenNode } from './nodes.ts';
 import { outputPanel } from './output.ts';
 import type { Hop, Stage } from './path.ts';
@@ -16,8 +16,8 @@ import {
   drawLine,
   hopId,
   hopLabel,
+  isLabelled,
   type Outcome,
-  overflow,
   stagePaint,
   type Station,
   stationsOf,
@@ -27,7 +27,6 @@ import { CARD_MARGIN, cardRoomsOf, drawRecords, isBelowHeading } from './records
 import { drawGates, rejectedBox } from './rejected.ts';
 import { unregisteredOf } from './result.ts';
 import type { Slot } from './entry.ts';
-import { slotsOf } from './slots.ts';
 import { type Axis, packed, stretched } from './spread.ts';
 
 interface Plan {
@@ -54,18 +53,15 @@ interface Rows {
 
 const PADDING = 6;
 const INSET = 16;
-/** Where the gates end, and how far a label stays from a fork. */
-const [TRUNK_FROM, FORK_GAP] = [100, 12];
 /** The room for lines to the left of the nodes. */
 const BUS_WIDTH = 46;
-const FOLDED_NODES_WIDTH = 110;
 /** How much of the width that the path does not need may go to the nodes. */
 const NODES_GROWTH = 110;
 /** The output's share of the last row, of which a diagnosis needs more. */
 const OUTPUT_SHARES = { usual: 0.37, diagnosed: 0.26 } as const;
 const IDLE_HEIGHT = 44;
-/** From this width on, no other arrangement is tried. */
-const ROOMY_FROM = 980;
+/** Half the room of a line without a label. */
+const BARE_HALF = 8;
 
 const clientWidthOf = ({ subject }: Scale): number => Math.max(76, subject * 4.6);
 const serverTitle = ({ label }: Scale): Box => panelTitle('apiserver', 'kube-apiserver', label);
@@ -106,7 +102,7 @@ function planOf(outcome: Outcome, { label }: Scale): Plan {
   const tail = stages.find(({ place }) => place === 'nodes');
   const acting = stages.filter((stage, i) => i > 0 && stage !== tail);
   const aside = others ? [others] : [];
-  const slots = slotsOf(outcome.path, outcome.verdict, outcome);
+  const { slots } = outcome;
   const stations = stationsOf(stages, slots).filter(({ stage, hop }) => hop ?? (!tail || stage !== tail));
   return {
     rejected: rejectedBox(outcome, label)?.width ?? 0,
@@ -120,13 +116,14 @@ function planOf(outcome: Outcome, { label }: Scale): Plan {
 /** `sizes` are the least widths of the slots. */
 function axisOf(plan: Plan, sizes: readonly number[], etcd: Rect, outcome: Outcome, scale: Scale): Axis {
   const { actors, tail, slots, stations, rejected } = plan;
-  const halfOf = (hop: Hop | undefined) => (hop ? hopLabel(hop, outcome, scale).width / 2 : 0);
+  const halfOf = (hop: Hop | undefined) =>
+    hop ? (isLabelled(hop, outcome) ? hopLabel(hop, outcome, scale).width / 2 : BARE_HALF) : 0;
   const first = stations.findIndex(({ hop }) => hop);
   // Write labels are in one row and watch labels in another, so only labels of one row need their full widths.
   const clearanceOf = (hop: Hop | undefined, i: number) => {
     const before = stations[i - 1]?.hop;
     if (i <= first) return i < first ? 0 : serverTitle(scale).width + 20 - Math.min(i, 1) * INSET;
-    if (hop?.isFork) return 2 * (halfOf(hop) + FORK_GAP);
+    if (hop?.isFork) return halfOf(hop) + 2 * BARE_HALF;
     return (
       (before?.kind === hop?.kind ? halfOf(before) + halfOf(hop) : Math.max(halfOf(before), halfOf(hop))) + 5
     );
@@ -158,8 +155,9 @@ function axisOf(plan: Plan, sizes: readonly number[], etcd: Rect, outcome: Outco
 }
 
 function drawPlane(sketch: Sketch, { etcd, server, railY, watchY }: Rows, outcome: Outcome): void {
-  const [{ area, scale }, { path, t }] = [sketch, outcome];
-  const [client, width] = [path.stages[0] as Stage, clientWidthOf(scale)];
+  const { area, scale } = sketch;
+  const client = outcome.path.stages[0] as Stage;
+  const width = clientWidthOf(scale);
   sketch.fill(column({ ...etcdShape(), padding: [7, 10] }, etcdTitle(scale.label + 2)), etcd);
   sketch.fill(
     column(
@@ -178,14 +176,6 @@ function drawPlane(sketch: Sketch, { etcd, server, railY, watchY }: Rows, outcom
     rect(area.x, railY - scale.subject * 2, width, scale.subject * 4),
   );
   drawStopMark(sketch, client, at, outcome);
-  const hasWatch = path.stages.some(({ hops }) => hops.some(({ kind }) => kind === 'watch'));
-  for (const [i, name] of (hasWatch ? (['request', 'event'] as const) : []).entries()) {
-    const y = area.y + 40 + i * 46;
-    const look = { colour: QUIET, width: 3, hasArrow: true, isDotted: name === 'event' };
-    sketch.wire(`key:${name}`, [point(area.x + 6, y), point(area.x + width * 0.7, y)], look);
-    const text = word(t(`replay.outcome.key.${name}`), Math.max(13, scale.label - 2), 'var(--t2)');
-    sketch.place(`legend:${name}`, text, point(area.x + 4, y + 9), [0, 0]);
-  }
 }
 
 /** The floor reaches down only behind the components of the control plane. */
@@ -236,6 +226,7 @@ function drawTailHop(
       branch: name,
     });
   }
+  if (!isLabelled(hop, outcome)) return;
   const label = hopLabel(hop, outcome, sketch.scale);
   const middle = Math.min((x + bus) / 2, rightOf(etcd) + PADDING - label.width / 2);
   sketch.label(hopId(hop), label, isWatch ? point(middle, watchY) : point(x, writeY));
@@ -258,13 +249,12 @@ function drawHop(
   const isBranch = outcome.path.hasSide && hop.slot === 0;
   const turn = actor ? junction : point(x - 2, railY - 2);
   drawLine(sketch, hop, outcome, { points, ...(!isBranch && { junction: turn }) });
-  const label = hopLabel(hop, outcome, sketch.scale);
-  if (!hop.isFork) sketch.label(hopId(hop), label, point(x, hop.kind === 'write' ? writeY : watchY));
-  else if (isBranch) {
-    const before = x - FORK_GAP - label.width;
-    const isOnTrunk = before > etcd.x + TRUNK_FROM && !outcome.verdict.refusal;
-    sketch.label(hopId(hop), label, point(isOnTrunk ? before : x + FORK_GAP, railY), ANCHORS.left);
-  }
+  if (isLabelled(hop, outcome) && !(hop.isFork && isBranch))
+    sketch.label(
+      hopId(hop),
+      hopLabel(hop, outcome, sketch.scale),
+      point(x, hop.kind === 'write' ? writeY : watchY),
+    );
 }
 
 /** Slots lose detail one at a time until the path fits. The one beside the chain is the first to shrink, and the last to cut names. */
@@ -296,7 +286,7 @@ function arrangementOf(sketch: Sketch, plan: Plan, footer: number, outcome: Outc
   const { tail } = plan;
   const left = tail ? BUS_WIDTH : 14;
   const hasContents = tail !== undefined || outcome.path.kept.length + unregisteredOf(outcome).length > 0;
-  for (const least of tail ? nodeWidthsOf(tail, outcome, sketch.scale) : [FOLDED_NODES_WIDTH, -left]) {
+  for (const least of tail ? nodeWidthsOf(tail, outcome, sketch.scale) : [FOLDED_NODE_WIDTH, -left]) {
     const { etcd } = rowsOf(sketch, plan, footer, left + least);
     const axis = fittedAxisOf(sketch, plan, etcd, outcome);
     if (axis === undefined) continue;
@@ -328,13 +318,13 @@ function drawFooter(sketch: Sketch, output: Box | undefined, verdict: Box, at: R
   sketch.wire('printed', [point(centreOf(client).x, bottomOf(client)), point(centreOf(client).x, at.y)]);
 }
 
-export function drawAcross(sketch: Sketch, outcome: Outcome): void {
+/** Returns false, and draws nothing, if the path is too long for this scale. */
+export function drawAcross(sketch: Sketch, outcome: Outcome): boolean {
   const { area, scale } = sketch;
   const plan = planOf(outcome, scale);
   const { output, verdict, footer } = footerOf(sketch, outcome);
   const arrangement = arrangementOf(sketch, plan, footer, outcome);
-  if (arrangement === undefined)
-    return area.width >= ROOMY_FROM && scale.subject <= 13 ? drawDownward(sketch, outcome) : overflow(sketch);
+  if (arrangement === undefined) return false;
   const [{ actors, tail, slots, stations }, { axis, rows, width }] = [plan, arrangement];
   const {
     at,
@@ -359,4 +349,5 @@ export function drawAcross(sketch: Sketch, outcome: Outcome): void {
     else drawHop(sketch, hop, x, rows, boxes[actors.indexOf(stage as Stage)], outcome);
   }
   drawFooter(sketch, output, verdict, rect(area.x, bottomOf(area) - footer, area.width, footer));
+  return true;
 }

@@ -9,7 +9,6 @@ import {
   code,
   icon,
   INK,
-  LARGE,
   QUIET,
   type Scale,
   surface,
@@ -17,12 +16,11 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { valueBox } from '../../shapes/records/record.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { nodeNamesOf } from './nodes.ts';
-import { nodeOf, type Stage } from './path.ts';
+import type { Stage } from './path.ts';
 import { noteColourOf, type Outcome, spanOfHop, stagePaint, stopMark } from './pieces.ts';
 
 const CONTROLLERS = 'kube-controller-manager';
@@ -45,22 +43,15 @@ export function actorWidthOf(stage: Stage, { label }: Scale): number {
   return Math.max(...widths, noteWidth) + (isStop ? 40 : 22);
 }
 
-/** The nodes that the scheduler had to choose from, if there is room. */
+/** The nodes that the scheduler has ruled out, if it found none and there is room. */
 function choiceBox({ hops }: Stage, { cluster }: Outcome, width: number): Child {
   const writes = hops.flatMap((hop) => (hop.kind === 'write' ? hop.writes : []));
-  const chosen = new Set(writes.filter(({ effect }) => effect === 'bind').map(nodeOf));
-  const names = nodeNamesOf(cluster, chosen);
-  const chips = names.map((name) => {
-    if (chosen.has(name))
-      return valueBox({ name, value: name, look: 'stamp' }, INK, { ...LARGE, subject: 15 });
-    return row(
-      { padding: [1, 6] },
-      chosen.size === 0 && icon('cross', 15, TONES.warning),
-      code(name, 15, QUIET),
-    );
-  });
+  const chips = nodeNamesOf(cluster, new Set()).map((name) =>
+    row({ padding: [1, 6] }, icon('cross', 15, TONES.warning), code(name, 15, QUIET)),
+  );
   return (
     writes.length > 0 &&
+    writes.every(({ effect }) => effect !== 'bind') &&
     [row({ gap: 6 }, ...chips), column({ gap: 3, align: 'centre' }, ...chips)].find(
       (box) => box.width <= width,
     )
@@ -87,7 +78,7 @@ function actorBox(stage: Stage, id: string, { width, height }: Rect, outcome: Ou
   const forms = [
     ...sizes.slice(0, 3).map((size) => centred({}, title(size), noteBox(Math.max(13, size - 2)))),
     ...sizes.map((size) =>
-      centred({}, title(size), { ...linesBox(note, inner, { size: 13, colour }), ...cue }),
+      centred({}, title(size), note !== '' && { ...linesBox(note, inner, { size: 13, colour }), ...cue }),
     ),
     centred({}, clipped(name, 13, inner, ink, true)),
   ];

@@ -24,6 +24,7 @@ import { valueBox } from '../../shapes/records/record.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import { linesBox } from '../parts/lines-box.ts';
+import { sheetsBox } from '../parts/places.ts';
 import { titleOf } from '../parts/title.ts';
 import { times } from './path.ts';
 import { isPod } from './result.ts';
@@ -40,7 +41,7 @@ import {
   type Siblings,
 } from './siblings.ts';
 import { stepsBox } from './steps-box.ts';
-import type { Entry, Slot } from './entry.ts';
+import type { CuedField, Entry, Slot } from './entry.ts';
 
 /** What a card asks room for. */
 export interface Detail {
@@ -157,7 +158,7 @@ function namesBox(all: Siblings, size: number, room: Size, isOptional = false): 
 }
 
 /** From the fullest to the narrowest. */
-function fieldForms(field: Field, { siblings: [{ colour, state }], scale, lines }: Card): readonly Box[] {
+function plainForms(field: Field, { siblings: [{ colour, state }], scale, lines }: Card): readonly Box[] {
   if (state === 'gone') return [bold(field.value, scale.label, 'var(--t2)')];
   const { was = '', ...latest } = field;
   // Only a change is worth showing in part. Any other value is whole, or left out.
@@ -181,6 +182,9 @@ function fieldForms(field: Field, { siblings: [{ colour, state }], scale, lines 
     ...(isEvident ? [row({}, value)] : []),
   ];
 }
+
+const fieldForms = ({ cue, ...field }: CuedField, card: Card): readonly Box[] =>
+  plainForms(field, card).map((box) => (cue === undefined ? box : { ...box, cue }));
 
 /** The fields that a card needs room for. On one or two lines, those are a state, a change and a Pod's place. */
 function neededOf({ siblings: [entry], fields, lines }: Card, detail: Detail): readonly Field[] {
@@ -314,7 +318,9 @@ function stackOf({ entries, isSide }: Slot, height: number): ReturnType<typeof l
   const isMinor = isSide || entries.every(({ state, isUnwritten }) => state === 'gone' || isUnwritten);
   // The Pods of several owners get one card for each owner.
   const podsMax = new Set(entries.map(({ owner }) => owner?.id)).size > 1 ? 1 : PODS_MAX;
-  const isApart = entries.length <= Math.min(max, arePods ? podsMax : isMinor ? MINOR_MAX : CARDS_MAX);
+  const isApart =
+    entries.length <= Math.min(max, arePods ? podsMax : isMinor ? MINOR_MAX : CARDS_MAX) &&
+    !entries.some(({ isNameless }) => isNameless);
   return limited(isApart ? entries.map((entry): Siblings => [entry]) : merged(entries, max), max);
 }
 
@@ -379,14 +385,31 @@ function historyOf(card: Card, width: number, t: Translate): Box | undefined {
     : column({ gap: 2 }, head, stepsBox(steps, state === 'gone' ? QUIET : colour, room));
 }
 
+/** In place of their names, if there is room for all. */
+const sheetsOf = (siblings: Siblings, room: Size): Child =>
+  [46, 30, 22, 16]
+    .map((height) =>
+      sheetsBox(
+        siblings.map(({ colour }) => colour),
+        height,
+      ),
+    )
+    .find((box) => fits(box, { ...room, height: room.height - 4 }));
+
 function contentOf(card: Card, detail: Detail, width: number): Box {
   if (isCounted(card.siblings, card.isSide)) {
     const head = countBox({ ...card, height: 0 });
     const room = { width, height: card.height - head.height - 6 };
     // A generated name says little, except for the Pods that are also on the nodes.
-    const isTelling = isPod(card.siblings[0]) || !card.siblings[0].object.metadata.ownerReferences;
-    const names = isTelling && head.width <= width && namesBox(card.siblings, card.scale.label, room, true);
-    return names ? column({}, head, names) : countBox(card);
+    const [entry] = card.siblings;
+    const isTelling = isPod(entry) || !entry.object.metadata.ownerReferences;
+    const names =
+      isTelling &&
+      head.width <= width &&
+      (entry.isNameless
+        ? sheetsOf(card.siblings, room)
+        : namesBox(card.siblings, card.scale.label, room, true));
+    return names ? column({ gap: entry.isNameless ? 4 : 0 }, head, names) : countBox(card);
   }
   if (card.lines === 1) return lineOf(card, detail, width);
   return card.lines === 2 || card.siblings.length > 1 ? blockOf(card, width) : sheetOf(card, width);

@@ -15,6 +15,7 @@ import {
   drawLine,
   hopId,
   hopLabel,
+  isLabelled,
   noteColourOf,
   type Outcome,
   overflow,
@@ -29,7 +30,6 @@ import {
 } from './pieces.ts';
 import { rejectedBox } from './rejected.ts';
 import type { Slot } from './entry.ts';
-import { slotsOf } from './slots.ts';
 import { type Axis, packed, type Span, stretched } from './spread.ts';
 
 const HEADER = 26;
@@ -147,6 +147,7 @@ function drawHops(
       continue;
     }
     drawLine(sketch, hop, outcome, { points: hop.kind === 'watch' ? points.toReversed() : points, junction });
+    if (!isLabelled(hop, outcome)) continue;
     const shift = hop.kind === 'watch' ? 5 : 0;
     sketch.label(hopId(hop), hopLabel(hop, outcome, scale), point((left + server) / 2 + shift, y));
   }
@@ -159,7 +160,7 @@ export function drawDownward(sketch: Sketch, outcome: Outcome): void {
   const [actor, record] = outcome.path.stages.length > 1 ? [0.285, 0.32] : [0.2, 0.42];
   const columns = { actor: area.width * actor, record: area.width * record, scale };
   const verdict = column({ gap: 3 }, rejectedBox(outcome, SMALLEST), verdictBox(outcome, area.width, sketch));
-  const slots = slotsOf(outcome.path, outcome.verdict, outcome);
+  const { slots } = outcome;
   const plans = STACK_SIZES.slice(0, size > SMALLEST ? 2 : undefined).map((max) =>
     planOf(slots, max, columns, outcome),
   );

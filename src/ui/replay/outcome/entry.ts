@@ -11,6 +11,11 @@ export interface Steps {
   readonly max: number;
 }
 
+/** A value that a later hop writes appears when that hop arrives. */
+export interface CuedField extends Field {
+  readonly cue?: number;
+}
+
 export interface Entry {
   readonly id: string;
   readonly key: string;
@@ -18,7 +23,7 @@ export interface Entry {
   readonly colour: string;
   readonly state: 'stored' | 'gone' | 'missing';
   /** The most important comes first. */
-  readonly fields: readonly Field[];
+  readonly fields: readonly CuedField[];
   /** Its ready endpoints, which add up when cards merge. */
   readonly endpoints?: number;
   /** What owns it or refers to it, if that is in an earlier slot. */
@@ -39,6 +44,8 @@ export interface Entry {
   readonly isUnwritten?: boolean;
   /** It is one of many and has no problem, so it needs no name. */
   readonly isFolded?: boolean;
+  /** The picture has too many words for its name. */
+  readonly isNameless?: boolean;
 }
 
 export interface Slot {

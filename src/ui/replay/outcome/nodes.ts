@@ -16,26 +16,32 @@ import {
   LINE,
   QUIET,
   type Scale,
+  SMALL,
   surface,
   tint,
   TONES,
   word,
 } from '../../shapes/basics.ts';
+import { nodeBox, type NodeForm } from '../../shapes/nodes/node.ts';
+import type { PodView } from '../../shapes/poses/pose.ts';
 import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
-import { closedPod, podInk, podTarget } from '../../shapes/things/pod.ts';
+import { closedPod, podInk } from '../../shapes/things/pod.ts';
+import { foldedNodeView } from '../../story/poses/nodes.ts';
 import { wrapCode } from '../parts/output.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { titleOf } from '../parts/title.ts';
 import { isCordoned } from './facts.ts';
 import { type Hop, nodeOf, type Rules, type Stage, workOf } from './path.ts';
 import {
+  blocksBox,
   drawLine,
   hopId,
   type NodePod,
   type Outcome,
   overflow,
+  podOptions,
   podsOf,
   spanOfHop,
   stopMark,
@@ -90,14 +96,16 @@ function openNodesOf(stage: Stage, outcome: Outcome): readonly string[] {
     .slice(0, isAlone ? 1 : NODES_MAX);
 }
 
+const BLOCK = { padding: [2, NAME_PADDING], grow: 1 } as const;
+
 function podBox(pod: NodePod, size: number, width: number, ...lines: readonly Child[]): Box {
-  const { key, object, state, status, app } = pod;
+  const { key, object, state, app } = pod;
   const room = width - 2 * NAME_PADDING - (state === 'failing' ? 14 : 0);
   const name = elide(titleOf(object), Math.max(7, size > 13 ? Infinity : lettersIn(room, size)));
   return closedPod(
     key,
     pod,
-    { padding: [2, NAME_PADDING], grow: 1, ...(state !== 'off' && { target: podTarget(key, status) }) },
+    { ...podOptions(pod), ...BLOCK },
     row(
       { gap: 3 },
       state === 'failing' && failureMark(size - 2),
@@ -133,7 +141,10 @@ function podsBox(named: readonly NodePod[], room: Size, size: number, finding?: 
     );
   const sizes = [size, 16, 13].filter((at) => at <= size);
   const isStuck = first.state === 'starting' || first.state === 'failing';
-  const told = rest.length > 0 ? [] : sizes.slice(0, isStuck ? 3 : Number(named[0]?.app === undefined));
+  const told =
+    rest.length > 0 || first.status === 'Running'
+      ? []
+      : sizes.slice(0, isStuck ? 3 : Number(named[0]?.app === undefined));
   return firstFitting(
     [
       ...(finding === undefined ? told : sizes).map(detailed),
@@ -151,7 +162,7 @@ function stoppedBox(pods: readonly NodePod[], { t }: Outcome): Child {
   if (!first || !second || pods.some(({ state }) => state !== 'off')) return false;
   const count = t('replay.outcome.counted', { n: pods.length, kind: 'Pod', kinds: pluralOf('Pod', t) });
   const lines = [count, first.status].map((line) => bold(line, 14, podInk(first)));
-  return closedPod(first.key, first, { padding: [2, NAME_PADDING], grow: 1 }, ...lines);
+  return closedPod(first.key, first, { ...podOptions(first), ...BLOCK }, ...lines);
 }
 
 function rulesBox({ from, to, colour, isRemoved }: Rules, width: number, size: number): Box {
@@ -251,12 +262,16 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
     agentBox(name, names[0] ?? '', scale.label, isStop && !work && stopMark(stage, outcome, 18)),
   );
   const [indent, drop] = [registry ? PULL_WIDTH : 0, work ? scale.label + 19 : 6];
+  const isQuiet = (lane: readonly NodePod[]) =>
+    outcome.hasNamelessPods === true && lane.every(({ key }) => key !== trouble?.key);
   const laneBox = (lane: readonly NodePod[], i: number) => {
     const own = (width + 3) / lanes.length - 3;
     const size = { width: own - indent, height: room.height - head.height - drop - 10 };
     const content = rules
       ? { ...rulesBox(rules, width, scale.label), id: `rules:${name}` }
-      : (i > 0 && stoppedBox(lane, outcome)) || podsBox(lane, size, scale.subject, finding);
+      : (isQuiet(lane) && blocksBox(lane, 26, size.width)) ||
+        (i > 0 && stoppedBox(lane, outcome)) ||
+        podsBox(lane, size, scale.subject, finding);
     const hop = lane[0]?.state === 'off' ? stopOf(stage, outcome) : work;
     return column(
       { width: own },
@@ -283,12 +298,8 @@ function closedNode(
   outcome: Outcome,
   scale: Scale,
 ): Box {
-  const [inner, { cause }] = [width - 2 * PADDING, outcome.verdict];
-  const pods = podsBox(
-    podsOn(name, stage, outcome),
-    { width: inner, height: stage && (!cause || cause.registry) ? 26 : 46 },
-    16,
-  );
+  const { cluster, verdict, hasNamelessPods, t } = outcome;
+  const inner = width - 2 * PADDING;
   if (unregisteredOf(outcome).includes(name))
     return column(
       { ...nodeShape(name), padding: PADDING, gap: 6 },
@@ -296,16 +307,17 @@ function closedNode(
       agentBox(name, 'kubelet', 14),
       linesBox(outcome.t('replay.outcome.machine'), inner, { size: scale.label, isBold: true }, { max: 3 }),
     );
-  return column(
-    {
-      ...nodeShape(name, { emphasis: 'muted' }),
-      target: nodeTarget(name),
-      padding: [stage || pods ? 6 : 20, PADDING],
-      gap: 3,
-    },
-    row({}, nodeTitle(name, 14, { colour: QUIET, lettersMax: 10 }), SPACER, cordonMark(name, outcome, 15)),
-    pods,
+  const keys = new Set(podsOf(stage, outcome).map(({ key }) => key));
+  const view = foldedNodeView(cluster, name, ({ key }) => keys.has(key), t);
+  const pods = view.pods.map((pod): PodView => (pod.role === 'related' ? { ...pod, role: 'subject' } : pod));
+  const isNamed = pods.some(({ role }) => role === 'subject') && !verdict.cause && !hasNamelessPods;
+  // The other apps stay dots, because their names would be more words to read.
+  const beside: readonly NodeForm[] = isNamed ? ['card', 'line'] : ['line', 'card'];
+  const style = { scale: SMALL, width, cellSize: 0, cue: 0 };
+  const box = firstFitting<NodeForm>(stage ? beside : ['open', 'card', 'line'], { width }, (form) =>
+    nodeBox({ ...view, pods }, form, style),
   );
+  return stage ? { ...box, grow: 0 } : box;
 }
 
 function registryBox({ verdict: { cause }, t }: Outcome, width: number, { label }: Scale): Box | undefined {
@@ -335,8 +347,15 @@ function balancerBox({ verdict: { trouble }, t }: Outcome, width: number, { labe
   );
 }
 
-/** Each node's label says what its own kubelet does. */
-function drawWork(sketch: Sketch, name: string, stage: Stage, work: Hop, outcome: Outcome): void {
+/** Each verb has one label, on the first node that does it. `labelled` collects them. */
+function drawWork(
+  sketch: Sketch,
+  name: string,
+  stage: Stage,
+  work: Hop,
+  labelled: Set<string>,
+  outcome: Outcome,
+): void {
   const { trouble, cause } = outcome.verdict;
   const isStop = stage.isStop && trouble && cause && nodeOf(trouble) === name;
   const writes = work.writes.filter((write) => nodeOf(write) === name);
@@ -350,6 +369,8 @@ function drawWork(sketch: Sketch, name: string, stage: Stage, work: Hop, outcome
     const [x, end] = [place.x + 10, isStop && cause.registry ? sketch.rectOf('registry').y : bottomOf(place)];
     const label = workLabel(hop, place.width - 19, outcome, sketch.scale);
     drawLine(sketch, hop, outcome, { points: [point(x, place.y), point(x, end)], branch });
+    if (labelled.has(verb)) continue;
+    labelled.add(verb);
     sketch.label(hopId(hop) + branch, label, point(x + 9, centreOf(place).y), ANCHORS.left);
   }
 }
@@ -423,7 +444,8 @@ export function drawNodes(
   const { box, open } = columnOf(max ?? 1);
   if (sketch.fill(box, at).height > at.height + 0.5) overflow(sketch);
   const work = stage?.hops.find(({ kind }) => kind === 'local');
-  if (stage && work) for (const name of open) drawWork(sketch, name, stage, work, outcome);
+  const labelled = new Set<string>();
+  if (stage && work) for (const name of open) drawWork(sketch, name, stage, work, labelled, outcome);
   return open.map((name) => ({
     name,
     agent: sketch.rectOf(agentId(name)),

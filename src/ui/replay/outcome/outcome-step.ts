@@ -1,9 +1,11 @@
 /** The last step of a command that writes: its whole path on one picture, with a verdict. */
+import { memoizeRecent } from '../../../base/collections/memo.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { isApiRequest, nearestCause, type Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { diagnosisAt } from '../../narration/diagnosis-at.ts';
 import type { ReplayStep, StoryStep } from '../../narration/story-step.ts';
+import { SMALL } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { keysOf } from '../../story/motions/sender.ts';
 import type { Episode } from '../../story/episode.ts';
@@ -18,16 +20,20 @@ import { caption } from '../parts/texts.ts';
 import { drawPodRun } from '../stream/pod-run-picture.ts';
 import { newPodRunOf, type PodRun, podRunCaptionOf } from '../stream/pod-run.ts';
 import { drawAcross } from './across.ts';
+import { briefOf } from './brevity.ts';
 import { culpritOf } from '../parts/culprit.ts';
 import { chainTextOf } from './chain-text.ts';
 import { drawDownward } from './downward.ts';
 import { type Path, pathOf } from './path.ts';
-import { type Outcome, verdictBox } from './pieces.ts';
+import { type Conclusion, type Outcome, overflow, verdictBox } from './pieces.ts';
 import { distinct, isDeletion, isSlice } from './result.ts';
 import { isStepwise } from './revisions.ts';
+import { slotsOf } from './slots.ts';
 import { sentences, type Verdict, verdictOf } from './verdict.ts';
 
 const MOTION_MAX_IN_SECONDS = 3;
+/** From this width on, the canvas tries no arrangement for phones by itself. */
+const ROOMY_FROM = 980;
 
 export interface StoryVerdict {
   readonly state: 'ok' | 'waiting' | 'failed';
@@ -95,7 +101,7 @@ function withCreations({ trace, action }: Episode, writes: readonly Write[]): re
 }
 
 /** Undefined until the rules of the diagnosis have been loaded. */
-function diagnosed(outcome: Outcome): Outcome | undefined {
+function diagnosed(outcome: Conclusion): Conclusion | undefined {
   const { cluster, verdict, t } = outcome;
   if (verdict.concerns.length === 0 || verdict.cause?.standIn) return outcome;
   const chains = diagnosisAt(cluster.trace, cluster.us)?.chains;
@@ -114,7 +120,7 @@ function diagnosed(outcome: Outcome): Outcome | undefined {
   };
 }
 
-function captionOf(outcome: Outcome): ReturnType<typeof caption> {
+function captionOf(outcome: Conclusion): ReturnType<typeof caption> {
   const { verdict, path, t } = outcome;
   const [what, why, params] = verdict.caption;
   const chain = why === 'outcome.path' || why === 'outcome.alone' ? chainTextOf(path, t) : '';
@@ -126,16 +132,29 @@ function captionOf(outcome: Outcome): ReturnType<typeof caption> {
     : caption(what, own, { ...params, client, chain });
 }
 
+const outcomeOf = (conclusion: Conclusion): Outcome =>
+  briefOf({ ...conclusion, slots: slotsOf(conclusion.path, conclusion.verdict, conclusion) });
+
+function drawWide(sketch: Sketch, outcome: Outcome): void {
+  if (drawAcross(sketch, outcome)) return;
+  const isLastTry = sketch.area.width >= ROOMY_FROM && sketch.scale.subject <= SMALL.subject;
+  if (isLastTry) drawDownward(sketch, outcome);
+  else overflow(sketch);
+}
+
 /** Below a program's picture, a diagnosis takes the place of the headline. */
 function drawOutcome(sketch: Sketch, outcome: Outcome, run: PodRun | undefined): void {
   if (sketch.isNarrow) return drawDownward(sketch, outcome);
-  if (run === undefined) return drawAcross(sketch, outcome);
+  if (run === undefined) return drawWide(sketch, outcome);
   const { verdict } = outcome;
   const bar = verdict.diagnosed ? { ...outcome, verdict: { ...verdict, headline: '' } } : outcome;
   return drawPodRun(sketch, run, verdictBox(bar, sketch.area.width, sketch));
 }
 
-function summaryOf({ verdict: { kind, concerns, diagnosed: key, trouble }, writes }: Outcome): StoryVerdict {
+function summaryOf({
+  verdict: { kind, concerns, diagnosed: key, trouble },
+  writes,
+}: Conclusion): StoryVerdict {
   if (kind === 'succeeded') return { state: 'ok', keys: keysOf(writes.filter(({ isOwn }) => isOwn)) };
   return { state: kind === 'failed' ? kind : 'waiting', keys: key && !trouble ? [key] : concerns };
 }
@@ -156,11 +175,12 @@ export function outcomeStep(
   const run = command && newPodRunOf(command, writes, endUs, t);
   const standUs = Math.max(endUs, previous.standUs + MOTION_IN_US + 2);
   const subject = (verdict.trouble ?? result.writes[0]).key;
-  let known: Outcome | undefined;
+  let known: Conclusion | undefined;
   const shown = () => {
     known ??= diagnosed(outcome);
     return known ?? outcome;
   };
+  const brief = memoizeRecent(1, outcomeOf);
   return {
     kind: 'replay',
     ...(run ? podRunCaptionOf(run) : captionOf(outcome)),
@@ -178,6 +198,6 @@ export function outcomeStep(
     concerns: [...new Set([...verdict.concerns, ...(previous.concerns ?? [])])],
     verdict: () => summaryOf(shown()),
     path: outcome.path,
-    draw: (sketch) => drawOutcome(sketch, shown(), run),
+    draw: (sketch) => drawOutcome(sketch, brief(shown()), run),
   };
 }

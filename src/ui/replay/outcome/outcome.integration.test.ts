@@ -13,6 +13,7 @@ import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
 import { perform } from '../../scene/testing/cases.ts';
 import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
 import { TONES } from '../../shapes/basics.ts';
+import { wordCountOf } from '../../shapes/word-count.ts';
 import { type DrawnStep, isStageStep } from '../../story/stage-step.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import { actionStory } from '../action-story.ts';
@@ -78,7 +79,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl set image deployment/web nginx=nginx:1.27',
     'ok',
-    /creates 3 Pods, later deletes the old ones.*Hops 2–11 repeat.*9 start.*11 stop/,
+    /Pod ×3 over time deleted.*Hops 2–7 repeat.*5 start 7 stop/,
     WEB,
     /^Ready 3$/,
   ],
@@ -99,7 +100,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl drain node-2 --ignore-daemonsets',
     'ok',
-    /evicted.*node-2 is cordoned/,
+    /node-2 unschedulable true.*Pods are evicted.*1 patch 2 evict/,
     /^nodes/,
     /SchedulingDisabled/,
   ],
@@ -113,14 +114,14 @@ const CASES: readonly Case[] = [
   [
     'kubectl delete service web',
     'ok',
-    /Running.*kube-proxy.*Its Pod remains.*5 remove/,
+    /Running.*kube-proxy.*Its Pod remains.*3 remove/,
     /^services/,
     /^gone$/,
   ],
   [
     'kubectl scale deployment web --replicas=3',
     'ok',
-    /(?:Pod \w+ node-\d Running ){3}.*3 of 3.*create ×2/,
+    /(?:Pod Running \w+ node-\d ){3}.*3 of 3.*create ×2/,
     WEB,
     /^Ready 3$/,
   ],
@@ -128,14 +129,14 @@ const CASES: readonly Case[] = [
   [
     'kubectl delete pod -l app=web',
     'ok',
-    /^(?=.* 3 stop).*ReplicaSet.*web-\w+.*a new Pod has replaced it/,
+    /^(?=.* 2 stop).*ReplicaSet.*web-\w+.*a new Pod has replaced it/,
     /^pods/,
     /^gone$/,
   ],
   [
     'kubectl set image deployment/web nginx=nginx:nope',
     'failed',
-    /Image registry nginx:nope not found.*is failing: \w*ImagePull.*Diagnose.*9 pull/,
+    /Image registry nginx:nope not found.*is failing: \w*ImagePull.*Diagnose.*5 pull/,
     /^pods/,
     /ImagePull/,
   ],
@@ -150,13 +151,13 @@ const CASES: readonly Case[] = [
   [
     'kubectl apply -f app.yaml',
     'ok',
-    /Service.*2 endpoints.*EndpointSlice controller.*2 of 2 Pods are ready.*app-settings is stored.*3 create 4/,
+    /ConfigMap app-settings Service app 2 endpoints.*2 of 2 Pods are ready.*2 create 3/,
     /^configmaps/,
   ],
   [
     'kubectl apply -f coins.yaml',
     'ok',
-    /Service ×5 .*Deployment ×5 hasher.*Pod ×5 Running.*EndpointSlice controller.*Deployment controller creates 5 ReplicaSets.*hasher +\w{5} .*3 create ×5.*10 status ×5/,
+    /Service ×5 .*Deployment ×5 .*Pod ×5 Running.*Deployment controller creates 5 ReplicaSets.*hasher +\w{5} .*2 create ×5.*6 status ×5/,
     /^deployments/,
     /^Ready 1$/,
   ],
@@ -170,13 +171,13 @@ const CASES: readonly Case[] = [
   [
     'kubectl apply -f logging.yaml',
     'ok',
-    /Deployment controller.*DaemonSet controller.*kube-scheduler.*3 other objects are stored/,
+    /ServiceAccount fluentd.*ClusterRoleBinding fluentd.*Deployment controller.*DaemonSet controller.*kube-scheduler/,
     /^serviceaccounts/,
   ],
   [
     'kubectl apply -f db.yaml',
     'ok',
-    /Bound.*PersistentVolume controller.*2 claims are bound.*repeat/,
+    /PersistentVolumeClaim ×2 Bound.*StatefulSet controller creates 2 PVCs.*repeat/,
     /^services/,
   ],
   [
@@ -250,7 +251,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl apply -f stack.yaml',
     'waiting',
-    /Deployment ×3 .*Deployment .*big.*Pod ×3 Running.*3 of 4 Pods are ready.* 1 create ×8 2 watch 3 create 4/,
+    /Deployment ×3 .*Deployment .*big.*Pod ×3 Running.*3 of 4 Pods are ready.* 1 create ×8 watch 2 create 3/,
     /big/,
     /^Pending/,
   ],
@@ -295,14 +296,14 @@ const CASES: readonly Case[] = [
   [
     'kubectl apply -f unready.yaml',
     'waiting',
-    /readinessProbe fails.*unready is not ready.*5 probe/,
+    /readinessProbe fails.*unready is not ready.*3 probe/,
     /unready$/,
     /^0\/1 Running/,
   ],
   [
     'kubectl run crash --image=busybox:1.36 -- false',
     'failed',
-    /exit code 1.*crash (?:is failing|has restarted).*5 restart/,
+    /exit code 1.*crash (?:is failing|has restarted).*3 restart/,
     /crash$/,
     /^(?:Error|CrashLoop)/,
   ],
@@ -324,11 +325,11 @@ const CASES: readonly Case[] = [
   [
     'kubectl delete pod solo',
     'ok',
-    /Service.*0 endpoints.*kubelet solo stopped.*solo has no ready endpoints left.*3 stop/,
+    /Service.*0 endpoints.*kubelet solo stopped.*solo has no ready endpoints left.*2 stop/,
     /solo$/,
     /^gone$/,
   ],
-  ['kubectl delete pod app --force', 'ok', /^(?!.*Warning).*kubelet app stopped.*3 stop/, /app$/, /^gone$/],
+  ['kubectl delete pod app --force', 'ok', /^(?!.*Warning).*kubelet app stopped.*2 stop/, /app$/, /^gone$/],
   ['kubectl create deployment kept --image=nginx:1.27', 'ok', /1 of 1/, /kept$/, /^Ready/],
   [
     'kubectl delete deployment kept --cascade=orphan',
@@ -340,7 +341,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl apply -f unmounted.yaml',
     'waiting',
-    /(?:node-\d (?:kubelet )?\w{5} ContainerCreating.*){2}/,
+    /Pod ×3 ContainerCreating.*node-\d kubelet \w{5} ContainerCreating/,
     /unmounted/,
     /^ContainerCreating/,
   ],
@@ -354,7 +355,7 @@ const CASES: readonly Case[] = [
   [
     'kubectl -n blue create quota pods --hard=pods=1; sleep 1; kubectl -n blue create deployment many --image=nginx:1.27 --replicas=3',
     'failed',
-    /(?:rejected.*){2}cannot create more Pods.*1 of 3 Pods/,
+    /Pod ×2 rejected.*cannot create more Pods.*1 of 3 Pods/,
     /many$/,
     /^ReplicaFailure/,
   ],
@@ -379,11 +380,10 @@ function crossingsOf({ wires }: Frame): readonly string[] {
   );
 }
 
-/** Lines that run around the nodes, labels on a fork, and a kubelet's arrows that end on the wrong Pod. */
+/** Lines that run around the nodes, and a kubelet's arrows that end on the wrong Pod. */
 function straysOf({ wires, items, labels }: Frame): readonly string[] {
   const rectOf = (name: string) => items.find(({ id }) => id === name)?.rect;
   const nodes = rectOf('nodes');
-  const fork = labels.find(({ id }) => id === 'hop:0::');
   return wires
     .filter(({ id, points }) => {
       const { x, y } = points.at(-1) as Point;
@@ -393,7 +393,6 @@ function straysOf({ wires, items, labels }: Frame): readonly string[] {
       );
       return (
         (nodes && points.some((one) => one.x > rightOf(nodes) - 5)) ||
-        (fork && id.startsWith(fork.id) && x < rightOf(fork.rect) && x > fork.rect.x) ||
         (verb && (pod === undefined || verb.id.endsWith('"stop"') !== (pod.target === undefined)))
       );
     })
@@ -415,7 +414,12 @@ test.each(CASES.map((one) => [one[0], one] as const))(
     expect(texts).toMatch(shown);
     // A changed Node is drawn before and after, without the path.
     expect(texts.match(/kubectl|Helm(?! has|ing)/g) ?? []).toHaveLength(line.includes('uncordon') ? 0 : 1);
-    expect(texts).not.toMatch(/ 11 (?:watch|create|status)/);
+    const numbers = frame.labels.filter(({ paint }) => paint?.kind === 'text' && /^\d+$/.test(paint.text));
+    expect(numbers.length).toBeLessThanOrEqual(8);
+    // No step has shown a problem's diagnosis, or the facts about a stored record.
+    const isWhole = state !== 'ok' || !frame.wires.some(({ id }) => id.startsWith('hop:'));
+    const bar = frame.items.filter(({ parent }) => parent === 'verdict' && isWhole);
+    expect(wordCountOf(frame) - wordCountOf({ items: bar, labels: [] })).toBeLessThanOrEqual(65);
     expect(outcome.motionInSeconds).toBeLessThanOrEqual(3);
     expect(frame.items.some(({ paint }) => paint?.kind === 'text' && paint.size === 20)).toBe(true);
     const button = frame.items.find(({ target }) => target?.kind === 'diagnosis');
@@ -429,8 +433,10 @@ test.each(CASES.map((one) => [one[0], one] as const))(
     expect(
       frame.labels.filter(({ id, parent }) => parent === '' && id.startsWith('hop:0:')).length,
     ).toBeLessThan(2);
-    const [nodes, bar] = ['nodes', 'verdict'].map((name) => frame.items.find(({ id }) => id === name)?.rect);
-    expect(nodes && bar && overlaps(nodes, bar)).toBeFalsy();
+    const [nodes, footer] = ['nodes', 'verdict'].map(
+      (name) => frame.items.find(({ id }) => id === name)?.rect,
+    );
+    expect(nodes && footer && overlaps(nodes, footer)).toBeFalsy();
     expect(storyProblems(trace, [outcome], en)).toEqual([]);
     expect(storyProblems(trace, actionStory(trace, action, zhCN).slice(-1), zhCN)).toEqual([]);
   },
@@ -443,7 +449,7 @@ function outcomeUntilNow(action: NoteEvent): DrawnStep {
   return outcomeStep(episode, undefined, actionStory(trace, action, en)[0] as DrawnStep, en);
 }
 
-test('a Deployment takes ten hops, and a later command does not change its verdict', () => {
+test('a Deployment takes six numbered hops, and a later command does not change its verdict', () => {
   const action = perform(harness, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3');
   perform(harness, 'kubectl delete deployment shop');
   const outcome = outcomeUntilNow(action);
@@ -458,9 +464,7 @@ test('a Deployment takes ten hops, and a later command does not change its verdi
   const verbs = drawingFrameOf(outcome.draw, AREAS.phone, true).labels.flatMap(({ paint }) =>
     paint?.kind === 'text' ? paint.text : [],
   );
-  expect(verbs.join(' ')).toBe(
-    '1 create 2 watch 3 create 4 watch 5 create ×3 6 watch 7 bind ×3 8 watch 10 status ×3',
-  );
+  expect(verbs.join(' ')).toBe('1 create watch 2 create 3 create ×3 4 bind ×3 6 status ×3');
 });
 
 test('a rollout reports from the node of its new Pod', () => {
@@ -550,7 +554,7 @@ test('the dependents of several deleted apps are counted by app', () => {
   perform(harness, 'kubectl create deployment back --image=nginx:1.26 --replicas=3');
   perform(harness, 'kubectl create deployment front --image=nginx:1.26');
   expect(lastPictureOf('kubectl delete deployment back front')).toMatch(
-    /Pod ×4 deleted back ×3 front Terminating, then removed.*delete ×4.*remove ×4/,
+    /Pod ×4 deleted back ×3 front .*delete ×4.*remove ×4/,
   );
 });
 

@@ -37,14 +37,14 @@ import type { Trouble, Verdict } from './verdict.ts';
 export interface Hop {
   /** `local` is work on a node, which sends no request. */
   readonly kind: 'write' | 'watch' | 'local';
-  /** Its number, from 0. The command's line may fork, and its branches share one. */
+  /** Its turn, from 0. The command's line may fork, and its branches share one. */
   readonly index: number;
   readonly verb: string;
   readonly colour: string;
   /** The slot of the chain that its line touches, or -1. */
   readonly slot: number;
   readonly writes: readonly Write[];
-  /** It is one of those branches. The first has the label, which counts both. */
+  /** It is one of those branches. One label counts both. */
   readonly isFork?: boolean;
 }
 
@@ -75,7 +75,7 @@ export interface Path extends Pick<Chain, 'slots' | 'hasSide'> {
   /** The client is the first, and only the last can be on the nodes. */
   readonly stages: readonly Stage[];
   readonly count: number;
-  /** The number from which the steps repeat. */
+  /** The index of the hop from which the steps repeat. */
   readonly loop: number | undefined;
   /** Each old Pod is deleted only after a new one is ready. */
   readonly isRolling: boolean;
@@ -492,7 +492,7 @@ function loopOf(stages: readonly Stage[]): number | undefined {
   const first = stages.find((stage) =>
     stage.hops.some((hop) => hops.includes(hop) && hop.writes.some(isLater)),
   );
-  return (first?.hops[0]?.index ?? 0) + 1;
+  return first?.hops[0]?.index ?? 0;
 }
 
 export function pathOf(result: Result, verdict: Verdict): Path {

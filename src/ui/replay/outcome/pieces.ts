@@ -2,7 +2,15 @@
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
-import { type Box, type Child, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
+import {
+  type Box,
+  type BoxOptions,
+  type Child,
+  column,
+  firstFitting,
+  row,
+  SPACER,
+} from '../../diagram/box.ts';
 import type { Surface } from '../../diagram/frame.ts';
 import type { Point } from '../../diagram/geometry.ts';
 import { measureText } from '../../diagram/measure-text.ts';
@@ -23,9 +31,9 @@ import {
 } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { panelPaint } from '../../shapes/things/panel.ts';
-import { blockLook, type PodLook } from '../../shapes/things/pod.ts';
+import { blockLook, podId, type PodLook, podTarget } from '../../shapes/things/pod.ts';
 import { spanOf } from '../../shapes/timing.ts';
-import { trailLabel } from '../../shapes/trail-label.ts';
+import { trailLabel, verbLabel } from '../../shapes/trail-label.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import type { Hop, Path, Stage } from './path.ts';
@@ -34,9 +42,15 @@ import type { Slot } from './entry.ts';
 import { podStatusOf } from './slots.ts';
 import type { Verdict, VerdictKind } from './verdict.ts';
 
-export interface Outcome extends Result {
+export interface Conclusion extends Result {
   readonly path: Path;
   readonly verdict: Verdict;
+}
+
+export interface Outcome extends Conclusion {
+  readonly slots: readonly Slot[];
+  /** On the nodes, only a Pod with a problem has its name. */
+  readonly hasNamelessPods?: boolean;
 }
 
 export interface NodePod extends PodLook, KeyedObject {
@@ -60,14 +74,26 @@ export const spanOfHop = ({ index }: Hop, { path }: Outcome): readonly [number, 
 
 export const hopId = ({ index, slot, isFork }: Hop): string => `hop:${index}:${isFork ? '' : slot}:`;
 
+const hopsOf = ({ stages }: Path): readonly Hop[] => stages.flatMap(({ hops }) => hops);
+
+/** How many numbered hops come before this turn. A watch only announces the write before it, and has no number. */
+const numbersBefore = (turn: number, path: Path): number =>
+  new Set(hopsOf(path).flatMap(({ kind, index }) => (kind !== 'watch' && index < turn ? index : []))).size;
+
+/** The first watch says what the dotted lines are. */
+export const isLabelled = (hop: Hop, { path }: Outcome): boolean =>
+  hop.kind !== 'watch' || hop.index === hopsOf(path).find(({ kind }) => kind === 'watch')?.index;
+
 export const hopLabel = (hop: Hop, outcome: Outcome, scale: Scale): Box => ({
-  ...trailLabel(hop.index, hop.verb, hop.colour, scale),
+  ...(hop.kind === 'watch'
+    ? verbLabel(hop.verb, hop.colour, scale.label)
+    : trailLabel(numbersBefore(hop.index, outcome.path), hop.verb, hop.colour, scale)),
   cue: spanOfHop(hop, outcome)[0],
 });
 
 /** Records that the story has left alone appear with the last write, which refers to them. */
 export function cueOfSlot({ hops, entries }: Slot, outcome: Outcome): number {
-  const writes = outcome.path.stages.flatMap((stage) => stage.hops).filter(({ kind }) => kind === 'write');
+  const writes = hopsOf(outcome.path).filter(({ kind }) => kind === 'write');
   const hop = hops[0] ?? (entries.every(({ isUnwritten }) => isUnwritten) ? writes.at(-1) : undefined);
   return hop ? spanOfHop(hop, outcome)[1] : VERDICT_CUE;
 }
@@ -151,15 +177,26 @@ export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly Nod
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
+/** Its ID differs from the steps', so that it appears again when its kubelet starts it. */
+export const podOptions = ({ key, state, status }: NodePod): BoxOptions => ({
+  id: `${podId(key)}:outcome`,
+  ...(state !== 'off' && { target: podTarget(key, status) }),
+});
+
 export function blocksBox(pods: readonly NodePod[], size: number, width: number): Child {
   const max = Math.floor((width + 4) / (size * 1.2 + 4));
   const shown = pods.slice(0, pods.length > max ? Math.max(1, max - 1) : max);
   const block = (pod: NodePod) =>
-    row({ width: size * 1.2, height: size, paint: { ...blockLook(pod, pod.colour).paint, radius: 4 } });
+    row({
+      ...podOptions(pod),
+      width: size * 1.2,
+      height: size,
+      paint: { ...blockLook(pod, pod.colour).paint, radius: 4 },
+    });
   return (
     pods.length > 0 &&
     row(
-      { gap: 4, justify: 'centre' },
+      { gap: 4 },
       ...shown.map(block),
       shown.length < pods.length && bold(`+${pods.length - shown.length}`, 13, 'var(--t2)'),
     )
@@ -172,10 +209,10 @@ export const noteColourOf = ({ isStop, hops }: Stage, { verdict }: Outcome): str
 export const stopMark = ({ isStop }: Stage, { verdict }: Outcome, size: number): Child =>
   isStop === true && { ...verdictMark(verdict.kind, size), cue: VERDICT_CUE };
 
-const othersOf = ({ path: { others }, t }: Outcome): string =>
+const othersOf = ({ path: { others }, t }: Conclusion): string =>
   others ? t('replay.outcome.othersNamed', { names: others.names.join(t('replay.outcome.list')) }) : '';
 
-function diagnoseButton({ verdict: { diagnosed }, t }: Outcome, size: number): Child {
+function diagnoseButton({ verdict: { diagnosed }, t }: Conclusion, size: number): Child {
   const label = t('shell.diagnose');
   return (
     diagnosed !== undefined &&
@@ -193,18 +230,17 @@ function diagnoseButton({ verdict: { diagnosed }, t }: Outcome, size: number): C
   );
 }
 
-function loopBox({ path: { loop, count }, t }: Outcome, size: number): Child {
-  return (
-    loop !== undefined &&
-    row(
-      { gap: 5 },
-      icon('controllers', size, 'var(--t2)'),
-      bold(t('replay.outcome.repeat', { from: loop, to: count }), size, 'var(--t2)'),
-    )
+function loopBox({ path, t }: Conclusion, size: number): Child {
+  if (path.loop === undefined) return false;
+  const numbers = { from: numbersBefore(path.loop, path) + 1, to: numbersBefore(path.count, path) };
+  return row(
+    { gap: 5 },
+    icon('controllers', size, 'var(--t2)'),
+    bold(t('replay.outcome.repeat', numbers), size, 'var(--t2)'),
   );
 }
 
-function standInTag({ verdict: { hasStandIn }, t }: Outcome): Child {
+function standInTag({ verdict: { hasStandIn }, t }: Conclusion): Child {
   return (
     hasStandIn === true &&
     row(
@@ -215,7 +251,7 @@ function standInTag({ verdict: { hasStandIn }, t }: Outcome): Child {
 }
 
 /** Beside the headline, they are stacked to leave it more room. */
-function asidesBox(outcome: Outcome, size: number, isNarrow: boolean): Child {
+function asidesBox(outcome: Conclusion, size: number, isNarrow: boolean): Child {
   const tag = standInTag(outcome);
   const loop = loopBox(outcome, size);
   if (!tag || !loop) return tag || loop;
@@ -223,7 +259,7 @@ function asidesBox(outcome: Outcome, size: number, isNarrow: boolean): Child {
 }
 
 /** On a narrow canvas, everything is below the headline, and it also names the components that have no panel. */
-export function verdictBox(outcome: Outcome, width: number, { scale, isNarrow }: Sketch): Box {
+export function verdictBox(outcome: Conclusion, width: number, { scale, isNarrow }: Sketch): Box {
   const { verdict } = outcome;
   const colour = COLOURS[verdict.kind];
   const [size, small] = isNarrow ? [Math.min(16, scale.subject), 13] : [scale.subject, scale.label];

@@ -5,18 +5,18 @@ import { type Box, type BoxOptions, text } from '../../diagram/box.ts';
 import { elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { inkOf, TONES } from '../../shapes/basics.ts';
-import type { Field } from '../../shapes/poses/pose.ts';
 import { recordName, recordPaint } from '../../shapes/things/record.ts';
 import { times } from './path.ts';
 import { isPod, shortKindOf } from './result.ts';
-import type { Entry } from './entry.ts';
+import type { CuedField, Entry } from './entry.ts';
 import { endpointsField, isTroubled } from './slots.ts';
 
 export type Siblings = readonly [Entry, ...Entry[]];
 
 /** Their card shows only a kind, a count and a state. A single record on the chain keeps its name. */
 export const isCounted = (siblings: Siblings, isSide: boolean): boolean =>
-  siblings.every(({ isFolded }) => isFolded) && (siblings.length > 1 || isSide);
+  siblings.every(({ isNameless }) => isNameless) ||
+  (siblings.every(({ isFolded }) => isFolded) && (siblings.length > 1 || isSide));
 
 const kindIn = ({ key, kind, object }: Entry): string =>
   kind ?? (isReleaseSecretKey(key) ? 'Release Secret' : object.kind);
@@ -33,7 +33,12 @@ export function merged(entries: readonly Entry[], max: number): readonly Sibling
         const [field] = entry.fields;
         const isTelling = hasState(entry) || (field?.was !== undefined && entry.owner);
         const state = entry.endpoints === undefined ? isTelling && field?.value : field?.tone;
-        return [groupOf(entry), state, entry.isUnwritten, !isPod(entry) && entry.isFolded].join();
+        return [
+          groupOf(entry),
+          state,
+          entry.isUnwritten && !entry.isNameless,
+          !isPod(entry) && entry.isFolded,
+        ].join();
       }).values(),
     ] as unknown as Siblings[];
   // Among many objects, only the owner's kind counts.
@@ -46,7 +51,7 @@ export function merged(entries: readonly Entry[], max: number): readonly Sibling
 }
 
 /** The fields that all of them have. */
-export function fieldsOf(siblings: Siblings, t: Translate): readonly Field[] {
+export function fieldsOf(siblings: Siblings, t: Translate): readonly CuedField[] {
   const [{ fields, endpoints }] = siblings;
   if (siblings.length === 1) return fields;
   const total = siblings.reduce((n, one) => n + (one.endpoints ?? 0), 0);

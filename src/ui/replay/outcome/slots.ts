@@ -7,20 +7,19 @@ import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import { addsEphemeral } from '../../cluster-model/objects/ephemeral.ts';
-import type { Write } from '../../cluster-model/objects/writes.ts';
 import { clamp } from '../../diagram/geometry.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import { TONES } from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { briefNamesOf } from '../../shapes/records/brief-names.ts';
-import { recordId } from '../../shapes/things/record.ts';
+import { spanOf } from '../../shapes/timing.ts';
 import { stampedFields } from '../../story/motions/write.ts';
 import { ephemeralFields } from '../../story/poses/ephemeral.ts';
 import { notesOf, plain, specOf, statusField, usualFields } from '../../story/poses/fields.ts';
 import { runFlagFields } from '../../story/poses/run-flags.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
-import { type Entry, type Slot, unwrittenEntry } from './entry.ts';
+import { type CuedField, type Entry, type Slot, unwrittenEntry } from './entry.ts';
 import type { Path } from './path.ts';
 import {
   accountOf,
@@ -79,7 +78,8 @@ function podFields(key: string, pod: Pod, place: Field, result: Result): readonl
   const creation = result.writes.find(
     ({ object, before }) => !before && object.metadata.uid === pod.metadata.uid,
   );
-  return [podStatusOf(key, pod, result), place, ...(creation ? runFlagFields(creation) : []), ...usual];
+  const flags = (creation ? runFlagFields(creation) : []).map((field) => ({ ...field, isPinned: true }));
+  return [podStatusOf(key, pod, result), place, ...flags, ...usual];
 }
 
 const nodeField = ({ spec: { nodeName } }: Pod, look: Field['look'], t: Translate): Field =>
@@ -133,9 +133,8 @@ function fieldsOf(writes: Writes, latest: KubeObject, result: Result): readonly 
 function entryOf(writes: Writes, isSide: boolean, result: Result): Entry {
   const [[{ key, object }], { cluster, t }] = [writes, result];
   const latest = latestOf(writes[0], cluster);
-  const isLastOfKey = uidOf(result.writes.findLast((one) => one.key === key) as Write) === uidOf(writes[0]);
-  const id = isLastOfKey ? recordId(key) : `earlier:${uidOf(writes[0])}`;
-  const entry = { id, key, object, colour: cluster.colourOf(object) };
+  // The story is told again, so the card of the step before must not stay.
+  const entry = { id: `outcome:${uidOf(writes[0])}`, key, object, colour: cluster.colourOf(object) };
   const wasTerminating = isPod(entry) && writes.some(({ effect }) => effect === 'mark');
   if (latest === undefined)
     return { ...entry, state: 'gone', fields: [plain('', t('stage.gone'))], wasTerminating };
@@ -397,9 +396,26 @@ function withBriefNames(slots: readonly Slot[]): readonly Slot[] {
   }));
 }
 
+/** A Pod's node appears with its bind, and its status with the kubelet's report. */
+function withCues(slots: readonly Slot[], { stages, count }: Path): readonly Slot[] {
+  const cued =
+    (entry: Entry) =>
+    (field: Field): CuedField => {
+      const place = field.name === 'nodeName' ? 'scheduler' : field.name === 'status' && 'nodes';
+      const hop = stages.find((stage) => stage.place === place)?.hops.find(({ kind }) => kind === 'write');
+      return hop && isPod(entry) && !entry.isUnwritten
+        ? { ...field, cue: spanOf(hop.index, count)[1] }
+        : field;
+    };
+  return slots.map((slot) => ({
+    ...slot,
+    entries: slot.entries.map((entry) => ({ ...entry, fields: entry.fields.map(cued(entry)) })),
+  }));
+}
+
 export function slotsOf(path: Path, verdict: Verdict, result: Result): readonly Slot[] {
   const revised = withRevisions(openSlotsOf(path, verdict, result), verdict.kind === 'succeeded', result);
-  const open = withCulprit(revised, verdict, path, result);
+  const open = withCulprit(withCues(revised, path), verdict, path, result);
   const refused = refusedOf(verdict, result);
   const slots = withBriefNames(refused.length > 0 ? withSide(refused, open) : open);
   const { trouble } = verdict;

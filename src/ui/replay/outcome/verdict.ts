@@ -40,6 +40,8 @@ export interface Verdict {
   readonly kind: VerdictKind;
   /** A Pod of the success runs a stand-in. */
   readonly hasStandIn?: boolean;
+  /** What the model has left out of a success. The message begins with it. */
+  readonly caveat?: string;
   /** The deciding fact. */
   readonly headline: string;
   /** Further facts, or what the API says about the cause. The diagnosis takes its place. */
@@ -308,14 +310,15 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Verdict {
   const { writes, t } = result;
   const facts = factsOf(subjects, result);
   const { hasStandIn, skipped } = gapsOf(subjects, result);
-  const notes = skipped ? [t('replay.outcome.notRun', { container: skipped.name })] : [];
+  const caveat = skipped ? t('replay.outcome.notRun', { container: skipped.name }) : '';
   const [headline = '', ...rest] = facts.map(({ name, params }) => t(`replay.outcome.is.${name}`, params));
   const own = distinct(writes.filter(({ isOwn }) => isOwn));
   const [what, params] = titleOfFacts(facts, result);
   return {
     kind: 'succeeded',
     headline,
-    message: sentences([...notes, ...rest], t),
+    message: sentences([caveat, ...rest], t).trim(),
+    caveat,
     hasStandIn,
     caption: [what, explanationOf(facts, result), params],
     // An object can be stored and still be useless, like an Ingress without a controller.
