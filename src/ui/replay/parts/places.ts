@@ -13,7 +13,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import { failureMark, FLOOR, INK, QUIET, SMALL, surface, tint, word } from '../../shapes/basics.ts';
 import type { IconName } from '../../shapes/icons.ts';
-import { foldedNodeBoxes } from '../../shapes/nodes/folded-node.ts';
+import { foldedNodeBoxes, foldedNodeLine } from '../../shapes/nodes/folded-node.ts';
 import { smallPods } from '../../shapes/nodes/node.ts';
 import { podBox } from '../../shapes/pods/pod.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
@@ -154,9 +154,12 @@ const nodeOptionsOf = ({ trace, us }: Snapshot, name: string) => ({
   isBroken: isKubeletUnreachable(trace, us, `kubelet/${name}`),
 });
 
-/** A node as one line, without its Pods. */
-export const nodeLine = (cluster: Snapshot, name: string, options: BoxOptions = {}): Box =>
-  foldedBox('node', name, { ...nodeOptionsOf(cluster, name), lettersMax: 9, ...options });
+/** A node as one line, with a dot for each Pod that has room. */
+export const nodeLine = (cluster: Snapshot, name: string, width: number, t: Translate): Box =>
+  foldedNodeLine(
+    foldedNodeView(cluster, name, () => false, t),
+    width,
+  );
 
 /** Workers come first. */
 export const nodeNamesOf = ({ index }: Snapshot): readonly string[] =>
@@ -168,7 +171,8 @@ export const nodeNamesOf = ({ index }: Snapshot): readonly string[] =>
 /** Beside open nodes, the others are lines. Without room, they are icons. */
 function nodeCards(places: Places, names: readonly string[], sketch: Sketch, height: number): readonly Box[] {
   const { cluster, nodes, t } = places;
-  if (nodes?.size) return names.map((name) => nodes.get(name) ?? nodeLine(cluster, name));
+  const width = Math.max(0, ...[...(nodes?.values() ?? [])].map((box) => box.width));
+  if (nodes?.size) return names.map((name) => nodes.get(name) ?? nodeLine(cluster, name, width, t));
   if (!isRoomy(sketch))
     return names.map((name) =>
       foldedBox('node', '', { ...nodeOptionsOf(cluster, name), grow: 1, gap: 0, padding: 6 }),

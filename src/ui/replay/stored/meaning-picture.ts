@@ -65,7 +65,7 @@ function lowerBox(sketch: Sketch, view: View, reader: Reader | undefined): Box {
   const side =
     reader?.place === 'node'
       ? readerBox(reader, scale, area.width * 0.21)
-      : isRoomy(sketch) && nodesBox(view);
+      : isRoomy(sketch) && nodesBox(view, scale.subject * 6.6);
   const [inlet, outlet] = [roomFor(sketch, view.verb) - 10, reader?.place === 'node' ? 44 : 18];
   const width = area.width - client.width - inlet - (side ? side.width + outlet : FLOOR_PADDING);
   const own = column(

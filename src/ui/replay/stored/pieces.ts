@@ -29,11 +29,15 @@ import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
 import { FORM_ID, type Sketch } from '../../shapes/sketch.ts';
 import { panelPaint } from '../../shapes/things/panel.ts';
 import type { Command } from '../command/command.ts';
-import { foldedBox, isDown, nodeLine, nodeNamesOf } from '../parts/places.ts';
+import { foldedNodeBoxes } from '../../shapes/nodes/folded-node.ts';
+import { foldedNodeView } from '../../story/poses/nodes.ts';
+import { foldedBox, isDown, nodeNamesOf } from '../parts/places.ts';
 import type { Card } from './cards.ts';
 import { LINKS_CUE, SUBJECT_ID } from './chain.ts';
 import type { Scene } from './links.ts';
 import type { Reader } from './meaning.ts';
+
+const NODES_WIDTH = 88;
 
 export interface View extends Scene {
   readonly command: Command;
@@ -111,13 +115,12 @@ export function componentsBox({ cluster }: View, sketch: Sketch, width: number, 
   );
 }
 
-export const nodesBox = ({ cluster }: View): Box =>
-  column(
-    { gap: 6, justify: 'centre' },
-    ...nodeNamesOf(cluster)
-      .slice(0, 3)
-      .map((name) => nodeLine(cluster, name)),
-  );
+export function nodesBox({ cluster, t }: View, height: number): Box {
+  const nodes = nodeNamesOf(cluster)
+    .slice(0, 3)
+    .map((name) => foldedNodeView(cluster, name, () => false, t));
+  return column({ gap: 6, justify: 'centre' }, ...foldedNodeBoxes(nodes, { width: NODES_WIDTH, height }));
+}
 
 export const etcdRoomOf = ({ subject, padding, gap }: Scale, { width, height }: Size): Size => ({
   width: width - 2 * padding,

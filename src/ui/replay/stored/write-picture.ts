@@ -142,7 +142,8 @@ export function drawWrite(sketch: Sketch, view: View, verdict?: VerdictBar): voi
       ),
     );
   } else {
-    const [inlet, nodes] = [roomFor(sketch, verb, status) - 10, isRoomy(sketch) && nodesBox(view)];
+    const inlet = roomFor(sketch, verb, status) - 10;
+    const nodes = isRoomy(sketch) && nodesBox(view, isGroup(view, sketch) ? scale.subject * 8.6 : height);
     const client = clientBox(command, view, scale, {
       width: area.width * (nodes ? 0.35 : 0.32),
       height: isGroup(view, sketch) ? scale.subject * 8.6 : height - FLOOR_PADDING,

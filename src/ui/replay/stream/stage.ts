@@ -99,12 +99,13 @@ const folded = (
   options: BoxOptions,
 ): Box => foldedBox(id, name, { ...FOLDED, id, isBroken, ...options });
 
-function foldedNodes({ cluster, node, rooms }: Stage): Box {
+function foldedNodes({ cluster, node, rooms, t }: Stage): Box {
   const all = otherNodesOf(cluster, node);
   const shown = all.slice(0, OTHER_NODES_MAX);
+  const width = (rooms.content - (all.length > shown.length ? 40 : 0)) / shown.length - 6;
   return row(
     { gap: 6, height: FOLDED_HEIGHT, width: rooms.content },
-    ...shown.map((name) => nodeLine(cluster, name, FOLDED)),
+    ...shown.map((name) => ({ ...nodeLine(cluster, name, width, t), grow: 1 })),
     all.length > shown.length && word(`+${all.length - shown.length}`, FOLDED_SIZE),
   );
 }

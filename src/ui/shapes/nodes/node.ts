@@ -54,6 +54,8 @@ const TILES_MAX = 3;
 /** In a narrower node, their names would break into pieces. */
 const CHIPS_FROM_WIDTH = 120;
 
+const insetOf = ({ scale }: NodeStyle): number => (scale === SMALL ? 8 : INSET);
+
 const relevanceOf = ({ role, state, inside }: PodView): number =>
   (inside ? 8 : 0) + { subject: 4, related: 1, other: 0 }[role] + (state === 'failing' ? 2 : 0);
 
@@ -205,7 +207,7 @@ export function podsTray(node: NodeView, form: NodeForm, outer: number, style: N
 function cardBox(node: NodeView, form: NodeForm, style: NodeStyle, own: BoxOptions): Box {
   const { name, pods, isSubject, agent, rules, barrier } = node;
   const { scale } = style;
-  const inset = scale === SMALL ? 8 : INSET;
+  const inset = insetOf(style);
   const isAboutNode = isSubject && agent === undefined && pods.every(({ role }) => role !== 'subject');
   const colour = isSubject ? INK : QUIET;
   return column(
@@ -238,15 +240,16 @@ export function nodeBox(node: NodeView, form: NodeForm, style: NodeStyle): Box {
   if (form === 'cell') return cellBox(node, style.cellSize, own);
   if (form !== 'line' && form !== 'strip') return cardBox(node, form, style, own);
   const [note] = notes;
+  const inset = insetOf(style);
   const title = row(
     { gap: 5 },
     icon(note?.icon ?? note?.tone ?? 'node', 13, TONES[note?.tone ?? 'plain']),
     form === 'line' && bold(elide(name, 14), SMALL.label, QUIET),
   );
   return row(
-    { ...own, width: style.width, padding: [form === 'line' ? 7 : 3, INSET], gap: 6 },
+    { ...own, width: style.width, padding: [form === 'line' ? 7 : 3, inset], gap: 6 },
     title,
-    smallPods(pods, 'dot', style.width - 2 * INSET - title.width - 6, style),
+    smallPods(pods, 'dot', style.width - 2 * inset - title.width - 6, style),
   );
 }
 
