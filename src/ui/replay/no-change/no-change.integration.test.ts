@@ -292,6 +292,17 @@ test('a read that only prepares a write is not drawn', () => {
   expect(actionStory(trace, action, translatorFor('en'))[0]?.what.code).toBe('stage.create.what');
 });
 
+test.each([
+  ['kubectl delete pod absent --ignore-not-found', 'tolerated'],
+  ['kubectl delete pod absent 2>/dev/null', 'missing'],
+  ['kubectl delete pod absent', 'missing'],
+])('the 404 of %s is explained as %s', (line, why) => {
+  const fresh = openStoryHarness();
+  const steps = actionStory(fresh.trace, perform(fresh, line), translatorFor('en'));
+  expect(steps.map((step) => step.why.code)).toEqual([`replay.rejected.${why}.why`]);
+  expect(storyProblems(fresh.trace, steps, translatorFor('en'))).toEqual([]);
+});
+
 test('a stopped kube-apiserver refuses the connection', () => {
   perform(harness, 'stop kube-apiserver');
   checkPicture('kubectl get pods', 'unanswered.refused', 'down', 'server: 127.0.0.1:6443');

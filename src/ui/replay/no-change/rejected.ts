@@ -13,7 +13,7 @@ import type { Command, Exchange } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { commandBox, outputBox, type Terminal } from '../parts/terminal.ts';
-import { clientOf, type Picture, type Shot } from '../parts/shot.ts';
+import { clientOf, hasSucceeded, type Picture, type Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { chainBox } from './access-chain.ts';
 import { ANSWERED_AT, attributesBox, documentBox, type Message, messageBox } from './boxes.ts';
@@ -188,7 +188,7 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
   const params = { ...namesOf(rejection, t), client, field, wanted, code, n: group.length };
   const several = severalOf(group, t);
   const isDeletion = request.verb === 'DELETE' && cause === 'missing';
-  const isTolerated = isDeletion && !linesOf(exchange.output).some(({ isError }) => isError);
+  const isTolerated = isDeletion && hasSucceeded(command);
   const { content, stored } = several ?? {
     content: contentOf(sent, messageOf(call, linesOf(exchange.output))),
     stored: storedOf(call, cause, sent, cluster, t),

@@ -337,3 +337,11 @@ test('a user stands outside etcd', () => {
   const [user, etcd] = ['outside:left.0', 'etcd'].map((id) => items.find((item) => item.id === id)!.rect);
   expect(rightOf(user!)).toBeLessThan(etcd!.x);
 });
+
+test('records that get different labels do not share a caption', () => {
+  perform(harness, 'kubectl create namespace east; kubectl create namespace west');
+  const action = perform(harness, 'kubectl label namespace east zone=a; kubectl label namespace west zone=b');
+  const t = translatorFor('en');
+  const captions = actionStory(harness.trace, action, t).map(({ what }) => t.say(what));
+  expect(captions.at(-1)).toMatch(/^Namespace east gets the label zone=a/);
+});

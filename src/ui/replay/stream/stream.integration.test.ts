@@ -46,6 +46,8 @@ const COMMANDS: readonly (readonly [line: string, pictures: string, texts: reado
   ['kubectl get --raw /api/v1/namespaces/default/services/web:80/proxy/', 'proxy', ['kubelet not involved']],
   ['kubectl top pods -A', 'aggregated', ['metrics-server', 'no metrics in etcd', 'scrape']],
   ['kubectl top nodes', 'aggregated', ['CPU', 'memory']],
+  ['kubectl top pod absent', 'noSamples', ['absent', 'no sample', '404']],
+  ['kubectl top pods -n kube-public', 'noUsage', ['kube-public', 'no sample', 'empty list']],
   ['curl 192.0.2.12:30090', 'nodePort', ['NodePort on node-3', 'no API request', '200']],
   ["curl -H 'Host: shop.test' 192.0.2.12:30080", 'ingress', ['shop.test/ → web', 'ingress-nginx']],
   ['curl 192.0.2.12:30080', 'noRule', ['404']],
