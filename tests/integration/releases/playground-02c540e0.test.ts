@@ -56,7 +56,7 @@ test.each(['download', 'kubeadm'] as const)(
     const { steps, place } = decodeShareCode(code).saved;
     const { seed, preset, playheadUs } = place;
     // A share code does not say which release wrote it.
-    expect(markEarlierRelease(steps, moment?.made.release, RELEASE)).toEqual(
+    expect(markEarlierRelease(steps, moment?.made?.release, RELEASE)).toEqual(
       moment?.saved.steps.filter(({ kind }) => kind === 'act'),
     );
     expect(moment?.saved.place).toMatchObject({ seed, preset, playheadUs });
