@@ -78,7 +78,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'ui/playback': [...SHARED, 'ui/kit', 'ui/trace', 'ui/narration'],
   'ui/storage': [...SHARED, 'ui/kit', 'ui/trace', 'ui/narration', 'ui/playback'],
   'ui/session': UI_STATE,
-  'ui/diagram': [],
+  'ui/diagram': ['protocol'],
   'ui/widgets': [...UI_STATE, 'ui/diagram'],
   ...Object.fromEntries(
     SCENE_LAYERS.map((layer, i) => [layer, [...UI_DRAWING, ...SCENE_LAYERS.slice(0, i)]]),
@@ -150,6 +150,18 @@ function folderCycles(imports: readonly (readonly [string, string])[]): readonly
   });
 }
 
+const AUDIT = 'tests/audit/checks/';
+
+/** The audit must not share a mistake with the pictures, so it knows only the trace's types. */
+const auditImports = (graph: ImportGraph): readonly string[] =>
+  [...graph]
+    .filter(([from]) => from.startsWith(AUDIT))
+    .flatMap(([from, imports]) =>
+      imports
+        .filter((to) => !to.startsWith(AUDIT) && !to.startsWith('src/protocol/'))
+        .map((to) => `the audit may import only src/protocol: ${from} imports ${to}`),
+    );
+
 const WHOLE_CLUSTER = 'src/engine/world/world.ts';
 
 const isUnitTest = (path: string): boolean =>
@@ -178,6 +190,7 @@ export function violationsIn(graph: ImportGraph): readonly string[] {
     }),
     ...cyclesIn(graph).map((cycle) => `import cycle: ${cycle.join(' → ')}`),
     ...folderCycles(productImports),
+    ...auditImports(graph),
     ...misnamedTests(graph),
   ];
 }

@@ -1,5 +1,6 @@
 /** Turns a picture into an outline. It has every property of a frame, except those listed as geometry. */
-import type { Frame, Item, Wire } from '../../src/ui/diagram/frame.ts';
+import { type Evidence, isInferred } from '../../src/protocol/evidence.ts';
+import { type Frame, hasArrowhead, type Item, type Wire } from '../../src/ui/diagram/frame.ts';
 import type { Line } from './outline.ts';
 import type { OverlayShapes } from './overlay-shapes.ts';
 import { addShapes, flattened, isLabelOf, type Shape } from './shape-tree.ts';
@@ -95,14 +96,30 @@ const without = ({ id }: Item | Wire, { shapes, wires }: Surroundings): Surround
   wires: wires.filter((wire) => wire.id !== id),
 });
 
+/** The audit checks the evidence. A pin only says what is inferred, because that changes the look. */
+const inferenceOf = (evidence: Evidence | undefined): { readonly inferred: string | boolean } => ({
+  inferred: evidence?.kind === 'inferred' ? evidence.rule : isInferred(evidence),
+});
+
 /** Children inherit the cue, the opacity and the way, so only a difference is printed. */
 function stateText({ item, parent }: Shape, surroundings: Surroundings): string {
-  const { id: _id, parent: _parent, paint: _paint, target: _target, cue, opacity = 1, way, ...rest } = item;
+  const {
+    id: _id,
+    parent: _parent,
+    paint: _paint,
+    target: _target,
+    evidence,
+    cue,
+    opacity = 1,
+    way,
+    ...rest
+  } = item;
   const outer = parent?.item;
   const travels = way !== undefined && JSON.stringify(way) !== JSON.stringify(outer?.way);
   return joined(
     ...propertiesOf({
       ...rest,
+      ...inferenceOf(evidence),
       cue: cue !== outer?.cue && (cue ?? 'none'),
       opacity: opacity !== (outer?.opacity ?? 1) && opacity,
     }),
@@ -137,11 +154,16 @@ function shapeLines(shapes: readonly Shape[], surroundings: Surroundings): reado
 }
 
 function wireLine(wire: Wire, surroundings: Surroundings): Line {
-  const { id, hasArrow, target: _target, junction, opacity = 1, ...rest } = wire;
-  const style = propertiesOf({ ...rest, junction: junction !== undefined, opacity: opacity < 1 && opacity });
+  const { id, evidence, isHeadless: _isHeadless, target: _target, junction, opacity = 1, ...rest } = wire;
+  const style = propertiesOf({
+    ...rest,
+    ...inferenceOf(evidence),
+    junction: junction !== undefined,
+    opacity: opacity < 1 && opacity,
+  });
   return {
     name: `~${id}`,
-    content: courseOf(wire.points, hasArrow ? ' ==> ' : ' --- ', without(wire, surroundings)),
+    content: courseOf(wire.points, hasArrowhead(wire) ? ' ==> ' : ' --- ', without(wire, surroundings)),
     style: joined(...style),
     target: targetText(wire),
     children: [],

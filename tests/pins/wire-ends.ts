@@ -1,5 +1,5 @@
 /** Names the ends of a path. A frame has only its points, so they are looked up among the shapes. */
-import type { Wire } from '../../src/ui/diagram/frame.ts';
+import { hasArrowhead, type Wire } from '../../src/ui/diagram/frame.ts';
 import {
   bottomOf,
   boundsOf,
@@ -40,13 +40,17 @@ const isClosed = (points: readonly Point[]): boolean =>
   points.length > 4 && touch(points[0] as Point, points.at(-1));
 
 /** Such as a lifeline or a bus: a plain line that goes on beyond the point. */
-const passes = ({ points, hasArrow, span }: Wire, at: Point): boolean =>
-  !hasArrow &&
-  span === undefined &&
-  !isClosed(points) &&
-  !touch(at, points[0]) &&
-  !touch(at, points.at(-1)) &&
-  points.some((one, i) => isOnSegment(at, points[i - 1] ?? one, one));
+function passes(wire: Wire, at: Point): boolean {
+  const { points, span } = wire;
+  return (
+    !hasArrowhead(wire) &&
+    span === undefined &&
+    !isClosed(points) &&
+    !touch(at, points[0]) &&
+    !touch(at, points.at(-1)) &&
+    points.some((one, i) => isOnSegment(at, points[i - 1] ?? one, one))
+  );
+}
 
 const wordsOf = (shape: Shape): string | undefined =>
   flattened([shape]).flatMap(({ item: { paint } }) => (paint?.kind === 'text' ? paint.text : []))[0];

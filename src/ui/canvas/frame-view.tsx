@@ -2,7 +2,15 @@
 import { memo, type ReactNode } from 'react';
 import { groupBy } from '../../base/collections/group-by.ts';
 import { jsonEqual } from '../../kube/json/value.ts';
-import type { Frame, Item, Paint, Surface, Wire } from '../diagram/frame.ts';
+import { isInferred } from '../../protocol/evidence.ts';
+import {
+  type Frame,
+  hasArrowhead,
+  type Item,
+  type Paint,
+  type Surface,
+  type Wire,
+} from '../diagram/frame.ts';
 import { BoxText } from '../diagram/svg-text.tsx';
 import { centreOf, type Rect } from '../diagram/geometry.ts';
 import { routeThrough } from '../diagram/route.ts';
@@ -14,6 +22,8 @@ import { ClockView } from './clock-view.tsx';
 
 const HATCH_STEP = 11;
 const ARROW_LENGTH = 11;
+/** An inferred arrow is a hollow tube with a larger head. */
+const HOLLOW = { width: 8, wall: 1.5, headLength: 14, headReach: 9 } as const;
 const RING_WIDTH = 7;
 /** The metrics know single characters only. */
 const TEXT_STYLE = {
@@ -159,33 +169,55 @@ export const ItemView = memo(
   jsonEqual,
 );
 
+interface ShaftProps {
+  readonly wire: Wire;
+  readonly path: string;
+}
+
+const SolidShaft = ({ wire, path }: ShaftProps) => (
+  <path
+    d={path}
+    fill="none"
+    stroke={wire.colour}
+    strokeWidth={wire.width}
+    strokeLinecap={wire.isDotted ? 'round' : 'butt'}
+    strokeDasharray={wire.isDotted ? '1 7' : wire.isDashed ? '9 6' : undefined}
+  />
+);
+
+const HollowShaft = ({ wire, path }: ShaftProps) => (
+  <>
+    <path d={path} fill="none" stroke={wire.colour} strokeWidth={HOLLOW.width} strokeDasharray="3 3" />
+    <path d={path} fill="none" stroke="var(--s1)" strokeWidth={HOLLOW.width - 2 * HOLLOW.wall} />
+  </>
+);
+
 export const WireView = memo(({ wire }: { readonly wire: Wire }) => {
-  const { colour, drawn = 1, junction, hasArrow } = wire;
+  const { colour, drawn = 1, junction } = wire;
   const points = simplified(wire.points);
   if (points.length < 2) return null;
   const route = routeThrough(points, 9);
-
-  const shaft = hasArrow ? drawn - ARROW_LENGTH / route.length : drawn;
+  const hasArrow = hasArrowhead(wire);
+  const isHollow = isInferred(wire.evidence);
+  const Shaft = isHollow ? HollowShaft : SolidShaft;
+  const headLength = isHollow ? HOLLOW.headLength : ARROW_LENGTH;
+  const headReach = isHollow ? HOLLOW.headReach : 6.5;
+  const shaft = hasArrow ? drawn - headLength / route.length : drawn;
   const [tip, behind] = [route.at(drawn), route.at(drawn - 2 / route.length)];
   const angle = (Math.atan2(tip.y - behind.y, tip.x - behind.x) * 180) / Math.PI;
   return (
     <g opacity={wire.opacity} data-subject={wire.target && subjectAttribute(wire.target.id)}>
-      <path
-        d={route.pathTo(shaft)}
-        fill="none"
-        stroke={colour}
-        strokeWidth={wire.width}
-        strokeLinecap={wire.isDotted ? 'round' : 'butt'}
-        strokeDasharray={wire.isDotted ? '1 7' : wire.isDashed ? '9 6' : undefined}
-      />
+      <Shaft wire={wire} path={route.pathTo(shaft)} />
       {junction && drawn === 1 && (
         <circle cx={junction.x} cy={junction.y} r={5} fill="var(--s1)" stroke={colour} strokeWidth={2} />
       )}
 
       {hasArrow && (
         <path
-          d={`M0 0l${-ARROW_LENGTH} -6.5v13z`}
-          fill={colour}
+          d={`M0 0l${-headLength} ${-headReach}v${2 * headReach}z`}
+          fill={isHollow ? 'var(--s1)' : colour}
+          stroke={isHollow ? colour : undefined}
+          strokeWidth={isHollow ? HOLLOW.wall : undefined}
           transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`}
         />
       )}

@@ -1,4 +1,5 @@
 /** Rows and columns. A box is never smaller than its content, so siblings cannot overlap and text cannot be cut. */
+import type { Evidence } from '../../protocol/evidence.ts';
 import type { Item, Paint, Target, TextStyle, Way } from './frame.ts';
 import { type Point, type Rect, rect, rectAround, type Size } from './geometry.ts';
 import { LINE_HEIGHT_IN_EM, measureText } from './measure-text.ts';
@@ -20,6 +21,7 @@ export interface BoxOptions {
   readonly justify?: Alignment;
   readonly paint?: Paint;
   readonly target?: Target;
+  readonly evidence?: Evidence | undefined;
   /** See `Item.cue`. Children inherit it. */
   readonly cue?: number;
   /** Children inherit it. */
@@ -113,18 +115,27 @@ function childRects(box: Box, area: Rect): readonly Rect[] {
 const nameOf = (paint: Paint): string =>
   paint.kind === 'text' ? `"${paint.text}"` : paint.kind === 'icon' ? paint.name : paint.kind;
 
-/** Places a box in an area that is at least its size. Boxes without an id or paint only arrange others. */
+/** Places a box in an area that is at least its size. Boxes without an id, paint or evidence only arrange others. */
 export function arrange(root: Box, area: Rect): readonly Item[] {
   const items: Item[] = [];
   const counts = new Map<string, number>();
   const place = (box: Box, at: Rect, parent: string, inherited: number | undefined, faded?: number): void => {
-    const { paint, target, cue = inherited, opacity = faded } = box;
-    let id = box.id ?? (paint && `${parent} ${nameOf(paint)}`);
+    const { paint, target, evidence, cue = inherited, opacity = faded } = box;
+    let id = box.id ?? (paint ? `${parent} ${nameOf(paint)}` : evidence && `${parent} ${evidence.kind}`);
     if (id !== undefined) {
       const count = counts.get(id) ?? 0;
       counts.set(id, count + 1);
       if (count > 0) id = `${id} ${count}`;
-      items.push({ id, parent, rect: at, paint, target, cue, ...(opacity !== undefined && { opacity }) });
+      items.push({
+        id,
+        parent,
+        rect: at,
+        paint,
+        target,
+        cue,
+        ...(evidence && { evidence }),
+        ...(opacity !== undefined && { opacity }),
+      });
     }
     for (const [i, inner] of childRects(box, at).entries())
       place(box.children[i] as Box, inner, id ?? parent, cue, opacity);

@@ -1,4 +1,5 @@
 /** A frame is a finished picture as plain data: boxes with stable ids, and the wires between them. */
+import type { Evidence } from '../../protocol/evidence.ts';
 import type { Point, Rect, Size } from './geometry.ts';
 import type { Font } from './measure-text.ts';
 
@@ -73,6 +74,8 @@ export interface Item {
   readonly rect: Rect;
   readonly paint: Paint | undefined;
   readonly target: Target | undefined;
+  /** Set on a card, a count and the label of an arrow. */
+  readonly evidence?: Evidence;
   /** The progress of a motion at which the item appears or changes. Without it, as soon as it is in place. */
   readonly cue: number | undefined;
   readonly way?: Way | undefined;
@@ -86,7 +89,10 @@ export interface Wire {
   readonly width: number;
   readonly isDotted?: boolean;
   readonly isDashed?: boolean;
-  readonly hasArrow?: boolean;
+  /** A wire with evidence is an arrow. One without is an idle connection or decoration, and has no arrowhead. */
+  readonly evidence?: Evidence | undefined;
+  /** It has evidence, but no arrowhead: a link between two things, an early leg, or a message that is lost. */
+  readonly isHeadless?: boolean;
   readonly target?: Target;
 
   /** A marked point on the way. */
@@ -97,6 +103,9 @@ export interface Wire {
   readonly drawn?: number;
   readonly opacity?: number;
 }
+
+export const hasArrowhead = ({ evidence, isHeadless }: Wire): boolean =>
+  evidence !== undefined && !isHeadless;
 
 /** Painted in this order: `items`, parents first, then `wires`, then `labels`. */
 export interface Frame {

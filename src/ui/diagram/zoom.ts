@@ -27,7 +27,7 @@ function moved(frame: Frame, { from, to, factor, opacity }: Placement, prefix: s
     id: prefix + wire.id,
     points: wire.points.map(at),
     width: wire.width * factor,
-    hasArrow: wire.hasArrow === true && factor > 0.6,
+    isHeadless: wire.isHeadless === true || factor <= 0.6,
     opacity,
   });
   const isShown = opacity > 0;

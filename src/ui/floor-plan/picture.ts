@@ -1,5 +1,5 @@
 /** What a picture says: its places, the cards in them, and the messages between those. It has no coordinates. */
-import type { EventId } from '../../protocol/ids.ts';
+import type { Cited } from '../../protocol/evidence.ts';
 import type { Box } from '../diagram/box.ts';
 import type { Scale } from '../shapes/basics.ts';
 import type { Note } from '../shapes/poses/pose.ts';
@@ -26,7 +26,7 @@ export interface PlaceContents {
 /** The IDs of a box and of what stands in for it, such as its place. The first one that is drawn counts. */
 export type End = readonly string[];
 
-export interface Message {
+export interface Message extends Cited {
   readonly from: End;
   /** A box that it passes through, such as kube-apiserver. */
   readonly via?: End | undefined;
@@ -37,8 +37,6 @@ export interface Message {
   readonly outcome: 'arrives' | 'confirmed' | 'late' | 'lost';
   /** Its place in the step's sequence. Without one, it is routine and has no number. */
   readonly turn?: number | undefined;
-  /** The trace events that it stands for. There are none for a message that would be sent. */
-  readonly events: readonly EventId[];
 }
 
 /** A connection that has a fault, or has just been repaired or given up. */

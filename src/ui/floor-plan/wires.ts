@@ -24,15 +24,15 @@ interface Routed {
 }
 
 /** From the whole label to its number alone. A step's only message has no number. */
-function labelsOf({ verb, outcome, turn }: Message, turns: number, scale: Scale): readonly Box[] {
+function labelsOf({ verb, outcome, turn, evidence }: Message, turns: number, scale: Scale): readonly Box[] {
   const colour = COLOURS[outcome];
   if (turn === undefined || turns === 1)
-    return [scale.label, 13].map((label) => verbLabel(verb, colour, label));
+    return [scale.label, 13].map((label) => verbLabel(verb, colour, label, evidence));
   const small = { ...scale, subject: 13, label: 13 };
   return [
-    trailLabel(turn, verb, colour, { ...scale, subject: scale.label }),
-    trailLabel(turn, verb, colour, small),
-    trailLabel(turn, '', colour, small),
+    trailLabel(turn, verb, colour, { ...scale, subject: scale.label }, evidence),
+    trailLabel(turn, verb, colour, small, evidence),
+    trailLabel(turn, '', colour, small, evidence),
   ];
 }
 
@@ -172,7 +172,7 @@ export class WireDrawer {
   }
 
   message(message: Message, id: string, turns: number): void {
-    const { from, via, to, verb, outcome, turn } = message;
+    const { from, via, to, verb, outcome, turn, evidence } = message;
     const routed = this.#route(from, via, to);
     if (routed === undefined) return;
     const { path, obstacles, passed } = routed;
@@ -185,7 +185,8 @@ export class WireDrawer {
       colour: COLOURS[outcome],
       width: turn === undefined ? 2 : 3,
       span,
-      hasArrow: outcome !== 'lost',
+      evidence,
+      isHeadless: outcome === 'lost',
       ...(junction[0] && { junction: junction[0] }),
     });
     const labels = labelsOf(message, turns, this.#sketch.scale).map((box) => ({ ...box, cue: span[0] }));

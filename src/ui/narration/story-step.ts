@@ -1,4 +1,5 @@
 /** Story steps: the captioned moments of a story, and the interface that supplies them. */
+import type { Evidence } from '../../protocol/evidence.ts';
 import type { EventId } from '../../protocol/ids.ts';
 import type { Text } from '../../protocol/text.ts';
 import { countUpTo } from '../trace/sorted-index.ts';
@@ -40,8 +41,13 @@ export interface NarratedStep extends BaseStep {
   readonly concerns?: readonly string[];
 }
 
+export interface CitedCaption {
+  /** What the caption's names and numbers rest on, beside the evidence in the step's picture. */
+  readonly evidence: readonly Evidence[];
+}
+
 /** A step in the replay of a command or a fault. */
-export interface ReplayStep extends Omit<NarratedStep, 'kind'> {
+export interface ReplayStep extends Omit<NarratedStep, 'kind'>, CitedCaption {
   readonly kind: 'replay';
   /** The name of its chapter. */
   readonly title: Text;
@@ -57,7 +63,10 @@ interface TimedStep extends BaseStep {
 }
 
 /** A motion of one Pod's path, which has its own picture and progress row. Only a stuck Pod's has a root and concerns. */
-export interface MotionStep extends TimedStep, Partial<Pick<NarratedStep, 'root' | 'concerns'>> {
+export interface MotionStep
+  extends TimedStep,
+    CitedCaption,
+    Partial<Pick<NarratedStep, 'root' | 'concerns'>> {
   readonly kind: 'motion';
 }
 

@@ -1,4 +1,5 @@
 /** Chooses each exchange's picture by its kind, and turns the pictures into steps. */
+import { allOf, type Evidence, observed, observedAll } from '../../protocol/evidence.ts';
 import type { Translate } from '../kit/i18n.ts';
 import type { ReplayStep } from '../narration/story-step.ts';
 import type { DrawnStep } from '../story/stage-step.ts';
@@ -44,8 +45,9 @@ const PICTURES: Readonly<Record<ExchangeKind, Picture>> = {
 };
 
 function drawnStepOf(
-  { atUs, chapter, subjects = [], ...shot }: Shot,
+  { atUs, chapter, subjects = [], evidence: own = [], ...shot }: Shot,
   { id, atUs: startUs }: Command['action'],
+  evidence: Evidence,
 ): DrawnStep {
   const standUs = Math.max(atUs, startUs + MOTION_IN_US + 1);
   return {
@@ -54,6 +56,7 @@ function drawnStepOf(
     atUs: standUs - MOTION_IN_US,
     standUs,
     event: 0,
+    evidence: [evidence, ...own],
     lights: subjects,
     subjects: [],
     subject: subjects[0] ?? '',
@@ -62,6 +65,13 @@ function drawnStepOf(
     root: id,
     motionInSeconds: DRAWING_IN_SECONDS,
   };
+}
+
+/** The typed line, and the exchange's messages and output up to an instant. */
+function evidenceOf({ calls, hops, output }: Exchange, { action, prompt }: Command, us: number): Evidence {
+  const groups = [calls.map(({ request }) => request), hops, output];
+  const cited = groups.flatMap((events) => observedAll(events.filter(({ atUs }) => atUs <= us)) ?? []);
+  return allOf(observed(action, prompt), ...cited);
 }
 
 /** A program reads to prepare its next request, and neither prints the result nor passes it on. */
@@ -73,8 +83,11 @@ export function exchangeSteps(command: Command, t: Translate): readonly DrawnSte
   return exchanges
     .filter((_, i) => i < EXCHANGES_MAX - 1 || i === exchanges.length - 1)
     .filter((exchange) => !isPreliminary(exchange, command))
-    .flatMap((exchange) => PICTURES[exchange.kind](exchange, command, t))
-    .map((shot) => drawnStepOf(shot, action));
+    .flatMap((exchange) =>
+      PICTURES[exchange.kind](exchange, command, t).map((shot) =>
+        drawnStepOf(shot, action, evidenceOf(exchange, command, shot.atUs)),
+      ),
+    );
 }
 
 /** A command that writes nothing ends on its answer. Ctrl-C is no failure, and neither is a review's no. */

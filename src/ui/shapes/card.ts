@@ -1,5 +1,6 @@
 /** What every card of the whole cluster has: a panel, a title, a note and the parts inside it. */
 
+import { countWord } from './count.ts';
 import {
   type Box,
   type BoxOptions,
@@ -67,14 +68,14 @@ export const innerWidthOf = ({ width, scale }: CardStyle): number => width - 2 *
 
 /** A name that is too long loses its icon, then its size and its prefix, and finally gives way to the icon. */
 export function cardTitle(
-  { name, icon: symbol, emphasis, replicas, replicaCount }: CardView,
+  { name, icon: symbol, emphasis, replicas, instances }: CardView,
   scale: Scale,
   width: number,
 ): Box {
   const [size, colour] = [titleSizeOf(emphasis, scale), emphasis === 'muted' ? QUIET : INK];
   const smallest = emphasis === 'subject' ? size : SMALL.label;
   const short = name.replace(/^(?:kube|karmada)-/, '');
-  const count = replicaCount > 1 && replicas.length === 0 && word(`×${replicaCount}`, SMALL.label);
+  const count = instances.length > 1 && replicas.length === 0 && countWord('×', instances, SMALL.label);
   const forms = [
     [panelTitle(symbol, name, size, { colour }), count],
     [bold(name, size, colour)],

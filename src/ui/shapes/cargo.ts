@@ -15,13 +15,14 @@ const NAME_LETTERS = 15;
 
 export function paperBox(
   id: string,
-  { kind, name, colour }: Pick<RecordView, 'kind' | 'name' | 'colour'>,
+  { kind, name, colour, evidence }: Pick<RecordView, 'kind' | 'name' | 'colour' | 'evidence'>,
   scale: Scale,
   detail = '',
 ): Box {
   return column(
     {
       id,
+      evidence,
       padding: [scale.gap * 0.7, scale.padding * 0.8],
       width: scale.subject * 3.4,
       paint: recordPaint({ colour, isCopy: id === CARGO.copy }),
@@ -80,10 +81,14 @@ export const packetBox = (hasFailed: boolean): Box =>
   );
 
 /** A watch copy where there is room for one line only. */
-export const slipBox = ({ name, colour }: Pick<RecordView, 'name' | 'colour'>, size: number): Box =>
+export const slipBox = (
+  { name, colour, evidence }: Pick<RecordView, 'name' | 'colour' | 'evidence'>,
+  size: number,
+): Box =>
   row(
     {
       id: CARGO.copy,
+      evidence,
       padding: [size * 0.2, 10],
       paint: recordPaint({ colour, isCopy: true }),
     },

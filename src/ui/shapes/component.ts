@@ -113,7 +113,7 @@ export function cardOf(id: CardId, pose: Pose): CardView {
     icon: id,
     note,
     replicas: [],
-    replicaCount: 1,
+    instances: [],
     emphasis: emphasisOf(id, pose, note !== undefined),
   };
 }

@@ -1,4 +1,5 @@
 /** Collects a form's boxes, wires and labels. */
+import type { Cited } from '../../protocol/evidence.ts';
 import { arrange, type Box, carried, row } from '../diagram/box.ts';
 import type { Item, Paint, Wire } from '../diagram/frame.ts';
 import { type Point, type Rect, rect } from '../diagram/geometry.ts';
@@ -93,11 +94,11 @@ export class Sketch {
   trail(
     id: string,
     points: readonly Point[],
-    { verb, colour, at, ...turn }: Turn & { verb: string; colour: string; at: Point },
+    { verb, colour, at, evidence, ...turn }: Turn & Cited & { verb: string; colour: string; at: Point },
   ): void {
     const span = spanOf(turn.index, turn.count);
-    this.wire(id, points, { colour, width: 3, hasArrow: true, span });
-    this.label(id, { ...trailLabel(turn.index, verb, colour, this.scale), cue: span[0] }, at);
+    this.wire(id, points, { colour, width: 3, evidence, span });
+    this.label(id, { ...trailLabel(turn.index, verb, colour, this.scale, evidence), cue: span[0] }, at);
   }
 
   /** A box that exists only on its way. */

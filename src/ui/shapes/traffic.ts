@@ -1,5 +1,6 @@
 /** The users beyond the nodes, their load balancer, and the Services. */
 
+import { counted } from '../../protocol/evidence.ts';
 import { type Box, column, firstFitting, row, SPACER, wrapped } from '../diagram/box.ts';
 import { elide, MONO_ADVANCE_IN_EM } from '../diagram/measure-text.ts';
 import type { BalancerView, ServiceCard, TrafficView, UsersView } from './poses/cluster-pose.ts';
@@ -99,7 +100,7 @@ function balancerCard(balancer: BalancerView, style: CardStyle): Box {
 
 /** Paper, because a Service is an API object and not a process. */
 function serviceCard(
-  { target, name, colour, note, endpoints, isSubject }: ServiceCard,
+  { target, name, colour, note, endpoints, isSubject, evidence }: ServiceCard,
   { scale, width: outer }: CardStyle,
 ): Box {
   const [size, width] = [isSubject ? scale.subject : scale.label, outer - 16];
@@ -117,6 +118,7 @@ function serviceCard(
     {
       id: serviceId(target.id),
       target,
+      evidence,
       width: outer,
       padding: [5, 8],
       justify: 'centre',
@@ -154,7 +156,9 @@ export function trafficBox(
     ...entry,
     ...(hasReason && reason ? [reason] : []),
     ...cards.slice(0, count),
-    ...(count < cards.length ? [more(`+${cards.length - count}`)] : []),
+    ...(count < cards.length
+      ? [{ ...more(`+${cards.length - count}`), evidence: counted(services.slice(count)) }]
+      : []),
   ];
   const counts = Array.from({ length: cards.length - least + 1 }, (_, i) => cards.length - i);
   if (!isRow)

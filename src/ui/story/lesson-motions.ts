@@ -84,7 +84,7 @@ function withController(
     openPod: undefined,
     controllers: {
       title: t('stage.controller', { kind }),
-      ...(!isStopped && { inside: slotsOf(owner, seen, t) }),
+      ...(!isStopped && { inside: slotsOf({ key, object: owner }, seen, t) }),
     },
   };
 }

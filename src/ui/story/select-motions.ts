@@ -1,6 +1,7 @@
 /** Chooses the motions of one action, by its events and their relations, never by the name of the command. */
 import { relationsFromObject } from '../../kube/relations/relations.ts';
 import type { Pod } from '../../kube/types/pod.ts';
+import { observed } from '../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../protocol/helm.ts';
 import { type SchedulingCycle, schedulingCyclesOf } from '../narration/decision/cycles.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
@@ -92,11 +93,12 @@ const closely =
         return shot;
       const followed = { pod: object as Pod, command: commandOf(cluster.trace, creation) };
       const trails = [writeTrail([creation], cluster)];
+      const evidence = observed(creation.request);
       if (isAtGates)
         return {
           ...shot,
           trails,
-          followed: { ...followed, draft: { place: 'client', from: 'sender', to: 'exit' } },
+          followed: { ...followed, draft: { evidence, place: 'client', from: 'sender', to: 'exit' } },
         };
       return motion.writes.includes(creation)
         ? {
@@ -106,7 +108,7 @@ const closely =
               ...followed,
               isUndelivered: true,
               typedFields: runFlagFields(creation),
-              draft: { place: 'client', from: 'exit', to: 'etcd' },
+              draft: { evidence, place: 'client', from: 'exit', to: 'etcd' },
             },
           }
         : {

@@ -1,4 +1,5 @@
 /** Turns motions into story steps, which the playhead and the caption follow. */
+import { observed } from '../../protocol/evidence.ts';
 import type { Translate } from '../kit/i18n.ts';
 import { failedRequestsOf } from '../narration/outline/failed-requests.ts';
 import type { ReplayStep, StoryStep } from '../narration/story-step.ts';
@@ -132,6 +133,11 @@ export function stepsOf(
       standUs,
       what,
       why,
+      evidence: [
+        observed(action, ...motion.writes.map(({ request }) => request)),
+        ...[...subjects, ...(shot.sources ?? [])].map((key) => cluster.evidenceOf(key)),
+        ...(motion.evidence ?? []),
+      ],
       event: trails.find(({ kind }) => kind === 'write')?.hops[0] ?? 0,
       lights: subjects,
       ...shot.picture,

@@ -1,5 +1,7 @@
 /** Replay's cargo, for things that travel at their own time. Each is centred on the origin. */
 import { memo } from 'react';
+import type { EventId } from '../../../protocol/ids.ts';
+import { observed } from '../../../protocol/evidence.ts';
 import { type Box, placeAt } from '../../diagram/box.ts';
 import { point, type Size } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
@@ -14,21 +16,23 @@ export const CentredBox = ({ box, y = 0 }: { readonly box: Box; readonly y?: num
 );
 
 interface RecordProps {
+  /** The message that carries it. */
+  readonly hop: EventId;
   readonly kind: string;
   readonly name: string;
   readonly colour: string;
   readonly isCopy: boolean;
 }
 
-const recordCargoBox = ({ kind, name, colour, isCopy }: RecordProps): Box =>
+const recordCargoBox = ({ hop, kind, name, colour, isCopy }: RecordProps): Box =>
   paperBox(
     isCopy ? CARGO.copy : CARGO.draft,
-    { kind, colour, name: elide(name, NAME_LETTERS_MAX) },
+    { kind, colour, name: elide(name, NAME_LETTERS_MAX), evidence: observed(hop) },
     { ...MEDIUM, label: 15 },
   );
 
-export const recordSizeOf = (kind: string, name: string): Size =>
-  recordCargoBox({ kind, name, colour: INK, isCopy: false });
+export const recordSizeOf = (hop: EventId, kind: string, name: string): Size =>
+  recordCargoBox({ hop, kind, name, colour: INK, isCopy: false });
 
 export const RecordCargo = memo((props: RecordProps) => <CentredBox box={recordCargoBox(props)} />);
 

@@ -79,7 +79,7 @@ function Message({
   const colour = record?.app ? colours(record.app) : wireColourOf(hop);
   const text = hopGroupLabel(hop) + (count > 1 ? ` +${count - 1}` : '');
   const pill = pillBox(text, colour, !isAnswer(hop));
-  const { width, height } = record ? recordSizeOf(record.kind, record.name) : pill;
+  const { width, height } = record ? recordSizeOf(hop.id, record.kind, record.name) : pill;
   const label = t(count > 1 ? 'canvas.label.tokens' : 'canvas.label.token', {
     verb: hop.verb,
     label: hop.label,
@@ -128,6 +128,7 @@ function Message({
           <title>{label}</title>
           {record ? (
             <RecordCargo
+              hop={hop.id}
               kind={record.kind}
               name={record.name}
               colour={colour}

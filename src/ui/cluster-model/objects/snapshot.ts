@@ -5,6 +5,7 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf, isWorkload } from '../../../kube/relations/app.ts';
 import { type KeyedObject, ObjectIndex } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { absent, deleted, type Evidence, stored } from '../../../protocol/evidence.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { appColoursOf } from '../../widgets/objects/app-colour.ts';
 import { fieldChanges } from './field-changes.ts';
@@ -68,6 +69,12 @@ export class Snapshot {
   /** Also finds what the story has deleted. */
   get(key: string): KubeObject | undefined {
     return this.index.get(key) ?? this.#gone.get(key);
+  }
+
+  /** The version that `get` returns. */
+  evidenceOf(key: string): Evidence {
+    const object = this.get(key);
+    return object === undefined ? absent(key) : (this.isGone(key) ? deleted : stored)(key, object);
   }
 
   /** A machine outlives its Node. */

@@ -3,11 +3,12 @@ import { readyCondition } from '../../../kube/api/ready-condition.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { type App, appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { type Cited, stored } from '../../../protocol/evidence.ts';
 import type { PodRow, Status } from '../../../protocol/view-state.ts';
 import { podGlyph } from '../../widgets/objects/pod-glyph.ts';
 
 /** A Pod's chip: what `kubectl get pods` prints, and the shape that goes with it. */
-export interface PodView {
+export interface PodView extends Cited {
   /** `pods/default/web`. */
   readonly key: string;
   readonly name: string;
@@ -54,6 +55,7 @@ export function podView(key: string, object: unknown, row: PodRow | undefined, h
   const backoffUntilUs = Math.max(0, ...(row?.containers.map((container) => container.backoffUntilUs) ?? []));
   return {
     key,
+    evidence: stored(key, pod),
     name,
     status: heard ? podGlyph(printed, pod) : 'unknown',
     word: heard && printed === 'Running' && !isPodReady(pod) ? `${ready}/${total} ${printed}` : printed,

@@ -1,5 +1,5 @@
 /** Finds what is wrong with a frame, without a browser. */
-import type { Frame, Item, Wire } from '../frame.ts';
+import { type Frame, hasArrowhead, type Item, type Wire } from '../frame.ts';
 import { encloses, inflate, overlaps, type Point, type Rect, rect, type Size } from '../geometry.ts';
 import { routeThrough } from '../route.ts';
 import { countHits, segmentsOf } from '../wiring.ts';
@@ -42,7 +42,7 @@ export function frameProblems({ size, items, labels, wires }: Frame, area: Size)
   for (const [i, item] of solid.entries())
     for (const other of solid.slice(i + 1))
       if (touches(item, other)) problems.push(`${other.id} covers ${item.id}`);
-  for (const wire of wires.filter(({ hasArrow }) => hasArrow)) {
+  for (const wire of wires.filter(hasArrowhead)) {
     const segments = segmentsOf(drawnPointsOf(wire));
     // A wire's own label has its id, and labels without text are stations on the way.
     const crossed = solid.filter(

@@ -1,4 +1,5 @@
 /** Wires between the boxes of a sketch. */
+import type { Evidence } from '../../../protocol/evidence.ts';
 import type { Box, Child } from '../../diagram/box.ts';
 import { elbowBetween } from '../../diagram/elbow.ts';
 import type { Wire } from '../../diagram/frame.ts';
@@ -13,6 +14,8 @@ export const ONLY_TURN: Turn = { index: 0, count: 1 };
 
 /** By default, a quiet arrow. */
 export interface Connector extends Partial<Omit<Wire, 'points'>> {
+  /** Undefined for an idle connection, which has no arrowhead. */
+  readonly evidence: Evidence | undefined;
   /** Beside the wire. */
   readonly verb?: string;
   /** On the wire. */
@@ -45,26 +48,26 @@ export function arrow(
   sketch: Sketch,
   id: string,
   points: readonly Point[],
-  look: Partial<Wire>,
+  look: Partial<Wire> & Pick<Connector, 'evidence'>,
   label?: Child,
 ): void {
-  sketch.wire(id, points, { width: 3, hasArrow: true, ...look });
+  sketch.wire(id, points, { width: 3, ...look });
   if (!label) return;
   const middle = lerpPoint(points.at(-2) as Point, points.at(-1) as Point, 0.44);
-  sketch.label(id, { ...label, ...(look.span && { cue: look.span[0] }) }, middle);
+  sketch.label(id, { evidence: look.evidence, ...label, ...(look.span && { cue: look.span[0] }) }, middle);
 }
 
-function verbBox(verb: string, colour: string, turn: Turn | undefined, scale: Scale): Box {
-  if (turn === undefined) return bold(verb, scale.label, inkOf(colour));
+function verbBox(verb: string, colour: string, { turn, evidence }: Connector, scale: Scale): Box {
+  if (turn === undefined) return { ...bold(verb, scale.label, inkOf(colour)), evidence };
   const label =
     turn.count === 1
       ? bold(verb, (scale.subject + scale.label) / 2, inkOf(colour))
-      : trailLabel(turn.index, verb, colour, { ...scale, subject: scale.label });
-  return { ...label, cue: spanOf(turn.index, turn.count)[0] };
+      : trailLabel(turn.index, verb, colour, { ...scale, subject: scale.label }, evidence);
+  return { ...label, evidence, cue: spanOf(turn.index, turn.count)[0] };
 }
 
 /** Joins two placed boxes by their IDs, with a straight wire if they face each other. Returns its points. */
-export function connect(sketch: Sketch, from: string, to: string, given: Connector = {}): readonly Point[] {
+export function connect(sketch: Sketch, from: string, to: string, given: Connector): readonly Point[] {
   const { verb = '', label, turn, at = 0.5, fails, cargo, ...look } = given;
   const { id = `arrow:${from}>${to}:${at}:${verb}`, colour = QUIET } = look;
   const [a, b, size] = [sketch.rectOf(from), sketch.rectOf(to), sketch.scale.subject * 1.2];
@@ -79,7 +82,7 @@ export function connect(sketch: Sketch, from: string, to: string, given: Connect
   if (fails) sketch.label(`${id}:cross`, { ...outcomeMark(false, size), cue: span[1] }, shortened(size / 2));
   if (verb === '') return points;
   const [{ x, y }, clearance] = [lerpPoint(bend, tip, 0.5), fails ? size / 2 + 2 : 7];
-  const box = verbBox(verb, colour, turn, sketch.scale);
+  const box = verbBox(verb, colour, given, sketch.scale);
   if (bend.y === tip.y) sketch.label(id, box, point(x, y - clearance), [0.5, 1]);
   else sketch.label(id, box, point(x + clearance, y), [0, 0.5]);
   return points;

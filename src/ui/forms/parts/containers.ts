@@ -23,14 +23,14 @@ import type { PodOnNode } from './pod-on-node.ts';
 
 /** An open Pod. `status` is at the end of its heading. */
 export const podFrame = (
-  { key, name, colour }: Pick<PodOnNode, 'key' | 'name' | 'colour'>,
+  { key, name, colour, evidence }: Pick<PodOnNode, 'key' | 'name' | 'colour' | 'evidence'>,
   { scale, isNarrow }: Sketch,
   { status, ...options }: BoxOptions & { readonly status?: Child },
   ...content: readonly Child[]
 ): Box =>
   column(
     {
-      ...openPodShape(key, colour),
+      ...openPodShape({ key, evidence }, colour),
       grow: 1,
       gap: scale.gap,
       padding: isNarrow ? 6 : scale.padding,

@@ -1,4 +1,5 @@
 /** The pieces of a gauge: a tank, its level, and a line to compare it with. */
+import { inferred } from '../../../protocol/evidence.ts';
 import { column, row } from '../../diagram/box.ts';
 import type { Surface } from '../../diagram/frame.ts';
 import { bottomOf, centreOf, point, type Rect } from '../../diagram/geometry.ts';
@@ -37,7 +38,7 @@ export function drawGrowth(
   sketch.wire(id, [point(x, bottomOf(at) - gap - below), point(x, at.y + gap + above)], {
     colour,
     width: 5,
-    hasArrow: true,
+    evidence: inferred('supposed'),
   });
   if (question !== '')
     sketch.label(`${id}:question`, bold(question, subject), point(x, at.y - 2), ANCHORS.bottom);

@@ -1,4 +1,5 @@
 /** A connection: requests in the upper lane, and responses in the lower one. */
+import type { Evidence } from '../../../protocol/evidence.ts';
 import { row } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
 import { spanOf } from '../../shapes/timing.ts';
@@ -12,6 +13,8 @@ export const REQUEST_COLOUR = 'var(--w-http)';
 export interface Lane {
   /** A `torn` lane loses its messages halfway. */
   readonly state: 'idle' | 'open' | 'torn';
+  /** Undefined for an idle lane. */
+  readonly evidence: Evidence | undefined;
   readonly verb: string;
   readonly colour: string;
 }
@@ -25,11 +28,11 @@ export interface Lanes {
   readonly isReversed?: boolean;
 }
 
-export const IDLE_LANE: Lane = { state: 'idle', verb: '', colour: QUIET };
+export const IDLE_LANE: Lane = { state: 'idle', evidence: undefined, verb: '', colour: QUIET };
 
 function drawLane(
   sketch: Sketch,
-  { state, verb, colour }: Lane,
+  { state, verb, colour, evidence }: Lane,
   turn: Turn,
   band: Rect,
   runsRight: boolean,
@@ -44,9 +47,9 @@ function drawLane(
   sketch.paint(id, ground(colour), rect(Math.min(from, end), band.y, Math.abs(end - from), band.height));
   if (state === 'idle') return;
   const points = [point(from, y), point(end, y)];
-  sketch.wire(`${id}:${verb}`, points, { colour, width: 4, hasArrow: true, span: spanOf(index, count) });
+  sketch.wire(`${id}:${verb}`, points, { colour, width: 4, evidence, span: spanOf(index, count) });
   sketch.send(envelope(`${id}:packet`, colour, scale.subject), points, spanOf(index, count));
-  const label = { ...trailLabel(index, verb, colour, scale), cue: spanOf(index, count)[0] };
+  const label = { ...trailLabel(index, verb, colour, scale, evidence), cue: spanOf(index, count)[0] };
   if (index < count / 2) sketch.label(`${id}:${verb}`, label, point(x, band.y - 4), ANCHORS.bottom);
   else sketch.label(`${id}:${verb}`, label, point(x, bottomOf(band) + 4), ANCHORS.top);
   if (state !== 'torn') return;

@@ -2,6 +2,7 @@
 import { keyOf } from '../../../kube/json/value.ts';
 import { parseImageReference } from '../../../kube/notation/image-reference.ts';
 import type { Container, Pod, Volume } from '../../../kube/types/pod.ts';
+import { type Cited, deleted, stored } from '../../../protocol/evidence.ts';
 import type { ContainerRow, ImageRow, PodRow, RuntimeDetail } from '../../../protocol/view-state.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { pickPod, podHistories, type PodSample } from '../../trace/kubelet/pod-history.ts';
@@ -11,7 +12,7 @@ import type { PodState } from '../../shapes/poses/pose.ts';
 import { nameOf, shortImage } from '../../story/poses/names.ts';
 import type { FormReading } from '../form.ts';
 
-export interface PodOnNode {
+export interface PodOnNode extends Cited {
   readonly key: string;
   readonly pod: Pod;
   /** The container that the picture is about. By default, the first app container. */
@@ -44,6 +45,7 @@ export function podOnNode(reading: FormReading, key = reading.key): PodOnNode | 
   const samples = history.filter(({ atUs, row }) => atUs <= us && row.key === keyOf(pod));
   return {
     key,
+    evidence: (trace.objectAt(key, us) ? stored : deleted)(key, pod),
     pod,
     main,
     node,

@@ -2,6 +2,8 @@
 import { keyOf, type KubeObject } from '../../../kube/json/value.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { type Cited, counted } from '../../../protocol/evidence.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import type { Box, BoxOptions, Child } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -26,7 +28,7 @@ import { keepTop } from './fold.ts';
 
 export const podKeyOf = (pod: KubeObject): string => `pods/${keyOf(pod)}`;
 
-export interface FormPod {
+export interface FormPod extends Cited {
   readonly key: string;
   /** Its app, if that differs from its name. */
   readonly app: string;
@@ -45,6 +47,7 @@ export function formPodOf(
   const [name, app] = [nameOf(pod), appOf(pod).name];
   return {
     key: podKeyOf(pod),
+    ...citePod(pod),
     name,
     app: pod.metadata.generateName === undefined || app === pod.metadata.name ? '' : app,
     colour: cluster.colourOf(pod),
@@ -99,7 +102,7 @@ export function foldPods<One extends Pick<FormPod, 'isSubject' | 'state'>>(
 
 /** Counts the Pods that have no place, and those among them that are not ready. */
 export function morePods(
-  pods: readonly Pick<FormPod, 'key' | 'state'>[],
+  pods: readonly Pick<FormPod, 'key' | 'state' | 'evidence'>[],
   { label, gap }: Scale,
   t: Translate,
   options: BoxOptions = {},
@@ -115,6 +118,7 @@ export function morePods(
       paint: surface(GROUND, { stroke: LINE }),
       ...options,
       id,
+      evidence: counted(pods),
       target: { kind: 'group', id, label: more, keys: pods.map(({ key }) => key) },
     },
     bold(more, label, 'var(--t2)'),

@@ -1,4 +1,5 @@
 /** API objects, as paper cards. */
+import type { Cited } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { type Scale, word } from '../../shapes/basics.ts';
@@ -25,7 +26,7 @@ export const stackedField = (field: Field, colour: string, scale: Scale, before?
     row({ gap: scale.gap, height: scale.subject * 1.4 }, before, valueBox(field, colour, scale)),
   );
 
-export interface FormRecord {
+export interface FormRecord extends Cited {
   readonly key: string;
   readonly kind: string;
   readonly name: string;
@@ -35,11 +36,11 @@ export interface FormRecord {
 }
 
 export function paper(
-  { key, kind, name, colour, isAbsent = false }: FormRecord,
+  { key, kind, name, colour, evidence, isAbsent = false }: FormRecord,
   scale: Scale,
   ...content: readonly Child[]
 ): Box {
-  const look = { colour, state: isAbsent ? 'gone' : 'stored' } as const;
+  const look = { colour, evidence, state: isAbsent ? 'gone' : 'stored' } as const;
   // A long kind is shortened only at the smallest scale.
   const shortKind = scale.lettersMax === 16 ? elide(kind, 20) : kind;
   return column(
@@ -70,5 +71,10 @@ export function widePaper(record: FormRecord, scale: Scale, width: number, ...fi
 }
 
 /** Packets pass through the kernel's rules, never through this card. */
-export const servicePaper = (key: string, colour: string, scale: Scale, ...content: readonly Child[]): Box =>
-  paper({ key, kind: 'Service', name: key.split('/').at(-1) ?? '', colour }, scale, ...content);
+export const servicePaper = (
+  { key, evidence }: Pick<FormRecord, 'key' | 'evidence'>,
+  colour: string,
+  scale: Scale,
+  ...content: readonly Child[]
+): Box =>
+  paper({ key, evidence, kind: 'Service', name: key.split('/').at(-1) ?? '', colour }, scale, ...content);

@@ -1,6 +1,7 @@
 /** The objects that a step names beside its form. */
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { stored } from '../../../protocol/evidence.ts';
 import { type Box, column } from '../../diagram/box.ts';
 import type { Scale } from '../../shapes/basics.ts';
 import { nodeTitle } from '../../shapes/things/node.ts';
@@ -38,7 +39,7 @@ export function subjectsBox(reading: FormReading, scale: Scale): Box | false {
         ];
         return {
           ...paper(
-            { key, kind: object.kind ?? '', name, colour },
+            { key, evidence: stored(key, object), kind: object.kind ?? '', name, colour },
             small,
             ...fields.map((field) => fieldRow(field, colour, small)),
           ),

@@ -1,5 +1,6 @@
 /** The shapes that the network forms share. */
 import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
+import { type Evidence, inferred, observed, stored } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row } from '../../diagram/box.ts';
 import { elbowBetween } from '../../diagram/elbow.ts';
 import { lerpPoint, type Point, type Rect } from '../../diagram/geometry.ts';
@@ -96,8 +97,14 @@ export function kernelRule({ service, count, colour, isAlone }: Rule, scale: Sca
 }
 
 /** From an API object to what is configured from it. */
-export const drawSource = (sketch: Sketch, from: string, to: string, colour: string): readonly Point[] =>
-  connect(sketch, from, to, { id: 'rule-of', colour, width: 2, isDashed: true });
+export const drawSource = (
+  sketch: Sketch,
+  from: string,
+  to: string,
+  colour: string,
+  evidence: Evidence,
+): readonly Point[] =>
+  connect(sketch, from, to, { id: 'rule-of', evidence, colour, width: 2, isDashed: true });
 
 export function slicePaper(
   { key, object }: { readonly key: string; readonly object: EndpointSlice },
@@ -127,7 +134,7 @@ export function slicePaper(
       ),
     );
   return paper(
-    { key, kind: 'EndpointSlice', name: nameOf(object), colour },
+    { key, evidence: stored(key, object), kind: 'EndpointSlice', name: nameOf(object), colour },
     scale,
     ...lines,
     moreLine(endpoints.length - lines.length, scale, t),
@@ -144,7 +151,7 @@ export function drawCross(sketch: Sketch, id: string, at: Point, cue = 0.7): voi
 export function drawAsked(sketch: Sketch, id: string, points: readonly [Point, Point], colour: string): void {
   const size = sketch.scale.subject * 1.6;
   const paint = surface(GROUND, { stroke: colour, strokeWidth: 2, radius: size });
-  sketch.wire(id, points, { colour, width: 3, isDashed: true, hasArrow: true });
+  sketch.wire(id, points, { colour, width: 3, evidence: inferred('supposed') });
   sketch.label(
     id,
     centred({ width: size, height: size, paint }, bold('?', sketch.scale.subject)),
@@ -180,7 +187,7 @@ export function drawInlet(sketch: Sketch, to: Rect, latest: Connection | undefin
     colour: tint(colour, 0.35),
     width: scale.subject * (isNarrow ? 0.6 : 1.2),
   });
-  sketch.wire('direction', points, { colour, width: 3, hasArrow: true });
+  sketch.wire('direction', points, { colour, width: 3, evidence: observed(latest.first) });
   if (isRefused(latest)) {
     sendStream(sketch, 'refused', [...points, ...points.toReversed()], colour);
     drawCross(sketch, 'refusal', points.at(-1) as Point, 0.45);

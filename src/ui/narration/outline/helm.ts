@@ -1,4 +1,5 @@
 /** What a helm command does in the client before it changes a release. */
+import { observed } from '../../../protocol/evidence.ts';
 import { HELM_NOTE } from '../../../protocol/helm.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
@@ -23,6 +24,7 @@ function clientStep(note: NoteEvent, root: EventId): ReplayStep {
     title: outlineText(operation === 'render' ? 'short.render' : 'short.history'),
     chapter: 'ask',
     event: note.id,
+    evidence: [observed(note)],
     lights: [note.part],
     subject: '',
     ...showForm('release', ''),

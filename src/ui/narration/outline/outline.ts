@@ -1,4 +1,5 @@
 /** The steps of a replay that the narrator supplies, with the titles of their chapters. */
+import { observed } from '../../../protocol/evidence.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { commandSteps } from '../replay-steps.ts';
@@ -30,7 +31,12 @@ export function withTitle(step: NarratedStep): ReplayStep {
   const title =
     TITLES_BY_NAME.find(([pattern]) => pattern.test(nameOf(step)))?.[1] ??
     TITLES[step.ending ? 'end' : step.chapter];
-  return { ...step, kind: 'replay', title: outlineText(`short.${title}`) };
+  return {
+    ...step,
+    kind: 'replay',
+    evidence: [observed(step.root, step.event)],
+    title: outlineText(`short.${title}`),
+  };
 }
 
 export const narratedSteps = (trace: TraceWindow, root: EventId): readonly ReplayStep[] =>

@@ -1,4 +1,5 @@
 /** Turns a pose into a frame. It runs once for each pose, never for each animation frame. */
+import { allOf } from '../../../protocol/evidence.ts';
 import { arrange, placeAt } from '../../diagram/box.ts';
 import { type Frame, type Item, mix, type Wire } from '../../diagram/frame.ts';
 import {
@@ -73,9 +74,9 @@ function idleWires(ports: Ports): readonly Wire[] {
 function linkStyleOf(
   { link, state, role }: RecordView,
   colour: string,
-): Pick<Wire, 'colour' | 'width' | 'hasArrow'> {
+): Pick<Wire, 'colour' | 'width' | 'isHeadless'> {
   if (link === 'selects') return { colour: tint(colour, 0.22), width: 16 };
-  if (link === 'refers' && role === 'subject') return { colour: TONES.plain, width: 2, hasArrow: true };
+  if (link === 'refers' && role === 'subject') return { colour: TONES.plain, width: 2, isHeadless: false };
   if (link === 'refers') return { colour: state === 'missing' ? TONES.bad : LINE, width: 1.5 };
   return { colour: state === 'gone' ? LINE : tint(colour, 0.65), width: 2.5 };
 }
@@ -83,7 +84,7 @@ function linkStyleOf(
 /** From each record to what it owns or refers to. A row of sheets has one link. */
 function recordLinks(ports: Ports, { records }: Pose): readonly Wire[] {
   if (ports.find(UNLINKED)) return [];
-  return flatten(records).flatMap(({ key, colour, children }) => {
+  return flatten(records).flatMap(({ key, colour, children, evidence }) => {
     const parent = ports.items.get(recordId(key));
     const drawn = children.flatMap((child) => {
       const item = ports.items.get(recordId(child.key));
@@ -102,6 +103,8 @@ function recordLinks(ports: Ports, { records }: Pose): readonly Wire[] {
         return {
           id: `link:${key}:${child.key}`,
           points: [start, point(x, start.y), point(x, y), point(left, y)],
+          evidence: allOf(evidence, child.evidence),
+          isHeadless: true,
           ...linkStyleOf(child, colour),
           ...(cue !== undefined && { span: [cue, cue + CHANGE_SHARE] as const }),
         };

@@ -86,11 +86,10 @@ function withCells(
   folded: readonly NodeView[],
   style: NodeStyle,
 ): Box {
-  const cells = folded.map((node) => row({}, nodeBox(node, 'cell', style)));
   return column(
     { id: 'nodes', grow: 1, gap: style.scale.gap, justify: 'centre', ...options },
     ...cards,
-    cells.length > 0 && cellsBox(cells, style.width),
+    folded.length > 0 && cellsBox(folded, style),
   );
 }
 

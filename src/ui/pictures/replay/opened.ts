@@ -1,9 +1,10 @@
 /** In a close-up, the scheduler or a node can open and take the place of the nodes. */
+import { countWord } from '../../shapes/count.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import type { Size } from '../../diagram/geometry.ts';
 import { MOVED_AT } from '../../diagram/tween.ts';
 import type { RuntimeView, TrackedNode } from '../../shapes/poses/close-up-pose.ts';
-import { LARGE, MEDIUM, SMALL, word } from '../../shapes/basics.ts';
+import { LARGE, MEDIUM, SMALL } from '../../shapes/basics.ts';
 import { type CloseUpStyle, targetOf, titleBox } from '../../shapes/component.ts';
 import { openNodeBox, registryBox } from '../../shapes/nodes/open-node.ts';
 import { enlarged, recordBox } from '../../shapes/records/record.ts';
@@ -43,7 +44,7 @@ function aroundOpenNode(style: CloseUpStyle, node: TrackedNode, view: RuntimeVie
     row(
       { gap: 6 },
       ...others.slice(0, 2).map((one) => trackedNodeBox(withoutFreeTile(one), 'line', 'muted', lineStyle)),
-      others.length > 2 && word(`+${others.length - 2}`, SMALL.label),
+      others.length > 2 && countWord('+', others.slice(2), SMALL.label),
     );
   const [record] = pose.records;
   const stored =

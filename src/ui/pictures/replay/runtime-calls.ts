@@ -21,7 +21,7 @@ function upwards(from: Rect, to: Rect): Path {
 export function callWires(
   ports: Ports,
   { nodes, pod }: CloseUp,
-  { action, hasFailed, calls, containers }: RuntimeView,
+  { action, hasFailed, calls, containers, evidence }: RuntimeView,
 ): readonly Wire[] {
   const node = nodes.find(({ isSubject }) => isSubject);
   const container = containers.findIndex(({ isSubject }) => isSubject);
@@ -44,7 +44,7 @@ export function callWires(
                 target: { kind: 'group', id: `${from}~${to}`.replaceAll(partId(''), ''), label: '' },
               }),
             width: 4,
-            hasArrow: true,
+            evidence,
             span: [start, end],
           },
         ]
@@ -54,7 +54,7 @@ export function callWires(
   if (action === 'pull')
     return [
       ...arrow(kubelet, runtime, CALL, 0.1, 0.26),
-      ...arrow(runtime, 'image', CALL, 0.22, 0.32).map((wire) => ({ ...wire, hasArrow: false, width: 2 })),
+      ...arrow(runtime, 'image', CALL, 0.22, 0.32).map((wire) => ({ ...wire, isHeadless: true, width: 2 })),
       ...arrow('registry', 'image', colour, 0.3, 0.44),
     ];
   return [
@@ -71,11 +71,11 @@ export const actionWires = (ports: Ports): readonly Wire[] =>
     if (action === undefined || pods === undefined) return [];
     const [x, { y }, cue] = [rightOf(kubelet), centreOf(kubelet), ports.style.cues.nodes];
     return {
-      id: `action:${name}:${action}`,
+      id: `action:${name}:${action.text}`,
       points: [point(x, y), point(x + ELBOW, y), point(x + ELBOW, pods.y + 4)],
       colour: CALL,
       width: 2.5,
-      hasArrow: true,
+      evidence: action.evidence,
       span: [cue, cue + CHANGE_SHARE],
     };
   });

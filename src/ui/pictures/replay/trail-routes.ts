@@ -217,7 +217,7 @@ export function routesOf(ports: Ports, links: readonly Wire[]): readonly Route[]
   const routes: Route[] = [];
   const labels: Rect[] = [];
   for (const [i, trail] of trails.entries()) {
-    const size = trailLabel(i, trail.verb, trail.colour, scale);
+    const size = trailLabel(i, trail.verb, trail.colour, scale, undefined);
     const labelOf = ({ label }: Route) => rectAround(label, size.width, size.height);
     const others = [...links.map(({ points }) => points), ...routes.map(({ path }) => path)].flatMap(
       segmentsOf,

@@ -1,4 +1,5 @@
 /** Draws the trails of a step along their routes, and gives each label a place of its own. */
+import { type Cited, observed } from '../../../protocol/evidence.ts';
 import { arrange, type Box } from '../../diagram/box.ts';
 import type { Frame, Item, Wire } from '../../diagram/frame.ts';
 import {
@@ -29,7 +30,7 @@ import { type Route, routesOf } from './trail-routes.ts';
 const LABEL_STEP = 6;
 
 /** A trail whose label has no place yet. */
-interface Line extends Pick<Trail, 'verb' | 'colour'>, Pick<Route, 'label'> {
+interface Line extends Cited, Pick<Trail, 'verb' | 'colour'>, Pick<Route, 'label'> {
   readonly id: string;
   readonly span: readonly [number, number];
   readonly wires: readonly Wire[];
@@ -47,7 +48,8 @@ function draftWires(ports: Ports, { place, from, to }: Draft, wire: Wire): reado
     colour: wire.colour,
     width: wire.width,
     points,
-    hasArrow: i === 2,
+    evidence: wire.evidence,
+    isHeadless: i < 2,
     ...(i === 2 && { junction: hub }),
     ...(i >= start && { span: [at(i), at(i + 1)] as const }),
   }));
@@ -63,6 +65,7 @@ function lineOf(
   const count = pose.trails.length;
   // Lanes depend on the number of trails, so a close-up draws a trail again when that changes.
   const [id, span] = [`trail:${closeUp ? `${count}:` : ''}${index}:${hops[0]}:`, spanOf(index, count)];
+  const evidence = observed(...hops);
   const branches = place === 'nodes' ? nodes.map((node) => ports.toNode(node, path.at(-1) as Point)) : [[]];
   const wires = [...new Map(branches.map((rest) => [JSON.stringify(rest), rest])).values()].flatMap(
     (rest, n) => {
@@ -72,7 +75,7 @@ function lineOf(
         points: kind === 'watch' ? points : points.toReversed(),
         colour,
         width: closeUp ? 4 : 3,
-        hasArrow: true,
+        evidence,
         isDotted: kind === 'watch',
         junction: hub,
         span,
@@ -87,15 +90,15 @@ function lineOf(
       id: `${id}fork${n}`,
       points: fork.toReversed(),
       width: 3,
-      hasArrow: true,
+      evidence,
     })),
     ...(bracket ? [{ ...arrival, id: `${id}bracket`, points: outlineOf(bracket), width: 2 }] : []),
   ];
-  return { id, span, verb, colour, label, wires: [...wires, ...ends] };
+  return { id, span, verb, colour, label, evidence, wires: [...wires, ...ends] };
 }
 
 /** A request up to the gate that refuses it, and the refusal's way back. */
-function passageLines(ports: Ports, { gates, request, response }: Passage): readonly Line[] {
+function passageLines(ports: Ports, { gates, request, response, evidence }: Passage): readonly Line[] {
   const { apiserver, busY, style } = ports;
   const [client] = ports.entry('client');
   const failed = gates.find(({ tone }) => tone === 'bad');
@@ -108,12 +111,20 @@ function passageLines(ports: Ports, { gates, request, response }: Passage): read
     : [point(0, laneY)];
   const line = (index: number, verb: string, colour: string, points: Path, label: Point): Line => {
     const [id, span] = [`passage:${index}`, spanOf(index, 2)];
-    return { id, span, verb, colour, label, wires: [{ id, span, points, colour, width: 3, hasArrow: true }] };
+    return {
+      id,
+      span,
+      verb,
+      colour,
+      label,
+      evidence,
+      wires: [{ id, span, points, colour, width: 3, evidence }],
+    };
   };
   const [end, colour] = [point(gate.x, busY), TONES.bad];
   const there = [client, end, ...(response === '' ? [ports.etcdAbove(end)] : [])];
   const back = [point(x, bottomOf(gate)), point(x, laneY), ...home];
-  const { width } = trailLabel(1, response, colour, style.scale);
+  const { width } = trailLabel(1, response, colour, style.scale, evidence);
   return [
     line(0, request, 'var(--now)', there, point((client.x + apiserver.x) / 2, busY)),
     line(1, response, colour, back, point(apiserver.x + 10 + width / 2, laneY)),
@@ -164,7 +175,7 @@ export function drawTrails(
       ? passageLines(ports, passage)
       : routesOf(ports, links).map((route, i) => lineOf(ports, trails[i] as Trail, i, route));
   const taken = [...ports.items.values()].filter(isSolid).map((item) => inflate(item.rect, 1));
-  const labels = lines.flatMap(({ id, span, verb, colour, label, wires }, i) => {
+  const labels = lines.flatMap(({ id, span, verb, colour, label, wires, evidence }, i) => {
     const others = lines
       .flatMap((other) => (other.id === id ? [] : other.wires))
       .flatMap(({ points }) => segmentsOf(points))
@@ -173,7 +184,7 @@ export function drawTrails(
       junction ? rectAround(point(junction.x, ports.busY), 18, 18) : [],
     );
     const forms = [verb, ''].map((text) => ({
-      ...trailLabel(firstTrail + i, text, colour, scale),
+      ...trailLabel(firstTrail + i, text, colour, scale, evidence),
       id,
       cue: span[0],
     }));

@@ -1,4 +1,5 @@
 /** What the picture of an exchange is made from, and what it returns. */
+import type { Evidence } from '../../../protocol/evidence.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Drawing } from '../../shapes/sketch.ts';
@@ -14,6 +15,8 @@ export interface Shot {
   readonly why: Text;
   /** The keys of the objects that it is about. */
   readonly subjects?: readonly string[];
+  /** What its caption rests on, beside the exchange and the picture. */
+  readonly evidence?: readonly Evidence[];
   readonly draw: Drawing;
 }
 

@@ -20,6 +20,7 @@ import { OTHER_NAMESPACE, playRandomApp, type RandomApp } from './random-app.ts'
 export interface FormCase extends RelatedForm {
   /** The form, and its view or the resource of its key. */
   readonly title: string;
+  readonly run: { readonly trace: TraceWindow; readonly us: number; readonly sinceUs: number };
   readonly draw: (area: Size) => { readonly frame: Frame; readonly problems: readonly string[] };
 }
 
@@ -128,7 +129,7 @@ export function formCasesOf(seed: number, t: Translate, names: readonly string[]
         ];
         return { frame, problems };
       };
-      return { name, key, title, draw };
+      return { name, key, title, run, draw };
     };
     // Of several objects of a kind, the first stands for the others.
     return drawableForms({ trace, t, topology, us }, [...pods.slice(0, 1), 'nodes/node-1', ...keys])

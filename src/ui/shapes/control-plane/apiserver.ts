@@ -97,7 +97,7 @@ function chainBox(chain: readonly ChainLink[], scale: Scale): Box {
   return isRow ? row({ gap: scale.gap }, ...boxes) : centred({}, ...boxes);
 }
 
-function passageBoxes({ gates, chain, message }: Passage, scale: Scale): readonly (Box | false)[] {
+function passageBoxes({ gates, chain, message, evidence }: Passage, scale: Scale): readonly (Box | false)[] {
   const { subject, label } = scale;
   const stations = gates.map(({ id, name, result, tone }, i) =>
     centred(
@@ -120,7 +120,13 @@ function passageBoxes({ gates, chain, message }: Passage, scale: Scale): readonl
     row({ id: 'response-lane', height: subject * 1.8 }),
     reason &&
       centred(
-        { grow: 1, cue: 0.6, padding: scale.padding, paint: surface(tint(QUIET, 0.07), { radius: 10 }) },
+        {
+          evidence,
+          grow: 1,
+          cue: 0.6,
+          padding: scale.padding,
+          paint: surface(tint(QUIET, 0.07), { radius: 10 }),
+        },
         reason,
       ),
   ];

@@ -1,6 +1,7 @@
 /** The clients and the components as cards of a given width. */
 
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { countWord } from '../count.ts';
 import { type Box, column, firstFitting, row, text, wrapped } from '../../diagram/box.ts';
 import { elide, LINE_HEIGHT_IN_EM, measureText } from '../../diagram/measure-text.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
@@ -181,11 +182,19 @@ export function controllersCard(view: ControllersView, style: CardStyle): Box {
 
 /** A Pod without a node is only a copy of its record. The first is named, and clicks go through the others. */
 function waitingBox(pod: NamedPod, queue: readonly NamedPod[], scale: Scale, width: number): Box {
-  const more = queue.length > 1 && word(`+${queue.length - 1}`, SMALL.label, INK);
+  const more =
+    queue.length > 1 &&
+    countWord(
+      '+',
+      queue.filter((one) => one !== pod),
+      SMALL.label,
+      INK,
+    );
   const room = width - 12 - (more ? more.width + 4 : 0);
   return column(
     {
       id: `queued:${pod.key}`,
+      evidence: pod.evidence,
       padding: [4, 6],
       paint: { ...sheetSurface(pod.colour), isDashed: true },
       target: { kind: 'pod', id: pod.key, label: pod.label, keys: queue.flatMap(({ keys }) => keys) },
@@ -206,6 +215,7 @@ function waitingAppsBox(apps: readonly (readonly NamedPod[])[], width: number): 
     return row(
       {
         id: `queued:${pod.key}`,
+        evidence: pod.evidence,
         gap: 3,
         padding: [0, 5],
         height: 24,
@@ -213,7 +223,7 @@ function waitingAppsBox(apps: readonly (readonly NamedPod[])[], width: number): 
         target: { kind: 'pod', id: pod.key, label: pod.label, keys: pods.flatMap(({ keys }) => keys) },
       },
       code(elide(pod.app, 9), size, inkOf(pod.colour)),
-      pods.length > more + 1 && word(`×${pods.length - more}`, SMALL.label, INK),
+      pods.length > more + 1 && countWord('×', pods.slice(0, pods.length - more), SMALL.label, INK),
     );
   };
   const forms = [
@@ -227,7 +237,7 @@ function waitingAppsBox(apps: readonly (readonly NamedPod[])[], width: number): 
     );
     const hint = row(
       { gap: 5 },
-      rest.length > 0 && word(`+${rest.length}`, SMALL.label, INK),
+      rest.length > 0 && countWord('+', rest, SMALL.label, INK),
       podNote(apps[0]?.[0] as NamedPod, Math.min(size, 16), width - 30, inkOf(TONES.warning)),
     );
     return column({ height: QUEUE_HEIGHT }, wrapped(width, 5, [...chips, hint]));

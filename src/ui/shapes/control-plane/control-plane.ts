@@ -106,7 +106,9 @@ function insetFor(place: Place, style: StepStyle): number {
   return Math.max(
     (place === 'client' ? plan?.inlet : plan?.outlet) ?? 0,
     isRoomy && !passage && (place === 'client' || !client.terminal) ? 124 : 14,
-    ...verbs.map((verb) => trailLabel(0, verb, INK, scale).width + (passage ? 24 : isRoomy ? 4 : 14)),
+    ...verbs.map(
+      (verb) => trailLabel(0, verb, INK, scale, undefined).width + (passage ? 24 : isRoomy ? 4 : 14),
+    ),
   );
 }
 

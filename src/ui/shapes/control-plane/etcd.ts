@@ -1,5 +1,6 @@
 /** etcd holds the records of the subject. The other apps are a list at rest, and otherwise a shelf of sheets. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { counted } from '../../../protocol/evidence.ts';
 import { type Box, type BoxOptions, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { type AppView, flatten, type RecordView } from '../poses/pose.ts';
@@ -55,14 +56,18 @@ const appSheets = (apps: readonly AppView[], count: number, size?: number): read
     .map(({ colour, failingCount }) => appSheet(colour, failingCount > 0, size));
 
 export const shelf = (apps: readonly AppView[], label: string): Box =>
-  row({ id: 'shelf', gap: 4 }, word(label, SMALL.label), ...appSheets(apps, SHELF_MAX));
+  row(
+    { id: 'shelf', gap: 4, evidence: counted(apps) },
+    word(label, SMALL.label),
+    ...appSheets(apps, SHELF_MAX),
+  );
 
 export function appList(apps: readonly AppView[], { label, lettersMax }: Scale): Box {
   const nameOf = ({ name }: AppView) => code(elide(name, lettersMax), label);
   const width = Math.max(0, ...apps.map((app) => nameOf(app).width));
   const line = (app: AppView) =>
     row(
-      { id: `app:${app.id}`, gap: 6 },
+      { id: `app:${app.id}`, gap: 6, evidence: app.evidence },
       appTile(app.name, app.colour, { height: 18 }),
       row({ width }, nameOf(app)),
       row(
@@ -85,9 +90,9 @@ export function appList(apps: readonly AppView[], { label, lettersMax }: Scale):
 
 /** Each app's name above the records of its Pods. */
 export function appShelf(apps: readonly AppView[], width: number): Box {
-  const stand = ({ id, name, colour, podCount, failingCount }: AppView) =>
+  const stand = ({ id, name, colour, podCount, failingCount, evidence }: AppView) =>
     column(
-      { id: `app:${id}`, gap: 3, align: 'centre' },
+      { id: `app:${id}`, evidence, gap: 3, align: 'centre' },
       code(elide(name, 14), MEDIUM.label, inkOf(colour)),
       row(
         { gap: 3 },
@@ -100,9 +105,15 @@ export function appShelf(apps: readonly AppView[], width: number): Box {
 
 /** The same list in less height: the apps of a namespace run on, and counts replace the sheets. */
 export function appChips(apps: readonly AppView[], width: number): Box {
-  const chip = ({ id, name, colour, podCount, failingCount }: AppView) =>
+  const chip = ({ id, name, colour, podCount, failingCount, evidence }: AppView) =>
     row(
-      { id: `app:${id}`, gap: 3, padding: [1, 4], paint: surface(tint(colour, 0.22), { radius: 4 }) },
+      {
+        id: `app:${id}`,
+        evidence,
+        gap: 3,
+        padding: [1, 4],
+        paint: surface(tint(colour, 0.22), { radius: 4 }),
+      },
       code(elide(name, 18), SMALL.label),
       podCount > 1 && word(`×${podCount}`, SMALL.label, INK),
       failingCount > 0 && failureMark(13),
@@ -222,7 +233,13 @@ function recordCard(style: CloseUpStyle): Box {
   const header = row({}, titleTarget('etcd', view, cardHeader(view, scale, free)));
   const sheets = (size: number, room: number) =>
     row({ id: 'shelf', gap: 5 }, ...appSheets(pose.apps, Math.floor(room / (size + 5)), size));
-  const label = row({}, pose.apps.length > 0 && word(pose.appsLabel, Math.max(SMALL.label, usual.label - 2)));
+  const label = row(
+    {},
+    pose.apps.length > 0 && {
+      ...word(pose.appsLabel, Math.max(SMALL.label, usual.label - 2)),
+      evidence: counted(pose.apps),
+    },
+  );
   if (!paper && (pose.passage || isStacked || fold > 0))
     return row(own, header, SPACER, isRoomy && label, sheets(scale.subject * 0.8, free / 3));
   return row(

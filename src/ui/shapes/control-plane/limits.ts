@@ -58,7 +58,11 @@ function axisBox(axis: string, size: number, room: Room | undefined, pastWidth: 
   );
 }
 
-export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, scale: Scale, room?: Room): Box {
+export function limitsBox(
+  { ceiling, floor, history, colour, axis, evidence }: Limits,
+  scale: Scale,
+  room?: Room,
+): Box {
   const { subject, label } = scale;
   const isSmall = scale === SMALL;
   const top = Math.max(1, ceiling.count, ...history.map(({ length }) => length));
@@ -77,7 +81,7 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
   );
   const limitBox = (limit: Limits['ceiling'], ink: string, isColumn: boolean) =>
     (isColumn ? column : row)(
-      { gap: isColumn ? 0 : 10, align: isColumn ? 'end' : 'centre' },
+      { evidence, gap: isColumn ? 0 : 10, align: isColumn ? 'end' : 'centre' },
       bold(limit.label, (subject + label) / 2, ink),
       !isSmall && text(limit.field, { size: note, colour: QUIET, isMono: true }),
     );
@@ -104,6 +108,7 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
             {
               // In a form, the present keeps its place while the history grows beside it.
               id: `limits:${isLast && room ? 'now' : time}:${from + i}`,
+              evidence: pod.evidence,
               height: unit - 2 * inset,
               paint: blockLook(pod, colour).paint,
               ...cueOf(time),

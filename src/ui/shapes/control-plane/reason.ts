@@ -250,7 +250,7 @@ function verdictBox(
 
 /** The verdict appears at `cue`. Without room between the sides, it goes below them. */
 export function reasonBox(
-  { colour, desired, actual, verdict, isBrief }: ReasonView,
+  { colour, desired, actual, verdict, isBrief, evidence }: ReasonView,
   scale: Scale,
   width: number,
   cue: number,
@@ -258,17 +258,22 @@ export function reasonBox(
   if (isBrief) {
     const finding = bold(verdict.finding, scale.label, inkOf(TONES[verdict.tone]));
     const action = row({ gap: 6 }, icon('plain', scale.label, INK), bold(verdict.action, scale.label));
-    return { ...wrapped(width, 6, [finding, action]), id: 'verdict', cue };
+    return { ...wrapped(width, 6, [finding, action]), id: 'verdict', cue, evidence };
   }
   const isBelow = width < scale.subject * 30;
   const between = isBelow ? scale.gap : Math.round(width * 0.23);
   const style = { scale, colour, width: Math.floor((width - between) / 2) };
-  const result = { ...verdictBox(verdict, scale, isBelow ? width : between, isBelow), id: 'verdict', cue };
+  const result = {
+    ...verdictBox(verdict, scale, isBelow ? width : between, isBelow),
+    id: 'verdict',
+    cue,
+    evidence,
+  };
   const sides = row(
     { align: 'stretch', grow: 1 },
-    sideBox('desired', desired, { ...style, accent: undefined }),
+    { ...sideBox('desired', desired, { ...style, accent: undefined }), evidence },
     isBelow ? row({ width: between }) : result,
-    sideBox('actual', actual, { ...style, accent: TONES[verdict.tone] }),
+    { ...sideBox('actual', actual, { ...style, accent: TONES[verdict.tone] }), evidence },
   );
   return column({ gap: scale.gap, grow: 1 }, sides, isBelow && result);
 }

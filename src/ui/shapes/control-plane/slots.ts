@@ -1,4 +1,5 @@
 /** A controller's comparison of the desired count with the dependents that it has. */
+import { allOf, counted } from '../../../protocol/evidence.ts';
 import { type Box, row, wrapped } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Slots } from '../poses/pose.ts';
@@ -9,18 +10,20 @@ import { barBox } from './reason.ts';
 const SHEETS = { inRow: 10, max: 20 } as const;
 
 /** Too many for their names. A surplus is crossed out, and a missing one is dashed. */
-function sheetsBox({ desired, names, colour, words }: Slots, scale: Scale): Box {
-  const [count, gap] = [Math.max(desired, names.length), names.length - desired];
+function sheetsBox({ desired, pods, colour, words, evidence }: Slots, scale: Scale): Box {
+  const count = Math.max(desired, pods.length);
+  const gap = pods.length - desired;
   const width = scale.subject * (count > 8 ? 1.15 : 1.5);
   const height = scale.subject * (count > SHEETS.inRow ? 1.1 : 2);
   const sheet = (i: number) =>
     centred(
       {
         id: `slot:${i}`,
+        evidence: pods[i]?.evidence,
         width,
         height,
         paint:
-          i >= names.length
+          i >= pods.length
             ? { ...sheetSurface(TONES.warning, 0), isDashed: true }
             : i < desired
               ? sheetSurface(colour, 0.4)
@@ -32,26 +35,30 @@ function sheetsBox({ desired, names, colour, words }: Slots, scale: Scale): Box 
   return centred(
     { gap: 2 },
     count > SHEETS.max
-      ? barBox({ share: names.length / count, limit: desired / count }, style)
+      ? barBox({ share: pods.length / count, limit: desired / count }, style)
       : wrapped(
           (width + 3) * Math.min(count, SHEETS.inRow),
           3,
           Array.from({ length: count }, (_, i) => sheet(i)),
         ),
-    gap !== 0 &&
-      bold(`${gap > 0 ? words.extra : words.empty} ×${Math.abs(gap)}`, scale.label, inkOf(TONES.warning)),
+    gap !== 0 && {
+      ...bold(`${gap > 0 ? words.extra : words.empty} ×${Math.abs(gap)}`, scale.label, inkOf(TONES.warning)),
+      evidence: allOf(evidence, counted(pods)),
+    },
   );
 }
 
 export function slotsBox(slots: Slots, scale: Scale): Box {
-  const [{ desired, names, colour, words }, { subject, label }] = [slots, scale];
-  const count = Math.max(desired, names.length);
+  const { desired, pods, colour, words, evidence } = slots;
+  const { subject, label } = scale;
+  const count = Math.max(desired, pods.length);
   const slot = (i: number) => {
-    const name = names[i];
+    const name = pods[i]?.name;
     const stroke = name === undefined || i >= desired ? TONES.warning : colour;
     return centred(
       {
         id: `slot:${i}`,
+        evidence: pods[i]?.evidence ?? evidence,
         width: subject * (count < 4 && scale === LARGE ? 6 : 4.4),
         height: subject * 3,
         padding: [0, 4],
@@ -67,7 +74,7 @@ export function slotsBox(slots: Slots, scale: Scale): Box {
       i >= desired && bold(words.extra, label, inkOf(stroke)),
     );
   };
-  const tone = TONES[desired === names.length ? 'good' : 'warning'];
+  const tone = TONES[desired === pods.length ? 'good' : 'warning'];
   const figure = (value: string, name: string, ink: string) =>
     centred({}, bold(value, subject * 2.1, ink), word(name, label, 'var(--t2)'));
   return row(
@@ -76,8 +83,8 @@ export function slotsBox(slots: Slots, scale: Scale): Box {
       ? sheetsBox(slots, scale)
       : row({ gap: scale.gap }, ...Array.from({ length: count }, (_, i) => slot(i))),
     row({ width: scale === SMALL ? 0 : subject }),
-    figure(String(desired), words.desired, INK),
-    figure(desired === names.length ? '=' : '≠', '', tone),
-    figure(String(names.length), words.actual, tone),
+    { ...figure(String(desired), words.desired, INK), evidence },
+    figure(desired === pods.length ? '=' : '≠', '', tone),
+    { ...figure(String(pods.length), words.actual, tone), evidence: counted(pods) },
   );
 }

@@ -51,7 +51,7 @@ export function actingNodeBox(node: NodeView, isFull: boolean, style: NodeStyle)
       kubelet,
       action !== undefined &&
         firstFitting([ready, false] as const, { width: width - kubelet.width - 2 * ELBOW }, (mark) =>
-          row({ gap: 6, cue }, bold(action, scale.label), mark),
+          row({ gap: 6, cue }, { ...bold(action.text, scale.label), evidence: action.evidence }, mark),
         ),
     ),
     column(

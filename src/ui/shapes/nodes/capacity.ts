@@ -21,6 +21,7 @@ function blockOf(pod: NamedPod, share: number, width: number): TrackBlock {
   const { key, app, label, colour, state, words, isMuted, isOutdated, isPreview } = pod;
   const isNamed = width >= NAMED_WIDTH_MIN;
   return {
+    evidence: pod.evidence,
     key: isNamed ? key : `unnamed:${key}`,
     name: width < 10 + 8 * Math.min(4, app.length) ? app.slice(0, 1) : app,
     note: words.find((one) => measureText(one, { size: SMALL.label, isBold: true }) <= width - 9) ?? '',
@@ -32,7 +33,11 @@ function blockOf(pod: NamedPod, share: number, width: number): TrackBlock {
   };
 }
 
-function trackOf({ pods }: MachineView, { allocatable, largest, hidden }: Capacity, width: number): Track {
+function trackOf(
+  { pods, evidence }: MachineView,
+  { allocatable, largest, hidden }: Capacity,
+  width: number,
+): Track {
   const blocks = pods
     .filter(({ milliCpu }) => milliCpu)
     .map((pod) => {
@@ -43,7 +48,7 @@ function trackOf({ pods }: MachineView, { allocatable, largest, hidden }: Capaci
     length: allocatable / largest,
     unit: 1000 / largest,
     request: 0,
-    blocks: [blankBlock('hidden', hidden / largest, QUIET), ...blocks],
+    blocks: [blankBlock('hidden', hidden / largest, QUIET, evidence), ...blocks],
   };
 }
 

@@ -1,8 +1,9 @@
 /** The nodes beside a picture that needs the room. Like any folded node, they show its Pods as blocks and the others as dots. */
+import { countWord } from '../count.ts';
 import { type Box, column, firstFitting, row } from '../../diagram/box.ts';
 import type { Size } from '../../diagram/geometry.ts';
 import { MOVED_AT } from '../../diagram/tween.ts';
-import { SMALL, word } from '../basics.ts';
+import { SMALL } from '../basics.ts';
 import type { NodeView } from '../poses/pose.ts';
 import { nodeBox, type NodeForm } from './node.ts';
 
@@ -14,7 +15,7 @@ const STYLE = { scale: SMALL, cue: MOVED_AT, cellSize: 0 };
 /** Without room for its dots, it has their count, or only its name. */
 export function foldedNodeLine(node: NodeView, width: number): Box {
   const bare = nodeBox({ ...node, pods: [] }, 'line', { ...STYLE, width });
-  const counted = row(bare, bare.children[0], word(`+${node.pods.length}`, SMALL.label));
+  const counted = row(bare, bare.children[0], countWord('+', node.pods, SMALL.label));
   const forms = [nodeBox(node, 'line', { ...STYLE, width }), counted, bare];
   return firstFitting(forms, { width }, (box) => box);
 }

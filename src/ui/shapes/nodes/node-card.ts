@@ -203,6 +203,7 @@ export function nodeCard(node: MachineView, room: Size, scale: Scale): Box {
   const isBroken = notes.some(({ tone }) => tone === 'bad');
   const own = {
     ...nodeShape(name, { emphasis, isBroken, isSmall }),
+    evidence: node.evidence,
     target,
     width: room.width,
     height: room.height,

@@ -1,4 +1,5 @@
 /** A node with its Pods. */
+import { countWord } from '../count.ts';
 import {
   type Box,
   type BoxOptions,
@@ -74,7 +75,19 @@ export function smallPods(
     Math.max(3, Math.floor((width + 3) / (form === 'tile' ? 29 : 15))) * (form === 'tile' ? 2 : 1);
   const shown = mostRelevant(pods, pods.length > count ? count - 2 : count);
   const boxes = shown.map((pod) => podBox(pod, form, scale, cue));
-  const more = pods.length > count ? [row({}, word(`+${pods.length - shown.length}`, SMALL.label))] : [];
+  const more =
+    pods.length > count
+      ? [
+          row(
+            {},
+            countWord(
+              '+',
+              pods.filter((pod) => !shown.includes(pod)),
+              SMALL.label,
+            ),
+          ),
+        ]
+      : [];
   return form === 'dot' ? row({ gap: 3 }, ...boxes, ...more) : wrapped(width, 3, [...boxes, ...more]);
 }
 
@@ -147,7 +160,7 @@ export function otherPods(
       ? []
       : pods.map((pod) => podChip(pod, style.cue, countMax > 1 ? width : Number.POSITIVE_INFINITY));
   if (chips.length > 0 && chips.every((chip) => chip.width <= width)) return wrapped(width, 3, chips);
-  const count = word(`${othersLabel} ×${pods.length}`, SMALL.label);
+  const count = countWord(`${othersLabel} ×`, pods, SMALL.label);
   // Three dots beside "×4" would look like a mistake.
   if (pods.length * 15 <= width + 3 && pods.length * 15 > width - count.width)
     return smallPods(pods, 'dot', width, style);
@@ -225,7 +238,11 @@ function cardBox(node: NodeView, form: NodeForm, style: NodeStyle, own: BoxOptio
   );
 }
 
-export const nodeOptions = ({ name, notes, isSubject }: NodeView, look: PanelLook = {}): BoxOptions => ({
+export const nodeOptions = (
+  { name, notes, isSubject, evidence }: NodeView,
+  look: PanelLook = {},
+): BoxOptions => ({
+  evidence,
   ...nodeShape(name, {
     emphasis: isSubject ? undefined : 'muted',
     isBroken: notes.some(({ tone }) => tone === 'bad'),
@@ -271,11 +288,8 @@ export const agentBox = (node: string, symbol: IconName, target: Target, colour?
   );
 
 /** Folded nodes, with their count. */
-export function cellsBox(cells: readonly Box[], width: number): Box {
-  const count = row(
-    { gap: 3, padding: [0, 2] },
-    icon('node', 13, QUIET),
-    word(`×${cells.length}`, SMALL.label),
-  );
-  return { ...wrapped(width, 2, [count, ...cells]), id: 'cells' };
+export function cellsBox(nodes: readonly NodeView[], style: NodeStyle): Box {
+  const count = row({ gap: 3, padding: [0, 2] }, icon('node', 13, QUIET), countWord('×', nodes, SMALL.label));
+  const cells = nodes.map((node) => row({}, nodeBox(node, 'cell', style)));
+  return { ...wrapped(style.width, 2, [count, ...cells]), id: 'cells' };
 }

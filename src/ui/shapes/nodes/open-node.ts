@@ -1,5 +1,6 @@
 /** A node from close up: its kubelet calls the runtime, which builds the Pod's sandbox and containers. */
 
+import { stateOf } from '../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { elide, LINE_HEIGHT_IN_EM, measureText } from '../../diagram/measure-text.ts';
 import { MOVED_AT } from '../../diagram/tween.ts';
@@ -38,10 +39,12 @@ export const CALLED_AT = 0.74;
 
 function sandboxBox(
   { action, hasFailed, sandbox, pause, containers }: RuntimeView,
-  { key, name, fullName, colour }: CloseUp['pod'],
+  pod: CloseUp['pod'],
+  runtime: string,
   scale: Scale,
   isStacked: boolean,
 ): Box {
+  const { name, fullName, colour } = pod;
   const { subject, label, gap } = scale;
   const exists = action !== 'sandbox' || !hasFailed;
   const height = subject * 2.6;
@@ -70,10 +73,15 @@ function sandboxBox(
     );
   });
   const cue = action === 'sandbox' ? CALLED_AT : MOVED_AT;
-  const address = row({ cue, gap }, word(sandbox.name, label, inkOf(colour)), code(sandbox.value, label));
+  // The API learns the address only with the first status.
+  const address = row(
+    { cue, gap, evidence: stateOf(runtime) },
+    word(sandbox.name, label, inkOf(colour)),
+    code(sandbox.value, label),
+  );
   return column(
     {
-      ...openPodShape(key, exists ? colour : TONES.bad, exists),
+      ...openPodShape(pod, exists ? colour : TONES.bad, exists),
       cue,
       grow: 1,
       gap: gap / 2,
@@ -204,7 +212,10 @@ export function openNodeBox(
     },
     row({ gap }, nodeTitle(name, subject), node.notes[0] && fittedNote(node.notes[0], subject * 10)),
     // Here its width does not mean CPU, so it has left the track.
-    row({ padding: [0, isStacked ? 0 : subject * 2.5] }, sandboxBox(view, pod, scale, isStacked)),
+    row(
+      { padding: [0, isStacked ? 0 : subject * 2.5] },
+      sandboxBox(view, pod, `${runtime}/${name}`, scale, isStacked),
+    ),
     ...(isStacked
       ? [
           arrow,

@@ -1,5 +1,6 @@
 /** A node's capacity as a length, with its Pods in a row. */
 
+import type { Evidence } from '../../../protocol/evidence.ts';
 import { type Box, type BoxOptions, type Child, column, row } from '../../diagram/box.ts';
 import { clamp, type Size } from '../../diagram/geometry.ts';
 import { elide, LINE_HEIGHT_IN_EM, measureText } from '../../diagram/measure-text.ts';
@@ -52,8 +53,8 @@ export function nameIn(name: string, { width, height }: Size, sizeMax: number, i
 }
 
 export function trackBlockBox(block: TrackBlock, size: Size, scale: Scale): Box {
-  const { key, name, note, label, colour, state, emphasis } = block;
-  const look = { state, colour, isOutdated: emphasis === 'muted' };
+  const { key, name, note, label, colour, state, emphasis, evidence } = block;
+  const look = { state, colour, evidence, isOutdated: emphasis === 'muted' };
   const ink = podInk(look);
   const detail =
     note !== '' &&
@@ -72,8 +73,9 @@ export function trackBlockBox(block: TrackBlock, size: Size, scale: Scale): Box 
 }
 
 /** Takes room, but has no name and cannot be selected. */
-export const blankBlock = (key: string, share: number, colour: string): TrackBlock => ({
+export const blankBlock = (key: string, share: number, colour: string, evidence: Evidence): TrackBlock => ({
   key,
+  evidence,
   share,
   colour,
   name: '',

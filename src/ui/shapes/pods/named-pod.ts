@@ -1,6 +1,7 @@
 /** A Pod with its app's name, in forms from large to tiny. */
 
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { counted } from '../../../protocol/evidence.ts';
 import { type Box, type BoxOptions, type Child, column, row, text, wrapped } from '../../diagram/box.ts';
 import { clamp, type Size } from '../../diagram/geometry.ts';
 import { elide, LINE_HEIGHT_IN_EM, measureText, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
@@ -76,7 +77,7 @@ function sandboxBox(
     ),
   );
   return column(
-    { ...openPodShape(pod.key, colour, isReady), ...own, padding: 5, gap: 3 },
+    { ...openPodShape(pod, colour, isReady), ...own, padding: 5, gap: 3 },
     wrapped(width - 10, 6, [
       podName(pod, scale.label, width - 10, inkOf(colour)),
       row({}, word(note, SMALL.label, INK)),
@@ -85,8 +86,9 @@ function sandboxBox(
   );
 }
 
-export const podOptions = ({ key, label, keys, isPreview }: NamedPod): BoxOptions => ({
+export const podOptions = ({ key, label, keys, isPreview, evidence }: NamedPod): BoxOptions => ({
   id: podId(key),
+  evidence,
   ...(!isPreview && { target: { kind: 'pod', id: key, label, keys } }),
 });
 
@@ -149,6 +151,7 @@ export function stacked(pods: readonly NamedPod[]): readonly NamedPod[] {
           words,
           name: first.app,
           suffix: `×${same.length}`,
+          evidence: counted(same),
           sandbox: undefined,
           label: `${first.label}, +${same.length - 1}`,
           keys: same.flatMap(({ keys }) => keys),
@@ -169,6 +172,7 @@ export function podDots(pods: readonly NamedPod[], { width, height }: Size): Box
   return row(
     {},
     row({
+      evidence: counted(pods),
       width: Math.min(pods.length, columnsAt()) * pitch,
       height: Math.ceil(pods.length / columnsAt()) * pitch,
       paint: { kind: 'dots', pitch, columns: columnsAt(), colours },

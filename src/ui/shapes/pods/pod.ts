@@ -100,8 +100,9 @@ function withDisk(block: Box, { disks: [name] = [], colour }: PodView, scale: Sc
   );
 }
 
-const optionsOf = ({ key, status, role }: PodView, cue: number): BoxOptions => ({
+const optionsOf = ({ key, status, role, evidence }: PodView, cue: number): BoxOptions => ({
   id: podId(key),
+  evidence,
   target: podTarget(key, status),
   ...(role === 'subject' && { cue }),
 });
@@ -137,7 +138,7 @@ export function podChip(pod: PodView, cue: number, width: number): Box {
 
 /** A Pod as a frame around its containers. */
 export function openPodBox(pod: PodView, scale: Scale, cue: number, width: number): Box {
-  const { key, colour, state, grace, containers = [] } = pod;
+  const { colour, state, grace, containers = [] } = pod;
   const [room, size] = [width - 10, scale.label];
   const outline = state === 'off' ? QUIET : state === 'failing' ? TONES.bad : colour;
   const blocks = containers.slice(0, CONTAINERS_MAX).map(({ name, note, state: own }) => {
@@ -159,7 +160,7 @@ export function openPodBox(pod: PodView, scale: Scale, cue: number, width: numbe
   });
   const frame = column(
     {
-      ...openPodShape(key, outline, state === 'ready' || state === 'terminating'),
+      ...openPodShape(pod, outline, state === 'ready' || state === 'terminating'),
       ...optionsOf(pod, cue),
       grow: 1,
       width,

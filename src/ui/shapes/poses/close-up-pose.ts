@@ -1,10 +1,11 @@
 /** What a pose adds while it follows one Pod: the nodes' tracks, the scheduler's view, or the Pod's open node. */
 
+import type { Cited } from '../../../protocol/evidence.ts';
 import type { Emphasis } from './cluster-pose.ts';
 import type { Field, NodeView, Note, Place, PodState, PodView, Barrier, Standing } from './pose.ts';
 
 /** A Pod, or several that are counted. Shares and lengths are fractions of the longest track. */
-export interface TrackBlock {
+export interface TrackBlock extends Cited {
   readonly key: string;
   readonly name: string;
   readonly note: string;
@@ -37,7 +38,7 @@ export interface TrackedNode extends NodeView {
   /** Beside its kubelet. */
   readonly remark: Note | undefined;
   /** The copy that its kubelet has just received. */
-  readonly received: Pick<TrackBlock, 'name' | 'colour'> | undefined;
+  readonly received: Pick<TrackBlock, 'name' | 'colour' | 'evidence'> | undefined;
   /** Set on the node that the user has guessed. */
   readonly guess: string | undefined;
 }
@@ -76,7 +77,7 @@ export interface Candidate {
   readonly switches: readonly Switch[];
 }
 
-export interface DecisionView {
+export interface DecisionView extends Cited {
   readonly title: string;
   /** The stages that have been reached, and those among them that this step plays. */
   readonly stages: readonly DecisionStage[];
@@ -94,7 +95,7 @@ export interface DecisionView {
   readonly words: { readonly nodes: string; readonly feasible: string; readonly unsized: string };
 }
 
-export interface RuntimeView {
+export interface RuntimeView extends Cited {
   readonly action: 'sandbox' | 'pull' | 'start' | 'stop' | 'probe';
   readonly hasFailed: boolean;
   /** The kubelet's calls so far. The last one is the step's. */
@@ -121,14 +122,14 @@ export interface RuntimeView {
 export const STOPS = ['sender', 'entrance', 'exit', 'etcd'] as const;
 export type Stop = (typeof STOPS)[number];
 
-export interface Draft {
+export interface Draft extends Cited {
   readonly place: Place;
   readonly from: Stop;
   readonly to: Stop;
 }
 
 export interface CloseUp {
-  readonly pod: {
+  readonly pod: Cited & {
     readonly key: string;
     readonly kind: string;
     readonly name: string;

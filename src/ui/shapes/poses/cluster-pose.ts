@@ -1,5 +1,6 @@
 /** The pose of the whole cluster at one instant, as Live, slow motion and lessons show it. */
 
+import type { Cited } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { BalancerTarget } from '../../cluster-model/traffic/cloud-balancer.ts';
 import type { LogCell } from '../../cluster-model/components/log-view.ts';
@@ -39,7 +40,8 @@ export interface CardView {
   readonly note: Note | undefined;
   /** Empty while they are folded. */
   readonly replicas: readonly PartView[];
-  readonly replicaCount: number;
+  /** Its instances, whether or not they are folded. */
+  readonly instances: readonly Cited[];
 }
 
 export interface ClientView extends CardView {
@@ -150,7 +152,7 @@ export interface Capacity {
   readonly remark?: Note | null | undefined;
 }
 
-export interface MachineView {
+export interface MachineView extends Cited {
   readonly capacity?: Capacity | undefined;
   readonly name: string;
   readonly target: Target;
@@ -173,7 +175,7 @@ export interface MachineView {
   readonly emptyText: string;
 }
 
-export interface ServiceCard {
+export interface ServiceCard extends Cited {
   readonly target: Target;
   readonly name: string;
   readonly colour: string;
@@ -224,7 +226,7 @@ export interface ClusterPose {
   readonly summary: readonly string[];
   readonly traffic: TrafficView | undefined;
   /** Pairs of subjects. */
-  readonly arrows: readonly (readonly [from: string, to: string])[];
+  readonly arrows: readonly (Cited & { readonly from: string; readonly to: string })[];
   /** In place of the cards. */
   readonly form: FormView | undefined;
   /** Why the form that was asked for is not drawn. */

@@ -1,4 +1,5 @@
 /** A pose says what a picture contains and what is open in it. It has translated text, and no sizes. */
+import type { Cited } from '../../../protocol/evidence.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { ReasonView } from './reason-pose.ts';
 
@@ -46,7 +47,7 @@ export interface Field {
   readonly slots?: { readonly filled: number; readonly total: number };
 }
 
-export interface RecordView {
+export interface RecordView extends Cited {
   readonly key: string;
   readonly kind: string;
   /** Beside its owner, and without it. */
@@ -77,7 +78,7 @@ export interface RecordView {
   readonly aliases?: readonly string[];
 }
 
-export interface AppView {
+export interface AppView extends Cited {
   readonly id: string;
   readonly namespace: string;
   readonly name: string;
@@ -104,7 +105,7 @@ export type PodInside =
 
 export type PodState = 'starting' | 'ready' | 'failing' | 'terminating' | 'finished' | 'off';
 
-export interface PodView {
+export interface PodView extends Cited {
   readonly key: string;
   readonly name: string;
   readonly app: string;
@@ -136,7 +137,7 @@ export interface Rules {
   readonly isRemoved?: boolean;
 }
 
-export interface NodeView {
+export interface NodeView extends Cited {
   readonly name: string;
   readonly isSubject: boolean;
   /** Where its first Pod is among the subjects. The nodes that stay open match the records that keep their text. */
@@ -149,16 +150,17 @@ export interface NodeView {
   /** For the count of the Pods that the step is not about. */
   readonly othersLabel: string;
   /** What the kubelet does to the subjects. */
-  readonly action?: string | undefined;
+  readonly action?: (Cited & { readonly text: string }) | undefined;
   readonly rules?: Rules | undefined;
   /** It is drawn across the node. */
   readonly barrier?: Barrier | undefined;
 }
 
-export interface Slots {
+/** Its evidence is that of the desired count. */
+export interface Slots extends Cited {
   readonly kind: 'slots';
   readonly desired: number;
-  readonly names: readonly string[];
+  readonly pods: readonly (Cited & { readonly name: string })[];
   readonly colour: string;
   readonly words: {
     readonly empty: string;
@@ -168,9 +170,10 @@ export interface Slots {
   };
 }
 
-export type StackedPod = Pick<PodView, 'state' | 'isOutdated'> & { readonly label: string };
+export type StackedPod = Pick<PodView, 'state' | 'isOutdated' | 'evidence'> & { readonly label: string };
 
-export interface Limits {
+/** Its evidence is that of the ceiling and the floor. */
+export interface Limits extends Cited {
   readonly kind: 'limits';
   readonly colour: string;
   readonly ceiling: { readonly count: number; readonly label: string; readonly field: string };
@@ -214,7 +217,7 @@ export interface ChainLink {
 }
 
 /** A request inside kube-apiserver. */
-export interface Passage {
+export interface Passage extends Cited {
   readonly gates: readonly Gate[];
   readonly request: string;
   /** A refusal, or the answer to an access review. Empty if the request goes on to etcd. */
@@ -256,7 +259,7 @@ export interface Trail {
   readonly verb: string;
   readonly colour: string;
   /** The messages that it stands for. */
-  readonly hops: readonly EventId[];
+  readonly hops: readonly [EventId, ...EventId[]];
 }
 
 /** The progress of a motion at which the records, the nodes and the inside of a component change. */

@@ -1,4 +1,5 @@
 /** What a component compared: the desired side, the actual side in the same shape, and the verdict between them. */
+import type { Cited } from '../../../protocol/evidence.ts';
 
 type Mark = 'match' | 'miss' | 'waiting';
 
@@ -30,7 +31,7 @@ export interface Side {
   readonly operand: Operand;
 }
 
-export interface ReasonView {
+export interface ReasonView extends Cited {
   readonly kind: 'reason';
   readonly colour: string;
   /** Only the verdict is drawn. */

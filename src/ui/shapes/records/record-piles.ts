@@ -1,8 +1,10 @@
 /** Many records of several kinds: one card for each kind, with its count and as many names as fit. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { counted } from '../../../protocol/evidence.ts';
+import { countWord } from '../count.ts';
 import { type Box, column, row, SPACER, text, wrapped } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
-import { bold, INK, inkOf, noteBox, QUIET, type Scale, word } from '../basics.ts';
+import { bold, INK, inkOf, noteBox, QUIET, type Scale } from '../basics.ts';
 import type { RecordView } from '../poses/pose.ts';
 import { weightOf } from './record-board.ts';
 import { shapeOf, valueBox, withPurpose } from './record.ts';
@@ -24,7 +26,7 @@ function pileBox(records: readonly RecordView[], namesMax: number, scale: Scale,
   const stamp = first.state !== 'stored' && first.fields[0];
   const named = records.slice(0, namesMax);
   const lock = namesMax > 1 && first.notes.find(({ icon }) => icon === 'lock');
-  const more = records.length - named.length;
+  const more = records.slice(namesMax);
   const nameOf = (record: RecordView) =>
     row(
       { gap },
@@ -34,11 +36,12 @@ function pileBox(records: readonly RecordView[], namesMax: number, scale: Scale,
         isMono: true,
         isBold: record.state !== 'gone',
       }),
-      more > 0 && record === named.at(-1) && word(`+${more}`, label, QUIET),
+      more.length > 0 && record === named.at(-1) && countWord('+', more, label, QUIET),
     );
   return column(
     {
       ...shapeOf({ ...first, aliases: rest.map(({ key }) => key) }, cue),
+      ...(rest.length > 0 && { evidence: counted(records) }),
       grow: 1,
       padding: [gap - 1, padding],
     },

@@ -1,4 +1,5 @@
 /** A record with its fields, in forms from open to a bare sheet. */
+import { countWord } from '../count.ts';
 import {
   type Box,
   type BoxOptions,
@@ -407,14 +408,15 @@ export function tileBox(record: RecordView, form: number | 'line' | 'name', scal
 /** Records without room for their names. */
 export function sheetsBox(records: readonly RecordView[], scale: Scale, cue: number, max = SHEETS_MAX): Box {
   const isAlike = max === SHEETS_MAX && records.every(({ kind }) => kind === records[0]?.kind);
-  const label = isAlike
-    ? `${records.length > max ? '… ' : ''}${records[0]?.kind} ×${records.length}`
-    : `+${records.length}`;
+  const sign = isAlike ? `${records.length > max ? '… ' : ''}${records[0]?.kind} ×` : '+';
   const sheets = records.slice(0, max).map((record) => recordBox(record, 'sheet', scale, cue));
   return row(
     {},
     {
-      ...wrapped(scale.subject * 17, 5, [...sheets, row({ padding: [0, 2] }, word(label, scale.label))]),
+      ...wrapped(scale.subject * 17, 5, [
+        ...sheets,
+        row({ padding: [0, 2] }, countWord(sign, records, scale.label)),
+      ]),
       id: recordId('folded'),
     },
   );

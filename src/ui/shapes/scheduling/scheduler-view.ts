@@ -126,6 +126,7 @@ export function schedulerViewBox(scheduler: Component, outer: DecisionStyle): Bo
   const style = { ...outer, room: { ...room, height: room.height - header.height - scale.gap } };
   return column(
     {
+      evidence: view.evidence,
       grow: 1,
       padding,
       gap: scale.gap,

@@ -1,4 +1,5 @@
 /** The definition of a running Pod: a block, or a frame around its containers. A picture only chooses its size and lines. */
+import type { Cited } from '../../../protocol/evidence.ts';
 import type { Box, BoxOptions, Child } from '../../diagram/box.ts';
 import type { Surface, Target } from '../../diagram/frame.ts';
 import type { PodState } from '../poses/pose.ts';
@@ -52,17 +53,27 @@ export function blockLook(
 
 export const podInk = (look: PodLook): string => blockLook(look, look.colour).ink;
 
-export function closedPod(key: string, look: PodLook, options: BoxOptions, ...lines: readonly Child[]): Box {
+export function closedPod(
+  key: string,
+  look: PodLook & Cited,
+  options: BoxOptions,
+  ...lines: readonly Child[]
+): Box {
   const paint = {
     ...blockLook(look, look.colour).paint,
     ...(look.isOutlined && { stroke: 'var(--barrier)', strokeWidth: 4.5 }),
   };
-  return centred({ id: podId(key), paint, ...options }, ...lines);
+  return centred({ id: podId(key), paint, evidence: look.evidence, ...options }, ...lines);
 }
 
 /** It is dashed while it has no sandbox. */
-export const openPodShape = (key: string, colour: string, hasSandbox = true): BoxOptions => ({
+export const openPodShape = (
+  { key, evidence }: Cited & { readonly key: string },
+  colour: string,
+  hasSandbox = true,
+): BoxOptions => ({
   id: podId(key),
+  evidence,
   target: podTarget(key),
   paint: surface(tint(colour, 0.08), { stroke: colour, strokeWidth: 2.3, radius: 12, isDashed: !hasSandbox }),
 });

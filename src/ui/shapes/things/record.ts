@@ -1,4 +1,5 @@
 /** The definition of a record: an API object, drawn as paper. A picture only chooses its size and fields. */
+import type { Cited } from '../../../protocol/evidence.ts';
 import { type Box, type BoxOptions, column, row } from '../../diagram/box.ts';
 import type { Surface } from '../../diagram/frame.ts';
 import type { RecordView } from '../poses/pose.ts';
@@ -50,8 +51,9 @@ export function recordPaint({
   };
 }
 
-export const recordShape = (key: string, look: RecordLook): BoxOptions => ({
+export const recordShape = (key: string, look: RecordLook & Cited): BoxOptions => ({
   id: recordId(key),
+  evidence: look.evidence,
   paint: recordPaint(look),
 });
 

@@ -1,6 +1,7 @@
 /** Marks the faults that make a Pod wait between two motions, and their ends. */
 
 import type { Pod } from '../../../kube/types/pod.ts';
+import { stateOf } from '../../../protocol/evidence.ts';
 import { PACKING_SCHEDULER } from '../../../protocol/scheduler-names.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { type Blocker, blockerAt, type Dependency } from '../writes/blockers.ts';
@@ -41,7 +42,7 @@ function blockerMotion(
   const params = { part: fault.kind === 'power-off' ? fault.machine : clientNameOf(part) };
   const wording: Wording =
     kind === 'heal' ? worded('wait.over', params) : [`wait.${fault.kind}`, `wait.${component}`, params];
-  return podMotion(
+  const motion = podMotion(
     kind,
     pod,
     { fromUs: us + 1, atUs: us + SPAN_IN_US, event: after.event },
@@ -63,6 +64,7 @@ function blockerMotion(
       };
     },
   );
+  return { ...motion, evidence: [stateOf(part, us)] };
 }
 
 const usesBuiltInScheduler = ({ spec }: Pod): boolean =>

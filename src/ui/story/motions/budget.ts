@@ -3,6 +3,7 @@
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Limits } from '../../shapes/poses/pose.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -24,9 +25,15 @@ export function budgetOf(key: string, cluster: Snapshot, t: Translate): Limits |
     const pods = cluster.index
       .list<Pod>('pods', namespace)
       .filter((pod) => covered.has(pod.key) && isPodActive(pod.object))
-      .map(({ object }) => ({ state: podStateOf(object), isOutdated: false, label: nameOf(object) }));
+      .map(({ object }) => ({
+        ...citePod(object),
+        state: podStateOf(object),
+        isOutdated: false,
+        label: nameOf(object),
+      }));
     return {
       kind: 'limits',
+      evidence: cluster.evidenceOf(budget.key),
       colour: cluster.colourOf(cluster.get(key) as Pod),
       axis: '',
       ceiling: {

@@ -2,6 +2,7 @@
 import { allows } from '../../../kube/api/rbac-rules.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Role } from '../../../kube/types/rbac.ts';
+import { observed } from '../../../protocol/evidence.ts';
 import type { AccessFacts } from '../../../protocol/request-facts.ts';
 import type { HopEvent, PhaseEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -85,7 +86,7 @@ export function gateMotions(trace: TraceWindow, request: HopEvent): readonly Mot
       chapter: 'request',
       ...caption('gates', 'gates', { name: shortUser(user), wanted }),
       subjects: [],
-      passage: { gates, chain: [], request: verb, response: '', message: '' },
+      passage: { evidence: observed(request), gates, chain: [], request: verb, response: '', message: '' },
     };
   };
   return [{ atUs: request.dueAtUs, writes: [], show }];

@@ -3,9 +3,13 @@
 import { keyOf } from '../../../kube/json/value.ts';
 import { isPodActive, isPodReady } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { resourceOf } from '../../trace/request-resource.ts';
+import { lastHop } from '../../trace/hop-search.ts';
+import { observed } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import { countOf } from '../../../protocol/reason.ts';
-import type { TraceEvent } from '../../../protocol/trace.ts';
+import type { HopEvent, TraceEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { partRoleOf, podNameOfProcess } from '../../narration/captions/caption-names.ts';
 import { milliCpuToCores } from '../../narration/decision/captions.ts';
@@ -137,7 +141,11 @@ export function creationMotions(life: PodLife): readonly PodMotion[] {
         ...staging,
         ...(to === 'sender' && { trails: [] }),
         ...(passage && { passage: { ...passage, gates } }),
-        followed: { ...staging.followed, isUndelivered: true, draft: { place, from, to } },
+        followed: {
+          ...staging.followed,
+          isUndelivered: true,
+          draft: { evidence: observed(request), place, from, to },
+        },
       };
     });
   return [
@@ -161,6 +169,15 @@ const ARRIVALS = {
   terminate: { onTime: worded('delete.terminate'), late: ['delete.terminate.late', 'delete.terminate.why'] },
 } as const;
 
+const LISTED_WITHIN_IN_SECONDS = 60;
+
+/** The latest response to a part's list of Pods. */
+const listOfPods = (trace: TraceWindow, part: PartId, us: number): HopEvent | undefined =>
+  lastHop(trace, us, LISTED_WITHIN_IN_SECONDS, ({ to, role, exchange }) => {
+    const request = to === part && role === 'answer' ? trace.hopById(exchange) : undefined;
+    return request?.verb === 'GET' && resourceOf(request.label) === 'pods';
+  });
+
 /**
  * The scheduler or a kubelet learns of a change. `reaction` is the first thing that it does about it. If a fault kept
  * the watch event from it, the change arrives just before that.
@@ -181,21 +198,23 @@ export function arrivalMotions(
     ? { fromUs: watch.atUs, atUs: watch.dueAtUs, event: watch.id }
     : reaction && instantOf(reaction);
   if (span === undefined) return [];
+  // A component that has restarted finds the Pod in a list.
+  const message = watch && watch.atUs <= span.atUs ? watch : listOfPods(trace, part, span.atUs);
   return [
     podMotion(kind, pod, span, ARRIVALS[kind][isOnTime ? 'onTime' : 'late'], (cluster) => ({
-      // A component that has restarted finds the Pod in a list.
-      trails: [
-        {
-          kind: 'watch',
-          place: placeOf(part),
-          nodes: isQueued ? [] : [node],
-          keys: [`pods/${keyOf(pod)}`],
-          colour: cluster.colourOf(pod),
-          ...(watch && watch.atUs <= span.atUs
-            ? { verb: 'watch', hops: [watch.id] }
-            : { verb: 'list', hops: [] }),
-        },
-      ],
+      trails: message
+        ? [
+            {
+              kind: 'watch',
+              place: placeOf(part),
+              nodes: isQueued ? [] : [node],
+              keys: [`pods/${keyOf(pod)}`],
+              colour: cluster.colourOf(pod),
+              verb: message === watch ? 'watch' : 'list',
+              hops: [message.id],
+            },
+          ]
+        : [],
       ...(kind === 'deliver' && { fields: pendingFields(pod, 'nodeName') }),
       followed: { isQueued, showsWatches: kind === 'deliver' },
     })),

@@ -2,6 +2,7 @@
 
 import { isPodReady } from '../../../kube/pods/pod-status.ts';
 import type { Container, Pod } from '../../../kube/types/pod.ts';
+import { stateOf } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { ContainerRow, ProbeRow } from '../../../protocol/view-state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -84,6 +85,7 @@ export function probeMotion(life: PodLife, result: ProbeResult): PodMotion {
       followed: {
         runtime: {
           action: 'probe',
+          evidence: stateOf(`kubelet/${life.pod.spec.nodeName}`, report.atUs),
           hasFailed,
           calls: [{ text, tone: hasFailed ? 'bad' : 'good' }],
           image: undefined,

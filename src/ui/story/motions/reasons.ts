@@ -1,4 +1,5 @@
 /** Adds the engine's Reasons to a story: why a controller wrote, why a kubelet failed, why an add-on acted, and what is still waited for. */
+import { type Evidence, observedAll } from '../../../protocol/evidence.ts';
 import type { Reason, RecordedReason } from '../../../protocol/reason.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
@@ -28,7 +29,13 @@ const BEFORE_END_IN_US = 10_000;
 export const reasonsOf = ({ trace, action, untilUs }: Episode): readonly RecordedReason[] =>
   trace.eventsBetween(action.atUs, untilUs).flatMap(({ reasons = [] }) => reasons);
 
-export function viewOf({ reason, parts = [] }: JointReason, cluster: Snapshot, t: Translate): ReasonView {
+/** A decision that sent no request rests on the object that it is about. */
+export function viewOf(
+  { reason, parts = [] }: JointReason,
+  cluster: Snapshot,
+  t: Translate,
+  evidence: Evidence = cluster.evidenceOf(reason.subject),
+): ReasonView {
   const colourOf = ({ subject }: Reason) => {
     const object = cluster.get(subject);
     return object ? cluster.colourOf(object) : INK;
@@ -36,6 +43,7 @@ export function viewOf({ reason, parts = [] }: JointReason, cluster: Snapshot, t
   const shown = parts.map((part) => withShownPods(part, cluster));
   return reasonView(
     shown.length > 0 ? withDistinctPods(sumOf(reason, shown), shown) : withShownPods(reason, cluster),
+    evidence,
     colourOf(reason),
     t,
     shown.map((part) => [part, colourOf(part)]),
@@ -65,7 +73,10 @@ function withControllerReason(motion: Motion): Motion {
         ...(hasCaption && { ...captionOf(reason), sources: [...(shot.sources ?? []), reason.subject] }),
         controllers: {
           ...shot.controllers,
-          inside: { ...viewOf(joint, cluster, t), isBrief: joint.isBrief },
+          inside: {
+            ...viewOf(joint, cluster, t, observedAll(motion.writes.map(({ request }) => request))),
+            isBrief: joint.isBrief,
+          },
         },
       };
     },

@@ -2,7 +2,9 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
-import { countOf, type Reason } from '../../../protocol/reason.ts';
+import { observed, stored } from '../../../protocol/evidence.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
+import { countOf } from '../../../protocol/reason.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Slots } from '../../shapes/poses/pose.ts';
@@ -37,10 +39,20 @@ export function countedOwnerOf(writes: Writes, cluster: Snapshot): KeyedObject |
   return isCounting && owners.size === 1 ? [...owners][0] : undefined;
 }
 
-export const slotsOf = (owner: KubeObject, cluster: Snapshot, t: Translate, reason?: Reason): Slots => ({
+/** `request` is the one that the controller sends because of the comparison. */
+export const slotsOf = (
+  { key, object: owner }: KeyedObject,
+  cluster: Snapshot,
+  t: Translate,
+  request?: HopEvent,
+): Slots => ({
   kind: 'slots',
-  desired: reason ? countOf(reason.wanted) : desiredOf(owner, cluster),
-  names: cluster.podsOf(owner).filter(isPodActive).map(nameOf),
+  evidence: request?.reason ? observed(request) : stored(key, owner),
+  desired: request?.reason ? countOf(request.reason.wanted) : desiredOf(owner, cluster),
+  pods: cluster
+    .podsOf(owner)
+    .filter(isPodActive)
+    .map((pod) => ({ name: nameOf(pod), ...citePod(pod) })),
   colour: cluster.colourOf(owner),
   words: {
     empty: t('stage.noPod'),
@@ -73,18 +85,18 @@ export const comparison = ([write, ...rest]: Writes, { key, object }: KeyedObjec
   writes: [],
   show(cluster, t) {
     const { actor, opens } = senderOf(write, t);
-    const slots = slotsOf(object, cluster, t, write.request.reason);
+    const slots = slotsOf({ key, object }, cluster, t, write.request);
     // The extra Pods are those that the controller goes on to delete.
     const doomed = new Set([write, ...rest].map((one) => nameOf(one.object)));
-    const names = slots.names.toSorted((a, b) => Number(doomed.has(a)) - Number(doomed.has(b)));
-    const inside = { ...slots, names };
+    const pods = slots.pods.toSorted((a, b) => Number(doomed.has(a.name)) - Number(doomed.has(b.name)));
+    const inside = { ...slots, pods };
     const hasTerminating = cluster.podsOf(object).some(({ metadata }) => metadata.deletionTimestamp);
     return {
       chapter: 'reconcile',
       ...caption('compare', hasTerminating ? 'compare.terminating' : 'compare', {
         actor,
         desired: inside.desired,
-        actual: inside.names.length,
+        actual: pods.length,
       }),
       subjects: [key],
       trails: watchTrail([write.trigger], cluster),

@@ -1,5 +1,5 @@
 /** A Deployment replaces its Pods. Here the order is the point, so nothing is regrouped. */
-import type { KubeObject } from '../../../kube/json/value.ts';
+import { keyOf, type KubeObject } from '../../../kube/json/value.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import {
   isRollingUpdate,
@@ -11,6 +11,8 @@ import {
 import { appOf, isWorkload } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Deployment } from '../../../kube/types/workload.ts';
+import { stored } from '../../../protocol/evidence.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Limits, StackedPod } from '../../shapes/poses/pose.ts';
 import type { Writes } from '../writes/causal-groups.ts';
@@ -102,7 +104,7 @@ export function stackOf(
           : t(`stage.pod.${isOld ? 'old' : state === 'ready' ? 'new' : 'starting'}`, {
               image: versionOf(pod) ?? '',
             });
-    return { state, isOutdated: isOld, label };
+    return { ...citePod(pod), state, isOutdated: isOld, label };
   };
   const orderOf = (pod: StackedPod) => 2 * Number(pod.state !== 'ready') + Number(!pod.isOutdated);
   return pods.map(stacked).toSorted((a, b) => orderOf(a) - orderOf(b));
@@ -141,6 +143,7 @@ export function limitsOf(
   const field = (text: string) => (isRollingUpdate(deployment) ? text : 'Recreate');
   return {
     kind: 'limits',
+    evidence: stored(`deployments.apps/${keyOf(deployment)}`, deployment),
     colour: cluster.colourOf(deployment),
     ceiling: {
       count: most,

@@ -2,6 +2,7 @@
 
 import { lookupTable } from '../../../base/lookup.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { observed } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { partRoleOf } from '../../narration/captions/caption-names.ts';
@@ -124,6 +125,7 @@ export function callMotions(
       followed: {
         runtime: {
           action,
+          evidence: observed(call),
           hasFailed,
           calls: calls.slice(-SHOWN_MAX),
           retry: hasFailed ? t('scene.kubelet.failing') : undefined,
@@ -153,6 +155,7 @@ export const startupMotions = (life: PodLife, report: Write | undefined): readon
 /** A pull whose outcome is not known yet. */
 export const requestedPull = (life: PodLife, call: HopEvent, t: Translate): RuntimeView => ({
   action: 'pull',
+  evidence: observed(call),
   hasFailed: false,
   calls: [{ text: call.verb, tone: 'plain' }],
   image: imageView(life, containerOf(call), t),

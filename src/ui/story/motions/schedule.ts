@@ -1,6 +1,9 @@
 /** The scheduler filters and scores the nodes for one Pod. */
 
 import type { Pod } from '../../../kube/types/pod.ts';
+import { passesFilters } from '../../narration/decision/checks.ts';
+import { evidenceAt } from '../../trace/evidence-at.ts';
+import { counted, type Evidence, stateOf } from '../../../protocol/evidence.ts';
 import type { Decision } from '../../../protocol/view-state.ts';
 import { type SchedulingCycle, schedulingCyclesOf } from '../../narration/decision/cycles.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -28,6 +31,18 @@ export function attemptOf(trace: TraceWindow, { scheduler, decision }: Schedulin
   return { scheduler, decision, isNominated };
 }
 
+/** The scheduler's record, and the groups of nodes that a caption counts. */
+function decisionEvidenceOf(trace: TraceWindow, { scheduler, decision }: Attempt): readonly Evidence[] {
+  const { nodes, tied, startedAtUs } = decision;
+  const groups = [nodes, nodes.filter(passesFilters), nodes.filter((node) => !passesFilters(node))];
+  const cite = (name: string) => ({ evidence: evidenceAt(trace, `nodes/${name}`, startedAtUs) });
+  return [
+    stateOf(scheduler, startedAtUs),
+    ...groups.map((group) => counted(group.map(({ name }) => cite(name)))),
+    counted(tied.map(cite)),
+  ];
+}
+
 /** One motion for each stage that the cycle has reached. With `isBrief`, scoring and choosing are one. */
 export function schedulingMotions(
   trace: TraceWindow,
@@ -47,7 +62,12 @@ export function schedulingMotions(
       scheduler: { part: cycle.scheduler },
       followed: { deciding: { ...attempt, plays } },
     }));
-    return { ...motion, attempt, scheduled: `pods/${cycle.decision.pod}` };
+    return {
+      ...motion,
+      attempt,
+      evidence: decisionEvidenceOf(trace, attempt),
+      scheduled: `pods/${cycle.decision.pod}`,
+    };
   });
 }
 

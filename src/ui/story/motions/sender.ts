@@ -1,5 +1,6 @@
 /** Who sent a write, and the trails to and from it. */
 import { lookupTable } from '../../../base/lookup.ts';
+import { observed } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -97,7 +98,7 @@ export const keysOf = (writes: readonly Write[]): readonly string[] => unique(wr
 
 export function writeTrail(writes: Writes, cluster: Snapshot): Trail {
   const [{ request, before, object, effect }] = writes;
-  const hops = [...new Set(writes.map((write) => write.request.id))];
+  const { events: hops } = observed(request, ...writes.map((write) => write.request));
   const verbs = unique(
     writes.map((write) =>
       write.request.verb === 'PATCH' && !write.before ? 'apply' : verbOf(write.request),
@@ -137,7 +138,7 @@ export function watchTrail(given: readonly (HopEvent | undefined)[], cluster: Sn
       keys,
       verb: 'watch',
       colour: cluster.spansApps(keys) ? 'var(--t2)' : cluster.colourOf(object),
-      hops: events.map(({ id }) => id),
+      hops: observed(first, ...events).events,
     },
   ];
 }

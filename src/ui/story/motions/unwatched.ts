@@ -4,6 +4,7 @@ import { kindOf } from '../../../kube/kinds/kinds.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import { grantsOf, isControllerOf } from '../../../kube/support/stand-ins.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { observed } from '../../../protocol/evidence.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
@@ -50,6 +51,7 @@ function show(write: Write, writes: readonly Write[], cluster: Snapshot, t: Tran
     controllers: {
       inside: {
         kind: 'reason',
+        evidence: observed(write.request),
         colour: cluster.colourOf(write.object),
         desired: {
           title: t('reason.unwatched.needed'),

@@ -319,7 +319,7 @@ function show(writes: Writes, hasSlots: boolean, cluster: Snapshot, t: Translate
     openPod: openPodOf(writes, trails, t),
     ...opens,
     ...(owner && {
-      controllers: { ...opens.controllers, inside: slotsOf(owner.object, cluster, t, first.request.reason) },
+      controllers: { ...opens.controllers, inside: slotsOf(owner, cluster, t, first.request) },
     }),
   };
 }

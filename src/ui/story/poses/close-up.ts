@@ -2,6 +2,7 @@
 
 import { podLimits, podRequests, resourceListOf } from '../../../kube/pods/pod-requests.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { stored } from '../../../protocol/evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { nodeNameOfPart, partRoleOf } from '../../narration/captions/caption-names.ts';
 import { milliCpuToCores } from '../../narration/decision/captions.ts';
@@ -54,11 +55,9 @@ function trackedNodes(
     largest: largestOf(nodes),
     isLit: draft?.to === 'sender' ? () => true : relevanceTo(subject),
   };
-  const [isCpu, runtimes, stored] = [
-    showsCpu(trace, pod, us),
-    runtimesOf(cluster),
-    cluster.index.get(subject.key) as Pod | undefined,
-  ];
+  const isCpu = showsCpu(trace, pod, us);
+  const runtimes = runtimesOf(cluster);
+  const current = cluster.index.get(subject.key) as Pod | undefined;
   const remarkOn = ({ name, isSubject }: NodeView): Note | undefined =>
     showsWatches
       ? { text: t('scene.watches', { node: name }), tone: 'plain' }
@@ -71,8 +70,8 @@ function trackedNodes(
     if (node === undefined) return [];
     const track = isCpu ? resourceTrack(node, 'milliCpu', context) : tileTrack(node, context);
     const own =
-      stored?.spec.nodeName === node.name && !isUndelivered
-        ? [trackBlockOf(scenePodOf(stored), track.request, context)]
+      current?.spec.nodeName === node.name && !isUndelivered
+        ? [trackBlockOf(scenePodOf(current), track.request, context)]
         : [];
     const cpus = t('scene.cpus', { cpu: milliCpuToCores(node.allocatable.milliCpu) });
     const isOff = view.pods.some(({ state }) => state === 'off');
@@ -102,9 +101,11 @@ export function closeUpOf(
 ): CloseUp {
   const { pod, draft, deciding, runtime, command = '', isQueued = false, notes = {} } = followed;
   const { key, app, requests } = scenePodOf(pod);
+  const isInCluster = cluster.get(key)?.metadata.uid === pod.metadata.uid;
   return {
     pod: {
       key,
+      evidence: draft?.evidence ?? (isInCluster ? cluster.evidenceOf(key) : stored(key, pod)),
       kind: 'Pod',
       name: closeUpNameOf(pod, NAME_LETTERS_MAX),
       fullName: closeUpNameOf(pod, Number.POSITIVE_INFINITY),

@@ -1,6 +1,7 @@
 /** The nodes as the scheduler sees them: whether the Pod fits, and what each one scores. */
 
 import { keyOf } from '../../../kube/json/value.ts';
+import { inferred, stateOf } from '../../../protocol/evidence.ts';
 import { isUserPlugin } from '../../../protocol/addons/scheduler-plugins.ts';
 import type { Decision } from '../../../protocol/view-state.ts';
 import type { SchedulingChanges } from '../../../protocol/what-if.ts';
@@ -162,7 +163,10 @@ function candidateOf(whole: SceneNode, view: NodeView | undefined, context: Cont
     checks: checksOf(decided, context),
     standing: stages.includes('choose') ? standingOf(t, decision, name) : undefined,
     points: pointsOf(decided, context),
-    victims: victims.map((pod) => ({ ...trackBlockOf(pod, 0, context), state: 'terminating' })),
+    victims: victims.map((pod) => {
+      const block = trackBlockOf(pod, 0, context);
+      return { ...block, state: 'terminating', evidence: inferred('next-step', [block.evidence]) };
+    }),
     isChosen: victims.length > 0 || (stages.includes('choose') && name === decision.chosen),
     switches: changes
       ? (['tainted', 'cordoned'] as const).map((field) => ({
@@ -246,7 +250,9 @@ export function decisionViewOf(
   const context = contextOf(trace, followed, deciding, nodes, t);
   const { decision, stages, changes, subject, largest } = context;
   const result = resultOf(context);
+  const state = stateOf(deciding.scheduler, startedAtUs);
   return {
+    evidence: changes ? inferred('supposed', [state]) : state,
     title: t('scene.view'),
     stages,
     plays: deciding.plays,

@@ -1,5 +1,6 @@
 /** A motion is a fact from the trace. Its caption, its trails and what it opens all come from one function of it. */
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { Evidence } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Reason } from '../../../protocol/reason.ts';
 import type { Text } from '../../../protocol/text.ts';
@@ -99,6 +100,8 @@ export interface Motion {
   readonly reason?: Reason;
   /** Replay draws it on the nodes instead of the pose. */
   readonly nodeWork?: NodeWork;
+  /** What its caption rests on, beside its writes and its picture. */
+  readonly evidence?: readonly Evidence[];
   /** It has no further details. */
   readonly isFinal?: boolean;
   /** Gets the cluster after the motion. */

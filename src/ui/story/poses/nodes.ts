@@ -7,6 +7,8 @@ import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { lastHop } from '../../trace/hop-search.ts';
+import { type Evidence, inferred, observed, observedAll, stored } from '../../../protocol/evidence.ts';
 import { EPOCH_SECONDS } from '../../../protocol/epoch.ts';
 import { taintText } from '../../../scheduling/nodes.ts';
 import { shortTaintKey } from '../../cluster-model/objects/field-changes.ts';
@@ -17,7 +19,7 @@ import { isKubeletUnreachable, partFaultOn } from '../../cluster-model/component
 import { nodeView } from '../../cluster-model/pods/pod-view.ts';
 import { barrierOf, IMPLIED_TAINT, shortTaintText } from './marks.ts';
 import type { Staging } from './motion.ts';
-import type { NodeView, Note, PodState, PodView } from '../../shapes/poses/pose.ts';
+import type { NodeView, Note, PodState, PodView, Trail } from '../../shapes/poses/pose.ts';
 import { isFailing } from '../../cluster-model/objects/effect.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { hasRunningContainer, isOutdated, statusField } from './fields.ts';
@@ -41,6 +43,7 @@ export const podViewOf = (
   cluster: Snapshot,
 ): PodView => ({
   key,
+  evidence: cluster.isGone(key) ? cluster.evidenceOf(key) : stored(key, object),
   role,
   ...podNameOf(object),
   app: appOf(object).name,
@@ -122,21 +125,41 @@ function containersOf(pod: Pod, isAbrupt: boolean, t: Translate): NonNullable<Po
   });
 }
 
+/** How far back a status report may lie from the call that it reports, as after a slow probe. */
+const REPORTED_WITHIN_IN_SECONDS = 600;
+const ACTING_CALLS = new Set(['RunPodSandbox', 'PullImage', 'StartContainer', 'StopContainer']);
+
+/** A report follows the kubelet's calls. A watch event comes before them, so they are still an inference. */
+function actionEvidenceOf({ key }: PodView, trail: Trail, { trace, us }: Snapshot): Evidence {
+  const hop = trail.hops.map((id) => trace.hopById(id)).findLast((one) => one?.subject === key);
+  const message = observed(hop ?? trail.hops[0]);
+  if (trail.kind === 'watch') return inferred('next-step', [message]);
+  const call = lastHop(
+    trace,
+    hop?.atUs ?? us,
+    REPORTED_WITHIN_IN_SECONDS,
+    ({ wire, role, subject, verb }) =>
+      wire === 'cri' && role === 'request' && subject === key && ACTING_CALLS.has(verb),
+  );
+  return observedAll([call]) ?? message;
+}
+
 /** Nothing is claimed about a Pod that has ended by itself, or that was running and is reported as not Ready. */
 function actionOn(
   pods: readonly PodView[],
-  isReport: boolean,
+  trail: Trail | undefined,
   cluster: Snapshot,
   t: Translate,
-): string | undefined {
+): NodeView['action'] {
   const pod = pods.find(({ containers, inside }) => containers && inside?.kind !== 'copies');
-  if (pod?.containers === undefined) return undefined;
+  if (pod?.containers === undefined || trail === undefined) return undefined;
   const { key, state, containers } = pod;
+  const action = (text: string) => ({ text, evidence: actionEvidenceOf(pod, trail, cluster) });
   const isIdle = !pod.inside && containers.every((one) => one.state === 'starting');
-  if (isIdle && cluster.get(key)?.metadata.deletionTimestamp) return t('scene.kubelet.cleanup');
+  if (isIdle && cluster.get(key)?.metadata.deletionTimestamp) return action(t('scene.kubelet.cleanup'));
   const hasEnded = state !== 'off' && isPodTerminal(cluster.get(key) as Pod);
-  const isDue = isReport ? state !== 'starting' : state === 'terminating' || isIdle;
-  return state !== 'finished' && !hasEnded && isDue ? t(`scene.kubelet.${state}`) : undefined;
+  const isDue = trail.kind === 'write' ? state !== 'starting' : state === 'terminating' || isIdle;
+  return state !== 'finished' && !hasEnded && isDue ? action(t(`scene.kubelet.${state}`)) : undefined;
 }
 
 /** `apps` are the ids of the apps whose records are open in etcd. */
@@ -150,7 +173,9 @@ export function nodeViews(
   const subjects = new Set([...(shot?.subjects ?? []), openPod?.key]);
   const [isNarrowed, written] = [cluster.spansApps(shot?.subjects ?? []), new Set(cluster.written)];
   const reached = new Set(trails.flatMap(({ nodes }) => nodes));
-  const isReport = trails.some(({ kind, place }) => kind === 'write' && place === 'nodes');
+  const onNodes = trails.filter(({ place }) => place === 'nodes');
+  const report = onNodes.find(({ kind }) => kind === 'write');
+  const isReport = report !== undefined;
   const goneState = isReport ? 'off' : 'terminating';
   const isActedOn = (key: string, { spec }: Pod) => subjects.has(key) && reached.has(spec.nodeName ?? '');
   const roleOf = (key: string, object: Pod): PodView['role'] => {
@@ -194,6 +219,7 @@ export function nodeViews(
     const isActing = reached.has(name) || pods.some(({ inside }) => inside);
     return {
       name,
+      evidence: cluster.evidenceOf(key),
       pods,
       order: Math.min(places.size, ...pods.flatMap((pod) => places.get(pod.key) ?? [])),
       isSubject: isActing || subjects.has(key) || pods.some(({ role }) => role === 'subject'),
@@ -208,7 +234,7 @@ export function nodeViews(
       ...(isActing && {
         agent: rules ? 'kube-proxy' : 'kubelet',
         rules,
-        action: actionOn(pods, isReport, cluster, t),
+        action: actionOn(pods, report ?? onNodes[0], cluster, t),
       }),
     };
   });
@@ -236,6 +262,7 @@ export function foldedNodeView(
     );
   return {
     name,
+    evidence: cluster.evidenceOf(`nodes/${name}`),
     pods,
     isSubject: false,
     order: 0,

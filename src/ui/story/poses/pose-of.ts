@@ -2,6 +2,8 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { appOf, isSystemObject, isWorkload } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { counted } from '../../../protocol/evidence.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import type { Staging } from './motion.ts';
@@ -23,6 +25,7 @@ export function appsOf(cluster: Snapshot): readonly AppView[] {
   ].map((own) => ({
     ...appOf(own[0] as Pod),
     colour: cluster.colourOf(own[0] as Pod),
+    evidence: counted(own.map(citePod)),
     podCount: own.length,
     failingCount: own.filter((pod) => isFailing(pod) || isUnschedulable(pod)).length,
   }));

@@ -1,6 +1,7 @@
 /** Puts a Reason from the engine into words and shapes. It compares nothing itself. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { formatSeconds } from '../../../kube/notation/time.ts';
+import type { Evidence } from '../../../protocol/evidence.ts';
 import {
   type AmountReason,
   countOf,
@@ -223,6 +224,7 @@ function rowsOf(parts: readonly Part[], side: 'wanted' | 'saw', empty: string, t
 /** With `parts`, the Reason is their sum. */
 export function reasonView(
   reason: Reason,
+  evidence: Evidence,
   colour: string,
   t: Translate,
   parts: readonly Part[] = [],
@@ -248,6 +250,7 @@ export function reasonView(
   const [symbol, tone] = verdictOf(reason);
   return {
     kind: 'reason',
+    evidence,
     colour,
     desired: {
       title: say('desired'),

@@ -6,6 +6,7 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { BrokenReason, Relation } from '../../../kube/relations/relation.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { absent } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { TONES } from '../../shapes/basics.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -232,6 +233,7 @@ export class RecordTrees {
     return [
       {
         key,
+        evidence: cluster.evidenceOf(key),
         link,
         kind: object.kind,
         name: nameOf(object),
@@ -274,7 +276,10 @@ export class RecordTrees {
     if (!from.startsWith('services/')) return [];
     const name = shortLabels(selector);
     const place = { key: `${from}#selector`, kind: this.#t('stage.noPodWith'), name, fullName: name };
-    return [{ ...BASE, ...place, link: 'selects', colour: TONES.warning, state: 'missing', fields: [] }];
+    const evidence = this.#cluster.evidenceOf(from);
+    return [
+      { ...BASE, ...place, evidence, link: 'selects', colour: TONES.warning, state: 'missing', fields: [] },
+    ];
   }
 
   #related({ type, from, to, label, broken }: Relation): readonly RecordView[] {
@@ -286,6 +291,7 @@ export class RecordTrees {
         {
           ...BASE,
           key: to,
+          evidence: absent(to),
           role: this.#roleOf(to, undefined),
           kind: broken.kind,
           name: broken.name,

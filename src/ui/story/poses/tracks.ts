@@ -4,6 +4,8 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { milliValueOf } from '../../../kube/notation/quantity.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { counted } from '../../../protocol/evidence.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import type { ResourceAmounts } from '../../../protocol/view-state.ts';
 import { clamp } from '../../diagram/geometry.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -57,6 +59,7 @@ export function trackBlockOf(
   const [state, status] = [podStateOf(object), statusField(object)?.value ?? ''];
   return {
     key,
+    ...citePod(object),
     share,
     state,
     name: app.name,
@@ -90,6 +93,8 @@ export function resourceTrack(
   };
 }
 
+const countOf = (pods: readonly ScenePod[]) => counted(pods.map(({ object }) => citePod(object)));
+
 /** With its margins. */
 const lettersOf = (name: string, least = 8): number => clamp(name.length + 2, least, 26);
 
@@ -110,7 +115,7 @@ export function tileTrack({ pods, allocatable }: SceneNode, context: TrackContex
         ];
   const tileOf = (group: readonly ScenePod[]): TrackBlock => {
     const block = trackBlockOf(group[0] as ScenePod, 0, context);
-    return group.length > 1 ? { ...block, note: `×${group.length}` } : block;
+    return group.length > 1 ? { ...block, note: `×${group.length}`, evidence: countOf(group) } : block;
   };
   const hidden = pods.filter((pod) => pod.isSystem && pod.key !== subject.key && !shown.includes(pod));
   // As in the scheduler's score, CPU and memory count equally.
@@ -125,6 +130,7 @@ export function tileTrack({ pods, allocatable }: SceneNode, context: TrackContex
       ? [
           {
             ...tileOf(hidden),
+            evidence: countOf(hidden),
             name: t('scene.addOns'),
             colour: 'var(--t3)',
           },
@@ -132,7 +138,10 @@ export function tileTrack({ pods, allocatable }: SceneNode, context: TrackContex
       : [];
   const tilesOf = (count: number): readonly TrackBlock[] => {
     const rest = groups.slice(count).flat();
-    const others = rest.length > 0 ? [{ ...tileOf(rest), name: t('scene.others'), colour: 'var(--t3)' }] : [];
+    const others =
+      rest.length > 0
+        ? [{ ...tileOf(rest), evidence: countOf(rest), name: t('scene.others'), colour: 'var(--t3)' }]
+        : [];
     return [...addOns, ...groups.slice(0, count).map(tileOf), ...others];
   };
   // The subject's tile also holds its status.

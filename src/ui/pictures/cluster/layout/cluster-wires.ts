@@ -127,7 +127,7 @@ function arrowPath(routes: Routes, from: Rect, to: Rect, obstacles: readonly Rec
 }
 
 export function clusterWires(routes: Routes, pose: ClusterPose, items: readonly Item[]): readonly Wire[] {
-  const arrows = pose.arrows.flatMap(([a, b]): readonly Wire[] => {
+  const arrows = pose.arrows.flatMap(({ from: a, to: b, evidence }): readonly Wire[] => {
     const [from, to] = [routes.find(a), routes.find(b)];
     if (from === undefined || to === undefined || from === to) return [];
     const obstacles = items
@@ -139,7 +139,7 @@ export function clusterWires(routes: Routes, pose: ClusterPose, items: readonly 
         points: arrowPath(routes, from, to, obstacles),
         colour: 'var(--now)',
         width: 3,
-        hasArrow: true,
+        evidence,
         span: [MOVED_AT, 0.95],
         target: { kind: 'group', id: `${a}~${b}`, label: '' },
       },

@@ -1,7 +1,7 @@
 /** Outlines what a step is about. A question's subject is also tagged with the change that has not happened yet. */
 import { matchesWildcard } from '../../../../base/wildcard.ts';
 import { arrange, type Box, row } from '../../../diagram/box.ts';
-import type { Frame, Item, Wire } from '../../../diagram/frame.ts';
+import { type Frame, hasArrowhead, type Item, type Wire } from '../../../diagram/frame.ts';
 import {
   bottomOf,
   boundsOf,
@@ -90,7 +90,7 @@ function tagItems(
     ...[...items.filter(({ paint }) => paint?.kind === 'text' || paint?.kind === 'icon'), ...labels].map(
       (item) => item.rect,
     ),
-    ...wires.flatMap(({ hasArrow, points }) => (hasArrow ? segmentsOf(points) : [])),
+    ...wires.flatMap((wire) => (hasArrowhead(wire) ? segmentsOf(wire.points) : [])),
   ];
   const tags = SIZES.map((one) => tagBox(id, premise, one)).filter(
     ({ width }, i) => width < size.width / 2 || i === SIZES.length - 1,

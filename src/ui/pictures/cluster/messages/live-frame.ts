@@ -3,6 +3,7 @@
  * and its label stands still at the nearest place that covers nothing.
  */
 import { memoizeByIdentity } from '../../../../base/collections/memo.ts';
+import { observed } from '../../../../protocol/evidence.ts';
 import type { Stream } from '../../../cluster-model/messages/client-calls.ts';
 import type { FlightPlan } from '../../../cluster-model/messages/flights.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
@@ -97,7 +98,7 @@ class Overlay {
 
 function drawLeg(
   overlay: Overlay,
-  { ways, progress, colour, isDotted = false, marker }: Leg,
+  { ways, progress, colour, isDotted = false, marker, evidence }: Leg,
   opacity: number,
 ): void {
   const drawn = glide(progress, 0, 1);
@@ -108,7 +109,17 @@ function drawLeg(
     const route = routeThrough(points, 9);
     // It stays outside the cards at both ends.
     const margin = Math.min(0.5, MARKER.height / 2 / route.length);
-    overlay.wires.push({ id: `live:way:${i}`, points, colour, width: 3, drawn, isDotted, opacity });
+    overlay.wires.push({
+      id: `live:way:${i}`,
+      points,
+      colour,
+      width: 3,
+      drawn,
+      isDotted,
+      opacity,
+      evidence,
+      isHeadless: true,
+    });
     overlay.mark(`live:marker:${i}`, marker, route.at(clamp(drawn, margin, 1 - margin)), opacity);
   }
 }
@@ -139,7 +150,7 @@ function drawStream(
       colour,
       width: 3,
       drawn: back,
-      hasArrow: true,
+      evidence: observed(call.request),
     });
   // The tube may have had to end at the kubelet.
   const block = routes.find(key);

@@ -1,4 +1,5 @@
 /** What Live's one motion is at an instant: its ways, what travels along them, and its label. */
+import { type Cited, observed } from '../../../../protocol/evidence.ts';
 import type { Call } from '../../../cluster-model/messages/calls.ts';
 import type { Flight, RoundTrip, WebhookLeg } from '../../../cluster-model/messages/flights.ts';
 import { APISERVER, ETCD } from '../../../cluster-model/components/topology.ts';
@@ -38,7 +39,7 @@ export interface LiveContext {
   readonly t: Translate;
 }
 
-export interface Leg {
+export interface Leg extends Cited {
   readonly ways: readonly Path[];
   readonly progress: number;
   readonly colour: string;
@@ -60,6 +61,10 @@ function noteOf(flights: readonly [Flight, ...Flight[]]): Box | undefined {
   return code(`→ ${flights.length > 1 ? 'nodeName' : elide(cargo.node, 14)}`, SMALL.label);
 }
 
+/** The first leg of a detour has its note's ID and a half. */
+const evidenceOf = ([first, ...rest]: readonly [Flight, ...Flight[]]) =>
+  observed(Math.floor(first.id), ...rest.map(({ id }) => Math.floor(id)));
+
 /** Siblings are named by their app, and a mixed lot by its first. */
 function slipsOf(flights: readonly [Flight, ...Flight[]], colour: string): readonly Box[] {
   const [{ objectKind, app, name, from }] = flights;
@@ -71,7 +76,7 @@ function slipsOf(flights: readonly [Flight, ...Flight[]], colour: string): reado
   const more = count > 1 && bold(isAlike ? `×${count}` : `+${count - 1}`, SMALL.label);
   const paint = recordPaint({ colour, isCopy: from === ETCD });
   return [[kind, title, more, noteOf(flights)], [kind, title, more], [title]].map((parts) =>
-    row({ gap: 5, padding: [2, 8], paint }, ...parts),
+    row({ gap: 5, padding: [2, 8], paint, evidence: evidenceOf(flights) }, ...parts),
   );
 }
 
@@ -93,12 +98,22 @@ function webhookLegOf(
   const colour = isReply ? replyColourOf(call) : REVIEW_COLOUR;
   // Without a response nothing travels back: the failure appears where the review got to.
   const isLost = isReply && (call.server === '' || call.result?.outcome === 'timeout');
+  const evidence = observed(call.note);
   return {
     colour,
+    evidence,
     ways: [isReply && !isLost ? way.toReversed() : way],
     progress: isLost ? 1 : progress,
     marker: colour === TONES.bad ? failureMark(MARKER.width) : dot(colour),
-    labels: [trailLabel(Number(isReply), isReply ? replyTextOf(call, t) : 'AdmissionReview', colour, SMALL)],
+    labels: [
+      trailLabel(
+        Number(isReply),
+        isReply ? replyTextOf(call, t) : 'AdmissionReview',
+        colour,
+        SMALL,
+        evidence,
+      ),
+    ],
   };
 }
 
@@ -116,6 +131,7 @@ export function flightLegOf(
   const lanes = [...new Map(flights.map((one) => [`${one.from} ${one.to}`, one])).values()];
   return {
     colour,
+    evidence: evidenceOf(flights),
     progress,
     ways: lanes
       .slice(0, WAYS_MAX)
@@ -145,20 +161,24 @@ export function roundTripLegOf(
   us: number,
 ): Leg {
   const [way, progress] = [wayOfCall(routes, call, names), ramp(us, startUs, endUs)];
+  const evidence = observed(call.request);
   if (progress < TURNS.request)
     return {
+      evidence,
       ways: [way],
       progress: progress / TURNS.request,
       colour: INK,
       marker: dot(INK),
-      labels: verbsOf(call).map((verb) => trailLabel(0, verb, INK, SMALL)),
+      labels: verbsOf(call).map((verb) => trailLabel(0, verb, INK, SMALL, evidence)),
     };
+  const response = observed(call.response ?? call.request);
   const isFailure = call.code >= 400;
   const colour = isFailure ? TONES.bad : inkOf(API_COLOUR);
   const n = call.response?.items?.length ?? 1;
   const result = call.kind === 'read' && !isFailure ? t('clusterScene.records', { n }) : String(call.code);
   return {
     colour,
+    evidence: response,
     ways: [way.toReversed()],
     progress: ramp(progress, TURNS.request, TURNS.response),
     marker: isFailure
@@ -167,7 +187,7 @@ export function roundTripLegOf(
         ? sheet(colour)
         : dot(colour),
     labels: [...verbsOf(call).map((verb) => `${verb}: ${result}`), result].map((text) =>
-      trailLabel(1, text, colour, SMALL),
+      trailLabel(1, text, colour, SMALL, response),
     ),
   };
 }

@@ -1,5 +1,6 @@
 /** The trails that a step's messages leave, each with its number and, where there is room, its verb. */
 
+import { observed } from '../../../../protocol/evidence.ts';
 import { arrange } from '../../../diagram/box.ts';
 import { offsetBy } from '../../../diagram/card-offsets.ts';
 import type { Item, Wire } from '../../../diagram/frame.ts';
@@ -48,7 +49,7 @@ export function drawMessageTrails(
     const count = Math.ceil(route.length / STEP);
     const places = [elide(hopGroupLabel(hop), 16), '']
       .flatMap((verb, form) => {
-        const box = { ...trailLabel(number - 1, verb, colour, SMALL), id: `trail:${hop.id}` };
+        const box = { ...trailLabel(number - 1, verb, colour, SMALL, observed(hop)), id: `trail:${hop.id}` };
         const shifts = [
           point(0, 0),
           point((box.width - box.height) / 2, 0),
@@ -78,7 +79,7 @@ export function drawMessageTrails(
         points,
         colour,
         width: 3,
-        hasArrow: true,
+        evidence: observed(hop),
         isDotted: hop.wire === 'http' && hop.role === 'event',
       },
       label: place ? arrange(place.box, place.at) : [],

@@ -1,9 +1,12 @@
 /** Reads the pose of the whole cluster from the trace. */
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { volumesAt } from '../../../cluster-model/pods/volumes.ts';
+import { cardOfPart, lastHop, SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { allOf, type Evidence, inferred, observed } from '../../../../protocol/evidence.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { asLessonStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { subjectEnds, subjectWires } from '../../../widgets/subjects/subject-keys.ts';
+import { subjectEnds, type SubjectWire, subjectWires } from '../../../widgets/subjects/subject-keys.ts';
 import type { Flight } from '../../../cluster-model/messages/flights.ts';
 import { podGrouper, type PodsByNode } from '../../../cluster-model/pods/pod-groups.ts';
 import { sceneTrafficAt } from '../../../cluster-model/traffic/services.ts';
@@ -44,16 +47,34 @@ export type ClusterReader = (
 /** These change all the time, and are drawn only as subjects. */
 const ROUTINE = /^(?:events|leases)[./]/;
 
+/** A lesson's arrow stands for the step's message between its ends, or else for what relates two objects. */
+function arrowEvidenceOf({ trace, us, cluster, focus }: Moment, ends: SubjectWire): Evidence {
+  const seconds = (us - (focus?.step.atUs ?? us)) / SECOND_IN_US;
+  const message = lastHop(trace, us, seconds, ({ from, to }) =>
+    [from, to].every((part, i) => cardOfPart(part) === ends[i]),
+  );
+  if (message) return observed(message);
+  return ends.every((key) => cluster.get(key))
+    ? allOf(cluster.evidenceOf(ends[0]), cluster.evidenceOf(ends[1]))
+    : inferred('illustration');
+}
+
 /** A pair of subjects gets an arrow unless a wire already joins them. */
 function arrowsOf(moment: Moment): ClusterPose['arrows'] {
-  const { focus, us } = moment;
+  const { focus, us, trace, cluster } = moment;
   const cardOf = (key: string) => cardsOfKey(moment, key, us)[0];
   const isWired = (ends: readonly string[]) =>
     ends.some((key) => key.startsWith('kubelet/') || cardOf(key) === APISERVER) ||
     ends.every((key) => moment.topology.cardOf(key) === ETCD);
   return [
-    ...subjectWires(focus?.step.subjects ?? []).filter((ends) => !isWired(ends)),
-    ...volumeMovesOf(moment).map(({ name }) => [`left:${name}`, `volume:${name}`] as const),
+    ...subjectWires(focus?.step.subjects ?? [])
+      .filter((ends) => !isWired(ends))
+      .map((ends) => ({ from: ends[0], to: ends[1], evidence: arrowEvidenceOf(moment, ends) })),
+    ...volumeMovesOf(moment).map(({ name }) => ({
+      from: `left:${name}`,
+      to: `volume:${name}`,
+      evidence: cluster.evidenceOf(volumesAt(trace, us).find((one) => one.name === name)?.keys[0] ?? ''),
+    })),
   ];
 }
 

@@ -1,5 +1,6 @@
 /** The clients and the components at one instant. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
+import { stateOf } from '../../../../protocol/evidence.ts';
 import { programOfPart } from '../../../../protocol/external-program.ts';
 import { startsWithHelm } from '../../../../protocol/helm.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
@@ -112,7 +113,7 @@ export function cardOf(moment: Moment, component: Component, facts: CardFacts): 
     note,
     replicas,
     icon: facts.icon,
-    replicaCount: parts.length,
+    instances: parts.map((one) => ({ evidence: stateOf(one) })),
     emphasis: emphasisOf(moment, id),
     target: {
       kind: 'part',

@@ -202,6 +202,7 @@ export function machinesOf(moment: Moment, serving: readonly string[]): readonly
     );
     return {
       name,
+      evidence: cluster.evidenceOf(key),
       pods,
       notes: notes.filter(({ text }) => text !== verdicts.get(name)?.[0]?.text),
       isSparse,

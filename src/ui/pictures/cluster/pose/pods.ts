@@ -72,10 +72,11 @@ function stateOf({ status, word }: PrintedPod): PodState {
 
 /** With `isDead`, its machine is off, whatever its record says. */
 export function namedPodOf(t: Translate, view: PrintedPod, colour: string, isDead: boolean): NamedPod {
-  const { key, app, word } = view;
+  const { key, app, word, evidence } = view;
   const [name, suffix] = tileNameOf([view], view.owner.startsWith('Node/') ? 18 : 300);
   return {
     key,
+    evidence,
     name,
     suffix,
     colour,

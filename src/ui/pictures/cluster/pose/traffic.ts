@@ -16,7 +16,7 @@ import type {
 } from '../../../shapes/poses/cluster-pose.ts';
 import { emphasisOf, labelOf, type Moment } from './moment.ts';
 
-const NO_REPLICAS = { replicas: [], replicaCount: 1 } as const;
+const NO_REPLICAS = { replicas: [], instances: [] } as const;
 
 function usersOf(moment: Moment, isSending: boolean): UsersView {
   const { trace, us, t, viewing } = moment;
@@ -90,7 +90,7 @@ function balancerOf(moment: Moment, address: string): BalancerView {
 }
 
 function serviceOf(
-  { trace, t, subjects, viewing }: Moment,
+  { trace, t, subjects, viewing, cluster }: Moment,
   { key, name, type, route, endpoints, app, isCalled }: SceneService,
   isFirst: boolean,
 ): ServiceCard {
@@ -100,6 +100,7 @@ function serviceOf(
   const namespace = key.split('/')[1];
   return {
     name,
+    evidence: cluster.evidenceOf(key),
     colour: appColoursOf(trace)(app),
     isSubject: keys.some((one) => subjects.has(one)),
     endpoints: endpoints.map(({ node, isReady }) => ({ node, isReady })),

@@ -1,0 +1,11 @@
+/** What the audit reports although the picture is true. Each entry says why the check cannot tell. */
+import type { CheckName } from './input.ts';
+
+interface Exemption {
+  readonly check: CheckName;
+  /** Matches the key of the step's caption, a space, and the ID of the item or the wire. */
+  readonly pattern: RegExp;
+  readonly reason: string;
+}
+
+export const EXEMPTIONS: readonly Exemption[] = [];

@@ -1,0 +1,85 @@
+/** Hands the pictures of a story to the audit, as plain data. */
+import { type StepPicture, stepPictures } from '../../scripts/screens/step-pictures.ts';
+import { type Evidence, observedAll } from '../../src/protocol/evidence.ts';
+import type { Text } from '../../src/protocol/text.ts';
+import type { NoteEvent } from '../../src/protocol/trace.ts';
+import type { Frame } from '../../src/ui/diagram/frame.ts';
+import type { TracedRun } from '../../src/ui/figure/step-scene.ts';
+import { templateOf } from '../../src/ui/kit/catalog.ts';
+import { translatorFor } from '../../src/ui/kit/i18n.ts';
+import type { StoryStep } from '../../src/ui/narration/story-step.ts';
+import { actionStory } from '../../src/ui/replay/action-story.ts';
+import { AREAS } from '../../src/ui/scene/testing/story-problems.ts';
+import type { TraceWindow } from '../../src/ui/trace/trace-window.ts';
+import { overlayShapesOf } from '../pins/overlay-shapes.ts';
+import { audit, type Finding, type Report } from './checks/audit.ts';
+import { sourcesOf } from './checks/history.ts';
+import type { HeldFrame } from './checks/input.ts';
+
+export const AUDITED = { t: translatorFor('en'), area: AREAS.wide, shares: [1] };
+
+type Moment = Omit<HeldFrame, 'items' | 'wires' | 'captions'>;
+
+export function heldFrameOf(
+  { frame, overlays }: Pick<StepPicture, 'frame' | 'overlays'>,
+  moment: Moment,
+  texts: readonly Text[] = [],
+): HeldFrame {
+  const above = overlayShapesOf(overlays);
+  return {
+    ...moment,
+    items: [...frame.items, ...frame.labels, ...above.items],
+    wires: [...frame.wires, ...above.wires],
+    captions: texts.map((text) => ({ text, template: templateOf(text.code, 'en') ?? '' })),
+  };
+}
+
+export const auditFrames = (trace: TraceWindow, frames: readonly HeldFrame[]): Report =>
+  audit(
+    {
+      events: trace.events,
+      objectWrites: trace.objectWrites,
+      viewStateAt: (part, us) => trace.viewStateAt(part, us),
+    },
+    frames,
+  );
+
+/** A picture without a story may look back as far as the messages and the states that it cites. */
+export function earliestUsOf({ items, labels, wires }: Frame, trace: TraceWindow, us: number): number {
+  const instantsOf = (source: Evidence): readonly number[] => {
+    if (source.kind === 'observed') return source.events.flatMap((id) => trace.eventById(id)?.atUs ?? []);
+    return source.kind === 'state' ? [source.atUs ?? us] : [];
+  };
+  const sources = [...items, ...labels, ...wires].flatMap(({ evidence }) => sourcesOf(evidence));
+  return sources.flatMap(instantsOf).reduce((a, b) => Math.min(a, b), us);
+}
+
+function momentOf({ step, frame }: StepPicture, first: StoryStep, trace: TraceWindow): Moment {
+  const atUs = step.standUs;
+  if (step.kind === 'replay') {
+    const sinceUs = trace.eventById(step.root)?.atUs ?? 0;
+    return { atUs, sinceUs, action: step.root, captionEvidence: step.evidence };
+  }
+  if (step.kind === 'motion') return { atUs, sinceUs: first.atUs, captionEvidence: step.evidence };
+  const own = step.kind === 'lesson' ? undefined : [observedAll([step.event]) ?? []].flat();
+  return { atUs, sinceUs: earliestUsOf(frame, trace, step.atUs), captionEvidence: own };
+}
+
+export const auditPictures = (trace: TraceWindow, pictures: readonly StepPicture[]): Report =>
+  auditFrames(
+    trace,
+    pictures.map((picture) =>
+      heldFrameOf(picture, momentOf(picture, pictures[0]?.step ?? picture.step, trace), [
+        picture.step.what,
+        picture.step.why,
+      ]),
+    ),
+  );
+
+export const auditStory = (run: TracedRun, action: NoteEvent): Report =>
+  auditPictures(run.trace, stepPictures(run, actionStory(run.trace, action, AUDITED.t), AUDITED));
+
+export const findingText = ({ check, step, caption, id, message }: Finding): string =>
+  `${check}: step ${step} (${caption}), ${id}: ${message}`;
+
+export const problemsOf = ({ findings }: Report): readonly string[] => findings.map(findingText);
