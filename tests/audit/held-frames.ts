@@ -65,19 +65,30 @@ function momentOf({ step, frame }: StepPicture, first: StoryStep, trace: TraceWi
   return { atUs, sinceUs: earliestUsOf(frame, trace, step.atUs), captionEvidence: own };
 }
 
-export const auditPictures = (trace: TraceWindow, pictures: readonly StepPicture[]): Report =>
-  auditFrames(
-    trace,
-    pictures.map((picture) =>
-      heldFrameOf(picture, momentOf(picture, pictures[0]?.step ?? picture.step, trace), [
-        picture.step.what,
-        picture.step.why,
-      ]),
-    ),
+export const heldFramesOf = (trace: TraceWindow, pictures: readonly StepPicture[]): readonly HeldFrame[] =>
+  pictures.map((picture) =>
+    heldFrameOf(picture, momentOf(picture, pictures[0]?.step ?? picture.step, trace), [
+      picture.step.what,
+      picture.step.why,
+    ]),
   );
 
-export const auditStory = (run: TracedRun, action: NoteEvent): Report =>
-  auditPictures(run.trace, stepPictures(run, actionStory(run.trace, action, AUDITED.t), AUDITED));
+export const auditPictures = (trace: TraceWindow, pictures: readonly StepPicture[]): Report =>
+  auditFrames(trace, heldFramesOf(trace, pictures));
+
+export const storyPicturesOf = (run: TracedRun, action: NoteEvent): readonly StepPicture[] =>
+  stepPictures(run, actionStory(run.trace, action, AUDITED.t), AUDITED);
+
+/** A story that cannot be drawn is a finding too, so that a long run goes on. */
+export function auditStory(run: TracedRun, action: NoteEvent): Report {
+  try {
+    return auditPictures(run.trace, storyPicturesOf(run, action));
+  } catch (error) {
+    const message = error instanceof Error ? String(error.stack).split('\n', 3).join(' ') : String(error);
+    const findings = [{ check: 'citations', step: 0, caption: '', id: 'exception', message }] as const;
+    return { ...auditFrames(run.trace, []), findings };
+  }
+}
 
 export const findingText = ({ check, step, caption, id, message }: Finding): string =>
   `${check}: step ${step} (${caption}), ${id}: ${message}`;
