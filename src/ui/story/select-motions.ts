@@ -80,16 +80,12 @@ const closely =
       const shot = motion.show(cluster, t);
       const { key, object } = creation;
       const isAtGates = shot.passage?.response === '';
+      // The command may first delete another Pod of the same name.
+      const isOwnPod = shot.subjects.join() === key && cluster.get(key)?.metadata.uid === object.metadata.uid;
       const hasRelations =
         shot.aspect === 'relations' && relationsFromObject(cluster.index, { key, object }).length > 0;
       const isAboutClaim = /^stage\.unschedulable\.(?:claim|missing)/.test(shot.why.code);
-      if (
-        shot.followed ||
-        shot.openPod ||
-        hasRelations ||
-        isAboutClaim ||
-        !(isAtGates || shot.subjects.join() === key)
-      )
+      if (shot.followed || shot.openPod || hasRelations || isAboutClaim || !(isAtGates || isOwnPod))
         return shot;
       const followed = { pod: object as Pod, command: commandOf(cluster.trace, creation) };
       const trails = [writeTrail([creation], cluster)];
@@ -169,7 +165,7 @@ function explainer(
   // A failing probe is the point of its story, so the sandbox and the pull make room for it.
   const atNodes = (group: Writes) => {
     if (inputs) return group.includes(inputs.report) ? [inputs.motion] : [];
-    return group[0].key === ownPod?.key
+    return group[0].object.metadata.uid === ownPod?.object.metadata.uid
       ? once('startup', firstStartup(trace, group[0]).slice(hasFailingProbe ? -1 : 0))
       : [];
   };

@@ -11,6 +11,7 @@ import {
 import { appOf, isWorkload } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Deployment } from '../../../kube/types/workload.ts';
+import { controllerOf } from '../../../kube/api/owner-references.ts';
 import { stored } from '../../../protocol/evidence.ts';
 import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -55,21 +56,45 @@ function turnOf({ object, before, after, effect }: Write): Turn | undefined {
   return effect === 'ready' ? 'ready' : effect === 'fail' || effect === 'unschedulable' ? 'stuck' : undefined;
 }
 
+/** The round that asked for each Pod that a ReplicaSet has yet to create or delete. */
+class OpenChanges {
+  readonly #rounds = new Map<string, number[]>();
+
+  add({ object, before, after }: Write, round: number): void {
+    const growth = sizeOf(after) - sizeOf(before);
+    const key = `${growth > 0 ? 'create' : 'mark'} ${object.metadata.uid}`;
+    const added = Array.from({ length: Math.abs(growth) }, () => round);
+    this.#rounds.set(key, [...(this.#rounds.get(key) ?? []), ...added]);
+  }
+
+  take({ effect, object }: Write): number | undefined {
+    return this.#rounds.get(`${effect} ${controllerOf(object)?.uid}`)?.shift();
+  }
+}
+
+/**
+ * The next scaling can overtake the Pods of this one, and one sync may carry out two. So a Pod joins the round that asked
+ * for it, unless it would then be drawn beside a Pod that was already terminating.
+ */
 function roundsOf(writes: readonly Write[]): readonly Round[] {
   const rounds: Round[] = [];
-  const indexOf = new Map<Write | string | undefined, number>();
+  const open = new OpenChanges();
+  const roundOfObject = new Map<string | undefined, number>();
+  let lastDeletion = -1;
   for (const write of writes) {
+    const { effect, object } = write;
     const turn = turnOf(write);
-    // The next scaling can overtake the Pods of this one.
-    const isCarriedOut = turn === undefined && ['create', 'bind', 'mark'].includes(write.effect);
-    let index = Math.max(
-      (isCarriedOut ? indexOf.get(write.cause) : undefined) ?? rounds.length - 1,
-      indexOf.get(write.key) ?? -1,
-    );
+    const own = roundOfObject.get(object.metadata.uid);
+    const asked = effect === 'bind' ? own : open.take(write);
+    let index = Math.max(asked ?? rounds.length - 1, own ?? -1, effect === 'create' ? lastDeletion : -1);
     if (turn !== undefined && turn !== rounds.at(-1)?.turn)
       index = rounds.push({ turn, writes: [write] }) - 1;
     else rounds[index]?.writes.push(write);
-    if (index >= 0) indexOf.set(write, index).set(write.key, index);
+    if (index < 0) continue;
+    roundOfObject.set(object.metadata.uid, index);
+    if (object.kind === 'ReplicaSet') open.add(write, index);
+    if (object.kind === 'Pod' && (effect === 'mark' || effect === 'remove'))
+      lastDeletion = Math.max(lastDeletion, index);
   }
   return rounds;
 }

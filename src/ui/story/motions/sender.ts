@@ -109,7 +109,7 @@ export function writeTrail(writes: Writes, cluster: Snapshot): Trail {
     place: placeOf(request.from),
     nodes: nodesOf(writes.map((write) => write.request.from)),
     keys: keysOf(writes),
-    verb: `${verbs.length > 1 ? 'write' : verbs[0]}${writes.length > 1 ? ` ×${writes.length}` : ''}`,
+    verb: `${verbs.length > 1 ? 'write' : verbs[0]}${hops.length > 1 ? ` ×${hops.length}` : ''}`,
     colour:
       before === undefined && !cluster.spansApps(keysOf(writes))
         ? cluster.colourOf(object)

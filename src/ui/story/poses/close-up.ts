@@ -2,6 +2,7 @@
 
 import { podLimits, podRequests, resourceListOf } from '../../../kube/pods/pod-requests.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { stored } from '../../../protocol/evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { nodeNameOfPart, partRoleOf } from '../../narration/captions/caption-names.ts';
@@ -74,7 +75,7 @@ function trackedNodes(
         ? [trackBlockOf(scenePodOf(current), track.request, context)]
         : [];
     const cpus = t('scene.cpus', { cpu: milliCpuToCores(node.allocatable.milliCpu) });
-    const isOff = view.pods.some(({ state }) => state === 'off');
+    const isOff = partFaultOn(trace, us, `kubelet/${node.name}`) === 'power-off';
     return {
       ...view,
       track: {
