@@ -40,8 +40,13 @@ export function incomingReviewOf(delivery: Delivery, context: Context): Incoming
 
 export const refusedAt = (address: string): string => `dial tcp ${address}: connect: connection refused`;
 
+export interface WebhookDenial {
+  readonly webhook: string;
+  readonly message: string;
+}
+
 /** An add-on's check that kube-apiserver runs itself, in place of a webhook. `objectsOf` takes an etcd prefix. */
 export type AddOnDenial = (
   object: KubeObject,
   objectsOf: (prefix: string) => SortedMap<KubeObject>,
-) => string | undefined;
+) => WebhookDenial | undefined;

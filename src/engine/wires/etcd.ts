@@ -217,3 +217,6 @@ export type EtcdResponse =
       readonly facts: EtcdAdminResponse;
     }
   | { readonly kind: 'error'; readonly id: number; readonly message: string };
+
+/** How the error begins that etcd returns for a request that it could not finish in time. */
+export const ETCD_TIMED_OUT = 'etcdserver: request timed out';

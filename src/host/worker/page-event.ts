@@ -72,12 +72,13 @@ function sceneFactsOf(trace: Simulator['trace'], event: PhaseEvent): SceneFacts 
   };
 }
 
-/** Bodies stay in the worker until the inspector asks. Numbers, strings and stage marks are sent. */
+/** Bodies stay in the worker until the inspector asks. Numbers, strings, stage marks and a refusal's cause are sent. */
 function withoutBodies(trace: Simulator['trace'], event: PhaseEvent): TraceEvent {
   if (typeof event.data !== 'object' || event.data === null) return event;
   const data: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(event.data))
-    if (name === 'stages' || (typeof value !== 'object' && value !== undefined)) data[name] = value;
+    if (value !== undefined && (typeof value !== 'object' || name === 'stages' || name === 'refusal'))
+      data[name] = value;
   // The scene explains a refusal or an access review without asking the worker.
   if (event.chart === 'request-pipeline' && data['code'] === 403)
     data['access'] = accessFactsOf(event.data as PipelineData);

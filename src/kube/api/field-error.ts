@@ -18,6 +18,8 @@ export interface FieldError {
   readonly reason: FieldErrorReason;
   readonly message: string;
   readonly field: string;
+  /** The rule that is broken, where `reason` is too general. No Status includes it. */
+  readonly rule?: 'immutable' | 'selector';
 }
 
 /** A value as Go's field errors print it: strings and objects as JSON, scalars plainly. */
@@ -104,6 +106,21 @@ export function tooManyValue(field: string, count: number, max: number): FieldEr
     field,
   };
 }
+
+/** Marks the error of an update that changes what may not change. */
+export const asImmutable = (error: FieldError): FieldError => ({ ...error, rule: 'immutable' });
+
+export const immutableValue = (field: string, value: unknown): FieldError =>
+  asImmutable(invalidValue(field, value, 'field is immutable'));
+
+export const selectorMismatch = (templateLabels: unknown): FieldError => ({
+  ...invalidValue(
+    'spec.template.metadata.labels',
+    templateLabels,
+    '`selector` does not match template `labels`',
+  ),
+  rule: 'selector',
+});
 
 /** `field: message`, the form in which the aggregated message lists an error. */
 export function fieldErrorText(error: FieldError): string {

@@ -5,6 +5,7 @@
 import type { PartId } from '../../../protocol/ids.ts';
 import { plainError } from '../../../kube/api/status.ts';
 import type { EtcdRequest } from '../../wires/etcd.ts';
+import { withCause } from './refusal-cause.ts';
 import { refuseWaiting } from './response.ts';
 import { resumeCacheFeeds } from './caches.ts';
 import { endpointOf, isSentWrite, leaveMember, resendAll, takeId } from './etcd-client.ts';
@@ -41,7 +42,8 @@ export function loseConnection(env: Env, member: PartId, why: string, refused: b
   for (const flight of draft.flights) {
     if (flight.member !== member || !isSentWrite(flight)) continue;
     removeInFlight(env, flight);
-    refuseWaiting(flight.call, env, plainError(`${BROKEN}${why}`));
+    const status = withCause(plainError(`${BROKEN}${why}`), { kind: refused ? 'server' : 'timeout' });
+    refuseWaiting(flight.call, env, status);
     releaseSeat(env, flight.call);
   }
   if (anyLeft) resumeCacheFeeds(env);

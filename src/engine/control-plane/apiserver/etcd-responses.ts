@@ -11,8 +11,9 @@ import {
 } from '../../../kube/api/status.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
-import type { EtcdKv, EtcdResponse } from '../../wires/etcd.ts';
+import { ETCD_TIMED_OUT, type EtcdKv, type EtcdResponse } from '../../wires/etcd.ts';
 import { onEtcdHealth } from './component-statuses.ts';
+import { withCause } from './refusal-cause.ts';
 import { refuse, respond, subjectOf, tracePhases } from './response.ts';
 import { requestChart } from './apiserver.chart.ts';
 import { caughtUp, EVENTS, resumeCacheFeeds } from './caches.ts';
@@ -142,7 +143,7 @@ function onCharged(
 
 /** Whether the member cannot serve anyone now, while another may. */
 function isUnavailable(message: string): boolean {
-  return message.includes('request timed out') || message.includes('leader changed');
+  return message.startsWith(ETCD_TIMED_OUT) || message.includes('leader changed');
 }
 
 /** The next requests go to another member, as the client's balancer would have it, if one can be reached; this one has its answer. */
@@ -154,6 +155,7 @@ function moveOn(env: Env): void {
 
 /** What an error of etcd becomes. Models storage/etcd3 interpretGetError and the plain 500 of what is no API error. */
 function etcdError(call: Call, message: string): Status {
+  if (message.startsWith(ETCD_TIMED_OUT)) return withCause(plainError(message), { kind: 'timeout' });
   if (!message.includes('compacted') && !message.includes('future revision')) return plainError(message);
   if (
     message.includes('future revision') &&

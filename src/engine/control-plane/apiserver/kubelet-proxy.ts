@@ -8,6 +8,7 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { type HttpFrame, type HttpMessage, type HttpRequest, queryValue, uriOf } from '../../wires/http.ts';
 import { describeForwarded } from '../../wires/port-forward.ts';
+import { withCause } from './refusal-cause.ts';
 import { requestLabelOf, refuse, respond, subjectOfCall, tracePhases } from './response.ts';
 import { takeId } from './etcd-client.ts';
 import { removeInFlight, addInFlight } from './in-flight.ts';
@@ -63,7 +64,9 @@ export function proxyToKubelet(env: Env, call: Call, object: KubeObject): void {
   if (strange !== undefined) return refuse(call, env, strange, 0);
   const node = pod.spec.nodeName ?? '';
   if (node === '' && call.info.subresource !== 'log') {
-    const unbound = badRequest(`pod ${call.info.name} does not have a host assigned`);
+    const unbound = withCause(badRequest(`pod ${call.info.name} does not have a host assigned`), {
+      kind: 'noNode',
+    });
     return refuse(call, env, unbound, 0);
   }
   if (node === '') return respond(call, env, 204, '', 0, '');

@@ -6,6 +6,7 @@ import { apiVersionOf, isObject, type KubeObject } from '../../../kube/json/valu
 import type { Context } from '../../sim/part.ts';
 import { uriOf, type HttpResponse } from '../../wires/http.ts';
 import { responseFormOf, negotiateAccept } from './negotiation.ts';
+import { causeOf } from './refusal-cause.ts';
 import { PLAIN_TEXT_ERRORS } from './stages/routing.ts';
 import { renderObject } from './tables.ts';
 import { countRequest } from './request-totals.ts';
@@ -100,7 +101,7 @@ export function tracePhases(
   from: string,
   to: string,
   code = 0,
-  message = '',
+  refusal?: Status,
 ): number {
   const { request, object, defaulted, mutated, user, level, stages, info, plan } = call;
   const data = {
@@ -115,21 +116,15 @@ export function tracePhases(
     mutated,
     stored: object,
     code,
-    message,
+    message: refusal?.message ?? '',
+    refusal: refusal && causeOf(refusal, stages.at(-1)?.stage),
   };
   return context.phase({ chart: 'request-pipeline', subject: `req ${call.exchange}`, from, to, data });
 }
 
 /** A refusal leaves with its own code. */
 export function refuse(call: Call, env: ResponseEnv, status: Status, afterInUs: number): void {
-  const cause = tracePhases(
-    call,
-    env.context,
-    'authentication',
-    'refused',
-    status.code,
-    status.message ?? '',
-  );
+  const cause = tracePhases(call, env.context, 'authentication', 'refused', status.code, status);
   const text = PLAIN_TEXT_ERRORS.has(status) ? `${status.message}\n` : undefined;
   const type = text === undefined ? undefined : 'text/plain; charset=utf-8';
   respond(call, env, status.code, text ?? status, afterInUs, type, cause);

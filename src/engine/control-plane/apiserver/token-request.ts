@@ -9,6 +9,7 @@ import { isObject, type JsonObject, type KubeObject } from '../../../kube/json/v
 import { TOKEN_ID_HEADER } from '../../../protocol/external-client.ts';
 import { headerOf } from '../../wires/http.ts';
 import { unrecognizedBody } from './body-text.ts';
+import { decodingCause, withCause } from './refusal-cause.ts';
 import { BOUND, nowInSeconds, SERVER_AUDIENCES, signingKeyOf } from './token-authentication.ts';
 import type { Call, StageWorld } from './types.ts';
 
@@ -122,8 +123,9 @@ function requestRefusal({ metadata: given, spec }: TokenRequest, account: KubeOb
 export function tokenBodyRefusal({ request }: Call): Status | undefined {
   if (!isObject(request.body)) return unrecognizedBody(request, KIND.kind);
   const apiVersion = `${KIND.group}/v1`;
-  const { error } = decodeReport(request.body, apiVersion, KIND.kind);
-  return error === undefined ? undefined : badRequest(cannotHandleText(apiVersion, KIND.kind, error));
+  const report = decodeReport(request.body, apiVersion, KIND.kind);
+  if (report.error === undefined) return undefined;
+  return withCause(badRequest(cannotHandleText(apiVersion, KIND.kind, report.error)), decodingCause(report));
 }
 
 const isDefaultMount = (expirationSeconds: number, audiences: readonly string[]): boolean =>

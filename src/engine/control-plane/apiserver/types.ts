@@ -13,7 +13,7 @@ import type { WebhookCalled } from '../../../protocol/addons/webhooks.ts';
 import type { StageMark } from '../../../protocol/view-state.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { Context } from '../../sim/part.ts';
-import type { AddOnDenial } from '../../wires/admission.ts';
+import type { AddOnDenial, WebhookDenial } from '../../wires/admission.ts';
 import type { Endpoint } from '../../wires/packet.ts';
 import type { EtcdRequest } from '../../wires/etcd.ts';
 import type { HttpRequest, HttpResponse } from '../../wires/http.ts';
@@ -302,7 +302,7 @@ export interface StageWorld {
   writing(prefix: string): readonly KubeObject[];
   /** All cached objects of a resource in a namespace. */
   cachedIn(prefix: string, namespace: string): readonly KubeObject[];
-  addOnDenialOf(object: KubeObject): string | undefined;
+  addOnDenialOf(object: KubeObject): WebhookDenial | undefined;
   runsStandIn(container: Container): boolean;
   isLocalBuild(container: Container): boolean;
   declaredBuildOf(container: Container): Build | undefined;

@@ -1,7 +1,7 @@
 /** Requests of clients: what is answered at once, what goes to the leader as a proposal, what a majority must confirm. Models v3_server.go. */
 import { appended } from '../../../base/collections/appended.ts';
 import type { Context, Delivery } from '../../sim/part.ts';
-import type { EtcdRequest, EtcdResponse } from '../../wires/etcd.ts';
+import { ETCD_TIMED_OUT, type EtcdRequest, type EtcdResponse } from '../../wires/etcd.ts';
 import { answerRange, refuse, SERVE_IN_US } from './response.ts';
 import { sendWatchEvents } from './apply.ts';
 import { onBehalfOf } from './causes.ts';
@@ -15,7 +15,6 @@ import type { Client, Command, Draft, PendingRequest, Watch } from './types.ts';
 
 /** 5 s and two election time-outs (server/config.go ReqTimeout). */
 const REQUEST_TIMEOUT_IN_US = 7_000_000;
-const TIMED_OUT = 'etcdserver: request timed out';
 /** Two election time-outs before a leader is elected its predecessor may have failed. */
 const OVERTAKEN_IN_US = 2_000_000;
 /** A read whose confirmation got lost is asked for again (v3_server.go readIndexRetryTime). */
@@ -240,7 +239,7 @@ export function endOverdue(draft: Draft, context: Context): void {
   const since = context.nowUs - REQUEST_TIMEOUT_IN_US;
   for (const one of draft.waiting) {
     if (one.sinceUs > since) continue;
-    const message = `${TIMED_OUT}${reasonFor(draft, one)}`;
+    const message = `${ETCD_TIMED_OUT}${reasonFor(draft, one)}`;
     onBehalfOf(one.exchange, draft, context, () => refuse(context, one, one.request.id, message));
   }
   draft.waiting = draft.waiting.filter((one) => one.sinceUs > since);

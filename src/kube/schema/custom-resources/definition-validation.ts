@@ -4,6 +4,7 @@ import {
   duplicateValue,
   type FieldError,
   forbiddenValue,
+  immutableValue,
   invalidValue,
   requiredValue,
   tooManyValue,
@@ -385,7 +386,7 @@ export function validateDefinition(definition: Definition, out: FieldError[]): v
 }
 
 const unchanged = (next: unknown, old: unknown, field: string, out: FieldError[]) => {
-  if (!jsonEqual(next, old)) out.push(invalidValue(field, next, 'field is immutable'));
+  if (!jsonEqual(next, old)) out.push(immutableValue(field, next));
 };
 
 /** A changed definition: what its objects are kept by stays as it was. */

@@ -1,5 +1,11 @@
 /** Models the validation of kinds that only administrators make: RuntimeClass, APIService, IPAddress and ServiceCIDR. */
-import { duplicateValue, invalidValue, requiredValue, type FieldError } from '../../api/field-error.ts';
+import {
+  duplicateValue,
+  type FieldError,
+  immutableValue,
+  invalidValue,
+  requiredValue,
+} from '../../api/field-error.ts';
 import { ipText, parseCidr } from '../../notation/ip-address.ts';
 import { dns1035LabelErrors, dns1123LabelErrors, dns1123SubdomainErrors } from '../../notation/names.ts';
 import type { ApiService, IpAddress, RuntimeClass, ServiceCidr } from '../../types/administration.ts';
@@ -152,8 +158,7 @@ export function validateServiceCidrUpdate(next: ServiceCidr, old: ServiceCidr, o
   const [after, before] = [next.spec?.cidrs ?? [], old.spec?.cidrs ?? []];
   validateObjectMetaUpdate(next.metadata, old.metadata, 'metadata', out);
   const grows = before.length === 1 && after.length === 2;
-  if (after.length !== before.length && !grows)
-    return void out.push(invalidValue('spec.cidrs', after, 'field is immutable'));
+  if (after.length !== before.length && !grows) return void out.push(immutableValue('spec.cidrs', after));
   before.forEach((cidr, i) => validateUnchanged(after[i], cidr, `spec.cidrs[${i}]`, out));
   if (grows) validateRanges(next, out);
 }

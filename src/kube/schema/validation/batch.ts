@@ -1,13 +1,15 @@
 /** Models pkg/apis/batch/validation: Jobs and CronJobs. */
 import {
   duplicateValue,
+  type FieldError,
+  immutableValue,
   invalidValue,
   invalidWhole,
   requiredValue,
+  selectorMismatch,
   tooLongValue,
   tooManyValue,
   unsupportedValue,
-  type FieldError,
 } from '../../api/field-error.ts';
 import { compileLabelSelector, matchesLabels } from '../../notation/labels.ts';
 import { dns1123LabelErrors, dns1123SubdomainErrors, qualifiedNameErrors } from '../../notation/names.ts';
@@ -270,13 +272,7 @@ function validateSelectedSpec(spec: JobSpec, out: FieldError[]): void {
   const selector = compileLabelSelector(spec.selector);
   const labels = spec.template.metadata?.labels;
   if (typeof selector !== 'string' && !matchesLabels(selector, labels ?? {}))
-    out.push(
-      invalidValue(
-        'spec.template.metadata.labels',
-        sortedMap(labels),
-        '`selector` does not match template `labels`',
-      ),
-    );
+    out.push(selectorMismatch(sortedMap(labels)));
 }
 
 const OWN_LABELS = [
@@ -388,7 +384,7 @@ export function validateJobUpdate(next: Job, old: Job, out: FieldError[]): void 
   validateCompletionsUpdate(next.spec, old.spec, out);
   validateUnchanged(next.spec.selector, old.spec.selector, 'spec.selector', out);
   if (!jsonEqual(next.spec.template, withAllowedChanges(old, next)))
-    out.push(invalidValue('spec.template', next.spec.template, 'field is immutable'));
+    out.push(immutableValue('spec.template', next.spec.template));
   for (const key of FIXED) validateUnchanged(next.spec[key], old.spec[key], `spec.${key}`, out);
 }
 

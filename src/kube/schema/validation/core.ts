@@ -1,11 +1,13 @@
 /** Models validation of Nodes, Namespaces, ConfigMaps and Secrets. */
 import { lookupTable, ownValue } from '../../../base/lookup.ts';
 import {
+  asImmutable,
   duplicateValue,
+  type FieldError,
   forbiddenValue,
+  immutableValue,
   invalidValue,
   requiredValue,
-  type FieldError,
 } from '../../api/field-error.ts';
 import {
   dns1123LabelErrors,
@@ -67,13 +69,20 @@ export function validateNodeUpdate(next: Node, old: Node, out: FieldError[]): vo
   validateAmounts(next, out);
   validateTaints(next, out);
   const externalId = (node: Node) => (node.spec as { readonly externalID?: string } | undefined)?.externalID;
-  if (externalId(next) !== externalId(old)) out.push(forbiddenValue('spec.externalID', 'may not be updated'));
+  if (externalId(next) !== externalId(old))
+    out.push(asImmutable(forbiddenValue('spec.externalID', 'may not be updated')));
   const before = old.spec?.podCIDRs ?? [];
   if (before.length > 0 && !jsonEqual(next.spec?.podCIDRs ?? [], before))
-    out.push(forbiddenValue('spec.podCIDRs', 'node updates may not change podCIDR except from "" to valid'));
+    out.push(
+      asImmutable(
+        forbiddenValue('spec.podCIDRs', 'node updates may not change podCIDR except from "" to valid'),
+      ),
+    );
   if (old.spec?.providerID && next.spec?.providerID !== old.spec.providerID)
     out.push(
-      forbiddenValue('spec.providerID', 'node updates may not change providerID except from "" to valid'),
+      asImmutable(
+        forbiddenValue('spec.providerID', 'node updates may not change providerID except from "" to valid'),
+      ),
     );
 }
 
@@ -129,10 +138,10 @@ function validateImmutable(
 ): void {
   if (old.immutable !== true) return;
   if (next.immutable !== true)
-    out.push(forbiddenValue('immutable', 'field is immutable when `immutable` is set'));
+    out.push(asImmutable(forbiddenValue('immutable', 'field is immutable when `immutable` is set')));
   for (const field of fields)
     if (!jsonEqual(next[field] ?? {}, old[field] ?? {}))
-      out.push(forbiddenValue(field, 'field is immutable when `immutable` is set'));
+      out.push(asImmutable(forbiddenValue(field, 'field is immutable when `immutable` is set')));
 }
 
 export function validateConfigMapUpdate(next: ConfigMap, old: ConfigMap, out: FieldError[]): void {
@@ -179,7 +188,7 @@ export function validateSecret(object: Secret, out: FieldError[]): void {
 
 export function validateSecretUpdate(next: Secret, old: Secret, out: FieldError[]): void {
   validateObjectMetaUpdate(next.metadata, old.metadata, 'metadata', out);
-  if (next.type !== old.type) out.push(invalidValue('type', next.type ?? '', 'field is immutable'));
+  if (next.type !== old.type) out.push(immutableValue('type', next.type ?? ''));
   validateImmutable(next, old, ['data'], out);
   validateWhole(next, validateSecret, out);
 }

@@ -1,11 +1,12 @@
 /** Models pkg/apis/storage/validation: what CSI drivers say of themselves, and what is attached through them. */
 import {
+  asImmutable,
   duplicateValue,
+  type FieldError,
   forbiddenValue,
   invalidValue,
   requiredValue,
   tooLongValue,
-  type FieldError,
 } from '../../api/field-error.ts';
 import { dns1123SubdomainErrors, qualifiedNameErrors } from '../../notation/names.ts';
 import type {
@@ -209,6 +210,7 @@ export function validateAttributesClassUpdate(
 ): void {
   validateObjectMetaUpdate(next.metadata, old.metadata, 'metadata', out);
   for (const key of ['driverName', 'parameters'] as const)
-    if (!jsonEqual(next[key], old[key])) out.push(forbiddenValue(key, `updates to ${key} are forbidden.`));
+    if (!jsonEqual(next[key], old[key]))
+      out.push(asImmutable(forbiddenValue(key, `updates to ${key} are forbidden.`)));
   validateAttributesClass(next, out);
 }

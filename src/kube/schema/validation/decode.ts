@@ -13,18 +13,28 @@ import { quantityError } from '../../notation/quantity.ts';
 import { parseTimeUs } from '../../notation/time.ts';
 import { isObject, type JsonObject } from '../../json/value.ts';
 
+interface WrongType {
+  readonly path: string;
+  readonly type: string;
+}
+
 /** What is wrong with a body. */
 export interface DecodeReport {
   /** The first type that does not fit, in the decoder's words. */
   readonly error: string | undefined;
+  /** Set if `error` is about a value of another JSON type. The path has no indices. */
+  readonly wrongType?: WrongType;
   /** Paths of fields that the kind does not have, such as `spec.foo`. */
   readonly unknownFields: readonly string[];
   /** Whether Go would write a value in another form: `null`, or a quantity that is a number. */
   readonly isLoose: boolean;
 }
 
+/** A string is about a value of the right type that cannot be parsed. */
+type Problem = string | { readonly error: string; readonly wrongType: WrongType };
+
 interface Walk {
-  error: string | undefined;
+  error: Problem | undefined;
   isLoose: boolean;
   readonly unknown: string[];
   readonly lookup: typeof schemaOf;
@@ -64,13 +74,16 @@ export function jsonTypeOf(value: unknown): string {
 
 const INT32_MAX = 2_147_483_647;
 
-function mismatch(value: unknown, type: SchemaType, owner: Schema, goPath: string): string {
+function mismatch(value: unknown, type: SchemaType, owner: Schema, goPath: string): Problem {
   const what =
     typeof value === 'number' && (type.is === 'int32' || type.is === 'int64')
       ? `number ${value}`
       : jsonTypeOf(value);
   const struct = owner.name.slice(owner.name.lastIndexOf('.') + 1);
-  return `json: cannot unmarshal ${what} into Go struct field ${struct}.${goPath} of type ${goTypeOf(type)}`;
+  return {
+    error: `json: cannot unmarshal ${what} into Go struct field ${struct}.${goPath} of type ${goTypeOf(type)}`,
+    wrongType: { path: goPath, type: jsonTypeOf(value) },
+  };
 }
 
 function timeError(value: string): string | undefined {
@@ -83,7 +96,7 @@ function microTimeError(value: string): string | undefined {
   return isValid ? undefined : timeParseError(value, RFC_3339_MICRO);
 }
 
-function scalarError(value: unknown, type: SchemaType, owner: Schema, goPath: string): string | undefined {
+function scalarError(value: unknown, type: SchemaType, owner: Schema, goPath: string): Problem | undefined {
   switch (type.is) {
     case 'string':
       return typeof value === 'string' ? undefined : mismatch(value, type, owner, goPath);
@@ -164,25 +177,31 @@ function walkObject(
   }
 }
 
+function reportOf({ error, unknown, isLoose }: Walk): DecodeReport {
+  return typeof error === 'object'
+    ? { ...error, unknownFields: unknown, isLoose }
+    : { error, unknownFields: unknown, isLoose };
+}
+
 /** Checks a body against its kind. A kind without a schema passes. */
 export function decodeReport(object: JsonObject, apiVersion: string, kind: string): DecodeReport {
   const walk: Walk = { error: undefined, isLoose: false, unknown: [], lookup: schemaOf };
   walkObject(object, schemaOfKind(apiVersion, kind), '', '', walk);
-  return { error: walk.error, unknownFields: walk.unknown, isLoose: walk.isLoose };
+  return reportOf(walk);
 }
 
 /** Checks an object of a type outside the API, such as a component's configuration. */
 export function decodeReportAs(object: JsonObject, type: string, lookup: typeof schemaOf): DecodeReport {
   const walk: Walk = { error: undefined, isLoose: false, unknown: [], lookup };
   walkObject(object, lookup(type), '', '', walk);
-  return { error: walk.error, unknownFields: walk.unknown, isLoose: walk.isLoose };
+  return reportOf(walk);
 }
 
 /** Checks the metadata of an object alone, as it is read where the rest has a schema of its own. */
 export function metadataReport(metadata: JsonObject): DecodeReport {
   const walk: Walk = { error: undefined, isLoose: false, unknown: [], lookup: schemaOf };
   walkObject(metadata, schemaOf('meta/v1.ObjectMeta'), 'metadata', '', walk);
-  return { error: walk.error, unknownFields: walk.unknown, isLoose: walk.isLoose };
+  return reportOf(walk);
 }
 
 /** Paths of the fields that a kind does not have. */

@@ -1,5 +1,11 @@
 /** Models apimachinery api/validation objectmeta.go, and core's check of finalizers. */
-import { forbiddenValue, invalidValue, requiredValue, type FieldError } from '../../api/field-error.ts';
+import {
+  type FieldError,
+  forbiddenValue,
+  immutableValue,
+  invalidValue,
+  requiredValue,
+} from '../../api/field-error.ts';
 import { qualifiedNameErrors, labelValueErrors } from '../../notation/names.ts';
 import {
   isObject,
@@ -184,7 +190,7 @@ export function validateMetaUpdate(
     out.push(invalidValue(`${field}.generation`, next.generation ?? 0, 'must not be decremented'));
   for (const key of IMMUTABLE) {
     if (!jsonEqual(next[key] ?? null, old[key] ?? null))
-      out.push(invalidValue(`${field}.${key}`, next[key] ?? null, 'field is immutable'));
+      out.push(immutableValue(`${field}.${key}`, next[key] ?? null));
   }
   validateLabels(next.labels, `${field}.labels`, out);
   validateAnnotations(next.annotations, `${field}.annotations`, out);

@@ -1,6 +1,6 @@
 /** What a write through pods/ephemeralcontainers and pods/resize may change, and what is wrong with it. Models the strategies in registry/core/pod and ValidatePodEphemeralContainersUpdate, ValidatePodResize. */
 import { put } from '../defaults/fill.ts';
-import { type FieldError, forbiddenValue, invalidValue } from '../../api/field-error.ts';
+import { asImmutable, type FieldError, forbiddenValue, invalidValue } from '../../api/field-error.ts';
 import { internalDiff } from '../../json/internal-json.ts';
 import { qosClassOf } from '../../pods/pod-requests.ts';
 import type { Container, Pod } from '../../types/pod.ts';
@@ -115,7 +115,9 @@ export function validateResize(next: Pod, old: Pod, out: FieldError[]): void {
   validateWholePod(next, out);
   if (qosClassOf(next) !== old.status?.qosClass)
     out.push(
-      invalidValue('spec', old.status?.qosClass, 'Pod QOS Class may not change as a result of resizing'),
+      asImmutable(
+        invalidValue('spec', old.status?.qosClass, 'Pod QOS Class may not change as a result of resizing'),
+      ),
     );
   // A kubelet that can resize reports the resources of running containers.
   const running = old.status?.containerStatuses?.find(({ state }) => state?.running);

@@ -1,11 +1,12 @@
 /** Models core validation of Pods, their specs and their updates. */
 import {
+  asImmutable,
+  type FieldError,
   forbiddenValue,
   goQuote,
   invalidValue,
   requiredValue,
   tooLongValue,
-  type FieldError,
 } from '../../api/field-error.ts';
 import { dns1123LabelErrors, dns1123SubdomainErrors, qualifiedNameErrors } from '../../notation/names.ts';
 import type { Pod, PodSpec, PodTemplateSpec, Toleration } from '../../types/pod.ts';
@@ -327,7 +328,7 @@ function validatePodSpecUpdate(next: Pod, old: Pod, out: FieldError[]): void {
   const rest = withoutAllowedChanges(next.spec, old.spec);
   if (jsonEqual(rest, old.spec)) return;
   const diff = internalDiff('PodSpec', internalPodSpec(old.spec), internalPodSpec(rest));
-  out.push(forbiddenValue('spec', `${MAY_CHANGE}\n${diff}`));
+  out.push(asImmutable(forbiddenValue('spec', `${MAY_CHANGE}\n${diff}`)));
 }
 
 /** Marks of a mirror Pod and of AppArmor stay what they were. */

@@ -1,10 +1,11 @@
 import { isAllDigits } from '../../../base/go/digits.ts';
 import {
+  type FieldError,
   goQuote,
+  immutableValue,
   invalidValue,
   requiredValue,
   unsupportedValue,
-  type FieldError,
 } from '../../api/field-error.ts';
 import { internalValue, type InternalType } from '../../json/internal-json.ts';
 import {
@@ -162,8 +163,7 @@ export function sortedMap(map: object | undefined): object | null {
 }
 
 export function validateUnchanged(next: unknown, old: unknown, field: string, out: FieldError[]): void {
-  if (!jsonEqual(next ?? null, old ?? null))
-    out.push(invalidValue(field, next ?? null, 'field is immutable'));
+  if (!jsonEqual(next ?? null, old ?? null)) out.push(immutableValue(field, next ?? null));
 }
 
 /** The same for an object: the complaint shows it as the server holds it. */
@@ -174,7 +174,7 @@ export function validateUnchangedObject(
   field: string,
   out: FieldError[],
 ): void {
-  if (!jsonEqual(next, old)) out.push(invalidValue(field, internalValue(type, next), 'field is immutable'));
+  if (!jsonEqual(next, old)) out.push(immutableValue(field, internalValue(type, next)));
 }
 
 const PATH_MESSAGE = 'must be a domain-prefixed path (such as "acme.io/foo")';

@@ -2,10 +2,11 @@
 import { lookupTable, ownValue } from '../../../base/lookup.ts';
 import {
   duplicateValue,
+  type FieldError,
   forbiddenValue,
+  immutableValue,
   invalidValue,
   requiredValue,
-  type FieldError,
 } from '../../api/field-error.ts';
 import { dns1123SubdomainErrors, qualifiedNameErrors } from '../../notation/names.ts';
 import { compareQuantities, parseQuantity, quantityText, scaledInt64 } from '../../notation/quantity.ts';
@@ -296,8 +297,7 @@ export function validateResourceQuotaUpdate(
   validateObjectMetaUpdate(next.metadata, old.metadata, 'metadata', out);
   validateQuotaSpec(next, out);
   const sorted = (quota: ResourceQuota) => [...new Set(quota.spec?.scopes)].sort().join();
-  if (sorted(next) !== sorted(old))
-    out.push(invalidValue('spec.scopes', next.spec?.scopes ?? null, 'field is immutable'));
+  if (sorted(next) !== sorted(old)) out.push(immutableValue('spec.scopes', next.spec?.scopes ?? null));
 }
 
 interface PodDisruptionBudget extends KubeObject {

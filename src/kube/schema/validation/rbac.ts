@@ -1,11 +1,13 @@
 /** Models validation of rbac.authorization.k8s.io/v1 and scheduling.k8s.io/v1. */
 import { lookupTable } from '../../../base/lookup.ts';
 import {
+  asImmutable,
+  type FieldError,
   forbiddenValue,
+  immutableValue,
   invalidValue,
   requiredValue,
   unsupportedValue,
-  type FieldError,
 } from '../../api/field-error.ts';
 import { compileLabelSelector } from '../../notation/labels.ts';
 import { dns1123SubdomainErrors } from '../../notation/names.ts';
@@ -127,7 +129,9 @@ export const bindingValidator = {
     if (jsonEqual(next.roleRef, old.roleRef)) return;
     const { apiGroup = '', kind = '', name = '' } = next.roleRef;
     out.push(
-      invalidValue('roleRef', { APIGroup: apiGroup, Kind: kind, Name: name }, 'cannot change roleRef'),
+      asImmutable(
+        invalidValue('roleRef', { APIGroup: apiGroup, Kind: kind, Name: name }, 'cannot change roleRef'),
+      ),
     );
   },
 };
@@ -165,8 +169,9 @@ export const priorityClassValidator = {
   create: validatePriorityClass,
   update: (next: PriorityClass, old: PriorityClass, out: FieldError[]): void => {
     validateObjectMetaUpdate(next.metadata, old.metadata, 'metadata', out);
-    if (next.value !== old.value) out.push(forbiddenValue('value', 'may not be changed in an update.'));
+    if (next.value !== old.value)
+      out.push(asImmutable(forbiddenValue('value', 'may not be changed in an update.')));
     if (next.preemptionPolicy !== old.preemptionPolicy)
-      out.push(invalidValue('preemptionPolicy', next.preemptionPolicy ?? '', 'field is immutable'));
+      out.push(immutableValue('preemptionPolicy', next.preemptionPolicy ?? ''));
   },
 };

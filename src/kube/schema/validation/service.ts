@@ -1,10 +1,11 @@
 /** Models core validation of Services. */
 import {
+  asImmutable,
   duplicateValue,
+  type FieldError,
   forbiddenValue,
   invalidValue,
   requiredValue,
-  type FieldError,
 } from '../../api/field-error.ts';
 import { dns1123LabelErrors, dns1123SubdomainErrors, qualifiedNameErrors } from '../../notation/names.ts';
 import type { Service, ServicePort, ServiceSpec } from '../../types/service.ts';
@@ -274,7 +275,7 @@ function validateIpListUpdate(
   const before = old[key] ?? [];
   const after = next[key] ?? [];
   const changed = (i: number) =>
-    out.push(invalidValue(`spec.${key}[${i}]`, next[key] ?? null, 'may not change once set'));
+    out.push(asImmutable(invalidValue(`spec.${key}[${i}]`, next[key] ?? null, 'may not change once set')));
   if (before.length === after.length) {
     before.forEach((value, i) => {
       if (value !== after[i]) changed(key === 'clusterIPs' ? i : 0);
@@ -307,13 +308,15 @@ export function validateServiceUpdate(next: Service, old: Service, out: FieldErr
   validateIpFieldsUpdate(next.spec, old.spec, out);
   const className = next.spec['loadBalancerClass'];
   if (isBalancer(next.spec) && isBalancer(old.spec) && !jsonEqual(className, old.spec['loadBalancerClass']))
-    out.push(invalidValue('spec.loadBalancerClass', className ?? null, 'may not change once set'));
+    out.push(
+      asImmutable(invalidValue('spec.loadBalancerClass', className ?? null, 'may not change once set')),
+    );
   validateBalancerClass(next.spec, out);
   if (
     needsHealthCheck(next.spec) &&
     needsHealthCheck(old.spec) &&
     next.spec['healthCheckNodePort'] !== old.spec['healthCheckNodePort']
   )
-    out.push(forbiddenValue('spec.healthCheckNodePort', 'field is immutable'));
+    out.push(asImmutable(forbiddenValue('spec.healthCheckNodePort', 'field is immutable')));
   validateWhole(next, out);
 }

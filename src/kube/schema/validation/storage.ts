@@ -1,12 +1,14 @@
 /** Models validation of PersistentVolumes, claims and StorageClasses. */
 import {
+  asImmutable,
   duplicateValue,
+  type FieldError,
   forbiddenValue,
+  immutableValue,
   invalidValue,
   requiredValue,
   tooLongValue,
   unsupportedValue,
-  type FieldError,
 } from '../../api/field-error.ts';
 import { internalDiff } from '../../json/internal-json.ts';
 import { dns1123LabelErrors, dns1123SubdomainErrors, qualifiedNameErrors } from '../../notation/names.ts';
@@ -138,14 +140,15 @@ export function validateClaimUpdate(
   validateClaim(next, out);
   const before = old.metadata.annotations?.[BETA_CLASS] ?? '';
   const after = next.metadata.annotations?.[BETA_CLASS] ?? '';
-  if (before !== after)
-    out.push(invalidValue(`metadata.annotations.${BETA_CLASS}`, after, 'field is immutable'));
+  if (before !== after) out.push(immutableValue(`metadata.annotations.${BETA_CLASS}`, after));
   const rest = withAllowedClaimChanges(next, old);
   if (!jsonEqual(rest, old.spec))
     out.push(
-      forbiddenValue(
-        'spec',
-        `spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n${internalDiff('PersistentVolumeClaimSpec', old.spec, rest)}`,
+      asImmutable(
+        forbiddenValue(
+          'spec',
+          `spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n${internalDiff('PersistentVolumeClaimSpec', old.spec, rest)}`,
+        ),
       ),
     );
   const sizeOf = (text: string | undefined) => parseQuantity(text ?? '0');
@@ -230,9 +233,11 @@ export function validateVolumeObjectUpdate(
   ];
   if (!jsonEqual(after, before))
     out.push(
-      forbiddenValue(
-        'spec.persistentvolumesource',
-        `spec.persistentvolumesource is immutable after creation\n${internalDiff('PersistentVolumeSource', before, after)}`,
+      asImmutable(
+        forbiddenValue(
+          'spec.persistentvolumesource',
+          `spec.persistentvolumesource is immutable after creation\n${internalDiff('PersistentVolumeSource', before, after)}`,
+        ),
       ),
     );
   validateUnchanged(next.spec.volumeMode, old.spec.volumeMode, 'volumeMode', out);

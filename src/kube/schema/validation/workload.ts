@@ -1,10 +1,12 @@
 /** Models validation of what runs Pods for ever: Deployments, ReplicaSets, StatefulSets, DaemonSets, ReplicationControllers. */
 import {
+  asImmutable,
+  type FieldError,
   forbiddenValue,
   invalidValue,
   requiredValue,
+  selectorMismatch,
   unsupportedValue,
-  type FieldError,
 } from '../../api/field-error.ts';
 import { compileLabelSelector, matchesLabels, matchesLabelSelector } from '../../notation/labels.ts';
 import { dns1123LabelErrors, dns1123SubdomainErrors } from '../../notation/names.ts';
@@ -63,13 +65,7 @@ function validateMatch(
 ): void {
   const labels = template.metadata?.labels;
   if ((selector && isEmpty(selector)) || matchesLabelSelector(selector, labels)) return;
-  out.push(
-    invalidValue(
-      'spec.template.metadata.labels',
-      sortedMap(labels),
-      '`selector` does not match template `labels`',
-    ),
-  );
+  out.push(selectorMismatch(sortedMap(labels)));
 }
 
 /** Pods of these run for ever: they are started again whatever happens, and have no deadline. */
@@ -239,13 +235,7 @@ function validateDaemonSpec(spec: DaemonSet['spec'], out: FieldError[]): void {
   const compiled = compileLabelSelector(selector);
   validateLabelSelector(selector, 'spec.selector', out);
   if (typeof compiled !== 'string' && !matchesLabels(compiled, template.metadata?.labels ?? {}))
-    out.push(
-      invalidValue(
-        'spec.template.metadata.labels',
-        sortedMap(template.metadata?.labels),
-        '`selector` does not match template `labels`',
-      ),
-    );
+    out.push(selectorMismatch(sortedMap(template.metadata?.labels)));
   if (selector && isEmpty(selector))
     out.push(invalidValue('spec.selector', selector, 'empty selector is invalid for daemonset'));
   validatePodTemplate(template, 'spec.template', out);
@@ -371,9 +361,11 @@ export function validateStatefulSetUpdate(next: StatefulSet, old: StatefulSet, o
   if (jsonEqual({ ...next.spec, ...kept }, { ...old.spec, ...kept })) return;
   const names = MAY_CHANGE.map((key) => `'${key}'`);
   out.push(
-    forbiddenValue(
-      'spec',
-      `updates to statefulset spec for fields other than ${names.slice(0, -1).join(', ')} and ${names.at(-1)} are forbidden`,
+    asImmutable(
+      forbiddenValue(
+        'spec',
+        `updates to statefulset spec for fields other than ${names.slice(0, -1).join(', ')} and ${names.at(-1)} are forbidden`,
+      ),
     ),
   );
 }

@@ -1,7 +1,9 @@
 /** The requests that a command sent to kube-apiserver, and the kind of each. */
 import type { Attributes } from '../../../kube/api/rbac-rules.ts';
+import type { RefusalCause } from '../../../protocol/refusal-cause.ts';
 import type { SceneFacts } from '../../../protocol/request-facts.ts';
 import type { HopEvent, PhaseEvent } from '../../../protocol/trace.ts';
+import { refusalCauseOf } from '../../trace/api-requests/refusal-cause.ts';
 import { writeOf } from '../../trace/api-requests/watch-events.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
@@ -34,6 +36,7 @@ export interface Call {
   readonly code: number;
   /** The message of a failed request's Status. */
   readonly message: string;
+  readonly refusal: RefusalCause | undefined;
   /** Undefined if the request never reached kube-apiserver. */
   readonly facts: SceneFacts | undefined;
   readonly attributes: Attributes;
@@ -99,6 +102,7 @@ export function callOf(trace: TraceWindow, request: HopEvent, phases: readonly P
     response,
     code: Number(response?.verb) || 0,
     message,
+    refusal: response && refusalCauseOf(trace, response),
     facts,
     attributes: facts?.attributes ?? UNKNOWN,
     query: new URLSearchParams(request.label.split('?')[1]),

@@ -17,7 +17,7 @@ function readOutcome({ model, facts }: StageProps): TextCode {
 export function Storage({ model, facts }: StageProps): ReactNode {
   const t = useText();
   const { etcd, written, code, storedVersion } = model;
-  if (code === '409' && facts.sentVersion !== '' && model.message.includes('has been modified'))
+  if (model.refusal?.kind === 'conflict' && facts.sentVersion !== '')
     return (
       <>
         <p className={css.conflict}>

@@ -1,4 +1,5 @@
 /** Explains the error message with which kubectl exited. */
+import type { RefusalCause, RefusalKind } from '../../../protocol/refusal-cause.ts';
 import { objectName } from '../captions/caption-names.ts';
 
 /** Why kubectl ended with an error: the name of the text that says so, and what fills its places. */
@@ -23,14 +24,17 @@ const OWN_RULES: readonly Rule[] = [
 
 export const isOwnRefusal = (message: string): boolean => OWN_RULES.some(({ said }) => said.test(message));
 
-/** kubectl's own words, the most telling first. Groups: `resource` and `name` of an object, or the `word` that is wrong. */
+/** Errors that kubectl finds in its command line. The group `word` is what is wrong. */
+const USAGE_RULES: readonly Rule[] = [
+  { text: 'flag-unknown', said: /^error: unknown (?:shorthand )?flag: (?:'.' in )?(?<word>\S+)/im },
+  { text: 'command-unknown', said: /^error: unknown command "(?<word>[^"]+)"/im },
+  { text: 'kind-unknown', said: /^error: the server doesn't have a resource type "(?<word>[^"]+)"/m },
+  { text: 'file-missing', said: /^(?:error: )?the path "(?<word>[^"]+)" does not exist/m },
+];
+
+/** Errors without a typed cause, the most telling first. */
 const RULES: readonly Rule[] = [
-  { text: 'webhook', said: /(?:failed calling|admission) webhook "(?<word>[^"]+)"/ },
   ...OWN_RULES,
-  { text: 'flag-unknown', said: /unknown (?:shorthand )?flag: (?:'.' in )?(?<word>\S+)/ },
-  { text: 'command-unknown', said: /unknown command "(?<word>[^"]+)"/ },
-  { text: 'kind-unknown', said: /doesn't have a resource type "(?<word>[^"]+)"/ },
-  { text: 'file-missing', said: /the path "(?<word>[^"]+)" does not exist/ },
   { text: 'in-container', said: /command terminated with exit code (?<word>\d+)/ },
   { text: 'no-metrics', said: /Metrics API not available/ },
   { text: 'no-log', said: /previous terminated container|is waiting to start/ },
@@ -40,21 +44,55 @@ const RULES: readonly Rule[] = [
   { text: 'timed-out', said: /timed out|Timeout|etcdserver/, isOpen: true },
   { text: 'no-server', said: /was refused - did you specify/ },
   { text: 'no-answer', said: /Unable to connect to the server|unexpected EOF/, isOpen: true },
-  { text: 'not-found', said: /(?<resource>[\w.]+) "(?<name>[^"]+)" not found/ },
-  { text: 'exists', said: /(?<resource>[\w.]+) "(?<name>[^"]+)" already exists/ },
-  { text: 'forbidden', said: /is forbidden|\(Forbidden\)/ },
+  { text: 'forbidden', said: /\(Forbidden\)/ },
   { text: 'conflict', said: /\(Conflict\)/ },
   { text: 'invalid', said: /is invalid|Invalid value|\(BadRequest\)|Invalid image name/ },
 ];
 
-/** What kubectl's message means in plain words. `hasAsked`: whether anything was sent to the cluster. */
-export function explainKubectlError(message: string, hasAsked: boolean): KubectlErrorCaption {
-  for (const { text, said, isOpen = false } of RULES) {
-    const groups = said.exec(message)?.groups ?? (said.test(message) ? {} : undefined);
-    if (groups === undefined) continue;
-    const { resource, name, word } = groups;
-    const object = resource === undefined ? '' : objectName(`${resource}/${name ?? ''}`);
-    return { text, params: { object, word: word ?? '' }, isOpen };
-  }
-  return { text: hasAsked ? 'failed' : 'line-wrong', params: {}, isOpen: false };
+function explainText(rules: readonly Rule[], message: string): KubectlErrorCaption | undefined {
+  const rule = rules.find(({ said }) => said.test(message));
+  const word = rule?.said.exec(message)?.groups?.['word'] ?? '';
+  return rule && { text: rule.text, params: { word }, isOpen: rule.isOpen ?? false };
+}
+
+const REFUSAL_TEXTS: Readonly<Partial<Record<RefusalKind, string>>> = {
+  webhook: 'webhook',
+  webhookDown: 'webhook',
+  timeout: 'timed-out',
+  missing: 'not-found',
+  noNamespace: 'not-found',
+  exists: 'exists',
+  authorization: 'forbidden',
+  admission: 'forbidden',
+  quota: 'forbidden',
+  podSecurity: 'forbidden',
+  conflict: 'conflict',
+  replaced: 'conflict',
+  owned: 'conflict',
+  decoding: 'invalid',
+  unknownField: 'invalid',
+  wrongType: 'invalid',
+  immutable: 'invalid',
+  selector: 'invalid',
+  required: 'invalid',
+  invalid: 'invalid',
+};
+
+function explainRefusal(cause: RefusalCause): KubectlErrorCaption | undefined {
+  const text = REFUSAL_TEXTS[cause.kind];
+  if (text === undefined) return undefined;
+  const object = 'name' in cause ? objectName(`${cause.resource}/${cause.name}`) : '';
+  const word = 'webhook' in cause ? cause.webhook : '';
+  return { text, params: { object, word }, isOpen: cause.kind === 'timeout' };
+}
+
+/** What kubectl's error means in plain words. `hasAsked`: whether anything was sent to the cluster. */
+export function explainKubectlError(
+  message: string,
+  cause: RefusalCause | undefined,
+  hasAsked: boolean,
+): KubectlErrorCaption {
+  const known =
+    explainText(USAGE_RULES, message) ?? (cause && explainRefusal(cause)) ?? explainText(RULES, message);
+  return known ?? { text: hasAsked ? 'failed' : 'line-wrong', params: {}, isOpen: false };
 }

@@ -1,3 +1,4 @@
+import { refusalCauseOf } from '../../trace/api-requests/refusal-cause.ts';
 import { lastDecisionOf } from '../decision/last-decision.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { isProgramPart } from '../../../protocol/external-program.ts';
@@ -109,8 +110,7 @@ function onWatch(telling: NarrationContext, run: StoryRun, hop: HopEvent): void 
 
 /** A drain does not end at a budget's no: it asks again and again. */
 function onRefused(telling: NarrationContext, run: StoryRun, hop: HopEvent, asked: HopEvent): void {
-  if (hop.verb !== '429' || run.verb !== 'drain' || !urlPathOfLabel(asked.label).endsWith('/eviction'))
-    return;
+  if (run.verb !== 'drain' || run.refusal?.cause.kind !== 'budget') return;
   const params = { object: objectName(asked.subject) };
   // One wait for all its Pods, which take turns in being refused.
   endWaiting(
@@ -121,9 +121,18 @@ function onRefused(telling: NarrationContext, run: StoryRun, hop: HopEvent, aske
   );
 }
 
+/** A refusal is over once kubectl has reported it, or succeeds with the same object, as `apply` does after a 404. */
+function trackRefusal({ trace }: NarrationContext, run: StoryRun, hop: HopEvent): void {
+  const cause = refusalCauseOf(trace, hop);
+  if (cause !== undefined) run.refusal = { subject: hop.subject, cause };
+  else if (run.refusal?.subject === hop.subject || run.refusal?.cause === run.errorCause)
+    run.refusal = undefined;
+}
+
 function onAnswer(telling: NarrationContext, run: StoryRun, hop: HopEvent): void {
   if (isProgramPart(hop.to)) return onProgramResponse(telling, run, hop);
   if (hop.to !== 'kubectl') return;
+  trackRefusal(telling, run, hop);
   const asked = telling.trace.hopById(hop.exchange);
   if (asked === undefined || asked.verb === 'GET') return;
   run.unconfirmedWrite = undefined;

@@ -33,7 +33,10 @@ function narrateExitCode(
 
 /** kubectl says something, and at last how it ended. */
 export function onLog(telling: NarrationContext, run: StoryRun, event: LogEvent): void {
-  if (event.stream === 'stderr' && !NO_ERROR.test(event.text)) run.error = event.text;
+  if (event.stream === 'stderr' && !NO_ERROR.test(event.text)) {
+    run.error = event.text;
+    run.errorCause = run.refusal?.cause;
+  }
   if (event.stream === 'prompt') run.command = `commands/${event.id}`;
   if (event.stream === 'shell') run.isInside = event.text !== '';
   if (event.stream === 'exit') onExit(telling, run, event);
@@ -59,7 +62,7 @@ function onExit(telling: NarrationContext, run: StoryRun, event: LogEvent): void
     return narrateEnding(telling, run, 'done', { ...base, text: 'interrupted' });
   if (run.error === '' || (run.verb === '' && !isOwnRefusal(run.error)))
     return narrateExitCode(telling, run, event, base);
-  const { text, params, isOpen } = explainKubectlError(run.error, run.hasAsked);
+  const { text, params, isOpen } = explainKubectlError(run.error, run.errorCause, run.hasAsked);
   const isUnsure = isOpen && run.subject !== '';
   narrateEnding(telling, run, isUnsure ? 'waits' : 'refused', {
     ...base,

@@ -1,4 +1,5 @@
 import type { EventId } from '../../../protocol/ids.ts';
+import type { RefusalCause } from '../../../protocol/refusal-cause.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
 import type { Ending } from '../story-step.ts';
 import { isWorkload, type PodSnapshot } from './cluster-state.ts';
@@ -56,6 +57,10 @@ export interface StoryRun {
   unconfirmedWrite: UnconfirmedWrite | undefined;
   /** What kubectl said last on stderr. */
   error: string;
+  /** The latest refusal that kubectl got, unless a later response has made up for it. */
+  refusal: { readonly subject: string; readonly cause: RefusalCause } | undefined;
+  /** The cause of that refusal when kubectl printed `error`. */
+  errorCause: RefusalCause | undefined;
   /** Number of the last chapter that was told. */
   chapter: number;
   /** Latest instant at which something of it is known to move. */
@@ -163,6 +168,8 @@ export function newRun(
     command: '',
     unconfirmedWrite: undefined,
     error: '',
+    refusal: undefined,
+    errorCause: undefined,
     chapter: 0,
     busyUntilUs: 0,
     narratedAtUs: 0,

@@ -1,6 +1,7 @@
 /** A request's body as lines of YAML, with the field that an error names marked. */
 import { isObject } from '../../../kube/json/value.ts';
 import { printYaml } from '../../../kube/printers/yaml-json.ts';
+import type { FaultyField } from '../../../protocol/refusal-cause.ts';
 import { HIDDEN } from '../../story/poses/fields.ts';
 import { foldOutline, type OutlineLine } from './outline.ts';
 
@@ -14,14 +15,6 @@ export interface DocumentLine extends OutlineLine {
   /** It differs from the stored object. */
   readonly isChanged?: boolean;
   readonly note?: string;
-}
-
-/** What a message says about a field. */
-export interface NamedField {
-  readonly path: string;
-  readonly isMissing?: boolean;
-  /** The JSON type that the decoder found there. */
-  readonly type?: string;
 }
 
 const NOISE = /^(?:\$|managedFields$|creationTimestamp$)/;
@@ -91,7 +84,7 @@ function withMissing(lines: readonly DocumentLine[], path: string, note: string)
 /** The decoder names no list items, and a patch numbers them differently, so then the match must be the only one. */
 export function withMark(
   lines: readonly DocumentLine[],
-  { path, isMissing, type }: NamedField,
+  { path, isMissing, type }: FaultyField,
   isWhole: boolean,
   missingNote: string,
 ): readonly DocumentLine[] {

@@ -1,5 +1,6 @@
 /** A rejected request: what was sent, the stage that rejected it, and the error. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import type { FaultyField, RefusalKind } from '../../../protocol/refusal-cause.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { wrappedNote } from '../../shapes/card.ts';
@@ -17,12 +18,12 @@ import { clientOf, hasSucceeded, type Picture, type Shot } from '../parts/shot.t
 import { caption, type Named } from '../parts/texts.ts';
 import { chainBox } from './access-chain.ts';
 import { ANSWERED_AT, attributesBox, documentBox, type Message, messageBox } from './boxes.ts';
-import { type Cause, causeOf, fieldsOf, messageOf } from './causes.ts';
-import { type NamedField, withMark } from './document.ts';
+import { fieldsOf, messageOf } from './causes.ts';
+import { withMark } from './document.ts';
 import { producedOf } from './produced.ts';
 import { attributesOf, isWholeObject, resourceOf, type Sent, sentOf, shortUser, verbOf } from './request.ts';
 import { STAGES, stagesDrawing, type StagesStep } from './stages-step.ts';
-import { absentOf, definitionOf, missingKindOf, missingNameOf, storedOf } from './stored.ts';
+import { absentOf, definitionOf, missingKindOf, objectNameOf, storedOf } from './stored.ts';
 
 /** A command may be rejected many times, or retry for minutes. */
 const CALLS_MAX = 40;
@@ -32,20 +33,20 @@ interface Rejection {
   readonly call: Call;
   readonly states: RequestModel['steps'];
   readonly stage: Step;
-  readonly cause: Cause;
+  readonly cause: RefusalKind;
 }
 
 function rejectionOf(call: Call, { trace }: Command): Rejection {
   const { steps: states } = requestModelOf(trace, call.request, trace.frontierUs);
   const stage = STAGES.find((one) => states[one] === 'failed') ?? 'storage';
-  return { call, states, stage, cause: causeOf(stage, call) };
+  return { call, states, stage, cause: call.refusal?.kind ?? 'other' };
 }
 
-/** The resources of the container for which a quota demands requests or limits. */
-function unmeteredOf({ message }: Call, lines: Sent['lines']): readonly NamedField[] {
-  const container = /failed quota: .* must specify \S+ for: ([\w-]+)/.exec(message)?.[1];
+/** The resources of the containers for which a quota demands requests or limits. */
+function unmeteredOf({ refusal }: Call, lines: Sent['lines']): readonly FaultyField[] {
+  const containers: readonly unknown[] = refusal?.kind === 'quota' ? refusal.containers : [];
   return lines
-    .filter(({ path, value }) => /ontainers\.\d+\.name$/.test(path) && value === container)
+    .filter(({ path, value }) => /ontainers\.\d+\.name$/.test(path) && containers.includes(value))
     .map(({ path }) => ({ path: path.replace(/name$/, 'resources'), isMissing: true }));
 }
 
@@ -56,9 +57,7 @@ function markedOf({ call, stage, cause }: Rejection, cluster: Snapshot, line: st
     stage === 'validation' ? producedOf(call, cluster.get(call.request.subject), isStrategic, t) : undefined;
   const sent = produced ?? sentOf(call, t);
   const fields =
-    cause === 'missing'
-      ? [{ path: 'name' }]
-      : [...fieldsOf(cause, call.message), ...unmeteredOf(call, sent.lines)];
+    cause === 'missing' ? [{ path: 'name' }] : [...fieldsOf(call.refusal), ...unmeteredOf(call, sent.lines)];
   const isWhole = produced !== undefined || isWholeObject(call);
   let { lines } = sent;
   for (const field of fields) lines = withMark(lines, field, isWhole, t('replay.sent.missing'));
@@ -137,9 +136,9 @@ function absenceOf({ call, cause }: Rejection, t: Translate): string | undefined
 /** These captions name the field, if the picture marks it. */
 const ABOUT_FIELD = ['unknownField', 'wrongType', 'required', 'invalid', 'immutable'] as const;
 
-function fieldNameOf({ call, cause }: Rejection, { lines }: Sent): string {
+function fieldNameOf({ call }: Rejection, { lines }: Sent): string {
   const name =
-    fieldsOf(cause, call.message)[0]
+    fieldsOf(call.refusal)[0]
       ?.path.split('.')
       .findLast((key) => /\D/.test(key)) ?? '';
   return lines.some(({ isMarked, path }) => isMarked && path.split('.').includes(name)) ? name : '';
@@ -150,7 +149,7 @@ function whatOf({ cause, stage }: Rejection, field: string): Named<'what'> {
   return stage === 'defaulting' ? 'rejected.decoding' : 'rejected.object';
 }
 
-function whyOf(cause: Cause, chain: readonly ChainLink[], { isProduced }: Sent): Named<'why'> {
+function whyOf(cause: RefusalKind, chain: readonly ChainLink[], { isProduced }: Sent): Named<'why'> {
   if (chain[1]?.isMissing) return 'rejected.unbound';
   return isProduced && /required|invalid/.test(cause) ? 'rejected.produced' : `rejected.${cause}`;
 }
@@ -169,9 +168,9 @@ function severalOf(
   };
 }
 
-const namesOf = ({ call, cause }: Rejection, t: Translate) => ({
+const namesOf = ({ call }: Rejection, t: Translate) => ({
   user: shortUser(call.facts?.user ?? ''),
-  name: cause === 'exists' ? (/"(.*)" already/.exec(call.message)?.[1] ?? '') : missingNameOf(call),
+  name: objectNameOf(call),
   kind: missingKindOf(call) || t('replay.rejected.record'),
 });
 

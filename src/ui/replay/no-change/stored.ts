@@ -5,6 +5,7 @@ import {
   itemsOf,
   schemaOfVersion,
 } from '../../../kube/schema/custom-resources/definition.ts';
+import type { RefusalKind } from '../../../protocol/refusal-cause.ts';
 import { DEFINITIONS } from '../../forms/api/watching-pods.ts';
 import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { ETCD } from '../../cluster-model/components/topology.ts';
@@ -19,7 +20,7 @@ import { recordShape } from '../../shapes/things/record.ts';
 import { shortKindOf } from '../outcome/result.ts';
 import { gridBox } from '../parts/grid.ts';
 import { fieldBox, lettersIn, recordBox } from './boxes.ts';
-import { type Cause, fieldsOf } from './causes.ts';
+import { fieldsOf } from './causes.ts';
 import { documentOf } from './document.ts';
 import { type Sent, storedRecordOf } from './request.ts';
 import type { StagesStep } from './stages-step.ts';
@@ -29,13 +30,13 @@ const ENFORCE = 'pod-security.kubernetes.io/enforce';
 const RULES = ['enum', 'pattern', 'minimum', 'maximum', 'minLength', 'maxLength', 'type'] as const;
 const MISSING = { colour: TONES.bad, state: 'missing' } as const;
 
-type Amounts = Readonly<Record<string, string>>;
 type Finding = readonly [key: string, field?: string, value?: string];
 
-export const missingNameOf = ({ message }: Call): string => /"([^"]+)" not found/.exec(message)?.[1] ?? '';
+/** The object that is missing, or that exists already. */
+export const objectNameOf = ({ refusal }: Call): string => (refusal && 'name' in refusal ? refusal.name : '');
 
-export const missingKindOf = ({ message, facts }: Call): string =>
-  message.startsWith('namespaces ') ? 'Namespace' : (facts?.kind ?? '');
+export const missingKindOf = ({ refusal, facts }: Call): string =>
+  refusal?.kind === 'noNamespace' ? 'Namespace' : (facts?.kind ?? '');
 
 /** As many as etcd has room for, with a line that counts the others. */
 function fewOf<Item>(
@@ -50,26 +51,22 @@ function fewOf<Item>(
 }
 
 /** The quota's limits that the object breaks, each beside what the object asks for. */
-function quotaOf({ message, attributes }: Call, cluster: Snapshot, t: Translate): StagesStep['stored'] {
-  const [, name, named = ''] =
-    /quota: ([\w.-]+)[,:] (?:requested: |must specify )(.*?)(?:, used: |$)/.exec(message) ?? [];
-  const key = `resourcequotas/${attributes.namespace}/${name}`;
-  const record = storedRecordOf(key, cluster);
-  const { used = {}, hard = {} } = (cluster.get(key)?.['status'] ?? {}) as { used?: Amounts; hard?: Amounts };
-  const asked = [...named.matchAll(/([\w./-]+)(?:=([^,]+)| for: )/g)];
+function quotaOf({ refusal, attributes }: Call, cluster: Snapshot, t: Translate): StagesStep['stored'] {
+  if (refusal?.kind !== 'quota') return undefined;
+  const record = storedRecordOf(`resourcequotas/${attributes.namespace}/${refusal.quota}`, cluster);
   return (
     record &&
     ((scale, width) => {
       const { label, gap } = scale;
-      const [shown, rest] = fewOf(asked, scale, t);
+      const [shown, rest] = fewOf(refusal.limits, scale, t);
       const heading = (['used', 'hard', 'requested'] as const).map((one) =>
         word(t(`replay.rejected.quota.${one}`), label, 'var(--t2)'),
       );
-      const rows = shown.map(([, resource = '', amount = t('replay.watch.unset')]) => [
+      const rows = shown.map(({ resource, used, hard, requested = t('replay.watch.unset') }) => [
         clipped(resource, label, width * 0.36, INK),
-        code(used[resource] ?? '0', label),
-        code(hard[resource] ?? '', label),
-        bold(amount, label, inkOf(TONES.bad)),
+        code(used, label),
+        code(hard, label),
+        bold(requested, label, inkOf(TONES.bad)),
       ]);
       return recordBox(record, scale, width, gridBox([[row({}), ...heading], ...rows], 2 * gap), rest);
     })
@@ -80,10 +77,10 @@ export const definitionOf = (call: Call, cluster: Snapshot): Definition | undefi
   cluster.get(DEFINITIONS + resourceKeyOf(call)) as Definition | undefined;
 
 /** What a CustomResourceDefinition demands of the field that the error names. */
-function demandOf(call: Call, cause: Cause, cluster: Snapshot): Finding | undefined {
+function demandOf(call: Call, cause: RefusalKind, cluster: Snapshot): Finding | undefined {
   const { versions = [] } = definitionOf(call, cluster)?.spec ?? {};
   const version = versions.find(({ name }) => call.request.label.includes(`/${name}/`));
-  const keys = fieldsOf(cause, call.message)[0]?.path.split('.');
+  const keys = fieldsOf(call.refusal)[0]?.path.split('.');
   if (!version || !keys || !/required|invalid|unknownField/.test(cause)) return undefined;
   const path = cause === 'invalid' ? keys : keys.slice(0, -1);
   let schema = schemaOfVersion(version);
@@ -105,7 +102,7 @@ function keptOf({ request: { subject } }: Call, { lines }: Sent, cluster: Snapsh
   return marked ? [subject, t('replay.rejected.stays'), old?.text ?? t('replay.sent.missing')] : [subject];
 }
 
-function findingOf(call: Call, cause: Cause, cluster: Snapshot, t: Translate): Finding {
+function findingOf(call: Call, cause: RefusalKind, cluster: Snapshot, t: Translate): Finding {
   const [key, namespace] = [
     call.response?.subject || call.request.subject,
     `namespaces/${call.attributes.namespace}`,
@@ -144,7 +141,7 @@ export const absentOf =
         ...MISSING,
         key: `absent:${i}`,
         kind: call.facts?.kind ?? '',
-        name: missingNameOf(call),
+        name: objectNameOf(call),
       };
       const kind = clipped(shortKindOf(record.kind), scale.label, width * 0.42, 'var(--t2)');
       const room = width - kind.width - note.width - 44;
@@ -161,7 +158,7 @@ function othersOf(call: Call, kind: string, { index }: Snapshot, t: Translate): 
   const [resource, namespace] =
     kind === 'Namespace' ? ['namespaces', ''] : [resourceKeyOf(call), call.attributes.namespace];
   const names = index.list(resource, namespace || undefined).map(({ object }) => object.metadata.name ?? '');
-  const nearest = nearestTo(missingNameOf(call), names.slice(0, 200)).map(({ text }) => elide(text, 28));
+  const nearest = nearestTo(objectNameOf(call), names.slice(0, 200)).map(({ text }) => elide(text, 28));
   const shown = nearest.filter((_, i) => nearest.slice(0, i + 1).join(', ').length <= 28);
   const rest = names.length > shown.length ? [`+${names.length - shown.length}`] : [];
   return t('replay.rejected.others', {
@@ -174,7 +171,7 @@ function othersOf(call: Call, kind: string, { index }: Snapshot, t: Translate): 
 
 export function storedOf(
   call: Call,
-  cause: Cause,
+  cause: RefusalKind,
   sent: Sent,
   cluster: Snapshot,
   t: Translate,
@@ -183,7 +180,7 @@ export function storedOf(
   if (cause === 'quota') return quotaOf(call, cluster, t);
   if (cause === 'missing' || cause === 'noNamespace') {
     const kind = missingKindOf(call);
-    const absent = { ...MISSING, key: 'absent', kind, name: missingNameOf(call) };
+    const absent = { ...MISSING, key: 'absent', kind, name: objectNameOf(call) };
     return (scale, width) =>
       column(
         { gap: 3 },

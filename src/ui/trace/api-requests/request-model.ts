@@ -1,8 +1,11 @@
 /** Computes how far a request is through kube-apiserver at an instant. */
 import type { KubeObject } from '../../../kube/json/value.ts';
+import type { RefusalCause } from '../../../protocol/refusal-cause.ts';
+import type { SceneFacts } from '../../../protocol/request-facts.ts';
 import type { HopEvent, PhaseEvent } from '../../../protocol/trace.ts';
 import type { StageMark } from '../../../protocol/view-state.ts';
 import type { TraceWindow } from '../trace-window.ts';
+import { refusalCauseOf } from './refusal-cause.ts';
 import type { StageState } from './stage-state.ts';
 import { watchEventsOf, writeOf } from './watch-events.ts';
 import { answerAt } from './requests.ts';
@@ -45,6 +48,7 @@ export interface RequestModel {
   /** Empty until the response is sent. */
   readonly code: string;
   readonly message: string;
+  readonly refusal: RefusalCause | undefined;
   readonly durationInUs: number;
   /** The last call to etcd, and the revision that a transaction requires the key to have. */
   readonly etcd: { readonly verb: string; readonly label: string; readonly expects: number | null } | null;
@@ -71,9 +75,10 @@ function endsBeforeValidation(trace: TraceWindow, request: HopEvent, phase: Phas
   const isWriting = phase?.to === 'etcd' && (phase.data as PhaseData).expectedRevision !== undefined;
   if (isWriting || request.verb === 'POST' || request.verb === 'GET') return false;
   const answer = trace.answerOf(request.id);
-  if (answer?.verb !== '409') return answer?.verb === '404';
-  const refusal = trace.eventById(answer.cause);
-  return refusal?.kind === 'phase' && !(refusal.data as PhaseData).message.endsWith('already exists');
+  if (answer?.verb !== '404' && answer?.verb !== '409') return false;
+  // A webhook may respond with any code.
+  const kind = refusalCauseOf(trace, answer)?.kind;
+  return kind !== 'exists' && kind !== 'webhook';
 }
 
 function stepStates(marks: readonly StageMark[], code: string): Record<Step, StageState> {
@@ -145,12 +150,19 @@ export function requestModelOf(trace: TraceWindow, request: HopEvent, us: number
     },
     code,
     message: answer === undefined ? '' : message,
+    refusal: answer && refusalCauseOf(trace, answer),
     durationInUs: untilUs - request.atUs,
     etcd: etcdCallOf(trace, phases, us),
     written,
     storedVersion: stored?.metadata.resourceVersion ?? '',
     notified,
   };
+}
+
+/** The trace has none for the requests of the cluster's own components. */
+export function sceneFactsOf(trace: TraceWindow, { phase }: RequestModel): SceneFacts | undefined {
+  const event = trace.eventById(phase);
+  return event?.kind === 'phase' ? (event.data as { readonly facts?: SceneFacts }).facts : undefined;
 }
 
 /** The state of a card that shows two consecutive steps. */

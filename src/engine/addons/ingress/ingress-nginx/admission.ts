@@ -5,7 +5,7 @@ import type { ConfigMap } from '../../../../kube/types/config.ts';
 import type { Ingress, IngressClass } from '../../../../kube/types/network.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { AdmissionReview } from '../../../../kube/types/webhook.ts';
-import type { IncomingReview } from '../../../wires/admission.ts';
+import type { IncomingReview, WebhookDenial } from '../../../wires/admission.ts';
 import { isBuiltIn } from './built-in.ts';
 import { type Flags, readFlags } from './flags.ts';
 import type { Caches } from './table/cluster.ts';
@@ -76,7 +76,7 @@ export function answerReview({ request, respond }: IncomingReview, known: Known,
 export function builtInDenialOf(
   ingress: Ingress,
   objectsOf: (prefix: string) => SortedMap<KubeObject>,
-): string | undefined {
+): WebhookDenial | undefined {
   const pod = objectsOf('pods')
     .range(`${NAMESPACE}/`, prefixEnd(`${NAMESPACE}/`))
     .map(([, object]) => object as Pod)
@@ -88,6 +88,6 @@ export function builtInDenialOf(
     classes: objectsOf('ingressclasses') as SortedMap<IngressClass>,
     config: (objectsOf('configmaps').get(flags.configMap) as ConfigMap | undefined)?.data,
   };
-  const denial = denialOf(ingress, known, flags);
-  return denial && `admission webhook "validate.nginx.ingress.kubernetes.io" denied the request: ${denial}`;
+  const message = denialOf(ingress, known, flags);
+  return message === undefined ? undefined : { webhook: 'validate.nginx.ingress.kubernetes.io', message };
 }

@@ -4,7 +4,7 @@ import { schemaOf } from '../../../../kube/kinds/schema.ts';
 import { readCustomKinds } from '../../../../kube/schema/custom-resources/read-custom-kinds.ts';
 import { badRequest, type Status } from '../../../../kube/api/status.ts';
 import { decodedObject } from '../../../../kube/schema/validation/decoded.ts';
-import { metadataReport } from '../../../../kube/schema/validation/decode.ts';
+import { type DecodeReport, metadataReport } from '../../../../kube/schema/validation/decode.ts';
 import { apiVersionOf, isObject, type JsonObject, type KubeObject } from '../../../../kube/json/value.ts';
 
 export interface CustomBody {
@@ -13,11 +13,11 @@ export interface CustomBody {
   readonly unknown: readonly string[];
 }
 
-/** What a version keeps of an object; a text when its metadata cannot be read. */
-export function readCustomObject(object: KubeObject, resource: Resource): CustomBody | string {
+/** What a version keeps of an object; the report when its metadata cannot be read. */
+export function readCustomObject(object: KubeObject, resource: Resource): CustomBody | DecodeReport {
   const metadata: JsonObject = isObject(object.metadata) ? object.metadata : {};
   const report = metadataReport(metadata);
-  if (report.error !== undefined) return report.error;
+  if (report.error !== undefined) return report;
   const { version } = resource.custom as NonNullable<Resource['custom']>;
   const read = readCustomKinds().readCustomObject(object, version);
   const known = report.isLoose || report.unknownFields.length > 0;

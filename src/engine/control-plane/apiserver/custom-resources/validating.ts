@@ -7,6 +7,7 @@ import { readCustomKinds } from '../../../../kube/schema/custom-resources/read-c
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
 import { invalid, type Status } from '../../../../kube/api/status.ts';
 import { type KubeObject, parseApiVersion } from '../../../../kube/json/value.ts';
+import { validationCause, withCause } from '../refusal-cause.ts';
 import { keptMeta } from '../strategy.ts';
 import type { StageOutput, Call, RequestInfo } from '../types.ts';
 import { fromVersion, toVersion } from '../versions.ts';
@@ -36,12 +37,14 @@ export function validateCustom(
   const { version } = resource.custom as NonNullable<Resource['custom']>;
   const prepared = kinds.preparedCustomObject({ ...object, metadata }, old, version, subresource);
   const errors = kinds.validateCustomObject(prepared, old, resource, subresource);
-  if (errors.length > 0)
-    return invalid(
+  if (errors.length > 0) {
+    const status = invalid(
       { group: parseApiVersion(object.apiVersion).group, kind: object.kind },
       object.metadata.name ?? '',
       errors,
     );
+    return withCause(status, validationCause(errors));
+  }
   const warnings = kinds.customObjectWarnings(prepared, old);
   const kept = fromVersion(resource, prepared);
   return warnings.length === 0

@@ -4,18 +4,28 @@ import { bindPod as withNode } from '../../../../kube/schema/strategy/pod.ts';
 import type { Binding, Pod } from '../../../../kube/types/pod.ts';
 import { isObject, type KubeObject, type ObjectMeta } from '../../../../kube/json/value.ts';
 import { cannotHandleText, decodeReport } from '../../../../kube/schema/validation/decode.ts';
+import { decodingCause, withCause } from '../refusal-cause.ts';
 import type { Call, StageWorld } from '../types.ts';
 import { topologyLabelsOf } from './admission/topology-labels.ts';
 import { isTypedClient } from './decode-body.ts';
 
 /** Why a Pod takes no node, in the words of assignPod; undefined when it does. */
-function assignmentRefusal(pod: Pod, uid: string | undefined): string | undefined {
+function assignmentRefusal(pod: Pod, uid: string | undefined): Status | undefined {
   const name = pod.metadata.name ?? '';
+  const refuse = (why: string): Status => conflict({ group: '', plural: 'pods/binding' }, name, why);
   if (uid && uid !== pod.metadata.uid)
-    return `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${pod.metadata.uid ?? ''}`;
-  if (pod.metadata.deletionTimestamp) return `pod ${name} is being deleted, cannot be assigned to a host`;
-  if (pod.spec.nodeName) return `pod ${name} is already assigned to node "${pod.spec.nodeName}"`;
-  return pod.spec.schedulingGates?.length ? `pod ${name} has non-empty .spec.schedulingGates` : undefined;
+    return withCause(
+      refuse(
+        `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${pod.metadata.uid ?? ''}`,
+      ),
+      { kind: 'replaced' },
+    );
+  if (pod.metadata.deletionTimestamp)
+    return refuse(`pod ${name} is being deleted, cannot be assigned to a host`);
+  if (pod.spec.nodeName) return refuse(`pod ${name} is already assigned to node "${pod.spec.nodeName}"`);
+  return pod.spec.schedulingGates?.length
+    ? refuse(`pod ${name} has non-empty .spec.schedulingGates`)
+    : undefined;
 }
 
 interface Target {
@@ -43,8 +53,9 @@ function bindingRefusal(name: string, metadata: ObjectMeta, target: Target): Sta
 function decodeRefusal(call: Call): Status | undefined {
   const { body } = call.request;
   if (isTypedClient(call) || !isObject(body)) return undefined;
-  const { error } = decodeReport(body, 'v1', 'Binding');
-  return error === undefined ? undefined : badRequest(cannotHandleText('v1', 'Binding', error));
+  const report = decodeReport(body, 'v1', 'Binding');
+  if (report.error === undefined) return undefined;
+  return withCause(badRequest(cannotHandleText('v1', 'Binding', report.error)), decodingCause(report));
 }
 
 /** The Pod with its node. Models registry/core/pod/storage BindingREST.setPodNodeAndMetadata. */
@@ -58,7 +69,7 @@ export function bindPod(call: Call, world: StageWorld): KubeObject | Status {
   const pod = call.current?.object as Pod | undefined;
   if (pod === undefined) return notFound({ group: '', plural: 'pods' }, name);
   const refusal = assignmentRefusal(pod, metadata.uid);
-  if (refusal !== undefined) return conflict({ group: '', plural: 'pods/binding' }, name, refusal);
+  if (refusal !== undefined) return refusal;
   const place = target.kind === 'Node' ? topologyLabelsOf(target.name ?? '', world) : undefined;
   const labels = place === undefined ? metadata.labels : { ...metadata.labels, ...place };
   const now = timeText(world.nowUs, world.epochSeconds);

@@ -8,6 +8,7 @@ import { badRequest, conflict, plainError, type Status } from '../../../../kube/
 import { apiVersionOf, isObject, type JsonObject, type KubeObject } from '../../../../kube/json/value.ts';
 import { queryValue } from '../../../wires/http.ts';
 import { actorOf, shapeOf } from '../field-managers.ts';
+import { withCause } from '../refusal-cause.ts';
 import { type StageOutput, type Call, isRefusal, type StageWorld } from '../types.ts';
 import { fromVersion, toVersion } from '../versions.ts';
 import { checkFields, withSkeleton } from './decode-body.ts';
@@ -58,7 +59,9 @@ export function decodeApply(call: Call, world: StageWorld): StageOutput | Status
   if (applied.is === 'conflict') {
     const { causes, message } = describeConflicts(applied.conflicts);
     const { details: _, ...status } = conflict(resource, name);
-    return { ...status, message, details: { causes } };
+    // A managed field's path starts with a dot.
+    const fields = causes.map(({ field }) => ({ path: field.slice(1) }));
+    return withCause({ ...status, message, details: { causes } }, { kind: 'owned', fields });
   }
   const mismatch =
     namespaceRefusal(call.info, applied.object) ??

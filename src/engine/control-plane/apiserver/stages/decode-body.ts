@@ -9,6 +9,7 @@ import { decodedObject } from '../../../../kube/schema/validation/decoded.ts';
 import { type HttpRequest, queryValue } from '../../../wires/http.ts';
 import { unrecognizedBody, yamlDuplicates } from '../body-text.ts';
 import { customTypeProblem, readCustomObject } from '../custom-resources/bodies.ts';
+import { decodingCause, withCause } from '../refusal-cause.ts';
 import type { Call } from '../types.ts';
 import { fromVersion } from '../versions.ts';
 
@@ -92,7 +93,11 @@ function complained(
   const inText = mode === 'Ignore' ? [] : textComplaints(call.request);
   const unknown = unknownFields.map((field) => `unknown field "${field}"`);
   const all = [...inText, ...unknown];
-  if (mode === 'Strict' && all.length > 0) return refuse(`strict decoding error: ${all.join(', ')}`);
+  if (mode === 'Strict' && all.length > 0) {
+    const fields = unknownFields.map((path) => ({ path }));
+    const status = refuse(`strict decoding error: ${all.join(', ')}`);
+    return withCause(status, fields.length > 0 ? { kind: 'unknownField', fields } : { kind: 'decoding' });
+  }
   return { object, warnings: mode === 'Ignore' ? [] : [...new Set(all)] };
 }
 
@@ -102,7 +107,7 @@ function checkCustomFields(
   refuse: (problem: string) => Status,
 ): Decoded | Status {
   const read = readCustomObject(object, call.info.resource as Resource);
-  if (typeof read === 'string') return refuse(read);
+  if ('error' in read) return withCause(refuse(read.error ?? ''), decodingCause(read));
   // Typed clients of the cluster's own look at no warnings.
   return isTypedClient(call)
     ? { object: read.object, warnings: [] }
@@ -118,7 +123,7 @@ export function checkFields(
   if (call.info.resource?.custom !== undefined) return checkCustomFields(call, object, refuse);
   if (isTypedClient(call)) return { object, warnings: [] };
   const report = decodeReport(object, object.apiVersion, object.kind);
-  if (report.error !== undefined) return refuse(report.error);
+  if (report.error !== undefined) return withCause(refuse(report.error), decodingCause(report));
   const isWhole = report.unknownFields.length === 0 && !report.isLoose;
   const known = isWhole
     ? object

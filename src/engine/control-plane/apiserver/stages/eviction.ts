@@ -8,6 +8,7 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import type { PodDisruptionBudget, PodDisruptionBudgetStatus } from '../../../../kube/types/policy.ts';
 import { isObject, type KubeObject } from '../../../../kube/json/value.ts';
 import { newestIn } from '../prerequisite-writes.ts';
+import { withCause } from '../refusal-cause.ts';
 import type { StageOutput, Call, PrerequisiteWrite, Plan, StageWorld } from '../types.ts';
 import { planDeletion } from './deletion.ts';
 
@@ -16,7 +17,8 @@ const REFUSAL = "Cannot evict pod as it would violate the pod's disruption budge
 const NOT_COUNTED_RETRY_IN_SECONDS = 10;
 
 function refusal(message: string, retryAfterSeconds = 0): Status {
-  return tooManyRequests(REFUSAL, retryAfterSeconds, [{ reason: 'DisruptionBudget', message }]);
+  const status = tooManyRequests(REFUSAL, retryAfterSeconds, [{ reason: 'DisruptionBudget', message }]);
+  return withCause(status, { kind: 'budget' });
 }
 
 function whyNone(

@@ -13,6 +13,7 @@ import {
 import { jsonEqual, type KubeObject, type ObjectMeta } from '../../../../kube/json/value.ts';
 import { actorOf, isApply, shapeOf } from '../field-managers.ts';
 import { listOptionsRefusal, listRevision } from '../list-options.ts';
+import { withCause } from '../refusal-cause.ts';
 import { preparedForUpdate } from '../strategy.ts';
 import { tokenBodyRefusal } from '../token-request.ts';
 import type { Call, Plan, Stage, StageWorld } from '../types.ts';
@@ -209,18 +210,19 @@ function preconditionRefusal(call: Call, next: KubeObject, old: KubeObject): Sta
   const { group, plural } = call.info.resource as Resource;
   const { resourceVersion, uid } = next.metadata;
   if (uid && uid !== old.metadata.uid) {
-    return conflict(
+    const status = conflict(
       { group, plural },
       call.info.name,
       `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${old.metadata.uid ?? ''}`,
     );
+    return withCause(status, { kind: 'replaced' });
   }
   if (!resourceVersion) return undefined;
   if (!isRevision(resourceVersion))
     return plainError(`strconv.ParseUint: parsing "${resourceVersion}": invalid syntax`);
   return resourceVersion === old.metadata.resourceVersion
     ? undefined
-    : conflict({ group, plural }, call.info.name);
+    : withCause(conflict({ group, plural }, call.info.name), { kind: 'conflict' });
 }
 
 function isRevision(text: string): boolean {

@@ -5,6 +5,7 @@ import { invalidValue } from '../../../../kube/api/field-error.ts';
 import { isObject, type KubeObject, type LabelSelector } from '../../../../kube/json/value.ts';
 import { unrecognizedBody } from '../body-text.ts';
 import { customScale, withCustomReplicas } from '../custom-resources/scale.ts';
+import { withCause } from '../refusal-cause.ts';
 import type { Call } from '../types.ts';
 import { applyPatchOfType } from './decode-patch.ts';
 
@@ -48,13 +49,17 @@ export function applyScale(call: Call, old: KubeObject): KubeObject | Status {
   if (body['kind'] === 'Status') return body as unknown as Status;
   const next = body as unknown as Scalable;
   const { resourceVersion } = next.metadata ?? {};
-  if (resourceVersion && resourceVersion !== old.metadata.resourceVersion)
-    return conflict({ group: resource.group, plural: resource.plural }, call.info.name);
+  if (resourceVersion && resourceVersion !== old.metadata.resourceVersion) {
+    const status = conflict({ group: resource.group, plural: resource.plural }, call.info.name);
+    return withCause(status, { kind: 'conflict' });
+  }
   const replicas = next.spec?.replicas ?? 0;
-  if (replicas >= 2 ** 31)
-    return badRequest(
+  if (replicas >= 2 ** 31) {
+    const status = badRequest(
       `json: cannot unmarshal number ${replicas} into Go struct field ScaleSpec.spec.replicas of type int32`,
     );
+    return withCause(status, { kind: 'wrongType', fields: [{ path: 'spec.replicas', type: 'number' }] });
+  }
   if (resource.custom !== undefined) return withCustomReplicas(call, old, replicas);
   if (!Number.isInteger(replicas) || replicas < 0) {
     return invalid({ group: 'autoscaling', kind: 'Scale' }, call.info.name, [

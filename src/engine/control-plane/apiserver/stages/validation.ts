@@ -17,6 +17,7 @@ import {
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
 import { type KubeObject, parseApiVersion } from '../../../../kube/json/value.ts';
+import { validationCause, withCause } from '../refusal-cause.ts';
 import { gapWarningsOf } from '../warnings/gaps.ts';
 import { storageClassWarningsOf } from '../warnings/storage-class.ts';
 import { statusWarningsOf, warningsOf } from '../warnings/warnings.ts';
@@ -96,12 +97,14 @@ function validateBuiltIn(
   const errors = world.allowPrivileged
     ? looked.errors.filter((error) => !isPrivilegedDisallowedError(error))
     : looked.errors;
-  if (errors.length > 0)
-    return invalid(
+  if (errors.length > 0) {
+    const status = invalid(
       { group: parseApiVersion(prepared.apiVersion).group, kind: info.resource?.kind ?? '' },
       object.metadata.name ?? '',
       errors,
     );
+    return withCause(status, validationCause(errors));
+  }
   const isNoticed = world.reportsGaps && info.subresource !== 'status';
   const warnings = [
     ...looked.warnings(),

@@ -4,6 +4,7 @@ import { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
 import type { Container } from '../../../../kube/types/pod.ts';
+import type { WebhookDenial } from '../../../wires/admission.ts';
 import { type AggregatedApi, API_SERVICES } from '../aggregated-groups.ts';
 import { aggregatedApisOf } from '../availability.ts';
 import { customResourcesIn, DEFINITIONS } from '../custom-resources/definitions.ts';
@@ -58,7 +59,7 @@ export class DispatchWorld implements StageWorld {
     return this.env.draft.refusals === 0;
   }
 
-  addOnDenialOf(object: KubeObject): string | undefined {
+  addOnDenialOf(object: KubeObject): WebhookDenial | undefined {
     return this.env.config.addOnDenialOf?.(object, (prefix) => this.objectsOf(prefix));
   }
 

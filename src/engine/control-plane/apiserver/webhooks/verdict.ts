@@ -7,6 +7,7 @@ import { PatchError } from '../../../../kube/patch/patch-meta.ts';
 import { applyDefaults } from '../../../../kube/schema/defaults/defaults.ts';
 import type { AdmissionResponse } from '../../../../kube/types/webhook.ts';
 import type { WebhookOutcome } from '../../../../protocol/addons/webhooks.ts';
+import { withCause } from '../refusal-cause.ts';
 import { checkFields, withSkeleton } from '../stages/decode-body.ts';
 import { inRequestNamespace, nameRefusal, namespaceRefusal } from '../stages/object-identity.ts';
 import { type Call, callWith, isRefusal, type WebhookCall, type WebhookReply } from '../types.ts';
@@ -72,6 +73,8 @@ function applyPatch(
 
 function verdictOfResponse(call: Call, sent: WebhookCall, response: AdmissionResponse): Verdict {
   const { allowed, status, warnings = [] } = response;
+  const byWebhook = (refusal: Status): Status =>
+    withCause(refusal, { kind: 'webhook', webhook: sent.note.webhook });
   if (!allowed) {
     const message = status?.message ?? '';
     const text = `admission webhook "${sent.hook.name}" denied the request${message ? `: ${message}` : ' without explanation'}`;
@@ -79,11 +82,11 @@ function verdictOfResponse(call: Call, sent: WebhookCall, response: AdmissionRes
       outcome: 'denied',
       message,
       warnings,
-      refusal: {
+      refusal: byWebhook({
         ...plainError(text),
         ...(status?.reason && { reason: status.reason }),
         code: Math.max(400, status?.code ?? 0),
-      },
+      }),
     };
   }
   if (response.patch === undefined) return { outcome: 'allowed', warnings };
@@ -95,7 +98,7 @@ function verdictOfResponse(call: Call, sent: WebhookCall, response: AdmissionRes
   const changes = applyPatch(call, sent, patch);
   // A patch that cannot be applied rejects the request, whatever the failure policy.
   if (isRefusal(changes))
-    return { outcome: 'bad-patch', message: changes.message, warnings, patch, refusal: changes };
+    return { outcome: 'bad-patch', message: changes.message, warnings, patch, refusal: byWebhook(changes) };
   return { outcome: 'patched', warnings, patch, changes };
 }
 
@@ -110,7 +113,10 @@ export function verdictOf(call: Call, sent: WebhookCall, reply: WebhookReply): V
     outcome: reply.cause === TIMED_OUT ? 'timeout' : 'failed',
     message: reply.cause,
     ...(failurePolicy !== 'Ignore' && {
-      refusal: internalError(`failed calling webhook "${name}": ${reply.error}`),
+      refusal: withCause(internalError(`failed calling webhook "${name}": ${reply.error}`), {
+        kind: 'webhookDown',
+        webhook: sent.note.webhook,
+      }),
     }),
   };
 }

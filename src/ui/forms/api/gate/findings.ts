@@ -51,8 +51,8 @@ const UID_LETTERS = 8;
 
 /** A 401 says nothing about its cause, and a 409 leaves out the two versions. */
 function rejectionOf({ t, trace, passage: { model, facts } }: Source): readonly string[] {
-  const { code, message, request, storedVersion } = model;
-  if (code === '409' && facts?.sentVersion && message.includes('has been modified'))
+  const { code, refusal, request, storedVersion } = model;
+  if (refusal?.kind === 'conflict' && facts?.sentVersion)
     return [t('gates.stale', { sent: facts.sentVersion, stored: storedVersion }), t('gates.modified')];
   if (code !== '401') return [firstClauseOf(reasonOf(model))];
   const claimed = facts?.tokenAccount;
@@ -121,6 +121,6 @@ export function findingOf(gate: GateName, source: Source, policy: Finding | unde
   if (states[gate] === 'skipped') return { label: '', value: t('gates.skipped') };
   if (states[gate] !== 'failed') return policy;
   // A quota rejects at the same gate as Pod Security.
-  if (policy && model.message.includes('PodSecurity')) return policy;
+  if (policy && model.refusal?.kind === 'podSecurity') return policy;
   return { label: gate === 'validation' ? t('gates.validation.rules') : '', value: t('gates.rejected') };
 }

@@ -3,7 +3,12 @@ import { type DashboardClick, readClick } from '../../../../protocol/addons/dash
 import type { SceneFacts } from '../../../../protocol/request-facts.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { parseAbout } from '../../../trace/api-requests/about.ts';
-import { jointState, type RequestModel, requestModelOf } from '../../../trace/api-requests/request-model.ts';
+import {
+  jointState,
+  type RequestModel,
+  requestModelOf,
+  sceneFactsOf,
+} from '../../../trace/api-requests/request-model.ts';
 import { requestAt } from '../../../trace/api-requests/requests.ts';
 import type { StageState } from '../../../trace/api-requests/stage-state.ts';
 import {
@@ -38,12 +43,6 @@ export interface Passage {
   readonly showsResponse: boolean;
   /** Set if the Dashboard sent the request, and not kubectl. */
   readonly click: DashboardClick | undefined;
-}
-
-/** The trace has none for the requests of the cluster's own components. */
-function factsOf(trace: TraceWindow, { phase }: RequestModel): SceneFacts | undefined {
-  const event = trace.eventById(phase);
-  return event?.kind === 'phase' ? (event.data as { readonly facts?: SceneFacts }).facts : undefined;
 }
 
 function callsOf(trace: TraceWindow, { request, durationInUs }: RequestModel): readonly WebhookCall[] {
@@ -87,7 +86,7 @@ export function passageOf(
     model,
     states,
     subjects: STAGES.filter((stage) => isSubject(stage) || stage === failed),
-    facts: factsOf(trace, model),
+    facts: sceneFactsOf(trace, model),
     calls: callsOf(trace, model),
     reached: Math.min(wanted - 1, last),
     failed,

@@ -1,9 +1,10 @@
 /** kube-apiserver's shelf of kinds, which a CRD extends, with the custom resource in etcd and its operator. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Definition } from '../../../../kube/schema/custom-resources/definition.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import { requestModelOf } from '../../../trace/api-requests/request-model.ts';
+import { requestModelOf, sceneFactsOf } from '../../../trace/api-requests/request-model.ts';
 import { lastSegmentOf } from '../../../trace/hop-search.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
@@ -30,6 +31,7 @@ import { HIGHLIGHT } from '../../parts/marks.ts';
 import { apiserverPanel, etcdPanel } from '../../parts/panels.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
 import { contextNamespaceOf } from '../kubectl-request.ts';
+import { valueAt } from '../manifest/field-values.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
@@ -47,8 +49,17 @@ interface CustomKind {
   readonly resource: string;
   readonly name: string;
   readonly definition: Definition | undefined;
-  /** Why validation has rejected the latest request. */
-  readonly message: string;
+  /** The field for which validation has rejected the latest request. */
+  readonly rejected: { readonly name: string; readonly text: string } | undefined;
+}
+
+function rejectedFieldOf({ trace, us }: Reading, request: HopEvent): CustomKind['rejected'] {
+  const model = requestModelOf(trace, request, us);
+  const path = model.refusal?.kind === 'invalid' ? model.refusal.fields[0]?.path.split('.') : undefined;
+  if (path === undefined) return undefined;
+  const name = path.at(-1) ?? '';
+  const value = valueAt(sceneFactsOf(trace, model)?.sent, path);
+  return { name, text: value === undefined ? name : `${name}: ${JSON.stringify(value)}` };
 }
 
 function drawerRow(
@@ -73,10 +84,10 @@ function drawerRow(
   );
 }
 
-function schemaRows({ t }: Reading, { definition, message }: CustomKind, scale: Scale): readonly Child[] {
+function schemaRows({ t }: Reading, { definition, rejected }: CustomKind, scale: Scale): readonly Child[] {
   const version = definition?.spec.versions.find(({ storage }) => storage);
   const fields = Object.entries(version?.schema?.openAPIV3Schema?.properties?.['spec']?.properties ?? {});
-  const [, invalid = '', value] = /(\w+): Invalid value: ([^:]+):/.exec(message) ?? [];
+  const invalid = rejected?.name;
   return [
     word(elide(`/apis/${definition?.spec.group}/${version?.name}`, 26), scale.label, 'var(--t2)'),
     ...keepTop(fields, FIELDS_MAX, ([name]) => Number(name === invalid)).map(
@@ -94,7 +105,7 @@ function schemaRows({ t }: Reading, { definition, message }: CustomKind, scale: 
     ),
     row(
       { height: scale.label * 1.5 },
-      invalid !== '' && noteOf(elide(`${invalid}: ${value}`, 22), 'bad', scale),
+      rejected && noteOf(elide(rejected.text, 22), 'bad', scale),
       SPACER,
       moreLine(fields.length - FIELDS_MAX, scale, t),
     ),
@@ -248,7 +259,7 @@ export const kindsForm = defineForm(declaration, (reading) => {
     resource,
     name,
     definition,
-    message: request ? requestModelOf(trace, request, us).message : '',
+    rejected: request && rejectedFieldOf(reading, request),
   };
 
   return (sketch) => {

@@ -9,6 +9,7 @@ import type { ResourceQuota } from '../../../../kube/types/policy.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { type Box, type Child, column, row, SPACER, wrapped } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
+import { exceedsQuota } from '../../../trace/api-requests/refusal-cause.ts';
 import { requestModelOf } from '../../../trace/api-requests/request-model.ts';
 import { statusText } from '../../../trace/api-requests/status-text.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
@@ -37,7 +38,7 @@ import { declaration, type Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { clientPanel, drawChain, gateMark, kubectlPanel, noteOf, recordOf } from '../cards.ts';
 import { ANSWERED, ARRIVED, exchangeOf } from '../exchange.ts';
-import { type Activity, activityOf, latestOf } from './quota-activity.ts';
+import { type Activity, activityOf, hasExceededQuota, latestOf } from './quota-activity.ts';
 
 const SLOTS_MAX = 6;
 const LIMITS_MAX = 3;
@@ -116,13 +117,14 @@ function ownerBox(reading: Reading, { key, object }: KeyedObject, scale: Scale):
   );
 }
 
-function eventBox({ trace, us, key, t }: Reading, owner: KubeObject, scale: Scale): Child {
+function eventBox(reading: Reading, owner: KubeObject, scale: Scale): Child {
+  const { trace, us, key, t } = reading;
+  if (!hasExceededQuota(reading)) return false;
   const event = trace
     .objectsAt(us, `events/${key.split('/')[1]}/`)
     .map((one) => ({ key: one.key, object: one.object as Event }))
     .findLast(
-      ({ object }) =>
-        object.involvedObject.uid === owner.metadata.uid && object.message?.includes('exceeded quota'),
+      ({ object }) => object.involvedObject.uid === owner.metadata.uid && object.reason === 'FailedCreate',
     );
   if (event === undefined) return false;
   const isPast =
@@ -170,7 +172,7 @@ function controllerBox(reading: Reading, { request, created, owner }: Activity, 
 function serverBox(reading: Reading, quota: ResourceQuota, { request }: Activity, sketch: Sketch): Box {
   const [{ trace, us, t }, { scale }] = [reading, sketch];
   const model = request && requestModelOf(trace, request, us);
-  const isRefused = model?.message.includes('exceeded quota') === true;
+  const isRefused = exceedsQuota(model?.refusal);
   const refused = centred(
     {
       width: scale.subject * 3.7,

@@ -3,6 +3,8 @@ import type { KeyedObject } from '../../../../kube/relations/object-index.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { CONTROLLERS, KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { specOf } from '../../../story/poses/fields.ts';
+import { exceedsQuota, refusalCauseOf } from '../../../trace/api-requests/refusal-cause.ts';
+import { answerAt } from '../../../trace/api-requests/requests.ts';
 import type { Reading } from './declaration.ts';
 import { lastWriteOf, shownWriteOf } from '../exchange.ts';
 
@@ -27,10 +29,25 @@ export function latestOf(
     .at(-1);
 }
 
+const pathOf = ({ key }: Reading): string => `/namespaces/${key.split('/')[1]}/`;
+
+const createsPod = ({ from, verb, label }: HopEvent, path: string): boolean =>
+  from.startsWith(CONTROLLERS) && verb === 'POST' && label.endsWith(`${path}pods`);
+
+/** Whether a controller's Pod has ever exceeded a quota here. Its Event says so only in the message. */
+export function hasExceededQuota(reading: Reading): boolean {
+  const { trace, us } = reading;
+  const path = pathOf(reading);
+  const isRefused = (request: HopEvent): boolean => {
+    const response = createsPod(request, path) ? answerAt(trace, request, us) : undefined;
+    return exceedsQuota(response && refusalCauseOf(trace, response));
+  };
+  return lastWriteOf(reading, isRefused) !== undefined;
+}
+
 export function activityOf(reading: Reading): Activity {
-  const path = `/namespaces/${reading.key.split('/')[1]}/`;
-  const isControllers = ({ from, verb, label }: HopEvent) =>
-    from.startsWith(CONTROLLERS) && verb === 'POST' && label.endsWith(`${path}pods`);
+  const path = pathOf(reading);
+  const isControllers = (hop: HopEvent) => createsPod(hop, path);
   return {
     request: shownWriteOf(
       reading,

@@ -1,4 +1,5 @@
 import { forbidden, namespaceTerminating, notFound } from '../../../../../kube/api/status.ts';
+import { withCause } from '../../refusal-cause.ts';
 import type { AdmissionPlugin } from './plugin.ts';
 
 const IMMORTAL = ['default', 'kube-system', 'kube-public'];
@@ -16,7 +17,10 @@ export const namespaceLifecycle: AdmissionPlugin = {
         : object;
     }
     const namespace = world.cached('namespaces', info.namespace);
-    if (namespace === undefined) return notFound({ group: '', plural: 'namespaces' }, info.namespace);
+    if (namespace === undefined) {
+      const status = notFound({ group: '', plural: 'namespaces' }, info.namespace);
+      return withCause(status, { kind: 'noNamespace', resource: 'namespaces', name: info.namespace });
+    }
     if (
       info.subresource !== '' ||
       (namespace['status'] as { phase?: string } | undefined)?.phase !== 'Terminating'

@@ -6,6 +6,7 @@ import { violationsOf, violationsText } from '../../pod-security/violations.ts';
 import { forbidden, invalid, type Status } from '../../../../../kube/api/status.ts';
 import type { Container, Pod } from '../../../../../kube/types/pod.ts';
 import { jsonEqual, type KubeObject } from '../../../../../kube/json/value.ts';
+import { withCause } from '../../refusal-cause.ts';
 import { type StageOutput, type Call, NO_STAGE_OUTPUT, type Stage, type StageWorld } from '../../types.ts';
 
 /** Subresources through which nothing of a Pod's spec changes that a standard speaks of. */
@@ -54,13 +55,13 @@ function checkPod(call: Call, world: StageWorld): StageOutput | Status {
   const old = call.info.verb === 'create' ? undefined : (call.current?.object as Pod | undefined);
   if (old !== undefined && !isSignificantPodUpdate(pod, old)) return NO_STAGE_OUTPUT;
   const violations = violationsOf(enforce, pod);
-  return violations.length === 0
-    ? warningOf(warn, pod)
-    : forbidden(
-        { group: '', plural: 'pods' },
-        pod.metadata.name ?? '',
-        `violates PodSecurity "${standardText(enforce)}": ${violationsText(violations)}`,
-      );
+  if (violations.length === 0) return warningOf(warn, pod);
+  const status = forbidden(
+    { group: '', plural: 'pods' },
+    pod.metadata.name ?? '',
+    `violates PodSecurity "${standardText(enforce)}": ${violationsText(violations)}`,
+  );
+  return withCause(status, { kind: 'podSecurity' });
 }
 
 /** A workload is never refused: its Pods will be. */

@@ -18,11 +18,14 @@ import { forbidden, type Status } from '../../../../../kube/api/status.ts';
 import type { Pod } from '../../../../../kube/types/pod.ts';
 import type { ResourceQuota } from '../../../../../kube/types/policy.ts';
 import { jsonEqual, type KubeObject, type ResourceList } from '../../../../../kube/json/value.ts';
+import type { BrokenLimit } from '../../../../../protocol/refusal-cause.ts';
 import { newestIn } from '../../prerequisite-writes.ts';
+import { withCause } from '../../refusal-cause.ts';
 import {
   type Call,
-  type PrerequisiteWrite,
+  isRefusal,
   NO_STAGE_OUTPUT,
+  type PrerequisiteWrite,
   type Stage,
   type StageWorld,
 } from '../../types.ts';
@@ -61,9 +64,12 @@ function addedBy(call: Call, resource: string, unixUs: number): Usage {
   return more;
 }
 
-/** `requests.cpu for: a,b` for each limited resource that containers leave open. */
-function unnamed({ spec }: Pod, limited: readonly string[]): string {
-  if (spec.resources?.requests ?? spec.resources?.limits) return '';
+/** Each limited resource that containers leave open, with the names of those containers. */
+function unnamed(
+  { spec }: Pod,
+  limited: readonly string[],
+): readonly { limit: string; names: readonly string[] }[] {
+  if (spec.resources?.requests ?? spec.resources?.limits) return [];
   const isNamed = (
     name: string,
     { requests, limits }: { requests?: ResourceList; limits?: ResourceList } = {},
@@ -79,9 +85,8 @@ function unnamed({ spec }: Pod, limited: readonly string[]): string {
         (c) => !isNamed(name, c.resources),
       );
       const names = silent.map((c) => c.name).sort((a, b) => (a < b ? -1 : 1));
-      return names.length === 0 ? [] : `${name} for: ${names.join(',')}`;
-    })
-    .join('; ');
+      return names.length === 0 ? [] : { limit: name, names };
+    });
 }
 
 function listed(names: readonly string[], list: ResourceList): string {
@@ -89,15 +94,32 @@ function listed(names: readonly string[], list: ResourceList): string {
 }
 
 /** The quota as it stands when the request is let through, or why it is not. Models CheckRequest. */
-function charge(quota: ResourceQuota, call: Call, resource: string, added: Usage): ResourceQuota | string {
+function charge(quota: ResourceQuota, call: Call, resource: string, added: Usage): ResourceQuota | Status {
   const { hard = {}, used = {} } = quota.status ?? {};
   const name = quota.metadata.name ?? '';
   const limited = Object.keys(hard).filter((limit) => isQuotaResourceOf(resource, limit));
-  const missing = resource === 'pods' ? unnamed(call.object as Pod, limited) : '';
-  if (missing !== '') return `failed quota: ${name}: must specify ${missing}`;
+  const refuse = (why: string): Status =>
+    forbidden(call.info.resource as Resource, call.object?.metadata.name ?? '', why);
+  const standingOf = (limit: string): BrokenLimit => ({
+    resource: limit,
+    used: used[limit] ?? '0',
+    hard: hard[limit] ?? '0',
+  });
+  const missing = resource === 'pods' ? unnamed(call.object as Pod, limited) : [];
+  if (missing.length > 0) {
+    const list = missing.map(({ limit, names }) => `${limit} for: ${names.join(',')}`).join('; ');
+    return withCause(refuse(`failed quota: ${name}: must specify ${list}`), {
+      kind: 'quota',
+      quota: name,
+      limits: missing.map(({ limit }) => standingOf(limit)),
+      containers: [...new Set(missing.flatMap(({ names }) => names))],
+    });
+  }
   const unknown = limited.filter((limit) => used[limit] === undefined);
   if (unknown.length > 0)
-    return `status unknown for quota: ${name}, resources: ${unknown.sort((a, b) => (a < b ? -1 : 1)).join(',')}`;
+    return refuse(
+      `status unknown for quota: ${name}, resources: ${unknown.sort((a, b) => (a < b ? -1 : 1)).join(',')}`,
+    );
   const next = addUsage(used, added, hard);
   const exceeded = [...added.keys()]
     .filter((limit) => hard[limit] !== undefined)
@@ -107,7 +129,9 @@ function charge(quota: ResourceQuota, call: Call, resource: string, added: Usage
     .sort((a, b) => (a < b ? -1 : 1));
   if (exceeded.length === 0) return { ...quota, status: { hard, used: next } };
   const asked = Object.fromEntries([...added].map(([limit, amount]) => [limit, quantityText(amount)]));
-  return `exceeded quota: ${name}, requested: ${listed(exceeded, asked)}, used: ${listed(exceeded, used)}, limited: ${listed(exceeded, hard)}`;
+  const why = `exceeded quota: ${name}, requested: ${listed(exceeded, asked)}, used: ${listed(exceeded, used)}, limited: ${listed(exceeded, hard)}`;
+  const limits = exceeded.map((limit) => ({ ...standingOf(limit), requested: asked[limit] ?? '0' }));
+  return withCause(refuse(why), { kind: 'quota', quota: name, limits, containers: [] });
 }
 
 function chargesOf(call: Call, world: StageWorld): readonly PrerequisiteWrite[] | Status {
@@ -120,7 +144,7 @@ function chargesOf(call: Call, world: StageWorld): readonly PrerequisiteWrite[] 
   for (const quota of quotas) {
     if (added.size === 0 || !matchesQuotaScopes(quota, resource, call.object as KubeObject)) continue;
     const next = charge(quota, call, resource, added);
-    if (typeof next === 'string') return forbidden({ group, plural }, call.object?.metadata.name ?? '', next);
+    if (isRefusal(next)) return next;
     if (!jsonEqual(next.status, quota.status)) charges.push({ resource: QUOTAS, object: next });
   }
   return charges;
