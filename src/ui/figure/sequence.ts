@@ -85,11 +85,14 @@ const writeLines = (from: string, writes: readonly Write[], t: Translate): reado
   });
 
 /** A kubelet may stop some Pods and start others in one hop. */
-function workText({ verb, writes }: Hop, t: Translate): string {
+function workText({ verb, work, writes }: Hop, t: Translate): string {
   if (writes.length === 0) return t('figure.work', { verb, target: t('figure.rules') });
-  const isBoth = verb === t('replay.outcome.startStop');
+  const isBoth = work === 'startStop';
   const parts = [...groupBy(writes, (write) => isBoth && isDeletion(write)).values()].map((some) =>
-    t('figure.work', { verb: isBoth ? workOf(some, t) : verb, target: recordsText(some, t) }),
+    t('figure.work', {
+      verb: isBoth ? t(`replay.outcome.${workOf(some)}`) : verb,
+      target: recordsText(some, t),
+    }),
   );
   return listed(parts, t);
 }

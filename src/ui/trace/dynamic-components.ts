@@ -1,5 +1,5 @@
 /** Tracks the parts that start and stop while the world runs. */
-import type { PartId } from '../../protocol/ids.ts';
+import type { PartId, PartKind } from '../../protocol/ids.ts';
 import type { NoteEvent } from '../../protocol/trace.ts';
 import type { LinkEntry, RosterEntry } from '../../protocol/update.ts';
 import { countUpTo, lastUpTo } from './sorted-index.ts';
@@ -74,6 +74,11 @@ export class DynamicComponents {
     const over = { ...stay, leftAtUs: atUs };
     stays.push(over);
     this.#changes.push({ atUs, stay: over, joins: false });
+  }
+
+  /** Undefined for a part of the initial roster. */
+  kindAt(part: PartId, us: number): PartKind | undefined {
+    return this.at(part, us)?.entry.kind;
   }
 
   /** Who has this id at an instant, or had it last; undefined before it came for the first time. */

@@ -80,6 +80,7 @@ function agentsOf(parts: readonly RosterEntry[], node: string): readonly Card[] 
 /** Nodes with something pinned come first, then the worker with the most apps, then the others in their order. */
 function chooseNodes(
   machines: readonly string[],
+  controlPlane: ReadonlySet<string>,
   pods: readonly StoredPod[],
   pinned: readonly string[],
 ): readonly string[] {
@@ -90,7 +91,7 @@ function chooseNodes(
     ({ key, pod }) => key.startsWith('pods/default/') && pod.metadata.ownerReferences?.[0]?.kind !== 'Job',
   );
   const used = new Set(steady.map(({ pod }) => pod.spec.nodeName));
-  const all = machines.filter((name) => !name.startsWith('cp-'));
+  const all = machines.filter((name) => !controlPlane.has(name));
   // In a large cluster, the first nodes may have no app at all.
   const workers =
     all.length > NODES_MAX ? [...new Set([...all.filter((name) => used.has(name)), ...all])] : all;
@@ -147,7 +148,10 @@ export function inventoryAt(world: World, us: number, pinned: readonly string[] 
     .toSorted((a, b) => createdAt(a).localeCompare(createdAt(b)));
   const machines = roster.filter(({ kind }) => kind === 'kubelet').map(({ machine }) => machine);
   const onNodes = pinned.filter((id) => !/^kube-(?:api|sched|contr)/.test(id));
-  const shownNodes = chooseNodes(machines, pods, onNodes);
+  const controlPlane = new Set(
+    roster.filter(({ kind }) => kind === 'etcd' || kind === APISERVER).map(({ machine }) => machine),
+  );
+  const shownNodes = chooseNodes(machines, controlPlane, pods, onNodes);
   const podCards = pods
     .filter(({ pod }) => shownNodes.includes(pod.spec.nodeName ?? '') || kindOf(pod) !== 'app')
     .map(podCard);

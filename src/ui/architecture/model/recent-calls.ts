@@ -25,7 +25,10 @@ export function recentCallsAt(
 /** The first node's Pod behind the Ingress. A layer prefers it, because it keeps its place on the map. */
 export function frontPodAt(trace: TraceWindow, us: number): string | undefined {
   const nodeOf = (key: string) => (trace.objectAt(key, us)?.object as Pod | undefined)?.spec.nodeName ?? '';
+  const controllers = trace.dynamicComponents
+    .presentAt(us)
+    .flatMap(({ id, kind }) => (kind === 'ingress' ? cardOfPart(id) : []));
   return recentCallsAt(trace, us)
-    .flatMap(([from, to]) => (from.includes('ingress') && to.startsWith('pods/default/') ? to : []))
+    .flatMap(([from, to]) => (controllers.includes(from) && to.startsWith('pods/default/') ? to : []))
     .toSorted((a, b) => nodeOf(a).localeCompare(nodeOf(b)))[0];
 }

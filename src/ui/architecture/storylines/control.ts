@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
+import { subresourceOfLabel } from '../../trace/hop-path.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { cardOfPart, isWrite, lastHop, lastSegmentOf, nextHop } from '../../trace/hop-search.ts';
@@ -81,7 +82,7 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   // A watcher of another kube-apiserver can see the Pod before the trace has its record.
   const since = post ?? pod;
   const queued = about(pod.key, since, ({ verb, to }) => verb === 'ADDED' && to.startsWith('kube-scheduler'));
-  const bound = about(pod.key, since, (hop) => isWrite(hop) && hop.label.endsWith('/binding'));
+  const bound = about(pod.key, since, (hop) => isWrite(hop) && subresourceOfLabel(hop.label) === 'binding');
   const assigned = about(pod.key, since, ({ verb, to }) => verb === 'ADDED' && to.startsWith('kubelet/'));
   const started = about(pod.key, assigned, ({ verb }) => verb === 'StartContainer');
   const { kind } = owner.object;

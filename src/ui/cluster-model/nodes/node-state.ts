@@ -12,6 +12,8 @@ export interface NodeState {
   readonly word: string;
   /** What is wrong with the machine or one of its programs. */
   readonly fault: string;
+  /** The part that `fault` names, if it names one. */
+  readonly faultyPart: string | undefined;
   readonly isOff: boolean;
   /** Its kubelet reports, so its Pods' statuses are current. */
   readonly isHeard: boolean;
@@ -30,31 +32,32 @@ function networkFaultOf(t: Translate, trace: TraceWindow, us: number, node: stri
   return found ? t('clusterScene.network', { fault: linkFaultWordOf(t, found.fault) }) : '';
 }
 
-function faultTextOf(
+function faultOf(
   t: Translate,
   trace: TraceWindow,
   us: number,
   { name, kubelet, runtime, proxy }: Machine,
-): string {
+): { readonly text: string; readonly part?: string } {
   for (const part of [kubelet, runtime, proxy]) {
     const fault = part === undefined ? null : partFaultOn(trace, us, part);
-    if (fault === 'power-off') return t('canvas.fault.power-off');
-    if (fault)
-      return t('canvas.story.partFault', {
-        part: part?.split('/')[0] ?? '',
-        word: t(`canvas.fault.${fault}`),
-      });
+    if (fault === 'power-off') return { text: t('canvas.fault.power-off') };
+    if (fault) {
+      const params = { part: part?.split('/')[0] ?? '', word: t(`canvas.fault.${fault}`) };
+      return { text: t('canvas.story.partFault', params), part };
+    }
   }
   const fault = machineFaultOn(trace, us, name);
-  return fault ? t(`canvas.fault.${fault}`) : networkFaultOf(t, trace, us, name);
+  return { text: fault ? t(`canvas.fault.${fault}`) : networkFaultOf(t, trace, us, name) };
 }
 
 export function nodeStateAt(t: Translate, trace: TraceWindow, us: number, machine: Machine): NodeState {
   const node = nodeView(trace.objectAt(`nodes/${machine.name}`, us)?.object);
   const isSilent = isKubeletUnreachable(trace, us, machine.kubelet);
+  const fault = faultOf(t, trace, us, machine);
   return {
     word: node.word || t('clusterScene.notRegistered'),
-    fault: faultTextOf(t, trace, us, machine) || (isSilent ? t('clusterScene.unreachable') : ''),
+    fault: fault.text || (isSilent ? t('clusterScene.unreachable') : ''),
+    faultyPart: fault.part,
     isOff: partFaultOn(trace, us, machine.kubelet) === 'power-off',
     isHeard: node.heard && !isSilent,
     isStale: isSilent && node.status === 'ready',

@@ -6,6 +6,7 @@ import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent, ObjectEvent, TraceEvent } from '../../../protocol/trace.ts';
 import { notesOfCommand } from '../../trace/command-notes.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import { componentOf } from '../components/map-element.ts';
 import { type Effect, effectOf, isRestart, readyAddressesOf } from './effect.ts';
 import { qualifyKind } from './qualify-kind.ts';
 
@@ -36,7 +37,7 @@ const isHttp = (event: TraceEvent, role: HopEvent['role']): event is HopEvent =>
 
 export const isWatchEvent = (event: TraceEvent): event is HopEvent => isHttp(event, 'event');
 export const isApiRequest = (event: TraceEvent): event is HopEvent =>
-  isHttp(event, 'request') && event.to.includes('apiserver');
+  isHttp(event, 'request') && componentOf(event.to).endsWith('kube-apiserver');
 
 export function nearestCause(
   trace: TraceWindow,

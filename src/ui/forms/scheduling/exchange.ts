@@ -4,6 +4,7 @@ import { type Box, column, row } from '../../diagram/box.ts';
 import { bottomOf, point, rightOf } from '../../diagram/geometry.ts';
 import { wrapText } from '../../diagram/measure-text.ts';
 import { verbWithReason } from '../../narration/event-text.ts';
+import { subresourceOfLabel } from '../../trace/hop-path.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { latestCommandContaining, type TerminalCommand } from '../../trace/terminal-commands.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
@@ -40,7 +41,8 @@ export interface Exchange {
   readonly attempts: readonly { readonly atUs: number; readonly isOk: boolean }[];
 }
 
-export const isEviction = (hop: HopEvent | undefined): boolean => hop?.label.includes('/eviction') === true;
+export const isEviction = (hop: HopEvent | undefined): boolean =>
+  subresourceOfLabel(hop?.label ?? '') === 'eviction';
 
 function wordsOf({ prompt, output, exit }: TerminalCommand, sinceUs: number, isRefused: boolean) {
   const lastLine = (stream: string) =>

@@ -9,7 +9,7 @@ import type {
 } from '../../../protocol/trace.ts';
 import { type CaptionLine, captionForHop } from './caption-hops.ts';
 import { hopSubjectName, objectName, partName, partLocationOf } from './caption-names.ts';
-import { urlPathOfLabel } from '../../trace/hop-path.ts';
+import { subresourceOfLabel } from '../../trace/hop-path.ts';
 import { listAt, numberAt, textAt } from '../fields.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
@@ -121,7 +121,7 @@ function captionForStage(trace: TraceWindow, event: PhaseEvent, us: number): Cap
   const stage = stageAt(event, us);
   const request = requestOf(trace, event);
   const isRead =
-    request?.verb === 'GET' || (request !== undefined && urlPathOfLabel(request.label).endsWith('/token'));
+    request?.verb === 'GET' || (request !== undefined && subresourceOfLabel(request.label) === 'token');
   const rule = `stage-${stage}${isRead && (stage === 'etcd' || stage === 'registry') ? '-read' : ''}`;
   const params = {
     part: partName(event.part),

@@ -1,6 +1,6 @@
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { hopSubjectName, kindOfPath, partName, partLocationOf, partRoleOf } from './caption-names.ts';
-import { urlPathOfLabel } from '../../trace/hop-path.ts';
+import { resourceOfLabel, subresourceOfLabel, urlPathOfLabel } from '../../trace/hop-path.ts';
 import { captionForNetworkHop } from './caption-network.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
@@ -135,7 +135,7 @@ function ruleOfAnswer(trace: TraceWindow, hop: HopEvent): Rule {
 
 function ruleOfWatch(hop: HopEvent): Rule {
   if (hop.verb === 'BOOKMARK') return ['bookmark', 12];
-  if (hop.verb === 'DATA' || hop.label.includes('/portforward')) return ['hop', 20];
+  if (hop.verb === 'DATA' || subresourceOfLabel(hop.label) === 'portforward') return ['hop', 20];
   if (hop.verb === 'CANCEL') return ['close-watch', 20];
   const isPod = hop.subject.startsWith('pods/');
   switch (partRoleOf(hop.to)) {
@@ -155,13 +155,13 @@ function ruleOfWatch(hop: HopEvent): Rule {
 function ruleOfRequest(hop: HopEvent): Rule {
   const path = urlPathOfLabel(hop.label);
   if (path === '/healthz') return ['health', 60];
-  if (path.endsWith('/events') || hop.subject.startsWith('events')) return ['event-post', 18];
+  if (resourceOfLabel(path) === 'events' || hop.subject.startsWith('events')) return ['event-post', 18];
   if (partRoleOf(hop.to) === 'kubelet') return ['http', 60];
   switch (partRoleOf(hop.from)) {
     case 'kubectl':
       return path === '/api' || path === '/apis' ? ['discovery', 60] : ruleOfKubectl(hop);
     case 'kube-scheduler':
-      if (path.endsWith('/binding')) return ['bind', 82];
+      if (subresourceOfLabel(path) === 'binding') return ['bind', 82];
       break;
     case 'kubelet':
       return ruleOfKubelet(hop, path);
@@ -170,7 +170,7 @@ function ruleOfRequest(hop: HopEvent): Rule {
     default:
       break;
   }
-  if (path.includes('/leases')) return ['lease-leader', 15];
+  if (resourceOfLabel(path) === 'leases') return ['lease-leader', 15];
   return hop.verb === 'GET' ? ruleOfRead(hop) : ['http', 40];
 }
 
@@ -182,19 +182,20 @@ function ruleOfKubectl(hop: HopEvent): Rule {
 }
 
 function ruleOfController(hop: HopEvent, path: string): Rule {
-  if (path.includes('/leases')) return ['lease-leader', 15];
+  if (resourceOfLabel(path) === 'leases') return ['lease-leader', 15];
   if (hop.verb === 'POST') return ['controller-create', 74];
   if (hop.verb === 'DELETE') return ['controller-delete', 74];
   return hop.verb === 'GET' ? ruleOfRead(hop) : ['controller-write', 54];
 }
 
 function ruleOfKubelet(hop: HopEvent, path: string): Rule {
-  if (path.includes('/leases')) return ['lease', 15];
-  if (path.endsWith('/token')) return ['token', 56];
-  if (hop.verb === 'GET') return path.includes('/pods/') ? ['kubelet-read', 46] : ruleOfRead(hop);
-  if (path.includes('/pods/')) return hop.verb === 'DELETE' ? ['kubelet-delete', 80] : ['kubelet-status', 80];
-  if (path.endsWith('/nodes')) return ['node-register', 66];
-  return path.includes('/nodes/') ? ['node-status', 36] : ['http', 40];
+  if (resourceOfLabel(path) === 'leases') return ['lease', 15];
+  if (subresourceOfLabel(path) === 'token') return ['token', 56];
+  const isPod = resourceOfLabel(path) === 'pods' && hop.subject !== '';
+  if (hop.verb === 'GET') return isPod ? ['kubelet-read', 46] : ruleOfRead(hop);
+  if (isPod) return hop.verb === 'DELETE' ? ['kubelet-delete', 80] : ['kubelet-status', 80];
+  if (hop.verb === 'POST' && resourceOfLabel(path) === 'nodes') return ['node-register', 66];
+  return resourceOfLabel(path) === 'nodes' ? ['node-status', 36] : ['http', 40];
 }
 
 function ruleOfRead(hop: HopEvent): Rule {

@@ -16,16 +16,19 @@ interface Rule {
   readonly isOpen?: true;
 }
 
+const PROGRAM_MISSING: Rule = { text: 'program-missing', said: /^(?<word>\S+): command not found/ };
+
 /** What the terminal says itself. */
 const OWN_RULES: readonly Rule[] = [
   { text: 'command-missing', said: /(is|are) not simulated/ },
-  { text: 'program-missing', said: /^(?<word>\S+): command not found/ },
+  PROGRAM_MISSING,
 ];
 
 export const isOwnRefusal = (message: string): boolean => OWN_RULES.some(({ said }) => said.test(message));
 
-/** Errors that kubectl finds in its command line. The group `word` is what is wrong. */
+/** Errors in the command line, which may follow another command's refusal. The group `word` is what is wrong. */
 const USAGE_RULES: readonly Rule[] = [
+  PROGRAM_MISSING,
   { text: 'flag-unknown', said: /^error: unknown (?:shorthand )?flag: (?:'.' in )?(?<word>\S+)/im },
   { text: 'command-unknown', said: /^error: unknown command "(?<word>[^"]+)"/im },
   { text: 'kind-unknown', said: /^error: the server doesn't have a resource type "(?<word>[^"]+)"/m },

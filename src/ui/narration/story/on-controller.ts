@@ -2,6 +2,7 @@
 import { conditionOf } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
+import { resourceOfLabel, subresourceOfLabel } from '../../trace/hop-path.ts';
 import { kindOfPath, objectName, podNameOfProcess } from '../captions/caption-names.ts';
 import type { WorkloadSnapshot } from './cluster-state.ts';
 import { followWorkload, type StoryRun } from './run.ts';
@@ -11,13 +12,14 @@ import { isSystemSideEffect } from './side-effects.ts';
 type Count = 'make-pod' | 'drop-pod';
 
 export function onController(telling: NarrationContext, run: StoryRun, hop: HopEvent, path: string): void {
-  if (hop.verb === 'POST' && path.includes('/pods')) return sayMake(telling, run, hop);
+  const isPod = resourceOfLabel(path) === 'pods';
+  if (hop.verb === 'POST' && isPod) return sayMake(telling, run, hop);
   // All Pods of a namespace at once are its own end, and no owner's count.
-  if (hop.verb === 'DELETE' && path.includes('/pods/')) return sayDrop(telling, run, hop);
-  if (hop.verb === 'PATCH' && path.includes('/pods/')) return sayOrphan(telling, run, hop);
+  if (hop.verb === 'DELETE' && isPod && hop.subject !== '') return sayDrop(telling, run, hop);
+  if (hop.verb === 'PATCH' && isPod) return sayOrphan(telling, run, hop);
   if (hop.verb === 'POST' && kindOfPath(path) === 'ReplicaSet')
     narrateHop(telling, run, hop, 'make-replicaset');
-  if (hop.verb === 'PUT' && path.includes('/replicasets/') && !path.endsWith('/status'))
+  if (hop.verb === 'PUT' && resourceOfLabel(path) === 'replicasets' && subresourceOfLabel(path) !== 'status')
     narrateHop(telling, run, hop, 'resize-replicaset');
 }
 

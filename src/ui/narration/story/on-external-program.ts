@@ -2,6 +2,7 @@
 import { PROGRAM_NOTE, titleOfProgram } from '../../../protocol/external-program.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent, NoteEvent } from '../../../protocol/trace.ts';
+import { subresourceOfLabel } from '../../trace/hop-path.ts';
 import { objectName } from '../captions/caption-names.ts';
 import { isWorkload } from './cluster-state.ts';
 import { endRunIfComplete } from './endings.ts';
@@ -52,7 +53,11 @@ export function onProgramRequest(telling: NarrationContext, run: StoryRun, hop: 
     });
   const isNew = hop.verb === 'POST' || (hop.verb === 'PATCH' && !telling.trace.objectAt(subject, hop.atUs));
   const verb =
-    hop.verb === 'DELETE' || hop.label.includes('/eviction') ? 'delete' : isNew ? 'create' : 'update';
+    hop.verb === 'DELETE' || subresourceOfLabel(hop.label) === 'eviction'
+      ? 'delete'
+      : isNew
+        ? 'create'
+        : 'update';
   narrateHop(telling, run, hop, 'external-write', {
     name,
     text: `external-${verb}`,

@@ -3,7 +3,7 @@ import { lastDecisionOf } from '../decision/last-decision.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { isProgramPart } from '../../../protocol/external-program.ts';
 import { objectName, partLocationOf, partRoleOf } from '../captions/caption-names.ts';
-import { urlPathOfLabel } from '../../trace/hop-path.ts';
+import { subresourceOfLabel, urlPathOfLabel } from '../../trace/hop-path.ts';
 import { chapterIndexOf } from './moments.ts';
 import { onController } from './on-controller.ts';
 import { onProgramRequest, onProgramResponse, onProgramWatch } from './on-external-program.ts';
@@ -41,7 +41,7 @@ export function onHop(telling: NarrationContext, run: StoryRun, hop: HopEvent): 
     case 'kubectl':
       return onKubectl(telling, run, hop, path);
     case 'kube-scheduler':
-      if (path.endsWith('/binding')) sayBinding(telling, run, hop);
+      if (subresourceOfLabel(path) === 'binding') sayBinding(telling, run, hop);
       return;
     case 'kube-controller-manager':
       return onController(telling, run, hop, path);
@@ -144,7 +144,7 @@ function onAnswer(telling: NarrationContext, run: StoryRun, hop: HopEvent): void
   if (!isTaken && !isWrittenSince(telling, hop, asked.atUs)) return;
   // What was marked before is not written again, and is waited for all the same.
   if (isTaken && !run.goals.has(hop.subject)) run.goals.set(hop.subject, 'gone');
-  if (asked.verb !== 'DELETE' && !urlPathOfLabel(asked.label).endsWith('/eviction'))
+  if (asked.verb !== 'DELETE' && subresourceOfLabel(asked.label) !== 'eviction')
     return sayStored(telling, run, hop, isCreation(telling, asked), extra);
   sayTaken(telling, run, hop, extra);
   narrateWait(telling, run, hop);
@@ -189,10 +189,11 @@ function onKubectl(telling: NarrationContext, run: StoryRun, hop: HopEvent, path
     run.verb !== 'rollout'
   )
     return narrateListening(telling, run, hop);
-  if (/\/(exec|attach|portforward)$/.test(path)) return sayAtNode(telling, run, hop, 'exec', path);
+  if (['exec', 'attach', 'portforward'].includes(subresourceOfLabel(path)))
+    return sayAtNode(telling, run, hop, 'exec', path);
   if (hop.verb !== 'GET') return narrateWriteRequest(telling, run, hop, path);
   if (run.said.has('delete')) return;
-  if (path.endsWith('/log')) return sayAtNode(telling, run, hop, 'logs', path);
+  if (subresourceOfLabel(path) === 'log') return sayAtNode(telling, run, hop, 'logs', path);
   narrateHop(
     telling,
     run,
@@ -213,15 +214,16 @@ function narrateWriteRequest(telling: NarrationContext, run: StoryRun, hop: HopE
   if (/^\/apis\/auth\w+\.k8s\.io\//.test(path))
     return narrateHop(telling, run, hop, 'read', { text: 'review' });
   if (run.subject === '') run.subject = hop.subject;
-  if (path.endsWith('/token'))
+  if (subresourceOfLabel(path) === 'token')
     return narrateHop(telling, run, hop, 'create', { name: 'make-token', text: 'make-token' });
   // A deletion says it in its body, which the trace does not show.
   const isDry = hop.verb === 'DELETE' ? run.dryRun === 'server' : hop.label.includes('dryRun=');
   if (isDry) return sayDryRun(telling, run, hop);
   run.dryRun = '';
   run.isQuestion = false;
-  if (hop.verb === 'DELETE' || path.endsWith('/eviction')) run.taken.add(hop.subject);
-  if (path.endsWith('/eviction')) return narrateHop(telling, run, hop, 'delete', { text: 'evict' });
+  if (hop.verb === 'DELETE' || subresourceOfLabel(path) === 'eviction') run.taken.add(hop.subject);
+  if (subresourceOfLabel(path) === 'eviction')
+    return narrateHop(telling, run, hop, 'delete', { text: 'evict' });
   if (isCreation(telling, hop)) return sayCreate(telling, run, hop);
   narrateHop(telling, run, hop, hop.verb === 'DELETE' ? 'delete' : 'change');
 }
@@ -278,7 +280,7 @@ function sayBinding(telling: NarrationContext, run: StoryRun, hop: HopEvent): vo
 
 function onKubelet(telling: NarrationContext, run: StoryRun, hop: HopEvent, path: string): void {
   const params = { object: objectName(hop.subject), node: partLocationOf(hop.from) };
-  if (path.endsWith('/token')) return narrateHop(telling, run, hop, 'token', { params });
-  if (hop.verb === 'PATCH' && path.endsWith('/status') && run.said.has('start'))
+  if (subresourceOfLabel(path) === 'token') return narrateHop(telling, run, hop, 'token', { params });
+  if (hop.verb === 'PATCH' && subresourceOfLabel(path) === 'status' && run.said.has('start'))
     narrateHop(telling, run, hop, 'report', { params });
 }

@@ -35,7 +35,8 @@ function narrateExitCode(
 export function onLog(telling: NarrationContext, run: StoryRun, event: LogEvent): void {
   if (event.stream === 'stderr' && !NO_ERROR.test(event.text)) {
     run.error = event.text;
-    run.errorCause = run.refusal?.cause;
+    // Helm tolerates many refusals, and has errors of its own.
+    run.errorCause = run.verb === '' ? undefined : run.refusal?.cause;
   }
   if (event.stream === 'prompt') run.command = `commands/${event.id}`;
   if (event.stream === 'shell') run.isInside = event.text !== '';

@@ -3,7 +3,7 @@ import { lastDecisionOf } from '../decision/last-decision.ts';
 import type { Decision } from '../../../protocol/view-state.ts';
 import type { PhaseEvent } from '../../../protocol/trace.ts';
 import { objectName, partLocationOf } from '../captions/caption-names.ts';
-import { urlPathOfLabel } from '../../trace/hop-path.ts';
+import { subresourceOfLabel } from '../../trace/hop-path.ts';
 import { listAt, numberAt, textAt } from '../fields.ts';
 import type { Moment } from './moments.ts';
 import type { StoryRun } from './run.ts';
@@ -104,7 +104,7 @@ function onRequest(telling: NarrationContext, run: StoryRun, event: PhaseEvent):
   const bringsObject =
     !isDeletion &&
     request.subject !== '' &&
-    !/\/(token|eviction|portforward)$/.test(urlPathOfLabel(request.label));
+    !['token', 'eviction', 'portforward'].includes(subresourceOfLabel(request.label));
   stages.forEach(({ name, atUs }, i) => {
     const moment = STAGES.get(name);
     if (moment === undefined || (!bringsObject && OF_CONTENT.has(moment))) return;

@@ -235,7 +235,8 @@ function isKilledByProbe({ trace }: NarrationContext, key: string, us: number): 
     .objectsAt(us, `events/${namespace}/${name}.`)
     .map(({ object }) => object as Event)
     .findLast(({ reason, involvedObject }) => reason === 'Killing' && involvedObject.uid === uid);
-  return killing?.message?.includes(' probe') === true;
+  // A kill for any other reason has the same `reason`, and says "Stopping container NAME".
+  return /^Container \S+ failed \w+ probe/.test(killing?.message ?? '');
 }
 
 /** A Pod that was told to run was asked to stop, and nobody had deleted it. */

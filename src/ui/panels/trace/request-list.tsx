@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { isProgramPart, titleOfProgram } from '../../../protocol/external-program.ts';
+import { APISERVER, CONTROLLERS, SCHEDULER } from '../../cluster-model/components/topology.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { FirstPodButton } from '../../widgets/kubectl/first-pod-button.tsx';
@@ -139,11 +140,13 @@ function requestLabel(hop: HopEvent): string {
 const shortPath = (words: string): string =>
   words.replace(/^(put |delete |get )?\/(?:api\/v1|apis\/[^/]+\/[^/]+|registry)\/(?:namespaces\/)?/, '$1…/');
 
+const REPLICATED: ReadonlySet<string> = new Set([APISERVER, SCHEDULER, CONTROLLERS]);
+
 /** `kube-apiserver/cp-1` → `kube-apiserver`, `kubelet/node-2` stays: only nodes have more than one of a kind on the wire. */
 function shortPart(part: string): string {
   if (isProgramPart(part)) return titleOfProgram(part);
-  const [kind = part, machine = ''] = part.split('/');
-  return machine.startsWith('cp-') ? kind : part;
+  const [kind = part] = part.split('/');
+  return REPLICATED.has(kind) ? kind : part;
 }
 
 interface RowProps {

@@ -12,7 +12,7 @@ import {
 import type { PartId } from '../../../protocol/ids.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
 import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
-import { compareNames } from '../../narration/decision/checks.ts';
+import { workersFirst } from '../../cluster-model/nodes/workers-first.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { cardOf, machineOf, nodeOf, podKeyOf, type Role, roleOf, ROLES } from './roles.ts';
@@ -35,10 +35,7 @@ export function shownNodesOf(
   { trace, nodes }: Pick<Focus, 'trace' | 'nodes'>,
   us: number,
 ): readonly string[] {
-  const known = trace
-    .objectsAt(us, 'nodes/')
-    .map(({ key }) => key.slice('nodes/'.length))
-    .toSorted((a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b));
+  const known = workersFirst(trace.objectsAt(us, 'nodes/'));
   return [...new Set([...nodes, ...known])].slice(0, NODES_MAX);
 }
 

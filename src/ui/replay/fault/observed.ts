@@ -5,6 +5,7 @@ import type { HopEvent, ObjectEvent } from '../../../protocol/trace.ts';
 import { isApiRequest, nearestCause } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { recordId } from '../../shapes/things/record.ts';
+import { subresourceOfLabel } from '../../trace/hop-path.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { Focus } from './incident.ts';
 import './node/texts.ts';
@@ -35,7 +36,7 @@ function verbOf(trace: TraceWindow, { key, verb, atUs }: ObjectEvent, request: H
   if (verb === 'ADDED') return 'create';
   if (request.verb === 'POST') return 'bind';
   if (request.verb === 'DELETE') return 'delete';
-  if (request.label.split('?', 1)[0]?.endsWith('/status')) return 'status';
+  if (subresourceOfLabel(request.label) === 'status') return 'status';
   const added = taintCountAt(trace, key, atUs) - taintCountAt(trace, key, atUs - 1);
   return added === 0 ? 'update' : added > 0 ? 'taint' : 'untaint';
 }

@@ -1,35 +1,42 @@
 /** What a part does for the cluster. A fault's story depends on the role of what it hits. */
 import { isProgramPart } from '../../../protocol/external-program.ts';
+import { ANYONE } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
+import { componentOf } from '../../cluster-model/components/map-element.ts';
 import { nodeId } from '../../shapes/things/node.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
-/** A fault that hits several roles, such as one on a link, is about the first of them. */
-const PATTERNS = {
-  etcd: /^etcd-/,
-  controllers: /^[\w-]+-controller-manager/,
-  scheduler: /^[\w-]+-scheduler/,
-  runtime: /^(?:containerd|dockerd|cri-o|dockershim|cri-dockerd)\//,
-  kubelet: /^kubelet\//,
-  proxy: /^kube-proxy\//,
-  policy: /^network-agent\//,
-  program: /^process\//,
-  client: /^kubectl$/,
-  balancer: /^load-balancer/,
-  apiserver: /^[\w-]+-apiserver/,
-  network: /^kernel\//,
-  users: /^(?:clients|browser|\*)$/,
+/** The components of each role. A fault that hits several roles, such as one on a link, is about the first of them. */
+const COMPONENTS = {
+  etcd: ['etcd'],
+  controllers: ['kube-controller-manager', 'karmada-controller-manager'],
+  scheduler: ['kube-scheduler', 'karmada-scheduler'],
+  runtime: ['containerd', 'dockerd', 'cri-o', 'dockershim', 'cri-dockerd'],
+  kubelet: ['kubelet'],
+  proxy: ['kube-proxy'],
+  policy: ['network-agent'],
+  program: ['process'],
+  client: ['kubectl'],
+  balancer: ['load-balancer'],
+  apiserver: ['kube-apiserver'],
+  network: ['kernel'],
+  users: ['clients', 'browser', ANYONE],
 } as const;
 
-export type Role = keyof typeof PATTERNS;
+export type Role = keyof typeof COMPONENTS;
 
-export const ROLES = Object.keys(PATTERNS) as readonly Role[];
+export const ROLES = Object.keys(COMPONENTS) as readonly Role[];
 
+const ROLE_OF_COMPONENT: ReadonlyMap<string, Role> = new Map(
+  ROLES.flatMap((role) => COMPONENTS[role].map((component) => [component, role] as const)),
+);
+
+/** It goes by the ID, because a fault may name a part that has left, or a link's end that is no part. */
 export const roleOf = (part: PartId): Role =>
-  isProgramPart(part) ? 'client' : (ROLES.find((role) => PATTERNS[role].test(part)) ?? 'program');
+  isProgramPart(part) ? 'client' : (ROLE_OF_COMPONENT.get(componentOf(part)) ?? 'program');
 
 export const partsWith = (trace: TraceWindow, role: Role): readonly PartId[] =>
-  trace.parts().filter((part) => PATTERNS[role].test(part));
+  trace.parts().filter((part) => ROLE_OF_COMPONENT.get(componentOf(part)) === role);
 
 export const machineOf = (trace: TraceWindow, us: number, part: PartId): string =>
   part.split('/')[1] ?? trace.viewStateAt(part, us)?.place ?? '';

@@ -10,19 +10,21 @@ const STAGES_MAX = 4;
 const inSentence = (name: string): string =>
   name.replace(/^(?:Garbage|Root|Token|Taint)\b/, (word) => word.toLowerCase());
 
-function sentenceOf({ place, names, note, hops, pods = [], rules, nodes = [] }: Stage, t: Translate): string {
+function sentenceOf(
+  { place, names, note, hops, pods = [], rules, nodes = [], isDns }: Stage,
+  t: Translate,
+): string {
   const [name = '', other] = names;
   if (rules) return t(`replay.outcome.chain.${rules.isRemoved ? 'remove' : 'sync'}`);
   if (place !== 'nodes')
-    return other || name === 'CoreDNS'
+    return other || isDns
       ? ''
       : t(`replay.outcome.chain.${place === 'controllers' ? 'controller' : 'program'}`, {
           name: place === 'controllers' ? inSentence(name) : name,
           note,
         });
   const writes = hops.flatMap((hop) => (hop.kind === 'local' ? hop.writes : [])).filter(isPod);
-  const verb = hops.find(({ kind }) => kind === 'local')?.verb;
-  const work = (['start', 'stop', 'restart'] as const).find((one) => t(`replay.outcome.${one}`) === verb);
+  const work = hops.find(({ kind }) => kind === 'local')?.work;
   return writes.length > 0
     ? t(`replay.outcome.chain.${work ?? 'startStop'}`, { by: nodes.length, n: pods.length })
     : '';

@@ -1,6 +1,7 @@
 /** The nodes to the right of the control plane. They open if the path ends on them. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { appOf } from '../../../kube/relations/app.ts';
+import { workersFirst } from '../../cluster-model/nodes/workers-first.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER, text, wrapped } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, type Size } from '../../diagram/geometry.ts';
 import { clipText, elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
@@ -33,7 +34,7 @@ import { wrapCode } from '../parts/output.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { titleOf } from '../parts/title.ts';
 import { isCordoned } from './facts.ts';
-import { type Hop, nodeOf, type Rules, type Stage, workOf } from './path.ts';
+import { type Hop, namedWork, nodeOf, type Rules, type Stage, workOf } from './path.ts';
 import {
   blocksBox,
   drawLine,
@@ -142,7 +143,7 @@ function podsBox(named: readonly NodePod[], room: Size, size: number, finding?: 
   const sizes = [size, 16, 13].filter((at) => at <= size);
   const isStuck = first.state === 'starting' || first.state === 'failing';
   const told =
-    rest.length > 0 || first.status === 'Running'
+    rest.length > 0 || first.isRoutine
       ? []
       : sizes.slice(0, isStuck ? 3 : Number(named[0]?.app === undefined));
   return firstFitting(
@@ -361,10 +362,10 @@ function drawWork(
   const writes = work.writes.filter((write) => nodeOf(write) === name);
   if (writes.length === 0 && work.writes.length > 0 && !isStop) return;
   const lanes = lanesOf(name, stage, outcome).length;
-  const own = writes.length > 0 && !isStop ? workOf(writes, outcome.t) : work.verb;
-  const verbs = lanes > 1 ? [outcome.t('replay.outcome.start'), outcome.t('replay.outcome.stop')] : [own];
-  for (const [i, verb] of verbs.entries()) {
-    const hop = { ...work, ...(verb === outcome.t('replay.outcome.stop') && stopOf(stage, outcome)), verb };
+  const own = writes.length > 0 && !isStop ? namedWork(workOf(writes), outcome.t) : work;
+  const tasks = lanes > 1 ? [namedWork('start', outcome.t), namedWork('stop', outcome.t)] : [own];
+  for (const [i, { verb, work: task }] of tasks.entries()) {
+    const hop = { ...work, ...(task === 'stop' && stopOf(stage, outcome)), verb };
     const [place, branch] = [sketch.rectOf(workId(name, i)), `${name}:${i}`];
     const [x, end] = [place.x + 10, isStop && cause.registry ? sketch.rectOf('registry').y : bottomOf(place)];
     const label = workLabel(hop, place.width - 19, outcome, sketch.scale);
@@ -388,10 +389,7 @@ export function nodeNamesOf(
   involved: ReadonlySet<string>,
   max = NODES_MAX,
 ): readonly string[] {
-  const known = index.list('nodes').map(({ key }) => key.slice('nodes/'.length));
-  const workers = known.toSorted(
-    (a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b),
-  );
+  const workers = workersFirst(index.list('nodes'));
   return [...new Set([...involved, ...workers])].slice(0, max).toSorted(compareNames);
 }
 

@@ -34,12 +34,17 @@ import {
 } from './result.ts';
 import type { Trouble, Verdict } from './verdict.ts';
 
+/** What a kubelet does with its Pods. */
+type Work = 'start' | 'stop' | 'startStop' | 'restart';
+
 export interface Hop {
   /** `local` is work on a node, which sends no request. */
   readonly kind: 'write' | 'watch' | 'local';
   /** Its turn, from 0. The command's line may fork, and its branches share one. */
   readonly index: number;
   readonly verb: string;
+  /** Set if `verb` names a kubelet's work. */
+  readonly work?: Work;
   readonly colour: string;
   /** The slot of the chain that its line touches, or -1. */
   readonly slot: number;
@@ -67,6 +72,8 @@ export interface Stage {
   readonly nodes?: readonly string[];
   readonly pods?: readonly KeyedObject[];
   readonly rules?: Rules;
+  /** It is CoreDNS, which only watches. */
+  readonly isDns?: boolean;
   /** The path stops here. */
   readonly isStop?: boolean;
 }
@@ -208,11 +215,16 @@ function mainOf(writes: Writes): readonly Write[] {
 }
 
 /** What a kubelet does before it sends these writes. */
-export function workOf(writes: readonly Write[], t: Translate): string {
+export function workOf(writes: readonly Write[]): Work {
   const [stops, starts] = [writes.some(isDeletion), !writes.every(isDeletion)];
-  if (writes.length > 0 && writes.every(hasNewImage)) return t('replay.outcome.restart');
-  return t(`replay.outcome.${starts && stops ? 'startStop' : stops ? 'stop' : 'start'}`);
+  if (writes.length > 0 && writes.every(hasNewImage)) return 'restart';
+  return starts && stops ? 'startStop' : stops ? 'stop' : 'start';
 }
+
+export const namedWork = (work: Work, t: Translate): Pick<Hop, 'work' | 'verb'> => ({
+  work,
+  verb: t(`replay.outcome.${work}`),
+});
 
 function stageOf({ writes, slot, watched, source }: Turn, result: Result): Stage {
   const { t } = result;
@@ -221,7 +233,7 @@ function stageOf({ writes, slot, watched, source }: Turn, result: Result): Stage
   const [watch, write] = [watchHops(watched, source, result), writeHop(mainOf(writes), slot, result)];
   if (place !== 'nodes') return { place: other ? 'other' : place, ...roles, hops: [...watch, write] };
   const colour = writes.some(({ effect }) => effect !== 'fail') ? colourOf(writes, result) : TONES.bad;
-  const work: Hop = { kind: 'local', index: 0, verb: workOf(writes, t), colour, slot: -1, writes };
+  const work: Hop = { kind: 'local', index: 0, ...namedWork(workOf(writes), t), colour, slot: -1, writes };
   const pods = distinct(writes);
   return { place, names: roles.names, note: '', hops: [...watch, work, write], pods };
 }
@@ -244,7 +256,7 @@ function withUnreported(stages: readonly Stage[], { slots }: Chain, result: Resu
   const { hops = [watch, { ...watch, kind: 'local', slot: -1, writes: [] }], pods = [] } = stage ?? {};
   const withWork = (hop: Hop): Hop => {
     const writes = [...hop.writes, ...told];
-    return hop.kind === 'local' ? { ...hop, writes, verb: workOf(writes, result.t) } : hop;
+    return hop.kind === 'local' ? { ...hop, writes, ...namedWork(workOf(writes), result.t) } : hop;
   };
   return [
     ...stages.filter((one) => one !== stage),
@@ -327,6 +339,7 @@ function dnsStageOf({ slots }: Chain, result: Result): Stage | undefined {
   return {
     place: 'other',
     names: ['CoreDNS'],
+    isDns: true,
     note: alias ? `${name} → CNAME ${alias}` : t('replay.outcome.does.resolve', { name, n }),
     hops: watchHops(slots.at(-1) ?? [], slots.length - 1, result),
   };
@@ -422,8 +435,8 @@ function withRetirement(stage: Stage, retired: readonly Write[], result: Result)
   const [{ t }, { hops, place }, uids] = [result, stage, new Set(retired.map(uidOf))];
   const [work, last] = [hops.find(({ kind }) => kind === 'local'), hops.at(-1)];
   if (work?.writes.some((one) => uids.has(uidOf(one)))) {
-    const started = hops.map((hop) => (hop === work ? { ...hop, verb: t('replay.outcome.start') } : hop));
-    return { ...stage, hops: [...started, { ...work, verb: t('replay.outcome.stop') }] };
+    const started = hops.map((hop) => (hop === work ? { ...hop, ...namedWork('start', t) } : hop));
+    return { ...stage, hops: [...started, { ...work, ...namedWork('stop', t) }] };
   }
   const parts = groupBy(last?.writes ?? [], (one) => uids.has(uidOf(one)));
   const [early, late] = [parts.get(false), parts.get(true)] as (Writes | undefined)[];

@@ -55,6 +55,8 @@ export interface Outcome extends Conclusion {
 
 export interface NodePod extends PodLook, KeyedObject {
   readonly status: string;
+  /** Its status says only that it runs. */
+  readonly isRoutine?: boolean;
   readonly app?: string;
 }
 
@@ -171,8 +173,10 @@ export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly Nod
         return { key, object, colour, state: 'off', status: t('replay.outcome.stopped') };
       const { value, tone } = podStatusOf(key, pod, outcome);
       const added = ephemeralOf(pod);
-      const status = added && outcome.writes.some(addsEphemeral) ? `+ ${added.name}` : value;
-      return { key, object: pod, colour, state: tone === 'bad' ? 'failing' : podStateOf(pod), status };
+      const isDebugged = added && outcome.writes.some(addsEphemeral);
+      const status = isDebugged ? `+ ${added.name}` : value;
+      const state = tone === 'bad' ? 'failing' : podStateOf(pod);
+      return { key, object: pod, colour, state, status, isRoutine: state === 'ready' && !isDebugged };
     })
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }

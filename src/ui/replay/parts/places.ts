@@ -5,6 +5,7 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { isKubeletUnreachable, partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
+import { workersFirst } from '../../cluster-model/nodes/workers-first.ts';
 import { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { elbowBetween } from '../../diagram/elbow.ts';
@@ -162,11 +163,7 @@ export const nodeLine = (cluster: Snapshot, name: string, width: number, t: Tran
   );
 
 /** Workers come first. */
-export const nodeNamesOf = ({ index }: Snapshot): readonly string[] =>
-  index
-    .list('nodes')
-    .map(({ key }) => key.slice('nodes/'.length))
-    .toSorted((a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b));
+export const nodeNamesOf = ({ index }: Snapshot): readonly string[] => workersFirst(index.list('nodes'));
 
 /** Beside open nodes, the others are lines. Without room, they are icons. */
 function nodeCards(places: Places, names: readonly string[], sketch: Sketch, height: number): readonly Box[] {

@@ -1,9 +1,11 @@
 /** A connection from the terminal to a node or a load balancer. It never passes the control plane. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
-import type { Ingress } from '../../../kube/types/network.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
+import type { IngressBackend } from '../../../protocol/addons/ingress.ts';
+import type { PartId } from '../../../protocol/ids.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
+import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
@@ -42,6 +44,8 @@ interface Connection {
   readonly proxy: string | undefined;
   /** The Ingress rule that the proxy followed. */
   readonly rule: ShownRecord | undefined;
+  /** The Pod that answered is itself an Ingress controller. */
+  readonly isController: boolean;
   readonly method: string;
   readonly status: string;
   readonly isRefused: boolean;
@@ -76,34 +80,25 @@ function entranceOf(
   return { address: sent, service, isBalanced: false };
 }
 
-const isIngressController = (key: string): boolean => /ingress|traefik/.test(key.split('/').at(-1) ?? '');
-
-/** Of the rules whose Service selects the Pod, the one whose host and path the line names. */
-function ruleOf(pod: Pod, line: string, { index }: Snapshot): ShownRecord | undefined {
-  const { namespace, labels = {} } = pod.metadata;
-  const selects = (name: string) => {
-    const selector = Object.entries(index.get<Service>(`services/${namespace}/${name}`)?.spec.selector ?? {});
-    return selector.length > 0 && selector.every(([label, value]) => labels[label] === value);
-  };
-  const rules = index
-    .list<Ingress>('ingresses.networking.k8s.io')
-    .filter(({ object }) => object.metadata.namespace === namespace)
-    .flatMap((one) =>
-      (one.object.spec?.rules ?? []).flatMap(({ host = '', http }) =>
-        (http?.paths ?? []).map(({ path = '', backend }) => ({
-          ...one,
-          host,
-          path,
-          name: backend?.service?.name ?? '',
-        })),
-      ),
-    );
-  const [rule] = rules
-    .filter(
-      ({ host, path, name }) => selects(name) && line.includes(host) && (path === '/' || line.includes(path)),
-    )
-    .toSorted((a, b) => b.host.length - a.host.length || b.path.length - a.path.length);
-  return rule && { key: rule.key, object: rule.object, field: `${rule.host}${rule.path} → ${rule.name}` };
+/** The rule that an Ingress controller reports for the request. After a later request, it is one that leads to the Pod. */
+function ruleOf(
+  hops: readonly HopEvent[],
+  controller: PartId,
+  pod: Pod,
+  cluster: Snapshot,
+): ShownRecord | undefined {
+  const state = cluster.trace.viewStateAt(controller, hops.at(-1)?.dueAtUs ?? cluster.us);
+  const { rules = [], latest } = viewStateDetailOf(state, 'ingress') ?? {};
+  const isReported = hops.some(({ id }) => id === latest?.exchange);
+  const leadsToPod = ({ addresses }: IngressBackend) => addresses.includes(pod.status?.podIP ?? '');
+  const rule = rules.find(({ id, backends }) =>
+    isReported ? id === latest?.rule : backends.some(leadsToPod),
+  );
+  const object = cluster.get(rule?.source ?? '');
+  if (rule === undefined || object === undefined) return undefined;
+  const backend = rule.backends.find(leadsToPod) ?? rule.backends[0];
+  const host = rule.host === '*' ? '' : rule.host;
+  return { key: rule.source, object, field: `${host}${rule.path} → ${backend?.service.split('/')[1] ?? ''}` };
 }
 
 function replyOf(hops: readonly HopEvent[]): Pick<Connection, 'status' | 'isRefused'> {
@@ -132,7 +127,8 @@ function connectionOf(exchange: Exchange, command: Command): Connection {
     key,
     pod,
     proxy,
-    rule: pod && isIngressController(proxy ?? '') ? ruleOf(pod, prompt.text, cluster) : undefined,
+    rule: pod && first && proxy ? ruleOf(hops, first.to, pod, cluster) : undefined,
+    isController: last !== undefined && trace.dynamicComponents.kindAt(last.to, last.atUs) === 'ingress',
     method: first?.verb ?? 'TCP',
     ...replyOf(hops),
   };
@@ -175,14 +171,14 @@ function captionOf({
   isRefused,
   entry,
   rule,
-  key,
+  isController,
   status,
 }: Connection): readonly [Named<'what'>, Named<'why'>] {
   if (entry === '') return ['stream.noRoute', 'stream.noRoute'];
   if (pod === undefined)
     return [isRefused ? 'stream.closed' : 'stream.dropped', service ? 'stream.noBackend' : 'stream.closed'];
   if (proxy) return rule ? ['stream.ingress', 'stream.ingress'] : ['stream.viaProxy', 'stream.viaProxy'];
-  if (isIngressController(key) && Number(status) >= 400) return ['stream.noRule', 'stream.noRule'];
+  if (isController && Number(status) >= 400) return ['stream.noRule', 'stream.noRule'];
   if (!service) return ['stream.direct', 'stream.direct'];
   return [isBalanced ? 'stream.balanced' : 'stream.nodePort', 'stream.nodePort'];
 }

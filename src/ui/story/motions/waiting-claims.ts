@@ -5,9 +5,11 @@ import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { statusField } from '../poses/fields.ts';
 
-/** By the scheduler's message. */
-export const blamesClaim = (message = ''): boolean =>
-  /unbound immediate|persistentvolumeclaim "/.test(message);
+const CLAIM_PROBLEM =
+  /^\S+ nodes are available: (?:pod has unbound immediate|waiting for ephemeral volume|persistentvolumeclaim ")/;
+
+/** By the start of the scheduler's message, where no plugin of the user can put a reason. */
+export const blamesClaim = (message = ''): boolean => CLAIM_PROBLEM.test(message);
 
 /** Their keys. A claim that the story creates later is not missing. */
 export function waitingClaimsOf({ effect, object }: Write, { index, written }: Snapshot): readonly string[] {

@@ -102,7 +102,7 @@ function ownCreateWording(writes: Writes, cluster: Snapshot): Wording {
   const keys = keysOf(writes);
   if (
     writes.every(({ key }) => /^(?:\w+\.rbac\.|serviceaccounts\/)/.test(key)) &&
-    keys.some((key) => key.includes('rolebindings.'))
+    writes.some(({ object }) => object.kind.endsWith('RoleBinding'))
   )
     return ['store', 'create', 'create.binding'];
   if (writes.some((write) => relationsFromObject(cluster.index, write).some(({ to }) => keys.includes(to))))
@@ -157,12 +157,17 @@ function updateReason(write: Write, { name }: Field): Why {
   return changeOf(write) === 'update.annotations' ? 'update.annotations' : 'update';
 }
 
+/** Of the object or of a template in it. A key of a ConfigMap may have the same words. */
+const METADATA_MAP = /^(?:spec\.(?:\w+\.)*)?metadata\.(labels|annotations)\./;
+
 function changeOf({ before, after }: Write): What {
   const changes = fieldChanges(before, after);
   const paths = changes.map(({ path }) => path);
-  if (paths.every((path) => path.includes('.labels.')))
+  if (paths.every((path) => METADATA_MAP.exec(path)?.[1] === 'labels'))
     return changes.every((change) => change.after === undefined) ? 'update.unlabel' : 'update.labels';
-  return paths.every((path) => path.includes('.annotations.')) ? 'update.annotations' : 'update';
+  return paths.every((path) => METADATA_MAP.exec(path)?.[1] === 'annotations')
+    ? 'update.annotations'
+    : 'update';
 }
 
 /** One field of one object, or one label of any number. */

@@ -14,18 +14,18 @@ export const isApiRequest = ({ wire, role, to }: HopEvent): boolean =>
 
 export const isWatch = ({ label }: HopEvent): boolean => /[?&]watch=(true|1)/.test(label);
 
-const isUsers = ({ from, background }: HopEvent): boolean =>
-  !background && (from.startsWith('kubectl') || from.includes('/headlamp'));
+const isUsers = ({ from, background, atUs }: HopEvent, trace: TraceWindow): boolean =>
+  !background && (from.startsWith('kubectl') || trace.dynamicComponents.kindAt(from, atUs) === 'dashboard');
 
 /** A list of the trace's API requests that pass a test, read incrementally and cut at an instant. */
 export function requestList(
-  test: (hop: HopEvent) => boolean,
+  test: (hop: HopEvent, trace: TraceWindow) => boolean,
 ): (trace: TraceWindow, us: number) => readonly HopEvent[] {
   const readers = new WeakMap<TraceWindow, () => readonly HopEvent[]>();
   return (trace, us) => {
     const read =
       readers.get(trace) ??
-      incrementalReader(trace, trace.hops, (hop) => (isApiRequest(hop) && test(hop) ? hop : null));
+      incrementalReader(trace, trace.hops, (hop) => (isApiRequest(hop) && test(hop, trace) ? hop : null));
     readers.set(trace, read);
     const all = read();
     return all.slice(
@@ -36,9 +36,10 @@ export function requestList(
 }
 
 const allRequests = requestList(({ label }) => !DISCOVERY.test(label));
-const usersRequests = requestList((hop) => isUsers(hop) && !DISCOVERY.test(hop.label));
+const usersRequests = requestList((hop, trace) => isUsers(hop, trace) && !DISCOVERY.test(hop.label));
 const componentsWrites = requestList(
-  (hop) => !hop.background && !isUsers(hop) && hop.verb !== 'GET' && resourceOf(hop.label) !== 'events',
+  (hop, trace) =>
+    !hop.background && !isUsers(hop, trace) && hop.verb !== 'GET' && resourceOf(hop.label) !== 'events',
 );
 
 export function answerAt(trace: TraceWindow, request: HopEvent, us: number): HopEvent | undefined {

@@ -1,5 +1,6 @@
 /** Chooses the reconcile whose object is drawn. */
 import type { HopEvent } from '../../../protocol/trace.ts';
+import { subresourceOfLabel } from '../hop-path.ts';
 import { countUpTo } from '../sorted-index.ts';
 import type { TraceWindow } from '../trace-window.ts';
 import { type About, matchesAny } from '../api-requests/about.ts';
@@ -10,7 +11,7 @@ const LOOK_BACK = 5000;
 /** A watch event is on the wire for less than this. */
 const DELIVERY_IN_US = 2000;
 
-const isStatusWrite = ({ label }: HopEvent): boolean => /\/status(\?|$)/.test(label);
+const isStatusWrite = ({ label }: HopEvent): boolean => subresourceOfLabel(label) === 'status';
 
 /** Whether a request changes the cluster, as opposed to reading or bookkeeping. */
 function isAction(run: Run, request: HopEvent): boolean {

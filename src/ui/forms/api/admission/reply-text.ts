@@ -7,7 +7,7 @@ export const REVIEW_COLOUR = 'var(--own)';
 const CAUSES = [
   ['no-endpoints', /^no endpoints/],
   ['no-service', /^service .* not found/],
-  ['refused', /connection refused$/],
+  ['refused', /^dial tcp \S+ connect: connection refused$/],
   ['500', /^HTTP 500/],
 ] as const;
 

@@ -7,12 +7,16 @@ import { bottomOf, centreOf, point } from '../../../diagram/geometry.ts';
 import { bold, code, type Scale } from '../../../shapes/basics.ts';
 import { isApiRequest } from '../../../cluster-model/objects/writes.ts';
 import { requestModelOf } from '../../../trace/api-requests/request-model.ts';
+import { resourceOfLabel, subresourceOfLabel } from '../../../trace/hop-path.ts';
 import { bounded } from '../../parts/fold.ts';
 import { panel } from '../../parts/panels.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { pathSegmentsOf } from './path-segments.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
+
+const isRoutine = (label: string): boolean =>
+  ['events', 'leases', 'nodes'].includes(resourceOfLabel(label)) || subresourceOfLabel(label) === 'token';
 
 const WRITERS_MAX = 4;
 
@@ -21,7 +25,7 @@ export function writersBox({ trace, us, t, cluster }: Reading, sinceUs: number, 
   const requests = trace
     .eventsBetween(sinceUs, us)
     .filter(isApiRequest)
-    .filter(({ from, label }) => from !== 'kubectl' && !/\/(?:events|leases|token|nodes)\b/.test(label));
+    .filter(({ from, label }) => from !== 'kubectl' && !isRoutine(label));
   const writes = [
     ...requests.filter(({ verb }) => verb === 'POST'),
     ...requests.filter(({ verb, from }) => verb === 'PATCH' && from.startsWith('kubelet/')).slice(0, 1),

@@ -55,7 +55,8 @@ function callsOf(trace: TraceWindow, { request, durationInUs }: RequestModel): r
 
 function clickBehind(trace: TraceWindow, { from, atUs }: HopEvent): DashboardClick | undefined {
   const detail = trace.viewStateAt(BROWSER, atUs)?.detail;
-  if (!from.includes('/headlamp') || detail?.kind !== 'browser') return undefined;
+  if (trace.dynamicComponents.kindAt(from, atUs) !== 'dashboard' || detail?.kind !== 'browser')
+    return undefined;
   return readClick(detail.page.requests.find(({ click }) => click !== '')?.click ?? '');
 }
 

@@ -28,6 +28,7 @@ import { bar } from '../../../shapes/records/record.ts';
 import { recordPaint, sheetSurface } from '../../../shapes/things/record.ts';
 import { countField, plain, specOf } from '../../../story/poses/fields.ts';
 import { nameOf } from '../../../story/poses/names.ts';
+import { resourceOfLabel } from '../../../trace/hop-path.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { defineForm } from '../../declare.ts';
 import { keepTop, moreLine } from '../../parts/fold.ts';
@@ -180,7 +181,7 @@ function serverBox(reading: Reading, quota: ResourceQuota, { request }: Activity
       padding: scale.padding,
       paint: recordPaint({ colour: TONES.bad, state: 'missing' }),
     },
-    request?.label.includes('/pods') && word('Pod', scale.label, 'var(--t2)'),
+    resourceOfLabel(request?.label ?? '') === 'pods' && word('Pod', scale.label, 'var(--t2)'),
     outcomeMark(false, scale.subject * 1.3),
   );
   return apiserverPanel(

@@ -93,7 +93,13 @@ export function rowsOf(reading: Reading, plan: Plan): readonly NodeRow[] {
     address: cluster.index.get<Pod>(pod?.key ?? '')?.status?.podIP ?? '',
     served: stream.filter((one) => isServed(one) && own.some(({ key }) => key === one.end.pod)).length,
   });
-  const rowOf = (name: string, nodes: readonly string[], fault: string, isOff = false): NodeRow => {
+  const rowOf = (
+    name: string,
+    nodes: readonly string[],
+    fault: string,
+    isOff = false,
+    faultyPart?: string,
+  ): NodeRow => {
     const all = podsOn(nodes).map(({ object }) => formPodOf(object, reading));
     const isCrowded = topology.machines.length > NODES_MAX && all.length > PODS_MAX;
     const [named, rest] = split(
@@ -107,7 +113,7 @@ export function rowsOf(reading: Reading, plan: Plan): readonly NodeRow[] {
     const stopped = partFaultOn(trace, us, proxy);
     if (!subjects.includes(proxy)) return { name, nodes, fault, isOff, slots, proxyFault: undefined };
     const proxyFault = stopped ? t(`canvas.fault.${stopped}`) : '';
-    return { name, nodes, isOff, slots, proxyFault, fault: fault.includes('kube-proxy') ? '' : fault };
+    return { name, nodes, isOff, slots, proxyFault, fault: faultyPart === proxy ? '' : fault };
   };
   const [named, rest] = split(
     topology.machines.map((machine) => ({ name: machine.name, ...nodeStateAt(t, trace, us, machine) })),
@@ -118,7 +124,9 @@ export function rowsOf(reading: Reading, plan: Plan): readonly NodeRow[] {
       2 * Number(flows.some(({ entry }) => entry.node === name)) +
       Number(podsOn([name]).length > 0),
   );
-  const rows = named.map(({ name, fault, isOff }) => rowOf(name, [name], fault, isOff));
+  const rows = named.map(({ name, fault, isOff, faultyPart }) =>
+    rowOf(name, [name], fault, isOff, faultyPart),
+  );
   const [others, n] = [rest.map(({ name }) => name), rest.filter(({ fault }) => fault !== '').length];
   return others.length === 0 ? rows : [...rows, rowOf('', others, n > 0 ? t('entrance.faulty', { n }) : '')];
 }

@@ -3,6 +3,7 @@ import type { HopEvent } from '../../../../protocol/trace.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, lerp, point } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
+import { subresourceOfLabel } from '../../../trace/hop-path.ts';
 import { lastHop, nextHop, responseTo } from '../../../trace/hop-search.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
@@ -67,7 +68,8 @@ function callOf(reading: Reading, { key, node, pod, name }: PodOnNode): Call | u
     trace,
     us,
     LOOK_BACK_IN_SECONDS,
-    ({ from, subject, label }) => from === KUBECTL && subject === key && /\/(?:log|exec)\b/.test(label),
+    ({ from, subject, label }) =>
+      from === KUBECTL && subject === key && ['log', 'exec'].includes(subresourceOfLabel(label)),
   );
   const relayed = nextHop(
     trace,

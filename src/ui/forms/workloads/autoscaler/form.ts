@@ -7,6 +7,7 @@ import { viewStateDetailOf } from '../../../cluster-model/components/view-state-
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf, rowOf } from '../../../diagram/geometry.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import { podOfProcess } from '../../../trace/dynamic-components.ts';
 import { clientsAt } from '../../../trace/traffic/responses.ts';
 import type { Field, Note } from '../../../shapes/poses/pose.ts';
 import {
@@ -34,7 +35,7 @@ import { heldMilliCpuOf } from '../../../story/poses/node-usage.ts';
 import { defineForm } from '../../declare.ts';
 import { connect } from '../../parts/connect.ts';
 import { statusBox } from '../../parts/marks.ts';
-import { panel, titleRow } from '../../parts/panels.ts';
+import { addonsAt, panel, titleRow } from '../../parts/panels.ts';
 import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
 import { earlierOf, recordOf } from '../history.ts';
@@ -346,10 +347,12 @@ function formulaOf({ now, target, colour, spec }: Load, scale: Scale, t: Transla
   );
 }
 
-function metricsNoteOf({ cluster, t }: Reading): Note {
-  const isUp = cluster.index
-    .list<Pod>('pods')
-    .some(({ key, object }) => key.includes('/metrics-server') && isPodActive(object));
+function metricsNoteOf(reading: Reading): Note {
+  const { cluster, t } = reading;
+  // The program outlives its Pod's deletion for a while.
+  const isUp = addonsAt(reading, 'metrics-server')
+    .flatMap((part) => cluster.index.get<Pod>(podOfProcess(part)) ?? [])
+    .some(isPodActive);
   return isUp
     ? { text: t('form.autoscaler.measures'), tone: 'good' }
     : { text: t('canvas.fault.stop'), tone: 'bad', icon: 'fault' };

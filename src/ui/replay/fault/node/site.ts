@@ -5,8 +5,8 @@ import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { ANYONE } from '../../../../protocol/fault.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
+import { workersFirst } from '../../../cluster-model/nodes/workers-first.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { compareNames } from '../../../narration/decision/checks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { Health } from '../health.ts';
 import type { Incident } from '../incident.ts';
@@ -115,10 +115,7 @@ export function siteOf(incident: Incident, t: Translate): Site | undefined {
     subject === 'pod' ? one.all.includes(own[0]?.key ?? '') : role === 'proxy' && one.ready.some(isElsewhere),
   );
   const here = (wanted: typeof role) => partsWith(trace, wanted).find((part) => nodeOf(part) === node);
-  const others = trace
-    .objectsAt(us, 'nodes/')
-    .map(({ key }) => key.slice('nodes/'.length))
-    .toSorted((a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b));
+  const others = workersFirst(trace.objectsAt(us, 'nodes/'));
   const serves = (name: string) =>
     service === undefined ||
     all.some((pod) => pod.object.spec.nodeName === name && service.ready.includes(pod.key));

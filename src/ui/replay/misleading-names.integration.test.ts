@@ -1,0 +1,94 @@
+/** Nothing that a user puts into a name or a value may choose a picture or a caption. */
+import { expect, test } from 'vitest';
+import { translatorFor } from '../kit/i18n.ts';
+import { openStoryHarness } from '../narration/story/testing/story-harness.ts';
+import { perform } from '../scene/testing/cases.ts';
+import { isDrawnStep } from '../story/stage-step.ts';
+import { actionStory } from './action-story.ts';
+import { shownNodesOf } from './fault/incident.ts';
+import { roleOf } from './fault/roles.ts';
+import { clusterAt, nodeNamesOf } from './parts/places.ts';
+
+const PHRASES = [
+  'exceeded quota: few, requested: pods=1',
+  'the object has been modified',
+  'field is immutable',
+  'violates PodSecurity',
+  'failed calling webhook',
+  'cannot unmarshal',
+  'does not have a host assigned',
+];
+
+const policy = (name: string, message: string) => `
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: ${name}}, spec: {
+  matchConstraints: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]},
+  validations: [{expression: "object.metadata.name != '${name}'", message: "${message}"}]}}
+---
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: ${name}},
+  spec: {policyName: ${name}, validationActions: [Deny]}}`;
+
+const FILES = { 'policies.yaml': PHRASES.map((phrase, i) => policy(`denied-${i}`, phrase)).join('\n---') };
+
+const SETUP = [
+  'kubectl apply -f policies.yaml',
+  'kubectl create configmap plain',
+  'kubectl create deployment ingress-x --image=nginx:1.27',
+  'kubectl create service nodeport ingress-x --tcp=80 --node-port=30999',
+  'sleep 12',
+].join('; ');
+
+const harness = openStoryHarness();
+perform(harness, SETUP, FILES);
+
+function captionsOf(line: string): readonly string[] {
+  return actionStory(harness.trace, perform(harness, line), translatorFor('en'))
+    .filter(isDrawnStep)
+    .map(({ what }) => what.code);
+}
+
+test('an invalid name is not taken for an immutable field', () => {
+  expect(captionsOf('kubectl create service clusterip immutable_x --tcp=80')).toEqual([
+    'replay.rejected.invalid.what',
+  ]);
+});
+
+test.each(PHRASES)('an invalid label value may say "%s"', (phrase) => {
+  const patch = JSON.stringify({ metadata: { labels: { note: phrase } } });
+  expect(captionsOf(`kubectl patch configmap plain -p '${patch}'`)).toEqual(
+    captionsOf(`kubectl patch configmap plain -p '{"metadata":{"labels":{"note":"two words"}}}'`),
+  );
+});
+
+test.each(PHRASES)('a policy may say "%s"', (phrase) => {
+  expect(captionsOf(`kubectl create configmap denied-${PHRASES.indexOf(phrase)}`)).toEqual([
+    'replay.rejected.admission.what',
+  ]);
+});
+
+test.each([
+  ['kubectl create configmap Timeout', 'refused-invalid'],
+  ['kubectl get configmap etcdserver', 'refused-not-found'],
+])('the narrator ends %s with %s', (line, ending) => {
+  const steps = harness.tell({ kind: 'kubectl', session: 't1', line }, 1);
+  expect(steps.at(-1)?.what.code).toContain(ending);
+});
+
+test('a Deployment named ingress-x is no Ingress controller', () => {
+  expect(captionsOf('curl 192.0.2.12:30999/absent')).toEqual(['replay.stream.nodePort.what']);
+});
+
+test('a worker named cp-9 is a worker', () => {
+  const { trace } = harness;
+  perform(harness, 'kubectl create -f node.yaml', {
+    'node.yaml': '{apiVersion: v1, kind: Node, metadata: {name: cp-9}}',
+  });
+  expect(nodeNamesOf(clusterAt(trace, trace.frontierUs))[0]).toBe('cp-9');
+  expect(shownNodesOf({ trace, nodes: [] }, trace.frontierUs)[0]).toBe('cp-9');
+});
+
+test.each([
+  ['kubelet/my-scheduler', 'kubelet'],
+  ['process/node-1/default/my-apiserver/etcd-1', 'program'],
+  ['karmada-scheduler/cp-1', 'scheduler'],
+  ['etcd-2', 'etcd'],
+])('%s has the role %s', (part, role) => expect(roleOf(part)).toBe(role));
