@@ -3,7 +3,12 @@ import { type DashboardClick, readClick } from '../../../../protocol/addons/dash
 import type { SceneFacts } from '../../../../protocol/request-facts.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { parseAbout } from '../../../trace/api-requests/about.ts';
-import { jointState, type RequestModel, requestModelOf } from '../../../trace/api-requests/request-model.ts';
+import {
+  jointState,
+  type RequestModel,
+  requestModelOf,
+  sceneFactsOf,
+} from '../../../trace/api-requests/request-model.ts';
 import { requestAt } from '../../../trace/api-requests/requests.ts';
 import type { StageState } from '../../../trace/api-requests/stage-state.ts';
 import {
@@ -40,12 +45,6 @@ export interface Passage {
   readonly click: DashboardClick | undefined;
 }
 
-/** The trace has none for the requests of the cluster's own components. */
-function factsOf(trace: TraceWindow, { phase }: RequestModel): SceneFacts | undefined {
-  const event = trace.eventById(phase);
-  return event?.kind === 'phase' ? (event.data as { readonly facts?: SceneFacts }).facts : undefined;
-}
-
 function callsOf(trace: TraceWindow, { request, durationInUs }: RequestModel): readonly WebhookCall[] {
   const weightOf = (call: WebhookCall) => (isRejection(call) || !call.result ? 100 : patchOf(call).length);
   const isOwn = ({ exchange }: WebhookCall) => exchange === request.id;
@@ -56,7 +55,8 @@ function callsOf(trace: TraceWindow, { request, durationInUs }: RequestModel): r
 
 function clickBehind(trace: TraceWindow, { from, atUs }: HopEvent): DashboardClick | undefined {
   const detail = trace.viewStateAt(BROWSER, atUs)?.detail;
-  if (!from.includes('/headlamp') || detail?.kind !== 'browser') return undefined;
+  if (trace.dynamicComponents.kindAt(from, atUs) !== 'dashboard' || detail?.kind !== 'browser')
+    return undefined;
   return readClick(detail.page.requests.find(({ click }) => click !== '')?.click ?? '');
 }
 
@@ -87,7 +87,7 @@ export function passageOf(
     model,
     states,
     subjects: STAGES.filter((stage) => isSubject(stage) || stage === failed),
-    facts: factsOf(trace, model),
+    facts: sceneFactsOf(trace, model),
     calls: callsOf(trace, model),
     reached: Math.min(wanted - 1, last),
     failed,
