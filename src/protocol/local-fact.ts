@@ -37,11 +37,8 @@ export interface Change<State> {
   readonly after: State;
 }
 
+/** Apart from the files, it is about the line's last call of kubectl or helm. */
 export interface LocalFact {
-  /** The line's last call of kubectl or helm, such as `kubectl config use-context`. Empty if it has none. */
-  readonly command: string;
-  /** That call's arguments without flags, for `kubectl config` and helm. */
-  readonly args: readonly string[];
   readonly files: readonly ChangedFile[];
   /** The manifests that a failed call of kubectl names with `-f`, by the names that it gives them. */
   readonly inputs?: readonly Pick<ChangedFile, 'path' | 'lines'>[];

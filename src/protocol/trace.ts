@@ -1,5 +1,6 @@
 import type { EventId, PartId, Wire } from './ids.ts';
 import type { LocalFact } from './local-fact.ts';
+import type { OutputReport, RequestReport } from './program-call.ts';
 import type { Reason, RecordedReason } from './reason.ts';
 
 /** What every event of the trace carries. `cause` is an earlier event's id, or 0 for a root (see NoteEvent). Times are virtual microseconds. */
@@ -37,6 +38,8 @@ export interface HopEvent extends TraceBase {
   readonly items?: readonly string[];
   /** Only on the page: why a component sent this request. */
   readonly reason?: Reason;
+  /** Only on the page: the terminal's program that sent this request. */
+  readonly programs?: RequestReport;
 }
 
 /** A part, or one thing inside a part (`subject`), went from one named state into another, or a stage of work began. */
@@ -79,7 +82,12 @@ export interface LogEvent extends TraceBase {
   readonly text: string;
   /** With the exit code of a line that ran kubectl or helm, or changed files. */
   readonly local?: LocalFact;
+  /** In a terminal: the programs that have printed this, or have run meanwhile. */
+  readonly programs?: OutputReport;
 }
+
+/** What a log event carries outside the hash. */
+export type LogFacts = Pick<LogEvent, 'local' | 'programs'>;
 
 /**
  * A remark. Roots are notes with cause 0 and one of the codes root.boot, root.action, root.timer, root.fault, root.machine-added, root.machine-removed. Others tell of a

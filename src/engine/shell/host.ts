@@ -1,4 +1,6 @@
 /** The contract between the shell and its host: the terminal, a container or a node. */
+import type { Flags } from '../../base/getopt.ts';
+import type { Destination, ProgramUpdate } from '../../protocol/program-call.ts';
 import type { FileSystem } from '../os/files/file-system.ts';
 import type { CommandResult, Flavor, Tool, ToolContext } from './tool.ts';
 
@@ -46,6 +48,28 @@ export type Program =
       readonly enforcesLimit?: boolean;
     };
 
+export interface ObservedCommand {
+  readonly name: string;
+  /** Its words before they were expanded. Empty if another program has started it. */
+  readonly source: readonly string[];
+  /** In a background job, the observer's `origin` when the job began. Otherwise 0. */
+  readonly jobOrigin: number;
+  /** The pipe that it reads. */
+  readonly stdin: string | undefined;
+  readonly stdout: Destination;
+}
+
+/** Learns which commands really run, and what comes of them. */
+export interface ShellObserver {
+  /** Identifies the line that is running. */
+  readonly origin: number;
+  /** Returns an id above 0. */
+  start(command: ObservedCommand): number;
+  update(id: number, update: ProgramUpdate): void;
+  /** A tool has read its options. */
+  parsed(id: number, flags: Flags): void;
+}
+
 /** Built anew for each `runShell`, so it may hold closures. */
 export interface ShellHost {
   /** The shell changes files only through this, and never needs a change undone. */
@@ -62,6 +86,7 @@ export interface ShellHost {
   readonly isTerminal: boolean;
   /** A notice for someone who lists the environment on a terminal, if it is incomplete. */
   readonly envNotice?: string;
+  readonly observer?: ShellObserver;
   /**
    * What a program is, or undefined for "not found". `name` is `typed` without its directory. Builtins,
    * functions and script files do not get here. `type` and `which` ask with no arguments.
@@ -76,11 +101,15 @@ export interface Output {
   readonly text: string;
   /** Written to `/proc/1/fd/1` or `/proc/1/fd/2`, which in a container is its log. */
   readonly isForPid1?: true;
+  /** The observer's id for the command that printed it. */
+  readonly by?: number;
 }
 
 export interface ExternalCall {
   /** Unique within the shell. */
   readonly id: number;
+  /** The observer's id for it, or 0. */
+  readonly command: number;
   readonly argv: readonly string[];
   /** Undefined if the program does not read it, or if it is not redirected. */
   readonly stdin: string | undefined;

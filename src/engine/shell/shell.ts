@@ -42,6 +42,8 @@ export function createShell(options: ShellOptions): Shell {
     line: 1,
     isDone: false,
     job: undefined,
+    command: 0,
+    jobOrigin: 0,
     isBackground: false,
     isCaptured: false,
     ignoresErrors: false,

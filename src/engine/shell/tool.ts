@@ -1,4 +1,5 @@
 /** The contract between the shell and the programs that finish at once, such as `grep`, `sed` and `ls`. */
+import type { Flags } from '../../base/getopt.ts';
 import type { FileSystem } from '../os/files/file-system.ts';
 
 /** Decides the wording of errors, and the few options in which the two families differ. */
@@ -24,6 +25,9 @@ export interface ToolContext {
   readonly cwd: string;
   readonly files: FileSystem;
   readonly flavor: Flavor;
+  /** For a host that observes its commands. */
+  readonly onParsed?: (flags: Flags) => void;
+  readonly onNotSimulated?: () => void;
   readonly hostname: string;
   /** The wall clock, in seconds since 1970. It may have a fraction. */
   readonly nowEpochSeconds: number;

@@ -2,9 +2,8 @@ import type { RandomStream } from '../../base/hashing/random-stream.ts';
 import { isReleaseBefore } from '../../protocol/earlier-release.ts';
 import type { Fault, FaultKind } from '../../protocol/fault.ts';
 import type { EventId, PartId, PartKind } from '../../protocol/ids.ts';
-import type { LocalFact } from '../../protocol/local-fact.ts';
 import type { Reason } from '../../protocol/reason.ts';
-import type { LogStream } from '../../protocol/trace.ts';
+import type { LogFacts, LogStream } from '../../protocol/trace.ts';
 import {
   balancedConnectionsOf,
   hasHealthyServer,
@@ -433,7 +432,7 @@ export class PartContext implements Context {
     );
   }
 
-  log(source: string, stream: LogStream, text: string, local?: LocalFact): EventId {
+  log(source: string, stream: LogStream, text: string, facts?: LogFacts): EventId {
     const { trace } = this.simulator;
     const { cause } = this;
     return trace.add(
@@ -447,7 +446,7 @@ export class PartContext implements Context {
         source,
         stream,
         text,
-        ...(local && { local }),
+        ...facts,
       },
       undefined,
     );

@@ -1,10 +1,9 @@
 import type { RandomStream } from '../../base/hashing/random-stream.ts';
 import type { Action } from '../../protocol/action.ts';
-import type { LocalFact } from '../../protocol/local-fact.ts';
 import type { Reason } from '../../protocol/reason.ts';
 import type { ChartPicture, ViewState } from '../../protocol/view-state.ts';
 import type { EventId, PartId, PartKind, Wire } from '../../protocol/ids.ts';
-import type { LogStream } from '../../protocol/trace.ts';
+import type { LogFacts, LogStream } from '../../protocol/trace.ts';
 import type { JournalLine, ServiceState } from './service-state.ts';
 
 /** How long a machine is down when it reboots. */
@@ -238,7 +237,7 @@ export interface Context {
   ): EventId;
   /** Gives what the world says to the client outside that asked request `request`; the host reads it from the trace. */
   handOut(request: number, message: unknown): EventId;
-  log(source: string, stream: LogStream, text: string, local?: LocalFact): EventId;
+  log(source: string, stream: LogStream, text: string, facts?: LogFacts): EventId;
   note(
     code: string,
     params: Readonly<Record<string, string | number>>,

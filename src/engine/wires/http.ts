@@ -1,4 +1,5 @@
 import { percentEncode } from '../../base/go/url.ts';
+import type { RequestReport } from '../../protocol/program-call.ts';
 import type { Reason } from '../../protocol/reason.ts';
 import type { ForwardedRequest } from './port-forward.ts';
 
@@ -34,6 +35,8 @@ export interface HttpRequest {
   readonly text?: string;
   /** For the trace only. It takes no room on the wire, and no server reads it. */
   readonly reason?: Reason;
+  /** The same goes for this, on a request of the terminal. */
+  readonly programs?: RequestReport;
 }
 
 export interface HttpResponse {

@@ -27,6 +27,10 @@ function withFacts(trace: Simulator['trace'], event: TraceEvent): TraceEvent {
     const { reason, ...request } = body as HttpRequest;
     return Object.assign(event, { sizeInBytes: sizeOnWire(request), reason });
   }
+  if (event.from === 'kubectl' && 'programs' in body) {
+    const { programs, ...request } = body as HttpRequest;
+    return Object.assign(event, { sizeInBytes: sizeOnWire(request), programs });
+  }
   // The trace creates a new object each time that it hands out a hop.
   const items = event.to === 'kubectl' && event.role === 'answer' ? itemsOf(body as HttpResponse) : undefined;
   return Object.assign(event, { sizeInBytes: sizeOnWire(body) }, items && { items });

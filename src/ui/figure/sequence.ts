@@ -175,7 +175,7 @@ function innerLines(trace: TraceWindow, call: Call, t: Translate): readonly Sequ
 }
 
 function exchangeLines(exchange: Exchange, command: Command, t: Translate): readonly SequenceLine[] {
-  const client = clientOf(exchange, command);
+  const client = clientOf(exchange);
   const groups = [
     ...groupBy(
       exchange.calls,

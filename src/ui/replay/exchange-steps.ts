@@ -65,14 +65,19 @@ function drawnStepOf(
 }
 
 /** A program reads to prepare its next request, and neither prints the result nor passes it on. */
-const isPreliminary = ({ kind, output, isFollowed }: Exchange, { prompt }: Command): boolean =>
-  kind === 'read' && output.length === 0 && isFollowed && !/[|>`]|\$\(/.test(prompt.text);
+const isPreliminary = ({ kind, output, isFollowed, run }: Exchange): boolean =>
+  kind === 'read' &&
+  output.length === 0 &&
+  isFollowed &&
+  run.stages.length === 0 &&
+  run.file === '' &&
+  !run.isSubstituted;
 
 export function exchangeSteps(command: Command, t: Translate): readonly DrawnStep[] {
   const { exchanges, action } = command;
   return exchanges
     .filter((_, i) => i < EXCHANGES_MAX - 1 || i === exchanges.length - 1)
-    .filter((exchange) => !isPreliminary(exchange, command))
+    .filter((exchange) => !isPreliminary(exchange))
     .flatMap((exchange) => PICTURES[exchange.kind](exchange, command, t))
     .map((shot) => drawnStepOf(shot, action));
 }

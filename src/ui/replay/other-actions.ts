@@ -9,6 +9,7 @@ import type { TraceWindow } from '../trace/trace-window.ts';
 import { CLIENTS } from '../trace/traffic/traffic-log.ts';
 import { callOf } from '../cluster-model/messages/calls.ts';
 import type { Command } from './command/command.ts';
+import { NO_RUN } from './command/runs.ts';
 import { stepsOfShots } from './fault/fault-story.ts';
 import { shownNodesOf } from './fault/incident.ts';
 import { writeFlows, writesOf } from './fault/observed.ts';
@@ -39,13 +40,14 @@ export function untypedCommand(trace: TraceWindow, action: NoteEvent, untilUs: n
   const exchange = {
     kind: call.kind,
     program,
+    run: { ...NO_RUN, command: program || (text.trim().split(/\s/)[0] ?? '') },
     calls: [call],
     allCalls: [call],
     hops: [],
     output: [],
     isFollowed: false,
   };
-  return { trace, action, prompt, output: [], exit: null, exchanges: [exchange] };
+  return { trace, action, prompt, output: [], exit: null, runs: [], exchanges: [exchange] };
 }
 
 type Picture = Omit<Shot, 'chapter'>;

@@ -30,6 +30,7 @@ export class StringPool {
         sizeInBytes: event.sizeInBytes,
         ...(event.items && { items: event.items }),
         ...(event.reason && { reason: event.reason }),
+        ...(event.programs && { programs: event.programs }),
         ...(reasons && { reasons }),
       };
     if (kind === 'phase') {

@@ -1,6 +1,7 @@
 import { durationError } from '../../../base/go/duration.ts';
 import { commandOf, type CommandSpec, flagOf, type FlagSpec } from '../../../kube/cli/kubectl-grammar.ts';
 import { isRealFlag, realFlagsOf } from './kubectl-unsupported.ts';
+import { missingArgument, raise } from './results.ts';
 
 export interface CommandLine {
   readonly command: CommandSpec;
@@ -36,9 +37,15 @@ const MISFITS: Readonly<Record<NonNullable<FlagSpec['type']>, (value: string) =>
 const unparsed = (parser: string, value: string) => `strconv.${parser}: parsing "${value}": invalid syntax`;
 
 function valueError(spec: FlagSpec, value: string): string | undefined {
-  const misfit = spec.type === undefined ? undefined : MISFITS[spec.type](value);
-  const name = `${spec.short === undefined ? '' : `-${spec.short}, `}--${spec.name}`;
-  return misfit === undefined ? undefined : `invalid argument "${value}" for "${name}" flag: ${misfit}`;
+  const { type } = spec;
+  const misfit = type && MISFITS[type](value);
+  if (type === undefined || misfit === undefined) return undefined;
+  const flag = `--${spec.name}`;
+  const name = `${spec.short === undefined ? '' : `-${spec.short}, `}${flag}`;
+  return raise(
+    { kind: 'bad-value', flag, type, value },
+    `invalid argument "${value}" for "${name}" flag: ${misfit}`,
+  );
 }
 
 /** Keeps a value; what is wrong with it, if anything. */
@@ -56,8 +63,15 @@ function readLong(reading: Reading, i: number): number | string {
   const name = equals < 0 ? word : word.slice(0, equals);
   const spec = flagOf(reading.command, name, false);
   if (!spec && isRealFlag(reading.command.name, name))
-    return `kube-orrery: the flag --${name} of "kubectl ${reading.command.name}" is not simulated yet`;
-  if (!spec) return unknownFlag(reading.command, `unknown flag: --${name}`);
+    return raise(
+      { kind: 'not-simulated', name: `--${name}` },
+      `kube-orrery: the flag --${name} of "kubectl ${reading.command.name}" is not simulated yet`,
+    );
+  if (!spec)
+    return unknownFlag(
+      reading.command,
+      raise({ kind: 'unknown-flag', name: `--${name}` }, `unknown flag: --${name}`),
+    );
   if (equals >= 0) return put(reading, spec, word.slice(equals + 1)) ?? 1;
   if (spec.value !== 'required') return put(reading, spec, spec.bare ?? 'true') ?? 1;
   const value = reading.words[i + 1];
@@ -82,8 +96,18 @@ function readShort(reading: Reading, i: number): number | string {
     const letter = letters[at] as string;
     const spec = flagOf(reading.command, letter, true);
     if (!spec && isRealFlag(reading.command.name, letter))
-      return `kube-orrery: the flag -${letter} of "kubectl ${reading.command.name}" is not simulated yet`;
-    if (!spec) return unknownFlag(reading.command, `unknown shorthand flag: '${letter}' in -${letters}`);
+      return raise(
+        { kind: 'not-simulated', name: `-${letter}` },
+        `kube-orrery: the flag -${letter} of "kubectl ${reading.command.name}" is not simulated yet`,
+      );
+    if (!spec)
+      return unknownFlag(
+        reading.command,
+        raise(
+          { kind: 'unknown-flag', name: `-${letters}` },
+          `unknown shorthand flag: '${letter}' in -${letters}`,
+        ),
+      );
     const tail = letters.slice(at + 1);
     if (spec.value === 'required') return readShortValue(reading, i, spec, tail);
     if (tail.startsWith('=')) return put(reading, spec, tail.slice(1)) ?? 1;
@@ -115,10 +139,11 @@ export function positionalArgs(words: readonly string[]): readonly string[] {
 function missingFlags({ command, flags }: Reading): string | undefined {
   const missing = command.flags.filter((spec) => spec.isRequired && !flags.has(spec.name));
   if (missing.length === 0 || flags.has('help')) return undefined;
-  return `error: required flag(s) ${missing
-    .map((spec) => `"${spec.name}"`)
-    .sort()
-    .join(', ')} not set`;
+  const names = missing.map((spec) => spec.name).sort();
+  return missingArgument(
+    `error: required flag(s) ${names.map((name) => `"${name}"`).join(', ')} not set`,
+    `--${names[0]}`,
+  );
 }
 
 /** Reads the words behind `kubectl`; a text is kubectl's complaint. Undefined: no command of this name is simulated. */

@@ -7,6 +7,7 @@ import { textOfBase64 } from '../../../base/encoding/base64.ts';
 import { CLUSTER_CA } from '../../../kube/api/cluster-ca.ts';
 import { isOtherKey, privateKeyIn } from '../../../kube/api/private-key.ts';
 import { parseCertificate, signingKeyOfCa, verifyCertificate } from '../../../kube/api/x509.ts';
+import { withoutLogin } from '../../../protocol/local-fact.ts';
 import { absolute, parentOf } from '../../os/files/paths.ts';
 import { connectionErrorOf } from '../../os/kubeconfig-file.ts';
 import { adminCredentialsAt } from './admin-kubeconfig.ts';
@@ -14,6 +15,7 @@ import { type CommandLine, valueOfFlag } from './command-line.ts';
 import { withRequestFields } from './impersonation.ts';
 import { fieldOf } from './kubeconfig.ts';
 import { readLocalFile } from './local-files.ts';
+import { missingFile, raise } from './results.ts';
 import { fail, print } from './script.ts';
 import type { KubeconfigContext, KubeconfigEntry, Script, Shell } from './types.ts';
 
@@ -54,7 +56,10 @@ function missingFileError(
   if (contentsOf(shell, entry, field) !== undefined) return undefined;
   const path = pathOf(entry, field);
   const what = field.replace('client-certificate', 'client-cert');
-  return `error: unable to read ${what} ${path} for ${entry?.name} due to open ${path}: no such file or directory`;
+  return missingFile(
+    path,
+    `error: unable to read ${what} ${path} for ${entry?.name} due to open ${path}: no such file or directory`,
+  );
 }
 
 function userError(shell: Shell, user: KubeconfigEntry | undefined): string | undefined {
@@ -93,17 +98,29 @@ function tlsError(shell: Shell, cluster: KubeconfigEntry | undefined): string | 
   if (hasClusterCa(ca, shell.epochSeconds)) return undefined;
   return ca !== '' && !ca.includes(BEGIN_CERTIFICATE)
     ? 'error: unable to load root certificates: unable to parse bytes as PEM block'
-    : 'Unable to connect to the server: tls: failed to verify certificate: x509: certificate signed by unknown authority';
+    : raise(
+        { kind: 'no-connection', failure: 'certificate', address: '' },
+        'Unable to connect to the server: tls: failed to verify certificate: x509: certificate signed by unknown authority',
+      );
 }
 
 function serverError(shell: Shell, cluster: KubeconfigEntry | undefined): string | undefined {
   const server = fieldOf(cluster, 'server');
-  if (server === '') return refused('localhost:8080');
+  if (server === '') {
+    const address = 'localhost:8080';
+    return raise({ kind: 'no-connection', failure: 'noConfig', address }, refused(address));
+  }
   const error = connectionErrorOf(server, shell.environment.access.addresses);
   if (error === undefined) return tlsError(shell, cluster);
-  if (error.endsWith('connection refused')) return refused(server.replace(/^\w+:\/\/|\/$/g, ''));
+  const hostOf = (url: string) => url.replace(/^\w+:\/\/|\/$/g, '');
+  const result = {
+    kind: 'no-connection',
+    failure: 'address',
+    address: hostOf(withoutLogin(server)),
+  } as const;
+  if (error.endsWith('connection refused')) return raise(result, refused(hostOf(server)));
   return error.startsWith('dial')
-    ? `Unable to connect to the server: ${error}`
+    ? raise(result, `Unable to connect to the server: ${error}`)
     : 'Error from server (BadRequest): the server rejected our request for an unknown reason';
 }
 

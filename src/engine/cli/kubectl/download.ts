@@ -1,6 +1,8 @@
 /** Asks the page for a public file. */
 import { LIMITS } from '../../../base/limits.ts';
 import type { DownloadFailure, DownloadResult } from '../../../protocol/download.ts';
+import { withoutLogin } from '../../../protocol/local-fact.ts';
+import { raise } from './results.ts';
 import type { Answer, Step } from './types.ts';
 
 const REASONS: Readonly<Record<DownloadFailure, string>> = {
@@ -14,6 +16,9 @@ const REASONS: Readonly<Record<DownloadFailure, string>> = {
 export function* download(url: string): Step<Exclude<DownloadResult, { failure: unknown }> | string> {
   const { result } = (yield { do: 'download', url }) as Extract<Answer, { kind: 'downloaded' }>;
   return 'failure' in result
-    ? `kube-orrery: ${url} cannot be fetched: ${REASONS[result.failure]}. Download it yourself and drop it on the page`
+    ? raise(
+        { kind: 'blocked-download', url: withoutLogin(url) },
+        `kube-orrery: ${url} cannot be fetched: ${REASONS[result.failure]}. Download it yourself and drop it on the page`,
+      )
     : result;
 }

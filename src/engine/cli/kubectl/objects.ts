@@ -6,6 +6,7 @@ import { isOn, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from './
 import { dryRunOf } from './output.ts';
 import { namesError } from './path-segments.ts';
 import { pathOf, subjectOf, type Target, targetsOf } from './resource-args.ts';
+import { missingArgument } from './results.ts';
 import { ask, isDown, learnKinds, JSON_ONLY } from './script.ts';
 import { bodyOf, failureOf, listFailureOf } from './status-text.ts';
 import type { Answer, Shell, Step } from './types.ts';
@@ -125,7 +126,7 @@ function choiceError(
   const named = targets.some((target) => target.name !== '');
   if (named && selects) return 'error: name cannot be provided when a selector is specified';
   if (!named && !selects && !allowsAll && !isOn(line, 'all'))
-    return 'error: resource(s) were provided, but no name was specified';
+    return missingArgument('error: resource(s) were provided, but no name was specified');
   return undefined;
 }
 
@@ -146,7 +147,7 @@ export function* visitObjects(
   const known = yield* learnKinds(shell);
   if (isDown(known)) return [failureOf(known) ?? ''];
   if (byFile) return yield* visitFiles(line, known, asWritten, visit);
-  if (args.length === 0) return [MISSING_RESOURCES];
+  if (args.length === 0) return [missingArgument(MISSING_RESOURCES)];
   const targets = targetsOf(args, known.custom);
   if (typeof targets === 'string') return [targets];
   const error = choiceError(line, targets.targets, search);

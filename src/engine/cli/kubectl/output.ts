@@ -17,6 +17,7 @@ import { isOn, valueOfFlag, type CommandLine } from './command-line.ts';
 import { parseGoTemplate, printGoTemplate } from './go-template.ts';
 import { readLocalFile } from './local-files.ts';
 import { objectName } from './resource-args.ts';
+import { missingFile } from './results.ts';
 import { print, printExact } from './script.ts';
 import type { Shell, Step } from './types.ts';
 
@@ -99,7 +100,10 @@ export function withTemplateFile(line: CommandLine, shell: Shell): CommandLine |
   if (path === '') return NO_TEMPLATE;
   const text = readLocalFile(shell, path);
   if (text === undefined)
-    return `error: error reading ${isColumns ? '' : '--'}template ${path}, open ${path}: no such file or directory`;
+    return missingFile(
+      path,
+      `error: error reading ${isColumns ? '' : '--'}template ${path}, open ${path}: no such file or directory`,
+    );
   const template = isColumns ? columnsSpecOf(text) : text;
   return { ...line, flags: new Map([...line.flags, ['output', [inline]], ['template', [template]]]) };
 }

@@ -4,6 +4,7 @@
  * output as it arrives, and the outcome has only the rest.
  */
 import type { Status } from '../../../kube/api/status.ts';
+import { raise } from './results.ts';
 import { ask } from './script.ts';
 import { bodyOf, codeOf, failureOf } from './status-text.ts';
 import type { Answer, CommandRequest, Step } from './types.ts';
@@ -32,7 +33,7 @@ function endOf(status: Status): { readonly code: number; readonly error: string 
   if ((status.reason as string) !== 'NonZeroExitCode')
     return { code: 1, error: `error: ${status.message ?? ''}` };
   const code = Number(status.details?.causes?.[0]?.message ?? 1);
-  return { code, error: `command terminated with exit code ${code}` };
+  return { code, error: raise({ kind: 'remote-exit', code }, `command terminated with exit code ${code}`) };
 }
 
 /** A terminal merges the two streams, but `>/dev/null` must not hide a gap. */

@@ -1,6 +1,7 @@
 /** Which objects a command line means: `pods`, `pod/web`, `deploy,rs`, `all`, `pod web db`. Models cli-runtime resource/builder.go. */
 import { apiPathOf, type Resource } from '../../../kube/kinds/kinds.ts';
 import { namesError } from './path-segments.ts';
+import { raise } from './results.ts';
 import { NO_CUSTOM_RESOURCES, servedCategory, servedResource } from './served-kinds.ts';
 
 export interface Target {
@@ -20,7 +21,10 @@ export interface Targets {
 const NOT_TYPE_AND_NAME = 'error: arguments in resource/name form must have a single resource and name';
 
 function noSuchType(word: string): string {
-  return `error: the server doesn't have a resource type "${word}"`;
+  return raise(
+    { kind: 'unknown-kind', name: word },
+    `error: the server doesn't have a resource type "${word}"`,
+  );
 }
 
 function resourcesOfWord(word: string, custom: readonly Resource[]): readonly Resource[] | string {

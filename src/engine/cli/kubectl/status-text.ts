@@ -1,9 +1,11 @@
 /** What kubectl says when the server refuses. Models kubectl pkg/cmd/util/helpers.go checkErr and StandardErrorMessage. */
 import { isFailure, type Status } from '../../../kube/api/status.ts';
+import type { ConnectionFailure, ProgramResult } from '../../../protocol/program-call.ts';
 import type { HttpResponse } from '../../wires/http.ts';
 import { type CommandLine, valueOfFlag } from './command-line.ts';
 import { SERVER } from './kubeconfig.ts';
 import type { Target } from './resource-args.ts';
+import { raise } from './results.ts';
 import type { Answer, CommandRequest, NoAnswer } from './types.ts';
 
 function invalidText(status: Status): string {
@@ -25,6 +27,7 @@ function invalidText(status: Status): string {
 
 /** `Error from server (NotFound): pods "web" not found`; `during` is what was tried (`error when creating "x.yaml"`). */
 export function statusText(status: Status, during = ''): string {
+  if (status.reason === 'NotFound') raise({ kind: 'not-found' }, status.message ?? '');
   if (status.reason === 'Invalid') return invalidText(status);
   if (status.reason === 'Unauthorized')
     return `error: You must be logged in to the server (${status.message ?? ''})`;
@@ -44,6 +47,22 @@ const NO_ANSWER: Readonly<Record<NoAnswer, string>> = {
   'log-deadline':
     'error: context deadline exceeded (Client.Timeout or context cancellation while reading body)',
 };
+
+const FAILURES: Partial<Record<Answer['kind'], ConnectionFailure>> = {
+  refused: 'refused',
+  unreachable: 'unreachable',
+  mute: 'handshake',
+  broken: 'silent',
+  lost: 'silent',
+  deadline: 'silent',
+};
+
+export function noConnectionOf(answer: Answer): ProgramResult | undefined {
+  const isUntrusted = answer.kind === 'http' && answer.response.tlsError !== undefined;
+  const failure = isUntrusted ? 'certificate' : FAILURES[answer.kind];
+  const isNamed = failure === 'refused' || failure === 'unreachable';
+  return failure && { kind: 'no-connection', failure, address: isNamed ? (answer.server ?? SERVER) : '' };
+}
 
 /** Whether an answer is an object or list, or text; the error otherwise. */
 export function failureOf(answer: Answer, during = ''): string | undefined {

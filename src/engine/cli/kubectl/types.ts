@@ -13,6 +13,7 @@ import type { ClusterAddresses } from '../../os/kubeconfig-file.ts';
 import type { Inode } from '../../wires/files.ts';
 import type { MachineDisk } from '../../wires/machine.ts';
 import type { ForwardedPort } from '../../../protocol/port-forward.ts';
+import type { ProgramUpdate } from '../../../protocol/program-call.ts';
 import type { IoResult } from '../../os/clients/script.ts';
 import type { Endpoint, Payload } from '../../wires/packet.ts';
 import type { HttpRequest, HttpResponse } from '../../wires/http.ts';
@@ -212,6 +213,8 @@ export type Yield =
       /** kubectl goes on, but ends with exit code 1. */
       readonly isFailure?: true;
     }
+  /** Tells the page what the program is doing. It leaves no event in the trace. */
+  | { readonly do: 'report'; readonly update: ProgramUpdate }
   /** A token was printed, for whoever is to sign in with it. */
   | { readonly do: 'copy'; readonly text: string }
   /** Adds a note to the trace, with the session's id as its param `terminal`. */

@@ -20,7 +20,7 @@ type Table = Readonly<Record<string, Builtin>>;
 
 const succeed: Builtin = () => 0;
 const notSimulated: Builtin = (_process, _args, name) => {
-  throw new CommandError(`${name}: not simulated`);
+  throw new CommandError(`${name}: not simulated`, 1, { kind: 'not-simulated' });
 };
 const each = (names: string, builtin: Builtin): Table =>
   Object.fromEntries(names.split(' ').map((name) => [name, builtin]));

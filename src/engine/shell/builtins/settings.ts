@@ -64,7 +64,8 @@ const SHELL_OPTIONS = new Set(['nullglob', 'dotglob', 'expand_aliases', 'inherit
 export const shopt: Builtin = (process, args, name) => {
   const { flags, operands } = parseOptions(name, args, 'suq');
   for (const option of operands) {
-    if (!SHELL_OPTIONS.has(option)) throw new CommandError(`shopt: ${option}: not simulated`);
+    if (!SHELL_OPTIONS.has(option))
+      throw new CommandError(`shopt: ${option}: not simulated`, 1, { kind: 'not-simulated' });
     if (flags.has('s') || flags.has('u')) setOption(process, option, flags.has('s'));
   }
   return flags.has('u') || operands.every((option) => hasOption(process, option)) ? 0 : 1;
@@ -95,10 +96,16 @@ export const cd: Builtin = (process, args, name) => {
   if (operands.length > 1 && isBash(process)) throw new CommandError('cd: too many arguments');
   const path = resolvePath(process, typed === '-' ? (getVariable(process, 'OLDPWD') ?? cwd) : typed);
   const why = whyNotEnterable(process, path);
-  if (why !== undefined)
+  if (why !== undefined) {
+    const isMissing = process.machine.host.files.stat(path) === undefined;
     throw isBash(process)
-      ? new CommandError(`cd: ${typed}: ${why}`)
+      ? new CommandError(
+          `cd: ${typed}: ${why}`,
+          1,
+          isMissing ? { kind: 'missing-file', path: typed } : undefined,
+        )
       : new CommandError(`cd: can't cd to ${typed}: ${why}`, 2);
+  }
   setVariable(process, 'OLDPWD', cwd);
   setVariable(process, 'PWD', path);
   updateScope(process, { cwd: path });

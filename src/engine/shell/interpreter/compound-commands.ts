@@ -101,6 +101,7 @@ function startJob(process: Process, { body, source }: CommandOf<'background'>): 
   const child = fork(process, commandFrame(body));
   child.job = { number, source };
   child.isBackground = true;
+  child.jobOrigin ||= process.machine.host.observer?.origin ?? 0;
   setDescriptor(child, 0, { kind: 'null' });
   updateScope(process, { lastJobPid: child.pid });
   if (isInteractiveShell(process) && process.scope.dialect === 'bash')
@@ -158,5 +159,7 @@ const STARTERS: Starters = {
 };
 
 export function startCommand(process: Process, command: Command): void {
+  // What `eval` or `source` runs is not their own work.
+  process.command = 0;
   (STARTERS[command.kind] as (process: Process, command: Command) => unknown)(process, command);
 }

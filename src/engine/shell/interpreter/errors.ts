@@ -1,14 +1,18 @@
 /** The errors that end a command or the shell, and the limits that keep a script from exhausting the engine. */
 import { describeLimit, LIMITS } from '../../../base/limits.ts';
+import type { ProgramResult } from '../../../protocol/program-call.ts';
 import type { Machine, Process } from './state.ts';
 
 /** Fails one command, such as a builtin with a bad argument. */
 export class CommandError extends Error {
   readonly status: number;
+  /** For the host's observer. */
+  readonly result: ProgramResult | undefined;
 
-  constructor(message: string, status = 1) {
+  constructor(message: string, status = 1, result?: ProgramResult) {
     super(message);
     this.status = status;
+    this.result = result;
   }
 }
 

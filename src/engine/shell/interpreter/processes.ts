@@ -2,6 +2,7 @@
 import { describeLimit, LIMITS } from '../../../base/limits.ts';
 import type { CommandResult } from '../tool.ts';
 import { countSteps, LimitError } from './errors.ts';
+import { observeEnd } from './observed.ts';
 import { once, Suspension } from './replay.ts';
 import type { Descriptor, Frame, Machine, Process, Task } from './state.ts';
 import { createPipe, isOpen, pipeOf } from './streams.ts';
@@ -62,6 +63,7 @@ export function fork(parent: Process, frame: Frame): Process {
     frames: [frame],
     scope: { ...scope, traps },
     job: undefined,
+    command: 0,
     ignoresErrors: ignoresErrors(parent),
     signals: [],
     fullPipe: undefined,
@@ -91,7 +93,7 @@ export function capture(process: Process, fds: readonly number[], start: () => P
     child.isCaptured = true;
     const created = fds.map((fd) => {
       const pipe = createPipe(machine, '', true);
-      setDescriptor(child, fd, { kind: 'writer', pipe });
+      setDescriptor(child, fd, { kind: 'writer', pipe, capturedBy: process.command });
       return pipe;
     });
     machine.runNested(child);
@@ -139,6 +141,7 @@ export function endForegroundChildren(process: Process, status: number): void {
 /** Ends a process at once, without its EXIT trap. */
 export function terminate(process: Process, status: number): void {
   if (process.isDone) return;
+  observeEnd(process, status);
   unwind(process);
   process.status = status;
   process.isDone = true;

@@ -47,7 +47,10 @@ export class RedirectionError extends CommandError {}
 
 function openError(process: Process, operator: string, name: string, { code, message }: FileError): Error {
   const { dialect } = process.scope;
-  if (dialect === 'bash') return new RedirectionError(`${name}: ${message}`);
+  if (dialect === 'bash') {
+    const result = code === 'ENOENT' ? ({ kind: 'missing-file', path: name } as const) : undefined;
+    return new RedirectionError(`${name}: ${message}`, 1, result);
+  }
   const isRead = operator === '<';
   const verb = `${dialect === 'ash' ? "can't" : 'cannot'} ${isRead ? 'open' : 'create'}`;
   const missing = {
@@ -78,7 +81,7 @@ function descriptorFor(process: Process, { operator }: Redirect, target: string)
   if (operator === '<>' || (isBash(process) && /^\/dev\/(?:tcp|udp)\//.test(target))) {
     const gap = `${operator === '<>' ? 'the redirection <>' : target} is not simulated`;
     process.machine.notices.add(gap);
-    throw new RedirectionError(gap);
+    throw new RedirectionError(gap, 1, { kind: 'not-simulated' });
   }
   try {
     return openFile(process, operator, target);

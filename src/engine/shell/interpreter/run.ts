@@ -1,12 +1,15 @@
 /** Runs an expanded command: a function, a builtin, a script, a tool or a program of the host. */
+import type { ProgramResult } from '../../../protocol/program-call.ts';
 import { findBuiltin, UTILITIES } from '../builtins/builtins.ts';
 import type { Builtin } from '../builtins/options.ts';
 import type { Program } from '../host.ts';
 import { TOOLS } from '../tools/tools.ts';
 import { CommandError, countBytes, isBash } from './errors.ts';
 import { findProgram } from './lookup.ts';
+import { observeStart } from './observed.ts';
 import { baseNameOf } from './paths.ts';
 import { findProcess, isLastCommand, isTested } from './processes.ts';
+import { once } from './replay.ts';
 import type { Process, RunFrame } from './state.ts';
 import { startTool } from './streaming.ts';
 import { printError, readAll } from './streams.ts';
@@ -54,6 +57,7 @@ function startCall(process: Process, program: Program & { kind: 'external' }, ar
   const limitInUs = isLastCommand(process) ? takeLimit(process, program.enforcesLimit ?? false) : undefined;
   machine.startedCalls.push({
     id,
+    command: process.command,
     argv,
     stdin,
     env: exportedEnv(scope),
@@ -105,12 +109,19 @@ function startStandard(process: Process, argv: readonly string[]): void {
   process.status = NOT_EXECUTABLE;
 }
 
+const notFound = (typed: string): ProgramResult =>
+  typed.includes('/') ? { kind: 'missing-file', path: typed } : { kind: 'missing-program', name: typed };
+
 function reportMissing(process: Process, { argv: [typed = ''], caller }: RunFrame, reason?: string): void {
   const status = reason === undefined ? NOT_FOUND : NOT_EXECUTABLE;
   const missing = 'No such file or directory';
   if (caller === undefined) {
     const bashReason = typed.includes('/') ? missing : 'command not found';
-    throw new CommandError(`${typed}: ${reason ?? (isBash(process) ? bashReason : 'not found')}`, status);
+    throw new CommandError(
+      `${typed}: ${reason ?? (isBash(process) ? bashReason : 'not found')}`,
+      status,
+      reason === undefined ? notFound(typed) : undefined,
+    );
   }
   const what = process.machine.host.flavor === 'gnu' ? typed : `can't execute '${typed}'`;
   printError(process, `${caller}: ${what}: ${reason ?? missing}\n`);
@@ -141,6 +152,8 @@ export function runCommand(process: Process, frame: RunFrame): void {
     updateScope(process, { args: argv.slice(1) });
     return;
   }
+  if (process.machine.host.observer)
+    process.command = once(process, () => observeStart(process, baseNameOf(name), frame.source));
   const builtin = lookup === 'programs' ? undefined : findBuiltin(process, name);
   if (builtin) runBuiltin(process, builtin, argv);
   else startProgram(process, frame);

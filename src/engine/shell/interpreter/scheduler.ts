@@ -128,7 +128,7 @@ function pipesInUse({ pipes, processes }: Machine): ReadonlyMap<number, Pipe> {
 
 function taskOf(process: Process): Task {
   const { pid, parent, frames, scope, descriptors, status, line, isDone, job } = process;
-  const { isBackground, isCaptured, ignoresErrors, signals, fullPipe } = process;
+  const { isBackground, isCaptured, ignoresErrors, signals, fullPipe, command, jobOrigin } = process;
   return {
     pid,
     parent,
@@ -139,6 +139,8 @@ function taskOf(process: Process): Task {
     line,
     isDone,
     job,
+    command,
+    jobOrigin,
     isBackground,
     isCaptured,
     ignoresErrors,

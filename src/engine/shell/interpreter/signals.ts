@@ -1,4 +1,5 @@
 /** Delivers signals and runs traps. */
+import { observeEnd } from './observed.ts';
 import { endForegroundChildren, exit, isInteractiveShell, terminate, unwind } from './processes.ts';
 import type { Process } from './state.ts';
 
@@ -36,6 +37,7 @@ export function sendSignal(process: Process, signal: string): void {
 
 /** Abandons the current command line. An interactive shell returns to its prompt, and any other ends. */
 export function abort(process: Process, status: number): void {
+  observeEnd(process, status);
   endForegroundChildren(process, status);
   unwind(process);
   process.status = status;

@@ -4,6 +4,7 @@ import { DECLARATION_BUILTINS, literalOf, type SimpleCommand, type Word } from '
 import { quotedIfNeeded } from '../syntax/escapes.ts';
 import { assign } from './assignments.ts';
 import { countSteps } from './errors.ts';
+import { observeStart } from './observed.ts';
 import { redirect } from './redirections.ts';
 import type { Descriptor, Process } from './state.ts';
 import { writeTo } from './streams.ts';
@@ -58,14 +59,16 @@ export function startSimpleCommand(process: Process, command: SimpleCommand): vo
   redirect(process, command.redirects);
   if (argv.length > 0) assignTemporarily(process, command);
   if (hasOption(process, 'xtrace')) trace(process, command, argv, stderr);
-  if (argv.length === 0) process.status = process.substitutionStatus ?? 0;
-  else if (argv.length === 1 && argv[0] === 'exec') {
+  if (argv.length === 0) {
+    process.status = process.substitutionStatus ?? 0;
+    process.command = observeStart(process, 'shell', command.source);
+  } else if (argv.length === 1 && argv[0] === 'exec') {
     // Without a command, `exec` makes its redirections permanent.
     frames.length = frames.findLastIndex(({ kind }) => kind === 'check');
     process.status = 0;
   } else {
     if (command.declaredArrays.length > 0)
       frames.push({ kind: 'assign', assignments: command.declaredArrays });
-    frames.push({ kind: 'run', argv, lookup: 'all' });
+    frames.push({ kind: 'run', argv, lookup: 'all', source: command.source });
   }
 }

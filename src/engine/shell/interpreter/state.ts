@@ -52,7 +52,8 @@ export type Descriptor =
   | { readonly kind: 'device'; readonly isRandom: boolean }
   /** A file that is open for writing. One that is open for reading is a pipe that holds its content. */
   | { readonly kind: 'file'; readonly path: string }
-  | { readonly kind: 'reader' | 'writer'; readonly pipe: number };
+  /** `capturedBy` is the observer's id for the tool that collects the output, or 0 for a substitution. */
+  | { readonly kind: 'reader' | 'writer'; readonly pipe: number; readonly capturedBy?: number };
 
 export type Descriptors = ReadonlyMap<number, Descriptor>;
 
@@ -115,6 +116,7 @@ export interface RunFrame {
   readonly lookup: 'all' | 'builtins' | 'programs';
   /** Who reports that the program is missing, if not the shell. */
   readonly caller?: string;
+  readonly source?: readonly string[];
 }
 
 /** A filter such as `grep` that works on its input as it arrives. */
@@ -178,7 +180,10 @@ export interface Task {
   readonly isDone: boolean;
   /** Set on the task that `&` started. */
   readonly job: { readonly number: number; readonly source: string } | undefined;
-  /** The next three are inherited. */
+  /** The observer's id for the command that is running, or 0. */
+  readonly command: number;
+  /** The next four are inherited. */
+  readonly jobOrigin: number;
   readonly isBackground: boolean;
   readonly isCaptured: boolean;
   readonly ignoresErrors: boolean;

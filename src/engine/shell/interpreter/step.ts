@@ -13,6 +13,7 @@ import {
   startCommand,
 } from './compound-commands.ts';
 import { CommandError, countBytes, FatalError, isBash, LimitError } from './errors.ts';
+import { observeEnd, observeResult } from './observed.ts';
 import { cleanUp, exit, ignoresErrors, isInteractiveShell, terminate } from './processes.ts';
 import { Suspension } from './replay.ts';
 import { runCommand } from './run.ts';
@@ -39,12 +40,14 @@ function continueScript(process: Process, { source, line }: FrameOf<'script'>): 
   } catch (error) {
     if (!(error instanceof ShellSyntaxError)) throw error;
     process.line = error.line;
-    throw isBash(process) ? new CommandError(error.message, 2) : new FatalError(error.message);
+    const kind = error.isNotSimulated ? 'not-simulated' : 'shell-syntax';
+    throw isBash(process) ? new CommandError(error.message, 2, { kind }) : new FatalError(error.message);
   }
 }
 
 function checkStatus(process: Process): void {
   const { status, frames, scope } = process;
+  observeEnd(process, status);
   if (status === 0 || (scope.options.length === 0 && scope.traps.size === 0) || ignoresErrors(process))
     return;
   const isHidden = !hasOption(process, 'errtrace') && frames.some(({ kind }) => kind === 'function');
@@ -101,11 +104,14 @@ function runFrame(process: Process, popped: Frame): void {
   process.journal = [...journal];
   process.replayed = 0;
   process.substitutionStatus = undefined;
+  const notices = process.machine.notices.size;
   try {
     (HANDLERS[frame.kind as ActiveFrame['kind']] as (process: Process, frame: Frame) => unknown)(
       process,
       frame,
     );
+    if (frame.kind === 'run' && process.machine.notices.size > notices)
+      observeResult(process, { kind: 'not-simulated' });
   } catch (error) {
     if (!(error instanceof Suspension)) throw error;
     const waits = count + Number(error.until.kind === 'capture');
@@ -162,9 +168,13 @@ export function step(process: Process): boolean {
   } catch (error) {
     if (error instanceof BrokenPipe) terminate(process, statusOfSignal('PIPE'));
     else if (error instanceof CommandError) {
+      observeResult(process, { kind: 'shell-error' });
+      if (error.result) observeResult(process, error.result);
       complain(process, error.message);
+      observeEnd(process, error.status);
       process.status = error.status;
     } else if (error instanceof FatalError) {
+      observeResult(process, { kind: 'shell-error' });
       complain(process, error.message);
       abort(process, error.status ?? (isBash(process) ? 1 : 2));
     } else if (error instanceof LimitError) throw error;

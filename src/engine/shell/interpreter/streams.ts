@@ -62,7 +62,9 @@ export function writeTo(process: Process, descriptor: Descriptor | undefined, te
   countBytes(machine, text.length);
   if (descriptor?.kind === 'host') {
     const stream = descriptor.stream === 'stderr' ? 'stderr' : 'stdout';
-    machine.output.push(descriptor.isForPid1 ? { stream, text, isForPid1: true } : { stream, text });
+    if (descriptor.isForPid1) machine.output.push({ stream, text, isForPid1: true });
+    else
+      machine.output.push(process.command === 0 ? { stream, text } : { stream, text, by: process.command });
   } else if (descriptor?.kind === 'writer') writeToPipe(process, descriptor.pipe, text);
   else if (descriptor?.kind === 'file') appendToFile(machine, descriptor.path, text);
   else if (descriptor === undefined || descriptor.kind === 'reader')

@@ -3,6 +3,7 @@ import { type ErrorCode, FileError, type FileSystem, OMITTED_FILE } from '../../
 import type { Output, ProgramContext } from '../host.ts';
 import type { CommandResult, RunOptions } from '../tool.ts';
 import { checkLength, countSteps } from './errors.ts';
+import { observeResult } from './observed.ts';
 import { baseNameOf } from './paths.ts';
 import { capture, fork, isTested, setDescriptor } from './processes.ts';
 import { nextRandom, type RandomSource } from './random.ts';
@@ -46,8 +47,16 @@ function noticeOmittedFile(
     machine.notices.add(`a real ${path} has entries that are not simulated`);
 }
 
-/** A file system whose operations go through the journal, so a tool that is run again sees the same files. */
-function journaledFiles(process: Process): FileSystem {
+const isMiss = (method: string | symbol, result: Recorded): boolean =>
+  'value' in result
+    ? result.value === undefined && (method === 'stat' || method === 'lstat')
+    : result.code === 'ENOENT' && result.message !== OMITTED_FILE;
+
+/**
+ * A file system whose operations go through the journal, so a tool that is run again sees the same files. After each,
+ * `onUse` gets the path if it does not exist.
+ */
+function journaledFiles(process: Process, onUse: (missing: string | undefined) => void): FileSystem {
   const { inputFiles } = process.scope;
   return new Proxy(process.machine.host.files, {
     get(files, method) {
@@ -58,6 +67,7 @@ function journaledFiles(process: Process): FileSystem {
         if (input !== undefined) return onInputFile(method, input);
         const result = once(process, () => record(() => Reflect.apply(member, files, args)));
         noticeOmittedFile(process, method, args[0] ?? '', result);
+        onUse(isMiss(method, result) ? args[0] : undefined);
         if ('value' in result) return result.value;
         throw Object.assign(new FileError(result.code), { message: result.message });
       };
@@ -109,7 +119,11 @@ export function runTool(
   let [length, durationInUs] = [0, 0];
   let env: ReadonlyMap<string, string> | undefined;
   let random: RandomSource | undefined;
+  let justMissed: string | undefined;
+  /** The file that the tool had just missed when it complained. */
+  let missing: string | undefined;
   const write = (stream: Output['stream'], text: string) => {
+    if (stream === 'stderr') missing ??= justMissed;
     checkLength((length += text.length));
     const last = output.at(-1);
     if (last?.stream === stream) output[output.length - 1] = { stream, text: last.text + text };
@@ -122,7 +136,11 @@ export function runTool(
       return (env ??= exportedEnv(scope));
     },
     cwd: scope.cwd,
-    files: journaledFiles(process),
+    files: journaledFiles(process, (path) => {
+      justMissed = path;
+    }),
+    onParsed: (flags) => host.observer?.parsed(process.command, flags),
+    onNotSimulated: () => observeResult(process, { kind: 'not-simulated' }),
     flavor: host.flavor,
     hostname: host.hostname,
     nowEpochSeconds: once(process, () => host.epochSeconds + host.nowUs / 1e6),
@@ -146,5 +164,7 @@ export function runTool(
       return isTested(process);
     },
   });
+  if (exitCode !== 0 && missing !== undefined)
+    observeResult(process, { kind: 'missing-file', path: missing });
   return { output, exitCode, durationInUs };
 }

@@ -47,6 +47,8 @@ export interface SimpleCommand {
   readonly line: number;
   readonly assignments: readonly Assignment[];
   readonly words: readonly Word[];
+  /** The words as they are written, or the assignments if there are none. */
+  readonly source: readonly string[];
   readonly redirects: readonly Redirect[];
   /** The arrays of `local a=(…)`, which are assigned once the builtin has declared them. */
   readonly declaredArrays: readonly Assignment[];

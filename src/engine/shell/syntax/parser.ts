@@ -144,7 +144,7 @@ function readCaseClause(scanner: Scanner): CaseClause {
   while (scanner.operator() === '|' && scanner.take('|')) patterns.push(expectWord(scanner));
   scanner.expectOperator(')');
   const body = readList(scanner);
-  if (scanner.sees(';;&')) throw scanner.error('";;&" is not simulated');
+  if (scanner.sees(';;&')) throw scanner.notSimulated('";;&"');
   const fallsThrough = scanner.options.dialect === 'bash' && scanner.take(';&');
   if (!fallsThrough && scanner.plainWord() !== 'esac') scanner.expectOperator(';;');
   return { patterns, body, fallsThrough };
@@ -180,7 +180,7 @@ function readExtension(scanner: Scanner): Command | undefined {
   }
   if (scanner.options.dialect !== 'bash') return undefined;
   const word = scanner.plainWord();
-  if (word === 'select' || word === 'coproc') throw scanner.error(`"${word}" is not simulated`);
+  if (word === 'select' || word === 'coproc') throw scanner.notSimulated(`"${word}"`);
   return seesArithmetic(scanner)
     ? { kind: 'arithmetic', expression: readDoubleParentheses(scanner) }
     : undefined;

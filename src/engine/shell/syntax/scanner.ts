@@ -4,6 +4,8 @@ import type { Dialect } from '../host.ts';
 import type { Command, Word } from './ast.ts';
 
 export class ShellSyntaxError extends Error {
+  /** A real shell would accept the source. */
+  isNotSimulated = false;
   /** More input could make the source valid. */
   readonly isIncomplete: boolean;
   readonly line: number;
@@ -123,6 +125,10 @@ export class Scanner {
   expectOperator(operator: string): void {
     if (this.operator() !== operator) throw this.unexpected(operator);
     this.take(operator);
+  }
+
+  notSimulated(what: string): ShellSyntaxError {
+    return Object.assign(this.error(`${what} is not simulated`), { isNotSimulated: true });
   }
 
   /** Replaces the next word by its alias, repeatedly. */

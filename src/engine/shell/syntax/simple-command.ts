@@ -39,11 +39,15 @@ export function readSimpleCommand(scanner: Scanner): SimpleCommand {
   const declaredArrays: Assignment[] = [];
   const words: Word[] = [];
   const redirects: Redirect[] = [];
+  const written: string[] = [];
+  const assigned: string[] = [];
   for (;;) {
     const redirect = readRedirect(scanner);
+    const from = scanner.at;
     if (redirect) redirects.push(redirect);
     else if (words.length === 0 && scanner.look(isBash ? BASH_ASSIGNMENT : POSIX_ASSIGNMENT)) {
       assignments.push(readAssignment(scanner));
+      assigned.push(scanner.source.slice(from, scanner.at));
       scanner.expandAliases();
     } else if (
       isBash &&
@@ -57,8 +61,10 @@ export function readSimpleCommand(scanner: Scanner): SimpleCommand {
       const word = readWord(scanner);
       if (word.length === 0) break;
       words.push(word);
+      written.push(scanner.source.slice(from, scanner.at));
     }
   }
   if (assignments.length + words.length + redirects.length === 0) throw scanner.unexpected();
-  return { kind: 'simple', line, assignments, words, redirects, declaredArrays };
+  const source = words.length > 0 ? written : assigned;
+  return { kind: 'simple', line, assignments, words, source, redirects, declaredArrays };
 }

@@ -176,7 +176,7 @@ export const seesProcessSubstitution = (scanner: Scanner): boolean =>
 /** Reads the word at the current position. It is empty if none starts here. */
 export function readWord(scanner: Scanner): Word {
   if (!seesProcessSubstitution(scanner)) return readParts(scanner, { stops: WORD_STOPS, isQuoted: false });
-  if (!scanner.take('<(')) throw scanner.error('process substitution with >(…) is not simulated');
+  if (!scanner.take('<(')) throw scanner.notSimulated('process substitution with >(…)');
   return [{ kind: 'process', body: readCommandsInParentheses(scanner) }];
 }
 

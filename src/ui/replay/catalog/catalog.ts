@@ -1,14 +1,16 @@
 /** What kube-apiserver knows about itself: discovery, OpenAPI schemas, its version and other paths. One click. */
+import { resultOf } from '../../../protocol/program-call.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { TONES } from '../../shapes/basics.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import { drawAnswer } from '../parts/answer.ts';
+import { firstOf } from '../parts/first-of.ts';
 import { linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
+import { terminalOf } from '../parts/processing.ts';
 import { answeredAtUs, clientOf, type Picture } from '../parts/shot.ts';
 import { caption } from '../parts/texts.ts';
 import { absencePill } from '../parts/trails.ts';
-import { firstOf, isModelLimit, terminalOf, typedOf } from '../parts/typed.ts';
 import { discoveryListing, preliminaryListing, unknownKindListing } from './discovery.ts';
 import { API_COLOUR, type Entry, entryContents, type Listing, unknownBox } from './entries.ts';
 import { schemaListing } from './schema.ts';
@@ -65,23 +67,21 @@ function pathListing(call: Call, lines: readonly OutputLine[], client: string, t
 }
 
 export const catalogPicture: Picture = (exchange, command, t) => {
-  const { calls, program } = exchange;
+  const { calls, program, run } = exchange;
   const [last, atUs] = [calls.at(-1), answeredAtUs(exchange, command)];
   if (last === undefined) return [];
   const [cluster, lines, client] = [
     clusterAt(command.trace, atUs),
     linesOf(exchange.output),
-    clientOf(exchange, command),
+    clientOf(exchange),
   ];
-  const { text } = typedOf(exchange, command);
   const topic = topicOf(last);
   // Other programs ask for these paths only to prepare their own work.
-  const isAsked =
-    /^kubectl (?:get|version)$/.test(program) && (text.includes('--raw') || topic === 'version');
-  const why = isModelLimit(lines) ? 'read.limit' : 'catalog.preliminary';
-  const listing: Listing = unknownKindListing(lines, cluster, t) ??
+  const isAsked = /^kubectl (?:get|version)$/.test(program) && ('raw' in run.flags || topic === 'version');
+  const why = resultOf(run, 'not-simulated') ? 'read.limit' : 'catalog.preliminary';
+  const listing: Listing = unknownKindListing(run, lines, cluster, t) ??
     (isAsked ? pathListing(last, lines, client, t) : undefined) ??
-    (topic === 'openapi' ? schemaListing(lines, text, t) : discoveryListing(lines, cluster, t)) ?? {
+    (topic === 'openapi' ? schemaListing(run, lines, t) : discoveryListing(run, lines, cluster, t)) ?? {
       ...(topic === 'discovery'
         ? preliminaryListing(lines, cluster, t)
         : pathListing(last, lines, client, t)),

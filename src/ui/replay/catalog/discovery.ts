@@ -3,11 +3,13 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { apiVersionOf } from '../../../kube/json/value.ts';
 import { type Resource, resources } from '../../../kube/kinds/kinds.ts';
 import type { Definition } from '../../../kube/schema/custom-resources/definition.ts';
+import { resultsOf } from '../../../protocol/program-call.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import type { Run } from '../command/runs.ts';
+import { firstOf } from '../parts/first-of.ts';
 import type { OutputLine } from '../parts/output.ts';
 import { caption } from '../parts/texts.ts';
-import { firstOf } from '../parts/typed.ts';
 import type { Entry, Listing } from './entries.ts';
 
 /** These stand for their groups, in this order. */
@@ -66,10 +68,12 @@ function lineOf(lines: readonly OutputLine[], served: readonly Served[]): Output
 
 /** Each group is joined to one of its lines. Undefined if the output does not come from discovery. */
 export function discoveryListing(
+  { command }: Run,
   lines: readonly OutputLine[],
   cluster: Snapshot,
   t: Translate,
 ): Listing | undefined {
+  if (command !== 'kubectl api-resources' && command !== 'kubectl api-versions') return undefined;
   const groups = groupsAt(cluster);
   const joined = new Map(
     [...groups]
@@ -79,7 +83,6 @@ export function discoveryListing(
       })
       .slice(0, JOINED_MAX),
   );
-  if (joined.size === 0) return undefined;
   const names = lines.flatMap((line) => joined.get(line) ?? []);
   // The output also has the aggregated APIs, and a group's older versions.
   const printed = lines.filter(({ text }) => /^\S+\/v\d\w*$/.test(text) && !groups.has(text));
@@ -100,7 +103,7 @@ export function discoveryListing(
   };
 }
 
-const NO_MATCH = /no matches for kind "([^"]*)" in (?:version|group) "([^"]*)"/;
+const NO_MATCH = /no matches for kind "[^"]*" in (?:version|group) "[^"]*"/;
 
 /** One error for each missing kind, without the names of its objects and files. The advice comes once, at the end. */
 function briefErrorsOf(lines: readonly OutputLine[]): readonly OutputLine[] {
@@ -116,15 +119,16 @@ function briefErrorsOf(lines: readonly OutputLine[]): readonly OutputLine[] {
 
 /** Undefined unless the client has looked for a kind that the server does not have. */
 export function unknownKindListing(
+  run: Run,
   lines: readonly OutputLine[],
   cluster: Snapshot,
   t: Translate,
 ): Listing | undefined {
-  const error = lines.flatMap(({ text, isError }) => (isError ? text : [])).join(' ');
-  const [, kind, version = ''] = NO_MATCH.exec(error) ?? [];
-  const type = /have a resource type "([^"]*)"/.exec(error)?.[1];
-  const name = kind ?? type ?? (error.includes('Metrics API not available') ? METRICS : undefined);
-  if (name === undefined) return undefined;
+  const unknown = resultsOf(run, 'unknown-kind');
+  const [first] = unknown;
+  if (first === undefined) return undefined;
+  const { name, version = '' } = first;
+  const kind = first.version === undefined ? undefined : name;
   const groups = groupsAt(cluster);
   const namesakeOf = (own = '') =>
     [...groups.values()].flat().find((one) => one.kind.toLowerCase() === own.toLowerCase());
@@ -138,12 +142,7 @@ export function unknownKindListing(
     ],
     'unknown',
   );
-  const versions = new Map(
-    lines
-      .map(({ text }) => NO_MATCH.exec(text))
-      .flatMap((match) => (match ? [[match[1] ?? '', match[2] ?? ''] as const] : [])),
-  );
-  const missing = [...(kind === undefined ? [[name, ''] as const] : versions)].map(
+  const missing = [...new Map(unknown.map((one) => [one.name, one.version ?? '']))].map(
     ([one, own]): Entry => ({
       name: one,
       detail: t(own && namesakeOf(one) ? 'replay.catalog.notIn' : 'replay.catalog.notServed', {

@@ -1,5 +1,7 @@
 /** The OpenAPI schema of a kind, as the path from the kind down to the field that is explained. */
+import { resultOf } from '../../../protocol/program-call.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import type { Run } from '../command/runs.ts';
 import { NOISE, type OutputLine } from '../parts/output.ts';
 import { caption } from '../parts/texts.ts';
 import type { Entry, Listing } from './entries.ts';
@@ -14,21 +16,12 @@ const valueAfter = (lines: readonly OutputLine[], label: string): string =>
     ?.text.slice(label.length)
     .trim() ?? '';
 
-function explainedPathOf(typed: string): readonly string[] {
-  const words = /\bexplain\b(.*)/.exec(typed)?.[1]?.split(/\s+/) ?? [];
-  return words.find((word) => /^\w[\w.]*$/.test(word))?.split('.') ?? [];
-}
-
 /** Undefined if the output explains no kind. */
-export function schemaListing(
-  lines: readonly OutputLine[],
-  typed: string,
-  t: Translate,
-): Listing | undefined {
-  const [resource = '', ...path] = explainedPathOf(typed);
+export function schemaListing(run: Run, lines: readonly OutputLine[], t: Translate): Listing | undefined {
+  const [resource = '', ...path] = run.command === 'kubectl explain' ? (run.args[0]?.split('.') ?? []) : [];
   if (resource === '') return undefined;
   const kind = valueAfter(lines, 'KIND:') || resource;
-  const absent = /field "([^"]*)" does not exist/.exec(lines.find(({ isError }) => isError)?.text ?? '')?.[1];
+  const absent = resultOf(run, 'missing-field')?.name;
   const names = [kind, ...path.slice(0, absent === undefined ? undefined : path.indexOf(absent) + 1)];
   const types = [valueAfter(lines, 'VERSION:'), /<.+>/.exec(valueAfter(lines, 'FIELD:'))?.[0] ?? ''];
   const fields = lines.filter(({ text }) => FIELD.test(text));

@@ -1,7 +1,7 @@
 /** Splits what a command line did into exchanges: the requests of one program, with the output that they led to. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import type { EventId } from '../../../protocol/ids.ts';
-import type { HopEvent, LogEvent, NoteEvent, PhaseEvent, TraceEvent } from '../../../protocol/trace.ts';
+import type { HopEvent, NoteEvent, PhaseEvent, TraceEvent } from '../../../protocol/trace.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { isApiRequest } from '../../cluster-model/objects/writes.ts';
 import { notesOfCommand } from '../../trace/command-notes.ts';
@@ -9,7 +9,13 @@ import { commandsIn } from '../../trace/terminal-commands.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 import { type Call, CALL_KINDS, type CallKind, callOf } from '../../cluster-model/messages/calls.ts';
+import { isNotice } from '../parts/output.ts';
 import type { Command, Exchange } from './command.ts';
+import { failedRunOf, mainRunOf } from './local-run.ts';
+import { piecesOf, type Printed } from './printed.ts';
+import { callsIn, hasBackgroundJob, logsOf, type Run, runsOf } from './runs.ts';
+import { type Sender, sendersOf } from './senders.ts';
+import { hasSeparateTables, withOwnTables } from './tables.ts';
 import { unsentPartOf, withUnsentKind } from './unsent.ts';
 
 /** Bounds the reading of a command that runs for long, such as a loop. */
@@ -37,84 +43,78 @@ function ownEventsOf(trace: TraceWindow, action: NoteEvent, untilUs: number): re
   return events;
 }
 
-/** A request that never arrived does not say who sent it, and counts as the previous program's. */
-function byProgram(calls: readonly Call[]): readonly (readonly Call[])[] {
-  const groups: Call[][] = [];
-  let program: string | undefined;
-  for (const call of calls) {
-    const own = call.facts?.program ?? program ?? '';
-    if (own !== program) groups.push([]);
-    groups.at(-1)?.push(call);
-    program = own;
-  }
-  return groups;
-}
-
-const isError = ({ stream, text }: LogEvent): boolean => stream === 'stderr' && !text.startsWith('Warning');
-
-function kindsOf(calls: readonly Call[], output: readonly LogEvent[]): readonly CallKind[] {
+function kindsOf({ run, calls, output }: Sender): readonly CallKind[] {
   // A failure that the client prints nothing about was retried, or did not matter.
-  const hasFailed = output.some(isError);
+  const hasFailed =
+    run.hasFailed || output.some((one) => one.stream === 'stderr' && !one.isFromStage && !isNotice(one));
   const counts = ({ kind, request }: Call) =>
     (kind !== 'rejected' && kind !== 'unanswered') || request === calls.at(-1)?.request || hasFailed;
   const kinds = CALL_KINDS.filter((kind) => calls.some((call) => call.kind === kind && counts(call)));
   const [first = 'catalog'] = kinds;
   if (first === 'write')
     return kinds.filter((kind) => ['write', 'unanswered', 'rejected', 'exec', 'log'].includes(kind));
-  // Client-side apply finds out by itself that there is nothing to send.
-  const isEqual = output.some(({ text }) => / (?:unchanged|\(no change\)|not labeled)$/m.test(text));
-  return [first === 'read' && isEqual ? 'unchanged' : first];
+  if (first !== 'aggregated' || run.command !== 'kubectl get' || !kinds.includes('read')) return [first];
+  return hasSeparateTables({ run, output }) ? ['read', 'aggregated'] : ['read'];
 }
 
-/** What a line sent apart from API requests. A connection to an address that nothing routes leaves no hop. */
-function connectionsOf(all: readonly HopEvent[], output: readonly LogEvent[]): readonly Exchange[] {
-  const hops = all.filter(({ from, verb }) => from === CLIENTS || verb === 'DATA');
-  const hasTimedOut = all.length === 0 && output.some(({ text }) => text.startsWith('curl: (28)'));
-  if (hops.length === 0 && !hasTimedOut) return [];
-  const kind = hops[0]?.verb === 'DATA' ? 'tunnel' : 'network';
-  const own = output.filter(({ atUs }) => atUs >= (hops[0]?.atUs ?? 0));
-  return [{ kind, program: '', calls: [], allCalls: [], hops, output: own, isFollowed: false }];
+const unsentExchange = (kind: Exchange['kind'], run: Run, output: readonly Printed[]): Exchange => ({
+  kind,
+  program: '',
+  run,
+  calls: [],
+  allCalls: [],
+  hops: [],
+  output,
+  isFollowed: false,
+});
+
+/** A connection to an address that nothing routes leaves no hop. */
+function exchangesOfSender(
+  sender: Sender,
+  hops: readonly HopEvent[],
+  isFollowed: boolean,
+): readonly Exchange[] {
+  const { run, calls: allCalls, output } = sender;
+  if (allCalls.length === 0)
+    return [{ ...unsentExchange(hops[0]?.verb === 'DATA' ? 'tunnel' : 'network', run, output), hops }];
+  const program = allCalls.find(({ facts }) => facts)?.facts?.program ?? '';
+  const exchanges = kindsOf(sender).map((kind): Exchange => {
+    const own = allCalls.filter((call) => call.kind === kind);
+    const calls = own.length > 0 ? own : allCalls.filter((call) => call.kind === 'read');
+    return { kind, program, run, calls, allCalls, hops: [], output, isFollowed };
+  });
+  if (exchanges[1]?.kind === 'aggregated') return exchanges.map(withOwnTables);
+  return [...exchanges, ...unsentPartOf(exchanges)];
 }
 
 function exchangesOf(
   events: readonly TraceEvent[],
   trace: TraceWindow,
-  output: readonly LogEvent[],
+  runs: readonly Run[],
+  output: readonly Printed[],
 ): readonly Exchange[] {
   const phases = groupBy(
     events.filter((event): event is PhaseEvent => event.kind === 'phase'),
     ({ subject }) => subject,
   );
   const hops = events.filter((event) => event.kind === 'hop');
-  const groups = byProgram(
-    hops.filter(isApiRequest).map((request) => callOf(trace, request, phases.get(`req ${request.id}`) ?? [])),
+  const calls = hops
+    .filter(isApiRequest)
+    .map((request) => callOf(trace, request, phases.get(`req ${request.id}`) ?? []));
+  const connections = hops.filter(({ from, verb }) => from === CLIENTS || verb === 'DATA');
+  const senders = sendersOf(runs, calls, connections, output);
+  if (senders.length === 0) return [unsentExchange('local', mainRunOf(runs, output), output)];
+  const exchanges = senders.flatMap((one, i) => exchangesOfSender(one, connections, i < senders.length - 1));
+  // Beside the senders and their pipelines, only a program that fails gets a picture.
+  const shown = new Set(senders.flatMap((one) => [...one.ids, ...one.output.map(({ by }) => by)]));
+  const failed = failedRunOf(
+    runs.filter(({ id }) => !shown.has(id)),
+    output,
   );
-  const connections = connectionsOf(hops, output);
-  if (groups.length === 0 && connections.length === 0)
-    return [{ kind: 'local', program: '', calls: [], allCalls: [], hops: [], output, isFollowed: false }];
-  const requests = groups.flatMap((allCalls, i) => {
-    const [fromId, toId] = [
-      i === 0 ? 0 : (allCalls[0]?.request.id ?? 0),
-      groups[i + 1]?.[0]?.request.id ?? Number.POSITIVE_INFINITY,
-    ];
-    const own = output.filter(
-      (line) => line.id > fromId && line.id < toId && !connections[0]?.output.includes(line),
-    );
-    const exchanges = kindsOf(allCalls, own).map((kind): Exchange => {
-      const calls = allCalls.filter((call) => call.kind === kind);
-      return {
-        kind,
-        program: allCalls.find(({ facts }) => facts)?.facts?.program ?? '',
-        calls: calls.length > 0 ? calls : allCalls.filter((call) => call.kind === 'read'),
-        allCalls,
-        hops: [],
-        output: own,
-        isFollowed: i < groups.length + connections.length - 1,
-      };
-    });
-    return [...exchanges, ...unsentPartOf(exchanges)];
-  });
-  return [...requests, ...connections];
+  if (failed === undefined) return exchanges;
+  const own = output.filter(({ by }) => by === failed.id);
+  const at = exchanges.findLastIndex(({ run }) => run.id < failed.id) + 1;
+  return exchanges.toSpliced(at, 0, unsentExchange('local', failed, own));
 }
 
 /** Undefined for an action that was not typed in a terminal. */
@@ -127,8 +127,18 @@ export function readCommand(trace: TraceWindow, action: NoteEvent): Command | un
   const index = commands.findIndex((one) => one.prompt.id === prompt.id);
   const command = commands[index] ?? { prompt, output: [], exit: null };
   // A command in the background goes on after its exit code.
-  const untilUs = prompt.text.includes('&') ? undefined : command.exit?.atUs;
+  const untilUs = hasBackgroundJob(prompt, logsOf(command)) ? undefined : command.exit?.atUs;
   const events = ownEventsOf(trace, action, untilUs ?? commands[index + 1]?.prompt.atUs ?? trace.frontierUs);
-  const exchanges = exchangesOf(events, trace, command.output).map((one) => withUnsentKind(one, prompt.text));
-  return { ...command, trace, action, exchanges };
+  const calls = callsIn([...logsOf(command), ...events.filter((event) => event.kind === 'hop')]);
+  const runs = runsOf(prompt, calls);
+  const byId = new Map(runs.map((run) => [run.id, run]));
+  const pieces = command.output.map((event) => piecesOf(event, byId));
+  // The background jobs of earlier lines print too.
+  const own = pieces.flat().filter(({ by = 0 }) => by === 0 || byId.has(by));
+  const output = command.output.map((event, i) => ({
+    ...event,
+    isHarmless: pieces[i]?.every(({ isHarmless }) => isHarmless) ?? false,
+  }));
+  const exchanges = exchangesOf(events, trace, runs, own).map(withUnsentKind);
+  return { ...command, output, trace, action, runs, exchanges };
 }

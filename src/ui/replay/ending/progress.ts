@@ -7,6 +7,7 @@ import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import { readCommand } from '../command/exchanges.ts';
+import { hasBackgroundJob } from '../command/runs.ts';
 
 export interface Progress {
   /** Infinite while it runs. */
@@ -19,7 +20,7 @@ const SILENT_IN_US = 4 * SECOND_IN_US;
 /** A loop or a busy stream has made its point after this long, if it has printed in this many different seconds. */
 const REPEATS = { afterInUs: 20 * SECOND_IN_US, seconds: 6 } as const;
 /** A job in the background begins its work after the exit code. */
-const BACKGROUND = { pattern: /(?<![&>|])&(?:\s|$)/, startInUs: 2 * SECOND_IN_US } as const;
+const JOB_START_IN_US = 2 * SECOND_IN_US;
 
 /** Other programs watch in order to wait for something, and then exit. */
 const isEndless = ({ kind, query, facts }: Call): boolean =>
@@ -30,7 +31,7 @@ const isEndless = ({ kind, query, facts }: Call): boolean =>
 export function progressOf(trace: TraceWindow, action: NoteEvent, prompt: LogEvent): Progress {
   const logs = trace.logsOf(prompt.source, trace.frontierUs).filter(({ id }) => id > prompt.id);
   const exit = logs.find(({ stream }) => stream === 'exit' || stream === 'prompt');
-  const hasJob = BACKGROUND.pattern.test(prompt.text);
+  const hasJob = hasBackgroundJob(prompt, logs);
   const streams = lazy(() =>
     (readCommand(trace, action)?.exchanges ?? []).flatMap(({ allCalls }) => allCalls.filter(isEndless)),
   );
@@ -45,7 +46,7 @@ export function progressOf(trace: TraceWindow, action: NoteEvent, prompt: LogEve
       ({ id, editor, download }) => id === prompt.source && (editor ?? download) !== undefined,
     ) === true;
   return {
-    exitUs: (exit?.atUs ?? Number.POSITIVE_INFINITY) + (hasJob ? BACKGROUND.startInUs : 0),
+    exitUs: (exit?.atUs ?? Number.POSITIVE_INFINITY) + (hasJob ? JOB_START_IN_US : 0),
     streamsOnAt(us) {
       const printed = logs.filter(({ atUs }) => atUs <= us).map(({ atUs }) => atUs);
       const seconds = new Set(printed.map((atUs) => Math.floor(atUs / SECOND_IN_US)));

@@ -7,6 +7,8 @@ import { connect } from '../../forms/parts/connect.ts';
 import { bold, clipped, icon, INK, inkOf, type Scale, surface, tint, word } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { spanOf } from '../../shapes/timing.ts';
+import { argumentsOf } from '../command/arguments.ts';
+import type { Run } from '../command/runs.ts';
 import type { OutputLine } from '../parts/output.ts';
 import { INSET } from '../parts/places.ts';
 import { codeLine, lettersIn, textSizeOf } from './boxes.ts';
@@ -16,7 +18,7 @@ const COLOUR = 'var(--w-http)';
 export const COPIED_ID = 'copied';
 const ARGUMENTS_MAX = 8;
 /** These choose how the result is printed. */
-const ABOUT_OUTPUT = /^(?:-o|--output|--dry-run|-f|--filename)/;
+const ABOUT_OUTPUT = new Set(['output', 'dry-run', 'filename']);
 const SHORT_KINDS: Readonly<Record<string, string>> = {
   run: 'pod',
   expose: 'service',
@@ -36,18 +38,7 @@ export interface PrintedLine extends OutlineLine {
   readonly note?: string | undefined;
 }
 
-export const wordsOf = (line: string): readonly string[] => line.match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? [];
-
 const unquoted = (content: string): string => content.replaceAll(/["']/g, '');
-
-/** A flag and its separate value are one argument. */
-function argumentsOf(line: string): readonly string[] {
-  const words = wordsOf(line.replace(/\s[|>][^]*/, '')).slice(1);
-  const takesNext = (i: number) => /^--?\w[\w-]*$/.test(words[i] ?? '') && /^[^-]/.test(words[i + 1] ?? '');
-  return words
-    .flatMap((one, i) => (takesNext(i - 1) ? [] : takesNext(i) ? `${one} ${words[i + 1]}` : one))
-    .filter((one) => !ABOUT_OUTPUT.test(one));
-}
 
 function valueLikenessOf(flag: string, given: string, key: string, value: string): number {
   const [first = '', ...rest] = given.split(/[=,]/);
@@ -76,9 +67,10 @@ export function renderedLinesOf(output: readonly OutputLine[], source?: string):
 }
 
 /** Empty if no argument can be found in the output. */
-export function printedLinesOf(command: string, output: readonly OutputLine[]): readonly PrintedLine[] {
+export function printedLinesOf(run: Run, output: readonly OutputLine[]): readonly PrintedLine[] {
   const found = new Map<number, string>();
-  for (const argument of argumentsOf(command)) {
+  for (const { text: argument, flag = '' } of argumentsOf(run)) {
+    if (ABOUT_OUTPUT.has(flag)) continue;
     const scores = output.map(({ text }, i) => (found.has(i) ? 0 : likenessOf(argument, text)));
     const best = Math.max(0, ...scores);
     if (best > 0 && found.size < ARGUMENTS_MAX) found.set(scores.indexOf(best), argument);

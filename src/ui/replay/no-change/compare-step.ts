@@ -39,6 +39,8 @@ export interface Comparison {
   /** The file or the words that say what is desired. */
   readonly source: string;
   readonly isApply: boolean;
+  /** Some patches were not empty, although they changed nothing. */
+  readonly hasPatches?: boolean;
   readonly records: readonly NamedRecord[];
   /** Of the only record. Several records are compared as wholes. */
   readonly fields: readonly EqualField[];
@@ -158,7 +160,7 @@ function verdictBox(comparison: Comparison, { scale, isNarrow }: Sketch): Box {
       !isNarrow &&
       centred(
         {},
-        ...t(recorded ? 'replay.unchanged.values' : 'replay.unchanged.emptyPatch')
+        ...t(recorded || comparison.hasPatches ? 'replay.unchanged.values' : 'replay.unchanged.emptyPatch')
           .split(' ')
           .map((one) => bold(one, scale.label)),
       ),

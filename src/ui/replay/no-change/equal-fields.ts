@@ -1,7 +1,10 @@
 /** The fields on which a document and a stored object agree, the most informative first. */
+import { ownValue } from '../../../base/lookup.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
+import { resultOf } from '../../../protocol/program-call.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import type { Run } from '../command/runs.ts';
 import { revisionIn } from '../read/lines.ts';
 import { type DocumentLine, documentOf } from './document.ts';
 
@@ -40,14 +43,14 @@ export function equalFieldsOf(
     .filter(({ name }, i, all) => all.findIndex((one) => one.name === name) === i);
 }
 
-/** By the client's error: the name and the path of the field that it has checked. */
-const CHECKED = [
-  [/rollout history/, 'revision', /kubernetes\.io\/revision$/],
-  [/find port/, 'containerPort', /\.containerPort$/],
-  [/service port/, 'port', /^spec\.ports\.\d+\.port$/],
-  [/container .*not (?:valid|found)|find container|container name/, 'containers', /\.containers\.\d+\.name$/],
-  [/paused/, 'paused', /^spec\.paused$/],
-] as const;
+/** The paths of the fields that a client checks. */
+const CHECKED = {
+  revision: /kubernetes\.io\/revision$/,
+  containerPort: /\.containerPort$/,
+  port: /^spec\.ports\.\d+\.port$/,
+  containers: /\.containers\.\d+\.name$/,
+  paused: /^spec\.paused$/,
+} as const;
 
 /** The revisions that a rollback can choose from. */
 function revisionsOf(owner: KubeObject, cluster: Snapshot): string {
@@ -60,19 +63,23 @@ function revisionsOf(owner: KubeObject, cluster: Snapshot): string {
 
 /** The stored field because of which the client stops. */
 export function checkedFieldOf(
-  error: string,
+  run: Run,
   key: string,
   cluster: Snapshot,
   t: Translate,
 ): EqualField | undefined {
   const stored = cluster.get(key);
-  if (stored && /specified revision/.test(error))
-    return { name: t('replay.local.revisions'), value: revisionsOf(stored, cluster) };
-  const [, label, old = ''] = /'(\S+)' already has a value \((.*?)\)/.exec(error) ?? [];
-  if (label !== undefined) return { name: label, value: old };
-  const [, name, pattern] = CHECKED.find(([said]) => said.test(error)) ?? [];
-  const values = documentOf(stored, stored?.kind).flatMap(({ path, value }) =>
-    pattern?.test(path) ? String(value) : [],
+  if (stored === undefined) return undefined;
+  const taken = resultOf(run, 'taken-key');
+  if (taken) {
+    const entries = stored.metadata[run.command === 'kubectl label' ? 'labels' : 'annotations'] ?? {};
+    return { name: taken.name, value: ownValue(entries, taken.name) ?? '' };
+  }
+  const name = resultOf(run, 'mismatch')?.field;
+  if (name === undefined) return undefined;
+  if (name === 'revisions') return { name: t('replay.local.revisions'), value: revisionsOf(stored, cluster) };
+  const values = documentOf(stored, stored.kind).flatMap(({ path, value }) =>
+    CHECKED[name].test(path) ? String(value) : [],
   );
-  return name && { name, value: values.join(', ') || t('replay.sent.missing') };
+  return { name, value: values.join(', ') || t('replay.sent.missing') };
 }

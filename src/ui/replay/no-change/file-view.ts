@@ -2,14 +2,17 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { ownValue } from '../../../base/lookup.ts';
 import type { ChangedFile } from '../../../protocol/local-fact.ts';
+import { resultOf } from '../../../protocol/program-call.ts';
 import { abbreviateHome, HOME } from '../../../protocol/terminal.ts';
 import { column } from '../../diagram/box.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { clipped } from '../../shapes/basics.ts';
+import type { Run } from '../command/runs.ts';
+import { firstOf } from '../parts/first-of.ts';
 import { outputBox } from '../parts/terminal.ts';
 import { clusterAt } from '../parts/places.ts';
-import { firstOf } from '../parts/typed.ts';
-import { argumentsBox, type PrintedLine, printedLinesOf, renderedLinesOf, wordsOf } from './arguments.ts';
+import { formatOf } from '../parts/processing.ts';
+import { argumentsBox, type PrintedLine, printedLinesOf, renderedLinesOf } from './arguments.ts';
 import { documentBox, filledSheet } from './boxes.ts';
 import { documentOf } from './document.ts';
 import { shellStateAt } from './local-effects.ts';
@@ -17,27 +20,12 @@ import { type Chip, chipsBox, type Row, rowOf, tableBox, tableSheet } from './ta
 import { nearestTo } from './usage-view.ts';
 import { DONE_AT, type LocalRun, type View, type ViewFinder } from './view.ts';
 
-export const NO_FILE = /path ".*" (?:does not exist|not found)|no such file or directory|non-absolute URLs/i;
 const CHART_PARTS = {
   'Chart.yaml': 'chart',
   'values.yaml': 'values',
   'templates/': 'templates',
   'charts/': 'charts',
 } as const;
-
-/** The argument, or the value of a flag, that the error quotes or names as a path. */
-export function namedWordOf(line: string, error: string): string {
-  const named = new Set(error.split(/[\s"']+/).map((one) => one.replace(/[:,]$/, '')));
-  const isNamed = (one: string) =>
-    error.includes(`"${one}"`) ||
-    error.includes(` ${one}: `) ||
-    error.endsWith(`got: ${one}`) ||
-    (/\w[./]|[./]\w/.test(one) && named.has(one.replace(/^~/, HOME)));
-  const values = wordsOf(line)
-    .slice(1)
-    .flatMap((one) => one.split('=').toReversed());
-  return values.find((one) => one !== '' && !/^(?:kubectl|helm)$/.test(one) && isNamed(one)) ?? '';
-}
 
 function partsOf(path: string, cwd: string): readonly string[] {
   const parts: string[] = [];
@@ -47,9 +35,15 @@ function partsOf(path: string, cwd: string): readonly string[] {
   return parts;
 }
 
-export const missingFileView: ViewFinder = ({ command, line, error, t }) => {
-  const path = NO_FILE.test(error) ? namedWordOf(line, error) : '';
-  if (path === '' || line.startsWith('ssh ')) return undefined;
+/** A tool may report the absolute path of its argument. */
+function typedPathOf({ typed }: Run, path: string, cwd: string): string {
+  const isSame = (word: string) => partsOf(word, cwd).join('/') === partsOf(path, cwd).join('/');
+  return typed.slice(1).find(isSame) ?? path;
+}
+
+export const missingFileView: ViewFinder = ({ command, run, error, t }) => {
+  const { path = '', isChart } = resultOf(run, 'missing-file') ?? {};
+  if (path === '' || error === '' || run.caller === 'ssh') return undefined;
   const { cwd, files } = shellStateAt(command, command.exit?.atUs ?? command.prompt.atUs);
   const parts = partsOf(path, cwd);
   const folderAt = (depth: number) => ['', ...parts.slice(0, depth), ''].join('/');
@@ -71,8 +65,8 @@ export const missingFileView: ViewFinder = ({ command, line, error, t }) => {
   });
   return {
     what: 'local.noFile',
-    why: error.includes('non-absolute') ? 'local.noChartPath' : 'local.noFile',
-    culprit: path,
+    why: isChart ? 'local.noChartPath' : 'local.noFile',
+    culprit: typedPathOf(run, path, cwd),
     draw: (scale, width, height) =>
       filledSheet('folder', title, scale, { width, height }, (inner, room) => {
         const rows = [rowOf('missing', t('replay.local.absent'), name)];
@@ -95,11 +89,9 @@ export const missingFileView: ViewFinder = ({ command, line, error, t }) => {
 };
 
 /** The parser counts lines within a document, so a line is marked only in a file that has one. */
-export const syntaxView: ViewFinder = ({ fact: { inputs = [] }, error }) => {
-  const input = inputs.find(
-    ({ path, lines }) => lines.length > 0 && error.includes(`error parsing ${path}:`),
-  );
-  const number = Number(/yaml: line (\d+)/.exec(error)?.[1]);
+export const syntaxView: ViewFinder = ({ fact: { inputs = [] }, run }) => {
+  const { path, line: number = Number.NaN } = resultOf(run, 'bad-manifest') ?? {};
+  const input = inputs.find((one) => one.lines.length > 0 && one.path === path);
   if (!input || !(number <= input.lines.length) || input.lines.includes('---')) return undefined;
   const lines = input.lines.map((text, i) => ({
     path: String(i),
@@ -114,7 +106,7 @@ export const syntaxView: ViewFinder = ({ fact: { inputs = [] }, error }) => {
   };
 };
 
-export const kustomizeView: ViewFinder = ({ fact: { command }, lines, t }) => {
+export const kustomizeView: ViewFinder = ({ run: { command }, lines, t }) => {
   const printed = command === 'kubectl kustomize' ? renderedLinesOf(lines, 'kustomization.yaml') : [];
   if (printed.length === 0) return undefined;
   const titles = [t('replay.local.builtFrom'), t('replay.local.printed')] as const;
@@ -152,22 +144,21 @@ function copyOf({ command: { trace, exchanges, prompt }, t }: LocalRun, printed:
 }
 
 /** The objects that the command prints or saves instead of sending them, joined to what they come from. */
-export const generatedView: ViewFinder = (run) => {
-  const { fact, line, lines, error, t } = run;
+export const generatedView: ViewFinder = (local) => {
+  const { fact, run, lines, error, t } = local;
   const file = fact.files.find((one) => lines.length === 0 && one.lines.length > 0);
   const source = file?.lines.map((text) => ({ text })) ?? lines;
-  const isHelm = fact.command.startsWith('helm');
-  const isGenerated =
-    /^kubectl (?!config|kustomize)/.test(fact.command) && source.some(({ text }) => text.startsWith('kind:'));
-  const printed = isHelm ? renderedLinesOf(source) : printedLinesOf(line, isGenerated ? source : []);
+  const isHelm = /^helm (?:template|install|upgrade)$/.test(run.command);
+  const isGenerated = run.purpose === 'write' && formatOf(run) === 'yaml';
+  const printed = isHelm ? renderedLinesOf(source) : printedLinesOf(run, isGenerated ? source : []);
   if (error !== '' || printed.length === 0) return undefined;
   const titles = [
     t(isHelm ? 'replay.local.templates' : 'replay.local.arguments'),
     file ? abbreviateHome(file.path) : t('replay.local.printed'),
   ] as const;
-  const name = fact.command === 'helm template' ? 'local.template' : 'local.dryRun';
+  const name = run.command === 'helm template' ? 'local.template' : 'local.dryRun';
   const isSecret = printed.some(({ note }) => note !== undefined);
-  const copy = copyOf(run, printed);
+  const copy = copyOf(local, printed);
   return {
     ...(copy && { copied: copy.copied, params: copy.params }),
     what: file && !isHelm ? 'local.saved' : name,
@@ -189,7 +180,7 @@ export const generatedView: ViewFinder = (run) => {
 /** One row for each entry of the folder that has all the files. */
 function listingOf(
   files: readonly ChangedFile[],
-  warnings: string,
+  overwrites: boolean,
   t: Translate,
 ): readonly [string, readonly Row[]] {
   const [first = ''] = files.map(({ path }) => path);
@@ -210,23 +201,16 @@ function listingOf(
       const part = isChart ? ownValue(CHART_PARTS, name) : undefined;
       const look = change === 'removed' ? 'removed' : isChart && !part ? 'plain' : 'added';
       const note = t(part ? `replay.local.part.${part}` : `replay.local.${change}`);
-      if (!warnings.includes(`"${folder}${name}`)) return rowOf(look, note, name);
+      if (!overwrites || change !== 'changed') return rowOf(look, note, name);
       return rowOf('replaced', `${note} · ${t('replay.local.overwritten')}`, name);
     });
   return [abbreviateHome(folder), rows];
 }
 
-export const filesView: ViewFinder = ({
-  command: typed,
-  fact: { files, command },
-  lines: output,
-  error,
-  t,
-}) => {
+export const filesView: ViewFinder = ({ run: { command }, fact: { files }, lines: output, error, t }) => {
   const [first] = files;
   if (first === undefined || error !== '') return undefined;
-  const warnings = typed.output.flatMap(({ text }) => (text.includes('Overwriting') ? text : []));
-  const [folder, rows] = listingOf(files, warnings.join(), t);
+  const [folder, rows] = listingOf(files, command === 'helm create', t);
   const lines = first.lines.map((text) => ({ text }));
   const title = `${abbreviateHome(first.path)} (${t(`replay.local.${first.change}`)})`;
   const draw: View['draw'] = (scale, width, height) =>

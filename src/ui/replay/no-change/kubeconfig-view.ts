@@ -5,11 +5,12 @@ import type {
   KubeconfigSummary,
   LocalFact,
 } from '../../../protocol/local-fact.ts';
+import { resultOf } from '../../../protocol/program-call.ts';
 import { abbreviateHome } from '../../../protocol/terminal.ts';
 import { type Box, column, row, wrapped } from '../../diagram/box.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { bold, INK, inkOf, QUIET, type Scale, TONES, word } from '../../shapes/basics.ts';
-import { firstOf } from '../parts/typed.ts';
+import { firstOf } from '../parts/first-of.ts';
 import { codeLine, filledSheet, textSizeOf } from './boxes.ts';
 import { type Cell, type Row, rowOf, stamped, struck, tableBox } from './table.ts';
 import type { LocalRun, View, ViewFinder } from './view.ts';
@@ -168,14 +169,9 @@ const sheetOf =
       },
     );
 
-function missingEntryOf(
-  { fact: { command, args }, error, t }: LocalRun,
-  kubeconfig: Kubeconfig,
-): View | undefined {
-  const section = sectionOf(command);
-  const absent = [...args, kubeconfig.context].find(
-    (name) => name !== '' && error.includes(name) && !entryOf(kubeconfig.after[section], name),
-  );
+function missingEntryOf({ run, t }: LocalRun, kubeconfig: Kubeconfig): View | undefined {
+  const section = sectionOf(run.command);
+  const absent = resultOf(run, 'missing-entry')?.name;
   if (absent === undefined) return undefined;
   const rows = [...rowsOf(section, kubeconfig, '', t), rowOf('missing', t('replay.local.absent'), absent)];
   const params = { name: absent, kind: COLUMNS[section][0] };
@@ -188,9 +184,13 @@ function missingEntryOf(
   };
 }
 
-function entryView(run: LocalRun, kubeconfig: Kubeconfig, section: Section, isEdit: boolean): View {
-  const { fact, t } = run;
-  const active = (isEdit && fact.args[0]) || (section === 'contexts' ? kubeconfig.context : '');
+function entryView(
+  { fact, run, t }: LocalRun,
+  kubeconfig: Kubeconfig,
+  section: Section,
+  isEdit: boolean,
+): View {
+  const active = (isEdit && run.args[0]) || (section === 'contexts' ? kubeconfig.context : '');
   const rows = rowsOf(section, kubeconfig, active, t);
   const draw = sheetOf(kubeconfig, [[section, rows]], t);
   const [copy] = fact.files;
@@ -198,7 +198,7 @@ function entryView(run: LocalRun, kubeconfig: Kubeconfig, section: Section, isEd
     return { what: 'local.configSaved', why: 'local.config', hasOutput: true, draw: withCopy(draw, copy, t) };
   const view = { ...captionOf(rows, section, kubeconfig, isEdit), draw };
   // The summary has no values of credentials or TLS settings, so the flags say what was set.
-  const [field] = run.line.match(/(?<= --)(?:token|client-|certificate-|insecure-)[\w-]*/) ?? [];
+  const field = Object.keys(run.flags).find((name) => /^(?:token|client-|certificate-|insecure-)/.test(name));
   if (field === undefined || view.what !== 'local.entrySame') return view;
   const set = { look: 'added', note: t('replay.local.newValue', { field }) } as const;
   const sheet = sheetOf(
@@ -209,11 +209,16 @@ function entryView(run: LocalRun, kubeconfig: Kubeconfig, section: Section, isEd
   return { ...view, what: 'local.entrySet', params: { ...view.params, name: active, field }, draw: sheet };
 }
 
-export const kubeconfigView: ViewFinder = (run) => {
-  const { fact, error, t } = run;
-  const { kubeconfig, command } = fact;
+export const kubeconfigView: ViewFinder = (local) => {
+  const {
+    fact,
+    run: { command },
+    error,
+    t,
+  } = local;
+  const { kubeconfig } = fact;
   if (kubeconfig === undefined) return undefined;
-  if (error !== '') return missingEntryOf(run, kubeconfig);
+  if (error !== '') return missingEntryOf(local, kubeconfig);
   if (!command.includes(' config ')) return undefined;
   const [section, isEdit] = [sectionOf(command), / (?:use|set|delete|rename)-/.test(command)];
   if (!isEdit && !command.includes('context') && fact.files.length === 0) {
@@ -222,5 +227,5 @@ export const kubeconfigView: ViewFinder = (run) => {
     const tables = SECTIONS.map((one, i) => [one, rowsOf(one, kubeconfig, used[i] ?? '', t)] as const);
     return { what: 'local.config', why: 'local.config', draw: sheetOf(kubeconfig, tables, t) };
   }
-  return entryView(run, kubeconfig, section, isEdit);
+  return entryView(local, kubeconfig, section, isEdit);
 };

@@ -1,18 +1,16 @@
 /** What a real command would go on to do, and where the model stops. */
+import { resultOf, resultsOf } from '../../../protocol/program-call.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { panel } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { clipped, icon, INK, inkOf, type Scale, TONES, word } from '../../shapes/basics.ts';
+import { kubectlSpecOf } from '../command/arguments.ts';
 import { filledSheet, textSizeOf } from './boxes.ts';
-import { kubectlSpecOf } from './parameters.ts';
 import { progressOf, type Stage } from './progress-view.ts';
 import { chipsBox, rowOf, tableBox } from './table.ts';
-import { type Remote, UNSUPPORTED, type View, type ViewFinder } from './view.ts';
+import { type Remote, type View, type ViewFinder } from './view.ts';
 
 export const REMOTE_ID = 'remote';
-
-export const blockedUrlOf = (error: string): string | undefined =>
-  /^kube-orrery: (\S+) cannot be fetched/m.exec(error)?.[1];
 
 function downloadStagesOf(command: string): readonly Stage[] {
   if (/^helm (?:install|upgrade)/.test(command)) return ['chart', 'render', 'send'];
@@ -67,9 +65,11 @@ function flagView(flag: string, command: string, t: Translate): View {
   };
 }
 
-export const limitView: ViewFinder = ({ fact: { command }, error, t }) => {
-  if (!UNSUPPORTED.test(error)) return undefined;
-  const url = blockedUrlOf(error);
+export const limitView: ViewFinder = ({ run, error, t }) => {
+  const { command } = run;
+  const gaps = resultsOf(run, 'not-simulated');
+  if (error === '' || gaps.length === 0) return undefined;
+  const url = resultOf(run, 'blocked-download')?.url;
   if (url !== undefined)
     return {
       what: 'local.download',
@@ -78,7 +78,7 @@ export const limitView: ViewFinder = ({ fact: { command }, error, t }) => {
       remote: { urls: [url], contents: [], state: 'blocked' },
       draw: progressOf(downloadStagesOf(command), 0, 'stops', t),
     };
-  if (command === 'kubectl edit' && error.includes('no editor'))
+  if (resultOf(run, 'no-editor'))
     return {
       what: 'local.editor',
       why: 'local.editor',
@@ -86,10 +86,10 @@ export const limitView: ViewFinder = ({ fact: { command }, error, t }) => {
       showsReads: true,
       draw: progressOf(['read', 'edit', 'patch'], 1, 'stops', t),
     };
-  const culprit =
-    /flag (-[\w-]+)|([\w./-]+)"? (?:is|are) not simulated/.exec(error)?.slice(1).find(Boolean) ?? '';
+  const name = gaps.find((gap) => gap.name)?.name ?? (command.includes(' ') ? '' : command);
+  const culprit = name.split(' ').at(-1) ?? '';
   if (culprit.startsWith('-') && command !== '') return flagView(culprit, command, t);
-  const stages = UNSUPPORTED_STAGES.find(([pattern]) => pattern.test(error))?.[1] ?? ['run'];
+  const stages = UNSUPPORTED_STAGES.find(([pattern]) => pattern.test(name))?.[1] ?? ['run'];
   // The arrow from a word could end on another stage.
   const view = { isLimit: true, culprit: stages.length > 1 ? '' : culprit };
   return {

@@ -5,6 +5,7 @@ import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import type { Command } from '../command/command.ts';
+import type { Run } from '../command/runs.ts';
 
 export interface LocalEffects {
   /** The machine that ran the command. Empty for the terminal's own. */
@@ -21,11 +22,17 @@ const stamp = (name: string, value: string, was?: string): Field => ({
   ...(was !== undefined && was !== value && { was }),
 });
 
-function shellChangesOf(line: string, cwd: string, cwdAfter: string): readonly Field[] {
-  const [, alias, name, value] =
-    /^\s*(?:export |(alias ))?([\w-]+)=("[^"]*"|'[^']*'|\$\(.*\)|\S*)\s*$/.exec(line) ?? [];
+const SETTERS = new Set(['shell', 'export', 'alias']);
+
+/** A setting counts only if it is all that the line does, because one in a subshell or a script does not last. */
+function shellChangesOf({ runs }: Command, cwd: string, cwdAfter: string): readonly Field[] {
+  const [only, other] = runs.filter(({ isSubstituted }) => !isSubstituted);
+  const word = only && !other && SETTERS.has(only.command) ? (only.typed.at(-1) ?? '') : '';
+  const [, name, value] = /^([\w-]+)=([^]*)/.exec(word) ?? [];
   return [
-    ...(name === undefined ? [] : [stamp(`${alias ?? '$'}${name}`, value ?? '')]),
+    ...(name === undefined
+      ? []
+      : [stamp(`${only?.command === 'alias' ? 'alias ' : '$'}${name}`, value ?? '')]),
     ...(cwd === cwdAfter ? [] : [stamp('$PWD', abbreviateHome(cwdAfter), abbreviateHome(cwd))]),
   ];
 }
@@ -46,8 +53,6 @@ function serviceChangesOf({ trace, prompt, exit }: Command, machine: string): re
     .filter(({ was }) => was !== undefined);
 }
 
-const hostOf = (line: string): string => /^\s*ssh (?:\w+@)?([\w-]+)/.exec(line)?.[1] ?? '';
-
 export function shellStateAt(
   { trace, prompt }: Command,
   us: number,
@@ -57,18 +62,17 @@ export function shellStateAt(
   return { machine, cwd, files: detail?.files?.[machine] ?? {} };
 }
 
-export function localEffectsOf(command: Command): LocalEffects {
-  const { trace, prompt, exit } = command;
+export function localEffectsOf(command: Command, run: Run): LocalEffects {
+  const { prompt, exit } = command;
   const [start, end] = [
     shellStateAt(command, prompt.atUs - 1),
     shellStateAt(command, exit?.atUs ?? prompt.atUs),
   ];
-  const host = hostOf(prompt.text);
-  const machine = end.machine || (trace.objectAt(`nodes/${host}`, prompt.atUs) ? host : start.machine);
+  const machine = end.machine || run.machine || start.machine;
   if (exit?.text !== '0') return { machine, shell: [], services: [] };
   return {
     machine,
-    shell: start.machine === end.machine ? shellChangesOf(prompt.text, start.cwd, end.cwd) : [],
+    shell: start.machine === end.machine ? shellChangesOf(command, start.cwd, end.cwd) : [],
     services: serviceChangesOf(command, machine),
   };
 }

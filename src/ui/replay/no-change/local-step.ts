@@ -24,6 +24,7 @@ import { valueBox } from '../../shapes/records/record.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
 import { nodeId } from '../../shapes/things/node.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
+import type { Run } from '../command/runs.ts';
 import { isHeader, type OutputLine } from '../parts/output.ts';
 import { drawPlaces, foldedNodesWidthOf, type Places } from '../parts/places.ts';
 import { clientPanel, outputBox } from '../parts/terminal.ts';
@@ -58,6 +59,7 @@ const PLANE = { width: 166, height: 82 } as const;
 export interface Local {
   readonly cluster: Snapshot;
   readonly t: Translate;
+  readonly run: Run;
   readonly program: string;
   readonly command: string;
   /** The output, without the error. */
@@ -302,7 +304,7 @@ function drawOnMachine(sketch: Sketch, local: Local): void {
 
 /** The server and the record that the client has read. */
 function readBoxes(
-  { cluster, command, reads, error, view, t }: Local,
+  { cluster, run, reads, view, t }: Local,
   pill: Box,
   { scale, isNarrow }: Sketch,
 ): Pick<Places, 'apiserver' | 'etcd'> {
@@ -312,13 +314,13 @@ function readBoxes(
   const record = reads.flatMap(({ request }) => storedRecordOf(request.subject, cluster) ?? [])[0];
   if (record === undefined || isNarrow)
     return { apiserver: serverOf(row({ gap: scale.gap }, passedGates(2, scale), SPACER, pill)) };
-  const flag = /--dry-run(?:=client)?/.exec(command)?.[0];
+  const flag = run.flags['dry-run'] === 'client' ? '--dry-run=client' : undefined;
   const apiserver = serverOf(
     row({ id: 'lanes', height: (scale.label + 18) * 2 }),
     row({ gap: 4 }, flag !== undefined && codeLine(flag, 13, 130, 'var(--t2)', true), SPACER, pill),
   );
   const width = apiserver.width - 2 * scale.padding;
-  const field = view?.copied ?? checkedFieldOf(error, record.key, cluster, t);
+  const field = view?.copied ?? checkedFieldOf(run, record.key, cluster, t);
   const card = recordBox(
     record,
     scale,

@@ -5,30 +5,23 @@ import type { HopEvent } from '../../../protocol/trace.ts';
 import { isApiRequest } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { type ProgramResult, resultOf } from '../../../protocol/program-call.ts';
 import { TONES } from '../../shapes/basics.ts';
 import type { Command, Exchange } from '../command/command.ts';
+import { firstOf } from '../parts/first-of.ts';
 import { linesOf, NOISE, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
-import { answeredAtUs, hasSucceeded, type Picture } from '../parts/shot.ts';
+import { isPassedOn } from '../parts/processing.ts';
+import { answeredAtUs, clientOf, type Picture } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
-import { firstOf } from '../parts/typed.ts';
-import { wordsOf } from './arguments.ts';
 import { checkedFieldOf } from './equal-fields.ts';
-import {
-  filesView,
-  generatedView,
-  kustomizeView,
-  missingFileView,
-  namedWordOf,
-  NO_FILE,
-  syntaxView,
-} from './file-view.ts';
+import { filesView, generatedView, kustomizeView, missingFileView, syntaxView } from './file-view.ts';
 import { kubeconfigView } from './kubeconfig-view.ts';
 import { limitView } from './limit-view.ts';
 import { localEffectsOf } from './local-effects.ts';
 import { type Local, localDrawing } from './local-step.ts';
 import { progressView } from './progress-view.ts';
-import { proxyAddressOf, proxyDrawing } from './proxy.ts';
+import { proxyDrawing } from './proxy.ts';
 import { chartView, repositoryView } from './repository-view.ts';
 import { helpView, programView, usageView } from './usage-view.ts';
 import { type LocalRun, NO_FACT, type View, type ViewFinder } from './view.ts';
@@ -38,12 +31,12 @@ type Name = Named<'what'> & Named<'why'>;
 const EVENTS_MAX = 5000;
 const COLOUR = 'var(--w-http)';
 
-/** By the error. The first match counts. */
-const ERRORS: readonly (readonly [Name, RegExp])[] = [
-  ['local.notFound', /command not found/],
-  ['local.shellSyntax', /^bash: (?:syntax error|unexpected EOF)/],
-  ['local.noFile', NO_FILE],
-  ['local.syntax', /error parsing|error converting YAML|error validating|unable to decode/],
+/** By the program's result. The first match counts. */
+const ERRORS: readonly (readonly [Name, ProgramResult['kind']])[] = [
+  ['local.notFound', 'missing-program'],
+  ['local.shellSyntax', 'shell-syntax'],
+  ['local.noFile', 'missing-file'],
+  ['local.syntax', 'bad-manifest'],
 ];
 
 /** The first view that applies is drawn. */
@@ -64,7 +57,8 @@ const VIEWS: readonly ViewFinder[] = [
 ];
 
 /** The requests that programs on a machine have sent for the command. */
-function onwardOf({ trace, action, exit }: Command): readonly HopEvent[] {
+function onwardOf({ allCalls }: Exchange, { trace, action, exit, exchanges }: Command): readonly HopEvent[] {
+  if (allCalls.length > 0 || exchanges.length > 1) return [];
   const own = new Set<EventId>([action.id]);
   return trace
     .eventsBetween(action.atUs - 1, exit?.atUs ?? action.atUs)
@@ -73,23 +67,17 @@ function onwardOf({ trace, action, exit }: Command): readonly HopEvent[] {
     .filter((event): event is HopEvent => event.kind === 'hop' && event.role === 'request');
 }
 
-function nameOf({ command, error, reads, effects, peer, hasWritten }: Local): Name {
-  const known = error === '' ? undefined : ERRORS.find(([, pattern]) => pattern.test(error))?.[0];
+function nameOf({ run, error, reads, effects, peer, hasWritten }: Local): Name {
+  const known = error === '' ? undefined : ERRORS.find(([, kind]) => resultOf(run, kind))?.[0];
   if (known) return known;
   if (hasWritten) return 'local.late';
   const [service] = effects.services;
   if (service) return service.value === 'active' ? 'local.started' : 'local.stopped';
   if (effects.machine !== '') return peer === '' ? 'local.machine' : 'local.peer';
   if (error !== '') return reads.length > 0 ? 'local.checked' : 'local.error';
-  if (/\s--dry-run\b/.test(command)) return 'local.dryRun';
+  if (run.flags['dry-run'] === 'client') return 'local.dryRun';
   return effects.shell.length > 0 ? 'local.setting' : 'local.shell';
 }
-
-/** The first word that is neither `sudo`, an assignment, nor the way to a machine. */
-const programOf = (line: string): string =>
-  wordsOf(line.replace(/^ssh \S+ ["']?/, ''))
-    .find((one) => one !== 'sudo' && !one.includes('='))
-    ?.slice(0, 20) ?? 'shell';
 
 /** Points out where each object begins, and a kubeconfig's current context. Warnings are no errors. */
 const pointedOut = (lines: readonly OutputLine[], isKubeconfig: boolean): readonly OutputLine[] =>
@@ -115,36 +103,33 @@ function withFoldedWarnings(lines: readonly OutputLine[]): readonly OutputLine[]
   );
 }
 
-function errorOf({ output, allCalls }: Exchange, command: Command): string {
-  const errors = linesOf(output)
-    .filter(({ isError }) => isError)
-    .map(({ text }) => text);
-  return hasSucceeded(command) || (command.exit?.text === '0' && allCalls.length === 0)
-    ? ''
-    : errors.join('\n');
+/** A redirection may have hidden the message. */
+function errorOf({ output, run }: Exchange, t: Translate): string {
+  if (!run.hasFailed && run.exitCode !== undefined) return '';
+  const errors = linesOf(output).flatMap(({ text, isError }) => (isError ? text : []));
+  const isHidden =
+    errors.length === 0 && run.hasFailed && (run.results.length > 0 || run.command.includes(' '));
+  return isHidden ? t('replay.stream.exit', { code: String(run.exitCode ?? 1) }) : errors.join('\n');
 }
 
 function runOf(exchange: Exchange, command: Command, t: Translate): LocalRun {
-  const error = errorOf(exchange, command);
-  const notices = exchange.output.filter(({ text }) => error === '' && text.startsWith('kube-orrery: '));
-  const lines = linesOf(exchange.output.filter((one) => !notices.includes(one)));
+  const { run, output } = exchange;
+  const error = errorOf(exchange, t);
+  const hasNotice = error === '' && command.runs.some((one) => resultOf(one, 'not-simulated'));
+  const notices = output.filter(
+    ({ stream, text }) => hasNotice && stream === 'stderr' && text.startsWith('kube-orrery: '),
+  );
+  const lines = linesOf(output.filter((one) => !notices.includes(one)));
   const has = (kind: string) => exchange.allCalls.some((call) => call.kind === kind);
   const fact = command.exit?.local ?? NO_FACT;
   return {
     command,
     fact,
-    line: command.prompt.text.trim(),
+    run,
     lines:
       error === ''
-        ? withFoldedWarnings(
-            pointedOut(
-              lines,
-              lines.some(({ text }) => text === 'kind: Config'),
-            ),
-          )
-        : lines.flatMap(({ text, isError }) =>
-            isError || text.startsWith('Warning') ? [] : { text, isWrapped: true },
-          ),
+        ? withFoldedWarnings(pointedOut(lines, run.command === 'kubectl config view'))
+        : lines.flatMap(({ text, stderrOf }) => (stderrOf ? [] : { text, isWrapped: true })),
     error,
     sent: firstOf<LocalRun['sent']>(
       [
@@ -159,8 +144,10 @@ function runOf(exchange: Exchange, command: Command, t: Translate): LocalRun {
 }
 
 /** A view that points at no word leaves the command out. */
-const culpritOf = ({ line, error }: LocalRun, view: View | undefined): string =>
-  view ? (view.culprit ?? '') : (/(\S+): command not found/.exec(error)?.[1] ?? namedWordOf(line, error));
+const culpritOf = ({ run }: LocalRun, view: View | undefined): string =>
+  view
+    ? (view.culprit ?? '')
+    : (resultOf(run, 'missing-program')?.name ?? resultOf(run, 'missing-file')?.path ?? '');
 
 function captionOf(local: Local): Pick<View, 'what' | 'why'> {
   const { view, effects, reads, error } = local;
@@ -172,49 +159,57 @@ function captionOf(local: Local): Pick<View, 'what' | 'why'> {
 }
 
 /** The stored field that the client has checked. */
-function mismatchOf({ reads: [read], error, cluster, t }: Local): Text['params'] {
+function mismatchOf({ reads: [read], run, cluster, t }: Local): Text['params'] {
   const key = read?.request.subject ?? '';
-  const [object, field] = [cluster.get(key), checkedFieldOf(error, key, cluster, t)];
+  const [object, field] = [cluster.get(key), checkedFieldOf(run, key, cluster, t)];
   return (
     object &&
     field && { kind: object.kind, name: object.metadata.name ?? '', field: field.name, value: field.value }
   );
 }
 
-const clientNameOf = ({ program }: Exchange, { error, line }: LocalRun): string =>
-  program.split(' ')[0] || (error.startsWith('bash: ') ? 'bash' : programOf(line).replace(/^k$/, 'kubectl'));
+const clientNameOf = (exchange: Exchange): string =>
+  resultOf(exchange.run, 'shell-error') ? 'bash' : clientOf(exchange).slice(0, 20) || 'shell';
+
+/** The file that a lone `cat` prints, or empty. */
+const sourceOf = ({ runs: [only, other] }: Command): string =>
+  only?.command === 'cat' && other === undefined && only.args.length === 1 ? only.args.join() : '';
 
 export const localPicture: Picture = (exchange, command, t) => {
-  const { allCalls } = exchange;
-  const [atUs, run] = [answeredAtUs(exchange, command), runOf(exchange, command, t)];
-  const { line, lines, error, notice } = run;
-  const address = proxyAddressOf(line, lines);
-  if (address !== undefined) {
-    const draw = proxyDrawing(address, line, lines.slice(-1), clusterAt(command.trace, atUs), t);
+  const { allCalls, run } = exchange;
+  const atUs = answeredAtUs(exchange, command);
+  const work = runOf(exchange, command, t);
+  const { lines, error, notice } = work;
+  const listening = resultOf(run, 'listening');
+  if (listening !== undefined) {
+    const address = `${listening.host}:${listening.port}`;
+    const draw = proxyDrawing(address, run, lines.slice(-1), clusterAt(command.trace, atUs), t);
     return [{ atUs, chapter: 'local', ...caption('local.proxy', 'local.proxy'), draw }];
   }
-  const view = VIEWS.reduce<View | undefined>((found, find) => found ?? find(run), undefined);
-  const hasWritten = run.sent === 'writes';
-  const onward = allCalls.length > 0 ? [] : onwardOf(command);
-  const program = clientNameOf(exchange, run);
-  const effects = localEffectsOf(command);
+  const view = VIEWS.reduce<View | undefined>((found, find) => found ?? find(work), undefined);
+  const hasWritten = work.sent === 'writes';
+  const onward = onwardOf(exchange, command);
+  const program = clientNameOf(exchange);
+  const effects = localEffectsOf(command, run);
+  const line = command.prompt.text.trim();
   const local: Local = {
     cluster: clusterAt(command.trace, atUs),
     t,
+    run,
     program,
     command: effects.machine === '' ? line : line.replace(/^ssh \S+ +/, ''),
     lines,
     error,
     notice,
-    source: /^cat [\w./~-]+$/.test(line) ? line.slice('cat '.length) : '',
+    source: sourceOf(command),
     hasWritten,
     view,
-    culprit: culpritOf(run, view),
+    culprit: culpritOf(work, view),
     reads: hasWritten || (view && !view.showsReads) ? [] : allCalls.filter(({ kind }) => kind === 'read'),
     hasRequests: allCalls.length > 0 || onward.some(isApiRequest),
     peer: onward[0]?.to.split('/')[0] ?? '',
     effects,
-    isPiped: exchange.isFollowed,
+    isPiped: isPassedOn(exchange),
   };
   const { what, why } = captionOf(local);
   const mismatch = what === 'local.checked' && mismatchOf(local);

@@ -1,9 +1,9 @@
 /** Pairs a command's typed arguments with the parameters that its grammar expects. */
 import { ownValue } from '../../../base/lookup.ts';
 import { HELM_COMMANDS } from '../../../kube/cli/helm-grammar.ts';
-import { COMMANDS, type CommandSpec, flagOf } from '../../../kube/cli/kubectl-grammar.ts';
-import { wordsOf } from './arguments.ts';
-import type { LocalRun } from './view.ts';
+import { type CommandSpec } from '../../../kube/cli/kubectl-grammar.ts';
+import { argumentsOf, kubectlSpecOf } from '../command/arguments.ts';
+import type { Run } from '../command/runs.ts';
 
 export interface Parameter {
   /** Such as `CHART` or `--image`. Empty for an argument that is not expected. */
@@ -31,29 +31,28 @@ const USAGES = {
   none: '',
 };
 
-export const kubectlSpecOf = (command: string) => COMMANDS.find(({ name }) => `kubectl ${name}` === command);
 export const helmSpecOf = (command: string) => HELM_COMMANDS.find(({ name }) => `helm ${name}` === command);
 
-function kubectlArgumentsOf(line: string, spec: CommandSpec): readonly string[] {
-  const words = wordsOf(line.replace(/\s[|>#][^]*/, ''));
-  const end = [...words, '--'].indexOf('--');
-  const takesValue = (flag = '') =>
-    /^-(?:\w|-[\w-]+)$/.test(flag) &&
-    flagOf(spec, flag.replace(/^--?/, ''), flag.length === 2)?.value === 'required';
-  const [first, ...rest] = words
-    .filter((one, i) => i >= end || (!one.startsWith('-') && !takesValue(words[i - 1])))
-    .slice(1 + spec.name.split(' ').length);
+function kubectlArgumentsOf(run: Run, spec: CommandSpec): readonly string[] {
+  const [first, ...rest] = argumentsOf(run)
+    .flatMap(({ text, flag }) => (flag === undefined || flag === '--' ? text : []))
+    .slice(spec.name.split(' ').length);
   return first === undefined ? [] : [...(spec.args === 'resource' ? first.split('/') : [first]), ...rest];
 }
 
 /** Unless `hasSurplus`, the last parameter takes all the arguments that are left. */
-export function parametersOf({ fact, line }: LocalRun, hasSurplus: boolean): readonly Parameter[] {
-  const spec = kubectlSpecOf(fact.command);
-  const usage = spec ? (ownValue(USAGES, spec.name) ?? USAGES[spec.args]) : helmSpecOf(fact.command)?.usage;
-  const rest = [...(spec ? kubectlArgumentsOf(line, spec) : fact.args)];
+export function parametersOf(run: Run, hasSurplus: boolean): readonly Parameter[] {
+  const spec = kubectlSpecOf(run.command);
+  // The words of a kubectl that another program has started are not known.
+  if (spec && run.typed.length === 0) return [];
+  const usage = spec ? (ownValue(USAGES, spec.name) ?? USAGES[spec.args]) : helmSpecOf(run.command)?.usage;
+  const rest = [...(spec ? kubectlArgumentsOf(run, spec) : run.args)];
   // A file or a selector takes the place of names.
   const names = (usage?.match(/[A-Z_=:]+|--/g) ?? []).filter(
-    (name) => spec?.args !== 'resource' || name !== 'NAME' || !/\s(?:-[lf]|--all|--selector)\b/.test(line),
+    (name) =>
+      spec?.args !== 'resource' ||
+      name !== 'NAME' ||
+      !['filename', 'selector', 'all'].some((flag) => flag in run.flags),
   );
   const isSkipped = (name: string, next = '') =>
     name === '--'

@@ -62,11 +62,12 @@ export const progressOf =
   };
 
 /** For a client that fails by itself, or makes a dry run, when no other view has more to show. */
-export const progressView: ViewFinder = ({ fact: { command }, line, error, sent, t }) => {
+export const progressView: ViewFinder = ({ command: { runs }, run, error, sent, t }) => {
   const wouldSend = /^kubectl (?!config|kustomize)|^helm (?:install|upgrade|uninstall|rollback)/.test(
-    command,
+    run.command,
   );
-  if (!wouldSend || sent === 'writes' || error.startsWith('bash: ') || /[|;&]/.test(line)) return undefined;
+  const isAlone = runs.every((one) => one === run || one.isSubstituted);
+  if (!wouldSend || sent === 'writes' || !isAlone) return undefined;
   const first: readonly Stage[] = sent === 'reads' ? ['read'] : [];
   if (error !== '') {
     const name = sent === 'reads' ? 'local.checked' : 'local.error';
@@ -78,7 +79,7 @@ export const progressView: ViewFinder = ({ fact: { command }, line, error, sent,
     );
     return { what: name, why: name, showsReads: true, culprit: '', draw };
   }
-  if (!/\s--dry-run\b/.test(line)) return undefined;
+  if (run.flags['dry-run'] !== 'client') return undefined;
   const draw = progressOf([...first, 'build', 'request'], first.length + 1, 'skipped', t);
   return { what: 'local.dryRun', why: 'local.dryRun', showsReads: true, draw };
 };

@@ -8,16 +8,13 @@ import type { Translate } from '../../kit/i18n.ts';
 import { bold, centred, code, GROUND, icon, INK, QUIET, surface, word } from '../../shapes/basics.ts';
 import { gateBox } from '../../shapes/control-plane/apiserver.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
+import type { Run } from '../command/runs.ts';
 import type { OutputLine } from '../parts/output.ts';
 import { drawPlaces, INSET } from '../parts/places.ts';
 import { clientPanel, outputBox } from '../parts/terminal.ts';
 import { absencePill } from '../parts/trails.ts';
 
 const WAITING = { colour: QUIET, width: 3, isDotted: true, hasArrow: true } as const;
-
-/** A proxy in the foreground has no exit yet, and so no fact. Only its output says that it listens, and where. */
-export const proxyAddressOf = (line: string, lines: readonly OutputLine[]): string | undefined =>
-  / proxy\b[^]*\nStarting to serve on (\S+)/.exec([line, ...lines.map(({ text }) => text)].join('\n'))?.[1];
 
 function callerBox(address: string, t: Translate, { scale }: Sketch): Box {
   const paint = surface(GROUND, { stroke: QUIET, strokeWidth: 1.6, isDashed: true, radius: 12 });
@@ -29,11 +26,11 @@ function callerBox(address: string, t: Translate, { scale }: Sketch): Box {
 }
 
 export const proxyDrawing =
-  (address: string, line: string, lines: readonly OutputLine[], cluster: Snapshot, t: Translate): Drawing =>
+  (address: string, { flags }: Run, lines: readonly OutputLine[], cluster: Snapshot, t: Translate): Drawing =>
   (sketch) => {
     const { scale, area, isNarrow } = sketch;
     const width = isNarrow ? area.width : Math.min(scale.subject * 24, area.width * 0.42);
-    const source = / --token\b/.test(line) ? 'token' : 'kubeconfig';
+    const source = 'token' in flags ? 'token' : 'kubeconfig';
     const port = row(
       { id: 'port', padding: [3, 12], paint: surface(GROUND, { stroke: INK, strokeWidth: 2, radius: 16 }) },
       code(address, scale.subject),

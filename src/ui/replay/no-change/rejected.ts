@@ -13,7 +13,7 @@ import type { Command, Exchange } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
 import { commandBox, outputBox, type Terminal } from '../parts/terminal.ts';
-import { clientOf, hasSucceeded, type Picture, type Shot } from '../parts/shot.ts';
+import { clientOf, type Picture, type Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { chainBox } from './access-chain.ts';
 import { ANSWERED_AT, attributesBox, documentBox, type Message, messageBox } from './boxes.ts';
@@ -184,11 +184,11 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
   const chain = facts && cause === 'authorization' ? chainOf(facts, wanted, cluster, t) : [];
   const sent = markedOf(rejection, cluster, command.prompt.text, t);
   const field = fieldNameOf(rejection, sent);
-  const client = clientOf(exchange, command);
+  const client = clientOf(exchange);
   const params = { ...namesOf(rejection, t), client, field, wanted, code, n: group.length };
   const several = severalOf(group, t);
   const isDeletion = request.verb === 'DELETE' && cause === 'missing';
-  const isTolerated = isDeletion && hasSucceeded(command);
+  const isTolerated = isDeletion && exchange.run.exitCode === 0;
   const { content, stored } = several ?? {
     content: contentOf(sent, messageOf(call, linesOf(exchange.output))),
     stored: storedOf(call, cause, sent, cluster, t),

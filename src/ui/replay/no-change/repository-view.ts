@@ -1,15 +1,12 @@
 /** Helm's list of chart repositories, with the one that the command adds, uses or misses. */
 import { ownValue } from '../../../base/lookup.ts';
 import type { ChartRepository } from '../../../protocol/local-fact.ts';
+import { resultOf } from '../../../protocol/program-call.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { commandsIn } from '../../trace/terminal-commands.ts';
-import { firstOf } from '../parts/typed.ts';
-import { blockedUrlOf } from './limit-view.ts';
+import { callsIn } from '../command/runs.ts';
+import { firstOf } from '../parts/first-of.ts';
 import { type Chip, chipSheet, type Look, type Row, rowOf, tableSheet } from './table.ts';
-import { type LocalRun, type Remote, UNSUPPORTED, type View, type ViewFinder } from './view.ts';
-
-const NO_REPOSITORY = /repo (\S+) not found|no repo named "(.*)" found|no repositories found matching '(.*)'/;
-const NO_CHART = /chart "(.*)" matching .* not found in (\S+) index/;
+import { type LocalRun, type Remote, type View, type ViewFinder } from './view.ts';
 
 const entryOf = ({ name, url }: Pick<ChartRepository, 'name' | 'url'>, look: Look, note?: string): Row =>
   rowOf(look, note, ...[name, url].filter(Boolean));
@@ -19,12 +16,9 @@ const drawingOf = (rows: readonly Row[], t: Translate): View['draw'] =>
 
 /** The URL of an earlier `helm repo add` of this name that the model could not download. */
 function blockedEarlier({ command: { trace, prompt } }: LocalRun, name: string): string | undefined {
-  return commandsIn(trace.logsOf(prompt.source, prompt.atUs)).findLast(
-    ({ exit, output }) =>
-      exit?.local?.command === 'helm repo add' &&
-      exit.local.args[0] === name &&
-      output.some(({ text }) => blockedUrlOf(text) !== undefined),
-  )?.exit?.local?.args[1];
+  return [...callsIn(trace.logsOf(prompt.source, prompt.atUs)).values()].findLast(
+    (call) => call.command === 'helm repo add' && call.args[0] === name && resultOf(call, 'blocked-download'),
+  )?.args[1];
 }
 
 const chartsOf = ({ charts, chartCount }: ChartRepository): readonly string[] => [
@@ -32,11 +26,11 @@ const chartsOf = ({ charts, chartCount }: ChartRepository): readonly string[] =>
   ...(chartCount > charts.length ? [`+${chartCount - charts.length}`] : []),
 ];
 
-function noChartOf({ error, t }: LocalRun, all: readonly ChartRepository[]): View | undefined {
-  const [, chart = '', owner] = NO_CHART.exec(error) ?? [];
+function noChartOf({ run, t }: LocalRun, all: readonly ChartRepository[]): View | undefined {
+  const { name: chart = '', repository: owner } = resultOf(run, 'missing-chart') ?? {};
   const repository = all.find(({ name }) => name === owner);
   if (repository === undefined) return undefined;
-  const isLimit = UNSUPPORTED.test(error);
+  const isLimit = resultOf(run, 'not-simulated') !== undefined;
   const chips: readonly Chip[] = [
     { text: chart, look: isLimit ? 'limit' : 'missing' },
     ...chartsOf(repository).map((text) => ({ text })),
@@ -51,12 +45,12 @@ function noChartOf({ error, t }: LocalRun, all: readonly ChartRepository[]): Vie
   };
 }
 
-function failureOf(run: LocalRun, all: readonly ChartRepository[]): View | undefined {
-  const { fact, error, t } = run;
+function failureOf(local: LocalRun, all: readonly ChartRepository[]): View | undefined {
+  const { run, t } = local;
   const listWith = (last: Row) => drawingOf([...all.map((one) => entryOf(one, 'plain')), last], t);
-  const [added = '', address = ''] = fact.args;
-  const blocked = blockedUrlOf(error);
-  if (blocked !== undefined && fact.command === 'helm repo add')
+  const [added = '', address = ''] = run.args;
+  const blocked = resultOf(run, 'blocked-download')?.url;
+  if (blocked !== undefined && run.command === 'helm repo add')
     return {
       what: 'local.repoBlocked',
       why: 'local.repoBlocked',
@@ -64,9 +58,9 @@ function failureOf(run: LocalRun, all: readonly ChartRepository[]): View | undef
       remote: { urls: [blocked], contents: [], state: 'blocked' },
       draw: listWith(entryOf({ name: added, url: address }, 'limit', t('replay.local.notAdded'))),
     };
-  const name = NO_REPOSITORY.exec(error)?.slice(1).find(Boolean);
+  const name = resultOf(run, 'missing-repository')?.name;
   if (name === undefined) return undefined;
-  const url = blockedEarlier(run, name);
+  const url = blockedEarlier(local, name);
   return {
     what: 'local.noRepo',
     why: url === undefined ? 'local.noRepo' : 'local.neverAdded',
@@ -98,7 +92,7 @@ const CHART_FILES = {
 const CHART_CAPTIONS = { show: 'local.chart', lint: 'local.lint', dependency: 'local.dependency' } as const;
 
 /** The part of a chart that Helm prints or checks. */
-export const chartView: ViewFinder = ({ fact: { command, args }, lines, error, t }) => {
+export const chartView: ViewFinder = ({ run: { command, args }, lines, error, t }) => {
   const [, verb = '', section = ''] = command.split(' ');
   const what = ownValue(CHART_CAPTIONS, verb);
   if (what === undefined || (lines.length === 0 && error !== '')) return undefined;
@@ -117,17 +111,17 @@ export const chartView: ViewFinder = ({ fact: { command, args }, lines, error, t
   return { what: isEmpty ? 'local.noDependency' : what, why: what, draw };
 };
 
-export const repositoryView: ViewFinder = (run) => {
-  const { fact, error, notice, t } = run;
+export const repositoryView: ViewFinder = (local) => {
+  const { fact, run, error, notice, t } = local;
   if (fact.repositories === undefined) return undefined;
   const { before, after } = fact.repositories;
-  if (error !== '') return failureOf(run, after) ?? noChartOf(run, after);
-  if (!/^helm (?:repo|search) /.test(fact.command)) return undefined;
+  if (error !== '') return failureOf(local, after) ?? noChartOf(local, after);
+  if (!/^helm (?:repo|search) /.test(run.command)) return undefined;
   const isIn = (list: readonly ChartRepository[], { name, url }: ChartRepository) =>
     list.some((one) => one.name === name && one.url === url);
   const added = after.find((one) => !isIn(before, one));
   const removed = before.filter((one) => !isIn(after, one));
-  const isUpdate = fact.command === 'helm repo update';
+  const isUpdate = run.command === 'helm repo update';
   const sources = after.filter((one) => one === added || (isUpdate && one.chartCount > 0));
   const rows = after.map((one) =>
     one.chartCount === 0
@@ -143,7 +137,7 @@ export const repositoryView: ViewFinder = (run) => {
       [added !== undefined, 'local.repoAdded'],
       [removed.length > 0, 'local.repoRemoved'],
       [isUpdate, 'local.repoUpdated'],
-      [fact.command === 'helm search repo', 'local.search'],
+      [run.command === 'helm search repo', 'local.search'],
     ],
     'local.repo',
   );

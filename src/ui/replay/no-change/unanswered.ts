@@ -1,5 +1,6 @@
 /** A request that gets no response: how far the connection got, and the state of the server. */
 import { KUBECONFIG } from '../../../protocol/kubeconfig.ts';
+import { type ConnectionFailure, resultsOf } from '../../../protocol/program-call.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
@@ -45,26 +46,15 @@ const FAILURES = {
   silent: 'http',
 } as const;
 
-type Failure = keyof typeof FAILURES;
-
 interface Attempt {
   readonly cluster: Snapshot;
   readonly t: Translate;
   readonly client: string;
   readonly command: string;
-  readonly failure: Failure;
+  readonly failure: ConnectionFailure;
   readonly error: string;
   /** The address that the error names, or empty. */
   readonly address: string;
-}
-
-/** A wrong address never reaches the simulated network, so the trace has no request for it. */
-function failureOf(error: string, hasRequest: boolean): Failure {
-  if (/x509|tls: /.test(error)) return 'certificate';
-  if (!hasRequest) return error.includes('localhost:8080') ? 'noConfig' : 'address';
-  if (error.includes('refused')) return 'refused';
-  if (error.includes('handshake')) return 'handshake';
-  return error.includes('dial tcp') ? 'unreachable' : 'silent';
 }
 
 const isMisaddressed = ({ failure }: Attempt): boolean => failure === 'address' || failure === 'noConfig';
@@ -160,9 +150,8 @@ const drawingOf =
 export const unansweredPicture: Picture = (exchange, command, t) => {
   const atUs = answeredAtUs(exchange, command);
   const error = linesOf(exchange.output).findLast(({ isError }) => isError)?.text ?? '';
-  const [client, failure] = [clientOf(exchange, command), failureOf(error, exchange.calls.length > 0)];
-  const address =
-    /(?:server|tcp:?(?: lookup)?) ([\w-]+[.:][\w.:-]*\w|(?<=lookup )[\w-]+)/.exec(error)?.[1] ?? '';
+  const client = clientOf(exchange);
+  const { failure = 'silent', address = '' } = resultsOf(exchange.run, 'no-connection').at(-1) ?? {};
   const attempt = {
     cluster: clusterAt(command.trace, atUs),
     t,

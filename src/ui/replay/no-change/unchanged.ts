@@ -1,5 +1,5 @@
 /** A command that finds the cluster already as it wants it. */
-import type { KubeObject } from '../../../kube/json/value.ts';
+import { isObject, type KubeObject } from '../../../kube/json/value.ts';
 import { effectOf } from '../../cluster-model/objects/effect.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Command, Exchange } from '../command/command.ts';
@@ -9,6 +9,8 @@ import { answeredAtUs, clientOf, type Picture } from '../parts/shot.ts';
 import { caption } from '../parts/texts.ts';
 import { TONES } from '../../shapes/basics.ts';
 import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
+import { argumentsOf } from '../command/arguments.ts';
+import type { Run } from '../command/runs.ts';
 import { compareDrawing } from './compare-step.ts';
 import { type DocumentLine, documentOf, LAST_APPLIED } from './document.ts';
 import { type EqualField, equalFieldsOf } from './equal-fields.ts';
@@ -25,26 +27,36 @@ function lastAppliedOf({ kind, metadata }: KubeObject): readonly DocumentLine[] 
 }
 
 /** The stored fields that the command's arguments name. */
-function namedIn(line: string, object: KubeObject): readonly DocumentLine[] {
-  const values = new Set([...line.matchAll(/=["']?([^\s"',=]+)(?=[\s"',]|$)/g)].map(([, value]) => value));
+function namedIn(run: Run, object: KubeObject): readonly DocumentLine[] {
+  const pairs = argumentsOf(run).flatMap(({ text }) => text.replaceAll(/["']/g, '').split(','));
+  const values = new Set(pairs.flatMap((pair) => pair.split('=').slice(1).slice(-1)));
   return documentOf(object, object.kind).filter(({ value }) => values.has(String(value)));
 }
 
-function fieldsOf(program: string, line: string, object: KubeObject, t: Translate): readonly EqualField[] {
-  const removed = /^kubectl (?:label|annotate)$/.test(program)
-    ? line.match(/(?<= )\w[\w./-]*(?=-(?:\s|$))/g)
-    : null;
-  if (removed) return removed.map((name) => ({ name, value: t('replay.watch.unset') }));
+/** `app-` removes the key `app`. */
+const removedKeysOf = (run: Run): readonly string[] =>
+  argumentsOf(run).flatMap(({ text, flag }) =>
+    flag === undefined && text.endsWith('-') && !text.includes('=') ? text.slice(0, -1) : [],
+  );
+
+function fieldsOf({ program, run }: Exchange, object: KubeObject, t: Translate): readonly EqualField[] {
+  const removed = /^kubectl (?:label|annotate)$/.test(program) ? removedKeysOf(run) : [];
+  if (removed.length > 0) return removed.map((name) => ({ name, value: t('replay.watch.unset') }));
   // A schedulable node does not have the field at all.
   if (program.endsWith('cordon'))
     return [{ name: 'unschedulable', value: String(program === 'kubectl cordon') }];
-  return equalFieldsOf(program === 'kubectl apply' ? lastAppliedOf(object) : namedIn(line, object), object);
+  return equalFieldsOf(program === 'kubectl apply' ? lastAppliedOf(object) : namedIn(run, object), object);
 }
 
-/** The only manifest that the line names. */
-function fileOf(line: string): string | undefined {
-  const [file, other] = line.match(/[\w.-]+\.(?:ya?ml|json)(?=\s|$)/g) ?? [];
-  return other === undefined && !line.includes('|') ? file : undefined;
+/** The only manifest that the command names. */
+function fileOf({ flags: { filename = '' } }: Run): string | undefined {
+  return filename.includes(',') ? undefined : /[\w.-]+\.(?:ya?ml|json)$/.exec(filename)?.[0];
+}
+
+function hasLastApplied(object: unknown): boolean {
+  const metadata = isObject(object) ? object['metadata'] : undefined;
+  const annotations = isObject(metadata) ? metadata['annotations'] : undefined;
+  return isObject(annotations) && LAST_APPLIED in annotations;
 }
 
 export const unchangedPicture: Picture = (exchange, command, t) => {
@@ -63,21 +75,20 @@ export const unchangedPicture: Picture = (exchange, command, t) => {
   );
   const records = [...new Set(keys)].flatMap((key) => storedRecordOf(key, cluster) ?? []);
   const only = records.length === 1 ? cluster.get(records[0]?.key ?? '') : undefined;
-  const client = clientOf(exchange, command);
+  const client = clientOf(exchange);
   const draw = compareDrawing({
     cluster,
     t,
     client,
     isApply,
-    source: isApply
-      ? (fileOf(command.prompt.text) ?? t('replay.unchanged.file'))
-      : t('replay.unchanged.arguments'),
+    hasPatches: patches.length > 0,
+    source: isApply ? (fileOf(exchange.run) ?? t('replay.unchanged.file')) : t('replay.unchanged.arguments'),
     records,
-    fields: only ? fieldsOf(program, command.prompt.text, only, t) : [],
+    fields: only ? fieldsOf(exchange, only, t) : [],
     samples: new Map(
       records.slice(0, 3).map(({ key }) => {
         const object = cluster.get(key);
-        const fields = object && fieldsOf(program, command.prompt.text, object, t);
+        const fields = object && fieldsOf(exchange, object, t);
         return [key, fields?.find(({ value }) => value.length < 20)];
       }),
     ),
@@ -115,21 +126,18 @@ export const recordedPicture: Picture = (exchange, command, t) => {
   const cluster = clusterAt(command.trace, atUs);
   const [call] = exchange.calls as [Call];
   const only = keys.length === 1 ? cluster.get(call.request.subject) : undefined;
-  const isAnnotation = JSON.stringify(call.facts?.sent ?? '').includes(LAST_APPLIED);
+  const isAnnotation = hasLastApplied(call.facts?.sent);
   const sent = only && (isAnnotation ? lastAppliedOf(only) : documentOf(call.facts?.sent, only.kind));
-  const [client, field] = [
-    clientOf(exchange, command),
-    isAnnotation ? 'last-applied-configuration' : 'managedFields',
-  ];
+  const [client, field] = [clientOf(exchange), isAnnotation ? 'last-applied-configuration' : 'managedFields'];
   const reads = exchange.allCalls.filter(({ kind }) => kind === 'read');
-  const isFirst = exchange.output.some(({ text }) => text.includes(`is missing the ${LAST_APPLIED}`));
+  const isFirst = !hasLastApplied(command.trace.objectAt(call.request.subject, call.request.atUs)?.object);
   const patch = isAnnotation && reads.length > 0 ? { verb: verbOf(exchange.calls), isFirst } : undefined;
   const draw = compareDrawing({
     cluster,
     t,
     client,
     isApply: true,
-    source: fileOf(command.prompt.text) ?? t('replay.unchanged.file'),
+    source: fileOf(exchange.run) ?? t('replay.unchanged.file'),
     records: keys.flatMap((key) => storedRecordOf(key, cluster) ?? []),
     fields: sent ? equalFieldsOf(sent, only) : [],
     samples: new Map(),

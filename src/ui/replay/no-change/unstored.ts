@@ -41,9 +41,9 @@ const contentOf =
 function namesOf(
   isDry: boolean,
   isDiff: boolean,
-  lines: readonly OutputLine[],
+  isDifferent: boolean,
 ): readonly [Named<'what'>, Named<'why'>] {
-  if (isDiff) return [lines.length > 0 ? 'dryRun.diff' : 'dryRun.same', 'dryRun.diff'];
+  if (isDiff) return [isDifferent ? 'dryRun.diff' : 'dryRun.same', 'dryRun.diff'];
   return isDry ? ['dryRun.server', 'dryRun.server'] : ['unchanged.server', 'unchanged.server'];
 }
 
@@ -51,11 +51,7 @@ export const unstoredPicture: Picture = (exchange, command, t) => {
   const { trace } = command;
   const [call] = exchange.calls as [Call];
   const [isDry, isDiff] = [call.kind === 'dry-run', exchange.program === 'kubectl diff'];
-  const [atUs, client, key] = [
-    answeredAtUs(exchange, command),
-    clientOf(exchange, command),
-    call.request.subject,
-  ];
+  const [atUs, client, key] = [answeredAtUs(exchange, command), clientOf(exchange), call.request.subject];
   const cluster = clusterAt(trace, atUs);
   const lines = isDiff ? differencesOf(linesOf(exchange.output)) : linesOf(exchange.output);
   const record = storedRecordOf(key, cluster);
@@ -82,5 +78,12 @@ export const unstoredPicture: Picture = (exchange, command, t) => {
           ...equal.slice(0, 1).map(({ name, value }) => fieldBox(name, value, scale, width - 3 * scale.gap)),
         )),
   });
-  return [{ atUs, chapter: 'answer', ...caption(...namesOf(isDry, isDiff, lines), { client }), draw }];
+  return [
+    {
+      atUs,
+      chapter: 'answer',
+      ...caption(...namesOf(isDry, isDiff, exchange.run.exitCode !== 0), { client }),
+      draw,
+    },
+  ];
 };

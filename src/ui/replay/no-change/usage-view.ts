@@ -2,19 +2,16 @@
 import { editDistance } from '../../../base/edit-distance.ts';
 import { flagSpecs, HELM_COMMANDS } from '../../../kube/cli/helm-grammar.ts';
 import { COMMANDS, GLOBAL_FLAGS } from '../../../kube/cli/kubectl-grammar.ts';
+import { resultOf } from '../../../protocol/program-call.ts';
 import { column } from '../../diagram/box.ts';
 import { INK } from '../../shapes/basics.ts';
-import { wordsOf } from './arguments.ts';
 import { codeLine, filledSheet } from './boxes.ts';
 import { progressOf } from './progress-view.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { helmSpecOf, kubectlSpecOf, type Parameter, parametersOf } from './parameters.ts';
+import { kubectlSpecOf } from '../command/arguments.ts';
+import { helmSpecOf, type Parameter, parametersOf } from './parameters.ts';
 import { type Chip, chipsBox, chipSheet, type Row, rowOf, tableSheet } from './table.ts';
 import type { LocalRun, View, ViewFinder } from './view.ts';
-
-const NO_ARGUMENT =
-  /must (?:either )?(?:provide|specify)|required flag|(?:is|are) required|requires (?:at least|\d)|resource not specified|expected '|no name was|Use exec \[POD\]|must be specified/i;
-const SURPLUS = /exactly one NAME|accepts (?:no|at most)|requires \d|expected at most|unexpected arg/i;
 
 const EXAMPLES = {
   int: ['1', '2', '3'],
@@ -24,7 +21,7 @@ const EXAMPLES = {
 
 const plain = (texts: readonly string[]): readonly Chip[] => texts.map((text) => ({ text }));
 
-const UNKNOWN_FLAG = /unknown (?:shorthand )?flag: (?:'.' in )?(\S+)/;
+const VARIABLE = /^\$\w+$/;
 const lettersOf = (name: string): string => name.split('').toSorted().join('');
 
 /** The most similar come first, and one that is only a typing error away is pointed out. */
@@ -39,10 +36,12 @@ export function nearestTo(typed: string, names: readonly string[]): readonly Chi
 }
 
 /** A flag behind `--` is only parsed if an empty variable has made that the value of another flag. */
-function emptyVariableOf({ line, error, t }: LocalRun): View | undefined {
-  const [, flag = '', name] = /(-[\w-]+) (\$\w+) -- /.exec(line) ?? [];
-  const [, unknown = ''] = UNKNOWN_FLAG.exec(error) ?? [];
-  if (name === undefined || line.indexOf(unknown) < line.indexOf(name)) return undefined;
+function emptyVariableOf({ run, t }: LocalRun): View | undefined {
+  const unknown = resultOf(run, 'unknown-flag')?.name;
+  const end = run.typed.indexOf('--');
+  const [flag = '', name = ''] = run.typed.slice(Math.max(0, end - 2), Math.max(0, end));
+  const isBehind = run.typed.findIndex((word) => word.split('=')[0] === unknown) > end;
+  if (unknown === undefined || !flag.startsWith('-') || !VARIABLE.test(name) || !isBehind) return undefined;
   const rows = [
     rowOf('missing', t('replay.local.isEmpty'), name),
     rowOf('plain', t('replay.local.valueOf', { flag }), '--'),
@@ -52,8 +51,9 @@ function emptyVariableOf({ line, error, t }: LocalRun): View | undefined {
   return { what: 'local.emptyVariable', why: 'local.emptyVariable', params: { name }, culprit: name, draw };
 }
 
-function unknownWordOf({ fact: { command }, error, t }: LocalRun): View | undefined {
-  const flag = UNKNOWN_FLAG.exec(error)?.[1];
+function unknownWordOf({ run, t }: LocalRun): View | undefined {
+  const { command } = run;
+  const flag = resultOf(run, 'unknown-flag')?.name;
   if (flag !== undefined && command.includes(' ')) {
     const own = kubectlSpecOf(command)?.flags;
     const flags = own ? [...own, ...GLOBAL_FLAGS] : flagSpecs(helmSpecOf(command)?.flags ?? '');
@@ -64,9 +64,7 @@ function unknownWordOf({ fact: { command }, error, t }: LocalRun): View | undefi
     const draw = chipSheet('client', t('replay.local.flagsOf', { command }), chips, t);
     return { what: 'local.flag', why: 'local.flag', params: { word: flag }, culprit: flag, draw };
   }
-  const [, unknown, ...parents] =
-    /unknown command "([^" ]+).*"(?: for "(.*)"|\nSee '(.*) -h')/.exec(error) ?? [];
-  const parent = parents.find(Boolean);
+  const { name: unknown, parent } = resultOf(run, 'unknown-command') ?? {};
   if (unknown === undefined || parent === undefined) return undefined;
   const names = [
     ...COMMANDS.map(({ name }) => `kubectl ${name}`),
@@ -89,23 +87,13 @@ function unknownWordOf({ fact: { command }, error, t }: LocalRun): View | undefi
   return { what: 'local.subcommand', why: 'local.subcommand', ...named, draw };
 }
 
-function wrongValueOf({ error, t }: LocalRun): View | undefined {
-  const [, value, flag = '', reason = ''] =
-    /invalid argument "(.*)" for "(?:-\w, )?(\S+)" flag: (.*)/.exec(error) ?? [];
-  const type = (['int', 'bool', 'duration'] as const).find((one) =>
-    reason.toLowerCase().includes(one === 'duration' ? one : `parse${one}`),
-  );
-  if (value === undefined || type === undefined) return undefined;
+function wrongValueOf({ run, t }: LocalRun): View | undefined {
+  const wrong = resultOf(run, 'bad-value');
+  if (wrong === undefined) return undefined;
+  const { value, flag, type } = wrong;
   const draw = chipSheet('client', t(`replay.local.expects.${type}`), plain(EXAMPLES[type]), t);
   return { what: 'local.value', why: 'local.subcommand', params: { word: value, flag }, culprit: flag, draw };
 }
-
-/** The flag that the error asks for. */
-const missingFlagOf = (line: string, complaint: string): string | undefined =>
-  complaint
-    .replace(/flag\(s\) "/, '--')
-    .match(/(?<= )--?[a-z][\w-]*/g)
-    ?.find((one) => !line.includes(one) && !/^--(?:generate-name|filename|current)$/.test(one));
 
 function parameterRow({ name, typed }: Parameter, isWrong: boolean, t: Translate): Row {
   if (name === '') return rowOf('missing', t('replay.local.surplus'), '–', typed);
@@ -119,23 +107,25 @@ function parameterRow({ name, typed }: Parameter, isWrong: boolean, t: Translate
   );
 }
 
-function wrongCountOf(run: LocalRun): View | undefined {
-  const { fact, line, error, t } = run;
-  const [first = ''] = fact.command.includes(' ') ? error.split('\n') : [];
-  const [hasSurplus, flag] = [SURPLUS.test(first), missingFlagOf(line, first)];
-  if (!(hasSurplus || NO_ARGUMENT.test(first)) || /only|cannot|both/.test(first)) return undefined;
+function wrongCountOf({ run, t }: LocalRun): View | undefined {
+  const missing = resultOf(run, 'missing-argument');
+  const hasSurplus = resultOf(run, 'extra-argument') !== undefined;
+  if (missing === undefined && !hasSurplus) return undefined;
+  const flag = missing?.name?.startsWith('-') ? missing.name : undefined;
+  // The flag is there, but its value is of no use.
+  if (flag !== undefined && flag.slice(2) in run.flags) return undefined;
   // Commands that ask for a type need no name.
-  const own = parametersOf(run, hasSurplus).slice(0, /type of resource/.test(first) ? 1 : undefined);
+  const own = parametersOf(run, hasSurplus).slice(0, missing?.name === 'TYPE' ? 1 : undefined);
   const all = flag ? [...own.filter(({ typed }) => typed !== ''), { name: flag, typed: '' }] : own;
   const wrong =
     all.find(({ name, typed }) => name === '' || typed === '') ??
-    all.find(({ typed }) => /^\$\w+$/.test(typed) && /name|pod/i.test(first));
+    all.find(({ typed }) => VARIABLE.test(typed) && !hasSurplus);
   if (wrong === undefined) return undefined;
   const n = all.filter(({ name }) => name !== '').length;
   const given = all.flatMap((one) =>
-    one === wrong ? (one.name ? [] : wordsOf(one.typed)) : one.typed || [],
+    one === wrong ? (one.name ? [] : one.typed.split(' ')) : one.typed || [],
   ).length;
-  const title = t('replay.local.expects.count', { command: fact.command, n, given });
+  const title = t('replay.local.expects.count', { command: run.command, n, given });
   const rows = all.map((one) => parameterRow(one, one === wrong, t));
   const draw = tableSheet('client', title, rows, t, [t('replay.local.readAs'), t('replay.local.typed')]);
   const what = wrong.name === '' ? 'local.surplus' : 'local.incomplete';
@@ -146,10 +136,10 @@ export const usageView: ViewFinder = (run) =>
   emptyVariableOf(run) ?? unknownWordOf(run) ?? wrongValueOf(run) ?? wrongCountOf(run);
 
 /** Help lists one flag or command in each indented line. */
-export const helpView: ViewFinder = ({ fact: { command }, lines, error, t }) => {
+export const helpView: ViewFinder = ({ run, lines, t }) => {
+  if (resultOf(run, 'help') === undefined || run.stages.length > 0 || lines.length === 0) return undefined;
+  const { command } = run;
   const texts = lines.map(({ text }) => text);
-  const isHelp = texts.some((text) => /^(?:Options|Flags|(?:Simulated c|Available C|C)ommands):$/.test(text));
-  if (command === '' || error !== '' || !isHelp) return undefined;
   const usage = texts.includes('Usage:') ? texts[texts.indexOf('Usage:') + 1] : undefined;
   const entries = texts.filter((text) => text.startsWith('  ') && text !== usage);
   const chips = plain(entries.map((text) => text.trim().split(/ {2,}| VALUE/)[0] ?? ''));
@@ -174,10 +164,10 @@ export const helpView: ViewFinder = ({ fact: { command }, lines, error, t }) => 
 };
 
 /** What a client prints about itself: its version, and its script for tab completion. */
-export const programView: ViewFinder = ({ fact: { command }, line, lines, error, t }) => {
+export const programView: ViewFinder = ({ run: { command, isSubstituted }, lines, error, t }) => {
   const [program = '', verb] = error === '' ? command.split(' ') : [];
   if (verb === 'completion') {
-    const draw = progressOf(['script', 'load', 'tab'], /^(?:source|\.|eval) /.test(line) ? 3 : 1, 'later', t);
+    const draw = progressOf(['script', 'load', 'tab'], isSubstituted ? 3 : 1, 'later', t);
     return { what: 'local.completion', why: 'local.completion', params: { program }, culprit: '', draw };
   }
   const version = /v\d+\.[\d.]+/.exec(lines.map(({ text }) => text).join(' '))?.[0];

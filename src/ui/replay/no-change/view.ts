@@ -5,19 +5,20 @@ import type { Box } from '../../diagram/box.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Scale } from '../../shapes/basics.ts';
 import type { Command } from '../command/command.ts';
+import type { Run } from '../command/runs.ts';
 import type { OutputLine } from '../parts/output.ts';
 import type { EqualField } from './equal-fields.ts';
 import type { Named } from '../parts/texts.ts';
 
-export const UNSUPPORTED = /not simulated|^kube-orrery: /im;
-export const NO_FACT: LocalFact = { command: '', args: [], files: [] };
+export const NO_FACT: LocalFact = { files: [] };
 /** When a local command has its effect. */
 export const DONE_AT = 0.55;
 
 export interface LocalRun {
   readonly command: Command;
   readonly fact: LocalFact;
-  readonly line: string;
+  /** The program that the picture is about. */
+  readonly run: Run;
   /** The output, without the error. */
   readonly lines: readonly OutputLine[];
   readonly error: string;

@@ -287,12 +287,6 @@ function joinedOutput(
 const pipelineWidthOf = ({ pipeline }: Answer, free: number): number =>
   pipeline ? free * PIPELINE_SHARE : 0;
 
-/** An error of the shell, or of a program after a pipe. */
-function isShellError({ text, isError }: OutputLine, command: string): boolean {
-  const programs = command.split('|').map((part) => part.trim().split(' ')[0]);
-  return isError === true && ['bash', ...programs.slice(1)].some((name) => text.startsWith(`${name}: `));
-}
-
 /** Below the output, and outside the response's ribbon. */
 function footBox(
   { unsent, terminal }: Answer,
@@ -323,7 +317,7 @@ function intakeBox(
 
 export function drawAnswer(sketch: Sketch, answer: Answer): void {
   const { scale, area, isNarrow } = sketch;
-  const errors = answer.terminal.lines.filter((line) => isShellError(line, answer.terminal.command));
+  const errors = answer.terminal.lines.filter(({ isError, stderrOf }) => isError && stderrOf === 'stage');
   const terminal = {
     ...answer.terminal,
     lines: answer.terminal.lines.filter((line) => !errors.includes(line)),

@@ -1,11 +1,15 @@
 /** A command's output as lines, and its tables narrowed to the room that a picture has. */
-import type { LogEvent } from '../../../protocol/trace.ts';
 import { elide, type Font, measureText, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
+import type { Printed } from '../command/printed.ts';
 
 export interface OutputLine {
   readonly text: string;
   readonly isError?: boolean;
+  /** On stderr: whether the client has printed it, or a later stage of its pipeline. */
+  readonly stderrOf?: 'client' | 'stage';
+  /** A Secret's value in it has been hidden. */
+  readonly hasSecret?: boolean;
   /** The object that it is about. */
   readonly key?: string;
   /** It is highlighted, and stays when others are left out. */
@@ -59,18 +63,23 @@ export const NOISE = 15;
 const NOTICE =
   /^(?:Warning|Flag --\S+ has been deprecated|level=(?:WARN|INFO|DEBUG)|No resources|Found \d|Defaulted|\[\d+\] )/;
 
+/** The clients begin these themselves. A program that fails may print them before its error. */
+export const isNotice = ({ text }: Printed): boolean => NOTICE.test(text);
+
 /** The terminal has the advice that follows. In a picture, it would bury the command's result. */
 const GAP_ADVICE = /(?<=^Warning: .* not simulated by Kube Orrery); .*/;
 
-export function linesOf(output: readonly LogEvent[]): readonly OutputLine[] {
+export function linesOf(output: readonly Printed[]): readonly OutputLine[] {
   // With -v, kubectl logs its requests on stderr.
   const isVerbose = output.some(({ text, stream }) => stream === 'stderr' && /^I\d{4} /.test(text));
   return output
-    .flatMap(({ text, stream }) => {
+    .flatMap((event) => {
+      const { text, stream, isHarmless, isFromStage } = event;
       const isLogged = isVerbose && stream === 'stderr' && !/^(?:error|The )/i.test(text);
       return text.split('\n').map((line) => ({
         text: line.replaceAll('\t', '   ').replace(GAP_ADVICE, ' …').trimEnd(),
-        isError: stream === 'stderr' && !isLogged && !NOTICE.test(text),
+        isError: stream === 'stderr' && !isHarmless && !isLogged && !isNotice(event),
+        ...(stream === 'stderr' && { stderrOf: isFromStage ? ('stage' as const) : ('client' as const) }),
         ...(isLogged && { rank: NOISE }),
       }));
     })

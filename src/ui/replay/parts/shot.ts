@@ -26,10 +26,6 @@ export const answeredAtUs = ({ output, calls, hops }: Exchange, { prompt }: Comm
   (calls.at(-1)?.request ?? hops.at(-1))?.dueAtUs ??
   prompt.atUs;
 
-/** A program may write notes to stderr and still succeed. The exit code is only that of the line's last program. */
-export const hasSucceeded = ({ exit, prompt }: Command): boolean =>
-  exit?.text === '0' && !/[|;&`\n]|\$\(/.test(prompt.text.trim());
-
-/** `kubectl` or `helm`, or else the first word of the line. The simulated minikube sends its requests as kubectl. */
-export const clientOf = ({ program }: Exchange, { prompt }: Command): string =>
-  (program === '' || prompt.text.startsWith('minikube ') ? prompt.text : program).trim().split(/\s/)[0] ?? '';
+/** Such as `kubectl`, `helm` or `curl`. The simulated minikube runs kubectl for its requests. */
+export const clientOf = ({ run: { command, caller }, program }: Exchange): string =>
+  caller === 'minikube' ? caller : ((command || program).split(' ')[0] ?? '');

@@ -12,11 +12,14 @@ import { nodeId } from '../../shapes/things/node.ts';
 import { closedPod, podInk } from '../../shapes/things/pod.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
+import { argumentsOf } from '../command/arguments.ts';
+import { textOf } from '../command/runs.ts';
 import { type Answer, commonColourOf, drawAnswer } from '../parts/answer.ts';
+import { firstOf } from '../parts/first-of.ts';
 import type { OutputLine } from '../parts/output.ts';
 import type { Pipeline } from '../parts/pipeline.ts';
+import { isGrepped } from '../parts/processing.ts';
 import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
-import { firstOf, stagesOf } from '../parts/typed.ts';
 import { withBlame } from './blame.ts';
 import { documentContents } from './document.ts';
 import { kindsContents, reportContents } from './groups.ts';
@@ -83,8 +86,9 @@ function responseOf({
   focus,
   sources,
   cluster,
-  typed,
-  terminal,
+  format,
+  isTabular,
+  isHistory,
   client,
   t,
 }: Reading): Answer['response'] {
@@ -97,24 +101,34 @@ function responseOf({
   const colours = [...groupBy(records, ({ object }) => cluster.colourOf(object))];
   const [colour = REQUEST_COLOUR] = colours.length === 1 ? (colours[0] ?? []) : [];
   // kube-apiserver builds the rows of kubectl's usual table itself.
-  const isTable =
-    client === 'kubectl' &&
-    /^(?:wide)?$/.test(typed.format) &&
-    terminal.lines.some(({ text }) => /^(?:NAME|LAST SEEN)/.test(text));
+  const isTable = client === 'kubectl' && isTabular && !isHistory && /^(?:wide)?$/.test(format);
   return { verb: t(isTable ? 'replay.read.rows' : 'replay.read.records', { n: records.length }), colour };
 }
 
-const TEMPLATE =
-  /(?:-o|--output)[= ]?\s*(?=['"]?(?:jsonpath|custom-columns|(?:go-)?template))(?:'[^']*'|"[^"]*"|[^\s|)])+/;
+const TEMPLATE_FORMAT = /^(?:jsonpath|custom-columns|(?:go-)?template)/;
+
+/** The flags that choose the fields, as they were typed. Otherwise empty. */
+function templateOf({ run, format }: Reading): string {
+  const own = argumentsOf(run).filter(({ flag }) => flag === 'output' || flag === 'template');
+  return TEMPLATE_FORMAT.test(format) ? own.map(({ text }) => text).join(' ') || `-o ${format}` : '';
+}
+
+/** The last stage has a box of its own, and any before it share one. */
+function shellStagesOf({ run: { stages, file } }: Reading): readonly string[] {
+  const texts = stages.map((stage) => `| ${textOf(stage)}`);
+  return [
+    texts.slice(0, -1).join(' '),
+    [...texts.slice(-1), ...(file === '' ? [] : [`> ${file}`])].join(' '),
+  ];
+}
 
 /** Undefined if the output is simply what the program prints. */
 function pipelineOf(read: Reading): Pipeline | undefined {
-  const { typed, sources, cluster, t } = read;
-  const template = TEMPLATE.exec(typed.text)?.[0] ?? '';
-  const shell = typed.isPiped
-    ? stagesOf(typed.filter).map((one) => `| ${one}`)
-    : [typed.file && `> ${typed.file}`];
-  const commands = [template, ...shell].filter(Boolean).map((one) => one.replaceAll(/\s+/g, ' '));
+  const { sources, cluster, t } = read;
+  const template = templateOf(read);
+  const commands = [template, ...shellStagesOf(read)]
+    .filter(Boolean)
+    .map((one) => one.replaceAll(/\s+/g, ' '));
   const sheets = sources.flatMap(({ returned }) => returned).map(({ object }) => cluster.colourOf(object));
   const input = template ? t('replay.read.wholeRecords', { n: sheets.length }) : t('replay.read.whole');
   return commands.length > 0 && sheets.length > 0 && !hasError(read)
@@ -153,7 +167,7 @@ export function answerDrawing(read: Reading): Drawing {
   const answer: Answer = {
     cluster,
     terminal: {
-      ...(/^e?grep [^|>]*$/.test(read.typed.filter) && { note: t('replay.read.noLine') }),
+      ...(isGrepped(read.run) && { note: t('replay.read.noLine') }),
       ...terminal,
       lines: shownLinesOf(read),
     },

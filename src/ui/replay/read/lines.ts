@@ -39,17 +39,13 @@ export const revisionIn = (object: KubeObject): number =>
     ? Number(object.metadata.labels?.['version']) || 0
     : Number(object.kind === 'ReplicaSet' ? revisionOf(object) : object['revision']) || 0;
 
-export const isAnswer = ({ text, isError }: OutputLine): boolean =>
-  !isError && !/^(?:Warning|No resources)/.test(text);
+export const isAnswer = ({ stderrOf }: OutputLine): boolean => stderrOf === undefined;
 
 /** What kubectl describe prints in place of a Secret's value. */
 export const isSize = ({ text }: OutputLine): boolean => /^\S+: +\d+ bytes$/.test(text);
 
 export const isDocument = (lines: readonly OutputLine[]): boolean =>
   /^\s*(?:[{[]|(?:- )?"?[\w-]+"?:(?:\s|$))/.test(lines.find(isAnswer)?.text ?? '');
-
-export const isHistory = (lines: readonly OutputLine[]): boolean =>
-  lines.some((line) => isHeader(line) && line.text.startsWith('REVISION'));
 
 /** An Event's row does not have its name. */
 function isRowOfEvent({ text }: OutputLine, object: KubeObject): boolean {
@@ -92,10 +88,14 @@ function candidatesIn(
 }
 
 /** Gives each row the key of its record. A line that lists several records belongs to none. */
-export function keyedRows(lines: readonly OutputLine[], sources: Sources): readonly OutputLine[] {
+export function keyedRows(
+  lines: readonly OutputLine[],
+  sources: Sources,
+  isHistory: boolean,
+): readonly OutputLine[] {
   const candidatesOf = candidatesIn(
     sources.flatMap(({ returned }) => returned),
-    isHistory(lines),
+    isHistory,
   );
   const taken = new Set<string>();
   return lines.map((line) => {
@@ -207,5 +207,9 @@ export function withoutSecrets(lines: readonly OutputLine[], sources: Sources): 
     long
       .reduce((rest, value) => rest.replaceAll(value, HIDDEN), text)
       .replaceAll(/[^\s"',:{}[\]]+/g, (word) => (values.has(word) ? HIDDEN : word));
-  return values.size === 0 ? lines : lines.map((line) => ({ ...line, text: hidden(line.text) }));
+  if (values.size === 0) return lines;
+  return lines.map((line) => {
+    const text = hidden(line.text);
+    return text === line.text ? line : { ...line, text, hasSecret: true };
+  });
 }

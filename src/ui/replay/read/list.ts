@@ -23,7 +23,7 @@ import { HIDDEN, imageOf, plain } from '../../story/poses/fields.ts';
 import { type Contents, fullest, type Room } from '../parts/answer.ts';
 import { isHeader } from '../parts/output.ts';
 import { addressFieldsOf } from './addresses.ts';
-import { isHistory, revisionIn } from './lines.ts';
+import { revisionIn } from './lines.ts';
 import { cellFieldsOf, keptFieldsOf, reportedFieldsOf, unsetFieldOf } from './printed-fields.ts';
 import { findsNoLine, lacksNamespace, missingReleaseOf, type Reading } from './reading.ts';
 import {
@@ -57,12 +57,15 @@ const ROW_GAP = 4;
 const FRAME_PADDING = 7;
 const ROW_HEIGHT_MAX = 66;
 
-export const LABEL_FLAG = /\s(?:--show-labels|(?:-L|--label-columns)[= ]?([\w./-]+))/;
+export const printsLabels = ({ run: { flags } }: Reading): boolean =>
+  'show-labels' in flags || 'label-columns' in flags;
 
-function labelOf({ object }: KeyedObject, { focus, form, typed, t }: Reading): Field | undefined {
+function labelOf({ object }: KeyedObject, read: Reading): Field | undefined {
+  const { focus, form, run, t } = read;
   const { labels = {} } = object.metadata;
-  const [flag, printed = Object.keys(labels)[0]] = LABEL_FLAG.exec(typed.text) ?? [];
-  const key = /[\w./-]+/.exec(form === 'list' ? focus.selector : '')?.[0] ?? (flag && printed);
+  const printed = run.flags['label-columns']?.split(',')[0] ?? Object.keys(labels)[0];
+  const selected = /[\w./-]+/.exec(form === 'list' ? focus.selector : '')?.[0];
+  const key = selected ?? (printsLabels(read) ? printed : undefined);
   if (key === undefined) return undefined;
   const short = key.split('/').at(-1) ?? '';
   return Object.hasOwn(labels, key)
@@ -77,12 +80,8 @@ const printsCauses = ({ terminal }: Reading): boolean =>
   terminal.lines.some((line) => isHeader(line) && line.text.includes('CHANGE-CAUSE'));
 
 /** A Node's taints, if a filter has kept their line. */
-function taintsField({ object }: KeyedObject, { typed, terminal, t }: Reading): Field | undefined {
-  if (
-    object.kind !== 'Node' ||
-    !typed.isPiped ||
-    !terminal.lines.some(({ text }) => text.startsWith('Taints:'))
-  )
+function taintsField({ object }: KeyedObject, { isPiped, terminal, t }: Reading): Field | undefined {
+  if (object.kind !== 'Node' || !isPiped || !terminal.lines.some(({ text }) => text.startsWith('Taints:')))
     return undefined;
   const [first, ...rest] = (object as Node).spec?.taints ?? [];
   if (first === undefined) return { name: 'taints', value: t('replay.read.noTaints'), look: 'blank' };
@@ -112,18 +111,18 @@ function searchedField({ object }: KeyedObject, read: Reading): Field | undefine
 
 /** What the command asks about: a revision, a label or a field. */
 function askedOf(one: KeyedObject, read: Reading): Field | undefined {
-  const { t, typed, terminal, stale, focus } = read;
+  const { t, format, selection, stale, focus } = read;
   const { key, object } = one;
   if (stale.includes(key)) return { ...plain('', t('replay.read.stale')), tone: 'warning' };
   if (findsNoLine(read)) return searchedField(one, read);
-  if ((isHistory(terminal.lines) || read.revision > 0) && revisionIn(object) > 0)
+  if ((read.isHistory || read.revision > 0) && revisionIn(object) > 0)
     return plain('revision', t('stage.revision', { n: String(revisionIn(object)) }));
   const fields = (focus.calls[0].query.get('fieldSelector') ?? '').split(',').map((term) => `.${term}`);
-  const wide = typed.format === 'wide' ? '.spec.nodeName' : '';
-  const picked = pickedFields(object, `${typed.text} ${fields.join(' ')} ${wide}`).find(
+  const wide = format === 'wide' ? '.spec.nodeName' : '';
+  const picked = pickedFields(object, `${selection} ${fields.join(' ')} ${wide}`).find(
     ({ name }) => name !== '.metadata.name',
   );
-  const [path] = pathsIn(typed.text).filter((name) => name !== '.metadata.name');
+  const [path] = pathsIn(selection).filter((name) => name !== '.metadata.name');
   const unset: Field | undefined = path
     ? { name: path, value: t('replay.watch.unset'), look: 'blank' }
     : undefined;
@@ -142,19 +141,16 @@ const distinct = (all: readonly Field[]): readonly Field[] =>
 /** The fields that the output shows. If they are few, others say what else the record holds. */
 function printedFieldsOf(
   one: KeyedObject,
-  { terminal: { lines }, typed, isPreparing, cluster, t }: Reading,
+  { terminal: { lines }, selection, isPiped, isPreparing, cluster, t }: Reading,
 ): readonly Field[] {
   const [usual, addresses] = [fieldsOf(one.object, cluster, t), addressFieldsOf(one.object, t)];
   // The count comes first, because a card may not have room for every address.
   if (addresses.length > 0) return [...usual.slice(0, 1), ...addresses];
-  const [cells, kept] = [
-    cellFieldsOf(one, lines),
-    typed.isPiped || isPreparing ? keptFieldsOf(one, lines) : [],
-  ];
+  const [cells, kept] = [cellFieldsOf(one, lines), isPiped || isPreparing ? keptFieldsOf(one, lines) : []];
   const marked = kept.map((field): Field => ({ ...field, tone: 'good' }));
   if (cells.length === 0 && kept.length > 0)
     return distinct([...marked, ...usual]).slice(0, Math.max(FIELDS_MIN, kept.length));
-  if (pickedFields(one.object, typed.text).length > 0) return cells.length > 0 ? cells : usual.slice(0, 2);
+  if (pickedFields(one.object, selection).length > 0) return cells.length > 0 ? cells : usual.slice(0, 2);
   const reported = cells.length > 0 ? [] : reportedFieldsOf(one, lines);
   // A report prints a Pod's phase as its status. The word of kubectl get is then only a reason.
   const phase = reported.filter(({ name }) => name === 'phase');
@@ -185,7 +181,7 @@ function printedFieldsOf(
 /** The fields that the command selects come first, with a check mark. */
 export function cardFieldsOf(one: KeyedObject, read: Reading): readonly Field[] {
   const fields = [
-    ...pickedFields(one.object, read.typed.text).map((field): Field => ({ ...field, tone: 'good' })),
+    ...pickedFields(one.object, read.selection).map((field): Field => ({ ...field, tone: 'good' })),
     ...[askedOf(one, read) ?? []].flat(),
     ...(printsCauses(read)
       ? [plain('change-cause', changeCauseOf(one) ?? read.t('replay.watch.unset'))]
@@ -201,7 +197,7 @@ export function cardFieldsOf(one: KeyedObject, read: Reading): readonly Field[] 
 /** Before a value: the path that selects it, or the image of a revision. */
 function detailBox(one: KeyedObject, read: Reading, size: number, width: number): Child {
   const path = askedOf(one, read)?.name ?? '';
-  const detail = isHistory(read.terminal.lines) ? imageOf(one.object) : path.startsWith('.') && path;
+  const detail = read.isHistory ? imageOf(one.object) : path.startsWith('.') && path;
   return detail && word(detail, size).width <= width ? word(detail, size, 'var(--t2)') : false;
 }
 
@@ -248,7 +244,7 @@ function revisionRow(one: KeyedObject, read: Reading, room: RowRoom, height: num
 }
 
 export function returnedRow(one: KeyedObject, read: Reading, room: RowRoom, height: number): Box {
-  const { cluster, focus, terminal } = read;
+  const { cluster, focus } = read;
   const revision = printsCauses(read) && imageOf(one.object) && revisionRow(one, read, room, height);
   if (revision && revision.height <= height) return revision;
   const isReturned = focus.returned.includes(one);
@@ -256,7 +252,7 @@ export function returnedRow(one: KeyedObject, read: Reading, room: RowRoom, heig
   const size = Math.min(room.size, room.scale.label);
   const mark =
     focus.others.length > 0 &&
-    !isHistory(terminal.lines) &&
+    !read.isHistory &&
     icon(isReturned ? 'good' : 'barrier', size, isReturned ? TONES.good : QUIET);
   const end = endOf(
     one,
@@ -353,7 +349,7 @@ function linksOf(shown: readonly KeyedObject[], { cluster, terminal, focus }: Re
 function rowsOf(read: Reading, room: RowRoom, count: number, height: number): Contents {
   const { focus, cluster, t, terminal } = read;
   const { returned, missing, resource, kind } = focus;
-  const others = isHistory(terminal.lines) ? [] : focus.others;
+  const others = read.isHistory ? [] : focus.others;
   // The only record opens, and its fields take the place of further rows.
   const isOpen = returned.length === 1 && missing.length === 0 && count > 2;
   // Records that are filtered out displace none of a list that fits.

@@ -94,7 +94,7 @@ const CASES: readonly Case[] = [
   {
     line: 'kubectl get pods | grep ^db',
     what: 'read.someRows',
-    shows: /on your computer\n\| grep \^db\n[^]*full output[^]*records ×4/,
+    shows: /on your computer\n\| grep \^db\n[^]*full output[^]*rows ×4/,
   },
   { line: 'kubectl get all', what: 'read.kinds', shows: /not requested[^]*PORT\(S\)[^]*service\/kubernetes/ },
   {

@@ -1,14 +1,14 @@
 /** A read, in two clicks: the request, and the records that become the output. */
 import type { Text } from '../../../protocol/text.ts';
 import { elide } from '../../diagram/measure-text.ts';
+import { firstOf } from '../parts/first-of.ts';
 import { isHeader } from '../parts/output.ts';
 import { answeredAtUs, type Picture, type Shot } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
-import { firstOf, isModelLimit } from '../parts/typed.ts';
 import { answerDrawing } from './answer-step.ts';
 import { omittedKindsOf } from './groups.ts';
-import { isAnswer, isHistory, isSize } from './lines.ts';
-import { changeCauseOf, LABEL_FLAG } from './list.ts';
+import { isAnswer, isSize } from './lines.ts';
+import { changeCauseOf, printsLabels } from './list.ts';
 import {
   emptySourceOf,
   findsNoLine,
@@ -75,7 +75,7 @@ function failure(read: Reading): Names {
   return firstOf<Names>(
     [
       [read.sources.some(({ missing }) => missing.length > 0), ['read.partly', 'read.partly']],
-      [isModelLimit(read.terminal.lines), ['read.failed', 'read.limit']],
+      [read.isBeyondModel, ['read.failed', 'read.limit']],
       [emptySourceOf(read) !== undefined, ['read.unselected', 'read.unselected']],
     ],
     ['read.failed', 'read.failed'],
@@ -83,15 +83,15 @@ function failure(read: Reading): Names {
 }
 
 function whatOf(read: Reading): Named<'what'> {
-  const { form, focus, typed, stale, client } = read;
+  const { form, focus, run, format, isPiped, stale, client } = read;
   const { lines } = read.terminal;
-  const rows = lines.filter(({ isRow }) => isRow).length;
-  const isWhole = /^(?:yaml|json)$/.test(typed.format);
+  const rows = read.isTabular ? lines.filter(({ isRow }) => isRow).length : 0;
+  const isWhole = /^(?:yaml|json)$/.test(format);
   return firstOf<Named<'what'>>(
     [
       [stale.length > 0, 'read.stale'],
-      [lines.length === 0 && typed.file !== '', 'read.saved'],
-      [lines.length === 0 && typed.isSubstituted, 'read.substituted'],
+      [lines.length === 0 && run.file !== '', 'read.saved'],
+      [lines.length === 0 && run.isSubstituted, 'read.substituted'],
       [findsNoLine(read), unsetOf(read) === '' ? 'read.noLine' : 'read.unset'],
       [read.search !== '' && rows === 0, 'read.grep'],
       [isDecoded(read) && focus.returned.length === 1, 'read.decodes'],
@@ -102,21 +102,21 @@ function whatOf(read: Reading): Named<'what'> {
         'read.alone',
       ],
       [form === 'report', client === 'helm' ? 'read.release' : 'read.combined'],
-      [isHistory(lines) && rows > 0, 'read.history'],
+      [read.isHistory && rows > 0, 'read.history'],
       [client === 'helm', 'read.helm'],
-      [rows > 0 && focus.selector !== '' && focus.others.length > 0 && !typed.isPiped, 'read.selected'],
+      [rows > 0 && focus.selector !== '' && focus.others.length > 0 && !isPiped, 'read.selected'],
       [rows > 0, rowCountOf(read) < focus.returned.length ? 'read.someRows' : 'read.rows'],
-      [typed.isPiped, 'read.piped'],
+      [isPiped, 'read.piped'],
       [isWhole, 'read.document'],
-      [pathsIn(typed.text).length === 1, 'read.picked'],
+      [pathsIn(read.selection).length === 1, 'read.picked'],
     ],
     'read.fields',
   );
 }
 
 function whyOf(read: Reading): Named<'why'> {
-  const { form, focus, typed, terminal, sources, client, origin } = read;
-  const isTable = /^(?:wide)?$/.test(typed.format) && terminal.lines.some(({ isRow }) => isRow);
+  const { form, focus, run, format, isPiped, terminal, sources, client, origin } = read;
+  const isTable = read.isTabular && /^(?:wide)?$/.test(format) && terminal.lines.some(({ isRow }) => isRow);
   const hasEvents = sources.some(({ kind }) => kind === 'Event');
   const found = sources.slice(1).filter(({ returned }) => returned.length > 0);
   const isAboutOthers = found.length > 0 && found.every(({ kind }) => kind !== 'Event');
@@ -124,22 +124,25 @@ function whyOf(read: Reading): Named<'why'> {
     [
       [read.stale.length > 0, 'read.stale'],
       [client === 'helm', 'read.helm'],
-      [terminal.lines.some(({ text }) => text.includes('•••••')), 'read.secret'],
-      [terminal.lines.some(isSize), 'read.sizes'],
-      [typed.isSubstituted, 'read.substituted'],
+      [terminal.lines.some(({ hasSecret }) => hasSecret), 'read.secret'],
+      [
+        run.command === 'kubectl describe' && focus.kind === 'Secret' && terminal.lines.some(isSize),
+        'read.sizes',
+      ],
+      [run.isSubstituted, 'read.substituted'],
       [read.search !== '', 'read.grep'],
-      [typed.isPiped, 'read.piped'],
+      [isPiped, 'read.piped'],
       [read.revision > 0, 'read.history'],
-      [typed.file !== '' && terminal.lines.length === 0, 'read.saved'],
-      [isHistory(terminal.lines), focus.returned.some(changeCauseOf) ? 'read.changeCause' : 'read.history'],
+      [run.file !== '' && terminal.lines.length === 0, 'read.saved'],
+      [read.isHistory, focus.returned.some(changeCauseOf) ? 'read.changeCause' : 'read.history'],
       [form === 'kinds', omittedKindsOf(read).length === 3 ? 'read.all' : 'read.kinds'],
       [form === 'report', hasEvents && !isAboutOthers ? 'read.events' : 'read.combined'],
-      [/^(?:yaml|json)$/.test(typed.format), 'read.document'],
+      [/^(?:yaml|json)$/.test(format), 'read.document'],
       [origin === 'computed', 'read.computed'],
       [hasEvents, 'read.eventList'],
-      [isTable && typed.format === 'wide', 'read.wide'],
-      [isTable && LABEL_FLAG.test(typed.text) && focus.others.length === 0, 'read.labels'],
-      [!isTable && typed.file === '', 'read.fields'],
+      [isTable && format === 'wide', 'read.wide'],
+      [isTable && printsLabels(read) && focus.others.length === 0, 'read.labels'],
+      [!isTable && run.file === '', 'read.fields'],
       [form === 'list' && focus.others.length > 0, 'read.selector'],
     ],
     'read.rows',
@@ -164,15 +167,15 @@ const askedParamsOf = (read: Reading): Text['params'] => ({
   total: read.focus.returned.length + read.focus.others.length,
   selector: elide(read.focus.selector, 40),
   search: read.search,
-  tool: read.typed.filter.split(' ')[0] ?? '',
-  field: unsetOf(read) || elide(pathsIn(read.typed.text)[0] ?? '', 40),
+  tool: read.run.stages[0]?.command ?? '',
+  field: unsetOf(read) || elide(pathsIn(read.selection)[0] ?? '', 40),
   revision: read.revision,
   asked: missingCountOf(read),
 });
 
 export const readPicture: Picture = (exchange, command, t) => {
   const read = readingOf(exchange, command, t);
-  const { client, focus, sources, cluster, stale, typed, form } = read;
+  const { client, focus, sources, cluster, stale, run, form } = read;
   const staleObject = cluster.get(stale[0] ?? '');
   const answer: Shot = {
     atUs: Math.max(answeredAtUs(exchange, command), respondedAtUs(read)),
@@ -189,7 +192,7 @@ export const readPicture: Picture = (exchange, command, t) => {
       namesake: namesakesOf(read)[0]?.object.kind ?? '',
       related: emptySourceOf(read)?.kind ?? '',
       node: staleObject ? nodeOf(staleObject) : '',
-      file: elide(typed.file, 30),
+      file: elide(run.file, 30),
       n: form === 'kinds' ? sources.flatMap(({ returned }) => returned).length : focus.returned.length,
       shown: rowCountOf(read),
       ...askedParamsOf(read),

@@ -2,6 +2,7 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { resultOf } from '../../../protocol/program-call.ts';
 import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -10,15 +11,15 @@ import { HIDDEN, statusField } from '../../story/poses/fields.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command, Exchange } from '../command/command.ts';
+import type { Run } from '../command/runs.ts';
 import { commonColourOf } from '../parts/answer.ts';
 import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
-import { answeredAtUs, hasSucceeded } from '../parts/shot.ts';
+import { formatOf, searchOf, selectionOf, terminalOf } from '../parts/processing.ts';
+import { answeredAtUs } from '../parts/shot.ts';
 import type { Terminal } from '../parts/terminal.ts';
-import { searchOf, terminalOf, type Typed, typedOf } from '../parts/typed.ts';
 import {
   isDocument,
-  isHistory,
   keyedDocument,
   keyedRows,
   keyedSections,
@@ -49,7 +50,18 @@ export interface Reading extends ReadRequest {
   readonly form: 'record' | 'list' | 'kinds' | 'report';
   /** The source that the answer is mainly about. */
   readonly focus: Source;
-  readonly typed: Typed;
+  readonly run: Run;
+  /** The value of -o, up to its argument. */
+  readonly format: string;
+  /** The templates and filters that name fields. */
+  readonly selection: string;
+  readonly isPiped: boolean;
+  /** The program prints a row for each record. */
+  readonly isTabular: boolean;
+  /** Those rows are revisions. */
+  readonly isHistory: boolean;
+  /** Something that has printed into the output is not simulated. */
+  readonly isBeyondModel: boolean;
   /** The word that a grep in the pipeline looks for, or empty. */
   readonly search: string;
   /** The one revision of a workload that is printed, or 0. */
@@ -64,6 +76,8 @@ export interface Reading extends ReadRequest {
   readonly stale: readonly string[];
 }
 
+const LISTERS = new Set(['kubectl get', 'kubectl events', 'helm list']);
+const TABLE_FORMATS = new Set(['', 'wide', 'table', 'name', 'custom-columns', 'custom-columns-file']);
 const SHEETS_MAX = 6;
 /** Before every line but an error. */
 const SEARCHED_RANK = -1.6;
@@ -88,15 +102,18 @@ export const nodeOf = (object: KubeObject): string =>
 export const isCutOff = ({ trace, us }: Snapshot, node: string): boolean =>
   node !== '' && isKubeletUnreachable(trace, us, `kubelet/${node}`);
 
-export const hasError = ({ terminal }: Reading): boolean => terminal.lines.some(({ isError }) => isError);
+export const hasError = ({ run, terminal }: Reading): boolean =>
+  run.hasFailed || terminal.lines.some(({ isError }) => isError);
 
 /** Its grep has printed nothing. */
 export const findsNoLine = ({ search, terminal }: Reading): boolean =>
   search !== '' && terminal.lines.length === 0;
 
 /** It prints one value of a Secret, in plain text. */
-export const isDecoded = ({ typed, terminal: { lines } }: Reading): boolean =>
-  /\bbase64 +(?:-d|--decode)\s*$/.test(typed.filter) && lines.length === 1 && lines[0]?.text === HIDDEN;
+export function isDecoded({ run, terminal: { lines } }: Reading): boolean {
+  const { command, flags = {} } = run.stages.at(-1) ?? {};
+  return command === 'base64' && 'd' in flags && lines.length === 1 && lines[0]?.text === HIDDEN;
+}
 
 export const lacksNamespace = ({ focus: { namespace }, cluster }: Reading): boolean =>
   namespace !== '' && cluster.get(`namespaces/${namespace}`) === undefined;
@@ -113,9 +130,9 @@ export const namesakesOf = ({
   });
 
 /** The release that Helm needs, if its namespace has no Secret for it. Otherwise empty. */
-export function missingReleaseOf({ focus: { selector, returned, others }, terminal }: Reading): string {
+export function missingReleaseOf({ focus: { selector, returned, others }, run }: Reading): string {
   const name = (selector.includes('owner=helm') && /(?:^|,)name=([^,]+)/.exec(selector)?.[1]) || '';
-  const isNeeded = terminal.lines.some(({ text, isError }) => isError && /not found|no deployed/.test(text));
+  const isNeeded = resultOf(run, 'missing-release') !== undefined;
   const isStored = [...returned, ...others].some(({ object }) => object.metadata.labels?.['name'] === name);
   return isNeeded && !isStored ? name : '';
 }
@@ -179,14 +196,27 @@ function formOf({ program }: Exchange, [first, second]: Sources): Reading['form'
   return isByName && first.returned.length + first.missing.length === 1 ? 'record' : 'list';
 }
 
-function keyedLines(printed: readonly OutputLine[], sources: Sources, typed: Typed): readonly OutputLine[] {
-  const isTable = typed.format === '' && printed.some(isHeader);
+const revisionOf = ({ command, flags }: Run): number =>
+  command === 'kubectl rollout history' ? Number(flags['revision']) || 0 : 0;
+
+const listsRevisions = (run: Run): boolean =>
+  (run.command === 'kubectl rollout history' || run.command === 'helm history') &&
+  revisionOf(run) === 0 &&
+  TABLE_FORMATS.has(formatOf(run));
+
+const printsRows = (run: Run): boolean =>
+  listsRevisions(run) ||
+  (LISTERS.has(run.command) && TABLE_FORMATS.has(formatOf(run)) && !('raw' in run.flags));
+
+function keyedLines(printed: readonly OutputLine[], sources: Sources, run: Run): readonly OutputLine[] {
+  const format = formatOf(run);
+  const isTable = format === '' && printsRows(run);
   // What grep picks from a document may be indented deeply.
   const margin = Math.min(...printed.map(({ text }) => text.length - text.trimStart().length));
   const lines = (isTable ? printed : withoutSecrets(printed, sources)).map((line) => ({
     ...line,
     text: line.text.slice(margin),
-    ...(typed.format === 'custom-columns' && isHeader(line) && { isKept: true }),
+    ...(format === 'custom-columns' && isHeader(line) && { isKept: true }),
   }));
   const [
     {
@@ -196,24 +226,25 @@ function keyedLines(printed: readonly OutputLine[], sources: Sources, typed: Typ
     related,
   ] = sources;
   const isWhole =
-    /^(?:yaml|json)$/.test(typed.format) && !typed.isPiped && calls[0].attributes.verb === 'get';
+    /^(?:yaml|json)$/.test(format) && run.stages.length === 0 && calls[0].attributes.verb === 'get';
   if (isWhole && only && !other && !related && isDocument(lines)) return keyedSections(lines, only.object);
-  return isDocument(lines) ? keyedDocument(lines, sources) : keyedRows(lines, sources);
+  return !printsRows(run) && isDocument(lines)
+    ? keyedDocument(lines, sources)
+    : keyedRows(lines, sources, listsRevisions(run));
 }
 
 /** What the user has searched for stays longest. Without a filter, a report keeps its telling sections. */
 function ranked(
   lines: readonly OutputLine[],
-  { program }: Exchange,
+  { program, run }: Exchange,
   [{ returned }]: Sources,
-  typed: Typed,
 ): readonly OutputLine[] {
-  const search = searchOf(typed.filter).toLowerCase();
+  const search = searchOf(run).toLowerCase();
   const isFound = ({ text }: OutputLine) => text.toLowerCase().includes(search);
   if (!lines.every(isFound))
     return lines.map((line) => (isFound(line) ? { ...line, rank: SEARCHED_RANK } : line));
   const [only, other] = returned;
-  return program === 'kubectl describe' && !typed.isPiped && only && !other
+  return program === 'kubectl describe' && run.stages.length === 0 && only && !other
     ? rankedReport(lines, only.object)
     : lines;
 }
@@ -240,19 +271,17 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     command.trace,
     exchange.calls.at(-1)?.response?.atUs ?? answeredAtUs(exchange, command),
   );
-  const typed = typedOf(exchange, command);
-  const printed = linesOf(exchange.output).map((line) =>
-    hasSucceeded(command) ? { ...line, isError: false } : line,
-  );
-  const revision = Number(/ with revision #(\d+)$/.exec(printed[0]?.text ?? '')?.[1] ?? 0);
+  const { run } = exchange;
+  const printed = linesOf(exchange.output);
+  const revision = run.hasFailed ? 0 : revisionOf(run);
   const sources = withRevision(
     sourcesOf(exchange.calls, cluster, new Set(printed.flatMap(wordsOf))),
     revision,
   );
-  const lines = ranked(keyedLines(printed, sources, typed), exchange, sources, typed).map((line) =>
+  const lines = ranked(keyedLines(printed, sources, run), exchange, sources).map((line) =>
     revision > 0 ? { ...line, isWrapped: true } : line,
   );
-  const first = isHistory(lines) && lines.find(({ isRow }) => isRow)?.key;
+  const first = listsRevisions(run) && lines.find(({ isRow }) => isRow)?.key;
   const history = sources.find(({ returned }) => returned.some(({ key }) => key === first));
   const focus = history ?? sources[0];
   const stale = new Map(
@@ -279,11 +308,21 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     t,
     form,
     focus,
-    typed,
-    search: searchOf(typed.filter),
+    run,
+    format: formatOf(run),
+    selection: selectionOf(run),
+    isPiped: run.stages.length > 0,
+    isTabular: printsRows(run),
+    isHistory: listsRevisions(run),
+    isBeyondModel: command.runs.some(
+      (one) =>
+        (one.id === run.id || exchange.output.some(({ by }) => by === one.id)) &&
+        resultOf(one, 'not-simulated'),
+    ),
+    search: searchOf(run),
     revision,
     isPreparing: /^kubectl (?!get|logs|describe|events|rollout history|cluster-info)/.test(exchange.program),
-    unsent: lines.some(({ isError }) => isError) ? unsentOf(exchange, focus) : '',
+    unsent: run.hasFailed ? unsentOf(exchange, focus) : '',
     terminal,
     stale: [...stale.keys()],
   };

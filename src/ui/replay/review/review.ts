@@ -8,13 +8,15 @@ import { TONES } from '../../shapes/basics.ts';
 import { chainOf } from '../../story/motions/gates.ts';
 import { authorizationOf } from '../../trace/api-requests/authorization.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
+import type { Run } from '../command/runs.ts';
 import { drawAnswer } from '../parts/answer.ts';
+import { firstOf } from '../parts/first-of.ts';
 import { linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
+import { terminalOf } from '../parts/processing.ts';
 import { answeredAtUs, type Picture } from '../parts/shot.ts';
 import { caption } from '../parts/texts.ts';
 import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
-import { firstOf, terminalOf, typedOf } from '../parts/typed.ts';
 import { chainContents, type Step } from './chain.ts';
 
 const SIBLINGS_MAX = 3;
@@ -26,7 +28,7 @@ interface Question {
   readonly call: Call;
   readonly facts: SceneFacts;
   readonly lines: readonly OutputLine[];
-  readonly typed: string;
+  readonly run: Run;
   readonly cluster: Snapshot;
   readonly t: Translate;
 }
@@ -131,8 +133,8 @@ function rulesReview({ facts, lines, cluster, t }: Question): Review {
   };
 }
 
-function identityReview({ facts: { user, groups, credential }, lines, typed, t }: Question): Review {
-  const source = /\s--as[= ]/.test(typed) ? 'impersonated' : credential;
+function identityReview({ facts: { user, groups, credential }, lines, run, t }: Question): Review {
+  const source = 'as' in run.flags ? 'impersonated' : credential;
   const keyOf = ({ text }: OutputLine) => /^(Username|Groups) /.exec(text)?.[1];
   const own = userStep(user, { key: 'Username' });
   return {
@@ -217,7 +219,7 @@ export const reviewPicture: Picture = (exchange, command, t) => {
     call,
     facts: call.facts,
     lines,
-    typed: typedOf(exchange, command).text,
+    run: exchange.run,
     cluster,
     t,
   });

@@ -10,18 +10,17 @@ import { type DocumentLine, documentOf, LAST_APPLIED } from '../no-change/docume
 import { foldOutline } from '../no-change/outline.ts';
 import { linesOf, wrapCode } from '../parts/output.ts';
 import { clientPanel, commandBox, outputBox } from '../parts/terminal.ts';
-import { fileOf } from '../parts/typed.ts';
 import { sentOf } from '../no-change/request.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { HIDDEN } from '../../story/poses/fields.ts';
+import { argumentsOf } from '../command/arguments.ts';
+import { NO_RUN, type Run } from '../command/runs.ts';
 import { labelChangesOf, linesOfWrite } from './lines.ts';
 import type { Scene } from './links.ts';
 
 const OUTPUT_LETTERS_MAX = 80;
 const MARKED_MAX = 5;
 const ARGUMENTS_MAX = 5;
-const FILE = /\s(?:-f|-k|--filename)[ =]?\s*(\S*)/;
-
 const SECRET_VALUE =
   /(--from-literal[= ][^=\s]+=|\s(?:--docker-password|-p|--patch)[= ])(?:[^\s'";]|"[^"]*"|'[^']*')+/g;
 const ROUTINE = /^(?:apiGroups?|apiVersions|admissionReviewVersions)$/;
@@ -124,24 +123,13 @@ function excerptBox(
   return sheetBox('file', title, scale, width, ...shown.map(lineBox));
 }
 
-/** These flags take no value. */
-const SWITCH = /^--(?:overwrite|force|all|now|wait|record|ignore-not-found|save-config)$/;
-
-/** The words up to the object's name, and then each argument that carries a value. */
-function argumentsOf(line: string): readonly [head: string, rest: readonly string[]] {
-  const words = line.match(/(?:[^\s'"]|"[^"]*"|'[^']*')+/g) ?? [];
-  const start = words.findIndex((one, i) => i > 1 && /^-|[=:]|-$/.test(one));
-  if (start < 0 || words.some((one) => /^(?:\||&&|<<.*|\$\(.*)$|;$/.test(one))) return [line, []];
-  const rest: string[] = [];
-  for (const one of words.slice(start).filter((word) => word !== '\\'))
-    rest.push(
-      /^-(?:[a-z]|-[a-z-]+)$/.test(rest.at(-1) ?? '') &&
-        !SWITCH.test(rest.at(-1) ?? '') &&
-        !one.startsWith('-')
-        ? `${rest.pop()} ${one}`
-        : one,
-    );
-  return rest.length > ARGUMENTS_MAX ? [line, []] : [words.slice(0, start).join(' '), rest];
+/** The words up to the object's name, and then each argument that carries a value. Undefined if they are too many. */
+function splitCommandOf(run: Run): { readonly head: string; readonly rest: readonly string[] } | undefined {
+  const all = argumentsOf(run);
+  const texts = all.map(({ text }) => text);
+  const start = all.findIndex(({ text, flag }, i) => i > 0 && (flag !== undefined || /[=:]|-$/.test(text)));
+  if (start < 0 || all.length - start > ARGUMENTS_MAX) return undefined;
+  return { head: [run.typed[0], ...texts.slice(0, start)].join(' '), rest: texts.slice(start) };
 }
 
 function argumentBox(argument: string, colour: string, scale: Scale, width: number): Box {
@@ -168,15 +156,16 @@ export function clientBox(command: Command, scene: Scene, scale: Scale, room: Cl
   const [{ prompt, output }, { cluster, writes, t }] = [command, scene];
   const width = room.width - 2 * scale.padding;
   const lines = linesOf(output)
-    .filter(({ text }) => room.isOpen || !text.startsWith('Warning'))
+    .filter(({ stderrOf, isError }) => room.isOpen || !stderrOf || isError)
     .map((one) => ({ ...one, text: room.isOpen ? one.text : withoutGroup(one.text), isWrapped: true }));
   const isSecret = writes.some(({ object }) => object.kind === 'Secret');
-  const line = isSecret ? prompt.text.replaceAll(SECRET_VALUE, `$1${HIDDEN}`) : prompt.text;
-  const file = FILE.exec(line)?.[1];
-  const [sheet, saved] = [
-    sheetOf(file, command, scene),
-    line.includes('<<') ? '' : fileOf(line.split(/[;&|\n]/).at(-1) ?? ''),
-  ];
+  const masked = (text: string) =>
+    isSecret ? ` ${text}`.replaceAll(SECRET_VALUE, `$1${HIDDEN}`).slice(1) : text;
+  const line = masked(prompt.text);
+  const run = command.exchanges.findLast(({ kind }) => kind === 'write')?.run ?? NO_RUN;
+  const file = run.flags['filename'] ?? run.flags['kustomize'];
+  const sheet = sheetOf(file, command, scene);
+  const saved = run.file;
   const share = Math.max(
     room.height * (writes.length > 1 ? 0.42 : 0.26),
     sheet ? 0 : room.height - scale.subject * 9,
@@ -195,12 +184,13 @@ export function clientBox(command: Command, scene: Scene, scale: Scale, room: Cl
     clientPanel('kubectl', scale, { width: room.width }, ...content, answer);
   if (!room.isOpen) return panel();
   const typedBox = (text: string) => commandBox({ name: 'kubectl', command: text }, scale, width, 3);
-  const [head, rest] = file === undefined ? argumentsOf(line) : [line, []];
+  const isPlain = file === undefined && command.runs.length === 1;
+  const { head, rest } = (isPlain && splitCommandOf(run)) || { head: line, rest: [] };
   const colour = cluster.colourOf(writes[0]?.object as KubeObject);
   const apart = column(
     { gap: scale.gap },
     typedBox(head),
-    ...rest.map((one) => argumentBox(one, colour, scale, width)),
+    ...rest.map((one) => argumentBox(masked(one), colour, scale, width)),
   );
   const typed = panel(apart).height <= room.height ? apart : typedBox(line);
   const height = room.height - panel(typed).height - scale.gap;

@@ -1,5 +1,6 @@
 /** exec, attach and cp, and the lines typed in their shells: a tunnel to a process in a container. */
 import type { Container } from '../../../kube/types/pod.ts';
+import { resultsOf } from '../../../protocol/program-call.ts';
 import { abbreviateHome } from '../../../protocol/terminal.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
@@ -9,6 +10,7 @@ import { centred, clipped, code, GROUND, inkOf, surface, tint, TONES } from '../
 import type { Sketch } from '../../shapes/sketch.ts';
 import { podId, podTarget } from '../../shapes/things/pod.ts';
 import { spanOf } from '../../shapes/timing.ts';
+import { isPassedOn } from '../parts/processing.ts';
 import { titleOf } from '../parts/title.ts';
 import { drawPodRun } from './pod-run-picture.ts';
 import { podRequestOf } from './pod-request.ts';
@@ -24,6 +26,9 @@ import { endedAtUs, failureShot, routeShots, type Stream } from './route-shots.t
 import { drawStage, roomsOf } from './stage.ts';
 
 const NAME_LETTERS_MAX = 14;
+/** The runtime's error ends like this, after the quoted name of the program. */
+const MISSING_PROGRAM =
+  /: (?:executable file not found in \$PATH|no such file or directory)(?:: unknown)?(?: \(.*\))?$/m;
 
 type Use = 'exec' | 'shell' | 'typed' | 'attach' | 'copyIn' | 'copyOut';
 
@@ -92,8 +97,8 @@ function sessionOf(stream: Stream): Session {
       ({ name }) => name === call.query.get('container'),
     ),
     program: baseName(use === 'typed' ? command.prompt.text : argv[0]),
-    exitCode: /^command terminated with exit code (\d+)/m.exec(output)?.[1] ?? '',
-    isMissing: outcome === 'failed' && /executable file not found|no such file/.test(output),
+    exitCode: String(resultsOf(exchange.run, 'remote-exit').at(-1)?.code ?? ''),
+    isMissing: outcome === 'failed' && MISSING_PROGRAM.test(output),
     hasStopped: (use === 'exec' || use === 'typed') && outcome === 'reached' && hasContainerStopped(stream),
   };
 }
@@ -215,7 +220,8 @@ function captionOf(session: Session): readonly [Named<'what'>, Named<'why'>] {
 
 function replyOf({ outcome, exitCode, exchange, prompt, t }: Session): string {
   if (outcome === 'failed') return t('replay.stream.error');
-  const isSilent = exchange.output.length === 0 && prompt === '' && !exchange.isFollowed;
+  const isSilent =
+    exchange.output.length === 0 && prompt === '' && !isPassedOn(exchange) && exchange.run.file === '';
   return exitCode === '' && !isSilent ? 'stdout' : t('replay.stream.result');
 }
 
@@ -307,7 +313,12 @@ export function execShots(stream: Stream): readonly Shot[] {
   const session = sessionOf(stream);
   const { use, program, exitCode, runtime } = session;
   const printed = withCopies(terminalOf(exchange, command, t, colour), session);
-  const terminal = withPrompt(printed, command, colour, use === 'attach' && !command.exit);
+  const terminal = withPrompt(
+    printed,
+    command,
+    colour,
+    use === 'attach' && exchange.run.exitCode === undefined,
+  );
   const variable = echoedOf(session.argv);
   const params = { program, runtime, variable, code: exitCode, name: titleOf(session.pod) };
   const [own, why] = captionOf(session);

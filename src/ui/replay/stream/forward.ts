@@ -1,6 +1,7 @@
 /** Three ways to a Pod's port that avoid its Service: opening a port-forward, using one, and kube-apiserver's proxy. */
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
+import { resultOf, resultsOf } from '../../../protocol/program-call.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -46,13 +47,15 @@ function forwardOf(
   exchange: Exchange | undefined,
   cluster: Snapshot,
   t: Translate,
-  wanted?: string,
+  wanted?: number,
 ): Forward {
-  const all = (exchange?.output ?? []).flatMap(({ text }) => [
-    ...text.matchAll(/Forwarding from \S+:(\d+) -> (\d+)/g),
-  ]);
-  const [, local = wanted ?? '', remote = ''] = all.find(([, port]) => port === wanted) ?? all[0] ?? [];
-  return { local, remote, origin: exchange && originOf(exchange, cluster, t) };
+  const all = exchange ? resultsOf(exchange.run, 'listening') : [];
+  const { port = wanted, podPort } = all.find((one) => one.port === wanted) ?? all[0] ?? {};
+  return {
+    local: String(port ?? ''),
+    remote: String(podPort ?? ''),
+    origin: exchange && originOf(exchange, cluster, t),
+  };
 }
 
 const isService = (record: ShownRecord | undefined): boolean => record?.object.kind === 'Service';
@@ -213,21 +216,17 @@ function localBox(program: Box, { local, remote }: Forward, t: Translate, { scal
 const isStatus = ({ verb }: HopEvent): boolean => /^\d{3}$/.test(verb);
 
 export const tunnelPicture: Picture = (exchange, command, t) => {
-  const { trace, prompt } = command;
+  const { trace } = command;
   const sent = exchange.hops[0] as HopEvent;
   const hops = hopsAfter(trace, sent);
   const relay = relayOf(trace, hops[1]);
   if (relay === undefined) return [];
-  const wanted = /(?:localhost|127\.0\.0\.1|\]):(\d+)/.exec(prompt.text)?.[1];
+  const wanted = resultOf(exchange.run, 'tunnel')?.port;
   const forward = forwardOf(openerOf(command, sent, hops, relay.key), relay.cluster, t, wanted);
   const status = hops.find((hop) => hop.from.startsWith('process/') && isStatus(hop))?.verb;
   const isRefused = hops.some(({ verb }) => verb === 'ECONNREFUSED');
-  const [own, colour] = [terminalOf(exchange, command, t, relay.colour), status ? relay.colour : TONES.bad];
-  const terminal = {
-    ...own,
-    name: /\b(?:curl|wget)\b/.exec(prompt.text)?.[0] ?? own.name,
-    lines: own.lines.filter(({ text }) => !text.startsWith('Handling connection')),
-  };
+  const terminal = terminalOf(exchange, command, t, relay.colour);
+  const colour = status ? relay.colour : TONES.bad;
   const failure = isRefused ? 'stream.portClosed' : 'stream.noReply';
   const why = isService(forward.origin) ? 'stream.bypass' : 'stream.tunnel';
   return [

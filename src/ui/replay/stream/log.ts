@@ -32,7 +32,7 @@ const TIMESTAMP = /(?:- - )?\[?\d{2,4}[-/ ]\w{2,3}[-/ ]\d{2,4}[T: ]\d\d:[\d:.,]+
 
 function logTerminalOf({ exchange, command, t, colour, call }: Stream): Terminal {
   const own = terminalOf(exchange, command, t, colour);
-  const terminal = call.query.has('follow') && !command.exit ? staysOpen(own) : own;
+  const terminal = call.query.has('follow') && exchange.run.exitCode === undefined ? staysOpen(own) : own;
   if (call.query.has('timestamps')) return terminal;
   const short = (line: OutputLine) =>
     line.colour && line.text.length > 40 ? { ...line, text: line.text.replace(TIMESTAMP, '…') } : line;
@@ -101,7 +101,9 @@ function captionOf(
 ): readonly [Named<'what'>, Named<'why'>] {
   if (query.has('previous')) return ['stream.previous', 'stream.previous'];
   if (query.has('follow') && exchange.program === 'kubectl logs') return ['stream.follow', 'stream.follow'];
-  return lines.some(({ colour }) => colour)
+  // After a pipe or a redirection, an empty screen says nothing about the log.
+  const { to } = exchange.run.stdout;
+  return to !== 'terminal' || lines.some(({ colour }) => colour)
     ? ['stream.log', 'stream.log']
     : ['stream.emptyLog', 'stream.emptyLog'];
 }

@@ -3,6 +3,7 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Ingress } from '../../../kube/types/network.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
+import { resultsOf } from '../../../protocol/program-call.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
@@ -59,10 +60,10 @@ function journeyOf({ hops: [first] }: Exchange, { trace }: Command): readonly Ho
 
 function entranceOf(
   first: HopEvent | undefined,
-  line: string,
+  { run }: Exchange,
   cluster: Snapshot,
 ): Pick<Connection, 'address' | 'service' | 'isBalanced'> {
-  const typed: readonly string[] = line.match(/\d+(?:\.\d+){3}/g) ?? [];
+  const typed = resultsOf(run, 'network').map(({ host }) => host);
   const sent = /→ (\S+)$/.exec(first?.label ?? '')?.[1] ?? typed[0] ?? '';
   const [host, port] = sent.split(':');
   const services = cluster.index.list<Service>('services');
@@ -126,7 +127,7 @@ function connectionOf(exchange: Exchange, command: Command): Connection {
   ];
   return {
     cluster,
-    ...entranceOf(hops[0], prompt.text, cluster),
+    ...entranceOf(hops[0], exchange, cluster),
     entry: nodeOf(hops[0]),
     node: nodeOf(last ?? hops[0]),
     key,
@@ -219,8 +220,7 @@ export const networkPicture: Picture = (exchange, command, t) => {
   const connection = connectionOf(exchange, command);
   const { cluster, pod, key, node, address, method, status, isRefused } = connection;
   const colour = pod ? cluster.colourOf(pod) : TONES.bad;
-  const own = terminalOf(exchange, command, t, colour);
-  const terminal = { ...own, name: /\b(?:curl|wget)\b/.exec(command.prompt.text)?.[0] ?? own.name };
+  const terminal = terminalOf(exchange, command, t, colour);
   const through = outsideOf(connection, t);
   const stations: readonly Station[] =
     node === ''

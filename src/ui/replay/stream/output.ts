@@ -1,13 +1,15 @@
 /** The terminal of a stream. What the Pod sent has the Pod's colour. */
+import { resultOf } from '../../../protocol/program-call.ts';
 import { type Box, row } from '../../diagram/box.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { noteBox } from '../../shapes/basics.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import type { Command, Exchange } from '../command/command.ts';
+import { textOf } from '../command/runs.ts';
 import { linesOf, NOISE, type OutputLine } from '../parts/output.ts';
+import { isGrepped, isPassedOn } from '../parts/processing.ts';
 import { clientOf } from '../parts/shot.ts';
 import { type Terminal, terminalPanel } from '../parts/terminal.ts';
-import { filterOf } from '../parts/typed.ts';
 import type { Rooms } from './stage.ts';
 
 const ERROR_LETTERS_MAX = 140;
@@ -29,34 +31,46 @@ const shortError = (text: string): string =>
     ? text
     : `${text.slice(0, ERROR_START_LETTERS).replace(/ \S*$/, '')} … ${text.slice(ERROR_START_LETTERS - ERROR_LETTERS_MAX).replace(/^\S* /, '')}`;
 
-export function terminalOf(exchange: Exchange, command: Command, t: Translate, colour: string): Terminal {
-  const hasSucceeded = command.exit?.text === '0';
+export function terminalOf(
+  exchange: Exchange,
+  command: Command,
+  t: Translate,
+  colour: string,
+): StreamTerminal {
+  const { run } = exchange;
+  // These two pass on a container's stdout, and add nothing to it.
+  const isRelayed = run.command === 'kubectl logs' || run.command === 'kubectl exec';
+  const mayBeOwn = ({ stderrOf }: OutputLine) => stderrOf !== undefined || !isRelayed;
   const isPage = exchange.output.some(({ text }) => text.includes('<title>'));
   const lines = linesOf(exchange.output)
-    .filter(({ text }) => !JOB_NUMBER.test(text) && !BOILERPLATE.test(text))
-    .map(({ text, isError }): OutputLine => {
+    .filter((line) => !(mayBeOwn(line) && (JOB_NUMBER.test(line.text) || BOILERPLATE.test(line.text))))
+    .map((line): OutputLine => {
+      const { text, isError } = line;
       const rank = TELLING.test(text) ? { rank: -1.5 } : isPage && { rank: NOISE };
-      if (CLIENT_NOTICE.test(text)) return { text, ...rank };
-      // Many programs report their progress on stderr.
-      return isError && (!hasSucceeded || /error/i.test(text))
+      if (mayBeOwn(line) && CLIENT_NOTICE.test(text)) return { text, ...rank };
+      return isError
         ? { text: shortError(text), isError }
         : { text, colour, ...rank, ...(SERVICE_VARIABLE.test(text) && { rank: 0 }) };
     });
-  const filter = exchange.isFollowed ? '' : filterOf(command.prompt.text);
+  const filter = isPassedOn(exchange) ? '' : run.stages.map(textOf).join(' | ');
   return {
     ...(filter !== '' && { filter }),
-    ...(/^e?grep /.test(filter) && { note: t('replay.read.noLine') }),
-    name: clientOf(exchange, command),
+    ...(isGrepped(run) && { note: t('replay.read.noLine') }),
+    name: clientOf(exchange),
     command: command.prompt.text,
     lines,
     t,
-    ...(exchange.isFollowed && { note: t('replay.piped') }),
+    ...(run.command === 'kubectl run' && 'rm' in run.flags && { removesPod: true }),
+    ...(run.file !== '' && { note: t('replay.read.saved', { file: run.file }) }),
+    ...(isPassedOn(exchange) && { note: t('replay.piped') }),
   };
 }
 
-/** A terminal whose command has not exited. */
 export interface StreamTerminal extends Terminal {
+  /** Its command has not exited. */
   readonly isOpen?: boolean;
+  /** The command will delete its Pod, which is not in the trace yet. */
+  readonly removesPod?: boolean;
 }
 
 export const staysOpen = (terminal: Terminal): StreamTerminal => ({ ...terminal, isOpen: true });
@@ -81,9 +95,14 @@ export function withPrompt(
   return staysOpen({ ...terminal, lines: [...terminal.lines, { text: `${prompt} _`, colour }] });
 }
 
+/** A container's programs report a gap in the model only as a line on their stderr. */
+const GAP =
+  /^(?:\(Kube Orrery\b(?!: the real image may set)|kube-orrery: )|^error: .*(?:\(Kube Orrery: |: kube-orrery: )/m;
+
 /** The simulator said that it cannot do this. */
-export const isBeyondModel = ({ output }: Exchange): boolean =>
-  output.some(({ text }) => /kube-orrery:|\(Kube Orrery\b(?!: the real image may set)/.test(text));
+export const isBeyondModel = ({ run, output }: Exchange): boolean =>
+  resultOf(run, 'not-simulated') !== undefined ||
+  output.some(({ stream, text }) => stream === 'stderr' && GAP.test(text));
 
 /** Beside the other places, long lines wrap. Columns would not survive that. */
 export function terminalBox(
@@ -95,7 +114,7 @@ export function terminalBox(
     ...line,
     isWrapped: !sketch.isNarrow && !/\S {2}/.test(line.text),
   }));
-  const { t, isOpen = false, command } = terminal;
+  const { t, isOpen = false, removesPod = false } = terminal;
   const note = (text: string, tone: 'good' | 'plain') =>
     isOpen && !sketch.isNarrow && row({ justify: 'end' }, noteBox({ text, tone }, sketch.scale.label));
   return terminalPanel(
@@ -103,7 +122,6 @@ export function terminalBox(
     sketch,
     { width, height, cue: 0.86 },
     note(t('replay.stream.open'), 'good'),
-    // The deletion is not in the trace yet. After `--`, a flag is the container's.
-    /\srun\s(?:(?! -- ).)*--rm(?!=false)/.test(command) && note(t('replay.stream.removes'), 'plain'),
+    removesPod && note(t('replay.stream.removes'), 'plain'),
   );
 }

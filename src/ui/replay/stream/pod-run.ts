@@ -34,7 +34,7 @@ export function newPodRunOf(
   endUs: number,
   t: Translate,
 ): PodRun | undefined {
-  const { trace, exchanges, output } = command;
+  const { trace, exchanges } = command;
   const own = writes
     .filter(({ isOwn }) => isOwn)
     .filter(({ key }, i, all) => all.findIndex((other) => other.key === key) === i);
@@ -53,7 +53,7 @@ export function newPodRunOf(
   const startUs = (writes.findLast((one) => one.key === key && !one.before) ?? created).event.atUs;
   const pod = podAt(trace, key, endUs) as Pod;
   const { command: program = [], args = [] } = pod.spec.containers[0] ?? {};
-  const printed = terminalOf({ ...exchange, output, isFollowed: false }, command, t, colour);
+  const printed = terminalOf(exchange, command, t, colour);
   return {
     ...relay,
     pod,

@@ -127,7 +127,7 @@ function drawLookup(sketch: Sketch, { colour, t }: Stream, lane: number): void {
 }
 
 function requestBox({ call, exchange, command }: Stream, { scale, isNarrow }: Sketch, width: number): Box {
-  const [name, room] = [clientOf(exchange, command), width - 2 * scale.padding];
+  const [name, room] = [clientOf(exchange), width - 2 * scale.padding];
   const field = (label: string, value: string) =>
     column(
       { padding: [2, scale.gap], paint: INSET },

@@ -94,13 +94,13 @@ export function changedSummaryOf(
   return stamped(now ?? plain('status', last.verb), was);
 }
 
-/** The option `--for`, such as `condition`, `Ready` and `True`. */
-export function goalOf(typed: string): {
+/** The value of `--for`, such as `condition`, `Ready` and `True`. */
+export function goalOf(goal: string): {
   readonly form: string;
   readonly name: string;
   readonly value: string | undefined;
 } {
-  const [, form = '', rest = ''] = /--for[= ](\w+)=?(\S*)/.exec(typed.replaceAll(/["']/g, '')) ?? [];
+  const [, form = '', rest = ''] = /^(\w+)=?(.*)/.exec(goal.replaceAll(/["']/g, '')) ?? [];
   const [name = '', value] = rest.split(/=(?=[^={}]*$)/);
   return {
     form,
@@ -135,8 +135,8 @@ export const isMet = ({ wanted, actual }: Comparison): boolean =>
   wanted.toLowerCase() === actual.toLowerCase();
 
 /** What a waiting client wants of a record, beside what the record has. Without `--for`, it waits for a rollout. */
-export function comparisonsOf({ object, last }: Change, typed: string, t: Translate): readonly Comparison[] {
-  const { form, name, value: wanted } = goalOf(typed);
+export function comparisonsOf({ object, last }: Change, goal: string, t: Translate): readonly Comparison[] {
+  const { form, name, value: wanted } = goalOf(goal);
   if (form === '') {
     const [desired, ...counts] = COUNTS.get(object.kind) ?? [];
     return counts.map((path) => ({
@@ -160,12 +160,12 @@ export function comparisonsOf({ object, last }: Change, typed: string, t: Transl
 /** The fields that the client is waiting for, or else the record's usual ones. */
 function watchedFieldsOf(
   object: KubeObject,
-  typed: string,
+  goal: string,
   cluster: Snapshot,
   t: Translate,
 ): readonly Field[] {
-  const { form, name, value = '' } = goalOf(typed);
-  const asked = form === 'condition' ? [conditionField(object, name, value, t)] : pickedFields(object, typed);
+  const { form, name, value = '' } = goalOf(goal);
+  const asked = form === 'condition' ? [conditionField(object, name, value, t)] : pickedFields(object, goal);
   const counts = COUNTS.get(object.kind)?.map((path, _, [desired]): Field => {
     const filled = countAt(object, path);
     return {
@@ -179,14 +179,14 @@ function watchedFieldsOf(
 /** Those fields, with a stamp on each that has changed. */
 export function changedFieldsOf(
   change: Change,
-  typed: string,
+  goal: string,
   cluster: Snapshot,
   t: Translate,
 ): readonly Field[] {
   const { object, versions, last } = change;
   if (last?.verb === 'DELETED') return [changedSummaryOf(change, cluster, t) ?? []].flat();
-  const earlier = versions.flatMap((one) => (one ? watchedFieldsOf(one, typed, cluster, t) : []));
-  return watchedFieldsOf(object, typed, cluster, t).map((field) => {
+  const earlier = versions.flatMap((one) => (one ? watchedFieldsOf(one, goal, cluster, t) : []));
+  return watchedFieldsOf(object, goal, cluster, t).map((field) => {
     const was = earlier.find(({ name, value }) => name === field.name && value !== field.value);
     return was ? stamped(field, was.value) : field;
   });

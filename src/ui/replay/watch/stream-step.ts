@@ -56,7 +56,7 @@ const COUNTS = [7, 6, 5, 4, 3, 2, 1];
 interface Watch {
   readonly cluster: Snapshot;
   readonly terminal: Terminal;
-  readonly typed: string;
+  readonly goal: string;
   readonly source: Source;
   readonly changes: readonly Change[];
   /** How many changes have arrived. */
@@ -80,13 +80,13 @@ const isRoomy = ({ area }: Sketch): boolean => area.width >= 950;
 
 function changeRow(
   change: Change,
-  { cluster, terminal: { t }, typed, isWaiting }: Watch,
+  { cluster, terminal: { t }, goal, isWaiting }: Watch,
   room: RowRoom,
   height: number,
 ): Box {
   const colour = cluster.colourOf(change.object);
   const field = isWaiting
-    ? changedFieldsOf(change, typed, cluster, t)[0]
+    ? changedFieldsOf(change, goal, cluster, t)[0]
     : changedSummaryOf(change, cluster, t);
   const [width, size] = [endWidthOf(change, room), Math.min(room.size, room.scale.label)];
   const { was = '', ...now } = field ?? { name: '', value: '', look: 'text' };
@@ -117,7 +117,7 @@ function recordsBox(watch: Watch, room: RowRoom, height: number): Box {
   const {
     changes,
     cluster,
-    typed,
+    goal,
     source,
     terminal: { t },
   } = watch;
@@ -144,7 +144,7 @@ function recordsBox(watch: Watch, room: RowRoom, height: number): Box {
       second && n > 0 && word(t('replay.read.more', { n }), room.scale.label, 'var(--t2)'),
       ...(second
         ? changes.slice(-count).map((change) => changeRow(change, watch, room, pitch))
-        : [recordCard(first, look, room, changedFieldsOf(first, typed, cluster, t).slice(0, count), rest)]),
+        : [recordCard(first, look, room, changedFieldsOf(first, goal, cluster, t).slice(0, count), rest)]),
       obstacle,
     );
   });

@@ -1,15 +1,17 @@
 /** A watch, in two clicks: the request, and the changes that arrive while the connection is open. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { resultOf } from '../../../protocol/program-call.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Tone } from '../../shapes/poses/pose.ts';
 import { resourceKeyOf } from '../../cluster-model/messages/calls.ts';
-import type { Command, Exchange } from '../command/command.ts';
+import type { Exchange } from '../command/command.ts';
+import { firstOf } from '../parts/first-of.ts';
 import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
+import { terminalOf } from '../parts/processing.ts';
 import { answeredAtUs, type Picture, type Shot } from '../parts/shot.ts';
 import { caption } from '../parts/texts.ts';
-import { firstOf, terminalOf, typedOf } from '../parts/typed.ts';
 import { withoutSecrets, wordsOf } from '../read/lines.ts';
 import { summaryOf } from '../read/records.ts';
 import { requestShot } from '../read/request-step.ts';
@@ -42,25 +44,20 @@ const TONE_OF: Readonly<Record<State, Tone>> = {
   failed: 'bad',
 };
 
-function stateOf(
-  { program, isFollowed }: Exchange,
-  { exit, prompt }: Command,
-  lines: readonly OutputLine[],
-): State {
-  const error = lines.find(({ isError }) => isError)?.text;
-  if (error !== undefined) return /timed out|deadline exceeded/.test(error) ? 'timedOut' : 'failed';
-  const isRunning = !isFollowed && (exit === null || /&\s*$/.test(prompt.text));
+function stateOf({ program, run }: Exchange, lines: readonly OutputLine[]): State {
+  if (run.hasFailed || lines.some(({ isError }) => isError))
+    return resultOf(run, 'timeout') ? 'timedOut' : 'failed';
+  const isRunning = run.exitCode === undefined;
   if (/^kubectl (?:get|events)$/.test(program)) return isRunning ? 'open' : 'closed';
   if (isRunning) return 'waiting';
-  const isCutShort = (!isFollowed && exit?.text !== '0') || lines.at(-1)?.text.startsWith('Waiting');
-  return isCutShort ? 'unmet' : 'met';
+  return run.exitCode !== 0 || resultOf(run, 'unfinished') ? 'unmet' : 'met';
 }
 
 /** Of the older lines, those at the start show what has changed since. */
 const earlierLine = (line: OutputLine, isRow: boolean, colour: string | undefined): OutputLine =>
   isRow && colour ? { ...line, isRow, isFaint: true, colour } : { ...line, isWrapped: !isRow };
 
-const isWarning = ({ text }: OutputLine): boolean => text.startsWith('Warning: ');
+const isWarning = ({ stderrOf, isError }: OutputLine): boolean => stderrOf !== undefined && !isError;
 
 /** The latest lines that arrived over the watch are highlighted, and stay when older ones are left out. */
 function streamedLines(
@@ -94,9 +91,9 @@ function streamedLines(
 }
 
 /** The client checks its condition itself, so only the command line has it. */
-function conditionOf({ program }: Exchange, typed: string, t: Translate): string {
+function conditionOf({ program }: Exchange, goal: string, t: Translate): string {
   if (program === 'kubectl rollout status') return t('replay.watch.rolledOut');
-  const { form, name, value = t('replay.watch.set') } = goalOf(typed);
+  const { form, name, value = t('replay.watch.set') } = goalOf(goal);
   if (form === 'delete' || form === 'create') return t(`replay.watch.${form}d`);
   const subject = form === 'condition' ? t('replay.watch.condition', { type: name }) : name;
   return form && t('replay.watch.is', { name: subject, value });
@@ -106,15 +103,15 @@ function conditionOf({ program }: Exchange, typed: string, t: Translate): string
 function decisiveOf(
   changes: readonly Change[],
   state: State,
-  typed: string,
+  goal: string,
   t: Translate,
 ): readonly Comparison[] {
-  const all = changes.map((change) => comparisonsOf(change, typed, t));
+  const all = changes.map((change) => comparisonsOf(change, goal, t));
   return all.findLast((own) => own.every(isMet) === (state === 'met')) ?? [];
 }
 
-const timeoutOf = (state: State, typed: string): string =>
-  state === 'timedOut' ? (/--timeout[= ]['"]?([\w.]{1,8})/.exec(typed)?.[1] ?? DEFAULT_TIMEOUT) : '';
+const timeoutOf = (state: State, { run }: Exchange): string =>
+  state === 'timedOut' ? (run.flags['timeout']?.slice(0, 8) ?? DEFAULT_TIMEOUT) : '';
 
 /** The records that the watch covers: those that it names, or that the list before it returned. */
 function watchedOf({ calls, allCalls }: Exchange, cluster: Snapshot): readonly KeyedObject[] {
@@ -141,7 +138,7 @@ export const watchPicture: Picture = (exchange, command, t) => {
   const { trace, exit } = command;
   const openedUs = calls[0]?.request.dueAtUs ?? command.prompt.atUs;
   const printed = linesOf(output);
-  const state = stateOf(exchange, command, printed);
+  const state = stateOf(exchange, printed);
   const isOpen = state === 'open' || state === 'waiting';
   const isWaiting = state !== 'open' && state !== 'closed';
   const events = changeEventsOf(trace, calls, (isOpen ? undefined : exit?.atUs) ?? trace.frontierUs);
@@ -155,7 +152,8 @@ export const watchPicture: Picture = (exchange, command, t) => {
     : withoutSecrets(printed, [{ ...sources[0], returned: changes }]);
   const start = linesOf(output.filter((log) => log.atUs <= openedUs)).length;
   const terminal = terminalOf(exchange, command, streamedLines(shown, start, changes, cluster, t), t);
-  const [last, { text: typed }] = [events.at(-1), typedOf(exchange, command)];
+  const last = events.at(-1);
+  const goal = exchange.run.flags['for'] ?? '';
   const name = firstOf<State | 'streamed' | 'metAtOnce'>(
     [
       [!isWaiting && last !== undefined, 'streamed'],
@@ -171,10 +169,10 @@ export const watchPicture: Picture = (exchange, command, t) => {
     draw: streamDrawing({
       cluster,
       terminal,
-      typed,
-      condition: conditionOf(exchange, typed, t),
-      comparisons: decisiveOf(changes, state, typed, t),
-      timeout: timeoutOf(state, typed),
+      goal,
+      condition: conditionOf(exchange, goal, t),
+      comparisons: decisiveOf(changes, state, goal, t),
+      timeout: timeoutOf(state, exchange),
       source: sources[0],
       changes,
       count: events.length,

@@ -1,5 +1,6 @@
 /** What the user typed and got in a step of the command's own writes. */
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
+import type { ProgramCall } from '../../../protocol/program-call.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -18,6 +19,10 @@ export function commandOf(trace: TraceWindow, { request, isOwn }: Write): string
   const root = trace.causesOf(request.id).at(-1);
   return isOwn && root?.kind === 'note' ? String(root.params['line'] ?? '') : '';
 }
+
+/** The terminal's program that sent a write. */
+export const programOf = ({ request: { programs } }: Write): ProgramCall | undefined =>
+  programs?.calls.find(({ id }) => id === programs.by);
 
 /** A line belongs to the command's latest write. Undefined if these writes have none. */
 export function terminalOf(

@@ -33,7 +33,7 @@ import { nameOf } from '../poses/names.ts';
 import { waitingClaimsOf } from './waiting-claims.ts';
 import { isHook } from '../writes/hooks.ts';
 import { accountOf, isAbandoned, keysOf, placeOf, verbOf } from './sender.ts';
-import { commandOf } from './terminal.ts';
+import { programOf } from './terminal.ts';
 
 type Wording = readonly [chapter: ChapterName, what: What, why: Why, params?: Text['params']];
 
@@ -186,21 +186,21 @@ function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapsh
   return [chapter, isOneChange(writes, fields) ? changeOf(write) : 'update.many', why, { field: field.name }];
 }
 
-function graceReason(writes: Writes, { trace }: Snapshot): Why {
+function graceReason(writes: Writes): Why {
   const [write] = writes;
   if (!writes.some(({ object }) => hasRunningContainer(object))) return 'mark.idle';
   if (accountOf(write) === 'generic-garbage-collector') return 'mark.collected';
-  return commandOf(trace, write).includes('kubectl delete ') ? 'mark.own' : 'mark.pod';
+  return programOf(write)?.command === 'kubectl delete' ? 'mark.own' : 'mark.pod';
 }
 
-function markWording(writes: Writes, cluster: Snapshot): Wording {
+function markWording(writes: Writes): Wording {
   const [write] = writes;
   const { kind, metadata } = write.object;
   const params = { seconds: metadata.deletionGracePeriodSeconds ?? 0 };
   if (placeOf(write.request.from) === 'scheduler') return ['schedule', 'preempt', 'preempt'];
   if (verbOf(write.request) === 'evict') return ['delete', 'evict', 'evict'];
   if (accountOf(write) === 'node-controller') return ['delete', 'evict', 'evict.taint'];
-  if (kind === 'Pod' && params.seconds > 0) return ['delete', 'mark', graceReason(writes, cluster), params];
+  if (kind === 'Pod' && params.seconds > 0) return ['delete', 'mark', graceReason(writes), params];
   if (kind === 'Namespace') return ['delete', 'mark', 'mark.namespace'];
   return [
     'delete',
@@ -236,6 +236,11 @@ export const isForced = ({ isOwn, effect, object }: Write): boolean =>
 export const isUninstall = ({ isOwn, request, object }: Write, { own }: Snapshot): boolean =>
   isOwn && request.verb === 'DELETE' && Boolean(releaseIdOf(object)) && own.some(isReleaseSecretKey);
 
+function isDeletedByForce(write: Write): boolean {
+  const program = programOf(write);
+  return program?.command === 'kubectl delete' && 'force' in program.flags;
+}
+
 function removeReason(writes: Writes, cluster: Snapshot): Why {
   const [write] = writes;
   if (isUninstall(write, cluster))
@@ -250,8 +255,7 @@ function removeReason(writes: Writes, cluster: Snapshot): Why {
   if (writes.every(({ object }) => object.kind === 'Node')) return 'remove.node';
   if (writes.some(isForced)) return 'remove.forced';
   const hasPods = writes.some(({ object }) => object.kind === 'Pod');
-  if (!hasPods && / delete .*--force\b(?!=false)/.test(commandOf(cluster.trace, write)))
-    return 'remove.force';
+  if (!hasPods && isDeletedByForce(write)) return 'remove.force';
   if (writes.some(({ effect }) => effect === 'mark')) return 'remove.mixed';
   const hasDependents = writes.some((one) =>
     cluster.dependentsOf(one.object).some(({ key }) => !cluster.isGone(key)),
@@ -278,9 +282,7 @@ function removeWording(writes: Writes, cluster: Snapshot): Wording {
 
 /** The garbage collector's and the user's requests may mark some objects and remove others. */
 const deleteWording = (writes: Writes, cluster: Snapshot): Wording =>
-  writes.every(({ effect }) => effect === 'mark')
-    ? markWording(writes, cluster)
-    : removeWording(writes, cluster);
+  writes.every(({ effect }) => effect === 'mark') ? markWording(writes) : removeWording(writes, cluster);
 
 function statusWording(writes: Writes): Wording {
   const { kind } = writes[0].object;

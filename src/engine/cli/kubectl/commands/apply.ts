@@ -5,6 +5,7 @@ import { isOn, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from '..
 import { LAST_APPLIED } from '../last-applied.ts';
 import { dryRunOf, formatOf, printResult, printObjects } from '../output.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
+import { extraArgument, missingArgument } from '../results.ts';
 import { ask, isDown, learnKinds, endWithErrors, fail, JSON_ONLY, print } from '../script.ts';
 import { bodyOf, codeOf, failureOf, type Problem, problemOf } from '../status-text.ts';
 import type { Answer, Script, Shell, Step } from '../types.ts';
@@ -147,8 +148,10 @@ function* printApplied(line: CommandLine, objects: readonly KubeObject[]): Step<
 /** The checks that `apply`, `create`, `diff` and `replace` share. */
 export function fileError(line: CommandLine): string | undefined {
   if (line.args.length > 0)
-    return `error: Unexpected args: [${line.args.join(' ')}]\nSee 'kubectl ${line.command.name} -h' for help and examples`;
-  return takesFiles(line) ? undefined : 'error: must specify one of -f and -k';
+    return extraArgument(
+      `error: Unexpected args: [${line.args.join(' ')}]\nSee 'kubectl ${line.command.name} -h' for help and examples`,
+    );
+  return takesFiles(line) ? undefined : missingArgument('error: must specify one of -f and -k', '-f');
 }
 
 /** kubectl apply -f. */

@@ -6,6 +6,7 @@ import { CTRL_C, NO_STDIN_READER } from '../../../wires/cri.ts';
 import { isOn, type CommandLine } from '../command-line.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
 import { runRemotely } from '../remote-command.ts';
+import { missingArgument } from '../results.ts';
 import { discover, fail, followStream, JSON_OR_ANY, print, printExact } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import { enterClient } from '../terminal/client-prompt.ts';
@@ -141,7 +142,8 @@ function* attachToRunning(line: CommandLine, shell: Shell, place: Place, attache
 /** kubectl attach. */
 export function* attach(line: CommandLine, shell: Shell): Script {
   const { args } = line;
-  if (args.length === 0) return yield* fail('error: at least 1 argument is required for attach');
+  if (args.length === 0)
+    return yield* fail(missingArgument('error: at least 1 argument is required for attach'));
   if (args.length > 2)
     return yield* fail(
       `error: expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${args.length}: [${args.join(' ')}]`,

@@ -3,6 +3,7 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { pathOf, subjectOf, type Target, targetOf, targetsOf } from '../resource-args.ts';
+import { raise } from '../results.ts';
 import { ask, JSON_ONLY, print } from '../script.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
 import type { CommandRequest, Step } from '../types.ts';
@@ -63,7 +64,12 @@ export function* attachableContainer(
   ].join(', ');
   const named = valueOfFlag(line, 'container') || metadata.annotations?.[DEFAULT_CONTAINER] || '';
   if (named !== '' && !all.includes(named))
-    return { error: `error: container ${named} is not valid for pod ${metadata.name} out of: ${shown}` };
+    return {
+      error: raise(
+        { kind: 'mismatch', field: 'containers' },
+        `error: container ${named} is not valid for pod ${metadata.name} out of: ${shown}`,
+      ),
+    };
   const container = named === '' ? (containers[0]?.name ?? '') : named;
   if (named === '' && all.length > 1 && !isOn(line, 'quiet'))
     yield* print(`Defaulted container "${container}" out of: ${shown}`, 'stderr');

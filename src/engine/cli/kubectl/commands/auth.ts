@@ -6,6 +6,7 @@ import { alignColumns } from '../../../../kube/printers/print-table.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { formatOf, printObjects } from '../output.ts';
+import { missingArgument } from '../results.ts';
 import { ask, discover, fail, print, TYPED } from '../script.ts';
 import { bodyOf, codeOf, failureOf } from '../status-text.ts';
 import type { Answer, Script, Shell, Step } from '../types.ts';
@@ -120,7 +121,9 @@ function canIError(line: CommandLine): string | undefined {
       : undefined;
   }
   if (line.args.length !== 2)
-    return "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' for help and examples.";
+    return missingArgument(
+      "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' for help and examples.",
+    );
   if (line.args[1]?.startsWith('/') && line.flags.has('subresource'))
     return '--subresource can not be used with NonResourceURL';
   return isOn(line, 'no-headers') ? '--no-headers cannot be set without --list specified' : undefined;

@@ -5,6 +5,7 @@ import { apiVersionOf, type KubeObject } from '../../../../kube/json/value.ts';
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, visitObjects } from '../objects.ts';
 import { dryRunOf } from '../output.ts';
+import { missingArgument } from '../results.ts';
 import { endWithErrors, fail, print } from '../script.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { postObject } from './post.ts';
@@ -49,7 +50,8 @@ interface Range {
 }
 
 function lineError(line: CommandLine, { min, max }: Range): string | undefined {
-  if (max < 1) return `--max=MAXPODS is required and must be at least 1, max: ${max}`;
+  if (max < 1)
+    return missingArgument(`--max=MAXPODS is required and must be at least 1, max: ${max}`, '--max');
   if (max < min) return `--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`;
   return Number(valueOfFlag(line, 'cpu-percent')) > 0 && line.flags.has('cpu')
     ? '--cpu-percent and --cpu are mutually exclusive'

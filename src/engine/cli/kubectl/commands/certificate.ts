@@ -9,6 +9,7 @@ import { type Found, visitObjects } from '../objects.ts';
 import { printResult } from '../output.ts';
 import { namesError } from '../path-segments.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
+import { missingArgument } from '../results.ts';
 import { ask, endWithErrors, fail, TYPED } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
@@ -46,7 +47,9 @@ function* decide(line: CommandLine, { resource, object }: Found): Step<readonly 
 
 export function* certificate(line: CommandLine, shell: Shell): Script {
   if (line.args.length === 0 && !takesFiles(line))
-    return yield* fail('error: one or more CSRs must be specified as <name> or -f <filename>');
+    return yield* fail(
+      missingArgument('error: one or more CSRs must be specified as <name> or -f <filename>'),
+    );
   const invalid = namesError(line.args.filter((name) => !name.includes('/')));
   if (invalid !== undefined) return yield* fail(invalid);
   const args = line.args.map((name) => (name.includes('/') ? name : `certificatesigningrequests/${name}`));

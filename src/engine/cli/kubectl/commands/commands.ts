@@ -9,6 +9,7 @@ import { impersonating } from '../impersonation.ts';
 import { contextOf } from '../kubeconfig.ts';
 import { dryRunOf, formatOf, withTemplateFile } from '../output.ts';
 import { withRequestTimeout } from '../request-timeout.ts';
+import { missingFile, raise, report } from '../results.ts';
 import { fail, print } from '../script.ts';
 import type { KubeconfigContext, Script, Shell } from '../types.ts';
 import { withValidNamespace } from '../valid-namespace.ts';
@@ -186,6 +187,7 @@ function notYet(words: readonly string[]): string | undefined {
 /** `kubectl rollout`, `kubectl create secret`: what may follow. */
 function* subcommands(name: string): Script {
   const below = COMMANDS.filter((command) => command.name.startsWith(`${name} `));
+  yield* report({ kind: 'help' });
   yield* print(
     `Available Commands:\n${below.map((command) => `  ${command.name.slice(name.length + 1)}`).join('\n')}\n\nUsage:\n  kubectl ${name} [command] [options]`,
   );
@@ -197,17 +199,24 @@ function* unknown(words: readonly string[]): Script {
   if (name !== undefined) {
     const nearest = UNSUPPORTED_COMMANDS[name] ? `\nNearest: ${UNSUPPORTED_COMMANDS[name]}` : '';
     return yield* fail(
-      `kube-orrery: "kubectl ${name}" is not simulated yet.${nearest}\nWhat is: kubectl help`,
+      raise(
+        { kind: 'not-simulated', name: `kubectl ${name}` },
+        `kube-orrery: "kubectl ${name}" is not simulated yet.${nearest}\nWhat is: kubectl help`,
+      ),
     );
   }
   const word = words[0] ?? '';
   const near = suggestions(word);
   return yield* fail(
-    `error: unknown command "${word}" for "kubectl"${near.length > 0 ? `\n\nDid you mean this?\n${near.map((one) => `\t${one}`).join('\n')}` : ''}`,
+    raise(
+      { kind: 'unknown-command', name: word, parent: 'kubectl' },
+      `error: unknown command "${word}" for "kubectl"${near.length > 0 ? `\n\nDid you mean this?\n${near.map((one) => `\t${one}`).join('\n')}` : ''}`,
+    ),
   );
 }
 
 function* overview(): Script {
+  yield* report({ kind: 'help' });
   yield* print(
     `kubectl controls the Kubernetes cluster manager.\n\nSimulated commands:\n${COMMANDS.map((c) => `  ${c.name}`).join('\n')}`,
   );
@@ -215,6 +224,7 @@ function* overview(): Script {
 }
 
 function* help(line: CommandLine): Script {
+  yield* report({ kind: 'help' });
   yield* print(
     `Usage:\n  kubectl ${line.command.name} [options]\n\nOptions:\n${line.command.flags.map((f) => `    ${f.short ? `-${f.short}, ` : ''}--${f.name}`).join('\n')}`,
   );
@@ -238,7 +248,10 @@ function inGroup({ name, rest }: { readonly name: string; readonly rest: readonl
   return rest.length === 0
     ? subcommands(name)
     : fail(
-        `error: unknown command ${JSON.stringify(rest.join(' '))}\nSee 'kubectl ${name} -h' for help and examples`,
+        raise(
+          { kind: 'unknown-command', name: rest[0] ?? '', parent: `kubectl ${name}` },
+          `error: unknown command ${JSON.stringify(rest.join(' '))}\nSee 'kubectl ${name} -h' for help and examples`,
+        ),
       );
 }
 
@@ -303,11 +316,18 @@ function kubeconfigError(line: CommandLine, { environment }: Shell, context: Con
   if (source.error !== undefined) return `error: ${source.error}`;
   if (context !== undefined || line.command.name.startsWith('config ')) return undefined;
   if (file !== '' && source.files[0]?.config === undefined)
-    return `error: stat ${file}: no such file or directory`;
-  if (named !== '') return `error: context ${JSON.stringify(named)} does not exist`;
+    return missingFile(file, `error: stat ${file}: no such file or directory`);
+  if (named !== '')
+    return raise(
+      { kind: 'missing-entry', name: named },
+      `error: context ${JSON.stringify(named)} does not exist`,
+    );
   return kubeconfig.currentContext === ''
     ? undefined
-    : `Error in configuration: context was not found for specified context: ${kubeconfig.currentContext}`;
+    : raise(
+        { kind: 'missing-entry', name: kubeconfig.currentContext },
+        `Error in configuration: context was not found for specified context: ${kubeconfig.currentContext}`,
+      );
 }
 
 /** A bad output format or dry-run mode stops the command before it changes anything. */

@@ -5,6 +5,7 @@ import { absolute, parentOf, prefixOf } from '../../../os/files/paths.ts';
 import { type CommandLine, isOn, valueOfFlag } from '../command-line.ts';
 import { defaultFileOf, saveKubeconfig } from '../kubeconfig-writer.ts';
 import { readLocalFile } from '../local-files.ts';
+import { extraArgument, missingArgument, missingFile, raise } from '../results.ts';
 import { fail } from '../script.ts';
 import type { Script, Shell } from '../types.ts';
 
@@ -25,7 +26,10 @@ function changesOf(line: CommandLine, shell: Shell, file: string): JsonObject | 
     const [path, directory] = [absolute(typed, shell.cwd), prefixOf(parentOf(file))];
     const text = isOn(line, 'embed-certs') ? readLocalFile(shell, typed) : '';
     if (text === undefined)
-      return `could not stat ${flag} file ${typed}: stat ${typed}: no such file or directory`;
+      return missingFile(
+        typed,
+        `could not stat ${flag} file ${typed}: stat ${typed}: no such file or directory`,
+      );
     changes[`${flag}-data`] = encodeBase64(text);
     changes[flag] = text === '' ? path.slice(path.startsWith(directory) ? directory.length : 0) : '';
     if (flag === 'certificate-authority') changes[INSECURE] = '';
@@ -38,8 +42,8 @@ const setEntry = (kind: Kind, title: string) =>
     const { kubeconfig } = shell.environment;
     const [name] = line.args;
     if (name === undefined || line.args.length > 1)
-      return yield* fail(`error: unexpected args: [${line.args.join(' ')}]`);
-    if (name === '') return yield* fail(`error: you must specify a non-empty ${kind} name`);
+      return yield* fail(extraArgument(`error: unexpected args: [${line.args.join(' ')}]`));
+    if (name === '') return yield* fail(missingArgument(`error: you must specify a non-empty ${kind} name`));
     const entries = kubeconfig[`${kind}s`];
     const known = entries.find((entry) => entry.name === name);
     const changes = changesOf(line, shell, known?.file ?? defaultFileOf(shell));
@@ -62,7 +66,12 @@ const deleteEntry = (kind: Kind) =>
     const entries = kubeconfig[`${kind}s`];
     const known = entries.find((entry) => entry.name === name);
     if (known === undefined)
-      return yield* fail(`error: cannot delete ${kind} ${name}, not in ${defaultFileOf(shell)}`);
+      return yield* fail(
+        raise(
+          { kind: 'missing-entry', name },
+          `error: cannot delete ${kind} ${name}, not in ${defaultFileOf(shell)}`,
+        ),
+      );
     const changed = { ...kubeconfig, [`${kind}s`]: entries.filter((entry) => entry !== known) };
     return yield* saveKubeconfig(shell, changed, `deleted ${kind} ${name} from ${defaultFileOf(shell)}`);
   };

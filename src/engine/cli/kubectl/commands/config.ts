@@ -7,6 +7,7 @@ import { contentsOf } from '../credentials.ts';
 import { kubeconfigObject } from '../kubeconfig-format.ts';
 import { defaultFileOf, saveKubeconfig } from '../kubeconfig-writer.ts';
 import { formatOf, printObjects } from '../output.ts';
+import { extraArgument, missingArgument, raise } from '../results.ts';
 import { fail, print } from '../script.ts';
 import type { Kubeconfig, KubeconfigEntry, Script, Shell } from '../types.ts';
 
@@ -52,7 +53,12 @@ export function* configView(line: CommandLine, shell: Shell): Script {
   if (typeof format === 'string') return yield* fail(format);
   const currentContext = valueOfFlag(line, 'context') || kubeconfig.currentContext;
   if (isOn(line, 'minify') && !kubeconfig.contexts.some(({ name }) => name === currentContext))
-    return yield* fail(`error: cannot locate context ${currentContext}`);
+    return yield* fail(
+      raise(
+        { kind: 'missing-entry', name: currentContext },
+        `error: cannot locate context ${currentContext}`,
+      ),
+    );
   const config = isOn(line, 'minify') ? minified({ ...kubeconfig, currentContext }) : kubeconfig;
   const present = (entry: KubeconfigEntry) =>
     isOn(line, 'flatten') ? flattened(shell, entry) : isOn(line, 'raw') ? entry : redacted(entry);
@@ -98,7 +104,11 @@ export function* configGetContexts(line: CommandLine, { environment: { kubeconfi
   }
   return unknown.length === 0
     ? 0
-    : yield* fail(unknown.map((name) => `error: context ${name} not found`).join('\n'));
+    : yield* fail(
+        unknown
+          .map((name) => raise({ kind: 'missing-entry', name }, `error: context ${name} not found`))
+          .join('\n'),
+      );
 }
 
 /** kubectl config get-clusters. */
@@ -119,11 +129,18 @@ export function* configUseContext(line: CommandLine, shell: Shell): Script {
   const { kubeconfig } = shell.environment;
   if (name === undefined || line.args.length > 1)
     return yield* fail(
-      `error: Unexpected args: [${line.args.join(' ')}]\nSee 'kubectl config use-context -h' for help and examples`,
+      extraArgument(
+        `error: Unexpected args: [${line.args.join(' ')}]\nSee 'kubectl config use-context -h' for help and examples`,
+      ),
     );
   if (name === '') return yield* fail('error: empty context names are not allowed');
   if (!kubeconfig.contexts.some((context) => context.name === name))
-    return yield* fail(`error: no context exists with the name: ${JSON.stringify(name)}`);
+    return yield* fail(
+      raise(
+        { kind: 'missing-entry', name },
+        `error: no context exists with the name: ${JSON.stringify(name)}`,
+      ),
+    );
   return yield* saveKubeconfig(
     shell,
     { ...kubeconfig, currentContext: name },
@@ -137,10 +154,12 @@ export function* configSetContext(line: CommandLine, shell: Shell): Script {
   const isCurrent = isOn(line, 'current');
   if (line.args.length > 1 || isCurrent === (line.args.length === 1))
     return yield* fail(
-      `error: Unexpected args: [${line.args.join(' ')}]\nSee 'kubectl config set-context -h' for help and examples`,
+      extraArgument(
+        `error: Unexpected args: [${line.args.join(' ')}]\nSee 'kubectl config set-context -h' for help and examples`,
+      ),
     );
   if (line.args[0] === '')
-    return yield* fail('error: you must specify a non-empty context name or --current');
+    return yield* fail(missingArgument('error: you must specify a non-empty context name or --current'));
   const name = isCurrent ? kubeconfig.currentContext : (line.args[0] ?? '');
   if (name === '') return yield* fail('error: no current context is set');
   const known = kubeconfig.contexts.find((context) => context.name === name);
@@ -167,12 +186,17 @@ export function* configRenameContext(line: CommandLine, shell: Shell): Script {
   const [from = '', to = ''] = line.args;
   if (line.args.length !== 2)
     return yield* fail(
-      `error: Unexpected args: [${line.args.join(' ')}]\nSee 'kubectl config rename-context -h' for help and examples`,
+      extraArgument(
+        `error: Unexpected args: [${line.args.join(' ')}]\nSee 'kubectl config rename-context -h' for help and examples`,
+      ),
     );
-  if (to === '') return yield* fail('error: You must specify a new non-empty context name');
+  if (to === '') return yield* fail(missingArgument('error: You must specify a new non-empty context name'));
   const names = kubeconfig.contexts.map(({ name }) => name);
   const cannot = `error: cannot rename the context ${JSON.stringify(from)}`;
-  if (!names.includes(from)) return yield* fail(`${cannot}, it's not in ${defaultFileOf(shell)}`);
+  if (!names.includes(from))
+    return yield* fail(
+      raise({ kind: 'missing-entry', name: from }, `${cannot}, it's not in ${defaultFileOf(shell)}`),
+    );
   if (names.includes(to))
     return yield* fail(
       `${cannot}, the context ${JSON.stringify(to)} already exists in ${defaultFileOf(shell)}`,
@@ -194,7 +218,12 @@ export function* configDeleteContext(line: CommandLine, shell: Shell): Script {
   const [name = ''] = line.args;
   const contexts = kubeconfig.contexts.filter((one) => one.name !== name);
   if (contexts.length === kubeconfig.contexts.length)
-    return yield* fail(`error: cannot delete context ${name}, not in ${defaultFileOf(shell)}`);
+    return yield* fail(
+      raise(
+        { kind: 'missing-entry', name },
+        `error: cannot delete context ${name}, not in ${defaultFileOf(shell)}`,
+      ),
+    );
   if (kubeconfig.currentContext === name)
     yield* print(
       'warning: this removed your active context, use "kubectl config use-context" to select a different one',

@@ -12,6 +12,7 @@ import { ToolError } from '../../../shell/tools/support/invocation.ts';
 import { type CommandLine, isOn } from '../command-line.ts';
 import { readOnlyView } from '../../../os/machine-disk.ts';
 import { type Outcome, runRemotely } from '../remote-command.ts';
+import { missingArgument } from '../results.ts';
 import { discover, fail, print, writeLocalFiles } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { FileWrite, Script, Shell, Step } from '../types.ts';
@@ -113,7 +114,8 @@ function* copyFromPod(line: CommandLine, shell: Shell, source: FileSpec, target:
 }
 
 export function* cp(line: CommandLine, shell: Shell): Script {
-  if (line.args.length !== 2) return yield* fail('error: source and destination are required');
+  if (line.args.length !== 2)
+    return yield* fail(missingArgument('error: source and destination are required'));
   const [source, target] = line.args.map(parseSpec);
   if (source === undefined || target === undefined)
     return yield* fail('error: filespec must match the canonical format: [[namespace/]pod:]file/path');

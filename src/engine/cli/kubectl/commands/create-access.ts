@@ -2,6 +2,7 @@
 import { lookupTable } from '../../../../base/lookup.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
 import { listOfFlag, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { raise } from '../results.ts';
 import { servedResource } from '../served-kinds.ts';
 import type { Shell } from '../types.ts';
 import type { Creation } from './creation.ts';
@@ -54,7 +55,10 @@ function readTarget(text: string, verbs: readonly string[], custom: readonly Res
   if (refused !== undefined)
     return `can not perform '${refused}' on '${target.resource}' in group '${target.group}'`;
   if (!known && special.length === 0)
-    return `the server doesn't have a resource type ${JSON.stringify(plain)}${group === '' ? '' : ` in group ${JSON.stringify(group)}`}`;
+    return raise(
+      { kind: 'unknown-kind', name: plain },
+      `the server doesn't have a resource type ${JSON.stringify(plain)}${group === '' ? '' : ` in group ${JSON.stringify(group)}`}`,
+    );
   return { group: target.group, resource: `${target.resource}${subresource}` };
 }
 

@@ -7,6 +7,7 @@ import { isOtherKey } from '../../../../kube/api/private-key.ts';
 import { parseCertificate } from '../../../../kube/api/x509.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { listOfFlag, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { missingFile } from '../results.ts';
 import type { Shell } from '../types.ts';
 import type { Creation } from './creation.ts';
 
@@ -33,7 +34,7 @@ function fromFiles(sources: readonly string[], shell: Shell): Pairs | string {
     const [key, path] = read;
     const text = readLocalFile(shell, path);
     const inDirectory = text === undefined ? listLocalFiles(shell, path, false) : [];
-    if (inDirectory === undefined) return `error reading ${path}: ${NO_FILE}`;
+    if (inDirectory === undefined) return missingFile(path, `error reading ${path}: ${NO_FILE}`);
     if (text !== undefined) out.push([key, text]);
     else if (source.includes('=')) return 'cannot give a key name for a directory path';
     for (const name of inDirectory)
@@ -56,7 +57,7 @@ function fromEnvFiles(paths: readonly string[], shell: Shell): Pairs | string {
   const out: (readonly [string, string])[] = [];
   for (const path of paths) {
     const text = readLocalFile(shell, path);
-    if (text === undefined) return `error reading ${path}: ${NO_FILE}`;
+    if (text === undefined) return missingFile(path, `error reading ${path}: ${NO_FILE}`);
     const pairs = readEnvFile(text, shell.environment.variables);
     if (typeof pairs === 'string') return pairs;
     out.push(...pairs);
@@ -143,8 +144,8 @@ export function tlsSecret(line: CommandLine, shell: Shell, name: string): Creati
   const [cert, key] = [valueOfFlag(line, 'cert'), valueOfFlag(line, 'key')];
   if (cert === '' || key === '') return 'key and cert must be specified';
   const [certText, keyText] = [readLocalFile(shell, cert), readLocalFile(shell, key)];
-  if (certText === undefined) return `Cannot read file ${cert}, open ${cert}: ${NO_FILE}`;
-  if (keyText === undefined) return `Cannot read file ${key}, open ${key}: ${NO_FILE}`;
+  if (certText === undefined) return missingFile(cert, `Cannot read file ${cert}, open ${cert}: ${NO_FILE}`);
+  if (keyText === undefined) return missingFile(key, `Cannot read file ${key}, open ${key}: ${NO_FILE}`);
   if (!certText.includes('-----BEGIN CERTIFICATE-----'))
     return 'tls: failed to find any PEM data in certificate input';
   if (!/-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(keyText))

@@ -5,6 +5,7 @@ import { namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { printResult } from '../output.ts';
 import { nameError } from '../path-segments.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
+import { wrongNameCount } from '../results.ts';
 import { ask, fail, print, TYPED } from '../script.ts';
 import { bodyOf, reasonOf } from '../status-text.ts';
 import type { Script } from '../types.ts';
@@ -29,7 +30,10 @@ export function* createToken(line: CommandLine): Script {
   const [name] = line.args;
   if (name === undefined || line.args.length > 1)
     return yield* fail(
-      `error: exactly one NAME is required, got ${line.args.length}\nSee 'kubectl create token -h' for help and examples`,
+      wrongNameCount(
+        line.args.length,
+        `error: exactly one NAME is required, got ${line.args.length}\nSee 'kubectl create token -h' for help and examples`,
+      ),
     );
   if (name === '') return yield* fail('error: service account name is required');
   const invalid = nameError(name);

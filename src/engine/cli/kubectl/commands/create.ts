@@ -2,6 +2,7 @@
 import { lookupTable } from '../../../../base/lookup.ts';
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { findObjects } from '../objects.ts';
+import { missingArgument, wrongNameCount } from '../results.ts';
 import { fail, isDown, learnKinds, print, TYPED } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
@@ -55,7 +56,8 @@ const CHECKS_NAME =
 /** A Job is made of its line, or of a CronJob that has to be fetched first. */
 function* jobOf(line: CommandLine, shell: Shell, name: string): Step<Creation | string> {
   const [image, from] = [valueOfFlag(line, 'image'), valueOfFlag(line, 'from')];
-  if ((image === '') === (from === '')) return 'error: either --image or --from must be specified';
+  if ((image === '') === (from === ''))
+    return missingArgument('error: either --image or --from must be specified', '--image');
   if (from !== '' && line.rest.length > 0) return 'error: cannot specify --from and command';
   if (from === '') return job(line, shell, name);
   const { found, errors } = yield* findObjects(line, shell, { args: [from] });
@@ -78,10 +80,14 @@ export function* createObject(line: CommandLine, shell: Shell): Script {
   const [name] = line.args;
   if (name === undefined || line.args.length > 1)
     return yield* fail(
-      `error: exactly one NAME is required, got ${line.args.length}\nSee 'kubectl ${line.command.name} -h' for help and examples`,
+      wrongNameCount(
+        line.args.length,
+        `error: exactly one NAME is required, got ${line.args.length}\nSee 'kubectl ${line.command.name} -h' for help and examples`,
+      ),
     );
   const kind = line.command.name.slice('create '.length);
-  if (name === '' && CHECKS_NAME.test(kind)) return yield* fail('error: name must be specified');
+  if (name === '' && CHECKS_NAME.test(kind))
+    return yield* fail(missingArgument('error: name must be specified'));
   const made = yield* make(kind, line, shell, name);
   if (typeof made === 'string')
     return yield* fail(

@@ -8,6 +8,7 @@ import { type CommandLine, isOn, listOfFlag, namespaceOf, valueOfFlag } from '..
 import { type Found, visitObjects } from '../objects.ts';
 import { namesError } from '../path-segments.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
+import { missingArgument } from '../results.ts';
 import { ask, endWithErrors, fail, JSON_OR_ANY, print, STRATEGIC_PATCH } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
@@ -32,7 +33,9 @@ function modeError(line: CommandLine): string | undefined {
   if (!has('copy-to')) {
     const misplaced = ['replace', 'same-node', 'set-image'].find(has);
     if (misplaced) return `--${misplaced} may only be used with --copy-to.`;
-    return has('image') ? undefined : 'you must specify --image when not using --copy-to.';
+    return has('image')
+      ? undefined
+      : missingArgument('you must specify --image when not using --copy-to.', '--image');
   }
   const hasCommand = line.rest.length > 0;
   if (!has('image') && !has('set-image') && !hasCommand)
@@ -55,7 +58,10 @@ function usageError(line: CommandLine): string | undefined {
     return `invalid image name ${JSON.stringify(image)}: invalid reference format`;
   if (isOn(line, 'tty') && !isOn(line, 'stdin'))
     return '-i/--stdin is required for containers with -t/--tty=true';
-  return modeError(line) ?? (line.args.length === 0 ? 'NAME or filename is required for debug' : undefined);
+  return (
+    modeError(line) ??
+    (line.args.length === 0 ? missingArgument('NAME or filename is required for debug') : undefined)
+  );
 }
 
 /** Five characters that look random. A script must give the same result each time it is replayed. */

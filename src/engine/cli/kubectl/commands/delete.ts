@@ -7,6 +7,7 @@ import { dryRunMark, dryRunOf } from '../output.ts';
 import { MISSING_RESOURCES } from '../objects.ts';
 import { nameError } from '../path-segments.ts';
 import { objectName, pathOf, subjectOf, type Target, targetsOf } from '../resource-args.ts';
+import { missingArgument } from '../results.ts';
 import { ask, isDown, learnKinds, endWithErrors, fail, JSON_ONLY, print } from '../script.ts';
 import { bodyOf, codeOf, failureOf, listFailureOf } from '../status-text.ts';
 import type { Answer, Script, Shell, Step } from '../types.ts';
@@ -86,11 +87,11 @@ function* doomedOf(
     const { items, errors } = readManifests(line, shell);
     return { doomed: items.map((item) => doomedItem(line, item)), errors };
   }
-  if (line.args.length === 0) return MISSING_RESOURCES;
+  if (line.args.length === 0) return missingArgument(MISSING_RESOURCES);
   const targets = targetsOf(line.args, shell.custom);
   if (typeof targets === 'string') return targets;
   if (targets.targets.some((t) => t.name === '') && !isSelecting(line))
-    return 'error: resource(s) were provided, but no name was specified';
+    return missingArgument('error: resource(s) were provided, but no name was specified');
   const doomed: Doomed[] = [];
   for (const target of targets.targets) {
     if (target.name !== '')

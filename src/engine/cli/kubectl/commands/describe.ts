@@ -3,6 +3,7 @@ import type { KubeList, KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { namesError } from '../path-segments.ts';
 import { pathOf, type Target, targetsOf } from '../resource-args.ts';
+import { missingArgument } from '../results.ts';
 import { ask, isDown, learnKinds, endWithErrors, fail, JSON_ONLY, print } from '../script.ts';
 import { bodyOf, failureOf, listFailureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
@@ -77,7 +78,10 @@ function* findAll(
 export function* describe(line: CommandLine, shell: Shell): Script {
   if (line.args.length === 0 && !takesFiles(line))
     return yield* fail(
-      'error: You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
+      missingArgument(
+        'error: You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
+        'TYPE',
+      ),
     );
   const known = yield* learnKinds(shell);
   if (isDown(known)) return yield* fail(failureOf(known) ?? '');

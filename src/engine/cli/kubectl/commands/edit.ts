@@ -10,6 +10,7 @@ import { outputObject, printYaml } from '../../../../kube/printers/yaml-json.ts'
 import type { CommandLine } from '../command-line.ts';
 import { findObjects, type Found, patchObject, resourceAndName } from '../objects.ts';
 import { printResult } from '../output.ts';
+import { raise } from '../results.ts';
 import { endWithErrors, fail, MERGE_PATCH, print, STRATEGIC_PATCH, writeLocalFiles } from '../script.ts';
 import { bodyOf, codeOf, failureOf } from '../status-text.ts';
 import { editFile } from '../terminal/editor.ts';
@@ -145,7 +146,10 @@ function* editUntilValid(line: CommandLine, shell: Shell, found: readonly Found[
 export function* edit(line: CommandLine, shell: Shell): Script {
   const { found, errors } = yield* findObjects(line, shell, { args: line.args });
   if (errors.length > 0) return yield* endWithErrors(errors);
-  if (!shell.hasEditor) return yield* fail(`kube-orrery: ${NO_EDITOR}. Apply it there, or use kubectl patch`);
+  if (!shell.hasEditor)
+    return yield* fail(
+      raise({ kind: 'no-editor' }, `kube-orrery: ${NO_EDITOR}. Apply it there, or use kubectl patch`),
+    );
   if (found.length === 0) return yield* fail('error: edit cancelled, no objects found');
   return yield* editUntilValid(line, shell, found);
 }

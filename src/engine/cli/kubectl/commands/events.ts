@@ -6,6 +6,7 @@ import { parseTimeUs } from '../../../../kube/notation/time.ts';
 import { apiVersionOf, type KubeList, type KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, listOfFlag, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { formatOf, printObjects } from '../output.ts';
+import { raise } from '../results.ts';
 import { ask, discover, fail, followStream, print, TYPED } from '../script.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
 import type { Answer, CommandRequest, Script, Shell, Step } from '../types.ts';
@@ -17,7 +18,7 @@ function aboutOf(text: string): string {
   const resource = findResource(type);
   if (name === '' || more.length > 0) return '--for must be in resource/name form';
   return resource === undefined
-    ? `the server doesn't have a resource type "${type}"`
+    ? raise({ kind: 'unknown-kind', name: type }, `the server doesn't have a resource type "${type}"`)
     : `involvedObject.kind=${resource.kind},involvedObject.apiVersion=${apiVersionOf(resource.group, resource.version)},involvedObject.name=${name}`;
 }
 

@@ -7,6 +7,7 @@ import { editInContainer } from '../terminal/container-editor.ts';
 import { openContainerShell } from '../terminal/container-shell.ts';
 import { enterClient } from '../terminal/client-prompt.ts';
 import { runRemotely, streamForErrors } from '../remote-command.ts';
+import { missingArgument } from '../results.ts';
 import { discover, fail, print, printExact } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { CommandRequest, InnerShell, Script, Shell, Step } from '../types.ts';
@@ -19,9 +20,13 @@ const hasPrompt = (command: readonly string[]) =>
 
 function lineError({ args, rest, hasDashes }: CommandLine): string | undefined {
   if (args.length > 1 && !hasDashes)
-    return "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead\nSee 'kubectl exec -h' for help and examples";
-  if (!args[0]) return 'pod, type/name or --filename must be specified';
-  return rest.length === 0 ? 'you must specify at least one command for the container' : undefined;
+    return missingArgument(
+      "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead\nSee 'kubectl exec -h' for help and examples",
+    );
+  if (!args[0]) return missingArgument('pod, type/name or --filename must be specified');
+  return rest.length === 0
+    ? missingArgument('you must specify at least one command for the container')
+    : undefined;
 }
 
 /** Why nothing runs in a Pod any more. */

@@ -2,6 +2,7 @@
 import { ownValue } from '../../../../base/lookup.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
 import { apiVersionOf } from '../../../../kube/json/value.ts';
+import { raise } from '../results.ts';
 import { type OpenApiSchema, resolved, schemaFor, type Schemas } from './explain-text.ts';
 
 const WIDTH = 80;
@@ -115,7 +116,10 @@ export function explainedByV2(
   if (root === undefined)
     return { error: `error: couldn't find resource for "${group}/${version}, Kind=${kind}"` };
   const schema = follow(root, path, schemas);
-  if (typeof schema === 'string') return { error: `error: field "${schema}" does not exist` };
+  if (typeof schema === 'string')
+    return {
+      error: raise({ kind: 'missing-field', name: schema }, `error: field "${schema}" does not exist`),
+    };
   const fields = fieldLines(schema, schemas, isRecursive);
   const type = typeWord(schema, schemas);
   const name = path.at(-1);

@@ -2,6 +2,7 @@
 import { type Resource, resources } from '../../../../kube/kinds/kinds.ts';
 import type { HttpRequest } from '../../../wires/http.ts';
 import { type CommandLine, isOn, valueOfFlag } from '../command-line.ts';
+import { missingArgument, raise } from '../results.ts';
 import { ask, isDown, learnKinds, fail, JSON_ONLY, JSON_OR_ANY, print } from '../script.ts';
 import { servedResource } from '../served-kinds.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
@@ -28,7 +29,8 @@ function askedOf(words: string, withGroup: boolean, custom: readonly Resource[])
   const [name = '', ...path] = given.split('.');
   const found = servedResource(name, custom);
   if (name === '') return 'error: a resource must be present, got: /, Resource=';
-  if (found === undefined) return `the server doesn't have a resource type "${name}"`;
+  if (found === undefined)
+    return raise({ kind: 'unknown-kind', name }, `the server doesn't have a resource type "${name}"`);
   for (const resource of withGroup
     ? [...resources, ...custom].filter(({ plural }) => plural === found.plural)
     : []) {
@@ -78,12 +80,19 @@ function* explainByV3({ resource, path }: Asked, isRecursive: boolean): Script {
   const { components } = bodyOf<{ readonly components: { readonly schemas: Schemas } }>(answer);
   const text = explainedText(resource, path, { schemas: components.schemas, isRecursive });
   yield* print(`${kindLines(resource)}${text}${text === '' ? '' : '\n'}`);
-  return text === '' ? yield* fail(`error: field "${path.at(-1)}" does not exist`) : 0;
+  return text === ''
+    ? yield* fail(
+        raise(
+          { kind: 'missing-field', name: path.at(-1) ?? '' },
+          `error: field "${path.at(-1)}" does not exist`,
+        ),
+      )
+    : 0;
 }
 
 export function* explain(line: CommandLine, shell: Shell): Script {
   const [words, ...extra] = line.args;
-  if (words === undefined) return yield* fail(NO_RESOURCE);
+  if (words === undefined) return yield* fail(missingArgument(NO_RESOURCE, 'TYPE'));
   if (extra.length > 0) return yield* fail('error: We accept only this format: explain RESOURCE');
   const known = yield* learnKinds(shell);
   if (isDown(known)) return yield* fail(failureOf(known) ?? '');

@@ -5,6 +5,7 @@ import { isObject, type KubeObject, type LabelSelector } from '../../../../kube/
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, visitObjects } from '../objects.ts';
 import { overridden } from '../overrides.ts';
+import { raise } from '../results.ts';
 import { endWithErrors } from '../script.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { podSpecOf } from './pod-spec-change.ts';
@@ -70,7 +71,10 @@ function servicePorts(line: CommandLine, object: KubeObject): readonly ServicePo
   const given = valueOfFlag(line, 'port');
   const numbers = given === '' ? [...new Set(known.map(({ port }) => String(port)))] : given.split(',');
   if (numbers.length === 0 && valueOfFlag(line, 'cluster-ip') !== 'None')
-    return "couldn't find port via --port flag or introspection";
+    return raise(
+      { kind: 'mismatch', field: 'containerPort' },
+      "couldn't find port via --port flag or introspection",
+    );
   const target = valueOfFlag(line, 'target-port');
   const out: ServicePort[] = [];
   for (const [i, text] of numbers.entries()) {

@@ -9,6 +9,7 @@ import { isOn, listOfFlag, namespaceOf, takesFiles, valueOfFlag, type CommandLin
 import { type Format, formatOf, printObjects } from '../output.ts';
 import { namesError } from '../path-segments.ts';
 import { objectName, pathOf, subjectOf, type Target, type Targets, targetsOf } from '../resource-args.ts';
+import { missingArgument, report } from '../results.ts';
 import {
   ask,
   isDown,
@@ -125,6 +126,8 @@ function joined(groups: readonly Group[]): readonly Group[] {
 function* printGroups(line: CommandLine, groups: readonly Group[], several: boolean): Step<void> {
   const filled = joined(groups).filter((group) => group.table.rows.length > 0);
   for (const [i, { target, table }] of filled.entries()) {
+    const resource = [target.resource.plural, target.resource.group].filter(Boolean).join('.');
+    if (several) yield* report({ kind: 'table', resource, rows: table.rows.length });
     yield* print(
       `${printTable(sorted(table, valueOfFlag(line, 'sort-by')), tableOptions(line, target, several))}${i < filled.length - 1 ? '\n' : ''}`,
     );
@@ -283,7 +286,7 @@ function wantedOf(line: CommandLine, shell: Shell): Targets | string {
 /** kubectl get. */
 export function* get(line: CommandLine, shell: Shell): Script {
   if (valueOfFlag(line, 'raw') !== '') return yield* getRaw(line);
-  if (line.args.length === 0 && !takesFiles(line)) return yield* fail(NO_RESOURCE);
+  if (line.args.length === 0 && !takesFiles(line)) return yield* fail(missingArgument(NO_RESOURCE, 'TYPE'));
   const format = formatOf(line);
   if (typeof format === 'string') return yield* fail(format);
   const known = yield* learnKinds(shell);

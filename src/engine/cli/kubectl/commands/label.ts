@@ -5,6 +5,7 @@ import { parseApiVersion, type KubeObject } from '../../../../kube/json/value.ts
 import { isOn, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, findObjects, patchObject, visitObjects } from '../objects.ts';
 import { dryRunOf, printResult } from '../output.ts';
+import { missingArgument, raise } from '../results.ts';
 import { endWithErrors, fail, MERGE_PATCH, print } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
@@ -47,8 +48,11 @@ const LABELS: Kind = {
   word: 'label',
   check: labelError,
   conflicts: (now, set) =>
-    changedKeys(now, set).map(
-      (key) => `error: '${key}' already has a value (${ownValue(now, key)}), and --overwrite is false`,
+    changedKeys(now, set).map((key) =>
+      raise(
+        { kind: 'taken-key', name: key },
+        `error: '${key}' already has a value (${ownValue(now, key)}), and --overwrite is false`,
+      ),
     ),
   done: (added, removed) =>
     added ? (removed ? 'modified' : 'labeled') : removed ? 'unlabeled' : 'not labeled',
@@ -69,7 +73,9 @@ const ANNOTATIONS: Kind = {
       ? []
       : [
           `error: --overwrite is false but found the following declared annotation(s): ${found
-            .map((key) => `'${key}' already has a value (${ownValue(now, key)})`)
+            .map((key) =>
+              raise({ kind: 'taken-key', name: key }, `'${key}' already has a value (${ownValue(now, key)})`),
+            )
             .join('; ')}`,
         ];
   },
@@ -83,7 +89,7 @@ function lineError(line: CommandLine, resources: readonly string[]): string | un
     if (isOn(line, 'all') && valueOfFlag(line, name) !== '')
       return `cannot set --all and --${name} at the same time`;
   return resources.length === 0 && !takesFiles(line)
-    ? 'one or more resources must be specified as <resource> <name> or <resource>/<name>'
+    ? missingArgument('one or more resources must be specified as <resource> <name> or <resource>/<name>')
     : undefined;
 }
 
@@ -146,7 +152,7 @@ function* changeKeys(line: CommandLine, shell: Shell, kind: Kind): Script {
   const wrong = kind.check(split.pairs, changes) ?? lineError(line, split.resources);
   if (wrong !== undefined) return yield* fail(`error: ${wrong}`);
   if (split.pairs.length === 0 && !isOn(line, 'list'))
-    return yield* fail(`error: at least one ${kind.word} update is required`);
+    return yield* fail(missingArgument(`error: at least one ${kind.word} update is required`));
   const search = { args: split.resources };
   if (!isOn(line, 'list'))
     return yield* endWithErrors(

@@ -7,6 +7,7 @@ import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-lin
 import { prefixLines } from '../follow.ts';
 import { MISSING_RESOURCES } from '../objects.ts';
 import { pathOf, subjectOf, targetOf } from '../resource-args.ts';
+import { missingArgument, raise } from '../results.ts';
 import { ask, discover, fail, followStream, JSON_OR_ANY, print } from '../script.ts';
 import { bodyOf, codeOf, failureOf, reasonOf } from '../status-text.ts';
 import type { Answer, CommandRequest, Script, Shell, Step } from '../types.ts';
@@ -16,7 +17,7 @@ import { PODS, podsOfObject } from './pods-of-object.ts';
 function* podsFor(line: CommandLine): Step<readonly Pod[] | string> {
   const namespace = namespaceOf(line);
   const [word = ''] = line.args;
-  const target = word === '' ? MISSING_RESOURCES : targetOf(word, PODS);
+  const target = word === '' ? missingArgument(MISSING_RESOURCES) : targetOf(word, PODS);
   if (typeof target === 'string') return target;
   const answer = yield* ask({
     method: 'GET',
@@ -57,7 +58,10 @@ function* containersFor(line: CommandLine, pod: Pod): Step<readonly string[] | s
   if (named !== '')
     return all.includes(named)
       ? [named]
-      : `error: container ${named} is not valid for pod ${pod.metadata.name} out of: ${shown}`;
+      : raise(
+          { kind: 'mismatch', field: 'containers' },
+          `error: container ${named} is not valid for pod ${pod.metadata.name} out of: ${shown}`,
+        );
   const chosen = pod.metadata.annotations?.[DEFAULT_CONTAINER];
   if (chosen !== undefined && all.includes(chosen)) return [chosen];
   const first = names[0] ?? '';
@@ -170,7 +174,8 @@ const USAGE =
 /** kubectl logs. */
 export function* logs(line: CommandLine, shell: Shell): Script {
   const isSelected = valueOfFlag(line, 'selector') !== '';
-  if ((line.args.length === 0 && !isSelected) || line.args.length > 2) return yield* fail(USAGE);
+  if ((line.args.length === 0 && !isSelected) || line.args.length > 2)
+    return yield* fail(missingArgument(USAGE));
   if (line.args.length > 0 && isSelected)
     return yield* fail(
       "error: only a selector (-l) or a POD name is allowed\nSee 'kubectl logs -h' for help and examples",

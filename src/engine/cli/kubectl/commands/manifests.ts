@@ -5,9 +5,11 @@ import { manifestObjectError, objectsOf, parseManifest } from '../../../../kube/
 import { matchesLabels, parseSelector } from '../../../../kube/notation/labels.ts';
 import { printYaml } from '../../../../kube/printers/yaml-json.ts';
 import { apiVersionOf, isObject, type KubeObject } from '../../../../kube/json/value.ts';
+import { withoutLogin } from '../../../../protocol/local-fact.ts';
 import { isOn, listOfFlag, namedNamespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { absolute } from '../../../os/files/paths.ts';
 import { listLocalFiles, readLocalFile } from '../local-files.ts';
+import { collecting, missingFile, raise, type Raised } from '../results.ts';
 import { servedKind } from '../served-kinds.ts';
 import { isDown, learnKinds } from '../script.ts';
 import type { Shell, Step } from '../types.ts';
@@ -27,7 +29,10 @@ export interface Manifests {
 
 function noMatch(object: { readonly [field: string]: unknown }, source: string): string {
   const metadata = isObject(object['metadata']) ? object['metadata'] : {};
-  return `error: resource mapping not found for name: "${String(metadata['name'] ?? '')}" namespace: "${String(metadata['namespace'] ?? '')}" from "${source}": no matches for kind "${String(object['kind'])}" in version "${String(object['apiVersion'])}"\nensure CRDs are installed first`;
+  return raise(
+    { kind: 'unknown-kind', name: String(object['kind']), version: String(object['apiVersion']) },
+    `error: resource mapping not found for name: "${String(metadata['name'] ?? '')}" namespace: "${String(metadata['namespace'] ?? '')}" from "${source}": no matches for kind "${String(object['kind'])}" in version "${String(object['apiVersion'])}"\nensure CRDs are installed first`,
+  );
 }
 
 /** Files read lately: a command is replayed after each answer, and must not parse its files anew each time. */
@@ -36,6 +41,7 @@ const lately: {
   readonly text: string;
   readonly custom: readonly Resource[];
   readonly read: Manifests;
+  readonly raised: readonly Raised[];
 }[] = [];
 const LATELY_MAX = 8;
 
@@ -56,12 +62,15 @@ function filesBelow(folder: string, shell: Shell, deep: boolean): readonly strin
 /** Why a name yields no manifest. */
 function missing(name: string, shell: Shell): string {
   if (/^https?:\/\//.test(name))
-    return `kube-orrery: ${name} cannot be fetched: the simulated kubectl knows only manifests of add-ons that are modelled (CoreDNS, metrics-server, ingress-nginx). Download this one and drop it on the page`;
+    return raise(
+      { kind: 'blocked-download', url: withoutLogin(name) },
+      `kube-orrery: ${name} cannot be fetched: the simulated kubectl knows only manifests of add-ons that are modelled (CoreDNS, metrics-server, ingress-nginx). Download this one and drop it on the page`,
+    );
   if (name === '-')
     return 'kube-orrery: there is no standard input to read: put a command and | in front of kubectl';
   return listLocalFiles(shell, name, false) !== undefined
     ? `error: error reading [${name}]: recognized file extensions are [${EXTENSIONS.join(' ')}]`
-    : `error: the path "${name}" does not exist`;
+    : missingFile(name, `error: the path "${name}" does not exist`);
 }
 
 function readFile(name: string, shell: Shell): Manifests {
@@ -69,12 +78,15 @@ function readFile(name: string, shell: Shell): Manifests {
   const source = name === '-' ? 'STDIN' : name;
   if (text === undefined) return { items: [], errors: [missing(name, shell)] };
   const { custom } = shell;
-  const known = lately.find((file) => file.source === source && file.text === text && file.custom === custom);
-  if (known) return known.read;
-  const read = readText(text, source, custom);
-  lately.unshift({ source, text, custom, read });
-  lately.length = Math.min(lately.length, LATELY_MAX);
-  return read;
+  let known = lately.find((file) => file.source === source && file.text === text && file.custom === custom);
+  if (known === undefined) {
+    const raised: Raised[] = [];
+    known = { source, text, custom, read: collecting(raised, () => readText(text, source, custom)), raised };
+    lately.unshift(known);
+    lately.length = Math.min(lately.length, LATELY_MAX);
+  }
+  for (const one of known.raised) raise(one.result, one.text);
+  return known.read;
 }
 
 /** kubectl finds the resource of a kind that is written in small letters, too; the server does not. */
@@ -89,15 +101,14 @@ function resourceFor(apiVersion: string, kind: string, custom: readonly Resource
 
 function readText(text: string, source: string, custom: readonly Resource[]): Manifests {
   const manifest = parseManifest(text, source);
-  if ('error' in manifest)
-    return {
-      items: [],
-      errors: [
-        manifest.error.message.startsWith('error')
-          ? manifest.error.message.replace(/^error parsing/, 'error: error parsing')
-          : `error: ${manifest.error.message}`,
-      ],
-    };
+  const path = withoutLogin(source);
+  if ('error' in manifest) {
+    const { message, position } = manifest.error;
+    const error = message.startsWith('error')
+      ? message.replace(/^error parsing/, 'error: error parsing')
+      : `error: ${message}`;
+    return { items: [], errors: [raise({ kind: 'bad-manifest', path, line: position.line }, error)] };
+  }
   const items: ManifestItem[] = [];
   const errors: string[] = [];
   for (const value of manifest.documents.flatMap((document) => objectsOf(document.value))) {
@@ -109,7 +120,7 @@ function readText(text: string, source: string, custom: readonly Resource[]): Ma
     const resource = complaint
       ? undefined
       : resourceFor(String(value['apiVersion']), String(value['kind']), custom);
-    if (complaint) errors.push(complaint);
+    if (complaint) errors.push(raise({ kind: 'bad-manifest', path }, complaint));
     else if (!resource) errors.push(noMatch(value, source));
     else
       items.push({
@@ -163,11 +174,16 @@ export function kustomizationOf(folder: string, shell: Shell): ReturnType<typeof
   const { files } = shell;
   const known = built.get(files) ?? new Map<string, ReturnType<typeof buildKustomization>>();
   built.set(files, known);
-  const again = known.get(folder);
-  if (again !== undefined) return again;
   const isSupplied = Object.keys(files).some((name) => /kustomization(?:\.ya?ml)?$/i.test(name));
-  const result = isSupplied ? buildKustomization(files, folder) : buildFromDisk(folder, shell);
+  const result =
+    known.get(folder) ?? (isSupplied ? buildKustomization(files, folder) : buildFromDisk(folder, shell));
   known.set(folder, result);
+  if (
+    'error' in result &&
+    filesBelow(folder, shell, true).length === 0 &&
+    !listLocalFiles(shell, folder, false)
+  )
+    missingFile(folder, result.error);
   return result;
 }
 

@@ -15,6 +15,7 @@ import { dryRunOf, printResult } from '../output.ts';
 import { endWithErrors, fail, JSON_PATCH, MERGE_PATCH, STRATEGIC_PATCH } from '../script.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
 import { readLocalFile } from '../local-files.ts';
+import { missingArgument, missingFile } from '../results.ts';
 import type { Script, Shell, Step } from '../types.ts';
 
 const TYPES: Readonly<Record<string, string>> = lookupTable({
@@ -33,11 +34,16 @@ function patchText(line: CommandLine, shell: Shell): { readonly text: string } |
   const [given, file] = [valueOfFlag(line, 'patch'), valueOfFlag(line, 'patch-file')];
   if (given !== '' && file !== '') return { error: 'cannot specify --patch and --patch-file together' };
   if (given === '' && file === '')
-    return { error: 'must specify --patch or --patch-file containing the contents of the patch' };
+    return {
+      error: missingArgument(
+        'must specify --patch or --patch-file containing the contents of the patch',
+        '--patch',
+      ),
+    };
   if (file === '') return { text: given };
   const text = readLocalFile(shell, file);
   return text === undefined
-    ? { error: `unable to read patch file: open ${file}: no such file or directory` }
+    ? { error: missingFile(file, `unable to read patch file: open ${file}: no such file or directory`) }
     : { text };
 }
 

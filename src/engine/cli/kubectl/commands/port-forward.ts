@@ -9,6 +9,7 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
+import { missingArgument, raise } from '../results.ts';
 import { discover, fail, followStream } from '../script.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
 import type { Answer, Script, Shell, Step } from '../types.ts';
@@ -65,7 +66,11 @@ function isUdpOnly(ports: readonly Declared[], number: number): boolean {
 /** The port of the Pod behind a port of the Service. Models LookupContainerPortNumberByServicePort. */
 function behindService({ metadata, spec }: Service, pod: Pod, number: number): number | string {
   const port = spec.ports?.find((one) => one.port === number);
-  if (port === undefined) return `Service ${metadata.name} does not have a service port ${number}`;
+  if (port === undefined)
+    return raise(
+      { kind: 'mismatch', field: 'port' },
+      `Service ${metadata.name} does not have a service port ${number}`,
+    );
   const target = port.targetPort ?? 0;
   if (spec.clusterIP === 'None' || target === 0) return number;
   return numberIn(portsOfPod(pod), String(target), `Pod '${pod.metadata.name}'`);
@@ -133,7 +138,9 @@ function* forwarded(
 export function* portForward(line: CommandLine, shell: Shell): Script {
   const timeout = valueOfFlag(line, 'pod-running-timeout');
   if (line.args.length < 2)
-    return yield* fail(`error: TYPE/NAME and list of ports are required for port-forward${HELP}`);
+    return yield* fail(
+      missingArgument(`error: TYPE/NAME and list of ports are required for port-forward${HELP}`),
+    );
   if (timeout !== '' && (parseDurationUs(timeout) ?? 0) <= 0)
     return yield* fail(`error: --pod-running-timeout must be higher than zero${HELP}`);
   const down = yield* discover(shell.discovered);

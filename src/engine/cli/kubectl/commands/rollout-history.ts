@@ -17,6 +17,7 @@ import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, visitObjects } from '../objects.ts';
 import { dryRunOf, formatOf, printResult } from '../output.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
+import { missingArgument, raise } from '../results.ts';
 import { ask, endWithErrors, fail, JSON_PATCH, print, STRATEGIC_PATCH, TYPED } from '../script.ts';
 import { bodyOf, failureOf, reasonOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
@@ -135,7 +136,8 @@ function* showHistory(line: CommandLine, found: Found): Step<readonly string[]> 
   if (typeof history === 'string') return [history];
   const wanted = Number(valueOfFlag(line, 'revision') || '0');
   const chosen = history.revisions.find(({ number }) => number === wanted);
-  if (wanted > 0 && !chosen) return ['error: unable to find the specified revision'];
+  if (wanted > 0 && !chosen)
+    return [raise({ kind: 'mismatch', field: 'revisions' }, 'error: unable to find the specified revision')];
   const format = formatOf(line);
   if (typeof format !== 'string' && format.kind !== 'text') {
     for (const { keeper } of chosen ? [chosen] : history.revisions)
@@ -151,7 +153,7 @@ function* showHistory(line: CommandLine, found: Found): Step<readonly string[]> 
 
 /** kubectl rollout history deployment/NAME. */
 export function* rolloutHistory(line: CommandLine, shell: Shell): Script {
-  if (isNothingNamed(line)) return yield* fail(NOTHING_NAMED);
+  if (isNothingNamed(line)) return yield* fail(missingArgument(NOTHING_NAMED));
   const revision = Number(valueOfFlag(line, 'revision') || '0');
   if (revision < 0) return yield* fail(`error: revision must be a positive integer: ${revision}`);
   const search = { args: line.args, allowsAll: true };
@@ -163,12 +165,18 @@ function targetOf({ live, revisions }: History, wanted: number): Revision | stri
   if (wanted !== 0)
     return (
       revisions.find(({ number }) => number === wanted) ??
-      `error: unable to find specified revision ${wanted} in history`
+      raise(
+        { kind: 'mismatch', field: 'revisions' },
+        `error: unable to find specified revision ${wanted} in history`,
+      )
     );
   const before = revisions.at(-2);
   if (before) return before;
   return live.kind === 'Deployment'
-    ? `error: no rollout history found for deployment ${JSON.stringify(live.metadata.name)}`
+    ? raise(
+        { kind: 'mismatch', field: 'revision' },
+        `error: no rollout history found for deployment ${JSON.stringify(live.metadata.name)}`,
+      )
     : 'error: no last revision to roll back to';
 }
 
@@ -209,7 +217,10 @@ function* rollBack(line: CommandLine, found: Found): Step<{ readonly done: strin
     };
   const { spec } = live as unknown as Deployment;
   if (spec.paused)
-    return "error: you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again";
+    return raise(
+      { kind: 'mismatch', field: 'paused' },
+      "error: you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
+    );
   if (jsonEqual(withoutHash(target.template), withoutHash(spec.template)))
     return { done: `skipped rollback (current template already matches revision ${wanted})` };
   const { type, body } = patchFor(live, target);
@@ -246,7 +257,7 @@ function* undoOne(line: CommandLine, found: Found): Step<readonly string[]> {
 
 /** kubectl rollout undo deployment/NAME. */
 export function* rolloutUndo(line: CommandLine, shell: Shell): Script {
-  if (isNothingNamed(line)) return yield* fail(NOTHING_NAMED);
+  if (isNothingNamed(line)) return yield* fail(missingArgument(NOTHING_NAMED));
   const search = { args: line.args, allowsAll: true };
   return yield* endWithErrors(yield* visitObjects(line, shell, search, (one) => undoOne(line, one)));
 }

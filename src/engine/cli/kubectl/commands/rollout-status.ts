@@ -2,6 +2,7 @@
 import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { parseDurationUs } from '../../../../base/go/duration.ts';
 import { type Found, visitObjects } from '../objects.ts';
+import { missingArgument, report } from '../results.ts';
 import { endWithErrors, fail, print } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
@@ -23,12 +24,13 @@ function* statusOf(line: CommandLine, found: Found, untilUs: number | undefined)
   const broken = failureOf(ended);
   if (broken !== undefined) return [broken];
   const last = ended.kind === 'followed' && ended.object ? rolloutStatus(ended.object) : undefined;
+  if (!last?.done) yield* report({ kind: 'unfinished' });
   return last?.failed ? [last.text] : [];
 }
 
 /** kubectl rollout status deployment/NAME. */
 export function* rolloutStatusCommand(line: CommandLine, shell: Shell): Script {
-  if (isNothingNamed(line)) return yield* fail(NOTHING_NAMED);
+  if (isNothingNamed(line)) return yield* fail(missingArgument(NOTHING_NAMED));
   const timeoutInUs = parseDurationUs(valueOfFlag(line, 'timeout') || '0s') ?? 0;
   const untilUs = timeoutInUs > 0 ? shell.startedAtUs + timeoutInUs : undefined;
   const search = { args: line.args, allowsAll: true };

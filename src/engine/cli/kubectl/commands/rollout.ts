@@ -4,6 +4,7 @@ import type { Deployment } from '../../../../kube/types/workload.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { namespaceOf, takesFiles, type CommandLine } from '../command-line.ts';
 import { type Found, findObjects, resourceAndName } from '../objects.ts';
+import { missingArgument, raise } from '../results.ts';
 import { endWithErrors, fail, print } from '../script.ts';
 import type { Script, Shell } from '../types.ts';
 import { sendChange } from './pod-spec-change.ts';
@@ -17,7 +18,7 @@ export const NOTHING_NAMED = 'error: required resource not specified';
 type Change = (object: KubeObject) => KubeObject | string;
 
 function* changeRollouts(line: CommandLine, shell: Shell, done: string, change: Change): Script {
-  if (isNothingNamed(line)) return yield* fail(NOTHING_NAMED);
+  if (isNothingNamed(line)) return yield* fail(missingArgument(NOTHING_NAMED));
   const { found, errors } = yield* findObjects(line, shell, { args: line.args, allowsAll: true });
   if (found.length === 0 && errors.length === 0) {
     yield* print(`No resources found in ${namespaceOf(line)} namespace.`, 'stderr');
@@ -52,7 +53,9 @@ const isPaused = (object: KubeObject) => (object as unknown as Deployment).spec.
 export function rolloutPause(line: CommandLine, shell: Shell): Script {
   return changeRollouts(line, shell, 'paused', (object) => {
     if (object.kind !== 'Deployment') return 'pausing is not supported';
-    return isPaused(object) ? 'is already paused' : paused(object, true);
+    return isPaused(object)
+      ? raise({ kind: 'mismatch', field: 'paused' }, 'is already paused')
+      : paused(object, true);
   });
 }
 
@@ -60,7 +63,9 @@ export function rolloutPause(line: CommandLine, shell: Shell): Script {
 export function rolloutResume(line: CommandLine, shell: Shell): Script {
   return changeRollouts(line, shell, 'resumed', (object) => {
     if (object.kind !== 'Deployment') return 'resuming is not supported';
-    return isPaused(object) ? paused(object, false) : 'is not paused';
+    return isPaused(object)
+      ? paused(object, false)
+      : raise({ kind: 'mismatch', field: 'paused' }, 'is not paused');
   });
 }
 
@@ -73,7 +78,10 @@ export function rolloutRestart(line: CommandLine, shell: Shell): Script {
     if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(object.kind))
       return 'restarting is not supported';
     if (object.kind === 'Deployment' && isPaused(object))
-      return "can't restart paused deployment (run rollout resume first)";
+      return raise(
+        { kind: 'mismatch', field: 'paused' },
+        "can't restart paused deployment (run rollout resume first)",
+      );
     const { spec } = object as unknown as Deployment;
     const { template } = spec;
     const annotations = { ...template.metadata?.annotations, [RESTARTED_AT]: now };

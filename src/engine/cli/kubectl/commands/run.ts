@@ -7,6 +7,7 @@ import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { dryRunOf } from '../output.ts';
 import { overridden } from '../overrides.ts';
+import { missingArgument, raise } from '../results.ts';
 import { discover, fail, JSON_OR_ANY } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell } from '../types.ts';
@@ -45,9 +46,9 @@ const RESTARTS = ['Always', 'OnFailure', 'Never'] as const;
 
 function nameOrImageError(line: CommandLine): string | undefined {
   const image = valueOfFlag(line, 'image');
-  if (line.args.length === 0) return `NAME is required for run${HELP}`;
-  if (image === '') return '--image is required';
-  if (line.args[0] === '') return 'Parameter: name is required';
+  if (line.args.length === 0) return missingArgument(`NAME is required for run${HELP}`);
+  if (image === '') return missingArgument('--image is required', '--image');
+  if (line.args[0] === '') return missingArgument('Parameter: name is required');
   if (typeof parseImageReference(image) === 'string')
     return `Invalid image name ${JSON.stringify(image)}: invalid reference format`;
   return undefined;
@@ -151,7 +152,9 @@ function* runAttached(line: CommandLine, shell: Shell, object: KubeObject): Scri
     afterwards: { ...afterwards, waitsForEnd: false },
   };
   yield* afterDetach(attached, false);
-  return yield* fail(failureOf(started) ?? 'error: timed out waiting for the condition');
+  return yield* fail(
+    failureOf(started) ?? raise({ kind: 'timeout' }, 'error: timed out waiting for the condition'),
+  );
 }
 
 /** kubectl run. */

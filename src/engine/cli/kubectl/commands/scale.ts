@@ -4,6 +4,7 @@ import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, visitObjects } from '../objects.ts';
 import { dryRunOf, printResult } from '../output.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
+import { missingArgument } from '../results.ts';
 import { ask, endWithErrors, fail, JSON_OR_ANY, MERGE_PATCH } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
@@ -47,7 +48,10 @@ export function* scale(line: CommandLine, shell: Shell): Script {
   const replicas = Number(valueOfFlag(line, 'replicas'));
   if (replicas < 0)
     return yield* fail(
-      'error: The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0',
+      missingArgument(
+        'error: The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0',
+        '--replicas',
+      ),
     );
   let isAny = false;
   const errors = yield* visitObjects(line, shell, { args: line.args, asWritten: true }, (one) => {

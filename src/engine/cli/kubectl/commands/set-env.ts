@@ -5,6 +5,7 @@ import { type Found, findObjects } from '../objects.ts';
 import { endWithErrors, fail, print } from '../script.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { envNameError } from '../env-file.ts';
+import { missingArgument } from '../results.ts';
 import {
   changeContainers,
   containerFits,
@@ -135,7 +136,9 @@ function lineError(line: CommandLine, resources: readonly string[]): string | un
   if (isOn(line, 'all') && valueOfFlag(line, 'selector') !== '')
     return 'cannot set --all and --selector at the same time';
   if (resources.length === 0 && !takesFiles(line))
-    return 'one or more resources must be specified as <resource> <name> or <resource>/<name>';
+    return missingArgument(
+      'one or more resources must be specified as <resource> <name> or <resource>/<name>',
+    );
   if (isOn(line, 'list') && line.flags.has('output'))
     return '--list and --output may not be specified together';
   return line.flags.has('keys') && !line.flags.has('from')

@@ -4,6 +4,7 @@ import type { PodSpec } from '../../../../kube/types/pod.ts';
 import type { KubeObject, ResourceList } from '../../../../kube/json/value.ts';
 import { isOn, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, findObjects, type FoundObjects } from '../objects.ts';
+import { missingArgument, raise } from '../results.ts';
 import { endWithErrors, fail } from '../script.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { readPairs, splitPairs } from './key-value-args.ts';
@@ -55,8 +56,12 @@ function imageError(
   if (isOn(line, 'all') && valueOfFlag(line, 'selector') !== '')
     errors.push('error: cannot set --all and --selector at the same time');
   if (resources.length === 0 && !takesFiles(line))
-    errors.push('error: one or more resources must be specified as <resource> <name> or <resource>/<name>');
-  if (names.length === 0) errors.push('error: at least one image update is required');
+    errors.push(
+      missingArgument(
+        'error: one or more resources must be specified as <resource> <name> or <resource>/<name>',
+      ),
+    );
+  if (names.length === 0) errors.push(missingArgument('error: at least one image update is required'));
   if (names.length > 1 && names.includes('*'))
     errors.push(
       'error: all containers are already specified by *, but saw more than one container_name=container_image pairs',
@@ -82,7 +87,12 @@ export function* setImage(line: CommandLine, shell: Shell): Script {
       const result = changeContainers(spec, name, (container) => ({ ...container, image }));
       spec = result.spec;
       if (result.count === 0)
-        errors.push(`error: error: unable to find container named ${JSON.stringify(name)}`);
+        errors.push(
+          raise(
+            { kind: 'mismatch', field: 'containers' },
+            `error: error: unable to find container named ${JSON.stringify(name)}`,
+          ),
+        );
     }
     return { spec, errors };
   };
@@ -126,7 +136,18 @@ export function* setResources(line: CommandLine, shell: Shell): Script {
         },
       };
     });
-    return { spec, errors: count > 0 ? [] : [`error: error: unable to find container named ${wanted}`] };
+    return {
+      spec,
+      errors:
+        count > 0
+          ? []
+          : [
+              raise(
+                { kind: 'mismatch', field: 'containers' },
+                `error: error: unable to find container named ${wanted}`,
+              ),
+            ],
+    };
   };
   return yield* updateAll(line, objects, {
     done: 'resource requirements updated',

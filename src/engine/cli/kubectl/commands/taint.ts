@@ -8,6 +8,7 @@ import { bodyOf, failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { chosenNodes, NODES } from './chosen-nodes.ts';
 import { dryRunOf, printResult } from '../output.ts';
+import { missingArgument, raise } from '../results.ts';
 import { conflictsOf, isTaintArg, parseTaints, retaint, type TaintChanges } from './taint-spec.ts';
 
 interface Wanted {
@@ -22,8 +23,9 @@ function wantedOf(line: CommandLine): Wanted | string {
   const words = first < 0 ? [] : line.args.slice(first);
   const stray = words.find((word) => !isTaintArg(word));
   if (stray !== undefined) return `all resources must be specified before taint changes: ${stray}`;
-  if (type === undefined) return 'one or more resources must be specified as <resource> <name>';
-  if (words.length === 0) return 'at least one taint update is required';
+  if (type === undefined)
+    return missingArgument('one or more resources must be specified as <resource> <name>');
+  if (words.length === 0) return missingArgument('at least one taint update is required');
   const changes = parseTaints(words);
   if (typeof changes === 'string') return `${changes}\nSee 'kubectl taint -h' for help and examples`;
   const complaint = typeError(type.toLowerCase()) ?? conflictError(changes) ?? choiceError(line, names);
@@ -34,7 +36,8 @@ function wantedOf(line: CommandLine): Wanted | string {
 
 function typeError(type: string): string | undefined {
   const resource = findResource(type);
-  if (resource === undefined) return `the server doesn't have a resource type "${type}"`;
+  if (resource === undefined)
+    return raise({ kind: 'unknown-kind', name: type }, `the server doesn't have a resource type "${type}"`);
   return resource.kind === 'Node'
     ? undefined
     : `invalid resource type ${type}, only node types are supported`;
@@ -54,7 +57,7 @@ function choiceError(line: CommandLine, names: readonly string[]): string | unde
     return selected ? "setting 'all' parameter with a non empty selector is prohibited" : undefined;
   return selected || names.length > 0
     ? undefined
-    : "at least one resource name must be specified since 'all' parameter is not set";
+    : missingArgument("at least one resource name must be specified since 'all' parameter is not set");
 }
 
 function* taintOne(line: CommandLine, node: Node, changes: TaintChanges): Step<string | undefined> {

@@ -1,5 +1,6 @@
 /** Models kubectl pkg/cmd/top/top.go. */
 import type { CommandLine } from '../command-line.ts';
+import { raise } from '../results.ts';
 import { AGGREGATED_DISCOVERY, ask, fail } from '../script.ts';
 import { customResourcesFrom } from '../served-kinds.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
@@ -17,5 +18,7 @@ export function* top(line: CommandLine, shell: Shell): Script {
   const failure = failureOf(answer);
   if (failure !== undefined) return yield* fail(failure);
   const isServed = customResourcesFrom(bodyOf(answer)).some(({ group }) => group === 'metrics.k8s.io');
-  return yield* isServed ? topUsage(line, shell) : fail('error: Metrics API not available');
+  return yield* isServed
+    ? topUsage(line, shell)
+    : fail(raise({ kind: 'unknown-kind', name: 'metrics.k8s.io' }, 'error: Metrics API not available'));
 }

@@ -4,6 +4,7 @@ import { qualifiedResource } from '../../../../kube/kinds/kinds.ts';
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, findObjects, visitObjects } from '../objects.ts';
 import { printResult } from '../output.ts';
+import { raise } from '../results.ts';
 import { endWithErrors, fail, sleep } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell, Step, WaitCondition } from '../types.ts';
@@ -30,7 +31,7 @@ function* waitForGone(found: Found, { untilUs, once }: WaitOptions): Step<string
   const target = { resource: found.resource, name };
   return yield* waitUntilGone({ target, namespace: found.namespace }, found.object.metadata.uid ?? '', {
     untilUs,
-    error: `error: ${TIMED_OUT} on ${place}`,
+    error: raise({ kind: 'timeout' }, `error: ${TIMED_OUT} on ${place}`),
   });
 }
 
@@ -71,7 +72,7 @@ function* waitForCreation(line: CommandLine, shell: Shell, untilUs: number): Ste
     if (found.length > 0) return undefined;
     const other = errors.find((error) => !isNotFound(error));
     if (other !== undefined) return other;
-    if ((yield* sleep(LOOK_AGAIN_IN_US)) >= untilUs) return `error: ${TIMED_OUT}`;
+    if ((yield* sleep(LOOK_AGAIN_IN_US)) >= untilUs) return raise({ kind: 'timeout' }, `error: ${TIMED_OUT}`);
   }
 }
 

@@ -1,11 +1,15 @@
+import { raise } from '../results.ts';
+
 /** Ends the command with `Error: MESSAGE` and exit code 1. */
 export class HelmError extends Error {}
 
 /** A gap or a limit of the model. It is printed as it is, so that it never looks like the user's mistake. */
 export class NotSimulated extends Error {}
 
-export const notSimulated = (what: string, advice = ''): NotSimulated =>
-  new NotSimulated(`${what} is not simulated${advice === '' ? '' : `. ${advice}`}`);
+export const notSimulated = (what: string, advice = '', name = what): NotSimulated =>
+  new NotSimulated(
+    raise({ kind: 'not-simulated', name }, `${what} is not simulated${advice === '' ? '' : `. ${advice}`}`),
+  );
 
 /** The message of a HelmError. Anything else is thrown again. */
 export function messageOf(error: unknown): string {

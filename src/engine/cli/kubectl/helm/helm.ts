@@ -3,10 +3,13 @@ import { quote } from '../../../../base/go/quote.ts';
 import { TOO_LARGE } from '../../../../base/go/template/execute.ts';
 import { resolveAlias } from '../../../../kube/cli/helm-grammar.ts';
 import { HELM_NOTE } from '../../../../protocol/helm.ts';
+import { withoutLogin } from '../../../../protocol/local-fact.ts';
+import type { ProgramUpdate } from '../../../../protocol/program-call.ts';
 import { parseCommand } from '../command-line.ts';
 import { authenticated } from '../credentials.ts';
 import { impersonating, withRequestFields } from '../impersonation.ts';
 import { SERVER, serverOf } from '../kubeconfig.ts';
+import { extraArgument, missingArgument, raise, report, withResults } from '../results.ts';
 import { fail, print } from '../script.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { type CommandLine, commandWords, parseCommandLine } from './command-line.ts';
@@ -37,7 +40,8 @@ function checkArguments(command: Command, { args }: CommandLine): void {
         : args.length < least
           ? `requires at least ${count(least)}`
           : `accepts at most ${count(most)}`;
-  throw new HelmError(`"helm ${command.name}" ${rule}\n\nUsage:  ${usageOf(command)}`);
+  const text = `"helm ${command.name}" ${rule}\n\nUsage:  ${usageOf(command)}`;
+  throw new HelmError(args.length < least ? missingArgument(text) : extraArgument(text));
 }
 
 /** Carries out a command: keeps its clock, prints its warnings, and addresses its requests. */
@@ -63,7 +67,10 @@ function* drive(
       yield* print(unprinted.splice(0).join('\n'), 'stderr');
       if ('ask' in step.value && server === undefined)
         throw new HelmError(
-          'kubernetes cluster unreachable: Get "http://localhost:8080/version": dial tcp 127.0.0.1:8080: connect: connection refused',
+          raise(
+            { kind: 'no-connection', failure: 'noConfig', address: '127.0.0.1:8080' },
+            'kubernetes cluster unreachable: Get "http://localhost:8080/version": dial tcp 127.0.0.1:8080: connect: connection refused',
+          ),
         );
       // Helm has a discovery cache of its own.
       const answer = step.value.do === 'discovered' ? undefined : yield withRequestFields(step.value, fields);
@@ -107,6 +114,15 @@ function withKubeconfig(shell: Shell, line: CommandLine, command: Command): Scri
   return impersonating(asKubectl, user, authenticated(asKubectl, shell, context, script));
 }
 
+/** Flags such as `--set` may hold credentials, so they have no values. */
+function factsOf(line: CommandLine): ProgramUpdate {
+  const flags: Record<string, string> = Object.fromEntries(line.names().map((name) => [name, '']));
+  if (line.isOn('output')) flags['output'] = line.value('output');
+  if (line.value('dry-run') === 'none') delete flags['dry-run'];
+  else if (line.isOn('dry-run')) flags['dry-run'] = line.value('dry-run') === 'server' ? 'server' : 'client';
+  return { args: line.args.map(withoutLogin), flags };
+}
+
 function* dispatch(shell: Shell): Step<number | string> {
   const typed = commandWords(shell.words);
   const wantsHelp = typed[0] === 'help';
@@ -121,10 +137,15 @@ function* dispatch(shell: Shell): Step<number | string> {
     if (isGroup && second === undefined) return overview(first);
     const [word, parent] = isGroup ? [second, `helm ${first}`] : [first, 'helm'];
     throw new HelmError(
-      `unknown command ${quote(word ?? '')} for "${parent}"\nRun '${parent} --help' for usage.`,
+      raise(
+        { kind: 'unknown-command', name: word ?? '', parent },
+        `unknown command ${quote(word ?? '')} for "${parent}"\nRun '${parent} --help' for usage.`,
+      ),
     );
   }
+  yield { do: 'report', update: { command: `helm ${command.name}` } };
   const line = parseCommandLine(shell.words, command.flags, command.name.split(' ').length);
+  yield { do: 'report', update: factsOf(line) };
   if (wantsHelp || line.isOn('help')) return commandHelp(command);
   checkArguments(command, line);
   return yield* withKubeconfig(shell, line, command);
@@ -134,6 +155,7 @@ function* reportingErrors(shell: Shell): Script {
   try {
     const result = yield* dispatch(shell);
     if (typeof result === 'number') return result;
+    yield* report({ kind: 'help' });
     yield* print(result);
     return 0;
   } catch (error) {
@@ -147,7 +169,7 @@ function* reportingErrors(shell: Shell): Script {
 
 function* helm(shell: Shell): Script {
   yield { do: 'note', code: HELM_NOTE.started };
-  const code = yield* reportingErrors(shell);
+  const code = yield* withResults(reportingErrors(shell));
   yield { do: 'note', code: HELM_NOTE.exited };
   return code;
 }

@@ -1,4 +1,4 @@
-/** Helm's share of the fact about the user's computer: the command, and the repositories before and after it. */
+/** Helm's share of the fact about the user's computer: the repositories before and after the command. */
 import { HELM_COMMANDS, resolveAlias } from '../../../../kube/cli/helm-grammar.ts';
 import { type ChartRepository, type LocalFact, withoutLogin } from '../../../../protocol/local-fact.ts';
 import type { DiskFiles, Shell } from '../types.ts';
@@ -28,13 +28,10 @@ function listOf(shell: Shell, isUsed: (one: Repository) => boolean): readonly Ch
     });
 }
 
-export function factOfRun(
-  shell: Shell,
-  after: DiskFiles,
-): Pick<LocalFact, 'command' | 'args' | 'repositories'> {
+export function factOfRun(shell: Shell, after: DiskFiles): Pick<LocalFact, 'repositories'> {
   const [first = '', second] = commandWords(shell.words).map(resolveAlias);
   const command = HELM_COMMANDS.find(({ name }) => name === first || name === `${first} ${second}`);
-  if (command === undefined) return { command: 'helm', args: [] };
+  if (command === undefined) return {};
   const { name, flags } = command;
   const args = orElse([], () => parseCommandLine(shell.words, flags, name.split(' ').length).args);
   const isUsed = (one: Repository) =>
@@ -42,8 +39,6 @@ export function factOfRun(
     (name === 'repo update' && args.length === 0) ||
     args.some((arg) => arg.split('/')[0] === one.name);
   return {
-    command: `helm ${name}`,
-    args: args.map(withoutLogin),
     repositories: { before: listOf(shell, () => false), after: listOf({ ...shell, disk: after }, isUsed) },
   };
 }

@@ -1,9 +1,11 @@
 /** One invocation of helm, and what it does on the terminal's machine. */
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
 import { downloadAddressOf } from '../../../../protocol/download.ts';
+import { withoutLogin } from '../../../../protocol/local-fact.ts';
 import { absolute } from '../../../os/files/paths.ts';
 import { download } from '../download.ts';
 import { readLocalFile } from '../local-files.ts';
+import { missingFile, raise } from '../results.ts';
 import { writeLocalFiles } from '../script.ts';
 import type { Shell, Step } from '../types.ts';
 import type { CommandLine } from './command-line.ts';
@@ -63,7 +65,10 @@ export function* downloadFile({ shell }: Run, url: string): Step<string> {
   const address = downloadAddressOf(url);
   if (address === undefined || !shell.canDownload)
     throw new NotSimulated(
-      `${url} cannot be fetched: files are downloaded only from public https addresses, for a command that you type in the terminal, and not in labs`,
+      raise(
+        { kind: 'blocked-download', url: withoutLogin(url) },
+        `${url} cannot be fetched: files are downloaded only from public https addresses, for a command that you type in the terminal, and not in labs`,
+      ),
     );
   const got = yield* download(address);
   if (typeof got === 'string') throw new NotSimulated(got.replace('kube-orrery: ', ''));
@@ -73,6 +78,6 @@ export function* downloadFile({ shell }: Run, url: string): Step<string> {
 
 export function* readFileOrUrl(run: Run, name: string): Step<string> {
   const text = readLocalFile(run.shell, name) ?? (isUrl(name) ? yield* downloadFile(run, name) : undefined);
-  if (text === undefined) throw new HelmError(`open ${name}: no such file or directory`);
+  if (text === undefined) throw new HelmError(missingFile(name, `open ${name}: no such file or directory`));
   return text;
 }

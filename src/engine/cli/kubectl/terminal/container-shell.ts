@@ -3,6 +3,7 @@ import { afterLine, scriptAround, setupOf } from '../../../shell/line-session.ts
 import { singleQuoted } from '../../../shell/syntax/escapes.ts';
 import { afterDetach } from '../commands/after-detach.ts';
 import { runRemotely } from '../remote-command.ts';
+import { raise } from '../results.ts';
 import { print } from '../script.ts';
 import type { InnerShell, Script, Shell, Step } from '../types.ts';
 import { runClientLine } from './client-prompt.ts';
@@ -19,7 +20,8 @@ const EXIT = /^(?:exit|logout)(?:\s+(\d+))?$/;
 function* leave(inner: InnerShell, code: number): Script {
   yield { do: 'enter', inside: null };
   if (inner.isAttached) return yield* afterDetach(inner);
-  if (code !== 0) yield* print(`command terminated with exit code ${code}`, 'stderr');
+  if (code !== 0)
+    yield* print(raise({ kind: 'remote-exit', code }, `command terminated with exit code ${code}`), 'stderr');
   return code;
 }
 
@@ -75,7 +77,11 @@ export function* runContainerShellLine(line: string, inner: InnerShell, shell: S
     { ...inner.ask, streams: 'merged' },
     scriptAround(line, inner),
   );
-  if (!hasRun) return yield* lose('command terminated with exit code 137', 137);
+  if (!hasRun)
+    return yield* lose(
+      raise({ kind: 'remote-exit', code: 137 }, 'command terminated with exit code 137'),
+      137,
+    );
   const { output, next } = afterLine(inner, line, { stdout, code });
   yield* print(stderr + output);
   if (next === undefined) return error === '' ? yield* leave(inner, 0) : yield* lose(error, code);

@@ -7,6 +7,7 @@ import { BUG_EXIT_CODE, BUG_NOTICE, reportBug } from '../../../../base/bug.ts';
 import { ownValue } from '../../../../base/lookup.ts';
 import { withCallResult } from '../../../shell/shell.ts';
 import { TOKEN_COPIED_TIMER } from '../../../wires/web.ts';
+import { noConnectionOf } from '../status-text.ts';
 import type { Answer, Shell, Yield } from '../types.ts';
 import { declareImage, writeFiles } from './disks.ts';
 import {
@@ -22,6 +23,7 @@ import { connect, listenAsProxy } from './local-connections.ts';
 import { launchOnMachine } from './machine-process.ts';
 import { childShellId, startChildShell } from './new-shell.ts';
 import { emit, endLine, log, logPromptChange } from './output.ts';
+import { updateProgram } from './program-log.ts';
 import { programScript } from './programs.ts';
 import { cancelRequest, sendRequest } from './requests.ts';
 import type { Job } from './state.ts';
@@ -30,7 +32,19 @@ const DISCOVERY_TTL_IN_US = 6 * 3600 * 1_000_000;
 /** The kernel gives up on ARP for a machine without power after three seconds. */
 const NO_ROUTE_IN_US = 3_060_000;
 
-const EFFECT_NAMES = ['print', 'copy', 'note', 'discovered', 'enter', 'log in', 'declare image'] as const;
+/** Every program begins a message about a gap in the model with this, and none begins one with a user's text. */
+const GAP = /^(?:error: )?kube-orrery: /;
+
+const EFFECT_NAMES = [
+  'print',
+  'report',
+  'copy',
+  'note',
+  'discovered',
+  'enter',
+  'log in',
+  'declare image',
+] as const;
 
 type Effect = Extract<Yield, { do: (typeof EFFECT_NAMES)[number] }>;
 type Wait = Exclude<Yield, Effect>;
@@ -50,7 +64,11 @@ function carryOut(draft: Draft, job: Job, todo: Effect): void {
   const { state, config, context } = draft;
   switch (todo.do) {
     case 'print':
+      if (todo.stream === 'stderr' && GAP.test(todo.text))
+        updateProgram(draft, job, { results: [{ kind: 'not-simulated' }] });
       return emit(draft, job, { stream: todo.stream, text: todo.isExact ? todo.text : `${todo.text}\n` });
+    case 'report':
+      return updateProgram(draft, job, todo.update);
     case 'copy':
       return config.browser === undefined
         ? undefined
@@ -175,6 +193,8 @@ export function answerJob(draft: Draft, job: Job, answer: Answer): void {
   if (job.pending?.ask.timeoutInUs !== undefined) draft.context.cancel(`deadline ${job.id}`);
   const server = job.pending?.ask.server;
   const known = server === undefined || answer.kind === 'http' ? answer : { ...answer, server };
+  const result = known.kind === 'timed-out' ? ({ kind: 'timeout' } as const) : noConnectionOf(known);
+  if (result !== undefined) updateProgram(draft, job, { results: [result] });
   advanceJob(draft, { ...job, answers: [...job.answers, known], pending: null, process: null });
 }
 
@@ -186,6 +206,7 @@ function removeJob(draft: Draft, { id }: Job): void {
 function finishJob(draft: Draft, job: Job, exitCode: number): void {
   const { caller } = job;
   removeJob(draft, job);
+  updateProgram(draft, job, { exitCode });
   if (caller === null) return endLine(draft, job.session, exitCode);
   notifyShell(draft, caller.shell, (shell) =>
     withCallResult(shell, caller.call, { stdout: '', stderr: '', exitCode }),

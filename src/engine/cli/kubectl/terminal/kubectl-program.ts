@@ -4,10 +4,12 @@ import type { PodTemplateSpec } from '../../../../kube/types/pod.ts';
 import { rolloutStatus } from '../commands/rollout-status-text.ts';
 import { commandOf } from '../../../../kube/cli/kubectl-grammar.ts';
 import { addOnAtUrl } from '../../../../protocol/addons/release-manifests.ts';
+import { commandFactsOf } from '../command-facts.ts';
 import { positionalArgs } from '../command-line.ts';
 import { scriptOf } from '../commands/commands.ts';
 import { withRequestFields } from '../impersonation.ts';
 import { SERVER, serverOf } from '../kubeconfig.ts';
+import { withResults } from '../results.ts';
 import { fail, print } from '../script.ts';
 import { NO_CUSTOM_RESOURCES } from '../served-kinds.ts';
 import type { Answer, KubectlConfig, Script, Shell, Yield } from '../types.ts';
@@ -87,8 +89,9 @@ export function* kubectlProgram(shell: Shell, config: KubectlConfig): Script {
   const address = serverOf(words, environment.kubeconfig);
   const server = address === SERVER ? undefined : address;
   const fields = { command: commandOf(positionalArgs(words))?.name ?? '', verbosity: verbosityOf(words) };
-  const script = withFreshDiscovery(forServer(shell, server));
+  const script = withResults(withFreshDiscovery(forServer(shell, server)));
   const notices = kubeadmNotices(shell, config);
+  yield { do: 'report', update: commandFactsOf(words) };
   let step = script.next();
   while (!step.done) {
     const todo = step.value;

@@ -19,6 +19,7 @@ import type { Answer, CommandRequest, Yield } from '../types.ts';
 import { apiRequestOf, earlyReplyTo } from './api-connections.ts';
 import { type Draft, findJob, putJob } from './draft.ts';
 import { emitLine, log } from './output.ts';
+import { updateProgram } from './program-log.ts';
 import { apiserverFor, cancelRequest, sendRequest } from './requests.ts';
 import { forwardedPortsOf, type Job } from './state.ts';
 
@@ -44,8 +45,12 @@ export function listenLocally(draft: Draft, job: Job): boolean {
   for (const port of follow.ports) {
     const localPort = port.localPort || draft.context.random.between(32_768, 61_000);
     const isTaken = listenerOn(draft, localPort) ?? ports.find((other) => other.localPort === localPort);
-    for (const host of isTaken ? [] : follow.hosts)
+    for (const host of isTaken ? [] : follow.hosts) {
+      updateProgram(draft, job, {
+        results: [{ kind: 'listening', host, port: localPort, podPort: port.podPort }],
+      });
       emitLine(draft, job, 'stdout', `Forwarding from ${host}:${localPort} -> ${port.podPort}`);
+    }
     if (isTaken) emitLine(draft, job, 'stderr', listenErrorOf(localPort, follow.hosts));
     else ports.push({ ...port, localPort });
   }
@@ -62,6 +67,7 @@ export function listenAsProxy(
 ): boolean {
   const port = wanted || draft.context.random.between(32_768, 61_000);
   if (listenerOn(draft, port) !== undefined) return false;
+  updateProgram(draft, job, { results: [{ kind: 'listening', host, port }] });
   emitLine(draft, job, 'stdout', `Starting to serve on ${host}:${port}`);
   putJob(draft, { ...job, proxy: { port, ask } });
   return true;
@@ -113,6 +119,7 @@ export function connect(draft: Draft, job: Job, todo: Connect): void {
     const { podPort: port = 0 } =
       forwardedPortsOf(listener).find(({ localPort }) => localPort === to.port) ?? {};
     const forwarded = { connection: id, port, data: payload.body as WebRequest };
+    updateProgram(draft, job, { results: [{ kind: 'tunnel', host: to.address, port: to.port }] });
     emitLine(draft, listener, 'stdout', `Handling connection for ${to.port}`);
     sendFrame(
       apiserverFor(listener.pending.ask, config),
@@ -127,6 +134,7 @@ export function connect(draft: Draft, job: Job, todo: Connect): void {
   else {
     const timeoutInUs = Math.min(withinUs ?? connectInUs ?? CONNECT_TIMEOUT_IN_US, CONNECT_TIMEOUT_IN_US);
     const connection: OutboundConnection = { id, from: context.self, to, payload, timeoutInUs };
+    updateProgram(draft, job, { results: [{ kind: 'network', host: to.address, port: to.port }] });
     context.stir(CLIENTS, OUTBOUND_TIMER + id, JSON.stringify(connection));
   }
 }

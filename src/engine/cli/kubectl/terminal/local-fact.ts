@@ -60,15 +60,11 @@ const summaryOf = ({ currentContext, contexts, clusters, users }: Kubeconfig): K
 });
 
 function kubectlFactOf(draft: Draft, { words, environment: { kubeconfig, source } }: Shell): CallFact {
-  const command = `kubectl ${commandOf(positionalArgs(words))?.name ?? ''}`.trim();
   const context = globalFlagOf(words, 'context') || kubeconfig.currentContext;
-  const isConfig = command.startsWith('kubectl config ');
-  if (!isConfig && contextOf(words, kubeconfig) !== undefined) return { command, args: [] };
+  const isConfig = commandOf(positionalArgs(words))?.name.startsWith('config ');
+  if (!isConfig && contextOf(words, kubeconfig) !== undefined) return {};
   const paths = source.files.map(({ path }) => path);
-  const line = isConfig && parseCommand(words);
   return {
-    command,
-    args: typeof line === 'object' ? line.args : [],
     kubeconfig: {
       path: paths[0] ?? KUBECONFIG_PATH,
       context,
@@ -86,7 +82,7 @@ function inputsOf(shell: Shell): NonNullable<LocalFact['inputs']> {
 }
 
 function callFactOf(draft: Draft, { client }: Session, hasFailed: boolean): CallFact {
-  if (client === undefined) return { command: '', args: [] };
+  if (client === undefined) return {};
   const { name, invocation } = client;
   const disk = draft.state.disks.get(invocation.machine) ?? invocation.disk;
   if (name === 'helm') return helmFactOf(invocation, disk);

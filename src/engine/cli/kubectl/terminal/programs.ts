@@ -18,6 +18,7 @@ import { yq } from '../../../shell/tools/yq/yq.ts';
 import { MACHINE_PROGRAMS } from '../../../wires/machine.ts';
 import { helmProgram } from '../helm/helm.ts';
 import { orreryProgram } from '../orrery/orrery.ts';
+import { withResults } from '../results.ts';
 import { fail } from '../script.ts';
 import type { Answer, KubectlConfig, Script, Shell } from '../types.ts';
 import { runContainerShellLine } from './container-shell.ts';
@@ -145,9 +146,9 @@ export function findProgram(machine: string, name: string, args: readonly string
 
 export function programScript({ name, invocation }: Job, config: KubectlConfig): Script {
   if (invocation.inside !== null)
-    return runContainerShellLine(invocation.words[0] ?? '', invocation.inside, invocation);
+    return withResults(runContainerShellLine(invocation.words[0] ?? '', invocation.inside, invocation));
   if (EDITORS.has(name)) return editFile(name, invocation.words, invocation, diskAccess(invocation));
   const client = invocation.machine === '' ? HTTP_CLIENTS.get(name) : undefined;
-  if (client !== undefined) return httpClientProgram(name, client, invocation);
+  if (client !== undefined) return withResults(httpClientProgram(name, client, invocation));
   return (ownValue(PROGRAMS, name) ?? machineProgram)(invocation, config);
 }

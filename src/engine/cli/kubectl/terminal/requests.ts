@@ -6,6 +6,7 @@ import type { CommandRequest, KubectlConfig, Yield } from '../types.ts';
 import { requestLogLines } from '../verbose.ts';
 import { type Draft, putJob, type TerminalTimer } from './draft.ts';
 import { emitLine } from './output.ts';
+import { requestReportOf } from './program-log.ts';
 import type { Job, Pending } from './state.ts';
 
 const VERSION = 'v1.36.3';
@@ -66,7 +67,7 @@ export function sendRequest(
     wire: 'http',
     verb: ask.method,
     label: uriOf(body),
-    body,
+    body: { ...body, programs: requestReportOf(draft, job) },
     role: 'request',
     afterInUs,
     ...(ask.subject ? { subject: ask.subject } : {}),

@@ -1,7 +1,7 @@
 /** Hosts the shells: runs each one that has something to do, shows its output and starts its programs. */
 import { describeLimit, LIMITS } from '../../../../base/limits.ts';
 import { isLabSession, SETUP_SESSION } from '../../../../protocol/terminal.ts';
-import type { ExternalCall, Output, Turn } from '../../../shell/host.ts';
+import type { ExternalCall, Output, ShellObserver, Turn } from '../../../shell/host.ts';
 import { runShell, withCallResult } from '../../../shell/shell.ts';
 import type { Shell } from '../types.ts';
 import { diskOf, TERMINAL_HOSTNAME, withFiles } from './disks.ts';
@@ -17,10 +17,11 @@ import {
 import { advanceJob, answerJob, discoveryOf, killJob, removeShell } from './job.ts';
 import { environmentOf } from './load-kubeconfig.ts';
 import { replyToProgram } from './machine-calls.ts';
-import { emit, flush, log, show } from './output.ts';
+import { concatenated, emit, flush, log, printedOf, show } from './output.ts';
 import { findProgram } from './programs.ts';
 import { STARTUP_IN_US } from './requests.ts';
-import type { Job, ShellProcess } from './state.ts';
+import { observeTurn } from './shell-observer.ts';
+import type { Job, Printed, ShellProcess } from './state.ts';
 
 /** Programs that need no request take no time, so a loop of them must be made to wait. */
 const TURNS_PER_DELIVERY = 40;
@@ -63,7 +64,7 @@ export function invocationOf(draft: Draft, id: string, machine: string, call: In
 
 export function startJob(
   draft: Draft,
-  job: Pick<Job, 'session' | 'caller' | 'name' | 'invocation' | 'isVisible'>,
+  job: Pick<Job, 'session' | 'caller' | 'name' | 'program' | 'invocation' | 'isVisible'>,
 ): void {
   const { session, name, invocation } = job;
   if (/^(?:k|kubectl|helm)$/.test(name) && sessionOf(draft, session).running)
@@ -99,6 +100,7 @@ function startCall(draft: Draft, shell: ShellProcess, call: ExternalCall): void 
     session: shell.session,
     caller: { shell: shell.id, call: call.id },
     name,
+    program: call.command,
     invocation: {
       ...invocationOf(draft, shell.session, shell.machine, call),
       isForeground: isVisible.stdout && !call.isBackground && (parent?.isForeground ?? true),
@@ -111,12 +113,12 @@ function startCall(draft: Draft, shell: ShellProcess, call: ExternalCall): void 
 }
 
 /** One log event for each run of a stream, not for each `echo`. */
-function joined(output: readonly Output[]): readonly Output[] {
-  const runs: { readonly stream: Output['stream']; text: string }[] = [];
-  for (const { stream, text } of output) {
+function joined(output: readonly Output[]): readonly Printed[] {
+  const runs: Printed[] = [];
+  for (const printed of output.map(printedOf)) {
     const last = runs.at(-1);
-    if (last?.stream === stream) last.text += text;
-    else runs.push({ stream, text });
+    if (last?.stream === printed.stream) runs[runs.length - 1] = concatenated(last, printed);
+    else runs.push(printed);
   }
   return runs;
 }
@@ -132,6 +134,7 @@ function wakeAt({ context }: Draft, shell: string, atUs: number): void {
 function takeTurn(
   draft: Draft,
   { session, machine, interpreter, isTerminal }: ShellProcess,
+  observer: ShellObserver,
 ): ReturnType<typeof runShell> {
   const { nowUs } = draft.context;
   const epochSeconds = draft.context.epochSecondsOn(machine);
@@ -144,6 +147,7 @@ function takeTurn(
       nowUs,
       epochSeconds,
       isTerminal,
+      observer,
       findProgram: (name, args, typed) =>
         /^(?:\/(?:usr\/(?:local\/)?)?s?bin\/)?[^/]*$/.test(typed)
           ? findProgram(machine, name, args)
@@ -167,7 +171,9 @@ function scheduleNextTurn(
 }
 
 function runOne(draft: Draft, before: ShellProcess): void {
-  const turn = takeTurn(draft, before);
+  const observer = observeTurn(draft, before);
+  const turn = takeTurn(draft, before, observer);
+  observer.record(turn.calls);
   const output = joined(turn.output);
   const printed = output.map(({ text }) => text).join('');
   const captured =

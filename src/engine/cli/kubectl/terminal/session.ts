@@ -3,6 +3,7 @@ import { normalizeCommand } from '../../../../base/encoding/user-text.ts';
 import { isKubectlCommand } from '../../../../kube/cli/shell-commands.ts';
 import type { Action } from '../../../../protocol/action.ts';
 import { BROWSER_SESSION } from '../../../../protocol/port-forward.ts';
+import type { ProgramCall } from '../../../../protocol/program-call.ts';
 import { HOME, isLabSession, SHELL_EXITED, UPLOAD } from '../../../../protocol/terminal.ts';
 import {
   aliasesOf,
@@ -23,6 +24,7 @@ import { answerJob, killJob, removeShell } from './job.ts';
 import { localFactOf } from './local-fact.ts';
 import { foregroundShellId, startSessionShell } from './new-shell.ts';
 import { endLine, flush, log, logPromptChange } from './output.ts';
+import { NO_PROGRAMS, recordPrograms } from './program-log.ts';
 import { cancelRequest } from './requests.ts';
 import { invocationOf, runDueShells, startJob } from './run-shells.ts';
 import type { Job, Session, ShellProcess } from './state.ts';
@@ -44,6 +46,7 @@ const NEW_SESSION = {
   container: null,
   prompt: '',
   unfinished: null,
+  programs: NO_PROGRAMS,
   cwd: HOME,
   commands: [],
   history: null,
@@ -64,13 +67,26 @@ function openSession(draft: Draft, id: string): void {
   startSessionShell(draft, sessionOf(draft, id));
 }
 
-function runInContainer(draft: Draft, { id, line, container }: Session): void {
+function runInContainer(draft: Draft, { id, line, container, programs }: Session): void {
+  // The terminal has no shell of its own meanwhile, and the line goes to the kubectl that is still connected.
+  const kubectl: ProgramCall = {
+    id: programs.lastId + 1,
+    prompt: programs.prompt,
+    command: 'kubectl',
+    words: [],
+    args: [],
+    flags: {},
+    stdout: { to: 'terminal' },
+    results: [],
+  };
+  recordPrograms(draft, id, [kubectl], []);
   const call = { argv: ['sh', line], stdin: undefined, env: new Map<string, string>(), cwd: HOME };
   const invocation = { ...invocationOf(draft, id, '', call), inside: container };
   startJob(draft, {
     session: id,
     caller: null,
     name: 'sh',
+    program: kubectl.id,
     invocation,
     isVisible: { stdout: true, stderr: true },
   });
@@ -105,7 +121,8 @@ export function enterLine(draft: Draft, action: Extract<Action, { kind: 'kubectl
   const container = runsInContainerShell(line) ? sessionOf(draft, id).container : null;
   changeSession(draft, id, { line, files, hasEditor, downloadKey, downloads: {}, container, running: true });
   logPromptChange(draft, id);
-  log(draft, id, 'prompt', line);
+  const prompt = log(draft, id, 'prompt', line);
+  changeSession(draft, id, { programs: { ...sessionOf(draft, id).programs, prompt } });
   const session = sessionOf(draft, id);
   if (container !== null) return runInContainer(draft, session);
   const own = draft.state.shells.get(id) as ShellProcess;

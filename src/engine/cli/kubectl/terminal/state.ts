@@ -3,12 +3,27 @@ import type { RegistryHost } from '../../../os/declared-images/registry.ts';
 import type { DownloadResult } from '../../../../protocol/download.ts';
 import type { EventId, PartId } from '../../../../protocol/ids.ts';
 import type { ForwardedPort } from '../../../../protocol/port-forward.ts';
+import type { Piece, ProgramCall } from '../../../../protocol/program-call.ts';
 import type { FileListing, OpenFile, ShellHistory } from '../../../../protocol/terminal.ts';
 import type { Output, Pause } from '../../../shell/host.ts';
 import type { Shell as Interpreter } from '../../../shell/shell.ts';
 import type { Answer, CommandRequest, DiskFiles, Follow, InnerShell, Shell } from '../types.ts';
 
 export type Stream = Output['stream'];
+
+/** Output that several programs may have printed. */
+export interface Printed extends Output {
+  readonly pieces: readonly Piece[];
+}
+
+export interface ProgramLog {
+  /** The prompt event of the latest line. */
+  readonly prompt: EventId;
+  readonly lastId: number;
+  /** Those that are running or unreported. */
+  readonly calls: ReadonlyMap<number, ProgramCall>;
+  readonly unreported: ReadonlySet<number>;
+}
 
 /** One terminal, such as `t1`. It logs to the trace under its id. */
 export interface Session {
@@ -31,7 +46,8 @@ export interface Session {
   /** The last prompt that was logged. Empty for the terminal's own. */
   readonly prompt: string;
   /** Output that waits for the end of its line. */
-  readonly unfinished: Output | null;
+  readonly unfinished: Printed | null;
+  readonly programs: ProgramLog;
   readonly cwd: string;
   /** The user's aliases and functions. */
   readonly commands: readonly string[];
@@ -81,6 +97,8 @@ export interface Job {
   /** Null for a line that was typed in a container. */
   readonly caller: { readonly shell: string; readonly call: number } | null;
   readonly name: string;
+  /** The id of its `ProgramCall`. */
+  readonly program: number;
   readonly invocation: Shell;
   readonly isVisible: Visibility;
   readonly answers: readonly Answer[];

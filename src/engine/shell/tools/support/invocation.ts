@@ -17,7 +17,9 @@ export class ToolError extends Error {
   }
 }
 
-export const notSimulated = (what: string): ToolError => new ToolError(`${what} is not simulated`);
+class NotSimulated extends ToolError {}
+
+export const notSimulated = (what: string): ToolError => new NotSimulated(`${what} is not simulated`);
 
 /** Call this before a text grows, so that it never becomes too long for JavaScript. */
 export function checkLength(length: number): void {
@@ -302,9 +304,11 @@ export function defineTool(spec: ToolSpec, run: (call: Invocation) => number | v
         spec.short === undefined
           ? { ...NO_FLAGS, operands: context.args }
           : parseOptions(call, spec, spec.short);
+      context.onParsed?.(call.flags);
       if (!call.has('help')) return run(call) ?? call.exitCode;
       call.out(usage(context.name, spec));
     } catch (error) {
+      if (error instanceof NotSimulated) context.onNotSimulated?.();
       if (error instanceof ToolError) call.warn(error.message, error.exitCode);
       else if (error instanceof FileError) call.warn(error.message);
       else if (error instanceof MatchLimitError) call.warn(error.message, 2);

@@ -2,6 +2,7 @@
 import { quote } from '../../../../../base/go/quote.ts';
 import { absolute } from '../../../../os/files/paths.ts';
 import { listLocalFiles, readLocalFile } from '../../local-files.ts';
+import { missingFile } from '../../results.ts';
 import { print, printExact } from '../../script.ts';
 import type { Step } from '../../types.ts';
 import { pack, unpack } from '../charts/archive.ts';
@@ -33,7 +34,7 @@ function* packageOne(run: Run, path: string): Step<void> {
   const files = line.isOn('dependency-update')
     ? yield* saveDependencies(run, path)
     : readChartDirectory(run, path);
-  if (files === undefined) throw new HelmError(`stat ${path}: no such file or directory`);
+  if (files === undefined) throw new HelmError(missingFile(path, `stat ${path}: no such file or directory`));
   const chart = loadChart(files);
   const missing = missingDependencies(chart);
   if (missing.length > 0)

@@ -2,6 +2,7 @@
 import { sha256Hex } from '../../../../../base/hashing/sha256.ts';
 import { goStructJson } from '../../../../../kube/json/go-json.ts';
 import { absolute } from '../../../../os/files/paths.ts';
+import { missingFile } from '../../results.ts';
 import { print, printExact } from '../../script.ts';
 import type { Step } from '../../types.ts';
 import { type ChartFiles, pack, unpack } from '../charts/archive.ts';
@@ -112,7 +113,7 @@ export const buildDependencies = (run: Run): Step<unknown> =>
 export function listDependencies(run: Run): Step<void> {
   const [path = '.'] = run.line.args;
   const files = readLocalChart(run, path);
-  if (files === undefined) throw new HelmError(`stat ${path}: no such file or directory`);
+  if (files === undefined) throw new HelmError(missingFile(path, `stat ${path}: no such file or directory`));
   const { metadata, subcharts } = loadChart(files);
   if (metadata.dependencies === undefined)
     return print(`WARNING: no dependencies at ${path.replace(/\/?$/, '/').replace(/^\.\//, '')}charts`);

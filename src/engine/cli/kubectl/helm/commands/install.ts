@@ -1,5 +1,6 @@
 /** `helm install`. Models pkg/action/install.go. */
 import { quote } from '../../../../../base/go/quote.ts';
+import { extraArgument, missingArgument, raise } from '../../results.ts';
 import type { Step } from '../../types.ts';
 import { type Chart, crdsOf, loadChart, missingDependencies } from '../charts/chart.ts';
 import { resolveDependencies } from '../charts/dependencies.ts';
@@ -60,12 +61,15 @@ export function nameAndChart(run: Run, defaultName = ''): readonly [name: string
   const [first = '', second, ...extra] = run.line.args;
   const generates = run.line.isOn('generate-name');
   if (extra.length > 0)
-    throw new HelmError(`expected at most two arguments, unexpected arguments: ${extra.join(', ')}`);
+    throw new HelmError(
+      extraArgument(`expected at most two arguments, unexpected arguments: ${extra.join(', ')}`),
+    );
   if (second !== undefined && generates)
     throw new HelmError('cannot set --generate-name and also specify a name');
   if (second !== undefined) return [first, second];
   if (defaultName !== '') return [defaultName, first];
-  if (!generates) throw new HelmError('must either provide a name or specify --generate-name');
+  if (!generates)
+    throw new HelmError(missingArgument('must either provide a name or specify --generate-name'));
   const base = baseName(first.replace(/\/+$/, '')).split('.')[0] || 'chart';
   return [`${base}-${Math.floor(epochUsOf(run) / 1_000_000)}`, first];
 }
@@ -73,7 +77,12 @@ export function nameAndChart(run: Run, defaultName = ''): readonly [name: string
 /** Returns the revision that the new one replaces, if there is one. */
 function* checkName(run: Run, name: string, dryRun: DryRun, replaces: boolean): Step<Release | undefined> {
   if (!isValidName(name))
-    throw new HelmError(`release name ${quote(name)}: ${name === '' ? 'no name provided' : INVALID_NAME}`);
+    throw new HelmError(
+      raise(
+        { kind: 'invalid-name' },
+        `release name ${quote(name)}: ${name === '' ? 'no name provided' : INVALID_NAME}`,
+      ),
+    );
   const last = dryRun === 'none' ? (yield* historyOf(run, name)).at(-1) : undefined;
   if (last === undefined || (replaces && ['uninstalled', 'failed'].includes(last.info.status))) return last;
   throw new HelmError('cannot reuse a name that is still in use');

@@ -1,12 +1,13 @@
 /** `helm list` and `helm history`. */
 import { compileRegexp } from '../../../../../base/go/regexp.ts';
 import { matchesLabels, parseSelector } from '../../../../../kube/notation/labels.ts';
+import { raise } from '../../results.ts';
 import type { Step } from '../../types.ts';
 import { HelmError } from '../errors.ts';
 import { formatOf, printAs, printRows } from '../output.ts';
 import { checkReachable } from '../releases/client.ts';
 import { type Release, timeAs } from '../releases/release.ts';
-import { historyOf, isValidName, listReleases, NOT_FOUND } from '../releases/storage.ts';
+import { historyOf, isValidName, listReleases, notFound } from '../releases/storage.ts';
 import { ANSIC, GO_DEFAULT, RFC3339_NANO } from '../render/times.ts';
 import { prefixed, type Run } from '../run.ts';
 
@@ -57,9 +58,10 @@ export function* list(run: Run): Step<void> {
 export function* history(run: Run): Step<void> {
   const [name = ''] = run.line.args;
   yield* checkReachable();
-  if (!isValidName(name)) throw new HelmError(`release name is invalid: ${name}`);
+  if (!isValidName(name))
+    throw new HelmError(raise({ kind: 'invalid-name' }, `release name is invalid: ${name}`));
   const releases = yield* historyOf(run, name);
-  if (releases.length === 0) throw new HelmError(NOT_FOUND);
+  if (releases.length === 0) throw new HelmError(notFound());
   const rows = releases.slice(-run.line.integer('max', 256)).map((release) => ({
     revision: release.version,
     updated: timeAs(release.info.last_deployed, formatOf(run) === 'table' ? ANSIC : RFC3339_NANO),

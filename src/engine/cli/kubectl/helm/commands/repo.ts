@@ -1,5 +1,6 @@
 /** `helm repo` and `helm search repo`. */
 import { compileRegexp } from '../../../../../base/go/regexp.ts';
+import { raise } from '../../results.ts';
 import { print } from '../../script.ts';
 import type { Step } from '../../types.ts';
 import { quoteMeta } from '../charts/glob.ts';
@@ -35,7 +36,8 @@ export function* removeRepositories(run: Run): Step<void> {
   let all = repositoriesOf(run);
   if (all.length === 0) throw new HelmError('no repositories configured');
   for (const name of run.line.args) {
-    if (!all.some((one) => one.name === name)) throw new HelmError(`no repo named "${name}" found`);
+    if (!all.some((one) => one.name === name))
+      throw new HelmError(raise({ kind: 'missing-repository', name }, `no repo named "${name}" found`));
     all = all.filter((one) => one.name !== name);
     yield* saveRepositories(run, all);
     yield* print(`"${name}" has been removed from your repositories`);
@@ -54,7 +56,12 @@ export function* updateRepositories(run: Run): Step<void> {
   if (all.length === 0) throw new HelmError('no repositories found. You must add one before updating');
   const unknown = args.find((name) => !all.some((one) => one.name === name));
   if (unknown !== undefined)
-    throw new HelmError(`no repositories found matching '${unknown}'.  Nothing will be updated`);
+    throw new HelmError(
+      raise(
+        { kind: 'missing-repository', name: unknown },
+        `no repositories found matching '${unknown}'.  Nothing will be updated`,
+      ),
+    );
   yield* print('Hang tight while we grab the latest from your chart repositories...');
   for (const repository of all.filter(({ name }) => args.length === 0 || args.includes(name))) {
     yield* updateIndex(run, repository);

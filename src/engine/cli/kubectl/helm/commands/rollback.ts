@@ -1,5 +1,6 @@
 /** `helm rollback`, which copies an old revision to a new one. Models pkg/action/rollback.go. */
 import { quote } from '../../../../../base/go/quote.ts';
+import { raise } from '../../results.ts';
 import { print } from '../../script.ts';
 import type { Step } from '../../types.ts';
 import { HelmError, logLine } from '../errors.ts';
@@ -9,7 +10,7 @@ import { releaseNote } from '../releases/notes.ts';
 import { type Release, setStatus } from '../releases/release.ts';
 import { buildItems, deleteItems, type Item, ownedBy, updateItems } from '../releases/resources.ts';
 import { applyMethodOf } from '../releases/revision.ts';
-import { createRelease, historyOf, isValidName, NOT_FOUND, updateRelease } from '../releases/storage.ts';
+import { createRelease, historyOf, isValidName, notFound, updateRelease } from '../releases/storage.ts';
 import { waitIfAsked } from '../releases/wait.ts';
 import { attempt, prefixed, type Run } from '../run.ts';
 import { applyOptionsOf, dryRunOf } from './release-flags.ts';
@@ -42,7 +43,7 @@ function* deploy(run: Run, last: Release, release: Release): Step<void> {
 /** Revision 0 means the one before the last. */
 export function* rollBack(run: Run, history: readonly Release[], revision: number): Step<void> {
   const last = history.at(-1);
-  if (last === undefined) throw new HelmError(NOT_FOUND);
+  if (last === undefined) throw new HelmError(notFound());
   const wanted = revision || last.version - 1;
   const old = history.find(({ version }) => version === wanted);
   if (old === undefined) throw new HelmError(`release has no ${wanted} version`);
@@ -78,7 +79,8 @@ export function* rollback(run: Run): Step<void> {
       `could not convert revision to a number: strconv.Atoi: parsing ${quote(revision)}: invalid syntax`,
     );
   yield* checkReachable();
-  if (!isValidName(name)) throw new HelmError(`prepareRollback: Release name is invalid: ${name}`);
+  if (!isValidName(name))
+    throw new HelmError(raise({ kind: 'invalid-name' }, `prepareRollback: Release name is invalid: ${name}`));
   yield* rollBack(run, yield* historyOf(run, name), Number(revision));
   yield* print('Rollback was a success! Happy Helming!');
 }

@@ -1,4 +1,5 @@
 /** `helm uninstall`. Models pkg/action/uninstall.go. */
+import { raise } from '../../results.ts';
 import { print, printExact } from '../../script.ts';
 import type { Step } from '../../types.ts';
 import { HelmError } from '../errors.ts';
@@ -7,7 +8,7 @@ import { runHooks, timestampOf } from '../releases/hooks.ts';
 import { releaseNote } from '../releases/notes.ts';
 import { type Release, setStatus } from '../releases/release.ts';
 import { buildItems, deleteItems, isKept } from '../releases/resources.ts';
-import { deleteRelease, historyOf, isValidName, NOT_FOUND, updateRelease } from '../releases/storage.ts';
+import { deleteRelease, historyOf, isValidName, notFound, updateRelease } from '../releases/storage.ts';
 import { waitsForAll, waitUntilDeleted } from '../releases/wait.ts';
 import { sortByKind, UNINSTALL_ORDER } from '../render/manifests.ts';
 import { attempt, prefixed, type Run } from '../run.ts';
@@ -66,11 +67,12 @@ export function* uninstall(run: Run): Step<void> {
   propagationOf(run);
   yield* checkReachable();
   for (const name of run.line.args) {
-    if (!isValidName(name)) throw new HelmError(`uninstall: Release name is invalid: ${name}`);
+    if (!isValidName(name))
+      throw new HelmError(raise({ kind: 'invalid-name' }, `uninstall: Release name is invalid: ${name}`));
     const notLoaded = `uninstall: Release not loaded: ${name}`;
     const history = yield* prefixed(notLoaded, historyOf(run, name));
     if (history.length === 0 && !run.line.isOn('ignore-not-found'))
-      throw new HelmError(`${notLoaded}: ${NOT_FOUND}`);
+      throw new HelmError(`${notLoaded}: ${notFound()}`);
     if (history.length > 0 && !run.line.isOn('dry-run')) yield* uninstallRelease(run, history);
     yield* print(`release "${name}" uninstalled`);
   }

@@ -1,4 +1,5 @@
 /** `helm upgrade`. Models pkg/action/upgrade.go. */
+import { raise } from '../../results.ts';
 import { print } from '../../script.ts';
 import type { Step } from '../../types.ts';
 import { resolveDependencies } from '../charts/dependencies.ts';
@@ -34,7 +35,8 @@ function currentOf(name: string, history: readonly Release[]): Release {
     throw new HelmError('another operation (install/upgrade/rollback) is in progress');
   const usable = last?.info.status === 'failed' || last?.info.status === 'superseded' ? last : undefined;
   const current = history.findLast(({ info }) => info.status === 'deployed') ?? usable;
-  if (current === undefined) throw new HelmError(`"${name}" has no deployed releases`);
+  if (current === undefined)
+    throw new HelmError(raise({ kind: 'missing-release' }, `"${name}" has no deployed releases`));
   return current;
 }
 
@@ -124,7 +126,8 @@ function* upgradeTo(run: Run, source: Source): Step<Release> {
 export function* upgrade(run: Run): Step<void> {
   const [name = '', reference = ''] = run.line.args;
   const say = (text: string) => print(formatOf(run) === 'table' ? text : '');
-  if (!isValidName(name)) throw new HelmError(`release name is invalid: ${name}`);
+  if (!isValidName(name))
+    throw new HelmError(raise({ kind: 'invalid-name' }, `release name is invalid: ${name}`));
   if (run.line.isOn('install')) {
     yield* checkReachable();
     const { status = 'uninstalled' } = (yield* historyOf(run, name)).at(-1)?.info ?? {};

@@ -7,6 +7,7 @@ import { manifestObjectError, objectsOf } from '../../../../../kube/manifest/man
 import { PatchError } from '../../../../../kube/patch/patch-meta.ts';
 import { createThreeWayPatch } from '../../../../../kube/patch/three-way.ts';
 import { metadataError } from '../../commands/metadata-error.ts';
+import { raise } from '../../results.ts';
 import { MERGE_PATCH, STRATEGIC_PATCH } from '../../script.ts';
 import type { Step } from '../../types.ts';
 import { record, text } from '../charts/metadata.ts';
@@ -44,7 +45,10 @@ export function* buildItems(run: Run, manifest: string): Step<readonly Item[]> {
     const resource = yield* resourceOf(run, apiVersion, kind);
     if (resource === undefined)
       throw new HelmError(
-        `resource mapping not found for name: ${quote(name)} namespace: ${quote(text(given))} from "": no matches for kind ${quote(kind)} in version ${quote(apiVersion)}\nensure CRDs are installed first`,
+        raise(
+          { kind: 'unknown-kind', name: kind, version: apiVersion },
+          `resource mapping not found for name: ${quote(name)} namespace: ${quote(text(given))} from "": no matches for kind ${quote(kind)} in version ${quote(apiVersion)}\nensure CRDs are installed first`,
+        ),
       );
     const namespace = resource.namespaced ? text(given) || run.namespace : '';
     const object = {

@@ -1,6 +1,7 @@
 /** Keeps each revision of a release in a Secret, as the real Helm does. Models pkg/storage. */
 import { encodeBase64, textOfBase64 } from '../../../../../base/encoding/base64.ts';
 import type { KubeList } from '../../../../../kube/json/value.ts';
+import { raise } from '../../results.ts';
 import type { Step } from '../../types.ts';
 import { record, text } from '../charts/metadata.ts';
 import { HelmError } from '../errors.ts';
@@ -9,7 +10,7 @@ import { coreResource, type Place, requestTo, send, unless } from './client.ts';
 import { decodeRelease, encodeRelease, type Release } from './release.ts';
 
 export const SYSTEM_LABELS = ['name', 'owner', 'status', 'version', 'createdAt', 'modifiedAt'];
-export const NOT_FOUND = 'release: not found';
+export const notFound = (): string => raise({ kind: 'missing-release' }, 'release: not found');
 
 const NAME = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 export const INVALID_NAME = `invalid release name, must match regex ${NAME.source} and the length must not be longer than 53`;
@@ -38,12 +39,13 @@ export const historyOf = ({ namespace }: Run, name: string): Step<readonly Relea
 
 /** The revision of `--revision`, or the last. */
 export function* releaseNamed(run: Run, name: string): Step<Release> {
-  if (!isValidName(name)) throw new HelmError(`releaseContent: Release name is invalid: ${name}`);
+  if (!isValidName(name))
+    throw new HelmError(raise({ kind: 'invalid-name' }, `releaseContent: Release name is invalid: ${name}`));
   const revision = run.line.integer('revision');
   const found = (yield* historyOf(run, name)).findLast(
     ({ version }) => revision <= 0 || version === revision,
   );
-  if (found === undefined) throw new HelmError(NOT_FOUND);
+  if (found === undefined) throw new HelmError(notFound());
   return found;
 }
 

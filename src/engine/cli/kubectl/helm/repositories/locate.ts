@@ -2,6 +2,7 @@
 import { quote } from '../../../../../base/go/quote.ts';
 import { absolute, prefixOf } from '../../../../os/files/paths.ts';
 import { listLocalFiles, readLocalFile } from '../../local-files.ts';
+import { missingFile, raise } from '../../results.ts';
 import type { Step } from '../../types.ts';
 import { type ChartFiles, unpack } from '../charts/archive.ts';
 import { ignoreRules } from '../charts/glob.ts';
@@ -25,7 +26,10 @@ export function readChartDirectory({ shell }: Run, name: string): ChartFiles | u
   const prefix = prefixOf(directory);
   if (!paths.includes(`${prefix}Chart.yaml`))
     throw new HelmError(
-      `unable to detect chart at ${prefix}Chart.yaml: open ${prefix}Chart.yaml: no such file or directory`,
+      missingFile(
+        `${prefix}Chart.yaml`,
+        `unable to detect chart at ${prefix}Chart.yaml: open ${prefix}Chart.yaml: no such file or directory`,
+      ),
     );
   const isIgnored = ignoreRules(readLocalFile(shell, `${prefix}.helmignore`) ?? '');
   const unsaved = Object.keys(shell.files)
@@ -73,9 +77,17 @@ export function* fetchChart(run: Run, reference: string): Step<string> {
   if (isUrl(reference)) return yield* fetchArchive(run, reference);
   const [, repositoryName, name = ''] = /^([^/]*)\/(.*)$/.exec(reference) ?? [];
   if (repositoryName === undefined)
-    throw new HelmError(`non-absolute URLs should be in form of repo_name/path_to_chart, got: ${reference}`);
+    throw new HelmError(
+      raise(
+        { kind: 'missing-file', path: reference, isChart: true },
+        `non-absolute URLs should be in form of repo_name/path_to_chart, got: ${reference}`,
+      ),
+    );
   const repository = repositoriesOf(run).find((one) => one.name === repositoryName);
-  if (repository === undefined) throw new HelmError(`repo ${repositoryName} not found`);
+  if (repository === undefined)
+    throw new HelmError(
+      raise({ kind: 'missing-repository', name: repositoryName }, `repo ${repositoryName} not found`),
+    );
   const index = cachedIndex(run, repository);
   const entry = findEntry(index, name, version);
   if (entry !== undefined) return yield* fetchEntry(run, repository.url, entry);
@@ -83,7 +95,10 @@ export function* fetchChart(run: Run, reference: string): Step<string> {
     ? `no chart version found for ${name}-${version}`
     : 'no chart name found';
   throw new HelmError(
-    `chart ${quote(name)} matching ${version} not found in ${repositoryName} index. (try 'helm repo update'): ${cause}`,
+    raise(
+      { kind: 'missing-chart', name, repository: repositoryName },
+      `chart ${quote(name)} matching ${version} not found in ${repositoryName} index. (try 'helm repo update'): ${cause}`,
+    ),
   );
 }
 
@@ -91,7 +106,8 @@ export function* locateChart(run: Run, reference: string): Step<ChartFiles> {
   if (run.line.value('repo') === '') {
     const local = readLocalChart(run, reference);
     if (local !== undefined) return local;
-    if (/^[./]/.test(reference)) throw new HelmError(`path ${quote(reference)} not found`);
+    if (/^[./]/.test(reference))
+      throw new HelmError(missingFile(reference, `path ${quote(reference)} not found`));
   }
   return unpack(yield* fetchChart(run, reference));
 }

@@ -48,7 +48,8 @@ export function offlineHelm(files: Files = {}, web: Readonly<Record<string, Down
       else if (todo.do === 'write') {
         for (const { path, text } of todo.files) if (text !== null) disk.set(path, text);
         answer = { kind: 'written', atUs: 0, error: '' };
-      } else if (todo.do !== 'note') throw new Error(`helm ${words.join(' ')} needs a terminal: ${todo.do}`);
+      } else if (todo.do !== 'note' && todo.do !== 'report')
+        throw new Error(`helm ${words.join(' ')} needs a terminal: ${todo.do}`);
       step = script.next(answer);
     }
     return { ...printed, code: step.value };

@@ -1,6 +1,7 @@
 /** The values of `-f` and the `--set` flags, in Helm's order of precedence. Models pkg/cli/values. */
 import { readJson } from '../../../../../kube/json/json-text.ts';
 import { readLocalFile } from '../../local-files.ts';
+import { missingFile } from '../../results.ts';
 import type { Step } from '../../types.ts';
 import { HelmError, messageOf, withPrefix } from '../errors.ts';
 import { readFileOrUrl, type Run } from '../run.ts';
@@ -35,7 +36,7 @@ export function* userValues(run: Run): Step<Dict> {
   values = line.all('set-json').reduce(withJson, values);
   const fileText = (name: string) => {
     const text = readLocalFile(shell, name);
-    if (text === undefined) throw new HelmError(`open ${name}: no such file or directory`);
+    if (text === undefined) throw new HelmError(missingFile(name, `open ${name}: no such file or directory`));
     return text;
   };
   const syntaxes: Record<string, ValueSyntax> = {
