@@ -1,5 +1,6 @@
 /** Reads a Gateway's listeners, and one HTTPRoute that refers to it with the requests that its rules get. */
 import type { Condition, KubeObject } from '../../../kube/json/value.ts';
+import { type Cited, type Evidence, stateOf, stored } from '../../../protocol/evidence.ts';
 import { endpointCountKey, type IngressDetail } from '../../../protocol/addons/ingress.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import type { FormReading } from '../form.ts';
@@ -61,7 +62,7 @@ export interface RouteRule {
   readonly backends: readonly { readonly key: string; readonly weight: number; readonly count: number }[];
 }
 
-export interface Route {
+export interface Route extends Cited {
   readonly key: string;
   /** Undefined until the controller has decided. */
   readonly accepted: Condition | undefined;
@@ -74,6 +75,12 @@ export function proxyOf(reading: FormReading<'hide:requests'>): IngressDetail | 
   const [part = ''] = addonsAt(reading, 'ingress');
   const detail = viewStateDetailOf(reading.trace.viewStateAt(part, reading.us), 'ingress');
   return detail && reading.has('hide:requests') ? { ...detail, latest: null, counts: {} } : detail;
+}
+
+/** What `proxyOf` reads. Undefined without a proxy. */
+export function proxyEvidenceOf(reading: FormReading): Evidence | undefined {
+  const [part] = addonsAt(reading, 'ingress');
+  return part === undefined ? undefined : stateOf(part);
 }
 
 /** As the proxy lists them. */
@@ -126,6 +133,7 @@ export function routeOf(reading: FormReading, { metadata }: Gateway): Route | un
   const status = object.status?.parents?.find(({ parentRef }) => isParentOf(object)(parentRef));
   return {
     key,
+    evidence: stored(key, object),
     accepted: status?.conditions.find(({ type }) => type === 'Accepted'),
     rules: rulesOf(reading, key, object),
     otherCount: routes.length - 1,

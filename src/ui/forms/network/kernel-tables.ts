@@ -4,6 +4,9 @@ import { formatLabelSelector } from '../../../kube/notation/labels.ts';
 import type { NetworkPolicy, NetworkPolicyPeer } from '../../../kube/types/network.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
+import { evidenceAt } from '../../trace/evidence-at.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import { allOf, type Cited, type Evidence, observed, stored } from '../../../protocol/evidence.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
@@ -23,6 +26,20 @@ export interface ServiceRules {
 
 const SLICES = 'endpointslices.discovery.k8s.io/';
 
+export function slicesAt(trace: TraceWindow, service: string, us: number) {
+  const [, namespace, name] = service.split('/');
+  return trace
+    .objectsAt(us, `${SLICES}${namespace}/`)
+    .map(({ key, object }) => ({ key, object: object as EndpointSlice }))
+    .filter(({ object }) => object.metadata.labels?.['kubernetes.io/service-name'] === name);
+}
+
+/** What a Service's rules are made from: the Service and its EndpointSlices, and the write that installed them. */
+export function rulesEvidenceAt(trace: TraceWindow, service: string, us: number, write?: HopEvent): Evidence {
+  const slices = slicesAt(trace, service, us).map(({ key, object }) => stored(key, object));
+  return allOf(evidenceAt(trace, service, us), ...slices, ...(write ? [observed(write)] : []));
+}
+
 /** The rules of a Service port as its objects describe them. Undefined without a ClusterIP. */
 export function desiredRulesAt(
   trace: TraceWindow,
@@ -33,10 +50,10 @@ export function desiredRulesAt(
   const own = service?.spec.ports?.[port];
   if (service === undefined || own === undefined || !/^\d/.test(service.spec.clusterIP ?? ''))
     return undefined;
-  const endpoints = trace.objectsAt(us, `${SLICES}${service.metadata.namespace}/`).flatMap(({ object }) => {
-    const { metadata, ports, endpoints: listed } = object as EndpointSlice;
+  const endpoints = slicesAt(trace, key, us).flatMap(({ object }) => {
+    const { ports, endpoints: listed } = object;
     const target = ports?.find(({ name = '' }) => name === (own.name ?? ''));
-    if (metadata.labels?.['kubernetes.io/service-name'] !== service.metadata.name || !target) return [];
+    if (!target) return [];
     return (listed ?? [])
       .filter(({ conditions }) => conditions?.ready !== false)
       .map(({ addresses }) => `${addresses[0]}:${target.port}`);
@@ -82,7 +99,7 @@ export function servicePortFor(
   return undefined;
 }
 
-export interface PolicyLine {
+export interface PolicyLine extends Cited {
   readonly key: string;
   readonly name: string;
   readonly direction: PolicyType;
@@ -115,7 +132,7 @@ export function policiesOf(
       .map(peersOf)
       .flatMap((listed) => (listed.length === 0 ? '*' : listed.map(peerTextOf)));
     const selector = formatLabelSelector(spec.podSelector ?? {}).replace('<none>', '');
-    return [{ key, name: metadata.name ?? '', direction, selector, peers }];
+    return [{ key, evidence: stored(key, policy), name: metadata.name ?? '', direction, selector, peers }];
   });
 }
 
@@ -124,11 +141,14 @@ export interface ServiceTable {
   readonly names: readonly string[];
   /** Where the request's entry is. A node port comes after all of them. */
   readonly index: number;
+  /** The Services that it was made from. */
+  readonly services: readonly Evidence[];
 }
 
 /** iptables lists the Services in the order of their keys. */
 export function serviceTableAt(trace: TraceWindow, destination: string, us: number): ServiceTable {
-  const entries = trace.objectsAt(us, 'services/').flatMap(({ object }) => {
+  const services = trace.objectsAt(us, 'services/');
+  const entries = services.flatMap(({ object }) => {
     const {
       metadata: { name = '' },
       spec: { clusterIP = '', ports = [] },
@@ -136,5 +156,9 @@ export function serviceTableAt(trace: TraceWindow, destination: string, us: numb
     return /^\d/.test(clusterIP) ? ports.map(({ port }) => ({ name, address: `${clusterIP}:${port}` })) : [];
   });
   const index = entries.findIndex(({ address }) => address === destination);
-  return { names: entries.map(({ name }) => name), index: index < 0 ? entries.length : index };
+  return {
+    names: entries.map(({ name }) => name),
+    index: index < 0 ? entries.length : index,
+    services: services.map(({ key, object }) => stored(key, object as Service)),
+  };
 }

@@ -1,5 +1,6 @@
 /** Reads the requests of a time span: the way that each took, how it ended, and where. */
 import type { Pod } from '../../../kube/types/pod.ts';
+import { type Cited, type Evidence, observed } from '../../../protocol/evidence.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import { isFailedOutcome, PENDING } from '../../../protocol/request-outcome.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
@@ -20,8 +21,11 @@ export interface Stop {
   readonly pod: string;
 }
 
-export interface TracedRequest {
+/** It cites its first message. */
+export interface TracedRequest extends Cited {
   readonly atUs: number;
+  /** Its first message, and the one that brought it to `end`. */
+  readonly way: Evidence;
   /** The node whose kernel got it first, and the Pod that sent it, if one did. */
   readonly entry: Stop;
   /** The first Pod that it was sent to, which may be an Ingress controller, or else the farthest node. */
@@ -74,7 +78,19 @@ function tracedRequestOf(
   const isAtPod = reached.pod !== '' || dropped !== undefined;
   const end = isAtPod ? reached : { ...reached, pod: addresseeOf(trace, last.ends, atUs) };
   const failedAt = !response && dropped?.to === CLIENTS ? entry : end;
-  return { atUs, entry, end, outcome, failedAt: isFailedOutcome(outcome) ? failedAt : undefined };
+  const way = observed(
+    exchange,
+    hops.find(({ to }) => to === last.part),
+  );
+  return {
+    atUs,
+    evidence: observed(exchange),
+    way,
+    entry,
+    end,
+    outcome,
+    failedAt: isFailedOutcome(outcome) ? failedAt : undefined,
+  };
 }
 
 /** It has reached a Pod that served it, even if the response was lost later. */

@@ -3,10 +3,12 @@ import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
+import { lastWriteOf } from './rule-sync.ts';
+import type { Evidence } from '../../../protocol/evidence.ts';
 import { addressOf, type Connection } from '../../trace/traffic/connection.ts';
 import { foldPods, type FormPod } from '../parts/pods.ts';
 import { recentRequestsOf } from '../parts/requests.ts';
-import { desiredRulesAt, syncedAtUs } from './kernel-tables.ts';
+import { desiredRulesAt, rulesEvidenceAt, syncedAtUs } from './kernel-tables.ts';
 import type { FormReading } from '../form.ts';
 
 /** If some Pods have to be folded, their count takes one of the places. */
@@ -52,3 +54,10 @@ export const slicesOf = ({ cluster }: FormReading, { metadata }: Service) =>
 /** The `address:port` pairs that a node forwards the Service's first port to. They can lag behind the API. */
 export const forwardedBy = ({ trace, us, key }: FormReading, node: string): readonly string[] | undefined =>
   desiredRulesAt(trace, { key, port: 0 }, node === '' ? us : syncedAtUs(trace, node, us))?.endpoints;
+
+/** What `forwardedBy` rests on. */
+export function rulesEvidenceOf({ trace, us, key }: FormReading, node: string): Evidence {
+  if (node === '') return rulesEvidenceAt(trace, key, us);
+  const write = lastWriteOf(trace, `kube-proxy/${node}`, us);
+  return rulesEvidenceAt(trace, key, syncedAtUs(trace, node, us), write);
+}

@@ -1,4 +1,5 @@
 /** Reads the latest requests from outside the cluster, and how a request ended. */
+import { counted, type Evidence, observed } from '../../../protocol/evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { type Connection, connectionOf, requestsUpTo } from '../../trace/traffic/connection.ts';
@@ -11,6 +12,12 @@ const STATUS_LINES: Readonly<Record<string, string>> = { 200: '200 OK', 404: '40
 
 export const isRefused = ({ outcome }: Connection): boolean =>
   outcome === 'refused' || outcome === 'rejected';
+
+/** The request, as far as it got. */
+export const requestEvidence = ({ first, onward }: Connection): Evidence => observed(first, ...onward);
+
+export const countedRequests = (requests: readonly Connection[]): Evidence =>
+  counted(requests.map(({ first }) => ({ evidence: observed(first) })));
 
 export function resultOf(request: Connection, t: Translate): Note {
   const { outcome, answer, isTracked } = request;

@@ -1,12 +1,11 @@
 /** The shapes that the network forms share. */
 import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
-import { type Evidence, inferred, observed, stored } from '../../../protocol/evidence.ts';
+import { type Evidence, inferred, stored } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row } from '../../diagram/box.ts';
 import { elbowBetween } from '../../diagram/elbow.ts';
 import { lerpPoint, type Point, type Rect } from '../../diagram/geometry.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Connection } from '../../trace/traffic/connection.ts';
-import type { Note } from '../../shapes/poses/pose.ts';
 import {
   bold,
   centred,
@@ -30,7 +29,7 @@ import { connect } from './connect.ts';
 import { moreLine } from './fold.ts';
 import { envelope, HIGHLIGHT, outcomeMark, statusBox } from './marks.ts';
 import { paper } from './records.ts';
-import { isRefused, SAMPLE_SIZE } from './requests.ts';
+import { countedRequests, isRefused, requestEvidence, resultOf, SAMPLE_SIZE } from './requests.ts';
 
 export const PACKET_COLOUR = 'var(--w-packet)';
 const ENDPOINTS_MAX = 4;
@@ -48,12 +47,17 @@ export const repeated = (colour: string, count: number): readonly string[] =>
   Array.from({ length: Math.min(count, 256) }, () => colour);
 
 /** How the latest request ended, above one dot for each recent one. */
-export function resultsBox(results: readonly Note[], { scale, isNarrow }: Sketch, t: Translate): Child {
+export function resultsBox(
+  requests: readonly Connection[],
+  { scale, isNarrow }: Sketch,
+  t: Translate,
+): Child {
+  const results = requests.map((one) => resultOf(one, t));
   const [last, columns] = [results.at(-1), isNarrow ? 20 : 10];
   return (
     last &&
     column(
-      { gap: scale.gap, align: 'start', width: scale.label * 12 },
+      { gap: scale.gap, align: 'start', width: scale.label * 12, evidence: countedRequests(requests) },
       { ...statusBox(last, scale), cue: 0.8 },
       pile(
         results.map(({ tone }) => TONES[tone]),
@@ -187,7 +191,7 @@ export function drawInlet(sketch: Sketch, to: Rect, latest: Connection | undefin
     colour: tint(colour, 0.35),
     width: scale.subject * (isNarrow ? 0.6 : 1.2),
   });
-  sketch.wire('direction', points, { colour, width: 3, evidence: observed(latest.first) });
+  sketch.wire('direction', points, { colour, width: 3, evidence: requestEvidence(latest) });
   if (isRefused(latest)) {
     sendStream(sketch, 'refused', [...points, ...points.toReversed()], colour);
     drawCross(sketch, 'refusal', points.at(-1) as Point, 0.45);

@@ -26,6 +26,8 @@ export type Outcome =
 
 export interface Connection {
   readonly first: HopEvent;
+  /** The first packet that its first node sent on, and its delivery to the server, as far as they happened. */
+  readonly onward: readonly HopEvent[];
   /** The client's Pod key; empty for a client outside the cluster. */
   readonly client: string;
   /** The node whose kernel saw it first. */
@@ -178,6 +180,7 @@ export function connectionOf(trace: TraceWindow, first: HopEvent, untilUs = Infi
   const silence = later.some((hop) => isLost(trace, hop)) ? 'lost' : silenceOf(hops, server);
   return {
     first,
+    onward: [forwarded, served].filter((hop) => hop !== undefined),
     client: podOf(first.from),
     node: nodeOf(first.to),
     ...addresses,

@@ -14,6 +14,8 @@ export interface Rung {
   readonly suffix: string;
   readonly outcome: Outcome;
   readonly attempts: number;
+  /** Its queries of every type and attempt. */
+  readonly sent: readonly HopEvent[];
   /** The query that decides the outcome; null if the name has not been tried. */
   readonly query: Query | null;
   /** The key of the Service that the name stands for, whether or not it exists; empty for other names. */
@@ -114,6 +116,7 @@ function rungOf(trace: TraceWindow, { name, hops }: Group, suffix: string, us: n
     hasHostname: dotsIn(fqdn) > dotsIn(`name.namespace.svc${ZONE}`),
     isInClusterZone: fqdn.endsWith(ZONE),
     attempts: tries.length,
+    sent: own,
   };
   if (last === undefined) return { ...common, outcome: 'untried', query: null };
   const query = followQuery(trace, last, us);

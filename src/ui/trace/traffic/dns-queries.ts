@@ -8,6 +8,9 @@ import type { TraceWindow } from '../trace-window.ts';
 /** One query as far as it has come at the playhead. */
 export interface Query {
   readonly type: string;
+  /** The response, and CoreDNS's own query to its upstream. */
+  readonly reply: HopEvent | undefined;
+  readonly forwarded: HopEvent | undefined;
   /** The CoreDNS process that received it; empty if none has. */
   readonly server: PartId;
   /** Where CoreDNS forwarded it, and the response code from there once it has arrived. */
@@ -44,9 +47,12 @@ export function queryHopsAt(trace: TraceWindow, us: number, count: number): read
   return hops.slice(Math.max(0, end - count), end);
 }
 
-function forwardingOf(trace: TraceWindow, arrival: HopEvent, us: number): Query['upstream'] {
-  const sent = trace.effectsOf(arrival.id).find((event) => event.kind === 'hop' && isQuery(event));
-  if (sent === undefined || sent.atUs > us) return null;
+const forwardedAfter = (trace: TraceWindow, arrival: HopEvent, us: number): HopEvent | undefined =>
+  trace
+    .effectsOf(arrival.id)
+    .find((event): event is HopEvent => event.kind === 'hop' && isQuery(event) && event.atUs <= us);
+
+function forwardingOf(trace: TraceWindow, sent: HopEvent, us: number): Query['upstream'] {
   const packet = trace.byExchange(sent.id).find(({ wire }) => wire === 'packet');
   const answer = trace.answerOf(sent.id);
   return {
@@ -76,10 +82,13 @@ export function followQuery(trace: TraceWindow, sent: HopEvent, us: number): Que
   const isOver = end !== undefined && end.dueAtUs <= us;
   const reply = hops.find((hop) => hop.atUs <= us && hop.verb === end?.verb && !isSocketError(hop));
   const answered = arrival && reply && recordsOf(trace, arrival, reply, us);
+  const forwarded = arrival && forwardedAfter(trace, arrival, us);
   return {
     type: sent.verb.slice(0, -1),
+    reply,
+    forwarded,
     server: arrival?.to ?? '',
-    upstream: arrival === undefined ? null : forwardingOf(trace, arrival, us),
+    upstream: forwarded === undefined ? null : forwardingOf(trace, forwarded, us),
     rcode: reply?.verb ?? '',
     records: answered?.answers ?? null,
     isFromCache: answered?.isFromCache ?? false,

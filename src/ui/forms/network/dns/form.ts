@@ -2,11 +2,18 @@
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
+import { requestEvidence } from '../../parts/requests.ts';
+import { allOf, type Cited, type Evidence, observedAll, stored } from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { connectionOf, isDnsQuery, requestsUpTo } from '../../../trace/traffic/connection.ts';
+import {
+  type Connection,
+  connectionOf,
+  isDnsQuery,
+  requestsUpTo,
+} from '../../../trace/traffic/connection.ts';
 import { type Lookup, lookupAt, type Rung } from '../../../trace/traffic/dns-lookup.ts';
 import { podOfProcess } from '../../../trace/dynamic-components.ts';
 import {
@@ -36,7 +43,7 @@ import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { floorTitle, panel, titleRow } from '../../parts/panels.ts';
 import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { servicePaper } from '../../parts/records.ts';
-import { forwardedBy, namespaceIn, selectedBy } from '../service.ts';
+import { forwardedBy, namespaceIn, rulesEvidenceOf, selectedBy } from '../service.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawAsked, drawSource, hasClusterIp, kernelRule } from '../../parts/traffic.ts';
 import { ANCHORS, cueOf, type Sketch, type Turn } from '../../../shapes/sketch.ts';
@@ -44,7 +51,7 @@ import { ANCHORS, cueOf, type Sketch, type Turn } from '../../../shapes/sketch.t
 export const RUNGS_MAX = 4;
 const CLIENTS_MAX = 3;
 
-interface Target {
+interface Target extends Cited {
   readonly key: string;
   readonly service: Service;
   readonly colour: string;
@@ -52,10 +59,25 @@ interface Target {
   /** The one that answered the client, if one did. */
   readonly pod: FormPod | undefined;
   readonly folded: readonly FormPod[];
-  readonly isConnected: boolean;
+  /** What the kernel's rule for it rests on. */
+  readonly rules: Evidence;
+  /** The client's request that `pod` answered. */
+  readonly connection: Connection | undefined;
 }
 
-export const untriedRung = (suffix: string): Rung => ({ suffix, outcome: 'untried', query: null }) as Rung;
+export const untriedRung = (suffix: string): Rung => ({
+  suffix,
+  outcome: 'untried',
+  attempts: 0,
+  sent: [],
+  query: null,
+  service: '',
+  hasHostname: false,
+  isInClusterZone: false,
+});
+/** A name's queries, and the response that decides its outcome. */
+export const rungEvidence = ({ sent, query }: Rung): Evidence | undefined =>
+  observedAll([...sent, query?.reply]);
 export const toneOf = ({ outcome }: Rung): string =>
   outcome === 'found' ? TONES.good : outcome === 'untried' || outcome === 'waiting' ? QUIET : TONES.bad;
 
@@ -68,11 +90,11 @@ export function shownRungs(rungs: readonly Rung[]): readonly Rung[] {
   return rungs.filter((_, i) => i < RUNGS_MAX - 1 || i === last);
 }
 
-/** The Pod that answered the client's latest request. */
-function serverOf({ trace, us, key }: Reading): string | undefined {
+/** The client's latest request, if it was answered. */
+function answeredOf({ trace, us, key }: Reading): Connection | undefined {
   const last = requestsUpTo(trace, us).find(({ from }) => podOfProcess(from) === key);
   const connection = last && !isDnsQuery(last) ? connectionOf(trace, last, us) : undefined;
-  return connection?.outcome === 'answered' ? connection.server : undefined;
+  return connection?.outcome === 'answered' ? connection : undefined;
 }
 
 /** The Service among the subjects, or else the one that the lookup found or might have meant. */
@@ -92,19 +114,21 @@ function targetOf(
     services.find(({ object }) => !isSystemObject(object) && object.metadata.name === name.split('.')[0]);
   if (found === undefined) return undefined;
   const { key, object: service } = found;
-  const server = name !== '' && result === 'found' && serverOf(reading);
+  const connection = name !== '' && result === 'found' ? answeredOf(reading) : undefined;
   const pods = selectedBy(reading, service)
-    .map((one) => ({ ...formPodOf(one, reading), isSubject: podKeyOf(one) === server }))
+    .map((one) => ({ ...formPodOf(one, reading), isSubject: podKeyOf(one) === connection?.server }))
     .filter((one) => clients.every((client) => client.key !== one.key));
   const [[pod], folded] = foldPods(pods, 1);
   return {
     key,
+    evidence: stored(key, service),
     service,
     colour: pod?.colour ?? cluster.colourOf(service),
     endpointCount: forwardedBy({ ...reading, key }, '')?.length ?? 0,
     pod: pod && { ...pod, name: (folded.length === 0 && pod.app) || pod.name, app: '', isSubject: false },
     folded,
-    isConnected: pod?.key === server,
+    rules: rulesEvidenceOf({ ...reading, key }, ''),
+    connection: pod?.isSubject ? connection : undefined,
   };
 }
 
@@ -148,12 +172,17 @@ function answerOf({ outcome, query }: Rung, t: Translate): string {
 }
 
 function targetBox(target: Target, sketch: Sketch, t: Translate): Box {
-  const [{ key, service, colour, pod }, { scale }] = [target, sketch];
+  const [{ service, colour, pod }, { scale }] = [target, sketch];
   const { clusterIP, externalName = '' } = service.spec;
   return flow(
     sketch,
     { gap: sketch.isNarrow ? scale.gap : scale.subject * 1.8, align: 'end' },
-    servicePaper(key, colour, scale, code(clusterIP || elide(externalName, scale.lettersMax), scale.label)),
+    servicePaper(
+      target,
+      colour,
+      scale,
+      code(clusterIP || elide(externalName, scale.lettersMax), scale.label),
+    ),
     pod && column({ gap: 2 }, morePods(target.folded, scale, t), podBlock(pod, scale)),
   );
 }
@@ -196,10 +225,10 @@ function floorBox(
   );
 }
 
-function recordBox({ key, colour }: Target, { label, gap }: Scale, t: Translate): Box {
+function recordBox({ key, colour, evidence }: Target, { label, gap }: Scale, t: Translate): Box {
   const [, namespace, name] = key.split('/');
   return column(
-    { padding: [2, gap], paint: surface(tint(colour)) },
+    { padding: [2, gap], paint: surface(tint(colour)), evidence },
     word(t('form.dns.record'), Math.max(13, label - 3), 'var(--t2)'),
     code(elide(`${name}.${namespace}.svc.cluster.local`, 34), label, inkOf(colour)),
   );
@@ -207,6 +236,7 @@ function recordBox({ key, colour }: Target, { label, gap }: Scale, t: Translate)
 
 /** It passes below the other Pods, and ends at the kernel's rule. A headless Service has none. */
 function drawConnection(sketch: Sketch, client: FormPod, target: Target, index: number, verb: string): void {
+  if (target.connection === undefined) return;
   const end = hasClusterIp(target.service) ? 'rule' : podId(target.pod?.key ?? '');
   const [from, to] = [sketch.rectOf(podId(client.key)), sketch.rectOf(end)];
   const floor = sketch.rectOf(`namespace:${namespaceIn(target.key)}`);
@@ -218,28 +248,37 @@ function drawConnection(sketch: Sketch, client: FormPod, target: Target, index: 
     index,
     count: index + 1,
     verb,
+    evidence: requestEvidence(target.connection),
     colour: client.colour,
     at: point(Math.min((startX + endX) / 2, startX + sketch.scale.subject * 4.5), y),
   });
 }
 
 /** The rule is in the nodes' kernels, so it lies outside every namespace. */
-function drawTarget(sketch: Sketch, { key, colour, pod, isConnected }: Target, rule: Box | undefined): void {
+function drawTarget(sketch: Sketch, target: Target, rule: Box | undefined): void {
+  const { key, colour, pod, rules, connection } = target;
   const look = { id: 'endpoint', colour, width: 3 };
   if (rule === undefined) {
-    if (pod) connect(sketch, recordId(key), podId(pod.key), { ...look, hasArrow: false });
+    if (pod)
+      connect(sketch, recordId(key), podId(pod.key), {
+        ...look,
+        evidence: allOf(target.evidence, pod.evidence),
+        isHeadless: true,
+      });
     return;
   }
   const [service, block] = [sketch.rectOf(recordId(key)), pod && sketch.rectOf(podId(pod.key))];
   const { y } = centreOf(sketch.rectOf('kernel'));
   const right = Math.min(centreOf(service).x + rule.width / 2, block ? block.x - 4 : Infinity);
-  sketch.place('kernel-rule', rule, point(right, y), ANCHORS.right);
-  drawSource(sketch, recordId(key), 'rule', colour);
-  if (block === undefined) return;
+  sketch.place('kernel-rule', { ...rule, evidence: rules }, point(right, y), ANCHORS.right);
+  drawSource(sketch, recordId(key), 'rule', colour, rules);
+  if (pod === undefined || block === undefined) return;
   const { x } = centreOf(block);
   sketch.wire(look.id, [point(right, y), point(x, y), point(x, bottomOf(block))], {
     ...look,
-    hasArrow: isConnected,
+    ...(connection
+      ? { evidence: requestEvidence(connection) }
+      : { evidence: allOf(rules, pod.evidence), isHeadless: true }),
   });
 }
 
@@ -254,16 +293,25 @@ function drawQuery(
   const [{ label }, { index }, { y }] = [sketch.scale, turn, centreOf(from)];
   const [start, end] = spanOf(index, turn.count);
   const [left, middle] = [rightOf(from), (start + end) / 2];
-  const look = { colour: toneOf(rung), width: 3, hasArrow: true };
+  const look = { colour: toneOf(rung), width: 3, evidence: observedAll(rung.sent) };
   if (rung.outcome !== 'found')
     return sketch.wire(`query:${index}`, [point(left, y), point(to.x, y)], { ...look, span: [start, end] });
   const [up, down, x] = [y - label / 2, y + label / 2, (left + to.x) / 2];
   sketch.wire(`query:${index}`, [point(left, up), point(to.x, up)], { ...look, span: [start, middle] });
-  sketch.wire(`reply:${index}`, [point(to.x, down), point(left, down)], { ...look, span: [middle, end] });
+  const reply = observedAll([rung.query?.reply]);
+  sketch.wire(`reply:${index}`, [point(to.x, down), point(left, down)], {
+    ...look,
+    evidence: reply,
+    span: [middle, end],
+  });
   if (index > 0 || to.x - left < label * 7) return;
-  const name = (text: string, cue: number) => ({ ...bold(text, label, inkOf(look.colour)), cue });
-  sketch.label('query', name(t('form.dns.query'), start), point(x, up - 3), ANCHORS.bottom);
-  sketch.label('reply', name(t('form.dns.answer'), middle), point(x, down + 3), ANCHORS.top);
+  const name = (text: string, cue: number, evidence: Evidence | undefined) => ({
+    ...bold(text, label, inkOf(look.colour)),
+    cue,
+    evidence,
+  });
+  sketch.label('query', name(t('form.dns.query'), start, look.evidence), point(x, up - 3), ANCHORS.bottom);
+  sketch.label('reply', name(t('form.dns.answer'), middle, reply), point(x, down + 3), ANCHORS.top);
 }
 
 /** `next` is the name that a question asks about. */
@@ -312,7 +360,7 @@ export const dnsForm = defineForm(declaration, (reading) => {
   const all = lookup.name === '' ? lookup.conf.search.map(untriedRung) : lookup.rungs;
   const rungs = shownRungs(all);
   const tried = rungs.filter(({ outcome }) => outcome !== 'untried');
-  const count = tried.length + Number(target?.isConnected ?? false);
+  const count = tried.length + Number(target?.connection !== undefined);
   // The Service's namespace is on the right, where its Pods are.
   const namespaces = [
     ...new Set([...clients, ...(target ? [target] : [])].map((one) => namespaceIn(one.key))),
@@ -324,7 +372,7 @@ export const dnsForm = defineForm(declaration, (reading) => {
     const { scale, isNarrow } = sketch;
     const heading = headingBox(client, lookup, next, scale, t);
     const answer = (rung: Rung, index: number) => ({
-      ...trailLabel(index, answerOf(rung, t), toneOf(rung), scale),
+      ...trailLabel(index, answerOf(rung, t), toneOf(rung), scale, rungEvidence(rung)),
       cue: cueOf({ index, count }),
     });
     const lines = rungs.map((rung, i) =>
@@ -401,6 +449,6 @@ export const dnsForm = defineForm(declaration, (reading) => {
       const { y } = centreOf(name);
       drawAsked(sketch, 'asked', [point(rightOf(name), y), point(server.x, y)], client.colour);
     }
-    if (target?.isConnected) drawConnection(sketch, client, target, tried.length, t('form.dns.connect'));
+    if (target) drawConnection(sketch, client, target, tried.length, t('form.dns.connect'));
   };
 });

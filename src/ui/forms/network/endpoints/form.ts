@@ -1,7 +1,9 @@
 /** From a Service's selector to its traffic: the Pods' labels, the EndpointSlice, a node's rules and the clients. */
 import { formatLabelSelector } from '../../../../kube/notation/labels.ts';
 import { isPodReady } from '../../../../kube/pods/pod-status.ts';
+import type { KeyedObject } from '../../../../kube/relations/object-index.ts';
 import type { EndpointSlice, Service } from '../../../../kube/types/service.ts';
+import { allOf, type Cited, type Evidence, stored } from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, type Point, point, rightOf } from '../../../diagram/geometry.ts';
 import { MONO_ADVANCE_IN_EM } from '../../../diagram/measure-text.ts';
@@ -22,13 +24,14 @@ import { type FormPod, formPodOf, morePods, podBlock } from '../../parts/pods.ts
 import { fieldRow, servicePaper, stackedField } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
-import { resultOf } from '../../parts/requests.ts';
+import { countedRequests } from '../../parts/requests.ts';
 import {
   addressOfPod,
   fitPods,
   forwardedBy,
   neighboursOf,
   requestsOf,
+  rulesEvidenceOf,
   selectedBy,
   slicesOf,
 } from '../service.ts';
@@ -50,7 +53,13 @@ interface Candidate extends FormPod {
   readonly isMatch: boolean;
   readonly isReady: boolean;
   readonly isInRules: boolean;
-  readonly count: number;
+  readonly requests: readonly Connection[];
+}
+
+/** The Service, and what the node's rules for it rest on. */
+interface Sources extends Cited {
+  readonly key: string;
+  readonly rules: Evidence;
 }
 
 /** The Pods that match. If none does, those that have the selector's first key, with the label that differs. */
@@ -81,7 +90,7 @@ function candidatesOf(
         isMatch: matching.length > 0,
         isReady: isPodReady(pod),
         isInRules: rules?.map(addressOf).includes(address) ?? false,
-        count: requests.filter(({ server }) => server === own.key).length,
+        requests: requests.filter(({ server }) => server === own.key),
       };
     })
     .toSorted((a, b) => a.address.localeCompare(b.address));
@@ -112,6 +121,7 @@ function podCell(
   };
   const block = podBlock(pod, scale, pod.address, { padding: [2, isNarrow ? 4 : scale.padding] });
   if (isNarrow) return centred({ gap: 2 }, tag, block);
+  const count = pod.requests.length;
   const ready = statusBox(
     pod.isReady ? { text: 'Ready', tone: 'good' } : { text: t('form.probes.notReady'), tone: 'bad' },
     scale,
@@ -124,20 +134,21 @@ function podCell(
     column(
       { width: scale.subject * 8.6, padding: [0, scale.padding], gap: scale.gap * 1.6 },
       hasCount && {
-        ...bold(
-          t('form.routing.requests', { n: pod.count }),
-          scale.label,
-          pod.count > 0 ? inkOf(pod.colour) : QUIET,
-        ),
+        ...bold(t('form.routing.requests', { n: count }), scale.label, count > 0 ? inkOf(pod.colour) : QUIET),
         cue: 0.8,
+        evidence: countedRequests(pod.requests),
       },
-      hasCount && pile(repeated(pod.colour, pod.count), 16, 2, scale.subject * 0.48),
+      hasCount && pile(repeated(pod.colour, count), 16, 2, scale.subject * 0.48),
     ),
   );
 }
 
-function drawSelection(sketch: Sketch, { key, colour, isMatch }: Candidate, service: string): void {
-  const [from, tag] = [sketch.rectOf(recordId(service)), sketch.rectOf(`tag:${key}`)];
+function drawSelection(
+  sketch: Sketch,
+  { key, colour, isMatch, evidence }: Candidate,
+  service: Sources,
+): void {
+  const [from, tag] = [sketch.rectOf(recordId(service.key)), sketch.rectOf(`tag:${key}`)];
   const [x, y] = [from.x + sketch.scale.subject * 0.8, centreOf(tag).y];
   const points = sketch.isNarrow
     ? [
@@ -151,6 +162,8 @@ function drawSelection(sketch: Sketch, { key, colour, isMatch }: Candidate, serv
     colour: isMatch ? colour : TONES.bad,
     width: 3,
     isDashed: !isMatch,
+    evidence: allOf(service.evidence, evidence),
+    isHeadless: true,
   });
   const [a, b] = points.slice(-2) as [Point, Point];
   if (!isMatch) drawCross(sketch, `mismatch:${key}`, point((a.x + b.x) / 2, (a.y + b.y) / 2), 0.4);
@@ -158,8 +171,9 @@ function drawSelection(sketch: Sketch, { key, colour, isMatch }: Candidate, serv
 
 function drawPipe(
   sketch: Sketch,
-  { key, colour, count, isInRules }: Candidate,
+  { key, colour, requests, isInRules, evidence }: Candidate,
   inlet: readonly Point[],
+  rules: Evidence,
 ): void {
   const [from, to] = [sketch.rectOf('kernel'), sketch.rectOf(podId(key))];
   const [x, start, end] = [from.x - sketch.scale.subject, centreOf(from), centreOf(to)];
@@ -170,9 +184,11 @@ function drawPipe(
   sketch.wire(
     `pipe:${key}`,
     points,
-    isInRules ? { colour, width: 4, hasArrow: true, span: [0.5, 0.7] } : { colour: QUIET, isDotted: true },
+    isInRules
+      ? { colour, width: 4, evidence: allOf(rules, evidence), span: [0.5, 0.7] }
+      : { colour: QUIET, isDotted: true },
   );
-  if (isInRules && count > 0) sendStream(sketch, `packet:${key}`, [...inlet, ...points], colour, 2);
+  if (isInRules && requests.length > 0) sendStream(sketch, `packet:${key}`, [...inlet, ...points], colour, 2);
 }
 
 function drawPodLinks(
@@ -180,38 +196,52 @@ function drawPodLinks(
   pods: readonly Candidate[],
   inlet: ReturnType<typeof drawInlet>,
   {
-    key,
+    sources,
     hasMatches,
     reachesAll,
-  }: { readonly key: string; readonly hasMatches: boolean; readonly reachesAll: boolean },
+  }: { readonly sources: Sources; readonly hasMatches: boolean; readonly reachesAll: boolean },
 ): void {
   for (const pod of pods) {
-    if (hasMatches) drawSelection(sketch, pod, key);
-    if (pod.isInRules || reachesAll) drawPipe(sketch, pod, inlet);
+    if (hasMatches) drawSelection(sketch, pod, sources);
+    if (pod.isInRules || reachesAll) drawPipe(sketch, pod, inlet, sources.rules);
   }
 }
 
 /** Each arrow names the component that keeps the next box up to date. */
-function drawUpdates(sketch: Sketch, service: string, slice: string, t: Translate): void {
+function drawUpdates(sketch: Sketch, service: Sources, slice: KeyedObject, t: Translate): void {
   const { scale, isNarrow } = sketch;
   const [from, record, kernel] = [
-    sketch.rectOf(recordId(service)),
-    sketch.rectOf(recordId(slice)),
+    sketch.rectOf(recordId(service.key)),
+    sketch.rectOf(recordId(slice.key)),
     sketch.rectOf('kernel'),
   ];
   const [x, y] = [centreOf(record).x, centreOf(from).y];
-  const look = { colour: 'var(--t2)', width: 2.5, hasArrow: true };
-  sketch.wire('lists', [point(rightOf(from), y), point(record.x, y)], { ...look, span: [0.3, 0.5] });
+  const look = { colour: 'var(--t2)', width: 2.5 };
+  const listed = allOf(service.evidence, stored(slice.key, slice.object));
+  sketch.wire('lists', [point(rightOf(from), y), point(record.x, y)], {
+    ...look,
+    evidence: listed,
+    span: [0.3, 0.5],
+  });
   if (isNarrow) return;
-  sketch.wire('writes', [point(x, bottomOf(record)), point(x, kernel.y)], { ...look, span: [0.5, 0.7] });
-  const name = (text: string) => bold(text, scale.label, 'var(--t2)');
+  sketch.wire('writes', [point(x, bottomOf(record)), point(x, kernel.y)], {
+    ...look,
+    evidence: service.rules,
+    span: [0.5, 0.7],
+  });
+  const name = (text: string, evidence: Evidence) => ({ ...bold(text, scale.label, 'var(--t2)'), evidence });
   sketch.label(
     'controller',
-    name(t('form.endpoints.controller')),
+    name(t('form.endpoints.controller'), listed),
     point((rightOf(from) + record.x) / 2, y - 6),
     ANCHORS.bottom,
   );
-  sketch.label('proxy', name('kube-proxy'), point(x + 10, (bottomOf(record) + kernel.y) / 2), ANCHORS.left);
+  sketch.label(
+    'proxy',
+    name('kube-proxy', service.rules),
+    point(x + 10, (bottomOf(record) + kernel.y) / 2),
+    ANCHORS.left,
+  );
 }
 
 export const endpointsForm = defineForm(declaration, (reading) => {
@@ -233,11 +263,12 @@ export const endpointsForm = defineForm(declaration, (reading) => {
   const isStale = isBehind(rules, slice?.object);
 
   const [port] = service.spec.ports ?? [];
+  const sources = { key, evidence: stored(key, service), rules: rulesEvidenceOf(reading, node) };
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const record = servicePaper(
-      key,
+      sources,
       colour,
       scale,
       (isNarrow ? stackedField : fieldRow)(selector, colour, scale),
@@ -258,18 +289,14 @@ export const endpointsForm = defineForm(declaration, (reading) => {
       {},
       scale,
       t,
-      { ...kernelRule({ service, count: rules?.length, colour }, scale, t), cue: 0.5 },
+      {
+        ...kernelRule({ service, count: rules?.length, colour }, scale, t),
+        cue: 0.5,
+        evidence: rules && sources.rules,
+      },
       isStale && statusBox({ text: t('form.endpoints.stale'), tone: 'warning' }, scale),
     );
-    const clients = clientsPanel(
-      sketch,
-      t,
-      resultsBox(
-        requests.map((one) => resultOf(one, t)),
-        sketch,
-        t,
-      ),
-    );
+    const clients = clientsPanel(sketch, t, resultsBox(requests, sketch, t));
     // For the controller's name, if no Pod makes the column wide enough.
     const room = row({ width: bold(t('form.endpoints.controller'), scale.label).width - scale.subject });
     const lower = (box: Box) => centred({ height: scale.subject * 10, align: 'stretch' }, box);
@@ -307,10 +334,10 @@ export const endpointsForm = defineForm(declaration, (reading) => {
     );
     const inlet = drawInlet(sketch, sketch.rectOf('kernel'), rules && requests.at(-1));
     drawPodLinks(sketch, pods, inlet, {
-      key,
+      sources,
       hasMatches,
       reachesAll: rules === undefined && hasClusterIp(service),
     });
-    if (slice) drawUpdates(sketch, key, slice.key, t);
+    if (slice) drawUpdates(sketch, sources, slice, t);
   };
 });

@@ -1,6 +1,8 @@
 /** The boxes that a request passes, from the clients to a Pod. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import type { Node } from '../../../../kube/types/node.ts';
+import type { TracedRequest } from '../outcomes.ts';
+import { counted } from '../../../../protocol/evidence.ts';
 import { PENDING } from '../../../../protocol/request-outcome.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { type Box, type Child, column, row, SPACER, text } from '../../../diagram/box.ts';
@@ -50,13 +52,13 @@ const COUNTED_AT = 0.85;
 const PILE = { columns: 10, rows: 4 } as const;
 const OUTCOMES_MAX = 3;
 
-function pileBox({ rows, colour }: Picture, { served }: Slot, { scale, isNarrow }: Sketch): Box {
-  const most = Math.max(...rows.flatMap(({ slots }) => slots.map((slot) => slot.served)));
-  const count = Math.ceil(served * Math.min(1, (PILE.columns * PILE.rows) / Math.max(1, most)));
+function pileBox({ rows, colour }: Picture, { id, served }: Slot, { scale, isNarrow }: Sketch): Box {
+  const most = Math.max(...rows.flatMap(({ slots }) => slots.map((slot) => slot.served.length)));
+  const count = Math.ceil(served.length * Math.min(1, (PILE.columns * PILE.rows) / Math.max(1, most)));
   const pitch = scale.subject * 0.45;
   return row(
-    { gap: scale.gap, cue: COUNTED_AT },
-    bold(String(served), scale.subject, served > 0 ? inkOf(colour) : QUIET),
+    { gap: scale.gap, cue: COUNTED_AT, id: `served:${id}`, evidence: counted(served) },
+    bold(String(served.length), scale.subject, served.length > 0 ? inkOf(colour) : QUIET),
     !isNarrow &&
       count > 0 && {
         ...pile(
@@ -76,7 +78,7 @@ function slotBox({ reading: { t } }: Picture, { id, pods, pod, address, isGone }
   const padding = [3, scale.padding * 0.7] as const;
   if (!isGone) return podBlock({ ...pod, name, isSubject: false }, scale, address, { padding });
   return centred(
-    { id, padding, height: scale.subject * 2.6, paint: blockLook(pod, QUIET).paint },
+    { id, padding, height: scale.subject * 2.6, paint: blockLook(pod, QUIET).paint, evidence: pod.evidence },
     code(elide(name, scale.lettersMax / 2), scale.subject, 'var(--t2)'),
     text(address, { size: scale.label, colour: inkOf(TONES.bad), isBold: true, isStruck: true }),
   );
@@ -127,6 +129,7 @@ export function rulesBox(picture: Picture, { name, isOff, proxyFault }: NodeRow,
   const rules = centred(
     {
       id: `rules:${name}`,
+      evidence: picture.rules,
       padding: [2, scale.gap],
       height: scale.subject * (name === '' || proxyFault !== undefined ? 2.2 : 4),
       paint: surface(GROUND, { stroke: colour, strokeWidth: 2, isDashed: true, radius: 9 }),
@@ -179,19 +182,21 @@ export function clientsBox(
 ): Box {
   const nameOf = (outcome: string) =>
     outcome === '' ? t('entrance.succeeded') : outcome === PENDING ? t('entrance.noResponse') : outcome;
-  const all = stream.map(({ failedAt, outcome }) => (failedAt ? outcome : ''));
+  const failureOf = ({ failedAt, outcome }: TracedRequest) => (failedAt ? outcome : '');
+  const all = stream.map(failureOf);
   const named = new Set(all).size > OUTCOMES_MAX ? ['', all.find(Boolean)] : all;
-  const outcomes = [...groupBy(all, (one) => (named.includes(one) ? one : t('entrance.otherErrors')))].map(
-    ([outcome, { length }]) =>
-      (isStacked ? row : centred)(
-        { gap: isStacked ? scale.gap : 0, cue: COUNTED_AT },
-        row(
-          { gap: scale.gap },
-          outcomeMark(outcome === '', scale.subject),
-          bold(String(length), scale.subject),
-        ),
-        word(nameOf(outcome), Math.max(13, scale.label - 2), 'var(--t2)'),
+  const groupOf = (one: TracedRequest) =>
+    named.includes(failureOf(one)) ? failureOf(one) : t('entrance.otherErrors');
+  const outcomes = [...groupBy(stream, groupOf)].map(([outcome, requests]) =>
+    (isStacked ? row : centred)(
+      { gap: isStacked ? scale.gap : 0, cue: COUNTED_AT },
+      row(
+        { gap: scale.gap, id: `outcome:${outcome}`, evidence: counted(requests) },
+        outcomeMark(outcome === '', scale.subject),
+        bold(String(requests.length), scale.subject),
       ),
+      word(nameOf(outcome), Math.max(13, scale.label - 2), 'var(--t2)'),
+    ),
   );
   return panel(
     {

@@ -1,6 +1,8 @@
 /** How requests get into the cluster at one instant: the Service, its node port and its load balancer. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
+import { rulesEvidenceAt } from '../kernel-tables.ts';
+import type { Evidence } from '../../../../protocol/evidence.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { clientsAt, isSending } from '../../../trace/traffic/responses.ts';
 import {
@@ -16,6 +18,8 @@ import { balancerAddressAt } from '../../../cluster-model/traffic/cloud-balancer
 export interface Entrance {
   readonly service: ServiceView | undefined;
   readonly endpoints: readonly EndpointView[];
+  /** The Service and its EndpointSlices. */
+  readonly rules: Evidence | undefined;
   /** What the clients connect to; empty while they send nothing, or call another Service. */
   readonly address: string;
   /** The port on the nodes: the Service's, or else the one that the clients try. 0 if there is none. */
@@ -36,6 +40,7 @@ export function entranceAt(trace: TraceWindow, us: number, subjects: readonly st
   const of = (service: ServiceView | undefined) => ({
     service,
     endpoints: service ? endpointsAt(trace, us, service) : [],
+    rules: service && rulesEvidenceAt(trace, service.key, us),
   });
   if (url === '' || (called && named.length > 0 && !named.includes(called))) {
     const service =

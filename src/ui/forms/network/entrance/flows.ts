@@ -4,7 +4,7 @@ import { type Entrance, readyEndpointsOf } from './entrance.ts';
 import type { Stop, TracedRequest } from '../outcomes.ts';
 
 export interface Flow extends TracedRequest {
-  readonly count: number;
+  readonly requests: readonly TracedRequest[];
 }
 
 /** Chance alone leaves a gap of this many average gaps in less than 1% of cases. */
@@ -29,6 +29,6 @@ export function flowsOf(all: readonly TracedRequest[], entrance: Entrance): read
     const isClosed = last.failedAt
       ? all.length - to > (GAPS_MAX * (to - from + 1)) / same.length
       : !ready.has(last.end.pod) || isBlocked(last, all.slice(to + 1));
-    return isClosed ? [] : { ...last, count: same.length };
+    return isClosed ? [] : { ...last, requests: same };
   });
 }

@@ -1,5 +1,6 @@
 /** How requests reach a Service's Pods: through its ClusterIP, a node port or a load balancer. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
+import { allOf, type Evidence, inferred } from '../../../../protocol/evidence.ts';
 import { bottomOf, centreOf, lerpPoint, type Point, point, rightOf } from '../../../diagram/geometry.ts';
 import { balancerTargetsAt } from '../../../cluster-model/traffic/cloud-balancer.ts';
 import { spanOf } from '../../../shapes/timing.ts';
@@ -20,7 +21,7 @@ import { type Path, Paths } from './paths.ts';
 import { planOf } from './plan.ts';
 import { replacementOf } from './replacement.ts';
 import { GONE_ID, rowsOf, withReplaced } from './rows.ts';
-import { drawWaysIn } from './ways-in.ts';
+import { drawWaysIn, nodePortEvidenceOf } from './ways-in.ts';
 
 const PACKETS_MAX = 14;
 
@@ -30,7 +31,7 @@ interface Stage {
   readonly paths: Paths;
 }
 
-type Trail = readonly [id: string, path: Path, verb: string, at?: Point];
+type Trail = readonly [id: string, path: Path, evidence: Evidence, verb: string, at?: Point];
 
 /** The middle of its longest horizontal part. */
 function middleOf(path: Path): Point {
@@ -42,29 +43,31 @@ function middleOf(path: Path): Point {
 }
 
 function drawTrails({ sketch }: Stage, trails: readonly Trail[]): void {
-  for (const [index, [id, path, verb, at = middleOf(path)]] of trails.entries())
+  for (const [index, [id, path, evidence, verb, at = middleOf(path)]] of trails.entries())
     sketch.trail(id, path, {
       index,
       count: trails.length,
       colour: PACKET_COLOUR,
       at,
+      evidence,
       verb: isStacked(sketch) ? '' : verb,
     });
 }
 
-function callTrail({ picture, paths }: Stage, id: string, caller: Stop): Trail {
+function callTrail({ picture, paths }: Stage, id: string, { entry: caller, evidence }: TracedRequest): Trail {
   const path = paths.call(caller);
   const at = point((paths.podOf(caller).x + paths.laneX) / 2, path[2]?.y ?? 0);
-  return [id, path, picture.reading.t('entrance.call'), at];
+  return [id, path, evidence, picture.reading.t('entrance.call'), at];
 }
 
 /** The arrow is short, so a label with a verb goes above it. */
-function balancerTrail({ sketch, picture, paths }: Stage, id: string): Trail {
+function balancerTrail({ sketch, picture, paths }: Stage, id: string, evidence: Evidence): Trail {
   const path = paths.toBalancer();
   const { x, y } = middleOf(path);
   return [
     id,
     path,
+    evidence,
     picture.reading.t('entrance.call'),
     point(x, y - (isStacked(sketch) ? 0 : sketch.scale.subject * 1.2)),
   ];
@@ -91,8 +94,7 @@ function drawQuestion({ sketch }: Stage, path: Path, id = 'question', at = middl
   sketch.wire(id, path, {
     colour: 'var(--t2)',
     width: 3,
-    isDashed: true,
-    hasArrow: true,
+    evidence: inferred('supposed'),
     span: spanOf(0, 1),
   });
   sketch.label(id, centred({ width: size, height: size, paint, cue: 0.5 }, bold('?', size * 0.65)), at);
@@ -114,12 +116,16 @@ function callerOf(
 function drawFixedWires(stage: Stage): void {
   const { sketch, picture, paths } = stage;
   const { rows, service, nodePort, externalIp, colour, reading } = picture;
+  const { cluster } = reading;
   const targets = externalIp === '' ? [] : balancerTargetsAt(reading.trace, reading.us);
-  const healthy = picture.hasAddresses ? { colour: PACKET_COLOUR, width: 3, hasArrow: true } : { colour };
-  for (const { name, nodes, isOff, proxyFault } of rows) {
+  const healthy = picture.hasAddresses ? { colour: PACKET_COLOUR, width: 3 } : { colour, isHeadless: true };
+  for (const { name, nodes, isOff, proxyFault, write } of rows) {
     const [node = ''] = nodes;
     const own = targets.filter((target) => nodes.includes(target.node));
     const isDown = own.every(({ isHealthy }) => !isHealthy);
+    const evidence =
+      service &&
+      allOf(cluster.evidenceOf(service.key), ...own.map((one) => cluster.evidenceOf(`nodes/${one.node}`)));
     if (service && nodePort > 0)
       sketch.wire(`opens:${name}`, paths.portToRules(node), {
         colour: isOff ? QUIET : colour,
@@ -130,11 +136,13 @@ function drawFixedWires(stage: Stage): void {
       sketch.wire(
         `balances:${name}`,
         paths.fromBalancer(node),
-        isDown ? { colour: TONES.bad, isDotted: true, width: 3 } : { ...healthy, span: [0.4, 0.55] },
+        isDown
+          ? { colour: TONES.bad, isDotted: true, width: 3 }
+          : { ...healthy, evidence, span: [0.4, 0.55] },
       );
     if (own.length > 0 && isDown) drawCross(stage, `unhealthy:${name}`, paths.portOf(node));
     if (service && proxyFault === '')
-      connect(sketch, `proxy:${name}`, `rules:${name}`, { id: `writes:${name}`, width: 2 });
+      connect(sketch, `proxy:${name}`, `rules:${name}`, { id: `writes:${name}`, evidence: write, width: 2 });
   }
 }
 
@@ -158,12 +166,12 @@ function drawReplacement({ sketch, picture, paths }: Stage): void {
     replacement,
     service,
     rows,
-    reading: { t },
+    reading: { t, cluster },
   } = picture;
   const [old, next] = [GONE_ID, podId(replacement?.by ?? '')].map(
     (id) => sketch.items.find((item) => item.id === id)?.rect,
   );
-  if (!old || !next || isStacked(sketch)) return;
+  if (!replacement || !old || !next || isStacked(sketch)) return;
   const { label, subject } = sketch.scale;
   const tag = (content: string) =>
     centred(
@@ -190,10 +198,11 @@ function drawReplacement({ sketch, picture, paths }: Stage): void {
   }
   const x = Math.min(old.x, next.x) - subject * 1.4;
   const way = [point(old.x, from), point(x, from), point(x, to), point(next.x, to)];
-  sketch.wire('replaced', way, { colour: INK, width: 2.5, hasArrow: true });
+  const evidence = allOf(replacement.evidence, cluster.evidenceOf(replacement.by));
+  sketch.wire('replaced', way, { colour: INK, width: 2.5, evidence });
   sketch.label(
     'replaced',
-    bold(t('entrance.replaced'), subject),
+    { ...bold(t('entrance.replaced'), subject), evidence },
     point(x - 8, (from + to) / 2),
     ANCHORS.right,
   );
@@ -217,18 +226,18 @@ function drawDeadEnd(stage: Stage): void {
 /** From each node's rules to each ready Pod. */
 function drawAddresses(stage: Stage): void {
   const { sketch, picture, paths } = stage;
-  const { rows, service, nodePort, externalIp, colour, reading } = picture;
+  const { rows, service, rules, nodePort, externalIp, colour, reading } = picture;
   const nodes = rows.flatMap((one) => (one.isOff ? [] : one.nodes.slice(0, 1)));
-  if (!service?.clusterIP || nodes[0] === undefined) return;
+  if (!service?.clusterIP || !rules || nodes[0] === undefined) return;
   const isLocal = specOf(reading.cluster.get(service.key)).externalTrafficPolicy === 'Local';
-  const look = { width: 3, hasArrow: true };
   for (const node of nodes) {
     const ends = readyEndpointsOf(picture).filter(
       (end) => !isLocal || paths.rowOf(end.node) === paths.rowOf(node),
     );
-    for (const [y, [end]] of groupBy(ends, (one) => paths.podOf(one).y))
-      sketch.wire(`way:${node}:${y}`, paths.forward(node, end as Stop), {
-        ...look,
+    for (const [y, same] of groupBy(ends, (one) => paths.podOf(one).y))
+      sketch.wire(`way:${node}:${y}`, paths.forward(node, same[0] as Stop), {
+        width: 3,
+        evidence: allOf(rules, ...same.map(({ pod }) => reading.cluster.evidenceOf(pod))),
         colour: externalIp === '' ? colour : PACKET_COLOUR,
         span: spanOf(1, 2),
       });
@@ -238,7 +247,8 @@ function drawAddresses(stage: Stage): void {
   if (nodePort === 0) return;
   for (const node of nodes)
     sketch.wire(`way:${node}`, paths.direct(paths.portOf(node)), {
-      ...look,
+      width: 3,
+      evidence: nodePortEvidenceOf(picture, node),
       colour: PACKET_COLOUR,
       span: spanOf(0, 2),
     });
@@ -256,9 +266,13 @@ function drawReply({ sketch, picture }: Stage, { entry, outcome, failedAt }: Tra
   else sketch.label('reply', reply, point(caller.x - 6, caller.y), [1, 0]);
 }
 
+/** A request that fails may not reach a process, so no message names the Pod that it was sent to. */
+const forwardingOf = ({ reading }: Picture, { way, end, failedAt }: TracedRequest): Evidence =>
+  failedAt && end.pod !== '' ? allOf(way, reading.cluster.evidenceOf(end.pod)) : way;
+
 function drawFollowed(stage: Stage, request: TracedRequest): void {
   const { sketch, picture, paths } = stage;
-  const { entry, end } = request;
+  const { entry, end, evidence } = request;
   const { t } = picture.reading;
   const [from, to] = [paths.nodeOf(entry.node), paths.podOf(end)];
   const edge =
@@ -269,13 +283,14 @@ function drawFollowed(stage: Stage, request: TracedRequest): void {
   // A long verb stays clear of the ClusterIP's outline.
   const overhang = bold(t('entrance.forward'), sketch.scale.subject).width / 2 - sketch.scale.subject * 0.8;
   const trails: Trail[] = [];
-  if (entry.pod !== '') trails.push(callTrail(stage, 'request:call', entry));
+  if (entry.pod !== '') trails.push(callTrail(stage, 'request:call', request));
   else if (picture.balancer === '')
-    trails.push(['request:connect', inbound, t('entrance.connect', { address: picture.address })]);
+    trails.push(['request:connect', inbound, evidence, t('entrance.connect', { address: picture.address })]);
   else
-    trails.push(balancerTrail(stage, 'request:connect'), [
+    trails.push(balancerTrail(stage, 'request:connect', evidence), [
       'request:balance',
       inbound,
+      evidence,
       '',
       inbound[2] as Point,
     ]);
@@ -283,6 +298,7 @@ function drawFollowed(stage: Stage, request: TracedRequest): void {
     trails.push([
       'request:forward',
       paths.onward(request),
+      forwardingOf(picture, request),
       t('entrance.forward'),
       point(paths.laneX - (isStacked(sketch) ? 0 : Math.max(0, overhang)), edge),
     ]);
@@ -300,21 +316,33 @@ function drawFollowed(stage: Stage, request: TracedRequest): void {
 function drawStream(stage: Stage): void {
   const { sketch, picture, paths } = stage;
   const { flows, stream, balancer } = picture;
-  const total = flows.reduce((sum, { count }) => sum + count, 0);
-  const legs = flows.flatMap(({ count, ...request }) => {
+  const total = flows.reduce((sum, { requests }) => sum + requests.length, 0);
+  const legs = flows.flatMap(({ requests, ...request }) => {
+    const sent = requests.map(({ evidence }) => evidence);
     const { entry, end } = request;
     const name = paths.rowOf(entry.node);
     return [
-      ...(balancer === '' ? [] : [{ id: 'balancer', path: paths.toBalancer(), count }]),
-      { id: name, path: paths.inbound(entry.node), count },
+      ...(balancer === '' ? [] : [{ id: 'balancer', path: paths.toBalancer(), sources: sent }]),
+      { id: name, path: paths.inbound(entry.node), sources: sent },
       ...(paths.isForwarded(request)
-        ? [{ id: `${name}:${paths.podOf(end).y}`, path: paths.forward(entry.node, end), count }]
+        ? [
+            {
+              id: `${name}:${paths.podOf(end).y}`,
+              path: paths.forward(entry.node, end),
+              sources: requests.map((one) => forwardingOf(picture, one)),
+            },
+          ]
         : []),
     ];
   });
   for (const [id, same] of groupBy(legs, (leg) => leg.id)) {
-    const width = 2.5 + (4 * same.reduce((sum, { count }) => sum + count, 0)) / total;
-    sketch.wire(`stream:${id}`, same[0]?.path ?? [], { colour: PACKET_COLOUR, width, hasArrow: true });
+    const [first, ...others] = same.flatMap(({ sources }) => sources);
+    const width = 2.5 + (4 * (others.length + 1)) / total;
+    sketch.wire(`stream:${id}`, same[0]?.path ?? [], {
+      colour: PACKET_COLOUR,
+      width,
+      evidence: first && allOf(first, ...others),
+    });
   }
   const last = flows.length === 0 ? stream.at(-1) : undefined;
   if (last)

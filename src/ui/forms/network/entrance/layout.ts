@@ -25,8 +25,12 @@ const isBare = ({ service, nodePort, externalIp }: Picture): boolean =>
 
 const widest = (boxes: readonly Box[]): number => Math.max(...boxes.map(({ width }) => width));
 
-const recordBox = ({ service, hasTypes, colour }: Picture, scale: Scale): Box | undefined =>
-  service && servicePaper(service.key, colour, { ...scale, ...(hasTypes && { lettersMax: 12 }) });
+const recordBox = ({ service, hasTypes, colour, reading }: Picture, scale: Scale): Box | undefined =>
+  service &&
+  servicePaper({ key: service.key, evidence: reading.cluster.evidenceOf(service.key) }, colour, {
+    ...scale,
+    ...(hasTypes && { lettersMax: 12 }),
+  });
 
 function nodeBox({ reading }: Picture, { name, fault }: NodeRow, content: Box, sketch: Sketch): Box {
   const key = `nodes/${name}`;

@@ -12,6 +12,8 @@ export interface Plan extends Entrance {
   readonly hasTypes: boolean;
   /** The possible paths are drawn instead of requests. */
   readonly hasAddresses: boolean;
+  /** With the possible paths, the requests that took them during the step. */
+  readonly taken: readonly TracedRequest[];
   readonly stream: readonly TracedRequest[];
   readonly flows: readonly Flow[];
   /** The one request that leaves a numbered trail. */
@@ -33,19 +35,23 @@ function requestsOf(trace: TraceWindow, { fromUs, toUs }: Span): readonly Traced
   return [];
 }
 
+/** A request that a proxy passes on has the outside client's path, and so no Pod as its entry. */
+const callsOf = (trace: TraceWindow, span: Span, { endpoints }: Entrance): readonly TracedRequest[] =>
+  tracedRequestsIn(trace, span, (part) => part.startsWith('process/')).filter(
+    ({ entry, end }) => entry.pod !== '' && endpoints.some(({ pod }) => pod === end.pod),
+  );
+
 function requestToFollow(
   trace: TraceWindow,
   span: Span,
-  { service, endpoints }: Entrance,
+  entrance: Entrance,
   outside: readonly TracedRequest[],
 ): TracedRequest | undefined {
+  const { service } = entrance;
   // A step that changes the type shows only that.
   const before = service && trace.objectAt(service.key, span.fromUs)?.object;
   if (!before || serviceView('', before).type !== service.type) return undefined;
-  // A request that a proxy passes on has the outside client's path, and so no Pod as its entry.
-  const inside = tracedRequestsIn(trace, span, (part) => part.startsWith('process/')).findLast(
-    ({ entry, end }) => entry.pod !== '' && endpoints.some(({ pod }) => pod === end.pod),
-  );
+  const inside = callsOf(trace, span, entrance).at(-1);
   const own = outside.filter(({ atUs }) => atUs > span.fromUs);
   // One that crosses to another node shows the most.
   return inside ?? own.findLast(({ entry, end }) => entry.node !== end.node) ?? own.at(-1);
@@ -64,6 +70,7 @@ export function planOf(reading: Pick<Reading, 'trace' | 'keys' | 'subjects' | 's
     ...entrance,
     hasTypes,
     hasAddresses,
+    taken: hasAddresses ? [...requests, ...callsOf(trace, { fromUs, toUs }, entrance)] : [],
     stream,
     flows: flowsOf(stream, entrance),
     followed:

@@ -2,12 +2,14 @@
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { lastWriteOf } from '../rule-sync.ts';
+import { type Evidence, observedAll } from '../../../../protocol/evidence.ts';
 import { nodeStateAt } from '../../../cluster-model/nodes/node-state.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { type FormPod, formPodOf } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
-import { isServed } from '../outcomes.ts';
+import { isServed, type TracedRequest } from '../outcomes.ts';
 import type { Plan } from './plan.ts';
 import type { Replacement } from './replacement.ts';
 
@@ -17,7 +19,7 @@ export interface Slot {
   /** Undefined if it only counts its Pods. */
   readonly pod: FormPod | undefined;
   readonly address: string;
-  readonly served: number;
+  readonly served: readonly TracedRequest[];
   /** Its Pod has been deleted and replaced. */
   readonly isGone?: boolean;
 }
@@ -30,6 +32,8 @@ export interface NodeRow {
   readonly isOff: boolean;
   /** Set if kube-proxy is a subject. It is empty while kube-proxy runs. */
   readonly proxyFault: string | undefined;
+  /** kube-proxy's latest write, if it is a subject. */
+  readonly write?: Evidence | undefined;
   readonly slots: readonly Slot[];
 }
 
@@ -48,15 +52,15 @@ export const GONE_ID = 'replaced-pod';
 export function withReplaced(
   reading: Reading,
   rows: readonly NodeRow[],
-  { old, by }: Replacement,
+  { old, evidence, by }: Replacement,
 ): readonly NodeRow[] {
-  const pod: FormPod = { ...formPodOf(old, reading), state: 'off' };
+  const pod: FormPod = { ...formPodOf(old, reading), evidence, state: 'off' };
   const gone: Slot = {
     id: GONE_ID,
     pods: [],
     pod,
     address: old.status?.podIP ?? '',
-    served: 0,
+    served: [],
     isGone: true,
   };
   return rows.map((one) => {
@@ -91,7 +95,7 @@ export function rowsOf(reading: Reading, plan: Plan): readonly NodeRow[] {
     pods: own,
     pod,
     address: cluster.index.get<Pod>(pod?.key ?? '')?.status?.podIP ?? '',
-    served: stream.filter((one) => isServed(one) && own.some(({ key }) => key === one.end.pod)).length,
+    served: stream.filter((one) => isServed(one) && own.some(({ key }) => key === one.end.pod)),
   });
   const rowOf = (name: string, nodes: readonly string[], fault: string, isOff = false): NodeRow => {
     const all = podsOn(nodes).map(({ object }) => formPodOf(object, reading));
@@ -107,7 +111,8 @@ export function rowsOf(reading: Reading, plan: Plan): readonly NodeRow[] {
     const stopped = partFaultOn(trace, us, proxy);
     if (!subjects.includes(proxy)) return { name, nodes, fault, isOff, slots, proxyFault: undefined };
     const proxyFault = stopped ? t(`canvas.fault.${stopped}`) : '';
-    return { name, nodes, isOff, slots, proxyFault, fault: fault.includes('kube-proxy') ? '' : fault };
+    const write = observedAll([lastWriteOf(trace, proxy, us)]);
+    return { name, nodes, isOff, slots, proxyFault, write, fault: fault.includes('kube-proxy') ? '' : fault };
   };
   const [named, rest] = split(
     topology.machines.map((machine) => ({ name: machine.name, ...nodeStateAt(t, trace, us, machine) })),

@@ -1,4 +1,5 @@
 /** The ways into a LoadBalancer Service. They are alternatives, so each has its type's name and no number. */
+import { type Evidence, inferred } from '../../../../protocol/evidence.ts';
 import { bottomOf, centreOf, type Point, point, rightOf } from '../../../diagram/geometry.ts';
 import { bold, centred, GROUND, inkOf, surface } from '../../../shapes/basics.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
@@ -12,13 +13,26 @@ import { readyEndpointsOf } from './entrance.ts';
 import { isStacked } from './layout.ts';
 import type { Path, Paths } from './paths.ts';
 
-function drawWay(sketch: Sketch, type: string, path: Path, at: Point): void {
+/** The latest request of the step that took a way in. Without one, the Service only says where one would go. */
+function wayEvidenceOf({ taken, rules }: Picture, took: (entry: Stop) => boolean): Evidence {
+  return taken.findLast(({ entry }) => took(entry))?.evidence ?? inferred('routing', [rules]);
+}
+
+/** From the clients straight to a node's port. */
+export const nodePortEvidenceOf = (picture: Picture, node: string): Evidence =>
+  wayEvidenceOf(picture, (entry) => picture.balancer === '' && entry.pod === '' && entry.node === node);
+
+function drawWay(sketch: Sketch, type: string, path: Path, at: Point, evidence: Evidence): void {
   const { label } = sketch.scale;
-  sketch.wire(`way:${type}`, path, { colour: PACKET_COLOUR, width: 4, hasArrow: true, span: [0.3, 0.6] });
+  sketch.wire(`way:${type}`, path, { colour: PACKET_COLOUR, width: 4, evidence, span: [0.3, 0.6] });
   // A phone has room only for the outlines' titles.
   if (isStacked(sketch)) return;
   const paint = surface(inkOf(PACKET_COLOUR), { radius: label });
-  sketch.label(`way:${type}`, centred({ padding: [3, 9], paint, cue: 0.4 }, bold(type, label, GROUND)), at);
+  sketch.label(
+    `way:${type}`,
+    centred({ padding: [3, 9], paint, cue: 0.4, evidence }, bold(type, label, GROUND)),
+    at,
+  );
 }
 
 /** The step has changed the type, and the ClusterIP still leads to a ready Pod. */
@@ -35,7 +49,8 @@ function drawInside(sketch: Sketch, picture: Picture, paths: Paths, caller: Stop
   const y = path[2]?.y ?? 0;
   // A gap shows that the call crosses the lane without joining it.
   sketch.wire('way:crossing', [point(laneX - 3, y), point(laneX + 3, y)], { colour: GROUND, width: 14 });
-  drawWay(sketch, 'ClusterIP', path, point((paths.podOf(caller).x + laneX) / 2, y));
+  const evidence = wayEvidenceOf(picture, (entry) => entry.pod !== '' && entry.pod === caller.pod);
+  drawWay(sketch, 'ClusterIP', path, point((paths.podOf(caller).x + laneX) / 2, y), evidence);
   const pod = sketch.items.find(({ id }) => id === podId(caller.pod))?.rect;
   if (!pod || isStacked(sketch) || !keepsClusterIp(picture)) return;
   const note = statusBox({ text: picture.reading.t('entrance.stillWorks'), tone: 'good' }, sketch.scale);
@@ -50,11 +65,18 @@ export function drawWaysIn(sketch: Sketch, picture: Picture, paths: Paths, calle
   drawInside(sketch, picture, paths, caller);
   if (picture.nodePort > 0) {
     const path = paths.besideBalancer(node);
-    drawWay(sketch, 'NodePort', path, point(from, (clients.y + (path[1]?.y ?? 0)) / 2));
+    drawWay(
+      sketch,
+      'NodePort',
+      path,
+      point(from, (clients.y + (path[1]?.y ?? 0)) / 2),
+      nodePortEvidenceOf(picture, node),
+    );
   }
   const y = bottomOf(clients) + subject * 2;
   const below = [point(from, bottomOf(clients)), point(from, y), point(to, y), point(to, bottomOf(balancer))];
-  drawWay(sketch, 'LoadBalancer', isStacked(sketch) ? paths.toBalancer() : below, point(x, y));
+  const evidence = wayEvidenceOf(picture, (entry) => picture.balancer !== '' && entry.pod === '');
+  drawWay(sketch, 'LoadBalancer', isStacked(sketch) ? paths.toBalancer() : below, point(x, y), evidence);
   if (isStacked(sketch)) return;
   const title = bold(picture.reading.t('entrance.externalIp'), subject);
   sketch.label('external', title, point(to, balancer.y - 4), ANCHORS.bottom);

@@ -3,6 +3,7 @@
  * Traffic passes neither: the proxy sends it straight to the Pods.
  */
 import type { Service } from '../../../../kube/types/service.ts';
+import { allOf, counted, type Evidence, inferred } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import {
   bottomOf,
@@ -45,6 +46,7 @@ import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import {
   type Gateway,
   type GatewayClass,
+  proxyEvidenceOf,
   proxyOf,
   type Route,
   routeOf,
@@ -78,7 +80,13 @@ function gatewayPaper(reading: Reading, { metadata, spec }: Gateway, scale: Scal
   const [from, was] = [fromOf(spec.listeners), fromOf(before?.spec.listeners)];
   const allowed = { ...plain('from', from), ...(from !== was && { look: 'stamp' as const }) };
   return paper(
-    { key, kind: 'Gateway', name: metadata.name ?? '', colour: COLOUR },
+    {
+      key,
+      evidence: reading.cluster.evidenceOf(key),
+      kind: 'Gateway',
+      name: metadata.name ?? '',
+      colour: COLOUR,
+    },
     scale,
     column(
       {
@@ -107,9 +115,9 @@ function gatewayPaper(reading: Reading, { metadata, spec }: Gateway, scale: Scal
   );
 }
 
-const classPaper = (key: string, controller: string, { scale, isNarrow }: Sketch): Box =>
+const classPaper = (key: string, evidence: Evidence, controller: string, { scale, isNarrow }: Sketch): Box =>
   paper(
-    { key, kind: 'GatewayClass', name: nameIn(key), colour: COLOUR },
+    { key, evidence, kind: 'GatewayClass', name: nameIn(key), colour: COLOUR },
     scale,
     !isNarrow &&
       column(
@@ -157,10 +165,17 @@ const ruleBox = (
     moreLine(backends.length - BACKENDS_MAX, scale, t),
   );
 
-function routePaper(key: string, route: Route | undefined, scale: Scale, t: Translate): Box {
+function routePaper(key: string, route: Route | undefined, scale: Scale, { cluster, t }: Reading): Box {
   const { accepted, rules = [] } = route ?? {};
   const record = paper(
-    { key, kind: 'HTTPRoute', name: nameIn(key), colour: COLOUR, isAbsent: route === undefined },
+    {
+      key,
+      evidence: cluster.evidenceOf(key),
+      kind: 'HTTPRoute',
+      name: nameIn(key),
+      colour: COLOUR,
+      isAbsent: route === undefined,
+    },
     scale,
     ...shownRules(rules).map(([i, rule]) => ruleBox(rule, i, scale, t)),
     moreLine(rules.length - RULES_MAX, scale, t, 'form.routing.moreRules'),
@@ -190,7 +205,9 @@ function servicesOf(reading: Reading, rules: readonly RouteRule[]) {
       const { count = 0, weight = 0 } = matched.find((one) => one.key === key) ?? {};
       return {
         key,
+        evidence: reading.cluster.evidenceOf(key),
         count,
+        proxy: proxyEvidenceOf(reading),
         share: weight / most,
         isAbsent: service === undefined,
         colour: service ? reading.cluster.colourOf(service) : QUIET,
@@ -204,7 +221,7 @@ type Backend = ReturnType<typeof servicesOf>['shown'][number];
 
 /** One block stands for all of the Service's Pods. It is failing if one of them is. */
 function backendBox(
-  { key, colour, count, pods, isAbsent }: Backend,
+  { key, evidence, colour, count, proxy, pods, isAbsent }: Backend,
   hasCount: boolean,
   sketch: Sketch,
   t: Translate,
@@ -224,11 +241,12 @@ function backendBox(
         ? podBlock({ ...pod, name, app: '', isSubject: false }, scale, note, {
             id,
             target,
+            evidence: hasCount && proxy ? allOf(counted(pods), proxy) : counted(pods),
             padding: [2, scale.gap],
             width: scale.label * 7,
           })
         : emptyBlock(id, t('form.noPod'), scale),
-      paper({ key, kind: 'Service', name: nameIn(key), colour, isAbsent }, scale),
+      paper({ key, evidence, kind: 'Service', name: nameIn(key), colour, isAbsent }, scale),
     ),
     !isNarrow && pile(repeated(colour, count), 24, 5, scale.subject * 0.44),
   );
@@ -242,8 +260,9 @@ function linkOf(sketch: Sketch, route: string, gateway: string): readonly [Point
     : [point(rightOf(from), y), point(to.x, y)];
 }
 
-function drawAttachment(sketch: Sketch, route: Route, gateway: string): void {
+function drawAttachment(sketch: Sketch, route: Route, { key: gateway, cluster }: Reading): void {
   const { scale, isNarrow } = sketch;
+  const evidence = allOf(route.evidence, cluster.evidenceOf(gateway));
   const [start, end] = linkOf(sketch, route.key, gateway);
   const { x, y } = start;
   const isOk = isAttached(route);
@@ -255,13 +274,15 @@ function drawAttachment(sketch: Sketch, route: Route, gateway: string): void {
     sketch.wire('attached', [start, end], {
       colour: tint(colour, 0.6),
       width: scale.subject * 0.9,
+      evidence,
+      isHeadless: true,
       span: [0.3, 0.6],
     });
   else
     sketch.wire('parent', route.accepted && !isNarrow ? bounce : [start, end], {
       colour,
       width: 4,
-      hasArrow: true,
+      evidence,
       span: [0.3, 0.7],
     });
   if (route.accepted && !isOk)
@@ -283,7 +304,7 @@ function drawAttachment(sketch: Sketch, route: Route, gateway: string): void {
     );
   sketch.label(
     'refers',
-    bold('parentRefs', scale.label, 'var(--t2)'),
+    { ...bold('parentRefs', scale.label, 'var(--t2)'), evidence },
     isNarrow
       ? point(x - scale.subject, sketch.rectOf('team:application').y - scale.subject * 0.7)
       : point(middle.x, y - scale.subject * 0.7),
@@ -292,15 +313,24 @@ function drawAttachment(sketch: Sketch, route: Route, gateway: string): void {
 }
 
 /** From each backend of a rule to its Service. */
-function drawReferences(sketch: Sketch, { key: route, rules }: Route, services: readonly Backend[]): void {
+function drawReferences(
+  sketch: Sketch,
+  { key: route, rules, evidence }: Route,
+  services: readonly Backend[],
+): void {
   const from = sketch.rectOf(recordId(route));
   for (const [i, { backends }] of shownRules(rules))
     for (const { key } of backends.slice(0, BACKENDS_MAX)) {
       const { y } = centreOf(sketch.rectOf(`backend:${i}:${key}`));
       const [to, look] = [sketch.rectOf(recordId(key)), { colour: QUIET, isDotted: true }];
       const [x, end] = [from.x - sketch.scale.subject * 0.7, point(rightOf(to), centreOf(to).y)];
-      if (services.some((one) => one.key === key))
-        sketch.wire(`refers:${i}:${key}`, [point(from.x, y), point(x, y), point(x, end.y), end], look);
+      const service = services.find((one) => one.key === key);
+      if (service)
+        sketch.wire(`refers:${i}:${key}`, [point(from.x, y), point(x, y), point(x, end.y), end], {
+          ...look,
+          evidence: allOf(evidence, service.evidence),
+          isHeadless: true,
+        });
     }
 }
 
@@ -317,7 +347,7 @@ function drawRouteLinks(
   if (routeKey !== undefined && reading.has('with:attachment'))
     drawAsked(sketch, 'asked', linkOf(sketch, routeKey, key), COLOUR);
   if (route === undefined) return;
-  drawAttachment(sketch, route, key);
+  drawAttachment(sketch, route, reading);
   drawReferences(sketch, route, services);
 }
 
@@ -325,13 +355,17 @@ function drawRouteLinks(
 function drawPipes(sketch: Sketch, proxy: Rect, services: readonly Backend[], inlet: readonly Point[]): void {
   const [{ isNarrow, area }, pitch] = [sketch, pitchOf(sketch)];
   // The farthest Pods have the outer pipe, so that none cross.
-  for (const [i, { key, colour, share, pods }] of (isNarrow ? services.toReversed() : services).entries()) {
+  for (const [i, { key, evidence, colour, share, pods, proxy: weights }] of (isNarrow
+    ? services.toReversed()
+    : services
+  ).entries()) {
     if (pods.length === 0) continue;
     connect(sketch, recordId(key), `pods:${key}`, {
       id: `selects:${key}`,
       colour: tint(colour, 0.35),
       width: pitch,
-      hasArrow: false,
+      evidence: allOf(evidence, ...pods.map((pod) => pod.evidence)),
+      isHeadless: true,
     });
     if (share === 0) continue;
     const to = sketch.rectOf(`pods:${key}`);
@@ -340,18 +374,35 @@ function drawPipes(sketch: Sketch, proxy: Rect, services: readonly Backend[], in
     sketch.wire(`pipe:${key}`, points, {
       colour: tint(colour, 0.6),
       width: Math.max(3, pitch * 0.8 * share),
+      evidence: weights,
+      isHeadless: true,
     });
     sendStream(sketch, `packet:${key}`, [...inlet, ...points], colour, Math.ceil(3 * share));
   }
 }
 
 /** The Gateway names its class, whose controller configures the proxy. */
-function drawClass(sketch: Sketch, gateway: string, shownClass: string | false, proxy: string): void {
-  drawSource(sketch, recordId(gateway), proxy, COLOUR);
-  if (!shownClass) return;
-  const [from, to] = [sketch.rectOf(recordId(gateway)), sketch.rectOf(recordId(shownClass))];
+function drawClass(
+  sketch: Sketch,
+  reading: Reading,
+  classKey: string,
+  isShown: boolean,
+  proxy: string,
+): void {
+  const { key: gateway, cluster } = reading;
+  const named = allOf(cluster.evidenceOf(gateway), cluster.evidenceOf(classKey));
+  const state = proxyEvidenceOf(reading);
+  drawSource(
+    sketch,
+    recordId(gateway),
+    proxy,
+    COLOUR,
+    state ? allOf(named, state) : inferred('reader', [named]),
+  );
+  if (!isShown) return;
+  const [from, to] = [sketch.rectOf(recordId(gateway)), sketch.rectOf(recordId(classKey))];
   const [x, { y }] = [rightOf(from) - sketch.scale.subject * 1.2, centreOf(to)];
-  sketch.wire('class', [point(x, from.y), point(x, y), point(to.x, y)], { colour: COLOUR, hasArrow: true });
+  sketch.wire('class', [point(x, from.y), point(x, y), point(to.x, y)], { colour: COLOUR, evidence: named });
 }
 
 type Places = Record<'platform' | 'proxy' | 'clients', Box> & Record<'application' | 'kind', Child>;
@@ -435,11 +486,12 @@ export const gatewayForm = defineForm(declaration, (reading) => {
             moreLine(otherCount, scale, t),
           ),
           lane(scale.subject * (isNarrow ? 1 : 1.8)),
-          routePaper(routeKey, route, scale, t),
+          routePaper(routeKey, route, scale, reading),
           margin,
         ),
       );
-    const kind = controller !== undefined && classPaper(classKey, controller, sketch);
+    const kind =
+      controller !== undefined && classPaper(classKey, cluster.evidenceOf(classKey), controller, sketch);
     const platform = floor(
       'platform',
       key,
@@ -447,7 +499,13 @@ export const gatewayForm = defineForm(declaration, (reading) => {
       moreLine(route?.otherCount ?? 0, scale, t, 'form.gateway.moreRoutes'),
     );
     const proxy = addonPanel(
-      { id: 'ingress', symbol: 'balancer', name: t('form.routing.proxy'), part },
+      {
+        id: 'ingress',
+        symbol: 'balancer',
+        name: t('form.routing.proxy'),
+        part,
+        evidence: proxyEvidenceOf(reading),
+      },
       scale,
       t,
     );
@@ -463,7 +521,8 @@ export const gatewayForm = defineForm(declaration, (reading) => {
     sketch.fill(arrangement(sketch, { application, platform, kind, proxy, clients }));
     const entry = sketch.rectOf(proxy.id ?? '');
     drawPipes(sketch, entry, services, drawInlet(sketch, entry, latest));
-    if (!isNarrow && cluster.get(classKey)) drawClass(sketch, key, kind && classKey, proxy.id ?? '');
+    if (!isNarrow && cluster.get(classKey))
+      drawClass(sketch, reading, classKey, kind !== false, proxy.id ?? '');
     drawRouteLinks(sketch, reading, routeKey, route, services);
   };
 });

@@ -2,6 +2,8 @@
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { type Cited, counted, observed, stored } from '../../../../protocol/evidence.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import {
   bottomOf,
@@ -28,8 +30,16 @@ import { emptyBlock, type FormPod, formPodOf, morePods, podBlock, podKeyOf } fro
 import { servicePaper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
-import { resultOf, SAMPLE_SIZE } from '../../parts/requests.ts';
-import { addressOfPod, fitPods, forwardedBy, requestsOf, selectedBy, selects } from '../service.ts';
+import { countedRequests, SAMPLE_SIZE } from '../../parts/requests.ts';
+import {
+  addressOfPod,
+  fitPods,
+  forwardedBy,
+  requestsOf,
+  rulesEvidenceOf,
+  selectedBy,
+  selects,
+} from '../service.ts';
 import {
   drawCross,
   drawInlet,
@@ -46,10 +56,10 @@ const ENTRIES_MAX = 3;
 interface Backend extends FormPod {
   readonly isInRules: boolean;
   readonly isGone: boolean;
-  readonly count: number;
+  readonly requests: readonly Connection[];
 }
 
-interface Pipe {
+interface Pipe extends Cited {
   /** The client's port identifies the connection. */
   readonly port: string;
   readonly pod: Backend;
@@ -62,8 +72,13 @@ const portOf = ({ first }: Connection): string => /:(\d+) → /.exec(first.label
 /** The connections that reached a Pod. Of kept ones, only the latest are still in use. */
 function connectionsOf({ trace, us }: Reading, requests: readonly Connection[]) {
   const all = [...groupBy(requests, portOf)].flatMap(([port, own]) => {
-    const server = own.find((one) => one.server !== '')?.server;
-    return server === undefined ? [] : { port, server };
+    const reached = own.find((one) => one.server !== '');
+    if (reached === undefined) return [];
+    return {
+      port,
+      server: reached.server,
+      evidence: observed(reached.first, ...own.flatMap(({ first, onward }) => [first, ...onward])),
+    };
   });
   return all.slice(-(clientsAt(trace, us)?.keptConnections ?? 0));
 }
@@ -83,11 +98,10 @@ function backendsOf(
   return [...gone, ...active].map((pod) => ({
     ...formPodOf(pod, reading),
     isSubject: connected.includes(podKeyOf(pod)),
-    ...(gone.includes(pod) && { state: 'off' }),
+    ...(gone.includes(pod) && { state: 'off', evidence: evidenceAt(trace, podKeyOf(pod), us) }),
     isGone: gone.includes(pod),
     isInRules: rules.map(addressOf).includes(addressOfPod(pod)),
-    count: requests.filter(({ server, outcome }) => server === podKeyOf(pod) && outcome === 'answered')
-      .length,
+    requests: requests.filter(({ server, outcome }) => server === podKeyOf(pod) && outcome === 'answered'),
   }));
 }
 
@@ -97,24 +111,22 @@ function noteOf({ isGone, state }: Backend, isNarrow: boolean, t: Translate): st
 }
 
 function backendBox(pod: Backend, hasCount: boolean, { scale, isNarrow }: Sketch, t: Translate): Box {
-  const count = hasCount && !pod.isGone ? t('form.routing.requests', { n: pod.count }) : '';
+  const n = pod.requests.length;
+  const count = hasCount && !pod.isGone ? t('form.routing.requests', { n }) : '';
   const columns = isNarrow ? 8 : 10;
   return (isNarrow ? centred : row)(
     { gap: scale.gap },
     column(
-      { align: isNarrow ? 'centre' : pod.count > 0 ? 'start' : 'end', justify: 'centre' },
+      { align: isNarrow ? 'centre' : n > 0 ? 'start' : 'end', justify: 'centre' },
       {
-        ...bold(
-          isNarrow && count ? String(pod.count) : count,
-          scale.label,
-          pod.count > 0 ? inkOf(pod.colour) : QUIET,
-        ),
+        ...bold(isNarrow && count ? String(n) : count, scale.label, n > 0 ? inkOf(pod.colour) : QUIET),
         cue: 0.8,
+        evidence: count ? countedRequests(pod.requests) : undefined,
       },
       pile(
-        repeated(pod.colour, count ? pod.count : 0),
+        repeated(pod.colour, count ? n : 0),
         columns,
-        Math.ceil((isNarrow ? SAMPLE_SIZE : pod.count) / columns),
+        Math.ceil((isNarrow ? SAMPLE_SIZE : n) / columns),
         scale.label * (isNarrow ? 0.55 : 0.8),
       ),
     ),
@@ -127,21 +139,26 @@ function backendBox(pod: Backend, hasCount: boolean, { scale, isNarrow }: Sketch
   );
 }
 
+const byPort = (pipes: readonly Pipe[]): readonly Pipe[] =>
+  pipes.toSorted((a, b) => a.port.localeCompare(b.port));
+
 const conntrackBox = (pipes: readonly Pipe[], scale: Scale, t: Translate): Box =>
   column(
     { id: 'conntrack', justify: 'centre', padding: scale.gap, paint: HIGHLIGHT, cue: 0.5 },
     bold('conntrack', scale.subject),
-    ...pipes
-      .toSorted((a, b) => a.port.localeCompare(b.port))
+    ...byPort(pipes)
       .slice(0, ENTRIES_MAX)
-      .map(({ port, pod }) =>
+      .map(({ port, pod, evidence }) =>
         row(
-          { gap: scale.gap },
+          { id: `conntrack:${port}`, gap: scale.gap, evidence },
           word(t('form.keepalive.port'), scale.label, 'var(--t2)'),
           code(`${port} → ${elide(pod.name, scale.lettersMax / 2)}`, scale.label),
         ),
       ),
-    pipes.length > ENTRIES_MAX && bold(`+${pipes.length - ENTRIES_MAX}`, scale.label, 'var(--t2)'),
+    pipes.length > ENTRIES_MAX && {
+      ...bold(`+${pipes.length - ENTRIES_MAX}`, scale.label, 'var(--t2)'),
+      evidence: counted(byPort(pipes).slice(ENTRIES_MAX)),
+    },
   );
 
 /** Requests travel to the left, or up on a phone. `offset` is across that direction. */
@@ -164,12 +181,18 @@ function squared({ isNarrow, scale }: Sketch, [start, end]: readonly [Point, Poi
   return [start, point(start.x - x, start.y - y), point(end.x + x, end.y + y), end];
 }
 
-function drawPipes(sketch: Sketch, pipes: readonly Pipe[], hub: string, open: number, t: Translate): void {
+function drawPipes(
+  sketch: Sketch,
+  pipes: readonly Pipe[],
+  hub: string,
+  open: readonly Cited[],
+  t: Translate,
+): void {
   const { scale, isNarrow } = sketch;
   const [users, kernel] = [sketch.rectOf('users'), sketch.rectOf(hub)];
   const pitch = Math.min(scale.subject * 2.2, (scale.subject * 7) / pipes.length);
   const width = Math.max(1.5, pitch * 0.6 - 1);
-  for (const [i, { port, pod, end: to }] of pipes.entries()) {
+  for (const [i, { port, pod, end: to, evidence }] of pipes.entries()) {
     const own = pipes.filter((one) => one.end === to);
     const place = own.findIndex((one) => one.port === port) - (own.length - 1) / 2;
     const offset = (i - (pipes.length - 1) / 2) * pitch;
@@ -183,6 +206,8 @@ function drawPipes(sketch: Sketch, pipes: readonly Pipe[], hub: string, open: nu
       sketch.wire(`pipe:${port}:${n}`, squared(sketch, points), {
         colour: tint(colour, pipes.length > ENTRIES_MAX ? 0.8 : 0.35),
         width,
+        evidence,
+        isHeadless: true,
         span: [start + 0.1 * n, start + 0.1 * (n + 1)],
       });
     if (pod.isGone) drawCross(sketch, `broken:${port}`, lerpPoint(...legs[1], 0.6));
@@ -203,8 +228,16 @@ function drawPipes(sketch: Sketch, pipes: readonly Pipe[], hub: string, open: nu
     sketch.rectOf('kernel'),
     (-pitch * Math.max(1, pipes.length)) / 2 - 4,
   );
-  const count = bold(t('form.keepalive.connections', { n: open }), isNarrow ? scale.label : scale.subject);
-  sketch.label('connections', count, lerpPoint(start, end, 0.5), isNarrow ? ANCHORS.right : ANCHORS.bottom);
+  const count = bold(
+    t('form.keepalive.connections', { n: open.length }),
+    isNarrow ? scale.label : scale.subject,
+  );
+  sketch.label(
+    'connections',
+    { ...count, evidence: counted(open) },
+    lerpPoint(start, end, 0.5),
+    isNarrow ? ANCHORS.right : ANCHORS.bottom,
+  );
 }
 
 export const keepaliveForm = defineForm(declaration, (reading) => {
@@ -223,17 +256,19 @@ export const keepaliveForm = defineForm(declaration, (reading) => {
   const [shown, folded] = fitPods(backends);
   const pipes = [...shown, ...folded].flatMap((pod) => {
     const end = shown.includes(pod) ? podId(pod.key) : 'more';
-    return connections.flatMap(({ port, server }) => (server === pod.key ? { port, pod, end } : []));
+    return connections.flatMap(({ port, server, evidence }) =>
+      server === pod.key ? { port, pod, end, evidence } : [],
+    );
   });
   const colour = backends[0]?.colour ?? cluster.colourOf(service);
-  const results = all.map((one) => resultOf(one, t));
-  const open = kept.length - pipes.filter(({ pod }) => pod.isGone).length;
+  const open = kept.filter(({ port }) => !pipes.some((pipe) => pipe.port === port && pipe.pod.isGone));
+  const rulesEvidence = rulesEvidenceOf(reading, '');
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const hub = reading.has('with:conntrack')
       ? conntrackBox(pipes, scale, t)
-      : kernelRule({ service, count: rules.length, colour }, scale, t);
+      : { ...kernelRule({ service, count: rules.length, colour }, scale, t), evidence: rulesEvidence };
     const kernel = kernelPanel(
       latest?.node ?? '',
       { height: scale.subject * (isNarrow ? 7 : 10), width: scale.subject * 11.4 },
@@ -246,7 +281,7 @@ export const keepaliveForm = defineForm(declaration, (reading) => {
     const source = crossFlow(
       sketch,
       { align: 'centre' },
-      servicePaper(key, colour, scale),
+      servicePaper({ key, evidence: stored(key, service) }, colour, scale),
       row({ width: scale.subject * 1.3, height: scale.subject * 1.3 }),
     );
     const balance = isNarrow
@@ -255,7 +290,7 @@ export const keepaliveForm = defineForm(declaration, (reading) => {
     // The earlier requests succeeded, which would contradict the reset.
     const outcome = pipes.at(-1)?.pod.isGone
       ? centred({ width: scale.label * 12 }, statusBox({ text: t('form.request.reset'), tone: 'bad' }, scale))
-      : resultsBox(results, sketch, t);
+      : resultsBox(all, sketch, t);
     sketch.fill(
       flow(
         sketch,
@@ -281,7 +316,7 @@ export const keepaliveForm = defineForm(declaration, (reading) => {
         isDotted: true,
       });
     if (pipes.length === 0) drawInlet(sketch, sketch.rectOf('kernel'), latest);
-    drawSource(sketch, recordId(key), 'kernel', colour);
+    drawSource(sketch, recordId(key), 'kernel', colour, rulesEvidence);
     drawPipes(sketch, pipes, isNarrow ? 'kernel' : (hub.id ?? ''), open, t);
   };
 });

@@ -1,4 +1,5 @@
 /** The runtime calls the CNI plugin for a new Pod, and the plugin connects it and gives it an address. */
+import { type Evidence, inferred, observed } from '../../../../protocol/evidence.ts';
 import { type Child, column, row } from '../../../diagram/box.ts';
 import { glide } from '../../../diagram/easing.ts';
 import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
@@ -14,6 +15,24 @@ export const CONNECTED = 0.8;
 
 export const newPodOn = ({ step: { part, subjects } }: Scene, { pods }: OpenNode): BridgedPod | undefined =>
   pods.find(({ key }) => part === 'cni' && key === subjects.find((one) => one.startsWith('pods/')));
+
+/** The runtime calls the plugin while the Pod's sandbox is in the state `Networking`. A Pod's address shows that it did. */
+function sandboxEvidenceOf(
+  { reading: { trace, topology }, step }: Scene,
+  { node }: OpenNode,
+  pod: BridgedPod,
+  state: 'Networking' | 'Ready',
+): Evidence {
+  const runtime = topology.machines.find(({ name }) => name === node)?.runtime ?? '';
+  const phase = trace
+    .phasesOf(runtime)
+    .findLast(
+      ({ chart, subject, to, atUs }) =>
+        chart === 'sandbox' && to === state && `pods/${subject}` === pod.key && atUs <= step.us,
+    );
+  if (phase) return observed(phase);
+  return pod.address ? pod.evidence : inferred('next-step', [pod.evidence]);
+}
 
 export function cniCallBox(scene: Scene, open: OpenNode): Child {
   const [{ subject, label, gap }, { t }] = [scene.scale, scene];
@@ -41,8 +60,12 @@ export function drawCni(scene: Scene, open: OpenNode): void {
   drawTrail(scene, 'add', [point(runtime.x, y), point(rightOf(plugin), y)], {
     drawn: pod.address ? 1 : glide(progress, 0.2, 0.8),
     colour: INK,
-    hasArrow: true,
+    evidence: sandboxEvidenceOf(scene, open, pod, 'Networking'),
   });
   const way = [point(plugin.x, y), point(fork.x, y), fork, ...vethOf(scene, open.node, pod.key).toReversed()];
-  if (pod.address) drawTrail(scene, 'connect', way, { drawn: glide(progress, 0, CONNECTED), hasArrow: true });
+  if (pod.address)
+    drawTrail(scene, 'connect', way, {
+      drawn: glide(progress, 0, CONNECTED),
+      evidence: sandboxEvidenceOf(scene, open, pod, 'Ready'),
+    });
 }

@@ -1,4 +1,6 @@
 /** An opened kernel, with the table that the step is about. */
+import { requestEvidence } from '../../parts/requests.ts';
+import { counted, observed } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { addressOf, type Connection } from '../../../trace/traffic/connection.ts';
@@ -56,7 +58,7 @@ function routesBox(scene: Scene, open: OpenNode): Box {
   // With three nodes, there is room only for the routes to the others.
   const routes = rows
     .filter((one) => rows.length < 3 || one !== open)
-    .map(({ node, podCidr }) => {
+    .map(({ node, podCidr, evidence }) => {
       const isTaken = open.node === from && node === to && at('match') > 0.8;
       const colour = isTaken ? PACKET_COLOUR : !connection && isCut(scene, open.node, node) && TONES.bad;
       const paint = colour
@@ -66,11 +68,10 @@ function routesBox(scene: Scene, open: OpenNode): Box {
         node === open.node ? t('packet.localRoute') : t('packet.via', { node }),
         colour ? INK : TONES.plain,
       ];
-      return station(
-        scene,
-        `route:${open.node}:${node}`,
-        pill(scene, paint, code(podCidr, scale.subject, ink), SPACER, bold(via, scale.label, ink)),
-      );
+      return station(scene, `route:${open.node}:${node}`, {
+        ...pill(scene, paint, code(podCidr, scale.subject, ink), SPACER, bold(via, scale.label, ink)),
+        evidence,
+      });
     });
   return column({ gap: scale.gap }, ...routes);
 }
@@ -105,24 +106,29 @@ function policiesBox(scene: Scene, { node, policies }: OpenNode): Box {
   } = scene;
   const isNamed = policies.some(({ key }) => subjects.includes(key));
   const width = scale.label * (policies.length > 1 ? 10 : 20);
-  const papers = policies.slice(0, POLICIES_MAX).map(({ key, name, direction, selector, peers }, i) => {
-    const rule = t(peers.length === 0 ? `packet.deny${direction}` : `packet.allow${direction}`, {
-      peers: peers.join(', '),
+  const papers = policies
+    .slice(0, POLICIES_MAX)
+    .map(({ key, name, direction, selector, peers, evidence }, i) => {
+      const rule = t(peers.length === 0 ? `packet.deny${direction}` : `packet.allow${direction}`, {
+        peers: peers.join(', '),
+      });
+      const text =
+        part === 'policy' ? `${elide(selector, scale.lettersMax) || t('packet.allPods')}: ${rule}` : rule;
+      const box = paper(
+        { key, evidence, name, kind: 'NetworkPolicy', colour: POLICY_COLOUR },
+        scale,
+        paragraph(text, scale.label, width, INK),
+      );
+      const isDue = part === 'policy' && progress < WRITTEN && (!isNamed || subjects.includes(key));
+      return station(scene, `policy:${node}:${i}`, { ...box, id: `copy:${node}:${i}` }, Number(!isDue));
     });
-    const text =
-      part === 'policy' ? `${elide(selector, scale.lettersMax) || t('packet.allPods')}: ${rule}` : rule;
-    const box = paper(
-      { key, name, kind: 'NetworkPolicy', colour: POLICY_COLOUR },
-      scale,
-      paragraph(text, scale.label, width, INK),
-    );
-    const isDue = part === 'policy' && progress < WRITTEN && (!isNamed || subjects.includes(key));
-    return station(scene, `policy:${node}:${i}`, { ...box, id: `copy:${node}:${i}` }, Number(!isDue));
-  });
   return row(
     { gap: scale.gap },
     ...papers,
-    policies.length > POLICIES_MAX && bold(`+${policies.length - POLICIES_MAX}`, scale.label),
+    policies.length > POLICIES_MAX && {
+      ...bold(`+${policies.length - POLICIES_MAX}`, scale.label),
+      evidence: counted(policies.slice(POLICIES_MAX)),
+    },
   );
 }
 
@@ -142,15 +148,18 @@ function queriesBox(scene: Scene): Box {
     const isBelow = isLast && (!isRoomy || queries.length === 1);
     return (isBelow ? column : row)(
       { gap: scale.gap * (isRoomy ? 2 : 1), align: 'start' },
-      station(scene, `query:${i}`, code(name, size)),
+      station(scene, `query:${i}`, { ...code(name, size), evidence: observed(query.first) }),
       station(
         scene,
         `answer:${i}`,
-        code(
-          answer === clusterIpOf(reading.trace, query.first) ? `ClusterIP ${answer}` : answer,
-          isBelow ? scale.subject * 1.2 : size,
-          answerColourOf(answer),
-        ),
+        {
+          evidence: observed(query.answer ?? query.first),
+          ...code(
+            answer === clusterIpOf(reading.trace, query.first) ? `ClusterIP ${answer}` : answer,
+            isBelow ? scale.subject * 1.2 : size,
+            answerColourOf(answer),
+          ),
+        },
         isLast ? at('arrive') : 1,
       ),
     );
@@ -179,7 +188,10 @@ function natContent(scene: Scene, { node }: OpenNode): readonly [title: string, 
       : [code(before, subject), icon('plain', subject, INK), code(after, subject, PACKET_COLOUR)];
   return [
     part === 'reply' ? scene.t('packet.reverses', { translation }) : translation,
-    station(scene, `nat:${node}`, pill(scene, ENTRY, ...entry)),
+    station(scene, `nat:${node}`, {
+      ...pill(scene, ENTRY, ...entry),
+      evidence: connection && requestEvidence(connection),
+    }),
   ];
 }
 
@@ -208,6 +220,7 @@ function conntrackBox(scene: Scene, { node }: OpenNode, view: KernelView): Child
       padding: [3, scale.gap],
       justify: 'centre',
       paint: ENTRY,
+      evidence: requestEvidence(connection),
       target: standsFor('packet:conntrack'),
     },
     bold('conntrack', scale.label, PACKET_COLOUR),
@@ -233,15 +246,26 @@ function choiceBox(scene: Scene, { mode, rules }: OpenNode): Child {
   const count = (rules?.endpoints.length ?? 0) + (rules?.hiddenCount ?? 0);
   const choice = row(
     { gap: scale.gap },
-    trailLabel(0, t(mode === 'ipvs' ? 'packet.roundRobin' : 'packet.random'), PACKET_COLOUR, scale),
+    trailLabel(
+      0,
+      t(mode === 'ipvs' ? 'packet.roundRobin' : 'packet.random'),
+      PACKET_COLOUR,
+      scale,
+      observed(connection.first),
+    ),
     icon(mode === 'ipvs' ? 'controllers' : 'random', scale.subject * 1.3, INK),
-    bold(`1/${count}`, scale.subject),
+    { ...bold(`1/${count}`, scale.subject), evidence: rules?.evidence },
   );
   return row(
     {},
     count > 1 && station(scene, 'choice', choice, at('match')),
     SPACER,
-    station(scene, 'dnat', trailLabel(Number(count > 1), 'DNAT', PACKET_COLOUR, scale), at('rewrite')),
+    station(
+      scene,
+      'dnat',
+      trailLabel(Number(count > 1), 'DNAT', PACKET_COLOUR, scale, requestEvidence(connection)),
+      at('rewrite'),
+    ),
   );
 }
 

@@ -1,4 +1,5 @@
 /** Places the nodes in a column, with kube-apiserver on their left and the outside on their right, or both above them. */
+import { allOf, counted } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { point, rect, rightOf } from '../../../diagram/geometry.ts';
 import { TONES, word } from '../../../shapes/basics.ts';
@@ -17,16 +18,20 @@ const STRETCH_MAX = { wide: 1.5, stacked: 1.3 } as const;
 const linksBox = (scene: Scene): Child =>
   hasBridges(scene) && row({ width: scene.scale.subject * (hasBypass(scene) ? 2.9 : 1.8) });
 
-function beyondBox({ beyond, scale, t }: Scene): Child {
-  const { nodeCount = 0, pods: keys = [] } = beyond ?? {};
+function beyondBox({ beyond, scale, t, reading }: Scene): Child {
+  const { nodes = [], pods: keys = [] } = beyond ?? {};
   const label = [
-    nodeCount > 0 && t('entrance.moreNodes', { n: nodeCount }),
+    nodes.length > 0 && t('entrance.moreNodes', { n: nodes.length }),
     keys.length > 0 && t('packet.podsBeyond', { n: keys.length }),
   ]
     .filter(Boolean)
     .join(' · ');
   const target = { kind: 'group', id: 'beyond', label, keys } as const;
-  return label !== '' && row({ id: 'beyond', padding: 2, target }, word(label, scale.label, TONES.plain));
+  const pods = keys.map((key) => ({ evidence: reading.cluster.evidenceOf(key) }));
+  const evidence = allOf(counted(nodes), counted(pods));
+  return (
+    label !== '' && row({ id: 'beyond', padding: 2, target, evidence }, word(label, scale.label, TONES.plain))
+  );
 }
 
 export function placeNodes(scene: Scene): void {

@@ -1,4 +1,6 @@
 /** How each of kube-proxy's modes finds the request's Service among those of the cluster: by a scan, or in one lookup. */
+import { lastWriteOf } from '../rule-sync.ts';
+import { allOf, type Evidence, inferred, observed, observedAll } from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { ramp } from '../../../diagram/easing.ts';
 import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
@@ -30,7 +32,6 @@ import { type ServiceTable, serviceTableAt, syncedAtUs } from '../kernel-tables.
 import { type Mode, MODES } from './packet-step.ts';
 import { drawTrail, pointOn } from './paths.ts';
 import type { PacketPicture } from './picture.ts';
-import { drawArrival } from './request.ts';
 import type { Scene } from './scene.ts';
 
 const NAMES = { iptables: 'iptables', ipvs: 'IPVS', nftables: 'nftables' } as const;
@@ -43,7 +44,15 @@ interface Lookup extends ServiceTable {
   /** How many cells are drawn, and which is the request's. */
   readonly count: number;
   readonly own: number;
+  /** The mode that the request's node runs in, its kube-proxy's latest write, and the request. */
+  readonly mode: string;
+  readonly write: Evidence | undefined;
+  readonly request: Evidence;
 }
+
+/** The node runs in one mode. What the others would do follows from the same Services. */
+const searchEvidenceOf = (mode: Mode, lookup: Lookup): Evidence =>
+  mode === lookup.mode ? lookup.request : inferred('illustration', lookup.services);
 
 /** The modes before the step's own have been played. */
 function shareOf({ step, reading, progress }: Scene, mode: Mode): number {
@@ -85,7 +94,7 @@ function laneBox(scene: Scene, mode: Mode, lookup: Lookup): Box {
       ? t('packet.checks', { n: Math.ceil(share * (lookup.index + 1)) })
       : t('packet.lookups', { n: 1 });
   const result = row(
-    { width: subject * 6.4, justify: 'end' },
+    { id: `cost:${mode}`, width: subject * 6.4, justify: 'end', evidence: searchEvidenceOf(mode, lookup) },
     bold(share > 0 ? cost : '?', subject * 1.15, isLit ? PACKET_COLOUR : TONES.plain),
   );
   const cells = column(
@@ -122,14 +131,16 @@ function writerBox({ scale, t }: Scene, node: string): Box {
   );
 }
 
-function drawWrite(scene: Scene, mode: Mode): void {
+function drawWrite(scene: Scene, mode: Mode, lookup: Lookup): void {
   const [writer, lane] = [scene.sketch.rectOf(WRITER_ID), scene.sketch.rectOf(`mode:${mode}`)];
   const { y } = centreOf(lane);
   const path = [point(rightOf(writer), y), point(lane.x, y)];
-  drawTrail(scene, `write:${mode}`, path, { colour: scene.colour, hasArrow: true });
+  const evidence = mode === lookup.mode ? lookup.write : inferred('illustration');
+  drawTrail(scene, `write:${mode}`, path, { colour: scene.colour, evidence });
 }
 
-function drawSearch(scene: Scene, mode: Mode, { own }: Lookup): void {
+function drawSearch(scene: Scene, mode: Mode, lookup: Lookup): void {
+  const { own } = lookup;
   const [{ sketch }, drawn] = [scene, shareOf(scene, mode)];
   const [rail, goal] = [sketch.rectOf(`rail:${mode}`), sketch.rectOf(`cell:${mode}:own`)];
   const checks = Array.from({ length: mode === 'iptables' ? own : 0 }, (_, i) =>
@@ -142,9 +153,13 @@ function drawSearch(scene: Scene, mode: Mode, { own }: Lookup): void {
     point(x, y),
     point(x, goal.y),
   ];
-  drawTrail(scene, `search:${mode}`, path, { drawn, width: 2.5 });
-  if (drawn === 1) drawArrival(scene, `found:${mode}`, path, PACKET_COLOUR);
-  else if (drawn > 0)
+  drawTrail(scene, `search:${mode}`, path, {
+    drawn,
+    width: 2.5,
+    evidence: searchEvidenceOf(mode, lookup),
+    isHeadless: drawn < 1,
+  });
+  if (drawn > 0 && drawn < 1)
     sketch.label(
       `search:${mode}`,
       envelope(`envelope:${mode}`, PACKET_COLOUR, sketch.scale.label),
@@ -162,24 +177,37 @@ export function modesDrawing(
   const table = tableOn(node);
   const entries = Math.max(table.names.length, table.index + 1);
   const count = Math.min(CELLS_MAX, entries);
-  const lookup = { ...table, count, own: Math.floor((table.index * count) / entries) };
+  const lookup: Lookup = {
+    ...table,
+    count,
+    own: Math.floor((table.index * count) / entries),
+    mode: rows.find((one) => one.node === node)?.mode || 'iptables',
+    write: observedAll([lastWriteOf(trace, `kube-proxy/${node}`, first.atUs)]),
+    request: allOf(observed(first), ...table.services),
+  };
   const sizes = (reading.has('with:nodes') ? rows.map((one) => one.node) : [node]).map((name) => ({
     name,
-    n: tableOn(name).names.length,
+    ...tableOn(name),
   }));
   return (scene) => {
     const { sketch, scale, isStacked } = scene;
-    const nodes = sizes.map(({ name, n }) =>
+    const nodes = sizes.map(({ name, names, services: [service, ...others] }) =>
       nodePanel(
         name,
         scale,
         { gap: 0, padding: [scale.gap, isStacked && sizes.length > 1 ? 4 : scale.padding] },
-        word(t('packet.ports', { n }), scale.label, TONES.plain),
+        {
+          ...word(t('packet.ports', { n: names.length }), scale.label, TONES.plain),
+          evidence: service && allOf(service, ...others),
+        },
       ),
     );
     const packet =
       !(isStacked && nodes.length > 1) &&
-      row({ id: 'lookup' }, capsuleBox(requestCapsule([t('packet.to'), destination]), scale));
+      row(
+        { id: 'lookup', evidence: observed(first) },
+        capsuleBox(requestCapsule([t('packet.to'), destination]), scale),
+      );
     const lanes = MODES.map((mode) => laneBox(scene, mode, lookup));
     const withWriter = () =>
       row(
@@ -196,7 +224,7 @@ export function modesDrawing(
     );
     for (const mode of MODES) {
       drawSearch(scene, mode, lookup);
-      if (!isStacked && scene.step.views.includes(mode)) drawWrite(scene, mode);
+      if (!isStacked && scene.step.views.includes(mode)) drawWrite(scene, mode, lookup);
     }
   };
 }

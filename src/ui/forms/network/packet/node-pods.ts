@@ -2,6 +2,7 @@
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { addressOf } from '../../../trace/traffic/connection.ts';
 import { type FormPod, formPodOf, podKeyOf } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
@@ -60,6 +61,7 @@ export function deletedPodsOn(
     .filter((pod) => addresses.has(pod.status?.podIP ?? '') && !trace.objectAt(podKeyOf(pod), us))
     .map((pod) => ({
       ...bridged(pod, reading, 0),
+      evidence: evidenceAt(trace, podKeyOf(pod), us),
       name: t('packet.deleted'),
       state: 'off',
       isDeleted: true,

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { hasArrowhead } from '../../../diagram/frame.ts';
 import type { Action } from '../../../../protocol/action.ts';
 import { centreOf, type Size } from '../../../diagram/geometry.ts';
 import { frameProblems, textsOf } from '../../../diagram/testing/frame-problems.ts';
@@ -197,7 +198,7 @@ test('requests from outside get SNAT, a kept connection skips the rules, and a s
     service: { key: 'services/default/web' },
     connection: { isTracked: false },
   });
-  expect(serviceTableAt(trace, '192.0.2.10:30080', trace.frontierUs)).toEqual({
+  expect(serviceTableAt(trace, '192.0.2.10:30080', trace.frontierUs)).toMatchObject({
     names: ['kubernetes', 'web'],
     index: 2,
   });
@@ -285,7 +286,11 @@ test('a Pod’s request shows only what takes part, and its reply passes the ent
     expect.arrayContaining(['example.com?', '203.0.113.80', 'query', 'answer']),
   );
   expect(textsIn('packet:dns').join()).not.toContain('ClusterIP');
-  expect(frameOf('packet:dns', AREAS.wide).wires.find(({ id }) => id === 'query')?.hasArrow).toBe(true);
+  expect(
+    frameOf('packet:dns', AREAS.wide)
+      .wires.filter(hasArrowhead)
+      .map(({ id }) => id),
+  ).toContain('query');
   get('far', field('pods/default/web', 'podIP'));
   const direct = frameOf('packet:reply', AREAS.wide);
   const route = direct.items.find(({ id }) => id === 'route:node-2:node-1') ?? expect.unreachable();

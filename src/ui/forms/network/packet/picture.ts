@@ -1,5 +1,17 @@
 /** Everything that a packet step draws apart from its motion: the opened nodes and what their kernels hold. */
 import type { Node } from '../../../../kube/types/node.ts';
+import { requestEvidence } from '../../parts/requests.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { lastChangeTo, lastWriteOf } from '../rule-sync.ts';
+import {
+  allOf,
+  type Cited,
+  type Evidence,
+  inferred,
+  observed,
+  observedAll,
+} from '../../../../protocol/evidence.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { addressOf } from '../../../trace/traffic/connection.ts';
 import { nodeEntryPointsAt } from '../../../trace/traffic/services.ts';
@@ -12,7 +24,10 @@ import {
   desiredRulesAt,
   policiesOf,
   type PolicyLine,
+  rulesEvidenceAt,
+  type ServicePortKey,
   type ServiceRules,
+  slicesAt,
   syncedAtUs,
 } from '../kernel-tables.ts';
 import { type BridgedPod, deletedPodsOn, podsBeyond, podsOn } from './node-pods.ts';
@@ -23,14 +38,15 @@ const ENDPOINTS_MAX = 4;
 /** A step in which no time passes counts the requests of this span. */
 const RECENT_IN_US = 2_000_000;
 
-export interface ShownRules extends ServiceRules {
+export interface ShownRules extends ServiceRules, Cited {
   /** The endpoints that have no row. */
   readonly hiddenCount: number;
   /** The endpoints that the Service no longer has. */
   readonly stale: readonly string[];
 }
 
-export interface OpenNode {
+/** It cites its Node. */
+export interface OpenNode extends Cited {
   readonly node: string;
   readonly address: string;
   readonly isReady: boolean;
@@ -38,6 +54,9 @@ export interface OpenNode {
   /** The part that writes its rules or its policies. */
   readonly writer: string;
   readonly isWriterDown: boolean;
+  /** The watch event or the list that told the writer about the step's object, and its write. */
+  readonly change: HopEvent | undefined;
+  readonly write: Evidence | undefined;
   readonly pods: readonly BridgedPod[];
   readonly podCidr: string;
   readonly mode: string;
@@ -49,7 +68,7 @@ export interface PacketPicture {
   readonly step: PacketStep;
   readonly rows: readonly OpenNode[];
   /** What an overview of the cluster has no room for. */
-  readonly beyond: { readonly nodeCount: number; readonly pods: readonly string[] } | undefined;
+  readonly beyond: { readonly nodes: readonly Cited[]; readonly pods: readonly string[] } | undefined;
   /** The stream's requests during the step. */
   readonly requests: readonly TracedRequest[];
 }
@@ -57,21 +76,24 @@ export interface PacketPicture {
 /** kube-proxy syncs at most once a second, and then needs time to write. */
 const SYNC_LAG_IN_US = 2_000_000;
 
+const haveSameRules = (trace: TraceWindow, service: ServicePortKey, us: number, otherUs: number): boolean =>
+  JSON.stringify(desiredRulesAt(trace, service, us)) ===
+  JSON.stringify(desiredRulesAt(trace, service, otherUs));
+
 /** A step that shows rules being written also plays the sync that is due, unless that node's kube-proxy has fallen behind. */
 function writtenAtUs(trace: TraceWindow, { part, service }: PacketStep, node: string, us: number): number {
   const syncedUs = syncedAtUs(trace, node, us);
   if (part !== 'rules' || !service || partFaultOn(trace, us, `kube-proxy/${node}`) !== null) return syncedUs;
-  const [written, due] = [syncedUs, Math.max(syncedUs, us - SYNC_LAG_IN_US)].map((atUs) =>
-    JSON.stringify(desiredRulesAt(trace, service, atUs)),
-  );
-  return written === due ? us : syncedUs;
+  return haveSameRules(trace, service, syncedUs, Math.max(syncedUs, us - SYNC_LAG_IN_US)) ? us : syncedUs;
 }
 
 /** The rules as kube-proxy last wrote them on a node. The request's own endpoint always has a row. */
 function rulesOn(trace: TraceWindow, step: PacketStep, node: string, us: number): ShownRules | undefined {
   const { service, connection } = step;
-  const rules = service && desiredRulesAt(trace, service, writtenAtUs(trace, step, node, us));
-  if (!service || !rules) return undefined;
+  if (!service) return undefined;
+  const writtenUs = writtenAtUs(trace, step, node, us);
+  const rules = desiredRulesAt(trace, service, writtenUs);
+  if (!rules) return undefined;
   const isOwn = connection?.node === node && isTranslated(connection);
   // conntrack keeps an endpoint that the rules have lost.
   const chosen = isOwn ? [connection.newDestination] : [];
@@ -80,6 +102,7 @@ function rulesOn(trace: TraceWindow, step: PacketStep, node: string, us: number)
   const current = desiredRulesAt(trace, service, us)?.endpoints ?? [];
   return {
     ...rules,
+    evidence: rulesEvidenceAt(trace, service.key, writtenUs, lastWriteOf(trace, `kube-proxy/${node}`, us)),
     address:
       isOwn || (connection?.node === node && !connection.client) ? connection.destination : rules.address,
     endpoints,
@@ -118,6 +141,33 @@ function policiesOn(trace: TraceWindow, step: PacketStep, node: string, pods: re
   ];
 }
 
+/** The policy that a step shows being written. */
+export const policyOf = ({ subjects }: PacketStep, policies: readonly PolicyLine[]): string | undefined =>
+  subjects.find((one) => one.startsWith('networkpolicies.')) ?? policies[0]?.key;
+
+/** A write that is due but has not been sent is inferred from the change that calls for it. */
+function syncOn(
+  trace: TraceWindow,
+  step: PacketStep,
+  { node, writer, policies }: Pick<OpenNode, 'node' | 'writer' | 'policies'>,
+): Pick<OpenNode, 'change' | 'write'> {
+  const { part, service, us } = step;
+  const write = lastWriteOf(trace, writer, us);
+  const changeOf = (keys: readonly string[]) => lastChangeTo(trace, writer, keys, us);
+  const written = (change: HopEvent | undefined, isDue: boolean) => ({
+    change,
+    write: change && isDue ? inferred('next-step', [observed(change)]) : observedAll([write]),
+  });
+  if (part === 'policy') {
+    const change = changeOf([policyOf(step, policies) ?? '']);
+    return written(change, (write?.atUs ?? 0) < (change?.atUs ?? 0));
+  }
+  if (part !== 'rules' || !service) return written(undefined, false);
+  const change = changeOf([service.key, ...slicesAt(trace, service.key, us).map(({ key }) => key)]);
+  const isDue = !haveSameRules(trace, service, syncedAtUs(trace, node, us), us);
+  return written(change, isDue && (write?.atUs ?? 0) < (change?.atUs ?? 0));
+}
+
 /** A request, or a step about certain Pods, opens only their nodes, and a second one for comparison unless a Pod sends it. */
 function nodesOf(reading: Reading, step: PacketStep): readonly string[] {
   const { part, nodes, connection, service, subjects } = step;
@@ -144,7 +194,17 @@ function shownOn(
   return podsOn({ ...reading, us: connection.first.atUs }, node, wanted)
     .filter(({ rank }) => rank !== undefined)
     .map((pod) =>
-      pod.key === connection.client ? { ...pod, state: 'ready', address: connection.source } : pod,
+      pod.key === connection.client
+        ? {
+            ...pod,
+            state: 'ready',
+            address: connection.source,
+            evidence:
+              pod.address === connection.source
+                ? pod.evidence
+                : allOf(pod.evidence, requestEvidence(connection)),
+          }
+        : pod,
     );
 }
 
@@ -163,10 +223,13 @@ export function pictureOf(reading: Reading, step: PacketStep): PacketPicture {
     const object = trace.objectAt(`nodes/${node}`, step.us)?.object;
     const conditions = (object as Node | undefined)?.status?.conditions ?? [];
     const writer = `${part === 'policy' ? 'network-agent' : 'kube-proxy'}/${node}`;
+    const policies = policiesOn(trace, step, node, pods);
     return {
       node,
+      evidence: evidenceAt(trace, `nodes/${node}`, step.us),
       pods,
       writer,
+      ...syncOn(trace, step, { node, writer, policies }),
       address: nodeEntryPointsAt(trace, us).find((one) => one.node === node)?.address ?? '',
       isReady: conditions.some(({ type, status }) => type === 'Ready' && status === 'True'),
       isOff: faultOn(`kernel/${node}`) === 'power-off',
@@ -175,16 +238,18 @@ export function pictureOf(reading: Reading, step: PacketStep): PacketPicture {
       mode:
         trace.viewStateAt(`kube-proxy/${node}`, us)?.rows.find(({ name }) => name === 'mode')?.value ?? '',
       rules: rulesOn(trace, step, node, us),
-      policies: policiesOn(trace, step, node, pods),
+      policies,
     };
   });
   const span = { fromUs: us > sinceUs ? sinceUs : step.us - RECENT_IN_US, toUs: step.us };
-  const nodeCount = reading.topology.machines.length - rows.length;
-  const isOverview = !connection && (nodeCount === 0 || rows.length === NODES_MAX);
+  const nodes = reading.topology.machines
+    .filter(({ name }) => !names.includes(name))
+    .map(({ name }) => ({ evidence: evidenceAt(trace, `nodes/${name}`, step.us) }));
+  const isOverview = !connection && (nodes.length === 0 || rows.length === NODES_MAX);
   return {
     step,
     rows,
-    beyond: isOverview ? { nodeCount, pods: podsBeyond(reading, names) } : undefined,
+    beyond: isOverview ? { nodes, pods: podsBeyond(reading, names) } : undefined,
     requests: stream.length > 0 ? tracedRequestsIn(trace, span, (id) => id === CLIENTS) : [],
   };
 }

@@ -1,4 +1,6 @@
 /** One packet on its way: out of the client, through the kernel's tables, and to its server or to where it fails. */
+import { requestEvidence } from '../../parts/requests.ts';
+import { allOf, type Evidence, inferred, observed } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, row } from '../../../diagram/box.ts';
 import { glide, ramp } from '../../../diagram/easing.ts';
 import { mix } from '../../../diagram/frame.ts';
@@ -24,7 +26,7 @@ import { PACKET_COLOUR } from '../../parts/traffic.ts';
 import { type Capsule, capsuleBox, capsulesOf, requestCapsule } from './capsule.ts';
 import { hasFailed } from './packet-step.ts';
 import { drawTrail, laneOf, lastOf, type Legs, legsOf, linkOf, type Path, pointOn, vethOf } from './paths.ts';
-import { PHASES } from './phases.ts';
+import { type Phase, PHASES } from './phases.ts';
 import { type OpenNode, rowOf } from './picture.ts';
 import { pill } from './rules.ts';
 import { findRect, type Scene, station } from './scene.ts';
@@ -145,15 +147,37 @@ function drawMismatches(scene: Scene): void {
 }
 
 /** The last bit of a path, as an arrow. The rest may pass under labels. */
-export function drawArrival(scene: Scene, id: string, path: Path, colour: string): void {
+export function drawArrival(scene: Scene, id: string, path: Path, colour: string, evidence: Evidence): void {
   const [from, to] = path.slice(-2);
   if (from && to)
     drawTrail(
       scene,
       id,
       [point(to.x + 12 * Math.sign(from.x - to.x), to.y + 12 * Math.sign(from.y - to.y)), to],
-      { colour, hasArrow: true },
+      { colour, evidence },
     );
+}
+
+/** The request with its way to the server. Unless a process got it, no message names the Pod that has its address. */
+export function deliveryEvidenceOf({ rows }: Scene, connection: Connection): Evidence {
+  const { outcome, newDestination } = connection;
+  const addressee = rows
+    .flatMap(({ pods }) => pods)
+    .find(({ address }) => address === addressOf(newDestination));
+  const isServed = outcome === 'answered' || outcome === 'waiting';
+  return addressee && !isServed
+    ? allOf(requestEvidence(connection), addressee.evidence)
+    : requestEvidence(connection);
+}
+
+/** The message that travels a leg. A lookup's answer and a rule's rejection take the last two. */
+function legEvidenceOf(scene: Scene, connection: Connection, phase: Phase): Evidence {
+  const { part } = scene.step;
+  const { first, answer, outcome } = connection;
+  const isLast = phase === 'deliver' || phase === 'arrive';
+  if (answer && (part === 'reply' || (isLast && (part === 'dns' || outcome === 'rejected'))))
+    return observed(answer);
+  return isLast || part === 'dns' ? deliveryEvidenceOf(scene, connection) : observed(first);
 }
 
 /** A rewrite flips the packet over. */
@@ -163,7 +187,12 @@ function flipped(box: Box, share: number): Box {
 }
 
 /** The query and its answer share one path, so each gets a numbered arrow into its Pod. */
-function drawLookup(scene: Scene, legs: Legs, colours: readonly [query: string, answer: string]): void {
+function drawLookup(
+  scene: Scene,
+  connection: Connection,
+  legs: Legs,
+  colours: readonly [query: string, answer: string],
+): void {
   const { sketch, t, at, isStacked } = scene;
   for (const [i, [phase, verb]] of (
     [
@@ -173,12 +202,13 @@ function drawLookup(scene: Scene, legs: Legs, colours: readonly [query: string, 
   ).entries()) {
     const [path = [], colour = INK] = [legs[phase], colours[i]];
     if (path.length < 2 || at(phase) < 1) continue;
-    if (verb === 'query') drawArrival(scene, verb, path, colour);
+    const evidence = legEvidenceOf(scene, connection, phase);
+    if (verb === 'query') drawArrival(scene, verb, path, colour, evidence);
     const { x, y } = lastOf(path);
-    if (!isStacked && scene.step.connection?.server)
+    if (!isStacked && connection.server)
       sketch.label(
         `lookup:${verb}`,
-        trailLabel(i, t(`packet.${verb}`), colour, sketch.scale),
+        trailLabel(i, t(`packet.${verb}`), colour, sketch.scale, evidence),
         point(x - 10, y + 5),
         [1, 0],
       );
@@ -197,9 +227,12 @@ export function drawRequest(scene: Scene, connection: Connection): void {
     drawTrail(scene, `trail:${part === 'reply' || part === 'dns' ? part : ''}:${phase}`, legs[phase] ?? [], {
       drawn: at(phase),
       colour: phase === 'arrive' ? colour : before.colour,
+      evidence: legEvidenceOf(scene, connection, phase),
+      isHeadless: true,
     });
-  if (at('arrive') === 1) drawArrival(scene, 'arrival', legs.arrive ?? [], colour);
-  if (part === 'dns') drawLookup(scene, legs, [before.colour, colour]);
+  if (at('arrive') === 1)
+    drawArrival(scene, 'arrival', legs.arrive ?? [], colour, legEvidenceOf(scene, connection, 'arrive'));
+  if (part === 'dns') drawLookup(scene, connection, legs, [before.colour, colour]);
   if (part === 'send' && service && connection.client !== '') drawMismatches(scene);
   drawPacket(scene, connection, legs, [before, { ...after, colour }]);
 }
@@ -234,7 +267,12 @@ function drawPacket(
     sketch.label('packet-copy', copy, centreOf(left));
   sketch.label(
     'packet',
-    { ...box, opacity: ramp(at('send'), 0, 0.4), target: standsFor('packet') },
+    {
+      ...box,
+      opacity: ramp(at('send'), 0, 0.4),
+      target: standsFor('packet'),
+      evidence: legEvidenceOf(scene, connection, phase),
+    },
     centreOf(place),
   );
 }
@@ -255,6 +293,6 @@ export function drawQuestion(scene: Scene): void {
     lastOf(to.veth),
   ];
   const [box, drawn] = [questionBox(scene, to.address), glide(scene.progress, 0, 0.9)];
-  drawTrail(scene, 'question', path, { drawn, isDashed: true });
+  drawTrail(scene, 'question', path, { drawn, evidence: inferred('supposed'), isHeadless: true });
   if (drawn > 0) scene.sketch.label('packet', box, centreOf(placeOf(scene, box, pointOn(path, drawn))));
 }

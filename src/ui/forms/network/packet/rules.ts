@@ -70,7 +70,7 @@ export function rulesBox(scene: Scene, open: OpenNode, isIdle: boolean): Box {
   } = scene;
   const [{ node }, rules] = [open, rulesNowOf(scene, open)];
   const dimmed = (box: Box, paint: Surface) =>
-    isIdle ? row({ width: box.width, height: scale.label, paint }) : box;
+    isIdle ? row({ width: box.width, height: scale.label, paint }) : { ...box, evidence: rules?.evidence };
   const address = addressBox(scene, rules ?? open.rules);
   // The packet rests on its endpoint's row.
   const packet =

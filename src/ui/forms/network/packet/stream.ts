@@ -1,4 +1,5 @@
 /** The outside of the cluster, and the stream of requests from there with its counts. */
+import { counted } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, row } from '../../../diagram/box.ts';
 import { ramp } from '../../../diagram/easing.ts';
 import { addressOf } from '../../../trace/traffic/connection.ts';
@@ -13,33 +14,41 @@ import { hasFailed } from './packet-step.ts';
 import { drawTrail, lastOf, legsOf, pointOn } from './paths.ts';
 import { PHASES } from './phases.ts';
 import { rowOf } from './picture.ts';
-import { drawArrival } from './request.ts';
+import { deliveryEvidenceOf, drawArrival } from './request.ts';
 import type { Scene } from './scene.ts';
 
 const ENVELOPES = 8;
 const PILE = { columns: 12, rows: 6 } as const;
 
-const countOf = ({ requests, progress }: Scene, test: (request: TracedRequest) => boolean): number =>
-  requests.slice(0, Math.round(requests.length * ramp(progress, 0.4, 1))).filter(test).length;
+const countedSoFar = (
+  { requests, progress }: Scene,
+  test: (request: TracedRequest) => boolean,
+): readonly TracedRequest[] =>
+  requests.slice(0, Math.round(requests.length * ramp(progress, 0.4, 1))).filter(test);
 
 /** It has the room of its last value from the start. */
-const counter = ({ scale, requests }: Scene, count: number, colour: string): Box =>
+const counter = (
+  { scale, requests }: Scene,
+  id: string,
+  own: readonly TracedRequest[],
+  colour: string,
+): Box =>
   centred(
-    { width: String(requests.length).length * scale.subject * 0.7 },
-    bold(String(count), scale.subject, colour),
+    { id, evidence: counted(own), width: String(requests.length).length * scale.subject * 0.7 },
+    bold(String(own.length), scale.subject, colour),
   );
 
 /** The requests that a Pod has received during the step. */
 export function servedBox(scene: Scene, { key, colour, isDeleted }: BridgedPod): Child {
   const { scale, requests, rows, isStacked } = scene;
   if (requests.length === 0 || isDeleted) return false;
-  const count = countOf(scene, (one) => isServed(one) && one.end.pod === key);
-  const dots = Math.ceil(count * Math.min(1, (PILE.columns * PILE.rows * 1.8) / requests.length));
+  const served = countedSoFar(scene, (one) => isServed(one) && one.end.pod === key);
+  const dots = Math.ceil(served.length * Math.min(1, (PILE.columns * PILE.rows * 1.8) / requests.length));
   const hasPile = !isStacked && rows.every(({ pods }) => pods.length < 2);
   return row(
     { gap: scale.gap },
     icon('packet', scale.label, inkOf(colour)),
-    counter(scene, count, inkOf(colour)),
+    counter(scene, `served:${key}`, served, inkOf(colour)),
     hasPile &&
       pile(
         repeated(colour, dots),
@@ -61,13 +70,13 @@ export function outsideBox(scene: Scene): Box | undefined {
   if (!connection || (connection.client !== '' && rowOf(scene, connection.serverNode))) return undefined;
   const isClient = connection.client === '';
   const tallies = (requests.length > 0 ? [true, false] : []).map((isOk) => {
-    const count = countOf(scene, ({ failedAt }) => isOk === (failedAt === undefined));
+    const own = countedSoFar(scene, ({ failedAt }) => isOk === (failedAt === undefined));
     return centred(
       {},
       row(
         { gap: scale.gap },
-        { ...outcomeMark(isOk, scale.subject), opacity: count > 0 ? 1 : 0.3 },
-        counter(scene, count, INK),
+        { ...outcomeMark(isOk, scale.subject), opacity: own.length > 0 ? 1 : 0.3 },
+        counter(scene, `tally:${isOk}`, own, INK),
       ),
       word(t(isOk ? 'entrance.succeeded' : 'packet.failed'), scale.label, TONES.plain),
     );
@@ -99,8 +108,9 @@ export function drawStream(scene: Scene): void {
       const [legs, id] = [legsOf(scene, connection), `stream:${connection.newDestination}`];
       const path = PHASES.flatMap((phase) => legs[phase] ?? []);
       const colour = hasFailed(connection) ? TONES.bad : PACKET_COLOUR;
-      drawTrail(scene, id, path, { colour });
-      if (!hasFailed(connection)) drawArrival(scene, `${id}:end`, path, colour);
+      const evidence = deliveryEvidenceOf(scene, connection);
+      drawTrail(scene, id, path, { colour, evidence, isHeadless: true });
+      if (!hasFailed(connection)) drawArrival(scene, `${id}:end`, path, colour, evidence);
       else if (connection.outcome === 'unclaimed' || connection.outcome === 'refused')
         sketch.label(id, outcomeMark(false, sketch.scale.subject * 1.2), lastOf(legs.deliver ?? path));
       return { path, colour };

@@ -4,12 +4,19 @@ import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import { appOf } from '../../../../kube/relations/app.ts';
 import type { NetworkPolicy, NetworkPolicyRule } from '../../../../kube/types/network.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
+import { allOf, type Cited, type Evidence, inferred, stored } from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, type Point, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { peerText, portsText, selectorText } from '../../../story/poses/summaries.ts';
-import { connectionOf, isDnsQuery, requestsUpTo } from '../../../trace/traffic/connection.ts';
+import {
+  type Connection,
+  connectionOf,
+  isDnsQuery,
+  requestsUpTo,
+} from '../../../trace/traffic/connection.ts';
 import { bold, centred, FLOOR, GROUND, INK, surface, tint, TONES, word } from '../../../shapes/basics.ts';
 import { valueBox } from '../../../shapes/records/record.ts';
 import { podId } from '../../../shapes/things/pod.ts';
@@ -20,7 +27,7 @@ import { defineForm } from '../../declare.ts';
 import { envelope, outcomeMark, statusBox } from '../../parts/marks.ts';
 import { floorTitle } from '../../parts/panels.ts';
 import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
-import { isRefused } from '../../parts/requests.ts';
+import { isRefused, requestEvidence } from '../../parts/requests.ts';
 import { fitPods, namespaceIn } from '../service.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawAsked } from '../../parts/traffic.ts';
@@ -32,7 +39,7 @@ const CLIENTS_MAX = 2;
 const POLICIES_MAX = 2;
 const REPLICAS_MAX = 3;
 
-interface Door {
+interface Door extends Cited {
   readonly from: string;
   readonly ports: string;
 }
@@ -44,12 +51,22 @@ interface Client extends FormPod {
   readonly policies: readonly string[];
   /** A question asks about its next attempt. */
   readonly isAsked: boolean;
-  /** Of its latest attempt under the current policies. */
-  readonly connects: boolean | undefined;
+  /** Its latest attempt under the current policies. */
+  readonly attempt: Connection | undefined;
+}
+
+/** The Pods that the policies' links may end at. */
+interface Isolated {
+  readonly server: Cited;
+  readonly client: Client | undefined;
 }
 
 /** A sign is short, so it leaves out the policy's own namespace beside labels. */
-function doorOf({ from = [], ports }: NetworkPolicyRule, namespace: string, t: Translate): Door {
+function doorOf(
+  { from = [], ports }: NetworkPolicyRule,
+  namespace: string,
+  t: Translate,
+): Omit<Door, 'evidence'> {
   const peers = from.map((peer) =>
     peer.ipBlock || peer.namespaceSelector
       ? peerText(peer, namespace, t)
@@ -143,7 +160,7 @@ function clientsOf(reading: Reading, server: Pod, changedAtUs: number): readonly
       isNeighbour: pod.metadata.namespace === server.metadata.namespace,
       policies: policiesOf(reading, pod).map((one) => one.key),
       isAsked: reading.settings('with:request').includes(pod.metadata.name ?? ''),
-      connects: attempt && attempt.outcome === 'answered',
+      attempt,
     };
   });
 }
@@ -151,20 +168,34 @@ function clientsOf(reading: Reading, server: Pod, changedAtUs: number): readonly
 /** From each policy to the walls that it builds. */
 function drawSelections(
   sketch: Sketch,
-  policies: readonly string[],
-  client: Client | undefined,
+  policies: ReturnType<typeof policiesOf>,
+  { server, client }: Isolated,
   t: Translate,
 ): void {
-  const look = { colour: 'var(--t2)', isDotted: true, width: 3 };
-  for (const [i, key] of policies.entries()) {
+  for (const [i, { key, object }] of policies.entries()) {
+    const lookOf = (pod: Cited) => ({
+      colour: 'var(--t2)',
+      isDotted: true,
+      width: 3,
+      evidence: allOf(stored(key, object), pod.evidence),
+      isHeadless: true,
+    });
     const from = sketch.labels.find(({ id }) => id === `policy:${key}`)?.rect;
     if (from === undefined) continue;
     const { x, y } = centreOf(from);
-    sketch.wire(`selects:${key}`, [point(x, bottomOf(from)), point(x, sketch.rectOf('wall').y)], look);
+    sketch.wire(
+      `selects:${key}`,
+      [point(x, bottomOf(from)), point(x, sketch.rectOf('wall').y)],
+      lookOf(server),
+    );
     if (i > 0 || !client?.policies.includes(key)) continue;
     const wall = sketch.rectOf(`wall:${client.key}`);
     const turn = point(centreOf(wall).x, y + sketch.scale.gap * 2);
-    sketch.wire(`selects:${client.key}`, [point(from.x, turn.y), turn, point(turn.x, wall.y)], look);
+    sketch.wire(
+      `selects:${client.key}`,
+      [point(from.x, turn.y), turn, point(turn.x, wall.y)],
+      lookOf(client),
+    );
     sketch.label(
       'selects',
       word(t('form.policy.isolates'), sketch.scale.label, 'var(--t2)'),
@@ -176,11 +207,11 @@ function drawSelections(
 
 function drawAttempt(
   sketch: Sketch,
-  { key, colour, connects, isNeighbour, isAsked }: Client,
+  { key, colour, attempt, isNeighbour, isAsked }: Client,
   server: string,
   isWalled: boolean,
 ): void {
-  if (connects === undefined && !isAsked) return;
+  const connects = attempt?.outcome === 'answered';
   const [from, to] = [
     sketch.rectOf(podId(key)),
     sketch.rectOf(connects || (isAsked && !isWalled) ? podId(server) : 'wall'),
@@ -191,7 +222,13 @@ function drawAttempt(
     ? [point(rightOf(from), y), point(to.x - stop, y)]
     : [point(from.x, y), point(rightOf(to) + stop, y)];
   if (isAsked) return drawAsked(sketch, `asked:${key}`, points, colour);
-  sketch.wire(`attempt:${key}:${connects}`, points, { colour, width: 4, hasArrow: true, span: [0.3, 0.7] });
+  if (attempt === undefined) return;
+  sketch.wire(`attempt:${key}:${connects}`, points, {
+    colour,
+    width: 4,
+    evidence: requestEvidence(attempt),
+    span: [0.3, 0.7],
+  });
   sketch.send(envelope(`packet:${key}`, colour, sketch.scale.label), points, [0.3, 0.7]);
   if (!connects)
     sketch.label(
@@ -210,7 +247,7 @@ const tag = (content: string, colour: string, { scale }: Sketch) =>
 
 function drawDoors(sketch: Sketch, doors: readonly Door[], t: Translate): void {
   const [{ scale, isNarrow }, at] = [sketch, sketch.rectOf('wall')];
-  for (const [i, { from, ports }] of doors.entries()) {
+  for (const [i, { from, ports, evidence }] of doors.entries()) {
     const y = centreOf(at).y + (i - (doors.length - 1) / 2) * scale.subject * 4.6;
     sketch.paint(
       `door:${i}`,
@@ -225,6 +262,7 @@ function drawDoors(sketch: Sketch, doors: readonly Door[], t: Translate): void {
         padding: isNarrow ? 3 : scale.gap,
         paint: surface(GROUND, { stroke: TONES.good }),
         cue: 0.4,
+        evidence,
       },
       bold(
         t('form.policy.allows', { ports: elide(ports, scale.lettersMax) }),
@@ -243,7 +281,13 @@ function drawDoors(sketch: Sketch, doors: readonly Door[], t: Translate): void {
 }
 
 /** Before any client has tried: one that the first rule allows, and one that no rule does. */
-function drawCallers(sketch: Sketch, hasDoor: boolean, isClosed: boolean, t: Translate): void {
+function drawCallers(
+  sketch: Sketch,
+  hasDoor: boolean,
+  isClosed: boolean,
+  evidence: Evidence,
+  t: Translate,
+): void {
   const [{ scale, isNarrow }, wall] = [sketch, sketch.rectOf('wall')];
   const x = Math.max(sketch.area.x + scale.padding, wall.x - scale.subject * 20);
   const caller = (kind: 'allowed' | 'refused', y: number) => {
@@ -259,7 +303,7 @@ function drawCallers(sketch: Sketch, hasDoor: boolean, isClosed: boolean, t: Tra
     const from = sketch.place(id, box, point(x, y), ANCHORS.left);
     const end = isAllowed ? wall.x + scale.subject * (isNarrow ? 1 : 2.6) : wall.x - scale.subject * 0.8;
     const points = [point(rightOf(from), y), point(end, y)];
-    sketch.wire(id, points, { colour, width: 4, hasArrow: true, span: [0.45, 0.8] });
+    sketch.wire(id, points, { colour, width: 4, evidence, span: [0.45, 0.8] });
     sketch.send(envelope(`packet:${kind}`, colour, scale.label), points, [0.45, 0.8]);
     if (!isAllowed)
       sketch.label('dropped', { ...outcomeMark(false, scale.subject * 1.5), cue: 0.8 }, point(wall.x, y));
@@ -271,7 +315,7 @@ function drawCallers(sketch: Sketch, hasDoor: boolean, isClosed: boolean, t: Tra
 function drawPolicies(
   sketch: Sketch,
   shown: ReturnType<typeof policiesOf>,
-  client: Client | undefined,
+  isolated: Isolated,
   t: Translate,
 ): void {
   const { scale, isNarrow } = sketch;
@@ -284,6 +328,7 @@ function drawPolicies(
         centred(
           {
             id: `policy:${own}`,
+            evidence: stored(own, object),
             padding: [scale.gap / 2, scale.padding],
             paint: recordPaint({ colour: INK, role: 'source' }),
           },
@@ -296,13 +341,7 @@ function drawPolicies(
     ),
     point(centreOf(at).x, at.y - (isNarrow ? 0 : scale.subject * 2.5)),
   );
-  if (!isNarrow)
-    drawSelections(
-      sketch,
-      shown.map((one) => one.key),
-      client,
-      t,
-    );
+  if (!isNarrow) drawSelections(sketch, shown, isolated, t);
 }
 
 /** To the right of the wall, which is centred unless it needs room on its left. */
@@ -315,9 +354,17 @@ export const policyForm = defineForm(declaration, (reading) => {
   if (server === undefined) return undefined;
   const { namespace = '' } = server.metadata;
   const policies = policiesOf(reading, server);
-  const rules = policies
-    .flatMap(({ object }) => object.spec.ingress ?? [])
-    .map((rule) => doorOf(rule, namespace, t));
+  const rules = policies.flatMap(({ key: own, object }) =>
+    (object.spec.ingress ?? []).map((rule) => ({
+      ...doorOf(rule, namespace, t),
+      evidence: stored(own, object),
+    })),
+  );
+  const cited = citePod(server);
+  const verdict = inferred('network-policy', [
+    ...policies.map((one) => stored(one.key, one.object)),
+    cited.evidence,
+  ]);
   const clients = clientsOf(
     reading,
     server,
@@ -368,11 +415,13 @@ export const policyForm = defineForm(declaration, (reading) => {
         }),
         row(
           { height: scale.label * 1.6, cue: 0.75 },
-          client.connects !== undefined &&
+          client.attempt &&
             statusBox(
               {
-                text: t(client.connects ? 'form.policy.connects' : 'form.policy.timesOut'),
-                tone: client.connects ? 'good' : 'bad',
+                text: t(
+                  client.attempt.outcome === 'answered' ? 'form.policy.connects' : 'form.policy.timesOut',
+                ),
+                tone: client.attempt.outcome === 'answered' ? 'good' : 'bad',
               },
               scale,
             ),
@@ -419,9 +468,9 @@ export const policyForm = defineForm(declaration, (reading) => {
         far[0] && floor(farNamespace, isNarrow ? 0 : 1, SPACER, column({}, ...far.map(cell))),
       ),
     );
-    if (isWalled) drawPolicies(sketch, shown, near[0], t);
+    if (isWalled) drawPolicies(sketch, shown, { server: cited, client: near[0] }, t);
     drawDoors(sketch, doors, t);
-    if (hasCallers) drawCallers(sketch, doors.length > 0, isClosed, t);
+    if (hasCallers) drawCallers(sketch, doors.length > 0, isClosed, verdict, t);
     for (const client of [...near, ...far]) drawAttempt(sketch, client, key, isWalled);
   };
 });

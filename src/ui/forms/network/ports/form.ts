@@ -1,4 +1,5 @@
 /** A Service's rule as a slot for one protocol and port, with a cable to a socket of each Pod. */
+import { allOf, inferred, observed, stored } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, row } from '../../../diagram/box.ts';
 import { elbowBetween } from '../../../diagram/elbow.ts';
 import type { Surface } from '../../../diagram/frame.ts';
@@ -34,7 +35,7 @@ import { fieldRow, paper, servicePaper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { type Attempt, type PortMapping, portMappingOf, type Server } from './port-mapping.ts';
-import { resultOf } from '../../parts/requests.ts';
+import { requestEvidence, resultOf } from '../../parts/requests.ts';
 import { slicesOf } from '../service.ts';
 import { drawCross, drawSource, PACKET_COLOUR, slicePaper } from '../../parts/traffic.ts';
 
@@ -67,15 +68,16 @@ const socketBox = (
 
 function serverBox(server: Server, height: number, sketch: Sketch, t: Translate): Box {
   const { scale, isNarrow } = sketch;
-  const sockets = server.sockets.map(({ port, isOpen }) =>
-    socketBox(
+  const sockets = server.sockets.map(({ port, isOpen, evidence }) => ({
+    evidence,
+    ...socketBox(
       socketId(server.key, port),
       t(isOpen ? 'form.ports.listening' : 'form.ports.closed'),
       String(port),
       isOpen ? outline(server.colour) : outline(TONES.bad, { isDashed: true }),
       scale,
     ),
-  );
+  }));
   return flow(
     sketch,
     {},
@@ -95,7 +97,7 @@ function serverBox(server: Server, height: number, sketch: Sketch, t: Translate)
 /** Without endpoints, the rule rejects what it matches. */
 function ruleBox(
   reading: Reading,
-  { port, targets, isTargetChanged }: PortMapping,
+  { port, targets, isTargetChanged, rules }: PortMapping,
   colour: string,
   scale: Scale,
 ): Box {
@@ -112,6 +114,7 @@ function ruleBox(
   return row(
     {
       id: 'rule',
+      evidence: rules,
       padding: [scale.subject * 1.3, scale.gap],
       paint: surface(tint(colour, 0.12), { radius: 12 }),
     },
@@ -145,6 +148,7 @@ function sentCard(attempt: Attempt, scale: Scale, t: Translate): Box {
   return {
     ...packetCard(title, destination, colourOf(attempt), scale, statusBox(resultOf(attempt, t), scale)),
     cue: SENT[0],
+    evidence: observed(attempt.first, attempt.answer),
   };
 }
 
@@ -166,14 +170,20 @@ function recordsOf(
     slice &&
       (reading.has('hide:endpoints')
         ? paper(
-            { key: slice.key, kind: 'EndpointSlice', name: nameOf(slice.object), colour },
+            {
+              key: slice.key,
+              evidence: stored(slice.key, slice.object),
+              kind: 'EndpointSlice',
+              name: nameOf(slice.object),
+              colour,
+            },
             scale,
             field(reading.t('form.ports.ready'), '?', true),
           )
         : slicePaper(slice, colour, scale, reading.t, true)),
     declared &&
       paper(
-        { key: server.key, kind: 'Pod', name: server.name, colour },
+        { key: server.key, evidence: server.evidence, kind: 'Pod', name: server.name, colour },
         scale,
         field('containerPort', declared.containerPort, isNamed || reading.has('with:containerPort')),
         declared.name !== undefined && field(reading.t('form.ports.name'), declared.name, isNamed),
@@ -226,8 +236,8 @@ function drawAttempt(sketch: Sketch, attempt: Attempt, { servers }: PortMapping,
   const { scale, isNarrow } = sketch;
   const { path, first, outcome, protocol, newDestination } = attempt;
   const [id, way] = [`sent:${first.id}`, wayOf(sketch, attempt)];
-  const look = { colour: colourOf(attempt), width: 4, hasArrow: true };
-  sketch.wire(id, way, { ...look, span: SENT });
+  const look = { colour: colourOf(attempt), width: 4 };
+  sketch.wire(id, way, { ...look, evidence: observed(first), span: SENT });
   sketch.label(id, sentCard(attempt, scale, t), centreOf(sketch.rectOf(`lane:${path}`)));
   const server = path === 'rule' ? servers.find(({ key }) => key === attempt.server) : undefined;
   const cable = server ? cableOf(sketch, server) : [];
@@ -242,11 +252,14 @@ function drawAttempt(sketch: Sketch, attempt: Attempt, { servers }: PortMapping,
     ? point(rightOf(rule) + scale.subject, centreOf(rule).y)
     : ([...way, ...cable].at(-1) as Point);
   if (server) {
+    // A closed port answers from the kernel, so no message names the Pod.
+    const evidence = allOf(requestEvidence(attempt), server.evidence);
     const card = {
       ...packetCard(t('form.ports.rewritten'), newDestination, look.colour, scale),
       cue: FORWARDED[0],
+      evidence,
     };
-    sketch.wire(`forwarded:${first.id}`, cable, { ...look, span: FORWARDED });
+    sketch.wire(`forwarded:${first.id}`, cable, { ...look, evidence, span: FORWARDED });
     sketch.label(`forwarded:${first.id}`, card, centreOf(sketch.rectOf('lane:forwarded')));
   }
   if (path === 'direct' && !isNarrow) sketch.label('eth0', remark('eth0', scale), end, ANCHORS.bottom);
@@ -280,10 +293,11 @@ function drawNextPing(sketch: Sketch, client: string, address: string, t: Transl
   const { scale } = sketch;
   const title = t('form.ports.to', { protocol: 'ping' });
   const way = elbowBetween(sketch.rectOf(podId(client)), sketch.rectOf('kernel'));
-  sketch.wire('next', way, { colour: INK, width: 3, isDashed: true, hasArrow: true });
+  const evidence = inferred('supposed');
+  sketch.wire('next', way, { colour: INK, width: 3, evidence });
   sketch.label(
     'next',
-    packetCard(title, address, INK, scale, remark(t('form.ports.anyReply'), scale)),
+    { ...packetCard(title, address, INK, scale, remark(t('form.ports.anyReply'), scale)), evidence },
     centreOf(sketch.rectOf('lane:rule')),
   );
 }
@@ -294,7 +308,7 @@ function arrangement(sketch: Sketch, reading: Reading, mapping: PortMapping, col
   const { key, t } = reading;
   const { service, client, node, servers, attempts } = mapping;
   const address = servicePaper(
-    key,
+    { key, evidence: stored(key, service) },
     colour,
     scale,
     row(
@@ -410,7 +424,7 @@ function drawSources(sketch: Sketch, reading: Reading, mapping: PortMapping, col
     );
   if (first?.declared === undefined) return;
   const declares = dropOf(sketch, recordId(first.key), podId(first.key));
-  sketch.wire('declares', declares, look);
+  sketch.wire('declares', declares, { ...look, evidence: first.evidence, isHeadless: true });
   if (reading.has('with:containerPort')) {
     const socket = sketch.rectOf(socketId(first.key, first.sockets[0]?.port));
     beside('declared', remark(t('form.ports.declares'), scale), declares);
@@ -433,8 +447,11 @@ function drawSources(sketch: Sketch, reading: Reading, mapping: PortMapping, col
   ];
   // Only a named port is looked up in the Pod.
   if (typeof port.targetPort === 'string')
-    sketch.wire('listed', [point(pod.x, y), point(rightOf(record), y)], { colour, hasArrow: true });
-  sketch.wire('written', written, { colour, hasArrow: true });
+    sketch.wire('listed', [point(pod.x, y), point(rightOf(record), y)], {
+      colour,
+      evidence: allOf(first.evidence, stored(slice.key, slice.object)),
+    });
+  sketch.wire('written', written, { colour, evidence: mapping.rules });
   if (typeof port.targetPort === 'string' && first.target !== undefined)
     sketch.label(
       'written',
@@ -453,10 +470,15 @@ export const portsForm = defineForm(declaration, (reading) => {
     const latest = all.attempts.toSorted((a, b) => b.first.id - a.first.id).slice(0, 1);
     const mapping = sketch.isNarrow ? { ...all, attempts: latest } : all;
     sketch.fill(arrangement(sketch, reading, mapping, colour));
-    drawSource(sketch, recordId(key), 'kernel', colour);
-    connect(sketch, 'slot', 'target', { id: 'maps', colour, width: 4 });
+    drawSource(sketch, recordId(key), 'kernel', colour, all.rules);
+    connect(sketch, 'slot', 'target', { id: 'maps', evidence: all.rules, colour, width: 4 });
     for (const server of mapping.servers.filter(({ target }) => target !== undefined))
-      sketch.wire(`cable:${server.key}`, cableOf(sketch, server), { colour: tint(colour, 0.45), width: 9 });
+      sketch.wire(`cable:${server.key}`, cableOf(sketch, server), {
+        colour: tint(colour, 0.45),
+        width: 9,
+        evidence: allOf(all.rules, server.evidence),
+        isHeadless: true,
+      });
     if (mapping.client && reading.has('with:ping'))
       drawNextPing(sketch, mapping.client.key, all.service.spec.clusterIP ?? '', t);
     else if (mapping.client && !sketch.isNarrow && mapping.attempts[0]?.path !== 'rule')

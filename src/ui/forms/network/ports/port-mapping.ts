@@ -1,6 +1,7 @@
 /** Reads how a Service's first port maps to its Pods' ports, and a client Pod's latest attempts to use it. */
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service, ServicePort } from '../../../../kube/types/service.ts';
+import { type Evidence, stateOf } from '../../../../protocol/evidence.ts';
 import {
   addressOf,
   type Connection,
@@ -12,7 +13,7 @@ import { viewStateDetailOf } from '../../../cluster-model/components/view-state-
 import { type FormPod, formPodOf, podKeyOf } from '../../parts/pods.ts';
 import { hasClusterIp } from '../../parts/traffic.ts';
 import type { Reading } from './declaration.ts';
-import { addressOfPod, fitPods, forwardedBy, selectedBy, slicesOf } from '../service.ts';
+import { addressOfPod, fitPods, forwardedBy, rulesEvidenceOf, selectedBy, slicesOf } from '../service.ts';
 
 const SERVERS_MAX = 3;
 const LISTENING_MAX = 2;
@@ -20,6 +21,7 @@ const LISTENING_MAX = 2;
 interface Socket {
   readonly port: number;
   readonly isOpen: boolean;
+  readonly evidence: Evidence;
 }
 
 export interface Server extends FormPod {
@@ -48,6 +50,8 @@ export interface PortMapping {
   readonly node: string;
   /** The ports that the node's rule forwards to. */
   readonly targets: readonly number[];
+  /** What the node's rule rests on. */
+  readonly rules: Evidence;
   readonly servers: readonly Server[];
   readonly folded: readonly Server[];
   /** The latest on each path since the Service or its endpoints changed, in the order of the paths. */
@@ -59,7 +63,8 @@ const portOf = (endpoint: string): number => Number(endpoint.split(':').at(-1));
 function serverOf(reading: Reading, pod: Pod, { targetPort }: ServicePort, rules: readonly string[]): Server {
   const { trace, us } = reading;
   const address = addressOfPod(pod);
-  const kernel = viewStateDetailOf(trace.viewStateAt(`kernel/${pod.spec.nodeName}`, us), 'node-kernel');
+  const part = `kernel/${pod.spec.nodeName}`;
+  const kernel = viewStateDetailOf(trace.viewStateAt(part, us), 'node-kernel');
   const listening = kernel?.listening[address] ?? [];
   const targets = rules.filter((one) => addressOf(one) === address).map(portOf);
   const ports = new Set([...listening.filter(Boolean).slice(0, LISTENING_MAX), ...targets]);
@@ -68,7 +73,11 @@ function serverOf(reading: Reading, pod: Pod, { targetPort }: ServicePort, rules
     ...formPodOf(pod, reading),
     address: reading.has('hide:addresses') ? 'IP ?' : address,
     // Port 0 stands for every port.
-    sockets: [...ports].map((port) => ({ port, isOpen: listening.includes(port) || listening.includes(0) })),
+    sockets: [...ports].map((port) => ({
+      port,
+      isOpen: listening.includes(port) || listening.includes(0),
+      evidence: stateOf(part),
+    })),
     otherSocketCount: listening.filter((port) => port > 0 && !ports.has(port)).length,
     target: targets[0],
     declared:
@@ -139,6 +148,7 @@ export function portMappingOf(reading: Reading): PortMapping | undefined {
     client: client && { ...formPodOf(client, reading), isSubject: false },
     node,
     targets: [...new Set(rules.map(portOf))],
+    rules: rulesEvidenceOf(reading, node),
     folded,
     servers: shown.toReversed().toSorted((a, b) => Number(a.key === direct) - Number(b.key === direct)),
     attempts,

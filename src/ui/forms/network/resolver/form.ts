@@ -1,6 +1,7 @@
 /** A Pod's latest lookup, from its resolv.conf: the name's dots against `ndots`, and each name that it tried. */
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { counted, observed, observedAll } from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -24,7 +25,7 @@ import { lane } from '../../parts/layout.ts';
 import { envelope, HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { addonsAt, panel, titleRow } from '../../parts/panels.ts';
 import { foldPods, type FormPod, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
-import { rungBox, RUNGS_MAX, shownRungs, toneOf, untriedRung } from '../dns/form.ts';
+import { rungBox, rungEvidence, RUNGS_MAX, shownRungs, toneOf, untriedRung } from '../dns/form.ts';
 import { defineForm } from '../../declare.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, cueOf, type Sketch } from '../../../shapes/sketch.ts';
@@ -139,9 +140,10 @@ function drawQuery(
 ): void {
   const [from, server, upstream] = [sketch.rectOf(id), sketch.rectOf('coredns'), sketch.rectOf('upstream')];
   const { y } = centreOf(from);
-  const look = { colour: toneOf(rung), width: 3, hasArrow: true, span };
+  const look = { colour: toneOf(rung), width: 3, span };
+  const evidence = observedAll(rung.sent);
   const points = [point(rightOf(from), y), point(server.x, y)];
-  sketch.wire(`query:${id}:${rung.suffix}:${rung.outcome}`, points, look);
+  sketch.wire(`query:${id}:${rung.suffix}:${rung.outcome}`, points, { ...look, evidence });
   if (rung.outcome === 'unanswered') {
     const { subject, label } = sketch.scale;
     const sent = Array.from({ length: Math.min(2, rung.attempts) * perName }, (_, n) =>
@@ -149,14 +151,17 @@ function drawQuery(
     );
     sketch.label(
       `sent:${id}`,
-      row({ gap: 3, cue: 0.6 }, ...sent),
+      row({ gap: 3, cue: 0.6, evidence }, ...sent),
       point(server.x - subject * 0.3, y + subject * 1.5),
       ANCHORS.right,
     );
     drawCross(sketch, `unanswered:${id}`, point(server.x - subject * 0.6, y));
   }
-  if (rung.query?.upstream)
-    sketch.wire(`forwarded:${id}`, [point(rightOf(server), y), point(upstream.x, y)], look);
+  if (rung.query?.forwarded)
+    sketch.wire(`forwarded:${id}`, [point(rightOf(server), y), point(upstream.x, y)], {
+      ...look,
+      evidence: observed(rung.query.forwarded),
+    });
 }
 
 export const resolverForm = defineForm(declaration, (reading) => {
@@ -170,6 +175,9 @@ export const resolverForm = defineForm(declaration, (reading) => {
   const [rungs, [shown, folded]] = [shownRungs(all), foldPods(servers, SERVERS_MAX)];
   const tried = rungs.filter(isTried);
   const perName = Math.min(2, Math.ceil(lookup.queryCount / Math.max(1, all.filter(isTried).length)));
+  const queries = (lookup.result === 'pending' ? all.filter(isTried) : all)
+    .flatMap(({ sent }) => sent)
+    .map((hop) => ({ evidence: observed(hop) }));
   const unanswered = rungs.find(({ outcome }) => outcome === 'unanswered');
   const hasFailed = lookup.result === 'not-found' || lookup.result === 'unanswered';
 
@@ -181,7 +189,13 @@ export const resolverForm = defineForm(declaration, (reading) => {
       tried.includes(rung) &&
       (isNarrow || rung.outcome !== 'unanswered') &&
       row(
-        { gap: 4, cue: cueOf({ index, count: tried.length }), justify: isNarrow ? 'end' : 'start' },
+        {
+          gap: 4,
+          cue: cueOf({ index, count: tried.length }),
+          justify: isNarrow ? 'end' : 'start',
+          id: `answer:${index}`,
+          evidence: rungEvidence(rung),
+        },
         perName > 1 ? code('A+AAAA', label, 'var(--t2)') : envelope(`query:${index}`, toneOf(rung), label),
         answerBox(rung, scale, t),
         rung.query?.isFromCache === true &&
@@ -191,12 +205,9 @@ export const resolverForm = defineForm(declaration, (reading) => {
     const nameOf = (rung: Rung) => (lookup.rungs.includes(rung) ? lookup.name : '');
     const heading = row(
       { gap: padding },
-      bold(
-        t(lookup.name === '' ? 'form.resolver' : 'form.resolver.queries', {
-          n: lookup.result === 'pending' ? perName * tried.length : lookup.queryCount,
-        }),
-        subject,
-      ),
+      lookup.name === ''
+        ? bold(t('form.resolver'), subject)
+        : { ...bold(t('form.resolver.queries', { n: queries.length }), subject), evidence: counted(queries) },
       moreLine(all.length - rungs.length, scale, t, 'form.dns.moreNames'),
       hasFailed && {
         ...statusBox({ text: t(unanswered ? 'form.dns.noAnswer' : 'form.dns.notFound'), tone: 'bad' }, scale),

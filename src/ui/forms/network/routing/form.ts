@@ -3,6 +3,8 @@ import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import type { Ingress } from '../../../../kube/types/network.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { allOf, type Evidence, inferred, stateOf } from '../../../../protocol/evidence.ts';
 import {
   endpointCountKey,
   type IngressDetail,
@@ -44,7 +46,7 @@ import { type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../par
 import { fieldRow, paper } from '../../parts/records.ts';
 import { fitPods, selectedBy } from '../service.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { proxyOf, ROUTES } from '../gateway-routes.ts';
+import { proxyEvidenceOf, proxyOf, ROUTES } from '../gateway-routes.ts';
 import { recentRequestsOf, resultOf } from '../../parts/requests.ts';
 import { drawInlet, PACKET_COLOUR, pile, repeated, sendStream } from '../../parts/traffic.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
@@ -63,6 +65,8 @@ interface Backend extends FormPod {
   readonly count: number;
   /** A question asks for its share. */
   readonly isAsked: boolean;
+  /** The controller's state, which has the share and the count. */
+  readonly proxy: Evidence | undefined;
 }
 
 /** The Pods of the matched rule's Services, and those among the subjects. Each backend's first Pod is a subject. */
@@ -82,6 +86,7 @@ function backendsOf(reading: Reading, { rules, latest, counts }: IngressDetail):
       return {
         ...formPodOf(object, reading),
         isSubject: own?.addresses[0] === address,
+        proxy: proxyEvidenceOf(reading),
         phase: object.status?.phase ?? '',
         isAsked: reading.setting('with:weight') !== undefined,
         share: own ? own.share / own.addresses.length : 0,
@@ -194,7 +199,7 @@ function controllerBox(reading: Reading, { rules, moreRules, latest }: IngressDe
     );
   }
   return addonPanel(
-    { id: 'ingress', symbol: 'balancer', name, part },
+    { id: 'ingress', symbol: 'balancer', name, part, evidence: stateOf(part) },
     scale,
     t,
     ...shown.map((rule) => ({ ...ruleBox(rule, rule.id === latest?.rule, scale, t), cue: 0.5 })),
@@ -256,7 +261,14 @@ function recordsOf(reading: Reading, { scale, isNarrow }: Sketch): readonly Box[
     ];
     const small = { ...scale, subject: Math.min(20, scale.subject) };
     const record = paper(
-      { key, kind, name: object.metadata.name ?? '', colour: 'var(--t2)', isAbsent },
+      {
+        key,
+        evidence: evidenceAt(trace, key, us),
+        kind,
+        name: object.metadata.name ?? '',
+        colour: 'var(--t2)',
+        isAbsent,
+      },
       small,
       ...(isAbsent ? [plain('', t('stage.gone'))] : fields).map((field) => ({
         ...fieldRow(field, INK, small),
@@ -276,7 +288,14 @@ function plannedCanary(reading: Reading, { scale, isNarrow }: Sketch): readonly 
   const small = { ...scale, subject: Math.min(20, scale.subject) };
   return [
     paper(
-      { key: 'planned', kind: 'Ingress', name: 'canary', colour: INK, isAbsent: true },
+      {
+        key: 'planned',
+        evidence: inferred('supposed'),
+        kind: 'Ingress',
+        name: 'canary',
+        colour: INK,
+        isAbsent: true,
+      },
       small,
       ...canaryFields('true', weight, isNarrow).map((field) => fieldRow(field, INK, small)),
     ),
@@ -288,7 +307,10 @@ function backendBox(pod: Backend, rows: number, { scale, isNarrow }: Sketch, { t
   return column(
     { id: `backend:${pod.key}`, gap: scale.gap, justify: 'centre' },
     podBlock({ ...pod, isSubject: false }, scale, pod.phase, { padding: [2, scale.gap] }),
-    bold(isAsked ? '' : t('form.routing.requests', { n: count }), scale.label, inkOf(pod.colour)),
+    {
+      ...bold(isAsked ? '' : t('form.routing.requests', { n: count }), scale.label, inkOf(pod.colour)),
+      evidence: isAsked ? undefined : pod.proxy,
+    },
     !isNarrow && pile(repeated(pod.colour, isAsked ? 0 : count), DOTS.columns, rows, scale.label * 0.8),
   );
 }
@@ -306,7 +328,7 @@ function drawPipes(
   // Replicas of one app always have equal shares.
   const hasShares = !isNarrow && (backends.length === 1 || new Set(backends.map(({ app }) => app)).size > 1);
   for (const [i, pod] of backends.entries()) {
-    const { share, isAsked } = pod;
+    const { share, isAsked, proxy } = pod;
     const to = sketch.rectOf(podId(pod.key));
     const y = centreOf(from).y + (i - (backends.length - 1) / 2) * full * 1.4;
     // Lower pipes turn earlier when they go down, and later when they go up, so that none merge.
@@ -315,12 +337,17 @@ function drawPipes(
     const points = isNarrow ? elbowBetween(from, to) : [point(from.x, y), point(x, y), point(x, end.y), end];
     const look =
       share > 0
-        ? { colour: tint(pod.colour, 0.6), width: Math.max(3, full * share) }
+        ? {
+            colour: tint(pod.colour, 0.6),
+            width: Math.max(3, full * share),
+            evidence: proxy,
+            isHeadless: true,
+          }
         : { colour: QUIET, isDotted: true };
     sketch.wire(
       `pipe:${pod.key}`,
       points,
-      isAsked ? { colour: pod.colour, width: 3, isDashed: true, hasArrow: true } : look,
+      isAsked ? { colour: pod.colour, width: 3, evidence: inferred('supposed') } : look,
     );
     if (hasShares)
       sketch.place(
@@ -346,15 +373,14 @@ function drawRecords(sketch: Sketch, reading: Reading, records: readonly Box[], 
     point(at.x, at.y - scale.subject * 1.4),
     [0, 1],
   );
-  const isRead = addonsAt(reading, 'ingress').length > 0;
-  for (const key of reading.subjects.filter(
-    (one) => isRead && isRecord(one) && reading.cluster.index.get(one),
-  )) {
+  const proxy = proxyEvidenceOf(reading);
+  if (proxy === undefined) return;
+  for (const key of reading.subjects.filter((one) => isRecord(one) && reading.cluster.index.get(one))) {
     const x = Math.min(centreOf(sketch.rectOf(recordId(key))).x, rightOf(at) - scale.subject);
     sketch.wire(`configures:${key}`, [point(x, bottomOf(above)), point(x, at.y)], {
       colour: QUIET,
       width: 2.5,
-      hasArrow: true,
+      evidence: allOf(reading.cluster.evidenceOf(key), proxy),
     });
   }
 }
