@@ -3,6 +3,7 @@ import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
+import { lastSegmentOf } from '../../trace/hop-search.ts';
 import { lastWriteOf } from './rule-sync.ts';
 import type { Evidence } from '../../../protocol/evidence.ts';
 import { addressOf, type Connection } from '../../trace/traffic/connection.ts';
@@ -14,6 +15,13 @@ import type { FormReading } from '../form.ts';
 /** If some Pods have to be folded, their count takes one of the places. */
 export const fitPods = <One extends FormPod>(pods: readonly One[], places = 4) =>
   foldPods(pods, pods.length > places ? places - 1 : places);
+
+/** A Pod's app and its suffix. An ellipsis stands for what is left out between them, such as its ReplicaSet's hash. */
+export function replicaNameOf({ key, app, name }: FormPod, lettersMax: number): string {
+  const whole = lastSegmentOf(key);
+  if (whole.length <= lettersMax || !whole.endsWith(`-${name}`)) return whole;
+  return `${whole.slice(0, Math.max(0, Math.min(app.length + 1, lettersMax - name.length - 1)))}…${name}`;
+}
 
 export const namespaceIn = (key: string): string => key.split('/')[1] ?? '';
 

@@ -1,6 +1,7 @@
 /** The boxes that a request passes, from the clients to a Pod. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import type { Node } from '../../../../kube/types/node.ts';
+import { replicaNameOf } from '../service.ts';
 import type { TracedRequest } from '../outcomes.ts';
 import { counted } from '../../../../protocol/evidence.ts';
 import { PENDING } from '../../../../protocol/request-outcome.ts';
@@ -74,7 +75,7 @@ function pileBox({ rows, colour }: Picture, { id, served }: Slot, { scale, isNar
 
 function slotBox({ reading: { t } }: Picture, { id, pods, pod, address, isGone }: Slot, scale: Scale): Child {
   if (pod === undefined) return morePods(pods, scale, t, { id });
-  const name = pod.name.startsWith(pod.app) ? pod.name : `${pod.app}-${pod.name}`;
+  const name = pod.name.startsWith(pod.app) ? pod.name : replicaNameOf(pod, scale.lettersMax / 2);
   const padding = [3, scale.padding * 0.7] as const;
   if (!isGone) return podBlock({ ...pod, name, isSubject: false }, scale, address, { padding });
   return centred(

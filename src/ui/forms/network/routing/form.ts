@@ -44,7 +44,7 @@ import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { addonPanel, addonsAt, clientsPanel, standsFor } from '../../parts/panels.ts';
 import { type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
-import { fitPods, selectedBy } from '../service.ts';
+import { fitPods, replicaNameOf, selectedBy } from '../service.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { proxyEvidenceOf, proxyOf, ROUTES } from '../gateway-routes.ts';
 import { recentRequestsOf, resultOf } from '../../parts/requests.ts';
@@ -59,6 +59,8 @@ const NO_CONTROLLER: IngressDetail = { kind: 'ingress', rules: [], moreRules: 0,
 
 interface Backend extends FormPod {
   readonly phase: string;
+  /** Another backend has the same app, so its name needs its suffix. */
+  readonly isReplica: boolean;
   /** Its configured share of the rule's requests. */
   readonly share: number;
   /** Since the rule last changed. */
@@ -93,10 +95,10 @@ function backendsOf(reading: Reading, { rules, latest, counts }: IngressDetail):
         count: counts[endpointCountKey(rule?.id ?? '', own?.name ?? '', address)] ?? 0,
       };
     })
-    .map((pod, _, all) => {
-      const isReplica = all.filter(({ app }) => app === pod.app).length > 1;
-      return { ...pod, name: [pod.app, (isReplica || !pod.app) && pod.name].filter(Boolean).join('-') };
-    });
+    .map((pod, _, all) => ({
+      ...pod,
+      isReplica: pod.app !== '' && all.filter(({ app }) => app === pod.app).length > 1,
+    }));
 }
 
 const line = (name: string, value: string, scale: Scale): Box =>
@@ -304,9 +306,10 @@ function plannedCanary(reading: Reading, { scale, isNarrow }: Sketch): readonly 
 
 function backendBox(pod: Backend, rows: number, { scale, isNarrow }: Sketch, { t }: Reading): Box {
   const { count, isAsked } = pod;
+  const name = pod.isReplica ? replicaNameOf(pod, scale.lettersMax / 2) : pod.app || pod.name;
   return column(
     { id: `backend:${pod.key}`, gap: scale.gap, justify: 'centre' },
-    podBlock({ ...pod, isSubject: false }, scale, pod.phase, { padding: [2, scale.gap] }),
+    podBlock({ ...pod, name, isSubject: false }, scale, pod.phase, { padding: [2, scale.gap] }),
     {
       ...bold(isAsked ? '' : t('form.routing.requests', { n: count }), scale.label, inkOf(pod.colour)),
       evidence: isAsked ? undefined : pod.proxy,
