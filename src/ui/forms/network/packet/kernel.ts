@@ -1,6 +1,8 @@
 /** An opened kernel, with the table that the step is about. */
+import { servicePortFor } from '../kernel-tables.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { requestEvidence } from '../../parts/requests.ts';
-import { counted, observed } from '../../../../protocol/evidence.ts';
+import { allOf, counted, type Evidence, observed, stateOf } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { addressOf, type Connection } from '../../../trace/traffic/connection.ts';
@@ -132,6 +134,19 @@ function policiesBox(scene: Scene, { node, policies }: OpenNode): Box {
   );
 }
 
+/** The response has only its code. Its records are in CoreDNS's state, and a ClusterIP is in its Service. */
+function answerEvidenceOf({ reading: { trace } }: Scene, query: Connection, text: string): Evidence {
+  const { first, onward, answer } = query;
+  if (answer === undefined) return observed(first);
+  const server = onward.at(-1)?.to ?? '';
+  const service = servicePortFor(trace, text, false, first.atUs);
+  return allOf(
+    observed(answer),
+    ...(trace.viewStateAt(server, answer.dueAtUs) ? [stateOf(server, answer.dueAtUs)] : []),
+    ...(service ? [evidenceAt(trace, service.key, first.atUs)] : []),
+  );
+}
+
 function queriesBox(scene: Scene): Box {
   const {
     sketch: { scale, isNarrow },
@@ -153,7 +168,7 @@ function queriesBox(scene: Scene): Box {
         scene,
         `answer:${i}`,
         {
-          evidence: observed(query.answer ?? query.first),
+          evidence: answerEvidenceOf(scene, query, answer),
           ...code(
             answer === clusterIpOf(reading.trace, query.first) ? `ClusterIP ${answer}` : answer,
             isBelow ? scale.subject * 1.2 : size,
