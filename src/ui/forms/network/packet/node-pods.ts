@@ -55,14 +55,13 @@ export function deletedPodsOn(
   { part, connection, stream }: PacketStep,
 ): readonly BridgedPod[] {
   if (connection === undefined || (part !== 'drop' && part !== 'route')) return [];
-  const { trace, us, t } = reading;
+  const { trace, us } = reading;
   const addresses = new Set([connection, ...stream].map(({ newDestination }) => addressOf(newDestination)));
   return podsAt(reading, node, syncedAtUs(trace, connection.node, connection.first.atUs))
     .filter((pod) => addresses.has(pod.status?.podIP ?? '') && !trace.objectAt(podKeyOf(pod), us))
     .map((pod) => ({
       ...bridged(pod, reading, 0),
       evidence: evidenceAt(trace, podKeyOf(pod), us),
-      name: t('packet.deleted'),
       state: 'off',
       isDeleted: true,
     }));

@@ -109,6 +109,7 @@ function podBox(scene: Scene, open: OpenNode, pod: BridgedPod): Box {
       namespaces.size > 1 &&
       code(elide(pod.key.split('/')[1] ?? '', scale.lettersMax * 0.7), scale.label, TONES.plain),
     (isUnready || step.views.includes('ready')) && readinessBox(scene, pod.state === 'ready'),
+    pod.isDeleted && noteBox({ text: t('packet.deleted'), tone: 'bad' }, scale.label),
     servedBox(scene, pod),
   ];
   return isStacked ? centred({ gap: 2 }, ...notes, block) : row({ gap: scale.gap }, block, ...notes);
