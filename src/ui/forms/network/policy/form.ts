@@ -205,6 +205,20 @@ function drawSelections(
   }
 }
 
+/** Inside the wall, a way turns to the replica that answered, or to the count that it is folded into. */
+function turnedTo(sketch: Sketch, server: string, [start, end]: readonly [Point, Point]): readonly Point[] {
+  const block = sketch.items.find(
+    ({ target }) => target?.id === server || target?.keys?.includes(server),
+  )?.rect;
+  if (block === undefined) return [start, end];
+  const isFromLeft = start.x < block.x;
+  const edge = isFromLeft ? block.x : rightOf(block);
+  if (end.y > block.y + 6 && end.y < bottomOf(block) - 6) return [start, point(edge, end.y)];
+  const x = edge + (isFromLeft ? -1 : 1) * sketch.scale.subject * (sketch.isNarrow ? 0.8 : 1.4);
+  const { y } = centreOf(block);
+  return [start, point(x, start.y), point(x, y), point(edge, y)];
+}
+
 function drawAttempt(
   sketch: Sketch,
   { key, colour, attempt, isNeighbour, isAsked }: Client,
@@ -223,13 +237,14 @@ function drawAttempt(
     : [point(from.x, y), point(rightOf(to) + stop, y)];
   if (isAsked) return drawAsked(sketch, `asked:${key}`, points, colour);
   if (attempt === undefined) return;
-  sketch.wire(`attempt:${key}:${connects}`, points, {
+  const way = connects ? turnedTo(sketch, attempt.server, points) : points;
+  sketch.wire(`attempt:${key}:${connects}`, way, {
     colour,
     width: 4,
     evidence: requestEvidence(attempt),
     span: [0.3, 0.7],
   });
-  sketch.send(envelope(`packet:${key}`, colour, sketch.scale.label), points, [0.3, 0.7]);
+  sketch.send(envelope(`packet:${key}`, colour, sketch.scale.label), way, [0.3, 0.7]);
   if (!connects)
     sketch.label(
       `dropped:${key}`,
@@ -379,7 +394,7 @@ export const policyForm = defineForm(declaration, (reading) => {
     )[0];
   const [near, far] = [clientsIn(namespace), clientsIn(farNamespace)];
   const folded = clients.filter((one) => ![...near, ...far].includes(one));
-  const hasCallers = reading.has('with:callers') && clients.length === 0;
+  const hasCallers = reading.has('with:callers') && policies.length > 0 && clients.length === 0;
   const isClosed = policies
     .flatMap(({ object }) => object.spec.ingress ?? [])
     .every(({ from = [], ports = [] }) => from.length + ports.length > 0);
