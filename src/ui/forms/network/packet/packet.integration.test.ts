@@ -237,6 +237,9 @@ test('a step that writes rules plays the sync that is due, but not where kube-pr
   retarget(83, 0.2);
   expect(endpoints('packet:network')[1]).not.toBe(`${web}:83`);
   expect(endpoints('packet:rules')).toEqual([`${web}:80`, `${web}:83`, `${web}:83`]);
+  const [cutOff, due] = draw(stepOf('packet:rules', 'services/default/web')).rows;
+  expect([cutOff?.change, cutOff?.write]).toEqual([undefined, undefined]);
+  expect([due?.change?.verb, due?.write?.kind]).toEqual(['MODIFIED', 'inferred']);
 });
 
 test('every part of a request fits every canvas', () => {

@@ -163,6 +163,9 @@ function syncOn(
     return written(change, (write?.atUs ?? 0) < (change?.atUs ?? 0));
   }
   if (part !== 'rules' || !service) return written(undefined, false);
+  // A kube-proxy that has fallen behind, such as one that is cut off, has not received what the step shows.
+  if (!haveSameRules(trace, service, writtenAtUs(trace, step, node, us), us))
+    return { change: undefined, write: undefined };
   const change = changeOf([service.key, ...slicesAt(trace, service.key, us).map(({ key }) => key)]);
   const isDue = !haveSameRules(trace, service, syncedAtUs(trace, node, us), us);
   return written(change, isDue && (write?.atUs ?? 0) < (change?.atUs ?? 0));
