@@ -2,6 +2,7 @@
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { addressOf } from '../../../trace/traffic/connection.ts';
 import { type FormPod, formPodOf, podKeyOf } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
@@ -54,13 +55,13 @@ export function deletedPodsOn(
   { part, connection, stream }: PacketStep,
 ): readonly BridgedPod[] {
   if (connection === undefined || (part !== 'drop' && part !== 'route')) return [];
-  const { trace, us, t } = reading;
+  const { trace, us } = reading;
   const addresses = new Set([connection, ...stream].map(({ newDestination }) => addressOf(newDestination)));
   return podsAt(reading, node, syncedAtUs(trace, connection.node, connection.first.atUs))
     .filter((pod) => addresses.has(pod.status?.podIP ?? '') && !trace.objectAt(podKeyOf(pod), us))
     .map((pod) => ({
       ...bridged(pod, reading, 0),
-      name: t('packet.deleted'),
+      evidence: evidenceAt(trace, podKeyOf(pod), us),
       state: 'off',
       isDeleted: true,
     }));
