@@ -1,5 +1,6 @@
 /** Finds a packet between the clients and the cluster that TCP keeps retransmitting in vain. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
@@ -7,6 +8,7 @@ import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 export interface DroppedPacket {
   readonly verb: string;
   readonly isToClients: boolean;
+  readonly copies: readonly HopEvent[];
   /** When each dropped copy was sent, counted from the first. */
   readonly offsetsInUs: readonly number[];
 }
@@ -31,5 +33,5 @@ export function droppedPacketAt(trace: TraceWindow, us: number): DroppedPacket |
   const [first] = copies;
   if (first === undefined || copies.length < 2) return null;
   const offsetsInUs = copies.map(({ atUs }) => atUs - first.atUs);
-  return { verb: first.verb, isToClients: first.to === CLIENTS, offsetsInUs };
+  return { verb: first.verb, isToClients: first.to === CLIENTS, copies, offsetsInUs };
 }

@@ -115,17 +115,23 @@ export const recordOf = (
   key: string,
   object: KubeObject,
   name = object.metadata.name ?? '',
-): FormRecord => ({ key, kind: object.kind, name, colour: cluster.colourOf(object) });
+): FormRecord => ({
+  key,
+  evidence: cluster.evidenceOf(key),
+  kind: object.kind,
+  name,
+  colour: cluster.colourOf(object),
+});
 
 /** The clients, kube-apiserver and etcd, from left to right, or on a phone from top to bottom. */
 export function drawChain(
   sketch: Sketch,
   [clients, server, store]: readonly [readonly Child[], Box, Box],
   exchange: Exchange | undefined,
-  { sender = 'client', hasWritten = true } = {},
+  sender = 'client',
 ): void {
   const senders = crossFlow(sketch, { gap: sketch.scale.padding }, ...clients);
   sketch.fill(flow(sketch, {}, senders, gapBox(sketch, 5.7, 3), server, gapBox(sketch, 1.6, 1.4), store));
-  drawStorage(sketch, hasWritten && exchange?.isOk ? exchange.id : undefined);
+  drawStorage(sketch, exchange);
   if (exchange) drawExchange(sketch, sketch.rectOf(sender), sketch.rectOf('apiserver'), exchange);
 }

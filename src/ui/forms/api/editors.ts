@@ -1,6 +1,8 @@
 /** What each terminal last did with an object, and the copy that it works from. */
 import { readJson } from '../../../kube/json/json-text.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
+import { evidenceAt } from '../../trace/evidence-at.ts';
+import { type Cited, inferred, observed } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { answerAt, isWatch, requestList } from '../../trace/api-requests/requests.ts';
 import { commandsIn, type TerminalCommand, TERMINALS } from '../../trace/terminal-commands.ts';
@@ -11,6 +13,7 @@ const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 export interface Attempt {
   readonly request: HopEvent;
+  readonly answer: HopEvent;
   readonly code: string;
   /** What was read or sent. Undefined for a write that names no version, or whose body is unknown. */
   readonly copy: KubeObject | undefined;
@@ -18,7 +21,7 @@ export interface Attempt {
   readonly stored: KubeObject;
 }
 
-export interface Editor {
+export interface Editor extends Cited {
   readonly attempts: readonly Attempt[];
   readonly copy: KubeObject;
 }
@@ -41,7 +44,7 @@ function attemptOf({ trace, us, key }: FormReading, command: TerminalCommand, re
     (at) => trace.objectAt(key, at)?.object as KubeObject | undefined,
   );
   if (stored === undefined || answer === undefined) return [];
-  const own = { request, stored, code: answer.verb };
+  const own = { request, answer, stored, code: answer.verb };
   if (request.verb === 'GET') return [{ ...own, copy: stored }];
   const patch = command.output.find(({ stream }) => stream === 'stderr')?.text.split('\n')[1];
   const applied = appliedIn(after) === appliedIn(stored) ? appliedIn(parsed(patch)) : appliedIn(after);
@@ -64,8 +67,13 @@ export function editorsOf(reading: FormReading, stored: KubeObject): readonly Ed
     }),
   );
   const [first] = histories.flat().toSorted((a, b) => a.request.atUs - b.request.atUs);
-  return histories.map((attempts) => ({
-    attempts,
-    copy: attempts.findLast(({ copy }) => copy)?.copy ?? first?.stored ?? stored,
-  }));
+  const supposed = inferred('supposed', [first ? observed(first.request) : evidenceAt(trace, key, us)]);
+  return histories.map((attempts) => {
+    const last = attempts.findLast(({ copy }) => copy);
+    return {
+      attempts,
+      copy: last?.copy ?? first?.stored ?? stored,
+      evidence: last ? observed(last.request.verb === 'GET' ? last.answer : last.request) : supposed,
+    };
+  });
 }

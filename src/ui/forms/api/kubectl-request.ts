@@ -1,4 +1,5 @@
 /** The request of kubectl's latest command, and its response. */
+import { observed } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { type PartFault, partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { APISERVER, KUBECTL } from '../../cluster-model/components/topology.ts';
@@ -22,17 +23,26 @@ export interface KubectlRequest {
 export const contextNamespaceOf = ({ trace, us }: FormReading): string =>
   viewStateDetailOf(trace.viewStateAt(KUBECTL, us), 'kubectl')?.contextNamespace || 'default';
 
-/** From the verbs of the two messages. A lane without a verb is idle. */
-export function lanesOf(t: Translate, request = '', response = ''): Lanes {
-  const isRefused = response === 'RST';
-  const verb = isRefused ? t('form.connection.refused') : verbWithReason(response);
+/** A lane without a message is idle. */
+export function lanesOf(t: Translate, request?: HopEvent, response?: HopEvent): Lanes {
+  const isRefused = response?.verb === 'RST';
   return {
     isRefused,
     request: request
-      ? { state: 'open', colour: REQUEST_COLOUR, verb: isRefused ? t('form.dns.connect') : request }
+      ? {
+          state: 'open',
+          evidence: observed(request),
+          colour: REQUEST_COLOUR,
+          verb: isRefused ? t('form.dns.connect') : request.verb,
+        }
       : IDLE_LANE,
     response: response
-      ? { state: 'open', verb, colour: TONES[response.startsWith('2') ? 'good' : 'bad'] }
+      ? {
+          state: 'open',
+          evidence: observed(response),
+          colour: TONES[response.verb.startsWith('2') ? 'good' : 'bad'],
+          verb: isRefused ? t('form.connection.refused') : verbWithReason(response.verb),
+        }
       : IDLE_LANE,
   };
 }
@@ -56,6 +66,6 @@ export function kubectlRequestOf(
   if (isHidden || isOutdated || reading.setting('with:command') !== undefined)
     return { server, fault, lanes: lanesOf(t), command: undefined, request: undefined };
   const answer = request && trace.answerOf(request.id);
-  const lanes = lanesOf(t, request?.verb, answer && answer.atUs <= us ? answer.verb : '');
+  const lanes = lanesOf(t, request, answer && answer.atUs <= us ? answer : undefined);
   return { server, fault, lanes, command, request };
 }

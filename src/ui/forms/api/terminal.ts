@@ -1,4 +1,5 @@
 /** kubectl's card, with a command and its output. */
+import { observed } from '../../../protocol/evidence.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { type Box, type BoxOptions, type Child, column, row } from '../../diagram/box.ts';
 import { elide, MONO_ADVANCE_IN_EM, wrapText } from '../../diagram/measure-text.ts';
@@ -49,7 +50,7 @@ export function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, w
     .slice(1)
     .map((line) => [line.split(' ')[0], / \S+\/v\d\w*/.exec(line)?.[0]].join(''));
   return column(
-    { gap: scale.gap },
+    { gap: scale.gap, evidence: observed(prompt, last) },
     column(
       { align: 'start' },
       ...lines(`$ ${letters >= LETTERS_FOR_NAME ? typed : typed.replace(/^kubectl /, '')}`, 4, INK),

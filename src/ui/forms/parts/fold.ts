@@ -1,4 +1,5 @@
 /** Bounds a list, and counts what the picture leaves out. */
+import { type Cited, counted } from '../../../protocol/evidence.ts';
 import type { Child } from '../../diagram/box.ts';
 import type { TextCode, Translate } from '../../kit/i18n.ts';
 import { bold, centred, GROUND, LINE, type Scale, surface, word } from '../../shapes/basics.ts';
@@ -28,10 +29,21 @@ export const moreLine = (
   key: TextCode = 'form.pods.more',
 ): Child => n > 0 && word(t(key, { n }), label, 'var(--t2)');
 
+/** Counts what a list leaves out, and cites each of them. */
+export function countedLine(things: readonly Cited[], scale: Scale, t: Translate): Child {
+  const line = moreLine(things.length, scale, t);
+  return line && { ...line, evidence: counted(things) };
+}
+
+function restLine(boxes: readonly Child[], scale: Scale, t: Translate): Child {
+  const cited = boxes.flatMap((box) => (box && box.evidence ? { evidence: box.evidence } : []));
+  return cited.length === boxes.length ? countedLine(cited, scale, t) : moreLine(boxes.length, scale, t);
+}
+
 /** The first `max` boxes, and a note that counts the others. */
 export const bounded = (boxes: readonly Child[], max: number, scale: Scale, t: Translate): Child[] => [
   ...boxes.slice(0, max),
-  moreLine(boxes.length - max, scale, t),
+  restLine(boxes.slice(max), scale, t),
 ];
 
 type Kind =

@@ -1,4 +1,5 @@
 /** The panels of components and nodes. */
+import { stateOf } from '../../../protocol/evidence.ts';
 import { APISERVER, ETCD } from '../../cluster-model/components/topology.ts';
 import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import type { Target } from '../../diagram/frame.ts';
@@ -125,6 +126,7 @@ export function addonPanel(
     {
       id: key ? podId(key) : id,
       isBroken: key === undefined,
+      evidence: part ? stateOf(part) : undefined,
       target: key ? { kind: 'pod', id: key, label: name } : standsFor(id),
       ...options,
     },

@@ -20,7 +20,7 @@ export interface ProxiedClick extends DashboardRequest {
 const HOPS_MAX = 5000;
 const pathOf = (uri: string): string => uri.split('?')[0] ?? '';
 
-function proxiedHop(
+export function proxiedHop(
   trace: TraceWindow,
   { atUs, method, uri }: DashboardRequest,
   us: number,

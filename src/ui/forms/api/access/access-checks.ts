@@ -1,4 +1,5 @@
 /** kube-apiserver's two checks: the token against its ServiceAccount, and the request against the rules. */
+import { observedAll } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Check } from '../../../trace/api-requests/dashboard-click.ts';
@@ -81,7 +82,13 @@ export function identityBox(
       ? t('form.access.noAccount')
       : tokenUid && `${tokenUid} ${tokenUid === accountUid ? '=' : '≠'} ${accountUid}`;
   return centred(
-    { id: `identity:${request?.atUs}`, grow: 1, gap: scale.gap / 2, cue: ARRIVED },
+    {
+      id: `identity:${request?.atUs}`,
+      evidence: observedAll([request?.hops.request]),
+      grow: 1,
+      gap: scale.gap / 2,
+      cue: ARRIVED,
+    },
     request &&
       row(
         { gap: scale.gap },
@@ -96,7 +103,7 @@ export function identityBox(
   );
 }
 
-export function gridBox(reading: Reading, { rows, request }: Access, scale: Scale): Box {
+export function gridBox(reading: Reading, { rows, request, permissions }: Access, scale: Scale): Box {
   const size = { width: scale.label * 4.2, height: scale.label * 1.6 };
   const asked = request?.authorization === 'untried' ? undefined : request;
   const cell = (scope: Scope, verb: string, isAllowed: boolean) => {
@@ -110,6 +117,7 @@ export function gridBox(reading: Reading, { rows, request }: Access, scale: Scal
     return centred(
       {
         ...size,
+        evidence: isAsked ? observedAll([asked.hops.response]) : undefined,
         cue: ARRIVED,
         paint: isAsked
           ? { ...HIGHLIGHT, stroke: 'var(--now)', strokeWidth: 2.5 }
@@ -119,7 +127,7 @@ export function gridBox(reading: Reading, { rows, request }: Access, scale: Scal
     );
   };
   return column(
-    { id: 'grid', gap: 3, grow: 1, justify: 'centre' },
+    { id: 'grid', evidence: permissions, gap: 3, grow: 1, justify: 'centre' },
     row(
       { gap: 3 },
       request?.authentication === 'failed' && {

@@ -1,5 +1,8 @@
 /** A ServiceAccount's token, its latest request from the dashboard, and what RBAC allows it. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
+import { type ClickHops, clickHopsOf } from '../click-hops.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { type Evidence, inferred, observedAll } from '../../../../protocol/evidence.ts';
 import type { Grant } from '../../../trace/api-requests/authorization.ts';
 import { type ProxiedClick, proxiedClickAt } from '../../../trace/api-requests/dashboard-click.ts';
 import { decisionOf, type Scope, scopeOf } from '../request-scope.ts';
@@ -15,7 +18,11 @@ export interface Access {
   /** The start of a UID. Empty if there is no account, or no token. */
   readonly accountUid: string;
   readonly tokenUid: string;
-  readonly request: (ProxiedClick & Scope & { readonly verb: string }) | undefined;
+  /** The request for the token. */
+  readonly issue: Evidence | undefined;
+  readonly request: (ProxiedClick & Scope & { readonly verb: string; readonly hops: ClickHops }) | undefined;
+  /** What `rows` follow from. */
+  readonly permissions: Evidence;
   readonly rows: readonly (Scope & { readonly allowed: readonly boolean[] })[];
   /** The binding that lets the account list Pods, or else the first that names it. */
   readonly grant: Grant | undefined;
@@ -30,6 +37,7 @@ function requestOf(reading: Reading, user: string, records: readonly string[]): 
   if (changes.some(({ atUs }) => atUs > click.atUs && atUs <= us)) return undefined;
   return {
     ...click,
+    hops: clickHopsOf(reading, click),
     ...scopeOf(click.uri),
     verb: VERB_OF_METHOD[click.method] ?? click.method.toLowerCase(),
   };
@@ -57,5 +65,19 @@ export function accessOf(reading: Reading): Access {
     ...scope,
     allowed: VERBS.map((verb) => decisionOf(reading, user, verb, scope, groups).by === 'rbac'),
   }));
-  return { name, accountUid: uidAt(us), tokenUid: issued ? uidAt(issued.dueAtUs) : '', request, rows, grant };
+  const sources = [key, ...(grant ? [grant.binding.key, grant.role.key] : [])];
+  return {
+    name,
+    accountUid: uidAt(us),
+    tokenUid: issued ? uidAt(issued.dueAtUs) : '',
+    issue: observedAll([issued]),
+    request,
+    permissions: inferred(
+      'authorization',
+      sources.map((one) => evidenceAt(trace, one, us)),
+      `kubectl auth can-i --list --as=${user}`,
+    ),
+    rows,
+    grant,
+  };
 }

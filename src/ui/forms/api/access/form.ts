@@ -1,4 +1,6 @@
 /** A token is checked against its ServiceAccount, and then the request against a grid of verbs and resources. */
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { allOf, inferred, observed } from '../../../../protocol/evidence.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -19,7 +21,7 @@ import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { type Access, accessOf } from './account-access.ts';
 import { ABSENT, noteOf } from '../cards.ts';
-import { ANSWERED, ARRIVED, drawExchange, drawStorage } from '../exchange.ts';
+import { ANSWERED, ARRIVED, drawExchange, drawStorage, exchangeOf } from '../exchange.ts';
 import { checkBox, gridBox, identityBox, scopeText } from './access-checks.ts';
 
 const RBAC_COLOUR = 'var(--t2)';
@@ -35,6 +37,7 @@ const failuresBox = ({ t }: Reading, scale: Scale): Box =>
       centred(
         {
           id: `failure:${status}`,
+          evidence: inferred('supposed'),
           padding: [scale.subject > 16 ? scale.subject : 2, scale.gap],
           paint: { ...ABSENT, fill: tint(TONES.bad), stroke: TONES.bad },
         },
@@ -46,7 +49,7 @@ const failuresBox = ({ t }: Reading, scale: Scale): Box =>
 
 function drawFailures(sketch: Sketch, { t }: Reading): void {
   const [{ x }, edge] = [sketch.rectOf('apiserver'), rightOf(sketch.rectOf('client:browser'))];
-  const look = { width: 3, isDashed: true, hasArrow: true };
+  const look = { width: 3, evidence: inferred('supposed') };
   for (const status of FAILURES) {
     const { y } = centreOf(sketch.rectOf(`failure:${status}`));
     sketch.wire(`asks:${status}`, [point(edge, y - 10), point(x, y - 10)], {
@@ -56,17 +59,25 @@ function drawFailures(sketch: Sketch, { t }: Reading): void {
     sketch.wire(`fails:${status}`, [point(x, y + 14), point(edge, y + 14)], { ...look, colour: TONES.bad });
     sketch.label(
       `asks:${status}`,
-      bold(t('form.access.request'), sketch.scale.label, inkOf(REQUEST_COLOUR)),
+      {
+        ...bold(t('form.access.request'), sketch.scale.label, inkOf(REQUEST_COLOUR)),
+        evidence: look.evidence,
+      },
       point((edge + x) / 2, y - 30),
     );
   }
 }
 
-function clientBox(reading: Reading, { name, tokenUid, request }: Access, { scale, isNarrow }: Sketch): Box {
+function clientBox(
+  reading: Reading,
+  { name, tokenUid, issue, request }: Access,
+  { scale, isNarrow }: Sketch,
+): Box {
   const [{ t }, next] = [reading, reading.setting('with:command')];
   const token = column(
     {
       id: 'token',
+      evidence: issue,
       gap: scale.gap / 2,
       padding: [scale.gap, scale.padding * 1.2],
       paint: { kind: 'ticket', fill: tint(REQUEST_COLOUR, 0.14), stroke: REQUEST_COLOUR, strokeWidth: 2 },
@@ -110,10 +121,11 @@ function clientBox(reading: Reading, { name, tokenUid, request }: Access, { scal
 }
 
 function recordsBox(reading: Reading, { name, accountUid, grant }: Access, { scale, isNarrow }: Sketch): Box {
-  const { key, t } = reading;
+  const { trace, us, key, t } = reading;
+  const cite = (own: string) => ({ evidence: evidenceAt(trace, own, us) });
   const small = { ...scale, lettersMax: 15 };
   const account = paper(
-    { key, kind: 'ServiceAccount', name, colour: REQUEST_COLOUR, isAbsent: accountUid === '' },
+    { key, ...cite(key), kind: 'ServiceAccount', name, colour: REQUEST_COLOUR, isAbsent: accountUid === '' },
     small,
     accountUid === ''
       ? noteOf(t('form.api.deleted'), 'bad', scale, 0.3)
@@ -127,8 +139,8 @@ function recordsBox(reading: Reading, { name, accountUid, grant }: Access, { sca
     // On a phone, a ClusterRoleBinding is too wide to share a row with its role.
     return (isNarrow && namespace === '' ? column : row)(
       { grow: 1, gap, align: 'stretch', cue: 0.3 },
-      { ...paper({ ...binding, colour: RBAC_COLOUR }, small, scope), grow: 1 },
-      { ...paper({ ...role, colour: RBAC_COLOUR }, small, !isNarrow && allowed), grow: 1 },
+      { ...paper({ ...binding, ...cite(binding.key), colour: RBAC_COLOUR }, small, scope), grow: 1 },
+      { ...paper({ ...role, ...cite(role.key), colour: RBAC_COLOUR }, small, !isNarrow && allowed), grow: 1 },
     );
   };
   const unbound = centred(
@@ -142,29 +154,27 @@ function recordsBox(reading: Reading, { name, accountUid, grant }: Access, { sca
   );
 }
 
-function drawLinks(sketch: Sketch, key: string, { grant, request }: Access, hasRules: boolean): void {
+function drawLinks(sketch: Sketch, reading: Reading, { grant, request }: Access): void {
+  const { trace, us, key } = reading;
   drawStorage(sketch);
-  if (grant && hasRules)
+  if (grant && !reading.has('hide:rules'))
     for (const [id, to] of Object.entries({ subject: key, role: grant.role.key }))
       connect(sketch, recordId(grant.binding.key), recordId(to), {
         id,
+        evidence: allOf(evidenceAt(trace, grant.binding.key, us), evidenceAt(trace, to, us)),
         colour: RBAC_COLOUR,
         width: 3,
         span: [0.4, 0.55],
       });
-  if (request === undefined) return;
+  if (request?.hops.request === undefined) return;
   const passed = { colour: REQUEST_COLOUR, width: 3, span: [ARRIVED, ARRIVED + 0.06] } as const;
   if (request.authentication === 'passed')
     connect(sketch, 'stage:authentication', 'stage:authorization', {
       ...passed,
+      evidence: observed(request.hops.request),
       id: `passed:${request.atUs}`,
     });
-  const exchange = {
-    id: request.atUs,
-    request: request.method,
-    response: String(request.code),
-    isOk: request.code < 300,
-  };
+  const exchange = exchangeOf(reading, request.hops.request);
   drawExchange(sketch, sketch.rectOf('client:browser'), sketch.rectOf('apiserver'), exchange);
 }
 
@@ -193,7 +203,7 @@ export const accessForm = defineForm(declaration, (reading) => {
     const gap = row({ height: scale.subject * 0.6 });
     const plane = isNarrow ? column({}, server, gap, store) : column({}, store, gap, server);
     sketch.fill(flow(sketch, {}, client, gapBox(sketch, 4.2, 2.4), { ...plane, grow: 1 }));
-    drawLinks(sketch, key, access, !reading.has('hide:rules'));
+    drawLinks(sketch, reading, access);
     if (reading.has('with:failures') && !isNarrow) drawFailures(sketch, reading);
   };
 });

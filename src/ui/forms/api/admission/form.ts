@@ -1,11 +1,12 @@
 /** An object waits at the admission gate, goes out to a webhook, and comes back changed or rejected. */
+import { type Evidence, inferred, observed } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, row } from '../../../diagram/box.ts';
 import { type Point, point } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { hasFailed, isRejection, verdictOf } from '../../../trace/api-requests/webhook-calls.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { connect, wayBetween } from '../../parts/connect.ts';
-import { moreLine } from '../../parts/fold.ts';
+import { countedLine } from '../../parts/fold.ts';
 import { crossFlow, gapBox } from '../../parts/layout.ts';
 import { outcomeMark } from '../../parts/marks.ts';
 import { apiserverPanel, etcdPanel } from '../../parts/panels.ts';
@@ -31,7 +32,7 @@ import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { ANCHORS, cueOf, type Sketch } from '../../../shapes/sketch.ts';
 import { ABSENT, clientPanel, gateMark, kubectlPanel, noteOf } from '../cards.ts';
-import { drawMessage, drawStorage, exchangeOf } from '../exchange.ts';
+import { drawMessage, drawStorage, exchangeOf, type Leg } from '../exchange.ts';
 import { type Reviewed, reviewedOf, type WebhookReview, webhookReviewOf } from './webhook-review.ts';
 import { configurationBox, webhookBox } from './webhook-cards.ts';
 
@@ -60,12 +61,18 @@ const chip = (name: string, colour: string, { subject, label }: Scale): Box =>
   );
 
 /** A rejected object never gets an app's colour, so all of them have that of a request. */
-function objectBox(id: string, reviewed: Reviewed, isPatched: boolean, scale: Scale): Box {
+function objectBox(
+  id: string,
+  reviewed: Reviewed,
+  isPatched: boolean,
+  scale: Scale,
+  evidence: Evidence = isPatched ? reviewed.returned : observed(reviewed.call.exchange),
+): Box {
   const { call, containers, added, otherChanges } = reviewed;
   const changes = isPatched ? [...added.map((name) => `+ ${name}`), ...otherChanges] : [];
   const hidden = Math.max(0, containers.length - LINES_MAX) + Math.max(0, changes.length - LINES_MAX);
   const { target: _target, ...sheet } = paper(
-    { key: call.subject, kind: elide(call.kind, 14), name: call.name, colour: REQUEST_COLOUR },
+    { key: call.subject, evidence, kind: elide(call.kind, 14), name: call.name, colour: REQUEST_COLOUR },
     { ...scale, lettersMax: scale.subject >= 20 ? 15 : 11 },
     ...containers.slice(0, LINES_MAX).map((name) => chip(elide(name, 8), REQUEST_COLOUR, scale)),
     ...changes.slice(0, LINES_MAX).map((line) => chip(line, REVIEW_COLOUR, scale)),
@@ -80,7 +87,13 @@ function supposedBox(reading: Reading, isPatched: boolean, scale: Scale): Child 
   return (
     name !== undefined &&
     column(
-      { id: `supposed:${isPatched}`, gap: scale.gap, padding: scale.gap, paint: ABSENT },
+      {
+        id: `supposed:${isPatched}`,
+        evidence: inferred('supposed'),
+        gap: scale.gap,
+        padding: scale.gap,
+        paint: ABSENT,
+      },
       bold(isPatched ? 'Pod' : reading.t('form.admission.manifest'), scale.subject),
       chip(name, REQUEST_COLOUR, scale),
       isPatched && sidecar !== undefined && chip(`+ ${sidecar}?`, REVIEW_COLOUR, scale),
@@ -89,11 +102,11 @@ function supposedBox(reading: Reading, isPatched: boolean, scale: Scale): Child 
 }
 
 function drawSupposed(sketch: Sketch): void {
-  const look = { colour: REQUEST_COLOUR, width: 3, isDashed: true };
+  const look = { colour: REQUEST_COLOUR, width: 3, evidence: inferred('supposed') };
   connect(sketch, 'supposed:false', 'check:admission', { ...look, id: 'supposed:0' });
   connect(sketch, 'check:admission', 'supposed:true', { ...look, id: 'supposed:1' });
   sketch.wire('client', wayBetween(sketch.rectOf('client'), sketch.rectOf('apiserver')));
-  drawRegistration(sketch, '?');
+  drawRegistration(sketch, { verb: '?', evidence: look.evidence });
 }
 
 function gateRow(reading: Reading, { current, isWaiting }: WebhookReview, scale: Scale): Box {
@@ -136,10 +149,10 @@ function gateRow(reading: Reading, { current, isWaiting }: WebhookReview, scale:
   );
 }
 
-function storedBox(reviewed: Reviewed, scale: Scale): Box {
+function storedBox({ cluster }: Reading, reviewed: Reviewed, scale: Scale): Box {
   const { object, call } = reviewed;
   const status = object && statusField(object);
-  const box = objectBox(recordId(call.subject), reviewed, true, scale);
+  const box = objectBox(recordId(call.subject), reviewed, true, scale, cluster.evidenceOf(call.subject));
   return {
     ...column(box, ...box.children, status && word(status.value, scale.label, 'var(--t2)')),
     target: { kind: 'record', id: call.subject, label: `${call.name} (${call.kind})` },
@@ -151,15 +164,10 @@ function drawCall(sketch: Sketch, reading: Reading, current: Reviewed, isWaiting
   const [{ trace, t }, { call }, { scale, isNarrow }] = [reading, current, sketch];
   const request = trace.hopById(call.exchange);
   const exchange = request && exchangeOf(reading, request);
-  const send = (
-    name: keyof typeof MESSAGES,
-    index: number,
-    verb: string,
-    colour: string,
-    isDashed = false,
-  ) => {
+  drawStorage(sketch, isWaiting ? undefined : exchange, REPLIED);
+  const send = (name: keyof typeof MESSAGES, index: number, leg: Leg, colour: string, isDashed = false) => {
     const [from, to, side] = MESSAGES[name];
-    const message = { ...turn(index), side, verb, colour, isDashed };
+    const message = { ...turn(index), ...leg, side, colour, isDashed };
     return drawMessage(sketch, `${name}:${call.uid}`, sketch.rectOf(from), sketch.rectOf(to), message);
   };
   const carry = (index: number, way: readonly Point[]) =>
@@ -169,31 +177,37 @@ function drawCall(sketch: Sketch, reading: Reading, current: Reviewed, isWaiting
       // A step that continues a call has all its time for the reply.
       call.note.atUs < reading.sinceUs ? [spanOf(0, 4)[0], REPLIED] : spanOf(index, 4),
     );
-  send('request', 0, exchange?.request ?? call.operation, REQUEST_COLOUR);
+  send(
+    'request',
+    0,
+    exchange?.request ?? { verb: call.operation, evidence: observed(call.note) },
+    REQUEST_COLOUR,
+  );
   if (!isWaiting && hasFailed(call)) {
-    const [, end] = send('call', 1, replyTextOf(call, t), TONES.bad, true);
+    const [, end] = send('call', 1, { verb: replyTextOf(call, t), evidence: current.sent }, TONES.bad, true);
     sketch.label('failed', { ...outcomeMark(false, scale.subject * 0.9), cue: cueOf(turn(1)) }, end);
   } else {
     // Without an endpoint, nothing is sent.
     const way = send(
       'call',
       1,
-      isNarrow ? t('form.admission.call') : 'AdmissionReview',
+      { verb: isNarrow ? t('form.admission.call') : 'AdmissionReview', evidence: current.sent },
       REVIEW_COLOUR,
       call.node === '',
     );
     if (isWaiting) return call.node === '' ? undefined : carry(1, way);
-    carry(2, send('reply', 2, replyTextOf(call, t), isRejection(call) ? TONES.bad : REVIEW_COLOUR));
+    const reply = { verb: replyTextOf(call, t), evidence: current.returned };
+    carry(2, send('reply', 2, reply, isRejection(call) ? TONES.bad : REVIEW_COLOUR));
   }
   if (exchange?.response)
     send('response', hasFailed(call) ? 2 : 3, exchange.response, TONES[exchange.isOk ? 'good' : 'bad']);
 }
 
-function drawRegistration(sketch: Sketch, label: string): void {
+function drawRegistration(sketch: Sketch, { verb, evidence }: Leg): void {
   const way = wayBetween(sketch.rectOf('apiserver'), sketch.rectOf('webhook'));
-  sketch.wire('registered', way, { colour: 'var(--t2)', width: 3, isDashed: true, hasArrow: true });
+  sketch.wire('registered', way, { colour: 'var(--t2)', width: 3, isDashed: true, evidence });
   const at = point(way[0].x - 12, (way[0].y + way[1].y) / 2);
-  sketch.label('registered', bold(label, sketch.scale.label, 'var(--t2)'), at, ANCHORS.right);
+  sketch.label('registered', { ...bold(verb, sketch.scale.label, 'var(--t2)'), evidence }, at, ANCHORS.right);
 }
 
 function clientBox(reading: Reading, { current, isWaiting }: WebhookReview, sketch: Sketch): Box {
@@ -214,15 +228,20 @@ function layoutOf(reading: Reading, review: WebhookReview, sketch: Sketch): Box 
   const client = clientBox(reading, review, sketch);
   const server = apiserverPanel(scale, { grow: Number(!isNarrow) }, gateRow(reading, review, scale));
   const records = review.stored.slice(scale.lettersMax > 16 ? -RECORDS_MAX : -1);
+  const folded = review.stored.slice(0, review.stored.length - records.length);
   const store = etcdPanel(
     scale,
     { width: scale.subject * 8, grow: Number(isNarrow) },
     crossFlow(
       sketch,
       { gap: scale.gap },
-      ...records.map((one) => storedBox(reviewedOf(reading, one), scale)),
+      ...records.map((one) => storedBox(reading, reviewedOf(reading, one), scale)),
     ),
-    moreLine(review.stored.length - records.length, scale, reading.t),
+    countedLine(
+      folded.map(({ subject }) => ({ evidence: reading.cluster.evidenceOf(subject) })),
+      scale,
+      reading.t,
+    ),
   );
   const configuration = !reading.has('hide:configuration') && configurationBox(reading, review, sketch);
   const webhook = webhookBox(reading, review, sketch);
@@ -238,16 +257,24 @@ function layoutOf(reading: Reading, review: WebhookReview, sketch: Sketch): Box 
 export const admissionForm = defineForm(declaration, (reading) => {
   const review = webhookReviewOf(reading);
   if (review === undefined) return undefined;
-  const { key, current, isWaiting } = review;
-  const hasWritten = current?.object !== undefined && !isWaiting && !isRejection(current.call);
+  const { key, current, isWaiting, route } = review;
 
   return (sketch) => {
     sketch.fill(layoutOf(reading, review, sketch));
-    drawStorage(sketch, hasWritten ? current.call.exchange : undefined, REPLIED);
+    if (!current) drawStorage(sketch);
     if (current) drawCall(sketch, reading, current, isWaiting);
     else if (reading.setting('with:pod') !== undefined) drawSupposed(sketch);
     if (reading.has('hide:configuration')) return;
-    if (!current) drawRegistration(sketch, reading.t('form.admission.registered'));
-    connect(sketch, recordId(key), 'webhook', { id: 'service', colour: 'var(--t2)', width: 2 });
+    if (!current)
+      drawRegistration(sketch, {
+        verb: reading.t('form.admission.registered'),
+        evidence: reading.cluster.evidenceOf(key),
+      });
+    connect(sketch, recordId(key), 'webhook', {
+      id: 'service',
+      evidence: route,
+      colour: 'var(--t2)',
+      width: 2,
+    });
   };
 });

@@ -46,7 +46,13 @@ export function configurationBox(
   const others = (configuration.webhooks?.length ?? 0) - 1;
   const small = { ...scale, subject: Math.min(scale.subject, 20), lettersMax: scale.subject >= 20 ? 20 : 18 };
   const box = paper(
-    { key, kind: configuration.kind, name: configuration.metadata.name ?? '', colour: 'var(--t2)' },
+    {
+      key,
+      evidence: reading.cluster.evidenceOf(key),
+      kind: configuration.kind,
+      name: configuration.metadata.name ?? '',
+      colour: 'var(--t2)',
+    },
     { ...small, lettersMax: small.lettersMax + 10, gap: 2 },
     ...fields.map((field) => fieldRow(field, 'var(--t2)', small)),
     others > 0 && word(reading.t('form.admission.others', { n: others }), scale.label, 'var(--t2)'),

@@ -3,6 +3,9 @@ import type { KubeObject } from '../../../../kube/json/value.ts';
 import { matchesLabelSelector } from '../../../../kube/notation/labels.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Webhook, WEBHOOK_KINDS, type WebhookConfiguration } from '../../../../kube/types/webhook.ts';
+import { WEBHOOK_RETURNED } from '../../../../protocol/addons/webhooks.ts';
+import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
+import { allOf, type Evidence, observed } from '../../../../protocol/evidence.ts';
 import {
   patchOf,
   shortPatchLine,
@@ -18,6 +21,9 @@ const ADDED_CONTAINER = /^\+ (?:initC|c)ontainers: /;
 /** An object with what the webhook has done to it. */
 export interface Reviewed {
   readonly call: WebhookCall;
+  /** The call and its reply. Where no message was sent, kube-apiserver's note of the attempt. */
+  readonly sent: Evidence;
+  readonly returned: Evidence;
   /** Undefined until it is stored. */
   readonly object: KubeObject | undefined;
   /** The names of a Pod's own containers, and of those that the patch adds. */
@@ -31,6 +37,8 @@ export interface WebhookReview {
   readonly configuration: WebhookConfiguration;
   readonly webhook: Webhook;
   readonly pods: readonly Pod[];
+  /** From the configuration through its Service to those Pods. */
+  readonly route: Evidence;
   readonly current: Reviewed | undefined;
   /** The step ends before the reply. */
   readonly isWaiting: boolean;
@@ -41,7 +49,25 @@ export interface WebhookReview {
 const configurationKeyOf = ({ phase, configuration }: WebhookCall): string =>
   `${WEBHOOK_KINDS[phase].toLowerCase()}s.admissionregistration.k8s.io/${configuration}`;
 
-export function reviewedOf({ cluster, trace }: Reading, call: WebhookCall): Reviewed {
+function messagesOf(
+  { trace }: Reading,
+  { uid, note, result }: WebhookCall,
+): Pick<Reviewed, 'sent' | 'returned'> {
+  const request = trace.effectsOf(note.id).find(({ kind }) => kind === 'hop');
+  const end =
+    result &&
+    trace
+      .eventsBetween(result.atUs - 1, result.atUs)
+      .find((one) => one.kind === 'note' && one.code === WEBHOOK_RETURNED && one.params['uid'] === uid);
+  const reply = request && end && trace.answerOf(request.id);
+  return {
+    sent: request ? observed(request) : observed(note, end),
+    returned: observed(reply && reply.atUs <= end.atUs ? reply : (end ?? note)),
+  };
+}
+
+export function reviewedOf(reading: Reading, call: WebhookCall): Reviewed {
+  const { cluster, trace } = reading;
   const object = cluster.get(call.subject);
   const lines = patchOf(call).map(shortPatchLine);
   const added = lines
@@ -54,7 +80,14 @@ export function reviewedOf({ cluster, trace }: Reading, call: WebhookCall): Revi
   const sent = isRun && call.kind === 'Pod' ? [call.name] : [];
   const all = object?.kind === 'Pod' ? (object as Pod).spec.containers.map(({ name }) => name) : sent;
   const otherChanges = lines.filter((line) => !ADDED_CONTAINER.test(line));
-  return { call, object, added, otherChanges, containers: all.filter((name) => !added.includes(name)) };
+  return {
+    call,
+    ...messagesOf(reading, call),
+    object,
+    added,
+    otherChanges,
+    containers: all.filter((name) => !added.includes(name)),
+  };
 }
 
 function podsOf({ cluster }: Reading, { clientConfig }: Webhook): readonly Pod[] {
@@ -64,6 +97,20 @@ function podsOf({ cluster }: Reading, { clientConfig }: Webhook): readonly Pod[]
     .list<Pod>('pods', namespace)
     .map(({ object }) => object)
     .filter(({ metadata }) => selector && matchesLabelSelector({ matchLabels: selector }, metadata.labels));
+}
+
+function routeOf(
+  { cluster }: Reading,
+  key: string,
+  { clientConfig }: Webhook,
+  pods: readonly Pod[],
+): Evidence {
+  const service = clientConfig?.service;
+  return allOf(
+    cluster.evidenceOf(key),
+    ...(service ? [cluster.evidenceOf(`services/${service.namespace}/${service.name}`)] : []),
+    ...pods.map((pod) => citePod(pod).evidence),
+  );
 }
 
 const isHeldBack = (reading: Reading): boolean =>
@@ -94,5 +141,7 @@ export function webhookReviewOf(reading: Reading): WebhookReview | undefined {
   const stored = [...new Map(own.map((one) => [one.subject, one])).values()].filter(({ subject }) =>
     cluster.get(subject),
   );
-  return { key, configuration, webhook, current, isWaiting, stored, pods: podsOf(reading, webhook) };
+  const pods = podsOf(reading, webhook);
+  const route = routeOf(reading, key, webhook, pods);
+  return { key, configuration, webhook, current, isWaiting, stored, pods, route };
 }

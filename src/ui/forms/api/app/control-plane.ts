@@ -1,4 +1,6 @@
 /** The map's zones, the file with kubectl, and kube-apiserver with the components that watch it. */
+import type { Messages } from './read-messages.ts';
+import { observedAll } from '../../../../protocol/evidence.ts';
 import type { StepApp } from '../../../../protocol/step-app.ts';
 import { APISERVER } from '../../../cluster-model/components/topology.ts';
 import { column, firstFitting, row } from '../../../diagram/box.ts';
@@ -31,17 +33,22 @@ export function drawClient(
   sketch: Sketch,
   { client, apiserver, isStacked, size }: Layout,
   { file, objects, text }: StepApp,
+  { command, sent }: Messages,
   colour: string | undefined,
   t: Translate,
 ): void {
   const own = colour ?? HTTP;
-  const paper = { id: 'app:file', paint: surface(GROUND, { stroke: own, strokeWidth: 2, radius: 10 }) };
+  const paper = {
+    id: 'app:file',
+    evidence: command,
+    paint: surface(GROUND, { stroke: own, strokeWidth: 2, radius: 10 }),
+  };
   const name = fittedCode(file, size + 2, client.width - (isStacked ? 36 : 10), inkOf(own));
   const counts = [
     t('app-step.objects', { n: objects.length }),
     t('app-step.lines', { n: text.trimEnd().split('\n').length }),
   ];
-  const send = { colour: HTTP, width: 3, span: SPANS.send };
+  const send = { colour: HTTP, width: 3, span: SPANS.send, evidence: sent };
   if (isStacked) {
     const texts = column({}, name, clipped(counts.join(' · '), 13, client.width - 36, 'var(--t2)'));
     sketch.fill(row({ ...paper, gap: 6, padding: [0, 6] }, icon('file', 18, own), texts), client);
@@ -72,14 +79,14 @@ export function drawClient(
     point(centreOf(client).x, y - 8),
     ANCHORS.bottom,
   );
-  connect(sketch, 'app:file', 'app:kubectl', { ...send, colour: own });
+  connect(sketch, 'app:file', 'app:kubectl', { ...send, colour: own, evidence: command });
   connect(sketch, 'app:kubectl', 'apiserver', send);
 }
 
 /** On a phone, the kubelets' watch passes between the two components. */
 export const watchLaneOf = ({ apiserver }: Layout): number => apiserver.x + apiserver.width * 0.28;
 
-function drawWatchers(sketch: Sketch, layout: Layout, watchers: Rect): void {
+function drawWatchers(sketch: Sketch, layout: Layout, watchers: Rect, { involvement }: Messages): void {
   const { apiserver, size, isStacked } = layout;
   const [lane, gap] = isStacked ? [watchLaneOf(layout), 8] : [watchers.x + watchers.width * 0.56, 5];
   const places = [
@@ -101,16 +108,29 @@ function drawWatchers(sketch: Sketch, layout: Layout, watchers: Rect): void {
     });
     const x = clamp(centreOf(at).x, apiserver.x + 22, rightOf(apiserver) - 22);
     const [top, look] = [bottomOf(apiserver), { colour: HTTP, width: 2, span: SPANS.watch }];
-    arrow(sketch, `app:watch:${id}`, [point(x - 9, top), point(x - 9, at.y)], { ...look, isDotted: true });
-    arrow(sketch, `app:write:${id}`, [point(x + 9, at.y), point(x + 9, top)], look);
+    const { watch, writes } = involvement[id];
+    arrow(sketch, `app:watch:${id}`, [point(x - 9, top), point(x - 9, at.y)], {
+      ...look,
+      evidence: watch,
+      isDotted: true,
+    });
+    arrow(sketch, `app:write:${id}`, [point(x + 9, at.y), point(x + 9, top)], {
+      ...look,
+      evidence: observedAll(writes),
+    });
   }
 }
 
-export function drawServer(sketch: Sketch, layout: Layout): void {
+export function drawServer(sketch: Sketch, layout: Layout, messages: Messages): void {
   const { apiserver, watchers, size } = layout;
   const title = panelTitle('apiserver', APISERVER, size + 2, { colour: 'var(--pill-ink)' });
   const paint = surface(HTTP, { radius: 13 });
   sketch.fill(centred({ id: 'apiserver', target: standsFor(APISERVER), paint }, title), apiserver);
-  connect(sketch, 'apiserver', 'etcd', { colour: 'var(--w-etcd)', width: 3, span: SPANS.store });
-  if (watchers) drawWatchers(sketch, layout, watchers);
+  connect(sketch, 'apiserver', 'etcd', {
+    colour: 'var(--w-etcd)',
+    width: 3,
+    span: SPANS.store,
+    evidence: messages.storage,
+  });
+  if (watchers) drawWatchers(sketch, layout, watchers, messages);
 }

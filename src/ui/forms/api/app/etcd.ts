@@ -1,4 +1,5 @@
 /** etcd with the app's records: each workload on the right, and the objects that are about it on its left. */
+import { counted } from '../../../../protocol/evidence.ts';
 import { ETCD } from '../../../cluster-model/components/topology.ts';
 import { type Box, column, firstFitting, row, SPACER, wrapped } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
@@ -101,7 +102,12 @@ function fitsOf(cards: readonly Card[], width: number, t: Translate): readonly F
   ];
 }
 
-function drawLink(sketch: Sketch, { key, colour, tag }: Card, { to, verb }: Link, t: Translate): void {
+function drawLink(
+  sketch: Sketch,
+  { key, colour, tag }: Card,
+  { to, verb, evidence }: Link,
+  t: Translate,
+): void {
   const [own, workload, label] = [recordId(key), recordId(to), labelId(to)].map(
     (id) => sketch.items.find((item) => item.id === id)?.rect,
   );
@@ -111,12 +117,16 @@ function drawLink(sketch: Sketch, { key, colour, tag }: Card, { to, verb }: Link
   const points = [point(rightOf(own), y), point(isLevel ? label.x : workload.x, y)];
   const [id, span] = [`app:link:${key}`, tag?.isNew ? SPANS.watch : undefined];
   const isNamed = workload.x - rightOf(own) > 50;
-  const look = { colour, width: 2.5, ...(span && { span }), hasArrow: isNamed };
+  const look = { colour, width: 2.5, ...(span && { span }), evidence, isHeadless: !isNamed };
   if (verb === 'selects')
-    sketch.wire(id, points, { ...look, colour: tint(colour, 0.45), width: 7, hasArrow: false });
+    sketch.wire(id, points, { ...look, colour: tint(colour, 0.45), width: 7, isHeadless: true });
   else arrow(sketch, id, verb === 'scales' ? points : points.toReversed(), look);
   if (!isNamed) return;
-  const name = { ...bold(t(`app-step.link.${verb}`), 14, inkOf(colour)), ...(span && { cue: span[0] }) };
+  const name = {
+    ...bold(t(`app-step.link.${verb}`), 14, inkOf(colour)),
+    evidence,
+    ...(span && { cue: span[0] }),
+  };
   sketch.label(id, name, point((rightOf(own) + workload.x) / 2, y - 6), ANCHORS.bottom);
 }
 
@@ -131,8 +141,12 @@ export function drawEtcd(
   const priorities = new Map(cards.map((card) => [card, priorityOf(card, cards)]));
   const panel = firstFitting(fitsOf(cards, width, t), { height: etcd.height }, (fit) => {
     const shown = keepTop(cards, fit.cardsMax, (card) => priorities.get(card) ?? 0);
-    const n = cards.length - shown.length;
-    const more = n > 0 && bold(t('app-step.moreObjects', { n }), 14, 'var(--t2)');
+    const folded = cards.filter((card) => !shown.includes(card));
+    const n = folded.length;
+    const more = n > 0 && {
+      ...bold(t('app-step.moreObjects', { n }), 14, 'var(--t2)'),
+      evidence: counted(folded),
+    };
     return column(
       {
         ...etcdShape({}),

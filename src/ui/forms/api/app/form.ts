@@ -1,4 +1,5 @@
 /** The objects of one file on the map: their records in etcd, their Pods on the nodes, and the users who reach them. */
+import { readMessages } from './read-messages.ts';
 import { defineForm } from '../../declare.ts';
 import { drawClient, drawServer, drawZones } from './control-plane.ts';
 import { declaration } from './declaration.ts';
@@ -14,12 +15,13 @@ export const appForm = defineForm(declaration, (reading) => {
   if (app === undefined) return undefined;
   const cards = readCards(reading, app);
   const running = readNodes(reading, cards);
+  const messages = readMessages(reading, cards);
   return (sketch) => {
     const layout = layoutOf(sketch.area, cards, running);
     drawZones(sketch, layout, t);
     drawEtcd(sketch, layout, cards, t);
-    drawServer(sketch, layout);
-    drawClient(sketch, layout, app, cards[0]?.colour, t);
+    drawServer(sketch, layout, messages);
+    drawClient(sketch, layout, app, messages, cards[0]?.colour, t);
     const nodes = drawNodes(sketch, layout, running, t);
     drawNodeWires(sketch, layout, nodes, t);
     drawUsers(sketch, layout, nodes, running, t);

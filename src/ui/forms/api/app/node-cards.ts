@@ -1,4 +1,5 @@
 /** The nodes, each with its kubelet, the app's Pods, their volumes and the kernel's rules. */
+import { type Cited, counted } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER } from '../../../diagram/box.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import {
@@ -89,7 +90,7 @@ function blocks({ id, app, pods }: PodRow, width: number, fit: Fit): Box {
 }
 
 function disk(
-  { key, claim, size, colour }: Volume,
+  { key, claim, size, colour, evidence }: Volume,
   id: string,
   name: string,
   width: number,
@@ -101,8 +102,12 @@ function disk(
   const texts = row({ gap: 4 }, fittedCode(name, isFlat ? 13 : 15, room), amount);
   const look = { fill: tint(colour, 0.14), stroke: colour, strokeWidth: isFlat ? 1.2 : 2 };
   return isFlat
-    ? centred({ id, target, padding: [0, 3], paint: { ...look, kind: 'rect', radius: 9 } }, texts)
-    : centred({ id, target, padding: [4, 9], paint: { ...look, kind: 'disk' } }, row({ height: 14 }), texts);
+    ? centred({ id, target, evidence, padding: [0, 3], paint: { ...look, kind: 'rect', radius: 9 } }, texts)
+    : centred(
+        { id, target, evidence, padding: [4, 9], paint: { ...look, kind: 'disk' } },
+        row({ height: 14 }),
+        texts,
+      );
 }
 
 const dataWarning = (width: number, t: Translate): Box =>
@@ -203,6 +208,11 @@ function nodeCard(node: AppNode, width: number, fit: Fit): Box {
   );
 }
 
+function countBox(kind: 'nodes' | 'volumes', things: readonly Cited[], t: Translate): Child {
+  const box = moreBox(kind, things.length, SMALL, t);
+  return box && { ...box, evidence: counted(things) };
+}
+
 /** The volumes that are on no node. */
 function remoteDisks(nodes: readonly AppNode[], width: number, { t }: Fit): Child {
   const all = nodes.flatMap(({ rows }) =>
@@ -214,7 +224,7 @@ function remoteDisks(nodes: readonly AppNode[], width: number, { t }: Fit): Chil
     row(
       { gap: 6, justify: 'centre' },
       disk(first, 'app:volume', first.claim, width * 0.55, false),
-      moreBox('volumes', others.length, SMALL, t),
+      countBox('volumes', others, t),
     )
   );
 }
@@ -227,7 +237,11 @@ function nodesBox(nodes: readonly AppNode[], width: number, fit: Fit): Box {
   const shown = shownOf(nodes, fit.nodesMax);
   const folded = nodes.filter((node) => !shown.includes(node));
   const counts = [
-    moreBox('nodes', folded.filter(({ name }) => name !== '').length, SMALL, t),
+    countBox(
+      'nodes',
+      folded.filter(({ name }) => name !== ''),
+      t,
+    ),
     morePods(folded.flatMap(podsOn), SMALL, t, { id: 'app:morePods' }),
   ].filter((one) => one !== false && one !== undefined);
   const more = counts.length > 0 && (isStacked ? column : row)({ gap: 4, justify: 'centre' }, ...counts);

@@ -1,4 +1,5 @@
 /** What reaches the nodes: the kubelets' watch, their probes, and the users' packets through the kernel's rules. */
+import type { Cited } from '../../../../protocol/evidence.ts';
 import { row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import type { Translate } from '../../../kit/i18n.ts';
@@ -32,7 +33,11 @@ function drawRule(sketch: Sketch, pods: PodRow, at: Rect, lane: Rect, t: Transla
   );
   sketch.place(ruleId(pods), box, point(centreOf(lane).x, y));
   const way = [point(lane.x, y), point(rightOf(at), y)];
-  arrow(sketch, `${pods.id}:packets`, pods.calls ? way.toReversed() : way, { ...TRAFFIC, colour });
+  arrow(sketch, `${pods.id}:packets`, pods.calls ? way.toReversed() : way, {
+    ...TRAFFIC,
+    colour,
+    evidence: pods.route,
+  });
 }
 
 /** A call passes the rules of the caller's node, and goes from there to the called Pod. */
@@ -43,8 +48,8 @@ function drawCall(sketch: Sketch, caller: PodRow, t: Translate): void {
   if (!rule || !to) return;
   const [{ x }, { y }, { colour }] = [centreOf(rule), centreOf(to), caller];
   const way = [point(x, y < rule.y ? rule.y : bottomOf(rule)), point(x, y), point(rightOf(to), y)];
-  arrow(sketch, 'app:call', way, { ...TRAFFIC, colour, width: 3.5 });
-  const text = bold(t('app-step.inside'), 18, inkOf(colour));
+  arrow(sketch, 'app:call', way, { ...TRAFFIC, colour, width: 3.5, evidence: caller.route });
+  const text = { ...bold(t('app-step.inside'), 18, inkOf(colour)), evidence: caller.route };
   sketch.label('app:call', text, point(x - 9, rule.y - 3), [1, 1]);
 }
 
@@ -56,11 +61,11 @@ function drawRowWires(
 ): void {
   const left = rightOf(sketch.rectOf(kubeletId(name)));
   for (const pods of rows) {
-    const { id, isProbeOk, servedTo } = pods;
+    const { id, isProbeOk, servedTo, evidence } = pods;
     const at = sketch.items.find((item) => item.id === id)?.rect;
     if (at === undefined) continue;
     const { y } = centreOf(at);
-    arrow(sketch, `${id}:kubelet`, [point(left, y), point(at.x, y)], { colour: QUIET, width: 1.6 });
+    arrow(sketch, `${id}:kubelet`, [point(left, y), point(at.x, y)], { colour: QUIET, width: 1.6, evidence });
     if (pods === caller || (servedTo !== undefined && id !== caller?.calls))
       drawRule(sketch, pods, at, sketch.rectOf(rulesId(name)), t);
     if (isProbeOk === undefined) continue;
@@ -81,6 +86,7 @@ export function drawNodeWires(sketch: Sketch, layout: Layout, nodes: readonly Ap
   const caller = nodes.flatMap(({ rows }) => rows).find(({ calls }) => calls);
   for (const node of nodes.filter(({ isReady }) => isReady)) {
     const id = `app:watch:${node.name}`;
+    const look = { ...WATCH, evidence: node.delivery };
     if (zones === undefined) {
       const [lane, level, { x }] = [
         watchLaneOf(layout),
@@ -91,7 +97,7 @@ export function drawNodeWires(sketch: Sketch, layout: Layout, nodes: readonly Ap
         sketch,
         id,
         [point(lane, bottomOf(apiserver)), point(lane, level), point(x, level), point(x, area.y)],
-        WATCH,
+        look,
       );
       continue;
     }
@@ -105,7 +111,7 @@ export function drawNodeWires(sketch: Sketch, layout: Layout, nodes: readonly Ap
       sketch,
       id,
       [point(rightOf(apiserver), from), point(lane, from), point(lane, to), point(kubelet.x, to)],
-      WATCH,
+      look,
     );
     drawRowWires(sketch, node, caller, t);
   }
@@ -114,12 +120,15 @@ export function drawNodeWires(sketch: Sketch, layout: Layout, nodes: readonly Ap
 
 type Entrance = NonNullable<Running['entrance']>;
 
+/** A rule's box, with what leads the users to it. */
+type Rule = Rect & Cited;
+
 const OUTLINE = surface(GROUND, { stroke: PACKET, strokeWidth: 2, radius: 12 });
 
 function drawUsersBelow(
   sketch: Sketch,
   outside: Rect,
-  rules: readonly Rect[],
+  rules: readonly Rule[],
   { hasBalancer, nodePort }: Entrance,
   t: Translate,
 ): void {
@@ -133,15 +142,15 @@ function drawUsersBelow(
       sketch,
       `app:traffic:${i}`,
       [point(centreOf(at).x, outside.y), point(centreOf(at).x, bottomOf(at))],
-      TRAFFIC,
+      { ...TRAFFIC, evidence: at.evidence },
     );
 }
 
 function drawUsersBeside(
   sketch: Sketch,
   outside: Rect,
-  rules: readonly Rect[],
-  { hasBalancer, nodePort }: Entrance,
+  rules: readonly Rule[],
+  { hasBalancer, nodePort, visits }: Entrance,
   t: Translate,
 ): void {
   const [lane, x] = [outside.x + 10, rightOf(outside) - 35];
@@ -164,7 +173,10 @@ function drawUsersBeside(
       centred({ width: 70, padding: [6, 0], paint: OUTLINE }, ...names),
       point(x, y),
     );
-    arrow(sketch, 'app:traffic', [point(x, bottomOf(users)), point(x, way.y)], TRAFFIC);
+    arrow(sketch, 'app:traffic', [point(x, bottomOf(users)), point(x, way.y)], {
+      ...TRAFFIC,
+      evidence: visits,
+    });
   } else {
     const port = centred({}, word('NodePort', 13, 'var(--t2)'), code(nodePort, 15, inkOf(PACKET)));
     sketch.place('app:entrance', port, point(x, bottomOf(users) + 3), ANCHORS.top);
@@ -175,7 +187,7 @@ function drawUsersBeside(
       sketch,
       `app:traffic:${i}`,
       [point(way.x, y), point(lane, y), point(lane, to), point(rightOf(at), to)],
-      TRAFFIC,
+      { ...TRAFFIC, evidence: at.evidence },
     );
   }
 }
@@ -188,11 +200,15 @@ export function drawUsers(
   t: Translate,
 ): void {
   if (outside === undefined || entrance === undefined) return;
-  const ids = nodes
+  const rules = nodes
     .filter(({ isReady }) => isReady)
-    .flatMap(({ name, rows }) =>
-      isStacked ? rulesId(name) : rows.filter(({ servedTo }) => servedTo === 'users').map(ruleId),
-    );
-  const rules = ids.flatMap((id) => sketch.items.find((item) => item.id === id)?.rect ?? []);
+    .flatMap(({ name, rows, visits }) => {
+      const ids = isStacked
+        ? [rulesId(name)]
+        : rows.filter(({ servedTo }) => servedTo === 'users').map(ruleId);
+      return sketch.items
+        .filter(({ id }) => ids.includes(id))
+        .map(({ rect }) => ({ ...rect, evidence: visits }));
+    });
   (isStacked ? drawUsersBelow : drawUsersBeside)(sketch, outside, rules, entrance, t);
 }

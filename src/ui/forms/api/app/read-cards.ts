@@ -4,6 +4,7 @@ import { isWorkload } from '../../../../kube/relations/app.ts';
 import type { Relation } from '../../../../kube/relations/relation.ts';
 import { podLabelsOf } from '../../../../kube/relations/workloads.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { allOf, type Cited } from '../../../../protocol/evidence.ts';
 import type { StepApp } from '../../../../protocol/step-app.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { Note } from '../../../shapes/poses/pose.ts';
@@ -15,13 +16,13 @@ import { textAt } from '../manifest/short-text.ts';
 import { type CardField, detailsOf, fieldsOf, type LessonTag, summaryOf } from './card-fields.ts';
 import type { Reading } from './declaration.ts';
 
-export interface Link {
+export interface Link extends Cited {
   /** The key of the workload. */
   readonly to: string;
   readonly verb: 'selects' | 'scales' | 'mounts' | 'uses';
 }
 
-export interface Card {
+export interface Card extends Cited {
   readonly key: string;
   readonly kind: string;
   readonly name: string;
@@ -54,6 +55,7 @@ function ownCards(reading: Reading, { objects, command, marksNew }: StepApp): re
     const named = object ?? ({ apiVersion, kind, metadata: { name } } as KubeObject);
     const card = {
       key,
+      evidence: cluster.evidenceOf(key),
       kind,
       name,
       object,
@@ -93,7 +95,8 @@ function linkOf(card: Card, workloads: readonly Card[], relations: readonly Rela
   for (const relation of relations)
     for (const workload of workloads) {
       const verb = verbOf(relation, card, workload);
-      if (verb !== undefined) return { to: workload.key, verb };
+      if (verb !== undefined)
+        return { to: workload.key, verb, evidence: allOf(card.evidence, workload.evidence) };
     }
   return undefined;
 }

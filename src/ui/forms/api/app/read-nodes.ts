@@ -1,6 +1,18 @@
 /** Where the app's Pods run, with their probes and volumes, and how users reach them. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
+import { type Connection, connectionOf, requestsUpTo } from '../../../trace/traffic/connection.ts';
+import { deliveriesTo } from '../workload-hops.ts';
+import { cardOfPart, lastHop } from '../../../trace/hop-search.ts';
+import {
+  allOf,
+  type Cited,
+  type Evidence,
+  inferred,
+  observed,
+  observedAll,
+} from '../../../../protocol/evidence.ts';
 import { relationsAt } from '../../../trace/relations-at.ts';
 import { tracedRequestsIn } from '../../network/outcomes.ts';
 import { type FormPod, formPodOf } from '../../parts/pods.ts';
@@ -10,7 +22,7 @@ import { listAt, textAt } from '../manifest/short-text.ts';
 import type { Reading } from './declaration.ts';
 import type { Card } from './read-cards.ts';
 
-export interface Volume {
+export interface Volume extends Cited {
   readonly key: string;
   readonly claim: string;
   readonly size: string;
@@ -21,7 +33,7 @@ export interface Volume {
 }
 
 /** The Pods of one workload on one node. */
-export interface PodRow {
+export interface PodRow extends Cited {
   readonly id: string;
   readonly app: string;
   readonly pods: readonly FormPod[];
@@ -29,6 +41,8 @@ export interface PodRow {
   readonly isProbeOk: boolean | undefined;
   /** Whose packets the kernel's rules send to one of them. Undefined if no Service does. */
   readonly servedTo: 'users' | 'pods' | undefined;
+  /** The Services that select them, or the request of a caller. */
+  readonly route: Evidence;
   readonly colour: string;
   readonly volumes: readonly Volume[];
   /** It has a new memory limit, at which it would be killed, and no volume to keep its data. */
@@ -37,18 +51,27 @@ export interface PodRow {
   readonly calls?: string;
 }
 
-export interface AppNode {
+export interface AppNode extends Cited {
   /** Empty for the Pods that have no node. */
   readonly name: string;
   readonly isReady: boolean;
   readonly hasRules: boolean;
   readonly rows: readonly PodRow[];
+  /** The watch events that have told its kubelet of those Pods. */
+  readonly delivery: Evidence | undefined;
+  /** The users' latest requests that have entered here, or else the Service that would lead them here. */
+  readonly visits: Evidence;
+}
+
+interface Exposure extends Cited {
+  readonly nodePort: string;
+  readonly hasBalancer: boolean;
 }
 
 export interface Running {
   readonly nodes: readonly AppNode[];
   /** Undefined unless a Service exposes the app. */
-  readonly entrance: { readonly nodePort: string; readonly hasBalancer: boolean } | undefined;
+  readonly entrance: (Exposure & { readonly visits: Evidence }) | undefined;
 }
 
 function volumesOf({ cluster }: Reading, pod: Pod, colour: string): readonly Volume[] {
@@ -62,7 +85,15 @@ function volumesOf({ cluster }: Reading, pod: Pod, colour: string): readonly Vol
     if (volume === undefined || mount === undefined || !pod.spec.nodeName) return [];
     const isLocal = ['hostPath', 'local'].some((name) => valueAt(volume, ['spec', name]) !== undefined);
     const size = textAt(volume, 'spec.capacity.storage');
-    return { key, claim, size, colour, isLocal, mountPath: textAt(mount, 'mountPath') };
+    return {
+      key,
+      evidence: cluster.evidenceOf(key),
+      claim,
+      size,
+      colour,
+      isLocal,
+      mountPath: textAt(mount, 'mountPath'),
+    };
   });
 }
 
@@ -79,8 +110,9 @@ const isNodeReady = (node: KubeObject | undefined): boolean =>
     (one) => textAt(one, 'type') === 'Ready' && textAt(one, 'status') === 'True',
   );
 
-function entranceOf(services: readonly Card[]): Running['entrance'] {
-  const entrances = services.map(({ object }) => ({
+function entranceOf(services: readonly Card[]): Exposure | undefined {
+  const entrances = services.map(({ object, evidence }) => ({
+    evidence,
     nodePort: textAt(object, 'spec.ports.0.nodePort'),
     hasBalancer: listAt(object, 'status.loadBalancer.ingress').length > 0,
   }));
@@ -90,6 +122,16 @@ function entranceOf(services: readonly Card[]): Running['entrance'] {
 }
 
 const CALL_SPAN_IN_US = 30_000_000;
+const VISITS_MAX = 20;
+
+/** The requests from outside that the app's Pods have just served. */
+function visitsOf({ trace, us }: Reading, pods: ReadonlySet<string>): readonly Connection[] {
+  return requestsUpTo(trace, us)
+    .filter(({ from, atUs }) => from === CLIENTS && atUs > us - CALL_SPAN_IN_US)
+    .slice(0, VISITS_MAX)
+    .map((hop) => connectionOf(trace, hop, us))
+    .filter(({ server, outcome }) => outcome === 'answered' && pods.has(server));
+}
 
 /** Adds the Pod from outside the file that last called a Service which users cannot reach. */
 function withCaller(reading: Reading, nodes: readonly AppNode[]): readonly AppNode[] {
@@ -105,8 +147,14 @@ function withCaller(reading: Reading, nodes: readonly AppNode[]): readonly AppNo
   // From any other row, the call's line would cross the rules in between.
   if (!object || !called || above?.rows.at(-1) !== called) return nodes;
   const pod = formPodOf(object, reading);
+  const request =
+    call &&
+    lastHop(trace, call.atUs, 1, ({ from, role }) => role === 'request' && cardOfPart(from) === pod.key);
+  if (!request) return nodes;
   const caller: PodRow = {
     id: 'app:caller',
+    evidence: pod.evidence,
+    route: observed(request),
     app: pod.app || pod.name,
     pods: [pod],
     isProbeOk: undefined,
@@ -137,13 +185,17 @@ export function readNodes(reading: Reading, cards: readonly Card[]): Running {
   const rowsOn = (node: string, isReady: boolean) =>
     cards.flatMap(({ key, name, colour, fields, pods: all }): PodRow | readonly [] => {
       const pods = all.filter((pod) => nodeOf(pod) === node);
-      if (pods.length === 0) return [];
+      const [first, ...others] = pods.map((pod) => pod.evidence);
+      if (first === undefined) return [];
+      const selecting = services.filter((one) => pods.some((pod) => selectedBy([one]).has(pod.key)));
       // The status of a Pod on an unreachable node is stale.
       const results = isReady ? pods.map(podOf).flatMap(probeResultsOf) : [];
       const serves = (keys: ReadonlySet<string>) =>
         pods.some((pod) => pod.state === 'ready' && keys.has(pod.key));
       return {
         id: `app:row:${node}:${key}`,
+        evidence: allOf(first, ...others),
+        route: allOf(first, ...others, ...selecting.map((one) => one.evidence)),
         app: name,
         pods,
         isProbeOk: results.length === 0 ? undefined : results.every(Boolean),
@@ -156,9 +208,26 @@ export function readNodes(reading: Reading, cards: readonly Card[]): Running {
       };
     });
   const names = new Set([...workersOf(reading), ...cards.flatMap(({ pods }) => pods.map(nodeOf))]);
-  const nodes = [...names].map((name) => {
+  const entrance = entranceOf(services);
+  const visits = entrance ? visitsOf(reading, exposed) : [];
+  const cite = (some: readonly Connection[]): Evidence =>
+    observedAll(some.map(({ first }) => first)) ?? inferred('routing', [entrance?.evidence]);
+  const nodes = [...names].map((name): AppNode => {
     const isReady = isNodeReady(cluster.get(`nodes/${name}`));
-    return { name, isReady, hasRules: name !== '' && services.length > 0, rows: rowsOn(name, isReady) };
+    const rows = rowsOn(name, isReady);
+    return {
+      name,
+      evidence: cluster.evidenceOf(`nodes/${name}`),
+      isReady,
+      hasRules: name !== '' && services.length > 0,
+      rows,
+      delivery: deliveriesTo(
+        reading,
+        `kubelet/${name}`,
+        rows.flatMap(({ pods }) => pods.map(({ key }) => key)),
+      ),
+      visits: cite(visits.filter(({ node }) => node === name)),
+    };
   });
-  return { nodes: withCaller(reading, nodes), entrance: entranceOf(services) };
+  return { nodes: withCaller(reading, nodes), entrance: entrance && { ...entrance, visits: cite(visits) } };
 }

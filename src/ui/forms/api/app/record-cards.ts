@@ -1,4 +1,5 @@
 /** The paper card of one object, with the tags of the lessons that added it and its fields. */
+import { counted } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER } from '../../../diagram/box.ts';
 import { measureText, wrapText } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
@@ -115,11 +116,11 @@ const noteLines = ({ lines }: Card, width: number, { text, small }: CardStyle): 
   });
 
 function sheet(card: Card, width: number, style: CardStyle, ...content: readonly Child[]): Box {
-  const { key, kind, name, colour, object, tag, lines } = card;
+  const { key, kind, name, colour, object, tag, lines, evidence } = card;
   const isFailing = lines.some(({ tone }) => tone === 'bad');
   const box = column(
     {
-      ...recordShape(key, { colour, isFailing, state: object ? 'stored' : 'gone' }),
+      ...recordShape(key, { colour, evidence, isFailing, state: object ? 'stored' : 'gone' }),
       ...(object && { target: { kind: 'record', id: key, label: `${name} (${kind})` } }),
       ...(tag?.isNew && { cue: SPANS.store[1] }),
       width,
@@ -178,7 +179,7 @@ function replicasBox(card: Card, width: number, { text, small, isRoomy }: CardSt
       : { width: text * 1.1, height: text * 1.1 };
     const paint = slotSurface(colour, pod !== undefined);
     return centred(
-      { ...size, paint: isNamed && pod ? { ...paint, fill: GROUND } : paint },
+      { ...size, evidence: pod?.evidence, paint: isNamed && pod ? { ...paint, fill: GROUND } : paint },
       isNamed && pod && code(pod.name, small, inkOf(colour)),
     );
   };
@@ -200,7 +201,10 @@ function replicasBox(card: Card, width: number, { text, small, isRoomy }: CardSt
 function podsFrame(card: Card, label: Box, width: number, style: CardStyle, fields: readonly Child[]): Box {
   const { text, t } = style;
   const n = presentPodsOf(card).length;
-  const count = bold(t('app-step.pods', { n }), text, inkOf(card.colour));
+  const count = {
+    ...bold(t('app-step.pods', { n }), text, inkOf(card.colour)),
+    evidence: counted(presentPodsOf(card)),
+  };
   const slots = Array.from({ length: Math.max(n, card.replicas ?? 0) }, (_, i) =>
     row({ width: text * 0.9, height: text * 1.1, paint: slotSurface(card.colour, i < n) }),
   );

@@ -1,5 +1,6 @@
 /** Two editors' copies on either side of the stored record, and kube-apiserver's comparison of their versions. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
+import { type Cited, observed, observedAll } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { statusText } from '../../../trace/api-requests/status-text.ts';
@@ -29,20 +30,24 @@ function fieldsOf({ cluster, t }: Reading, object: KubeObject): readonly Field[]
         .map(({ name, value }) => plain(name, value));
 }
 
-interface Sheet {
+interface Sheet extends Cited {
   readonly object: KubeObject;
   /** The fields that differ from this version are marked. */
   readonly base: KubeObject | undefined;
   readonly tone: Tone;
 }
 
-function sheetBox(reading: Reading, { object, base, tone }: Sheet, { scale, isNarrow }: Sketch): Box {
+function sheetBox(
+  reading: Reading,
+  { object, base, tone, evidence }: Sheet,
+  { scale, isNarrow }: Sketch,
+): Box {
   const { key, cluster } = reading;
   const [colour, before] = [cluster.colourOf(cluster.get(key) ?? object), fieldsOf(reading, base ?? object)];
   // At the smallest scale, a field's name and value do not fit on one line.
   const [fieldBox, lettersMax] = scale.lettersMax > 16 ? [fieldRow, 12] : [stackedField, 16];
   return paper(
-    { key, kind: object.kind, name: object.metadata.name ?? '', colour },
+    { key, evidence, kind: object.kind, name: object.metadata.name ?? '', colour },
     { ...scale, lettersMax: Math.min(scale.lettersMax, 22) },
     row(
       { gap: scale.gap },
@@ -72,7 +77,12 @@ function editorNameOf(reading: Reading, index: number): string {
   );
 }
 
-function editorBox(reading: Reading, { attempts, copy }: Editor, index: number, sketch: Sketch): Box {
+function editorBox(
+  reading: Reading,
+  { attempts, copy, evidence }: Editor,
+  index: number,
+  sketch: Sketch,
+): Box {
   const [{ trace, key, cluster, t }, { scale }] = [reading, sketch];
   const name = editorNameOf(reading, index);
   const writes = attempts.filter(({ request }) => request.verb !== 'GET');
@@ -86,7 +96,7 @@ function editorBox(reading: Reading, { attempts, copy }: Editor, index: number, 
     .map(({ object }) => object as KubeObject)
     .find((object) => versionOf(object) === versionOf(copy));
   // The copy is not the record, so it cannot be selected.
-  const { target: _target, ...sheet } = sheetBox(reading, { object: copy, base, tone }, sketch);
+  const { target: _target, ...sheet } = sheetBox(reading, { object: copy, base, tone, evidence }, sketch);
   const marks = writes.slice(-MARKS_MAX).map(({ code: own }) => outcomeMark(own === '200', scale.subject));
   return panel(
     { id: `editor:${index}`, grow: 1, width: sketch.isNarrow ? 0 : scale.subject * 12.6 },
@@ -97,7 +107,7 @@ function editorBox(reading: Reading, { attempts, copy }: Editor, index: number, 
       scale,
       SPACER,
       row(
-        { gap: 4, cue: ANSWERED },
+        { gap: 4, cue: ANSWERED, evidence: observedAll(writes.map(({ answer }) => answer)) },
         marks.length > 0 && !sketch.isNarrow && word(t('form.conflict.tries'), scale.label, 'var(--t2)'),
         writes.length > MARKS_MAX && word('…', scale.label),
         ...marks,
@@ -125,7 +135,12 @@ function comparisonBox({ t }: Reading, attempt: Attempt | undefined, scale: Scal
       word(t(`form.conflict.${name}`), scale.label, 'var(--t2)'),
     );
   return row(
-    { id: `comparison:${attempt.request.id}`, gap: scale.padding, cue: ARRIVED },
+    {
+      id: `comparison:${attempt.request.id}`,
+      evidence: observed(attempt.request, attempt.answer),
+      gap: scale.padding,
+      cue: ARRIVED,
+    },
     ...(attempt.copy
       ? [
           figure('sent', versionOf(attempt.copy)),
@@ -155,7 +170,14 @@ export const conflictForm = defineForm(declaration, (reading) => {
     const store = etcdPanel(
       scale,
       { grow: isNarrow ? 0 : 1, width: scale.subject * 14 },
-      { ...sheetBox(reading, { object: stored, base, tone: 'plain' }, sketch), cue: ARRIVED },
+      {
+        ...sheetBox(
+          reading,
+          { object: stored, base, tone: 'plain', evidence: cluster.evidenceOf(key) },
+          sketch,
+        ),
+        cue: ARRIVED,
+      },
     );
     const server = panel(
       {
@@ -182,15 +204,11 @@ export const conflictForm = defineForm(declaration, (reading) => {
         ? column({ justify: 'centre' }, store, row({ height: 24 }), server, gap, row(cards, left, right))
         : column({ justify: 'centre' }, row(cards, left, store, right), gap, server),
     );
-    drawStorage(
-      sketch,
-      hasWritten ? latest.request.id : undefined,
-      ARRIVED,
-      reading.t('form.conflict.write'),
-    );
+    drawStorage(sketch, exchange, ARRIVED, reading.t('form.conflict.write'));
     if (exchange === undefined) return;
     const from = sketch.rectOf(`editor:${editors.findIndex((one) => one.attempts.at(-1) === latest)}`);
-    const response = isNarrow ? exchange.response : statusText(exchange.response);
+    const answer = exchange.response;
+    const response = answer && !isNarrow ? { ...answer, verb: statusText(answer.verb) } : answer;
     // The arrows move inward, so that their labels stay on the canvas.
     const to = sketch.rectOf('apiserver');
     const inset = isNarrow ? 0 : scale.subject * 3;

@@ -1,6 +1,7 @@
 /** kubectl's latest request with its response. */
 import { appOf } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { inferred, observed } from '../../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
@@ -43,7 +44,7 @@ import { pathSegmentsOf } from './path-segments.ts';
 
 const OBJECTS_MAX = 3;
 
-function pathBox({ verb, label }: HopEvent, scale: Scale, isNarrow: boolean, t: Translate): Box {
+function pathBox({ id, verb, label }: HopEvent, scale: Scale, isNarrow: boolean, t: Translate): Box {
   const segments = [{ text: verb, role: 'method' as const }, ...pathSegmentsOf(label)];
   const cells = segments.map(({ text, role }) =>
     centred(
@@ -65,7 +66,12 @@ function pathBox({ verb, label }: HopEvent, scale: Scale, isNarrow: boolean, t: 
     ? [0, 3, 6].map((i) => cells.slice(i, i + 3)).filter((some) => some.length > 0)
     : [cells];
   return panel(
-    { id: 'path', paint: surface(GROUND, { stroke: REQUEST_COLOUR, strokeWidth: 2, radius: 13 }), cue: 0.3 },
+    {
+      id: 'path',
+      evidence: observed(id),
+      paint: surface(GROUND, { stroke: REQUEST_COLOUR, strokeWidth: 2, radius: 13 }),
+      cue: 0.3,
+    },
     scale,
     ...rows.map((some) => row({ gap: scale.gap * 1.5, align: 'start', justify: 'centre' }, ...some)),
   );
@@ -81,7 +87,10 @@ function objectsBox(reading: Reading, full: Scale): Box | false {
   });
   const boxes = [
     ...(reading.setting('with:missing')?.split(',') ?? []).map((kind) =>
-      paper({ key: kind, kind, name: '?', colour: QUIET, isAbsent: true }, scale),
+      paper(
+        { key: kind, evidence: inferred('supposed'), kind, name: '?', colour: QUIET, isAbsent: true },
+        scale,
+      ),
     ),
     ...objects.map(({ key, object }) =>
       object.kind === 'Pod'

@@ -1,4 +1,6 @@
 /** The settings that kubectl takes from its kubeconfig file. */
+import { KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { stateOf } from '../../../../protocol/evidence.ts';
 import { KUBECONFIG } from '../../../../protocol/kubeconfig.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -18,7 +20,7 @@ export function kubeconfigBox(reading: Reading, { label, subject, gap }: Scale):
   const line = (name: string, value: Box) =>
     row({ gap }, word(name, Math.max(13, label - 1), 'var(--t2)'), SPACER, value);
   return column(
-    { id: 'kubeconfig', gap: 2, padding: gap, paint: sheetSurface(QUIET, 0.06) },
+    { id: 'kubeconfig', evidence: stateOf(KUBECTL), gap: 2, padding: gap, paint: sheetSurface(QUIET, 0.06) },
     row({ gap: 4 }, icon('file', label, 'var(--t2)'), bold('kubeconfig', label)),
     line('server', code(KUBECONFIG.server, Math.max(13, label - 1))),
     line('user', code(KUBECONFIG.user, Math.max(13, label - 1))),

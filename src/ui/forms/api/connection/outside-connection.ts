@@ -1,6 +1,11 @@
 /** The requests from outside, with what each end makes of them. */
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import { appOf } from '../../../../kube/relations/app.ts';
+import { countUpTo } from '../../../trace/sorted-index.ts';
+import type { Leg } from '../exchange.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
+import { allOf, inferred, observed, observedAll, stateOf } from '../../../../protocol/evidence.ts';
 import { endsOfFault } from '../../../../protocol/fault.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, point, rightOf } from '../../../diagram/geometry.ts';
@@ -8,7 +13,7 @@ import type { Translate } from '../../../kit/i18n.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { clientsAt, responsesOfPod } from '../../../trace/traffic/responses.ts';
-import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
+import { CLIENTS, isHandshake } from '../../../trace/traffic/traffic-log.ts';
 import { type DroppedPacket, droppedPacketAt } from '../../../cluster-model/traffic/dropped-packets.ts';
 import {
   bold,
@@ -38,7 +43,7 @@ const COPIES_MAX = 6;
 const TRAFFIC_SPAN_IN_US = 4 * SECOND_IN_US;
 
 /** Each copy that TCP has sent, at its time. */
-function drawCopies(sketch: Sketch, { offsetsInUs }: DroppedPacket, t: Translate): void {
+function drawCopies(sketch: Sketch, { offsetsInUs, copies: hops }: DroppedPacket, t: Translate): void {
   const { scale } = sketch;
   const [left, right] = [sketch.rectOf('server'), sketch.rectOf('users')];
   const times = [...new Set(offsetsInUs.map((us) => Math.round(us / 100_000) / 10))].slice(0, COPIES_MAX);
@@ -55,7 +60,7 @@ function drawCopies(sketch: Sketch, { offsetsInUs }: DroppedPacket, t: Translate
   sketch.place(
     'copies',
     centred(
-      { gap: scale.gap },
+      { gap: scale.gap, evidence: observedAll(hops) },
       bold(t('form.connection.copies'), scale.label, 'var(--t2)'),
       row({ gap: 2 }, ...copies),
     ),
@@ -65,10 +70,32 @@ function drawCopies(sketch: Sketch, { offsetsInUs }: DroppedPacket, t: Translate
 }
 
 /** The request and the status in the access log line that `kubectl logs` has just printed. */
-function loggedLineOf({ trace, us, sinceUs }: Reading): string | undefined {
+function loggedLineOf({ trace, us, sinceUs }: Reading): Leg | undefined {
   const command = latestCommandContaining(trace, us, ' logs ');
-  const [, request, status] = /"(\S+ \S+) HTTP[^"]*" (\d+)/.exec(command?.output.at(-1)?.text ?? '') ?? [];
-  return request && (command?.prompt.atUs ?? 0) >= sinceUs ? `"${request}" ${status}` : undefined;
+  const line = command?.output.at(-1);
+  const [, request, status] = /"(\S+ \S+) HTTP[^"]*" (\d+)/.exec(line?.text ?? '') ?? [];
+  if (!line || !request || (command?.prompt.atUs ?? 0) < sinceUs) return undefined;
+  return { verb: `"${request}" ${status}`, evidence: observed(line) };
+}
+
+/** The packets that have left the clients or were meant for them, oldest first: those that open a connection, or else its data. */
+function packetsOf(
+  { trace, us }: Reading,
+  sinceUs: number,
+  isRequest: boolean,
+  isOpening: boolean,
+): readonly HopEvent[] {
+  const { hops } = trace.traffic;
+  const opener = isRequest ? 'SYN' : 'SYN-ACK';
+  // A cut may catch a request that was sent just before it.
+  const isUnderWay = ({ exchange }: HopEvent) =>
+    trace.byExchange(exchange).some(({ atUs }) => atUs >= sinceUs);
+  const upTo = (at: number) => countUpTo(hops, at, ({ atUs }) => atUs);
+  return hops
+    .slice(upTo(sinceUs - SECOND_IN_US), upTo(us))
+    .filter((hop) => (isRequest ? hop.from : hop.to) === CLIENTS)
+    .filter((hop) => (isOpening ? hop.verb === opener : !isHandshake(hop)))
+    .filter((hop) => hop.atUs >= sinceUs || (isRequest && isUnderWay(hop)));
 }
 
 function tallyBox(heading: string, ok: number, failed: number, verdict: string, scale: Scale): Box {
@@ -106,18 +133,28 @@ export function outsideConnection(reading: Reading): Drawing | undefined {
     pods.reduce((sum, pod) => sum + responsesOfPod(trace, podKeyOf(pod), sinceUs, us).ok, 0),
   );
   const isTorn = (from: boolean) => cuts.some(({ a, isOneWay }) => !isOneWay || (a === CLIENTS) === from);
-  const isHandshake = cuts.length > 0 && clients.keptConnections === 0;
+  const isOpening = cuts.length > 0 && clients.keptConnections === 0;
   const nothing = isNew ? '?' : t('form.connection.nothing');
   const [request, response] = isNew
     ? (['new', 'back'] as const)
-    : isHandshake
+    : isOpening
       ? (['syn', 'synAck'] as const)
       : ([isFirst ? 'first' : 'requests', 'responses'] as const);
-  const laneOf = (isRequest: boolean): Lane => ({
-    state: isTorn(isRequest) ? 'torn' : 'open',
-    colour: isRequest ? REQUEST_COLOUR : TONES.good,
-    verb: t(`form.connection.${isRequest ? request : response}`),
-  });
+  const laneOf = (isRequest: boolean): Lane => {
+    const packets = packetsOf(reading, sinceUs, isRequest, isOpening);
+    const evidence = isNew
+      ? inferred('would-send', [stateOf(CLIENTS)])
+      : observedAll(isFirst ? packets.slice(0, 1) : packets.slice(-MARKS_MAX));
+    if (evidence === undefined) return IDLE_LANE;
+    return {
+      state: isTorn(isRequest) ? 'torn' : 'open',
+      evidence,
+      colour: isRequest ? REQUEST_COLOUR : TONES.good,
+      verb: t(`form.connection.${isRequest ? request : response}`),
+    };
+  };
+  const servers = pods.flatMap((pod) => trace.dynamicComponents.inPod(podKeyOf(pod), us));
+  const served = allOf(citePod(first).evidence, ...servers.map((part) => stateOf(part)));
   const lanes = {
     isReversed: true,
     request: laneOf(true),
@@ -154,11 +191,20 @@ export function outsideConnection(reading: Reading): Drawing | undefined {
           ),
           line !== undefined &&
             centred(
-              { id: 'log-line', padding: scale.gap, paint: HIGHLIGHT, cue: 0.6 },
+              { id: 'log-line', evidence: line.evidence, padding: scale.gap, paint: HIGHLIGHT, cue: 0.6 },
               word('kubectl logs', scale.label, 'var(--t2)'),
-              code(line, scale.subject),
+              code(line.verb, scale.subject),
             ),
-          tallyBox(t('form.connection.log'), logged, 0, logged > 0 ? `${logged} × 200 OK` : nothing, scale),
+          {
+            ...tallyBox(
+              t('form.connection.log'),
+              logged,
+              0,
+              logged > 0 ? `${logged} × 200 OK` : nothing,
+              scale,
+            ),
+            evidence: served,
+          },
         ),
         row({ grow: 1, width: scale.subject * 7 }),
         panel(
@@ -169,7 +215,11 @@ export function outsideConnection(reading: Reading): Drawing | undefined {
             icon('users', scale.subject * 2.4, INK),
             bold(t('form.clients'), scale.subject),
           ),
-          { ...tallyBox(t('form.connection.seen'), ok, failed, verdict, scale), id: 'seen' },
+          {
+            ...tallyBox(t('form.connection.seen'), ok, failed, verdict, scale),
+            id: 'seen',
+            evidence: stateOf(CLIENTS),
+          },
         ),
       ),
     );

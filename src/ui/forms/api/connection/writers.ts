@@ -1,5 +1,6 @@
 /** The other components that write to kube-apiserver after a command. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
+import { observedAll } from '../../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { CONTROLLERS } from '../../../cluster-model/components/topology.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
@@ -34,10 +35,11 @@ export function writersBox({ trace, us, t, cluster }: Reading, sinceUs: number, 
     const name = kind ? t('stage.controller', { kind }) : request.from.replace(/\/.*/, '');
     return `${name}\n${request.verb} ${pathSegmentsOf(request.label).at(-1)?.text.slice(1)}`;
   });
-  const boxes = [...groups].map(([lines, { length }], i) => {
+  const boxes = [...groups].map(([lines, own], i) => {
+    const { length } = own;
     const [name = '', request = ''] = lines.split('\n');
     return panel(
-      { id: `writer:${i}`, grow: 1, cue: 0.25 + 0.15 * i, gap: 0 },
+      { id: `writer:${i}`, evidence: observedAll(own), grow: 1, cue: 0.25 + 0.15 * i, gap: 0 },
       scale,
       bold(name, scale.label),
       code(length > 1 ? `${request} ×${length}` : request, scale.label, REQUEST_COLOUR),
@@ -50,14 +52,14 @@ export function writersBox({ trace, us, t, cluster }: Reading, sinceUs: number, 
 export function drawWriters(sketch: Sketch): void {
   const server = sketch.rectOf('apiserver');
   const cards = sketch.items.filter(({ id }) => /^writer:\d$/.test(id));
-  for (const [i, { id, rect }] of cards.entries()) {
+  for (const [i, { id, rect, evidence }] of cards.entries()) {
     const end = point(server.x + (server.width * (i + 1)) / (cards.length + 1), bottomOf(server));
     const x = centreOf(rect).x;
     const y = end.y + 16 + 10 * (x < end.x ? i : cards.length - 1 - i);
     sketch.wire(id, [point(x, rect.y), point(x, y), point(end.x, y), end], {
       colour: REQUEST_COLOUR,
       width: 2.5,
-      hasArrow: true,
+      evidence,
       span: [0.25 + 0.15 * i, 0.4 + 0.15 * i],
     });
   }

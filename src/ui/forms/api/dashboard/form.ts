@@ -1,6 +1,9 @@
 /** A click in the web UI, the Pod that forwards it, and kube-apiserver's verdict. */
 import { appOf } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { inferred, observed, stateOf } from '../../../../protocol/evidence.ts';
+import { type ClickHops, clickHopsOf } from '../click-hops.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
 import {
   type DashboardClick,
   type DashboardPage,
@@ -103,7 +106,7 @@ function pageBox(
 ): Box {
   const [click, result] = [clickOf(reading, request), request?.code ?? 0];
   return centred(
-    { grow: 1, gap: scale.gap, padding: scale.gap, paint: FLOOR },
+    { grow: 1, gap: scale.gap, padding: scale.gap, paint: FLOOR, evidence: stateOf(BROWSER) },
     tokenBox(accountOf(user || copied), scale, reading),
     click
       ? centred(
@@ -131,16 +134,25 @@ function proxyBox(reading: Reading, part: string | undefined, scale: Scale): Box
   );
 }
 
-function drawDirect(sketch: Sketch, verb: string, server: Rect): void {
+function drawDirect(sketch: Sketch, request: HopEvent, server: Rect): void {
   const from = sketch.rectOf('client');
   const [{ x }, { y }] = [centreOf(server), centreOf(from)];
   const points = [point(rightOf(from), y), point(x, y), point(x, bottomOf(server))];
   const at = point((rightOf(from) + x) / 2, y);
-  sketch.trail('direct', points, { verb, at, colour: REQUEST_COLOUR, index: 0, count: 1 });
+  sketch.trail('direct', points, {
+    verb: request.verb,
+    evidence: observed(request),
+    at,
+    colour: REQUEST_COLOUR,
+    index: 0,
+    count: 1,
+  });
 }
 
 /** kubectl would send the same request with the same token. */
-function drawTwin(sketch: Sketch, { t }: Reading, status: number, server: Rect): void {
+function drawTwin(sketch: Sketch, { t }: Reading, response: HopEvent, server: Rect): void {
+  const status = Number(response.verb);
+  const evidence = inferred('authorization', [observed(response.exchange, response)]);
   const [from, { subject, label }] = [sketch.rectOf('client'), sketch.scale];
   const [x, y] = [
     Math.min(rightOf(from) - subject, server.x - subject * 2),
@@ -153,10 +165,10 @@ function drawTwin(sketch: Sketch, { t }: Reading, status: number, server: Rect):
     point(turn, y),
     point(server.x, y),
   ];
-  sketch.wire('twin', points, { colour: REQUEST_COLOUR, width: 3, hasArrow: true, isDashed: true });
+  sketch.wire('twin', points, { colour: REQUEST_COLOUR, width: 3, evidence });
   sketch.label(
     'twin',
-    bold(t('form.dashboard.same', { status }), label, TONES[status < 300 ? 'good' : 'bad']),
+    { ...bold(t('form.dashboard.same', { status }), label, TONES[status < 300 ? 'good' : 'bad']), evidence },
     point(x - 10, bend),
     [1, 0.5],
   );
@@ -185,7 +197,13 @@ function serverBox({ t }: Reading, user: string, request: Checks | undefined, sc
 
 const pathBox = (request: ProxiedClick, { scale, isNarrow }: Sketch): Box =>
   row(
-    { id: 'path', gap: scale.gap, padding: scale.gap, paint: { ...SHEET, radius: 10 } },
+    {
+      id: 'path',
+      evidence: stateOf(BROWSER),
+      gap: scale.gap,
+      padding: scale.gap,
+      paint: { ...SHEET, radius: 10 },
+    },
     code(request.method, scale.label, REQUEST_COLOUR),
     code(elide(request.uri.split('?')[0] ?? '', isNarrow ? 34 : 60), scale.label, INK),
   );
@@ -215,19 +233,21 @@ function requestBox(
 function drawRequest(
   sketch: Sketch,
   reading: Reading,
-  request: ProxiedClick | undefined,
+  hops: ClickHops | undefined,
   account: string,
   proxy: Rect,
 ): void {
-  if (request === undefined) return;
+  if (hops === undefined) return;
+  const { request, response } = hops;
   const [{ scale }, browser, server] = [sketch, sketch.rectOf('client:browser'), sketch.rectOf('apiserver')];
   const token = tokenBox(accountOf(account), { ...scale, subject: 15, label: 13 }, reading);
   const at = point((rightOf(proxy) + server.x) / 2, centreOf(proxy).y - scale.subject * 4.8);
-  if (!reading.has('hide:checks')) sketch.label('token:sent', { ...token, id: 'token:sent:ticket' }, at);
+  if (request && !reading.has('hide:checks'))
+    sketch.label('token:sent', { ...token, id: 'token:sent:ticket', evidence: observed(request) }, at);
   const x = browser.x + scale.subject;
   if (!reading.has('with:kubectl'))
     sketch.wire('path', [point(x, bottomOf(browser)), point(x, sketch.rectOf('path').y)]);
-  else if (request.code) drawTwin(sketch, reading, request.code, server);
+  else if (response) drawTwin(sketch, reading, response, server);
 }
 
 function drawUnreachable(sketch: Sketch, part: string | undefined, browser: Rect, proxy: Rect): void {
@@ -235,10 +255,16 @@ function drawUnreachable(sketch: Sketch, part: string | undefined, browser: Rect
   if (part === undefined) sketch.label('unreachable', outcomeMark(false, sketch.scale.subject * 1.5), at);
 }
 
-function shortLanesOf({ t }: Reading, request: ProxiedClick | undefined): Lanes {
-  const lanes = lanesOf(t, request?.method, String(request?.code || ''));
+function shortLanesOf({ t }: Reading, request: HopEvent | undefined, response: HopEvent | undefined): Lanes {
+  const lanes = lanesOf(t, request, response);
   return { ...lanes, response: { ...lanes.response, verb: lanes.response.verb.slice(0, 3) } };
 }
+
+/** From the browser to the Pod, and from there to kube-apiserver. */
+const chainLanesOf = (reading: Reading, hops: ClickHops | undefined): readonly [Lanes, Lanes] => [
+  shortLanesOf(reading, hops?.sent, hops?.returned),
+  shortLanesOf(reading, hops?.request, hops?.response),
+];
 
 export const dashboardForm = defineForm(declaration, (reading) => {
   const { trace, us } = reading;
@@ -263,7 +289,8 @@ export const dashboardForm = defineForm(declaration, (reading) => {
     ? { authentication: 'passed', authorization: 'passed' }
     : shown;
   const [user, account] = [direct ? KUBECONFIG.user : page.user, page.user || page.copied];
-  const short = shortLanesOf(reading, shown);
+  const hops = request && clickHopsOf(reading, request);
+  const [front, back] = chainLanesOf(reading, shown && hops);
 
   return (sketch) => {
     const { scale, isNarrow, area } = sketch;
@@ -301,12 +328,12 @@ export const dashboardForm = defineForm(declaration, (reading) => {
       sketch.rectOf(proxy.id ?? ''),
       sketch.rectOf('apiserver'),
     ];
-    drawLanes(sketch, short, first, second, { index: 0, count: isNarrow ? 1 : 2 });
+    drawLanes(sketch, front, first, second, { index: 0, count: isNarrow ? 1 : 2 });
     drawUnreachable(sketch, part, first, second);
     if (isNarrow) return;
-    if (!terminal) drawRequest(sketch, reading, request, account, second);
-    drawLanes(sketch, short, second, third, { index: 1, count: 2 });
-    if (direct) drawDirect(sketch, direct.verb, third);
+    if (!terminal) drawRequest(sketch, reading, hops, account, second);
+    drawLanes(sketch, back, second, third, { index: 1, count: 2 });
+    if (direct) drawDirect(sketch, direct, third);
     else if (shown === request) drawPermissions(sketch, reading, account, request);
   };
 });

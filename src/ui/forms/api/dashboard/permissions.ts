@@ -1,4 +1,5 @@
 /** What RBAC lets a ServiceAccount do with the requested resource, below kube-apiserver's authorization gate. */
+import { allOf } from '../../../../protocol/evidence.ts';
 import { row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -34,9 +35,11 @@ export function drawPermissions(
   const [grant] = decisions.flatMap(({ decision }) => (decision.by === 'rbac' ? decision.grant : []));
   if (grant === undefined) return;
   const { key, kind, name } = grant.role;
+  const role = reading.cluster.evidenceOf(key);
   const card = paper(
     {
       key,
+      evidence: role,
       kind: t('form.dashboard.role', { kind, user: elide(user.split(':').at(-1) ?? '', 12) }),
       name,
       colour: COLOUR,
@@ -62,5 +65,8 @@ export function drawPermissions(
     point(Math.min(x, rightOf(area) - card.width / 2), bottomOf(server) + scale.subject * 1.2),
     ANCHORS.top,
   );
-  arrow(sketch, 'permissions', [point(x, at.y), point(x, bottomOf(server))], { colour: COLOUR });
+  arrow(sketch, 'permissions', [point(x, at.y), point(x, bottomOf(server))], {
+    colour: COLOUR,
+    evidence: allOf(role, reading.cluster.evidenceOf(grant.binding.key)),
+  });
 }

@@ -1,5 +1,7 @@
 /** How far an object's deletion has come. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import type { Cited } from '../../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { CONTROLLERS, KUBECTL } from '../../../cluster-model/components/topology.ts';
@@ -7,7 +9,7 @@ import type { Reading } from './declaration.ts';
 import { shownWriteOf } from '../exchange.ts';
 
 export const BUILT_IN = /^(?:orphan|foregroundDeletion)$|^(?:[\w.-]+\.)?(?:kubernetes|k8s)\.io\//;
-export interface Deletion {
+export interface Deletion extends Cited {
   /** Its last version. */
   readonly object: KubeObject;
   readonly finalizers: readonly string[];
@@ -15,8 +17,6 @@ export interface Deletion {
   readonly markedAtUs: number | undefined;
   /** The latest one from kubectl, or from the built-in controller that has a finalizer on it. */
   readonly request: HopEvent | undefined;
-  /** A second DELETE changes nothing. */
-  readonly hasWritten: boolean;
 }
 
 export function deletionOf(reading: Reading): Deletion | undefined {
@@ -40,6 +40,6 @@ export function deletionOf(reading: Reading): Deletion | undefined {
     request,
     isGone: cluster.get(key) === undefined,
     finalizers: reading.has('hide:locks') ? [] : finalizers,
-    hasWritten: request?.verb !== 'DELETE' || request.atUs < (markedAtUs ?? us),
+    evidence: evidenceAt(trace, key, us),
   };
 }

@@ -3,6 +3,7 @@ import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import { claimNamesOf } from '../../../../kube/pods/volumes.ts';
 import type { Namespace } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { type Box, type Child, column, row, SPACER, text } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { lastSegmentOf, SECOND_IN_US } from '../../../trace/hop-search.ts';
@@ -75,14 +76,21 @@ function lockBox(finalizer: string, isRemoved: boolean, scale: Scale): Box {
 
 function recordBox(
   reading: Reading,
-  { object, finalizers, isGone, markedAtUs }: Deletion,
+  { object, finalizers, isGone, markedAtUs, evidence }: Deletion,
   scale: Scale,
 ): Box {
   const { key, cluster, t } = reading;
   const listed = (object.metadata.finalizers ?? []).map((one) => plain('finalizers', lastSegmentOf(one)));
   const locks = finalizers.map((one) => lockBox(one, isGone, scale));
   return paper(
-    { key, kind: object.kind, name: lastSegmentOf(key), colour: cluster.colourOf(object), isAbsent: isGone },
+    {
+      key,
+      evidence,
+      kind: object.kind,
+      name: lastSegmentOf(key),
+      colour: cluster.colourOf(object),
+      isAbsent: isGone,
+    },
     scale,
     isGone
       ? noteOf(t('form.finalizers.removed'), 'good', scale)
@@ -114,7 +122,13 @@ function inNamespace(
   const isGone = cluster.get(key) === undefined;
   const blocker = status?.conditions?.findLast((one) => one.status === 'True');
   return column(
-    { id: key, gap: scale.gap, padding: scale.gap * 1.4, paint: isGone ? ABSENT : FLOOR },
+    {
+      id: key,
+      evidence: evidenceAt(trace, key, us),
+      gap: scale.gap,
+      padding: scale.gap * 1.4,
+      paint: isGone ? ABSENT : FLOOR,
+    },
     floorTitle(name, scale, t),
     isGone
       ? noteOf(t('form.finalizers.removed'), 'good', scale)
@@ -190,7 +204,7 @@ function controllerBox(reading: Reading, deletion: Deletion, sketch: Sketch): Bo
 
 function decisionBox(
   { t, us }: Reading,
-  { object, finalizers, isGone, markedAtUs }: Deletion,
+  { object, finalizers, isGone, markedAtUs, evidence }: Deletion,
   sketch: Sketch,
 ): Child {
   const { scale } = sketch;
@@ -205,7 +219,15 @@ function decisionBox(
     row({ width: length, height: scale.subject, opacity, paint: surface(LOCK_COLOUR, { radius: 2 }) });
   return crossFlow(
     sketch,
-    { id: 'decision', grow: 1, gap: scale.subject, align: 'centre', justify: 'centre', cue: ARRIVED },
+    {
+      id: 'decision',
+      evidence,
+      grow: 1,
+      gap: scale.subject,
+      align: 'centre',
+      justify: 'centre',
+      cue: ARRIVED,
+    },
     figure(
       String(count),
       t('form.finalizers.left', { n: count }),
@@ -237,7 +259,7 @@ function decisionBox(
 export const finalizersForm = defineForm(declaration, (reading) => {
   const deletion = deletionOf(reading);
   if (deletion === undefined) return undefined;
-  const { request, hasWritten, object } = deletion;
+  const { request, object } = deletion;
   const exchange = request && exchangeOf(reading, request);
 
   return (sketch) => {
@@ -260,9 +282,6 @@ export const finalizersForm = defineForm(declaration, (reading) => {
       decisionBox(reading, deletion, sketch),
     );
     const sender = request?.from === KUBECTL ? 'client' : (controller?.id ?? 'client');
-    drawChain(sketch, [[kubectlPanel(reading, sketch), controller], server, store], exchange, {
-      sender,
-      hasWritten,
-    });
+    drawChain(sketch, [[kubectlPanel(reading, sketch), controller], server, store], exchange, sender);
   };
 });

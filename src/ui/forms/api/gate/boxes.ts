@@ -77,7 +77,12 @@ export function stationBox(gate: GateView, isReached: boolean, look: Look): Box 
     bold(line, size, colour),
   );
   const note = finding && findingBox(finding, tone, look);
-  const own = { id: `station:${gate.name}`, target: targetOf(gate.name), grow: 1 };
+  const own = {
+    id: `station:${gate.name}`,
+    target: targetOf(gate.name),
+    grow: 1,
+    evidence: isReached ? gate.evidence : undefined,
+  };
   return isWide
     ? column(
         { ...own, width: room, align: 'centre', gap: 2 },
@@ -152,6 +157,7 @@ export function responseBox(response: Plan['response'], { scale, isWide }: Look,
   return (isWide ? row : column)(
     {
       ...own,
+      evidence: response.evidence,
       padding: [3, scale.padding],
       paint: surface(tint(colour), { radius: 9 }),
       ...(isWide ? { gap: scale.padding } : { justify: 'centre' }),

@@ -1,8 +1,9 @@
 /** Where a request comes from, and where it is stored. */
+import { countWord } from '../../../shapes/count.ts';
 import { type Box, type Child, column, row } from '../../../diagram/box.ts';
 import { elide, wrapText } from '../../../diagram/measure-text.ts';
 import { BROWSER, KUBECTL } from '../../../cluster-model/components/topology.ts';
-import { bold, centred, clipped, code, INK, inkOf, paragraph, TONES, word } from '../../../shapes/basics.ts';
+import { bold, centred, clipped, code, INK, inkOf, paragraph, TONES } from '../../../shapes/basics.ts';
 import { nameOf } from '../../../story/poses/names.ts';
 import { etcdPanel, panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { paper } from '../../parts/records.ts';
@@ -80,7 +81,15 @@ export function storageBox(reading: Reading, plan: Plan, isReached: boolean, loo
       );
     }),
     keys.length > 0 &&
-      row({ id: 'stored:more', target: { ...standsFor(more), keys } }, word(more, scale.label, 'var(--t2)')),
+      row(
+        { id: 'stored:more', target: { ...standsFor(more), keys } },
+        countWord(
+          '+',
+          keys.map((key) => ({ evidence: cluster.evidenceOf(key) })),
+          scale.label,
+          'var(--t2)',
+        ),
+      ),
     plan.asksForStorage && centred({}, bold('?', scale.subject * 2, inkOf(TONES.warning))),
     records.length === 0 &&
       plan.record.kind === 'Pod' &&

@@ -1,4 +1,5 @@
 /** A request passes kube-apiserver's gates one by one, and is stored or turned back. */
+import type { Evidence } from '../../../../protocol/evidence.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { glide, ramp } from '../../../diagram/easing.ts';
 import {
@@ -94,6 +95,10 @@ const questionMark = (size: number): Box =>
     bold('?', Math.max(13, size * 0.8), GROUND),
   );
 
+/** The last stretch is the call to etcd, if there was one. */
+const railEvidenceOf = ({ record, storage }: Plan, index: number): Evidence =>
+  (index === GATES.length && storage) || record.evidence;
+
 function drawRail(sketch: Sketch, plan: Plan, { at }: Progress): void {
   const stops = ['client', ...GATES.map(markId), 'etcd'].map((id) => sketch.rectOf(id));
   const size = sketch.scale.subject * (lookOf(sketch).isWide ? 1.2 : 0.9);
@@ -103,8 +108,8 @@ function drawRail(sketch: Sketch, plan: Plan, { at }: Progress): void {
     // kube-apiserver itself rejects a write that storage cannot take.
     const drawn = clamp(at - i + 1, 0, isRefused ? 0.4 : 1);
     sketch.wire(`rail:${i}`, way);
-    if (drawn > 0)
-      sketch.wire(`passed:${i}`, way, { colour: REQUEST_COLOUR, width: 3, hasArrow: true, drawn });
+    const evidence = railEvidenceOf(plan, i);
+    if (drawn > 0) sketch.wire(`passed:${i}`, way, { colour: REQUEST_COLOUR, width: 3, evidence, drawn });
     const corner = point(rightOf(stop), stop.y + 2);
     if (plan.isUnsent && gate?.isSubject) sketch.label(`question:${i}`, questionMark(size), corner);
     if (at < i) continue;
@@ -139,14 +144,25 @@ function drawRequest(sketch: Sketch, plan: Plan, { at }: Progress): void {
   sketch.wire(`stem:${plan.id}`, stem, { colour: plan.record.colour });
 }
 
-function drawClientWires(sketch: Sketch, { click, response }: Plan, { returned }: Progress): void {
+function drawClientWires(sketch: Sketch, { click, clicked, response }: Plan, { returned }: Progress): void {
   const client = sketch.rectOf('client');
-  if (click) connect(sketch, 'client:browser', 'client', { id: 'click', width: 3, colour: REQUEST_COLOUR });
+  if (click)
+    connect(sketch, 'client:browser', 'client', {
+      id: 'click',
+      evidence: clicked,
+      width: 3,
+      colour: REQUEST_COLOUR,
+    });
   if (response === undefined || returned === 0) return;
   const way = lookOf(sketch).isWide
     ? wayBetween(sketch.rectOf('response'), client)
     : wayBetween(sketch.rectOf('apiserver'), sketch.rectOf('response'), client.width * 0.4);
-  sketch.wire('returned', way, { width: 3, hasArrow: true, colour: TONES[response.tone], drawn: returned });
+  sketch.wire('returned', way, {
+    width: 3,
+    evidence: response.evidence,
+    colour: TONES[response.tone],
+    drawn: returned,
+  });
 }
 
 export const gateForm = defineForm(declaration, (reading) => {

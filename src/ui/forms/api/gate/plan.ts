@@ -1,9 +1,11 @@
 /** What the picture of the gates shows: a request from the trace, or the one that a question is about. */
+import { answerAt } from '../../../trace/api-requests/requests.ts';
+import { type Cited, type Evidence, inferred, observed, observedAll } from '../../../../protocol/evidence.ts';
 import { clientName } from '../../../narration/client-name.ts';
 import { statusText } from '../../../trace/api-requests/status-text.ts';
 import { resourceOf } from '../../../trace/request-resource.ts';
 import { colourOfName } from '../../../widgets/objects/app-colour.ts';
-import { KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { BROWSER, KUBECTL } from '../../../cluster-model/components/topology.ts';
 import type { Tone } from '../../../shapes/poses/pose.ts';
 import type { FormRecord } from '../../parts/records.ts';
 import { contextNamespaceOf } from '../kubectl-request.ts';
@@ -22,14 +24,20 @@ export interface GateView {
   /** These apply once it has. */
   readonly tone: Tone;
   readonly finding: Finding | undefined;
+  /** kube-apiserver's record of the request's stages. */
+  readonly evidence: Evidence | undefined;
 }
 
 export interface Plan {
   readonly id: string;
   readonly client: string;
   readonly click?: Passage['click'];
+  /** The browser's request, and kube-apiserver's last call to etcd. */
+  readonly clicked?: Evidence | undefined;
+  readonly storage?: Evidence | undefined;
   readonly verb: string;
   readonly resource: string;
+  /** It cites the request. */
   readonly record: FormRecord;
   /** That of the rejected request which this one corrects. */
   readonly formerName?: string | undefined;
@@ -48,7 +56,7 @@ export interface Plan {
   readonly asksForStorage?: boolean;
   readonly failsInStorage?: boolean;
   readonly response?:
-    | { readonly status: string; readonly tone: Tone; readonly lines: readonly string[] }
+    | (Cited & { readonly status: string; readonly tone: Tone; readonly lines: readonly string[] })
     | undefined;
 }
 
@@ -67,6 +75,7 @@ function gatesOf(reading: Reading, policy: Finding | undefined, passage?: Passag
       idle: own ?? { label: '', value: t(`gates.${name}.asks`) },
       tone: STATE_TONES[passage?.states[name] ?? ''] ?? 'plain',
       finding: passage && findingOf(name, { ...reading, passage }, own),
+      evidence: observedAll([passage?.model.phase]),
     };
   });
 }
@@ -90,7 +99,7 @@ function unsentPlanOf(reading: Reading, name: string): Plan {
     client: KUBECTL,
     verb: 'POST',
     resource: 'pods',
-    record: { key: name, kind: 'Pod', name, colour: REQUEST_COLOUR },
+    record: { key: name, evidence: inferred('supposed'), kind: 'Pod', name, colour: REQUEST_COLOUR },
     formerName: formerNameOf(reading, name),
     flaws: (['invalid', 'violation'] as const)
       .filter((flaw) => reading.has(`with:${flaw}`))
@@ -126,6 +135,14 @@ function travelOf(
   return { from: goesOn ? Math.min(to, STAGES.indexOf(subjects[0] ?? 'authentication') - 1) : to, to };
 }
 
+function etcdCallOf({ trace }: Reading, { request, durationInUs }: Passage['model']): Evidence | undefined {
+  const call = trace
+    .eventsBetween(request.atUs, request.atUs + durationInUs)
+    .filter((one) => one.kind === 'hop' && one.wire === 'etcd' && one.role === 'request')
+    .findLast(({ id }) => trace.causesOf(id).some((cause) => cause.id === request.id));
+  return observedAll([call]);
+}
+
 function sentPlanOf(reading: Reading, passage: Passage): Plan {
   const { model, click, failed } = passage;
   const { from, verb, label, dueAtUs } = model.request;
@@ -135,15 +152,22 @@ function sentPlanOf(reading: Reading, passage: Passage): Plan {
     verb === 'POST' && resource === 'pods' ? podSecurityOf(reading, namespace, dueAtUs) : undefined;
   const object = reading.cluster.get(key);
   const colour = object ? reading.cluster.colourOf(object) : colourOfName(reading.trace, name);
+  const response = answerAt(reading.trace, model.request, reading.us);
+  const clicked = reading.trace
+    .causesOf(model.request.id)
+    .find((one) => one.kind === 'hop' && one.from === BROWSER);
   return {
     id: name,
     client: click ? 'Headlamp Pod' : clientName(from),
     click,
+    clicked: observedAll([clicked]),
+    storage: etcdCallOf(reading, model),
     verb,
     resource,
     namespace,
     record: {
       key,
+      evidence: observed(model.request),
       kind: (name && (passage.facts?.kind ?? object?.kind)) || verb,
       name: name || resource,
       colour: colour ?? REQUEST_COLOUR,
@@ -154,9 +178,15 @@ function sentPlanOf(reading: Reading, passage: Passage): Plan {
     stored,
     createdKey: model.storedVersion === '' ? key : undefined,
     failsInStorage: failed === 'storage',
-    response: passage.showsResponse
-      ? { status: statusText(model.code), tone: failed ? 'bad' : 'good', lines: outcomeOf(source) }
-      : undefined,
+    response:
+      response && passage.showsResponse
+        ? {
+            evidence: observed(response),
+            status: statusText(model.code),
+            tone: failed ? 'bad' : 'good',
+            lines: outcomeOf(source),
+          }
+        : undefined,
   };
 }
 

@@ -1,6 +1,9 @@
 /** kube-apiserver's shelf of kinds, which a CRD extends, with the custom resource in etcd and its operator. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Definition } from '../../../../kube/schema/custom-resources/definition.ts';
+import { operatorLegsOf } from './operator-legs.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { type Cited, counted, inferred } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { requestModelOf } from '../../../trace/api-requests/request-model.ts';
@@ -54,10 +57,11 @@ interface CustomKind {
 function drawerRow(
   { t }: Reading,
   kind: string,
-  count: number | undefined,
+  objects: readonly Cited[] | undefined,
   colour: string,
   scale: Scale,
 ): Box {
+  const count = objects?.length;
   const sheet = row({
     width: scale.label,
     height: scale.subject,
@@ -69,7 +73,10 @@ function drawerRow(
     code(elide(kind, 14), scale.subject, colour === QUIET ? 'var(--t2)' : inkOf(colour)),
     SPACER,
     ...Array.from({ length: Math.min(count ?? 0, SHEETS_MAX) }, () => sheet),
-    count !== undefined && word(count === 0 ? t('form.kinds.none') : String(count), scale.label, 'var(--t1)'),
+    objects && {
+      ...word(count === 0 ? t('form.kinds.none') : String(count), scale.label, 'var(--t1)'),
+      evidence: counted(objects),
+    },
   );
 }
 
@@ -104,16 +111,19 @@ function schemaRows({ t }: Reading, { definition, message }: CustomKind, scale: 
 function shelfBox(reading: Reading, kind: CustomKind, { scale, isNarrow }: Sketch): Box {
   const { trace, us, t } = reading;
   const padding = [scale.gap, scale.padding] as const;
+  const objectsIn = (prefix: string) =>
+    trace.objectsAt(us, prefix).map(({ key }) => ({ evidence: evidenceAt(trace, key, us) }));
   const builtIn = Object.entries(BUILT_IN)
     .slice(0, isNarrow ? 1 : undefined)
     .map(([name, resource]) => {
-      const count = reading.has(`with:${resource}`)
-        ? trace.objectsAt(us, `${resource}/${contextNamespaceOf(reading)}/`).length
+      const objects = reading.has(`with:${resource}`)
+        ? objectsIn(`${resource}/${contextNamespaceOf(reading)}/`)
         : undefined;
-      const paint = count === undefined ? surface('var(--s2)', { stroke: LINE }) : HIGHLIGHT;
-      return column({ id: `kind:${name}`, padding, paint }, drawerRow(reading, name, count, QUIET, scale));
+      const paint = objects === undefined ? surface('var(--s2)', { stroke: LINE }) : HIGHLIGHT;
+      return column({ id: `kind:${name}`, padding, paint }, drawerRow(reading, name, objects, QUIET, scale));
     });
-  const own = { id: 'kind:custom', grow: 1, gap: scale.gap / 2, padding, cue: ARRIVED };
+  const evidence = evidenceAt(trace, DEFINITIONS + kind.resource, us);
+  const own = { id: 'kind:custom', evidence, grow: 1, gap: scale.gap / 2, padding, cue: ARRIVED };
   return column(
     { grow: 1, gap: scale.gap },
     word(t('form.kinds.served'), scale.label, 'var(--t2)'),
@@ -121,7 +131,7 @@ function shelfBox(reading: Reading, kind: CustomKind, { scale, isNarrow }: Sketc
     kind.definition
       ? column(
           { ...own, paint: surface(tint(COLOUR), { stroke: COLOUR, strokeWidth: 2.5 }) },
-          drawerRow(reading, kind.name, trace.objectsAt(us, `${kind.resource}/`).length, COLOUR, scale),
+          drawerRow(reading, kind.name, objectsIn(`${kind.resource}/`), COLOUR, scale),
           ...schemaRows(reading, kind, scale),
         )
       : column(
@@ -160,6 +170,7 @@ function recordsOf(
       paper(
         {
           key: DEFINITIONS + resource,
+          evidence: evidenceAt(trace, DEFINITIONS + resource, us),
           kind: 'CustomResourceDefinition',
           name: resource,
           colour: COLOUR,
@@ -170,7 +181,14 @@ function recordsOf(
       ),
     key !== undefined &&
       paper(
-        { key, kind, name: lastSegmentOf(key), colour: COLOUR, isAbsent: !object },
+        {
+          key,
+          evidence: evidenceAt(trace, key, us),
+          kind,
+          name: lastSegmentOf(key),
+          colour: COLOUR,
+          isAbsent: !object,
+        },
         scale,
         ...(object
           ? fieldsOf(object).map((field) =>
@@ -180,7 +198,14 @@ function recordsOf(
       ),
     missing !== undefined &&
       paper(
-        { key: 'missing', kind: missing, name: lastSegmentOf(key ?? ''), colour: COLOUR, isAbsent: true },
+        {
+          key: 'missing',
+          evidence: inferred('illustration'),
+          kind: missing,
+          name: lastSegmentOf(key ?? ''),
+          colour: COLOUR,
+          isAbsent: true,
+        },
         scale,
         word(t('form.kinds.wouldCreate'), scale.label, 'var(--t2)'),
       ),
@@ -203,27 +228,20 @@ function operatorBox({ t }: Reading, kind: string, pod: string | undefined, sket
   );
 }
 
-/** What an operator does. The arrows are dashed if none is running. */
-function drawLoop(sketch: Sketch, { t }: Reading, isRunning: boolean): void {
+/** What an operator has last done, or without one, what it would do. */
+function drawLoop(sketch: Sketch, reading: Reading, resource: string, pod: string | undefined): void {
+  const { t } = reading;
   const [operator, server] = [sketch.rectOf('operator'), sketch.rectOf('apiserver')];
-  const look = {
-    count: 2,
-    colour: isRunning ? COLOUR : 'var(--t2)',
-    isDashed: !isRunning,
-    isNumbered: isRunning,
-  };
-  drawMessage(sketch, 'loop:watch', server, operator, {
-    ...look,
-    index: 0,
-    side: -1,
-    verb: t(isRunning ? 'form.kinds.watch' : 'form.kinds.wouldWatch'),
-  });
-  drawMessage(sketch, 'loop:write', operator, server, {
-    ...look,
-    index: 1,
-    side: 1,
-    verb: t(isRunning ? 'form.kinds.write' : 'form.kinds.wouldWrite'),
-  });
+  const { watch, write } =
+    pod === undefined
+      ? {
+          watch: { verb: t('form.kinds.wouldWatch'), evidence: inferred('illustration') },
+          write: { verb: t('form.kinds.wouldWrite'), evidence: inferred('illustration') },
+        }
+      : operatorLegsOf(reading, resource, pod);
+  const look = { count: 2, colour: pod === undefined ? 'var(--t2)' : COLOUR };
+  if (watch) drawMessage(sketch, 'loop:watch', server, operator, { ...look, ...watch, index: 0, side: -1 });
+  if (write) drawMessage(sketch, 'loop:write', operator, server, { ...look, ...write, index: 1, side: 1 });
 }
 
 export const kindsForm = defineForm(declaration, (reading) => {
@@ -265,6 +283,6 @@ export const kindsForm = defineForm(declaration, (reading) => {
       [clients, server, etcdPanel(scale, size, ...recordsOf(reading, kind, scale))],
       exchange,
     );
-    if (hasOperator) drawLoop(sketch, reading, pod !== undefined);
+    if (hasOperator) drawLoop(sketch, reading, resource, pod);
   };
 });

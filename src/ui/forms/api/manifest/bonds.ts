@@ -1,4 +1,5 @@
 /** What joins the record to its Pods: a selector's beam, the kubelets' watch, or a reference. */
+import { allOf } from '../../../../protocol/evidence.ts';
 import { column, row } from '../../../diagram/box.ts';
 import {
   bottomOf,
@@ -31,7 +32,7 @@ const curveBetween = (from: Point, to: Point): readonly Point[] =>
     return point(lerp(from.x, to.x, 1.5 * u * (1 - u) + u ** 3), lerp(from.y, to.y, u * u * (3 - 2 * u)));
   });
 
-function drawBeam(sketch: Sketch, view: ManifestView, from: Point, { key, at }: PlacedPod): void {
+function drawBeam(sketch: Sketch, view: ManifestView, from: Point, { key, at, evidence }: PlacedPod): void {
   const isStored = view.record.state === 'stored';
   const to = point(at.x, centreOf(at).y);
   const [near, far] = [8, Math.min(20, at.height / 2)];
@@ -49,6 +50,7 @@ function drawBeam(sketch: Sketch, view: ManifestView, from: Point, { key, at }: 
       right: [to.y - far - top, to.y + far - top],
     },
     target: undefined,
+    evidence: allOf(view.record.evidence, evidence),
     cue: spansOf(view).pods[1],
   });
   if (!isStored)
@@ -97,10 +99,11 @@ function drawBus(
   const isWatch = view.bond === 'owns' && !sketch.isNarrow;
   const isBeam = view.bond === 'selects' && view.record.state === 'stored';
   const look = isWatch
-    ? { colour: 'var(--w-http)', isDotted: true, hasArrow: true, width: 2.5 }
+    ? { colour: 'var(--w-http)', isDotted: true, width: 2.5 }
     : {
         colour: isBeam ? tint(view.colour, 0.45) : view.colour,
         width: isBeam ? 7 : 2,
+        isHeadless: true,
         isDashed: view.record.state !== 'stored',
       };
   for (const node of new Set(pods.flatMap((pod) => pod.node || []))) {
@@ -111,7 +114,10 @@ function drawBus(
     const points = sketch.isNarrow
       ? [point(middle, bottomOf(layout.record)), point(middle, level), point(x, level), point(x, card.y)]
       : [start, point(lane, start.y), point(lane, y), point(card.x, y)];
-    sketch.wire(`manifest:bond:${node}`, points, { ...look, span: spansOf(view).pods });
+    const here = pods.filter((pod) => pod.node === node).map((pod) => pod.evidence);
+    const link = view.record.state === 'stored' ? allOf(view.record.evidence, ...here) : undefined;
+    const evidence = isWatch ? view.deliveryTo(node) : link;
+    sketch.wire(`manifest:bond:${node}`, points, { ...look, evidence, span: spansOf(view).pods });
   }
 }
 

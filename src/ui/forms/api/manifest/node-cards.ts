@@ -151,11 +151,11 @@ function replacedBox(
   { replaced, t }: ManifestView,
   { size, width, form }: Room,
 ): Box | undefined {
-  const name = replaced.find(({ spec }) => spec.nodeName === node)?.metadata.name;
-  if (name === undefined || form === 'stacked') return undefined;
+  const old = replaced.find(({ pod }) => pod.spec.nodeName === node);
+  if (old === undefined || form === 'stacked') return undefined;
   return centred(
-    { width, padding: 6, paint: { ...panelPaint({}), isDashed: true } },
-    fittedCode(name, smaller(size), width - 12, 'var(--t2)'),
+    { width, evidence: old.evidence, padding: 6, paint: { ...panelPaint({}), isDashed: true } },
+    fittedCode(old.pod.metadata.name ?? '', smaller(size), width - 12, 'var(--t2)'),
     clipped(t('manifest-step.replaced'), smaller(size), width - 12, INK, true),
   );
 }

@@ -4,6 +4,8 @@ import { isWorkload } from '../../../../kube/relations/app.ts';
 import { ObjectIndex } from '../../../../kube/relations/object-index.ts';
 import type { Relation } from '../../../../kube/relations/relation.ts';
 import { relationsOf } from '../../../../kube/relations/relations.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { type Cited, type Evidence, inferred } from '../../../../protocol/evidence.ts';
 import type { FieldPath, StepManifest, TaskState } from '../../../../protocol/step-manifest.ts';
 import { listeningPortsAt } from '../../../trace/listening-ports.ts';
 import { podsOf } from '../../../trace/pods-of.ts';
@@ -11,7 +13,7 @@ import { relationsAt } from '../../../trace/relations-at.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { listedResources } from '../../../widgets/listings/listed-resources.ts';
 
-export interface ManifestRecord {
+export interface ManifestRecord extends Cited {
   readonly key: string;
   readonly state: 'stored' | 'preview' | 'refused' | 'absent';
   /** Undefined unless it is stored, or a dry run has returned it. */
@@ -57,6 +59,10 @@ function stateOf(task: TaskState | undefined, isStored: boolean): ManifestRecord
   return task.phase === 'applied' && isStored ? 'stored' : 'preview';
 }
 
+/** A dry run is not part of the trace. */
+const citeRecord = (trace: TraceWindow, us: number, key: string, state: ManifestRecord['state']): Evidence =>
+  state === 'stored' || state === 'absent' ? evidenceAt(trace, key, us) : inferred('supposed');
+
 export function readRecord(
   trace: TraceWindow,
   us: number,
@@ -66,6 +72,7 @@ export function readRecord(
   const key = keyOfWritten(trace, us, manifest);
   const stored = trace.objectAt(key, us)?.object;
   const state = stateOf(task, stored !== undefined);
+  const evidence = citeRecord(trace, us, key, state);
   const found = state === 'stored' ? stored : state === 'preview' ? task?.dryRun?.object : undefined;
   const values =
     state === 'stored' ? task?.values : task && (task.dryRun?.values ?? task.values.map(() => ''));
@@ -74,7 +81,7 @@ export function readRecord(
     const now = relationsAt(trace, us);
     const pods =
       isObject(stored) && isWorkload(stored as KubeObject) ? podsOf(key, now.index, now.relations) : [];
-    return { key, state, values, object: undefined, pods, relations: [] };
+    return { key, evidence, state, values, object: undefined, pods, relations: [] };
   }
   const object = found as KubeObject;
   const { index, relations: all } =
@@ -84,6 +91,7 @@ export function readRecord(
   const relations = all.filter((one) => one.from !== key || !open.some(({ path }) => concerns(one, path)));
   return {
     key,
+    evidence,
     state,
     values,
     object,

@@ -1,14 +1,20 @@
 /** Everything that the picture of a manifest shows. */
-import { keyOf, type KubeObject } from '../../../../kube/json/value.ts';
+import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Labels } from '../../../../kube/notation/labels.ts';
 import { isSystemObject, isWorkload } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { EndpointSlice } from '../../../../kube/types/service.ts';
+import { deliveriesTo, type Involvement, involvementOf } from '../workload-hops.ts';
+import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { lastWriteOf, storageOf } from '../exchange.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { allOf, type Cited, type Evidence, observedAll } from '../../../../protocol/evidence.ts';
 import type { StepManifest, TaskState } from '../../../../protocol/step-manifest.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { shortImage, shortLabels } from '../../../story/poses/names.ts';
 import { listeningPortsAt } from '../../../trace/listening-ports.ts';
-import { type FormPod, formPodOf } from '../../parts/pods.ts';
+import { type FormPod, formPodOf, podKeyOf } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
 import { contextOf, type FieldValue, fieldValuesOf } from './field-values.ts';
 import { podSettingOf } from './pod-setting.ts';
@@ -47,9 +53,15 @@ export interface ManifestView {
   /** Empty if the object has nothing to do with Pods. */
   readonly nodes: readonly string[];
   /** The Pods of the old template that the learner's change has replaced. */
-  readonly replaced: readonly Pod[];
+  readonly replaced: readonly (Cited & { readonly pod: Pod })[];
   /** A Service's first EndpointSlice, with the addresses in all of them. Undefined if there are none. */
-  readonly slice: { readonly key: string; readonly addresses: readonly string[] } | undefined;
+  readonly slice: (Cited & { readonly key: string; readonly addresses: readonly string[] }) | undefined;
+  /** kubectl's request, and kube-apiserver's to etcd. */
+  readonly sent: Evidence | undefined;
+  readonly storage: Evidence | undefined;
+  readonly involvement: Involvement;
+  /** The watch events that have told a node's kubelet of the record's Pods. */
+  readonly deliveryTo: (node: string) => Evidence | undefined;
 }
 
 const SELECTING_KINDS = new Set(['Service', 'NetworkPolicy', 'PodDisruptionBudget']);
@@ -70,7 +82,7 @@ export function labelOf(labels: Labels | undefined, keys: readonly string[]): st
 
 function podsOf(
   reading: Reading,
-  view: Omit<ManifestView, 'pods' | 'nodes' | 'slice' | 'replaced'>,
+  view: Pick<ManifestView, 'record' | 'fields' | 'bond' | 'manifest' | 't'>,
 ): ShownPod[] {
   const { cluster, trace, us } = reading;
   const { record, fields, bond, manifest } = view;
@@ -123,19 +135,39 @@ function sliceOf({ cluster }: Reading, { object, state }: ManifestRecord): Manif
   const addresses = slices
     .flatMap((one) => (one.object as EndpointSlice).endpoints ?? [])
     .flatMap((one) => one.addresses.slice(0, 1));
-  return slices[0] && addresses.length > 0
-    ? { key: slices[0].key, addresses: addresses.toSorted() }
-    : undefined;
+  const [first, ...others] = slices.map(({ key }) => key);
+  if (first === undefined || addresses.length === 0) return undefined;
+  const evidence = allOf(cluster.evidenceOf(first), ...others.map((key) => cluster.evidenceOf(key)));
+  return { key: first, evidence, addresses: addresses.toSorted() };
 }
 
-function replacedOf({ trace, cluster, task }: Reading, { object, pods }: ManifestRecord): readonly Pod[] {
+function replacedOf(
+  { trace, us, cluster, task }: Reading,
+  { object, pods }: ManifestRecord,
+): ManifestView['replaced'] {
   const [key] = pods;
   if (!task || task.phase === 'editing' || object?.kind !== 'Deployment' || key === undefined) return [];
   const sets = new Set(cluster.dependentsOf(object).map((one) => one.object.metadata.uid));
   return trace
     .objectsAt(trace.objectHistory(key)[0]?.atUs ?? 0, 'pods/')
     .map((one) => one.object as Pod)
-    .filter((pod) => sets.has(pod.metadata.ownerReferences?.[0]?.uid) && !cluster.get(keyOf(pod)));
+    .filter((pod) => sets.has(pod.metadata.ownerReferences?.[0]?.uid) && !cluster.get(podKeyOf(pod)))
+    .map((pod) => ({ pod, evidence: evidenceAt(trace, podKeyOf(pod), us) }));
+}
+
+/** The request that stored the record, or the one that kube-apiserver has just refused. */
+function requestOf(reading: Reading, { key, state }: ManifestRecord): Pick<ManifestView, 'sent' | 'storage'> {
+  const { trace, us, task } = reading;
+  const appliedUs =
+    task?.phase === 'applied' ? latestCommandContaining(trace, us, '')?.prompt.atUs : undefined;
+  const request = lastWriteOf(
+    reading,
+    (hop) =>
+      hop.from === KUBECTL &&
+      hop.subject === key &&
+      (state === 'stored' ? storageOf(reading, hop) !== undefined : hop.atUs >= (appliedUs ?? Infinity)),
+  );
+  return { sent: observedAll([request]), storage: observedAll([request && storageOf(reading, request)]) };
 }
 
 /** For a manifest that the lesson only shows, because a command such as `kubectl create` made its object. */
@@ -183,5 +215,8 @@ export function readView(reading: Reading): ManifestView | undefined {
     nodes: [...new Set(nodes)],
     slice: sliceOf(reading, record),
     replaced: replacedOf(reading, record),
+    ...requestOf(reading, record),
+    involvement: involvementOf(reading, [record.key], record.pods),
+    deliveryTo: (node) => deliveriesTo(reading, `kubelet/${node}`, record.pods),
   };
 }

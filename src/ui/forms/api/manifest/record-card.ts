@@ -334,6 +334,7 @@ export function drawRecord(sketch: Sketch, view: ManifestView, layout: Layout): 
   const sheet = row({
     width: record.width,
     height: record.height,
+    evidence: view.record.evidence,
     cue: spansOf(view).store[1],
     paint: recordPaint({ colour: state === 'absent' ? LINE : tone, isCopy: state !== 'stored' }),
     target: { kind: state === 'stored' ? 'record' : 'image', id: key, label },

@@ -1,4 +1,5 @@
 /** kube-apiserver between the command and etcd, and below it the checks or the components that act on the record. */
+import { counted, observed, observedAll } from '../../../../protocol/evidence.ts';
 import { APISERVER } from '../../../cluster-model/components/topology.ts';
 import { type Box, column, firstFitting, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, rect, rightOf } from '../../../diagram/geometry.ts';
@@ -30,8 +31,7 @@ const HTTP = 'var(--w-http)';
 
 function drawWrite(sketch: Sketch, view: ManifestView, { apiserver, etcd, file, command }: Layout): void {
   const { x, y } = centreOf(apiserver);
-  const { state } = view.record;
-  const isSent = state === 'stored' || view.task?.phase === 'applied';
+  const { sent, storage } = view;
   const spans = spansOf(view);
   const send = sketch.isNarrow
     ? [point(x, bottomOf(file)), point(x, apiserver.y)]
@@ -39,11 +39,15 @@ function drawWrite(sketch: Sketch, view: ManifestView, { apiserver, etcd, file, 
   const store = sketch.isNarrow
     ? [point(x, bottomOf(apiserver)), point(x, etcd.y)]
     : [point(x, apiserver.y), point(x, bottomOf(etcd))];
-  const arrow = { width: 3, hasArrow: true };
-  if (isSent && command.lines.length > 0)
-    sketch.wire('manifest:send', send, { ...arrow, colour: HTTP, span: spans.send });
-  if (state === 'stored')
-    sketch.wire('manifest:store', store, { ...arrow, colour: 'var(--w-etcd)', span: spans.store });
+  if (sent && command.lines.length > 0)
+    sketch.wire('manifest:send', send, { width: 3, evidence: sent, colour: HTTP, span: spans.send });
+  if (storage)
+    sketch.wire('manifest:store', store, {
+      width: 3,
+      evidence: storage,
+      colour: 'var(--w-etcd)',
+      span: spans.store,
+    });
   else sketch.wire('manifest:idle', store);
 }
 
@@ -89,12 +93,16 @@ function drawChecks(sketch: Sketch, { task, t }: ManifestView, { below, size }: 
 
 type Actor = readonly [id: 'controllers' | 'scheduler', name: string, deed: string];
 
-function actorsOf({ pods, record, t }: ManifestView): readonly Actor[] {
-  const n = pods.filter(({ node }) => node !== '').length;
+function actorsOf({ involvement, record, t }: ManifestView): readonly Actor[] {
+  const n = involvement.scheduler.writes.length;
   const scheduler: Actor = ['scheduler', t('manifest-step.scheduler'), t('manifest-step.placed', { n })];
   if (record.key.startsWith('pods/')) return [];
   return [
-    ['controllers', t('manifest-step.controllers'), t('manifest-step.created', { n: pods.length })],
+    [
+      'controllers',
+      t('manifest-step.controllers'),
+      t('manifest-step.created', { n: involvement.controllers.writes.length }),
+    ],
     scheduler,
   ];
 }
@@ -105,11 +113,11 @@ function drawActors(sketch: Sketch, view: ManifestView, { below, size, apiserver
   const width = (below.width - gap * (actors.length - 1)) / actors.length;
   for (const [i, [id, name, deed]] of actors.entries()) {
     const room = width - size - 24;
-    const texts: Box = column(
-      {},
-      clipped(name, smaller(size, 0.85), room, INK, true),
-      clipped(deed, smaller(size, 0.72), room),
-    );
+    const { watch, writes } = view.involvement[id];
+    const texts: Box = column({}, clipped(name, smaller(size, 0.85), room, INK, true), {
+      ...clipped(deed, smaller(size, 0.72), room),
+      evidence: counted(writes.map((one) => ({ evidence: observed(one) }))),
+    });
     const at = sketch.fill(
       row(
         { id, gap: 8, padding: [0, 8], justify: 'centre', paint: panelPaint({}) },
@@ -119,12 +127,16 @@ function drawActors(sketch: Sketch, view: ManifestView, { below, size, apiserver
       rect(below.x + i * (width + gap), top, width, bottomOf(below) - top),
     );
     const x = Math.max(apiserver.x + 30, Math.min(rightOf(apiserver) - 30, centreOf(at).x));
-    const look = { colour: HTTP, hasArrow: true, span };
+    const look = { colour: HTTP, span };
     sketch.wire(`manifest:watch:${id}`, [point(x - 12, below.y), point(x - 12, top)], {
       ...look,
+      evidence: watch,
       isDotted: true,
     });
-    sketch.wire(`manifest:write:${id}`, [point(x + 12, top), point(x + 12, below.y)], look);
+    sketch.wire(`manifest:write:${id}`, [point(x + 12, top), point(x + 12, below.y)], {
+      ...look,
+      evidence: observedAll(writes),
+    });
   }
 }
 

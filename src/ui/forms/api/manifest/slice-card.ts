@@ -11,7 +11,7 @@ import { spansOf } from './timing.ts';
 export function drawSlice(sketch: Sketch, view: ManifestView, { slice: at, size }: Layout): void {
   const { slice, colour } = view;
   if (slice === undefined || at === undefined) return;
-  const { key, addresses } = slice;
+  const { key, addresses, evidence } = slice;
   const [name, room] = [key.split('/').at(-1) ?? '', at.width - 2 * CARD_PADDING];
   const kind = bold('EndpointSlice', smaller(size, 0.9), 'var(--t2)');
   const fits = addresses.flatMap((_, n) => [0.9, 0.8, 0.7, 0.65].map((share) => [n, share] as const));
@@ -25,7 +25,7 @@ export function drawSlice(sketch: Sketch, view: ManifestView, { slice: at, size 
   sketch.fill(
     column(
       {
-        ...recordShape(key, { colour }),
+        ...recordShape(key, { colour, evidence }),
         target: { kind: 'record', id: key, label: `${name} (EndpointSlice), ${addresses.join(', ')}` },
         cue: spansOf(view).pods[1],
         padding: [0, CARD_PADDING],

@@ -6,6 +6,9 @@ import type { KeyedObject } from '../../../../kube/relations/object-index.ts';
 import type { Event } from '../../../../kube/types/event.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { ResourceQuota } from '../../../../kube/types/policy.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { observedAll, stateOf } from '../../../../protocol/evidence.ts';
+import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { type Box, type Child, column, row, SPACER, wrapped } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -57,7 +60,7 @@ function slotsBox({ cluster, key }: Reading, total: number, { scale, isNarrow }:
     if (pod === undefined) return row({ ...size, id: `slot:${i}`, paint: EMPTY_SLOT, cue: ARRIVED });
     const colour = cluster.colourOf(pod.object);
     return centred(
-      { ...size, id: `slot:${pod.key}`, paint: recordPaint({ colour }), cue: 0.3 },
+      { ...size, ...citePod(pod.object), id: `slot:${pod.key}`, paint: recordPaint({ colour }), cue: 0.3 },
       word('Pod', scale.label, 'var(--t2)'),
       code(elide(nameOf(pod.object), 5), scale.subject, inkOf(colour)),
     );
@@ -79,7 +82,13 @@ function quotaBox(reading: Reading, { metadata, spec, status }: ResourceQuota, s
       ? slotsBox(reading, Number(hard), sketch)
       : bar(Math.min(share, 1), scale.subject * 7.5, scale.label, COLOUR),
   ]);
-  const record = { key: reading.key, kind: 'ResourceQuota', name: metadata.name ?? '', colour: COLOUR };
+  const record = {
+    key: reading.key,
+    evidence: reading.cluster.evidenceOf(reading.key),
+    kind: 'ResourceQuota',
+    name: metadata.name ?? '',
+    colour: COLOUR,
+  };
   return paper(
     record,
     { ...scale, lettersMax: 18 },
@@ -129,6 +138,7 @@ function eventBox({ trace, us, key, t }: Reading, owner: KubeObject, scale: Scal
     (owner['status'] as { replicas?: number } | undefined)?.replicas === (specOf(owner).replicas ?? -1);
   const record = {
     key: event.key,
+    evidence: evidenceAt(trace, event.key, us),
     kind: t(isPast ? 'form.quota.pastEvent' : 'form.quota.event', { kind: owner.kind }),
     name: event.object.reason ?? '',
     colour: isPast ? 'var(--t2)' : TONES.bad,
@@ -147,7 +157,11 @@ function retryBox({ trace, us, t }: Reading, refused: HopEvent, owner: KeyedObje
   if (untilUs === undefined || untilUs <= us) return false;
   const value = t('form.alert.seconds', { n: Math.ceil((untilUs - us) / SECOND_IN_US) });
   const share = (untilUs - us) / (untilUs - refused.atUs);
-  return countdownBox({ kind: 'countdown', value, label: t('form.quota.retry'), start: share, share }, scale);
+  const box = countdownBox(
+    { kind: 'countdown', value, label: t('form.quota.retry'), start: share, share },
+    scale,
+  );
+  return { ...box, evidence: stateOf(refused.from) };
 }
 
 function controllerBox(reading: Reading, { request, created, owner }: Activity, sketch: Sketch): Box {
@@ -158,7 +172,12 @@ function controllerBox(reading: Reading, { request, created, owner }: Activity, 
     if (request === undefined || created === undefined) return false;
     if (request !== created) return retryBox(reading, created, owner, scale);
     const { response, isOk } = exchangeOf(reading, created);
-    return response !== '' && noteOf(statusText(response), isOk ? 'good' : 'bad', scale, ANSWERED);
+    return (
+      response && {
+        ...noteOf(statusText(response.verb), isOk ? 'good' : 'bad', scale, ANSWERED),
+        evidence: response.evidence,
+      }
+    );
   };
   return clientPanel(
     sketch,
@@ -173,6 +192,7 @@ function serverBox(reading: Reading, quota: ResourceQuota, { request }: Activity
   const isRefused = model?.message.includes('exceeded quota') === true;
   const refused = centred(
     {
+      evidence: observedAll([request]),
       width: scale.subject * 3.7,
       gap: 2,
       padding: scale.padding,
@@ -209,7 +229,7 @@ function storeBox(reading: Reading, { owner }: Activity, { scale, isNarrow }: Sk
   const topBox = ({ key, object }: KeyedObject): Box => {
     const [colour, { replicas }] = [cluster.colourOf(object), specOf(object)];
     const field = replicas !== undefined && fieldRow(plain('replicas', replicas), colour, scale);
-    return { ...paper({ key, kind: object.kind, name: nameOf(object), colour }, scale, field), cue: ARRIVED };
+    return { ...paper(recordOf(reading, key, object, nameOf(object)), scale, field), cue: ARRIVED };
   };
   return etcdPanel(
     scale,
@@ -237,8 +257,6 @@ export const quotaForm = defineForm(declaration, (reading) => {
       serverBox(reading, quota, activity, sketch),
       storeBox(reading, activity, sketch),
     ];
-    drawChain(sketch, [clients, server, store], exchange, {
-      sender: request === created ? 'controllers' : 'client',
-    });
+    drawChain(sketch, [clients, server, store], exchange, request === created ? 'controllers' : 'client');
   };
 });

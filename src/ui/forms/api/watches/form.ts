@@ -1,6 +1,8 @@
 /** One object's changes, from etcd through the watch cache and the open watches to each informer's copy. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { observed, observedAll } from '../../../../protocol/evidence.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { centreOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
@@ -25,7 +27,7 @@ import type { IconName } from '../../../shapes/icons.ts';
 import { recordPaint } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
 import { wayBetween } from '../../parts/connect.ts';
-import { keepTop, moreLine } from '../../parts/fold.ts';
+import { countedLine, keepTop, moreLine } from '../../parts/fold.ts';
 import { flow } from '../../parts/layout.ts';
 import { envelope, HIGHLIGHT } from '../../parts/marks.ts';
 import { etcdPanel, panel, standsFor, titleRow } from '../../parts/panels.ts';
@@ -35,7 +37,7 @@ import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { noteOf } from '../cards.ts';
 import { versionOf } from '../editors.ts';
-import { ANSWERED, drawExchange, type Exchange } from '../exchange.ts';
+import { ANSWERED, drawExchange, type Exchange, legOf } from '../exchange.ts';
 import { type WatchCache, watchCacheOf, type Watcher, watchersOf } from './watchers.ts';
 
 const WATCHERS_MAX = 5;
@@ -63,6 +65,7 @@ function watcherBox(reading: Reading, watcher: Watcher, colour: string, { scale,
   const copy = centred(
     {
       id: `copy:${from}`,
+      evidence: observedAll([watcher.delivery]),
       width: scale.subject * 3.2,
       cue: ANSWERED,
       padding: [2, 4],
@@ -97,7 +100,7 @@ function watcherBox(reading: Reading, watcher: Watcher, colour: string, { scale,
 
 function cacheBox(
   { t }: Reading,
-  { changes, start }: WatchCache,
+  { changes, start, watch }: WatchCache,
   isRecovering: boolean,
   colour: string,
   { scale, isNarrow }: Sketch,
@@ -108,15 +111,20 @@ function cacheBox(
     start !== '' && isRecovering && !isNarrow && noteOf(t('form.watches.erased'), 'bad', scale, 0.3),
     start !== '' &&
       centred(
-        { id: 'cache:start', padding: [scale.gap, 0], paint: HIGHLIGHT },
+        { id: 'cache:start', evidence: observedAll([watch]), padding: [scale.gap, 0], paint: HIGHLIGHT },
         word(t('form.watches.start'), scale.label, 'var(--t2)'),
         code(start, scale.subject * 1.4),
       ),
-    moreLine(changes.length - CHANGES_MAX, scale, t),
-    ...changes.slice(-CHANGES_MAX).map(({ verb, resourceVersion }) =>
+    countedLine(
+      changes.slice(0, -CHANGES_MAX).map((one) => ({ evidence: observed(one) })),
+      scale,
+      t,
+    ),
+    ...changes.slice(-CHANGES_MAX).map(({ id, verb, resourceVersion }) =>
       row(
         {
           id: `change:${resourceVersion}`,
+          evidence: observed(id),
           gap: scale.gap,
           padding: scale.gap,
           cue: TO_CACHE[1],
@@ -134,6 +142,7 @@ function storeBox({ trace, us, key, cluster, t }: Reading, colour: string, sketc
   const [{ scale, isNarrow }, object, last] = [sketch, cluster.get(key), lastVersionOf(trace, key, us)];
   const record = {
     key,
+    evidence: evidenceAt(trace, key, us),
     kind: last?.kind ?? (key.startsWith('pods/') ? 'Pod' : (key.split(/[./]/)[0] ?? '')),
     name: lastSegmentOf(key),
     colour,
@@ -167,18 +176,19 @@ function storeBox({ trace, us, key, cluster, t }: Reading, colour: string, sketc
 
 /** The request that opened the watch, as long as nothing has happened on it since. */
 function openingOf({ t }: Reading, watcher: Watcher, isNarrow: boolean): Exchange | undefined {
-  const [{ id }, { state, since, hasRelisted, events }] = [watcher.request, watcher];
+  const { request, response, state, since, hasRelisted, events } = watcher;
   if (state === 'closed' || events.length > 0) return undefined;
+  const worded = (asks: string, answers: string | undefined): Exchange => ({
+    id: request.id,
+    request: legOf(request, asks),
+    response: response && legOf(response, answers),
+    isOk: state === 'open',
+  });
   if (state === 'expired')
-    return {
-      id,
-      request: isNarrow ? since : t('form.watches.resume', { since }),
-      response: isNarrow ? '410' : '410 Gone',
-      isOk: false,
-    };
-  if (isNarrow) return { id, request: 'GET', response: '200', isOk: true };
+    return isNarrow ? worded(since, '410') : worded(t('form.watches.resume', { since }), '410 Gone');
+  if (isNarrow) return worded(request.verb, response?.verb);
   const name = hasRelisted ? 'relist' : 'list';
-  return { id, request: t(`form.watches.${name}`), response: t(`form.watches.${name}.response`), isOk: true };
+  return worded(t(`form.watches.${name}`), t(`form.watches.${name}.response`));
 }
 
 function eventsBox({ events }: Watcher, colour: string, sketch: Sketch): Box {
@@ -189,10 +199,10 @@ function eventsBox({ events }: Watcher, colour: string, sketch: Sketch): Box {
     ...[...groupBy(events, ({ verb }) => verb)]
       .slice(-2)
       .toReversed()
-      .map(([verb, { length }]) =>
+      .map(([verb, own]) =>
         row(
-          { padding: [2, 6], paint: surface(inkOf(colour)) },
-          code(length > 1 ? `${verb} ×${length}` : verb, scale.label, GROUND),
+          { padding: [2, 6], paint: surface(inkOf(colour)), evidence: observedAll(own) },
+          code(own.length > 1 ? `${verb} ×${own.length}` : verb, scale.label, GROUND),
         ),
       ),
   );
@@ -228,7 +238,7 @@ function drawWatch(sketch: Sketch, reading: Reading, watcher: Watcher, colour: s
   if (events.length === 0)
     return sketch.label(id, word(t('form.watches.open'), scale.label, 'var(--t2)'), middle);
   const own = `${id}:${events.at(-1)?.id}`;
-  sketch.wire(own, way, { colour, width: 3, hasArrow: true, span: TO_WATCHERS });
+  sketch.wire(own, way, { colour, width: 3, evidence: observedAll(events), span: TO_WATCHERS });
   sketch.send(envelope(`packet:${from}`, colour, scale.subject), way, TO_WATCHERS);
   sketch.label(own, eventsBox(watcher, colour, sketch), middle);
 }
@@ -266,7 +276,13 @@ export const watchesForm = defineForm(declaration, (reading) => {
           hasCopies && word(t('form.watches.informer'), scale.label, 'var(--t2)'),
         ),
         ...watchers.map((one) => watcherBox(reading, one, colour, sketch)),
-        moreLine(all.length - watchers.length, scale, t),
+        countedLine(
+          all
+            .filter((one) => !watchers.includes(one))
+            .map(({ request }) => ({ evidence: observed(request) })),
+          scale,
+          t,
+        ),
       ),
     ];
     sketch.fill(
@@ -279,7 +295,7 @@ export const watchesForm = defineForm(declaration, (reading) => {
     sketch.wire(
       `storage:${latest?.resourceVersion}`,
       wayBetween(sketch.rectOf('etcd'), at),
-      latest && { colour, width: 3, hasArrow: true, span: TO_CACHE },
+      latest && { colour, width: 3, evidence: observedAll([cache.latest]), span: TO_CACHE },
     );
     for (const watcher of watchers) drawWatch(sketch, reading, watcher, colour, at);
   };

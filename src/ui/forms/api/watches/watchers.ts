@@ -2,7 +2,7 @@
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { HopEvent, ObjectEvent } from '../../../../protocol/trace.ts';
-import { isWatch, requestList } from '../../../trace/api-requests/requests.ts';
+import { answerAt, isWatch, requestList } from '../../../trace/api-requests/requests.ts';
 import { CONTROLLERS, SCHEDULER } from '../../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { scopeOf } from '../request-scope.ts';
@@ -13,6 +13,8 @@ export interface Watcher {
   readonly request: HopEvent;
   /** `expired`: the server answered 410 Gone. */
   readonly state: 'open' | 'expired' | 'closed';
+  /** Its status, or the error that has ended it. */
+  readonly response: HopEvent | undefined;
   readonly hasRelisted: boolean;
   /** The version that it asked to resume from. */
   readonly since: string;
@@ -22,6 +24,8 @@ export interface Watcher {
   readonly events: readonly HopEvent[];
   /** The version in its informer cache, or empty. */
   readonly cached: string;
+  /** The event that brought that version. */
+  readonly delivery: HopEvent | undefined;
 }
 
 const watchRequests = requestList(isWatch);
@@ -33,8 +37,8 @@ const rankOf = ({ request: { from } }: Watcher): number =>
 function watcherOf({ trace, us, key }: Reading, history: readonly HopEvent[]): Watcher {
   const request = history.at(-1) as HopEvent;
   const hopsOf = ({ id }: HopEvent) => trace.byExchange(id).filter(({ atUs }) => atUs <= us);
-  const hasExpired = (one: HopEvent | undefined) =>
-    one !== undefined && hopsOf(one).some(({ verb }) => verb === 'ERROR' || verb === '410');
+  const expiryOf = (one: HopEvent | undefined) =>
+    one && hopsOf(one).find(({ verb }) => verb === 'ERROR' || verb === '410');
   const isEvent = ({ role, subject }: HopEvent) => role === 'event' && subject === key;
   const isOpen = viewStateDetailOf(trace.viewStateAt(request.to, us), 'kube-apiserver')?.watches.some(
     ({ client, uri }) => client === request.from && uri === request.label,
@@ -46,11 +50,13 @@ function watcherOf({ trace, us, key }: Reading, history: readonly HopEvent[]): W
   const copy = last?.verb === 'DELETED' ? undefined : last && trace.objectAt(key, last.atUs);
   return {
     request,
-    state: hasExpired(request) ? 'expired' : isOpen ? 'open' : 'closed',
-    hasRelisted: hasExpired(history.at(-2)),
+    state: expiryOf(request) ? 'expired' : isOpen ? 'open' : 'closed',
+    response: expiryOf(request) ?? answerAt(trace, request, us),
+    hasRelisted: expiryOf(history.at(-2)) !== undefined,
     since: query.get('resourceVersion') ?? '',
     node: /spec\.nodeName=([^,]+)/.exec(query.get('fieldSelector') ?? '')?.[1] ?? '',
     events: listed < 0 ? [] : own.slice(listed).filter(isEvent),
+    delivery: last,
     cached: versionOf(copy?.object as KubeObject | undefined),
   };
 }
@@ -78,20 +84,28 @@ export function watchersOf(reading: Reading): readonly Watcher[] {
 }
 
 export interface WatchCache {
-  readonly changes: readonly Pick<ObjectEvent, 'verb' | 'resourceVersion'>[];
+  readonly changes: readonly ObjectEvent[];
+  /** Its watch on etcd, and the latest event about the object that etcd has sent on it. */
+  readonly watch: HopEvent | undefined;
+  readonly latest: HopEvent | undefined;
   /** The version at which it was filled from etcd, if the object is older than that. */
   readonly start: string;
 }
 
 export function watchCacheOf({ trace, us, key }: Reading, server: string): WatchCache {
-  const filledAtUs =
-    trace.hops.findLast(
-      ({ from, verb, label, atUs }) =>
-        atUs <= us && from === server && verb === 'Watch' && label.endsWith(`/${pluralOf(key)}/`),
-    )?.atUs ?? 0;
+  const events = trace.hops.filter(
+    ({ wire, role, subject, atUs }) => subject === key && wire === 'etcd' && role === 'event' && atUs <= us,
+  );
+  const watch = trace.hops.findLast(
+    ({ from, verb, label, atUs }) =>
+      atUs <= us && from === server && verb === 'Watch' && label.endsWith(`/${pluralOf(key)}/`),
+  );
+  const filledAtUs = watch?.atUs ?? 0;
   const history = trace.objectHistory(key).filter(({ atUs }) => atUs <= us);
   const newest = trace.objectWrites.findLast(({ atUs, object }) => atUs <= filledAtUs && object);
   return {
+    watch,
+    latest: events.findLast(({ to }) => to === server),
     start: history.some(({ atUs }) => atUs < filledAtUs) ? versionOf(newest?.object as KubeObject) : '',
     changes: history
       .filter(({ atUs }) => atUs >= filledAtUs)

@@ -1,5 +1,6 @@
 /** The API servers behind their load balancer, with a line from each client to the replica that it uses. */
 import { appOf } from '../../../../kube/relations/app.ts';
+import { type Cited, stateOf } from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
@@ -11,7 +12,7 @@ import type { IconName } from '../../../shapes/icons.ts';
 import type { FormReading } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
 import { connect } from '../../parts/connect.ts';
-import { keepTop, moreLine } from '../../parts/fold.ts';
+import { countedLine, keepTop } from '../../parts/fold.ts';
 import { outcomeMark, statusBox } from '../../parts/marks.ts';
 import { etcdPanel, panel, partOptions, standsFor, titleRow } from '../../parts/panels.ts';
 import { foldPods, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
@@ -23,7 +24,7 @@ import type { Sketch } from '../../../shapes/sketch.ts';
 const CLIENTS_MAX = 6;
 const PODS_MAX = 3;
 
-interface Client {
+interface Client extends Cited {
   readonly part: string;
   readonly name: string;
   readonly symbol: IconName;
@@ -53,7 +54,15 @@ function clientsOf({ trace, topology, us, sinceUs }: FormReading, balancer: stri
   return all.map(([part, name, symbol]) => {
     const [server, before] = [serverAt(part, us), serverAt(part, sinceUs)];
     const lost = before !== undefined && partFaultOn(trace, us, before) !== null ? before : undefined;
-    return { part, name, symbol, server, lost, hasMoved: server !== undefined && server !== before };
+    return {
+      part,
+      evidence: stateOf(balancer),
+      name,
+      symbol,
+      server,
+      lost,
+      hasMoved: server !== undefined && server !== before,
+    };
   });
 }
 
@@ -107,7 +116,7 @@ function drawConnections(sketch: Sketch, clients: readonly Client[], isDown: boo
   const { subject } = sketch.scale;
   const box = sketch.rectOf('balancer');
   const pitch = subject * 0.62;
-  for (const [i, { part, server, hasMoved, lost }] of clients.entries()) {
+  for (const [i, { part, server, hasMoved, lost, evidence }] of clients.entries()) {
     const from = sketch.rectOf(partId(part));
     const offset = i - (clients.length - 1) / 2;
     const [y, bendX] = [centreOf(box).y + offset * pitch, rightOf(from) + pitch];
@@ -140,7 +149,7 @@ function drawConnections(sketch: Sketch, clients: readonly Client[], isDown: boo
     sketch.wire(`to:${server}:${part}`, [...way, ...rest], {
       colour: hasMoved ? REQUEST_COLOUR : QUIET,
       width: hasMoved ? 4.5 : 2.5,
-      hasArrow: true,
+      evidence,
       ...(hasMoved && { span: [0.35, 0.85] }),
     });
   }
@@ -195,7 +204,11 @@ export const balancerForm = defineForm(declaration, (reading) => {
       column(
         { gap: scale.padding, justify: 'centre' },
         ...clients.map((one) => clientBox(reading, one, sketch)),
-        moreLine(all.length - clients.length, scale, t),
+        countedLine(
+          all.filter((one) => !clients.includes(one)),
+          scale,
+          t,
+        ),
       ),
       row({ grow: 2, width: scale.subject * 3 }),
       column(
@@ -236,7 +249,7 @@ export const balancerForm = defineForm(declaration, (reading) => {
     for (const part of isNarrow ? [] : servers)
       connect(sketch, partId(part), 'etcd', {
         id: `store:${part}`,
-        hasArrow: false,
+        evidence: undefined,
         isDotted: Boolean(noteOf(part)),
       });
   };

@@ -1,5 +1,7 @@
 /** Every component around kube-apiserver, running or stopped, with a step's objects and the clients of its Pods. */
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
+import { counted, inferred, stateOf } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import type { Target } from '../../../diagram/frame.ts';
 import { bottomOf, centreOf, type Point, point, rect, rightOf } from '../../../diagram/geometry.ts';
@@ -32,7 +34,7 @@ import { kubectlRequestOf } from '../../api/kubectl-request.ts';
 import { terminalBox, terminalPanel, typedBox } from '../../api/terminal.ts';
 import { defineForm } from '../../declare.ts';
 import { connect, wayBetween } from '../../parts/connect.ts';
-import { moreLine } from '../../parts/fold.ts';
+import { countedLine } from '../../parts/fold.ts';
 import { envelope, HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
 import { panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
@@ -66,12 +68,16 @@ const targetOf = ({ id, parts }: Component, card = id): Target => ({
 });
 
 /** The Nodes are still stored while a step's objects take their place. */
-const foldedNodesBox = ({ reading: { cluster, subjects, t }, nodeCount, traffic }: Picture): Child =>
+const foldedNodesBox = ({ reading: { cluster, subjects, t }, nodes, foldedNodes, traffic }: Picture): Child =>
   !traffic &&
   subjects.some((key) => !key.startsWith('nodes/') && cluster.get(key) !== undefined) &&
   row(
-    { padding: [2, 16], paint: recordPaint({ colour: QUIET }) },
-    word(t('form.components.nodeObjects', { nodes: nodeCount }), 14, 'var(--t2)'),
+    {
+      padding: [2, 16],
+      evidence: counted([...nodes, ...foldedNodes]),
+      paint: recordPaint({ colour: QUIET }),
+    },
+    word(t('form.components.nodeObjects', { nodes: nodes.length + foldedNodes.length }), 14, 'var(--t2)'),
   );
 
 function componentBox(
@@ -114,7 +120,7 @@ const loadedBox = ({
   reading: { t },
   etcd,
   nodes,
-  nodeCount,
+  foldedNodes,
   pods,
   sketch: { scale, isNarrow },
 }: Picture): Child =>
@@ -123,16 +129,23 @@ const loadedBox = ({
   !isNarrow &&
   row(
     { gap: scale.gap, cue: 0.8 },
-    ...nodes.map(({ id }) =>
+    ...nodes.map(({ id, evidence }) =>
       row(
-        { padding: [2, 12], paint: recordPaint({ colour: REQUEST_COLOUR, isCopy: true }) },
+        { padding: [2, 12], evidence, paint: recordPaint({ colour: REQUEST_COLOUR, isCopy: true }) },
         code(id, scale.label),
       ),
     ),
-    moreLine(nodeCount - nodes.length, scale, t),
+    countedLine(foldedNodes, scale, t),
   );
 
-function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, nodeCount, traffic }: Picture): Box {
+function recordsBox({
+  reading,
+  sketch: { scale, isNarrow },
+  pods,
+  nodes,
+  foldedNodes,
+  traffic,
+}: Picture): Box {
   const { cluster, subjects, t } = reading;
   const small: Scale = {
     ...scale,
@@ -163,6 +176,7 @@ function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, nodeCou
     centred(
       {
         id: 'supposed',
+        evidence: inferred('supposed'),
         padding: [2, 10],
         paint: { ...HIGHLIGHT, stroke: TONES.warning, strokeWidth: 2, isDashed: true },
       },
@@ -174,12 +188,17 @@ function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, nodeCou
     ...(supposed ? [supposed] : owners.slice(0, 1)),
     ...(traffic ? [] : pods.slice(0, 2).map(podRecord)),
   ].map((box) => ({ ...box, cue: 0.8 }));
-  const hidden = owners.slice(1).length + (traffic ? 0 : pods.slice(2).length);
+  const hidden = [
+    ...owners.slice(1).flatMap(({ evidence }) => (evidence ? { evidence } : [])),
+    ...(traffic ? [] : pods.slice(2).map(citePod)),
+  ];
   const others = isNarrow
     ? [word(t('form.components.empty'), scale.label)]
     : [
-        ...nodes.map(({ id }) => paper({ key: `nodes/${id}`, kind: 'Node', name: id, colour: QUIET }, small)),
-        moreLine(nodeCount - nodes.length, small, t),
+        ...nodes.map(({ id, evidence }) =>
+          paper({ key: `nodes/${id}`, evidence, kind: 'Node', name: id, colour: QUIET }, small),
+        ),
+        countedLine(foldedNodes, small, t),
       ];
   return (isNarrow ? column : row)(
     {
@@ -188,7 +207,9 @@ function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, nodeCou
       align: records.length > 0 ? 'stretch' : 'centre',
       height: small.subject * 4.4,
     },
-    ...(records.length > 0 ? [...records, hidden > 0 && centred({}, moreLine(hidden, small, t))] : others),
+    ...(records.length > 0
+      ? [...records, hidden.length > 0 && centred({}, countedLine(hidden, small, t))]
+      : others),
   );
 }
 
@@ -280,25 +301,31 @@ function drawLinks(picture: Picture): void {
     anchor = ANCHORS.left as readonly [number, number],
   ) => {
     const id = `link:${component.id}:`;
+    const evidence = component.link;
     if (component.fault) return sketch.wire(`${id}off`, points, { colour: LINE, isDotted: true });
     if (apiserver.fault) {
       sketch.wire(`${id}cut`, points, { colour: TONES.bad, width: 3, isDotted: true });
       return sketch.label(id, outcomeMark(false, label * 1.2), mark);
     }
-    if (!component.verb)
-      return sketch.wire(`${id}idle`, points, { colour: QUIET, width: 2.5, hasArrow: true });
+    if (!component.verb) return sketch.wire(`${id}idle`, points, { colour: QUIET, width: 2.5, evidence });
     const index = acting.findIndex((one) => one?.verb === component.verb);
     const span = spanOf(index, acting.length);
     sketch.wire(`${id}${component.verb}`, component.verb === 'load' ? points.toReversed() : points, {
       colour: REQUEST_COLOUR,
       width: 4,
-      hasArrow: true,
+      evidence,
       span,
     });
-    const verb = trailLabel(index, reading.t(`form.components.${component.verb}`), REQUEST_COLOUR, {
-      ...sketch.scale,
-      subject: label,
-    });
+    const verb = trailLabel(
+      index,
+      reading.t(`form.components.${component.verb}`),
+      REQUEST_COLOUR,
+      {
+        ...sketch.scale,
+        subject: label,
+      },
+      evidence,
+    );
     // Alone, the write to etcd is part of kubectl's request, whose lanes have the numbers.
     const isNumbered = acting.length > 1 || component.verb !== 'store';
     if (acting[index] === component && isNumbered && !sketch.isNarrow)
@@ -339,6 +366,7 @@ function clientsBox({ reading: { t }, sketch: { scale, isNarrow }, traffic }: Pi
     panel(
       {
         id: 'users',
+        evidence: stateOf(CLIENTS),
         align: 'centre',
         padding: scale.gap,
         width: isNarrow ? 0 : scale.subject * 7,
@@ -363,7 +391,7 @@ function drawTraffic({ sketch, nodes, reading, traffic }: Picture): void {
   const [users, { subject, label }] = [sketch.rectOf('users'), sketch.scale];
   for (const { id, pods, served, isOff } of nodes) {
     const [pod, isFailing] = [pods[0], isOff && (traffic?.failed ?? 0) > 0];
-    if (pod === undefined || (served === 0 && !isFailing)) continue;
+    if (pod === undefined || (served === undefined && !isFailing)) continue;
     const { y } = centreOf(sketch.rectOf(podId(podKeyOf(pod))));
     const [x, end] = [
       users.x - subject,
@@ -371,7 +399,12 @@ function drawTraffic({ sketch, nodes, reading, traffic }: Picture): void {
     ];
     const points = [point(users.x, centreOf(users).y), point(x, centreOf(users).y), point(x, y), end];
     const colour = isFailing ? TONES.bad : reading.cluster.colourOf(pod);
-    sketch.wire(`stream:${id}:${isFailing}`, points, { colour, width: 5, hasArrow: !isFailing });
+    sketch.wire(`stream:${id}:${isFailing}`, points, {
+      colour,
+      width: 5,
+      evidence: isFailing ? stateOf(CLIENTS) : served,
+      isHeadless: isFailing,
+    });
     for (const start of [0.1, 0.3, 0.5])
       sketch.send(envelope(`request:${id}:${start}`, colour, label), points, [start, start + 0.35]);
     if (isFailing) sketch.label(`lost:${id}`, outcomeMark(false, subject * 1.3), end);
@@ -405,7 +438,7 @@ export const componentsForm = defineForm(declaration, (reading) => {
       column(
         { gap: scale.gap },
         ...plane.nodes.map((node) => nodeBox(picture, node)),
-        moreLine(plane.nodeCount - plane.nodes.length, scale, reading.t),
+        countedLine(plane.foldedNodes, scale, reading.t),
       ),
       clientsBox(picture),
     ];
@@ -435,7 +468,7 @@ export const componentsForm = defineForm(declaration, (reading) => {
     const at = sketch.fill(client, rect(area.x, centreOf(server).y - client.height / 2, width, 0));
     if (isAsked) drawLanes(sketch, lanes, at, server);
     else if (plane.apiserver.fault) sketch.wire('client', wayBetween(at, server), { isDotted: true });
-    else connect(sketch, 'client', 'apiserver', { id: 'client' });
+    else connect(sketch, 'client', 'apiserver', { id: 'client', evidence: plane.client });
     drawLinks(picture);
     drawTraffic(picture);
   };

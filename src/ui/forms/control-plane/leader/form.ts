@@ -1,5 +1,17 @@
 /** The replicas of a component around the Lease that decides which of them works. */
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { lastWriteOf } from '../../api/exchange.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { answerAt, requestList } from '../../../trace/api-requests/requests.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import {
+  allOf,
+  type Cited,
+  type Evidence,
+  inferred,
+  observed,
+  observedAll,
+} from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER, text } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, clamp, lerpPoint, point, type Point } from '../../../diagram/geometry.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
@@ -39,7 +51,11 @@ import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 const REPLICAS_MAX = 3;
 const PODS_MAX = 2;
 
-interface LeaseState {
+const leaseRequests = requestList(({ subject }) =>
+  subject.startsWith('leases.coordination.k8s.io/kube-system/'),
+);
+
+interface LeaseState extends Cited {
   /** The machine of the replica that holds it. */
   readonly holder: string;
   readonly durationInSeconds: number;
@@ -53,6 +69,7 @@ function leaseAt({ trace }: Reading, key: string, us: number): LeaseState | unde
     stored.object as { spec: { holderIdentity?: string; leaseDurationSeconds?: number } }
   ).spec;
   return {
+    evidence: evidenceAt(trace, key, us),
     holder: holderIdentity.split('_')[0] || '–',
     durationInSeconds: leaseDurationSeconds,
     leftInSeconds: Math.max(0, leaseDurationSeconds - (us - stored.atUs) / SECOND_IN_US),
@@ -82,7 +99,11 @@ function leaseBox(
   const isBare = reading.has('hide:time');
   return row(
     {
-      ...recordShape(key, { colour: 'var(--t2)', role: 'source' }),
+      ...recordShape(key, {
+        colour: 'var(--t2)',
+        role: 'source',
+        evidence: hasChanged ? allOf(now.evidence, before.evidence) : now.evidence,
+      }),
       gap: scale.padding * 1.5,
       padding: [scale.gap, scale.padding * 1.5],
       target: { kind: 'record', id: key, label: 'Lease' },
@@ -165,13 +186,34 @@ function replicaBox(
   );
 }
 
+/** The holder's write, which for a new holder is its first, or the response to a standby's read. */
+function leaseMessageOf(
+  { trace, us, sinceUs }: Reading,
+  { part, isHolder }: Replica,
+  lease: string,
+  isNew: boolean,
+): Evidence | undefined {
+  const own = leaseRequests(trace, us).filter(({ from, subject }) => from === part && subject === lease);
+  const succeeded = (request: HopEvent) => answerAt(trace, request, us)?.verb.startsWith('2') !== false;
+  const writes = own.filter(({ verb }) => verb !== 'GET');
+  if (isHolder)
+    return observedAll([
+      (isNew ? writes.find((one) => one.dueAtUs > sinceUs && succeeded(one)) : undefined) ?? writes.at(-1),
+    ]);
+  const read = own.findLast((one) => one.verb === 'GET' && answerAt(trace, one, us));
+  return observedAll([read && answerAt(trace, read, us)]);
+}
+
 function drawTraffic(
   sketch: Sketch,
-  { t }: Reading,
-  { part, fault, isHolder }: Replica,
+  reading: Reading,
+  replica: Replica,
   lease: string,
   isNew: boolean,
 ): void {
+  const { t } = reading;
+  const { part, fault, isHolder } = replica;
+  const evidence = fault ? undefined : leaseMessageOf(reading, replica, lease, isNew);
   const { scale } = sketch;
   const [server, record] = [sketch.rectOf('apiserver'), sketch.rectOf(recordId(lease))];
   const [low, high] = wayBetween(sketch.rectOf(partId(part)), server, 0, 0.3);
@@ -179,7 +221,7 @@ function drawTraffic(
   const say = (content: string, colour: string) =>
     sketch.label(
       `says:${part}`,
-      bold(content, scale.label, colour),
+      { ...bold(content, scale.label, colour), evidence },
       { ...middle, x: x + scale.subject * 0.8 },
       ANCHORS.left,
     );
@@ -190,10 +232,10 @@ function drawTraffic(
   } else if (isHolder) {
     const [y, endX] = [bottomOf(server) - scale.gap * 3, centreOf(record).x];
     const points = [low, point(x, y), point(endX, y), point(endX, bottomOf(record))];
-    arrow(sketch, `renews:${part}`, points, { colour: TONES.good, width: 4, span: [0.35, 0.7] });
+    arrow(sketch, `renews:${part}`, points, { colour: TONES.good, width: 4, span: [0.35, 0.7], evidence });
     say(t(isNew ? 'form.leader.takesOver' : 'form.leader.renews'), TONES.good);
   } else {
-    sketch.wire(`reads:${part}`, [high, low], { colour: QUIET, width: 2.5, hasArrow: true });
+    sketch.wire(`reads:${part}`, [high, low], { colour: QUIET, width: 2.5, evidence });
     say(t('form.leader.reads'), 'var(--t2)');
   }
 }
@@ -201,15 +243,21 @@ function drawTraffic(
 /** Without the Lease, any replica might bind the Pod. */
 function drawClaim(sketch: Sketch, { t }: Reading, { part }: Replica): void {
   const id = `claims:${part}`;
-  const [from, to] = connect(sketch, partId(part), 'apiserver', { id, width: 3, isDashed: true }) as [
-    Point,
-    Point,
-  ];
+  const evidence = inferred('supposed');
+  const [from, to] = connect(sketch, partId(part), 'apiserver', { id, width: 3, evidence }) as [Point, Point];
   const at = point(from.x + 8, (from.y + to.y) / 2);
-  sketch.label(id, bold(t('form.leader.mayBind'), sketch.scale.label), at, ANCHORS.left);
+  sketch.label(id, { ...bold(t('form.leader.mayBind'), sketch.scale.label), evidence }, at, ANCHORS.left);
 }
 
-function drawBinding(sketch: Sketch, { cluster, t }: Reading, { part }: Replica, pod: Pod): void {
+function drawBinding(sketch: Sketch, reading: Reading, { part }: Replica, pod: Pod): void {
+  const { cluster, t } = reading;
+  const binding = lastWriteOf(
+    reading,
+    ({ from, verb, subject }) => from === part && verb === 'POST' && subject === podKeyOf(pod),
+  );
+  // An earlier leader may have bound it.
+  if (binding === undefined) return;
+  const evidence = observed(binding);
   const [card, server, record] = [
     sketch.rectOf(partId(part)),
     sketch.rectOf('apiserver'),
@@ -222,10 +270,10 @@ function drawBinding(sketch: Sketch, { cluster, t }: Reading, { part }: Replica,
   ];
   const end = point(centreOf(record).x, bottomOf(record));
   const points = [point(x, card.y), point(x, y), point(end.x, y), end];
-  arrow(sketch, `binds:${part}`, points, { colour, width: 4, span: [0.6, 0.8] });
+  arrow(sketch, `binds:${part}`, points, { colour, width: 4, span: [0.6, 0.8], evidence });
   sketch.label(
     `binds:${part}`,
-    { ...bold(t('form.leader.binds'), sketch.scale.label, inkOf(colour)), cue: 0.6 },
+    { ...bold(t('form.leader.binds'), sketch.scale.label, inkOf(colour)), evidence, cue: 0.6 },
     point(x + 10, (card.y + bottomOf(server)) / 2),
     ANCHORS.left,
   );
@@ -263,7 +311,14 @@ export const leaderForm = defineForm(declaration, (reading) => {
     };
     const lease = reading.has('hide:lease')
       ? paper(
-          { key: 'next', kind: t('form.leader.nextPod'), name: 'nodeName: ?', colour: QUIET, isAbsent: true },
+          {
+            key: 'next',
+            evidence: inferred('supposed'),
+            kind: t('form.leader.nextPod'),
+            name: 'nodeName: ?',
+            colour: QUIET,
+            isAbsent: true,
+          },
           { ...scale, subject: scale.subject * 1.5, label: scale.subject, padding: scale.padding * 2 },
         )
       : leaseBox(

@@ -5,7 +5,7 @@ import { bold, centred, clipped, GROUND, surface, tint, TONES, word } from '../.
 import { ANCHORS } from '../../../shapes/sketch.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { statusBox } from '../../parts/marks.ts';
-import { votersOf } from './margin.ts';
+import { citeVotes, votersOf } from './margin.ts';
 import { etcdDetailAt, type Member, quorumSizeOf, TIMEOUT_MAX_IN_US } from './members.ts';
 import { isIsolated, NOW, RAFT, rowOf, type Scene, WELL } from './pieces.ts';
 
@@ -15,10 +15,15 @@ function drawTimer(scene: Scene, index: number, track: Rect): void {
     pose,
     reading: { t },
   } = scene;
-  const { id, role, down } = pose.members[index] as Member;
+  const { id, role, down, evidence } = pose.members[index] as Member;
   const { scale, isNarrow } = sketch;
   const write = (box: Box, offset = 0) =>
-    sketch.place(`timer:${id}:text`, box, point(track.x + 10 + offset, centreOf(track).y), ANCHORS.left);
+    sketch.place(
+      `timer:${id}:text`,
+      { ...box, evidence },
+      point(track.x + 10 + offset, centreOf(track).y),
+      ANCHORS.left,
+    );
   sketch.paint(`timer:${id}`, WELL, track);
   if (down) return;
   if (role === 'Leader') return void write(word(t('raft.sendsHeartbeats'), scale.label, 'var(--t2)'));
@@ -56,7 +61,9 @@ function votesBox(scene: Scene, member: Member, cell: Rect): Box | undefined {
       voters[i] !== undefined && bold(voters[i], scale.label, GROUND),
     );
   });
-  return voters.length > 0 ? row({ id: `votes:${member.id}`, gap: 4 }, ...cells) : undefined;
+  return voters.length > 0
+    ? row({ id: `votes:${member.id}`, evidence: citeVotes(scene, member), gap: 4 }, ...cells)
+    : undefined;
 }
 
 /** An isolated member's links stay cut, so it can neither vote nor keep a quorum. */

@@ -18,12 +18,13 @@ import { drawLogs } from './logs.ts';
 import { drawLinks, drawVotes } from './margin.ts';
 import { drawMembers, drawQuorum } from './member-rows.ts';
 import { motionOf, poseAt } from './motion.ts';
-import { drawArrow, drawVerb, type Scene } from './pieces.ts';
+import { drawArrow, drawVerb, type Scene, travelOf } from './pieces.ts';
 import { raftStepOf } from './raft-step.ts';
 import { revisionsDrawing } from './revisions.ts';
 
 /** kube-apiserver, the error that it got, and beside it the step's Pod, once that runs. */
-function drawClient({ sketch, layout, pose, reading, step }: Scene): void {
+function drawClient(scene: Scene): void {
+  const { sketch, layout, pose, reading, step } = scene;
   const { scale, area, isNarrow } = sketch;
   const { unit, clientY, panel: etcd } = layout;
   const [left, height] = [layout.body.x - unit * 1.6, bottomOf(area) - clientY];
@@ -49,12 +50,12 @@ function drawClient({ sketch, layout, pose, reading, step }: Scene): void {
       sketch.wire('client', [point(centreOf(card).x, bottomOf(etcd)), point(centreOf(card).x, clientY)]);
     return;
   }
-  const [share, size] = [pose.shareOf(error), Math.min(unit, 20)];
+  const [travel, size] = [travelOf(scene, error), Math.min(unit, 20)];
   const lines = wrapText(error.label, { size, isBold: true, isMono: true }, x - card.x, 2);
-  drawArrow(sketch, 'error', [point(x, bottomOf(etcd)), point(x, clientY)], { share, colour: TONES.bad });
+  drawArrow(sketch, 'error', [point(x, bottomOf(etcd)), point(x, clientY)], { ...travel, colour: TONES.bad });
   drawVerb(sketch, 'error', column({ align: 'end' }, ...lines.map((line) => code(line, size, TONES.bad))), {
     at: point(x - 12, (bottomOf(etcd) + clientY) / 2),
-    share,
+    ...travel,
     anchor: ANCHORS.right,
   });
 }

@@ -1,4 +1,5 @@
 /** One write inside the members: through the gRPC server, Raft and the WAL into the store. */
+import { type Evidence, observed, observedAll } from '../../../../protocol/evidence.ts';
 import { row } from '../../../diagram/box.ts';
 import { ramp } from '../../../diagram/easing.ts';
 import {
@@ -14,7 +15,7 @@ import {
 import { bold, code, icon, QUIET, surface, tint, TONES } from '../../../shapes/basics.ts';
 import { trailLabel } from '../../../shapes/trail-label.ts';
 import { ANCHORS } from '../../../shapes/sketch.ts';
-import { quorumSizeOf } from './members.ts';
+import { citeMembers, quorumSizeOf } from './members.ts';
 import type { Write } from './messages.ts';
 import { reachOf } from './motion.ts';
 import {
@@ -29,6 +30,7 @@ import {
   rowOf,
   type Scene,
   tagBox,
+  travelOf,
   WELL,
 } from './pieces.ts';
 
@@ -69,7 +71,7 @@ function drawFsyncs(scene: Layers): void {
   const startUs = Math.min(...fsyncs.map(({ fromUs }) => fromUs));
   const xOf = (us: number) =>
     lerp(wal.x + 6, rightOf(wal) - unit * 1.6, ramp(us, startUs, endsUs.at(-1) ?? 0));
-  for (const { member, fromUs, toUs } of fsyncs.filter((one) => one.fromUs < pose.us)) {
+  for (const { id, member, fromUs, toUs } of fsyncs.filter((one) => one.fromUs < pose.us)) {
     const [y, isDone, width] = [
       yOf(member),
       toUs <= pose.us,
@@ -82,7 +84,10 @@ function drawFsyncs(scene: Layers): void {
     const paint = surface(tint(colour, isDone ? 0.45 : 0.14), { stroke: colour, strokeWidth: 2 });
     const hasText = text.width + unit + 14 < width;
     sketch.fill(
-      row({ id: `fsync:${member}`, paint, padding: [0, hasText ? 8 : 0] }, hasText && text),
+      row(
+        { id: `fsync:${member}`, evidence: observed(id), paint, padding: [0, hasText ? 8 : 0] },
+        hasText && text,
+      ),
       rect(xOf(fromUs), y - unit * 0.85, width, unit * 1.7),
     );
     if (isDone && majority.has(member))
@@ -110,11 +115,12 @@ function drawFsyncs(scene: Layers): void {
         point(raftX, y),
         point(raftX, to - unit * 0.6 * direction),
       ],
-      { share },
+      { share, evidence: observed(hop) },
     );
     drawVerb(sketch, `ack:${hop.id}`, pillBox(t('raft.ack'), TONES.good, sketch.scale.label), {
       at: point(wal.x + 6, y),
       share,
+      evidence: observed(hop),
       anchor: ANCHORS.left,
     });
   }
@@ -151,8 +157,12 @@ function drawRequest(scene: Layers): void {
     point(x, askedY),
     point(body.x + unit * (sketch.isNarrow ? -0.2 : 0.8), askedY),
   ];
-  drawArrow(sketch, 'request', path, { share: asked, colour, opacity: 1 - ramp(answered, 0, 0.2) });
-  drawArrow(sketch, 'response', path.toReversed(), { share: answered });
+  drawArrow(sketch, 'request', path, {
+    ...travelOf(scene, write.request),
+    colour,
+    opacity: 1 - ramp(answered, 0, 0.2),
+  });
+  drawArrow(sketch, 'response', path.toReversed(), travelOf(scene, write.response));
   const verb = pillBox(
     isAnswered ? 'OK' : reading.t('raft.write'),
     isAnswered ? TONES.good : colour,
@@ -161,6 +171,7 @@ function drawRequest(scene: Layers): void {
   drawVerb(sketch, 'verb', verb, {
     at: point(x + 8, (bottomOf(panel) + clientY) / 2),
     share: asked,
+    evidence: observedAll([isAnswered ? write.response : write.request]),
     anchor: ANCHORS.left,
   });
   if (asked < 0.8 || sketch.isNarrow) return;
@@ -170,7 +181,7 @@ function drawRequest(scene: Layers): void {
     sketch,
     'proposal',
     [point(rightOf(text) + 4, askedY), ...turn, point(centreOf(raft).x - unit * 1.6, leaderY)],
-    { share: 1, colour },
+    { share: 1, evidence: observed(write.forwarded ?? write.request), colour },
   );
 }
 
@@ -186,12 +197,19 @@ function drawEntries(scene: Layers): void {
   } = scene;
   const [raftX, storeX] = [centreOf(columnOf(scene, 'raft')).x, centreOf(columnOf(scene, 'store')).x];
   const [leaderY, height] = [yOf(write.leader), wellHeightOf(scene) - 10];
-  const place = (id: string, x: number, y: number, opacity: number, committed: number) =>
+  const place = (
+    id: string,
+    x: number,
+    y: number,
+    opacity: number,
+    committed: number,
+    evidence: Evidence | undefined,
+  ) =>
     opacity > 0 &&
     sketch.place(
       id,
       entryBox(
-        { colour, name: nameOfKey(step.object), committed, opacity, width: unit * 3.1, height },
+        { colour, evidence, name: nameOfKey(step.object), committed, opacity, width: unit * 3.1, height },
         Math.max(13, unit * 0.85),
       ),
       point(x, y),
@@ -207,17 +225,31 @@ function drawEntries(scene: Layers): void {
     ];
     const points =
       Math.abs(y - leaderY) < rowHeight + 1 ? [point(raftX, leaderY + edge), point(raftX, y - edge)] : around;
-    drawArrow(sketch, `append:${hop.id}`, points, { share: pose.shareOf(hop), colour: RAFT });
+    drawArrow(sketch, `append:${hop.id}`, points, { ...travelOf(scene, hop), colour: RAFT });
   }
-  for (const [i, { id }] of pose.members.entries()) {
+  for (const [i, { id, evidence }] of pose.members.entries()) {
     const share =
       id === write.leader
         ? ramp(pose.shareOf(write.request), 0.7, 1)
         : pose.shareOf(write.appends.find(({ to }) => to === id));
     const reached = (field: 'committed' | 'applied') =>
       pose.blend(({ members }) => Number((members[i]?.[field] ?? 0) >= write.index));
-    place(`proposed:${id}`, raftX, lerp(leaderY, yOf(id), share), ramp(share, 0, 0.15), reached('committed'));
-    place(`applied:${id}`, storeX - unit * 2 * (1 - reached('applied')), yOf(id), reached('applied'), 1);
+    place(
+      `proposed:${id}`,
+      raftX,
+      lerp(leaderY, yOf(id), share),
+      ramp(share, 0, 0.15),
+      reached('committed'),
+      evidence,
+    );
+    place(
+      `applied:${id}`,
+      storeX - unit * 2 * (1 - reached('applied')),
+      yOf(id),
+      reached('applied'),
+      1,
+      evidence,
+    );
   }
 }
 
@@ -232,14 +264,16 @@ export function drawLayers(scene: Scene): void {
     wal: has('lastIndex'),
     store: has('applied'),
   };
+  const events = { server: [write?.request], raft: write?.appends, wal: write?.fsyncs, store: [] };
   const height = wellHeightOf(scene);
   for (const [i, layer] of LAYERS.entries()) {
     const { x, width } = columnOf(scene, layer);
     if (width === 0) continue;
     const name = reading.t(`raft.layer.${layer}`);
+    const evidence = observedAll(events[layer] ?? []) ?? citeMembers(pose.members);
     const title = sketch.isNarrow
       ? bold(name.replace(/.*(WAL).*/, '$1'), sketch.scale.label)
-      : trailLabel(i, name, isReached[layer] ? NOW : QUIET, sketch.scale);
+      : trailLabel(i, name, isReached[layer] ? NOW : QUIET, sketch.scale, evidence);
     sketch.place(
       `layer:${layer}`,
       title,

@@ -1,4 +1,5 @@
 /** The members' logs on one index axis, the commit line, and entries on their way to the followers. */
+import { type Evidence, observed, observedAll } from '../../../../protocol/evidence.ts';
 import { row } from '../../../diagram/box.ts';
 import { ramp } from '../../../diagram/easing.ts';
 import { bottomOf, clamp, type Point, point, rect, rightOf } from '../../../diagram/geometry.ts';
@@ -6,8 +7,8 @@ import { routeThrough } from '../../../diagram/route.ts';
 import { bold, centred, code, INK, QUIET, surface, TONES, word } from '../../../shapes/basics.ts';
 import { trailLabel } from '../../../shapes/trail-label.ts';
 import { ANCHORS } from '../../../shapes/sketch.ts';
-import { votersOf } from './margin.ts';
-import { leaderOf, type Member } from './members.ts';
+import { citeVotes, votersOf } from './margin.ts';
+import { citeMembers, leaderOf, type Member } from './members.ts';
 import { hasEntry, type Write } from './messages.ts';
 import { NEWEST_SLOT, reachOf, type Stop } from './motion.ts';
 import {
@@ -22,6 +23,7 @@ import {
   type Scene,
   tagBox,
   tallyBox,
+  travelOf,
   WELL,
 } from './pieces.ts';
 
@@ -143,6 +145,7 @@ function drawEntry(axis: Axis, member: number, index: number): void {
   const name = isNamed ? nameOfKey(object) : key === 'empty' ? reading.t('raft.noOp') : '';
   const box = entryBox(
     {
+      evidence: delivery && share < 1 ? observed(delivery.hop) : memberOf(pose.to).evidence,
       opacity,
       width: entry.width * size,
       height: entry.height * size,
@@ -176,7 +179,10 @@ function drawGap(
   );
   const paint = surface('none', { stroke: TONES.warning, strokeWidth: 2, isDashed: true });
   sketch.fill(
-    centred({ id: `gap:${member}`, paint, opacity }, text.width < width && text),
+    centred(
+      { id: `gap:${member}`, evidence: citeMembers(pose.members), paint, opacity },
+      text.width < width && text,
+    ),
     rect(left, layout.yOf(member) - entry.height / 2, width, entry.height),
   );
 }
@@ -189,6 +195,7 @@ function drawAppends(axis: Axis): void {
     for (const index of carried.slice(Math.abs(to - from) === 1 ? 0 : -1))
       drawArrow(sketch, `append:${hop.id}:${index}`, appendPath(axis, xOf(index), from, to, 1), {
         share: reachOf(pose.shareOf(hop)),
+        evidence: observed(hop),
         colour: RAFT,
       });
   }
@@ -204,46 +211,50 @@ function drawWrite(axis: Axis, write: Write): void {
     pose.members.length,
     rowOf(axis, write.leader),
   ];
-  const [asked, answered] = [pose.shareOf(write.request), pose.shareOf(write.response)];
+  const [asked, answered] = [travelOf(axis, write.request), travelOf(axis, write.response)];
   const [y, backX, below] = [
     layout.yOf(leader) - axis.entry.height / 5,
     portX + unit * 1.1,
     (bottomOf(panel) + clientY) / 2,
   ];
-  const label = (index: number, verb: string, own: string) => trailLabel(index, verb, own, sketch.scale);
-  drawArrow(sketch, 'request', requestPath(axis, write, 1), { share: asked, colour });
-  drawArrow(sketch, 'response', [point(portX + 6, y), point(backX, y), point(backX, clientY)], {
-    share: answered,
-  });
-  drawVerb(sketch, 'request', label(0, t('raft.write'), colour), {
+  const label = (index: number, verb: string, own: string, evidence: Evidence | undefined) =>
+    trailLabel(index, verb, own, sketch.scale, evidence);
+  drawArrow(sketch, 'request', requestPath(axis, write, 1), { ...asked, colour });
+  drawArrow(sketch, 'response', [point(portX + 6, y), point(backX, y), point(backX, clientY)], answered);
+  drawVerb(sketch, 'request', label(0, t('raft.write'), colour, asked.evidence), {
     at: point(portX - 6, below),
-    share: asked,
+    ...asked,
     anchor: ANCHORS.right,
   });
   if (sketch.isNarrow) return;
-  drawVerb(sketch, 'response', label(3, 'OK', TONES.good), {
+  drawVerb(sketch, 'response', label(3, 'OK', TONES.good, answered.evidence), {
     at: point(backX + 6, below),
-    share: answered,
+    ...answered,
     anchor: ANCHORS.left,
   });
   const follower = rowOf(axis, write.appends[0]?.to ?? write.leader);
   const between = layout.yOf(follower - Math.sign(follower - leader) / 2);
   const shift = Math.abs(follower - leader) > 1 ? axis.pitch * 0.85 - 4 : -unit;
-  drawVerb(sketch, 'append', label(1, t('raft.replicate'), RAFT), {
+  const appended = observedAll(write.appends);
+  drawVerb(sketch, 'append', label(1, t('raft.replicate'), RAFT, appended), {
     at: point(axis.xOf(write.index) + shift, between),
     share: pose.shareOf(write.appends[0]),
+    evidence: appended,
     anchor: ANCHORS.right,
   });
-  const count = write.fsyncs.filter(({ toUs }) => toUs <= pose.us).length;
+  const synced = write.fsyncs.filter(({ toUs }) => toUs <= pose.us);
+  const count = synced.length;
+  const evidence = observedAll(synced) ?? citeMembers(pose.members);
   const isCommitted = pose.blend(commitOf) > write.index - 0.5;
   const tally = row(
     { gap: 6 },
-    isCommitted && label(2, '', NOW),
+    isCommitted && label(2, '', NOW, evidence),
     tallyBox(count, all, t('raft.onDisk', { count, all }), sketch.scale.label),
   );
   drawVerb(sketch, 'disks', tally, {
     at: point(rightOf(body), panel.y + unit * 1.1),
-    share: asked,
+    share: asked.share,
+    evidence,
     anchor: ANCHORS.right,
   });
 }
@@ -284,7 +295,13 @@ export function drawLogs(scene: Scene): void {
     const count = gauge || sketch.isNarrow ? 0 : votersOf(scene, member).length;
     const tally =
       count && tallyBox(count, pose.members.length, reading.t('raft.votes', { count }), sketch.scale.label);
-    if (tally) sketch.place(`votes:${member.id}`, tally, point(rightOf(body) - 8, yOf(i)), ANCHORS.right);
+    if (tally)
+      sketch.place(
+        `votes:${member.id}`,
+        { ...tally, evidence: citeVotes(scene, member) },
+        point(rightOf(body) - 8, yOf(i)),
+        ANCHORS.right,
+      );
   }
   drawAxis(axis);
   drawAppends(axis);

@@ -1,4 +1,6 @@
 /** What passes between the members, in the left margin: heartbeats, faults on their links, and votes. */
+import { lastHop } from '../../../trace/hop-search.ts';
+import { allOf, type Evidence, observed, observedAll } from '../../../../protocol/evidence.ts';
 import { isOnLink } from '../../../../protocol/fault.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { row } from '../../../diagram/box.ts';
@@ -35,6 +37,19 @@ function courseOf(scene: Scene, [a, b]: readonly [Member, Member], aside: number
   return { path, corner: layout.marginPath(top, bottom, 0.5)[a.down ? 1 : 2] as Point };
 }
 
+const HEARTBEAT_SPAN_IN_SECONDS = 2;
+
+/** Entries count as heartbeats too. */
+function heartbeatOf({ reading, pose }: Scene, ends: readonly Member[]): Evidence | undefined {
+  const leader = leaderOf(pose.members);
+  const follower = ends.find((one) => one !== leader);
+  const isHeartbeat = ({ verb, from, to }: HopEvent) =>
+    from === leader?.id && to === follower?.id && (verb === 'MsgHeartbeat' || verb === 'MsgApp');
+  return observedAll([
+    lastHop(reading.trace, Math.max(pose.us, pose.to.us), HEARTBEAT_SPAN_IN_SECONDS, isHeartbeat),
+  ]);
+}
+
 function drawLink(scene: Scene, [a, b]: readonly [Member, Member], voting: number): void {
   const { sketch, layout, pose, step, reading } = scene;
   const [leader, ends, { faults }] = [leaderOf(pose.members), [a.id, b.id] as const, pose.motion];
@@ -56,9 +71,10 @@ function drawLink(scene: Scene, [a, b]: readonly [Member, Member], voting: numbe
   }
   const fault = faults.find((one) => isOnLink(one, ...ends));
   const isNamed = step.links.some((link) => link.split('~').toSorted().join() === ends.toSorted().join());
-  const hasArrow = leader !== undefined && [a, b].includes(leader) && areUp;
+  const isLed = [a, b].some((one) => one === leader) && areUp;
+  const evidence = isLed ? heartbeatOf(scene, [a, b]) : undefined;
   const colour = fault ? TONES.warning : isNamed ? RAFT : 'var(--line3)';
-  if (fault || isNamed || hasArrow) sketch.wire(id, points, { colour, width: 3, hasArrow, opacity });
+  if (fault || isNamed || isLed) sketch.wire(id, points, { colour, width: 3, evidence, opacity });
   if (fault)
     sketch.label(
       id,
@@ -112,7 +128,7 @@ function drawQuestion(scene: Scene, id: string, round: readonly HopEvent[], shar
   const at = isNarrow
     ? footOf(scene)
     : point(layout.marginPath(0, 0, 0.06)[1]?.x ?? 0, layout.yOf(top) - layout.unit * reach);
-  drawVerb(sketch, id, box, { at, share, anchor: ANCHORS.left });
+  drawVerb(sketch, id, box, { at, share, evidence: observedAll(round), anchor: ANCHORS.left });
 }
 
 function drawVote(scene: Scene, hop: HopEvent, round: readonly HopEvent[], opacity: number): void {
@@ -120,6 +136,7 @@ function drawVote(scene: Scene, hop: HopEvent, round: readonly HopEvent[], opaci
   const { unit, marginPath, rowHeight } = layout;
   const [from, to] = [layout.yOf(rowOf(scene, hop.from)), layout.yOf(rowOf(scene, hop.to))];
   const [id, share, direction] = [`vote:${hop.id}:`, pose.shareOf(hop), Math.sign(to - from)];
+  const evidence = observed(hop);
   // Messages that cross keep to their own sides.
   const side = round.some((other) => other.from === hop.to) ? direction : 0;
   if (!isResponse(hop)) {
@@ -127,7 +144,7 @@ function drawVote(scene: Scene, hop: HopEvent, round: readonly HopEvent[], opaci
     const points = marginPath(from - (side === 0 ? 0 : reach), to + reach, 0.12 - 0.06 * side);
     const colour = faultOn(scene, hop) ? TONES.warning : RAFT;
 
-    drawArrow(sketch, id, points, { share, opacity, colour });
+    drawArrow(sketch, id, points, { share, evidence, opacity, colour });
     if (share % 1 > 0) {
       sketch.wire(`${id}ahead`, points, { colour, opacity, isDotted: true });
       sketch.label(id, envelope(`${id}ballot`, RAFT, unit * 0.8), routeThrough(points, 12).at(share));
@@ -141,11 +158,15 @@ function drawVote(scene: Scene, hop: HopEvent, round: readonly HopEvent[], opaci
     Math.abs(to - from) > rowHeight + 1
       ? from + rowHeight * 0.55 * direction
       : (from + to) / 2 - unit * 0.62 * side;
-  drawArrow(sketch, id, points, { share, opacity, colour });
+  drawArrow(sketch, id, points, { share, evidence, opacity, colour });
   const answer = reading.t(isGranted(hop) ? 'raft.yes' : 'raft.no');
   const isNamed = hop.verb.includes('Pre') && scene.step.form === 'election' && !sketch.isNarrow;
   const pill = pillBox(isNamed ? reading.t('raft.preVote', { answer }) : answer, colour, sketch.scale.label);
-  drawVerb(sketch, id, pill, { at: point(marginPath(0, 0, 0.64)[1]?.x ?? 0, y), share: share * opacity });
+  drawVerb(sketch, id, pill, {
+    at: point(marginPath(0, 0, 0.64)[1]?.x ?? 0, y),
+    share: share * opacity,
+    evidence,
+  });
 }
 
 export function drawVotes(scene: Scene): void {
@@ -166,9 +187,8 @@ export function drawVotes(scene: Scene): void {
   }
 }
 
-/** A candidate and those whose votes have reached it. Empty for any other member. */
-export function votersOf({ pose }: Scene, { id, role, term }: Member): readonly string[] {
-  const granted = pose.motion.rounds
+const grantsTo = ({ pose }: Scene, { id, term }: Member): readonly HopEvent[] =>
+  pose.motion.rounds
     .flat()
     .filter(
       (hop) =>
@@ -177,7 +197,20 @@ export function votersOf({ pose }: Scene, { id, role, term }: Member): readonly 
         hop.to === id &&
         hop.label.startsWith(`term ${term} `),
     );
+
+const hasArrived = ({ pose }: Scene, hop: HopEvent): boolean => pose.shareOf(hop) > 0.95;
+
+/** A candidate and those whose votes have reached it. Empty for any other member. */
+export function votersOf(scene: Scene, member: Member): readonly string[] {
+  const { id, role } = member;
+  const granted = grantsTo(scene, member);
   return role === 'Candidate' || (role === 'Leader' && granted.length > 0)
-    ? [id, ...granted.filter((hop) => pose.shareOf(hop) > 0.95).map(({ from }) => from)]
+    ? [id, ...granted.filter((hop) => hasArrived(scene, hop)).map(({ from }) => from)]
     : [];
+}
+
+/** Its own vote is in its state. */
+export function citeVotes(scene: Scene, member: Member): Evidence | undefined {
+  const arrived = grantsTo(scene, member).filter((hop) => hasArrived(scene, hop));
+  return member.evidence && allOf(member.evidence, ...arrived.map((hop) => observed(hop)));
 }

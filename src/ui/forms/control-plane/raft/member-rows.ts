@@ -18,7 +18,7 @@ import {
 } from '../../../shapes/basics.ts';
 import { ANCHORS } from '../../../shapes/sketch.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
-import { connectedOf, type Member, quorumSizeOf, TIMEOUT_MAX_IN_US } from './members.ts';
+import { citeMembers, connectedOf, type Member, quorumSizeOf, TIMEOUT_MAX_IN_US } from './members.ts';
 import { isIsolated, NOW, RAFT, type Scene } from './pieces.ts';
 
 const ROLES = {
@@ -87,6 +87,7 @@ export function drawMembers(scene: Scene): void {
     const box = (isNarrow ? column : row)(
       {
         id: `member:${id}`,
+        evidence: member.evidence,
         width: isNarrow ? 0 : layout.unit * 10,
         gap: isNarrow ? 0 : scale.gap,
         align: isNarrow ? 'start' : 'centre',
@@ -142,6 +143,7 @@ export function drawQuorum({ sketch, layout: { gauge }, pose, reading: { t } }: 
     column(
       {
         id: 'quorum',
+        evidence: citeMembers(pose.members),
         gap: scale.gap,
         padding: scale.padding * 0.7,
         paint: surface(GROUND, { stroke: LINE, radius: 12 }),

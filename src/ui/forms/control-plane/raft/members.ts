@@ -1,4 +1,5 @@
 /** The etcd members at one instant: roles, election timers and logs. */
+import { allOf, type Evidence, stateOf } from '../../../../protocol/evidence.ts';
 import type { Fault } from '../../../../protocol/fault.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { EtcdDetail } from '../../../../protocol/view-state.ts';
@@ -14,6 +15,8 @@ export const TIMEOUT_MAX_IN_US = 2_000_000;
 export interface Member
   extends Pick<EtcdDetail, 'role' | 'term' | 'log' | 'lastIndex' | 'onDiskIndex' | 'committed' | 'applied'> {
   readonly id: PartId;
+  /** Its state, or the last one before it went down. */
+  readonly evidence: Evidence | undefined;
   /** Why it does not run. It then has the log that is on its disk. */
   readonly down: PartFault | null;
   /** Until its election timeout. */
@@ -30,15 +33,23 @@ export function memberAt(trace: TraceWindow, id: PartId, us: number): Member {
   if (detail) {
     const leftInUs = detail.timer?.name === 'election' ? detail.timer.dueAtUs - us : 0;
     const down = partFaultOn(trace, us, id) === 'pause' ? 'pause' : null;
-    return { ...detail, id, down, leftInUs: clamp(leftInUs, 0, TIMEOUT_MAX_IN_US) };
+    return {
+      ...detail,
+      id,
+      evidence: stateOf(id, us),
+      down,
+      leftInUs: clamp(leftInUs, 0, TIMEOUT_MAX_IN_US),
+    };
   }
-  const last = trace
+  const lastUs = trace
     .faultsAt(us)
-    .flatMap(({ sinceUs }) => etcdDetailAt(trace, id, sinceUs - 1) ?? [])
-    .at(-1);
+    .map(({ sinceUs }) => sinceUs - 1)
+    .findLast((atUs) => etcdDetailAt(trace, id, atUs));
+  const last = lastUs === undefined ? undefined : etcdDetailAt(trace, id, lastUs);
   return {
     ...(last ?? NO_LOG),
     id,
+    evidence: last && stateOf(id, lastUs),
     role: 'Follower',
     lastIndex: last?.onDiskIndex ?? 0,
     down: partFaultOn(trace, us, id) ?? 'stop',
@@ -50,6 +61,11 @@ export function memberAt(trace: TraceWindow, id: PartId, us: number): Member {
 export function memberAtHold(trace: TraceWindow, id: PartId, us: number): Member {
   const isChanged = partFaultOn(trace, us, id) !== partFaultOn(trace, us - 1, id);
   return memberAt(trace, id, isChanged ? us - 1 : us);
+}
+
+export function citeMembers(members: readonly Member[]): Evidence | undefined {
+  const [first, ...others] = members.flatMap(({ evidence }) => evidence ?? []);
+  return first && allOf(first, ...others);
 }
 
 /** During a partition, two members may act as leaders. Only the one with the higher term can commit. */

@@ -1,5 +1,5 @@
 /** Picks the few messages that explain a step: votes, log entries, and one write from request to response. */
-import type { PartId } from '../../../../protocol/ids.ts';
+import type { EventId, PartId } from '../../../../protocol/ids.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { countUpTo } from '../../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
@@ -92,6 +92,8 @@ export const rejectionsIn = (trace: TraceWindow, span: Span): readonly HopEvent[
 
 export interface Write {
   readonly request: HopEvent;
+  /** A follower forwards the request to the leader. */
+  readonly forwarded: HopEvent | undefined;
   readonly response: HopEvent | undefined;
   readonly index: number;
   /** The member that appended it first. */
@@ -99,7 +101,7 @@ export interface Write {
   readonly appends: readonly HopEvent[];
   /** The first acknowledgement of each follower. */
   readonly acks: readonly HopEvent[];
-  readonly fsyncs: readonly (Span & { readonly member: PartId })[];
+  readonly fsyncs: readonly (Span & { readonly id: EventId; readonly member: PartId })[];
 }
 
 /** The latest write of an object that has reached the leader's log. */
@@ -131,6 +133,7 @@ export function writeOf(
     members.flatMap((member) => later.find((hop) => test(hop, member)) ?? []);
   return {
     request,
+    forwarded: later.find(({ verb, cause }) => verb === 'MsgProp' && cause === request.id),
     response: later.find(({ role, exchange }) => role === 'answer' && exchange === request.exchange),
     index,
     leader: first.from,
@@ -142,7 +145,9 @@ export function writeOf(
       const phase = trace
         .phasesOf(member)
         .findLast((one) => one.atUs <= toUs && one.chart === 'wal' && hasEntry(one.subject, index));
-      return phase?.untilUs === undefined ? [] : [{ member, fromUs: phase.atUs, toUs: phase.untilUs }];
+      return phase?.untilUs === undefined
+        ? []
+        : [{ id: phase.id, member, fromUs: phase.atUs, toUs: phase.untilUs }];
     }),
   };
 }

@@ -1,5 +1,7 @@
 /** The pieces that the pictures of etcd share. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { type Evidence, observedAll } from '../../../../protocol/evidence.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { ramp } from '../../../diagram/easing.ts';
 import type { Point } from '../../../diagram/geometry.ts';
@@ -42,6 +44,7 @@ export function colourOfKey({ trace, cluster }: Reading, key: string): string {
 export const nameOfKey = (key: string): string => shortName(key.slice(key.lastIndexOf('/') + 1), 8);
 
 interface Entry {
+  readonly evidence: Evidence | undefined;
   readonly colour: string;
   readonly name: string;
   /** From 0 to 1. A committed entry is filled. */
@@ -84,15 +87,26 @@ export const pillBox = (text: string, colour: string, size: number): Box =>
     bold(text, size, inkOf(colour)),
   );
 
+interface Travel {
+  /** Undefined for a message that has not been sent. */
+  readonly evidence: Evidence | undefined;
+  readonly share: number;
+}
+
+export const travelOf = ({ pose }: Scene, hop: HopEvent | undefined): Travel => ({
+  evidence: observedAll([hop]),
+  share: pose.shareOf(hop),
+});
+
 /** An arrow, as far as its message has travelled. */
 export function drawArrow(
   sketch: Sketch,
   id: string,
   points: readonly Point[],
-  { share, colour = TONES.good, opacity = 1 }: { share: number; colour?: string; opacity?: number },
+  { share, evidence, colour = TONES.good, opacity = 1 }: Travel & { colour?: string; opacity?: number },
 ): void {
   if (share > 0 && opacity > 0)
-    sketch.wire(id, points, { colour, opacity, width: 3, hasArrow: true, drawn: share });
+    sketch.wire(id, points, { colour, opacity, width: 3, evidence, drawn: share });
 }
 
 /** A label that appears while its message travels. */
@@ -100,8 +114,8 @@ export function drawVerb(
   sketch: Sketch,
   id: string,
   box: Box,
-  { at, share, anchor = ANCHORS.centre }: { at: Point; share: number; anchor?: Anchor },
+  { at, share, evidence, anchor = ANCHORS.centre }: Travel & { at: Point; anchor?: Anchor },
 ): void {
   const opacity = ramp(share, 0.1, 0.5);
-  if (opacity > 0) sketch.label(id, { ...box, opacity }, at, anchor);
+  if (opacity > 0) sketch.label(id, { ...box, evidence, opacity }, at, anchor);
 }

@@ -1,6 +1,18 @@
 /** The history that etcd v3 keeps and that v2 would keep, and the watch cache that depends on it. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
+import { citeMembers, memberAt } from './members.ts';
+import type { HopEvent, TraceEvent } from '../../../../protocol/trace.ts';
+import { lastHop, nextHop } from '../../../trace/hop-search.ts';
+import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
+import {
+  type Cited,
+  counted,
+  type Evidence,
+  inferred,
+  observedAll,
+  stateOf,
+} from '../../../../protocol/evidence.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { glide, ramp } from '../../../diagram/easing.ts';
@@ -38,6 +50,7 @@ interface State extends History {
   /** The user's Pods, in etcd and in the server's watch cache. */
   readonly stored: number;
   readonly cached: number;
+  readonly pods: readonly Cited[];
 }
 
 interface Chart {
@@ -48,6 +61,10 @@ interface Chart {
   readonly progress: number;
   /** The server has listed everything again, and started a new watch. */
   readonly hasListed: boolean;
+  /** The members' states. */
+  readonly stores: Evidence | undefined;
+  /** What etcd has last sent to the server. */
+  readonly stream: Evidence | undefined;
   readonly left: number;
   readonly right: number;
   readonly blend: (valueOf: (one: State) => number) => number;
@@ -56,6 +73,10 @@ interface Chart {
 
 const replayedOf = ({ from, to, progress }: Chart): number =>
   to.watch?.isBack ? (from.watch?.isBack ? 1 : glide(progress, 0.1, 0.8)) : 0;
+
+/** The cluster runs no etcd v2. */
+const citeStore = ({ stores }: Chart, store: 'v2' | 'v3'): Evidence | undefined =>
+  store === 'v2' ? inferred('illustration', [stores]) : stores;
 
 function drawBlocks(chart: Chart, store: string, bar: Rect, discarded: number): void {
   const { sketch, to, xOf } = chart;
@@ -93,6 +114,7 @@ function drawVerdict(chart: Chart, store: 'v2' | 'v3', bar: Rect, discarded: num
   const end = Math.max(isLost ? x + size * 3 : xOf(chart.blend((one) => one.revision)), x + 16);
   drawArrow(sketch, `resume:${store}`, [point(x, y), point(end, y)], {
     share: replayed,
+    evidence: citeStore(chart, store),
     colour: isLost ? colour : INK,
   });
   const lost = t(replayed > 0.5 ? `raft.rejects.${store}` : 'raft.lost', {
@@ -106,7 +128,8 @@ function drawVerdict(chart: Chart, store: 'v2' | 'v3', bar: Rect, discarded: num
   );
   const fitsRight = x + 10 + box.width <= rightOf(bar);
   const left = sketch.isNarrow ? bar.x : fitsRight ? x + 10 : Math.max(bar.x, x - 10 - box.width);
-  sketch.place(`verdict:${store}`, box, point(left, bottomOf(bar) + 2), [0, 0]);
+  const evidence = citeStore(chart, store);
+  sketch.place(`verdict:${store}`, { ...box, evidence }, point(left, bottomOf(bar) + 2), [0, 0]);
 }
 
 /** Where compaction has cut the history, or the changes that a question supposes. */
@@ -122,7 +145,7 @@ function drawSpans({ sketch, reading, to, xOf }: Chart, bar: Rect, discarded: nu
   const paint = surface('none', { stroke: TONES.warning, strokeWidth: 2, isDashed: true });
   sketch.fill(
     centred(
-      { id: 'missed', paint },
+      { id: 'missed', paint, evidence: inferred('supposed') },
       bold(t('raft.wouldMiss'), sketch.isNarrow ? label : subject, TONES.warning),
     ),
     rect(left, bar.y + 5, rightOf(bar) - left - 4, bar.height - 10),
@@ -172,7 +195,8 @@ function drawStore(chart: Chart, store: 'v2' | 'v3', top: number, height: number
     0,
     isNarrow ? 1 : 0.5,
   ]);
-  sketch.paint(`bar:${store}`, WELL, bar);
+  const evidence = citeStore(chart, store);
+  sketch.fill(row({ id: `bar:${store}`, paint: WELL, evidence }), bar);
   drawBlocks(chart, store, bar, discarded);
   const window = rect(xOf(discarded), top, xOf(discarded + V2_HISTORY_SIZE) - xOf(discarded), height);
   if (store === 'v2') sketch.paint('window', surface('none', { stroke: INK, strokeWidth: 2.5 }), window);
@@ -232,13 +256,14 @@ function drawWatch(chart: Chart, etcd: Rect, server: Rect): void {
           : 'replay';
   const isBroken = state === 'cutOff';
   const colour = isBroken || state === 'canceled' ? TONES.bad : watch ? TONES.good : QUIET;
-  sketch.wire('watch', points, { colour, width: 3, hasArrow: !isBroken, isDotted: isBroken });
+  const evidence = isBroken ? undefined : chart.stream;
+  sketch.wire('watch', points, { colour, width: 3, evidence, isDotted: isBroken });
   if (!sketch.isNarrow)
     sketch.place('legend', legendBox(chart), point(etcd.x + sketch.scale.padding, y), ANCHORS.left);
   if (isBroken) sketch.label('watch:cut', outcomeMark(false, sketch.scale.subject), point(x, y));
   sketch.label(
     'watch:state',
-    pillBox(t(`raft.${state}`), colour, sketch.scale.label),
+    { ...pillBox(t(`raft.${state}`), colour, sketch.scale.label), evidence },
     point(x + sketch.scale.subject, y),
     ANCHORS.left,
   );
@@ -288,24 +313,69 @@ function statesOf({ trace, sinceUs, us, topology, subjects }: Reading, members: 
     return {
       ...historyAt(trace, members, atUs),
       stored: pods.length - system,
+      pods: pods
+        .map(({ object }) => object as KubeObject)
+        .filter((pod) => !isSystemObject(pod))
+        .map(citePod),
       cached: Math.max(0, (cache?.objects ?? 0) - system),
     };
   };
   return { server, from: stateAt(sinceUs), to: stateAt(us) };
 }
 
+const STREAM_SPAN_IN_SECONDS = 60;
+
+/** The response to the server's list, the end of its watch, the first event that it had missed, or else the latest. */
+function streamOf(
+  { trace, us }: Reading,
+  server: PartId,
+  { watch, discarded }: History,
+  list: TraceEvent | undefined,
+): Evidence | undefined {
+  const last = (test: (hop: HopEvent) => boolean) =>
+    lastHop(
+      trace,
+      us,
+      STREAM_SPAN_IN_SECONDS,
+      (hop) => hop.wire === 'etcd' && hop.to === server && test(hop),
+    );
+  if (list) return observedAll([last(({ exchange }) => exchange === list.id)]);
+  if (watch && watch.revision < discarded.v3) return observedAll([last(({ verb }) => verb === 'canceled')]);
+  if (watch) {
+    const healing = trace.faultHistory.findLast(
+      ({ atUs }, i, all) =>
+        atUs < us &&
+        all[i - 1]?.faults.some(({ fault }) => fault.kind === 'isolate' && fault.part === server),
+    );
+    return observedAll([
+      nextHop(
+        trace,
+        healing,
+        us,
+        ({ wire, role, to }) => wire === 'etcd' && role === 'event' && to === server,
+      ),
+    ]);
+  }
+  return observedAll([
+    last(({ role, subject }) => role === 'event' && subject.startsWith('pods/')) ??
+      last(({ role }) => role === 'event'),
+  ]);
+}
+
 export function revisionsDrawing(reading: Reading, members: readonly PartId[], hasV2: boolean): Drawing {
   const { trace, t, sinceUs, us, subjects, cluster } = reading;
   const { server, from, to } = statesOf(reading, members);
-  const hasListed = trace
+  const list = trace
     .eventsBetween(sinceUs - 1, us)
-    .some(
+    .find(
       (event) =>
         event.kind === 'hop' &&
         event.from === server &&
         event.verb === 'Range' &&
         event.label.includes('/registry/pods/'),
     );
+  const stores = citeMembers(members.map((id) => memberAt(trace, id, us)));
+  const stream = streamOf(reading, server, to, list);
   const pod = cluster.index.list('pods').find(({ object }) => !isSystemObject(object));
   const colour = pod ? cluster.colourOf(pod.object) : LINE;
   const keys = [ETCD, 'raft:v3', ...(hasV2 ? ['raft:v2'] : []), ...(to.watch ? ['raft:watch'] : [])].filter(
@@ -326,7 +396,9 @@ export function revisionsDrawing(reading: Reading, members: readonly PartId[], h
       from,
       to,
       progress,
-      hasListed,
+      hasListed: list !== undefined,
+      stores,
+      stream,
       left,
       right,
       blend,
@@ -344,7 +416,7 @@ export function revisionsDrawing(reading: Reading, members: readonly PartId[], h
       scale,
       titleRow('apiserver', server, scale),
       row(
-        { gap: scale.padding },
+        { gap: scale.padding, evidence: stateOf(server) },
         podsBox(chart, t('raft.cache'), lerp(from.cached, to.cached, ramp(progress, 0.3, 0.9)), colour),
         isStale && !isNarrow && statusBox({ text: t('raft.stale'), tone: 'bad' }, scale),
       ),
@@ -366,7 +438,7 @@ export function revisionsDrawing(reading: Reading, members: readonly PartId[], h
           target: { kind: 'group', id: ETCD, label: ETCD, keys },
         },
         row({ grow: 1 }),
-        stored,
+        { ...stored, evidence: counted(to.pods) },
       ),
       etcd,
     );

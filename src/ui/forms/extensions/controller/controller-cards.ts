@@ -1,5 +1,6 @@
 /** The cards of a controller's loop, and their places. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
+import { counted } from '../../../../protocol/evidence.ts';
 import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
@@ -92,10 +93,11 @@ function card(
 ): Box {
   const isSubject = subjects.includes(subject);
   const isBroken = loop.detail === undefined && subject !== 'kube-apiserver';
+  const evidence = subject === 'kube-apiserver' ? undefined : loop.state;
   const lit = isSubject && { paint: { ...panelSurface(true), stroke: 'var(--barrier)', strokeWidth: 4 } };
   const heading = { ...scale, subject: Math.max(scale.subject, isSubject ? 20 : 0) };
   return panel(
-    { id: subject, target: standsFor(subject), isBroken, ...lit, ...options },
+    { id: subject, target: standsFor(subject), evidence, isBroken, ...lit, ...options },
     scale,
     titleRow(symbol, title, heading, ...notes),
     ...content,
@@ -216,7 +218,7 @@ function podsRow({ pods, scale, isNarrow, t }: Cards): Child {
   );
   return row(
     { id: 'pods', gap: isNarrow ? 2 : scale.gap, height: scale.label * 3 + scale.gap, align: 'end' },
-    !isNarrow && shown.length > 0 && centred({ height: options.height }, count),
+    !isNarrow && shown.length > 0 && centred({ height: options.height, evidence: counted(pods) }, count),
     ...shown.map((pod) => podBlock(pod, own, isNarrow ? '' : pod.node, options)),
     morePods(folded, own, t, options),
   );

@@ -148,18 +148,19 @@ function drawMove(sketch: Sketch, view: LoopView, name: WireName, route: Route, 
   const move = loop.moves[index] as LoopMove;
   const [id, colour, span] = [`${move.kind}:${loop.us}`, colourOf(move), spanOf(index, loop.moves.length)];
   const points = move.kind === 'response' ? route.points.toReversed() : route.points;
+  const { evidence } = move;
   const isFailure = move.call?.error !== undefined;
   // Without a response, nothing travels.
   if (move.kind !== 'response' || move.label !== undefined) {
-    sketch.wire(id, points, { colour, width: 4, hasArrow: true, span });
+    sketch.wire(id, points, { colour, width: 4, evidence, span });
     drawCargo(sketch, loop, move, points, index);
   }
   const mark = isFailure
     ? outcomeMark(false, sketch.scale.label * 1.3)
-    : loop.moves.length > 1 && trailLabel(index, '', colour, { ...sketch.scale, label: 13 });
+    : loop.moves.length > 1 && trailLabel(index, '', colour, { ...sketch.scale, label: 13 }, evidence);
   if (mark) sketch.label(id, { ...mark, cue: span[0] }, route.at);
   const verb = bold(verbOf(view, name, move), sketch.scale.label, inkOf(colour));
-  drawVerb(sketch, `verb:${id}`, { ...verb, cue: span[0] }, route, mark ? mark.height / 2 + 1 : 6);
+  drawVerb(sketch, `verb:${id}`, { ...verb, evidence, cue: span[0] }, route, mark ? mark.height / 2 + 1 : 6);
 }
 
 /** The watch is closed, or its events are held up. */
@@ -176,18 +177,18 @@ function drawWatchFault(sketch: Sketch, { loop, t }: LoopView, { at }: Route): v
   const envelopes = Array.from({ length: count }, (_, i) => envelope(`delayed:${i}`, TONES.warning, size));
   const text = bold(t('form.controller.delayed', { count: loop.delayedCount }), label, inkOf(TONES.warning));
   sketch.label('late', row({ gap: 3 }, ...envelopes), point(at.x + label * 0.7, at.y), [0, 1]);
-  sketch.label('late:count', text, point(at.x + label * 0.7, at.y + 1), [0, 0]);
+  sketch.label('late:count', { ...text, evidence: loop.state }, point(at.x + label * 0.7, at.y + 1), [0, 0]);
 }
 
 function drawWire(sketch: Sketch, view: LoopView, name: WireName, route: Route): void {
-  const { moves, detail, delayedCount } = view.loop;
+  const { moves, detail, state, delayedCount } = view.loop;
   const index = moves.findIndex(({ kind }) => (kind === 'response' ? 'request' : kind) === name);
   const isFaulty = name === 'watch' && (detail === undefined || delayedCount > 0);
   const colour = isFaulty ? TONES[detail ? 'warning' : 'bad'] : QUIET;
-  const hasArrow = index < 0 && detail !== undefined;
   sketch.wire(name, route.points, {
     colour,
-    hasArrow,
+    // At rest, it shows how the parts of the running controller are connected.
+    evidence: index < 0 ? state : undefined,
     width: MAIN_WIRES.has(name) ? 3 : 1.5,
     isDashed: name === 'watch',
   });
@@ -205,7 +206,8 @@ function drawOwnership(sketch: Sketch, loop: Loop): void {
   if (!from || !to) return;
   const [start, end, x] = [centreOf(from).y, centreOf(to).y, sketch.area.x + 2];
   const points = [point(from.x, start), point(x, start), point(x, end), point(to.x, end)];
-  sketch.wire('ownership', points, { colour: OWN_COLOUR, width: 3, hasArrow: true, span: spanOf(1, 2) });
+  const evidence = loop.moves.find(({ kind }) => kind === 'queue')?.evidence;
+  sketch.wire('ownership', points, { colour: OWN_COLOUR, width: 3, evidence, span: spanOf(1, 2) });
 }
 
 /** The controller's process surrounds everything but kube-apiserver and the Pods. */

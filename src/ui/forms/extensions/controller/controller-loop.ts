@@ -1,13 +1,14 @@
 /** Reads a user's controller at one instant: its cache, its queue, its worker, and what has just moved between them. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { appOf } from '../../../../kube/relations/app.ts';
+import { type Cited, type Evidence, observed, stateOf } from '../../../../protocol/evidence.ts';
 import type {
   ApiCall,
   ControllerNotes,
   JsControllerDetail,
   Reconcile,
 } from '../../../../protocol/addons/extension-controller.ts';
-import type { NoteEvent } from '../../../../protocol/trace.ts';
+import type { HopEvent, NoteEvent } from '../../../../protocol/trace.ts';
 import { cardOfPart } from '../../../trace/hop-search.ts';
 import { controllerDetailAt, podOfController } from '../../../trace/js-controller.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
@@ -19,7 +20,7 @@ const KINDS_MAX = 3;
 
 export const EVENT_TYPES = { add: 'ADDED', update: 'MODIFIED', delete: 'DELETED' } as const;
 
-export interface LoopMove {
+export interface LoopMove extends Cited {
   /** `local` is a call that neither reads the cache nor sends a request. */
   readonly kind:
     | 'start'
@@ -59,6 +60,8 @@ export interface Loop extends LoopMoment {
   readonly name: string;
   /** Undefined while the container is not running. */
   readonly detail: JsControllerDetail | undefined;
+  /** Cites `detail`. */
+  readonly state: Evidence | undefined;
   /** The key whose objects are shown. */
   readonly key: string;
   /** The running one, or else that key's last. */
@@ -80,16 +83,31 @@ const lastNoteOf = (trace: TraceWindow, name: string, us: number, code = ''): No
       cardOfPart(note.part) === podOfController(name),
   );
 
+/** The message that told the controller of an object. Those of an initial list are queued at the bookmark that ends it. */
+export function deliveryOf(trace: TraceWindow, cause: HopEvent, key: string | undefined): HopEvent {
+  if (cause.verb !== 'BOOKMARK') return cause;
+  const earlier = trace.byExchange(cause.exchange).filter(({ id }) => id < cause.id);
+  return earlier.findLast(({ subject }) => subject.endsWith(`/${key}`)) ?? cause;
+}
+
 /** The latest watch event that queued a key. */
 export function queuedMomentOf(trace: TraceWindow, name: string, us: number): LoopMoment | undefined {
   const note = lastNoteOf(trace, name, us, 'queued');
   if (note === undefined) return undefined;
   const { key, why, object } = note.data as ControllerNotes['js-controller.queued'];
-  if (why === 'retry' || why === 'requeue') return { us: note.atUs, moves: [{ kind: 'retry', key }] };
+  const evidence = observed(note);
+  if (why === 'retry' || why === 'requeue')
+    return { us: note.atUs, moves: [{ kind: 'retry', key, evidence }] };
   const about = { key, ...(object && { object }), isGone: why === 'delete' };
-  const isEvent = trace.hopById(note.cause)?.role === 'event';
-  const watch = { kind: 'watch', ...about, label: isEvent ? EVENT_TYPES[why] : 'list' } as const;
-  return { us: note.atUs, moves: [watch, { kind: 'queue', ...about }] };
+  const hop = trace.hopById(note.cause);
+  const isEvent = hop?.role === 'event';
+  const watch = {
+    kind: 'watch',
+    ...about,
+    evidence: observed(hop ? deliveryOf(trace, hop, object?.key) : note),
+    label: isEvent ? EVENT_TYPES[why] : 'list',
+  } as const;
+  return { us: note.atUs, moves: [watch, { kind: 'queue', ...about, evidence }] };
 }
 
 /** The reconcile that made the latest API call, up to that call. */
@@ -98,14 +116,28 @@ export function calledMomentOf(trace: TraceWindow, name: string, us: number): Lo
   const running = note && controllerDetailAt(trace, name, note.atUs)?.running;
   if (!note || !running) return undefined;
   const { key, calls } = running;
+  const notes = trace
+    .eventsBetween(running.startedAtUs - 1, note.atUs)
+    .filter((one): one is NoteEvent => one.kind === 'note' && one.part === note.part);
+  const started = notes.findLast(({ code }) => code === 'js-controller.started') ?? note;
+  const callNotes = notes.filter(({ code }) => code === 'js-controller.call');
   const last = (kind: 'read' | 'request', source: ApiCall['source']) => {
     const call = calls.findLast((one) => one.source === source);
-    return call ? [{ kind, key, call }] : [];
+    const own = callNotes.findLast(
+      ({ data }) => (data as ControllerNotes['js-controller.call']).call.source === source,
+    );
+    if (!call || !own) return [];
+    const request = trace.effectsOf(own.id).find((one) => one.kind === 'hop' && one.atUs <= us);
+    return [{ kind, key, call, evidence: observed(kind === 'request' ? (request ?? own) : own) }];
   };
   return {
     us: note.atUs,
     storedAtUs: us,
-    moves: [{ kind: 'take', key }, ...last('read', 'cache'), ...last('request', 'server')],
+    moves: [
+      { kind: 'take', key, evidence: observed(started) },
+      ...last('read', 'cache'),
+      ...last('request', 'server'),
+    ],
   };
 }
 
@@ -169,10 +201,12 @@ export function loopAt(trace: TraceWindow, name: string, moment: LoopMoment): Lo
     moves.some(({ isStale }) => isStale) || unseen.some((atUs) => atUs < us - RECORDED_WITHIN_IN_US);
   const colourOf = (object: KubeObject) =>
     appColoursOf(trace)(appOf(object)).replace('var(--t3)', 'var(--w-http)');
+  const [part] = trace.dynamicComponents.inPod(podOfController(name), us);
   return {
     ...moment,
     name,
     detail,
+    state: detail && part ? stateOf(part, us) : undefined,
     key,
     reconcile,
     kinds,

@@ -1,5 +1,6 @@
 /** kube-apiserver and the informer cache, with the same rows, so that a difference stands out. */
 import { keyOf, type KubeObject } from '../../../../kube/json/value.ts';
+import { counted, stored as citeStored } from '../../../../protocol/evidence.ts';
 import { summaryOf } from '../../../../protocol/addons/extension-controller.ts';
 import { type Box, type BoxOptions, type Child, row, SPACER } from '../../../diagram/box.ts';
 import { elide, wrapText } from '../../../diagram/measure-text.ts';
@@ -55,6 +56,7 @@ function objectRow(loop: Loop, copies: KindCopies, object: KubeObject, look: Sto
   const { target, ...box } = recordBox(
     {
       key,
+      evidence: (look.isCache ? loop.state : undefined) ?? citeStored(key, object),
       kind: elide(kind, 14),
       name: nameOf(object),
       fullName: object.metadata.name ?? '',
@@ -124,9 +126,12 @@ function kindRows(loop: Loop, copies: KindCopies, look: StoreLook): readonly Box
   const count = Math.min(objects.length, isNarrow ? SHEETS_MAX / 2 : SHEETS_MAX);
   const width = Math.min(scale.subject * 1.15, (scale.subject * (isNarrow ? 5 : 10)) / count - 3);
   const paint = { ...sheetSurface(loop.colourOf(first), isCache ? 0.2 : 0.5), isDashed: isCache };
+  const evidence = isCache
+    ? loop.state
+    : counted(objects.map((one) => ({ evidence: citeStored(`${cache.resource}/${keyOf(one)}`, one) })));
   return [
     row(
-      { ...line, id, gap: 3, padding: [0, isNarrow ? 0 : scale.gap] },
+      { ...line, id, evidence, gap: 3, padding: [0, isNarrow ? 0 : scale.gap] },
       ...Array.from({ length: count }, () => row({ width, height: scale.subject * 1.4, paint })),
       SPACER,
       bold(t('form.controller.count', { count: objects.length, kind: elide(cache.kind, 12) }), scale.subject),

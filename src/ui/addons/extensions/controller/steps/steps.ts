@@ -1,8 +1,13 @@
 /** A controller's story: one step for each watch event, queued key, API call, response and result. */
+import { type Cited, observed } from '../../../../../protocol/evidence.ts';
 import type { ApiCall, ControllerNotes } from '../../../../../protocol/addons/extension-controller.ts';
 import type { NoteEvent } from '../../../../../protocol/trace.ts';
 import type { ReconcileStep, StoryStep } from '../../../../narration/story-step.ts';
-import { EVENT_TYPES, type LoopMove } from '../../../../forms/extensions/controller/controller-loop.ts';
+import {
+  deliveryOf,
+  EVENT_TYPES,
+  type LoopMove,
+} from '../../../../forms/extensions/controller/controller-loop.ts';
 import { podOfProcess } from '../../../../trace/dynamic-components.ts';
 import { controllerDetailAt, podOfController } from '../../../../trace/js-controller.ts';
 import type { TraceWindow } from '../../../../trace/trace-window.ts';
@@ -17,7 +22,7 @@ import {
 } from './captions.ts';
 import { staleKeyOf } from './stale.ts';
 
-type Draft = Caption & LoopMove;
+type Draft = Caption & Omit<LoopMove, 'evidence'> & Partial<Cited>;
 
 export interface ControllerStep extends ReconcileStep {
   readonly move: LoopMove;
@@ -63,9 +68,10 @@ function queuedSteps({ trace, name }: Reading, note: NoteEvent): readonly TimedD
   const hop = trace.hopById(note.cause);
   if (hop === undefined) return [{ kind: 'queue', ...queued }];
   const label = EVENT_TYPES[why as 'add'];
+  const evidence = observed(deliveryOf(trace, hop, object.key));
   const times = { atUs: hop.atUs, standUs: note.atUs - 1, event: hop.id };
   return [
-    { kind: 'watch', ...about, label, ...times, ...caption(`watch.${why}`, params, 'watch') },
+    { kind: 'watch', ...about, label, evidence, ...times, ...caption(`watch.${why}`, params, 'watch') },
     { kind: 'queue', ...queued },
   ];
 }
@@ -162,7 +168,7 @@ function stepsOf(reading: Reading, note: NoteEvent): readonly ControllerStep[] {
       chapter: 'control',
       subject: '',
       motionInSeconds: MOTION_IN_SECONDS,
-      move,
+      move: { evidence: observed(event || note), ...move },
     }),
   );
 }

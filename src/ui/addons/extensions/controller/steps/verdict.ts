@@ -30,7 +30,7 @@ export function setVerdict(session: Session, name: string, fault: TestedFault, f
     if (last === undefined) return all;
     const verdict: ControllerStep = {
       kind: 'reconcile',
-      move: { kind: 'verdict' },
+      move: { kind: 'verdict', evidence: last.move.evidence },
       atUs: last.standUs + 0.5,
       standUs: endUs,
       what: { ...finding, code: `faultTest.verdict.${finding.code}` },
