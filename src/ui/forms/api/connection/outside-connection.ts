@@ -166,7 +166,7 @@ export function outsideConnection(reading: Reading): Drawing | undefined {
   return (sketch) => {
     const { scale, isNarrow, area } = sketch;
     const width = isNarrow ? 0 : scale.subject * 10.5;
-    const verdict = failed > ok ? failures : ok > 0 ? `${ok} × 200 OK` : nothing;
+    const verdict = failed > ok ? failures : ok > 0 ? `${ok} × ${seen.okStatus}` : nothing;
     sketch.fill(
       row(
         { align: 'stretch', padding: [Math.max(0, (area.height - scale.subject * 19) / 2), 0] },
@@ -200,7 +200,7 @@ export function outsideConnection(reading: Reading): Drawing | undefined {
               t('form.connection.log'),
               logged,
               0,
-              logged > 0 ? `${logged} × 200 OK` : nothing,
+              logged > 0 ? `${logged} × ${seen.okStatus}` : nothing,
               scale,
             ),
             evidence: served,

@@ -49,6 +49,10 @@ interface Picture extends Plane {
   readonly reading: Reading;
 }
 
+/** A machine that has not registered has no Node. */
+const registered = (nodes: readonly PlaneNode[]): readonly PlaneNode[] =>
+  nodes.filter(({ evidence }) => evidence.kind === 'object');
+
 type Role = 'etcd' | 'apiserver' | 'controllers' | 'scheduler' | 'kubelet';
 
 /** Its fault, or else its job. */
@@ -74,10 +78,14 @@ const foldedNodesBox = ({ reading: { cluster, subjects, t }, nodes, foldedNodes,
   row(
     {
       padding: [2, 16],
-      evidence: counted([...nodes, ...foldedNodes]),
+      evidence: counted(registered([...nodes, ...foldedNodes])),
       paint: recordPaint({ colour: QUIET }),
     },
-    word(t('form.components.nodeObjects', { nodes: nodes.length + foldedNodes.length }), 14, 'var(--t2)'),
+    word(
+      t('form.components.nodeObjects', { nodes: registered([...nodes, ...foldedNodes]).length }),
+      14,
+      'var(--t2)',
+    ),
   );
 
 function componentBox(
@@ -129,13 +137,13 @@ const loadedBox = ({
   !isNarrow &&
   row(
     { gap: scale.gap, cue: 0.8 },
-    ...nodes.map(({ id, evidence }) =>
+    ...registered(nodes).map(({ id, evidence }) =>
       row(
         { padding: [2, 12], evidence, paint: recordPaint({ colour: REQUEST_COLOUR, isCopy: true }) },
         code(id, scale.label),
       ),
     ),
-    countedLine(foldedNodes, scale, t),
+    countedLine(registered(foldedNodes), scale, t),
   );
 
 function recordsBox({
@@ -195,10 +203,10 @@ function recordsBox({
   const others = isNarrow
     ? [word(t('form.components.empty'), scale.label)]
     : [
-        ...nodes.map(({ id, evidence }) =>
+        ...registered(nodes).map(({ id, evidence }) =>
           paper({ key: `nodes/${id}`, evidence, kind: 'Node', name: id, colour: QUIET }, small),
         ),
-        countedLine(foldedNodes, small, t),
+        countedLine(registered(foldedNodes), small, t),
       ];
   return (isNarrow ? column : row)(
     {
@@ -376,7 +384,7 @@ function clientsBox({ reading: { t }, sketch: { scale, isNarrow }, traffic }: Pi
       !isNarrow && icon('users', scale.subject * 2, INK),
       bold(t('form.clients'), scale.subject),
       word(t('form.components.span', { seconds: TRAFFIC_SPAN_IN_SECONDS }), scale.label, 'var(--t2)'),
-      count(true, `${traffic.ok} × 200 OK`),
+      count(true, `${traffic.ok} × ${traffic.okStatus}`),
       traffic.failed > 0 &&
         count(
           false,
@@ -392,10 +400,11 @@ function drawTraffic({ sketch, nodes, reading, traffic }: Picture): void {
   for (const { id, pods, served, isOff } of nodes) {
     const [pod, isFailing] = [pods[0], isOff && (traffic?.failed ?? 0) > 0];
     if (pod === undefined || (served === undefined && !isFailing)) continue;
-    const { y } = centreOf(sketch.rectOf(podId(podKeyOf(pod))));
+    const block = sketch.rectOf(podId(podKeyOf(pod)));
+    const { y } = centreOf(block);
     const [x, end] = [
       users.x - subject,
-      point(rightOf(sketch.rectOf(nodeId(id))) + (isFailing ? subject : 0), y),
+      point(isFailing ? rightOf(sketch.rectOf(nodeId(id))) + subject : rightOf(block), y),
     ];
     const points = [point(users.x, centreOf(users).y), point(x, centreOf(users).y), point(x, y), end];
     const colour = isFailing ? TONES.bad : reading.cluster.colourOf(pod);
