@@ -20,6 +20,7 @@ export const QUICK_PATHS: readonly string[] = [
   'src/ui/cluster-model/steps/steps.',
   'src/ui/narration/story/transcripts.',
   'src/ui/pictures/cluster/',
+  'tests/audit/commands-',
   'tests/integration/cluster/garbage-collection.',
   'tests/integration/cluster/network-policy.',
   'tests/integration/cluster/several-apiservers.',

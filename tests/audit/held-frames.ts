@@ -7,7 +7,7 @@ import type { Frame } from '../../src/ui/diagram/frame.ts';
 import type { TracedRun } from '../../src/ui/figure/step-scene.ts';
 import { templateOf } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
-import type { StoryStep } from '../../src/ui/narration/story-step.ts';
+import { asLessonStep, type StoryStep } from '../../src/ui/narration/story-step.ts';
 import { actionStory } from '../../src/ui/replay/action-story.ts';
 import { AREAS } from '../../src/ui/scene/testing/story-problems.ts';
 import type { TraceWindow } from '../../src/ui/trace/trace-window.ts';
@@ -61,8 +61,9 @@ function momentOf({ step, frame }: StepPicture, first: StoryStep, trace: TraceWi
     return { atUs, sinceUs, action: step.root, captionEvidence: step.evidence };
   }
   if (step.kind === 'motion') return { atUs, sinceUs: first.atUs, captionEvidence: step.evidence };
+  const shown = asLessonStep(step)?.recalled ?? step;
   const own = step.kind === 'lesson' ? undefined : [observedAll([step.event]) ?? []].flat();
-  return { atUs, sinceUs: earliestUsOf(frame, trace, step.atUs), captionEvidence: own };
+  return { atUs: shown.standUs, sinceUs: earliestUsOf(frame, trace, shown.atUs), captionEvidence: own };
 }
 
 export const heldFramesOf = (trace: TraceWindow, pictures: readonly StepPicture[]): readonly HeldFrame[] =>

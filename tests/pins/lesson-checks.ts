@@ -1,6 +1,8 @@
 /** Everything that is checked for each lesson, from one run. */
 import { basename } from 'node:path';
 import { expect } from 'vitest';
+import { auditLesson } from '../audit/subjects.ts';
+import { problemsOf } from '../audit/held-frames.ts';
 import {
   counterexampleFolders,
   expectedAnswers,
@@ -91,10 +93,10 @@ const badNumbers = ({ svg }: StepPicture): readonly string[] => svg.match(/NaN|I
 const problemsIn = (
   look: string,
   pictures: readonly StepPicture[],
-  problemsOf: (picture: StepPicture) => readonly string[],
+  find: (picture: StepPicture) => readonly string[],
 ): readonly string[] =>
   pictures.flatMap((picture) =>
-    problemsOf(picture).map((text) => `${picture.step.what.code} (${look}): ${text}`),
+    find(picture).map((text) => `${picture.step.what.code} (${look}): ${text}`),
   );
 
 export async function checkLesson(name: string, folder: string): Promise<void> {
@@ -120,7 +122,7 @@ export async function checkLesson(name: string, folder: string): Promise<void> {
   }
   if (IS_FULL_RUN || CHECKED_IN_MOTION.includes(lesson.id))
     problems.push(...problemsIn('in motion', playedPictures(run, { ...PINNED, shares: [0.5] }), badNumbers));
-  expect(problems).toEqual([]);
+  expect([...problems, ...problemsOf(auditLesson(run))]).toEqual([]);
   // Another seed than the page's gives other names, tie-breaks and delays.
   if (IS_FULL_RUN) expectOutcome(await runLesson(lesson, 'step', { seed: 7 }), expectedAnswers(folder));
 }

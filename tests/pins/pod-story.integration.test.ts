@@ -1,4 +1,5 @@
 import { afterAll, describe, expect, test } from 'vitest';
+import { auditPictures, problemsOf } from '../audit/held-frames.ts';
 import { stepPictures } from '../../scripts/screens/step-pictures.ts';
 import type { NoteEvent } from '../../src/protocol/trace.ts';
 import { frameProblems, textsOf } from '../../src/ui/diagram/testing/frame-problems.ts';
@@ -46,7 +47,9 @@ const captionsOf = (steps: Steps): string =>
 test.each(Object.keys(SCENE_EXAMPLES))('pod-paths/%s is true and legible, and matches its pin', (name) => {
   const scene = sceneOf(name);
   const [steps, chinese] = [play(name), translatorFor('zh-CN')];
-  expectPin(`pod-paths/${name}`, pinOf(stepPictures(scene, steps, PINNED).map(pinnedStepOf)));
+  const pictures = stepPictures(scene, steps, PINNED);
+  expectPin(`pod-paths/${name}`, pinOf(pictures.map(pinnedStepOf)));
+  expect(problemsOf(auditPictures(scene.trace, pictures))).toEqual([]);
   expect(storyProblems(scene.trace, steps, t)).toEqual([]);
   expect(storyProblems(scene.trace, scene.stepsIn(chinese), chinese)).toEqual([]);
 });

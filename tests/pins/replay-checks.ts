@@ -1,5 +1,6 @@
 /** Everything that is checked for each example replay, from one run. */
 import { expect } from 'vitest';
+import { auditPictures, problemsOf } from '../audit/held-frames.ts';
 import { stepPictures } from '../../scripts/screens/step-pictures.ts';
 import { frameProblems, textsOf } from '../../src/ui/diagram/testing/frame-problems.ts';
 import { loadCatalog } from '../../src/ui/kit/catalog.ts';
@@ -99,7 +100,9 @@ export function checkReplay(name: CaseName, played: PlayedCase): void {
   const english = stories[0]?.steps ?? [];
   const line = CASES[name].lines.at(-1) ?? '';
   expectPin(`transcripts/${name}`, stories.map(({ t, steps }) => transcriptOf(line, steps, t)).join('\n'));
-  expectPin(`replays/${name}`, pinOf(stepPictures(played, english, PINNED).map(pinnedStepOf)));
+  const pictures = stepPictures(played, english, PINNED);
+  expectPin(`replays/${name}`, pinOf(pictures.map(pinnedStepOf)));
+  expect(problemsOf(auditPictures(trace, pictures))).toEqual([]);
   for (const { t, steps } of stories) {
     expect(storyProblems(trace, steps, t)).toEqual([]);
     expect(steps.filter(isStageStep).length).toBeLessThanOrEqual(10);

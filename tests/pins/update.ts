@@ -36,6 +36,7 @@ const filesIn = (folder: string): readonly string[] =>
 const SNAPSHOTS: Readonly<Record<string, readonly string[]>> = {
   'tests/integration/cluster/transcripts.test.ts': filesIn('tests/integration/cluster/transcripts'),
   'src/ui/narration/story/transcripts.integration.test.ts': filesIn('src/ui/narration/story/transcripts'),
+  'tests/audit/commands-': filesIn('tests/audit/captions'),
   'src/app/first-page/first-pose.integration.test.ts': ['src/app/first-page/first-pose.json'],
 };
 

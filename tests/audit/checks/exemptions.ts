@@ -8,4 +8,6 @@ interface Exemption {
   readonly reason: string;
 }
 
-export const EXEMPTIONS: readonly Exemption[] = [];
+export const EXEMPTIONS: readonly Exemption[] = [
+  { check: 'values', pattern: / kubeconfig$/, reason: 'The card shows the kubeconfig that every cluster starts with, which the trace does not record.' },
+];

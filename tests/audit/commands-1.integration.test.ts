@@ -1,0 +1,3 @@
+import { testQuickCases } from './quick-cases.ts';
+
+testQuickCases(1);
