@@ -12,6 +12,8 @@ export interface Scrape {
   readonly atUs: number;
   /** The response's status code; empty after a timeout. */
   readonly code: string;
+  readonly request: HopEvent;
+  readonly response: HopEvent | undefined;
 }
 
 /** The finished scrapes of a part or a Pod, oldest first. */
@@ -35,7 +37,7 @@ export function scrapesOf(
       const response = responseTo(trace, hop, Math.min(us, hop.atUs + SCRAPE_TIMEOUT_IN_US));
       // The timer starts a moment before the request is sent.
       const isOver = response !== undefined || hop.atUs + SCRAPE_TIMEOUT_IN_US * 0.999 <= us;
-      return isOver ? { atUs: hop.atUs, code: response?.verb ?? '' } : [];
+      return isOver ? { atUs: hop.atUs, code: response?.verb ?? '', request: hop, response } : [];
     });
 }
 

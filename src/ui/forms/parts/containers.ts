@@ -1,4 +1,5 @@
 /** An open Pod, its containers and images, and messages about them. */
+import type { Cited, Evidence } from '../../../protocol/evidence.ts';
 import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { elide, wrapText } from '../../diagram/measure-text.ts';
 import type { Note, PodState } from '../../shapes/poses/pose.ts';
@@ -18,7 +19,7 @@ import {
 import { blockLook, openPodShape } from '../../shapes/things/pod.ts';
 import { shortImage } from '../../story/poses/names.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
-import { EMPTY, outcomeMark } from './marks.ts';
+import { EMPTY, outcomeMark, statusBox } from './marks.ts';
 import type { PodOnNode } from './pod-on-node.ts';
 
 /** An open Pod. `status` is at the end of its heading. */
@@ -46,6 +47,12 @@ export const podFrame = (
     ...content,
   );
 
+/** The kubelet knows a status before the Pod's record has it. */
+export const podStatusBox = (note: Note, { onNode }: PodOnNode, scale: Scale): Box => ({
+  ...statusBox(note, scale),
+  evidence: onNode,
+});
+
 /** What kubectl prints as the Pod's status. */
 export function statusOf({ row: own }: PodOnNode): Note {
   const text = own?.status ?? 'Pending';
@@ -56,7 +63,7 @@ export function statusOf({ row: own }: PodOnNode): Note {
   };
 }
 
-export interface ContainerView {
+export interface ContainerView extends Cited {
   readonly name: string;
   readonly state: PodState;
   readonly note: string;
@@ -66,7 +73,7 @@ export interface ContainerView {
 }
 
 export function containerBlock(
-  { name, state, note, colour, isSubject }: ContainerView,
+  { name, state, note, colour, isSubject, evidence }: ContainerView,
   scale: Scale,
   options: BoxOptions,
   ...more: readonly Child[]
@@ -74,6 +81,7 @@ export function containerBlock(
   const { paint, ink } = blockLook({ state, isOutdated: false }, colour);
   return centred(
     {
+      evidence,
       gap: 2,
       padding: scale.gap,
       paint: { ...paint, radius: 10, ...(isSubject && { stroke: 'var(--barrier)', strokeWidth: 5 }) },
@@ -110,11 +118,13 @@ export interface Message {
   readonly title: string;
   readonly lines: readonly string[];
   readonly isError: boolean;
+  /** Undefined for an empty prompt. */
+  readonly evidence: Evidence | undefined;
 }
 
 /** A command's output, a log line or an Event. */
 export function messageBox(
-  { title, lines, isError }: Message,
+  { title, lines, isError, evidence }: Message,
   { scale, isNarrow, area }: Sketch,
   width = area.width,
 ): Box {
@@ -125,6 +135,7 @@ export function messageBox(
   return column(
     {
       id: 'message',
+      evidence,
       gap: 2,
       padding: [scale.gap, scale.padding],
       paint: surface(isError ? tint(colour, 0.07) : GROUND, { stroke: colour, strokeWidth: 1.5, radius: 10 }),

@@ -1,4 +1,5 @@
 /** Bounds a list, and counts what the picture leaves out. */
+import { counted, type Cited, type Evidence } from '../../../protocol/evidence.ts';
 import type { Child } from '../../diagram/box.ts';
 import type { TextCode, Translate } from '../../kit/i18n.ts';
 import { bold, centred, GROUND, LINE, type Scale, surface, word } from '../../shapes/basics.ts';
@@ -20,13 +21,22 @@ export const keep = <Item>(
   ...tests: readonly ((item: Item) => boolean)[]
 ): readonly Item[] => keepTop(items, max, (item) => -[...tests, () => true].findIndex((test) => test(item)));
 
+/** What a list leaves out. A bare number is for the entries of a card, which has the evidence. */
+type Rest = number | readonly Cited[];
+
+const countOf = (rest: Rest): { readonly n: number; readonly evidence?: Evidence } =>
+  typeof rest === 'number' ? { n: rest } : { n: rest.length, evidence: counted(rest) };
+
 /** Counts what a list leaves out. */
-export const moreLine = (
-  n: number,
+export function moreLine(
+  rest: Rest,
   { label }: Scale,
   t: Translate,
   key: TextCode = 'form.pods.more',
-): Child => n > 0 && word(t(key, { n }), label, 'var(--t2)');
+): Child {
+  const { n, evidence } = countOf(rest);
+  return n > 0 && { ...word(t(key, { n }), label, 'var(--t2)'), evidence };
+}
 
 /** The first `max` boxes, and a note that counts the others. */
 export const bounded = (boxes: readonly Child[], max: number, scale: Scale, t: Translate): Child[] => [
@@ -45,9 +55,13 @@ type Kind =
   | 'values'
   | 'volumes';
 
-export const moreBox = (kind: Kind, n: number, { label, gap }: Scale, t: Translate): Child =>
-  n > 0 &&
-  centred(
-    { id: `more:${kind}`, padding: [1, gap], paint: surface(GROUND, { stroke: LINE }) },
-    bold(t(`form.more.${kind}`, { n }), Math.max(13, label - 2), 'var(--t2)'),
+export function moreBox(kind: Kind, rest: Rest, { label, gap }: Scale, t: Translate): Child {
+  const { n, evidence } = countOf(rest);
+  return (
+    n > 0 &&
+    centred(
+      { id: `more:${kind}`, evidence, padding: [1, gap], paint: surface(GROUND, { stroke: LINE }) },
+      bold(t(`form.more.${kind}`, { n }), Math.max(13, label - 2), 'var(--t2)'),
+    )
   );
+}

@@ -1,13 +1,16 @@
 /** The pieces of a gauge: a tank, its level, and a line to compare it with. */
-import { inferred } from '../../../protocol/evidence.ts';
+import { type Evidence, inferred } from '../../../protocol/evidence.ts';
 import { column, row } from '../../diagram/box.ts';
 import type { Surface } from '../../diagram/frame.ts';
 import { bottomOf, centreOf, point, type Rect } from '../../diagram/geometry.ts';
 import { bold, INK, LINE, QUIET, surface, tint, TONES, word } from '../../shapes/basics.ts';
 import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
 
-export const drawTank = (sketch: Sketch, id: string, at: Rect): void =>
-  sketch.paint(`tank:${id}`, surface(tint(QUIET, 0.07), { stroke: LINE, radius: 9 }), at);
+/** `evidence` is that of its levels. */
+export function drawTank(sketch: Sketch, id: string, at: Rect, evidence: Evidence): void {
+  const paint = surface(tint(QUIET, 0.07), { stroke: LINE, radius: 9 });
+  sketch.fill(row({ id: `tank:${id}`, paint, evidence }), at);
+}
 
 /** A level that is yet to come, or is gone. */
 export const ghostOf = (colour: string): Surface =>

@@ -2,7 +2,9 @@
 import { keyOf } from '../../../kube/json/value.ts';
 import { parseImageReference } from '../../../kube/notation/image-reference.ts';
 import type { Container, Pod, Volume } from '../../../kube/types/pod.ts';
-import { type Cited, deleted, stored } from '../../../protocol/evidence.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import { latestHop } from './sources.ts';
+import { allOf, type Cited, deleted, type Evidence, stateOf, stored } from '../../../protocol/evidence.ts';
 import type { ContainerRow, ImageRow, PodRow, RuntimeDetail } from '../../../protocol/view-state.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { pickPod, podHistories, type PodSample } from '../../trace/kubelet/pod-history.ts';
@@ -15,6 +17,8 @@ import type { FormReading } from '../form.ts';
 export interface PodOnNode extends Cited {
   readonly key: string;
   readonly pod: Pod;
+  /** The Pod, and the states of its kubelet and its runtime. */
+  readonly onNode: Evidence;
   /** The container that the picture is about. By default, the first app container. */
   readonly main: Container;
   readonly name: string;
@@ -43,9 +47,12 @@ export function podOnNode(reading: FormReading, key = reading.key): PodOnNode | 
   const isOwn = (one: { readonly pod: string }) => one.pod === keyOf(pod);
   const history = pickPod(podHistories(trace, `kubelet/${node}`, us), [key], us) ?? [];
   const samples = history.filter(({ atUs, row }) => atUs <= us && row.key === keyOf(pod));
+  const evidence = (trace.objectAt(key, us) ? stored : deleted)(key, pod);
+  const parts = [`kubelet/${node}`, runtime].filter((part) => trace.viewStateAt(part, us));
   return {
     key,
-    evidence: (trace.objectAt(key, us) ? stored : deleted)(key, pod),
+    evidence,
+    onNode: allOf(evidence, ...parts.map((part) => stateOf(part))),
     pod,
     main,
     node,
@@ -58,6 +65,21 @@ export function podOnNode(reading: FormReading, key = reading.key): PodOnNode | 
     sandboxes: sandboxes.filter(isOwn),
   };
 }
+
+/** The kubelet's latest CRI call of one of these kinds, about the Pod or its main container. */
+export const lastCallOf = (
+  reading: FormReading,
+  { key, node, pod, main }: PodOnNode,
+  ...verbs: readonly string[]
+): HopEvent | undefined =>
+  latestHop(
+    reading,
+    ({ from, subject, verb, label }) =>
+      subject === key &&
+      from === `kubelet/${node}` &&
+      verbs.includes(verb) &&
+      [keyOf(pod), `${keyOf(pod)}/${main.name}`].includes(label),
+  );
 
 /** In the order in which they start. */
 export const containersOf = ({ spec }: Pick<Pod, 'spec'>): readonly Container[] => [

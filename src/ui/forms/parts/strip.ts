@@ -1,4 +1,5 @@
 /** A time strip inside a form. */
+import type { Evidence } from '../../../protocol/evidence.ts';
 import type { TimeStrip } from '../../cluster-model/history/strip.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import type { Item } from '../../diagram/frame.ts';
@@ -25,19 +26,28 @@ const metricsOf = ({ scale: { subject, label }, isNarrow }: Sketch): StripMetric
 export const stripRoom = (sketch: Sketch, strip: TimeStrip, grow = 1): Box =>
   row({ id: STRIP_ID, grow, height: stripHeightOf(strip, sketch.area.width, metricsOf(sketch)) });
 
-function addItems(sketch: Sketch, items: readonly Item[]): void {
-  sketch.items.push(...items.map((item) => ({ ...item, parent: item.parent || FORM_ID })));
+function addItems(sketch: Sketch, items: readonly Item[], evidence: Evidence): void {
+  sketch.items.push(...items.map((item) => (item.parent ? item : { ...item, parent: FORM_ID, evidence })));
 }
 
-export function drawStrip(sketch: Sketch, strip: TimeStrip): StripPlaces & { readonly area: Rect } {
+export function drawStrip(
+  sketch: Sketch,
+  strip: TimeStrip,
+  evidence: Evidence,
+): StripPlaces & { readonly area: Rect } {
   const [area, metrics] = [sketch.rectOf(STRIP_ID), metricsOf(sketch)];
-  addItems(sketch, stripItems(strip, area, metrics));
+  addItems(sketch, stripItems(strip, area, metrics), evidence);
   return { ...stripPlacesOf(strip, area, metrics), area };
 }
 
 /** Fills the sketch with a picture, and the time strip below it. */
-export function fillAboveStrip(sketch: Sketch, picture: Box, strip: TimeStrip | undefined): void {
+export function fillAboveStrip(
+  sketch: Sketch,
+  picture: Box,
+  strip: TimeStrip | undefined,
+  evidence: Evidence,
+): void {
   const room = strip && row({ id: STRIP_ID, height: stripHeightOf(strip, sketch.area.width) });
   sketch.fill(column({ gap: sketch.scale.gap * 1.5 }, { ...picture, grow: 1 }, room));
-  if (strip) addItems(sketch, stripItems(strip, sketch.rectOf(STRIP_ID)));
+  if (strip) addItems(sketch, stripItems(strip, sketch.rectOf(STRIP_ID)), evidence);
 }

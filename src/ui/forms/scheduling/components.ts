@@ -1,7 +1,10 @@
 /** The components that take part in a placement, each with only what it holds. */
-import type { KubeObject } from '../../../kube/json/value.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
+import { citeNodes } from '../parts/sources.ts';
+import { counted } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, wrapped } from '../../diagram/box.ts';
 import { clamp } from '../../diagram/geometry.ts';
 import { milliCpuToCores } from '../../narration/decision/captions.ts';
@@ -51,28 +54,41 @@ export function componentCard(
   );
 }
 
-function countsBox(owner: KubeObject, { reading: { cluster, t }, nodes }: Placement, scale: Scale): Child {
+function countsBox({ key, object: owner }: KeyedObject, { reading, nodes }: Placement, scale: Scale): Child {
+  const { cluster, t } = reading;
   const template = templateSpecOf(owner);
   const isDaemon = owner.kind === 'DaemonSet' && template !== undefined;
-  const desired = isDaemon
-    ? nodes.filter(({ object }) => isEligible(template, object)).length
-    : specOf(owner).replicas;
+  const eligible = isDaemon ? nodes.filter(({ object }) => isEligible(template, object)) : undefined;
+  const desired = eligible?.length ?? specOf(owner).replicas;
   if (desired === undefined) return false;
-  const actual = cluster.podsOf(owner).filter(isPodActive).length;
+  const pods = cluster.podsOf(owner).filter(isPodActive);
+  const actual = pods.length;
   const colour = desired === actual ? TONES.good : TONES.warning;
   const small = { ...scale, subject: scale.subject * 0.7 };
   return row(
     { gap: scale.gap * 2, justify: 'centre', align: 'start' },
-    figure(`${desired}`, t(isDaemon ? 'form.placement.eligible' : 'form.placement.desired'), colour, small),
+    {
+      ...figure(
+        `${desired}`,
+        t(isDaemon ? 'form.placement.eligible' : 'form.placement.desired'),
+        colour,
+        small,
+      ),
+      evidence: eligible ? counted(citeNodes(reading, eligible)) : cluster.evidenceOf(key),
+    },
     bold(desired === actual ? '=' : '≠', small.subject * 2.1, colour),
-    figure(`${actual}`, t('form.placement.actual', { count: actual }), colour, small),
+    {
+      ...figure(`${actual}`, t('form.placement.actual', { count: actual }), colour, small),
+      evidence: counted(pods.map(citePod)),
+    },
   );
 }
 
 export function controllersCard(placement: Placement, scale: Scale, width: number): Child {
   const { reading, object } = placement;
   if (!reading.has('with:controllers')) return false;
-  const owner = object?.kind === 'Pod' ? reading.cluster.ownerOf(object)?.object : object;
+  const owner =
+    object?.kind === 'Pod' ? reading.cluster.ownerOf(object) : object && { key: reading.key, object };
   const isEvicted = object?.kind === 'Pod' && disruptionOf(object as Pod) === 'DeletionByTaintManager';
   return componentCard(
     'controllers',
@@ -131,8 +147,17 @@ const stuckBox = (pods: readonly Pod[], scale: Scale): Child =>
   );
 
 /** A Pod that still waits matters more than those that were bound. */
-const boundCountOf = ({ waiting, ownPods, reading }: Placement): number =>
-  waiting.length > 0 ? 0 : ownPods.filter((pod) => isNewlyBound(pod, reading)).length;
+const boundPodsOf = ({ waiting, ownPods, reading }: Placement): readonly Pod[] =>
+  waiting.length > 0 ? [] : ownPods.filter((pod) => isNewlyBound(pod, reading));
+
+const boundBox = (pods: readonly Pod[], { t }: Reading, scale: Scale): Child =>
+  pods.length > 0 && {
+    ...statusBox(
+      { text: t('form.placement.bound', { count: pods.length }), tone: 'good' },
+      { ...scale, label: scale.subject },
+    ),
+    evidence: counted(pods.map(citePod)),
+  };
 
 export function schedulerCard(
   placement: Placement,
@@ -144,7 +169,8 @@ export function schedulerCard(
   const failure = decision && failedRunOf(decision)?.failure;
   const hasScores = verdicts !== undefined && verdicts.plugins.length > 0;
   const isSubject = reading.subjects.includes(SCHEDULER);
-  const count = isSubject ? boundCountOf(placement) : 0;
+  const bound = isSubject ? boundPodsOf(placement) : [];
+  const count = bound.length;
   const isCramped = failure !== undefined && scale === SMALL;
   const hasQueue =
     !isCramped && !reading.has('hide:queue') && (waiting.length > 0 || !(isBrief || hasScores || count > 0));
@@ -154,15 +180,11 @@ export function schedulerCard(
     scale,
     isSubject && stuckBox(waiting, scale),
     hasQueue && queueBox(placement, scale, inner, trackWidth),
-    count > 0 &&
-      statusBox(
-        { text: reading.t('form.placement.bound', { count }), tone: 'good' },
-        { ...scale, label: scale.subject },
-      ),
+    boundBox(bound, reading, scale),
     hasScores && scoreLegend({ ...verdicts, footnote: '' }, scale, inner, false),
     failure &&
       column(
-        { cue: 0.5 },
+        { cue: 0.5, evidence: verdicts?.evidence },
         statusBox({ text: 'Pending: SchedulerError', tone: 'bad' }, scale),
         paragraph(failure.error.message, scale.label, inner, TONES.bad),
       ),

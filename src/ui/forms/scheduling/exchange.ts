@@ -1,10 +1,11 @@
 /** kubectl above kube-apiserver, with its latest write and the response between them. */
+import { observed, type Cited, type Evidence } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { bottomOf, point, rightOf } from '../../diagram/geometry.ts';
 import { wrapText } from '../../diagram/measure-text.ts';
 import { verbWithReason } from '../../narration/event-text.ts';
-import { SECOND_IN_US } from '../../trace/hop-search.ts';
+import { responseTo, SECOND_IN_US } from '../../trace/hop-search.ts';
 import { latestCommandContaining, type TerminalCommand } from '../../trace/terminal-commands.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { spanOf } from '../../shapes/timing.ts';
@@ -30,14 +31,17 @@ const ATTEMPTS_MAX = 4;
 
 export interface Exchange {
   readonly command: string;
+  /** The command's prompt and output. */
+  readonly printed: Evidence | undefined;
   readonly request: HopEvent | undefined;
+  readonly response: HopEvent | undefined;
   /** The response's status code, or empty. */
   readonly status: string;
   readonly error: string;
   /** The last line of a command that has just succeeded. */
   readonly result: string;
   /** The same request's latest attempts, including this one. */
-  readonly attempts: readonly { readonly atUs: number; readonly isOk: boolean }[];
+  readonly attempts: readonly (Cited & { readonly atUs: number; readonly isOk: boolean })[];
 }
 
 export const isEviction = (hop: HopEvent | undefined): boolean => hop?.label.includes('/eviction') === true;
@@ -64,20 +68,24 @@ export function readExchange(reading: Reading, text: string, concerns: (hop: Hop
     (one): one is HopEvent =>
       one.kind === 'hop' && one.from === KUBECTL && one.verb !== 'GET' && concerns(one),
   );
-  const statusOf = (hop: HopEvent | undefined) => {
-    const answer = hop && trace.answerOf(hop.exchange);
-    return answer && answer.atUs <= us ? answer.verb : '';
-  };
+  const responseOf = (hop: HopEvent | undefined) => hop && responseTo(trace, hop, us);
+  const statusOf = (hop: HopEvent | undefined) => responseOf(hop)?.verb ?? '';
   const request = reading.has('hide:request') ? undefined : writes.at(-1);
   const status = statusOf(request);
   return {
+    printed: command && observed(command.prompt, ...command.output),
     request,
+    response: responseOf(request),
     status,
     ...(command ? wordsOf(command, sinceUs, /^[45]/.test(status)) : { command: '', error: '', result: '' }),
     attempts: writes
       .filter((hop) => hop.label === writes.at(-1)?.label && statusOf(hop) !== '')
       .slice(-ATTEMPTS_MAX)
-      .map((hop) => ({ atUs: hop.atUs, isOk: statusOf(hop).startsWith('2') })),
+      .map((hop) => ({
+        atUs: hop.atUs,
+        isOk: statusOf(hop).startsWith('2'),
+        evidence: observed(hop, responseOf(hop)),
+      })),
   };
 }
 
@@ -86,10 +94,10 @@ function attemptsBox({ attempts }: Exchange, { t, sinceUs }: Reading, { label }:
   const length = (width - ATTEMPTS_MAX * size) / (ATTEMPTS_MAX - 1);
   return row(
     { id: 'attempts' },
-    ...attempts.map(({ atUs, isOk }, i) => {
+    ...attempts.map(({ atUs, isOk, evidence }, i) => {
       const seconds = Math.round((atUs - (attempts[i - 1]?.atUs ?? atUs)) / SECOND_IN_US);
       return row(
-        { id: `attempt:${atUs}`, ...(atUs > sinceUs && { cue: 0.3 + 0.15 * i }) },
+        { id: `attempt:${atUs}`, evidence, ...(atUs > sinceUs && { cue: 0.3 + 0.15 * i }) },
         i > 0 &&
           centred(
             { width: length },
@@ -117,7 +125,7 @@ export function exchangeBox(exchange: Exchange, reading: Reading, scale: Scale, 
       'client',
       reading,
       scale,
-      column({}, ...lines.map((line) => code(line, size))),
+      column({ evidence: exchange.printed }, ...lines.map((line) => code(line, size))),
       error !== '' && { ...paragraph(error, size, inner, TONES.bad), cue: 0.85 },
       result !== '' && paragraph(result, size, inner, TONES.good),
       attempts.length > 1 && attemptsBox(exchange, reading, scale, inner),
@@ -127,7 +135,11 @@ export function exchangeBox(exchange: Exchange, reading: Reading, scale: Scale, 
   );
 }
 
-export function drawExchange(sketch: Sketch, { request, status, command }: Exchange, reading: Reading): void {
+export function drawExchange(
+  sketch: Sketch,
+  { request, response, status, command }: Exchange,
+  reading: Reading,
+): void {
   if (reading.has('hide:link')) return;
   const { t } = reading;
   const [from, to] = [sketch.rectOf('client'), sketch.rectOf('apiserver')];
@@ -136,15 +148,16 @@ export function drawExchange(sketch: Sketch, { request, status, command }: Excha
   const scale = { ...sketch.scale, subject: size, label: size };
   if (request === undefined)
     return sketch.wire('link', [point(from.x + 20, top), point(from.x + 20, bottom)], { colour: LINE });
-  const lane = (index: number, verb: string, colour: string) => {
+  const lane = (index: number, hop: HopEvent, verb: string, colour: string) => {
+    const evidence = observed(hop);
     const [x, span] = [index === 0 ? from.x + 20 : rightOf(from) - 20, spanOf(index, 2)];
     const points = index === 0 ? [point(x, top), point(x, bottom)] : [point(x, bottom), point(x, top)];
     const id = `lane:${index}:${verb}`;
-    sketch.wire(`${id}:${request.id}`, points, { colour, width: 4, hasArrow: true, span });
+    sketch.wire(`${id}:${request.id}`, points, { colour, width: 4, evidence, span });
     sketch.send(envelope(`${id}:packet`, colour, scale.label), points, span);
     sketch.label(
       id,
-      { ...trailLabel(index, verb, colour, scale), cue: span[0] },
+      { ...trailLabel(index, verb, colour, scale, evidence), cue: span[0] },
       point(x + (index === 0 ? 10 : -10), (top + bottom) / 2 + (index - 0.5) * (scale.label + 17)),
       index === 0 ? ANCHORS.left : ANCHORS.right,
     );
@@ -152,12 +165,13 @@ export function drawExchange(sketch: Sketch, { request, status, command }: Excha
   const isCordon = command.startsWith('drain') && request.verb === 'PATCH';
   lane(
     0,
+    request,
     isEviction(request) ? t('form.budget.evict') : isCordon ? t('form.budget.cordon') : request.verb,
     REQUEST_COLOUR,
   );
-  if (status === '') return;
+  if (response === undefined) return;
   const isOk = status.startsWith('2');
-  lane(1, sketch.isNarrow ? status : verbWithReason(status), TONES[isOk ? 'good' : 'bad']);
+  lane(1, response, sketch.isNarrow ? status : verbWithReason(status), TONES[isOk ? 'good' : 'bad']);
   if (!isOk)
     sketch.label(
       'refusal',

@@ -64,7 +64,10 @@ function outsideBox({ name, ghost, gone }: NodeRow, size: Size, { scale, t }: Ro
     return gone && row({}, row({ width: 10 }), tileBox(gone, { ...size, width: size.width - 10 }, scale, t));
   const mark = outcomeMark(false, scale.label * 1.2);
   const own = { ...size, width: size.width - mark.width - 4 };
-  const box = ghostBox(`barred:${name}`, ghost.colour && ghost.name, TONES.bad, own, scale);
+  const box = {
+    ...ghostBox(`barred:${name}`, ghost.colour && ghost.name, TONES.bad, own, scale),
+    evidence: ghost.evidence,
+  };
   const words = [scale.label, SMALL.label].map((one) => bold(ghost.name, one, TONES.bad));
   const wrapped = centred({}, ...ghost.name.split(' ').map((part) => bold(part, SMALL.label, TONES.bad)));
   const label = firstFitting([...words, wrapped, row({})], { width: own.width - 4 }, (one) => one);
@@ -105,9 +108,10 @@ function blocksOf(
           .filter(({ state }) => state === 'terminating')
           .map((pod) => block({ ...pod, name: `${pod.name} · Terminating` }, half)),
       ),
-      slot(widthOf(ghost), (width) =>
-        ghostBox(`tried:${name}`, ghost.name, ghost.colour, { width, height: half }, scale),
-      ),
+      slot(widthOf(ghost), (width) => ({
+        ...ghostBox(`tried:${name}`, ghost.name, ghost.colour, { width, height: half }, scale),
+        evidence: ghost.evidence,
+      })),
     ),
     rest,
   );
@@ -144,6 +148,7 @@ function freePart(
           scale,
           overflows ? 2 : 6,
         ),
+        evidence: ghost.evidence,
         cue: TRIED_CUE,
       },
     barrier && rest > 14 && row({ id: `barrier:${name}`, width: rest, height, paint: barrierPaint(barrier) }),
@@ -219,7 +224,7 @@ function outcomeBox({ candidate, idle, name }: NodeRow, size: Size, { scale, ver
   if (candidate.points.length > 0) {
     const title = word(t('form.placement.score'), label, 'var(--t2)');
     return row(
-      { gap: 8 },
+      { gap: 8, evidence: verdicts.evidence },
       title,
       scoreBar(verdicts, candidate, { width: size.width - title.width - 8, height: size.height - 2 }),
     );
@@ -228,7 +233,7 @@ function outcomeBox({ candidate, idle, name }: NodeRow, size: Size, { scale, ver
   const line = verdictLine(error ?? verdict, Math.min(subject, 22), size.width);
   const reason = word(error ? t('form.placement.passed') : detail, label, 'var(--t2)');
   return row(
-    { id: `verdict:${name}`, gap: 12, cue: VERDICT_CUE },
+    { id: `verdict:${name}`, evidence: verdicts.evidence, gap: 12, cue: VERDICT_CUE },
     line,
     line.width + reason.width + 12 <= size.width && reason,
   );
@@ -277,6 +282,7 @@ export function nodeRowBox(node: NodeRow, style: RowStyle): Box {
   return column(
     {
       ...nodeShape(name, { outline: isChosen ? 'var(--now)' : node.isSubject === true && 'var(--barrier)' }),
+      evidence: node.evidence,
       grow: 1,
       width: style.width,
       justify: 'centre',

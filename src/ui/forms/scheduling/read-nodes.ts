@@ -4,6 +4,8 @@ import { matchesRequiredNodeAffinity } from '../../../kube/pods/node-selector.ts
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
+import { inferred, stored, type Cited } from '../../../protocol/evidence.ts';
 import type { PreemptionResult } from '../../../protocol/view-state.ts';
 import { milliCpuToCores } from '../../narration/decision/captions.ts';
 import type { Candidate } from '../../shapes/poses/close-up-pose.ts';
@@ -23,14 +25,14 @@ const ZONE_LABEL = 'topology.kubernetes.io/zone';
 const WAIT_MIN_IN_SECONDS = 30;
 
 /** A Pod that is not on the node. One that is `barred` stays outside the track. */
-export interface Ghost {
+export interface Ghost extends Cited {
   readonly kind: 'fits' | 'idle' | 'refused' | 'barred' | 'nominated';
   readonly name: string;
   readonly colour: string;
   readonly milliCpu: number;
 }
 
-export interface NodeRow {
+export interface NodeRow extends Cited {
   /** The step points at it. */
   readonly isSubject?: boolean;
   readonly name: string;
@@ -108,27 +110,35 @@ function trialOf({ name, barrier, verdict }: Candidate, { decision }: Placement)
 }
 
 /** A DaemonSet has a place on each eligible node. */
-function vacancyOn(node: SceneNode, { reading: { cluster, t }, object }: Placement): Ghost | undefined {
+function vacancyOn(node: SceneNode, { reading: { cluster, t, key }, object }: Placement): Ghost | undefined {
   const owner = object?.kind === 'Pod' ? cluster.ownerOf(object)?.object : object;
   const spec = owner?.kind === 'DaemonSet' ? templateSpecOf(owner) : undefined;
   if (!owner || !spec || !isEligible(spec, node.object)) return undefined;
   const isTaken = node.pods.some((pod) => cluster.ownerOf(pod.object)?.object === owner);
-  return isTaken ? undefined : { kind: 'idle', name: t('form.placement.vacant'), colour: '', milliCpu: 0 };
+  const evidence = inferred('scheduling', [
+    cluster.evidenceOf(key),
+    cluster.evidenceOf(`nodes/${node.name}`),
+  ]);
+  return isTaken
+    ? undefined
+    : { kind: 'idle', name: t('form.placement.vacant'), colour: '', milliCpu: 0, evidence };
 }
 
 function ghostOn(node: SceneNode, candidate: Candidate | undefined, placement: Placement): Ghost | undefined {
-  const { reading, followed } = placement;
-  if (followed && candidate && followed.spec.nodeName !== node.name) {
+  const { reading, followed, verdicts } = placement;
+  if (followed && verdicts && candidate && followed.spec.nodeName !== node.name) {
     const isNominated = candidate.victims.length > 0 && nominationOf(followed, reading) === node.name;
     const kind = isNominated ? 'nominated' : trialOf(candidate, placement);
     return {
       ...tileOf(followed, placement),
+      evidence: verdicts.evidence,
       kind,
       ...(kind === 'idle' && { name: reading.t('form.placement.wouldFit') }),
     };
   }
+  const evidence = inferred('scheduling', [reading.cluster.evidenceOf(`nodes/${node.name}`)]);
   return reading.has('with:others') && hardTaintsOf(node.object).length > 0
-    ? { kind: 'barred', name: reading.t('form.placement.others'), colour: '', milliCpu: 0 }
+    ? { kind: 'barred', name: reading.t('form.placement.others'), colour: '', milliCpu: 0, evidence }
     : vacancyOn(node, placement);
 }
 
@@ -206,6 +216,7 @@ function rowOf(node: SceneNode, placement: Placement): NodeRow {
   const count = relevant.length - shown.length;
   return {
     name,
+    evidence: stored(`nodes/${name}`, object),
     candidate,
     ...marksOn(node, placement),
     allocatableInMilliCpu: allocatable.milliCpu,
@@ -245,6 +256,8 @@ export function nodeRowsOf(placement: Placement): readonly NodeRow[] {
 export interface Spread {
   readonly colour: string;
   readonly counts: ReadonlyMap<string, number>;
+  /** The Pods behind each count. */
+  readonly pods: ReadonlyMap<string, readonly Cited[]>;
   readonly fewest: number;
   /** Undefined if a question hides it. */
   readonly maxSkew: number | undefined;
@@ -255,7 +268,7 @@ export function readSpread(placement: Placement): Spread | undefined {
   const { nodes, object, spec, reading } = placement;
   const constraint = spreadOf(placement);
   if (!constraint || !object || !spec) return undefined;
-  const counts = new Map<string, number>();
+  const pods = new Map<string, readonly Cited[]>();
   for (const node of nodes) {
     const zone = zoneOf(node, placement);
     if (zone === '' || !matchesRequiredNodeAffinity(spec, node.object)) continue;
@@ -264,16 +277,18 @@ export function readSpread(placement: Placement): Spread | undefined {
       !hardTaintsOf(node.object).every((one) => isTolerated(spec, one))
     )
       continue;
-    const { length } = node.pods.filter(
+    const matching = node.pods.filter(
       ({ object: { metadata }, isTerminating }) =>
         !isTerminating &&
         metadata.namespace === object.metadata.namespace &&
         matchesLabelSelector(constraint.labelSelector, metadata.labels),
     );
-    counts.set(zone, (counts.get(zone) ?? 0) + length);
+    pods.set(zone, [...(pods.get(zone) ?? []), ...matching.map((pod) => citePod(pod.object))]);
   }
+  const counts = new Map([...pods].map(([zone, { length }]) => [zone, length]));
   return {
     counts,
+    pods,
     colour: reading.cluster.colourOf(object),
     fewest: counts.size < (constraint.minDomains ?? 1) ? 0 : Math.min(...counts.values()),
     maxSkew: reading.has('hide:limit') ? undefined : constraint.maxSkew,

@@ -2,6 +2,8 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { isPodActive, isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { Pod, PodSpec } from '../../../kube/types/pod.ts';
+import { latestEvidence } from '../parts/sources.ts';
+import type { Cited } from '../../../protocol/evidence.ts';
 import type { Decision } from '../../../protocol/view-state.ts';
 import { schedulingCyclesOf } from '../../narration/decision/cycles.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
@@ -38,7 +40,7 @@ export interface Placement<Own = Reading> {
   readonly priorities: readonly number[];
 }
 
-export interface PodTile {
+export interface PodTile extends Cited {
   readonly key: string;
   readonly name: string;
   /** Its trouble, or what tells it from its app's other replicas. */
@@ -117,6 +119,7 @@ export function tileOf(pod: Pod, placement: Placement): PodTile {
   const hasSuffix = priorities.length > 0 || hasLeft(key, reading);
   return {
     key,
+    evidence: latestEvidence(reading, key, pod),
     isNew,
     name: hasSuffix ? fullNameOf(pod) : pod.metadata.generateName ? app.name : nameOf(pod),
     note: noteOf(pod, reading),

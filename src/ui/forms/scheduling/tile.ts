@@ -90,7 +90,7 @@ const usageBar = (share: number, width: number, colour: string): Box =>
 
 export function tileBox(tile: PodTile, { width, height }: Size, scale: Scale, t: Translate): Box {
   const { key, name, colour, state, isSubject, usedMilliCpu, milliCpu, fate } = tile;
-  const look = { state, colour, isOutlined: isSubject && state === 'ready' };
+  const look = { state, colour, evidence: tile.evidence, isOutlined: isSubject && state === 'ready' };
   const ink = podInk(look);
   const bar =
     usedMilliCpu !== undefined &&

@@ -1,5 +1,7 @@
 /** The nodes on the floors of their zones. With a spread constraint, each floor counts its Pods against the limit. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { citeNodes } from '../parts/sources.ts';
+import { counted } from '../../../protocol/evidence.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { bold, code, FLOOR, icon, INK, inkOf, paragraph, surface, TONES, word } from '../../shapes/basics.ts';
@@ -39,7 +41,7 @@ function tallyBox(zone: string, spread: Spread, isRefused: boolean, width: numbe
     row({ id: `limit:${zone}`, width: 4, height: height * 1.5, paint: surface(TONES.bad, { radius: 1 }) }),
   );
   return row(
-    { height: height * 1.5 },
+    { height: height * 1.5, evidence: counted(spread.pods.get(zone) ?? []) },
     ...(maxSkew === undefined || cells.length === 0 ? cells : cells.toSpliced(limit, 0, line)),
   );
 }
@@ -57,7 +59,10 @@ function zoneHead(
     { gap: scale.gap },
     icon('zone', scale.subject, INK),
     code(elide(zone || '–', 10), scale.subject),
-    count !== undefined && word(t('form.placement.pods', { count }), scale.label, 'var(--t2)'),
+    count !== undefined && {
+      ...word(t('form.placement.pods', { count }), scale.label, 'var(--t2)'),
+      evidence: counted(spread?.pods.get(zone) ?? []),
+    },
   );
   if (!spread || count === undefined) return column({ width, justify: 'centre' }, title);
   const { fewest, maxSkew } = spread;
@@ -123,11 +128,15 @@ export function nodesBox(
   const keys = ownPods
     .filter(({ spec: { nodeName } }) => nodeName && rows.every(({ name }) => name !== nodeName))
     .map(podKeyOf);
-  const label = t('form.placement.moreNodes', { count: nodes.length - rows.length, pods: keys.length });
+  const others = nodes.filter((node) => rows.every(({ name }) => name !== node.name));
+  const label = t('form.placement.moreNodes', { count: others.length, pods: keys.length });
   const target = { kind: 'group', id: 'nodes:more', label, keys } as const;
   const rest =
     nodes.length > rows.length &&
-    row({ id: target.id, ...(keys.length > 0 && { target }) }, word(label, scale.label));
+    row(
+      { id: target.id, evidence: counted(citeNodes(reading, others)), ...(keys.length > 0 && { target }) },
+      word(label, scale.label),
+    );
   const height = style.height - (rest ? rest.height : 0);
   return column({ grow: 1 }, floorsBox(rows, spread, { ...style, height, scale, t }, isNarrow), rest);
 }

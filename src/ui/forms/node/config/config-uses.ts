@@ -1,6 +1,9 @@
 /** The copies of ConfigMap and Secret values in a Pod's containers: mounted files and environment variables. */
 import { keyOf } from '../../../../kube/json/value.ts';
 import type { ConfigMap } from '../../../../kube/types/config.ts';
+import type { PhaseEvent } from '../../../../protocol/trace.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { allOf, observed, stateOf, type Cited } from '../../../../protocol/evidence.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { SECOND_IN_US, type Span, type TimeStrip, versionsOf } from '../../../cluster-model/history/strip.ts';
 import { timeStripOf } from '../../../cluster-model/history/read-strip.ts';
@@ -11,7 +14,8 @@ import { isTokenVolume, type PodOnNode } from '../../parts/pod-on-node.ts';
 /** The kubelet's view state has only the start of a file. */
 const VALUE_LENGTH_MAX = 200;
 
-export interface ConfigUse {
+/** Its evidence is that of the copy. */
+export interface ConfigUse extends Cited {
   readonly kind: 'file' | 'variable';
   /** The file's path or the variable's name. */
   readonly place: string;
@@ -80,7 +84,13 @@ function entriesOf(
   return items.map(({ key, path }) => ({ source, entry: key, name: path }));
 }
 
-function variablesOf(reading: Reading, own: PodOnNode, creationsUs: readonly number[]): readonly ConfigUse[] {
+function variablesOf(
+  reading: Reading,
+  own: PodOnNode,
+  creations: readonly PhaseEvent[],
+): readonly ConfigUse[] {
+  const creationsUs = creations.map(({ atUs }) => atUs);
+  const created = creations.findLast(({ atUs }) => atUs <= reading.us);
   const { name: container, env = [], envFrom = [] } = own.main;
   const named = env.flatMap(({ name, valueFrom: { configMapKeyRef, secretKeyRef } = {} }) => {
     const select = (one: typeof secretKeyRef) => one && { ...one, items: [{ key: one.key, path: name }] };
@@ -101,6 +111,10 @@ function variablesOf(reading: Reading, own: PodOnNode, creationsUs: readonly num
     ...entry,
     container,
     kind: 'variable',
+    // A variable has the value that its source had when the container was created.
+    evidence: created
+      ? allOf(observed(created), evidenceAt(reading.trace, entry.source, created.atUs))
+      : own.onNode,
     place: `$${name}`,
     isSynced: false,
     isReported: true,
@@ -109,7 +123,9 @@ function variablesOf(reading: Reading, own: PodOnNode, creationsUs: readonly num
   }));
 }
 
-function filesOf(reading: Reading, own: PodOnNode, creationsUs: readonly number[]): readonly ConfigUse[] {
+function filesOf(reading: Reading, own: PodOnNode, creations: readonly PhaseEvent[]): readonly ConfigUse[] {
+  const creationsUs = creations.map(({ atUs }) => atUs);
+  const createdUs = creationsUs.findLast((atUs) => atUs <= reading.us);
   const mounts = own.main.volumeMounts?.filter((mount) => !isTokenVolume(mount)) ?? [];
   return mounts.flatMap(({ name: volume, mountPath, subPath }) => {
     const sources = (own.pod.spec.volumes?.find(({ name }) => name === volume) ?? {}) as Sources;
@@ -125,6 +141,7 @@ function filesOf(reading: Reading, own: PodOnNode, creationsUs: readonly number[
           ...entry,
           container: own.main.name,
           kind: 'file',
+          evidence: subPath && createdUs ? stateOf(`kubelet/${own.node}`, createdUs) : own.onNode,
           place: subPath ? mountPath : `${mountPath}/${name}`,
           isSynced: !subPath,
           isReported: !own.row?.isMounted || name === '?' || textAt(reading.us) !== undefined,
@@ -138,12 +155,10 @@ function filesOf(reading: Reading, own: PodOnNode, creationsUs: readonly number[
 /** Those of the app containers come first. */
 export const configUsesOf = (reading: Reading, own: PodOnNode): readonly ConfigUse[] =>
   [...own.pod.spec.containers, ...(own.pod.spec.initContainers ?? [])].flatMap((main) => {
-    const creationsUs = reading.trace
+    const creations = reading.trace
       .phasesOf(own.runtime)
-      .flatMap(({ subject, to, atUs }) =>
-        subject === `${keyOf(own.pod)}/${main.name}` && to === 'Created' ? atUs : [],
-      );
-    return [filesOf, variablesOf].flatMap((read) => read(reading, { ...own, main }, creationsUs));
+      .filter(({ subject, to }) => subject === `${keyOf(own.pod)}/${main.name}` && to === 'Created');
+    return [filesOf, variablesOf].flatMap((read) => read(reading, { ...own, main }, creations));
   });
 
 /** The value that the picture follows: one that is missing, or else the one that changed last. */

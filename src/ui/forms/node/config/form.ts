@@ -1,5 +1,7 @@
 /** A ConfigMap's value beside its copies in containers, which change later or never. */
 import type { Secret } from '../../../../kube/types/config.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { allOf } from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { lastSegmentOf } from '../../../trace/hop-search.ts';
@@ -38,7 +40,7 @@ import {
   latestValueOf,
   storedValueAt,
 } from './config-uses.ts';
-import { podFrame, statusOf } from '../../parts/containers.ts';
+import { podFrame, podStatusBox, statusOf } from '../../parts/containers.ts';
 import {
   containersOf,
   containerStateOf,
@@ -57,13 +59,13 @@ interface Copy extends ConfigUse {
   readonly state: 'hidden' | 'absent' | 'current' | 'new' | 'old';
 }
 
-function copyOf(reading: Reading, { key, pod }: PodOnNode, use: ConfigUse, idSuffix: string): Copy {
+function copyOf(reading: Reading, { key, pod, evidence }: PodOnNode, use: ConfigUse, idSuffix: string): Copy {
   const { us, sinceUs } = reading;
   const value = use.valueAt(us);
   const kind = reading.t(`form.config.${use.kind}`);
   const title = containersOf(pod).length > 1 ? `${kind} · ${elide(use.container, 12)}` : kind;
   const own = { ...use, value, title, id: `copy:${key}:${use.kind}${idSuffix}` };
-  if (reading.has(`hide:${use.kind}`)) return { ...own, state: 'hidden', value: '?' };
+  if (reading.has(`hide:${use.kind}`)) return { ...own, state: 'hidden', value: '?', evidence };
   if (value === undefined) return { ...own, state: 'absent' };
   if (value !== latestValueOf(reading, use)) return { ...own, state: 'old' };
   return { ...own, state: use.valueAt(sinceUs) === value ? 'current' : 'new' };
@@ -77,7 +79,7 @@ const valueScale = (value: string, scale: Scale, factor: number): Scale => ({
 });
 
 function copyBox(
-  { id, title, kind, place, value, state }: Copy,
+  { id, title, kind, place, value, state, evidence }: Copy,
   colour: string,
   { scale, isNarrow }: Sketch,
 ): Box {
@@ -90,6 +92,7 @@ function copyBox(
   return row(
     {
       id,
+      evidence,
       grow: 1,
       gap: scale.gap,
       padding: [2, isNarrow ? 4 : scale.padding],
@@ -110,8 +113,9 @@ function sourceBox(reading: Reading, use: ConfigUse, colour: string, { scale, is
     ...plain('', value ?? '?'),
     ...(before !== undefined && before !== value && { was: before }),
   };
+  const evidence = evidenceAt(reading.trace, use.source, reading.us);
   return paper(
-    { key: use.source, kind: kindOf(use), name: lastSegmentOf(use.source), colour, isAbsent },
+    { key: use.source, evidence, kind: kindOf(use), name: lastSegmentOf(use.source), colour, isAbsent },
     scale,
     centred(
       { grow: 1, width: scale.subject * (isNarrow ? 0 : 9.2) },
@@ -140,7 +144,7 @@ function arrowOf(
   copy: Copy,
   colour: string,
   { scale, isNarrow }: Sketch,
-): Connector | undefined {
+): Omit<Connector, 'evidence'> | undefined {
   const { kind, isSynced, state, value = '' } = copy;
   const verb = (name: 'mounted' | 'set' | 'sync' | 'waits' | 'once' | 'missing') =>
     isNarrow ? '' : reading.t(`form.config.${name}`);
@@ -171,9 +175,10 @@ function secretBox({ subjects, cluster, t }: Reading, { scale, isNarrow }: Sketc
   const entries = Object.entries(cluster.index.get<Secret>(key)?.data ?? {});
   const [name, encoded] = entries[0] ?? [];
   if (name === undefined || encoded === undefined) return undefined;
+  const evidence = cluster.evidenceOf(key);
   const value = (content: string) => code(elide(content, 12), scale.subject * (isNarrow ? 1.1 : 1.9));
   const record = paper(
-    { key, kind: 'Secret', name: lastSegmentOf(key), colour: REQUEST_COLOUR },
+    { key, evidence, kind: 'Secret', name: lastSegmentOf(key), colour: REQUEST_COLOUR },
     scale,
     centred({ grow: 1 }, code(elide(name, 14), scale.subject, 'var(--t2)'), value(encoded)),
     moreBox('values', entries.length - 1, scale, t),
@@ -182,7 +187,7 @@ function secretBox({ subjects, cluster, t }: Reading, { scale, isNarrow }: Sketc
     { grow: 8, align: 'stretch', gap: scale.subject * (isNarrow ? 6 : 11) },
     { ...record, id: 'secret' },
     panel(
-      { id: 'decoded', grow: 1, align: 'centre', justify: 'centre', cue: 0.8 },
+      { id: 'decoded', evidence, grow: 1, align: 'centre', justify: 'centre', cue: 0.8 },
       scale,
       statusBox({ text: t('form.config.decoded'), tone: 'warning' }, scale),
       value(atob(encoded)),
@@ -211,6 +216,7 @@ export const configForm = defineForm(declaration, (reading) => {
   const shown = pods[0]?.copies.filter(({ state }) => state !== 'hidden') ?? [];
   const hasStrip = pods.length === 1 && storedValueAt(reading, first, reading.us) !== undefined;
   const strip = hasStrip ? configStripOf(reading, shown) : undefined;
+  const source = evidenceAt(reading.trace, first.source, reading.us);
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const frames = pods.map(({ pod, copies, count }) => {
@@ -219,7 +225,7 @@ export const configForm = defineForm(declaration, (reading) => {
         status.tone === 'good' && !isNarrow
           ? `${status.text} · ${t('form.restarts', { count: restarts })}`
           : status.text;
-      const badge = statusBox({ ...status, text }, scale);
+      const badge = podStatusBox({ ...status, text }, pod, scale);
       return podFrame(
         pod,
         sketch,
@@ -235,12 +241,23 @@ export const configForm = defineForm(declaration, (reading) => {
       sourceBox(reading, first, own.colour, sketch),
       column({ grow: 1, gap: scale.gap }, ...frames, morePods(folded, scale, t)),
     );
-    fillAboveStrip(sketch, column({ gap: scale.gap * 1.5 }, top, secret), strip);
+    const history = allOf(source, ...shown.map(({ evidence }) => evidence));
+    fillAboveStrip(sketch, column({ gap: scale.gap * 1.5 }, top, secret), strip, history);
     for (const copy of pods.flatMap(({ copies }) => copies)) {
       const arrow = arrowOf(reading, copy, own.colour, sketch);
-      if (arrow) connect(sketch, recordId(first.source), copy.id, arrow);
+      if (arrow)
+        connect(sketch, recordId(first.source), copy.id, {
+          ...arrow,
+          evidence: allOf(source, copy.evidence),
+        });
     }
-    if (secret)
-      connect(sketch, 'secret', 'decoded', { colour: REQUEST_COLOUR, verb: 'base64 -d', turn: ONLY_TURN });
+    const evidence = sketch.items.find(({ id }) => id === 'secret')?.evidence;
+    if (evidence)
+      connect(sketch, 'secret', 'decoded', {
+        colour: REQUEST_COLOUR,
+        verb: 'base64 -d',
+        turn: ONLY_TURN,
+        evidence,
+      });
   };
 });

@@ -1,4 +1,5 @@
 /** A gauge for each container on a node, against its request and limit, and one for the node. */
+import { allOf, stateOf } from '../../../../protocol/evidence.ts';
 import type { KubeletDetail } from '../../../../protocol/view-state.ts';
 import { type Box, type Child, row, SPACER } from '../../../diagram/box.ts';
 import {
@@ -53,7 +54,7 @@ function drawKill(sketch: Sketch, gauge: Gauge, tank: Rect, t: Translate): void 
     sketch.wire(`rise:${id}`, [point(x, y), point(x, tip)], {
       colour: TONES.bad,
       width: 4,
-      hasArrow: true,
+      evidence: gauge.evidence,
       span: [0.3, 0.7],
     });
   sketch.label(
@@ -175,7 +176,7 @@ const hasUnmetNeed = ({ compares, demand, limit }: Gauge): boolean =>
 function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Translate): void {
   const { id, pod, note } = gauge;
   const { scale, isNarrow } = sketch;
-  drawTank(sketch, id, tankOf(gauge, slot, top));
+  drawTank(sketch, id, tankOf(gauge, slot, top), gauge.evidence);
   if (gauge.isSupposed) drawWorstCase(sketch, gauge, slot, top, t);
   const upTo = (bytes: number) => tankOf({ ...gauge, limit: bytes }, slot, top);
   if (hasUnmetNeed(gauge)) drawUnmetNeed(sketch, gauge, upTo, t);
@@ -371,6 +372,7 @@ export const memoryForm = defineForm(declaration, (reading) => {
         [...all, ...planned],
         kubelet,
         rect(rightOf(area) - nodeWidth * 0.76, y, nodeWidth * 0.44, height),
+        allOf(stateOf(`kubelet/${node}`), ...all.map(({ evidence }) => evidence)),
         t,
       );
   };

@@ -1,4 +1,5 @@
 /** The kubelet beside a gauge: it restarts a killed container after growing waits, or evicts a Pod. */
+import { observedAll } from '../../../../protocol/evidence.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import type { Translate } from '../../../kit/i18n.ts';
@@ -28,7 +29,7 @@ const secondsText = ({ seconds }: Wait, t: Translate): string => `${seconds} ${t
 /** Where the kubelet has no room: the restarts, and the last two waits if they fit the tank. */
 export function restartsBox(
   { scale, isNarrow }: Sketch,
-  { restarts = 0, waits = [] }: Gauge,
+  { restarts = 0, waits = [], evidence }: Gauge,
   tank: Rect,
   t: Translate,
 ): Box {
@@ -40,7 +41,7 @@ export function restartsBox(
   const lengths = waits.filter(({ seconds }) => seconds > 0).map((wait) => secondsText(wait, t));
   const card = (hasWaits: boolean) =>
     centred(
-      { padding: [4, 8], paint: surface(GROUND, { stroke: TONES.bad }) },
+      { evidence, padding: [4, 8], paint: surface(GROUND, { stroke: TONES.bad }) },
       hasWaits && word(t('form.memory.waits'), scale.label, INK),
       hasWaits && bold(lengths.slice(-2).join(' → '), scale.label),
       count,
@@ -81,7 +82,14 @@ export function drawKubelet(sketch: Sketch, gauge: Gauge, room: Rect, pod: Rect,
   const unit =
     (room.width - padding * 2 - subject * 1.4) / Math.max(1, ...shown.map(({ seconds }) => seconds));
   const card = column(
-    { id: `kubelet:${id}`, padding, gap: gap * 2, paint: panelSurface(true), width: room.width },
+    {
+      id: `kubelet:${id}`,
+      evidence: gauge.evidence,
+      padding,
+      gap: gap * 2,
+      paint: panelSurface(true),
+      width: room.width,
+    },
     row({ gap }, icon('kubelet', subject, INK), bold('kubelet', subject)),
     isEvicted &&
       gauge.compares === 'excess' &&
@@ -94,16 +102,17 @@ export function drawKubelet(sketch: Sketch, gauge: Gauge, room: Rect, pod: Rect,
     height: card.height,
   });
   const [x, { y }] = [rightOf(at) - subject * 0.8, centreOf(pod)];
+  const evidence = observedAll([gauge.call]) ?? gauge.evidence;
   sketch.wire(`restart:${id}`, [point(x, bottomOf(at)), point(x, y), point(rightOf(pod) + 2, y)], {
     colour: INK,
     width: 3.5,
-    hasArrow: true,
+    evidence,
     span: [0.7, 1],
   });
   const middle = (x + rightOf(pod)) / 2;
   sketch.label(
     `restart:${id}`,
-    bold(t(isEvicted ? 'form.memory.evictsPod' : 'form.restart.restarts'), label * 1.15),
+    { ...bold(t(isEvicted ? 'form.memory.evictsPod' : 'form.restart.restarts'), label * 1.15), evidence },
     point(middle, y - 5),
     ANCHORS.bottom,
   );

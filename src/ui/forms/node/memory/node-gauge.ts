@@ -1,5 +1,6 @@
 /** The gauge of the whole node, with its requests and its eviction threshold. */
 import { EVICTION_MEMORY_IN_BYTES } from '../../../../kube/pods/node-resources.ts';
+import type { Evidence } from '../../../../protocol/evidence.ts';
 import type { KubeletDetail } from '../../../../protocol/view-state.ts';
 import { column } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
@@ -29,6 +30,7 @@ function drawEnlarged(
   gauges: readonly Gauge[],
   capacity: number,
   node: Rect,
+  evidence: Evidence,
   t: Translate,
 ): void {
   const { subject, label, padding } = sketch.scale;
@@ -52,7 +54,7 @@ function drawEnlarged(
   sketch.paint('enlarged', surface(GROUND, { stroke: QUIET, strokeWidth: 1.5, radius: 14 }), lens);
   const title = bold(t('form.memory.enlarged'), label, INK);
   sketch.label('enlarged:title', title, point(centreOf(lens).x, lens.y + padding), ANCHORS.top);
-  drawTank(sketch, 'enlarged', tank);
+  drawTank(sketch, 'enlarged', tank, evidence);
   drawLevel(
     sketch,
     'enlarged',
@@ -121,12 +123,13 @@ export function drawNode(
   gauges: readonly Gauge[],
   kubelet: KubeletDetail,
   tank: Rect,
+  evidence: Evidence,
   t: Translate,
 ): void {
   const [{ label, gap }, { x }] = [sketch.scale, centreOf(tank)];
   const [capacity, small] = [kubelet.memoryCapacityInBytes, Math.max(13, label - 2)];
   const yOf = (bytes: number) => bottomOf(tank) - tank.height * Math.min(1, bytes / capacity);
-  drawTank(sketch, 'node', tank);
+  drawTank(sketch, 'node', tank, evidence);
   const y = drawShares(sketch, gauges, kubelet, tank, t);
   const couldFill = gauges.some(({ isSupposed, limit }) => isSupposed && limit === 0);
   if (couldFill)
@@ -136,7 +139,7 @@ export function drawNode(
   if (sumOf(gauges, ({ limit }) => limit || capacity) > threshold) {
     drawLine(sketch, 'eviction', tank, yOf(threshold));
     const name = bold(t('form.memory.eviction'), small, TONES.bad);
-    if (isShort(gauges, kubelet)) drawEnlarged(sketch, gauges, capacity, tank, t);
+    if (isShort(gauges, kubelet)) drawEnlarged(sketch, gauges, capacity, tank, evidence, t);
     else sketch.place('eviction', name, point(x, tank.y - 2), ANCHORS.bottom);
   }
   const requested = sumOf(gauges, ({ id, end, request }) =>

@@ -4,6 +4,8 @@ import { quantityError, valueOf } from '../../../../kube/notation/quantity.ts';
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Container, Pod } from '../../../../kube/types/pod.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { inferred, type Cited } from '../../../../protocol/evidence.ts';
 import type { ViewState } from '../../../../protocol/view-state.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
@@ -13,6 +15,7 @@ import {
   activeContainersOf,
   containerRowOf,
   containersOf,
+  lastCallOf,
   podOnNode,
   type PodOnNode,
 } from '../../parts/pod-on-node.ts';
@@ -20,6 +23,8 @@ import { type FormPod, formPodOf } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
 
 const PEAK_SPAN_IN_US = 600_000_000;
+/** What the kubelet asks of the runtime at each kind of end. */
+const CALLS = { Evicted: 'StopContainer', OOMKilled: 'StartContainer' } as const;
 export const PLANNED = 'planned';
 
 export const MIB = 2 ** 20;
@@ -36,7 +41,7 @@ export interface Wait {
 }
 
 /** Amounts are in bytes, and 0 if they are not set. */
-export interface Gauge {
+export interface Gauge extends Cited {
   readonly id: string;
   readonly pod: FormPod;
   /** The container's name if the Pod has several, and otherwise the Pod's status. */
@@ -57,6 +62,8 @@ export interface Gauge {
   /** What the step compares: its need with its limit, or its usage with its request. */
   readonly compares?: 'need' | 'excess' | undefined;
   readonly end?: 'OOMKilled' | 'Evicted' | undefined;
+  /** The kubelet's call that restarted the container after a kill, or stopped it for an eviction. */
+  readonly call?: HopEvent | undefined;
 }
 
 function demandOf({ command = [], args = [] }: Container): number {
@@ -133,8 +140,11 @@ function gaugeOf(reading: Reading, own: PodOnNode): Gauge {
     );
   const exit = killOf(own, limit);
   const isKilled = exit !== undefined || exceeds(wanted, limit);
+  const end = isEvicted ? 'Evicted' : isKilled ? 'OOMKilled' : undefined;
   return {
     id: `${keyOf(pod)}/${main.name}`,
+    evidence: own.onNode,
+    call: end && lastCallOf(reading, own, CALLS[end]),
     ...blockOf(reading, own, isKilled),
     used: Math.min(wanted, limit || wanted),
     demand: isEvicted ? peak() : demandOf(main),
@@ -144,7 +154,7 @@ function gaugeOf(reading: Reading, own: PodOnNode): Gauge {
     exit,
     waits: waitsOf(own),
     qosClass: pod.status?.qosClass,
-    end: isEvicted ? 'Evicted' : isKilled ? 'OOMKilled' : undefined,
+    end,
   };
 }
 
@@ -173,8 +183,10 @@ export function plannedOf(reading: Reading): readonly Gauge[] {
   const [demand = 0, request = 0, limit = 0] = amounts.map((amount) =>
     quantityError(amount) ? 0 : valueOf(amount),
   );
+  const evidence = inferred('supposed');
   const pod: FormPod = {
     key: PLANNED,
+    evidence,
     app: '',
     name,
     colour: colourOfName(trace, name) ?? nextAppColour(trace),
@@ -182,5 +194,5 @@ export function plannedOf(reading: Reading): readonly Gauge[] {
     isOutdated: false,
     isSubject: false,
   };
-  return [{ id: PLANNED, pod, note: t('form.memory.planned'), used: 0, demand, request, limit }];
+  return [{ id: PLANNED, evidence, pod, note: t('form.memory.planned'), used: 0, demand, request, limit }];
 }

@@ -1,5 +1,10 @@
 /** A Pod's containers in the order in which they start, with the network and the volumes that they share. */
 import type { Container, Volume } from '../../../../kube/types/pod.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { deliveryTo, cardOfPart } from '../../../trace/hop-search.ts';
+import { latestHop } from '../../parts/sources.ts';
+import { inferred, observedAll, type Cited, type Evidence } from '../../../../protocol/evidence.ts';
+import { podStatusBox } from '../../parts/containers.ts';
 import { type Box, type BoxOptions, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -26,7 +31,6 @@ import { blockLook, openPodShape } from '../../../shapes/things/pod.ts';
 import type { Form } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
 import { keep, moreBox } from '../../parts/fold.ts';
-import { statusBox } from '../../parts/marks.ts';
 import { nodePanel } from '../../parts/panels.ts';
 import {
   containerRowOf,
@@ -48,7 +52,7 @@ const VOLUMES_MAX = 2;
 const PATH_LETTERS_MAX = 22;
 const LETTER_IN_EM = 0.62;
 
-interface Member {
+interface Member extends Cited {
   readonly spec: Container;
   readonly kind: 'init' | 'sidecar' | 'app';
   readonly state: PodState;
@@ -76,12 +80,21 @@ function membersOf(reading: Reading, own: PodOnNode, isStopping: boolean): reado
   return containersOf(own.pod).map((spec, i): Member => {
     const kind = containers.includes(spec) ? 'app' : sidecars.includes(spec) ? 'sidecar' : 'init';
     if (reading.has('hide:states'))
-      return { spec, kind, state: 'starting', note: '?', restarts: 0, turn: undefined };
+      return {
+        spec,
+        kind,
+        evidence: own.evidence,
+        state: 'starting',
+        note: '?',
+        restarts: 0,
+        turn: undefined,
+      };
     const found = containerRowOf(own, spec.name);
     const stopTurn = { app: 0, sidecar: sidecars.length - sidecars.indexOf(spec), init: undefined }[kind];
     return {
       spec,
       kind,
+      evidence: own.onNode,
       turn: isStopping ? stopTurn : i,
       restarts: found?.restarts ?? 0,
       ...stateOf(found, reading.t),
@@ -90,7 +103,7 @@ function membersOf(reading: Reading, own: PodOnNode, isStopping: boolean): reado
 }
 
 function memberBox(
-  { spec, kind, state, note, restarts, turn }: Member,
+  { spec, kind, state, note, restarts, turn, evidence }: Member,
   i: number,
   colour: string,
   { scale, isNarrow }: Sketch,
@@ -115,11 +128,13 @@ function memberBox(
             isStopping && !isNarrow ? t('form.pod.stops', { role }) : role,
             isStopping ? TONES.warning : INK,
             scale,
+            evidence,
           ),
     ),
     centred(
       {
         id: `container:${spec.name}`,
+        evidence,
         grow: 1,
         gap: 2,
         padding: scale.gap,
@@ -152,7 +167,7 @@ const emphasisOf = (reading: Reading): BoxOptions =>
 /** Wires from the containers to a volume, each with its mount path. */
 function drawMounts(sketch: Sketch, members: readonly Member[], volume: string, colour: string): void {
   const { scale } = sketch;
-  for (const { spec } of members) {
+  for (const { spec, evidence } of members) {
     const mount = spec.volumeMounts?.find(({ name }) => name === volume);
     if (mount === undefined) continue;
     const from = sketch.rectOf(`container:${spec.name}`);
@@ -160,6 +175,8 @@ function drawMounts(sketch: Sketch, members: readonly Member[], volume: string, 
     sketch.wire(`mount:0:${spec.name}`, [point(x, top), point(x, y)], {
       colour: tint(colour, 0.6),
       width: scale.subject * 0.4,
+      evidence,
+      isHeadless: true,
     });
     const letters = Math.floor((rightOf(from) - x - scale.gap * 2) / (scale.label * LETTER_IN_EM));
     sketch.place(
@@ -185,7 +202,13 @@ function headerBox(reading: Reading, own: PodOnNode, isGone: boolean, { scale, i
     ip !== '' &&
       !isNarrow &&
       row(
-        { id: 'network', gap: scale.gap, padding: [2, scale.padding], ...emphasisOf(reading) },
+        {
+          id: 'network',
+          evidence: own.onNode,
+          gap: scale.gap,
+          padding: [2, scale.padding],
+          ...emphasisOf(reading),
+        },
         icon('proxy', scale.label, 'var(--t2)'),
         word(t('form.pod.network'), scale.label, 'var(--t2)'),
         code(ip, scale.label),
@@ -193,12 +216,23 @@ function headerBox(reading: Reading, own: PodOnNode, isGone: boolean, { scale, i
     SPACER,
     own.row &&
       !reading.has('hide:states') &&
-      statusBox({ text, tone: readyCount === count ? 'good' : 'warning' }, scale),
+      podStatusBox({ text, tone: readyCount === count ? 'good' : 'warning' }, own, scale),
   );
 }
 
+/** A container's latest request to its own Pod. Without one, the arrow only shows that it could send one. */
+function localCallOf(reading: Reading, { key, node, evidence }: PodOnNode, { spec }: Member): Evidence {
+  const sender = `${key.replace('pods', `process/${node}`)}/${spec.name}`;
+  const isLocal = (hop: HopEvent) => cardOfPart(deliveryTo(reading.trace, hop, reading.us)?.to ?? '') === key;
+  const request = latestHop(
+    reading,
+    (hop) => hop.from.startsWith(sender) && hop.verb === 'GET' && isLocal(hop),
+  );
+  return observedAll([request]) ?? inferred('illustration', [evidence]);
+}
+
 const containersForm: Form<Reading> = (reading) => {
-  const [{ key, us, t }, own] = [reading, podOnNode(reading)];
+  const [{ us, t }, own] = [reading, podOnNode(reading)];
   if (!own?.node) return undefined;
   const { pod, node, samples, colour } = own;
   const [isBare, isGone] = [reading.has('hide:states'), samples.at(-1)?.presence === 'gone'];
@@ -246,7 +280,10 @@ const containersForm: Form<Reading> = (reading) => {
       const isCalled =
         !isNarrow && reading.has('with:localhost') && from?.kind === 'sidecar' && to.kind === 'app';
       return centred(
-        { padding: [0, isNarrow ? 0 : scale.gap] },
+        {
+          padding: [0, isNarrow ? 0 : scale.gap],
+          ...(isCalled && { evidence: localCallOf(reading, own, from) }),
+        },
         row({ height: scale.subject * 1.5 }),
         isCalled && code('localhost', scale.label, REQUEST_COLOUR),
         isCalled
@@ -265,7 +302,7 @@ const containersForm: Form<Reading> = (reading) => {
         scale,
         {},
         column(
-          { ...openPodShape(key, colour), grow: 1, gap: scale.gap, padding: isNarrow ? 4 : scale.padding },
+          { ...openPodShape(own, colour), grow: 1, gap: scale.gap, padding: isNarrow ? 4 : scale.padding },
           headerBox(reading, own, isGone, sketch),
           more.height > 0 && more,
           row(
@@ -277,7 +314,7 @@ const containersForm: Form<Reading> = (reading) => {
           ),
           volumes.length > 0 && row({ height: scale.label * 0.9 }),
           ...volumes.slice(0, VOLUMES_MAX).map(volumeBox),
-          row({ id: 'lifetimes', height: scale.label * (1.3 + 1.9 * members.length) }),
+          row({ id: 'lifetimes', evidence: own.onNode, height: scale.label * (1.3 + 1.9 * members.length) }),
         ),
       ),
     );

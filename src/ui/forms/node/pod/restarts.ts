@@ -1,5 +1,9 @@
 /** The kubelet restarts a container inside its Pod. Only a controller replaces the Pod. */
 import { controllerOf } from '../../../../kube/api/owner-references.ts';
+import type { KubeObject } from '../../../../kube/json/value.ts';
+import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
+import { createdAtUs, createRequestOf } from '../../parts/sources.ts';
+import { counted, observed, observedAll } from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { CONTROLLERS } from '../../../cluster-model/components/topology.ts';
@@ -39,6 +43,7 @@ import {
   containersOf,
   containerStateOf,
   focusedOn,
+  lastCallOf,
   otherPodsOf,
   podOnNode,
   type PodOnNode,
@@ -78,6 +83,7 @@ function kubeletBox(reading: Reading, own: PodOnNode, { scale, isNarrow }: Sketc
   return panel(
     {
       ...partOptions(`kubelet/${own.node}`),
+      evidence: own.onNode,
       height: scale.subject * (isNarrow ? 0 : 3.9),
       justify: 'centre',
       padding: [2, scale.padding],
@@ -102,6 +108,7 @@ function podBox(reading: Reading, own: PodOnNode, isBare: boolean, sketch: Sketc
       {
         name,
         colour: own.colour,
+        evidence: own.onNode,
         ...(number === restarts && !isGone ? now : { state: 'off', note: t('form.pod.finished') }),
       },
       scale,
@@ -121,17 +128,17 @@ function podBox(reading: Reading, own: PodOnNode, isBare: boolean, sketch: Sketc
     sketch,
     {
       status: row(
-        { gap: scale.gap },
+        { gap: scale.gap, evidence: own.onNode },
         !isNarrow && code(ip, scale.subject, isGone ? QUIET : INK),
         statusBox(status, scale),
       ),
-      ...(isGone && openPodShape(own.key, QUIET, false)),
+      ...(isGone && openPodShape(own, QUIET, false)),
     },
     row(
       { grow: 1, gap: scale.gap, align: 'stretch' },
       ...Array.from({ length: count }, (_, i) => run(restarts - count + 1 + i)),
       centred(
-        { id: `restarts:${own.key}`, padding: [0, scale.gap], cue: 0.7 },
+        { id: `restarts:${own.key}`, evidence: own.onNode, padding: [0, scale.gap], cue: 0.7 },
         bold(isBare ? '?' : String(restarts), scale.subject * 2),
         code('RESTARTS', scale.label, 'var(--t2)'),
       ),
@@ -150,19 +157,26 @@ function stripOf(reading: Reading, { name }: PodOnNode): TimeStrip | undefined {
 }
 
 function controllerBox(
-  { t, cluster }: Reading,
+  reading: Reading,
   own: PodOnNode,
-  hasReplaced: boolean,
+  replacement: PodOnNode | undefined,
   { scale, isNarrow }: Sketch,
 ): Box | undefined {
   const owner = controllerOf(own.pod);
   // A mirror Pod is owned by its node, which replaces nothing.
   if (owner === undefined || owner.kind === 'Node') return undefined;
-  const count = cluster.index
+  const { t, cluster, trace } = reading;
+  const hasReplaced = replacement !== undefined;
+  const isCounted = (pod: KubeObject) =>
+    controllerOf(pod)?.uid === owner.uid && !pod.metadata.deletionTimestamp;
+  const pods = cluster.index
     .list('pods', own.pod.metadata.namespace)
-    .filter(
-      ({ object }) => controllerOf(object)?.uid === owner.uid && !object.metadata.deletionTimestamp,
-    ).length;
+    .filter(({ object }) => isCounted(object));
+  const count = pods.length;
+  const countBefore = ({ key }: PodOnNode) =>
+    trace
+      .objectsAt(createdAtUs(reading, key) - 1, 'pods/')
+      .filter(({ object }) => isCounted(object as KubeObject)).length;
   const desired = cluster.index.all.find(({ object }) => object.metadata.uid === owner.uid)?.object;
   const replicas = desired && specOf(desired).replicas;
   const share = (actual: number) => (replicas === undefined ? String(actual) : `${actual}/${replicas}`);
@@ -171,6 +185,7 @@ function controllerBox(
     {
       id: 'controllers',
       target: standsFor(CONTROLLERS),
+      evidence: counted(pods.map(({ object }) => citePod(object))),
       grow: Number(!hasReplaced),
       height: scale.subject * (isNarrow ? 0 : 3.9),
       justify: 'centre',
@@ -180,7 +195,7 @@ function controllerBox(
     scale,
     titleRow('controllers', t('form.restart.controller', { kind: owner.kind }), scale),
     hasReplaced
-      ? fieldRow({ ...plain(name, share(count)), was: share(count - 1) }, INK, scale)
+      ? fieldRow({ ...plain(name, share(count)), was: share(countBefore(replacement)) }, INK, scale)
       : !isNarrow && centred({ grow: 1 }, figure(share(count), name, 'var(--t2)', scale)),
   );
 }
@@ -201,14 +216,13 @@ export const restartsForm: Form<Reading> = (reading) => {
   const strip = next ? undefined : stripOf(reading, own);
   const earlier = podOnNode({ ...reading, us: reading.sinceUs });
   const before = (earlier && containerRowOf(earlier, name)?.restarts) ?? 0;
+  const created = next && createRequestOf(reading, next.key);
+  const started = lastCallOf(reading, own, 'StartContainer');
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const side = (actor: Box | undefined, pod: Box | undefined, grow: number) =>
       column({ grow, gap: scale.subject * (next || isNarrow ? 3 : 1.9) }, actor, pod);
-    const [kubelet, controller] = [
-      partId(`kubelet/${own.node}`),
-      controllerBox(reading, own, next !== undefined, sketch),
-    ];
+    const [kubelet, controller] = [partId(`kubelet/${own.node}`), controllerBox(reading, own, next, sketch)];
     fillAboveStrip(
       sketch,
       flow(
@@ -218,10 +232,12 @@ export const restartsForm: Form<Reading> = (reading) => {
         side(controller, next && podBox(reading, next, reading.has('hide:restarts'), sketch), next ? 1 : 0),
       ),
       strip,
+      own.onNode,
     );
-    if (next && controller)
+    if (next && controller && created)
       connect(sketch, 'controllers', podId(next.key), {
         colour: REQUEST_COLOUR,
+        evidence: observed(created),
         verb: t('form.restart.replaces'),
         at: 0.2,
         turn: ONLY_TURN,
@@ -229,6 +245,7 @@ export const restartsForm: Form<Reading> = (reading) => {
     if (backoffInUs)
       connect(sketch, kubelet, podId(own.key), {
         colour: TONES.warning,
+        evidence: own.onNode,
         verb: t('form.restart.waits'),
         at: 0.2,
         isDotted: true,
@@ -236,6 +253,7 @@ export const restartsForm: Form<Reading> = (reading) => {
     else if (restarts > 0 && !reading.has('hide:restarter'))
       connect(sketch, kubelet, podId(own.key), {
         colour: CRI,
+        evidence: observedAll([started]) ?? own.onNode,
         verb: t(restarts > before ? 'form.restart.restarts' : 'form.restart.restarted'),
         at: next || sketch.isNarrow ? 0.2 : 0.6,
         turn: restarts > before ? ONLY_TURN : undefined,

@@ -2,6 +2,18 @@
 import { isPodActive, isPodReady } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
+import { requestsUpTo } from '../../../trace/traffic/connection.ts';
+import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
+import {
+  allOf,
+  counted,
+  inferred,
+  observedAll,
+  stateOf,
+  stored,
+  type Evidence,
+} from '../../../../protocol/evidence.ts';
+import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -80,6 +92,8 @@ interface Row {
   readonly note: string;
   readonly ok: number;
   readonly failed: number;
+  /** The programs that have counted these responses. */
+  readonly programs: readonly Evidence[];
 }
 
 /** The first container that has a probe. */
@@ -117,6 +131,7 @@ function drawPlanned(sketch: Sketch, name: string, path: string, t: Translate): 
   const { scale, area, isNarrow } = sketch;
   const pod: FormPod = {
     key: 'planned',
+    evidence: inferred('supposed'),
     name,
     app: '',
     colour: INK,
@@ -148,8 +163,15 @@ function drawPlanned(sketch: Sketch, name: string, path: string, t: Translate): 
   drawAsked(sketch, 'asked', [point(rightOf(from), y), point(to.x, y)], INK);
 }
 
-const responsesOf = ({ trace, us }: Reading, key: string) =>
-  responsesOfPod(trace, key, us - TRAFFIC_SPAN_IN_SECONDS * SECOND_IN_US, us);
+function responsesOf({ trace, us }: Reading, key: string): Pick<Row, 'ok' | 'failed' | 'programs'> {
+  const sinceUs = us - TRAFFIC_SPAN_IN_SECONDS * SECOND_IN_US;
+  const programs = trace.dynamicComponents.staysInPod(key, us).flatMap(({ entry, leftAtUs }) => {
+    const atUs = Math.min(us, leftAtUs - 1);
+    const isServer = leftAtUs > sinceUs && viewStateDetailOf(trace.viewStateAt(entry.id, atUs), 'process');
+    return isServer ? stateOf(entry.id, atUs) : [];
+  });
+  return { ...responsesOfPod(trace, key, sinceUs, us), programs };
+}
 
 function isContainerRunning(pod: Pod, name: string): boolean {
   return pod.status?.containerStatuses?.find((one) => one.name === name)?.state?.running !== undefined;
@@ -381,7 +403,7 @@ function drawRow(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): 
   const id = sketch.items.some((item) => item.id === nodeId(node)) ? `row:${pod.key}` : nodeId(node);
   const drawn = sketch.fill(
     panel(
-      { id, padding: scale.gap },
+      { id, padding: scale.gap, evidence: allOf(pod.evidence, stateOf(`kubelet/${node}`)) },
       scale,
       row(
         { grow: 1, align: 'stretch' },
@@ -416,7 +438,8 @@ const tally = (count: number, isOk: boolean, size: number) =>
   count > 0 &&
   row({ gap: 4 }, outcomeMark(isOk, size), bold(String(count), size, inkOf(TONES[isOk ? 'good' : 'bad'])));
 
-function drawStream(sketch: Sketch, { pod, isEndpoint, ok, failed }: Row, t: Translate): void {
+function drawStream(sketch: Sketch, { pod, isEndpoint, ok, failed, programs }: Row, t: Translate): void {
+  const evidence = allOf(pod.evidence, ...programs);
   const [{ scale }, rule] = [sketch, sketch.rectOf('rule')];
   const block = sketch.rectOf(podId(pod.key));
   const [end, bendX] = [point(rightOf(block) + 2, centreOf(block).y), rule.x - scale.subject];
@@ -424,7 +447,7 @@ function drawStream(sketch: Sketch, { pod, isEndpoint, ok, failed }: Row, t: Tra
   const [id, colour] = [`stream:${pod.key}`, failed > ok && isEndpoint ? TONES.bad : pod.colour];
   const middle = point((end.x + bendX) / 2 + 8, end.y);
   // Without requests, the path is open but nothing flows.
-  const open = ok + failed > 0 ? { colour, width: 5, hasArrow: true } : { colour, width: 2 };
+  const open = ok + failed > 0 ? { colour, width: 5, evidence } : { colour, width: 2 };
   sketch.wire(id, points, isEndpoint ? open : { colour: QUIET, width: 3, isDotted: true });
   if (!isEndpoint)
     sketch.label(
@@ -438,7 +461,7 @@ function drawStream(sketch: Sketch, { pod, isEndpoint, ok, failed }: Row, t: Tra
   const counts =
     ok + failed > 0
       ? row(
-          { gap: scale.padding, cue: 0.7 },
+          { gap: scale.padding, cue: 0.7, evidence },
           tally(ok, true, scale.subject),
           tally(failed, false, scale.subject),
         )
@@ -489,12 +512,25 @@ interface Side {
 }
 
 /** The Service and its EndpointSlice configure the kernel's rule, which the requests pass. */
-function drawSide(sketch: Sketch, { service, rows, endpoints, clients }: Side, { key, t }: Reading): void {
+function drawSide(sketch: Sketch, { service, rows, endpoints, clients }: Side, reading: Reading): void {
+  const { key, t, cluster, trace, us } = reading;
+  const slices = cluster.index
+    .list('endpointslices.discovery.k8s.io', service.metadata.namespace)
+    .filter(({ object }) => object.metadata.labels?.['kubernetes.io/service-name'] === service.metadata.name)
+    .map((one) => stored(one.key, one.object));
+  const evidence = allOf(stored(key, service), ...slices);
+  const request = requestsUpTo(trace, us).find(({ from }) => from === CLIENTS);
   const { scale, area } = sketch;
   const [colour, count] = [rows[0]?.pod.colour ?? INK, endpoints.filter(({ isReady }) => isReady).length];
   const listed = rows.filter(({ ip }) => ip !== '');
   const slice = column(
-    { id: 'slice', gap: 2, padding: scale.gap, paint: recordPaint({ colour }) },
+    {
+      id: 'slice',
+      evidence: slices[0] ? allOf(slices[0], ...slices.slice(1)) : counted([]),
+      gap: 2,
+      padding: scale.gap,
+      paint: recordPaint({ colour }),
+    },
     word('EndpointSlice', scale.label, 'var(--t2)'),
     ...listed.map(({ ip, isEndpoint }) =>
       row(
@@ -507,19 +543,26 @@ function drawSide(sketch: Sketch, { service, rows, endpoints, clients }: Side, {
   );
   const side = column(
     { width: scale.subject * 8, justify: 'centre' },
-    servicePaper(key, colour, { ...scale, lettersMax: 16 }),
+    servicePaper({ key, evidence: stored(key, service) }, colour, { ...scale, lettersMax: 16 }),
     row({ height: scale.subject * 0.6 }),
     slice,
     row({ height: scale.subject * 1.3 }),
-    kernelRule({ service, count, colour, isAlone: true }, scale, t),
+    { ...kernelRule({ service, count, colour, isAlone: true }, scale, t), evidence },
     clients && lane(0, scale.subject * 1.5),
     clients,
   );
   sketch.fill(side, rect(rightOf(area) - side.width, area.y, 0, area.height));
   for (const own of rows) drawStream(sketch, own, t);
-  connect(sketch, 'slice', recordId(key), { id: 'slice', colour: LINE, width: 2, hasArrow: false });
-  drawSource(sketch, 'slice', 'rule', colour);
-  if (clients) connect(sketch, 'users', 'rule', { id: 'requests', colour, width: 5 });
+  connect(sketch, 'slice', recordId(key), {
+    id: 'slice',
+    colour: LINE,
+    width: 2,
+    evidence,
+    isHeadless: true,
+  });
+  drawSource(sketch, 'slice', 'rule', colour, evidence);
+  if (clients)
+    connect(sketch, 'users', 'rule', { id: 'requests', colour, width: 5, evidence: observedAll([request]) });
 }
 
 export const probesForm = defineForm(declaration, (reading) => {
@@ -542,6 +585,7 @@ export const probesForm = defineForm(declaration, (reading) => {
   const rows = pods.map((pod) => rowOf(reading, pod, fromUs, ready));
   const responses = [...rows, ...others.map((one) => responsesOf(reading, one.key))];
   const total = (kind: 'ok' | 'failed') => responses.reduce((sum, one) => sum + one[kind], 0);
+  const [program, ...programs] = responses.flatMap((one) => one.programs);
   const failing = reading.has('hide:healthy') ? rows.filter(isFailing) : [];
   const hasClients = isSending(clientsAt(trace, us)) || total('ok') + total('failed') > 0;
 
@@ -552,7 +596,12 @@ export const probesForm = defineForm(declaration, (reading) => {
       sketch,
       t,
       row(
-        { gap: scale.padding, height: scale.subject * 1.3, cue: 0.7 },
+        {
+          gap: scale.padding,
+          height: scale.subject * 1.3,
+          cue: 0.7,
+          evidence: program && allOf(program, ...programs),
+        },
         tally(total('ok'), true, scale.subject),
         tally(total('failed'), false, scale.subject),
         total('ok') + total('failed') === 0 && word(t('form.probes.noRequests'), scale.label),

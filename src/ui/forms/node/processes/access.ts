@@ -1,4 +1,5 @@
 /** Which user a container runs as, and where that user may write. */
+import { observed } from '../../../../protocol/evidence.ts';
 import type { ImageRow } from '../../../../protocol/view-state.ts';
 import { keep } from '../../parts/fold.ts';
 import type { Reading } from './declaration.ts';
@@ -45,18 +46,28 @@ export const securityContextOf = ({ pod, main }: PodOnNode): SecurityContext => 
 
 export const userName = (user: string): string => (user === '0' ? 'root' : user);
 
-function problemOf({ trace, us, t }: Reading, { key, main, row }: PodOnNode): Message | undefined {
+function problemOf({ trace, us, t }: Reading, { key, main, row, onNode }: PodOnNode): Message | undefined {
   const { state, message = '' } = row?.containers.find(({ name }) => name === main.name) ?? {};
   if (state === 'CreateContainerConfigError')
-    return { title: t('form.security.event'), lines: [message.replace(/ \(pod: .*/, '')], isError: true };
-  const line = trace
+    return {
+      title: t('form.security.event'),
+      lines: [message.replace(/ \(pod: .*/, '')],
+      isError: true,
+      evidence: onNode,
+    };
+  const failure = trace
     .logsOf(`${key}/${main.name}`, us)
     .slice(-2)
-    .flatMap(({ text }) => text.split('\n'))
-    .findLast((text) => /Permission denied|Read-only file system/.test(text));
-  return line === undefined
-    ? undefined
-    : { title: t('form.security.log'), lines: [line.replace(/^.*?\] /, '')], isError: true };
+    .flatMap((log) => log.text.split('\n').map((line) => ({ log, line })))
+    .findLast(({ line }) => /Permission denied|Read-only file system/.test(line));
+  return (
+    failure && {
+      title: t('form.security.log'),
+      lines: [failure.line.replace(/^.*?\] /, '')],
+      isError: true,
+      evidence: observed(failure.log),
+    }
+  );
 }
 
 function volumesOf({ t }: Reading, own: PodOnNode): readonly Omit<Directory, 'hasFailed'>[] {

@@ -1,5 +1,8 @@
 /** From an image to a process: the runtime's tools, the sandbox's namespaces, and the node's one kernel. */
 import { keyOf } from '../../../../kube/json/value.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { latestHop, together } from '../../parts/sources.ts';
+import { inferred, observed, observedAll, stateOf, type Evidence } from '../../../../protocol/evidence.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -31,7 +34,14 @@ import { EMPTY, statusBox } from '../../parts/marks.ts';
 import { nodePanel, partOptions } from '../../parts/panels.ts';
 import { declaration, type Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import { containerBlock, type ContainerView, imageBox, podFrame, TOOL } from '../../parts/containers.ts';
+import {
+  containerBlock,
+  type ContainerView,
+  imageBox,
+  podFrame,
+  podStatusBox,
+  TOOL,
+} from '../../parts/containers.ts';
 import {
   activeContainersOf,
   containerRowOf,
@@ -39,6 +49,7 @@ import {
   containerStateOf,
   focusedOn,
   imageIn,
+  lastCallOf,
   podOnNode,
   type PodOnNode,
   programOf,
@@ -59,6 +70,8 @@ interface Scene {
   readonly processes: readonly (ContainerView & { readonly id: string })[];
   /** What the step has done. */
   readonly change: 'sandbox' | 'create' | 'start' | undefined;
+  /** The bundle comes from the kubelet's CreateContainer call. */
+  readonly bundle: Evidence;
 }
 
 const isRunning = (own: PodOnNode | undefined): boolean =>
@@ -76,6 +89,7 @@ function processesOf(reading: Reading, own: PodOnNode, sandbox: Scene['sandbox']
   const { trace, us, t } = reading;
   const { pod, node, colour, runtime } = own;
   const rows = trace.viewStateAt(`runc/${node}`, us)?.rows ?? [];
+  const evidence = together(own.onNode, rows.length > 0 ? stateOf(`runc/${node}`) : undefined);
   const pidOf = (container: string) =>
     rows
       .find(({ name, value }) => name === `${keyOf(pod)}/${container}` && value.startsWith('running'))
@@ -90,7 +104,7 @@ function processesOf(reading: Reading, own: PodOnNode, sandbox: Scene['sandbox']
     const shown = { ready: pidOf(name) ?? note, starting: '?' }[state as string] ?? note;
     // Several containers may run the same program.
     const title = containersOf(pod).length > 1 ? name : programOf(image);
-    return { id: `container:${name}`, name: elide(title, 12), colour, state, note: shown };
+    return { id: `container:${name}`, name: elide(title, 12), colour, state, note: shown, evidence };
   });
   // CRI-O pins the namespaces without a process.
   if (sandbox === 'none' || runtime.startsWith('cri-o')) return apps;
@@ -100,7 +114,14 @@ function processesOf(reading: Reading, own: PodOnNode, sandbox: Scene['sandbox']
       : ({ state: 'failing', note: t('form.pod.finished') } as const);
   return [
     ...apps,
-    { id: 'pause', name: 'pause', colour: 'var(--t2)', isSubject: reading.has('with:pause'), ...pause },
+    {
+      id: 'pause',
+      name: 'pause',
+      evidence,
+      colour: 'var(--t2)',
+      isSubject: reading.has('with:pause'),
+      ...pause,
+    },
   ];
 }
 
@@ -120,12 +141,14 @@ function sceneOf(reading: Reading, own: PodOnNode): Scene {
     ip: ready?.ip ?? formerIp,
     tools: [...(sandbox === 'lost' ? [`kubelet/${own.node}`] : []), own.runtime, ...helpers],
     hasBundle,
+    bundle: observedAll([lastCallOf(reading, own, 'CreateContainer')]) ?? own.onNode,
     processes: processesOf(reading, own, sandbox),
     change,
   };
 }
 
-function toolsBox(reading: Reading, { own, tools, hasBundle, change }: Scene, sketch: Sketch): Box {
+function toolsBox(reading: Reading, scene: Scene, sketch: Sketch): Box {
+  const { own, tools, hasBundle, change } = scene;
   const [{ t, trace, us }, { scale, isNarrow }] = [reading, sketch];
   // The bundle matters only until the first start.
   const isSettled = hasBundle && (!change || containerStateOf(own, reading).restarts > 0);
@@ -158,6 +181,7 @@ function toolsBox(reading: Reading, { own, tools, hasBundle, change }: Scene, sk
   const bundle = column(
     {
       id: 'bundle',
+      evidence: hasBundle ? scene.bundle : undefined,
       grow: 1,
       justify: 'centre',
       align: hasBundle ? 'start' : 'centre',
@@ -210,6 +234,7 @@ function sandboxBox(reading: Reading, scene: Scene, sketch: Sketch): Box {
   const namespaces = centred(
     {
       id: 'namespaces',
+      evidence: own.onNode,
       padding: scale.gap,
       gap: 2,
       paint: surface(GROUND, { stroke: isLost ? TONES.bad : own.colour, strokeWidth: 2, isDashed: isLost }),
@@ -225,7 +250,8 @@ function sandboxBox(reading: Reading, scene: Scene, sketch: Sketch): Box {
     {
       width: isNarrow ? 0 : scale.subject * 14,
       status:
-        restarts > 0 && statusBox({ text: t('form.restarts', { count: restarts }), tone: 'warning' }, scale),
+        restarts > 0 &&
+        podStatusBox({ text: t('form.restarts', { count: restarts }), tone: 'warning' }, own, scale),
     },
     moreBox('containers', activeContainersOf(own).length - CONTAINERS_MAX, scale, t),
     sandbox !== 'none' && namespaces,
@@ -257,37 +283,103 @@ function kernelBox({ t }: Reading, { scale, isNarrow }: Sketch): Box {
 
 /** A running process is joined to the sandbox's namespaces above it, and to the kernel below it. */
 function drawLinks(sketch: Sketch, { processes, sandbox }: Scene, hasKernel: boolean): void {
-  for (const { id, colour } of processes.filter(({ state }) => state === 'ready')) {
+  for (const { id, colour, evidence } of processes.filter(({ state }) => state === 'ready')) {
     const block = sketch.rectOf(id);
     const link = (name: string, fromY: number, toY: number) =>
       sketch.wire(`${name}:${id}`, [point(centreOf(block).x, fromY), point(centreOf(block).x, toY)], {
         colour: tint(colour, 0.6),
         width: sketch.scale.subject * 0.4,
         span: [0.75, 0.9],
+        evidence,
+        isHeadless: true,
       });
     if (sandbox === 'ready') link('namespaces', block.y, bottomOf(sketch.rectOf('namespaces')));
     if (hasKernel) link('kernel', bottomOf(block), sketch.rectOf('kernel').y);
   }
 }
 
-function drawCalls({ t }: Reading, { own, tools, hasBundle, change, sandbox }: Scene, sketch: Sketch): void {
-  const ids = tools.map(partId);
-  const [last = '', hasRunc] = [ids.at(-1), tools.length > 1];
-  const at = sketch.isNarrow ? 0.03 : 0.5;
-  for (const [i, id] of ids.slice(1).entries()) connect(sketch, ids[i] ?? '', id, { colour: CRI });
-  if (hasBundle) connect(sketch, 'image', 'bundle');
-  if (change === 'create') {
+/** The kubelet's calls that begin each change. */
+const CRI_CALLS = {
+  sandbox: ['RunPodSandbox'],
+  create: ['CreateContainer'],
+  start: ['StartContainer'],
+  stop: ['StopContainer', 'StopPodSandbox'],
+} as const;
+
+/** Each tool's latest call to the next one. */
+function drawChain(reading: Reading, { own, tools, sandbox }: Scene, sketch: Sketch): void {
+  for (const [i, callee] of tools.slice(1).entries()) {
+    const caller = tools[i] ?? '';
+    const call = latestHop(
+      reading,
+      ({ from, to, subject, role }) =>
+        subject === own.key && from === caller && to === callee && role !== 'answer',
+    );
+    const coming = sandbox === 'none' ? inferred('next-step', [own.onNode]) : undefined;
+    connect(sketch, partId(caller), partId(callee), { colour: CRI, evidence: observedAll([call]) ?? coming });
+  }
+}
+
+/** The call that has the last tool carry out a change, once it has arrived. */
+function changeEvidenceOf(reading: Reading, { own, tools, change }: Scene): Evidence {
+  const first = lastCallOf(reading, own, ...CRI_CALLS[change ?? 'stop']);
+  const call =
+    first &&
+    latestHop(
+      reading,
+      ({ id, to, subject, role }) =>
+        id >= first.id && subject === own.key && to === tools.at(-1) && role !== 'answer',
+    );
+  return observedAll([call]) ?? inferred('next-step', [own.onNode, observedAll([first])]);
+}
+
+/** The pull for the newest container. The kubelet asks for none if the node has the image. */
+function pullOf(reading: Reading, own: PodOnNode): HopEvent | undefined {
+  const createdUs = lastCallOf(reading, own, 'CreateContainer')?.atUs ?? reading.us;
+  const before = lastCallOf({ ...reading, us: createdUs - 1 }, own, 'CreateContainer', 'PullImage');
+  return before?.verb === 'PullImage' ? before : undefined;
+}
+
+function drawCreation(reading: Reading, scene: Scene, at: number, sketch: Sketch): void {
+  const ids = scene.tools.map(partId);
+  const pull = pullOf(reading, scene.own);
+  const count = pull ? 2 : 1;
+  if (pull)
     connect(sketch, ids[0] ?? '', 'image', {
       colour: CRI,
-      verb: t('form.pull.pull'),
-      turn: { index: 0, count: 2 },
+      evidence: observed(pull),
+      verb: reading.t('form.pull.pull'),
+      turn: { index: 0, count },
     });
-    connect(sketch, 'bundle', last, { colour: CRI, verb: 'create', turn: { index: 1, count: 2 }, at });
-  } else if (change !== undefined || sandbox === 'lost') {
-    const verb = hasRunc && change === 'start' ? 'runc start' : t(`form.processes.${change ?? 'stop'}`);
-    connect(sketch, last, podId(own.key), { colour: CRI, verb, turn: ONLY_TURN, at });
-  } else if (isRunning(own) && isSupervisor(tools.at(-1)))
-    connect(sketch, last, podId(own.key), { colour: CRI, verb: t('form.processes.stays'), at });
+  connect(sketch, 'bundle', ids.at(-1) ?? '', {
+    colour: CRI,
+    evidence: changeEvidenceOf(reading, scene),
+    verb: 'create',
+    turn: { index: count - 1, count },
+    at,
+  });
+}
+
+function drawCalls(reading: Reading, scene: Scene, sketch: Sketch): void {
+  const { t } = reading;
+  const { own, tools, hasBundle, change, sandbox } = scene;
+  const last = tools.at(-1) ?? '';
+  const at = sketch.isNarrow ? 0.03 : 0.5;
+  drawChain(reading, scene, sketch);
+  if (hasBundle) connect(sketch, 'image', 'bundle', { evidence: scene.bundle });
+  if (change === 'create') drawCreation(reading, scene, at, sketch);
+  else if (change !== undefined || sandbox === 'lost') {
+    const verb =
+      tools.length > 1 && change === 'start' ? 'runc start' : t(`form.processes.${change ?? 'stop'}`);
+    const evidence = changeEvidenceOf(reading, scene);
+    connect(sketch, partId(last), podId(own.key), { colour: CRI, evidence, verb, turn: ONLY_TURN, at });
+  } else if (isRunning(own) && isSupervisor(last))
+    connect(sketch, partId(last), podId(own.key), {
+      colour: CRI,
+      evidence: stateOf(last),
+      verb: t('form.processes.stays'),
+      at,
+    });
 }
 
 const sandboxForm: Form<Reading> = (reading) => {

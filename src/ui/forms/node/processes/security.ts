@@ -20,7 +20,7 @@ import type { Form } from '../../form.ts';
 import { connect, ONLY_TURN } from '../../parts/connect.ts';
 import { moreBox } from '../../parts/fold.ts';
 import { crossFlow, flow, gapBox } from '../../parts/layout.ts';
-import { HIGHLIGHT, outlinedIf, statusBox } from '../../parts/marks.ts';
+import { HIGHLIGHT, outlinedIf } from '../../parts/marks.ts';
 import { panel } from '../../parts/panels.ts';
 import { paper } from '../../parts/records.ts';
 import type { Reading } from './declaration.ts';
@@ -34,7 +34,14 @@ import {
   securityContextOf,
   userName,
 } from './access.ts';
-import { containerBlock, imageBox, messageBox, podFrame, statusOf } from '../../parts/containers.ts';
+import {
+  containerBlock,
+  imageBox,
+  messageBox,
+  podFrame,
+  podStatusBox,
+  statusOf,
+} from '../../parts/containers.ts';
 import {
   containersOf,
   containerStateOf,
@@ -111,7 +118,7 @@ function specBox(reading: Reading, own: PodOnNode, { imageUser }: Access, sketch
     outlinedIf(
       reading.has('with:image'),
       panel(
-        { id: 'image-card', padding: scale.gap },
+        { id: 'image-card', evidence: own.onNode, padding: scale.gap },
         scale,
         crossFlow(
           sketch,
@@ -143,7 +150,7 @@ function processBox(reading: Reading, own: PodOnNode, { user }: Access, { scale 
   const title =
     containersOf(own.pod).length > 1 ? own.main.name : programOf(own.main.image).replace(/-.*/, '');
   return containerBlock(
-    { name: elide(title, 9), colour: own.colour, state, note },
+    { name: elide(title, 9), colour: own.colour, state, note, evidence: own.onNode },
     scale,
     { id: 'process', width: scale.subject * 6, gap: scale.gap },
     card(
@@ -183,19 +190,26 @@ function directoryBox(
   );
 }
 
-function drawWrites({ t }: Reading, { directories }: Access, isRunning: boolean, sketch: Sketch): void {
+function drawWrites(
+  { t }: Reading,
+  { onNode }: PodOnNode,
+  { directories, problem }: Access,
+  isRunning: boolean,
+  sketch: Sketch,
+): void {
   const verb = (name: 'write' | 'canWrite') => (sketch.isNarrow ? '' : t(`form.security.${name}`));
   for (const { path, isWritable, hasFailed } of directories) {
     const to = `directory:${path}`;
     if (hasFailed)
       connect(sketch, 'process', to, {
         colour: TONES.bad,
+        evidence: problem?.evidence,
         verb: verb('write'),
         fails: true,
         turn: ONLY_TURN,
       });
     else if (isWritable && isRunning)
-      connect(sketch, 'process', to, { colour: TONES.good, verb: verb('canWrite') });
+      connect(sketch, 'process', to, { colour: TONES.good, evidence: onNode, verb: verb('canWrite') });
   }
 }
 
@@ -221,12 +235,12 @@ export const securityForm: Form<Reading> = (reading) => {
     const pod = podFrame(
       own,
       sketch,
-      { id: 'pod', status: !isBare && statusBox(status, scale) },
+      { id: 'pod', status: !isBare && podStatusBox(status, own, scale) },
       row(
         { grow: 1, align: 'stretch', gap: scale.subject * (isNarrow ? 3 : 4.4) },
         processBox(reading, own, access, sketch),
         column(
-          { grow: 1, gap: scale.gap },
+          { grow: 1, gap: scale.gap, evidence: own.onNode },
           ...access.directories.map((one) =>
             outlinedIf(
               one.isVolume && reading.has('with:volume'),
@@ -246,7 +260,7 @@ export const securityForm: Form<Reading> = (reading) => {
       ),
     );
     if (isBare) return;
-    drawWrites(reading, access, containerStateOf(own, reading).state === 'ready', sketch);
+    drawWrites(reading, own, access, containerStateOf(own, reading).state === 'ready', sketch);
     if (isNarrow) return;
     connect(
       sketch,
@@ -255,6 +269,7 @@ export const securityForm: Form<Reading> = (reading) => {
       {
         colour: isRefused ? TONES.bad : REQUEST_COLOUR,
         verb: reading.t(isRefused ? 'form.connection.refused' : 'form.security.user'),
+        evidence: own.onNode,
         fails: isRefused,
       },
     );

@@ -1,4 +1,6 @@
 /** Each node pulls its Pods' images from the registry. After a failure, its kubelet waits and tries again. */
+import { together } from '../../parts/sources.ts';
+import { inferred, observed, observedAll, stored, type Evidence } from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Field } from '../../../shapes/poses/pose.ts';
@@ -18,7 +20,7 @@ import { keep, moreBox } from '../../parts/fold.ts';
 import { crossFlow } from '../../parts/layout.ts';
 import { envelope, outcomeMark } from '../../parts/marks.ts';
 import { panel } from '../../parts/panels.ts';
-import { containersOf } from '../../parts/pod-on-node.ts';
+import { containersOf, lastCallOf } from '../../parts/pod-on-node.ts';
 import { formPodOf, morePods, podBlock } from '../../parts/pods.ts';
 import { fieldRow, paper, stampedIf } from '../../parts/records.ts';
 import { fillAboveStrip } from '../../parts/strip.ts';
@@ -75,7 +77,7 @@ function workloadBox(reading: Reading, workload: Workload, { failure }: Pulls, s
     containers.find(({ name }) => name === failure?.own.main.name) ?? spec.template?.spec.containers[0];
   const image = plain('', elide(shortImage(container?.image ?? ''), 14));
   const record = paper(
-    { key, kind, name: metadata.name ?? '', colour },
+    { key, evidence: stored(key, workload), kind, name: metadata.name ?? '', colour },
     scale,
     crossFlow(
       sketch,
@@ -142,7 +144,7 @@ function nodeBox(reading: Reading, { name, pulls }: Host, failure: Pulls['failur
 
 function registryBox(
   { t }: Reading,
-  { all, tags, registry, repository, otherImageCount, failure }: Pulls,
+  { all, tags, registry, repository, otherImageCount, failure, evidence }: Pulls,
   { scale, isNarrow }: Sketch,
 ): Box {
   const tagBox = (tag: string, isFound: boolean) => {
@@ -150,6 +152,7 @@ function registryBox(
     return centred(
       {
         id: `tag:${tag}`,
+        evidence: isFound ? undefined : failure?.evidence,
         padding: isNarrow ? 4 : [3, scale.gap],
         paint: surface(tint(colour), { stroke: colour, strokeWidth: 2, isDashed: !isFound }),
         cue: 0.8,
@@ -165,7 +168,7 @@ function registryBox(
     );
   };
   return panel(
-    { id: 'registry', padding: isNarrow ? 4 : [scale.gap, scale.padding], justify: 'centre' },
+    { id: 'registry', evidence, padding: isNarrow ? 4 : [scale.gap, scale.padding], justify: 'centre' },
     scale,
     centred(
       {},
@@ -181,13 +184,20 @@ function registryBox(
   );
 }
 
+/** Undefined for an image that the node had from the start. */
+function pullEvidenceOf({ own, state, phase }: Pull): Evidence | undefined {
+  if (phase) return observed(phase);
+  return state === 'pending' ? inferred('next-step', [own.onNode]) : undefined;
+}
+
 function drawPulls(reading: Reading, nodes: readonly Host[], { failure }: Pulls, sketch: Sketch): void {
   const verb = (tag: string) => (sketch.isNarrow ? '' : `${reading.t('form.pull.pull')} ${elide(tag, 6)}`);
   if (failure === undefined) {
     for (const { name, pulls } of nodes) {
       const pull = pulls.findLast(({ own }) => own.main.imagePullPolicy !== 'Never');
       const look = pull?.state === 'present' ? { colour: TONES.good } : { isDotted: true };
-      if (pull) connect(sketch, nodeId(name), 'registry', { ...look, verb: verb(pull.tag) });
+      const evidence = pull && pullEvidenceOf(pull);
+      if (evidence) connect(sketch, nodeId(name), 'registry', { ...look, evidence, verb: verb(pull.tag) });
     }
     return;
   }
@@ -195,10 +205,12 @@ function drawPulls(reading: Reading, nodes: readonly Host[], { failure }: Pulls,
   if (!reading.has('hide:caller'))
     connect(sketch, partId(`kubelet/${node}`), partId(runtime), {
       colour: CRI,
+      evidence: observedAll([lastCallOf(reading, failure.own, 'PullImage')]) ?? failure.own.onNode,
       verb: sketch.isNarrow ? '' : reading.t('form.pull.retries'),
     });
   connect(sketch, partId(runtime), 'registry', {
     colour: TONES.bad,
+    evidence: together(failure.evidence, observedAll([failure.phase])),
     verb: verb(failure.tag),
     fails: true,
     turn: ONLY_TURN,
@@ -230,6 +242,7 @@ export const pullForm = defineForm(declaration, (reading) => {
       title: `Pod ${failure.own.name} · ${reading.t('form.security.event')}`,
       lines: [failure.message],
       isError: true,
+      evidence: failure.evidence,
     };
   const history =
     failure && !event && !reading.has('hide:time') ? timeStripOf(reading, failure.own.key) : undefined;
@@ -257,6 +270,7 @@ export const pullForm = defineForm(declaration, (reading) => {
       sketch,
       column({ gap: scale.gap * 1.5 }, isNarrow && record, main, event && messageBox(event, sketch)),
       strip,
+      failure?.own.onNode ?? pulls.evidence,
     );
     drawPulls(reading, nodes, pulls, sketch);
   };

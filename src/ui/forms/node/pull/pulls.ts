@@ -3,6 +3,8 @@ import type { KubeObject } from '../../../../kube/json/value.ts';
 import { parseImageReference } from '../../../../kube/notation/image-reference.ts';
 import { matchesLabelSelector } from '../../../../kube/notation/labels.ts';
 import type { Container, Pod } from '../../../../kube/types/pod.ts';
+import type { PhaseEvent } from '../../../../protocol/trace.ts';
+import { allOf, stateOf, stored, type Cited } from '../../../../protocol/evidence.ts';
 import type { Reading } from './declaration.ts';
 import {
   containerRowOf,
@@ -31,9 +33,12 @@ export interface Pull {
   readonly own: PodOnNode;
   readonly tag: string;
   readonly state: 'present' | 'pending' | 'failed';
+  /** The latest phase of the runtime's pull of this image. A pull has no message of its own to the registry. */
+  readonly phase: PhaseEvent | undefined;
 }
 
-export interface Pulls {
+/** Its evidence is that of the registry's tags. */
+export interface Pulls extends Cited {
   /** Undefined for a single Pod. */
   readonly workload: Workload | undefined;
   /** One for each Pod, oldest first. */
@@ -45,7 +50,7 @@ export interface Pulls {
   /** How many other images the Pod needs. */
   readonly otherImageCount: number;
   /** The first Pod whose pull has failed, with the message of its Event. */
-  readonly failure: (Pull & { readonly message: string }) | undefined;
+  readonly failure: (Pull & Cited & { readonly message: string }) | undefined;
 }
 
 function pullOf(reading: Reading, found: PodOnNode): Pull {
@@ -56,18 +61,35 @@ function pullOf(reading: Reading, found: PodOnNode): Pull {
   const own = focusedOn(found, hasFailed);
   const reference = parseImageReference(own.main.image ?? '');
   const tag = typeof reference === 'string' ? '?' : reference.tag || reference.digest;
-  return { own, tag, state: hasFailed(own.main) ? 'failed' : isPresent(own.main) ? 'present' : 'pending' };
+  const phase = reading.trace
+    .phasesOf(own.runtime)
+    .findLast(
+      ({ chart, subject, atUs }) =>
+        chart === 'image' &&
+        atUs <= reading.us &&
+        typeof reference !== 'string' &&
+        subject === reference.full,
+    );
+  return {
+    own,
+    tag,
+    phase,
+    state: hasFailed(own.main) ? 'failed' : isPresent(own.main) ? 'present' : 'pending',
+  };
 }
 
 /** The start of the kubelet's message, and its cause at the end. */
-function messageOf({ trace, us }: Reading, own: PodOnNode): string {
+function messageOf({ trace, us }: Reading, own: PodOnNode): Cited & { readonly message: string } {
   const { pod, main } = own;
   const event = trace
     .objectsAt(us, `events/${pod.metadata.namespace}/${pod.metadata.name}.`)
-    .map(({ object }) => (object as { readonly message?: string }).message ?? '')
-    .find((message) => message.startsWith(`Failed to pull image "${main.image}"`));
-  const clauses = (event ?? containerRowOf(own)?.message ?? '').split(': ');
-  return clauses.length > 2 ? `${clauses[0]}: … ${clauses.at(-1)}` : clauses.join(': ');
+    .map(({ key, object }) => ({ key, object: object as KubeObject & { readonly message?: string } }))
+    .find(({ object }) => object.message?.startsWith(`Failed to pull image "${main.image}"`));
+  const clauses = (event?.object.message ?? containerRowOf(own)?.message ?? '').split(': ');
+  return {
+    message: clauses.length > 2 ? `${clauses[0]}: … ${clauses.at(-1)}` : clauses.join(': '),
+    evidence: event ? stored(event.key, event.object) : own.onNode,
+  };
 }
 
 export function pullsOf(reading: Reading): Pulls | undefined {
@@ -99,13 +121,19 @@ export function pullsOf(reading: Reading): Pulls | undefined {
     .flatMap(({ runtime }) => runtimeAt(reading, runtime)?.images ?? [])
     .flatMap(({ name }) => (name.startsWith(prefix) ? name.slice(prefix.length) : []))
     .concat(reading.settings('with:tag'));
+  const runtimes = topology.machines.flatMap(({ runtime }) =>
+    runtime && runtimeAt(reading, runtime)?.images.some(({ name }) => name.startsWith(prefix))
+      ? stateOf(runtime)
+      : [],
+  );
   return {
+    evidence: allOf(own.evidence, ...runtimes),
     workload,
     tags: [...new Set(tags)].filter((tag) => tag !== failed?.tag).toSorted(),
     all,
     otherImageCount: new Set(containersOf(own.pod).map(({ image }) => image)).size - 1,
     registry: reference.registry,
     repository: reference.repository.replace('library/', ''),
-    failure: failed && { ...failed, message: messageOf(reading, failed.own) },
+    failure: failed && { ...failed, ...messageOf(reading, failed.own) },
   };
 }

@@ -2,6 +2,9 @@
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { latestHop, citeNodes } from '../../parts/sources.ts';
+import { inferred, observedAll, stateOf, type Cited, type Evidence } from '../../../../protocol/evidence.ts';
 import { type Box, row, SPACER, text } from '../../../diagram/box.ts';
 import {
   bottomOf,
@@ -39,7 +42,7 @@ import { stageCountOf } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
 import { keep, moreBox } from '../../parts/fold.ts';
 import { EMPTY, outcomeMark } from '../../parts/marks.ts';
-import { type FormPod, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
+import { type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
@@ -47,6 +50,7 @@ import type { Sketch } from '../../../shapes/sketch.ts';
 const NODES_MAX = 4;
 const NAME_WIDTH_IN_EM = 6;
 const CRI = REQUEST_COLOUR;
+const CALL_WIRES: readonly HopEvent['wire'][] = ['cri', 'docker', 'task', 'exec'];
 /** The kinds of part that may stand in each column. */
 const COLUMNS = [
   ['kubelet', ['kubelet']],
@@ -56,7 +60,8 @@ const COLUMNS = [
   ['oci', ['runc']],
 ] as const;
 
-interface Link {
+/** Its evidence is that of its call to the next link. */
+interface Link extends Cited {
   readonly part: string;
   readonly name: string;
   readonly column: number;
@@ -75,6 +80,31 @@ interface Chain {
   /** The first column that a lesson has not revealed yet. */
   readonly hiddenFrom: number | undefined;
   readonly pod: (FormPod & { readonly note: string; readonly isReplaced: boolean }) | undefined;
+}
+
+/** The latest calls from one link and to the next, which may pass through a shim. Those about the Pod come first. */
+function callEvidenceOf(
+  reading: Reading,
+  caller: string,
+  callee: string | undefined,
+  pod: Pod | undefined,
+): Evidence {
+  const subject = pod && podKeyOf(pod);
+  const find = (test: (hop: HopEvent) => boolean) =>
+    latestHop(reading, (hop) => hop.role === 'request' && CALL_WIRES.includes(hop.wire) && test(hop));
+  const callsWith = (isAbout: (hop: HopEvent) => boolean) =>
+    observedAll([
+      find((hop) => hop.from === caller && isAbout(hop)),
+      callee === undefined ? undefined : find((hop) => hop.to === callee && isAbout(hop)),
+    ]);
+  // runc calls nobody. It starts the container when it is called itself.
+  const calls = caller.startsWith('runc/')
+    ? observedAll([find((hop) => hop.to === caller && hop.subject === subject)])
+    : (callsWith((hop) => hop.subject === subject) ?? callsWith(() => true));
+  if (calls) return calls;
+  // The trace may begin after the container's start.
+  if (pod?.status?.phase === 'Running') return stateOf(caller);
+  return inferred(pod ? 'next-step' : 'illustration', [stateOf(caller)]);
 }
 
 function containerOf(reading: Reading, pod: Pod, links: readonly Link[]): Chain['pod'] {
@@ -110,7 +140,7 @@ function chainsOf(reading: Reading, pods: readonly Pod[]): readonly Chain[] {
     ({ name }) => [key, ...subjects].some((one) => one.split('/')[1] === name),
     ({ name }) => pods.some(({ spec }) => spec.nodeName === name),
   ).map(({ name: node }) => {
-    const links = COLUMNS.slice(0, count).flatMap(([, kinds], column) =>
+    const shown = COLUMNS.slice(0, count).flatMap(([, kinds], column) =>
       kinds.flatMap((kind) => {
         const part = `${kind}/${node}`;
         const name = column === 0 ? kind : (trace.viewStateAt(part, us)?.title ?? kind);
@@ -132,6 +162,10 @@ function chainsOf(reading: Reading, pods: readonly Pod[]): readonly Chain[] {
       1,
       (one) => podStateOf(one) === 'failing',
     );
+    const links = shown.map((link, i) => ({
+      ...link,
+      evidence: callEvidenceOf(reading, link.part, shown[i + 1]?.part, pod),
+    }));
     const { status } = (cluster.get(`nodes/${node}`) ?? {}) as {
       status?: { nodeInfo?: { kubeletVersion?: string } };
     };
@@ -193,6 +227,7 @@ function drawContainer(sketch: Sketch, pod: NonNullable<Chain['pod']>, at: Rect,
       centred(
         {
           id: `stopped:${pod.key}`,
+          evidence: pod.evidence,
           paint: surface(tint(TONES.bad, 0.1), { stroke: TONES.bad, isDashed: true, radius: 9 }),
           cue: 0.5,
         },
@@ -246,7 +281,7 @@ function drawChain(
       turn(inflate(boundsOf([cell(0), cell(1)]), isNarrow ? 2 : 6)),
     );
   for (const [i, link] of links.entries()) {
-    const { part, column } = link;
+    const { part, column, evidence } = link;
     const box = linkBox(link, column > 0 ? '' : machine, cell(column).width, sketch, t);
     // A box with long text is wider than its cell.
     const at = turn(sketch.fill(box, turn(cell(column))));
@@ -255,14 +290,14 @@ function drawChain(
     sketch.wire(`call:${part}`, [pointAt(rightOf(at), y), pointAt(next.x, y)], {
       colour: isCri ? CRI : QUIET,
       width: isCri ? 5 : 3,
-      hasArrow: true,
+      evidence,
       span: spanOf(i, links.length),
     });
     if (isCri && next.x - rightOf(at) > scale.subject * 4)
       sketch.label(
         `call:${part}`,
         row(
-          { padding: [1, scale.gap], paint: surface(GROUND, { stroke: CRI, radius: 12 }) },
+          { evidence, padding: [1, scale.gap], paint: surface(GROUND, { stroke: CRI, radius: 12 }) },
           bold('CRI', scale.subject, CRI),
         ),
         pointAt((rightOf(at) + next.x) / 2, y),
@@ -288,12 +323,15 @@ export const runtimesForm = defineForm(declaration, (reading) => {
   const folded = pods
     .map((pod) => formPodOf(pod, reading))
     .filter(({ key }) => chains.every(({ pod }) => pod?.key !== key));
+  const otherNodes = reading.topology.machines.filter(({ name }) =>
+    chains.every(({ node }) => node !== name),
+  );
   const [{ t }, count] = [reading, columnCountOf(reading)];
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const footer = row(
       { gap: scale.gap },
-      moreBox('nodes', reading.topology.machines.length - chains.length, scale, t),
+      moreBox('nodes', citeNodes(reading, otherNodes), scale, t),
       SPACER,
       morePods(folded, scale, t),
     );

@@ -1,11 +1,15 @@
 /** Each of a node's manifest files, the container that the kubelet runs from it, and its mirror Pod in the API. */
 import type { Pod } from '../../../../kube/types/pod.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { latestHop, createRequestOf, together } from '../../parts/sources.ts';
+import { allOf, observed, observedAll, stateOf, stored, type Cited } from '../../../../protocol/evidence.ts';
 import { type Box, type BoxOptions, type Child, column, row } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { lastSegmentOf } from '../../../trace/hop-search.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
-import { APISERVER, type Machine } from '../../../cluster-model/components/topology.ts';
+import { APISERVER, KUBECTL, type Machine } from '../../../cluster-model/components/topology.ts';
 import {
   bold,
   centred,
@@ -39,7 +43,8 @@ import { containerBlock, type Message, messageBox, TOOL } from '../../parts/cont
 const ROWS_MAX = 5;
 const CONFIG_SOURCE = 'kubernetes.io/config.source';
 
-interface Row extends StaticPodRow {
+/** Its evidence is the states of the kubelet and the runtime. */
+interface Row extends StaticPodRow, Cited {
   /** The step is about it. */
   readonly isOpen: boolean;
   readonly before: StaticPodRow | undefined;
@@ -58,6 +63,7 @@ function rowsOf({ trace, us, sinceUs, subjects }: Reading, machine: Machine): re
     );
     return {
       ...one,
+      evidence: together(stateOf(machine.kubelet), machine.runtime ? stateOf(machine.runtime) : undefined),
       mirror,
       isOpen: one === open,
       before: earlier.find(({ key }) => key === one.key),
@@ -93,7 +99,7 @@ function fileBox(reading: Reading, own: Row, scale: Scale): Box {
   const [paint, ink] = changeLookOf(own);
   const change = newArgument ?? flag ?? (isEdited ? reading.t('form.static.edited') : '');
   return centred(
-    { ...options, paint: sheetSurface('var(--t2)', 0.05) },
+    { ...options, evidence: own.evidence, paint: sheetSurface('var(--t2)', 0.05) },
     nameBox(file, own, scale),
     isOpen && change !== '' && row({ padding: [1, 4], paint }, code(elide(change, 20), scale.label, ink)),
     isOpen &&
@@ -128,6 +134,7 @@ function containerBox({ t }: Reading, own: Row, sketch: Sketch): Box {
   const block = containerBlock(
     {
       name: elide(containerCount > 1 ? `${container} +${containerCount - 1}` : container, isOpen ? 15 : 23),
+      evidence: own.evidence,
       colour: isOpen ? REQUEST_COLOUR : QUIET,
       state: isRunning ? 'ready' : 'failing',
       note: isOpen && !isReplaced ? note : '',
@@ -151,14 +158,14 @@ function containerBox({ t }: Reading, own: Row, sketch: Sketch): Box {
   return isOpen ? openCellBox(block, own, isReplaced ? t('form.static.old') : '', sketch) : block;
 }
 
-function mirrorBox({ t }: Reading, own: Row, scale: Scale, isDown: boolean, isBare: boolean): Box {
+function mirrorBox({ t, trace, us }: Reading, own: Row, scale: Scale, isDown: boolean, isBare: boolean): Box {
   const { key, mirror, isOpen } = own;
   const options = { ...cellOptions(own, scale), id: recordId(key), cue: 0.7 };
   const name = (colour: string) => nameBox(lastSegmentOf(key), own, scale, colour);
   if (isDown || mirror === undefined) {
     const text = t(isDown ? 'form.static.unreachable' : 'stage.gone');
     return centred(
-      { ...options, paint: EMPTY },
+      { ...options, paint: EMPTY, evidence: evidenceAt(trace, key, us) },
       name(QUIET),
       isOpen && statusBox({ text, tone: 'bad' }, scale),
     );
@@ -171,6 +178,7 @@ function mirrorBox({ t }: Reading, own: Row, scale: Scale, isDown: boolean, isBa
   return centred(
     {
       ...options,
+      evidence: stored(key, mirror),
       paint: recordPaint({ colour: REQUEST_COLOUR, role: isOpen ? 'subject' : 'context' }),
       target: { kind: 'record', id: key, label: `${lastSegmentOf(key)} (Pod)` },
     },
@@ -180,16 +188,26 @@ function mirrorBox({ t }: Reading, own: Row, scale: Scale, isDown: boolean, isBa
   );
 }
 
+interface Command extends Message {
+  readonly isLocal: boolean;
+  /** Its last request to kube-apiserver, or its last write if it has one. */
+  readonly request: HopEvent | undefined;
+}
+
 /** The latest command, as it would be typed on the machine. */
-function commandOf(reading: Reading): (Message & { readonly isLocal: boolean }) | undefined {
+function commandOf(reading: Reading): Command | undefined {
   const command = reading.has('with:command')
     ? latestCommandContaining(reading.trace, reading.us, '')
     : undefined;
   if (command === undefined) return undefined;
   const [, host, line = ''] = /^(?:ssh (\S+) )?'?(.*?)'?$/s.exec(command.prompt.text) ?? [];
   const last = command.output.at(-1);
+  const isOwn = ({ from, role, id }: HopEvent) =>
+    from === KUBECTL && role === 'request' && id > command.prompt.id;
   return {
     isLocal: host !== undefined,
+    evidence: observed(command.prompt, last),
+    request: latestHop(reading, (hop) => isOwn(hop) && hop.verb !== 'GET') ?? latestHop(reading, isOwn),
     title: `${host ?? ''}$ ${line
       .replace(/\$\(.*\)/, 'CONTAINER_ID')
       .replace('--namespace=', '-n ')
@@ -211,7 +229,7 @@ function nodeBox(
   reading: Reading,
   machine: Machine,
   rows: readonly Row[],
-  foldedCount: number,
+  folded: readonly Row[],
   sketch: Sketch,
 ): Box {
   const [{ t }, { scale, isNarrow }] = [reading, sketch];
@@ -232,7 +250,7 @@ function nodeBox(
   return nodePanel(
     machine.name,
     scale,
-    { grow: 2, note: !isBare && moreBox('files', foldedCount, scale, t) },
+    { grow: 2, note: !isBare && moreBox('files', folded, scale, t) },
     flow(
       sketch,
       { grow: 1 },
@@ -257,12 +275,18 @@ function drawRow(reading: Reading, own: Row, kubelet: string, isDown: boolean, s
   const { key, file, isOpen, mirror, isMirrorNew, before, restarts, isRunning } = own;
   const isStarted = restarts !== before?.restarts || isRunning !== before.isRunning;
   if (reading.has('hide:files') || reading.has('hide:starter')) return;
+  const sent = (test: (hop: HopEvent) => boolean) =>
+    latestHop(reading, (hop) => hop.subject === key && hop.from === kubelet && test(hop));
   connect(sketch, `file:${file}`, podId(key), {
+    // The containers that the cluster began with have no call in the trace.
+    evidence: observedAll([sent(({ verb }) => verb === 'StartContainer')]) ?? own.evidence,
     colour: isOpen ? CRI : QUIET,
     turn: isStarted ? ONLY_TURN : undefined,
   });
   if (isDown || !isOpen || mirror === undefined) return;
+  const write = isMirrorNew ? createRequestOf(reading, key) : sent(({ verb }) => verb === 'PATCH');
   connect(sketch, partId(kubelet), recordId(key), {
+    evidence: observedAll([write]) ?? allOf(stateOf(kubelet), stored(key, mirror)),
     ...(isMirrorNew && { colour: REQUEST_COLOUR, turn: ONLY_TURN }),
     verb: sketch.isNarrow ? '' : reading.t(isMirrorNew ? 'form.static.creates' : 'form.static.reports'),
     at: 0.98,
@@ -271,15 +295,18 @@ function drawRow(reading: Reading, own: Row, kubelet: string, isDown: boolean, s
 
 function drawCommand(
   { t }: Reading,
-  command: NonNullable<ReturnType<typeof commandOf>>,
+  command: Command,
   machine: Machine,
   isDown: boolean,
   sketch: Sketch,
 ): void {
+  const evidence = command.isLocal ? command.evidence : observedAll([command.request]);
+  if (evidence === undefined) return;
   const fails = isDown && !command.isLocal;
   connect(sketch, 'message', command.isLocal ? nodeId(machine.name) : 'apiserver', {
     colour: fails ? TONES.bad : REQUEST_COLOUR,
     verb: fails ? t('form.connection.refused') : (command.title.split(' ')[command.isLocal ? 1 : 2] ?? ''),
+    evidence,
     at: command.isLocal ? 0.8 : 0.3,
     turn: ONLY_TURN,
     fails,
@@ -318,7 +345,13 @@ export const staticForm = defineForm(declaration, (reading) => {
         flow(
           sketch,
           { grow: 1 },
-          nodeBox(reading, machine, rows, all.length - rows.length, sketch),
+          nodeBox(
+            reading,
+            machine,
+            rows,
+            all.filter((one) => !rows.includes(one)),
+            sketch,
+          ),
           gapBox(sketch, 1, 0.6),
           api,
         ),

@@ -8,12 +8,25 @@ import type {
   PersistentVolumeClaim,
   StorageClass,
 } from '../../../../kube/types/storage.ts';
+import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { latestHop, createRequestOf, together, latestEvidence, citeNodes } from '../../parts/sources.ts';
+import {
+  absent,
+  allOf,
+  type Cited,
+  counted,
+  deleted,
+  observed,
+  stateOf,
+  stored,
+} from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER, text } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
-import { APISERVER } from '../../../cluster-model/components/topology.ts';
+import { APISERVER, KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { claimNameOf, pinnedNodeOf } from '../../../cluster-model/pods/volumes.ts';
 import type { Field } from '../../../shapes/poses/pose.ts';
@@ -60,7 +73,7 @@ interface Card extends FormRecord {
   readonly fields: readonly Field[];
 }
 
-interface Disk {
+interface Disk extends Cited {
   readonly node: string;
   readonly isGone: boolean;
   readonly files: readonly (readonly [name: string, text: string])[];
@@ -82,20 +95,30 @@ export function diskOf(
   const { path = '?' } = (volume.spec['hostPath'] ?? volume.spec['local'] ?? {}) as {
     readonly path?: string;
   };
-  const files = (
-    viewStateDetailOf(trace.viewStateAt(runtime, isGone ? sinceUs : us), 'runtime')?.volumeFiles ?? []
-  ).flatMap(([own, content]) =>
+  const atUs = isGone ? sinceUs : us;
+  const detail = viewStateDetailOf(trace.viewStateAt(runtime, atUs), 'runtime');
+  const evidence = together(
+    (isGone ? deleted : stored)(`persistentvolumes/${volume.metadata.name}`, volume),
+    detail && stateOf(runtime, atUs),
+  );
+  const files = (detail?.volumeFiles ?? []).flatMap(([own, content]) =>
     own.startsWith(`${path}/`) ? [[own.slice(path.length + 1), content] as const] : [],
   );
   const isKnown = files.length > 0 || (isProvisioned(volume) && path !== '?');
-  return node === undefined ? undefined : { node, isGone, files, isKnown };
+  return node === undefined ? undefined : { node, isGone, files, isKnown, evidence };
 }
 
-function diskBox({ files, isGone, isKnown }: Disk, colour: string, scale: Scale, t: Translate): Box {
+function diskBox(
+  { files, isGone, isKnown, evidence }: Disk,
+  colour: string,
+  scale: Scale,
+  t: Translate,
+): Box {
   const stroke = isGone ? TONES.bad : 'var(--t2)';
   return centred(
     {
       id: 'disk',
+      evidence,
       gap: scale.gap,
       width: scale.subject * 8,
       height: scale.subject * 6.4,
@@ -204,15 +227,19 @@ function policyFields(reading: Reading, storageClass: StorageClass | undefined, 
 }
 
 function cardsOf(reading: Reading, { claim, volume, pod }: Storage, colour: string): readonly Card[] {
-  const { key, cluster, t } = reading;
+  const { key, cluster, t, trace, us } = reading;
   const { storageClassName = '', resources } = claim.spec;
   const classKey = `storageclasses.storage.k8s.io/${storageClassName}`;
   const storageClass = cluster.index.get<StorageClass>(classKey);
   const volumeKey = `persistentvolumes/${volume?.metadata.name}`;
-  const stored = (own: string, fields: readonly Field[], absence = t('stage.gone')) =>
+  const contentOf = (own: string, fields: readonly Field[], absence = t('stage.gone')) =>
     cluster.index.get(own)
-      ? { fields }
-      : { isAbsent: true, fields: [{ ...plain('', absence), tone: 'bad' } as const] };
+      ? { fields, evidence: cluster.evidenceOf(own) }
+      : {
+          isAbsent: true,
+          evidence: evidenceAt(trace, own, us),
+          fields: [{ ...plain('', absence), tone: 'bad' } as const],
+        };
 
   const none = { name: t('form.storage.none'), isAbsent: true, fields: [] };
   const policy = policyFields(reading, storageClass, volume !== undefined);
@@ -221,10 +248,11 @@ function cardsOf(reading: Reading, { claim, volume, pod }: Storage, colour: stri
       kind: 'Pod',
       colour,
       ...(pod
-        ? { key: podKeyOf(pod), name: nameOf(pod), fields: [phaseField(pod.status?.phase)] }
+        ? { key: podKeyOf(pod), ...citePod(pod), name: nameOf(pod), fields: [phaseField(pod.status?.phase)] }
         : {
             ...none,
             key: 'pod',
+            evidence: counted([]),
             fields: policy
               .filter(({ value }) => value === 'WaitForFirstConsumer' && !reading.has('hide:states'))
               .map((field) => ({ ...field, name: '', value: t('form.storage.consumer') })),
@@ -235,7 +263,7 @@ function cardsOf(reading: Reading, { claim, volume, pod }: Storage, colour: stri
       kind: t('form.storage.claim'),
       name: claim.metadata.name ?? '',
       colour,
-      ...stored(key, [
+      ...contentOf(key, [
         sizeField(t('form.storage.requests'), resources?.requests),
         claimField(claim.status?.phase ?? 'Pending', reading.has('hide:states')),
       ]),
@@ -247,9 +275,14 @@ function cardsOf(reading: Reading, { claim, volume, pod }: Storage, colour: stri
         ? {
             key: volumeKey,
             name: nameOf(volume),
-            ...stored(volumeKey, volumeFields(reading, volume, storageClass?.reclaimPolicy)),
+            ...contentOf(volumeKey, volumeFields(reading, volume, storageClass?.reclaimPolicy)),
           }
-        : { ...none, key: 'volume', ...(reading.has('hide:states') && { name: '?' }) }),
+        : {
+            ...none,
+            key: 'volume',
+            evidence: absent(`persistentvolumes/${claim.spec.volumeName || `pvc-${claim.metadata.uid}`}`),
+            ...(reading.has('hide:states') && { name: '?' }),
+          }),
     },
     // A class that does not exist matters only while the claim waits for a volume.
     ...(storageClass || (storageClassName && !volume)
@@ -259,7 +292,7 @@ function cardsOf(reading: Reading, { claim, volume, pod }: Storage, colour: stri
             kind: 'StorageClass',
             name: storageClassName,
             colour: 'var(--t2)',
-            ...stored(classKey, policy, t('form.config.missing')),
+            ...contentOf(classKey, policy, t('form.config.missing')),
           },
         ]
       : []),
@@ -281,11 +314,18 @@ function drawLinks(sketch: Sketch, cards: readonly Card[], t: Translate): void {
     const isLinked = bothExist(left, right);
     const [from, to] = isAwaited ? [right, left] : [left, right];
     const verb = sketch.isNarrow ? '' : t(`form.storage.${isAwaited ? 'waits' : name}`);
+    // A claim waits for a Pod because its class says so.
+    const other = isAwaited ? (cards[3] as Card) : to;
+    const look = {
+      colour: INK,
+      verb,
+      evidence: allOf(from.evidence, other.evidence),
+      isHeadless: name === 'bound',
+    };
     connect(sketch, recordId(from.key), recordId(to.key), {
       id: `link:${i}`,
-      hasArrow: false,
       ...(!isLinked && { isDotted: true }),
-      ...((isLinked || isAwaited) && { colour: INK, verb, hasArrow: name !== 'bound' }),
+      ...(isLinked || isAwaited ? look : { evidence: undefined }),
     });
   }
 }
@@ -298,14 +338,26 @@ function provisionerOf({ cluster }: Reading, { claim, volume }: Storage): string
   return cluster.index.get<StorageClass>(key)?.provisioner === LOCAL_PATH ? LOCAL_PATH : undefined;
 }
 
-type Action = 'creates' | 'deletes' | undefined;
+interface Action extends Cited {
+  readonly verb: 'creates' | 'deletes';
+}
 
 /** What the provisioner has just done. A volume that is merely in use, or retained, needs nothing from it. */
-function actionOn({ cluster, trace, sinceUs }: Reading, volume: PersistentVolume | undefined): Action {
+function actionOn(reading: Reading, volume: PersistentVolume | undefined): Action | undefined {
+  const { cluster, trace, sinceUs } = reading;
   if (volume === undefined) return undefined;
   const key = `persistentvolumes/${volume.metadata.name}`;
-  if (cluster.index.get(key) === undefined) return 'deletes';
-  return trace.objectAt(key, sinceUs)?.object || volume.status?.phase === 'Released' ? undefined : 'creates';
+  const isGone = cluster.index.get(key) === undefined;
+  if (!isGone && (trace.objectAt(key, sinceUs)?.object || volume.status?.phase === 'Released'))
+    return undefined;
+  const request = isGone
+    ? latestHop(
+        reading,
+        ({ subject, verb, role }) => subject === key && verb === 'DELETE' && role === 'request',
+      )
+    : createRequestOf(reading, key);
+  if (request === undefined || request.from === KUBECTL) return undefined;
+  return { verb: isGone ? 'deletes' : 'creates', evidence: observed(request) };
 }
 
 const provisionerBox = (name: string, { scale, isNarrow }: Sketch, t: Translate): Box =>
@@ -321,7 +373,12 @@ const provisionerBox = (name: string, { scale, isNarrow }: Sketch, t: Translate)
   );
 
 /** The provisioner is above the class, or on a phone below it. It writes through kube-apiserver. */
-function drawProvisioning(sketch: Sketch, [, , volume]: readonly Card[], action: Action, t: Translate): void {
+function drawProvisioning(
+  sketch: Sketch,
+  [, , volume]: readonly Card[],
+  action: Action | undefined,
+  t: Translate,
+): void {
   if (volume === undefined) return;
   const { isNarrow, scale } = sketch;
   const [from, to] = [sketch.rectOf('provisioner'), sketch.rectOf(recordId(volume.key))];
@@ -342,7 +399,7 @@ function drawProvisioning(sketch: Sketch, [, , volume]: readonly Card[], action:
   );
   const look = {
     width: 2.5,
-    ...(action ? { colour: INK, hasArrow: true } : { colour: QUIET, isDotted: true }),
+    ...(action ? { colour: INK, evidence: action.evidence } : { colour: QUIET, isDotted: true }),
   };
   sketch.wire('provisions', [point(from.x, y), point(rightOf(api), y)], look);
   sketch.wire(
@@ -353,7 +410,7 @@ function drawProvisioning(sketch: Sketch, [, , volume]: readonly Card[], action:
   if (action && !isNarrow)
     sketch.label(
       'provisions',
-      bold(t(`form.storage.${action}`), scale.label),
+      { ...bold(t(`form.storage.${action.verb}`), scale.label), evidence: action.evidence },
       point(api.x - scale.gap, y),
       ANCHORS.right,
     );
@@ -366,11 +423,12 @@ function drawRequest(sketch: Sketch, [, claim, , storageClass]: readonly Card[],
   const [a, b] = [centreOf(from).x, centreOf(to).x];
   const y = bottomOf(sketch.rectOf('etcd')) + sketch.scale.subject * 0.55;
   const points = [point(a, bottomOf(from)), point(a, y), point(b, y), point(b, bottomOf(to))];
-  sketch.wire('request', points, { colour: claim.colour, width: 3, hasArrow: true });
+  const evidence = allOf(claim.evidence, storageClass.evidence);
+  sketch.wire('request', points, { colour: claim.colour, width: 3, evidence });
   sketch.label(
     'request',
     row(
-      { padding: [0, 8], paint: surface(GROUND, { stroke: claim.colour, radius: 12 }) },
+      { evidence, padding: [0, 8], paint: surface(GROUND, { stroke: claim.colour, radius: 12 }) },
       bold(t('form.storage.asks'), sketch.scale.label, inkOf(claim.colour)),
     ),
     point((a + b) / 2, y),
@@ -384,6 +442,8 @@ function drawMount(sketch: Sketch, pod: FormPod, disk: Rect, path: string): void
     colour: tint(pod.colour, 0.55),
     width: sketch.scale.subject * 0.7,
     span: [0.4, 0.7],
+    evidence: pod.evidence,
+    isHeadless: true,
   });
   sketch.place(
     `mount:${pod.key}`,
@@ -419,7 +479,11 @@ export const storageForm = defineForm(declaration, (reading) => {
   const provisioner = provisionerOf(reading, { claim, volume, pod });
   const action = actionOn(reading, volume);
   const disk = volume && diskOf(reading, volume, cluster.index.get(volumeKey) === undefined, pod);
-  const blockOf = (own: Pod): FormPod => ({ ...formPodOf(own, reading), colour });
+  const blockOf = (own: Pod): FormPod => ({
+    ...formPodOf(own, reading),
+    colour,
+    evidence: latestEvidence(reading, podKeyOf(own), own),
+  });
   const mounted = pod?.spec.nodeName === disk?.node ? pod : undefined;
   const own = mounted?.spec.volumes?.find((one) => claimNameOf(one) === name)?.name;
   const path =
@@ -514,7 +578,15 @@ export const storageForm = defineForm(declaration, (reading) => {
         column(
           { grow: 1, gap: scale.gap },
           row({ gap: scale.padding, align: 'stretch', grow: 1 }, ...hosts.map(host)),
-          moreBox('nodes', nodes.length - hosts.length, scale, t),
+          moreBox(
+            'nodes',
+            citeNodes(
+              reading,
+              nodes.filter((one) => !hosts.includes(one)),
+            ),
+            scale,
+            t,
+          ),
         ),
       ),
     );
@@ -533,7 +605,7 @@ export const storageForm = defineForm(declaration, (reading) => {
           point(centreOf(to).x, y),
           point(centreOf(to).x, to.y),
         ],
-        { colour: 'var(--t2)', width: 2.5, hasArrow: true },
+        { colour: 'var(--t2)', width: 2.5, evidence: disk.evidence },
       );
     if (mounted) drawMount(sketch, blockOf(mounted), to, path);
   };

@@ -1,9 +1,12 @@
 /** `kubectl logs` and `kubectl exec`: kube-apiserver calls the kubelet, which usually calls kube-apiserver. */
+import { kubeletCallOf, type KubeletCall } from '../../parts/kubelet-call.ts';
+import { latestHop } from '../../parts/sources.ts';
+import { observed, observedAll } from '../../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, lerp, point } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import { lastHop, nextHop, responseTo } from '../../../trace/hop-search.ts';
+import { isWrite } from '../../../trace/hop-search.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { APISERVER, KUBECTL } from '../../../cluster-model/components/topology.ts';
@@ -37,12 +40,13 @@ const LINES_MAX = 2;
 const KUBELET_PORT = '10250';
 /** Where the arrows run along kube-apiserver's side. */
 const LANES = { heartbeat: 0.17, request: 0.53, response: 0.87 } as const;
-const PROMPT: Message = { title: '$', lines: [], isError: false };
+const PROMPT: Message = { title: '$', lines: [], isError: false, evidence: undefined };
 
 interface Call {
   readonly kind: 'logs' | 'exec';
   readonly outcome: 'pending' | 'answered' | 'failed';
   readonly terminal: Message;
+  readonly legs: KubeletCall;
   /** The container that the command names. */
   readonly container: string | undefined;
 }
@@ -63,23 +67,13 @@ function outcomeOf(reading: Reading, response: HopEvent | undefined): Call['outc
 function callOf(reading: Reading, { key, node, pod, name }: PodOnNode): Call | undefined {
   const { trace, us } = reading;
   const kubelet = `kubelet/${node}`;
-  const request = lastHop(
-    trace,
-    us,
-    LOOK_BACK_IN_SECONDS,
-    ({ from, subject, label }) => from === KUBECTL && subject === key && /\/(?:log|exec)\b/.test(label),
-  );
-  const relayed = nextHop(
-    trace,
-    request,
-    us,
-    ({ to, subject, role }) => to === kubelet && subject === key && role === 'request',
-  );
+  const legs = kubeletCallOf(reading, key, LOOK_BACK_IN_SECONDS);
+  const relayed = legs.kubelet.request;
   // A call from before the kubelet failed or recovered says nothing about it now.
   if (!relayed || partFaultOn(trace, relayed.atUs, kubelet) !== partFaultOn(trace, us, kubelet))
     return undefined;
   const kind = relayed.label.startsWith('/exec') ? 'exec' : 'logs';
-  const outcome = outcomeOf(reading, responseTo(trace, relayed, us));
+  const outcome = outcomeOf(reading, legs.kubelet.response);
   const command = latestCommandContaining(trace, us, kind);
   // A later command is about another Pod.
   const { prompt, output = [] } = command && command.prompt.atUs <= relayed.atUs ? command : {};
@@ -87,7 +81,14 @@ function callOf(reading: Reading, { key, node, pod, name }: PodOnNode): Call | u
     outcome === 'pending' ? [] : lastLines(output).map((line) => line.replace(/ Get "\S+":/, ' …'));
   const title = `$ ${prompt?.text.replace(pod.metadata.name ?? name, (full) => (full === name ? full : `…${name}`)) ?? kind}`;
   const container = / (?:-c|--container)[ =]?(\S+)/.exec(prompt?.text.split(' -- ')[0] ?? '')?.[1];
-  return { kind, outcome, container, terminal: { title, lines, isError: outcome === 'failed' } };
+  const evidence = observedAll([prompt, ...(outcome === 'pending' ? [] : output)]);
+  return {
+    kind,
+    outcome,
+    container,
+    legs,
+    terminal: { title, lines, evidence, isError: outcome === 'failed' },
+  };
 }
 
 function clientsBox({ t }: Reading, call: Call | undefined, sketch: Sketch): Box {
@@ -136,9 +137,11 @@ function nodeBox(reading: Reading, own: PodOnNode, sketch: Sketch): Box {
   const { state, note } = reading.has('hide:states')
     ? ({ state: 'starting', note: '?' } as const)
     : containerStateOf(own, reading);
+  const logs = trace.logsOf(`${own.key}/${own.main.name}`, us);
   const file = column(
     {
       id: 'log-file',
+      evidence: observedAll(logs.slice(-LINES_MAX)) ?? own.onNode,
       padding: [scale.gap, scale.gap * 1.5],
       paint: sheetSurface(own.colour, 0.06),
       grow: 1,
@@ -146,9 +149,7 @@ function nodeBox(reading: Reading, own: PodOnNode, sketch: Sketch): Box {
     },
     bold(t('form.log.file'), scale.subject),
     containersOf(own.pod).length > 1 && code(elide(own.main.name, 12), size),
-    ...lastLines(trace.logsOf(`${own.key}/${own.main.name}`, us)).map((line) =>
-      code(elide(line, isNarrow ? 12 : 23), size, 'var(--t2)'),
-    ),
+    ...lastLines(logs).map((line) => code(elide(line, isNarrow ? 12 : 23), size, 'var(--t2)')),
   );
   const runtime = centred(
     {
@@ -194,10 +195,15 @@ function nodeBox(reading: Reading, own: PodOnNode, sketch: Sketch): Box {
         { grow: 1, gap: scale.subject * (isNarrow ? 1.4 : 2) },
         file,
         runtime,
-        podBlock({ ...formPodOf(own.pod, reading), state, isSubject: false }, scale, note, {
-          grow: 1,
-          padding: scale.gap,
-        }),
+        podBlock(
+          { ...formPodOf(own.pod, reading), state, isSubject: false, evidence: own.onNode },
+          scale,
+          note,
+          {
+            grow: 1,
+            padding: scale.gap,
+          },
+        ),
       ),
     ),
     isNarrow && nodeTitle(own.node, scale.subject),
@@ -216,25 +222,33 @@ function drawPort(sketch: Sketch, kubelet: string, isOpen: boolean): void {
   sketch.place('port', port, at, isNarrow ? [0.5, 0] : [0, 0.5]);
 }
 
+type Look = Omit<Connector, 'evidence'>;
+
 /** The request's way, and then the response's. Only the one that the step is about has trails. */
-function drawCall({ t }: Reading, own: PodOnNode, { kind, outcome }: Call, sketch: Sketch): void {
+function drawCall({ t }: Reading, own: PodOnNode, { kind, outcome, legs }: Call, sketch: Sketch): void {
   const [kubelet, isLogs] = [partId(`kubelet/${own.node}`), kind === 'logs'];
   const source = isLogs ? 'log-file' : partId(own.runtime);
   const isReturning = isLogs && outcome === 'answered';
-  const trail = (index: number, verb: string, colour: string): Connector => ({
+  const trail = (index: number, verb: string, colour: string): Look => ({
     colour,
     verb: sketch.isNarrow ? '' : verb,
     turn: { index, count: 3 },
     cargo: envelope(`packet:${index}`, colour, sketch.scale.label),
   });
+  const draw = (hop: HopEvent | undefined, from: string, to: string, look: Look) =>
+    hop && connect(sketch, from, to, { ...look, evidence: observed(hop) });
   const request = (index: number) =>
     isReturning
       ? { colour: REQUEST_COLOUR, verb: t('form.stream.request') }
       : trail(index, kind, REQUEST_COLOUR);
-  connect(sketch, 'client', 'apiserver', { ...request(0), at: LANES.request });
-  connect(sketch, 'apiserver', kubelet, { ...request(1), at: LANES.request, fails: outcome === 'failed' });
+  draw(legs.apiserver.request, 'client', 'apiserver', { ...request(0), at: LANES.request });
+  draw(legs.kubelet.request, 'apiserver', kubelet, {
+    ...request(1),
+    at: LANES.request,
+    fails: outcome === 'failed',
+  });
   if (outcome === 'failed')
-    connect(sketch, 'apiserver', 'client', {
+    draw(legs.apiserver.response, 'apiserver', 'client', {
       ...trail(2, t('form.stream.error'), TONES.bad),
       at: LANES.response,
     });
@@ -243,15 +257,21 @@ function drawCall({ t }: Reading, own: PodOnNode, { kind, outcome }: Call, sketc
     isReturning
       ? trail(index, verb, TONES.good)
       : { colour: TONES.good, verb: sketch.isNarrow ? '' : t('form.stream.output') };
-  connect(sketch, kubelet, 'apiserver', { ...response(1, t('form.stream.lines')), at: LANES.response });
-  connect(sketch, 'apiserver', 'client', { ...response(2, t('form.stream.lines')), at: LANES.response });
+  draw(legs.kubelet.response, kubelet, 'apiserver', {
+    ...response(1, t('form.stream.lines')),
+    at: LANES.response,
+  });
+  draw(legs.apiserver.response, 'apiserver', 'client', {
+    ...response(2, t('form.stream.lines')),
+    at: LANES.response,
+  });
   if (isLogs) {
-    connect(sketch, source, kubelet, response(0, t('form.usage.read')));
+    draw(legs.runtime.response, source, kubelet, response(0, t('form.usage.read')));
     return;
   }
-  connect(sketch, kubelet, source, { ...request(2), at: 0.3 });
-  connect(sketch, source, kubelet, { colour: TONES.good, at: 0.75 });
-  connect(sketch, source, podId(own.key), {
+  draw(legs.runtime.request, kubelet, source, { ...request(2), at: 0.3 });
+  draw(legs.runtime.response, source, kubelet, { colour: TONES.good, at: 0.75 });
+  draw(legs.runtime.request, source, podId(own.key), {
     colour: REQUEST_COLOUR,
     verb: sketch.isNarrow ? '' : t('form.stream.run'),
     at: 0.1,
@@ -267,6 +287,16 @@ export const streamForm = defineForm(declaration, (reading) => {
     `kubelet/${own.node}`,
   ];
   const isUp = partFaultOn(trace, us, kubelet) === null;
+  const shown = focusedOn(own, ({ name }) => name === call?.container);
+  const line = trace.logsOf(`${own.key}/${shown.main.name}`, us).at(-1);
+  const lookup = latestHop(
+    reading,
+    ({ wire, role, label }) => wire === 'etcd' && role === 'request' && label.endsWith(own.key),
+  );
+  const heartbeat = latestHop(
+    reading,
+    (hop) => hop.from === kubelet && isWrite(hop) && hop.subject.startsWith('leases.'),
+  );
   return (sketch) => {
     const { isNarrow } = sketch;
     sketch.fill(
@@ -275,24 +305,26 @@ export const streamForm = defineForm(declaration, (reading) => {
         {},
         clientsBox(reading, call, sketch),
         gapBox(sketch, 6.4, 3.4),
-        nodeBox(
-          reading,
-          focusedOn(own, ({ name }) => name === call?.container),
-          sketch,
-        ),
+        nodeBox(reading, shown, sketch),
       ),
     );
     drawPort(sketch, partId(kubelet), isUp);
-    connect(sketch, 'apiserver', 'etcd');
-    const output = (verb: string) => ({ colour: own.colour, verb: isNarrow ? '' : verb, at: 0.55 });
+    connect(sketch, 'apiserver', 'etcd', { evidence: observedAll([lookup]) });
+    const output = (verb: string) => ({
+      colour: own.colour,
+      evidence: observedAll([line]),
+      verb: isNarrow || !line ? '' : verb,
+      at: 0.55,
+    });
     // The output of `exec` bypasses the log.
     if (call?.kind !== 'exec' && !reading.has('hide:states')) {
       connect(sketch, podId(own.key), partId(own.runtime), output('stdout'));
       connect(sketch, partId(own.runtime), 'log-file', output(t('form.security.write')));
     }
-    if (isUp)
+    if (isUp && heartbeat)
       connect(sketch, partId(kubelet), 'apiserver', {
         colour: 'var(--t2)',
+        evidence: observed(heartbeat),
         verb: t('form.stream.heartbeat'),
         at: isNarrow ? 0.02 : LANES.heartbeat,
       });

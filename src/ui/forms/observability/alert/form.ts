@@ -1,5 +1,8 @@
 /** Prometheus scrapes one target, evaluates a rule, and passes its alert to Alertmanager. */
 import type { Pod } from '../../../../kube/types/pod.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { together, latestEvidence } from '../../parts/sources.ts';
+import { observed, observedAll, stateOf } from '../../../../protocol/evidence.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { centreOf, inflate, lerpPoint, point, type Rect } from '../../../diagram/geometry.ts';
@@ -21,7 +24,7 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
-import { lastSegmentOf, SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { lastSegmentOf, nextHop, SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { connect, wayBetween } from '../../parts/connect.ts';
 import { statusBox } from '../../parts/marks.ts';
 import { addonPanel, addonsAt, nodePanel, standsFor } from '../../parts/panels.ts';
@@ -55,7 +58,14 @@ function targetBox(reading: Reading, isScraped: boolean, scale: Scale): Box {
     scale,
     { isBroken: fault !== null, justify: 'centre', target: standsFor(key) },
     pod
-      ? podBlock({ ...formPodOf(pod, reading), ...(!cluster.get(key) && { state: 'off' }) }, scale)
+      ? podBlock(
+          {
+            ...formPodOf(pod, reading),
+            evidence: latestEvidence(reading, key, pod),
+            ...(!cluster.get(key) && { state: 'off' }),
+          },
+          scale,
+        )
       : bold(elide(key.split('/')[0] ?? '', 14), scale.subject),
     fault === null
       ? word(t(isScraped ? 'form.alert.target' : 'form.alert.unscraped'), scale.label, 'var(--t2)')
@@ -75,10 +85,13 @@ function lanesOf(
   return {
     isRefused: false,
     isReversed: true,
-    request: scrape ? { state: isLost ? 'torn' : 'open', colour: REQUEST_COLOUR, verb } : IDLE_LANE,
+    request: scrape
+      ? { state: isLost ? 'torn' : 'open', colour: REQUEST_COLOUR, verb, evidence: observed(scrape.request) }
+      : IDLE_LANE,
     response:
-      scrape && stageCount > 1 && !isLost
+      scrape?.response && stageCount > 1
         ? {
+            evidence: observed(scrape.response),
             state: 'open',
             verb: sample && !isNarrow ? `${elide(sample.name, 20)} ${sample.value}` : scrape.code,
             colour: TONES[scrape.code === '200' ? 'good' : 'bad'],
@@ -105,7 +118,7 @@ function drawReceiver(
   sketch: Sketch,
   { us, t }: Reading,
   history: AlertHistory | undefined,
-  manager: string,
+  { id: manager = '', evidence }: Box,
 ): void {
   const { scale } = sketch;
   const isRinging = noticeOf(history, us, t).icon === 'alert';
@@ -125,17 +138,41 @@ function drawReceiver(
   sketch.place('receiver', phone, centreOf(sketch.rectOf('beside')));
   connect(sketch, manager, 'receiver', {
     id: `notifies:${isRinging}`,
-    ...(isRinging ? { colour, width: 4, span: [0.7, 0.85] } : { colour: LINE, width: 2, hasArrow: false }),
+    // The notification leaves the cluster, so only Alertmanager's state has it.
+    evidence: isRinging ? evidence : undefined,
+    ...(isRinging ? { colour, width: 4, span: [0.7, 0.85] } : { colour: LINE, width: 2 }),
   });
 }
 
-function drawAlert(sketch: Sketch, history: AlertHistory | undefined, from: Rect, to: Rect): void {
+/** The request that has told Alertmanager of the alert's present state. */
+function alertRequestOf(reading: Reading, history: AlertHistory | undefined): HopEvent | undefined {
+  const changedUs = history?.resolvedUs ?? history?.firedUs;
+  const [prometheus] = addonsAt(reading, 'prometheus');
+  if (changedUs === undefined) return undefined;
+  // The view state that shows the change may follow the request by a moment.
+  const after = { atUs: changedUs - SECOND_IN_US };
+  return nextHop(
+    reading.trace,
+    after,
+    reading.us,
+    ({ from, verb }) => from === prometheus && verb === 'POST',
+  );
+}
+
+function drawAlert(
+  sketch: Sketch,
+  reading: Reading,
+  history: AlertHistory | undefined,
+  from: Rect,
+  to: Rect,
+): void {
   const points = wayBetween(from, to);
-  if (history?.firedUs === undefined) return sketch.wire('to alertmanager', points);
+  const evidence = observedAll([alertRequestOf(reading, history)]);
+  if (!history || !evidence) return sketch.wire('to alertmanager', points);
   const [state, colour] = history.resolvedUs === undefined ? ['firing', TONES.bad] : ['resolved', TONES.good];
   const { x, y } = lerpPoint(...points, 0.5);
-  sketch.wire(`alert:${state}`, points, { colour, width: 4, hasArrow: true, span: [0.75, 0.9] });
-  const name = { ...code(state, sketch.scale.subject, colour), cue: 0.8 };
+  sketch.wire(`alert:${state}`, points, { colour, width: 4, evidence, span: [0.75, 0.9] });
+  const name = { ...code(state, sketch.scale.subject, colour), evidence, cue: 0.8 };
   sketch.label(`alert:${state}`, name, point(x, y - 8), ANCHORS.bottom);
 }
 
@@ -147,7 +184,7 @@ function drawAlertLink(
   to: Rect,
 ): void {
   if (reading.has('with:send')) drawAsked(sketch, 'send', wayBetween(from, to), TONES.warning);
-  else drawAlert(sketch, history, from, to);
+  else drawAlert(sketch, reading, history, from, to);
 }
 
 /** Only for a Pod whose scrapes have all succeeded. A scrape takes well under a second. */
@@ -211,6 +248,7 @@ function serverBox(
       symbol: 'metrics',
       name: 'Prometheus',
       part: prometheus,
+      evidence: stateOf(prometheus),
       justify: 'centre',
       width: isNarrow ? 0 : scale.subject * 11,
     },
@@ -242,6 +280,7 @@ function alertmanagerBox(
       symbol: 'alert',
       name: 'Alertmanager',
       part: alertmanager,
+      evidence: alertmanager === undefined ? undefined : stateOf(alertmanager),
       justify: 'centre',
       width: scale.subject * 9.5,
     },
@@ -273,6 +312,10 @@ export const alertForm = defineForm(declaration, (reading) => {
   const [scrape, sample] = reading.has('hide:scrape') ? [] : [scrapes.at(-1), counter?.samples.at(-1)];
 
   const rule = stageCount === STAGES.length ? history?.rule.expression : undefined;
+  const evidence = together(
+    stateOf(prometheus),
+    observedAll(chart.scrapes.map((one) => one.response ?? one.request)),
+  );
   const widths = counter ? ([15, 2] as const) : ([9, 6] as const);
 
   return (sketch) => {
@@ -296,7 +339,7 @@ export const alertForm = defineForm(declaration, (reading) => {
         isNarrow && manager,
         row(
           { grow: 1, align: 'stretch', gap: scale.padding },
-          row({ id: 'chart', grow: 1, height: scale.label * 13, paint: panelSurface(true) }),
+          row({ id: 'chart', evidence, grow: 1, height: scale.label * 13, paint: panelSurface(true) }),
           hasReceiver && row({ id: 'beside', width: scale.subject * 5.4 }),
         ),
       ),
@@ -307,7 +350,7 @@ export const alertForm = defineForm(declaration, (reading) => {
     const plot = inflate(sketch.rectOf('chart'), -scale.padding * 0.7);
     if (counter) drawCounterChart(sketch, { ...counter, rule }, plot, t);
     else drawAlertChart(sketch, chart, plot, t);
-    if (hasReceiver) drawReceiver(sketch, reading, history, manager.id ?? '');
+    if (hasReceiver) drawReceiver(sketch, reading, history, manager);
     if (!isNarrow) drawAlertLink(sketch, reading, history, from, to);
   };
 });

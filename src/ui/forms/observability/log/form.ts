@@ -1,12 +1,22 @@
 /** The log pipeline from left to right, with one line that travels through it and gains fields. */
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { latestHop, latestEvidence } from '../../parts/sources.ts';
+import {
+  allOf,
+  counted,
+  inferred,
+  observed,
+  observedAll,
+  stateOf,
+  type Evidence,
+} from '../../../../protocol/evidence.ts';
 import type { LogEvent } from '../../../../protocol/trace.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { elbowBetween } from '../../../diagram/elbow.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { cardOfPart } from '../../../trace/hop-search.ts';
+import { cardOfPart, responseTo } from '../../../trace/hop-search.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
@@ -60,6 +70,7 @@ function fileBox(
   lines: readonly string[],
   followed: number,
   isGone: boolean,
+  evidence: Evidence,
   { t, following }: Reading,
   { scale, isNarrow }: Sketch,
 ): Box {
@@ -71,6 +82,7 @@ function fileBox(
   return column(
     {
       id: 'log-file',
+      evidence,
       gap: 2,
       padding: scale.gap,
       paint: { ...sheetSurface(isGone ? QUIET : 'var(--t2)', 0.04), isDashed: isGone },
@@ -93,9 +105,10 @@ function fileBox(
 /** The members, each with the copy of the newest index that it has. */
 function membersOf(reading: Reading, scale: Scale) {
   const { trace, us } = reading;
-  const members = addonsAt(reading, 'elasticsearch').flatMap(
-    (part) => viewStateDetailOf(trace.viewStateAt(part, us), 'elasticsearch') ?? [],
-  );
+  const members = addonsAt(reading, 'elasticsearch').flatMap((part) => {
+    const detail = viewStateDetailOf(trace.viewStateAt(part, us), 'elasticsearch');
+    return detail ? { ...detail, part } : [];
+  });
   const master = members.find(({ name, master: own }) => name === own) ?? members[0];
   const copies = master?.indices[0]?.copies.filter(({ shard }) => shard === 0) ?? [];
   const names = [
@@ -109,6 +122,7 @@ function membersOf(reading: Reading, scale: Scale) {
     .sort();
   const n = names.length - shown.length;
   return {
+    evidence: master && stateOf(master.part),
     more: n > 0 && word(reading.t('form.pods.more', { n }), scale.label, 'var(--t2)'),
     health: master && statusBox({ text: master.health, tone: HEALTH_TONES[master.health] }, scale),
     members: shown.map((name) => {
@@ -122,11 +136,16 @@ function membersOf(reading: Reading, scale: Scale) {
 }
 
 /** Elasticsearch alone, with the followed line in each member that has a copy. */
-function drawMembers(sketch: Sketch, reading: Reading, message: string, ink: string): void {
+function drawMembers(sketch: Sketch, reading: Reading, log: LogEvent | undefined, ink: string): void {
   const [{ scale, isNarrow }, { t }] = [sketch, reading];
   const { subject, label, gap, padding } = scale;
-  const { health, members, more } = membersOf(reading, scale);
-  const line = centred({ padding, paint: sheetSurface(ink) }, code(elide(message, 14), subject, inkOf(ink)));
+  const { health, members, more, evidence } = membersOf(reading, scale);
+  const line =
+    log &&
+    centred(
+      { padding, paint: sheetSurface(ink), evidence: observed(log) },
+      code(elide(log.text.trim(), 14), subject, inkOf(ink)),
+    );
   const cards = members.map(({ name, copy, isUp, colour, role }) =>
     column(
       {
@@ -159,7 +178,7 @@ function drawMembers(sketch: Sketch, reading: Reading, message: string, ink: str
   sketch.place(
     'store',
     panel(
-      { id: 'elasticsearch', gap: padding, target: standsFor('elasticsearch') },
+      { id: 'elasticsearch', evidence, gap: padding, target: standsFor('elasticsearch') },
       scale,
       title,
       flow(sketch, { gap: padding }, ...cards),
@@ -169,7 +188,7 @@ function drawMembers(sketch: Sketch, reading: Reading, message: string, ink: str
 }
 
 function storeBox(reading: Reading, stored: string | undefined, scale: Scale): Box {
-  const { health, members, more } = membersOf(reading, scale);
+  const { health, members, more, evidence } = membersOf(reading, scale);
   const rows = members.map(({ name, copy, isUp, colour, role }) =>
     row(
       {
@@ -190,6 +209,7 @@ function storeBox(reading: Reading, stored: string | undefined, scale: Scale): B
   return panel(
     {
       id: 'elasticsearch',
+      evidence,
       gap: 4,
       isBroken: health === undefined,
       target: standsFor('elasticsearch'),
@@ -206,7 +226,7 @@ function storeBox(reading: Reading, stored: string | undefined, scale: Scale): B
 function drawStages(
   sketch: Sketch,
   stations: readonly Rect[],
-  count: number,
+  stages: readonly Evidence[],
   hasRuntime: boolean,
   { t }: Reading,
 ): void {
@@ -220,14 +240,17 @@ function drawStages(
       to.x < from.x
         ? [point(a, bottomOf(from)), point(a, y), point(b, y), point(b, to.y)]
         : elbowBetween(from, to);
-    const [[start = to], end = to, verb, isReached] = [points, points.at(-1), VERBS[i], i + 1 < count];
-    if (isReached) arrow(sketch, `stage:${i}`, points, STAGE_LOOK);
+    const [[start = to], end = to, verb, evidence] = [points, points.at(-1), VERBS[i], stages[i + 1]];
+    if (evidence) arrow(sketch, `stage:${i}`, points, { ...STAGE_LOOK, evidence });
     else sketch.wire(`pipe:${i}`, points);
-    if (!isReached || isNarrow) continue;
-    const name = bold(t(`form.log.${verb ?? 'show'}`), Math.max(13, scale.label - 3), inkOf(COLOUR));
+    if (!evidence || isNarrow) continue;
+    const name = {
+      ...bold(t(`form.log.${verb ?? 'show'}`), Math.max(13, scale.label - 3), inkOf(COLOUR)),
+      evidence,
+    };
     const [middle, x] = [(start.x + end.x) / 2, end.x - laneWidthOf(scale) / 2];
     if (hasRuntime) {
-      const number = trailLabel(i + 1, '', COLOUR, { ...scale, label: 14 });
+      const number = trailLabel(i + 1, '', COLOUR, { ...scale, label: 14 }, evidence);
       sketch.label(`stage:${i}`, number, point(middle, start.y - 10), ANCHORS.bottom);
       sketch.label(`verb:${i}`, name, point(Math.max(x - 4, middle), start.y + 8), ANCHORS.top);
     } else if (verb) sketch.label(`verb:${i}`, name, point(x, start.y - 8), ANCHORS.bottom);
@@ -248,7 +271,7 @@ function drawRuntime(
   sketch: Sketch,
   name: string | undefined,
   [pod, file]: readonly Rect[],
-  count: number,
+  stages: readonly Evidence[],
   t: Translate,
 ): boolean {
   if (name === undefined || sketch.isNarrow || !pod || !file) return false;
@@ -263,9 +286,16 @@ function drawRuntime(
     ],
   ] as const;
   for (const [i, [verb, points, at]] of legs.entries()) {
-    const label = trailLabel(i, t(`form.log.${verb}`), COLOUR, { ...sketch.scale, subject: 15, label: 14 });
-    if (i < count) {
-      arrow(sketch, `stage:${verb}`, points, STAGE_LOOK);
+    const evidence = stages[i];
+    const label = trailLabel(
+      i,
+      t(`form.log.${verb}`),
+      COLOUR,
+      { ...sketch.scale, subject: 15, label: 14 },
+      evidence,
+    );
+    if (evidence) {
+      arrow(sketch, `stage:${verb}`, points, { ...STAGE_LOOK, evidence });
       sketch.label(`stage:${verb}`, label, at, ANCHORS.left);
     } else sketch.wire(`pipe:${verb}`, points);
   }
@@ -273,22 +303,61 @@ function drawRuntime(
 }
 
 /** The other nodes' agents ship to the same place. */
-function drawPeers(sketch: Sketch, agents: readonly string[], t: Translate, node: Rect, parser: Rect): void {
+function drawPeers(
+  sketch: Sketch,
+  reading: Reading,
+  agents: readonly string[],
+  node: Rect,
+  parser: Rect,
+): void {
+  const { t, cluster } = reading;
   const [{ gap, label }, area, { x }] = [sketch.scale, sketch.rectOf('peers'), centreOf(parser)];
   for (const [i, part] of agents.slice(0, PEERS_MAX).entries()) {
-    const n = i === PEERS_MAX - 1 ? agents.length - i : 1;
+    const parts = i === PEERS_MAX - 1 ? agents.slice(i) : [part];
+    const n = parts.length;
+    const pods = parts.map((one) => ({ evidence: cluster.evidenceOf(cardOfPart(one)) }));
+    const shipped = parts.map((one) =>
+      latestHop(reading, ({ from, verb }) => from === one && verb === 'events'),
+    );
     const name = n > 1 ? t('entrance.moreNodes', { n }) : elide(part.split('/')[1] ?? '', 16);
     const peer = closedPod(
       cardOfPart(part),
-      { state: 'ready', colour: QUIET, isMuted: true },
+      {
+        state: 'ready',
+        colour: QUIET,
+        isMuted: true,
+        evidence: n > 1 ? counted(pods) : cluster.evidenceOf(cardOfPart(part)),
+      },
       { padding: [3, gap] },
       row({ gap }, word(name, label, 'var(--t2)'), bold('Filebeat', label)),
     );
     const at = point(rightOf(node), area.y + (area.height * (i + 0.5)) / PEERS_MAX);
     sketch.place(`peer:${i}`, peer, at, ANCHORS.right);
-    sketch.wire(`peer:${i}`, [at, point(x, at.y), point(x, parser.y)], { colour: QUIET, hasArrow: true });
+    sketch.wire(`peer:${i}`, [at, point(x, at.y), point(x, parser.y)], {
+      colour: QUIET,
+      evidence: observedAll(shipped),
+    });
   }
 }
+
+/** What has brought the line to each of `LOG_STAGES` that it has reached. */
+function stagesOf(
+  { trace, us }: Reading,
+  line: LogEvent | undefined,
+  journey: LogJourney,
+): readonly Evidence[] {
+  const { read, received, indexed, searchableUs } = journey;
+  const events = [line, line, read && (responseTo(trace, read, us) ?? read), received, indexed];
+  return [
+    ...events.flatMap((event) => (event ? observed(event) : [])),
+    // The cluster has no Kibana, so no search of its own is in the trace.
+    ...(indexed && searchableUs !== undefined ? [inferred('illustration', [observed(indexed)])] : []),
+  ];
+}
+
+/** The line, and the messages that have added its fields. A Pod without a line has an empty document. */
+const documentEvidenceOf = ([line, , ...rest]: readonly Evidence[], pod: Evidence): Evidence =>
+  allOf(line ?? pod, ...rest.filter(({ kind }) => kind === 'observed'));
 
 /** What the line has gained in its first `count` stages. */
 function fieldsOf(
@@ -345,6 +414,7 @@ function drawIndexChoice(
   sketch: Sketch,
   reached: readonly Rect[],
   fields: readonly (readonly string[])[],
+  evidence: Evidence | undefined,
   t: Translate,
 ): void {
   if (sketch.isNarrow || LOG_STAGES[reached.length - 1] !== 'shard' || fields.at(-1)?.[0] !== INDEX) return;
@@ -353,9 +423,9 @@ function drawIndexChoice(
   const [{ x }, y, edge] = [centreOf(parser), bottomOf(document) - padding - label * 0.65, document.x];
   if (edge < x + 2 * gap) return;
   const points = [point(x, bottomOf(parser)), point(x, y), point(edge, y)];
-  arrow(sketch, 'index', points, { colour: COLOUR, span: [0.3, 0.6] });
+  arrow(sketch, 'index', points, { colour: COLOUR, evidence, span: [0.3, 0.6] });
   const verb = bold(t('form.log.picksIndex'), label, inkOf(COLOUR));
-  sketch.label('index', { ...verb, cue: 0.3 }, point(x - gap, y), ANCHORS.right);
+  sketch.label('index', { ...verb, evidence, cue: 0.3 }, point(x - gap, y), ANCHORS.right);
 }
 
 /** The file's lines from the followed one on, or up to one that the user has chosen. */
@@ -384,27 +454,32 @@ export const logForm = defineForm(declaration, (reading) => {
   const lines = linesOfPod(trace, key, us);
   const line = lines.find(({ id }) => String(id) === reading.following) ?? lines[0];
   const journey = logJourneyOf(trace, line, us);
+  const stages = stagesOf(reading, line, journey);
   const count = Math.min(
     // Nobody searches unless the step says so.
     Math.min(stageCountOf(reading, LOG_STAGES), LOG_STAGES.length - Number(!reading.has('reached:search'))),
-    [line, line, ...Object.values(journey)].filter((one) => one !== undefined).length,
+    stages.length,
   );
   const agent = addonsAt(reading, 'log-agent').find((part) => part.startsWith(`process/${node}/`));
   const others = addonsAt(reading, 'log-agent')
     .filter((part) => part !== agent)
     .sort();
+  const [logstash] = addonsAt(reading, 'logstash');
   const hasFile = !isDeleted || agentHasLogFile(reading, agent);
   const message = line?.text ?? '';
   const fields = fieldsOf(reading, pod, message, journey, count);
-  const own = formPodOf(pod, reading);
-  if (reading.has('with:members'))
-    return (sketch) => drawMembers(sketch, reading, message.trim(), own.colour);
+  const own = { ...formPodOf(pod, reading), evidence: latestEvidence(reading, key, pod) };
+  if (reading.has('with:members')) return (sketch) => drawMembers(sketch, reading, line, own.colour);
   const app = own.app || own.name;
   const stored = count > 4 ? own.colour : undefined;
-  const litCount = isDeleted || subjects.includes(KUBECTL) ? 0 : count;
+  const lit = isDeleted || subjects.includes(KUBECTL) ? [] : stages.slice(0, count);
   const isChosen = reading.following !== undefined;
   const runtime = runtimeOf(reading, node);
   const written = count < 2 ? [] : excerptOf(lines, line, isChosen);
+  const podEvidenceOf = (part: string | undefined) =>
+    part ? cluster.evidenceOf(cardOfPart(part)) : undefined;
+  const fileEvidence = observedAll(written) ?? own.evidence;
+  const lineEvidence = documentEvidenceOf(stages.slice(0, count), own.evidence);
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
@@ -412,6 +487,7 @@ export const logForm = defineForm(declaration, (reading) => {
     const shipper = centred(
       {
         id: agent ? podId(cardOfPart(agent)) : 'filebeat',
+        evidence: podEvidenceOf(agent),
         padding: scale.gap,
         height: scale.subject * 2.6,
         paint: surface('var(--map-logs-fill)'),
@@ -439,6 +515,7 @@ export const logForm = defineForm(declaration, (reading) => {
           written.map(({ text }) => text),
           written.indexOf(line as LogEvent),
           !hasFile,
+          fileEvidence,
           reading,
           sketch,
         ),
@@ -452,17 +529,26 @@ export const logForm = defineForm(declaration, (reading) => {
         id: 'logstash',
         symbol: 'filter',
         name: 'Logstash',
-        part: addonsAt(reading, 'logstash')[0],
+        part: logstash,
+        evidence: podEvidenceOf(logstash),
         justify: 'centre',
         padding: scale.gap + 2,
       },
       { ...scale, subject: Math.min(20, scale.subject) },
       t,
     );
-    const search = kibanaBox(count > 5 ? app : '', scale, reading);
+    const search = {
+      ...kibanaBox(count > 5 ? app : '', scale, reading),
+      evidence: stages.slice(0, count)[5],
+    };
     const rest: readonly Child[] = [parser, lane, storeBox(reading, stored, scale), lane, search];
     const document = column(
-      { gap: 3, padding: scale.padding, paint: { ...sheetSurface(own.colour), strokeWidth: 2 } },
+      {
+        evidence: lineEvidence,
+        gap: 3,
+        padding: scale.padding,
+        paint: { ...sheetSurface(own.colour), strokeWidth: 2 },
+      },
       ...fields.map(([name = '', value = ''], i) =>
         row(
           { gap: scale.gap, ...(i > 0 && { cue: 0.5 }) },
@@ -486,15 +572,16 @@ export const logForm = defineForm(declaration, (reading) => {
             below,
           ),
     );
-    if (!isNarrow) drawPeers(sketch, others, t, sketch.rectOf(nodeId(node)), sketch.rectOf(parser.id ?? ''));
+    if (!isNarrow)
+      drawPeers(sketch, reading, others, sketch.rectOf(nodeId(node)), sketch.rectOf(parser.id ?? ''));
     const stations = [source, { id: 'log-file' }, shipper, parser, { id: 'elasticsearch' }, search].map(
       ({ id = '' }) => sketch.rectOf(id),
     );
-    drawStages(sketch, stations, litCount, drawRuntime(sketch, runtime, stations, litCount, t), reading);
+    drawStages(sketch, stations, lit, drawRuntime(sketch, runtime, stations, lit, t), reading);
     const top = sketch.rectOf('below').y;
     if (!subjects.includes(KUBECTL) || drawTerminal(sketch, reading, top))
       drawDocument(sketch, document, stations[count - 1], own.colour);
-    drawIndexChoice(sketch, stations.slice(0, litCount), fields, t);
+    drawIndexChoice(sketch, stations.slice(0, lit.length), fields, lit.at(-1), t);
     drawMatch(sketch);
   };
 });

@@ -1,5 +1,9 @@
 /** The latest command that reads logs, and where its answer comes from. */
 import type { Pod } from '../../../../kube/types/pod.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { kubeletCallOf, type KubeletCall } from '../../parts/kubelet-call.ts';
+import { latestHop } from '../../parts/sources.ts';
+import { observed, observedAll } from '../../../../protocol/evidence.ts';
 import type { Box } from '../../../diagram/box.ts';
 import { centreOf, clamp, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -14,10 +18,15 @@ import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const LINES_MAX = 3;
 
-function terminalBox(
-  reading: Reading,
-  scale: Scale,
-): { readonly box: Box; readonly source: string; readonly isFailure: boolean } | undefined {
+interface Terminal {
+  readonly box: Box;
+  readonly source: string;
+  readonly isFailure: boolean;
+  /** The last response that the command got. */
+  readonly response: HopEvent | undefined;
+}
+
+function terminalBox(reading: Reading, scale: Scale): Terminal | undefined {
   const { trace, us, t } = reading;
   const command = latestCommandContaining(trace, us, '');
   if (command === undefined) return undefined;
@@ -40,9 +49,13 @@ function terminalBox(
         : all;
   return {
     isFailure,
+    response: latestHop(
+      reading,
+      ({ id, to, role }) => to === KUBECTL && role === 'answer' && id > command.prompt.id,
+    ),
     source: count ? 'elasticsearch' : 'log-file',
     box: panel(
-      { gap: 2, target: standsFor(KUBECTL) },
+      { gap: 2, evidence: observed(command.prompt, ...command.output), target: standsFor(KUBECTL) },
       scale,
       code(
         `$ ${count ? `curl …/${command.prompt.text.split('/').at(-1)}` : elide(command.prompt.text, 28)}`,
@@ -59,7 +72,7 @@ function terminalBox(
 const ARROW = { colour: REQUEST_COLOUR, width: 3 } as const;
 
 /** From the file through the kubelet and kube-apiserver to the terminal. */
-function drawRelay(sketch: Sketch, terminal: Box, top: number, note: string): void {
+function drawRelay(sketch: Sketch, terminal: Box, top: number, note: string, call: KubeletCall): void {
   const { scale } = sketch;
   const kubelet = panel(
     { gap: 0 },
@@ -72,21 +85,37 @@ function drawRelay(sketch: Sketch, terminal: Box, top: number, note: string): vo
   const placeAfter = (last: Rect, id: string, box: Box) =>
     sketch.place(id, box, point(rightOf(last) + scale.subject * 2.4, at.y), ANCHORS.left);
   placeAfter(placeAfter(sketch.place('relay:kubelet', kubelet, at), 'apiserver', server), 'client', terminal);
-  connect(sketch, 'log-file', 'relay:kubelet', { ...ARROW, id: 'relay', span: [0.3, 0.42] });
-  connect(sketch, 'relay:kubelet', 'apiserver', { ...ARROW, id: 'relay:0', span: [0.44, 0.56] });
-  connect(sketch, 'apiserver', 'client', { ...ARROW, id: 'relay:1', span: [0.57, 0.69] });
+  connect(sketch, 'log-file', 'relay:kubelet', {
+    ...ARROW,
+    id: 'relay',
+    evidence: observedAll([call.runtime.response]),
+    span: [0.3, 0.42],
+  });
+  connect(sketch, 'relay:kubelet', 'apiserver', {
+    ...ARROW,
+    id: 'relay:0',
+    evidence: observedAll([call.kubelet.response]),
+    span: [0.44, 0.56],
+  });
+  connect(sketch, 'apiserver', 'client', {
+    ...ARROW,
+    id: 'relay:1',
+    evidence: observedAll([call.apiserver.response]),
+    span: [0.57, 0.69],
+  });
 }
 
 /** Returns whether the followed line still has room beside it. */
 export function drawTerminal(sketch: Sketch, reading: Reading, top: number): boolean {
   const terminal = terminalBox(reading, sketch.scale);
   if (terminal === undefined) return true;
-  const { box, source, isFailure } = terminal;
+  const { box, source, isFailure, response } = terminal;
   const { area, isNarrow } = sketch;
   const from = sketch.rectOf('log-file');
   if (source === 'log-file' && !isFailure && !isNarrow) {
     const node = reading.cluster.index.get<Pod>(reading.key)?.spec.nodeName ?? '';
-    drawRelay(sketch, box, top, reading.t('form.log.on', { node }));
+    const call = kubeletCallOf(reading, reading.key, Number.POSITIVE_INFINITY);
+    drawRelay(sketch, box, top, reading.t('form.log.on', { node }), call);
     return false;
   }
   if (isFailure && !isNarrow) {
@@ -95,7 +124,12 @@ export function drawTerminal(sketch: Sketch, reading: Reading, top: number): boo
     const server = panel({}, scale, bold(APISERVER, scale.label));
     const at = sketch.place('apiserver', server, point(area.x, y), ANCHORS.left);
     sketch.place('client', box, point(rightOf(at) + scale.subject * 1.8, y), ANCHORS.left);
-    connect(sketch, 'apiserver', 'client', { ...ARROW, id: 'error', colour: TONES.bad });
+    connect(sketch, 'apiserver', 'client', {
+      ...ARROW,
+      id: 'error',
+      evidence: observedAll([response]),
+      colour: TONES.bad,
+    });
     return true;
   }
   const x = clamp(centreOf(from).x, area.x + box.width / 2, rightOf(area) - box.width / 2);
@@ -105,6 +139,7 @@ export function drawTerminal(sketch: Sketch, reading: Reading, top: number): boo
 
 /** From the stored line to the search that counts it. */
 export function drawMatch(sketch: Sketch): void {
-  if (['search', 'line'].every((id) => sketch.items.some((item) => item.id === id)))
-    connect(sketch, 'line', 'search', { ...ARROW, id: 'match', span: [0.35, 0.7] });
+  const evidence = sketch.items.find(({ parent }) => parent === 'search')?.evidence;
+  if (evidence && sketch.items.some(({ id }) => id === 'line'))
+    connect(sketch, 'line', 'search', { ...ARROW, id: 'match', evidence, span: [0.35, 0.7] });
 }

@@ -1,4 +1,9 @@
 /** From a ServiceMonitor's selectors to the targets that Prometheus scrapes. */
+import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { writeRequestAt, together } from '../../parts/sources.ts';
+import { inferred, observed, observedAll } from '../../../../protocol/evidence.ts';
+import { moreLine } from '../../parts/fold.ts';
 import type { GateName } from '../../../../protocol/addons/prometheus-operator/chain.ts';
 import type { ServiceMonitor } from '../../../../protocol/addons/prometheus-operator/objects.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
@@ -31,7 +36,7 @@ import { defineForm } from '../../declare.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
-import { chainBox, drawGates, drawOrder, prometheusId } from './targets-chain.ts';
+import { chainBox, drawGates, drawOrder, prometheusEvidenceOf, prometheusId } from './targets-chain.ts';
 import {
   CHART_SPAN_IN_US,
   type Scraping,
@@ -50,11 +55,17 @@ const SERIES_MAX = 3;
 /** A series with no sample for this long has a gap. */
 const GAP_IN_US = 70 * SECOND_IN_US;
 
-function secretBox({ t, key }: Reading, { secret, isWritten }: Scraping, { scale }: Sketch): Box {
+function secretBox({ t, key, trace, us }: Reading, { secret, isWritten }: Scraping, { scale }: Sketch): Box {
   const name = elide(lastSegmentOf(key), Math.min(10, scale.lettersMax / 2));
   const text = t(isWritten ? 'form.targets.job' : 'form.targets.noJob', { name });
   const record = paper(
-    { key: secret, kind: 'Secret', name: lastSegmentOf(secret), colour: INK },
+    {
+      key: secret,
+      evidence: evidenceAt(trace, secret, us),
+      kind: 'Secret',
+      name: lastSegmentOf(secret),
+      colour: INK,
+    },
     { ...scale, subject: scale.label },
     {
       ...statusBox({ text, ...(isWritten ? { tone: 'good' } : { tone: 'plain', icon: 'standby' }) }, scale),
@@ -67,13 +78,19 @@ function secretBox({ t, key }: Reading, { secret, isWritten }: Scraping, { scale
 
 function serverBox(
   reading: Reading,
-  { part, targetCount, alert, isWritten }: Scraping,
+  { part, targetCount, alert, isWritten, evidence }: Scraping,
   { scale }: Sketch,
 ): Box {
   const { t } = reading;
   const isLit = targetCount === 0 && !isWritten && stageCountOf(reading, STAGES) === STAGES.length;
   return panel(
-    { id: 'prometheus', isBroken: part === undefined, target: standsFor('targets'), justify: 'centre' },
+    {
+      id: 'prometheus',
+      evidence,
+      isBroken: part === undefined,
+      target: standsFor('targets'),
+      justify: 'centre',
+    },
     scale,
     titleRow('metrics', 'Prometheus', scale),
     row(
@@ -118,8 +135,11 @@ function drawSeries(
   const size = Math.min(scale.subject, (width * 15 * SECOND_IN_US) / CHART_SPAN_IN_US - 1);
   const legend = (isUp: boolean) =>
     row({ gap: scale.gap }, outcomeMark(isUp, scale.label), code(`up = ${+isUp}`, scale.label));
-  const more =
-    all.length > series.length && word(t('form.pods.more', { n: all.length - series.length }), scale.label);
+  const more = moreLine(
+    all.slice(SERIES_MAX).map(({ pod }) => citePod(pod)),
+    scale,
+    t,
+  );
   sketch.place('legend', row({ gap: scale.label * 2.5 }, legend(true), legend(false), more), area, [0, 0]);
   for (let n = 0; n < CHART_SPAN_IN_US / (60 * SECOND_IN_US); n += isNarrow ? 3 : 2) {
     const at = point(xOf(fromUs + n * 60 * SECOND_IN_US), bottomOf(area));
@@ -161,29 +181,41 @@ function drawDelivery(sketch: Sketch, reading: Reading, selection: Selection, sc
   const isPending = scraping.isWritten !== scraping.isLoaded;
   const colour = isPending ? TONES.warning : 'var(--t2)';
   const reload = wayBetween(secret, server);
-  arrow(sketch, `reload:${isPending}`, reload, { colour, isDashed: isPending });
+  arrow(sketch, `reload:${isPending}`, reload, { colour, evidence: scraping.evidence, isDashed: isPending });
   if (isNarrow) return;
   const state = bold(t(isPending ? 'form.targets.notLoaded' : 'form.targets.loaded'), scale.label, colour);
   sketch.label('state', state, point((rightOf(secret) + server.x) / 2, reload[0].y - 8), ANCHORS.bottom);
   const [x, top] = [secret.x + scale.padding * 2, bottomOf(sketch.rectOf(prometheusId(selection)))];
-  arrow(sketch, 'operator', [point(x, top), point(x, secret.y)], { colour: 'var(--t2)' });
-  const verb = bold(t('form.targets.writes'), scale.label, 'var(--t2)');
+  const writtenUs = reading.trace.objectAt(scraping.secret, reading.us)?.atUs;
+  const source = prometheusEvidenceOf(selection);
+  const evidence =
+    writtenUs === undefined
+      ? inferred('next-step', [source])
+      : together(
+          source,
+          evidenceAt(reading.trace, scraping.secret, reading.us),
+          observedAll([writeRequestAt(reading.trace, scraping.secret, writtenUs)]),
+        );
+  arrow(sketch, 'operator', [point(x, top), point(x, secret.y)], { colour: 'var(--t2)', evidence });
+  const verb = { ...bold(t('form.targets.writes'), scale.label, 'var(--t2)'), evidence };
   sketch.label('writes', verb, point(x + 10, (top + server.y) / 2), ANCHORS.left);
 }
 
 /** Prometheus asks the Pods, not the Service. */
 function drawScrape(sketch: Sketch, { us }: Reading, { series, targetCount }: Scraping): void {
-  const status = series.flatMap(({ scrapes }) => scrapes.at(-1)?.code ?? [])[0];
-  if (status === undefined || targetCount === 0 || sketch.isNarrow) return;
+  const [scrape] = series.flatMap(({ scrapes }) => scrapes.at(-1) ?? []);
+  if (scrape === undefined || targetCount === 0 || sketch.isNarrow) return;
+  const status = scrape.code;
+  const evidence = observed(scrape.request, scrape.response);
   const [server, pods] = [sketch.rectOf('prometheus'), sketch.rectOf('pods')];
   const y = (bottomOf(pods) + server.y) / 2 + sketch.scale.gap;
   const [from, to] = [centreOf(server).x, centreOf(pods).x];
   const points = [point(from, server.y), point(from, y), point(to, y), point(to, bottomOf(pods))];
   const { label } = sketch.scale;
-  arrow(sketch, 'scrape', points, { colour: REQUEST_COLOUR, span: [0.6, 0.85] });
+  arrow(sketch, 'scrape', points, { colour: REQUEST_COLOUR, evidence, span: [0.6, 0.85] });
   sketch.send(envelope(`scrape:${us}`, REQUEST_COLOUR, label), points, [0.6, 0.85]);
   const verb = row(
-    { gap: 6, padding: [2, 8], cue: 0.7, paint: { ...panelSurface(true), stroke: REQUEST_COLOUR } },
+    { evidence, gap: 6, padding: [2, 8], cue: 0.7, paint: { ...panelSurface(true), stroke: REQUEST_COLOUR } },
     bold('GET /metrics', label, inkOf(REQUEST_COLOUR)),
     statusBox({ text: status || 'timeout', tone: status === '200' ? 'good' : 'bad' }, sketch.scale),
   );
@@ -201,9 +233,16 @@ export const targetsForm = defineForm(declaration, (given) => {
     ...scrapingOf(reading, selection),
     ...(stageCount < STAGES.length && { isWritten: false, isLoaded: false }),
   };
+  const samples = scraping.series.flatMap(({ scrapes }) => scrapes.map((one) => one.response ?? one.request));
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const chart = row({ id: 'chart', grow: 1, height: scale.label * 7, paint: panelSurface(true) });
+    const chart = row({
+      id: 'chart',
+      evidence: observedAll(samples),
+      grow: 1,
+      height: scale.label * 7,
+      paint: panelSurface(true),
+    });
     sketch.fill(
       column(
         { gap: isNarrow ? 8 : scale.subject * 3 },
@@ -219,7 +258,7 @@ export const targetsForm = defineForm(declaration, (given) => {
         isNarrow && chart,
       ),
     );
-    if (reading.has('with:order')) drawOrder(sketch);
+    if (reading.has('with:order')) drawOrder(sketch, selection);
     else drawGates(sketch, selection, SHOWN_GATES[stageCount - 1] ?? []);
     drawDelivery(sketch, reading, selection, scraping);
     drawSeries(sketch, reading, scraping, inflate(sketch.rectOf('chart'), -scale.padding * 0.8));

@@ -1,6 +1,9 @@
 /** Prometheus, a ServiceMonitor, a Service and its Pods, with each selector wired to what it must match. */
 import { keyOf, type KubeObject, type LabelSelector } from '../../../../kube/json/value.ts';
 import { formatLabelSelector, matchesLabelSelector } from '../../../../kube/notation/labels.ts';
+import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
+import { allOf, counted, stored, type Evidence } from '../../../../protocol/evidence.ts';
+import { moreLine } from '../../parts/fold.ts';
 import type { GateName } from '../../../../protocol/addons/prometheus-operator/chain.ts';
 import { MONITORING_GROUP } from '../../../../protocol/addons/prometheus-operator/objects.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
@@ -24,6 +27,21 @@ const GATES: readonly GateName[] = ['monitor', 'service', 'port', 'pods'];
 
 const prometheusKeyOf = ({ prometheus }: Selection): string =>
   `prometheuses.${MONITORING_GROUP}/${prometheus ? keyOf(prometheus) : ''}`;
+
+/** Of a missing object, not even the name is known. */
+const evidenceOf = (resource: string, object: KubeObject | undefined): Evidence =>
+  object ? stored(`${resource}/${keyOf(object)}`, object) : counted([]);
+
+export const prometheusEvidenceOf = ({ prometheus }: Selection): Evidence =>
+  evidenceOf(`prometheuses.${MONITORING_GROUP}`, prometheus);
+
+/** The object that has a selector, and those that it is compared with. */
+function gateEvidenceOf(selection: Selection, gate: GateName): Evidence {
+  const monitor = evidenceOf(`servicemonitors.${MONITORING_GROUP}`, selection.monitor);
+  const service = evidenceOf('services', selection.service);
+  if (gate === 'monitor') return allOf(prometheusEvidenceOf(selection), monitor);
+  return gate === 'pods' ? allOf(service, counted(selection.pods.map(citePod))) : allOf(monitor, service);
+}
 
 const selectorField = (selector: LabelSelector | null | undefined): Field =>
   plain('selects', selector ? shortLabels(formatLabelSelector(selector)).replace('<none>', '*') : '');
@@ -64,7 +82,7 @@ function fieldsOf({
 
 export function chainBox(reading: Reading, selection: Selection, { scale, isNarrow }: Sketch): Box {
   const { cluster, t } = reading;
-  const { prometheus, monitor, service, pods, otherServiceCount: n } = selection;
+  const { prometheus, monitor, service, pods, otherServices } = selection;
   const [fields, colour] = [fieldsOf(selection), cluster.colourOf(service ?? monitor)];
   const values = {
     ...scale,
@@ -91,7 +109,15 @@ export function chainBox(reading: Reading, selection: Selection, { scale, isNarr
   };
   const record = (key: string, kind: string, object: KubeObject | undefined, ...lines: readonly Child[]) => {
     const name = object?.metadata.name ?? t('form.targets.missing');
-    const own = { key, kind, name, colour: kind === 'Prometheus' ? INK : colour, isAbsent: !object };
+    const evidence = evidenceOf(key.split('/')[0] ?? '', object);
+    const own = {
+      key,
+      evidence,
+      kind,
+      name,
+      colour: kind === 'Prometheus' ? INK : colour,
+      isAbsent: !object,
+    };
     return { ...paper(own, titles, ...lines), grow: 1 };
   };
   const small = { ...scale, subject: scale.label, lettersMax: 16 };
@@ -103,13 +129,26 @@ export function chainBox(reading: Reading, selection: Selection, { scale, isNarr
     line('pods', 0),
     line('service', 1),
     line('port', 1),
-    n > 0 && word(t('form.targets.moreServices', { n }), scale.label, 'var(--t2)'),
+    moreLine(
+      otherServices.map((one) => ({ evidence: evidenceOf('services', one) })),
+      scale,
+      t,
+      'form.targets.moreServices',
+    ),
   ];
   const cards = [
     record(prometheusKeyOf(selection), 'Prometheus', prometheus, line('monitor', 0)),
     record(reading.key, 'ServiceMonitor', monitor, line('monitor', 1), line('service', 0), line('port', 0)),
     service
-      ? { ...servicePaper(`services/${keyOf(service)}`, colour, titles, ...serviceLines), grow: 1 }
+      ? {
+          ...servicePaper(
+            { key: `services/${keyOf(service)}`, evidence: evidenceOf('services', service) },
+            colour,
+            titles,
+            ...serviceLines,
+          ),
+          grow: 1,
+        }
       : record('services/', 'Service', undefined, ...serviceLines),
     column(
       {
@@ -120,7 +159,7 @@ export function chainBox(reading: Reading, selection: Selection, { scale, isNarr
         padding: [scale.padding * 0.7, scale.padding],
       },
       column(
-        { height: (scale.label + scale.subject) * 1.25 },
+        { height: (scale.label + scale.subject) * 1.25, evidence: counted(pods.map(citePod)) },
         word(t('form.controller.count', { count: pods.length, kind: 'Pod' }), scale.label, 'var(--t2)'),
       ),
       line('pods', 1),
@@ -152,28 +191,38 @@ function wireOf(sketch: Sketch, gate: GateName): readonly [Point, Point] {
 }
 
 /** `shown` are the selectors whose verdict is drawn. */
-export function drawGates(sketch: Sketch, { matches }: Selection, shown: readonly GateName[]): void {
+export function drawGates(sketch: Sketch, selection: Selection, shown: readonly GateName[]): void {
   for (const [i, gate] of GATES.entries()) {
-    const [points, isMatch] = [wireOf(sketch, gate), shown.includes(gate) ? matches[gate] : undefined];
+    const [points, isMatch] = [
+      wireOf(sketch, gate),
+      shown.includes(gate) ? selection.matches[gate] : undefined,
+    ];
     if (isMatch === undefined) {
       sketch.wire(`gate:${gate}`, points, { colour: QUIET, isDotted: true });
       continue;
     }
     const [id, span] = [`gate:${gate}:${isMatch}`, spanOf(i, GATES.length)];
-    sketch.wire(id, points, { colour: TONES[isMatch ? 'good' : 'bad'], width: 4, hasArrow: isMatch, span });
+    sketch.wire(id, points, {
+      colour: TONES[isMatch ? 'good' : 'bad'],
+      width: 4,
+      evidence: gateEvidenceOf(selection, gate),
+      isHeadless: !isMatch,
+      span,
+    });
     const mark = outcomeMark(isMatch, sketch.scale.subject * (isMatch ? 1.1 : 1.5));
     sketch.label(id, { ...mark, cue: span[1] }, lerpPoint(...points, isMatch ? 0.38 : 0.5));
   }
 }
 
 /** Numbers the selectors in the order in which to check them. */
-export function drawOrder(sketch: Sketch): void {
+export function drawOrder(sketch: Sketch, selection: Selection): void {
   for (const [index, gate] of (['monitor', 'service', 'pods', 'port'] as const).entries()) {
     const points = wireOf(sketch, gate);
     sketch.trail(`check:${gate}`, points, {
       index,
       count: GATES.length,
       verb: '',
+      evidence: gateEvidenceOf(selection, gate),
       colour: 'var(--barrier)',
       at: lerpPoint(...points, 0.38),
     });

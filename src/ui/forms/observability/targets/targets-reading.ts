@@ -4,6 +4,9 @@ import { keyOf, type KubeObject } from '../../../../kube/json/value.ts';
 import { matchesLabelSelector } from '../../../../kube/notation/labels.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { together } from '../../parts/sources.ts';
+import { stateOf, type Cited } from '../../../../protocol/evidence.ts';
 import {
   type GateName,
   monitorsNamespace,
@@ -30,12 +33,13 @@ export interface Selection {
   readonly service: Service | undefined;
   readonly pods: readonly Pod[];
   /** The further Services that match. */
-  readonly otherServiceCount: number;
+  readonly otherServices: readonly Service[];
   /** Whether each selector matches. Those behind a mismatch are not evaluated. */
   readonly matches: Partial<Record<GateName, boolean>>;
 }
 
-export interface Scraping {
+/** Its evidence is the generated Secret, and the state of the server. */
+export interface Scraping extends Cited {
   /** The Prometheus server. */
   readonly part: string | undefined;
   readonly secret: string;
@@ -72,7 +76,7 @@ export function selectionOf({ cluster }: Reading, monitor: ServiceMonitor): Sele
   return {
     monitor,
     service,
-    otherServiceCount: others.length,
+    otherServices: others,
     prometheus:
       prometheuses.find((one) =>
         prometheusSelects(one, 'serviceMonitor', monitor, (name) => namespaces.get(name)),
@@ -99,6 +103,7 @@ export function scrapingOf(reading: Reading, { monitor, prometheus, pods }: Sele
     .map((pod) => ({ pod, scrapes: scrapesOf(trace, part ?? '', podKeyOf(pod), fromUs, us) }))
     .toSorted((a, b) => Number(isDown(b.scrapes)) - Number(isDown(a.scrapes)));
   return {
+    evidence: together(evidenceAt(trace, secret, us), part ? stateOf(part, us) : undefined),
     part,
     secret,
     series,

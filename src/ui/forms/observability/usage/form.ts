@@ -3,6 +3,10 @@ import { keyOf } from '../../../../kube/json/value.ts';
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { KUBECTL, CONTROLLERS, APISERVER } from '../../../cluster-model/components/topology.ts';
+import { latestHop, citeNodes } from '../../parts/sources.ts';
+import { inferred, observedAll, stateOf } from '../../../../protocol/evidence.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { column, row } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -21,13 +25,41 @@ import { declaration } from './declaration.ts';
 const COLOUR = 'var(--map-metrics)';
 const NODES_MAX = 3;
 const PODS_MAX = 6;
-const READERS = ['kubectl top', 'HPA'];
+const READERS = [
+  ['kubectl top', KUBECTL],
+  ['HPA', CONTROLLERS],
+] as const;
+/** A request for usage, not for the discovery of its API. */
+const USAGE_PATH = /metrics\.k8s\.io\/v1beta1\/\w/;
 
 export const usageForm = defineForm(declaration, (reading) => {
   const { trace, us, t, cluster, topology } = reading;
   const [part] = addonsAt(reading, 'metrics-server');
   const detail = viewStateDetailOf(trace.viewStateAt(part ?? '', us), 'metrics-server');
-  if (detail === undefined) return undefined;
+  if (part === undefined || detail === undefined) return undefined;
+  const evidence = stateOf(part);
+  const usageRequestFrom = (sender: string) =>
+    observedAll([
+      latestHop(
+        reading,
+        ({ from, verb, label }) => from.startsWith(sender) && verb === 'GET' && USAGE_PATH.test(label),
+      ),
+    ]);
+  // A client that has not asked yet shows who could.
+  const example = inferred('illustration', [evidence]);
+  const readers = READERS.map(([name, sender]) => ({ name, request: usageRequestFrom(sender) }));
+  const labelled = Math.max(
+    0,
+    readers.findIndex(({ request }) => request),
+  );
+  const relayed = usageRequestFrom(APISERVER) ?? example;
+  const pollOf = (node: string) =>
+    observedAll([
+      latestHop(
+        reading,
+        ({ from, to, role }) => from === part && to === `kubelet/${node}` && role === 'request',
+      ),
+    ]);
   const all = cluster.index
     .list<Pod>('pods')
     .filter(({ object }) => isPodActive(object))
@@ -44,14 +76,15 @@ export const usageForm = defineForm(declaration, (reading) => {
   const nodes = topology.machines
     .map(({ name }) => ({ name, isBroken: partFaultOn(trace, us, `kubelet/${name}`) !== null }))
     .toSorted((a, b) => Number(b.isBroken) - Number(a.isBroken))
-    .slice(0, NODES_MAX);
-  const n = topology.machines.length - nodes.length;
+    .slice(0, NODES_MAX)
+    .map((node) => ({ ...node, poll: pollOf(node.name) ?? inferred('next-step', [evidence]) }));
+  const others = topology.machines.filter(({ name }) => nodes.every((node) => node.name !== name));
 
   return (sketch) => {
     const { scale } = sketch;
     const bars = pods.map(({ key, app, name, milliCpu }) =>
       row(
-        { id: `usage:${key}`, gap: scale.gap, cue: 0.62, target: podTarget(key, `${milliCpu}m`) },
+        { id: `usage:${key}`, evidence, gap: scale.gap, cue: 0.62, target: podTarget(key, `${milliCpu}m`) },
         row({ width: scale.label * 11 }, code(elide(app ? `${app}-${name}` : name, 18), scale.label)),
         row({
           width: Math.max(3, (scale.subject * 5 * milliCpu) / most),
@@ -62,7 +95,7 @@ export const usageForm = defineForm(declaration, (reading) => {
       ),
     );
     const server = addonPanel(
-      { id: 'metrics-server', symbol: 'gauge', name: 'metrics-server', part },
+      { id: 'metrics-server', symbol: 'gauge', name: 'metrics-server', part, evidence },
       scale,
       t,
       column(
@@ -78,13 +111,13 @@ export const usageForm = defineForm(declaration, (reading) => {
       ...nodes.map(({ name, isBroken }) =>
         nodePanel(name, scale, { isBroken }, titleRow('kubelet', 'kubelet', scale)),
       ),
-      n > 0 && word(t('entrance.moreNodes', { n }), scale.label, 'var(--t2)'),
+      moreLine(citeNodes(reading, others), scale, t, 'entrance.moreNodes'),
     );
     const reader = column(
       { align: 'stretch' },
       row(
         { gap: scale.gap },
-        ...READERS.map((name) =>
+        ...readers.map(({ name }) =>
           panel({ id: name, grow: 1, align: 'centre' }, scale, code(name, scale.label)),
         ),
       ),
@@ -95,24 +128,27 @@ export const usageForm = defineForm(declaration, (reading) => {
     sketch.fill(
       flow(sketch, { align: sketch.isNarrow ? 'stretch' : 'centre' }, reader, room, server, room, kubelets),
     );
-    for (const [i, { name, isBroken }] of nodes.entries())
+    for (const [i, { name, isBroken, poll }] of nodes.entries())
       connect(sketch, server.id ?? '', nodeId(name), {
         id: i === 0 ? 'poll' : `poll:${i}`,
         verb: i === 0 ? t('form.usage.poll') : '',
         colour: COLOUR,
+        evidence: poll,
         turn: { index: 0, count: 3 },
         fails: isBroken,
       });
-    for (const [i, name] of READERS.entries())
+    for (const [i, { name, request }] of readers.entries())
       connect(sketch, name, 'apiserver', {
         id: i === 0 ? 'read' : `read:${i}`,
-        verb: i === 0 ? t('form.usage.read') : '',
+        verb: i === labelled ? t('form.usage.read') : '',
+        evidence: request ?? example,
         at: i === 0 ? 0.35 : 0.6,
         colour: REQUEST_COLOUR,
         turn: { index: 1, count: 3 },
       });
     connect(sketch, 'apiserver', server.id ?? '', {
       id: 'serve',
+      evidence: relayed,
       verb: t('form.usage.proxy'),
       colour: REQUEST_COLOUR,
       turn: { index: 2, count: 3 },

@@ -3,6 +3,16 @@ import { matchesLabelSelector } from '../../../../kube/notation/labels.ts';
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { PodDisruptionBudget } from '../../../../kube/types/policy.ts';
+import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
+import { together } from '../../parts/sources.ts';
+import {
+  counted,
+  inferred,
+  observedAll,
+  stored,
+  type Cited,
+  type Evidence,
+} from '../../../../protocol/evidence.ts';
 import { column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf, rowOf } from '../../../diagram/geometry.ts';
 import { bold, centred, icon, INK, surface, tint, TONES } from '../../../shapes/basics.ts';
@@ -31,7 +41,7 @@ const GAUGE_ID = 'gauge';
 /** kubectl drain asks again every 5 seconds. */
 const RETRY_IN_SECONDS = 6;
 
-interface Gauge {
+interface Gauge extends Cited {
   readonly colour: string;
   /** The ready ones first. */
   readonly pods: readonly Pod[];
@@ -41,9 +51,14 @@ interface Gauge {
   readonly isAsked: boolean;
 }
 
+function stackEvidenceOf({ pods, ready, evidence }: Gauge, isEvicted: boolean): Evidence {
+  const count = counted(pods.slice(0, ready).map(citePod));
+  return isEvicted ? inferred('supposed', [evidence, count]) : count;
+}
+
 function drawStack(sketch: Sketch, gauge: Gauge, at: Rect, pitch: number, isEvicted: boolean): void {
   const { colour, pods, ready, required } = gauge;
-  drawTank(sketch, `${isEvicted}`, at);
+  drawTank(sketch, `${isEvicted}`, at, stackEvidenceOf(gauge, isEvicted));
   const inset = Math.min(4, pitch / 8);
   for (const [i, pod] of pods.slice(0, isEvicted ? ready : undefined).entries()) {
     const cell = rect(at.x + 6, bottomOf(at) - (i + 1) * pitch + inset, at.width - 12, pitch - 2 * inset);
@@ -66,7 +81,7 @@ function drawStack(sketch: Sketch, gauge: Gauge, at: Rect, pitch: number, isEvic
             size >= 12 && (ready > required ? icon('eviction', size, tone) : outcomeMark(false, size)),
           )
         : centred(
-            { id: `level:${isEvicted}:${podKeyOf(pod)}`, paint },
+            { id: `level:${isEvicted}:${podKeyOf(pod)}`, paint, ...citePod(pod) },
             size >= 12 && i < ready && icon('check', size, ink),
           );
     sketch.fill(box, cell);
@@ -85,7 +100,10 @@ function drawGauge(sketch: Sketch, gauge: Gauge, { t }: Reading): void {
     const words = t(i === 0 ? 'form.budget.ready' : 'form.budget.ifEvicted', { count });
     sketch.place(
       `count:${i}`,
-      bold(words, isAsked ? label : subject, count < required ? TONES.bad : INK),
+      {
+        ...bold(words, isAsked ? label : subject, count < required ? TONES.bad : INK),
+        evidence: stackEvidenceOf(gauge, i === 1),
+      },
       point(centreOf(at).x, bottomOf(at) + gap),
       ANCHORS.top,
     );
@@ -96,7 +114,7 @@ function drawGauge(sketch: Sketch, gauge: Gauge, { t }: Reading): void {
     width: 4,
   });
   const sign = row(
-    { padding: [0, 8], paint: surface(TONES.bad) },
+    { evidence: gauge.evidence, padding: [0, 8], paint: surface(TONES.bad) },
     bold(t('form.budget.atLeast', { count: required }), label, 'var(--s1)'),
   );
   sketch.label('required', sign, point(centreOf(area).x, Math.min(y, bottomOf(area) - sign.height / 2)));
@@ -118,7 +136,9 @@ export const budgetForm = defineForm(declaration, (reading) => {
     (hop) => isEviction(hop) || hop.subject.startsWith('nodes/'),
   );
   const colour = cluster.colourOf(pods[0] ?? budget);
+  const evidence = stored(key, budget);
   const gauge = {
+    evidence,
     colour,
     pods,
     ready: pods.filter((pod) => podStateOf(pod) === 'ready').length,
@@ -167,7 +187,7 @@ export const budgetForm = defineForm(declaration, (reading) => {
       schedulerCard(placement, scale, { width: sideWidth, trackWidth: 0, isBrief: true }),
     );
     const card = paper(
-      { key, kind: 'PodDisruptionBudget', name: metadata.name ?? '', colour },
+      { key, evidence, kind: 'PodDisruptionBudget', name: metadata.name ?? '', colour },
       scale,
       ...fields.map((one) => fieldRow(one, colour, scale)),
       row({ id: GAUGE_ID, grow: 1, height: 150 }),
@@ -195,7 +215,8 @@ export const budgetForm = defineForm(declaration, (reading) => {
         colour,
         width: 3,
         isDashed: true,
-        hasArrow: false,
+        evidence: together(evidence, observedAll([exchange.request])),
+        isHeadless: true,
       });
   };
 });

@@ -1,5 +1,6 @@
 /** Which Pods run on which nodes, and why: requests, taints, labels, zones and priorities. */
 import { matchesRequiredNodeAffinity } from '../../../../kube/pods/node-selector.ts';
+import { allOf, observed } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, overlaps, point, rect, rightOf } from '../../../diagram/geometry.ts';
 import { failedRunOf } from '../../../narration/decision/user-plugins.ts';
@@ -70,7 +71,7 @@ function drawRule(sketch: Sketch, placement: Placement<Reading>, rows: readonly 
   const from = sketch.items.find(({ id }) => id === RULE_ID)?.rect;
   if (!from || !spec || !object) return;
   const nominated = nominationOf(followed, reading);
-  for (const { name, labels } of rows) {
+  for (const { name, labels, evidence } of rows) {
     const node = nodes.find((one) => one.name === name)?.object;
     if (nominated === '' ? !node || !matchesRequiredNodeAffinity(spec, node) : nominated !== name) continue;
     const to = sketch.rectOf(labels.length > 0 && nominated === '' ? labelsId(name) : `track:${name}`);
@@ -86,6 +87,8 @@ function drawRule(sketch: Sketch, placement: Placement<Reading>, rows: readonly 
         colour: reading.cluster.colourOf(object),
         width: 3,
         isDashed: true,
+        evidence: allOf(reading.cluster.evidenceOf(reading.key), evidence),
+        isHeadless: true,
         span: [0.3, 0.55],
       },
     );
@@ -128,8 +131,11 @@ function withRefusedMove(
   exchange: Exchange | undefined,
 ): NodeRow {
   const { followed } = placement;
-  return followed && exchange?.error && exchange.command.includes(`"${node.name}"`)
-    ? { ...node, ghost: { ...tileOf(followed, placement), kind: 'barred' } }
+  return followed && exchange?.response && exchange.error && exchange.command.includes(`"${node.name}"`)
+    ? {
+        ...node,
+        ghost: { ...tileOf(followed, placement), kind: 'barred', evidence: observed(exchange.response) },
+      }
     : node;
 }
 

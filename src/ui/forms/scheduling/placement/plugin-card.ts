@@ -1,5 +1,6 @@
 /** The source of the user's scheduler plugin. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
+import { stored } from '../../../../protocol/evidence.ts';
 import { EXTENSIONS_NAMESPACE, extensionOf, fileNameOf } from '../../../../protocol/addons/extensions.ts';
 import { type Child, column, row, text } from '../../../diagram/box.ts';
 import { elide, MONO_ADVANCE_IN_EM } from '../../../diagram/measure-text.ts';
@@ -13,8 +14,13 @@ const CODE_LINES_MAX = 12;
 function pluginAt({ trace }: Reading, us: number) {
   return trace
     .objectsAt(us, `configmaps/${EXTENSIONS_NAMESPACE}/`)
-    .map(({ object }) => extensionOf(object as KubeObject))
-    .find((extension) => extension?.kind === 'plugin');
+    .flatMap(({ key, object }) => {
+      const extension = extensionOf(object as KubeObject);
+      return extension?.kind === 'plugin'
+        ? { ...extension, evidence: stored(key, object as KubeObject) }
+        : [];
+    })
+    .at(0);
 }
 
 export const shownFunctionsOf = (reading: Reading): readonly string[] =>
@@ -59,7 +65,7 @@ export function pluginCard(reading: Reading, scale: Scale, width: number, hasFai
   const changedAt = lines.findIndex((line) => !before.includes(line));
   const shown = changedAt < 0 ? lines : lines.toSpliced(changedAt, 0, ...removed.slice(0, 1));
   return sheet(
-    'plugin',
+    { id: 'plugin', evidence: plugin.evidence },
     'var(--own)',
     scale,
     code(elide(fileNameOf(plugin.name), 24), scale.subject, 'var(--own)'),

@@ -3,6 +3,9 @@ import { keyOf, type KubeObject } from '../../../../kube/json/value.ts';
 import { formatLabelSelector } from '../../../../kube/notation/labels.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod, PodSpec } from '../../../../kube/types/pod.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { stored, type Cited } from '../../../../protocol/evidence.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER } from '../../../diagram/box.ts';
 import { elide, wrapText, MONO_ADVANCE_IN_EM } from '../../../diagram/measure-text.ts';
 import { milliCpuToCores } from '../../../narration/decision/captions.ts';
@@ -138,7 +141,17 @@ export function subjectCard(placement: Placement<Reading>, scale: Scale, width: 
     return firstFitting(forms, { width: inner }, (form) => form);
   });
   const name = elide(fullNameOf(object), Math.floor(inner / scale.subject / MONO_ADVANCE_IN_EM));
-  return paper({ key: reading.key, kind: object.kind ?? '', name, colour }, scale, ...lines);
+  return paper(
+    {
+      key: reading.key,
+      evidence: reading.cluster.evidenceOf(reading.key),
+      kind: object.kind ?? '',
+      name,
+      colour,
+    },
+    scale,
+    ...lines,
+  );
 }
 
 /** The taints and labels of the node that the form is about. Those that the step has added are marked. */
@@ -165,7 +178,7 @@ export function nodeCard({ reading, nodes }: Placement, scale: Scale, width: num
     own.length > MARKS_MAX && word(t('form.pods.more', { n: own.length - MARKS_MAX }), scale.label),
   ];
   return paper(
-    { key, kind: 'Node', name: node.name, colour: 'var(--t2)' },
+    { key, evidence: stored(key, node.object), kind: 'Node', name: node.name, colour: 'var(--t2)' },
     scale,
     ...lines(
       'taints',
@@ -181,7 +194,7 @@ export function nodeCard({ reading, nodes }: Placement, scale: Scale, width: num
 }
 
 export const sheet = (
-  id: string,
+  { id, evidence }: Cited & { readonly id: string },
   colour: string,
   { gap, padding }: Scale,
   ...content: readonly Child[]
@@ -189,6 +202,7 @@ export const sheet = (
   column(
     {
       id,
+      evidence,
       gap: gap / 2,
       padding: [padding * 0.7, padding],
       paint: recordPaint({ colour }),
@@ -212,7 +226,7 @@ export function eventCard({ reading, followed }: Placement<Reading>, scale: Scal
   return (
     event &&
     sheet(
-      'event',
+      { id: 'event', evidence: evidenceAt(reading.trace, event.key, reading.us) },
       TONES.bad,
       scale,
       word('Event', scale.label, 'var(--t2)'),
@@ -227,16 +241,20 @@ export function classesCard({ reading }: Placement<Reading>, scale: Scale): Chil
   if (!reading.has('with:classes')) return false;
   const classes = reading.cluster.index
     .list('priorityclasses.scheduling.k8s.io')
-    .map(({ object }) => ({ name: object.metadata.name ?? '', value: Number(object['value']) }))
+    .map(({ key, object }) => ({
+      evidence: stored(key, object),
+      name: object.metadata.name ?? '',
+      value: Number(object['value']),
+    }))
     .filter(({ name }) => !name.startsWith('system-'))
     .sort((a, b) => b.value - a.value);
   return column(
     { gap: scale.gap },
     ...classes
       .slice(0, CLASSES_MAX)
-      .map(({ name, value }, i) =>
+      .map(({ name, value, evidence }, i) =>
         sheet(
-          `class:${name}`,
+          { id: `class:${name}`, evidence },
           'var(--t2)',
           scale,
           word('PriorityClass', scale.label, 'var(--t2)'),
@@ -249,7 +267,6 @@ export function classesCard({ reading }: Placement<Reading>, scale: Scale): Chil
           ),
         ),
       ),
-    classes.length > CLASSES_MAX &&
-      word(reading.t('form.pods.more', { n: classes.length - CLASSES_MAX }), scale.label),
+    moreLine(classes.slice(CLASSES_MAX), scale, reading.t),
   );
 }

@@ -3,6 +3,19 @@ import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import type { HorizontalPodAutoscaler } from '../../../../kube/types/autoscaling.ts';
 import { keyOf } from '../../../../kube/json/value.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { CONTROLLERS } from '../../../cluster-model/components/topology.ts';
+import { isWrite } from '../../../trace/hop-search.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { latestHop, together } from '../../parts/sources.ts';
+import {
+  allOf,
+  inferred,
+  observedAll,
+  stateOf,
+  stored,
+  type Cited,
+  type Evidence,
+} from '../../../../protocol/evidence.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf, rowOf } from '../../../diagram/geometry.ts';
@@ -56,7 +69,7 @@ interface Status {
 }
 
 /** What the autoscaler had from metrics-server when it wrote its status. */
-interface Measurement extends Usage {
+interface Measurement extends Usage, Cited {
   /** In percent of each Pod's request, by the Pod's key. A new Pod has none yet. */
   readonly percents: ReadonlyMap<string, number>;
   readonly desired: number;
@@ -79,13 +92,25 @@ function measurementsOf({ trace, key, us }: Reading, pods: readonly Pod[]): read
       return isActive && used !== undefined && requested > 0 ? [{ key: podKeyOf(pod), used, requested }] : [];
     });
     const percents = new Map(samples.map((sample) => [sample.key, utilizationOf([sample])]));
-    return { percents, desired, replicas, measured: samples.length, average: utilizationOf(samples) };
+    const evidence = together(
+      evidenceAt(trace, key, atUs),
+      samples.length > 0 && server ? stateOf(server.id, atUs) : undefined,
+    );
+    return {
+      evidence,
+      percents,
+      desired,
+      replicas,
+      measured: samples.length,
+      average: utilizationOf(samples),
+    };
   });
 }
 
 const peakOf = ({ percents }: Measurement): number => Math.max(0, ...percents.values());
 
-interface Load {
+/** Its evidence is that of the latest measurement. */
+interface Load extends Cited {
   readonly pods: readonly FormPod[];
   readonly colour: string;
   readonly target: number;
@@ -97,12 +122,12 @@ interface Load {
   readonly isSliced: boolean;
   readonly isGrowing: boolean;
   /** The first Pod's highest recent load, if other Pods have taken some of it since. */
-  readonly before: number | undefined;
+  readonly before: (Cited & { readonly percent: number }) | undefined;
 }
 
 function drawSpread(
   sketch: Sketch,
-  { before, colour, now, pods }: Load,
+  { before, colour, now, pods, evidence }: Load,
   slots: readonly Rect[],
   yOf: (percent: number) => number,
   t: Translate,
@@ -113,7 +138,7 @@ function drawSpread(
     .filter((percent) => percent !== undefined)
     .map(yOf);
   if (before === undefined || first === undefined || levels.length < pods.length) return;
-  const [top, highest] = [yOf(before), Math.min(...levels)];
+  const [top, highest] = [yOf(before.percent), Math.min(...levels)];
   sketch.paint(
     'before',
     surface('none', { stroke: colour, strokeWidth: 1.6, isDashed: true, radius: 7 }),
@@ -125,15 +150,15 @@ function drawSpread(
     sketch.wire(`spread:${i}`, [point(rightOf(first) - 3, y), point(x, y), point(x, level - 3)], {
       colour: tint(colour, 0.7),
       width: 4,
-      hasArrow: true,
+      evidence: allOf(before.evidence, evidence),
       span: [0.3, 0.8],
     });
   }
   sketch.place(
     'was',
     centred(
-      {},
-      bold(`${before}%`, sketch.scale.subject, TONES.bad),
+      { evidence: before.evidence },
+      bold(`${before.percent}%`, sketch.scale.subject, TONES.bad),
       word(t('form.autoscaler.before'), sketch.scale.label),
     ),
     point(first.x - 6, top),
@@ -163,7 +188,7 @@ function drawSlices(
 }
 
 /** The Pods that the formula asks for, beyond what one scale-up may add. */
-function drawMissing(sketch: Sketch, count: number, tank: Rect, t: Translate): void {
+function drawMissing(sketch: Sketch, { missing: count, evidence }: Load, tank: Rect, t: Translate): void {
   const { gap, label, subject } = sketch.scale;
   const paint = surface('none', { stroke: QUIET, strokeWidth: 2, isDashed: true, radius: 9 });
   const words = [t('form.autoscaler.later', { count }), `+${count}`]
@@ -171,7 +196,7 @@ function drawMissing(sketch: Sketch, count: number, tank: Rect, t: Translate): v
     .find(({ width }) => width < tank.width);
   sketch.paint('missing:tank', paint, tank);
   sketch.fill(
-    centred({ id: 'missing', paint }, words),
+    centred({ id: 'missing', paint, evidence: inferred('next-step', [evidence]) }, words),
     rect(tank.x, bottomOf(tank) + gap, tank.width, subject * 1.9),
   );
 }
@@ -186,7 +211,7 @@ function drawUsage(
   const [{ colour, target, now }, { scale }] = [load, sketch];
   const percent = now?.percents.get(pod.key);
   const upTo = (value: number) => rect(slot.x, yOf(value), slot.width, bottomOf(slot) - yOf(value));
-  drawTank(sketch, pod.key, upTo(100));
+  drawTank(sketch, pod.key, upTo(100), load.evidence);
   drawLevel(sketch, pod.key, upTo(percent ?? 0), colour);
   const isOverflowing = (percent ?? 0) > Math.max(100, target * 2);
   if (load.isSliced && isOverflowing) drawSlices(sketch, slot, percent ?? 0, target, yOf);
@@ -252,6 +277,7 @@ function drawLoad(sketch: Sketch, load: Load, plot: Rect, t: Translate): void {
         ? block
         : smallPod({ ...pod, role: 'subject', status: '' }, false, {
             id: podId(pod.key),
+            evidence: pod.evidence,
             target: podTarget(pod.key),
           }),
       rect(slot.x, bottomOf(plot) + scale.gap, slot.width, scale.subject * 1.9),
@@ -259,12 +285,7 @@ function drawLoad(sketch: Sketch, load: Load, plot: Rect, t: Translate): void {
   }
   drawSpread(sketch, load, slots, yOf, t);
   if (missing > 0)
-    drawMissing(
-      sketch,
-      missing,
-      { ...(slots[pods.length] as Rect), y: yOf(100), height: yOf(0) - yOf(100) },
-      t,
-    );
+    drawMissing(sketch, load, { ...(slots[pods.length] as Rect), y: yOf(100), height: yOf(0) - yOf(100) }, t);
   if (load.isGrowing)
     drawGrowth(
       sketch,
@@ -375,7 +396,12 @@ function loadOf(
 ): Load {
   const all = measurementsOf(reading, pods);
   const now = all.at(-1);
-  const peak = Math.max(0, ...all.map(({ percents }) => (pods[0] && percents.get(podKeyOf(pods[0]))) ?? 0));
+  const [peak] = all
+    .map(({ percents, evidence }) => ({
+      evidence,
+      percent: (pods[0] && percents.get(podKeyOf(pods[0]))) ?? 0,
+    }))
+    .toSorted((a, b) => b.percent - a.percent);
   // A question shows the measurement without the Pods that it leads to.
   const isUndecided = reading.has('hide:formula');
   const shown = isUndecided ? pods.filter((pod) => now?.percents.has(podKeyOf(pod))) : pods;
@@ -384,6 +410,7 @@ function loadOf(
       ? Math.min(spec.maxReplicas ?? Infinity, recommendationOf(now, target, spec.behavior).wanted)
       : 0;
   return {
+    evidence: now?.evidence ?? reading.cluster.evidenceOf(reading.key),
     colour,
     target,
     now,
@@ -393,7 +420,9 @@ function loadOf(
     isGrowing: reading.has('with:growth'),
     top: Math.max(250, target * 1.2, ...all.map(peakOf)) * 1.1,
     before:
-      now && !reading.has('hide:before') && pods.length > 1 && peak > peakOf(now) + 50 ? peak : undefined,
+      now && !reading.has('hide:before') && pods.length > 1 && peak && peak.percent > peakOf(now) + 50
+        ? peak
+        : undefined,
     pods: shown.map((pod) => formPodOf(pod, reading)),
   };
 }
@@ -428,11 +457,30 @@ export const autoscalerForm = defineForm(declaration, (reading) => {
         ? { ...plain('replicas', replicas), look: 'stamp', was: String(was) }
         : plain('replicas', '?');
   const [metrics, perSecond] = [metricsNoteOf(reading), clientsAt(trace, us)?.perSecond ?? 0];
+  const usagePath = `/apis/metrics.k8s.io/v1beta1/namespaces/${autoscaler.metadata.namespace}/pods`;
+  const response = latestHop(
+    reading,
+    ({ to, role, label }) => role === 'answer' && to.startsWith(CONTROLLERS) && label.startsWith(usagePath),
+  );
+  const scaled =
+    was === replicas
+      ? undefined
+      : latestHop(
+          reading,
+          (hop) =>
+            hop.subject === workload.key &&
+            hop.from.startsWith(CONTROLLERS) &&
+            isWrite(hop) &&
+            hop.label.endsWith('/scale'),
+        );
+  // Without a write in this step, the arrow is the autoscaler's scaleTargetRef.
+  const scaling =
+    observedAll([scaled]) ?? allOf(stored(key, autoscaler), stored(workload.key, workload.object));
 
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;
     const decision = panel(
-      { id: 'controllers', grow: 1, justify: 'centre' },
+      { id: 'controllers', evidence: load.evidence, grow: 1, justify: 'centre' },
       scale,
       titleRow('controllers', t('stage.controller', { kind: 'HPA' }), scale),
       (isSliced ? formulaOf : comparisonOf)(load, scale, t),
@@ -457,15 +505,17 @@ export const autoscalerForm = defineForm(declaration, (reading) => {
         )
       : column({ gap: scale.subject * 1.1, width: scale.subject * 12.6 }, source, decision, record);
     sketch.fill(side, isNarrow ? { ...area, height: 0 } : { ...area, width: 0 });
-    const link = (from: string, to: string, isLive: boolean) =>
+    const link = (from: string, to: string, isLive: boolean, evidence: Evidence) =>
       connect(sketch, from, to, {
         id: `to:${to}`,
         width: 3,
-        ...(isLive && now?.percents.size ? { colour: INK } : { hasArrow: false, isDotted: true }),
+        ...(isLive && now?.percents.size
+          ? { colour: INK, evidence }
+          : { evidence: undefined, isDotted: true }),
       });
     if (!isNarrow) {
-      link('metrics', 'controllers', metrics.tone !== 'bad');
-      link('controllers', recordId(workload.key), true);
+      link('metrics', 'controllers', metrics.tone !== 'bad', observedAll([response]) ?? load.evidence);
+      link('controllers', recordId(workload.key), true, scaling);
     }
     const [x, y] = isNarrow ? [0, side.height + scale.gap] : [side.width + scale.padding * 1.5, 0];
     const room = rect(area.x + x, area.y + y, area.width - x, area.height - y);

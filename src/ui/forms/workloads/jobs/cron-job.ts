@@ -1,6 +1,9 @@
 /** A CronJob above its scheduled times. Each has a Job, a Pod, and a bar for as long as it ran. */
 import { formatSeconds } from '../../../../kube/notation/time.ts';
 import type { CronJob } from '../../../../kube/types/batch.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { together, creationEvidence, latestEvidence } from '../../parts/sources.ts';
+import { type Evidence, inferred, stored } from '../../../../protocol/evidence.ts';
 import { EPOCH_SECONDS } from '../../../../protocol/epoch.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
@@ -27,7 +30,7 @@ import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import type { Form } from '../../form.ts';
 import { arrow } from '../../parts/connect.ts';
 import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
-import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { type FormPod, formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { paper, stackedField, stampedIf, widePaper } from '../../parts/records.ts';
 import { drawStrip, stripRoom } from '../../parts/strip.ts';
 import { commandOf, recordOf } from '../history.ts';
@@ -140,10 +143,15 @@ function cardScaleOf(scale: Scale, width: number): Scale {
   };
 }
 
+const podOf = (reading: Reading, pod: Pod): FormPod => ({
+  ...formPodOf(pod, reading),
+  evidence: latestEvidence(reading, podKeyOf(pod), pod),
+});
+
 /** The Job, and below it its Pod. */
 function runBoxes(
   reading: Reading,
-  { key, job, pod, podCount, isDeleted }: ScheduledJob,
+  { key, job, pod, podCount, isDeleted, evidence }: ScheduledJob,
   colour: string,
   scale: Scale,
   width: number,
@@ -153,14 +161,21 @@ function runBoxes(
   const number = job.metadata.name?.split('-').at(-1) ?? '';
   const kind = isDeleted && isWide ? t('stage.gone') : 'Job';
   const card = paper(
-    { key, kind, name: isWide ? number : `…${number.slice(-3)}`, colour, isAbsent: isDeleted },
+    { key, evidence, kind, name: isWide ? number : `…${number.slice(-3)}`, colour, isAbsent: isDeleted },
     scale,
   );
   if (pod === undefined) return [card];
   const status = isDeleted ? t('stage.gone') : (statusField(pod)?.value ?? '').replace(/^Container/, '');
-  const look = { ...formPodOf(pod, reading), app: '', colour, ...(isDeleted && { state: 'off' as const }) };
+  const look = { ...podOf(reading, pod), app: '', colour, ...(isDeleted && { state: 'off' as const }) };
   const name = podCount > 1 ? t('form.jobs.oneOf', { count: podCount }) : look.name;
   return [card, podBlock({ ...look, name }, scale, isWide ? elide(status, 12) : '', { padding: 2 })];
+}
+
+/** What leads to a scheduled time, to its Job and to that Job's Pod. */
+function linksOf(reading: Reading, cronJob: Evidence, run: ScheduledJob | undefined): readonly Evidence[] {
+  if (run === undefined) return [cronJob, cronJob];
+  const pod = run.pod ? [creationEvidence(reading, run.evidence, podOf(reading, run.pod))] : [];
+  return [cronJob, creationEvidence(reading, cronJob, run), ...pod];
 }
 
 function drawTime(
@@ -175,13 +190,25 @@ function drawTime(
   const scale = cardScaleOf(sketch.scale, width);
   const text =
     strip.endUs - strip.startUs > DAY_IN_US ? dateOf(atUs).slice(5, 10) : dateOf(atUs).slice(11, 16);
+  const cronJob = reading.cluster.evidenceOf(key);
+  const links = linksOf(reading, cronJob, run);
   const noJob = isMissed
     ? centred(
         {},
         icon('barrier', scale.subject * 1.5, TONES.warning),
         width > NAMED_WIDTH_MIN && bold(t('form.jobs.noJob'), scale.subject, inkOf(TONES.warning)),
       )
-    : paper({ key: `${atUs}`, kind: 'Job', name: '?', colour, isAbsent: true }, scale);
+    : paper(
+        {
+          key: `${atUs}`,
+          evidence: inferred('next-step', [cronJob]),
+          kind: 'Job',
+          name: '?',
+          colour,
+          isAbsent: true,
+        },
+        scale,
+      );
   const boxes = [
     timeBox(time, text, colour, Math.min(20, scale.subject)),
     ...(run ? runBoxes(reading, run, colour, scale, width) : [noJob]).map((box) => ({
@@ -199,7 +226,12 @@ function drawTime(
       isPast ? { ...box, cue } : box,
       point(x, centreOf(lanes[i] as Rect).y),
     );
-    const look = { colour: stroke, hasArrow: i > 0 && !isMissed, span: [cue - 0.06, cue] } as const;
+    const look = {
+      colour: stroke,
+      evidence: links[i],
+      isHeadless: i === 0 || isMissed,
+      span: [cue - 0.06, cue],
+    } as const;
     if (isPast) arrow(sketch, `creates:${atUs}:${i}`, [point(x, bottomOf(above)), point(x, at.y)], look);
     above = at;
   }
@@ -223,7 +255,7 @@ export const cronJobForm: Form<Reading> = (reading) => {
   const all = cronJob ? scheduledTimesOf(reading, cronJob, TIMES_MAX.wide) : [];
   if (cronJob === undefined || all.length < 2) return undefined;
   const colour = reading.cluster.colourOf(cronJob);
-  const reason = missReasonOf(reading, cronJob);
+  const miss = missReasonOf(reading, cronJob);
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
@@ -232,7 +264,8 @@ export const cronJobForm: Form<Reading> = (reading) => {
     sketch.fill(
       column({ gap: scale.padding }, cronPaper(reading, cronJob, colour, sketch), stripRoom(sketch, strip)),
     );
-    const { xOf, lanes, area } = drawStrip(sketch, strip);
+    const history = together(stored(reading.key, cronJob), ...times.map(({ run }) => run?.evidence));
+    const { xOf, lanes, area } = drawStrip(sketch, strip, history);
     const width = (xOf(times.at(-1)?.atUs ?? 0) - xOf(times[0]?.atUs ?? 0)) / (times.length - 1);
     if (!reading.has('hide:history'))
       drawKept(
@@ -250,10 +283,11 @@ export const cronJobForm: Form<Reading> = (reading) => {
       free = x;
     }
     const missed = times.at(-2);
-    if (!missed?.isMissed || reason === undefined) return;
+    if (!missed?.isMissed || miss === undefined) return;
+    const { reason, evidence } = miss;
     const note = {
       ...column(
-        { align: 'start' },
+        { align: 'start', evidence },
         !isNarrow && word('Event', scale.label, 'var(--t2)'),
         statusBox(
           // Its Event has the type Normal.

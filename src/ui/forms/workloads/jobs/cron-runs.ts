@@ -5,10 +5,13 @@ import { parseSeconds } from '../../../../kube/notation/time.ts';
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import type { CronJob, Job } from '../../../../kube/types/batch.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { createdAtUs, latestEvidence } from '../../parts/sources.ts';
+import type { Cited } from '../../../../protocol/evidence.ts';
 import { EPOCH_SECONDS } from '../../../../protocol/epoch.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
-import { createdAtUs, resultOf } from '../history.ts';
+import { resultOf } from '../history.ts';
 import type { Reading } from './declaration.ts';
 
 const SCHEDULED_AT = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
@@ -16,7 +19,7 @@ const TIMES_MIN = 4;
 /** The controller acts within this time. */
 const DUE_IN_US = SECOND_IN_US;
 
-export interface ScheduledJob {
+export interface ScheduledJob extends Cited {
   readonly key: string;
   readonly job: Job;
   readonly isDeleted: boolean;
@@ -51,6 +54,7 @@ function scheduledJobOf(reading: Reading, cronJob: CronJob, atUs: number): Sched
     .map(({ object }) => object as Pod);
   return {
     key,
+    evidence: latestEvidence(reading, key, job),
     job,
     isDeleted: cluster.index.get(key) === undefined,
     pod: pods.find((pod) => !isPodTerminal(pod)) ?? pods.at(-1),
@@ -95,9 +99,15 @@ export function scheduledTimesOf(
 }
 
 /** The reason in the latest Event about a run that did not start. */
-export function missReasonOf({ trace, us }: Reading, { metadata }: CronJob): string | undefined {
+export function missReasonOf(
+  { trace, us }: Reading,
+  { metadata }: CronJob,
+): (Cited & { readonly reason: string }) | undefined {
   return trace
     .objectsAt(us, `events/${metadata.namespace}/${metadata.name}.`)
-    .map(({ object }) => (object as { readonly reason?: string }).reason ?? '')
-    .findLast((reason) => /^(?:JobAlreadyActive|MissSchedule|FailedCreate)$/.test(reason));
+    .map(({ key, object }) => ({
+      evidence: evidenceAt(trace, key, us),
+      reason: (object as { readonly reason?: string }).reason ?? '',
+    }))
+    .findLast(({ reason }) => /^(?:JobAlreadyActive|MissSchedule|FailedCreate)$/.test(reason));
 }

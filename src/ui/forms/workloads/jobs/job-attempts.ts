@@ -2,12 +2,12 @@
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import type { Job } from '../../../../kube/types/batch.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { createdAtUs } from '../../parts/sources.ts';
 import { jobHistory } from '../../../cluster-model/history/job-history.ts';
 import { fittedStrip } from '../../../cluster-model/history/read-strip.ts';
 import type { History, TimeStrip } from '../../../cluster-model/history/strip.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { podKeyOf } from '../../parts/pods.ts';
-import { createdAtUs } from '../history.ts';
 import type { Reading } from './declaration.ts';
 import { runLanesOf } from './run-lanes.ts';
 

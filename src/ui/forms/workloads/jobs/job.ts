@@ -1,4 +1,7 @@
 /** A Job, its retries and its Pods, above the time that each attempt and each back-off took. */
+import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
+import { creationEvidence } from '../../parts/sources.ts';
+import { allOf, observedAll, stored } from '../../../../protocol/evidence.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -106,7 +109,8 @@ function attemptBox(
   const { trace, us, t } = reading;
   const exitCode = exitCodeOf(pod);
   const source = `${key}/${pod.spec.containers[0]?.name}`;
-  const line = trace.logsOf(source, us).at(-1)?.text.trim().split('\n').at(-1);
+  const log = trace.logsOf(source, us).at(-1);
+  const line = log?.text.trim().split('\n').at(-1);
   const own = formPodOf(pod, reading);
   // A dashed outline would suggest that a failed Pod has been deleted.
   const paint = { ...blockLook(own, own.colour).paint, isDashed: own.state === 'starting' };
@@ -124,6 +128,7 @@ function attemptBox(
       line !== undefined &&
       (isNarrow ? centred : row)(
         {
+          evidence: observedAll([log]),
           gap: isNarrow ? 0 : scale.gap,
           padding: [2, scale.gap],
           paint: surface(
@@ -137,19 +142,22 @@ function attemptBox(
   );
 }
 
-function drawAttempt(
-  sketch: Sketch,
-  { t, sinceUs }: Reading,
-  run: Run,
-  { pod, key, retry, atUs }: Attempt,
-): void {
+function drawAttempt(sketch: Sketch, reading: Reading, run: Run, { pod, key, retry, atUs }: Attempt): void {
+  const { t, sinceUs } = reading;
   const { scale } = sketch;
+  const evidence = creationEvidence(reading, stored(run.key, run.job), { key, ...citePod(pod) });
   const [sheet, block] = [sketch.rectOf(recordId(run.key)), sketch.rectOf(podId(key))];
   const ends = [point(centreOf(block).x, bottomOf(sheet)), point(centreOf(block).x, block.y)];
   const span = [0.6, 0.8] as const;
   const label =
     retry > 0 && pill(run.colour, scale, t('form.jobs.retry', { n: retry }), token(scale.label * 1.2, false));
-  arrow(sketch, `creates:${key}`, ends, { colour: run.colour, ...(atUs > sinceUs && { span }) }, label);
+  arrow(
+    sketch,
+    `creates:${key}`,
+    ends,
+    { colour: run.colour, evidence, ...(atUs > sinceUs && { span }) },
+    label,
+  );
   const from = sketch.items.find(({ id }) => id === `token:${run.key}:${retry}`);
   if (from && atUs > sinceUs)
     sketch.send(token(scale.subject * 1.3, false, `spent:${key}`), [centreOf(from.rect), ...ends], span);
@@ -213,7 +221,12 @@ export const jobForm: Form<Reading> = (reading) => {
     );
     for (const run of runs) for (const attempt of shownOf(run)) drawAttempt(sketch, reading, run, attempt);
     if (strip === undefined) return;
-    const { xOf, lanes, area: room } = drawStrip(sketch, strip);
+    const pods = runs.flatMap(({ attempts }) => attempts.map(({ pod }) => citePod(pod).evidence));
+    const {
+      xOf,
+      lanes,
+      area: room,
+    } = drawStrip(sketch, strip, allOf(reading.cluster.evidenceOf(key), ...pods));
     for (const { key: own, atUs } of isNarrow || !runs[0]?.history ? [] : runs.flatMap(shownOf)) {
       const from = sketch.rectOf(`attempt:${own}`);
       const x = xOf(atUs) + 2;

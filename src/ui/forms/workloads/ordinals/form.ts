@@ -1,6 +1,8 @@
 /** A StatefulSet's ordinals side by side. Each has one claim, one volume and at most one Pod. */
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { StatefulSet } from '../../../../kube/types/workload.ts';
+import { createdAtUs, latestEvidence } from '../../parts/sources.ts';
+import { allOf, stored } from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER, wrapped } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, clamp, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -32,7 +34,7 @@ import { panel } from '../../parts/panels.ts';
 import { emptyBlock, foldPods, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
 import { paper, stackedField, stampedIf, widePaper } from '../../parts/records.ts';
 import { drawStrip, stripRoom } from '../../parts/strip.ts';
-import { createdAtUs, earlierOf, recordOf } from '../history.ts';
+import { earlierOf, recordOf } from '../history.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { containerBlock } from '../../parts/containers.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
@@ -82,7 +84,13 @@ function podsColumn(
     { gap: 5 * stretch, justify: 'centre', height: size.height * 2 + 5 * stretch },
     former &&
       containerBlock(
-        { name: elide(name, 9), colour, state: 'off', note: uidOf(former) },
+        {
+          name: elide(name, 9),
+          colour,
+          state: 'off',
+          note: uidOf(former),
+          evidence: latestEvidence(reading, key, former),
+        },
         scale,
         { ...size, id: `former:${key}`, gap: 0 },
         statusBox({ text: t('stage.gone'), tone: 'bad' }, { ...scale, label: Math.max(13, scale.label - 2) }),
@@ -107,10 +115,12 @@ function diskBox(
   { colour, stretch }: Look,
   scale: Scale,
 ): Box {
-  const content = volume && diskOf(reading, volume, false, pod)?.files[0]?.[1].trim().split('\n')[0];
+  const disk = volume && diskOf(reading, volume, false, pod);
+  const content = disk?.files[0]?.[1].trim().split('\n')[0];
   return centred(
     {
       id: `disk:${key}`,
+      evidence: disk?.evidence,
       width: scale.subject * 5,
       padding: [0, 4],
       height: scale.subject * 4.4 * stretch,
@@ -154,6 +164,7 @@ function slotBox(reading: Reading, slot: Slot, look: Look, { scale, isNarrow }: 
     paper(
       {
         key: claimKey,
+        evidence: cluster.evidenceOf(claimKey),
         kind: t('form.storage.claim'),
         name: claimKey.split('/').at(-1) ?? '',
         colour,
@@ -199,10 +210,10 @@ function othersBox(reading: Reading, slots: readonly Slot[], colour: string, { s
     slots.map((slot) => ({ ...slot, isSubject: false, state: slot.pod ? podStateOf(slot.pod) : 'off' })),
     OTHERS_MAX,
   );
-  const blocks = shown.map(({ key, ordinal, state, pod }) =>
+  const blocks = shown.map(({ key, ordinal, state, pod, evidence }) =>
     closedPod(
       key,
-      { state, colour },
+      { state, colour, evidence },
       {
         width: scale.subject * 1.6,
         height: scale.subject * 1.4,
@@ -226,10 +237,15 @@ function othersBox(reading: Reading, slots: readonly Slot[], colour: string, { s
 
 function drawLinks(
   sketch: Sketch,
-  { key, pod, volume, claimKey, former, fault }: Slot,
+  { cluster }: Reading,
+  { key, pod, volume, claimKey, former, fault, evidence }: Slot,
   colour: string,
 ): void {
   if (volume === undefined) return;
+  const bound = allOf(
+    cluster.evidenceOf(claimKey ?? ''),
+    stored(`persistentvolumes/${volume.metadata.name}`, volume),
+  );
   const [claim, disk, block] = [
     sketch.rectOf(recordId(claimKey ?? '')),
     sketch.rectOf(`disk:${key}`),
@@ -241,6 +257,7 @@ function drawLinks(
     arrow(sketch, `bound:${key}`, [point(x, bottomOf(claim)), point(x, disk.y)], {
       colour: 'var(--t2)',
       width: 2.5,
+      evidence: bound,
     });
   if (!pod?.spec.nodeName || (sketch.isNarrow && pod.metadata.deletionTimestamp)) return;
   sketch.wire(
@@ -253,6 +270,8 @@ function drawLinks(
       // Nobody knows whether a Pod on an unreachable node still writes.
       width: sketch.scale.subject * (fault ? 0.2 : 0.6),
       isDashed: fault !== undefined,
+      evidence: allOf(evidence, bound),
+      isHeadless: true,
       span: former ? [0.6, 0.85] : [0.8, 0.9],
     },
   );
@@ -326,8 +345,9 @@ export const ordinalsForm = defineForm(declaration, (reading) => {
         [point(x, bottomOf(sketch.rectOf(recordId(key)))), point(x, y - scale.subject * 1.1)],
         { colour, width: 3 },
       );
-      drawLinks(sketch, slot, colour);
+      drawLinks(sketch, reading, slot, colour);
     }
-    if (strip) drawStrip(sketch, strip);
+    if (lost && strip)
+      drawStrip(sketch, strip, allOf(cluster.evidenceOf(`nodes/${lost.node}`), lost.evidence));
   };
 });

@@ -2,6 +2,7 @@
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../../kube/types/storage.ts';
 import type { StatefulSet } from '../../../../kube/types/workload.ts';
+import type { Cited } from '../../../../protocol/evidence.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { nodeView } from '../../../cluster-model/pods/pod-view.ts';
 import { pinnedNodeOf } from '../../../cluster-model/pods/volumes.ts';
@@ -11,7 +12,8 @@ import { SECOND_IN_US, type Span, type TimeStrip } from '../../../cluster-model/
 import { earlierOf } from '../history.ts';
 import type { Reading } from './declaration.ts';
 
-export interface Slot {
+/** Its evidence is that of its Pod. */
+export interface Slot extends Cited {
   readonly ordinal: number;
   readonly name: string;
   readonly key: string;
@@ -57,7 +59,18 @@ function slotOf(reading: Reading, { metadata, spec }: StatefulSet, ordinal: numb
   const volume = cluster.index.get<PersistentVolume>(`persistentvolumes/${claim?.spec.volumeName}`);
   const node = pod?.spec.nodeName ?? (volume && pinnedNodeOf(volume));
   const former = before?.metadata.uid === pod?.metadata.uid ? undefined : before;
-  return { ordinal, name, key, pod, former, claimKey, volume, node, fault: faultOf(reading, node ?? '') };
+  return {
+    evidence: cluster.evidenceOf(key),
+    ordinal,
+    name,
+    key,
+    pod,
+    former,
+    claimKey,
+    volume,
+    node,
+    fault: faultOf(reading, node ?? ''),
+  };
 }
 
 /** After a scale-down, an ordinal stays for as long as it has a Pod or a claim. */

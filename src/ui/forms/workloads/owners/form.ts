@@ -3,6 +3,15 @@ import { controllerOf } from '../../../../kube/api/owner-references.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { revisionOf } from '../../../../kube/pods/rolling-update.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { createdAtUs, creationEvidence, latestEvidence } from '../../parts/sources.ts';
+import {
+  allOf,
+  counted,
+  inferred,
+  stored,
+  type Cited,
+  type Evidence,
+} from '../../../../protocol/evidence.ts';
 import { type Box, column, row, text } from '../../../diagram/box.ts';
 import { centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -34,7 +43,7 @@ import {
   podKeyOf,
 } from '../../parts/pods.ts';
 import { fieldRow, paper, stampedIf } from '../../parts/records.ts';
-import { createdAtUs, earlierOf, recordOf } from '../history.ts';
+import { earlierOf, recordOf } from '../history.ts';
 import { declaration, type Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 
@@ -48,7 +57,7 @@ const LEVELS = [
 
 type OwnedPod = FormPod & { readonly object: Pod };
 
-interface Version {
+interface Version extends Cited {
   readonly key: string;
   readonly set: KubeObject;
   /** As it was at the start of the step, even if it has been replaced since. */
@@ -75,6 +84,7 @@ function versionsOf(reading: Reading, deployment: KubeObject): readonly Version[
     .map(([key, set]) => ({
       key,
       set,
+      evidence: latestEvidence(reading, key, set),
       before: earlier.get(key),
       isDeleted: cluster.index.get(key) === undefined,
       isOld: isOutdated(set, cluster),
@@ -107,8 +117,13 @@ function templateBox(
 
 function setPaper(reading: Reading, version: Version, colour: string, scale: Scale): Box {
   const { t, cluster, trace, sinceUs } = reading;
-  const { key, set, before, isDeleted, isOld } = version;
-  const record = { ...recordOf(key, set, isOld ? QUIET : colour), kind: 'ReplicaSet', isAbsent: isDeleted };
+  const { key, set, before, isDeleted, isOld, evidence } = version;
+  const record = {
+    ...recordOf(key, set, isOld ? QUIET : colour),
+    evidence,
+    kind: 'ReplicaSet',
+    isAbsent: isDeleted,
+  };
   const wide = scale.subject > SMALL.subject ? { ...scale, lettersMax: 26 } : scale;
   if (isDeleted)
     return paper(
@@ -151,9 +166,10 @@ function podsColumn(
   const gone = trace
     .objectsAt(sinceUs, `pods/${set.metadata.namespace}/${set.metadata.name}-`)
     .filter((one) => !cluster.get(one.key))
-    .map((one) =>
-      text(one.key.slice(-5), { size: scale.label, colour: 'var(--t2)', isMono: true, isStruck: true }),
-    );
+    .map((one) => ({
+      ...text(one.key.slice(-5), { size: scale.label, colour: 'var(--t2)', isMono: true, isStruck: true }),
+      evidence: latestEvidence(reading, one.key, one.object as Pod),
+    }));
   const [shown, folded] = foldPods(pods, PODS_MAX);
   const isRoomy = isAlone && folded.length === 0;
   const block = ({ object: pod, ...look }: OwnedPod) => {
@@ -179,13 +195,17 @@ function podsColumn(
       row(
         { gap: scale.gap, justify: 'centre' },
         statusBox({ text: t('stage.gone'), tone: 'bad' }, scale),
-        ...(gone.length > PODS_MAX ? [bold(`×${gone.length}`, scale.label)] : gone),
+        ...(gone.length > PODS_MAX
+          ? [{ ...bold(`×${gone.length}`, scale.label), evidence: counted(gone) }]
+          : gone),
       ),
   );
 }
 
-interface Link {
+/** Its evidence is that of the owned object. */
+interface Link extends Cited {
   readonly key: string;
+  readonly owner: Evidence;
   readonly from: Rect;
   readonly to: Rect;
   readonly span: readonly [number, number];
@@ -196,11 +216,8 @@ interface Link {
   readonly hasLabel: boolean;
 }
 
-function drawLink(
-  sketch: Sketch,
-  reading: Reading,
-  { key, from, to, span, template, colour, isBroken, hasLabel }: Link,
-): void {
+function drawLink(sketch: Sketch, reading: Reading, link: Link): void {
+  const { key, from, to, span, template, colour, isBroken, hasLabel, owner } = link;
   const [start, end] = [point(rightOf(from), centreOf(from).y), point(to.x, centreOf(to).y)];
   const x = start.x + Math.min(16, (end.x - start.x) / 3);
   const points = [start, point(x, start.y), point(x, end.y), end];
@@ -209,7 +226,8 @@ function drawLink(
   const verb = reading.has('hide:roles') ? isNew && 'creates' : 'owns';
   const label =
     verb && hasLabel && !sketch.isNarrow && pill(colour, sketch.scale, reading.t(`form.owners.${verb}`));
-  arrow(sketch, `owns:${key}`, points, { colour, ...(isNew && { span }) }, label);
+  const evidence = isNew ? creationEvidence(reading, owner, link) : allOf(owner, link.evidence);
+  arrow(sketch, `owns:${key}`, points, { colour, evidence, ...(isNew && { span }) }, label);
   if (isNew) sketch.send({ ...template, id: `copy:${key}` }, [centreOf(from), ...points, centreOf(to)], span);
 }
 
@@ -262,7 +280,14 @@ export const ownersForm = defineForm(declaration, (reading) => {
       ),
     );
     const unknown = paper(
-      { key: 'set', kind: 'ReplicaSet', name: '?', colour, isAbsent: true },
+      {
+        key: 'set',
+        evidence: inferred('next-step', [stored(key, deployment)]),
+        kind: 'ReplicaSet',
+        name: '?',
+        colour,
+        isAbsent: true,
+      },
       scale,
       row({ height: scale.subject * 4.3 }),
     );
@@ -291,14 +316,14 @@ export const ownersForm = defineForm(declaration, (reading) => {
             older.length > 0 &&
               row(
                 { gap },
-                cell(
-                  1,
-                  paragraph(
+                cell(1, {
+                  ...paragraph(
                     t('form.rollout.older', { count: older.length }),
                     scale.label,
                     widths[1] as number,
                   ),
-                ),
+                  evidence: counted(older),
+                }),
                 morePods(
                   older.flatMap(({ pods }) => pods),
                   scale,
@@ -309,7 +334,9 @@ export const ownersForm = defineForm(declaration, (reading) => {
         ),
       ),
     );
-    for (const { key: own, set, pods, isOld, isDeleted } of reading.has('hide:owners') ? [] : versions) {
+    for (const { key: own, set, pods, isOld, isDeleted, evidence } of reading.has('hide:owners')
+      ? []
+      : versions) {
       const look = {
         colour: isOld ? QUIET : colour,
         isBroken: isDeleted,
@@ -319,18 +346,22 @@ export const ownersForm = defineForm(declaration, (reading) => {
       drawLink(sketch, reading, {
         ...look,
         key: own,
+        evidence,
+        owner: stored(key, deployment),
         from: sketch.rectOf(recordId(key)),
         to: sheet,
         span: [0.3, 0.55],
         hasLabel: true,
       });
       const [shown] = foldPods(pods, PODS_MAX);
-      for (const [i, { key: podKey }] of shown.entries())
+      for (const [i, pod] of shown.entries())
         drawLink(sketch, reading, {
           ...look,
-          key: podKey,
+          key: pod.key,
+          evidence: pod.evidence,
+          owner: evidence,
           from: sheet,
-          to: sketch.rectOf(podId(podKey)),
+          to: sketch.rectOf(podId(pod.key)),
           span: [0.58, 0.83],
           hasLabel: i === (shown.length > 2 ? 1 : 0),
         });

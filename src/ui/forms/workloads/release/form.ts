@@ -1,4 +1,10 @@
 /** Helm fills a chart's templates with values. The cluster gets the objects, and a Secret for each revision. */
+import { KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { isWrite } from '../../../trace/hop-search.ts';
+import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
+import { latestHop, createdAtUs, latestEvidence } from '../../parts/sources.ts';
+import { allOf, counted, observed } from '../../../../protocol/evidence.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -14,7 +20,7 @@ import { outlinedIf, pill, statusBox } from '../../parts/marks.ts';
 import { apiserverPanel, panel } from '../../parts/panels.ts';
 import { emptyBlock, foldPods, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
 import { paper, stackedField, stampedIf, widePaper } from '../../parts/records.ts';
-import { createdAtUs, earlierOf, recordOf } from '../history.ts';
+import { earlierOf, recordOf } from '../history.ts';
 import { declaration } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { clientPanel, drawRendering, type Scene } from './release-client.ts';
@@ -26,7 +32,7 @@ const API = 'var(--w-http)';
 
 function revisionPaper(
   { reading }: Scene,
-  { key, number, status, chart, restored }: Revision,
+  { key, number, status, chart, restored, evidence }: Revision,
   scale: Scale,
 ): Box {
   const { t, sinceUs } = reading;
@@ -36,6 +42,7 @@ function revisionPaper(
     ...paper(
       {
         key,
+        evidence,
         kind: 'Secret',
         name: t('form.release.revision', { n: number }),
         colour: isCurrent ? API : QUIET,
@@ -76,7 +83,7 @@ function workloadPaper({ reading, workload, stageCount }: Scene, scale: Scale): 
   ];
   return {
     ...widePaper(
-      { ...recordOf(key, object, colour), isAbsent },
+      { ...recordOf(key, object, colour), evidence: latestEvidence(reading, key, object), isAbsent },
       small,
       Number.POSITIVE_INFINITY,
       ...(isAbsent
@@ -88,7 +95,7 @@ function workloadPaper({ reading, workload, stageCount }: Scene, scale: Scale): 
 }
 
 function clusterColumn(scene: Scene, { scale, isNarrow }: Sketch): Box {
-  const { reading, revisions, workload, stageCount, otherCount } = scene;
+  const { reading, revisions, workload, stageCount, others } = scene;
   const { t, cluster } = reading;
   const shown = stageCount > 3 ? revisions.map((one) => revisionPaper(scene, one, scale)) : [];
   const pods = (workload && stageCount > 2 ? cluster.podsOf(workload.object) : []).map((pod) => ({
@@ -124,9 +131,7 @@ function clusterColumn(scene: Scene, { scale, isNarrow }: Sketch): Box {
           ...workloadPaper(scene, scale),
           grow: 1,
         }),
-        stageCount > 2 &&
-          otherCount > 0 &&
-          word(t('form.release.others', { n: otherCount }), small.label, 'var(--t2)'),
+        stageCount > 2 && moreLine(others, small, t, 'form.release.others'),
       ),
     ),
     panel(
@@ -147,31 +152,44 @@ function clusterColumn(scene: Scene, { scale, isNarrow }: Sketch): Box {
 /** Only what Helm has written in this step, or what the step points at. */
 function drawWrites(
   sketch: Sketch,
-  { reading, workload, revisions, stageCount, preparedAtUs, exitedAtUs }: Scene,
+  { reading, workload, revisions, stageCount, preparedAtUs, exitedAtUs, evidence: prepared }: Scene,
 ): void {
   const { t, us, sinceUs, subjects, cluster } = reading;
   const hasWritten = preparedAtUs < us && exitedAtUs > sinceUs;
   const { scale, isNarrow } = sketch;
   const [helm, server] = [sketch.rectOf('helm'), sketch.rectOf('apiserver')];
   const latest = stageCount > 3 ? revisions.at(-1) : undefined;
-  const write = (verb: 'apply' | 'store', id: string, share: number) => {
+  const write = (verb: 'apply' | 'store', key: string, id: string, share: number) => {
+    const request = latestHop(reading, (hop) => hop.subject === key && hop.from === KUBECTL && isWrite(hop));
+    // Helm does not write an object that its new revision leaves as it is.
+    if (request === undefined || (verb === 'apply' && request.atUs < preparedAtUs)) return;
+    const evidence = observed(request);
     const [{ y }, x] = [centreOf(sketch.rectOf(id)), helm.x + helm.width * share];
     const points = isNarrow
       ? [point(x, bottomOf(helm)), point(x, server.y)]
       : [point(rightOf(helm), y), point(server.x, y)];
-    arrow(sketch, `${verb}:${revisions.at(-1)?.number}`, points, { colour: API, span: [0.3, 0.55] });
+    arrow(sketch, `${verb}:${revisions.at(-1)?.number}`, points, {
+      colour: API,
+      evidence,
+      span: [0.3, 0.55],
+    });
     if (!isNarrow)
       sketch.place(
         `${verb}:verb`,
-        { ...bold(t(`form.release.${verb}`), scale.label, inkOf(API)), cue: 0.3 },
+        { ...bold(t(`form.release.${verb}`), scale.label, inkOf(API)), evidence, cue: 0.3 },
         point((rightOf(helm) + server.x) / 2, y - scale.label * 1.1),
       );
   };
-  if (latest && (hasWritten || subjects.includes(latest.key))) write('store', 'release:history', 0.3);
+  if (latest && (hasWritten || subjects.includes(latest.key)))
+    write('store', latest.key, 'release:history', 0.3);
   if (workload && stageCount > 2 && cluster.get(workload.key)) {
-    if (hasWritten) write('apply', recordId(workload.key), 0.7);
+    if (hasWritten) write('apply', workload.key, recordId(workload.key), 0.7);
     connect(sketch, recordId(workload.key), 'release:nodes', {
       id: 'runs',
+      evidence: allOf(
+        cluster.evidenceOf(workload.key),
+        counted(cluster.podsOf(workload.object).map(citePod)),
+      ),
       width: 3,
       colour: cluster.colourOf(workload.object),
       span: [0.6, 0.8],
@@ -187,10 +205,11 @@ function drawWrites(
     point(centreOf(to).x, y),
     point(centreOf(to).x, bottomOf(to)),
   ];
-  arrow(sketch, 'copy', points, { colour: INK, span: [0.5, 0.75] });
+  const evidence = allOf(source.evidence, latest.evidence, prepared);
+  arrow(sketch, 'copy', points, { colour: INK, evidence, span: [0.5, 0.75] });
   sketch.label(
     'copy',
-    { ...pill(INK, scale, t('form.release.copy')), cue: 0.5 },
+    { ...pill(INK, scale, t('form.release.copy')), evidence, cue: 0.5 },
     point((centreOf(from).x + centreOf(to).x) / 2, y),
   );
 }

@@ -209,7 +209,7 @@ export function clientPanel(scene: Scene, { scale: usual, isNarrow, area }: Sket
     zoom > 1 ? 6 : 0,
   );
   return panel(
-    { id: 'helm', gap: scale.gap },
+    { id: 'helm', evidence: scene.evidence, gap: scale.gap },
     scale,
     titleRow(
       'client',
@@ -225,12 +225,15 @@ export function clientPanel(scene: Scene, { scale: usual, isNarrow, area }: Sket
   );
 }
 
-export function drawRendering(sketch: Sketch, { reading, content, stageCount, preparedAtUs }: Scene): void {
+export function drawRendering(
+  sketch: Sketch,
+  { reading, content, stageCount, preparedAtUs, evidence }: Scene,
+): void {
   const ids = ['release:stored', 'release:values', 'release:chart', 'release:manifest'].filter((id) =>
     sketch.items.some((item) => item.id === id),
   );
   for (const [i, id] of ids.slice(1).entries())
-    connect(sketch, ids[i] ?? '', id, { id: `fills:${i}`, colour: 'var(--t2)' });
+    connect(sketch, ids[i] ?? '', id, { id: `fills:${i}`, evidence, colour: 'var(--t2)' });
   const stops = ['release:value:0', 'release:gap', 'release:filled'].flatMap(
     (id) => sketch.items.find((item) => item.id === id)?.rect ?? [],
   );

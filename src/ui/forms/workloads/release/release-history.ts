@@ -2,6 +2,7 @@
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isWorkload } from '../../../../kube/relations/app.ts';
 import { isReleaseSecret, releaseIdOf } from '../../../../kube/relations/helm-releases.ts';
+import { observed, stored, type Cited } from '../../../../protocol/evidence.ts';
 import { HELM_NOTE, type ReleaseContent } from '../../../../protocol/helm.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { lastHop } from '../../../trace/hop-search.ts';
@@ -11,7 +12,7 @@ import type { Reading } from './declaration.ts';
 const LEAD_IN_US = 10;
 const REVISIONS_MAX = 3;
 
-export interface Revision {
+export interface Revision extends Cited {
   readonly key: string;
   readonly number: number;
   readonly status: string;
@@ -20,7 +21,8 @@ export interface Revision {
   readonly restored: number;
 }
 
-export interface Release {
+/** Its evidence is Helm's note about what it has prepared. */
+export interface Release extends Cited {
   readonly name: string;
   readonly chart: string;
   readonly content: ReleaseContent;
@@ -31,8 +33,8 @@ export interface Release {
   /** Of the command that prepared it. Infinite while that runs. */
   readonly exitedAtUs: number;
   readonly revisions: readonly Revision[];
-  /** How many objects it has apart from the workload. */
-  readonly otherCount: number;
+  /** Its objects apart from the workload. */
+  readonly others: readonly Cited[];
   /** The first one, even if it has been deleted since Helm applied it. */
   readonly workload: { readonly key: string; readonly object: KubeObject } | undefined;
 }
@@ -78,6 +80,7 @@ export function releaseOf({ trace, cluster, key, us }: Reading): Release | undef
         ) ?? {};
       return {
         key: own,
+        evidence: cluster.evidenceOf(own),
         number,
         status: metadata.labels?.['status'] ?? '',
         chart: String(params?.['chart'] ?? ''),
@@ -90,6 +93,7 @@ export function releaseOf({ trace, cluster, key, us }: Reading): Release | undef
     .find(({ key: own, object }) => /^(?:deployments|statefulsets|daemonsets)\./.test(own) && isOwn(object));
   const object = applied && (cluster.get(applied.key) ?? lastVersionOf(trace, applied.key, us));
   return {
+    evidence: observed(note),
     name,
     chart: String(note.params['chart']),
     content: note.data as ReleaseContent,
@@ -98,13 +102,15 @@ export function releaseOf({ trace, cluster, key, us }: Reading): Release | undef
     preparedAtUs: note.atUs,
     exitedAtUs: exit?.atUs ?? Number.POSITIVE_INFINITY,
     revisions: revisions.slice(-REVISIONS_MAX),
-    otherCount: cluster.index.all.filter(
-      (one) =>
-        isOwn(one.object) &&
-        !isReleaseSecret(one.object) &&
-        !one.object.metadata.ownerReferences &&
-        one.key !== applied?.key,
-    ).length,
+    others: cluster.index.all
+      .filter(
+        (one) =>
+          isOwn(one.object) &&
+          !isReleaseSecret(one.object) &&
+          !one.object.metadata.ownerReferences &&
+          one.key !== applied?.key,
+      )
+      .map((one) => ({ evidence: stored(one.key, one.object) })),
     workload: applied && object && isWorkload(object) ? { key: applied.key, object } : undefined,
   };
 }

@@ -35,6 +35,10 @@ export function changedAtUs({ trace, key, us }: Reading, field: 'template' | 're
     )?.atUs;
 }
 
+/** A write that only changes a Pod's version gets no column. */
+const looksOf = ({ pods }: Column) =>
+  pods.map(({ state, isOutdated, label }) => ({ state, isOutdated, label }));
+
 /** Changes of the same kind share a column. */
 export function columnsOf(reading: Reading, deployment: Deployment, fromUs: number): readonly Column[] {
   const { trace, us, cluster, t } = reading;
@@ -69,7 +73,7 @@ export function columnsOf(reading: Reading, deployment: Deployment, fromUs: numb
     if (object) pods.set(key, object as Pod);
     else pods.delete(key);
     const [before, now] = [columns.at(-1) as Column, columnAt(atUs)];
-    if (jsonEqual(before.pods, now.pods)) continue;
+    if (jsonEqual(looksOf(before), looksOf(now))) continue;
     const turn = Math.sign(now.pods.length - before.pods.length);
     const [wasUp, isUp] = [before.pods.some(isReady), now.pods.some(isReady)];
     const downSinceUs = isUp ? undefined : wasUp ? atUs : before.downSinceUs;

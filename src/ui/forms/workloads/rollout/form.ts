@@ -2,6 +2,9 @@
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isRollingUpdate, replicasOf, revisionOf } from '../../../../kube/pods/rolling-update.ts';
 import type { Deployment } from '../../../../kube/types/workload.ts';
+import { citePod } from '../../../cluster-model/pods/pod-evidence.ts';
+import { writeRequestAt, createdAtUs, together } from '../../parts/sources.ts';
+import { counted, inferred, observedAll, stored } from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { limitsOf } from '../../../story/motions/rollout.ts';
@@ -16,7 +19,7 @@ import { crossFlow, flow } from '../../parts/layout.ts';
 import { statusBox } from '../../parts/marks.ts';
 import { panel, titleRow } from '../../parts/panels.ts';
 import { fieldRow, paper, stampedIf } from '../../parts/records.ts';
-import { createdAtUs, earlierOf, recordOf } from '../history.ts';
+import { earlierOf, recordOf } from '../history.ts';
 import { changedAtUs, type Column, columnsOf, isReady, outageOf } from './columns.ts';
 import { declaration, type Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
@@ -35,7 +38,13 @@ function nextBox(reading: Reading, image: string, colour: string, { scale, isNar
     { gap: scale.gap },
     centred({}, bold('?', scale.subject * 1.5), icon('plain', scale.subject * 2, INK)),
     centred(
-      { id: 'next', gap: scale.gap, paint, padding: [scale.subject * 2, scale.padding * (isNarrow ? 1 : 2)] },
+      {
+        id: 'next',
+        evidence: inferred('supposed'),
+        gap: scale.gap,
+        paint,
+        padding: [scale.subject * 2, scale.padding * (isNarrow ? 1 : 2)],
+      },
       word(t('form.rollout.next'), scale.label, INK),
       code(elide(image, 14), scale.subject, ink),
       isBroken && statusBox({ text: t('form.rollout.broken'), tone: 'bad' }, scale),
@@ -55,11 +64,12 @@ const withReadiness = ({ history }: Limits, { t }: Reading): Limits['history'] =
 
 /** Terminating Pods are drawn above the ceiling, because `maxSurge` does not count them. */
 function terminatingBox({ cluster, t }: Reading, deployment: Deployment, scale: Scale): Box {
-  const count = cluster.podsOf(deployment).filter(({ metadata }) => metadata.deletionTimestamp).length;
+  const pods = cluster.podsOf(deployment).filter(({ metadata }) => metadata.deletionTimestamp);
+  const count = pods.length;
   if (count === 0) return word(t('form.rollout.uncounted'), scale.label, 'var(--t2)');
   const { paint, ink } = blockLook({ state: 'terminating', isOutdated: true }, cluster.colourOf(deployment));
   return centred(
-    { id: 'terminating', paint, padding: [2, scale.padding], cue: 0.7 },
+    { id: 'terminating', evidence: counted(pods.map(citePod)), paint, padding: [2, scale.padding], cue: 0.7 },
     bold(t('form.rollout.terminating', { count }), scale.label, ink),
   );
 }
@@ -103,6 +113,9 @@ function recordsBox(sketch: Sketch, reading: Reading, deployment: Deployment, st
     .filter(({ object }, i) => i < 2 || specOf(object).replicas)
     .slice(0, SETS_MAX)
     .toSorted((a, b) => createdAtUs(reading, b.key) - createdAtUs(reading, a.key));
+  const older = all
+    .filter((one) => !sets.includes(one))
+    .map((one) => ({ evidence: stored(one.key, one.object) }));
   const papers = sets.map(({ key: own, object }) => {
     const isOld = isOutdated(object, cluster);
     const { paint } = blockLook({ state: 'ready', isOutdated: isOld }, colour);
@@ -129,8 +142,10 @@ function recordsBox(sketch: Sketch, reading: Reading, deployment: Deployment, st
         !isRollingUpdate(deployment) && field('strategy', 'Recreate'),
       ),
     crossFlow(sketch, { gap: scale.gap, justify: 'centre' }, ...papers),
-    all.length > sets.length &&
-      word(t('form.rollout.older', { count: all.length - sets.length }), scale.label, 'var(--t2)'),
+    older.length > 0 && {
+      ...word(t('form.rollout.older', { count: older.length }), scale.label, 'var(--t2)'),
+      evidence: counted(older),
+    },
   );
 }
 
@@ -145,6 +160,8 @@ export const rolloutForm = defineForm(declaration, (reading) => {
   const { length: total } = last.pods;
   const count = t('form.rollout.count', { ready: last.pods.filter(isReady).length, total });
   const target = { kind: 'group', id: 'rollout', label: count, keys: last.keys } as const;
+  const start = startUs === undefined ? undefined : writeRequestAt(reading.trace, key, startUs);
+  const evidence = together(stored(key, deployment), observedAll([start]));
 
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;
@@ -153,7 +170,13 @@ export const rolloutForm = defineForm(declaration, (reading) => {
     const isCounted = total === 0 || total > LABELLED_MAX;
     const title = column(
       { gap: scale.gap },
-      titleRow('container', t('form.rollout.pods'), scale, SPACER, isCounted && bold(count, scale.label)),
+      titleRow(
+        'container',
+        t('form.rollout.pods'),
+        scale,
+        SPACER,
+        isCounted && { ...bold(count, scale.label), evidence: counted(last.pods) },
+      ),
       outage !== '' && statusBox({ text: outage, tone: 'bad' }, scale),
       isRollingUpdate(deployment) &&
         !isBare &&
@@ -174,7 +197,7 @@ export const rolloutForm = defineForm(declaration, (reading) => {
       ? phasesBox(reading, columns, limits.colour, scale, room)
       : limitsBox(labelled, scale, { ...room, isBare, firstNew, past: t('form.rollout.past') });
     const pods = panel(
-      { id: 'rollout', grow: 1, target },
+      { id: 'rollout', evidence, grow: 1, target },
       scale,
       title,
       row(

@@ -63,7 +63,12 @@ export function phasesBox(
       const { paint, ink } = blockLook(pod, colour);
       const names = pod.state === 'failing' ? [pod.label, '!'] : [image, image.split(':').at(-1) ?? ''];
       return centred(
-        { id: `limits:${time === columns.length - 1 ? 'now' : time}:${i}`, height: unit - inset, paint },
+        {
+          id: `limits:${time === columns.length - 1 ? 'now' : time}:${i}`,
+          evidence: pod.evidence,
+          height: unit - inset,
+          paint,
+        },
         firstFitting([...names, ''], { width: width - 4, height: unit - inset }, (name) =>
           name === '' ? row({}) : code(name, label, ink),
         ),

@@ -1,4 +1,5 @@
 /** A selector as an outline around the Pods that match it. A workload also counts them, and owns them. */
+import { allOf, inferred } from '../../../../protocol/evidence.ts';
 import {
   type Box,
   type BoxOptions,
@@ -124,6 +125,7 @@ function groupsBox(sketch: Sketch, reading: Reading, selection: Selection, max: 
   const paint = surface(tint(colour, 0.09), { stroke: colour, strokeWidth: 2.5, isDashed: true, radius: 22 });
   const planned = {
     key: 'planned',
+    evidence: inferred('supposed'),
     app: '',
     colour,
     state: 'off',
@@ -179,10 +181,11 @@ function controllerPanel({ scale, isNarrow }: Sketch, { t }: Reading, selection:
     surplus > 0
       ? t('form.selector.surplus', { count: surplus })
       : was !== undefined && t('form.selector.was', { was, count });
+  const evidence = allOf(selection.evidence, ...selection.candidates.map((pod) => pod.evidence));
   const tone = TONES[count === desired ? 'good' : 'warning'];
   const cue = changeCount > 0 && { cue: cueOf({ index: changeCount - 1, count: changeCount }) };
   return panel(
-    { id: 'controllers', justify: 'centre', width: isNarrow ? 0 : scale.subject * 16 },
+    { id: 'controllers', evidence, justify: 'centre', width: isNarrow ? 0 : scale.subject * 16 },
     scale,
     bold(t('stage.controller', { kind: object.kind ?? '' }), scale.label, 'var(--t2)'),
     row(
@@ -204,7 +207,7 @@ function drawOwnership(
   sketch: Sketch,
   { key, t }: Reading,
   pods: readonly Candidate[],
-  colour: string,
+  { colour, evidence }: Selection,
 ): void {
   const record = sketch.rectOf(recordId(key));
   const [x, y] = [centreOf(record).x, bottomOf(record) + sketch.scale.label * 1.8];
@@ -214,6 +217,8 @@ function drawOwnership(
     const end = point(centreOf(block).x, block.y);
     sketch.wire(`owns:${pod.key}`, [point(x, bottomOf(record)), point(x, y), point(end.x, y), end], {
       colour: isSurplus(pod) ? TONES.bad : colour,
+      evidence: allOf(evidence, pod.evidence),
+      isHeadless: true,
     });
   }
   if (pods.length > 0)
@@ -226,22 +231,28 @@ function drawOwnership(
 }
 
 /** From the selector to each label that it matches. */
-function drawMatches(sketch: Sketch, pods: readonly Candidate[], colour: string): void {
+function drawMatches(sketch: Sketch, pods: readonly Candidate[], { colour, evidence }: Selection): void {
   const selector = sketch.rectOf('selector');
   const [{ x }, y] = [centreOf(selector), selector.y - sketch.scale.subject * 0.7];
-  for (const { key } of pods.filter(({ isMatch }) => isMatch)) {
+  for (const { key, evidence: pod } of pods.filter(({ isMatch }) => isMatch)) {
     const label = sketch.rectOf(`tag:${key}`);
     const end = point(centreOf(label).x, bottomOf(label));
     const points = [point(x, selector.y), point(x, y), point(end.x, y), end];
-    sketch.wire(`matches:${key}`, points, { colour, width: 3, hasArrow: true });
+    sketch.wire(`matches:${key}`, points, { colour, width: 3, evidence: allOf(evidence, pod) });
   }
 }
 
 function drawVerbs(sketch: Sketch, { t }: Reading, { key, turns }: Candidate): void {
   const scale = sketch.isNarrow ? sketch.scale : { ...sketch.scale, subject: sketch.scale.label };
   const block = sketch.rectOf(podId(key));
-  const labels = turns.map(({ verb, ...turn }) => ({
-    ...trailLabel(turn.index, t(`form.selector.${verb}`), verb === 'delete' ? TONES.bad : INK, scale),
+  const labels = turns.map(({ verb, evidence, ...turn }) => ({
+    ...trailLabel(
+      turn.index,
+      t(`form.selector.${verb}`),
+      verb === 'delete' ? TONES.bad : INK,
+      scale,
+      evidence,
+    ),
     cue: cueOf(turn) - 0.1,
   }));
   if (labels.length > 0)
@@ -291,9 +302,9 @@ export const selectorForm = defineForm(declaration, (reading) => {
       sketch,
       reading,
       shown.filter(({ isOwned }) => isOwned),
-      colour,
+      selection,
     );
-    if (reading.has('with:match')) drawMatches(sketch, shown, colour);
+    if (reading.has('with:match')) drawMatches(sketch, shown, selection);
     for (const pod of shown) drawVerbs(sketch, reading, pod);
   };
 });

@@ -5,6 +5,9 @@ import { formatLabelSelector, matchesLabelSelector } from '../../../../kube/nota
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import { selectorAt } from '../../../../kube/relations/selectors.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { writeRequestAt, latestEvidence } from '../../parts/sources.ts';
+import { observedAll, type Cited } from '../../../../protocol/evidence.ts';
 import { TONES } from '../../../shapes/basics.ts';
 import type { Turn } from '../../../shapes/sketch.ts';
 import { specOf } from '../../../story/poses/fields.ts';
@@ -20,10 +23,10 @@ export interface Candidate extends FormPod {
   readonly note: string;
   readonly isMatch: boolean;
   readonly isOwned: boolean;
-  readonly turns: readonly (Turn & { readonly verb: Verb })[];
+  readonly turns: readonly (Turn & Cited & { readonly verb: Verb })[];
 }
 
-export interface Selection {
+export interface Selection extends Cited {
   readonly object: KubeObject;
   readonly colour: string;
   readonly text: string;
@@ -60,12 +63,20 @@ function changesOf({ trace, sinceUs, us }: Reading, owner: KubeObject, selector:
     matchesLabelSelector(selector, pod.metadata.labels) &&
     (controllerOf(pod)?.uid ?? uid) === uid;
   const count = () => [...pods].filter(([key, pod]) => !gone.has(key) && isCounted(pod)).length;
-  const [changes, counts] = [[] as { key: string; verb: Verb }[], [] as number[]];
-  for (const { key, object } of trace.objectWrites.slice(trace.objectEpoch(sinceUs), trace.objectEpoch(us))) {
+  const [changes, counts] = [[] as (Cited & { key: string; verb: Verb })[], [] as number[]];
+  for (const { key, object, atUs } of trace.objectWrites.slice(
+    trace.objectEpoch(sinceUs),
+    trace.objectEpoch(us),
+  )) {
     if (!key.startsWith(prefix)) continue;
     const after = (object ?? undefined) as Pod | undefined;
     const verb = verbOf(pods.get(key), after, owner);
-    if (verb) changes.push({ key, verb });
+    if (verb)
+      changes.push({
+        key,
+        verb,
+        evidence: observedAll([writeRequestAt(trace, key, atUs)]) ?? evidenceAt(trace, key, atUs),
+      });
     if (after) pods.set(key, after);
     gone[after ? 'delete' : 'add'](key);
     counts.push(count());
@@ -107,6 +118,7 @@ export function readSelection(reading: Reading): Selection | undefined {
     const value = labels?.[labelKey];
     return {
       ...formPodOf(pod, reading),
+      evidence: latestEvidence(reading, own, pod),
       // A relabelled Pod is still the same Pod.
       ...(!isService && name.startsWith(object.metadata.name ?? '') && { colour }),
       ...(isGone && { state: 'off' }),
@@ -117,13 +129,14 @@ export function readSelection(reading: Reading): Selection | undefined {
       isOwned: (!isGone || surplus.includes(own)) && owner?.uid === object.metadata.uid,
       label: value === undefined ? t('form.selector.noLabel') : shortLabels(`${labelKey}=${value}`),
       turns: changes.flatMap((one, index) =>
-        one.key === own ? { verb: one.verb, index, count: changes.length } : [],
+        one.key === own ? { verb: one.verb, evidence: one.evidence, index, count: changes.length } : [],
       ),
     };
   };
   // A new Pod keeps its place in the next step.
   const ageOf = ([own, pod]: readonly [string, Pod]) => `${pod.metadata.creationTimestamp} ${own}`;
   return {
+    evidence: cluster.evidenceOf(key),
     object,
     colour,
     count,

@@ -1,6 +1,19 @@
 /** A Pod's deletion forks: one path stops its container, and the other takes it out of the rules. Requests keep coming. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { requestsUpTo } from '../../../trace/traffic/connection.ts';
+import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
+import { nextHop } from '../../../trace/hop-search.ts';
+import { writeRequestAt, together, latestEvidence } from '../../parts/sources.ts';
+import {
+  allOf,
+  counted,
+  inferred,
+  observedAll,
+  stateOf,
+  type Evidence,
+} from '../../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER, text, wrapped } from '../../../diagram/box.ts';
 import {
   bottomOf,
@@ -43,7 +56,7 @@ import { paper, stampedIf } from '../../parts/records.ts';
 import { drawStrip, stripRoom } from '../../parts/strip.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
-import { type Race, raceOf, raceStripOf } from './termination-race.ts';
+import { type Ending, type Race, raceOf, raceStripOf } from './termination-race.ts';
 
 const PILE_MAX = 20;
 
@@ -51,25 +64,32 @@ interface Scene extends Race {
   readonly reading: Reading;
   readonly colour: string;
   readonly podOf: (key: string) => Pod;
+  readonly evidenceOf: (pod: string) => Evidence;
+  /** The EndpointSlice, and the state of each kube-proxy. */
+  readonly rules: Evidence;
 }
 
 function clientsPanel(
   { reading: { t }, endings, hasEarlier, perSecond, podOf }: Scene,
   { scale, isNarrow }: Sketch,
 ): Box {
-  const lost = endings.reduce((sum, { lostCount }) => sum + lostCount, 0);
+  const requests = endings.flatMap((one) => one.lost);
+  const lost = requests.length;
   const width = scale.subject * 6.6;
   const piles = endings
-    .filter(({ lostCount }) => lostCount > 0 && !isNarrow)
-    .map(({ pod, lostCount }) =>
+    .filter((one) => one.lost.length > 0 && !isNarrow)
+    .map(({ pod, lost: own }) =>
       column(
         { id: `pile:${pod}`, cue: 0.6 },
         code(nameOf(podOf(pod)).slice(-12), Math.max(13, scale.label - 2), 'var(--t2)'),
-        wrapped(
-          width,
-          1,
-          Array.from({ length: Math.min(PILE_MAX, lostCount) }, () => failureMark(width / 10 - 1.1)),
-        ),
+        {
+          ...wrapped(
+            width,
+            1,
+            Array.from({ length: Math.min(PILE_MAX, own.length) }, () => failureMark(width / 10 - 1.1)),
+          ),
+          evidence: counted(own),
+        },
       ),
     );
   const ink = inkOf(TONES[lost > 0 ? 'bad' : 'good']);
@@ -81,7 +101,7 @@ function clientsPanel(
       titleRow('users', t('form.clients'), scale),
       word(t('form.perSecond', { count: perSecond }), scale.label, 'var(--t2)'),
       row(
-        { gap: scale.gap },
+        { gap: scale.gap, evidence: counted(requests) },
         bold(String(lost), scale.subject * 1.8, ink),
         bold(t('form.termination.lost'), scale.subject, ink),
       ),
@@ -91,7 +111,7 @@ function clientsPanel(
   );
 }
 
-function rulesPanel({ reading, backends, folded, ending }: Scene, { scale }: Sketch): Box {
+function rulesPanel({ reading, backends, folded, ending, rules, evidenceOf }: Scene, { scale }: Sketch): Box {
   const { us, t } = reading;
   const entry = ({ pod, address }: Race['backends'][number]) => {
     const isRemoved = pod === ending?.pod && ending.removedAtUs <= us;
@@ -103,27 +123,43 @@ function rulesPanel({ reading, backends, folded, ending }: Scene, { scale }: Ske
     );
   };
   return panel(
-    { id: 'rules', gap: 3, padding: [scale.gap * 0.6, scale.padding], height: scale.subject * 7.4 },
+    {
+      id: 'rules',
+      evidence: rules,
+      gap: 3,
+      padding: [scale.gap * 0.6, scale.padding],
+      height: scale.subject * 7.4,
+    },
     scale,
     titleRow('proxy', t('form.termination.rules'), { ...scale, subject: Math.min(20, scale.subject) }),
     ...backends.map(entry),
     !reading.has('hide:pods') &&
       morePods(
-        folded.map(({ pod }) => ({ key: pod, state: 'ready' })),
+        folded.map(({ pod }) => ({ key: pod, state: 'ready', evidence: evidenceOf(pod) })),
         scale,
         t,
       ),
   );
 }
 
-function drawForwarding(sketch: Sketch, key: string, block: Rect, colour: string, hasExited: boolean): void {
+function drawForwarding(
+  sketch: Sketch,
+  { colour, rules }: Scene,
+  key: string,
+  block: Rect,
+  hasExited: boolean,
+): void {
   const { subject, label } = sketch.scale;
   const { y } = centreOf(block);
   const points = [
     point(rightOf(sketch.rectOf('rules')), y),
     point(block.x - (hasExited ? subject * 1.4 : 0), y),
   ];
-  arrow(sketch, `forwards:${key}`, points, { colour: hasExited ? TONES.bad : tint(colour, 0.6), width: 4 });
+  arrow(sketch, `forwards:${key}`, points, {
+    colour: hasExited ? TONES.bad : tint(colour, 0.6),
+    width: 4,
+    evidence: rules,
+  });
   if (hasExited)
     sketch.label(`refused:${key}`, failureMark(subject * 1.1), point(block.x - 4, y), ANCHORS.right);
   // The rows do not send in step.
@@ -135,7 +171,8 @@ function drawForwarding(sketch: Sketch, key: string, block: Rect, colour: string
     ]);
 }
 
-function drawBackend(sketch: Sketch, { reading, ending, colour, podOf }: Scene, key: string): void {
+function drawBackend(sketch: Sketch, scene: Scene, key: string): void {
+  const { reading, ending, colour, podOf, evidenceOf } = scene;
   const { us, t, cluster } = reading;
   const { scale } = sketch;
   const [{ y, height }, pod] = [sketch.rectOf(`rule:${key}`), podOf(key)];
@@ -150,9 +187,9 @@ function drawBackend(sketch: Sketch, { reading, ending, colour, podOf }: Scene, 
     );
     drawForwarding(
       sketch,
+      scene,
       key,
       sketch.fill(others, { ...at, y: y + scale.gap, height: height * 2.6 }),
-      colour,
       false,
     );
     return;
@@ -160,6 +197,7 @@ function drawBackend(sketch: Sketch, { reading, ending, colour, podOf }: Scene, 
   const hasExited = own && own.exitAtUs <= us;
   const look = {
     ...formPodOf(pod, reading),
+    evidence: evidenceOf(key),
     app: '',
     isOutdated: isOutdated(pod, cluster),
     ...(hasExited && { state: 'off' as const }),
@@ -169,11 +207,42 @@ function drawBackend(sketch: Sketch, { reading, ending, colour, podOf }: Scene, 
     ? bold(t('form.pod.finished'), scale.label, inkOf(TONES.bad))
     : word(imageOf(pod)?.split(':').at(-1)?.slice(0, 8) ?? '', scale.label, 'var(--t2)');
   sketch.place(`note:${key}`, note, point(rightOf(block) + scale.gap, centreOf(block).y), ANCHORS.left);
-  if (!own || own.removedAtUs > us) drawForwarding(sketch, key, block, colour, hasExited);
+  if (!own || own.removedAtUs > us) drawForwarding(sketch, scene, key, block, hasExited);
+}
+
+/** What each path of a deleted Pod rests on. The kubelet may not have been told, or have acted, yet. */
+function forkOf(
+  { reading, backends: [{ pod, slice, node }], evidenceOf }: Scene,
+  ending: Ending,
+): Record<'slice' | 'kubelet' | 'signal', Evidence> {
+  const { trace, us, cluster } = reading;
+  const kubelet = `kubelet/${node}`;
+  const record = evidenceOf(pod);
+  const next = (test: (hop: HopEvent) => boolean) =>
+    observedAll([nextHop(trace, { atUs: ending.askedAtUs }, us, (hop) => hop.subject === pod && test(hop))]);
+  const coming = inferred('next-step', [record]);
+  return {
+    slice: together(
+      record,
+      cluster.evidenceOf(slice),
+      observedAll([writeRequestAt(trace, slice, ending.awayAtUs)]),
+    ),
+    kubelet: next(({ to, role }) => to === kubelet && role === 'event') ?? coming,
+    signal:
+      next(({ from, verb }) => from === kubelet && verb === 'StopContainer') ??
+      (ending.turnedAtUs <= us ? stateOf(kubelet) : coming),
+  };
 }
 
 /** Both paths play at once. One that has not been taken is dotted. */
-function drawFork(sketch: Sketch, { reading, ending, colour, backends: [followed] }: Scene): void {
+function drawFork(sketch: Sketch, scene: Scene): void {
+  const {
+    reading,
+    ending,
+    colour,
+    rules,
+    backends: [followed],
+  } = scene;
   const { us, t } = reading;
   const { scale, isNarrow } = sketch;
   const [record, slice] = [recordId(followed.pod), recordId(followed.slice)];
@@ -190,10 +259,11 @@ function drawFork(sketch: Sketch, { reading, ending, colour, backends: [followed
         colour: LINE,
         width: 2,
         isDotted: true,
-        hasArrow: false,
+        evidence: undefined,
       });
     return;
   }
+  const fork = forkOf(scene, ending);
   const first = { colour: INK, width: 3, span: [0.3, 0.5] } as const;
   const second = { ...first, span: [0.55, 0.75] } as const;
   for (const [path, verb] of [
@@ -201,14 +271,21 @@ function drawFork(sketch: Sketch, { reading, ending, colour, backends: [followed
     ['kubelet', 'watch'],
   ] as const) {
     const name = !isNarrow && pill(INK, scale, t(`form.termination.${verb}`));
-    connect(sketch, record, paths[path][1], { ...first, id: `fork:${path}`, label: name });
+    connect(sketch, record, paths[path][1], {
+      ...first,
+      id: `fork:${path}`,
+      evidence: fork[path],
+      label: name,
+    });
   }
   const sync = ending.removedAtUs <= us ? 'synced' : 'syncing';
   const late = sync === 'syncing' && { colour: TONES.warning, isDashed: true };
-  const [top, bottom] = connect(sketch, ...paths.rules, { ...second, ...late, id: `fork:${sync}` }) as [
-    Point,
-    Point,
-  ];
+  const [top, bottom] = connect(sketch, ...paths.rules, {
+    ...second,
+    ...late,
+    id: `fork:${sync}`,
+    evidence: rules,
+  }) as [Point, Point];
   sketch.label(
     `fork:${sync}`,
     { ...bold(t(`form.termination.${sync}`), scale.label, late ? inkOf(TONES.warning) : INK), cue: 0.6 },
@@ -220,7 +297,7 @@ function drawFork(sketch: Sketch, { reading, ending, colour, backends: [followed
     hasHook && pill(TONES.warning, scale, ending.preStop === '' ? t('form.termination.noHook') : 'preStop');
   const signal = ending.termAtUs <= us && pill(INK, scale, 'SIGTERM');
   const label = (hook || signal) && column({ gap: 1, align: 'centre' }, hook, signal);
-  connect(sketch, ...paths.signal, { ...second, id: 'fork:signal', label });
+  connect(sketch, ...paths.signal, { ...second, id: 'fork:signal', evidence: fork.signal, label });
   const sheet = sketch.rectOf(record);
   if (!isNarrow)
     sketch.label(
@@ -232,8 +309,15 @@ function drawFork(sketch: Sketch, { reading, ending, colour, backends: [followed
 }
 
 /** Requests that are close together pile up, the lost ones first. */
-function drawRequests(sketch: Sketch, { requestsIn, reading }: Scene, strip: TimeStrip): void {
-  const { xOf, lanes } = drawStrip(sketch, strip);
+function drawRequests(sketch: Sketch, scene: Scene, strip: TimeStrip): void {
+  const {
+    requestsIn,
+    reading,
+    rules,
+    evidenceOf,
+    backends: [{ pod }],
+  } = scene;
+  const { xOf, lanes } = drawStrip(sketch, strip, allOf(evidenceOf(pod), rules, stateOf(CLIENTS)));
   const lane = lanes[2] as Rect;
   const size = Math.min(lane.height / 2 - 1, sketch.scale.subject * 0.85);
   const wouldSucceed =
@@ -274,22 +358,46 @@ export const terminationForm = defineForm(declaration, (reading) => {
   const backends: Race['backends'] = reading.has('hide:pods')
     ? [followed, ...race.backends.slice(1, 2).map((one) => ({ ...one, address: '…' }))]
     : race.backends;
-  const scene = { ...race, backends, reading, colour, podOf };
+  const evidenceOf = (key: string) => latestEvidence(reading, key, podOf(key));
+  const proxies = trace
+    .parts()
+    .filter((part) => part.startsWith('kube-proxy/') && trace.viewStateAt(part, us));
+  const rules = allOf(cluster.evidenceOf(followed.slice), ...proxies.map((part) => stateOf(part)));
+  const scene = { ...race, backends, reading, colour, podOf, evidenceOf, rules };
+  const request = requestsUpTo(trace, us).find(({ from }) => from === CLIENTS);
   const strip = raceStripOf(reading, race, colour);
   const service = cluster.get(followed.slice)?.metadata.labels?.['kubernetes.io/service-name'] ?? '';
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const rules = rulesPanel(scene, sketch);
+    const table = rulesPanel(scene, sketch);
     const compact = { ...scale, padding: scale.padding * 0.75 };
-    const slice = paper({ key: followed.slice, kind: 'EndpointSlice', name: service, colour }, compact);
+    const slice = paper(
+      {
+        key: followed.slice,
+        evidence: cluster.evidenceOf(followed.slice),
+        kind: 'EndpointSlice',
+        name: service,
+        colour,
+      },
+      compact,
+    );
     const fork = column(
       { grow: 1, gap: scale.label * (isNarrow ? 3 : 2.2) },
       row(
         { align: 'stretch', gap: scale.gap * 3 },
-        { ...slice, width: Math.max(slice.width, isNarrow ? 110 : rules.width) },
+        { ...slice, width: Math.max(slice.width, isNarrow ? 110 : table.width) },
         SPACER,
-        paper({ key: followed.pod, kind: 'Pod', name: nameOf(podOf(followed.pod)), colour }, compact),
+        paper(
+          {
+            key: followed.pod,
+            evidence: evidenceOf(followed.pod),
+            kind: 'Pod',
+            name: nameOf(podOf(followed.pod)),
+            colour,
+          },
+          compact,
+        ),
         SPACER,
         panel(
           {
@@ -304,7 +412,7 @@ export const terminationForm = defineForm(declaration, (reading) => {
           titleRow('kubelet', 'kubelet', scale),
         ),
       ),
-      row({}, rules),
+      row({}, table),
     );
     const clients = clientsPanel(scene, sketch);
     sketch.fill(
@@ -316,7 +424,12 @@ export const terminationForm = defineForm(declaration, (reading) => {
         stripRoom(sketch, strip),
       ),
     );
-    connect(sketch, 'clients', 'rules', { id: 'requests', colour: tint(colour, 0.6), width: 5 });
+    connect(sketch, 'clients', 'rules', {
+      id: 'requests',
+      evidence: observedAll([request]),
+      colour: tint(colour, 0.6),
+      width: 5,
+    });
     for (const { pod } of backends) drawBackend(sketch, scene, pod);
     drawFork(sketch, scene);
     drawRequests(sketch, scene, strip);

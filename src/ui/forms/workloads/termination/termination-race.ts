@@ -1,5 +1,7 @@
 /** When a Pod behind a Service stopped, when it left the rules, and what became of its requests. */
-import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
+import { observedAll, stateOf, type Cited } from '../../../../protocol/evidence.ts';
+import { lastHop, SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { clientsAt } from '../../../trace/traffic/responses.ts';
 import type { SentRequest } from '../../../trace/traffic/sent-requests.ts';
 import {
@@ -23,7 +25,7 @@ const NEVER = Number.POSITIVE_INFINITY;
 export interface Ending extends PodTermination {
   /** When the last node had rules without the Pod. */
   readonly removedAtUs: number;
-  readonly lostCount: number;
+  readonly lost: readonly Cited[];
 }
 
 export interface Race {
@@ -49,6 +51,15 @@ export function raceOf({ trace, key, us }: Reading): Race | undefined {
     podLanesOf(trace, { zeroUs: fromUs, chains: null, seats }, fromUs, Math.min(us, toUs))
       .flatMap((lane) => (lane.pod === pod ? lane.requests : []))
       .filter(({ knownAtUs }) => knownAtUs <= us);
+  const citeRequest = ({ atUs }: SentRequest): Cited => {
+    const hop = lastHop(
+      trace.traffic,
+      atUs,
+      1,
+      ({ from, id, exchange }) => from === CLIENTS && exchange === id,
+    );
+    return { evidence: observedAll([hop]) ?? stateOf(CLIENTS, atUs) };
+  };
   const endingOf = (seat: BackendPod): Ending => {
     const own = podTerminationOf(trace, seat);
     const removedAtUs = Math.max(own.awayAtUs, ...own.proxies.map(({ writtenAtUs }) => writtenAtUs));
@@ -57,7 +68,7 @@ export function raceOf({ trace, key, us }: Reading): Race | undefined {
       own.askedAtUs,
       Math.min(removedAtUs, own.askedAtUs + AXIS_IN_US.max),
     );
-    return { ...own, removedAtUs, lostCount: requests.filter(({ isLost }) => isLost).length };
+    return { ...own, removedAtUs, lost: requests.filter(({ isLost }) => isLost).map(citeRequest) };
   };
   const ended = terminatedBackends(trace, seats).filter(({ awayAtUs }) => awayAtUs <= us);
   const serving = seats.filter(({ awayAtUs }) => awayAtUs > us);
