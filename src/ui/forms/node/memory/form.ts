@@ -202,7 +202,7 @@ function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tra
     );
   const letters = Math.floor(slot.width / (scale.label * 0.6));
   // A random suffix alone does not say which app a Pod belongs to.
-  const whole = pod.name.startsWith(pod.app) ? pod.name : `${pod.app}-${pod.name}`;
+  const whole = pod.name.startsWith(pod.app) ? pod.name : `${pod.app}…${pod.name}`;
   const fits = whole.length <= Math.min(scale.lettersMax / 2, (slot.width - 4) / (scale.subject * 0.6));
   const [name, second] = fits ? [whole, note] : [pod.name, (note === 'Running' && pod.app) || note];
   sketch.fill(

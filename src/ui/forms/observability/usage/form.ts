@@ -85,7 +85,7 @@ export const usageForm = defineForm(declaration, (reading) => {
     const bars = pods.map(({ key, app, name, milliCpu }) =>
       row(
         { id: `usage:${key}`, evidence, gap: scale.gap, cue: 0.62, target: podTarget(key, `${milliCpu}m`) },
-        row({ width: scale.label * 11 }, code(elide(app ? `${app}-${name}` : name, 18), scale.label)),
+        row({ width: scale.label * 11 }, code(elide(app ? `${app}…${name}` : name, 18), scale.label)),
         row({
           width: Math.max(3, (scale.subject * 5 * milliCpu) / most),
           height: scale.subject,
