@@ -82,10 +82,10 @@ export const usageForm = defineForm(declaration, (reading) => {
 
   return (sketch) => {
     const { scale } = sketch;
-    const bars = pods.map(({ key, app, name, milliCpu }) =>
+    const bars = pods.map(({ key, pod, milliCpu }) =>
       row(
         { id: `usage:${key}`, evidence, gap: scale.gap, cue: 0.62, target: podTarget(key, `${milliCpu}m`) },
-        row({ width: scale.label * 11 }, code(elide(app ? `${app}…${name}` : name, 18), scale.label)),
+        row({ width: scale.label * 11 }, code(elide(pod.metadata.name ?? '', 18), scale.label)),
         row({
           width: Math.max(3, (scale.subject * 5 * milliCpu) / most),
           height: scale.subject,
