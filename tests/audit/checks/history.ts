@@ -79,7 +79,7 @@ export class History {
     if (last?.toUs === Infinity) versions[versions.length - 1] = { ...last, toUs: atUs };
     if (object === null) return;
     append(this.#versions, key, { key, object, fromUs: atUs, toUs: Infinity });
-    this.#keys.set(object.metadata.uid, key);
+    if (object.metadata.uid) this.#keys.set(object.metadata.uid, key);
     this.kinds.add(object.kind);
   }
 
@@ -137,7 +137,7 @@ export class History {
 
   version({ key, uid, resourceVersion }: StoredObject): Version | undefined {
     return this.versionsOf(key).find(
-      ({ object: { metadata } }) => metadata.uid === uid && (metadata.resourceVersion ?? '') === resourceVersion,
+      ({ object: { metadata } }) => (metadata.uid ?? '') === uid && (metadata.resourceVersion ?? '') === resourceVersion,
     );
   }
 

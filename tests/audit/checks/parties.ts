@@ -103,7 +103,7 @@ function partsOf(item: Item, picture: Picture): Names {
 export function namesOfBox(item: Item, picture: Picture): Names {
   const { target, evidence } = item;
   const parts = partsOf(item, picture);
-  if (parts.length > 0) return parts;
+  if (parts.length > 0) return target?.kind === 'pod' ? [...parts, ...namesOfKey(target.id)] : parts;
   const isObject = isCard(item) || target?.kind === 'object';
   const cited = leavesOf(evidence).flatMap((leaf) => ('key' in leaf ? leaf.key : []));
   const keys =

@@ -26,6 +26,7 @@ function statusesOf(pod: ApiObject, fields: readonly Leaf[]): readonly string[] 
   return [
     ...own.map(([, value]) => value),
     ...(pod.metadata.deletionTimestamp ? ['Terminating'] : []),
+    ...(fields.some(([, value]) => value === 'DisruptionTarget') ? ['Evicted'] : []),
     ...(pod.status?.phase === 'Succeeded' ? ['Completed'] : []),
   ];
 }
@@ -47,7 +48,8 @@ function labelledProblems(texts: readonly Item[], fields: readonly Leaf[]): read
   return texts.flatMap((label) => {
     const name = textOf(label);
     const drawn = LABELLED.test(name) ? valueAfter(label, texts) : undefined;
-    if (drawn === undefined) return [];
+    // A question hides the value.
+    if (drawn === undefined || drawn === '?') return [];
     const own = fields.filter(
       ([path]) => path.at(-1) === name && (name !== 'replicas' || path[0] === 'spec'),
     );
@@ -89,7 +91,8 @@ function wordProblems(
 /** The first text in code font names the object, its app or its owner. */
 function nameProblems(texts: readonly Item[], fields: readonly Leaf[]): readonly string[] {
   const name = texts.find(({ paint }) => paint?.isMono)?.paint?.text ?? '';
-  const words = name.split(/\s+/).filter((word) => !/^(?:×\d+|Pod|[A-Z][a-z]?)$/.test(word));
+  // The user's code is drawn as a file.
+  const words = name.replace(/\.js$/, '').split(/\s+/).filter((word) => !/^(?:×\d+|Pod|[A-Z][a-z]?)$/.test(word));
   const isOwn = (word: string) => fields.some(([path, value]) => occursIn(word, `${path.at(-1)}=${value}`));
   return words.length === 0 || words.some(isOwn) ? [] : [`the object has no "${name}"`];
 }

@@ -6,7 +6,7 @@ import { elide } from '../../../diagram/measure-text.ts';
 import { hasFailed, isRejection, verdictOf } from '../../../trace/api-requests/webhook-calls.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { connect, wayBetween } from '../../parts/connect.ts';
-import { countedLine } from '../../parts/fold.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { crossFlow, gapBox } from '../../parts/layout.ts';
 import { outcomeMark } from '../../parts/marks.ts';
 import { apiserverPanel, etcdPanel } from '../../parts/panels.ts';
@@ -237,7 +237,7 @@ function layoutOf(reading: Reading, review: WebhookReview, sketch: Sketch): Box 
       { gap: scale.gap },
       ...records.map((one) => storedBox(reading, reviewedOf(reading, one), scale)),
     ),
-    countedLine(
+    moreLine(
       folded.map(({ subject }) => ({ evidence: reading.cluster.evidenceOf(subject) })),
       scale,
       reading.t,

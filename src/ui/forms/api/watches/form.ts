@@ -27,7 +27,7 @@ import type { IconName } from '../../../shapes/icons.ts';
 import { recordPaint } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
 import { wayBetween } from '../../parts/connect.ts';
-import { countedLine, keepTop, moreLine } from '../../parts/fold.ts';
+import { moreLine, keepTop,  } from '../../parts/fold.ts';
 import { flow } from '../../parts/layout.ts';
 import { envelope, HIGHLIGHT } from '../../parts/marks.ts';
 import { etcdPanel, panel, standsFor, titleRow } from '../../parts/panels.ts';
@@ -115,7 +115,7 @@ function cacheBox(
         word(t('form.watches.start'), scale.label, 'var(--t2)'),
         code(start, scale.subject * 1.4),
       ),
-    countedLine(
+    moreLine(
       changes.slice(0, -CHANGES_MAX).map((one) => ({ evidence: observed(one) })),
       scale,
       t,
@@ -276,7 +276,7 @@ export const watchesForm = defineForm(declaration, (reading) => {
           hasCopies && word(t('form.watches.informer'), scale.label, 'var(--t2)'),
         ),
         ...watchers.map((one) => watcherBox(reading, one, colour, sketch)),
-        countedLine(
+        moreLine(
           all
             .filter((one) => !watchers.includes(one))
             .map(({ request }) => ({ evidence: observed(request) })),

@@ -12,7 +12,7 @@ import type { IconName } from '../../../shapes/icons.ts';
 import type { FormReading } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
 import { connect } from '../../parts/connect.ts';
-import { countedLine, keepTop } from '../../parts/fold.ts';
+import { moreLine, keepTop } from '../../parts/fold.ts';
 import { outcomeMark, statusBox } from '../../parts/marks.ts';
 import { etcdPanel, panel, partOptions, standsFor, titleRow } from '../../parts/panels.ts';
 import { foldPods, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
@@ -204,7 +204,7 @@ export const balancerForm = defineForm(declaration, (reading) => {
       column(
         { gap: scale.padding, justify: 'centre' },
         ...clients.map((one) => clientBox(reading, one, sketch)),
-        countedLine(
+        moreLine(
           all.filter((one) => !clients.includes(one)),
           scale,
           t,

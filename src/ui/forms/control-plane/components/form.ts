@@ -34,7 +34,7 @@ import { kubectlRequestOf } from '../../api/kubectl-request.ts';
 import { terminalBox, terminalPanel, typedBox } from '../../api/terminal.ts';
 import { defineForm } from '../../declare.ts';
 import { connect, wayBetween } from '../../parts/connect.ts';
-import { countedLine } from '../../parts/fold.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { envelope, HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
 import { panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
@@ -143,7 +143,7 @@ const loadedBox = ({
         code(id, scale.label),
       ),
     ),
-    countedLine(registered(foldedNodes), scale, t),
+    moreLine(registered(foldedNodes), scale, t),
   );
 
 function recordsBox({
@@ -206,7 +206,7 @@ function recordsBox({
         ...registered(nodes).map(({ id, evidence }) =>
           paper({ key: `nodes/${id}`, evidence, kind: 'Node', name: id, colour: QUIET }, small),
         ),
-        countedLine(registered(foldedNodes), small, t),
+        moreLine(registered(foldedNodes), small, t),
       ];
   return (isNarrow ? column : row)(
     {
@@ -216,7 +216,7 @@ function recordsBox({
       height: small.subject * 4.4,
     },
     ...(records.length > 0
-      ? [...records, hidden.length > 0 && centred({}, countedLine(hidden, small, t))]
+      ? [...records, hidden.length > 0 && centred({}, moreLine(hidden, small, t))]
       : others),
   );
 }
@@ -447,7 +447,7 @@ export const componentsForm = defineForm(declaration, (reading) => {
       column(
         { gap: scale.gap },
         ...plane.nodes.map((node) => nodeBox(picture, node)),
-        countedLine(plane.foldedNodes, scale, reading.t),
+        moreLine(plane.foldedNodes, scale, reading.t),
       ),
       clientsBox(picture),
     ];
