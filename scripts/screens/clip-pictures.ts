@@ -1,4 +1,6 @@
 /** The clips that take the cluster's place, as the page would play them: in lessons, storylines and the tour. */
+import type { TraceWindow } from '../../src/ui/trace/trace-window.ts';
+import type { Evidence } from '../../src/protocol/evidence.ts';
 import type { LessonStep } from '../../src/lessons/format/lesson.ts';
 import { MAP_LAYERS } from '../../src/protocol/step-view.ts';
 import type { Text } from '../../src/protocol/text.ts';
@@ -24,7 +26,18 @@ import type { ArchitectureLayer } from '../../src/ui/session/state.ts';
 import { TimedSession } from '../../src/ui/session/testing/timed-session.ts';
 import { subjectEnds } from '../../src/ui/widgets/subjects/subject-keys.ts';
 
+/** What a clip was read from, for the audit. */
+export interface ClipSource {
+  readonly trace: TraceWindow;
+  readonly us: number;
+  /** It shows no version that was replaced before this. Without it, it looks back as far as it cites. */
+  readonly sinceUs?: number | undefined;
+  /** What its caption cites besides its picture. */
+  readonly evidence?: readonly Evidence[];
+}
+
 export interface CaptionedClip {
+  readonly source: ClipSource;
   readonly step: { readonly what: Text; readonly why: Text };
   readonly clip: Clip;
 }
@@ -67,9 +80,10 @@ export function lessonClipOf(
 
 /** Each picture follows the one before it. */
 const clipsOf = (
-  pictures: readonly (readonly [what: Text, why: Text, layout: Layout])[],
+  pictures: readonly (readonly [what: Text, why: Text, layout: Layout, source: ClipSource])[],
 ): readonly CaptionedClip[] =>
-  pictures.map(([what, why, layout], i) => ({
+  pictures.map(([what, why, layout, source], i) => ({
+    source,
     step: { what, why },
     clip: clipBetween(pictures[i - 1]?.[2], layout),
   }));
@@ -83,30 +97,37 @@ function layerClips(session: Session, layer: ArchitectureLayer): Clips {
   setArchitecture(session, { layer, tour: null });
   const [{ steps }, source, us] = [storylineOf(session), federationSourceOf(session), SHOWN_AT_IN_US];
   const { cards } = inventoryAt(worldOf(session), us);
+  const federation = layer === 'federation' ? source : undefined;
+  const now = { trace: session.trace, us, sinceUs: us };
+  const path = {
+    ...(federation ?? now),
+    sinceUs: steps[0]?.atUs ?? us,
+    evidence: steps.map(({ evidence }) => evidence),
+  };
   const pictureAt = (current: number, t: Translate) =>
-    source && layer === 'federation'
-      ? federationLayoutOf(source, steps, current, '', t)
-      : layoutOf(
-          session,
-          us,
-          layer === 'overview' ? { kind: 'overview' } : { kind: 'path', layer, steps, stop: current },
-          t,
-        );
+    (federation && federationLayoutOf(federation, steps, current, '', t)) ??
+    layoutOf(
+      session,
+      us,
+      layer === 'overview' ? { kind: 'overview' } : { kind: 'path', layer, steps, stop: current },
+      t,
+    );
   const pointed =
     layer === 'overview' ? POINTED.flatMap((kind) => cards.find((card) => card.kind === kind) ?? []) : [];
   return (t) =>
     clipsOf([
       ...steps.map(
         ({ id, params }, i) =>
-          [textOf(`step.${id}`, params), textOf(`step.${id}.why`, params), pictureAt(i, t)] as const,
+          [textOf(`step.${id}`, params), textOf(`step.${id}.why`, params), pictureAt(i, t), path] as const,
       ),
-      [textOf(`layer.${layer}.what`), textOf(`layer.${layer}.why`), pictureAt(steps.length, t)],
+      [textOf(`layer.${layer}.what`), textOf(`layer.${layer}.why`), pictureAt(steps.length, t), path],
       ...pointed.map(
         ({ id, kind }) =>
           [
             textOf(`about.${kind}`),
             textOf(`breaks.${kind}`),
             layoutOf(session, us, { kind: 'pointed', id }, t),
+            now,
           ] as const,
       ),
     ]);
@@ -117,14 +138,21 @@ function tourClips(session: Session): Clips {
   const objects = tourObjectsAt(session.trace, us);
   return (t) =>
     clipsOf(
-      TOUR.map((step) => [
-        { code: step.what },
-        { code: step.why },
-        (step.isOpen &&
-          objects &&
-          tourLayoutOf(step, { ...worldOf(session), ...objects, us, t, federation })) ||
-          layoutOf(session, us, { kind: 'tour', built: step.built, added: step.added }, t),
-      ]),
+      TOUR.map((step) => {
+        const world = worldOf(session);
+        const opened =
+          step.isOpen && objects && tourLayoutOf(step, { ...world, ...objects, us, t, federation });
+        return [
+          { code: step.what },
+          { code: step.why },
+          opened || layoutOf(session, us, { kind: 'tour', built: step.built, added: step.added }, t),
+          (opened && step.id === 'karmada' && federation) || {
+            trace: world.trace,
+            us,
+            sinceUs: opened ? undefined : objects?.scaledUs,
+          },
+        ];
+      }),
     );
 }
 
@@ -153,6 +181,7 @@ async function stoppedClips(session: Session): Promise<Clips> {
         textOf(`stopped.${kind}`, { node }),
         textOf(`breaks.${kind}`),
         layoutOf(session, us, { kind: 'overview' }, t),
+        { trace: session.trace, us, sinceUs: us },
       ]),
     );
 }

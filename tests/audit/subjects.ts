@@ -1,13 +1,14 @@
 /** Everything that can be audited, as reports with titles. */
 import { basename } from 'node:path';
 import { counterexampleFolders, lessonFolders, readLessonFolder } from '../../scripts/build/lesson-files.ts';
-import { playedPictures, stepPictures } from '../../scripts/screens/step-pictures.ts';
+import { architectureClips, playedPictures, stepPictures } from '../../scripts/screens/step-pictures.ts';
 import { type PlayedLesson, runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
 import { CASES } from '../../src/ui/scene/testing/cases.ts';
 import { SCENE_EXAMPLES } from '../../src/ui/scene/testing/examples.ts';
 import { formCasesOf } from '../../src/ui/scene/testing/form-cases.ts';
 import { playScene } from '../../src/ui/scene/testing/scene-harness.ts';
 import { casePlayer } from '../pins/case-player.ts';
+import { auditClips } from './architecture.ts';
 import type { Report } from './checks/audit.ts';
 import { AUDITED, auditFrames, auditPictures, auditStory, earliestUsOf, heldFrameOf } from './held-frames.ts';
 import { randomCase } from './random-cases.ts';
@@ -78,6 +79,13 @@ function* forms({ names, seeds }: Choice): Iterable<Audited> {
     }
 }
 
+async function* architecture({ names }: Choice): AsyncIterable<Audited> {
+  for (const [title, clipsIn] of await architectureClips()) {
+    if (!isChosen(title, names)) continue;
+    for (const report of auditClips(clipsIn(AUDITED.t))) yield { title, kind: title, report };
+  }
+}
+
 /** Names choose the kinds of case, or words in their lines. */
 function* random({ names, seeds }: Choice): Iterable<Audited> {
   const play = linePlayer();
@@ -100,5 +108,5 @@ const lines: Subject = ({ names, preset }) =>
   }));
 
 export const SUBJECTS: ReadonlyMap<string, Subject> = new Map(
-  Object.entries({ lessons, replays, paths, forms, random, lines }),
+  Object.entries({ lessons, replays, paths, forms, architecture, random, lines }),
 );

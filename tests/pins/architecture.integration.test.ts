@@ -8,6 +8,8 @@ import { frameProblems, textsOf } from '../../src/ui/diagram/testing/frame-probl
 import { tween } from '../../src/ui/diagram/tween.ts';
 import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
+import { auditClips } from '../audit/architecture.ts';
+import { problemsOf } from '../audit/held-frames.ts';
 import { expectPin, PINNED, pinnedStepOf, pinOf } from './pin-file.ts';
 
 /** What the toolbar and the caption leave of a 1280×720 window. */
@@ -39,6 +41,10 @@ test.each([...MAP_LAYERS, 'tour', 'stopped'])(
     expect(problems).toEqual([]);
   },
 );
+
+test.each([...MAP_LAYERS, 'tour', 'stopped'])('the audit finds nothing in %s', (name) => {
+  expect(auditClips(clips.get(name)?.(translatorFor('en')) ?? []).flatMap(problemsOf)).toEqual([]);
+});
 
 const framesOf = (name: string) =>
   (clips.get(name)?.(translatorFor('en')) ?? []).map(({ clip }) => clip.frameOn(LAPTOP));

@@ -1,4 +1,5 @@
 import { beforeAll, expect, test, vi } from 'vitest';
+import type { Frame } from '../diagram/frame.ts';
 import { lessonCards } from '../../lessons/catalog.ts';
 import { FULL_PRESET } from '../../protocol/default-world.ts';
 import { encloses, type Rect } from '../diagram/geometry.ts';
@@ -173,7 +174,7 @@ test('a request’s corner shows the Ingress rule, and ends with the name that b
     const { corner } = pathPoseOf('traffic', current);
     return corner.kind === 'facts' ? corner.rows.slice(-3) : [];
   };
-  expect(factsAt(1).at(-1)).toEqual(['2', 'rule', '/ → web']);
+  expect(factsAt(1).at(-1)?.slice(0, 3)).toEqual(['2', 'rule', '/ → web']);
   expect(factsAt().map(([, name]) => name)).toEqual(['name', 'Service IP', 'Pod IP']);
 });
 
@@ -226,6 +227,14 @@ test('any node can be the open one', () => {
     const { nodes, stations } = poseOf({ kind: 'overview', node });
     expect([nodes[0]?.name, stations.kubelet?.target.id]).toEqual([node, `kubelet/${node}`]);
   }
+});
+
+test('lines cite their messages, and a heartbeat does not change the citations', () => {
+  const citedAt = (us: number) => poseOf({ kind: 'overview' }, us).lineEvidence;
+  const cited = citedAt(END_IN_US - 8_000_000);
+  expect([cited['etcd']?.kind, cited['search']]).toEqual(['observed', undefined]);
+  expect(citedAt(END_IN_US - 2_000_000)['etcd']).toEqual(cited['etcd']);
+  expect(citedAt(END_IN_US)['etcd']).not.toEqual(cited['etcd']);
 });
 
 test("a lesson's subjects light only their own lines", () => {
@@ -284,7 +293,7 @@ test('the Federation layer has a run of its own, in which Karmada divides a Depl
 
 test('a Work stays in Karmada, and only then does each member get a Deployment and Pods', () => {
   const [{ steps }, source] = [storylineOf(session), federationSourceOf(session) as FederationSource];
-  const frameAt = (index: number) => federationLayoutOf(source, steps, index, '', t)(LAPTOP);
+  const frameAt = (index: number) => federationLayoutOf(source, steps, index, '', t)?.(LAPTOP) as Frame;
   const countsAt = (index: number) =>
     [/^work \w+$/, /^\w+ deployment$/, /^pod:\S+$/].map(
       (id) => frameAt(index).items.filter((item) => id.test(item.id)).length,

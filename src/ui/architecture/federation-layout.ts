@@ -1,4 +1,8 @@
 /** Reads the Federation layer's picture at one stop of its path. */
+import type { HopEvent } from '../../protocol/trace.ts';
+import type { ObjectSummary } from '../pictures/federation/object-summaries.ts';
+import { assignmentOf, karmadaMessagesOf, memberMessagesOf } from './federation-messages.ts';
+import { type Evidence, observed } from '../../protocol/evidence.ts';
 import type { Translate } from '../kit/i18n.ts';
 import { cachedLayout, type Layout } from '../pictures/clip.ts';
 import { overviewAt } from '../pictures/federation/overview.ts';
@@ -37,14 +41,23 @@ function weightsOf(policy: Policy | undefined, members: readonly string[], t: Tr
   return weights.some(Boolean) ? t('map.federation.weights', { weights: weights.join(':') }) : undefined;
 }
 
-/** After the last step, the whole path is shown. `member` is the cluster on the map. */
+/** The template is not stored yet at the first stop. */
+function templateOf(template: ObjectSummary | undefined, command: HopEvent) {
+  const { kind = '', replicas = 0, evidence = observed(command) } = template ?? {};
+  return { kind, replicas, evidence };
+}
+
+/** After the last step, the whole path is shown. `member` is the cluster on the map. Undefined without a path. */
 export function federationPoseOf(
-  { trace, us, federation }: FederationSource,
+  source: FederationSource,
   steps: readonly Step[],
   index: number,
   member: string,
   t: Translate,
-): FederationPose {
+): FederationPose | undefined {
+  const { trace, us, federation } = source;
+  const command = steps[0]?.hop;
+  if (command === undefined) return undefined;
   const { inputs, placements, members } = overviewAt(
     trace,
     Math.min(us, steps[index]?.heldUs ?? us),
@@ -57,18 +70,24 @@ export function federationPoseOf(
   const name = String(steps[0]?.params['name']);
   const template = inputs.find((one) => one.isTemplate && one.name === name);
   const policy = inputs.find(({ placement }) => placement !== undefined);
-  const shares = placements.find((one) => one.name === name)?.shares;
+  const placement = placements.find((one) => one.name === name);
   // The stages overlap in time, and a stop shows only its own.
-  const from = (stage: FederationStage, count: number | null | undefined) =>
-    reached.includes(stage) ? (count ?? undefined) : undefined;
+  const from = (
+    stage: FederationStage,
+    replicas: number | null | undefined,
+    evidence: Evidence | undefined,
+  ) =>
+    reached.includes(stage) && typeof replicas === 'number' && evidence ? { replicas, evidence } : undefined;
   return {
     reached,
     isExample: member === '',
     latest: index < steps.length ? reached.at(-1) : undefined,
-    template: { name, kind: template?.kind ?? '', replicas: template?.replicas ?? 0 },
+    template: { name, ...templateOf(template, command) },
+    messages: karmadaMessagesOf(trace, steps),
     colour: template?.colour ?? 'var(--t2)',
     policy: policy?.placement && {
       kind: policy.kind,
+      evidence: policy.evidence,
       rule:
         weightsOf(
           trace.objectAt(policy.key, us)?.object as Policy | undefined,
@@ -76,19 +95,26 @@ export function federationPoseOf(
           t,
         ) ?? t.say({ code: `canvas.clusters.policy.${policy.placement}` }),
     },
-    members: members.map(({ name: own, objects, nodes }, i) => ({
-      name: own,
-      isOwn: member === '' ? i === 0 : own === member,
-      assigned: from('divide', shares?.[own]?.replicas),
-      inWork: from('work', shares?.[own]?.work === 'there' ? shares[own].replicas : undefined),
-      deployed: from('propagate', objects.find((one) => one.name === name)?.replicas),
-      nodes: nodes.map((node) => ({
+    members: members.map(({ name: own, objects, nodes }, i) => {
+      const share = placement?.shares[own];
+      const copy = objects.find((one) => one.name === name);
+      const placed = nodes.map((node) => ({
         name: node.name,
         pods: node.pods
           .filter(({ app }) => app === name && reached.includes('run'))
-          .map(({ key, status }) => ({ key, isReady: status === 'ready' })),
-      })),
-    })),
+          .map(({ key, evidence, status }) => ({ key, evidence, isReady: status === 'ready' })),
+      }));
+      const keys = placed.flatMap(({ pods }) => pods.map(({ key }) => key));
+      return {
+        name: own,
+        isOwn: member === '' ? i === 0 : own === member,
+        assigned: from('divide', share?.replicas, placement?.evidence),
+        inWork: from('work', share?.work === 'there' ? share.replicas : undefined, share?.workEvidence),
+        deployed: from('propagate', copy?.replicas, copy?.evidence),
+        messages: memberMessagesOf(source, command, own, keys),
+        nodes: placed.map((node) => ({ ...node, watch: assignmentOf(source, own, node.name, keys) })),
+      };
+    }),
   };
 }
 
@@ -98,7 +124,7 @@ export function federationLayoutOf(
   index: number,
   member: string,
   t: Translate,
-): Layout {
+): Layout | undefined {
   const pose = federationPoseOf(source, steps, index, member, t);
-  return cachedLayout((canvas) => federationFrameOf(pose, canvas, t));
+  return pose && cachedLayout((canvas) => federationFrameOf(pose, canvas, t));
 }

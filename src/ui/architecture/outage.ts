@@ -3,12 +3,13 @@ import type { KubeObject } from '../../kube/json/value.ts';
 import { isSystemObject } from '../../kube/relations/app.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import type { Deployment } from '../../kube/types/workload.ts';
+import { type Cited, stored } from '../../protocol/evidence.ts';
 import { SECOND_IN_US } from '../trace/hop-search.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { clientsAt, isSending, trafficHealthAt } from '../trace/traffic/responses.ts';
 import { lastFaultUsOf } from './fault-story.ts';
 
-export interface Wait {
+export interface Wait extends Cited {
   readonly object: KubeObject;
   /** Its texts are `architecture.wait.<reason>`. */
   readonly reason: 'unscheduled' | 'unstarted' | 'unobserved';
@@ -34,25 +35,34 @@ function waitsAt(trace: TraceWindow, us: number): readonly Wait[] {
   const own = <T extends KubeObject>(prefix: string) =>
     trace
       .objectsAt(us, prefix)
-      .map(({ object }) => object as T)
-      .filter((object) => !isSystemObject(object));
+      .map(({ key, object }) => ({ object: object as T, evidence: stored(key, object as T) }))
+      .filter(({ object }) => !isSystemObject(object));
   const broken = trace
     .faultsAt(us)
     .map(({ fault }) =>
       'machine' in fault ? fault.machine : 'part' in fault ? fault.part.split('/')[1] : '',
     );
-  const pods = own<Pod>('pods/').flatMap((object): readonly Wait[] => {
+  const pods = own<Pod>('pods/').flatMap(({ object, evidence }): readonly Wait[] => {
     const node = object.spec.nodeName ?? '';
     if (object.status?.phase !== 'Pending' || (node !== '' && !broken.includes(node))) return [];
     return [
-      { object, reason: node === '' ? 'unscheduled' : 'unstarted', params: { node }, status: 'Pending' },
+      {
+        object,
+        evidence,
+        reason: node === '' ? 'unscheduled' : 'unstarted',
+        params: { node },
+        status: 'Pending',
+      },
     ];
   });
   const deployments = own<Deployment>('deployments.apps/')
-    .filter(({ metadata, status }) => (status?.observedGeneration ?? 0) < (metadata.generation ?? 0))
+    .filter(
+      ({ object: { metadata, status } }) => (status?.observedGeneration ?? 0) < (metadata.generation ?? 0),
+    )
     .map(
-      (object): Wait => ({
+      ({ object, evidence }): Wait => ({
         object,
+        evidence,
         reason: 'unobserved',
         params: {},
         status: `${object.status?.replicas ?? 0} / ${object.spec.replicas}`,

@@ -36,7 +36,8 @@ export interface Inventory {
   readonly cards: readonly Card[];
   /** The names of the nodes that have cards. The first one is open. */
   readonly shownNodes: readonly string[];
-  readonly nodeCount: number;
+  /** The names of all nodes, starting with those. */
+  readonly allNodes: readonly string[];
 }
 
 interface StoredPod {
@@ -168,7 +169,7 @@ export function inventoryAt(world: World, us: number, pinned: readonly string[] 
     ...(podCards.some(({ kind }) => kind === 'elasticsearch') ? [component('kibana', 'kibana')] : []),
     component('more-nodes', 'more-nodes'),
   ];
-  return { cards, shownNodes, nodeCount: machines.length };
+  return { cards, shownNodes, allNodes: [...new Set([...shownNodes, ...machines])] };
 }
 
 /** By its ID, or else by an alias. */

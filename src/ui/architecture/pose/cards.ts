@@ -1,4 +1,5 @@
 /** How a card is named, and what is wrong with it. */
+import { allOf, type Cited, counted, type Evidence, stateOf } from '../../../protocol/evidence.ts';
 import type { Target } from '../../diagram/frame.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { namedPodOf } from '../../pictures/cluster/pose/pods.ts';
@@ -43,4 +44,12 @@ export function targetOf(reading: Reading, cards: readonly [Card, ...Card[]], tr
     keys: [...new Set(cards.flatMap(subjectsOfCard))],
     ...(card.kind === 'node' && { card: id }),
   };
+}
+
+const citedOf = ({ id, pod }: Card): Cited => ({ evidence: pod?.evidence ?? stateOf(id) });
+
+/** The replicas of an app are drawn with their count. */
+export function evidenceOf([card, ...others]: readonly [Card, ...Card[]]): Evidence {
+  if (card.kind === 'app' && others.length > 0) return counted([card, ...others].map(citedOf));
+  return allOf(citedOf(card).evidence, ...others.map((one) => citedOf(one).evidence));
 }

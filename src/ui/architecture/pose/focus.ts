@@ -1,4 +1,5 @@
 /** Lights what the user points at, or what a lesson's step names. */
+import { litLineOf } from './lines.ts';
 import { CLIENT_LINES, LINE_IDS, type LineId, LINES } from '../../pictures/map/lines.ts';
 import { PURPOSES } from '../../pictures/map/look.ts';
 import type { Light, LitLine, MapPose, StationId } from '../../pictures/map/map-pose.ts';
@@ -88,7 +89,7 @@ export function builtPoseOf(
     colourOf(subject),
     [...added, ...own, ...(record ? ['etcd'] : [])],
     [...lines, ...(record ? (['etcd'] as const) : [])].map((id) => ({
-      id,
+      ...litLineOf(reading, id),
       span: [0.3, 0.7],
     })),
   );
@@ -125,7 +126,7 @@ export function pointedPoseOf(reading: Reading, base: MapPose, card: Card): MapP
     light: lightOf(
       colourOf(station),
       [...spots, ...runs],
-      lines.map((id) => ({ id })),
+      lines.map((id) => litLineOf(reading, id)),
     ),
   };
 }
@@ -162,7 +163,7 @@ export function subjectsPoseOf(
     const isNamed =
       subjects.includes(`${LINES[id].flow}-wires`) || endsOf(id).every((end) => spots.includes(end));
     return pair || (subjects.length === 0 ? isOfLayer(id) : isNamed)
-      ? { id, subject: pair?.subject, span: [0.1, 0.7] as const }
+      ? { ...litLineOf(reading, id), subject: pair?.subject, span: [0.1, 0.7] as const }
       : [];
   });
   const ends = pairs.flatMap(({ ids, ends: stations }) => [...ids, ...stations.map((one) => one ?? '')]);

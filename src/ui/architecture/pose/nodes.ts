@@ -1,6 +1,7 @@
 /** The map's nodes, with a chip for everything on them that has no station. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { NODE_MONITOR_GRACE_IN_US } from '../../../kube/pods/controller-delays.ts';
+import { nodeLinesOf } from './lines.ts';
 import { faultTargetOf } from '../../../protocol/fault.ts';
 import { topologyOf } from '../../cluster-model/components/topology.ts';
 import { nodeStateAt } from '../../cluster-model/nodes/node-state.ts';
@@ -8,7 +9,7 @@ import type { Chip, MapNode } from '../../pictures/map/map-pose.ts';
 import { ADD_ON_PURPOSES, COMPONENT_ICONS } from '../../pictures/map/stations.ts';
 import { lastSegmentOf, SECOND_IN_US } from '../../trace/hop-search.ts';
 import type { Card } from '../model/inventory.ts';
-import { blockOf, targetOf, troubleOf } from './cards.ts';
+import { blockOf, evidenceOf, targetOf, troubleOf } from './cards.ts';
 import { hasStation, isUnstarted, isUsersPod, type Reading, shapeKeyOf } from './reading.ts';
 
 /** The grace period runs from the Lease's last renewal. A fault elsewhere may keep the controller from acting on it. */
@@ -46,6 +47,7 @@ function chipOf(reading: Reading, card: Card, others: readonly Card[] = []): Chi
     station,
     title: `${block?.app ?? ''}${others.length > 0 ? `×${others.length + 1}` : ''}`,
     target: targetOf(reading, [card, ...others], trouble),
+    evidence: evidenceOf([card, ...others]),
     icon: card.kind === 'alertmanager' ? 'alert' : station && COMPONENT_ICONS[station],
     purpose: station ? ADD_ON_PURPOSES[station] : card.kind === 'app' ? 'system' : 'metrics',
     colour: block?.colour,
@@ -72,7 +74,8 @@ export function nodesOf(reading: Reading, pinned: readonly string[]): readonly M
       name,
       note,
       graceShare,
-      podCount: pods.length,
+      pods: pods.map((card) => ({ evidence: evidenceOf([card]) })),
+      lineEvidence: nodeLinesOf(reading, cards),
       target: targetOf(reading, [node], note?.text),
       agents: cards
         .filter(({ pod, kind }) => pod === undefined && kind !== 'kernel')

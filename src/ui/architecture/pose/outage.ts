@@ -1,5 +1,10 @@
 /** The map while a fault is on: the command and the records that wait, and the users' path. */
 import { appOf } from '../../../kube/relations/app.ts';
+import { lastFaultUsOf } from '../fault-story.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import { firstMessage } from '../../trace/connections.ts';
+import { connectionOf } from './lines.ts';
+import { observed } from '../../../protocol/evidence.ts';
 import { type LineId, LINES } from '../../pictures/map/lines.ts';
 import { PURPOSES } from '../../pictures/map/look.ts';
 import type { MapPose, Stop } from '../../pictures/map/map-pose.ts';
@@ -32,7 +37,17 @@ function commandStopsOf(
   };
 }
 
-export function outagePoseOf({ world, t, cards }: Reading, base: MapPose, outage: Outage): MapPose {
+/** A line is lit only if something has passed it since the fault. In the control plane, heartbeats do not count. */
+function passedLineOf(reading: Reading, id: LineId, sinceUs: number) {
+  const connection = connectionOf(reading, id);
+  const test = (hop: HopEvent) =>
+    connection.test(hop) && (LINES[id].purpose === 'traffic' || !hop.background);
+  const hop = firstMessage(reading.world.trace, { ...connection, test }, sinceUs, reading.us);
+  return hop ? [{ id, evidence: observed(hop) }] : [];
+}
+
+export function outagePoseOf(reading: Reading, base: MapPose, outage: Outage): MapPose {
+  const { world, us, t, cards } = reading;
   const { waits, command, users } = outage;
   const isUp = (id: LineId) =>
     [LINES[id].from, LINES[id].to].every((end) => base.stations[end] && !base.stations[end].fault);
@@ -47,7 +62,9 @@ export function outagePoseOf({ world, t, cards }: Reading, base: MapPose, outage
   const traffic = users
     ? (['user', ...USERS_LINES.filter((id) => base.usedLines.includes(id))] as const)
     : [];
-  const lines = [...control, ...traffic].filter(isUp);
+  const sinceUs = lastFaultUsOf(world.trace, us);
+  const lit = [...control, ...traffic].filter(isUp).flatMap((id) => passedLineOf(reading, id, sinceUs));
+  const lines = lit.map(({ id }) => id);
   const stops: Record<string, Stop> = Object.fromEntries([
     ...lines.flatMap((id) =>
       [LINES[id].from, LINES[id].to].map((end) => [
@@ -75,8 +92,9 @@ export function outagePoseOf({ world, t, cards }: Reading, base: MapPose, outage
     light:
       lines.length === 0 && !command && !users && waits.length === 0
         ? undefined
-        : { colour: PURPOSES.api.colour, stops, lines: lines.map((id) => ({ id })) },
-    waiting: waits.slice(0, 2).map(({ object, reason, params, status }) => ({
+        : { colour: PURPOSES.api.colour, stops, lines: lit },
+    waiting: waits.slice(0, 2).map(({ object, evidence, reason, params, status }) => ({
+      evidence,
       kind: object.kind ?? '',
       name: object.metadata.name ?? '',
       colour: appColoursOf(world.trace)(appOf(object)),

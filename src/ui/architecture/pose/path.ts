@@ -2,7 +2,9 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import type { Translate } from '../../kit/i18n.ts';
+import { evidenceAt } from '../../trace/evidence-at.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import { type Evidence, observed, stored } from '../../../protocol/evidence.ts';
 import { CLIENT_LINES, type LineId, lineBetween } from '../../pictures/map/lines.ts';
 import { PURPOSES } from '../../pictures/map/look.ts';
 import type { Corner, Light, LitLine, MapPose, Stop } from '../../pictures/map/map-pose.ts';
@@ -48,8 +50,8 @@ function lineOf(reading: Reading, from: string, to: string): LineId | undefined 
 }
 
 function recordOf({ world: { trace }, us }: Reading, { record = '', heldUs = us }: Step): Corner {
-  const stored = trace.objectAt(record, Math.min(us, heldUs)) ?? trace.objectHistory(record)[0];
-  const object = stored?.object as (KubeObject & Pod & { spec?: { replicas?: number } }) | null | undefined;
+  const version = trace.objectAt(record, Math.min(us, heldUs)) ?? trace.objectHistory(record)[0];
+  const object = version?.object as (KubeObject & Pod & { spec?: { replicas?: number } }) | null | undefined;
   if (!object) return { kind: 'none' };
   const fields =
     object.kind === 'Pod'
@@ -62,6 +64,7 @@ function recordOf({ world: { trace }, us }: Reading, { record = '', heldUs = us 
     kind: 'record',
     sheet: {
       kind: object.kind,
+      evidence: stored(record, object),
       name: object.metadata.name ?? '',
       colour: appColoursOf(trace)(appOf(object)),
       fields: fields.filter(([, value]) => value !== ''),
@@ -70,9 +73,11 @@ function recordOf({ world: { trace }, us }: Reading, { record = '', heldUs = us 
 }
 
 function cornerOf(reading: Reading, played: readonly Step[]): Corner {
-  const rows = played.flatMap(({ facts = {} }, i) =>
+  const rows = played.flatMap(({ facts = {}, evidence }, i) =>
     Object.entries(facts).flatMap(([name, value]) =>
-      value ? [[String(i + 1), reading.t.say({ code: `architecture.fact.${name}` }), value] as const] : [],
+      value
+        ? [[String(i + 1), reading.t.say({ code: `architecture.fact.${name}` }), value, evidence] as const]
+        : [],
     ),
   );
   const last = played.findLast(({ record, corner }) => record ?? corner);
@@ -83,6 +88,8 @@ function cornerOf(reading: Reading, played: readonly Step[]): Corner {
 interface Lit {
   readonly stops: Record<string, Stop>;
   readonly lines: LitLine[];
+  /** The response to the message on each line, if it has had one. */
+  readonly responses: Map<string, HopEvent | undefined>;
 }
 
 /** Consecutive numbers become a range. */
@@ -93,16 +100,23 @@ function joined(before: string | undefined, next: string | undefined): string | 
 }
 
 /** The response takes the lines back in the opposite order. A DNS lookup has had its own answer. */
-function lightResponse(lines: LitLine[], colour: string | undefined, isLatest: boolean): void {
-  const back = lines.filter(({ id }) => id !== 'dns').toReversed();
-  for (const [leg, line] of back.entries()) {
+function lightResponse({ lines, responses }: Lit, colour: string | undefined, isLatest: boolean): void {
+  const back = lines.toReversed().flatMap((line) => {
+    const response = responses.get(line.id);
+    return line.id !== 'dns' && response ? { line, evidence: observed(response) } : [];
+  });
+  for (const [leg, { line, evidence }] of back.entries()) {
     const span = [timeOf(leg, back.length), timeOf(leg + 1, back.length)] as const;
-    lines[lines.indexOf(line)] = { ...line, response: { colour, span: isLatest ? span : undefined } };
+    lines[lines.indexOf(line)] = {
+      ...line,
+      response: { colour, evidence, span: isLatest ? span : undefined },
+    };
   }
 }
 
 /** Adds one step to what is lit. Only the latest step has a motion. */
-function lightStep(reading: Reading, { stops, lines }: Lit, step: Step, own: Stop, isLatest: boolean): void {
+function lightStep(reading: Reading, lit: Lit, step: Step, own: Stop, isLatest: boolean): void {
+  const { stops, lines, responses } = lit;
   const { id, params, stops: walk, at = walk.at(-1) ?? '', others = [] } = step;
   const arrivalOf = (leg: number) => (step.isResponse ? TRAVEL[1] : timeOf(leg, walk.length - 1));
   const actionOf = (suffix: string | undefined) => {
@@ -122,27 +136,29 @@ function lightStep(reading: Reading, { stops, lines }: Lit, step: Step, own: Sto
       ...(isLatest && (isNew || stop.number) && { cue: arrivalOf(leg) }),
     };
   };
-  const travel = (from: string | undefined, to: string, leg: number) => {
+  const travel = (from: string | undefined, to: string, leg: number, evidence: Evidence | undefined) => {
     const line = from === undefined ? undefined : lineOf(reading, from, to);
-    if (line !== undefined && !lines.some((one) => one.id === line))
-      lines.push({
-        id: line,
-        colour: own.colour,
-        ...(isLatest && { span: [arrivalOf(leg), arrivalOf(leg + 1)] }),
-      });
+    if (line === undefined || evidence === undefined || lines.some((one) => one.id === line)) return;
+    responses.set(line, step.response);
+    lines.push({
+      id: line,
+      evidence,
+      colour: own.colour,
+      ...(isLatest && { span: [arrivalOf(leg), arrivalOf(leg + 1)] }),
+    });
   };
   for (const [leg, card] of walk.entries()) {
     if (stops[spotOf(reading, card)] === undefined || stops[card] === undefined) visit(card, leg);
-    travel(walk[leg - 1], card, leg - 1);
+    travel(walk[leg - 1], card, leg - 1, step.legs ? step.legs[leg - 1] : step.evidence);
   }
   const mark = actionOf('mark');
   for (const card of step.marks ?? []) visit(card, walk.length - 1, { action: mark });
   visit(at, Math.max(0, walk.indexOf(at)), { ...own, action: actionOf('action') ?? mark });
-  if (step.isResponse) lightResponse(lines, own.colour, isLatest);
+  if (step.isResponse) lightResponse(lit, own.colour, isLatest);
   for (const card of reading.cards.filter(({ kind }) => kind === step.peers)) stops[card.id] ??= {};
-  for (const card of others.filter((one) => lineOf(reading, walk[0] ?? '', one))) {
-    travel(walk[0], card, 0);
-    visit(card, 1, { ...own, action: actionOf(reading.find(card)?.kind) });
+  for (const { card, evidence } of others.filter((one) => lineOf(reading, walk[0] ?? '', one.card))) {
+    travel(walk[0], card, 0, evidence);
+    visit(card, 1, { ...own, numberEvidence: evidence, action: actionOf(reading.find(card)?.kind) });
   }
 }
 
@@ -169,8 +185,12 @@ function remarkOf({ t }: Reading, played: readonly Step[], lines: readonly LitLi
 
 function lightOf(reading: Reading, { layer, steps, stop }: PathDirection): Light {
   const { colour } = PURPOSES[LAYER_PURPOSES[layer]];
-  const lit: Lit = { stops: {}, lines: [] };
-  const ownOf = (i: number) => ({ number: String(i + 1), colour: steps[i]?.isFailure ? TONES.bad : colour });
+  const lit: Lit = { stops: {}, lines: [], responses: new Map() };
+  const ownOf = (i: number) => ({
+    number: String(i + 1),
+    numberEvidence: steps[i]?.evidence,
+    colour: steps[i]?.isFailure ? TONES.bad : colour,
+  });
   for (const [i, step] of steps.slice(0, stop + 1).entries())
     lightStep(reading, lit, step, ownOf(i), i === stop);
   const [{ lines }, stops] = [lit, withPassing(reading, steps[stop], lit, ownOf(stop))];
@@ -193,20 +213,22 @@ function lightOf(reading: Reading, { layer, steps, stop }: PathDirection): Light
 function stationsAt(
   { stations }: MapPose,
   { steps, stop }: PathDirection,
-  t: Translate,
+  { world, us, t }: Reading,
 ): MapPose['stations'] {
   const { back, ...others } = stations;
   const arrival = steps.findIndex(({ id, record }) => id === 'assign' && record === back?.target.id);
   if (back === undefined || arrival < 0) return stations;
   if (stop < arrival) return others;
-  if (stop === arrival)
-    return { ...others, back: { ...back, role: 'Pending', isDashed: true, fault: undefined } };
+  if (stop === arrival) {
+    const evidence = evidenceAt(world.trace, back.target.id, steps[stop]?.heldUs ?? steps[stop]?.atUs ?? us);
+    return { ...others, back: { ...back, evidence, role: 'Pending', isDashed: true, fault: undefined } };
+  }
   return { ...others, back: { ...back, role: back.role || t('architecture.new') } };
 }
 
 export const pathPoseOf = (reading: Reading, base: MapPose, direction: PathDirection): MapPose => ({
   ...base,
-  stations: stationsAt(base, direction, reading.t),
+  stations: stationsAt(base, direction, reading),
   light: lightOf(reading, direction),
   corner: cornerOf(reading, direction.steps.slice(0, direction.stop + 1)),
 });

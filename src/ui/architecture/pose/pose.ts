@@ -1,4 +1,6 @@
 /** The map of a cluster at one instant, for each thing that it can be asked to show. */
+import { restingLinesOf } from './lines.ts';
+import { stateOf } from '../../../protocol/evidence.ts';
 import type { ActiveFault } from '../../../protocol/fault.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { cachedLayout, type Layout } from '../../pictures/clip.ts';
@@ -53,7 +55,11 @@ export function mapPoseOf(world: World, us: number, direction: Direction, t: Tra
     ...stationsOf(reading),
     planeTitle: world.cluster ? `${world.cluster} · ${plane}` : plane,
     nodes: nodesOf(reading, pinned),
-    allNodes: { count: reading.inventory.nodeCount, target: { kind: 'part', id: 'more-nodes', label: '' } },
+    allNodes: {
+      kubelets: reading.inventory.allNodes.map((name) => ({ evidence: stateOf(`kubelet/${name}`) })),
+      target: { kind: 'part', id: 'more-nodes', label: '' },
+    },
+    lineEvidence: restingLinesOf(reading),
     usedLines: reading.usedLines,
     light: undefined,
     corner: { kind: 'key' },

@@ -38,6 +38,7 @@ export class Reading {
   readonly slots: Readonly<Record<'front' | 'back', readonly Card[]>>;
   /** Recent requests as `from~to`, where a Pod is named by its app, and anything else by its kind. */
   readonly #calls: ReadonlySet<string>;
+  readonly #byStation: ReadonlyMap<StationId | undefined, readonly Card[]>;
 
   /** Pods among `pinned` get the slots, from `first` on, if they are on the open node. `omitted` ones are not drawn. */
   constructor(
@@ -61,6 +62,7 @@ export class Reading {
     const [front = [], back = []] = this.#slotsFor(pinned);
     const isSwapped = first === 'back' && pinned.includes(front[0]?.id ?? '');
     this.slots = isSwapped ? { front: back, back: front } : { front, back };
+    this.#byStation = groupBy(this.cards, (card) => this.stationOf(card));
   }
 
   get cards(): readonly Card[] {
@@ -69,6 +71,10 @@ export class Reading {
 
   find(id: string): Card | undefined {
     return findCard(this.cards, id);
+  }
+
+  cardsAt(station: StationId): readonly Card[] {
+    return this.#byStation.get(station) ?? [];
   }
 
   /** Undefined for what is only a chip on a node. */

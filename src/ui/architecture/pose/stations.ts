@@ -1,9 +1,10 @@
 /** The map's stations, with the replicas of kube-apiserver and the members of etcd. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { raftLineOf } from './lines.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
-import type { Chip, MapPose, Station, StationId } from '../../pictures/map/map-pose.ts';
+import type { MapPose, MemberChip, Station, StationId } from '../../pictures/map/map-pose.ts';
 import { type Card, isLeader } from '../model/inventory.ts';
-import { blockOf, nameOf, targetOf, troubleOf } from './cards.ts';
+import { blockOf, evidenceOf, nameOf, targetOf, troubleOf } from './cards.ts';
 import type { Reading } from './reading.ts';
 
 type Cards = readonly [Card, ...Card[]];
@@ -52,6 +53,7 @@ function podStationOf(reading: Reading, cards: Cards): Station {
     colour: block?.colour,
     isDashed: cards.every((card) => blockOf(reading, card)?.state !== 'ready'),
     fault: troubleOf(reading, shown),
+    evidence: evidenceOf(cards),
     target: targetOf(reading, [shown, ...cards.filter((card) => card !== shown)]),
   };
 }
@@ -66,11 +68,12 @@ function stationOf(reading: Reading, cards: Cards): Station {
     role: roleOf(reading, card),
     tag: tagOf(reading, cards),
     isDashed: isAbsent(reading, card),
+    evidence: card.pod && evidenceOf(cards),
     target: targetOf(reading, cards.some(({ isReplica }) => isReplica) ? [card] : cards, fault),
   };
 }
 
-function memberOf(reading: Reading, card: Card): Chip {
+function memberOf(reading: Reading, card: Card, leader: Card | undefined): MemberChip {
   const { world, us, t } = reading;
   const trouble = troubleOf(reading, card);
   const role = viewStateDetailOf(world.trace.viewStateAt(card.id, us), 'etcd')?.role ?? '';
@@ -78,6 +81,8 @@ function memberOf(reading: Reading, card: Card): Chip {
   return {
     title: trouble ?? t(`architecture.member.${own}`),
     target: targetOf(reading, [card], trouble),
+    evidence: evidenceOf([card]),
+    raftEvidence: leader && raftLineOf(reading, leader, card),
     isLeader: trouble === undefined && isLeader(world.trace, us, card.id),
     isDown: trouble !== undefined,
   };
@@ -86,17 +91,21 @@ function memberOf(reading: Reading, card: Card): Chip {
 export function stationsOf(reading: Reading): Pick<MapPose, 'stations' | 'members' | 'replicas'> {
   const groups = groupBy(reading.cards, (card) => reading.stationOf(card));
   const replicasOf = (id: StationId) => (groups.get(id) ?? []).filter(({ isReplica }) => isReplica);
+  const leader = replicasOf('etcd').find(
+    (card) => troubleOf(reading, card) === undefined && isLeader(reading.world.trace, reading.us, card.id),
+  );
   return {
     stations: Object.fromEntries(
       [...groups].flatMap(([id, [first, ...others]]) =>
         id && first ? [[id, stationOf(reading, [first, ...others])]] : [],
       ),
     ),
-    members: replicasOf('etcd').map((card) => memberOf(reading, card)),
+    members: replicasOf('etcd').map((card) => memberOf(reading, card, leader)),
     replicas: replicasOf('apiserver').map((card) => {
       const trouble = troubleOf(reading, card);
       return {
         title: card.name,
+        evidence: evidenceOf([card]),
         target: targetOf(reading, [card], trouble),
         isDown: trouble !== undefined,
       };

@@ -1,4 +1,5 @@
 /** What a step of the tour writes on the map: its stations' actions, and an example in the corner. */
+import { stateOf } from '../../../protocol/evidence.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import type { Corner, Sheet, StationId, Stop } from '../../pictures/map/map-pose.ts';
 import { colourOfName } from '../../widgets/objects/app-colour.ts';
@@ -54,7 +55,9 @@ const usageCornerOf: CornerReader = ({ world: { trace }, us }) => {
     .toSorted(([, a], [, b]) => b - a)
     .slice(0, APPS_MAX)
     .map(([name, total]) => ({ name, value: `${total}m`, colour: colourOfName(trace, name) }));
-  return fields.length > 0 ? { kind: 'listing', title: 'usage', icon: 'gauge', fields } : undefined;
+  return part && fields.length > 0
+    ? { kind: 'listing', title: 'usage', icon: 'gauge', fields, evidence: stateOf(part.id) }
+    : undefined;
 };
 
 const CORNERS: Partial<Readonly<Record<StationId, CornerReader>>> = {
@@ -63,6 +66,7 @@ const CORNERS: Partial<Readonly<Record<StationId, CornerReader>>> = {
       kind: 'listing',
       title: 'lookup',
       icon: 'dns',
+      evidence: service.evidence,
       fields: [
         { name: 'name', value: service.name, colour: service.colour },
         { name: 'answer', value: service.fields[0]?.[1] ?? '', isNew: true },

@@ -2,6 +2,7 @@
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
+import { stored } from '../../../protocol/evidence.ts';
 import type { Sheet, StationId } from '../../pictures/map/map-pose.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import { appColoursOf } from '../../widgets/objects/app-colour.ts';
@@ -10,6 +11,7 @@ import type { Reading } from './reading.ts';
 type SheetReader = (reading: Reading, pod: Pod, key: string) => Omit<Sheet, 'colour'> | undefined;
 
 interface Counted {
+  readonly metadata: Pod['metadata'];
   readonly spec: { readonly replicas?: number };
   readonly status?: { readonly replicas?: number };
 }
@@ -21,20 +23,27 @@ const replicaSetOf: SheetReader = ({ world: { trace }, us, t }, pod, key) => {
   if (found === undefined) return undefined;
   const slots = { count: found.spec.replicas ?? 0, filled: found.status?.replicas ?? 0 };
   const fields = [['', t('architecture.desiredAndActual', slots)]] as const;
-  return { kind: 'ReplicaSet', name: appOf(pod).name, fields, slots };
+  return { kind: 'ReplicaSet', name: appOf(pod).name, fields, slots, evidence: stored(owner, found) };
 };
 
 const serviceOf: SheetReader = ({ world: { trace }, us }, pod) => {
   const { name } = appOf(pod);
-  const service = trace.objectAt(`services/${pod.metadata.namespace}/${name}`, us)?.object as
-    | Service
-    | undefined;
-  return service && { kind: 'Service', name, fields: [['clusterIP', service.spec.clusterIP ?? '']] };
+  const key = `services/${pod.metadata.namespace}/${name}`;
+  const service = trace.objectAt(key, us)?.object as Service | undefined;
+  return (
+    service && {
+      kind: 'Service',
+      name,
+      fields: [['clusterIP', service.spec.clusterIP ?? '']],
+      evidence: stored(key, service),
+    }
+  );
 };
 
 const SHEETS: Partial<Readonly<Record<StationId, SheetReader>>> = {
   'controller-manager': replicaSetOf,
-  scheduler: (_, pod) => ({
+  scheduler: (_, pod, key) => ({
+    evidence: stored(key, pod),
     kind: 'Pod',
     name: `${appOf(pod).name}-${nameOf(pod)}`,
     fields: [['nodeName', pod.spec.nodeName ?? '']],

@@ -2,6 +2,8 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { etcdCallOf, triggerOf } from '../../cluster-model/objects/write-messages.ts';
+import { observedAll } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -42,14 +44,6 @@ function topOwnerOf(trace: TraceWindow, owned: Owned, depth = 3): Owned {
     : topOwnerOf(trace, { ...owned, key, object }, depth - 1);
 }
 
-const isTxn = ({ verb, role }: HopEvent): boolean => verb === 'Txn' && role === 'request';
-const txnOf = (trace: TraceWindow, request: HopEvent | undefined): HopEvent | undefined =>
-  request &&
-  trace
-    .effectsOf(request.id)
-    .flatMap((event) => [event, ...trace.effectsOf(event.id)])
-    .find((event): event is HopEvent => event.kind === 'hop' && isTxn(event));
-
 const nodeNameAt = (trace: TraceWindow, key: string, us: number): string | undefined =>
   (trace.objectAt(key, us)?.object as Pod | undefined)?.spec.nodeName;
 
@@ -80,8 +74,12 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
       );
   // A watcher of another kube-apiserver can see the Pod before the trace has its record.
   const since = post ?? pod;
-  const queued = about(pod.key, since, ({ verb, to }) => verb === 'ADDED' && to.startsWith('kube-scheduler'));
   const bound = about(pod.key, since, (hop) => isWrite(hop) && hop.label.endsWith('/binding'));
+  const queued = about(
+    pod.key,
+    since,
+    ({ verb, to }) => verb === 'ADDED' && to.startsWith(bound?.from ?? 'kube-scheduler'),
+  );
   const assigned = about(pod.key, since, ({ verb, to }) => verb === 'ADDED' && to.startsWith('kubelet/'));
   const started = about(pod.key, assigned, ({ verb }) => verb === 'StartContainer');
   const { kind } = owner.object;
@@ -97,19 +95,20 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
     .flatMap(({ key }) => ((trace.objectHistory(key)[0]?.atUs ?? 0) >= (command ?? pod).atUs ? key : []));
   const [owned, own] = [owner, pod].map(({ key }) => ({ params, omitted, record: key }));
   // A controller and the scheduler each watch the API, and then write to it.
-  const turn = (write: HopEvent | undefined) => ({
+  const turn = (event: HopEvent | undefined, write: HopEvent | undefined) => ({
     ...own,
     ...confirmed(write),
     stops: [write?.to ?? '', write?.from ?? '', write?.to ?? ''],
+    legs: [observedAll([event]), observedAll([write])],
     at: write?.from ?? '',
   });
   const { from: kubelet = '', to: runtime = '' } = started ?? {};
   return [
     ...stepOf(command, 'submit', { ...owned, ...confirmed(command), at: cardOfPart(command?.from ?? '') }),
-    ...stepOf(txnOf(trace, command), 'store', { ...owned, ...confirmed(command) }),
-    ...(isDirect ? [] : stepOf(post, 'create', turn(post))),
+    ...stepOf(etcdCallOf(trace, command), 'store', { ...owned, ...confirmed(command) }),
+    ...(isDirect ? [] : stepOf(post, 'create', turn(triggerOf(trace, post), post))),
     ...(bound
-      ? stepOf(bound, 'bind', { ...turn(bound), marks: [`nodes/${node}`] })
+      ? stepOf(bound, 'bind', { ...turn(queued, bound), marks: [`nodes/${node}`] })
       : stepOf(queued, 'queue', own)),
     ...stepOf(assigned, 'assign', {
       ...own,

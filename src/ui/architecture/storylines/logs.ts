@@ -1,5 +1,6 @@
 /** The storyline of the log pipeline: one line, and what each stage adds to it. */
 import { timeText } from '../../../kube/notation/time.ts';
+import { allOf, type Evidence, inferred, observed } from '../../../protocol/evidence.ts';
 import { EPOCH_SECONDS } from '../../../protocol/epoch.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
@@ -44,7 +45,15 @@ export const logStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const { read: first, received, indexed, searchableUs } = logJourneyOf(trace, line, nowUs);
   const app = appNameOf(trace, pod, read.atUs);
   const source = { name: 'pod', value: name, colour: colourOfName(trace, app) };
-  const at = (title: string, icon: IconName, kept: readonly Field[], added: readonly Field[]) => ({
+  const printed = observed(line);
+  const at = (
+    title: string,
+    icon: IconName,
+    evidence: Evidence,
+    kept: readonly Field[],
+    added: readonly Field[],
+  ) => ({
+    evidence,
     params: { app },
     form: showForm('log', pod, {
       flags: [`reached:${title === 'stdout' ? 'file' : title}`],
@@ -55,6 +64,7 @@ export const logStoryline: StorylineReader = (trace, beginUs, nowUs) => {
       title,
       icon,
       text: line.text,
+      evidence: allOf(printed, ...(evidence === printed ? [] : [evidence])),
       fields: [...kept, ...added.map((one) => ({ ...one, isNew: true }))],
     } as const,
   });
@@ -62,25 +72,43 @@ export const logStoryline: StorylineReader = (trace, beginUs, nowUs) => {
     { name: 'time', value: timeText(line.atUs, EPOCH_SECONDS) },
     { name: 'path', value: '/var/log/pods' },
   ];
+  const cite = (hop: HopEvent | undefined) => observed(hop ?? first ?? read);
   const sender = { name: 'from', value: `Filebeat, ${lastSegmentOf(read.to)}` };
   return [
     ...stepOf(first, 'print', {
-      ...at('stdout', 'client', [], []),
+      ...at('stdout', 'client', printed, [], []),
       atUs: line.atUs,
       stops: [pod, read.to],
       at: pod,
       pinned: [pod],
     }),
-    ...stepOf(first, 'file', { ...at('file', 'file', [], file), stops: [read.to] }),
+    ...stepOf(first, 'file', { ...at('file', 'file', printed, [], file), stops: [read.to] }),
     ...stepOf(first, 'read', {
-      ...at('filebeat', 'packet', [], [source, { name: 'namespace', value: namespace }]),
+      ...at(
+        'filebeat',
+        'packet',
+        cite(first && trace.answerOf(first.id)),
+        [],
+        [source, { name: 'namespace', value: namespace }],
+      ),
       stops: [read.to, cardOfPart(read.from)],
       peers: 'filebeat',
     }),
-    ...stepOf(received, 'ship', at('logstash', 'filter', [source], [sender])),
-    ...stepOf(indexed, 'index', at('shard', 'etcd', [source], indexFieldsOf(trace, indexed, nowUs))),
+    ...stepOf(received, 'ship', at('logstash', 'filter', cite(received), [source], [sender])),
+    ...stepOf(
+      indexed,
+      'index',
+      at('shard', 'etcd', cite(indexed), [source], indexFieldsOf(trace, indexed, nowUs)),
+    ),
     ...stepOf(searchableUs === undefined ? undefined : indexed, 'search', {
-      ...at('search', 'search', [source], [{ name: 'query', value: app }]),
+      // Kibana has no Pod in the model, so no query is sent.
+      ...at(
+        'search',
+        'search',
+        inferred('illustration', [cite(indexed)]),
+        [source],
+        [{ name: 'query', value: app }],
+      ),
       stops: [cardOfPart(indexed?.to ?? ''), 'kibana'],
       isLast: true,
     }),

@@ -1,4 +1,6 @@
 /** The storyline of Prometheus: a scrape, its samples, and an alert if there is one. */
+import { watchEventOf } from '../../cluster-model/objects/write-messages.ts';
+import { allOf, observed, observedAll, stateOf } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { showForm } from '../../narration/direction.ts';
 import { SCRAPE_TIMEOUT_IN_US, scrapesOf } from '../../forms/observability/alert-history.ts';
@@ -65,15 +67,18 @@ function alertStepOf(trace: TraceWindow, last: HopEvent, prometheus: string, us:
 /** The samples of the target's first counter or, if it has none or is down, of `up`. */
 function seriesOf(trace: TraceWindow, prometheus: string, target: string, app: string, us: number): Series {
   const scrapes = scrapesOf(trace, prometheus, target, us - SAMPLES_IN_US, us);
+  const storedUsOf = (atUs: number) => Math.min(us, atUs + SECOND_IN_US);
   const counterAt = (atUs: number) =>
-    viewStateDetailOf(trace.viewStateAt(prometheus, Math.min(us, atUs + SECOND_IN_US)), 'prometheus')
-      ?.counters[target];
+    viewStateDetailOf(trace.viewStateAt(prometheus, storedUsOf(atUs)), 'prometheus')?.counters[target];
   const name = scrapes.every(({ code }) => code === '200') ? counterAt(us)?.name : undefined;
   const samples = scrapes.flatMap(({ atUs, code }) => {
     const value = name === undefined ? Number(code === '200') : counterAt(atUs)?.value;
     return value === undefined ? [] : [[`${Math.round(atUs / SECOND_IN_US)} s`, value] as const];
   });
-  return { kind: 'series', app, name: name ?? 'up', samples };
+  const [state = stateOf(prometheus), ...later] = scrapes.map(({ atUs }) =>
+    stateOf(prometheus, storedUsOf(atUs)),
+  );
+  return { kind: 'series', app, name: name ?? 'up', samples, evidence: allOf(state, ...later) };
 }
 
 const TARGET_GROUPS = {
@@ -91,26 +96,46 @@ function targetsOf(trace: TraceWindow, prometheus: string, n: number, us: number
     counts.set(group, (counts.get(group) ?? 0) + Number(count));
   }
   const fields = [...counts].map(([name, count]) => ({ name: `group.${name}`, value: String(count) }));
-  return { kind: 'listing', title: 'targets', params: { n }, icon: 'search', fields };
+  return {
+    kind: 'listing',
+    title: 'targets',
+    params: { n },
+    icon: 'search',
+    fields,
+    evidence: stateOf(prometheus, us),
+  };
 }
 
-/** The cards that Prometheus has scraped lately. */
-function scrapedCardsOf(trace: TraceWindow, prometheus: string, us: number): readonly string[] {
+/** The cards that Prometheus has scraped lately, each with its latest scrape. */
+function scrapedCardsOf(trace: TraceWindow, prometheus: string, us: number): NonNullable<Step['others']> {
   const indexAt = (at: number) => countUpTo(trace.hops, at, ({ atUs }) => atUs);
   const ends = trace.hops
     .slice(indexAt(us - SCRAPE_WINDOW_IN_SECONDS * SECOND_IN_US), indexAt(us))
     .filter(({ from, verb, label }) => from === prometheus && verb === 'GET' && label.startsWith('/metrics'))
-    .map((hop) => cardOfPart((deliveryTo(trace, hop, us) ?? hop).to));
-  return [...new Set(ends)].filter((id) => !id.startsWith('kernel/') && id !== cardOfPart(prometheus));
+    .map((hop) => [cardOfPart((deliveryTo(trace, hop, us) ?? hop).to), observed(hop)] as const);
+  return [...new Map(ends)]
+    .filter(([id]) => !id.startsWith('kernel/') && id !== cardOfPart(prometheus))
+    .map(([card, evidence]) => ({ card, evidence }));
 }
 
-function responseOf({ app, name, samples }: Series, code: string): Listing {
+function responseOf(
+  { app, name, samples, evidence }: Series,
+  scrape: HopEvent,
+  response: HopEvent | undefined,
+): Listing {
   const [, value] = (name !== 'up' && samples.at(-1)) || [];
   const fields = [
-    { name: 'GET /metrics', value: code },
+    { name: 'GET /metrics', value: response?.verb ?? '…' },
     ...(value === undefined ? [] : [{ name, value: String(value), isNew: true }]),
   ];
-  return { kind: 'listing', title: 'response', params: { app }, icon: 'packet', fields };
+  return {
+    kind: 'listing',
+    title: 'response',
+    params: { app },
+    icon: 'packet',
+    fields,
+    evidence: allOf(observed(scrape, response), evidence),
+  };
 }
 
 export const scrapeStoryline: StorylineReader = (trace, beginUs, nowUs) => {
@@ -123,21 +148,26 @@ export const scrapeStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const own = { params: { app, n: detail?.targetCount ?? 0 }, form: showForm('alert', target) };
   const response = responseTo(trace, sent, nowUs);
   const corner = seriesOf(trace, sent.from, target, app, nowUs);
-  const marks = scrapedCardsOf(trace, sent.from, nowUs);
+  const scraped = scrapedCardsOf(trace, sent.from, nowUs);
+  const marks = scraped.map(({ card }) => card);
+  const discovery = watchEventOf(trace, sent.from, target, sent.atUs);
   const requests = [
     ...stepOf(sent, 'discover', {
       ...own,
       passing: marks,
       stops: ['kube-apiserver', prometheus],
+      evidence: observedAll([discovery]) ?? stateOf(sent.from, nowUs),
+      legs: [observedAll([discovery])],
       corner: targetsOf(trace, sent.from, own.params.n, nowUs),
     }),
     ...stepOf(scrape, 'scrape', {
       ...own,
-      corner: responseOf(corner, response?.verb ?? '…'),
+      corner: responseOf(corner, scrape, response),
+      response,
       pinned: [target],
       marks,
       by: prometheus,
-      others: marks.filter((id) => id !== target),
+      others: scraped.filter(({ card }) => card !== target),
     }),
   ];
   if (response === undefined && nowUs < sent.atUs + SCRAPE_TIMEOUT_IN_US) return requests;

@@ -137,11 +137,19 @@ function callStepsOf(trace: TraceWindow, hop: HopEvent, entrance: string): reado
     : stepOf(hop, 'call', { params, pinned: [from, to] });
 }
 
+/** The hop that hands the response to the sender of a request. */
+export const deliveredResponseOf = (
+  trace: TraceWindow,
+  request: HopEvent,
+  nowUs: number,
+): HopEvent | undefined =>
+  trace
+    .byExchange(request.exchange)
+    .find((hop) => hop.id > request.id && hop.to === request.from && !isHandshake(hop) && hop.atUs <= nowUs);
+
 /** The response, or that none has come. */
 function endingOf(trace: TraceWindow, first: HopEvent, nowUs: number): readonly Step[] {
-  const response = trace
-    .byExchange(first.exchange)
-    .find((hop) => hop.to === CLIENTS && !isHandshake(hop) && hop.atUs <= nowUs);
+  const response = deliveredResponseOf(trace, first, nowUs);
   const ending = { stops: [CLIENTS], isLast: true };
   if (response === undefined)
     return nowUs < first.atUs + PATIENCE_IN_US ? [] : stepOf(first, 'stuck', { ...ending, isFailure: true });
@@ -163,7 +171,10 @@ function requestStepsOf(trace: TraceWindow, first: HopEvent, nowUs: number): rea
   const distinct = calls.filter(
     (hop, i) => hop.verb !== calls[i + 1]?.verb || hop.from !== calls[i + 1]?.from,
   );
-  const steps = distinct.slice(0, CALLS_MAX).flatMap((hop) => callStepsOf(trace, hop, first.to));
+  const steps = distinct
+    .slice(0, CALLS_MAX)
+    .flatMap((hop) => callStepsOf(trace, hop, first.to))
+    .map((step) => ({ ...step, response: deliveredResponseOf(trace, step.hop, nowUs) }));
   const unanswered = stepOf(first, 'arrive', {
     params: { node: lastSegmentOf(first.to) },
     pinned: [first.to],

@@ -1,4 +1,5 @@
 /** The steps of a storyline: the stops of a layer's path. */
+import { type Cited, type Evidence, observed } from '../../../protocol/evidence.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Direction } from '../../narration/direction.ts';
@@ -7,7 +8,13 @@ import { cardOfPart } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { ComponentKind } from '../model/components.ts';
 
-export interface Step {
+export interface Step extends Cited {
+  /** The message that it was read from. Unless it says otherwise, it cites that. */
+  readonly hop: HopEvent;
+  /** For a step with several messages: what each line between its stops cites. One without evidence stays unlit. */
+  readonly legs?: readonly (Evidence | undefined)[];
+  /** The response to its message, once that has been sent. */
+  readonly response?: HopEvent | undefined;
   /** Its texts are `architecture.step.<id>`. */
   readonly id: string;
   readonly params: NonNullable<Text['params']>;
@@ -16,7 +23,7 @@ export interface Step {
   /** The card that gets its number, if that is not the last one. */
   readonly at?: string;
   /** Further cards that the first one calls in the same step. Only those with a line are lit. */
-  readonly others?: readonly string[];
+  readonly others?: readonly (Cited & { readonly card: string })[];
   /** All cards of this kind take part. */
   readonly peers?: ComponentKind;
   /** Cards that it lights without a number, with the action `architecture.step.<id>.mark` if there is one. */
@@ -53,5 +60,7 @@ export type StorylineReader = (trace: TraceWindow, beginUs: number, nowUs: numbe
 
 /** A list with the hop's step, or an empty one if there is no such hop yet. */
 export function stepOf(hop: HopEvent | undefined, id: string, more: Partial<Step> = {}): readonly Step[] {
-  return hop ? [{ id, params: {}, stops: [hop.from, hop.to].map(cardOfPart), atUs: hop.atUs, ...more }] : [];
+  if (hop === undefined) return [];
+  const stops = [hop.from, hop.to].map(cardOfPart);
+  return [{ id, hop, stops, evidence: observed(hop), params: {}, atUs: hop.atUs, ...more }];
 }

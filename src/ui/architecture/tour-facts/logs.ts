@@ -1,5 +1,7 @@
 /** Reads the pictures of the log pipeline. */
 import { timeText } from '../../../kube/notation/time.ts';
+import { observed } from '../../../protocol/evidence.ts';
+import { arrowsOf } from './citations.ts';
 import { EPOCH_SECONDS } from '../../../protocol/epoch.ts';
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { linesOfPod, logJourneyOf } from '../../forms/parts/log-journey.ts';
@@ -13,7 +15,8 @@ import { appPodsOf, NODES_MAX, runtimeOf, type Source } from './source.ts';
 /** The latest lines may still be on their way to Elasticsearch. */
 const RECENT_LINES_MAX = 12;
 
-const timedOf = ({ text, atUs }: LogEvent): TimedLine => ({
+const timedOf = ({ id, text, atUs }: LogEvent): TimedLine => ({
+  evidence: observed(id),
   text,
   time: timeText(atUs, EPOCH_SECONDS).slice(11, 19),
 });
@@ -26,7 +29,9 @@ function storedLinesOf({ trace, us }: Source): readonly PodLine[] {
     const recent = own.slice(-RECENT_LINES_MAX);
     const at = recent.findLastIndex((one) => logJourneyOf(trace, one, us).searchableUs !== undefined);
     const [line, earlier] = [recent[at], recent.slice(Math.max(0, at - 2), at).map(timedOf)];
-    return line ? { pod, ...timedOf(line), earlier } : [];
+    const { read, received, indexed } = logJourneyOf(trace, line, us);
+    const arrows = arrowsOf({ read: read && trace.answerOf(read.id), ship: received, index: indexed });
+    return line && arrows ? { pod, ...timedOf(line), earlier, arrows } : [];
   });
   const nodes = [...new Set(found.map(({ pod }) => pod.node))].slice(0, NODES_MAX);
   const front = frontPodAt(trace, us);

@@ -2,12 +2,13 @@
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Write, writesOf } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import { clusterAt } from '../../replay/parts/places.ts';
-import { nextHop, SECOND_IN_US } from '../../trace/hop-search.ts';
+import { isWrite, nextHop, SECOND_IN_US } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { FederationSource } from '../federation-source.ts';
 import type { World } from '../model/inventory.ts';
@@ -57,17 +58,23 @@ export function replicaOf(source: Source): { cluster: Snapshot; object: Pod; pod
   return object && { cluster, object, pod: tourPodOf(object, cluster) };
 }
 
-/** The name of the runtime that has started the new replica's container. */
-export function runtimeOf(source: Source): string | undefined {
-  const [{ trace, scaledUs, us }, key] = [source, replicaOf(source)?.pod.key];
-  const call = nextHop(
-    trace,
-    { atUs: scaledUs },
-    us,
-    ({ verb, subject }) => verb === 'StartContainer' && subject === key,
+/** The first message about the new replica that passes a test. */
+export function replicaHopOf(source: Source, test: (hop: HopEvent) => boolean): HopEvent | undefined {
+  const key = scalingWritesOf(source).find(isPodWrite)?.key;
+  return nextHop(
+    source.trace,
+    { atUs: source.scaledUs },
+    source.us,
+    (hop) => hop.subject === key && test(hop),
   );
-  return call?.to.split('/')[0];
 }
+
+export const bindingOf = (source: Source): HopEvent | undefined =>
+  replicaHopOf(source, (hop) => isWrite(hop) && hop.label.endsWith('/binding'));
+
+/** The name of the runtime that has started the new replica's container. */
+export const runtimeOf = (source: Source): string | undefined =>
+  replicaHopOf(source, ({ verb }) => verb === 'StartContainer')?.to.split('/')[0];
 
 /** The user's lasting Pods, by node. */
 export const appPodsOf = (cluster: Snapshot): readonly TourPod[] =>
@@ -81,7 +88,10 @@ export const appPodsOf = (cluster: Snapshot): readonly TourPod[] =>
 export const neighboursOf = ({ key, node }: TourPod, cluster: Snapshot): readonly TourPod[] =>
   appPodsOf(cluster).filter((one) => one.node === node && one.key !== key);
 
-/** The system's Pods count too. */
-export const podCountOn = (node: string, cluster: Snapshot): number =>
-  cluster.index.list<Pod>('pods').filter(({ object }) => object.spec.nodeName === node && isPodActive(object))
-    .length;
+/** A node's Pods besides `shown`. The system's Pods count too. */
+export const otherPodsOn = (node: string, cluster: Snapshot, shown: readonly TourPod[]): readonly TourPod[] =>
+  cluster.index
+    .list<Pod>('pods')
+    .filter(({ object }) => object.spec.nodeName === node && isPodActive(object))
+    .filter(({ key }) => !shown.some((pod) => pod.key === key))
+    .map(({ object }) => tourPodOf(object, cluster));

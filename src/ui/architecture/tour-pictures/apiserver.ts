@@ -17,21 +17,24 @@ import { HUB, ON_HUB, PAPER } from '../../pictures/map/look.ts';
 import { bold, centred, code, icon, inkOf, surface, TONES, word } from '../../shapes/basics.ts';
 import type { Gate } from '../../shapes/poses/pose.ts';
 import { spanOf } from '../../shapes/timing.ts';
-import { after, API_HUB, type Picture, podSheetOf, type TourPod, WELL } from './parts.ts';
+import { after, API_HUB, type Arrows, type Picture, podSheetOf, type TourPod, WELL } from './parts.ts';
 
 export interface CheckedRequest {
   readonly gates: readonly Gate[];
   readonly user: string;
+  /** Its verb and resource. */
+  readonly access: string;
+  readonly arrows: Arrows<'request' | 'checks' | 'store'>;
   readonly pod: TourPod;
 }
 
 /** The request, each gate and the write have a turn. */
 const TURNS = 5;
 
-function drawRequest(board: Board, { gates, user, pod }: CheckedRequest): Rect {
+function drawRequest(board: Board, { gates, user, access, pod, arrows }: CheckedRequest): Rect {
   const { t, font } = board;
   const area = board.area([0, 0, 310, 414], [0, 0, 360, 130]);
-  const values = { authentication: user, authorization: 'create pods', admission: `Pod ${pod.name}` };
+  const values = { authentication: user, authorization: access, admission: `Pod ${pod.name}` };
   const rows = gates.map(({ id }) =>
     row(
       { grow: 1, gap: board.pick(12, 8), padding: [0, board.pick(12, 8)], paint: WELL },
@@ -48,7 +51,7 @@ function drawRequest(board: Board, { gates, user, pod }: CheckedRequest): Rect {
     name: t('architecture.request.title'),
     symbol: 'packet',
   });
-  board.put(column({ id: 'request parts', gap: board.pick(10, 4) }, ...rows), inner);
+  board.put(column({ id: 'request parts', evidence: arrows.checks, gap: board.pick(10, 4) }, ...rows), inner);
   return area;
 }
 
@@ -96,7 +99,7 @@ function drawGates(board: Board, gates: readonly Gate[]): readonly Rect[] {
 export const gatesPicture =
   (request: CheckedRequest): Picture =>
   (board) => {
-    const [{ t, font }, { gates, pod }] = [board, request];
+    const [{ t, font }, { gates, pod, arrows }] = [board, request];
     const sender = drawRequest(board, request);
     const store = board.area([430, 0, 850, 124], [0, 480, 360, 68]);
     const server = board.area([430, 190, 850, 350], [0, 178, 360, 256]);
@@ -122,6 +125,7 @@ export const gatesPicture =
     const exit = board.pick(point(turn.x, server.y), point(x, bottomOf(server)));
     const cargo = cargoBox(pod.colour);
     board.trail('create', [board.pick(point(rightOf(sender), y), point(x, bottomOf(sender))), entrance], {
+      evidence: arrows.request,
       cargo,
       verb: t('architecture.create'),
       number: 1,
@@ -129,12 +133,23 @@ export const gatesPicture =
     });
     for (const [i, gate] of stops.entries()) {
       const way = wayBetween(stops[i - 1] ?? rectAround(entrance, 0.1, 0.1), gate);
-      board.trail(`to gate ${i}`, way, { cargo, colour: ON_HUB, turn: [i + 1, TURNS] });
+      board.trail(`to gate ${i}`, way, {
+        evidence: arrows.checks,
+        cargo,
+        colour: ON_HUB,
+        turn: [i + 1, TURNS],
+      });
     }
     const [from, to] = spanOf(4, TURNS);
     const out = board.pick([point(rightOf(last), y), turn, exit], [point(x, bottomOf(last)), exit]);
-    board.trail('from gates', out, { colour: ON_HUB, hasArrow: false, span: [from, (from + to) / 2] });
+    board.trail('from gates', out, {
+      evidence: arrows.checks,
+      colour: ON_HUB,
+      isHeadless: true,
+      span: [from, (from + to) / 2],
+    });
     board.trail('store', [exit, point(exit.x, board.pick(bottomOf(store), store.y))], {
+      evidence: arrows.store,
       cargo,
       verb: t('architecture.store'),
       number: 2,

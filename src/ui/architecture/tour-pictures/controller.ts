@@ -1,4 +1,5 @@
 /** The ReplicaSet controller sets its Pods against the desired replicas, and creates the one that is missing. */
+import { allOf, counted, type Evidence } from '../../../protocol/evidence.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rightOf, rowOf } from '../../diagram/geometry.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
@@ -21,6 +22,7 @@ import { bold, centred, code, icon, INK, inkOf, surface, tint, TONES, word } fro
 import { recordPaint } from '../../shapes/things/record.ts';
 import {
   after,
+  type Arrows,
   drawControlPlane,
   type Picture,
   podLineBox,
@@ -35,6 +37,8 @@ const COLUMNS_MAX = 3;
 const OTHER_KINDS = ['Deployment', 'Job', 'Node', 'EndpointSlice'];
 
 export interface Shortfall {
+  readonly replicaSet: Evidence;
+  readonly arrows: Arrows<'watch' | 'create' | 'store'>;
   readonly desired: number;
   readonly existing: readonly TourPod[];
   readonly created: TourPod;
@@ -61,7 +65,7 @@ function actualBox(board: Board, pod: TourPod | undefined, index: number): Box {
 }
 
 /** Each desired replica is above its Pod. Returns the place of the last, which has none. */
-function drawComparison(board: Board, { desired, existing, created }: Shortfall): Rect {
+function drawComparison(board: Board, { replicaSet, desired, existing, created, arrows }: Shortfall): Rect {
   const { font, t } = board;
   const count = Math.min(desired, COLUMNS_MAX);
   const shown = existing.slice(0, Math.max(0, count - (desired - existing.length)));
@@ -75,7 +79,7 @@ function drawComparison(board: Board, { desired, existing, created }: Shortfall)
   ];
   const countBox = (id: 'desired' | 'actual', n: number, colour: string) =>
     centred(
-      { id },
+      { id, evidence: id === 'desired' ? replicaSet : counted(existing) },
       bold(String(n), board.pick(46, 30), colour),
       bold(t(`architecture.${id}`), font.value, colour),
     );
@@ -99,7 +103,8 @@ function drawComparison(board: Board, { desired, existing, created }: Shortfall)
     board.trail(`match ${i}`, way, {
       colour: pod ? TONES.good : TONES.warning,
       width: 2.5,
-      hasArrow: false,
+      evidence: pod ? allOf(replicaSet, pod.evidence) : replicaSet,
+      isHeadless: true,
       turn: [1, TURNS],
     });
     const mark = pod
@@ -110,7 +115,8 @@ function drawComparison(board: Board, { desired, existing, created }: Shortfall)
         );
     board.label(`mark ${i}`, after(1, TURNS, mark), point(way[0].x, (way[0].y + way[1].y) / 2));
   }
-  const compare = board.verbBox(t('architecture.compare'), API_COLOUR, 2);
+  // The controller compares while it handles the watch event.
+  const compare = board.verbBox(t('architecture.compare'), API_COLOUR, arrows.watch, 2);
   board.label('compare', after(0, TURNS, compare), board.pick(board.at(578, 233), board.at(58, 408)));
   return pods.at(-1) ?? below;
 }
@@ -118,9 +124,9 @@ function drawComparison(board: Board, { desired, existing, created }: Shortfall)
 export const reconcilePicture =
   (shortfall: Shortfall): Picture =>
   (board) => {
-    const [{ t, font, isNarrow }, { desired, existing, created }] = [board, shortfall];
+    const [{ t, font, isNarrow }, { replicaSet, desired, existing, created, arrows }] = [board, shortfall];
     const { app, colour } = created;
-    const owner = { key: 'owner', kind: 'ReplicaSet', name: app, colour };
+    const owner = { key: 'owner', kind: 'ReplicaSet', name: app, colour, evidence: replicaSet };
     const hub = drawControlPlane(
       board,
       (isNarrow ? row : column)(
@@ -133,6 +139,7 @@ export const reconcilePicture =
         ),
       ),
       126,
+      arrows.store,
     );
     const manager = board.area([480, 0, 800, 540], [0, 226, 360, 322]);
     drawPanel(board, manager, {
@@ -162,6 +169,7 @@ export const reconcilePicture =
       );
     const watch = wayBetween(hub, manager, 0, board.pick(0.2, 0.12));
     board.trail('watch', watch, {
+      evidence: arrows.watch,
       number: 1,
       verb: t('map.watch'),
       isDotted: true,
@@ -173,6 +181,7 @@ export const reconcilePicture =
       ? wayBetween(manager, hub, 0, 0.62)
       : [point(x, bottomOf(missing)), point(x, y), point(rightOf(hub), y)];
     board.trail('create', way, {
+      evidence: arrows.create,
       number: 3,
       verb: t('architecture.create'),
       turn: [2, TURNS],

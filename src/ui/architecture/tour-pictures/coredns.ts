@@ -1,4 +1,5 @@
 /** CoreDNS keeps a DNS record for each Service, and answers a Pod's query from those. */
+import type { Evidence } from '../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
 import { envelope, HIGHLIGHT } from '../../forms/parts/marks.ts';
@@ -19,6 +20,7 @@ import { centred, code, inkOf, word } from '../../shapes/basics.ts';
 import {
   after,
   arrowBox,
+  type Arrows,
   CARD,
   drawAddOn,
   drawControlPlane,
@@ -44,6 +46,8 @@ export interface Resolution {
   readonly query: string;
   readonly answer: string;
   readonly records: readonly DnsRecord[];
+  readonly arrows: Arrows<'watch' | 'query' | 'answer'>;
+  readonly storing: Evidence | undefined;
 }
 
 function serviceBox(board: Board, record: DnsRecord): Box {
@@ -59,11 +63,12 @@ function serviceBox(board: Board, record: DnsRecord): Box {
     : { ...sheetBox(board, sheet, fieldBox(board, 'clusterIP', record.address)), gap: 0 };
 }
 
-function recordBox(board: Board, { key, name, colour, domain, address, isFound }: DnsRecord): Box {
+function recordBox(board: Board, { key, name, colour, domain, address, isFound, evidence }: DnsRecord): Box {
   const { font } = board;
   return column(
     {
       id: `dns ${key}`,
+      evidence,
       gap: board.pick(6, 0),
       justify: 'centre',
       padding: [0, board.pick(16, 8)],
@@ -72,7 +77,7 @@ function recordBox(board: Board, { key, name, colour, domain, address, isFound }
     row({}, code(name, isFound ? font.large : font.value, inkOf(colour)), word(domain, font.text, SOFT)),
     row(
       { gap: 8 },
-      arrowBox(board, isFound ? COLOUR : SOFT),
+      arrowBox(board, isFound ? COLOUR : SOFT, evidence),
       row(
         { padding: [0, 5], ...(isFound && { paint: HIGHLIGHT }) },
         code(address, isFound ? font.large : font.value),
@@ -82,13 +87,14 @@ function recordBox(board: Board, { key, name, colour, domain, address, isFound }
 }
 
 export const lookupPicture =
-  ({ pod, neighbours, query, answer, records }: Resolution): Picture =>
+  ({ pod, neighbours, query, answer, records, arrows, storing }: Resolution): Picture =>
   (board) => {
     const { t, font, isNarrow } = board;
     const hub = drawControlPlane(
       board,
       column({ gap: board.pick(7, 3) }, ...records.map((one) => serviceBox(board, one))),
       116,
+      storing,
     );
     const server = board.area([460, 0, 400, 540], [0, 206, 360, 186]);
     const inner = drawAddOn(
@@ -105,6 +111,7 @@ export const lookupPicture =
     const client = board.put(runningBox(board, pod), board.area([1084, 48, 182, 380], [100, 462, 252, 78]));
     if (!isNarrow) board.put(neighboursBox(board, neighbours), board.area([1084, 440, 182, 88]));
     board.trail('watch', wayBetween(hub, server), {
+      evidence: arrows.watch,
       number: 1,
       verb: t('map.watch'),
       isDotted: true,
@@ -125,12 +132,14 @@ export const lookupPicture =
             ),
           };
     board.trail('query', wayBetween(client, found, 0, board.pick(0.06, 0.1)), {
+      evidence: arrows.query,
       ...packet,
       ...labelled(t('architecture.dns.query'), query, 'above', 125),
       number: 2,
       turn: [1, TURNS],
     });
     board.trail('answer', wayBetween(found, client, 0, board.pick(0.92, 0.35)), {
+      evidence: arrows.answer,
       ...packet,
       ...labelled(t('architecture.dns.answer'), answer, 'below', 188),
       number: 3,

@@ -1,4 +1,5 @@
 /** Elasticsearch stores each line as a document and indexes its fields. Kibana searches that index. */
+import { type Evidence, inferred } from '../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { bottomOf, type Point, point, type Rect, rightOf } from '../../diagram/geometry.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
@@ -7,6 +8,7 @@ import type { Board } from '../../pictures/map/board.ts';
 import { blockBox } from '../../pictures/map/board-shapes.ts';
 import { bold, code, icon, inkOf } from '../../shapes/basics.ts';
 import {
+  carriersOf,
   ELASTICSEARCH,
   eventBox,
   idBox,
@@ -45,7 +47,14 @@ const termBox = (board: Board, { value, colour, lines }: Term, isFound = false):
       paint: isFound ? FOUND : CARD,
     },
     row({ width: board.font.title * (value.length > 4 ? 3.8 : 2.2) }, code(value, board.font.title, colour)),
-    arrowBox(board, LOG_COLOUR),
+    arrowBox(
+      board,
+      LOG_COLOUR,
+      carriersOf(
+        lines.map(([, line]) => line),
+        'index',
+      ),
+    ),
     ...lines.map(([i, { pod }]) => idBox(board, i, pod.colour)),
   );
 
@@ -61,7 +70,7 @@ function drawBracket(board: Board, id: string, list: Rect, side: 1 | -1): Point 
     point(x, bottomOf(list)),
     point(x - side * 9, bottomOf(list)),
   ];
-  board.trail(id, points, { colour: LOG_COLOUR, width: 3, hasArrow: false });
+  board.trail(id, points, { colour: LOG_COLOUR, width: 3, evidence: undefined });
   return point(x, (top + bottomOf(list)) / 2);
 }
 
@@ -90,8 +99,10 @@ export const indexPicture =
       board.area([956, 50, 310, 478], [8, 350, 344, 190]),
     );
     const cargo = column({ gap: 2 }, ...lines.map(({ pod }) => lineCargo(pod.colour)));
+    // One request both stores and indexes a document.
     const trail = (turn: number, verb: string) => ({
       verb,
+      evidence: carriersOf(lines, 'index'),
       number: turn + 1,
       colour: LOG_COLOUR,
       turn: [turn, TURNS] as const,
@@ -110,7 +121,7 @@ export const indexPicture =
     );
   };
 
-function drawResults(board: Board, inner: Rect, { value, lines: found }: Term): void {
+function drawResults(board: Board, inner: Rect, { value, lines: found }: Term, evidence: Evidence): void {
   const { t, font } = board;
   const query = row(
     {
@@ -125,7 +136,7 @@ function drawResults(board: Board, inner: Rect, { value, lines: found }: Term): 
   );
   const hits = found.map(([i, line]) => eventBox(board, `hit ${i}`, line, idBox(board, i, line.pod.colour)));
   const results = column(
-    { grow: 1, gap: board.pick(10, 4) },
+    { evidence, grow: 1, gap: board.pick(10, 4) },
     bold(t('architecture.found', { n: found.length }), font.value),
     ...hits,
   );
@@ -139,6 +150,8 @@ export const searchPicture =
     const [{ t, isNarrow }, terms] = [board, termsOf(lines, 'app')];
     const [sought] = terms;
     if (sought === undefined) return;
+    // Kibana has no Pod in the model, so no query is sent.
+    const evidence = inferred('illustration', [carriersOf(lines, 'index')]);
     const store = board.area([0, 0, 700, 414], [0, 262, 360, 286]);
     drawAddOn(board, store, ELASTICSEARCH);
     const rows = terms.map((term) => termBox(board, term, term === sought));
@@ -165,6 +178,7 @@ export const searchPicture =
         t('architecture.role.kibana'),
       ),
       sought,
+      evidence,
     );
     drawFoldedNodes(board, [...new Set(lines.map(({ pod }) => pod.node))], (node) =>
       lines.flatMap(({ pod }, i) =>
@@ -180,7 +194,7 @@ export const searchPicture =
     );
     const trail = (turn: number, verb: string) => ({
       verb,
-      number: turn + 1,
+      evidence,
       colour: LOG_COLOUR,
       turn: [turn, TURNS] as const,
     });

@@ -1,4 +1,5 @@
 /** etcd's leader replicates one entry, which is committed once a majority has it on disk. */
+import { stateOf } from '../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { mix } from '../../diagram/frame.ts';
 import { point, type Rect } from '../../diagram/geometry.ts';
@@ -17,9 +18,18 @@ import { PANEL_PAINT, PAPER } from '../../pictures/map/look.ts';
 import { bold, centred, code, icon, INK, inkOf, surface, TONES, word } from '../../shapes/basics.ts';
 import type { RaftLogs } from '../../shapes/poses/pose.ts';
 import { recordPaint } from '../../shapes/things/record.ts';
-import { after, API_HUB, CARD, type Picture } from './parts.ts';
+import { after, API_HUB, type Arrows, CARD, type Picture } from './parts.ts';
 
 type Member = RaftLogs['members'][number];
+
+export interface Replication {
+  readonly logs: RaftLogs;
+  /** When the leader committed the entry. */
+  readonly atUs: number;
+  readonly arrows: Arrows<'write' | 'commit'>;
+  /** The message that took the entry to each follower. */
+  readonly appends: Arrows<string>;
+}
 
 const TURNS = 3;
 /** The leader, and then two followers. */
@@ -51,7 +61,11 @@ const diskBox = (isOnDisk: boolean, size: number): Box =>
     isOnDisk && icon('check', size * 0.55, 'var(--s1)'),
   );
 
-function memberBox(board: Board, { name, role, lastIndex, isOnDisk, note }: Member, logs: RaftLogs): Box {
+function memberBox(
+  board: Board,
+  { name, role, lastIndex, isOnDisk, note }: Member,
+  { logs, atUs }: Replication,
+): Box {
   const [{ font, t, isNarrow }, turn] = [board, role ? 0 : 1];
   const entry = (index: number, content: Box | false) =>
     row({ gap: 8, grow: 1, align: 'stretch' }, centred({}, code(String(index), font.text, SOFT)), content);
@@ -77,6 +91,7 @@ function memberBox(board: Board, { name, role, lastIndex, isOnDisk, note }: Memb
   return column(
     {
       id: `member ${name}`,
+      evidence: stateOf(name, atUs),
       gap: board.pick(10, 4),
       padding: board.pick(12, 6),
       paint: surface(mix(PAPER, STORAGE_COLOUR, role ? 0.2 : 0.09), { radius: 12 }),
@@ -106,7 +121,8 @@ function memberBox(board: Board, { name, role, lastIndex, isOnDisk, note }: Memb
 }
 
 /** One disk for each member, and a line after as many as a majority needs. */
-function quorumBox(board: Board, { members, quorum }: RaftLogs): Box {
+function quorumBox(board: Board, { logs: { members, quorum }, atUs }: Replication): Box {
+  const states = members.map(({ name }) => stateOf(name, atUs));
   const { font, t } = board;
   const size = board.pick(42, 32);
   const disks = members
@@ -123,15 +139,16 @@ function quorumBox(board: Board, { members, quorum }: RaftLogs): Box {
     ...disks.slice(0, needed),
   );
   return centred(
-    { id: 'quorum', gap: 5, paint: PANEL_PAINT },
+    { id: 'quorum', evidence: { kind: 'all', of: states }, gap: 5, paint: PANEL_PAINT },
     row({ gap: 10 }, majority, ...disks.slice(needed)),
     bold(quorum.text, font.value, inkOf(TONES[quorum.tone])),
   );
 }
 
 export const replicationPicture =
-  (logs: RaftLogs): Picture =>
+  (replication: Replication): Picture =>
   (board) => {
+    const { logs, arrows, appends } = replication;
     const { t, font } = board;
     const members = logs.members
       .toSorted((a, b) => Number(b.role !== '') - Number(a.role !== ''))
@@ -139,15 +156,19 @@ export const replicationPicture =
     drawStore(board, board.area([0, 0, 1280, 414], [0, 84, 360, 372]));
     const [leader, ...followers] = members.map(
       (member, i): Rect =>
-        board.put(memberBox(board, member, logs), board.area(...(CELLS[i] as [Cell, Cell]))),
+        board.put(memberBox(board, member, replication), board.area(...(CELLS[i] as [Cell, Cell]))),
     );
     if (leader === undefined) return;
     const hub = board.put(hubBox(API_HUB, font.title), board.area([485, 484, 310, 56], [0, 0, 360, 34]));
-    board.put(after(1, TURNS, quorumBox(board, logs)), board.area([930, 428, 350, 112], [0, 464, 360, 84]));
+    board.put(
+      after(1, TURNS, quorumBox(board, replication)),
+      board.area([930, 428, 350, 112], [0, 464, 360, 84]),
+    );
     const cargo = cargoBox(logs.colour);
     const [write, commit] = [wayBetween(hub, leader, 0, 0.42), wayBetween(leader, hub, 0, 0.58)];
     const y = board.pick(board.at(0, 450), board.at(0, 59)).y;
     board.trail('write', write, {
+      evidence: arrows.write,
       cargo,
       number: 1,
       verb: t('map.write'),
@@ -157,6 +178,8 @@ export const replicationPicture =
     });
     for (const [i, follower] of followers.entries())
       board.trail(`replicate ${i}`, wayBetween(leader, follower, 0, board.pick(0.62, 0.5)), {
+        evidence: appends[members[i + 1]?.name ?? ''],
+        labelEvidence: { kind: 'all', of: Object.values(appends) },
         cargo,
         number: 2,
         verb: t('architecture.replicate'),
@@ -165,6 +188,7 @@ export const replicationPicture =
         ...(board.isNarrow && i === 0 && { side: 'left' }),
       });
     board.trail('commit', commit, {
+      evidence: arrows.commit,
       number: 3,
       verb: t('architecture.committed'),
       colour: TONES.good,

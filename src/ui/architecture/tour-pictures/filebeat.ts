@@ -1,4 +1,5 @@
 /** A line goes from a container's stdout to a file on its node, where Filebeat reads it. */
+import { allOf } from '../../../protocol/evidence.ts';
 import { type Box, column, row, text } from '../../diagram/box.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
 import { HIGHLIGHT } from '../../forms/parts/marks.ts';
@@ -48,7 +49,12 @@ function fieldsBox(board: Board, line: PodLine): Box {
       value,
     );
   return (isNarrow ? column : row)(
-    { id: 'event', gap: board.pick(10, 4), align: 'stretch' },
+    {
+      id: 'event',
+      evidence: allOf(line.evidence, line.arrows.read),
+      gap: board.pick(10, 4),
+      align: 'stretch',
+    },
     field('pod', code(pod.name, font.value, inkOf(pod.colour)), true),
     field('node', code(pod.node, font.value), true),
     field('message', row({ padding: [0, 4], paint: HIGHLIGHT }, code(shortLineOf(line), font.value)), false),
@@ -75,7 +81,7 @@ export const readPicture =
     );
     const lineBox = (one: PodLine['earlier'][number], isNew: boolean) =>
       row(
-        { padding: [0, 4], ...(isNew && { paint: HIGHLIGHT }) },
+        { evidence: one.evidence, padding: [0, 4], ...(isNew && { paint: HIGHLIGHT }) },
         text(`${one.time} ${shortLineOf(one)}`, {
           size: font.value,
           isMono: true,
@@ -94,12 +100,13 @@ export const readPicture =
     const agent = board.area([14, 262, 1252, 140], [8, 376, 344, 164]);
     board.put(after(2, TURNS, fieldsBox(board, line)), drawAddOn(board, agent, FILEBEAT));
     const steps = [
-      ['stdout', source, daemon],
-      [t('form.log.write'), daemon, file],
-      [t('form.log.read'), file, agent],
+      ['stdout', source, daemon, line.evidence],
+      [t('form.log.write'), daemon, file, line.evidence],
+      [t('form.log.read'), file, agent, line.arrows.read],
     ] as const;
-    for (const [i, [verb, from, to]] of steps.entries())
+    for (const [i, [verb, from, to, evidence]] of steps.entries())
       board.trail(`step ${i}`, wayBetween(from, to), {
+        evidence,
         verb,
         number: i + 1,
         colour: LOG_COLOUR,
@@ -109,14 +116,15 @@ export const readPicture =
     drawFoldedNodes(
       board,
       others.map((one) => one.pod.node),
-      (node) => [
-        ...others.flatMap(({ pod: own }) =>
-          own.node === node ? blockBox({ ...own, name: own.app }, font.text, { height: 38, width: 64 }) : [],
-        ),
-        arrowBox(board, LOG_COLOUR),
-        chipBox(board, { id: `file ${node}`, name: t('form.log.file'), symbol: 'file' }),
-        arrowBox(board, LOG_COLOUR),
-        closedAddOnBox(board, FILEBEAT, `filebeat ${node}`),
-      ],
+      (node) =>
+        others
+          .filter((one) => one.pod.node === node)
+          .flatMap(({ pod: own, evidence, arrows }) => [
+            blockBox({ ...own, name: own.app }, font.text, { height: 38, width: 64 }),
+            arrowBox(board, LOG_COLOUR, evidence),
+            chipBox(board, { id: `file ${node}`, name: t('form.log.file'), symbol: 'file' }),
+            arrowBox(board, LOG_COLOUR, arrows.read),
+            closedAddOnBox(board, FILEBEAT, `filebeat ${node}`),
+          ]),
     );
   };

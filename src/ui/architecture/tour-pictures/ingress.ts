@@ -1,4 +1,5 @@
 /** The Ingress controller's latest request: the rule that matches it, and the Pod that gets it. */
+import { allOf, type Cited, type Evidence } from '../../../protocol/evidence.ts';
 import type { IngressRule, RoutedRequest } from '../../../protocol/addons/ingress.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { centreOf, point, type Rect, rightOf, rowOf } from '../../diagram/geometry.ts';
@@ -20,12 +21,22 @@ import {
 import { ON_FILL, PAPER, PURPOSES } from '../../pictures/map/look.ts';
 import { bold, centred, code, icon, INK, noteBox, word } from '../../shapes/basics.ts';
 import { lastSegmentOf } from '../../trace/hop-search.ts';
-import { after, API_HUB, CARD, drawAddOn, litWellOf, type Picture, type TourPod, WELL } from './parts.ts';
+import {
+  after,
+  API_HUB,
+  type Arrows,
+  CARD,
+  drawAddOn,
+  litWellOf,
+  type Picture,
+  type TourPod,
+  WELL,
+} from './parts.ts';
 
 const TURNS = 2;
 const { colour: COLOUR } = PURPOSES.traffic;
 
-export interface Route {
+export interface Route extends Cited {
   readonly rule: IngressRule;
   readonly service: string;
   readonly isChosen: boolean;
@@ -36,7 +47,7 @@ export interface Route {
 const valueBox = ({ font }: Board, value: string, isMarked: boolean): Box =>
   row({ padding: [0, 6], ...(isMarked && { paint: HIGHLIGHT }) }, code(elide(value, 13), font.value));
 
-function ruleBox(board: Board, { rule, service, isChosen }: Route, { path }: RoutedRequest): Box {
+function ruleBox(board: Board, { rule, service, isChosen, evidence }: Route, { path }: RoutedRequest): Box {
   const { font, t } = board;
   const verdict = isChosen
     ? ({ text: t('architecture.rule.match'), tone: 'good' } as const)
@@ -46,6 +57,7 @@ function ruleBox(board: Board, { rule, service, isChosen }: Route, { path }: Rou
   return column(
     {
       id: `rule ${rule.id}`,
+      evidence,
       gap: 3,
       justify: 'centre',
       padding: [0, board.pick(12, 7)],
@@ -103,7 +115,12 @@ function usersBox(board: Board, { host, method, path }: RoutedRequest): Box {
 }
 
 export const routingPicture =
-  (routes: readonly Route[], request: RoutedRequest): Picture =>
+  (
+    routes: readonly Route[],
+    request: RoutedRequest,
+    ingress: Evidence,
+    arrows: Arrows<'request' | 'proxy' | 'watch'>,
+  ): Picture =>
   (board) => {
     const [{ t, font, isNarrow }, rule] = [board, routes.find(({ isChosen }) => isChosen)?.rule];
     const controller = board.area([590, 0, 370, 414], [0, 120, 360, 206]);
@@ -114,6 +131,7 @@ export const routingPicture =
     });
     const sheet = {
       key: 'ingress',
+      evidence: ingress,
       kind: 'Ingress',
       name: lastSegmentOf(rule?.source ?? ''),
       colour: COLOUR,
@@ -131,9 +149,13 @@ export const routingPicture =
       isNarrow ? rowOf(area, routes.length, gap) : stackOf(area, routes.length, gap);
     const rules = split(board.area([616, 134, 318, 258], [14, 202, 332, 110]), 8);
     const backends = split(board.area([0, 0, 450, 414], [0, 380, 360, 168]), 12);
-    const users = board.put(usersBox(board, request), board.area([1100, 0, 180, 414], [0, 0, 360, 74]));
+    const users = board.put(
+      { ...usersBox(board, request), evidence: arrows.request },
+      board.area([1100, 0, 180, 414], [0, 0, 360, 74]),
+    );
     const packet = { colour: COLOUR, cargo: envelope('', COLOUR, font.value) };
     board.trail('request', wayBetween(users, controller), {
+      evidence: arrows.request,
       ...packet,
       number: 1,
       verb: t('architecture.request'),
@@ -157,6 +179,7 @@ export const routingPicture =
       );
       if (route.isChosen)
         board.trail('proxy', chosen, {
+          evidence: allOf(arrows.proxy, ingress),
           ...packet,
           at,
           number: 2,
@@ -164,11 +187,13 @@ export const routingPicture =
           turn: [1, TURNS],
           side: board.pick('above', 'left'),
         });
-      else board.trail(`idle ${i}`, idle, { colour: 'var(--line3)', isDashed: true });
+      else
+        board.trail(`idle ${i}`, idle, { evidence: route.evidence, colour: 'var(--line3)', isDashed: true });
     }
     if (isNarrow) return;
     const hub = board.put(hubBox(API_HUB, font.title), board.area([590, 484, 370, 56]));
     board.trail('watch', wayBetween(hub, controller), {
+      evidence: arrows.watch,
       verb: t('architecture.watch.ingress'),
       isDotted: true,
       width: 3,

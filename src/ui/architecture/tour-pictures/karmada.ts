@@ -1,4 +1,5 @@
 /** Karmada divides one Deployment's replicas among its member clusters. */
+import { allOf } from '../../../protocol/evidence.ts';
 import { column, row } from '../../diagram/box.ts';
 import { rowOf } from '../../diagram/geometry.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
@@ -30,24 +31,26 @@ export const divisionPicture =
       sheetBox(board, { ...template, key: 'template', colour }, replicas),
       board.area([14, 50, 512, 140], [8, 32, 344, 92]),
     );
+    const { write } = pose.messages.divide;
     const places = rowOf(
       board.area([14, 280, 512, 122], [8, 184, 344, 90]),
       members.length,
       board.pick(10, 5),
     );
-    for (const [i, { name, deployed = 0 }] of members.entries()) {
+    for (const [i, { name, assigned }] of members.entries()) {
       const share = centred(
-        { id: `share ${name}`, gap: 6, paint: WELL },
+        { id: `share ${name}`, evidence: assigned?.evidence, gap: 6, paint: WELL },
         code(name, font.value),
-        after(0, TURNS, column({}, replicasBox(deployed, colour, board.pick(34, 22)))),
+        after(0, TURNS, column({}, replicasBox(assigned?.replicas ?? 0, colour, board.pick(34, 22)))),
       );
       const label = i === 1 && { number: 1, verb: t('architecture.divide') };
       board.trail(`divide ${name}`, wayBetween(record, board.put(share, places[i] ?? record), 0, 0.5), {
+        evidence: write && allOf(write, template.evidence),
         ...label,
         turn: [0, TURNS],
       });
     }
-    for (const [i, [{ name }, hub]] of drawMembers({ ...pose, board, isTour: true }).entries()) {
+    for (const [i, [{ name, messages }, hub]] of drawMembers({ ...pose, board, isTour: true }).entries()) {
       const way = wayToMember(board, karmada, hub);
       const label =
         i === 0 &&
@@ -57,6 +60,11 @@ export const divisionPicture =
           side: board.pick('above', 'right'),
           at: board.pick(board.at(612, 207), board.at(180, 306)),
         } as const);
-      board.trail(`push ${name}`, way, { ...label, turn: [1, TURNS], cargo: cargoBox(colour) });
+      board.trail(`push ${name}`, way, {
+        evidence: messages.push,
+        ...label,
+        turn: [1, TURNS],
+        cargo: cargoBox(colour),
+      });
     }
   };

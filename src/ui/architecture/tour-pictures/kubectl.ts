@@ -1,4 +1,5 @@
 /** kubectl turns a command and its manifest into an HTTPS request, and prints the response. */
+import { allOf } from '../../../protocol/evidence.ts';
 import { type Box, column, row, text } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rightOf } from '../../diagram/geometry.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
@@ -7,7 +8,7 @@ import type { Board } from '../../pictures/map/board.ts';
 import { API_COLOUR, cargoBox, drawPanel, hubBox, nameBox, SOFT } from '../../pictures/map/board-shapes.ts';
 import { bold, code, icon, INK, inkOf, surface, tint, TONES, word } from '../../shapes/basics.ts';
 import { sheetSurface } from '../../shapes/things/record.ts';
-import { after, API_HUB, type Picture, type TourPod, WELL } from './parts.ts';
+import { after, API_HUB, type Arrows, type Picture, type TourPod, WELL } from './parts.ts';
 
 export interface Exchange {
   /** Such as `kubectl create -f hello.yaml`. */
@@ -19,6 +20,7 @@ export interface Exchange {
   readonly apiVersion: string;
   readonly kind: string;
   readonly pod: TourPod;
+  readonly arrows: Arrows<'command' | 'request' | 'response' | 'output'>;
 }
 
 const TURNS = 3;
@@ -31,12 +33,12 @@ const marked = (content: string, size: number, paint = HIGHLIGHT, ink = INK): Bo
 
 /** Returns the rows that become the method, the path and the body. */
 function drawSources(board: Board, exchange: Exchange): readonly Rect[] {
-  const [{ font }, { command, output, apiVersion, kind, pod }] = [board, exchange];
+  const [{ font }, { command, output, apiVersion, kind, pod, arrows }] = [board, exchange];
   const [program = '', verb = '', ...rest] = command.split(' ');
   const [padding, size] = [[0, board.pick(14, 8)] as const, font.value];
   const line = board.put(
     row(
-      { id: 'command', gap: size * 0.4, padding, paint: TERMINAL },
+      { id: 'command', evidence: arrows.command, gap: size * 0.4, padding, paint: TERMINAL },
       code(`$ ${program}`, size, ON_TERMINAL),
       marked(verb, size, AMBER, ON_AMBER),
       code(rest.join(' '), size, ON_TERMINAL),
@@ -48,7 +50,14 @@ function drawSources(board: Board, exchange: Exchange): readonly Rect[] {
   const kindPaint = surface(tint(API_COLOUR, 0.22), { radius: 5 });
   board.put(
     column(
-      { id: 'manifest', gap: board.pick(5, 0), padding, justify: 'centre', paint: sheetSurface(pod.colour) },
+      {
+        id: 'manifest',
+        evidence: arrows.request,
+        gap: board.pick(5, 0),
+        padding,
+        justify: 'centre',
+        paint: sheetSurface(pod.colour),
+      },
       nameBox({ id: 'file', name: rest.at(-1) ?? '', symbol: 'file' }, font.text),
       field('apiVersion', marked(apiVersion, size, kindPaint)),
       field('kind', marked(kind, size, kindPaint)),
@@ -58,7 +67,10 @@ function drawSources(board: Board, exchange: Exchange): readonly Rect[] {
     board.area([14, 122, 452, 208], [8, 60, 344, 82]),
   );
   board.put(
-    row({ id: 'output', padding, paint: TERMINAL }, after(2, TURNS, code(output, size, ON_TERMINAL))),
+    row(
+      { id: 'output', evidence: arrows.output, padding, paint: TERMINAL },
+      after(2, TURNS, code(output, size, ON_TERMINAL)),
+    ),
     board.area([14, 342, 452, 60], [8, 146, 344, 28]),
   );
   return [line, board.area([14, 124, 452, 140]), board.area([14, 240, 452, 90])];
@@ -111,6 +123,7 @@ export const exchangePicture =
   (exchange: Exchange): Picture =>
   (board) => {
     const { t, font } = board;
+    const { arrows } = exchange;
     const [client, request] = [
       board.area([0, 0, 480, 414], [0, 0, 360, 182]),
       board.area([560, 0, 480, 336], [0, 224, 320, 182]),
@@ -122,10 +135,16 @@ export const exchangePicture =
       ? [wayBetween(client, request)]
       : sources.map((one, i) => wayBetween(one, parts[i] ?? one));
     for (const [i, way] of ways.entries())
-      board.trail(`becomes ${i}`, way, { colour: SOFT, width: 2.5, turn: [0, TURNS] });
+      board.trail(`becomes ${i}`, way, {
+        evidence: allOf(arrows.command, arrows.request),
+        colour: SOFT,
+        width: 2.5,
+        turn: [0, TURNS],
+      });
     const lines = board.pick(['kube-', 'apiserver'], [API_HUB.name]);
     board.put(hubBox({ ...API_HUB, name: lines.join('\n') }, font.title), hub);
     const sent = {
+      evidence: arrows.request,
       number: 1,
       verb: t('architecture.send'),
       turn: [1, TURNS],
@@ -141,6 +160,7 @@ export const exchangePicture =
     if (board.isNarrow) {
       const way = wayBetween(hub, client, 0, 0.95);
       return board.trail('respond', way, {
+        evidence: arrows.response,
         ...good,
         side: 'right',
         detail: status,
@@ -155,7 +175,15 @@ export const exchangePicture =
       accent: TONES.good,
     });
     board.put(row({ id: 'status', padding: [0, 14], paint: WELL }, after(2, TURNS, status)), inner);
-    board.trail('respond', wayBetween(hub, response), { ...good, number: 2, verb: t('architecture.reply') });
+    board.trail('respond', wayBetween(hub, response), {
+      evidence: arrows.response,
+      ...good,
+      number: 2,
+      verb: t('architecture.reply'),
+    });
     const [x, { y }] = [rightOf(client) - 80, centreOf(response)];
-    board.trail('print', [point(response.x, y), point(x, y), point(x, bottomOf(client))], good);
+    board.trail('print', [point(response.x, y), point(x, y), point(x, bottomOf(client))], {
+      ...good,
+      evidence: arrows.output,
+    });
   };

@@ -19,6 +19,7 @@ import {
 import { code, word } from '../../shapes/basics.ts';
 import {
   after,
+  type Arrows,
   drawControlPlane,
   moreBox,
   type Picture,
@@ -31,8 +32,9 @@ export interface Assignment {
   readonly pod: TourPod;
   /** One that its kubelet knew before. */
   readonly known: TourPod | undefined;
-  /** How many Pods a node has. */
-  readonly countOn: (node: string) => number;
+  /** The Pods of a node, without those that have a card. */
+  readonly restOn: (node: string) => readonly TourPod[];
+  readonly arrows: Arrows<'watch' | 'store'>;
   /** One Pod on each of the other nodes. */
   readonly others: readonly TourPod[];
 }
@@ -94,7 +96,7 @@ function drawKubelet(
 }
 
 export const watchPicture =
-  ({ pod, known, countOn, others }: Assignment): Picture =>
+  ({ pod, known, restOn, others, arrows }: Assignment): Picture =>
   (board) => {
     const { t, isNarrow } = board;
     const records = [pod, ...others].map((one) => {
@@ -103,7 +105,7 @@ export const watchPicture =
         ? podLineBox(board, one, false, node)
         : { ...sheetBox(board, podSheetOf(one), fieldBox(board, 'nodeName', node)), gap: 0 };
     });
-    const hub = drawControlPlane(board, column({ gap: board.pick(7, 3) }, ...records), 124);
+    const hub = drawControlPlane(board, column({ gap: board.pick(7, 3) }, ...records), 124, arrows.store);
     const trunk = board.at(board.pick(380, 10), 0).x;
     const wayTo = (kubelet: Rect) => {
       const [{ y }, from] = [centreOf(kubelet), centreOf(hub).y];
@@ -122,14 +124,14 @@ export const watchPicture =
           other.node,
           false,
           podLineBox(board, other, true),
-          !isNarrow && moreBox(board, countOn(other.node) - 1),
+          !isNarrow && moreBox(board, restOn(other.node)),
         ),
       );
       const at = point(board.at(470, 0).x, way.at(-1)?.y ?? 0);
       board.trail(`idle ${i}`, way, {
         colour: 'var(--t3)',
         isDotted: true,
-        hasArrow: false,
+        evidence: undefined,
         ...(!isNarrow && { at, side: 'above', verb: t('architecture.watch.nothing') }),
       });
     }
@@ -143,11 +145,12 @@ export const watchPicture =
           { grow: 1, gap: board.pick(12, 4), align: 'stretch' },
           after(0, 1, copyBox(board, pod, true)),
           known && copyBox(board, known, false),
-          !isNarrow && moreBox(board, countOn(pod.node) - (known ? 2 : 1)),
+          !isNarrow && moreBox(board, restOn(pod.node)),
         ),
       ),
     );
     board.trail('watch', way, {
+      evidence: arrows.watch,
       verb: t('architecture.watch.added'),
       isDotted: true,
       turn: [0, 1],

@@ -1,4 +1,5 @@
 /** What the pictures of the log pipeline share. */
+import { type Cited, type Evidence, type Observed, observedAll } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Board } from '../../pictures/map/board.ts';
@@ -13,16 +14,22 @@ export const FILEBEAT = { name: 'Filebeat', symbol: 'file', purpose: 'logs' } as
 export const LOGSTASH = { name: 'Logstash', symbol: 'filter', purpose: 'logs' } as const;
 export const ELASTICSEARCH = { name: 'Elasticsearch', symbol: 'etcd', purpose: 'logs' } as const;
 
-export interface TimedLine {
+export interface TimedLine extends Cited {
   readonly text: string;
   readonly time: string;
 }
 
 export interface PodLine extends TimedLine {
   readonly pod: TourPod;
+  /** The messages that have carried it. */
+  readonly arrows: Readonly<Record<'read' | 'ship' | 'index', Observed>>;
   /** The lines before it in its file. */
   readonly earlier: readonly TimedLine[];
 }
+
+/** Lines that have travelled together share their message. */
+export const carriersOf = (lines: readonly PodLine[], stage: keyof PodLine['arrows']): Evidence | undefined =>
+  observedAll(lines.flatMap(({ arrows }) => arrows[stage].events));
 
 export const shortLineOf = ({ text }: TimedLine): string => elide(text, 22);
 
@@ -40,7 +47,14 @@ export const idBox = ({ font }: Board, index: number, colour: string): Box =>
 /** A line with the fields that Filebeat has added. */
 export const eventBox = (board: Board, id: string, line: PodLine, before?: Child): Box =>
   row(
-    { id, grow: 1, gap: board.pick(12, 7), padding: [2, board.pick(14, 8)], paint: CARD },
+    {
+      id,
+      evidence: line.evidence,
+      grow: 1,
+      gap: board.pick(12, 7),
+      padding: [2, board.pick(14, 8)],
+      paint: CARD,
+    },
     before,
     before === undefined &&
       row({

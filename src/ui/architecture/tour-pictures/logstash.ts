@@ -5,6 +5,7 @@ import { wayBetween } from '../../forms/parts/connect.ts';
 import { blockBox, drawNode, drawPanel, stackOf } from '../../pictures/map/board-shapes.ts';
 import { surface } from '../../shapes/basics.ts';
 import {
+  carriersOf,
   ELASTICSEARCH,
   eventBox,
   FILEBEAT,
@@ -48,7 +49,8 @@ export const batchPicture =
       inner,
     );
     for (const [i, name] of names.entries()) {
-      const pods = lines.flatMap(({ pod }) => (pod.node === name ? pod : []));
+      const own = lines.filter(({ pod }) => pod.node === name);
+      const pods = own.map(({ pod }) => pod);
       const [node, id] = [nodes[i] ?? collector, `filebeat ${name}`];
       board.put(
         (isNarrow ? column : row)(
@@ -57,7 +59,7 @@ export const batchPicture =
             { grow: 1, gap: 4, width: board.pick(128, 0), align: 'stretch' },
             ...pods.map((pod) => blockBox({ ...pod, name: pod.app }, font.value, { grow: 1 })),
           ),
-          !isNarrow && row({}, arrowBox(board, LOG_COLOUR)),
+          !isNarrow && row({}, arrowBox(board, LOG_COLOUR, carriersOf(own, 'read'))),
           { ...closedAddOnBox(board, FILEBEAT, id), grow: 1 },
         ),
         drawNode(board, node, name),
@@ -81,6 +83,8 @@ export const batchPicture =
           at: board.pick(point(board.at(444, 0).x, to), point(way[0]?.x ?? 0, board.at(0, 137).y)),
         } as const);
       board.trail(`ship ${i}`, way, {
+        evidence: carriersOf(own, 'ship'),
+        labelEvidence: carriersOf(lines, 'ship'),
         ...label,
         colour: LOG_COLOUR,
         turn: [0, TURNS],
@@ -93,6 +97,7 @@ export const batchPicture =
     );
     const cargo = column({ gap: 2 }, ...lines.map(({ pod }) => lineCargo(pod.colour)));
     board.trail('send', wayBetween(collector, store), {
+      evidence: carriersOf(lines, 'index'),
       cargo,
       number: 2,
       verb: t('architecture.sendBatch'),

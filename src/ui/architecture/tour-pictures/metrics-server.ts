@@ -1,4 +1,5 @@
 /** metrics-server polls each kubelet, and its clients read the result through kube-apiserver. */
+import { type Cited, type Evidence, inferred } from '../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { type Rect, rowOf } from '../../diagram/geometry.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
@@ -23,13 +24,16 @@ const READERS = [
   { name: 'HPA', symbol: 'overflow', role: 'architecture.usage.autoscaler' },
 ] as const;
 
-export interface NodeUsage {
+export interface NodeUsage extends Cited {
   readonly node: string;
-  readonly podCount: number;
+  /** metrics-server's latest request to its kubelet. */
+  readonly poll: Evidence;
+  /** The Pods that have no bar. */
+  readonly rest: readonly TourPod[];
   readonly pods: readonly (TourPod & { readonly milliCpu: number })[];
 }
 
-function barsBox(board: Board, { node, podCount, pods }: NodeUsage, most: number): Box {
+function barsBox(board: Board, { node, rest, pods, evidence }: NodeUsage, most: number): Box {
   const { font } = board;
   const bars = pods.map(({ name, colour, milliCpu }) =>
     row(
@@ -51,13 +55,14 @@ function barsBox(board: Board, { node, podCount, pods }: NodeUsage, most: number
   return column(
     {
       id: `usage ${node}`,
+      evidence,
       gap: board.pick(10, 2),
       justify: 'centre',
       padding: [0, board.pick(14, 8)],
       paint: CARD,
     },
     ...bars,
-    !board.isNarrow && row({}, moreBox(board, podCount - pods.length)),
+    !board.isNarrow && row({}, moreBox(board, rest)),
   );
 }
 
@@ -93,17 +98,26 @@ export const usagePicture =
       ? rowOf(board.area([0, 436, 360, 112]), usages.length, 5)
       : stackOf(board.area([1040, 0, 240, 540]), usages.length, 10);
     const cards = stackOf(inner, usages.length, board.pick(10, 4));
+    const polls = { kind: 'all', of: usages.map(({ poll }) => poll) } as const;
     for (const [i, usage] of usages.entries()) {
       const [node, card] = [nodes[i] ?? inner, board.put(barsBox(board, usage, most), cards[i] ?? inner)];
       const kubelet = drawKubelet(board, node, usage);
       const way = isNarrow ? wayBetween(server, node, 0, 0.2) : wayBetween(card, kubelet);
       const label = (!isNarrow || i === 0) && { number: 1, verb: t('form.usage.poll') };
-      board.trail(`poll ${i}`, way, { ...label, colour: COLOUR, turn: [0, TURNS] });
+      board.trail(`poll ${i}`, way, {
+        evidence: usage.poll,
+        labelEvidence: polls,
+        ...label,
+        colour: COLOUR,
+        turn: [0, TURNS],
+      });
     }
     const hub = board.put(
       hubBox(API_HUB, font.title, word('Metrics API', font.text, ON_HUB)),
       board.area([0, 290, 330, 124], [0, 92, 360, 52]),
     );
+    // Nobody has read the metrics in the tour's run.
+    const evidence = inferred('illustration', [usages[0]?.evidence], 'kubectl top pods');
     for (const [i, area] of rowOf(
       board.area([0, 0, 330, 190], [0, 0, 360, 50]),
       READERS.length,
@@ -112,13 +126,13 @@ export const usagePicture =
       const { name, symbol, role } = READERS[i] ?? READERS[0];
       board.put(programBox(board, { id: name, name, symbol }, word(t(role), font.text, SOFT)), area);
       board.trail(`read ${i}`, wayBetween(area, hub, 0, 0.2), {
-        number: 2,
+        evidence,
         verb: t('form.usage.read'),
         turn: [1, TURNS],
       });
     }
     board.trail('serve', wayBetween(hub, server), {
-      number: 3,
+      evidence,
       verb: t('form.usage.proxy'),
       turn: [2, TURNS],
     });

@@ -1,6 +1,8 @@
 /** What the tour's pictures share. */
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { countWord } from '../../shapes/count.ts';
+import { type Cited, counted, type Evidence, stored } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { mix } from '../../diagram/frame.ts';
@@ -32,6 +34,9 @@ import { nameOf } from '../../story/poses/names.ts';
 
 export type Picture = (board: Board) => void;
 
+/** What each of a picture's arrows cites. */
+export type Arrows<Name extends string> = Readonly<Record<Name, Evidence>>;
+
 /** Its name is its app, and the suffix that tells it from the other replicas. */
 export interface TourPod extends Named {
   readonly app: string;
@@ -41,6 +46,7 @@ export interface TourPod extends Named {
 
 export const tourPodOf = (pod: Pod, cluster: Snapshot): TourPod => ({
   key: podKeyOf(pod),
+  evidence: stored(podKeyOf(pod), pod),
   app: appOf(pod).name,
   name: elide([...new Set([appOf(pod).name, nameOf(pod)])].join('-'), 12),
   colour: cluster.colourOf(pod),
@@ -60,8 +66,9 @@ export const podLineBox = (board: Board, pod: TourPod, isCopy: boolean, end?: Ch
     row({ width: 6 }),
   );
 
-export const moreBox = ({ t, font }: Board, n: number): Child =>
-  n > 0 && centred({}, word(t('form.pods.more', { n }), font.text, SOFT));
+export const moreBox = ({ t, font }: Board, pods: readonly Cited[]): Child =>
+  pods.length > 0 &&
+  centred({ evidence: counted(pods) }, word(t('form.pods.more', { n: pods.length }), font.text, SOFT));
 
 /** A box that appears when the trail with this turn arrives. */
 export const after = (index: number, count: number, box: Box): Box => ({
@@ -78,12 +85,21 @@ export const litWellOf = (colour: string) =>
 export const API_HUB = { id: 'apiserver', name: 'kube-apiserver' } as const;
 
 /** etcd with the step's records, above kube-apiserver. Returns the place of kube-apiserver. */
-export function drawControlPlane(board: Board, records: Box, narrowHeight: number): Rect {
+export function drawControlPlane(
+  board: Board,
+  records: Box,
+  narrowHeight: number,
+  storing: Evidence | undefined,
+): Rect {
   const store = board.area([0, 0, 330, 300], [0, 0, 360, narrowHeight]);
   const hub = board.area([0, 338, 330, 76], [0, narrowHeight + 18, 360, 32]);
   board.put({ ...records, id: 'records' }, drawStore(board, store));
   board.put(hubBox(API_HUB, board.font.title), hub);
-  board.trail('stores', wayBetween(hub, store), { colour: STORAGE_COLOUR, width: board.pick(4, 3) });
+  board.trail('stores', wayBetween(hub, store), {
+    evidence: storing,
+    colour: STORAGE_COLOUR,
+    width: board.pick(4, 3),
+  });
   return hub;
 }
 
@@ -132,10 +148,14 @@ export const neighboursBox = (board: Board, pods: readonly TourPod[], height = 0
     ...pods
       .slice(0, 2)
       .map((pod) => blockBox({ ...pod, name: pod.app, isDim: true }, board.font.text, { grow: 1 })),
-    pods.length > 2 && row({}, word(`+${pods.length - 2}`, board.font.text, SOFT)),
+    pods.length > 2 && row({}, countWord('+', pods.slice(2), board.font.text, SOFT)),
   );
 
-export const arrowBox = ({ font }: Board, colour: string): Box => icon('plain', font.title, colour);
+/** A small arrow within a line of text or chips. */
+export const arrowBox = ({ font }: Board, colour: string, evidence: Evidence | undefined): Box => ({
+  ...icon('plain', font.title, colour),
+  evidence,
+});
 
 /** Up to three nodes, folded beside the locator. A phone has no room for them. */
 export function drawFoldedNodes(

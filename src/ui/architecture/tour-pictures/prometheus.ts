@@ -1,4 +1,5 @@
 /** Prometheus finds a Pod through the API, scrapes it again and again, and keeps each value as a sample. */
+import type { Evidence } from '../../../protocol/evidence.ts';
 import { column, row } from '../../diagram/box.ts';
 import { bottomOf, type Point, point, type Rect, rightOf } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
@@ -11,6 +12,7 @@ import type { Series } from '../../pictures/map/map-pose.ts';
 import { bold, centred, code, surface, word } from '../../shapes/basics.ts';
 import {
   after,
+  type Arrows,
   CARD,
   drawAddOn,
   drawControlPlane,
@@ -27,6 +29,8 @@ const { colour: COLOUR } = PURPOSES.metrics;
 
 export interface Scrape {
   readonly series: Series;
+  readonly arrows: Arrows<'watch' | 'scrape' | 'sample'>;
+  readonly storing: Evidence | undefined;
   readonly pod: TourPod;
   readonly neighbours: readonly TourPod[];
   /** The annotation that makes the Pod a target. */
@@ -34,11 +38,11 @@ export interface Scrape {
 }
 
 /** The latest sample is the one that the step's scrape brings. */
-function drawChart(board: Board, area: Rect, { name, samples }: Series): void {
+function drawChart(board: Board, area: Rect, { name, samples, evidence }: Series): void {
   const [{ font, t }, shown] = [board, samples.slice(-SAMPLES_MAX)];
   board.put(
     column(
-      { id: 'chart', padding: board.pick([10, 14] as const, [4, 8]), paint: CARD },
+      { id: 'chart', evidence, padding: board.pick([10, 14] as const, [4, 8]), paint: CARD },
       code(elide(name, 24), font.value),
       !board.isNarrow && word(t('architecture.oneSample'), font.text, SOFT),
     ),
@@ -53,8 +57,9 @@ function drawChart(board: Board, area: Rect, { name, samples }: Series): void {
         floor - 10 - ((floor - 10 - top) * value) / highest,
       ),
   );
-  const plain = { hasArrow: false, colour: 'var(--line2)', width: 1.5 };
+  const plain = { evidence: undefined, colour: 'var(--line2)', width: 1.5 };
   board.trail('time axis', [point(area.x + 10, floor), point(rightOf(area) - 10, floor)], {
+    evidence: undefined,
     colour: SOFT,
     width: 2,
   });
@@ -88,7 +93,7 @@ function drawChart(board: Board, area: Rect, { name, samples }: Series): void {
 }
 
 export const scrapePicture =
-  ({ series, pod, neighbours, annotation }: Scrape): Picture =>
+  ({ series, pod, neighbours, annotation, arrows, storing }: Scrape): Picture =>
   (board) => {
     const [{ t, font, isNarrow }, value] = [board, String(series.samples.at(-1)?.[1] ?? 0)];
     const marked =
@@ -104,7 +109,7 @@ export const scrapePicture =
       !isNarrow && word(t('architecture.marksTarget'), font.text, SOFT),
       marked,
     );
-    const hub = drawControlPlane(board, column({}, record), 88);
+    const hub = drawControlPlane(board, column({}, record), 88, storing);
     const server = board.area([460, 0, 400, 540], [0, 178, 360, 212]);
     drawChart(
       board,
@@ -132,6 +137,7 @@ export const scrapePicture =
     );
     if (!isNarrow) board.put(neighboursBox(board, neighbours), board.area([1054, 440, 212, 88]));
     board.trail('watch', wayBetween(hub, server), {
+      evidence: arrows.watch,
       number: 1,
       verb: t('map.watch'),
       isDotted: true,
@@ -139,6 +145,7 @@ export const scrapePicture =
       cargo: cargoBox(pod.colour, true),
     });
     board.trail('scrape', wayBetween(server, target, 0, board.pick(0.3, 0.2)), {
+      evidence: arrows.scrape,
       number: 2,
       verb: 'GET /metrics',
       colour: COLOUR,
@@ -146,6 +153,7 @@ export const scrapePicture =
       ...(isNarrow && { side: 'left', at: board.at(150, 417) }),
     });
     board.trail('sample', wayBetween(target, server, 0, board.pick(0.7, 0.5)), {
+      evidence: arrows.sample,
       number: 3,
       verb: t('architecture.sample'),
       colour: COLOUR,

@@ -1,4 +1,5 @@
 /** The kubelet's CRI calls for a new Pod, and what the runtime makes of each. */
+import { type Cited, stateOf } from '../../../protocol/evidence.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { point, type Rect, rightOf } from '../../diagram/geometry.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
@@ -28,16 +29,22 @@ import {
   WELL,
 } from './parts.ts';
 
-const CALLS = [
-  { verb: 'RunPodSandbox', symbol: 'proxy' },
-  { verb: 'CreateContainer', symbol: 'system' },
-  { verb: 'StartContainer', symbol: 'program' },
-] as const;
+const SYMBOLS = { RunPodSandbox: 'proxy', CreateContainer: 'system', StartContainer: 'program' } as const;
+
+/** The calls that the picture explains. */
+export const CRI_VERBS = Object.keys(SYMBOLS) as readonly (keyof typeof SYMBOLS)[];
+
 /** Each call and its effect have a turn. */
-const TURNS = CALLS.length * 2;
+const TURNS = CRI_VERBS.length * 2;
+
+interface Call extends Cited {
+  readonly verb: (typeof CRI_VERBS)[number];
+}
 
 export interface Start {
   readonly pod: TourPod;
+  readonly phase: string;
+  readonly calls: readonly Call[];
   readonly container: string;
   readonly image: string;
   readonly runtime: string;
@@ -46,12 +53,12 @@ export interface Start {
 }
 
 /** Returns the places of its sandbox and its container. */
-function drawPod(board: Board, { pod, container, image }: Start): readonly Rect[] {
+function drawPod(board: Board, { pod, phase, container, image }: Start): readonly Rect[] {
   const [{ font, t }, { colour }] = [board, pod];
   const inset = board.pick(14, 8);
   board.put(
     column(
-      { ...openPodShape(pod.key, colour), cue: spanOf(1, TURNS)[1] },
+      { ...openPodShape(pod, colour), cue: spanOf(1, TURNS)[1] },
       row({ height: board.pick(44, 28), padding: [0, inset] }, sheetTitle(board, podSheetOf(pod))),
     ),
     board.area([900, 50, 366, 350], [8, 330, 344, 210]),
@@ -61,9 +68,12 @@ function drawPod(board: Board, { pod, container, image }: Start): readonly Rect[
     bold(t('architecture.sandbox'), font.title, inkOf(colour)),
     code(`IP ${pod.address}`, font.value),
   );
-  const sandbox = column({ id: 'sandbox', paint: surface(tint(colour, 0.22), { radius: 10 }) }, heading);
+  const sandbox = column(
+    { id: 'sandbox', evidence: pod.evidence, paint: surface(tint(colour, 0.22), { radius: 10 }) },
+    heading,
+  );
   const running = centred(
-    { id: 'container', gap: 4, paint: surface(colour, { radius: 8 }) },
+    { id: 'container', evidence: pod.evidence, gap: 4, paint: surface(colour, { radius: 8 }) },
     row(
       { gap: 8 },
       icon('container', font.title, ON_FILL),
@@ -77,7 +87,7 @@ function drawPod(board: Board, { pod, container, image }: Start): readonly Rect[
       row(
         { gap: 5, padding: [3, 10], paint: surface(PAPER, { radius: 9 }) },
         icon('good', font.text, 'var(--st-ready)'),
-        bold('Running', font.value, inkOf('var(--st-ready)')),
+        bold(phase, font.value, inkOf('var(--st-ready)')),
       ),
     ),
   );
@@ -87,12 +97,12 @@ function drawPod(board: Board, { pod, container, image }: Start): readonly Rect[
   ];
 }
 
-function taskBox(board: Board, { verb, symbol }: (typeof CALLS)[number]): Box {
+function taskBox(board: Board, { verb }: Call): Box {
   const { font, t, isNarrow } = board;
   const lines = t(`architecture.cri.${verb}`).split('\n');
   return row(
     { id: `task ${verb}`, gap: 12, padding: [0, board.pick(14, 5)], paint: WELL },
-    !isNarrow && icon(symbol, 30, API_COLOUR),
+    !isNarrow && icon(SYMBOLS[verb], 30, API_COLOUR),
     column({}, ...lines.map((line) => bold(line, board.pick(18, font.text)))),
   );
 }
@@ -100,7 +110,7 @@ function taskBox(board: Board, { verb, symbol }: (typeof CALLS)[number]): Box {
 export const startPicture =
   (start: Start): Picture =>
   (board) => {
-    const [{ t, font, isNarrow }, { pod, runtime, others }] = [board, start];
+    const [{ t, font, isNarrow }, { pod, calls, runtime, others }] = [board, start];
     drawNode(board, board.area([0, 0, 1280, 414], [0, 0, 360, 548]), pod.node);
     const kubelet = board.put(
       programBox(
@@ -130,29 +140,36 @@ export const startPicture =
       accent: API_COLOUR,
     });
     const [sandbox = daemon, container = daemon] = drawPod(board, start);
-    for (const [i, area] of stackOf(inner, CALLS.length, 8).entries()) {
-      const call = CALLS[i] ?? CALLS[0];
+    for (const [i, area] of stackOf(inner, calls.length, 8).entries()) {
+      const call = calls[i] as Call;
       board.put(taskBox(board, call), area);
       const way = wayBetween(kubelet, area, 0, 0.62);
       board.trail(call.verb, way, {
+        evidence: call.evidence,
         number: i + 1,
         verb: call.verb,
         turn: [2 * i, TURNS],
         at: point(board.at(board.pick(335, 153), 0).x, way[0].y),
       });
       const effect = [point(rightOf(area), way[0].y), point((i === 0 ? sandbox : container).x, way[0].y)];
-      if (!isNarrow) board.trail(`effect ${i}`, effect, { colour: pod.colour, turn: [2 * i + 1, TURNS] });
+      if (!isNarrow)
+        board.trail(`effect ${i}`, effect, {
+          evidence: call.evidence,
+          colour: pod.colour,
+          turn: [2 * i + 1, TURNS],
+        });
     }
     if (isNarrow)
       board.trail('effect', wayBetween(daemon, board.area([8, 330, 344, 210])), {
+        evidence: { kind: 'all', of: calls.map(({ evidence }) => evidence) },
         colour: pod.colour,
         turn: [1, TURNS],
       });
     drawFoldedNodes(board, [...new Set(others.map(({ node }) => node))].slice(0, 2), (node) => [
       chipBox(board, { id: `kubelet ${node}`, name: 'kubelet', isDim: true }),
-      arrowBox(board, 'var(--line3)'),
+      arrowBox(board, 'var(--line3)', stateOf(`kubelet/${node}`)),
       chipBox(board, { id: `runtime ${node}`, name: runtime, isDim: true }),
-      arrowBox(board, 'var(--line3)'),
+      arrowBox(board, 'var(--line3)', stateOf(`${runtime}/${node}`)),
       neighboursBox(
         board,
         others.filter((one) => one.node === node),

@@ -1,4 +1,6 @@
 /** One scheduling decision: the filter, the score and the binding. */
+import type { SchedulingCycle } from '../../narration/decision/cycles.ts';
+import { type Evidence, stateOf } from '../../../protocol/evidence.ts';
 import type { Decision } from '../../../protocol/view-state.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
@@ -20,7 +22,18 @@ import {
 import { PAPER } from '../../pictures/map/look.ts';
 import { bold, INK, noteBox, surface, tint, TONES, word } from '../../shapes/basics.ts';
 import { decidingPluginOf, hasPluginText, rawScoreOf } from '../../story/poses/scores.ts';
-import { after, drawControlPlane, litWellOf, type Picture, podSheetOf, type TourPod, WELL } from './parts.ts';
+import {
+  after,
+  type Arrows,
+  drawControlPlane,
+  litWellOf,
+  type Picture,
+  podSheetOf,
+  type TourPod,
+  WELL,
+} from './parts.ts';
+
+type Steps = Arrows<'watch' | 'filter' | 'score' | 'bind' | 'store'>;
 
 const TURNS = 4;
 const NODES_MAX = 3;
@@ -117,25 +130,36 @@ function nodeBox(board: Board, node: DecidedNode, decision: Decision, plugin: st
   );
 }
 
-function headingsBox(board: Board, { asks }: Decision, plugin: string, colour: string): Box {
+function headingsBox(board: Board, { asks }: Decision, plugin: string, colour: string, steps: Steps): Box {
   const { t, font } = board;
   const scored = hasPluginText(plugin) ? t.say({ code: `scene.plugin.${plugin}` }) : plugin;
   const swatch = row({ width: font.text * 1.6, height: font.text, paint: requestPaint(colour) });
   const needs = word(t('architecture.filter.needs', { cpu: asks.milliCpu / 1000 }), font.text, SOFT);
-  const heading = (number: number, verb: string, width: number, ...detail: readonly Box[]) =>
+  const heading = (
+    number: number,
+    verb: string,
+    evidence: Evidence,
+    width: number,
+    ...detail: readonly Box[]
+  ) =>
     column(
       { width, gap: 3, align: 'start' },
-      board.verbBox(verb, API_COLOUR, number),
+      board.verbBox(verb, API_COLOUR, evidence, number),
       row({ gap: 6 }, ...detail),
     );
   return row(
     { id: 'headings', gap: board.pick(30, 12), padding: [0, board.pick(14, 8)] },
-    heading(2, t('architecture.filter'), widthsOf(board).filter, swatch, needs),
-    heading(3, t('architecture.score'), 0, word(scored, font.text, SOFT)),
+    heading(2, t('architecture.filter'), steps.filter, widthsOf(board).filter, swatch, needs),
+    heading(3, t('architecture.score'), steps.score, 0, word(scored, font.text, SOFT)),
   );
 }
 
-export function schedulingPicture(decision: Decision, pod: TourPod): Picture {
+export function schedulingPicture(
+  { scheduler: part, decision }: SchedulingCycle,
+  pod: TourPod,
+  steps: Steps,
+): Picture {
+  const evidence = stateOf(part, decision.startedAtUs);
   const shown = keepTop(nodesInOrder(decision), NODES_MAX, ({ name }) => Number(name === decision.chosen));
   const plugin = decidingPluginOf(decision) ?? 'NodeResourcesFit';
   return (board) => {
@@ -146,7 +170,7 @@ export function schedulingPicture(decision: Decision, pod: TourPod): Picture {
       fieldBox(board, 'requests.cpu', String(decision.asks.milliCpu / 1000)),
       fieldBox(board, 'nodeName', after(3, TURNS, stampBox(decision.chosen, font.value))),
     );
-    const hub = drawControlPlane(board, column({}, { ...record, gap: board.pick(18, 2) }), 106);
+    const hub = drawControlPlane(board, column({}, { ...record, gap: board.pick(18, 2) }), 106, steps.store);
     const scheduler = board.area([480, 0, 800, 540], [0, 204, 360, 344]);
     drawPanel(board, scheduler, {
       id: 'scheduler',
@@ -155,7 +179,7 @@ export function schedulingPicture(decision: Decision, pod: TourPod): Picture {
       accent: API_COLOUR,
     });
     board.put(
-      headingsBox(board, decision, plugin, pod.colour),
+      headingsBox(board, decision, plugin, pod.colour, steps),
       board.area([494, 48, 772, 76], [8, 232, 344, 52]),
     );
     for (const [i, area] of stackOf(
@@ -163,8 +187,9 @@ export function schedulingPicture(decision: Decision, pod: TourPod): Picture {
       shown.length,
       board.pick(10, 5),
     ).entries())
-      board.put(nodeBox(board, shown[i] as DecidedNode, decision, plugin, pod.colour), area);
+      board.put({ ...nodeBox(board, shown[i] as DecidedNode, decision, plugin, pod.colour), evidence }, area);
     board.trail('watch', wayBetween(hub, scheduler, 0, board.pick(0.2, 0.12)), {
+      evidence: steps.watch,
       number: 1,
       verb: t('map.watch'),
       isDotted: true,
@@ -172,6 +197,7 @@ export function schedulingPicture(decision: Decision, pod: TourPod): Picture {
       cargo: cargoBox(pod.colour, true),
     });
     board.trail('bind', wayBetween(scheduler, hub, 0, board.pick(0.77, 0.62)), {
+      evidence: steps.bind,
       number: 4,
       verb: t('map.bind'),
       turn: [3, TURNS],

@@ -1,4 +1,7 @@
 /** A claim that keeps the Pod off every node is drawn once, as the chain from the Pod to its volume. */
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { evidenceAt } from '../../trace/evidence-at.ts';
+import { absent, type Cited, inferred } from '../../../protocol/evidence.ts';
 import type { Explanation, ObstacleOf } from '../../../scheduling/explanation.ts';
 import { ofKind } from '../../../scheduling/obstacles.ts';
 import { type Box, column, firstFitting, row } from '../../diagram/box.ts';
@@ -22,7 +25,7 @@ import { ghostBox } from '../../shapes/nodes/track.ts';
 import { diskBox } from '../../shapes/pods/volume.ts';
 import { recordPaint, recordTitle } from '../../shapes/things/record.ts';
 
-export interface ClaimView {
+export interface ClaimView extends Cited {
   readonly name: string;
   /** `new`: a remedy would create it. */
   readonly state: 'missing' | 'unusable' | 'new';
@@ -36,14 +39,27 @@ export function blockingClaimOf({ nodes }: Explanation): ObstacleOf<'volume'> | 
   return nodes[0] && ofKind('volume', nodes[0]).find(({ reason }) => !reason.startsWith('node'));
 }
 
-export function claimViewOf(name: string, explanation: Explanation, t: Translate): ClaimView {
+export function claimViewOf(
+  name: string,
+  explanation: Explanation,
+  { t, trace, us }: { readonly t: Translate; readonly trace: TraceWindow; readonly us: number },
+): ClaimView {
   const reason = blockingClaimOf(explanation)?.reason;
   const state = reason === undefined ? 'new' : reason.endsWith('not found') ? 'missing' : 'unusable';
-  return { name, state, reason: reason ?? t('hands.claim.new.why'), verdict: t(`hands.claim.${state}`) };
+  const key = `persistentvolumeclaims/${explanation.pod.metadata.namespace}/${name}`;
+  const found = state === 'unusable' ? evidenceAt(trace, key, us) : absent(key);
+  const evidence = state === 'new' ? inferred('supposed') : found;
+  return {
+    name,
+    state,
+    evidence,
+    reason: reason ?? t('hands.claim.new.why'),
+    verdict: t(`hands.claim.${state}`),
+  };
 }
 
 function chainBox(
-  { name, state }: ClaimView,
+  { name, state, evidence }: ClaimView,
   pod: { readonly name: string; readonly colour: string },
   scale: Scale,
 ): Box {
@@ -63,6 +79,7 @@ function chainBox(
     column(
       {
         id: 'claim:record',
+        evidence,
         padding: scale.padding,
         paint: {
           ...recordPaint({ colour, state: state === 'missing' ? state : 'stored' }),

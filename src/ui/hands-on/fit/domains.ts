@@ -1,4 +1,5 @@
 /** Topology spread: each domain is a stack of matching Pods, under a line that no stack may pass. */
+import { counted, type Evidence } from '../../../protocol/evidence.ts';
 import type { Explanation, SpreadCounts } from '../../../scheduling/explanation.ts';
 import { SPACER, arrange, column, placeAt, row, type Box } from '../../diagram/box.ts';
 import type { Item } from '../../diagram/frame.ts';
@@ -39,22 +40,22 @@ function domainBox(
   pitch: number,
   limit: number,
 ): Box {
-  const { name, count, countText, nodes, isCounted, barrier, isOverLimit, isChosen, verdicts } = domain;
+  const { name, count, pods, countText, nodes, isCounted, barrier, isOverLimit, isChosen, verdicts } = domain;
   const inner = width - 20;
   const size = { width: inner, height: Math.max(PITCH_MIN, pitch) - 6 };
   const level = (box: Box) => column({ padding: [3, 0] }, box);
-  const block = (i: number, label: string, height: number) =>
+  const block = (i: number, label: string, height: number, evidence: Evidence) =>
     level(
       trackBlockBox(
-        { ...blankBlock(`${name}:${i}`, 0, pod.colour), name: label, emphasis: 'normal' },
+        { ...blankBlock(`${name}:${i}`, 0, pod.colour, evidence), name: label, emphasis: 'normal' },
         { width: inner, height },
         LARGE,
       ),
     );
   const stack =
     pitch >= PITCH_MIN || count === 0
-      ? Array.from({ length: count }, (_, i) => block(i, pod.name, size.height))
-      : [block(0, `×${count}`, Math.max(1, count * pitch - 6))];
+      ? pods.map(({ evidence }, i) => block(i, pod.name, size.height, evidence))
+      : [block(0, `×${count}`, Math.max(1, count * pitch - 6), counted(pods))];
   const tried = barrier
     ? row(
         {},
@@ -64,6 +65,7 @@ function domainBox(
       )
     : {
         ...ghostBox(`tried:${name}`, pod.name, isOverLimit ? TONES.bad : pod.colour, size, LARGE),
+        evidence: pod.evidence,
         ...(isOverLimit && {
           paint: {
             ...OVERFLOW_SURFACE,
@@ -88,11 +90,10 @@ function domainBox(
         isDashed: !isCounted,
       }),
     },
-    centred(
-      { height: HEAD_HEIGHT, opacity: 1 },
-      clipped(name, 19, inner, INK, true),
-      clipped(countText, 15, inner, inkOf(colour), true),
-    ),
+    centred({ height: HEAD_HEIGHT, opacity: 1 }, clipped(name, 19, inner, INK, true), {
+      ...clipped(countText, 15, inner, inkOf(colour), true),
+      evidence: counted(pods),
+    }),
     SPACER,
     centred({ gap: 3 }, ...verdicts.map((verdict) => verdictLine(verdict, 17, inner))),
     // The verdicts stay clear of the limit line.

@@ -243,13 +243,16 @@ export function overlaysOf(
   return [
     ...(track.barrier && track.request > 0
       ? put(
-          ghostBox(
-            `pod:tried:${name}:0`,
-            pod.name,
-            pod.colour,
-            { width: clamp(track.request * pixels, 10, lane - 10), height },
-            scale,
-          ),
+          {
+            ...ghostBox(
+              `pod:tried:${name}:0`,
+              pod.name,
+              pod.colour,
+              { width: clamp(track.request * pixels, 10, lane - 10), height },
+              scale,
+            ),
+            evidence: pod.evidence,
+          },
           x + POST_WIDTH + 2,
         )
       : []),

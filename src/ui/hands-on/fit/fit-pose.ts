@@ -2,6 +2,9 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
+import { type Cited, type Evidence, inferred, stored } from '../../../protocol/evidence.ts';
 import type { Explanation, NodeFit, Obstacle, SpreadCounts } from '../../../scheduling/explanation.ts';
 import type { TextCode } from '../../kit/catalog.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -67,6 +70,8 @@ export interface FitRow {
 export interface DomainView {
   readonly name: string;
   readonly count: number;
+  /** The Pods that it counts. */
+  readonly pods: readonly Cited[];
   readonly countText: string;
   readonly nodes: string;
   readonly isCounted: boolean;
@@ -84,7 +89,8 @@ export interface DomainsView {
 }
 
 export interface FitPose {
-  readonly pod: { readonly name: string; readonly colour: string };
+  /** Its evidence is the inference that places it on a node. */
+  readonly pod: Cited & { readonly name: string; readonly colour: string };
   readonly rows: readonly FitRow[];
   /** Takes the place of the rows. */
   readonly spread: DomainsView | undefined;
@@ -96,6 +102,8 @@ export interface FitPose {
 export interface FitOptions {
   readonly t: Translate;
   readonly trace: TraceWindow;
+  /** The instant of `bound` and `claim`. */
+  readonly us?: number;
   readonly colour: string;
   /** Where each replica would go. */
   readonly destinations?: readonly (string | null)[] | undefined;
@@ -121,6 +129,7 @@ export interface FitOptions {
 
 interface Context extends FitOptions, TrackContext {
   readonly explanation: Explanation;
+  readonly trial: Evidence;
   readonly measure: Measure;
   /** That of the free amounts, even beside tiles. */
   readonly resource: Resource;
@@ -237,7 +246,12 @@ function triedTrack(fit: NodeFit, node: SceneNode, context: Context): Pick<FitRo
   const tried = Array.from(
     { length: count },
     (_, i): TrackBlock => ({
-      ...blankBlock(`tried:${fit.name}:${i}`, Math.min(base.request, free / count), colour),
+      ...blankBlock(
+        `tried:${fit.name}:${i}`,
+        Math.min(base.request, free / count),
+        colour,
+        isBoundHere ? stored(subject.key, bound) : context.trial,
+      ),
       name: subject.app.name,
       emphasis: 'normal',
       ...triedLookOf(fit, context),
@@ -395,16 +409,36 @@ export const blockingSpreadOf = ({ spread, nodes }: Explanation): string | undef
       ),
   )?.topologyKey;
 
-function domainsOf({ domains, fewest, maxSkew }: SpreadCounts, context: Context): DomainsView {
+/** The Pods on these nodes that the Pod's spread constraint selects. */
+function spreadPodsOf({ pod, nodes }: Explanation, key: string, names: readonly string[]): readonly Cited[] {
+  const { namespace, labels = {} } = pod.metadata;
+  const { labelSelector, matchLabelKeys = [] } =
+    pod.spec.topologySpreadConstraints?.find(({ topologyKey }) => topologyKey === key) ?? {};
+  const isSelected = ({ metadata }: Pod) =>
+    metadata.namespace === namespace &&
+    !metadata.deletionTimestamp &&
+    matchesLabelSelector(labelSelector, metadata.labels) &&
+    matchLabelKeys.every((one) => labels[one] === undefined || metadata.labels?.[one] === labels[one]);
+  return nodes
+    .flatMap(({ name, pods }) => (names.includes(name) ? pods.map((one) => one.pod) : []))
+    .filter(isSelected)
+    .map(citePod);
+}
+
+function domainsOf({ topologyKey, domains, fewest, maxSkew }: SpreadCounts, context: Context): DomainsView {
   const { t, explanation } = context;
   const limit = fewest + maxSkew;
   const views = domains.flatMap(({ name, count, nodes, isCounted }): readonly DomainView[] => {
     const [nearest] = explanation.nodes.filter((fit) => nodes.includes(fit.name)).sort(byPromise(context));
     if (nearest === undefined) return [];
+    const pods = spreadPodsOf(explanation, topologyKey, nodes);
     return [
       {
         name,
         count,
+        // A node inclusion policy may leave out some nodes of a domain. Only the filter knows which.
+        pods:
+          pods.length === count ? pods : Array.from({ length: count }, () => ({ evidence: context.trial })),
         isCounted,
         countText: isCounted ? t('hands.pods', { n: count }) : t('hands.notCounted'),
         nodes: nodes.join() === name ? '' : namesOf(nodes),
@@ -437,17 +471,27 @@ function withoutClaim(explanation: Explanation): Explanation {
   return { ...explanation, nodes };
 }
 
+/** A draft is not stored, and a remedy changes the Pod or the cluster. */
+export function trialOf(pod: Pod, isRemedy: boolean): Evidence {
+  const source = pod.metadata.resourceVersion ? citePod(pod).evidence : undefined;
+  return inferred(source && !isRemedy ? 'scheduling' : 'supposed', [source]);
+}
+
 export function fitPoseOf(explanation: Explanation, options: FitOptions): FitPose {
   const { pod, requests, nodes, spread } = explanation;
   const { t, colour, destinations = [], spreadBy, bound, isOwnChoice } = options;
+  const { trace, us = trace.frontierUs } = options;
   const subject = { ...scenePodOf(pod), requests };
   const measure = options.measure ?? measureOf(explanation, bound?.spec.nodeName);
   const resource = measure === 'tiles' ? 'milliCpu' : measure;
-  const claim = options.claim === undefined ? undefined : claimViewOf(options.claim, explanation, t);
+  const trial = trialOf(pod, options.isRemedy === true);
+  const claim =
+    options.claim === undefined ? undefined : claimViewOf(options.claim, explanation, { t, trace, us });
   const isClaimInTheWay = claim !== undefined && claim.state !== 'new';
   const context: Context = {
     ...options,
     subject,
+    trial,
     measure,
     resource,
     isClaimInTheWay,
@@ -463,11 +507,11 @@ export function fitPoseOf(explanation: Explanation, options: FitOptions): FitPos
   const amount =
     resource === 'milliCpu' ? milliCpuToCores(requests.milliCpu) : formatMemory(requests.memoryInBytes);
   return {
-    pod: { name: subject.app.name, colour },
+    pod: { name: subject.app.name, colour, evidence: trial },
     rows: rowsOf(context),
     spread: counts && domainsOf(counts, context),
     claim,
-    binding: bound && hasPath ? bindingViewOf(bound, subject.app.name, colour, t) : undefined,
+    binding: bound && hasPath ? bindingViewOf(bound, subject.app.name, colour, { t, trace, us }) : undefined,
     words: {
       gauge: t(RESOURCES[RESOURCES[resource].other].label),
       bars: t(`hands.bars.${RESOURCES[resource].name}`),

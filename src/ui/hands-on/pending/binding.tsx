@@ -67,7 +67,7 @@ export function filtersWires({ size, items }: Frame, node: string | undefined): 
   const card = items.find(({ id }) => id === nodeId(node ?? ''))?.rect;
   if (card === undefined) return [];
   const points = [point(rightOf(card), card.y + 22), point(size.width + LINK_LANE, card.y + 22)];
-  return [{ id: 'filters', points, colour: INK, width: 2.5, hasArrow: true }];
+  return [{ id: 'filters', points, colour: INK, width: 2.5 }];
 }
 
 export function FilterList({

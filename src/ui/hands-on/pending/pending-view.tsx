@@ -94,6 +94,7 @@ interface NodesProps {
 
 export function Nodes({ waiting, phase, remedy, options, placing, headline: given }: NodesProps) {
   const t = useText();
+  const { playhead } = useSession();
   const headline = given ?? headlineOf(phase, waiting, t);
   const { pod, explanation } = waiting;
   const [form, setForm] = useState<'domains' | 'nodes'>('domains');
@@ -102,6 +103,7 @@ export function Nodes({ waiting, phase, remedy, options, placing, headline: give
   const pointed = phase === 'placing' ? placing?.pointed : undefined;
   const pose = fitPoseOf(remedy?.after ?? explanation, {
     ...options,
+    us: playhead.us,
     pointed,
     isOverview: phase === 'pending',
     isRemedy: remedy !== undefined,

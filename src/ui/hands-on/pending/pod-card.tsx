@@ -6,6 +6,7 @@ import { printedPodStatus } from '../../../kube/pods/pod-status.ts';
 import { claimKeysOf } from '../../../kube/pods/volumes.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { stored } from '../../../protocol/evidence.ts';
 import type { Explanation } from '../../../scheduling/explanation.ts';
 import { ofKind } from '../../../scheduling/obstacles.ts';
 import { type Box, row, wrapped } from '../../diagram/box.ts';
@@ -46,7 +47,11 @@ export function repellerBox(
     row(
       { gap: 4 },
       trackBlockBox(
-        { ...blankBlock('repeller', 0, colours(appOf(first.pod))), name, emphasis: 'normal' },
+        {
+          ...blankBlock('repeller', 0, colours(appOf(first.pod)), stored(first.key, first.pod)),
+          name,
+          emphasis: 'normal',
+        },
         { width: clamp(name.length * 10 + 22, 56, 96), height },
         height > 30 ? LARGE : MEDIUM,
       ),

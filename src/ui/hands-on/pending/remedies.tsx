@@ -24,7 +24,7 @@ import { blockingClaimOf } from '../fit/claim.ts';
 import { verdictsId } from '../fit/fit-frame.ts';
 import { LINK_LANE } from '../fit/fit-picture.tsx';
 import { smallDomainsBox } from '../fit/domains.ts';
-import { fitPoseOf, type FitOptions, blockingSpreadOf, ROWS_MAX } from '../fit/fit-pose.ts';
+import { blockingSpreadOf, type FitOptions, fitPoseOf, ROWS_MAX, trialOf } from '../fit/fit-pose.ts';
 import css from './pending.module.css';
 import { elide } from '../../diagram/measure-text.ts';
 import { possibleNodesOf } from '../../../scheduling/groups.ts';
@@ -77,8 +77,8 @@ export function remedyWires(
 ): readonly Wire[] {
   const verdict = items.find((item) => after.best.some((node) => item.id === verdictsId(node)))?.rect;
   if (verdict === undefined) return [];
-  const hasArrow = isPointed && size.width - rightOf(verdict) >= 30;
-  const end = point(hasArrow ? rightOf(verdict) + 12 : size.width + 5, centreOf(verdict).y);
+  const isArrow = isPointed && size.width - rightOf(verdict) >= 30;
+  const end = point(isArrow ? rightOf(verdict) + 12 : size.width + 5, centreOf(verdict).y);
   const y =
     Math.floor((end.y / size.height) * SLOT_COUNT) === slot
       ? end.y
@@ -95,8 +95,7 @@ export function remedyWires(
       points,
       colour: isPointed ? TONES.good : QUIET,
       width: isPointed ? 2.5 : 1.5,
-      hasArrow,
-      ...(!hasArrow && { junction: end }),
+      ...(isArrow ? { evidence: trialOf(after.pod, true) } : { junction: end }),
     },
   ];
 }
@@ -192,6 +191,7 @@ export function Remedies({ remedies, explanation, options, onPoint, onApply, lab
               <BoxView
                 box={destinationBox(remedy, spread, {
                   ...options,
+                  isRemedy: true,
                   claim: blockingClaimOf(explanation)?.claim,
                 })}
               />

@@ -46,7 +46,11 @@ export function changesOf(before: Overview, now: Overview): Changes {
   const sent = new Map(
     names.flatMap((name, i) => {
       const [was, is] = [copiesOf(before.members[i]), copiesOf(now.members[i])];
-      return was === is ? [] : [[name, was === '' ? 'create' : is === '' ? 'delete' : 'update'] as const];
+      // A user can change a member's copy too.
+      const isPushed = before.members[i]?.push?.events[0] !== now.members[i]?.push?.events[0];
+      return was === is || !isPushed
+        ? []
+        : [[name, was === '' ? 'create' : is === '' ? 'delete' : 'update'] as const];
     }),
   );
   const happens = {

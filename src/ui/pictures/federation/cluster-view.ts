@@ -1,5 +1,7 @@
 /** What the map of all clusters says of one of them. Pure: the trace of the whole world in, plain data out. */
 import { type HasConditions, isReady } from '../../../kube/api/ready-condition.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { type Cited, stored } from '../../../protocol/evidence.ts';
 import type { Status } from '../../../protocol/view-state.ts';
 import { ANYONE, endsOfFault, type Fault } from '../../../protocol/fault.ts';
 import { clusterOf, localName, nameIn } from '../../../protocol/cluster-id.ts';
@@ -24,7 +26,7 @@ export interface PartOfCluster {
   readonly isDown: boolean;
 }
 
-export interface PodOfCluster {
+export interface PodOfCluster extends Cited {
   readonly key: string;
   readonly name: string;
   readonly status: Status;
@@ -144,7 +146,8 @@ export function clusterView(trace: TraceWindow, us: number, world: WorldParts, c
     const there = byNode.get(node);
     // What runs for the cluster itself is not what people want to see from afar.
     if (localName(key).startsWith('pods/kube-system/')) continue;
-    const pod = { key, name, status, word, app: app.name, colour: appColoursOf(trace)(app) };
+    const evidence = stored(key, object as KubeObject);
+    const pod = { key, evidence, name, status, word, app: app.name, colour: appColoursOf(trace)(app) };
     if (there === undefined) byNode.set(node, [pod]);
     else there.push(pod);
   }

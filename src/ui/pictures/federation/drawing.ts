@@ -1,4 +1,5 @@
 /** All clusters at once: Karmada at the top, and each member below its share of the replicas. */
+import { allOf, type Cited, type Evidence } from '../../../protocol/evidence.ts';
 import { column, row } from '../../diagram/box.ts';
 import { bottomOf, centreOf, type Point, point } from '../../diagram/geometry.ts';
 import { outcomeMark, statusBox } from '../../forms/parts/marks.ts';
@@ -41,7 +42,7 @@ function statusOf({ status }: Member, { scale, subjects, isNarrow, t }: Style) {
   const small = { ...scale, label: isNarrow ? 13 : Math.min(scale.subject, scale.label + 2) };
   const taint = status.taints.includes('NoExecute') ? 'NoExecute' : status.taints[0];
   return column(
-    { id: status.key, gap: 2, target: standsFor(status.key) },
+    { id: status.key, evidence: status.evidence, gap: 2, target: standsFor(status.key) },
     statusBox(
       status.isReady ? { text: 'Ready', tone: 'good' } : { text: t('canvas.clusters.notReady'), tone: 'bad' },
       small,
@@ -50,7 +51,7 @@ function statusOf({ status }: Member, { scale, subjects, isNarrow, t }: Style) {
   );
 }
 
-interface Verb {
+interface Verb extends Cited {
   readonly turn: Turn;
   readonly colour: string;
   readonly at: Point;
@@ -60,12 +61,17 @@ interface Verb {
   readonly kind: string | undefined;
 }
 
-function drawVerb(sketch: Sketch, id: string, { turn, colour, at, verb, kind }: Verb, style: Style): void {
+function drawVerb(
+  sketch: Sketch,
+  id: string,
+  { turn, colour, at, verb, kind, evidence }: Verb,
+  style: Style,
+): void {
   const { scale, width, t } = style;
   const hasKind = verb !== undefined && kind !== undefined && width >= KIND_WIDTH_MIN;
   const text = hasKind ? `${verb} ${kind}` : (verb ?? t('canvas.clusters.probe'));
   const size = hasKind ? Math.min(15, scale.label) : scale.label;
-  const label = trailLabel(turn.index, text, colour, { ...scale, subject: size, label: size });
+  const label = trailLabel(turn.index, text, colour, { ...scale, subject: size, label: size }, evidence);
   sketch.label(
     id,
     { ...label, cue: spanOf(turn.index, turn.count)[0] },
@@ -74,9 +80,18 @@ function drawVerb(sketch: Sketch, id: string, { turn, colour, at, verb, kind }: 
   );
 }
 
+/** Karmada's request to a member in this step. It has no evidence if there is none. */
+function callOf(
+  { name, push, status }: Member,
+  { sent, probed }: Changes,
+): { phase: Phase; evidence: Evidence | undefined } {
+  if (sent.has(name)) return { phase: 'send', evidence: push };
+  return { phase: 'probe', evidence: probed.includes(name) ? status?.probe : undefined };
+}
+
 function drawLane(
   sketch: Sketch,
-  { karmada, inputs }: Overview,
+  { karmada, inputs, members }: Overview,
   member: Member,
   changes: Changes,
   style: Style,
@@ -102,12 +117,16 @@ function drawLane(
       ANCHORS.left,
     );
   if (isCut) sketch.label(`${id} cut`, outcomeMark(false, Math.min(22, scale.subject * 1.2)), point(x, y));
-  const phase = verb ? 'send' : changes.probed.includes(name) ? 'probe' : undefined;
-  if (phase === undefined) return;
+  const { phase, evidence } = callOf(member, changes);
+  if (evidence === undefined) return;
   const [turn, colour] = [turnOf(changes, phase), isCut ? TONES.bad : COLOUR];
   const span = spanOf(turn.index, turn.count);
-  if (!isCut) sketch.wire(`${id} ${verb}`, points, { colour, width: 3.5, hasArrow: true, span });
+  if (!isCut) sketch.wire(`${id} ${verb}`, points, { colour, width: 3.5, evidence, span });
   const at = point(x, y);
+  // Labels with the same number and verb stand for one step.
+  const alike = members.flatMap((other) =>
+    other !== member && changes.sent.get(other.name) === verb ? (callOf(other, changes).evidence ?? []) : [],
+  );
   if (!isNarrow)
     drawVerb(
       sketch,
@@ -117,6 +136,7 @@ function drawLane(
         colour,
         at,
         verb,
+        evidence: allOf(evidence, ...alike),
         kind: status ? undefined : inputs.find(({ isTemplate }) => isTemplate)?.kind,
       },
       style,
@@ -124,11 +144,19 @@ function drawLane(
 }
 
 /** Replicas come from a member that has lost them, or else from the template. */
-function drawDivision(sketch: Sketch, { inputs }: Overview, changes: Changes, style: Style): void {
+function drawDivision(
+  sketch: Sketch,
+  { inputs, placements }: Overview,
+  changes: Changes,
+  style: Style,
+): void {
   const { t } = style;
   const { assigned, source } = changes;
   const template = inputs.find(({ isTemplate }) => isTemplate);
-  if (template === undefined) return;
+  const [latest] = placements.toSorted((a, b) => b.atUs - a.atUs);
+  if (template === undefined || latest === undefined) return;
+  const decision = latest.decision ?? latest.evidence;
+  const evidence = source ? decision : allOf(decision, template.evidence);
   const turn = turnOf(changes, 'divide');
   const [from, y] = [
     sketch.rectOf(source ? clusterId(source, 'share') : recordId(template.key)),
@@ -140,6 +168,7 @@ function drawDivision(sketch: Sketch, { inputs }: Overview, changes: Changes, st
       t(source ? 'canvas.clusters.reassign' : 'canvas.clusters.assign'),
       template.colour,
       { ...sketch.scale, subject: 15, label: 15 },
+      evidence,
     );
     const x = (centreOf(from).x + centreOf(sketch.rectOf(clusterId(assigned.at(-1) ?? '', 'share'))).x) / 2;
     sketch.label('divide', { ...label, cue: spanOf(turn.index, turn.count)[0] }, point(x, y));
@@ -157,7 +186,7 @@ function drawDivision(sketch: Sketch, { inputs }: Overview, changes: Changes, st
     sketch.wire(`divide ${name}`, points, {
       colour: template.colour,
       width: 3,
-      hasArrow: true,
+      evidence,
       span: spanOf(turn.index, turn.count),
     });
   }

@@ -1,9 +1,10 @@
 /** The API objects that the overview names: Karmada's inputs, and whatever a lesson step is about. */
 import type { KubeObject } from '../../../kube/json/value.ts';
+import { type Cited, stored } from '../../../protocol/evidence.ts';
 import { clusterOf, localName, nameIn } from '../../../protocol/cluster-id.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
-export interface ObjectSummary {
+export interface ObjectSummary extends Cited {
   readonly key: string;
   readonly kind: string;
   readonly name: string;
@@ -32,6 +33,9 @@ const POLICIES = ['propagationpolicies.policy.karmada.io/', 'clusterpropagationp
 const DRAWN_ELSEWHERE = /^(?:pods|nodes|clusters\.cluster\.karmada\.io|\w+\.work\.karmada\.io)\//;
 const LISTED_MAX = 2;
 
+export const isTemplateKey = (key: string): boolean =>
+  TEMPLATES.some((prefix) => localName(key).startsWith(prefix));
+
 function ruleOf({ addOnConditions: [condition] = [], taints = [] }: Spec): string {
   const effects = `→ ${taints.map(({ effect }) => effect).join(', ')}`;
   if (condition === undefined) return effects;
@@ -39,10 +43,16 @@ function ruleOf({ addOnConditions: [condition] = [], taints = [] }: Spec): strin
   return `${conditionType} ${operator === 'NotIn' ? '≠' : '='} ${statusValues.join(', ')} ${effects}`;
 }
 
-function summaryOf(key: string, stored: unknown): ObjectSummary {
-  const { kind, metadata, spec = {} } = stored as KubeObject & { readonly spec?: Spec };
-  const isTemplate = TEMPLATES.some((prefix) => localName(key).startsWith(prefix));
-  const summary = { key, kind, name: metadata.name ?? '', isTemplate };
+function summaryOf(key: string, object: unknown): ObjectSummary {
+  const { kind, metadata, spec = {} } = object as KubeObject & { readonly spec?: Spec };
+  const isTemplate = isTemplateKey(key);
+  const summary = {
+    key,
+    kind,
+    name: metadata.name ?? '',
+    isTemplate,
+    evidence: stored(key, object as KubeObject),
+  };
   if (kind === 'ClusterTaintPolicy') return { ...summary, rule: ruleOf(spec) };
   if (!kind.endsWith('PropagationPolicy')) return { ...summary, replicas: spec.replicas };
   // Without `replicaScheduling`, every cluster gets all replicas. Within it, the type defaults to Divided.

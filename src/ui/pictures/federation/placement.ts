@@ -2,6 +2,10 @@
  * Reads replica placement from Karmada's store: its bindings, and the Work for each cluster. Pure functions.
  */
 import { isReady } from '../../../kube/api/ready-condition.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { type Connection, lastMessage } from '../../trace/connections.ts';
+import { requestBehind } from '../../cluster-model/objects/write-messages.ts';
+import { type Cited, type Evidence, type Observed, observedAll, stored } from '../../../protocol/evidence.ts';
 import { localName, nameIn } from '../../../protocol/cluster-id.ts';
 import type { ObjectNow, TraceWindow } from '../../trace/trace-window.ts';
 
@@ -36,7 +40,7 @@ interface ClusterLike {
 }
 
 /** A resource template, and what each cluster is to run of it. */
-export interface TemplatePlacement {
+export interface TemplatePlacement extends Cited {
   readonly key: string;
   readonly kind: string;
   readonly name: string;
@@ -44,6 +48,8 @@ export interface TemplatePlacement {
   readonly replicas: number | null;
   /** When it was decided last. */
   readonly atUs: number;
+  /** The request that wrote that decision. */
+  readonly decision: Evidence | undefined;
   readonly shares: Readonly<Record<string, ClusterShare>>;
 }
 
@@ -54,14 +60,17 @@ export interface ClusterShare {
   /** Its Work: what goes to the cluster. */
   readonly work: 'none' | 'there' | 'going';
   readonly workKey?: string;
+  readonly workEvidence?: Evidence;
 }
 
 /** How Karmada sees a member. */
-export interface MemberClusterStatus {
+export interface MemberClusterStatus extends Cited {
   /** The key of its Cluster object. */
   readonly key: string;
   readonly isReady: boolean;
   readonly taints: readonly string[];
+  /** The last health check before this status was written. */
+  readonly probe: Evidence | undefined;
 }
 
 const SPREADS_MAX = 3;
@@ -100,14 +109,18 @@ function workOf(
   top: string,
   member: string,
   resource: Reference,
-): Pick<ClusterShare, 'work' | 'workKey'> {
+): Pick<ClusterShare, 'work' | 'workKey' | 'workEvidence'> {
   const works = trace.objectsAt(us, nameIn(top, `works.work.karmada.io/karmada-es-${member}/`));
   const work = works.find(({ object }) =>
     (object as WorkLike).spec?.workload?.manifests?.some((manifest) => isSame(manifest, resource)),
   );
   if (work === undefined) return { work: 'none' };
   const isGoing = (work.object as WorkLike).metadata?.deletionTimestamp !== undefined;
-  return { work: isGoing ? 'going' : 'there', workKey: work.key };
+  return {
+    work: isGoing ? 'going' : 'there',
+    workKey: work.key,
+    workEvidence: stored(work.key, work.object as KubeObject),
+  };
 }
 
 /** The bindings that were decided last, newest first. */
@@ -138,6 +151,8 @@ export function placementsOf(
       ]);
       return {
         key: localName(binding.key),
+        evidence: stored(binding.key, binding.object as KubeObject),
+        decision: observedAll([requestBehind(trace, binding.key, atUs)]),
         kind: resource.kind ?? '',
         name: resource.name ?? '',
         replicas,
@@ -145,6 +160,18 @@ export function placementsOf(
         shares: Object.fromEntries(shares),
       };
     });
+}
+
+/** Karmada's latest request to a member that passes a test. */
+export function lastCallOf(
+  trace: TraceWindow,
+  top: string,
+  member: string,
+  us: number,
+  test: Connection['test'],
+): Observed | undefined {
+  const ends = { from: [nameIn(top, 'karmada-controller-manager')], to: [nameIn(member, 'kube-apiserver')] };
+  return observedAll([lastMessage(trace, { ...ends, test }, us)]);
 }
 
 /** What Karmada's Cluster object says of a member; null while there is none. */
@@ -160,6 +187,8 @@ export function memberClusterStatus(
   const cluster = found.object as ClusterLike;
   return {
     key,
+    evidence: stored(key, found.object as KubeObject),
+    probe: lastCallOf(trace, top, member, found.atUs, ({ label }) => label.startsWith('/readyz')),
     isReady: isReady(cluster),
     taints: (cluster.spec?.taints ?? []).map(({ effect }) => effect),
   };

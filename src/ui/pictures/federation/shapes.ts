@@ -1,4 +1,5 @@
 /** Karmada's card and the cards of its members. */
+import { allOf, counted } from '../../../protocol/evidence.ts';
 import { nameIn } from '../../../protocol/cluster-id.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
 import type { Target } from '../../diagram/frame.ts';
@@ -120,14 +121,14 @@ const cellBox = (id: string, colour: string, size: number, isEvicted = false): B
   });
 
 function sheetBox(sheet: Coloured<ObjectSummary>, { scale, subjects, isNarrow, t }: Style): Box {
-  const { key, kind, name, colour, replicas, rule, placement } = sheet;
+  const { key, kind, name, colour, replicas, rule, placement, evidence } = sheet;
   const detail = rule ?? (placement && t(`canvas.clusters.policy.${placement}`));
   const cells = Array.from({ length: isNarrow ? 0 : Math.min(CELLS_MAX, replicas ?? 0) }, (_, i) =>
     cellBox(`${key} cell ${i}`, colour, scale.subject * 0.9),
   );
   return column(
     {
-      ...recordShape(key, { colour, role: subjects.includes(key) ? 'subject' : 'source' }),
+      ...recordShape(key, { colour, evidence, role: subjects.includes(key) ? 'subject' : 'source' }),
       gap: 2,
       padding: [scale.gap, scale.padding],
       justify: 'centre',
@@ -143,7 +144,8 @@ function sheetBox(sheet: Coloured<ObjectSummary>, { scale, subjects, isNarrow, t
 function bindingBox({ karmada, placements, members }: Overview, style: Style): Box {
   const { scale, isNarrow, subjects, cues, t } = style;
   const height = scale.subject * (isNarrow ? 3.8 : 2.4);
-  if (placements.length === 0)
+  const [binding, ...others] = placements.map(({ evidence }) => evidence);
+  if (binding === undefined)
     return centred(
       { id: 'no binding', height, paint: surface('none', { stroke: LINE, isDashed: true }) },
       word(t('canvas.clusters.nothing'), scale.label, SOFT),
@@ -183,6 +185,7 @@ function bindingBox({ karmada, placements, members }: Overview, style: Style): B
   return column(
     {
       id: 'binding',
+      evidence: allOf(binding, ...others),
       height,
       justify: 'centre',
       padding: [0, 6],
@@ -204,8 +207,10 @@ function worksBox({ placements, members }: Overview, { scale, cues }: Style): Bo
       .flatMap(({ shares }) => shares[name] ?? [])
       .filter(({ work }) => work !== 'none');
     const state = works.every(({ work }) => work === 'going') ? 'gone' : 'stored';
+    const [first, ...others] = works.flatMap(({ workEvidence }) => workEvidence ?? []);
     const own = {
       id: clusterId(name, 'work'),
+      evidence: first && allOf(first, ...others),
       padding: [1, 12],
       paint: recordPaint({ colour: QUIET, state }),
       cue: cues.divide,
@@ -234,12 +239,12 @@ function surplusOf({ inputs, members }: Overview, { scale, cues, isNarrow, t }: 
     .flatMap((member) =>
       member.nodes.flatMap(({ pods }) => pods.filter((pod) => stateOf(pod, member) === 'ready')),
     )
-    .filter(({ app }) => templates.some(({ name }) => name === app)).length;
-  if (running <= wanted || isNarrow) return [];
+    .filter(({ app }) => templates.some(({ name }) => name === app));
+  if (running.length <= wanted || isNarrow) return [];
   return [
     centred(
-      { id: 'surplus', cue: cues.run },
-      bold(`${running} ≠ ${wanted}`, scale.subject * 1.5, TONES.bad),
+      { id: 'surplus', evidence: counted(running), cue: cues.run },
+      bold(`${running.length} ≠ ${wanted}`, scale.subject * 1.5, TONES.bad),
       word(t('canvas.clusters.running'), scale.label, SOFT),
     ),
   ];
@@ -289,7 +294,7 @@ function stateOf({ status, word: text }: PodOfCluster, { outage }: Member): PodS
 function nodeBox({ name, isReady, pods }: NodeOfCluster, member: Member, style: Style, width: number): Box {
   const { scale, cues, t } = style;
   const block = (pod: PodOfCluster, size: number, isNamed: boolean) => {
-    const look = { state: stateOf(pod, member), colour: pod.colour };
+    const look = { state: stateOf(pod, member), colour: pod.colour, evidence: pod.evidence };
     return closedPod(
       pod.key,
       look,
@@ -349,10 +354,10 @@ export function memberBox(member: Member, style: Style): Box {
   const inner = width - 2 * scale.gap;
   const all = waiting.length === 0 ? nodes : [...nodes, { name: '', isReady: true, pods: waiting }];
   const columns = isNarrow ? 1 : Math.min(3, all.length);
-  const copies = objects.slice(0, 2).map(({ key, kind, name: own, colour, replicas }) =>
+  const copies = objects.slice(0, 2).map(({ key, kind, name: own, colour, replicas, evidence }) =>
     row(
       {
-        ...recordShape(key, { colour }),
+        ...recordShape(key, { colour, evidence }),
         padding: [2, 6],
         cue: cues.send,
         target: image(`${kind} ${own}`, key),

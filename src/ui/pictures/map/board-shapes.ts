@@ -1,4 +1,5 @@
 /** The map's shapes at the size of a board. */
+import type { Cited } from '../../../protocol/evidence.ts';
 import { type Box, type BoxOptions, type Child, column, row, SPACER, text } from '../../diagram/box.ts';
 import { mix } from '../../diagram/frame.ts';
 import { type Rect, rect } from '../../diagram/geometry.ts';
@@ -103,7 +104,7 @@ export function hubBox({ id, name, isDim }: Component, size: number, ...content:
   );
 }
 
-export interface Named {
+export interface Named extends Cited {
   readonly key: string;
   readonly name: string;
   readonly colour: string;
@@ -115,8 +116,12 @@ export interface Sheet extends Named {
   readonly isCopy?: boolean;
 }
 
-export const sheetOptions = ({ isNarrow }: Board, { key, colour, isCopy = false }: Sheet): BoxOptions => ({
+export const sheetOptions = (
+  { isNarrow }: Board,
+  { key, colour, evidence, isCopy = false }: Sheet,
+): BoxOptions => ({
   id: `${isCopy ? 'copy' : 'sheet'} ${key}`,
+  evidence,
   grow: 1,
   gap: isNarrow ? 2 : 5,
   justify: 'centre',
@@ -148,7 +153,7 @@ export function replicasBox(count: number, colour: string, size: number): Box {
 
 /** A running Pod. A dim one is beside the point. */
 export function blockBox(
-  { key, name, colour, isDim = false }: Named & { readonly isDim?: boolean },
+  { key, name, colour, evidence, isDim = false }: Named & { readonly isDim?: boolean },
   size: number,
   options: BoxOptions = {},
   ...lines: readonly Child[]
@@ -156,7 +161,7 @@ export function blockBox(
   const paint = surface(isDim ? mix(ZONE, 'var(--line2)', 0.35) : colour, { radius: 8 });
   return closedPod(
     key,
-    { colour, state: 'ready' },
+    { colour, evidence, state: 'ready' },
     { gap: 2, padding: [2, size * 0.3], paint, ...options },
     code(name, size, isDim ? SOFT : ON_FILL),
     ...lines,

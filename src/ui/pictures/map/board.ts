@@ -1,4 +1,5 @@
 /** A picture that opens from the map. It is laid out on a grid, which is stretched to the canvas as the map is. */
+import type { Evidence } from '../../../protocol/evidence.ts';
 import { arrange, type Box, carried, type Child, row } from '../../diagram/box.ts';
 import type { Frame, Item, Wire } from '../../diagram/frame.ts';
 import { lerpPoint, type Point, point, type Rect, rect, type Size } from '../../diagram/geometry.ts';
@@ -40,7 +41,11 @@ const ANCHORS: Readonly<Record<Side, Anchor>> = {
 };
 const OPPOSITES = { above: 'below', below: 'above', left: 'right', right: 'left', on: 'below' } as const;
 
-export interface Trail extends Partial<Omit<Wire, 'id' | 'points'>> {
+export interface Trail extends Partial<Omit<Wire, 'id' | 'points' | 'evidence'>> {
+  /** Undefined for an idle connection or decoration. */
+  readonly evidence: Evidence | undefined;
+  /** For a label that stands for several arrows, or shares its number with others. */
+  readonly labelEvidence?: Evidence | undefined;
   /** Its place among the parts of the motion. */
   readonly turn?: readonly [index: number, count: number];
   readonly number?: number;
@@ -131,20 +136,20 @@ export class Board {
   }
 
   /** An arrow. With a turn or a span, it is drawn during the motion. */
-  trail(id: string, points: readonly Point[], trail: Trail = {}): void {
-    const { turn, number, verb, detail, side: _side, at: _at, cargo, ...look } = trail;
+  trail(id: string, points: readonly Point[], trail: Trail): void {
+    const { turn, number, verb, detail, side: _side, at: _at, cargo, labelEvidence, ...look } = trail;
     const { colour = PURPOSES.api.colour, span = turn && spanOf(...turn) } = look;
     const width = span ? this.pick(4, 3) : 2.5;
-    this.#wires.push({ id, points, colour, width, hasArrow: true, ...look, ...(span && { span }) });
+    this.#wires.push({ id, points, colour, width, ...look, ...(span && { span }) });
     if (cargo && span) this.#cargo.push(...carried({ ...cargo, id: `cargo ${id}` }, { points, span }));
-    const name = verb !== undefined && this.verbBox(verb, colour, number);
+    const name = verb !== undefined && this.verbBox(verb, colour, labelEvidence ?? look.evidence, number);
     this.#annotate(id, points, trail, [name, detail], span?.[0]);
   }
 
-  verbBox(verb: string, colour: string, number?: number): Box {
+  verbBox(verb: string, colour: string, evidence: Evidence | undefined, number?: number): Box {
     return number === undefined
-      ? bold(verb, this.font.text, inkOf(colour))
-      : trailLabel(number - 1, verb, colour, this.pick(LARGE, SMALL));
+      ? { ...bold(verb, this.font.text, inkOf(colour)), evidence }
+      : trailLabel(number - 1, verb, colour, this.pick(LARGE, SMALL), evidence);
   }
 
   #annotate(

@@ -1,4 +1,5 @@
 /** kube-apiserver with its gates and replicas, and etcd with its members. */
+import { counted } from '../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { mix } from '../../diagram/frame.ts';
 import { point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
@@ -18,7 +19,7 @@ import {
   PURPOSES,
   strong,
 } from './look.ts';
-import type { Chip, Sheet } from './map-pose.ts';
+import type { Chip, MemberChip, Sheet } from './map-pose.ts';
 import type { Painter } from './painter.ts';
 import { optionsOf, outlineOf, type Site } from './stations.ts';
 
@@ -69,7 +70,10 @@ function replicasBox({ pose: { replicas, built }, t }: Painter, ink: string): Bo
   if (built === undefined || replicas.length < 2)
     return row({ gap: 4 }, ...replicas.slice(0, 3).map((chip) => replicaBox(chip, ink)));
   const paint = surface('transparent', { radius: 8, stroke: ink, strokeWidth: 1.25 });
-  return row({ padding: [0, 7], paint }, bold(t('map.times', { n: replicas.length }), 17, ink));
+  return row(
+    { padding: [0, 7], paint, evidence: counted(replicas) },
+    bold(t('map.times', { n: replicas.length }), 17, ink),
+  );
 }
 
 /** The other replicas lie behind the first. */
@@ -143,14 +147,23 @@ function memberBox(chip: Chip, { width, height }: Rect, site: Site, painter: Pai
   );
 }
 
-function drawRaft(places: readonly Rect[], leader: number, painter: Painter): void {
+function drawRaft(
+  members: readonly MemberChip[],
+  places: readonly Rect[],
+  leader: number,
+  painter: Painter,
+): void {
   for (const [i, place] of places.slice(0, -1).entries()) {
     const y = place.y + place.height * 0.38;
     const ends = [point(rightOf(place), y), point((places[i + 1] as Rect).x, y)];
     const target = { kind: 'group', id: 'raft-wires', label: 'Raft' } as const;
     const points = i < leader ? ends.toReversed() : ends;
-    painter.wires.push({ id: `raft ${i}`, points, colour: STORAGE, width: 2.5, hasArrow: true, target });
-    painter.label({ ...bold('Raft', 14, STORAGE), id: `raft ${i} word` }, point(rightOf(place) + 18, y - 17));
+    const evidence = members[i < leader ? i : i + 1]?.raftEvidence;
+    painter.wires.push({ id: `raft ${i}`, points, colour: STORAGE, width: 2.5, evidence, target });
+    painter.label(
+      { ...bold('Raft', 14, STORAGE), id: `raft ${i} word`, evidence },
+      point(rightOf(place) + 18, y - 17),
+    );
   }
 }
 
@@ -167,13 +180,20 @@ function drawMembers(area: Rect, site: Site, painter: Painter): void {
   const ordered = leaders.length === 1 ? others.toSpliced(middle, 0, ...leaders) : members;
   for (const [i, chip] of ordered.entries())
     painter.put(memberBox(chip, places[i] as Rect, site, painter), places[i] as Rect);
-  if (isSpaced && !site.isDim && leaders.length === 1) drawRaft(places, middle, painter);
+  if (isSpaced && !site.isDim && leaders.length === 1) drawRaft(ordered, places, middle, painter);
 }
 
-function waitingBox({ kind, name, colour, fields: [field] }: Sheet, width: number): Box {
+function waitingBox({ kind, name, colour, evidence, fields: [field] }: Sheet, width: number): Box {
   const [reason = '', status = ''] = field ?? [];
   return column(
-    { id: `waiting ${name}`, grow: 1, justify: 'centre', padding: [0, 10], paint: recordPaint({ colour }) },
+    {
+      id: `waiting ${name}`,
+      evidence,
+      grow: 1,
+      justify: 'centre',
+      padding: [0, 10],
+      paint: recordPaint({ colour }),
+    },
     row(
       { gap: 6 },
       plain(kind, 90, 'var(--t2)', 15),
@@ -184,12 +204,13 @@ function waitingBox({ kind, name, colour, fields: [field] }: Sheet, width: numbe
 }
 
 /** The one record that a step of the tour is about. */
-function subjectBox({ kind, name, colour, fields, slots }: Sheet, width: number): Box {
+function subjectBox({ kind, name, colour, evidence, fields, slots }: Sheet, width: number): Box {
   const slotOf = (_: unknown, i: number) =>
     row({ width: 22, height: 27, paint: slotSurface(colour, i < (slots?.filled ?? 0)) });
   return column(
     {
       id: `waiting ${name}`,
+      evidence,
       grow: 1,
       gap: 2,
       justify: 'centre',
@@ -208,18 +229,21 @@ function subjectBox({ kind, name, colour, fields, slots }: Sheet, width: number)
   );
 }
 
-const smallWaitingBox = ({ name, colour, fields: [field] }: Sheet, width: number): Box =>
+const smallWaitingBox = ({ name, colour, evidence, fields: [field] }: Sheet, width: number): Box =>
   centred(
-    { id: `waiting ${name}`, grow: 1, paint: recordPaint({ colour }) },
+    { id: `waiting ${name}`, evidence, grow: 1, paint: recordPaint({ colour }) },
     strong(field?.[1] ?? '', width - 20, 13, 'var(--st-pending)'),
   );
 
-function smallSubjectBox({ kind, name, colour, fields: [field], slots }: Sheet, width: number): Box {
+function smallSubjectBox(
+  { kind, name, colour, evidence, fields: [field], slots }: Sheet,
+  width: number,
+): Box {
   const slotOf = (_: unknown, i: number) =>
     row({ width: 12, height: 15, paint: slotSurface(colour, i < (slots?.filled ?? 0)) });
   const value = strong(field?.[1] ?? '', 200, 13, INK);
   return centred(
-    { id: `waiting ${name}`, grow: 1, paint: recordPaint({ colour }) },
+    { id: `waiting ${name}`, evidence, grow: 1, paint: recordPaint({ colour }) },
     slots && row({ gap: 2 }, ...Array.from({ length: Math.min(5, slots.count) }, slotOf)),
     plain(kind, width - 6, 'var(--t2)', 13),
     mono(name, width - 6, 13, mix(colour, INK, 0.28)),

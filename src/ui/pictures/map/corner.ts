@@ -52,14 +52,14 @@ function drawKey(area: Rect, painter: Painter): void {
   for (const [i, { text: _, ...look }] of lines.entries()) {
     const y = area.y + pitch * (i + 0.5);
     const points = [point(area.x + 8, y), point(area.x + 54, y)];
-    painter.wires.push({ ...look, id: `key ${i}`, points, hasArrow: true });
+    painter.wires.push({ ...look, id: `key ${i}`, points });
   }
 }
 
-function recordBox({ sheet: { kind, name, colour, fields } }: Of<'record'>, width: number): Box {
+function recordBox({ sheet: { kind, name, colour, fields, evidence } }: Of<'record'>, width: number): Box {
   const title = plain(kind, 100, 'var(--t2)', 15);
   return column(
-    { ...PANEL, id: `corner ${kind}`, paint: recordPaint({ colour }) },
+    { ...PANEL, id: `corner ${kind}`, evidence, paint: recordPaint({ colour }) },
     row({ gap: 6 }, title, mono(name, width - title.width - 16, 16, inkOf(colour))),
     ...fields.map(([field, value]) =>
       row(
@@ -75,10 +75,15 @@ function recordBox({ sheet: { kind, name, colour, fields } }: Of<'record'>, widt
 const factsBox = ({ rows }: Of<'facts'>, width: number): Box =>
   column(
     PANEL,
-    ...rows.slice(-3).map(([number, name, value]) => {
+    ...rows.slice(-3).map(([number, name, value, evidence]) => {
       const label = plain(name, 76, QUIET);
       return row(
-        { id: `fact ${number} ${name}`, gap: 5, ...(number === rows.at(-1)?.[0] && { cue: FACT_CUE }) },
+        {
+          id: `fact ${number} ${name}`,
+          evidence,
+          gap: 5,
+          ...(number === rows.at(-1)?.[0] && { cue: FACT_CUE }),
+        },
         badge(number, 21),
         label,
         SPACER,

@@ -1,4 +1,5 @@
 /** The corner while the tour adds Karmada: this cluster is one of several that it calls. */
+import { inferred } from '../../../protocol/evidence.ts';
 import { row } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rowOf } from '../../diagram/geometry.ts';
 import { bold, centred, icon, INK, surface } from '../../shapes/basics.ts';
@@ -43,7 +44,7 @@ export function drawFederationCard(area: Rect, painter: Painter): void {
       points: [point(x, bottomOf(top)), point(x, place.y)],
       colour,
       width: 2.5,
-      hasArrow: true,
+      evidence: inferred('illustration'),
     });
   }
 }

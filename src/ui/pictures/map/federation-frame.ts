@@ -1,4 +1,5 @@
 /** The Federation layer: Karmada beside its members. The map folds into one of them. */
+import { inferred } from '../../../protocol/evidence.ts';
 import { type Box, row } from '../../diagram/box.ts';
 import type { Frame } from '../../diagram/frame.ts';
 import {
@@ -39,16 +40,17 @@ export function wayToMember(board: Board, from: Rect, hub: Rect, shift = 0): rea
 function drawJoin(scene: Scene): void {
   const [{ board }, { kubectl, karmada }] = [scene, drawClients(scene)];
   const call = { span: SPANS.request, verb: 'HTTPS' };
-  for (const [i, [{ name }, hub]] of drawMembers(scene).entries()) {
+  for (const [i, [{ name, messages }, hub]] of drawMembers(scene).entries()) {
     const way = wayToMember(board, karmada, hub, i === 0 ? 8 : 0);
     const at = board.pick(
       point(rightOf(karmada) + 70, centreOf(karmada).y),
       point(centreOf(karmada).x, bottomOf(karmada) + 50),
     );
+    const evidence = messages.call;
     board.trail(
       `call ${name}`,
       way,
-      i === 0 ? { ...call, at, side: board.pick('above', 'right') } : { span: call.span },
+      i === 0 ? { ...call, evidence, at, side: board.pick('above', 'right') } : { evidence, span: call.span },
     );
     if (i > 0) continue;
     const [x, y] = [hub.x + 62, centreOf(hub).y - 8];
@@ -58,6 +60,8 @@ function drawJoin(scene: Scene): void {
     );
     board.trail('kubectl call', direct, {
       ...call,
+      // In this story, kubectl calls only Karmada.
+      evidence: inferred('illustration', [], `kubectl --context ${name} get pods`),
       span: SPANS.watch,
       at: board.pick(point(at.x, y), point(x, at.y)),
     });
@@ -70,17 +74,19 @@ const pushLabel = ({ isNarrow, t }: Board, number: Box): Box =>
 /** In push mode, a Work stays in Karmada. What travels is the object that it describes. */
 function drawPath(scene: Scene): void {
   const [{ board, latest, colour, reached }, manager] = [scene, drawKarmada(scene)];
-  for (const [{ name }, hub] of drawMembers(scene))
-    drawLine(
-      scene,
-      `push ${name}`,
-      'propagate',
-      wayToMember(board, manager, hub),
-      latest === 'propagate' ? { cargo: cargoBox(colour) } : {},
-    );
+  for (const [{ name, messages }, hub] of drawMembers(scene))
+    drawLine(scene, `push ${name}`, 'propagate', wayToMember(board, manager, hub), {
+      evidence: messages.push,
+      ...(latest === 'propagate' && { cargo: cargoBox(colour) }),
+    });
   if (!isReached(scene, 'propagate')) return;
   const number = badge(String(reached.indexOf('propagate')), board.pick(27, 19));
-  board.label('push', pushLabel(board, number), board.pick(board.at(TRUNK.x, 372), board.at(156, TRUNK.y)));
+  const pushes = scene.members.flatMap(({ messages }) => messages.push ?? []);
+  board.label(
+    'push',
+    { ...pushLabel(board, number), evidence: { kind: 'all', of: pushes } },
+    board.pick(board.at(TRUNK.x, 372), board.at(156, TRUNK.y)),
+  );
 }
 
 export function federationFrameOf(pose: FederationPose, canvas: Size, t: Translate): Frame {

@@ -1,4 +1,5 @@
 /** Karmada's control plane, which is arranged like a cluster's. */
+import { allOf, type Evidence } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rightOf, rowOf } from '../../diagram/geometry.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
@@ -26,23 +27,22 @@ function drawRecord(
   id: string,
   stage: FederationStage,
   area: Rect,
-  [kind, colour]: readonly [kind: string, colour: string],
+  [kind, colour, evidence]: readonly [kind: string, colour: string, evidence: Evidence | undefined],
   contents: (title: Box) => Box,
 ): void {
   const { board } = scene;
   const size = board.pick(16, 13);
+  const isStored = isReached(scene, stage) && evidence !== undefined;
+  if (!isStored || scene.latest === stage)
+    board.put(centred({ id: `${id} outline`, paint: UNBUILT }, !isStored && word(kind, size, DIM_INK)), area);
+  if (!isStored) return;
   const own = {
-    ...sheetOptions(board, { key: id, kind, name: '', colour }),
+    ...sheetOptions(board, { key: id, kind, name: '', colour, evidence }),
     id,
     padding: [0, board.pick(id === 'policy' ? 12 : 18, 8)] as const,
     ...cueOf(scene, stage),
   };
-  if (!isReached(scene, stage) || scene.latest === stage)
-    board.put(
-      centred({ id: `${id} outline`, paint: UNBUILT }, !isReached(scene, stage) && word(kind, size, DIM_INK)),
-      area,
-    );
-  if (isReached(scene, stage)) board.put(column(own, contents(word(kind, size, SOFT))), area);
+  board.put(column(own, contents(word(kind, size, SOFT))), area);
 }
 
 const shareBox = ({ board, colour }: Scene, member: string, count: number): Box =>
@@ -55,7 +55,7 @@ function drawInputs(scene: Scene): readonly Rect[] {
     board.area([174, 76, 246, 64], [16, 50, 188, 40]),
     board.area([428, 76, 190, 64], [210, 50, 134, 40]),
   ];
-  drawRecord(scene, 'template', 'template', first, [template.kind, colour], (title) =>
+  drawRecord(scene, 'template', 'template', first, [template.kind, colour, template.evidence], (title) =>
     column(
       {},
       row({ gap: 6 }, title, mono(template.name, first.width / 2.5, board.font.value, inkOf(colour))),
@@ -63,7 +63,7 @@ function drawInputs(scene: Scene): readonly Rect[] {
     ),
   );
   if (policy === undefined) return [first];
-  drawRecord(scene, 'policy', 'template', second, [policy.kind, SOFT], (title) =>
+  drawRecord(scene, 'policy', 'template', second, [policy.kind, SOFT, policy.evidence], (title) =>
     column({}, title, strong(policy.rule, second.width - 20, board.pick(18, 13), 'var(--t1)')),
   );
   return [first, second];
@@ -71,35 +71,45 @@ function drawInputs(scene: Scene): readonly Rect[] {
 
 /** The Deployment and its policy become a ResourceBinding, and that becomes one Work for each member. */
 function drawRecords(scene: Scene): void {
-  const { board, members, template, colour } = scene;
+  const { board, members, template, policy, colour } = scene;
+  const decided = members[0]?.assigned?.evidence;
   const inputs = drawInputs(scene);
   const binding = board.area([174, 162, 444, 64], [16, 102, 328, 40]);
   const works = rowOf(board.area([174, 248, 444, 62], [16, 154, 328, 40]), members.length, board.pick(8, 5));
-  drawRecord(scene, 'binding', 'divide', binding, ['ResourceBinding', colour], (title) =>
+  drawRecord(scene, 'binding', 'divide', binding, ['ResourceBinding', colour, decided], (title) =>
     column(
       {},
       title,
       row(
         {},
-        ...members.map(({ name, assigned = 0 }, i) =>
-          row({ width: (works[i + 1]?.x ?? 0) - (works[i]?.x ?? 0) }, shareBox(scene, name, assigned)),
+        ...members.map(({ name, assigned }, i) =>
+          row(
+            { width: (works[i + 1]?.x ?? 0) - (works[i]?.x ?? 0) },
+            shareBox(scene, name, assigned?.replicas ?? 0),
+          ),
         ),
       ),
     ),
   );
-  const derive = (id: string, stage: FederationStage, from: Rect, to: Rect) =>
-    drawLine(scene, id, stage, wayBetween(from, to), { colour: SOFT, width: 2, span: SPANS.effect });
-  for (const [i, input] of inputs.entries()) derive(`source ${i}`, 'divide', input, binding);
-  for (const [i, { name, inWork = 0 }] of members.entries()) {
+  const derive = (id: string, stage: FederationStage, from: Rect, to: Rect, other: Evidence | undefined) =>
+    drawLine(scene, id, stage, wayBetween(from, to), {
+      evidence: decided && other && allOf(decided, other),
+      colour: SOFT,
+      width: 2,
+      span: SPANS.effect,
+    });
+  for (const [i, input] of inputs.entries())
+    derive(`source ${i}`, 'divide', input, binding, [template, policy][i]?.evidence);
+  for (const [i, { name, inWork }] of members.entries()) {
     const area = works[i] ?? binding;
-    drawRecord(scene, `work ${name}`, 'work', area, ['Work', colour], (title) =>
+    drawRecord(scene, `work ${name}`, 'work', area, ['Work', colour, inWork?.evidence], (title) =>
       column(
         {},
         row({ gap: 6 }, title, mono(template.name, area.width / 2, board.pick(16, 13), inkOf(colour))),
-        shareBox(scene, name, inWork),
+        shareBox(scene, name, inWork?.replicas ?? 0),
       ),
     );
-    derive(`share ${i}`, 'work', binding, area);
+    derive(`share ${i}`, 'work', binding, area, inWork?.evidence);
   }
   for (const [stage, area] of [
     ['template', inputs[0]],
@@ -143,12 +153,14 @@ function drawWriter(scene: Scene, stage: 'divide' | 'work', area: Rect, hub: Rec
     !board.isNarrow && scene.latest === stage && { verb: board.t(code) };
   drawLine(scene, `${stage} watch`, stage, [point(x - gap, top), point(x - gap, bottom)], {
     ...verb('map.watch'),
+    evidence: scene.messages[stage].watch,
     isDotted: true,
     side: 'left',
     span: SPANS.watch,
   });
   drawLine(scene, `${stage} write`, stage, [point(x + gap, bottom), point(x + gap, top)], {
     ...verb('map.write'),
+    evidence: scene.messages[stage].write,
     ...(scene.latest === stage && { cargo: cargoBox(colour) }),
   });
   drawNumber(
@@ -234,15 +246,16 @@ export function drawKarmada(scene: Scene): Rect {
     kubectl,
   );
   drawNumber(scene, 'template', 'template', point(rightOf(kubectl) - 4, kubectl.y));
-  drawLine(
-    scene,
-    'apply',
-    'template',
-    wayBetween(kubectl, hub),
-    latest === 'template' ? { cargo: cargoBox(colour) } : {},
-  );
+  drawLine(scene, 'apply', 'template', wayBetween(kubectl, hub), {
+    evidence: scene.messages.template.write,
+    ...(latest === 'template' && { cargo: cargoBox(colour) }),
+  });
   const storing = latest === 'divide' || latest === 'work' ? latest : 'template';
-  drawLine(scene, 'store', storing, wayBetween(hub, store), { colour: STORAGE_COLOUR, span: SPANS.effect });
+  drawLine(scene, 'store', storing, wayBetween(hub, store), {
+    evidence: scene.messages[storing].store,
+    colour: STORAGE_COLOUR,
+    span: SPANS.effect,
+  });
   const manager = board.area([372, 440, 260, 92], [156, 266, 198, 48]);
   drawWriter(scene, 'divide', board.area([160, 440, 200, 92], [6, 266, 144, 48]), hub);
   drawWriter(scene, 'work', manager, hub);

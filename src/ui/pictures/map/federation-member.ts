@@ -1,4 +1,5 @@
 /** A member cluster: the map in small, with its own Deployment and Pods. */
+import { counted } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rightOf, rowOf } from '../../diagram/geometry.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
@@ -72,22 +73,23 @@ function placesOf({ board }: Scene, index: number): Places {
 function storeBox(scene: Scene, { name, deployed }: MemberPose): Box {
   const { board, template, colour } = scene;
   const isDim = deployed === undefined;
-  const sheet = sheetOptions(board, { key: name, kind: '', name, colour });
-  const record = column(
-    {
-      ...sheet,
-      id: `${name} deployment`,
-      gap: 0,
-      padding: [0, board.pick(9, 5)],
-      ...cueOf(scene, 'propagate'),
-    },
-    word(template.kind, board.pick(14, 13), SOFT),
-    row(
-      { gap: 5 },
-      mono(template.name, board.pick(52, 34), board.pick(17, 13), inkOf(colour)),
-      replicasBox(deployed ?? 0, colour, board.pick(17, 13)),
-    ),
-  );
+  const record =
+    deployed &&
+    column(
+      {
+        ...sheetOptions(board, { key: name, kind: '', name, colour, evidence: deployed.evidence }),
+        id: `${name} deployment`,
+        gap: 0,
+        padding: [0, board.pick(9, 5)],
+        ...cueOf(scene, 'propagate'),
+      },
+      word(template.kind, board.pick(14, 13), SOFT),
+      row(
+        { gap: 5 },
+        mono(template.name, board.pick(52, 34), board.pick(17, 13), inkOf(colour)),
+        replicasBox(deployed.replicas, colour, board.pick(17, 13)),
+      ),
+    );
   const title = (isDim ? row : column)(
     { gap: isDim ? 5 : 0, align: 'centre', justify: 'centre', grow: Number(isDim) },
     icon('etcd', 16, isDim ? DIM_INK : STORAGE_COLOUR),
@@ -97,7 +99,7 @@ function storeBox(scene: Scene, { name, deployed }: MemberPose): Box {
   return row(
     { id: `${name} store`, gap: 7, padding: board.pick([4, 6] as const, [3, 3]), align: 'stretch', paint },
     (isDim || !board.isNarrow) && title,
-    !isDim && record,
+    record,
   );
 }
 
@@ -108,11 +110,15 @@ function nodeBox(scene: Scene, member: string, { name, pods }: MemberNode, area:
   const label = pods.length > 1 ? `${template.name}×${pods.length}` : template.name;
   const block =
     pods[0] &&
-    blockBox({ key: pods[0].key, name: label, colour }, board.pick(pods.length > 1 ? 15 : 20, 13), {
-      height: area.height - board.pick(10, 2),
-      padding: [0, board.pick(8, 4)],
-      ...cueOf(scene, 'run'),
-    });
+    blockBox(
+      { key: pods[0].key, name: label, colour, evidence: pods.length > 1 ? counted(pods) : pods[0].evidence },
+      board.pick(pods.length > 1 ? 15 : 20, 13),
+      {
+        height: area.height - board.pick(10, 2),
+        padding: [0, board.pick(8, 4)],
+        ...cueOf(scene, 'run'),
+      },
+    );
   return row(
     {
       ...nodeShape(name, { emphasis: isDim ? 'muted' : 'normal', isSmall: true }),
@@ -137,6 +143,7 @@ function drawNodes(scene: Scene, { name, nodes }: MemberPose, { hub, nodes: area
         ? [point(place.x, start.y)]
         : [point(x, start.y), point(x, end), point(place.x, end)];
     drawLine(scene, `${name} watch ${i}`, 'run', [start, ...bends], {
+      evidence: shown[i]?.watch,
       isDotted: true,
       width: 3,
       span: SPANS.effect,
@@ -144,7 +151,7 @@ function drawNodes(scene: Scene, { name, nodes }: MemberPose, { hub, nodes: area
   }
 }
 
-function drawWriters(scene: Scene, { name }: MemberPose, { hub, writers }: Places): void {
+function drawWriters(scene: Scene, { name, messages }: MemberPose, { hub, writers }: Places): void {
   const [{ board }, isDim] = [scene, !isReached(scene, 'run')];
   const kinds = board.pick(['controllers', 'scheduler'] as const, ['scheduler']);
   for (const [i, area] of rowOf(writers, kinds.length, 6).entries()) {
@@ -161,7 +168,11 @@ function drawWriters(scene: Scene, { name }: MemberPose, { hub, writers }: Place
       strong(board.t(`map.federation.${kind}.action`), area.width - 8, 14, API_COLOUR);
     const paint = { ...outlineOf(look), radius: 8, strokeWidth: isDim ? 1.4 : 2 };
     board.put(centred({ id: look.id, paint }, nameBox(look, board.pick(14, 13)), action), area);
-    if (!board.isNarrow) drawLine(scene, `${look.id} writes`, 'run', wayBetween(area, hub), { width: 3 });
+    if (!board.isNarrow)
+      drawLine(scene, `${look.id} writes`, 'run', wayBetween(area, hub), {
+        evidence: messages[kind],
+        width: 3,
+      });
   }
   drawNumber(scene, `${name} run`, 'run', point(writers.x + board.pick(2, 6), centreOf(writers).y));
 }
@@ -204,6 +215,7 @@ export function drawMembers(scene: Scene): readonly (readonly [member: MemberPos
     const x = centreOf(store).x;
     const way = board.isNarrow ? wayBetween(hub, store) : [point(x, hub.y), point(x, bottomOf(store))];
     drawLine(scene, `${name} stores`, 'propagate', way, {
+      evidence: member.messages.store,
       colour: STORAGE_COLOUR,
       width: 3,
       span: SPANS.effect,

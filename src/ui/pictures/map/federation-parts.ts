@@ -22,17 +22,18 @@ export function cueOf({ latest, isTour }: Scene, stage: FederationStage): BoxOpt
   return stage === latest ? { cue: SPANS.effect[1] } : {};
 }
 
-/** A line is dim until its stage is reached, and is drawn during that stage's motion. */
+/** A line is idle until its stage is reached, and is drawn during that stage's motion. */
 export function drawLine(
   scene: Scene,
   id: string,
   stage: FederationStage,
   points: readonly Point[],
-  { span = SPANS.request, isDotted = false, ...lit }: Trail = {},
+  { span = SPANS.request, isDotted = false, ...lit }: Trail,
 ): void {
   const [{ board }, isLatest] = [scene, stage === scene.latest];
-  if (!isReached(scene, stage) || isLatest) board.trail(id, points, { isDotted, colour: DIM_LINE });
-  if (isReached(scene, stage))
+  const isLit = isReached(scene, stage) && lit.evidence !== undefined;
+  if (!isLit || isLatest) board.trail(id, points, { isDotted, colour: DIM_LINE, evidence: undefined });
+  if (isLit)
     board.trail(`${id} lit`, points, {
       isDotted,
       width: board.pick(3.5, 2.5),

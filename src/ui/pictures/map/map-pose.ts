@@ -1,4 +1,5 @@
 /** What the map shows, as plain data with translated text and no sizes. */
+import type { Cited, Evidence } from '../../../protocol/evidence.ts';
 import type { Target } from '../../diagram/frame.ts';
 import type { IconName } from '../../shapes/icons.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
@@ -44,10 +45,12 @@ export interface Station {
   /** A Pod that is not ready, or a client that has no way into this cluster. */
   readonly isDashed?: boolean | undefined;
   readonly fault?: string | undefined;
+  /** Its Pods. */
+  readonly evidence?: Evidence | undefined;
 }
 
 /** Something too small for a station: a replica, an etcd member, or anything on a folded node. */
-export interface Chip {
+export interface Chip extends Cited {
   readonly title: string;
   readonly target: Target;
   readonly icon?: IconName | undefined;
@@ -61,13 +64,23 @@ export interface Chip {
   readonly isDashed?: boolean | undefined;
 }
 
+export interface MemberChip extends Chip {
+  /** The leader's latest message to it. */
+  readonly raftEvidence: Evidence | undefined;
+}
+
+/** By the ID of a line. One without evidence is idle, and has no arrowhead. */
+type LineEvidence = Readonly<Record<string, Evidence | undefined>>;
+
 export interface MapNode {
   readonly name: string;
   readonly target: Target;
   readonly note: Note | undefined;
   /** What is left of its grace period, while its kubelet is silent. */
   readonly graceShare?: number | undefined;
-  readonly podCount: number;
+  readonly pods: readonly Cited[];
+  /** For its branches of the lines that every node has. */
+  readonly lineEvidence: LineEvidence;
   readonly agents: readonly Chip[];
   readonly addOns: readonly Chip[];
   /** One for each app. On the open node, only those without a slot. */
@@ -76,13 +89,15 @@ export interface MapNode {
 
 export interface Stop {
   readonly number?: string | undefined;
+  /** What its number cites. */
+  readonly numberEvidence?: Evidence | undefined;
   readonly action?: string | undefined;
   readonly colour?: string | undefined;
   /** The progress of the motion at which it lights up. */
   readonly cue?: number | undefined;
 }
 
-export interface LitLine {
+export interface LitLine extends Cited {
   readonly id: string;
   readonly colour?: string | undefined;
   /** What a lesson calls it. */
@@ -90,10 +105,10 @@ export interface LitLine {
   /** The part of the motion in which it is drawn. */
   readonly span?: readonly [from: number, to: number] | undefined;
   /** The response that has come back along it. */
-  readonly response?: Pick<LitLine, 'colour' | 'span'> | undefined;
+  readonly response?: Pick<LitLine, 'colour' | 'span' | 'evidence'> | undefined;
 }
 
-export interface Sheet {
+export interface Sheet extends Cited {
   readonly kind: string;
   readonly name: string;
   readonly colour: string;
@@ -108,12 +123,12 @@ export type Corner =
   | { readonly kind: 'record'; readonly sheet: Sheet }
   | {
       readonly kind: 'facts';
-      readonly rows: readonly (readonly [number: string, name: string, value: string])[];
+      readonly rows: readonly (readonly [number: string, name: string, value: string, evidence: Evidence])[];
     }
   | Series
   | Listing;
 
-export interface Series {
+export interface Series extends Cited {
   readonly kind: 'series';
   readonly app: string;
   readonly name: string;
@@ -130,7 +145,7 @@ export interface Field {
 }
 
 /** Named values, such as those that a stage adds to a log line. */
-export interface Listing {
+export interface Listing extends Cited {
   readonly kind: 'listing';
   /** Its text is `map.listing.<title>`. */
   readonly title: string;
@@ -159,12 +174,13 @@ export interface Light {
 export interface MapPose {
   readonly planeTitle: string;
   readonly stations: Partial<Readonly<Record<StationId, Station>>>;
-  readonly members: readonly Chip[];
+  readonly members: readonly MemberChip[];
   readonly replicas: readonly Chip[];
   /** The first one is open. */
   readonly nodes: readonly MapNode[];
-  /** The size of the cluster, and what stands for the nodes that are not drawn. */
-  readonly allNodes: { readonly count: number; readonly target: Target };
+  /** The kubelets of all nodes, starting with those of `nodes`, and what stands for the nodes that are not drawn. */
+  readonly allNodes: { readonly kubelets: readonly Cited[]; readonly target: Target };
+  readonly lineEvidence: LineEvidence;
   /** Lines between Pods are drawn at rest only if the cluster has used them. */
   readonly usedLines: readonly string[];
   readonly light: Light | undefined;

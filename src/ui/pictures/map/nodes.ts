@@ -1,4 +1,6 @@
 /** The open node, and the folded ones below it. */
+import { countWord } from '../../shapes/count.ts';
+import { type Cited, counted } from '../../../protocol/evidence.ts';
 import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { mix } from '../../diagram/frame.ts';
 import { bottomOf, type Point, point, type Rect, rightOf } from '../../diagram/geometry.ts';
@@ -54,7 +56,10 @@ function agentBox({ target, icon: name = 'program', isDown }: Chip, painter: Pai
   );
 }
 
-function addOnBox({ target, purpose = 'system', icon: symbol, isDown }: Chip, painter: Painter): Box {
+function addOnBox(
+  { target, evidence, purpose = 'system', icon: symbol, isDown }: Chip,
+  painter: Painter,
+): Box {
   const own = painter.lightOnChip(target);
   const { isLit } = own;
   const look = PURPOSES[purpose];
@@ -66,6 +71,7 @@ function addOnBox({ target, purpose = 'system', icon: symbol, isDown }: Chip, pa
     {
       id: `chip ${target.id}`,
       target,
+      evidence,
       width: ADD_ON_SIDE,
       height: ADD_ON_SIDE,
       paint: surface(fill, { radius: 5 }),
@@ -75,7 +81,7 @@ function addOnBox({ target, purpose = 'system', icon: symbol, isDown }: Chip, pa
 }
 
 function appBox(
-  { title, target, colour = QUIET, isDown, isDashed }: Chip,
+  { title, target, evidence, colour = QUIET, isDown, isDashed }: Chip,
   painter: Painter,
   isSmall = false,
 ): Box {
@@ -83,7 +89,7 @@ function appBox(
   const fill = isDown || isDashed ? PAPER : isDim ? mix(ZONE, 'var(--line2)', 0.35) : colour;
   const dashes = isDashed ? { stroke: isDim ? DIM_LINE : colour, strokeWidth: 2, isDashed } : {};
   const paint = surface(fill, isDown ? { stroke: TONES.bad, strokeWidth: 2 } : dashes);
-  const options = { id: `chip ${target.id}`, target, paint };
+  const options = { id: `chip ${target.id}`, target, evidence, paint };
   if (painter.plan.isCompact) return row({ ...options, width: 14, height: 14 });
   const ink = isDown ? TONES.bad : isDim ? QUIET : isDashed ? INK : ON_FILL;
   const content = number === undefined ? title : `${number} ${title}`;
@@ -92,10 +98,13 @@ function appBox(
   return centred({ ...options, height: 27, padding: [0, 6] }, mono(content, 80, 15, ink));
 }
 
-/** As many boxes as fit a width, and a count of the others. */
-function fitting(boxes: readonly Box[], width: number, total = boxes.length): Box {
-  const rowOf = (count: number) =>
-    row({ gap: GAP }, ...boxes.slice(0, count), count < total && plain(`+${total - count}`, 40, QUIET, 13));
+/** As many boxes as fit a width, and a count of the other chips. */
+function fitting(boxes: readonly Box[], width: number, chips: readonly Chip[]): Box {
+  const rowOf = (count: number) => {
+    const shown = boxes.slice(0, count);
+    const others = chips.filter((chip) => !shown.some(({ target }) => target === chip.target));
+    return row({ gap: GAP }, ...shown, others.length > 0 && countWord('+', others, 13, QUIET));
+  };
   let count = Math.min(boxes.length, Math.floor(width / 14));
   while (count > 0 && rowOf(count).width > width) count -= 1;
   return rowOf(count);
@@ -140,11 +149,11 @@ function belowKubelet({ plan: { stations } }: Painter): Point {
 }
 
 /** A Pod that a fault keeps from starting. */
-function waitingBox({ title, target, colour = QUIET }: Chip, width: number): Box {
+function waitingBox({ title, target, evidence, colour = QUIET }: Chip, width: number): Box {
   const paint = surface(PAPER, { stroke: colour, strokeWidth: 2, isDashed: true });
   const status = strong('Pending', 56, 13, 'var(--st-pending)');
   return row(
-    { id: `chip ${target.id}`, target, gap: 3, height: 26, padding: [0, 4], paint },
+    { id: `chip ${target.id}`, target, evidence, gap: 3, height: 26, padding: [0, 4], paint },
     mono(title, Math.max(24, width - status.width - 11), 13, INK),
     status,
   );
@@ -165,7 +174,9 @@ function drawOpenNode(node: MapNode, painter: Painter): void {
 function drawTray(node: MapNode, tray: Rect, painter: Painter): void {
   const isDim = painter.lightOn('front').isDim && painter.lightOn('back').isDim;
   const addOns = addOnsOf(node, painter);
-  const heading = painter.pose.built ? painter.say('podsAlone') : painter.t('map.pods', { n: node.podCount });
+  const heading = painter.pose.built
+    ? painter.say('podsAlone')
+    : painter.t('map.pods', { n: node.pods.length });
   const { built } = painter.pose;
   const added = built && featuredOn(node, painter).find(({ purpose }) => purpose !== undefined);
   const waiting =
@@ -176,8 +187,12 @@ function drawTray(node: MapNode, tray: Rect, painter: Painter): void {
   const apps = node.apps.toSorted((a, b) => Number(b.isDashed === true) - Number(a.isDashed === true));
   const others = addOns.toSpliced(litCount, 0, ...apps.map((chip) => appBox(chip, painter, true)));
   const named = added && featuredBox(added, painter);
-  const pods = named ?? fitting(others, room - 3, node.addOns.length + apps.length);
-  const head = [name, SPACER, waiting ? waitingBox(waiting, room) : pods];
+  const pods = named ?? fitting(others, room - 3, [...node.addOns, ...apps]);
+  const head = [
+    built ? name : { ...name, evidence: counted(node.pods) },
+    SPACER,
+    waiting ? waitingBox(waiting, room) : pods,
+  ];
   const paint = surface('var(--map-well)', { radius: 11, stroke: DIM_LINE, strokeWidth: 1 });
   painter.put(
     column({ id: 'tray', paint }, row({ height: 36, padding: [0, waiting ? 5 : 7] }, ...head)),
@@ -185,10 +200,12 @@ function drawTray(node: MapNode, tray: Rect, painter: Painter): void {
   );
 }
 
+const builtAddOnsOf = ({ addOns }: MapNode, painter: Painter): readonly Chip[] =>
+  addOns.filter(({ station }) => painter.pose.built === undefined || (station && painter.isBuilt(station)));
+
 /** The Pod that acts comes first, so that it is never folded away. */
-const addOnsOf = ({ addOns }: MapNode, painter: Painter): readonly Box[] =>
-  addOns
-    .filter(({ station }) => painter.pose.built === undefined || (station && painter.isBuilt(station)))
+const addOnsOf = (node: MapNode, painter: Painter): readonly Box[] =>
+  builtAddOnsOf(node, painter)
     .toSorted(
       (a, b) => Number(painter.lightOnChip(b.target).isLit) - Number(painter.lightOnChip(a.target).isLit),
     )
@@ -209,7 +226,10 @@ function featuredOn(
 }
 
 /** An add-on is a solid block, like any Pod. A component is outlined. */
-function featuredBox({ target, station, purpose, icon: symbol = 'program' }: Chip, painter: Painter): Box {
+function featuredBox(
+  { target, evidence, station, purpose, icon: symbol = 'program' }: Chip,
+  painter: Painter,
+): Box {
   const { colour, pose } = painter;
   const title = (station && pose.stations[station]?.title) ?? '';
   const options = { id: `chip ${target.id}`, target, gap: 4, height: 27, padding: [0, 5] } as const;
@@ -220,7 +240,7 @@ function featuredBox({ target, station, purpose, icon: symbol = 'program' }: Chi
       strong(title, 110, 14, INK),
     );
   return row(
-    { ...options, paint: surface(colour) },
+    { ...options, evidence, paint: surface(colour) },
     strong(station === 'dashboard' ? painter.t('map.podOf', { name: title }) : title, 120, 14, ON_FILL),
   );
 }
@@ -236,7 +256,7 @@ function compactContentsOf(node: MapNode, width: number, painter: Painter): read
     { width: 22, height: 20, paint: surface(colour, { radius: 5 }) },
     icon(chip.icon ?? PURPOSES[chip.purpose ?? 'api'].icon, 15, ON_FILL),
   );
-  return [SPACER, { ...mark, id: `chip ${chip.target.id}`, target: chip.target }];
+  return [SPACER, { ...mark, id: `chip ${chip.target.id}`, target: chip.target, evidence: chip.evidence }];
 }
 
 /** The featured programs have their names. Add-ons are the last of the Pods, where a branch leaves the node. */
@@ -257,12 +277,14 @@ function withFeatured(node: MapNode, width: number, painter: Painter): readonly 
 }
 
 function contentsOf(node: MapNode, width: number, painter: Painter): readonly Child[] {
-  const apps = painter.isBuilt('front') ? node.apps.map((chip) => appBox(chip, painter)) : [];
-  if (painter.plan.isCompact) return [SPACER, fitting(apps, width)];
+  const chips = painter.isBuilt('front') ? node.apps : [];
+  const apps = chips.map((chip) => appBox(chip, painter));
+  if (painter.plan.isCompact) return [SPACER, fitting(apps, width, chips)];
   const agents = node.agents.filter(({ station }) => station === undefined || painter.isBuilt(station));
   const own = row({ gap: GAP }, ...agents.map((chip) => agentBox(chip, painter)));
-  const pods = fitting(apps, width - own.width - (node.addOns.length > 0 ? 46 : 14));
-  return [own, fitting(addOnsOf(node, painter), width - own.width - pods.width - 24), SPACER, pods];
+  const pods = fitting(apps, width - own.width - (node.addOns.length > 0 ? 46 : 14), chips);
+  const room = width - own.width - pods.width - 24;
+  return [own, fitting(addOnsOf(node, painter), room, builtAddOnsOf(node, painter)), SPACER, pods];
 }
 
 function drawFoldedNode(node: MapNode, area: Rect, painter: Painter): void {
@@ -286,6 +308,7 @@ function drawFoldedNode(node: MapNode, area: Rect, painter: Painter): void {
             fitting(
               node.apps.map((chip) => appBox(chip, painter)),
               width - note.width - 14,
+              node.apps,
             ),
           ]
         : [note, ...withFeatured(node, width - (note?.width ?? 0), painter)]),
@@ -294,12 +317,15 @@ function drawFoldedNode(node: MapNode, area: Rect, painter: Painter): void {
   );
 }
 
-function drawMoreNodes(count: number, area: Rect, painter: Painter): void {
-  const label = painter.t('map.moreNodes', { n: count });
+function drawMoreNodes(nodes: readonly Cited[], area: Rect, painter: Painter): void {
+  const label = painter.t('map.moreNodes', { n: nodes.length });
   const paint = surface(DIM_FILL, { radius: 13, stroke: 'var(--line3)', strokeWidth: 1.4, isDashed: true });
   const target = { ...painter.pose.allNodes.target, label };
   painter.put(
-    centred({ id: 'more nodes', target, paint }, strong(label, area.width - 12, 15, 'var(--t2)')),
+    centred(
+      { id: 'more nodes', target, evidence: counted(nodes), paint },
+      strong(label, area.width - 12, 15, 'var(--t2)'),
+    ),
     area,
   );
 }
@@ -325,13 +351,13 @@ export function drawNodes(painter: Painter): number {
     return 0;
   }
   if (!isCompact || !painter.isCovered({ ...openNode, height: 30 })) drawOpenNode(open, painter);
-  const rows = foldedNodes.slice(0, allNodes.count - 1);
-  const isCounted = allNodes.count - 1 > rows.length;
+  const rows = foldedNodes.slice(0, allNodes.kubelets.length - 1);
+  const isCounted = allNodes.kubelets.length - 1 > rows.length;
   for (const [i, { rect: area }] of rows.entries()) {
     const node = others[i];
     if (painter.isCovered(area)) return 0;
     if (node === undefined || (isCounted && i === rows.length - 1))
-      drawMoreNodes(allNodes.count - 1 - i, area, painter);
+      drawMoreNodes(allNodes.kubelets.slice(i + 1), area, painter);
     else drawFoldedNode(node, area, painter);
   }
   return rows.length;

@@ -45,7 +45,7 @@ export function drawNumbers(painter: Painter): void {
   const whole = rect(0, 0, plan.size.width, plan.size.height);
   const corner = cornerAreaOf(painter);
   for (const [id, area] of [...stations, ...(corner ? [['corner', corner] as const] : [])]) {
-    const { number, cue } = painter.lightOn(id);
+    const { number, numberEvidence, cue } = painter.lightOn(id);
     if (number === undefined) continue;
     const box = badge(number, plan.isCompact ? 19 : 25);
     const obstacles = [
@@ -60,7 +60,7 @@ export function drawNumbers(painter: Painter): void {
       return countHits([covered], obstacles) + (encloses(whole, covered) ? 0 : Infinity);
     });
     painter.label(
-      { ...box, id: `${id} number ${number}`, ...(cue !== undefined && { cue }) },
+      { ...box, id: `${id} number ${number}`, evidence: numberEvidence, ...(cue !== undefined && { cue }) },
       at,
       0.5,
       id === 'corner',

@@ -1,4 +1,5 @@
 /** The corners of the Metrics and Logs layers: a time series, and a listing of named values. */
+import type { Evidence } from '../../../protocol/evidence.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
 import { mix } from '../../diagram/frame.ts';
 import { bottomOf, type Point, point, type Rect } from '../../diagram/geometry.ts';
@@ -14,10 +15,16 @@ const SAMPLES_MAX = 4;
 const titleBox = (name: IconName, title: string, width: number, colour: string): Box =>
   row({ gap: 5, padding: [0, 4] }, icon(name, 15, colour), strong(title, width - 28, 15, colour));
 
-const panelBox = ({ colour }: Painter, justify: 'start' | 'centre', ...children: readonly Box[]): Box =>
+const panelBox = (
+  { colour }: Painter,
+  evidence: Evidence,
+  justify: 'start' | 'centre',
+  ...children: readonly Box[]
+): Box =>
   column(
     {
       id: 'corner',
+      evidence,
       justify,
       padding: [3, PADDING],
       paint: { ...PANEL_PAINT, stroke: colour, strokeWidth: 2 },
@@ -25,14 +32,14 @@ const panelBox = ({ colour }: Painter, justify: 'start' | 'centre', ...children:
     ...children,
   );
 
-export function drawSeries({ app, name, samples }: Series, area: Rect, painter: Painter): void {
+export function drawSeries({ app, name, samples, evidence }: Series, area: Rect, painter: Painter): void {
   const [{ colour }, width, shown] = [painter, area.width - 2 * PADDING, samples.slice(-SAMPLES_MAX)];
   const head = column(
     {},
     titleBox('metrics', painter.t('map.series', { app }), width, colour),
     row({ padding: [0, 4] }, mono(name, width - 8, 13, INK)),
   );
-  painter.put(panelBox(painter, 'start', head), area);
+  painter.put(panelBox(painter, evidence, 'start', head), area);
   const [top, floor] = [area.y + head.height + 11, bottomOf(area) - 27];
   const values = shown.map(([, value]) => value);
   const [lowest, highest] = [Math.min(...values), Math.max(...values)];
@@ -80,7 +87,7 @@ function fieldBox({ name, value, colour, isNew }: Field, width: number, painter:
 }
 
 export function listingBox(
-  { title, params = {}, icon: name, text, fields, isBeside }: Listing,
+  { title, params = {}, icon: name, text, fields, isBeside, evidence }: Listing,
   area: Rect,
   painter: Painter,
 ): Box {
@@ -90,6 +97,7 @@ export function listingBox(
   ];
   return panelBox(
     painter,
+    evidence,
     'centre',
     titleBox(name, heading, width, painter.colour),
     ...(text === undefined

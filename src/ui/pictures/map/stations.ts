@@ -45,9 +45,10 @@ export function siteOf(painter: Painter, id: StationId, station: Station): Site 
     : { ...site, isLit: true, isDim: false, action: station.fault, accent: TONES.bad };
 }
 
-export const optionsOf = ({ id, target, cue }: Site, paint: Surface): BoxOptions => ({
+export const optionsOf = ({ id, target, evidence, cue }: Site, paint: Surface): BoxOptions => ({
   id,
   target,
+  evidence,
   paint,
   ...(cue !== undefined && { cue }),
 });

@@ -1,4 +1,5 @@
 /** Draws the lines, their words, and what travels along them. */
+import { allOf, type Evidence, stateOf } from '../../../protocol/evidence.ts';
 import { type Box, carried, row } from '../../diagram/box.ts';
 import type { Wire } from '../../diagram/frame.ts';
 import { centreOf, lerpPoint, type Point, point, type Rect, rightOf } from '../../diagram/geometry.ts';
@@ -17,14 +18,14 @@ export const SHARES = { left: 1, right: 0, centre: 0.5, pill: 0.5 } as const;
 function drawWord(
   id: string,
   { text, at, side }: Word,
-  colour: string,
+  { colour, evidence }: Pick<Wire, 'colour' | 'evidence'>,
   painter: Painter,
   cue?: number,
 ): void {
   const word = bold(painter.say(text), 14, colour);
   const paint = surface(PAPER, { radius: 11, stroke: colour, strokeWidth: 1.25 });
   const box = side === 'pill' ? row({ padding: [1, 5], paint }, { ...word, id: `word of ${id}` }) : word;
-  painter.label({ ...box, id, ...(cue !== undefined && { cue }) }, at, SHARES[side]);
+  painter.label({ ...box, id, evidence, ...(cue !== undefined && { cue }) }, at, SHARES[side]);
 }
 
 function cargoBox(id: string, colour: string, isWatch: boolean, kind: 'record' | 'packet'): Box {
@@ -36,14 +37,29 @@ function cargoBox(id: string, colour: string, isWatch: boolean, kind: 'record' |
   return row({ id, width: 30, height: 23, paint: recordPaint({ colour, isCopy: isWatch }) });
 }
 
-const wireOf = (id: string, points: readonly Point[], colour: string, isWatch: boolean): Wire => ({
+const wireOf = (
+  id: string,
+  points: readonly Point[],
+  colour: string,
+  isWatch: boolean,
+  evidence: Evidence | undefined,
+): Wire => ({
   id,
   points,
   colour,
   width: isWatch ? 3 : 2.5,
-  hasArrow: true,
+  evidence,
   isDotted: isWatch,
 });
+
+/** The load balancer adds no hop to the trace, so the lines at it also cite its state. */
+function withBalancer(id: LineId, evidence: Evidence | undefined, { pose }: Painter): Evidence | undefined {
+  const balancer = pose.stations['load-balancer'];
+  const isAtBalancer = balancer !== undefined && (id === 'balance' || CLIENT_LINES.includes(id));
+  return isAtBalancer && evidence?.kind === 'observed'
+    ? allOf(evidence, stateOf(balancer.target.id))
+    : evidence;
+}
 
 function drawLit(id: LineId, resting: Wire, lit: LitLine, painter: Painter): void {
   const { colour = resting.colour, span, subject } = lit;
@@ -52,6 +68,7 @@ function drawLit(id: LineId, resting: Wire, lit: LitLine, painter: Painter): voi
     ...resting,
     id: `line lit ${id}`,
     colour,
+    evidence: withBalancer(id, lit.evidence, painter),
     width: 4,
     ...(span && { span }),
     ...(subject && { target: { kind: 'group', id: subject, label: '' } }),
@@ -65,21 +82,27 @@ function drawLit(id: LineId, resting: Wire, lit: LitLine, painter: Painter): voi
 function drawResponse(id: LineId, { response }: LitLine, painter: Painter): void {
   const points = painter.plan.responses[id];
   if (response === undefined || points === undefined) return;
-  const { colour = painter.colour, span } = response;
-  const wire = { ...wireOf(`response ${id}`, points, colour, false), isDashed: true, ...(span && { span }) };
+  const { colour = painter.colour, span, evidence } = response;
+  const wire = {
+    ...wireOf(`response ${id}`, points, colour, false, evidence),
+    isDashed: true,
+    ...(span && { span }),
+  };
   painter.wires.push(wire);
   if (span)
     painter.cargo.push(...carried(cargoBox(`cargo ${wire.id}`, colour, false, 'packet'), { points, span }));
 }
 
-function restingWireOf(id: LineId, { plan, pose }: Painter): Wire {
+function restingWireOf(id: LineId, painter: Painter): Wire {
+  const { plan, pose } = painter;
   const { purpose, flow } = LINES[id];
+  const evidence = withBalancer(id, pose.lineEvidence[id], painter);
   return {
-    ...wireOf(`line ${id}`, plan.paths[id], PURPOSES[purpose].colour, flow === 'watch'),
+    ...wireOf(`line ${id}`, plan.paths[id], PURPOSES[purpose].colour, flow === 'watch', evidence),
     target: { kind: 'group', id: `${flow}-wires`, label: '' },
     ...(id === 'etcd' && { width: 4 }),
     ...(id === 'karmada' && pose.stations.karmada?.isDashed && { isDashed: true }),
-    ...(id === 'call' && plan.rules && { hasArrow: false }),
+    ...(id === 'call' && plan.rules && { isHeadless: true }),
   };
 }
 
@@ -97,7 +120,7 @@ function drawCut(id: LineId, wire: Wire, painter: Painter): void {
     ...wire,
     points,
     colour: TONES.bad,
-    hasArrow: false,
+    evidence: undefined,
     isDashed: true,
     isDotted: false,
   });
@@ -109,17 +132,18 @@ function drawCut(id: LineId, wire: Wire, painter: Painter): void {
     );
 }
 
-function drawWords(id: LineId, colour: string, lit: LitLine | undefined, painter: Painter): void {
+function drawWords(id: LineId, resting: Wire, lit: LitLine | undefined, painter: Painter): void {
   const { light } = painter.pose;
   if (painter.isFirstStep) return;
   // One pill on the trunk is enough.
   if (id === 'prometheusWatch' && (light?.lines.some((one) => one.id === 'kubeletWatch') ?? true)) return;
   const { words, litWords } = painter.plan;
+  const { colour = resting.colour, evidence } = lit ?? resting;
   for (const word of (lit && litWords?.[id]) ?? words[id] ?? [])
     drawWord(
       `line${lit ? ' lit' : ''} ${id} ${word.text}`,
       word,
-      lit?.colour ?? colour,
+      { colour, evidence },
       painter,
       lit?.span?.[0],
     );
@@ -132,7 +156,7 @@ function drawUnlit(id: LineId, wire: Wire, painter: Painter): void {
   if (isCut(id, painter)) return drawCut(id, wire, painter);
   if (pose.light) return void wires.push({ ...wire, colour: DIM_LINE });
   wires.push(wire);
-  drawWords(id, wire.colour, undefined, painter);
+  drawWords(id, wire, undefined, painter);
 }
 
 function drawLine(id: LineId, lit: LitLine | undefined, painter: Painter): void {
@@ -150,9 +174,15 @@ function drawLine(id: LineId, lit: LitLine | undefined, painter: Painter): void 
     drawResponse(id, lit, painter);
     // The response runs where the word would be, and has its own.
     const { responseWord } = painter.plan;
-    if (id !== 'route' || lit.response === undefined) drawWords(id, wire.colour, lit, painter);
+    if (id !== 'route' || lit.response === undefined) drawWords(id, wire, lit, painter);
     else if (responseWord)
-      drawWord('line lit response', responseWord, painter.colour, painter, lit.response.span?.[0]);
+      drawWord(
+        'line lit response',
+        responseWord,
+        { colour: painter.colour, evidence: lit.response.evidence },
+        painter,
+        lit.response.span?.[0],
+      );
   } else if (!segmentsOf(wire.points).some((part) => painter.isCovered(part))) drawUnlit(id, wire, painter);
 }
 
@@ -179,12 +209,16 @@ function drawBranches(
   const wires = plan.foldedNodes.slice(0, foldedCount).flatMap(({ branches }, i) => {
     const [{ agents = [], addOns = [] } = {}, trunk] = [pose.nodes[i + 1], branches?.[id]];
     const chip = [...agents, ...addOns].find(({ station, isDown }) => station === BRANCH_ENDS[id] && !isDown);
-    if (trunk === undefined || chip === undefined) return [];
+    const evidence = pose.nodes[i + 1]?.lineEvidence[id];
+    if (trunk === undefined || chip === undefined || evidence === undefined) return [];
     const end = agents.includes(chip)
       ? painter.items.find((item) => item.id === `chip ${chip.target.id}`)
       : undefined;
     const points = end ? [...trunk, ...wayInto(end.rect, trunk.at(-1)?.y ?? 0)] : trunk;
-    return { ...wireOf(`line lit branch ${id} ${i}`, points, colour, false), ...(span && { span }) };
+    return {
+      ...wireOf(`line lit branch ${id} ${i}`, points, colour, false, evidence),
+      ...(span && { span }),
+    };
   });
   const [word, [first]] = [plan.branchWords[id], wires];
   const chip = hasOnlyBranches(id, painter) ? openNodeChipOf(id, painter) : undefined;
@@ -193,11 +227,20 @@ function drawBranches(
     wires.push({
       ...first,
       id: `line lit branch ${id} open`,
+      evidence: pose.nodes[0]?.lineEvidence[id],
       points: [point(rightOf(chip), y), point(corner?.x ?? 0, y), ...rest],
     });
   }
   painter.wires.push(...wires);
-  if (word && wires.length > 0) drawWord(`line lit branch ${id}`, word, colour, painter, span?.[0]);
+  const [evidence, ...others] = wires.flatMap((wire) => wire.evidence ?? []);
+  if (word && evidence)
+    drawWord(
+      `line lit branch ${id}`,
+      word,
+      { colour, evidence: allOf(evidence, ...others) },
+      painter,
+      span?.[0],
+    );
 }
 
 /** A client's request goes on from the load balancer, in the second half of its time. */
@@ -219,15 +262,22 @@ function litLinesOf(painter: Painter): readonly LitLine[] {
 const hasOnlyBranches = (id: LineId, { pose, plan }: Painter): boolean =>
   id === 'ship' && pose.built !== undefined && !plan.isCompact;
 
+/** A folded node has one line for all its watches. It cites the one with this ID. */
+function drawNodeWatches(id: LineId, colour: string, foldedCount: number, painter: Painter): void {
+  const { pose, plan, wires } = painter;
+  if (!painter.isDrawn('apiserver')) return;
+  for (const [i, { watch }] of plan.foldedNodes.slice(0, foldedCount).entries())
+    wires.push(wireOf(`line node ${i}`, watch, colour, true, pose.nodes[i + 1]?.lineEvidence[id]));
+}
+
 /** Cut and lit lines are drawn last, because they share their beginnings with others. */
 export function drawLines(painter: Painter, foldedCount: number): void {
   const [{ pose, plan }, lines] = [painter, litLinesOf(painter)];
   const litOf = (id: string) => lines.find((line) => line.id === id);
   const trunk = pose.light ? DIM_LINE : PURPOSES.api.colour;
   const isWatched = litOf('proxyWatch') !== undefined || (pose.light?.hasBranches && litOf('kubeletWatch'));
-  if (painter.isDrawn('apiserver'))
-    for (const [i, { watch }] of plan.foldedNodes.slice(0, foldedCount).entries())
-      painter.wires.push(wireOf(`line node ${i}`, watch, isWatched ? PURPOSES.api.colour : trunk, true));
+  const watch = litOf('proxyWatch') ? 'proxyWatch' : 'kubeletWatch';
+  drawNodeWatches(watch, isWatched ? PURPOSES.api.colour : trunk, foldedCount, painter);
   const rankOf = (id: LineId) => (litOf(id) ? 2 : Number(isCut(id, painter)));
   const ids = LINE_IDS.filter((id) => plan.paths[id].length > 0);
   for (const id of ids.toSorted((a, b) => rankOf(a) - rankOf(b))) {

@@ -16,7 +16,7 @@ import { deliveriesOf, watchTrail } from './sender.ts';
 const WRITES_RULES = /^(?:iptables-restore|nft|batch)$/;
 
 /** Each kube-proxy's watch event for a write, and its next change to the rules. */
-function syncsAfter(trace: TraceWindow, write: Write, untilUs: number) {
+export function syncsAfter(trace: TraceWindow, write: Write, untilUs: number) {
   const syncs = trace
     .eventsBetween(write.request.atUs, untilUs)
     .filter((event) => event.kind === 'hop')
