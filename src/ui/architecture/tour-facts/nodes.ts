@@ -96,6 +96,7 @@ export function readRules(source: Source): Picture | undefined {
     storing: observedAll([etcdCallOf(trace, write.request)]),
     service: name ?? '',
     serviceAddress: service.spec.clusterIP ?? '',
+    endpointCount: all.length,
     addresses: keepTop(all, ADDRESSES_MAX, rankOf).toSorted((a, b) => rankOf(a) - rankOf(b)),
     nodes: [open, ...others],
   });

@@ -46,7 +46,8 @@ export interface RuleChange {
   readonly storing: Evidence | undefined;
   readonly service: string;
   readonly serviceAddress: string;
-  /** The new one is the last. */
+  readonly endpointCount: number;
+  /** At most three. The new one is the last. */
   readonly addresses: readonly string[];
   readonly added: TourPod;
   /** Those whose kube-proxy has written the rule. */
@@ -132,7 +133,7 @@ function drawRule(board: Board, area: Rect, { serviceAddress, addresses, added, 
 const foldedBox = (
   board: Board,
   { name: node, write, rules }: SyncedNode,
-  { serviceAddress, addresses }: RuleChange,
+  { serviceAddress, endpointCount }: RuleChange,
 ): Box =>
   row(
     { ...nodeShape(node, { emphasis: 'normal' }), gap: 12, padding: [0, 14] },
@@ -146,7 +147,7 @@ const foldedBox = (
       after(
         1,
         TURNS,
-        word(board.t('architecture.podIps', { n: addresses.length }), board.font.text, 'var(--t1)'),
+        word(board.t('architecture.podIps', { n: endpointCount }), board.font.text, 'var(--t1)'),
       ),
     ),
   );
