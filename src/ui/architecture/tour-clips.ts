@@ -17,12 +17,11 @@ import {
   readReplication,
   readScheduling,
 } from './tour-facts/control-plane.ts';
-import { readFilebeat, readStored } from './tour-facts/logs.ts';
+import { readBatch, readFilebeat, readStored } from './tour-facts/logs.ts';
 import { readAssignment, readRules, readStart } from './tour-facts/nodes.ts';
 import type { Source } from './tour-facts/source.ts';
 import { indexPicture, searchPicture } from './tour-pictures/elasticsearch.ts';
 import { drawLocator, MAP_CANVAS } from './tour-pictures/locator.ts';
-import { batchPicture } from './tour-pictures/logstash.ts';
 import type { Picture } from './tour-pictures/parts.ts';
 import type { TourComponent, TourStep } from './tour.ts';
 
@@ -41,7 +40,7 @@ const READERS: Readonly<Record<TourComponent, (source: Source) => Picture | unde
   'metrics-server': readUsage,
   prometheus: readScrape,
   filebeat: readFilebeat,
-  logstash: readStored(batchPicture),
+  logstash: readBatch,
   elasticsearch: readStored(indexPicture),
   kibana: readStored(searchPicture),
   karmada: readDivision,
