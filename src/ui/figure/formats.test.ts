@@ -1,5 +1,6 @@
 import { JSDOM } from 'jsdom';
 import { describe, expect, test } from 'vitest';
+import { observed } from '../../protocol/evidence.ts';
 import type { Frame, Item } from '../diagram/frame.ts';
 import { mix } from '../diagram/frame.ts';
 import { point, rect } from '../diagram/geometry.ts';
@@ -39,7 +40,7 @@ const SECOND: Frame = {
       points: [point(0, 50), point(90, 50), point(90, 150)],
       colour: 'var(--t2)',
       width: 2,
-      hasArrow: true,
+      evidence: observed(1),
     },
   ],
 };
