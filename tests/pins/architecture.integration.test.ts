@@ -99,7 +99,7 @@ test('an opened picture folds back into its own component, and not into the next
 
 test('from the controller to the runtime, the tour follows one Pod', () => {
   const texts = framesOf('tour').map(textsOf);
-  const [, suffix = '?'] = /^api-(\w{5})$/m.exec(texts[13]?.join('\n') ?? '') ?? [];
+  const [, suffix = '?'] = /^api-…?(\w{5})$/m.exec(texts[13]?.join('\n') ?? '') ?? [];
   for (const step of [7, 9, 11]) expect(texts[step]?.join()).toContain(suffix);
 });
 

@@ -60,7 +60,7 @@ function objectsOf(hop: HopEvent, history: History): Names {
 export function partiesOf(event: TraceEvent, history: History): readonly Names[] {
   if (event.kind === 'object') return [namesOfPart(event.part), [ETCD], [localName(event.key)]];
   if (event.kind !== 'hop') return [];
-  if (isTraffic(event)) return stationsOf(event, history);
+  if (event.wire === 'packet' || event.wire === 'syscall') return stationsOf(event, history);
   const from = namesOfPart(event.from);
   const to = namesOfPart(event.to);
   const objects = objectsOf(event, history);

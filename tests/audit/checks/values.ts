@@ -57,7 +57,7 @@ function labelledProblems(texts: readonly Item[], fields: readonly Leaf[]): read
     const isEqual = (value: string) => (/^\d+$/.test(drawn) ? value === drawn : occursIn(drawn, value));
     const total =
       name === 'restartCount' && values.reduce((sum, value) => sum + Number(value), 0) === Number(drawn);
-    const isAbsent = values.length === 0 && name !== 'nodeName';
+    const isAbsent = values.length === 0 && (name !== 'nodeName' || drawn === '""');
     return total || isAbsent || values.some(isEqual)
       ? []
       : [`it shows ${name} ${drawn}, but the object has ${values.join(', ') || 'none'}`];
@@ -65,13 +65,15 @@ function labelledProblems(texts: readonly Item[], fields: readonly Leaf[]): read
 }
 
 function wordProblems(
-  words: readonly string[],
+  texts: readonly Item[],
   object: ApiObject,
   fields: readonly Leaf[],
   picture: Picture,
 ): readonly string[] {
   const { kinds } = picture.history;
-  const [first = ''] = words;
+  const words = texts.filter(({ paint }) => !paint?.isStruck).map(textOf);
+  // A card without a name in code font has a title, such as "Ingress controller", and no kind.
+  const [first = ''] = texts.some(({ paint }) => paint?.isMono) ? words : [];
   const statuses = object.kind === 'Pod' ? statusesOf(object, fields) : undefined;
   const isOwn = (text: string) => fields.some(([, value]) => occursIn(text, value));
   return [
@@ -123,13 +125,12 @@ function cardProblems(card: CitedItem, picture: Picture): readonly string[] {
   if (evidence.kind !== 'object' || object === undefined) return [];
   const fields = fieldsOf(object);
   const texts = picture.textsOf(card);
-  const current = texts.filter(({ paint }) => !paint?.isStruck).map(textOf);
   const isOther = /^(?:record|pod)$/.test(target?.kind ?? '') && !target?.id.startsWith(evidence.key);
   return [
     ...(isOther ? [`it opens ${target?.id}, but cites ${evidence.key}`] : []),
     ...nameProblems(texts, fields),
     ...labelledProblems(texts, fields),
-    ...wordProblems(current, object, fields, picture),
+    ...wordProblems(texts, object, fields, picture),
     ...placeProblems(card, evidence, object, picture),
   ];
 }

@@ -4,7 +4,7 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
 import { stored } from '../../../protocol/evidence.ts';
 import type { Sheet, StationId } from '../../pictures/map/map-pose.ts';
-import { nameOf } from '../../story/poses/names.ts';
+import { fullNameOf } from '../../story/poses/names.ts';
 import { appColoursOf } from '../../widgets/objects/app-colour.ts';
 import type { Reading } from './reading.ts';
 
@@ -45,7 +45,7 @@ const SHEETS: Partial<Readonly<Record<StationId, SheetReader>>> = {
   scheduler: (_, pod, key) => ({
     evidence: stored(key, pod),
     kind: 'Pod',
-    name: `${appOf(pod).name}-${nameOf(pod)}`,
+    name: fullNameOf(pod),
     fields: [['nodeName', pod.spec.nodeName ?? '']],
   }),
   'kube-proxy': serviceOf,
