@@ -20,7 +20,7 @@ import { textSizeOf } from './boxes.ts';
 const LINK_COLOUR = 'var(--w-http)';
 
 function linkBox(
-  { kind, name, isMissing }: ChainLink,
+  { kind, name, isMissing, record }: ChainLink,
   isRecord: boolean,
   scale: Scale,
   isWide: boolean,
@@ -31,6 +31,7 @@ function linkBox(
       padding: [isWide ? scale.gap : 1, scale.padding],
       gap: isWide ? 0 : scale.gap,
       width: scale.subject * 12,
+      evidence: record,
       paint: {
         kind: isRecord ? 'paper' : 'rect',
         radius: 8,

@@ -1,5 +1,6 @@
 /** Joins a command's arguments to the lines of YAML that they became. */
 import { ownValue } from '../../../base/lookup.ts';
+import type { Evidence } from '../../../protocol/evidence.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { clamp, lerp } from '../../diagram/geometry.ts';
 import { elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
@@ -183,8 +184,12 @@ export function argumentsBox(
   );
 }
 
-export function drawArgumentArrows(sketch: Sketch): void {
+export function drawArgumentArrows(sketch: Sketch, evidence: Evidence): void {
   const ids = sketch.items.map(({ id }) => id).filter((id) => /^argument:\d+$/.test(id));
   for (const [i, id] of ids.entries())
-    connect(sketch, id, id.replace('argument', 'printed'), { colour: COLOUR, span: spanOf(i, ids.length) });
+    connect(sketch, id, id.replace('argument', 'printed'), {
+      colour: COLOUR,
+      evidence,
+      span: spanOf(i, ids.length),
+    });
 }

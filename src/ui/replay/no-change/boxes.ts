@@ -1,4 +1,5 @@
 /** What the pictures show inside their panels: a document, an error message and a record. */
+import type { Cited } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER, text } from '../../diagram/box.ts';
 import type { Size } from '../../diagram/geometry.ts';
 import {
@@ -210,7 +211,7 @@ export function messageBox(
   );
 }
 
-export interface NamedRecord extends RecordLook {
+export interface NamedRecord extends RecordLook, Cited {
   readonly key: string;
   readonly kind: string;
   readonly name: string;

@@ -1,4 +1,5 @@
 /** The client reads the stored records, compares them with what it wants, and changes no value. */
+import { counted, type Evidence } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { bottomOf, lerpPoint, type Point, point, rightOf } from '../../diagram/geometry.ts';
@@ -27,6 +28,7 @@ import { clientPanel, outputBox } from '../parts/terminal.ts';
 import { absencePill, passedGates, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
 import { ANSWERED_AT, fieldBox, type NamedRecord, recordBox, recordHeading } from './boxes.ts';
 import type { EqualField } from './equal-fields.ts';
+import type { Label } from './request.ts';
 
 const ROWS_MAX = 4;
 const STORED_MAX = 3;
@@ -46,19 +48,23 @@ export interface Comparison {
   readonly fields: readonly EqualField[];
   /** One field of each of several records, by key. */
   readonly samples: ReadonlyMap<string, EqualField | undefined>;
-  readonly verb: string;
+  /** What each side of the comparison rests on. */
+  readonly sides: Readonly<Record<'desired' | 'actual', Evidence | undefined>>;
+  readonly request: Label;
+  readonly response: Label;
   readonly lines: readonly OutputLine[];
   /** The bookkeeping field that is written although every value is equal. */
   readonly recorded?: string;
   /** The write of kubectl's annotation, which follows the comparison, and whether the record had one. */
-  readonly patch?: { readonly verb: string; readonly isFirst: boolean } | undefined;
+  readonly patch?: (Label & { readonly isFirst: boolean }) | undefined;
 }
 
 /** When the record arrives. */
 const comparedAt = ({ patch }: Comparison): number => cueOf({ index: 1, count: patch ? 3 : 2 });
 
-const moreBox = (n: number, t: Translate, { label }: Scale): Box | false =>
-  n > 0 && word(t('replay.unchanged.more', { n }), label, 'var(--t2)');
+/** Inside a card, its evidence covers the count. */
+const moreBox = (n: number, t: Translate, { label }: Scale, evidence?: Evidence): Box | false =>
+  n > 0 && { ...word(t('replay.unchanged.more', { n }), label, 'var(--t2)'), evidence };
 
 function sideBox(
   side: 'desired' | 'actual',
@@ -104,6 +110,7 @@ function sideBox(
         gap: scale.gap,
         padding: scale.gap,
         paint,
+        evidence: comparison.sides[side],
         ...(isActual && { cue: comparedAt(comparison) - 0.06 }),
       },
       column({ height: headingHeight }, ...(titles[Number(isActual)] ?? [])),
@@ -229,7 +236,7 @@ function storedBoxes(
           records.length === 1 && stamp,
         ),
       ),
-    moreBox(records.length - STORED_MAX, t, scale),
+    moreBox(records.length - STORED_MAX, t, scale, counted(records.slice(STORED_MAX))),
     records.length > 1 && stamp,
   ];
 }
@@ -238,15 +245,15 @@ export const compareDrawing =
   (comparison: Comparison): Drawing =>
   (sketch) => {
     const { scale, area, isNarrow } = sketch;
-    const { cluster, t, records, verb, recorded, patch } = comparison;
+    const { cluster, t, records, request, response, recorded, patch } = comparison;
     const gates = passedGates(recorded ? 3 : 2, scale);
-    const answer = t('replay.unchanged.records', { n: records.length });
-    const verbs = [verb, answer, ...(patch ? [patch.verb] : [])];
+    const labels = [request, response, ...(patch ? [patch] : [])];
+    const verbs = labels.map(({ verb }) => verb);
     const drawTrails = (wayOf: (index: number) => readonly [readonly Point[], Point]) => {
-      for (const [index, own] of verbs.entries()) {
+      for (const [index, { verb, evidence }] of labels.entries()) {
         const [points, at] = wayOf(index);
         const colour = (index === 1 && records[0]?.colour) || REQUEST_COLOUR;
-        const trail = { verb: own, colour, at, index, count: verbs.length };
+        const trail = { verb, evidence, colour, at, index, count: verbs.length };
         sketch.trail(TRAILS[index] ?? '', index === 1 ? points.toReversed() : points, trail);
       }
     };

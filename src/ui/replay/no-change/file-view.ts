@@ -1,9 +1,11 @@
 /** The files that a command has written, and the folder in which it has missed one. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { ownValue } from '../../../base/lookup.ts';
+import { stateOf } from '../../../protocol/evidence.ts';
 import type { ChangedFile } from '../../../protocol/local-fact.ts';
 import { resultOf } from '../../../protocol/program-call.ts';
 import { abbreviateHome, HOME } from '../../../protocol/terminal.ts';
+import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { column } from '../../diagram/box.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { clipped } from '../../shapes/basics.ts';
@@ -44,7 +46,8 @@ function typedPathOf({ typed }: Run, path: string, cwd: string): string {
 export const missingFileView: ViewFinder = ({ command, run, error, t }) => {
   const { path = '', isChart } = resultOf(run, 'missing-file') ?? {};
   if (path === '' || error === '' || run.caller === 'ssh') return undefined;
-  const { cwd, files } = shellStateAt(command, command.exit?.atUs ?? command.prompt.atUs);
+  const { atUs } = command.exit ?? command.prompt;
+  const { cwd, files } = shellStateAt(command, atUs);
   const parts = partsOf(path, cwd);
   const folderAt = (depth: number) => ['', ...parts.slice(0, depth), ''].join('/');
   const depth = Math.max(
@@ -67,6 +70,7 @@ export const missingFileView: ViewFinder = ({ command, run, error, t }) => {
     what: 'local.noFile',
     why: isChart ? 'local.noChartPath' : 'local.noFile',
     culprit: typedPathOf(run, path, cwd),
+    evidence: stateOf(KUBECTL, atUs),
     draw: (scale, width, height) =>
       filledSheet('folder', title, scale, { width, height }, (inner, room) => {
         const rows = [rowOf('missing', t('replay.local.absent'), name)];

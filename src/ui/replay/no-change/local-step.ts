@@ -1,4 +1,5 @@
 /** The terminal or a node does the work, beside a control plane that stays folded. */
+import { type Evidence, inferred } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { bottomOf, centreOf, lerpPoint, point, rightOf } from '../../diagram/geometry.ts';
@@ -43,7 +44,7 @@ import {
 import { checkedFieldOf } from './equal-fields.ts';
 import { REMOTE_ID, remoteBox } from './limit-view.ts';
 import type { LocalEffects } from './local-effects.ts';
-import { storedRecordOf, verbOf } from './request.ts';
+import { type Label, requestLabelOf, responseLabelOf, storedRecordOf, withCode } from './request.ts';
 import { DONE_AT, type Remote, type View } from './view.ts';
 
 const FIELDS_MAX = 4;
@@ -60,6 +61,8 @@ export interface Local {
   readonly cluster: Snapshot;
   readonly t: Translate;
   readonly run: Run;
+  /** The log events in which the terminal and its programs have reported their work. */
+  readonly report: Evidence;
   readonly program: string;
   readonly command: string;
   /** The output, without the error. */
@@ -80,6 +83,7 @@ export interface Local {
   readonly hasWritten: boolean;
   /** The component that a program on a machine has called, or empty. */
   readonly peer: string;
+  readonly peerCall: Evidence | undefined;
   readonly effects: LocalEffects;
   readonly isPiped: boolean;
 }
@@ -125,22 +129,24 @@ function settingBox(field: Field, scale: Scale, width: number): Box {
 }
 
 /** The component that a program on a machine calls. */
-const peerBox = ({ program, peer }: Local, scale: Scale): Child =>
+const peerBox = ({ program, peer, peerCall }: Local, scale: Scale): Child =>
   peer !== '' &&
   row(
-    { gap: scale.gap, cue: DONE_AT - 0.1 },
+    { gap: scale.gap, cue: DONE_AT - 0.1, evidence: peerCall },
     pillOf(INK, scale, program),
     icon('swap', scale.subject, INK),
     pillOf(INK, scale, elide(peer, 20)),
   );
 
 function effectBoxes(
-  { effects: { shell, services }, t }: Local,
+  { effects: { shell, services }, report, t }: Local,
   scale: Scale,
   width: number,
 ): readonly Child[] {
   const settings = (fields: readonly Field[]) =>
-    fields.slice(0, FIELDS_MAX).map((field) => settingBox(field, scale, width - 6 * scale.gap));
+    fields
+      .slice(0, FIELDS_MAX)
+      .map((field) => ({ ...settingBox(field, scale, width - 6 * scale.gap), evidence: report }));
   return [
     services.length > 0 && sheetBox('node', 'systemd', scale, width, ...settings(services)),
     shell.length > 0 && sheetBox('client', t('replay.local.session'), scale, width, ...settings(shell)),
@@ -168,7 +174,10 @@ function resultBox(local: Local, scale: Scale, width: number, height: number): C
     height: height - sheetBox('file', '', scale, width).height - 2,
     cue,
   };
-  return sheetBox('file', source, scale, width, outputBox(terminal, scale, room));
+  return {
+    ...sheetBox('file', source, scale, width, outputBox(terminal, scale, room)),
+    evidence: local.report,
+  };
 }
 
 /** A command with little to show is drawn larger. */
@@ -215,7 +224,11 @@ function viewContentOf(local: Local, view: View, scale: Scale, width: number, he
   );
   const free = height - heightOf([typed, message], scale);
   const least = !view.hasOutput && resultBox(local, scale, width, free * 0.3);
-  const own = { ...view.draw(scale, width, free - heightOf([least], scale)), id: VIEW_ID };
+  const own = {
+    ...view.draw(scale, width, free - heightOf([least], scale)),
+    id: VIEW_ID,
+    evidence: view.evidence ?? local.report,
+  };
   const result = least && resultBox(local, scale, width, free - own.height - scale.gap);
   return column({ grow: 1, gap: scale.gap, justify: 'centre' }, typed, own, result, message);
 }
@@ -236,29 +249,25 @@ function contentOf(local: Local, usual: Scale, width: number, height: number): r
 
 /** The arrows inside the client: from arguments to lines, and from the wrong word to what was there instead. */
 function drawPointers(sketch: Sketch, local: Local): void {
-  drawArgumentArrows(sketch);
+  drawArgumentArrows(sketch, local.report);
   if (!local.view || !sketch.items.some(({ id }) => id === CULPRIT_ID)) return;
   const [from, to] = [sketch.rectOf(CULPRIT_ID), sketch.rectOf(VIEW_ID)];
   const { x } = centreOf(from);
-  const look = { colour: colourOf(local), width: 3, hasArrow: true, span: [0.3, DONE_AT] as const };
+  const look = { colour: colourOf(local), width: 3, evidence: local.report, span: [0.3, DONE_AT] as const };
   sketch.wire('pointer', [point(x, bottomOf(from)), point(x, to.y)], look);
 }
 
-function drawDownload(sketch: Sketch, { state }: Remote, t: Translate): void {
+function drawDownload(sketch: Sketch, { state }: Remote, { report, t }: Local): void {
   const way = wayBetween(sketch.rectOf(REMOTE_ID), sketch.rectOf('client'));
   const isBlocked = state === 'blocked';
   const colour = isBlocked ? TONES.warning : REQUEST_COLOUR;
   const label = isBlocked
     ? noteBox({ text: t('replay.local.noDownload'), tone: 'warning' }, sketch.scale.label)
     : pillOf(colour, sketch.scale, t('replay.local.download'));
-  sketch.wire('download', way, {
-    colour,
-    width: 3,
-    hasArrow: true,
-    isDashed: isBlocked,
-    span: [0.3, DONE_AT],
-  });
-  sketch.label('download', label, lerpPoint(...way, 0.42));
+  // Only a real client would get the file.
+  const evidence = isBlocked ? inferred('illustration', [report]) : report;
+  sketch.wire('download', way, { colour, width: 3, evidence, span: [0.3, DONE_AT] });
+  sketch.label('download', { ...label, evidence }, lerpPoint(...way, 0.42));
 }
 
 function drawAbsence(sketch: Sketch, from: string, to: string, pill: Box): void {
@@ -299,7 +308,10 @@ function drawOnMachine(sketch: Sketch, local: Local): void {
   const [from, plane, to] = [sketch.rectOf('client'), sketch.rectOf('plane'), sketch.rectOf(nodeId(machine))];
   const [{ x }, y] = [centreOf(from), bottomOf(plane) + scale.label + 6];
   const trail = { verb: 'ssh', colour: REQUEST_COLOUR, index: 0, count: 1, at: point(centreOf(plane).x, y) };
-  sketch.trail('login', [point(x, bottomOf(from)), point(x, y), point(to.x, y)], trail);
+  sketch.trail('login', [point(x, bottomOf(from)), point(x, y), point(to.x, y)], {
+    ...trail,
+    evidence: local.report,
+  });
 }
 
 /** The server and the record that the client has read. */
@@ -330,8 +342,15 @@ function readBoxes(
   return { apiserver, etcd: etcdPanel(scale, {}, card) };
 }
 
+/** The client's reads, and the responses with the last one's code. */
+function readLabelsOf({ reads }: Local): readonly [Label, Label] | undefined {
+  const code = reads.at(-1)?.code;
+  if (code === undefined) return undefined;
+  return [requestLabelOf(reads), responseLabelOf(String(code), withCode(reads, code))];
+}
+
 /** The get passes the gates to the record, and the response ends at the line that is copied from it. */
-function drawRead(sketch: Sketch, { reads, cluster }: Local, verb: string, code: string): void {
+function drawRead(sketch: Sketch, { reads, cluster }: Local, [get, answer]: readonly [Label, Label]): void {
   const colour = storedRecordOf(reads[0]?.request.subject ?? '', cluster)?.colour ?? REQUEST_COLOUR;
   const [lanes, edge, top] = [
     sketch.rectOf('lanes'),
@@ -348,10 +367,10 @@ function drawRead(sketch: Sketch, { reads, cluster }: Local, verb: string, code:
         point(rightOf(line), centreOf(line).y),
       ]
     : [point(edge, back)];
-  const request = { verb, colour: REQUEST_COLOUR, at: point(middle, there), index: 0, count: 2 };
+  const request = { ...get, colour: REQUEST_COLOUR, at: point(middle, there), index: 0, count: 2 };
   sketch.trail('request', [point(edge, there), point(x - 22, there), point(x - 22, top)], request);
   sketch.trail('response', [point(x, top), point(x, back), ...end], {
-    verb: code,
+    ...answer,
     colour,
     at: point(middle, back),
     index: 1,
@@ -365,7 +384,7 @@ function clientBox(local: Local, { scale, isNarrow }: Sketch, width: number, roo
   const name = /^(?:kubectl|helm)$/.test(program)
     ? t('replay.local.on', { program })
     : t('replay.local.computer');
-  const remote = view?.remote && remoteBox(view.remote, t, scale, width);
+  const remote = view?.remote && { ...remoteBox(view.remote, t, scale, width), evidence: local.report };
   const lane = scale.label + (isNarrow ? 32 : 44);
   const height = room - (remote ? remote.height + lane : 0);
   const inner = height - clientPanel(name, scale, {}).height - scale.gap;
@@ -383,7 +402,7 @@ export const localDrawing =
   (local: Local): Drawing =>
   (sketch) => {
     const { scale, area, isNarrow } = sketch;
-    const { cluster, t, reads, hasRequests, effects, view } = local;
+    const { cluster, t, hasRequests, effects, view } = local;
     if (effects.machine !== '') {
       drawOnMachine(sketch, local);
       drawPointers(sketch, local);
@@ -391,10 +410,12 @@ export const localDrawing =
     }
     const absent = hasRequests ? 'replay.noWrite' : 'replay.noRequest';
     const pill = absencePill(t(local.hasWritten ? 'replay.local.noRollback' : absent), scale);
-    const [verb, code] = [verbOf(reads), String(reads.at(-1)?.code)];
+    const labels = readLabelsOf(local);
     const { apiserver, etcd } = readBoxes(local, pill, sketch);
     const plane = apiserver ? { width: apiserver.width + 12, height: apiserver.height + 52 } : PLANE;
-    const inlet = apiserver ? roomFor(sketch, verb, code) : (isNarrow ? pill.height : pill.width) + 30;
+    const inlet = labels
+      ? roomFor(sketch, ...labels.map(({ verb }) => verb))
+      : (isNarrow ? pill.height : pill.width) + 30;
     const width = isNarrow
       ? area.width
       : Math.max(scale.subject * 22, area.width - inlet - foldedNodesWidthOf(sketch) - plane.width);
@@ -409,10 +430,14 @@ export const localDrawing =
       ...(etcd && { etcd, rise: 20 }),
     });
     drawPointers(sketch, local);
-    if (view?.remote) drawDownload(sketch, view.remote, t);
+    if (view?.remote) drawDownload(sketch, view.remote, local);
     const colour = REQUEST_COLOUR;
-    if (etcd) drawRead(sketch, local, verb, code);
-    else if (apiserver)
-      drawExchange(sketch, { verb, colour, index: 0, count: 2 }, { verb: code, colour, index: 1, count: 2 });
-    else drawAbsence(sketch, 'client', 'apiserver', pill);
+    if (labels === undefined) drawAbsence(sketch, 'client', 'apiserver', pill);
+    else if (etcd) drawRead(sketch, local, labels);
+    else
+      drawExchange(
+        sketch,
+        { ...labels[0], colour, index: 0, count: 2 },
+        { ...labels[1], colour, index: 1, count: 2 },
+      );
   };

@@ -1,4 +1,5 @@
 /** A command that does its work, or fails, without asking the cluster to change anything. */
+import { type Evidence, observed, observedAll } from '../../../protocol/evidence.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
@@ -18,11 +19,12 @@ import { checkedFieldOf } from './equal-fields.ts';
 import { filesView, generatedView, kustomizeView, missingFileView, syntaxView } from './file-view.ts';
 import { kubeconfigView } from './kubeconfig-view.ts';
 import { limitView } from './limit-view.ts';
-import { localEffectsOf } from './local-effects.ts';
+import { type LocalEffects, localEffectsOf } from './local-effects.ts';
 import { type Local, localDrawing } from './local-step.ts';
 import { progressView } from './progress-view.ts';
 import { proxyDrawing } from './proxy.ts';
 import { chartView, repositoryView } from './repository-view.ts';
+import { storedRecordOf } from './request.ts';
 import { helpView, programView, usageView } from './usage-view.ts';
 import { type LocalRun, NO_FACT, type View, type ViewFinder } from './view.ts';
 
@@ -175,27 +177,43 @@ const clientNameOf = (exchange: Exchange): string =>
 const sourceOf = ({ runs: [only, other] }: Command): string =>
   only?.command === 'cat' && other === undefined && only.args.length === 1 ? only.args.join() : '';
 
+/** The exit carries the line's files, kubeconfig entries and repositories, and confirms its effects. */
+function reportOf(
+  { output }: Exchange,
+  { prompt, exit }: Command,
+  { shell, services }: LocalEffects,
+): Evidence {
+  const isInExit = exit?.local !== undefined || shell.length + services.length > 0;
+  return observed(prompt, ...output, exit && isInExit ? exit : undefined);
+}
+
+/** A caption may quote the record that the client has read, which a phone does not draw. */
+const recordsOf = ({ reads, cluster }: Local): readonly Evidence[] =>
+  reads.flatMap(({ request }) => storedRecordOf(request.subject, cluster)?.evidence ?? []);
+
 export const localPicture: Picture = (exchange, command, t) => {
   const { allCalls, run } = exchange;
   const atUs = answeredAtUs(exchange, command);
   const work = runOf(exchange, command, t);
   const { lines, error, notice } = work;
+  const effects = localEffectsOf(command, run);
+  const report = reportOf(exchange, command, effects);
   const listening = resultOf(run, 'listening');
   if (listening !== undefined) {
     const address = `${listening.host}:${listening.port}`;
-    const draw = proxyDrawing(address, run, lines.slice(-1), clusterAt(command.trace, atUs), t);
+    const draw = proxyDrawing(address, run, lines.slice(-1), report, clusterAt(command.trace, atUs), t);
     return [{ atUs, chapter: 'local', ...caption('local.proxy', 'local.proxy'), draw }];
   }
   const view = VIEWS.reduce<View | undefined>((found, find) => found ?? find(work), undefined);
   const hasWritten = work.sent === 'writes';
   const onward = onwardOf(exchange, command);
   const program = clientNameOf(exchange);
-  const effects = localEffectsOf(command, run);
   const line = command.prompt.text.trim();
   const local: Local = {
     cluster: clusterAt(command.trace, atUs),
     t,
     run,
+    report,
     program,
     command: effects.machine === '' ? line : line.replace(/^ssh \S+ +/, ''),
     lines,
@@ -208,6 +226,7 @@ export const localPicture: Picture = (exchange, command, t) => {
     reads: hasWritten || (view && !view.showsReads) ? [] : allCalls.filter(({ kind }) => kind === 'read'),
     hasRequests: allCalls.length > 0 || onward.some(isApiRequest),
     peer: onward[0]?.to.split('/')[0] ?? '',
+    peerCall: observedAll([onward[0]]),
     effects,
     isPiped: isPassedOn(exchange),
   };
@@ -226,6 +245,7 @@ export const localPicture: Picture = (exchange, command, t) => {
       atUs,
       chapter: 'local',
       ...caption(mismatch ? 'local.mismatch' : what, why, params),
+      evidence: [report, ...recordsOf(local)],
       draw: localDrawing(local),
     },
   ];

@@ -2,7 +2,9 @@
 import { ownValue } from '../../../base/lookup.ts';
 import { isObject, type KubeObject } from '../../../kube/json/value.ts';
 import { jsonPatch } from '../../../kube/patch/json-patch.ts';
+import { allOf, observed } from '../../../protocol/evidence.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { documentOf, isBranch } from './document.ts';
 import { isWholeObject, type Sent } from './request.ts';
@@ -42,10 +44,11 @@ function resultOf(call: Call, stored: KubeObject, isStrategic: boolean): unknown
 /** Undefined unless the request updates the stored object itself. */
 export function producedOf(
   call: Call,
-  stored: KubeObject | undefined,
+  cluster: Snapshot,
   isStrategic: boolean,
   t: Translate,
 ): Sent | undefined {
+  const stored = cluster.get(call.request.subject);
   if (!stored || !/^P(?:ATCH|UT)$/.test(call.request.verb) || call.attributes.subresource !== '')
     return undefined;
   const before = new Map(documentOf(stored, stored.kind).map(({ path, value }) => [path, value]));
@@ -56,5 +59,8 @@ export function producedOf(
         ? line
         : { ...line, isChanged: true, note: t('replay.sent.changed') },
     );
-  return lines.length > 0 ? { title: t('replay.sent.produced'), lines, isProduced: true } : undefined;
+  const evidence = allOf(observed(call.request), cluster.evidenceOf(call.request.subject));
+  return lines.length > 0
+    ? { title: t('replay.sent.produced'), lines, evidence, isProduced: true }
+    : undefined;
 }

@@ -1,4 +1,5 @@
 /** `kubectl proxy` has opened its port, and nothing has used it yet. */
+import { type Evidence, inferred } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point } from '../../diagram/geometry.ts';
@@ -14,25 +15,37 @@ import { drawPlaces, INSET } from '../parts/places.ts';
 import { clientPanel, outputBox } from '../parts/terminal.ts';
 import { absencePill } from '../parts/trails.ts';
 
-const WAITING = { colour: QUIET, width: 3, isDotted: true, hasArrow: true } as const;
+const curlOf = (address: string): string => `curl ${address.replace('[::]', 'localhost')}/api`;
 
 function callerBox(address: string, t: Translate, { scale }: Sketch): Box {
   const paint = surface(GROUND, { stroke: QUIET, strokeWidth: 1.6, isDashed: true, radius: 12 });
   return centred(
     { id: 'caller', padding: scale.padding, paint },
     word(t('replay.local.proxy.caller'), scale.label, 'var(--t2)'),
-    code(`curl ${address.replace('[::]', 'localhost')}/api`, scale.subject),
+    code(curlOf(address), scale.subject),
   );
 }
 
 export const proxyDrawing =
-  (address: string, { flags }: Run, lines: readonly OutputLine[], cluster: Snapshot, t: Translate): Drawing =>
+  (
+    address: string,
+    { flags }: Run,
+    lines: readonly OutputLine[],
+    report: Evidence,
+    cluster: Snapshot,
+    t: Translate,
+  ): Drawing =>
   (sketch) => {
     const { scale, area, isNarrow } = sketch;
     const width = isNarrow ? area.width : Math.min(scale.subject * 24, area.width * 0.42);
     const source = 'token' in flags ? 'token' : 'kubeconfig';
     const port = row(
-      { id: 'port', padding: [3, 12], paint: surface(GROUND, { stroke: INK, strokeWidth: 2, radius: 16 }) },
+      {
+        id: 'port',
+        evidence: report,
+        padding: [3, 12],
+        paint: surface(GROUND, { stroke: INK, strokeWidth: 2, radius: 16 }),
+      },
       code(address, scale.subject),
     );
     const proxy = clientPanel(
@@ -74,12 +87,13 @@ export const proxyDrawing =
     drawPlaces(sketch, { cluster, t, client, apiserver, subjects: [], inlet });
     const [target, server] = [sketch.rectOf('port'), sketch.rectOf('apiserver')];
     const { x } = centreOf(target);
+    const waiting = { colour: QUIET, width: 3, evidence: inferred('next-step', [report], curlOf(address)) };
     sketch.wire(
       'call',
       [point(x, bottomOf(sketch.rectOf('caller'))), point(x, sketch.rectOf('proxy').y)],
-      WAITING,
+      waiting,
     );
     const [from, to] = wayBetween(sketch.rectOf('proxy'), server);
-    sketch.wire('onward', [from, to], WAITING);
+    sketch.wire('onward', [from, to], waiting);
     sketch.label('onward', pill, point((from.x + to.x) / 2 - (isNarrow ? 0 : 5), (from.y + to.y) / 2));
   };

@@ -1,5 +1,6 @@
 /** A rejected request: what was sent, the stage that rejected it, and the error. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { observed } from '../../../protocol/evidence.ts';
 import type { FaultyField, RefusalKind } from '../../../protocol/refusal-cause.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -21,7 +22,17 @@ import { ANSWERED_AT, attributesBox, documentBox, type Message, messageBox } fro
 import { fieldsOf, messageOf } from './causes.ts';
 import { withMark } from './document.ts';
 import { producedOf } from './produced.ts';
-import { attributesOf, isWholeObject, resourceOf, type Sent, sentOf, shortUser, verbOf } from './request.ts';
+import {
+  attributesOf,
+  isWholeObject,
+  requestLabelOf,
+  resourceOf,
+  responseLabelOf,
+  type Sent,
+  sentOf,
+  shortUser,
+  withCode,
+} from './request.ts';
 import { STAGES, stagesDrawing, type StagesStep } from './stages-step.ts';
 import { absentOf, definitionOf, missingKindOf, objectNameOf, storedOf } from './stored.ts';
 
@@ -53,8 +64,7 @@ function unmeteredOf({ refusal }: Call, lines: Sent['lines']): readonly FaultyFi
 function markedOf({ call, stage, cause }: Rejection, cluster: Snapshot, line: string, t: Translate): Sent {
   if (stage === 'authentication' || stage === 'authorization') return attributesOf(call, t);
   const isStrategic = !definitionOf(call, cluster) && !/--type\W+merge/.test(line);
-  const produced =
-    stage === 'validation' ? producedOf(call, cluster.get(call.request.subject), isStrategic, t) : undefined;
+  const produced = stage === 'validation' ? producedOf(call, cluster, isStrategic, t) : undefined;
   const sent = produced ?? sentOf(call, t);
   const fields =
     cause === 'missing' ? [{ path: 'name' }] : [...fieldsOf(call.refusal), ...unmeteredOf(call, sent.lines)];
@@ -76,14 +86,16 @@ function evidenceOf(
   cluster: Snapshot,
   t: Translate,
 ): StagesStep['evidence'] {
-  if (chain.length > 0) return (scale, isWide) => chainBox(chain, scopeOf(call, t), scale, isWide);
+  const refusal = observed(call.request, call.response);
+  if (chain.length > 0)
+    return (scale, isWide) => ({ ...chainBox(chain, scopeOf(call, t), scale, isWide), evidence: refusal });
   const budget = cause === 'budget' ? budgetOf(call.request.subject, cluster, t) : undefined;
   return budget && ((scale) => limitsBox(budget, scale));
 }
 
 /** On a phone, the message may leave no room for what was sent. */
 const contentOf =
-  ({ title, lines, isAttributes }: Sent, message: Message): StagesStep['content'] =>
+  ({ title, lines, isAttributes, evidence }: Sent, message: Message): StagesStep['content'] =>
   (scale, width, height) => {
     const least = documentBox(title, lines, scale, width, 0).height + scale.gap;
     const hasMark = lines.some(({ isMarked }) => isMarked);
@@ -91,13 +103,13 @@ const contentOf =
     const attributes = isAttributes && attributesBox(title, lines, scale, width);
     if (attributes && attributes.height < height * 0.6)
       return [
-        { ...attributes, grow: 3 },
+        { ...attributes, evidence, grow: 3 },
         { ...messageBox(message, scale, width, height - attributes.height - scale.gap), grow: 1 },
       ];
     const whole = documentBox(title, lines, scale, width, height * 0.55).height + scale.gap;
     const error = messageBox(message, scale, width, height - whole);
     const sent = documentBox(title, lines, scale, width, height - error.height - scale.gap);
-    return [sent, error].map((box) => ({ ...box, grow: 1 }));
+    return [{ ...sent, evidence }, error].map((box) => ({ ...box, grow: 1 }));
   };
 
 /** A deletion begins with its command, which says where the name came from, and whether a 404 counts as an error. */
@@ -122,7 +134,7 @@ function deletionContentOf(
     const request = attributesBox(sent.title, sent.lines, scale, width);
     return request.height + note.height + scale.gap > rest
       ? [line, note]
-      : [line, { ...request, grow: 1 }, note];
+      : [line, { ...request, evidence: sent.evidence, grow: 1 }, note];
   };
 }
 
@@ -186,6 +198,7 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
   const client = clientOf(exchange);
   const params = { ...namesOf(rejection, t), client, field, wanted, code, n: group.length };
   const several = severalOf(group, t);
+  const calls = group.map((one) => one.call);
   const isDeletion = request.verb === 'DELETE' && cause === 'missing';
   const isTolerated = isDeletion && exchange.run.exitCode === 0;
   const { content, stored } = several ?? {
@@ -209,8 +222,8 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
       handler: /^(?:|status|scale)$/.test(attributes.subresource)
         ? undefined
         : t('replay.stages.handler', { name: attributes.subresource }),
-      request: verbOf(group.map((one) => one.call)),
-      response: t('replay.rejected.error', { code: String(code) }),
+      request: requestLabelOf(calls),
+      response: responseLabelOf(t('replay.rejected.error', { code: String(code) }), withCode(calls, code)),
       absence: absenceOf(rejection, t),
       content: isDeletion ? deletionContentOf(content, sent, typed, isTolerated, t) : content,
       evidence: evidenceOf(rejection, chain, cluster, t),

@@ -1,11 +1,13 @@
 /** What a request says, for the client's panel and its trail. */
+import { type Cited, observed } from '../../../protocol/evidence.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { NamedRecord } from './boxes.ts';
 import { type DocumentLine, documentOf } from './document.ts';
 
-export interface Sent {
+export interface Sent extends Cited {
   readonly title: string;
   readonly lines: readonly DocumentLine[];
   /** The lines are the request's attributes, and no document. */
@@ -14,11 +16,16 @@ export interface Sent {
   readonly isProduced?: boolean;
 }
 
+/** The words on an arrow, and the messages that it stands for. */
+export interface Label extends Cited {
+  readonly verb: string;
+}
+
 export const shortUser = (user: string): string => user.replace(/^system:serviceaccount:[^:]*:/, '');
 
 export const isWholeObject = ({ request }: Call): boolean => /^P(?:OST|UT)$/.test(request.verb);
 
-export function verbOf(calls: readonly Call[]): string {
+function verbOf(calls: readonly Call[]): string {
   const verbs = new Set(
     calls.map(({ attributes: { verb, subresource }, request }) =>
       subresource === 'eviction'
@@ -30,6 +37,21 @@ export function verbOf(calls: readonly Call[]): string {
   );
   return `${[...verbs].slice(0, 2).join(', ')}${calls.length > 1 ? ` ×${calls.length}` : ''}`;
 }
+
+/** `calls` is not empty. */
+export function requestLabelOf(calls: readonly Call[]): Label {
+  const [first, ...rest] = calls.map(({ request }) => request);
+  return { verb: verbOf(calls), evidence: observed(first as HopEvent, ...rest) };
+}
+
+/** `calls` is not empty, and each has a response. */
+export function responseLabelOf(verb: string, calls: readonly Call[]): Label {
+  const [first, ...rest] = calls.map(({ response }) => response);
+  return { verb, evidence: observed(first as HopEvent, ...rest) };
+}
+
+export const withCode = (calls: readonly Call[], code: number): readonly Call[] =>
+  calls.filter((call) => call.code === code);
 
 export const resourceOf = ({ attributes: { resource, subresource, path } }: Call): string =>
   [resource ?? path, subresource].filter(Boolean).join('/');
@@ -46,6 +68,7 @@ export function attributesOf(call: Call, t: Translate): Sent {
   };
   return {
     title: t('replay.sent.request'),
+    evidence: observed(call.request),
     isAttributes: true,
     lines: Object.entries(fields).flatMap(([path, value]) =>
       value === '' ? [] : { path, value, indent: 0, text: `${path}: ${value}` },
@@ -59,12 +82,19 @@ export function sentOf(call: Call, t: Translate): Sent {
   const hasObject = request.verb.startsWith('P') && attributes.subresource !== 'eviction';
   const lines = hasObject ? documentOf(facts?.sent, facts?.kind) : [];
   if (lines.length === 0) return attributesOf(call, t);
-  return { title: t(isWholeObject(call) ? 'replay.sent.object' : 'replay.sent.patch'), lines };
+  const title = t(isWholeObject(call) ? 'replay.sent.object' : 'replay.sent.patch');
+  return { title, lines, evidence: observed(request) };
 }
 
 export function storedRecordOf(key: string, cluster: Snapshot): NamedRecord | undefined {
   const object = cluster.get(key);
   return (
-    object && { key, kind: object.kind, name: object.metadata.name ?? '', colour: cluster.colourOf(object) }
+    object && {
+      key,
+      kind: object.kind,
+      name: object.metadata.name ?? '',
+      colour: cluster.colourOf(object),
+      evidence: cluster.evidenceOf(key),
+    }
   );
 }

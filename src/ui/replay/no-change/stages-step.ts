@@ -29,6 +29,7 @@ import { drawPlaces, foldedNodesWidthOf, INSET } from '../parts/places.ts';
 import { clientPanel } from '../parts/terminal.ts';
 import { absencePill, REQUEST_COLOUR, roomFor } from '../parts/trails.ts';
 import { MARKED_ID, textSizeOf } from './boxes.ts';
+import type { Label } from './request.ts';
 
 const SYMBOLS: Readonly<Record<Step, IconName>> = {
   authentication: 'authentication',
@@ -55,8 +56,8 @@ export interface StagesStep {
   readonly isFailure: boolean;
   /** In place of "Storage", for a request that a subresource serves. */
   readonly handler?: string | undefined;
-  readonly request: string;
-  readonly response: string;
+  readonly request: Label;
+  readonly response: Label;
   /** What did not happen in etcd. */
   readonly absence: string | undefined;
   readonly content: (scale: Scale, width: number, height: number) => readonly Child[];
@@ -180,7 +181,7 @@ function waysBelow(sketch: Sketch, step: StagesStep, first: Point, last: Point):
   const [left, right] = [server.x + scale.padding / 2, rightOf(server) - scale.padding / 2];
   const [top, half] = [bottomOf(client), gateSizeOf(sketch) / 2];
   const y = (top + server.y) / 2 + 2;
-  const reach = (verb: string) => trailLabel(0, verb, INK, scale).width / 2 - 8;
+  const reach = ({ verb, evidence }: Label) => trailLabel(0, verb, INK, scale, evidence).width / 2 - 8;
   const descent =
     first.y === last.y ? [point(first.x - half, first.y)] : [first, point(last.x, last.y - half)];
   return [
@@ -206,14 +207,14 @@ function drawTrails(sketch: Sketch, step: StagesStep, stages: readonly Step[]): 
     ? waysBelow(sketch, step, first, last)
     : waysBeside(sketch, first, last);
   sketch.trail('request', there.points, {
-    verb: step.request,
+    ...step.request,
     colour: REQUEST_COLOUR,
     at: there.at,
     index: 0,
     count: 2,
   });
   const colour = step.isFailure ? TONES.bad : TONES.good;
-  sketch.trail('response', back.points, { verb: step.response, colour, at: back.at, index: 1, count: 2 });
+  sketch.trail('response', back.points, { ...step.response, colour, at: back.at, index: 1, count: 2 });
   for (const stage of stages.slice(0, stages.indexOf(step.last) + 1)) {
     const passed = step.states[stage] === 'done' ? TONES.good : QUIET;
     const gate = gateOf(stage, stage === step.last ? colourOf(step) : passed, gateSizeOf(sketch));
@@ -243,7 +244,7 @@ export const stagesDrawing =
       );
     const stages = stagesOf(step, etcd, scale);
     const apiserver = serverBox(step, stages, sketch);
-    const inlet = roomFor(sketch, step.request, step.response) - (isNarrow ? 16 : 0);
+    const inlet = roomFor(sketch, step.request.verb, step.response.verb) - (isNarrow ? 16 : 0);
     const planeWidth = Math.max(serverWidth, etcd?.width ?? 0) + 12;
     const width = isNarrow
       ? area.width

@@ -5,12 +5,13 @@ import {
   itemsOf,
   schemaOfVersion,
 } from '../../../kube/schema/custom-resources/definition.ts';
+import { absent, allOf, type Cited, counted, type Evidence, observed } from '../../../protocol/evidence.ts';
 import type { RefusalKind } from '../../../protocol/refusal-cause.ts';
 import { DEFINITIONS } from '../../forms/api/watching-pods.ts';
 import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { ETCD } from '../../cluster-model/components/topology.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
-import { type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { type Box, column, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { bold, clipped, code, INK, inkOf, noteBox, type Scale, TONES, word } from '../../shapes/basics.ts';
@@ -38,12 +39,18 @@ export const objectNameOf = ({ refusal }: Call): string => (refusal && 'name' in
 export const missingKindOf = ({ refusal, facts }: Call): string =>
   refusal?.kind === 'noNamespace' ? 'Namespace' : (facts?.kind ?? '');
 
+function absenceOf(call: Call): Evidence {
+  const { refusal, request, response } = call;
+  const key = refusal?.kind === 'noNamespace' ? `namespaces/${objectNameOf(call)}` : request.subject;
+  return absent(key, (response ?? request).atUs);
+}
+
 /** As many as etcd has room for, with a line that counts the others. */
 function fewOf<Item>(
   items: readonly Item[],
   { subject, label }: Scale,
   t: Translate,
-): readonly [readonly Item[], Child] {
+): readonly [readonly Item[], Box | false] {
   const max = subject < 20 ? 2 : 6;
   const shown = items.length > max ? items.slice(0, max - 1) : items;
   const n = items.length - shown.length;
@@ -51,7 +58,11 @@ function fewOf<Item>(
 }
 
 /** The quota's limits that the object breaks, each beside what the object asks for. */
-function quotaOf({ refusal, attributes }: Call, cluster: Snapshot, t: Translate): StagesStep['stored'] {
+function quotaOf(
+  { refusal, attributes, request, response }: Call,
+  cluster: Snapshot,
+  t: Translate,
+): StagesStep['stored'] {
   if (refusal?.kind !== 'quota') return undefined;
   const record = storedRecordOf(`resourcequotas/${attributes.namespace}/${refusal.quota}`, cluster);
   return (
@@ -68,7 +79,15 @@ function quotaOf({ refusal, attributes }: Call, cluster: Snapshot, t: Translate)
         code(hard, label),
         bold(requested, label, inkOf(TONES.bad)),
       ]);
-      return recordBox(record, scale, width, gridBox([[row({}), ...heading], ...rows], 2 * gap), rest);
+      // The amounts are those that the rejection reports.
+      const evidence = allOf(record.evidence, observed(response ?? request));
+      return recordBox(
+        { ...record, evidence },
+        scale,
+        width,
+        gridBox([[row({}), ...heading], ...rows], 2 * gap),
+        rest,
+      );
     })
   );
 }
@@ -142,6 +161,7 @@ export const absentOf =
         key: `absent:${i}`,
         kind: call.facts?.kind ?? '',
         name: objectNameOf(call),
+        evidence: absenceOf(call),
       };
       const kind = clipped(shortKindOf(record.kind), scale.label, width * 0.42, 'var(--t2)');
       const room = width - kind.width - note.width - 44;
@@ -150,23 +170,31 @@ export const absentOf =
       const options = { ...recordShape(record.key, record), gap: 6, padding: [scale.gap - 1, 8] } as const;
       return row(options, kind, name, SPACER, note, row({ width: 2 }));
     });
-    return column({ gap: 3 }, ...places, rest);
+    const hidden = calls.slice(shown.length).map((call) => ({ evidence: absenceOf(call) }));
+    return column({ gap: 3 }, ...places, rest && { ...rest, evidence: counted(hidden) });
   };
 
 /** What is stored where the missing record was looked for. */
-function othersOf(call: Call, kind: string, { index }: Snapshot, t: Translate): string {
+function othersOf(
+  call: Call,
+  kind: string,
+  cluster: Snapshot,
+  t: Translate,
+): Cited & { readonly text: string } {
   const [resource, namespace] =
     kind === 'Namespace' ? ['namespaces', ''] : [resourceKeyOf(call), call.attributes.namespace];
-  const names = index.list(resource, namespace || undefined).map(({ object }) => object.metadata.name ?? '');
+  const entries = cluster.index.list(resource, namespace || undefined);
+  const names = entries.map(({ object }) => object.metadata.name ?? '');
   const nearest = nearestTo(objectNameOf(call), names.slice(0, 200)).map(({ text }) => elide(text, 28));
   const shown = nearest.filter((_, i) => nearest.slice(0, i + 1).join(', ').length <= 28);
   const rest = names.length > shown.length ? [`+${names.length - shown.length}`] : [];
-  return t('replay.rejected.others', {
+  const text = t('replay.rejected.others', {
     n: names.length,
     isScoped: Number(namespace !== ''),
     kind: shortKindOf(kind),
     names: [...shown, ...rest].join(', '),
   });
+  return { text, evidence: allOf(absenceOf(call), ...entries.map(({ key }) => cluster.evidenceOf(key))) };
 }
 
 export function storedOf(
@@ -180,17 +208,21 @@ export function storedOf(
   if (cause === 'quota') return quotaOf(call, cluster, t);
   if (cause === 'missing' || cause === 'noNamespace') {
     const kind = missingKindOf(call);
-    const absent = { ...MISSING, key: 'absent', kind, name: objectNameOf(call) };
+    const missing = { ...MISSING, key: 'absent', kind, name: objectNameOf(call), evidence: absenceOf(call) };
+    const others = othersOf(call, kind, cluster, t);
     return (scale, width) =>
       column(
         { gap: 3 },
         recordBox(
-          absent,
+          missing,
           scale,
           width,
           bold(t('replay.rejected.missing.note'), scale.label, inkOf(TONES.bad)),
         ),
-        scale.subject >= 20 && clipped(othersOf(call, kind, cluster, t), scale.label, width, 'var(--t2)'),
+        scale.subject >= 20 && {
+          ...clipped(others.text, scale.label, width, 'var(--t2)'),
+          evidence: others.evidence,
+        },
       );
   }
   const [key, field = '', value = ''] =

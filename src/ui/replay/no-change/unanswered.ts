@@ -1,4 +1,5 @@
 /** A request that gets no response: how far the connection got, and the state of the server. */
+import { type Evidence, observed, observedAll } from '../../../protocol/evidence.ts';
 import { KUBECONFIG } from '../../../protocol/kubeconfig.ts';
 import { type ConnectionFailure, resultsOf } from '../../../protocol/program-call.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
@@ -55,6 +56,10 @@ interface Attempt {
   readonly error: string;
   /** The address that the error names, or empty. */
   readonly address: string;
+  /** What the client has printed about it. */
+  readonly report: Evidence;
+  /** Its last request. A connection that fails before it has sent one is only in the report. */
+  readonly request: Evidence;
 }
 
 const isMisaddressed = ({ failure }: Attempt): boolean => failure === 'address' || failure === 'noConfig';
@@ -106,7 +111,7 @@ const drawingOf =
   (attempt: Attempt): Drawing =>
   (sketch) => {
     const { scale, area, isNarrow } = sketch;
-    const { cluster, t, client, command, failure, error, address } = attempt;
+    const { cluster, t, client, command, failure, error, address, report, request } = attempt;
     const verb = t(FAILURES[failure] === 'http' ? 'replay.sent.request' : 'replay.unanswered.connect');
     const apiserver = serverBox(attempt, scale);
     const inlet = roomFor(sketch, verb) + scale.subject * (isNarrow ? 1.6 : 3);
@@ -128,8 +133,8 @@ const drawingOf =
         scale,
         { width },
         commandBox({ name: client, command }, scale, inner),
-        address !== '' && documentBox('kubeconfig', [server], scale, inner, 0),
-        phasesBox(attempt, scale),
+        address !== '' && { ...documentBox('kubeconfig', [server], scale, inner, 0), evidence: report },
+        { ...phasesBox(attempt, scale), evidence: report },
         error !== '' && messageBox({ lead: '', reason: error }, scale, inner, scale.subject * 6),
       ),
       apiserver,
@@ -141,6 +146,7 @@ const drawingOf =
     sketch.trail('request', [from, before(size + 10)], {
       ...TURN,
       verb,
+      evidence: request,
       colour: REQUEST_COLOUR,
       at: lerpPoint(from, before(size + 20), 0.5),
     });
@@ -152,6 +158,7 @@ export const unansweredPicture: Picture = (exchange, command, t) => {
   const error = linesOf(exchange.output).findLast(({ isError }) => isError)?.text ?? '';
   const client = clientOf(exchange);
   const { failure = 'silent', address = '' } = resultsOf(exchange.run, 'no-connection').at(-1) ?? {};
+  const report = observed(command.prompt, ...exchange.output);
   const attempt = {
     cluster: clusterAt(command.trace, atUs),
     t,
@@ -160,6 +167,8 @@ export const unansweredPicture: Picture = (exchange, command, t) => {
     failure,
     error,
     address,
+    report,
+    request: observedAll([exchange.calls.at(-1)?.request]) ?? report,
   };
   const name = `unanswered.${failure}` as const;
   return [{ atUs, chapter: 'request', ...caption(name, name, { client }), draw: drawingOf(attempt) }];

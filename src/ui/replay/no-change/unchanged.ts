@@ -1,7 +1,10 @@
 /** A command that finds the cluster already as it wants it. */
 import { isObject, type KubeObject } from '../../../kube/json/value.ts';
+import type { Node } from '../../../kube/types/node.ts';
+import { allOf, type Evidence, observed } from '../../../protocol/evidence.ts';
 import { effectOf } from '../../cluster-model/objects/effect.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { evidenceAt } from '../../trace/evidence-at.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import { linesOf } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
@@ -14,7 +17,7 @@ import type { Run } from '../command/runs.ts';
 import { compareDrawing } from './compare-step.ts';
 import { type DocumentLine, documentOf, LAST_APPLIED } from './document.ts';
 import { type EqualField, equalFieldsOf } from './equal-fields.ts';
-import { storedRecordOf, verbOf } from './request.ts';
+import { type Label, requestLabelOf, responseLabelOf, storedRecordOf } from './request.ts';
 import { unstoredPicture } from './unstored.ts';
 
 /** With an empty patch, the annotation is what the file says. Users can write anything into it. */
@@ -44,7 +47,7 @@ function fieldsOf({ program, run }: Exchange, object: KubeObject, t: Translate):
   if (removed.length > 0) return removed.map((name) => ({ name, value: t('replay.watch.unset') }));
   // A schedulable node does not have the field at all.
   if (program.endsWith('cordon'))
-    return [{ name: 'unschedulable', value: String(program === 'kubectl cordon') }];
+    return [{ name: 'unschedulable', value: String((object as Node).spec.unschedulable ?? false) }];
   return equalFieldsOf(program === 'kubectl apply' ? lastAppliedOf(object) : namedIn(run, object), object);
 }
 
@@ -58,6 +61,12 @@ function hasLastApplied(object: unknown): boolean {
   const annotations = isObject(metadata) ? metadata['annotations'] : undefined;
   return isObject(annotations) && LAST_APPLIED in annotations;
 }
+
+const recordsLabelOf = (calls: readonly Call[], n: number, t: Translate): Label =>
+  responseLabelOf(t('replay.unchanged.records', { n }), calls);
+
+const together = ([first, ...rest]: readonly Evidence[]): Evidence | undefined =>
+  first && allOf(first, ...rest);
 
 export const unchangedPicture: Picture = (exchange, command, t) => {
   const { allCalls, program } = exchange;
@@ -76,6 +85,7 @@ export const unchangedPicture: Picture = (exchange, command, t) => {
   const records = [...new Set(keys)].flatMap((key) => storedRecordOf(key, cluster) ?? []);
   const only = records.length === 1 ? cluster.get(records[0]?.key ?? '') : undefined;
   const client = clientOf(exchange);
+  const versions = records.map(({ evidence }) => evidence);
   const draw = compareDrawing({
     cluster,
     t,
@@ -92,7 +102,10 @@ export const unchangedPicture: Picture = (exchange, command, t) => {
         return [key, fields?.find(({ value }) => value.length < 20)];
       }),
     ),
-    verb: verbOf(own),
+    // The trace has no files, so the desired values are read from the records too.
+    sides: { desired: allOf(observed(command.prompt), ...versions), actual: together(versions) },
+    request: requestLabelOf(own),
+    response: recordsLabelOf(own, records.length, t),
     lines: linesOf(exchange.output).map((line) =>
       line.isError ? { text: line.text } : { ...line, colour: TONES.good },
     ),
@@ -131,17 +144,25 @@ export const recordedPicture: Picture = (exchange, command, t) => {
   const [client, field] = [clientOf(exchange), isAnnotation ? 'last-applied-configuration' : 'managedFields'];
   const reads = exchange.allCalls.filter(({ kind }) => kind === 'read');
   const isFirst = !hasLastApplied(command.trace.objectAt(call.request.subject, call.request.atUs)?.object);
-  const patch = isAnnotation && reads.length > 0 ? { verb: verbOf(exchange.calls), isFirst } : undefined;
+  const patch = isAnnotation && reads.length > 0 ? { ...requestLabelOf(exchange.calls), isFirst } : undefined;
+  const records = keys.flatMap((key) => storedRecordOf(key, cluster) ?? []);
+  // kubectl compares the versions from before its patch.
+  const versions = records.map(({ key, evidence }) =>
+    patch ? evidenceAt(command.trace, key, call.request.atUs) : evidence,
+  );
+  const first = patch ? reads : exchange.calls;
   const draw = compareDrawing({
     cluster,
     t,
     client,
     isApply: true,
     source: fileOf(exchange.run) ?? t('replay.unchanged.file'),
-    records: keys.flatMap((key) => storedRecordOf(key, cluster) ?? []),
+    records,
     fields: sent ? equalFieldsOf(sent, only) : [],
     samples: new Map(),
-    verb: verbOf(patch ? reads : exchange.calls),
+    sides: { desired: requestLabelOf(exchange.calls).evidence, actual: together(versions) },
+    request: requestLabelOf(first),
+    response: recordsLabelOf(first, records.length, t),
     patch,
     lines: linesOf(exchange.output).map(({ text }) => ({
       text: text.replace(/ which .*/, ' …'),

@@ -12,7 +12,7 @@ import { caption, type Named } from '../parts/texts.ts';
 import { ANSWERED_AT, documentBox, fieldBox, recordBox } from './boxes.ts';
 import { documentOf } from './document.ts';
 import { equalFieldsOf } from './equal-fields.ts';
-import { type Sent, sentOf, storedRecordOf, verbOf } from './request.ts';
+import { requestLabelOf, responseLabelOf, type Sent, sentOf, storedRecordOf, withCode } from './request.ts';
 import { stagesDrawing, type StagesStep } from './stages-step.ts';
 
 /** Only the lines that differ, under the name of their object. */
@@ -28,14 +28,18 @@ const differencesOf = (lines: readonly OutputLine[]): readonly OutputLine[] =>
   });
 
 const contentOf =
-  ({ title, lines: sent }: Sent, lines: readonly OutputLine[], t: Translate): StagesStep['content'] =>
+  (
+    { title, lines: sent, evidence }: Sent,
+    lines: readonly OutputLine[],
+    t: Translate,
+  ): StagesStep['content'] =>
   (scale, width, height) => {
     const least = documentBox(title, sent, scale, width, height * 0.35).height + scale.gap;
     const isTight = height < least + scale.subject * 4;
     const room = { width, height: isTight ? height : height - least, cue: ANSWERED_AT };
     const output = outputBox({ lines, t }, scale, room);
     const document = documentBox(title, sent, scale, width, height - output.height - scale.gap);
-    return [!isTight && { ...document, grow: 1 }, output];
+    return [!isTight && { ...document, evidence, grow: 1 }, output];
   };
 
 function namesOf(
@@ -64,8 +68,8 @@ export const unstoredPicture: Picture = (exchange, command, t) => {
     last: 'storage',
     note: t(isDry ? 'replay.dryRun.note' : 'replay.unchanged.note'),
     isFailure: false,
-    request: verbOf(exchange.calls),
-    response: statusText(String(call.code)),
+    request: requestLabelOf(exchange.calls),
+    response: responseLabelOf(statusText(String(call.code)), withCode(exchange.calls, call.code)),
     absence: t(record ? 'replay.noWrite' : 'replay.notStored'),
     content: contentOf(sentOf(call, t), lines, t),
     stored:

@@ -1,4 +1,5 @@
 /** A view draws the part of the user's computer that a command worked with. */
+import type { Evidence } from '../../../protocol/evidence.ts';
 import type { LocalFact } from '../../../protocol/local-fact.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Box } from '../../diagram/box.ts';
@@ -53,6 +54,8 @@ export interface View {
   /** The field of the first of them that the output has a copy of. */
   readonly copied?: EqualField;
   readonly remote?: Remote | undefined;
+  /** What it rests on, if the command's log does not have that. */
+  readonly evidence?: Evidence;
 }
 
 export type ViewFinder = (run: LocalRun) => View | undefined;

@@ -1,4 +1,5 @@
 /** A record, several of one kind, or the place of one that does not exist. */
+import { counted, type Evidence } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER, text, wrapped } from '../../diagram/box.ts';
 import type { Surface } from '../../diagram/frame.ts';
 import { clipText, elide, measureText } from '../../diagram/measure-text.ts';
@@ -29,6 +30,8 @@ export interface Card {
   readonly key?: string;
   readonly kind: string;
   readonly names: readonly string[];
+  /** The object behind each name. What is no API object has the one that names it, and what is only described has none. */
+  readonly sources: readonly Evidence[];
   /** Its namespace. */
   readonly scope?: string;
   readonly colour: string;
@@ -55,6 +58,9 @@ export interface CardRoom {
 const SOFT = 'var(--t2)';
 const STAMP_PADDING = 7;
 const WORDY_FROM = 80;
+
+export const countOf = (sources: readonly Evidence[]): Evidence =>
+  counted(sources.map((evidence) => ({ evidence })));
 
 /** A list loses whole items, and counts them. */
 function textLines(value: string, size: number, width: number, max: number): readonly string[] {
@@ -238,7 +244,7 @@ export const enlargedScalesOf = (scale: Scale): readonly Scale[] =>
 
 export function cardBox(card: Card, room: CardRoom): Box {
   const { scale, rows, t } = room;
-  const { key, kind, colour, look, names } = card;
+  const { key, kind, colour, look, names, sources } = card;
   const width = room.width - 2 * scale.padding;
   const count = Math.min(names.length, Math.max(1, Math.min(4, rows)));
   // Long lists of resources get several lines each, so there are fewer of them.
@@ -251,6 +257,7 @@ export function cardBox(card: Card, room: CardRoom): Box {
     {
       ...(key !== undefined && { id: recordId(key) }),
       ...(isStored && { target: { kind: 'record', id: key, label: `${names[0]} (${kind})` } }),
+      evidence: sources.length > 1 ? countOf(sources) : sources[0],
       paint: paintOf(card),
       padding: [scale.gap, scale.padding],
       gap: rows > 6 ? scale.gap : 2,

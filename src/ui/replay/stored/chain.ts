@@ -1,4 +1,5 @@
 /** Draws a record between its links: from left to right, or downward on a phone. */
+import { counted, isInferred } from '../../../protocol/evidence.ts';
 import { type Box, column, firstFitting, row } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf, type Size } from '../../diagram/geometry.ts';
 import { clipText } from '../../diagram/measure-text.ts';
@@ -7,7 +8,7 @@ import { bold, centred, GROUND, icon, INK, QUIET, SMALL, surface, TONES, word } 
 import type { Sketch } from '../../shapes/sketch.ts';
 import { wrapCode } from '../parts/output.ts';
 import { cardBox, enlargedScalesOf, type CardRoom } from './cards.ts';
-import type { Link } from './links.ts';
+import type { CitedLink } from './links.ts';
 import type { Meaning } from './meaning.ts';
 
 export const SUBJECT_ID = 'subject';
@@ -21,13 +22,16 @@ interface Room extends CardRoom {
   readonly count: number;
 }
 
-function labelBox({ label, state }: Link, size: number, width: number): Box {
+function labelBox({ label, state, evidence }: CitedLink, size: number, width: number): Box {
   const font = { size, isBold: true };
   const lines = wrapCode(label, font, width, 3).map((line) => clipText(line, font, width + 0.02));
-  return centred({}, ...lines.map((line) => bold(line, size, state === 'broken' ? TONES.bad : INK)));
+  return centred(
+    { evidence },
+    ...lines.map((line) => bold(line, size, state === 'broken' ? TONES.bad : INK)),
+  );
 }
 
-function sideBox(all: readonly Link[], id: string, room: Room): Box | false {
+function sideBox(all: readonly CitedLink[], id: string, room: Room): Box | false {
   const { scale, width, count, t } = room;
   const links = all.slice(0, count);
   const rows = links.length > 1 ? Math.min(room.rows, 3) : room.rows;
@@ -36,7 +40,7 @@ function sideBox(all: readonly Link[], id: string, room: Room): Box | false {
   const widest = (boxes: readonly Box[]) => Math.max(...boxes.map((box) => box.width));
   // etcd's edge needs room beside the label.
   const margin = scale.subject * 1.4 + (links.every(({ card }) => card.look === 'outside') ? 36 : 0);
-  const branches = links.map(({ next = [], card }, i) => {
+  const branches = links.map(({ next, card }, i) => {
     const parts = [
       column(
         { width: Math.max(scale.subject * 4.5, widest(labels) + margin), justify: 'centre' },
@@ -62,13 +66,17 @@ function sideBox(all: readonly Link[], id: string, room: Room): Box | false {
     column(
       { gap: scale.gap, cue: LINKS_CUE },
       ...branches,
-      more > 0 && centred({}, word(t('replay.stored.more', { n: more }), scale.label, 'var(--t2)')),
+      more > 0 &&
+        centred(
+          { evidence: counted(all.slice(count)) },
+          word(t('replay.stored.more', { n: more }), scale.label, 'var(--t2)'),
+        ),
     )
   );
 }
 
 /** Only the first link of each card. */
-function stackOf(all: readonly Link[], id: string, room: Room): readonly Box[] {
+function stackOf(all: readonly CitedLink[], id: string, room: Room): readonly Box[] {
   const [[link], { scale, width }] = [all, room];
   if (!link) return [];
   const label = all.length > 1 ? `${link.label} (+${all.length - 1})` : link.label;
@@ -79,7 +87,7 @@ function stackOf(all: readonly Link[], id: string, room: Room): readonly Box[] {
       labelBox({ ...link, label }, scale.label, width - 60),
     ),
     { ...cardBox(link.card, { ...room, rows: Math.min(1, room.rows) }), cue: LINKS_CUE },
-    ...(room.count > 1 ? stackOf(link.next ?? [], `${id}.0`, room) : []),
+    ...(room.count > 1 ? stackOf(link.next, `${id}.0`, room) : []),
   ];
 }
 
@@ -140,8 +148,8 @@ export function chainBox({ subject, left, right }: Meaning, size: Size, sketch: 
   );
 }
 
-export function drawLinks(sketch: Sketch, links: readonly Link[], parent: string): void {
-  for (const [i, { state, card, next = [] }] of links.entries()) {
+export function drawLinks(sketch: Sketch, links: readonly CitedLink[], parent: string): void {
+  for (const [i, { state, card, next, evidence }] of links.entries()) {
     const id = `${parent}.${i}`;
     const place = sketch.items.find((item) => item.id === id)?.rect;
     if (!place) return;
@@ -152,7 +160,13 @@ export function drawLinks(sketch: Sketch, links: readonly Link[], parent: string
       sketch.isNarrow
         ? [point(centre.x, place.y), point(centre.x, bottomOf(place))]
         : [point(place.x, centre.y), point(rightOf(place), centre.y)],
-      { colour, hasArrow: true, isDashed: colour !== INK, width: 2.2, span: [LINKS_CUE, LINKS_CUE + 0.15] },
+      {
+        colour,
+        evidence,
+        isDashed: colour !== INK && !isInferred(evidence),
+        width: 2.2,
+        span: [LINKS_CUE, LINKS_CUE + 0.15],
+      },
     );
     const size = sketch.scale.label;
     const paint = surface(state === 'broken' ? TONES.bad : 'var(--t2)', { radius: size });

@@ -1,5 +1,6 @@
 /** kubectl, with what the user gave it and the output that they got. */
 import { isObject, type KubeObject } from '../../../kube/json/value.ts';
+import { allOf, type Cited } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row } from '../../diagram/box.ts';
 import type { Size } from '../../diagram/geometry.ts';
 import { LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
@@ -16,7 +17,7 @@ import { HIDDEN } from '../../story/poses/fields.ts';
 import { argumentsOf } from '../command/arguments.ts';
 import { NO_RUN, type Run } from '../command/runs.ts';
 import { labelChangesOf, linesOfWrite } from './lines.ts';
-import type { Scene } from './links.ts';
+import { type Scene, versionOf } from './links.ts';
 
 const OUTPUT_LETTERS_MAX = 80;
 const MARKED_MAX = 5;
@@ -48,7 +49,7 @@ function manifestOf(object: KubeObject): unknown {
   return { kind: object.kind, metadata: { name: object.metadata.name }, ...body };
 }
 
-interface Sheet {
+interface Sheet extends Cited {
   readonly title: string;
   readonly lines: readonly DocumentLine[];
 }
@@ -56,7 +57,8 @@ interface Sheet {
 const NAMING = /^(?:kind|metadata(?:\.name)?)$/;
 
 /** The user's file, the object that kubectl has built from arguments, or else the request. */
-function sheetOf(file: string | undefined, { exchanges }: Command, { writes, t }: Scene): Sheet | undefined {
+function sheetOf(file: string | undefined, { exchanges }: Command, scene: Scene): Sheet | undefined {
+  const { writes, t } = scene;
   const isOne = writes.length === 1;
   const call = exchanges.find(({ kind }) => kind === 'write')?.calls.at(-1);
   if (file === undefined && writes.some(({ before }) => before))
@@ -64,7 +66,9 @@ function sheetOf(file: string | undefined, { exchanges }: Command, { writes, t }
       ? sentOf(call, t)
       : undefined;
   const name = /[\w.-]+\.(?:ya?ml|json)$/.exec(file ?? '')?.[0] ?? t('replay.stored.manifest');
+  const [first, ...rest] = writes as Writes;
   return {
+    evidence: allOf(versionOf(first, scene), ...rest.map((write) => versionOf(write, scene))),
     title: file === undefined ? t('replay.stored.built') : t('replay.stored.excerpt', { title: name }),
     lines: writes.flatMap(({ object, after }) =>
       isOne
@@ -76,7 +80,7 @@ function sheetOf(file: string | undefined, { exchanges }: Command, { writes, t }
 
 /** The lines whose values are on the record are highlighted, and stay. */
 function excerptBox(
-  { title, lines }: Sheet,
+  { title, lines, evidence }: Sheet,
   { writes, cluster, t }: Scene,
   scale: Scale,
   { width, height }: Size,
@@ -120,7 +124,7 @@ function excerptBox(
       codeLine(contentOf(line), size, room - marginOf(line), isOn ? inkOf(colour) : INK, isOn),
     );
   };
-  return sheetBox('file', title, scale, width, ...shown.map(lineBox));
+  return { ...sheetBox('file', title, scale, width, ...shown.map(lineBox)), evidence };
 }
 
 /** The words up to the object's name, and then each argument that carries a value. Undefined if they are too many. */

@@ -8,6 +8,15 @@ import { type KeyedObject, resourceOfKey } from '../../../kube/relations/object-
 import { referencesOf } from '../../../kube/relations/references.ts';
 import type { Relation } from '../../../kube/relations/relation.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
+import {
+  allOf,
+  type Cited,
+  deleted,
+  type Evidence,
+  type InferenceRule,
+  inferred,
+  stored,
+} from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { TextCode } from '../../kit/catalog.ts';
@@ -23,8 +32,19 @@ export interface Link {
   readonly card: Card;
   /** It does not hold: `cut` by design or by a deletion, and `broken` by mistake. */
   readonly state?: 'cut' | 'broken' | undefined;
+  /** No field makes this link. It shows what will pass here, or what could refer to the record. */
+  readonly rule?: InferenceRule | undefined;
   /** Further away from the subject. */
   readonly next?: readonly Link[];
+}
+
+export interface CitedLink extends Link, Cited {
+  readonly next: readonly CitedLink[];
+}
+
+/** Names the written records that a picture leaves out. */
+export interface Others extends Cited {
+  readonly text: string;
 }
 
 export interface Scene {
@@ -57,6 +77,26 @@ function linesOf({ key, object }: KeyedObject, { writes, chosen, t }: Scene): re
   });
 }
 
+/** The version that the command has written, or else the entry's own. */
+export function versionOf({ key, object }: KeyedObject, { writes }: Scene): Evidence {
+  const write = writes.find((one) => one.key === key);
+  if (!write) return stored(key, object);
+  return (write.after ? stored : deleted)(key, write.object);
+}
+
+/** A link rests on the objects at its two ends. `near` are those at the subject's end. */
+export function citedLinks(links: readonly Link[], near: readonly Evidence[]): readonly CitedLink[] {
+  return links.map((link) => {
+    const { card, rule, next = [] } = link;
+    const ends = [...new Set([...near, ...card.sources])] as [Evidence, ...Evidence[]];
+    return {
+      ...link,
+      evidence: rule ? inferred(rule, ends) : allOf(...ends),
+      next: citedLinks(next, card.sources.length > 0 ? card.sources : near),
+    };
+  });
+}
+
 /** Records of one kind, with the lines that they all have. */
 export function cardOf(entries: readonly KeyedObject[], scene: Scene): Card {
   const { cluster, writes, t } = scene;
@@ -69,6 +109,7 @@ export function cardOf(entries: readonly KeyedObject[], scene: Scene): Card {
     key,
     kind: object.kind,
     names: entries.map((entry) => entry.object.metadata.name ?? ''),
+    sources: entries.map((entry) => versionOf(entry, scene)),
     colour: cluster.colourOf(object),
     colours: entries.map((entry) => cluster.colourOf(entry.object)),
     look: isGone ? 'gone' : write ? 'subject' : 'context',
@@ -88,18 +129,39 @@ export function entriesOf(keys: readonly string[], { cluster, writes }: Scene): 
   });
 }
 
-export const plainCard = (look: Card['look'], kind: string, name: string): Card => ({
+export const plainCard = (
+  look: Card['look'],
+  kind: string,
+  name: string,
+  sources: readonly Evidence[],
+): Card => ({
   kind,
   names: [name],
+  sources,
   colour: look === 'missing' ? TONES.bad : TONES.plain,
   look,
   lines: [],
 });
 
+/** The other links to something absent are fields of the record, such as a selector that matches nothing. */
+const RULES: Readonly<Partial<Record<Suffix<'none'>, InferenceRule>>> = {
+  any: 'reader',
+  newPods: 'reader',
+  inNamespace: 'reader',
+  requests: 'reader',
+  rules: 'illustration',
+  user: 'illustration',
+  binding: 'illustration',
+  subject: 'illustration',
+  subjects: 'illustration',
+  selector: 'illustration',
+};
+
 /** A link to the place of something that does not exist. */
 export const absent = (label: string, kind: string, name: Suffix<'none'>, { t }: Scene, n = 1): Link => ({
   label,
-  card: plainCard('absent', '', t(`replay.stored.none.${name}`, { kind, n })),
+  card: plainCard('absent', '', t(`replay.stored.none.${name}`, { kind, n }), []),
+  rule: RULES[name],
 });
 
 /** References that the cluster's relations leave out, because they cannot break a running app. */
@@ -130,7 +192,7 @@ function missingCard({ to, broken }: Relation, scene: Scene): Card {
   if (to === '') return absent('', 'Pod', 'match', scene).card;
   const kind = broken?.reason === 'not-found' ? broken.kind : 'Secret';
   return {
-    ...plainCard('missing', kind, to.split('/').at(-1) ?? ''),
+    ...plainCard('missing', kind, to.split('/').at(-1) ?? '', [scene.cluster.evidenceOf(to)]),
     note: scene.t('replay.stored.missing'),
   };
 }
@@ -172,7 +234,8 @@ export function targetsOf(entry: KeyedObject, scene: Scene, depth = 2): readonly
 }
 
 /** The users, groups and ServiceAccounts of a binding. */
-export function subjectsOf(binding: KubeObject, scene: Scene): readonly Link[] {
+export function subjectsOf(entry: KeyedObject, scene: Scene): readonly Link[] {
+  const binding = entry.object;
   const kinds = groupBy(at(binding, 'subjects[]'), (one) => stringIn(one, 'kind') ?? '');
   return [...kinds].flatMap(([kind, all]): Link | readonly Link[] => {
     const names = all.map((one) => stringIn(one, 'name') ?? '');
@@ -180,14 +243,25 @@ export function subjectsOf(binding: KubeObject, scene: Scene): readonly Link[] {
     if (kind !== 'ServiceAccount')
       return {
         label,
-        card: { ...plainCard('outside', kind, ''), names, note: scene.t('replay.stored.unstored') },
+        card: {
+          ...plainCard('outside', kind, '', [versionOf(entry, scene)]),
+          names,
+          note: scene.t('replay.stored.unstored'),
+        },
       };
     const keys = all.map(
       (one, i) => `serviceaccounts/${stringIn(one, 'namespace') ?? binding.metadata.namespace}/${names[i]}`,
     );
     const found = entriesOf(keys, scene);
     const lost = names.filter((_, i) => found.every(({ key }) => key !== keys[i]));
-    const card = { ...plainCard('missing', kind, ''), names: lost, note: scene.t('replay.stored.missing') };
+    const sources = keys
+      .filter((key) => found.every((one) => one.key !== key))
+      .map((key) => scene.cluster.evidenceOf(key));
+    const card = {
+      ...plainCard('missing', kind, '', sources),
+      names: lost,
+      note: scene.t('replay.stored.missing'),
+    };
     return [
       ...(found.length > 0 ? [{ label, card: { ...cardOf(found, scene), lines: [] } }] : []),
       ...(lost.length > 0 ? [{ label, card, state: 'broken' } as const] : []),
@@ -221,11 +295,11 @@ export function referrersOf(keys: readonly string[], scene: Scene): readonly Lin
     isBinding(object) ? key : `${object.kind} ${label}`,
   );
   return [...groups.values()].map((group) => {
-    const { object, label } = group[0] as (typeof found)[number];
+    const { key, object, label } = group[0] as (typeof found)[number];
     const card = cardOf(group, scene);
     // Its links already say what a binding contains.
     return isBinding(object)
-      ? { label, card: { ...card, lines: [] }, next: subjectsOf(object, scene) }
+      ? { label, card: { ...card, lines: [] }, next: subjectsOf({ key, object }, scene) }
       : { label, card };
   });
 }

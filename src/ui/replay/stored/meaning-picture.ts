@@ -1,4 +1,5 @@
 /** The Outcome: the stored record among its links, above the component that will read it. */
+import { observed } from '../../../protocol/evidence.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
 import { arrange, type Box, column, row } from '../../diagram/box.ts';
 import type { Item } from '../../diagram/frame.ts';
@@ -24,6 +25,7 @@ import { outputWidthOf } from '../parts/terminal.ts';
 import { roomFor } from '../parts/trails.ts';
 import { chainBox, drawLinks, LINKS_CUE, OUTSIDE_ID, SUBJECT_ID } from './chain.ts';
 import { clientBox } from './client.ts';
+import type { Others } from './links.ts';
 import type { Meaning, Reader } from './meaning.ts';
 import {
   componentsBox,
@@ -66,7 +68,7 @@ function lowerBox(sketch: Sketch, view: View, reader: Reader | undefined): Box {
     reader?.place === 'node'
       ? readerBox(reader, scale, area.width * 0.21)
       : isRoomy(sketch) && nodesBox(view, scale.subject * 6.6);
-  const [inlet, outlet] = [roomFor(sketch, view.verb) - 10, reader?.place === 'node' ? 44 : 18];
+  const [inlet, outlet] = [roomFor(sketch, view.request.verb) - 10, reader?.place === 'node' ? 44 : 18];
   const width = area.width - client.width - inlet - (side ? side.width + outlet : FLOOR_PADDING);
   const own = column(
     { gap: 4, justify: 'centre' },
@@ -105,7 +107,7 @@ function edgeBeside(items: readonly Item[]): number | undefined {
 }
 
 /** It ends at the subject, and forks to the command's other records in the same row. */
-function drawRequest(sketch: Sketch, { verb, writes }: View, colour: string, rise: number): void {
+function drawRequest(sketch: Sketch, { request, writes }: View, colour: string, rise: number): void {
   const [etcd, record] = [sketch.rectOf('etcd'), sketch.rectOf(SUBJECT_ID)];
   const { points, at, turn } = wayOf(sketch);
   const y = bottomOf(etcd) + rise / 2;
@@ -114,21 +116,23 @@ function drawRequest(sketch: Sketch, { verb, writes }: View, colour: string, ris
   const rest = sketch.isNarrow
     ? [point(turn.x, etcd.y)]
     : upTo(isAbove ? turn.x : clamp(turn.x, record.x + 60, rightOf(record) - 60));
-  sketch.trail('request', [...points, ...rest], { verb, colour, at, index: 0, count: 2 });
-  const look = { colour, width: 3, hasArrow: true, span: [LINKS_CUE, LINKS_CUE + 0.15] } as const;
-  for (const { key } of writes) {
+  sketch.trail('request', [...points, ...rest], { ...request, colour, at, index: 0, count: 2 });
+  const look = { colour, width: 3, span: [LINKS_CUE, LINKS_CUE + 0.15] } as const;
+  for (const { key, request: own } of writes) {
     const card = sketch.rectOf(recordId(key));
     if (!overlaps(card, record) && Math.abs(bottomOf(card) - bottomOf(record)) < 2)
-      sketch.wire(`fork:${key}`, [point(turn.x, y + rise / 2), ...upTo(centreOf(card).x)], look);
+      sketch.wire(`fork:${key}`, [point(turn.x, y + rise / 2), ...upTo(centreOf(card).x)], {
+        ...look,
+        evidence: observed(own),
+      });
   }
 }
 
-/** `others` names the written records that are not drawn. */
 export function drawMeaning(
   sketch: Sketch,
   view: View,
   meaning: Meaning,
-  others: string,
+  others: Others | undefined,
   verdict: VerdictBar,
 ): void {
   const { area, scale, isNarrow } = sketch;
@@ -139,7 +143,13 @@ export function drawMeaning(
   const etcdBox = (width: number, content?: Box) =>
     etcdPanel(
       scale,
-      { grow: 1, note: others !== '' && paragraph(others, scale.label, width - 120, 'var(--t2)') },
+      {
+        grow: 1,
+        note: others && {
+          ...paragraph(others.text, scale.label, width - 120, 'var(--t2)'),
+          evidence: others.evidence,
+        },
+      },
       content,
     );
   if (isNarrow) {
@@ -200,8 +210,8 @@ export function drawMeaning(
     const ends = [point(rightOf(server), level), point(sketch.rectOf('reader').x, level)];
     sketch.wire('read', ends, {
       colour: QUIET,
-      isDotted: true,
-      hasArrow: !reader.isMissing,
+      evidence: reader.delivery ?? reader.evidence,
+      isHeadless: reader.isMissing,
       span: [LINKS_CUE, LINKS_CUE + 0.15],
     });
   }

@@ -2,6 +2,7 @@
 import { stringIn } from '../../../kube/relations/fields.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 
+import { type Cited, stored } from '../../../protocol/evidence.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { IconName } from '../../shapes/icons.ts';
@@ -10,23 +11,35 @@ import { pluralOf } from '../outcome/result.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import type { Card } from './cards.ts';
 import { labelChangesOf } from './lines.ts';
-import { at, cardOf, type Link, referrersOf, type Scene, targetsOf } from './links.ts';
+import {
+  at,
+  cardOf,
+  type CitedLink,
+  citedLinks,
+  type Link,
+  referrersOf,
+  type Scene,
+  targetsOf,
+} from './links.ts';
+import { deliveryOf, readerInferenceOf } from './reader-evidence.ts';
 import { type Focus, SIDES } from './sides.ts';
 import { isNodeTopic, isUndone, READERS, type Topic, topicOf, TOPICS } from './topics.ts';
 
-export interface Reader {
+export interface Reader extends Cited {
   readonly place: (typeof READERS)[keyof typeof READERS][0];
   readonly symbol: IconName;
   readonly name: string;
   readonly does: string;
   readonly isMissing: boolean;
+  /** Undefined unless it has received the record. */
+  readonly delivery: Evidence | undefined;
 }
 
 export interface Meaning {
   readonly subject: Card;
   /** The arrows lead from left to right. */
-  readonly left: readonly Link[];
-  readonly right: readonly Link[];
+  readonly left: readonly CitedLink[];
+  readonly right: readonly CitedLink[];
   readonly reader: Reader | undefined;
   readonly what: Text;
   readonly why: Text;
@@ -124,7 +137,9 @@ function readerOf(topic: Topic, focus: Focus, params: Text['params']): Reader {
       ? 'binding.idle'
       : usual;
   const name = t(`replay.stored.reader.${TOPICS[topic]}`);
-  return { place, symbol, name, does: t(`replay.stored.${does}`, params), isMissing };
+  const evidence = readerInferenceOf(topic, focus);
+  const delivery = deliveryOf(topic, focus);
+  return { place, symbol, name, does: t(`replay.stored.${does}`, params), isMissing, evidence, delivery };
 }
 
 function subjectOf(group: readonly Write[], topic: Topic | undefined, scope: string, scene: Scene): Card {
@@ -138,7 +153,13 @@ function subjectOf(group: readonly Write[], topic: Topic | undefined, scope: str
   const isHeld =
     topic === 'workload' && group.every(isPaused) && lines.every(({ name }) => name !== 'paused');
   const paused = isHeld ? [{ name: 'paused', value: 'true' }] : [];
-  return { ...(topic === 'binding' && { note: scope }), ...card, lines: [...status, ...lines, ...paused] };
+  const sources = volume ? [stored(card.key ?? '', volume)] : card.sources;
+  return {
+    ...(topic === 'binding' && { note: scope }),
+    ...card,
+    sources,
+    lines: [...status, ...lines, ...paused],
+  };
 }
 
 /** The first broken reference, in words. */
@@ -190,10 +211,11 @@ export function meaningOf(group: readonly Write[], given: Scene): Meaning | unde
           ...link,
           state: what === 'stored.dangling' && left.includes(link) && remains(link) ? 'broken' : 'cut',
         };
+  const subject = subjectOf(group, topic, scene.t('replay.stored.applies', params), scene);
   return {
-    subject: subjectOf(group, topic, scene.t('replay.stored.applies', params), scene),
-    left: left.map(cut),
-    right: right.map(cut),
+    subject,
+    left: citedLinks(left.map(cut), subject.sources),
+    right: citedLinks(right.map(cut), subject.sources),
     reader: topic && hasReader(what, left) ? readerOf(topic, focus, params) : undefined,
     ...caption(what, why, params),
   };

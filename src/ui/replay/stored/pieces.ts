@@ -31,6 +31,7 @@ import { panelPaint } from '../../shapes/things/panel.ts';
 import type { Command } from '../command/command.ts';
 import { foldedNodeBoxes } from '../../shapes/nodes/folded-node.ts';
 import { foldedNodeView } from '../../story/poses/nodes.ts';
+import type { Label } from '../no-change/request.ts';
 import { foldedBox, isDown, nodeNamesOf } from '../parts/places.ts';
 import type { Card } from './cards.ts';
 import { LINKS_CUE, SUBJECT_ID } from './chain.ts';
@@ -41,9 +42,9 @@ const NODES_WIDTH = 88;
 
 export interface View extends Scene {
   readonly command: Command;
-  /** Of the requests, and the status of the last response. */
-  readonly verb: string;
-  readonly status: string;
+  readonly request: Label;
+  /** The last one, unless it is still to come. */
+  readonly response: Label | undefined;
   readonly cards: readonly Card[];
   /** What did not happen. */
   readonly absence: string;
@@ -81,7 +82,7 @@ export function drawGates(sketch: Sketch): void {
 }
 
 export function readerBox(
-  { place, symbol, name, does, isMissing }: Reader,
+  { place, symbol, name, does, isMissing, evidence }: Reader,
   { subject, label, padding }: Scale,
   width: number,
 ): Box {
@@ -98,7 +99,7 @@ export function readerBox(
       paint: isMissing ? missing : own,
     },
     row({ gap: 6 }, icon(symbol, size, INK), bold(name, size)),
-    { ...paragraph(does, label, width - 2 * padding, INK), cue: LINKS_CUE },
+    { ...paragraph(does, label, width - 2 * padding, INK), cue: LINKS_CUE, evidence },
   );
 }
 

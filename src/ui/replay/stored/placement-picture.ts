@@ -1,4 +1,5 @@
 /** The Outcome of a change to a Node: the same new Pods at the node, before the command and after it. */
+import { counted, type Evidence } from '../../../protocol/evidence.ts';
 import { type Box, column, firstFitting, row, wrapped } from '../../diagram/box.ts';
 import { centreOf, point, rightOf } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
@@ -26,7 +27,7 @@ import { podStateOf } from '../../story/poses/nodes.ts';
 import { lettersIn } from '../no-change/boxes.ts';
 import { wrapCode } from '../parts/output.ts';
 import { valueBox } from './cards.ts';
-import type { Scene } from './links.ts';
+import type { Others, Scene } from './links.ts';
 import type { VerdictBar } from './pieces.ts';
 import { admits, includes, type Placement } from './placement.ts';
 
@@ -78,7 +79,7 @@ function stateBox(
   [most, count, rise]: (typeof FORMS)[number],
   scene: Scene,
 ): Box {
-  const [{ area, scale, isNarrow }, { name, marks, probes, pods }, { cluster, t }] = [
+  const [{ area, scale, isNarrow }, { name, versions, marks, probes, pods }, { cluster, t }] = [
     sketch,
     placement,
     scene,
@@ -88,12 +89,13 @@ function stateBox(
   const [left, lane] = [Math.max(subject * 7.6, width * 0.27), subject * 5.4];
   const inner = Math.max(subject * 10.5, width - left - lane - 2 * padding);
   const barrier = marks[side]?.find(({ effect }) => effect === 'cordon' || effect === 'taint')?.effect;
-  const lanes = probes.slice(0, most).map(({ spec, verdicts }, i) => {
+  const lanes = probes.slice(0, most).map(({ spec, verdicts, inferences }, i) => {
+    const evidence = inferences[side];
     const verdict = verdicts[side] ?? 'allowed';
     const title = bold(t('replay.stored.node.pod'), subject);
     const lines = spec === '' ? [] : wrapCode(spec, { size: label }, left - 12, 6);
     const pod = centred(
-      { id: `new:${side}:${i}`, width: left, height: subject * 2.8, padding: gap, paint: NEW_POD },
+      { id: `new:${side}:${i}`, width: left, height: subject * 2.8, padding: gap, paint: NEW_POD, evidence },
       title,
       ...lines.map((line) => word(line, label, INK)),
     );
@@ -104,6 +106,7 @@ function stateBox(
       {
         grow: 1,
         height: pod.height,
+        evidence,
         cue: cueOf({ index: side, count: 2 }),
         ...(!isOut && { paint: NEW_POD }),
       },
@@ -117,28 +120,35 @@ function stateBox(
     );
     return { pod: row({ height: slot.height }, pod), slot };
   });
+  const running = pods.map((pod) => ({ evidence: cluster.evidenceOf(podKeyOf(pod)) }));
   const blocks = pods.slice(0, count).map((pod) => {
     const [key, look] = [podKeyOf(pod), { colour: cluster.colourOf(pod), state: podStateOf(pod) }];
     const text = code(elide(pod.metadata.name ?? '', lettersIn(inner - 12, label)), label, podInk(look));
-    return closedPod(key, look, { target: podTarget(key), padding: [gap / 2, 6], grow: 1 }, text);
+    return closedPod(
+      key,
+      { ...look, evidence: cluster.evidenceOf(key) },
+      { target: podTarget(key), padding: [gap / 2, 6], grow: 1 },
+      text,
+    );
   });
-  const more = (n: number) => n > 0 && word(t('replay.stored.more', { n }), label, SOFT);
+  const more = (n: number, evidence?: Evidence) =>
+    n > 0 && { ...word(t('replay.stored.more', { n }), label, SOFT), evidence };
   const isShort = marks.flat().every(({ text }) => text.length <= lettersIn(inner - subject * 6, subject));
   const tags = markBoxes(placement, side, isShort ? subject : label, inner, scene);
   const residents = column(
     { gap: 2 },
     row(
-      { gap },
+      { gap, evidence: counted(running) },
       word(t(`replay.stored.node.${side === 0 ? 'has' : 'keeps'}`, { n: pods.length }), label, INK),
     ),
     wrapped(inner, 3, blocks),
-    more(pods.length - count),
+    more(pods.length - count, counted(running.slice(count))),
   );
   const node = nodePanel(
     name,
     scale,
     { id: `host:${side}`, width: inner + 2 * padding },
-    column({ grow: 1, gap: 2 }, ...tags.slice(0, count), more(tags.length - count)),
+    column({ grow: 1, gap: 2, evidence: versions[side] }, ...tags.slice(0, count), more(tags.length - count)),
     column({}, ...lanes.map(({ slot }) => slot)),
     residents,
   );
@@ -162,7 +172,8 @@ function stateBox(
 function drawAttempts(sketch: Sketch, { probes }: Placement, side: number, { t }: Scene): void {
   const { subject, label } = sketch.scale;
   const [span, cue] = [spanOf(side, 2), cueOf({ index: side, count: 2 })];
-  for (const [i, { verdicts }] of probes.entries()) {
+  for (const [i, { verdicts, inferences }] of probes.entries()) {
+    const evidence = inferences[side];
     const [id, isOpen] = [`${side}:${i}`, admits(verdicts[side])];
     if (!sketch.items.some((item) => item.id === `new:${id}`)) return;
     const [pod, post] = [sketch.rectOf(`new:${id}`), centreOf(sketch.rectOf(`post:${id}`))];
@@ -173,7 +184,7 @@ function drawAttempts(sketch: Sketch, { probes }: Placement, side: number, { t }
     sketch.wire(`try:${id}`, [point(rightOf(pod), post.y), point(end, post.y)], {
       colour,
       width: 4,
-      hasArrow: true,
+      evidence,
       span,
     });
     const verdict = bold(
@@ -182,17 +193,16 @@ function drawAttempts(sketch: Sketch, { probes }: Placement, side: number, { t }
       inkOf(colour),
     );
     const middle = (rightOf(pod) + sketch.rectOf(`host:${side}`).x) / 2;
-    sketch.label(`try:${id}`, { ...verdict, cue }, point(middle, post.y - 5), ANCHORS.bottom);
+    sketch.label(`try:${id}`, { ...verdict, cue, evidence }, point(middle, post.y - 5), ANCHORS.bottom);
     if (!isOpen) sketch.label(`out:${id}`, { ...outcomeMark(false, subject * 1.1), cue }, post);
   }
 }
 
-/** `others` names the written records that are not drawn. */
 export function drawPlacement(
   sketch: Sketch,
   placement: Placement,
   scene: Scene,
-  others: string,
+  others: Others | undefined,
   verdict: VerdictBar,
 ): void {
   const { area, scale, isNarrow } = sketch;
@@ -204,7 +214,7 @@ export function drawPlacement(
           { grow: 1, gap: isNarrow ? 6 : 12, align: 'stretch' },
           ...[0, 1].map((side) => stateBox(sketch, placement, side, form, scene)),
         ),
-        others !== '' && paragraph(others, scale.label, area.width, SOFT),
+        others && { ...paragraph(others.text, scale.label, area.width, SOFT), evidence: others.evidence },
         verdict(area.width, sketch),
       ),
     ),

@@ -1,8 +1,10 @@
 /** What a change to a Node's taints, cordon or labels means for new Pods. */
+import type { KubeObject } from '../../../kube/json/value.ts';
 import { isPodActive, isPodReady } from '../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { type Evidence, inferred, stored } from '../../../protocol/evidence.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { caption } from '../parts/texts.ts';
 import { labelChangesOf } from './lines.ts';
@@ -12,6 +14,9 @@ import { isNodeTopic, type NodeTopic, topicOf } from './topics.ts';
 /** A label, a taint or the cordon, and what it does to a Pod that does not tolerate it. */
 export interface Mark {
   readonly text: string;
+  readonly key: string;
+  /** Of a label. */
+  readonly value?: string;
   readonly effect: 'cordon' | 'taint' | 'avoided' | 'label';
 }
 
@@ -19,27 +24,32 @@ export interface Mark {
 export interface Placement {
   readonly name: string;
   readonly topic: NodeTopic;
+  readonly versions: readonly Evidence[];
   readonly marks: readonly (readonly Mark[])[];
   /** Imagined Pods. The change is about the first. */
   readonly probes: readonly {
     readonly spec: string;
+    readonly inferences: readonly Evidence[];
     readonly verdicts: readonly (Exclude<Mark['effect'], 'label'> | 'NodeAffinity' | 'allowed')[];
   }[];
   readonly pods: readonly Pod[];
 }
 
+const CORDON_TAINT = 'node.kubernetes.io/unschedulable';
+const HOSTNAME = 'kubernetes.io/hostname';
 const OBSTACLES = ['cordon', 'taint', 'avoided'] as const;
 
 function marksOf({ spec, metadata }: Node, keys: readonly string[]): readonly Mark[] {
   const labels = Object.entries(metadata.labels ?? {}).filter(([key]) => keys.includes(key));
   // A controller mirrors the cordon in this taint.
-  const taints = (spec.taints ?? []).filter(({ key }) => key !== 'node.kubernetes.io/unschedulable');
+  const taints = (spec.taints ?? []).filter(({ key }) => key !== CORDON_TAINT);
   return [
-    ...labels.map((label): Mark => ({ text: label.join('='), effect: 'label' })),
-    ...(spec.unschedulable ? [{ text: 'unschedulable', effect: 'cordon' } as const] : []),
+    ...labels.map(([key, value]): Mark => ({ text: `${key}=${value}`, key, value, effect: 'label' })),
+    ...(spec.unschedulable ? [{ text: 'unschedulable', key: CORDON_TAINT, effect: 'cordon' } as const] : []),
     ...taints.map(
       ({ key, value, effect }): Mark => ({
         text: `${key}${value ? `=${value}` : ''}:${effect}`,
+        key,
         effect: effect === 'PreferNoSchedule' ? 'avoided' : 'taint',
       }),
     ),
@@ -48,6 +58,20 @@ function marksOf({ spec, metadata }: Node, keys: readonly string[]): readonly Ma
 
 export const includes = (marks: readonly Mark[], { text }: Mark): boolean =>
   marks.some((one) => one.text === text);
+
+/** Creates an imagined Pod, which may run only on this node. */
+function testOf(
+  { metadata }: KubeObject,
+  tolerated: readonly Mark[],
+  selected: Mark | undefined,
+): string | undefined {
+  const hostname = metadata.labels?.[HOSTNAME];
+  const spec = {
+    nodeSelector: { [HOSTNAME]: hostname, ...(selected && { [selected.key]: selected.value }) },
+    ...(tolerated.length > 0 && { tolerations: tolerated.map(({ key }) => ({ key, operator: 'Exists' })) }),
+  };
+  return hostname && `kubectl run test --image=nginx:1.27 --overrides='${JSON.stringify({ spec })}'`;
+}
 
 export function placementOf(write: Write, scene: Scene): Placement | undefined {
   const [topic, { cluster, t }, name] = [topicOf(write, scene), scene, write.object.metadata.name ?? ''];
@@ -59,8 +83,13 @@ export function placementOf(write: Write, scene: Scene): Placement | undefined {
     .flat()
     .filter((mark) => !marks.every((all) => includes(all, mark)));
   if (changed.length === 0) return undefined;
+  const versions = [write.before, write.after].map((node) => stored(write.key, node as Node));
   const probe = (spec: string, tolerated: readonly Mark[], selected?: Mark) => ({
     spec,
+    inferences: [
+      inferred('scheduling', [versions[0]]),
+      inferred('scheduling', [versions[1]], testOf(write.object, tolerated, selected)),
+    ],
     verdicts: marks.map((all) =>
       selected && !includes(all, selected)
         ? 'NodeAffinity'
@@ -87,7 +116,7 @@ export function placementOf(write: Write, scene: Scene): Placement | undefined {
         Number(isSystemObject(a)) - Number(isSystemObject(b)) ||
         Number(isPodReady(b)) - Number(isPodReady(a)),
     );
-  return { name, topic, marks, probes, pods };
+  return { name, topic, versions, marks, probes, pods };
 }
 
 export const admits = (verdict: string | undefined): boolean =>

@@ -5,6 +5,7 @@ import { isSystemObject } from '../../../kube/relations/app.ts';
 import { stringIn } from '../../../kube/relations/fields.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { Evidence } from '../../../protocol/evidence.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { imageOf } from '../../story/poses/fields.ts';
 import { labelChangesOf, linesOfObject } from './lines.ts';
@@ -21,6 +22,7 @@ import {
   selectorsOf,
   subjectsOf,
   targetsOf,
+  versionOf,
 } from './links.ts';
 import { definitionOf, type Topic } from './topics.ts';
 
@@ -38,6 +40,10 @@ export interface Focus {
 
 const orElse = (links: readonly Link[], otherwise: Link): readonly Link[] =>
   links.length > 0 ? links : [otherwise];
+
+/** The latest version, which has the status that a controller has written. */
+const latestOf = (write: Write, scene: Scene): Evidence =>
+  scene.cluster.get(write.key) ? scene.cluster.evidenceOf(write.key) : versionOf(write, scene);
 
 function podLinks(label: string, pods: readonly Pod[], scene: Scene): readonly Link[] {
   const entries = pods.filter(isPodActive).map((object) => ({
@@ -92,7 +98,8 @@ function accountSides({ scene, left, right }: Focus, topic: Topic): Sides {
 }
 
 /** Admission applies it to new objects. A quota also counts those that exist. */
-function namespaceSides({ write: { key, object }, scene }: Focus): Sides {
+function namespaceSides({ write, scene }: Focus): Sides {
+  const { key, object } = write;
   const { name = '', namespace = name } = object.metadata;
   const [status] = at(scene.cluster.index.get(key) ?? object, 'status');
   const limits = (status?.value['hard'] ?? {}) as Readonly<Record<string, string>>;
@@ -103,7 +110,10 @@ function namespaceSides({ write: { key, object }, scene }: Focus): Sides {
   });
   const usage = {
     label: labelled('appliesTo', scene),
-    card: { ...plainCard('outside', scene.t('replay.stored.usage'), namespace), lines },
+    card: {
+      ...plainCard('outside', scene.t('replay.stored.usage'), namespace, [latestOf(write, scene)]),
+      lines,
+    },
   };
   const pods = podLinks(labelled('leaves', scene), userPodsOf(scene, namespace), scene);
   return {
@@ -119,7 +129,8 @@ function namespaceSides({ write: { key, object }, scene }: Focus): Sides {
   };
 }
 
-function webhookSides({ write: { object }, scene, right }: Focus): Sides {
+function webhookSides({ write, scene, right }: Focus): Sides {
+  const { object } = write;
   const rules = at(object, 'webhooks[].rules[]');
   const listOf = (name: 'operations' | 'resources') => {
     const all = [...new Set(rules.flatMap(({ value }) => value[name] as string[]))];
@@ -142,7 +153,10 @@ function webhookSides({ write: { object }, scene, right }: Focus): Sides {
     ],
     right: [
       ...right.map((link) => ({ ...link, label })),
-      ...urls.map((url) => ({ label, card: { ...plainCard('outside', 'clientConfig.url', url), note } })),
+      ...urls.map((url) => ({
+        label,
+        card: { ...plainCard('outside', 'clientConfig.url', url, [versionOf(write, scene)]), note },
+      })),
     ],
   };
 }
@@ -166,10 +180,13 @@ function customSides({ write, scene, left }: Focus): Sides {
   return { left: [{ label: labelled('defines', scene), card }, ...left] };
 }
 
-function signingSides({ write: { key, object }, scene }: Focus): Sides {
+function signingSides({ write, scene }: Focus): Sides {
+  const { key, object } = write;
   const isIssued = stringIn(at(scene.cluster.index.get(key) ?? object, 'status')[0], 'certificate');
   const label = labelled('asksFor', scene);
-  const card = plainCard('outside', scene.t('replay.stored.certificate'), 'status.certificate');
+  const card = plainCard('outside', scene.t('replay.stored.certificate'), 'status.certificate', [
+    latestOf(write, scene),
+  ]);
   return { right: [isIssued ? { label, card } : absent(label, '', 'certificate', scene)] };
 }
 
@@ -214,7 +231,7 @@ export const SIDES: Readonly<Partial<Record<Topic, (focus: Focus, topic: Topic) 
   token: tokenSides,
   role: roleSides,
   binding: ({ write, scene }) => ({
-    left: orElse(subjectsOf(write.object, scene), absent(labelled('boundBy', scene), '', 'subjects', scene)),
+    left: orElse(subjectsOf(write, scene), absent(labelled('boundBy', scene), '', 'subjects', scene)),
   }),
   account: accountSides,
   pull: accountSides,

@@ -6,6 +6,7 @@ import { isolates } from '../../../kube/api/network-policy.ts';
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { allOf, observed } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -18,6 +19,7 @@ import { issuesToken } from '../../story/motions/write-caption.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import type { DrawnStep, StageStep } from '../../story/stage-step.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
+import { statusText } from '../../trace/api-requests/status-text.ts';
 import type { Command } from '../command/command.ts';
 import { verdictOfStory } from '../outcome/outcome-step.ts';
 import { pathOf, times } from '../outcome/path.ts';
@@ -27,7 +29,7 @@ import { sentences, type Verdict, verdictOf } from '../outcome/verdict.ts';
 import { clusterAt, isDown } from '../parts/places.ts';
 import { caption } from '../parts/texts.ts';
 import { labelChangesOf } from './lines.ts';
-import { cardOf, type Link, referrersOf, type Scene } from './links.ts';
+import { cardOf, type Link, type Others, referrersOf, type Scene, versionOf } from './links.ts';
 import { meaningOf, paramsOf, problemOf } from './meaning.ts';
 import { drawMeaning } from './meaning-picture.ts';
 import type { VerdictBar, View } from './pieces.ts';
@@ -83,11 +85,14 @@ function viewOf(scene: Scene, command: Command): View {
   const groups = groupBy(writes, (write) =>
     isAlike(write) ? `${write.object.kind} ${deedOf(write)}` : write.key,
   );
+  const [first, ...rest] = writes as Writes;
+  const evidence = observed(first.request, ...rest.map(({ request }) => request));
+  const response = calls.findLast(({ request }) => evidence.events.includes(request.id))?.response;
   return {
     ...scene,
     command,
-    verb: times(other ? 'write' : verb, writes.length),
-    status: calls.at(-1)?.code === 201 ? '201 Created' : '200 OK',
+    request: { verb: times(other ? 'write' : verb, evidence.events.length), evidence },
+    response: response && { verb: statusText(response.verb), evidence: observed(response) },
     cards: [...groups.values()].map((group) => cardOf(group, scene)),
     absence: t(isUntouched && !isWatched ? 'replay.stored.noReaction' : 'replay.stored.noPods'),
   };
@@ -118,13 +123,15 @@ const namesIn = (links: readonly Link[]): readonly string[] =>
     ...namesIn(next),
   ]);
 
-/** Names the written records that a picture leaves out. */
-function othersOf(drawn: readonly string[], { writes, t }: Scene): string {
+function othersOf(drawn: readonly string[], scene: Scene): Others | undefined {
+  const { writes, t } = scene;
   const titleOf = ({ object }: Write) => `${object.kind} ${object.metadata.name}`;
   const rest = writes.filter((write) => !drawn.includes(titleOf(write)));
   const [deed, other] = new Set(rest.map(deedOf));
   const params = { n: rest.length - 1, first: rest.map(titleOf)[0] ?? '' };
-  return deed ? t(`replay.stored.also.${other ? 'write' : deed}`, params) : '';
+  const [first, ...more] = rest.map((write) => versionOf(write, scene));
+  if (!deed || !first) return undefined;
+  return { text: t(`replay.stored.also.${other ? 'write' : deed}`, params), evidence: allOf(first, ...more) };
 }
 
 /** Records share a card only if the same caption is true for each. */

@@ -1,5 +1,6 @@
 /** The Outcome of a NetworkPolicy: the same packets at the same Pod, before the command and after it. */
 import { appOf } from '../../../kube/relations/app.ts';
+import { allOf, counted } from '../../../protocol/evidence.ts';
 import { type Box, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, rect, rightOf } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
@@ -28,9 +29,9 @@ import { podStateOf } from '../../story/poses/nodes.ts';
 import { wrapCode } from '../parts/output.ts';
 import { type Card, cardBox } from './cards.ts';
 import { linesOfObject } from './lines.ts';
-import { absent, plainCard, type Scene } from './links.ts';
+import { absent, type Others, plainCard, type Scene } from './links.ts';
 import { gap, type VerdictBar } from './pieces.ts';
-import { hasOpener, isChanged, type Traffic } from './traffic.ts';
+import { flowInferenceOf, hasOpener, isChanged, policyVersionOf, type Traffic } from './traffic.ts';
 
 type Flow = Traffic['flows'][number];
 
@@ -57,7 +58,7 @@ function policiesCard(policies: Traffic['policies'][number], scene: Scene): Card
   const [first, second] = policies;
   if (!first) return absent('', '', 'policy', scene).card;
   return {
-    ...plainCard('context', first.kind, ''),
+    ...plainCard('context', first.kind, '', policies.map(policyVersionOf)),
     names: policies.map(({ metadata }) => metadata.name ?? ''),
     written: policies.filter((policy) => scene.writes.some(({ after }) => after === policy)).length,
     colours: policies.map((policy) => scene.cluster.colourOf(policy)),
@@ -71,7 +72,11 @@ function stateBox(sketch: Sketch, traffic: Traffic, flows: readonly Flow[], scen
   const policies = traffic.policies[side] ?? [];
   const width = (isNarrow ? area.width : (area.width - 12) / 2) - 2 * padding;
   const [name, app] = [nameOf(pod), appOf(pod).name];
-  const look = { colour: cluster.colourOf(pod), state: podStateOf(pod) };
+  const look = {
+    colour: cluster.colourOf(pod),
+    state: podStateOf(pod),
+    evidence: cluster.evidenceOf(podKeyOf(pod)),
+  };
   const nameBoxes = (text: string, size: number) =>
     wrapCode(text, { size, isMono: true }, subject * 7.5, 4).map((line) => code(line, size, podInk(look)));
   const block = closedPod(
@@ -149,7 +154,14 @@ function stateBox(sketch: Sketch, traffic: Traffic, flows: readonly Flow[], scen
 }
 
 /** From the policies to the wall, or from a written one to the opening that it makes, which is the first. */
-function drawPolicyLink(sketch: Sketch, side: number, isOpener: boolean, { t }: Scene): void {
+function drawPolicyLink(
+  sketch: Sketch,
+  { pod, policies }: Traffic,
+  side: number,
+  isOpener: boolean,
+  { cluster, t }: Scene,
+): void {
+  const evidence = allOf(cluster.evidenceOf(podKeyOf(pod)), ...(policies[side] ?? []).map(policyVersionOf));
   const [{ subject, label }, id] = [sketch.scale, `isolates:${side}`];
   const [wall, host, top] = [
     sketch.rectOf(`wall:${side}`),
@@ -162,25 +174,36 @@ function drawPolicyLink(sketch: Sketch, side: number, isOpener: boolean, { t }: 
     sketch.wire(id, [point(x, top), point(x, door - subject), point(wall.x - subject * 0.4, door)], {
       colour: 'var(--now)',
       width: 3,
-      hasArrow: true,
+      evidence,
       span: spanOf(side, 2),
     });
-  else sketch.wire(id, [point(x, top), point(x, wall.y)], { colour: WALL, isDotted: true, width: 3 });
+  else
+    sketch.wire(id, [point(x, top), point(x, wall.y)], {
+      colour: WALL,
+      isDotted: true,
+      width: 3,
+      evidence,
+      isHeadless: true,
+    });
   const verb = bold(t(`replay.stored.link.${isOpener ? 'opens' : 'isolates'}`), label);
-  sketch.label(id, verb, point(x - 8, (top + host.y) / 2), ANCHORS.right);
+  sketch.label(id, { ...verb, evidence }, point(x - 8, (top + host.y) / 2), ANCHORS.right);
 }
 
 function drawPackets(
   sketch: Sketch,
+  traffic: Traffic,
   flows: readonly Flow[],
   side: number,
-  isWalled: boolean,
-  { t }: Scene,
+  scene: Scene,
 ): void {
+  const { t } = scene;
+  const isWalled = traffic.policies[side]?.length !== 0;
   const { subject, label } = sketch.scale;
   const [wall, pod] = [sketch.rectOf(`wall:${side}`), sketch.rectOf(`target:${side}`)];
   const [span, cue] = [spanOf(side, 2), cueOf({ index: side, count: 2 })];
-  for (const [i, { type, passes }] of flows.entries()) {
+  for (const [i, flow] of flows.entries()) {
+    const { type, passes } = flow;
+    const evidence = flowInferenceOf(traffic, flow, side, scene);
     const [id, isOpen, peer] = [`${side}:${i}`, passes[side] === true, sketch.rectOf(`peer:${side}:${i}`)];
     const [{ y }, colour, isIn] = [centreOf(peer), TONES[isOpen ? 'good' : 'bad'], type === 'Ingress'];
     const [from, to] = isIn ? [rightOf(peer), pod.x] : [pod.x, rightOf(peer)];
@@ -194,10 +217,15 @@ function drawPackets(
         rect(wall.x - subject / 2, y - subject * 0.8, subject, subject * 1.6),
       );
     }
-    sketch.wire(`flow:${id}`, points, { colour, width: 4, hasArrow: true, span });
+    sketch.wire(`flow:${id}`, points, { colour, width: 4, evidence, span });
     sketch.send(envelope(`packet:${id}`, colour, label), points, span);
     const verdict = bold(t(isOpen ? 'replay.stored.allowed' : 'replay.stored.blocked'), label, inkOf(colour));
-    sketch.label(`flow:${id}`, { ...verdict, cue }, point(middle, y - label * 0.65), ANCHORS.bottom);
+    sketch.label(
+      `flow:${id}`,
+      { ...verdict, cue, evidence },
+      point(middle, y - label * 0.65),
+      ANCHORS.bottom,
+    );
     if (isIn || isOpen)
       sketch.label(`sent:${id}`, { ...envelope(`held:${id}`, colour, label), cue }, point(middle, y));
     if (!isOpen)
@@ -205,12 +233,11 @@ function drawPackets(
   }
 }
 
-/** `others` names the written records that are not drawn. */
 export function drawTraffic(
   sketch: Sketch,
   traffic: Traffic,
   scene: Scene,
-  others: string,
+  others: Others | undefined,
   verdict: VerdictBar,
 ): void {
   const [{ area, scale, isNarrow }, { flows, alike, policies }, { t }] = [sketch, traffic, scene];
@@ -220,13 +247,19 @@ export function drawTraffic(
     flows
       .filter((flow) => ranked.indexOf(flow) < count)
       .toSorted((a, b) => Number(isOpening(b)) - Number(isOpening(a)));
+  // The note counts flows of the policies, Pods and written records.
+  const evidence = allOf(
+    counted(alike.map((pod) => ({ evidence: scene.cluster.evidenceOf(podKeyOf(pod)) }))),
+    ...policies.flat().map(policyVersionOf),
+    ...(others ? [others.evidence] : []),
+  );
   const box = firstFitting(scale.subject > SMALL.subject ? [4] : [4, 3, 2, 1], area, (count) => {
     const shown = first(count);
     const n = flows.length - shown.length;
     const notes = [
       n > 0 && t('replay.stored.flow.more', { n }),
-      alike > 0 && t('replay.stored.alike', { n: alike }),
-      others,
+      alike.length > 0 && t('replay.stored.alike', { n: alike.length }),
+      others?.text,
     ];
     const note = notes.filter(Boolean).join(' · ');
     return column(
@@ -235,7 +268,7 @@ export function drawTraffic(
         { grow: 1, gap: isNarrow ? 6 : 12, align: 'stretch' },
         ...policies.map((_, side) => ({ ...stateBox(sketch, traffic, shown, scene, side), grow: 1 })),
       ),
-      note !== '' && paragraph(note, scale.label, area.width, WALL),
+      note !== '' && { ...paragraph(note, scale.label, area.width, WALL), evidence },
       verdict(area.width, sketch),
     );
   });
@@ -243,7 +276,7 @@ export function drawTraffic(
   const drawn = first(sketch.items.filter(({ id }) => /^peer:0:\d$/.test(id)).length);
   for (const [side, { length }] of policies.entries()) {
     const opening = side === 1 && drawn[0] && isOpening(drawn[0]) && hasOpener(traffic, drawn[0], scene);
-    if (length > 0) drawPolicyLink(sketch, side, opening === true, scene);
-    drawPackets(sketch, drawn, side, length > 0, scene);
+    if (length > 0) drawPolicyLink(sketch, traffic, side, opening === true, scene);
+    drawPackets(sketch, traffic, drawn, side, scene);
   }
 }

@@ -7,7 +7,7 @@ import {
   type PolicyType,
   rulesOf,
 } from '../../../kube/api/network-policy.ts';
-import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
+import { formatLabelSelector, matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type {
   NetworkPolicy,
@@ -16,6 +16,8 @@ import type {
   NetworkPolicyRule,
 } from '../../../kube/types/network.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { type Evidence, inferred, stored } from '../../../protocol/evidence.ts';
+import { podKeyOf } from '../../forms/parts/pods.ts';
 import type { Scene } from './links.ts';
 
 /** The connections that one peer of a rule describes. Without a peer and ports, all the others. */
@@ -28,12 +30,14 @@ interface Flow {
 /** Each list has the state before the command and after it. */
 export interface Traffic {
   readonly pod: Pod;
-  /** How many other Pods have the same policies. */
-  readonly alike: number;
+  /** The other Pods that have the same policies. */
+  readonly alike: readonly Pod[];
   readonly policies: readonly (readonly NetworkPolicy[])[];
   readonly flows: readonly (Flow & { readonly passes: readonly boolean[] })[];
 }
 
+const HTTP_PORT = 80;
+const POLICIES = 'networkpolicies.networking.k8s.io';
 const TYPES = ['Ingress', 'Egress'] as const;
 
 function covers({ protocol = 'TCP', port, endPort }: NetworkPolicyPort, other: NetworkPolicyPort): boolean {
@@ -71,6 +75,11 @@ function allows(
   );
 }
 
+/** `walls` are the policies that isolate the Pod in the flow's direction. */
+const getsThrough = (flow: Flow, walls: readonly NetworkPolicy[], scene: Scene): boolean =>
+  walls.length === 0 ||
+  walls.some((one) => rulesOf(one, flow.type).some((rule) => allows(rule, one, flow, scene)));
+
 function flowsOf(pod: Pod, states: Traffic['policies'], scene: Scene): Traffic['flows'] {
   return TYPES.flatMap((type) => {
     const walls = states.map((all) => all.filter((policy) => isolates(policy, pod, type)));
@@ -85,16 +94,51 @@ function flowsOf(pod: Pod, states: Traffic['policies'], scene: Scene): Traffic['
     const flows = walls.flat().length > 0 ? [...named, { type, peer: undefined, ports: [] }] : [];
     return [...new Map(flows.map((flow) => [JSON.stringify(flow), flow])).values()].map((flow) => ({
       ...flow,
-      passes: walls.map(
-        (all) =>
-          all.length === 0 ||
-          all.some((one) => rulesOf(one, type).some((rule) => allows(rule, one, flow, scene))),
-      ),
+      passes: walls.map((all) => getsThrough(flow, all, scene)),
     }));
   });
 }
 
 export const isChanged = ({ passes: [was, is] }: Traffic['flows'][number]): boolean => was !== is;
+
+export const policyVersionOf = (policy: NetworkPolicy): Evidence =>
+  stored(`${POLICIES}/${policy.metadata.namespace}/${policy.metadata.name}`, policy);
+
+function portOf({ ports: [first = {}] }: Flow, { spec }: Pod): number | undefined {
+  const { port = spec.containers[0]?.ports?.[0]?.containerPort ?? HTTP_PORT, protocol = 'TCP' } = first;
+  return protocol === 'TCP' && typeof port === 'number' ? port : undefined;
+}
+
+/** Connects from a new Pod beside the target. Undefined unless that connection is an example of the flow. */
+function testOf(
+  { pod, policies: [, now = []] }: Traffic,
+  flow: Traffic['flows'][number],
+  scene: Scene,
+): string | undefined {
+  const { type, peer = {}, passes } = flow;
+  const port = portOf(flow, pod);
+  const address = pod.status?.podIP;
+  const isNear = !peer.ipBlock && !peer.namespaceSelector && !peer.podSelector?.matchExpressions;
+  if (type !== 'Ingress' || !isNear || port === undefined || !address) return undefined;
+  const matchLabels = { run: 'test', ...peer.podSelector?.matchLabels };
+  const example = { type, peer: { podSelector: { matchLabels } }, ports: [{ port }] };
+  const walls = now.filter((policy) => isolates(policy, pod, type));
+  if (getsThrough(example, walls, scene) !== passes[1]) return undefined;
+  const run = `kubectl run test --rm -it --restart=Never --image=busybox:1.36 -n ${pod.metadata.namespace}`;
+  return `${run} --labels=${formatLabelSelector({ matchLabels })} -- nc -zv -w 3 ${address} ${port}`;
+}
+
+/** No packet was sent. Only the state after the command can be tested. */
+export function flowInferenceOf(
+  traffic: Traffic,
+  flow: Traffic['flows'][number],
+  side: number,
+  scene: Scene,
+): Evidence {
+  const { pod, policies } = traffic;
+  const sources = [scene.cluster.evidenceOf(podKeyOf(pod)), ...(policies[side] ?? []).map(policyVersionOf)];
+  return inferred('network-policy', sources, side === 1 ? testOf(traffic, flow, scene) : undefined);
+}
 
 /** A written policy allows the flow. Otherwise it may pass because its direction is no longer isolated. */
 export const hasOpener = ({ pod, policies: [, now = []] }: Traffic, flow: Flow, scene: Scene): boolean =>
@@ -111,7 +155,7 @@ export function trafficOf(scene: Scene): Traffic | undefined {
   if (writes.length === 0) return undefined;
   const { index } = scene.cluster;
   const kept = index
-    .list<NetworkPolicy>('networkpolicies.networking.k8s.io')
+    .list<NetworkPolicy>(POLICIES)
     .flatMap(({ key, object }) => (writes.some((write) => write.key === key) ? [] : object));
   const written = (['before', 'after'] as const).map(
     (when) => writes.flatMap((write) => write[when] ?? []) as NetworkPolicy[],
@@ -130,7 +174,12 @@ export function trafficOf(scene: Scene): Traffic | undefined {
   return [...groups.values()]
     .map((group): Traffic => {
       const { pod, policies } = group[0] as (typeof pods)[number];
-      return { pod, policies, alike: group.length - 1, flows: flowsOf(pod, policies, scene) };
+      return {
+        pod,
+        policies,
+        alike: group.slice(1).map((one) => one.pod),
+        flows: flowsOf(pod, policies, scene),
+      };
     })
     .toSorted(
       (a, b) => Number(b.flows.some(isChanged)) - Number(a.flows.some(isChanged)) || rankOf(b) - rankOf(a),

@@ -1,4 +1,5 @@
 /** A write on its way: from what the user gave, through the gates, to the record in etcd. */
+import { inferred, observed } from '../../../protocol/evidence.ts';
 import { type Box, column, firstFitting, row, wrapped } from '../../diagram/box.ts';
 import { bottomOf, inflate, lerpPoint, point, rightOf, type Size } from '../../diagram/geometry.ts';
 import { outlineOf } from '../../diagram/wiring.ts';
@@ -6,9 +7,10 @@ import { apiserverPanel, etcdPanel } from '../../forms/parts/panels.ts';
 import { centred, code, icon, INK, type Scale, SMALL, word } from '../../shapes/basics.ts';
 import { cueOf, type Sketch } from '../../shapes/sketch.ts';
 import { spanOf } from '../../shapes/timing.ts';
+import type { Writes } from '../../story/writes/causal-groups.ts';
 import { INSET } from '../parts/places.ts';
 import { absencePill, roomFor } from '../parts/trails.ts';
-import { cardBox, enlargedScalesOf } from './cards.ts';
+import { cardBox, countOf, enlargedScalesOf } from './cards.ts';
 import { SUBJECT_ID } from './chain.ts';
 import { lettersIn } from '../no-change/boxes.ts';
 import { clientBox } from './client.ts';
@@ -51,7 +53,7 @@ function recordsBox(view: View, sketch: Sketch, room: Size): Box {
   const columns = Math.ceil(cards.length / Math.ceil(cards.length / Math.max(1, most)));
   const width = (room.width - (columns - 1) * scale.gap) / columns;
   const grid = (boxes: readonly Box[]) => {
-    const more = cards.slice(boxes.length).flatMap(({ names }) => names).length;
+    const more = cards.slice(boxes.length).flatMap(({ sources }) => sources);
     const cells = boxes.map((box) => ({ ...box, width: Math.max(box.width, width) }));
     return column(
       {
@@ -61,7 +63,10 @@ function recordsBox(view: View, sketch: Sketch, room: Size): Box {
         height: Math.min(room.height, scale.subject * 8),
         cue: cueOf({ index: 1, count: 3 }),
       },
-      more > 0 && word(t('replay.stored.more', { n: more }), scale.label, 'var(--t2)'),
+      more.length > 0 && {
+        ...word(t('replay.stored.more', { n: more.length }), scale.label, 'var(--t2)'),
+        evidence: countOf(more),
+      },
       ...wrapped(room.width + 1, scale.gap, cells).children.map((line) => ({ ...line, grow: 1 })),
     );
   };
@@ -95,7 +100,7 @@ function encodingBox({ t }: View, { subject, label }: Scale): Box {
   const part = (top: Box, name: string) =>
     centred({}, row({ height: subject * 1.25 }, top), word(name, label, INK));
   return row(
-    { gap: subject, padding: [3, 6], justify: 'centre', paint: INSET },
+    { gap: subject, padding: [3, 6], justify: 'centre', paint: INSET, evidence: inferred('illustration') },
     part(code(SAMPLE, subject), t('replay.stored.sample')),
     part(icon('swap', subject * 1.25, INK), t('replay.stored.reversible')),
     part(code(btoa(SAMPLE), subject), 'base64'),
@@ -104,7 +109,7 @@ function encodingBox({ t }: View, { subject, label }: Scale): Box {
 
 export function drawWrite(sketch: Sketch, view: View, verdict?: VerdictBar): void {
   const { area, scale, isNarrow } = sketch;
-  const { command, verb, status, absence } = view;
+  const { command, request, response, absence } = view;
   const bar = verdict?.(area.width, sketch);
   const height = area.height - (bar ? bar.height + 8 : 0);
   const [cue, rise] = [cueOf({ index: 2, count: 3 }), scale.label + 26];
@@ -142,7 +147,7 @@ export function drawWrite(sketch: Sketch, view: View, verdict?: VerdictBar): voi
       ),
     );
   } else {
-    const inlet = roomFor(sketch, verb, status) - 10;
+    const inlet = roomFor(sketch, request.verb, response?.verb ?? '') - 10;
     const nodes = isRoomy(sketch) && nodesBox(view, isGroup(view, sketch) ? scale.subject * 8.6 : height);
     const client = clientBox(command, view, scale, {
       width: area.width * (nodes ? 0.35 : 0.32),
@@ -186,7 +191,7 @@ export function drawWrite(sketch: Sketch, view: View, verdict?: VerdictBar): voi
 }
 
 function drawTrails(sketch: Sketch, view: View, rise: number): void {
-  const [{ scale, isNarrow }, { verb, status, t }] = [sketch, view];
+  const [{ scale, isNarrow }, { request, response, writes, t }] = [sketch, view];
   const [client, server, etcd] = [sketch.rectOf('client'), sketch.rectOf('apiserver'), sketch.rectOf('etcd')];
   const { points, at, turn } = wayOf(sketch);
   const colour = view.cards[0]?.colour ?? INK;
@@ -196,20 +201,23 @@ function drawTrails(sketch: Sketch, view: View, rise: number): void {
   const back = isNarrow
     ? ([point(rightOf(server) - 76, server.y), point(rightOf(server) - 76, bottomOf(client))] as const)
     : ([point(server.x, y), point(rightOf(client), y)] as const);
-  sketch.trail('request', points, { verb, colour, at, index: 0, count: 3 });
+  sketch.trail('request', points, { ...request, colour, at, index: 0, count: 3 });
+  const [first, ...rest] = writes as Writes;
   sketch.trail('store', [turn, end], {
+    evidence: observed(first.event, ...rest.map(({ event }) => event)),
     verb: t(view.cards.every(({ look }) => look === 'gone') ? 'replay.stored.remove' : 'replay.stored.store'),
     colour,
     at: point(turn.x, isNarrow ? etcd.y - rise / 2 - 4 : server.y - rise / 2 + 1),
     index: 1,
     count: 3,
   });
-  sketch.trail('response', back, {
-    verb: status,
-    colour: INK,
-    at: lerpPoint(...back, isNarrow ? 0.4 : 0.47),
-    index: 2,
-    count: 3,
-  });
+  if (response)
+    sketch.trail('response', back, {
+      ...response,
+      colour: INK,
+      at: lerpPoint(...back, isNarrow ? 0.4 : 0.47),
+      index: 2,
+      count: 3,
+    });
   drawGates(sketch);
 }

@@ -1,5 +1,5 @@
 /** A pose says what a picture contains and what is open in it. It has translated text, and no sizes. */
-import type { Cited } from '../../../protocol/evidence.ts';
+import type { Cited, Evidence } from '../../../protocol/evidence.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { ReasonView } from './reason-pose.ts';
 
@@ -214,6 +214,8 @@ export interface ChainLink {
   readonly kind: string;
   readonly name: string;
   readonly isMissing: boolean;
+  /** The binding or the role that it stands for. */
+  readonly record?: Evidence;
 }
 
 /** A request inside kube-apiserver. */

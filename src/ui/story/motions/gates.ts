@@ -23,9 +23,10 @@ const shortUser = (user: string): string => user.replace(/^system:serviceaccount
 export function chainOf(
   access: AccessFacts,
   wanted: string,
-  { trace, us, index }: Snapshot,
+  cluster: Snapshot,
   t: Translate,
 ): readonly ChainLink[] {
+  const { trace, us, index } = cluster;
   const decision = authorizationOf(trace, access, us);
   const grant =
     decision.by === 'rbac'
@@ -50,8 +51,12 @@ export function chainOf(
   if (grant)
     return [
       user,
-      link(grant.binding.kind, grant.binding.name),
-      { ...link(grant.role.kind, grant.role.name), isMissing: index.get(grant.role.key) === undefined },
+      { ...link(grant.binding.kind, grant.binding.name), record: cluster.evidenceOf(grant.binding.key) },
+      {
+        ...link(grant.role.kind, grant.role.name),
+        isMissing: index.get(grant.role.key) === undefined,
+        record: cluster.evidenceOf(grant.role.key),
+      },
       rule,
     ];
   const roles = [
@@ -60,11 +65,13 @@ export function chainOf(
   ];
   const role = roles.find(
     ({ object }) => !isSystemObject(object) && object.rules?.some((one) => allows(one, access.attributes)),
-  )?.object;
+  );
   return [
     user,
     link('RoleBinding', undefined),
-    link(role?.kind ?? 'Role', role?.metadata.name),
+    role
+      ? { ...link(role.object.kind, role.object.metadata.name), record: cluster.evidenceOf(role.key) }
+      : link('Role', undefined),
     role ? link(t('stage.rule'), wanted) : rule,
   ];
 }
