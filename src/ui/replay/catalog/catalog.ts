@@ -1,4 +1,5 @@
 /** What kube-apiserver knows about itself: discovery, OpenAPI schemas, its version and other paths. One click. */
+import { type Calls, citeRequests, citeResponses } from '../command/call-evidence.ts';
 import { resultOf } from '../../../protocol/program-call.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { TONES } from '../../shapes/basics.ts';
@@ -89,6 +90,10 @@ export const catalogPicture: Picture = (exchange, command, t) => {
     };
   const isDiscovery = topic === 'discovery' && !isAsked;
   const success = isDiscovery ? t('replay.catalog.types') : '200 OK';
+  // Discovery takes several requests.
+  const [first = last, ...rest] = isDiscovery ? calls.filter((call) => topicOf(call) === topic) : [];
+  const drawn: Calls = [first, ...rest];
+  const responses = citeResponses(drawn);
   const { unknown = [] } = listing;
   const missing = isDiscovery ? unknown.length : 0;
   return [
@@ -103,7 +108,9 @@ export const catalogPicture: Picture = (exchange, command, t) => {
           terminal: terminalOf(exchange, command, listing.lines, t),
           ...(missing > 0 && { unsent: t('replay.catalog.unsent', { n: missing }) }),
           request: isDiscovery ? t('replay.catalog.request') : 'get',
+          evidence: citeRequests(drawn),
           response: {
+            evidence: responses,
             verb: last.code === 200 ? success : String(last.code),
             colour: last.code >= 400 ? TONES.bad : API_COLOUR,
           },
@@ -113,7 +120,7 @@ export const catalogPicture: Picture = (exchange, command, t) => {
           // A health check does test the connection to etcd.
           etcdNote:
             topic !== 'health' && absencePill(t('replay.catalog.notAsked'), { ...sketch.scale, label: 13 }),
-          contents: (room) => entryContents(listing, room),
+          contents: (room) => entryContents(listing, room, responses),
         }),
     },
   ];

@@ -1,4 +1,5 @@
 /** The things that kube-apiserver serves, as a column of rows. */
+import type { Evidence } from '../../../protocol/evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { type Box, type Child, column, row } from '../../diagram/box.ts';
 import { elide, LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
@@ -90,8 +91,8 @@ export function unknownBox(unknown: readonly Entry[], room: RowRoom, max: number
   return rows.length > 0 && column({ gap: GAP }, ...rows, rest);
 }
 
-/** Those that the command is about keep their place when room is short. */
-export function entryContents({ entries, rest, lines }: Listing, room: Room): Contents {
+/** Those that the command is about keep their place when room is short. `evidence` is the responses. */
+export function entryContents({ entries, rest, lines }: Listing, room: Room, evidence: Evidence): Contents {
   const ranks = { missing: 0, asked: 1, other: 2 };
   const ranked = entries.toSorted((a, b) => ranks[a.role] - ranks[b.role]);
   // Beside a table, an entry is tall enough for a cell to wrap.
@@ -106,14 +107,14 @@ export function entryContents({ entries, rest, lines }: Listing, room: Room): Co
     return {
       ...(lines.some(({ isRow }) => isRow) && { rows: { rowHeight: height, rowGap: GAP, linesMax } }),
       box: column(
-        { gap: GAP, justify: 'centre' },
+        { gap: GAP, justify: 'centre', evidence },
         ...shown.map((entry) => entryRow(entry, room, height)),
         n > 0 && rest && clipped(rest(n), room.scale.label, room.width, 'var(--t2)'),
       ),
       links: shown.flatMap((entry) =>
         entry.key === undefined
           ? []
-          : { from: idOf(entry), keys: entry.key ? [entry.key] : [], colour: colourOf(entry) },
+          : { from: idOf(entry), keys: entry.key ? [entry.key] : [], colour: colourOf(entry), evidence },
       ),
     };
   });

@@ -1,5 +1,7 @@
 /** The picture of an answer: what kube-apiserver has on the right, joined to the lines of output that it becomes. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { etcdMessageBehind } from '../command/call-evidence.ts';
+import { type Evidence, observedAll } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, row } from '../../diagram/box.ts';
 import {
@@ -68,6 +70,8 @@ export interface Link {
   readonly from: string;
   readonly keys: readonly string[];
   readonly colour: string;
+  /** The response that carries the box's contents. */
+  readonly evidence: Evidence;
 }
 
 export interface Contents {
@@ -88,7 +92,9 @@ export interface Answer
   readonly cluster: Snapshot;
   readonly terminal: Terminal;
   readonly request: string;
-  readonly response: Pick<Message, 'verb' | 'colour'>;
+  /** Of the request. */
+  readonly evidence: Evidence;
+  readonly response: Pick<Message, 'verb' | 'colour' | 'evidence'>;
   /** A read skips admission. */
   readonly gates: 2 | 3;
   /** No cache has the answer, so the request continues to etcd. */
@@ -171,18 +177,34 @@ function drawResponse(sketch: Sketch, { response }: Answer, links: readonly Link
     sketch.trail('response', points, { ...response, at: point(x + 5, only.y), index: 1, count: 2 });
     return;
   }
-  for (const { from, colour, left, right, y } of ends) {
-    const look = { colour, width: 2.5, hasArrow: true, span: RETURN };
+  for (const { from, colour, evidence, left, right, y } of ends) {
+    const look = { colour, width: 2.5, evidence, span: RETURN };
     sketch.wire(`row:${from}`, [point(right.x, y), point(rightOf(left) + 2, y)], look);
   }
   const top = Math.min(...ends.map(({ left, right }) => Math.min(left.y, (left.y + right.y) / 2)));
-  const label = { ...trailLabel(1, response.verb, response.colour, scale), cue: RETURN[0] };
+  const label = {
+    ...trailLabel(1, response.verb, response.colour, scale, response.evidence),
+    cue: RETURN[0],
+  };
   sketch.label('response', label, point(x, Math.max(top - 5, backY + label.height / 2)), [0.5, 1]);
+}
+
+/** What etcd returned for the responses. */
+function etcdAnswersOf({ response: { evidence }, cluster }: Answer): Evidence | undefined {
+  const sources = evidence.kind === 'all' ? evidence.of : [evidence];
+  const responses = sources.flatMap((one) => (one.kind === 'observed' ? one.events : []));
+  return observedAll(responses.map((id) => etcdMessageBehind(cluster.trace, id)));
 }
 
 /** The request passes the gates, and turns down to the contents or up to etcd. */
 function drawTrails(sketch: Sketch, answer: Answer, links: readonly Link[]): void {
-  const request = { verb: answer.request, colour: REQUEST_COLOUR, index: 0, count: 2 };
+  const request = {
+    verb: answer.request,
+    colour: REQUEST_COLOUR,
+    evidence: answer.evidence,
+    index: 0,
+    count: 2,
+  };
   if (sketch.isNarrow) {
     drawExchange(sketch, request, { ...answer.response, index: 1, count: 2 });
     return;
@@ -200,8 +222,9 @@ function drawTrails(sketch: Sketch, answer: Answer, links: readonly Link[]): voi
     ...request,
     at: point((rightOf(client) + server.x) / 2, y),
   });
-  if (answer.isFromEtcd) {
-    const look = { colour: answer.response.colour, width: 3, hasArrow: true, span: RETURN };
+  const evidence = answer.isFromEtcd && etcdAnswersOf(answer);
+  if (evidence) {
+    const look = { colour: answer.response.colour, width: 3, evidence, span: RETURN };
     sketch.wire('stored', [point(x + 26, stored), point(x + 26, inside)], look);
   }
   sketch.label('gates', passedGates(answer.gates, sketch.scale), point(inset.x + 8, y), [0, 0.5]);
@@ -306,13 +329,14 @@ function footBox(
 
 /** What the response meets in the client, before it becomes output. */
 function intakeBox(
-  { lookup, pipeline, terminal }: Answer,
+  { lookup, pipeline, terminal, response }: Answer,
   { scale, isNarrow }: Sketch,
   width: number,
 ): Box | undefined {
   const found = lookup?.({ width, size: scale.subject, scale, isNarrow });
   if (found) return column({ id: lineId(INPUT), padding: [scale.gap, 0], cue: RETURN[1] }, found);
-  return isNarrow ? undefined : pipelineBox(pipeline, terminal.t, scale, width, RETURN[0]);
+  const box = isNarrow ? undefined : pipelineBox(pipeline, terminal.t, scale, width, RETURN[0]);
+  return box && { ...box, evidence: response.evidence };
 }
 
 export function drawAnswer(sketch: Sketch, answer: Answer): void {

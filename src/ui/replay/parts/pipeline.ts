@@ -1,4 +1,5 @@
 /** What happens to a response on the user's computer: an output template, a pipe or a redirection. */
+import type { Evidence } from '../../../protocol/evidence.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../diagram/geometry.ts';
 import { clipText, measureText } from '../../diagram/measure-text.ts';
@@ -23,6 +24,8 @@ export interface Pipeline {
   readonly commands: readonly string[];
   /** What the last command gets from the one before it. */
   readonly lastInput?: string;
+  /** The reports of its programs. */
+  readonly evidence: Evidence;
 }
 
 /** The response enters on the right, and the result leaves at the bottom. */
@@ -34,7 +37,7 @@ export function pipelineBox(
   cue: number,
 ): Box | undefined {
   if (pipeline === undefined) return undefined;
-  const { sheets, input, commands, lastInput } = pipeline;
+  const { sheets, input, commands, lastInput, evidence } = pipeline;
   const more = sheets.length - SHEETS_MAX;
   const entry = centred(
     { id: lineId(INPUT), gap: 3, padding: [scale.gap, 8], paint: INSET },
@@ -69,6 +72,7 @@ export function pipelineBox(
   const stage = column(
     {
       id: 'pipeline',
+      evidence,
       grow: 1,
       justify: 'centre',
       padding: [scale.gap, 8],
@@ -89,10 +93,14 @@ export function pipelineBox(
   );
 }
 
-export function drawPipes(sketch: Sketch, { commands }: Pipeline, span: readonly [number, number]): void {
+export function drawPipes(
+  sketch: Sketch,
+  { commands, evidence }: Pipeline,
+  span: readonly [number, number],
+): void {
   const [entry, stage] = [sketch.rectOf(lineId(INPUT)), sketch.rectOf('pipeline')];
   const [{ y }, x] = [centreOf(stage), stage.x + 40];
-  const look = { colour: INK, width: 2.5, hasArrow: true, span };
+  const look = { colour: INK, width: 2.5, evidence, span };
   sketch.wire('pipe:in', [point(entry.x, y), point(rightOf(stage), y)], look);
   for (const i of commands.slice(1).keys()) {
     const [from, to] = [sketch.rectOf(`pipeline:${i}`), sketch.rectOf(`pipeline:${i + 1}`)];

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { type Cited, counted } from '../../../protocol/evidence.ts';
 import { isKubeletUnreachable, partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
 import { workersFirst } from '../../cluster-model/nodes/workers-first.ts';
@@ -165,6 +166,9 @@ export const nodeLine = (cluster: Snapshot, name: string, width: number, t: Tran
 /** Workers come first. */
 export const nodeNamesOf = ({ index }: Snapshot): readonly string[] => workersFirst(index.list('nodes'));
 
+export const citeNodes = (cluster: Snapshot, names: readonly string[]): readonly Cited[] =>
+  names.map((name) => ({ evidence: cluster.evidenceOf(`nodes/${name}`) }));
+
 /** Beside open nodes, the others are lines. Without room, they are icons. */
 function nodeCards(places: Places, names: readonly string[], sketch: Sketch, height: number): readonly Box[] {
   const { cluster, nodes, t } = places;
@@ -207,8 +211,10 @@ function nodeBoxes(places: Places, sketch: Sketch): readonly Box[] {
   const all = [...new Set([...nodes.keys(), ...nodeNamesOf(cluster)])];
   const shown = all.slice(0, Math.max(NODES_MAX, nodes.size)).toSorted(compareNames);
   const more = all.length - shown.length;
-  const rest =
-    more > 0 && word(isRoomy(sketch) ? t('replay.moreNodes', { n: more }) : `+${more}`, FOLDED_SIZE);
+  const rest = more > 0 && {
+    ...word(isRoomy(sketch) ? t('replay.moreNodes', { n: more }) : `+${more}`, FOLDED_SIZE),
+    evidence: counted(citeNodes(cluster, all.slice(shown.length))),
+  };
   const unbound = isRoomy(sketch) && nodes.size === 0 && unboundBox(places);
   // Every step leaves room for the pill, so that the nodes look the same in all of them.
   const free = sketch.area.height - UNASKED_HEIGHT - column({ gap: 6 }, row({}), rest, unbound).height;

@@ -1,4 +1,5 @@
 /** The trails between the client and kube-apiserver, and the marks along them. */
+import type { Cited } from '../../../protocol/evidence.ts';
 import { type Box, row } from '../../diagram/box.ts';
 import { mix } from '../../diagram/frame.ts';
 import { bottomOf, lerpPoint, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
@@ -10,14 +11,16 @@ import { trailLabel } from '../../shapes/trail-label.ts';
 
 export const REQUEST_COLOUR = INK;
 
-export interface Message extends Turn {
+export interface Message extends Turn, Cited {
   readonly verb: string;
   readonly colour: string;
 }
 
 /** The room that these trails need between two panels. */
 export const roomFor = ({ scale, isNarrow }: Sketch, ...verbs: readonly string[]): number =>
-  isNarrow ? scale.label + 42 : Math.max(...verbs.map((verb) => trailLabel(0, verb, INK, scale).width)) + 44;
+  isNarrow
+    ? scale.label + 42
+    : Math.max(...verbs.map((verb) => trailLabel(0, verb, INK, scale, undefined).width)) + 44;
 
 /** A request, and below it or to its right the response. They run level with kube-apiserver's heading. */
 export function drawExchange(sketch: Sketch, request: Message, response?: Message): void {

@@ -1,6 +1,8 @@
 /** A read's second click: the records that kube-apiserver returns, and the output that they become. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { citeResponses } from '../command/call-evidence.ts';
+import { allOf, type Evidence, stored } from '../../../protocol/evidence.ts';
 import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
 import { type Box, row } from '../../diagram/box.ts';
 import { centreOf, point, rightOf } from '../../diagram/geometry.ts';
@@ -26,8 +28,8 @@ import { kindsContents, reportContents } from './groups.ts';
 import { SECTION } from './lines.ts';
 import { listContents } from './list.ts';
 import { hasError, isCutOff, isDecoded, nodeOf, originOf, type Reading, sheetsOf } from './reading.ts';
-import { ENCODED, isUnhealthy } from './records.ts';
-import { verbOf } from './request-step.ts';
+import { countOfRecords, ENCODED, isUnhealthy } from './records.ts';
+import { requestLabelOf } from './request-step.ts';
 import { kindsOf } from './sources.ts';
 
 const CONTENTS = { list: listContents, kinds: kindsContents, record: reportContents, report: reportContents };
@@ -68,7 +70,7 @@ function openNodesOf({ focus, cluster, t }: Reading, scale: Scale): ReadonlyMap<
           } as const;
           return closedPod(
             key,
-            look,
+            { ...look, evidence: stored(key, object) },
             { height: 28 },
             code(elide(nameOf(object), 12), scale.label, podInk(look)),
           );
@@ -81,28 +83,25 @@ function openNodesOf({ focus, cluster, t }: Reading, scale: Scale): ReadonlyMap<
   );
 }
 
-function responseOf({
-  form,
-  focus,
-  sources,
-  cluster,
-  format,
-  isTabular,
-  isHistory,
-  client,
-  t,
-}: Reading): Answer['response'] {
+function responseOf(
+  { form, focus, sources, cluster, format, isTabular, isHistory, client, t }: Reading,
+  evidence: Evidence,
+): Answer['response'] {
   const records =
     form === 'list'
       ? focus.returned
       : sources.flatMap(({ returned, unused = [] }) => [...returned, ...unused]);
-  if (records.length === 0 && focus.missing.length > 0) return { verb: '404', colour: TONES.bad };
-  if (records.length === 0) return { verb: t('replay.read.emptyList'), colour: TONES.good };
+  if (records.length === 0 && focus.missing.length > 0) return { verb: '404', colour: TONES.bad, evidence };
+  if (records.length === 0) return { verb: t('replay.read.emptyList'), colour: TONES.good, evidence };
   const colours = [...groupBy(records, ({ object }) => cluster.colourOf(object))];
   const [colour = REQUEST_COLOUR] = colours.length === 1 ? (colours[0] ?? []) : [];
   // kube-apiserver builds the rows of kubectl's usual table itself.
   const isTable = client === 'kubectl' && isTabular && !isHistory && /^(?:wide)?$/.test(format);
-  return { verb: t(isTable ? 'replay.read.rows' : 'replay.read.records', { n: records.length }), colour };
+  return {
+    verb: t(isTable ? 'replay.read.rows' : 'replay.read.records', { n: records.length }),
+    colour,
+    evidence: allOf(evidence, countOfRecords(records)),
+  };
 }
 
 const TEMPLATE_FORMAT = /^(?:jsonpath|custom-columns|(?:go-)?template)/;
@@ -136,6 +135,7 @@ function pipelineOf(read: Reading): Pipeline | undefined {
         sheets,
         input,
         commands,
+        evidence: read.reports,
         ...(isDecoded(read) && { lastInput: ENCODED }),
       }
     : undefined;
@@ -164,6 +164,8 @@ export function answerDrawing(read: Reading): Drawing {
     'fetched',
   );
   const isSectioned = terminal.lines.some(({ key }) => key?.startsWith(SECTION));
+  const asked = form === 'list' ? read.focus.calls : calls;
+  const { verb, evidence } = requestLabelOf(asked);
   const answer: Answer = {
     cluster,
     terminal: {
@@ -176,8 +178,9 @@ export function answerDrawing(read: Reading): Drawing {
     pipeline: pipelineOf(read),
     isUnasked: true,
     ...(read.unsent !== '' && { unsent: t('replay.read.unsent', { verb: read.unsent }) }),
-    request: verbOf(form === 'list' ? read.focus.calls : calls),
-    response: responseOf(read),
+    request: verb,
+    evidence,
+    response: responseOf(read, citeResponses(asked)),
     gates: 2,
     isFromEtcd: origins.size === 1 && origins.has('direct'),
     title: [t(`replay.read.${title}`), form === 'list' && kindsOf(read.focus)].filter(Boolean).join(' · '),

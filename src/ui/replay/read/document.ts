@@ -1,6 +1,7 @@
 /** A record that is printed whole: its top-level fields, each joined to its lines. */
 import { isObject } from '../../../kube/json/value.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { citeResponses } from '../command/call-evidence.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { clipped, code, GROUND, LINE, surface, word } from '../../shapes/basics.ts';
@@ -64,6 +65,7 @@ export function documentContents(read: Reading, room: Room): Contents {
   const one = read.focus.returned[0] as KeyedObject;
   const colour = read.cluster.colourOf(one.object);
   const keys = [...new Set(read.terminal.lines.flatMap(({ key }) => key ?? []))].slice(0, SECTIONS_MAX);
+  const evidence = citeResponses(read.focus.calls);
   const card = recordCard(one, { colour, isCopy: true }, room, []);
   const height = Math.min(room.height, card.height + keys.length * SECTION_HEIGHT_MAX);
   return fullest(SECTIONS_MAX + 2, room, (level) => {
@@ -72,7 +74,7 @@ export function documentContents(read: Reading, room: Room): Contents {
     const sections = shown.map((key) => sectionBox(key, one, read, room, level - SECTIONS_MAX));
     return {
       box: column({ justify: 'centre' }, column({ ...card, height }, ...titles, ...sections)),
-      links: shown.map((key) => ({ from: key, keys: [key], colour })),
+      links: shown.map((key) => ({ from: key, keys: [key], colour, evidence })),
     };
   });
 }

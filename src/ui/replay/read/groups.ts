@@ -1,5 +1,6 @@
 /** The contents of a read with several resources, or with one record. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { citeRequests, citeResponses } from '../command/call-evidence.ts';
 import { column, row, wrapped } from '../../diagram/box.ts';
 import { QUIET, TONES, word } from '../../shapes/basics.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
@@ -9,9 +10,9 @@ import { commonColourOf, type Contents, fullest, type Link, type Room } from '..
 import { absencePill } from '../parts/trails.ts';
 import { cardFieldsOf, elsewhereBox, returnedRow, scopeFrame } from './list.ts';
 import { emptySourceOf, hasError, namesakesOf, type Reading } from './reading.ts';
-import { absentRecord, copyKeyOf, FIELDS_MAX, MISSING, recordCard } from './records.ts';
+import { copyKeyOf, FIELDS_MAX, MISSING, missingRecord, moreRecords, recordCard } from './records.ts';
 import { cardsBox, groupId, kindShelf, namespaceShelves, shelvesOf } from './shelves.ts';
-import { hasScopes, nameIn, type Source } from './sources.ts';
+import { callsOf, citeResponseWith, hasScopes, nameIn, type Source } from './sources.ts';
 
 const GAP = 5;
 /** `kubectl get all` asks for this many kinds or more, but not for these. */
@@ -24,6 +25,7 @@ export const omittedKindsOf = ({ sources }: Reading): readonly string[] =>
 
 const linkOf = (source: Source, { cluster }: Reading): Link => ({
   from: groupId(source),
+  evidence: citeResponses(source.calls),
   keys: [source.resource, ...source.returned.map(({ key }) => key)],
   colour: source.colour ?? commonColourOf(source.returned.map(({ object }) => cluster.colourOf(object))),
 });
@@ -53,11 +55,14 @@ export function kindsContents(read: Reading, room: Room): Contents {
   const omitted = room.isNarrow ? [] : omittedKindsOf(read);
   const small = { ...room.scale, label: 13 };
   const paint = recordPaint({ colour: QUIET, state: 'gone' });
+  const evidence = citeRequests(callsOf(read.sources));
   const footer =
     omitted.length > 0 &&
     wrapped(room.width, GAP, [
       absencePill(read.t('replay.read.notRequested'), small),
-      ...omitted.map((kind) => row({ padding: [2, 4], paint }, word(kind, small.label, 'var(--t2)'))),
+      ...omitted.map((kind) =>
+        row({ padding: [2, 4], paint, evidence }, word(kind, small.label, 'var(--t2)')),
+      ),
     ]);
   const height = room.height - (footer ? footer.height + GAP * 2 : 0);
   const { box, links } = groupsOf(read.sources, read, { ...room, height });
@@ -67,7 +72,7 @@ export function kindsContents(read: Reading, room: Room): Contents {
 /** The names that do exist help to spot a typo, the wrong kind or the wrong namespace. */
 function missingContents(read: Reading, room: Room): Contents {
   const { focus, cluster, t } = read;
-  const absent = absentRecord(focus.resource, focus.kind, focus.missing[0] ?? '');
+  const absent = missingRecord(focus.missing[0] ?? '', focus);
   const field: Field = { ...plain('', t('replay.read.missing')), tone: 'bad' };
   const [own] = namespaceShelves(focus, cluster, t);
   const namesakes = namesakesOf(read);
@@ -96,7 +101,9 @@ function missingContents(read: Reading, room: Room): Contents {
     );
     return {
       box: column({ gap: GAP }, frame, level > 1 && elsewhere),
-      links: [{ from: recordId(absent.key), keys: [], colour: TONES.bad }],
+      links: [
+        { from: recordId(absent.key), keys: [], colour: TONES.bad, evidence: citeResponses(focus.calls) },
+      ],
     };
   });
 }
@@ -111,6 +118,7 @@ export function reportContents(read: Reading, room: Room): Contents {
   const cause = hasError(read) && emptySourceOf(read);
   const ownLink = ({ key, object }: KeyedObject): Link => ({
     from: recordId(copyKeyOf(key)),
+    evidence: citeResponseWith(key, focus),
     keys: second || terminal.lines.some((line) => line.key === key) ? [key] : [],
     colour: cluster.colourOf(object),
   });
@@ -119,7 +127,6 @@ export function reportContents(read: Reading, room: Room): Contents {
   return fullest(FIELDS_MAX + 1, room, (level) => {
     const spare = level - 1;
     const shown = focus.returned.slice(0, Math.max(1, Math.min(spare, 3)));
-    const n = focus.returned.length - shown.length;
     const own = second
       ? shown.map((one) => returnedRow(one, read, room, room.size * 1.6))
       : [
@@ -136,12 +143,12 @@ export function reportContents(read: Reading, room: Room): Contents {
         { gap: GAP, justify: 'centre' },
         // Long reports have most of their lines from the record itself.
         ...own.map((box) => ({ ...box, grow: Number(!second && related.length > 0) })),
-        n > 0 && word(read.t('replay.read.more', { n }), room.scale.label, 'var(--t2)'),
+        moreRecords(focus.returned.slice(shown.length), room.scale, read.t),
         related.length > 0 && { ...groups.box, grow: 0 },
       ),
       links:
         cause && groups.links.some(({ from }) => from === groupId(cause))
-          ? [{ from: groupId(cause), keys: [], colour: TONES.bad }]
+          ? [{ ...linkOf(cause, read), keys: [], colour: TONES.bad }]
           : [...shown.map(ownLink), ...groups.links],
     };
   });

@@ -1,6 +1,8 @@
 /** The records of one resource: those that are returned, and those that the selector or the namespace leaves out. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Node } from '../../../kube/types/node.ts';
+import { citeResponses } from '../command/call-evidence.ts';
+import { allOf } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { elide, LINE_HEIGHT_IN_EM } from '../../diagram/measure-text.ts';
 import {
@@ -29,6 +31,7 @@ import { findsNoLine, lacksNamespace, missingReleaseOf, type Reading } from './r
 import {
   absentRecord,
   copyKeyOf,
+  countOfRecords,
   endWidthOf,
   fieldsOf,
   FILTERED,
@@ -37,6 +40,7 @@ import {
   isUnhealthy,
   lettersIn,
   MISSING,
+  missingRecord,
   pathsIn,
   pickedFields,
   recordCard,
@@ -46,7 +50,7 @@ import {
   summaryOf,
 } from './records.ts';
 import { namespaceShelves, shelvesOf } from './shelves.ts';
-import { kindsOf } from './sources.ts';
+import { citeResponseWith, kindsOf } from './sources.ts';
 
 const ROWS_MAX = 8;
 const FIELDS_MIN = 3;
@@ -317,7 +321,12 @@ function scopeBox(read: Reading, { width, scale }: RowRoom): Box {
 function nothingBox(read: Reading, room: RowRoom, height: number): Box {
   const [{ focus, t }, { size, width }, release] = [read, room, missingReleaseOf(read)];
   if (release !== '') {
-    const secret = absentRecord('secrets', 'Secret', `sh.helm.release.v1.${release}.v*`);
+    const secret = absentRecord(
+      'secrets',
+      'Secret',
+      `sh.helm.release.v1.${release}.v*`,
+      citeResponses(focus.calls),
+    );
     const field: Field = { ...plain(`release ${release}`, t('replay.read.missing')), tone: 'bad' };
     return { ...recordCard(secret, MISSING, room, [field]), id: 'nothing' };
   }
@@ -338,9 +347,11 @@ function nothingBox(read: Reading, room: RowRoom, height: number): Box {
 /** Each record is joined to its row. Without rows, they are all joined to the output as a whole. */
 function linksOf(shown: readonly KeyedObject[], { cluster, terminal, focus }: Reading): Contents['links'] {
   const isKeyed = terminal.lines.some(({ key }) => key);
-  if (shown.length + focus.missing.length === 0) return [{ from: 'nothing', colour: QUIET, keys: [] }];
+  if (shown.length + focus.missing.length === 0)
+    return [{ from: 'nothing', colour: QUIET, keys: [], evidence: citeResponses(focus.calls) }];
   return shown.map(({ key, object }) => ({
     from: recordId(copyKeyOf(key)),
+    evidence: citeResponseWith(key, focus),
     keys: isKeyed ? [key] : [],
     colour: cluster.colourOf(object),
   }));
@@ -348,7 +359,7 @@ function linksOf(shown: readonly KeyedObject[], { cluster, terminal, focus }: Re
 
 function rowsOf(read: Reading, room: RowRoom, count: number, height: number): Contents {
   const { focus, cluster, t, terminal } = read;
-  const { returned, missing, resource, kind } = focus;
+  const { returned, missing } = focus;
   const others = read.isHistory ? [] : focus.others;
   // The only record opens, and its fields take the place of further rows.
   const isOpen = returned.length === 1 && missing.length === 0 && count > 2;
@@ -357,13 +368,17 @@ function rowsOf(read: Reading, room: RowRoom, count: number, height: number): Co
     !isOpen && returned.length <= count
       ? count - returned.length
       : Math.min(UNMATCHED_MAX, Math.floor(count / 3));
-  const absent = missing.slice(0, UNMATCHED_MAX).map((name) => absentRecord(resource, kind, name));
+  const absent = missing.slice(0, UNMATCHED_MAX).map((name) => missingRecord(name, focus));
   const unmatched = others.slice(0, Math.max(0, spare - absent.length - Number(returned.length === 0)));
   const shown = shownOf(read, Math.max(1, count - unmatched.length - absent.length));
   const counts = [
     returned.length > shown.length && t('replay.read.more', { n: returned.length - shown.length }),
     others.length > unmatched.length && t('replay.read.unmatched', { n: others.length - unmatched.length }),
   ].filter(Boolean);
+  const evidence = allOf(
+    countOfRecords(returned.filter((one) => !shown.includes(one))),
+    countOfRecords(others.slice(unmatched.length)),
+  );
   const card = (one: KeyedObject) => {
     const fields = cardFieldsOf(one, read).slice(0, count - unmatched.length - 1);
     return recordCard(
@@ -380,7 +395,10 @@ function rowsOf(read: Reading, room: RowRoom, count: number, height: number): Co
     ...absent.map((one) => recordRow(one, MISSING, room, height, word('404', room.size, TONES.bad))),
     returned.length + absent.length === 0 && nothingBox(read, room, height * (others.length > 0 ? 1 : 2)),
     ...unmatched.map((one) => returnedRow(one, read, room, height)),
-    counts.length > 0 && clipped(counts.join(' · '), room.scale.label, room.width, 'var(--t2)'),
+    counts.length > 0 && {
+      ...clipped(counts.join(' · '), room.scale.label, room.width, 'var(--t2)'),
+      evidence,
+    },
   );
   const linesMax = shown.length + terminal.lines.filter((line) => isHeader(line) || line.isError).length + 1;
   const isTable = !isOpen && terminal.lines.some(({ isRow }) => isRow);

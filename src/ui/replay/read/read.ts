@@ -1,4 +1,6 @@
 /** A read, in two clicks: the request, and the records that become the output. */
+import { citeResponses } from '../command/call-evidence.ts';
+import { counted, type Evidence } from '../../../protocol/evidence.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { firstOf } from '../parts/first-of.ts';
@@ -22,7 +24,7 @@ import {
   readingOf,
 } from './reading.ts';
 import { unsetFieldOf } from './printed-fields.ts';
-import { pathsIn } from './records.ts';
+import { countOfRecords, pathsIn } from './records.ts';
 import { requestShot } from './request-step.ts';
 import { nameIn, kindsOf } from './sources.ts';
 
@@ -160,7 +162,8 @@ function namesOf(read: Reading): Names {
 }
 
 /** The shell may print an error before this. */
-const respondedAtUs = ({ calls }: Reading): number => calls[0]?.response?.dueAtUs ?? 0;
+const respondedAtUs = ({ calls }: Reading): number =>
+  Math.max(...calls.map(({ response }) => response?.dueAtUs ?? 0));
 
 const askedParamsOf = (read: Reading): Text['params'] => ({
   first: elide(read.focus.returned[0]?.object.metadata.name ?? '', 40),
@@ -172,6 +175,21 @@ const askedParamsOf = (read: Reading): Text['params'] => ({
   revision: read.revision,
   asked: missingCountOf(read),
 });
+
+/** The records that a caption counts or names. The picture may have no room for them. */
+function captionEvidenceOf(read: Reading): readonly Evidence[] {
+  const { focus, sources, terminal } = read;
+  const rows = new Set(terminal.lines.map(({ key }) => key));
+  const groups = [
+    focus.returned,
+    focus.returned.filter(({ key }) => rows.has(key)),
+    [...focus.returned, ...focus.others],
+    sources.flatMap(({ returned }) => returned),
+    [namesakeOf(read) ?? []].flat(),
+  ];
+  const kinds = counted(sources.map(({ calls }) => ({ evidence: citeResponses(calls) })));
+  return [...groups.map(countOfRecords), kinds];
+}
 
 export const readPicture: Picture = (exchange, command, t) => {
   const read = readingOf(exchange, command, t);
@@ -198,6 +216,7 @@ export const readPicture: Picture = (exchange, command, t) => {
       ...askedParamsOf(read),
     }),
     subjects: focus.returned.slice(0, 1).map(({ key }) => key),
+    evidence: captionEvidenceOf(read),
     draw: answerDrawing(read),
   };
   // In a line with several commands, the gates are beside the point. A 404 would show the same card twice.

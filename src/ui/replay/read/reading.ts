@@ -2,6 +2,8 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { type Calls, citeReports } from '../command/call-evidence.ts';
+import type { Evidence } from '../../../protocol/evidence.ts';
 import { resultOf } from '../../../protocol/program-call.ts';
 import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -9,7 +11,6 @@ import type { Translate } from '../../kit/i18n.ts';
 import { QUIET } from '../../shapes/basics.ts';
 import { HIDDEN, statusField } from '../../story/poses/fields.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
-import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command, Exchange } from '../command/command.ts';
 import type { Run } from '../command/runs.ts';
 import { commonColourOf } from '../parts/answer.ts';
@@ -29,7 +30,7 @@ import {
 } from './lines.ts';
 import { isUnhealthy } from './records.ts';
 import { rankedReport } from './report.ts';
-import { isCached, nameIn, type Source, type Sources, sourcesOf } from './sources.ts';
+import { callsOf, isCached, nameIn, type Source, type Sources, sourcesOf } from './sources.ts';
 
 /** Where kube-apiserver gets the answer. A watch uses the cache too, without checking its revision first. */
 type Origin = 'cached' | 'direct' | 'computed' | 'watched';
@@ -38,7 +39,7 @@ export interface ReadRequest {
   readonly client: string;
   /** The line as it was typed. */
   readonly command: string;
-  readonly calls: readonly Call[];
+  readonly calls: Calls;
   readonly sources: Sources;
   readonly origin: Origin;
   readonly cluster: Snapshot;
@@ -51,6 +52,8 @@ export interface Reading extends ReadRequest {
   /** The source that the answer is mainly about. */
   readonly focus: Source;
   readonly run: Run;
+  /** The reports of that program and its pipeline. */
+  readonly reports: Evidence;
   /** The value of -o, up to its argument. */
   readonly format: string;
   /** The templates and filters that name fields. */
@@ -301,7 +304,7 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
   return {
     client: terminal.name,
     command: terminal.command,
-    calls: sources.flatMap(({ calls }) => calls),
+    calls: callsOf(sources),
     sources: form === 'report' ? coloured(withClaimUsers(sources), cluster) : sources,
     origin: originOf(sources[0]),
     cluster,
@@ -309,6 +312,7 @@ export function readingOf(exchange: Exchange, command: Command, t: Translate): R
     form,
     focus,
     run,
+    reports: citeReports(command, run, answeredAtUs(exchange, command)),
     format: formatOf(run),
     selection: selectionOf(run),
     isPiped: run.stages.length > 0,

@@ -1,6 +1,8 @@
 /** The records that a read finds, as rows or as one large card. */
 import { isObject, type KubeObject } from '../../../kube/json/value.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { citeMissing, citeRecord, type ReadRecord, type Source } from './sources.ts';
+import { counted, type Evidence } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
@@ -35,10 +37,28 @@ export const MISSING: RecordLook = { colour: TONES.bad, state: 'missing' };
 export const FILTERED: RecordLook = { colour: QUIET, role: 'context', isCopy: true };
 
 /** Stands for an object that a request has named, and that does not exist. */
-export const absentRecord = (resource: string, kind: string, name: string): KeyedObject => ({
+export const absentRecord = (
+  resource: string,
+  kind: string,
+  name: string,
+  evidence: Evidence,
+): ReadRecord => ({
   key: `${resource}/${name}`,
   object: { apiVersion: '', kind, metadata: { name } },
+  evidence,
 });
+
+export const missingRecord = (name: string, source: Source): ReadRecord =>
+  absentRecord(source.resource, source.kind, name, citeMissing(name, source));
+
+export const countOfRecords = (records: readonly ReadRecord[]): Evidence => counted(records.map(citeRecord));
+
+/** Counts the records that have no place. */
+export const moreRecords = (records: readonly ReadRecord[], { label }: Scale, t: Translate): Child =>
+  records.length > 0 && {
+    ...word(t('replay.read.more', { n: records.length }), label, 'var(--t2)'),
+    evidence: countOfRecords(records),
+  };
 
 function stateOf(object: KubeObject, t: Translate): Field | undefined {
   const { kind, reason, type } = object;
@@ -142,8 +162,8 @@ export function fittedValue(field: Field, colour: string, width: number, size: n
   return boxOf(letters);
 }
 
-export const shapeOf = ({ key, object }: KeyedObject, look: RecordLook) => ({
-  ...recordShape(look.isCopy ? copyKeyOf(key) : key, look),
+export const shapeOf = ({ key, object, ...own }: ReadRecord, look: RecordLook) => ({
+  ...recordShape(look.isCopy ? copyKeyOf(key) : key, { ...look, ...citeRecord({ key, object, ...own }) }),
   ...(object.apiVersion !== '' && {
     target: { kind: 'record', id: key, label: `${object.metadata.name} (${object.kind})` } as const,
   }),
@@ -184,7 +204,7 @@ export const isTall = ({ size }: RowRoom, height: number): boolean => height >= 
 
 /** Its name gets the width that `end` leaves. */
 export function recordRow(
-  one: KeyedObject,
+  one: ReadRecord,
   look: RecordLook,
   room: RowRoom,
   height: number,
@@ -236,7 +256,7 @@ function fieldRow(field: Field, colour: string, { width, size, scale }: RowRoom)
 
 /** It grows toward `height`, as far as its fields can fill that. */
 export function recordCard(
-  one: KeyedObject,
+  one: ReadRecord,
   look: RecordLook,
   { width, size, scale }: RowRoom,
   fields: readonly Field[],

@@ -1,4 +1,7 @@
 /** A read's first click: what is asked, the gates, and where kube-apiserver gets the answer. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { type Calls, citeEtcdRequests, citeRequests } from '../command/call-evidence.ts';
+import { type Cited, counted, type Evidence, stateOf } from '../../../protocol/evidence.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { tubeWires } from '../../shapes/tube.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -22,8 +25,8 @@ import {
 } from '../../shapes/basics.ts';
 import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
 import type { Drawing, Sketch } from '../../shapes/sketch.ts';
-import { trailLabel } from '../../shapes/trail-label.ts';
-import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
+import { trailLabel, verbLabel } from '../../shapes/trail-label.ts';
+import { resourceKeyOf } from '../../cluster-model/messages/calls.ts';
 import { firstOf } from '../parts/first-of.ts';
 import { drawPlaces, foldedNodesWidthOf, INSET, sheetsBox } from '../parts/places.ts';
 import type { Shot } from '../parts/shot.ts';
@@ -40,12 +43,15 @@ const GATE_SIZE_IN_EM = 1.15;
 const TUBE_WIDTH = 16;
 
 /** A client may read the same thing twice, or list it to find its name. That counts once. */
-export function verbOf(calls: readonly Call[]): string {
+export function requestLabelOf(calls: Calls): Cited & { readonly verb: string } {
   const verbs = [...new Set(calls.map(({ attributes }) => attributes.verb))];
-  const resources = new Set(calls.map(resourceKeyOf));
-  const names = new Set(calls.map(({ attributes }) => attributes.name).filter(Boolean));
-  const count = resources.size > 1 ? resources.size : names.size;
-  return `${verbs.length > 1 ? 'read' : verbs[0]}${count > 1 ? ` ×${count}` : ''}`;
+  const resources = groupBy(calls, resourceKeyOf);
+  const named = calls.filter(({ attributes }) => attributes.name !== '');
+  const groups = resources.size > 1 ? resources : groupBy(named, ({ attributes }) => attributes.name);
+  const [first, ...rest] = [...groups.values()].flatMap((same) => same.slice(-1));
+  const verb = verbs.length > 1 ? 'read' : calls[0].attributes.verb;
+  if (first === undefined || rest.length === 0) return { verb, evidence: citeRequests(calls) };
+  return { verb: `${verb} ×${rest.length + 1}`, evidence: citeRequests([first, ...rest]) };
 }
 
 /** The names that the requests ask for, without a prefix that was tried first. A watch names its object in a field selector. */
@@ -91,21 +97,21 @@ function attributesOf({ sources, t }: ReadRequest, max: number): readonly (reado
 }
 
 /** The newest revision of any member. */
-const revisionAt = ({ trace, us }: Snapshot): number =>
-  Math.max(
-    0,
-    ...trace.parts().map((part) => {
-      const detail = part.startsWith('etcd') ? trace.viewStateAt(part, us)?.detail : undefined;
-      return detail?.kind === 'etcd' ? detail.revision : 0;
-    }),
-  );
+function revisionAt({ trace, us }: Snapshot): Partial<Cited> & { readonly revision: number } {
+  const members = trace.parts().flatMap((part) => {
+    const detail = part.startsWith('etcd') ? trace.viewStateAt(part, us)?.detail : undefined;
+    return detail?.kind === 'etcd' ? { revision: detail.revision, evidence: stateOf(part, us) } : [];
+  });
+  return members.toSorted((a, b) => b.revision - a.revision)[0] ?? { revision: 0 };
+}
 
 function revisionBox(id: string, { cluster, t }: ReadRequest, { scale, isNarrow }: Sketch): Box {
+  const { revision, evidence } = revisionAt(cluster);
   const paint = surface(tint(TONES.good, 0.05), { stroke: TONES.good, strokeWidth: 1.6 });
   return row(
     { gap: scale.gap },
     !isNarrow && word(t('replay.read.revision'), scale.label, 'var(--t2)'),
-    row({ id, padding: [1, 8], paint }, code(String(revisionAt(cluster)), scale.subject, inkOf(TONES.good))),
+    row({ id, padding: [1, 8], paint, evidence }, code(String(revision), scale.subject, inkOf(TONES.good))),
   );
 }
 
@@ -186,14 +192,26 @@ function drawBothTrails(sketch: Sketch, read: ReadRequest, turn: Point): void {
   ] as const;
   for (const [id, own, side, goal] of ways) {
     const y = turn.y + side * 7;
+    const [first, ...rest] = own.map(({ calls }) => calls[0]);
+    if (first === undefined) continue;
     sketch.trail(id, [point(start, y), point(turn.x, y), point(turn.x, goal)], {
-      verb: verbOf(own.map(({ calls }) => calls[0])),
+      ...requestLabelOf([first, ...rest]),
       colour: REQUEST_COLOUR,
       at: point((start + end) / 2 - 3, y + side * (sketch.scale.label + 2)),
       index: Number(!own.includes(read.sources[0])),
       count: 2,
     });
   }
+}
+
+/** A watch's changes come through a cache that etcd always feeds, which is no message of this request. */
+function storageEvidenceOf(read: ReadRequest): Evidence | undefined {
+  const { calls, origin, cluster } = read;
+  const { direct, cached } = splitOf(read);
+  if (direct.length + cached.length === 0) return undefined;
+  if (origin === 'watched') return stateOf(calls[0].request.to, cluster.us);
+  const asked = (direct.length > 0 ? direct : cached).flatMap((source) => source.calls);
+  return citeEtcdRequests(cluster.trace, asked);
 }
 
 /** The request passes two gates, and turns off before the third. */
@@ -210,10 +228,12 @@ function drawTrails(sketch: Sketch, read: ReadRequest, verb: string): void {
     drawBothTrails(sketch, read, turn);
     return;
   }
-  const count = direct.length + cached.length > 0 ? 2 : 1;
+  const { evidence } = requestLabelOf(read.calls);
+  const storage = storageEvidenceOf(read);
+  const count = storage ? 2 : 1;
   const edge = server.x + scale.padding / 2 - 1;
   const entry = isNarrow ? [point(edge, bottomOf(client)), point(edge, y)] : [point(rightOf(client), y)];
-  const label = { ...trailLabel(0, verb, REQUEST_COLOUR, scale), cue: spanOf(0, count)[0] };
+  const label = { ...trailLabel(0, verb, REQUEST_COLOUR, scale, evidence), cue: spanOf(0, count)[0] };
   const at = isNarrow
     ? point(edge + label.width / 2 + 12, (bottomOf(client) + server.y) / 2)
     : point((rightOf(client) + server.x) / 2 - 3, y);
@@ -224,23 +244,27 @@ function drawTrails(sketch: Sketch, read: ReadRequest, verb: string): void {
   sketch.wire('request', points, {
     colour: REQUEST_COLOUR,
     width: 3,
-    hasArrow: cached.length > 0 || count === 1,
+    evidence,
+    isHeadless: cached.length === 0 && count === 2,
     span,
   });
   sketch.label('request', label, at);
-  if (count === 2) drawStorageTrail(sketch, read, turn);
+  if (storage) drawStorageTrail(sketch, read, turn, storage);
 }
 
 /** A get reads the record itself. A list compares the cache's revision with etcd's. For a watch, etcd feeds the cache. */
-function drawStorageTrail(sketch: Sketch, read: ReadRequest, turn: Point): void {
+function drawStorageTrail(sketch: Sketch, read: ReadRequest, turn: Point, evidence: Evidence): void {
   const { scale, isNarrow } = sketch;
   const [server, etcd, { origin, t }] = [sketch.rectOf('apiserver'), sketch.rectOf('etcd'), read];
   const [near, far] = isNarrow ? [bottomOf(server), etcd.y] : [server.y, bottomOf(etcd)];
   const { direct, cached } = splitOf(read);
   const isFeed = origin === 'watched';
   const verb = t(isFeed ? 'replay.watch.feed' : direct.length > 0 ? 'replay.read.read' : 'replay.read.check');
-  const label = { ...trailLabel(1, verb, REQUEST_COLOUR, scale), cue: spanOf(1, 2)[0] };
-  const look = { colour: REQUEST_COLOUR, width: 3, hasArrow: true, span: spanOf(1, 2) };
+  const box = isFeed
+    ? verbLabel(verb, REQUEST_COLOUR, (scale.subject + scale.label) / 2, evidence)
+    : trailLabel(1, verb, REQUEST_COLOUR, scale, evidence);
+  const label = { ...box, cue: spanOf(1, 2)[0] };
+  const look = { colour: REQUEST_COLOUR, width: 3, evidence, span: spanOf(1, 2) };
   const x = direct.length > 0 ? turn.x : rightOf(server) - scale.padding * 2 - scale.subject * 0.8;
   const own = sketch.rectOf(isFeed || isNarrow ? 'cache' : 'revision:cache');
   const start =
@@ -318,6 +342,7 @@ function etcdBox(read: ReadRequest, sketch: Sketch, width: number, height: numbe
 
 function clientBox(read: ReadRequest, { scale, area, isNarrow }: Sketch): Box {
   const fields = attributesOf(read, isNarrow ? 3 : RESOURCES_MAX).filter(([, value]) => value !== '');
+  const evidence = citeRequests(read.calls);
   const isTight = area.width < 1000;
   const inner = scale.subject * (isTight ? 13 : 20) - 2 * scale.padding;
   return clientPanel(
@@ -325,7 +350,7 @@ function clientBox(read: ReadRequest, { scale, area, isNarrow }: Sketch): Box {
     scale,
     { width: inner + 2 * scale.padding },
     !isTight && commandBox({ name: read.client, command: read.command }, scale, inner, 5),
-    ...fields.map((field) => fieldBox(field, scale, inner, isTight)),
+    ...fields.map((field) => ({ ...fieldBox(field, scale, inner, isTight), evidence })),
   );
 }
 
@@ -335,7 +360,8 @@ function requestDrawing(read: ReadRequest): Drawing {
   const subjects = sources[0].returned.map(({ object }) => object);
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;
-    const verb = origin === 'watched' && area.width >= 1000 ? t('replay.watch.open') : verbOf(read.calls);
+    const verb =
+      origin === 'watched' && area.width >= 1000 ? t('replay.watch.open') : requestLabelOf(read.calls).verb;
     const [client, inlet, rise] = [clientBox(read, sketch), roomFor(sketch, verb) - 12, scale.label + 24];
     const beside = isNarrow ? 0 : client.width + inlet + foldedNodesWidthOf(sketch, { cluster, subjects });
     const width = area.width - beside - 12 - 2 * scale.padding;
@@ -406,7 +432,8 @@ export function requestShot(read: ReadRequest, isRelated = false): Shot {
     `read.${origin}`,
   );
   return {
-    atUs: first.calls[0].request.dueAtUs,
+    // It draws every request, and a loop sends its last one much later.
+    atUs: Math.max(...read.calls.map(({ request }) => request.dueAtUs)),
     chapter: 'request',
     ...caption(what, why, {
       client,
@@ -417,6 +444,7 @@ export function requestShot(read: ReadRequest, isRelated = false): Shot {
       selector: first.selector || (first.calls[0].query.get('fieldSelector') ?? ''),
       n: second ? sources.length : names.length,
     }),
+    evidence: [counted(sources.map(({ calls }) => ({ evidence: citeRequests(calls) })))],
     draw: requestDrawing(read),
   };
 }

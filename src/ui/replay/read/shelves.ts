@@ -1,6 +1,9 @@
 /** Records as small named cards, on one shelf for each namespace or kind. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { countWord } from '../../shapes/count.ts';
+import { citeResponses } from '../command/call-evidence.ts';
+import { allOf, counted, type Evidence } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, countBoxes, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
@@ -22,8 +25,8 @@ import {
 } from '../../shapes/basics.ts';
 import { type RecordLook, recordName } from '../../shapes/things/record.ts';
 import { sheetsBox } from '../parts/places.ts';
-import { absentRecord, FILTERED, lettersIn, MISSING, shapeOf, SIZE_MIN } from './records.ts';
-import { kindsOf, nameIn, type Source } from './sources.ts';
+import { countOfRecords, FILTERED, lettersIn, MISSING, missingRecord, shapeOf, SIZE_MIN } from './records.ts';
+import { citeRecord, kindsOf, nameIn, type Source } from './sources.ts';
 
 const [GAP, CARD_GAP] = [4, 6];
 const PADDING = [4, 8] as const;
@@ -34,6 +37,8 @@ const [FEW, SHELVES_MAX] = [3, 6];
 
 export interface Shelf {
   readonly id: string;
+  /** Its Namespace, or else the responses that have filled it. */
+  readonly evidence: Evidence;
   /** Of a shelf that stands for a kind. */
   readonly kind?: string;
   /** Its namespace, or what it has in place of one. */
@@ -62,8 +67,8 @@ export interface ShelfRoom {
   readonly isCopy: boolean;
 }
 
-const missingOf = ({ resource, kind, missing }: Source): readonly KeyedObject[] =>
-  missing.map((name) => absentRecord(resource, kind, name));
+const missingOf = (source: Source): readonly KeyedObject[] =>
+  source.missing.map((name) => missingRecord(name, source));
 
 function scopeOf(name: string, { isNamespaced }: Source, t: Translate): NonNullable<Shelf['scope']> {
   if (name !== '') return { label: t('replay.read.namespace'), name };
@@ -74,6 +79,7 @@ export const groupId = ({ resource }: Source): string => `source:${resource}`;
 
 export const kindShelf = (source: Source, t: Translate, hasScope: boolean): Shelf => ({
   id: groupId(source),
+  evidence: citeResponses(source.calls),
   kind: source.kind,
   colour: source.colour,
   ...(source.unused?.[0] && {
@@ -99,6 +105,7 @@ export function namespaceShelves(source: Source, cluster: Snapshot, t: Translate
     const isAbsent = name !== '' && cluster.get(`namespaces/${name}`) === undefined;
     return {
       id: `namespace:${name}`,
+      evidence: name === '' ? citeResponses(source.calls) : cluster.evidenceOf(`namespaces/${name}`),
       scope: scopeOf(name, source, t),
       nothing: t('replay.read.nothing', { resource: kindsOf(source) }),
       state: namespace !== '' && name !== namespace ? 'skipped' : isAbsent ? 'absent' : 'asked',
@@ -168,9 +175,10 @@ export function cardsBox(shelf: Shelf, room: ShelfRoom, form: Form): Box {
   const cards = all
     .slice(0, CARDS_MAX)
     .map(([one, look]) => cardBox(one, look, look.colour === QUIET ? small : form, widthMax, room.t));
+  const cited = all.map(([one]) => citeRecord(one));
   for (let count = cards.length; count > 0; count -= 1) {
     const rest =
-      all.length > count ? [row({}, word(`+${all.length - count}`, scale.label, 'var(--t2)'))] : [];
+      all.length > count ? [row({}, countWord('+', cited.slice(count), scale.label, 'var(--t2)'))] : [];
     const box = wrapped(width, CARD_GAP, [...cards.slice(0, count), ...rest]);
     if (box.children.length <= Math.max(1, form.lines) && box.width <= width) return box;
   }
@@ -178,7 +186,7 @@ export function cardsBox(shelf: Shelf, room: ShelfRoom, form: Form): Box {
   return row(
     { gap: GAP },
     sheetsBox(colours, form.size * 1.2, isCopy),
-    word(`×${all.length}`, scale.label, 'var(--t2)'),
+    countWord('×', cited, scale.label, 'var(--t2)'),
   );
 }
 
@@ -223,8 +231,9 @@ function markBox(
   const counts = { n: chosen.length, total: chosen.length + others.length };
   const name = state === 'asked' && isSelected && counts.total > 0 ? 'matches' : state;
   const text = bold(t(`replay.read.${name}`, counts), SIZE_MIN, inkOf(colour));
+  const evidence = name === 'matches' ? allOf(countOfRecords(chosen), countOfRecords(others)) : undefined;
   return row(
-    { gap: GAP },
+    { gap: GAP, evidence },
     icon(symbol, scale.label, colour),
     text.width + scale.label + GAP <= width && text,
   );
@@ -281,9 +290,11 @@ export function shelvesOf(shelves: readonly Shelf[], room: ShelfRoom): Shelves {
     const shown = shelves.filter((shelf) => ranked.indexOf(shelf) < count);
     const boxOf = (shelf: Shelf) =>
       shelfBox(shelf, room, shelf.state === 'skipped' && asked.length > 0 ? { size: label, lines: 0 } : form);
-    const rest =
-      count < shelves.length &&
-      clipped(restOf(ranked.slice(count), room.t), SIZE_MIN, room.width, 'var(--t2)');
+    const left = ranked.slice(count);
+    const rest = left.length > 0 && {
+      ...clipped(restOf(left, room.t), SIZE_MIN, room.width, 'var(--t2)'),
+      evidence: counted(left),
+    };
     return { shown, box: column({ gap: GAP }, ...shown.map(boxOf), rest) };
   };
   const keys = new Set(ranked.slice(0, most).flatMap(({ chosen }) => chosen.map(({ key }) => key)));

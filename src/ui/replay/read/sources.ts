@@ -2,17 +2,26 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { findResource } from '../../../kube/kinds/kinds.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { type Calls, citeResponses } from '../command/call-evidence.ts';
+import { absent, allOf, type Cited, type Evidence, stored } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Call, resourceKeyOf } from '../../cluster-model/messages/calls.ts';
+
+/** It has evidence of its own unless it is a stored version. */
+export type ReadRecord = KeyedObject & Partial<Cited>;
+
+export const citeRecord = ({ key, object, evidence }: ReadRecord): Cited => ({
+  evidence: evidence ?? stored(key, object),
+});
 
 /** The reads of one resource. */
 export interface Source {
   readonly resource: string;
   readonly kind: string;
-  readonly calls: readonly [Call, ...Call[]];
+  readonly calls: Calls;
   /** Empty for all namespaces, and for a kind that has none. */
   readonly namespace: string;
-  readonly returned: readonly KeyedObject[];
+  readonly returned: readonly ReadRecord[];
   /** In the same namespace, but not selected. */
   readonly others: readonly KeyedObject[];
   readonly elsewhere: readonly KeyedObject[];
@@ -32,6 +41,21 @@ function keysOf(call: Call): readonly string[] {
   const own = [resource !== 'namespaces' && namespace, name].filter(Boolean).join('/');
   const items = call.response?.items ?? (call.code < 400 ? [own] : []);
   return items.map((item) => `${resourceKeyOf(call)}/${item}`);
+}
+
+/** The last response that has a record. */
+export function citeResponseWith(key: string, { calls }: Pick<Source, 'calls'>): Evidence {
+  const call = calls.findLast((one) => keysOf(one).includes(key));
+  return citeResponses(call ? [call] : calls);
+}
+
+/** The 404 for one of the missing names, and the key that had no object then. */
+export function citeMissing(name: string, { calls, resource, namespace }: Source): Evidence {
+  const call = calls.findLast(({ code, attributes }) => code === 404 && attributes.name === name) ?? calls[0];
+  const key = [resource, namespace, name].filter(Boolean).join('/');
+  // A 404 for a subresource does not mean that its object is missing.
+  const absence = call.attributes.subresource === '' ? [absent(key, call.response?.atUs)] : [];
+  return allOf(citeResponses([call]), ...absence);
 }
 
 /** Beside reads by name, a list only served to find the names. Its other objects are not part of the answer. */
@@ -61,10 +85,13 @@ export function sourcesOf(calls: readonly Call[], cluster: Snapshot, words: Read
       namespace,
       calls: own as [Call],
       // Some kinds are computed for each request, and are not stored.
-      returned: [...keys].map((key) => ({
-        key,
-        object: cluster.get(key) ?? { apiVersion: '', kind, metadata: { name: key.split('/').at(-1) ?? '' } },
-      })),
+      returned: [...keys].map((key): ReadRecord => {
+        const object = cluster.get(key);
+        if (object) return { key, object };
+        const metadata = { name: key.split('/').at(-1) ?? '' };
+        const evidence = citeResponseWith(key, { calls: own as [Call] });
+        return { key, object: { apiVersion: '', kind, metadata }, evidence };
+      }),
       others: rest.filter(isHere),
       elsewhere: rest.filter((one) => !isHere(one)),
       missing: [
@@ -87,6 +114,11 @@ export function sourcesOf(calls: readonly Call[], cluster: Snapshot, words: Read
 }
 
 export type Sources = readonly [Source, ...Source[]];
+
+export const callsOf = ([first, ...rest]: Sources): Calls => [
+  ...first.calls,
+  ...rest.flatMap(({ calls }) => calls),
+];
 
 /** By default, kube-apiserver keeps no watch cache for Events. */
 export const isCached = ({ kind }: Source): boolean => kind !== 'Event';

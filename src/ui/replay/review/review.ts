@@ -1,5 +1,6 @@
 /** A request that only asks: what a user may do, who the user is, or for a token. One click. */
 import { claimsOf } from '../../../kube/api/service-account-token.ts';
+import { citeRequests, citeResponses } from '../command/call-evidence.ts';
 import type { AccessFacts, SceneFacts } from '../../../protocol/request-facts.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -17,7 +18,7 @@ import { terminalOf } from '../parts/processing.ts';
 import { answeredAtUs, type Picture } from '../parts/shot.ts';
 import { caption } from '../parts/texts.ts';
 import { absencePill, REQUEST_COLOUR } from '../parts/trails.ts';
-import { chainContents, type Step } from './chain.ts';
+import { chainContents, citeAnswer, type Step } from './chain.ts';
 
 const SIBLINGS_MAX = 3;
 /** The authorizer looks at no binding for this group, although it is bound to this role. */
@@ -56,6 +57,28 @@ function userStep(user: string, more: Partial<Step> = {}): Step {
   return step(name === user ? 'User' : 'ServiceAccount', name, more);
 }
 
+const RBAC = 'rbac.authorization.k8s.io';
+
+/** Cites the objects among the steps. A Role or a RoleBinding is in `namespace`. */
+function withRecords(
+  steps: readonly Step[],
+  user: string,
+  namespace: string,
+  cluster: Snapshot,
+): readonly Step[] {
+  const folders = new Map([
+    ['ServiceAccount', `serviceaccounts/${user.split(':')[2] ?? namespace}`],
+    ['Role', `roles.${RBAC}/${namespace}`],
+    ['RoleBinding', `rolebindings.${RBAC}/${namespace}`],
+    ['ClusterRole', `clusterroles.${RBAC}`],
+    ['ClusterRoleBinding', `clusterrolebindings.${RBAC}`],
+  ]);
+  return steps.map((one) => {
+    const key = `${folders.get(one.kind)}/${one.name}`;
+    return cluster.get(key) ? { ...one, record: cluster.evidenceOf(key) } : one;
+  });
+}
+
 function accessReview({ lines, cluster, t }: Question, access: AccessFacts): Review {
   const { verb, resource, subresource, path, namespace } = access.attributes;
   const wanted = `${verb} ${resource ?? path}${subresource && `/${subresource}`}`;
@@ -76,7 +99,9 @@ function accessReview({ lines, cluster, t }: Question, access: AccessFacts): Rev
   const isAnswer = ({ text }: OutputLine) => /^(?:yes|no)\b/.test(text);
   return {
     title: namespace === '' ? t('replay.review.clusterWide') : t('replay.review.inNamespace', { namespace }),
-    steps: chain.map((link, i) => (i === chain.length - 1 ? { ...link, key: 'answer' } : link)),
+    steps: withRecords(chain, access.user, namespace, cluster).map((link, i) =>
+      i === chain.length - 1 ? { ...link, key: 'answer' } : link,
+    ),
     lines: lines.map((line) => ({ ...line, isWrapped: true, ...(isAnswer(line) && { key: 'answer' }) })),
     response: answer,
     verdict,
@@ -119,21 +144,19 @@ function rulesReview({ facts, lines, cluster, t }: Question): Review {
     .toSorted((a, b) => Number(a.name.startsWith('system:')) - Number(b.name.startsWith('system:')))
     .slice(0, SIBLINGS_MAX + 1);
   const user = userStep(facts.user);
+  const granted = roles.map(({ kind, name }, i) =>
+    step(kind, name, { isSibling: i > 0, ...(!name.startsWith('system:') && { key: 'own' }) }),
+  );
   return {
     title: t('replay.review.inNamespace', { namespace }),
-    steps: [
-      user,
-      ...roles.map(({ kind, name }, i) =>
-        step(kind, name, { isSibling: i > 0, ...(!name.startsWith('system:') && { key: 'own' }) }),
-      ),
-    ],
+    steps: withRecords([user, ...granted], facts.user, namespace, cluster),
     lines: ruleLines(lines),
     response: t('replay.review.rules'),
     ...caption('review.rules', 'review.rules', { name: user.name }),
   };
 }
 
-function identityReview({ facts: { user, groups, credential }, lines, run, t }: Question): Review {
+function identityReview({ facts: { user, groups, credential }, lines, run, cluster, t }: Question): Review {
   const source = 'as' in run.flags ? 'impersonated' : credential;
   const keyOf = ({ text }: OutputLine) => /^(Username|Groups) /.exec(text)?.[1];
   const own = userStep(user, { key: 'Username' });
@@ -141,7 +164,7 @@ function identityReview({ facts: { user, groups, credential }, lines, run, t }: 
     title: t('scene.gate.authentication'),
     steps: [
       step(t('replay.review.credential'), t(`replay.review.source.${source}`)),
-      own,
+      ...withRecords([own], user, '', cluster),
       ...groups
         .slice(0, SIBLINGS_MAX)
         .map((name, i) => step('Group', name, { isSibling: i > 0, key: 'Groups' })),
@@ -160,7 +183,7 @@ function identityReview({ facts: { user, groups, credential }, lines, run, t }: 
   };
 }
 
-function tokenReview({ call: { attributes }, lines, t }: Question): Review {
+function tokenReview({ call: { attributes }, lines, cluster, t }: Question): Review {
   const claims = claimsOf(lines.at(-1)?.text ?? '');
   const minutes = claims && 'exp' in claims ? Math.round((claims.exp - claims.iat) / 60) : undefined;
   // A whole token is a credential, and its start is the same for all.
@@ -169,7 +192,7 @@ function tokenReview({ call: { attributes }, lines, t }: Question): Review {
   return {
     title: 'TokenRequest',
     steps: [
-      step('ServiceAccount', attributes.name),
+      ...withRecords([step('ServiceAccount', attributes.name)], '', attributes.namespace, cluster),
       step(t('replay.review.signedWith'), t('replay.review.key')),
       step(
         t('replay.review.token'),
@@ -183,11 +206,11 @@ function tokenReview({ call: { attributes }, lines, t }: Question): Review {
   };
 }
 
-function otherReview({ call, facts: { kind = '', user }, lines, t }: Question): Review {
+function otherReview({ call, facts: { kind = '', user }, lines, cluster, t }: Question): Review {
   return {
     title: kind,
     steps: [
-      userStep(user),
+      ...withRecords([userStep(user)], user, '', cluster),
       step(t('replay.review.asks'), kind),
       step(t('replay.review.answer'), 'status', { key: '' }),
     ],
@@ -224,6 +247,7 @@ export const reviewPicture: Picture = (exchange, command, t) => {
     t,
   });
   const { what, why, title, steps, verdict } = review;
+  const response = citeResponses([call]);
   return [
     {
       atUs,
@@ -235,11 +259,16 @@ export const reviewPicture: Picture = (exchange, command, t) => {
           cluster,
           terminal: terminalOf(exchange, command, review.lines, t),
           request: t('replay.review.ask'),
-          response: { verb: review.response, colour: verdict ?? REQUEST_COLOUR },
+          evidence: citeRequests([call]),
+          response: {
+            verb: review.response,
+            colour: verdict ?? REQUEST_COLOUR,
+            evidence: citeAnswer(steps, response),
+          },
           gates: 3,
           title,
           etcdNote: absencePill(t('replay.notStored'), { ...sketch.scale, label: 13 }),
-          contents: (room) => chainContents(steps, verdict, room),
+          contents: (room) => chainContents(steps, verdict, room, response),
         }),
     },
   ];

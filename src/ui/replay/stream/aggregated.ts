@@ -1,4 +1,8 @@
 /** An aggregated API, such as the metrics of `kubectl top`: kube-apiserver forwards the request to a Pod. */
+import type { HopEvent } from '../../../protocol/trace.ts';
+import { sectionOf } from './sections.ts';
+import { countWord } from '../../shapes/count.ts';
+import { type Cited, type Evidence, observedAll } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point } from '../../diagram/geometry.ts';
@@ -21,15 +25,15 @@ import {
 import type { Sketch } from '../../shapes/sketch.ts';
 import { nodeId, nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
 import { podId, podTarget } from '../../shapes/things/pod.ts';
-import { spanOf } from '../../shapes/timing.ts';
-import { trailLabel } from '../../shapes/trail-label.ts';
-import { cardOfPart, lastSegmentOf } from '../../trace/hop-search.ts';
+import { verbLabel } from '../../shapes/trail-label.ts';
+import { cardOfPart, lastHop, lastSegmentOf } from '../../trace/hop-search.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { OutputLine } from '../parts/output.ts';
-import { clusterAt } from '../parts/places.ts';
+import { citeNodes, clusterAt } from '../parts/places.ts';
 import { answeredAtUs, type Picture } from '../parts/shot.ts';
 import { caption, type Named } from '../parts/texts.ts';
 import { terminalBox, terminalOf } from './output.ts';
+import { legsOf } from './path.ts';
 import { fittedName, lettersIn, SECONDARY, stationBox } from './pieces.ts';
 import { kubeletOf } from './relay.ts';
 import { drawStage, otherNodesOf, roomsOf } from './stage.ts';
@@ -37,6 +41,8 @@ import { drawStage, otherNodesOf, roomsOf } from './stage.ts';
 const COLOUR = 'var(--w-etcd)';
 const SAMPLES_MAX = 4;
 const SCRAPED_MAX = 2;
+/** Longer than metrics-server's default resolution of 60 s. */
+const SCRAPE_AGE_MAX_IN_SECONDS = 120;
 
 interface Sample {
   readonly line: OutputLine;
@@ -46,12 +52,14 @@ interface Sample {
   readonly values: readonly string[];
 }
 
-interface Server {
+interface Server extends Cited {
   readonly key: string;
   readonly name: string;
   readonly group: string;
   readonly isMetrics: boolean;
   readonly samples: readonly Sample[];
+  /** Its response, which has the samples. */
+  readonly response: Evidence | undefined;
   /** The name or the namespace that it has no sample for. */
   readonly unknown: string | undefined;
   readonly t: Translate;
@@ -94,7 +102,11 @@ function samplesOf(lines: readonly OutputLine[], cluster: Snapshot): readonly Sa
 
 const amountOf = ({ values }: Sample, i: number): number => Number.parseInt(values[i] ?? '0');
 
-function samplesBox({ samples, t }: Server, { scale: { label, gap }, isNarrow }: Sketch, width: number): Box {
+function samplesBox(
+  { samples, response, t }: Server,
+  { scale: { label, gap }, isNarrow }: Sketch,
+  width: number,
+): Box {
   const shown = samples.slice(0, isNarrow ? 2 : SAMPLES_MAX);
   const [size, columns] = [Math.max(13, label - 1), isNarrow ? [0] : [0, 1]];
   const room = width - 2 * gap;
@@ -110,13 +122,12 @@ function samplesBox({ samples, t }: Server, { scale: { label, gap }, isNarrow }:
         ),
         height: size,
         paint: surface(sample.colour, { radius: 3, isGrowing: true }),
-        cue: spanOf(0, 3)[1],
       }),
       code(sample.values[i] ?? '', size),
     );
   const more = samples.length > shown.length ? `+${samples.length - shown.length}` : '';
   return column(
-    { gap: 3, padding: gap, grow: 1, justify: 'centre', paint: surface(GROUND) },
+    { gap: 3, padding: gap, grow: 1, justify: 'centre', paint: surface(GROUND), evidence: response },
     row(
       {},
       row({ width: nameWidth }, word(more, size, SECONDARY)),
@@ -135,12 +146,13 @@ function samplesBox({ samples, t }: Server, { scale: { label, gap }, isNarrow }:
 }
 
 function serverBox(server: Server, sketch: Sketch, width: number): Box {
-  const { key, name, group, samples, unknown, t } = server;
+  const { key, name, group, samples, unknown, evidence, t } = server;
   const { scale } = sketch;
   const room = width - 2 * scale.gap;
   return column(
     {
       id: podId(key),
+      evidence,
       target: podTarget(key),
       width,
       grow: 1,
@@ -179,7 +191,7 @@ const kubeletBox = (node: string, { scale }: Sketch): Box => ({
   id: `kubelet:${node}`,
 });
 
-function scrapedNodes(names: readonly string[], sketch: Sketch): Child {
+function scrapedNodes(names: readonly string[], cluster: Snapshot, sketch: Sketch): Child {
   const { scale, isNarrow } = sketch;
   if (isNarrow || names.length === 0) return undefined;
   const boxes = names
@@ -192,25 +204,49 @@ function scrapedNodes(names: readonly string[], sketch: Sketch): Child {
         kubeletBox(name, sketch),
       ),
     );
-  const more = names.length > SCRAPED_MAX && word(`+${names.length - SCRAPED_MAX}`, scale.label, QUIET);
+  const more =
+    names.length > SCRAPED_MAX &&
+    countWord('+', citeNodes(cluster, names.slice(SCRAPED_MAX)), scale.label, QUIET);
   return column({}, row({ gap: scale.gap, justify: 'end' }, more, ...boxes), row({ height: scale.gap }));
 }
 
-function drawScrapes(sketch: Sketch, { key, t }: Server, node: string, others: readonly string[]): void {
+/** A kubelet's latest metrics before the request reached the server. */
+function scrapeOf(node: string, onward: HopEvent, { trace }: Snapshot): Evidence | undefined {
+  const isScrape = ({ from, to, verb }: HopEvent) =>
+    from === `kubelet/${node}` && to === onward.to && verb === '200';
+  return observedAll([lastHop(trace, onward.atUs, SCRAPE_AGE_MAX_IN_SECONDS, isScrape)]);
+}
+
+/** They happened before the command, so they have no number and are there from the start. */
+function drawScrapes(
+  sketch: Sketch,
+  { key, t }: Server,
+  node: string,
+  others: readonly string[],
+  scrapes: ReadonlyMap<string, Evidence | undefined>,
+): void {
   const [{ scale, isNarrow }, server] = [sketch, sketch.rectOf(podId(key))];
-  const look = { colour: COLOUR, width: 3, hasArrow: true, span: spanOf(0, 3) };
-  connect(sketch, `kubelet:${node}`, podId(key), { ...look, at: 0.15 });
+  const lookOf = (name: string) => {
+    const evidence = scrapes.get(name);
+    return evidence ? { colour: COLOUR, width: 3, evidence } : { colour: QUIET, width: 1.2, evidence };
+  };
+  connect(sketch, `kubelet:${node}`, podId(key), { ...lookOf(node), at: 0.15 });
   for (const name of isNarrow ? [] : others.slice(0, SCRAPED_MAX)) {
     const from = sketch.rectOf(nodeId(name));
     const { x } = centreOf(from);
     sketch.wire(
       `scrape:${name}`,
       [point(x, bottomOf(sketch.rectOf(`kubelet:${name}`))), point(x, server.y)],
-      look,
+      lookOf(name),
     );
   }
   const own = sketch.rectOf(`kubelet:${node}`);
-  const label = { ...trailLabel(0, t('replay.stream.scrape'), COLOUR, scale), cue: look.span[0] };
+  const label = verbLabel(
+    t('replay.stream.scrape'),
+    COLOUR,
+    (scale.subject + scale.label) / 2,
+    scrapes.get(node),
+  );
   sketch.label(
     'scrape',
     label,
@@ -248,8 +284,13 @@ export const aggregatedPicture: Picture = (exchange, command, t) => {
   const own = terminalOf(exchange, command, t, COLOUR);
   const narrowed = narrowTable(own.lines);
   const samples = samplesOf(narrowed, cluster);
+  const { onward } = call;
+  const atUs = answeredAtUs(exchange, command);
+  const sections = [call.request, onward].map((hop) => sectionOf(command.trace, hop, atUs));
   const server = {
     key: cardOfPart(part),
+    evidence: cluster.evidenceOf(cardOfPart(part)),
+    response: sections[1]?.response,
     name: lastSegmentOf(part),
     group,
     isMetrics: group === 'metrics.k8s.io',
@@ -265,10 +306,11 @@ export const aggregatedPicture: Picture = (exchange, command, t) => {
   }));
   const [node = '', key] = [part.split('/')[1], `apiservices.apiregistration.k8s.io/${version}.${group}`];
   const [object, others, { isMetrics }] = [cluster.get(key), otherNodesOf(cluster, node), server];
-  const count = isMetrics ? 3 : 2;
+  const scraped = isMetrics ? [node, ...others.slice(0, SCRAPED_MAX)] : [];
+  const scrapes = new Map(scraped.map((name) => [name, scrapeOf(name, onward, cluster)]));
   return [
     {
-      atUs: answeredAtUs(exchange, command),
+      atUs,
       chapter: 'stream',
       ...caption(...captionOf(call, server), { server: server.name, name: server.unknown ?? '' }),
       subjects: [server.key],
@@ -283,7 +325,7 @@ export const aggregatedPicture: Picture = (exchange, command, t) => {
           through: call.request.verb === 'GET' ? 2 : 3,
           records: object ? [{ key, object, field: `→ ${server.name}` }] : [],
           ...(isMetrics && { absent: t('replay.stream.noMetrics') }),
-          above: isMetrics && scrapedNodes(others, sketch),
+          above: isMetrics && scrapedNodes(others, cluster, sketch),
           content: column(
             {},
             isMetrics && row({}, kubeletBox(node, sketch)),
@@ -295,15 +337,11 @@ export const aggregatedPicture: Picture = (exchange, command, t) => {
             colour: hasFailed ? TONES.bad : COLOUR,
             isTube: false,
             target: podId(server.key),
-            request: { verb: call.request.verb, index: count - 2, count },
-            response: {
-              verb: replyOf(call, server),
-              index: count - 1,
-              count,
-            },
+            sections,
+            ...legsOf(call.request.verb, false, replyOf(call, server)),
           },
         });
-        if (isMetrics) drawScrapes(sketch, server, node, others);
+        if (isMetrics) drawScrapes(sketch, server, node, others, scrapes);
       },
     },
   ];

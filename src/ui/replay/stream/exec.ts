@@ -1,5 +1,7 @@
 /** exec, attach and cp, and the lines typed in their shells: a tunnel to a process in a container. */
 import type { Container } from '../../../kube/types/pod.ts';
+import { relaySectionsOf } from './sections.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
 import { resultsOf } from '../../../protocol/program-call.ts';
 import { abbreviateHome } from '../../../protocol/terminal.ts';
 import { type Box, column, row, SPACER } from '../../diagram/box.ts';
@@ -180,6 +182,7 @@ function containerBox(session: Session, sketch: Sketch, width: number): Box {
   return column(
     {
       id: podId(key),
+      ...citePod(pod),
       target: podTarget(key),
       width,
       gap: scale.gap,
@@ -278,6 +281,7 @@ function runOf(session: Session, terminal: Terminal): PodRun | undefined {
       argv: use === 'typed' ? [prompt.text] : argv,
       exitCode: exit ? Number(exitCode) : undefined,
       life: 'existing',
+      sections: relaySectionsOf(session, endedAtUs(session)),
       request,
     }
   );
@@ -300,6 +304,7 @@ function drawing(session: Session, terminal: Terminal, isStart: boolean): Shot['
       path: {
         colour: outcome === 'failed' ? TONES.bad : colour,
         isTube: true,
+        sections: relaySectionsOf(session, endedAtUs(session)),
         target: podId(key),
         ...legsOf(...verbsOf(session, isStart)),
       },

@@ -1,6 +1,8 @@
 /** Three ways to a Pod's port that avoid its Service: opening a port-forward, using one, and kube-apiserver's proxy. */
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
+import { relaySectionsOf, type Section, sectionOf } from './sections.ts';
+import { observed, observedAll } from '../../../protocol/evidence.ts';
 import { resultOf, resultsOf } from '../../../protocol/program-call.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
@@ -102,7 +104,7 @@ function drawTunnel(
   t: Translate,
   { origin, remote }: Forward,
   client: Box,
-  path: Partial<Path>,
+  path: Partial<Path> & Pick<Path, 'sections'>,
 ): void {
   const { cluster, node, pod, key, colour, outcome } = relay;
   const rooms = roomsOf(sketch);
@@ -134,10 +136,11 @@ export function forwardShots(stream: Stream): readonly Shot[] {
   const { local, remote, origin } = forward;
   const why = isService(origin) ? 'stream.bypass' : 'stream.forward';
   const terminal = terminalOf(exchange, command, t, colour);
+  const atUs = call.response?.dueAtUs ?? answeredAtUs(exchange, command);
   return [
     ...routeShots(stream),
     {
-      atUs: call.response?.dueAtUs ?? answeredAtUs(exchange, command),
+      atUs,
       chapter: 'stream',
       ...(local === ''
         ? caption('stream.portTaken', 'stream.portTaken')
@@ -153,6 +156,7 @@ export function forwardShots(stream: Stream): readonly Shot[] {
           {
             ...legsOf(t('replay.stream.tunnel'), false, local !== '' && t('replay.stream.replies')),
             localPort: local,
+            sections: relaySectionsOf(stream, atUs),
           },
         ),
     },
@@ -180,14 +184,37 @@ function openerOf(
     : undefined;
 }
 
-function drawLocalTrails(sketch: Sketch, request: string, response: string, colour: string): void {
+/** Data in an open tunnel has no exchange of its own, so each section's messages are found by their ends. */
+function tunnelSectionsOf(
+  sent: HopEvent,
+  hops: readonly HopEvent[],
+  { onward, runtimeCall }: Relay,
+): readonly Section[] {
+  const connection = hops.find(({ from, wire }) => from === runtimeCall?.to && wire === 'syscall');
+  return [sent, onward, runtimeCall, connection].map((request) => ({
+    request: observedAll([request]),
+    response: observedAll(hops.filter(({ from, to }) => from === request?.to && to === request.from)),
+  }));
+}
+
+/** The trace has no local connection, so these cite the data that kubectl passes on. */
+function drawLocalTrails(
+  sketch: Sketch,
+  request: string,
+  response: string,
+  colour: string,
+  section: Section | undefined,
+): void {
   const [program, client] = [sketch.rectOf('program'), sketch.rectOf('client')];
   const [top, bottom] = [bottomOf(program), client.y];
   for (const [i, verb] of [request, response].entries()) {
     const x = lerp(client.x, rightOf(client), i === 0 ? 0.06 : 0.56);
     const points = [point(x, top), point(x, bottom)];
+    const evidence = i === 0 ? section?.request : section?.response;
+    if (evidence === undefined) continue;
     sketch.trail(`local:${i}`, i === 0 ? points : points.toReversed(), {
       verb,
+      evidence,
       colour: i === 0 ? REQUEST_COLOUR : colour,
       index: i * 2,
       count: 3,
@@ -227,6 +254,7 @@ export const tunnelPicture: Picture = (exchange, command, t) => {
   const isRefused = hops.some(({ verb }) => verb === 'ECONNREFUSED');
   const terminal = terminalOf(exchange, command, t, relay.colour);
   const colour = status ? relay.colour : TONES.bad;
+  const sections = tunnelSectionsOf(sent, hops, relay);
   const failure = isRefused ? 'stream.portClosed' : 'stream.noReply';
   const why = isService(forward.origin) ? 'stream.bypass' : 'stream.tunnel';
   return [
@@ -243,6 +271,7 @@ export const tunnelPicture: Picture = (exchange, command, t) => {
         });
         drawTunnel(sketch, relay, t, forward, localBox(program, forward, t, sketch), {
           colour,
+          sections,
           fails: status === undefined,
           request: { verb: t('replay.stream.tunnel'), index: 1, count: 3 },
           response: { verb: '', index: 2, count: 3 },
@@ -252,6 +281,7 @@ export const tunnelPicture: Picture = (exchange, command, t) => {
           elide(sent.label.split(' ')[0] ?? '', 7),
           status ?? t('replay.stream.error'),
           colour,
+          sections[0],
         );
       },
     },
@@ -273,9 +303,13 @@ export const proxyPicture: Picture = (exchange, command, t) => {
   const colour = pod && receiver ? cluster.colourOf(pod) : TONES.bad;
   const terminal = terminalOf(exchange, command, t, colour);
   const why = isService(record) ? 'stream.proxyService' : 'stream.proxy';
+  const atUs = answeredAtUs(exchange, command);
+  const toNode = sectionOf(trace, onward, atUs);
+  const replies = trace.byExchange(onward.id).filter(({ from }) => from === receiver?.to);
+  const toPod = receiver ? { request: observed(receiver), response: observedAll(replies) } : toNode;
   return [
     {
-      atUs: answeredAtUs(exchange, command),
+      atUs,
       chapter: 'stream',
       ...(receiver ? caption('stream.proxy', why) : caption('stream.proxyFailed', 'stream.proxyFailed')),
       subjects: [key],
@@ -292,7 +326,7 @@ export const proxyPicture: Picture = (exchange, command, t) => {
           records: record ? [record] : [],
           content: pod
             ? portContent(pod, cluster, sketch, rooms, ...unused)
-            : emptyBlock(podId(key), 'Pod', scale, { width: rooms.content }),
+            : emptyBlock(podId(key), 'Pod', scale, { width: rooms.content, evidence: observed(onward) }),
           stations: [
             {
               id: 'address',
@@ -305,6 +339,7 @@ export const proxyPicture: Picture = (exchange, command, t) => {
             colour,
             isTube: false,
             target: podId(key),
+            sections: [sectionOf(trace, request, atUs), toNode, toPod],
             fails: !receiver,
             ...legsOf(request.verb, false, call.code > 0 && String(call.code)),
           },

@@ -1,5 +1,9 @@
 /** `kubectl logs`: the kubelet reads the file that the runtime writes. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { citeNodes } from '../parts/places.ts';
+import { relaySectionsOf } from './sections.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
+import { allOf, counted, type Evidence, observedAll, stateOf } from '../../../protocol/evidence.ts';
 import { type Box, column, firstFitting, row, text } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../diagram/geometry.ts';
 import { clipText } from '../../diagram/measure-text.ts';
@@ -63,6 +67,12 @@ function fileNameOf({ pod: { status }, call: { query } }: Stream): string {
   return `${Math.max(0, (own?.restartCount ?? 0) - Number(isEarlier))}.log`;
 }
 
+/** What the kubelet has read from the file. */
+function citeFile(stream: Stream): Evidence | undefined {
+  const { request, response } = relaySectionsOf(stream, endedAtUs(stream)).at(-1) ?? {};
+  return response ?? request;
+}
+
 function fileBox(stream: Stream, { lines }: Terminal, { scale, isNarrow }: Sketch, width: number): Box {
   const style = { size: scale.label, colour: inkOf(stream.colour), isMono: true, isBold: true };
   const [room, rowsMax] = [
@@ -78,6 +88,7 @@ function fileBox(stream: Stream, { lines }: Terminal, { scale, isNarrow }: Sketc
   return column(
     {
       id: FILE_ID,
+      evidence: citeFile(stream),
       gap: 2,
       padding: [scale.gap, scale.padding],
       paint: sheetSurface(QUIET, 0.06),
@@ -114,6 +125,9 @@ function fileShot(stream: Stream): Shot {
   const containers = [...new Set(exchange.calls.flatMap(({ query }) => query.get('container') ?? []))];
   const all = pod.spec.containers.length + (pod.spec.initContainers?.length ?? 0);
   const params = { name: containers.join(', '), n: containers.length, all };
+  // The runtime keeps the log of each container that it runs.
+  const evidence =
+    stream.runtimeCall && allOf(citePod(pod).evidence, stateOf(stream.runtimeCall.to, cluster.us));
   const note = all > 1 ? t('replay.stream.container', params) : undefined;
   return {
     atUs: endedAtUs(stream),
@@ -144,12 +158,18 @@ function fileShot(stream: Stream): Shot {
         path: {
           colour,
           isTube: true,
+          sections: relaySectionsOf(stream, endedAtUs(stream)),
           target: FILE_ID,
           ...legsOf(false, t('replay.stream.read'), t('replay.stream.lines')),
         },
       });
-      connect(sketch, podId(key), 'runtime', { colour, verb: 'stdout, stderr', span: [0.24, 0.3] });
-      connect(sketch, 'runtime', FILE_ID, { colour, verb: t('replay.stream.writes'), span: [0.28, 0.34] });
+      connect(sketch, podId(key), 'runtime', { colour, evidence, verb: 'stdout, stderr', span: [0.24, 0.3] });
+      connect(sketch, 'runtime', FILE_ID, {
+        colour,
+        evidence,
+        verb: t('replay.stream.writes'),
+        span: [0.28, 0.34],
+      });
     },
   };
 }
@@ -173,7 +193,11 @@ function nodeRow(own: readonly Stream[], { scale, isNarrow }: Sketch, width: num
       ),
       stream.outcome === 'reached'
         ? row(
-            { padding: [scale.gap, scale.padding], paint: sheetSurface(QUIET, 0.06) },
+            {
+              padding: [scale.gap, scale.padding],
+              paint: sheetSurface(QUIET, 0.06),
+              evidence: citeFile(stream),
+            },
             code(fileNameOf(stream), scale.label, SECONDARY),
           )
         : noteBox({ text: t('replay.stream.error'), tone: 'bad' }, scale.label),
@@ -185,12 +209,14 @@ function nodeRow(own: readonly Stream[], { scale, isNarrow }: Sketch, width: num
       { gap: scale.gap },
       { ...stationBox(kubeletOf(first), { ...scale, subject: scale.label }), id: `kubelet:${node}` },
       nodeTitle(node, scale.label, { lettersMax: 10 }),
-      own.length > shown.length &&
-        word(
+      own.length > shown.length && {
+        evidence: counted(own.slice(shown.length).map(({ pod }) => citePod(pod))),
+        ...word(
           isNarrow ? `+${own.length - 1}` : t('form.pods.more', { n: own.length - shown.length }),
           scale.label,
           SECONDARY,
         ),
+      },
     ),
     ...shown.map(podRow),
   );
@@ -204,8 +230,14 @@ function fanShot(streams: readonly Stream[]): Shot {
   const colour = streams.every((one) => one.colour === first.colour) ? first.colour : SECONDARY;
   const byNode = [...groupBy(streams, ({ node }) => node)].toSorted(([a], [b]) => a.localeCompare(b));
   const [shown, terminal] = [byNode.slice(0, NODES_MAX), logTerminalOf({ ...first, colour })];
+  const section = {
+    request: observedAll(exchange.calls.map(({ request }) => request)),
+    response: observedAll(exchange.calls.map(({ response }) => response)),
+  };
+  const hidden = byNode.slice(NODES_MAX).map(([node]) => node);
   return {
-    atUs: answeredAtUs(exchange, command),
+    atUs: Math.max(answeredAtUs(exchange, command), ...streams.map(endedAtUs)),
+    evidence: [counted(streams.map(({ pod }) => citePod(pod)))],
     chapter: 'stream',
     ...caption('stream.logs', 'stream.logs', { n: streams.length }),
     subjects: [first.key],
@@ -214,8 +246,10 @@ function fanShot(streams: readonly Stream[]): Shot {
       const nodes = column(
         { gap: scale.gap, grow: 1, justify: 'centre' },
         ...shown.map(([, own]) => nodeRow(own, sketch, rooms.content, streams.length <= NODES_MAX)),
-        byNode.length > shown.length &&
-          word(t('replay.moreNodes', { n: byNode.length - shown.length }), scale.label),
+        hidden.length > 0 && {
+          ...word(t('replay.moreNodes', { n: hidden.length }), scale.label),
+          evidence: counted(citeNodes(cluster, hidden)),
+        },
       );
       const lane = drawStage(sketch, {
         cluster,
@@ -230,13 +264,14 @@ function fanShot(streams: readonly Stream[]): Shot {
         path: {
           colour,
           isTube: false,
+          sections: [section],
           request: { verb: `log ×${exchange.calls.length}`, index: 0, count: 2 },
           response: { verb: t('replay.stream.lines'), index: 1, count: 2 },
         },
       });
       const gates = sketch.labels.find(({ id }) => id === 'gates')?.rect ?? sketch.rectOf('apiserver');
       const { x } = centreOf(sketch.rectOf('outlet'));
-      for (const [node] of shown) {
+      for (const [node, own] of shown) {
         const kubelet = sketch.rectOf(`kubelet:${node}`);
         const { y } = centreOf(kubelet);
         const start = isNarrow
@@ -245,7 +280,7 @@ function fanShot(streams: readonly Stream[]): Shot {
         sketch.wire(`branch:${nodeId(node)}`, [...start, point(kubelet.x, y)], {
           colour: INK,
           width: 3,
-          hasArrow: true,
+          evidence: observedAll(own.map(({ onward }) => onward)),
           span: spanOf(1, 4),
         });
       }

@@ -2,6 +2,9 @@
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
+import type { Section } from './sections.ts';
+import { citeReports } from '../command/call-evidence.ts';
+import { observed, observedAll } from '../../../protocol/evidence.ts';
 import type { IngressBackend } from '../../../protocol/addons/ingress.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import { resultsOf } from '../../../protocol/program-call.ts';
@@ -50,6 +53,7 @@ interface Connection {
   readonly method: string;
   readonly status: string;
   readonly isRefused: boolean;
+  readonly sections: readonly Section[];
 }
 
 const nodeOf = (hop: HopEvent | undefined): string => hop?.to.split('/')[1] ?? '';
@@ -108,6 +112,30 @@ function replyOf(hops: readonly HopEvent[]): Pick<Connection, 'status' | 'isRefu
   return { status, isRefused: ![status, 'SYN-ACK'].includes(reply) };
 }
 
+/** To the entry, a proxy, the last node's kernel and the Pod. `received` are the requests that reached a program. */
+function sectionsOf(hops: readonly HopEvent[], received: readonly HopEvent[]): readonly Section[] {
+  const outer = {
+    request: observedAll(hops.filter(({ from }) => from === CLIENTS)),
+    response: observedAll([hops.findLast(({ to }) => to === CLIENTS)]),
+  };
+  const first = received[0];
+  const last = received.at(-1);
+  // The kernel itself refuses a connection that no program gets.
+  if (first === undefined || last === undefined) return [outer, outer, { request: outer.request }];
+  const replyTo = ({ to }: HopEvent) =>
+    hops.findLast(({ from, verb }) => from === to && /^\d{3}$/.test(verb));
+  const programOf = (hop: HopEvent): Section => ({
+    request: observed(hop),
+    response: observedAll([replyTo(hop)]),
+  });
+  const reply = replyTo(last);
+  const kernel = {
+    request: observedAll([hops.find(({ id }) => id === last.cause)]),
+    response: observedAll([hops.find(({ cause }) => cause === reply?.id)]),
+  };
+  return [outer, ...(first === last ? [] : [programOf(first)]), kernel, programOf(last)];
+}
+
 function connectionOf(exchange: Exchange, command: Command): Connection {
   const [{ trace, prompt }, hops] = [command, journeyOf(exchange, command)];
   const cluster = clusterAt(trace, hops[0]?.atUs ?? prompt.atUs);
@@ -132,6 +160,11 @@ function connectionOf(exchange: Exchange, command: Command): Connection {
     isController: last !== undefined && trace.dynamicComponents.kindAt(last.to, last.atUs) === 'ingress',
     method: first?.verb ?? 'TCP',
     ...replyOf(hops),
+    // Without a route there is no packet, and only the program reports its attempt.
+    sections:
+      hops.length > 0
+        ? sectionsOf(hops, received)
+        : [{ request: citeReports(command, exchange.run, answeredAtUs(exchange, command)) }],
   };
 }
 
@@ -155,6 +188,7 @@ function outsideOf(
       ? [
           {
             id: podId(proxy),
+            evidence: cluster.evidenceOf(proxy),
             symbol: 'swap',
             name: elide(name, 13),
             note: t('replay.stream.proxyPod'),
@@ -236,6 +270,7 @@ export const networkPicture: Picture = (exchange, command, t) => {
       chapter: 'answer',
       ...caption(...captionOf(connection), { address, node: connection.entry }),
       subjects: pod ? [key] : [],
+      evidence: connection.service ? [cluster.evidenceOf(connection.service.key)] : [],
       draw(sketch) {
         const rooms = roomsOf(sketch, through.length > 1 ? 20 : 12.5, 0.55);
         drawStage(sketch, {
@@ -250,6 +285,7 @@ export const networkPicture: Picture = (exchange, command, t) => {
           path: {
             colour,
             isTube: false,
+            sections: connection.sections,
             target: node === '' ? undefined : target,
             fails: pod === undefined,
             ...legsOf(method, false, status || (isRefused && t('replay.stream.refused'))),

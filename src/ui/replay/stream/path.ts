@@ -1,4 +1,6 @@
 /** Draws a connection along the lane of a stage: its tube, its stations, and what flows in each direction. */
+import type { Evidence } from '../../../protocol/evidence.ts';
+import type { Section } from './sections.ts';
 import { type Box, row } from '../../diagram/box.ts';
 import {
   bottomOf,
@@ -28,6 +30,8 @@ export interface Path {
   readonly colour: string;
   /** The connection stays open. */
   readonly isTube: boolean;
+  /** From the client on: one up to kube-apiserver and each station, and one up to the target or the dead end. */
+  readonly sections: readonly Section[];
   readonly request?: Leg | undefined;
   /** Between the last station and the target. */
   readonly inner?: Leg | undefined;
@@ -47,9 +51,12 @@ export interface Stop {
   readonly id: string;
   readonly box: Box;
   readonly at: Point;
+  /** The index of the section that leads to it. All gates share one. */
+  readonly section: number;
 }
 
 type Span = readonly [number, number];
+type Label = 'request' | 'inner' | 'response';
 
 const spanOfLeg = ({ index, count }: Turn): Span => spanOf(index, count);
 const partOf = ([from, to]: Span, i: number, n: number): Span => [
@@ -96,6 +103,7 @@ function piecesOf(
 function drawFlows(
   sketch: Sketch,
   { request, inner, response, colour, target, last }: Path,
+  sections: readonly (Section | undefined)[],
   piecesAt: (offset: number) => readonly (readonly Point[])[],
 ): void {
   const spread = request && response ? tubeWidthOf(sketch) / 5 + 1 : 0;
@@ -103,36 +111,51 @@ function drawFlows(
     const pieces = piecesAt(isBack ? spread : -spread);
     const own = target !== undefined && isBack !== Boolean(request) ? inner : last;
     const shared = pieces.length - (own ? 1 : 0);
-    for (const [i, points] of pieces.entries())
+    for (const [i, points] of pieces.entries()) {
+      const evidence = sections[i]?.[isBack ? 'response' : 'request'];
+      if (evidence === undefined) continue;
       sketch.wire(
         i === pieces.length - 1 ? `inner:${name}` : `flow:${name}:${i}`,
         isBack ? points.toReversed() : points,
         {
           colour: isBack ? colour : REQUEST_COLOUR,
           width: 3,
-          hasArrow: true,
+          evidence,
           span:
             own && i === shared
               ? spanOfLeg(own)
               : partOf(spanOfLeg(leg), isBack ? shared - 1 - i : i, shared),
         },
       );
+    }
   };
   if (request) flow('request', request, false);
   if (response) flow('response', response, true);
 }
 
-function drawVerbs(sketch: Sketch, path: Path, lane: number, end: Point | undefined): void {
+function drawVerbs(
+  sketch: Sketch,
+  path: Path,
+  sections: readonly (Section | undefined)[],
+  lane: number,
+  end: Point | undefined,
+): void {
   const { isNarrow, scale } = sketch;
   const { request, inner, response, colour } = path;
   const [inlet, clearance] = [centreOf(sketch.rectOf('inlet')), tubeWidthOf(sketch) / 2 + 4];
   let x = lane + clearance + 4;
-  const put = (id: string, leg: Leg, ink: string, at: Point, anchor: Anchor) => {
-    const box = trailLabel(leg.index, leg.verb, ink, scale);
+  const cited: Readonly<Record<Label, Evidence | undefined>> = {
+    request: sections[0]?.request,
+    response: sections[0]?.response,
+    inner: sections.at(-1)?.[request ? 'request' : 'response'],
+  };
+  const put = (id: Label, leg: Leg, ink: string, at: Point, anchor: Anchor) => {
+    if (cited[id] === undefined) return;
+    const box = trailLabel(leg.index, leg.verb, ink, scale, cited[id]);
     sketch.label(id, { ...box, cue: spanOfLeg(leg)[0] }, at, anchor);
     x += box.width + 8;
   };
-  const beside = (id: string, leg: Leg | undefined, ink: string, side: -1 | 1) => {
+  const beside = (id: Label, leg: Leg | undefined, ink: string, side: -1 | 1) => {
     if (!leg?.verb) return;
     if (isNarrow) put(id, leg, ink, point(x, inlet.y), ANCHORS.left);
     else put(id, leg, ink, point(inlet.x, lane + side * clearance), side < 0 ? ANCHORS.bottom : ANCHORS.top);
@@ -177,8 +200,11 @@ export function drawPath(sketch: Sketch, path: Path, lane: number, stops: readon
     const span = path.request && { span: spanOfLeg(path.request) };
     sketch.wires.push(...tubeWires('tube', points, tubeWidthOf(sketch), span));
   }
-  drawFlows(sketch, path, (offset) => piecesOf(sketch, lane, rects, end, { offset, margin }));
+  // One for each piece.
+  const sections = stops.map(({ section }) => path.sections[section]);
+  if (end) sections.push(path.sections[(stops.at(-1)?.section ?? -1) + 1]);
+  drawFlows(sketch, path, sections, (offset) => piecesOf(sketch, lane, rects, end, { offset, margin }));
   for (const { id, box, at } of stops) sketch.label(id, box, at);
   if (mark && end) sketch.label('port', mark, end);
-  drawVerbs(sketch, path, lane, end);
+  drawVerbs(sketch, path, sections, lane, end);
 }

@@ -2,6 +2,8 @@
 import { keyOf, type KubeObject } from '../../../kube/json/value.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
+import { type Evidence, stored } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
@@ -61,12 +63,18 @@ export interface Station {
   readonly name: string;
   readonly note?: string;
   readonly isBroken?: boolean;
+  /** Of a station that is a Pod. */
+  readonly evidence?: Evidence;
 }
 
-export function stationBox({ symbol, name, note, isBroken }: Station, { subject, label }: Scale): Box {
+export function stationBox(
+  { symbol, name, note, isBroken, evidence }: Station,
+  { subject, label }: Scale,
+): Box {
   const size = (subject + label) / 2;
   return row(
     {
+      evidence,
       gap: 5,
       padding: [3, size * 0.55],
       height: size * 2.1,
@@ -111,7 +119,7 @@ export function smallRecord(
   const start = clipped(field, size, room, SECONDARY);
   return column(
     {
-      ...recordShape(key, { colour, role: 'context' }),
+      ...recordShape(key, { colour, role: 'context', evidence: stored(key, object) }),
       target: { kind: 'record', id: key, label: `${object.metadata.name} (${object.kind})` },
       padding: [gap, gap + 2],
       gap: 2,
@@ -150,7 +158,7 @@ export function podBox(pod: Pod, cluster: Snapshot, scale: Scale, { note, ...opt
   const size = nameSizeOf(pod, room, scale);
   return closedPod(
     key,
-    look,
+    { ...look, ...citePod(pod) },
     { target: podTarget(key), padding: [scale.gap, scale.padding], height: scale.subject * 2.3, ...options },
     code(fittedName(pod, room, size), size, podInk(look)),
     second !== undefined && clipped(second, scale.label, room, podInk(look), true),

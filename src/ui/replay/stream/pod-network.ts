@@ -1,4 +1,5 @@
 /** The boxes below a Pod that sends a request: CoreDNS, the rule of a Service, and what the request meets. */
+import { absent, allOf, stateOf, stored } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row } from '../../diagram/box.ts';
 import { clipText } from '../../diagram/measure-text.ts';
 import { panel, titleRow } from '../../forms/parts/panels.ts';
@@ -35,11 +36,15 @@ function missingBox(
     namespace,
     names: names.slice(0, 3).join(', '),
   });
+  const evidence = absent(`services/${namespace}/${name}`, cluster.us);
   return column(
     { gap: 2 },
-    recordCard(absentRecord('services', 'Service', name), MISSING, { width, size: scale.label, scale }, [
-      field,
-    ]),
+    recordCard(
+      absentRecord('services', 'Service', name, evidence),
+      MISSING,
+      { width, size: scale.label, scale },
+      [field],
+    ),
     linesBox(
       names.length > 3 ? `${others} …` : others,
       width,
@@ -56,7 +61,7 @@ export function dnsBox(lookup: Lookup, request: PodRequest, width: number, scale
     scale.label,
   );
   return panel(
-    { id: DNS_ID, width },
+    { id: DNS_ID, width, evidence: lookup.evidence },
     scale,
     titleRow('dns', 'CoreDNS', scale, row({ grow: 1 }), result),
     codeLines(name, scale.label, inner, 2),
@@ -66,7 +71,7 @@ export function dnsBox(lookup: Lookup, request: PodRequest, width: number, scale
 
 /** Packets pass the kernel's rules, and never the Service's record. */
 export function ruleBox(
-  { service, destination }: Delivery,
+  { service, destination, first }: Delivery,
   width: number,
   scale: Scale,
   t: Translate,
@@ -78,6 +83,7 @@ export function ruleBox(
     column(
       {
         id: RULE_ID,
+        evidence: allOf(stateOf(first.to, first.dueAtUs), stored(service.key, service.object)),
         width,
         padding: [3, scale.gap],
         align: 'centre',
@@ -108,7 +114,7 @@ export function targetBox(
   const [failure, inner] = [failureOf(delivery, t), width - 2 * scale.padding];
   const address = { address: newDestination, node: serverNode };
   return column(
-    { id: TARGET_ID, width, gap: 4 },
+    { id: TARGET_ID, width, gap: 4, evidence: delivery.evidence },
     failure !== '' &&
       column(
         {

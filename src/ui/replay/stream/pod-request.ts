@@ -1,6 +1,7 @@
 /** The first request that a program in a Pod sends: its DNS lookup, and where its connection ends. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { allOf, type Cited, type Evidence, observed } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { policiesOf, servicePortFor } from '../../forms/network/kernel-tables.ts';
@@ -18,7 +19,9 @@ import { nodeEntryPointsAt } from '../../trace/traffic/services.ts';
 import { clusterAt } from '../parts/places.ts';
 import { podAt } from './relay.ts';
 
-export interface Lookup {
+/** It cites the query, its answer, and the Service that has the name. */
+export interface Lookup extends Cited {
+  readonly query: HopEvent;
   readonly name: string;
   /** An address or a response code. Empty without a response. */
   readonly answer: string;
@@ -32,6 +35,8 @@ export interface Delivery extends Connection {
   readonly pod: Pod | undefined;
   /** The names of the NetworkPolicies that isolate either end, if the packet was dropped. */
   readonly policies: readonly string[];
+  /** The connection's ends, and those policies. */
+  readonly evidence: Evidence;
 }
 
 /** It has a lookup, a delivery or both. */
@@ -47,13 +52,18 @@ const SERVICE_NAME = /^([^.]+)\.([^.]+)\.svc\.cluster\.local$/;
 
 function lookupOf(query: HopEvent, cluster: Snapshot): Lookup {
   const name = query.label.replace(/\.$/, '');
-  const answer = dnsAnswerOf(cluster.trace, connectionOf(cluster.trace, query));
+  const connection = connectionOf(cluster.trace, query);
+  const answer = dnsAnswerOf(cluster.trace, connection);
   const [, service = '', namespace = ''] = SERVICE_NAME.exec(name) ?? [];
   const isMissing =
     answer === 'NXDOMAIN' &&
     cluster.get(`namespaces/${namespace}`) !== undefined &&
     cluster.get(`services/${namespace}/${service}`) === undefined;
+  const key = `services/${namespace}/${service}`;
+  const named = cluster.get(key) ? [cluster.evidenceOf(key)] : [];
   return {
+    query,
+    evidence: allOf(observed(query, connection.answer), ...named),
     name,
     answer,
     isFound: /^(?:\d|NOERROR)/.test(answer),
@@ -68,15 +78,19 @@ function deliveryOf(first: HopEvent, cluster: Snapshot): Delivery {
   const isNode = nodeEntryPointsAt(trace, atUs).some(({ address }) => address === addressOf(destination));
   const { key = '' } = servicePortFor(trace, destination, isNode, atUs) ?? {};
   const object = cluster.get(key);
-  const policies = [
-    ...policiesOf(trace, server, 'Ingress', atUs),
-    ...policiesOf(trace, client, 'Egress', atUs),
-  ];
+  const isolating = (pod: string, direction: 'Ingress' | 'Egress') =>
+    policiesOf(trace, pod, direction, atUs).map(({ name }) => ({
+      name,
+      evidence: cluster.evidenceOf(`networkpolicies.networking.k8s.io/${pod.split('/')[1]}/${name}`),
+    }));
+  const policies =
+    outcome === 'dropped' ? [...isolating(server, 'Ingress'), ...isolating(client, 'Egress')] : [];
   return {
     ...connection,
     service: object && { key, object },
     pod: podAt(trace, server, atUs),
-    policies: outcome === 'dropped' ? [...new Set(policies.map(({ name }) => name))] : [],
+    policies: [...new Set(policies.map(({ name }) => name))],
+    evidence: allOf(observed(first, connection.answer), ...policies.map(({ evidence }) => evidence)),
   };
 }
 

@@ -2,6 +2,8 @@
  * A program in a Pod, on one picture: the terminal and the control plane that start it and carry its output, and below
  * its node the way of its request. It has no layout for phones.
  */
+import type { Pod } from '../../../kube/types/pod.ts';
+import { allOf, deleted, type Evidence, observed, observedAll, stored } from '../../../protocol/evidence.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
 import { bottomOf, centreOf, type Point, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
 import { apiserverPanel, etcdPanel, nodePanel } from '../../forms/parts/panels.ts';
@@ -31,19 +33,29 @@ const [FLOOR_PADDING, RISE, OUTLET, RULE_GAP] = [6, 14, 26, 22];
 const NODE_WIDTH_MIN = 270;
 const TERMINAL_WIDTH_MIN = 220;
 
-function turnsOf({ life, request }: PodRun): readonly Turn[] {
+const joined = (...all: readonly (Evidence | undefined)[]): Evidence | undefined => {
+  const [first, ...rest] = all.filter((one) => one !== undefined);
+  return first && allOf(first, ...rest);
+};
+
+/** The turns that have a message, in their order. */
+function turnsOf({ lifecycle, request, sections }: PodRun): ReadonlyMap<Turn, Evidence> {
   const { lookup, delivery } = request ?? {};
-  const turns = [
-    'request',
-    'start',
-    lookup && 'lookup',
-    delivery && 'send',
-    delivery?.outcome === 'answered' && 'reply',
-    'output',
-    life === 'deleted' && 'delete',
+  const [server, kubelet, runtime] = sections;
+  const turns: readonly (readonly [Turn, Evidence | undefined])[] = [
+    ['request', lifecycle ? observedAll([lifecycle.create]) : joined(server?.request, kubelet?.request)],
+    ['start', lifecycle ? observedAll([lifecycle.start]) : runtime?.request],
+    ['lookup', observedAll([lookup?.query])],
+    ['send', observedAll([delivery?.first])],
+    ['reply', delivery?.outcome === 'answered' ? observedAll([delivery.answer]) : undefined],
+    ['output', joined(runtime?.response, kubelet?.response, server?.response)],
+    ['delete', observedAll([lifecycle?.delete])],
   ];
-  return turns.filter(Boolean) as Turn[];
+  return new Map(turns.flatMap(([turn, evidence]) => (evidence ? [[turn, evidence] as const] : [])));
 }
+
+const citeVersion = (key: string, pod: Pod, life: PodRun['life']): Evidence =>
+  life === 'deleted' ? deleted(key, pod) : stored(key, pod);
 
 function recordBox({ key, pod, colour, life, node, t }: PodRun, width: number, scale: Scale): Box {
   const [look, inner] = [
@@ -52,7 +64,12 @@ function recordBox({ key, pod, colour, life, node, t }: PodRun, width: number, s
   ];
   const state = life === 'existing' ? `nodeName ${node}` : (objectStatus(pod)?.word ?? '');
   return column(
-    { ...recordShape(key, look), padding: scale.gap, grow: 1, justify: 'centre' },
+    {
+      ...recordShape(key, { ...look, evidence: citeVersion(key, pod, life) }),
+      padding: scale.gap,
+      grow: 1,
+      justify: 'centre',
+    },
     word('Pod', scale.label, SECONDARY),
     recordName({ ...look, name: fittedName(pod, inner, scale.label) }, scale.label),
     clipped(life === 'deleted' ? t('stage.gone') : state, scale.label, inner, INK, true),
@@ -68,7 +85,7 @@ function podBox({ key, pod, colour, life, argv, exitCode, t }: PodRun, width: nu
   } as const;
   return column(
     {
-      ...openPodShape(key, colour, life !== 'deleted'),
+      ...openPodShape({ key, evidence: citeVersion(key, pod, life) }, colour, life !== 'deleted'),
       gap: 3,
       padding: [scale.gap, scale.padding],
       justify: 'centre',
@@ -93,15 +110,16 @@ function trailOf(sketch: Sketch, run: PodRun) {
     colour: string,
     label?: readonly [string, Point, (typeof ANCHORS)[keyof typeof ANCHORS]?],
   ) => {
-    const index = turns.indexOf(turn);
-    if (index < 0) return;
-    const span = spanOf(index, turns.length);
-    sketch.wire(`trail:${turn}${label ? '' : ':inner'}`, points, { colour, width: 3, hasArrow: true, span });
+    const evidence = turns.get(turn);
+    if (evidence === undefined) return;
+    const index = [...turns.keys()].indexOf(turn);
+    const span = spanOf(index, turns.size);
+    sketch.wire(`trail:${turn}${label ? '' : ':inner'}`, points, { colour, width: 3, evidence, span });
     if (label === undefined) return;
     const [verb, at, anchor] = label;
     sketch.label(
       `trail:${turn}`,
-      { ...trailLabel(index, verb, colour, sketch.scale), cue: span[0] },
+      { ...trailLabel(index, verb, colour, sketch.scale, evidence), cue: span[0] },
       at,
       anchor,
     );
@@ -121,13 +139,13 @@ function drawControl(sketch: Sketch, run: PodRun, pod: Rect, y: number): void {
       : [point(up, there), point(up, bottomOf(sketch.rectOf('etcd')))];
   const verb = life === 'existing' ? 'exec' : 'create';
   trail('request', [point(from, there), ...onward], INK, [verb, point(inlet, there - 6), ANCHORS.bottom]);
-  if (life !== 'existing')
+  if (run.lifecycle?.watch)
     sketch.wire('watch', [point(up + 8, there), point(pod.x, there)], {
       colour: INK,
       width: 3,
-      hasArrow: true,
+      evidence: observed(run.lifecycle.watch),
       isDotted: true,
-      span: spanOf(1, turnsOf(run).length),
+      span: spanOf(1, turnsOf(run).size),
     });
   const [out, start] = [pod.x + 14, pod.x + 32];
   const work = t(life === 'existing' ? 'replay.stream.run' : 'replay.outcome.start');

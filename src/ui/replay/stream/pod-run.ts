@@ -1,5 +1,8 @@
 /** A program that runs in a Pod for the user's terminal, and what its picture says. */
 import type { Pod } from '../../../kube/types/pod.ts';
+import { nextHop } from '../../trace/hop-search.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import { relaySectionsOf, type Section } from './sections.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -10,6 +13,9 @@ import { type StreamTerminal, terminalOf, withPrompt } from './output.ts';
 import { podAt, type Relay, relayOf } from './relay.ts';
 import { type Delivery, type Lookup, type PodRequest, podRequestOf } from './pod-request.ts';
 
+/** The messages that create a new Pod, bring it to its kubelet, start it and delete it. */
+type Lifecycle = Readonly<Record<'create' | 'watch' | 'start' | 'delete', HopEvent | undefined>>;
+
 export interface PodRun extends Relay {
   readonly t: Translate;
   readonly terminal: StreamTerminal;
@@ -19,12 +25,33 @@ export interface PodRun extends Relay {
   readonly exitCode: number | undefined;
   /** The command has created the Pod, and may have deleted it again. */
   readonly life: 'existing' | 'created' | 'deleted';
+  readonly lifecycle?: Lifecycle;
+  /** Of the stream that carries its output. */
+  readonly sections: readonly Section[];
   readonly request: PodRequest | undefined;
 }
 
 function exitCodeOf({ status }: Pod): number | undefined {
   const { state, lastState } = status?.containerStatuses?.[0] ?? {};
   return (state?.terminated ?? lastState?.terminated)?.exitCode;
+}
+
+function lifecycleOf(
+  creation: Write,
+  writes: readonly Write[],
+  { node, cluster }: Relay,
+  endUs: number,
+): Lifecycle {
+  const { key, event, request } = creation;
+  const next = (test: (hop: HopEvent) => boolean) =>
+    nextHop(cluster.trace, event, endUs, (hop) => hop.subject === key && test(hop));
+  const later = writes.slice(writes.indexOf(creation));
+  return {
+    create: request,
+    watch: next(({ to, verb }) => to === `kubelet/${node}` && verb === 'ADDED'),
+    start: next(({ verb }) => verb === 'StartContainer'),
+    delete: later.find((one) => one.isOwn && one.key === key && one.request.verb === 'DELETE')?.request,
+  };
 }
 
 /** Undefined unless the command writes nothing but new Pods, and then reads the output of one. */
@@ -45,12 +72,16 @@ export function newPodRunOf(
   );
   const [exchange] = streams;
   const relay = streams
-    .flatMap(({ calls }) => calls.flatMap(({ onward }) => relayOf(trace, onward) ?? []))
+    .flatMap(({ calls }) => calls)
+    .flatMap((call) => {
+      const own = relayOf(trace, call.onward);
+      return own ? { ...own, call } : [];
+    })
     .findLast(({ key, outcome }) => key === created?.key && outcome === 'reached');
   if (!created || !exchange || !relay) return undefined;
   const { key, colour } = relay;
   // A loop may create several Pods of one name. The last is drawn.
-  const startUs = (writes.findLast((one) => one.key === key && !one.before) ?? created).event.atUs;
+  const creation = writes.findLast((one) => one.key === key && !one.before) ?? created;
   const pod = podAt(trace, key, endUs) as Pod;
   const { command: program = [], args = [] } = pod.spec.containers[0] ?? {};
   const printed = terminalOf(exchange, command, t, colour);
@@ -62,7 +93,9 @@ export function newPodRunOf(
     argv: [...program, ...args],
     exitCode: exitCodeOf(pod),
     life: trace.objectAt(key, endUs)?.object ? 'created' : 'deleted',
-    request: podRequestOf(trace, key, [startUs, endUs]),
+    lifecycle: lifecycleOf(creation, writes, relay, endUs),
+    sections: relaySectionsOf(relay, endUs),
+    request: podRequestOf(trace, key, [creation.event.atUs, endUs]),
   };
 }
 

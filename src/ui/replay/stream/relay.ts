@@ -20,6 +20,9 @@ export interface Relay {
   readonly colour: string;
   readonly node: string;
   readonly runtime: string;
+  /** kube-apiserver's message to the kubelet, and the kubelet's to the runtime. */
+  readonly onward: HopEvent;
+  readonly runtimeCall: HopEvent | undefined;
   /** `refused` is the kubelet's own error, and `failed` is the runtime's. */
   readonly outcome: 'unreachable' | 'refused' | 'failed' | 'reached';
 }
@@ -52,6 +55,8 @@ export function relayOf(trace: TraceWindow, onward: HopEvent | undefined): Relay
     colour: cluster.colourOf(pod),
     node: pod.spec.nodeName ?? '',
     runtime: call?.to.split('/')[0] ?? 'containerd',
+    onward,
+    runtimeCall: call,
     outcome: call ? answered : unanswered,
   };
 }

@@ -1,4 +1,8 @@
 /** The clicks that logs, exec and port-forward have in common: finding the kubelet, and failing there. */
+import { relaySectionsOf } from './sections.ts';
+import { etcdMessageBehind } from '../command/call-evidence.ts';
+import { citePod } from '../../cluster-model/pods/pod-evidence.ts';
+import { allOf, counted, observed, observedAll } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../diagram/geometry.ts';
 import { elide } from '../../diagram/measure-text.ts';
@@ -49,7 +53,7 @@ function podRecord({ key, pod, colour, node }: Stream, { scale, isNarrow }: Sket
   const subject = nameSizeOf(pod, room, scale);
   return column(
     {
-      ...recordShape(key, { colour }),
+      ...recordShape(key, { colour, ...citePod(pod) }),
       target: { kind: 'record', id: key, label: `${pod.metadata.name} (Pod)` },
       width,
       gap: isNarrow ? scale.gap : scale.gap * 2,
@@ -80,7 +84,12 @@ function unpickedBox({ exchange, key, cluster, t }: Stream, { scale }: Sketch, w
     .slice(0, 2)
     .map((pod) => code(fittedName(pod, width - 2 * scale.padding, size), size, SECONDARY));
   const title = word(t('replay.stream.unpicked', { n: others.length }), size, SECONDARY);
-  return others.length > 0 && unusedBox('unpicked', scale, title, ...names);
+  return (
+    others.length > 0 && {
+      ...unusedBox('unpicked', scale, title, ...names),
+      evidence: counted(others.map(citePod)),
+    }
+  );
 }
 
 function openEtcd(stream: Stream, sketch: Sketch, width: number): Box {
@@ -107,20 +116,26 @@ function openEtcd(stream: Stream, sketch: Sketch, width: number): Box {
   );
 }
 
-function drawLookup(sketch: Sketch, { colour, t }: Stream, lane: number): void {
+function drawLookup(sketch: Sketch, { colour, pod, onward, cluster, t }: Stream, lane: number): void {
   const { scale, isNarrow } = sketch;
   const [value, rise, etcd] = [sketch.rectOf('node-name'), sketch.rectOf('rise'), sketch.rectOf('etcd')];
   const [verb, x] = [
     t('replay.stream.readNode'),
     isNarrow ? rightOf(etcd) - scale.subject : centreOf(value).x,
   ];
-  const width = trailLabel(1, verb, colour, scale).width;
+  const answer = observedAll([etcdMessageBehind(cluster.trace, onward.id)]);
+  const record = citePod(pod).evidence;
+  const evidence = answer ? allOf(answer, record) : record;
+  const width = trailLabel(1, verb, colour, scale, evidence).width;
   sketch.trail(
     'lookup',
     isNarrow ? [point(x, etcd.y), point(x, rise.y)] : [point(x, bottomOf(value)), point(x, lane - 3)],
-    { verb, colour, index: 1, count: 3, at: point(x - width / 2 - 8, centreOf(rise).y) },
+    { verb, colour, evidence, index: 1, count: 3, at: point(x - width / 2 - 8, centreOf(rise).y) },
   );
-  const call = { ...trailLabel(2, t('replay.stream.call'), REQUEST_COLOUR, scale), cue: spanOf(2, 3)[0] };
+  const call = {
+    ...trailLabel(2, t('replay.stream.call'), REQUEST_COLOUR, scale, observed(onward)),
+    cue: spanOf(2, 3)[0],
+  };
   const outlet = centreOf(sketch.rectOf('outlet'));
   if (isNarrow) sketch.label('call', call, point(lane + 10, centreOf(etcd).y), [0, 0.5]);
   else sketch.label('call', call, point(outlet.x, lane - scale.subject - 4), [0.5, 1]);
@@ -170,6 +185,7 @@ export function routeShots(stream: Stream): readonly Shot[] {
       path: {
         colour: stream.colour,
         isTube: false,
+        sections: relaySectionsOf(stream, call.request.dueAtUs),
         request: { verb: verbOf(call), index: 0, count: 3 },
         last: { index: 2, count: 3 },
       },
@@ -231,6 +247,7 @@ export function failureShot(stream: Stream): Shot {
         path: {
           colour: TONES.bad,
           isTube: false,
+          sections: relaySectionsOf(stream, endedAtUs(stream)),
           fails: isUnreachable,
           ...legsOf(verbOf(call), false, call.code > 0 && t('replay.stream.error')),
         },

@@ -2,6 +2,7 @@
  * The places of a stream: the client, the control plane and one open node. One straight lane runs through all three,
  * from left to right, or downward on a phone.
  */
+import { countWord } from '../../shapes/count.ts';
 import { isKubeletUnreachable } from '../../cluster-model/components/part-fault.ts';
 import { APISERVER } from '../../cluster-model/components/topology.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -15,7 +16,7 @@ import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
 import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
-import { foldedBox, isDown, nodeLine, nodeNamesOf } from '../parts/places.ts';
+import { citeNodes, foldedBox, isDown, nodeLine, nodeNamesOf } from '../parts/places.ts';
 import { absencePill, passedGates } from '../parts/trails.ts';
 import { drawPath, type Path, type Stop } from './path.ts';
 import { type ShownRecord, smallRecord, type Station, stationBox } from './pieces.ts';
@@ -106,7 +107,7 @@ function foldedNodes({ cluster, node, rooms, t }: Stage): Box {
   return row(
     { gap: 6, height: FOLDED_HEIGHT, width: rooms.content },
     ...shown.map((name) => ({ ...nodeLine(cluster, name, width, t), grow: 1 })),
-    all.length > shown.length && word(`+${all.length - shown.length}`, FOLDED_SIZE),
+    all.length > shown.length && countWord('+', citeNodes(cluster, all.slice(shown.length)), FOLDED_SIZE),
   );
 }
 
@@ -244,7 +245,7 @@ function namedGates(count: 2 | 3, { t }: Stage, sketch: Sketch, lane: number): r
     const at = point(sketch.rectOf('lane').x + subject * (3 + i * 6), lane);
     const name = word(t(`scene.gate.${gate}`), Math.max(13, label - 1), TONES.good);
     sketch.label(`name:${gate}`, name, point(at.x, lane + label), ANCHORS.top);
-    return { id: `stop:${gate}`, box: gateBox(gate, 'good', label - 2), at };
+    return { id: `stop:${gate}`, box: gateBox(gate, 'good', label - 2), at, section: 0 };
   });
 }
 
@@ -255,7 +256,8 @@ function stopsOf(stage: Stage, sketch: Sketch, lane: number): readonly Stop[] {
     const { x, y } = centreOf(sketch.rectOf(id));
     return isNarrow ? point(lane, y) : point(x, lane);
   };
-  const stopOf = (station: Station): Stop => ({
+  const stopOf = (station: Station, section: number): Stop => ({
+    section,
     id: station.id,
     box: stationBox(station, scale),
     at: centreOf(sketch.rectOf(`place:${station.id}`)),
@@ -264,12 +266,20 @@ function stopsOf(stage: Stage, sketch: Sketch, lane: number): readonly Stop[] {
   const gates = (count: 2 | 3) =>
     isWide(rooms) && !isNarrow
       ? namedGates(count, stage, sketch, lane)
-      : [{ id: 'gates', box: passedGates(count, scale), at: onLane('lane') }];
+      : [{ id: 'gates', box: passedGates(count, scale), at: onLane('lane'), section: 0 }];
+  const first = typeof through === 'number' ? 1 : through.length;
   return [
     ...(typeof through === 'number' ? gates(through) : through.map(stopOf)),
-    ...stations.slice(0, reached).map(stopOf),
+    ...stations.slice(0, reached).map((station, i) => stopOf(station, first + i)),
     ...(path.fails && path.target === undefined
-      ? [{ id: 'dead-end', box: outcomeMark(false, scale.subject * 1.3), at: onLane('outlet') }]
+      ? [
+          {
+            id: 'dead-end',
+            box: outcomeMark(false, scale.subject * 1.3),
+            at: onLane('outlet'),
+            section: first + reached,
+          },
+        ]
       : []),
   ];
 }

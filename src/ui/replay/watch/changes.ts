@@ -2,6 +2,9 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { isObject, type KubeObject } from '../../../kube/json/value.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { citeRecord } from '../read/sources.ts';
+import { nextHop } from '../../trace/hop-search.ts';
+import { type Cited, deleted, stored } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { isApiRequest, nearestCause } from '../../cluster-model/objects/writes.ts';
@@ -23,7 +26,7 @@ const COUNTS: ReadonlyMap<string, readonly string[]> = new Map([
   ],
 ]);
 
-export interface Change extends KeyedObject {
+export interface Change extends KeyedObject, Cited {
   /** Its versions from the start of the watch on. The first is undefined for a new object. */
   readonly versions: readonly (KubeObject | undefined)[];
   /** Undefined for a record that has not changed. */
@@ -60,15 +63,35 @@ export function changesOf(
     const later = own.map(({ atUs }) => trace.objectAt(key, atUs)?.object as KubeObject | undefined);
     const versions = [known.get(key), ...later.filter(Boolean)];
     const object = versions.findLast(Boolean);
-    return object ? [{ key, object, versions, last: own.at(-1) }] : [];
+    const last = own.at(-1);
+    const cite = last?.verb === 'DELETED' ? deleted : stored;
+    return object ? [{ key, object, versions, last, evidence: cite(key, object) }] : [];
   });
   return [
     ...initial
       .filter(({ key }) => !byKey.has(key))
-      .map((one) => ({ ...one, versions: [one.object], last: undefined })),
+      .map((one) => ({ ...one, ...citeRecord(one), versions: [one.object], last: undefined })),
     ...changed.toSorted((a, b) => (a.last?.id ?? 0) - (b.last?.id ?? 0)),
   ];
 }
+
+/** The events that give the state at the start of each watch. Without any, its response. */
+export const initialEventsOf = (trace: TraceWindow, calls: readonly Call[]): readonly HopEvent[] =>
+  calls.flatMap(({ request, response }) => {
+    const added = trace
+      .byExchange(request.id)
+      .filter(({ verb, atUs }) => verb === 'ADDED' && atUs === response?.atUs);
+    return added.length > 0 ? added : (response ?? []);
+  });
+
+/** The message with which the client closed a watch. */
+export const closingOf = (trace: TraceWindow, { request }: Call, untilUs: number): HopEvent | undefined =>
+  nextHop(
+    trace,
+    request,
+    untilUs,
+    ({ verb, from, label }) => verb === 'CANCEL' && from === request.from && label === request.label,
+  );
 
 /** The request whose write an event reports. */
 export const writerOf = (trace: TraceWindow, event: HopEvent): HopEvent | undefined =>

@@ -1,5 +1,7 @@
 /** An open watch: a write reaches etcd, and its change flows through the connection to the client. */
 import type { KubeObject } from '../../../kube/json/value.ts';
+import { etcdMessageBehind } from '../command/call-evidence.ts';
+import { type Cited, type Evidence, inferred, observed, observedAll } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER } from '../../diagram/box.ts';
@@ -41,6 +43,7 @@ import {
   fittedValue,
   isTall,
   lettersIn,
+  moreRecords,
   recordCard,
   recordRow,
   type RowRoom,
@@ -61,14 +64,18 @@ interface Watch {
   readonly changes: readonly Change[];
   /** How many changes have arrived. */
   readonly count: number;
-  /** The request behind the last of them. */
+  readonly request: Evidence;
+  /** The events of those changes, or else of the state at the start. */
+  readonly received: readonly HopEvent[];
+  readonly closing: HopEvent | undefined;
+  /** The request behind the last change. */
   readonly writer: HopEvent | undefined;
   /** The client checks a condition, and does not print the records. */
   readonly isWaiting: boolean;
   readonly isOpen: boolean;
   /** What it waits for, or empty. */
   readonly condition: string;
-  readonly comparisons: readonly Comparison[];
+  readonly comparisons: readonly (Comparison & Cited)[];
   /** The time that has run out, or empty. */
   readonly timeout: string;
   /** Below the output. */
@@ -137,11 +144,10 @@ function recordsBox(watch: Watch, room: RowRoom, height: number): Box {
   const obstacle = found && found.height < height * 0.4 && found;
   const rest = height - (obstacle ? obstacle.height + 4 : 0);
   return firstFitting(COUNTS, { height }, (count) => {
-    const n = changes.length - count;
     const pitch = clamp(height / changes.length - 4, room.size * 1.6, room.size * 3.2);
     return column(
       { gap: 4, grow: 1, justify: 'centre' },
-      second && n > 0 && word(t('replay.read.more', { n }), room.scale.label, 'var(--t2)'),
+      moreRecords(changes.slice(0, -count), room.scale, t),
       ...(second
         ? changes.slice(-count).map((change) => changeRow(change, watch, room, pitch))
         : [recordCard(first, look, room, changedFieldsOf(first, goal, cluster, t).slice(0, count), rest)]),
@@ -170,7 +176,7 @@ function writePathOf(sketch: Sketch, { writer }: Watch): readonly Point[] {
 /** The connection, with the request's label. Returns where a change enters it, and the way back through it. */
 function drawTube(
   sketch: Sketch,
-  { isOpen, terminal, source }: Watch,
+  { isOpen, terminal, source, request: evidence }: Watch,
   verb: string,
   turn: Turn,
 ): readonly [Point, Point, Point] {
@@ -183,7 +189,7 @@ function drawTube(
     isGrowing: true,
   });
   const [cue] = spanOf(turn.index, turn.count);
-  const label = { ...trailLabel(0, verb, REQUEST_COLOUR, scale), cue };
+  const label = { ...trailLabel(0, verb, REQUEST_COLOUR, scale, evidence), cue };
   if (isNarrow) {
     const x = rightOf(server) - 34;
     sketch.paint(
@@ -206,7 +212,7 @@ function drawTube(
   sketch.wire('request', [point(rightOf(client), top), point(server.x, top)], {
     colour: REQUEST_COLOUR,
     width: 3,
-    hasArrow: true,
+    evidence,
     span: spanOf(turn.index, turn.count),
   });
   sketch.label('request', label, point((rightOf(client) + server.x) / 2 - 2, top - 8), [0.5, 1]);
@@ -221,17 +227,23 @@ function drawTube(
 }
 
 /** The watch cache alone has answered, so the response is labelled below the connection. */
-const isAnsweredAtOnce = ({ isWaiting, count, isOpen, source }: Watch, sketch: Sketch): boolean =>
-  isWaiting && count === 0 && !isOpen && isCached(source) && isRoomy(sketch);
+const isAnsweredAtOnce = ({ isWaiting, count, source }: Watch, sketch: Sketch): boolean =>
+  isWaiting && count === 0 && isCached(source) && isRoomy(sketch);
 
-/** The last step of a finished watch, below the connection and after the `response`. */
-function drawClose(sketch: Sketch, { isOpen, terminal: { t } }: Watch, index: number, response: Child): void {
-  if (isOpen || !isRoomy(sketch)) return;
+/** Below the connection: the `response`, and then the last step of a watch that the client has closed. */
+function drawClose(
+  sketch: Sketch,
+  { closing, terminal: { t } }: Watch,
+  index: number,
+  response: Child,
+): void {
+  if (!(closing || response) || !isRoomy(sketch)) return;
   const [client, server, lane] = [sketch.rectOf('client'), sketch.rectOf('apiserver'), sketch.rectOf('lane')];
-  const close = trailLabel(index, t('replay.watch.close'), REQUEST_COLOUR, sketch.scale);
+  const close =
+    closing && trailLabel(index, t('replay.watch.close'), REQUEST_COLOUR, sketch.scale, observed(closing));
   sketch.label(
     'response',
-    column({ gap: 4, align: 'centre' }, response, { ...close, cue: spanOf(index - 1, index)[1] }),
+    column({ gap: 4, align: 'centre' }, response, close && { ...close, cue: spanOf(index - 1, index)[1] }),
     point((rightOf(client) + server.x) / 2, centreOf(lane).y + TUBE_WIDTH / 2 + 4),
     [0.5, 0],
   );
@@ -243,6 +255,7 @@ function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
     count: n,
     cluster,
     writer,
+    received,
     isWaiting,
     terminal: { t },
   } = watch;
@@ -253,7 +266,14 @@ function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
   const y = isNarrow ? (bottomOf(server) + etcd.y) / 2 : (bottomOf(etcd) + server.y) / 2;
   if (writer && path.length > 0) {
     const at = point((path.at(-1) as Point).x, y + 4);
-    sketch.trail('write', path, { verb: verbOf(writer), colour: INK, at, index: 1, count });
+    sketch.trail('write', path, {
+      verb: verbOf(writer),
+      colour: INK,
+      evidence: observed(writer),
+      at,
+      index: 1,
+      count,
+    });
   }
   const last = changes.at(-1);
   const source = point(corner.x, isNarrow ? etcd.y : bottomOf(etcd));
@@ -261,23 +281,29 @@ function drawTrails(sketch: Sketch, watch: Watch, verb: string): void {
   const idle = { colour: QUIET, width: 2.5, isDotted: true, span: spanOf(1, 2) };
   const noChange = absencePill(t('replay.watch.listed'), scale);
   if (last === undefined || (n === 0 && !isWaiting)) {
-    sketch.wire('change', [source, corner], { ...idle, hasArrow: !isNarrow });
-    sketch.wire('change:sent', [start, end], { ...idle, hasArrow: true });
+    const evidence = watch.isOpen ? inferred('next-step', [watch.request]) : undefined;
+    sketch.wire('change', [source, corner], { ...idle, evidence, isHeadless: isNarrow });
+    sketch.wire('change:sent', [start, end], { ...idle, evidence });
     sketch.label('change', noChange, point(corner.x - 10, y), [1, 0.5]);
     return;
   }
   const [colour, index] = [cluster.colourOf(last.object), count - 1];
   const text = n > 0 ? t('replay.watch.changes', { n }) : t('replay.watch.state');
-  const label = { ...trailLabel(index, text, colour, scale), cue: spanOf(index, count)[0] };
+  const evidence = observedAll(received);
+  // The cache has the current state, so etcd sends only changes.
+  const isFed = n > 0 || !isCached(watch.source);
+  const fed = isFed ? observedAll(received.map(({ id }) => etcdMessageBehind(cluster.trace, id))) : undefined;
+  const label = { ...trailLabel(index, text, colour, scale, evidence), cue: spanOf(index, count)[0] };
   const [from, to] = spanOf(index, count);
   const [look, half] = [{ colour, width: 3, isDotted: true }, (from + to) / 2];
   const isAtOnce = isAnsweredAtOnce(watch, sketch);
   sketch.wire('change', [source, corner], {
-    ...(isAtOnce ? idle : look),
-    hasArrow: !isNarrow,
+    ...(fed ? look : idle),
+    evidence: fed,
+    isHeadless: isNarrow,
     span: [from, half],
   });
-  sketch.wire('change:sent', [start, end], { ...look, hasArrow: true, span: [half, to] });
+  sketch.wire('change:sent', [start, end], { ...look, evidence, span: [half, to] });
   sketch.label('change', isAtOnce ? noChange : label, point(corner.x - 10, y), [1, 0.5]);
   drawClose(sketch, watch, count, isAtOnce && label);
 }
@@ -319,7 +345,9 @@ function comparisonBox(
   const heading = ['', t('replay.watch.wanted'), '', t('replay.watch.actual')].map((text) =>
     text ? word(text, label, 'var(--t2)') : row({}),
   );
-  return row({ gap: padding }, rows.length > 0 && gridBox([heading, ...rows], padding), SPACER, ring);
+  const [first] = comparisons;
+  const grid = first && { ...gridBox([heading, ...rows], padding), evidence: first.evidence };
+  return row({ gap: padding }, grid, SPACER, ring);
 }
 
 function verdictBox(watch: Watch, sketch: Sketch, width: number, cue: number): Child {

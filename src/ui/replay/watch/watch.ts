@@ -1,5 +1,7 @@
 /** A watch, in two clicks: the request, and the changes that arrive while the connection is open. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { citeRequests } from '../command/call-evidence.ts';
+import type { Cited } from '../../../protocol/evidence.ts';
 import { resultOf } from '../../../protocol/program-call.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -15,14 +17,16 @@ import { caption } from '../parts/texts.ts';
 import { withoutSecrets, wordsOf } from '../read/lines.ts';
 import { summaryOf } from '../read/records.ts';
 import { requestShot } from '../read/request-step.ts';
-import { nameIn, type Source, sourcesOf } from '../read/sources.ts';
+import { callsOf, nameIn, type Source, sourcesOf } from '../read/sources.ts';
 import {
   type Change,
   changeEventsOf,
   changesOf,
+  closingOf,
   type Comparison,
   comparisonsOf,
   goalOf,
+  initialEventsOf,
   isMet,
   writerOf,
 } from './changes.ts';
@@ -105,8 +109,10 @@ function decisiveOf(
   state: State,
   goal: string,
   t: Translate,
-): readonly Comparison[] {
-  const all = changes.map((change) => comparisonsOf(change, goal, t));
+): readonly (Comparison & Cited)[] {
+  const all = changes.map((change) =>
+    comparisonsOf(change, goal, t).map((one) => ({ ...one, evidence: change.evidence })),
+  );
   return all.findLast((own) => own.every(isMet) === (state === 'met')) ?? [];
 }
 
@@ -141,8 +147,16 @@ export const watchPicture: Picture = (exchange, command, t) => {
   const state = stateOf(exchange, printed);
   const isOpen = state === 'open' || state === 'waiting';
   const isWaiting = state !== 'open' && state !== 'closed';
-  const events = changeEventsOf(trace, calls, (isOpen ? undefined : exit?.atUs) ?? trace.frontierUs);
-  const atUs = Math.max(answeredAtUs(exchange, command), openedUs, events.at(-1)?.dueAtUs ?? 0);
+  const untilUs = (isOpen ? undefined : exit?.atUs) ?? trace.frontierUs;
+  const events = changeEventsOf(trace, calls, untilUs);
+  const latest = calls.at(-1);
+  const closing = latest && !isOpen ? closingOf(trace, latest, untilUs) : undefined;
+  const atUs = Math.max(
+    answeredAtUs(exchange, command),
+    latest?.request.dueAtUs ?? openedUs,
+    events.at(-1)?.dueAtUs ?? 0,
+    closing?.atUs ?? 0,
+  );
   const [before, cluster] = [clusterAt(trace, openedUs), clusterAt(trace, atUs)];
   const watched = watchedOf(exchange, before);
   const changes = changesOf(watched, events, cluster);
@@ -176,6 +190,9 @@ export const watchPicture: Picture = (exchange, command, t) => {
       source: sources[0],
       changes,
       count: events.length,
+      request: citeRequests(callsOf(sources)),
+      received: events.length > 0 ? events : initialEventsOf(trace, calls),
+      closing,
       writer: last && writerOf(trace, last),
       isWaiting,
       isOpen,
@@ -185,7 +202,7 @@ export const watchPicture: Picture = (exchange, command, t) => {
   const request = {
     client: terminal.name,
     command: terminal.command,
-    calls,
+    calls: callsOf(sources),
     sources,
     origin: 'watched',
     cluster: before,
