@@ -45,10 +45,11 @@ const TUBE_WIDTH = 16;
 /** A client may read the same thing twice, or list it to find its name. That counts once. */
 export function requestLabelOf(calls: Calls): Cited & { readonly verb: string } {
   const verbs = [...new Set(calls.map(({ attributes }) => attributes.verb))];
-  const resources = groupBy(calls, resourceKeyOf);
-  const named = calls.filter(({ attributes }) => attributes.name !== '');
-  const groups = resources.size > 1 ? resources : groupBy(named, ({ attributes }) => attributes.name);
-  const [first, ...rest] = [...groups.values()].flatMap((same) => same.slice(-1));
+  const [first, ...rest] = [...groupBy(calls, resourceKeyOf).values()].flatMap((own) => {
+    const named = own.filter(({ attributes }) => attributes.name !== '');
+    const byName = new Map(named.map((call) => [call.attributes.name, call]));
+    return byName.size > 0 ? [...byName.values()] : own.slice(-1);
+  });
   const verb = verbs.length > 1 ? 'read' : calls[0].attributes.verb;
   if (first === undefined || rest.length === 0) return { verb, evidence: citeRequests(calls) };
   return { verb: `${verb} ×${rest.length + 1}`, evidence: citeRequests([first, ...rest]) };
