@@ -2,7 +2,7 @@
 import { stringIn } from '../../../kube/relations/fields.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 
-import { type Cited, stored } from '../../../protocol/evidence.ts';
+import { type Cited, type Evidence, stored } from '../../../protocol/evidence.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { IconName } from '../../shapes/icons.ts';
