@@ -207,8 +207,9 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
   };
   const typed = { name: client, command: command.prompt.text };
   const why = isTolerated ? 'rejected.tolerated' : whyOf(cause, chain, sent);
+  const last = calls.at(-1) ?? call;
   return {
-    atUs: response?.dueAtUs ?? request.dueAtUs,
+    atUs: (last.response ?? last.request).dueAtUs,
     chapter: 'answer',
     ...caption(several ? 'rejected.allMissing' : whatOf(rejection, field), why, params),
     draw: stagesDrawing({
@@ -232,9 +233,17 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
   };
 }
 
+/** A client repeats a request that got a 429, but only seconds after the instant that the picture shows. */
+const isRetry = (call: Call, all: readonly Call[]): boolean =>
+  call.code === 429 &&
+  all.find(({ code, request }) => code === 429 && request.label === call.request.label) !== call;
+
 /** One click for each cause. */
 export const rejectedPicture: Picture = (exchange, command, t) => {
-  const rejections = exchange.calls.slice(0, CALLS_MAX).map((call) => rejectionOf(call, command));
+  const rejections = exchange.calls
+    .slice(0, CALLS_MAX)
+    .filter((call) => !isRetry(call, exchange.calls))
+    .map((call) => rejectionOf(call, command));
   // Discovery and other preliminary reads often fail for the same reason as the request that matters.
   const main = rejections.filter(({ call }) => call.attributes.resource !== null);
   const writes = main.filter(({ call }) => call.request.verb !== 'GET');
