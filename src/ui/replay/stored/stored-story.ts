@@ -267,6 +267,8 @@ export function storedStory(episode: Episode, command: Command, t: Translate): S
     first: ({ pose: _pose, poseBefore: _before, opening: _opening, reason: _reason, ...step }) => ({
       ...step,
       ...words,
+      // It draws all the writes of the line, which may be seconds apart.
+      standUs: Math.max(step.standUs, ...writes.map(({ event }) => event.atUs)),
       subjects: [],
       motionInSeconds: 3,
       draw: (sketch) => drawWrite(sketch, view),
