@@ -1,9 +1,9 @@
 /** What a request says, for the client's panel and its trail. */
 import { type Cited, observed } from '../../../protocol/evidence.ts';
-import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
+import { type Calls, citeRequests, citeResponses } from '../command/call-evidence.ts';
 import type { NamedRecord } from './boxes.ts';
 import { type DocumentLine, documentOf } from './document.ts';
 
@@ -39,16 +39,16 @@ function verbOf(calls: readonly Call[]): string {
 }
 
 /** `calls` is not empty. */
-export function requestLabelOf(calls: readonly Call[]): Label {
-  const [first, ...rest] = calls.map(({ request }) => request);
-  return { verb: verbOf(calls), evidence: observed(first as HopEvent, ...rest) };
-}
+export const requestLabelOf = (calls: readonly Call[]): Label => ({
+  verb: verbOf(calls),
+  evidence: citeRequests(calls as Calls),
+});
 
-/** `calls` is not empty, and each has a response. */
-export function responseLabelOf(verb: string, calls: readonly Call[]): Label {
-  const [first, ...rest] = calls.map(({ response }) => response);
-  return { verb, evidence: observed(first as HopEvent, ...rest) };
-}
+/** `calls` is not empty. */
+export const responseLabelOf = (verb: string, calls: readonly Call[]): Label => ({
+  verb,
+  evidence: citeResponses(calls as Calls),
+});
 
 export const withCode = (calls: readonly Call[], code: number): readonly Call[] =>
   calls.filter((call) => call.code === code);
