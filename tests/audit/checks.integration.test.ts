@@ -20,7 +20,7 @@ const creation = play('kubectl create deployment shop --image=nginx:1.26 --repli
 const rollout = play('kubectl set image deployment/shop nginx=nginx:1.27');
 
 function stepOf(story: readonly HeldFrame[], code: string): HeldFrame {
-  const frame = story.find(({ captions }) => captions[0]?.text.code === code);
+  const frame = story.find(({ captions }) => captions[0]?.code === code);
   if (frame === undefined) throw new Error(`No step says ${code}.`);
   return frame;
 }
@@ -122,12 +122,12 @@ const FALSEHOODS: readonly (readonly [what: string, check: CheckName, frames: re
   [
     'another name in a caption',
     'captions',
-    [{ ...bind, captions: [{ text: { code: 'a', params: { name: 'checkout' } }, template: '{name}' }] }],
+    [{ ...bind, captions: [{ code: 'a', params: { name: 'checkout' } }] }],
   ],
   [
     'another number in a caption',
     'captions',
-    [{ ...bind, captions: [{ text: { code: 'a', params: { n: 7777 } }, template: '{n}' }] }],
+    [{ ...bind, captions: [{ code: 'a', params: { n: 7777 } }] }],
   ],
   [
     'a request that was sent, as an inference',

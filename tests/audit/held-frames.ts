@@ -5,7 +5,7 @@ import type { Text } from '../../src/protocol/text.ts';
 import type { NoteEvent } from '../../src/protocol/trace.ts';
 import type { Frame } from '../../src/ui/diagram/frame.ts';
 import type { TracedRun } from '../../src/ui/figure/step-scene.ts';
-import { templateOf } from '../../src/ui/kit/catalog.ts';
+import { TRANSLATED_WORDS } from './translated-words.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { asLessonStep, type StoryStep } from '../../src/ui/narration/story-step.ts';
 import { actionStory } from '../../src/ui/replay/action-story.ts';
@@ -20,6 +20,17 @@ export const AUDITED = { t: translatorFor('en'), area: AREAS.wide, shares: [1] }
 
 type Moment = Omit<HeldFrame, 'items' | 'wires' | 'captions'>;
 
+/** Leaves out a variable that the sentence does not show, and one that is itself a translated word. */
+function withShownVariables({ code, params = {} }: Text): Text {
+  const sayWith = (name: string, value: string | number) => AUDITED.t.say({ code, params: { ...params, [name]: value } });
+  // The two other values are plurals, so that a number that only chooses a sentence makes no difference.
+  const isShown = (name: string, value: string | number) =>
+    typeof value === 'number'
+      ? sayWith(name, 5e6) !== sayWith(name, 7e6)
+      : !TRANSLATED_WORDS.has(value) && sayWith(name, `${value}?`).includes(`${value}?`);
+  return { code, params: Object.fromEntries(Object.entries(params).filter(([name, value]) => isShown(name, value))) };
+}
+
 export function heldFrameOf(
   { frame, overlays }: Pick<StepPicture, 'frame' | 'overlays'>,
   moment: Moment,
@@ -30,7 +41,7 @@ export function heldFrameOf(
     ...moment,
     items: [...frame.items, ...frame.labels, ...above.items],
     wires: [...frame.wires, ...above.wires],
-    captions: texts.map((text) => ({ text, template: templateOf(text.code, 'en') ?? '' })),
+    captions: texts.map(withShownVariables),
   };
 }
 

@@ -61,7 +61,7 @@ export function audit(record: RunRecord, frames: readonly HeldFrame[]): Report {
   const all = pictures.flatMap((picture, i) =>
     CHECK_NAMES.flatMap((check) =>
       CHECKS[check](picture, pictures.slice(0, i)).map(([id, message]): Finding => {
-        const caption = picture.frame.captions[0]?.text.code ?? '';
+        const caption = picture.frame.captions[0]?.code ?? '';
         return { check, step: i + 1, caption, id, message };
       }),
     ),

@@ -123,10 +123,8 @@ function lessonSupportOf({ history }: Picture): (word: string) => boolean {
 
 export const checkCaptions: Check = (picture) => {
   const { captions, captionEvidence } = picture.frame;
-  const variables = captions.flatMap(({ text: { code, params = {} }, template }) =>
-    Object.entries(params)
-      .filter(([name]) => new RegExp(`\\{${name}\\b`).test(template))
-      .flatMap(([name, value]) => dataIn(String(value)).map((word) => ({ code, name, word }))),
+  const variables = captions.flatMap(({ code, params = {} }) =>
+    Object.entries(params).flatMap(([name, value]) => dataIn(String(value)).map((word) => ({ code, name, word }))),
   );
   if (variables.length === 0) return [];
   const support = captionEvidence && supportOf(picture);

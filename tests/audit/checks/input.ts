@@ -54,8 +54,8 @@ export interface HeldFrame {
   readonly sinceUs: number;
   /** The command or the fault whose story it is part of. */
   readonly action?: EventId | undefined;
-  /** Each with its English template. */
-  readonly captions: readonly { readonly text: Text; readonly template: string }[];
+  /** Each with only the variables that its English sentence shows. */
+  readonly captions: readonly Text[];
   /** Undefined for a lesson's caption, whose names are those of any object in the run. */
   readonly captionEvidence: readonly Evidence[] | undefined;
 }

@@ -36,14 +36,16 @@ const API_VERBS: ReadonlyMap<string, RequestTest> = new Map([
   ...['GET', 'POST', 'PUT', 'PATCH', 'DELETE'].map((method) => [method, uses(method)] as const),
 ]);
 
+/** A tunnel's frame carries a request or a response of its own. */
+const verbOf = ({ verb, label }: HopEvent): string => (verb === 'DATA' ? (label.split(' ')[0] ?? '') : verb);
+
 function wordProblem(word: string, hops: readonly HopEvent[], history: History): string | undefined {
   const requests = hops.map((hop) => history.requestOf(hop));
   const toApi = requests.filter(({ wire, to }) => wire === 'http' && isApiServer(to));
-  const wrong = toApi.find((request) => API_VERBS.get(word)?.(request) === false);
+  const isCarried = hops.some((hop) => hop.verb === 'DATA' && verbOf(hop) === word);
+  const wrong = isCarried ? undefined : toApi.find((request) => API_VERBS.get(word)?.(request) === false);
   if (wrong) return `"${word}" cites ${wrong.verb} ${pathOf(wrong)}`;
-  const verbs = [...hops, ...requests, ...hops.flatMap((hop) => history.answerOf(hop) ?? [])].map(
-    ({ verb }) => verb,
-  );
+  const verbs = [...hops, ...requests, ...hops.flatMap((hop) => history.answerOf(hop) ?? [])].map(verbOf);
   const isCode = /^[1-5]\d\d$/.test(word) && verbs.some((verb) => /^\d{3}$/.test(verb));
   const isNamed = isCode || history.calls.has(word) || /^(?:ADDED|MODIFIED|DELETED)$/.test(word);
   return isNamed && !verbs.includes(word) ? `"${word}" cites ${[...new Set(verbs)].join(', ')}` : undefined;
@@ -57,11 +59,15 @@ function labelProblems(label: CitedItem, picture: Picture): readonly string[] {
   const texts = picture.wordsOf(label).filter((text, i) => i > 0 || !/^\d\d?$/.test(text));
   const [text = ''] = texts;
   if (hops.length === 0 || texts.length !== 1) return [];
-  const times = Number(/×(\d+)$/.exec(text)?.[1] ?? events.length);
+  const times = Number(/×(\d+)$/.exec(text)?.[1] ?? 0);
+  const { evidence } = label;
+  // "rows ×6" counts the objects in one response.
+  const count = 'of' in evidence ? evidence.of.find(({ kind }) => kind === 'count') : undefined;
+  const cited = count && 'of' in count ? count.of.length : events.length;
   const problem = wordProblem(text.split(/[\s:]/)[0] ?? '', hops, history);
   return [
     ...(problem ? [problem] : []),
-    ...(times === events.length ? [] : [`"${text}" cites ${events.length}`]),
+    ...(times === 0 || times === cited ? [] : [`"${text}" cites ${cited}`]),
   ];
 }
 
