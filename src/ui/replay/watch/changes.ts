@@ -148,6 +148,10 @@ function conditionField(object: KubeObject, type: string, wanted: string, t: Tra
 
 const countAt = (object: KubeObject, path = ''): number => Number(pickedFields(object, path)[0]?.value ?? 0);
 
+/** A StatefulSet updates only the replicas from this ordinal on. */
+export const partitionOf = (object: KubeObject): number =>
+  countAt(object, '.spec.updateStrategy.rollingUpdate.partition');
+
 export interface Comparison {
   readonly name: string;
   readonly wanted: string;
@@ -162,9 +166,10 @@ export function comparisonsOf({ object, last }: Change, goal: string, t: Transla
   const { form, name, value: wanted } = goalOf(goal);
   if (form === '') {
     const [desired, ...counts] = COUNTS.get(object.kind) ?? [];
+    const exemptOf = (path: string) => (path === '.status.updatedReplicas' ? partitionOf(object) : 0);
     return counts.map((path) => ({
       name: path.replace('.status.', ''),
-      wanted: String(countAt(object, desired)),
+      wanted: String(Math.max(0, countAt(object, desired) - exemptOf(path))),
       actual: String(countAt(object, path)),
     }));
   }

@@ -1,4 +1,5 @@
 /** A watch, in two clicks: the request, and the changes that arrive while the connection is open. */
+import type { KubeObject } from '../../../kube/json/value.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { citeRequests } from '../command/call-evidence.ts';
 import type { Cited } from '../../../protocol/evidence.ts';
@@ -28,6 +29,7 @@ import {
   goalOf,
   initialEventsOf,
   isMet,
+  partitionOf,
   writerOf,
 } from './changes.ts';
 import { streamDrawing } from './stream-step.ts';
@@ -94,9 +96,17 @@ function streamedLines(
   return lines.map((line, i) => (isWarning(line) ? { ...line, isWrapped: true } : streamed(line, i)));
 }
 
+/** kubectl judges each kind's rollout by different fields. */
+function rolloutConditionOf(workload: KubeObject | undefined, t: Translate): string {
+  if (workload?.kind === 'DaemonSet') return t('replay.watch.rolledOutDaemonSet');
+  if (workload?.kind !== 'StatefulSet') return t('replay.watch.rolledOut');
+  const n = partitionOf(workload);
+  return n > 0 ? t('replay.watch.rolledOutPartition', { n }) : t('replay.watch.rolledOutStatefulSet');
+}
+
 /** The client checks its condition itself, so only the command line has it. */
-function conditionOf({ program }: Exchange, goal: string, t: Translate): string {
-  if (program === 'kubectl rollout status') return t('replay.watch.rolledOut');
+function conditionOf({ program }: Exchange, goal: string, changes: readonly Change[], t: Translate): string {
+  if (program === 'kubectl rollout status') return rolloutConditionOf(changes.at(-1)?.object, t);
   const { form, name, value = t('replay.watch.set') } = goalOf(goal);
   if (form === 'delete' || form === 'create') return t(`replay.watch.${form}d`);
   const subject = form === 'condition' ? t('replay.watch.condition', { type: name }) : name;
@@ -184,7 +194,7 @@ export const watchPicture: Picture = (exchange, command, t) => {
       cluster,
       terminal,
       goal,
-      condition: conditionOf(exchange, goal, t),
+      condition: conditionOf(exchange, goal, changes, t),
       comparisons: decisiveOf(changes, state, goal, t),
       timeout: timeoutOf(state, exchange),
       source: sources[0],
