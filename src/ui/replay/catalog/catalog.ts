@@ -67,6 +67,12 @@ function pathListing(call: Call, lines: readonly OutputLine[], client: string, t
   };
 }
 
+/** Discovery takes several requests. */
+function drawnCallsOf(calls: readonly Call[], last: Call, isDiscovery: boolean): Calls {
+  const [first = last, ...rest] = calls.filter((call) => isDiscovery && topicOf(call) === 'discovery');
+  return [first, ...rest];
+}
+
 export const catalogPicture: Picture = (exchange, command, t) => {
   const { calls, program, run } = exchange;
   const [last, atUs] = [calls.at(-1), answeredAtUs(exchange, command)];
@@ -90,9 +96,7 @@ export const catalogPicture: Picture = (exchange, command, t) => {
     };
   const isDiscovery = topic === 'discovery' && !isAsked;
   const success = isDiscovery ? t('replay.catalog.types') : '200 OK';
-  // Discovery takes several requests.
-  const [first = last, ...rest] = isDiscovery ? calls.filter((call) => topicOf(call) === topic) : [];
-  const drawn: Calls = [first, ...rest];
+  const drawn = drawnCallsOf(calls, last, isDiscovery);
   const responses = citeResponses(drawn);
   const { unknown = [] } = listing;
   const missing = isDiscovery ? unknown.length : 0;

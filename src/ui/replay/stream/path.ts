@@ -100,6 +100,16 @@ function piecesOf(
   return [...straight, [exitOf(stops.at(-1) as Rect), at(isNarrow ? tip.y : tip.x), tip]];
 }
 
+/** The section of each of those pieces. */
+function pieceSectionsOf(
+  { sections, target }: Path,
+  stops: readonly Stop[],
+): readonly (Section | undefined)[] {
+  const own = stops.map(({ section }) => sections[section]);
+  const last = (stops.at(-1)?.section ?? -1) + 1;
+  return target === undefined ? own : [...own, sections[last]];
+}
+
 function drawFlows(
   sketch: Sketch,
   { request, inner, response, colour, target, last }: Path,
@@ -200,9 +210,7 @@ export function drawPath(sketch: Sketch, path: Path, lane: number, stops: readon
     const span = path.request && { span: spanOfLeg(path.request) };
     sketch.wires.push(...tubeWires('tube', points, tubeWidthOf(sketch), span));
   }
-  // One for each piece.
-  const sections = stops.map(({ section }) => path.sections[section]);
-  if (end) sections.push(path.sections[(stops.at(-1)?.section ?? -1) + 1]);
+  const sections = pieceSectionsOf(path, stops);
   drawFlows(sketch, path, sections, (offset) => piecesOf(sketch, lane, rects, end, { offset, margin }));
   for (const { id, box, at } of stops) sketch.label(id, box, at);
   if (mark && end) sketch.label('port', mark, end);

@@ -8,7 +8,7 @@ import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Tone } from '../../shapes/poses/pose.ts';
 import { resourceKeyOf } from '../../cluster-model/messages/calls.ts';
-import type { Exchange } from '../command/command.ts';
+import type { Command, Exchange } from '../command/command.ts';
 import { firstOf } from '../parts/first-of.ts';
 import { isHeader, linesOf, type OutputLine } from '../parts/output.ts';
 import { clusterAt } from '../parts/places.ts';
@@ -149,24 +149,30 @@ function covering(source: Source, watched: readonly KeyedObject[]): Source {
   return { ...source, returned, others: source.others.filter(({ key }) => !keys.has(key)) };
 }
 
+/** The changes that have arrived, the client's closing message, and the instant at which all of it has happened. */
+function trafficOf(exchange: Exchange, command: Command, isOpen: boolean) {
+  const { trace, exit } = command;
+  const untilUs = (isOpen ? undefined : exit?.atUs) ?? trace.frontierUs;
+  const events = changeEventsOf(trace, exchange.calls, untilUs);
+  const latest = exchange.calls.at(-1);
+  const closing = latest && !isOpen ? closingOf(trace, latest, untilUs) : undefined;
+  const instants = [latest?.request.dueAtUs, events.at(-1)?.dueAtUs, closing?.atUs];
+  return {
+    events,
+    closing,
+    atUs: Math.max(answeredAtUs(exchange, command), ...instants.map((us) => us ?? 0)),
+  };
+}
+
 export const watchPicture: Picture = (exchange, command, t) => {
   const { calls, output } = exchange;
-  const { trace, exit } = command;
+  const { trace } = command;
   const openedUs = calls[0]?.request.dueAtUs ?? command.prompt.atUs;
   const printed = linesOf(output);
   const state = stateOf(exchange, printed);
   const isOpen = state === 'open' || state === 'waiting';
   const isWaiting = state !== 'open' && state !== 'closed';
-  const untilUs = (isOpen ? undefined : exit?.atUs) ?? trace.frontierUs;
-  const events = changeEventsOf(trace, calls, untilUs);
-  const latest = calls.at(-1);
-  const closing = latest && !isOpen ? closingOf(trace, latest, untilUs) : undefined;
-  const atUs = Math.max(
-    answeredAtUs(exchange, command),
-    latest?.request.dueAtUs ?? openedUs,
-    events.at(-1)?.dueAtUs ?? 0,
-    closing?.atUs ?? 0,
-  );
+  const { events, closing, atUs } = trafficOf(exchange, command, isOpen);
   const [before, cluster] = [clusterAt(trace, openedUs), clusterAt(trace, atUs)];
   const watched = watchedOf(exchange, before);
   const changes = changesOf(watched, events, cluster);
