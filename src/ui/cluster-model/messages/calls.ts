@@ -91,12 +91,15 @@ function kindOf(trace: TraceWindow, call: Omit<Call, 'kind'>): CallKind {
 }
 
 export function callOf(trace: TraceWindow, request: HopEvent, phases: readonly PhaseEvent[]): Call {
-  const { facts, message = '' } = (phases.at(-1)?.data ?? {}) as { facts?: SceneFacts; message?: string };
+  const reports = phases.map(({ data }) => (data ?? {}) as { facts?: SceneFacts; message?: string });
+  const { facts: latest, message = '' } = reports.at(-1) ?? {};
   const response = trace.byExchange(request.id).find(({ to }) => to === request.from);
   const onward = phases
     .filter(({ to }) => to === 'kubelet')
     .flatMap(({ id }) => trace.effectsOf(id))
     .find((event) => event.kind === 'hop');
+  // The wait for a kubelet times out in the background, and that phase has no facts.
+  const facts = latest ?? (onward && reports.findLast((one) => one.facts)?.facts);
   const call = {
     request,
     response,
