@@ -1,5 +1,6 @@
 /** A rejected request: what was sent, the stage that rejected it, and the error. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import type { Run } from '../command/runs.ts';
 import { observed } from '../../../protocol/evidence.ts';
 import type { FaultyField, RefusalKind } from '../../../protocol/refusal-cause.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -61,9 +62,9 @@ function unmeteredOf({ refusal }: Call, lines: Sent['lines']): readonly FaultyFi
     .map(({ path }) => ({ path: path.replace(/name$/, 'resources'), isMissing: true }));
 }
 
-function markedOf({ call, stage, cause }: Rejection, cluster: Snapshot, line: string, t: Translate): Sent {
+function markedOf({ call, stage, cause }: Rejection, cluster: Snapshot, { flags }: Run, t: Translate): Sent {
   if (stage === 'authentication' || stage === 'authorization') return attributesOf(call, t);
-  const isStrategic = !definitionOf(call, cluster) && !/--type\W+merge/.test(line);
+  const isStrategic = !definitionOf(call, cluster) && flags['type'] !== 'merge';
   const produced = stage === 'validation' ? producedOf(call, cluster, isStrategic, t) : undefined;
   const sent = produced ?? sentOf(call, t);
   const fields =
@@ -193,7 +194,7 @@ function shotOf(group: readonly Rejection[], exchange: Exchange, command: Comman
   const cluster = clusterAt(command.trace, response?.atUs ?? request.dueAtUs);
   const wanted = `${attributes.verb} ${resourceOf(call)}`;
   const chain = facts && cause === 'authorization' ? chainOf(facts, wanted, cluster, t) : [];
-  const sent = markedOf(rejection, cluster, command.prompt.text, t);
+  const sent = markedOf(rejection, cluster, exchange.run, t);
   const field = fieldNameOf(rejection, sent);
   const client = clientOf(exchange);
   const params = { ...namesOf(rejection, t), client, field, wanted, code, n: group.length };
