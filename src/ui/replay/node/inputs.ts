@@ -1,5 +1,9 @@
 /** A kubelet reads a Pod's ConfigMaps, Secrets and claims, and the container gets them as variables and files. */
+import { keyOf } from '../../../kube/json/value.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
 import type { PersistentVolumeClaim } from '../../../kube/types/storage.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import { allOf, observed, stored } from '../../../protocol/evidence.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { lerpPoint } from '../../diagram/geometry.ts';
@@ -21,11 +25,12 @@ import {
   word,
 } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
+import { countWord } from '../../shapes/count.ts';
 import { fittedCode } from '../../shapes/fitted-code.ts';
 import { programBox } from '../../shapes/nodes/tracked-node.ts';
 import { podLabel } from '../../shapes/pods/pod.ts';
 import { diskBox } from '../../shapes/pods/volume.ts';
-import { cueOf, type Drawing } from '../../shapes/sketch.ts';
+import { cueOf, type Drawing, type Sketch } from '../../shapes/sketch.ts';
 import { blockLook, openPodShape, podId } from '../../shapes/things/pod.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import type { Input, InputsWork } from '../../story/poses/node-work.ts';
@@ -62,7 +67,7 @@ function entryRows(
   ];
 }
 
-function targetBox(input: Input, count: number, width: number, scale: Scale, t: Translate): Box {
+function targetBox(input: Input, pod: Pod, count: number, width: number, scale: Scale, t: Translate): Box {
   const { key, kind, source, path, entries } = input;
   const inner = width - 2 * scale.padding;
   const title = row(
@@ -77,6 +82,7 @@ function targetBox(input: Input, count: number, width: number, scale: Scale, t: 
   return column(
     {
       id: `input:${key}`,
+      evidence: allOf(stored(key, source), stored(podKeyOf(pod), pod)),
       cue: cueOf(PASSED),
       padding: [scale.gap, scale.padding],
       gap: 2,
@@ -105,7 +111,11 @@ function podBox(
   const { paint, ink } = blockLook({ state: 'ready' }, colour);
   const size = scale.label;
   return column(
-    { ...openPodShape(podKeyOf(pod), colour), padding: scale.gap, gap: scale.gap },
+    {
+      ...openPodShape({ key: podKeyOf(pod), evidence: stored(podKeyOf(pod), pod) }, colour),
+      padding: scale.gap,
+      gap: scale.gap,
+    },
     row(
       { gap: 6 },
       word('Pod', size, 'var(--t2)'),
@@ -124,8 +134,54 @@ function podBox(
   );
 }
 
+/** What the kubelet has received of these sources since `sinceUs`, and its call that creates the container. */
+function messagesOf(
+  { pod, container }: InputsWork,
+  shown: readonly Input[],
+  { trace, us }: Snapshot,
+  sinceUs: number,
+) {
+  const kubelet = `kubelet/${pod.spec.nodeName}`;
+  const hops = trace.eventsBetween(sinceUs, us).filter((event) => event.kind === 'hop');
+  const received = hops.filter(({ to }) => to === kubelet);
+  // A claim is fetched, and the subject of that request is the Pod.
+  const readOf = ({ key, kind, source: { metadata } }: Input) => {
+    if (kind !== 'volume') return received.findLast(({ subject }) => subject === key);
+    const path = `/api/v1/namespaces/${metadata.namespace}/persistentvolumeclaims/${metadata.name}`;
+    return received.findLast(
+      ({ role, exchange }) => role === 'answer' && trace.hopById(exchange)?.label === path,
+    );
+  };
+  return {
+    reads: shown.flatMap((input) => readOf(input) ?? []),
+    creation: hops.findLast(
+      ({ from, verb, label }) =>
+        from === kubelet && verb === 'CreateContainer' && label === `${keyOf(pod)}/${container}`,
+    ),
+  };
+}
+
+function drawPass(
+  sketch: Sketch,
+  pod: Pod,
+  creation: HopEvent,
+  verb: string,
+  reads: readonly HopEvent[],
+): void {
+  const turn = reads.length > 0 ? PASSED : { index: 0, count: 1 };
+  const way = wayBetween(sketch.rectOf(partId(creation.from)), sketch.rectOf(podId(podKeyOf(pod))));
+  sketch.trail('pass', way, {
+    ...turn,
+    verb,
+    evidence: observed(creation),
+    colour: INK,
+    at: lerpPoint(...way, 0.44),
+  });
+}
+
+/** `sinceUs` is when the story began. A kubelet that already watches a source does not read it again. */
 export const inputsDrawing =
-  (work: InputsWork, cluster: Snapshot, t: Translate): Drawing =>
+  (work: InputsWork, cluster: Snapshot, sinceUs: number, t: Translate): Drawing =>
   (sketch) => {
     const { scale, area, isNarrow } = sketch;
     const { pod, inputs } = work;
@@ -151,15 +207,15 @@ export const inputsDrawing =
           : input.entries.length === 0 && word(t('scene.inputs.empty'), scale.label),
       ),
     );
-    const more =
-      inputs.length > shown.length && word(`+${inputs.length - shown.length}`, scale.label, GROUND);
-    const targets = [...shown.map((input) => targetBox(input, count, width, large, t)), more];
+    const hidden = inputs.slice(shown.length).map(({ key, source }) => ({ evidence: stored(key, source) }));
+    const more = hidden.length > 0 && countWord('+', hidden, scale.label, GROUND);
+    const targets = [...shown.map((input) => targetBox(input, pod, count, width, large, t)), more];
     const last = shown.at(-1) as Input;
     const target = { kind: 'image', id: last.key, label: 'PersistentVolume' } as const;
     const disk =
       last.kind === 'volume' &&
       centred(
-        { cue: cueOf(PASSED) },
+        { cue: cueOf(PASSED), evidence: stored(last.key, last.source) },
         row({ width: 4, height: scale.label, paint: surface(colour, { radius: 0 }) }),
         diskBox(
           {
@@ -182,6 +238,7 @@ export const inputsDrawing =
       row(isNarrow ? { height: scale.label + 34 } : { width: scale.label * 7.5, grow: 1 }),
       column({}, podBox(work, targets, colour, width, large, t), disk),
     );
+    const { reads, creation } = messagesOf(work, shown, cluster, sinceUs);
     drawOpenNodes(sketch, {
       cluster,
       t,
@@ -189,8 +246,7 @@ export const inputsDrawing =
       nodes: new Map([
         [node, nodePanel(node, scale, { grow: 1 }, body, !isNarrow && row({ height: scale.subject * 1.25 }))],
       ]),
-      delivery: { program: 'kubelet', verb: t('scene.inputs.read'), colour },
+      delivery: reads.length > 0 ? { messages: reads, verb: t('scene.inputs.read'), colour } : undefined,
     });
-    const way = wayBetween(sketch.rectOf(partId(`kubelet/${node}`)), sketch.rectOf(podId(podKeyOf(pod))));
-    sketch.trail('pass', way, { ...PASSED, verb, colour: INK, at: lerpPoint(...way, 0.44) });
+    if (creation) drawPass(sketch, pod, creation, verb, reads);
   };

@@ -14,6 +14,8 @@ export function withNodeWork(step: ReplayStep, trace: TraceWindow, t: Translate)
   if (!isStageStep(step) || step.nodeWork === undefined) return step;
   const { pose: _pose, poseBefore: _poseBefore, opening: _opening, nodeWork: work, ...rest } = step;
   const cluster = clusterAt(trace, step.standUs);
-  const draw = work.kind === 'inputs' ? inputsDrawing(work, cluster, t) : rulesDrawing(work, cluster, t);
+  const sinceUs = trace.eventById(step.root)?.atUs ?? 0;
+  const draw =
+    work.kind === 'inputs' ? inputsDrawing(work, cluster, sinceUs, t) : rulesDrawing(work, cluster, t);
   return { ...rest, subjects: [], motionInSeconds: DRAWING_IN_SECONDS, draw };
 }

@@ -1,10 +1,13 @@
 /** The left side of a picture of open nodes: the records in etcd, and their way to a program on each node. */
 import type { KubeObject } from '../../../kube/json/value.ts';
+import { deleted, observed, observedAll, stored } from '../../../protocol/evidence.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../diagram/geometry.ts';
 import { etcdPanel } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
 import { inkOf, word } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
 import { fittedCode } from '../../shapes/fitted-code.ts';
@@ -31,8 +34,9 @@ export function recordCard(
   { scale }: Sketch,
   ...lines: readonly Child[]
 ): Box {
+  const evidence = (look.state === 'gone' ? deleted : stored)(key, object);
   return column(
-    { ...recordShape(key, look), padding: [scale.gap, scale.padding] },
+    { ...recordShape(key, { ...look, evidence }), padding: [scale.gap, scale.padding] },
     row({}, word(object.kind, scale.label, 'var(--t2)'), row({ width: 12 })),
     fittedCode(
       (object.kind === 'EndpointSlice' ? fullNameOf : nameOf)(object),
@@ -51,9 +55,9 @@ interface Opened {
   readonly nodes: ReadonlyMap<string, Box>;
   /** Whoever connects to the nodes from outside the cluster. */
   readonly callers?: Box;
-  /** The first of two trails, which ends at this program on each open node. */
+  /** The first of two trails, which ends at the receivers of its messages on the open nodes. */
   readonly delivery?:
-    | { readonly program: string; readonly verb: string; readonly colour: string }
+    | { readonly messages: readonly HopEvent[]; readonly verb: string; readonly colour: string }
     | undefined;
 }
 
@@ -81,12 +85,14 @@ export function drawOpenNodes(
     outlet: isNarrow ? gap : 36,
   });
   if (delivery === undefined) return;
-  const { program, verb, colour } = delivery;
+  const { messages, verb, colour } = delivery;
   const [store, server, span] = [sketch.rectOf('etcd'), sketch.rectOf('apiserver'), spanOf(0, 2)];
   const hub = point(rightOf(server) - 14, centreOf(server).y);
-  const label = trailLabel(0, verb, colour, scale);
+  const label = trailLabel(0, verb, colour, scale, observedAll(messages));
   for (const node of nodes.keys()) {
-    const [panel, agent] = [sketch.rectOf(nodeId(node)), sketch.rectOf(partId(`${program}/${node}`))];
+    const [first, ...rest] = messages.filter(({ to }) => nodeNameOfPart(to) === node);
+    if (first === undefined) continue;
+    const [panel, agent] = [sketch.rectOf(nodeId(node)), sketch.rectOf(partId(first.to))];
     const [x, { y }] = [(rightOf(server) + panel.x) / 2, centreOf(agent)];
     // On a phone, etcd lies between kube-apiserver and the node.
     const points = isNarrow
@@ -102,7 +108,7 @@ export function drawOpenNodes(
       colour,
       width: 3,
       isDotted: true,
-      hasArrow: true,
+      evidence: observed(first, ...rest),
       junction: hub,
       span,
     });

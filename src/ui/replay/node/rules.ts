@@ -1,12 +1,24 @@
 /** A Service's rule in each node's kernel, and the Pods that it leads to. kube-proxy writes it, and clients use it. */
+import { keyOf } from '../../../kube/json/value.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import {
+  allOf,
+  type Cited,
+  type Evidence,
+  inferred,
+  observed,
+  deleted,
+  stored,
+} from '../../../protocol/evidence.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, column, row, SPACER, text } from '../../diagram/box.ts';
 import { bottomOf, centreOf, lerpPoint, type Point, point, rightOf } from '../../diagram/geometry.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
 import { podKeyOf } from '../../forms/parts/pods.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import {
   bold,
@@ -23,6 +35,7 @@ import {
 } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
 import { packetBox } from '../../shapes/cargo.ts';
+import { countWord } from '../../shapes/count.ts';
 import { programBox } from '../../shapes/nodes/tracked-node.ts';
 import { podLabel } from '../../shapes/pods/pod.ts';
 import { cueOf, type Drawing, type Sketch } from '../../shapes/sketch.ts';
@@ -30,7 +43,7 @@ import { nodeId, nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/no
 import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
 import { closedPod, podId, podInk, podTarget } from '../../shapes/things/pod.ts';
 import { spanOf } from '../../shapes/timing.ts';
-import { trailLabel } from '../../shapes/trail-label.ts';
+import { trailLabel, verbLabel } from '../../shapes/trail-label.ts';
 import { endpointsOf } from '../../story/poses/fields.ts';
 import type { RulesWork } from '../../story/poses/node-work.ts';
 import { podNameOf, podStateOf } from '../../story/poses/nodes.ts';
@@ -62,11 +75,29 @@ const portId = (node: string): string => `port:${node}`;
 const backendsOn = ({ backends }: Scene, node: string): readonly Backend[] =>
   backends.filter(({ pod }) => pod?.spec.nodeName === node);
 
-function kernelBox(
-  { kind, service, slice, backends, colour, isEntered, t }: Scene,
-  node: string,
-  { scale }: Sketch,
-): Box {
+const syncOn = ({ synced }: Scene, node: string): HopEvent =>
+  synced.find(({ sync }) => nodeNameOfPart(sync.from) === node)?.sync as HopEvent;
+
+const serviceKeyOf = ({ service }: Scene): string => `services/${keyOf(service)}`;
+const sliceKeyOf = ({ slice }: Scene): string => `endpointslices.discovery.k8s.io/${keyOf(slice)}`;
+const citedPod = (pod: Pod): Cited => ({ evidence: stored(podKeyOf(pod), pod) });
+
+/** A kernel's view state has no rules, so a rule cites the call that changed it, and what it was made from. */
+function rulesOn(scene: Scene, node: string): Evidence {
+  const cite = scene.kind === 'removal' ? deleted : stored;
+  return allOf(
+    observed(syncOn(scene, node)),
+    cite(serviceKeyOf(scene), scene.service),
+    stored(sliceKeyOf(scene), scene.slice),
+  );
+}
+
+const addressOf = ({ cluster }: Scene, node: string): string | undefined =>
+  cluster.index.get<Node>(`nodes/${node}`)?.status?.addresses?.find(({ type }) => type === 'InternalIP')
+    ?.address;
+
+function kernelBox(scene: Scene, node: string, { scale }: Sketch): Box {
+  const { kind, service, slice, backends, colour, isEntered, t } = scene;
   const [{ clusterIP, ports: [port] = [] }, isRemoved] = [service.spec, kind === 'removal'];
   const targetPort = slice.ports?.find(({ name = '' }) => name === (port?.name ?? ''))?.port;
   const target =
@@ -97,6 +128,7 @@ function kernelBox(
     panelTitle('kernel', t('scene.rules.kernel'), scale.label),
     column(
       {
+        evidence: rulesOn(scene, node),
         width: address.width + 2 * scale.gap,
         padding: [3, scale.gap],
         ...(!isEntered && { cue: cueOf(SECOND) }),
@@ -119,7 +151,7 @@ function podsBox(scene: Scene, node: string, sketch: Sketch): Box {
     const pod = given as Pod;
     const [key, look] = [
       podKeyOf(pod),
-      { state: podStateOf(pod), colour: scene.cluster.colourOf(pod) } as const,
+      { state: podStateOf(pod), colour: scene.cluster.colourOf(pod), ...citedPod(pod) } as const,
     ];
     return closedPod(
       key,
@@ -129,25 +161,26 @@ function podsBox(scene: Scene, node: string, sketch: Sketch): Box {
       row({ gap: 6 }, word('Pod IP', scale.label, podInk(look)), code(address, scale.label, podInk(look))),
     );
   });
+  const hidden = own.slice(blocks.length).map(({ pod }) => citedPod(pod as Pod));
   return (isNarrow ? row : column)(
     { id: `backends:${node}`, width, gap: 4, justify: 'centre' },
     ...blocks,
-    own.length > blocks.length && word(`+${own.length - blocks.length}`, scale.label),
+    hidden.length > 0 && countWord('+', hidden, scale.label),
   );
 }
 
-function portBox({ cluster, service, colour }: Scene, node: string, { scale }: Sketch): Box {
-  const address = cluster.index
-    .get<Node>(`nodes/${node}`)
-    ?.status?.addresses?.find(({ type }) => type === 'InternalIP');
+function portBox(scene: Scene, node: string, { scale }: Sketch): Box {
+  const { cluster, service, colour } = scene;
+  const address = addressOf(scene, node);
   return centred(
     {
       id: portId(node),
+      evidence: allOf(stored(serviceKeyOf(scene), service), cluster.evidenceOf(`nodes/${node}`)),
       padding: [2, scale.padding],
       paint: surface(GROUND, { stroke: colour, strokeWidth: 2 }),
     },
     word('NodePort', scale.label, 'var(--t2)'),
-    address && code(address.address, scale.label),
+    address !== undefined && code(address, scale.label),
     code(`:${service.spec.ports?.[0]?.nodePort}`, scale.subject, inkOf(colour)),
   );
 }
@@ -222,17 +255,18 @@ function drawForwarding(scene: Scene, nodes: readonly string[], sketch: Sketch):
             point(trunk, end.y),
             point(block.x, end.y),
           ];
-      sketch.wire(`forward:${from}:${scene.kind}:${id}`, points, { colour, width: 3, hasArrow: true, span });
+      const evidence = allOf(rulesOn(scene, from), citedPod(pod as Pod).evidence);
+      sketch.wire(`forward:${from}:${scene.kind}:${id}`, points, { colour, width: 3, evidence, span });
     }
 }
 
 function recordsOf(scene: Scene, sketch: Sketch): readonly Box[] {
   const { kind, service, slice, backends, colour, isEntered } = scene;
-  const [{ scale, isNarrow }, { namespace }] = [sketch, service.metadata];
+  const { scale, isNarrow } = sketch;
   const look = { colour, width: scale.subject * 11, state: kind === 'removal' ? 'gone' : 'stored' } as const;
   const field = (name: string, value: unknown) => fieldRow(name, code(String(value), scale.label), sketch);
   const card = recordCard(
-    `services/${namespace}/${service.metadata.name}`,
+    serviceKeyOf(scene),
     service,
     look,
     sketch,
@@ -248,35 +282,27 @@ function recordsOf(scene: Scene, sketch: Sketch): readonly Box[] {
   const count = backends.length > ADDRESSES_MAX ? ADDRESSES_MAX - 1 : ADDRESSES_MAX;
   const addresses = backends.slice(0, count).map(({ address }) => code(address, scale.label));
   const more = backends.length > count && word(`+${backends.length - count}`, scale.label);
-  return [
-    own,
-    recordCard(
-      `endpointslices.discovery.k8s.io/${namespace}/${slice.metadata.name}`,
-      slice,
-      look,
-      sketch,
-      ...addresses,
-      more,
-    ),
-  ];
+  return [own, recordCard(sliceKeyOf(scene), slice, look, sketch, ...addresses, more)];
 }
 
-/** A trail that runs on each node, with its label on one. */
-function drawOnEach(
+/** The second arrow, from a box on a node into its kernel. */
+function drawIntoKernel(
   sketch: Sketch,
-  paths: ReadonlyMap<string, readonly Point[]>,
-  { index, verb, colour }: Readonly<{ index: number; verb: string; colour: string }>,
+  from: string,
+  node: string,
+  { verb, colour, evidence, label }: Cited & Readonly<{ verb: string; colour: string; label: Box }>,
 ): void {
-  const span = spanOf(index, 2);
-  for (const [node, points] of paths) {
-    const id = `${verb}:${node}`;
-    sketch.wire(id, points, { colour, width: 3, hasArrow: true, span });
-    sketch.label(
-      id,
-      { ...trailLabel(index, verb, colour, sketch.scale), cue: span[0] },
-      lerpPoint(points.at(-2) as Point, points.at(-1) as Point, 0.44),
-    );
-  }
+  const span = spanOf(1, 2);
+  const way = wayBetween(sketch.rectOf(from), sketch.rectOf(kernelId(node)));
+  sketch.wire(`${verb}:${node}`, way, { colour, width: 3, evidence, span });
+  sketch.label(`${verb}:${node}`, { ...label, cue: span[0] }, lerpPoint(...way, 0.44));
+}
+
+/** Nobody has connected yet. */
+function connectionTo(scene: Scene, node: string): Evidence {
+  const { service } = scene;
+  const test = `curl http://${addressOf(scene, node)}:${service.spec.ports?.[0]?.nodePort}/`;
+  return inferred('routing', [rulesOn(scene, node)], test);
 }
 
 /** The control plane takes no part in a connection, so no trail touches it. */
@@ -299,28 +325,33 @@ function drawEntered(scene: Scene, nodes: ReadonlyMap<string, Box>, sketch: Sket
     return isNarrow ? wayBetween(users, port) : across;
   });
   const span = spanOf(0, 2);
+  const connections = names.map((node) => connectionTo(scene, node));
   for (const [i, points] of inlets.entries())
-    sketch.wire(`connect:${names[i]}`, points, { colour: INK, width: 3, hasArrow: true, span });
-  const label = { ...trailLabel(0, t('scene.rules.connect'), INK, scale), cue: span[0] };
+    sketch.wire(`connect:${names[i]}`, points, { colour: INK, width: 3, evidence: connections[i], span });
+  const label = { ...trailLabel(0, t('scene.rules.connect'), INK, scale, connections[0]), cue: span[0] };
   const [start, end] = inlets[0] as readonly [Point, Point];
   sketch.label('connect', label, lerpPoint(start, end, isNarrow ? 0.3 : 0.5));
-  const paths = names.map(
-    (node) => [node, wayBetween(sketch.rectOf(portId(node)), sketch.rectOf(kernelId(node)))] as const,
-  );
-  drawOnEach(sketch, new Map(paths), { index: 1, verb: t('scene.rules.forward'), colour });
+  const verb = t('scene.rules.forward');
+  for (const node of names) {
+    const evidence = rulesOn(scene, node);
+    const own = verbLabel(verb, colour, (scale.subject + scale.label) / 2, evidence);
+    drawIntoKernel(sketch, portId(node), node, { verb, colour, evidence, label: own });
+  }
   drawForwarding(scene, names, sketch);
 }
 
 function drawWritten(scene: Scene, nodes: ReadonlyMap<string, Box>, sketch: Sketch): void {
-  const [{ kind, cluster, t, colour }, names] = [scene, [...nodes.keys()]];
-  const delivery = { program: 'kube-proxy', verb: 'watch', colour };
+  const [{ kind, cluster, t, colour, synced }, names] = [scene, [...nodes.keys()]];
+  const delivery = { messages: synced.map(({ event }) => event), verb: 'watch', colour };
   drawOpenNodes(sketch, { cluster, t, records: recordsOf(scene, sketch), nodes, delivery });
-  const paths = names.map(
-    (node) =>
-      [node, wayBetween(sketch.rectOf(partId(`kube-proxy/${node}`)), sketch.rectOf(kernelId(node)))] as const,
-  );
   const verb = t(kind === 'removal' ? 'scene.rules.remove' : 'scene.rules.write');
-  drawOnEach(sketch, new Map(paths), { index: 1, verb, colour: INK });
+  const syncs = synced.map(({ sync }) => sync);
+  for (const node of names) {
+    const sync = syncOn(scene, node);
+    // The number stands for the same hop on all nodes.
+    const label = trailLabel(1, verb, INK, sketch.scale, observed(sync, ...syncs));
+    drawIntoKernel(sketch, partId(sync.from), node, { verb, colour: INK, evidence: observed(sync), label });
+  }
   if (kind !== 'removal') drawForwarding(scene, names, sketch);
 }
 

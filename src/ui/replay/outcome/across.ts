@@ -17,6 +17,7 @@ import {
   hopId,
   hopLabel,
   isLabelled,
+  onNode,
   type Outcome,
   stagePaint,
   type Station,
@@ -214,13 +215,15 @@ function drawTailHop(
   const [top, isWatch] = [point(x, bottomOf(etcd) - CARD_MARGIN), hop.kind === 'watch'];
   const bus = rightOf(etcd) + (isWatch ? 31 : 15);
   for (const { name, agent } of isWatch ? nodes.filter((one) => one.isWatching) : nodes.slice(0, 1)) {
+    const own = isWatch ? onNode(hop, name) : hop;
+    if (own.messages.length === 0) continue;
     const level = centreOf(agent).y + (isWatch ? 7 : -7);
     // A tiny jog would look like a mistake.
     const y = !isWatch && Math.abs(level - railY) < 6 ? railY : level;
     const points = isWatch
       ? [top, point(x, watchY), point(bus, watchY), point(bus, y), point(agent.x, y)]
       : [point(agent.x, y), point(bus, y), point(bus, railY), point(x, railY), top];
-    drawLine(sketch, hop, outcome, {
+    drawLine(sketch, own, outcome, {
       points,
       junction: isWatch ? point(x, railY) : point(x + 2, railY - 2),
       branch: name,

@@ -85,7 +85,13 @@ function actorBox(stage: Stage, id: string, { width, height }: Rect, outcome: Ou
   const text = firstFitting(forms, { width: inner, height: height - 2 }, (box) => box);
   const choice = place === 'scheduler' && choiceBox(stage, outcome, inner - text.width - 30);
   return row(
-    { id, gap: 20, justify: 'centre', paint: isAside(stage) ? OTHERS : stagePaint(stage, outcome) },
+    {
+      id,
+      evidence: stage.evidence,
+      gap: 20,
+      justify: 'centre',
+      paint: isAside(stage) ? OTHERS : stagePaint(stage, outcome),
+    },
     text,
     choice && { ...choice, ...cue },
   );
@@ -102,7 +108,7 @@ function actorsBox(stage: Stage, id: string, at: Rect, outcome: Outcome): Box {
   const forms = [true, false].flatMap((hasNote) => [16, 15, 14, 13].map((size) => ({ size, hasNote })));
   return firstFitting(forms, at, ({ size, hasNote }) =>
     column(
-      { id, gap: 2, padding: [shown.length > 2 ? 2 : 3, 3], paint: frame },
+      { id, evidence: stage.evidence, gap: 2, padding: [shown.length > 2 ? 2 : 3, 3], paint: frame },
       ...shown.map((name, i) =>
         row(
           { gap: 7, grow: 1, padding: [0, 4], justify: 'centre', paint: { ...panelPaint({}), radius: 7 } },

@@ -1,6 +1,7 @@
 /** Draws a slot as a stack of cards. Each card says as much as fits into its room. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { appOf } from '../../../kube/relations/app.ts';
+import { counted } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { type Box, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
 import { clamp, type Size } from '../../diagram/geometry.ts';
@@ -36,6 +37,7 @@ import {
   lettersIn,
   limited,
   merged,
+  moreCount,
   nameBox,
   shapeOf,
   type Siblings,
@@ -91,15 +93,16 @@ const fits = (box: Box, { width, height }: Size): boolean =>
 const widthOfLetters = (letters: number, size: number): number => letters * size * MONO_ADVANCE_IN_EM;
 
 /** It looks like a stored record, so that it does not read as more of the card beside it. */
-const moreBox = (n: number, size: number, t: Translate): Child =>
-  n > 0 &&
+const moreBox = (hidden: readonly Entry[], size: number, t: Translate): Child =>
+  hidden.length > 0 &&
   row(
     {
+      evidence: counted(hidden),
       justify: 'centre',
       grow: 1,
       paint: recordPaint({ colour: TONES.plain, state: 'stored', role: 'subject' }),
     },
-    bold(t('replay.outcome.more', { n }), size, 'var(--t2)'),
+    bold(t('replay.outcome.more', { n: hidden.length }), size, 'var(--t2)'),
   );
 
 /** In a list, the owner's name tells ReplicaSets and EndpointSlices apart better than their suffixes. */
@@ -121,6 +124,7 @@ function listedOf(siblings: Siblings): Siblings {
   const apps = [...groupBy(siblings, ({ object }) => appOf(object).name)];
   const entries = apps.map(([name, own]) => ({
     ...(own[0] as Entry),
+    evidence: counted(own),
     title: times(name, own.length),
     isApp: true,
   }));
@@ -136,7 +140,7 @@ function namesBox(all: Siblings, size: number, room: Size, isOptional = false): 
       ...siblings
         .slice(0, count)
         .map((one, i) => row({}, nameBox(one, name(one), at), i < length - 1 && row({ width: at * 0.6 }))),
-      ...(count < length ? [bold(`+${length - count}`, at, 'var(--t2)')] : []),
+      ...(count < length ? [moreCount(siblings.slice(count), at)] : []),
     ]);
   const [whole, short] = [
     ({ title, object }: Entry) => title ?? titleOf(object),
@@ -326,7 +330,7 @@ function stackOf({ entries, isSide }: Slot, height: number): ReturnType<typeof l
 
 function cardsOf(slot: Slot, detail: Detail, { scale, height: total, t }: CardRoom): readonly Card[] {
   const [shown, more] = stackOf(slot, total);
-  const height = (total + GAP) / (shown.length + Number(more > 0)) - GAP;
+  const height = (total + GAP) / (shown.length + Number(more.length > 0)) - GAP;
   const size = clamp(
     Math.floor((height - 4) / LINE_HEIGHT_IN_EM),
     SMALLEST,

@@ -8,6 +8,7 @@ import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
 import { panelPaint } from '../../shapes/things/panel.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { narrowSlotBox } from './cards.ts';
+import { evidenceOfMessages } from './messages.ts';
 import { outputPanel } from './output.ts';
 import { type Stage, times } from './path.ts';
 import {
@@ -80,9 +81,10 @@ function actorBox(stage: Stage, id: string, columns: Columns, outcome: Outcome):
   const pods = stage.pods && works.length < 2 && blocksBox(podsOf(stage, outcome), size, width - size - 14);
   const [name = '', ...others] = stage.names;
   const title = others.length > 0 ? `${name} +${others.length}` : times(name, stage.nodes?.length ?? 0);
+  const evidence = stage.evidence ?? evidenceOfMessages(works.flatMap(({ messages }) => messages));
   const fits = title.split(' ').every((part) => measureText(part, { size, isBold: true }) <= width - 6);
   return centred(
-    { id, paint: stagePaint(stage, outcome), padding: 3, gap: 2 },
+    { id, evidence, paint: stagePaint(stage, outcome), padding: 3, gap: 2 },
     linesBox(title, width - 6, { size: fits ? size : SMALLEST, isBold: true }, { max: 3 }),
     ...works.map((work) => workLabel(work, width - 6, outcome, scale)),
     causeBox(stage, columns, outcome),

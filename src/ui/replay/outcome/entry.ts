@@ -1,12 +1,13 @@
 /** A record on an Outcome's path, and the column that it is in. */
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { Cited } from '../../../protocol/evidence.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import type { Hop } from './path.ts';
-import type { Result } from './result.ts';
+import { finalEvidenceOf, type Result } from './result.ts';
 
 /** A ReplicaSet's replicas over a rollout, and the most that any of its ReplicaSets has. */
-export interface Steps {
+export interface Steps extends Cited {
   readonly counts: readonly number[];
   readonly max: number;
 }
@@ -16,7 +17,7 @@ export interface CuedField extends Field {
   readonly cue?: number;
 }
 
-export interface Entry {
+export interface Entry extends Cited {
   readonly id: string;
   readonly key: string;
   readonly object: KubeObject;
@@ -58,12 +59,13 @@ export interface Slot {
 export const unwrittenEntry = (
   { key, object }: KeyedObject,
   fields: readonly Field[],
-  { cluster }: Result,
+  result: Result,
 ): Entry => ({
   id: `context:${key}`,
   key,
   object,
-  colour: cluster.colourOf(object),
+  evidence: finalEvidenceOf({ key, object }, result),
+  colour: result.cluster.colourOf(object),
   state: 'stored',
   fields,
   isUnwritten: true,

@@ -1,6 +1,7 @@
 /** The nodes to the right of the control plane. They open if the path ends on them. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { appOf } from '../../../kube/relations/app.ts';
+import { counted, observedAll, stored } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER, text, wrapped } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, type Size } from '../../diagram/geometry.ts';
 import { clipText, elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
@@ -33,13 +34,15 @@ import { wrapCode } from '../parts/output.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { titleOf } from '../parts/title.ts';
 import { isCordoned } from './facts.ts';
-import { type Hop, nodeOf, type Rules, type Stage, workOf } from './path.ts';
+import { attemptsOf } from './messages.ts';
+import { type Hop, type Rules, type Stage, workOf } from './path.ts';
 import {
   blocksBox,
   drawLine,
   hopId,
   type NodePod,
   type Outcome,
+  onNode,
   overflow,
   podOptions,
   podsOf,
@@ -47,8 +50,8 @@ import {
   stopMark,
   workLabel,
 } from './pieces.ts';
-import { isDeletion, isPod, pluralOf, uidOf, unregisteredOf } from './result.ts';
-import { lettersIn } from './siblings.ts';
+import { isDeletion, isPod, nodeOf, pluralOf, uidOf, unregisteredOf } from './result.ts';
+import { lettersIn, moreCount } from './siblings.ts';
 
 const NODES_MAX = 3;
 const PADDING = 8;
@@ -124,7 +127,7 @@ function podsBox(named: readonly NodePod[], room: Size, size: number, finding?: 
   const listOf = (some: readonly NodePod[], at: number, more = 0) =>
     wrapped(room.width, 3, [
       ...some.map((pod) => podBox(pod, at, room.width)),
-      ...(more > 0 ? [centred({}, bold(`+${more}`, 13, 'var(--t2)'))] : []),
+      ...(more > 0 ? [centred({}, moreCount(pods.slice(-more), 13))] : []),
     ]);
   const style = (at: number) => ({ size: Math.min(at, 15), colour: podInk(first) });
   const detailed = (at: number) =>
@@ -162,7 +165,7 @@ function stoppedBox(pods: readonly NodePod[], { t }: Outcome): Child {
   if (!first || !second || pods.some(({ state }) => state !== 'off')) return false;
   const count = t('replay.outcome.counted', { n: pods.length, kind: 'Pod', kinds: pluralOf('Pod', t) });
   const lines = [count, first.status].map((line) => bold(line, 14, podInk(first)));
-  return closedPod(first.key, first, { ...podOptions(first), ...BLOCK }, ...lines);
+  return closedPod(first.key, first, { ...podOptions(first), ...BLOCK, evidence: counted(pods) }, ...lines);
 }
 
 function rulesBox({ from, to, colour, isRemoved }: Rules, width: number, size: number): Box {
@@ -268,7 +271,7 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
     const own = (width + 3) / lanes.length - 3;
     const size = { width: own - indent, height: room.height - head.height - drop - 10 };
     const content = rules
-      ? { ...rulesBox(rules, width, scale.label), id: `rules:${name}` }
+      ? { ...rulesBox(rules, width, scale.label), id: `rules:${name}`, evidence: rules.evidence.get(name) }
       : (isQuiet(lane) && blocksBox(lane, 26, size.width)) ||
         (i > 0 && stoppedBox(lane, outcome)) ||
         podsBox(lane, size, scale.subject, finding);
@@ -320,12 +323,22 @@ function closedNode(
   return stage ? { ...box, grow: 0 } : box;
 }
 
-function registryBox({ verdict: { cause }, t }: Outcome, width: number, { label }: Scale): Box | undefined {
-  if (cause?.registry === undefined) return undefined;
+function registryBox(outcome: Outcome, width: number, { label }: Scale): Box | undefined {
+  const { verdict, cluster, t } = outcome;
+  const { cause, trouble } = verdict;
+  if (cause?.registry === undefined || trouble === undefined) return undefined;
+  const answers = attemptsOf(trouble, cause, outcome).map(({ id }) => cluster.trace.answerOf(id));
+  const evidence = observedAll(answers.filter((one) => one && one.atUs <= cluster.us)) ?? verdict.evidence;
   const [{ image, answer }, inner] = [cause.registry, width - 2 * PADDING];
   const font = { size: image.length > lettersIn(inner, label) ? 13 : label, isMono: true, isBold: true };
   return column(
-    { id: 'registry', padding: [5, PADDING], align: 'start', paint: { ...panelPaint({}), isDashed: true } },
+    {
+      id: 'registry',
+      evidence,
+      padding: [5, PADDING],
+      align: 'start',
+      paint: { ...panelPaint({}), isDashed: true },
+    },
     panelTitle('registry', t('replay.outcome.registry'), label),
     ...wrapCode(image, font, inner, 2).map((line) => code(clipText(line, font, inner + 0.02), font.size)),
     row({ gap: 5 }, failureMark(label), bold(answer, label, inkOf(TONES.bad))),
@@ -341,7 +354,7 @@ function balancerBox({ verdict: { trouble }, t }: Outcome, width: number, { labe
   return (
     trouble?.name === 'external' &&
     centred(
-      { id: 'balancer', padding: [14, 4], paint },
+      { id: 'balancer', evidence: stored(trouble.key, trouble.object), padding: [14, 4], paint },
       linesBox(t('replay.outcome.noBalancer'), width - 8, style, { max: 3 }),
     )
   );
@@ -368,7 +381,9 @@ function drawWork(
     const [place, branch] = [sketch.rectOf(workId(name, i)), `${name}:${i}`];
     const [x, end] = [place.x + 10, isStop && cause.registry ? sketch.rectOf('registry').y : bottomOf(place)];
     const label = workLabel(hop, place.width - 19, outcome, sketch.scale);
-    drawLine(sketch, hop, outcome, { points: [point(x, place.y), point(x, end)], branch });
+    const local = onNode(hop, name);
+    if (local.messages.length === 0) continue;
+    drawLine(sketch, local, outcome, { points: [point(x, place.y), point(x, end)], branch });
     if (labelled.has(verb)) continue;
     labelled.add(verb);
     sketch.label(hopId(hop) + branch, label, point(x + 9, centreOf(place).y), ANCHORS.left);
@@ -415,7 +430,12 @@ function nodesColumn(at: Size, stage: Stage | undefined, max: number, outcome: O
     (name) => !open.includes(name) && closedNode(name, stage, at.width, outcome, scale),
   );
   const registry = stage?.isStop && registryBox(outcome, at.width, scale);
-  const rest = more > 0 && centred({}, word(outcome.t('replay.moreNodes', { n: more }), 13, 'var(--t2)'));
+  const hidden = [...involved]
+    .slice(max)
+    .map((name) => ({ evidence: outcome.cluster.evidenceOf(`nodes/${name}`) }));
+  const rest =
+    more > 0 &&
+    centred({ evidence: counted(hidden) }, word(outcome.t('replay.moreNodes', { n: more }), 13, 'var(--t2)'));
   const balancer = balancerBox(outcome, at.width, scale);
   const used = [...closed, registry, balancer, rest].reduce(
     (sum, box) => sum + (box ? box.height + NODE_GAP : 0),

@@ -1,5 +1,6 @@
 /** The last step of a command that writes: its whole path on one picture, with a verdict. */
 import { memoizeRecent } from '../../../base/collections/memo.ts';
+import { counted, type Evidence } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { isApiRequest, nearestCause, type Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -26,7 +27,7 @@ import { chainTextOf } from './chain-text.ts';
 import { drawDownward } from './downward.ts';
 import { type Path, pathOf } from './path.ts';
 import { type Conclusion, type Outcome, overflow, verdictBox } from './pieces.ts';
-import { distinct, isDeletion, isSlice } from './result.ts';
+import { distinct, finalEvidenceOf, isDeletion, isSlice, latestOf } from './result.ts';
 import { isStepwise } from './revisions.ts';
 import { slotsOf } from './slots.ts';
 import { sentences, type Verdict, verdictOf } from './verdict.ts';
@@ -132,6 +133,17 @@ function captionOf(outcome: Conclusion): ReturnType<typeof caption> {
     : caption(what, own, { ...params, client, chain });
 }
 
+/** A caption counts the records of the command and of each stage, and the dependents that have gone. */
+function captionEvidenceOf(outcome: Conclusion): readonly Evidence[] {
+  const { writes, cluster, verdict, path } = outcome;
+  const own = distinct(writes.filter(({ isOwn }) => isOwn));
+  const dependents = distinct(writes).filter((one) => !own.includes(one) && !latestOf(one, cluster));
+  const records = [own, dependents]
+    .filter(({ length }) => length > 0)
+    .map((some) => counted(some.map((one) => ({ evidence: finalEvidenceOf(one, outcome) }))));
+  return [verdict.evidence, ...records, ...path.stages.flatMap(({ evidence }) => evidence ?? [])];
+}
+
 const outcomeOf = (conclusion: Conclusion): Outcome =>
   briefOf({ ...conclusion, slots: slotsOf(conclusion.path, conclusion.verdict, conclusion) });
 
@@ -187,6 +199,7 @@ export function outcomeStep(
     atUs: standUs - MOTION_IN_US,
     standUs,
     event: 0,
+    evidence: captionEvidenceOf(outcome),
     lights: [subject],
     subjects: [],
     subject,

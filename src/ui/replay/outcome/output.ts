@@ -1,4 +1,5 @@
 /** What the command printed, beside the verdict: a client's "created" says nothing about what became of it. */
+import { observedAll } from '../../../protocol/evidence.ts';
 import { type Box, column, row, text } from '../../diagram/box.ts';
 import { clipText } from '../../diagram/measure-text.ts';
 import { icon, INK, inkOf, TONES, word } from '../../shapes/basics.ts';
@@ -19,7 +20,8 @@ export function outputPanel(
   widthMax: number,
   rowsMax: number,
 ): Box | undefined {
-  const [lines, width] = [linesOf(command?.output ?? []), widthMax - CHROME];
+  const output = command?.output ?? [];
+  const [lines, width] = [linesOf(output), widthMax - CHROME];
   if (lines.length === 0) return undefined;
   const fits = (size: number) =>
     lines.length < rowsMax && lines.every((line) => line.text.length <= lettersIn(width, size));
@@ -42,7 +44,13 @@ export function outputPanel(
     shown.pop();
   const more = lines.length - shown.length;
   return row(
-    { id: OUTPUT_ID, gap: 6, padding: [3, 10], paint: { ...panelPaint({}), radius: 10 } },
+    {
+      id: OUTPUT_ID,
+      evidence: observedAll(output),
+      gap: 6,
+      padding: [3, 10],
+      paint: { ...panelPaint({}), radius: 10 },
+    },
     icon('client', 16, 'var(--t2)'),
     column(
       {},

@@ -3,22 +3,33 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { allOf, type Evidence, observed, observedAll } from '../../../protocol/evidence.ts';
+import type { PartId } from '../../../protocol/ids.ts';
 import { hasNewImage, readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
 import { compareNames } from '../../narration/decision/checks.ts';
 import { TONES } from '../../shapes/basics.ts';
 import type { Place } from '../../shapes/poses/pose.ts';
+import { syncsAfter } from '../../story/motions/proxy.ts';
 import { deliveriesOf, placeOf, senderOf, verbOf } from '../../story/motions/sender.ts';
 import { aliasOf, specOf, statusField } from '../../story/poses/fields.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
 import { isDown } from '../parts/places.ts';
 import { type Chain, chainOf, type Turn } from './chain.ts';
 import {
+  attemptsOf,
+  type Message,
+  nodeOfMessage,
+  requestOf,
+  watchEventsOf,
+  workEventsOf,
+} from './messages.ts';
+import {
   distinct,
   dnsNameOf,
   endpointCountOf,
+  finalEvidenceOf,
   isCrowded,
   isDeletion,
   isPod,
@@ -26,6 +37,7 @@ import {
   keptPodsOf,
   latestOf,
   losesEndpoints,
+  nodeOf,
   pluralOf,
   type Result,
   shortKindOf,
@@ -44,6 +56,8 @@ export interface Hop {
   /** The slot of the chain that its line touches, or -1. */
   readonly slot: number;
   readonly writes: readonly Write[];
+  /** What it stands for in the trace. A write has one request for each record. */
+  readonly messages: readonly Message[];
   /** It is one of those branches. One label counts both. */
   readonly isFork?: boolean;
 }
@@ -54,6 +68,8 @@ export interface Rules {
   readonly to: string;
   readonly colour: string;
   readonly isRemoved: boolean;
+  /** By node. */
+  readonly evidence: ReadonlyMap<string, Evidence>;
 }
 
 export interface Stage {
@@ -63,6 +79,8 @@ export interface Stage {
   readonly note: string;
   /** What each of `names` does. */
   readonly notes?: readonly string[];
+  /** What its notes rest on. */
+  readonly evidence?: Evidence | undefined;
   readonly hops: readonly Hop[];
   readonly nodes?: readonly string[];
   readonly pods?: readonly KeyedObject[];
@@ -94,7 +112,6 @@ const EFFECT_COLOURS = [
 
 const unique = (all: readonly string[]): readonly string[] => [...new Set(all)];
 const isKubelet = ({ request }: Write): boolean => placeOf(request.from) === 'nodes';
-export const nodeOf = ({ object }: KeyedObject): string => (object as Pod).spec.nodeName ?? '';
 export const times = (name: string, n: number): string => (n > 1 ? `${name} ×${n}` : name);
 
 function colourOf(writes: readonly Write[], { cluster }: Result): string {
@@ -133,13 +150,21 @@ function writeHop(writes: readonly Write[], slot: number, result: Result): Hop {
     colour,
     slot,
     writes,
+    messages: records.map((record) => requestOf(record, result)),
   };
 }
 
-const watchHops = (writes: readonly Write[], slot: number, result: Result): readonly Hop[] =>
-  writes.length > 0
-    ? [{ kind: 'watch', index: 0, verb: 'watch', colour: colourOf(writes, result), slot, writes }]
+function watchHops(
+  writes: readonly Write[],
+  slot: number,
+  isReceiver: (part: PartId) => boolean,
+  result: Result,
+): readonly Hop[] {
+  const messages = watchEventsOf(writes, isReceiver, result);
+  return messages.length > 0
+    ? [{ kind: 'watch', index: 0, verb: 'watch', colour: colourOf(writes, result), slot, writes, messages }]
     : [];
+}
 
 /** Such as "2 PVCs and 2 Pods". */
 function countedOf(records: readonly Write[], t: Translate): string {
@@ -195,10 +220,14 @@ export function actorOf(write: Write, t: Translate): readonly [place: Stage['pla
   return [place, write.request.from.split('/')[0] ?? ''];
 }
 
-function rolesOf(writes: readonly Write[], t: Translate): Pick<Stage, 'names' | 'note' | 'notes'> {
+function rolesOf(
+  writes: readonly Write[],
+  t: Translate,
+): Pick<Stage, 'names' | 'note' | 'notes' | 'evidence'> {
   const byName = groupBy(writes, (write) => actorOf(write, t)[1]);
   const notes = [...byName.values()].map((own) => noteOf(own as unknown as Writes, t));
-  return { names: [...byName.keys()], note: noteOf(writes as Writes, t), notes };
+  const evidence = observedAll(writes.map(({ request }) => request));
+  return { names: [...byName.keys()], note: noteOf(writes as Writes, t), notes, evidence };
 }
 
 /** Of a stage that succeeds for some Pods, or that starts some and stops others, the line shows that part. */
@@ -218,10 +247,13 @@ function stageOf({ writes, slot, watched, source }: Turn, result: Result): Stage
   const { t } = result;
   const [place = 'other', other] = new Set(writes.map((write) => actorOf(write, t)[0]));
   const roles = rolesOf(writes, t);
-  const [watch, write] = [watchHops(watched, source, result), writeHop(mainOf(writes), slot, result)];
+  const senders = new Set(writes.map(({ request }) => request.from));
+  const watch = watchHops(watched, source, (part) => senders.has(part), result);
+  const write = writeHop(mainOf(writes), slot, result);
   if (place !== 'nodes') return { place: other ? 'other' : place, ...roles, hops: [...watch, write] };
   const colour = writes.some(({ effect }) => effect !== 'fail') ? colourOf(writes, result) : TONES.bad;
-  const work: Hop = { kind: 'local', index: 0, verb: workOf(writes, t), colour, slot: -1, writes };
+  const messages = workEventsOf(writes, result);
+  const work: Hop = { kind: 'local', index: 0, verb: workOf(writes, t), colour, slot: -1, writes, messages };
   const pods = distinct(writes);
   return { place, names: roles.names, note: '', hops: [...watch, work, write], pods };
 }
@@ -239,12 +271,14 @@ function withUnreported(stages: readonly Stage[], { slots }: Chain, result: Resu
     .toReversed();
   const events = last.length > 0 ? deliveriesOf(result.cluster, last as unknown as Writes, 'kubelet') : [];
   const told = last.filter(({ key }) => events.some(({ subject }) => subject === key));
-  const [watch] = watchHops(told, slots.length - 1, result);
+  const [watch] = watchHops(told, slots.length - 1, (part) => part.startsWith('kubelet/'), result);
   if (watch === undefined) return stages;
   const { hops = [watch, { ...watch, kind: 'local', slot: -1, writes: [] }], pods = [] } = stage ?? {};
   const withWork = (hop: Hop): Hop => {
+    if (hop.kind === 'write') return hop;
+    if (hop.kind === 'watch') return { ...hop, messages: [...new Set([...hop.messages, ...watch.messages])] };
     const writes = [...hop.writes, ...told];
-    return hop.kind === 'local' ? { ...hop, writes, verb: workOf(writes, result.t) } : hop;
+    return { ...hop, writes, verb: workOf(writes, result.t), messages: workEventsOf(writes, result) };
   };
   return [
     ...stages.filter((one) => one !== stage),
@@ -252,7 +286,11 @@ function withUnreported(stages: readonly Stage[], { slots }: Chain, result: Resu
   ];
 }
 
-function rulesOf(services: readonly Write[], slices: readonly Write[], result: Result): Rules {
+function rulesOf(
+  services: readonly Write[],
+  slices: readonly Write[],
+  result: Result,
+): Omit<Rules, 'evidence'> {
   const [{ t }, { object, after }] = [result, services[0] as Write];
   const { clusterIP = '', ports: [port] = [] } = specOf(object);
   const n = after
@@ -286,18 +324,25 @@ function proxyStageOf({ slots }: Chain, result: Result): Stage | undefined {
         : slices.some((slice) => slice.object.metadata.ownerReferences?.[0]?.uid === object.metadata.uid)),
   );
   const [sent] = isEdited ? services : slices;
-  const events = sent && services.length > 0 ? deliveriesOf(cluster, [sent], 'kube-proxy') : [];
-  if (events.length === 0) return undefined;
-  const rules = rulesOf(services, slices, result);
+  const [service] = services;
+  if (!sent || !service) return undefined;
+  // The rules go with their Service, before its EndpointSlices do.
+  const synced = syncsAfter(cluster.trace, service.after ? sent : service, cluster.us);
+  if (synced.length === 0) return undefined;
+  const sources = [...services, ...slices].map((one) => finalEvidenceOf(one, result));
+  const kernels = synced.map(({ sync }) => [nodeOfMessage(sync), allOf(observed(sync), ...sources)] as const);
+  const rules = { ...rulesOf(services, slices, result), evidence: new Map(kernels) };
   return {
     place: 'nodes',
     names: ['kube-proxy'],
     note: rules.isRemoved ? '' : `${rules.from[0]} → ${rules.to}`,
     rules,
-    nodes: unique(events.map(({ to }) => nodeNameOfPart(to))),
+    evidence: observedAll(synced.map(({ sync }) => sync)),
+    nodes: [...rules.evidence.keys()],
     hops: watchHops(
       isEdited ? services : (slots.at(-1) ?? []).filter(isSlice),
       slots.length - 1,
+      (part) => synced.some(({ event }) => event.to === part),
       result,
     ).flatMap((hop) => [
       hop,
@@ -307,20 +352,21 @@ function proxyStageOf({ slots }: Chain, result: Result): Stage | undefined {
         verb: t(`replay.outcome.${rules.isRemoved ? 'remove' : 'sync'}`),
         slot: -1,
         writes: [],
+        messages: synced.map(({ sync }) => sync),
       },
     ]),
   };
 }
 
-const hasDns = ({ trace, us }: Result['cluster']): boolean =>
-  trace.parts().some((part) => trace.dynamicComponents.at(part, us)?.entry.kind === 'coredns');
+const isDnsServer = (part: PartId, { trace, us }: Result['cluster']): boolean =>
+  trace.dynamicComponents.at(part, us)?.entry.kind === 'coredns';
 
 /** A Service without a cluster IP exists only in DNS. */
 function dnsStageOf({ slots }: Chain, result: Result): Stage | undefined {
   const { writes, cluster, t } = result;
   const [service, other] = distinct(writes.filter(({ isOwn }) => isOwn));
   const object = service?.after;
-  if (!object || other || !hasDns(cluster)) return undefined;
+  if (!service || !object || other) return undefined;
   const [alias, n] = [aliasOf(object), endpointCountOf(object, cluster)];
   if (!alias && (specOf(object).clusterIP !== 'None' || n === 0)) return undefined;
   const name = dnsNameOf(object);
@@ -328,7 +374,11 @@ function dnsStageOf({ slots }: Chain, result: Result): Stage | undefined {
     place: 'other',
     names: ['CoreDNS'],
     note: alias ? `${name} → CNAME ${alias}` : t('replay.outcome.does.resolve', { name, n }),
-    hops: watchHops(slots.at(-1) ?? [], slots.length - 1, result),
+    evidence: allOf(
+      finalEvidenceOf(service, result),
+      ...cluster.dependentsOf(object).map((slice) => finalEvidenceOf(slice, result)),
+    ),
+    hops: watchHops(slots.at(-1) ?? [], slots.length - 1, (part) => isDnsServer(part, cluster), result),
   };
 }
 
@@ -394,14 +444,18 @@ function withStop(stages: readonly Stage[], trouble: Trouble, result: Result): r
 }
 
 /** The kubelet's work is named after the call that fails. */
-function withCause(stage: Stage, { cause, kind }: Verdict, t: Translate): Stage {
+function withCause(stage: Stage, { cause, kind, trouble }: Verdict, result: Result): Stage {
   const [watch, ...rest] = stage.hops;
-  if (!cause || !stage.isStop || stage.place !== 'nodes' || watch?.kind !== 'watch') return stage;
+  if (!cause || !trouble || !stage.isStop || stage.place !== 'nodes' || watch?.kind !== 'watch') return stage;
+  const messages = attemptsOf(trouble, cause, result);
+  // A probe that is not due yet has not been sent.
+  if (messages.length === 0) return stage;
   const work: Hop = {
     ...(rest[0] ?? watch),
     kind: 'local',
     slot: -1,
-    verb: t(`replay.outcome.cause.${cause.name}`),
+    messages,
+    verb: result.t(`replay.outcome.cause.${cause.name}`),
     colour: kind === 'failed' ? TONES.bad : TONES.warning,
   };
   return { ...stage, hops: [watch, work, ...rest.slice(1)] };
@@ -513,7 +567,9 @@ export function pathOf(result: Result, verdict: Verdict): Path {
   const stopped = trouble ? withStop(all, trouble, result) : marked;
   const retired = verdict.kind === 'succeeded' ? retiredOf(result) : [];
   const stages = numbered(
-    stopped.map((stage) => withRetirement(withCause(stage, verdict, t), retired, result)),
+    stopped
+      .map((stage) => withRetirement(withCause(stage, verdict, result), retired, result))
+      .map((stage) => ({ ...stage, hops: stage.hops.filter(({ messages }) => messages.length > 0) })),
     result,
   );
   return {

@@ -1,6 +1,7 @@
 /** What both arrangements of the Outcome are made of: trails, the components' panels and the verdict. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { type Cited } from '../../../protocol/evidence.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import {
   type Box,
@@ -36,9 +37,11 @@ import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel, verbLabel } from '../../shapes/trail-label.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import { linesBox } from '../parts/lines-box.ts';
+import { evidenceOfMessages, nodeOfMessage } from './messages.ts';
 import type { Hop, Path, Stage } from './path.ts';
-import { distinct, latestOf, type Result } from './result.ts';
+import { distinct, finalEvidenceOf, latestOf, type Result } from './result.ts';
 import type { Slot } from './entry.ts';
+import { moreCount } from './siblings.ts';
 import { podStatusOf } from './slots.ts';
 import type { Verdict, VerdictKind } from './verdict.ts';
 
@@ -53,7 +56,7 @@ export interface Outcome extends Conclusion {
   readonly hasNamelessPods?: boolean;
 }
 
-export interface NodePod extends PodLook, KeyedObject {
+export interface NodePod extends PodLook, KeyedObject, Cited {
   readonly status: string;
   readonly app?: string;
 }
@@ -84,12 +87,16 @@ const numbersBefore = (turn: number, path: Path): number =>
 export const isLabelled = (hop: Hop, { path }: Outcome): boolean =>
   hop.kind !== 'watch' || hop.index === hopsOf(path).find(({ kind }) => kind === 'watch')?.index;
 
-export const hopLabel = (hop: Hop, outcome: Outcome, scale: Scale): Box => ({
-  ...(hop.kind === 'watch'
-    ? verbLabel(hop.verb, hop.colour, scale.label)
-    : trailLabel(numbersBefore(hop.index, outcome.path), hop.verb, hop.colour, scale)),
-  cue: spanOfHop(hop, outcome)[0],
-});
+export function hopLabel(hop: Hop, outcome: Outcome, scale: Scale): Box {
+  const branches = hop.isFork ? hopsOf(outcome.path).filter(({ isFork }) => isFork) : [hop];
+  const evidence = evidenceOfMessages(branches.flatMap(({ messages }) => messages));
+  return {
+    ...(hop.kind === 'watch'
+      ? verbLabel(hop.verb, hop.colour, scale.label, evidence)
+      : trailLabel(numbersBefore(hop.index, outcome.path), hop.verb, hop.colour, scale, evidence)),
+    cue: spanOfHop(hop, outcome)[0],
+  };
+}
 
 /** Records that the story has left alone appear with the last write, which refers to them. */
 export function cueOfSlot({ hops, entries }: Slot, outcome: Outcome): number {
@@ -130,6 +137,12 @@ export interface Line {
   readonly branch?: string;
 }
 
+/** The part of a hop that takes place on one node. */
+export const onNode = (hop: Hop, name: string): Hop => ({
+  ...hop,
+  messages: hop.messages.filter((message) => nodeOfMessage(message) === name),
+});
+
 export function drawLine(
   sketch: Sketch,
   hop: Hop,
@@ -139,7 +152,7 @@ export function drawLine(
   sketch.wire(hopId(hop) + (hop.isFork ? hop.slot : branch), points, {
     colour: hop.colour,
     width: 3,
-    hasArrow: true,
+    evidence: evidenceOfMessages(hop.messages),
     isDotted: hop.kind === 'watch',
     span: spanOfHop(hop, outcome),
     ...(junction && { junction }),
@@ -167,19 +180,28 @@ export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly Nod
   return distinct([...(stage?.pods ?? []), ...outcome.path.kept])
     .map(({ key, object }): NodePod => {
       const [pod, colour] = [latestOf({ key, object }, cluster) as Pod | undefined, cluster.colourOf(object)];
+      const evidence = finalEvidenceOf({ key, object }, outcome);
       if (pod === undefined)
-        return { key, object, colour, state: 'off', status: t('replay.outcome.stopped') };
+        return { key, object, evidence, colour, state: 'off', status: t('replay.outcome.stopped') };
       const { value, tone } = podStatusOf(key, pod, outcome);
       const added = ephemeralOf(pod);
       const status = added && outcome.writes.some(addsEphemeral) ? `+ ${added.name}` : value;
-      return { key, object: pod, colour, state: tone === 'bad' ? 'failing' : podStateOf(pod), status };
+      return {
+        key,
+        object: pod,
+        evidence,
+        colour,
+        state: tone === 'bad' ? 'failing' : podStateOf(pod),
+        status,
+      };
     })
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** Its ID differs from the steps', so that it appears again when its kubelet starts it. */
-export const podOptions = ({ key, state, status }: NodePod): BoxOptions => ({
+export const podOptions = ({ key, state, status, evidence }: NodePod): BoxOptions => ({
   id: `${podId(key)}:outcome`,
+  evidence,
   ...(state !== 'off' && { target: podTarget(key, status) }),
 });
 
@@ -198,7 +220,7 @@ export function blocksBox(pods: readonly NodePod[], size: number, width: number)
     row(
       { gap: 4 },
       ...shown.map(block),
-      shown.length < pods.length && bold(`+${pods.length - shown.length}`, 13, 'var(--t2)'),
+      shown.length < pods.length && moreCount(pods.slice(shown.length), 13),
     )
   );
 }
@@ -283,6 +305,7 @@ export function verdictBox(outcome: Conclusion, width: number, { scale, isNarrow
   return row(
     {
       id: 'verdict',
+      evidence: verdict.evidence,
       gap: 8,
       padding: [isNarrow ? 4 : 6, 12],
       cue: VERDICT_CUE,

@@ -1,4 +1,5 @@
 /** The records inside etcd, from left to right, with a line from each owner to what it owns. */
+import { allOf } from '../../../protocol/evidence.ts';
 import { column } from '../../diagram/box.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
 import { countHits, segmentsOf } from '../../diagram/wiring.ts';
@@ -75,16 +76,22 @@ function drawOwnership(sketch: Sketch, slots: readonly Slot[], outcome: Outcome)
     return rects.get(entry.id) ?? (alike.length === 1 ? rects.get(alike[0]?.id ?? '') : undefined);
   };
   for (const slot of slots)
-    for (const { id, owner } of slot.entries.slice(scopeOf(slot) ? -1 : 0)) {
+    for (const { id, owner, evidence } of slot.entries.slice(scopeOf(slot) ? -1 : 0)) {
       const [from, to] = [owner && cardOf(owner), rects.get(id)];
-      if (from === undefined || to === undefined) continue;
+      if (owner === undefined || from === undefined || to === undefined) continue;
       const [{ y }, x, cue] = [centreOf(to), to.x - 9, cueOfSlot(slot, outcome)];
       const start = point(rightOf(from), clamp(y, from.y + 16, Math.max(from.y + 16, bottomOf(from) - 10)));
       const points = [start, point(x, start.y), point(x, y), point(to.x, y)];
       const { stroke = QUIET, isDashed = false } = paints.get(id) as Surface;
       const others = cards.filter((card) => card !== from && card !== to);
       if (countHits(segmentsOf(points), others) === 0)
-        sketch.wire(`owns:${id}`, points, { colour: stroke, isDashed, span: [cue, cue + 0.02] });
+        sketch.wire(`owns:${id}`, points, {
+          colour: stroke,
+          isDashed,
+          evidence: allOf(owner.evidence, evidence),
+          isHeadless: true,
+          span: [cue, cue + 0.02],
+        });
     }
 }
 

@@ -1,4 +1,5 @@
 /** Finds the part of a command that failed, although another part was written. */
+import { type Cited, observed } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Call } from '../../cluster-model/messages/calls.ts';
 import type { Command } from '../command/command.ts';
@@ -11,7 +12,8 @@ export interface Refusal {
   readonly message: string;
   readonly atUs: number;
   /** What the command could not write. */
-  readonly objects: readonly Readonly<{ key: string; kind: string; name: string; isSent: boolean }>[];
+  readonly objects: readonly (Cited &
+    Readonly<{ key: string; kind: string; name: string; isSent: boolean }>)[];
 }
 
 const ERROR = /^error\b/i;
@@ -45,6 +47,7 @@ function objectOf({
   const own = sent?.metadata?.name;
   return {
     key: request.subject,
+    evidence: observed(request),
     isSent: true,
     kind: subresource === 'eviction' ? 'Pod' : (facts?.kind ?? resource ?? ''),
     name: name || (typeof own === 'string' ? own : ''),
@@ -53,12 +56,12 @@ function objectOf({
 
 export function refusalOf(command: Command): Refusal | undefined {
   const errors = command.output.flatMap((event) =>
-    linesOf([event]).flatMap(({ text, isError }) => (isError ? { text, atUs: event.atUs } : [])),
+    linesOf([event]).flatMap(({ text, isError }) => (isError ? { text, atUs: event.atUs, event } : [])),
   );
   const rejections = rejectionsOf(command);
-  const unknown = errors.flatMap(({ text }) => {
+  const unknown = errors.flatMap(({ text, event }) => {
     const [, name = '', kind] = UNKNOWN_KIND.exec(text) ?? [];
-    return kind === undefined ? [] : { key: '', kind, name, isSent: false };
+    return kind === undefined ? [] : { key: '', kind, name, isSent: false, evidence: observed(event) };
   });
   const named = [...rejections.map(objectOf), ...unknown];
   const objects = [...new Map(named.map((one) => [`${one.kind}/${one.name}`, one])).values()];

@@ -4,6 +4,7 @@ import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { deleted, type Evidence, stored } from '../../../protocol/evidence.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -36,6 +37,7 @@ export const pluralOf = (kind: string | undefined, t: Translate): string =>
   kind === undefined || /[sy]$/.test(kind) ? t('stage.kinds.mixed') : t('stage.kinds', { kind });
 
 export const uidOf = ({ object }: KeyedObject): string => object.metadata.uid ?? '';
+export const nodeOf = ({ object }: KeyedObject): string => (object as Pod).spec.nodeName ?? '';
 export const isPod = ({ object }: KeyedObject): boolean => object.kind === 'Pod';
 export const isSlice = ({ object }: KeyedObject): boolean => object.kind === 'EndpointSlice';
 export const isDeletion = ({ effect }: Write): boolean => effect === 'mark' || effect === 'remove';
@@ -54,6 +56,13 @@ export const isCrowded = ({ writes }: Result): boolean =>
 export function latestOf({ key, object }: KeyedObject, cluster: Snapshot): KubeObject | undefined {
   const latest = cluster.index.get<KubeObject>(key);
   return latest?.metadata.uid === object.metadata.uid ? latest : undefined;
+}
+
+/** As it is at the end, or else its last version. */
+export function finalEvidenceOf(record: KeyedObject, { cluster, writes }: Result): Evidence {
+  const latest = latestOf(record, cluster);
+  if (latest) return stored(record.key, latest);
+  return deleted(record.key, (writes.findLast((one) => uidOf(one) === uidOf(record)) ?? record).object);
 }
 
 export const containersOf = ({ status }: Pod) => [

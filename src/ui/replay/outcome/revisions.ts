@@ -1,4 +1,5 @@
 /** The ReplicaSets of a rollout: which are old, and how their replicas change. */
+import { observedAll } from '../../../protocol/evidence.ts';
 import { imageOf, isOutdated, plain, revisionLabelOf, specOf } from '../../story/poses/fields.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { titleOf } from '../parts/title.ts';
@@ -73,7 +74,10 @@ export function withRevisions(slots: readonly Slot[], isSettled: boolean, result
   const owned = (pod: Entry): Entry => {
     const i = sets.findIndex((set) => uidOf(set) === ownerUidOf(pod.object));
     const [set, counts = []] = [sets[i], steps[i]];
-    return set ? { ...pod, owner: set, ...(hasSteps && { steps: { counts, max } }) } : pod;
+    if (set === undefined) return pod;
+    const scalings = scalingsOf(result).filter((one) => uidOf(one) === uidOf(set));
+    const evidence = observedAll(scalings.map(({ request }) => request)) ?? set.evidence;
+    return { ...pod, owner: set, ...(hasSteps && { steps: { counts, max, evidence } }) };
   };
   // Each ReplicaSet's Pods are in its row.
   const rowOf = (pod: Entry) => sets.findIndex((set) => set === pod.owner);

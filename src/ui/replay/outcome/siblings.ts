@@ -1,10 +1,11 @@
 /** Decides which of a slot's records share a card, and what that card says. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { type Cited, counted } from '../../../protocol/evidence.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { type Box, type BoxOptions, text } from '../../diagram/box.ts';
 import { elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { inkOf, TONES } from '../../shapes/basics.ts';
+import { bold, inkOf, TONES } from '../../shapes/basics.ts';
 import { recordName, recordPaint } from '../../shapes/things/record.ts';
 import { times } from './path.ts';
 import { isPod, shortKindOf } from './result.ts';
@@ -67,18 +68,19 @@ export function fieldsOf(siblings: Siblings, t: Translate): readonly CuedField[]
 export function limited(
   all: readonly Siblings[],
   max: number,
-): readonly [shown: readonly Siblings[], more: number] {
-  if (all.length <= max) return [all, 0];
+): readonly [shown: readonly Siblings[], hidden: readonly Entry[]] {
+  if (all.length <= max) return [all, []];
   const rankOf = ([entry]: Siblings) => Number(isTroubled(entry)) * 2 + Number(hasState(entry));
   const kept = all.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(1 - max);
-  return [all.filter((one) => kept.includes(one)), all.filter((one) => !kept.includes(one)).flat().length];
+  return [all.filter((one) => kept.includes(one)), all.filter((one) => !kept.includes(one)).flat()];
 }
 
 export function shapeOf(siblings: Siblings): BoxOptions {
-  const [{ id, key, object, state, fields, colour, isUnwritten }] = siblings;
+  const [{ id, key, object, state, fields, colour, isUnwritten, evidence }] = siblings;
   const label = `${object.metadata.name} (${object.kind})`;
   return {
     id,
+    evidence: siblings.length > 1 ? counted(siblings) : evidence,
     paint: recordPaint({
       colour: siblings.every((entry) => entry.colour === colour) ? colour : TONES.plain,
       state,
@@ -95,6 +97,11 @@ export function kindOf(siblings: Siblings, letters: number, max: number): string
   const short = kind.length > letters ? elide(shortKindOf(kind), max) : kind;
   return times(siblings.every((one) => kindIn(one) === kind) ? short : 'RBAC', siblings.length);
 }
+
+export const moreCount = (hidden: readonly Cited[], size: number): Box => ({
+  ...bold(`+${hidden.length}`, size, 'var(--t2)'),
+  evidence: counted(hidden),
+});
 
 export const lettersIn = (width: number, size: number): number =>
   Math.floor(width / size / MONO_ADVANCE_IN_EM + 0.01);

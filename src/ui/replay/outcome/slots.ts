@@ -5,6 +5,7 @@ import { isPodReady } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { absent, allOf, type Evidence, observed, stored } from '../../../protocol/evidence.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import { addsEphemeral } from '../../cluster-model/objects/ephemeral.ts';
 import { clamp } from '../../diagram/geometry.ts';
@@ -19,6 +20,7 @@ import { ephemeralFields } from '../../story/poses/ephemeral.ts';
 import { notesOf, plain, specOf, statusField, usualFields } from '../../story/poses/fields.ts';
 import { runFlagFields } from '../../story/poses/run-flags.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
+import { lastHop } from '../../trace/hop-search.ts';
 import { type CuedField, type Entry, type Slot, unwrittenEntry } from './entry.ts';
 import type { Path } from './path.ts';
 import {
@@ -26,6 +28,7 @@ import {
   distinct,
   emptiedServicesOf,
   endpointCountOf,
+  finalEvidenceOf,
   hasSelector,
   isCrowded,
   isDeletion,
@@ -51,6 +54,7 @@ const TEMPLATE_NAME = /^(?:metadata|containers)\.name$/;
 /** A longer path has no room for another slot at its end. */
 const SHORT_PATH = 8;
 const REJECTED_MAX = 100;
+const REJECTED_WITHIN_IN_SECONDS = 120;
 const BRIEF_LETTERS_MAX = 12;
 
 /** A Pod's status as a verdict reads it: Running alone is no success. */
@@ -134,7 +138,14 @@ function entryOf(writes: Writes, isSide: boolean, result: Result): Entry {
   const [[{ key, object }], { cluster, t }] = [writes, result];
   const latest = latestOf(writes[0], cluster);
   // The story is told again, so the card of the step before must not stay.
-  const entry = { id: `outcome:${uidOf(writes[0])}`, key, object, colour: cluster.colourOf(object) };
+  const evidence = finalEvidenceOf(writes[0], result);
+  const entry = {
+    id: `outcome:${uidOf(writes[0])}`,
+    key,
+    object,
+    evidence,
+    colour: cluster.colourOf(object),
+  };
   const wasTerminating = isPod(entry) && writes.some(({ effect }) => effect === 'mark');
   if (latest === undefined)
     return { ...entry, state: 'gone', fields: [plain('', t('stage.gone'))], wasTerminating };
@@ -149,9 +160,11 @@ const absentEntry = (
   key: string,
   { kind, name }: Readonly<{ kind: string; name: string }>,
   text: string,
+  evidence: Evidence,
 ): Entry => ({
   id: `missing:${key}`,
   key,
+  evidence,
   object: { apiVersion: '', kind, metadata: { name } },
   colour: TONES.bad,
   state: 'missing',
@@ -184,7 +197,7 @@ function contextOf({ slots, kept }: Path, { trouble }: Verdict, result: Result):
       : { ...plain('status', one.reason), tone: 'warning' };
   const drawn = new Set([...slots.flat(), ...kept].map(uidOf));
   const missing = (trouble ? relationsFromObject(cluster.index, trouble) : []).flatMap(({ to, broken }) =>
-    broken?.reason === 'not-found' ? absentEntry(to, broken, t('stage.missing')) : [],
+    broken?.reason === 'not-found' ? absentEntry(to, broken, t('stage.missing'), absent(to, cluster.us)) : [],
   );
   return [
     ...missing.slice(0, 1),
@@ -273,8 +286,20 @@ function rejectedPodsOf(
   const owner = written.findLast(({ fields: [first] }) => first?.value === trouble.reason);
   const count = (specOf(trouble.object).replicas ?? 0) - cluster.podsOf(trouble.object).length;
   const pod = { kind: 'Pod', name: `${trouble.object.metadata.name}-…` };
+  const { trace, us } = cluster;
+  const rejection = lastHop(
+    trace,
+    us,
+    REJECTED_WITHIN_IN_SECONDS,
+    ({ id, verb, reason }) =>
+      verb === 'POST' &&
+      reason?.subject === (owner ?? trouble).key &&
+      Number(trace.answerOf(id)?.verb) >= 400,
+  );
+  // A controller gives up after its first rejection, so the number is that of the missing replicas.
+  const evidence = allOf(stored(trouble.key, trouble.object), ...(rejection ? [observed(rejection)] : []));
   return Array.from({ length: clamp(count, 1, REJECTED_MAX) }, (_, i) => ({
-    ...absentEntry(`pods/${i}`, pod, t('replay.outcome.refused')),
+    ...absentEntry(`pods/${i}`, pod, t('replay.outcome.refused'), evidence),
     ...(owner && { owner }),
   }));
 }

@@ -9,7 +9,7 @@ const [GAP, BLOCK_GAP, BASE_HEIGHT] = [4, 1.5, 1.5];
 const BLOCK_HEIGHT_MIN = 3.5;
 const BLOCK_HEIGHT_MAX = 12;
 
-export function stepsBox({ counts, max }: Steps, colour: string, room: Size): Box {
+export function stepsBox({ counts, max, evidence }: Steps, colour: string, room: Size): Box {
   const width = (room.width + GAP) / counts.length - GAP;
   const unit = Math.min(BLOCK_HEIGHT_MAX, (room.height - BASE_HEIGHT) / max);
   const block = (height: number) => row({ width, height, paint: surface(colour, { radius: 1.5 }) });
@@ -22,5 +22,5 @@ export function stepsBox({ counts, max }: Steps, colour: string, room: Size): Bo
         : [n > 0 && block(unit * n)]),
       row({ width, height: BASE_HEIGHT, paint: surface(LINE, { radius: 0 }) }),
     );
-  return row({ gap: GAP }, ...counts.map(stackOf));
+  return row({ gap: GAP, evidence }, ...counts.map(stackOf));
 }

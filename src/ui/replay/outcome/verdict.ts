@@ -4,6 +4,7 @@ import { conditionOf, isPodReady, isPodTerminal } from '../../../kube/pods/pod-s
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { type Cited, type Evidence, observedAll } from '../../../protocol/evidence.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
@@ -24,10 +25,13 @@ import { type Refusal, refusalOf } from './refusal.ts';
 import {
   containersOf,
   distinct,
+  emptiedServicesOf,
   endpointCountOf,
+  finalEvidenceOf,
   hasSelector,
   latestOf,
   newRestartsOf,
+  remainingClaimsOf,
   type Result,
   subjectsOf,
   WORKLOAD,
@@ -36,7 +40,7 @@ import { deedOf } from './deed.ts';
 
 export type VerdictKind = 'succeeded' | 'failed' | 'waiting' | 'ongoing';
 
-export interface Verdict {
+export interface Verdict extends Cited {
   readonly kind: VerdictKind;
   /** A Pod of the success runs a stand-in. */
   readonly hasStandIn?: boolean;
@@ -59,6 +63,8 @@ export interface Verdict {
   /** The command itself reported an error. */
   readonly refusal?: Refusal;
 }
+
+type Judgement = Omit<Verdict, 'evidence'>;
 
 export interface Trouble extends KeyedObject {
   readonly name: keyof typeof TROUBLES;
@@ -241,7 +247,7 @@ function troubled(
   all: readonly [Trouble, ...Trouble[]],
   subjects: readonly KeyedObject[],
   result: Result,
-): Verdict {
+): Judgement {
   const [[trouble], { t }] = [all, result];
   const { name, object, reason } = trouble;
   const params = {
@@ -306,7 +312,7 @@ function titleOfFacts(facts: readonly Fact[], result: Result): readonly [Named<'
   return [what, { ...own, result: t(`replay.outcome.result.${name}`, { ...params, services }) }];
 }
 
-function succeeded(subjects: readonly KeyedObject[], result: Result): Verdict {
+function succeeded(subjects: readonly KeyedObject[], result: Result): Judgement {
   const { writes, t } = result;
   const facts = factsOf(subjects, result);
   const { hasStandIn, skipped } = gapsOf(subjects, result);
@@ -326,7 +332,7 @@ function succeeded(subjects: readonly KeyedObject[], result: Result): Verdict {
   };
 }
 
-function refused(refusal: Refusal, { prompt }: Command, t: Translate): Verdict {
+function refused(refusal: Refusal, { prompt }: Command, t: Translate): Judgement {
   const { code, message, objects } = refusal;
   const n = objects.filter(({ isSent }) => isSent === code > 0).length;
   const name = code > 0 ? 'rejected' : objects.length > 0 ? 'unknown' : 'error';
@@ -341,7 +347,7 @@ function refused(refusal: Refusal, { prompt }: Command, t: Translate): Verdict {
 }
 
 /** `kubectl debug` is judged by the container that it adds, however the Pod's own are doing. */
-function ephemeralVerdict({ writes, cluster, t }: Result): Verdict | undefined {
+function ephemeralVerdict({ writes, cluster, t }: Result): Judgement | undefined {
   const write = writes.find((one) => one.isOwn && addsEphemeral(one));
   const object = write && latestOf(write, cluster);
   const added = ephemeralOf(object);
@@ -362,9 +368,8 @@ function ephemeralVerdict({ writes, cluster, t }: Result): Verdict | undefined {
   };
 }
 
-export function verdictOf(result: Result): Verdict {
+function judgementOf(subjects: readonly KeyedObject[], result: Result): Judgement {
   const { command, writes, t } = result;
-  const subjects = subjectsOf(result);
   const [first, ...rest] = troublesOf(subjects, result);
   const refusal = command && refusalOf(command);
   const debugged = ephemeralVerdict(result);
@@ -376,4 +381,33 @@ export function verdictOf(result: Result): Verdict {
     if (!hasWaited || first === undefined) return refused(refusal, command, t);
   }
   return first ? troubled([first, ...rest], subjects, result) : succeeded(subjects, result);
+}
+
+/** The objects that were judged, the decisive one first, and what the command reported. */
+function evidenceOf(
+  { trouble, refusal }: Judgement,
+  subjects: readonly KeyedObject[],
+  result: Result,
+): Evidence {
+  const { writes, command } = result;
+  const judged = distinct([
+    ...(trouble ? [trouble] : []),
+    ...writes.filter(({ isOwn }) => isOwn),
+    ...subjects,
+    ...writes,
+    ...emptiedServicesOf(result),
+    ...remainingClaimsOf(result),
+  ]);
+  const reported =
+    refusal && observedAll([refusal.request, ...(command?.output ?? []), command?.exit ?? undefined]);
+  return {
+    kind: 'all',
+    of: [...(reported ? [reported] : []), ...judged.map((one) => finalEvidenceOf(one, result))],
+  };
+}
+
+export function verdictOf(result: Result): Verdict {
+  const subjects = subjectsOf(result);
+  const judgement = judgementOf(subjects, result);
+  return { ...judgement, evidence: evidenceOf(judgement, subjects, result) };
 }

@@ -2,6 +2,7 @@
 import { keyOf } from '../../../kube/json/value.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { stored } from '../../../protocol/evidence.ts';
 import type { Reason } from '../../../protocol/reason.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { column, row } from '../../diagram/box.ts';
@@ -20,9 +21,10 @@ export const addOnDrawing =
   (sketch) => {
     const { scale, isNarrow } = sketch;
     const [colour, node] = [cluster.colourOf(pod), pod.spec.nodeName ?? ''];
+    const key = `pods/${keyOf(pod)}`;
     const open = column(
       {
-        ...openPodShape(`pods/${keyOf(pod)}`, colour),
+        ...openPodShape({ key, evidence: stored(key, pod) }, colour),
         paint: surface(GROUND, { stroke: colour, strokeWidth: 2.4, radius: 10 }),
         grow: 1,
         gap: scale.gap,

@@ -1,5 +1,6 @@
 /** A kubelet's Reason, inside its node and above the container that it is about. */
 import type { Pod } from '../../../kube/types/pod.ts';
+import { stored } from '../../../protocol/evidence.ts';
 import type { Reason } from '../../../protocol/reason.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, row, SPACER, text } from '../../diagram/box.ts';
@@ -31,6 +32,7 @@ import { type DrawnStep, isStageStep } from '../../story/stage-step.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { clusterAt } from '../parts/places.ts';
 import { addOnDrawing } from './add-on.ts';
+import { type Attempt, attemptOf } from './attempt.ts';
 import { drawOnNode, reasonWidthOf } from './on-node.ts';
 
 const DRAWING_IN_SECONDS = 3;
@@ -93,13 +95,24 @@ function podBox(
     isKubeletWaiting(reason) && word(t('scene.container.running'), scale.label, ink),
   );
   const next = area.width >= 1000 && nextBox(pod, container, colour, scale, t);
-  const options = { ...openPodShape(subject, colour), gap: scale.gap, padding: scale.gap * 1.5 };
+  const options = {
+    ...openPodShape({ key: subject, evidence: stored(subject, pod) }, colour),
+    gap: scale.gap,
+    padding: scale.gap * 1.5,
+  };
   // The labels of the trails need the container's whole width.
   return isNarrow ? column(options, block, title) : row(options, title, SPACER, block, next);
 }
 
 const drawingOf =
-  (reason: Reason, pod: Pod, cluster: Snapshot, client: string, t: Translate): Drawing =>
+  (
+    reason: Reason,
+    pod: Pod,
+    attempt: Attempt | undefined,
+    cluster: Snapshot,
+    client: string,
+    t: Translate,
+  ): Drawing =>
   (sketch) => {
     const { scale, isNarrow } = sketch;
     const { rule, params: { message = '', request = '' } = {} } = reason;
@@ -111,7 +124,10 @@ const drawingOf =
       scale,
       titleRow('kubelet', 'kubelet', scale),
       reasonBox(view, scale, width, cueOf({ index: 1, count: 2 })),
-      message !== '' && messageBox(String(message), TONES[view.verdict.tone], scale, width),
+      message !== '' && {
+        ...messageBox(String(message), TONES[view.verdict.tone], scale, width),
+        evidence: attempt?.result ?? view.evidence,
+      },
     );
     const open = nodePanel(
       node,
@@ -122,6 +138,7 @@ const drawingOf =
       podBox(reason, pod, view.colour, sketch, t),
     );
     drawOnNode(sketch, cluster, t, client, node, open);
+    if (attempt === undefined) return;
     const [top, target] = [bottomOf(sketch.rectOf('kubelet')), sketch.rectOf('container')];
     const [{ x }, y, half] = [
       centreOf(target),
@@ -135,14 +152,16 @@ const drawingOf =
     const [there, back] = [x - half, x + half * (isNarrow ? 1.4 : 0.8)];
     sketch.trail('try', [point(there, top), point(there, target.y)], {
       verb,
+      evidence: attempt.evidence,
       colour: INK,
       index: 0,
       count: 2,
       at: point(there, y),
     });
-    if (isKubeletWaiting(reason)) return;
+    if (attempt.result === undefined) return;
     sketch.trail('result', [point(back, target.y), point(back, top)], {
       verb: t('reason.fails'),
+      evidence: attempt.result,
       colour: TONES.bad,
       index: 1,
       count: 2,
@@ -162,7 +181,11 @@ export function withKubeletReason(
   const author = reason.params?.['author'];
   const pod = cluster.index.get<Pod>(String(author ?? reason.subject));
   if (pod === undefined) return step;
-  const draw: Drawing = (sketch) =>
-    (author === undefined ? drawingOf : addOnDrawing)(reason, pod, cluster, pose().client.name, t)(sketch);
+  const attempt = author === undefined ? attemptOf(reason, pod, cluster, step.root) : undefined;
+  const draw: Drawing = (sketch) => {
+    const client = pose().client.name;
+    if (author === undefined) drawingOf(reason, pod, attempt, cluster, client, t)(sketch);
+    else addOnDrawing(reason, pod, cluster, client, t)(sketch);
+  };
   return { ...rest, subjects: [], motionInSeconds: DRAWING_IN_SECONDS, draw };
 }

@@ -16,7 +16,7 @@ import { deliveriesOf, watchTrail } from './sender.ts';
 const WRITES_RULES = /^(?:iptables-restore|nft|batch)$/;
 
 /** Each kube-proxy's watch event for a write, and its next change to the rules. */
-function syncsAfter(trace: TraceWindow, write: Write, untilUs: number) {
+export function syncsAfter(trace: TraceWindow, write: Write, untilUs: number): RulesWork['synced'] {
   const syncs = trace
     .eventsBetween(write.request.atUs, untilUs)
     .filter((event) => event.kind === 'hop')
@@ -31,12 +31,13 @@ const workOf = (
   kind: RulesWork['kind'],
   service: KubeObject,
   slice: KubeObject,
-  synced: ReturnType<typeof syncsAfter>,
+  synced: RulesWork['synced'],
 ): RulesWork => ({
   kind,
   service: service as Service,
   slice: slice as EndpointSlice,
   nodes: synced.map(({ event }) => nodeNameOfPart(event.to)),
+  synced,
 });
 
 function removalMotions(

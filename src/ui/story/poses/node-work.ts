@@ -2,6 +2,7 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
 
 export interface RulesWork {
   readonly kind: 'rules' | 'removal' | 'nodePort' | 'pendingBalancer';
@@ -9,6 +10,8 @@ export interface RulesWork {
   readonly slice: EndpointSlice;
   /** Those whose kube-proxy has changed its rules. */
   readonly nodes: readonly string[];
+  /** Each kube-proxy's watch event, and its next change to the rules. */
+  readonly synced: readonly Readonly<Record<'event' | 'sync', HopEvent>>[];
 }
 
 /** A ConfigMap, a Secret or a claim, as a container gets it. */
