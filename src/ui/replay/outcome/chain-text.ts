@@ -23,6 +23,7 @@ function sentenceOf({ place, names, note, hops, pods = [], rules, nodes = [] }: 
   const writes = hops.flatMap((hop) => (hop.kind === 'local' ? hop.writes : [])).filter(isPod);
   const verb = hops.find(({ kind }) => kind === 'local')?.verb;
   const work = (['start', 'stop', 'restart'] as const).find((one) => t(`replay.outcome.${one}`) === verb);
+  if (hops.some(({ isSeparateStop }) => isSeparateStop)) return t('replay.outcome.chain.startStop');
   return writes.length > 0
     ? t(`replay.outcome.chain.${work ?? 'startStop'}`, { by: nodes.length, n: pods.length })
     : '';

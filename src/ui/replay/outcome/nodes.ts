@@ -34,7 +34,7 @@ import { wrapCode } from '../parts/output.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { titleOf } from '../parts/title.ts';
 import { isCordoned } from './facts.ts';
-import { attemptsOf } from './messages.ts';
+import { attemptsOf, workEventsOf } from './messages.ts';
 import { type Hop, type Rules, type Stage, workOf } from './path.ts';
 import {
   blocksBox,
@@ -50,7 +50,7 @@ import {
   stopMark,
   workLabel,
 } from './pieces.ts';
-import { isDeletion, isPod, nodeOf, pluralOf, uidOf, unregisteredOf } from './result.ts';
+import { isSame, nodeOf, pluralOf, uidOf, unregisteredOf } from './result.ts';
 import { lettersIn, moreCount } from './siblings.ts';
 
 const NODES_MAX = 3;
@@ -205,6 +205,11 @@ const agentBox = (name: string, agent: string, size: number, mark?: Child): Box 
     mark,
   );
 
+/** The hop that ends on a Pod. */
+const workOn = (pod: NodePod | undefined, { hops }: Stage): Hop | undefined =>
+  hops.find(({ isSeparateStop, writes }) => isSeparateStop && writes.some((one) => isSame(one, pod))) ??
+  hops.find(({ kind, isSeparateStop }) => kind === 'local' && !isSeparateStop);
+
 /** An arrow ends on the first Pod of each lane: one that has started, and one that has stopped. A failure has the node to itself. */
 function lanesOf(name: string, stage: Stage, outcome: Outcome): readonly (readonly NodePod[])[] {
   const [pods, { trouble, cause }] = [podsOn(name, stage, outcome), outcome.verdict];
@@ -212,7 +217,7 @@ function lanesOf(name: string, stage: Stage, outcome: Outcome): readonly (readon
   const acted = new Set(stage.pods?.map(uidOf));
   const groups = groupBy(
     pods,
-    (pod) => acted.has(uidOf(pod)) && (/^(?:off|terminating)$/.test(pod.state) ? 'stop' : 'start'),
+    (pod) => acted.has(uidOf(pod)) && (workOn(pod, stage)?.isSeparateStop ? 'stop' : 'start'),
   );
   const [started = [], stopped = [], kept = []] = [
     groups.get('start'),
@@ -224,24 +229,12 @@ function lanesOf(name: string, stage: Stage, outcome: Outcome): readonly (readon
     : [[...started, ...stopped, ...kept]];
 }
 
-/** A Pod that the command deletes stops while its replacement is being created, not after that is bound. */
-function earlyStopIndexOf({ path: { stages } }: Outcome): number | undefined {
-  const own = stages[0]?.hops.find(({ writes }) => writes.some((one) => isPod(one) && isDeletion(one)));
-  return own && stages.some(({ place }) => place === 'scheduler') ? own.index + 2 : undefined;
-}
-
-/** In a rolling update, the stop is a hop of its own. */
-function stopOf({ hops }: Stage, outcome: Outcome): Hop | undefined {
-  const hop = hops.findLast(({ kind }) => kind === 'local');
-  return hop && { ...hop, index: earlyStopIndexOf(outcome) ?? hop.index };
-}
-
-/** The watch that follows the bind does not reach a node that only stops such a Pod. */
-function isWatching(name: string, { hops }: Stage, outcome: Outcome): boolean {
-  const writes = hops.find(({ kind }) => kind === 'local')?.writes ?? [];
-  return (
-    earlyStopIndexOf(outcome) === undefined || writes.some((one) => nodeOf(one) === name && !isDeletion(one))
-  );
+/** The watch that follows the bind does not reach a node that has only stopped a Pod before that. */
+function isWatching(name: string, stage: Stage): boolean {
+  const [watch] = stage.hops;
+  const stop = stage.hops.find(({ isSeparateStop }) => isSeparateStop);
+  if (!watch || !stop || watch.index < stop.index) return true;
+  return workOn(undefined, stage)?.writes.some((one) => nodeOf(one) === name) === true;
 }
 
 /** A Pod's failure is not its node's, so only the Pod and the kubelet's call are marked. */
@@ -275,7 +268,7 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
       : (isQuiet(lane) && blocksBox(lane, 26, size.width)) ||
         (i > 0 && stoppedBox(lane, outcome)) ||
         podsBox(lane, size, scale.subject, finding);
-    const hop = lane[0]?.state === 'off' ? stopOf(stage, outcome) : work;
+    const hop = workOn(lane[0], stage);
     return column(
       { width: own },
       row({ id: workId(name, i), height: drop }),
@@ -360,32 +353,28 @@ function balancerBox({ verdict: { trouble }, t }: Outcome, width: number, { labe
   );
 }
 
-/** Each verb has one label, on the first node that does it. `labelled` collects them. */
-function drawWork(
-  sketch: Sketch,
-  name: string,
-  stage: Stage,
-  work: Hop,
-  labelled: Set<string>,
-  outcome: Outcome,
-): void {
-  const { trouble, cause } = outcome.verdict;
-  const isStop = stage.isStop && trouble && cause && nodeOf(trouble) === name;
+/** Beside the node with the failing call, the others do their usual work, which has no number. */
+function hopOnNode(work: Hop, name: string, outcome: Outcome): Hop {
+  const { trouble } = outcome.verdict;
+  if (!work.isCause || !trouble || nodeOf(trouble) === name) return work;
   const writes = work.writes.filter((write) => nodeOf(write) === name);
-  if (writes.length === 0 && work.writes.length > 0 && !isStop) return;
-  const lanes = lanesOf(name, stage, outcome).length;
-  const own = writes.length > 0 && !isStop ? workOf(writes, outcome.t) : work.verb;
-  const verbs = lanes > 1 ? [outcome.t('replay.outcome.start'), outcome.t('replay.outcome.stop')] : [own];
-  for (const [i, verb] of verbs.entries()) {
-    const hop = { ...work, ...(verb === outcome.t('replay.outcome.stop') && stopOf(stage, outcome)), verb };
+  const messages = workEventsOf(writes, outcome);
+  return { ...work, verb: workOf(writes, outcome.t), messages, isCause: false, isAside: true };
+}
+
+/** Each verb has one label, on the first node that does it. `labelled` collects them. */
+function drawWork(sketch: Sketch, name: string, stage: Stage, labelled: Set<string>, outcome: Outcome): void {
+  for (const [i, [pod]] of lanesOf(name, stage, outcome).entries()) {
+    const work = workOn(pod, stage);
+    const hop = work && hopOnNode(work, name, outcome);
+    if (hop === undefined || onNode(hop, name).messages.length === 0) continue;
     const [place, branch] = [sketch.rectOf(workId(name, i)), `${name}:${i}`];
-    const [x, end] = [place.x + 10, isStop && cause.registry ? sketch.rectOf('registry').y : bottomOf(place)];
+    const isPull = hop.isCause && outcome.verdict.cause?.registry;
+    const [x, end] = [place.x + 10, isPull ? sketch.rectOf('registry').y : bottomOf(place)];
     const label = workLabel(hop, place.width - 19, outcome, sketch.scale);
-    const local = onNode(hop, name);
-    if (local.messages.length === 0) continue;
-    drawLine(sketch, local, outcome, { points: [point(x, place.y), point(x, end)], branch });
-    if (labelled.has(verb)) continue;
-    labelled.add(verb);
+    drawLine(sketch, onNode(hop, name), outcome, { points: [point(x, place.y), point(x, end)], branch });
+    if (labelled.has(hop.verb)) continue;
+    labelled.add(hop.verb);
     sketch.label(hopId(hop) + branch, label, point(x + 9, centreOf(place).y), ANCHORS.left);
   }
 }
@@ -463,12 +452,11 @@ export function drawNodes(
   const max = stage?.rules ? [NODES_MAX, 2].find((n) => columnOf(n).box.height <= at.height) : NODES_MAX;
   const { box, open } = columnOf(max ?? 1);
   if (sketch.fill(box, at).height > at.height + 0.5) overflow(sketch);
-  const work = stage?.hops.find(({ kind }) => kind === 'local');
   const labelled = new Set<string>();
-  if (stage && work) for (const name of open) drawWork(sketch, name, stage, work, labelled, outcome);
+  if (stage) for (const name of open) drawWork(sketch, name, stage, labelled, outcome);
   return open.map((name) => ({
     name,
     agent: sketch.rectOf(agentId(name)),
-    isWatching: !stage || isWatching(name, stage, outcome),
+    isWatching: !stage || isWatching(name, stage),
   }));
 }

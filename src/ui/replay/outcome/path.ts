@@ -33,6 +33,7 @@ import {
   isCrowded,
   isDeletion,
   isPod,
+  isSame,
   isSlice,
   keptPodsOf,
   latestOf,
@@ -60,6 +61,12 @@ export interface Hop {
   readonly messages: readonly Message[];
   /** It is one of those branches. One label counts both. */
   readonly isFork?: boolean;
+  /** The kubelets also start Pods, and this hop stops the others. */
+  readonly isSeparateStop?: boolean;
+  /** It is the call that fails for the troubled Pod, whatever happens to the others. */
+  readonly isCause?: boolean;
+  /** It takes place beside that call, and has no number. */
+  readonly isAside?: boolean;
 }
 
 /** What kube-proxy has written to a node's kernel, or removed from it. */
@@ -444,17 +451,19 @@ function withStop(stages: readonly Stage[], trouble: Trouble, result: Result): r
 }
 
 /** The kubelet's work is named after the call that fails. */
-function withCause(stage: Stage, { cause, kind, trouble }: Verdict, result: Result): Stage {
+function withCause(stage: Stage, { cause, kind, trouble }: Verdict, result: Result): Stage | undefined {
   const [watch, ...rest] = stage.hops;
-  if (!cause || !trouble || !stage.isStop || stage.place !== 'nodes' || watch?.kind !== 'watch') return stage;
+  if (!cause || !trouble || !stage.isStop || stage.place !== 'nodes' || watch?.kind !== 'watch')
+    return undefined;
   const messages = attemptsOf(trouble, cause, result);
   // A probe that is not due yet has not been sent.
-  if (messages.length === 0) return stage;
+  if (messages.length === 0) return undefined;
   const work: Hop = {
     ...(rest[0] ?? watch),
     kind: 'local',
     slot: -1,
     messages,
+    isCause: true,
     verb: result.t(`replay.outcome.cause.${cause.name}`),
     colour: kind === 'failed' ? TONES.bad : TONES.warning,
   };
@@ -471,14 +480,34 @@ function retiredOf({ writes }: Result): readonly Write[] {
   return [...pods, ...writes.filter((one) => one.object.kind === 'ReplicaSet' && owners.has(uidOf(one)))];
 }
 
-/** The numbers follow the new Pods. The old ones stop after the report. */
+/** If the kubelets start some Pods and stop others, these are two hops. A rolling update stops them after the report. */
+function withSeparateStop(stage: Stage, isRolling: boolean, result: Result): Stage {
+  const { hops } = stage;
+  const work = hops.find(({ kind }) => kind === 'local');
+  const deletions = distinct(result.writes.filter(isDeletion).toReversed());
+  const starts = work?.writes.filter((one) => !deletions.some((deletion) => isSame(deletion, one))) ?? [];
+  const stops = deletions
+    .filter((deletion) => work?.writes.some((one) => isSame(deletion, one)))
+    .toReversed();
+  if (!work || starts.length === 0 || stops.length === 0) return stage;
+  const hopOf = (writes: readonly Write[]): Hop => ({
+    ...work,
+    writes,
+    verb: workOf(writes, result.t),
+    messages: workEventsOf(writes, result),
+  });
+  const index = hops.indexOf(work);
+  const stop = { ...hopOf(stops), isSeparateStop: true };
+  return {
+    ...stage,
+    hops: hops.with(index, hopOf(starts)).toSpliced(isRolling ? hops.length : index + 1, 0, stop),
+  };
+}
+
+/** The numbers follow the new Pods. */
 function withRetirement(stage: Stage, retired: readonly Write[], result: Result): Stage {
   const [{ t }, { hops, place }, uids] = [result, stage, new Set(retired.map(uidOf))];
-  const [work, last] = [hops.find(({ kind }) => kind === 'local'), hops.at(-1)];
-  if (work?.writes.some((one) => uids.has(uidOf(one)))) {
-    const started = hops.map((hop) => (hop === work ? { ...hop, verb: t('replay.outcome.start') } : hop));
-    return { ...stage, hops: [...started, { ...work, verb: t('replay.outcome.stop') }] };
-  }
+  const last = hops.at(-1);
   const parts = groupBy(last?.writes ?? [], (one) => uids.has(uidOf(one)));
   const [early, late] = [parts.get(false), parts.get(true)] as (Writes | undefined)[];
   if (place !== 'controllers' || !last || !early || !late) return stage;
@@ -515,22 +544,45 @@ function joined(stages: readonly Stage[], t: Translate): readonly Stage[] {
   return all;
 }
 
+/** A separate stop follows the last write that has led to it, which may be long before the other Pods are bound. */
+function inTurns(hops: readonly Hop[], { cluster: { trace } }: Result): readonly Hop[] {
+  const stop = hops.find(({ isSeparateStop }) => isSeparateStop);
+  if (stop === undefined || stop === hops.at(-1)) return hops;
+  const others = hops.filter((hop) => hop !== stop);
+  const causesOf = (messages: readonly Message[]) =>
+    new Set(messages.flatMap(({ id }) => trace.causesOf(id)));
+  const stops = stop.messages.toSorted((a, b) => a.atUs - b.atUs);
+  const beforeStarts = causesOf(others.flatMap(({ kind, messages }) => (kind === 'local' ? messages : [])));
+  // If stops and starts take turns, the numbers show the first round.
+  const causes = causesOf(stops.some((one) => beforeStarts.has(one)) ? stops.slice(0, 1) : stops);
+  const isCause = (write: Write) =>
+    causes.has(write.request) ||
+    (isDeletion(write) && !isKubelet(write) && stop.writes.some((one) => isSame(one, write)));
+  const index = others.findLastIndex(({ kind, writes }) => kind === 'write' && writes.some(isCause));
+  return index < 0 ? hops : others.toSpliced(index + 1, 0, stop);
+}
+
 /** The command's two lines are one that forks, unless it does one thing first and another afterwards. */
 function numbered(stages: readonly Stage[], result: Result): readonly Stage[] {
-  const [side = [], main = []] = stages[0]?.hops.map(({ writes }) => writes) ?? [];
+  const own = stages[0]?.hops ?? [];
+  const [side = [], main = []] = own.map(({ writes }) => writes);
   const isSequence =
     side.every(({ event }) => event.id < (main[0]?.event.id ?? 0)) &&
     verbsOf(side).every((one) => !verbsOf(main).includes(one));
   const { verb } = writeHop([...side, ...main], 0, result);
-  let index = -1;
+  const branches = main.length > 0 && !isSequence ? own : [];
+  const turns = inTurns(
+    stages.flatMap(({ hops }) => hops),
+    result,
+  ).filter((hop) => !branches.includes(hop));
   return stages.map((stage) => ({
     ...stage,
     nodes: (stage.nodes ?? unique((stage.pods ?? []).map(nodeOf))).toSorted(compareNames),
-    hops: stage.hops.map((hop, i) => {
-      const isFork = stage === stages[0] && main.length > 0 && !isSequence;
-      if (!isFork || i === 0) index += 1;
-      return { ...hop, index, ...(isFork && { verb, colour: TONES.plain, isFork }) };
-    }),
+    hops: stage.hops.map((hop) =>
+      branches.includes(hop)
+        ? { ...hop, index: 0, verb, colour: TONES.plain, isFork: true }
+        : { ...hop, index: turns.indexOf(hop) + Number(branches.length > 0) },
+    ),
   }));
 }
 
@@ -568,7 +620,10 @@ export function pathOf(result: Result, verdict: Verdict): Path {
   const retired = verdict.kind === 'succeeded' ? retiredOf(result) : [];
   const stages = numbered(
     stopped
-      .map((stage) => withRetirement(withCause(stage, verdict, result), retired, result))
+      .map(
+        (stage) => withCause(stage, verdict, result) ?? withSeparateStop(stage, retired.length > 0, result),
+      )
+      .map((stage) => withRetirement(stage, retired, result))
       .map((stage) => ({ ...stage, hops: stage.hops.filter(({ messages }) => messages.length > 0) })),
     result,
   );

@@ -91,7 +91,7 @@ export function hopLabel(hop: Hop, outcome: Outcome, scale: Scale): Box {
   const branches = hop.isFork ? hopsOf(outcome.path).filter(({ isFork }) => isFork) : [hop];
   const evidence = evidenceOfMessages(branches.flatMap(({ messages }) => messages));
   return {
-    ...(hop.kind === 'watch'
+    ...(hop.kind === 'watch' || hop.isAside
       ? verbLabel(hop.verb, hop.colour, scale.label, evidence)
       : trailLabel(numbersBefore(hop.index, outcome.path), hop.verb, hop.colour, scale, evidence)),
     cue: spanOfHop(hop, outcome)[0],

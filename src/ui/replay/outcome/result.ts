@@ -38,6 +38,9 @@ export const pluralOf = (kind: string | undefined, t: Translate): string =>
 
 export const uidOf = ({ object }: KeyedObject): string => object.metadata.uid ?? '';
 export const nodeOf = ({ object }: KeyedObject): string => (object as Pod).spec.nodeName ?? '';
+/** A name may be used again, so only the UID tells. */
+export const isSame = (one: KeyedObject, other: KeyedObject | undefined): boolean =>
+  other !== undefined && uidOf(one) === uidOf(other);
 export const isPod = ({ object }: KeyedObject): boolean => object.kind === 'Pod';
 export const isSlice = ({ object }: KeyedObject): boolean => object.kind === 'EndpointSlice';
 export const isDeletion = ({ effect }: Write): boolean => effect === 'mark' || effect === 'remove';

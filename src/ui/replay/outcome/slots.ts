@@ -57,6 +57,11 @@ const REJECTED_MAX = 100;
 const REJECTED_WITHIN_IN_SECONDS = 120;
 const BRIEF_LETTERS_MAX = 12;
 
+/** A separate stop takes no room along the path. */
+const isShort = ({ count, stages }: Path): boolean =>
+  count - stages.flatMap(({ hops }) => hops).filter(({ isSeparateStop }) => isSeparateStop).length <=
+  SHORT_PATH;
+
 /** A Pod's status as a verdict reads it: Running alone is no success. */
 export function podStatusOf(key: string, pod: Pod, result: Result): Field {
   const status = statusField(pod) ?? plain('status', 'Pending');
@@ -369,7 +374,7 @@ function openSlotsOf(path: Path, verdict: Verdict, result: Result): readonly Slo
   if (context.length === 0) return slots;
   const owner = slots.at(-1)?.entries.find(({ key }) => key === verdict.trouble?.key);
   const entries = context.map((entry) => (owner && entry.state === 'missing' ? { ...entry, owner } : entry));
-  if (path.count <= SHORT_PATH) return [...slots, { hops: [], entries, isSide: false }];
+  if (isShort(path)) return [...slots, { hops: [], entries, isSide: false }];
   // Beside the Pod that needs it, a missing object has room for its name.
   if (owner && context.every(({ state }) => state === 'missing'))
     return slots.map((slot) =>
@@ -401,7 +406,7 @@ function withCulprit(
       entries: slot.entries.map((one) => (one.key === key ? marked(one) : one)),
     }));
   const entries = [unwrittenEntry(culprit, [field], result)];
-  if (path.count > SHORT_PATH) return withSide(entries, slots);
+  if (!isShort(path)) return withSide(entries, slots);
   // A path has room for only one slot after its last line.
   const last = slots.at(-1) as Slot;
   return last.hops.length === 0
