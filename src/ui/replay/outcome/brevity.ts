@@ -7,7 +7,7 @@ import { drawAcross } from './across.ts';
 import type { CuedField, Entry } from './entry.ts';
 import type { Stage } from './path.ts';
 import type { Outcome } from './pieces.ts';
-import { isPod, uidOf } from './result.ts';
+import { isPod, isSame, uidOf } from './result.ts';
 import { isTroubled } from './slots.ts';
 
 /** About 60. The plainest Deployment has a few more, and reads better with all of them. */
@@ -31,7 +31,7 @@ const isOwn = (entry: Entry, { writes }: Outcome): boolean =>
   writes.some((write) => write.isOwn && uidOf(write) === uidOf(entry));
 
 const isBlamed = (entry: Entry, { verdict: { trouble, culprit } }: Outcome): boolean =>
-  isTroubled(entry) || entry.key === trouble?.key || entry.key === culprit?.key;
+  isTroubled(entry) || isSame(entry, trouble) || isSame(entry, culprit);
 
 const isTelling = ({ look, tone, isPinned }: CuedField): boolean =>
   look === 'stamp' || tone !== undefined || isPinned === true;

@@ -6,7 +6,7 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
 import { placeOf } from '../../story/motions/sender.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
-import { distinct, isDeletion, isPod, uidOf } from './result.ts';
+import { distinct, isDeletion, isPod, isSame, uidOf } from './result.ts';
 
 /** The writes of one level, whichever round of a rollout they belong to. */
 export interface Turn {
@@ -125,8 +125,13 @@ export function chainOf(writes: Writes, focus: Write | undefined): Chain {
   const turns = slots.map((slot, i): Turn => ({ writes: slot as Writes, slot: i, watched: [], source: i }));
   for (const group of groups) {
     const source = slots.length - 1;
-    const subjects = new Set(group.flatMap((one) => [one.key, one.trigger?.subject, lineage(one)[0]?.key]));
-    const watched = (slots[source] ?? []).filter(({ key }) => subjects.has(key));
+    const watched = (slots[source] ?? []).filter((record) =>
+      group.some((one) =>
+        one.key === record.key
+          ? isSame(one, record)
+          : one.trigger?.subject === record.key || isSame(record, lineage(one)[0]),
+      ),
+    );
     const placed = new Set(slots.flat().map(uidOf));
     const fresh = distinct(group).filter((one) => !placed.has(uidOf(one)));
     const last = slots[source] ?? [];

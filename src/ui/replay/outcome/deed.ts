@@ -1,6 +1,7 @@
 /** The caption of a successful Outcome: what the command did. */
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import { stampedFields } from '../../story/motions/write.ts';
 import type { Named } from '../parts/texts.ts';
@@ -31,6 +32,12 @@ export function deedOf({ writes, cluster, t }: Result): Deed {
   const params = { n: own.length, kind, kinds, name: titleOf(write.object) };
   if (own.every(({ before }) => !before)) return ['outcome.create', params];
   if (own.every(isDeletion)) return ['outcome.delete', params];
+  const created = own.filter(({ before }) => !before);
+  const hasSuccessor = (old: Write) =>
+    created.some(({ key, event }) => key === old.key && event.id > old.event.id);
+  const replaced = own.filter((one) => isDeletion(one) && hasSuccessor(one));
+  if (replaced.length > 0 && replaced.length === created.length && own.length === 2 * created.length)
+    return ['outcome.recreate', { ...params, n: created.length }];
   const [field] = other || write.effect !== 'update' ? [] : stampedFields(write, cluster, t);
   return changeOf(field, params);
 }

@@ -41,6 +41,7 @@ type Name =
   | 'unexposed'
   | 'evicted'
   | 'replaced'
+  | 'superseded'
   | 'derived'
   | 'temporary'
   | 'remaining'
@@ -124,8 +125,19 @@ function deletionFacts(result: Result): readonly Fact[] {
     ['unexposed', isOne('Service') && pods > 0 && !writes.some(isPod)],
   ] as const;
   const name = names.find(([, applies]) => applies)?.[0] ?? 'deleted';
+  // "Pod demo is deleted" would be false of the Pod that has the name now.
+  const isSuperseded = (one: Write) =>
+    name !== 'replaced' && name !== 'evicted' && cluster.index.get(one.key) !== undefined;
+  const superseded = (old ?? []).filter(isSuperseded);
+  const others = gone.length - asked.length;
   return [
-    ...fact(name, old ?? [], result, { others: gone.length - asked.length, pods }),
+    ...fact(
+      name,
+      (old ?? []).filter((one) => !isSuperseded(one)),
+      result,
+      { others: superseded.length > 0 ? 0 : others, pods },
+    ),
+    ...fact('superseded', superseded, result),
     ...fact('temporary', temporary ?? [], result),
   ];
 }

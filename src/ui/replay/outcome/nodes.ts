@@ -80,7 +80,7 @@ const workId = (node: string, lane: number): string => `work:${node}:${lane}`;
 /** The node whose report is drawn: the one where the path stops, if it has sent one. */
 function reporterOf({ hops }: Stage, { verdict: { trouble } }: Outcome): string | undefined {
   const writes = hops.find(({ kind }) => kind === 'write')?.writes ?? [];
-  const own = writes.filter(({ key }) => key === trouble?.key);
+  const own = writes.filter((one) => isSame(one, trouble));
   return (own.length > 0 ? own : writes).map(nodeOf).toSorted(compareNames)[0];
 }
 
@@ -213,7 +213,7 @@ const workOn = (pod: NodePod | undefined, { hops }: Stage): Hop | undefined =>
 /** An arrow ends on the first Pod of each lane: one that has started, and one that has stopped. A failure has the node to itself. */
 function lanesOf(name: string, stage: Stage, outcome: Outcome): readonly (readonly NodePod[])[] {
   const [pods, { trouble, cause }] = [podsOn(name, stage, outcome), outcome.verdict];
-  if (cause && pods[0]?.key === trouble?.key) return [pods];
+  if (cause && trouble && isSame(trouble, pods[0])) return [pods];
   const acted = new Set(stage.pods?.map(uidOf));
   const groups = groupBy(
     pods,
@@ -242,7 +242,7 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
   const [{ rules, names, hops }, { trouble, cause }] = [stage, outcome.verdict];
   const [lanes, work] = [lanesOf(name, stage, outcome), hops.find(({ kind }) => kind === 'local')];
   const pods = lanes.flat();
-  const isStop = stage.isStop === true && pods.some(({ key }) => key === trouble?.key);
+  const isStop = stage.isStop === true && pods.some((one) => isSame(one, trouble));
   const { finding, registry } = (isStop && cause) || {};
   const [title, width] = [nodeTitle(name, scale.label + 1, { lettersMax: 12 }), room.width - 2 * PADDING];
   const head = column(
@@ -259,7 +259,7 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
   );
   const [indent, drop] = [registry ? PULL_WIDTH : 0, work ? scale.label + 19 : 6];
   const isQuiet = (lane: readonly NodePod[]) =>
-    outcome.hasNamelessPods === true && lane.every(({ key }) => key !== trouble?.key);
+    outcome.hasNamelessPods === true && lane.every((one) => !isSame(one, trouble));
   const laneBox = (lane: readonly NodePod[], i: number) => {
     const own = (width + 3) / lanes.length - 3;
     const size = { width: own - indent, height: room.height - head.height - drop - 10 };
@@ -303,8 +303,8 @@ function closedNode(
       agentBox(name, 'kubelet', 14),
       linesBox(outcome.t('replay.outcome.machine'), inner, { size: scale.label, isBold: true }, { max: 3 }),
     );
-  const keys = new Set(podsOf(stage, outcome).map(({ key }) => key));
-  const view = foldedNodeView(cluster, name, ({ key }) => keys.has(key), t);
+  const uids = new Set(podsOf(stage, outcome).map(uidOf));
+  const view = foldedNodeView(cluster, name, (pod) => uids.has(uidOf(pod)), t);
   const pods = view.pods.map((pod): PodView => (pod.role === 'related' ? { ...pod, role: 'subject' } : pod));
   const isNamed = pods.some(({ role }) => role === 'subject') && !verdict.cause && !hasNamelessPods;
   // The other apps stay dots, because their names would be more words to read.

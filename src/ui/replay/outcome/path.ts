@@ -604,7 +604,7 @@ function loopOf(stages: readonly Stage[]): number | undefined {
 export function pathOf(result: Result, verdict: Verdict): Path {
   const [{ t }, { trouble, refusal }] = [result, verdict];
   const pods = distinct(result.writes.filter(isPod));
-  const focus = isCrowded(result) ? pods.find(({ key }) => key === trouble?.key) : undefined;
+  const focus = isCrowded(result) ? pods.find((pod) => isSame(pod, trouble)) : undefined;
   const chain = chainOf(result.writes, focus);
   const drawn = new Set(chain.slots.flat().map(uidOf));
   const unfollowed = (focus ? pods : []).flatMap((pod) => {

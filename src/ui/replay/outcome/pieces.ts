@@ -39,7 +39,7 @@ import { podStateOf } from '../../story/poses/nodes.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { evidenceOfMessages, nodeOfMessage } from './messages.ts';
 import type { Hop, Path, Stage } from './path.ts';
-import { distinct, finalEvidenceOf, latestOf, type Result } from './result.ts';
+import { distinct, finalEvidenceOf, isSame, latestOf, type Result, uidOf } from './result.ts';
 import type { Slot } from './entry.ts';
 import { moreCount } from './siblings.ts';
 import { podStatusOf } from './slots.ts';
@@ -57,6 +57,8 @@ export interface Outcome extends Conclusion {
 }
 
 export interface NodePod extends PodLook, KeyedObject, Cited {
+  /** Its key, and also its UID if another Pod has had the same name. */
+  readonly id: string;
   readonly status: string;
   readonly app?: string;
 }
@@ -175,18 +177,25 @@ export function stagePaint({ isStop }: Stage, { verdict: { kind } }: Outcome): S
 /** The Pods that a kubelet's turn is about and those that were left alone, as they end up. The troubled one is first. */
 export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly NodePod[] {
   const { cluster, t } = outcome;
-  const rankOf = ({ key, state }: NodePod) =>
-    Number(state === 'off') - Number(state === 'failing') - Number(key === outcome.verdict.trouble?.key);
-  return distinct([...(stage?.pods ?? []), ...outcome.path.kept])
+  const rankOf = (pod: NodePod) =>
+    Number(pod.state === 'off') -
+    Number(pod.state === 'failing') -
+    Number(isSame(pod, outcome.verdict.trouble));
+  const all = distinct([...(stage?.pods ?? []), ...outcome.path.kept]);
+  const idOf = (pod: KeyedObject) =>
+    all.some((one) => one.key === pod.key && !isSame(one, pod)) ? `${pod.key}:${uidOf(pod)}` : pod.key;
+  return all
     .map(({ key, object }): NodePod => {
       const [pod, colour] = [latestOf({ key, object }, cluster) as Pod | undefined, cluster.colourOf(object)];
       const evidence = finalEvidenceOf({ key, object }, outcome);
+      const id = idOf({ key, object });
       if (pod === undefined)
-        return { key, object, evidence, colour, state: 'off', status: t('replay.outcome.stopped') };
+        return { id, key, object, evidence, colour, state: 'off', status: t('replay.outcome.stopped') };
       const { value, tone } = podStatusOf(key, pod, outcome);
       const added = ephemeralOf(pod);
       const status = added && outcome.writes.some(addsEphemeral) ? `+ ${added.name}` : value;
       return {
+        id,
         key,
         object: pod,
         evidence,
@@ -199,8 +208,8 @@ export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly Nod
 }
 
 /** Its ID differs from the steps', so that it appears again when its kubelet starts it. */
-export const podOptions = ({ key, state, status, evidence }: NodePod): BoxOptions => ({
-  id: `${podId(key)}:outcome`,
+export const podOptions = ({ id, key, state, status, evidence }: NodePod): BoxOptions => ({
+  id: `${podId(id)}:outcome`,
   evidence,
   ...(state !== 'off' && { target: podTarget(key, status) }),
 });

@@ -33,6 +33,7 @@ import {
   isCrowded,
   isDeletion,
   isPod,
+  isSame,
   isSlice,
   latestOf,
   newRestartsOf,
@@ -372,7 +373,7 @@ function openSlotsOf(path: Path, verdict: Verdict, result: Result): readonly Slo
   );
   const context = [...contextOf(path, verdict, result), ...(hasPods ? [] : kept)];
   if (context.length === 0) return slots;
-  const owner = slots.at(-1)?.entries.find(({ key }) => key === verdict.trouble?.key);
+  const owner = slots.at(-1)?.entries.find((entry) => isSame(entry, verdict.trouble));
   const entries = context.map((entry) => (owner && entry.state === 'missing' ? { ...entry, owner } : entry));
   if (isShort(path)) return [...slots, { hops: [], entries, isSide: false }];
   // Beside the Pod that needs it, a missing object has room for its name.
@@ -395,15 +396,15 @@ function withCulprit(
 ): readonly Slot[] {
   // The registry's answer is drawn beside the node.
   if (culprit === undefined || cause?.registry) return slots;
-  const { key, field } = culprit;
+  const { field } = culprit;
   const marked = (entry: Entry): Entry => {
     const others = entry.fields.filter(({ name }) => name !== field.name);
     return { ...entry, fields: others.toSpliced(Number(isTroubled(entry)), 0, field) };
   };
-  if (slots.some(({ entries }) => entries.some((entry) => entry.key === key)))
+  if (slots.some(({ entries }) => entries.some((entry) => isSame(entry, culprit))))
     return slots.map((slot) => ({
       ...slot,
-      entries: slot.entries.map((one) => (one.key === key ? marked(one) : one)),
+      entries: slot.entries.map((one) => (isSame(one, culprit) ? marked(one) : one)),
     }));
   const entries = [unwrittenEntry(culprit, [field], result)];
   if (!isShort(path)) return withSide(entries, slots);

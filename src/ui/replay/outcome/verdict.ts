@@ -305,7 +305,13 @@ function explanationOf(facts: readonly Fact[], { writes, cluster }: Result): Nam
 function titleOfFacts(facts: readonly Fact[], result: Result): readonly [Named<'what'>, Text['params']] {
   const [{ t }, { name = 'stored', params = {} }] = [result, facts[0] ?? {}];
   const [what, own] = deedOf(result);
-  if (name === 'stored' || name === 'updated' || name === 'remaining' || name === 'derived')
+  if (
+    name === 'stored' ||
+    name === 'updated' ||
+    name === 'remaining' ||
+    name === 'derived' ||
+    name === 'superseded'
+  )
     return [what, { ...own, result: '' }];
   if (!isResult(name)) return [`outcome.${name}`, params];
   const services = facts.find((one) => one.name === 'serving')?.about.length ?? 0;
