@@ -91,6 +91,7 @@ function openNodesOf(stage: Stage, outcome: Outcome): readonly string[] {
   const stop = isStop && trouble ? nodeOf(trouble) : undefined;
   const isAlone =
     cause &&
+    !hops.some(({ isSeparateStop }) => isSeparateStop) &&
     hops.every(({ kind, writes }) => kind !== 'write' || writes.some((write) => nodeOf(write) === stop));
   return nodes
     .toSorted(
@@ -213,8 +214,12 @@ const workOn = (pod: NodePod | undefined, { hops }: Stage): Hop | undefined =>
 /** An arrow ends on the first Pod of each lane: one that has started, and one that has stopped. A failure has the node to itself. */
 function lanesOf(name: string, stage: Stage, outcome: Outcome): readonly (readonly NodePod[])[] {
   const [pods, { trouble, cause }] = [podsOn(name, stage, outcome), outcome.verdict];
-  if (cause && trouble && isSame(trouble, pods[0])) return [pods];
-  const acted = new Set(stage.pods?.map(uidOf));
+  const acted = new Set(
+    stage.hops.flatMap(({ kind, writes }) => (kind === 'local' ? writes.map(uidOf) : [])),
+  );
+  // A Pod may have been stuck since before the command.
+  const isTried = stage.hops.some(({ isCause }) => isCause) || (trouble && acted.has(uidOf(trouble)));
+  if (cause && trouble && isTried && isSame(trouble, pods[0])) return [pods];
   const groups = groupBy(
     pods,
     (pod) => acted.has(uidOf(pod)) && (workOn(pod, stage)?.isSeparateStop ? 'stop' : 'start'),
@@ -267,7 +272,7 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
       ? { ...rulesBox(rules, width, scale.label), id: `rules:${name}`, evidence: rules.evidence.get(name) }
       : (isQuiet(lane) && blocksBox(lane, 26, size.width)) ||
         (i > 0 && stoppedBox(lane, outcome)) ||
-        podsBox(lane, size, scale.subject, finding);
+        podsBox(lane, size, scale.subject, trouble && isSame(trouble, lane[0]) ? finding : undefined);
     const hop = workOn(lane[0], stage);
     return column(
       { width: own },
