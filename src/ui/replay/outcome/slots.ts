@@ -353,7 +353,7 @@ function openSlotsOf(path: Path, verdict: Verdict, result: Result): readonly Slo
       const entry = entryOf(byUid.get(uidOf(one)) as unknown as Writes, isSide, result);
       const uid = entry.object.metadata.ownerReferences?.[0]?.uid ?? accountOf(latestOf(one, result.cluster));
       const owner = earlier.get(uid ?? '');
-      return owner ? { ...grown(entry, owner), owner } : entry;
+      return owner ? { ...(one.before ? entry : grown(entry, owner)), owner } : entry;
     });
     const entries = [
       ...withNamespaces(own, path.hasSide ? [] : [...earlier.values()]),

@@ -19,7 +19,7 @@ import type { Writes } from '../writes/causal-groups.ts';
 import { isRestart, isUnschedulable } from '../../cluster-model/objects/effect.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
-import { caption, type What } from '../texts.ts';
+import { caption, type What, type Why } from '../texts.ts';
 import {
   changedTemplateField,
   imageOf,
@@ -165,6 +165,21 @@ function growthOf({ key, before }: Write, change: Write, { trace }: Snapshot): W
   return trace.objectAt(key, change.request.atUs) ? 'rollout.back' : 'rollout.up';
 }
 
+/** A new replica count is first applied to the ReplicaSet that has the Pods, whichever template it has. */
+function wordingOf(
+  name: Turn | 'done' | 'more',
+  why: Why,
+  first: Write,
+  change: Write,
+  cluster: Snapshot,
+): readonly [What, Why] {
+  if (name !== 'up' && name !== 'down') return [`rollout.${name}`, why];
+  const isOld = isOutdated(first.object, cluster);
+  if (name === 'up')
+    return isOld ? ['rollout.oldUp', 'rollout.resize'] : [growthOf(first, change, cluster), why];
+  return isOld ? ['rollout.down', why] : ['rollout.newDown', 'rollout.resize'];
+}
+
 /** Shows the rounds from `from` to the last one of `rounds`. */
 function show(change: Write, rounds: readonly Round[], from: number, cluster: Snapshot, t: Translate): Shot {
   const deployment = change.object as Deployment;
@@ -218,7 +233,7 @@ function show(change: Write, rounds: readonly Round[], from: number, cluster: Sn
       : 'rollout.recreate';
   return {
     chapter: 'rollout',
-    ...caption(name === 'up' ? growthOf(first, change, cluster) : `rollout.${name}`, why, params),
+    ...caption(...wordingOf(name, why, first, change, cluster), params),
     subjects: keysOf(writes),
     sources: sets.map(({ key }) => key),
     fields,
