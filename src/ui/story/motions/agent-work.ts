@@ -7,6 +7,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import type { Field } from '../../shapes/poses/pose.ts';
 import type { Followed, Motion, Shot } from '../poses/motion.ts';
 import { statusField } from '../poses/fields.ts';
+import { hasGivenUp } from './retries.ts';
 import { deliveriesOf, isAbandoned, placeOf, watchTrail } from './sender.ts';
 
 /** A close-up has shown the details in earlier steps. */
@@ -19,7 +20,9 @@ export function notesOf({ effect, object, request }: Write, t: Translate): NonNu
       },
     };
   if (effect === 'ready') return { kubelet: { text: t('scene.kubelet.isReady'), tone: 'good' } };
-  return effect === 'fail' ? { kubelet: { text: t('scene.kubelet.backOff'), tone: 'warning' } } : {};
+  return effect === 'fail' && !hasGivenUp(object as Pod)
+    ? { kubelet: { text: t('scene.kubelet.backOff'), tone: 'warning' } }
+    : {};
 }
 
 /** The caption says that nothing replaces a Pod without an owner. */

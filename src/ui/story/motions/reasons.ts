@@ -1,4 +1,5 @@
 /** Adds the engine's Reasons to a story: why a controller wrote, why a kubelet failed, why an add-on acted, and what is still waited for. */
+import type { Pod } from '../../../kube/types/pod.ts';
 import { type Evidence, observedAll } from '../../../protocol/evidence.ts';
 import type { Reason, RecordedReason } from '../../../protocol/reason.ts';
 import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
@@ -15,6 +16,7 @@ import { type JointReason, jointReasonOf, sumOf } from '../writes/joint-reason.t
 import { definitionMotions } from './definitions.ts';
 import { openExitOf, unprobedReasonOf } from './kubelet-waits.ts';
 import type { PodMotion } from './pod-motion.ts';
+import { abandonedContainersOf } from './retries.ts';
 import { placeOf } from './sender.ts';
 import { unwatchedMotions } from './unwatched.ts';
 
@@ -103,9 +105,10 @@ function withFailure(motions: readonly Motion[]): readonly Motion[] {
   const { reason, atUs } = report.request;
   const previous: Partial<PodMotion> = motions[index - 1] ?? {};
   const isPullShown = previous.kind === 'pull' && /ImagePull/.test(statusField(report.object)?.value ?? '');
-  return reason?.params === undefined || isPullShown || motions.some((motion) => motion.reason)
-    ? motions
-    : motions.toSpliced(index, 0, kubeletMotion({ atUs: atUs - BEFORE_REPORT_IN_US, reason }));
+  if (reason?.params === undefined || isPullShown || motions.some((motion) => motion.reason)) return motions;
+  const isFinal = abandonedContainersOf(report.object as Pod).includes(String(reason.params['container']));
+  const shown = isFinal ? { ...reason, params: { ...reason.params, stage: 'final' } } : reason;
+  return motions.toSpliced(index, 0, kubeletMotion({ atUs: atUs - BEFORE_REPORT_IN_US, reason: shown }));
 }
 
 function waitMotion(recorded: RecordedReason): Motion {

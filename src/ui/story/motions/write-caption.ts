@@ -7,6 +7,7 @@ import { isSystemObject } from '../../../kube/relations/app.ts';
 import { releaseIdOf } from '../../../kube/relations/helm-releases.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { hasGivenUp } from './retries.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
@@ -341,7 +342,9 @@ function endpointsWording(writes: Writes, cluster: Snapshot): Wording {
 }
 
 const failWording = (write: Write): Wording =>
-  isRestart(write) ? ['run', 'restart', 'restart'] : ['run', 'fail', 'fail'];
+  isRestart(write)
+    ? ['run', 'restart', 'restart']
+    : ['run', 'fail', hasGivenUp(write.object as Pod) ? 'fail.final' : 'fail'];
 
 /** `fields` are those that the first record shows. */
 export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {

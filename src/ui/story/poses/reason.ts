@@ -106,7 +106,7 @@ export function prefixOf(reason: Reason): string {
   const { rule, params = {}, wanted, saw } = reason;
   if (rule === 'probe') return `reason.probe.${params['probe']}`;
   if (params['stage'] === 'create') return 'reason.containers.waiting';
-  if (isKubeletWaiting(reason)) return `reason.containers.${params['stage']}`;
+  if (isKubeletWaiting(reason) || params['stage'] === 'final') return `reason.containers.${params['stage']}`;
   if (params['stage'] === 'published') return 'reason.endpoints.published';
   if (rule === 'endpoints' && matchesOf(saw) < countOf(saw))
     return `reason.endpoints.${matchesOf(saw) > 0 ? 'mixed' : 'unready'}`;
