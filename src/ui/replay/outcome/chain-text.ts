@@ -25,6 +25,7 @@ function sentenceOf(
         });
   const writes = hops.flatMap((hop) => (hop.kind === 'local' ? hop.writes : [])).filter(isPod);
   const work = hops.find(({ kind }) => kind === 'local')?.work;
+  if (hops.some(({ isSeparateStop }) => isSeparateStop)) return t('replay.outcome.chain.startStop');
   return writes.length > 0
     ? t(`replay.outcome.chain.${work ?? 'startStop'}`, { by: nodes.length, n: pods.length })
     : '';

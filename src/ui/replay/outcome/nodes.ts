@@ -2,6 +2,7 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import { workersFirst } from '../../cluster-model/nodes/workers-first.ts';
+import { counted, observedAll, stored } from '../../../protocol/evidence.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER, text, wrapped } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, type Size } from '../../diagram/geometry.ts';
 import { clipText, elide, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
@@ -34,13 +35,15 @@ import { wrapCode } from '../parts/output.ts';
 import { linesBox } from '../parts/lines-box.ts';
 import { titleOf } from '../parts/title.ts';
 import { isCordoned } from './facts.ts';
-import { type Hop, namedWork, nodeOf, type Rules, type Stage, workOf } from './path.ts';
+import { attemptsOf, workEventsOf } from './messages.ts';
+import { type Hop, namedWork, type Rules, type Stage, workOf } from './path.ts';
 import {
   blocksBox,
   drawLine,
   hopId,
   type NodePod,
   type Outcome,
+  onNode,
   overflow,
   podOptions,
   podsOf,
@@ -48,8 +51,8 @@ import {
   stopMark,
   workLabel,
 } from './pieces.ts';
-import { isDeletion, isPod, pluralOf, uidOf, unregisteredOf } from './result.ts';
-import { lettersIn } from './siblings.ts';
+import { isSame, nodeOf, pluralOf, uidOf, unregisteredOf } from './result.ts';
+import { lettersIn, moreCount } from './siblings.ts';
 
 const NODES_MAX = 3;
 const PADDING = 8;
@@ -78,7 +81,7 @@ const workId = (node: string, lane: number): string => `work:${node}:${lane}`;
 /** The node whose report is drawn: the one where the path stops, if it has sent one. */
 function reporterOf({ hops }: Stage, { verdict: { trouble } }: Outcome): string | undefined {
   const writes = hops.find(({ kind }) => kind === 'write')?.writes ?? [];
-  const own = writes.filter(({ key }) => key === trouble?.key);
+  const own = writes.filter((one) => isSame(one, trouble));
   return (own.length > 0 ? own : writes).map(nodeOf).toSorted(compareNames)[0];
 }
 
@@ -89,6 +92,7 @@ function openNodesOf(stage: Stage, outcome: Outcome): readonly string[] {
   const stop = isStop && trouble ? nodeOf(trouble) : undefined;
   const isAlone =
     cause &&
+    !hops.some(({ isSeparateStop }) => isSeparateStop) &&
     hops.every(({ kind, writes }) => kind !== 'write' || writes.some((write) => nodeOf(write) === stop));
   return nodes
     .toSorted(
@@ -125,7 +129,7 @@ function podsBox(named: readonly NodePod[], room: Size, size: number, finding?: 
   const listOf = (some: readonly NodePod[], at: number, more = 0) =>
     wrapped(room.width, 3, [
       ...some.map((pod) => podBox(pod, at, room.width)),
-      ...(more > 0 ? [centred({}, bold(`+${more}`, 13, 'var(--t2)'))] : []),
+      ...(more > 0 ? [centred({}, moreCount(pods.slice(-more), 13))] : []),
     ]);
   const style = (at: number) => ({ size: Math.min(at, 15), colour: podInk(first) });
   const detailed = (at: number) =>
@@ -163,7 +167,7 @@ function stoppedBox(pods: readonly NodePod[], { t }: Outcome): Child {
   if (!first || !second || pods.some(({ state }) => state !== 'off')) return false;
   const count = t('replay.outcome.counted', { n: pods.length, kind: 'Pod', kinds: pluralOf('Pod', t) });
   const lines = [count, first.status].map((line) => bold(line, 14, podInk(first)));
-  return closedPod(first.key, first, { ...podOptions(first), ...BLOCK }, ...lines);
+  return closedPod(first.key, first, { ...podOptions(first), ...BLOCK, evidence: counted(pods) }, ...lines);
 }
 
 function rulesBox({ from, to, colour, isRemoved }: Rules, width: number, size: number): Box {
@@ -203,14 +207,23 @@ const agentBox = (name: string, agent: string, size: number, mark?: Child): Box 
     mark,
   );
 
+/** The hop that ends on a Pod. */
+const workOn = (pod: NodePod | undefined, { hops }: Stage): Hop | undefined =>
+  hops.find(({ isSeparateStop, writes }) => isSeparateStop && writes.some((one) => isSame(one, pod))) ??
+  hops.find(({ kind, isSeparateStop }) => kind === 'local' && !isSeparateStop);
+
 /** An arrow ends on the first Pod of each lane: one that has started, and one that has stopped. A failure has the node to itself. */
 function lanesOf(name: string, stage: Stage, outcome: Outcome): readonly (readonly NodePod[])[] {
   const [pods, { trouble, cause }] = [podsOn(name, stage, outcome), outcome.verdict];
-  if (cause && pods[0]?.key === trouble?.key) return [pods];
-  const acted = new Set(stage.pods?.map(uidOf));
+  const acted = new Set(
+    stage.hops.flatMap(({ kind, writes }) => (kind === 'local' ? writes.map(uidOf) : [])),
+  );
+  // A Pod may have been stuck since before the command.
+  const isTried = stage.hops.some(({ isCause }) => isCause) || (trouble && acted.has(uidOf(trouble)));
+  if (cause && trouble && isTried && isSame(trouble, pods[0])) return [pods];
   const groups = groupBy(
     pods,
-    (pod) => acted.has(uidOf(pod)) && (/^(?:off|terminating)$/.test(pod.state) ? 'stop' : 'start'),
+    (pod) => acted.has(uidOf(pod)) && (workOn(pod, stage)?.isSeparateStop ? 'stop' : 'start'),
   );
   const [started = [], stopped = [], kept = []] = [
     groups.get('start'),
@@ -222,24 +235,12 @@ function lanesOf(name: string, stage: Stage, outcome: Outcome): readonly (readon
     : [[...started, ...stopped, ...kept]];
 }
 
-/** A Pod that the command deletes stops while its replacement is being created, not after that is bound. */
-function earlyStopIndexOf({ path: { stages } }: Outcome): number | undefined {
-  const own = stages[0]?.hops.find(({ writes }) => writes.some((one) => isPod(one) && isDeletion(one)));
-  return own && stages.some(({ place }) => place === 'scheduler') ? own.index + 2 : undefined;
-}
-
-/** In a rolling update, the stop is a hop of its own. */
-function stopOf({ hops }: Stage, outcome: Outcome): Hop | undefined {
-  const hop = hops.findLast(({ kind }) => kind === 'local');
-  return hop && { ...hop, index: earlyStopIndexOf(outcome) ?? hop.index };
-}
-
-/** The watch that follows the bind does not reach a node that only stops such a Pod. */
-function isWatching(name: string, { hops }: Stage, outcome: Outcome): boolean {
-  const writes = hops.find(({ kind }) => kind === 'local')?.writes ?? [];
-  return (
-    earlyStopIndexOf(outcome) === undefined || writes.some((one) => nodeOf(one) === name && !isDeletion(one))
-  );
+/** The watch that follows the bind does not reach a node that has only stopped a Pod before that. */
+function isWatching(name: string, stage: Stage): boolean {
+  const [watch] = stage.hops;
+  const stop = stage.hops.find(({ isSeparateStop }) => isSeparateStop);
+  if (!watch || !stop || watch.index < stop.index) return true;
+  return workOn(undefined, stage)?.writes.some((one) => nodeOf(one) === name) === true;
 }
 
 /** A Pod's failure is not its node's, so only the Pod and the kubelet's call are marked. */
@@ -247,7 +248,7 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
   const [{ rules, names, hops }, { trouble, cause }] = [stage, outcome.verdict];
   const [lanes, work] = [lanesOf(name, stage, outcome), hops.find(({ kind }) => kind === 'local')];
   const pods = lanes.flat();
-  const isStop = stage.isStop === true && pods.some(({ key }) => key === trouble?.key);
+  const isStop = stage.isStop === true && pods.some((one) => isSame(one, trouble));
   const { finding, registry } = (isStop && cause) || {};
   const [title, width] = [nodeTitle(name, scale.label + 1, { lettersMax: 12 }), room.width - 2 * PADDING];
   const head = column(
@@ -264,16 +265,16 @@ function openNode(name: string, stage: Stage, room: Size, outcome: Outcome, scal
   );
   const [indent, drop] = [registry ? PULL_WIDTH : 0, work ? scale.label + 19 : 6];
   const isQuiet = (lane: readonly NodePod[]) =>
-    outcome.hasNamelessPods === true && lane.every(({ key }) => key !== trouble?.key);
+    outcome.hasNamelessPods === true && lane.every((one) => !isSame(one, trouble));
   const laneBox = (lane: readonly NodePod[], i: number) => {
     const own = (width + 3) / lanes.length - 3;
     const size = { width: own - indent, height: room.height - head.height - drop - 10 };
     const content = rules
-      ? { ...rulesBox(rules, width, scale.label), id: `rules:${name}` }
+      ? { ...rulesBox(rules, width, scale.label), id: `rules:${name}`, evidence: rules.evidence.get(name) }
       : (isQuiet(lane) && blocksBox(lane, 26, size.width)) ||
         (i > 0 && stoppedBox(lane, outcome)) ||
-        podsBox(lane, size, scale.subject, finding);
-    const hop = lane[0]?.state === 'off' ? stopOf(stage, outcome) : work;
+        podsBox(lane, size, scale.subject, trouble && isSame(trouble, lane[0]) ? finding : undefined);
+    const hop = workOn(lane[0], stage);
     return column(
       { width: own },
       row({ id: workId(name, i), height: drop }),
@@ -308,8 +309,8 @@ function closedNode(
       agentBox(name, 'kubelet', 14),
       linesBox(outcome.t('replay.outcome.machine'), inner, { size: scale.label, isBold: true }, { max: 3 }),
     );
-  const keys = new Set(podsOf(stage, outcome).map(({ key }) => key));
-  const view = foldedNodeView(cluster, name, ({ key }) => keys.has(key), t);
+  const uids = new Set(podsOf(stage, outcome).map(uidOf));
+  const view = foldedNodeView(cluster, name, (pod) => uids.has(uidOf(pod)), t);
   const pods = view.pods.map((pod): PodView => (pod.role === 'related' ? { ...pod, role: 'subject' } : pod));
   const isNamed = pods.some(({ role }) => role === 'subject') && !verdict.cause && !hasNamelessPods;
   // The other apps stay dots, because their names would be more words to read.
@@ -321,12 +322,22 @@ function closedNode(
   return stage ? { ...box, grow: 0 } : box;
 }
 
-function registryBox({ verdict: { cause }, t }: Outcome, width: number, { label }: Scale): Box | undefined {
-  if (cause?.registry === undefined) return undefined;
+function registryBox(outcome: Outcome, width: number, { label }: Scale): Box | undefined {
+  const { verdict, cluster, t } = outcome;
+  const { cause, trouble } = verdict;
+  if (cause?.registry === undefined || trouble === undefined) return undefined;
+  const answers = attemptsOf(trouble, cause, outcome).map(({ id }) => cluster.trace.answerOf(id));
+  const evidence = observedAll(answers.filter((one) => one && one.atUs <= cluster.us)) ?? verdict.evidence;
   const [{ image, answer }, inner] = [cause.registry, width - 2 * PADDING];
   const font = { size: image.length > lettersIn(inner, label) ? 13 : label, isMono: true, isBold: true };
   return column(
-    { id: 'registry', padding: [5, PADDING], align: 'start', paint: { ...panelPaint({}), isDashed: true } },
+    {
+      id: 'registry',
+      evidence,
+      padding: [5, PADDING],
+      align: 'start',
+      paint: { ...panelPaint({}), isDashed: true },
+    },
     panelTitle('registry', t('replay.outcome.registry'), label),
     ...wrapCode(image, font, inner, 2).map((line) => code(clipText(line, font, inner + 0.02), font.size)),
     row({ gap: 5 }, failureMark(label), bold(answer, label, inkOf(TONES.bad))),
@@ -342,36 +353,34 @@ function balancerBox({ verdict: { trouble }, t }: Outcome, width: number, { labe
   return (
     trouble?.name === 'external' &&
     centred(
-      { id: 'balancer', padding: [14, 4], paint },
+      { id: 'balancer', evidence: stored(trouble.key, trouble.object), padding: [14, 4], paint },
       linesBox(t('replay.outcome.noBalancer'), width - 8, style, { max: 3 }),
     )
   );
 }
 
-/** Each verb has one label, on the first node that does it. `labelled` collects them. */
-function drawWork(
-  sketch: Sketch,
-  name: string,
-  stage: Stage,
-  work: Hop,
-  labelled: Set<string>,
-  outcome: Outcome,
-): void {
-  const { trouble, cause } = outcome.verdict;
-  const isStop = stage.isStop && trouble && cause && nodeOf(trouble) === name;
+/** Beside the node with the failing call, the others do their usual work, which has no number. */
+function hopOnNode(work: Hop, name: string, outcome: Outcome): Hop {
+  const { trouble } = outcome.verdict;
+  if (!work.isCause || !trouble || nodeOf(trouble) === name) return work;
   const writes = work.writes.filter((write) => nodeOf(write) === name);
-  if (writes.length === 0 && work.writes.length > 0 && !isStop) return;
-  const lanes = lanesOf(name, stage, outcome).length;
-  const own = writes.length > 0 && !isStop ? namedWork(workOf(writes), outcome.t) : work;
-  const tasks = lanes > 1 ? [namedWork('start', outcome.t), namedWork('stop', outcome.t)] : [own];
-  for (const [i, { verb, work: task }] of tasks.entries()) {
-    const hop = { ...work, ...(task === 'stop' && stopOf(stage, outcome)), verb };
+  const messages = workEventsOf(writes, outcome);
+  return { ...work, ...namedWork(workOf(writes), outcome.t), messages, isCause: false, isAside: true };
+}
+
+/** Each verb has one label, on the first node that does it. `labelled` collects them. */
+function drawWork(sketch: Sketch, name: string, stage: Stage, labelled: Set<string>, outcome: Outcome): void {
+  for (const [i, [pod]] of lanesOf(name, stage, outcome).entries()) {
+    const work = workOn(pod, stage);
+    const hop = work && hopOnNode(work, name, outcome);
+    if (hop === undefined || onNode(hop, name).messages.length === 0) continue;
     const [place, branch] = [sketch.rectOf(workId(name, i)), `${name}:${i}`];
-    const [x, end] = [place.x + 10, isStop && cause.registry ? sketch.rectOf('registry').y : bottomOf(place)];
+    const isPull = hop.isCause && outcome.verdict.cause?.registry;
+    const [x, end] = [place.x + 10, isPull ? sketch.rectOf('registry').y : bottomOf(place)];
     const label = workLabel(hop, place.width - 19, outcome, sketch.scale);
-    drawLine(sketch, hop, outcome, { points: [point(x, place.y), point(x, end)], branch });
-    if (labelled.has(verb)) continue;
-    labelled.add(verb);
+    drawLine(sketch, onNode(hop, name), outcome, { points: [point(x, place.y), point(x, end)], branch });
+    if (labelled.has(hop.verb)) continue;
+    labelled.add(hop.verb);
     sketch.label(hopId(hop) + branch, label, point(x + 9, centreOf(place).y), ANCHORS.left);
   }
 }
@@ -413,7 +422,12 @@ function nodesColumn(at: Size, stage: Stage | undefined, max: number, outcome: O
     (name) => !open.includes(name) && closedNode(name, stage, at.width, outcome, scale),
   );
   const registry = stage?.isStop && registryBox(outcome, at.width, scale);
-  const rest = more > 0 && centred({}, word(outcome.t('replay.moreNodes', { n: more }), 13, 'var(--t2)'));
+  const hidden = [...involved]
+    .slice(max)
+    .map((name) => ({ evidence: outcome.cluster.evidenceOf(`nodes/${name}`) }));
+  const rest =
+    more > 0 &&
+    centred({ evidence: counted(hidden) }, word(outcome.t('replay.moreNodes', { n: more }), 13, 'var(--t2)'));
   const balancer = balancerBox(outcome, at.width, scale);
   const used = [...closed, registry, balancer, rest].reduce(
     (sum, box) => sum + (box ? box.height + NODE_GAP : 0),
@@ -441,12 +455,11 @@ export function drawNodes(
   const max = stage?.rules ? [NODES_MAX, 2].find((n) => columnOf(n).box.height <= at.height) : NODES_MAX;
   const { box, open } = columnOf(max ?? 1);
   if (sketch.fill(box, at).height > at.height + 0.5) overflow(sketch);
-  const work = stage?.hops.find(({ kind }) => kind === 'local');
   const labelled = new Set<string>();
-  if (stage && work) for (const name of open) drawWork(sketch, name, stage, work, labelled, outcome);
+  if (stage) for (const name of open) drawWork(sketch, name, stage, labelled, outcome);
   return open.map((name) => ({
     name,
     agent: sketch.rectOf(agentId(name)),
-    isWatching: !stage || isWatching(name, stage, outcome),
+    isWatching: !stage || isWatching(name, stage),
   }));
 }

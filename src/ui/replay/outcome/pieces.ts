@@ -1,6 +1,7 @@
 /** What both arrangements of the Outcome are made of: trails, the components' panels and the verdict. */
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { type Cited } from '../../../protocol/evidence.ts';
 import { addsEphemeral, ephemeralOf } from '../../cluster-model/objects/ephemeral.ts';
 import {
   type Box,
@@ -36,9 +37,11 @@ import { spanOf } from '../../shapes/timing.ts';
 import { trailLabel, verbLabel } from '../../shapes/trail-label.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import { linesBox } from '../parts/lines-box.ts';
+import { evidenceOfMessages, nodeOfMessage } from './messages.ts';
 import type { Hop, Path, Stage } from './path.ts';
-import { distinct, latestOf, type Result } from './result.ts';
+import { distinct, finalEvidenceOf, isSame, latestOf, type Result, uidOf } from './result.ts';
 import type { Slot } from './entry.ts';
+import { moreCount } from './siblings.ts';
 import { podStatusOf } from './slots.ts';
 import type { Verdict, VerdictKind } from './verdict.ts';
 
@@ -53,7 +56,9 @@ export interface Outcome extends Conclusion {
   readonly hasNamelessPods?: boolean;
 }
 
-export interface NodePod extends PodLook, KeyedObject {
+export interface NodePod extends PodLook, KeyedObject, Cited {
+  /** Its key, and also its UID if another Pod has had the same name. */
+  readonly id: string;
   readonly status: string;
   /** Its status says only that it runs. */
   readonly isRoutine?: boolean;
@@ -86,12 +91,16 @@ const numbersBefore = (turn: number, path: Path): number =>
 export const isLabelled = (hop: Hop, { path }: Outcome): boolean =>
   hop.kind !== 'watch' || hop.index === hopsOf(path).find(({ kind }) => kind === 'watch')?.index;
 
-export const hopLabel = (hop: Hop, outcome: Outcome, scale: Scale): Box => ({
-  ...(hop.kind === 'watch'
-    ? verbLabel(hop.verb, hop.colour, scale.label)
-    : trailLabel(numbersBefore(hop.index, outcome.path), hop.verb, hop.colour, scale)),
-  cue: spanOfHop(hop, outcome)[0],
-});
+export function hopLabel(hop: Hop, outcome: Outcome, scale: Scale): Box {
+  const branches = hop.isFork ? hopsOf(outcome.path).filter(({ isFork }) => isFork) : [hop];
+  const evidence = evidenceOfMessages(branches.flatMap(({ messages }) => messages));
+  return {
+    ...(hop.kind === 'watch' || hop.isAside
+      ? verbLabel(hop.verb, hop.colour, scale.label, evidence)
+      : trailLabel(numbersBefore(hop.index, outcome.path), hop.verb, hop.colour, scale, evidence)),
+    cue: spanOfHop(hop, outcome)[0],
+  };
+}
 
 /** Records that the story has left alone appear with the last write, which refers to them. */
 export function cueOfSlot({ hops, entries }: Slot, outcome: Outcome): number {
@@ -132,6 +141,12 @@ export interface Line {
   readonly branch?: string;
 }
 
+/** The part of a hop that takes place on one node. */
+export const onNode = (hop: Hop, name: string): Hop => ({
+  ...hop,
+  messages: hop.messages.filter((message) => nodeOfMessage(message) === name),
+});
+
 export function drawLine(
   sketch: Sketch,
   hop: Hop,
@@ -141,7 +156,7 @@ export function drawLine(
   sketch.wire(hopId(hop) + (hop.isFork ? hop.slot : branch), points, {
     colour: hop.colour,
     width: 3,
-    hasArrow: true,
+    evidence: evidenceOfMessages(hop.messages),
     isDotted: hop.kind === 'watch',
     span: spanOfHop(hop, outcome),
     ...(junction && { junction }),
@@ -164,26 +179,43 @@ export function stagePaint({ isStop }: Stage, { verdict: { kind } }: Outcome): S
 /** The Pods that a kubelet's turn is about and those that were left alone, as they end up. The troubled one is first. */
 export function podsOf(stage: Stage | undefined, outcome: Outcome): readonly NodePod[] {
   const { cluster, t } = outcome;
-  const rankOf = ({ key, state }: NodePod) =>
-    Number(state === 'off') - Number(state === 'failing') - Number(key === outcome.verdict.trouble?.key);
-  return distinct([...(stage?.pods ?? []), ...outcome.path.kept])
+  const rankOf = (pod: NodePod) =>
+    Number(pod.state === 'off') -
+    Number(pod.state === 'failing') -
+    Number(isSame(pod, outcome.verdict.trouble));
+  const all = distinct([...(stage?.pods ?? []), ...outcome.path.kept]);
+  const idOf = (pod: KeyedObject) =>
+    all.some((one) => one.key === pod.key && !isSame(one, pod)) ? `${pod.key}:${uidOf(pod)}` : pod.key;
+  return all
     .map(({ key, object }): NodePod => {
       const [pod, colour] = [latestOf({ key, object }, cluster) as Pod | undefined, cluster.colourOf(object)];
+      const evidence = finalEvidenceOf({ key, object }, outcome);
+      const id = idOf({ key, object });
       if (pod === undefined)
-        return { key, object, colour, state: 'off', status: t('replay.outcome.stopped') };
+        return { id, key, object, evidence, colour, state: 'off', status: t('replay.outcome.stopped') };
       const { value, tone } = podStatusOf(key, pod, outcome);
       const added = ephemeralOf(pod);
       const isDebugged = added && outcome.writes.some(addsEphemeral);
       const status = isDebugged ? `+ ${added.name}` : value;
       const state = tone === 'bad' ? 'failing' : podStateOf(pod);
-      return { key, object: pod, colour, state, status, isRoutine: state === 'ready' && !isDebugged };
+      return {
+        id,
+        key,
+        object: pod,
+        evidence,
+        colour,
+        state,
+        status,
+        isRoutine: state === 'ready' && !isDebugged,
+      };
     })
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** Its ID differs from the steps', so that it appears again when its kubelet starts it. */
-export const podOptions = ({ key, state, status }: NodePod): BoxOptions => ({
-  id: `${podId(key)}:outcome`,
+export const podOptions = ({ id, key, state, status, evidence }: NodePod): BoxOptions => ({
+  id: `${podId(id)}:outcome`,
+  evidence,
   ...(state !== 'off' && { target: podTarget(key, status) }),
 });
 
@@ -202,7 +234,7 @@ export function blocksBox(pods: readonly NodePod[], size: number, width: number)
     row(
       { gap: 4 },
       ...shown.map(block),
-      shown.length < pods.length && bold(`+${pods.length - shown.length}`, 13, 'var(--t2)'),
+      shown.length < pods.length && moreCount(pods.slice(shown.length), 13),
     )
   );
 }
@@ -287,6 +319,7 @@ export function verdictBox(outcome: Conclusion, width: number, { scale, isNarrow
   return row(
     {
       id: 'verdict',
+      evidence: verdict.evidence,
       gap: 8,
       padding: [isNarrow ? 4 : 6, 12],
       cue: VERDICT_CUE,

@@ -5,6 +5,7 @@ import { isPodReady } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { relationsFromObject } from '../../../kube/relations/relations.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { absent, allOf, type Evidence, observed, stored } from '../../../protocol/evidence.ts';
 import { readyAddressesOf } from '../../cluster-model/objects/effect.ts';
 import { addsEphemeral } from '../../cluster-model/objects/ephemeral.ts';
 import { clamp } from '../../diagram/geometry.ts';
@@ -19,6 +20,7 @@ import { ephemeralFields } from '../../story/poses/ephemeral.ts';
 import { notesOf, plain, specOf, statusField, usualFields } from '../../story/poses/fields.ts';
 import { runFlagFields } from '../../story/poses/run-flags.ts';
 import type { Writes } from '../../story/writes/causal-groups.ts';
+import { lastHop } from '../../trace/hop-search.ts';
 import { type CuedField, type Entry, type Slot, unwrittenEntry } from './entry.ts';
 import type { Path } from './path.ts';
 import {
@@ -26,10 +28,12 @@ import {
   distinct,
   emptiedServicesOf,
   endpointCountOf,
+  finalEvidenceOf,
   hasSelector,
   isCrowded,
   isDeletion,
   isPod,
+  isSame,
   isSlice,
   latestOf,
   newRestartsOf,
@@ -51,7 +55,13 @@ const TEMPLATE_NAME = /^(?:metadata|containers)\.name$/;
 /** A longer path has no room for another slot at its end. */
 const SHORT_PATH = 8;
 const REJECTED_MAX = 100;
+const REJECTED_WITHIN_IN_SECONDS = 120;
 const BRIEF_LETTERS_MAX = 12;
+
+/** A separate stop takes no room along the path. */
+const isShort = ({ count, stages }: Path): boolean =>
+  count - stages.flatMap(({ hops }) => hops).filter(({ isSeparateStop }) => isSeparateStop).length <=
+  SHORT_PATH;
 
 /** A Pod's status as a verdict reads it: Running alone is no success. */
 export function podStatusOf(key: string, pod: Pod, result: Result): Field {
@@ -134,7 +144,14 @@ function entryOf(writes: Writes, isSide: boolean, result: Result): Entry {
   const [[{ key, object }], { cluster, t }] = [writes, result];
   const latest = latestOf(writes[0], cluster);
   // The story is told again, so the card of the step before must not stay.
-  const entry = { id: `outcome:${uidOf(writes[0])}`, key, object, colour: cluster.colourOf(object) };
+  const evidence = finalEvidenceOf(writes[0], result);
+  const entry = {
+    id: `outcome:${uidOf(writes[0])}`,
+    key,
+    object,
+    evidence,
+    colour: cluster.colourOf(object),
+  };
   const wasTerminating = isPod(entry) && writes.some(({ effect }) => effect === 'mark');
   if (latest === undefined)
     return { ...entry, state: 'gone', fields: [plain('', t('stage.gone'))], wasTerminating };
@@ -149,9 +166,11 @@ const absentEntry = (
   key: string,
   { kind, name }: Readonly<{ kind: string; name: string }>,
   text: string,
+  evidence: Evidence,
 ): Entry => ({
   id: `missing:${key}`,
   key,
+  evidence,
   object: { apiVersion: '', kind, metadata: { name } },
   colour: TONES.bad,
   state: 'missing',
@@ -184,7 +203,7 @@ function contextOf({ slots, kept }: Path, { trouble }: Verdict, result: Result):
       : { ...plain('status', one.reason), tone: 'warning' };
   const drawn = new Set([...slots.flat(), ...kept].map(uidOf));
   const missing = (trouble ? relationsFromObject(cluster.index, trouble) : []).flatMap(({ to, broken }) =>
-    broken?.reason === 'not-found' ? absentEntry(to, broken, t('stage.missing')) : [],
+    broken?.reason === 'not-found' ? absentEntry(to, broken, t('stage.missing'), absent(to, cluster.us)) : [],
   );
   return [
     ...missing.slice(0, 1),
@@ -273,8 +292,20 @@ function rejectedPodsOf(
   const owner = written.findLast(({ fields: [first] }) => first?.value === trouble.reason);
   const count = (specOf(trouble.object).replicas ?? 0) - cluster.podsOf(trouble.object).length;
   const pod = { kind: 'Pod', name: `${trouble.object.metadata.name}-…` };
+  const { trace, us } = cluster;
+  const rejection = lastHop(
+    trace,
+    us,
+    REJECTED_WITHIN_IN_SECONDS,
+    ({ id, verb, reason }) =>
+      verb === 'POST' &&
+      reason?.subject === (owner ?? trouble).key &&
+      Number(trace.answerOf(id)?.verb) >= 400,
+  );
+  // A controller gives up after its first rejection, so the number is that of the missing replicas.
+  const evidence = allOf(stored(trouble.key, trouble.object), ...(rejection ? [observed(rejection)] : []));
   return Array.from({ length: clamp(count, 1, REJECTED_MAX) }, (_, i) => ({
-    ...absentEntry(`pods/${i}`, pod, t('replay.outcome.refused')),
+    ...absentEntry(`pods/${i}`, pod, t('replay.outcome.refused'), evidence),
     ...(owner && { owner }),
   }));
 }
@@ -322,7 +353,7 @@ function openSlotsOf(path: Path, verdict: Verdict, result: Result): readonly Slo
       const entry = entryOf(byUid.get(uidOf(one)) as unknown as Writes, isSide, result);
       const uid = entry.object.metadata.ownerReferences?.[0]?.uid ?? accountOf(latestOf(one, result.cluster));
       const owner = earlier.get(uid ?? '');
-      return owner ? { ...grown(entry, owner), owner } : entry;
+      return owner ? { ...(one.before ? entry : grown(entry, owner)), owner } : entry;
     });
     const entries = [
       ...withNamespaces(own, path.hasSide ? [] : [...earlier.values()]),
@@ -342,9 +373,9 @@ function openSlotsOf(path: Path, verdict: Verdict, result: Result): readonly Slo
   );
   const context = [...contextOf(path, verdict, result), ...(hasPods ? [] : kept)];
   if (context.length === 0) return slots;
-  const owner = slots.at(-1)?.entries.find(({ key }) => key === verdict.trouble?.key);
+  const owner = slots.at(-1)?.entries.find((entry) => isSame(entry, verdict.trouble));
   const entries = context.map((entry) => (owner && entry.state === 'missing' ? { ...entry, owner } : entry));
-  if (path.count <= SHORT_PATH) return [...slots, { hops: [], entries, isSide: false }];
+  if (isShort(path)) return [...slots, { hops: [], entries, isSide: false }];
   // Beside the Pod that needs it, a missing object has room for its name.
   if (owner && context.every(({ state }) => state === 'missing'))
     return slots.map((slot) =>
@@ -365,18 +396,18 @@ function withCulprit(
 ): readonly Slot[] {
   // The registry's answer is drawn beside the node.
   if (culprit === undefined || cause?.registry) return slots;
-  const { key, field } = culprit;
+  const { field } = culprit;
   const marked = (entry: Entry): Entry => {
     const others = entry.fields.filter(({ name }) => name !== field.name);
     return { ...entry, fields: others.toSpliced(Number(isTroubled(entry)), 0, field) };
   };
-  if (slots.some(({ entries }) => entries.some((entry) => entry.key === key)))
+  if (slots.some(({ entries }) => entries.some((entry) => isSame(entry, culprit))))
     return slots.map((slot) => ({
       ...slot,
-      entries: slot.entries.map((one) => (one.key === key ? marked(one) : one)),
+      entries: slot.entries.map((one) => (isSame(one, culprit) ? marked(one) : one)),
     }));
   const entries = [unwrittenEntry(culprit, [field], result)];
-  if (path.count > SHORT_PATH) return withSide(entries, slots);
+  if (!isShort(path)) return withSide(entries, slots);
   // A path has room for only one slot after its last line.
   const last = slots.at(-1) as Slot;
   return last.hops.length === 0
