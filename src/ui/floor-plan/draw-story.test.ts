@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { inferred, observed } from '../../protocol/evidence.ts';
 import { column, row } from '../diagram/box.ts';
-import type { Frame } from '../diagram/frame.ts';
+import { type Frame, hasArrowhead } from '../diagram/frame.ts';
 import { encloses, inflate, type Point, type Rect, rect, rectAround } from '../diagram/geometry.ts';
 import { frameProblems, textsOf } from '../diagram/testing/frame-problems.ts';
 import { countHits, segmentsOf } from '../diagram/wiring.ts';
@@ -63,7 +64,7 @@ const WRITE: Message = {
   verb: 'status',
   outcome: 'arrives',
   turn: 0,
-  events: [],
+  evidence: observed(1),
 };
 
 describe.each([
@@ -81,7 +82,7 @@ describe.each([
 
   test('a message runs from its sender through kube-apiserver to its card, past the others', () => {
     const frame = frameOf(pictureOf({ etcd, messages: [WRITE] }), area);
-    const { points = [] } = frame.wires.find(({ hasArrow }) => hasArrow) ?? {};
+    const { points = [] } = frame.wires.find(hasArrowhead) ?? {};
     expect(touches(rectOf(frame, 'node-1'), points[0])).toBe(true);
     expect(touches(rectOf(frame, 'pod'), points.at(-1))).toBe(true);
     expect(countHits(segmentsOf(points), [rectOf(frame, 'apiserver')])).toBeGreaterThan(0);
@@ -92,7 +93,7 @@ describe.each([
 
   test('a message to a card that is not drawn ends at its place', () => {
     const frame = frameOf(pictureOf({ messages: [WRITE] }), area);
-    expect(touches(rectOf(frame, 'etcd'), frame.wires.find(({ hasArrow }) => hasArrow)?.points.at(-1))).toBe(
+    expect(touches(rectOf(frame, 'etcd'), frame.wires.find(hasArrowhead)?.points.at(-1))).toBe(
       true,
     );
   });
@@ -114,9 +115,20 @@ describe.each([
       area,
     );
     const solid = frame.wires.find(({ span }) => span !== undefined);
-    expect(solid?.hasArrow).toBe(false);
+    expect(solid?.isHeadless).toBe(true);
     expect(touches(rectOf(frame, 'apiserver'), solid?.points.at(-1))).toBe(false);
   });
+});
+
+test('numbers skip an inference and a message that is not drawn', () => {
+  const messages = [
+    { ...WRITE, evidence: inferred('would-send', [observed(1)]) },
+    { ...WRITE, turn: 1, from: ['controllers'] },
+    { ...WRITE, turn: 2, from: ['absent'] },
+    { ...WRITE, turn: 3, from: ['scheduler'] },
+  ];
+  const texts = textsOf(frameOf(pictureOf({ messages }), WIDE));
+  expect(texts.filter((text) => /^\d$/.test(text))).toEqual(['1', '2']);
 });
 
 test('a phone gives an open node its own row, and leaves out idle places', () => {

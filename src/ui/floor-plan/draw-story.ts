@@ -84,10 +84,9 @@ function draw(sketch: Sketch, plan: StoryPlan, index: number): void {
     if (sketch.scale.subject > SMALL.subject) return;
   }
   const drawer = new WireDrawer(sketch, PLANE);
-  const turns = Math.max(0, ...picture.messages.map(({ turn = 0 }) => turn)) + 1;
   drawIdleWires(sketch, picture, plan, drawer);
   for (const [i, message] of picture.messages.entries())
-    drawer.message(message, `message:${i}:${message.from[0]}:${message.to[0]}:${message.verb}:`, turns);
+    drawer.message(message, `message:${i}:${message.from[0]}:${message.to[0]}:${message.verb}:`, picture.messages);
   for (const link of picture.links) drawer.link(link, `link:${link.a[0]}:${link.b[0]}:`);
 }
 

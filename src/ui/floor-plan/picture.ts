@@ -35,7 +35,7 @@ export interface Message extends Cited {
   readonly verb: string;
   /** `confirmed` stresses that it arrives. */
   readonly outcome: 'arrives' | 'confirmed' | 'late' | 'lost';
-  /** Its place in the step's sequence. Without one, it is routine and has no number. */
+  /** Its place in the step's sequence. Without one, it is routine. Neither that nor an inference has a number. */
   readonly turn?: number | undefined;
 }
 

@@ -1,4 +1,5 @@
 /** Draws a picture's messages and noted links between the boxes that they name. */
+import { isInferred } from '../../protocol/evidence.ts';
 import type { Box } from '../diagram/box.ts';
 import { centreOf, encloses, inflate, lerp, type Point, type Rect, rectAround } from '../diagram/geometry.ts';
 import { routeThrough } from '../diagram/route.ts';
@@ -23,18 +24,19 @@ interface Routed {
   readonly passed: number | undefined;
 }
 
-/** From the whole label to its number alone. A step's only message has no number. */
-function labelsOf({ verb, outcome, turn, evidence }: Message, turns: number, scale: Scale): readonly Box[] {
+/** From the whole label to its number alone. */
+function labelsOf({ verb, outcome, evidence }: Message, index: number | undefined, scale: Scale): readonly Box[] {
   const colour = COLOURS[outcome];
-  if (turn === undefined || turns === 1)
-    return [scale.label, 13].map((label) => verbLabel(verb, colour, label, evidence));
+  if (index === undefined) return [scale.label, 13].map((label) => verbLabel(verb, colour, label, evidence));
   const small = { ...scale, subject: 13, label: 13 };
   return [
-    trailLabel(turn, verb, colour, { ...scale, subject: scale.label }, evidence),
-    trailLabel(turn, verb, colour, small, evidence),
-    trailLabel(turn, '', colour, small, evidence),
+    trailLabel(index, verb, colour, { ...scale, subject: scale.label }, evidence),
+    trailLabel(index, verb, colour, small, evidence),
+    trailLabel(index, '', colour, small, evidence),
   ];
 }
+
+const isCounted = ({ turn, evidence }: Message): boolean => turn !== undefined && !isInferred(evidence);
 
 function shareIn(path: Path, box: Rect): number {
   const route = routeThrough(path, 0);
@@ -73,6 +75,8 @@ export class WireDrawer {
   readonly #boxes: readonly Rect[];
   readonly #marks: Rect[];
   readonly #paths: Path[] = [];
+  /** The turns that have got a number. */
+  readonly #numbered: (number | undefined)[] = [];
 
   /** `ground` is the ID of a surface that every wire may cross. */
   constructor(sketch: Sketch, ground: string) {
@@ -171,12 +175,22 @@ export class WireDrawer {
     return share;
   }
 
-  message(message: Message, id: string, turns: number): void {
+  /** Numbers skip what is inferred or not drawn. A step's only observed message has none. */
+  #indexOf(message: Message, all: readonly Message[]): number | undefined {
+    const isAlone = all.every((other) => !isCounted(other) || other.turn === message.turn);
+    if (!isCounted(message) || isAlone) return undefined;
+    if (!this.#numbered.includes(message.turn)) this.#numbered.push(message.turn);
+    return this.#numbered.indexOf(message.turn);
+  }
+
+  /** `all` has the picture's messages, which are drawn in the order of their turns. */
+  message(message: Message, id: string, all: readonly Message[]): void {
     const { from, via, to, verb, outcome, turn, evidence } = message;
     const routed = this.#route(from, via, to);
     if (routed === undefined) return;
     const { path, obstacles, passed } = routed;
     const route = routeThrough(path, 0);
+    const turns = Math.max(...all.map((other) => other.turn ?? 0)) + 1;
     const span = turn === undefined ? spanOf(0, 1) : spanOf(turn, turns);
     const reached = outcome === 'lost' ? this.#markLoss(id, routed, span[1]) : 1;
     const drawn = pathUpTo(path, reached);
@@ -189,7 +203,8 @@ export class WireDrawer {
       isHeadless: outcome === 'lost',
       ...(junction[0] && { junction: junction[0] }),
     });
-    const labels = labelsOf(message, turns, this.#sketch.scale).map((box) => ({ ...box, cue: span[0] }));
+    const index = this.#indexOf(message, all);
+    const labels = labelsOf(message, index, this.#sketch.scale).map((box) => ({ ...box, cue: span[0] }));
     // A message that fails has its label near the failure, and any other near its sender.
     const share = outcome === 'lost' ? 0.8 : (passed ?? 1) / 2;
     if (verb !== '')

@@ -1,4 +1,5 @@
 /** The stories of actions that were not typed in a terminal, and that write nothing. */
+import { observed } from '../../protocol/evidence.ts';
 import type { HopEvent, LogEvent, NoteEvent, PhaseEvent } from '../../protocol/trace.ts';
 import { KUBECTL } from '../cluster-model/components/topology.ts';
 import { isApiRequest, isWatchEvent, nearestCause } from '../cluster-model/objects/writes.ts';
@@ -10,8 +11,8 @@ import { CLIENTS } from '../trace/traffic/traffic-log.ts';
 import { callOf } from '../cluster-model/messages/calls.ts';
 import type { Command } from './command/command.ts';
 import { stepsOfShots } from './fault/fault-story.ts';
-import { shownNodesOf } from './fault/incident.ts';
-import { writeFlows, writesOf } from './fault/observed.ts';
+import { hopsOf, writeFlows, writesOf } from './fault/observed.ts';
+import { nodeOf } from './fault/roles.ts';
 import { caption } from './fault/texts.ts';
 import { type Shot, USERS } from './fault/view.ts';
 
@@ -73,17 +74,19 @@ function shotOf(trace: TraceWindow, action: NoteEvent, untilUs: number, t: Trans
   if (isMachineNote(code)) return machinePicture(trace, action, untilUs, t);
   if (part === CLIENTS) {
     const n = Number.parseInt(String(params['line']));
-    const [node] = shownNodesOf({ trace, nodes: [] }, atUs);
-    const flows = n > 0 ? [{ stops: [USERS, `kernel/${node}`], verb: t('replay.fault.request') }] : [];
-    return { ...caption('traffic', 'traffic', { n }), atUs, picture: { flows } };
+    const first = hopsOf({ trace, action }, untilUs).find(({ from, role }) => from === CLIENTS && role === 'request');
+    const sent = n > 0 && first && nodeOf(first.to) !== '' ? [first] : [];
+    const verb = t('replay.fault.request');
+    const flows = sent.map((hop) => ({ stops: [USERS, hop.to], verb, evidence: observed(hop) }));
+    return { ...caption('traffic', 'traffic', { n }), atUs: sent[0]?.atUs ?? atUs, picture: { flows } };
   }
   const request = requestOf(trace, action, untilUs);
   if (request === undefined) return { ...caption('unsent', 'unsent'), atUs, picture: {} };
   const { verb, id, to } = request;
   return {
     ...caption('sent', 'sent', { verb, code: trace.answerOf(id)?.verb ?? '…' }),
-    atUs,
-    picture: { flows: [{ stops: [KUBECTL, to], verb, events: [id] }] },
+    atUs: request.atUs,
+    picture: { flows: [{ stops: [KUBECTL, to], verb, evidence: observed(request) }] },
   };
 }
 

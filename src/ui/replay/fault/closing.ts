@@ -1,6 +1,7 @@
 /** The last step: the verdict, and what waits. */
 import { isPodReady } from '../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
+import { counted, observed, stored } from '../../../protocol/evidence.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { podId } from '../../shapes/things/pod.ts';
@@ -8,8 +9,10 @@ import { Health, isPlaneNeed } from './health.ts';
 import type { Impact } from './impact.ts';
 import { type Incident, isInPlane, shownNodesOf } from './incident.ts';
 import { podsAt } from './node/site.ts';
+import { userRequestsOf } from './observed.ts';
 import { subjectViewOf } from './opening.ts';
 import { isHindrance, trialRecord, TRIALS } from './plane-shots.ts';
+import { clientCommandOf, CREATE_COMMANDS, faultNotesAt, predicted, requestProgramOf } from './predicted.ts';
 import { partsWith } from './roles.ts';
 import { caption, type Named } from './texts.ts';
 import {
@@ -88,9 +91,11 @@ const CLOSING_GAUGES: Readonly<Partial<Record<Impact['harmless'], Gauge>>> = {
 };
 
 /** Examples of a change to a Deployment, and what would become of each during an outage. */
-function waitingRecords({ outage }: Impact, t: Translate): readonly TrialRecord[] {
+function waitingRecords(incident: Incident, { us, outage }: Impact, t: Translate): readonly TrialRecord[] {
+  const evidence = predicted(incident, us, CREATE_COMMANDS.Deployment);
   return (['scaling', 'rollout', 'replacement'] as const).map((name) => ({
     id: `record:${name}`,
+    evidence,
     kind: t(`replay.fault.${name}.change`),
     // The controllers still create Pods while only the scheduler is missing.
     note: {
@@ -100,20 +105,27 @@ function waitingRecords({ outage }: Impact, t: Translate): readonly TrialRecord[
   }));
 }
 
-/** A request that a running Pod would still answer. */
+/** A request that a running Pod has received, or else one that it would still answer. */
 function servedFlows(incident: Incident, { us, outages }: Impact, t: Translate): readonly Flow[] {
   const health = new Health(incident.trace, us);
   const nodes = shownNodesOf(incident, us).filter((node) => outages.every((one) => one.node !== node));
-  const pod = podsAt(incident.trace, us).find(
+  const pods = podsAt(incident.trace, us).filter(
     ({ key, object }) =>
       nodes.includes(object.spec.nodeName ?? '') &&
       !isSystemObject(object) &&
       isPodReady(object) &&
       health.runs(key, object),
   );
-  return pod
-    ? [{ stops: [USERS, podId(pod.key)], verb: t('replay.fault.request'), fate: 'confirmed', isSecond: true }]
-    : [];
+  const real = userRequestsOf(incident, us).findLast(({ key }) => pods.some((pod) => pod.key === key));
+  const look = { fate: 'confirmed', isSecond: true } as const;
+  if (real)
+    return [{ ...look, stops: [USERS, podId(real.key)], verb: t('replay.fault.request'), evidence: real.evidence }];
+  return pods.slice(0, 1).map(({ key, object }) => ({
+    ...look,
+    stops: [USERS, podId(key)],
+    verb: t('replay.fault.arrive.would'),
+    evidence: predicted(incident, us, clientCommandOf(requestProgramOf(object)), stored(key, object)),
+  }));
 }
 
 /** Nothing took over: the same process only found another way. */
@@ -124,18 +136,18 @@ function isDetour(incident: Incident, shots: readonly Shot[]): boolean {
 }
 
 /** What a leader would write. */
-function trialFlow({ trace }: Incident, us: number, tier: Elected, { id }: TrialRecord, verb: string): Flow {
+function trialFlow({ trace }: Incident, us: number, tier: Elected, { id, evidence }: TrialRecord, verb: string): Flow {
   const health = new Health(trace, us);
   const leader = health.leaderOf(tier);
-  return { stops: [leader, health.serverFor(leader), id], verb };
+  return { stops: [leader, health.serverFor(leader), id], verb, evidence };
 }
 
 function outageView(incident: Incident, impact: Impact, t: Translate): View {
   const isStored = impact.outage?.need === 'control' || impact.outage?.need === 'schedule';
-  const records = isStored ? waitingRecords(impact, t) : [];
+  const records = isStored ? waitingRecords(incident, impact, t) : [];
   const [first] = impact.outage?.need === 'schedule' ? records : [];
   const created = first
-    ? [trialFlow(incident, impact.us, 'controllers', first, t('replay.node.create.verb'))]
+    ? [trialFlow(incident, impact.us, 'controllers', first, t('replay.fault.create.would'))]
     : [];
   return { records, flows: [...created, ...servedFlows(incident, impact, t)] };
 }
@@ -144,10 +156,10 @@ function outageView(incident: Incident, impact: Impact, t: Translate): View {
 function leaderView(incident: Incident, { us }: Impact, t: Translate): View {
   const tier = ELECTED.find((one) => one === incident.role);
   if (tier === undefined || partsWith(incident.trace, tier).length < 2) return {};
-  const record = trialRecord(tier, true, t);
+  const record = trialRecord(incident, us, tier, true, t);
   return {
     records: [leaseRecord(tier), record],
-    flows: [trialFlow(incident, us, tier, record, t(`replay.node.${TRIALS[tier].verb}.verb`))],
+    flows: [trialFlow(incident, us, tier, record, t(`replay.fault.${TRIALS[tier].verb}.would`))],
   };
 }
 
@@ -163,7 +175,13 @@ export function closingShot(incident: Incident, given: Impact, shots: readonly S
   const timing = timingOf(Math.max(0, ...waits));
   const own = verdictOf(impact, shots);
   const name = own === 'failover' && isDetour(incident, shots) ? 'detour' : own;
-  const shot = verdictShot(impact, name, timing, shots, t);
+  const faults = faultNotesAt(incident, impact.us).map((note) => ({ evidence: observed(note) }));
+  const evidence = [
+    ...(faults.length > 0 ? [counted(faults)] : []),
+    ...lanes.flatMap(({ end }) => end?.evidence ?? []),
+    ...(shotAbout(shots, 'unknown')?.evidence ?? []),
+  ];
+  const shot = { ...verdictShot(impact, name, timing, shots, t), evidence };
   if (isPlaneNeed(name))
     return { ...shot, picture: { ...shot.picture, ...outageView(incident, impact, t), lanes } };
   const picture = {

@@ -1,14 +1,17 @@
 /** How etcd and its clients react to a fault: an election, another member, and the majority that still commits. */
+import { counted, type Evidence, observed, observedAll, stateOf } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
 import { memberAt, quorumSizeOf } from '../../forms/control-plane/raft/members.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { showForm } from '../../narration/direction.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
+import { entryIndexOf, type EtcdWrite, etcdWriteFlow, etcdWritesOf, raftHopOf } from './etcd-writes.ts';
 import { Health } from './health.ts';
 import type { Incident } from './incident.ts';
-import { latencyOf } from './latency.ts';
-import { observed } from './observed.ts';
+import { latencyOf, transitsOf } from './latency.ts';
+import { hopFlows, hopsOf, inTurns, isUnanswered } from './observed.ts';
 import { nameOf } from './opening.ts';
 import {
   afterOf,
@@ -16,11 +19,13 @@ import {
   isFaultyLink,
   isHindrance,
   isWithin,
-  resentFlows,
+  MESSAGES_SHOWN,
+  resentShot,
+  responseFlows,
   turnOf,
-  withResponse,
 } from './plane-shots.ts';
-import { machineOf, partsWith, roleOf } from './roles.ts';
+import { CREATE_COMMANDS, predicted } from './predicted.ts';
+import { machineOf, nodeOf, partsWith, roleOf } from './roles.ts';
 import { caption } from './texts.ts';
 import { type Flow, type Lane, type Shot, shotAbout, timingOf, type View } from './view.ts';
 
@@ -28,37 +33,57 @@ import { type Flow, type Lane, type Shot, shotAbout, timingOf, type View } from 
 const LOG_IN_US = 3 * SECOND_IN_US;
 /** The followers' timers are shown this long before the first runs out. */
 const TIMER_LEFT_IN_US = 300_000;
+/** After a commit, a healthy follower has the entry on disk by then. */
+const REPLICATED_IN_US = 50_000;
 
 function leaderAt({ trace }: Incident, us: number): PartId | undefined {
   const health = new Health(trace, us);
   return health.quorum().find((member) => health.leads(member));
 }
 
-/** A kube-apiserver and its member, from which a write gets to this one. It is the member itself, if possible. */
-function entranceTo(incident: Incident, us: number, target: PartId): readonly [PartId, PartId] | undefined {
+/** Whether some kube-apiserver's write gets to this member. */
+function isReachable(incident: Incident, us: number, target: PartId): boolean {
   const health = new Health(incident.trace, us);
-  const pairs = partsWith(incident.trace, 'apiserver')
-    .map((server) => [server, health.memberOf(server)] as const)
-    .filter((pair) => pair.every((part) => health.works(part)))
-    .filter(
-      ([server, member]) => !isCut(incident, us, server, member) && !isCut(incident, us, member, target),
-    );
-  return pairs.find(([, member]) => member === target) ?? pairs[0];
+  return partsWith(incident.trace, 'apiserver').some((server) => {
+    const member = health.memberOf(server);
+    const isLinked = !isCut(incident, us, server, member) && !isCut(incident, us, member, target);
+    return health.works(server) && health.works(member) && isLinked;
+  });
 }
 
-function stuckFlow(incident: Incident, us: number, server: PartId, t: Translate): Flow {
+/** A write that the user might send now. */
+function trialFlow(incident: Incident, us: number, server: PartId, verb: string): Flow {
+  const member = new Health(incident.trace, us).memberOf(server);
+  const evidence = predicted(incident, us, CREATE_COMMANDS.ConfigMap, stateOf(server, us));
+  return { stops: ['kubectl', server, member], verb, turn: 0, evidence };
+}
+
+function stuckFateOf(incident: Incident, us: number, server: PartId): 'late' | 'lost' {
   const health = new Health(incident.trace, us);
   const member = health.memberOf(server);
-  const arrives = health.works(member) && !isCut(incident, us, server, member);
-  const verb = t(`replay.fault.${arrives ? 'writeWaits' : 'noAnswer'}`);
-  return { stops: ['kubectl', server, member], verb, turn: 0, fate: arrives ? 'late' : 'lost' };
+  return health.works(member) && !isCut(incident, us, server, member) ? 'late' : 'lost';
+}
+
+function stuckTrial(incident: Incident, us: number, server: PartId, t: Translate): Flow {
+  const fate = stuckFateOf(incident, us, server);
+  return { ...trialFlow(incident, us, server, t(`replay.fault.${fate === 'late' ? 'wait' : 'hang'}.would`)), fate };
+}
+
+/** A real write through `server` that has no response yet, if there is one. */
+function stuckFlow(incident: Incident, us: number, server: PartId, t: Translate): Flow {
+  const write = etcdWritesOf(incident, us).findLast(
+    ({ call }) => call.from === server && isUnanswered(incident.trace, call, us),
+  );
+  if (write === undefined) return stuckTrial(incident, us, server, t);
+  const fate = stuckFateOf(incident, us, server);
+  return etcdWriteFlow(write, { verb: t(`replay.fault.${fate === 'late' ? 'writeWaits' : 'noAnswer'}`), turn: 0, fate });
 }
 
 function blockedFlows(incident: Incident, us: number, t: Translate): readonly Flow[] {
   const health = new Health(incident.trace, us);
   const servers = partsWith(incident.trace, 'apiserver').filter((one) => health.works(one));
   const server = servers.find((one) => health.works(health.memberOf(one))) ?? servers[0];
-  return server === undefined ? [] : [stuckFlow(incident, us, server, t)];
+  return server === undefined ? [] : [stuckTrial(incident, us, server, t)];
 }
 
 function electionShots(incident: Incident, t: Translate): readonly Shot[] {
@@ -76,7 +101,7 @@ function electionShots(incident: Incident, t: Translate): readonly Shot[] {
     name: t('replay.fault.store.lane'),
     before: old ? t('replay.fault.leads', { name: old }) : t('replay.fault.noQuorum'),
     wait: t('replay.fault.election.wait'),
-    end: { afterInUs, text: t('replay.fault.leads', params) },
+    end: { afterInUs, text: t('replay.fault.leads', params), evidence: observed(won) },
   };
   const subjects = link ? [[link.a, link.b].toSorted().join('~')] : [];
   const elected: Shot = {
@@ -84,6 +109,7 @@ function electionShots(incident: Incident, t: Translate): readonly Shot[] {
     atUs: won.atUs,
     chapter: 'takeover',
     picture: showForm('raft', '', { keys: ['votes', 'timers'], subjects }),
+    evidence: [observed(won)],
     lanes: [lane],
   };
   if (isRepair) return [elected];
@@ -98,9 +124,8 @@ function electionShots(incident: Incident, t: Translate): readonly Shot[] {
     return [{ ...caption('timeout', 'timeout'), atUs, chapter: 'detection', picture: plane }, elected];
   }
   if (!('part' in fault)) return [elected];
-  const flows = observed(incident, won.atUs, [
-    { stops: [fault.part, won.part], verb: t('replay.fault.transfer.label'), turn: 0 },
-  ]);
+  const handover = hopsOf(incident, won.atUs).find(({ verb }) => verb === 'MsgTimeoutNow');
+  const flows = hopFlows(handover, { verb: t('replay.fault.transfer.label'), turn: 0 });
   const picture = { open: ['etcd'], flows } as const;
   return [
     { ...caption('transfer', 'transfer', params), atUs: action.atUs, chapter: 'takeover', picture },
@@ -123,12 +148,14 @@ function endpointShots(incident: Incident, t: Translate): readonly Shot[] {
   const afterInUs = atUs - action.atUs;
   const params = { name: nameOf(incident, server, t), member, old, ...timingOf(afterInUs) };
   const isSilent = afterInUs > LOG_IN_US;
+  const former = stateOf(server, action.atUs - 1);
+  const current = stateOf(server, atUs);
   const lanes = [
     {
       name: t('replay.fault.on', { name: 'kube-apiserver', machine: machineOf(trace, atUs, server) }),
       before: t('replay.fault.uses', { name: old }),
       wait: t(`replay.fault.${isHindrance(incident) ? 'late' : 'timeout'}.wait`),
-      end: { afterInUs, text: t('replay.fault.uses', { name: member }) },
+      end: { afterInUs, text: t('replay.fault.uses', { name: member }), evidence: current },
     },
   ];
   const view = { open: ['etcd', 'apiserver'], lanes: isSilent ? lanes : [] } as const;
@@ -139,15 +166,18 @@ function endpointShots(incident: Incident, t: Translate): readonly Shot[] {
     atUs: stuckUs,
     chapter: 'impact',
     picture: { ...view, flows: [blocked] },
+    evidence: [former],
   };
-  const flows = observed(incident, endUs, [
-    { stops: [server, member], verb: t('replay.fault.connect'), turn: 0 },
-  ]);
+  const first = hopsOf(incident, endUs).find(
+    ({ from, to, role }) => from === server && to === member && role === 'request',
+  );
+  const flows = hopFlows(first, { verb: t('replay.fault.connect'), turn: 0 });
   return [
     ...(isSilent && !isHindrance(incident) ? [stuck] : []),
     {
       ...caption('endpoint', isSilent ? 'timed-out' : 'closed', params),
-      atUs,
+      atUs: Math.max(atUs, first?.atUs ?? 0),
+      evidence: [former, current],
       chapter: 'takeover',
       picture: { ...view, flows, former: [server, old] },
       lanes,
@@ -159,102 +189,127 @@ const behindOf = ({ trace }: Incident, us: number, member: PartId): number =>
   Math.max(...partsWith(trace, 'etcd').map((one) => memberAt(trace, one, us).lastIndex)) -
   memberAt(trace, member, us).lastIndex;
 
-/** The leader sends an entry to the followers that it reaches. */
-function replicationOf(incident: Incident, us: number, leader: PartId, turn: number, t: Translate) {
-  const { trace, fault } = incident;
-  const [health, members] = [new Health(trace, us), partsWith(trace, 'etcd')];
-  const isReached = (one: PartId) => health.works(one) && !isCut(incident, us, leader, one);
-  const isLate = (one: PartId) =>
-    isHindrance(incident) &&
-    one !== leader &&
-    (isFaultyLink(incident, leader, one) || ('part' in fault && fault.part === one));
+/** The fault delays what the leader sends to this follower, or what that does with it. */
+const isHindered = (incident: Incident, leader: PartId, member: PartId): boolean =>
+  isHindrance(incident) &&
+  member !== leader &&
+  (isFaultyLink(incident, leader, member) || ('part' in incident.fault && incident.fault.part === member));
+
+/** Which members have an entry on disk, and the messages that carry it to them. */
+function replicationOf(incident: Incident, us: number, append: HopEvent, t: Translate) {
+  const { trace } = incident;
+  const health = new Health(trace, us);
+  const members = partsWith(trace, 'etcd');
+  const index = entryIndexOf(trace, append);
+  const isReached = (one: PartId) => health.works(one) && !isCut(incident, us, append.from, one);
+  const missingOf = (one: PartId) => index - memberAt(trace, one, us).onDiskIndex;
   const entryOf = (one: PartId): Note => {
-    if (!isReached(one))
-      return { text: t('replay.fault.behind', { n: behindOf(incident, us, one) + 1 }), tone: 'bad' };
-    return isLate(one)
+    if (missingOf(one) <= 0) return { text: t('replay.fault.hasEntry'), tone: 'good' };
+    return isReached(one)
       ? { text: t('replay.fault.entryLate'), tone: 'warning' }
-      : { text: t('replay.fault.hasEntry'), tone: 'good' };
+      : { text: t('replay.fault.behind', { n: missingOf(one) }), tone: 'bad' };
   };
-  const flows = members
-    .filter((one) => one !== leader && isReached(one))
-    .map(
-      (one): Flow => ({
-        stops: [leader, one],
-        verb: t('replay.fault.replicate'),
-        turn,
-        fate: isLate(one) ? 'late' : undefined,
-      }),
+  const flows = trace
+    .eventsBetween(append.atUs - 1, append.atUs)
+    .filter((event) => event.kind === 'hop')
+    .filter(({ verb, subject, to }) => verb === 'MsgApp' && subject === append.subject && isReached(to))
+    .flatMap((hop) =>
+      hopFlows(hop, { verb: t('replay.fault.replicate'), fate: missingOf(hop.to) > 0 ? 'late' : undefined }),
     );
-  return {
-    flows: observed(incident, incident.endUs, flows),
-    entries: new Map(members.map((one) => [one, entryOf(one)])),
-    late: members.find(isLate),
-  };
+  return { flows, entries: new Map(members.map((one) => [one, entryOf(one)])) };
 }
 
-/** From kubectl to the leader. A follower forwards a write. */
-function writeFlows(
-  [server, member]: readonly [PartId, PartId],
+/** From the client to the leader. A follower forwards a write. */
+const writeFlows = (
+  { trace }: Incident,
+  write: EtcdWrite,
   leader: PartId,
+  fate: Flow['fate'],
   t: Translate,
-): readonly Flow[] {
-  const write = { stops: ['kubectl', server, member], verb: t('replay.fault.write'), turn: 0 };
-  return member === leader
-    ? [write]
-    : [write, { stops: [member, leader], verb: t('replay.fault.forward'), turn: 1 }];
-}
+): readonly Flow[] => [
+  etcdWriteFlow(write, { verb: t('replay.fault.write'), fate }),
+  ...hopFlows(raftHopOf(trace, write, 'MsgProp', leader), { verb: t('replay.fault.forward'), fate }),
+];
 
 /** A candidate asks members that cannot answer. */
 function voteFlows(incident: Incident, us: number, t: Translate): readonly Flow[] {
-  const [health, members] = [new Health(incident.trace, us), partsWith(incident.trace, 'etcd')];
+  const health = new Health(incident.trace, us);
+  const members = partsWith(incident.trace, 'etcd');
   const candidate = members.find(
     (one) => health.works(one) && memberAt(incident.trace, one, us).role.endsWith('Candidate'),
   );
-  if (candidate === undefined) return [];
-  const votes = members
+  const votes = hopsOf(incident, us).filter(
+    ({ from, verb }) => from === candidate && (verb === 'MsgPreVote' || verb === 'MsgVote'),
+  );
+  return members
     .filter((one) => !health.works(one))
     .slice(0, 2)
-    .map(
-      (one): Flow => ({
-        stops: [candidate, one],
-        verb: t('replay.fault.vote'),
-        fate: 'lost',
-        isSecond: true,
-      }),
+    .flatMap((one) =>
+      hopFlows(
+        votes.findLast(({ to }) => to === one),
+        { verb: t('replay.fault.vote'), fate: 'lost', isSecond: true },
+      ),
     );
-  return observed(incident, us, votes, ({ verb }) => verb === 'MsgPreVote' || verb === 'MsgVote');
 }
 
-function commitShot(incident: Incident, atUs: number, t: Translate): Shot {
-  const { trace, link, fault } = incident;
-  const all = partsWith(trace, 'etcd').length;
-  const [leader, params] = [leaderAt(incident, atUs), { all, needed: quorumSizeOf(all) }];
+/** The next write that this leader commits. One of the control plane's own keeps the picture small. */
+function committedWriteOf(incident: Incident, sinceUs: number, leader: PartId) {
+  const { trace, endUs } = incident;
+  const writes = etcdWritesOf(incident, endUs).filter(({ call }) => call.atUs >= sinceUs);
+  const committed = writes.flatMap((write) => {
+    const answer = trace.answerOf(write.call.id);
+    const append = partsWith(trace, 'etcd')
+      .map((member) => raftHopOf(trace, write, 'MsgApp', member))
+      .find((hop) => hop?.from === leader);
+    return answer?.verb === 'ok' && answer.atUs <= endUs && append ? { ...write, append, answer } : [];
+  });
+  return committed.slice(0, 4).find(({ request }) => nodeOf(request.from) === '') ?? committed[0];
+}
+
+const statesOf = (members: readonly PartId[], us: number): Evidence =>
+  counted(members.map((member) => ({ evidence: stateOf(member, us) })));
+
+function commitShot(incident: Incident, sinceUs: number, t: Translate): Shot {
+  const { trace, link, fault, endUs } = incident;
+  const members = partsWith(trace, 'etcd');
+  const leader = leaderAt(incident, sinceUs);
+  const params = { all: members.length, needed: quorumSizeOf(members.length) };
+  const shot = { atUs: sinceUs, chapter: 'impact', evidence: [statesOf(members, sinceUs)] } as const;
   if (leader === undefined) {
-    const name = new Health(trace, atUs).quorum().length > 0 ? 'leaderless' : 'no-quorum';
-    const plane = {
-      open: ['etcd'],
-      flows: [...blockedFlows(incident, atUs, t), ...voteFlows(incident, atUs, t)],
-    } as const;
-    return { ...caption(name, name, params), atUs, chapter: 'impact', picture: plane };
+    const name = new Health(trace, sinceUs).quorum().length > 0 ? 'leaderless' : 'no-quorum';
+    const flows = [...blockedFlows(incident, sinceUs, t), ...voteFlows(incident, sinceUs, t)];
+    return { ...shot, ...caption(name, name, params), picture: { open: ['etcd'], flows } };
   }
-  const entrance = entranceTo(incident, atUs, leader);
-  const write = entrance ? writeFlows(entrance, leader, t) : [];
-  const { flows, entries } = replicationOf(incident, atUs, leader, write.length, t);
   const isIdle = link !== undefined && !incident.isRepair && ![link.a, link.b].includes(leader);
-  const count = [...entries.values()].filter(({ tone }) => tone === 'good').length;
   const why = fault.kind === 'clock-skew' ? 'raft-clock' : isIdle ? 'idle-link' : 'quorum';
+  const view = { open: ['etcd'], gauge: why === 'raft-clock' ? 'clocks' : undefined } as const;
+  const write = committedWriteOf(incident, sinceUs, leader);
+  if (write === undefined) {
+    const server = new Health(trace, sinceUs).serverFor('kubectl');
+    const isOpen = isReachable(incident, sinceUs, leader);
+    const flows = isOpen ? [trialFlow(incident, sinceUs, server, t('replay.fault.write.would'))] : [];
+    return { ...shot, ...caption('has-quorum', why, params), picture: { ...view, flows } };
+  }
+  const atUs = Math.min(endUs, write.answer.atUs + REPLICATED_IN_US);
+  const { flows, entries } = replicationOf(incident, atUs, write.append, t);
+  const holders = members.filter((one) => entries.get(one)?.tone === 'good');
   return {
-    ...caption('quorum', why, { ...params, count, missing: all - count }),
+    ...caption('quorum', why, { ...params, count: holders.length, missing: members.length - holders.length }),
     atUs,
     chapter: 'impact',
-    picture: {
-      open: ['etcd'],
-      flows: [...write, ...flows],
-      entries,
-      gauge: why === 'raft-clock' ? 'clocks' : undefined,
-    },
+    picture: { ...view, flows: inTurns([...writeFlows(incident, write, leader, undefined, t), ...flows]), entries },
+    evidence: [statesOf(members, atUs), statesOf(holders, atUs)],
   };
 }
+
+/** The messages in which the leader has sent a member its log up to `index`. */
+const catchUpHopsOf = (incident: Incident, us: number, member: PartId, index: number): readonly HopEvent[] =>
+  hopsOf(incident, us)
+    .filter(({ to, verb }) => to === member && (verb === 'MsgApp' || verb === 'MsgSnap'))
+    .filter(({ dueAtUs }) => {
+      const before = memberAt(incident.trace, member, dueAtUs - 1).lastIndex;
+      return before < index && memberAt(incident.trace, member, dueAtUs).lastIndex > before;
+    });
 
 function catchUpShot(incident: Incident, atUs: number, t: Translate): Shot | undefined {
   const { trace, action, parts } = incident;
@@ -263,11 +318,13 @@ function catchUpShot(incident: Incident, atUs: number, t: Translate): Shot | und
   const back = members.filter((one) => parts.includes(one) && one !== leader && missedOf(one) > 2);
   const [name] = back;
   if (leader === undefined || name === undefined || behindOf(incident, atUs, name) > 2) return undefined;
-  const flows = back.map((one) => ({
-    stops: [leader, one],
-    verb: t('replay.fault.entries', { n: missedOf(one) }),
-    turn: 0,
-  }));
+  const index = Math.max(...members.map((one) => memberAt(trace, one, action.atUs - 1).lastIndex));
+  const flows = back.flatMap((one): readonly Flow[] => {
+    const hops = catchUpHopsOf(incident, atUs, one, index).filter(({ from }) => from === leader);
+    const evidence = observedAll(hops);
+    const verb = t('replay.fault.entries', { n: missedOf(one) });
+    return evidence ? [{ stops: [leader, one], verb, turn: 0, evidence }] : [];
+  });
   const note = { text: t('replay.fault.upToDate'), tone: 'good' } as const;
   const entries = new Map(
     members.filter((one) => behindOf(incident, atUs, one) <= 2).map((one) => [one, note]),
@@ -276,46 +333,77 @@ function catchUpShot(incident: Incident, atUs: number, t: Translate): Shot | und
     ...caption('rejoined', 'rejoined', { name, n: missedOf(name) }),
     atUs,
     chapter: 'recovery',
-    picture: { open: ['etcd'], flows: observed(incident, atUs, flows), entries },
+    picture: { open: ['etcd'], flows, entries },
+    evidence: [statesOf(members, action.atUs - 1)],
   };
+}
+
+/** A message with one entry names the object that it writes. */
+const isEntryFor = ({ verb, subject, to }: HopEvent, member: PartId): boolean =>
+  verb === 'MsgApp' && subject !== '' && to === member;
+
+/** An entry is lost on its way to a follower, and a later message brings it. */
+function resentShots(incident: Incident, late: PartId, t: Translate): readonly Shot[] {
+  const { trace, endUs } = incident;
+  const transits = transitsOf(incident, endUs);
+  const lost = transits
+    .slice(MESSAGES_SHOWN - 1)
+    .find(({ hop, fate }) => fate === 'lost' && isEntryFor(hop, late))?.hop;
+  if (lost === undefined) return [];
+  const again = catchUpHopsOf(incident, endUs, late, entryIndexOf(trace, lost)).at(-1);
+  return again && again.id > lost.id ? [resentShot(lost, again, { open: ['etcd'] }, t)] : [];
+}
+
+/** The first entry that is committed before the slow follower has it. */
+function majorityShots(incident: Incident, late: PartId, t: Translate): readonly Shot[] {
+  const { trace, endUs } = incident;
+  for (const append of hopsOf(incident, endUs).filter((hop) => isEntryFor(hop, late))) {
+    const index = entryIndexOf(trace, append);
+    const atUs = turnOf({ action: append, endUs }, (us) => memberAt(trace, append.from, us).committed >= index);
+    if (atUs === undefined || memberAt(trace, late, atUs).onDiskIndex >= index) continue;
+    const { flows, entries } = replicationOf(incident, atUs, append, t);
+    const picture: View = { open: ['etcd'], flows: flows.map((flow) => ({ ...flow, turn: 0 })), entries };
+    return [{ ...caption('majority', 'majority', { name: late }), atUs, chapter: 'impact', picture }];
+  }
+  return [];
+}
+
+/** One of the measured writes. Only the clients of its own kube-apiserver wait for a slow follower. */
+function latencyShots(incident: Incident, leader: PartId, late: PartId | undefined, t: Translate): readonly Shot[] {
+  const { trace, endUs } = incident;
+  const latency = latencyOf(incident);
+  const write = etcdWritesOf(incident, endUs).find(({ request }) => request === latency?.typical);
+  if (!latency?.isNoticeable || !write || (late && write.call.to !== late)) return [];
+  const { usual, now, atUs, evidence } = latency;
+  const { call } = write;
+  const flows = [
+    ...writeFlows(incident, write, leader, 'late', t),
+    ...responseFlows(incident, atUs, [raftHopOf(trace, write, 'MsgApp', call.to)], t),
+  ];
+  const waits = { text: t('replay.fault.slowed'), tone: 'warning' } as const;
+  const picture: View = {
+    open: late ? ['etcd', 'apiserver'] : ['etcd'],
+    flows: inTurns(flows),
+    gauge: 'latency',
+    ...(late && { duties: new Map([[call.from, waits]]) }),
+  };
+  const said = caption('latency', late ? 'through' : 'slow-leader', { usual, now, name: call.to });
+  return [{ ...said, atUs, chapter: 'impact', picture, evidence: [evidence] }];
 }
 
 /** A slow member, or a slow or lossy link between two. */
 function hindranceShots(incident: Incident, t: Translate): readonly Shot[] {
-  const { fault, link } = incident;
+  const { trace, fault, link } = incident;
   const atUs = afterOf(incident, SECOND_IN_US / 2);
   const leader = leaderAt(incident, atUs);
   if (leader === undefined || (link && ![link.a, link.b].includes(leader)))
     return [commitShot(incident, atUs, t)];
-  const { flows, entries, late } = replicationOf(incident, atUs, leader, 0, t);
-  const latency = latencyOf(incident);
-  const shots: Shot[] = [];
-  const add = (said: ReturnType<typeof caption>, view: Partial<View>) =>
-    shots.push({ ...said, atUs, chapter: 'impact', picture: { open: ['etcd'], ...view } });
-  if (late && fault.kind === 'loss')
-    add(caption('resent', 'resent.raft'), {
-      flows: resentFlows(incident, leader, late, t),
-      gauge: 'messages',
-    });
-  if (late) add(caption('majority', 'majority', { name: late }), { flows, entries });
-  const entrance = entranceTo(incident, atUs, late ?? leader);
-  if (latency?.isNoticeable && entrance && (!late || entrance[1] === late)) {
-    const slow = writeFlows(entrance, leader, t).map((flow): Flow => ({ ...flow, fate: 'late' }));
-    const waits = { text: t('replay.fault.slowed'), tone: 'warning' } as const;
-    add(
-      caption('latency', late ? 'through' : 'slow-leader', {
-        usual: latency.usual,
-        now: latency.now,
-        name: entrance[1],
-      }),
-      {
-        flows: withResponse(incident, slow, t),
-        gauge: 'latency',
-        // Only this replica's clients wait for a slow follower.
-        ...(late && { open: ['etcd', 'apiserver'], duties: new Map([[entrance[0], waits]]) }),
-      },
-    );
-  }
+  const late = partsWith(trace, 'etcd').find((one) => isHindered(incident, leader, one));
+  const shots = [
+    ...(late && fault.kind === 'loss' ? resentShots(incident, late, t) : []),
+    ...(late ? majorityShots(incident, late, t) : []),
+    ...latencyShots(incident, leader, late, t),
+  ];
   return shots.length > 0 ? shots : [commitShot(incident, atUs, t)];
 }
 
@@ -338,7 +426,7 @@ export function etcdShots(incident: Incident, t: Translate): readonly Shot[] {
   const soonUs = Math.min(endUs, (election.at(-1)?.atUs ?? action.atUs) + LOG_IN_US);
   const leader = leaderAt(incident, soonUs);
   // The only kube-apiserver may first have to find another member.
-  const isOpen = leader === undefined || entranceTo(incident, soonUs, leader) !== undefined;
+  const isOpen = leader === undefined || isReachable(incident, soonUs, leader);
   const atUs = isOpen
     ? soonUs
     : Math.min(endUs, Math.max(soonUs, endpoint.at(-1)?.atUs ?? 0) + SECOND_IN_US / 10);

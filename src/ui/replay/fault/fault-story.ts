@@ -1,4 +1,5 @@
 /** The story of a fault or a repair: what breaks, who notices and when, what takes over, and what waits. */
+import { observed } from '../../../protocol/evidence.ts';
 import { drawStory } from '../../floor-plan/draw-story.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { ReplayStep } from '../../narration/story-step.ts';
@@ -33,13 +34,14 @@ export function stepsOfShots(
   );
   const drawings = [...drawStory(faultPictures(subject, drawn, t))];
   let standUs = subject.action.atUs - 1;
-  return shots.map(({ atUs, chapter, what, why, picture }): ReplayStep | DrawnStep => {
+  return shots.map(({ atUs, chapter, what, why, picture, evidence = [] }): ReplayStep | DrawnStep => {
     const freeUs = standUs + 1;
     standUs = Math.max(atUs, freeUs + MOTION_IN_US);
     const step = {
       kind: 'replay',
       what,
       why,
+      evidence: [observed(subject.action), ...evidence],
       standUs,
       event: 0,
       lights: [],
@@ -62,9 +64,10 @@ function clusterShots(incident: Incident, t: Translate): readonly Shot[] {
   const lastUs = Math.max(incident.action.atUs + SECOND_IN_US, reactions.at(-1)?.atUs ?? 0);
   const impact = impactOf(incident, Math.min(incident.endUs, lastUs + QUIET_IN_US));
   const middle = byTime([...reactions, ...trialShots(incident, impact, reactions, t)]);
-  const meters = metersOf(incident, t);
-  return [openingOf(incident, t), ...middle, closingShot(incident, impact, middle, t)].map((shot) =>
-    'subjects' in shot.picture ? shot : { ...shot, picture: { ...shot.picture, meters } },
+  const last = impactOf(incident, Math.max(impact.us, middle.at(-1)?.atUs ?? 0));
+  const metersAt = metersOf(incident, t);
+  return [openingOf(incident, t), ...middle, closingShot(incident, last, middle, t)].map((shot) =>
+    'subjects' in shot.picture ? shot : { ...shot, picture: { ...shot.picture, meters: metersAt(shot.atUs) } },
   );
 }
 

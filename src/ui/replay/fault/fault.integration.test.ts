@@ -37,7 +37,7 @@ const STANDARD: readonly Row[] = [
     '1 of 3 up',
     'steps down',
     'vote?',
-    'request',
+    'would arrive',
   ],
   ['heal', /^repairs elected rejoined observed lease-won recovered.end$/],
   ['slow kube-proxy/node-1', /./],

@@ -1,9 +1,13 @@
 /** How much a slow component or link delays things. */
-import { isOnLink } from '../../../protocol/fault.ts';
-import type { HopEvent, TraceEvent } from '../../../protocol/trace.ts';
+import { allOf, type Cited, observed, observedAll } from '../../../protocol/evidence.ts';
+import { ANYONE, isOnLink } from '../../../protocol/fault.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import { isApiRequest } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 import { Health } from './health.ts';
+import { hopsOf } from './observed.ts';
 import { partsWith } from './roles.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Focus, Incident } from './incident.ts';
@@ -13,15 +17,57 @@ const USUAL_IN_US = 20 * SECOND_IN_US;
 /** A smaller rise is within the usual variation. */
 const NOTICEABLE_FACTOR = 1.3;
 const RETRANSMIT_IN_US = 200_000;
-const MESSAGES_MAX = 10;
 
-interface Latency {
+export interface Latency extends Cited {
   readonly usual: number;
   readonly now: number;
   readonly isNoticeable: boolean;
+  /** When the last measured write has been answered. */
+  readonly atUs: number;
+  /** The measured write whose time is closest to the mean. */
+  readonly typical: HopEvent;
 }
 
-/** The mean time of the Lease renewals that pass the fault, because these writes go on all the time. */
+export interface RoundTrip {
+  readonly request: HopEvent;
+  readonly answer: HopEvent;
+}
+
+/** Lease renewals go on all the time, so they measure a path without a request of ours. */
+export const renewalsOf = (trace: TraceWindow, fromUs: number, toUs: number): readonly RoundTrip[] =>
+  trace
+    .eventsBetween(fromUs, toUs)
+    .filter(isApiRequest)
+    .filter(({ verb, subject, from, to }) => verb === 'PUT' && subject.startsWith('leases.') && from !== to)
+    .flatMap((request) => {
+      const answer = trace.answerOf(request.id);
+      return answer && answer.atUs <= toUs ? { request, answer } : [];
+    });
+
+const timeOf = ({ request, answer }: RoundTrip): number => answer.dueAtUs - request.atUs;
+
+const meanOf = (trips: readonly RoundTrip[]): number =>
+  Math.round(trips.reduce((sum, trip) => sum + timeOf(trip), 0) / trips.length);
+
+/** Undefined unless there are round trips before the fault and since. */
+export function compareTrips(before: readonly RoundTrip[], since: readonly RoundTrip[]): Latency | undefined {
+  const usual = meanOf(before);
+  const now = meanOf(since);
+  const [typical] = since.toSorted((a, b) => Math.abs(timeOf(a) - now) - Math.abs(timeOf(b) - now));
+  const earlier = observedAll(before.map(({ request }) => request));
+  const later = observedAll(since.map(({ request }) => request));
+  if (!typical || !earlier || !later) return undefined;
+  return {
+    usual,
+    now,
+    isNoticeable: now > usual * NOTICEABLE_FACTOR,
+    atUs: Math.max(...since.map(({ answer }) => answer.atUs)),
+    typical: typical.request,
+    evidence: allOf(earlier, later),
+  };
+}
+
+/** The mean time of the Lease renewals that pass the fault. */
 export function latencyOf({ trace, action, endUs, fault, role, parts }: Incident): Latency | undefined {
   const health = new Health(trace, action.atUs);
   const servers = partsWith(trace, 'apiserver');
@@ -39,64 +85,44 @@ export function latencyOf({ trace, action, endUs, fault, role, parts }: Incident
     if (isLocal) return isHit(to, atUs);
     return role === 'etcd' || isOnLink(fault, from, to);
   };
-  const meanOf = (fromUs: number, toUs: number) => {
-    const times = trace
-      .eventsBetween(fromUs, toUs)
-      .filter((event) => event.kind === 'hop')
-      .filter((hop) => hop.verb === 'PUT' && hop.label.includes('/leases/') && passes(hop))
-      .flatMap(({ id, atUs }) => {
-        const answer = trace.answerOf(id);
-        return answer && answer.atUs <= toUs ? answer.dueAtUs - atUs : [];
-      });
-    return times.reduce((sum, time) => sum + time, 0) / times.length;
-  };
-  const [usual, now] = [meanOf(action.atUs - USUAL_IN_US, action.atUs), meanOf(action.atUs, endUs)];
-  const isNoticeable = now > usual * NOTICEABLE_FACTOR;
-  return usual > 0 && now > 0 ? { usual: Math.round(usual), now: Math.round(now), isNoticeable } : undefined;
+  const tripsOf = (fromUs: number, toUs: number) =>
+    renewalsOf(trace, fromUs, toUs).filter(({ request }) => passes(request));
+  return compareTrips(tripsOf(action.atUs - USUAL_IN_US, action.atUs), tripsOf(action.atUs, endUs));
 }
 
-type HopFate = 'arrived' | 'lost' | 'late';
-
-/** What became of each hop among these events. TCP sends a lost one again, so that is only late. */
-export function hopFatesOf(events: readonly TraceEvent[]): (hop: HopEvent) => HopFate {
-  const lost = new Set(
-    events.flatMap((event) => (event.kind === 'note' && event.code === 'fault.lost' ? event.of : [])),
-  );
-  return ({ id, atUs, dueAtUs }) =>
-    lost.has(id) ? 'lost' : dueAtUs - atUs >= RETRANSMIT_IN_US ? 'late' : 'arrived';
+export interface Transit {
+  readonly hop: HopEvent;
+  /** TCP sends a lost message again, so that is only late. */
+  readonly fate: 'arrived' | 'lost' | 'late';
 }
 
-/** A typical run of messages on a lossy link. */
-export function messagesOf({ trace, action, link }: Focus): readonly HopFate[] {
-  const events = trace.eventsBetween(action.atUs, action.atUs + USUAL_IN_US);
-  const isOnIt = ({ from, to }: HopEvent) =>
-    (from === link?.a && to === link.b) || (from === link?.b && to === link.a && !link.isOneWay);
-  const fates = events
-    .filter((event) => event.kind === 'hop')
-    .filter(isOnIt)
-    .map(hopFatesOf(events));
-  const [share = 0] = trace
-    .faultsAt(action.atUs)
-    .flatMap(({ fault }) => (fault.kind === 'loss' ? fault.share : []))
-    .slice(-1);
-  const runs = fates
-    .map((_, i) => fates.slice(i, i + MESSAGES_MAX))
-    .filter((run, i) => i === 0 || run.length === MESSAGES_MAX);
-  const errorOf = (run: typeof fates) =>
-    Math.abs(run.filter((fate) => fate !== 'arrived').length - share * run.length);
-  return runs.toSorted((a, b) => errorOf(a) - errorOf(b))[0] ?? [];
+/** The messages on the fault's link whose fate is known at `us`. */
+export function transitsOf(focus: Focus, us: number): readonly Transit[] {
+  const { trace, link } = focus;
+  const lost = new Set(trace.notes.flatMap(({ code, of }) => (code === 'fault.lost' ? of : [])));
+  const joins = (a: PartId, b: PartId) =>
+    (link?.a === a || link?.a === ANYONE) && (link.b === b || link.b === ANYONE);
+  return hopsOf(focus, us)
+    .filter(({ from, to, dueAtUs }) => dueAtUs <= us && (joins(from, to) || (joins(to, from) && !link?.isOneWay)))
+    .map((hop) => {
+      const isLate = hop.dueAtUs - hop.atUs >= RETRANSMIT_IN_US;
+      return { hop, fate: lost.has(hop.id) ? 'lost' : isLate ? 'late' : 'arrived' };
+    });
 }
 
-function causeOf({ fault }: Incident, t: Translate): Meter | undefined {
-  if (fault.kind === 'slow')
-    return { title: t('replay.fault.slow.meter'), usual: [1, '1×'], now: [fault.factor, `${fault.factor}×`] };
+function causeOf({ fault, action }: Incident, t: Translate): Meter | undefined {
+  const evidence = observed(action);
+  if (fault.kind === 'slow') {
+    const now = [fault.factor, `${fault.factor}×`] as const;
+    return { title: t('replay.fault.slow.meter'), usual: [1, '1×'], now, evidence };
+  }
   if (fault.kind === 'loss') {
     const now = [fault.share, `${Math.round(fault.share * 100)}%`] as const;
-    return { title: t('replay.fault.loss.meter'), usual: [0, '0%'], now, max: 1 };
+    return { title: t('replay.fault.loss.meter'), usual: [0, '0%'], now, max: 1, evidence };
   }
   if (fault.kind !== 'delay') return undefined;
   const now = [fault.delayInUs, t('replay.fault.delay.label', { delay: fault.delayInUs })] as const;
-  return { title: t('replay.fault.delay.meter'), usual: [0, '0'], now };
+  return { title: t('replay.fault.delay.meter'), usual: [0, '0'], now, evidence };
 }
 
 /** The delayed messages that account for a write's time, if they do. */
@@ -107,21 +133,18 @@ function crossingsOf({ fault, link }: Incident, { usual, now }: Latency, t: Tran
   return [t('replay.fault.request'), t('replay.fault.response')].map((name) => `${name} ${delay}`);
 }
 
-/** The fault's own amount, and its measured effect. */
-export function metersOf(incident: Incident, t: Translate): readonly Meter[] {
+/** The fault's own amount, and its effect once that has been measured. */
+export function metersOf(incident: Incident, t: Translate): (us: number) => readonly Meter[] {
   const cause = incident.isRepair ? undefined : causeOf(incident, t);
-  if (cause === undefined) return [];
-  const latency = latencyOf(incident);
+  const latency = cause && latencyOf(incident);
+  if (!cause || !latency) return () => (cause ? [cause] : []);
   const amountOf = (after: number) => [after, t('replay.fault.after', { after })] as const;
-  return latency
-    ? [
-        cause,
-        {
-          title: t('replay.fault.latency.meter'),
-          usual: amountOf(latency.usual),
-          now: amountOf(latency.now),
-          parts: crossingsOf(incident, latency, t),
-        },
-      ]
-    : [cause];
+  const effect: Meter = {
+    title: t('replay.fault.latency.meter'),
+    usual: amountOf(latency.usual),
+    now: amountOf(latency.now),
+    parts: crossingsOf(incident, latency, t),
+    evidence: latency.evidence,
+  };
+  return (us) => (us < latency.atUs ? [cause] : [cause, effect]);
 }

@@ -1,13 +1,14 @@
 /** How the scheduler and the controller manager react to a fault: a Lease runs out, and another process acquires it. */
+import { observed } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { HopEvent, NoteEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { Health } from './health.ts';
 import type { Incident } from './incident.ts';
-import { latencyOf } from './latency.ts';
+import { type Latency, latencyOf } from './latency.ts';
 import { leaseAt } from './lease.ts';
-import { latestHop } from './observed.ts';
+import { hopsOf, inTurns } from './observed.ts';
 import { nameOf } from './opening.ts';
 import {
   afterOf,
@@ -15,10 +16,10 @@ import {
   isFaultyLink,
   isHindrance,
   isWithin,
-  resentFlows,
+  responseFlows,
+  retransmissionShots,
   trialRecord,
   TRIALS,
-  withResponse,
 } from './plane-shots.ts';
 import { ELECTED, type Elected, type Flow, type Lane, leaseRecord, type Shot, timingOf } from './view.ts';
 import { machineOf, partsWith, roleOf, shortNameOf } from './roles.ts';
@@ -46,18 +47,16 @@ const requestOf = (
   part: PartId,
   method?: 'GET' | 'PUT',
 ): HopEvent | undefined =>
-  latestHop(
-    incident,
-    us,
+  hopsOf(incident, us).findLast(
     ({ from, verb, role, subject }) =>
       from === part && role === 'request' && subject.startsWith('leases.') && verb === (method ?? verb),
   );
 
 /** A part's latest write of its Lease. */
-function writeFlow(incident: Incident, us: number, part: PartId, flow: Omit<Flow, 'stops'>): readonly Flow[] {
+function writeFlow(incident: Incident, us: number, part: PartId, flow: Omit<Flow, 'stops' | 'evidence'>): readonly Flow[] {
   const hop = requestOf(incident, us, part, 'PUT');
   const { id } = leaseRecord(tierOf({ part }));
-  return hop ? [{ turn: 0, ...flow, stops: [part, hop.to, id], events: [hop.id] }] : [];
+  return hop ? [{ turn: 0, ...flow, stops: [part, hop.to, id], evidence: observed(hop) }] : [];
 }
 
 function readFlows(incident: Incident, us: number, tier: Elected, t: Translate): readonly Flow[] {
@@ -65,7 +64,7 @@ function readFlows(incident: Incident, us: number, tier: Elected, t: Translate):
   return partsWith(incident.trace, tier)
     .filter((part) => health.reaches(part) && !health.leads(part))
     .flatMap((part) => requestOf(incident, us, part, 'GET') ?? [])
-    .map(({ id, from, to }) => ({ stops: [to, from], verb: t('replay.fault.readLease'), events: [id] }));
+    .map((hop) => ({ stops: [hop.from, hop.to], verb: t('replay.fault.readLease'), evidence: observed(hop) }));
 }
 
 function laneOf(incident: Incident, note: NoteEvent, t: Translate): Lane {
@@ -77,7 +76,7 @@ function laneOf(incident: Incident, note: NoteEvent, t: Translate): Lane {
     name: shortNameOf(note.part),
     before: old ? leads(old) : t('replay.fault.election.wait'),
     wait: t(`replay.fault.${tierOf(note)}.wait`),
-    end: { afterInUs: note.atUs - action.atUs, text: leads(note.part) },
+    end: { afterInUs: note.atUs - action.atUs, text: leads(note.part), evidence: observed(note) },
   };
 }
 
@@ -101,7 +100,7 @@ function waitShots(
   const flows = tiers.flatMap((tier) => readFlows(incident, atUs, tier, t));
   const records = tiers.flatMap((tier) => [
     leaseRecord(tier, isNew ? sinceUs : undefined),
-    trialRecord(tier, false, t),
+    trialRecord(incident, atUs, tier, false, t),
   ]);
   const params = {
     n: tiers.length,
@@ -134,15 +133,16 @@ function lostShots(
     const arrives =
       new Health(trace, hop.atUs).reaches(hop.from) && !isCut(incident, hop.atUs, hop.from, hop.to);
     const stops = [hop.from, hop.to, ...(arrives ? [leaseRecord(tierOf(note)).id] : [])];
-    return [{ stops, verb: t('replay.fault.renew'), turn: 0, fate: 'lost', events: [hop.id] }];
+    return [{ stops, verb: t('replay.fault.renew'), turn: 0, fate: 'lost', evidence: observed(hop) }];
   });
   const isOwn = (tier: Elected) => !isDeposed && parts.some((part) => roleOf(part) === tier);
   const records = tiers.flatMap((tier) => [
     leaseRecord(tier),
-    ...(isOwn(tier) ? [trialRecord(tier, false, t)] : []),
+    ...(isOwn(tier) ? [trialRecord(incident, atUs, tier, false, t)] : []),
   ]);
   const mark = { text: t('replay.fault.steppedDown'), tone: 'warning' } as const;
-  const end = { afterInUs: atUs - action.atUs, text: t('replay.fault.stopsWorking'), isBad: true };
+  const evidence = observed(first, ...lost);
+  const end = { afterInUs: atUs - action.atUs, text: t('replay.fault.stopsWorking'), isBad: true, evidence };
   // If nobody takes over, the wait ends here.
   const own =
     lanes.length > 0 || incident.isRepair
@@ -153,6 +153,7 @@ function lostShots(
     {
       ...caption('lease-lost', isDeposed ? 'deposed' : 'lease-lost', params),
       atUs,
+      evidence: [evidence],
       chapter: 'detection',
       picture: {
         open: tiers,
@@ -176,7 +177,7 @@ function releaseShots(
   const [old, lease] = [incident.parts.find((part) => roleOf(part) === tier), leaseRecord(tier)];
   if (old === undefined) return [];
   const flows = writeFlow(incident, atUs, old, { verb: t('replay.fault.release') });
-  const plane = { open: [tier], flows, records: [lease, trialRecord(tier, false, t)], lanes };
+  const plane = { open: [tier], flows, records: [lease, trialRecord(incident, atUs, tier, false, t)], lanes };
   return [{ ...caption('release', 'release'), atUs, chapter: 'detection', picture: plane }];
 }
 
@@ -193,10 +194,12 @@ function wonShots(
     const tier = tierOf(note);
     const acquire = writeFlow(incident, note.atUs, note.part, { verb: t('replay.fault.acquire') });
     if (won.length > 1) return acquire;
-    const stops = [note.part, serverAt(incident, atUs, note.part), trialRecord(tier, true, t).id];
-    return [...acquire, { stops, verb: t(`replay.node.${TRIALS[tier].verb}.verb`), turn: 1, isSecond: true }];
+    const { id, evidence } = trialRecord(incident, atUs, tier, true, t);
+    const stops = [note.part, serverAt(incident, atUs, note.part), id];
+    const verb = t(`replay.fault.${TRIALS[tier].verb}.would`);
+    return [...acquire, { stops, verb, turn: 1, isSecond: true, evidence }];
   });
-  const records = tiers.flatMap((tier) => [leaseRecord(tier), trialRecord(tier, true, t)]);
+  const records = tiers.flatMap((tier) => [leaseRecord(tier), trialRecord(incident, atUs, tier, true, t)]);
   const isReleased = leaseAt(trace, tierOf(first), first.atUs - ACQUIRING_IN_US).holder === '';
   const params = { name: nameOf(incident, first.part, t), n: won.length, ...timingOf(atUs - action.atUs) };
   return [
@@ -204,6 +207,7 @@ function wonShots(
     {
       ...caption('lease-won', isReleased ? 'released' : 'expired', params),
       atUs,
+      evidence: [observed(first, ...won)],
       chapter: 'takeover',
       picture: { open: tiers, flows, records, lanes },
       lanes,
@@ -211,13 +215,12 @@ function wonShots(
   ];
 }
 
-function steadyCaption(incident: Incident, part: PartId, leader: PartId, server: PartId) {
+function steadyCaption(incident: Incident, part: PartId, leader: PartId, server: PartId, latency: Latency | undefined) {
   const { link, isRepair, fault } = incident;
   if (isRepair || fault.kind === 'restart' || 'hop' in fault)
     return part === leader ? caption('renews', 'recovered') : caption('returned', 'returned');
   if (part !== leader) return caption('standby', 'standby');
   if (link && !isFaultyLink(incident, leader, server)) return caption('renews', 'other-server');
-  const latency = latencyOf(incident);
   return latency?.isNoticeable
     ? caption('slow-renewal', 'in-time', { usual: latency.usual, now: latency.now })
     : caption('renews', 'in-time');
@@ -225,14 +228,17 @@ function steadyCaption(incident: Incident, part: PartId, leader: PartId, server:
 
 /** The leader keeps its Lease, although the fault lies on one of the replicas or on its link. */
 function steadyShots(incident: Incident, tier: Elected, t: Translate): readonly Shot[] {
-  const { trace, parts, fault, link } = incident;
-  const atUs = afterOf(incident, 3 * SECOND_IN_US);
-  const health = new Health(trace, atUs);
+  const { trace, parts, link } = incident;
+  const soonUs = afterOf(incident, 3 * SECOND_IN_US);
+  const health = new Health(trace, soonUs);
   const leader = partsWith(trace, tier).find((one) => health.leads(one) && health.reaches(one));
   const part = parts.find((one) => roleOf(one) === tier);
   if (leader === undefined || part === undefined) return [];
-  const [server, lease] = [serverAt(incident, atUs, leader), leaseRecord(tier)];
+  const [server, lease] = [serverAt(incident, soonUs, leader), leaseRecord(tier)];
   const isHit = isHindrance(incident) && part === leader && (!link || isFaultyLink(incident, leader, server));
+  const latency = isHit ? latencyOf(incident) : undefined;
+  const atUs = latency?.atUs ?? soonUs;
+  const response = trace.answerOf(requestOf(incident, atUs, leader, 'PUT')?.id ?? 0);
   const renewal = writeFlow(incident, atUs, leader, {
     verb: t('replay.fault.renew'),
     fate: isHit ? 'late' : undefined,
@@ -246,25 +252,15 @@ function steadyShots(incident: Incident, tier: Elected, t: Translate): readonly 
     : ({
         open: [tier],
         flows: isHit
-          ? withResponse(incident, renewal, t)
+          ? inTurns([...renewal, ...responseFlows(incident, atUs, [response], t)])
           : [...renewal, ...readFlows(incident, atUs, tier, t)],
         records: [lease],
         gauge: isHit ? 'latency' : undefined,
       } as const);
-  const resent: Shot = {
-    ...caption('resent', 'resent'),
-    atUs,
-    chapter: 'impact',
-    picture: {
-      open: [tier],
-      records: [lease],
-      flows: resentFlows(incident, leader, server, t),
-      gauge: 'messages',
-    },
-  };
+  const said = steadyCaption(incident, part, leader, server, latency);
   return [
-    ...(isHit && fault.kind === 'loss' ? [resent] : []),
-    { ...steadyCaption(incident, part, leader, server), atUs, chapter: 'impact', picture: plane },
+    ...(isHit ? retransmissionShots(incident, { open: [tier], records: [lease] }, t) : []),
+    { ...said, atUs, chapter: 'impact', picture: plane, evidence: latency ? [latency.evidence] : [] },
   ];
 }
 

@@ -5,6 +5,7 @@ import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Tone } from '../../shapes/poses/pose.ts';
+import { absent, type Cited, counted, deleted, observed, type Several, stored } from '../../../protocol/evidence.ts';
 import { countOf } from '../../../protocol/reason.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { isRejected, restartsOf, wasSound } from './pods.ts';
@@ -71,16 +72,26 @@ export function changesOf<T>({ trace, action, endUs }: Incident, prefix: string)
 export const matching = <T>(changes: readonly Change<T>[], holds: Rule<T>['holds']): readonly Change<T>[] =>
   changes.filter(({ before, after }) => holds(after) && !holds(before));
 
+/** The versions that some changes have written, one for each object. */
+export function changedOf(changes: readonly Change<Node | Pod>[]): Several {
+  const byUid = new Map(changes.map((change) => [(change.after ?? change.before)?.metadata.uid, change]));
+  return counted(
+    [...byUid.values()].map(({ key, before, after }) => ({
+      evidence: after ? stored(key, after) : before ? deleted(key, before) : absent(key),
+    })),
+  );
+}
+
 /** The limit in the Reason that the controller recorded with its write. */
 export function limitOf(
   { trace, action }: Focus,
   rule: 'heartbeat' | 'toleration',
   atUs: number,
-): number | undefined {
+): (Cited & { readonly seconds: number }) | undefined {
   const hop = trace.hops.findLast(
     (one) => one.reason?.rule === rule && one.atUs > action.atUs && one.atUs <= atUs,
   );
-  return hop?.reason && countOf(hop.reason.wanted);
+  return hop?.reason && { seconds: countOf(hop.reason.wanted), evidence: observed(hop) };
 }
 
 export const leaseKeyOf = (node: string): string => `leases.coordination.k8s.io/kube-node-lease/${node}`;
@@ -96,14 +107,16 @@ function waitOf(
   atUs: number,
   t: Translate,
 ): View {
-  const seconds = rule && limitOf(incident, rule, atUs);
-  if (rule === undefined || seconds === undefined) return {};
+  const limit = rule && limitOf(incident, rule, atUs);
+  if (rule === undefined || limit === undefined) return {};
+  const { seconds, evidence } = limit;
   const isHeartbeat = rule === 'heartbeat';
   return {
     controller: { name: t(`replay.node.${isHeartbeat ? 'node-controller' : 'evictor'}.label`) },
     wait: {
       label: t(`replay.node.${isHeartbeat ? 'grace' : 'toleration'}.label`, { seconds }),
       inUs: seconds * SECOND_IN_US,
+      evidence,
       result: t(`replay.fault.${rule}.wait`),
       ...(isHeartbeat &&
         incident.fault.kind !== 'clock-skew' && { passedInUs: silenceInUsOf(incident, node, atUs) }),
@@ -133,6 +146,7 @@ function shotOf<T extends Node | Pod>(
     {
       ...caption(name, why, params),
       atUs: last.atUs + settleInUs,
+      evidence: [changedOf(changes)],
       chapter: tone === 'good' ? 'recovery' : 'detection',
       picture: {
         flows: inTurns(writeFlows(writes, keys, t).slice(0, 3)),

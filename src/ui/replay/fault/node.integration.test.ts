@@ -21,39 +21,39 @@ type Row = readonly [line: string, steps: Readonly<Record<string, readonly strin
 const TRAFFIC: readonly Row[] = [
   [
     'stop kube-proxy/node-1',
-    { stop: ['stopped'], 'rules-work': ['3 Pods', 'forward'], 'no-rule': ['new Service', 'no rule'] },
+    { stop: ['stopped'], 'rules-work': ['3 Pods', 'would forward'], 'no-rule': ['new Service', 'no rule'] },
   ],
   ['heal', { start: [], resync: ['list', 'write'] }],
   [
     'cut kernel/node-1 kernel/node-2',
     {
       cut: ['cut'],
-      'packet-dropped': ['Pod network', 'dropped', 'arrives'],
+      'packet-dropped': ['Pod network', 'would be dropped', 'would arrive'],
       unnoticed: ['cut', 'heartbeat'],
     },
   ],
-  ['heal', { link: ['restored'], 'packet-arrives': ['arrives'] }],
-  ['pause web', { pause: ['paused'], 'pod-fails': ['timeout', 'request'], unseen: ['running', 'Ready'] }],
-  ['heal', { resume: [], 'pod-answers': ['request'] }],
+  ['heal', { link: ['restored'], 'packet-arrives': ['would arrive'] }],
+  ['pause web', { pause: ['paused'], 'pod-fails': ['would time out', 'would succeed'], unseen: ['running', 'Ready'] }],
+  ['heal', { resume: [], 'pod-answers': ['would succeed'] }],
   [
     'slow coredns',
     {
       slow: ['Response time'],
-      'pod-late': ['lookup', 'answered late', 'lookup 1', 'lookup 2'],
+      'pod-late': ['would succeed', 'would be late'],
       'probe-passes': ['probe', 'passes'],
     },
   ],
   ['heal', { speed: [], 'pod-answers': [] }],
   [
     'isolate kernel/node-2',
-    { 'off-network': ['Pod network'], 'packet-dropped': ['dropped', 'arrives'], unnoticed: [] },
+    { 'off-network': ['Pod network'], 'packet-dropped': ['would be dropped', 'would arrive'], unnoticed: [] },
   ],
   ['heal', { reconnect: [], 'packet-arrives': [] }],
   [
     'crash coredns',
     {
       crash: ['restarts: 0'],
-      'pod-fails': ['lookup', 'refused'],
+      'pod-fails': ['would succeed', 'would be refused'],
       unready: ['crashed', '1 of 2 ready'],
       'pod-restarted': ['restarts: 1'],
     },

@@ -1,14 +1,17 @@
 /** The messages of a fault's story that the trace has. One that was not sent gets no arrow. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import type { Node } from '../../../kube/types/node.ts';
-import type { HopEvent, ObjectEvent } from '../../../protocol/trace.ts';
+import { type Cited, observed } from '../../../protocol/evidence.ts';
+import type { HopEvent, ObjectEvent, TraceEvent } from '../../../protocol/trace.ts';
 import { isApiRequest, nearestCause } from '../../cluster-model/objects/writes.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { recordId } from '../../shapes/things/record.ts';
 import { subresourceOfLabel } from '../../trace/hop-path.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import { CLIENTS, isHandshake } from '../../trace/traffic/traffic-log.ts';
 import type { Focus } from './incident.ts';
 import './node/texts.ts';
+import { podKeyOf, roleOf } from './roles.ts';
 import type { Flow } from './view.ts';
 
 export type WriteVerb =
@@ -57,7 +60,7 @@ export function writesOf(
   return events
     .toSorted((a, b) => a.id - b.id)
     .flatMap((event) => {
-      const request = nearestCause(trace, event, isApiRequest) as HopEvent | undefined;
+      const request = apiRequestOf(trace, event);
       return request
         ? { key: event.key, atUs: event.atUs, verb: verbOf(trace, event, request), request }
         : [];
@@ -79,32 +82,38 @@ export function writeFlows(
     return {
       stops: [request.from, request.to, recordId(key ?? '')],
       verb: t(`replay.node.${verb}.verb`),
-      events: [request.id],
+      evidence: observed(request),
     };
   });
 }
 
-/** The latest hop since the action that passes the test. */
-export const latestHop = (
-  { trace, action }: Pick<Focus, 'trace' | 'action'>,
-  untilUs: number,
-  test: (hop: HopEvent) => boolean,
-): HopEvent | undefined =>
-  trace
-    .eventsBetween(action.atUs - 1, untilUs)
-    .findLast((event): event is HopEvent => event.kind === 'hop' && test(event));
+/** The hops since the action, in order. */
+export const hopsOf = ({ trace, action }: Pick<Focus, 'trace' | 'action'>, untilUs: number): readonly HopEvent[] =>
+  trace.eventsBetween(action.atUs - 1, untilUs).filter((event) => event.kind === 'hop');
 
-/** Keeps each flow whose first leg is in the trace. */
-export const observed = (
+/** No flow without a hop. */
+export const hopFlows = (
+  hop: HopEvent | undefined,
+  flow: Omit<Flow, 'stops' | 'evidence'>,
+): readonly Flow[] => (hop ? [{ ...flow, stops: [hop.from, hop.to], evidence: observed(hop) }] : []);
+
+/** The request to kube-apiserver that an event follows from. */
+export const apiRequestOf = (trace: TraceWindow, event: TraceEvent): HopEvent | undefined =>
+  nearestCause(trace, event, isApiRequest) as HopEvent | undefined;
+
+export const isUnanswered = (trace: TraceWindow, request: HopEvent, us: number): boolean =>
+  request.role === 'request' && trace.byExchange(request.id).every((hop) => hop === request || hop.dueAtUs > us);
+
+/** The requests of outside users that have reached a Pod since the action, with that Pod's key. */
+export const userRequestsOf = (
   focus: Pick<Focus, 'trace' | 'action'>,
   untilUs: number,
-  flows: readonly Flow[],
-  test: (hop: HopEvent) => boolean = () => true,
-): readonly Flow[] =>
-  flows.flatMap((flow) => {
-    const [from, to] = flow.stops;
-    const hop = latestHop(focus, untilUs, (one) => one.from === from && one.to === to && test(one));
-    return hop ? { ...flow, events: [hop.id] } : [];
+): readonly (Cited & { readonly key: string })[] =>
+  hopsOf(focus, untilUs).flatMap((hop) => {
+    const key = isHandshake(hop) ? undefined : podKeyOf(hop.to);
+    const isForwarded = (event: TraceEvent) => event.kind === 'hop' && roleOf(event.from) === 'network';
+    const sent = key && nearestCause(focus.trace, hop, (event) => !isForwarded(event));
+    return key && sent && sent.kind === 'hop' && sent.from === CLIENTS ? { key, evidence: observed(sent, hop) } : [];
   });
 
 export const inTurns = (flows: readonly Flow[]): readonly Flow[] =>

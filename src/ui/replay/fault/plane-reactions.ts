@@ -1,4 +1,5 @@
 /** How the control plane reacts to a fault: elections, the load balancer and Leases. */
+import { stateOf } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
@@ -6,10 +7,10 @@ import { etcdShots } from './etcd-steps.ts';
 import { Health } from './health.ts';
 import type { Incident } from './incident.ts';
 import { leaseShots } from './lease-steps.ts';
-import { observed } from './observed.ts';
+import { hopFlows, hopsOf, isUnanswered } from './observed.ts';
 import { nameOf } from './opening.ts';
 import { afterOf, isHindrance, turnOf } from './plane-shots.ts';
-import { type Flow, type Lane, type Shot, timingOf } from './view.ts';
+import { type Lane, type Shot, timingOf } from './view.ts';
 import { machineOf, partsWith, roleOf } from './roles.ts';
 import { caption } from './texts.ts';
 
@@ -47,35 +48,41 @@ function failoverShots(
     before: t('replay.fault.connected'),
     wait: t('replay.fault.timeout.wait'),
   };
+  const balancerAt = (us: number) => stateOf(partsWith(trace, 'balancer')[0] ?? '', us);
   const lanes: readonly Lane[] = [
-    atUs === undefined ? lane : { ...lane, end: { afterInUs, text: t('replay.fault.reconnected') } },
+    atUs === undefined
+      ? lane
+      : { ...lane, end: { afterInUs, text: t('replay.fault.reconnected'), evidence: balancerAt(atUs) } },
   ];
   const isSilent = afterInUs > RECONNECT_IN_US;
   const view = { open: ['apiserver'], lanes: isSilent ? lanes : [] } as const;
-  const waiting: Flow = {
-    stops: [client, lost],
-    verb: t('replay.fault.noAnswer'),
-    turn: 0,
-    fate: fault.kind === 'pause' ? 'late' : 'lost',
+  const requestsTo = (to: PartId) =>
+    hopsOf(incident, endUs).filter((hop) => hop.from === client && hop.to === to && hop.role === 'request');
+  const hungShot = (name: 'hung' | 'stalled', us: number): Shot => {
+    const request = requestsTo(lost).findLast((hop) => hop.atUs <= us && isUnanswered(trace, hop, us));
+    const fate = fault.kind === 'pause' ? 'late' : 'lost';
+    return {
+      ...caption(name, 'hung', params),
+      atUs: us,
+      chapter: 'impact',
+      picture: { ...view, flows: hopFlows(request, { verb: t('replay.fault.noAnswer'), turn: 0, fate }) },
+      evidence: [balancerAt(us)],
+    };
   };
-  const hung = {
-    chapter: 'impact',
-    picture: { ...view, flows: observed(incident, atUs ?? endUs, [waiting]) },
-  } as const;
-  if (atUs === undefined)
-    return [{ ...hung, ...caption('hung', 'hung', params), atUs: afterOf(incident, RECONNECT_IN_US), lanes }];
-  const flows = observed(incident, endUs, [
-    { stops: [client, server], verb: t('replay.fault.reconnect'), turn: 0 },
-  ]);
+  if (atUs === undefined) {
+    const sentUs = requestsTo(lost)[0]?.atUs ?? action.atUs;
+    return [{ ...hungShot('hung', Math.min(endUs, sentUs + RECONNECT_IN_US)), lanes }];
+  }
+  const [first] = requestsTo(server);
+  const flows = hopFlows(first, { verb: t('replay.fault.reconnect'), turn: 0 });
   return [
-    ...(isSilent
-      ? [{ ...hung, ...caption('stalled', 'hung', params), atUs: atUs - Math.round(afterInUs / 3) }]
-      : []),
+    ...(isSilent ? [hungShot('stalled', atUs - Math.round(afterInUs / 3))] : []),
     {
       ...caption('balanced', isSilent ? 'silent' : 'balanced', params),
-      atUs: afterOf(incident, afterInUs + SECOND_IN_US / 2),
+      atUs: Math.max(afterOf(incident, afterInUs + SECOND_IN_US / 2), first?.atUs ?? 0),
       chapter: 'takeover',
       picture: { ...view, flows, former: [client, lost] },
+      evidence: [balancerAt(atUs)],
       lanes,
     },
   ];

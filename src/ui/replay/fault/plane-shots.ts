@@ -1,16 +1,18 @@
 /** What the steps of a fault in the control plane share. */
 import { isOnLink } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
-import type { HopEvent } from '../../../protocol/trace.ts';
+import type { HopEvent, TraceEvent } from '../../../protocol/trace.ts';
 import { isSevered } from '../../cluster-model/components/severed.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Incident } from './incident.ts';
-import { hopFatesOf } from './latency.ts';
-import { latestHop } from './observed.ts';
-import type { Elected, Flow, TrialRecord } from './view.ts';
+import { transitsOf } from './latency.ts';
+import { hopFlows } from './observed.ts';
+import { CREATE_COMMANDS, predicted } from './predicted.ts';
+import { caption } from './texts.ts';
+import type { Elected, Flow, Shot, TrialRecord, View } from './view.ts';
 
 /** When `test` became true, to a millisecond. Undefined if it is false at the end. */
-export function turnOf({ action, endUs }: Incident, test: (us: number) => boolean): number | undefined {
+export function turnOf({ action, endUs }: { readonly action: TraceEvent; readonly endUs: number }, test: (us: number) => boolean): number | undefined {
   if (!test(endUs)) return undefined;
   let [low, high] = [action.atUs, endUs];
   while (high - low > 1000) {
@@ -40,32 +42,49 @@ export const isCut = ({ trace }: Incident, us: number, a: PartId, b: PartId): bo
 export const isFaultyLink = ({ fault, isRepair }: Incident, a: PartId, b: PartId): boolean =>
   !isRepair && isOnLink(fault, a, b);
 
-/** A message that the link has lost in either direction, and the same one again. */
-export function resentFlows(incident: Incident, a: PartId, b: PartId, t: Translate): readonly Flow[] {
-  const fateOf = hopFatesOf(incident.trace.eventsBetween(incident.action.atUs, incident.endUs));
-  const isOnIt = ({ from, to }: HopEvent) => (from === a && to === b) || (from === b && to === a);
-  const hop = latestHop(incident, incident.endUs, (one) => isOnIt(one) && fateOf(one) !== 'arrived');
-  if (hop === undefined) return [];
-  const sent = { stops: [hop.from, hop.to], events: [hop.id] };
-  return [
-    { ...sent, verb: t('replay.fault.lost'), turn: 0, fate: 'lost' },
-    { ...sent, verb: t('replay.fault.resend'), turn: 1 },
-  ];
+/** A loss is shown once the gauge has this many messages, if the story is long enough. */
+export const MESSAGES_SHOWN = 10;
+
+/** The step in which `lost` is lost, and `again` delivers what it carried. */
+export const resentShot = (
+  lost: HopEvent,
+  again: HopEvent,
+  view: View,
+  t: Translate,
+): Shot => ({
+  ...caption('resent', lost === again ? 'resent' : 'resent.raft'),
+  atUs: again.dueAtUs,
+  chapter: 'impact',
+  picture: {
+    ...view,
+    flows: [
+      ...hopFlows(lost, { verb: t('replay.fault.lost'), turn: 0, fate: 'lost' }),
+      ...hopFlows(again, { verb: t('replay.fault.resend'), turn: 1 }),
+    ],
+    gauge: 'messages',
+  },
+});
+
+/** TCP sends a lost packet again, so both arrows are one message. */
+export function retransmissionShots(incident: Incident, view: View, t: Translate): readonly Shot[] {
+  const transits = transitsOf(incident, incident.endUs);
+  const late =
+    transits.slice(MESSAGES_SHOWN - 1).find(({ fate }) => fate === 'late') ??
+    transits.findLast(({ fate }) => fate === 'late');
+  return late && incident.fault.kind === 'loss' ? [resentShot(late.hop, late.hop, view, t)] : [];
 }
 
 /** A delay in both directions also holds up the response, which explains the measured time. */
-export function withResponse(
-  { fault, link }: Incident,
-  flows: readonly Flow[],
+export function responseFlows(
+  incident: Incident,
+  us: number,
+  responses: readonly (HopEvent | undefined)[],
   t: Translate,
 ): readonly Flow[] {
-  if (fault.kind !== 'delay' || !link || link.isOneWay) return flows;
-  const isEnd = (stop: string) => stop === link.a || stop === link.b;
-  const request = flows.find(({ stops, fate }) => fate === 'late' && stops.filter(isEnd).length === 2);
-  if (request === undefined) return flows;
-  const stops = request.stops.filter(isEnd).toReversed();
-  const verb = t('replay.fault.response');
-  return [...flows, { stops, verb, turn: (request.turn ?? 0) + 1, fate: 'late', isSecond: true }];
+  const { fault, link } = incident;
+  if (fault.kind !== 'delay' || link?.isOneWay) return [];
+  const response = responses.find((hop) => hop && hop.atUs <= us && isFaultyLink(incident, hop.from, hop.to));
+  return hopFlows(response, { verb: t('replay.fault.response'), fate: 'late', isSecond: true });
 }
 
 export const TRIALS = {
@@ -75,12 +94,13 @@ export const TRIALS = {
 } as const;
 
 /** A new object that needs this component. */
-export function trialRecord(name: Elected | 'store', works: boolean, t: Translate): TrialRecord {
+export function trialRecord(incident: Incident, us: number, name: Elected | 'store', works: boolean, t: Translate): TrialRecord {
   const { need, kind } = TRIALS[name];
   const text = t(`replay.fault.${need}.${works ? 'done' : 'stuck'}`);
   return {
     id: `record:${name}`,
     kind: t('replay.fault.new', { kind }),
     note: { text, tone: works ? 'good' : 'warning' },
+    evidence: predicted(incident, us, CREATE_COMMANDS[kind]),
   };
 }

@@ -22,14 +22,14 @@ const STANDARD: readonly Row[] = [
   [
     'loss etcd-1 etcd-2 30',
     {
-      resent: ['lost', 'resend', '3 of 10 lost'],
+      resent: ['lost', 'resend', 'Recent messages on this link:'],
       majority: ['gets it later', '2 of 3, needs 2', 'committed'],
     },
   ],
   ['heal', { quorum: ['3 of 3, needs 2'] }],
   [
     'crash etcd-2',
-    { crash: ['was leader', 'crashed'], timeout: ['no leader', 'write waits'], quorum: ['new leader'] },
+    { crash: ['was leader', 'crashed'], timeout: ['no leader', 'would wait'], quorum: ['new leader'] },
   ],
   ['heal', { rejoined: ['up to date'] }],
   [

@@ -1,25 +1,30 @@
 /** How far a new request would get. Nobody has sent it, so its way is inferred from the faults and the components' states. */
+import { type Evidence, observed, stateOf } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
+import { recordId } from '../../shapes/things/record.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { hitsRaft } from './etcd-steps.ts';
+import { etcdWriteFlow, etcdWritesOf } from './etcd-writes.ts';
 import { Health, isPlaneNeed, type Need } from './health.ts';
 import type { Impact } from './impact.ts';
 import { type Incident, isInPlane } from './incident.ts';
-import { latencyOf } from './latency.ts';
+import { type Latency, latencyOf } from './latency.ts';
+import { inTurns } from './observed.ts';
 import { nameOf, paramsOf, subjectViewOf } from './opening.ts';
 import {
   afterOf,
   isCut,
   isFaultyLink,
   isHindrance,
-  resentFlows,
+  responseFlows,
+  retransmissionShots,
   trialRecord,
   turnOf,
-  withResponse,
 } from './plane-shots.ts';
+import { clientCommandOf, CREATE_COMMANDS, createCommandOf, pingProgramOf, predicted } from './predicted.ts';
 import { partsWith, type Role, roleOf } from './roles.ts';
 import { caption } from './texts.ts';
 import {
@@ -28,7 +33,6 @@ import {
   type Shot,
   shotAbout,
   TIERS,
-  type TrialRecord,
   USERS,
   type View,
 } from './view.ts';
@@ -66,12 +70,7 @@ function writeCaption(incident: Incident, server: PartId, member: PartId, t: Tra
   if (fault.kind === 'restart') return caption('store.works', 'rebuilt');
   if (link && !isFaultyLink(incident, server, member) && incident.role === 'etcd')
     return caption('unused', 'unused', { name: nameOf(incident, server, t), member });
-  const latency = isHindrance(incident) ? latencyOf(incident) : undefined;
-  if (latency === undefined) return caption('store.works', isHindrance(incident) ? 'slower' : 'absorbed');
-  return caption('latency', latency.isNoticeable ? 'slower' : 'barely', {
-    usual: latency.usual,
-    now: latency.now,
-  });
+  return caption('store.works', isHindrance(incident) ? 'slower' : 'absorbed');
 }
 
 /** The kube-apiserver that the fault lies on, or else one that works. */
@@ -95,46 +94,77 @@ function restartLanes(incident: Incident, t: Translate): readonly Lane[] {
       name,
       before: serving,
       wait: t('replay.fault.restart.label'),
-      end: { afterInUs: upUs - action.atUs, text: serving },
+      end: { afterInUs: upUs - action.atUs, text: serving, evidence: stateOf(fault.part, upUs) },
     },
   ];
 }
 
+/** One of the measured Lease renewals. With etcd's members open, it ends at one of them. */
+function measuredShot(incident: Incident, latency: Latency, view: View, t: Translate): Shot {
+  const { trace } = incident;
+  const { usual, now, atUs, typical, evidence } = latency;
+  const write = etcdWritesOf(incident, atUs).find(({ request }) => request === typical);
+  const look = { verb: t('replay.fault.renew'), fate: 'late' } as const;
+  const stops = [typical.from, typical.to, recordId(typical.subject)];
+  const flow =
+    write && view.open?.includes('etcd')
+      ? etcdWriteFlow(write, look)
+      : { ...look, stops, evidence: observed(typical) };
+  const responses = [typical, write?.call].map((request) => request && trace.answerOf(request.id));
+  const flows = inTurns([flow, ...responseFlows(incident, atUs, responses, t)]);
+  return {
+    ...caption('latency', latency.isNoticeable ? 'slower' : 'barely', { usual, now }),
+    atUs,
+    chapter: 'impact',
+    picture: { ...view, flows, records: [typical.subject], gauge: 'latency' },
+    evidence: [evidence],
+  };
+}
+
 /** A write that gets through. */
 function writeShots(incident: Incident, t: Translate): readonly Shot[] {
-  const { trace, fault, link } = incident;
+  const { trace, link } = incident;
   const atUs = afterOf(incident, (isHindrance(incident) ? 1 : 3) * SECOND_IN_US);
   const lanes = restartLanes(incident, t);
   const server = serverAt(incident, atUs);
   const member = new Health(trace, atUs).memberOf(server);
-  const shot = { atUs, chapter: 'impact', ...(lanes.length > 0 && { lanes }) } as const;
   const isLate = isHindrance(incident) && (!link || isFaultyLink(incident, server, member));
   const isOpen = link !== undefined && incident.role === 'etcd';
-  const record = trialRecord('store', true, t);
-  const fate = isLate ? ('late' as const) : undefined;
-  const flows = [{ stops: ['kubectl', server, isOpen ? member : record.id], verb: 'create', turn: 0, fate }];
-  const view = { open: isOpen ? TIERS.slice(0, 2) : TIERS.slice(1, 2), records: [record], lanes };
-  const write = {
-    ...shot,
-    ...writeCaption(incident, server, member, t),
-    picture: { ...view, flows: withResponse(incident, flows, t), gauge: fate && ('latency' as const) },
+  const open = isOpen ? TIERS.slice(0, 2) : TIERS.slice(1, 2);
+  const resent = isLate ? retransmissionShots(incident, { open }, t) : [];
+  const latency = isHindrance(incident) && (isLate || !isOpen) ? latencyOf(incident) : undefined;
+  if (latency) return [...resent, measuredShot(incident, latency, { open }, t)];
+  const record = trialRecord(incident, atUs, 'store', true, t);
+  const flow: Flow = {
+    stops: [KUBECTL, server, isOpen ? member : record.id],
+    verb: t('replay.fault.create.would'),
+    turn: 0,
+    fate: isLate ? 'late' : undefined,
+    evidence: record.evidence,
   };
-  if (!isLate || fault.kind !== 'loss') return [write];
-  const plane = { ...view, flows: resentFlows(incident, server, member, t), gauge: 'messages' } as const;
-  return [{ ...shot, ...caption('resent', 'resent'), picture: plane }, write];
+  const write: Shot = {
+    ...writeCaption(incident, server, member, t),
+    atUs,
+    chapter: 'impact',
+    picture: { open, records: [record], lanes, flows: [flow], gauge: isLate ? 'latency' : undefined },
+    evidence: [stateOf(server, atUs)],
+    ...(lanes.length > 0 && { lanes }),
+  };
+  return [...resent, write];
 }
 
-const trialRecordOf = (kind: string, note: Note): TrialRecord => ({ id: 'record:trial', kind, note });
+const TRIAL_ID = 'record:trial';
 
 /** A write from `sender` to the trial's record. */
-const trialWrite = (incident: Incident, us: number, sender: PartId, verb: string): Flow => ({
+const trialWrite = (incident: Incident, us: number, sender: PartId, verb: string, evidence: Evidence): Flow => ({
   stops: [
     sender,
     sender === KUBECTL ? serverAt(incident, us) : new Health(incident.trace, us).serverFor(sender),
-    'record:trial',
+    TRIAL_ID,
   ],
   verb,
   turn: 0,
+  evidence,
 });
 
 /** kubectl's write gets no further than kube-apiserver, or than its member of etcd. */
@@ -143,35 +173,49 @@ function blockedPathOf(incident: Incident, us: number, need: Need, t: Translate)
   const server = health.serverFor(KUBECTL);
   const stops = [KUBECTL, server, ...(need === 'store' ? [health.memberOf(server)] : [])];
   const isClosed = need === 'api' && /^(?:stop|crash)$/.test(incident.fault.kind);
-  const verb = t(`replay.fault.${isClosed ? 'refused' : 'noAnswer'}`);
-  return { ...subjectViewOf(incident), flows: [{ stops, verb, turn: 0, fate: 'lost' }] };
+  const verb = t(`replay.fault.${isClosed ? 'refused' : 'fail'}.would`);
+  const evidence = predicted(incident, us, CREATE_COMMANDS.ConfigMap);
+  return { ...subjectViewOf(incident), flows: [{ stops, verb, turn: 0, fate: 'lost', evidence }] };
 }
 
-function pathOf(incident: Incident, { us, node }: Impact, need: Need, fails: boolean, t: Translate): View {
-  const health = new Health(incident.trace, us);
-  const create = trialWrite(incident, us, KUBECTL, 'create');
-  const fate = fails ? 'lost' : undefined;
+function connectionFlow(incident: Incident, { us, node }: Impact, fails: boolean, t: Translate): Flow {
+  return {
+    stops: [USERS, `kernel/${node}`],
+    verb: t(`replay.fault.${fails ? 'fail' : 'connect'}.would`),
+    turn: 0,
+    fate: fails ? 'lost' : undefined,
+    evidence: predicted(incident, us, clientCommandOf(pingProgramOf(incident, us, node))),
+  };
+}
+
+function pathOf(incident: Incident, impact: Impact, need: Need, fails: boolean, t: Translate): View {
+  const { us, node } = impact;
   if (need === 'api' || need === 'client' || (need === 'store' && fails))
     return blockedPathOf(incident, us, need, t);
   if (need === 'network' || need === 'pods' || need === 'power')
-    return { flows: [{ stops: [USERS, `kernel/${node}`], verb: t('replay.fault.connect'), turn: 0, fate }] };
+    return { flows: [connectionFlow(incident, impact, fails, t)] };
+  const kind = need === 'store' ? 'Pod' : WATCHERS[need].kind;
+  const evidence = predicted(incident, us, createCommandOf(kind, need === 'start' ? node : undefined));
+  const create = trialWrite(incident, us, KUBECTL, t('replay.fault.create.would'), evidence);
   const note: Note = {
     text: t(`replay.fault.${need}.${fails ? 'stuck' : 'done'}`),
     tone: fails ? 'warning' : 'good',
   };
-  const recordsOf = (kind: string) => [trialRecordOf(t('replay.fault.new', { kind }), note)];
-  if (need === 'store') return { flows: [create], records: recordsOf('Pod') };
+  const records = [{ id: TRIAL_ID, kind: t('replay.fault.new', { kind }), note, evidence }];
+  if (need === 'store') return { flows: [create], records };
+  const health = new Health(incident.trace, us);
   const watcher = WATCHERS[need];
   const part = 'card' in watcher ? health.leaderOf(watcher.card) : `${watcher.agent}/${node}`;
   // A kubelet gets its Pod even if it cannot start it.
   const isLost = 'card' in watcher ? fails : !health.reaches(part);
-  const watch = {
+  const watch: Flow = {
     stops: [health.serverFor(part), part],
-    verb: 'watch',
+    verb: t(`replay.fault.${isLost ? 'missed' : 'watch'}.would`),
     turn: 1,
     fate: isLost ? 'lost' : undefined,
-  } as const;
-  return { flows: [create, watch], records: recordsOf(watcher.kind) };
+    evidence,
+  };
+  return { flows: [create, watch], records };
 }
 
 /** A wrong clock shows in the timestamps that a kubelet or a kube-apiserver writes. */
@@ -179,39 +223,24 @@ function clockShot(incident: Incident, { us, node }: Impact, t: Translate): Shot
   const isNode = incident.nodes.length > 0;
   if (!isNode && incident.parts.every((part) => roleOf(part) !== 'apiserver')) return undefined;
   const note = { text: t('replay.fault.offset', paramsOf(incident, t)), tone: 'warning' } as const;
+  const command = isNode ? createCommandOf('Pod', node) : CREATE_COMMANDS.ConfigMap;
+  const evidence = predicted(incident, us, command);
+  const verb = t(`replay.fault.${isNode ? 'report' : 'create'}.would`);
   return {
     ...caption(isNode ? 'clock.node' : 'clock.plane', 'clock', paramsOf(incident, t)),
     atUs: us,
     chapter: 'impact',
     picture: {
-      flows: [
-        isNode
-          ? trialWrite(incident, us, `kubelet/${node}`, 'status')
-          : trialWrite(incident, us, KUBECTL, 'create'),
-      ],
-      records: [trialRecordOf(isNode ? 'lastHeartbeatTime' : 'creationTimestamp', note)],
+      flows: [trialWrite(incident, us, isNode ? `kubelet/${node}` : KUBECTL, verb, evidence)],
+      records: [{ id: TRIAL_ID, kind: isNode ? 'startTime' : 'creationTimestamp', note, evidence }],
       gauge: 'clocks',
     },
   };
 }
 
-/** The measured writes are Lease renewals, so the write starts at a component that renews one, if the fault has one. */
-function latencyShot(incident: Incident, { us }: Impact, t: Translate): Shot | undefined {
+function latencyShot(incident: Incident, _impact: Impact, t: Translate): Shot | undefined {
   const latency = latencyOf(incident);
-  if (!latency?.isNoticeable) return undefined;
-  const part = incident.parts.find((one) => /^(?:kubelet|scheduler|controllers)$/.test(roleOf(one)));
-  const write = trialWrite(incident, us, part ?? KUBECTL, part ? t('replay.fault.renew') : 'create');
-  const kind = part === undefined ? t('replay.fault.new', { kind: 'Pod' }) : 'Lease';
-  return {
-    ...caption('latency', 'slower', { usual: latency.usual, now: latency.now }),
-    atUs: us,
-    chapter: 'impact',
-    picture: {
-      flows: [{ ...write, fate: 'late' }],
-      records: [trialRecordOf(kind, { text: t('replay.fault.store.done'), tone: 'good' })],
-      gauge: 'latency',
-    },
-  };
+  return latency?.isNoticeable ? measuredShot(incident, latency, {}, t) : undefined;
 }
 
 const HARMLESS_SHOTS: Partial<Record<Impact['harmless'], typeof clockShot>> = {

@@ -1,5 +1,6 @@
 /** What one step of a fault's story shows. */
-import type { EventId, PartId } from '../../../protocol/ids.ts';
+import type { Cited, Evidence } from '../../../protocol/evidence.ts';
+import type { PartId } from '../../../protocol/ids.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Direction } from '../../narration/direction.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
@@ -23,7 +24,7 @@ export const NETWORK = 'network';
 export const NEW_POD = 'new-pod';
 
 /** A message. The load balancer is added to its way where it is drawn. */
-export interface Flow {
+export interface Flow extends Cited {
   /** Parts, or the IDs of records, Pods and the stops above. */
   readonly stops: readonly string[];
   readonly verb: string;
@@ -32,8 +33,6 @@ export interface Flow {
   readonly fate?: 'lost' | 'late' | 'confirmed' | undefined;
   /** It only adds to another flow, so a small canvas leaves it out. */
   readonly isSecond?: boolean;
-  /** The hops that it stands for. */
-  readonly events?: readonly EventId[];
 }
 
 export interface LeaseRecord {
@@ -50,7 +49,7 @@ export const leaseRecord = (tier: Elected, seenUs?: number): LeaseRecord => ({
 });
 
 /** An object that nobody has really created, and what would become of it. */
-export interface TrialRecord {
+export interface TrialRecord extends Cited {
   readonly id: string;
   readonly kind: string;
   readonly note: Note;
@@ -62,11 +61,11 @@ export interface Lane {
   readonly before: string;
   readonly wait: string;
   /** Without it, the wait lasts until a repair. */
-  readonly end?: { readonly afterInUs: number; readonly text: string; readonly isBad?: boolean };
+  readonly end?: Cited & { readonly afterInUs: number; readonly text: string; readonly isBad?: boolean };
 }
 
 /** Time that counts toward a limit. */
-export interface Wait {
+export interface Wait extends Cited {
   /** Names the limit. */
   readonly label: string;
   readonly inUs: number;
@@ -77,7 +76,7 @@ export interface Wait {
 }
 
 /** An amount under the fault, beside the usual one. */
-export interface Meter {
+export interface Meter extends Cited {
   readonly title: string;
   /** Instead of "usual" and "now". */
   readonly names?: { readonly usual: string; readonly now: string };
@@ -101,8 +100,8 @@ export interface View {
   readonly former?: readonly [PartId, PartId];
   /** In etcd: the keys of objects, and records that are no single object. */
   readonly records?: readonly (string | LeaseRecord | TrialRecord)[];
-  /** How many further Pods the step is about. */
-  readonly morePods?: number;
+  /** The keys of further Pods that the step is about. */
+  readonly morePods?: readonly string[];
   /** The keys that the step changes. */
   readonly written?: readonly string[];
   /** By part, or by the key of a node or a Pod. They replace the states that these have. */
@@ -120,7 +119,7 @@ export interface View {
   /** The kubelet's two lists, by the keys of their Pods. */
   readonly lists?: { readonly desired: readonly string[]; readonly running: readonly string[] };
   /** What would become of a new object on the open node. */
-  readonly trial?: Note;
+  readonly trial?: Note & Cited;
   readonly lanes?: readonly Lane[];
   readonly gauge?: Gauge | undefined;
   readonly meters?: readonly Meter[];
@@ -137,6 +136,8 @@ export interface Shot {
   readonly what: Text;
   readonly why: Text;
   readonly picture: View | Direction;
+  /** What the caption rests on, beside the action and the picture. */
+  readonly evidence?: readonly Evidence[];
   /** The waits that end with it. The Outcome has all of them. */
   readonly lanes?: readonly Lane[];
 }

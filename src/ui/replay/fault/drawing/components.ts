@@ -1,4 +1,5 @@
 /** kubectl and the components of the control plane: open with their replicas, or folded. */
+import { type Evidence, stateOf } from '../../../../protocol/evidence.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
@@ -74,16 +75,18 @@ function timerBox({ trace, us, t, health, scale }: Context, part: PartId, width:
 const balancerOf = ({ trace, us }: Context) =>
   viewStateDetailOf(trace.viewStateAt(partsWith(trace, 'balancer')[0] ?? '', us), 'load-balancer');
 
-function entryBox({ entries, scale }: Context, part: PartId, width: number): Child {
+function entryBox({ us, entries, scale }: Context, part: PartId, width: number): Child {
   const entry = entries?.get(part);
   if (entry === undefined) return undefined;
   const paint = recordPaint({ colour: TONES[entry.tone], isCopy: entry.tone !== 'good' });
-  return row({ paint, padding: [4, 10], cue: WORK_CUE }, stateLine(entry, scale.label, width - 26));
+  return row({ paint, padding: [4, 10], cue: WORK_CUE, evidence: stateOf(part, us) }, stateLine(entry, scale.label, width - 26));
 }
 
 function clientsLine(context: Context, part: PartId): Child {
   const n = balancerOf(context)?.servers.find(({ id }) => id === part)?.clients.length;
-  return n !== undefined && word(context.t('replay.fault.clients', { n }), context.scale.label, 'var(--t2)');
+  if (n === undefined) return undefined;
+  const evidence = stateOf(partsWith(context.trace, 'balancer')[0] ?? '', context.us);
+  return { ...word(context.t('replay.fault.clients', { n }), context.scale.label, 'var(--t2)'), evidence };
 }
 
 function replicaCard(context: Context, part: PartId, width: number): Box {
@@ -96,6 +99,7 @@ function replicaCard(context: Context, part: PartId, width: number): Box {
   return centred(
     {
       id: partId(part),
+      evidence: stateOf(part, us),
       width,
       grow: 1,
       gap: 2,
@@ -130,7 +134,7 @@ const dotBox = (size: number, colour: string, isFilled: boolean): Box =>
 
 /** One dot for each member that counts toward a majority. */
 function quorumBox(context: Context): Box {
-  const { trace, action, health, entries, t, scale, isNarrow } = context;
+  const { trace, us, action, health, entries, t, scale, isNarrow } = context;
   const members = partsWith(trace, 'etcd');
   const running = members.filter((one) => health.works(one));
   const leader = running.find((one) => health.leads(one));
@@ -145,8 +149,9 @@ function quorumBox(context: Context): Box {
   const colour = TONES[hasMajority ? (leader ? 'good' : 'warning') : 'bad'];
   const isCommitted = entries !== undefined && action.params['healed'] === undefined;
   const name = leader === undefined ? 'election.wait' : isCommitted ? 'committed' : 'hasQuorum';
+  const evidence: Evidence = { kind: 'all', of: members.map((one) => stateOf(one, us)) };
   return row(
-    { gap: 4, ...(entries && { cue: WORK_CUE }) },
+    { gap: 4, evidence, ...(entries && { cue: WORK_CUE }) },
     ...(isNarrow ? [] : members.map((one) => dotBox(scale.label, colour, counted.includes(one)))),
     bold(t('replay.fault.share', { count: counted.length, all: members.length, needed }), scale.label),
     row({ width: 4 }),

@@ -1,5 +1,6 @@
 /** Amounts and waits as shapes, and the verdict. */
 import { EPOCH_SECONDS } from '../../../../protocol/epoch.ts';
+import { allOf, observed, observedAll } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, row, SPACER, wrapped } from '../../../diagram/box.ts';
 import { elide, wrapText } from '../../../diagram/measure-text.ts';
 import { envelope } from '../../../forms/parts/marks.ts';
@@ -20,7 +21,8 @@ import {
 } from '../../../shapes/basics.ts';
 import type { Note, Tone } from '../../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
-import { messagesOf } from '../latency.ts';
+import { transitsOf } from '../latency.ts';
+import { MESSAGES_SHOWN } from '../plane-shots.ts';
 import { type Lane, type Meter, timingOf, type Wait } from '../view.ts';
 import type { Context } from './context.ts';
 
@@ -83,14 +85,15 @@ function laneWaitBox(context: Context, { wait, end }: Lane, room: number, longes
 }
 
 function laneBox(context: Context, lane: Lane, longestInUs: number, width: number): Box {
-  const { isNarrow, scale } = context;
+  const { action, us, isNarrow, scale } = context;
   const { label } = scale;
+  const ends = lane.end && us - action.atUs >= lane.end.afterInUs ? [lane.end.evidence] : [];
   const lead = leadBox(context, lane.before, width);
   const names = (context.lanes ?? []).map(({ name }) => bold(name, label).width + 10);
   const nameWidth = isNarrow ? 0 : Math.min(Math.max(...names), width * 0.4);
   const room = width - nameWidth - lead.width - 1;
   return (isNarrow ? column : row)(
-    { id: `lane:${lane.name}` },
+    { id: `lane:${lane.name}`, evidence: allOf(observed(action), ...ends) },
     row({ width: nameWidth }, clipped(lane.name, label, isNarrow ? room : nameWidth - 8, INK, true)),
     row(
       { paint: surface(GROUND, { stroke: LINE, radius: 0 }) },
@@ -100,13 +103,15 @@ function laneBox(context: Context, lane: Lane, longestInUs: number, width: numbe
   );
 }
 
-/** Some messages on the faulty link, as they really fared. */
+/** The latest messages on the faulty link. */
 function messagesBox(context: Context, width: number): Child {
   const { t, scale } = context;
   const { label } = scale;
   const subject = scale.subject;
-  const fates = messagesOf(context);
-  if (fates.length === 0) return undefined;
+  const transits = transitsOf(context, context.us).slice(-MESSAGES_SHOWN);
+  const evidence = observedAll(transits.map(({ hop }) => hop));
+  if (evidence === undefined) return undefined;
+  const fates = transits.map(({ fate }) => fate);
   const hit = fates.filter((fate) => fate !== 'arrived');
   const colour = TONES[hit[0] === 'late' ? 'warning' : 'bad'];
   const marks = fates.map((fate, i) =>
@@ -125,17 +130,18 @@ function messagesBox(context: Context, width: number): Child {
     n: hit.length,
     all: fates.length,
   });
-  return wrapped(width, 6, [
+  const box = wrapped(width, 6, [
     centred({}, bold(t('replay.fault.messages'), label)),
     ...marks,
     bold(count, subject, inkOf(colour)),
   ]);
+  return { ...box, evidence };
 }
 
 /** The time that has passed, against its limit. */
 export function waitBox(
   { scale, t, fold }: Context,
-  { label, inUs, result, passedInUs = inUs }: Wait,
+  { label, inUs, result, passedInUs = inUs, evidence }: Wait,
   width: number,
   title = '',
 ): Box {
@@ -150,7 +156,7 @@ export function waitBox(
     inkOf(colour),
   );
   return column(
-    { id: 'wait', gap: 2 },
+    { id: 'wait', gap: 2, evidence },
     row({}, clipped(title || result, scale.label, width - seconds.width - 8, 'var(--t2)'), SPACER, seconds),
     row(
       { paint: surface(tint(TONES.plain, 0.12), { radius: 4 }) },
@@ -195,11 +201,11 @@ function meterBox({ scale, t, isNarrow }: Context, meter: Meter, width: number):
     bar('usual', TONES.plain),
     bar('now', TONES.warning, meter.parts?.length ? meter.parts : undefined),
   );
-  return (isStacked ? column : row)({ id: 'meter', gap: isStacked ? 0 : 16 }, title, bars);
+  return (isStacked ? column : row)({ id: 'meter', evidence: meter.evidence, gap: isStacked ? 0 : 16 }, title, bars);
 }
 
 /** The clock of the fault's machine, beside the right one. */
-function clocksBox({ trace, us, t, scale, fault }: Context): Child {
+function clocksBox({ trace, action, us, t, scale, fault }: Context): Child {
   if (fault?.kind !== 'clock-skew') return undefined;
   const skews = trace
     .faultsAt(us)
@@ -222,7 +228,7 @@ function clocksBox({ trace, us, t, scale, fault }: Context): Child {
     );
   };
   return row(
-    { id: 'clocks', gap: scale.subject, justify: 'centre' },
+    { id: 'clocks', evidence: observed(action), gap: scale.subject, justify: 'centre' },
     clock(t('replay.fault.trueTime'), 0),
     bold(
       offsetInSeconds === 0 ? '=' : '≠',
@@ -236,7 +242,7 @@ function clocksBox({ trace, us, t, scale, fault }: Context): Child {
 function diskBox({ action, t, scale }: Context, width: number): Box {
   const text = t('replay.fault.fullDisk', { machine: String(action.params['part']) });
   return row(
-    { id: 'disk', gap: 8 },
+    { id: 'disk', gap: 8, evidence: observed(action) },
     icon('volume', scale.subject, TONES.bad),
     centred(
       { grow: 1, padding: 3, paint: surface(TONES.bad, { radius: 4 }) },
@@ -261,6 +267,7 @@ function meterOf({ gauge, verdict, t, meters = [] }: Context): Meter | undefined
     names: { usual: t('replay.fault.limit'), now: t('replay.fault.now') },
     usual: [RENEW_DEADLINE_IN_US, t('replay.fault.after', { after: RENEW_DEADLINE_IN_US })],
     now: latency.now,
+    evidence: latency.evidence,
   };
 }
 

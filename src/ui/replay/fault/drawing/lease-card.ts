@@ -1,4 +1,5 @@
 /** The Lease of the scheduler or the controller manager, with the time that it has left. */
+import { allOf } from '../../../../protocol/evidence.ts';
 import { type Box, column, row, text } from '../../../diagram/box.ts';
 import { bold, centred, code, GROUND, inkOf, QUIET, surface, TONES, word } from '../../../shapes/basics.ts';
 import { recordPaint } from '../../../shapes/things/record.ts';
@@ -15,8 +16,9 @@ export function leaseBox(
   { id, tier, seenUs = 0 }: LeaseRecord,
 ): Box {
   const { subject, label, gap, padding } = scale;
-  const { holder, renewedUs, seconds } = leaseAt(trace, tier, us);
-  const previous = leaseAt(trace, tier, action.atUs - 1).holder;
+  const { holder, renewedUs, seconds, evidence } = leaseAt(trace, tier, us);
+  const previous = leaseAt(trace, tier, action.atUs - 1);
+  const hasChanged = previous.holder !== holder && previous.holder !== '';
   const left = holder === '' ? 0 : Math.max(0, seconds - (us - Math.max(renewedUs, seenUs)) / SECOND_IN_US);
   const isOverdue = holder === '' || us - renewedUs > OVERDUE_IN_US;
   const overdue = t(`replay.fault.${holder === '' ? 'released' : 'notRenewed'}`);
@@ -25,6 +27,7 @@ export function leaseBox(
   return row(
     {
       id,
+      evidence: hasChanged ? allOf(evidence, previous.evidence) : evidence,
       gap: padding,
       padding: [gap, padding],
       paint: recordPaint({ colour: TONES.plain, role: 'source' }),
@@ -45,12 +48,10 @@ export function leaseBox(
       row(
         { gap },
         !isNarrow && word(t('replay.fault.holder'), label, 'var(--t2)'),
-        previous !== holder &&
-          previous !== '' &&
-          text(previous, { size: subject, colour: QUIET, isMono: true, isStruck: true }),
+        hasChanged && text(previous.holder, { size: subject, colour: QUIET, isMono: true, isStruck: true }),
         row(
           { padding: [0, gap], paint: surface(colour) },
-          code(holder || t('replay.fault.nobody'), subject, GROUND),
+          holder === '' ? bold(t('replay.fault.nobody'), subject, GROUND) : code(holder, subject, GROUND),
         ),
       ),
       bold(

@@ -1,4 +1,6 @@
 /** What a node's daemons show of their work: the kubelet's lists and probes, and the kernel's rules. */
+import { type Cited, counted, stateOf } from '../../../../protocol/evidence.ts';
+import type { PartId } from '../../../../protocol/ids.ts';
 import { type Box, type Child, column, row } from '../../../diagram/box.ts';
 import {
   bold,
@@ -16,6 +18,7 @@ import { wrappedNote } from '../../../shapes/card.ts';
 import type { Note } from '../../../shapes/poses/pose.ts';
 import { blockLook } from '../../../shapes/things/pod.ts';
 import { sheetSurface } from '../../../shapes/things/record.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { servicesAt, type Site, trialKindOf } from '../node/site.ts';
 import { type Context, WORK_CUE } from './context.ts';
 
@@ -24,11 +27,11 @@ const PROBES_MAX = 6;
 
 /** A sheet for each Pod that the API assigns to the node, and a block for each that the runtime runs. */
 export function listsBox(context: Context): Child {
-  const { lists, site, cluster, t, scale, isNarrow } = context;
-  if (lists === undefined) return undefined;
+  const { trace, us, lists, site, cluster, t, scale, isNarrow } = context;
+  if (lists === undefined || site === undefined) return undefined;
   const { label, subject } = scale;
   const side = (name: 'desired' | 'running') => {
-    const cells = (site?.pods ?? [])
+    const cells = site.pods
       .filter(({ key }) => lists[name].includes(key))
       .map(({ object }) => {
         const colour = cluster.colourOf(object);
@@ -36,8 +39,10 @@ export function listsBox(context: Context): Child {
           name === 'desired' ? sheetSurface(colour, 0.3) : blockLook({ state: 'ready' }, colour).paint;
         return row({ width: subject * 0.7, height: subject, paint });
       });
+    const desired = lists.desired.map((key) => ({ evidence: evidenceAt(trace, key, us) }));
     return column(
       {
+        evidence: name === 'desired' ? counted(desired) : stateOf(site.engine, us),
         align: 'centre',
         gap: 2,
       },
@@ -51,10 +56,10 @@ export function listsBox(context: Context): Child {
 }
 
 /** One mark for each failure that the probe's threshold allows. */
-export const probesBox = ({ failures, scale }: Context): Child =>
+export const probesBox = ({ failures, scale, us }: Context, kubelet: PartId): Child =>
   failures !== undefined &&
   row(
-    { gap: 3, cue: 0.6 },
+    { gap: 3, cue: 0.6, evidence: stateOf(kubelet, us) },
     ...Array.from({ length: Math.min(failures, PROBES_MAX) }, () => failureMark(scale.label)),
   );
 
@@ -64,9 +69,10 @@ export function rulesBox(context: Context, site: Site, width: number): Box {
   const { trace, action, role, service, engine } = site;
   const { label } = scale;
   const isUsed = (key: string) => key === service?.key && flows.some(({ stops }) => stops[0] === engine);
-  const rule = (name: string, note: Note) =>
+  const rule = (name: string, note: Note & Cited) =>
     column(
       {
+        evidence: note.evidence,
         width,
         padding: [3, 6],
         gap: 1,
@@ -91,12 +97,13 @@ export function rulesBox(context: Context, site: Site, width: number): Box {
             rule(name, {
               text: t('replay.node.targets.label', { n: ready.length }),
               tone: isUsed(key) ? 'good' : 'plain',
+              evidence: evidenceAt(trace, key, action.atUs),
             }),
           )
       : trace
           .objectsAt(action.atUs, 'networkpolicies.networking.k8s.io/')
           .map(({ key }) =>
-            rule(key.split('/').at(-1) ?? '', { text: t('replay.node.enforced.label'), tone: 'plain' }),
+            rule(key.split('/').at(-1) ?? '', { text: t('replay.node.enforced.label'), tone: 'plain', evidence: evidenceAt(trace, key, action.atUs) }),
           );
   const kind = trialKindOf(site);
   return column(

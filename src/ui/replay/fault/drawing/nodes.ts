@@ -25,12 +25,14 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { partId, TRAY_SURFACE, wrappedNote } from '../../../shapes/card.ts';
+import { countWord } from '../../../shapes/count.ts';
 import { podsTray } from '../../../shapes/nodes/node.ts';
 import type { Note, PodView } from '../../../shapes/poses/pose.ts';
 import { nodeId, nodeShape, nodeTarget, nodeTitle } from '../../../shapes/things/node.ts';
 import { panelPaint, panelTitle } from '../../../shapes/things/panel.ts';
 import { blockLook, closedPod, podId, podInk, type PodLook, podTarget } from '../../../shapes/things/pod.ts';
 import { podViewOf } from '../../../story/poses/nodes.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { linesBox } from '../../parts/lines-box.ts';
 import { type Entry, isAggregated, podsAt } from '../node/site.ts';
 import { neverRuns, podNameOf, wasSound } from '../pods.ts';
@@ -109,17 +111,18 @@ function openPod(context: Context, entry: Entry, width: number): Box {
   const name = podNameBox(entry.object, look, size, width - (isLine ? status.width + 16 : 8));
   return closedPod(
     entry.key,
-    look,
+    { ...look, evidence: evidenceAt(context.trace, entry.key, context.us) },
     options,
     isLine ? row({ gap: 8 }, name, status) : centred({ gap: 1 }, name, status),
   );
 }
 
 function openTray(context: Context, pods: readonly Entry[], width: number): Box {
-  const { scale, trial, site, t } = context;
+  const { trace, us, scale, trial, site, t } = context;
   const unborn = site?.subject === 'node' && trial;
   const shown = pods.slice(0, (width < scale.label * 25 ? 2 : 3) - Number(Boolean(unborn)));
-  const more = pods.length > shown.length && centred({}, word(`+${pods.length - shown.length}`, scale.label));
+  const hidden = pods.slice(shown.length).map(({ key }) => ({ evidence: evidenceAt(trace, key, us) }));
+  const more = hidden.length > 0 && centred({}, countWord('+', hidden, scale.label));
   const each =
     (width - 8 - (more ? more.width + 4 : 0)) / Math.max(1, shown.length + Number(Boolean(unborn))) - 4;
   return row(
@@ -136,6 +139,7 @@ function openTray(context: Context, pods: readonly Entry[], width: number): Box 
       centred(
         {
           id: NEW_POD,
+          evidence: unborn.evidence,
           grow: 1,
           padding: 4,
           paint: blockLook({ state: 'starting' }, TONES.plain).paint,
@@ -181,7 +185,7 @@ function daemonCard(context: Context, part: PartId, width: number): Box {
     }),
     trouble && wrappedNote(trouble, scale.label, width - 10),
     finding && { ...findingBox(finding, scale.label, width - 10), cue: 0.6 },
-    ...(part === site?.agent ? [probesBox(context), listsBox(context)] : []),
+    ...(part === site?.agent ? [probesBox(context, part), listsBox(context)] : []),
     role === 'network' && site && rulesBox(context, site, width - 10),
   );
 }
@@ -229,7 +233,8 @@ function foldedBody(context: Context, node: string, width: number): readonly Chi
     const tag = isFresh ? t('replay.node.new.label') : undefined;
     return { ...podViewOf(entry, role, cluster), ...lookOf(context, entry), status: '', tag };
   });
-  const view = { name: node, pods, notes: [], isSubject: false, order: 0, othersLabel: 'Pod' };
+  const evidence = cluster.evidenceOf(`nodes/${node}`);
+  const view = { name: node, evidence, pods, notes: [], isSubject: false, order: 0, othersLabel: 'Pod' };
   const style = { scale: { ...scale, subject: scale.label }, width, cellSize: 0, cue: WORK_CUE };
   return [podsTray(view, fold > 2 ? 'card' : fold > 0 ? 'open' : 'full', width, style)];
 }
@@ -250,6 +255,7 @@ function nodeBox(context: Context, node: string, isOpen: boolean, width: number)
     {
       ...nodeShape(node, look),
       target: nodeTarget(node),
+      evidence: evidenceAt(context.trace, `nodes/${node}`, context.us),
       gap: scale.gap - 1,
       padding: [scale.gap + 1, scale.padding * 0.8],
     },
@@ -276,7 +282,7 @@ export function nodePlace(context: Context, node: string): PlaceContents {
   };
 }
 
-function usersBox({ site, visited, scale, isNarrow, t }: Context, width: number): Box {
+function usersBox({ trace, us, site, visited, scale, isNarrow, t }: Context, width: number): Box {
   if (visited.has(NETWORK)) {
     const paint = surface(tint(TONES.plain, 0.1), { stroke: LINE, isDashed: true, radius: 13 });
     return column(
@@ -301,6 +307,7 @@ function usersBox({ site, visited, scale, isNarrow, t }: Context, width: number)
   // Requests turn toward their Pods inside it, above its title.
   const options = {
     id: SERVICE,
+    evidence: evidenceAt(trace, service.key, us),
     grow: 2,
     justify: 'end',
     padding: [scale.gap, 8],

@@ -45,11 +45,11 @@ function stopsOf({ records = [] }: Context, { stops }: Flow): readonly string[] 
 
 /** A flow passes through a folded kube-apiserver, and stops at an open replica. */
 function messagesOf(context: Context, flow: Flow): readonly Message[] {
-  const { verb, fate, turn, events = [] } = flow;
+  const { verb, fate, turn, evidence } = flow;
   const stops = stopsOf(context, flow);
   const ends = stops.map((stop) => endOf(context, stop));
   const [from = [], second = [], third] = ends;
-  const whole = { verb, turn, events, outcome: fate ?? 'arrives' } as const;
+  const whole = { verb, turn, evidence, outcome: fate ?? 'arrives' } as const;
   const server = stops.findIndex((stop) => roleOf(stop) === 'apiserver');
   if (server < 0 || !hasReplicaCards(context, 'apiserver'))
     return [third ? { ...whole, from, via: second, to: third } : { ...whole, from, to: second }];
@@ -125,7 +125,7 @@ export function faultPictures(
   );
   const named = [
     ...(site ? [site.node, ...site.peers] : []),
-    ...[...visited].filter((stop) => roleOf(stop) === 'kubelet').map(nodeOf),
+    ...[...visited].filter((stop) => /^(?:kubelet|network)$/.test(roleOf(stop))).map(nodeOf),
   ];
   const nodes = shownNodesOf(
     { ...subject, nodes: [...subject.nodes, ...named] },

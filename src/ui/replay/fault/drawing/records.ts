@@ -4,12 +4,14 @@ import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { type Cited, counted } from '../../../../protocol/evidence.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from '../../../diagram/box.ts';
 import { clipText } from '../../../diagram/measure-text.ts';
 import { bold, code, inkOf, QUIET, TONES, word } from '../../../shapes/basics.ts';
 import { wrappedNote } from '../../../shapes/card.ts';
 import type { Note } from '../../../shapes/poses/pose.ts';
 import { recordId, recordPaint } from '../../../shapes/things/record.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { sheetsBox } from '../../parts/places.ts';
 import { clockOf, renewTimeOf, taintOf } from '../node/changes.ts';
@@ -90,7 +92,7 @@ function notesOf(context: Context, key: string, object: KubeObject): readonly No
     : [];
 }
 
-interface Paper {
+interface Paper extends Cited {
   readonly id: string;
   readonly kind: string;
   readonly name: string;
@@ -143,6 +145,7 @@ function paperBox({ scale }: Context, paper: Paper, width: number, isRow: boolea
   return column(
     {
       id,
+      evidence: paper.evidence,
       width,
       grow: isRow ? 0 : 1,
       justify: 'centre',
@@ -164,16 +167,17 @@ function paperBox({ scale }: Context, paper: Paper, width: number, isRow: boolea
 }
 
 function paperOf(context: Context, key: string): readonly Paper[] {
-  const { trace, us, action, cluster, t, written = [] } = context;
-  const objectAt = (at: number) => trace.objectAt(key, at)?.object as KubeObject | undefined;
-  const now = objectAt(us);
-  const object = now ?? (written.includes(key) ? objectAt(action.atUs) : undefined);
+  const { trace, us, cluster, t, written = [] } = context;
+  const now = trace.objectAt(key, us)?.object as KubeObject | undefined;
+  const last = trace.objectHistory(key).findLast((version) => version.atUs <= us && version.object);
+  const object = now ?? (written.includes(key) ? (last?.object as KubeObject | undefined) : undefined);
   if (!object) return [];
   const name =
     object.kind === 'Pod' ? podNameOf(object) : (object.metadata.name ?? '').replace(/^v\w+\./, '');
   return [
     {
       id: recordId(key),
+      evidence: evidenceAt(trace, key, us),
       kind: object.kind ?? '',
       name: object.metadata.labels?.['kubernetes.io/service-name'] ?? name,
       colour: object.kind === 'Pod' ? cluster.colourOf(object) : TONES.plain,
@@ -184,8 +188,9 @@ function paperOf(context: Context, key: string): readonly Paper[] {
   ];
 }
 
-const trialPaper = ({ id, kind, note }: TrialRecord): Paper => ({
+const trialPaper = ({ id, kind, note, evidence }: TrialRecord): Paper => ({
   id,
+  evidence,
   kind,
   name: '',
   colour: TONES[note.tone],
@@ -211,6 +216,12 @@ function storeBox({ cluster, scale, t }: Context, width: number): Box {
   );
 }
 
+function moreBox({ trace, us, t, scale, morePods = [] }: Context, hidden: readonly Paper[]): Child {
+  const more = [...hidden, ...morePods.map((key) => ({ evidence: evidenceAt(trace, key, us) }))];
+  const text = t('replay.fault.moreRecords', { n: more.length });
+  return more.length > 0 && { ...word(text, scale.label, 'var(--t2)'), evidence: counted(more) };
+}
+
 function papersBox(context: Context, papers: readonly Paper[], width: number): Box {
   const { scale, fold, isNarrow } = context;
   const hasPods = papers.some(({ kind }) => kind === 'Pod');
@@ -220,13 +231,11 @@ function papersBox(context: Context, papers: readonly Paper[], width: number): B
     .filter((paper) => !pods.includes(paper))
     .toSorted((a, b) => Number(b.kind === 'Node') - Number(a.kind === 'Node'));
   const inner = width - LANE;
-  const moreBox = (n: number) =>
-    n > 0 && word(context.t('replay.fault.moreRecords', { n }), scale.label, 'var(--t2)');
   const stack = (some: readonly Paper[], count: number, own: number, isRow: boolean) =>
     column(
       { gap: 4, width: own },
       ...atMost(some, count).map((paper) => paperBox(context, paper, own, isRow)),
-      isRow && !isNarrow && moreBox(Math.max(0, some.length - count) + (context.morePods ?? 0)),
+      isRow && !isNarrow && moreBox(context, some.filter((paper) => !atMost(some, count).includes(paper))),
     );
   const each = (inner - scale.padding * (papers.length - 1)) / papers.length;
   if (pods.length < 2 && each >= scale.label * 11 && fold === 0) {

@@ -1,9 +1,11 @@
 /** A node goes out of service: its heartbeats stop, its runtime is down, or its disk is full. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { NODE_MONITOR_GRACE_IN_US } from '../../../../kube/pods/controller-delays.ts';
+import type { Evidence } from '../../../../protocol/evidence.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
-import { leaseKeyOf, limitOf, silenceInUsOf } from '../node-reactions.ts';
+import { changedOf, leaseKeyOf, limitOf, silenceInUsOf } from '../node-reactions.ts';
 import type { Wait } from '../view.ts';
 import { nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
 import type { Site } from './site.ts';
@@ -13,17 +15,21 @@ import { keysOf, nodeKeyOf, Script, type Stage, type Step } from './stage.ts';
 const SILENCE_IN_US = 20 * SECOND_IN_US;
 /** By then, a kubelet has checked its runtime and sent a heartbeat. */
 const RUNTIME_CHECK_IN_US = 11 * SECOND_IN_US;
+/** A kubelet has reacted to a watch event by then, and no replacement exists yet. */
+const REACTION_IN_US = 2000;
 
-const graceOf = (script: Script, passedInUs = NODE_MONITOR_GRACE_IN_US): Wait => ({
+const graceOf = (script: Script, evidence: Evidence, passedInUs = NODE_MONITOR_GRACE_IN_US): Wait => ({
   label: script.label('grace', { seconds: NODE_MONITOR_GRACE_IN_US / SECOND_IN_US }),
   inUs: NODE_MONITOR_GRACE_IN_US,
   result: 'NotReady',
   passedInUs,
+  evidence,
 });
 
 export function unknownStep(site: Site, atUs: number, name: 'unknown' | 'unknown-clock'): Step {
   const [script, seconds] = [new Script(site), NODE_MONITOR_GRACE_IN_US / SECOND_IN_US];
   const written = [nodeKeyOf(site.node), ...keysOf(site.pods)];
+  const evidence = limitOf(site, 'heartbeat', atUs)?.evidence ?? evidenceAt(site.trace, nodeKeyOf(site.node), atUs);
   return script.step(
     name,
     ['detection', atUs + SETTLE_IN_US],
@@ -35,7 +41,8 @@ export function unknownStep(site: Site, atUs: number, name: 'unknown' | 'unknown
       records: [leaseKeyOf(site.node), ...written],
       written,
       controller: { name: script.label('node-controller'), detail: script.label(name) },
-      wait: graceOf(script),
+      wait: graceOf(script, evidence),
+      evidence: [evidence],
       ...(name === 'unknown' && silenceOf(site, atUs)),
     },
     ['not-ready', 'warning'],
@@ -69,7 +76,8 @@ function replacedSteps(site: Site, taintedUs = 0): readonly Step[] {
       script.call('apiserver', 'peers', 'watch'),
     ],
     records: [nodeKeyOf(site.node), ...shown],
-    morePods: pods.length + written.length - shown.length,
+    morePods: [...new Set([...keysOf(pods), ...written])].filter((key) => !shown.includes(key)),
+    evidence: [changedOf(replaced)],
     written,
     controller: {
       name: script.label('owner', { kind }),
@@ -84,13 +92,16 @@ function replacedSteps(site: Site, taintedUs = 0): readonly Step[] {
 function evictionSteps(site: Site): readonly Step[] {
   const { trace, agent, pods } = site;
   const [script, { deleted }] = [new Script(site), podChangesOf(site)];
-  const atUs = deleted.at(-1)?.atUs;
-  const seconds = atUs && limitOf(site, 'toleration', atUs);
-  if (atUs === undefined || seconds === undefined) return [];
+  const deletedUs = deleted.at(-1)?.atUs ?? 0;
+  const limit = limitOf(site, 'toleration', deletedUs);
+  if (limit === undefined) return [];
+  const { seconds, evidence } = limit;
+  const atUs = deletedUs + REACTION_IN_US;
   const wait = {
     label: script.label('toleration', { seconds }),
     inUs: seconds * SECOND_IN_US,
     result: script.label('eviction'),
+    evidence,
   };
   const hears = new Health(trace, atUs).reaches(agent);
   const stage = {
@@ -101,6 +112,7 @@ function evictionSteps(site: Site): readonly Step[] {
     ],
     records: [nodeKeyOf(site.node), ...keysOf(pods)],
     written: keysOf(deleted),
+    evidence: [changedOf(deleted)],
     controller: { name: script.label('evictor'), detail: script.label('expired') },
     wait,
   };
@@ -116,7 +128,7 @@ export function silenceOf(site: Site, atUs: number): Pick<Stage, 'controller' | 
   const script = new Script(site);
   return {
     controller: { name: script.label('node-controller'), detail: script.label('since-heartbeat') },
-    wait: graceOf(script, silenceInUsOf(site, site.node, atUs)),
+    wait: graceOf(script, evidenceAt(site.trace, leaseKeyOf(site.node), atUs), silenceInUsOf(site, site.node, atUs)),
   };
 }
 
@@ -189,6 +201,7 @@ export function diskSteps(site: Site): readonly Step[] {
     ...common,
     calls: [script.call('agent', 'engine', 'stop'), script.call('engine', 'pods', 'kill'), report],
     written: keysOf(evicted),
+    evidence: [changedOf(evicted)],
   };
   const taint = {
     ...common,

@@ -2,9 +2,11 @@
 import { isConditionTrue } from '../../../../kube/pods/pod-status.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { allOf, observed } from '../../../../protocol/evidence.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
-import { leaseKeyOf } from '../node-reactions.ts';
+import { changedOf, leaseKeyOf } from '../node-reactions.ts';
 import { nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
 import type { Site } from './site.ts';
 import { keysOf, nodeKeyOf, Script, type Step } from './stage.ts';
@@ -40,8 +42,8 @@ function listSteps(site: Site, evenIfEmpty: boolean): readonly Step[] {
   };
   if (lists.desired.length + lists.running.length === 0 && !evenIfEmpty) return [];
   const calls = [
-    ...(role === 'runtime' && 'part' in fault ? [] : [script.call('apiserver', 'agent', 'pods')]),
     script.call('engine', 'agent', 'containers'),
+    ...(role === 'runtime' && 'part' in fault ? [] : [script.call('apiserver', 'agent', 'pods')]),
   ];
   const difference = Math.sign(lists.desired.length - lists.running.length) + 1;
   const params = { difference, isFresh: Number(calls.length > 1) };
@@ -79,7 +81,7 @@ function podSteps(site: Site): readonly Step[] {
           script.step(
             name,
             ['recovery', atUs],
-            { calls, records: [leaseKeyOf(site.node), ...keysOf(pods)], written },
+            { calls, records: [leaseKeyOf(site.node), ...keysOf(pods)], written, evidence: [changedOf(changes)] },
             verdict,
             params,
           ),
@@ -105,7 +107,7 @@ function heartbeatStep(site: Site, isSlow: boolean): Step {
   };
   return script.step(
     'heartbeat',
-    ['impact', atUs],
+    ['impact', Math.min(endUs, atUs + SETTLE_IN_US)],
     stage,
     isSlow ? ['slower', 'warning'] : ['recovered', 'good'],
   );
@@ -128,9 +130,10 @@ function holdSteps(site: Site): readonly Step[] {
       inUs,
       result: script.label('holds'),
       passedInUs: endUs - action.atUs,
+      evidence: allOf(observed(action), evidenceAt(trace, nodeKeyOf(node), endUs)),
     },
   };
-  return [script.step('holds', ['recovery', endUs], stage, ['holds', 'warning'], { seconds })];
+  return [script.step('holds', ['recovery', endUs], stage, ['holds', 'warning'])];
 }
 
 export function recoverySteps(site: Site): readonly Step[] {
@@ -158,13 +161,12 @@ export function slowSteps(site: Site): readonly Step[] {
   const script = new Script(site);
   const slowIf = (isSlow: boolean) => (isSlow ? 'warning' : 'plain');
   const stage = {
-    calls: [
-      script.call('apiserver', 'agent', 'watch', slowIf(role === 'kubelet' && link !== undefined)),
-      script.call('agent', 'engine', 'start', slowIf((role === 'kubelet') === (link === undefined))),
-      script.call('engine', 'pods', 'run', slowIf(role === 'runtime' && link === undefined)),
+    predictions: [
+      script.would('apiserver', 'agent', 'watch', slowIf(role === 'kubelet' && link !== undefined)),
+      script.would('agent', 'engine', 'start', slowIf((role === 'kubelet') === (link === undefined))),
+      script.would('engine', 'pods', 'run', slowIf(role === 'runtime' && link === undefined)),
     ],
     records: [leaseKeyOf(site.node), nodeKeyOf(site.node), ...keysOf(pods)],
-    written: ['trial'],
     trial: script.note('late', 'warning'),
   };
   return [

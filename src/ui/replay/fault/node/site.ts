@@ -11,6 +11,7 @@ import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { Health } from '../health.ts';
 import type { Incident } from '../incident.ts';
 import { wasSound } from '../pods.ts';
+import type { TrialKind } from '../predicted.ts';
 import { nodeOf, partsWith, podKeyOf, roleOf } from '../roles.ts';
 
 /** `node` is the machine, its kubelet or its runtime. `rules` is kube-proxy or the policy agent. */
@@ -56,7 +57,7 @@ export interface Site extends Incident {
 /** The fault has ended a process, and not only hindered it. */
 export const hasExited = ({ fault }: Incident): boolean => /^(?:stop|crash|restart)$/.test(fault.kind);
 
-export const trialKindOf = ({ role }: Incident): string =>
+export const trialKindOf = ({ role }: Incident): TrialKind =>
   role === 'proxy' ? 'Service' : role === 'policy' ? 'NetworkPolicy' : 'Pod';
 
 /** Its client is kube-apiserver. */

@@ -1,8 +1,9 @@
 /** What one step of a node's fault shows. */
+import type { Evidence } from '../../../../protocol/evidence.ts';
 import type { Text } from '../../../../protocol/text.ts';
 import type { Note, Tone } from '../../../shapes/poses/pose.ts';
 import type { Named as FaultNamed, Params } from '../texts.ts';
-import type { Meter, View } from '../view.ts';
+import type { View } from '../view.ts';
 import type { Site } from './site.ts';
 import { type Named, textOf } from './texts.ts';
 
@@ -28,10 +29,20 @@ export interface Call {
   readonly tone: Tone;
 }
 
+/** A message that nobody has sent. */
+export interface Prediction extends Omit<Call, 'name'> {
+  readonly name: FaultNamed<'would'>;
+}
+
 /** What a step is about, in the terms of its site. `flows.ts` looks its calls up in the trace. */
 export interface Stage
-  extends Pick<View, 'written' | 'morePods' | 'controller' | 'wait' | 'failures' | 'lists' | 'trial'> {
+  extends Pick<View, 'written' | 'morePods' | 'controller' | 'wait' | 'failures' | 'lists'> {
   readonly calls?: readonly Call[];
+  readonly predictions?: readonly Prediction[];
+  /** What would become of a new object on the node. */
+  readonly trial?: Note;
+  /** What the caption rests on, beside the action and the picture. */
+  readonly evidence?: readonly Evidence[];
   /** The keys of the records in etcd. */
   readonly records: readonly string[];
   readonly scheduler?: Note;
@@ -43,7 +54,6 @@ export interface Stage
   readonly mark?: Note | undefined;
   /** On the node's Pod. */
   readonly podNote?: Note;
-  readonly meter?: Meter | undefined;
 }
 
 export interface Step {
@@ -66,6 +76,10 @@ export class Script {
 
   call(from: End, to: End, verb: Named<'verb'>, tone: Tone = 'plain'): Call {
     return { from, to, name: verb, verb: this.#site.t(`replay.node.${verb}.verb`), tone };
+  }
+
+  would(from: End, to: End, name: FaultNamed<'would'>, tone: Tone = 'plain'): Prediction {
+    return { from, to, name, verb: this.#site.t(`replay.fault.${name}.would`), tone };
   }
 
   label(name: Named<'label'>, params: Params = {}): string {

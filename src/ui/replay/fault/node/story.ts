@@ -1,19 +1,21 @@
 /** The steps of a fault on a worker node or the Pod network. The last one carries the verdict. */
+import { observed } from '../../../../protocol/evidence.ts';
 import { isOnLink } from '../../../../protocol/fault.ts';
 import type { Note } from '../../../shapes/poses/pose.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
+import { compareTrips, renewalsOf } from '../latency.ts';
 import { noteOf, openingOf } from '../opening.ts';
 import type { Gauge, Meter, Shot, TrialRecord, View } from '../view.ts';
 import { podChangesOf } from './changes.ts';
 import { clockSteps } from './clock-steps.ts';
-import { flowsOf } from './flows.ts';
+import { flowsOf, trialEvidenceOf } from './flows.ts';
 import { diskSteps, runtimeSteps, silenceOf, silenceSteps } from './outage-steps.ts';
 import { recoverySteps, slowSteps } from './recovery-steps.ts';
 import { type Site, trialKindOf } from './site.ts';
 import { nodeKeyOf, Script, type Stage, type Step } from './stage.ts';
 import { type Named, textOf } from './texts.ts';
-import { isSlowing, networkSteps, podSteps, recordsOf, rulesSteps, slowMeterOf } from './traffic-steps.ts';
+import { isSlowing, networkSteps, podSteps, recordsOf, rulesSteps } from './traffic-steps.ts';
 
 const USUAL_IN_US = 30 * SECOND_IN_US;
 
@@ -38,34 +40,24 @@ function openingWhyOf({ subject, role, fault, isRepair, link }: Site): Named<'wh
   return `${subject}-opening`;
 }
 
-/** The mean round trip of the Lease renewals on the faulty link. */
-function roundTripOf({ trace, fault }: Site, fromUs: number, toUs: number): number {
-  const times = trace
-    .eventsBetween(fromUs, toUs)
-    .filter((event) => event.kind === 'hop')
-    .filter(
-      ({ verb, label, from, to }) =>
-        verb === 'PUT' && label.includes('/leases/') && isOnLink(fault, from, to),
-    )
-    .map(({ id, atUs }) => (trace.answerOf(id)?.dueAtUs ?? atUs) - atUs)
-    .filter((time) => time > 0);
-  return Math.round(times.reduce((sum, time) => sum + time, 0) / times.length);
-}
-
-/** The measured effect of a slow link, or else the fault's own amount. */
-function meterOf(site: Site): Meter | undefined {
-  const { fault, action, endUs } = site;
+/** The effect of a slow link once it has been measured, or else the fault's own amount. */
+function meterOf(site: Site, us: number): Meter | undefined {
+  const { trace, fault, action } = site;
   if (!isSlowing(site)) return undefined;
   const script = new Script(site);
+  const evidence = observed(action);
+  if (fault.kind === 'slow')
+    return { title: script.label('work'), usual: [1, '1×'], now: [fault.factor, `${fault.factor}×`], evidence };
   const timeOf = (after: number) => [after, script.label('time', { after })] as const;
-  if (fault.kind === 'slow') return slowMeterOf(script, fault.factor);
-  const [usual, now] = [
-    roundTripOf(site, action.atUs - USUAL_IN_US, action.atUs),
-    roundTripOf(site, action.atUs, endUs),
-  ];
-  if (now > usual) return { title: script.label('round-trip'), usual: timeOf(usual), now: timeOf(now) };
+  const tripsOf = (fromUs: number, toUs: number) =>
+    renewalsOf(trace, fromUs, toUs).filter(({ request }) => isOnLink(fault, request.from, request.to));
+  const latency = compareTrips(tripsOf(action.atUs - USUAL_IN_US, action.atUs), tripsOf(action.atUs, us));
+  if (latency && latency.now > latency.usual) {
+    const { usual, now } = latency;
+    return { title: script.label('round-trip'), usual: timeOf(usual), now: timeOf(now), evidence: latency.evidence };
+  }
   return fault.kind === 'delay'
-    ? { title: script.label('delay'), usual: [0, '0'], now: timeOf(fault.delayInUs) }
+    ? { title: script.label('delay'), usual: [0, '0'], now: timeOf(fault.delayInUs), evidence }
     : undefined;
 }
 
@@ -76,12 +68,13 @@ function gaugeOf({ fault, isRepair }: Site, meter: Meter | undefined): Gauge | u
   return fault.kind === 'loss' ? 'messages' : meter && 'latency';
 }
 
-function trialRecordOf(site: Site): TrialRecord {
+function trialRecordOf(site: Site, us: number): TrialRecord {
   const script = new Script(site);
   return {
     id: 'record:trial',
     kind: script.label('trial', { kind: trialKindOf(site) }),
     note: script.note('stored', 'good'),
+    evidence: trialEvidenceOf(site, us),
   };
 }
 
@@ -89,22 +82,26 @@ function viewOf(site: Site, stage: Stage, us: number, mark: Note | undefined): V
   const { fault, link, agent, node, pods, trace } = site;
   const {
     calls: _calls,
+    predictions: _predictions,
+    evidence: _evidence,
+    trial,
     mark: own = mark,
     records,
     finding,
     report,
     scheduler,
     podNote,
-    meter = meterOf(site),
     ...rest
   } = stage;
+  const meter = meterOf(site, us);
   const marked = 'part' in fault ? fault.part : nodeKeyOf(node);
   const notes = (...entries: readonly (readonly [string, Note | undefined | false])[]) =>
     new Map(entries.flatMap(([key, note]) => (note ? [[key, note] as const] : [])));
   return {
     ...rest,
     flows: flowsOf(site, stage, us),
-    records: [...records, ...(stage.trial ? [trialRecordOf(site)] : [])],
+    records: [...records, ...(trial ? [trialRecordOf(site, us)] : [])],
+    ...(trial && { trial: { ...trial, evidence: trialEvidenceOf(site, us) } }),
     marks: notes([marked, !link && own], [pods[0]?.key ?? '', podNote]),
     linkNote: link && own,
     duties: notes(
@@ -146,6 +143,7 @@ export function nodeShots(site: Site): readonly Shot[] {
     const isMarked = step.atUs === action.atUs && (isRepair ? i === 0 : fault.kind === 'restart');
     const kept = isMarked || (site.link && !isRepair) ? mark : undefined;
     const view = viewOf(site, stage, step.atUs, kept);
-    return { ...step, picture: verdict && i === steps.length - 1 ? { ...view, verdict } : view };
+    const picture = verdict && i === steps.length - 1 ? { ...view, verdict } : view;
+    return { ...step, picture, evidence: stage.evidence ?? [] };
   });
 }

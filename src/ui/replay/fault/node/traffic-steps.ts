@@ -6,11 +6,10 @@ import { Health } from '../health.ts';
 import { changesOf } from '../node-reactions.ts';
 import { noteOf } from '../opening.ts';
 import { nodeOf } from '../roles.ts';
-import type { Meter } from '../view.ts';
 import { leaseKeyOf } from '../node-reactions.ts';
 import { podChangesOf } from './changes.ts';
 import { hasExited, isAggregated, servicesAt, type Site, trialKindOf } from './site.ts';
-import { type Call, keysOf, nodeKeyOf, Script, type Stage, type Step } from './stage.ts';
+import { keysOf, nodeKeyOf, type Prediction, Script, type Stage, type Step } from './stage.ts';
 
 /** The EndpointSlice controller has followed a Pod's status by then. */
 const ENDPOINTS_IN_US = 30_000;
@@ -27,12 +26,6 @@ const isHit = ({ link }: Site, peer: string): boolean =>
 
 export const isSlowing = ({ fault, isRepair }: Site): boolean =>
   !isRepair && /^(?:slow|delay|loss)$/.test(fault.kind);
-
-export const slowMeterOf = (script: Script, factor: number): Meter => ({
-  title: script.label('work'),
-  usual: [1, '1×'],
-  now: [factor, `${factor}×`],
-});
 
 /** What becomes of a message that meets the fault. */
 const toneOf = (site: Site): Tone => (site.isRepair ? 'good' : isSlowing(site) ? 'warning' : 'bad');
@@ -66,17 +59,17 @@ export function networkSteps(site: Site): readonly Step[] {
   const [script, tone, records] = [new Script(site), toneOf(site), recordsOf(site)];
   const verb = tone === 'bad' ? 'dropped' : fault.kind === 'loss' ? 'resent' : 'late';
   const shown = peers.slice(0, 2);
-  const packets = shown.map((peer, i): Call => {
+  const packets = shown.map((peer, i): Prediction => {
     const to = i < shown.length - 1 ? 'first' : 'last';
     return isHit(site, peer) && !isRepair
-      ? script.call('pods', to, verb, tone)
-      : script.call('pods', to, 'arrives', 'good');
+      ? script.would('pods', to, verb, tone)
+      : script.would('pods', to, 'arrive', 'good');
   });
-  const calls = shown.length > 1 ? [...packets, script.call('first', 'last', 'arrives', 'good')] : packets;
+  const predictions = shown.length > 1 ? [...packets, script.would('first', 'last', 'arrive', 'good')] : packets;
   const params = { peer: peers[0] ?? '', spared: shown.filter((peer) => !isHit(site, peer)).length };
   if (isRepair)
     return [
-      script.step('packet-arrives', ['recovery', endUs], { calls, records }, ['recovered', 'good'], params),
+      script.step('packet-arrives', ['recovery', endUs], { predictions, records }, ['recovered', 'good'], params),
     ];
   const verdict = [tone === 'bad' ? 'network' : 'slower', 'warning'] as const;
   const heartbeats = {
@@ -89,7 +82,7 @@ export function networkSteps(site: Site): readonly Step[] {
     controller: { name: script.label('node-controller'), note: script.note('in-time', 'good') },
   };
   return [
-    script.step(`packet-${verb}`, ['impact', action.atUs], { calls, records }, verdict, params),
+    script.step(`packet-${verb}`, ['impact', action.atUs], { predictions, records }, verdict, params),
     script.step('unnoticed', ['detection', endUs], heartbeats, verdict, params),
   ];
 }
@@ -97,10 +90,10 @@ export function networkSteps(site: Site): readonly Step[] {
 export function rulesSteps(site: Site): readonly Step[] {
   const { trace, action, endUs, agent, service, fault, isRepair, link, engine } = site;
   const [script, records, kind] = [new Script(site), recordsOf(site), trialKindOf(site)];
-  const calls = [script.call('pods', 'engine', 'request'), script.call('engine', 'last', 'forward', 'good')];
+  const predictions = [script.would('pods', 'engine', 'send'), script.would('engine', 'last', 'forward', 'good')];
   const params = { kind, name: agent.split('/')[0] ?? '', service: service?.name ?? '' };
   const flows = service
-    ? [script.step('rules-work', ['impact', action.atUs], { calls, records }, ['frozen', 'warning'], params)]
+    ? [script.step('rules-work', ['impact', action.atUs], { predictions, records }, ['frozen', 'warning'], params)]
     : [];
   if (isRepair || fault.kind === 'restart') {
     const sync = {
@@ -116,12 +109,11 @@ export function rulesSteps(site: Site): readonly Step[] {
   const [tone, isLocal] = [toneOf(site), link !== undefined && [link.a, link.b].includes(engine)];
   const hears = new Health(trace, endUs).reaches(agent);
   const stage = {
-    calls: [
-      script.call('apiserver', 'agent', 'watch', hears && (isLocal || !link) ? 'plain' : tone),
-      ...(hears ? [script.call('agent', 'engine', 'rules', tone)] : []),
+    predictions: [
+      script.would('apiserver', 'agent', hears ? 'watch' : 'missed', hears && (isLocal || !link) ? 'plain' : tone),
+      ...(hears ? [script.would('agent', 'engine', tone === 'bad' ? 'fail' : 'write', tone)] : []),
     ],
     records,
-    written: ['trial'],
     trial: tone === 'bad' ? script.note('no-rule', 'bad') : script.note('rule-late', 'warning'),
   };
   const [name, verdict] =
@@ -133,26 +125,21 @@ const purposeOf = (site: Site): 'lookup' | 'metrics' | 'request' =>
   site.service?.name === 'kube-dns' ? 'lookup' : isAggregated(site) ? 'metrics' : 'request';
 
 function requestStep(site: Site, atUs: number): Step {
-  const { service, peers, fault } = site;
+  const { service, peers } = site;
   const [script, tone] = [new Script(site), toneOf(site)];
   const use = purposeOf(site);
   const hasOthers = service !== undefined && peers.length > 0;
-  const own =
-    tone === 'bad' ? (hasExited(site) ? 'refused' : 'timeout') : tone === 'good' ? use : 'late-reply';
+  const own = tone === 'bad' ? (hasExited(site) ? 'refused' : 'hang') : tone === 'good' ? 'succeed' : 'late';
   // The healthy one comes first, so that it does not look like a retry.
-  const calls = [
-    ...(hasOthers && use !== 'metrics' ? [script.call('caller', 'last', use, 'good')] : []),
-    script.call('caller', 'pods', own, tone),
+  const predictions = [
+    ...(hasOthers && use !== 'metrics' ? [script.would('caller', 'last', 'succeed', 'good')] : []),
+    script.would('caller', 'pods', own, tone),
   ];
   const params = {
     use: script.label(use === 'metrics' ? use : `${use}s`),
     others: service ? Number(hasOthers) : 2,
   };
-  const nameOf = (request: number) => `${script.call('caller', 'pods', use).verb} ${request}`;
-  const names = { usual: nameOf(1), now: nameOf(2) };
-  const meter =
-    tone === 'warning' && fault.kind === 'slow' && calls.length > 1 && slowMeterOf(script, fault.factor);
-  const stage = { calls, records: recordsOf(site), ...(meter && { meter: { ...meter, names } }) };
+  const stage = { predictions, records: recordsOf(site) };
   if (tone === 'good')
     return script.step('pod-answers', ['recovery', atUs], stage, ['recovered', 'good'], params);
   return tone === 'bad'

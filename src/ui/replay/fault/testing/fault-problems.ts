@@ -10,15 +10,10 @@ import { faultShots, faultStory } from '../fault-story.ts';
 import { incidentOf } from '../incident.ts';
 import type { Flow } from '../view.ts';
 
-/** A cited hop is on the arrow's first leg. An arrow to or from a Pod stands for a call to the runtime. */
-function flowProblems(trace: TraceWindow, { stops, verb, events = [] }: Flow): readonly string[] {
-  const parts = stops.slice(0, 2).filter((stop) => !stop.includes(':'));
-  return events.flatMap((id) => {
-    const { from = '', to = '' } = trace.hopById(id) ?? {};
-    return parts.every((part) => part === from || part === to)
-      ? []
-      : `${verb} of ${parts.join()} cites ${from} → ${to}`;
-  });
+/** An inferred arrow says "would" and has a command that tests it. No other arrow says so. */
+function flowProblems({ verb, evidence }: Flow): readonly string[] {
+  const isTestable = evidence.kind === 'inferred' && evidence.test?.includes('undefined') === false;
+  return verb.startsWith('would ') === isTestable ? [] : [`"${verb}" cites ${JSON.stringify(evidence)}`];
 }
 
 export function faultProblems(trace: TraceWindow, action: NoteEvent, t: Translate): readonly string[] {
@@ -32,5 +27,5 @@ export function faultProblems(trace: TraceWindow, action: NoteEvent, t: Translat
   const flows = faultShots(incident, t).shots.flatMap(({ picture }) =>
     'subjects' in picture ? [] : (picture.flows ?? []),
   );
-  return [...moved, ...flows.flatMap((flow) => flowProblems(trace, flow))];
+  return [...moved, ...flows.flatMap(flowProblems)];
 }
