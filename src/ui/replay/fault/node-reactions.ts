@@ -8,7 +8,7 @@ import type { Tone } from '../../shapes/poses/pose.ts';
 import { absent, type Cited, counted, deleted, observed, type Several, stored } from '../../../protocol/evidence.ts';
 import { countOf } from '../../../protocol/reason.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
-import { isRejected, restartsOf, wasSound } from './pods.ts';
+import { isNewPod, isRejected, restartsOf, wasSound } from './pods.ts';
 import type { Focus, Incident } from './incident.ts';
 import { inTurns, writeFlows, writesOf } from './observed.ts';
 import { podKeyOf } from './roles.ts';
@@ -196,7 +196,7 @@ function podShots(incident: Incident, t: Translate): readonly Shot[] {
   const ready = matching(all.filter(stays), isReady).filter(({ key }) =>
     restarted.every((one) => one.key !== key),
   );
-  const isNew = ({ key }: Change<Pod>) => incident.trace.objectAt(key, incident.action.atUs) === undefined;
+  const isNew = ({ key, after }: Change<Pod>) => after !== undefined && isNewPod(incident, key, after);
   // A clock that is set back makes the node's Pods unready for a moment.
   const resumes = isRepair || incident.fault.kind === 'clock-skew';
   const replaced = evicted.length + deleted.length > 0 ? ready.filter(isNew) : [];

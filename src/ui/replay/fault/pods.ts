@@ -17,6 +17,10 @@ export function wasSound({ trace, action }: Pick<Focus, 'trace' | 'action'>, key
   return pod === undefined || (podStateOf(pod) !== 'failing' && (isPodReady(pod) || hasCrashed !== true));
 }
 
+/** It was created after the action, possibly under the name of an older one. */
+export const isNewPod = ({ trace, action }: Pick<Focus, 'trace' | 'action'>, key: string, pod: Pod): boolean =>
+  (trace.objectAt(key, action.atUs)?.object as Pod | undefined)?.metadata.uid !== pod.metadata.uid;
+
 /** The kubelet has refused to admit it. Its reason may be Evicted, although it never ran. */
 export const isRejected = (pod: Pod | undefined): boolean =>
   pod?.status?.message?.startsWith('Pod was rejected') === true;

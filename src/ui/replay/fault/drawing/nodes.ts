@@ -35,15 +35,12 @@ import { podViewOf } from '../../../story/poses/nodes.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { linesBox } from '../../parts/lines-box.ts';
 import { type Entry, isAggregated, podsAt } from '../node/site.ts';
-import { neverRuns, podNameOf, wasSound } from '../pods.ts';
+import { isNewPod, neverRuns, podNameOf, wasSound } from '../pods.ts';
 import { nodeOf, podKeyOf, roleOf, shortNameOf } from '../roles.ts';
 import { NETWORK, NEW_POD, SERVICE, USERS } from '../view.ts';
 import { type Context, WORK_CUE } from './context.ts';
 import { listsBox, probesBox, rulesBox } from './mechanisms.ts';
 import { cardPaint, faultNote, troubleOf } from './states.ts';
-
-const isNew = ({ trace, action }: Context, key: string): boolean =>
-  trace.objectAt(key, action.atUs) === undefined;
 
 const processOf = ({ parts }: Context, key: string): PartId | undefined =>
   parts.find((part) => podKeyOf(part) === key);
@@ -54,11 +51,13 @@ function podsOn(context: Context, node: string): readonly Entry[] {
   if (site?.node === node)
     return site.pods
       .map(({ key, object }) => ({ key, object: cluster.index.get<Pod>(key) ?? object }))
+      // Another Pod may have taken over its name.
+      .filter(({ object }) => object.spec.nodeName === node)
       .filter(
         ({ key, object }) => cluster.index.get(key) ?? (written.includes(key) || health.runs(key, object)),
       );
   const isNamed = ({ key }: Entry) => visited.has(podId(key)) || processOf(context, key) !== undefined;
-  const rankOf = (entry: Entry) => Number(isNamed(entry)) * 2 + Number(isNew(context, entry.key));
+  const rankOf = (entry: Entry) => Number(isNamed(entry)) * 2 + Number(isNewPod(context, entry.key, entry.object));
   return podsAt(trace, us)
     .filter((entry) => entry.object.spec.nodeName === node && !neverRuns(trace, entry))
     .filter((entry) => isNamed(entry) || (!isSystemObject(entry.object) && wasSound(context, entry.key)))
@@ -228,7 +227,7 @@ function openBody(context: Context, node: string, width: number): readonly Child
 function foldedBody(context: Context, node: string, width: number): readonly Child[] {
   const { cluster, scale, fold, visited, t } = context;
   const pods = podsOn(context, node).map((entry): PodView => {
-    const isFresh = isNew(context, entry.key) && isPodReady(entry.object);
+    const isFresh = isNewPod(context, entry.key, entry.object) && isPodReady(entry.object);
     const role = isFresh ? 'subject' : visited.has(podId(entry.key)) ? 'related' : 'other';
     const tag = isFresh ? t('replay.node.new.label') : undefined;
     return { ...podViewOf(entry, role, cluster), ...lookOf(context, entry), status: '', tag };

@@ -61,19 +61,19 @@ function podStatusOf({ t }: Context, pod: Pod): Note {
   };
 }
 
-function podNotes(context: Context, key: string, pod: Pod): readonly Note[] {
+function podNotes(context: Context, pod: Pod): readonly Note[] {
   const { site, lists, t } = context;
   const status = podStatusOf(context, pod);
   if (site?.subject === 'pod' || (lists && status.tone === 'good'))
     return [{ text: t('replay.node.restarts.label', { n: restartsOf(pod) }), tone: 'plain' }, status];
-  const isOwn = site?.pods.some((one) => one.key === key) === true;
+  const isOwn = site?.pods.some(({ object }) => object.metadata.uid === pod.metadata.uid) === true;
   return isOwn ? [status] : [{ text: pod.spec.nodeName ?? '', tone: 'plain' }, status];
 }
 
 function notesOf(context: Context, key: string, object: KubeObject): readonly Note[] {
   const { trace, us, t } = context;
   if (key.startsWith('nodes/')) return nodeNotes(context, object as Node);
-  if (key.startsWith('pods/')) return podNotes(context, key, object as Pod);
+  if (key.startsWith('pods/')) return podNotes(context, object as Pod);
   if (key.startsWith('leases.')) return leaseNotes(context, key, object);
   if (key.startsWith('apiservices.')) {
     const isAvailable = conditionOf((object as Node).status, 'Available')?.status === 'True';

@@ -5,7 +5,7 @@ import type { Lease, Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { type Change, changesOf, matching } from '../node-reactions.ts';
-import { restartsOf } from '../pods.ts';
+import { isNewPod, restartsOf } from '../pods.ts';
 import type { Site } from './site.ts';
 import { nodeKeyOf } from './stage.ts';
 
@@ -36,12 +36,14 @@ export function nodeChangesOf(site: Site): Readonly<Record<NodeChange, number | 
 }
 
 export function podChangesOf(site: Site): Readonly<Record<PodChange, readonly Change<Pod>[]>> {
-  const { trace, action, pods, node } = site;
+  const { pods, node } = site;
   const apps = pods.map(({ object }) => appOf(object).id);
   const all = changesOf<Pod>(site, 'pods/');
-  const own = all.filter(({ key }) => pods.some((pod) => pod.key === key));
+  // A StatefulSet's replacement has the name of the Pod that it replaces.
+  const uids = new Set(pods.map(({ object }) => object.metadata.uid));
+  const own = all.filter(({ before }) => before && uids.has(before.metadata.uid));
   const created = all.filter(
-    ({ key, after }) => after && apps.includes(appOf(after).id) && !trace.objectAt(key, action.atUs),
+    ({ key, after }) => after && apps.includes(appOf(after).id) && isNewPod(site, key, after),
   );
   const isReady = (pod: Pod | undefined) => pod !== undefined && isPodReady(pod);
   const staying = own.filter(({ after }) => after && !after.metadata.deletionTimestamp);

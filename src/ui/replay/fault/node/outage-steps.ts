@@ -56,7 +56,7 @@ function replacedSteps(site: Site, taintedUs = 0): readonly Step[] {
   if (replaced.length === 0) return [];
   const atUs = Math.max(taintedUs, ...replaced.map((one) => one.atUs));
   const [written, health] = [keysOf(replaced), new Health(trace, atUs)];
-  const isTwice = pods.some(({ key, object }) => health.runs(key, object));
+  const isTwice = pods.some(({ key, object }) => !written.includes(key) && health.runs(key, object));
   // Two old Pods, and one replacement for each.
   const old = pods.slice(0, 2);
   const ownerOf = (pod: KubeObject | undefined) => pod?.metadata.ownerReferences?.[0]?.uid;
@@ -67,7 +67,7 @@ function replacedSteps(site: Site, taintedUs = 0): readonly Step[] {
     );
     if (next) successors.add(next.key);
   }
-  const shown = [...keysOf(old), ...(successors.size > 0 ? successors : written.slice(0, 2))];
+  const shown = [...new Set([...keysOf(old), ...(successors.size > 0 ? successors : written.slice(0, 2))])];
   const kind = replaced[0]?.after?.metadata.ownerReferences?.[0]?.kind ?? '';
   const stage = {
     calls: [
