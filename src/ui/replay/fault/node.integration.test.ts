@@ -9,6 +9,7 @@ import { perform } from '../../scene/testing/cases.ts';
 import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
 import { isDrawnStep } from '../../story/stage-step.ts';
 import { actionStory } from '../action-story.ts';
+import { podsAt } from './node/site.ts';
 import { faultProblems } from './testing/fault-problems.ts';
 
 await loadCatalog('zh-CN');
@@ -87,6 +88,7 @@ const NODES: readonly Row[] = [
     {
       'disk-full': ['Disk of node-3: 100% used'],
       evicted: ['Evicted'],
+      rejected: ['Evicted', 'bind'],
       pressure: ['Ready', 'DiskPressure: True', 'taint: disk-pressure'],
       replaced: ['new'],
     },
@@ -149,4 +151,21 @@ describe.each([
       ...storyProblems(trace, actionStory(trace, action, zh), zh),
     ]).toEqual([]);
   });
+});
+
+test('replacements that are placed before the taint are not said to avoid it', () => {
+  const harness = openStoryHarness(42, 'standard');
+  perform(harness, 'kubectl create deployment web --image=nginx:1.27 --replicas=1');
+  const { trace } = harness;
+  const [pod] = podsAt(trace, trace.frontierUs).filter(({ key }) => key.startsWith('pods/default/'));
+  const node = pod?.object.spec.nodeName;
+  // The scheduler prefers the nodes that are emptier than this one.
+  const overrides = { spec: { nodeName: node, priorityClassName: 'system-node-critical' } };
+  perform(harness, `kubectl run big -n kube-system --image=nginx:1.27 --overrides='${JSON.stringify(overrides)}'`);
+  const steps = actionStory(trace, perform(harness, `disk-full ${node}`), en);
+  const [replaced, pressure] = ['replaced', 'pressure'].map((name) =>
+    steps.find(({ what }) => what.code === `replay.node.${name}.what`),
+  );
+  expect(replaced?.standUs).toBeLessThan(pressure?.standUs ?? 0);
+  expect(replaced && en.say(replaced.why)).toMatch(/picks a node for it/);
 });

@@ -5,7 +5,7 @@ import type { Lease, Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { type Change, changesOf, matching } from '../node-reactions.ts';
-import { isNewPod, restartsOf } from '../pods.ts';
+import { isNewPod, isRejected, restartsOf } from '../pods.ts';
 import type { Site } from './site.ts';
 import { nodeKeyOf } from './stage.ts';
 
@@ -13,12 +13,15 @@ import { nodeKeyOf } from './stage.ts';
 export const SETTLE_IN_US = SECOND_IN_US / 20;
 
 type NodeChange = 'unknown' | 'notReady' | 'ready' | 'untainted' | 'pressure';
-type PodChange = 'deleted' | 'removed' | 'evicted' | 'restarted' | 'unready' | 'resumed' | 'replaced';
+type PodChange = 'deleted' | 'removed' | 'evicted' | 'rejected' | 'restarted' | 'unready' | 'resumed' | 'replaced';
 
 const LIFECYCLE_TAINT = /^node\.kubernetes\.io\/(?!unschedulable)/;
 
 export const taintOf = (node: Node | undefined): string | undefined =>
   node?.spec?.taints?.find(({ key }) => LIFECYCLE_TAINT.test(key))?.key.replace(LIFECYCLE_TAINT, '');
+
+export const isTaintedAt = ({ trace, node }: Site, us: number): boolean =>
+  taintOf(trace.objectAt(nodeKeyOf(node), us)?.object as Node | undefined) !== undefined;
 
 /** When the Node first changed in each way. */
 export function nodeChangesOf(site: Site): Readonly<Record<NodeChange, number | undefined>> {
@@ -51,6 +54,7 @@ export function podChangesOf(site: Site): Readonly<Record<PodChange, readonly Ch
     deleted: matching(own, (pod) => pod?.metadata.deletionTimestamp !== undefined),
     removed: matching(own, (pod) => pod === undefined),
     evicted: matching(own, (pod) => pod?.status?.reason === 'Evicted' && pod.status.phase === 'Failed'),
+    rejected: matching(all, isRejected).filter(({ after }) => after?.spec.nodeName === node),
     restarted: staying.filter(({ before, after }) => restartsOf(after) > restartsOf(before)),
     unready: matching(staying, (pod) => !isReady(pod)),
     resumed: matching(staying, isReady),

@@ -1,13 +1,14 @@
 /** A node goes out of service: its heartbeats stop, its runtime is down, or its disk is full. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { NODE_MONITOR_GRACE_IN_US } from '../../../../kube/pods/controller-delays.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Evidence } from '../../../../protocol/evidence.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
-import { changedOf, leaseKeyOf, limitOf, silenceInUsOf } from '../node-reactions.ts';
+import { type Change, changedOf, leaseKeyOf, limitOf, silenceInUsOf } from '../node-reactions.ts';
 import type { Wait } from '../view.ts';
-import { nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
+import { isTaintedAt, nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
 import type { Site } from './site.ts';
 import { keysOf, nodeKeyOf, Script, type Stage, type Step } from './stage.ts';
 
@@ -50,11 +51,18 @@ export function unknownStep(site: Site, atUs: number, name: 'unknown' | 'unknown
   );
 }
 
-function replacedSteps(site: Site, taintedUs = 0): readonly Step[] {
+/** When the scheduler gave a Pod its node. */
+const boundUsOf = ({ trace }: Site, { key, after }: Change<Pod>): number =>
+  trace.objectHistory(key).find(({ object }) => {
+    const pod = (object ?? undefined) as Pod | undefined;
+    return pod?.metadata.uid === after?.metadata.uid && pod?.spec.nodeName !== undefined;
+  })?.atUs ?? 0;
+
+function replacedSteps(site: Site): readonly Step[] {
   const { trace, pods } = site;
   const [script, { replaced }] = [new Script(site), podChangesOf(site)];
   if (replaced.length === 0) return [];
-  const atUs = Math.max(taintedUs, ...replaced.map((one) => one.atUs));
+  const atUs = Math.max(...replaced.map((one) => one.atUs));
   const [written, health] = [keysOf(replaced), new Health(trace, atUs)];
   const isTwice = pods.some(({ key, object }) => !written.includes(key) && health.runs(key, object));
   // Two old Pods, and one replacement for each.
@@ -68,6 +76,7 @@ function replacedSteps(site: Site, taintedUs = 0): readonly Step[] {
     if (next) successors.add(next.key);
   }
   const shown = [...new Set([...keysOf(old), ...(successors.size > 0 ? successors : written.slice(0, 2))])];
+  const isAvoided = replaced.every((change) => isTaintedAt(site, boundUsOf(site, change)));
   const kind = replaced[0]?.after?.metadata.ownerReferences?.[0]?.kind ?? '';
   const stage = {
     calls: [
@@ -83,10 +92,11 @@ function replacedSteps(site: Site, taintedUs = 0): readonly Step[] {
       name: script.label('owner', { kind }),
       note: script.note('replaces', 'plain', { n: written.length }),
     },
-    scheduler: script.note('avoids', 'warning'),
+    ...(isAvoided && { scheduler: script.note('avoids', 'warning') }),
   };
   const name = isTwice ? 'twice' : 'replaced';
-  return [script.step(name, ['takeover', atUs], stage, [name, 'warning'], { n: written.length })];
+  const params = { n: written.length, isAvoided: Number(isAvoided) };
+  return [script.step(name, ['takeover', atUs], stage, [name, 'warning'], params)];
 }
 
 function evictionSteps(site: Site): readonly Step[] {
@@ -187,7 +197,29 @@ export function runtimeSteps(site: Site): readonly Step[] {
   ];
 }
 
-/** Until the taint is set, the kubelet may reject replacements. That race is left out. */
+/** Until the taint is set, the scheduler may assign Pods to the node, and the kubelet rejects them. */
+function rejectionSteps(site: Site, taintedUs = Number.POSITIVE_INFINITY): readonly Step[] {
+  const script = new Script(site);
+  const rejected = podChangesOf(site).rejected.filter(({ atUs }) => atUs < taintedUs);
+  const last = rejected.at(-1);
+  if (last === undefined) return [];
+  const written = keysOf(rejected.slice(-2));
+  const evidence = changedOf(rejected);
+  const stage = {
+    calls: [
+      script.call('scheduler', 'apiserver', 'bind'),
+      script.call('agent', 'apiserver', 'status'),
+    ],
+    records: [nodeKeyOf(site.node), ...written],
+    morePods: keysOf(rejected).filter((key) => !written.includes(key)),
+    written,
+    evidence: [evidence],
+    finding: script.note('low-disk', 'warning'),
+  };
+  const params = { n: evidence.of.length };
+  return [script.step('rejected', ['impact', last.atUs], stage, ['pressure', 'warning'], params)];
+}
+
 export function diskSteps(site: Site): readonly Step[] {
   const [script, { pressure }, { evicted }] = [new Script(site), nodeChangesOf(site), podChangesOf(site)];
   const [own, evictedUs, taintedUs] = [
@@ -213,7 +245,8 @@ export function diskSteps(site: Site): readonly Step[] {
   const params = { n: eviction.written.length, isEarly: Number((evictedUs ?? 0) < (pressure ?? site.endUs)) };
   return [
     ...(evictedUs ? [script.step('evicted', ['impact', evictedUs], eviction, verdict, params)] : []),
+    ...rejectionSteps(site, taintedUs),
     ...(taintedUs ? [script.step('pressure', ['detection', taintedUs], taint, verdict)] : []),
-    ...replacedSteps(site, taintedUs),
+    ...replacedSteps(site),
   ].toSorted((a, b) => a.atUs - b.atUs);
 }
