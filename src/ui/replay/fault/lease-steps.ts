@@ -7,7 +7,7 @@ import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { Health } from './health.ts';
 import type { Incident } from './incident.ts';
 import { type Latency, latencyOf } from './latency.ts';
-import { leaseAt } from './lease.ts';
+import { leaseAt, type Vacancy, vacancyOf } from './lease.ts';
 import { hopsOf, inTurns } from './observed.ts';
 import { nameOf } from './opening.ts';
 import {
@@ -30,10 +30,11 @@ const RUNNING_OUT_IN_US = 8 * SECOND_IN_US;
 /** The Lease's duration, and half a retry period. */
 const OBSERVED_IN_US = 16 * SECOND_IN_US;
 
-const ACQUIRING_IN_US = 50_000;
-
 const tierOf = ({ part }: Pick<NoteEvent, 'part'>): Elected =>
   roleOf(part) === 'scheduler' ? 'scheduler' : 'controllers';
+
+const vacancyFor = ({ trace, action }: Incident, won: NoteEvent): Vacancy =>
+  vacancyOf(trace, tierOf(won), won, action.atUs);
 
 const serverAt = ({ trace }: Incident, us: number, part: PartId): PartId =>
   new Health(trace, us).serverFor(part);
@@ -167,18 +168,21 @@ function lostShots(
   ];
 }
 
+/** None if the Lease was released before the action. */
 function releaseShots(
   incident: Incident,
   won: NoteEvent,
   lanes: readonly Lane[],
   t: Translate,
 ): readonly Shot[] {
-  const [tier, atUs] = [tierOf(won), won.atUs - ACQUIRING_IN_US];
-  const [old, lease] = [incident.parts.find((part) => roleOf(part) === tier), leaseRecord(tier)];
-  if (old === undefined) return [];
+  const tier = tierOf(won);
+  const { cause, sinceUs: atUs } = vacancyFor(incident, won);
+  const old = incident.parts.find((part) => roleOf(part) === tier);
+  if (old === undefined || cause !== 'released' || atUs < incident.action.atUs) return [];
   const flows = writeFlow(incident, atUs, old, { verb: t('replay.fault.release') });
-  const plane = { open: [tier], flows, records: [lease, trialRecord(incident, atUs, tier, false, t)], lanes };
-  return [{ ...caption('release', 'release'), atUs, chapter: 'detection', picture: plane }];
+  const records = [leaseRecord(tier), trialRecord(incident, atUs, tier, false, t)];
+  const picture = { open: [tier], flows, records, lanes };
+  return [{ ...caption('release', 'release'), atUs, chapter: 'detection', picture }];
 }
 
 function wonShots(
@@ -187,7 +191,7 @@ function wonShots(
   lanes: readonly Lane[],
   t: Translate,
 ): readonly Shot[] {
-  const [{ trace, action }, [first]] = [incident, won];
+  const [{ action }, [first]] = [incident, won];
   if (first === undefined) return [];
   const [atUs, tiers] = [lastUsOf(won), won.map(tierOf)];
   const flows = won.flatMap((note): readonly Flow[] => {
@@ -200,12 +204,13 @@ function wonShots(
     return [...acquire, { stops, verb, turn: 1, isSecond: true, evidence }];
   });
   const records = tiers.flatMap((tier) => [leaseRecord(tier), trialRecord(incident, atUs, tier, true, t)]);
-  const isReleased = leaseAt(trace, tierOf(first), first.atUs - ACQUIRING_IN_US).holder === '';
+  const { cause } = vacancyFor(incident, first);
+  const why = won.every((note) => vacancyFor(incident, note).cause === cause) ? cause : 'vacant';
   const params = { name: nameOf(incident, first.part, t), n: won.length, ...timingOf(atUs - action.atUs) };
   return [
-    ...(isReleased && !incident.isRepair ? releaseShots(incident, first, lanes, t) : []),
+    ...releaseShots(incident, first, lanes, t),
     {
-      ...caption('lease-won', isReleased ? 'released' : 'expired', params),
+      ...caption('lease-won', why, params),
       atUs,
       evidence: [observed(first, ...won)],
       chapter: 'takeover',
@@ -275,8 +280,9 @@ export function leaseShots(incident: Incident, t: Translate): readonly Shot[] {
   const lanes = won.map((note) => laneOf(incident, note, t));
   // The step in which a leader steps down shows its Lease running out, unless it then waits for that Lease itself.
   const isTold = lost.length > 0 && won.every(({ part }) => lost.every((note) => note.part !== part));
+  const expired = won.filter((note) => vacancyFor(incident, note).cause === 'expired');
   return [
-    ...(isTold ? [] : waitShots(incident, won, lanes, t)),
+    ...(isTold ? [] : waitShots(incident, expired, lanes, t)),
     ...lostShots(incident, lost, lanes, t),
     ...wonShots(incident, won, lanes, t),
   ];
