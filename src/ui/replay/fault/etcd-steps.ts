@@ -87,7 +87,7 @@ function blockedFlows(incident: Incident, us: number, t: Translate): readonly Fl
 }
 
 function electionShots(incident: Incident, t: Translate): readonly Shot[] {
-  const { trace, action, fault, link, isRepair } = incident;
+  const { trace, action, link, isRepair } = incident;
   const roles = partsWith(trace, 'etcd')
     .flatMap((member) => trace.phasesOf(member))
     .filter((phase) => phase.chart === 'raft-role' && isWithin(incident, phase))
@@ -104,8 +104,9 @@ function electionShots(incident: Incident, t: Translate): readonly Shot[] {
     end: { afterInUs, text: t('replay.fault.leads', params), evidence: observed(won) },
   };
   const subjects = link ? [[link.a, link.b].toSorted().join('~')] : [];
+  const handover = hopsOf(incident, won.atUs).find(({ verb }) => verb === 'MsgTimeoutNow');
   const elected: Shot = {
-    ...caption('elected', timeout || isRepair ? 'elected' : 'handover', params),
+    ...caption('elected', handover && !timeout && !isRepair ? 'handover' : 'elected', params),
     atUs: won.atUs,
     chapter: 'takeover',
     picture: showForm('raft', '', { keys: ['votes', 'timers'], subjects }),
@@ -123,8 +124,7 @@ function electionShots(incident: Incident, t: Translate): readonly Shot[] {
     } as const;
     return [{ ...caption('timeout', 'timeout'), atUs, chapter: 'detection', picture: plane }, elected];
   }
-  if (!('part' in fault)) return [elected];
-  const handover = hopsOf(incident, won.atUs).find(({ verb }) => verb === 'MsgTimeoutNow');
+  if (handover === undefined) return [elected];
   const flows = hopFlows(handover, { verb: t('replay.fault.transfer.label'), turn: 0 });
   const picture = { open: ['etcd'], flows } as const;
   return [

@@ -25,6 +25,8 @@ const TRAFFIC: readonly Row[] = [
     { stop: ['stopped'], 'rules-work': ['3 Pods', 'would forward'], 'no-rule': ['new Service', 'no rule'] },
   ],
   ['heal', { start: [], resync: ['list', 'write'] }],
+  ['pause kube-proxy/node-1', { pause: [], 'rules-work': [], 'no-rule': [] }],
+  ['heal', { resume: [], follows: [] }],
   [
     'cut kernel/node-1 kernel/node-2',
     {

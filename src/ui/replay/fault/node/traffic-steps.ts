@@ -8,6 +8,7 @@ import { noteOf } from '../opening.ts';
 import { nodeOf } from '../roles.ts';
 import { leaseKeyOf } from '../node-reactions.ts';
 import { podChangesOf } from './changes.ts';
+import { listResponseOf } from './flows.ts';
 import { hasExited, isAggregated, servicesAt, type Site, trialKindOf } from './site.ts';
 import { keysOf, nodeKeyOf, type Prediction, Script, type Stage, type Step } from './stage.ts';
 
@@ -103,7 +104,7 @@ export function rulesSteps(site: Site): readonly Step[] {
     const atUs = Math.min(endUs, action.atUs + RESYNC_IN_US);
     return [
       ...(isRepair ? [] : flows),
-      script.step('resync', ['recovery', atUs], sync, ['resync', 'good'], params),
+      script.step(listResponseOf(site, atUs) ? 'resync' : 'follows', ['recovery', atUs], sync, ['resync', 'good'], params),
     ];
   }
   const [tone, isLocal] = [toneOf(site), link !== undefined && [link.a, link.b].includes(engine)];
