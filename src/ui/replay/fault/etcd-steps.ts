@@ -1,5 +1,6 @@
 /** How etcd and its clients react to a fault: an election, another member, and the majority that still commits. */
 import { counted, type Evidence, observed, observedAll, stateOf } from '../../../protocol/evidence.ts';
+import { ANYONE } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { memberAt, quorumSizeOf } from '../../forms/control-plane/raft/members.ts';
@@ -266,11 +267,15 @@ function committedWriteOf(incident: Incident, sinceUs: number, leader: PartId) {
   return committed.slice(0, 4).find(({ request }) => nodeOf(request.from) === '') ?? committed[0];
 }
 
+/** The fault lies on a link between two followers. */
+const bypassesLeader = ({ link }: Incident, leader: PartId): boolean =>
+  link !== undefined && [link.a, link.b].every((end) => end !== leader && end !== ANYONE);
+
 const statesOf = (members: readonly PartId[], us: number): Evidence =>
   counted(members.map((member) => ({ evidence: stateOf(member, us) })));
 
 function commitShot(incident: Incident, sinceUs: number, t: Translate): Shot {
-  const { trace, link, fault, endUs } = incident;
+  const { trace, fault, endUs } = incident;
   const members = partsWith(trace, 'etcd');
   const leader = leaderAt(incident, sinceUs);
   const params = { all: members.length, needed: quorumSizeOf(members.length) };
@@ -280,7 +285,7 @@ function commitShot(incident: Incident, sinceUs: number, t: Translate): Shot {
     const flows = [...blockedFlows(incident, sinceUs, t), ...voteFlows(incident, sinceUs, t)];
     return { ...shot, ...caption(name, name, params), picture: { open: ['etcd'], flows } };
   }
-  const isIdle = link !== undefined && !incident.isRepair && ![link.a, link.b].includes(leader);
+  const isIdle = !incident.isRepair && bypassesLeader(incident, leader);
   const why = fault.kind === 'clock-skew' ? 'raft-clock' : isIdle ? 'idle-link' : 'quorum';
   const view = { open: ['etcd'], gauge: why === 'raft-clock' ? 'clocks' : undefined } as const;
   const write = committedWriteOf(incident, sinceUs, leader);
@@ -393,10 +398,10 @@ function latencyShots(incident: Incident, leader: PartId, late: PartId | undefin
 
 /** A slow member, or a slow or lossy link between two. */
 function hindranceShots(incident: Incident, t: Translate): readonly Shot[] {
-  const { trace, fault, link } = incident;
+  const { trace, fault } = incident;
   const atUs = afterOf(incident, SECOND_IN_US / 2);
   const leader = leaderAt(incident, atUs);
-  if (leader === undefined || (link && ![link.a, link.b].includes(leader)))
+  if (leader === undefined || bypassesLeader(incident, leader))
     return [commitShot(incident, atUs, t)];
   const late = partsWith(trace, 'etcd').find((one) => isHindered(incident, leader, one));
   const shots = [
@@ -407,10 +412,10 @@ function hindranceShots(incident: Incident, t: Translate): readonly Shot[] {
   return shots.length > 0 ? shots : [commitShot(incident, atUs, t)];
 }
 
-/** The fault lies on members, or on a link between two. */
+/** The fault lies on members, or on a link between a member and another or everyone. */
 export function hitsRaft({ trace, fault, link, parts, endUs }: Incident): boolean {
   const isMember = (part: PartId) => roleOf(part) === 'etcd';
-  const isHit = link ? isMember(link.a) && isMember(link.b) : parts.some(isMember);
+  const isHit = parts.some(isMember) && (!link || parts.every(isMember));
   // If no kube-apiserver is left, nothing writes, and the quorum is beside the point.
   const hasApi = new Health(trace, endUs).outages([]).every(({ need }) => need !== 'api');
   const isServerClock = fault.kind === 'clock-skew' && parts.some((part) => roleOf(part) === 'apiserver');

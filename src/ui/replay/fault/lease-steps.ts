@@ -222,6 +222,8 @@ function wonShots(
 
 function steadyCaption(incident: Incident, part: PartId, leader: PartId, server: PartId, latency: Latency | undefined) {
   const { link, isRepair, fault } = incident;
+  const wasOnlySlow = /^(?:slow|delay|loss)$/.test(fault.kind);
+  if (part !== leader && wasOnlySlow) return caption('standby', 'standby');
   if (isRepair || fault.kind === 'restart' || 'hop' in fault)
     return part === leader ? caption('renews', 'recovered') : caption('returned', 'returned');
   if (part !== leader) return caption('standby', 'standby');

@@ -32,6 +32,8 @@ const STANDARD: readonly Row[] = [
     { crash: ['was leader', 'crashed'], timeout: ['no leader', 'would wait'], quorum: ['new leader'] },
   ],
   ['heal', { rejoined: ['up to date'] }],
+  ['cut etcd-2 *', { quorum: ['2 of 3, needs 2'] }],
+  ['heal', {}],
   [
     'loss kube-scheduler kube-apiserver 50',
     { resent: ['50% lost', 'resend'], 'slow-renewal': ['usual', 'renew'] },
@@ -66,6 +68,8 @@ const HIGHLY_AVAILABLE: readonly Row[] = [
 ];
 
 const ISOLATED: readonly Row[] = [
+  ['slow kube-scheduler/cp-1', {}],
+  ['heal', { standby: ['standby'] }],
   ['isolate kube-scheduler/cp-2', { isolate: ['thinks it leads'], 'lease-won': ['was leader'] }],
 ];
 
