@@ -54,7 +54,8 @@ const HIGHLY_AVAILABLE: readonly Row[] = [
   ['crash kube-scheduler/cp-2', /^crash expiry lease-won failover.end$/, 'not renewed'],
   ['stop kube-apiserver/cp-1', /^stop balanced failover.end$/, 'reconnect', 'Load balancer'],
   ['power-off cp-1', /^power-off .*quorum.* (absorbed|failover|flapped).end$/, 'no power'],
-  ['slow etcd-3', /^slow majority latency slower.end$/, 'Mean time of a write on this path'],
+  // With cp-1 off, a commit has to wait for the slow member.
+  ['slow etcd-3', /^slow latency slower.end$/, 'Mean time of a write on this path'],
 ];
 
 function storyOf({ trace, roster }: StoryHarness, action: NoteEvent, t: Translate) {

@@ -60,11 +60,11 @@ const boundUsOf = ({ trace }: Site, { key, after }: Change<Pod>): number =>
 
 function replacedSteps(site: Site): readonly Step[] {
   const { trace, pods } = site;
-  const [script, { replaced }] = [new Script(site), podChangesOf(site)];
+  const [script, { replaced, deleted }] = [new Script(site), podChangesOf(site)];
   if (replaced.length === 0) return [];
   const atUs = Math.max(...replaced.map((one) => one.atUs));
   const [written, health] = [keysOf(replaced), new Health(trace, atUs)];
-  const isTwice = pods.some(({ key, object }) => !written.includes(key) && health.runs(key, object));
+  const isTwice = deleted.some(({ key, after }) => after && !written.includes(key) && health.runs(key, after));
   // Two old Pods, and one replacement for each.
   const old = pods.slice(0, 2);
   const ownerOf = (pod: KubeObject | undefined) => pod?.metadata.ownerReferences?.[0]?.uid;
