@@ -9,6 +9,7 @@ import { perform } from '../../scene/testing/cases.ts';
 import { AREAS, storyProblems } from '../../scene/testing/story-problems.ts';
 import { isDrawnStep } from '../../story/stage-step.ts';
 import { actionStory } from '../action-story.ts';
+import { podsAt } from './node/site.ts';
 import { faultProblems } from './testing/fault-problems.ts';
 
 await loadCatalog('zh-CN');
@@ -21,39 +22,41 @@ type Row = readonly [line: string, steps: Readonly<Record<string, readonly strin
 const TRAFFIC: readonly Row[] = [
   [
     'stop kube-proxy/node-1',
-    { stop: ['stopped'], 'rules-work': ['3 Pods', 'forward'], 'no-rule': ['new Service', 'no rule'] },
+    { stop: ['stopped'], 'rules-work': ['3 Pods', 'would forward'], 'no-rule': ['new Service', 'no rule'] },
   ],
   ['heal', { start: [], resync: ['list', 'write'] }],
+  ['pause kube-proxy/node-1', { pause: [], 'rules-work': [], 'no-rule': [] }],
+  ['heal', { resume: [], follows: [] }],
   [
     'cut kernel/node-1 kernel/node-2',
     {
       cut: ['cut'],
-      'packet-dropped': ['Pod network', 'dropped', 'arrives'],
+      'packet-dropped': ['Pod network', 'would be dropped', 'would arrive'],
       unnoticed: ['cut', 'heartbeat'],
     },
   ],
-  ['heal', { link: ['restored'], 'packet-arrives': ['arrives'] }],
-  ['pause web', { pause: ['paused'], 'pod-fails': ['timeout', 'request'], unseen: ['running', 'Ready'] }],
-  ['heal', { resume: [], 'pod-answers': ['request'] }],
+  ['heal', { link: ['restored'], 'packet-arrives': ['would arrive'] }],
+  ['pause web', { pause: ['paused'], 'pod-fails': ['would time out', 'would succeed'], unseen: ['running', 'Ready'] }],
+  ['heal', { resume: [], 'pod-answers': ['would succeed'] }],
   [
     'slow coredns',
     {
       slow: ['Response time'],
-      'pod-late': ['lookup', 'answered late', 'lookup 1', 'lookup 2'],
+      'pod-late': ['would succeed', 'would be late'],
       'probe-passes': ['probe', 'passes'],
     },
   ],
   ['heal', { speed: [], 'pod-answers': [] }],
   [
     'isolate kernel/node-2',
-    { 'off-network': ['Pod network'], 'packet-dropped': ['dropped', 'arrives'], unnoticed: [] },
+    { 'off-network': ['Pod network'], 'packet-dropped': ['would be dropped', 'would arrive'], unnoticed: [] },
   ],
   ['heal', { reconnect: [], 'packet-arrives': [] }],
   [
     'crash coredns',
     {
       crash: ['restarts: 0'],
-      'pod-fails': ['lookup', 'refused'],
+      'pod-fails': ['would succeed', 'would be refused'],
       unready: ['crashed', '1 of 2 ready'],
       'pod-restarted': ['restarts: 1'],
     },
@@ -87,6 +90,7 @@ const NODES: readonly Row[] = [
     {
       'disk-full': ['Disk of node-3: 100% used'],
       evicted: ['Evicted'],
+      rejected: ['Evicted', 'bind'],
       pressure: ['Ready', 'DiskPressure: True', 'taint: disk-pressure'],
       replaced: ['new'],
     },
@@ -149,4 +153,21 @@ describe.each([
       ...storyProblems(trace, actionStory(trace, action, zh), zh),
     ]).toEqual([]);
   });
+});
+
+test('replacements that are placed before the taint are not said to avoid it', () => {
+  const harness = openStoryHarness(42, 'standard');
+  perform(harness, 'kubectl create deployment web --image=nginx:1.27 --replicas=1');
+  const { trace } = harness;
+  const [pod] = podsAt(trace, trace.frontierUs).filter(({ key }) => key.startsWith('pods/default/'));
+  const node = pod?.object.spec.nodeName;
+  // The scheduler prefers the nodes that are emptier than this one.
+  const overrides = { spec: { nodeName: node, priorityClassName: 'system-node-critical' } };
+  perform(harness, `kubectl run big -n kube-system --image=nginx:1.27 --overrides='${JSON.stringify(overrides)}'`);
+  const steps = actionStory(trace, perform(harness, `disk-full ${node}`), en);
+  const [replaced, pressure] = ['replaced', 'pressure'].map((name) =>
+    steps.find(({ what }) => what.code === `replay.node.${name}.what`),
+  );
+  expect(replaced?.standUs).toBeLessThan(pressure?.standUs ?? 0);
+  expect(replaced && en.say(replaced.why)).toMatch(/picks a node for it/);
 });

@@ -22,16 +22,18 @@ const STANDARD: readonly Row[] = [
   [
     'loss etcd-1 etcd-2 30',
     {
-      resent: ['lost', 'resend', '3 of 10 lost'],
+      resent: ['lost', 'resend', 'Recent messages on this link:'],
       majority: ['gets it later', '2 of 3, needs 2', 'committed'],
     },
   ],
   ['heal', { quorum: ['3 of 3, needs 2'] }],
   [
     'crash etcd-2',
-    { crash: ['was leader', 'crashed'], timeout: ['no leader', 'write waits'], quorum: ['new leader'] },
+    { crash: ['was leader', 'crashed'], timeout: ['no leader', 'would wait'], quorum: ['new leader'] },
   ],
   ['heal', { rejoined: ['up to date'] }],
+  ['cut etcd-2 *', { quorum: ['2 of 3, needs 2'] }],
+  ['heal', {}],
   [
     'loss kube-scheduler kube-apiserver 50',
     { resent: ['50% lost', 'resend'], 'slow-renewal': ['usual', 'renew'] },
@@ -66,6 +68,8 @@ const HIGHLY_AVAILABLE: readonly Row[] = [
 ];
 
 const ISOLATED: readonly Row[] = [
+  ['slow kube-scheduler/cp-1', {}],
+  ['heal', { standby: ['standby'] }],
   ['isolate kube-scheduler/cp-2', { isolate: ['thinks it leads'], 'lease-won': ['was leader'] }],
 ];
 

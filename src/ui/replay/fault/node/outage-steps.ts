@@ -1,11 +1,14 @@
 /** A node goes out of service: its heartbeats stop, its runtime is down, or its disk is full. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { NODE_MONITOR_GRACE_IN_US } from '../../../../kube/pods/controller-delays.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { Evidence } from '../../../../protocol/evidence.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { Health } from '../health.ts';
-import { leaseKeyOf, limitOf, silenceInUsOf } from '../node-reactions.ts';
+import { type Change, changedOf, leaseKeyOf, limitOf, silenceInUsOf } from '../node-reactions.ts';
 import type { Wait } from '../view.ts';
-import { nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
+import { isTaintedAt, nodeChangesOf, podChangesOf, SETTLE_IN_US } from './changes.ts';
 import type { Site } from './site.ts';
 import { keysOf, nodeKeyOf, Script, type Stage, type Step } from './stage.ts';
 
@@ -13,17 +16,21 @@ import { keysOf, nodeKeyOf, Script, type Stage, type Step } from './stage.ts';
 const SILENCE_IN_US = 20 * SECOND_IN_US;
 /** By then, a kubelet has checked its runtime and sent a heartbeat. */
 const RUNTIME_CHECK_IN_US = 11 * SECOND_IN_US;
+/** A kubelet has reacted to a watch event by then, and no replacement exists yet. */
+const REACTION_IN_US = 2000;
 
-const graceOf = (script: Script, passedInUs = NODE_MONITOR_GRACE_IN_US): Wait => ({
+const graceOf = (script: Script, evidence: Evidence, passedInUs = NODE_MONITOR_GRACE_IN_US): Wait => ({
   label: script.label('grace', { seconds: NODE_MONITOR_GRACE_IN_US / SECOND_IN_US }),
   inUs: NODE_MONITOR_GRACE_IN_US,
   result: 'NotReady',
   passedInUs,
+  evidence,
 });
 
 export function unknownStep(site: Site, atUs: number, name: 'unknown' | 'unknown-clock'): Step {
   const [script, seconds] = [new Script(site), NODE_MONITOR_GRACE_IN_US / SECOND_IN_US];
   const written = [nodeKeyOf(site.node), ...keysOf(site.pods)];
+  const evidence = limitOf(site, 'heartbeat', atUs)?.evidence ?? evidenceAt(site.trace, nodeKeyOf(site.node), atUs);
   return script.step(
     name,
     ['detection', atUs + SETTLE_IN_US],
@@ -35,7 +42,8 @@ export function unknownStep(site: Site, atUs: number, name: 'unknown' | 'unknown
       records: [leaseKeyOf(site.node), ...written],
       written,
       controller: { name: script.label('node-controller'), detail: script.label(name) },
-      wait: graceOf(script),
+      wait: graceOf(script, evidence),
+      evidence: [evidence],
       ...(name === 'unknown' && silenceOf(site, atUs)),
     },
     ['not-ready', 'warning'],
@@ -43,13 +51,20 @@ export function unknownStep(site: Site, atUs: number, name: 'unknown' | 'unknown
   );
 }
 
-function replacedSteps(site: Site, taintedUs = 0): readonly Step[] {
+/** When the scheduler gave a Pod its node. */
+const boundUsOf = ({ trace }: Site, { key, after }: Change<Pod>): number =>
+  trace.objectHistory(key).find(({ object }) => {
+    const pod = (object ?? undefined) as Pod | undefined;
+    return pod?.metadata.uid === after?.metadata.uid && pod?.spec.nodeName !== undefined;
+  })?.atUs ?? 0;
+
+function replacedSteps(site: Site): readonly Step[] {
   const { trace, pods } = site;
-  const [script, { replaced }] = [new Script(site), podChangesOf(site)];
+  const [script, { replaced, deleted }] = [new Script(site), podChangesOf(site)];
   if (replaced.length === 0) return [];
-  const atUs = Math.max(taintedUs, ...replaced.map((one) => one.atUs));
+  const atUs = Math.max(...replaced.map((one) => one.atUs));
   const [written, health] = [keysOf(replaced), new Health(trace, atUs)];
-  const isTwice = pods.some(({ key, object }) => health.runs(key, object));
+  const isTwice = deleted.some(({ key, after }) => after && !written.includes(key) && health.runs(key, after));
   // Two old Pods, and one replacement for each.
   const old = pods.slice(0, 2);
   const ownerOf = (pod: KubeObject | undefined) => pod?.metadata.ownerReferences?.[0]?.uid;
@@ -60,7 +75,8 @@ function replacedSteps(site: Site, taintedUs = 0): readonly Step[] {
     );
     if (next) successors.add(next.key);
   }
-  const shown = [...keysOf(old), ...(successors.size > 0 ? successors : written.slice(0, 2))];
+  const shown = [...new Set([...keysOf(old), ...(successors.size > 0 ? successors : written.slice(0, 2))])];
+  const isAvoided = replaced.every((change) => isTaintedAt(site, boundUsOf(site, change)));
   const kind = replaced[0]?.after?.metadata.ownerReferences?.[0]?.kind ?? '';
   const stage = {
     calls: [
@@ -69,28 +85,33 @@ function replacedSteps(site: Site, taintedUs = 0): readonly Step[] {
       script.call('apiserver', 'peers', 'watch'),
     ],
     records: [nodeKeyOf(site.node), ...shown],
-    morePods: pods.length + written.length - shown.length,
+    morePods: [...new Set([...keysOf(pods), ...written])].filter((key) => !shown.includes(key)),
+    evidence: [changedOf(replaced)],
     written,
     controller: {
       name: script.label('owner', { kind }),
       note: script.note('replaces', 'plain', { n: written.length }),
     },
-    scheduler: script.note('avoids', 'warning'),
+    ...(isAvoided && { scheduler: script.note('avoids', 'warning') }),
   };
   const name = isTwice ? 'twice' : 'replaced';
-  return [script.step(name, ['takeover', atUs], stage, [name, 'warning'], { n: written.length })];
+  const params = { n: written.length, isAvoided: Number(isAvoided) };
+  return [script.step(name, ['takeover', atUs], stage, [name, 'warning'], params)];
 }
 
 function evictionSteps(site: Site): readonly Step[] {
   const { trace, agent, pods } = site;
   const [script, { deleted }] = [new Script(site), podChangesOf(site)];
-  const atUs = deleted.at(-1)?.atUs;
-  const seconds = atUs && limitOf(site, 'toleration', atUs);
-  if (atUs === undefined || seconds === undefined) return [];
+  const deletedUs = deleted.at(-1)?.atUs ?? 0;
+  const limit = limitOf(site, 'toleration', deletedUs);
+  if (limit === undefined) return [];
+  const { seconds, evidence } = limit;
+  const atUs = deletedUs + REACTION_IN_US;
   const wait = {
     label: script.label('toleration', { seconds }),
     inUs: seconds * SECOND_IN_US,
     result: script.label('eviction'),
+    evidence,
   };
   const hears = new Health(trace, atUs).reaches(agent);
   const stage = {
@@ -101,6 +122,7 @@ function evictionSteps(site: Site): readonly Step[] {
     ],
     records: [nodeKeyOf(site.node), ...keysOf(pods)],
     written: keysOf(deleted),
+    evidence: [changedOf(deleted)],
     controller: { name: script.label('evictor'), detail: script.label('expired') },
     wait,
   };
@@ -116,7 +138,7 @@ export function silenceOf(site: Site, atUs: number): Pick<Stage, 'controller' | 
   const script = new Script(site);
   return {
     controller: { name: script.label('node-controller'), detail: script.label('since-heartbeat') },
-    wait: graceOf(script, silenceInUsOf(site, site.node, atUs)),
+    wait: graceOf(script, evidenceAt(site.trace, leaseKeyOf(site.node), atUs), silenceInUsOf(site, site.node, atUs)),
   };
 }
 
@@ -175,7 +197,29 @@ export function runtimeSteps(site: Site): readonly Step[] {
   ];
 }
 
-/** Until the taint is set, the kubelet may reject replacements. That race is left out. */
+/** Until the taint is set, the scheduler may assign Pods to the node, and the kubelet rejects them. */
+function rejectionSteps(site: Site, taintedUs = Number.POSITIVE_INFINITY): readonly Step[] {
+  const script = new Script(site);
+  const rejected = podChangesOf(site).rejected.filter(({ atUs }) => atUs < taintedUs);
+  const last = rejected.at(-1);
+  if (last === undefined) return [];
+  const written = keysOf(rejected.slice(-2));
+  const evidence = changedOf(rejected);
+  const stage = {
+    calls: [
+      script.call('scheduler', 'apiserver', 'bind'),
+      script.call('agent', 'apiserver', 'status'),
+    ],
+    records: [nodeKeyOf(site.node), ...written],
+    morePods: keysOf(rejected).filter((key) => !written.includes(key)),
+    written,
+    evidence: [evidence],
+    finding: script.note('low-disk', 'warning'),
+  };
+  const params = { n: evidence.of.length };
+  return [script.step('rejected', ['impact', last.atUs], stage, ['pressure', 'warning'], params)];
+}
+
 export function diskSteps(site: Site): readonly Step[] {
   const [script, { pressure }, { evicted }] = [new Script(site), nodeChangesOf(site), podChangesOf(site)];
   const [own, evictedUs, taintedUs] = [
@@ -189,6 +233,7 @@ export function diskSteps(site: Site): readonly Step[] {
     ...common,
     calls: [script.call('agent', 'engine', 'stop'), script.call('engine', 'pods', 'kill'), report],
     written: keysOf(evicted),
+    evidence: [changedOf(evicted)],
   };
   const taint = {
     ...common,
@@ -200,7 +245,8 @@ export function diskSteps(site: Site): readonly Step[] {
   const params = { n: eviction.written.length, isEarly: Number((evictedUs ?? 0) < (pressure ?? site.endUs)) };
   return [
     ...(evictedUs ? [script.step('evicted', ['impact', evictedUs], eviction, verdict, params)] : []),
+    ...rejectionSteps(site, taintedUs),
     ...(taintedUs ? [script.step('pressure', ['detection', taintedUs], taint, verdict)] : []),
-    ...replacedSteps(site, taintedUs),
+    ...replacedSteps(site),
   ].toSorted((a, b) => a.atUs - b.atUs);
 }
