@@ -28,7 +28,7 @@ const focusedItem = (page: Page) =>
 
 test('the first Pod’s messages move, and the keyboard and the mouse reach them', async ({ stage: page }) => {
   const messages = page.getByRole('group', { name: 'Messages in flight' });
-  const inspector = page.getByRole('complementary', { name: 'Inspector' });
+  const inspector = page.getByRole('complementary', { name: 'Evidence' });
 
   await test.step('Tab reaches the start button, and the first request moves', async () => {
     await page.getByRole('link', { name: 'Skip to the scene' }).focus();
@@ -61,7 +61,7 @@ test('the first Pod’s messages move, and the keyboard and the mouse reach them
       await page.keyboard.press('ArrowLeft');
     expect(await focusedItem(page)).toMatch(/^hop:\d+$/);
     await page.keyboard.press('Enter');
-    await expect(inspector).toContainText('/api/v1/namespaces/default/pods?fieldManager=kubectl-run');
+    await expect(inspector).toContainText('POST …/pods');
     await page.keyboard.press('Escape');
     await page.keyboard.press('Escape');
     await expect(inspector).toHaveCount(0);

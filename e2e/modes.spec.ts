@@ -6,18 +6,9 @@ import { runInTerminal, terminalOf } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { advanceBy } from './support/time.ts';
 
-/** The width of the terminal's screen in characters of its own font. */
-const columnsOf = (page: Page): Promise<number> =>
-  page.locator('[data-session="t1"] .xterm-screen').evaluate((screen) => {
-    const context = new OffscreenCanvas(1, 1).getContext('2d');
-    if (context === null) return 0;
-    context.font = getComputedStyle(screen.querySelector('.xterm-rows') ?? screen).font;
-    return Math.round(screen.clientWidth / context.measureText('x').width);
-  });
-
 const VISIBLE_CONTROLS = 'button, input, select, textarea, [role="slider"], [role="separator"]';
 
-const inspectorOf = (page: Page) => page.getByRole('complementary', { name: 'Inspector' });
+const inspectorOf = (page: Page) => page.getByRole('complementary', { name: 'Evidence' });
 
 async function expectRoomyLayout(page: Page): Promise<void> {
   await expect(page.getByRole('application', { name: 'Cluster' })).toHaveAttribute(
@@ -40,9 +31,11 @@ async function expectRoomyLayout(page: Page): Promise<void> {
   await expect(page.locator('[data-submit-bar] button')).toHaveCount(4);
 
   await page.getByRole('button', { name: 'etcd', exact: true }).click();
-  await expect(inspectorOf(page)).toHaveAttribute('data-side', 'right');
+  await expect(inspectorOf(page).getByRole('heading', { name: /^etcd/ })).toBeVisible();
   await settle(page);
-  expect(await columnsOf(page)).toBeGreaterThanOrEqual(80);
+  const scene = await page.locator('#map').boundingBox();
+  const panel = await inspectorOf(page).boundingBox();
+  expect((scene?.x ?? 0) + (scene?.width ?? 0)).toBeLessThanOrEqual((panel?.x ?? 0) + 1);
   await expectAccessible(page, 'the Playground with the inspector');
   await page.evaluate(() => window.__orrery.select(null));
   await expect(inspectorOf(page)).toBeHidden();

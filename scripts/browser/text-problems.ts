@@ -25,7 +25,7 @@ function readVisibleTexts(page: Page): Promise<readonly VisibleText[]> {
   return page.evaluate((tolerance) => {
     const IGNORED = '.unseen, script, style, title, option, .xterm-accessibility, .xterm-helpers';
     const POPUPS =
-      'dialog, [data-inspector-sheet], [role=dialog], [role=menu], [role=tooltip], [role=listbox], [data-evidence], [data-inside-panel], [data-view-switch][data-compact=true]';
+      'dialog, [role=dialog], [role=menu], [role=tooltip], [role=listbox], [data-evidence], [data-inside-panel], [data-view-switch][data-compact=true]';
     const layers: Element[] = [];
 
     const layerOf = (element: Element): number => {

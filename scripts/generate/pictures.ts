@@ -205,7 +205,7 @@ const SHOTS: readonly Shot[] = [
   {
     name: 'small-1024',
     moment: STORED,
-    view: { bottomTab: 'inspector' },
+    view: {},
     size: { width: 1024, height: 768 },
   },
 ];

@@ -1,4 +1,5 @@
 import { Zap, Eraser } from 'lucide-react';
+import { faultTargetOf } from '../ui/session/citation.ts';
 import { Button } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { Slot } from '../ui/kit/slot.tsx';
@@ -29,7 +30,7 @@ export function CanvasTools() {
           aria-haspopup="dialog"
           onClick={({ currentTarget }) => {
             const { left, bottom } = currentTarget.getBoundingClientRect();
-            session.openFaultMenu(session.state.selection ?? ANY_TARGET, left, bottom + 4);
+            session.openFaultMenu(faultTargetOf(session.state) ?? ANY_TARGET, left, bottom + 4);
           }}
         >
           {t('shell.addFault')}

@@ -1,4 +1,6 @@
 /** Decides what a place with a cluster shows, for its depth and view. */
+import { isComponent } from '../ui/session/inspection.ts';
+import { clickedCitationOf } from '../ui/session/citation.ts';
 import { isArchitectureAlone, tourOf, viewOf } from '../ui/session/canvas.ts';
 import { arePanelsOpen, usesDrawer, showsPrompt } from '../ui/session/open-terminal.ts';
 import { isPlaceReady } from '../ui/session/place.ts';
@@ -22,16 +24,15 @@ export interface PageLayout {
   /** One line of the terminal, between the canvas and the player. */
   readonly hasPrompt: boolean;
   readonly isDrawer: boolean;
-  /** The panels are a column to the left of the canvas, and the inspector is a sheet over the canvas. */
+  /** The panels are a column to the left of the canvas. */
   readonly isBeside: boolean;
   /** The lesson editor takes the right of the window, and only the canvas is beside it. */
   readonly isDocked?: true;
-  /** What is to the right of the canvas, at full height. */
+  /** The Evidence panel. In a close-up, only a selection that was made there opens it. */
   readonly side: 'inspector' | 'xray-inspector' | null;
 }
 
 export interface LayoutInput {
-  /** In a narrow window the inspector is a tab. */
   readonly isNarrow: boolean;
   /** On a phone, Learn has no room for the transport beside its caption. */
   readonly isPhone: boolean;
@@ -72,7 +73,7 @@ function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
   const isWire = isAtTraceDepth(state) && !isDrawer && !isBeside;
   const hasCaption = !isComparison && needsCaption(state, isWire);
   const isStory = isPresentation || (hasStoryLayout && isStoryShown(state));
-  const side = isPresentation || isComparison ? null : sideOf(state, input);
+  const side = isComparison ? null : sideOf(state, input);
   const caption = hasCaption ? captionOf(state, isStory && !isOpen) : null;
   return {
     isPresentation,
@@ -137,9 +138,19 @@ function captionOf(state: SessionState, isLarge: boolean): CaptionLook | null {
   return state.pace === 'live' && state.canvas.kind !== 'decision' ? null : 'slim';
 }
 
+/** Whether the selection is one for the Evidence panel. Where it is not, a component gets a bar over the canvas. */
+export function isForPanel(state: SessionState, isNarrow: boolean): boolean {
+  const { selection } = state;
+  if (state.compare !== null || state.overlay === 'lesson-maker') return false;
+  if (clickedCitationOf(selection) !== undefined) return true;
+  // The map describes a card in place.
+  if (isArchitectureAlone(state)) return false;
+  if (!isComponent(selection) || selection?.from !== undefined) return true;
+  if (isPresentationLayout(state)) return false;
+  return !isNarrow || !usesDrawer(state) || viewOf(state) === 'objects' || state.canvas.kind === 'inside';
+}
+
 function sideOf(state: SessionState, { isNarrow, hasSelection }: LayoutInput): PageLayout['side'] {
-  if (state.canvas.kind === 'decision' || isArchitectureAlone(state)) return null;
-  if (state.canvas.kind === 'inside') return 'xray-inspector';
-  if (!usesDrawer(state)) return hasSelection && !isNarrow ? 'inspector' : null;
-  return hasSelection && (viewOf(state) === 'objects' || !isNarrow) ? 'inspector' : null;
+  if (state.canvas.kind === 'decision' || state.canvas.kind === 'inside') return 'xray-inspector';
+  return hasSelection && isForPanel(state, isNarrow) ? 'inspector' : null;
 }

@@ -1,7 +1,7 @@
 /** Sizes of the panels, which are beside or below the canvas. */
 import type { BottomTab } from '../ui/session/state.ts';
 
-/** Below this window width the panels are a sheet, and the inspector is its first tab. */
+/** Below this window width the panels are a sheet. */
 export const NARROW_BELOW_IN_PX = 1200;
 export const PANEL_SIZE_MIN_IN_PX = { height: 96, width: 360 } as const;
 /** 80 columns, the padding and the scrollbar. */
@@ -27,13 +27,7 @@ export interface PanelContext {
 }
 
 /** These are useful with a few rows. An editor or a chart is not. */
-const LIST_TABS: ReadonlySet<BottomTab> = new Set([
-  'terminal',
-  'terminal-2',
-  'events',
-  'resources',
-  'inspector',
-]);
+const LIST_TABS: ReadonlySet<BottomTab> = new Set(['terminal', 'terminal-2', 'events', 'resources']);
 
 /** The height of the panels until the user resizes them. It leaves the map enough height to be legible. */
 export function defaultPanelHeight(windowHeightInPx: number, context: PanelContext): number {

@@ -25,7 +25,7 @@ import css from './panels.module.css';
 import { type PanelSize, ResizeHandle } from './resize-handle.tsx';
 import { useIsNarrow, useWindowHeight, useWindowWidth } from './use-page-layout.ts';
 import { usePanelSize } from './use-panel-size.ts';
-import { useFaultsPane, useInspectorTab, useOptionalTabs, useTraceTab } from './use-panel-tabs.ts';
+import { useFaultsPane, useOptionalTabs, useTraceTab } from './use-panel-tabs.ts';
 
 const PreviewOverlay = lazy(async () => ({
   default: (await import('../ui/panels/terminal/prompt/preview.tsx')).PreviewOverlay,
@@ -39,18 +39,15 @@ export function Panels({ layout }: { readonly layout: PageLayout }) {
   const isNarrow = useIsNarrow();
   const { isBeside, isWire, isDrawer } = layout;
   const isOpen = layout.panels === 'open';
-  const hasInspectorTab = isNarrow && !isDrawer;
   const tab = useSessionState((state) => state.bottomTab);
   const hasGestures = useSessionState((state) => permits(state, 'gestures') || state.presenting !== null);
   const size = useSizeOf(layout, tab);
   const [isMaximized, setMaximized] = useMaximized(isOpen, tab);
-  const isInspecting = useSessionState((state) => state.selection !== null || tab === 'inspector');
   const offer = {
-    permanent: [...(hasInspectorTab && isInspecting ? ['inspector'] : []), ...PERMANENT_TABS],
+    permanent: PERMANENT_TABS,
     optional: useOptionalTabs(),
   };
   useTraceTab(useSessionState((state) => (isBeside ? state.depth === 3 : isWire && permits(state, 'story'))));
-  useInspectorTab(hasInspectorTab);
   useFaultsPane();
   const section = useScrollToOpened(isOpen, isDrawer);
   // The hooks above also run while the panels are folded, because they may unfold them.

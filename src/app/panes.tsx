@@ -8,9 +8,6 @@ import css from './shell.module.css';
 import { type AddonPanel, addonPanels } from '../ui/widgets/addon-registry.ts';
 
 // Each is a separate chunk: xterm and CodeMirror are large, and the first render needs none of them.
-const Inspector = lazy(async () => ({
-  default: (await import('../ui/panels/inspector/inspector.tsx')).Inspector,
-}));
 const terminalOf = (id: string) =>
   lazyView(async () => {
     // xterm measures its font once, when it opens, and nothing else on the page may have loaded that font yet.
@@ -46,7 +43,6 @@ const FaultTray = lazy(async () => ({
 }));
 
 const BUILT_IN = {
-  inspector: Inspector,
   terminal: terminalOf('t1'),
   'terminal-2': terminalOf('t2'),
   manifest: ManifestEditor,

@@ -1,7 +1,6 @@
 import {
   lazy,
   type MouseEvent,
-  type ReactNode,
   Suspense,
   useEffect,
   useLayoutEffect,
@@ -11,6 +10,7 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 
+import { EvidencePanelState } from '../ui/canvas/evidence/panel-link.ts';
 import { BesideTerminal } from '../ui/kit/beside-terminal.ts';
 import { focusMain } from '../ui/kit/focus-region.ts';
 import { TextProvider, useText } from '../ui/kit/i18n.ts';
@@ -32,14 +32,13 @@ import { GlossaryTooltip } from '../ui/widgets/glossary/glossary-tooltip.tsx';
 import { Banners } from './banners.tsx';
 import { connectEngine } from './connect.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
+import { EvidencePanel } from './evidence-panel.tsx';
 import { FaultMenuLayer } from './fault-menu-layer.tsx';
 import { FirstPage } from './first-page/first-page.tsx';
 import { firstPageStore } from './first-page/follow-first-page.ts';
 import { releaseAfterPaint } from './first-paint.ts';
-import { InspectorSheet } from './inspector-sheet.tsx';
-import type { PageLayout } from './page-layout.ts';
+import { isForPanel, type PageLayout } from './page-layout.ts';
 import { Panels } from './panels.tsx';
-import { Pane } from './panes.tsx';
 import { viewOfPlace } from './places/places.ts';
 import { usePlaceEffects } from './places/use-place-effects.ts';
 import { PlaygroundStorageNotice } from './playground-storage-notice.tsx';
@@ -169,41 +168,28 @@ function PlainPlace({ firstPage }: { readonly firstPage: Session | null }) {
   return <ErrorBoundary>{View && <View />}</ErrorBoundary>;
 }
 
-/** An inside view gives the inspector a column, unless the terminal has taken the width. */
-const hasSheet = ({ isBeside, panels }: PageLayout): boolean => isBeside && panels === 'open';
-
 function OwnCluster({ layout }: { readonly layout: PageLayout }) {
   const isNarrow = useIsNarrow();
-  // In a narrow window, the inspector is one of the panels.
-  const hasSelection = useHasSelection();
   const isReplaying = useSessionState((state) => state.replay !== null);
-  const { isPresentation, isWire, isBeside, caption, panels, side, hasBandCallout } = layout;
+  const { isPresentation, isWire, isBeside, caption, panels, hasBandCallout } = layout;
   return (
-    <>
-      <div
-        className={isWire ? `${css.left} ${css.wire}` : css.left}
-        data-beside={isBeside}
-        data-replay={isReplaying && !(isNarrow && hasSelection)}
-      >
-        <Picture layout={layout} />
-        {layout.hasPrompt && <Prompt />}
-        {isPresentation && (
-          <Suspense fallback={null}>
-            <Presenter connect={connectEngine} hasCallout={hasBandCallout} />
-          </Suspense>
-        )}
-        {(caption !== null || layout.hasTransport) && (
-          <SessionPlayer look={caption} hasTransport={layout.hasTransport} hasCallout={hasBandCallout} />
-        )}
-        {(panels !== null || layout.hasPrompt) && <Panels key={`${isWire} ${isNarrow}`} layout={layout} />}
-      </div>
-      {side === 'inspector' && !isBeside && <InspectorPane />}
-      {side === 'xray-inspector' && !hasSheet(layout) && (
-        <SelectedInside>
-          <InspectorPane />
-        </SelectedInside>
+    <div
+      className={isWire ? `${css.left} ${css.wire}` : css.left}
+      data-beside={isBeside}
+      data-replay={isReplaying}
+    >
+      <Picture layout={layout} />
+      {layout.hasPrompt && <Prompt />}
+      {isPresentation && (
+        <Suspense fallback={null}>
+          <Presenter connect={connectEngine} hasCallout={hasBandCallout} />
+        </Suspense>
       )}
-    </>
+      {(caption !== null || layout.hasTransport) && (
+        <SessionPlayer look={caption} hasTransport={layout.hasTransport} hasCallout={hasBandCallout} />
+      )}
+      {(panels !== null || layout.hasPrompt) && <Panels key={`${isWire} ${isNarrow}`} layout={layout} />}
+    </div>
   );
 }
 
@@ -232,21 +218,19 @@ function Prompt() {
 
 /** The canvas, with a lesson's card unless it has a place elsewhere, and the request list at Wire depth. */
 function CanvasRow({ layout }: { readonly layout: PageLayout }) {
-  const { isWire, isBeside, side, hasBandCallout } = layout;
+  const { isWire, isBeside, hasBandCallout } = layout;
+  const isPanelOpen = useIsPanelOpen(layout);
   return (
     <BesideTerminal value={isBeside}>
       <div className={css.stage}>
         <div className={css.mapAndPlate}>
-          <Stage />
+          <EvidencePanelState value={layout.isDocked ? 'none' : isPanelOpen ? 'open' : 'closed'}>
+            <Stage />
+          </EvidencePanelState>
           {!hasBandCallout && <Slot name="plate" className={css.plate} />}
         </div>
         {isWire && <Requests />}
-        {isBeside && side === 'inspector' && <InspectorSheet />}
-        {side === 'xray-inspector' && hasSheet(layout) && (
-          <SelectedInside>
-            <InspectorSheet side="right" />
-          </SelectedInside>
-        )}
+        {isPanelOpen && <EvidencePanel />}
       </div>
     </BesideTerminal>
   );
@@ -266,20 +250,15 @@ function Comparison() {
   );
 }
 
-/** In an inside view, only a selection made there opens the inspector. */
-function SelectedInside({ children }: { readonly children: ReactNode }) {
-  const selection = useSessionState((state) => state.selection);
-  const [before] = useState(selection);
-  return selection === null || selection === before ? null : children;
-}
-
-function InspectorPane() {
-  const t = useText();
-  return (
-    <aside className={css.inspector} aria-label={t('shell.inspector')}>
-      <Pane tab="inspector" />
-    </aside>
-  );
+/** In an inside view or a Pod's path, only a selection that was made there opens the Evidence panel. */
+function useIsPanelOpen({ side }: PageLayout): boolean {
+  const isNarrow = useIsNarrow();
+  const hasSelection = useHasSelection();
+  const selection = useSessionState((state) => (isForPanel(state, isNarrow) ? state.selection : null));
+  const [entered, setEntered] = useState({ side, selection });
+  if (entered.side !== side) setEntered({ side, selection });
+  if (side !== 'xray-inspector') return side === 'inspector';
+  return hasSelection && selection !== null && entered.side === side && selection !== entered.selection;
 }
 
 function Requests() {

@@ -34,7 +34,8 @@ import { useIsPodSceneSettled } from './load-pod-scene.ts';
 import { ReplayedCommand } from './replay-bar.tsx';
 import { RestoreCover } from './restore-cover.tsx';
 import css from './stage.module.css';
-import { useWindowWidth } from './use-page-layout.ts';
+import { isForPanel } from './page-layout.ts';
+import { useIsNarrow, useWindowWidth } from './use-page-layout.ts';
 import { ViewSwitch } from './view-switch.tsx';
 
 const LessonPreloader = lazy(async () => ({
@@ -199,8 +200,9 @@ function InsideView({ part }: { readonly part: string }) {
 /** Whether the world has Prometheus or the logging stack. */
 const hasObservability = ({ world }: SessionState): boolean => /\+(?:prometheus|logs)\b/.test(world);
 
-/** A presented lesson has its own use for a click on a card. */
-const offersSelectionBar = (state: SessionState): boolean =>
+/** The Evidence panel has these buttons itself. A presented lesson has its own use for a click on a card. */
+const offersSelectionBar = (state: SessionState, isNarrow: boolean): boolean =>
+  !isForPanel(state, isNarrow) &&
   permits(state, 'faults') &&
   isInspecting(state) &&
   !isOpenOnCanvas(state, 'inside') &&
@@ -222,7 +224,8 @@ function ClusterView() {
   const hasCorner = useSessionState((state) => !isCovered(state) && !hasForm);
   const isObservable = useSessionState(hasObservability);
   const isBeside = useIsBesideTerminal();
-  const hasSelectionBar = useSessionState(offersSelectionBar) && !isBeside;
+  const isNarrow = useIsNarrow();
+  const hasSelectionBar = useSessionState((state) => offersSelectionBar(state, isNarrow));
   const isFree = useSessionState((state) => state.place.kind !== 'lesson' && state.replay === null);
   const canSendTraffic = usePermits('anyAction') && isFree;
   const hasAllViews = usePermits('allViews');

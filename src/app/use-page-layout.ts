@@ -36,15 +36,18 @@ export function usePageLayout(): PageLayout {
   return useSessionState(useShallow((state) => pageLayoutOf(state, input)));
 }
 
-/** The inspector opens after this delay, so that the map does not move during a double click. */
+/** For a card, the Evidence panel opens after this delay, so that the picture does not move during a double click. */
 const DOUBLE_CLICK_IN_MS = 300;
 
 export function useHasSelection(): boolean {
   const selected = useSessionState(isInspecting);
+  const isCard = useSessionState(
+    ({ selection }) => !['hop', 'event', 'evidence'].includes(selection?.kind ?? ''),
+  );
   const [settled, setSettled] = useState(selected);
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(selected), selected ? DOUBLE_CLICK_IN_MS : 0);
+    const timer = setTimeout(() => setSettled(selected), selected && isCard ? DOUBLE_CLICK_IN_MS : 0);
     return () => clearTimeout(timer);
-  }, [selected]);
-  return selected && settled;
+  }, [selected, isCard]);
+  return selected && (settled || !isCard);
 }

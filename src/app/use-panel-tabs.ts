@@ -1,6 +1,5 @@
 /** Which tabs the panels offer, and which ones are in front. */
 import { useEffect } from 'react';
-import { isInspecting } from '../ui/session/close-card.ts';
 import { useAtPlayhead, useFaults, useSession, useSessionState } from '../ui/session/hooks.ts';
 import { openPanel } from '../ui/session/open-terminal.ts';
 import { type BottomTab, isClusterPending } from '../ui/session/state.ts';
@@ -82,22 +81,4 @@ export function useTraceTab(isWanted: boolean): void {
       if (session.state.bottomTab === 'trace') session.set({ bottomTab: 'terminal' });
     };
   }, [isWanted, session]);
-}
-
-/** Where the inspector is a tab, it is in front while something is selected. */
-export function useInspectorTab(isTab: boolean): void {
-  const session = useSession();
-  const selected = useSessionState(isInspecting);
-  useEffect(() => {
-    if (!isTab || !selected) return;
-    const { bottomTab, isTerminalFolded } = session.state;
-    openPanel(session, 'inspector');
-    return () => {
-      if (session.state.bottomTab === 'inspector')
-        session.set({
-          bottomTab: bottomTab === 'inspector' ? 'terminal' : bottomTab,
-          ...(isTerminalFolded && { isTerminalFolded }),
-        });
-    };
-  }, [isTab, selected, session]);
 }

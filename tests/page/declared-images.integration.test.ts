@@ -41,6 +41,7 @@ test('the scene marks a stand-in, and Details says how to declare its image', as
   await advanceBy(page, 15_000_000);
   await expect(page.getByRole('button', { name: /^Pod web, Running$/ })).toBeVisible();
   await inspectOnScene(page, page.getByRole('button', { name: /^Pod own, Running · stand-in$/ }));
+  await inspectorOf(page).getByRole('tab', { name: 'Details' }).click();
   await expect(inspectorOf(page)).toContainText('container own runs a stand-in');
 });
 

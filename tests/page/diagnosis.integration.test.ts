@@ -7,7 +7,7 @@ import { podsTable, showPods } from './support/pods.ts';
 import { runInTerminal } from './support/terminal.ts';
 import { advanceBy, goToInstant, nowUs, runAndAdvance } from './support/time.ts';
 
-const inspectorOf = (page: TestPage) => page.getByRole('complementary', { name: 'Inspector' });
+const inspectorOf = (page: TestPage) => page.getByRole('complementary', { name: 'Evidence' });
 
 async function openWithDeployment(): Promise<TestPage> {
   const page = await openPage('/?mode=playground');
@@ -81,6 +81,7 @@ test('the Details tab scales a Deployment, and counts both clicks of a double cl
   await openTab(page, 'Resources');
   await page.getByRole('region', { name: 'Deployment objects' }).getByRole('button', { name: 'web' }).click();
   const inspector = inspectorOf(page);
+  await inspector.getByRole('tab', { name: 'Details' }).click();
   await expect(inspector).toContainText('Related objects');
   await page.getByRole('switch', { name: 'Slow motion' }).press('Enter');
   await inspector.getByRole('button', { name: 'Actions' }).click();

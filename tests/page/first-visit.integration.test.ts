@@ -14,7 +14,7 @@ const nextOf = (page: TestPage) => captionOf(page).getByRole('button', { name: '
 test('Next alone leads to Running', async () => {
   const page = await openInSlowMotion(1, LAPTOP);
   const [caption, next] = [captionOf(page), nextOf(page)];
-  await expect(page.getByRole('complementary', { name: 'Inspector' })).toHaveCount(0);
+  await expect(page.getByRole('complementary', { name: 'Evidence' })).toHaveCount(0);
 
   await page.finish(page.session.runFirstPod());
   await expect(next).toBeVisible();

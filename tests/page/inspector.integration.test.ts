@@ -7,24 +7,22 @@ import { openInSlowMotion } from './support/slow-motion.ts';
 import { advanceBy, expectOneInstant, goToEvent, goToInstant, runAndAdvance } from './support/time.ts';
 
 /** A text code without a translation is shown as it is. */
-const TEXT_CODE = /(?:inspector|canvas|terms|captions)\.[a-z]+[.\w-]*/;
+const TEXT_CODE = /(?:inspector|evidence|canvas|terms|captions)\.[a-z]+[.\w-]*/;
 
 test('a request shows what was sent and stored, and leads back to the user’s action', async () => {
   const page = await openWithFirstPod();
   await selectPost(page);
   const inspector = inspectorOf(page);
-  await expect(inspector).toContainText('/api/v1/namespaces/default/pods?fieldManager=kubectl-run');
   await expect(inspector).toContainText('In flight');
+  await inspector.getByRole('button', { name: 'Raw request and response' }).click();
+  await expect(inspector).toContainText('/api/v1/namespaces/default/pods?fieldManager=kubectl-run');
   const body = inspector.getByRole('radiogroup', { name: 'Body' });
-  await body.getByRole('radio', { name: 'Sent' }).click();
-  await expect(inspector).toContainText('nginx:1.27');
-  await expect(inspector).not.toContainText('kube-api-access-');
-  await body.getByRole('radio', { name: 'Stored' }).click();
-  await expect(inspector).toContainText('uid');
+  await expect(inspector).toContainText(/nginx:1\.27.*201 Created.*uid/s);
   await body.getByRole('radio', { name: /^Diff \+\d+/ }).click();
   const diff = inspector.getByRole('group', { name: 'What differs' });
   await expect(diff).toContainText('+');
   await expect(diff).toContainText('kube-api-access-');
+  await inspector.getByRole('tab', { name: 'Trace' }).click();
   await expect(inspector).toContainText(RUN_WEB);
   await expect(inspector.getByRole('heading', { name: 'Effects' })).toBeVisible();
   await inspector.getByRole('button', { name: 'Go to your action' }).click();
@@ -38,8 +36,8 @@ test('every type of message is explained, with its cause, in both languages', as
   const types = new Map(session.trace.hops.map((hop) => [`${hop.wire} ${hop.verb} ${hop.role}`, hop.id]));
   expect(types.size).toBeGreaterThan(30);
   for (const [locale, causedBy] of [
-    ['en', 'Caused by'],
-    ['zh-CN', '起因'],
+    ['en', 'Why'],
+    ['zh-CN', '原因'],
   ] as const) {
     session.set({ locale });
     for (const [type, id] of types) {
@@ -89,10 +87,11 @@ test('a Pod and its row highlight each other, and its logs can be searched', asy
   await expect(pod).toHaveAttribute('data-lit');
 
   const inspector = inspectorOf(page);
-  await captionOf(page).locator('[title="Show in the inspector"]').click();
+  await captionOf(page).locator('[title="Show the evidence"]').click();
   await expect(inspector.locator('[data-selection]')).toHaveAttribute('data-selection', /^(hop|event):/);
 
   await inspectOnScene(page, pod);
+  await inspector.getByRole('tab', { name: 'Details' }).click();
   const logs = inspector.getByRole('group', { name: 'Logs' });
   const search = inspector.getByRole('searchbox', { name: 'Search the logs' });
   await expect(logs).toContainText('nginx/1.27');
@@ -133,6 +132,7 @@ test('a Pod lists its init containers', async () => {
   await runAndAdvance(page, `${RUN_WEB} --overrides='${JSON.stringify({ spec })}'`, 4_000_000);
   await showPods(page);
   await podRow(page, 'web').getByText('Init:0/1').click();
+  await inspectorOf(page).getByRole('tab', { name: 'Details' }).click();
   await expect(page.locator('[data-selection]')).toContainText(
     /Containers.*prep.*initContainers.*web.*PodInitializing/,
   );

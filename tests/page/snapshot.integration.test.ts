@@ -97,6 +97,8 @@ test('a snapshot reaches no journal, storage, link or request, wherever it is dr
   await answer(page, 'Open as a snapshot');
   await snapshot.getByRole('radio', { name: 'Diagnosis' }).click();
   await snapshot.getByRole('button', { name: /is Pending/ }).click();
+  await snapshot.getByRole('tab', { name: 'Evidence' }).click();
+  await snapshot.getByRole('button', { name: 'Full YAML' }).click();
   await expect(snapshot).toContainText('PASSWORD');
   await expect(snapshot).not.toContainText('hunter2');
   await snapshot.getByRole('radio', { name: 'New Pod' }).click();

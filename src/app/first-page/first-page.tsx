@@ -12,6 +12,7 @@ import { openSection } from '../../ui/session/places/sections.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { DecisionView } from '../decision-view.tsx';
 import { ErrorBoundary } from '../error-boundary.tsx';
+import { PictureWithEvidence } from '../evidence-panel.tsx';
 import shell from '../shell.module.css';
 import { type EarlyStart, useEarlyStart } from './early-start.ts';
 import { SUBMIT_AT_US } from './first-moment.ts';
@@ -35,7 +36,9 @@ function Content({ page }: { readonly page: Session }) {
   useLinkedStep(page, isReady);
   return (
     <div className={`${shell.left} ${css.page}`}>
-      <Scene early={early} />
+      <PictureWithEvidence className={shell.stage}>
+        <Scene early={early} />
+      </PictureWithEvidence>
       <Player page={page} early={early} />
     </div>
   );
@@ -64,7 +67,7 @@ function Scene({ early }: { readonly early: EarlyStart }) {
     </p>
   );
   return (
-    <main id="map" className={`${shell.stage} ${css.scene}`} aria-label={t('shell.map')} tabIndex={-1}>
+    <main id="map" className={css.scene} aria-label={t('shell.map')} tabIndex={-1}>
       <ErrorBoundary>
         <Suspense fallback={loading}>
           {engine === 'broken' ? (

@@ -1,6 +1,7 @@
 /** The right side of a lab: the terminal and, in practice mode, the map with its timeline. */
 import { EyeOff, PanelRightClose, PanelRightOpen } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
+import { EvidencePanelState } from '../../ui/canvas/evidence/panel-link.ts';
 import { BesideTerminal } from '../../ui/kit/beside-terminal.ts';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
@@ -20,10 +21,10 @@ import type { SessionState } from '../../ui/session/state.ts';
 import { permits } from '../../ui/session/permissions.ts';
 import { usePodHighlight } from '../../ui/widgets/objects/use-pod-highlight.ts';
 import { Banners } from '../banners.tsx';
-import { InspectorSheet } from '../inspector-sheet.tsx';
+import { EvidencePanel } from '../evidence-panel.tsx';
 import { PanelGroup } from '../panel-group.tsx';
 import { defaultPanelWidth } from '../panel-layout.ts';
-import { Pane, paneOf } from '../panes.tsx';
+import { paneOf } from '../panes.tsx';
 import { ResizeHandle } from '../resize-handle.tsx';
 import { Sheets } from '../sheets.tsx';
 import { Stage } from '../stage.tsx';
@@ -136,13 +137,10 @@ function MapArea({ isStarting, isBeside }: { readonly isStarting: boolean; reado
       {!isStarting && (
         <BesideTerminal value={isBeside}>
           <div className={css.canvas}>
-            <Stage />
-            {hasSelection && isBeside && <InspectorSheet />}
-            {hasSelection && !isBeside && (
-              <aside className={css.inspector} aria-label={t('shell.inspector')}>
-                <Pane tab="inspector" />
-              </aside>
-            )}
+            <EvidencePanelState value={hasSelection ? 'open' : 'closed'}>
+              <Stage />
+            </EvidencePanelState>
+            {hasSelection && <EvidencePanel />}
           </div>
           <SessionPlayer look={hasCaption ? 'slim' : null} hasTransport />
         </BesideTerminal>

@@ -62,7 +62,10 @@ function applies(id: string, session: Session, shown: Session): boolean {
 
 /** Playback keys go to `shown`, the session on screen, and all others to the page's. */
 function run(id: string, session: Session, shown: Session): void {
-  if (id === 'up' && shown !== session && session.state.overlay === null) shown.view('leave');
+  if (id === 'up' && shown !== session && session.state.overlay === null) {
+    shown.select(null);
+    shown.view('leave');
+  }
   if (needsCluster(id) && !PLAYBACK.test(id)) ensureCluster(session);
   commandById.get(id)?.run(PLAYBACK.test(id) ? shown : session);
 }

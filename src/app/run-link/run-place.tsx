@@ -13,6 +13,7 @@ import type { Session } from '../../ui/session/session.ts';
 import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error.ts';
 import { DecisionView } from '../decision-view.tsx';
 import { ErrorBoundary } from '../error-boundary.tsx';
+import { PictureWithEvidence } from '../evidence-panel.tsx';
 import shell from '../shell.module.css';
 import { CommandBar } from './command-bar.tsx';
 import { LinkRun, readRunLink } from './link-run.ts';
@@ -30,14 +31,7 @@ function Scene() {
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
   return (
-    <main
-      ref={box}
-      id="map"
-      className={`${shell.stage} ${css.scene}`}
-      aria-label={t('shell.map')}
-      tabIndex={-1}
-      data-run
-    >
+    <main ref={box} id="map" className={css.scene} aria-label={t('shell.map')} tabIndex={-1} data-run>
       <ErrorBoundary resetKey={pod ?? 'map'}>
         <Suspense fallback={null}>
           {pod === null ? <ClusterPicture isFixed /> : <DecisionView pod={pod} />}
@@ -59,7 +53,9 @@ function Run({ run, wayOn }: { readonly run: LinkRun; readonly wayOn: ReactNode 
     <SessionProvider session={status.session}>
       <div className={`${shell.left} ${css.replay}`}>
         <CommandBar run={run.link} notice={status.notice} />
-        <Scene />
+        <PictureWithEvidence className={shell.stage}>
+          <Scene />
+        </PictureWithEvidence>
         <RunPlayer>{wayOn}</RunPlayer>
       </div>
     </SessionProvider>

@@ -13,7 +13,7 @@ export function RunPlayer({ children }: { readonly children: ReactNode }) {
   const t = useText();
   const { playhead } = useSession();
   const current = useStoryStep();
-  // Without a problem, the caption has no button for the inspector, which this page lacks.
+  // Without a problem, the caption has no button for a diagnosis, whose fixes this page cannot try.
   const { problem: _problem, ...text } = useCaptionText(current);
   // A replay ends with a copy of its last step.
   const steps = useStorySteps().slice(0, -1);

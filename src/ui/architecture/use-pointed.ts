@@ -1,5 +1,6 @@
 /** The card that the user points at. A click or a tap keeps it. */
 import { useEffect, useState } from 'react';
+import { clickedCitationOf } from '../session/citation.ts';
 import { layerOf, tourOf } from '../session/canvas.ts';
 import { useSessionState } from '../session/hooks.ts';
 import type { SessionState } from '../session/state.ts';
@@ -24,7 +25,10 @@ const isOverview = (state: SessionState): boolean =>
 export function usePointed(isBroken: boolean): Pointed {
   const isHoverIgnored = !useSessionState(isOverview) || isBroken;
   const isTouring = useSessionState((state) => tourOf(state) !== null);
-  const selected = useSessionState((state) => state.selection?.id);
+  const selected = useSessionState(({ selection }) =>
+    // An arrow that was clicked has the Evidence panel, and leaves the picture as it is.
+    clickedCitationOf(selection) === undefined ? selection?.id : undefined,
+  );
   const hovered = useSessionState(({ highlight }) => (highlight.length === 1 ? highlight[0] : undefined));
   const [shown, setShown] = useState<string>();
   const [isHeld, hold] = useState(false);

@@ -1,6 +1,7 @@
 /** Paints a frame with its targets: buttons that contain their shapes, in regions and cards. */
-import { memo, type MouseEvent, type ReactNode } from 'react';
+import { memo, type MouseEvent, type ReactNode, use } from 'react';
 import { jsonEqual } from '../../kube/json/value.ts';
+import type { Evidence } from '../../protocol/evidence.ts';
 import type { Frame, Target as FrameTarget, Wire } from '../diagram/frame.ts';
 import { overlaps, type Rect } from '../diagram/geometry.ts';
 import { subjectAttribute } from '../kit/subject.ts';
@@ -8,6 +9,7 @@ import { useSession } from '../session/hooks.ts';
 import { openDiagnosis } from '../widgets/diagnosis/open-diagnosis.ts';
 import { showTrafficDiagnosis } from '../widgets/diagnosis/use-traffic-diagnosis.ts';
 import type { Pair } from '../cluster-model/components/severed.ts';
+import { EvidencePanelState } from './evidence/panel-link.ts';
 import { selectOnScene } from './input/open-menu.ts';
 import { ItemView, Painted, WireView } from './frame-view.tsx';
 import { type Group, groupsOf } from './groups.ts';
@@ -31,17 +33,24 @@ function nextPod({ id, keys = [id] }: FrameTarget, selected = ''): string {
 
 interface ButtonProps {
   readonly target: FrameTarget;
+  /** The item's id. */
+  readonly shapeId: string;
+  readonly evidence: Evidence | undefined;
   readonly box: Rect;
   readonly radius: number;
   readonly actions: FrameActions | undefined;
   readonly children: ReactNode;
 }
 
-function Button({ target, actions, ...shape }: ButtonProps) {
+function Button({ target, actions, evidence, shapeId, ...shape }: ButtonProps) {
   const session = useSession();
   const { kind, id, label, keys = [id] } = target;
+  // Repeated clicks on a stack go through its Pods, each of which has its own evidence.
+  const isStack = kind === 'pod' && keys.filter((key) => key.startsWith('pods/')).length > 1;
+  const cites = use(EvidencePanelState) !== 'none' && kind !== 'part' && !isStack;
   const own = {
     ...shape,
+    cited: cites && evidence !== undefined ? { evidence, shape: shapeId } : undefined,
     label,
     keys,
     onClick: target.isDiagnosed ? (event: MouseEvent) => showTrafficDiagnosis(session, event) : undefined,
@@ -60,7 +69,9 @@ function Button({ target, actions, ...shape }: ButtonProps) {
           {...own}
           selection={{ kind, id }}
           menu={target.isBreakable ? { kind, id } : null}
-          onClick={() => selectOnScene(session, { kind, id: nextPod(target, session.state.selection?.id) })}
+          onClick={() =>
+            selectOnScene(session, { kind, id: nextPod(target, session.state.selection?.id) }, own.cited)
+          }
         />
       );
     case 'record':
@@ -120,7 +131,7 @@ const GroupView = memo(
           {nested}
         </>
       );
-    const { target, rect: box, paint } = first;
+    const { target, rect: box, paint, evidence } = first;
     const { kind, id, card, region } = target;
     return (
       <g
@@ -132,7 +143,8 @@ const GroupView = memo(
         data-subject={kind === 'group' ? subjectAttribute(id, ...(target.keys ?? [])) : undefined}
       >
         <Button
-          {...{ target, box, actions }}
+          {...{ target, box, actions, evidence }}
+          shapeId={first.id}
           radius={paint?.kind === 'rect' ? Math.min(paint.radius ?? 0, box.height / 2) : 7}
         >
           {painted}

@@ -5,6 +5,7 @@ import { subjectAttribute } from '../kit/subject.ts';
 import { insideOf } from '../session/canvas.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import type { Selection } from '../session/state.ts';
+import type { CitedTarget } from './input/open-menu.ts';
 import { pointerHandlers } from './input/pointer-handlers.ts';
 import { useIsCaptionFocus, useIsHighlighted } from './input/use-part.ts';
 import { mapElementOf } from '../cluster-model/components/map-element.ts';
@@ -24,6 +25,8 @@ interface TargetProps {
   readonly onDoubleClick?: ((event: MouseEvent) => void) | undefined;
   /** It is the object's record, and the object may also have a shape elsewhere. */
   readonly isRecord?: boolean;
+  /** A click opens this in the Evidence panel. */
+  readonly cited?: CitedTarget | undefined;
   readonly children?: ReactNode;
 }
 
@@ -35,11 +38,15 @@ export function Target({
   menu = null,
   keys = [selection.id],
   isRecord = false,
+  cited,
   children,
   ...own
 }: TargetProps) {
   const session = useSession();
   const isSelected = useSessionState((state) => keys.includes(mapElementOf(state.selection?.id ?? '')));
+  const isCited = useSessionState(
+    (state) => cited !== undefined && state.menu === null && state.selection?.cited?.shape === cited.shape,
+  );
   // A node stands for all of its parts.
   const isOpen = useSessionState((state) => {
     const inside = insideOf(state);
@@ -50,13 +57,14 @@ export function Target({
   });
   const isLit = useIsHighlighted(keys);
   const isCurrent = useIsCaptionFocus(keys) && !isRecord;
-  const handlers = pointerHandlers(session, selection, menu);
+  const handlers = pointerHandlers(session, selection, menu, cited);
   return (
     <g
       role="button"
       tabIndex={-1}
       className={css.target}
-      aria-pressed={isSelected}
+      aria-pressed={isSelected || isCited}
+      data-cited={isCited || undefined}
       aria-current={isOpen ? 'page' : isCurrent ? 'step' : undefined}
       data-lit={isLit || undefined}
       data-focus={
@@ -69,7 +77,7 @@ export function Target({
     >
       <title>{label}</title>
       {children}
-      <rect {...inflate(box, 1)} rx={radius + 1} className={css.outline} />
+      <rect {...inflate(box, isCited ? 4 : 1)} rx={radius + 1} className={css.outline} />
     </g>
   );
 }

@@ -7,6 +7,7 @@ import enCompare from './i18n/en/compare.json';
 import type enLessonsIndex from './i18n/en/lessons-index.json';
 import enDecision from './i18n/en/decision.json';
 import type enEmbed from './i18n/en/embed.json';
+import type enEvidence from './i18n/en/evidence.json';
 import enFaults from './i18n/en/faults.json';
 import type enFigure from './i18n/en/figure.json';
 import type enGrading from './i18n/en/grading.json';
@@ -105,6 +106,7 @@ export type TextCode =
   | keyof typeof enDecision
   | keyof typeof enEmbed
   | keyof typeof enEntrance
+  | keyof typeof enEvidence
   | keyof typeof enFaults
   | keyof typeof enFigure
   | keyof typeof enGrading

@@ -1,6 +1,7 @@
 /** The canvas while it plays a clip. */
 import { type ReactNode, type RefObject, useMemo } from 'react';
-import { viewportFor } from '../diagram/camera.ts';
+import { EvidenceLayer } from '../canvas/evidence/evidence-layer.tsx';
+import { useFitted } from '../canvas/evidence/use-fitted.ts';
 import type { Frame } from '../diagram/frame.ts';
 import type { Size } from '../diagram/geometry.ts';
 import { useAtPlayhead } from '../session/hooks.ts';
@@ -46,7 +47,7 @@ export function ClipFlow({ root, screen, clip, replaced }: ClipFlowProps) {
   const before = useBefore(held, occasion, replaced);
   const frame = useWallGlide(before, played, motionInMs ?? HANDOVER_IN_MS, motionInMs !== undefined);
   useOfferedFrame(held);
-  const fitted = useStable(viewportFor({ x: 0, y: 0, ...held.size }, screen));
+  const fitted = useFitted(held, { x: 0, y: 0, ...held.size }, screen, room.zoom);
   const camera = useCamera(fitted, screen);
   const { zoomTo } = camera;
   const actions = useMemo((): FrameActions => ({ zoomTo, toggle: () => undefined }), [zoomTo]);
@@ -54,6 +55,7 @@ export function ClipFlow({ root, screen, clip, replaced }: ClipFlowProps) {
     <FlowCanvas {...{ fitted, camera }} size={held.size} controls={controlsOn?.(held)}>
       <g data-card="stage" fill="none" strokeLinecap="round" strokeLinejoin="round">
         <InteractiveFrame {...{ frame, actions }} />
+        <EvidenceLayer frame={held} hasTargets />
       </g>
     </FlowCanvas>
   );

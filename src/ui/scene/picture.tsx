@@ -1,6 +1,7 @@
 /** The frame at the playhead, with the messages on it. */
 import { useMemo, useState } from 'react';
 import { jsonEqual } from '../../kube/json/value.ts';
+import { EvidenceLayer } from '../canvas/evidence/evidence-layer.tsx';
 import type { Frame } from '../diagram/frame.ts';
 import type { Point, Rect } from '../diagram/geometry.ts';
 import { CHANGE_SHARE, MOVED_AT, tween } from '../diagram/tween.ts';
@@ -114,6 +115,7 @@ export function Picture({ shown, story, actions, visible, replaced, onSelectedAt
   const progress = useProgress(step ?? scene?.focus?.step);
   const frame = useWallGlide(replaced, useFrame(shown, progress), HANDOVER_IN_MS);
   useOfferedFrame(frame);
+  const held = step ? replayFrameOf(step.pose(), shown.canvas) : (scene as Scene).frame;
   return (
     <g
       data-card="stage"
@@ -123,10 +125,11 @@ export function Picture({ shown, story, actions, visible, replaced, onSelectedAt
       transform={`scale(${1 / (shown.canvas.zoom ?? 1)})`}
     >
       {step ? (
-        <Replayed frame={frame} held={replayFrameOf(step.pose(), shown.canvas)} actions={actions} />
+        <Replayed frame={frame} held={held} actions={actions} />
       ) : (
         <InteractiveFrame {...{ frame, actions, visible }} />
       )}
+      <EvidenceLayer frame={held} hasTargets />
       {scene && !('wires' in scene.placed) && (
         <>
           {flights && <LiveMotion plan={flights} drawn={scene} />}

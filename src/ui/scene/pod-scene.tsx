@@ -1,8 +1,10 @@
 /** Plays a Pod's path on the stage, with a guess and What if. It leaves out the whole cluster's code, to load quickly. */
 import { ReactFlowProvider } from '@xyflow/react';
 import { ChevronLeft, type LucideIcon, Table2 } from 'lucide-react';
-import { type ReactNode, type RefObject, useLayoutEffect, useMemo, Suspense } from 'react';
-import { viewportFor } from '../diagram/camera.ts';
+import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useMemo, Suspense } from 'react';
+import { EvidenceLayer } from '../canvas/evidence/evidence-layer.tsx';
+import { useFitted } from '../canvas/evidence/use-fitted.ts';
+import { listenForKeys } from '../canvas/input/keyboard.ts';
 import type { Size } from '../diagram/geometry.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
@@ -89,7 +91,7 @@ function StepCanvas({ root, screen, step, guess, onGuess }: StepCanvasProps) {
   const { nodes, closeUp } = shown.pose();
   const frame = replayFrameOf(shown.pose(), canvas);
   const extent = useStable({ x: 0, y: 0, ...frame.size });
-  const fitted = useStable(viewportFor(extent, screen));
+  const fitted = useFitted(frame, extent, screen, room.zoom);
   const camera = useCamera(fitted, screen);
 
   const view = closeUp?.decision;
@@ -104,6 +106,7 @@ function StepCanvas({ root, screen, step, guess, onGuess }: StepCanvasProps) {
     <>
       <FlowCanvas {...{ fitted, camera, controls }} size={canvas}>
         <StepPicture step={shown} canvas={canvas} />
+        <EvidenceLayer frame={frame} />
       </FlowCanvas>
       <p className="unseen" role="status" data-answered={answer?.asks.milliCpu}>
         {answer?.chosen
@@ -147,6 +150,7 @@ export function PodScene({ pod, guess, onGuess, onDetails, loading }: PodScenePr
   const session = useSession();
   const step = usePodStep(pod);
   const { ref, size } = useSize<HTMLDivElement, Size>(NO_SIZE, sizeOfRect, true);
+  useEffect(() => (ref.current ? listenForKeys(ref.current) : undefined), [ref]);
   const name = pod.split('/').at(-1) ?? pod;
   const hasMap = loading === undefined;
   const isNarrow = size.width / useRoom(ref, size, true, false).zoom < ROOMY_FROM_WIDTH;
@@ -170,7 +174,14 @@ export function PodScene({ pod, guess, onGuess, onDetails, loading }: PodScenePr
       <div className={css.buttons} data-place={isNarrow ? (hasMap ? 'above' : 'right') : 'left'}>
         {!isUnschedulable && buttons}
       </div>
-      <div ref={ref} className={css.canvas}>
+      <div
+        ref={ref}
+        className={css.canvas}
+        role="application"
+        aria-label={t('canvas.evidence.help')}
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- one tab stop, with arrow keys inside
+        tabIndex={0}
+      >
         {step === undefined ? (
           (loading ?? <p className={css.empty}>{t('scene.empty', { name })}</p>)
         ) : isUnschedulable ? (

@@ -2,7 +2,7 @@
 import { ReactFlowProvider, type ReactFlowState, useStore } from '@xyflow/react';
 import { type RefObject, use, useCallback, useEffect, useMemo, useState } from 'react';
 import { shallow } from 'zustand/shallow';
-import { viewportFor, visibleRectOf } from '../diagram/camera.ts';
+import { visibleRectOf } from '../diagram/camera.ts';
 import type { Frame } from '../diagram/frame.ts';
 import { inflate, type Point, point, type Rect, rect, scaled, type Size } from '../diagram/geometry.ts';
 import { useText } from '../kit/i18n.ts';
@@ -28,7 +28,7 @@ import { type CoveredScene, SceneCover } from './scene-cover.ts';
 import { type Camera, useCamera } from '../canvas/use-camera.ts';
 import { NO_SIZE, sizeOfRect, unscaled, useRoom } from '../canvas/use-room.ts';
 import { type Shown, useScene } from './use-scene.ts';
-import { useStable } from '../canvas/use-stable.ts';
+import { useFitted } from '../canvas/evidence/use-fitted.ts';
 import { detailZoomOf, useViewing, zoomStepOf } from '../canvas/use-viewing.ts';
 import { useReplacedFrame } from '../canvas/use-wall-glide.ts';
 import { arrangementOf } from '../pictures/cluster/layout/cluster-places.ts';
@@ -102,13 +102,13 @@ function Controls({
   );
 }
 
-function Cover({
-  shown: { step, scene, canvas },
-  ...placement
-}: Pick<CoveredScene, 'viewport' | 'zoom'> & { readonly shown: Shown }) {
+const heldFrameOf = ({ step, scene, canvas }: Shown): Frame | undefined =>
+  step ? replayFrameOf(step.pose(), canvas) : scene?.frame;
+
+function Cover({ shown, ...placement }: Pick<CoveredScene, 'viewport' | 'zoom'> & { readonly shown: Shown }) {
   const cover = use(SceneCover);
-  const frame = cover && (step ? replayFrameOf(step.pose(), canvas) : scene?.frame);
-  return frame && cover({ frame, canvas, ...placement });
+  const frame = cover && heldFrameOf(shown);
+  return frame && cover({ frame, canvas: shown.canvas, ...placement });
 }
 
 function Flow({
@@ -151,14 +151,15 @@ function Flow({
     extent,
     canvas: { width, height, zoom = 1 },
   } = shown;
-  const fitted = useStable(viewportFor(extent, { width: width * room.zoom, height: height * room.zoom }));
+  const held = heldFrameOf(shown);
+  const fitted = useFitted(held, extent, { width: width * room.zoom, height: height * room.zoom }, room.zoom);
   const camera = useCamera(fitted, screen);
   if (isMoved !== camera.isMoved) setIsMoved(camera.isMoved);
   const { zoomTo, follow } = camera;
   const actions = useMemo(
     (): FrameActions => ({
       zoomTo(box) {
-        // The first click of the double click has opened the inspector, which would cover the node.
+        // The first click of the double click has opened the Evidence panel, which takes the node's room.
         if (!session.state.pinned) session.select(null);
         zoomTo(scaled(box, 1 / zoom));
       },

@@ -18,6 +18,10 @@ export const objectSelection = (key: string): Selection => ({
   id: key,
 });
 
+/** A part or a link between two. It has details, and no evidence. */
+export const isComponent = (selection: Selection | null): boolean =>
+  selection?.kind === 'part' || selection?.kind === 'edge';
+
 export class Inspection {
   readonly #deps: Deps;
   #faultImpactAtUs = 0;
@@ -33,7 +37,9 @@ export class Inspection {
     if (selection?.kind === 'hop') playhead.pause();
     store.setState({
       selection,
-      ...(selection === null ? { pinned: false, inspectorTab: null, followedChain: null } : {}),
+      ...(selection === null
+        ? { pinned: false, inspectorTab: null, followedChain: null, isTerminalAside: false }
+        : {}),
     });
     const event = selectedEventId(selection);
     if (event !== null) this.inspect(event);

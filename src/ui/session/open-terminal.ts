@@ -41,6 +41,7 @@ export const showsCode = (state: SessionState): boolean =>
 export function setPanelsOpen(session: Session, isOpen: boolean): void {
   const { state } = session;
   const folds = permits(state, 'gestures') && !isPresentationLayout(state);
+  if (isOpen) session.set({ isTerminalAside: false });
   if (isOpen && needsRoom(state)) session.set(cardsClosed(state.canvas));
   if (usesDrawer(state))
     session.set({ drawerOpen: isOpen, ...(folds && isOpen && { isTerminalFolded: false }) });

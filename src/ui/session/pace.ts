@@ -1,4 +1,5 @@
 /** Chooses Live, Slow motion or Step. The playhead holds the settings; `state.pace` only mirrors them. */
+import { closeForNext } from './citation.ts';
 import { type Pace, settingsFor } from '../playback/pace-settings.ts';
 import { closeOnCanvas } from './change-canvas.ts';
 import { endReplay } from './end-replay.ts';
@@ -21,6 +22,7 @@ export function setPace(session: Session, pace: Pace): void {
 
 /** The player's Back and Next. Live shows no caption, so they switch to Step first. */
 export function stepStory(session: Session, direction: 1 | -1): void {
+  if (direction === 1) closeForNext(session);
   if (session.playhead.pace === 'live') setPace(session, 'step');
   session.playhead.step(direction, 'storyStep');
 }

@@ -73,7 +73,7 @@ const limitOf = ({ state, playhead }: Session, { returnsHere }: ReplayOptions): 
 /** Gives the canvas to the replay. */
 function show(session: Session, replay: Replay): void {
   session.compare(null);
-  // The inspector would cover the picture.
+  // The Evidence panel would take the picture's room.
   if (!session.state.pinned) session.select(null);
   // A form or Why Pending stays open, hidden until the replay ends.
   const canvas = without(session.state.canvas, ...CLOSE_UPS, 'composer');

@@ -3,6 +3,7 @@ import type { Chain } from '../../diagnosis/chain.ts';
 import type { CANVAS_VIEWS, MAP_LAYERS } from '../../protocol/step-view.ts';
 import type { Action, JournalEntry } from '../../protocol/action.ts';
 import type { ChartPicture } from '../../protocol/view-state.ts';
+import type { Evidence } from '../../protocol/evidence.ts';
 import type { FaultImpactRow } from '../../protocol/fault.ts';
 import type { EventId } from '../../protocol/ids.ts';
 import type {
@@ -27,17 +28,37 @@ import type { Place, PlaceStatus } from './place.ts';
 
 export type Theme = 'dark' | 'light';
 
+/** What is written on a shape. `number` is an arrow's place in its step, or empty. */
+export interface ShapeLabel {
+  readonly number: string;
+  readonly text: string;
+}
+
+/** The evidence of a shape that was clicked, or of a link in the Evidence panel. */
+export interface Citation {
+  readonly evidence: Evidence;
+  /** The picture's instant. */
+  readonly atUs: number;
+  /** The picture is a step of a story, which may show earlier versions than its instant has. */
+  readonly isOfStep: boolean;
+  /** The shape's id in its frame. */
+  readonly shape?: string;
+  readonly label?: ShapeLabel;
+}
+
 /**
- * What the inspector shows. `id`: event id for hop and event, part id for part, object key (`pods/default/web`) for pod and object, `a~b` for edge. It stays
- * when the thing is gone: the inspector then shows the last that was known, as a ghost.
+ * What the Evidence panel shows. `id`: event id for hop and event, part id for part, object key (`pods/default/web`) for pod and object, `a~b` for edge. It stays
+ * when the thing is gone: the panel then shows the last that was known. `evidence` is any other citation, such as an inference.
  */
 export interface Selection {
-  readonly kind: 'hop' | 'event' | 'part' | 'pod' | 'object' | 'edge';
+  readonly kind: 'hop' | 'event' | 'part' | 'pod' | 'object' | 'edge' | 'evidence';
   readonly id: string;
+  readonly cited?: Citation;
+  /** The selection from which a link in the panel has led here. */
+  readonly from?: Selection;
 }
 
 export type BuiltInTab =
-  | 'inspector'
   | 'terminal'
   | 'terminal-2'
   | 'manifest'
@@ -86,7 +107,7 @@ export interface Gesture {
   readonly isInstant?: boolean;
 }
 
-export type InspectorTab = 'diagnosis' | 'details' | 'yaml' | 'events';
+export type InspectorTab = 'diagnosis' | 'evidence' | 'details' | 'trace' | 'raw' | 'yaml' | 'events';
 
 export type EngineState = 'starting' | 'ready' | 'busy' | 'restarting' | 'broken';
 
@@ -184,8 +205,10 @@ export interface SessionState {
   readonly shortcutsOn: boolean;
   readonly ownKeys: CustomShortcuts;
   readonly selection: Selection | null;
-  /** The inspector's tab for an object; null opens Diagnosis if it has a problem, else Details. */
+  /** The Evidence panel's tab or view; null opens Diagnosis if there is a problem, else the first. */
   readonly inspectorTab: InspectorTab | null;
+  /** A click in the picture has opened the Evidence panel, which takes the terminal's room until that is asked for. */
+  readonly isTerminalAside: boolean;
   /** The chain in which the user last clicked, and the subject to which the click led. */
   readonly followedChain: { readonly subject: string; readonly chain: Chain } | null;
   /** The selection stays although something else is clicked. */
@@ -314,6 +337,7 @@ export const initialState: SessionState = {
   ownKeys: {},
   selection: null,
   inspectorTab: null,
+  isTerminalAside: false,
   followedChain: null,
   pinned: false,
   highlight: [],

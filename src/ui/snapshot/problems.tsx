@@ -1,14 +1,13 @@
 /** The diagnosis of the whole snapshot, and of the selected object. */
-import { Scale, X } from 'lucide-react';
+import { Scale } from 'lucide-react';
 import { useMemo } from 'react';
 import { diagnose, diagnoseSubject } from '../../diagnosis/diagnose.ts';
-import { type JsonObject, keyOf } from '../../kube/json/value.ts';
-import { printYaml } from '../../kube/printers/yaml-json.ts';
+import { keyOf } from '../../kube/json/value.ts';
 import type { ClusterSnapshot } from '../../snapshot/snapshot.ts';
-import { Button, IconButton } from '../kit/button.tsx';
+import { Button } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { StatusShape } from '../kit/status-glyph.tsx';
-import { ChainView } from '../panels/inspector/diagnosis/chain-view.tsx';
+import { Inspector } from '../panels/inspector/inspector.tsx';
 import { openOnCanvas } from '../session/change-canvas.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import { objectSelection } from '../session/inspection.ts';
@@ -62,33 +61,19 @@ export function ObjectPanel({
     if (placing) openOnCanvas(session, { kind: 'pending', pod: placing });
     onExplain();
   };
-  return (
-    <aside key={key} className={css.object} aria-label={t('shell.inspector')}>
-      <header>
-        <h2>
-          {object.kind} <code>{keyOf(object)}</code>
-        </h2>
-        <IconButton icon={X} label={t('snapshot.deselect')} onClick={() => session.select(null)} />
-      </header>
+  const notice = (
+    <div className={css.notice}>
       {placing && (
         <Button icon={Scale} onClick={explain}>
           {t('hands.showObstacles')}
         </Button>
       )}
-      {chains.map((chain, i) => (
-        <section key={i}>
-          <ChainView
-            chain={chain}
-            selected={key}
-            onSelect={(subject) => snapshot.objects.get(subject) && session.select(objectSelection(subject))}
-          />
-          <p className={css.note}>
-            <CodeText text={chain.rootCause.text} />
-          </p>
-        </section>
-      ))}
       <p>{t('snapshot.redacted')}</p>
-      <pre>{printYaml(object as JsonObject)}</pre>
+    </div>
+  );
+  return (
+    <aside className={css.object} aria-label={t('shell.inspector')}>
+      <Inspector isReadOnly notice={notice} />
     </aside>
   );
 }

@@ -7,8 +7,7 @@ export const sceneOf = (page: TestPage): Locator => page.getByRole('application'
 export const captionOf = (page: TestPage): Locator =>
   page.getByRole('region', { name: 'What happens and why' });
 
-export const inspectorOf = (page: TestPage): Locator =>
-  page.getByRole('complementary', { name: 'Inspector' });
+export const inspectorOf = (page: TestPage): Locator => page.getByRole('complementary', { name: 'Evidence' });
 
 export const insideViewOf = (page: TestPage): Locator => page.getByRole('region', { name: /^Inside / });
 

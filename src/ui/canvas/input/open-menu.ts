@@ -1,7 +1,9 @@
 /** Which objects have actions, and what a click on one opens. */
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { isOpenOnCanvas, viewOf, withOverlay } from '../../session/canvas.ts';
+import type { Evidence } from '../../../protocol/evidence.ts';
+import { isArchitectureAlone, isOpenOnCanvas, viewOf, withOverlay } from '../../session/canvas.ts';
+import { citeShape, selectionFor } from '../../session/citation.ts';
 import { offersGestures } from '../../session/gesture.ts';
 import type { Session } from '../../session/session.ts';
 import type { Selection, SessionState } from '../../session/state.ts';
@@ -26,8 +28,14 @@ export function openPlacing(session: Session, pod: string): void {
   session.set({ canvas: withOverlay(session.state.canvas, { kind: 'pending', pod }), menu: null });
 }
 
-/** Selects a shape. Its actions open beside it, in place of the inspector. */
-export function selectOnScene(session: Session, selection: Selection): void {
+/** A target's evidence, and its item's id. */
+export interface CitedTarget {
+  readonly evidence: Evidence;
+  readonly shape: string;
+}
+
+/** Selects a shape. Its actions open beside it, in place of the Evidence panel. */
+export function selectOnScene(session: Session, selection: Selection, target?: CitedTarget): void {
   const { state, trace, playhead } = session;
   const object =
     isHandsOn(state) && viewOf(state) !== 'architecture' && !state.pinned && hasActions(selection.id)
@@ -36,5 +44,10 @@ export function selectOnScene(session: Session, selection: Selection): void {
   if (object && selection.kind === 'pod' && isWaiting(object as Pod))
     return openPlacing(session, selection.id);
   session.set({ menu: object ? selection.id : null });
-  session.select(selection);
+  // The map describes a card in place.
+  if (target === undefined || isArchitectureAlone(state)) return session.select(selection);
+  const cited = citeShape(session, target.evidence, { shape: target.shape });
+  const own = selectionFor(trace, cited);
+  // A menu belongs to the target's object, whatever else its shape cites.
+  session.select(object && own.id !== selection.id ? selection : own);
 }

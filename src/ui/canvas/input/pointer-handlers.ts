@@ -5,7 +5,7 @@ import { setInside } from '../../session/change-canvas.ts';
 import { highlightHandlers } from '../../session/highlight.ts';
 import type { Session } from '../../session/session.ts';
 import type { Selection } from '../../session/state.ts';
-import { selectOnScene } from './open-menu.ts';
+import { type CitedTarget, selectOnScene } from './open-menu.ts';
 
 /** The part whose inside view belongs to a component, a node or an add-on's Pod. */
 function insidePartOf(session: Session, { kind, id }: Selection): string | undefined {
@@ -19,7 +19,12 @@ function insidePartOf(session: Session, { kind, id }: Selection): string | undef
  * A click selects, a right click opens the fault menu of `menu`, and hovering highlights every mention. A double
  * click opens the inside view. While one is open, a click goes to another.
  */
-export function pointerHandlers(session: Session, selection: Selection, menu: Selection | null) {
+export function pointerHandlers(
+  session: Session,
+  selection: Selection,
+  menu: Selection | null,
+  cited?: CitedTarget,
+) {
   return {
     ...highlightHandlers(session, [selection.id]),
     onClick: (event: MouseEvent) => {
@@ -27,7 +32,7 @@ export function pointerHandlers(session: Session, selection: Selection, menu: Se
       // Beside Details, the scene leads to the other components' Details.
       const inside = insideOf(session.state);
       const part = inside?.picture === null ? insidePartOf(session, selection) : undefined;
-      if (part === undefined) selectOnScene(session, selection);
+      if (part === undefined) selectOnScene(session, selection, cited);
       else if (part !== inside?.part)
         session.set({
           canvas: withInside(session.state.canvas, { part, view: 'details', about: '' }),

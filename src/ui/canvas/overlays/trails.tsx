@@ -1,6 +1,7 @@
 /** The numbered trails of the latest story steps. */
 
 import { useMemo } from 'react';
+import { EvidenceLayer } from '../evidence/evidence-layer.tsx';
 import { useAtPlayhead, useSession } from '../../session/hooks.ts';
 import type { Story } from '../input/use-story.ts';
 import { trailsAt } from '../../pictures/cluster/messages/trails.ts';
@@ -21,11 +22,14 @@ export function Trails({ story, drawn }: { readonly story: Story; readonly drawn
   // In a lesson, the trails are the step's own.
   const colour = frame?.current.step.kind === 'lesson' ? 'var(--now)' : 'var(--t2)';
   const shapes = useMemo(() => drawMessageTrails(drawn, ids, colour), [drawn, ids, colour]);
+  const trailFrame = useMemo(
+    () => ({ wires: shapes.map(({ wire }) => wire), labels: shapes.flatMap(({ label }) => label) }),
+    [shapes],
+  );
   return (
     <g data-trails={shapes.length}>
-      <FrameView
-        frame={{ wires: shapes.map(({ wire }) => wire), labels: shapes.flatMap(({ label }) => label) }}
-      />
+      <FrameView frame={trailFrame} />
+      <EvidenceLayer frame={trailFrame} isOverlay />
     </g>
   );
 }

@@ -16,6 +16,8 @@ import {
   Terminal,
   X,
 } from 'lucide-react';
+import { isComponent } from '../../session/inspection.ts';
+import { closeForNext, isPanelInFront } from '../../session/citation.ts';
 import { stepArchitecture } from '../../architecture/stepping.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import { findOverlay, isArchitectureAlone } from '../../session/canvas.ts';
@@ -67,6 +69,7 @@ function moveStep(controller: PresenterController, direction: 1 | -1): void {
 function step(controller: PresenterController, direction: 1 | -1): void {
   const { session } = controller;
   controller.store.setState({ hasTools: false });
+  if (direction === 1) closeForNext(session);
   // A replay moves through the past of the lesson, whose questions must stay as they are.
   if (session.state.replay !== null) return stepStory(session, direction);
   if (isPlaylistLoading(session)) return;
@@ -118,11 +121,13 @@ function leave(controller: PresenterController): void {
   const { overlay, faultMenu, replay, selection, place, canvas } = controller.session.state;
   if (overlay !== null || faultMenu !== null) controller.session.set({ overlay: null, faultMenu: null });
   else if (hasTools || isPenOn) controller.store.setState({ hasTools: false, isPenOn: false });
+  else if (isPanelInFront(controller.session)) controller.session.select(null);
   else if (replay !== null) endReplay(controller.session);
   else if (closeCard(controller.session)) return;
   else if (canvas.kind === 'decision' && findOverlay(canvas, 'pending'))
     closeOnCanvas(controller.session, 'decision');
-  else if (selection !== null && place.kind !== 'lesson') controller.session.select(null);
+  else if (selection !== null && (place.kind !== 'lesson' || !isComponent(selection)))
+    controller.session.select(null);
   else togglePresenting(controller.session);
 }
 

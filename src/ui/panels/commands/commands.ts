@@ -1,3 +1,4 @@
+import { closeForNext, faultTargetOf, isPanelInFront } from '../../session/citation.ts';
 import { ANY_TARGET } from '../../session/any-target.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import {
@@ -57,6 +58,7 @@ const step = (direction: 1 | -1, size: 'storyStep' | 'hop') => (session: Session
   // The scene shows no single messages.
   const kind = session.storySteps[0]?.kind;
   const isScene = kind === 'motion' || kind === 'replay' || (kind === 'lesson' && session.state.depth === 1);
+  if (direction === 1 && size === 'storyStep') closeForNext(session);
   const stepInTime = () => session.playhead.step(direction, isScene ? 'storyStep' : size);
   if (!isArchitectureAlone(session.state) || (size === 'hop' && tourOf(session.state) === null))
     return stepInTime();
@@ -74,7 +76,7 @@ const showDepth = (depth: Depth) => (session: Session) =>
 function breakSelected(session: Session): void {
   const part = openPartOf(session.state);
   const target =
-    session.state.selection ?? (part === null ? ANY_TARGET : ({ kind: 'part', id: part } as const));
+    faultTargetOf(session.state) ?? (part === null ? ANY_TARGET : ({ kind: 'part', id: part } as const));
   session.openFaultMenu(target, window.innerWidth / 3, window.innerHeight / 4);
 }
 
@@ -83,6 +85,7 @@ function goUp(session: Session): void {
   const { faultMenu, overlay, compare, canvas, selection, allClusters } = session.state;
   if (overlay !== null) session.set({ overlay: null });
   else if (faultMenu !== null) session.set({ faultMenu: null });
+  else if (isPanelInFront(session)) session.select(null);
   else if (session.state.replay !== null) endReplay(session);
   else if (closeCard(session)) return;
   else if (compare !== null) session.compare(null);

@@ -57,6 +57,8 @@ export function faultGroups(target: Selection, scene: FaultContext): readonly Fa
       return target.id.startsWith('nodes/')
         ? machineGroups(target.id.slice('nodes/'.length), scene)
         : [deleteGroup(target.id)];
+    case 'evidence':
+      return [];
   }
 }
 

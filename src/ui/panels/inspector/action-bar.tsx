@@ -1,4 +1,5 @@
 import {
+  ChevronDown,
   FileSearch,
   type LucideIcon,
   Pencil,
@@ -11,6 +12,7 @@ import {
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { Menu } from '../../kit/menu.tsx';
 import { Tooltip } from '../../kit/tooltip.tsx';
 import { ActionsButton } from '../../hands-on/menus/actions-menu.tsx';
 import { FormButtons } from '../../hands-on/menus/form-items.tsx';
@@ -42,16 +44,38 @@ interface ObjectProps {
   readonly object: KubeObject;
 }
 
-/** The usual operations on an object. Each shows its kubectl command and runs it in the terminal. */
-export function ActionBar({ id, object }: ObjectProps) {
+function useCommands({ id, object }: ObjectProps) {
   const t = useText();
   const session = useSession();
   const hasMenu = usePermits('anyAction') && hasActions(id);
   const actions = actionsFor(id, object, hasMenu).map((action) => ({
     ...action,
     title: t(`object.action.${action.id}`),
+    run: () => (action.id === 'edit' ? editObject(session, id) : void runInTerminal(session, action.line)),
   }));
+  return { hasMenu, actions };
+}
 
+/** The menu that a Pod, a node or an app has on the scene. For other objects, it has their commands. */
+export function ActionsMenuButton(props: ObjectProps) {
+  const t = useText();
+  const { hasMenu, actions } = useCommands(props);
+  if (hasMenu) return <ActionsButton subject={props.id} size="medium" />;
+  const lines = actions.map(
+    ({ id, title, run }) => ({ kind: 'item', id, label: title, icon: ICONS[id], onSelect: run }) as const,
+  );
+  return (
+    <Menu label={t('hands.actions')} side="top" lines={lines}>
+      <Button icon={ChevronDown}>{t('hands.actions')}</Button>
+    </Menu>
+  );
+}
+
+/** The usual operations on an object. Each shows its kubectl command and runs it in the terminal. */
+export function ActionBar({ id, object }: ObjectProps) {
+  const t = useText();
+  const session = useSession();
+  const { actions } = useCommands({ id, object });
   const xray = useAtPlayhead((trace, us) => trace.dynamicComponents.addonInPod(id, us));
   return (
     <div className={`${css.buttons} ${own.actions}`}>
@@ -60,17 +84,12 @@ export function ActionBar({ id, object }: ObjectProps) {
           {t('inspector.xray')}
         </Button>
       )}
-      {hasMenu && <ActionsButton subject={id} size="small" />}
       {!hasActions(id) && <FormButtons subject={id} />}
       <WhyPendingButton pod={id} />
       <DecisionButton pod={id} size="small" />
-      {actions.map(({ id: action, line, title }) => (
+      {actions.map(({ id: action, line, title, run }) => (
         <Tooltip key={action} text={line} isCode>
-          <Button
-            size="small"
-            icon={ICONS[action]}
-            onClick={() => (action === 'edit' ? editObject(session, id) : void runInTerminal(session, line))}
-          >
+          <Button size="small" icon={ICONS[action]} onClick={run}>
             {title}
           </Button>
         </Tooltip>

@@ -1,5 +1,4 @@
 import { type ReactNode, useMemo, useState } from 'react';
-import type { EventId } from '../../../protocol/ids.ts';
 import type { DiffLine, EventDetail } from '../../../protocol/update.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
@@ -7,16 +6,8 @@ import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.
 import { highlightHandlers } from '../../session/highlight.ts';
 import { type DiffRow, diffRows, shortUids } from './diff-rows.ts';
 import css from './inspector.module.css';
-import { Section } from './section.tsx';
 import './texts.ts';
 import { findYamlReferences } from './yaml-references.ts';
-
-type View = 'sent' | 'stored' | 'diff';
-
-/** The details of an event that the engine was asked for: undefined = not asked, null = on the way. */
-export function useEventDetail(event: EventId): EventDetail | null | undefined {
-  return useSessionState((state) => state.details[event]);
-}
 
 /** Name of a stage of the request pipeline as the map has it. */
 export function stageName(stage: string, t: Translate): string {
@@ -24,29 +15,29 @@ export function stageName(stage: string, t: Translate): string {
   return t.has(code) ? t.say({ code }) : stage;
 }
 
-/** What was sent, what the store took, and what differs, with the stage that wrote it. */
-export function BodyView({ detail }: { readonly detail: EventDetail }) {
+/** What was sent and, for a write, how the stored object differs from it, with the stage that wrote each line. */
+export function BodyView({ detail: { sent, diff } }: { readonly detail: EventDetail }) {
   const t = useText();
-  const [wanted, setWanted] = useState<View>('diff');
-  const added = useMemo(() => detail.diff.filter((line) => line.sign !== ' ').length, [detail]);
-  const views = [
-    ...(detail.sent === '' ? [] : [{ id: 'sent' as const, label: t('inspector.body.sent') }]),
-    ...(detail.stored === '' ? [] : [{ id: 'stored' as const, label: t('inspector.body.stored') }]),
-    ...(added === 0 ? [] : [{ id: 'diff' as const, label: t('inspector.body.diff', { n: added }) }]),
+  const [view, setView] = useState<'sent' | 'diff'>('sent');
+  const changed = diff.filter((line) => line.sign !== ' ').length;
+  if (sent === '') return null;
+  const options = [
+    { id: 'sent' as const, label: t('inspector.body.sent') },
+    { id: 'diff' as const, label: t('inspector.body.diff', { n: changed }) },
   ];
-  const view = views.some((entry) => entry.id === wanted) ? wanted : views[0]?.id;
-  if (view === undefined) return null;
-  const end = views.length > 1 && (
-    <SegmentedControl small label={t('inspector.body')} options={views} value={view} onChange={setWanted} />
-  );
   return (
-    <Section title={t('inspector.body')} end={end}>
-      {view === 'diff' ? (
-        <DiffBody lines={detail.diff} />
-      ) : (
-        <PlainBody text={view === 'sent' ? detail.sent : detail.stored} />
+    <>
+      {changed > 0 && (
+        <SegmentedControl
+          small
+          label={t('inspector.body')}
+          options={options}
+          value={view}
+          onChange={setView}
+        />
       )}
-    </Section>
+      {view === 'diff' ? <DiffBody lines={diff} /> : <PlainBody text={sent} />}
+    </>
   );
 }
 

@@ -21,21 +21,19 @@ const EFFECTS_MAX = 40;
 
 interface CauseChainProps {
   readonly event: EventId;
-  /** Replaces the heading of the causes. */
-  readonly title?: string | undefined;
 }
 
 /** The causes of an event, back to a command, timer, fault or the boot, and its effects. */
-export function CauseChainView({ event, title }: CauseChainProps) {
+export function CauseChainView({ event }: CauseChainProps) {
   return (
     <>
-      <Causes event={event} title={title} />
+      <Causes event={event} />
       <Effects event={event} />
     </>
   );
 }
 
-function Causes({ event, title }: CauseChainProps) {
+function Causes({ event }: CauseChainProps) {
   const t = useText();
   const session = useSession();
   const [wholeOf, setWholeOf] = useState(0);
@@ -53,7 +51,7 @@ function Causes({ event, title }: CauseChainProps) {
     </>
   );
   return (
-    <Section title={title ?? t('inspector.why')} end={end}>
+    <Section title={t('inspector.why')} end={end}>
       <ol className={`${css.steps} ${css.why}`}>
         {events.map((cause) => (
           <li key={cause.id}>

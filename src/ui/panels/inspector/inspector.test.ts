@@ -12,7 +12,7 @@ import { sampleRoster } from '../../session/testing/sample-view-states.ts';
 import { samplePort } from '../../session/testing/sample-port.ts';
 import { sampleUpdates } from '../../session/testing/sample-trace.ts';
 import { Session } from '../../session/session.ts';
-import type { Selection } from '../../session/state.ts';
+import type { InspectorTab, Selection } from '../../session/state.ts';
 import { TraceWindow } from '../../trace/trace-window.ts';
 import { effectLines, causeChainOf } from './cause-chain.ts';
 import { describeEvent } from '../../narration/event-text.ts';
@@ -210,14 +210,19 @@ describe('the inspector', () => {
     );
   }
 
-  async function draw(selection: Selection | null, locale: Locale, us: number): Promise<string> {
+  async function draw(
+    selection: Selection,
+    locale: Locale,
+    us: number,
+    inspectorTab: InspectorTab | null = null,
+  ): Promise<string> {
     const session = new Session({
       port: samplePort(),
       frames: { nowInMs: () => 0, request: () => () => undefined },
       journal: memoryJournal(),
       seed: 1,
       preset: 'sample',
-      settings: { selection, playheadUs: us, roster: sampleRoster, links: started.links },
+      settings: { selection, inspectorTab, playheadUs: us, roster: sampleRoster, links: started.links },
     });
     await session.start();
     await new Promise((done) => setTimeout(done, 0));
@@ -234,7 +239,7 @@ describe('the inspector', () => {
         12_006_000,
       );
       expect(html).toContain('data-t="12006000"');
-      expect(html).not.toMatch(/inspector\.\w+\.|\{\w+\}/);
+      expect(html).not.toMatch(/(?:inspector|evidence)\.\w+\.|\{\w+\}/);
     }
   });
 
@@ -249,19 +254,15 @@ describe('the inspector', () => {
   ] as const)('draws a %s (%s)', async (kind, id) => {
     const html = await draw({ kind, id }, 'en', 12_007_000);
     expect(html).toContain(`data-selection="${kind}:${id}"`);
-    expect(html).not.toMatch(/inspector\.\w+\.|\{\w+\}/);
+    expect(html).not.toMatch(/(?:inspector|evidence)\.\w+\.|\{\w+\}/);
   });
 
   it('has the command to copy that led to what is shown', async () => {
     const run = story.events.find((event) => event.kind === 'note' && event.code === 'root.action');
     const line = run?.kind === 'note' ? String(run.params['line']) : '';
     expect(line).toMatch(/^kubectl /);
-    const html = await draw({ kind: 'hop', id: String(post.id) }, 'en', 12_007_000);
+    const html = await draw({ kind: 'hop', id: String(post.id) }, 'en', 12_007_000, 'trace');
     expect(html).toContain(`data-line="${line}"`);
-  });
-
-  it('offers the next message when nothing is selected', async () => {
-    expect(await draw(null, 'en', 12_000_000)).toContain('Next message');
   });
 
   it('shows text from the cluster literally', async () => {

@@ -1,146 +1,209 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+/** The Evidence panel: its tabs, and the page for each sort of selection. */
+import { Crosshair, Pin, PinOff, X } from 'lucide-react';
+import { type CSSProperties, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { appOf } from '../../../kube/relations/app.ts';
 import { hasGaps } from '../../../kube/support/gaps.ts';
-import { Button } from '../../kit/button.tsx';
+import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { PartIcon } from '../../kit/part-icon.tsx';
 import { Tabs } from '../../kit/tabs.tsx';
-import { useObjects, useSession, useSessionState } from '../../session/hooks.ts';
+import { clickedCitationOf } from '../../session/citation.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { InspectorTab, Selection } from '../../session/state.ts';
+import { usePartNames } from '../../session/use-part-names.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { useAppColours } from '../../widgets/objects/app-colour.ts';
 import { DiagnosisTab } from './diagnosis/diagnosis-tab.tsx';
 import { useSelectionDiagnosis } from './diagnosis/use-selection-diagnosis.ts';
 import { EdgeView } from './edge-view.tsx';
-import { EventView } from './event-view.tsx';
-import { eventsAbout } from '../../widgets/listings/events-about.ts';
-import { InspectorHead } from './inspector-head.tsx';
-import css from './inspector.module.css';
-import { MessageView } from './message-view.tsx';
-import { ObjectSubtitle } from './object-title.tsx';
-import { ObjectView } from './object-view.tsx';
+import { MissingEventPage, ObservedPage } from './observed/observed-page.tsx';
+import { Page, PANEL_ID, tabOf } from './page-parts.tsx';
+import { PanelContext } from './panel-context.ts';
+import css from './panel.module.css';
 import { PartView } from './part-view.tsx';
+import { SourcesPage } from './sources/sources-page.tsx';
+import { ObjectPage } from './stored/object-page.tsx';
 import { type InspectorSubject, resolveSelection } from './subject.ts';
 import './texts.ts';
-import { useObjectVersions } from './use-object-versions.ts';
 
-/** Shows the selection at the playhead, also if it no longer exists or does not exist yet. */
-export function Inspector() {
-  const t = useText();
+interface InspectorProps {
+  /** For a page whose cluster the user cannot change. */
+  readonly isReadOnly?: boolean;
+  /** Shown below an object's title. */
+  readonly notice?: ReactNode;
+}
+
+/** Shows the selection, also if it no longer exists or does not exist yet. */
+export function Inspector({ isReadOnly = false, notice }: InspectorProps) {
   const session = useSession();
   const chosen = useSessionState((state) => state.selection);
   const pinned = useSessionState((state) => state.pinned);
   const [kept, setKept] = useState<Selection | null>(null);
   const selection = pinned && chosen !== null ? (kept ?? chosen) : chosen;
-  const us = useSessionState((state) => state.playheadUs);
-  useSessionState((state) => state.frontierUs);
-  if (selection === null) {
-    return (
-      <div className={css.inspector} data-t={us}>
-        <div className={css.head}>
-          <h2 className="type-title">{t('shell.inspector')}</h2>
-        </div>
-        <div className={css.empty}>
-          <p>{t('inspector.empty')}</p>
-          <Button onClick={() => selectNext(session)}>{t('inspector.empty.button')}</Button>
-        </div>
-      </div>
-    );
-  }
-  return <Selected selection={selection} us={us} onPin={() => setKept(selection)} />;
+  if (selection === null) return null;
+  const show = (next: Selection) => {
+    setKept(next);
+    session.set({ inspectorTab: null });
+    session.select(next);
+  };
+  return <Selected {...{ selection, show, isReadOnly, notice }} onPin={() => setKept(selection)} />;
 }
 
-interface SelectedProps {
+interface SelectedProps extends InspectorProps {
   readonly selection: Selection;
-  readonly us: number;
+  readonly show: (selection: Selection) => void;
   readonly onPin: () => void;
 }
 
-const OBJECT_TABS = ['diagnosis', 'details', 'yaml', 'events'] as const;
-const PANEL_ID = 'inspector-panel';
+/** The views of a subject, without its diagnosis. */
+function viewsOf(
+  subject: InspectorSubject,
+  trace: TraceWindow,
+  isReadOnly: boolean,
+): readonly InspectorTab[] {
+  if (subject.kind === 'message' || subject.kind === 'event') return ['evidence', 'raw', 'trace'];
+  if (subject.kind === 'part' || subject.kind === 'edge') return ['details'];
+  if (subject.kind !== 'object') return ['evidence'];
+  const views = ['evidence', 'yaml', 'events', 'details', 'trace'] as const;
+  return views.filter((view) => !(view === 'details' && isReadOnly) && !(view === 'trace' && trace.imported));
+}
 
-function Selected({ selection, us, onPin }: SelectedProps) {
+function objectOf(trace: TraceWindow, subject: InspectorSubject, us: number): KubeObject | undefined {
+  const key = subject.kind === 'object' ? subject.key : subject.kind === 'message' ? subject.hop.subject : '';
+  const version = trace.objectAt(key, us) ?? trace.objectHistory(key).find(({ object }) => object !== null);
+  return version?.object as KubeObject | undefined;
+}
+
+function Selected({ selection, show, isReadOnly = false, notice, onPin }: SelectedProps) {
   const t = useText();
   const session = useSession();
+  const us = useSessionState((state) => state.playheadUs);
+  useSessionState((state) => state.frontierUs);
   const id = `${selection.kind}:${selection.id}`;
   const subject = resolveSelection(session.trace, selection);
-  const isObject = subject.kind === 'object';
+  const object = objectOf(session.trace, subject, us);
+  const colourOf = useAppColours();
   const { diagnosed, chains, progress, hadProblem } = useSelectionDiagnosis(id, subject, us);
-  const { object } = useObjectVersions(isObject ? subject.key : '');
-  const storedEvents = useObjects('events');
-  const events = useMemo(
-    () => (object === undefined ? [] : eventsAbout(object, storedEvents)),
-    [object, storedEvents],
-  );
-
-  const tabs: readonly InspectorTab[] = isObject
-    ? OBJECT_TABS
-    : OBJECT_TABS.slice(0, hadProblem || progress !== undefined ? 2 : 0);
   const picked = useSessionState((state) => state.inspectorTab);
-  const tab = tabs.find((one) => one === picked) ?? (hadProblem || hasGaps(object) ? 'diagnosis' : 'details');
-  const counts: Partial<Record<InspectorTab, number>> = { diagnosis: chains.length, events: events.length };
-
-  const box = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    // A click in a chain selects another object, but the list must not jump.
-    const isInChain = tab === 'diagnosis' && session.state.followedChain?.subject === selection.id;
-    if (!isInChain) box.current?.parentElement?.scrollTo({ top: 0 });
-  }, [session, selection.id, tab]);
-  const panelProps = tabs.length > 0 && {
-    id: PANEL_ID,
-    role: 'tabpanel',
-    'aria-labelledby': `${PANEL_ID}-${tab}`,
-  };
+  const isObject = subject.kind === 'object';
+  const hasProblem = hadProblem || (isObject && hasGaps(object));
+  const hasDiagnosis = hasProblem || progress !== undefined || (isObject && picked === 'diagnosis');
+  const own = viewsOf(subject, session.trace, isReadOnly);
+  const views = hasDiagnosis ? (['diagnosis', ...own] as const) : own;
+  const tab = views.find((view) => view === picked) ?? (hasProblem ? 'diagnosis' : (own[0] ?? 'evidence'));
+  const diagnosis = <DiagnosisTab subject={diagnosed} {...{ chains, isObject, progress, isReadOnly }} />;
+  const panel = useKeptFocus(`${id} ${tab}`);
+  const accent = object === undefined ? 'var(--focus)' : colourOf(appOf(object));
   return (
-    <div ref={box} className={css.inspector} data-t={us} data-selection={id}>
-      <div className={css.top} data-tabs={tabs.length > 0}>
-        <InspectorHead selection={selection} subject={subject} us={us} onPin={onPin} />
-        {isObject && <ObjectSubtitle id={subject.key} hasProblem={chains.length > 0} />}
-        {tabs.length > 0 && (
+    <PanelContext value={{ selection, tab, show, isReadOnly }}>
+      <div
+        ref={panel}
+        className={css.panel}
+        style={{ '--accent': accent } as CSSProperties}
+        tabIndex={-1}
+        data-t={us}
+        data-selection={id}
+      >
+        <div className={css.bar}>
           <Tabs
             label={t('object.tabs')}
             panelId={PANEL_ID}
-            tabs={tabs.map((one) => ({
+            tabs={[...new Set(views.map(tabOf))].map((one) => ({
               id: one,
-              label: t(`object.tab.${one}`),
-              ...(counts[one] ? { count: counts[one] } : {}),
+              label: t.say({ code: `object.tab.${one}` }),
+              count: (one === 'diagnosis' && chains.length) || undefined,
             }))}
-            value={tab}
+            value={tabOf(tab)}
             onChange={(inspectorTab) => session.set({ inspectorTab })}
           />
-        )}
-      </div>
-      <div className={tab === 'diagnosis' ? css.fill : css.columns} {...panelProps}>
-        {tab === 'diagnosis' ? (
-          <DiagnosisTab subject={diagnosed} chains={chains} isObject={isObject} progress={progress} />
-        ) : isObject ? (
-          <ObjectView id={subject.key} tab={tab} events={events} />
+          {!isReadOnly && <Tools selection={selection} onPin={onPin} />}
+          <IconButton icon={X} label={t('shell.close')} keyName="Esc" onClick={() => session.select(null)} />
+        </div>
+        {subject.kind === 'object' ? (
+          <ObjectPage {...{ diagnosis, hasDiagnosis, notice }} hasProblem={chains.length > 0} />
         ) : (
-          <SubjectView subject={subject} />
+          <SubjectPage subject={subject} diagnosis={tab === 'diagnosis' ? diagnosis : undefined} />
         )}
       </div>
-    </div>
+    </PanelContext>
   );
 }
 
-/** Steps to the next message and shows it: the way out of "Nothing selected". */
-function selectNext(session: ReturnType<typeof useSession>): void {
-  const shown = () => session.trace.hopsInFlight(session.playhead.us);
-  if (!shown().some((hop) => !hop.background)) session.playhead.step(1, 'hop');
-  session.playhead.pause();
-  const hops = shown();
-  const hop = hops.find((candidate) => !candidate.background) ?? hops[0];
-  if (hop !== undefined) session.select({ kind: 'hop', id: String(hop.id) });
+/** A link or a button in the panel is replaced by the page that it opens. The focus stays in the panel. */
+function useKeptFocus(page: string) {
+  const panel = useRef<HTMLDivElement>(null);
+  const shown = useRef(page);
+  useLayoutEffect(() => {
+    if (shown.current !== page && document.activeElement === document.body)
+      panel.current?.focus({ preventScroll: true });
+    shown.current = page;
+  }, [page]);
+  return panel;
 }
 
-function SubjectView({ subject }: { readonly subject: Exclude<InspectorSubject, { kind: 'object' }> }) {
+/** A step's picture holds still, so there is nothing to follow, and Next would end the pinning. */
+function Tools({ selection, onPin }: Pick<SelectedProps, 'selection' | 'onPin'>) {
   const t = useText();
+  const session = useSession();
+  const pinned = useSessionState((state) => state.pinned);
+  if (clickedCitationOf(selection)?.isOfStep) return null;
+  const togglePin = () => {
+    onPin();
+    session.set({ pinned: !pinned });
+  };
+  return (
+    <>
+      {selection.kind === 'hop' && (
+        <IconButton
+          icon={Crosshair}
+          label={t('inspector.follow')}
+          keyName="F"
+          onClick={() => session.view('follow')}
+        />
+      )}
+      <IconButton
+        icon={pinned ? PinOff : Pin}
+        label={t(pinned ? 'inspector.unpin' : 'inspector.pin')}
+        pressed={pinned}
+        onClick={togglePin}
+      />
+    </>
+  );
+}
+
+interface SubjectPageProps {
+  readonly subject: Exclude<InspectorSubject, { kind: 'object' }>;
+  /** Set while its tab is in front. */
+  readonly diagnosis: ReactNode;
+}
+
+function SubjectPage({ subject, diagnosis }: SubjectPageProps) {
+  const t = useText();
+  const names = usePartNames();
   switch (subject.kind) {
     case 'message':
-      return <MessageView hop={subject.hop} />;
+      return <ObservedPage event={subject.hop} diagnosis={diagnosis} />;
     case 'event':
-      return <EventView event={subject.event} />;
-    case 'part':
-      return <PartView part={subject.part} />;
-    case 'edge':
-      return <EdgeView id={subject.id} />;
+      return <ObservedPage event={subject.event} diagnosis={diagnosis} />;
+    case 'sources':
+      return <SourcesPage cited={subject.cited} />;
     case 'unknown':
-      return <p className={`${css.note} ${css.facts}`}>{t('inspector.unknown')}</p>;
+      return <MissingEventPage />;
+    case 'part':
+      return (
+        <Page sections={diagnosis ?? <PartView part={subject.part} />}>
+          <h2 className={css.title}>
+            <PartIcon kind={names.kindOf(subject.part)} size={20} coloured />
+            <bdi>{names.nameOf(subject.part)}</bdi>
+          </h2>
+        </Page>
+      );
+    case 'edge':
+      return (
+        <Page sections={<EdgeView id={subject.id} />}>
+          <h2 className={css.title}>{t('inspector.title.edge')}</h2>
+        </Page>
+      );
   }
 }

@@ -1,7 +1,7 @@
 import { findResource } from '../../../kube/kinds/kinds.ts';
 import { resourceOfKey } from '../../../kube/relations/object-index.ts';
 import type { HopEvent, TraceEvent } from '../../../protocol/trace.ts';
-import type { Selection } from '../../session/state.ts';
+import type { Citation, Selection } from '../../session/state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { COMMAND_PREFIX } from '../../widgets/diagnosis/open-diagnosis.ts';
 
@@ -12,6 +12,8 @@ export type InspectorSubject =
   | { readonly kind: 'part'; readonly part: string }
   | { readonly kind: 'object'; readonly key: string }
   | { readonly kind: 'edge'; readonly id: string }
+  /** An inference, a count, a link or a part's state. */
+  | { readonly kind: 'sources'; readonly cited: Citation }
   /** An event that this future does not have. */
   | { readonly kind: 'unknown' };
 
@@ -36,5 +38,9 @@ export function resolveSelection(trace: TraceWindow, selection: Selection): Insp
         : { kind: 'object', key: selection.id };
     case 'edge':
       return { kind: 'edge', id: selection.id };
+    case 'evidence':
+      return selection.cited === undefined
+        ? { kind: 'unknown' }
+        : { kind: 'sources', cited: selection.cited };
   }
 }

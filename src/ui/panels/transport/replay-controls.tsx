@@ -1,5 +1,6 @@
 import { ChevronDown, ChevronsDownUp, ChevronsUpDown, FastForward } from 'lucide-react';
 import { useEffect } from 'react';
+import { isPanelInFront } from '../../session/citation.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Menu } from '../../kit/menu.tsx';
@@ -140,13 +141,16 @@ function SpeedMenu() {
 /** Listens in the capture phase, because the terminal and the editor keep Esc for themselves. */
 function listenForEscape(session: Session): () => void {
   const listen = (event: KeyboardEvent) => {
-    if (event.key !== 'Escape' || event.isComposing) return;
+    if (event.key !== 'Escape' || event.isComposing || event.defaultPrevented) return;
     const { overlay, faultMenu } = session.state;
-    const isInPopup = document.activeElement?.closest('[role="dialog"], [role="menu"]') instanceof Element;
+    const isInPopup =
+      document.activeElement?.closest('[role="dialog"], [role="menu"], [data-actions-menu]') instanceof
+      Element;
     if (overlay !== null || faultMenu !== null || isInPopup) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    endReplay(session);
+    if (isPanelInFront(session)) session.select(null);
+    else endReplay(session);
   };
   window.addEventListener('keydown', listen, true);
   return () => window.removeEventListener('keydown', listen, true);

@@ -54,7 +54,7 @@ export interface RequestModel {
   readonly notified: readonly { readonly client: string; readonly type: string }[];
 }
 
-function phasesOf(trace: TraceWindow, request: HopEvent, untilUs: number): readonly PhaseEvent[] {
+export function phasesOf(trace: TraceWindow, request: HopEvent, untilUs: number): readonly PhaseEvent[] {
   return trace
     .eventsBetween(request.atUs - 1, Math.min(untilUs, request.atUs + TIMEOUT_IN_US))
     .filter((event): event is PhaseEvent => event.kind === 'phase' && event.subject === `req ${request.id}`);

@@ -14,7 +14,7 @@ export function selectionOfSubject({ trace, playhead }: Session, subject: string
   return objectSelection(subject.includes('/') ? subject : `nodes/${subject}`);
 }
 
-/** Shows the inspector's Diagnosis tab for an object, a component or a command. */
+/** Shows the Evidence panel's Diagnosis tab for an object, a component or a command. */
 export function openDiagnosis(session: Session, subject: string): void {
   // The views in which the terminal is a drawer have no inspector.
   if (usesDrawer(session.state))

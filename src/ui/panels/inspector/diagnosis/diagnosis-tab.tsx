@@ -24,10 +24,12 @@ interface DiagnosisTabProps {
   readonly chains: readonly Chain[];
   readonly isObject: boolean;
   readonly progress: DiagnosisTarget['progress'];
+  /** No fix can be tried. */
+  readonly isReadOnly: boolean;
 }
 
 /** "Why isn't this working?" for the selection. */
-export function DiagnosisTab({ subject, chains, isObject, progress }: DiagnosisTabProps) {
+export function DiagnosisTab({ subject, chains, isObject, progress, isReadOnly }: DiagnosisTabProps) {
   const t = useText();
   const session = useSession();
   const chain = useShownChain(subject);
@@ -64,21 +66,23 @@ export function DiagnosisTab({ subject, chains, isObject, progress }: DiagnosisT
                 />
               </div>
             )}
-            <div className={css.causes}>
-              <WhyPendingButton
-                pod={chain.links.findLast((link) => link.subject.startsWith('pods/'))?.subject ?? ''}
-              />
-            </div>
+            {!isReadOnly && (
+              <div className={css.causes}>
+                <WhyPendingButton
+                  pod={chain.links.findLast((link) => link.subject.startsWith('pods/'))?.subject ?? ''}
+                />
+              </div>
+            )}
             <ChainView chain={chain} selected={subject} onSelect={follow} />
           </>
         )}
       </div>
-      <FixPanel chain={chain} />
+      <FixPanel chain={chain} isReadOnly={isReadOnly} />
     </>
   );
 }
 
-function NoChain({ subject, isObject, progress }: Omit<DiagnosisTabProps, 'chains'>) {
+function NoChain({ subject, isObject, progress }: Omit<DiagnosisTabProps, 'chains' | 'isReadOnly'>) {
   const related = useRelations();
   const object = related.index.get(subject);
   const store = diagnosisStoreOf(useSession());

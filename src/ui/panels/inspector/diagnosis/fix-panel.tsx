@@ -28,11 +28,17 @@ export function useFixTrial(): FixTrial | null {
 }
 
 /** Pinned below the chain, which may scroll: the result of the last trial, the root cause and its fix. */
-export function FixPanel({ chain }: { readonly chain: Chain | undefined }) {
+export function FixPanel({
+  chain,
+  isReadOnly,
+}: {
+  readonly chain: Chain | undefined;
+  readonly isReadOnly: boolean;
+}) {
   const t = useText();
   const trial = useFixTrial();
   const offersFix = trial === null || canKeep(trial) || trial.outcome === 'kept';
-  const showsSolutions = usePermits('solutions');
+  const showsSolutions = usePermits('solutions') && !isReadOnly;
   const fix = offersFix && showsSolutions ? chain?.fix : undefined;
   if (trial === null && chain === undefined) return null;
   return (

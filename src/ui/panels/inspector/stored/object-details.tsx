@@ -1,71 +1,21 @@
 import { useMemo } from 'react';
-import { isObject, type KubeObject, parseApiVersion } from '../../../kube/json/value.ts';
-import { printerOf } from '../../../kube/printers/printers.ts';
-import { resourceOfKey } from '../../../kube/relations/object-index.ts';
-import type { Pod } from '../../../kube/types/pod.ts';
-import { useText } from '../../kit/i18n.ts';
-import { useObjects, useSession, useSessionState } from '../../session/hooks.ts';
-import type { InspectorTab } from '../../session/state.ts';
-import { ActionBar } from './action-bar.tsx';
-import { CauseChainView } from './cause-chain-view.tsx';
-import { ConditionList } from './condition-list.tsx';
-import type { ObjectEvent } from '../../widgets/listings/events-about.ts';
-import { IngressFacts } from './ingress-facts.tsx';
-import css from './inspector.module.css';
-import { logSourcesOf, podsOwnedBy } from '../../widgets/listings/log-lines.ts';
-import { LogView } from './log-view.tsx';
-import { ObjectEvents } from './object-events.tsx';
-import { findWriteEvent } from './object-history.ts';
-import { ObjectYaml } from './object-yaml.tsx';
-import own from './object.module.css';
-import { PodFacts } from './pod-facts.tsx';
-import { RelatedObjects } from './related-objects.tsx';
-import { PropertyList, Section } from './section.tsx';
-import { RequestsByNode, RequestsToPod } from './send-requests.tsx';
-import { ServiceFacts } from './service-facts.tsx';
-import { useObjectVersions } from './use-object-versions.ts';
-
-interface ObjectViewProps {
-  readonly id: string;
-  readonly tab: InspectorTab;
-  readonly events: readonly ObjectEvent[];
-}
-
-/** The Details, YAML or Events tab of an object. A deleted object shows its last version. */
-export function ObjectView({ id, tab, events }: ObjectViewProps) {
-  const t = useText();
-  const { trace } = useSession();
-  const versions = useObjectVersions(id);
-  const { object, shown, deletedAtUs, notYet } = versions;
-  if (object === undefined || shown === null)
-    return (
-      <div className={css.facts}>
-        <Section>
-          <p className={css.note}>{t('object.missing')}</p>
-        </Section>
-        <RelatedObjects id={id} />
-      </div>
-    );
-  if (tab === 'yaml')
-    return (
-      <div className={`${css.facts} ${css.wide} ${own.yaml}`}>
-        <ObjectYaml versions={versions} />
-      </div>
-    );
-  if (tab === 'details')
-    return <Details key={id} id={id} object={object} exists={deletedAtUs < 0 && !notYet} />;
-  const write = findWriteEvent(trace, id, deletedAtUs >= 0 ? deletedAtUs : shown.atUs);
-  return (
-    <>
-      <div className={css.facts}>
-        <ObjectEvents events={events} />
-      </div>
-      <div className={css.middle}>
-        {write !== undefined && <CauseChainView event={write.id} title={t('object.lastChange')} />}
-      </div>
-    </>
-  );
-}
+import { isObject, type KubeObject, parseApiVersion } from '../../../../kube/json/value.ts';
+import { printerOf } from '../../../../kube/printers/printers.ts';
+import { resourceOfKey } from '../../../../kube/relations/object-index.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { useObjects, useSessionState } from '../../../session/hooks.ts';
+import { ActionBar } from '../action-bar.tsx';
+import { ConditionList } from '../condition-list.tsx';
+import { IngressFacts } from '../ingress-facts.tsx';
+import css from '../inspector.module.css';
+import { logSourcesOf, podsOwnedBy } from '../../../widgets/listings/log-lines.ts';
+import { LogView } from '../log-view.tsx';
+import { PodFacts } from '../pod-facts.tsx';
+import { RelatedObjects } from '../related-objects.tsx';
+import { PropertyList, Section } from '../section.tsx';
+import { RequestsByNode, RequestsToPod } from '../send-requests.tsx';
+import { ServiceFacts } from '../service-facts.tsx';
 
 interface ObjectProps {
   readonly id: string;
@@ -75,7 +25,8 @@ interface ObjectProps {
 /** Kinds whose Pods have logs. */
 const OWNERS = /^(deployments|replicasets|statefulsets|daemonsets|jobs)\b/;
 
-function Details({ id, object, exists }: ObjectProps & { readonly exists: boolean }) {
+/** The Details tab: commands, facts, related objects, logs and conditions. */
+export function ObjectDetails({ id, object, exists }: ObjectProps & { readonly exists: boolean }) {
   const t = useText();
   const isPod = id.startsWith('pods/');
   const conditions = isObject(object['status']) ? object['status']['conditions'] : undefined;

@@ -1,0 +1,174 @@
+/** Invisible buttons over whatever has evidence. They wait at a motion's end, so no animation frame renders them. */
+import { memo, type MouseEvent, use, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { useStore } from 'zustand';
+import { jsonEqual } from '../../../kube/json/value.ts';
+import type { Frame } from '../../diagram/frame.ts';
+import { clamp, inflate, type Rect } from '../../diagram/geometry.ts';
+import { routeThrough } from '../../diagram/route.ts';
+import { type Path, simplified } from '../../diagram/wiring.ts';
+import { useText } from '../../kit/i18n.ts';
+import { clickedCitationOf, openEvidence } from '../../session/citation.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
+import { usePartNames } from '../../session/use-part-names.ts';
+import css from './evidence-layer.module.css';
+import { EvidencePanelState, heldPictureOf } from './panel-link.ts';
+import { type CitedShape, citedShapesOf } from './shapes.ts';
+import { type Summary, summaryOf } from './summary.ts';
+
+const EVERYWHERE: Rect = { x: -1e4, y: -1e4, width: 3e4, height: 3e4 };
+/** A smaller shape takes the pointer around it too. */
+const TOUCH_SIZE = 32;
+/** A highlighter would not show on a solid block, so its text gets an outline. */
+const INKS_ON_FILL = new Set(['var(--s1)', 'var(--pill-ink)', 'var(--nowink)']);
+const TIP_ROOM_IN_PX = 70;
+
+const boxPath = ({ x, y, width, height }: Rect): string => `M${x} ${y}h${width}v${height}h${-width}z`;
+
+const linePath = (paths: readonly Path[]): string =>
+  paths.map((path) => routeThrough(path, 9).pathTo(1)).join('');
+
+const touchable = (box: Rect): Rect =>
+  inflate(box, clamp((TOUCH_SIZE - Math.min(box.width, box.height)) / 2, 0, 6));
+
+function Tip({ summary, anchor }: { readonly summary: Summary; readonly anchor: DOMRect }) {
+  const t = useText();
+  const x = anchor.left + anchor.width / 2;
+  const isAbove = anchor.bottom > window.innerHeight - TIP_ROOM_IN_PX;
+  // Shifting it by its own share of the window keeps it inside.
+  const style = { left: x, top: isAbove ? anchor.top : anchor.bottom };
+  const share = `${-100 * clamp(x / window.innerWidth)}%`;
+  return createPortal(
+    <div className={css.anchor} style={style} data-above={isAbove} aria-hidden>
+      <div className={css.tip} style={{ translate: share }}>
+        <span className={summary.isCode ? 'mono' : undefined}>{summary.text}</span>
+        {summary.more > 0 && <small>{t('canvas.evidence.more', { n: summary.more })}</small>}
+      </div>
+    </div>,
+    document.body,
+  );
+}
+
+/** An arrow's halo leaves out its labels, which get a ring. */
+function Halo({ shape: { paths, labelBoxes, box } }: { readonly shape: CitedShape }) {
+  const clip = useId();
+  if (paths.length === 0) return <rect {...inflate(box, 3)} rx={8} className={css.ring} />;
+  return (
+    <>
+      <clipPath id={clip}>
+        <path d={[EVERYWHERE, ...labelBoxes].map(boxPath).join('')} clipRule="evenodd" />
+      </clipPath>
+      <path d={linePath(paths)} className={css.halo} clipPath={`url(#${clip})`} />
+      {labelBoxes.map((label) => (
+        <rect
+          key={boxPath(label)}
+          {...inflate(label, 3.5)}
+          rx={label.height / 2 + 3.5}
+          className={css.ring}
+        />
+      ))}
+    </>
+  );
+}
+
+const ShapeButton = memo(function ShapeButton({ shape }: { readonly shape: CitedShape }) {
+  const t = useText();
+  const session = useSession();
+  const names = usePartNames();
+  const { id, evidence, label, box, paths, labelBoxes, holes } = shape;
+  const isSelected = useSessionState(({ selection }) => clickedCitationOf(selection)?.shape === id);
+  const button = useRef<SVGPathElement>(null);
+  const [anchor, setAnchor] = useState<DOMRect>();
+  const point = () => setAnchor(button.current?.getBoundingClientRect());
+  const leave = () => setAnchor(undefined);
+  const open = (event: MouseEvent) => {
+    // A click that reaches the canvas clears the selection.
+    event.stopPropagation();
+    leave();
+    openEvidence(session, evidence, { shape: id, label });
+  };
+  const summary = summaryOf(session.trace, evidence, names, t);
+  const name = `${label.number} ${label.text}`.trim();
+  return (
+    // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions -- Enter clicks the button inside
+    <g
+      className={css.shape}
+      data-selected={isSelected}
+      onClick={open}
+      onPointerEnter={(event) => event.pointerType !== 'touch' && point()}
+      onPointerLeave={leave}
+    >
+      {(isSelected || anchor) && <Halo shape={shape} />}
+      {paths.length > 0 && <path d={linePath(paths)} className={css.line} />}
+      <path
+        ref={button}
+        role="button"
+        tabIndex={-1}
+        className={css.area}
+        d={[...[box, ...labelBoxes.slice(1)].map(touchable), ...holes].map(boxPath).join('')}
+        aria-label={t(name === '' ? 'canvas.evidence.unnamed' : 'canvas.evidence.named', {
+          name,
+          summary: summary.text,
+        })}
+        aria-pressed={isSelected}
+        data-focus={`evidence:${id}`}
+        data-cites={evidence.kind}
+        onFocus={(event) => event.currentTarget.matches(':focus-visible') && point()}
+        onBlur={leave}
+      />
+      {anchor && !isSelected && <Tip summary={summary} anchor={anchor} />}
+    </g>
+  );
+}, jsonEqual);
+
+/** Shows the panel what is drawn, and marks the fields that it highlights. */
+function DrawnFields({ frame }: { readonly frame: Partial<Frame> }) {
+  const store = heldPictureOf(useSession());
+  const marked = useStore(store, (picture) => picture.marked);
+  useEffect(() => store.setState({ frame }), [store, frame]);
+  useEffect(() => () => store.setState({ frame: undefined }), [store]);
+  const { items = [], wires = [], labels = [] } = frame;
+  const lines = wires.filter(({ id }) => marked.includes(id)).map(({ points }) => simplified(points));
+  return (
+    <g data-drawn-fields>
+      {[...items, ...labels]
+        .filter(({ id }) => marked.includes(id))
+        .map(({ id, rect, paint }) => (
+          <rect
+            key={id}
+            {...inflate(rect, 2)}
+            rx={5}
+            className={css.mark}
+            data-text={paint?.kind === 'text' && !INKS_ON_FILL.has(paint.colour)}
+          />
+        ))}
+      <path d={linePath(lines.filter((line) => line.length > 1))} className={css.markedLine} />
+    </g>
+  );
+}
+
+interface EvidenceLayerProps {
+  readonly frame: Partial<Frame>;
+  /** The frame's targets are painted as buttons already. */
+  readonly hasTargets?: boolean;
+  /** The frame is drawn over the picture, and is not the picture itself. */
+  readonly isOverlay?: boolean;
+}
+
+export const EvidenceLayer = memo(({ frame, hasTargets = false, isOverlay = false }: EvidenceLayerProps) => {
+  const panel = use(EvidencePanelState);
+  const hasPanel = panel !== 'none';
+  const shapes = useMemo(
+    () => (hasPanel ? citedShapesOf(frame, hasTargets) : []),
+    [frame, hasTargets, hasPanel],
+  );
+  if (!hasPanel) return null;
+  return (
+    <g data-evidence-layer>
+      {panel === 'open' && !isOverlay && <DrawnFields frame={frame} />}
+      {shapes.map((shape) => (
+        <ShapeButton key={shape.id} shape={shape} />
+      ))}
+    </g>
+  );
+});

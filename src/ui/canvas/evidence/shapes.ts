@@ -1,0 +1,143 @@
+/** Finds what can be clicked for its evidence in a frame. */
+import type { Evidence } from '../../../protocol/evidence.ts';
+import type { Frame, Item, Wire } from '../../diagram/frame.ts';
+import { centreOf, clamp, encloses, type Rect, rectAround } from '../../diagram/geometry.ts';
+import { routeThrough } from '../../diagram/route.ts';
+import { type Path, segmentsOf, simplified } from '../../diagram/wiring.ts';
+import type { ShapeLabel } from '../../session/state.ts';
+
+/** A card, a count, or an arrow with all of its legs and labels. */
+export interface CitedShape {
+  /** The same in every layout of a picture. */
+  readonly id: string;
+  readonly evidence: Evidence;
+  readonly label: ShapeLabel;
+  /** What takes the focus: the card, the arrow's label, or else the middle of the arrow. */
+  readonly box: Rect;
+  readonly paths: readonly Path[];
+  readonly labelBoxes: readonly Rect[];
+  /** Targets inside it, which keep their own clicks. */
+  readonly holes: readonly Rect[];
+}
+
+type Cited<T> = T & { readonly evidence: Evidence };
+
+interface Arrow {
+  readonly id: string;
+  readonly evidence: Evidence;
+  readonly paths: Path[];
+  readonly labels: Item[];
+}
+
+/** A taller item is a card, even if an arrow cites the same. */
+const LABEL_HEIGHT_MAX = 44;
+const HANDLE_SIZE = 24;
+const NAME_WORDS_MAX = 6;
+
+const isCited = <T extends Item | Wire>(shape: T): shape is Cited<T> => shape.evidence !== undefined;
+
+const isButton = ({ target }: Item): boolean =>
+  target !== undefined && target.kind !== 'group' && target.kind !== 'image';
+
+/** The texts inside each item with evidence, without those of such items inside it. */
+export function textsByCard(items: readonly Item[]): ReadonlyMap<string, readonly Item[]> {
+  const cardOf = new Map<string, string | undefined>();
+  const texts = new Map<string, Item[]>();
+  for (const item of items) {
+    const card = item.evidence === undefined ? cardOf.get(item.parent) : item.id;
+    cardOf.set(item.id, card);
+    if (card === undefined || item.paint?.kind !== 'text') continue;
+    const known = texts.get(card);
+    if (known === undefined) texts.set(card, [item]);
+    else known.push(item);
+  }
+  return texts;
+}
+
+export const textOf = ({ paint }: Item): string => (paint?.kind === 'text' ? paint.text : '');
+
+function labelOf(texts: readonly Item[], isArrow: boolean): ShapeLabel {
+  const words = texts.slice(0, NAME_WORDS_MAX).map(textOf);
+  const isNumbered = isArrow && /^\d{1,2}$/.test(words[0] ?? '');
+  return {
+    number: isNumbered ? (words[0] ?? '') : '',
+    text: words.slice(Number(isNumbered)).join(' '),
+  };
+}
+
+/** The legs of one message are one arrow. Other evidence, such as a kernel's state, may be shared by unrelated ones. */
+function arrowsOf(wires: readonly Wire[]): readonly Arrow[] {
+  const arrows = new Map<string, Arrow>();
+  for (const { id: wireId, evidence, points, target } of wires.filter(isCited)) {
+    const path = simplified(points);
+    if (path.length < 2 || target?.kind === 'link') continue;
+    const id = evidence.kind === 'observed' ? `events:${evidence.events.join()}` : wireId;
+    const arrow = arrows.get(id) ?? { id, evidence, paths: [], labels: [] };
+    arrow.paths.push(path);
+    arrows.set(id, arrow);
+  }
+  return [...arrows.values()];
+}
+
+function distanceOf({ paths }: Arrow, box: Rect): number {
+  const { x, y } = centreOf(box);
+  const distances = paths
+    .flatMap((path) => segmentsOf(path))
+    .map((one) =>
+      Math.hypot(x - clamp(x, one.x, one.x + one.width), y - clamp(y, one.y, one.y + one.height)),
+    );
+  return Math.min(...distances);
+}
+
+function arrowOfLabel(arrows: readonly Arrow[], { evidence, rect }: Cited<Item>): Arrow | undefined {
+  if (evidence.kind === 'object' || rect.height > LABEL_HEIGHT_MAX) return undefined;
+  const text = JSON.stringify(evidence);
+  return arrows
+    .filter((arrow) => arrow.evidence.kind === evidence.kind && JSON.stringify(arrow.evidence) === text)
+    .sort((a, b) => distanceOf(a, rect) - distanceOf(b, rect))[0];
+}
+
+function holesIn(card: Item, buttons: readonly Item[]): readonly Rect[] {
+  const holes: Rect[] = [];
+  for (const { rect } of buttons)
+    if (encloses(card.rect, rect) && !holes.some((hole) => encloses(hole, rect))) holes.push(rect);
+  return holes;
+}
+
+/**
+ * In the order in which they lie on each other. With `hasTargets`, the frame's targets are buttons already, which
+ * open their own evidence.
+ */
+export function citedShapesOf(
+  { items = [], wires = [], labels = [] }: Partial<Frame>,
+  hasTargets: boolean,
+): readonly CitedShape[] {
+  const all = [...items, ...labels];
+  const texts = textsByCard(all);
+  const buttons = hasTargets ? all.filter(isButton) : [];
+  const arrows = arrowsOf(wires);
+  const cards: CitedShape[] = [];
+  for (const item of all.filter(isCited)) {
+    if ((hasTargets && isButton(item)) || item.rect.width <= 0 || item.rect.height <= 0) continue;
+    const arrow = arrowOfLabel(arrows, item);
+    arrow?.labels.push(item);
+    if (arrow !== undefined) continue;
+    const { id, evidence, rect: box } = item;
+    const label = labelOf(texts.get(id) ?? [], false);
+    cards.push({ id, evidence, label, box, paths: [], labelBoxes: [], holes: holesIn(item, buttons) });
+  }
+  const shapes = arrows.map(({ id, evidence, paths, labels: own }): CitedShape => {
+    const [first] = own;
+    const middle = routeThrough(paths[0] ?? []).at(0.5);
+    return {
+      id,
+      evidence,
+      label: labelOf(texts.get(first?.id ?? '') ?? [], true),
+      box: first?.rect ?? rectAround(middle, HANDLE_SIZE, HANDLE_SIZE),
+      paths,
+      labelBoxes: own.map(({ rect }) => rect),
+      holes: [],
+    };
+  });
+  return [...cards, ...shapes];
+}

@@ -1,0 +1,153 @@
+/** Any event but an API request: a watch event, a call, a packet, a Raft message, a phase, a line or a note. */
+import { observed } from '../../../../protocol/evidence.ts';
+import type { HopEvent, TraceEvent } from '../../../../protocol/trace.ts';
+import { isOnNetwork } from '../../../inside/node-kernel/connections.ts';
+import { useEventDetail } from '../../../inside/stages/use-event-detail.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { formatClock, formatDuration } from '../../../kit/template.ts';
+import { describeEvent } from '../../../narration/event-text.ts';
+import { useSession } from '../../../session/hooks.ts';
+import { usePartNames } from '../../../session/use-part-names.ts';
+import { evidenceAt } from '../../../trace/evidence-at.ts';
+import { PlainBody } from '../body-view.tsx';
+import { EventIcon } from '../event-icon.tsx';
+import { EvidenceLink, Fact, Facts } from '../page-parts.tsx';
+import css from '../panel.module.css';
+import { PartLink } from '../part-link.tsx';
+import { RequestPathView } from '../request-path-view.tsx';
+import { PropertyList } from '../section.tsx';
+import { ChangedFact, StatusFact, WhyFact } from './fact-rows.tsx';
+import { componentNames } from './names.ts';
+import { ObservedTitle } from './observed-head.tsx';
+import { RaftDiagram } from './raft-diagram.tsx';
+import { useDetailRows } from './raw-view.tsx';
+import { replicationAround } from './replication.ts';
+import { useReading } from './use-reading.ts';
+import { isWatchEvent, mainEffectsOf, writeBehind } from './why.ts';
+
+function MessageFacts({ hop }: { readonly hop: HopEvent }) {
+  const t = useText();
+  const { trace } = useSession();
+  const answer = hop.role === 'request' ? trace.answerOf(hop.exchange) : undefined;
+  return (
+    <>
+      <Fact name={t(isWatchEvent(hop) ? 'evidence.event' : `evidence.raw.${hop.role}`)}>
+        <code>
+          <b>{hop.verb}</b> <bdi>{hop.label}</bdi>
+        </code>
+      </Fact>
+      {!isOnNetwork(hop) && <StatusFact hop={hop} />}
+      {answer && (
+        <Fact name={t('evidence.response')}>
+          <EvidenceLink to={observed(answer)}>
+            <code>{answer.verb}</code>
+          </EvidenceLink>{' '}
+          {t('evidence.after', { took: answer.dueAtUs - hop.atUs })}
+        </Fact>
+      )}
+    </>
+  );
+}
+
+/** The object that the event is about, as it was then. */
+function ObjectFact({ event }: { readonly event: TraceEvent }) {
+  const t = useText();
+  const { trace } = useSession();
+  const key = 'subject' in event ? event.subject : '';
+  const evidence = evidenceAt(trace, key, event.atUs);
+  return (
+    evidence.kind === 'object' && (
+      <Fact name={t('evidence.object')}>
+        <EvidenceLink to={evidence}>
+          <code>{key}</code>
+        </EvidenceLink>
+      </Fact>
+    )
+  );
+}
+
+function Effects({ event }: { readonly event: TraceEvent }) {
+  const t = useText();
+  const names = componentNames(usePartNames());
+  const effects = useReading(event, mainEffectsOf);
+  if (effects.length === 0) return null;
+  return (
+    <section>
+      <h3 className={css.heading}>{t('evidence.ledTo')}</h3>
+      <ol className={css.effects}>
+        {effects.map((effect) => (
+          <li key={effect.id}>
+            <EventIcon event={effect} kindOf={names.kindOf} />
+            <EvidenceLink to={observed(effect)}>
+              {t.say(describeEvent(effect, { ...names, has: t.has }))}
+            </EvidenceLink>
+            <span>+{formatDuration(Math.max(0, effect.atUs - event.atUs))}</span>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function Content({ event }: { readonly event: TraceEvent }) {
+  const t = useText();
+  const text = useEventDetail(event.id)?.sent ?? '';
+  const rows = useDetailRows(event).filter(({ name }) => name !== 'subject');
+  if (text === '' && rows.length === 0) return null;
+  return (
+    <section>
+      <h3 className={css.heading}>{t('evidence.content')}</h3>
+      <div className={css.raw} data-short>
+        <PropertyList rows={rows} />
+        {text !== '' && <PlainBody text={text} />}
+      </div>
+    </section>
+  );
+}
+
+function Subtitle({ event }: { readonly event: TraceEvent }) {
+  const t = useText();
+  const clock = formatClock(event.atUs);
+  if (event.kind === 'hop')
+    return <p className={css.subtitle}>{t('evidence.sent', { clock, took: event.dueAtUs - event.atUs })}</p>;
+  const took = event.kind === 'phase' ? (event.untilUs ?? event.atUs) - event.atUs : 0;
+  return <p className={css.subtitle}>{t(took > 0 ? 'evidence.lasted' : 'evidence.at', { clock, took })}</p>;
+}
+
+export function EventSummary({ event }: { readonly event: TraceEvent }) {
+  const t = useText();
+  const write = useReading(event, writeBehind);
+  const replication = useReading(event, replicationAround);
+  const isPacket = event.kind === 'hop' && isOnNetwork(event);
+  return (
+    <>
+      <div>
+        <ObservedTitle event={event} />
+        <Subtitle event={event} />
+      </div>
+      <Facts>
+        <WhyFact event={event} />
+        {event.kind === 'hop' && <MessageFacts hop={event} />}
+        {event.kind !== 'hop' && event.part !== '' && (
+          <Fact name={t('evidence.part')}>
+            <PartLink part={event.part} />
+          </Fact>
+        )}
+        {write ? <ChangedFact write={write} /> : !replication && <ObjectFact event={event} />}
+      </Facts>
+      {isPacket && (
+        <div>
+          <RequestPathView hop={event} />
+        </div>
+      )}
+      {replication ? (
+        <RaftDiagram replication={replication} originUs={replication.startUs} />
+      ) : (
+        <>
+          {!isPacket && <Effects event={event} />}
+          {!write && <Content event={event} />}
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,80 @@
+/** An event's headers and body, and those of its response. */
+import type { HopEvent, TraceEvent } from '../../../../protocol/trace.ts';
+import { useEventDetail } from '../../../inside/stages/use-event-detail.ts';
+import { CopyButton } from '../../../kit/copy-button.tsx';
+import { useText } from '../../../kit/i18n.ts';
+import { formatClock } from '../../../kit/template.ts';
+import { verbWithReason } from '../../../narration/event-text.ts';
+import { useSession } from '../../../session/hooks.ts';
+import { BodyView } from '../body-view.tsx';
+import css from '../panel.module.css';
+import { PropertyList, type PropertyRow } from '../section.tsx';
+
+/** The first line and the caption have these. */
+const SHOWN_ABOVE = new Set(['from', 'to', 'wire', 'URI', 'bytes', 'code']);
+
+/** The rows that the engine has for an event. A response repeats its request's headers, so it has none. */
+export function useDetailRows(event: TraceEvent): readonly PropertyRow[] {
+  const rows = useEventDetail(event.id)?.rows ?? [];
+  if (event.kind !== 'hop') return rows.filter(({ name }) => name !== 'part');
+  if (isResponse(event)) return [];
+  return rows.filter(({ name }) => !SHOWN_ABOVE.has(name));
+}
+
+const isResponse = ({ wire, role }: HopEvent): boolean => wire === 'http' && role === 'answer';
+
+const startLineOf = (hop: HopEvent): readonly string[] =>
+  isResponse(hop) ? [verbWithReason(hop.verb)] : [hop.verb, hop.label];
+
+function StartLine({ hop }: { readonly hop: HopEvent }) {
+  const [verb, target] = startLineOf(hop);
+  const tone = Number(hop.verb) >= 400 ? 'bad' : 'good';
+  return (
+    <p>
+      <b className={css.status} data-tone={isResponse(hop) ? tone : undefined}>
+        {verb}
+      </b>{' '}
+      <bdi>{target}</bdi>
+    </p>
+  );
+}
+
+function RawEvent({ event }: { readonly event: TraceEvent }) {
+  const t = useText();
+  const detail = useEventDetail(event.id);
+  const rows = useDetailRows(event);
+  const hop = event.kind === 'hop' ? event : undefined;
+  const title = hop ? t(`evidence.raw.${hop.role}`) : t.say({ code: `inspector.title.${event.kind}` });
+  const where = event.kind === 'hop' ? `${event.from} → ${event.to}` : event.part;
+  const first = hop && startLineOf(hop).join(' ');
+  return (
+    <section>
+      <div className={css.caption}>
+        <h3>{[title, t('evidence.raw.id', { id: event.id }), where].filter(Boolean).join(' · ')}</h3>
+        <CopyButton text={[first, detail?.sent].filter(Boolean).join('\n\n')} label={t('evidence.copy')} />
+      </div>
+      <div className={css.raw}>
+        {hop && <StartLine hop={hop} />}
+        <PropertyList rows={rows} />
+        {detail ? <BodyView key={event.id} detail={detail} /> : <p>{t('inspector.asking')}</p>}
+        {hop && (
+          <small>
+            {[
+              t('evidence.sent', { clock: formatClock(hop.atUs), took: hop.dueAtUs - hop.atUs }),
+              hop.wire,
+              ...(hop.sizeInBytes > 0 ? [`${hop.sizeInBytes} B`] : []),
+            ].join(' · ')}
+          </small>
+        )}
+      </div>
+    </section>
+  );
+}
+
+export function RawView({ event }: { readonly event: TraceEvent }) {
+  const { trace } = useSession();
+  const isExchange = event.kind === 'hop' && event.role !== 'event';
+  const exchange = isExchange ? [trace.hopById(event.exchange), trace.answerOf(event.exchange)] : [];
+  const events = exchange.includes(event as HopEvent) ? exchange.filter((hop) => hop !== undefined) : [event];
+  return events.map((one) => <RawEvent key={one.id} event={one} />);
+}

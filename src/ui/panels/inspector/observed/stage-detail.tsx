@@ -1,0 +1,51 @@
+/** What an open row of the waterfall shows. */
+import type { RequestFacts } from '../../../../protocol/request-facts.ts';
+import { Authentication, Authorization } from '../../../inside/apiserver/access-stages.tsx';
+import { Mutation, Validation } from '../../../inside/apiserver/admission-stages.tsx';
+import '../../../inside/apiserver/texts.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { MessageTable } from './message-table.tsx';
+import { RaftDiagram } from './raft-diagram.tsx';
+import type { RequestCourse, Stage } from './request-course.ts';
+import css from './time.module.css';
+
+interface StageDetailProps {
+  readonly stage: Stage;
+  readonly course: RequestCourse;
+  readonly facts: RequestFacts | undefined;
+}
+
+function Content({ stage: { id }, course, facts }: StageDetailProps) {
+  const t = useText();
+  const { request, model, etcdMessages, watchEvents, messages } = course;
+  const table = (hops: RequestCourse['messages']) =>
+    hops.length > 0 && <MessageTable hops={hops} originUs={request.atUs} />;
+  if (id === 'watch') return table(watchEvents);
+  if (id === 'proposal')
+    return table(messages.filter((hop) => etcdMessages.includes(hop) || hop.verb === 'MsgProp'));
+  if (id === 'read' || id === 'cache') return table(etcdMessages);
+  if (facts === undefined) return <p>{t('inspector.asking')}</p>;
+  if (id === 'authentication') return <Authentication {...{ model, facts }} />;
+  if (id === 'authorization') return <Authorization {...{ model, facts }} />;
+  return (
+    <>
+      <Mutation {...{ model, facts }} />
+      <Validation {...{ model, facts }} />
+    </>
+  );
+}
+
+export function StageDetail(props: StageDetailProps) {
+  const t = useText();
+  const { id, state } = props.stage;
+  const { request, replication, model } = props.course;
+  if (id === 'wal') return replication && <RaftDiagram replication={replication} originUs={request.atUs} />;
+  const isGate = id === 'authentication' || id === 'authorization' || id === 'admission';
+  return (
+    <div className={css.detail}>
+      <p className={css.about}>{t(`evidence.about.${id}`)}</p>
+      {state === 'failed' && !isGate && <p>{model.message}</p>}
+      <Content {...props} />
+    </div>
+  );
+}

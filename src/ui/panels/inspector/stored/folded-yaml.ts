@@ -1,0 +1,74 @@
+/** An object's YAML, folded to a few fields. */
+import { jsonEqual, type KubeObject } from '../../../../kube/json/value.ts';
+import { byRank, childrenOf, type Field, fieldsOf, isBookkeeping, leavesUnder, valueText } from './fields.ts';
+
+export type YamlLine =
+  /** `lead` has the indentation and the key. Only a leaf has a value. */
+  | { readonly kind: 'field'; readonly path: string; readonly lead: string; readonly value?: string }
+  | { readonly kind: 'more'; readonly path: string; readonly count: number };
+
+const LINES_MAX = 14;
+const CANDIDATES_MAX = 24;
+const CHANGED_MAX = 2;
+
+const isUnder = (path: string, parent: string): boolean =>
+  path === parent || path.startsWith(`${parent}.`) || path.startsWith(`${parent}[`);
+
+/** What an item of a list cannot be read without. */
+function namingFields(item: Field, isAlone: boolean): readonly string[] {
+  const keys = childrenOf(item).map(({ key }) => key);
+  const isCondition = keys.includes('type') && keys.includes('status');
+  const naming = isCondition ? ['type', 'status'] : isAlone ? ['kind', 'key'] : ['kind', 'key', 'name'];
+  return naming.filter((key) => keys.includes(key)).map((key) => `${item.path}.${key}`);
+}
+
+function linesUnder(object: KubeObject, field: Field, shown: readonly string[], indent: string): YamlLine[] {
+  const isList = Array.isArray(field.value);
+  return childrenOf(field)
+    .filter((child) => shown.some((path) => isUnder(path, child.path)))
+    .flatMap((child): YamlLine[] => {
+      const { path, key } = child;
+      const lead = isList ? `${indent}-` : `${indent}${key}:`;
+      if (childrenOf(child).length === 0)
+        return [{ kind: 'field', path, lead, value: valueText(object, child) }];
+      if (!isList) {
+        const inner = Array.isArray(child.value) ? indent : `${indent}  `;
+        return [{ kind: 'field', path, lead }, ...linesUnder(object, child, shown, inner)];
+      }
+      return linesUnder(
+        object,
+        child,
+        [...shown, ...namingFields(child, childrenOf(field).length === 1)],
+        `${indent}  `,
+      ).map((line, i) =>
+        i === 0 && line.kind === 'field' ? { ...line, lead: `${lead} ${line.lead.trimStart()}` } : line,
+      );
+    });
+}
+
+function linesOf(object: KubeObject, shown: readonly string[]): readonly YamlLine[] {
+  return childrenOf({ path: '', value: object }).flatMap((section) => {
+    const alone = { path: '', key: '', value: { [section.key]: section.value } };
+    const lines = linesUnder(object, alone, shown, '');
+    const count = leavesUnder(section).length - lines.filter((line) => 'value' in line).length;
+    const isFolded = lines.length > 0 && count > 0;
+    return isFolded ? [...lines, { kind: 'more', path: section.path, count } as const] : lines;
+  });
+}
+
+/** All of `drawn`. While there is room, also what this version changed, and the most notable of the rest. */
+export function foldedYaml(
+  object: KubeObject,
+  before: KubeObject | undefined,
+  drawn: readonly string[],
+  linesMax = LINES_MAX,
+): readonly YamlLine[] {
+  const fields = [...fieldsOf(object).values()].filter((field) => !isBookkeeping(field)).sort(byRank);
+  const changed = fields.filter(
+    ({ path, value }) => before !== undefined && !jsonEqual(fieldsOf(before).get(path)?.value, value),
+  );
+  let shown = ['metadata.name', ...drawn];
+  for (const { path } of [...changed.slice(0, CHANGED_MAX), ...fields.slice(0, CANDIDATES_MAX)])
+    if (linesOf(object, [...shown, path]).length <= linesMax) shown = [...shown, path];
+  return linesOf(object, shown);
+}
