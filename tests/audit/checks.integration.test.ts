@@ -124,11 +124,7 @@ const FALSEHOODS: readonly (readonly [what: string, check: CheckName, frames: re
     'captions',
     [{ ...bind, captions: [{ code: 'a', params: { name: 'checkout' } }] }],
   ],
-  [
-    'another number in a caption',
-    'captions',
-    [{ ...bind, captions: [{ code: 'a', params: { n: 7777 } }] }],
-  ],
+  ['another number in a caption', 'captions', [{ ...bind, captions: [{ code: 'a', params: { n: 7777 } }] }]],
   [
     'a request that was sent, as an inference',
     'inferred',

@@ -22,13 +22,17 @@ type Moment = Omit<HeldFrame, 'items' | 'wires' | 'captions'>;
 
 /** Leaves out a variable that the sentence does not show, and one that is itself a translated word. */
 function withShownVariables({ code, params = {} }: Text): Text {
-  const sayWith = (name: string, value: string | number) => AUDITED.t.say({ code, params: { ...params, [name]: value } });
+  const sayWith = (name: string, value: string | number) =>
+    AUDITED.t.say({ code, params: { ...params, [name]: value } });
   // The two other values are plurals, so that a number that only chooses a sentence makes no difference.
   const isShown = (name: string, value: string | number) =>
     typeof value === 'number'
       ? sayWith(name, 5e6) !== sayWith(name, 7e6)
       : !TRANSLATED_WORDS.has(value) && sayWith(name, `${value}?`).includes(`${value}?`);
-  return { code, params: Object.fromEntries(Object.entries(params).filter(([name, value]) => isShown(name, value))) };
+  return {
+    code,
+    params: Object.fromEntries(Object.entries(params).filter(([name, value]) => isShown(name, value))),
+  };
 }
 
 export function heldFrameOf(

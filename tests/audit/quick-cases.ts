@@ -21,7 +21,9 @@ const isQuick = ({ preset, lines }: RandomCase): boolean =>
 export function testQuickCases(share: number): void {
   const play = linePlayer();
   const transcripts: string[] = [];
-  const seeds = SEEDS.filter((seed) => isQuick(randomCase(seed))).filter((_, i) => i % SHARE_COUNT === share - 1);
+  const seeds = SEEDS.filter((seed) => isQuick(randomCase(seed))).filter(
+    (_, i) => i % SHARE_COUNT === share - 1,
+  );
   test.each(seeds)('the pictures of seed %i pass the audit', (seed) => {
     const { preset, lines } = randomCase(seed);
     const problems = play(preset, lines, (run, action, line) => {

@@ -7,5 +7,7 @@ const ENGLISH = join(import.meta.dirname, '../../src/ui/kit/i18n/en');
 export const TRANSLATED_WORDS: ReadonlySet<string> = new Set(
   readdirSync(ENGLISH)
     .filter((name) => name.endsWith('.json'))
-    .flatMap((name) => Object.values(JSON.parse(readFileSync(join(ENGLISH, name), 'utf8')) as Record<string, string>)),
+    .flatMap((name) =>
+      Object.values(JSON.parse(readFileSync(join(ENGLISH, name), 'utf8')) as Record<string, string>),
+    ),
 );

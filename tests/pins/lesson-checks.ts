@@ -95,9 +95,7 @@ const problemsIn = (
   pictures: readonly StepPicture[],
   find: (picture: StepPicture) => readonly string[],
 ): readonly string[] =>
-  pictures.flatMap((picture) =>
-    find(picture).map((text) => `${picture.step.what.code} (${look}): ${text}`),
-  );
+  pictures.flatMap((picture) => find(picture).map((text) => `${picture.step.what.code} (${look}): ${text}`));
 
 export async function checkLesson(name: string, folder: string): Promise<void> {
   const { lesson } = readLessonFolder(folder);

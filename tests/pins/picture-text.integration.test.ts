@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { observed } from '../../src/protocol/evidence.ts';
 import { arrange, column, row, text } from '../../src/ui/diagram/box.ts';
 import type { Frame, Item, Wire } from '../../src/ui/diagram/frame.ts';
 import { point, rect } from '../../src/ui/diagram/geometry.ts';
@@ -18,7 +19,7 @@ const arrow = (fromX: number, toX: number, id = 'call'): Wire => ({
   points: [point(fromX, 100), point(toX, 100)],
   colour: 'var(--w-http)',
   width: 2,
-  hasArrow: true,
+  evidence: observed(1),
 });
 
 const [CLIENT, SERVER, STORE] = [

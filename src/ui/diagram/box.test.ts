@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { observed } from '../../protocol/evidence.ts';
 import { arrange, type Box, column, row, SPACER, text, wrapped } from './box.ts';
 import type { Frame } from './frame.ts';
 import { point, rect } from './geometry.ts';
@@ -35,7 +36,7 @@ test('long text keeps its end or wraps, also in Chinese', () => {
 test('the check finds cut, small, covered and crossed text', () => {
   const frame = frameOf(column({}, label('x'.repeat(17)), label('tiny', 12)));
   const wires = [
-    { id: 'wire', points: [point(100, 0), point(100, 90)], colour: '', width: 1, hasArrow: true },
+    { id: 'wire', points: [point(100, 0), point(100, 90)], colour: '', width: 1, evidence: observed(1) },
   ];
   const labels = arrange(row({ id: 'badge' }), rect(0, 30, 10, 10));
   expect(

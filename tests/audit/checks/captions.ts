@@ -124,7 +124,9 @@ function lessonSupportOf({ history }: Picture): (word: string) => boolean {
 export const checkCaptions: Check = (picture) => {
   const { captions, captionEvidence } = picture.frame;
   const variables = captions.flatMap(({ code, params = {} }) =>
-    Object.entries(params).flatMap(([name, value]) => dataIn(String(value)).map((word) => ({ code, name, word }))),
+    Object.entries(params).flatMap(([name, value]) =>
+      dataIn(String(value)).map((word) => ({ code, name, word })),
+    ),
   );
   if (variables.length === 0) return [];
   const support = captionEvidence && supportOf(picture);

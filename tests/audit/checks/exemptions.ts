@@ -9,5 +9,9 @@ interface Exemption {
 }
 
 export const EXEMPTIONS: readonly Exemption[] = [
-  { check: 'values', pattern: / kubeconfig$/, reason: 'The card shows the kubeconfig that every cluster starts with, which the trace does not record.' },
+  {
+    check: 'values',
+    pattern: / kubeconfig$/,
+    reason: 'The card shows the kubeconfig that every cluster starts with, which the trace does not record.',
+  },
 ];

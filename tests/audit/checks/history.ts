@@ -137,7 +137,8 @@ export class History {
 
   version({ key, uid, resourceVersion }: StoredObject): Version | undefined {
     return this.versionsOf(key).find(
-      ({ object: { metadata } }) => (metadata.uid ?? '') === uid && (metadata.resourceVersion ?? '') === resourceVersion,
+      ({ object: { metadata } }) =>
+        (metadata.uid ?? '') === uid && (metadata.resourceVersion ?? '') === resourceVersion,
     );
   }
 

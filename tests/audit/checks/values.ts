@@ -94,7 +94,10 @@ function wordProblems(
 function nameProblems(texts: readonly Item[], fields: readonly Leaf[]): readonly string[] {
   const name = texts.find(({ paint }) => paint?.isMono)?.paint?.text ?? '';
   // The user's code is drawn as a file.
-  const words = name.replace(/\.js$/, '').split(/\s+/).filter((word) => !/^(?:×\d+|Pod|[A-Z][a-z]?)$/.test(word));
+  const words = name
+    .replace(/\.js$/, '')
+    .split(/\s+/)
+    .filter((word) => !/^(?:×\d+|Pod|[A-Z][a-z]?)$/.test(word));
   const isOwn = (word: string) => fields.some(([path, value]) => occursIn(word, `${path.at(-1)}=${value}`));
   return words.length === 0 || words.some(isOwn) ? [] : [`the object has no "${name}"`];
 }

@@ -129,16 +129,14 @@ export const clickPicture =
       ...word(t('map.pods', { n: rows.length }), font.text, SOFT),
       evidence: counted(rows),
     });
-    const sheets = rows
-      .slice(0, SHEETS_MAX)
-      .map(({ colour, evidence }) =>
-        row({
-          evidence,
-          width: board.pick(26, 17),
-          height: board.pick(32, 20),
-          paint: sheetSurface(colour, 0.4),
-        }),
-      );
+    const sheets = rows.slice(0, SHEETS_MAX).map(({ colour, evidence }) =>
+      row({
+        evidence,
+        width: board.pick(26, 17),
+        height: board.pick(32, 20),
+        paint: sheetSurface(colour, 0.4),
+      }),
+    );
     board.put(
       column({ id: 'records', justify: 'centre' }, wrapped(inner.width, board.pick(7, 4), sheets)),
       inner,

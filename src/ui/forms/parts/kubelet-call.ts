@@ -23,7 +23,8 @@ export function kubeletCallOf({ trace, us }: FormReading, pod: string, seconds: 
     trace,
     us,
     seconds,
-    ({ from, subject, label }) => from === KUBECTL && subject === pod && ['log', 'exec'].includes(subresourceOfLabel(label)),
+    ({ from, subject, label }) =>
+      from === KUBECTL && subject === pod && ['log', 'exec'].includes(subresourceOfLabel(label)),
   );
   const relayed = nextHop(
     trace,

@@ -54,7 +54,12 @@ const requestOf = (
   );
 
 /** A part's latest write of its Lease. */
-function writeFlow(incident: Incident, us: number, part: PartId, flow: Omit<Flow, 'stops' | 'evidence'>): readonly Flow[] {
+function writeFlow(
+  incident: Incident,
+  us: number,
+  part: PartId,
+  flow: Omit<Flow, 'stops' | 'evidence'>,
+): readonly Flow[] {
   const hop = requestOf(incident, us, part, 'PUT');
   const { id } = leaseRecord(tierOf({ part }));
   return hop ? [{ turn: 0, ...flow, stops: [part, hop.to, id], evidence: observed(hop) }] : [];
@@ -65,7 +70,11 @@ function readFlows(incident: Incident, us: number, tier: Elected, t: Translate):
   return partsWith(incident.trace, tier)
     .filter((part) => health.reaches(part) && !health.leads(part))
     .flatMap((part) => requestOf(incident, us, part, 'GET') ?? [])
-    .map((hop) => ({ stops: [hop.from, hop.to], verb: t('replay.fault.readLease'), evidence: observed(hop) }));
+    .map((hop) => ({
+      stops: [hop.from, hop.to],
+      verb: t('replay.fault.readLease'),
+      evidence: observed(hop),
+    }));
 }
 
 function laneOf(incident: Incident, note: NoteEvent, t: Translate): Lane {
@@ -220,7 +229,13 @@ function wonShots(
   ];
 }
 
-function steadyCaption(incident: Incident, part: PartId, leader: PartId, server: PartId, latency: Latency | undefined) {
+function steadyCaption(
+  incident: Incident,
+  part: PartId,
+  leader: PartId,
+  server: PartId,
+  latency: Latency | undefined,
+) {
   const { link, isRepair, fault } = incident;
   const wasOnlySlow = /^(?:slow|delay|loss)$/.test(fault.kind);
   if (part !== leader && wasOnlySlow) return caption('standby', 'standby');

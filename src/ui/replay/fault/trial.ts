@@ -27,15 +27,7 @@ import {
 import { clientCommandOf, CREATE_COMMANDS, createCommandOf, pingProgramOf, predicted } from './predicted.ts';
 import { partsWith, type Role, roleOf } from './roles.ts';
 import { caption } from './texts.ts';
-import {
-  type Flow,
-  type Lane,
-  type Shot,
-  shotAbout,
-  TIERS,
-  USERS,
-  type View,
-} from './view.ts';
+import { type Flow, type Lane, type Shot, shotAbout, TIERS, USERS, type View } from './view.ts';
 
 /** The need that a role serves. */
 const NEEDS = {
@@ -156,7 +148,13 @@ function writeShots(incident: Incident, t: Translate): readonly Shot[] {
 const TRIAL_ID = 'record:trial';
 
 /** A write from `sender` to the trial's record. */
-const trialWrite = (incident: Incident, us: number, sender: PartId, verb: string, evidence: Evidence): Flow => ({
+const trialWrite = (
+  incident: Incident,
+  us: number,
+  sender: PartId,
+  verb: string,
+  evidence: Evidence,
+): Flow => ({
   stops: [
     sender,
     sender === KUBECTL ? serverAt(incident, us) : new Health(incident.trace, us).serverFor(sender),

@@ -272,7 +272,15 @@ function stageOf({ writes, slot, watched, source }: Turn, result: Result): Stage
   if (place !== 'nodes') return { place: other ? 'other' : place, ...roles, hops: [...watch, write] };
   const colour = writes.some(({ effect }) => effect !== 'fail') ? colourOf(writes, result) : TONES.bad;
   const messages = workEventsOf(writes, result);
-  const work: Hop = { kind: 'local', index: 0, ...namedWork(workOf(writes), t), colour, slot: -1, writes, messages };
+  const work: Hop = {
+    kind: 'local',
+    index: 0,
+    ...namedWork(workOf(writes), t),
+    colour,
+    slot: -1,
+    writes,
+    messages,
+  };
   const pods = distinct(writes);
   return { place, names: roles.names, note: '', hops: [...watch, work, write], pods };
 }

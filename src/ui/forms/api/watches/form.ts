@@ -27,7 +27,7 @@ import type { IconName } from '../../../shapes/icons.ts';
 import { recordPaint } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
 import { wayBetween } from '../../parts/connect.ts';
-import { moreLine, keepTop,  } from '../../parts/fold.ts';
+import { moreLine, keepTop } from '../../parts/fold.ts';
 import { flow } from '../../parts/layout.ts';
 import { envelope, HIGHLIGHT } from '../../parts/marks.ts';
 import { etcdPanel, panel, standsFor, titleRow } from '../../parts/panels.ts';
