@@ -44,7 +44,7 @@ export interface Absent {
   readonly atUs?: number;
 }
 
-/** A part's view state, such as a kernel's rules. Without `atUs`, at the picture's own instant. */
+/** A part's view state, such as a runtime's containers. Without `atUs`, at the picture's own instant. */
 export interface PartState {
   readonly kind: 'state';
   readonly part: PartId;

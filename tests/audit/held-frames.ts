@@ -55,6 +55,7 @@ export const auditFrames = (trace: TraceWindow, frames: readonly HeldFrame[]): R
       events: trace.events,
       objectWrites: trace.objectWrites,
       viewStateAt: (part, us) => trace.viewStateAt(part, us),
+      faultsAt: (us) => trace.faultsAt(us),
     },
     frames,
   );

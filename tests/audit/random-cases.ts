@@ -216,5 +216,7 @@ export function randomCase(seed: number): RandomCase {
   const random = new WordStream(Int32Array.from(streamSeed(seed, 'audit')), 0);
   const kind = random.pick(WEIGHTED);
   const preset = PRESETS[Number(random.next() < (kind.endsWith('fault') ? 0.4 : 0.1))] ?? '';
-  return { kind, preset, lines: KINDS[kind][1](random) };
+  const lines = KINDS[kind][1](random);
+  // A restart ends by itself.
+  return { kind, preset, lines: lines.filter((line) => line !== 'heal' || !lines[0]?.startsWith('restart')) };
 }

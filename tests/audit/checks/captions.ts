@@ -15,6 +15,8 @@ interface Support {
   readonly text: string;
   readonly counts: ReadonlySet<number>;
   readonly instantsUs: readonly number[];
+  /** Of each group of requests, until their responses. */
+  readonly meansInUs: readonly number[];
 }
 
 /** A request comes with its response, and with what kube-apiserver recorded while it handled it. */
@@ -60,6 +62,14 @@ function countsIn(all: readonly Evidence[], picture: Picture): ReadonlySet<numbe
   return new Set([1, ...all.flatMap(sizeOf), ...[...keys.values()].map((own) => new Set(own).size)]);
 }
 
+function meanLatencyInUsOf(source: Evidence, { history }: Picture): number {
+  const latenciesInUs = history.eventsIn(source).flatMap((event) => {
+    const answer = event.kind === 'hop' ? history.answerOf(event) : undefined;
+    return answer ? answer.dueAtUs - event.atUs : [];
+  });
+  return latenciesInUs.reduce((sum, one) => sum + one, 0) / latenciesInUs.length;
+}
+
 function supportOf(picture: Picture): Support {
   const { history, frame } = picture;
   const all = [...(frame.captionEvidence ?? []), ...picture.citations.map(([, evidence]) => evidence)];
@@ -69,6 +79,7 @@ function supportOf(picture: Picture): Support {
     .flatMap((event) => event.reasons ?? [])
     .filter(({ reason }) => keys.has(reason.subject));
   const events = sources.flatMap((source) => history.eventsIn(source)).slice(0, INSTANTS_MAX);
+  const faults = [frame.sinceUs - 1, frame.atUs].map((us) => history.record.faultsAt(us));
   const isNoise = (key: string) =>
     /^(?:id|cause|exchange|of|atUs|dueAtUs|sizeInBytes|uid|resourceVersion|generation|observedGeneration)$|Time(?:stamp)?$/.test(
       key,
@@ -79,6 +90,7 @@ function supportOf(picture: Picture): Support {
       (key, value: unknown) => (isNoise(key) ? undefined : value),
     ),
     counts: countsIn(all, picture),
+    meansInUs: sources.map((source) => meanLatencyInUsOf(source, picture)),
     instantsUs: [
       frame.atUs,
       frame.sinceUs,
@@ -91,21 +103,31 @@ function supportOf(picture: Picture): Support {
   };
 }
 
-function supportsNumber(text: string, { text: contents, counts, instantsUs }: Support): boolean {
+function isDuration(text: string, { instantsUs, meansInUs }: Support): boolean {
   const value = Number(text);
-  // CPUs are stored in thousandths, and durations in microseconds.
-  const stored = [value, value * 1000, value * 1_000_000].map((one) => String(Math.round(one * 1000) / 1000));
+  const precision = 10 ** -(text.split('.')[1]?.length ?? 0);
+  // A number of microseconds is rounded to seconds, tenths of a second or milliseconds.
+  const stepInUs = [1_000_000, 100_000, 1000].find((step) => value % step === 0) ?? 1000;
+  const durationsInUs = [...meansInUs, ...instantsUs.flatMap((a) => instantsUs.map((b) => a - b))];
+  return durationsInUs.some(
+    (us) =>
+      us > 0 &&
+      (UNITS_IN_US.some((unit) => Math.abs(us / unit - value) <= precision) ||
+        (value >= 1000 && Math.abs(us - value) <= stepInUs * 0.6)),
+  );
+}
+
+function supportsNumber(text: string, support: Support): boolean {
+  const { text: contents, counts } = support;
+  const value = Number(text);
+  // CPUs are stored in thousandths, durations in microseconds, and percentages as shares.
+  const stored = [value, value / 100, value * 1000, value * 1_000_000].map((one) => String(Math.round(one * 1000) / 1000));
   if (
     counts.has(value) ||
     stored.some((one) => new RegExp(`(?<![\\w.-])${one.replace('.', '\\.')}(?![\\d.])`).test(contents))
   )
     return true;
-  const precision = 10 ** -(text.split('.')[1]?.length ?? 0);
-  return instantsUs.some((a) =>
-    instantsUs.some(
-      (b) => a > b && UNITS_IN_US.some((unit) => Math.abs((a - b) / unit - value) <= precision),
-    ),
-  );
+  return isDuration(text, support);
 }
 
 /** A sentence is translated prose, of which only the words with digits are data. */

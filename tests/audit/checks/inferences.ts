@@ -17,6 +17,8 @@ function messageAlong(wire: Wire, picture: Picture): HopEvent | undefined {
   const end = endOf(wire, -1, picture);
   const action = history.event(frame.action ?? 0);
   if (start === undefined || end === undefined || action === undefined) return undefined;
+  // A later leg of a request shares its way with everyone else's.
+  if (start.names.some((name) => /^(?:kube-apiserver|etcd)/.test(name))) return undefined;
   const indexIn = (parties: readonly (readonly string[])[], { names }: End) =>
     parties.findIndex((party) => party.some((name) => names.includes(name)));
   const cited = new Set(

@@ -1,4 +1,5 @@
 /** What the audit reads: held frames as JSON, and the record of the run. It declares the few properties that it needs. */
+import type { ActiveFault } from '../../../src/protocol/fault.ts';
 import type { Evidence } from '../../../src/protocol/evidence.ts';
 import type { EventId, PartId } from '../../../src/protocol/ids.ts';
 import type { Text } from '../../../src/protocol/text.ts';
@@ -64,6 +65,7 @@ export interface RunRecord {
   readonly events: readonly TraceEvent[];
   readonly objectWrites: readonly ObjectAt[];
   readonly viewStateAt: (part: PartId, us: number) => unknown;
+  readonly faultsAt: (us: number) => readonly ActiveFault[];
 }
 
 export const CHECK_NAMES = [

@@ -51,7 +51,7 @@ function objectsOf(hop: HopEvent, history: History): Names {
   // A list is about every object of its resource.
   const collection = request.label.split('?')[0]?.split('/').at(-1) ?? '';
   const isList = request.verb === 'GET' && hop.role !== 'event';
-  return [hop.subject, ...written.map(({ key }) => key), ...(isList ? [`all ${collection}`] : [])].map(
+  return [hop.subject || request.subject, ...written.map(({ key }) => key), ...(isList ? [`all ${collection}`] : [])].map(
     localName,
   );
 }
