@@ -93,9 +93,7 @@ describe.each([
 
   test('a message to a card that is not drawn ends at its place', () => {
     const frame = frameOf(pictureOf({ messages: [WRITE] }), area);
-    expect(touches(rectOf(frame, 'etcd'), frame.wires.find(hasArrowhead)?.points.at(-1))).toBe(
-      true,
-    );
+    expect(touches(rectOf(frame, 'etcd'), frame.wires.find(hasArrowhead)?.points.at(-1))).toBe(true);
   });
 
   test('a faulty link that a message takes lies along that message', () => {

@@ -86,7 +86,11 @@ function draw(sketch: Sketch, plan: StoryPlan, index: number): void {
   const drawer = new WireDrawer(sketch, PLANE);
   drawIdleWires(sketch, picture, plan, drawer);
   for (const [i, message] of picture.messages.entries())
-    drawer.message(message, `message:${i}:${message.from[0]}:${message.to[0]}:${message.verb}:`, picture.messages);
+    drawer.message(
+      message,
+      `message:${i}:${message.from[0]}:${message.to[0]}:${message.verb}:`,
+      picture.messages,
+    );
   for (const link of picture.links) drawer.link(link, `link:${link.a[0]}:${link.b[0]}:`);
 }
 

@@ -25,7 +25,11 @@ interface Routed {
 }
 
 /** From the whole label to its number alone. */
-function labelsOf({ verb, outcome, evidence }: Message, index: number | undefined, scale: Scale): readonly Box[] {
+function labelsOf(
+  { verb, outcome, evidence }: Message,
+  index: number | undefined,
+  scale: Scale,
+): readonly Box[] {
   const colour = COLOURS[outcome];
   if (index === undefined) return [scale.label, 13].map((label) => verbLabel(verb, colour, label, evidence));
   const small = { ...scale, subject: 13, label: 13 };

@@ -74,7 +74,9 @@ function shotOf(trace: TraceWindow, action: NoteEvent, untilUs: number, t: Trans
   if (isMachineNote(code)) return machinePicture(trace, action, untilUs, t);
   if (part === CLIENTS) {
     const n = Number.parseInt(String(params['line']));
-    const first = hopsOf({ trace, action }, untilUs).find(({ from, role }) => from === CLIENTS && role === 'request');
+    const first = hopsOf({ trace, action }, untilUs).find(
+      ({ from, role }) => from === CLIENTS && role === 'request',
+    );
     const sent = n > 0 && first && nodeOf(first.to) !== '' ? [first] : [];
     const verb = t('replay.fault.request');
     const flows = sent.map((hop) => ({ stops: [USERS, hop.to], verb, evidence: observed(hop) }));

@@ -119,7 +119,9 @@ function servedFlows(incident: Incident, { us, outages }: Impact, t: Translate):
   const real = userRequestsOf(incident, us).findLast(({ key }) => pods.some((pod) => pod.key === key));
   const look = { fate: 'confirmed', isSecond: true } as const;
   if (real)
-    return [{ ...look, stops: [USERS, podId(real.key)], verb: t('replay.fault.request'), evidence: real.evidence }];
+    return [
+      { ...look, stops: [USERS, podId(real.key)], verb: t('replay.fault.request'), evidence: real.evidence },
+    ];
   return pods.slice(0, 1).map(({ key, object }) => ({
     ...look,
     stops: [USERS, podId(key)],
@@ -136,7 +138,13 @@ function isDetour(incident: Incident, shots: readonly Shot[]): boolean {
 }
 
 /** What a leader would write. */
-function trialFlow({ trace }: Incident, us: number, tier: Elected, { id, evidence }: TrialRecord, verb: string): Flow {
+function trialFlow(
+  { trace }: Incident,
+  us: number,
+  tier: Elected,
+  { id, evidence }: TrialRecord,
+  verb: string,
+): Flow {
   const health = new Health(trace, us);
   const leader = health.leaderOf(tier);
   return { stops: [leader, health.serverFor(leader), id], verb, evidence };

@@ -67,7 +67,10 @@ function stuckFateOf(incident: Incident, us: number, server: PartId): 'late' | '
 
 function stuckTrial(incident: Incident, us: number, server: PartId, t: Translate): Flow {
   const fate = stuckFateOf(incident, us, server);
-  return { ...trialFlow(incident, us, server, t(`replay.fault.${fate === 'late' ? 'wait' : 'hang'}.would`)), fate };
+  return {
+    ...trialFlow(incident, us, server, t(`replay.fault.${fate === 'late' ? 'wait' : 'hang'}.would`)),
+    fate,
+  };
 }
 
 /** A real write through `server` that has no response yet, if there is one. */
@@ -77,7 +80,11 @@ function stuckFlow(incident: Incident, us: number, server: PartId, t: Translate)
   );
   if (write === undefined) return stuckTrial(incident, us, server, t);
   const fate = stuckFateOf(incident, us, server);
-  return etcdWriteFlow(write, { verb: t(`replay.fault.${fate === 'late' ? 'writeWaits' : 'noAnswer'}`), turn: 0, fate });
+  return etcdWriteFlow(write, {
+    verb: t(`replay.fault.${fate === 'late' ? 'writeWaits' : 'noAnswer'}`),
+    turn: 0,
+    fate,
+  });
 }
 
 function blockedFlows(incident: Incident, us: number, t: Translate): readonly Flow[] {
@@ -302,7 +309,11 @@ function commitShot(incident: Incident, sinceUs: number, t: Translate): Shot {
     ...caption('quorum', why, { ...params, count: holders.length, missing: members.length - holders.length }),
     atUs,
     chapter: 'impact',
-    picture: { ...view, flows: inTurns([...writeFlows(incident, write, leader, undefined, t), ...flows]), entries },
+    picture: {
+      ...view,
+      flows: inTurns([...writeFlows(incident, write, leader, undefined, t), ...flows]),
+      entries,
+    },
     evidence: [statesOf(members, atUs), statesOf(holders, atUs)],
   };
 }
@@ -364,7 +375,10 @@ function majorityShots(incident: Incident, late: PartId, t: Translate): readonly
   const { trace, endUs } = incident;
   for (const append of hopsOf(incident, endUs).filter((hop) => isEntryFor(hop, late))) {
     const index = entryIndexOf(trace, append);
-    const atUs = turnOf({ action: append, endUs }, (us) => memberAt(trace, append.from, us).committed >= index);
+    const atUs = turnOf(
+      { action: append, endUs },
+      (us) => memberAt(trace, append.from, us).committed >= index,
+    );
     if (atUs === undefined || memberAt(trace, late, atUs).onDiskIndex >= index) continue;
     const { flows, entries } = replicationOf(incident, atUs, append, t);
     const picture: View = { open: ['etcd'], flows: flows.map((flow) => ({ ...flow, turn: 0 })), entries };
@@ -374,7 +388,12 @@ function majorityShots(incident: Incident, late: PartId, t: Translate): readonly
 }
 
 /** One of the measured writes. Only the clients of its own kube-apiserver wait for a slow follower. */
-function latencyShots(incident: Incident, leader: PartId, late: PartId | undefined, t: Translate): readonly Shot[] {
+function latencyShots(
+  incident: Incident,
+  leader: PartId,
+  late: PartId | undefined,
+  t: Translate,
+): readonly Shot[] {
   const { trace, endUs } = incident;
   const latency = latencyOf(incident);
   const write = etcdWritesOf(incident, endUs).find(({ request }) => request === latency?.typical);
@@ -401,8 +420,7 @@ function hindranceShots(incident: Incident, t: Translate): readonly Shot[] {
   const { trace, fault } = incident;
   const atUs = afterOf(incident, SECOND_IN_US / 2);
   const leader = leaderAt(incident, atUs);
-  if (leader === undefined || bypassesLeader(incident, leader))
-    return [commitShot(incident, atUs, t)];
+  if (leader === undefined || bypassesLeader(incident, leader)) return [commitShot(incident, atUs, t)];
   const late = partsWith(trace, 'etcd').find((one) => isHindered(incident, leader, one));
   const shots = [
     ...(late && fault.kind === 'loss' ? resentShots(incident, late, t) : []),

@@ -28,7 +28,10 @@ export const etcdWritesOf = (incident: Incident, untilUs: number): readonly Etcd
         : [];
     });
 
-export const etcdWriteFlow = ({ request, call }: EtcdWrite, flow: Omit<Flow, 'stops' | 'evidence'>): Flow => ({
+export const etcdWriteFlow = (
+  { request, call }: EtcdWrite,
+  flow: Omit<Flow, 'stops' | 'evidence'>,
+): Flow => ({
   ...flow,
   stops: [request.from, call.from, call.to],
   evidence: observed(request, call),
@@ -44,7 +47,9 @@ export const raftHopOf = (
   trace
     .eventsBetween(call.atUs, trace.answerOf(call.id)?.atUs ?? call.atUs)
     .filter((event) => event.kind === 'hop')
-    .find((hop) => hop.verb === verb && hop.to === to && hop.subject !== '' && hop.subject === request.subject);
+    .find(
+      (hop) => hop.verb === verb && hop.to === to && hop.subject !== '' && hop.subject === request.subject,
+    );
 
 /** The leader sends an entry as it appends it. */
 export const entryIndexOf = (trace: TraceWindow, append: HopEvent): number =>

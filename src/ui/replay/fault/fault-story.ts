@@ -67,7 +67,9 @@ function clusterShots(incident: Incident, t: Translate): readonly Shot[] {
   const last = impactOf(incident, Math.max(impact.us, middle.at(-1)?.atUs ?? 0));
   const metersAt = metersOf(incident, t);
   return [openingOf(incident, t), ...middle, closingShot(incident, last, middle, t)].map((shot) =>
-    'subjects' in shot.picture ? shot : { ...shot, picture: { ...shot.picture, meters: metersAt(shot.atUs) } },
+    'subjects' in shot.picture
+      ? shot
+      : { ...shot, picture: { ...shot.picture, meters: metersAt(shot.atUs) } },
   );
 }
 

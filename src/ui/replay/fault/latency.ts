@@ -103,7 +103,9 @@ export function transitsOf(focus: Focus, us: number): readonly Transit[] {
   const joins = (a: PartId, b: PartId) =>
     (link?.a === a || link?.a === ANYONE) && (link.b === b || link.b === ANYONE);
   return hopsOf(focus, us)
-    .filter(({ from, to, dueAtUs }) => dueAtUs <= us && (joins(from, to) || (joins(to, from) && !link?.isOneWay)))
+    .filter(
+      ({ from, to, dueAtUs }) => dueAtUs <= us && (joins(from, to) || (joins(to, from) && !link?.isOneWay)),
+    )
     .map((hop) => {
       const isLate = hop.dueAtUs - hop.atUs >= RETRANSMIT_IN_US;
       return { hop, fate: lost.has(hop.id) ? 'lost' : isLate ? 'late' : 'arrived' };

@@ -21,7 +21,16 @@ import {
   trialRecord,
   TRIALS,
 } from './plane-shots.ts';
-import { ELECTED, type Elected, type Flow, type Lane, leaseRecord, type Shot, timingOf } from './view.ts';
+import {
+  ELECTED,
+  type Elected,
+  type Flow,
+  type Lane,
+  leaseRecord,
+  type Shot,
+  timingOf,
+  type View,
+} from './view.ts';
 import { machineOf, partsWith, roleOf, shortNameOf } from './roles.ts';
 import { caption } from './texts.ts';
 
@@ -54,7 +63,12 @@ const requestOf = (
   );
 
 /** A part's latest write of its Lease. */
-function writeFlow(incident: Incident, us: number, part: PartId, flow: Omit<Flow, 'stops' | 'evidence'>): readonly Flow[] {
+function writeFlow(
+  incident: Incident,
+  us: number,
+  part: PartId,
+  flow: Omit<Flow, 'stops' | 'evidence'>,
+): readonly Flow[] {
   const hop = requestOf(incident, us, part, 'PUT');
   const { id } = leaseRecord(tierOf({ part }));
   return hop ? [{ turn: 0, ...flow, stops: [part, hop.to, id], evidence: observed(hop) }] : [];
@@ -65,7 +79,11 @@ function readFlows(incident: Incident, us: number, tier: Elected, t: Translate):
   return partsWith(incident.trace, tier)
     .filter((part) => health.reaches(part) && !health.leads(part))
     .flatMap((part) => requestOf(incident, us, part, 'GET') ?? [])
-    .map((hop) => ({ stops: [hop.from, hop.to], verb: t('replay.fault.readLease'), evidence: observed(hop) }));
+    .map((hop) => ({
+      stops: [hop.from, hop.to],
+      verb: t('replay.fault.readLease'),
+      evidence: observed(hop),
+    }));
 }
 
 function laneOf(incident: Incident, note: NoteEvent, t: Translate): Lane {
@@ -220,7 +238,13 @@ function wonShots(
   ];
 }
 
-function steadyCaption(incident: Incident, part: PartId, leader: PartId, server: PartId, latency: Latency | undefined) {
+function steadyCaption(
+  incident: Incident,
+  part: PartId,
+  leader: PartId,
+  server: PartId,
+  latency: Latency | undefined,
+) {
   const { link, isRepair, fault } = incident;
   const wasOnlySlow = /^(?:slow|delay|loss)$/.test(fault.kind);
   if (part !== leader && wasOnlySlow) return caption('standby', 'standby');
@@ -231,6 +255,31 @@ function steadyCaption(incident: Incident, part: PartId, leader: PartId, server:
   return latency?.isNoticeable
     ? caption('slow-renewal', 'in-time', { usual: latency.usual, now: latency.now })
     : caption('renews', 'in-time');
+}
+
+/** `isHit` if the fault delays the renewal, and `isAside` if it lies on a link that the renewal does not take. */
+function renewalViewOf(
+  incident: Incident,
+  us: number,
+  leader: PartId,
+  { isHit, isAside }: { readonly isHit: boolean; readonly isAside: boolean },
+  t: Translate,
+): View {
+  const tier = tierOf({ part: leader });
+  const renewal = writeFlow(incident, us, leader, {
+    verb: t('replay.fault.renew'),
+    fate: isHit ? 'late' : undefined,
+  });
+  if (isAside)
+    return {
+      open: ['apiserver', tier],
+      flows: renewal.map((flow) => ({ ...flow, stops: flow.stops.slice(0, 2) })),
+    };
+  const view = { open: [tier], records: [leaseRecord(tier)] };
+  if (!isHit) return { ...view, flows: [...renewal, ...readFlows(incident, us, tier, t)] };
+  const response = incident.trace.answerOf(requestOf(incident, us, leader, 'PUT')?.id ?? 0);
+  const flows = inTurns([...renewal, ...responseFlows(incident, us, [response], t)]);
+  return { ...view, flows, gauge: 'latency' };
 }
 
 /** The leader keeps its Lease, although the fault lies on one of the replicas or on its link. */
@@ -245,25 +294,8 @@ function steadyShots(incident: Incident, tier: Elected, t: Translate): readonly 
   const isHit = isHindrance(incident) && part === leader && (!link || isFaultyLink(incident, leader, server));
   const latency = isHit ? latencyOf(incident) : undefined;
   const atUs = latency?.atUs ?? soonUs;
-  const response = trace.answerOf(requestOf(incident, atUs, leader, 'PUT')?.id ?? 0);
-  const renewal = writeFlow(incident, atUs, leader, {
-    verb: t('replay.fault.renew'),
-    fate: isHit ? 'late' : undefined,
-  });
   const isAside = link !== undefined && !isHit && part === leader && partsWith(trace, 'apiserver').length > 1;
-  const plane = isAside
-    ? ({
-        open: ['apiserver', tier],
-        flows: renewal.map((flow) => ({ ...flow, stops: flow.stops.slice(0, 2) })),
-      } as const)
-    : ({
-        open: [tier],
-        flows: isHit
-          ? inTurns([...renewal, ...responseFlows(incident, atUs, [response], t)])
-          : [...renewal, ...readFlows(incident, atUs, tier, t)],
-        records: [lease],
-        gauge: isHit ? 'latency' : undefined,
-      } as const);
+  const plane = renewalViewOf(incident, atUs, leader, { isHit, isAside }, t);
   const said = steadyCaption(incident, part, leader, server, latency);
   return [
     ...(isHit ? retransmissionShots(incident, { open: [tier], records: [lease] }, t) : []),

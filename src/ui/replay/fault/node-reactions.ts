@@ -5,7 +5,15 @@ import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Tone } from '../../shapes/poses/pose.ts';
-import { absent, type Cited, counted, deleted, observed, type Several, stored } from '../../../protocol/evidence.ts';
+import {
+  absent,
+  type Cited,
+  counted,
+  deleted,
+  observed,
+  type Several,
+  stored,
+} from '../../../protocol/evidence.ts';
 import { countOf } from '../../../protocol/reason.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { isNewPod, isRejected, restartsOf, wasSound } from './pods.ts';

@@ -36,7 +36,10 @@ const TRAFFIC: readonly Row[] = [
     },
   ],
   ['heal', { link: ['restored'], 'packet-arrives': ['would arrive'] }],
-  ['pause web', { pause: ['paused'], 'pod-fails': ['would time out', 'would succeed'], unseen: ['running', 'Ready'] }],
+  [
+    'pause web',
+    { pause: ['paused'], 'pod-fails': ['would time out', 'would succeed'], unseen: ['running', 'Ready'] },
+  ],
   ['heal', { resume: [], 'pod-answers': ['would succeed'] }],
   [
     'slow coredns',
@@ -163,7 +166,10 @@ test('replacements that are placed before the taint are not said to avoid it', (
   const node = pod?.object.spec.nodeName;
   // The scheduler prefers the nodes that are emptier than this one.
   const overrides = { spec: { nodeName: node, priorityClassName: 'system-node-critical' } };
-  perform(harness, `kubectl run big -n kube-system --image=nginx:1.27 --overrides='${JSON.stringify(overrides)}'`);
+  perform(
+    harness,
+    `kubectl run big -n kube-system --image=nginx:1.27 --overrides='${JSON.stringify(overrides)}'`,
+  );
   const steps = actionStory(trace, perform(harness, `disk-full ${node}`), en);
   const [replaced, pressure] = ['replaced', 'pressure'].map((name) =>
     steps.find(({ what }) => what.code === `replay.node.${name}.what`),

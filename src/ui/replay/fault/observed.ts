@@ -88,7 +88,10 @@ export function writeFlows(
 }
 
 /** The hops since the action, in order. */
-export const hopsOf = ({ trace, action }: Pick<Focus, 'trace' | 'action'>, untilUs: number): readonly HopEvent[] =>
+export const hopsOf = (
+  { trace, action }: Pick<Focus, 'trace' | 'action'>,
+  untilUs: number,
+): readonly HopEvent[] =>
   trace.eventsBetween(action.atUs - 1, untilUs).filter((event) => event.kind === 'hop');
 
 /** No flow without a hop. */
@@ -102,7 +105,8 @@ export const apiRequestOf = (trace: TraceWindow, event: TraceEvent): HopEvent | 
   nearestCause(trace, event, isApiRequest) as HopEvent | undefined;
 
 export const isUnanswered = (trace: TraceWindow, request: HopEvent, us: number): boolean =>
-  request.role === 'request' && trace.byExchange(request.id).every((hop) => hop === request || hop.dueAtUs > us);
+  request.role === 'request' &&
+  trace.byExchange(request.id).every((hop) => hop === request || hop.dueAtUs > us);
 
 /** The requests of outside users that have reached a Pod since the action, with that Pod's key. */
 export const userRequestsOf = (
@@ -113,7 +117,9 @@ export const userRequestsOf = (
     const key = isHandshake(hop) ? undefined : podKeyOf(hop.to);
     const isForwarded = (event: TraceEvent) => event.kind === 'hop' && roleOf(event.from) === 'network';
     const sent = key && nearestCause(focus.trace, hop, (event) => !isForwarded(event));
-    return key && sent && sent.kind === 'hop' && sent.from === CLIENTS ? { key, evidence: observed(sent, hop) } : [];
+    return key && sent && sent.kind === 'hop' && sent.from === CLIENTS
+      ? { key, evidence: observed(sent, hop) }
+      : [];
   });
 
 export const inTurns = (flows: readonly Flow[]): readonly Flow[] =>

@@ -12,7 +12,10 @@ import { caption } from './texts.ts';
 import type { Elected, Flow, Shot, TrialRecord, View } from './view.ts';
 
 /** When `test` became true, to a millisecond. Undefined if it is false at the end. */
-export function turnOf({ action, endUs }: { readonly action: TraceEvent; readonly endUs: number }, test: (us: number) => boolean): number | undefined {
+export function turnOf(
+  { action, endUs }: { readonly action: TraceEvent; readonly endUs: number },
+  test: (us: number) => boolean,
+): number | undefined {
   if (!test(endUs)) return undefined;
   let [low, high] = [action.atUs, endUs];
   while (high - low > 1000) {
@@ -46,12 +49,7 @@ export const isFaultyLink = ({ fault, isRepair }: Incident, a: PartId, b: PartId
 export const MESSAGES_SHOWN = 10;
 
 /** The step in which `lost` is lost, and `again` delivers what it carried. */
-export const resentShot = (
-  lost: HopEvent,
-  again: HopEvent,
-  view: View,
-  t: Translate,
-): Shot => ({
+export const resentShot = (lost: HopEvent, again: HopEvent, view: View, t: Translate): Shot => ({
   ...caption('resent', lost === again ? 'resent' : 'resent.raft'),
   atUs: again.dueAtUs,
   chapter: 'impact',
@@ -94,7 +92,13 @@ export const TRIALS = {
 } as const;
 
 /** A new object that needs this component. */
-export function trialRecord(incident: Incident, us: number, name: Elected | 'store', works: boolean, t: Translate): TrialRecord {
+export function trialRecord(
+  incident: Incident,
+  us: number,
+  name: Elected | 'store',
+  works: boolean,
+  t: Translate,
+): TrialRecord {
   const { need, kind } = TRIALS[name];
   const text = t(`replay.fault.${need}.${works ? 'done' : 'stuck'}`);
   return {

@@ -18,7 +18,11 @@ export function wasSound({ trace, action }: Pick<Focus, 'trace' | 'action'>, key
 }
 
 /** It was created after the action, possibly under the name of an older one. */
-export const isNewPod = ({ trace, action }: Pick<Focus, 'trace' | 'action'>, key: string, pod: Pod): boolean =>
+export const isNewPod = (
+  { trace, action }: Pick<Focus, 'trace' | 'action'>,
+  key: string,
+  pod: Pod,
+): boolean =>
   (trace.objectAt(key, action.atUs)?.object as Pod | undefined)?.metadata.uid !== pod.metadata.uid;
 
 /** The kubelet has refused to admit it. Its reason may be Evicted, although it never ran. */

@@ -1,4 +1,5 @@
 /** Requests that nobody has sent: what their fate follows from, and the commands that would send them. */
+import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { type Evidence, type Inferred, inferred, observed } from '../../../protocol/evidence.ts';
 import { faultTargetOf } from '../../../protocol/fault.ts';
@@ -43,7 +44,8 @@ export function pingProgramOf({ trace }: Story, us: number, node: string): strin
     .objectsAt(us, 'pods/')
     .map(({ object }) => object as Pod)
     .find(({ spec, status }) => spec.nodeName === node && status?.phase === 'Running' && status.podIP);
-  return `ping -c 3 ${pod?.status?.podIP ?? node}`;
+  const record = trace.objectAt(`nodes/${node}`, us)?.object as Node | undefined;
+  return `ping -c 3 ${pod?.status?.podIP ?? record?.status?.addresses?.[0]?.address ?? node}`;
 }
 
 /** The notes of the faults that are active. */

@@ -27,15 +27,7 @@ import {
 import { clientCommandOf, CREATE_COMMANDS, createCommandOf, pingProgramOf, predicted } from './predicted.ts';
 import { partsWith, type Role, roleOf } from './roles.ts';
 import { caption } from './texts.ts';
-import {
-  type Flow,
-  type Lane,
-  type Shot,
-  shotAbout,
-  TIERS,
-  USERS,
-  type View,
-} from './view.ts';
+import { type Flow, type Lane, type Shot, shotAbout, TIERS, USERS, type View } from './view.ts';
 
 /** The need that a role serves. */
 const NEEDS = {
@@ -156,7 +148,13 @@ function writeShots(incident: Incident, t: Translate): readonly Shot[] {
 const TRIAL_ID = 'record:trial';
 
 /** A write from `sender` to the trial's record. */
-const trialWrite = (incident: Incident, us: number, sender: PartId, verb: string, evidence: Evidence): Flow => ({
+const trialWrite = (
+  incident: Incident,
+  us: number,
+  sender: PartId,
+  verb: string,
+  evidence: Evidence,
+): Flow => ({
   stops: [
     sender,
     sender === KUBECTL ? serverAt(incident, us) : new Health(incident.trace, us).serverFor(sender),
@@ -188,12 +186,14 @@ function connectionFlow(incident: Incident, { us, node }: Impact, fails: boolean
   };
 }
 
+const isOfPackets = (need: Need): need is 'network' | 'pods' | 'power' =>
+  need === 'network' || need === 'pods' || need === 'power';
+
 function pathOf(incident: Incident, impact: Impact, need: Need, fails: boolean, t: Translate): View {
   const { us, node } = impact;
   if (need === 'api' || need === 'client' || (need === 'store' && fails))
     return blockedPathOf(incident, us, need, t);
-  if (need === 'network' || need === 'pods' || need === 'power')
-    return { flows: [connectionFlow(incident, impact, fails, t)] };
+  if (isOfPackets(need)) return { flows: [connectionFlow(incident, impact, fails, t)] };
   const kind = need === 'store' ? 'Pod' : WATCHERS[need].kind;
   const evidence = predicted(incident, us, createCommandOf(kind, need === 'start' ? node : undefined));
   const create = trialWrite(incident, us, KUBECTL, t('replay.fault.create.would'), evidence);

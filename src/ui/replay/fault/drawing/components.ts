@@ -79,7 +79,10 @@ function entryBox({ us, entries, scale }: Context, part: PartId, width: number):
   const entry = entries?.get(part);
   if (entry === undefined) return undefined;
   const paint = recordPaint({ colour: TONES[entry.tone], isCopy: entry.tone !== 'good' });
-  return row({ paint, padding: [4, 10], cue: WORK_CUE, evidence: stateOf(part, us) }, stateLine(entry, scale.label, width - 26));
+  return row(
+    { paint, padding: [4, 10], cue: WORK_CUE, evidence: stateOf(part, us) },
+    stateLine(entry, scale.label, width - 26),
+  );
 }
 
 function clientsLine(context: Context, part: PartId): Child {

@@ -201,7 +201,11 @@ function meterBox({ scale, t, isNarrow }: Context, meter: Meter, width: number):
     bar('usual', TONES.plain),
     bar('now', TONES.warning, meter.parts?.length ? meter.parts : undefined),
   );
-  return (isStacked ? column : row)({ id: 'meter', evidence: meter.evidence, gap: isStacked ? 0 : 16 }, title, bars);
+  return (isStacked ? column : row)(
+    { id: 'meter', evidence: meter.evidence, gap: isStacked ? 0 : 16 },
+    title,
+    bars,
+  );
 }
 
 /** The clock of the fault's machine, beside the right one. */

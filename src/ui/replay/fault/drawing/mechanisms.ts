@@ -100,11 +100,13 @@ export function rulesBox(context: Context, site: Site, width: number): Box {
               evidence: evidenceAt(trace, key, action.atUs),
             }),
           )
-      : trace
-          .objectsAt(action.atUs, 'networkpolicies.networking.k8s.io/')
-          .map(({ key }) =>
-            rule(key.split('/').at(-1) ?? '', { text: t('replay.node.enforced.label'), tone: 'plain', evidence: evidenceAt(trace, key, action.atUs) }),
-          );
+      : trace.objectsAt(action.atUs, 'networkpolicies.networking.k8s.io/').map(({ key }) =>
+          rule(key.split('/').at(-1) ?? '', {
+            text: t('replay.node.enforced.label'),
+            tone: 'plain',
+            evidence: evidenceAt(trace, key, action.atUs),
+          }),
+        );
   const kind = trialKindOf(site);
   return column(
     { id: 'rules', gap: 4 },

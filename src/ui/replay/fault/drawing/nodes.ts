@@ -49,15 +49,18 @@ const processOf = ({ parts }: Context, key: string): PartId | undefined =>
 function podsOn(context: Context, node: string): readonly Entry[] {
   const { trace, us, site, cluster, health, written = [], visited } = context;
   if (site?.node === node)
-    return site.pods
-      .map(({ key, object }) => ({ key, object: cluster.index.get<Pod>(key) ?? object }))
-      // Another Pod may have taken over its name.
-      .filter(({ object }) => object.spec.nodeName === node)
-      .filter(
-        ({ key, object }) => cluster.index.get(key) ?? (written.includes(key) || health.runs(key, object)),
-      );
+    return (
+      site.pods
+        .map(({ key, object }) => ({ key, object: cluster.index.get<Pod>(key) ?? object }))
+        // Another Pod may have taken over its name.
+        .filter(({ object }) => object.spec.nodeName === node)
+        .filter(
+          ({ key, object }) => cluster.index.get(key) ?? (written.includes(key) || health.runs(key, object)),
+        )
+    );
   const isNamed = ({ key }: Entry) => visited.has(podId(key)) || processOf(context, key) !== undefined;
-  const rankOf = (entry: Entry) => Number(isNamed(entry)) * 2 + Number(isNewPod(context, entry.key, entry.object));
+  const rankOf = (entry: Entry) =>
+    Number(isNamed(entry)) * 2 + Number(isNewPod(context, entry.key, entry.object));
   return podsAt(trace, us)
     .filter((entry) => entry.object.spec.nodeName === node && !neverRuns(trace, entry))
     .filter((entry) => isNamed(entry) || (!isSystemObject(entry.object) && wasSound(context, entry.key)))

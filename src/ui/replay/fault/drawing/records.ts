@@ -235,7 +235,12 @@ function papersBox(context: Context, papers: readonly Paper[], width: number): B
     column(
       { gap: 4, width: own },
       ...atMost(some, count).map((paper) => paperBox(context, paper, own, isRow)),
-      isRow && !isNarrow && moreBox(context, some.filter((paper) => !atMost(some, count).includes(paper))),
+      isRow &&
+        !isNarrow &&
+        moreBox(
+          context,
+          some.filter((paper) => !atMost(some, count).includes(paper)),
+        ),
     );
   const each = (inner - scale.padding * (papers.length - 1)) / papers.length;
   if (pods.length < 2 && each >= scale.label * 11 && fold === 0) {

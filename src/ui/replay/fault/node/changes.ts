@@ -13,7 +13,15 @@ import { nodeKeyOf } from './stage.ts';
 export const SETTLE_IN_US = SECOND_IN_US / 20;
 
 type NodeChange = 'unknown' | 'notReady' | 'ready' | 'untainted' | 'pressure';
-type PodChange = 'deleted' | 'removed' | 'evicted' | 'rejected' | 'restarted' | 'unready' | 'resumed' | 'replaced';
+type PodChange =
+  | 'deleted'
+  | 'removed'
+  | 'evicted'
+  | 'rejected'
+  | 'restarted'
+  | 'unready'
+  | 'resumed'
+  | 'replaced';
 
 const LIFECYCLE_TAINT = /^node\.kubernetes\.io\/(?!unschedulable)/;
 

@@ -7,7 +7,13 @@ import { podId } from '../../../shapes/things/pod.ts';
 import { evidenceAt } from '../../../trace/evidence-at.ts';
 import { Health } from '../health.ts';
 import { hopFlows, hopsOf, inTurns, writeFlows, writesOf, type WriteVerb } from '../observed.ts';
-import { clientCommandOf, createCommandOf, pingProgramOf, predicted, requestProgramOf } from '../predicted.ts';
+import {
+  clientCommandOf,
+  createCommandOf,
+  pingProgramOf,
+  predicted,
+  requestProgramOf,
+} from '../predicted.ts';
 import { nodeOf, roleOf } from '../roles.ts';
 import { type Flow, NETWORK, NEW_POD, SERVICE, USERS } from '../view.ts';
 import { leaseKeyOf } from '../node-reactions.ts';
@@ -25,7 +31,10 @@ const CRI_METHODS: Readonly<Partial<Record<Call['name'], readonly string[]>>> = 
 };
 
 /** What the runtime does to a container is no message, but a change of its state. */
-const CONTAINER_STATES: Readonly<Partial<Record<Call['name'], string>>> = { kill: 'Stopping', run: 'Running' };
+const CONTAINER_STATES: Readonly<Partial<Record<Call['name'], string>>> = {
+  kill: 'Stopping',
+  run: 'Running',
+};
 
 /** What a daemon lists when it starts. */
 const LISTED = /\/(?:pods|services|endpointslices|networkpolicies)\?/;
@@ -77,19 +86,29 @@ const changedPodsOf = ({ pods }: Site, { written = [] }: Stage): readonly string
 /** The response that begins the agent's first list since the action. */
 export function listResponseOf(site: Site, us: number): HopEvent | undefined {
   const hops = hopsOf(site, us);
-  const request = hops.find(({ from, verb, label }) => from === site.agent && verb === 'GET' && LISTED.test(label));
+  const request = hops.find(
+    ({ from, verb, label }) => from === site.agent && verb === 'GET' && LISTED.test(label),
+  );
   return request && hops.find(({ exchange, verb }) => exchange === request.id && verb === '200');
 }
 
 /** A peer learns of a Pod from its first watch event. Anyone else gets the event of the version that is drawn. */
-function watchEventOf(site: Site, to: End, { records, written = [] }: Stage, us: number): HopEvent | undefined {
+function watchEventOf(
+  site: Site,
+  to: End,
+  { records, written = [] }: Stage,
+  us: number,
+): HopEvent | undefined {
   const { trace, node } = site;
   const events = hopsOf(site, us + SETTLE_IN_US).filter(
     (hop) => isWatchEvent(hop) && written.includes(hop.subject) && records.includes(hop.subject),
   );
   if (to === 'peers')
-    return events.findLast((hop) => hop.verb === 'ADDED' && roleOf(hop.to) === 'kubelet' && nodeOf(hop.to) !== node);
-  const isCurrent = ({ subject, atUs }: HopEvent) => atUs >= (trace.objectAt(subject, us)?.atUs ?? 0) - SETTLE_IN_US;
+    return events.findLast(
+      (hop) => hop.verb === 'ADDED' && roleOf(hop.to) === 'kubelet' && nodeOf(hop.to) !== node,
+    );
+  const isCurrent = ({ subject, atUs }: HopEvent) =>
+    atUs >= (trace.objectAt(subject, us)?.atUs ?? 0) - SETTLE_IN_US;
   const receiver = stopOf(site, to, us);
   return events.findLast((hop) => hop.to === receiver && isCurrent(hop));
 }
@@ -97,7 +116,8 @@ function watchEventOf(site: Site, to: End, { records, written = [] }: Stage, us:
 /** The hop that a call stands for, unless it is a write that was stored. */
 function hopOf(site: Site, { from, to, name }: Call, stage: Stage, us: number): HopEvent | undefined {
   const { trace, agent, engine, node } = site;
-  if (from === 'apiserver') return name === 'watch' ? watchEventOf(site, to, stage, us) : listResponseOf(site, us);
+  if (from === 'apiserver')
+    return name === 'watch' ? watchEventOf(site, to, stage, us) : listResponseOf(site, us);
   const sent = hopsOf(site, us).filter((hop) => hop.from === agent && hop.role === 'request');
   if (to === 'apiserver') return sent.findLast(({ subject }) => subject === leaseKeyOf(node));
   const calls = sent.filter((hop) => hop.to === engine);
@@ -120,7 +140,10 @@ function containerFlows(site: Site, { name, verb }: Call, stage: Stage, us: numb
   const { trace, action, engine } = site;
   const phases = trace
     .phasesOf(engine)
-    .filter(({ chart, to, atUs }) => chart === 'container' && to === CONTAINER_STATES[name] && atUs >= action.atUs && atUs <= us);
+    .filter(
+      ({ chart, to, atUs }) =>
+        chart === 'container' && to === CONTAINER_STATES[name] && atUs >= action.atUs && atUs <= us,
+    );
   return changedPodsOf(site, stage)
     .flatMap((key) => {
       const phase = phases.find(({ subject }) => `pods/${subject}`.startsWith(`${key}/`));
@@ -134,11 +157,17 @@ function probeFlow(site: Site, { verb, tone }: Call, us: number): Flow {
   const { trace, agent, pods } = site;
   const key = pods[0]?.key ?? '';
   const results = hopsOf(site, us).filter(
-    ({ to, subject, exchange }) => to === agent && subject === key && trace.hopById(exchange)?.verb === 'Probe',
+    ({ to, subject, exchange }) =>
+      to === agent && subject === key && trace.hopById(exchange)?.verb === 'Probe',
   );
   const messages = observedAll(results.flatMap((result) => [result.exchange, result]));
   const state = stateOf(agent, us);
-  return { stops: [agent, podId(key)], verb, fate: FATES[tone], evidence: messages ? allOf(messages, state) : state };
+  return {
+    stops: [agent, podId(key)],
+    verb,
+    fate: FATES[tone],
+    evidence: messages ? allOf(messages, state) : state,
+  };
 }
 
 function observedFlows(site: Site, call: Call, stage: Stage, us: number): readonly Flow[] {
@@ -155,6 +184,12 @@ function observedFlows(site: Site, call: Call, stage: Stage, us: number): readon
   return writeFlows(writes, keys, site.t).map((flow) => ({ ...flow, fate }));
 }
 
+function serviceProgramOf({ trace, service }: Site, us: number): string {
+  const namespace = service?.key.split('/')[1];
+  const record = trace.objectAt(`services/${namespace}/${service?.name}`, us)?.object as Service | undefined;
+  return `nc -zv -w 5 ${service?.name}.${namespace} ${record?.spec?.ports?.[0]?.port}`;
+}
+
 /** The command that sends a predicted packet or request from one stop to another. */
 function commandOf(site: Site, from: string, to: string, us: number): string {
   const { trace, subject, service, node } = site;
@@ -162,15 +197,13 @@ function commandOf(site: Site, from: string, to: string, us: number): string {
   const nodeAt = (stop: string) => podOf(stop)?.spec.nodeName ?? nodeOf(stop);
   if (subject === 'network') return clientCommandOf(pingProgramOf(site, us, nodeAt(to)), nodeAt(from));
   if (isAggregated(site)) return 'kubectl top nodes';
-  if (subject === 'rules') {
-    const namespace = service?.key.split('/')[1];
-    const record = trace.objectAt(`services/${namespace}/${service?.name}`, us)?.object as Service | undefined;
-    return clientCommandOf(`nc -zv -w 5 ${service?.name}.${namespace} ${record?.spec?.ports?.[0]?.port}`, node);
-  }
+  if (subject === 'rules') return clientCommandOf(serviceProgramOf(site, us), node);
   const pod = podOf(to);
   if (pod === undefined) return clientCommandOf(pingProgramOf(site, us, nodeAt(to) || node));
   const isDns = service?.name === 'kube-dns';
-  return clientCommandOf(isDns ? `nslookup kubernetes.default.svc.cluster.local ${pod.status?.podIP}` : requestProgramOf(pod));
+  return clientCommandOf(
+    isDns ? `nslookup kubernetes.default.svc.cluster.local ${pod.status?.podIP}` : requestProgramOf(pod),
+  );
 }
 
 /** What a new object on the site's node would meet. */
@@ -180,11 +213,14 @@ export const trialEvidenceOf = (site: Site, us: number): Evidence =>
 function predictedFlow(site: Site, prediction: Prediction, { trial }: Stage, us: number): Flow {
   const { trace, subject, service } = site;
   const from = stopOf(site, prediction.from, us);
-  const to = trial && subject === 'node' && prediction.to === 'pods' ? NEW_POD : stopOf(site, prediction.to, us);
+  const to =
+    trial && subject === 'node' && prediction.to === 'pods' ? NEW_POD : stopOf(site, prediction.to, us);
   const isForwarded = subject === 'network' || prediction.name === 'forward';
   const via = isForwarded ? [NETWORK] : prediction.from === 'caller' && service ? [SERVICE] : [];
   const endpoints = service ? [evidenceAt(trace, service.key, us)] : [];
-  const evidence = trial ? trialEvidenceOf(site, us) : predicted(site, us, commandOf(site, from, to, us), ...endpoints);
+  const evidence = trial
+    ? trialEvidenceOf(site, us)
+    : predicted(site, us, commandOf(site, from, to, us), ...endpoints);
   return { stops: [from, ...via, to], verb: prediction.verb, fate: FATES[prediction.tone], evidence };
 }
 

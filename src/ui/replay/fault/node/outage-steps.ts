@@ -30,7 +30,8 @@ const graceOf = (script: Script, evidence: Evidence, passedInUs = NODE_MONITOR_G
 export function unknownStep(site: Site, atUs: number, name: 'unknown' | 'unknown-clock'): Step {
   const [script, seconds] = [new Script(site), NODE_MONITOR_GRACE_IN_US / SECOND_IN_US];
   const written = [nodeKeyOf(site.node), ...keysOf(site.pods)];
-  const evidence = limitOf(site, 'heartbeat', atUs)?.evidence ?? evidenceAt(site.trace, nodeKeyOf(site.node), atUs);
+  const evidence =
+    limitOf(site, 'heartbeat', atUs)?.evidence ?? evidenceAt(site.trace, nodeKeyOf(site.node), atUs);
   return script.step(
     name,
     ['detection', atUs + SETTLE_IN_US],
@@ -64,7 +65,9 @@ function replacedSteps(site: Site): readonly Step[] {
   if (replaced.length === 0) return [];
   const atUs = Math.max(...replaced.map((one) => one.atUs));
   const [written, health] = [keysOf(replaced), new Health(trace, atUs)];
-  const isTwice = deleted.some(({ key, after }) => after && !written.includes(key) && health.runs(key, after));
+  const isTwice = deleted.some(
+    ({ key, after }) => after && !written.includes(key) && health.runs(key, after),
+  );
   // Two old Pods, and one replacement for each.
   const old = pods.slice(0, 2);
   const ownerOf = (pod: KubeObject | undefined) => pod?.metadata.ownerReferences?.[0]?.uid;
@@ -138,7 +141,11 @@ export function silenceOf(site: Site, atUs: number): Pick<Stage, 'controller' | 
   const script = new Script(site);
   return {
     controller: { name: script.label('node-controller'), detail: script.label('since-heartbeat') },
-    wait: graceOf(script, evidenceAt(site.trace, leaseKeyOf(site.node), atUs), silenceInUsOf(site, site.node, atUs)),
+    wait: graceOf(
+      script,
+      evidenceAt(site.trace, leaseKeyOf(site.node), atUs),
+      silenceInUsOf(site, site.node, atUs),
+    ),
   };
 }
 
@@ -206,10 +213,7 @@ function rejectionSteps(site: Site, taintedUs = Number.POSITIVE_INFINITY): reado
   const written = keysOf(rejected.slice(-2));
   const evidence = changedOf(rejected);
   const stage = {
-    calls: [
-      script.call('scheduler', 'apiserver', 'bind'),
-      script.call('agent', 'apiserver', 'status'),
-    ],
+    calls: [script.call('scheduler', 'apiserver', 'bind'), script.call('agent', 'apiserver', 'status')],
     records: [nodeKeyOf(site.node), ...written],
     morePods: keysOf(rejected).filter((key) => !written.includes(key)),
     written,

@@ -81,7 +81,12 @@ function podSteps(site: Site): readonly Step[] {
           script.step(
             name,
             ['recovery', atUs],
-            { calls, records: [leaseKeyOf(site.node), ...keysOf(pods)], written, evidence: [changedOf(changes)] },
+            {
+              calls,
+              records: [leaseKeyOf(site.node), ...keysOf(pods)],
+              written,
+              evidence: [changedOf(changes)],
+            },
             verdict,
             params,
           ),

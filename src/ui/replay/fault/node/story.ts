@@ -47,14 +47,24 @@ function meterOf(site: Site, us: number): Meter | undefined {
   const script = new Script(site);
   const evidence = observed(action);
   if (fault.kind === 'slow')
-    return { title: script.label('work'), usual: [1, '1×'], now: [fault.factor, `${fault.factor}×`], evidence };
+    return {
+      title: script.label('work'),
+      usual: [1, '1×'],
+      now: [fault.factor, `${fault.factor}×`],
+      evidence,
+    };
   const timeOf = (after: number) => [after, script.label('time', { after })] as const;
   const tripsOf = (fromUs: number, toUs: number) =>
     renewalsOf(trace, fromUs, toUs).filter(({ request }) => isOnLink(fault, request.from, request.to));
   const latency = compareTrips(tripsOf(action.atUs - USUAL_IN_US, action.atUs), tripsOf(action.atUs, us));
   if (latency && latency.now > latency.usual) {
     const { usual, now } = latency;
-    return { title: script.label('round-trip'), usual: timeOf(usual), now: timeOf(now), evidence: latency.evidence };
+    return {
+      title: script.label('round-trip'),
+      usual: timeOf(usual),
+      now: timeOf(now),
+      evidence: latency.evidence,
+    };
   }
   return fault.kind === 'delay'
     ? { title: script.label('delay'), usual: [0, '0'], now: timeOf(fault.delayInUs), evidence }

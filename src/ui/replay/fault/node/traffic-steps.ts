@@ -6,6 +6,7 @@ import { Health } from '../health.ts';
 import { changesOf } from '../node-reactions.ts';
 import { noteOf } from '../opening.ts';
 import { nodeOf } from '../roles.ts';
+import type { Params } from '../texts.ts';
 import { leaseKeyOf } from '../node-reactions.ts';
 import { podChangesOf } from './changes.ts';
 import { listResponseOf } from './flows.ts';
@@ -66,11 +67,18 @@ export function networkSteps(site: Site): readonly Step[] {
       ? script.would('pods', to, verb, tone)
       : script.would('pods', to, 'arrive', 'good');
   });
-  const predictions = shown.length > 1 ? [...packets, script.would('first', 'last', 'arrive', 'good')] : packets;
+  const predictions =
+    shown.length > 1 ? [...packets, script.would('first', 'last', 'arrive', 'good')] : packets;
   const params = { peer: peers[0] ?? '', spared: shown.filter((peer) => !isHit(site, peer)).length };
   if (isRepair)
     return [
-      script.step('packet-arrives', ['recovery', endUs], { predictions, records }, ['recovered', 'good'], params),
+      script.step(
+        'packet-arrives',
+        ['recovery', endUs],
+        { predictions, records },
+        ['recovered', 'good'],
+        params,
+      ),
     ];
   const verdict = [tone === 'bad' ? 'network' : 'slower', 'warning'] as const;
   const heartbeats = {
@@ -89,12 +97,23 @@ export function networkSteps(site: Site): readonly Step[] {
 }
 
 export function rulesSteps(site: Site): readonly Step[] {
-  const { trace, action, endUs, agent, service, fault, isRepair, link, engine } = site;
+  const { action, endUs, agent, service, fault, isRepair } = site;
   const [script, records, kind] = [new Script(site), recordsOf(site), trialKindOf(site)];
-  const predictions = [script.would('pods', 'engine', 'send'), script.would('engine', 'last', 'forward', 'good')];
+  const predictions = [
+    script.would('pods', 'engine', 'send'),
+    script.would('engine', 'last', 'forward', 'good'),
+  ];
   const params = { kind, name: agent.split('/')[0] ?? '', service: service?.name ?? '' };
   const flows = service
-    ? [script.step('rules-work', ['impact', action.atUs], { predictions, records }, ['frozen', 'warning'], params)]
+    ? [
+        script.step(
+          'rules-work',
+          ['impact', action.atUs],
+          { predictions, records },
+          ['frozen', 'warning'],
+          params,
+        ),
+      ]
     : [];
   if (isRepair || fault.kind === 'restart') {
     const sync = {
@@ -104,14 +123,33 @@ export function rulesSteps(site: Site): readonly Step[] {
     const atUs = Math.min(endUs, action.atUs + RESYNC_IN_US);
     return [
       ...(isRepair ? [] : flows),
-      script.step(listResponseOf(site, atUs) ? 'resync' : 'follows', ['recovery', atUs], sync, ['resync', 'good'], params),
+      script.step(
+        listResponseOf(site, atUs) ? 'resync' : 'follows',
+        ['recovery', atUs],
+        sync,
+        ['resync', 'good'],
+        params,
+      ),
     ];
   }
+  return [...flows, newRuleStep(site, params)];
+}
+
+/** What would become of a new Service or NetworkPolicy. */
+function newRuleStep(site: Site, params: Params): Step {
+  const { trace, endUs, agent, link, engine } = site;
+  const script = new Script(site);
+  const records = recordsOf(site);
   const [tone, isLocal] = [toneOf(site), link !== undefined && [link.a, link.b].includes(engine)];
   const hears = new Health(trace, endUs).reaches(agent);
   const stage = {
     predictions: [
-      script.would('apiserver', 'agent', hears ? 'watch' : 'missed', hears && (isLocal || !link) ? 'plain' : tone),
+      script.would(
+        'apiserver',
+        'agent',
+        hears ? 'watch' : 'missed',
+        hears && (isLocal || !link) ? 'plain' : tone,
+      ),
       ...(hears ? [script.would('agent', 'engine', tone === 'bad' ? 'fail' : 'write', tone)] : []),
     ],
     records,
@@ -119,7 +157,7 @@ export function rulesSteps(site: Site): readonly Step[] {
   };
   const [name, verdict] =
     tone === 'bad' ? (['no-rule', 'frozen'] as const) : (['rule-late', 'slower'] as const);
-  return [...flows, script.step(name, ['impact', endUs], stage, [verdict, 'warning'], params)];
+  return script.step(name, ['impact', endUs], stage, [verdict, 'warning'], params);
 }
 
 const purposeOf = (site: Site): 'lookup' | 'metrics' | 'request' =>
