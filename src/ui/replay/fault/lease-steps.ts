@@ -21,7 +21,16 @@ import {
   trialRecord,
   TRIALS,
 } from './plane-shots.ts';
-import { ELECTED, type Elected, type Flow, type Lane, leaseRecord, type Shot, timingOf } from './view.ts';
+import {
+  ELECTED,
+  type Elected,
+  type Flow,
+  type Lane,
+  leaseRecord,
+  type Shot,
+  timingOf,
+  type View,
+} from './view.ts';
 import { machineOf, partsWith, roleOf, shortNameOf } from './roles.ts';
 import { caption } from './texts.ts';
 
@@ -248,6 +257,31 @@ function steadyCaption(
     : caption('renews', 'in-time');
 }
 
+/** `isHit` if the fault delays the renewal, and `isAside` if it lies on a link that the renewal does not take. */
+function renewalViewOf(
+  incident: Incident,
+  us: number,
+  leader: PartId,
+  { isHit, isAside }: { readonly isHit: boolean; readonly isAside: boolean },
+  t: Translate,
+): View {
+  const tier = tierOf({ part: leader });
+  const renewal = writeFlow(incident, us, leader, {
+    verb: t('replay.fault.renew'),
+    fate: isHit ? 'late' : undefined,
+  });
+  if (isAside)
+    return {
+      open: ['apiserver', tier],
+      flows: renewal.map((flow) => ({ ...flow, stops: flow.stops.slice(0, 2) })),
+    };
+  const view = { open: [tier], records: [leaseRecord(tier)] };
+  if (!isHit) return { ...view, flows: [...renewal, ...readFlows(incident, us, tier, t)] };
+  const response = incident.trace.answerOf(requestOf(incident, us, leader, 'PUT')?.id ?? 0);
+  const flows = inTurns([...renewal, ...responseFlows(incident, us, [response], t)]);
+  return { ...view, flows, gauge: 'latency' };
+}
+
 /** The leader keeps its Lease, although the fault lies on one of the replicas or on its link. */
 function steadyShots(incident: Incident, tier: Elected, t: Translate): readonly Shot[] {
   const { trace, parts, link } = incident;
@@ -260,25 +294,8 @@ function steadyShots(incident: Incident, tier: Elected, t: Translate): readonly 
   const isHit = isHindrance(incident) && part === leader && (!link || isFaultyLink(incident, leader, server));
   const latency = isHit ? latencyOf(incident) : undefined;
   const atUs = latency?.atUs ?? soonUs;
-  const response = trace.answerOf(requestOf(incident, atUs, leader, 'PUT')?.id ?? 0);
-  const renewal = writeFlow(incident, atUs, leader, {
-    verb: t('replay.fault.renew'),
-    fate: isHit ? 'late' : undefined,
-  });
   const isAside = link !== undefined && !isHit && part === leader && partsWith(trace, 'apiserver').length > 1;
-  const plane = isAside
-    ? ({
-        open: ['apiserver', tier],
-        flows: renewal.map((flow) => ({ ...flow, stops: flow.stops.slice(0, 2) })),
-      } as const)
-    : ({
-        open: [tier],
-        flows: isHit
-          ? inTurns([...renewal, ...responseFlows(incident, atUs, [response], t)])
-          : [...renewal, ...readFlows(incident, atUs, tier, t)],
-        records: [lease],
-        gauge: isHit ? 'latency' : undefined,
-      } as const);
+  const plane = renewalViewOf(incident, atUs, leader, { isHit, isAside }, t);
   const said = steadyCaption(incident, part, leader, server, latency);
   return [
     ...(isHit ? retransmissionShots(incident, { open: [tier], records: [lease] }, t) : []),

@@ -186,12 +186,14 @@ function connectionFlow(incident: Incident, { us, node }: Impact, fails: boolean
   };
 }
 
+const isOfPackets = (need: Need): need is 'network' | 'pods' | 'power' =>
+  need === 'network' || need === 'pods' || need === 'power';
+
 function pathOf(incident: Incident, impact: Impact, need: Need, fails: boolean, t: Translate): View {
   const { us, node } = impact;
   if (need === 'api' || need === 'client' || (need === 'store' && fails))
     return blockedPathOf(incident, us, need, t);
-  if (need === 'network' || need === 'pods' || need === 'power')
-    return { flows: [connectionFlow(incident, impact, fails, t)] };
+  if (isOfPackets(need)) return { flows: [connectionFlow(incident, impact, fails, t)] };
   const kind = need === 'store' ? 'Pod' : WATCHERS[need].kind;
   const evidence = predicted(incident, us, createCommandOf(kind, need === 'start' ? node : undefined));
   const create = trialWrite(incident, us, KUBECTL, t('replay.fault.create.would'), evidence);

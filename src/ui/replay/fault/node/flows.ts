@@ -184,6 +184,12 @@ function observedFlows(site: Site, call: Call, stage: Stage, us: number): readon
   return writeFlows(writes, keys, site.t).map((flow) => ({ ...flow, fate }));
 }
 
+function serviceProgramOf({ trace, service }: Site, us: number): string {
+  const namespace = service?.key.split('/')[1];
+  const record = trace.objectAt(`services/${namespace}/${service?.name}`, us)?.object as Service | undefined;
+  return `nc -zv -w 5 ${service?.name}.${namespace} ${record?.spec?.ports?.[0]?.port}`;
+}
+
 /** The command that sends a predicted packet or request from one stop to another. */
 function commandOf(site: Site, from: string, to: string, us: number): string {
   const { trace, subject, service, node } = site;
@@ -191,16 +197,7 @@ function commandOf(site: Site, from: string, to: string, us: number): string {
   const nodeAt = (stop: string) => podOf(stop)?.spec.nodeName ?? nodeOf(stop);
   if (subject === 'network') return clientCommandOf(pingProgramOf(site, us, nodeAt(to)), nodeAt(from));
   if (isAggregated(site)) return 'kubectl top nodes';
-  if (subject === 'rules') {
-    const namespace = service?.key.split('/')[1];
-    const record = trace.objectAt(`services/${namespace}/${service?.name}`, us)?.object as
-      | Service
-      | undefined;
-    return clientCommandOf(
-      `nc -zv -w 5 ${service?.name}.${namespace} ${record?.spec?.ports?.[0]?.port}`,
-      node,
-    );
-  }
+  if (subject === 'rules') return clientCommandOf(serviceProgramOf(site, us), node);
   const pod = podOf(to);
   if (pod === undefined) return clientCommandOf(pingProgramOf(site, us, nodeAt(to) || node));
   const isDns = service?.name === 'kube-dns';

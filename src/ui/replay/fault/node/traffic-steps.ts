@@ -6,6 +6,7 @@ import { Health } from '../health.ts';
 import { changesOf } from '../node-reactions.ts';
 import { noteOf } from '../opening.ts';
 import { nodeOf } from '../roles.ts';
+import type { Params } from '../texts.ts';
 import { leaseKeyOf } from '../node-reactions.ts';
 import { podChangesOf } from './changes.ts';
 import { listResponseOf } from './flows.ts';
@@ -96,7 +97,7 @@ export function networkSteps(site: Site): readonly Step[] {
 }
 
 export function rulesSteps(site: Site): readonly Step[] {
-  const { trace, action, endUs, agent, service, fault, isRepair, link, engine } = site;
+  const { action, endUs, agent, service, fault, isRepair } = site;
   const [script, records, kind] = [new Script(site), recordsOf(site), trialKindOf(site)];
   const predictions = [
     script.would('pods', 'engine', 'send'),
@@ -131,6 +132,14 @@ export function rulesSteps(site: Site): readonly Step[] {
       ),
     ];
   }
+  return [...flows, newRuleStep(site, params)];
+}
+
+/** What would become of a new Service or NetworkPolicy. */
+function newRuleStep(site: Site, params: Params): Step {
+  const { trace, endUs, agent, link, engine } = site;
+  const script = new Script(site);
+  const records = recordsOf(site);
   const [tone, isLocal] = [toneOf(site), link !== undefined && [link.a, link.b].includes(engine)];
   const hears = new Health(trace, endUs).reaches(agent);
   const stage = {
@@ -148,7 +157,7 @@ export function rulesSteps(site: Site): readonly Step[] {
   };
   const [name, verdict] =
     tone === 'bad' ? (['no-rule', 'frozen'] as const) : (['rule-late', 'slower'] as const);
-  return [...flows, script.step(name, ['impact', endUs], stage, [verdict, 'warning'], params)];
+  return script.step(name, ['impact', endUs], stage, [verdict, 'warning'], params);
 }
 
 const purposeOf = (site: Site): 'lookup' | 'metrics' | 'request' =>
