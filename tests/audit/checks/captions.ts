@@ -86,7 +86,7 @@ function supportOf(picture: Picture): Support {
     );
   return {
     text: JSON.stringify(
-      [reasons, sources.map((source) => contentsOf(source, picture))],
+      [reasons, faults, sources.map((source) => contentsOf(source, picture))],
       (key, value: unknown) => (isNoise(key) ? undefined : value),
     ),
     counts: countsIn(all, picture),
