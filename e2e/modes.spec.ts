@@ -6,6 +6,15 @@ import { runInTerminal, terminalOf } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { advanceBy } from './support/time.ts';
 
+/** The width of the terminal's screen in characters of its own font. */
+const columnsOf = (page: Page): Promise<number> =>
+  page.locator('[data-session="t1"] .xterm-screen').evaluate((screen) => {
+    const context = new OffscreenCanvas(1, 1).getContext('2d');
+    if (context === null) return 0;
+    context.font = getComputedStyle(screen.querySelector('.xterm-rows') ?? screen).font;
+    return Math.round(screen.clientWidth / context.measureText('x').width);
+  });
+
 const VISIBLE_CONTROLS = 'button, input, select, textarea, [role="slider"], [role="separator"]';
 
 const inspectorOf = (page: Page) => page.getByRole('complementary', { name: 'Evidence' });
@@ -30,6 +39,8 @@ async function expectRoomyLayout(page: Page): Promise<void> {
   expect(count).toBeLessThanOrEqual(32);
   await expect(page.locator('[data-submit-bar] button')).toHaveCount(4);
 
+  await settle(page);
+  expect(await columnsOf(page)).toBeGreaterThanOrEqual(80);
   await page.getByRole('button', { name: 'etcd', exact: true }).click();
   await expect(inspectorOf(page).getByRole('heading', { name: /^etcd/ })).toBeVisible();
   await settle(page);

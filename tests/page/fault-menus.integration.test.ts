@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { TestPage } from './driver/test-page.ts';
 import { inspectOnScene, openTab } from './support/controls.ts';
 import { nodeOfWeb, openWithFirstPod, phaseOfWeb, RUN_WEB, selectPost } from './support/first-pod.ts';
-import { buttonOf } from './support/regions.ts';
+import { buttonOf, inspectorOf } from './support/regions.ts';
 import { openInSlowMotion } from './support/slow-motion.ts';
 import { runInTerminal } from './support/terminal.ts';
 import { actionCount, advanceBy, goToInstant, hashesAt, nowUs, runAndAdvance } from './support/time.ts';
@@ -23,6 +23,7 @@ test('a node is switched off from its card, healed from the list of faults, and 
   const node = nodeOfWeb(page);
   const before = await hashesAt(page, nowUs(page));
   await inspectOnScene(page, page.locator(`[data-focus="nodes/${node}"]`));
+  await inspectorOf(page).getByRole('tab', { name: 'Details' }).click();
   await page
     .getByRole('region', { name: `Selected: ${node}` })
     .getByRole('button', { name: `Power off ${node}` })

@@ -57,11 +57,11 @@ export function textsByCard(items: readonly Item[]): ReadonlyMap<string, readonl
 export const textOf = ({ paint }: Item): string => (paint?.kind === 'text' ? paint.text : '');
 
 function labelOf(texts: readonly Item[], isArrow: boolean): ShapeLabel {
-  const words = texts.slice(0, NAME_WORDS_MAX).map(textOf);
-  const isNumbered = isArrow && /^\d{1,2}$/.test(words[0] ?? '');
+  const words = [...new Set(texts.map(textOf))].slice(0, NAME_WORDS_MAX);
+  const number = (isArrow && words.find((word) => /^\d{1,2}$/.test(word))) || '';
   return {
-    number: isNumbered ? (words[0] ?? '') : '',
-    text: words.slice(Number(isNumbered)).join(' '),
+    number,
+    text: words.filter((word) => word !== number).join(' '),
   };
 }
 
@@ -89,8 +89,9 @@ function distanceOf({ paths }: Arrow, box: Rect): number {
   return Math.min(...distances);
 }
 
-function arrowOfLabel(arrows: readonly Arrow[], { evidence, rect }: Cited<Item>): Arrow | undefined {
-  if (evidence.kind === 'object' || rect.height > LABEL_HEIGHT_MAX) return undefined;
+function arrowOfLabel(arrows: readonly Arrow[], { evidence, rect, paint }: Cited<Item>): Arrow | undefined {
+  if (evidence.kind === 'object' || paint?.kind === 'paper' || rect.height > LABEL_HEIGHT_MAX)
+    return undefined;
   const text = JSON.stringify(evidence);
   return arrows
     .filter((arrow) => arrow.evidence.kind === evidence.kind && JSON.stringify(arrow.evidence) === text)
@@ -127,12 +128,17 @@ export function citedShapesOf(
     cards.push({ id, evidence, label, box, paths: [], labelBoxes: [], holes: holesIn(item, buttons) });
   }
   const shapes = arrows.map(({ id, evidence, paths, labels: own }): CitedShape => {
-    const [first] = own;
+    // An arrow's number and its verb may be separate labels.
+    const wordsOf = (item: Item) => texts.get(item.id)?.length ?? 0;
+    const [first] = own.sort((a, b) => wordsOf(b) - wordsOf(a));
     const middle = routeThrough(paths[0] ?? []).at(0.5);
     return {
       id,
       evidence,
-      label: labelOf(texts.get(first?.id ?? '') ?? [], true),
+      label: labelOf(
+        own.flatMap((item) => texts.get(item.id) ?? []),
+        true,
+      ),
       box: first?.rect ?? rectAround(middle, HANDLE_SIZE, HANDLE_SIZE),
       paths,
       labelBoxes: own.map(({ rect }) => rect),

@@ -58,6 +58,7 @@ describe('a request', () => {
       const appends = replication!.members.flatMap(({ append }) => append ?? []);
       expect(appends.map(({ subject }) => subject)).toEqual([request.subject, request.subject]);
       expect(replicationAround(trace, appends[0]!)?.index).toBe(replication!.index);
+      expect(requestCourseOf(trace, request).messages).toContain(whyOf(trace, appends[0]!));
       return etcdMessages.at(-1)!.atUs - replication!.committedAtUs!;
     });
     expect(Math.min(...waits)).toBeGreaterThanOrEqual(0);

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { TraceEvent } from '../../../../protocol/trace.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { formatClock } from '../../../kit/template.ts';
-import { useIsPhone } from '../../../kit/use-is-phone.ts';
+import { useMediaQuery } from '../../../kit/use-media-query.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { Badge, Page, Pill, ViewButton } from '../page-parts.tsx';
 import { usePanel } from '../panel-context.ts';
@@ -22,7 +22,7 @@ import { useReading } from './use-reading.ts';
 function Buttons({ event }: { readonly event: TraceEvent }) {
   const t = useText();
   const { from } = usePanel().selection;
-  const hasRoom = !useIsPhone() && from === undefined;
+  const hasRoom = useMediaQuery('(min-width: 1200px)') && from === undefined;
   const isExchange = event.kind === 'hop' && event.role !== 'event';
   const { length } = useReading(event, messagesBehind);
   return (

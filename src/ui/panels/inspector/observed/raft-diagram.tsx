@@ -166,6 +166,8 @@ export function RaftDiagram({ replication, originUs }: RaftDiagramProps) {
       markerEnd={`url(#${head})`}
     />
   );
+  // An arrow ends at the leader's bar while that lasts, and then near its line.
+  const gapAt = (us: number) => (us < (lanes[middle]?.fsync?.untilUs ?? 0) ? HALF_BAR : 0.45);
   const commit = committedAtUs === undefined ? undefined : x(committedAtUs);
   return (
     <figure className={css.raft} aria-label={t('evidence.raft', { index })}>
@@ -189,7 +191,7 @@ export function RaftDiagram({ replication, originUs }: RaftDiagramProps) {
               <g key={member}>
                 <line x1="0" x2="100%" y1={`${yOf(i)}em`} y2={`${yOf(i)}em`} stroke="var(--line2)" />
                 {append && arrow(append.atUs, yOf(middle) - towards * HALF_BAR, append.dueAtUs, edge)}
-                {ack && arrow(ack.atUs, edge, ack.dueAtUs, yOf(middle) - towards * 0.45)}
+                {ack && arrow(ack.atUs, edge, ack.dueAtUs, yOf(middle) - towards * gapAt(ack.dueAtUs))}
               </g>
             );
           })}

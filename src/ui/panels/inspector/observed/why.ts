@@ -42,11 +42,28 @@ function readOf(trace: TraceWindow, event: TraceEvent): HopEvent | undefined {
   return request?.wire === 'http' && request.verb === 'GET' ? request : undefined;
 }
 
+const PROPOSED_WITHIN_IN_US = 1_000_000;
+
+/** The leader sends several entries at once, all with the cause of the first. This finds an append's own proposal. */
+function proposalOf(trace: TraceWindow, event: TraceEvent): HopEvent | undefined {
+  if (event.kind !== 'hop' || event.verb !== 'MsgApp' || event.subject === '') return undefined;
+  const subjectOf = (hop: HopEvent) => (hop.verb === 'Txn' ? trace.answerOf(hop.id)?.subject : hop.subject);
+  return trace
+    .eventsBetween(event.atUs - PROPOSED_WITHIN_IN_US, event.atUs)
+    .filter((one) => one.kind === 'hop')
+    .filter(
+      ({ to, verb, dueAtUs }) =>
+        to === event.from && dueAtUs <= event.atUs && ['Txn', 'MsgProp'].includes(verb),
+    )
+    .findLast((hop) => subjectOf(hop) === event.subject);
+}
+
 /** Undefined for a root, and if the cause has left the trace. */
 export function whyOf(trace: TraceWindow, event: TraceEvent): TraceEvent | undefined {
   const write = writeBehind(trace, event);
   const request =
     (write && requestOfWrite(trace, write)) ??
+    proposalOf(trace, event) ??
     (event.kind === 'hop' && event.role === 'answer' ? trace.hopById(event.exchange) : undefined);
   if (request !== undefined) return request;
   let cause = trace.eventById(event.cause);

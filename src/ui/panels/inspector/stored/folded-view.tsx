@@ -9,6 +9,7 @@ import { SegmentedControl } from '../../../kit/tabs.tsx';
 import { useIsPhone } from '../../../kit/use-is-phone.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { EvidenceLink } from '../page-parts.tsx';
+import { usePanel } from '../panel-context.ts';
 import css from '../panel.module.css';
 import { type DrawnFields, drawnFieldsOf } from './drawn-fields.ts';
 import { foldedYaml } from './folded-yaml.ts';
@@ -16,7 +17,7 @@ import own from './folded.module.css';
 import { lastWriteOf, requestOfWrite, type Version, verbOfRequest, writeOfVersion } from './writes.ts';
 
 const VERSIONS_SHOWN = 3;
-const PHONE_LINES_MAX = 12;
+const FEWER_LINES_MAX = 12;
 
 /** Finds the drawn fields, and has the picture mark them. */
 function useDrawnFields({ object }: Version): DrawnFields {
@@ -58,7 +59,9 @@ export function FoldedView({ versions, version }: FoldedViewProps) {
   const drawn = useDrawnFields(version);
   const paths = [...drawn.keys()].join('\n');
   const before = versions.at(-2);
-  const linesMax = useIsPhone() ? PHONE_LINES_MAX : undefined;
+  // Outside a step, the object's status takes a line above.
+  const isOfStep = usePanel().selection.cited?.isOfStep === true;
+  const linesMax = useIsPhone() || !isOfStep ? FEWER_LINES_MAX : undefined;
   const lines = useMemo(
     () => foldedYaml(version.object, before?.object, paths.split('\n').filter(Boolean), linesMax),
     [version, before, paths, linesMax],
