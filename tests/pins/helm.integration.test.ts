@@ -36,7 +36,7 @@ test('replays/helm-release and transcripts/helm-release match the life of a rele
       const pictures = stories.flatMap((steps) => stepPictures(harness, steps, PINNED));
       expectPin('replays/helm-release', pinOf(pictures.map(pinnedStepOf)));
     }
-    expect(stories.flatMap((steps) => storyProblems(trace, steps, t))).toEqual([]);
+    expect(stories.flatMap((steps) => storyProblems(steps, t))).toEqual([]);
     return stories.map((steps, i) => transcriptOf(LINES[i] ?? '', steps, t));
   });
   expectPin('transcripts/helm-release', transcripts.join('\n'));

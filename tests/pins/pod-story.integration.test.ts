@@ -50,8 +50,8 @@ test.each(Object.keys(SCENE_EXAMPLES))('pod-paths/%s is true and legible, and ma
   const pictures = stepPictures(scene, steps, PINNED);
   expectPin(`pod-paths/${name}`, pinOf(pictures.map(pinnedStepOf)));
   expect(problemsOf(auditPictures(scene.trace, pictures))).toEqual([]);
-  expect(storyProblems(scene.trace, steps, t)).toEqual([]);
-  expect(storyProblems(scene.trace, scene.stepsIn(chinese), chinese)).toEqual([]);
+  expect(storyProblems(steps, t)).toEqual([]);
+  expect(storyProblems(scene.stepsIn(chinese), chinese)).toEqual([]);
 });
 
 test.each(Object.entries(CANVASES))('the first page fits on a %s', (_, canvas) => {

@@ -104,7 +104,7 @@ export function checkReplay(name: CaseName, played: PlayedCase): void {
   expectPin(`replays/${name}`, pinOf(pictures.map(pinnedStepOf)));
   expect(problemsOf(auditPictures(trace, pictures))).toEqual([]);
   for (const { t, steps } of stories) {
-    expect(storyProblems(trace, steps, t)).toEqual([]);
+    expect(storyProblems(steps, t)).toEqual([]);
     expect(steps.filter(isStageStep).length).toBeLessThanOrEqual(10);
   }
   CLAIMS[name]?.(english, played);
