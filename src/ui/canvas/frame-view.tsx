@@ -22,8 +22,12 @@ import { ClockView } from './clock-view.tsx';
 
 const HATCH_STEP = 11;
 const ARROW_LENGTH = 11;
-/** An inferred arrow is a hollow tube with a larger head. */
-const HOLLOW = { width: 8, wall: 1.5, headLength: 14, headReach: 9 } as const;
+/** An inferred arrow is a hollow tube with a larger head. A short one is slimmer, so that it keeps a shaft. */
+const HOLLOW = {
+  long: { width: 8, wall: 1.5, dashes: '3 3', headLength: 14, headReach: 9 },
+  short: { width: 5, wall: 1.2, dashes: '2 2', headLength: 9, headReach: 6 },
+} as const;
+const SHORT_LENGTH_MAX = 56;
 const RING_WIDTH = 7;
 /** The metrics know single characters only. */
 const TEXT_STYLE = {
@@ -185,10 +189,15 @@ const SolidShaft = ({ wire, path }: ShaftProps) => (
   />
 );
 
-const HollowShaft = ({ wire, path }: ShaftProps) => (
+type Hollow = (typeof HOLLOW)[keyof typeof HOLLOW];
+
+const hollowOf = ({ evidence }: Wire, length: number): Hollow | undefined =>
+  isInferred(evidence) ? HOLLOW[length > SHORT_LENGTH_MAX ? 'long' : 'short'] : undefined;
+
+const HollowShaft = ({ wire, path, width, wall, dashes }: ShaftProps & Hollow) => (
   <>
-    <path d={path} fill="none" stroke={wire.colour} strokeWidth={HOLLOW.width} strokeDasharray="3 3" />
-    <path d={path} fill="none" stroke="var(--s1)" strokeWidth={HOLLOW.width - 2 * HOLLOW.wall} />
+    <path d={path} fill="none" stroke={wire.colour} strokeWidth={width} strokeDasharray={dashes} />
+    <path d={path} fill="none" stroke="var(--s1)" strokeWidth={width - 2 * wall} />
   </>
 );
 
@@ -198,16 +207,14 @@ export const WireView = memo(({ wire }: { readonly wire: Wire }) => {
   if (points.length < 2) return null;
   const route = routeThrough(points, 9);
   const hasArrow = hasArrowhead(wire);
-  const isHollow = isInferred(wire.evidence);
-  const Shaft = isHollow ? HollowShaft : SolidShaft;
-  const headLength = isHollow ? HOLLOW.headLength : ARROW_LENGTH;
-  const headReach = isHollow ? HOLLOW.headReach : 6.5;
-  const shaft = hasArrow ? drawn - headLength / route.length : drawn;
+  const hollow = hollowOf(wire, route.length);
+  const { headLength = ARROW_LENGTH, headReach = 6.5 } = hollow ?? {};
+  const path = route.pathTo(hasArrow ? drawn - headLength / route.length : drawn);
   const [tip, behind] = [route.at(drawn), route.at(drawn - 2 / route.length)];
   const angle = (Math.atan2(tip.y - behind.y, tip.x - behind.x) * 180) / Math.PI;
   return (
     <g opacity={wire.opacity} data-subject={wire.target && subjectAttribute(wire.target.id)}>
-      <Shaft wire={wire} path={route.pathTo(shaft)} />
+      {hollow ? <HollowShaft {...{ wire, path }} {...hollow} /> : <SolidShaft {...{ wire, path }} />}
       {junction && drawn === 1 && (
         <circle cx={junction.x} cy={junction.y} r={5} fill="var(--s1)" stroke={colour} strokeWidth={2} />
       )}
@@ -215,9 +222,9 @@ export const WireView = memo(({ wire }: { readonly wire: Wire }) => {
       {hasArrow && (
         <path
           d={`M0 0l${-headLength} ${-headReach}v${2 * headReach}z`}
-          fill={isHollow ? 'var(--s1)' : colour}
-          stroke={isHollow ? colour : undefined}
-          strokeWidth={isHollow ? HOLLOW.wall : undefined}
+          fill={hollow ? 'var(--s1)' : colour}
+          stroke={hollow && colour}
+          strokeWidth={hollow?.wall}
           transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`}
         />
       )}

@@ -34,7 +34,7 @@ test('a group shows all its Pods without a node, and each of its writes expands 
   expect(writes).toHaveLength(3);
   for (const write of writes) {
     const path = ((write as ReplayStep).details?.() ?? []).filter(isStageStep);
-    expect(storyProblems(trace, path, t)).toEqual([]);
+    expect(storyProblems(path, t)).toEqual([]);
     const stored = path.map((step) => textsIn(step).filter((text) => text === 'on disk').length);
     expect([stored.length, stored[0]]).toEqual([4, 0]);
     expect(stored[2]).toBeGreaterThanOrEqual(2);
@@ -47,7 +47,7 @@ test('a bind is one step, and expands into the decision of its first Pod', () =>
   expect(bind?.what.code).toBe('stage.bind.what');
   const details = (bind?.details?.() ?? []).filter(isStageStep);
   expect(details.findIndex((step) => textsIn(step).includes('Highest score'))).toBe(details.length - 4);
-  expect(storyProblems(trace, details, t)).toEqual([]);
+  expect(storyProblems(details, t)).toEqual([]);
 });
 
 test('a record is shown with its old value until the request arrives', () => {

@@ -90,7 +90,7 @@ test.each(CASES)('the last step of %s draws its cause', (lines, caption, picture
   const action = lines.map((line) => perform(harness, line)).at(-1) ?? expect.unreachable();
   for (const t of [translatorFor('en'), translatorFor('zh-CN')]) {
     const steps = actionStory(harness.trace, action, t);
-    expect.soft(storyProblems(harness.trace, steps, t)).toEqual([]);
+    expect.soft(storyProblems(steps, t)).toEqual([]);
     if (t.locale !== 'en') continue;
     const { what, why, draw } = steps.at(-1) as DrawnStep;
     expect.soft(`${t.say(what)} ${t.say(why)}`).toMatch(caption);

@@ -25,7 +25,7 @@ function play(schedulerName: string, setup = '') {
   const { trace, stepsIn } = playScene({ ...scene, files, line: 'true', later });
   const action = trace.notes.findLast(({ code }) => code === 'root.action') as NoteEvent;
   const steps = stepsIn(t);
-  expect(storyProblems(trace, steps, t)).toEqual([]);
+  expect(storyProblems(steps, t)).toEqual([]);
   const explainAt = (us: number) => explainPod(schedulingClusterAt(trace, us), web as unknown as Pod);
   expect(explainAt(action.atUs)).toMatchObject({ held: null, best: ['node-2'] });
   return { steps, explainAt, captions: transcriptOf('', [...steps, ...actionStory(trace, action, t)], t) };

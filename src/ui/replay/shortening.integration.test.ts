@@ -43,7 +43,7 @@ function framesOf(line: string, ...places: readonly number[]): readonly Frame[] 
   const [steps = []] = [en, zhCN].map((t) => {
     const story = actionStory(harness.trace, action, t);
     const own = places.flatMap((place) => story.at(place) ?? []);
-    expect(storyProblems(harness.trace, own, t)).toEqual([]);
+    expect(storyProblems(own, t)).toEqual([]);
     return own;
   });
   return steps.flatMap((step) => {

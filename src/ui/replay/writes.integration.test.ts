@@ -220,7 +220,7 @@ test.each(EXAMPLES)('$line', ({ line, steps: expected, shows, why }) => {
     const names = steps.map(({ what }) => what.code.split('.').slice(1, -1).join('.'));
     expect(names.join(' ')).toBe(expected ?? names.join(' '));
     if (why) expect(steps[0]?.why.code).toBe(`stage.${why}.why`);
-    expect(storyProblems(harness.trace, steps, t)).toEqual([]);
+    expect(storyProblems(steps, t)).toEqual([]);
     for (const [name, texts] of Object.entries(shows)) {
       const step = steps[names.indexOf(name)];
       expect(isStageStep(step) && textsOf(replayFrameOf(step.pose(), AREAS.wide))).toEqual(

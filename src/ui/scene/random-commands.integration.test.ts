@@ -28,14 +28,14 @@ test.each(SEEDS)('the replays of random commands are true and legible (seed %i)'
     return [];
   });
   expect(stories.some(({ steps }) => steps.some(isStageStep))).toBe(true);
-  for (const { line, steps } of stories) expect(storyProblems(trace, steps, t), line).toEqual([]);
+  for (const { line, steps } of stories) expect(storyProblems(steps, t), line).toEqual([]);
   const pods = new Set(
     trace.objectWrites
       .map(({ key }) => key)
       .filter((key) => key.startsWith('pods/') && !key.startsWith('pods/kube-system/')),
   );
   for (const pod of [...pods].filter((_, i) => i % Math.ceil(pods.size / 3) === 0))
-    expect(storyProblems(trace, new PodStory(pod, t).storySteps(trace), t), pod).toEqual([]);
+    expect(storyProblems(new PodStory(pod, t).storySteps(trace), t), pod).toEqual([]);
 
   const topology = topologyOf(harness.roster, []);
   const read = clusterReader(trace, topology, t);

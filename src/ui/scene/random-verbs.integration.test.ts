@@ -142,8 +142,8 @@ function outcomeProblems({ steps, writes }: Replayed): readonly string[] {
 }
 
 const frameProblems = ({ action, steps }: Replayed): readonly string[] => [
-  ...storyProblems(trace, steps, en),
-  ...storyProblems(trace, actionStory(trace, action, zhCN), zhCN),
+  ...storyProblems(steps, en),
+  ...storyProblems(actionStory(trace, action, zhCN), zhCN),
 ];
 
 /** The writes that need no Reason, as `SENDER KEY`. */

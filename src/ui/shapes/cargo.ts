@@ -1,5 +1,6 @@
 /** The things that travel: a record, a watch copy of it, a changed value, a message and a packet. */
 
+import type { Evidence } from '../../protocol/evidence.ts';
 import { type Box, column, row } from '../diagram/box.ts';
 import type { Target } from '../diagram/frame.ts';
 import { clamp } from '../diagram/geometry.ts';
@@ -63,9 +64,9 @@ export const pillBox = (text: string, colour: string, isFilled: boolean): Box =>
   );
 
 /** The number of the trail that a message will leave. */
-export const numberBox = (number: number): Box =>
+export const numberBox = (number: number, evidence: Evidence): Box =>
   centred(
-    { id: 'cargo:number', width: 24, height: 24, paint: surface('var(--now)', { radius: 12 }) },
+    { id: 'cargo:number', evidence, width: 24, height: 24, paint: surface('var(--now)', { radius: 12 }) },
     bold(String(number), 15, 'var(--nowink)'),
   );
 

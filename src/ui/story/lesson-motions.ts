@@ -1,5 +1,6 @@
 /** A lesson step with the subject `motion` plays the event that it waits for, as Replay would. */
 import type { KubeObject } from '../../kube/json/value.ts';
+import { qualifyKind } from '../cluster-model/objects/qualify-kind.ts';
 import type { Translate } from '../kit/i18n.ts';
 import type { StoryStep } from '../narration/story-step.ts';
 import type { HopEvent } from '../../protocol/trace.ts';
@@ -89,10 +90,18 @@ function withController(
   };
 }
 
+/** Routine writes have no step, but a lesson shows a true instant. */
+function withCurrentVersion(write: Write, trace: TraceWindow, us: number): Write {
+  const current = trace.objectAt(write.key, us)?.object as KubeObject | undefined;
+  return current ? { ...write, after: qualifyKind(current) } : write;
+}
+
 function eventPose(trace: TraceWindow, step: StoryStep, t: Translate): Pose {
   const { write, writes } = writesIn(trace, step);
   // A record that an earlier step has deleted is no longer drawn.
-  const kept = writes.filter(({ key }) => key === write?.key || trace.objectAt(key, step.standUs));
+  const kept = writes
+    .filter(({ key }) => key === write?.key || trace.objectAt(key, step.standUs))
+    .map((one) => (one === write ? one : withCurrentVersion(one, trace, step.standUs)));
   const cluster = new Snapshot(trace, step.standUs, kept, new Set(kept));
   const staging = stagingOf(step, write, cluster, t);
   const key = step.reconciled ?? '';

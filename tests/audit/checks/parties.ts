@@ -51,9 +51,11 @@ function objectsOf(hop: HopEvent, history: History): Names {
   // A list is about every object of its resource.
   const collection = request.label.split('?')[0]?.split('/').at(-1) ?? '';
   const isList = request.verb === 'GET' && hop.role !== 'event';
-  return [hop.subject || request.subject, ...written.map(({ key }) => key), ...(isList ? [`all ${collection}`] : [])].map(
-    localName,
-  );
+  return [
+    hop.subject || request.subject,
+    ...written.map(({ key }) => key),
+    ...(isList ? [`all ${collection}`] : []),
+  ].map(localName);
 }
 
 /** In the order in which an arrow may pass them. */
@@ -104,6 +106,9 @@ export function namesOfBox(item: Item, picture: Picture): Names {
   const { target, evidence } = item;
   const parts = partsOf(item, picture);
   if (parts.length > 0) return target?.kind === 'pod' ? [...parts, ...namesOfKey(target.id)] : parts;
+  // The cells of folded nodes share one wire.
+  const [around] = picture.ancestorsOf(item);
+  if (around?.id === 'cells') return picture.childrenOf(around).flatMap((cell) => cell.target?.id ?? []);
   const isObject = isCard(item) || target?.kind === 'object';
   const cited = leavesOf(evidence).flatMap((leaf) => ('key' in leaf ? leaf.key : []));
   const keys =

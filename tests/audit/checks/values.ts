@@ -92,11 +92,12 @@ function wordProblems(
 
 /** The first text in code font names the object, its app or its owner. */
 function nameProblems(texts: readonly Item[], fields: readonly Leaf[]): readonly string[] {
-  const name = texts.find(({ paint }) => paint?.isMono && !paint.text?.includes(' '))?.paint?.text ?? '';
-  // The user's code is drawn as a file.
-  const words = name
-    .replace(/\.js$/, '')
-    .split('/')
+  const codes = texts.filter(({ paint }) => paint?.isMono).map(textOf);
+  const [name = ''] = codes;
+  // A remark such as "not deleted" may come before the name, and the user's code is drawn as a file.
+  const words = codes
+    .slice(0, name.includes(' ') ? 2 : 1)
+    .flatMap((text) => text.replace(/\.js$/, '').split(/[\s/]+/))
     .filter((word) => !/^(?:×\d+|Pod|[A-Z][a-z]?)$/.test(word));
   const isOwn = (word: string) => fields.some(([path, value]) => occursIn(word, `${path.at(-1)}=${value}`));
   return words.length === 0 || words.some(isOwn) ? [] : [`the object has no "${name}"`];

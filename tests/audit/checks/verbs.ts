@@ -58,7 +58,9 @@ function labelProblems(label: CitedItem, picture: Picture): readonly string[] {
   // The first text of a numbered label is its number.
   const texts = picture.wordsOf(label).filter((text, i) => i > 0 || !/^\d\d?$/.test(text));
   const [text = ''] = texts;
-  if (hops.length === 0 || texts.length !== 1) return [];
+  // Bare text that also cites a count, such as "no Pod ×30", is the difference from what a request wanted.
+  const isDifference = label.paint?.kind === 'text' && label.evidence.kind === 'all';
+  if (hops.length === 0 || texts.length !== 1 || isDifference) return [];
   const times = Number(/×(\d+)$/.exec(text)?.[1] ?? 0);
   const { evidence } = label;
   // "rows ×6" counts the objects in one response.

@@ -7,7 +7,6 @@ import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
 import { type Box, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { mix } from '../../diagram/frame.ts';
 import { type Rect, rowOf } from '../../diagram/geometry.ts';
-import { elide } from '../../diagram/measure-text.ts';
 import { wayBetween } from '../../forms/parts/connect.ts';
 import { podKeyOf } from '../../forms/parts/pods.ts';
 import type { Board } from '../../pictures/map/board.ts';
@@ -30,12 +29,14 @@ import type { Purpose } from '../../pictures/map/map-pose.ts';
 import { bold, centred, icon, INK, surface, word } from '../../shapes/basics.ts';
 import type { IconName } from '../../shapes/icons.ts';
 import { spanOf } from '../../shapes/timing.ts';
-import { nameOf } from '../../story/poses/names.ts';
+import { closeUpNameOf, fullNameOf } from '../../story/poses/names.ts';
 
 export type Picture = (board: Board) => void;
 
 /** What each of a picture's arrows cites. */
 export type Arrows<Name extends string> = Readonly<Record<Name, Evidence>>;
+
+const NAME_LETTERS_MAX = 12;
 
 /** Its name is its app, and the suffix that tells it from the other replicas. */
 export interface TourPod extends Named {
@@ -48,7 +49,7 @@ export const tourPodOf = (pod: Pod, cluster: Snapshot): TourPod => ({
   key: podKeyOf(pod),
   evidence: stored(podKeyOf(pod), pod),
   app: appOf(pod).name,
-  name: elide([...new Set([appOf(pod).name, nameOf(pod)])].join('-'), 12),
+  name: fullNameOf(pod).length > NAME_LETTERS_MAX ? closeUpNameOf(pod, NAME_LETTERS_MAX) : fullNameOf(pod),
   colour: cluster.colourOf(pod),
   node: pod.spec.nodeName ?? '',
   address: pod.status?.podIP ?? '',

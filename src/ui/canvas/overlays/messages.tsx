@@ -1,5 +1,6 @@
 /** Messages at their true times, for slow motion and stepping. In Live, only those that are stuck. */
 import { type MouseEvent, useEffect, useMemo } from 'react';
+import { observed } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import {
   bottomOf,
@@ -140,7 +141,7 @@ function Message({
           {record && <TagCargo y={-37} text={text} colour={colour} />}
           {number !== undefined && (
             <Place at={point(-width / 2 - 6, -height / 2)}>
-              <CentredBox box={numberBox(number)} />
+              <CentredBox box={numberBox(number, observed(hop))} />
             </Place>
           )}
           <rect

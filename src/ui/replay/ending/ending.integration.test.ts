@@ -171,10 +171,7 @@ test.each(ROWS)('$name', ({ before = [], line, seconds: [least, most], captions,
   const endUs = storyEndOf(trace, action);
   ends.set(action, endUs);
   const steps = actionStory(trace, action, en);
-  const problems = [
-    storyProblems(trace, steps, en),
-    storyProblems(trace, actionStory(trace, action, zh), zh),
-  ];
+  const problems = [storyProblems(steps, en), storyProblems(actionStory(trace, action, zh), zh)];
   if (after) perform(harness, after);
   expect((endUs - action.atUs) / SECOND_IN_US).toBeGreaterThanOrEqual(least);
   expect((endUs - action.atUs) / SECOND_IN_US).toBeLessThanOrEqual(most);

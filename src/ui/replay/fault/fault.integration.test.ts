@@ -70,7 +70,7 @@ function storyOf({ trace, roster }: StoryHarness, action: NoteEvent, t: Translat
     names: steps.map(({ what }) => what.code.replace(/^replay\.fault\.|\.what$/g, '')).join(' '),
     texts: framesOn(AREAS.wide).flatMap(textsOf),
     problems: [
-      ...storyProblems(trace, steps, t),
+      ...storyProblems(steps, t),
       ...framesOn(AREAS.phone).flatMap((frame) => frameProblems(frame, AREAS.phone)),
       ...(action.code === 'root.fault' && t === en ? faultProblems(trace, action, t) : []),
       ...(steps.at(-1)?.ending ? [] : ['it has no ending']),

@@ -151,9 +151,9 @@ describe.each([
     expect(pictures).toEqual(Object.entries(expected));
     expect(steps.at(-1)?.ending).toBeDefined();
     expect([
-      ...storyProblems(trace, steps, en),
+      ...storyProblems(steps, en),
       ...faultProblems(trace, action, en),
-      ...storyProblems(trace, actionStory(trace, action, zh), zh),
+      ...storyProblems(actionStory(trace, action, zh), zh),
     ]).toEqual([]);
   });
 });

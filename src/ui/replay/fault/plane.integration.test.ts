@@ -94,9 +94,9 @@ describe.each([
         .toEqual([]);
     }
     expect([
-      ...storyProblems(trace, steps, en),
+      ...storyProblems(steps, en),
       ...faultProblems(trace, action, en),
-      ...storyProblems(trace, actionStory(trace, action, zh), zh),
+      ...storyProblems(actionStory(trace, action, zh), zh),
     ]).toEqual([]);
   });
 });

@@ -244,7 +244,7 @@ function checkPicture(line: string, picture: string, ...facts: readonly string[]
   const action = perform(harness, line, FILES);
   const [english = []] = (['en', 'zh-CN'] as const).map(translatorFor).map((t) => {
     const steps = actionStory(harness.trace, action, t).filter(isDrawnStep);
-    expect(storyProblems(harness.trace, steps, t)).toEqual([]);
+    expect(storyProblems(steps, t)).toEqual([]);
     return steps.filter(({ title }) => title?.code !== 'replay.outcome.chapter');
   });
   expect(english.map(({ what }) => what.code)).toEqual([`replay.${picture}.what`]);
@@ -300,7 +300,7 @@ test.each([
   const fresh = openStoryHarness();
   const steps = actionStory(fresh.trace, perform(fresh, line), translatorFor('en'));
   expect(steps.map((step) => step.why.code)).toEqual([`replay.rejected.${why}.why`]);
-  expect(storyProblems(fresh.trace, steps, translatorFor('en'))).toEqual([]);
+  expect(storyProblems(steps, translatorFor('en'))).toEqual([]);
 });
 
 test('a stopped kube-apiserver refuses the connection', () => {

@@ -103,7 +103,7 @@ test.each(EXAMPLES)('%s', (line, shows) => {
   const action = perform(harness, line, FILES);
   const [english = []] = [translatorFor('en'), translatorFor('zh-CN')].map((t) => {
     const steps = actionStory(harness.trace, action, t).filter(({ what }) => what.code in shows);
-    expect.soft(storyProblems(harness.trace, steps, t)).toEqual([]);
+    expect.soft(storyProblems(steps, t)).toEqual([]);
     return steps;
   });
   for (const [code, texts] of Object.entries(shows))

@@ -78,7 +78,7 @@ test('two Pods with one name are told apart', () => {
     'Pod demo is Running and Ready. The previous Pod named demo is deleted.',
   );
   expect(hopsOf(frame)).toEqual(['1 write ×2', '2 stop', '3 bind', '4 start', '5 status']);
-  expect(storyProblems(trace, outcome, t)).toEqual([]);
+  expect(storyProblems(outcome, t)).toEqual([]);
 });
 
 test('a rollback that also changes the replica count names the ReplicaSet that is scaled', () => {
@@ -94,7 +94,7 @@ test('a container that its policy leaves stopped is not said to be tried again',
   expect(captionsOf(steps)).not.toMatch(/keeps? trying|cannot keep/);
   const reason = steps.filter(({ what }) => what.code === 'reason.containers.final.what');
   expect(textsOf(frameOf(reason[0]))).toContain('do not restart');
-  expect(storyProblems(trace, reason, t)).toEqual([]);
+  expect(storyProblems(reason, t)).toEqual([]);
 });
 
 test('a probe that was never sent has no arrow', () => {

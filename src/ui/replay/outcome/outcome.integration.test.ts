@@ -437,8 +437,8 @@ test.each(CASES.map((one) => [one[0], one] as const))(
       (name) => frame.items.find(({ id }) => id === name)?.rect,
     );
     expect(nodes && footer && overlaps(nodes, footer)).toBeFalsy();
-    expect(storyProblems(trace, [outcome], en)).toEqual([]);
-    expect(storyProblems(trace, actionStory(trace, action, zhCN).slice(-1), zhCN)).toEqual([]);
+    expect(storyProblems([outcome], en)).toEqual([]);
+    expect(storyProblems(actionStory(trace, action, zhCN).slice(-1), zhCN)).toEqual([]);
   },
 );
 
@@ -486,7 +486,7 @@ test('a Pod that is not ready is explained by its probe, and by the Services tha
   const texts = textsOf(drawingFrameOf(outcome.draw, AREAS.wide, true)).join(' ');
   expect(texts).toMatch(/^(?!.*tune).*1 endpoint.*waits for readinessProbe/);
   expect(en.say(outcome.why)).toContain('publishNotReadyAddresses');
-  expect(storyProblems(trace, [outcome], en)).toEqual([]);
+  expect(storyProblems([outcome], en)).toEqual([]);
 });
 
 test('an object that a webhook rejects leaves from a red admission gate, outside etcd', () => {
@@ -500,7 +500,7 @@ test('an object that a webhook rejects leaves from a red admission gate, outside
   expect(red.map(({ id }) => id)).toEqual(['gate:admission']);
   expect(JSON.stringify(items)).not.toContain('LimitRange');
   expect(JSON.stringify(labels)).toContain('LimitRange');
-  expect(storyProblems(trace, [outcome], en)).toEqual([]);
+  expect(storyProblems([outcome], en)).toEqual([]);
 });
 
 test('a Pod that is Ready again after a restart is no success', () => {
@@ -509,7 +509,7 @@ test('a Pod that is Ready again after a restart is no success', () => {
   const outcome = outcomeUntilNow(action);
   expect(statusAt('pods/default/live', outcome.standUs)).toMatch(/^Running/);
   expect([outcome.ending, outcome.what.code]).toEqual(['waits', 'replay.outcome.cause.probe.what']);
-  expect(storyProblems(trace, [outcome], en)).toEqual([]);
+  expect(storyProblems([outcome], en)).toEqual([]);
 });
 
 test('a success on a stand-in is green and has a tag, in both languages', () => {
@@ -525,7 +525,7 @@ test('a success on a stand-in is green and has a tag, in both languages', () => 
       expect(textsOf(frame).join(' ')).not.toMatch(/orrery\s+images|was not run/);
       expect(frame.items.find(({ id }) => id === 'verdict')?.paint).toMatchObject({ stroke: TONES.good });
     }
-    expect(storyProblems(trace, [outcome], t)).toEqual([]);
+    expect(storyProblems([outcome], t)).toEqual([]);
   }
 });
 
@@ -533,7 +533,7 @@ test('a success on a stand-in is green and has a tag, in both languages', () => 
 function lastPictureOf(line: string): string {
   const action = perform(harness, line);
   const lastIn = (t: typeof en) => actionStory(trace, action, t).at(-1) as DrawnStep;
-  for (const t of [en, zhCN]) expect(storyProblems(trace, [lastIn(t)], t)).toEqual([]);
+  for (const t of [en, zhCN]) expect(storyProblems([lastIn(t)], t)).toEqual([]);
   return textsOf(drawingFrameOf(lastIn(en).draw, AREAS.wide, true)).join(' ');
 }
 
@@ -569,7 +569,7 @@ test('deleting a Node leaves its machine in every step', () => {
       ?.pose()
       .nodes.map(({ name }) => name),
   ).toContain('node-3');
-  expect(storyProblems(trace, steps, en)).toEqual([]);
+  expect(storyProblems(steps, en)).toEqual([]);
 });
 
 test('a resumed rollout has a row for each revision, and a stuck one shows the old ReplicaSet', () => {

@@ -322,8 +322,8 @@ test.each(CASES)('$line is drawn as $what', ({ line, what, shows, asks = /./, be
   const action = run(line, seconds);
   const steps = actionStory(trace, action, english);
   expect([
-    ...storyProblems(trace, steps, english),
-    ...storyProblems(trace, actionStory(trace, action, chinese), chinese),
+    ...storyProblems(steps, english),
+    ...storyProblems(actionStory(trace, action, chinese), chinese),
   ]).toEqual([]);
   const drawn = steps.filter(isDrawnStep);
   expect(drawn.at(-1)?.what.code).toBe(`replay.${what}.what`);

@@ -192,7 +192,7 @@ test.each(CASES)('$line shows what was compared', ({ before, line, shows }) => {
   const texts = steps.map(textOf);
   for (const pattern of [shows].flat()) expect(texts).toContainEqual(expect.stringMatching(pattern));
   expect([
-    ...storyProblems(trace, steps, english),
-    ...storyProblems(trace, actionStory(trace, action, chinese), chinese),
+    ...storyProblems(steps, english),
+    ...storyProblems(actionStory(trace, action, chinese), chinese),
   ]).toEqual([]);
 });

@@ -264,15 +264,19 @@ export function storedStory(episode: Episode, command: Command, t: Translate): S
   const links = linksEndingOf({ ...view, writes: issued });
   const focus = traffic ?? placementEndingOf(scene) ?? links;
   return {
-    first: ({ pose: _pose, poseBefore: _before, opening: _opening, reason: _reason, ...step }) => ({
-      ...step,
-      ...words,
+    first({ pose: _pose, poseBefore: _before, opening: _opening, reason: _reason, ...step }) {
       // It draws all the writes of the line, which may be seconds apart.
-      standUs: Math.max(step.standUs, ...writes.map(({ event }) => event.atUs)),
-      subjects: [],
-      motionInSeconds: 3,
-      draw: (sketch) => drawWrite(sketch, view),
-    }),
+      const standUs = Math.max(step.standUs, ...writes.map(({ event }) => event.atUs));
+      const own = lazy(() => ({ ...view, cluster: clusterAt(trace, standUs) }));
+      return {
+        ...step,
+        ...words,
+        standUs,
+        subjects: [],
+        motionInSeconds: 3,
+        draw: (sketch) => drawWrite(sketch, own()),
+      };
+    },
     finish(steps) {
       const [bar, outcome] = [
         verdictBarOf(result, verdict, steps, links?.problem),

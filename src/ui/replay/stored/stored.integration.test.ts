@@ -326,8 +326,8 @@ test.each(CASES)('%s', (line, expected, first, last) => {
   else expect(names).toBe(expected);
   expect([texts[0], texts.at(-1)]).toEqual([expect.stringMatching(first), expect.stringMatching(last)]);
   expect(steps.filter(({ ending }) => ending)).toEqual(steps.slice(-1));
-  expect(storyProblems(harness.trace, steps, en)).toEqual([]);
-  expect(storyProblems(harness.trace, actionStory(harness.trace, action, zhCN), zhCN)).toEqual([]);
+  expect(storyProblems(steps, en)).toEqual([]);
+  expect(storyProblems(actionStory(harness.trace, action, zhCN), zhCN)).toEqual([]);
 });
 
 test('a user stands outside etcd', () => {

@@ -65,7 +65,7 @@ function check(line: string, pictures: string, texts: readonly string[]): void {
   const [{ trace }, action] = [harness, perform(harness, line)];
   const [steps = []] = (['en', 'zh-CN'] as const).map(translatorFor).map((t) => {
     const story = actionStory(trace, action, t);
-    expect.soft(storyProblems(trace, story, t)).toEqual([]);
+    expect.soft(storyProblems(story, t)).toEqual([]);
     return story;
   });
   const names = steps.map(({ what }) => what.code.split('.')[2]?.replace(/-.*/, ''));

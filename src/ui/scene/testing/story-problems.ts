@@ -1,13 +1,12 @@
-/** Checks that the steps of a story are true and legible, without a browser. */
+/** Checks that the steps of a story are legible, without a browser. The audit checks that they are true. */
 import type { Size } from '../../diagram/geometry.ts';
 import { frameProblems, textsOf } from '../../diagram/testing/frame-problems.ts';
 import { markedCode } from '../../kit/catalog.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
 import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
-import type { TraceWindow } from '../../trace/trace-window.ts';
 import { replayFrameOf } from '../../pictures/replay/layout.ts';
-import { flatten, type Place, type Trail } from '../../shapes/poses/pose.ts';
+import { flatten } from '../../shapes/poses/pose.ts';
 import { type DrawnStep, isDrawnStep, isStageStep, type StageStep } from '../../story/stage-step.ts';
 import { recordId } from '../../shapes/things/record.ts';
 
@@ -17,31 +16,6 @@ export const AREAS = {
   beside: { width: 750, height: 560 },
   phone: { width: 390, height: 560 },
 } as const satisfies Record<string, Size>;
-
-const PARTS: Readonly<Record<Place, RegExp>> = {
-  client: /^(?!kube-|kubelet)/,
-  apiserver: /^kube-apiserver/,
-  controllers: /^kube-controller-manager/,
-  scheduler: /^kube-scheduler/,
-  nodes: /^kube(?:let|-proxy)\//,
-};
-
-function trailProblems(trace: TraceWindow, { kind, place, nodes, keys, hops }: Trail): readonly string[] {
-  return hops.flatMap((id) => {
-    const { from = '', to = '', subject = '', label = '' } = trace.hopById(id) ?? {};
-    const end = kind === 'write' ? from : to;
-    const isAtPlace =
-      PARTS[place].test(end) && (place !== 'nodes' || nodes.includes(end.split('/')[1] ?? ''));
-    // A request to a collection has no object's name, and a Binding has its Pod's.
-    const isAboutKey = keys.some(
-      (key) =>
-        key.startsWith(subject.replace(/^bindings/, 'pods')) || label.includes(`/${key.split(/[./]/)[0]}?`),
-    );
-    return isAtPlace && isAboutKey
-      ? []
-      : [`the trail of ${place} and ${keys.join()} is ${from} → ${to} for ${subject}`];
-  });
-}
 
 /** An elided text shows both ends of a name. */
 function shows(text: string, name: string): boolean {
@@ -115,21 +89,7 @@ function layoutProblems(step: StageStep): readonly string[] {
   });
 }
 
-export function storyProblems(
-  trace: TraceWindow,
-  steps: readonly StoryStep[],
-  t: Translate,
-): readonly string[] {
-  // A later step may show a request again.
-  const stepOfRequest = new Map(
-    steps
-      .flatMap((step, i) =>
-        (isStageStep(step) ? step.pose().trails.filter(({ kind }) => kind === 'write') : []).flatMap(
-          ({ hops }) => hops.map((id) => [id, i] as const),
-        ),
-      )
-      .toReversed(),
-  );
+export function storyProblems(steps: readonly StoryStep[], t: Translate): readonly string[] {
   return steps.flatMap((step, i) => {
     const problems: string[] = [];
     if (step.atUs <= (steps[i - 1]?.standUs ?? 0)) problems.push('it overlaps the previous step');
@@ -140,17 +100,7 @@ export function storyProblems(
     )
       problems.push('a text is missing');
     if (isDrawnStep(step)) problems.push(...drawingProblems(step, t));
-    if (isStageStep(step)) {
-      const { trails } = step.pose();
-      const causes = trails.flatMap(({ hops }) => hops.flatMap((id) => trace.causesOf(id).slice(1)));
-      if (causes.some(({ id }) => (stepOfRequest.get(id) ?? 0) > i))
-        problems.push('it comes before its cause');
-      problems.push(
-        ...trails.flatMap((trail) => trailProblems(trace, trail)),
-        ...captionProblems(step, t),
-        ...layoutProblems(step),
-      );
-    }
+    if (isStageStep(step)) problems.push(...captionProblems(step, t), ...layoutProblems(step));
     return problems.map((problem) => `${t.say(step.what)} ${problem}`);
   });
 }
