@@ -83,7 +83,7 @@ const FALSEHOODS: readonly (readonly [what: string, check: CheckName, frames: re
     [
       withItems(bind, (item) =>
         item.target?.id.includes('/node-')
-          ? { ...item, evidence: undefined, target: { kind: 'object', id: 'nodes/cp-1' } }
+          ? { ...item, evidence: undefined, target: { kind: 'object', id: 'nodes/node-9' } }
           : item,
       ),
     ],
@@ -106,7 +106,7 @@ const FALSEHOODS: readonly (readonly [what: string, check: CheckName, frames: re
   [
     'a Pod on another node',
     'values',
-    [reworded(bind, { 'node-1': 'node-9', 'node-2': 'node-9', 'node-3': 'node-9' })],
+    [reworded(bind, { 'node-1': 'node-2', 'node-2': 'node-3', 'node-3': 'node-1' })],
   ],
   ['another replica count', 'values', [reworded(bind, { 4: '5' })]],
   [

@@ -27,7 +27,7 @@ function openCluster() {
 }
 
 test('a group shows all its Pods without a node, and each of its writes expands down to Raft', () => {
-  const { replay, trace } = openCluster();
+  const { replay } = openCluster();
   const group = replay(WEB)[3];
   expect(textsIn(group).filter((text) => text === 'no node')).toHaveLength(3);
   const writes = group?.details?.() ?? [];
@@ -42,7 +42,7 @@ test('a group shows all its Pods without a node, and each of its writes expands 
 });
 
 test('a bind is one step, and expands into the decision of its first Pod', () => {
-  const { replay, trace } = openCluster();
+  const { replay } = openCluster();
   const bind = replay(WEB)[4];
   expect(bind?.what.code).toBe('stage.bind.what');
   const details = (bind?.details?.() ?? []).filter(isStageStep);

@@ -1,5 +1,8 @@
 /** The story of a command or a fault, as Replay plays it. A pure function of the trace. */
 import type { KubeObject } from '../../kube/json/value.ts';
+import { memoizeByIdentity } from '../../base/collections/memo.ts';
+import type { EventId } from '../../protocol/ids.ts';
+import type { Evidence } from '../../protocol/evidence.ts';
 import type { NoteEvent } from '../../protocol/trace.ts';
 import type { Translate } from '../kit/i18n.ts';
 import { formSteps } from '../narration/outline/outline.ts';
@@ -22,7 +25,7 @@ import { outcomeStep } from './outcome/outcome-step.ts';
 import { withKubeletReason } from './reason/kubelet-step.ts';
 import { storedStory } from './stored/stored-story.ts';
 import { withForms } from './step-forms.ts';
-import { isStageStep, type StageStep } from '../story/stage-step.ts';
+import { isDrawnStep, isStageStep, type StageStep } from '../story/stage-step.ts';
 import { MOTION_IN_US, stepsOf } from '../story/steps.ts';
 import { writesOf } from '../cluster-model/objects/writes.ts';
 import { faultStory } from './fault/fault-story.ts';
@@ -51,6 +54,25 @@ const stall = ({ writes }: Episode, { what, why, standUs, subject }: NarratedSte
   },
 });
 
+const eventsOf = (evidence: Evidence): readonly EventId[] => {
+  if (evidence.kind === 'observed') return evidence.events;
+  return evidence.kind === 'all' ? evidence.of.flatMap(eventsOf) : [];
+};
+
+/** A waiting client may see a result before the last write of the grouped step that leads to it. */
+function causingSteps(
+  trace: TraceWindow,
+  step: ReplayStep,
+  motions: readonly ReplayStep[],
+): readonly ReplayStep[] {
+  if (!isDrawnStep(step)) return [];
+  const latest = step.evidence.flatMap(eventsOf).reduce((a, b) => Math.max(a, b), 0);
+  const causes = new Set(trace.causesOf(latest).map(({ id }) => id));
+  return motions.filter(({ evidence, root }) =>
+    evidence.flatMap(eventsOf).some((id) => id !== root && causes.has(id)),
+  );
+}
+
 /** A form shows a true instant, so it keeps its time, and a motion that would overlap it plays afterwards. */
 function withFormSteps(
   trace: TraceWindow,
@@ -58,8 +80,14 @@ function withFormSteps(
   forms: readonly ReplayStep[],
 ): readonly ReplayStep[] {
   // The narrator may show a packet only after its connection has ended.
-  const orderOf = (step: ReplayStep) =>
+  const timeOf = (step: ReplayStep) =>
     forms.includes(step) ? Math.min(step.atUs, trace.eventById(step.event)?.atUs ?? step.atUs) : step.atUs;
+  const orderOf = memoizeByIdentity((step: ReplayStep) =>
+    Math.max(
+      timeOf(step),
+      ...(forms.includes(step) ? causingSteps(trace, step, steps) : []).map(({ atUs }) => atUs + 1),
+    ),
+  );
   let freeUs = 0;
   return [...forms, ...steps]
     .toSorted((a, b) => orderOf(a) - orderOf(b))

@@ -107,13 +107,13 @@ function isDuration(text: string, { instantsUs, meansInUs }: Support): boolean {
   const value = Number(text);
   const precision = 10 ** -(text.split('.')[1]?.length ?? 0);
   // A number of microseconds is rounded to seconds, tenths of a second or milliseconds.
-  const stepInUs = [1_000_000, 100_000, 1000].find((step) => value % step === 0) ?? 1000;
-  const durationsInUs = [...meansInUs, ...instantsUs.flatMap((a) => instantsUs.map((b) => a - b))];
-  return durationsInUs.some(
-    (us) =>
-      us > 0 &&
-      (UNITS_IN_US.some((unit) => Math.abs(us / unit - value) <= precision) ||
-        (value >= 1000 && Math.abs(us - value) <= stepInUs * 0.6)),
+  const stepInUs = [1_000_000, 100_000, 1000].find((step) => value % step === 0) ?? 1;
+  const isClose = (us: number) =>
+    UNITS_IN_US.some((unit) => Math.abs(us / unit - value) <= precision) ||
+    (value >= 1000 && Math.abs(us - value) <= stepInUs * 0.6);
+  return (
+    meansInUs.some((us) => isClose(us) || Math.abs(us - value) <= us / 50) ||
+    instantsUs.some((a) => instantsUs.some((b) => a > b && isClose(a - b)))
   );
 }
 
@@ -121,7 +121,9 @@ function supportsNumber(text: string, support: Support): boolean {
   const { text: contents, counts } = support;
   const value = Number(text);
   // CPUs are stored in thousandths, durations in microseconds, and percentages as shares.
-  const stored = [value, value / 100, value * 1000, value * 1_000_000].map((one) => String(Math.round(one * 1000) / 1000));
+  const stored = [value, value / 100, value * 1000, value * 1_000_000].map((one) =>
+    String(Math.round(one * 1000) / 1000),
+  );
   if (
     counts.has(value) ||
     stored.some((one) => new RegExp(`(?<![\\w.-])${one.replace('.', '\\.')}(?![\\d.])`).test(contents))

@@ -57,10 +57,9 @@ function labelledProblems(texts: readonly Item[], fields: readonly Leaf[]): read
     const isEqual = (value: string) => (/^\d+$/.test(drawn) ? value === drawn : occursIn(drawn, value));
     const total =
       name === 'restartCount' && values.reduce((sum, value) => sum + Number(value), 0) === Number(drawn);
-    const isAbsent = values.length === 0 && (name !== 'nodeName' || drawn === '""');
-    return total || isAbsent || values.some(isEqual)
+    return total || values.length === 0 || values.some(isEqual)
       ? []
-      : [`it shows ${name} ${drawn}, but the object has ${values.join(', ') || 'none'}`];
+      : [`it shows ${name} ${drawn}, but the object has ${values.join(', ')}`];
   });
 }
 
@@ -83,6 +82,10 @@ function wordProblems(
     ...words
       .filter((word) => statuses && POD_STATUS.test(word) && !statuses.includes(word))
       .map((word) => `it says ${word}, but the Pod has ${statuses?.join(', ')}`),
+    ...words
+      .filter((word) => statuses && picture.history.versionsOf(`nodes/${word}`).length > 0)
+      .filter((word) => !fields.some(([, value]) => value === word))
+      .map((word) => `it shows ${word}, but its node is ${object.spec?.nodeName ?? 'unset'}`),
     ...words
       .flatMap((word) => ADDRESS.exec(word)?.[0] ?? [])
       .filter((address) => !isOwn(address))

@@ -127,19 +127,21 @@ function containersOf(pod: Pod, isAbrupt: boolean, t: Translate): NonNullable<Po
 
 /** How far back a status report may lie from the call that it reports, as after a slow probe. */
 const REPORTED_WITHIN_IN_SECONDS = 600;
-const ACTING_CALLS = new Set(['RunPodSandbox', 'PullImage', 'StartContainer', 'StopContainer']);
+const STARTING_CALLS = new Set(['RunPodSandbox', 'PullImage', 'StartContainer']);
+const STOPPING_CALLS = new Set(['StopContainer', 'StopPodSandbox']);
 
 /** A report follows the kubelet's calls. A watch event comes before them, so they are still an inference. */
-function actionEvidenceOf({ key }: PodView, trail: Trail, { trace, us }: Snapshot): Evidence {
+function actionEvidenceOf({ key, state }: PodView, trail: Trail, { trace, us }: Snapshot): Evidence {
   const hop = trail.hops.map((id) => trace.hopById(id)).findLast((one) => one?.subject === key);
   const message = observed(hop ?? trail.hops[0]);
   if (trail.kind === 'watch') return inferred('next-step', [message]);
+  const calls = state === 'off' || state === 'terminating' ? STOPPING_CALLS : STARTING_CALLS;
   const call = lastHop(
     trace,
     hop?.atUs ?? us,
     REPORTED_WITHIN_IN_SECONDS,
     ({ wire, role, subject, verb }) =>
-      wire === 'cri' && role === 'request' && subject === key && ACTING_CALLS.has(verb),
+      wire === 'cri' && role === 'request' && subject === key && calls.has(verb),
   );
   return observedAll([call]) ?? message;
 }
