@@ -31,7 +31,6 @@ export const QUICK_PATHS: readonly string[] = [
   'tests/pins/forms.',
   'tests/pins/inventory.',
   'tests/pins/live.',
-  'tests/pins/replays.',
   'tests/vectors/',
 ];
 

@@ -27,7 +27,7 @@ import { storedStory } from './stored/stored-story.ts';
 import { withForms } from './step-forms.ts';
 import { isDrawnStep, isStageStep, type StageStep } from '../story/stage-step.ts';
 import { MOTION_IN_US, stepsOf } from '../story/steps.ts';
-import { writesOf } from '../cluster-model/objects/writes.ts';
+import { isWatchEvent, writesOf } from '../cluster-model/objects/writes.ts';
 import { faultStory } from './fault/fault-story.ts';
 import { incidentOf } from './fault/incident.ts';
 import { plainSteps, untypedCommand } from './other-actions.ts';
@@ -67,7 +67,10 @@ function causingSteps(
 ): readonly ReplayStep[] {
   if (!isDrawnStep(step)) return [];
   const latest = step.evidence.flatMap(eventsOf).reduce((a, b) => Math.max(a, b), 0);
-  const causes = new Set(trace.causesOf(latest).map(({ id }) => id));
+  const chain = trace.causesOf(latest);
+  const message = chain.find(({ kind }) => kind === 'hop');
+  if (message === undefined || !isWatchEvent(message)) return [];
+  const causes = new Set(chain.map(({ id }) => id));
   return motions.filter(({ evidence, root }) =>
     evidence.flatMap(eventsOf).some((id) => id !== root && causes.has(id)),
   );

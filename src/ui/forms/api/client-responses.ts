@@ -14,16 +14,16 @@ export interface Responses {
 
 /** Without `sinceUs`, since the traffic began. */
 export function responsesOf({ trace, us }: FormReading, sinceUs?: number): Responses {
-  const countAt = (atUs: number, pattern: RegExp) =>
+  const countAt = (atUs: number, pattern: Pick<RegExp, 'test'>) =>
     (clientsAt(trace, atUs)?.answers ?? []).reduce(
       (sum, { code, count }) => sum + (pattern.test(code) ? count : 0),
       0,
     );
-  const countOf = (pattern: RegExp) =>
+  const countOf = (pattern: Pick<RegExp, 'test'>) =>
     Math.max(0, countAt(us, pattern) - (sinceUs === undefined ? 0 : countAt(sinceUs, pattern)));
   const [status = '200', ...others] = (clientsAt(trace, us)?.answers ?? [])
     .map(({ code }) => code)
-    .filter((code) => /^[123]/.test(code) && countOf(new RegExp(`^${code}$`)) > 0);
+    .filter((code) => /^[123]/.test(code) && countOf({ test: (other) => other === code }) > 0);
   return {
     ok: countOf(/^[123]/),
     okStatus: others.length > 0 ? '2xx/3xx' : statusText(status),

@@ -10,7 +10,7 @@ test.each([
 ])('the %s commands move the playhead forward and back', (unit, method, size) => {
   const move = vi.fn<() => void>();
   const session = {
-    state: { place: { kind: 'playground' }, canvas: { kind: 'cluster' } },
+    state: { place: { kind: 'playground' }, canvas: { kind: 'cluster' }, selection: null },
     storySteps: [],
     playhead: { [method]: move },
   };

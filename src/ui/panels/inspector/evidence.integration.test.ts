@@ -13,11 +13,11 @@ import { isStageStep } from '../../story/stage-step.ts';
 import { replicationAround } from './observed/replication.ts';
 import { requestCourseOf } from './observed/request-course.ts';
 import { whyOf } from './observed/why.ts';
-import { changesBetween } from './stored/changes.ts';
+import { changesBetween } from './versions/changes.ts';
 import { drawnFieldsOf } from './stored/drawn-fields.ts';
 import { foldedYaml } from './stored/folded-yaml.ts';
 import { shownVersionOf } from './stored/shown-version.ts';
-import { lastWriteOf, requestOfWrite, versionsAround, versionsOf } from './stored/writes.ts';
+import { lastWriteOf, requestOfWrite, versionsAround, versionsOf } from './versions/writes.ts';
 
 const harness = openStoryHarness(42, 'ha');
 const { trace } = harness;

@@ -9,7 +9,7 @@ import { commandsIn } from '../../trace/terminal-commands.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 import { type Call, CALL_KINDS, type CallKind, callOf } from '../../cluster-model/messages/calls.ts';
-import { isNotice } from '../parts/output.ts';
+import { isNotice } from './notice.ts';
 import type { Command, Exchange } from './command.ts';
 import { failedRunOf, mainRunOf } from './local-run.ts';
 import { piecesOf, type Printed } from './printed.ts';

@@ -1,4 +1,5 @@
 /** A command's output as lines, and its tables narrowed to the room that a picture has. */
+import { isNotice } from '../command/notice.ts';
 import { elide, type Font, measureText, MONO_ADVANCE_IN_EM } from '../../diagram/measure-text.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import type { Printed } from '../command/printed.ts';
@@ -59,12 +60,6 @@ const ROUTINE_COLUMNS = [
 
 /** Lines from this rank on are not worth their room, once anything is left out. */
 export const NOISE = 15;
-
-const NOTICE =
-  /^(?:Warning|Flag --\S+ has been deprecated|level=(?:WARN|INFO|DEBUG)|No resources|Found \d|Defaulted|\[\d+\] )/;
-
-/** The clients begin these themselves. A program that fails may print them before its error. */
-export const isNotice = ({ text }: Printed): boolean => NOTICE.test(text);
 
 /** The terminal has the advice that follows. In a picture, it would bury the command's result. */
 const GAP_ADVICE = /(?<=^Warning: .* not simulated by Kube Orrery); .*/;

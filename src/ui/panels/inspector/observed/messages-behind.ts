@@ -2,7 +2,7 @@
 import type { HopEvent, TraceEvent } from '../../../../protocol/trace.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { effectLines } from '../cause-chain.ts';
-import { requestOfWrite } from '../stored/writes.ts';
+import { requestOfWrite } from '../versions/writes.ts';
 import { replicationAround } from './replication.ts';
 import { apiRequestOf, inOrder, requestCourseOf } from './request-course.ts';
 import { whyOf, writeBehind } from './why.ts';

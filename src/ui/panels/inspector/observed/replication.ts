@@ -41,8 +41,10 @@ function entriesIn(label: string): readonly [first: number, last: number] | unde
   return first === undefined ? undefined : [Number(first), Number(last)];
 }
 
-const indexAfter = (word: 'has' | 'commit', { label }: HopEvent): number =>
-  Number(new RegExp(`${word} (\\d+)$`).exec(label)?.[1] ?? 0);
+const INDEXES = { has: /has (\d+)$/, commit: /commit (\d+)$/ } as const;
+
+const indexAfter = (word: keyof typeof INDEXES, { label }: HopEvent): number =>
+  Number(INDEXES[word].exec(label)?.[1] ?? 0);
 
 function includes(label: string, index: number): boolean {
   const [first, last] = entriesIn(label) ?? [1, 0];

@@ -6,7 +6,7 @@ import { answerAt, isApiRequest } from '../../../trace/api-requests/requests.ts'
 import type { StageState } from '../../../trace/api-requests/stage-state.ts';
 import { watchEventsOf, writeOf } from '../../../trace/api-requests/watch-events.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { requestOfPhase } from '../stored/writes.ts';
+import { requestOfPhase } from '../versions/writes.ts';
 import { type Replication, replicationOfTxn } from './replication.ts';
 
 export type StageId =

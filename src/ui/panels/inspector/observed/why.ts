@@ -14,7 +14,7 @@ import { resourceOf } from '../../../trace/request-resource.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { shortName } from '../../../widgets/objects/short-name.ts';
 import { effectLines } from '../cause-chain.ts';
-import { requestOfWrite } from '../stored/writes.ts';
+import { requestOfWrite } from '../versions/writes.ts';
 
 /** How far apart kube-apiservers may learn of one write. */
 const SKEW_IN_US = 50_000;

@@ -16,7 +16,7 @@ import { EventIcon } from '../event-icon.tsx';
 import { componentNames } from '../observed/names.ts';
 import { EvidenceLink } from '../page-parts.tsx';
 import css from '../panel.module.css';
-import { versionsOf } from '../stored/writes.ts';
+import { versionsOf } from '../versions/writes.ts';
 
 /** Groups are opened, so that each event and object has a line of its own. A count stays one. */
 export function sourcesOf(evidence: Evidence): readonly Evidence[] {

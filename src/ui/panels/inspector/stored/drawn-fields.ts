@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Evidence } from '../../../../protocol/evidence.ts';
 import { textOf, textsByCard } from '../../../canvas/evidence/shapes.ts';
 import type { Frame, Item } from '../../../diagram/frame.ts';
-import { byRank, type Field, fieldsOf } from './fields.ts';
+import { byRank, type Field, fieldsOf } from '../versions/fields.ts';
 
 /** For each field's path, the items and wires that draw it. */
 export type DrawnFields = ReadonlyMap<string, readonly string[]>;

@@ -14,7 +14,13 @@ import css from '../panel.module.css';
 import { type DrawnFields, drawnFieldsOf } from './drawn-fields.ts';
 import { foldedYaml } from './folded-yaml.ts';
 import own from './folded.module.css';
-import { lastWriteOf, requestOfWrite, type Version, verbOfRequest, writeOfVersion } from './writes.ts';
+import {
+  lastWriteOf,
+  requestOfWrite,
+  type Version,
+  verbOfRequest,
+  writeOfVersion,
+} from '../versions/writes.ts';
 
 const VERSIONS_SHOWN = 3;
 const FEWER_LINES_MAX = 12;

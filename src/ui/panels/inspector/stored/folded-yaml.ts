@@ -1,6 +1,14 @@
 /** An object's YAML, folded to a few fields. */
 import { jsonEqual, type KubeObject } from '../../../../kube/json/value.ts';
-import { byRank, childrenOf, type Field, fieldsOf, isBookkeeping, leavesUnder, valueText } from './fields.ts';
+import {
+  byRank,
+  childrenOf,
+  type Field,
+  fieldsOf,
+  isBookkeeping,
+  leavesUnder,
+  valueText,
+} from '../versions/fields.ts';
 
 export type YamlLine =
   /** `lead` has the indentation and the key. Only a leaf has a value. */

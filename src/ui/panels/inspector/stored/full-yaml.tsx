@@ -9,7 +9,7 @@ import { useSession } from '../../../session/hooks.ts';
 import { diffLines } from '../../../widgets/diff/diff-lines.ts';
 import { DiffBody, PlainBody } from '../body-view.tsx';
 import css from '../panel.module.css';
-import type { Version } from './writes.ts';
+import type { Version } from '../versions/writes.ts';
 
 /** As `kubectl get -o yaml` prints it. */
 const yamlOf = (version: Version | undefined): string =>

@@ -14,7 +14,7 @@ import { usePanel } from '../panel-context.ts';
 import css from '../panel.module.css';
 import { kindOfKey } from '../subject.ts';
 import type { ShownVersion } from './shown-version.ts';
-import type { Version } from './writes.ts';
+import type { Version } from '../versions/writes.ts';
 
 const BADGES = {
   stored: { icon: Check, tone: 'good' },

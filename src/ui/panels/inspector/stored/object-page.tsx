@@ -22,7 +22,7 @@ import { FullYaml } from './full-yaml.tsx';
 import { ObjectDetails } from './object-details.tsx';
 import { ObjectHead } from './object-head.tsx';
 import { type ShownVersion, shownVersionOf } from './shown-version.ts';
-import { type Version, writeOfVersion } from './writes.ts';
+import { type Version, writeOfVersion } from '../versions/writes.ts';
 
 function useEvents(object: KubeObject) {
   const stored = useObjects('events');

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Selection } from '../../../session/state.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { objectVersionsAt } from '../object-history.ts';
-import { type Version, versionsOf } from './writes.ts';
+import { type Version, versionsOf } from '../versions/writes.ts';
 
 export interface ShownVersion {
   /** `forgotten`: the cited version has left the trace, and the nearest one stands in. */
