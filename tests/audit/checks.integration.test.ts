@@ -82,8 +82,8 @@ const FALSEHOODS: readonly (readonly [what: string, check: CheckName, frames: re
     'ends',
     [
       withItems(bind, (item) =>
-        item.target?.id.includes('/node-')
-          ? { ...item, evidence: undefined, target: { kind: 'object', id: 'nodes/node-9' } }
+        item.target?.id.startsWith('kubelet/')
+          ? { ...item, target: { kind: 'part', id: 'kubelet/node-9' } }
           : item,
       ),
     ],

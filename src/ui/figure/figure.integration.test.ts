@@ -165,9 +165,10 @@ describe('a sequence', () => {
   });
 
   test('says which Pod a kubelet stops, and which it starts', () => {
-    expect(arrowsOf(WEB, 'kubectl delete $(kubectl get pods -o name | head -1)')).toContainEqual(
-      expect.stringMatching(/: (?:stop|start): Pod \S+, (?:start|stop): Pod \S+$/),
-    );
+    const arrows = arrowsOf(WEB, 'kubectl delete $(kubectl get pods -o name | head -1)');
+    const podsIn = (pattern: RegExp) => arrows.flatMap((arrow) => pattern.exec(arrow)?.[1] ?? []);
+    expect(podsIn(/: (?:stop|start): Pod (\S+)$/)).toEqual(podsIn(/: (?:delete|create) Pod (\S+)$/));
+    expect(podsIn(/: (stop|start): Pod \S+$/)).toEqual(['stop', 'start']);
   });
 
   test('takes a list from the cache, logs from a kubelet, and a refusal nowhere', () => {

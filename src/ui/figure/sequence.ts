@@ -131,9 +131,10 @@ function pathLines(
   const own = client.hops.flatMap(({ writes }) => writes).toSorted((a, b) => a.event.id - b.event.id);
   // A rollout's last trail stops the old Pods, whose deletion has no trail. Its caption explains both.
   const isShown = (hop: Hop, { hops }: Stage) => !(isRolling && hop.kind === 'local' && hop === hops.at(-1));
-  const reactions = rest.flatMap((stage) =>
-    stage.hops.flatMap((hop) => (isShown(hop, stage) ? hopLines(hop, stage, t) : [])),
-  );
+  const reactions = rest
+    .flatMap((stage) => stage.hops.map((hop) => ({ hop, stage })))
+    .toSorted((a, b) => a.hop.index - b.hop.index)
+    .flatMap(({ hop, stage }) => (isShown(hop, stage) ? hopLines(hop, stage, t) : []));
   const remarks = [
     ...(loop === undefined ? [] : [t('figure.rounds')]),
     ...(others ? [t('figure.others', { names: listed(others.names, t) })] : []),

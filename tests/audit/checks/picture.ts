@@ -62,10 +62,9 @@ export class Picture {
       const [circle, pill] = /^\d+$/.test(textOf(item)) ? this.ancestorsOf(item) : [];
       const isRound = (one: Item) => (one.paint?.radius ?? 0) >= one.rect.height / 2;
       const isCircle = circle && isRound(circle) && Math.abs(circle.rect.width - circle.rect.height) < 8;
-      if (!isCircle) return [];
+      if (!isCircle || !pill || !isRound(pill)) return [];
       // A message in flight has its number beside it.
-      const label = circle.evidence ? circle : pill;
-      return label && isRound(label) ? [[label, Number(textOf(item))] as const] : [];
+      return [[circle.evidence ? circle : pill, Number(textOf(item))] as const];
     });
   }
 }

@@ -142,7 +142,7 @@ export const usageForm = defineForm(declaration, (reading) => {
         id: i === 0 ? 'read' : `read:${i}`,
         verb: i === labelled ? t('form.usage.read') : '',
         evidence: request ?? example,
-        at: i === 0 ? 0.35 : 0.6,
+        at: i === labelled ? 0.35 : 0.6,
         colour: REQUEST_COLOUR,
         turn: { index: 1, count: 3 },
       });
