@@ -17,13 +17,16 @@ const turnsOf = (picture: Picture): readonly Turn[] =>
     events: picture.history.eventsIn(picture.citedAround(pill)?.evidence),
   }));
 
-/** Whether some of `effects` follow from `causes`, and none the other way round. */
+const startOf = (events: readonly TraceEvent[]): number => Math.min(...events.map(({ atUs }) => atUs));
+
+/** Whether some of `effects` follow from `causes`, and none the other way round. Numbers give the order of the first round. */
 function follows(effects: readonly TraceEvent[], causes: readonly TraceEvent[], history: History): boolean {
   const descends = (some: readonly TraceEvent[], others: readonly TraceEvent[]) =>
     some.some(
       (event) => !others.includes(event) && history.causesOf(event).some((one) => others.includes(one)),
     );
   return (
+    startOf(causes) <= startOf(effects) &&
     descends(effects, causes) &&
     !descends(causes, effects) &&
     !effects.some((event) => causes.includes(event))

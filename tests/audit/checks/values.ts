@@ -93,9 +93,16 @@ function wordProblems(
   ];
 }
 
-/** The first text in code font names the object, its app or its owner. */
-function nameProblems(texts: readonly Item[], fields: readonly Leaf[]): readonly string[] {
+/** The whole name, of which the middle may be left out. */
+function isNameOf({ metadata: { name = '' } }: ApiObject, text: string): boolean {
+  const [start = '', end] = text.split('…');
+  return end === undefined ? text === name : name.startsWith(start) && name.endsWith(end);
+}
+
+/** Unless the card has the object's name, its first text in code font names its app or its owner. */
+function nameProblems(texts: readonly Item[], object: ApiObject, fields: readonly Leaf[]): readonly string[] {
   const codes = texts.filter(({ paint }) => paint?.isMono).map(textOf);
+  if (codes.some((text) => isNameOf(object, text))) return [];
   const [name = ''] = codes;
   // A remark such as "not deleted" may come before the name, and the user's code is drawn as a file.
   const words = codes
@@ -135,7 +142,7 @@ function cardProblems(card: CitedItem, picture: Picture): readonly string[] {
   const isOther = /^(?:record|pod)$/.test(target?.kind ?? '') && !target?.id.startsWith(evidence.key);
   return [
     ...(isOther ? [`it opens ${target?.id}, but cites ${evidence.key}`] : []),
-    ...nameProblems(texts, fields),
+    ...nameProblems(texts, object, fields),
     ...labelledProblems(texts, fields),
     ...wordProblems(texts, object, fields, picture),
     ...placeProblems(card, evidence, object, picture),
