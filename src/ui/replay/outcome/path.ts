@@ -3,6 +3,7 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { causesFirst } from './causal-order.ts';
 import { allOf, type Evidence, observed, observedAll } from '../../../protocol/evidence.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import { hasNewImage, readyAddressesOf } from '../../cluster-model/objects/effect.ts';
@@ -592,10 +593,11 @@ function numbered(stages: readonly Stage[], result: Result): readonly Stage[] {
     verbsOf(side).every((one) => !verbsOf(main).includes(one));
   const { verb } = writeHop([...side, ...main], 0, result);
   const branches = main.length > 0 && !isSequence ? own : [];
-  const turns = inTurns(
+  const usual = inTurns(
     stages.flatMap(({ hops }) => hops),
     result,
   ).filter((hop) => !branches.includes(hop));
+  const turns = causesFirst(usual, result.cluster.trace);
   return stages.map((stage) => ({
     ...stage,
     nodes: (stage.nodes ?? unique((stage.pods ?? []).map(nodeOf))).toSorted(compareNames),
