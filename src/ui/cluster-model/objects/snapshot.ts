@@ -15,6 +15,10 @@ import type { Write } from './writes.ts';
 const ownerUidOf = (object: KubeObject): string | undefined =>
   (controllerOf(object) ?? object.metadata.ownerReferences?.[0])?.uid;
 
+/** Routine writes may still lie between an instant and the story's first write to an object. */
+const versionBefore = (write: Write | undefined, us: number, current: KubeObject | undefined) =>
+  write?.before && write.event.atUs > us ? current : write?.before;
+
 interface Objects {
   readonly present: readonly KeyedObject<unknown>[];
   /** The last versions of deleted objects that are still drawn. */
@@ -52,7 +56,8 @@ export class Snapshot {
     const byKey = groupBy(all, ({ key }) => key);
     for (const [key, writes] of byKey) {
       const last = writes.findLast((write) => reached.has(write));
-      const object = last ? last.after : trace.objectAt(key, all[0]?.request.atUs ?? us) && writes[0]?.before;
+      const unwritten = versionBefore(writes[0], us, objects.get(key));
+      const object = last ? last.after : trace.objectAt(key, all[0]?.request.atUs ?? us) && unwritten;
       // Subjects come last, which is the row nearest to kube-apiserver.
       objects.delete(key);
       if (object ?? last) objects.set(key, object ?? (last as Write).object);

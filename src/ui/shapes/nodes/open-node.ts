@@ -38,7 +38,7 @@ export const CALL = 'var(--now)';
 export const CALLED_AT = 0.74;
 
 function sandboxBox(
-  { action, hasFailed, sandbox, pause, containers }: RuntimeView,
+  { action, hasFailed, sandbox, host, pause, containers }: RuntimeView,
   pod: CloseUp['pod'],
   runtime: string,
   scale: Scale,
@@ -75,7 +75,7 @@ function sandboxBox(
   const cue = action === 'sandbox' ? CALLED_AT : MOVED_AT;
   // The API learns the address only with the first status.
   const address = row(
-    { cue, gap, evidence: stateOf(runtime) },
+    { cue, gap, evidence: host ?? stateOf(runtime) },
     word(sandbox.name, label, inkOf(colour)),
     code(sandbox.value, label),
   );

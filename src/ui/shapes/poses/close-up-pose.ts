@@ -1,6 +1,6 @@
 /** What a pose adds while it follows one Pod: the nodes' tracks, the scheduler's view, or the Pod's open node. */
 
-import type { Cited } from '../../../protocol/evidence.ts';
+import type { Cited, Evidence } from '../../../protocol/evidence.ts';
 import type { Emphasis } from './cluster-pose.ts';
 import type { Field, NodeView, Note, Place, PodState, PodView, Barrier, Standing } from './pose.ts';
 
@@ -101,6 +101,8 @@ export interface RuntimeView extends Cited {
   /** The kubelet's calls so far. The last one is the step's. */
   readonly calls: readonly Note[];
   readonly sandbox: Field;
+  /** Set if the sandbox has no address of its own, but that of this Node. */
+  readonly host?: Evidence | undefined;
   /** What the pause container is for. */
   readonly pause: string;
   /** Set if the kubelet will repeat the call. */

@@ -37,7 +37,7 @@ const cleanup = (
 });
 
 /** First the objects of the deleted kinds, and then the finalizers of their definitions. */
-export function definitionMotions({ trace, action, writes, untilUs }: Episode): readonly Motion[] {
+function definitionMotions({ trace, action, writes, untilUs }: Episode): readonly Motion[] {
   const marked = writes.filter(
     ({ effect, object }) => effect === 'mark' && object.kind === 'CustomResourceDefinition',
   );
@@ -59,4 +59,12 @@ export function definitionMotions({ trace, action, writes, untilUs }: Episode): 
     ...(object ? [cleanup([object, ...objects], 'definition.objects', keysOf(marked).slice(0, 1))] : []),
     ...(definition ? [cleanup([definition, ...definitions], 'definition', [])] : []),
   ];
+}
+
+/** The line's next command waits for the deletion, so its steps come after these. */
+export function withDefinitionMotions(episode: Episode, motions: readonly Motion[]): readonly Motion[] {
+  const own = definitionMotions(episode);
+  const doneUs = own.at(-1)?.atUs ?? Infinity;
+  const next = motions.findIndex(({ writes: [write] }) => write?.isOwn && write.request.atUs > doneUs);
+  return motions.toSpliced(next < 0 ? motions.length : next, 0, ...own);
 }

@@ -13,7 +13,7 @@ import { paramsOf, prefixOf, reasonView } from '../poses/reason.ts';
 import { withDistinctPods, withShownPods } from '../poses/endpoints-reason.ts';
 import type { Episode } from '../episode.ts';
 import { type JointReason, jointReasonOf, sumOf } from '../writes/joint-reason.ts';
-import { definitionMotions } from './definitions.ts';
+import { withDefinitionMotions } from './definitions.ts';
 import { openExitOf, unprobedReasonOf } from './kubelet-waits.ts';
 import type { PodMotion } from './pod-motion.ts';
 import { abandonedContainersOf } from './retries.ts';
@@ -174,8 +174,7 @@ export function withReasons(episode: Episode, motions: readonly Motion[]): reado
   const own = withFailure(motions.filter((motion) => !isAfterword(motion)).map(withControllerReason));
   const exit = openExitOf(episode);
   return [
-    ...withAddOnReasons(own.map((motion) => withProbeWait(motion, own))),
-    ...definitionMotions(episode),
+    ...withDefinitionMotions(episode, withAddOnReasons(own.map((motion) => withProbeWait(motion, own)))),
     ...waitMotions(episode),
     ...unwatchedMotions(episode),
     ...(exit ? [kubeletMotion({ atUs: episode.untilUs - BEFORE_END_IN_US, reason: exit })] : []),

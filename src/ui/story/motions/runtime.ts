@@ -2,6 +2,7 @@
 
 import { lookupTable } from '../../../base/lookup.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { evidenceAt } from '../../trace/evidence-at.ts';
 import { observed } from '../../../protocol/evidence.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -42,6 +43,9 @@ export function firstCallsOf(life: PodLife): readonly HopEvent[] {
   );
 }
 
+const nodeNameOf = ({ pod, writes }: PodLife): string =>
+  ((writes.at(-1)?.object ?? pod) as Pod).spec.nodeName ?? '';
+
 /** The sandbox after the calls up to an instant. `note` is put on `container`. */
 export function sandboxAt(
   life: PodLife,
@@ -49,7 +53,7 @@ export function sandboxAt(
   container: string,
   note: string,
   t: Translate,
-): Pick<RuntimeView, 'sandbox' | 'pause' | 'containers'> {
+): Pick<RuntimeView, 'sandbox' | 'host' | 'pause' | 'containers'> {
   const { trace, pod, writes } = life;
   const done = callsOf(life).filter(
     ({ id, atUs, verb }) => atUs <= us && verb.endsWith('Container') && trace.answerOf(id)?.verb === 'ok',
@@ -60,6 +64,7 @@ export function sandboxAt(
       t('scene.sandbox'),
       writes.map(({ object }) => (object as Pod).status?.podIP).find(Boolean) ?? '',
     ),
+    host: pod.spec.hostNetwork ? evidenceAt(trace, `nodes/${nodeNameOf(life)}`, us) : undefined,
     pause: t('scene.pause'),
     containers: (container === '' || main.includes(container) ? main : [container]).map((name) => {
       const last = done.findLast((call) => containerOf(call) === name);

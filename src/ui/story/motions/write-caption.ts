@@ -175,13 +175,35 @@ function changeOf({ before, after }: Write): What {
 const isOneChange = (writes: Writes, fields: readonly Field[]): boolean =>
   fields.length === 1 && (keysOf(writes).length === 1 || fields[0]?.isLabel === true);
 
+/** The fields that an update sets or removes, whatever their values and their places in a list. */
+const patternOf = ({ before, after }: Write): string =>
+  [
+    ...new Set(
+      fieldChanges(before, after).map(
+        (change) => `${change.path.replaceAll(/\[.*?\]/g, '')} ${change.after === undefined}`,
+      ),
+    ),
+  ].join();
+
+/** Otherwise no sentence about the first object's change is true of the others. */
+const areAlike = (writes: Writes): boolean =>
+  keysOf(writes).length === 1 || new Set(writes.map(patternOf)).size === 1;
+
+const cordonWording = (chapter: ChapterName, { value }: Field): Wording =>
+  value === 'true' ? [chapter, 'cordon', 'cordon'] : [chapter, 'uncordon', 'uncordon'];
+
+function mixedReason(writes: Writes): Why {
+  if (writes.some(changesTemplate)) return 'update.template';
+  return writes[0].isOwn ? 'update' : 'react';
+}
+
 function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {
   const [[write], [field]] = [writes, fields];
   const chapter = write.isOwn ? 'store' : 'reconcile';
   if (field === undefined) return [chapter, 'update.many', 'update'];
+  if (!areAlike(writes)) return [chapter, 'update.many', mixedReason(writes)];
   if (issuesToken(write)) return [chapter, 'update.token', 'update.token'];
-  if (field.name === 'unschedulable')
-    return field.value === 'true' ? [chapter, 'cordon', 'cordon'] : [chapter, 'uncordon', 'uncordon'];
+  if (field.name === 'unschedulable') return cordonWording(chapter, field);
   if (field.name === 'taints')
     return [chapter, field.was === undefined ? 'taint' : 'untaint', taintReason(field)];
   if (field.name === 'ownerReferences' && !write.isOwn)

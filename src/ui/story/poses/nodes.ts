@@ -8,7 +8,7 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { lastHop } from '../../trace/hop-search.ts';
-import { type Evidence, inferred, observed, observedAll, stored } from '../../../protocol/evidence.ts';
+import { type Evidence, inferred, observed, stored } from '../../../protocol/evidence.ts';
 import { EPOCH_SECONDS } from '../../../protocol/epoch.ts';
 import { taintText } from '../../../scheduling/nodes.ts';
 import { shortTaintKey } from '../../cluster-model/objects/field-changes.ts';
@@ -131,7 +131,8 @@ const STARTING_CALLS = new Set(['RunPodSandbox', 'PullImage', 'StartContainer'])
 const STOPPING_CALLS = new Set(['StopContainer', 'StopPodSandbox']);
 
 /** A report follows the kubelet's calls. A watch event comes before them, so they are still an inference. */
-function actionEvidenceOf({ key, state }: PodView, trail: Trail, { trace, us }: Snapshot): Evidence {
+function actionEvidenceOf({ key, state }: PodView, trail: Trail, cluster: Snapshot): Evidence {
+  const { trace, us } = cluster;
   const hop = trail.hops.map((id) => trace.hopById(id)).findLast((one) => one?.subject === key);
   const message = observed(hop ?? trail.hops[0]);
   if (trail.kind === 'watch') return inferred('next-step', [message]);
@@ -143,7 +144,12 @@ function actionEvidenceOf({ key, state }: PodView, trail: Trail, { trace, us }: 
     ({ wire, role, subject, verb }) =>
       wire === 'cri' && role === 'request' && subject === key && calls.has(verb),
   );
-  return observedAll([call]) ?? message;
+  // An earlier Pod may have had the same name.
+  const uid = cluster.get(key)?.metadata.uid;
+  const created = trace
+    .objectHistory(key)
+    .find(({ object }) => (object as KubeObject | null)?.metadata.uid === uid);
+  return call && call.atUs >= (created?.atUs ?? 0) ? observed(call) : message;
 }
 
 /** Nothing is claimed about a Pod that has ended by itself, or that was running and is reported as not Ready. */

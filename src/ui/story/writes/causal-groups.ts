@@ -1,4 +1,7 @@
 /** Groups sibling writes, without ever putting an effect before its cause. */
+import { isPodActive } from '../../../kube/pods/pod-status.ts';
+import { appOf } from '../../../kube/relations/app.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
 import { isReleaseSecretKey } from '../../../protocol/helm.ts';
 import { isRestart } from '../../cluster-model/objects/effect.ts';
 import type { Write } from '../../cluster-model/objects/writes.ts';
@@ -46,20 +49,38 @@ export function likenessOf(write: Write): string {
   ].join();
 }
 
+/** The key under which the latest group is noted in which a Pod of this Pod's app has ended. */
+const lossKeyOf = ({ object }: Write): string => `loss ${appOf(object).id}`;
+
+const isLoss = ({ object, before, after }: Write): boolean =>
+  object.kind === 'Pod' &&
+  before !== undefined &&
+  isPodActive(before as Pod) &&
+  !(after && isPodActive(after as Pod));
+
+type GroupIndex = Map<Write | string | undefined, number>;
+
+/** A write follows its cause and its object's earlier writes. A new Pod also follows those that its app has lost. */
+function earliestOf(write: Write, indexOf: GroupIndex): number {
+  let { cause } = write;
+  while (cause !== undefined && !indexOf.has(cause)) cause = cause.cause;
+  const isNewPod = write.effect === 'create' && write.object.kind === 'Pod';
+  const earlier = [cause, write.key, ...(isNewPod ? [lossKeyOf(write)] : [])];
+  return Math.max(...earlier.map((key) => indexOf.get(key) ?? 0));
+}
+
 export function causalGroups(writes: readonly Write[]): readonly Writes[] {
   const groups: [Write, ...Write[]][] = [];
-  const indexOf = new Map<Write | string | undefined, number>();
+  const indexOf: GroupIndex = new Map();
   for (const write of writes) {
     const likeness = likenessOf(write);
-    let { cause } = write;
-    while (cause !== undefined && !indexOf.has(cause)) cause = cause.cause;
-    const earliest = Math.max(indexOf.get(cause) ?? 0, indexOf.get(write.key) ?? 0);
     let index = indexOf.get(likeness) ?? -1;
     const group = groups[index];
     const isClose = write.event.atUs - (group?.at(-1)?.event.atUs ?? 0) < gapMaxOf(write);
-    if (group !== undefined && index >= earliest && isClose) group.push(write);
+    if (group !== undefined && index >= earliestOf(write, indexOf) && isClose) group.push(write);
     else index = groups.push([write]) - 1;
     for (const key of [write, write.key, likeness]) indexOf.set(key, index);
+    if (isLoss(write)) indexOf.set(lossKeyOf(write), Math.max(index, indexOf.get(lossKeyOf(write)) ?? 0));
   }
   return groups;
 }
