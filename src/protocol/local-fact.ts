@@ -30,6 +30,8 @@ export interface ChartRepository {
   /** The first charts of its index, if the command worked with that. */
   readonly charts: readonly string[];
   readonly chartCount: number;
+  /** The model's own charts stand in for it, so nothing is downloaded. */
+  readonly isBuiltIn: boolean;
 }
 
 export interface Change<State> {

@@ -41,11 +41,16 @@ export type ProgramResult =
   /** A kubeconfig's entry, or a Helm repository. */
   | { readonly kind: 'missing-entry' | 'missing-repository'; readonly name: string }
   | { readonly kind: 'missing-chart'; readonly name: string; readonly repository: string }
+  /** `part` is the file or the folder of a chart in which `helm lint` has found an error. */
+  | { readonly kind: 'lint-error'; readonly part: string }
+  | { readonly kind: 'no-dependencies' }
+  /** `server` is absent unless kube-apiserver has answered. */
+  | { readonly kind: 'version'; readonly client: string; readonly server?: string }
   | { readonly kind: 'mismatch'; readonly field: CheckedField }
   /** A label or an annotation that may not be overwritten. */
   | { readonly kind: 'taken-key'; readonly name: string }
-  /** `name` is the flag or the command that the model lacks. */
-  | { readonly kind: 'not-simulated'; readonly name?: string }
+  /** `name` is the flag or the command that the model lacks, and `notice` the first line that says so. */
+  | { readonly kind: 'not-simulated'; readonly name?: string; readonly notice?: string }
   | { readonly kind: 'blocked-download'; readonly url: string }
   | { readonly kind: 'shell-error' | 'shell-syntax' }
   | { readonly kind: 'missing-program'; readonly name: string }

@@ -44,6 +44,8 @@ const NO_FAILURES = new Set([
   'network',
   'not-simulated',
   'unfinished',
+  'version',
+  'no-dependencies',
 ]);
 
 /** A background job's exit code may never be reported. */

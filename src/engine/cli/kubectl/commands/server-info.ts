@@ -12,6 +12,7 @@ import { isOn, listOfFlag, valueOfFlag, type CommandLine } from '../command-line
 import { ask, askWhatIsServed, discover, fail, JSON_OR_ANY, print, isDown, learnKinds } from '../script.ts';
 import { serverOf } from '../kubeconfig.ts';
 import { readLocalFile } from '../local-files.ts';
+import { report } from '../results.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
 import type { Script, Shell } from '../types.ts';
 
@@ -26,6 +27,7 @@ export function* version(line: CommandLine, shell: Shell): Script {
   const told: Record<string, unknown> = { clientVersion: client, kustomizeVersion: KUSTOMIZE };
   const lines = [`Client Version: ${client.gitVersion}`, `Kustomize Version: ${KUSTOMIZE}`];
   let failure: string | undefined;
+  let serverVersion: string | undefined;
   if (!isOn(line, 'client')) {
     const answer = yield* ask({
       method: 'GET',
@@ -37,9 +39,15 @@ export function* version(line: CommandLine, shell: Shell): Script {
     const server = bodyOf<{ readonly gitVersion?: string } | null>(answer);
     if (failure === undefined) {
       told['serverVersion'] = server;
-      lines.push(`Server Version: ${server?.gitVersion ?? ''}`);
+      serverVersion = server?.gitVersion;
+      lines.push(`Server Version: ${serverVersion ?? ''}`);
     }
   }
+  yield* report({
+    kind: 'version',
+    client: client.gitVersion,
+    ...(serverVersion && { server: serverVersion }),
+  });
   yield* print(output === 'json' ? printJson(told) : output === 'yaml' ? printYaml(told) : lines.join('\n'));
   return failure === undefined ? 0 : yield* fail(failure);
 }

@@ -3,7 +3,7 @@ import { HELM_COMMANDS, resolveAlias } from '../../../../kube/cli/helm-grammar.t
 import { type ChartRepository, type LocalFact, withoutLogin } from '../../../../protocol/local-fact.ts';
 import type { DiskFiles, Shell } from '../types.ts';
 import { commandWords, parseCommandLine } from './command-line.ts';
-import { cachedIndex, type Repository, repositoriesOf } from './repositories/repositories.ts';
+import { cachedIndex, isBuiltIn, type Repository, repositoriesOf } from './repositories/repositories.ts';
 
 const REPOSITORIES_MAX = 12;
 const CHARTS_MAX = 8;
@@ -24,7 +24,13 @@ function listOf(shell: Shell, isUsed: (one: Repository) => boolean): readonly Ch
       const index = isUsed(one) ? orElse([], () => cachedIndex({ shell, warn: () => {} }, one)) : [];
       const charts = [...new Set(index.map(({ name }) => name))].sort();
       const url = withoutLogin(one.url);
-      return { name: one.name, url, charts: charts.slice(0, CHARTS_MAX), chartCount: charts.length };
+      return {
+        name: one.name,
+        url,
+        charts: charts.slice(0, CHARTS_MAX),
+        chartCount: charts.length,
+        isBuiltIn: isBuiltIn(one.url),
+      };
     });
 }
 

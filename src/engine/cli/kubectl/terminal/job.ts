@@ -65,7 +65,9 @@ function carryOut(draft: Draft, job: Job, todo: Effect): void {
   switch (todo.do) {
     case 'print':
       if (todo.stream === 'stderr' && GAP.test(todo.text))
-        updateProgram(draft, job, { results: [{ kind: 'not-simulated' }] });
+        updateProgram(draft, job, {
+          results: [{ kind: 'not-simulated', notice: todo.text.split('\n')[0] ?? '' }],
+        });
       return emit(draft, job, { stream: todo.stream, text: todo.isExact ? todo.text : `${todo.text}\n` });
     case 'report':
       return updateProgram(draft, job, todo.update);

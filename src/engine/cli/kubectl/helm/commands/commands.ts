@@ -1,6 +1,7 @@
 /** The implementation of each command in Helm's grammar. */
 import { HELM_COMMANDS, type HelmCommand } from '../../../../../kube/cli/helm-grammar.ts';
 import { completionScript } from '../../completion-script.ts';
+import { report } from '../../results.ts';
 import { print } from '../../script.ts';
 import type { Step } from '../../types.ts';
 import { BUILD_INFO, HELM_VERSION } from '../render/capabilities.ts';
@@ -28,9 +29,10 @@ export interface Command extends HelmCommand {
   readonly run: (run: Run) => Step<unknown>;
 }
 
-function version({ line }: Run): Step<void> {
+function* version({ line }: Run): Step<void> {
   const fields = Object.entries(BUILD_INFO).map(([name, value]) => `${name}:"${value}"`);
-  return print(line.isOn('short') ? HELM_VERSION : `version.BuildInfo{${fields.join(', ')}}`);
+  yield* report({ kind: 'version', client: HELM_VERSION });
+  yield* print(line.isOn('short') ? HELM_VERSION : `version.BuildInfo{${fields.join(', ')}}`);
 }
 
 const BY_NAME: Readonly<Record<Command['name'], Command['run']>> = {

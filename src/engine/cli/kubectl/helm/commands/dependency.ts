@@ -2,7 +2,7 @@
 import { sha256Hex } from '../../../../../base/hashing/sha256.ts';
 import { goStructJson } from '../../../../../kube/json/go-json.ts';
 import { absolute } from '../../../../os/files/paths.ts';
-import { missingFile } from '../../results.ts';
+import { missingFile, report } from '../../results.ts';
 import { print, printExact } from '../../script.ts';
 import type { Step } from '../../types.ts';
 import { type ChartFiles, pack, unpack } from '../charts/archive.ts';
@@ -68,7 +68,10 @@ export function* saveDependencies(run: Run, directory: string, usesLock = false)
   if (files === undefined)
     throw new HelmError(`could not find ${directory}: only unpacked charts can be updated`);
   const wanted = (loadChart(files).metadata.dependencies ?? []).map((one) => withUrl(run, one));
-  if (wanted.length === 0) return files;
+  if (wanted.length === 0) {
+    yield* report({ kind: 'no-dependencies' });
+    return files;
+  }
   const pinned = usesLock ? lockedIn(files, wanted) : undefined;
   yield* print(`Saving ${wanted.length} charts`);
   const [saved, locked] = [new Map<string, string>(), [] as Dependency[]];

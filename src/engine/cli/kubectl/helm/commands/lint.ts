@@ -6,6 +6,7 @@ import {
   dns1123SubdomainErrors,
 } from '../../../../../kube/notation/names.ts';
 import { absolute } from '../../../../os/files/paths.ts';
+import { report } from '../../results.ts';
 import { print, printExact } from '../../script.ts';
 import type { Step } from '../../types.ts';
 import type { ChartFiles } from '../charts/archive.ts';
@@ -26,6 +27,8 @@ import { copyValue, type Dict, readDocuments, readValues, toPlain } from '../val
 
 /** A rule that passes has `false` or `undefined` in place of a message. */
 type Finding = readonly [severity: 'INFO' | 'WARNING' | 'ERROR', message: string | false | undefined];
+
+const PARTS = ['Chart.yaml', 'values.yaml', 'templates/'];
 
 const about = (path: string, findings: readonly Finding[]): readonly string[] =>
   findings.flatMap(([severity, message]) => (message ? `[${severity}] ${path}: ${message}` : []));
@@ -219,6 +222,9 @@ export function* lint(run: Run): Step<void> {
     if (line.isOn('quiet') && findings.length === 0) continue;
     reported += 1;
     failed += Number(findings.some((finding) => failing.test(finding)));
+    for (const part of PARTS)
+      if (findings.some((finding) => finding.startsWith(`[ERROR] ${part}`)))
+        yield* report({ kind: 'lint-error', part });
     yield* printExact(`${[`==> Linting ${path}`, ...findings].join('\n')}\n\n`);
   }
   const summary = `${paths.length} chart(s) linted, ${failed} chart(s) failed`;

@@ -85,9 +85,12 @@ function builtInArchives(): Record<string, { readonly entry: IndexEntry; readonl
   );
 }
 
+export const isBuiltIn = (url: string): boolean =>
+  BITNAMI.test(url) || url.replace(/\/$/, '') === BUILT_IN.url;
+
 function builtInIndex(run: Pick<Run, 'warn'>, url: string): readonly IndexEntry[] | undefined {
+  if (!isBuiltIn(url)) return undefined;
   if (BITNAMI.test(url)) run.warn(BITNAMI_NOTE);
-  else if (url.replace(/\/$/, '') !== BUILT_IN.url) return undefined;
   return sorted(Object.values(builtInArchives()).map(({ entry }) => entry));
 }
 
