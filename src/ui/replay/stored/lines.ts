@@ -9,6 +9,7 @@ import type { Translate } from '../../kit/i18n.ts';
 import { HIDDEN, imageOf } from '../../story/poses/fields.ts';
 import { type Entry, summaryOf } from '../../story/poses/summaries.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
+import { LAST_APPLIED } from '../no-change/document.ts';
 
 export interface Line {
   /** Empty for a label, whose value is `key=value`. */
@@ -89,9 +90,11 @@ function valuesOf(object: KubeObject, t: Translate): ReadonlyMap<string, string>
   return merged(object.kind === 'Ingress' ? withHosts(summary) : withNames(summary, object as Role));
 }
 
-function masked({ kind, type }: KubeObject, line: Line): Line {
-  if (kind !== 'Secret' || (line.name === 'type' && line.value === type) || line.name === 'immutable')
-    return line;
+function masked(object: KubeObject, line: Line): Line {
+  // A key of its data may have one of these names too.
+  const isSetting =
+    (line.name === 'type' || line.name === 'immutable') && line.value === String(object[line.name]);
+  if (object.kind !== 'Secret' || isSetting) return line;
   return { ...line, value: `${HIDDEN} base64`, was: line.was && HIDDEN };
 }
 
@@ -106,7 +109,7 @@ function differences(before: ReadonlyMap<string, string>, after: ReadonlyMap<str
 }
 
 const mapOf = (object: KubeObject | undefined, field: 'labels' | 'annotations'): Map<string, string> =>
-  new Map(Object.entries(object?.metadata[field] ?? {}).filter(([key]) => !key.includes('last-applied')));
+  new Map(Object.entries(object?.metadata[field] ?? {}).filter(([key]) => key !== LAST_APPLIED));
 
 /** The changed labels, each under its key. */
 export const labelChangesOf = ({ before, after }: Write): readonly Line[] =>

@@ -198,8 +198,9 @@ const usedBy =
 
 function configSides(focus: Focus): Sides {
   const type = String(focus.write.object['type']);
-  if (type.endsWith('/tls')) return usedBy('tls', 'Ingress')(focus);
-  return usedBy(type.includes('/docker') ? 'imagePullSecrets' : labelled('input', focus.scene), 'Pod')(focus);
+  if (type === 'kubernetes.io/tls') return usedBy('tls', 'Ingress')(focus);
+  const isForPulls = type === 'kubernetes.io/dockerconfigjson' || type === 'kubernetes.io/dockercfg';
+  return usedBy(isForPulls ? 'imagePullSecrets' : labelled('input', focus.scene), 'Pod')(focus);
 }
 
 function roleSides({ left, scene, count }: Focus): Sides {

@@ -89,7 +89,7 @@ function topicOfChange(write: Write): Topic | NodeTopic | 'annotation' | undefin
   const has = (pattern: RegExp) => paths.some((path) => pattern.test(path));
   if (paths.length === 0 || has(/^metadata\.(?:finalizers|ownerReferences)/)) return undefined;
   const { kind } = write.object;
-  if (kind === 'Namespace' && has(/^metadata\.labels\.pod-security\./)) return 'security';
+  if (kind === 'Namespace' && has(/^metadata\.labels\.pod-security\.kubernetes\.io\//)) return 'security';
   if (!has(/^(?!metadata\.annotations)/)) return 'annotation';
   if (!has(/^(?!metadata\.)/)) return kind === 'Node' ? 'placement' : 'label';
   if (has(/^imagePullSecrets/)) return 'pull';
